@@ -17,6 +17,7 @@ pub use slotlab_engine::{
 };
 
 pub mod api;
+pub mod seam;
 pub mod session;
 pub mod teach;
 pub mod view;

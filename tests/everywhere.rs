@@ -13,6 +13,7 @@ static TRANSCRIPTS: Dir<'static> = include_dir!("$CARGO_MANIFEST_DIR/tests/testd
 
 #[test]
 fn every_transcript_says_the_same_everywhere() {
+    slotlab::say::fetch_with(slotlab::say::built_in);
     let mut played = Vec::new();
     play_all(&TRANSCRIPTS, &mut played);
     assert!(10 < played.len(), "the transcripts are there");

@@ -8,7 +8,7 @@ use std::path::{Path, PathBuf};
 
 /// The layers, bottom to top. A module uses its own and lower ones only, so that everything can be
 /// understood, tested and reused without what is above it.
-const LAYERS: [&[&str]; 17] = [
+const LAYERS: [&[&str]; 18] = [
     &["words"],
     &["shapes"],
     &["say"],
@@ -26,6 +26,7 @@ const LAYERS: [&[&str]; 17] = [
     &["session"],
     &["view"],
     &["api"],
+    &["seam"],
 ];
 
 /// The layers that decide what happens; what they say is a fact, never a sentence.
@@ -35,8 +36,8 @@ const ENGINE: [&str; 5] = ["node", "cli", "manager", "sim", "timeline"];
 const LAYERED: [&str; 2] = ["engine/src", "src"];
 
 /// All code of ours.
-const CODE: [&str; 8] =
-    ["engine", "src", "ui", "tests", "benches", "examples", "serve", "xtask/src"];
+const CODE: [&str; 9] =
+    ["engine", "src", "ui", "worker", "tests", "benches", "examples", "serve", "xtask/src"];
 
 const LONGEST_FILE: usize = 500;
 
@@ -91,6 +92,15 @@ fn only_the_page_knows_the_browser() {
         NAMES.iter().find(|name| line.contains(**name)).map(|name| (*name).to_owned())
     });
     report("a layer below the page knows the browser", &offences);
+}
+
+#[test]
+fn the_page_has_no_session() {
+    let offences = each_line(&["ui/src"], |_, line| {
+        let names = ["Session", "Backstage", "World"];
+        names.into_iter().find(|name| has_word(line, name)).map(str::to_owned)
+    });
+    report("the page would carry the engine; send it across the seam", &offences);
 }
 
 #[test]

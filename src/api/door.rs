@@ -58,6 +58,11 @@ impl Door {
         self.work(session);
     }
 
+    /// Whether the article waits for what a line prints.
+    pub fn is_busy(&self) -> bool {
+        self.typed.is_some()
+    }
+
     /// What is to be told now.
     pub fn tell(&mut self, session: &mut Session) -> Vec<String> {
         self.work(session);

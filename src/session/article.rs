@@ -11,9 +11,10 @@ use crate::session::page::{Page, Theme};
 use crate::session::shelf::Shelf;
 use crate::session::wish::{Kept, Wish};
 use crate::session::{Notice, Session};
+use serde::{Deserialize, Serialize};
 
 /// What an article asks for.
-#[derive(Clone, PartialEq, Eq, Debug, Default)]
+#[derive(Clone, PartialEq, Eq, Debug, Default, Serialize, Deserialize)]
 pub struct Article {
     /// The ready lab to begin with, by its name; without one, or a run, it is the first.
     pub lab: String,

@@ -14,6 +14,7 @@ use crate::session::{Msg, Session};
 use crate::shapes::spec::ContainerIx;
 use crate::sim::{Action, ClientId, Place, What};
 use crate::words::Millis;
+use serde::{Deserialize, Serialize};
 
 /// Lines that have room above the prompt, the typed one included.
 pub const ROOM: usize = 3;
@@ -23,7 +24,7 @@ pub const HEIGHT: &str = "console";
 const ROOMY: (f64, f64) = (900.0, 825.0);
 
 /// A key that does more than write a letter.
-#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize, Deserialize)]
 pub enum Press {
     /// Takes what the prompt suggests: a line is typed, another node is asked from now on.
     Offer,

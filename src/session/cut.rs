@@ -5,9 +5,10 @@
 
 use crate::shapes::spec::ContainerIx;
 use crate::sim::{Group, Place, Rule, Verdict};
+use serde::{Deserialize, Serialize};
 
 /// From whom a line parts those behind it.
-#[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Default, Serialize, Deserialize)]
 pub enum Scope {
     /// From everybody else.
     #[default]
@@ -17,7 +18,7 @@ pub enum Scope {
 }
 
 /// Which ways a line stops, seen from the nodes behind it; of a pair: from the first to the second is out.
-#[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Default, Serialize, Deserialize)]
 pub enum Way {
     /// Out and in.
     #[default]
@@ -40,7 +41,7 @@ impl Way {
 }
 
 /// What a line does to packets.
-#[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Default, Serialize, Deserialize)]
 pub enum Harm {
     /// Nothing gets through.
     #[default]

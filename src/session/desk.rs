@@ -10,10 +10,11 @@ use crate::session::page::Dialog;
 use crate::session::wish::Wish;
 use crate::teach::hand_in::{Trouble, all};
 use crate::teach::{HandIn, Handout, Lesson};
+use serde::{Deserialize, Serialize};
 use std::collections::VecDeque;
 
 /// What the teacher does there.
-#[derive(Clone, PartialEq, Eq, Debug)]
+#[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
 pub enum Step {
     /// Puts a text on it: hand-ins, or an exercise.
     Take(String),

@@ -4,9 +4,10 @@ use crate::session::Session;
 use crate::session::page::Dialog;
 use crate::teach::drill::{Drill, Topic};
 use crate::words::Seed;
+use serde::{Deserialize, Serialize};
 
 /// What somebody does with drills.
-#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize, Deserialize)]
 pub enum Step {
     /// Practises this topic; None: all of them in turn.
     Begin(Option<Topic>),

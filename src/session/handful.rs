@@ -8,6 +8,7 @@ use crate::session::{Msg, Session};
 use crate::shapes::spec::ContainerIx;
 use crate::sim::ContainerState;
 use crate::words::Slot;
+use serde::{Deserialize, Serialize};
 
 /// So many slots are taken out of a longer run: few enough to be there in seconds, and a part of the ring that
 /// one sees.
@@ -16,7 +17,7 @@ pub const PIECE: u16 = 500;
 const ROUND: u16 = 100;
 
 /// What is done with slots.
-#[derive(Clone, PartialEq, Eq, Debug)]
+#[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
 #[expect(missing_docs, reason = "fields are named for what they are")]
 pub enum Step {
     /// Takes those around a slot, or the slot of a key alone.

@@ -3,8 +3,10 @@
 //! What would be written is known before it is sent, so that the page can show where each key goes. Absent:
 //! the sending, which is `redis-cli`'s business: one command is typed, many are piped into it.
 
+use serde::{Deserialize, Serialize};
+
 /// How many keys are spread over the slots.
-#[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Default, Serialize, Deserialize)]
 pub enum Spread {
     /// One key.
     #[default]
@@ -45,7 +47,7 @@ impl Default for Form {
 }
 
 /// What a person does with keys.
-#[derive(Clone, PartialEq, Eq, Debug)]
+#[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
 pub enum Deed {
     /// The key has this name, or many begin with this.
     Name(String),

@@ -18,7 +18,7 @@ use serde::{Deserialize, Serialize};
 pub const SEED: u64 = 0x0005_1075;
 
 /// What can be done to a project's files beside writing in them.
-#[derive(Clone, PartialEq, Eq, Debug)]
+#[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
 pub enum Change {
     /// An empty file at this path.
     New(String),

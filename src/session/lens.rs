@@ -5,13 +5,14 @@
 use crate::session::Session;
 use crate::session::run::Run;
 use crate::words::Time;
+use serde::{Deserialize, Serialize};
 
 /// A stretch of the run: from when on, and how long, in virtual microseconds. None: all of it.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
 pub struct Lens(Option<(Time, u64)>);
 
 /// Another stretch.
-#[derive(Clone, Copy, PartialEq, Debug)]
+#[derive(Clone, Copy, PartialEq, Debug, Serialize, Deserialize)]
 pub enum Zoom {
     /// So many times as long, around this moment.
     By(f64, Time),

@@ -14,9 +14,10 @@ use crate::shapes::spec::ContainerIx;
 use crate::sim::Action;
 use crate::timeline::{Flaw, LaneId};
 use crate::words::Time;
+use serde::{Deserialize, Serialize};
 
 /// What the learner did, or the browser reported.
-#[derive(Clone, PartialEq, Debug)]
+#[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
 #[expect(missing_docs, reason = "fields are named for what they are")]
 pub enum Msg {
     /// The screen is drawn again; so much wall time passed, in microseconds.

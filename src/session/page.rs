@@ -3,6 +3,7 @@
 use crate::say::Lang;
 use crate::session::Msg;
 use crate::shapes::spec::ContainerIx;
+use crate::words::token::{self, Token};
 use serde::{Deserialize, Serialize};
 
 /// Light or dark.
@@ -29,7 +30,7 @@ impl Theme {
 }
 
 /// A tab of the console.
-#[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Default, Serialize, Deserialize)]
 pub enum ConsoleTab {
     /// `redis-cli`.
     Cli,
@@ -41,7 +42,7 @@ pub enum ConsoleTab {
 }
 
 /// A tab of the inspector.
-#[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Default, Serialize, Deserialize)]
 pub enum InspectorTab {
     /// Its own `CLUSTER NODES`.
     #[default]
@@ -53,7 +54,7 @@ pub enum InspectorTab {
 }
 
 /// A panel that opens beside the stage when it is asked for.
-#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize, Deserialize)]
 pub enum Panel {
     /// The project's files, with their remarks.
     Files,
@@ -105,7 +106,7 @@ impl Panels {
 }
 
 /// What lies over the page.
-#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize, Deserialize)]
 pub enum Dialog {
     /// The keys.
     Help,
@@ -170,7 +171,7 @@ impl Claims {
 }
 
 /// What a reader of the ledger looks for.
-#[derive(Clone, PartialEq, Eq, Debug, Default)]
+#[derive(Clone, PartialEq, Eq, Debug, Default, Serialize, Deserialize)]
 pub struct LedgerFilter {
     /// Words that a claim must have.
     pub words: String,
@@ -179,16 +180,17 @@ pub struct LedgerFilter {
 }
 
 /// A word on the page that was asked what it means.
-#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize, Deserialize)]
 pub struct Asked {
     /// The term that explains it.
-    pub term: &'static str,
+    #[serde(with = "token")]
+    pub term: Token,
     /// Which word on the page it is: a term may stand in several places.
     pub place: u32,
 }
 
 /// What of the page is open.
-#[derive(Clone, PartialEq, Debug)]
+#[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
 #[expect(missing_docs, reason = "fields are named for what they are")]
 pub struct Page {
     pub lang: Lang,

@@ -11,10 +11,11 @@ use crate::shapes::spec::ContainerIx;
 use crate::sim::{Action, Rule};
 use crate::words::Slot;
 use crate::words::order::Gather;
+use serde::{Deserialize, Serialize};
 use std::collections::BTreeSet;
 
 /// What the learner does with lines.
-#[derive(Clone, PartialEq, Debug)]
+#[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
 pub enum Step {
     /// Begin one, or leave it.
     Draw,

@@ -13,6 +13,7 @@ use crate::session::wish::{Visit, Wish};
 use crate::sim::World;
 use crate::timeline::Recording;
 use crate::words::Millis;
+use serde::{Deserialize, Serialize};
 use std::rc::Rc;
 
 /// So many servers come up while one waits for the next picture.
@@ -21,7 +22,7 @@ const MOST_AT_ONCE: usize = 100;
 const SETTLED: Millis = Millis(5000);
 
 /// What somebody does in the dialog.
-#[derive(Clone, PartialEq, Eq, Debug)]
+#[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
 pub enum Step {
     /// The text is this now.
     Text(String),

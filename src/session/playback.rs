@@ -72,6 +72,8 @@ impl Playback {
         let elapsed = elapsed.min(LONGEST_FRAME_US);
         self.wall += elapsed;
         self.budget = match elapsed {
+            // While time stands still frames are rare, not slow.
+            _ if !self.playing => self.budget,
             SLOW_FRAME_US.. => self.budget / 2,
             _ => self.budget + self.budget / 8,
         }

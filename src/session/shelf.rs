@@ -38,7 +38,7 @@ pub struct Spot {
 }
 
 /// What the learner asks of the shelf.
-#[derive(Clone, PartialEq, Eq, Debug)]
+#[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
 pub enum Ask {
     /// To see the list, or no longer.
     List(bool),

@@ -1,5 +1,7 @@
 //! How fast virtual time runs beside the learner's.
 
+use serde::{Deserialize, Serialize};
+
 /// A rate: virtual time for wall time, as a fraction.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct Speed {
@@ -28,7 +30,7 @@ pub const LADDER: [Speed; 10] = [
 pub const REAL_TIME: usize = 5;
 
 /// How fast time runs, as the learner chose it.
-#[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Default, Serialize, Deserialize)]
 pub enum Tempo {
     /// The director decides ([`crate::session::director`]).
     #[default]

@@ -7,10 +7,12 @@
 use crate::say::Lang;
 use crate::session::Session;
 use crate::session::article::Article;
+use crate::words::token::{self, Token};
+use serde::{Deserialize, Serialize};
 use std::collections::BTreeMap;
 
 /// Something that only a browser can do.
-#[derive(Clone, PartialEq, Eq, Debug)]
+#[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
 pub enum Wish {
     /// Keep a text under a key, for this visit and the next ones.
     Keep {
@@ -37,6 +39,13 @@ pub enum Wish {
     },
     /// Give the learner the run as text, to paste it somewhere.
     Transcript,
+    /// Put a text on the clipboard; where there is none, give it as a file.
+    HandOver {
+        /// The file's name.
+        name: String,
+        /// The text.
+        text: String,
+    },
     /// Give the learner these files as one, with the run as text and the stage as a picture among them.
     Pack {
         /// Its name.
@@ -47,11 +56,11 @@ pub enum Wish {
     /// Put a text on the clipboard.
     Copy(String),
     /// Put the focus on the element with this id, once it is there.
-    Focus(&'static str),
+    Focus(#[serde(with = "token")] Token),
     /// Bring the element with this id into sight, once it is there.
-    See(&'static str),
+    See(#[serde(with = "token")] Token),
     /// Bring it to the top: what follows is what one wants to read.
-    Read(&'static str),
+    Read(#[serde(with = "token")] Token),
     /// Put the focus on a node, unless one has it: one behind the line that is drawn, or the selected one.
     Nodes,
     /// Show what is told from its beginning, however far somebody has scrolled.
@@ -66,8 +75,18 @@ pub enum Wish {
     Lessons(Lang),
 }
 
+impl Wish {
+    /// The key under which it keeps or forgets something.
+    pub fn key(&self) -> Option<&str> {
+        match self {
+            Wish::Keep { key, .. } | Wish::Forget(key) | Wish::Note { key, .. } => Some(key),
+            _ => None,
+        }
+    }
+}
+
 /// What opening a lab is in the browser's history.
-#[derive(Clone, PartialEq, Eq, Debug)]
+#[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
 pub enum Visit {
     /// A step of its own: Back leads to the lab before.
     Step,
@@ -79,7 +98,7 @@ pub enum Visit {
 }
 
 /// What the browser has kept, and what else it alone knows; read once, when the page starts.
-#[derive(Clone, PartialEq, Eq, Debug, Default)]
+#[derive(Clone, PartialEq, Eq, Debug, Default, Serialize, Deserialize)]
 pub struct Kept {
     /// By key, without `slotlab.`.
     pub always: BTreeMap<String, String>,
@@ -97,7 +116,31 @@ pub struct Kept {
     pub article: Option<Article>,
 }
 
+impl Kept {
+    /// Keeps what a browser would: an engine that is started again goes on from here, also without storage.
+    pub fn follow(&mut self, wish: &Wish) {
+        match wish {
+            Wish::Keep { key, value } => _ = self.always.insert(key.clone(), value.clone()),
+            Wish::Forget(key) => _ = self.always.remove(key),
+            Wish::Note { key, value: Some(value) } => {
+                _ = self.noted.insert(key.clone(), value.clone())
+            }
+            Wish::Note { key, value: None } => _ = self.noted.remove(key),
+            Wish::Address(_, lab) => (self.lab, self.link) = (Some(*lab), None),
+            _ => {}
+        }
+    }
+}
+
 impl Session {
+    /// What [`Msg::Leave`](crate::session::Msg::Leave) would wish now.
+    pub fn last_wishes(&mut self) -> Vec<Wish> {
+        let before = self.wishes.len();
+        if self.article.is_none() {
+            self.keep_open();
+        }
+        self.wishes.split_off(before)
+    }
     /// What the browser has to do now, in this order. Whoever takes it does it.
     pub fn take_wishes(&mut self) -> Vec<Wish> {
         std::mem::take(&mut self.wishes)

@@ -10,9 +10,10 @@ use crate::sim::{Action, Entry, What, World};
 use crate::words::order::Arrange;
 use crate::words::resp::Protocol;
 use crate::words::{Millis, Reply, Rng, Seed, Slot, Time};
+use serde::{Deserialize, Serialize};
 
 /// What is practised.
-#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, Serialize, Deserialize)]
 pub enum Topic {
     /// Whom to ask for a key.
     Route,

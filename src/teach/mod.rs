@@ -35,6 +35,7 @@ pub use seen::Seen;
 pub use table::{ANSWERS, DEEDS, Kind, TABLE, Word};
 
 use crate::timeline::Recording;
+use serde::{Deserialize, Serialize};
 
 /// The chapters, in their order: what a lesson's file calls them.
 pub const CHAPTERS: [&str; 5] = ["build", "keys", "failures", "data", "operate"];
@@ -157,7 +158,7 @@ pub struct Why {
 }
 
 /// Something that a lesson does.
-#[derive(Clone, PartialEq, Eq, Debug)]
+#[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
 pub enum Line {
     /// `$ set user:1 ada`: typed into the console.
     Type(String),

@@ -4,12 +4,15 @@
 use crate::compose::labs;
 use crate::say::word;
 use crate::session::Session;
+use crate::words::token::{self, Token};
+use serde::{Deserialize, Serialize};
 
 /// How a moment comes into an article at one place.
-#[derive(Clone, PartialEq, Eq, Debug)]
+#[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
 pub struct Way {
     /// The place, by its own name.
-    pub place: &'static str,
+    #[serde(with = "token")]
+    pub place: Token,
     /// What to do there.
     pub how: String,
     /// What to paste.
@@ -19,14 +22,14 @@ pub struct Way {
 }
 
 /// What is done before something can be pasted.
-#[derive(Clone, PartialEq, Eq, Debug)]
+#[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
 pub enum First {
     /// Nothing.
     Nothing,
     /// A pen of CodePen is opened with this in it, in the words of its "define".
     Pen(String),
     /// The stage is saved as a picture with this name.
-    Picture(&'static str),
+    Picture(#[serde(with = "token")] Token),
 }
 
 /// What a place lets in.

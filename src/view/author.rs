@@ -5,9 +5,10 @@ use crate::session::Session;
 use crate::session::class::author::{Check, Draft, Stand};
 use crate::session::page::Dialog;
 use crate::session::run::Run;
+use serde::{Deserialize, Serialize};
 
 /// The exercise on its way.
-#[derive(Clone, PartialEq, Debug)]
+#[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
 pub struct AuthorView {
     /// Its title.
     pub title: String,

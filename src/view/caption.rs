@@ -17,9 +17,10 @@ use crate::session::weight::{Weight, weight};
 use crate::sim::{Came, Entry, Service, What};
 use crate::words::order::Arrange;
 use crate::words::{Slot, Time};
+use serde::{Deserialize, Serialize};
 
 /// The caption.
-#[derive(Clone, PartialEq, Eq, Debug, Default)]
+#[derive(Clone, PartialEq, Eq, Debug, Default, Serialize, Deserialize)]
 pub struct Caption {
     /// `7.200 s`
     pub at: String,

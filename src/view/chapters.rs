@@ -8,9 +8,10 @@ use crate::session::Session;
 use crate::session::card::Beside;
 use crate::story::{Kind, Outcome, Story};
 use crate::words::Time;
+use serde::{Deserialize, Serialize};
 
 /// The row.
-#[derive(Clone, PartialEq, Eq, Debug, Default)]
+#[derive(Clone, PartialEq, Eq, Debug, Default, Serialize, Deserialize)]
 pub struct Chapters {
     /// Its boxes; none before the first failure.
     pub boxes: Vec<ChapterBox>,
@@ -22,7 +23,7 @@ pub struct Chapters {
 }
 
 /// A part of the failure.
-#[derive(Clone, PartialEq, Eq, Debug)]
+#[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
 pub struct ChapterBox {
     /// Which.
     pub part: Part,

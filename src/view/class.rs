@@ -17,9 +17,10 @@ use crate::session::{Msg, Session};
 use crate::teach::{CHAPTERS, Exercise, Lesson, Line, Part, Piece, Task};
 use crate::view::rich::Rich;
 use prose::Prose;
+use serde::{Deserialize, Serialize};
 
 /// A part of a lesson on the screen.
-#[derive(Clone, PartialEq, Debug)]
+#[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
 pub struct ClassView {
     /// `Failures, lesson 4 of 12, about 8 minutes`
     pub place: String,
@@ -46,7 +47,7 @@ pub struct ClassView {
 }
 
 /// A part in the row of all parts.
-#[derive(Clone, PartialEq, Debug)]
+#[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
 pub struct PartMark {
     /// Its title.
     pub title: String,
@@ -57,7 +58,7 @@ pub struct PartMark {
 }
 
 /// A button.
-#[derive(Clone, PartialEq, Debug)]
+#[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
 pub struct Button {
     /// What it says.
     pub label: String,
@@ -68,7 +69,7 @@ pub struct Button {
 }
 
 /// What there is to do.
-#[derive(Clone, PartialEq, Debug)]
+#[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
 pub enum Body {
     /// Nothing but to read.
     Read,
@@ -126,7 +127,7 @@ pub enum Body {
 }
 
 /// Something that is checked.
-#[derive(Clone, PartialEq, Debug)]
+#[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
 pub struct Check {
     /// What it says.
     pub text: Rich,
@@ -137,7 +138,7 @@ pub struct Check {
 }
 
 /// A hint.
-#[derive(Clone, PartialEq, Debug)]
+#[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
 pub struct Hint {
     /// `Idea`
     pub title: String,

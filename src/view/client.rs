@@ -3,9 +3,10 @@
 use super::curve::Point;
 use super::place::Layout;
 use super::width::{Face, width};
+use serde::{Deserialize, Serialize};
 
 /// The sign.
-#[derive(Clone, PartialEq, Debug, Default)]
+#[derive(Clone, PartialEq, Debug, Default, Serialize, Deserialize)]
 pub struct Client {
     /// x, y, width, height in pixels.
     pub frame: [f64; 4],

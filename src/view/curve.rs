@@ -4,10 +4,11 @@
 //! is never scaled.
 
 use crate::words::order::Arrange;
+use serde::{Deserialize, Serialize};
 use std::fmt::Write;
 
 /// A place on the stage, in pixels.
-#[derive(Clone, Copy, PartialEq, Debug, Default)]
+#[derive(Clone, Copy, PartialEq, Debug, Default, Serialize, Deserialize)]
 pub struct Point {
     /// To the right.
     pub x: f64,

@@ -16,12 +16,15 @@ use crate::session::{Msg, Session};
 use crate::shapes::message::Flags;
 use crate::shapes::spec::{ContainerIx, Restart};
 use crate::sim::{Action, ClockChange};
+use crate::words::token::{self, Token};
+use serde::{Deserialize, Serialize};
 
 /// Something that can be done to a node.
-#[derive(Clone, PartialEq, Debug)]
+#[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
 pub struct Deed {
     /// The key that does it while the node has the focus; empty if none does.
-    pub key: &'static str,
+    #[serde(with = "token")]
+    pub key: Token,
     /// What it is called.
     pub label: String,
     /// The command that does it to a real server.
@@ -35,7 +38,7 @@ pub struct Deed {
 }
 
 /// All that can be done to a node: what one reaches for, and what is one step away.
-#[derive(Clone, PartialEq, Debug, Default)]
+#[derive(Clone, PartialEq, Debug, Default, Serialize, Deserialize)]
 pub struct Deeds {
     /// The usual ones. The first is what one came for: it kills, or starts what is dead.
     pub first: Vec<Deed>,

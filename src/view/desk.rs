@@ -9,9 +9,10 @@ use crate::session::page::Dialog;
 use crate::session::{Msg, Session};
 use crate::teach::{Handout, OWN};
 use crate::words::order::Arrange;
+use serde::{Deserialize, Serialize};
 
 /// The desk.
-#[derive(Clone, PartialEq, Debug)]
+#[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
 pub struct DeskView {
     /// The exercises that every page has, and one that was put on the desk: name, title, whether it is chosen.
     pub exercises: Vec<(String, String, bool)>,

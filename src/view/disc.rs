@@ -11,9 +11,10 @@ use crate::say::{Arg, text, word};
 use crate::shapes::message::Flags;
 use crate::shapes::spec::ContainerIx;
 use crate::words::order::Arrange;
+use serde::{Deserialize, Serialize};
 
 /// A node.
-#[derive(Clone, PartialEq, Debug)]
+#[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
 pub struct Disc {
     /// Its container.
     pub ix: ContainerIx,
@@ -42,7 +43,7 @@ pub struct Disc {
 }
 
 /// What is drawn on a disc.
-#[derive(Clone, PartialEq, Debug)]
+#[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
 pub enum Mark {
     /// Agreed to have failed: hatch in its hue, diagonal cross, plate.
     Fail {

@@ -6,9 +6,10 @@ use crate::session::drill::Step;
 use crate::session::page::Dialog;
 use crate::session::{Msg, Session};
 use crate::teach::drill::Topic;
+use serde::{Deserialize, Serialize};
 
 /// The question.
-#[derive(Clone, PartialEq, Debug)]
+#[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
 pub struct DrillView {
     /// What can be practised, and whether it is.
     pub topics: Vec<(String, Msg, bool)>,
@@ -27,7 +28,7 @@ pub struct DrillView {
 }
 
 /// An answer.
-#[derive(Clone, PartialEq, Debug)]
+#[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
 pub struct Choice {
     /// What it says.
     pub text: String,

@@ -5,9 +5,10 @@ use crate::session::Session;
 use crate::session::class::Given;
 use crate::session::page::Dialog;
 use crate::teach::Task;
+use serde::{Deserialize, Serialize};
 
 /// What is said before it begins.
-#[derive(Clone, PartialEq, Debug)]
+#[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
 pub struct Offer {
     /// The exercise's title; what is wrong, if it cannot begin.
     pub title: String,
@@ -20,7 +21,7 @@ pub struct Offer {
 }
 
 /// What is handed in.
-#[derive(Clone, PartialEq, Debug)]
+#[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
 pub struct HandInView {
     /// Whose it is, and for what.
     pub title: String,

@@ -8,10 +8,11 @@ use crate::session::class::grade::{Grade, Guess, Wrong};
 use crate::session::class::marks::{Marked, Marks};
 use crate::teach::hand_in::Trouble;
 use crate::teach::{Lesson, Task};
+use serde::{Deserialize, Serialize};
 use std::fmt::Write;
 
 /// How a hand-in came out.
-#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug, Serialize, Deserialize)]
 pub enum Came {
     /** All is as it must be. */
     Solved,
@@ -22,7 +23,7 @@ pub enum Came {
 }
 
 /// A hand-in.
-#[derive(Clone, PartialEq, Debug)]
+#[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
 pub struct Row {
     /// Its place among all, as they came.
     pub nth: usize,
@@ -204,7 +205,7 @@ pub fn trouble(lang: Lang, trouble: &Trouble) -> String {
 }
 
 /// What the class guessed at one question.
-#[derive(Clone, PartialEq, Debug)]
+#[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
 pub struct Bars {
     /// The question.
     pub question: String,

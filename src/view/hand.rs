@@ -8,9 +8,10 @@ use crate::say::{Arg, text, word};
 use crate::session::Msg;
 use crate::session::handful::{Handful, PIECE, Step};
 use crate::shapes::spec::ContainerIx;
+use serde::{Deserialize, Serialize};
 
 /// Slots in hand.
-#[derive(Clone, PartialEq, Debug)]
+#[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
 pub struct Hand {
     /// They on the ring.
     pub path: String,
@@ -21,7 +22,7 @@ pub struct Hand {
 }
 
 /// The card that asks where they go.
-#[derive(Clone, PartialEq, Debug)]
+#[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
 pub struct Card {
     /// `Slots 2400–2899`, or a key.
     pub title: String,

@@ -6,9 +6,10 @@ use crate::session::keys;
 use crate::session::page::{Dialog, InspectorTab, Panel};
 use crate::session::partition::Step;
 use crate::session::{Msg, Session};
+use serde::{Deserialize, Serialize};
 
 /// Something to do, as a button.
-#[derive(Clone, PartialEq, Debug)]
+#[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
 pub struct Deed {
     /// What it is.
     pub title: String,

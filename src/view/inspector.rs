@@ -17,9 +17,11 @@ use crate::shapes::message::Flags;
 use crate::shapes::spec::ContainerIx;
 use crate::words::SlotSet;
 use crate::words::order::Arrange;
+use crate::words::token::{self, Token};
+use serde::{Deserialize, Serialize};
 
 /// The panel of a selected server.
-#[derive(Clone, PartialEq, Debug)]
+#[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
 pub struct Inspector {
     /// Its name on the stage.
     pub name: String,
@@ -44,7 +46,7 @@ pub struct Inspector {
 }
 
 /// The body of a tab.
-#[derive(Clone, PartialEq, Debug)]
+#[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
 pub enum Body {
     /// Its beliefs, one row a node.
     Nodes {
@@ -67,7 +69,7 @@ pub enum Body {
 }
 
 /// What it believes of one node.
-#[derive(Clone, PartialEq, Debug)]
+#[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
 pub struct Row {
     /// Its name.
     pub name: String,
@@ -80,11 +82,12 @@ pub struct Row {
     /// Its slots, each a range; the last may say how many more there are.
     pub slots: Vec<String>,
     /// `me`, `fail`, `pfail`.
-    pub class: &'static str,
+    #[serde(with = "token")]
+    pub class: Token,
 }
 
 /// A server that can be looked at.
-#[derive(Clone, PartialEq, Debug)]
+#[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
 pub struct Entry {
     /// Which.
     pub node: ContainerIx,

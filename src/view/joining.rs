@@ -12,6 +12,7 @@ use crate::session::run::Run;
 use crate::session::{Msg, Session, controls};
 use crate::shapes::message::Flags;
 use crate::words::Slot;
+use serde::{Deserialize, Serialize};
 
 /// Where a server stands on its way into the cluster.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -27,7 +28,7 @@ enum Stand {
 }
 
 /// A server that was added to the running lab and is not at its place yet.
-#[derive(Clone, PartialEq, Debug)]
+#[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
 pub struct Newcomer {
     /// Where it stands.
     pub says: String,

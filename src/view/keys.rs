@@ -12,10 +12,11 @@ use crate::session::run::Run;
 use crate::session::{Msg, Session};
 use crate::shapes::message::Flags;
 use crate::words::Slot;
+use serde::{Deserialize, Serialize};
 use std::collections::BTreeMap;
 
 /// The tab of keys.
-#[derive(Clone, PartialEq, Debug)]
+#[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
 pub struct Keys {
     /// The form.
     pub form: FormView,
@@ -28,7 +29,7 @@ pub struct Keys {
 }
 
 /// The form that writes keys.
-#[derive(Clone, PartialEq, Debug)]
+#[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
 pub struct FormView {
     /// The key, or what many begin with.
     pub name: String,
@@ -47,7 +48,7 @@ pub struct FormView {
 }
 
 /// A key in the list.
-#[derive(Clone, PartialEq, Debug)]
+#[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
 pub struct KeyRow {
     /// The key.
     pub key: String,
@@ -60,7 +61,7 @@ pub struct KeyRow {
 }
 
 /// A key that is looked at.
-#[derive(Clone, PartialEq, Debug)]
+#[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
 pub struct ValueView {
     /// The key.
     pub key: String,

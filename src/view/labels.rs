@@ -7,9 +7,11 @@
 
 use super::curve::Point;
 use super::width::{Face, width};
+use crate::words::token::{self, Token};
+use serde::{Deserialize, Serialize};
 
 /// A rectangle, in pixels.
-#[derive(Clone, Copy, PartialEq, Debug, Default)]
+#[derive(Clone, Copy, PartialEq, Debug, Default, Serialize, Deserialize)]
 pub struct Area {
     /// Its left edge.
     pub x: f64,
@@ -69,14 +71,15 @@ impl Area {
 }
 
 /// A line of a label.
-#[derive(Clone, PartialEq, Debug)]
+#[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
 pub struct Line {
     /// The words.
     pub text: String,
     /// Its letters.
     pub face: Face,
     /// `sec`, `bad`, ...: its tone's class.
-    pub tone: &'static str,
+    #[serde(with = "token")]
+    pub tone: Token,
     /// Where it stands: its end, middle or start, as the label says.
     pub at: Point,
 }
@@ -89,7 +92,7 @@ impl Line {
 }
 
 /// Which end of its lines a label's place holds.
-#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize, Deserialize)]
 pub enum Anchor {
     /// They begin there.
     Start,
@@ -111,7 +114,7 @@ impl Anchor {
 }
 
 /// Words that have a place.
-#[derive(Clone, PartialEq, Debug)]
+#[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
 pub struct Label {
     /// What they take.
     pub area: Area,
@@ -120,7 +123,8 @@ pub struct Label {
     /// Which end of the lines is given.
     pub anchor: Anchor,
     /// The class of a pill around them: `fail`, `warn`, `plain`.
-    pub pill: Option<&'static str>,
+    #[serde(with = "token")]
+    pub pill: Option<Token>,
     /// A line from a pill to the disc that it speaks of, where they do not nearly touch.
     pub tail: Option<(Point, Point)>,
 }

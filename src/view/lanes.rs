@@ -15,9 +15,11 @@ use crate::session::weight::{Weight, weight};
 use crate::sim::{Entry, What, Who};
 use crate::timeline::{LaneId, LaneView};
 use crate::words::order::Arrange;
+use crate::words::token::{self, Token};
+use serde::{Deserialize, Serialize};
 
 /// What the page says of lanes beside the track.
-#[derive(Clone, PartialEq, Eq, Debug, Default)]
+#[derive(Clone, PartialEq, Eq, Debug, Default, Serialize, Deserialize)]
 pub struct Label {
     /// `Run 2`; empty if there is one only.
     pub text: String,
@@ -28,7 +30,7 @@ pub struct Label {
 }
 
 /// A run that can be gone to.
-#[derive(Clone, PartialEq, Eq, Debug)]
+#[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
 pub struct Choice {
     /// Its lane.
     pub lane: LaneId,
@@ -41,7 +43,7 @@ pub struct Choice {
 }
 
 /// Another lane.
-#[derive(Clone, PartialEq, Debug)]
+#[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
 pub struct OtherLane {
     /// Which.
     pub id: LaneId,
@@ -62,7 +64,8 @@ pub struct OtherLane {
     /// Where the name stands, in pixels.
     pub name_at: f64,
     /// Which end of it stands there: empty, or `end`.
-    pub anchor: &'static str,
+    #[serde(with = "token")]
+    pub anchor: Token,
     /// The same for a screen reader, with what a press does.
     pub spoken: String,
 }

@@ -7,8 +7,6 @@ use crate::say::{Arg, Lang, text, word};
 use crate::session::page::{Claims, LedgerFilter};
 use serde::Deserialize;
 
-const DATA: &str = include_str!("../../www/ledger.json");
-
 /// The dialog.
 #[derive(Clone, PartialEq, Debug)]
 pub struct Ledger {
@@ -56,9 +54,9 @@ pub struct Row {
 #[derive(Deserialize)]
 struct Claim(String, String, String, String, Claims);
 
-/// The dialog in a language, with what the reader looks for.
-pub fn draw(lang: Lang, filter: &LedgerFilter) -> Ledger {
-    let claims: Vec<Claim> = serde_json::from_str(DATA).expect("a test reads the same file");
+/// The dialog in a language, with what the reader looks for. `data` is the text of the file, which few ever want.
+pub fn draw(data: &str, lang: Lang, filter: &LedgerFilter) -> Ledger {
+    let claims: Vec<Claim> = serde_json::from_str(data).expect("a test reads the same file");
     let choice = |which: Option<Claims>| {
         let count =
             claims.iter().filter(|claim| which.is_none_or(|which| which == claim.4)).count();
@@ -98,16 +96,18 @@ fn is_wanted(claim: &Claim, filter: &LedgerFilter) -> bool {
 mod tests {
     use super::*;
 
+    const DATA: &str = include_str!("../../www/ledger.json");
+
     #[test]
     fn the_ledger_can_be_read_and_searched() {
-        let all = draw(Lang::En, &LedgerFilter::default());
+        let all = draw(DATA, Lang::En, &LedgerFilter::default());
         assert!(all.areas.len() > 5);
         let words = "vote clusterSendFailoverAuthIfNeeded".to_owned();
-        let some = draw(Lang::Ko, &LedgerFilter { words, state: Some(Claims::Matches) });
+        let some = draw(DATA, Lang::Ko, &LedgerFilter { words, state: Some(Claims::Matches) });
         let rows: Vec<&Row> = some.areas.iter().flat_map(|area| &area.rows).collect();
         assert!(!rows.is_empty());
         assert!(rows.iter().all(|row| row.source.contains("clusterSendFailoverAuthIfNeeded")));
         let words = "nosuchwordanywhere".to_owned();
-        assert!(draw(Lang::En, &LedgerFilter { words, state: None }).areas.is_empty());
+        assert!(draw(DATA, Lang::En, &LedgerFilter { words, state: None }).areas.is_empty());
     }
 }

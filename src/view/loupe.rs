@@ -4,9 +4,10 @@ use super::clock;
 use crate::session::Session;
 use crate::session::beat::Pace;
 use crate::words::Time;
+use serde::{Deserialize, Serialize};
 
 /// The magnified stretch.
-#[derive(Clone, PartialEq, Debug, Default)]
+#[derive(Clone, PartialEq, Debug, Default, Serialize, Deserialize)]
 pub struct Loupe {
     /// `16.7840`: where it begins,
     pub from: String,

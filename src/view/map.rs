@@ -6,9 +6,10 @@ use crate::session::Session;
 use crate::session::page::Dialog;
 use crate::teach::{CHAPTERS, Lesson, Part, Piece};
 use crate::words::order::Arrange;
+use serde::{Deserialize, Serialize};
 
 /// The map.
-#[derive(Clone, PartialEq, Debug)]
+#[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
 pub struct Map {
     /// What is looked for.
     pub wanted: String,
@@ -29,7 +30,7 @@ pub struct Map {
 }
 
 /// A chapter.
-#[derive(Clone, PartialEq, Debug)]
+#[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
 pub struct Chapter {
     /// Its name.
     pub title: String,
@@ -42,7 +43,7 @@ pub struct Chapter {
 }
 
 /// A lesson on the map.
-#[derive(Clone, PartialEq, Debug)]
+#[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
 pub struct Card {
     /// Its name in the code.
     pub id: String,
@@ -57,7 +58,7 @@ pub struct Card {
 }
 
 /// How far one is in a lesson.
-#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize, Deserialize)]
 pub enum Stands {
     /** Not begun. */
     New,

@@ -13,9 +13,10 @@ use crate::sim::Service;
 use crate::story::Stories;
 use crate::words::order::Arrange;
 use crate::words::{Slot, Time};
+use serde::{Deserialize, Serialize};
 
 /// A mark: a chapter, or the first of several that belong together.
-#[derive(Clone, PartialEq, Debug)]
+#[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
 pub struct Mark {
     /// Pixels.
     pub x: f64,
@@ -30,7 +31,7 @@ pub struct Mark {
 }
 
 /// What clients lacked.
-#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize, Deserialize)]
 pub enum Lack {
     /// Some slots: loose hatch.
     Some,
@@ -41,7 +42,7 @@ pub enum Lack {
 }
 
 /// A time in which something was lacking.
-#[derive(Clone, Copy, PartialEq, Debug)]
+#[derive(Clone, Copy, PartialEq, Debug, Serialize, Deserialize)]
 pub struct Window {
     /// Pixels.
     pub from: f64,

@@ -8,9 +8,10 @@ use crate::say::{Arg, Lang, text};
 use crate::session::Session;
 use crate::shapes::message::Flags;
 use crate::shapes::spec::ContainerIx;
+use serde::{Deserialize, Serialize};
 
 /// The card.
-#[derive(Clone, PartialEq, Debug)]
+#[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
 pub struct Menu {
     /// Whose.
     pub node: ContainerIx,

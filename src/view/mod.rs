@@ -28,6 +28,7 @@ pub mod help;
 pub mod home;
 pub mod inspector;
 pub mod joining;
+pub mod keymap;
 pub mod keys;
 pub mod labels;
 pub mod lanes;
@@ -40,6 +41,7 @@ pub mod member;
 pub mod menu;
 pub mod moment;
 mod note;
+pub mod outline;
 pub mod owners;
 pub mod packets;
 pub mod part;
@@ -87,9 +89,11 @@ use exercise::{HandInView, Offer};
 use help::Deed;
 use inspector::{Entry, Inspector};
 use joining::Newcomer;
+use keymap::Keymap;
 use map::Map;
 use member::Members;
 use menu::Menu;
+use outline::Outline;
 use partition::PartitionNote;
 use paste::Paste;
 use place::Layout;
@@ -110,6 +114,10 @@ use wall::Cuts;
 /// learner edits ([`rail::Rail`]).
 #[derive(Clone, PartialEq, Debug)]
 pub struct View {
+    /// Language, theme, what is open.
+    pub outline: Outline,
+    /// What keys do.
+    pub keymap: Keymap,
     /// The top bar.
     pub top: Top,
     /// The ring.
@@ -179,6 +187,8 @@ pub fn of(session: &Session) -> View {
     let members = session.run.as_ref().map(Members::of).unwrap_or_default();
     let stage = draw_stage(session, &members);
     View {
+        outline: outline::draw(session),
+        keymap: keymap::draw(session),
         top: top::draw(session),
         caption: caption::draw(session),
         telling: telling::draw(session),

@@ -15,9 +15,10 @@ use crate::session::{Msg, Session};
 use crate::shapes::message::Kind;
 use crate::sim::{Action, PacketId, PacketKind, PacketNote, Place};
 use crate::words::{Millis, Time};
+use serde::{Deserialize, Serialize};
 
 /// A frame.
-#[derive(Clone, PartialEq, Debug, Default)]
+#[derive(Clone, PartialEq, Debug, Default, Serialize, Deserialize)]
 pub struct Moment {
     /// The clock.
     pub clock: String,

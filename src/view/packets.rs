@@ -11,9 +11,12 @@ use super::way::Way;
 use crate::shapes::spec::ContainerIx;
 use crate::sim::Place;
 use crate::words::order::Arrange;
+use crate::words::token::{self, Token};
+use serde::{Deserialize, Serialize};
+use std::mem::take;
 
 /// The drawing of a packet: its shape says its kind.
-#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize, Deserialize)]
 pub enum Glyph {
     /// A hollow dot.
     Ping,
@@ -160,7 +163,7 @@ pub struct Sight {
 }
 
 /// The layer above the ring.
-#[derive(Clone, PartialEq, Debug, Default)]
+#[derive(Clone, PartialEq, Debug, Default, Serialize, Deserialize)]
 pub struct Packets {
     /// In flight.
     pub flights: Vec<Flight>,
@@ -172,8 +175,24 @@ pub struct Packets {
     pub resting: bool,
 }
 
+/// The packets while time runs: nobody can point at them, so they are painted and no elements.
+#[derive(Clone, PartialEq, Debug, Default, Serialize, Deserialize)]
+pub struct Traffic {
+    /// In flight.
+    pub flights: Vec<Flight>,
+    /// Arrived a moment ago.
+    pub ghosts: Vec<Ghost>,
+}
+
+impl Packets {
+    /// Takes out what moves; the words stay.
+    pub fn take_traffic(&mut self) -> Traffic {
+        Traffic { flights: take(&mut self.flights), ghosts: take(&mut self.ghosts) }
+    }
+}
+
 /// A packet in flight: a solid tail and a dotted path ahead.
-#[derive(Clone, PartialEq, Debug)]
+#[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
 pub struct Flight {
     /// Its number.
     pub id: u64,
@@ -181,8 +200,8 @@ pub struct Flight {
     pub glyph: Glyph,
     /// Where it is.
     pub at: Point,
-    /// `translate(x y)`, and `rotate(a)` for shapes that point somewhere.
-    pub transform: String,
+    /// Where its shape points, in degrees clockwise from the right.
+    pub turn: f64,
     /// The way behind it.
     pub behind: String,
     /// The way ahead of it.
@@ -200,7 +219,7 @@ pub struct Flight {
 }
 
 /// A packet that arrived: dotted, at its target, fading.
-#[derive(Clone, PartialEq, Debug)]
+#[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
 pub struct Ghost {
     /// Its number, and when its way ended, in microseconds: a packet may be lost more than once.
     pub key: (u64, u64),
@@ -209,13 +228,14 @@ pub struct Ghost {
     /// Where it arrived, or died.
     pub at: Point,
     /// As of a packet in flight.
-    pub transform: String,
+    pub turn: f64,
     /// The way it came.
     pub trail: String,
     /// It died there: a red cross on it.
     pub held: bool,
     /// The class of its trail: `trail`, `trail loud`, `trail loud error`.
-    pub trail_class: &'static str,
+    #[serde(with = "token")]
+    pub trail_class: Token,
     /// What it is, from whom and to whom.
     pub title: String,
 }
@@ -260,24 +280,19 @@ pub(super) fn way(sight: &Sight, ground: Ground<'_>) -> Way {
     ground.way(sight.from.0, sight.to.0).trimmed(sight.from.1 + clear, sight.to.1 + clear)
 }
 
-fn transform(glyph: Glyph, way: &Way, share: f64) -> String {
-    let at = way.at(share).translate();
-    match glyph.points() {
-        true => format!("{at} rotate({:.0})", way.turn(share)),
-        false => at,
-    }
+fn turn(glyph: Glyph, way: &Way, share: f64) -> f64 {
+    if glyph.points() { way.turn(share) } else { 0.0 }
 }
 
 fn flight(sight: &Sight, ground: Ground<'_>) -> Flight {
     let way = way(sight, ground);
     let at = way.at(sight.done);
-    let transform = transform(sight.glyph, &way, sight.done);
     let (behind, ahead) = way.split(sight.done);
     Flight {
         id: sight.id,
         glyph: sight.glyph,
         at,
-        transform,
+        turn: turn(sight.glyph, &way, sight.done),
         behind,
         ahead,
         tip: None,
@@ -296,7 +311,7 @@ fn arrow(sight: &Sight, ground: Ground<'_>) -> Flight {
         id: sight.id,
         glyph: sight.glyph,
         at,
-        transform: transform(sight.glyph, &way, 0.5),
+        turn: turn(sight.glyph, &way, 0.5),
         behind: way.path(),
         ahead: String::new(),
         tip: Some(tip),
@@ -316,7 +331,7 @@ fn ghost(sight: &Sight, ground: Ground<'_>) -> Ghost {
         key: (sight.id, sight.ended),
         glyph: sight.glyph,
         at,
-        transform: transform(sight.glyph, &way, share),
+        turn: turn(sight.glyph, &way, share),
         trail: if sight.held { way.split(share).0 } else { way.path() },
         held: sight.held,
         trail_class: match (sight.glyph.loud(), sight.bad) {

@@ -2,9 +2,10 @@
 
 use crate::say::{Lang, word};
 use crate::story::{Fault, Kind, Story};
+use serde::{Deserialize, Serialize};
 
 /// A part; its symbol is that of the state or packet it stands for.
-#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug, Serialize, Deserialize)]
 pub enum Part {
     /// Nobody answers: filled red circle with a cross.
     Silence,

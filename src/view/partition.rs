@@ -15,9 +15,10 @@ use crate::session::run::Run;
 use crate::session::{Msg, Session};
 use crate::shapes::spec::ContainerIx;
 use crate::sim::{Action, What};
+use serde::{Deserialize, Serialize};
 
 /// The note.
-#[derive(Clone, PartialEq, Debug)]
+#[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
 pub struct PartitionNote {
     /// Whether a line is being drawn: then nothing else is said.
     pub drawing: bool,
@@ -46,7 +47,7 @@ pub struct PartitionNote {
 }
 
 /// One of several.
-#[derive(Clone, PartialEq, Debug)]
+#[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
 pub struct Choice {
     /// Its words.
     pub label: String,

@@ -3,10 +3,11 @@
 use crate::paste::{Note, Summary};
 use crate::say::word;
 use crate::session::Session;
+use serde::{Deserialize, Serialize};
 use std::rc::Rc;
 
 /// The dialog.
-#[derive(Clone, PartialEq, Debug)]
+#[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
 pub struct Paste {
     /// The text that it began with; what is typed is the field's own.
     pub given: Rc<str>,

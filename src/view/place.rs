@@ -7,9 +7,10 @@
 use super::curve::Point;
 use super::home::{self, Home};
 use crate::session::forecast::Part;
+use serde::{Deserialize, Serialize};
 
 /// The ring's measures.
-#[derive(Clone, Copy, PartialEq, Debug, Default)]
+#[derive(Clone, Copy, PartialEq, Debug, Default, Serialize, Deserialize)]
 pub struct Ring {
     /// Its middle.
     pub center: Point,

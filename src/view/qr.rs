@@ -1,13 +1,14 @@
 //! An address as a QR code: what hangs on the wall is opened by phone.
 
 use qrcodegen::{QrCode, QrCodeEcc};
+use serde::{Deserialize, Serialize};
 use std::fmt::Write;
 
 /// Longer addresses make squares that no phone reads from the last row.
 const LONGEST: usize = 900;
 
 /// A code: its side, with the white around it, and its squares as a path.
-#[derive(Clone, PartialEq, Eq, Debug)]
+#[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
 pub struct Code {
     /// How many squares it is wide.
     pub side: i32,

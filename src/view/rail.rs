@@ -4,9 +4,11 @@ use crate::compose::{Remark, Severity};
 use crate::say::{Arg, Lang, text, word};
 use crate::session::Session;
 use crate::session::arrival::missing;
+use crate::words::token::{self, Token};
+use serde::{Deserialize, Serialize};
 
 /// The rail.
-#[derive(Clone, PartialEq, Debug)]
+#[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
 pub struct Rail {
     /// The files.
     pub files: Vec<FileTab>,
@@ -33,7 +35,7 @@ pub struct Rail {
 }
 
 /// A change that can be made in more files.
-#[derive(Clone, PartialEq, Eq, Debug)]
+#[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
 pub struct SpreadView {
     /// `Same change in all 6 files`
     pub label: String,
@@ -42,30 +44,34 @@ pub struct SpreadView {
 }
 
 /// A file.
-#[derive(Clone, PartialEq, Debug)]
+#[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
 pub struct FileTab {
     /// Its path.
     pub path: String,
     /// Whether it is open.
     pub open: bool,
     /// How many remarks it has, and how grave the gravest is.
-    pub remarks: Option<(usize, &'static str)>,
+    #[serde(with = "token")]
+    pub remarks: Option<(usize, Token)>,
 }
 
 /// A line of the open file.
-#[derive(Clone, PartialEq, Debug, Default)]
+#[derive(Clone, PartialEq, Debug, Default, Serialize, Deserialize)]
 pub struct SourceLine {
     /// Its pieces and their classes: `key`, `cm`, or none.
-    pub pieces: Vec<(&'static str, String)>,
+    #[serde(with = "token")]
+    pub pieces: Vec<(Token, String)>,
     /// `error`, `warning`, `hint`, or nothing.
-    pub remark: &'static str,
+    #[serde(with = "token")]
+    pub remark: Token,
 }
 
 /// A remark.
-#[derive(Clone, PartialEq, Debug)]
+#[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
 pub struct RemarkView {
     /// `error`, `warning`, `hint`.
-    pub severity: &'static str,
+    #[serde(with = "token")]
+    pub severity: Token,
     /// What is wrong.
     pub says: String,
     /// What it means, and how to mend it.

@@ -9,9 +9,11 @@ use super::stage::Scene;
 use crate::say::{Arg, text};
 use crate::sim::service::{Answer, Silence};
 use crate::words::order::Arrange;
+use crate::words::token::{self, Token};
+use serde::{Deserialize, Serialize};
 
 /// A replication link: a double rail.
-#[derive(Clone, PartialEq, Debug)]
+#[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
 pub struct Rail {
     /// The two lines.
     pub paths: [String; 2],
@@ -26,10 +28,11 @@ pub struct Rail {
 }
 
 /// From a master outside the ring to its slots.
-#[derive(Clone, PartialEq, Debug)]
+#[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
 pub struct Stem {
     /// `sh-a`, ...
-    pub hue: &'static str,
+    #[serde(with = "token")]
+    pub hue: Token,
     /// Its path.
     pub path: String,
     /// Its ends.

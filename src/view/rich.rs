@@ -10,13 +10,15 @@
 
 use super::terms;
 use crate::say::{self, Arg, Lang};
+use crate::words::token::{self, Token};
+use serde::{Deserialize, Serialize};
 
 /// A sentence in pieces.
-#[derive(Clone, PartialEq, Eq, Debug, Default)]
+#[derive(Clone, PartialEq, Eq, Debug, Default, Serialize, Deserialize)]
 pub struct Rich(pub Vec<Piece>);
 
 /// A piece of a sentence.
-#[derive(Clone, PartialEq, Eq, Debug)]
+#[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
 pub enum Piece {
     /// Plain words.
     Text(String),
@@ -25,7 +27,8 @@ pub enum Piece {
     /// A word that explains itself.
     Term {
         /// What explains it.
-        id: &'static str,
+        #[serde(with = "token")]
+        id: Token,
         /// The word as the sentence has it.
         text: String,
     },

@@ -12,9 +12,11 @@ use crate::session::forecast::Part;
 use crate::shapes::spec::ContainerIx;
 use crate::sim::service::{Answer, Silence};
 use crate::words::order::Arrange;
+use crate::words::token::{self, Token};
+use serde::{Deserialize, Serialize};
 
 /// A run of slots.
-#[derive(Clone, PartialEq, Debug)]
+#[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
 pub struct Arc {
     /// The first of its slots,
     pub first: u16,
@@ -23,7 +25,8 @@ pub struct Arc {
     /// Who has them.
     pub owner: Option<ContainerIx>,
     /// `sh-a`, ...
-    pub hue: &'static str,
+    #[serde(with = "token")]
+    pub hue: Token,
     /// What a client gets there.
     pub service: Service,
     /// Its path.
@@ -37,7 +40,7 @@ pub struct Arc {
 }
 
 /// What a client gets for a run of slots.
-#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize, Deserialize)]
 pub enum Service {
     /// Its answer.
     Served,
@@ -50,7 +53,7 @@ pub enum Service {
 }
 
 /// Text along a curve.
-#[derive(Clone, PartialEq, Debug)]
+#[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
 pub struct Curved {
     /// For the reference.
     pub id: String,
@@ -59,13 +62,14 @@ pub struct Curved {
     /// The text.
     pub text: String,
     /// Its class.
-    pub class: &'static str,
+    #[serde(with = "token")]
+    pub class: Token,
     /// What it takes, piece by piece.
     pub areas: Vec<Area>,
 }
 
 /// A key on the ring.
-#[derive(Clone, PartialEq, Debug)]
+#[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
 pub struct KeyTick {
     /// The key.
     pub name: String,
@@ -173,10 +177,11 @@ fn says(scene: &Scene<'_>, run: &Run, service: Service) -> String {
 }
 
 /// Slots on their way to another master.
-#[derive(Clone, PartialEq, Debug)]
+#[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
 pub struct OnTheWay {
     /// The hue of whoever gets them.
-    pub hue: &'static str,
+    #[serde(with = "token")]
+    pub hue: Token,
     /// Their path, at the outer edge of the band.
     pub path: String,
     /// What is said of them.

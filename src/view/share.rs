@@ -11,9 +11,10 @@ use crate::session::share::Guest;
 use crate::session::shelf::Ask;
 use crate::session::{Msg, Session};
 use crate::timeline::link::LONGEST_LINK;
+use serde::{Deserialize, Serialize};
 
 /// The dialog in which a moment is shared.
-#[derive(Clone, PartialEq, Debug)]
+#[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
 pub struct Share {
     /// The whole address; None if it is too long, or if nothing runs.
     pub link: Option<String>,
@@ -28,7 +29,7 @@ pub struct Share {
 }
 
 /// What is shown while a recording is opened, or if it cannot be.
-#[derive(Clone, PartialEq, Debug)]
+#[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
 pub struct OpeningView {
     /// Its title.
     pub title: String,
@@ -43,7 +44,7 @@ pub struct OpeningView {
 }
 
 /// What the rail says of a run that came from elsewhere.
-#[derive(Clone, PartialEq, Debug)]
+#[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
 pub struct GuestCard {
     /// Its title.
     pub title: String,

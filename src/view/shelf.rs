@@ -6,9 +6,11 @@ use crate::say::{Lang, text, word};
 use crate::session::Session;
 use crate::session::shelf::{Lab, LabId, Spot, Told};
 use crate::words::Time;
+use crate::words::token::{self, Token};
+use serde::{Deserialize, Serialize};
 
 /// The lab button and its list.
-#[derive(Clone, PartialEq, Debug, Default)]
+#[derive(Clone, PartialEq, Debug, Default, Serialize, Deserialize)]
 pub struct Shelf {
     /// The name of the open lab.
     pub name: String,
@@ -17,7 +19,7 @@ pub struct Shelf {
 }
 
 /// All labs.
-#[derive(Clone, PartialEq, Debug)]
+#[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
 pub struct List {
     /// Ready labs.
     pub ready: Vec<Ready>,
@@ -28,10 +30,11 @@ pub struct List {
 }
 
 /// A ready lab.
-#[derive(Clone, PartialEq, Debug)]
+#[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
 pub struct Ready {
     /// Its name in the code.
-    pub name: &'static str,
+    #[serde(with = "token")]
+    pub name: Token,
     /// Its title.
     pub title: String,
     /// What one learns there, in a line.
@@ -39,7 +42,7 @@ pub struct Ready {
 }
 
 /// A lab of the learner's.
-#[derive(Clone, PartialEq, Debug)]
+#[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
 pub struct Mine {
     /// Its number.
     pub id: LabId,

@@ -11,9 +11,10 @@ use crate::session::run::Run;
 use crate::shapes::message::Flags;
 use crate::shapes::spec::ContainerIx;
 use crate::sim::service::{Answer, Silence};
+use serde::{Deserialize, Serialize};
 
 /// What a client is answered.
-#[derive(Clone, PartialEq, Eq, Debug)]
+#[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
 pub struct ClientGets {
     /// Which client.
     pub title: String,

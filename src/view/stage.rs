@@ -23,6 +23,7 @@ use crate::session::partition::Draft;
 use crate::shapes::message::Flags;
 use crate::shapes::spec::ContainerIx;
 use crate::sim::service::Service;
+use serde::{Deserialize, Serialize};
 
 /// What the stage is drawn from.
 #[derive(Clone, Copy, Debug)]
@@ -132,7 +133,7 @@ impl Scene<'_> {
 pub type Seated = (ContainerIx, Point, f64);
 
 /// The drawing.
-#[derive(Clone, PartialEq, Debug, Default)]
+#[derive(Clone, PartialEq, Debug, Default, Serialize, Deserialize)]
 pub struct Stage {
     /// Pixels.
     pub width: f64,
@@ -169,6 +170,7 @@ pub struct Stage {
     /// Where each server stands, and its disc's radius.
     pub seats: Vec<Seated>,
     /// What is taken: words that come later avoid it.
+    #[serde(skip)]
     pub desk: Desk,
     /// What can be done to the lab as a whole.
     pub tools: Vec<Tool>,

@@ -9,9 +9,10 @@ use crate::session::steps::Progress;
 use crate::session::{Msg, Session};
 use crate::shapes::spec::ContainerIx;
 use crate::sim::Action;
+use serde::{Deserialize, Serialize};
 
 /// The steps.
-#[derive(Clone, PartialEq, Debug)]
+#[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
 pub struct StepsView {
     /// What is on the screen, or what has just come of a step.
     pub says: Rich,
@@ -28,7 +29,7 @@ pub struct StepsView {
 }
 
 /// A step.
-#[derive(Clone, PartialEq, Debug)]
+#[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
 pub struct Step {
     /// Where it stands.
     pub stands: Stands,
@@ -41,7 +42,7 @@ pub struct Step {
 }
 
 /// Where a step stands.
-#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize, Deserialize)]
 pub enum Stands {
     /** It has happened. */
     Done,
@@ -52,7 +53,7 @@ pub enum Stands {
 }
 
 /// A button that does a step.
-#[derive(Clone, PartialEq, Debug)]
+#[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
 pub struct StepButton {
     /// `Run`, `Kill 7001`.
     pub label: String,

@@ -12,9 +12,10 @@ use crate::session::run::Run;
 use crate::story::tell::{Piece, Teller};
 use crate::story::{Fault, Measure, Number, Outcome, Story};
 use crate::words::{Slot, Time};
+use serde::{Deserialize, Serialize};
 
 /// The card.
-#[derive(Clone, PartialEq, Debug)]
+#[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
 pub struct StoryCard {
     /// Which story of the run.
     pub story: usize,
@@ -41,7 +42,7 @@ pub struct StoryCard {
 }
 
 /// Another failure.
-#[derive(Clone, PartialEq, Eq, Debug)]
+#[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
 pub struct Besides {
     /// Which story of the run.
     pub story: usize,
@@ -50,7 +51,7 @@ pub struct Besides {
 }
 
 /// A number of the card.
-#[derive(Clone, PartialEq, Eq, Debug)]
+#[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
 pub struct Row {
     /// `Noticed by 7002`
     pub label: String,

@@ -8,6 +8,7 @@ use super::labels::{Label, Line, Words, around};
 use super::packets::{Glyph, Sight, way};
 use super::width::Face;
 use crate::sim::Place;
+use serde::{Deserialize, Serialize};
 
 /// What a packet is called and what it says.
 pub trait Speech {
@@ -20,7 +21,7 @@ pub trait Speech {
 }
 
 /// What somebody says.
-#[derive(Clone, PartialEq, Debug)]
+#[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
 pub struct Said {
     /// Who says what: the same for as long as it is said.
     pub key: (Place, Glyph),

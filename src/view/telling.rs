@@ -10,9 +10,10 @@ use crate::shapes::spec::ContainerIx;
 use crate::sim::{Action, ContainerState};
 use crate::story::tell::Teller;
 use crate::story::{Chapter, Election, Kind, Outcome, Story};
+use serde::{Deserialize, Serialize};
 
 /// A chapter in words.
-#[derive(Clone, PartialEq, Debug)]
+#[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
 pub struct Telling {
     /// `Chapter 4 of 6`
     pub place: String,
@@ -29,7 +30,7 @@ pub struct Telling {
 }
 
 /// What brings a master back.
-#[derive(Clone, PartialEq, Debug)]
+#[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
 pub struct Help {
     /// `Start 7001 again`
     pub label: String,
@@ -53,7 +54,7 @@ pub(super) fn help(session: &Session, run: &Run, story: &Story) -> Option<Help> 
 }
 
 /// A master, and what it says to the candidate.
-#[derive(Clone, PartialEq, Eq, Debug)]
+#[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
 pub struct Voter {
     /// Its name.
     pub name: String,
@@ -64,7 +65,7 @@ pub struct Voter {
 }
 
 /// What a master says to a candidate.
-#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize, Deserialize)]
 pub enum Vote {
     /// The question is on its way.
     Asked,

@@ -11,9 +11,10 @@ use crate::say::word;
 use crate::session::Session;
 use crate::session::run::Run;
 use crate::words::Time;
+use serde::{Deserialize, Serialize};
 
 /// The track.
-#[derive(Clone, PartialEq, Debug, Default)]
+#[derive(Clone, PartialEq, Debug, Default, Serialize, Deserialize)]
 pub struct TimelineView {
     /// Pixels.
     pub width: f64,

@@ -12,9 +12,10 @@ use super::width::{Face, width};
 use crate::say::word;
 use crate::session::Msg;
 use crate::session::partition::Step;
+use serde::{Deserialize, Serialize};
 
 /// A button.
-#[derive(Clone, PartialEq, Debug)]
+#[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
 pub struct Tool {
     /// Its sign.
     pub sign: Sign,
@@ -33,7 +34,7 @@ pub struct Tool {
 }
 
 /// What a button is for.
-#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize, Deserialize)]
 pub enum Sign {
     /// A fresh node.
     Add,

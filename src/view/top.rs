@@ -4,12 +4,15 @@ use super::state::{self, State};
 use crate::say::word;
 use crate::session::Session;
 use crate::session::page::ConsoleTab;
+use crate::words::token::{self, Token};
+use serde::{Deserialize, Serialize};
 
 /// The top bar.
-#[derive(Clone, PartialEq, Debug)]
+#[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
 pub struct Top {
     /// `pill`, `pill idle`, `pill down`, `pill warn`.
-    pub tone: &'static str,
+    #[serde(with = "token")]
+    pub tone: Token,
     /// `Cluster ok`
     pub state: String,
     /// `5461 slots`

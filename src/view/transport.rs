@@ -6,9 +6,10 @@ use crate::session::Session;
 use crate::session::run::Run;
 use crate::session::speed::{LADDER, Tempo};
 use crate::words::Millis;
+use serde::{Deserialize, Serialize};
 
 /// The buttons and the speed.
-#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize, Deserialize)]
 pub struct Transport {
     /// Whether time runs.
     pub playing: bool,

@@ -8,9 +8,11 @@ use crate::session::undo::{Deed, Said};
 use crate::session::weight::{Weight, weight};
 use crate::session::{Msg, Session};
 use crate::sim::{Action, Entry, What};
+use crate::words::token::{self, Token};
+use serde::{Deserialize, Serialize};
 
 /// Undo and redo.
-#[derive(Clone, PartialEq, Debug, Default)]
+#[derive(Clone, PartialEq, Debug, Default, Serialize, Deserialize)]
 pub struct Undo {
     /// What undo would take back: `You killed 7001.`; None if there is nothing.
     pub undo: Option<String>,
@@ -21,14 +23,15 @@ pub struct Undo {
 }
 
 /// A sentence with a button.
-#[derive(Clone, PartialEq, Debug)]
+#[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
 pub struct Toast {
     /// `You killed 7001.`
     pub says: String,
     /// `Undo`; empty if there is no button.
     pub button: String,
     /// `Ctrl Z`
-    pub keys: &'static str,
+    #[serde(with = "token")]
+    pub keys: Token,
     /// What the button does.
     pub msg: Msg,
 }

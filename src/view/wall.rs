@@ -15,6 +15,8 @@ use crate::session::cut::Cut;
 use crate::session::run::Run;
 use crate::shapes::spec::ContainerIx;
 use crate::sim::{Place, Rule, Verdict};
+use crate::words::token::{self, Token};
+use serde::{Deserialize, Serialize};
 
 /// Who cannot reach whom.
 #[derive(Clone, PartialEq, Debug, Default)]
@@ -47,14 +49,15 @@ impl Harm {
 }
 
 /// A drawn rule.
-#[derive(Clone, PartialEq, Debug)]
+#[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
 pub struct Wall {
     /// The line.
     pub path: String,
     /// The same, point by point; none between two nodes, whom nothing parts from the others.
     pub lines: Vec<Vec<Point>>,
     /// `wall stops`, `wall slows`
-    pub class: &'static str,
+    #[serde(with = "token")]
+    pub class: Token,
     /// Crosses between two nodes, and arrows that are stopped.
     pub crosses: Vec<Point>,
     /// Arrows: across the wall where a way is open, up to it where none is.
@@ -70,7 +73,7 @@ pub struct Wall {
 }
 
 /// A way at a wall.
-#[derive(Clone, PartialEq, Debug)]
+#[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
 pub struct Arrow {
     /// Its line.
     pub path: String,

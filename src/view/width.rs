@@ -3,8 +3,10 @@
 //! The browser knows exactly, but only once it has drawn; places are chosen before. So this is a little
 //! too wide for every font of the style sheet's list (tests/browser/stage.mjs compares).
 
+use serde::{Deserialize, Serialize};
+
 /// A kind of letters on the stage, as the style sheet has them.
-#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize, Deserialize)]
 pub enum Face {
     /// 12 px.
     Small,

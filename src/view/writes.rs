@@ -8,9 +8,10 @@ use crate::session::Session;
 use crate::session::index::until;
 use crate::session::run::Run;
 use crate::sim::{Came, What, Write};
+use serde::{Deserialize, Serialize};
 
 /// What came of a write; a later one is worse.
-#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug, Serialize, Deserialize)]
 pub enum Fate {
     /// Acknowledged, perhaps after a redirection.
     Fine,
@@ -50,7 +51,7 @@ impl Fate {
 }
 
 /// The lane.
-#[derive(Clone, PartialEq, Debug, Default)]
+#[derive(Clone, PartialEq, Debug, Default, Serialize, Deserialize)]
 pub struct Writes {
     /// Where a write stands, in pixels, and what came of it.
     pub ticks: Vec<(f64, Fate)>,

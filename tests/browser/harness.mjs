@@ -7,6 +7,7 @@
 import { existsSync, mkdirSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { chromium } from 'playwright-core';
+import { bePatient } from './patient.mjs';
 
 export const desktop = { width: 1440, height: 900 };
 export const phone = { width: 390, height: 844 };
@@ -30,7 +31,7 @@ const tests = [];
 
 /**
  * Declares a test: a sentence, and `async ({ open }) => {}`. `open(options)` gives a new page in a context of
- * its own: `path` after the address, `init` to run in the page first, `prepare(context)`, `waitUntil`, and
+ * its own: `path` after the address, `init` to run in the page first, `prepare(context)`, `waitUntil`, whether it `installs`, and
  * what Playwright's newContext takes.
  */
 export function test(sentence, run) {
@@ -80,16 +81,19 @@ export async function runAll(words = []) {
 async function runOne(browser, sentence, run) {
   const contexts = [];
   const complaints = [];
-  const open = async ({ init, prepare, path = '', waitUntil = 'load', ...options } = {}) => {
+  const open = async ({ init, prepare, path = '', waitUntil = 'load', installs = false, ...options } = {}) => {
     const context = await browser.newContext({ viewport: desktop, locale: 'en-US', ...options });
     contexts.push(context);
     context.setDefaultTimeout(patience);
+    if (!installs) await context.addInitScript(() => delete Navigator.prototype.serviceWorker);
+    if (process.env.SLOTLAB_WORKER === 'no') await context.addInitScript(() => delete globalThis.Worker);
     if (init) {
       await context.addInitScript(init);
     }
     await prepare?.(context);
     const page = await context.newPage();
     listen(page, complaints);
+    bePatient(page);
     await page.goto(new URL(path, address).href, { waitUntil });
     return page;
   };

@@ -13,24 +13,6 @@ for (const [name, viewport] of Object.entries({ desktop, phone })) {
   });
 }
 
-test('whoever waits for the program sees a name, a sentence, a ring and how far it is', async ({ open }) => {
-  let arrive;
-  const arrived = new Promise((resolve) => { arrive = resolve; });
-  const slow = (context) => context.route('**/*.wasm', async (route) => {
-    await arrived;
-    await route.continue();
-  });
-  const page = await open({ viewport: phone, prepare: slow, waitUntil: 'commit' });
-  await page.getByRole('heading', { name: 'Slotlab', exact: true }).waitFor();
-  await page.getByText('three masters share all keys').waitFor();
-  for (const part of ['svg', 'progress']) {
-    check(await page.locator(`.wait ${part}`).isVisible(), `no ${part}`);
-  }
-  await screenshot(page, 'smoke-waiting-390x844');
-  arrive();
-  await ready(page);
-});
-
 test('a panic shows a report and a way back', async ({ open }) => {
   const page = await open();
   await ready(page);

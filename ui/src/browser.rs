@@ -12,6 +12,7 @@ use slotlab::session::console::HEIGHT;
 use slotlab::session::page::{Page, Theme};
 use slotlab::session::wish::{Kept, Wish};
 use slotlab::view::curve::Point;
+use slotlab::view::outline::Outline;
 use slotlab::words::order::Gather;
 use std::collections::BTreeMap;
 use wasm_bindgen::JsCast;
@@ -63,46 +64,26 @@ fn all(storage: Option<Storage>) -> BTreeMap<String, String> {
     ours.gather()
 }
 
-/// Does what the session wants; a message if it could not be done. The focus is the page's business, for
-/// what shall have it may not be there yet.
-pub(super) fn carry_out(wish: Wish, page: &Page) -> Option<Msg> {
+/// Keeps or forgets something; a message if it could not be done.
+pub(super) fn store(wish: Wish) -> Option<Msg> {
     let done = match &wish {
         Wish::Keep { key, value } => keep(always(), key, Some(value)),
         Wish::Forget(key) => keep(always(), key, None),
         Wish::Note { key, value } => keep(noted(), key, value.as_deref()),
-        Wish::Save { name, text } => {
-            carry::save(name, text);
-            true
-        }
-        Wish::Copy(text) => {
-            carry::copy_text(text);
-            true
-        }
-        Wish::Focus(_) | Wish::See(_) | Wish::Read(_) | Wish::Nodes => {
-            go_to(&wish);
-            true
-        }
-        // They take a while, or more than the browser: the page sees to them.
-        Wish::Lessons(_) | Wish::Pack { .. } | Wish::Transcript => true,
-        Wish::Top => {
-            to_top();
-            true
-        }
-        Wish::Address(visit, lab) => {
-            carry::visit(visit, *lab);
-            true
-        }
-        Wish::Window(address) => {
-            // A browser that opens no window says so itself.
-            _ = window().map(|window| window.open_with_url_and_target(address, "_blank"));
-            true
-        }
-        Wish::Dress => {
-            dress(page);
-            true
-        }
+        _ => true,
     };
     (!done).then(|| Msg::NotKept { wish, full: always().is_some() })
+}
+
+/// A browser that opens no window says so itself.
+pub(super) fn open_window(address: &str) {
+    _ = window().map(|window| window.open_with_url_and_target(address, "_blank"));
+}
+
+/// Whether what is being handled is that a field has another text.
+pub(super) fn is_input() -> bool {
+    let event = window().and_then(|window| window.event().dyn_into::<web_sys::Event>().ok());
+    event.is_some_and(|event| event.type_() == "input")
 }
 
 /// The text beside the stage and the node's panel begin at their beginning.
@@ -170,7 +151,7 @@ fn prefers(what: &str) -> bool {
 }
 
 /// Tells the document its language, theme and title.
-pub(super) fn dress(page: &Page) {
+pub(super) fn dress(page: &Outline) {
     if let Some(document) = document() {
         document.set_title(&word(page.lang, "page-title"));
     }

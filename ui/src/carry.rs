@@ -93,14 +93,14 @@ pub(super) fn copy_text(text: &str) {
 }
 
 /// Copies a text; where that is not possible, the learner gets it as a file.
-pub(super) fn hand_over(name: &'static str, text: String) {
+pub(super) fn hand_over(name: String, text: String) {
     match write_to_clipboard(&text) {
         Some(writing) => after(writing, move |written| {
             if written.is_err() {
-                save(name, &text);
+                save(&name, &text);
             }
         }),
-        None => save(name, &text),
+        None => save(&name, &text),
     }
 }
 
@@ -329,12 +329,4 @@ impl Taken {
             false => Msg::Files(Change::Take(self.files)),
         });
     }
-}
-
-/// How much memory the page's wasm has, in bytes; 0 where that cannot be told.
-pub(super) fn memory() -> u64 {
-    let memory = wasm_bindgen::memory();
-    let buffer = Reflect::get(&memory, &"buffer".into());
-    let length = buffer.and_then(|buffer| Reflect::get(&buffer, &"byteLength".into()));
-    length.ok().and_then(|length| length.as_f64()).unwrap_or_default() as u64
 }

@@ -11,6 +11,32 @@ const CROSS: &str = "M-4-4 4 4M4-4-4 4";
 const TRIANGLE: &str = "M0-11 11 8-11 8Z";
 const ARROW_UP: &str = "M0 5V-3M-3 0 0-3.6 3 0";
 const ARROWHEAD: &str = "M-5-6 7 0-5 6Z";
+const DOT: &str = "M3.2 0a3.2 3.2 0 1 0-6.4 0 3.2 3.2 0 1 0 6.4 0Z";
+const RING: &str = "M6 0A6 6 0 1 0-6 0 6 6 0 1 0 6 0Z";
+const SQUARE: &str = "M-6-10H6q4 0 4 4V6q0 4-4 4H-6q-4 0-4-4V-6q0-4 4-4Z";
+const BAR: &str = "M-2.4-1.6h4.8a1.6 1.6 0 0 1 0 3.2h-4.8a1.6 1.6 0 0 1 0-3.2Z";
+
+/// What lies on a packet that was lost: its class and path.
+pub(super) const LOST: (&str, &str) = ("cross", "M-5-5 5 5M5-5-5 5");
+
+/// The classes and paths of a packet's shape, from below to above.
+pub(super) const fn shape(glyph: Glyph) -> &'static [(&'static str, &'static str)] {
+    match glyph {
+        Glyph::Ping => &[("pk quiet", DOT)],
+        Glyph::Pong => &[("pk quiet full", DOT)],
+        Glyph::Meet => &[("pk quiet", RING), ("pk-in quiet", "M-3 0H3M0-3V3")],
+        Glyph::Fail => &[("pk fail", OCTAGON), ("pk-in inv", CROSS)],
+        Glyph::AuthRequest => &[("pk", DIAMOND), ("pk-in", QUESTION)],
+        Glyph::AuthAck => &[("pk full", SQUARE), ("pk-in inv", TICK)],
+        Glyph::Update => &[("pk", TRIANGLE), ("pk-in", ARROW_UP)],
+        Glyph::MfStart => &[("pk", SQUARE), ("pk-in", "M-3-4V4M3-4V4")],
+        Glyph::Publish => &[("pk", "M-4-4h8v8h-8Z")],
+        Glyph::Stream => &[("pk quiet full", BAR)],
+        Glyph::Request => &[("pk full", ARROWHEAD)],
+        Glyph::Reply => &[("pk", ARROWHEAD)],
+        Glyph::Knock => &[("pk quiet", "M-2.5 3.5 2.5-3.5")],
+    }
+}
 
 /// Properties of [`GlyphView`].
 #[derive(Properties, PartialEq)]
@@ -22,39 +48,5 @@ pub struct GlyphViewProps {
 /// A packet's shape.
 #[component]
 pub fn GlyphView(GlyphViewProps { glyph }: &GlyphViewProps) -> Html {
-    match glyph {
-        Glyph::Ping => html! { <circle class="pk quiet" r="3.2" /> },
-        Glyph::Pong => html! { <circle class="pk quiet full" r="3.2" /> },
-        Glyph::Meet => html! {
-            <><circle class="pk quiet" r="6" /><path class="pk-in quiet" d="M-3 0H3M0-3V3" /></>
-        },
-        Glyph::Fail => html! {
-            <><path class="pk fail" d={OCTAGON} /><path class="pk-in inv" d={CROSS} /></>
-        },
-        Glyph::AuthRequest => html! {
-            <><path class="pk" d={DIAMOND} /><path class="pk-in" d={QUESTION} /></>
-        },
-        Glyph::AuthAck => html! {
-            <>
-                <rect class="pk full" x="-10" y="-10" width="20" height="20" rx="4" />
-                <path class="pk-in inv" d={TICK} />
-            </>
-        },
-        Glyph::Update => html! {
-            <><path class="pk" d={TRIANGLE} /><path class="pk-in" d={ARROW_UP} /></>
-        },
-        Glyph::MfStart => html! {
-            <>
-                <rect class="pk" x="-9" y="-9" width="18" height="18" rx="4" />
-                <path class="pk-in" d="M-3-4V4M3-4V4" />
-            </>
-        },
-        Glyph::Publish => html! { <rect class="pk" x="-4" y="-4" width="8" height="8" rx="1" /> },
-        Glyph::Stream => {
-            html! { <rect class="pk quiet full" x="-4" y="-1.6" width="8" height="3.2" rx="1.6" /> }
-        }
-        Glyph::Request => html! { <path class="pk full" d={ARROWHEAD} /> },
-        Glyph::Reply => html! { <path class="pk" d={ARROWHEAD} /> },
-        Glyph::Knock => html! { <path class="pk quiet" d="M-2.5 3.5 2.5-3.5" /> },
-    }
+    shape(*glyph).iter().map(|&(class, d)| html! { <path {class} {d} /> }).collect()
 }

@@ -1,14 +1,11 @@
 //! Keys that work everywhere on the page.
 //!
-//! Single letters work only while no text field has the focus. A key and a session in, a message out.
+//! Single letters work only while no text field has the focus. Absent: what a key does now (`view::keymap`).
 
-use slotlab::session::handful;
-use slotlab::session::page::{Dialog, Panel};
-use slotlab::session::partition::Step;
-use slotlab::session::shelf::Ask;
-use slotlab::session::{Msg, Session};
-use slotlab::view::class::present;
-use slotlab::view::lanes;
+use crate::browser;
+use slotlab::seam::Down;
+use slotlab::session::Msg;
+use slotlab::view::keymap::Keymap;
 use web_sys::KeyboardEvent;
 
 /// What the help shows: keys, and what they do.
@@ -38,66 +35,29 @@ pub const TABLE: &[(&[&str], &str)] = &[
     (&["Ctrl Z", "Ctrl Y"], "key-undo"),
 ];
 
-/// What a key does; None if nothing.
-pub fn message(session: &Session, key: &str) -> Option<Msg> {
-    if session.opening.is_some() {
-        return (key == "Escape").then_some(Msg::CloseOpening);
+/// What a key tells the engine; a text field keeps its own, and a button its Space and Enter.
+pub(super) fn pressed(event: &KeyboardEvent, keymap: &Keymap) -> Option<Down> {
+    if event.default_prevented() || event.alt_key() {
+        return None;
     }
-    if let Some(asked) = session.page.asked
-        && key == "Escape"
-    {
-        return Some(Msg::CloseTerm(asked.place));
+    if event.ctrl_key() || event.meta_key() {
+        // A text field with text in it has an undo of its own.
+        return undo(event).filter(|_| !browser::is_writing()).map(Down::Msg);
     }
-    if session.shelf.listed {
-        return (key == "Escape").then_some(Msg::Shelf(Ask::List(false)));
+    let key = name(event);
+    // A presenter's remote control works wherever the focus is.
+    let typing = browser::is_typing() && !matches!(&*key, "Escape" | "PageDown" | "PageUp");
+    // A button answers to these itself; but whoever chose to draw a line ends it with Enter from there, too.
+    let presses = key == " " || (key == "Enter" && !browser::is_on(".line-tool"));
+    if typing || (browser::on_button() && presses) {
+        return None;
     }
-    if session.page.dialog.is_some() {
-        return (key == "Escape").then_some(Msg::Dialog(None));
+    if key == "`" {
+        return Some(Down::Msg(Msg::Prompt));
     }
-    Some(match key {
-        // Time stands still while a line is drawn: these two go on with the line.
-        " " if session.drawing.is_some() => Msg::Nodes,
-        "Enter" if session.drawing.is_some() => Msg::Partition(Step::Cut),
-        " " => Msg::TogglePlay,
-        "," => Msg::Back,
-        "." => Msg::Next,
-        "<" => Msg::Event(false),
-        ">" => Msg::Event(true),
-        "Home" => Msg::Start,
-        "End" => Msg::Now,
-        "b" | "B" => return next_lane(session),
-        "-" => Msg::Faster(false),
-        "=" | "+" => Msg::Faster(true),
-        "[" => Msg::Panel(Panel::Files),
-        "]" => Msg::Panel(Panel::Node),
-        "l" | "L" => Msg::Partition(Step::Key),
-        "h" | "H" => return session.cut().map(|_| Msg::Partition(Step::Heal)),
-        "?" => Msg::Dialog(Some(Dialog::Help)),
-        "Escape" if session.hand.is_some() => Msg::Slots(handful::Step::Leave),
-        "Escape" if session.drawing.is_some() => Msg::Partition(Step::Key),
-        "Escape" if session.notice.is_some() => Msg::Dismiss,
-        "Escape" => match session.page.covering() {
-            Some(panel) => Msg::Panel(panel),
-            None if session.unfolded.is_some() => Msg::Unfold(None),
-            // First whom it is about, then the panel.
-            None if session.selected.is_none() && session.page.open.has(Panel::Node) => {
-                Msg::Panel(Panel::Node)
-            }
-            None => Msg::Deselect,
-        },
-        _ => return None,
-    })
-}
-
-/// What a presenter's remote control does while a lesson is on the wall, wherever the focus is.
-pub fn turn(session: &Session, key: &str) -> Option<Msg> {
-    let forward = match key {
-        "PageDown" => true,
-        "PageUp" => false,
-        _ => return None,
-    };
-    let covered = session.page.dialog.is_some() || session.opening.is_some();
-    if covered { None } else { present::turn(session, forward) }
+    // Any other letter may be a key of the node that has the focus, and acts on no other.
+    let node = browser::node_in_focus().filter(|_| key.len() == 1);
+    keymap.get(&key).map(Down::Msg).or_else(|| Some(Down::NodeKey { node: node?, key }))
 }
 
 /// The key that is meant: where the keyboard writes Hangul, the key's place tells which letter.
@@ -115,9 +75,4 @@ pub fn undo(event: &KeyboardEvent) -> Option<Msg> {
         ("z", true) | ("y", false) => Some(Msg::Redo),
         _ => None,
     }
-}
-
-fn next_lane(session: &Session) -> Option<Msg> {
-    let run = session.run.as_ref()?;
-    lanes::label(session, run).next.map(Msg::Lane)
 }

@@ -2,7 +2,7 @@
 
 use crate::dialog::DialogFrame;
 use crate::focus::use_focus;
-use crate::input;
+use crate::{input, wire};
 use slotlab::say::{Lang, word};
 use slotlab::session::Msg;
 use slotlab::session::page::LedgerFilter;
@@ -25,7 +25,9 @@ pub struct LedgerProps {
 pub fn Ledger(LedgerProps { lang, filter, on_msg }: &LedgerProps) -> Html {
     let search = use_node_ref();
     use_focus(&search);
-    let shown = use_memo((*lang, filter.clone()), |(lang, filter)| ledger::draw(*lang, filter));
+    let shown = use_memo((*lang, filter.clone()), |(lang, filter)| {
+        ledger::draw(&wire::text("ledger"), *lang, filter)
+    });
     html! {
         <DialogFrame name="ledger" title={word(*lang, "ledger-title")} lang={*lang} {on_msg}>
             <p class="sec">{ word(*lang, "ledger-note") }</p>

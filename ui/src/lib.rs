@@ -2,7 +2,7 @@
 //!
 //! Absent: meaning. What a thing is called, whether a button works and why not, is decided in `view`.
 
-pub mod app;
+mod app;
 pub mod author;
 mod browser;
 mod carry;
@@ -16,10 +16,10 @@ pub mod dialog;
 pub mod disc;
 pub mod drill;
 pub mod editor;
+mod events;
 pub mod exercise;
 pub mod files;
 mod focus;
-mod frames;
 pub mod glyph;
 pub mod hand;
 pub mod help;
@@ -56,6 +56,7 @@ pub mod present;
 pub mod prompt;
 pub mod rail;
 pub mod runs;
+pub mod screen;
 pub mod share;
 pub mod shared;
 pub mod shelf;
@@ -77,20 +78,19 @@ pub mod toast;
 pub mod tools;
 pub mod top;
 pub mod track;
+mod traffic;
 pub mod transport;
 pub mod ways;
+mod wire;
 pub mod writes;
 
-pub use app::{App, AppProps};
-
-/// Shows the page in `<div id="app">` and keeps it alive. The panel of `www/boot.js` lies beside it.
+/// Shows the page in `<div id="app">` and keeps it alive. The panel of `www/broken.js` lies beside it.
 pub fn mount() {
     panic::report_to_the_page();
     let root = web_sys::window()
         .and_then(|window| window.document())
         .and_then(|document| document.get_element_by_id("app"))
         .expect("index.html has an element with the id app");
-    let kept = browser::kept();
-    let props = AppProps { page: browser::page(&kept), kept };
-    yew::Renderer::<App>::with_root_and_props(root, props).render();
+    slotlab::say::fetch_with(|lang| wire::text(lang.tag()));
+    yew::Renderer::<app::App>::with_root(root).render();
 }

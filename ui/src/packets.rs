@@ -1,11 +1,12 @@
-//! The packets: the only part of the stage that is drawn with every frame. Their ways lie below the
+//! The packets as elements, while nothing moves (otherwise: `traffic`). Their ways lie below the
 //! nodes, their shapes above. While time stands still the focus reaches those in flight.
 
 use crate::focus::step_among;
-use crate::glyph::GlyphView;
+use crate::glyph::{GlyphView, LOST};
 use crate::pointed::{By, Pointed, Pointing};
 use crate::shared::Shared;
 use crate::stage::label;
+use slotlab::view::curve::Point;
 use slotlab::view::packets::{Flight, Ghost, Packets};
 use yew::prelude::*;
 
@@ -86,6 +87,10 @@ fn resting(
     }
 }
 
+fn pose(at: Point, turn: f64) -> String {
+    if turn == 0.0 { at.translate() } else { format!("{} rotate({turn:.0})", at.translate()) }
+}
+
 fn key(ghost: &Ghost) -> String {
     format!("{}-{}", ghost.key.0, ghost.key.1)
 }
@@ -106,12 +111,12 @@ fn way(flight: &Flight) -> Html {
 fn ghost(ghost: &Ghost) -> Html {
     let loud = ghost.glyph.loud().then_some("loud");
     html! {
-        <g key={key(ghost)} class={classes!("ghost", loud)} transform={ghost.transform.clone()}>
+        <g key={key(ghost)} class={classes!("ghost", loud)} transform={pose(ghost.at, ghost.turn)}>
             <title>{ &ghost.title }</title>
             <circle class="hit" r="10" />
             <GlyphView glyph={ghost.glyph} />
             if ghost.held {
-                <path class="cross" d="M-5-5 5 5M5-5-5 5" />
+                <path class={LOST.0} d={LOST.1} />
             }
         </g>
     }
@@ -119,7 +124,7 @@ fn ghost(ghost: &Ghost) -> Html {
 
 fn flight(flight: &Flight) -> Html {
     html! {
-        <g transform={flight.transform.clone()}>
+        <g transform={pose(flight.at, flight.turn)}>
             <title>{ &flight.title }</title>
             <circle class="hit" r="10" />
             <GlyphView glyph={flight.glyph} />

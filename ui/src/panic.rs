@@ -1,4 +1,4 @@
-//! A panic becomes a message for `www/boot.js`, which shows it with a way back.
+//! A panic becomes a message for `www/broken.js`, which shows it with a way back.
 //!
 //! After a panic no Rust may run any more: the state may be half changed. So this only says what
 //! happened; the panel around it is plain HTML that needs none of us.

@@ -152,7 +152,11 @@ fn pressed(event: &KeyboardEvent, entry: &Entering) -> Option<Msg> {
         return controlled(event, &field, entry);
     }
     Some(match event.key().as_str() {
-        "Enter" => Msg::Submit,
+        "Enter" => {
+            // The next letter may come before the engine's answer.
+            field.set_value("");
+            Msg::Submit
+        }
         "ArrowUp" => Msg::Press(Press::Older),
         "ArrowDown" => Msg::Press(Press::Newer),
         "ArrowRight" if entry.searches => Msg::Press(Press::Take),

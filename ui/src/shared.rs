@@ -14,14 +14,9 @@ impl<T> Shared<T> {
     pub fn new(part: T) -> Shared<T> {
         Shared(Rc::new(part))
     }
-}
-
-impl<T: PartialEq> Shared<T> {
-    /// Takes `part` if it differs; keeps the old object, and with it the drawing, if it does not.
-    pub fn renew(&mut self, part: T) {
-        if *self.0 != part {
-            self.0 = Rc::new(part);
-        }
+    /// Takes a new part, if there is one; otherwise the old object stays, and with it the drawing.
+    pub fn renew(&mut self, part: Option<T>) -> bool {
+        part.map(|part| self.0 = Rc::new(part)).is_some()
     }
 }
 

@@ -27,7 +27,7 @@ pub struct TimelineRowProps {
     /// Whether time runs, and how fast.
     pub transport: transport::Transport,
     /// The clock, the playhead, the loupe.
-    pub moment: Moment,
+    pub moment: Shared<Moment>,
     /// The language.
     pub lang: Lang,
     /// The track's element: its width is measured.

@@ -3,6 +3,7 @@
 use futures::executor::block_on;
 use slotlab::compose::Files;
 use slotlab::say::Lang;
+use slotlab::seam::{Backstage, Gauges, Hello};
 use slotlab::session::lab::Workbench;
 use slotlab::session::page::Page;
 use slotlab::session::wish::Kept;
@@ -11,19 +12,23 @@ use slotlab::sim::Action;
 use slotlab::view::inspector::Body;
 use slotlab::view::rich::Piece;
 use slotlab::view::{self, View};
-use slotlab_ui::app::{App, AppProps};
+use slotlab_ui::parts::Parts;
 use slotlab_ui::rail::{RailView, RailViewProps};
+use slotlab_ui::screen::{Screen, ScreenProps};
 use slotlab_ui::shared::Shared;
 use yew::Callback;
 
 /// The first page a learner sees, as the server would send it.
-fn html(props: AppProps) -> String {
-    let renderer = yew::LocalServerRenderer::<App>::with_props(props).hydratable(false);
+fn html(hello: Hello) -> String {
+    let (_, up) = Backstage::start(hello, Gauges { wall: || 0, memory: || 0 });
+    let parts = Parts::new(&up.changes).expect("the first answer has all parts");
+    let props = yew::props!(ScreenProps { parts });
+    let renderer = yew::LocalServerRenderer::<Screen>::with_props(props).hydratable(false);
     block_on(renderer.render())
 }
 
-fn first_visit(lang: Lang) -> AppProps {
-    AppProps { kept: Kept::default(), page: Page { lang, ..Page::default() } }
+fn first_visit(lang: Lang) -> Hello {
+    Hello { kept: Kept::default(), page: Page { lang, ..Page::default() } }
 }
 
 /// The tutorial after so many seconds at real time.

@@ -8,9 +8,9 @@ use slotlab::session::{Msg, Session};
 use slotlab::shapes::{Config, Spec};
 use slotlab::sim::{Action, World};
 use slotlab::timeline::{Recording, Timeline};
+use slotlab::view::keymap;
 use slotlab::view::{self, View};
 use slotlab::words::{Millis, Rng, Seed, Time};
-use slotlab_ui::keyboard;
 use std::net::{Ipv4Addr, SocketAddrV4};
 
 /// A page whose address is known, after so many seconds of the tutorial.
@@ -43,7 +43,7 @@ fn time_stands_still_while_a_moment_is_shared() {
     let link = share.link.expect("it is short");
     assert!(link.starts_with("https://here/#run=1."), "{link}");
     assert_eq!(share.says, format!("{} characters", link.len()));
-    session.update(keyboard::message(&session, "Escape").expect("it closes"));
+    session.update(keymap::message(&session, "Escape").expect("it closes"));
     session.update(Msg::Frame { elapsed: 50_000 });
     assert!(before < now(&session) && view::of(&session).share.is_none());
 }
@@ -116,7 +116,7 @@ fn what_cannot_be_opened_is_said_with_what_to_do() {
     let opening = shown.opening.expect("it says why");
     assert_eq!(opening.title, "This recording cannot be opened");
     assert!(!opening.mend.is_empty() && opening.percent.is_none());
-    session.update(keyboard::message(&session, "Escape").expect("it closes"));
+    session.update(keymap::message(&session, "Escape").expect("it closes"));
     assert!(view::of(&session).opening.is_none() && session.playback.playing);
 }
 

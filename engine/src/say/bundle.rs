@@ -1,95 +1,45 @@
 //! The locale files, parsed once for each language.
 //!
-//! They are compiled in: the page needs no request for them, the transcripts no file.
+//! Natively they are compiled in. A page fetches the language that is read, and the other one later: in wasm
+//! nothing is said before [`fetch_with`] has told from where.
 
 use super::{Lang, particle};
 use fluent_bundle::FluentResource;
 use fluent_bundle::concurrent::FluentBundle;
 use std::sync::OnceLock;
 
-/// The files of a language, in this order: name, English, Korean.
-pub const FILES: &[(&str, &str, &str)] = &[
-    (
-        "facts.ftl",
-        include_str!("../../../www/locales/en/facts.ftl"),
-        include_str!("../../../www/locales/ko/facts.ftl"),
-    ),
-    (
-        "remarks.ftl",
-        include_str!("../../../www/locales/en/remarks.ftl"),
-        include_str!("../../../www/locales/ko/remarks.ftl"),
-    ),
-    (
-        "ui.ftl",
-        include_str!("../../../www/locales/en/ui.ftl"),
-        include_str!("../../../www/locales/ko/ui.ftl"),
-    ),
-    (
-        "story.ftl",
-        include_str!("../../../www/locales/en/story.ftl"),
-        include_str!("../../../www/locales/ko/story.ftl"),
-    ),
-    (
-        "labs.ftl",
-        include_str!("../../../www/locales/en/labs.ftl"),
-        include_str!("../../../www/locales/ko/labs.ftl"),
-    ),
-    (
-        "paste.ftl",
-        include_str!("../../../www/locales/en/paste.ftl"),
-        include_str!("../../../www/locales/ko/paste.ftl"),
-    ),
-    (
-        "director.ftl",
-        include_str!("../../../www/locales/en/director.ftl"),
-        include_str!("../../../www/locales/ko/director.ftl"),
-    ),
-    (
-        "stage.ftl",
-        include_str!("../../../www/locales/en/stage.ftl"),
-        include_str!("../../../www/locales/ko/stage.ftl"),
-    ),
-    (
-        "controls.ftl",
-        include_str!("../../../www/locales/en/controls.ftl"),
-        include_str!("../../../www/locales/ko/controls.ftl"),
-    ),
-    (
-        "shell.ftl",
-        include_str!("../../../www/locales/en/shell.ftl"),
-        include_str!("../../../www/locales/ko/shell.ftl"),
-    ),
-    (
-        "terms.ftl",
-        include_str!("../../../www/locales/en/terms.ftl"),
-        include_str!("../../../www/locales/ko/terms.ftl"),
-    ),
-    (
-        "notes.ftl",
-        include_str!("../../../www/locales/en/notes.ftl"),
-        include_str!("../../../www/locales/ko/notes.ftl"),
-    ),
-    (
-        "steps.ftl",
-        include_str!("../../../www/locales/en/steps.ftl"),
-        include_str!("../../../www/locales/ko/steps.ftl"),
-    ),
-    (
-        "lessons.ftl",
-        include_str!("../../../www/locales/en/lessons.ftl"),
-        include_str!("../../../www/locales/ko/lessons.ftl"),
-    ),
-    (
-        "class.ftl",
-        include_str!("../../../www/locales/en/class.ftl"),
-        include_str!("../../../www/locales/ko/class.ftl"),
-    ),
-    (
-        "grade.ftl",
-        include_str!("../../../www/locales/en/grade.ftl"),
-        include_str!("../../../www/locales/ko/grade.ftl"),
-    ),
-];
+macro_rules! files {
+    ($tag:literal) => {
+        files!($tag: "facts" "remarks" "ui" "story" "labs" "paste" "director" "stage"
+            "controls" "shell" "terms" "notes" "steps" "lessons" "class" "grade")
+    };
+    ($tag:literal: $($name:literal)*) => {
+        concat!($(include_str!(concat!("../../../www/locales/", $tag, "/", $name, ".ftl"))),*)
+    };
+}
+
+/// All files of a language as one text. A program that does not call this does not carry them.
+pub fn built_in(lang: Lang) -> String {
+    match lang {
+        Lang::En => files!("en").to_owned(),
+        Lang::Ko => files!("ko").to_owned(),
+    }
+}
+
+static FETCH: OnceLock<fn(Lang) -> String> = OnceLock::new();
+
+/// Says where the text of [`built_in`] comes from when a language is first spoken. The first call counts.
+pub fn fetch_with(fetch: fn(Lang) -> String) {
+    FETCH.get_or_init(|| fetch);
+}
+
+fn source(lang: Lang) -> String {
+    match FETCH.get() {
+        Some(fetch) => fetch(lang),
+        None if cfg!(target_arch = "wasm32") => panic!("say::fetch_with comes first"),
+        None => built_in(lang),
+    }
+}
 
 type Bundle = FluentBundle<FluentResource>;
 
@@ -108,7 +58,7 @@ pub fn ids(lang: Lang) -> Vec<String> {
         let (id, _) = line.split_once(" =")?;
         id.starts_with(|c: char| c.is_ascii_lowercase()).then(|| id.to_owned())
     };
-    FILES.iter().flat_map(|file| pick(lang, file).lines().filter_map(id)).collect()
+    source(lang).lines().filter_map(id).collect()
 }
 
 fn parse(lang: Lang) -> Bundle {
@@ -116,21 +66,11 @@ fn parse(lang: Lang) -> Bundle {
     let mut bundle = Bundle::new_concurrent(vec![tag]);
     bundle.set_use_isolating(false);
     bundle.add_function("JOSA", particle::josa).expect("added once");
-    for file in FILES {
-        let resource = match FluentResource::try_new(pick(lang, file).to_owned()) {
-            Ok(resource) => resource,
-            Err((_, errors)) => panic!("{}/{}: {errors:?}", lang.tag(), file.0),
-        };
-        if let Err(errors) = bundle.add_resource(resource) {
-            panic!("{}/{}: {errors:?}", lang.tag(), file.0);
-        }
-    }
+    let resource = FluentResource::try_new(source(lang)).unwrap_or_else(|(resource, errors)| {
+        let lines = resource.source().get(errors[0].pos.start..).unwrap_or_default();
+        panic!("locales/{}: no Fluent at {:?}", lang.tag(), lines.lines().next())
+    });
+    let added = bundle.add_resource(resource);
+    debug_assert!(added.is_ok(), "locales/{}: {added:?}", lang.tag());
     bundle
-}
-
-fn pick(lang: Lang, file: &(&str, &'static str, &'static str)) -> &'static str {
-    match lang {
-        Lang::En => file.1,
-        Lang::Ko => file.2,
-    }
 }

@@ -8,9 +8,10 @@ use crate::say::{self, Arg, Lang, text};
 use crate::shapes::spec::ContainerIx;
 use crate::words::order::Arrange;
 use crate::words::{Millis, Slot, Time};
+use serde::{Deserialize, Serialize};
 
 /// A piece of a text.
-#[derive(Clone, PartialEq, Eq, Debug)]
+#[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
 pub struct Piece {
     /// What it says.
     pub text: String,

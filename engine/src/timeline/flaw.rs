@@ -3,9 +3,10 @@
 //! Data, as a fact is; its sentence and what to do about it are in the locale files.
 
 use crate::sim::Refusal;
+use serde::{Deserialize, Serialize};
 
 /// What is wrong with it.
-#[derive(Clone, PartialEq, Eq, Debug)]
+#[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
 pub enum Flaw {
     /// It is no link to a run and no file of one.
     NotARun,

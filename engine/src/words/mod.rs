@@ -13,6 +13,7 @@ pub mod rng;
 pub mod slot;
 pub mod summary;
 pub mod time;
+pub mod token;
 
 pub use argv::Argv;
 pub use host::{Host, HostPort};

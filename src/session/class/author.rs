@@ -10,9 +10,10 @@ use crate::session::page::Dialog;
 use crate::session::wish::Wish;
 use crate::sim::World;
 use crate::teach::{Ask, Flaw, Handout, Seen, exercise};
+use serde::{Deserialize, Serialize};
 
 /// What the author does.
-#[derive(Clone, PartialEq, Eq, Debug)]
+#[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
 pub enum Draw {
     /// Begins with the moment that is shown; goes on with the one that was begun, unless it is of another run.
     Open,
@@ -37,7 +38,7 @@ pub enum Draw {
 }
 
 /// A check on its way into an exercise.
-#[derive(Clone, PartialEq, Eq, Debug, Default)]
+#[derive(Clone, PartialEq, Eq, Debug, Default, Serialize, Deserialize)]
 pub struct Check {
     /// What the student reads.
     pub says: String,

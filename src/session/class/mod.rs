@@ -30,10 +30,11 @@ use crate::shapes::spec::ContainerIx;
 use crate::teach::{Flaw, Handout, Lesson, Line, OWN, Seen, Task};
 use crate::timeline::LaneId;
 use crate::words::Time;
+use crate::words::token::{self, Token};
 use serde::{Deserialize, Serialize};
 
 /// What the learner does with lessons, and what the browser fetched for them.
-#[derive(Clone, PartialEq, Eq, Debug)]
+#[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
 pub enum Step {
     /// The lessons in this language are here; None: they could not be fetched.
     Book(Lang, Option<String>),
@@ -68,7 +69,7 @@ pub enum Step {
     /// So many hands are up for this choice.
     Hands(usize, u32),
     /// Shows the class so much of what happened, at this moment, and where on the page that stands.
-    Reveal(usize, Time, &'static str),
+    Reveal(usize, Time, #[serde(with = "token")] Token),
     /// Does the next line of an exercise's answer, in front of the class.
     Answer,
     /// Begins the exercise that was handed out, as the student with this name.

@@ -10,9 +10,10 @@ use crate::view::console::plain;
 use crate::view::telling::with_teller;
 use crate::words::Time;
 use crate::words::order::Arrange;
+use serde::{Deserialize, Serialize};
 
 /// A moment.
-#[derive(Clone, PartialEq, Debug)]
+#[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
 pub struct Moment {
     /// When.
     pub at: Time,

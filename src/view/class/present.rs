@@ -8,9 +8,10 @@ use crate::session::{Msg, Session};
 use crate::teach::{Piece, Predict, Task, Why};
 use crate::view::rich::Rich;
 use crate::words::Time;
+use serde::{Deserialize, Serialize};
 
 /// A choice on the wall.
-#[derive(Clone, PartialEq, Debug)]
+#[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
 pub struct Counted {
     /// What it says.
     pub text: Rich,

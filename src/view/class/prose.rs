@@ -6,10 +6,11 @@ use crate::session::{Msg, Session};
 use crate::sim::What;
 use crate::teach::{Ask, Line, Piece, Seen, Value, Why, fill};
 use crate::view::rich::Rich;
+use serde::{Deserialize, Serialize};
 use std::convert::Infallible;
 
 /// A piece of what is read.
-#[derive(Clone, PartialEq, Debug)]
+#[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
 pub enum PieceView {
     /// A paragraph.
     Text(Rich),

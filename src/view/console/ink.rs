@@ -4,8 +4,10 @@
 //! the next line. Whatever else a terminal is told (to move, to clear) is left out. Absent: how a
 //! colour looks (`www/css`).
 
+use serde::{Deserialize, Serialize};
+
 /// How a part of a line is written.
-#[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Default, Serialize, Deserialize)]
 pub enum Ink {
     /// As all text.
     #[default]
@@ -34,7 +36,7 @@ impl Ink {
 }
 
 /// A part of a line.
-#[derive(Clone, PartialEq, Eq, Debug)]
+#[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
 pub struct Span {
     /// What it says.
     pub text: String,

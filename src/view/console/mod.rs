@@ -27,9 +27,11 @@ use crate::session::run::Run;
 use crate::session::shell::suggest::way_in;
 use crate::shapes::spec::ContainerIx;
 use crate::words::Time;
+use crate::words::token::{self, Token};
+use serde::{Deserialize, Serialize};
 
 /// The console.
-#[derive(Clone, PartialEq, Debug)]
+#[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
 pub struct Console {
     /// Whether the panel is open,
     pub open: bool,
@@ -54,7 +56,7 @@ pub struct Console {
 }
 
 /// A line.
-#[derive(Clone, PartialEq, Debug)]
+#[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
 pub struct Line {
     /// When, in seconds; empty if the line above says it.
     pub time: String,
@@ -63,7 +65,8 @@ pub struct Line {
     /// The text, in parts of one colour.
     pub spans: Vec<Span>,
     /// `cmd`, `out`, `bad`, `say`.
-    pub class: &'static str,
+    #[serde(with = "token")]
+    pub class: Token,
     /// The moment it leads to.
     pub at: Time,
 }

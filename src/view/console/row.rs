@@ -11,9 +11,11 @@ use crate::session::terminal::{Foreground, command, fresh_prompt};
 use crate::shapes::spec::Program;
 use crate::sim::service::Silence;
 use crate::view::transport::is_past;
+use crate::words::token::{self, Token};
+use serde::{Deserialize, Serialize};
 
 /// The line to type into.
-#[derive(Clone, PartialEq, Debug, Default)]
+#[derive(Clone, PartialEq, Debug, Default, Serialize, Deserialize)]
 pub struct Entering {
     /// `127.0.0.1:7001>`, or the question that a program asks.
     pub prompt: String,
@@ -42,13 +44,15 @@ pub struct Entering {
     /// A way on that one click takes.
     pub choice: Option<Choice>,
     /// Keys that help while one types, and what they do,
-    pub inside: Vec<(&'static str, String)>,
+    #[serde(with = "token")]
+    pub inside: Vec<(Token, String)>,
     /// and those that help while one does not.
-    pub outside: Vec<(&'static str, String)>,
+    #[serde(with = "token")]
+    pub outside: Vec<(Token, String)>,
 }
 
 /// A way on.
-#[derive(Clone, PartialEq, Eq, Debug)]
+#[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
 pub struct Choice {
     /// `7001 has been down since 7.2 s.`
     pub why: String,

@@ -17,6 +17,7 @@ use crate::view::clock::seconds;
 use crate::view::telling::with_teller;
 pub(super) use attempt::Try;
 use seen::{fact, printed};
+use serde::{Deserialize, Serialize};
 
 /// A term.
 #[derive(Clone, Copy, Debug)]
@@ -32,7 +33,7 @@ pub struct Term {
 }
 
 /// The card of a term.
-#[derive(Clone, PartialEq, Debug)]
+#[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
 pub struct TermCard {
     /// Which word on the page was asked for it.
     pub of: Asked,

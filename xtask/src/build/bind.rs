@@ -1,18 +1,53 @@
 //! wasm-bindgen, as a library.
 
-use std::path::Path;
+use std::path::{Path, PathBuf};
 
 use anyhow::Result;
 use wasm_bindgen_cli_support::Bindgen;
 
-/// The name of the wasm file that the written JavaScript loads.
-pub(super) const WASM: &str = "slotlab_bg.wasm";
+use super::files;
 
-/// Writes `slotlab.js` and [`WASM`] into `folder`, as a module that a browser loads without a bundler.
-pub(super) fn generate(wasm: &Path, folder: &Path) -> Result<()> {
+/// A wasm program of the page.
+pub(super) struct Program {
+    /// As its files begin.
+    pub(super) name: &'static str,
+    /// As cargo knows it.
+    pub(super) package: &'static str,
+    pub(super) bin: &'static str,
+}
+
+/// The components, and the engine behind them.
+pub(super) const PROGRAMS: [Program; 2] = [
+    Program { name: "page", package: "slotlab-ui", bin: "slotlab-page" },
+    Program { name: "engine", package: "slotlab-worker", bin: "slotlab-worker" },
+];
+
+impl Program {
+    /// Its file with this end in the page's folder: `_bg.wasm`, `.js`.
+    pub(super) fn file(&self, page: &Path, end: &str) -> PathBuf {
+        page.join("pkg").join(format!("{}{end}", self.name))
+    }
+
+    /// Writes it into the page's folder, as a module that a browser loads without a bundler. `built` is where cargo
+    /// left it; what has not changed since the last time is only copied.
+    pub(super) fn bind(&self, built: &Path, page: &Path) -> Result<()> {
+        let wasm = built.join(self.bin).with_extension("wasm");
+        let bound = built.join("bound").join(self.name);
+        let changed = |path: &Path| path.metadata().and_then(|file| file.modified()).ok();
+        if changed(&self.file(&bound, ".js")) <= changed(&wasm) {
+            generate(&wasm, self.name, &bound.join("pkg"))?;
+        }
+        files::copy(&bound, page)
+    }
+}
+
+/// The end of a program's own file.
+pub(super) const WASM: &str = "_bg.wasm";
+
+fn generate(wasm: &Path, name: &str, folder: &Path) -> Result<()> {
     let mut bindgen = Bindgen::new();
     bindgen.web(true)?;
     // So that starting the page needs no path: the JavaScript finds the wasm beside itself.
     bindgen.omit_default_module_path(false);
-    bindgen.input_path(wasm).out_name("slotlab").typescript(false).generate(folder)
+    bindgen.input_path(wasm).out_name(name).typescript(false).generate(folder)
 }

@@ -1,20 +1,24 @@
 //! From Rust to a folder of static files.
 //!
-//! cargo compiles the page to wasm, wasm-bindgen (a library here) writes its JavaScript, and the
-//! hand-written files come along as they are: index.html and www/. A published page goes on: wasm-opt, the
-//! program in two parts, names with a hash, sizes. Every path in the page is relative, so that it works under any address.
+//! cargo compiles page and engine to wasm, wasm-bindgen (a library here) writes its JavaScript, and the
+//! hand-written files come along as they are: index.html and www/. A published page goes on: wasm-opt, each
+//! program in two parts, the first screen, what keeps it without a network,
+//! names with a hash, sizes. Every path in the page is relative, so that it works under any address.
 
 mod bind;
 mod files;
+mod first;
+mod keeper;
 mod names;
 mod ratchet;
 mod shrink;
 pub(crate) mod single;
 mod sizes;
 mod split;
+mod texts;
 mod unfurl;
+mod visit;
 
-use std::collections::BTreeMap;
 use std::ffi::OsString;
 use std::fs;
 use std::path::Path;
@@ -25,13 +29,11 @@ use lexopt::prelude::*;
 use crate::run::{self, Stream};
 use crate::{policy, project, say, setup};
 
+use bind::PROGRAMS;
 pub(crate) use files::under;
 
-/// The folder of the page that holds what wasm-bindgen wrote.
-const PACKAGE: &str = "pkg";
-
-/// What the program has compiled in: nobody would ask a server for it.
-const INSIDE: [&str; 3] = ["labs", "locales", "ledger.json"];
+/// What is compiled in, or gathered into other files: nobody would ask a server for it.
+const INSIDE: [&str; 2] = ["labs", "locales"];
 
 /// What articles elsewhere load: beside index.html, and always under these names.
 const FOR_ARTICLES: [&str; 4] = ["embed.js", "embed.mjs", "embed.d.ts", "blocks.js"];
@@ -105,8 +107,9 @@ pub(crate) fn dist(whom: For, home: Option<&str>) -> Result<()> {
     let next = project::target().join("dist-next");
     say::step("Writing its JavaScript with wasm-bindgen", || assemble(profile, &next))?;
     if whom == For::Readers {
-        shrink::wasm(&next.join(PACKAGE).join(bind::WASM))?;
+        shrink::all(&PROGRAMS.map(|program| program.file(&next, bind::WASM)))?;
     }
+    texts::join_styles(&next)?;
     let index = next.join("index.html");
     fs::write(&index, policy::with_meta(&fs::read_to_string(&index)?)?)?;
     // A file from a disk can fetch nothing later: its program is whole.
@@ -114,7 +117,10 @@ pub(crate) fn dist(whom: For, home: Option<&str>) -> Result<()> {
     if whom == For::Readers {
         split::page(&next)?;
     }
+    first::draw(&next)?;
+    keeper::announce(&next)?;
     names::hash(&next)?;
+    keeper::write(&next)?;
     if let Some(home) = home {
         unfurl::write(&next, home)?;
     }
@@ -129,12 +135,13 @@ pub(crate) fn dist(whom: For, home: Option<&str>) -> Result<()> {
 }
 
 fn compile(more: &[&str]) -> std::process::Command {
-    let mut cargo =
-        run::cargo(&["build", "--package", "slotlab-ui", "--target", "wasm32-unknown-unknown"]);
+    let mut cargo = run::cargo(&["build", "--target", "wasm32-unknown-unknown"]);
     // Natively the engine is built for speed. A phone would wait for a tenth more of the page, and its six nodes run a
     // thousand times faster than they need to either way.
     cargo.args(["--config", "profile.release.package.slotlab-engine.opt-level=\"s\""]);
-    cargo.args(["--bin", "slotlab-page"]);
+    for program in &PROGRAMS {
+        cargo.args(["--package", program.package, "--bin", program.bin]);
+    }
     cargo.args(more);
     cargo
 }
@@ -142,36 +149,18 @@ fn compile(more: &[&str]) -> std::process::Command {
 /// Puts the compiled page and the hand-written files together in `folder`.
 fn assemble(profile: &str, folder: &Path) -> Result<()> {
     files::empty(folder)?;
-    let wasm =
-        project::target().join("wasm32-unknown-unknown").join(profile).join("slotlab-page.wasm");
-    bind::generate(&wasm, &folder.join(PACKAGE))?;
+    let built = project::target().join("wasm32-unknown-unknown").join(profile);
+    PROGRAMS.iter().try_for_each(|program| program.bind(&built, folder))?;
     fs::copy(project::root().join("index.html"), folder.join("index.html"))
         .context("cannot copy index.html")?;
     files::copy(&project::root().join("www"), &folder.join("www"))?;
-    lessons(&folder.join("www").join("lessons"))?;
+    texts::gather(&folder.join("www"))?;
     for known in INSIDE {
         files::remove(&folder.join("www").join(known))?;
     }
     for name in FOR_ARTICLES {
         fs::copy(project::root().join("embed").join(name), folder.join(name))
             .with_context(|| format!("cannot copy embed/{name}"))?;
-    }
-    Ok(())
-}
-
-/// The page fetches all lessons of a language at once: each begins with `=== its-name`.
-fn lessons(folder: &Path) -> Result<()> {
-    let mut all: BTreeMap<String, String> = BTreeMap::new();
-    for path in files::under(folder)? {
-        let language = path.iter().next().unwrap_or_default().to_string_lossy().into_owned();
-        let name = path.file_stem().unwrap_or_default().to_string_lossy().into_owned();
-        let text = fs::read_to_string(folder.join(&path))?;
-        let known = all.entry(language).or_default();
-        *known += &format!("=== {name}\n{}\n", text.trim_end());
-    }
-    files::empty(folder)?;
-    for (language, text) in all {
-        fs::write(folder.join(language).with_extension("txt"), text)?;
     }
     Ok(())
 }

@@ -10,9 +10,9 @@ use std::path::PathBuf;
 
 use anyhow::{Context, Result, bail};
 
+use super::For;
 use super::sizes::Size;
-use super::{For, split};
-use crate::project;
+use crate::{project, say};
 
 const FILE: &str = "docs/page-size.txt";
 
@@ -23,6 +23,7 @@ pub(super) fn check(whom: For, sizes: &[(PathBuf, Size)], single: usize) -> Resu
         For::Readers => [measured(sizes), vec![("in one file".to_owned(), single)]].concat(),
         For::Tests => vec![("for tests, in one file".to_owned(), single)],
     };
+    measured.iter().for_each(|(what, bytes)| say::note(format_args!("{what} {bytes}")));
     let grown = grown(&text, &measured)?;
     if !grown.is_empty() {
         bail!(
@@ -34,22 +35,24 @@ pub(super) fn check(whom: For, sizes: &[(PathBuf, Size)], single: usize) -> Resu
     Ok(())
 }
 
-/// What the file has lines for. The program is the largest part by far, and has a line of its own; so has what of it
-/// comes first, if it is in two parts.
+/// What the file has lines for, in the order in which a first visit loads it: what is read and pressed, what
+/// makes the cluster answer (in Korean, the larger language), and everything.
 fn measured(sizes: &[(PathBuf, Size)]) -> Vec<(String, usize)> {
-    let is_rest = |path: &PathBuf| {
-        let name = path.file_name().unwrap_or_default().to_string_lossy();
-        name.starts_with(split::REST.trim_end_matches(".wasm"))
+    let sum = |counts: &dyn Fn(&str) -> bool| -> Size {
+        let counts = |path: &PathBuf| counts(&path.to_string_lossy().replace('\\', "/"));
+        sizes.iter().filter(|(path, _)| counts(path)).map(|(_, size)| *size).sum()
     };
-    let is_wasm = |path: &PathBuf| path.extension().is_some_and(|extension| extension == "wasm");
-    let all: Size = sizes.iter().map(|(_, size)| *size).sum();
-    let wasm: Size = sizes.iter().filter(|(path, _)| is_wasm(path)).map(|(_, size)| *size).sum();
-    let first = sizes.iter().filter(|(path, _)| is_wasm(path) && !is_rest(path));
-    let first: Size = first.map(|(_, size)| *size).sum();
-    let in_two = sizes.iter().any(|(path, _)| is_rest(path)).then_some(("first wasm", first));
-    [("wasm", wasm), ("all", all)]
+    let screen = |name: &str| {
+        name == "index.html"
+            || name.ends_with(".css")
+            || (name.starts_with("www/") && name.ends_with(".js"))
+    };
+    let first = |name: &str| name.starts_with("pkg/") && !name.contains("_rest");
+    let lab = |name: &str| screen(name) || first(name) || name.starts_with("www/texts/ko.");
+    let in_two = sizes.iter().any(|(path, _)| path.to_string_lossy().contains("_rest"));
+    [("first screen", sum(&screen)), ("all", sum(&|_| true))]
         .into_iter()
-        .chain(in_two)
+        .chain(in_two.then(|| ("first lab", sum(&lab))))
         .flat_map(|(what, size)| {
             [(format!("{what} gzip"), size.gzip), (format!("{what} brotli"), size.brotli)]
         })

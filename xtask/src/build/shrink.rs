@@ -1,7 +1,8 @@
 //! wasm-opt, from the npm package `binaryen`: smaller and faster wasm, where Node is at hand.
 
 use std::fs;
-use std::path::Path;
+use std::path::{Path, PathBuf};
+use std::thread;
 
 use anyhow::Result;
 
@@ -20,13 +21,20 @@ const FEATURES: [&str; 6] = [
     "--enable-sign-ext",
 ];
 
-/// Shrinks a wasm file in place. Without Node the file stays as it is, and the page only larger.
-pub(super) fn wasm(file: &Path) -> Result<()> {
+/// Shrinks wasm files in place, side by side. Without Node they stay as they are, and the page is only larger.
+pub(super) fn all(files: &[PathBuf]) -> Result<()> {
     if !setup::have_node() {
         say::note("wasm-opt skipped: it needs Node (https://nodejs.org); the page is only larger.");
         return Ok(());
     }
     setup::npm_packages()?;
+    thread::scope(|scope| {
+        let running: Vec<_> = files.iter().map(|file| scope.spawn(|| wasm(file))).collect();
+        running.into_iter().try_for_each(|one| one.join().expect("it returns its errors"))
+    })
+}
+
+fn wasm(file: &Path) -> Result<()> {
     let before = fs::metadata(file)?.len();
     say::step("Shrinking the wasm with wasm-opt", || {
         let path = file.to_string_lossy();

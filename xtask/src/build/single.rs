@@ -12,6 +12,7 @@ use base64::Engine;
 use base64::engine::general_purpose::STANDARD as BASE64;
 use sha2::{Digest, Sha256};
 
+use super::texts::reference;
 use super::{files, names, sizes};
 use crate::policy;
 
@@ -41,18 +42,20 @@ fn packed(page: &[Part]) -> Result<String> {
         let bytes = found.map(|(_, bytes)| bytes.as_slice());
         String::from_utf8(bytes.unwrap_or_default().to_vec()).with_context(|| format!("{path:?}"))
     };
-    let (mut head, mut styles, mut starts) = (String::new(), String::new(), None);
+    let (mut head, mut styles, mut starts) = (String::new(), String::new(), Vec::new());
     for line in text(index)?.lines() {
         match reference(line) {
             Some(path) if line.contains("\"stylesheet\"") => styles += &text(path)?,
-            Some(path) if line.contains("<script") => starts = Some(path.to_owned()),
+            Some(path) if line.contains("<script") => starts.push(path.to_owned()),
             // Nothing comes from elsewhere, so nothing can be fetched before it is needed; and a file has no address
             // that a chat could show.
             Some(_) if line.contains("preload\"") || line.contains("og:image") => {}
+            Some(_) if line.contains("\"icon\"") => {
+                head += "<link rel=\"icon\" href=\"data:,\" />\n"
+            }
             _ => head += &format!("{line}\n"),
         }
     }
-    let starts = starts.context("index.html starts no script")?;
     // What lies beside index.html is for others: articles, search engines.
     let parts: Vec<&Part> = page
         .iter()
@@ -73,7 +76,8 @@ fn packed(page: &[Part]) -> Result<String> {
             "text/javascript" => numbered(&text(path)?, path, &parts).into_bytes(),
             _ => bytes.clone(),
         };
-        let first = if *path == starts { " data-starts" } else { "" };
+        let turn = starts.iter().position(|own| own == path);
+        let first = turn.map(|turn| format!(" data-starts=\"{turn}\"")).unwrap_or_default();
         let letters = BASE64.encode(sizes::gzipped(&bytes)?);
         data += &format!(
             "<script type=\"text/plain\" id=\"single-{nth}\" data-is=\"{is}\"{first}>{letters}</script>\n"
@@ -87,12 +91,6 @@ fn packed(page: &[Part]) -> Result<String> {
         .replace("</head>", &format!("<style>{styles}</style>\n  </head>"))
         .replace("<body>", &format!("<body>\n{PLAIN}"));
     Ok(head.replace("</body>", &format!("{data}<script>{START}</script>\n  </body>")))
-}
-
-/// The file of the page that a line of index.html names.
-fn reference(line: &str) -> Option<&Path> {
-    let (_, rest) = line.split_once("\"./")?;
-    Some(Path::new(rest.split('"').next()?))
 }
 
 /// `single:3` instead of the third part's name.

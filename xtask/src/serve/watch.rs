@@ -10,7 +10,7 @@ use std::time::{Duration, SystemTime};
 
 use crate::{build, project};
 
-const WATCHED_FOLDERS: [&str; 4] = ["engine", "src", "ui", "www"];
+const WATCHED_FOLDERS: [&str; 6] = ["embed", "engine", "src", "ui", "worker", "www"];
 const WATCHED_FILES: [&str; 3] = ["index.html", "Cargo.toml", "Cargo.lock"];
 const LOOK_EVERY: Duration = Duration::from_millis(250);
 

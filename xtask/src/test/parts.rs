@@ -121,11 +121,13 @@ fn wasm() -> Result<Tally> {
 }
 
 fn page() -> Result<Tally> {
+    setup::debian(&[Package::Chromium, Package::KoreanFont])?;
     build::dist(For::Tests, None)?;
     Ok(Tally::of_check(true))
 }
 
 fn published() -> Result<Tally> {
+    setup::debian(&[Package::Chromium, Package::KoreanFont])?;
     build::dist(For::Readers, None)?;
     Ok(Tally::of_check(true))
 }

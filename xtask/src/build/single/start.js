@@ -26,5 +26,8 @@
   for (const link of document.querySelectorAll('link[href*="single:"]')) {
     named(link.getAttribute('href')).then((href) => { link.href = href; });
   }
-  address(document.querySelector('[data-starts]').id.split('-')[1]).then((start) => import(start));
+  const scripts = [...document.querySelectorAll('[data-starts]')].sort((a, b) => a.dataset.starts - b.dataset.starts);
+  (async () => {
+    for (const { id } of scripts) await import(await address(id.split('-')[1]));
+  })();
 }

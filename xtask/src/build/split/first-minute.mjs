@@ -1,28 +1,16 @@
 // Plays the first minute of the page in a folder, whose program notes which of its functions were called, and prints
 // their numbers: on a phone in Korean and in a window in English, for each needs something of its own.
 
-import { extname, join } from 'node:path';
-import { chromium } from 'playwright-core';
-import { desktop, findChromium, flags, phone } from '../../../../tests/browser/harness.mjs';
-
-const [folder] = process.argv.slice(2);
-const address = 'http://localhost/lab/';
-const types = { '.html': 'text/html', '.js': 'text/javascript', '.css': 'text/css', '.wasm': 'application/wasm' };
+import { desktop, phone } from '../../../../tests/browser/harness.mjs';
+import { browser, visit } from '../visit.mjs';
 
 const visits = [
   { viewport: desktop, locale: 'en-US' },
   { viewport: phone, locale: 'ko-KR', hasTouch: true, isMobile: true },
 ];
 
-async function visit(browser, options) {
-  const context = await browser.newContext(options);
-  await context.route(`${address}**`, (route) => {
-    const path = new URL(route.request().url()).pathname.slice('/lab/'.length) || 'index.html';
-    return route.fulfill({ path: join(folder, path), contentType: types[extname(path)] ?? 'text/plain' });
-  });
-  const page = await context.newPage();
-  page.setDefaultTimeout(120_000);
-  await page.goto(address);
+async function play(options) {
+  const page = await visit(options);
   const run = async (line) => {
     await page.click('#cli');
     await page.keyboard.type(line);
@@ -39,15 +27,18 @@ async function visit(browser, options) {
   await page.keyboard.press('Escape');
   await page.keyboard.press('?');
   await page.keyboard.press('Escape');
-  return page.evaluate(async () => {
-    const { default: start } = await import('./pkg/slotlab.js');
-    const program = await start();
-    const called = Object.keys(program).filter((name) => name.startsWith('called_') && program[name].value);
-    return called.map((name) => name.slice('called_'.length));
-  });
+  return called(page);
 }
 
-const browser = await chromium.launch({ executablePath: findChromium(), args: flags });
-const called = await Promise.all(visits.map((options) => visit(browser, options)));
+/** The numbers for each program. */
+const called = (page) => page.evaluate(() => Promise.all(['page', 'engine'].map(async (name) => {
+  const { default: start } = await import(`./pkg/${name}.js`);
+  const program = await start();
+  const flags = Object.keys(program).filter((flag) => flag.startsWith('called_') && program[flag].value);
+  return flags.map((flag) => flag.slice('called_'.length));
+})));
+
+const framed = visit({ viewport: { width: 720, height: 480 } }, '?embed&lab=tutorial-6').then(called);
+const all = await Promise.all([...visits.map(play), framed]);
 await browser.close();
-console.log([...new Set(called.flat())].join(' '));
+for (const nth of [0, 1]) console.log([...new Set(all.flatMap((one) => one[nth]))].join(' '));

@@ -1,12 +1,12 @@
 // The rest of the program shares memory, tables and functions with the first part. It comes as soon as that one runs;
 // what needs it before waits for it, for a function cannot be called later.
-const restAddress = new URL('slotlab_rest.wasm', import.meta.url);
+const restAddress = new URL('PROGRAM_rest.wasm', import.meta.url);
 
 function takeRest() {
     wasm.rest_there.value = 1;
 }
 
-async function fetchRest() {
+export async function fetchRest() {
     try {
         const module = await WebAssembly.compileStreaming(fetch(restAddress));
         if (!wasm.rest_there.value) {

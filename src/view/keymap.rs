@@ -1,0 +1,100 @@
+//! What the keys that work everywhere do now.
+//!
+//! A table and not a question: a browser wants to know at once whether a key is the page's or its own.
+
+use super::class::present;
+use super::lanes;
+use crate::session::page::{Dialog, Panel};
+use crate::session::partition::Step;
+use crate::session::shelf::Ask;
+use crate::session::{Msg, Session, handful};
+use serde::{Deserialize, Serialize};
+
+/// The keys that do something, as browsers name them.
+#[derive(Clone, PartialEq, Debug, Default, Serialize, Deserialize)]
+pub struct Keymap(Vec<(String, Msg)>);
+
+impl Keymap {
+    /// What a key does; None if nothing.
+    pub fn get(&self, key: &str) -> Option<Msg> {
+        self.0.iter().find(|(own, _)| own == key).map(|(_, msg)| msg.clone())
+    }
+}
+
+/// The keys of this moment.
+pub fn draw(session: &Session) -> Keymap {
+    let named = ["Enter", "Escape", "Home", "End", "PageDown", "PageUp"].map(String::from);
+    let keys = (' '..='~').map(String::from).chain(named);
+    let bound = |key: String| {
+        let msg = turn(session, &key).or_else(|| message(session, &key))?;
+        Some((key, msg))
+    };
+    Keymap(keys.filter_map(bound).collect())
+}
+
+/// What a key does; None if nothing.
+pub fn message(session: &Session, key: &str) -> Option<Msg> {
+    if session.opening.is_some() {
+        return (key == "Escape").then_some(Msg::CloseOpening);
+    }
+    if let Some(asked) = session.page.asked
+        && key == "Escape"
+    {
+        return Some(Msg::CloseTerm(asked.place));
+    }
+    if session.shelf.listed {
+        return (key == "Escape").then_some(Msg::Shelf(Ask::List(false)));
+    }
+    if session.page.dialog.is_some() {
+        return (key == "Escape").then_some(Msg::Dialog(None));
+    }
+    Some(match key {
+        // Time stands still while a line is drawn: these two go on with the line.
+        " " if session.drawing.is_some() => Msg::Nodes,
+        "Enter" if session.drawing.is_some() => Msg::Partition(Step::Cut),
+        " " => Msg::TogglePlay,
+        "," => Msg::Back,
+        "." => Msg::Next,
+        "<" => Msg::Event(false),
+        ">" => Msg::Event(true),
+        "Home" => Msg::Start,
+        "End" => Msg::Now,
+        "b" | "B" => return next_lane(session),
+        "-" => Msg::Faster(false),
+        "=" | "+" => Msg::Faster(true),
+        "[" => Msg::Panel(Panel::Files),
+        "]" => Msg::Panel(Panel::Node),
+        "l" | "L" => Msg::Partition(Step::Key),
+        "h" | "H" => return session.cut().map(|_| Msg::Partition(Step::Heal)),
+        "?" => Msg::Dialog(Some(Dialog::Help)),
+        "Escape" if session.hand.is_some() => Msg::Slots(handful::Step::Leave),
+        "Escape" if session.drawing.is_some() => Msg::Partition(Step::Key),
+        "Escape" if session.notice.is_some() => Msg::Dismiss,
+        "Escape" => match session.page.covering() {
+            Some(panel) => Msg::Panel(panel),
+            None if session.unfolded.is_some() => Msg::Unfold(None),
+            // First whom it is about, then the panel.
+            None if session.selected.is_none() && session.page.open.has(Panel::Node) => {
+                Msg::Panel(Panel::Node)
+            }
+            None => Msg::Deselect,
+        },
+        _ => return None,
+    })
+}
+
+/// What a presenter's remote control does while a lesson is on the wall, wherever the focus is.
+fn turn(session: &Session, key: &str) -> Option<Msg> {
+    let forward = match key {
+        "PageDown" => true,
+        "PageUp" => false,
+        _ => return None,
+    };
+    let covered = session.page.dialog.is_some() || session.opening.is_some();
+    if covered { None } else { present::turn(session, forward) }
+}
+
+fn next_lane(session: &Session) -> Option<Msg> {
+    let run = session.run.as_ref()?;
+    lanes::label(session, run).next.map(Msg::Lane)
+}

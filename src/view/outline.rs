@@ -1,0 +1,39 @@
+//! How the page as a whole is laid out and dressed.
+
+use crate::say::Lang;
+use crate::session::Session;
+use crate::session::article::Article;
+use crate::session::page::{Dialog, LedgerFilter, Panels, Theme};
+use serde::{Deserialize, Serialize};
+
+/// What is around all other parts.
+#[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
+pub struct Outline {
+    /// The language.
+    pub lang: Lang,
+    /// Light or dark.
+    pub theme: Theme,
+    /// The panels that are open.
+    pub open: Panels,
+    /// What lies over the page.
+    pub dialog: Option<Dialog>,
+    /// What the reader of the ledger looks for.
+    pub ledger: LedgerFilter,
+    /// What the article around the page asks for.
+    pub article: Option<Article>,
+    /// Whether a lesson stands on the wall.
+    pub on_wall: bool,
+}
+
+pub(super) fn draw(session: &Session) -> Outline {
+    let page = &session.page;
+    Outline {
+        lang: page.lang,
+        theme: page.theme,
+        open: page.open,
+        dialog: page.dialog,
+        ledger: page.ledger.clone(),
+        article: session.article.clone(),
+        on_wall: session.class.presented().is_some(),
+    }
+}

@@ -1,0 +1,75 @@
+// The first second, and the visits after it. Only a page that `cargo xtask` has built has all this.
+
+import { address, check, desktop, phone, screenshot, test } from './harness.mjs';
+import { press, ready, say, told } from './learner.mjs';
+
+const isBuilt = (await (await fetch(address)).text()).includes('id="screen-en"');
+check(isBuilt || !process.env.CI, 'the page has no first screen');
+const built = isBuilt ? test : (sentence) => console.log(`# not on a development page: ${sentence}`);
+
+/** A page whose programs come when `arrive` is called. */
+async function waiting(open, options) {
+  let come;
+  const coming = new Promise((resolve) => { come = resolve; });
+  const prepare = (context) => context.route('**/*.wasm', (route) => coming.then(() => route.continue()));
+  const page = await open({ ...options, prepare, waitUntil: 'commit' });
+  await page.waitForLoadState('domcontentloaded');
+  return [page, () => { come(); return page.locator('#first').waitFor({ state: 'detached' }); }];
+}
+
+const looks = (page) => page.evaluate(() => JSON.stringify([
+  document.querySelector('.app').innerText.split('\n').filter((line) => line.length > 25),
+  ...[...document.querySelectorAll('.stage .node, .steps .btn, .stage-tool, .line input')].map((part) => {
+    const { x, y, width } = part.getBoundingClientRect();
+    return [x, y, width].map(Math.round);
+  }),
+]));
+
+for (const [viewport, locale] of [[desktop, 'en-US'], [phone, 'ko-KR']]) {
+  built(`before any program the first screen is what it will be, in ${locale}`, async ({ open }) => {
+    const [page, arrive] = await waiting(open, { viewport, locale });
+    check(await page.locator('#first .node').count() === 6, 'no six nodes');
+    const before = await looks(page);
+    await screenshot(page, `first-${locale}`);
+    await arrive();
+    check(await looks(page) === before, `it jumped:\n${before}\n${await looks(page)}`);
+  });
+}
+
+built('what is pressed or typed before the engine is there is done when it is', async ({ open }) => {
+  for (const act of [
+    (page) => page.getByRole('button', { name: /^Run set/ }).click(),
+    (page) => page.getByRole('textbox').pressSequentially('set score 42\n'),
+  ]) {
+    const [page, arrive] = await waiting(open);
+    await act(page);
+    await page.getByText('The servers are starting').waitFor();
+    await arrive();
+    await page.locator('.answer').getByText('OK').waitFor();
+  }
+});
+
+built('who comes for another cluster is not shown the first one meanwhile', async ({ open }) => {
+  const [page, arrive] = await waiting(open, { path: '#exercise=two-masters' });
+  check(await page.getByText('7001').isHidden() && await page.getByRole('progressbar').isVisible(), 'it is');
+  await arrive();
+});
+
+built('after one visit the page opens without a network, with lessons and both languages', async ({ open }) => {
+  const page = await open({ installs: true });
+  await page.waitForFunction(() => navigator.serviceWorker.controller);
+  const cdp = await page.context().newCDPSession(page);
+  const { installabilityErrors } = await cdp.send('Page.getInstallabilityErrors');
+  check(installabilityErrors.every(({ errorId }) => errorId === 'in-incognito'), JSON.stringify(installabilityErrors));
+  await cdp.send('Network.clearBrowserCache');
+  await page.context().setOffline(true);
+  await page.context().route('**', (route) => route.abort());
+  await page.reload();
+  await ready(page);
+  await say(page, 'set score 42', 'OK');
+  await press(page, '7001', 'k');
+  await told(page);
+  await page.getByRole('button', { name: '한국어' }).click();
+  await page.getByRole('button', { name: '학습', exact: true }).click();
+  await page.locator('.lesson-card').first().waitFor();
+});

@@ -1,0 +1,77 @@
+// The engine is a program apart: it may be slow, panic, or have no worker, and the page goes on.
+
+import { check, test } from './harness.mjs';
+import { button, clock, node, nodeIs, press, say, speed } from './learner.mjs';
+
+const withWorker = process.env.SLOTLAB_WORKER === 'no' ? () => {} : test;
+
+/** Lets a test come between page and worker: `lag` in milliseconds, and `garble` for the next message. */
+function tap() {
+  if (!globalThis.Worker) return;
+  const { postMessage } = Worker.prototype;
+  Worker.prototype.postMessage = function late(message) {
+    const sent = globalThis.garble ? { said: new Uint8Array([255]) } : message;
+    globalThis.garble = false;
+    setTimeout(() => postMessage.call(this, sent), globalThis.lag ?? 0);
+  };
+}
+
+withWorker('who types ahead of a slow engine loses no letter and kills no node', async ({ open }) => {
+  const page = await open({ init: tap });
+  check(page.workers().length === 1, 'the engine is in no worker');
+  await node(page, '7002').click();
+  await page.evaluate(() => { globalThis.lag = 400; });
+  page.hasty = true;
+  await page.locator('.menu .elsewhere .btn').first().click();
+  await page.keyboard.type('set kirk pike\nget kirk\nkeys', { delay: 30 });
+  await page.getByText('"pike"').first().waitFor();
+  await page.waitForFunction(() => !document.querySelector('[data-awaits]') && document.getElementById('cli').value === 'keys');
+  check(await page.locator('.node:is(.off, .paused, .cutoff)').count() === 0, 'a letter went to a node');
+});
+
+withWorker('after a panic of the engine the page stands, and goes on from the last moment', async ({ open }) => {
+  const page = await open({ init: tap });
+  await say(page, 'set score 42', 'OK');
+  await press(page, '7005', 'k');
+  await page.locator('.transport .play').click();
+  const then = await clock(page);
+  await page.evaluate(() => { globalThis.garble = true; });
+  const goOn = page.getByRole('button', { name: /^Go on from the last moment/ });
+  await goOn.waitFor();
+  check((await page.locator('#broken-report').inputValue()).includes('of one build'), 'the report does not say why');
+  check(await node(page, '7001').isVisible(), 'the page is gone');
+  await goOn.click();
+  await nodeIs(page, '7005', 'off');
+  check(await clock(page) === then, `${await clock(page)}, and before ${then}`);
+  await say(page, 'get score', '"42"');
+});
+
+test('a run comes to the same moment with a worker and without', async ({ open }) => {
+  const page = await open();
+  await press(page, '7001', 'k');
+  await speed(page, '10×');
+  await nodeIs(page, '7004', 'master');
+  await button(page, 'Share').click();
+  const path = await page.getByLabel('Link to this moment').inputValue();
+  const other = await open({ path, init: () => delete globalThis.Worker });
+  await other.locator('.guest', { hasText: 'This is the recorded moment, b' }).waitFor({ state: 'attached' });
+  check(other.workers().length === 0, 'it has one');
+});
+
+test('packets are painted while they move, and are elements when time stands still', async ({ open }) => {
+  const page = await open();
+  const painted = (wanted) => page.waitForFunction((it) => {
+    const canvas = document.querySelector('.traffic');
+    const copy = new OffscreenCanvas(canvas.width, canvas.height).getContext('2d');
+    copy.drawImage(canvas, 0, 0);
+    return copy.getImageData(0, 0, canvas.width, canvas.height).data.some(Boolean) === it;
+  }, wanted, { polling: 200 });
+  await press(page, '7001', 'k');
+  await painted(true);
+  check(await page.locator('.stage :is(.flight, .trail)').count() === 0, 'they are elements, too');
+  for (let chapter = 0; chapter < 8 && !await page.locator('.flight.resting').count(); chapter += 1) {
+    await page.locator('.transport .next').click();
+  }
+  check(await page.locator('.flight.resting').count() > 0, 'no packet can be reached');
+  await painted(false);
+});

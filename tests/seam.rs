@@ -1,0 +1,78 @@
+//! Page and engine as two programs: everything here crosses as bytes, as it does in a browser.
+
+use slotlab::seam::{Backstage, Cadence, Down, Gauges, Hello, Up, pack, unpack};
+use slotlab::session::Msg;
+use slotlab::session::page::{Dialog, Panel};
+use slotlab::session::wish::Kept;
+use slotlab::view;
+
+const FRAME: Msg = Msg::Frame { elapsed: 50_000 };
+
+fn start(kept: Kept) -> (Backstage, Up) {
+    let hello = unpack(&pack(&Hello { kept, ..Hello::default() }));
+    Backstage::start(hello, Gauges { wall: || 0, memory: || 0 })
+}
+
+fn tell(engine: &mut Backstage, down: &Down) -> Up {
+    unpack(&pack(&engine.hear(unpack(&pack(down)))))
+}
+
+fn kill(node: &str) -> Down {
+    Down::NodeKey { node: node.into(), key: "k".into() }
+}
+
+#[test]
+fn the_page_has_the_view_of_the_session_after_every_act() {
+    macro_rules! follow {
+        ($($name:ident: $part:ty),*; $($paced:tt)*) => {
+            |seen: &mut view::View, up: Up| {
+                $(if let Some(part) = up.changes.$name.open() { seen.$name = part; })*
+            }
+        };
+    }
+    let follow = slotlab::with_parts!(follow);
+    let (mut engine, _) = start(Kept::default());
+    let mut seen = view::of(engine.session());
+    let first = seen.stage.discs[0].ix;
+    let acts = [
+        Msg::Say("set é 1".into()),
+        Msg::Next,
+        Msg::Menu(first),
+        Msg::Show(Panel::Node),
+        Msg::Undo,
+    ]
+    .into_iter()
+    .chain([Dialog::Help, Dialog::Share, Dialog::Paste].map(|dialog| Msg::Dialog(Some(dialog))));
+    for down in [kill("7001")].into_iter().chain(acts.map(Down::Msg)) {
+        (0..40).for_each(|_| follow(&mut seen, tell(&mut engine, &Down::Msg(FRAME))));
+        follow(&mut seen, tell(&mut engine, &down));
+        let truth = view::of(engine.session());
+        // What words have to avoid stays with the engine.
+        seen.stage.desk = truth.stage.desk.clone();
+        assert_eq!(seen, truth, "after {down:?}");
+    }
+}
+
+#[test]
+fn only_what_differs_crosses() {
+    let (mut engine, _) = start(Kept::default());
+    let still = tell(&mut engine, &Down::Msg(FRAME));
+    assert!(pack(&still).len() < 64 && still.cadence == Cadence::Rests, "{still:?}");
+    let typed = tell(&mut engine, &Down::Msg(Msg::Input("s".into()))).changes;
+    assert!(typed.console.open().is_some() && typed.stage.open().is_none());
+    assert_eq!(tell(&mut engine, &kill("7001")).cadence, Cadence::Plays);
+}
+
+#[test]
+fn a_page_that_is_left_without_a_word_has_kept_the_last_act() {
+    let (mut engine, _) = start(Kept::default());
+    let mut farewell = tell(&mut engine, &kill("7002")).farewell.expect("each act has one");
+    let mut kept = Kept::default();
+    farewell.clone().take().iter().for_each(|wish| kept.follow(wish));
+    let stage = start(kept.clone()).1.changes.stage.open().expect("the first answer has all");
+    assert!(stage.discs.iter().any(|disc| disc.name == "7002" && disc.class.contains("off")));
+
+    let lab = kept.always.keys().next().expect("a lab is kept");
+    farewell.outdate(lab);
+    assert!(farewell.take().iter().all(|wish| wish.key() != Some(lab)), "another window wrote it");
+}

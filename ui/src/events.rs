@@ -1,0 +1,93 @@
+//! What reaches the page from the browser: keys, sizes, steps of its history, other windows.
+
+use crate::port::Port;
+use crate::{browser, carry};
+use slotlab::seam::Up;
+use slotlab::session::Msg;
+use slotlab::session::shelf::{Ask, LabId};
+use wasm_bindgen::JsCast;
+use wasm_bindgen::closure::Closure;
+use web_sys::{DragEvent, Element, Event, KeyboardEvent, ResizeObserver};
+use yew::{Callback, NodeRef};
+
+/// What reaches the page.
+#[derive(Debug)]
+pub(super) enum Input {
+    /// From a component, or from the browser.
+    Msg(Msg),
+    /// From the engine.
+    Answer(Box<Up>),
+    /// It is time for a frame.
+    Frame,
+    /// A key, wherever the focus is.
+    Key(KeyboardEvent),
+    /// The window has another size.
+    Resized,
+    /// The article around the page wants to talk.
+    Door(Port),
+    /// It said something.
+    Asked(String),
+    /// The engine had stopped, and another one waits.
+    NewEngine,
+}
+
+/// What an event of the window means.
+type Meaning = fn(Event) -> Option<Input>;
+
+const EVENTS: [(&str, Meaning); 9] = [
+    ("keydown", |event| event.dyn_into().ok().map(Input::Key)),
+    ("paste", |event| {
+        let text = carry::pasted(&event).filter(|_| !browser::is_typing())?;
+        Some(Input::Msg(Msg::Paste(text)))
+    }),
+    ("pagehide", |_| Some(Input::Msg(Msg::Leave))),
+    ("visibilitychange", |_| browser::is_hidden().then_some(Input::Msg(Msg::Leave))),
+    ("popstate", |_| Some(Input::Msg(Msg::Shelf(Ask::Return(LabId(carry::lab()?)))))),
+    ("hashchange", |_| {
+        // A step of the browser's history that was made here knows its lab.
+        let link = carry::link().filter(|_| carry::lab().is_none())?;
+        Some(Input::Msg(Msg::Open(link)))
+    }),
+    ("storage", |event| browser::elsewhere(event.unchecked_ref()).map(Input::Msg)),
+    // These two are of `www/wire.js`.
+    ("slotlab:engine-stopped", |_| Some(Input::Msg(Msg::Leave))),
+    ("slotlab:new-engine", |_| Some(Input::NewEngine)),
+];
+
+/// Connects the page with the browser, for as long as it lives; the sizes of `measured` are watched.
+pub(super) fn listen(hear: &Callback<Input>, measured: &[&NodeRef]) {
+    for (name, meaning) in EVENTS {
+        let hear = hear.filter_reform(meaning);
+        on(name, move |event| _ = hear.emit(event));
+    }
+    for name in ["dragover", "drop"] {
+        let on_msg = hear.reform(Input::Msg);
+        on(name, move |event| dragged(event.unchecked_ref(), &on_msg));
+    }
+    let hear = hear.clone();
+    let resized = Closure::<dyn Fn()>::new(move || hear.emit(Input::Resized)).into_js_value();
+    if let Ok(observer) = ResizeObserver::new(resized.unchecked_ref()) {
+        let elements = measured.iter().filter_map(|node| node.cast::<Element>());
+        elements.for_each(|element| observer.observe(&element));
+    }
+}
+
+fn on(name: &str, hear: impl Fn(Event) + 'static) {
+    let hear = Closure::<dyn Fn(Event)>::new(hear).into_js_value();
+    if let Some(window) = web_sys::window() {
+        // A window takes any listener.
+        let _ = window.add_event_listener_with_callback(name, hear.unchecked_ref());
+    }
+}
+
+/// A file over the page, or dropped on it. Whatever else is dragged is no business of ours.
+fn dragged(event: &DragEvent, on_msg: &Callback<Msg>) {
+    let Some(held) = event.data_transfer() else { return };
+    if !held.types().includes(&"Files".into(), 0) {
+        return;
+    }
+    event.prevent_default();
+    if event.type_() == "drop" {
+        carry::take_dropped(&held, on_msg.clone());
+    }
+}

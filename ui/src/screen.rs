@@ -1,0 +1,157 @@
+//! The whole screen: where each part of the view stands.
+
+use crate::author::AuthorDialog;
+use crate::browser;
+use crate::chapters::ChapterRow;
+use crate::console::ConsoleView;
+use crate::desk::DeskDialog;
+use crate::drill::DrillDialog;
+use crate::exercise::{HandInDialog, OfferDialog};
+use crate::help::Help;
+use crate::inspector::InspectorView;
+use crate::lead::Lead;
+use crate::ledger::Ledger;
+use crate::map::MapView;
+use crate::menu::NodeMenu;
+use crate::more::More;
+use crate::opening::OpeningDialog;
+use crate::parts::Parts;
+use crate::paste::PasteDialog;
+use crate::rail::RailView;
+use crate::share::ShareDialog;
+use crate::stage::StageView;
+use crate::status::Notice;
+use crate::term::{self, Glossary};
+use crate::timeline::TimelineRow;
+use crate::toast::ToastView;
+use crate::top::TopBar;
+use slotlab::say::word;
+use slotlab::session::Msg;
+use slotlab::session::page::{Dialog, Panel, Panels};
+use slotlab::view::outline::Outline;
+use yew::prelude::*;
+
+/// The elements that are measured or painted on.
+#[derive(Clone, PartialEq, Debug, Default)]
+pub struct Places {
+    pub(super) stage: NodeRef,
+    pub(super) track: NodeRef,
+    pub(super) canvas: NodeRef,
+}
+
+/// Properties of [`Screen`].
+#[derive(Properties, PartialEq)]
+pub struct ScreenProps {
+    /// What to show.
+    pub parts: Parts,
+    /// How much the learner has done.
+    #[prop_or_default]
+    pub acts: u64,
+    /// Where it notes its elements.
+    #[prop_or_default]
+    pub places: Places,
+    /// Where it sends what the learner did.
+    #[prop_or_default]
+    pub on_msg: Callback<Msg>,
+}
+
+/// The screen.
+#[component]
+pub fn Screen(ScreenProps { parts, acts, places, on_msg }: &ScreenProps) -> Html {
+    let Outline { lang, theme, open, ref article, .. } = *parts.outline;
+    let glossary = Glossary { lang, card: parts.term.clone(), on_msg: on_msg.clone() };
+    html! {
+        <ContextProvider<Glossary> context={glossary}>
+        <div class={classes(&parts.outline)} onpointermove={Callback::from(term::remember)}>
+            // A link: whoever types without looking presses no button with a space.
+            <a class="skip to-step" href="#next-step" onclick={to_next_step}>{ word(lang, "shell-to-step") }</a>
+            <a class="skip" href="#stage">{ word(lang, "skip-to-stage") }</a>
+            <TopBar top={&parts.top} shelf={&parts.shelf} undo={&parts.undo} {open} framed={article.is_some()} learns={parts.class.is_some()} {lang} {theme} {on_msg} />
+            <RailView open={open.has(Panel::Files)} rail={&parts.rail} guest={&parts.guest} {lang} {on_msg} />
+            <div class="scene"><div class="set">
+                <Lead class={&parts.class} task={article.as_ref().map(|article| article.task.clone())} guest={&parts.guest} newcomer={&parts.newcomer} telling={&parts.telling} card={&parts.card} steps={&parts.steps} partition={&parts.partition} caption={&parts.caption} {lang} {on_msg} />
+                <ToastView undo={&parts.undo} {on_msg} />
+                <main class="stage" id="stage" tabindex="-1" ref={places.stage.clone()} aria-label={word(lang, "stage")}>
+                    <StageView stage={&parts.stage} packets={&parts.packets} {acts} {lang} {on_msg} />
+                    <canvas class="traffic" ref={places.canvas.clone()} aria-hidden="true" />
+                    <NodeMenu menu={&parts.menu} {lang} {on_msg} />
+                </main>
+            </div></div>
+            <InspectorView open={open.has(Panel::Node)} inspector={&parts.inspector} nodes={&parts.nodes} {lang} {on_msg} />
+            <ChapterRow chapters={&parts.chapters} bar={parts.moment.bar} {lang} {on_msg} />
+            <TimelineRow timeline={&parts.timeline} transport={*parts.transport} moment={&parts.moment} {lang}
+                track={places.track.clone()} {on_msg} />
+            <ConsoleView console={&parts.console} {lang} {on_msg} />
+            <Notice notice={&parts.notice} {lang} {on_msg} />
+            { dialog(parts, on_msg) }
+            if let Some(opening) = &*parts.opening {
+                <OpeningDialog key={opening.title.clone()} opening={opening.clone()} {lang} {on_msg} />
+            }
+        </div>
+        </ContextProvider<Glossary>>
+    }
+}
+
+/// The dialog that is open.
+fn dialog(parts: &Parts, on_msg: &Callback<Msg>) -> Html {
+    let Outline { lang, theme, .. } = *parts.outline;
+    match parts.outline.dialog {
+        None => html! {},
+        Some(Dialog::Help) => html! { <Help {lang} deeds={&parts.deeds} {on_msg} /> },
+        Some(Dialog::More) => html! { <More {lang} {theme} {on_msg} /> },
+        Some(Dialog::Share) => match &*parts.share {
+            Some(share) => html! { <ShareDialog share={share.clone()} {lang} {on_msg} /> },
+            None => html! {},
+        },
+        Some(Dialog::Paste) => match &*parts.pasted {
+            Some(paste) => html! { <PasteDialog paste={paste.clone()} {lang} {on_msg} /> },
+            None => html! {},
+        },
+        Some(Dialog::Lessons) => match &*parts.map {
+            Some(map) => html! { <MapView map={map.clone()} {lang} {on_msg} /> },
+            None => html! {},
+        },
+        Some(Dialog::Drill) => match &*parts.drill {
+            Some(drill) => html! { <DrillDialog drill={drill.clone()} {lang} {on_msg} /> },
+            None => html! {},
+        },
+        Some(Dialog::Exercise) => match &*parts.offer {
+            Some(offer) => {
+                html! { <OfferDialog key={offer.title.clone()} offer={offer.clone()} {lang} {on_msg} /> }
+            }
+            None => html! {},
+        },
+        Some(Dialog::HandIn) => match &*parts.hand_in {
+            Some(hand) => html! { <HandInDialog hand={hand.clone()} {lang} {on_msg} /> },
+            None => html! {},
+        },
+        Some(Dialog::Desk) => match &*parts.desk {
+            Some(desk) => html! { <DeskDialog desk={desk.clone()} {lang} {on_msg} /> },
+            None => html! {},
+        },
+        Some(Dialog::Author) => match &*parts.author {
+            Some(author) => html! { <AuthorDialog author={author.clone()} {lang} {on_msg} /> },
+            None => html! {},
+        },
+        Some(Dialog::Ledger) => {
+            html! { <Ledger {lang} filter={parts.outline.ledger.clone()} {on_msg} /> }
+        }
+    }
+}
+
+/// To the button of the first steps that is next. Where there is none, the style sheet hides the link.
+fn to_next_step(event: MouseEvent) {
+    event.prevent_default();
+    browser::focus_on(".first .cur .btn, .next-step .btn");
+}
+
+fn classes(outline: &Outline) -> Classes {
+    let Panels { files, console, node } = outline.open;
+    classes!(
+        "app",
+        outline.on_wall.then_some("on-wall"),
+        files.then_some("has-files"),
+        console.then_some("has-console"),
+        node.then_some("has-node")
+    )
+}

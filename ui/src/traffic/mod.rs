@@ -1,0 +1,178 @@
+//! Packets while time runs, on one canvas over the stage: elements that move or fade would make the browser paint
+//! the whole ring anew with every frame. When time stands still they are elements again (`packets`).
+
+mod pens;
+
+use crate::browser;
+use crate::glyph::{LOST, shape};
+use crate::parts::Parts;
+use crate::shared::Shared;
+use pens::Pens;
+use slotlab::session::page::Theme;
+use slotlab::session::run::{GHOST_US, LOUD_GHOST_US};
+use slotlab::view::curve::Point;
+use slotlab::view::packets::{Ghost, Traffic};
+use slotlab::view::stage::Stage;
+use std::f64::consts::TAU;
+use wasm_bindgen::JsCast;
+use web_sys::{HtmlCanvasElement, Path2d};
+use yew::NodeRef;
+
+/// What only fades is painted so rarely, in wall microseconds: nobody sees steps of a twentieth.
+const FADE_US: u64 = 60_000;
+/// How strong a ghost is at first, as in `@keyframes fade`.
+const FRESH: f64 = 0.75;
+
+/// What a canvas was prepared for: width, height, the screen's points a pixel, theme.
+type Fit = (f64, f64, f64, Theme);
+
+/// Paints the packets.
+#[derive(Debug, Default)]
+pub(super) struct Painter {
+    easel: Option<Easel>,
+    /// What is on the canvas, and since when on the wall.
+    painted: Option<(Shared<Traffic>, u64)>,
+    trails: Vec<Trail>,
+}
+
+/// A ghost that was seen before.
+#[derive(Clone, Debug)]
+struct Trail {
+    key: (u64, u64),
+    since: u64,
+    path: Path2d,
+}
+
+#[derive(Debug)]
+struct Easel {
+    fit: Fit,
+    pens: Pens,
+    /// The paths of glyphs, read once.
+    shapes: Vec<(&'static str, Path2d)>,
+}
+
+impl Painter {
+    /// Brings the canvas up to date. A browser that has none shows packets when time stands still.
+    pub(super) fn paint(&mut self, canvas: &NodeRef, parts: &Parts) -> Option<()> {
+        let (traffic, stage, now) = (&parts.traffic, &parts.stage, browser::wall()?);
+        if !self.is_due(traffic, now) {
+            return None;
+        }
+        // On a wall the stage is drawn larger than it is.
+        let zoom = if parts.outline.on_wall { 1.5 } else { 1.0 };
+        let sharp = (web_sys::window()?.device_pixel_ratio() * zoom).min(2.0);
+        let fit = (stage.width, stage.height, sharp, parts.outline.theme);
+        if self.easel.as_ref().is_none_or(|easel| easel.fit != fit) {
+            (self.easel, self.trails) = (Easel::new(&canvas.cast()?, fit), Vec::new());
+        }
+        let trails = traffic.ghosts.iter().map(|ghost| self.trail(ghost, now));
+        self.trails = trails.collect::<Option<_>>()?;
+        self.painted = (!is_empty(traffic)).then(|| (traffic.clone(), now));
+        let easel = self.easel.as_mut()?;
+        easel.ways(traffic, &self.trails, now)?;
+        easel.spare(stage)?;
+        easel.glyphs(traffic, &self.trails, now)
+    }
+
+    fn is_due(&self, traffic: &Traffic, now: u64) -> bool {
+        match &self.painted {
+            None => !is_empty(traffic),
+            Some((last, at)) => {
+                is_empty(traffic) || last.flights != traffic.flights || at + FADE_US <= now
+            }
+        }
+    }
+
+    fn trail(&self, ghost: &Ghost, now: u64) -> Option<Trail> {
+        let known = self.trails.iter().find(|trail| trail.key == ghost.key).cloned();
+        known.or_else(|| Some(Trail { key: ghost.key, since: now, path: path(&ghost.trail)? }))
+    }
+}
+
+impl Easel {
+    fn new(canvas: &HtmlCanvasElement, fit: Fit) -> Option<Easel> {
+        let (width, height, sharp, _) = fit;
+        canvas.set_width((width * sharp) as u32);
+        canvas.set_height((height * sharp) as u32);
+        let pens = Pens::new(canvas.get_context("2d").ok()??.unchecked_into());
+        Some(Easel { fit, pens, shapes: Vec::new() })
+    }
+
+    fn ways(&mut self, traffic: &Traffic, trails: &[Trail], now: u64) -> Option<()> {
+        self.go_to(Point::default(), 0.0)?;
+        self.pens.context.clear_rect(0.0, 0.0, self.fit.0, self.fit.1);
+        for (ghost, trail) in traffic.ghosts.iter().zip(trails) {
+            self.pens.draw(("", ghost.trail_class), &trail.path, strength(ghost, trail, now));
+        }
+        for flight in &traffic.flights {
+            let quiet = flight.glyph.quiet();
+            let ahead = if quiet { "ch ahead quiet" } else { "ch ahead live" };
+            let behind = if quiet { "ch quiet" } else { "ch live" };
+            self.pens.draw(("", ahead), &path(&flight.ahead)?, 1.0);
+            self.pens.draw(("", behind), &path(&flight.behind)?, 1.0);
+        }
+        Some(())
+    }
+
+    /// Ways lead below nodes and words.
+    fn spare(&self, stage: &Stage) -> Option<()> {
+        let context = &self.pens.context;
+        context.set_global_composite_operation("destination-out").ok()?;
+        context.set_global_alpha(1.0);
+        for disc in &stage.discs {
+            context.begin_path();
+            context.arc(disc.at.x, disc.at.y, disc.radius + 2.0, 0.0, TAU).ok()?;
+            context.fill();
+        }
+        for area in stage.labels.iter().map(|label| label.area) {
+            context.clear_rect(area.x, area.y, area.width, area.height);
+        }
+        context.set_global_composite_operation("source-over").ok()
+    }
+
+    fn glyphs(&mut self, traffic: &Traffic, trails: &[Trail], now: u64) -> Option<()> {
+        for (ghost, trail) in traffic.ghosts.iter().zip(trails) {
+            self.go_to(ghost.at, ghost.turn)?;
+            let around = if ghost.glyph.loud() { "ghost loud" } else { "ghost" };
+            for &(class, outline) in shape(ghost.glyph).iter().chain(ghost.held.then_some(&LOST)) {
+                self.stamp((around, class), outline, strength(ghost, trail, now))?;
+            }
+        }
+        for flight in &traffic.flights {
+            self.go_to(flight.at, flight.turn)?;
+            for &(class, outline) in shape(flight.glyph) {
+                self.stamp(("", class), outline, 1.0)?;
+            }
+        }
+        Some(())
+    }
+
+    fn stamp(&mut self, look: pens::Look, outline: &'static str, strength: f64) -> Option<()> {
+        let known = self.shapes.iter().position(|(own, _)| *own == outline);
+        let nth = known.unwrap_or(self.shapes.len());
+        if known.is_none() {
+            self.shapes.push((outline, path(outline)?));
+        }
+        self.pens.draw(look, &self.shapes[nth].1, strength);
+        Some(())
+    }
+
+    fn go_to(&self, at: Point, degrees: f64) -> Option<()> {
+        let (sharp, context) = (self.fit.2, &self.pens.context);
+        context.set_transform(sharp, 0.0, 0.0, sharp, at.x * sharp, at.y * sharp).ok()?;
+        context.rotate(degrees.to_radians()).ok()
+    }
+}
+
+fn is_empty(traffic: &Traffic) -> bool {
+    traffic.flights.is_empty() && traffic.ghosts.is_empty()
+}
+
+fn path(outline: &str) -> Option<Path2d> {
+    Path2d::new_with_path_string(outline).ok()
+}
+
+fn strength(ghost: &Ghost, trail: &Trail, now: u64) -> f64 {
+    let lasts = if ghost.glyph.loud() { LOUD_GHOST_US } else { GHOST_US };
+    FRESH * (1.0 - now.saturating_sub(trail.since) as f64 / lasts as f64).max(0.0)
+}

@@ -1,0 +1,87 @@
+//! How a class of `stage.css` looks on a canvas. The style sheet is asked once for each, so that a packet looks the
+//! same whether it moves or stands, in each theme and with forced colours.
+
+use crate::picture::SVG;
+use js_sys::Array;
+use wasm_bindgen::JsValue;
+use web_sys::{CanvasRenderingContext2d, Path2d};
+
+/// The class of a group, and of the path in it.
+pub(super) type Look = (&'static str, &'static str);
+
+#[derive(Debug)]
+struct Pen {
+    fill: Option<String>,
+    stroke: String,
+    width: f64,
+    dashes: Array,
+    cap: String,
+    opacity: f64,
+}
+
+/// A canvas, and the pens that were used on it.
+#[derive(Debug)]
+pub(super) struct Pens {
+    pub(super) context: CanvasRenderingContext2d,
+    known: Vec<(Look, Option<Pen>)>,
+    in_hand: Option<usize>,
+}
+
+impl Pens {
+    pub(super) fn new(context: CanvasRenderingContext2d) -> Pens {
+        context.set_line_join("round");
+        Pens { context, known: Vec::new(), in_hand: None }
+    }
+
+    /// Draws a path as an element with these classes looks, faded to `strength` of 1.
+    pub(super) fn draw(&mut self, look: Look, path: &Path2d, strength: f64) {
+        let nth = self.known.iter().position(|(own, _)| *own == look).unwrap_or_else(|| {
+            self.known.push((look, ask(look)));
+            self.known.len() - 1
+        });
+        let Some(pen) = &self.known[nth].1 else { return };
+        let context = &self.context;
+        if self.in_hand.replace(nth) != Some(nth) {
+            context.set_stroke_style_str(&pen.stroke);
+            context.set_line_width(pen.width);
+            context.set_line_cap(&pen.cap);
+            // They are numbers.
+            let _ = context.set_line_dash(&pen.dashes);
+            pen.fill.iter().for_each(|fill| context.set_fill_style_str(fill));
+        }
+        context.set_global_alpha(pen.opacity * strength);
+        if pen.fill.is_some() {
+            context.fill_with_path_2d(path);
+        }
+        context.stroke_with_path(path);
+    }
+}
+
+/// What the style sheet says of an element that is there for this moment only.
+fn ask((around, class): Look) -> Option<Pen> {
+    let window = web_sys::window()?;
+    let document = window.document()?;
+    let make = |name, class| {
+        let element = document.create_element_ns(Some(SVG), name).ok()?;
+        element.set_attribute("class", class).ok().map(|()| element)
+    };
+    let (group, path) = (make("svg", around)?, make("path", class)?);
+    group.set_id("pen");
+    group.append_child(&path).ok()?;
+    document.body()?.append_child(&group).ok()?;
+    let style = window.get_computed_style(&path).ok().flatten();
+    let of =
+        |name| style.as_ref().and_then(|it| it.get_property_value(name).ok()).unwrap_or_default();
+    let dashes = of("stroke-dasharray");
+    let dashes = dashes.split(',').map(js_sys::parse_float).filter(|dash| dash.is_finite());
+    let pen = Pen {
+        fill: Some(of("fill")).filter(|fill| fill != "none"),
+        stroke: of("stroke"),
+        width: js_sys::parse_float(&of("stroke-width")),
+        dashes: dashes.map(JsValue::from).collect(),
+        cap: of("stroke-linecap"),
+        opacity: js_sys::parse_float(&of("opacity")),
+    };
+    group.remove();
+    Some(pen).filter(|pen| 0.0 < pen.opacity)
+}

@@ -1,0 +1,112 @@
+//! The page's side of the seam: what was sent and is not answered yet, and when an answer may be shown.
+//!
+//! The engine answers later, and whoever types does not wait. Invariants: one frame at most is on its way; an
+//! answer never puts an older text into a field; keys that follow an act wait for what it brings (`www/ahead.js`).
+
+use crate::browser;
+use slotlab::seam::{Cadence, Down, Hello, Up, pack, unpack};
+use slotlab::session::Msg;
+use std::collections::VecDeque;
+use wasm_bindgen::prelude::*;
+use yew::Callback;
+
+#[wasm_bindgen(raw_module = "../www/wire.js")]
+extern "C" {
+    fn connect(answered: &JsValue, frame: &JsValue);
+    fn send(said: Vec<u8>);
+    #[wasm_bindgen(js_name = askForFrame)]
+    fn ask_for_frame(rests: bool, works: bool);
+    fn awaits(anything: bool, act: bool);
+}
+
+#[wasm_bindgen(raw_module = "../www/host.js")]
+extern "C" {
+    /// A text that is no part of the program: a language by its tag, or `ledger`.
+    pub(super) fn text(name: &str) -> String;
+}
+
+/// What waits for its answer.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+enum Sent {
+    /// Time passed, or the article spoke.
+    Routine,
+    /// A field has another text.
+    Letter,
+    /// Anything else that was done in a field: it may change the text.
+    Entry,
+    /// Anything else.
+    Act,
+}
+
+/// The connection with the engine.
+#[derive(Debug)]
+pub(super) struct Wire {
+    sent: VecDeque<Sent>,
+    /// Answers that are older than what a field has.
+    held: Vec<Up>,
+    cadence: Cadence,
+    /// When the last frame was, in wall microseconds.
+    framed: Option<u64>,
+    /// How many of the learner's messages were answered.
+    pub(super) acts: u64,
+}
+
+impl Wire {
+    /// Greets an engine that has just started.
+    pub(super) fn open(hello: &Hello, answered: Callback<Box<Up>>, frame: Callback<()>) -> Wire {
+        let answered =
+            Closure::<dyn Fn(Vec<u8>)>::new(move |up: Vec<u8>| answered.emit(unpack(&up)));
+        let frame = Closure::<dyn Fn()>::new(move || frame.emit(()));
+        connect(&answered.into_js_value(), &frame.into_js_value());
+        send(pack(hello));
+        let sent = [Sent::Routine].into();
+        Wire { sent, held: Vec::new(), cadence: Cadence::Rests, framed: None, acts: 0 }
+    }
+
+    /// Tells the engine.
+    pub(super) fn say(&mut self, down: &Down) {
+        self.sent.push_back(match down {
+            Down::Msg(Msg::Frame { .. }) | Down::Door | Down::Asked(_) => Sent::Routine,
+            _ if browser::is_input() => Sent::Letter,
+            _ if browser::is_typing() => Sent::Entry,
+            _ => Sent::Act,
+        });
+        send(pack(down));
+        self.report();
+    }
+
+    /// Tells it how much time has passed, unless it is still busy: it is asked again when it has answered.
+    pub(super) fn frame(&mut self) {
+        if !self.sent.is_empty() {
+            return;
+        }
+        let now = browser::wall();
+        let elapsed = self.framed.zip(now).map_or(0, |(last, now)| now.saturating_sub(last));
+        self.framed = now;
+        self.say(&Down::Msg(Msg::Frame { elapsed }));
+    }
+
+    /// Takes an answer; those that are to be shown now, in their order.
+    pub(super) fn hear(&mut self, up: Up) -> Vec<Up> {
+        self.acts += u64::from(self.sent.pop_front() != Some(Sent::Routine));
+        if self.cadence == Cadence::Rests && up.cadence != Cadence::Rests {
+            // The rest before it is no time of the run's.
+            self.framed = browser::wall();
+        }
+        self.cadence = up.cadence;
+        ask_for_frame(up.cadence == Cadence::Rests, up.cadence == Cadence::Works);
+        self.held.push(up);
+        self.report();
+        let typed_since = self.waits_for(&[Sent::Letter, Sent::Entry]);
+        if typed_since { Vec::new() } else { std::mem::take(&mut self.held) }
+    }
+
+    fn waits_for(&self, kinds: &[Sent]) -> bool {
+        self.sent.iter().any(|sent| kinds.contains(sent))
+    }
+
+    fn report(&self) {
+        let act = self.waits_for(&[Sent::Entry, Sent::Act]);
+        awaits(act || self.waits_for(&[Sent::Letter]), act);
+    }
+}

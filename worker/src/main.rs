@@ -1,0 +1,50 @@
+//! The engine as a wasm program of its own: bytes in, bytes out. `www/engine.js` runs it, in a worker where it can.
+
+use slotlab::say;
+use slotlab::seam::{Backstage, Gauges, pack, unpack};
+use wasm_bindgen::prelude::wasm_bindgen;
+
+#[wasm_bindgen(raw_module = "../www/host.js")]
+extern "C" {
+    fn text(name: &str) -> String;
+    fn now() -> f64;
+    fn panicked(message: &str);
+}
+
+fn main() {
+    std::panic::set_hook(Box::new(|panic| panicked(&panic.to_string())));
+    say::fetch_with(|lang| text(lang.tag()));
+}
+
+const GAUGES: Gauges = Gauges { wall: || (now() * 1000.0) as u64, memory };
+
+fn memory() -> u64 {
+    #[cfg(target_arch = "wasm32")]
+    return std::arch::wasm32::memory_size(0) as u64 * 65_536;
+    #[cfg(not(target_arch = "wasm32"))]
+    0
+}
+
+/// An engine; it has a session once it was greeted.
+#[wasm_bindgen]
+#[derive(Debug, Default)]
+pub struct Engine(Option<Backstage>);
+
+#[wasm_bindgen]
+impl Engine {
+    /// One that waits for its `Hello`.
+    #[wasm_bindgen(constructor)]
+    pub fn new() -> Engine {
+        Engine::default()
+    }
+
+    /// The `Up` that answers a `Hello`, and after that a `Down`.
+    pub fn hear(&mut self, said: &[u8]) -> Vec<u8> {
+        if let Some(backstage) = &mut self.0 {
+            return pack(&backstage.hear(unpack(said)));
+        }
+        let (backstage, up) = Backstage::start(unpack(said), GAUGES);
+        self.0 = Some(backstage);
+        pack(&up)
+    }
+}

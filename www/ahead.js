@@ -1,0 +1,47 @@
+// Typing ahead. The engine answers later, and its answer may move the focus: who opens a terminal and types "keys" at
+// once must not kill the node that still has it. So keys that follow an act wait, and then go where the focus is.
+
+const waiting = [];
+let held = false;
+
+/** Whether an act is not answered yet. */
+export function holdKeys(hold) {
+  held = hold;
+  // After the answer is drawn.
+  if (!held && waiting.length) queueMicrotask(release);
+}
+
+/** What only the browser can do cannot wait: its shortcuts, a syllable that is composed, the way of Tab. */
+function canWait({ key = '', ctrlKey, metaKey, altKey, isComposing, target }) {
+  if (ctrlKey || metaKey || altKey || isComposing || document.body.matches('.is-broken')) return false;
+  if (key === 'Tab') return target.id === 'cli' && waiting.length > 0;
+  if (key.startsWith('Arrow')) return !target.matches?.('input, textarea, select');
+  return key.length === 1 || ['Enter', 'Escape', 'Backspace'].includes(key);
+}
+
+addEventListener('keydown', (event) => {
+  if (!event.isTrusted || !held || !canWait(event)) return;
+  event.preventDefault();
+  event.stopImmediatePropagation();
+  if (!event.repeat) waiting.push(event);
+}, true);
+
+function release() {
+  while (!held && waiting.length) press(waiting.shift());
+}
+
+/** Presses a key where the focus is, and does what the browser would if nobody takes it. */
+export function press({ key, code, shiftKey }) {
+  const target = document.activeElement;
+  const event = new KeyboardEvent('keydown', { key, code, shiftKey, bubbles: true, cancelable: true });
+  if (!target.dispatchEvent(event)) return;
+  if (!target.matches(':read-write')) {
+    if (key === 'Enter' || (key === ' ' && !target.matches('a'))) target.click?.();
+  } else if (key === 'Backspace') {
+    document.execCommand('delete');
+  } else if (key === 'Enter' && target.matches('input')) {
+    target.form?.requestSubmit();
+  } else if (key === 'Enter' || key.length === 1) {
+    document.execCommand('insertText', false, key === 'Enter' ? '\n' : key);
+  }
+}

@@ -1,0 +1,40 @@
+// Before anything is painted: language, theme, and the first screen.
+//
+// A published page holds the first moment of the first lab as the program drew it when the page was built
+// (xtask/src/build/first/). It is shown only to those who will see that very moment; all others wait before a logo.
+{
+  const root = document.documentElement;
+  const first = document.getElementById('first');
+  const asked = new URLSearchParams(location.search);
+  const framed = asked.has('embed');
+  let kept = {};
+  try {
+    kept = { ...localStorage, ...sessionStorage };
+  } catch {
+    // Forbidden storage: what the browser prefers will do.
+  }
+  const chosen = (name) => (framed && asked.get(name)) || kept[`slotlab.${name}`];
+  root.lang = (chosen('lang') ?? navigator.language).startsWith('ko') ? 'ko' : 'en';
+  root.dataset.theme = chosen('theme') ?? (matchMedia('(prefers-color-scheme: light)').matches ? 'light' : 'dark');
+
+  const isNew = !framed && !location.hash && !Object.keys(kept).some((key) => /^slotlab\.(lab\.|open|files)/.test(key));
+  const screen = document.getElementById(`screen-${root.lang}`);
+  first.classList.toggle('other', !isNew);
+  if (isNew && screen) {
+    first.querySelector('.wait').replaceWith(screen.content);
+    const stage = first.querySelector('.stage');
+    const { clientWidth: width, clientHeight: height } = stage;
+    // The ring is laid out for its room: the drawing that was made for the nearest one is scaled to fit.
+    const off = ({ dataset }) => Math.abs(Math.log(dataset.width / width)) + 2 * Math.abs(Math.log(dataset.height / height));
+    const [drawn] = [...document.querySelectorAll(`template.stage-${root.lang}`)].sort((a, b) => off(a) - off(b));
+    stage.append(drawn.content);
+    // The policy allows no style attribute, but a script may set a style.
+    for (const placed of first.querySelectorAll('[data-style]')) placed.style.cssText = placed.dataset.style;
+    // What stands at the far edge stays there.
+    const shift = (at, room, now) => (room / 2 < at ? now - room : 0);
+    for (const { style } of stage.querySelectorAll('.stage-tool')) {
+      const { e, f } = new DOMMatrix(style.transform);
+      style.translate = `${shift(e, drawn.dataset.width, width)}px ${shift(f, drawn.dataset.height, height)}px`;
+    }
+  }
+}

@@ -1,0 +1,43 @@
+// What both programs, the page and the engine, need from wherever they run: texts, a clock, a last word.
+
+/** Texts that are no part of a program, because most readers need one of them only. */
+const ADDRESSES = {
+  en: new URL('./texts/en.txt', import.meta.url),
+  ko: new URL('./texts/ko.txt', import.meta.url),
+  ledger: new URL('./texts/ledger.txt', import.meta.url),
+};
+
+/** Those that are here, by name. */
+export const texts = {};
+
+/** The answer for a file of the page's. */
+export async function file(address) {
+  const answer = await fetch(address);
+  if (!answer.ok) throw new Error(`${address}: ${answer.status}`);
+  return answer;
+}
+
+export async function fetchText(name) {
+  texts[name] ??= await (await file(ADDRESSES[name])).text();
+}
+
+/** One that does not come is asked for again when it is needed. */
+export const fetchAllTexts = () => Promise.allSettled(Object.keys(ADDRESSES).map(fetchText));
+
+/** A text, at once: a sentence cannot be said later. Only who needs it in the first seconds waits here. */
+export function text(name) {
+  if (!(name in texts)) {
+    const request = new XMLHttpRequest();
+    request.open('GET', ADDRESSES[name], false);
+    request.send();
+    if (request.status !== 200) throw new Error(`${ADDRESSES[name]}: ${request.status}`);
+    texts[name] = request.responseText;
+  }
+  return texts[name];
+}
+
+export const now = () => performance.now();
+
+export function panicked(message) {
+  throw new Error(message);
+}

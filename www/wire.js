@@ -1,0 +1,103 @@
+// Carries bytes between the page's program (ui/src/wire.rs) and the engine's, and says when it is time for a frame.
+
+import { holdKeys } from './ahead.js';
+import { engineStopped } from './broken.js';
+import { fetchAllTexts, texts } from './host.js';
+
+/** While time stands still the engine hears of the clock so often, in milliseconds: a toast has to go. */
+const REST = 90;
+
+const app = document.getElementById('app');
+let page; // Whom to tell of answers and frames.
+let worker;
+let engine; // A promise of the function that tells it something.
+let program; // A promise of its compiled module.
+
+/** Starts an engine. What is sent before its program has come waits. */
+export function startEngine(module) {
+  program = module;
+  engine = Promise.all([inWorker().catch(inPage), module]).then(([tell, compiled]) => {
+    tell({ module: compiled, texts });
+    return tell;
+  });
+  return engine;
+}
+
+function inWorker() {
+  return new Promise((ready, failed) => {
+    // The page as one file has no address from which a worker could load its parts.
+    if (import.meta.url.startsWith('blob:')) throw new Error('one file');
+    const own = new Worker(new URL('./engine.js', import.meta.url), { type: 'module' });
+    own.onerror = failed;
+    own.onmessage = () => {
+      worker = own;
+      own.onmessage = ({ data }) => hear(data);
+      ready((message) => own.postMessage(message, message.said ? [message.said.buffer] : []));
+    };
+  });
+}
+
+async function inPage() {
+  const { open } = await import('./engine.js');
+  // Apart from the engine's turn: what goes wrong in the page is not the engine's fault.
+  return open((message) => queueMicrotask(() => hear(message)));
+}
+
+function hear({ answer, stopped }) {
+  if (answer) {
+    page.answered(answer);
+    return;
+  }
+  dispatchEvent(new Event('slotlab:engine-stopped'));
+  // Within the page a program can be started once only.
+  engineStopped(stopped, app.firstElementChild && (worker ? startAgain : () => location.reload()));
+}
+
+function startAgain() {
+  worker.terminate();
+  startEngine(program);
+  dispatchEvent(new Event('slotlab:new-engine'));
+}
+
+/** Both programs get the texts that were not needed so far. */
+export async function shareTexts() {
+  await fetchAllTexts();
+  (await engine)({ texts });
+}
+
+export function connect(answered, frame) {
+  page = { answered, frame };
+}
+
+export function send(said) {
+  engine.then((tell) => tell({ said }));
+}
+
+let settle;
+/** The first view is drawn, and fits the window. */
+export const settled = new Promise((resolve) => { settle = resolve; });
+
+/** Whether anything that the learner did is not answered yet, and whether that is more than a letter. */
+export function awaits(anything, act) {
+  app.toggleAttribute('data-awaits', anything);
+  holdKeys(act);
+  if (!anything && app.firstElementChild) settle();
+}
+
+let seen = true;
+let timer;
+let drawing;
+
+/** One frame, in place of any that was asked for. Unless somebody waits for work, a page out of sight gets none. */
+export function askForFrame(rests, works) {
+  clearTimeout(timer);
+  if (works) timer = setTimeout(page.frame, 1);
+  else if (rests) timer = setTimeout(() => seen && !document.hidden && page.frame(), REST);
+  else if (seen) drawing ??= requestAnimationFrame(() => { drawing = null; page.frame(); });
+}
+
+new IntersectionObserver((changes) => {
+  seen = changes.at(-1).isIntersecting;
+  page?.frame();
+}).observe(app);
+document.addEventListener('visibilitychange', () => page?.frame());

@@ -1,0 +1,32 @@
+//! The first screen as HTML, and a picture of each ready lab for articles.
+//!
+//! Same seed, same bytes: what the programs draw now is what they will draw for a reader. They do so in a browser and
+//! not on a server, because the ring is laid out for the room that the style sheets leave it. Absent: who is shown
+//! it (`www/first.js`).
+
+use std::fs;
+use std::path::Path;
+
+use anyhow::Result;
+
+use super::bind::{PROGRAMS, WASM};
+use super::visit;
+use crate::say;
+
+/// Writes them into the page in `folder`, and how much there is to wait for.
+pub(super) fn draw(folder: &Path) -> Result<()> {
+    const SCRIPT: &str = "<script src=\"./www/first.js\">";
+    let drawn = say::step("Drawing the first screen", || visit::play("first/draw.mjs", folder))?;
+    if drawn.is_none() {
+        say::note("readers wait before a sketch: Node and Chromium draw the first screen");
+    }
+    let mut bytes = 0;
+    for program in &PROGRAMS {
+        bytes += program.file(folder, WASM).metadata()?.len();
+    }
+    let index = folder.join("index.html");
+    let html = fs::read_to_string(&index)?
+        .replace("id=\"wait-progress\" max=\"1\"", &format!("id=\"wait-progress\" max=\"{bytes}\""))
+        .replace(SCRIPT, &(drawn.unwrap_or_default() + SCRIPT));
+    Ok(fs::write(index, html)?)
+}
