@@ -6,6 +6,18 @@ export interface Options {
   lab?: string;
   /** A shared moment: its link, or what stands from the `#` on. */
   run?: string;
+  /** Instead: a lesson to go through, by name: `two-masters`. */
+  lesson?: string;
+  /** What is played first, with `;` between lines: `set score 42; kill 7001; wait 3 s`. */
+  script?: string;
+  /** The moment to stand at, in seconds since the beginning. */
+  at?: number;
+  /** `ring` leaves out the explanations beside it. */
+  view?: 'story' | 'ring';
+  /** The controls that are shown, with commas: `bar,tools,time,prompt`; or `none`. */
+  controls?: string;
+  /** When the programs are fetched; `now` unless it is said. Any request starts the lab, too. */
+  start?: 'click' | 'seen' | 'now';
   lang?: 'en' | 'ko';
   theme?: 'light' | 'dark';
   /** Panels that are open, with commas: `console,node,files`. */
@@ -47,6 +59,12 @@ export interface Events {
   change: { state: State };
   /** The reader has done one of the steps. */
   step: { nth: number; title: string };
+  /** The reader has seen what came of a prediction. Parts and choices count from 1. */
+  predicted: { lesson: string; part: number; guess: number | null; happened: number | null };
+  /** The reader has solved an exercise. */
+  passed: { lesson: string; part: number; hints: number };
+  /** An option, the link or an act of the reader's did not work. A request that fails rejects instead. */
+  error: { message: string };
   /** An exercise was begun, or a part of it is solved. `handIn` is what was done; "In a class" plays it again. */
   work: { solved: number; of: number; handIn: string };
 }

@@ -6,7 +6,9 @@ use slotlab::node::commands;
 use slotlab::say::Lang;
 use slotlab::script::{DIRECTIVES, Directive};
 use slotlab::session::article::Article;
+use slotlab::session::article::Control;
 use slotlab::session::class::Step;
+use slotlab::session::embedding::Pick;
 use slotlab::session::page::{Dialog, Page, Panel};
 use slotlab::session::wish::{Kept, Wish};
 use slotlab::session::{Msg, Session};
@@ -151,8 +153,8 @@ fn every_place_where_people_write_gets_what_it_lets_in() {
     let page = Page { address: "https://here/lab/index.html".into(), ..Page::default() };
     let mut session = Session::start(&Kept::default(), page);
     let mut ways = || -> BTreeMap<&str, Way> {
-        session.update(Msg::Dialog(Some(Dialog::Share)));
-        let ways = view::of(&session).share.expect("it is open").ways;
+        session.update(Msg::Dialog(Some(Dialog::Embed)));
+        let ways = view::of(&session).embed.expect("it is open").ways;
         session.update(Msg::Dialog(None));
         session.update(Msg::Say("set score 42".into()));
         ways.into_iter().map(|way| (way.place, way)).collect()
@@ -162,11 +164,14 @@ fn every_place_where_people_write_gets_what_it_lets_in() {
     assert!(html.contains("src=\"https://here/lab/embed.js\""), "{html}");
     assert!(html.contains("lab=\"tutorial-6\""), "{html}");
     assert!(!html.contains("module"), "a module does not know where it came from");
-    assert_eq!(untouched["Notion"].code, "https://here/lab/?embed&lab=tutorial-6&lang=en");
+    assert_eq!(
+        untouched["Notion"].code,
+        "https://here/lab/?embed&lab=tutorial-6&lang=en&start=click"
+    );
     let touched = ways();
     assert!(touched["HTML"].code.contains("run=\"#run=1."), "{}", touched["HTML"].code);
-    let frame = &touched["Markdown"].code;
-    assert!(frame.contains("/?embed&amp;lang=en#run=1."), "{frame}");
+    let frame = &touched["Jekyll"].code;
+    assert!(frame.contains("/?embed&amp;lang=en&amp;start=seen#run=1."), "{frame}");
     let First::Pen(pen) = &touched["Velog"].first else { panic!("Velog takes frames of CodePen") };
     let pen: Value = serde_json::from_str(pen).expect("JSON");
     assert!(pen["html"].as_str().is_some_and(|html| html.contains("#run=1.")), "{pen}");
@@ -231,4 +236,77 @@ fn the_faults_of_a_code_block_are_no_commands_of_redis() {
         assert!(known.is_some_and(Directive::is_live), "{name} is nothing that can be done");
         assert!(commands::find(name.as_bytes()).is_none(), "{name} is for redis-cli");
     }
+}
+
+/// The events of this name that the door has to tell.
+fn events(door: &mut Door, session: &mut Session, name: &str) -> Vec<Value> {
+    let told = door.tell(session).into_iter();
+    let told = told.map(|text| serde_json::from_str::<Value>(&text).expect("JSON"));
+    told.filter(|told| told["event"] == name).collect()
+}
+
+#[test]
+fn a_script_is_played_before_the_reader_comes_and_stands_at_its_moment() {
+    let script = ("script", "set score 42; kill 7001; wait 20 s");
+    let mut session = article(&[script, ("at", "2.5")], &[]);
+    let state = &events(&mut Door::default(), &mut session, "ready")[0]["state"];
+    assert_eq!(
+        [&state["at"], &state["cluster"], &state["playing"]],
+        [&json!(2.5), &json!("part"), &json!(false)]
+    );
+
+    let get = json!({ "id": 1, "do": "run", "line": "get score" });
+    let printed = ask(&mut Door::default(), &mut article(&[script], &[]), &get);
+    assert!(printed["lines"].to_string().contains("42"), "{printed}");
+}
+
+#[test]
+fn an_option_that_does_not_work_is_told_once_with_where_and_why() {
+    for (option, says) in [
+        (("script", "set a 1; kill 9999"), "Line 2"),
+        (("script", "wait 400 s; wait 400 s"), "600 s"),
+        (("at", "NaN"), "not a moment"),
+        (("lesson", "two-master"), "two-masters"),
+    ] {
+        let (mut session, mut door) = (article(&[option], &[]), Door::default());
+        session.update(Msg::Class(Step::Book(Lang::En, Some(lessons()))));
+        let told = events(&mut door, &mut session, "error");
+        assert!(told.len() == 1 && told[0].to_string().contains(says), "{option:?}: {told:?}");
+        assert!(events(&mut door, &mut session, "error").is_empty());
+    }
+}
+
+#[test]
+fn an_article_hears_what_its_reader_predicted_and_solved() {
+    let (mut session, mut door) = (article(&[("lesson", "two-masters")], &[]), Door::default());
+    assert!(session.take_wishes().contains(&Wish::Lessons(Lang::En)));
+    for step in [Step::Book(Lang::En, Some(lessons())), Step::Guess(0), Step::Lock] {
+        session.update(Msg::Class(step));
+    }
+    assert!(events(&mut door, &mut session, "predicted").is_empty(), "not before it was seen");
+    session.update(Msg::Class(Step::End));
+    let predicted = json!({ "event": "predicted", "lesson": "two-masters", "part": 1, "guess": 1, "happened": 3 });
+    assert_eq!(events(&mut door, &mut session, "predicted"), [predicted]);
+    session.update(Msg::Class(Step::Next));
+    door.hear(r#"{"id":1,"do":"act","what":"start 7001"}"#, &mut session);
+    pass(&mut session, 60_000);
+    let passed = json!({ "event": "passed", "lesson": "two-masters", "part": 2, "hints": 0 });
+    assert_eq!(events(&mut door, &mut session, "passed"), [passed]);
+}
+
+#[test]
+fn what_an_author_chooses_is_in_every_line_and_never_markup() {
+    let mut session = article(&[], &[]);
+    session.update(Msg::Dialog(Some(Dialog::Embed)));
+    for pick in
+        [Pick::Control(Control::Bar), Pick::Story, Pick::Task("\"><b>&#".into()), Pick::Lang(None)]
+    {
+        session.update(Msg::Embed(pick));
+    }
+    let embed = view::of(&session).embed.expect("it is open");
+    let asked = "lab=tutorial-6&view=ring&controls=tools,time,prompt&task=%22%3E%3Cb%3E%26%23";
+    assert_eq!(embed.preview, Some(format!("https://here/?embed&{asked}&start=now")));
+    let html = &embed.ways[0].code;
+    assert!(html.contains(r#"controls="tools,time,prompt" task="&quot;>&lt;b>&amp;#">"#), "{html}");
+    assert!(!embed.moves, "nothing has failed");
 }

@@ -5,8 +5,9 @@ use crate::record::PAGE;
 use lexopt::prelude::{Long, Short, Value, ValueExt};
 use slotlab::say::Lang;
 use slotlab::session::page::Theme;
+use slotlab::view::reel::Look;
 use slotlab::words::{Seed, quote};
-use slotlab_ui::still::Look;
+use slotlab_ui::still::Format;
 use std::net::{IpAddr, Ipv4Addr};
 use std::path::PathBuf;
 
@@ -21,7 +22,7 @@ usage: slotlab serve --nodes N [--replicas R] [--empty] [options]
        slotlab link FILE [--page ADDRESS]
        slotlab grade WHAT... --exercise FILE [--csv] [--korean]
        slotlab export FILE-OR-LINK FOLDER
-       slotlab picture FILE-OR-LINK [--moves] [--light] [--korean]
+       slotlab picture FILE-OR-LINK [--moves | --png | --gif] [--light] [--korean]
        slotlab help | version
 
 serve: simulated nodes listen on real ports of this machine and speak RESP2 and RESP3, so that any
@@ -62,6 +63,7 @@ same to real containers, what was typed and answered as text, and the log as JSO
 
 picture: prints a recorded run as SVG, where it stands at its last moment: for a README, slides, a blog.
   --moves             its last failure instead, chapter by chapter; it moves by itself wherever pictures are shown
+  --png, --gif        the moment as PNG; the failure as GIF: for places that take no SVG
   --light, --korean   light colours; in Korean
 ";
 
@@ -75,7 +77,7 @@ pub(crate) enum Command {
     Link { path: PathBuf, page: String },
     Grade(Order),
     Export { path: PathBuf, folder: PathBuf },
-    Picture { path: PathBuf, look: Look },
+    Picture { path: PathBuf, look: Look, format: Format },
 }
 
 /// What is to be served, and how.
@@ -192,10 +194,12 @@ fn read_grade(words: &mut lexopt::Parser) -> Result<Command, lexopt::Error> {
 }
 
 fn read_picture(words: &mut lexopt::Parser) -> Result<Command, lexopt::Error> {
-    let (mut path, mut look) = (None, Look::default());
+    let (mut path, mut look, mut format) = (None, Look::default(), Format::Svg);
     while let Some(word) = words.next()? {
         match word {
             Long("moves") => look.moves = true,
+            Long("png") => format = Format::Png,
+            Long("gif") => (format, look.moves) = (Format::Gif, true),
             Long("light") => look.theme = Theme::Light,
             Long("korean") => look.lang = Lang::Ko,
             Value(file) if path.is_none() => path = Some(PathBuf::from(file)),
@@ -203,7 +207,10 @@ fn read_picture(words: &mut lexopt::Parser) -> Result<Command, lexopt::Error> {
         }
     }
     let path = path.ok_or("picture needs a recorded file or a link")?;
-    Ok(Command::Picture { path, look })
+    if look.moves && format == Format::Png {
+        return Err("a PNG does not move: take --gif, or --moves alone for SVG".into());
+    }
+    Ok(Command::Picture { path, look, format })
 }
 
 fn end(words: &mut lexopt::Parser) -> Result<(), lexopt::Error> {

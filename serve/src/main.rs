@@ -13,6 +13,7 @@ mod docker;
 mod door;
 mod grade;
 mod orders;
+mod picture;
 mod programs;
 mod project;
 mod record;
@@ -35,9 +36,7 @@ fn main() -> ExitCode {
         Command::Link { path, page } => record::link_to(&path, &page).and_then(|link| print(&link)),
         Command::Grade(order) => grade::grade(&order).and_then(|said| print(&said)),
         Command::Export { path, folder } => record::export(&path, &folder),
-        Command::Picture { path, look } => {
-            record::picture(&path, look).and_then(|drawn| print(&drawn))
-        }
+        Command::Picture { path, look, format } => picture::write(&path, look, format),
         Command::Replay(path) => record::replay(&path).and_then(|said| print(&said)),
     });
     match outcome {

@@ -13,7 +13,6 @@ use slotlab::timeline::link::{LONGEST_LINK, MARK};
 use slotlab::timeline::{Flaw, Recording};
 use slotlab::view::console::transcript;
 use slotlab::words::{Seed, Time};
-use slotlab_ui::still::{self, Look};
 use std::fmt::Write;
 use std::fs;
 use std::path::Path;
@@ -137,15 +136,6 @@ pub(crate) fn export(path: &Path, folder: &Path) -> Result<(), String> {
     }
     eprintln!("slotlab: wrote {}", folder.display());
     Ok(())
-}
-
-/// `slotlab picture`: a recorded run as SVG.
-pub(crate) fn picture(path: &Path, look: Look) -> Result<String, String> {
-    let text = match path.to_str().filter(|text| text.contains(MARK)) {
-        Some(link) => link.to_owned(),
-        None => fs::read_to_string(path).map_err(|error| format!("{}: {error}", path.display()))?,
-    };
-    still::picture(&text, look)
 }
 
 /// A file of any length, or a link.

@@ -5,13 +5,13 @@
 
 use super::{Answer, Event, Order, Outcome, Request, State, VERSION};
 use crate::script::{self, Deed};
-use crate::session::class::Step;
+use crate::session::class::{Stage, Step};
 use crate::session::{Msg, Session};
 use crate::sim::Action;
 use crate::teach::Task;
-use crate::view::console;
 use crate::view::member::Members;
 use crate::view::steps::{self, Stands};
+use crate::view::{self, console};
 use crate::words::{Millis, Time};
 use serde::Serialize;
 use std::collections::VecDeque;
@@ -37,6 +37,8 @@ pub struct Door {
     steps: usize,
     /// and how much of an exercise.
     work: Option<(usize, usize)>,
+    /// What it was told of the lesson and of trouble, for as long as that holds.
+    news: Vec<Event>,
     out: Vec<String>,
 }
 
@@ -71,7 +73,7 @@ impl Door {
     }
 
     fn work(&mut self, session: &mut Session) {
-        loop {
+        while !session.is_cued() {
             if let Some((id, since)) = self.typed {
                 let printed = console::printed(session);
                 let open = printed.is_none();
@@ -108,10 +110,13 @@ impl Door {
     /// Tells what is different since it was told last.
     fn note(&mut self, session: &Session) {
         self.note_work(session);
-        let Some(state) = State::of(session) else { return };
+        let news: Vec<Event> = [learnt(session), trouble(session)].into_iter().flatten().collect();
+        let known = std::mem::replace(&mut self.news, news.clone());
+        news.iter().filter(|event| !known.contains(event)).for_each(|event| self.say(event));
+        let Some(state) = State::of(session).filter(|_| !session.is_cued()) else { return };
         match &self.known {
             None => self.say(&Event::Ready { version: VERSION, state: state.clone() }),
-            Some(known) if !state.differs(known) => return,
+            Some(known) if !state.differs(known) => {}
             Some(_) => self.say(&Event::Change { state: state.clone() }),
         }
         self.known = Some(state);
@@ -142,6 +147,28 @@ impl Door {
         // These are numbers, texts and lists, which always have a form in JSON.
         self.out.extend(serde_json::to_string(what).ok());
     }
+}
+
+/// What came of the part of a lesson that is on the screen.
+fn learnt(session: &Session) -> Option<Event> {
+    let at = session.class.at.as_ref()?;
+    let (lesson, part, nth) = (at.id.clone(), at.part + 1, |choice: usize| choice + 1);
+    match at.stage {
+        Stage::Seen(seen) => Some(Event::Predicted {
+            lesson,
+            part,
+            guess: seen.guess.map(nth),
+            happened: seen.happened.map(nth),
+        }),
+        Stage::Solved => Some(Event::Passed { lesson, part, hints: at.hints }),
+        Stage::Read | Stage::Ask { .. } | Stage::Watch(_) | Stage::Work => None,
+    }
+}
+
+fn trouble(session: &Session) -> Option<Event> {
+    let unopened = view::share::opening(session).filter(|opening| opening.percent.is_none());
+    let message = unopened.map(|opening| opening.says).or_else(|| view::notice(session))?;
+    Some(Event::Error { message })
 }
 
 /// The number of a request of which the rest cannot be read.

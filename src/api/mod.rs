@@ -125,6 +125,31 @@ pub enum Event {
         /// What it says.
         title: String,
     },
+    /// The reader has seen what came of a lesson's prediction.
+    Predicted {
+        /// The lesson's name.
+        lesson: String,
+        /// Which of its parts, from 1 on.
+        part: usize,
+        /// Which choice they guessed, from 1 on, if any,
+        guess: Option<usize>,
+        /// and which one happened.
+        happened: Option<usize>,
+    },
+    /// They have solved an exercise.
+    Passed {
+        /// The lesson's name.
+        lesson: String,
+        /// Which of its parts, from 1 on.
+        part: usize,
+        /// How many hints they opened.
+        hints: usize,
+    },
+    /// Something did not work that no request asked for: an option, the link, an act of the reader's.
+    Error {
+        /// What the page says of it.
+        message: String,
+    },
     /// The reader has begun an exercise that was handed out, or solved a part of it.
     Work {
         /// So many of its tasks are solved,

@@ -12,7 +12,7 @@ use crate::session::{Msg, Session};
 use crate::timeline::Flaw;
 use crate::view::console::transcript;
 use crate::view::packets::Traffic;
-use crate::view::{self, View, deeds, moment, rail};
+use crate::view::{self, View, deeds, moment, rail, reel};
 use std::mem::take;
 
 /// What only the machine knows. It decides how work is portioned, never what happens in a run.
@@ -82,6 +82,13 @@ impl Backstage {
             Down::Msg(Msg::Frame { elapsed }) => {
                 let anew = self.frame(elapsed);
                 return self.answer(anew);
+            }
+            Down::Msg(Msg::Shoot { moves }) => {
+                let mut up = self.answer(false);
+                up.changes.reel = Packed::of(&reel::of_session(&self.session, moves));
+                // The next view takes it away.
+                self.sent.reel = Packed::default();
+                return up;
             }
             Down::Msg(msg) => self.session.update(msg),
             Down::NodeKey { node, key } => {
@@ -164,6 +171,7 @@ impl Backstage {
         let session = &self.session;
         let view = view::of(session);
         let mut changes = Changes::of(&view);
+        changes.reel = Packed::of(&None);
         let edited = (session.bench.revision(), session.page.lang);
         if self.edited.replace(edited) != Some(edited) {
             changes.rail = Packed::of(&rail::draw(session));

@@ -43,10 +43,12 @@ macro_rules! with_parts {
             deeds: Vec<view::help::Deed>,
             notice: Option<String>,
             share: Option<view::share::Share>,
+            embed: Option<view::embed::EmbedView>,
             pasted: Option<view::paste::Paste>,
             opening: Option<view::share::OpeningView>,
             guest: Option<view::share::GuestCard>;
             rail: view::rail::Rail,
+            reel: Option<view::reel::Reel>,
             moment: view::moment::Moment,
             packets: view::packets::Packets,
             traffic: view::packets::Traffic

@@ -28,6 +28,44 @@ pub struct Article {
     pub task: String,
     /// Whether the first minute's steps are shown.
     pub steps: bool,
+    /// What is played before the reader comes (`cue`).
+    pub script: String,
+    /// The moment to stand at then, as it was written: seconds since the beginning.
+    pub at: String,
+    /// The lesson to go through, by its name.
+    pub lesson: String,
+    /// Whether the ring stands alone, without the story beside it.
+    pub ring_alone: bool,
+    /// The controls that are left out.
+    pub without: Vec<Control>,
+}
+
+/// What an article can leave out.
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize, Deserialize)]
+pub enum Control {
+    /// The bar at the top.
+    Bar,
+    /// The buttons on the stage.
+    Tools,
+    /// The timeline and the chapters.
+    Time,
+    /// The line to type into.
+    Prompt,
+}
+
+impl Control {
+    /// From the top to the bottom.
+    pub const ALL: [Control; 4] = [Control::Bar, Control::Tools, Control::Time, Control::Prompt];
+
+    /// As `controls` names it.
+    pub const fn name(self) -> &'static str {
+        match self {
+            Control::Bar => "bar",
+            Control::Tools => "tools",
+            Control::Time => "time",
+            Control::Prompt => "prompt",
+        }
+    }
 }
 
 /// A longer task is no sentence beside a picture; in characters.
@@ -41,6 +79,10 @@ impl Article {
         value("embed")?;
         let text = |name: &str| value(name).cloned().unwrap_or_default();
         let panels = text("panels");
+        let unnamed = |control: &Control| {
+            value("controls")
+                .is_some_and(|all| all.split([',', ' ']).all(|one| one != control.name()))
+        };
         Some(Article {
             lab: text("lab"),
             lang: value("lang").map(|tag| Lang::of_tag(tag)),
@@ -52,6 +94,11 @@ impl Article {
                 .collect(),
             task: text("task").chars().take(LONGEST_TASK).collect(),
             steps: value("steps").is_none_or(|steps| steps != "no"),
+            script: text("script"),
+            at: text("at"),
+            lesson: text("lesson"),
+            ring_alone: text("view") == "ring",
+            without: Control::ALL.into_iter().filter(unnamed).collect(),
         })
     }
     /// The page as the article wants it.
@@ -83,7 +130,9 @@ impl Session {
                 session.notice = Some(Notice::NoSuchLab(article.lab.clone()));
             }
         }
-        session.page.show_panels(&article.panels);
+        session.cue = Some(article.clone());
+        session.take_cue();
+        session.look_at_class();
         session
     }
 

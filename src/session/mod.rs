@@ -14,11 +14,13 @@ pub mod card;
 pub mod class;
 pub mod console;
 pub mod controls;
+mod cue;
 pub mod cut;
 pub mod desk;
 mod detour;
 pub mod director;
 pub mod drill;
+pub mod embedding;
 pub mod forecast;
 mod fork;
 pub mod handful;
@@ -104,6 +106,8 @@ pub enum Notice {
     NothingAhead,
     /// The article asks for a lab that there is not.
     NoSuchLab(String),
+    /// What it wants played first does not work: why, in a sentence.
+    Miscued(String),
 }
 
 /// The menu of a server.
@@ -170,6 +174,10 @@ pub struct Session {
     pub guest: Option<Guest>,
     /// The article that shows the page, if one does.
     pub article: Option<Article>,
+    /// The same, until what it wants to begin with is done.
+    cue: Option<Article>,
+    /// What was chosen for an article of one's own.
+    pub embedding: Option<embedding::Embedding>,
     /// My labs,
     pub shelf: Shelf,
     /// and those that were deleted.
@@ -213,6 +221,7 @@ impl Session {
         self.take(msg);
         self.unfold();
         self.note(before);
+        self.take_cue();
         if let Some(run) = &self.run {
             self.playback.director.check(run.beats());
         }
@@ -276,6 +285,9 @@ impl Session {
             Msg::Fail(flaw) => self.opening = Some(Opening::Failed(flaw)),
             Msg::CloseOpening => self.close_opening(),
             Msg::Dialog(dialog) => self.show(dialog),
+            Msg::Embed(pick) => self.embedding.iter_mut().for_each(|own| own.pick(pick.clone())),
+            // It changes nothing here: another session plays it (`view::reel`).
+            Msg::Shoot { .. } => {}
             Msg::Save => self.save(),
             Msg::Export => self.export(),
             Msg::Transcript => self.wish(Wish::Transcript),

@@ -8,7 +8,7 @@ use super::page::{Asked, Claims, ConsoleTab, Dialog, InspectorTab, Panel, Theme}
 use super::shelf::Ask;
 use super::speed::Tempo;
 use super::wish::Wish;
-use super::{desk, drill, handful, keys, partition, paste};
+use super::{desk, drill, embedding, handful, keys, partition, paste};
 use crate::say::Lang;
 use crate::shapes::spec::ContainerIx;
 use crate::sim::Action;
@@ -113,6 +113,12 @@ pub enum Msg {
     Fail(Flaw),
     /// Open it no further; or: what is wrong with it was read.
     CloseOpening,
+    /// A choice for the lab in one's article.
+    Embed(embedding::Pick),
+    /// Draw this moment for a picture; or, if it `moves`, the last failure.
+    Shoot {
+        moves: bool,
+    },
     /// Keep this moment as a file.
     Save,
     /// Keep this lab as a folder for real containers.

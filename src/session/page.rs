@@ -114,6 +114,8 @@ pub enum Dialog {
     Ledger,
     /// This moment as a link, and recordings to open.
     Share,
+    /// This moment in an article, or as a picture.
+    Embed,
     /// What a phone's top bar has no room for.
     More,
     /// All lessons.

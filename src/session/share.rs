@@ -8,6 +8,7 @@ use crate::compose::labs;
 use crate::export;
 use crate::say::Lang;
 use crate::script::fingerprint;
+use crate::session::embedding::Embedding;
 use crate::session::page::{ConsoleTab, Dialog};
 use crate::session::paste::Step;
 use crate::session::run::Run;
@@ -103,7 +104,10 @@ impl Session {
 
     /// Opens a dialog, or none.
     pub(super) fn show(&mut self, dialog: Option<Dialog>) {
-        self.share = (dialog == Some(Dialog::Share)).then(|| Share {
+        if dialog == Some(Dialog::Embed) {
+            self.embedding.get_or_insert(Embedding::new(self.page.lang));
+        }
+        self.share = matches!(dialog, Some(Dialog::Share | Dialog::Embed)).then(|| Share {
             link: self.recording().map(|recording| recording.to_link()).unwrap_or_default(),
         });
         self.page.update(Msg::Dialog(dialog));

@@ -52,6 +52,8 @@ impl Session {
             opening: None,
             guest: None,
             article: None,
+            cue: None,
+            embedding: None,
             shelf,
             bin: Bin::default(),
             keys: keys::Form::default(),

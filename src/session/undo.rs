@@ -245,7 +245,7 @@ impl Session {
         }
         // The first act lets time run.
         self.playback.playing |= std::mem::take(&mut self.waits);
-        // Where www/boot.js finds it when the page has stopped.
+        // Where www/broken.js finds it when the page has stopped.
         let value = self.report();
         self.wish(Wish::Note { key: "report".into(), value });
     }

@@ -8,6 +8,7 @@ use super::flaw::Flaw;
 use super::tokens::span;
 use super::{CHAPTERS, Exercise, Lesson, Line, Part, Piece, Predict, Task, Why};
 use crate::compose::labs::LABS;
+use crate::node::commands;
 use crate::script::DIRECTIVES;
 use crate::timeline::Recording;
 
@@ -255,6 +256,19 @@ fn one(line: usize, text: &str) -> Result<Line, Flaw> {
                 live.chain(["again", "application", "wait"]),
             ))
         }
+    }
+}
+
+impl Line {
+    /// As an article writes it, without `$`: what Redis knows is typed, and so is whatever is no directive.
+    pub fn loose(text: &str) -> Line {
+        let name = text.split(' ').next().unwrap_or_default();
+        let for_redis =
+            |line: &Line| matches!(line, Line::Do(_)) && commands::find(name.as_bytes()).is_some();
+        one(1, text)
+            .ok()
+            .filter(|line| !for_redis(line))
+            .unwrap_or_else(|| Line::Type(text.to_owned()))
     }
 }
 

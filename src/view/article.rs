@@ -1,9 +1,12 @@
 //! Ways into an article: what its author pastes, by the place where they write. Each place lets in something else, so
 //! each has its own way, and a sentence that says which.
 
+use super::reel;
 use crate::compose::labs;
 use crate::say::word;
 use crate::session::Session;
+use crate::session::article::Control;
+use crate::session::embedding::{Embedding, Launch};
 use crate::words::token::{self, Token};
 use serde::{Deserialize, Serialize};
 
@@ -28,8 +31,8 @@ pub enum First {
     Nothing,
     /// A pen of CodePen is opened with this in it, in the words of its "define".
     Pen(String),
-    /// The stage is saved as a picture with this name.
-    Picture(#[serde(with = "token")] Token),
+    /// A picture is saved; whether it moves.
+    Picture(bool),
 }
 
 /// What a place lets in.
@@ -48,9 +51,12 @@ enum Takes {
 }
 
 /// Where people write; the id is that of the sentence.
-const PLACES: [(&str, &str, Takes); 8] = [
+const PLACES: [(&str, &str, Takes); 11] = [
     ("HTML", "article-html", Takes::Element),
-    ("Markdown", "article-markdown", Takes::Frame),
+    ("Hugo", "article-hugo", Takes::Frame),
+    ("Docusaurus", "article-markdown", Takes::Frame),
+    ("MkDocs", "article-markdown", Takes::Frame),
+    ("Jekyll", "article-markdown", Takes::Frame),
     ("Notion", "article-notion", Takes::Address),
     (
         "Velog",
@@ -63,42 +69,116 @@ const PLACES: [(&str, &str, Takes); 8] = [
     ("GitHub", "article-github", Takes::Picture),
 ];
 
-/// An article's frame is as high as a phone's window is wide, in pixels.
-const HEIGHT: u32 = 480;
-/// What the saved picture is called.
-const PICTURE: &str = "redis-cluster.svg";
+/// What a saved picture is called, before its extension.
+pub const PICTURE: &str = "redis-cluster";
 
-/// All ways for the moment with this link. A lab in which nothing was done is named; anything else is in its link.
-pub(super) fn ways(session: &Session, link: &str) -> Vec<Way> {
-    let untouched = session.run.as_ref().is_some_and(|run| run.deeds() == 0);
-    let ready = labs::ready(session.bench.files()).filter(|_| untouched).map(|ready| ready.name);
-    let home = session.page.address.rsplit_once('/').map_or("", |(home, _)| home);
-    let lang = session.page.lang.tag();
-    let (what, framed) = match ready {
-        Some(name) => (format!("lab=\"{name}\""), format!("{home}/?embed&lab={name}&lang={lang}")),
-        None => (format!("run=\"{link}\""), format!("{home}/?embed&lang={lang}{link}")),
-    };
-    let frame = |height: &str| {
-        let address = framed.replace('&', "&amp;");
+/// What is embedded, as both an element and an address say it.
+pub(super) struct Embedded<'a> {
+    /// Where Slotlab is, without a slash at its end.
+    home: &'a str,
+    /// The run from the `#` on, unless a name says as much.
+    run: &'a str,
+    options: Vec<(&'static str, String)>,
+    pub(super) launch: Launch,
+    height: u32,
+}
+
+impl<'a> Embedded<'a> {
+    /// The moment with this link. A lab in which nothing was done is named; anything else is in its link.
+    pub(super) fn new(session: &'a Session, chosen: &Embedding, link: &'a str) -> Embedded<'a> {
+        let article = &chosen.article;
+        let free = article.lesson.is_empty();
+        let untouched = free && session.run.as_ref().is_some_and(|run| run.deeds() == 0);
+        let ready =
+            labs::ready(session.bench.files()).filter(|_| untouched).map(|ready| ready.name);
+        let shown = Control::ALL.into_iter().filter(|control| !article.without.contains(control));
+        let shown = shown.map(Control::name).collect::<Vec<_>>().join(",");
+        let controls = if shown.is_empty() { "none" } else { &shown };
+        let options: [(_, Option<&str>); 9] = [
+            ("lab", ready),
+            ("lesson", Some(&article.lesson)),
+            ("at", ready.is_none().then_some(&article.at)),
+            ("view", (free && article.ring_alone).then_some("ring")),
+            ("controls", (!article.without.is_empty()).then_some(controls)),
+            ("steps", (free && !article.steps).then_some("no")),
+            ("task", free.then_some(article.task.trim())),
+            ("lang", article.lang.map(|lang| lang.tag())),
+            ("theme", article.theme.map(|theme| theme.name())),
+        ];
+        let said = |(name, value): (_, Option<&str>)| {
+            Some((name, value.filter(|it| !it.is_empty())?.to_owned()))
+        };
+        Embedded {
+            home: session.page.address.rsplit_once('/').map_or("", |(home, _)| home),
+            run: if free && ready.is_none() { link } else { "" },
+            options: options.into_iter().filter_map(said).collect(),
+            // Only a ready lab has a picture before the engine has drawn one.
+            launch: chosen.launch.unwrap_or(if ready.is_some() {
+                Launch::Click
+            } else {
+                Launch::Seen
+            }),
+            height: chosen.height,
+        }
+    }
+
+    fn start(&self) -> &'static str {
+        match self.launch {
+            Launch::Click => "click",
+            Launch::Seen => "seen",
+            Launch::Now => "now",
+        }
+    }
+
+    /// The address of its frame, which starts like this.
+    pub(super) fn address(&self, start: &str) -> String {
+        let options =
+            self.options.iter().map(|(name, value)| format!("&{name}={}", in_address(value)));
+        format!("{}/?embed{}&start={start}{}", self.home, options.collect::<String>(), self.run)
+    }
+
+    fn element(&self) -> String {
+        let (Embedded { home, run, height, .. }, start) = (self, self.start());
+        let run = (!run.is_empty()).then(|| ("run", (*run).to_owned()));
+        let options = self.options.iter().chain(&run);
+        let options: String =
+            options.map(|(name, value)| format!(" {name}=\"{}\"", in_html(value))).collect();
         format!(
-            "<iframe src=\"{address}\" width=\"100%\" height=\"{height}\" loading=\"lazy\" title=\"Redis Cluster\"></iframe>"
+            "<script src=\"{home}/embed.js\" async></script>\
+             <slotlab-lab height=\"{height}\" start=\"{start}\"{options}></slotlab-lab>"
+        )
+    }
+}
+
+fn in_address(text: &str) -> String {
+    let plain = |byte: u8| byte.is_ascii_alphanumeric() || b"-.,".contains(&byte);
+    text.bytes()
+        .map(|byte| if plain(byte) { char::from(byte).into() } else { format!("%{byte:02X}") })
+        .collect()
+}
+
+fn in_html(text: &str) -> String {
+    text.replace('&', "&amp;").replace('"', "&quot;").replace('<', "&lt;")
+}
+
+/// All ways for it; a picture leads to `link`.
+pub(super) fn ways(session: &Session, embedded: &Embedded<'_>, link: &str) -> Vec<Way> {
+    let (home, framed) = (embedded.home, embedded.address(embedded.start()));
+    let frame = |height: &str| {
+        let address = in_html(&framed);
+        format!(
+            "<iframe width=\"100%\" height=\"{height}\" loading=\"lazy\" title=\"Redis Cluster\" src=\"{address}\"></iframe>"
         )
     };
     let way = |(place, how, takes): (&'static str, &str, Takes)| {
         let (code, first) = match takes {
-            Takes::Element => {
-                let element = format!(
-                    "<script src=\"{home}/embed.js\" async></script>\
-                     <slotlab-lab {what} lang=\"{lang}\" height=\"{HEIGHT}\"></slotlab-lab>"
-                );
-                (element, First::Nothing)
-            }
-            Takes::Frame => (frame(&HEIGHT.to_string()), First::Nothing),
+            Takes::Element => (embedded.element(), First::Nothing),
+            Takes::Frame => (frame(&embedded.height.to_string()), First::Nothing),
             Takes::Address => (framed.clone(), First::Nothing),
             Takes::Pen(code) => (code.to_owned(), First::Pen(pen(&frame("100%")))),
             Takes::Picture => {
-                let code = format!("[![Redis Cluster]({PICTURE})]({home}/{link})");
-                (code, First::Picture(PICTURE))
+                let code = format!("[![Redis Cluster]({PICTURE}.svg)]({home}/{link})");
+                (code, First::Picture(reel::can_move(session)))
             }
         };
         Way { place, how: word(session.page.lang, how), code, first }

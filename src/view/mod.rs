@@ -19,6 +19,7 @@ pub mod deeds;
 pub mod desk;
 pub mod disc;
 pub mod drill;
+pub mod embed;
 pub mod exercise;
 mod fence;
 pub mod grades;
@@ -51,6 +52,7 @@ pub mod place;
 pub mod qr;
 pub mod rail;
 pub mod rails;
+pub mod reel;
 pub mod rich;
 pub mod ring;
 pub mod sentence;
@@ -174,6 +176,8 @@ pub struct View {
     pub notice: Option<String>,
     /// The moment that is shared.
     pub share: Option<Share>,
+    /// The same on its way into an article.
+    pub embed: Option<embed::EmbedView>,
     /// The cluster that is being pasted.
     pub pasted: Option<Paste>,
     /// The recording that is being opened.
@@ -219,16 +223,23 @@ pub fn of(session: &Session) -> View {
         opening: share::opening(session),
         guest: share::guest(session),
         console: console::draw(session),
-        notice: session.notice.as_ref().map(|notice| match notice {
-            Notice::Refused(refusal) => story::refusal(session, refusal),
-            Notice::NothingToRun => word(session.page.lang, "notice-nothing-to-run"),
-            Notice::NotKept { full: true } => word(session.page.lang, "notice-full"),
-            Notice::NotKept { full: false } => word(session.page.lang, "notice-forbidden"),
-            Notice::Stopped => word(session.page.lang, "notice-stopped"),
-            Notice::NothingAhead => word(session.page.lang, "notice-nothing-ahead"),
-            Notice::NoSuchLab(name) => share::no_such_lab(session.page.lang, name),
-        }),
+        notice: notice(session),
+        embed: embed::draw(session),
     }
+}
+
+/// What did not work, in a sentence.
+pub fn notice(session: &Session) -> Option<String> {
+    session.notice.as_ref().map(|notice| match notice {
+        Notice::Refused(refusal) => story::refusal(session, refusal),
+        Notice::NothingToRun => word(session.page.lang, "notice-nothing-to-run"),
+        Notice::NotKept { full: true } => word(session.page.lang, "notice-full"),
+        Notice::NotKept { full: false } => word(session.page.lang, "notice-forbidden"),
+        Notice::Stopped => word(session.page.lang, "notice-stopped"),
+        Notice::NothingAhead => word(session.page.lang, "notice-nothing-ahead"),
+        Notice::Miscued(why) => why.clone(),
+        Notice::NoSuchLab(name) => share::no_such_lab(session.page.lang, name),
+    })
 }
 
 fn draw_stage(session: &Session, members: &Members) -> Stage {

@@ -1,6 +1,6 @@
 //! Sharing a moment, opening a recording, and how far that is.
 
-use super::article::{self, Way};
+use super::article;
 use super::clock::seconds;
 use crate::compose::labs::LABS;
 use crate::say::{Lang, text, word};
@@ -24,8 +24,6 @@ pub struct Share {
     pub works: bool,
     /// That the link leads nowhere for others, if so.
     pub only_here: Option<String>,
-    /// What puts this moment into an article, by the place where one writes; none if it has no link.
-    pub ways: Vec<Way>,
 }
 
 /// What is shown while a recording is opened, or if it cannot be.
@@ -69,7 +67,7 @@ pub fn share(session: &Session) -> Option<Share> {
     let share = session.share.as_ref()?;
     if share.link.is_empty() {
         let says = word(lang, "share-nothing");
-        return Some(Share { link: None, says, works: false, only_here: None, ways: Vec::new() });
+        return Some(Share { link: None, says, works: false, only_here: None });
     }
     let link = format!("{}{}", session.page.address, share.link);
     let args = [("count", link.len().into()), ("most", LONGEST_LINK.into())];
@@ -80,11 +78,10 @@ pub fn share(session: &Session) -> Option<Share> {
             works: true,
             only_here: article::is_only_here(&session.page.address)
                 .then(|| word(lang, "share-only-here")),
-            ways: article::ways(session, &share.link),
         },
         false => {
             let says = text(lang, "share-too-long", &args);
-            Share { link: None, says, works: true, only_here: None, ways: Vec::new() }
+            Share { link: None, says, works: true, only_here: None }
         }
     })
 }

@@ -169,9 +169,9 @@ pub(super) fn save(name: &str, text: &str) {
     let _ = try_save(name, &text.into(), "application/json");
 }
 
-/// The same for a drawing.
-pub(super) fn save_picture(name: &str, svg: &str) {
-    let _ = try_save(name, &svg.into(), "image/svg+xml");
+/// The same for a picture of this media type.
+pub(super) fn save_picture(name: &str, bytes: &[u8], is: &str) {
+    let _ = try_save(name, &Uint8Array::from(bytes), is);
 }
 
 /// Gives the learner a lab as one file, with the stage as a picture.

@@ -1,9 +1,9 @@
 //! The stage as a picture that needs nothing of the page: every element has its colours and letters written to it.
 
-use js_sys::{Array, Function, Promise, Reflect, encode_uri_component};
+use js_sys::{Array, Function, Reflect, encode_uri_component};
 use wasm_bindgen::{JsCast, JsValue};
 use wasm_bindgen_futures::JsFuture;
-use web_sys::Element;
+use web_sys::{CanvasRenderingContext2d, Element, HtmlCanvasElement, HtmlImageElement};
 
 /// The name of the language of drawings.
 pub(super) const SVG: &str = "http://www.w3.org/2000/svg";
@@ -54,25 +54,32 @@ pub(super) fn stage() -> Option<String> {
 /// Points of the picture for each of the drawing's: as sharp as a good screen.
 const SHARP: f64 = 2.0;
 
+/// A drawing on a canvas, with so many points for each of its pixels.
+async fn painted(svg: &str, sharp: f64) -> Option<CanvasRenderingContext2d> {
+    let image = HtmlImageElement::new().ok()?;
+    image.set_src(&format!("data:image/svg+xml,{}", encode_uri_component(svg)));
+    JsFuture::from(image.decode()).await.ok()?;
+    let canvas: HtmlCanvasElement =
+        web_sys::window()?.document()?.create_element("canvas").ok()?.unchecked_into();
+    let (width, height) = (f64::from(image.width()) * sharp, f64::from(image.height()) * sharp);
+    canvas.set_width(width as u32);
+    canvas.set_height(height as u32);
+    let context: CanvasRenderingContext2d = canvas.get_context("2d").ok()??.unchecked_into();
+    context
+        .draw_image_with_html_image_element_and_dw_and_dh(&image, 0.0, 0.0, width, height)
+        .ok()?;
+    Some(context)
+}
+
+/// The pixels of a drawing of this size, four bytes each.
+pub(super) async fn pixels(svg: &str, (width, height): (u16, u16)) -> Option<Vec<u8>> {
+    let context = painted(svg, 1.0).await?;
+    Some(context.get_image_data(0.0, 0.0, width.into(), height.into()).ok()?.data().0)
+}
+
 /// A drawing as PNG, for where SVG is not taken; None if the browser does not do it.
 pub(super) async fn png(svg: &str) -> Option<Vec<u8>> {
-    let document = web_sys::window()?.document()?;
-    let image = document.create_element("img").ok()?;
-    let address = format!("data:image/svg+xml,{}", encode_uri_component(svg));
-    image.set_attribute("src", &address).ok()?;
-    JsFuture::from(call(&image, "decode", &JsValue::NULL)?.dyn_into::<Promise>().ok()?)
-        .await
-        .ok()?;
-    let canvas = document.create_element("canvas").ok()?;
-    let sizes = ["width", "height"].map(|name| {
-        let size = Reflect::get(&image, &name.into()).ok()?.as_f64()? * SHARP;
-        canvas.set_attribute(name, &size.to_string()).ok().map(|()| size.into())
-    });
-    let [Some(width), Some(height)] = sizes else { return None };
-    let context = call(&canvas, "getContext", &"2d".into())?;
-    let draw: Function = Reflect::get(&context, &"drawImage".into()).ok()?.dyn_into().ok()?;
-    draw.apply(&context, &Array::of5(&image, &0.into(), &0.into(), &width, &height)).ok()?;
-    let drawn = call(&canvas, "toDataURL", &"image/png".into())?.as_string()?;
+    let drawn = painted(svg, SHARP).await?.canvas()?.to_data_url().ok()?;
     // The browser's own word for it gives a letter a byte.
     let bytes = call(&web_sys::window()?.into(), "atob", &drawn.split_once(',')?.1.into())?;
     Some(bytes.as_string()?.chars().map(|letter| letter as u8).collect())

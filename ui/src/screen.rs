@@ -6,6 +6,7 @@ use crate::chapters::ChapterRow;
 use crate::console::ConsoleView;
 use crate::desk::DeskDialog;
 use crate::drill::DrillDialog;
+use crate::embed::EmbedDialog;
 use crate::exercise::{HandInDialog, OfferDialog};
 use crate::help::Help;
 use crate::inspector::InspectorView;
@@ -103,6 +104,12 @@ fn dialog(parts: &Parts, on_msg: &Callback<Msg>) -> Html {
             Some(share) => html! { <ShareDialog share={share.clone()} {lang} {on_msg} /> },
             None => html! {},
         },
+        Some(Dialog::Embed) => match &*parts.embed {
+            Some(embed) => {
+                html! { <EmbedDialog embed={embed.clone()} reel={&parts.reel} {lang} {on_msg} /> }
+            }
+            None => html! {},
+        },
         Some(Dialog::Paste) => match &*parts.pasted {
             Some(paste) => html! { <PasteDialog paste={paste.clone()} {lang} {on_msg} /> },
             None => html! {},
@@ -147,8 +154,13 @@ fn to_next_step(event: MouseEvent) {
 
 fn classes(outline: &Outline) -> Classes {
     let Panels { files, console, node } = outline.open;
+    let article = outline.article.as_ref();
+    let without = article.iter().flat_map(|article| &article.without);
     classes!(
         "app",
+        article.map(|_| "framed"),
+        article.filter(|article| article.ring_alone).map(|_| "ring-alone"),
+        without.map(|control| format!("no-{}", control.name())).collect::<Classes>(),
         outline.on_wall.then_some("on-wall"),
         files.then_some("has-files"),
         console.then_some("has-console"),

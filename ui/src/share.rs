@@ -4,9 +4,9 @@ use crate::carry;
 use crate::choose::ChooseFiles;
 use crate::dialog::DialogFrame;
 use crate::focus::use_focus;
-use crate::ways::Ways;
 use slotlab::say::{Lang, word};
 use slotlab::session::Msg;
+use slotlab::session::page::Dialog;
 use slotlab::view::share::Share;
 use web_sys::{HtmlInputElement, HtmlTextAreaElement};
 use yew::prelude::*;
@@ -32,8 +32,12 @@ pub fn ShareDialog(ShareDialogProps { share, lang, on_msg }: &ShareDialogProps) 
         <DialogFrame name="share" title={say("share-title")} lang={*lang} {close} {on_msg}>
             <p class="sec">{ say("share-note") }</p>
             <Give share={share.clone()} button={copy} lang={*lang} on_msg={on_msg} />
-            if !share.ways.is_empty() {
-                <Ways ways={share.ways.clone()} lang={*lang} {on_msg} />
+            if share.works {
+                <h2>{ say("share-article") }</h2>
+                <p class="sec">{ say("share-article-says") }</p>
+                <p class="row-of">
+                    <button class="btn" onclick={on_msg.reform(|_| Msg::Dialog(Some(Dialog::Embed)))}>{ say("embed-title") }</button>
+                </p>
             }
             <h2>{ say("record-title") }</h2>
             <p class="sec" id="record-note">{ say("record-note") }</p>

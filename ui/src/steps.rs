@@ -33,6 +33,7 @@ pub fn StepsList(StepsListProps { steps, lang, on_msg }: &StepsListProps) -> Htm
             </ol>
             <p class="ways">
                 if steps.done {
+                    <button class="link" onclick={on_msg.reform(|_| Msg::Dialog(Some(Dialog::Lessons)))}>{ say("steps-lessons") }</button>
                     <button class="link" onclick={on_msg.reform(|_| Msg::Dialog(Some(Dialog::Help)))}>{ say("steps-more") }</button>
                 }
                 <button class="link quiet" onclick={on_msg.reform(|_| Msg::Steps(false))}>{ say("steps-close") }</button>

@@ -1,10 +1,10 @@
 //! What puts a moment into an article: one chooses where one writes, and gets what that place lets in.
 
-use crate::share::select;
-use crate::{carry, picture};
+use crate::still::Format;
 use slotlab::say::{Lang, word};
 use slotlab::session::Msg;
 use slotlab::view::article::{First, Way};
+use web_sys::HtmlTextAreaElement;
 use yew::prelude::*;
 
 /// Where CodePen takes what is in a new pen.
@@ -17,44 +17,56 @@ pub struct WaysProps {
     pub ways: Vec<Way>,
     /// The language.
     pub lang: Lang,
+    /// What asks for a picture: its format, and whether it moves.
+    pub on_picture: Callback<(Format, bool)>,
     /// Where it sends what the learner did.
     pub on_msg: Callback<Msg>,
 }
 
 /// The places, and the way into the chosen one.
 #[component]
-pub fn Ways(WaysProps { ways, lang, on_msg }: &WaysProps) -> Html {
+pub fn Ways(WaysProps { ways, lang, on_picture, on_msg }: &WaysProps) -> Html {
     let say = |id: &str| word(*lang, id);
     let chosen = use_state_eq(|| 0);
+    let copied = use_state_eq(String::new);
     let choose = |nth: usize| {
         let chosen = chosen.clone();
         Callback::from(move |_: MouseEvent| chosen.set(nth))
     };
     let Some(way) = ways.get(*chosen) else { return html! {} };
     let copy = {
-        let code = way.code.clone();
-        on_msg.reform(move |_: MouseEvent| Msg::Copy(code.clone()))
+        let (code, copied) = (way.code.clone(), copied.setter());
+        on_msg.reform(move |_: MouseEvent| {
+            copied.set(code.clone());
+            Msg::Copy(code.clone())
+        })
     };
     html! {
         <>
-            <h2>{ say("share-article") }</h2>
+            <h3>{ say("article-where") }</h3>
             <div class="seg places" role="group" aria-label={say("article-where")}>
                 { for ways.iter().enumerate().map(|(nth, way)| html! {
                     <button key={nth} aria-pressed={(nth == *chosen).to_string()} onclick={choose(nth)}>{ way.place }</button>
                 }) }
             </div>
             <p class="sec" role="status">{ &way.how }</p>
-            { first(&way.first, *lang) }
+            { first(&way.first, *lang, on_picture) }
             <p class="row-of snippet">
-                <input class="field mono" readonly=true value={way.code.clone()} aria-label={way.place} onfocus={Callback::from(select)} />
-                <button class="btn" onclick={copy}>{ say("share-code-copy") }</button>
+                <textarea class="field mono" rows="4" readonly=true value={way.code.clone()} aria-label={way.place} onfocus={Callback::from(select)} />
+                <button class="btn pri" aria-live="polite" onclick={copy}>
+                    { say(if *copied == way.code { "share-code-copied" } else { "share-code-copy" }) }
+                </button>
             </p>
         </>
     }
 }
 
+fn select(event: FocusEvent) {
+    event.target_dyn_into::<HtmlTextAreaElement>().inspect(|field| field.select());
+}
+
 /// The button that makes what will be pasted.
-fn first(first: &First, lang: Lang) -> Html {
+fn first(first: &First, lang: Lang, on_picture: &Callback<(Format, bool)>) -> Html {
     match first {
         First::Nothing => html! {},
         // A form is how CodePen wants it; nothing is sent before it is pressed.
@@ -64,13 +76,8 @@ fn first(first: &First, lang: Lang) -> Html {
                 <button class="btn">{ word(lang, "article-pen") }</button>
             </form>
         },
-        First::Picture(name) => {
-            let name = *name;
-            let save = Callback::from(move |_: MouseEvent| {
-                if let Some(drawn) = picture::stage() {
-                    carry::save_picture(name, &drawn);
-                }
-            });
+        &First::Picture(moves) => {
+            let save = on_picture.reform(move |_: MouseEvent| (Format::Svg, moves));
             html! { <p class="row-of"><button class="btn" onclick={save}>{ word(lang, "article-picture") }</button></p> }
         }
     }

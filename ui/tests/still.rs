@@ -5,7 +5,12 @@ use slotlab::session::page::{Page, Theme};
 use slotlab::session::wish::Kept;
 use slotlab::session::{Msg, Session};
 use slotlab::sim::Action;
-use slotlab_ui::still::{Look, picture};
+use slotlab::view::reel::{self, Look};
+use slotlab_ui::still;
+
+fn picture(link: &str, look: Look) -> Result<String, String> {
+    Ok(still::print(&reel::of(link, look)?).svg())
+}
 
 /// A link to the moment some seconds after 7001 was killed, as the page gives it.
 fn link(kills: bool) -> String {

@@ -11,7 +11,7 @@ use std::sync::OnceLock;
 macro_rules! files {
     ($tag:literal) => {
         files!($tag: "facts" "remarks" "ui" "story" "labs" "paste" "director" "stage"
-            "controls" "shell" "terms" "notes" "steps" "lessons" "class" "grade")
+            "controls" "shell" "terms" "notes" "steps" "lessons" "class" "grade" "embed")
     };
     ($tag:literal: $($name:literal)*) => {
         concat!($(include_str!(concat!("../../../www/locales/", $tag, "/", $name, ".ftl"))),*)

@@ -63,7 +63,8 @@ impl Session {
         let lab = self.shelf.open().lab;
         if let Some(own) = self.shelf.get_mut(lab) {
             let given = given.map(Box::new);
-            own.lesson = Some(Visit { id: id.to_owned(), back, presents, given });
+            own.lesson =
+                Some(Visit { id: id.to_owned(), back, presents, hands: Vec::new(), given });
         }
         let seed = own_seed.or(lesson.seed).map_or(self.seed, Seed);
         let Some(run) = self.first_moment(&lesson, seed) else { return };
@@ -233,7 +234,7 @@ impl Session {
         let life = self.run.as_ref().map_or(0, Run::life);
         match (&mut self.class.at, &self.run) {
             (None, Some(_)) => {
-                let Some(Visit { id, given, presents, .. }) = self.visit().cloned() else {
+                let Some(Visit { id, given, presents, hands, .. }) = self.visit().cloned() else {
                     return;
                 };
                 if let Some(given) = given.as_ref().filter(|_| id == OWN) {
@@ -241,6 +242,7 @@ impl Session {
                 }
                 if self.class.find(&id).is_some() {
                     self.attend_as(&id, given.map(|given| *given), presents);
+                    self.note_hands(hands);
                 }
             }
             (Some(at), Some(run)) if at.life != life => {

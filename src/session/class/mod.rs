@@ -213,6 +213,9 @@ pub struct Visit {
     /// The part that is on the wall, if a class is led through it.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     presents: Option<usize>,
+    /// The hands that were counted there: part and choice, and how many.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    hands: Vec<((usize, usize), u32)>,
     /// What will be handed in, if it was handed out.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     given: Option<Box<Given>>,
@@ -305,9 +308,12 @@ impl Session {
     /// After every message: lessons that are wanted are fetched, and what is reached is noted.
     pub(super) fn look_at_class(&mut self) {
         let lang = self.page.lang;
-        let looks =
-            matches!(self.page.dialog, Some(Dialog::Lessons | Dialog::Exercise | Dialog::Desk));
-        let wanted = looks || self.visit().is_some();
+        let looks = matches!(
+            self.page.dialog,
+            Some(Dialog::Lessons | Dialog::Exercise | Dialog::Desk | Dialog::Embed)
+        );
+        let cued = self.cue.as_ref().is_some_and(|cue| !cue.lesson.is_empty());
+        let wanted = looks || cued || self.visit().is_some();
         let known = self.class.book.as_ref().map(|(lang, _)| *lang);
         if wanted && known != Some(lang) && self.class.asked != Some(lang) {
             self.class.asked = Some(lang);

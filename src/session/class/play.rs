@@ -16,7 +16,7 @@ const REST_US: u64 = 2_500_000;
 
 impl Session {
     /// Does a line; why it did not work, if it did not.
-    pub(super) fn perform(&mut self, line: &Line) -> Option<String> {
+    pub(in crate::session) fn perform(&mut self, line: &Line) -> Option<String> {
         self.notice = None;
         match line {
             Line::Type(line) => self.say(line),

@@ -61,9 +61,19 @@ impl Session {
         }
     }
     pub(super) fn count_hands(&mut self, choice: usize, hands: u32) {
-        let Some(at) = &mut self.class.at else { return };
-        if let (Some(presented), Stage::Ask { .. }) = (&mut at.presented, at.stage) {
-            presented.hands.insert((at.part, choice), hands.min(MOST_HANDS));
+        if let Some(at) = self.class.at.as_ref().filter(|at| matches!(at.stage, Stage::Ask { .. }))
+        {
+            self.note_hands(vec![((at.part, choice), hands.min(MOST_HANDS))]);
+        }
+    }
+    /// These were counted, and are there after a reload too.
+    pub(super) fn note_hands(&mut self, counted: Vec<((usize, usize), u32)>) {
+        let Some(presented) = self.class.presented_mut() else { return };
+        presented.hands.extend(counted);
+        let hands = presented.hands.clone().into_iter().collect();
+        let lab = self.shelf.open().lab;
+        if let Some(visit) = self.shelf.get_mut(lab).and_then(|own| own.lesson.as_mut()) {
+            visit.hands = hands;
         }
     }
     /// Shows so much of what happened, at the moment that it speaks of.

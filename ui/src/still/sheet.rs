@@ -3,25 +3,40 @@
 use slotlab::session::page::Theme;
 use std::collections::BTreeSet;
 
-const SHEETS: [&str; 2] =
-    [include_str!("../../../www/css/tokens.css"), include_str!("../../../www/css/stage.css")];
+const TOKENS: &str = include_str!("../../../www/css/tokens.css");
+const STAGE: &str = include_str!("../../../www/css/stage.css");
 
-/// The rules for a drawing with these classes.
+/// The rules for a drawing with these classes, that of its paper first. Variables are written out, for only
+/// browsers know them.
 pub(super) fn rules(classes: &BTreeSet<&str>, theme: Theme) -> String {
-    let mut out = String::new();
-    for (selectors, body) in SHEETS.iter().flat_map(|sheet| blocks(sheet)) {
-        let themed = selectors.contains("data-theme=");
-        let kept: Vec<&str> = match themed {
-            true => selectors.contains(theme.name()).then_some(":root").into_iter().collect(),
-            false => {
-                selectors.split(',').map(str::trim).filter(|one| applies(one, classes)).collect()
+    let mut out = String::from(".paper{fill: var(--stage)}\n");
+    for (selectors, body) in blocks(STAGE) {
+        for selector in selectors.split(',').map(str::trim).filter(|one| applies(one, classes)) {
+            let rule = format!("{selector}{{{}}}\n", body.trim());
+            // A hue is a class of the element that a selector begins with. All rules of a node get it, so that they
+            // keep their ranks.
+            if body.contains("var(--sh") || selector.starts_with(".node") {
+                let hues = classes.iter().filter(|class| class.starts_with("sh-"));
+                out.extend(
+                    hues.map(|hue| written_out(&format!(".{hue}{rule}"), &format!(".{hue}"))),
+                );
+            } else {
+                out += &rule;
             }
-        };
-        if !kept.is_empty() {
-            out += &format!("{}{{{}}}\n", kept.join(","), body.trim());
         }
     }
-    out
+    written_out(&written_out(&out, &format!("[data-theme={}]", theme.name())), ":root")
+}
+
+/// With the values that the tokens have under this selector.
+fn written_out(rules: &str, selector: &str) -> String {
+    let blocks = blocks(TOKENS).into_iter().filter(|(own, _)| own.ends_with(selector));
+    let tokens =
+        blocks.flat_map(|(_, body)| body.split(';')).filter_map(|one| one.rsplit_once(':'));
+    tokens.fold(rules.to_owned(), |rules, (name, value)| {
+        let name = name.split_whitespace().last().unwrap_or_default();
+        rules.replace(&format!("var({name})"), value.trim())
+    })
 }
 
 /// Selectors and declarations. What depends on the reader's machine is left out.
@@ -47,8 +62,7 @@ fn blocks(sheet: &str) -> Vec<(String, &str)> {
 fn applies(selector: &str, classes: &BTreeSet<&str>) -> bool {
     let ends = |letter: char| !letter.is_alphanumeric() && letter != '-';
     let named = |part: &str| part.split(ends).next().is_some_and(|class| classes.contains(class));
-    selector == ":root"
-        || !selector.contains([':', '[', '*']) && selector.split('.').skip(1).all(named)
+    !selector.contains([':', '[', '*']) && selector.split('.').skip(1).all(named)
 }
 
 #[cfg(test)]
@@ -58,11 +72,8 @@ mod tests {
     #[test]
     fn a_drawing_takes_its_rules_along_and_no_others() {
         let rules = rules(&["arc", "sh-a"].into(), Theme::Light);
-        assert!(rules.contains(".arc{fill: none; stroke: var(--sh)}"), "{rules}");
-        assert!(
-            rules.contains("--stage: #F5F6F2") && !rules.contains("--stage: #0B0F14"),
-            "{rules}"
-        );
+        assert!(rules.contains(".sh-a.arc{fill: none; stroke: #3B66E3}"), "{rules}");
+        assert!(rules.starts_with(".paper{fill: #F5F6F2}") && !rules.contains("var("), "{rules}");
         assert!(!rules.contains(".node") && !rules.contains(":hover"), "{rules}");
     }
 }

@@ -30,3 +30,4 @@ step-kill-button = Kill { $master }
 step-done = done
 steps-close = Close these steps
 steps-more = What else to try
+steps-lessons = Go on with a lesson

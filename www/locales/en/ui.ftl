@@ -279,17 +279,6 @@ share-too-long = As a link, this run would be { $count } characters long, and ma
 share-nothing = Nothing is running, so there is no moment to share. Boot a lab first.
 share-article = In an article
 share-only-here = This page is only on your computer, so nobody else can open the link. Publish it first, or send the run as a file.
-article-where = Where you write
-article-html = Paste this line into your article's HTML. Readers see a picture first; the cluster starts when they want it.
-article-markdown = Paste this into the text. MkDocs, Jekyll and Docusaurus take it as it is, Hugo with unsafe = true for goldmark.
-article-notion = Type /embed and paste this address.
-article-velog = Velog shows frames of CodePen only. Save the pen that opens, then paste its embed code, which looks like this.
-article-tistory = Switch the editor to HTML and paste this line.
-article-medium = Medium shows pens of CodePen. Save the pen that opens, then paste its address on a line of its own.
-article-dev = DEV shows pens of CodePen. Save the pen that opens, then write this with its address.
-article-github = A README takes nothing but pictures. This one leads to the running cluster.
-article-pen = Open in CodePen
-article-picture = Save the picture
 share-code-copy = Copy
 window-open = Open in a window of its own
 notice-no-such-lab = There is no lab named “{ $name }”. There are: { $labs }.

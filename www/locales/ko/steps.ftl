@@ -26,3 +26,4 @@ step-kill-button = { $master } 강제 종료
 step-done = 완료
 steps-close = 단계 닫기
 steps-more = 더 해 볼 것
+steps-lessons = 학습으로 이어 가기

@@ -257,17 +257,6 @@ share-too-long = 이 실행을 링크로 만들면 { $count }자입니다. { $mo
 share-nothing = 실행 중인 것이 없어 공유할 순간이 없습니다. 먼저 실습 환경을 부팅하세요.
 share-article = 글에 넣기
 share-only-here = 이 페이지는 이 컴퓨터에만 있어서 다른 사람은 링크를 열 수 없습니다. 먼저 페이지를 게시하거나 실행을 파일로 보내세요.
-article-where = 글을 쓰는 곳
-article-html = 글의 HTML에 이 한 줄을 붙여 넣으세요. 독자에게는 그림이 먼저 보이고, 누르면 클러스터가 시작됩니다.
-article-markdown = 본문에 붙여 넣으세요. MkDocs, Jekyll, Docusaurus는 그대로 쓸 수 있고, Hugo는 goldmark 설정에 unsafe = true가 필요합니다.
-article-notion = /임베드(/embed)를 입력하고 이 주소를 붙여 넣으세요.
-article-velog = Velog에는 CodePen 프레임만 넣을 수 있습니다. CodePen에서 펜을 저장한 다음, 아래와 같은 임베드 코드를 붙여 넣으세요.
-article-tistory = 편집기를 HTML 모드로 바꾸고 이 한 줄을 붙여 넣으세요.
-article-medium = Medium에는 CodePen을 넣을 수 있습니다. CodePen에서 펜을 저장한 다음, 그 주소만 한 줄에 붙여 넣으세요.
-article-dev = DEV에는 CodePen을 넣을 수 있습니다. CodePen에서 펜을 저장한 다음, 그 주소를 넣어 아래처럼 적으세요.
-article-github = README에는 그림만 넣을 수 있습니다. 그림을 누르면 실행 중인 클러스터가 열립니다.
-article-pen = CodePen에서 열기
-article-picture = 그림 저장
 share-code-copy = 복사
 window-open = 새 창에서 열기
 notice-no-such-lab = “{ $name }”라는 실습 환경이 없습니다. 쓸 수 있는 이름: { $labs }

@@ -1,0 +1,57 @@
+//! `slotlab picture`: a recorded run as SVG, PNG or GIF.
+
+use resvg::tiny_skia::{Pixmap, Transform};
+use resvg::usvg::{Options, Tree, fontdb};
+use slotlab::timeline::link::MARK;
+use slotlab::view::reel::{self, Look};
+use slotlab_ui::still::{self, Format, SIZE};
+use std::fs;
+use std::io::{IsTerminal, Write, stdout};
+use std::path::Path;
+
+/// Writes the picture of a link or a file to the standard output.
+pub(crate) fn write(path: &Path, look: Look, format: Format) -> Result<(), String> {
+    if format != Format::Svg && stdout().is_terminal() {
+        return Err("this picture is no text: send it into a file with > NAME".into());
+    }
+    let text = match path.to_str().filter(|text| text.contains(MARK)) {
+        Some(link) => link.to_owned(),
+        None => fs::read_to_string(path).map_err(|error| format!("{}: {error}", path.display()))?,
+    };
+    let print = still::print(&reel::of(&text, look)?);
+    let bytes = match format {
+        Format::Svg => print.svg().into_bytes(),
+        Format::Png => {
+            paint(&print.svg(), 2, &fonts()?)?.encode_png().map_err(|why| why.to_string())?
+        }
+        Format::Gif => {
+            let (mut gif, fonts) = (print.gif(), fonts()?);
+            for (svg, lasts) in print.stills() {
+                gif.add(paint(&svg, 1, &fonts)?.take(), lasts);
+            }
+            gif.finish()
+        }
+    };
+    stdout().write_all(&bytes).map_err(|why| format!("the picture was not written: {why}"))
+}
+
+/// Those of this machine. Where none of ours is among them any will do: words are not left out in silence.
+fn fonts() -> Result<Options<'static>, String> {
+    let mut options = Options::default();
+    let fonts: &mut fontdb::Database = options.fontdb_mut();
+    fonts.load_system_fonts();
+    let names = fonts.faces().filter_map(|face| Some(face.families.first()?.0.clone()));
+    let any = names.min_by_key(|name| (!name.contains("Sans"), name.len()));
+    // The family that is taken when all others are missing.
+    fonts.set_serif_family(any.ok_or("this machine has no font: install one, or take SVG")?);
+    Ok(options)
+}
+
+/// With so many points for each pixel of the drawing.
+fn paint(svg: &str, sharp: u16, fonts: &Options<'_>) -> Result<Pixmap, String> {
+    let tree = Tree::from_str(svg, fonts).map_err(|why| why.to_string())?;
+    let pixels = Pixmap::new((SIZE.0 * sharp).into(), (SIZE.1 * sharp).into());
+    let mut pixels = pixels.expect("a picture has a size");
+    resvg::render(&tree, Transform::from_scale(sharp.into(), sharp.into()), &mut pixels.as_mut());
+    Ok(pixels)
+}

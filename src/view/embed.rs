@@ -1,0 +1,127 @@
+//! The dialog in which a moment goes into an article: what can be chosen, how it will look, what to paste.
+
+use super::article::{self, Embedded, Way};
+use super::partition::Choice;
+use super::reel;
+use crate::say::{Lang, word};
+use crate::session::article::{Article, Control};
+use crate::session::embedding::{Embedding, Launch, Pick};
+use crate::session::page::{Dialog, Theme};
+use crate::session::{Msg, Session};
+use serde::{Deserialize, Serialize};
+
+/// The dialog.
+#[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
+pub struct EmbedView {
+    /// The address of the frame that shows it; None in the page as one file, which can open no frame.
+    pub preview: Option<String>,
+    /// How high that is, in pixels.
+    pub height: u32,
+    /// Rows of which one is chosen, each with its name. The first says what it begins with.
+    pub rows: Vec<(String, Vec<Choice>)>,
+    /// What can be shown or left out.
+    pub shows: Vec<Choice>,
+    /// The lessons to choose from, if it is to be one: name, title, whether it is chosen.
+    pub lessons: Vec<(String, String, bool)>,
+    /// What the reader shall do; None in a lesson, which says so itself.
+    pub task: Option<String>,
+    /// What to paste, by the place where one writes; none if the run is too long for a link.
+    pub ways: Vec<Way>,
+    /// Why readers will not see it, if so.
+    pub warning: Option<String>,
+    /// Whether there is a failure for a picture that moves.
+    pub moves: bool,
+}
+
+/// The dialog, if it is open.
+pub fn draw(session: &Session) -> Option<EmbedView> {
+    let (lang, address) = (session.page.lang, &session.page.address);
+    let chosen =
+        session.embedding.as_ref().filter(|_| session.page.dialog == Some(Dialog::Embed))?;
+    let (link, wanted) = (&session.share.as_ref()?.link, &chosen.article);
+    let embedded = Embedded::new(session, chosen, link);
+    let free = wanted.lesson.is_empty();
+    let fits = session.fits() || !free;
+    let lessons = session.class.lessons().iter().filter(|_| !free);
+    let one_file = address.starts_with("file:") || address.ends_with("slotlab.html");
+    let only_here = article::is_only_here(address).then_some("embed-only-here");
+    Some(EmbedView {
+        preview: (fits && !one_file).then(|| embedded.address("now")),
+        height: chosen.height,
+        rows: rows(session, chosen, embedded.launch),
+        shows: shows(lang, wanted),
+        lessons: lessons
+            .map(|own| (own.id.clone(), own.title.clone(), own.id == wanted.lesson))
+            .collect(),
+        task: free.then(|| wanted.task.clone()),
+        ways: if fits { article::ways(session, &embedded, link) } else { Vec::new() },
+        warning: if fits { only_here } else { Some("embed-too-long") }.map(|id| word(lang, id)),
+        moves: reel::can_move(session),
+    })
+}
+
+fn choice(label: String, pick: Pick, on: bool) -> Choice {
+    Choice { label, msg: Some(Msg::Embed(pick)), on }
+}
+
+fn rows(session: &Session, chosen: &Embedding, launch: Launch) -> Vec<(String, Vec<Choice>)> {
+    let say = |id: &str| word(session.page.lang, id);
+    let Article { at, lesson, lang, theme, .. } = &chosen.article;
+    let class = &session.class;
+    let offered = class.lesson().map(|(own, _)| own).filter(|own| class.lessons().contains(own));
+    let offered = class.find(lesson).or(offered).or(class.lessons().first());
+    let mut begins = vec![
+        choice(say("embed-moment"), Pick::Moment, at.is_empty() && lesson.is_empty()),
+        choice(say("embed-beginning"), Pick::Beginning, !at.is_empty()),
+    ];
+    begins.extend(
+        offered.map(|own| {
+            choice(say("embed-lesson"), Pick::Lesson(own.id.clone()), !lesson.is_empty())
+        }),
+    );
+    let launches =
+        [("embed-click", Launch::Click), ("embed-seen", Launch::Seen), ("embed-now", Launch::Now)]
+            .map(|(id, own)| choice(say(id), Pick::Launch(own), own == launch));
+    let heights = [300, 360, 420, 480, 600]
+        .map(|own: u32| choice(own.to_string(), Pick::Height(own), own == chosen.height));
+    let langs = [
+        ("embed-readers", None),
+        ("embed-english", Some(Lang::En)),
+        ("embed-korean", Some(Lang::Ko)),
+    ]
+    .map(|(id, own)| choice(say(id), Pick::Lang(own), own == *lang));
+    let themes = [
+        ("embed-readers", None),
+        ("embed-light", Some(Theme::Light)),
+        ("embed-dark", Some(Theme::Dark)),
+    ]
+    .map(|(id, own)| choice(say(id), Pick::Theme(own), own == *theme));
+    vec![
+        (say("embed-begins"), begins),
+        (say("embed-starts"), launches.into()),
+        (say("embed-height"), heights.into()),
+        (say("embed-language"), langs.into()),
+        (say("embed-theme"), themes.into()),
+    ]
+}
+
+fn shows(lang: Lang, wanted: &Article) -> Vec<Choice> {
+    let control = |control| {
+        let id = match control {
+            Control::Bar => "embed-bar",
+            Control::Tools => "embed-tools",
+            Control::Time => "embed-time",
+            Control::Prompt => "embed-prompt",
+        };
+        choice(word(lang, id), Pick::Control(control), !wanted.without.contains(&control))
+    };
+    let mut all: Vec<Choice> = Control::ALL.map(control).into();
+    if wanted.lesson.is_empty() {
+        all.push(choice(word(lang, "embed-story"), Pick::Story, !wanted.ring_alone));
+        all.extend(
+            (!wanted.ring_alone)
+                .then(|| choice(word(lang, "embed-steps"), Pick::Steps, wanted.steps)),
+        );
+    }
+    all
+}

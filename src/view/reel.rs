@@ -1,0 +1,128 @@
+//! A recorded run for a picture: its last moment, or its last failure from beginning to end.
+//!
+//! It is played in a session that nobody sees, and the director says how long each chapter stands. Absent: the
+//! drawing (`ui::still`).
+
+use super::packets::Packets;
+use super::stage::Stage;
+use crate::say::Lang;
+use crate::session::article::Article;
+use crate::session::page::{Page, Theme};
+use crate::session::wish::Kept;
+use crate::session::{Msg, Session};
+use crate::view;
+use serde::{Deserialize, Serialize};
+
+/// How a run is drawn.
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Default, Serialize, Deserialize)]
+pub struct Look {
+    /// The language of its words.
+    pub lang: Lang,
+    /// Light or dark.
+    pub theme: Theme,
+    /// Whether it moves: the last failure, chapter by chapter.
+    pub moves: bool,
+}
+
+/// All that a picture shows.
+#[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
+pub struct Reel {
+    /// How it is drawn.
+    pub look: Look,
+    /// One at least.
+    pub shots: Vec<Shot>,
+}
+
+/// What is seen for a while.
+#[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
+pub struct Shot {
+    /// The ring.
+    pub stage: Stage,
+    /// The packets on it.
+    pub packets: Packets,
+    /// The headline below it,
+    pub title: String,
+    /// and its sentence.
+    pub says: String,
+    /// In milliseconds.
+    pub lasts: u64,
+}
+
+/// The stage of a picture, in pixels.
+pub const STAGE: (f64, f64) = (720.0, 420.0);
+/// From one frame to the next, in wall microseconds. The session takes a longer frame for a page that hung.
+const STEP: u64 = 100_000;
+/// The last frame is looked at for longer, in milliseconds.
+const REST: u64 = 3_000;
+/// No failure is told for longer than this, in frames.
+const MOST: usize = 300;
+
+/// Plays a recording: a link, or the text of a file. An error is a sentence.
+pub fn of(recording: &str, look: Look) -> Result<Reel, String> {
+    let mut session = open(recording, look)?;
+    let shots = if look.moves { failure(&mut session)? } else { vec![shot(&session)] };
+    Ok(Reel { look, shots })
+}
+
+/// The same for the moment on the page, in the language and theme that were chosen for an article.
+pub fn of_session(session: &Session, moves: bool) -> Option<Reel> {
+    let page = session.embedding.as_ref()?.article.dress(session.page.clone());
+    of(&session.recording()?.to_json(), Look { lang: page.lang, theme: page.theme, moves }).ok()
+}
+
+/// Whether something has failed by this moment.
+pub(super) fn can_move(session: &Session) -> bool {
+    session.run.as_ref().is_some_and(|run| !run.beats().is_empty())
+}
+
+/// The run at its last moment, as an article shows it: nothing is kept, and nobody is greeted.
+fn open(recording: &str, look: Look) -> Result<Session, String> {
+    let article = Article { lang: Some(look.lang), theme: Some(look.theme), ..Article::default() };
+    let page = Page { stage: STAGE, ..article.dress(Page::default()) };
+    let kept = Kept { link: Some(recording.to_owned()), article: Some(article), ..Kept::default() };
+    let mut session = Session::start(&kept, page);
+    while session.is_opening() {
+        session.update(Msg::Frame { elapsed: 0 });
+    }
+    if let Some(trouble) = view::of(&session).opening {
+        return Err(format!("{} {}", trouble.says, trouble.mend));
+    }
+    if let Some(at) = session.guest.as_ref().map(|guest| guest.at) {
+        session.update(Msg::Seek(at));
+    }
+    Ok(session)
+}
+
+/// The last failure, as the director tells it.
+fn failure(session: &mut Session) -> Result<Vec<Shot>, String> {
+    let first = view::of(session).chapters.boxes.first().and_then(|chapter| chapter.of);
+    let (story, chapter) =
+        first.ok_or("nothing failed in this run, so there is nothing that moves")?;
+    session.update(Msg::Chapter(story, chapter));
+    if !session.playback.playing {
+        session.update(Msg::TogglePlay);
+    }
+    let mut frames: Vec<Shot> = Vec::new();
+    while frames.len() < MOST {
+        frames.push(shot(session));
+        if session.playback.director.is_done() {
+            break;
+        }
+        session.update(Msg::Frame { elapsed: STEP });
+    }
+    if let Some(last) = frames.last_mut() {
+        last.lasts = REST;
+    }
+    Ok(frames)
+}
+
+fn shot(session: &Session) -> Shot {
+    let view = view::of(session);
+    let packets = view::moment::draw(session, &view.stage, &view.timeline).packets;
+    let (title, says) = match (view.telling, view.card) {
+        (Some(telling), _) => (telling.title, telling.says.to_text()),
+        (None, Some(card)) => (card.title, card.reason),
+        (None, None) => (view.top.state, view.caption.text),
+    };
+    Shot { stage: view.stage, packets, title, says, lasts: STEP / 1000 }
+}

@@ -1,0 +1,157 @@
+//! The dialog in which a moment goes into an article: a living preview, what can be chosen, what to paste, pictures.
+
+use crate::develop::{Developing, use_darkroom};
+use crate::dialog::DialogFrame;
+use crate::focus::use_focus;
+use crate::input::{sometimes, value};
+use crate::shared::Shared;
+use crate::still::Format;
+use crate::ways::Ways;
+use gloo_timers::callback::Timeout;
+use slotlab::say::{Lang, text, word};
+use slotlab::session::Msg;
+use slotlab::session::embedding::Pick;
+use slotlab::view::embed::EmbedView;
+use slotlab::view::partition::Choice;
+use slotlab::view::reel::Reel;
+use yew::prelude::*;
+
+/// Properties of [`EmbedDialog`].
+#[derive(Properties, PartialEq)]
+pub struct EmbedDialogProps {
+    /// What to show.
+    pub embed: EmbedView,
+    /// What was shot for a picture.
+    pub reel: Shared<Option<Reel>>,
+    /// The language.
+    pub lang: Lang,
+    /// Where it sends what the author did.
+    pub on_msg: Callback<Msg>,
+}
+
+/// The dialog. The preview comes last for Tab, for it has many stops of its own.
+#[component]
+pub fn EmbedDialog(EmbedDialogProps { embed, reel, lang, on_msg }: &EmbedDialogProps) -> Html {
+    let say = |id: &str| word(*lang, id);
+    let close = use_node_ref();
+    use_focus(&close);
+    let (on_picture, developing) = use_darkroom(reel, on_msg);
+    let preview = use_calm(embed.preview.clone());
+    html! {
+        <DialogFrame name="embed" title={say("embed-title")} lang={*lang} {close} {on_msg}>
+            <p class="sec">{ say("embed-says") }</p>
+            <div class="halves">
+                <div>
+                    { choices(embed, *lang, on_msg) }
+                    <Ways ways={embed.ways.clone()} lang={*lang} on_picture={&on_picture} {on_msg} />
+                    if let Some(warning) = &embed.warning { <p class="sec">{ warning }</p> }
+                </div>
+                <div>
+                    if let Some(address) = preview {
+                        <h3>{ say("embed-preview") }</h3>
+                        // A new frame for a new address: one that goes there would make a step in the history.
+                        <div><iframe key={address.clone()} src={address.clone()} height={embed.height.to_string()}
+                            title={say("embed-preview")} /></div>
+                    }
+                    { pictures(embed.moves, &developing, *lang, &on_picture) }
+                </div>
+            </div>
+        </DialogFrame>
+    }
+}
+
+/// An address once it has stayed for a while: a cluster does not start anew with every letter of a task.
+#[hook]
+fn use_calm(address: Option<String>) -> Option<String> {
+    const CALM_MS: u32 = 400;
+    let calm = use_state_eq(|| address.clone());
+    let set = calm.setter();
+    use_effect_with(address, move |address| {
+        let address = address.clone();
+        let timer = Timeout::new(CALM_MS, move || set.set(address));
+        move || drop(timer)
+    });
+    (*calm).clone()
+}
+
+fn choices(embed: &EmbedView, lang: Lang, on_msg: &Callback<Msg>) -> Html {
+    let press = |choice: &Choice| {
+        let msg = choice.msg.clone();
+        sometimes(on_msg, move |_: MouseEvent| msg.clone())
+    };
+    let row = |(name, all): &(String, Vec<Choice>)| {
+        html! {
+            <>
+                <b>{ name }</b>
+                <div class="seg" role="group" aria-label={name.clone()}>
+                    { for all.iter().map(|one| html! {
+                        <button aria-pressed={one.on.to_string()} onclick={press(one)}>{ &one.label }</button>
+                    }) }
+                </div>
+            </>
+        }
+    };
+    html! {
+        <div class="picks">
+            { for embed.rows.iter().take(1).map(row) }
+            if let Some(task) = embed.task.clone() {
+                <label for="embed-task">{ word(lang, "embed-task") }</label>
+                <input class="field" id="embed-task" value={task} maxlength="400" autocomplete="off"
+                    placeholder={word(lang, "embed-task-like")}
+                    oninput={on_msg.reform(|event: InputEvent| Msg::Embed(Pick::Task(value(&event))))} />
+            } else {
+                <label for="embed-lesson">{ word(lang, "embed-which") }</label>
+                <select class="field" id="embed-lesson" onchange={on_msg.reform(|event: Event| Msg::Embed(Pick::Lesson(value(&event))))}>
+                    { for embed.lessons.iter().map(|(name, title, chosen)| html! {
+                        <option value={name.clone()} selected={*chosen}>{ title }</option>
+                    }) }
+                </select>
+            }
+            <b>{ word(lang, "embed-shows") }</b>
+            <div class="shows" role="group" aria-label={word(lang, "embed-shows")}>
+                { for embed.shows.iter().map(|one| html! {
+                    <button class="switch" role="switch" aria-checked={one.on.to_string()} onclick={press(one)}><i />{ &one.label }</button>
+                }) }
+            </div>
+            { for embed.rows.iter().skip(1).map(row) }
+        </div>
+    }
+}
+
+fn pictures(
+    can_move: bool,
+    developing: &Developing,
+    lang: Lang,
+    ask: &Callback<(Format, bool)>,
+) -> Html {
+    const ALL: [(&str, Format, bool); 4] = [
+        ("picture-png", Format::Png, false),
+        ("picture-svg", Format::Svg, false),
+        ("picture-gif", Format::Gif, true),
+        ("picture-film", Format::Svg, true),
+    ];
+    let says = match developing {
+        Developing::Nothing => {
+            word(lang, if can_move { "picture-says" } else { "picture-no-failure" })
+        }
+        Developing::Busy(_) => word(lang, "picture-busy"),
+        Developing::Saved(name) => text(lang, "picture-saved", &[("name", name.as_str().into())]),
+        Developing::Failed => word(lang, "picture-failed"),
+    };
+    html! {
+        <>
+            <h3>{ word(lang, "picture-title") }</h3>
+            <p class="sec" role="status">
+                { &says }
+                if let Developing::Busy(done) = developing {
+                    <progress max="100" value={done.to_string()} aria-hidden="true" />
+                }
+            </p>
+            <p class="row-of">
+                { for ALL.into_iter().filter(|(.., moves)| can_move || !moves).map(|(id, format, moves)| html! {
+                    <button class="btn" onclick={ask.reform(move |_| (format, moves))}>{ word(lang, id) }</button>
+                }) }
+            </p>
+        </>
+    }
+}

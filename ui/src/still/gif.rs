@@ -1,0 +1,82 @@
+//! Frames of pixels as a GIF, for places that take no SVG: Medium, slides, chats.
+//!
+//! A drawing has few colours, and their edges blend into the paper: that is the palette, the same for all frames, so
+//! that nothing flickers. What is as in the frame before is left clear, and costs next to nothing.
+
+use super::SIZE;
+use gif::{DisposalMethod, Encoder, Frame, Repeat};
+use std::collections::BTreeMap;
+
+type Rgb = [u8; 3];
+
+/// The place in the palette that lets the frame before show.
+const CLEAR: u8 = 255;
+const IN_MEMORY: &str = "a frame has the picture's size, and memory takes any bytes";
+
+/// A GIF that is being written; it plays for ever.
+pub struct Gif {
+    encoder: Encoder<Vec<u8>>,
+    palette: Vec<Rgb>,
+    nearest: BTreeMap<Rgb, u8>,
+    before: Vec<u8>,
+}
+
+impl Gif {
+    /// With the colours that a style sheet names; the first is the paper.
+    pub(super) fn new(rules: &str) -> Gif {
+        let palette = palette(rules);
+        let mut table = palette.concat();
+        table.resize(256 * 3, 0);
+        let mut encoder = Encoder::new(Vec::new(), SIZE.0, SIZE.1, &table).expect(IN_MEMORY);
+        encoder.set_repeat(Repeat::Infinite).expect(IN_MEMORY);
+        Gif { encoder, palette, nearest: BTreeMap::new(), before: Vec::new() }
+    }
+
+    /// One more frame of [`SIZE`], four bytes a pixel, which stands for so many milliseconds.
+    pub fn add(&mut self, rgba: Vec<u8>, lasts: u64) {
+        let before = std::mem::take(&mut self.before);
+        let mut old = before.as_chunks::<4>().0.iter();
+        let place = |pixel: &[u8; 4]| {
+            if old.next() == Some(pixel) {
+                CLEAR
+            } else {
+                self.place([pixel[0], pixel[1], pixel[2]])
+            }
+        };
+        let places: Vec<u8> = rgba.as_chunks().0.iter().map(place).collect();
+        let mut frame = Frame::from_indexed_pixels(SIZE.0, SIZE.1, places, Some(CLEAR));
+        (frame.delay, frame.dispose) = ((lasts / 10) as u16, DisposalMethod::Keep);
+        self.encoder.write_frame(&frame).expect(IN_MEMORY);
+        self.before = rgba;
+    }
+
+    /// The file.
+    pub fn finish(self) -> Vec<u8> {
+        self.encoder.into_inner().expect(IN_MEMORY)
+    }
+
+    fn place(&mut self, colour: Rgb) -> u8 {
+        let off =
+            |own: &Rgb| (0..3).map(|c| u32::from(own[c].abs_diff(colour[c])).pow(2)).sum::<u32>();
+        let nearest = || self.palette.iter().zip(0..CLEAR).min_by_key(|(own, _)| off(own));
+        *self.nearest.entry(colour).or_insert_with(|| nearest().map_or(0, |(_, place)| place))
+    }
+}
+
+fn palette(rules: &str) -> Vec<Rgb> {
+    let mut inks: Vec<Rgb> = Vec::new();
+    for hex in rules.split('#').filter_map(|rest| u32::from_str_radix(rest.get(..6)?, 16).ok()) {
+        let [_, ink @ ..] = hex.to_be_bytes();
+        if !inks.contains(&ink) {
+            inks.push(ink);
+        }
+    }
+    let paper = inks.first().copied().unwrap_or_default();
+    let steps = usize::from(CLEAR) / inks.len().max(1);
+    let blend = |ink: Rgb, step: usize| {
+        [0, 1, 2].map(|c| {
+            ((usize::from(ink[c]) * step + usize::from(paper[c]) * (steps - step)) / steps) as u8
+        })
+    };
+    inks.iter().flat_map(|ink| (1..=steps).map(|step| blend(*ink, step))).collect()
+}
