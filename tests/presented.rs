@@ -116,6 +116,16 @@ fn hands_stand_beside_what_happened_and_stay_for_who_goes_back() {
 }
 
 #[test]
+fn hands_that_were_counted_outlive_a_reload() {
+    let (mut browser, mut session) = presented("two-masters");
+    browser.send(&mut session, Msg::Class(Step::Hands(1, 12)));
+    let mut session = browser.reload(session);
+    browser.settle(&mut session);
+    browser.wait(&mut session, 1);
+    assert_eq!(choices(&session)[1].hands, 12);
+}
+
+#[test]
 fn who_loads_the_page_again_has_the_same_part_on_the_wall() {
     let (mut browser, mut session) = presented("two-masters");
     let first = screen(&session).title;

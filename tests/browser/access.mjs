@@ -12,7 +12,7 @@ const axe = readFileSync(createRequire(import.meta.url).resolve('axe-core/axe.mi
 async function wrong(page, state) {
   const found = await page.evaluate(async () => {
     const look = async (options) => {
-      const { violations } = await window.axe.run(document, { resultTypes: ['violations'], ...options });
+      const { violations } = await window.axe.run(document, { iframes: false, resultTypes: ['violations'], ...options });
       return violations;
     };
     const root = document.documentElement;
@@ -49,6 +49,7 @@ test('a screen reader finds its way in every panel and dialog', async ({ open: o
     help: () => page.locator('.top').getByRole('button', { name: /^Help/ }).click(),
     ledger: () => page.locator('.help .btn').last().click(),
     share: () => page.locator('.top').getByRole('button', { name: 'Share' }).click(),
+    embed: () => button(page, 'Embed, or save a picture').click(),
     labs: () => page.locator('#labs').click(),
     node: () => node(page, '7002').click(),
   })) {
@@ -56,7 +57,7 @@ test('a screen reader finds its way in every panel and dialog', async ({ open: o
     await page.getByRole('dialog').waitFor();
     found.push(...await wrong(page, `dialog ${name}`));
     found.push(...(await faults(page)).map((fault) => `dialog ${name}: ${fault}`));
-    if (name !== 'help') await page.keyboard.press('Escape');
+    if (name !== 'help' && name !== 'share') await page.keyboard.press('Escape');
   }
   check(found.length === 0, found.join('\n'));
 });

@@ -1,24 +1,96 @@
 // The page inside articles elsewhere: one line of HTML, a frame alone, and a script that drives a lab.
 
 import { article, home } from './elsewhere.mjs';
-import { check, test } from './harness.mjs';
+import { check, screenshot, test } from './harness.mjs';
+import { faults } from './look.mjs';
 
 const script = `<script src="${home}embed.js" async></script>`;
 
-test('an article shows pictures first, and each lab when it is wanted', async ({ open }) => {
+/** The frames of an article's labs. */
+const labs = (page, count) => Array.from({ length: count }, (_, nth) => page.locator('iframe').nth(nth).contentFrame());
+const programs = (lab) => lab.locator('body').evaluate(() => performance.getEntries().filter(({ name }) => name.endsWith('.wasm')).length);
+const lives = (lab) => lab.locator('body:not(:has(#first)) .app').waitFor();
+
+/** The lab with a task is refused all storage, as a browser refuses it to a third party. */
+function forbid() {
+  if (!location.search.includes('task')) return;
+  for (const name of ['localStorage', 'sessionStorage']) {
+    Object.defineProperty(globalThis, name, { get() { throw new DOMException('denied', 'SecurityError'); } });
+  }
+}
+
+test('three labs in an article: each starts when it is wanted, and none knows of another', async ({ open }) => {
   const page = await article(open, `${script}<slotlab-lab lab="tutorial-6" height="480"></slotlab-lab>
-    <slotlab-lab lab="three-masters" lang="ko" height="360"></slotlab-lab>`);
-  const start = page.getByRole('button', { name: /Start the cluster/ });
-  await start.waitFor();
-  check(page.frames().length === 1, 'something was loaded that nobody wanted');
-  await start.click();
-  const lab = page.frameLocator('iframe');
-  await lab.getByRole('button', { name: /^Run set/ }).click();
-  await lab.getByText('OK', { exact: true }).first().waitFor();
+    <slotlab-lab lab="three-masters" lang="ko" height="600"></slotlab-lab>
+    <slotlab-lab script="set score 7; kill 7002" task="<b>Who</b> takes over?"></slotlab-lab>`, '', { init: forbid });
+  const [first, second, third] = labs(page, 3);
+  await first.getByRole('button', { name: 'Start the cluster' }).click();
+  await first.getByRole('button', { name: /^Run set/ }).click();
+  await first.getByText('OK', { exact: true }).first().waitFor();
   check(await page.evaluate(() => scrollY) === 0, 'the article was scrolled');
-  check(await page.getByRole('button', { name: /클러스터 시작/ }).isVisible(), 'the other one started, too');
-  const kept = await lab.locator('body').evaluate(() => Object.keys(localStorage).length);
+  await second.getByRole('button', { name: '클러스터 시작' }).waitFor();
+  check(await programs(second) === 0 && await programs(first) > 0, 'something was loaded that nobody wanted');
+
+  await page.locator('iframe').last().scrollIntoViewIfNeeded();
+  await third.getByText('<b>Who</b> takes over?').waitFor();
+  await third.locator('[data-node="7002"].off').waitFor();
+  check(await first.locator('.node.off').count() === 0, 'it died in the other lab, too');
+  const clock = () => first.locator('.clock b').textContent();
+  const before = await clock();
+  await third.locator('[data-node="7002"].fail').waitFor();
+  check(await clock() === before, 'time passes in a lab that nobody sees');
+  const kept = await first.locator('body').evaluate(() => Object.keys(localStorage).length);
   check(kept === 0, `the frame keeps ${kept} things`);
+});
+
+test('on a slide a lab waits for its turn, and keys and wheel stay the deck’s', async ({ open }) => {
+  const page = await article(open, `${script}<section hidden><slotlab-lab lesson="two-masters"></slotlab-lab>
+    <svg height="2000"></svg></section><output>0</output>`, `
+    addEventListener('keydown', () => {
+      document.querySelector('section').hidden = false;
+      document.querySelector('output').value -= -1;
+    });`);
+  await page.keyboard.press('ArrowRight');
+  const [lab] = labs(page, 1);
+  await lives(lab);
+  await lab.getByRole('radio').first().waitFor();
+  await page.keyboard.press('ArrowRight');
+  check(await page.locator('output').textContent() === '2', 'the lab took the keys');
+  await lab.locator('.track').hover();
+  await page.mouse.wheel(0, 200);
+  await page.waitForFunction(() => scrollY > 0);
+});
+
+test('whatever an article sends, the lab answers with a sentence and goes on', async ({ open }) => {
+  const page = await article(open, `<iframe src="${home}?embed" width="720" height="480" title="Lab"></iframe>`, `
+    globalThis.heard = [];
+    addEventListener('message', ({ source }) => {
+      const { port1, port2 } = new MessageChannel();
+      port1.onmessage = ({ data }) => heard.push(JSON.parse(data));
+      for (const junk of [null, 7, { slotlab: 1 }, { slotlab: 'x' }]) source.postMessage(junk, '*');
+      source.postMessage({ slotlab: 1 }, '*', [port2]);
+      for (const junk of [null, {}, '', '['.repeat(9999), 'x'.repeat(1e6), '{"id":1,"do":"eval"}']) port1.postMessage(junk);
+      port1.postMessage(JSON.stringify({ id: 2, do: 'run', line: 'echo "<img src=x onerror=alert(1)>"' }));
+    });`);
+  await page.waitForFunction(() => globalThis.heard?.some(({ id }) => id === 2));
+  const heard = await page.evaluate(() => globalThis.heard);
+  check(heard.filter(({ error }) => error).length === 4, JSON.stringify(heard));
+  await labs(page, 1)[0].getByText('<img src=x').first().waitFor({ state: 'attached' });
+});
+
+test('from 320x300 up nothing in a frame is covered or cut, whatever is left out', async ({ open }) => {
+  const found = [];
+  for (const [nth, asked] of ['', '&view=ring&controls=time&script=kill 7001&at=7', '&lesson=two-masters&lang=ko'].entries()) {
+    const page = await open({ path: `?embed${asked}` });
+    if (asked.includes('lesson')) await page.locator('.class').waitFor();
+    for (const [width, height] of [[320, 300], [360, 480], [720, 420]]) {
+      await page.setViewportSize({ width, height });
+      await page.waitForFunction(() => document.querySelector('.stage-svg').clientWidth === document.querySelector('.stage').clientWidth);
+      await screenshot(page, `frame-${nth}-${width}`);
+      found.push(...(await faults(page)).map((fault) => `${width}x${height}${asked}: ${fault}`));
+    }
+  }
+  check(found.length === 0, found.join('\n'));
 });
 
 test('a frame alone is enough where no script may run', async ({ open }) => {

@@ -1,5 +1,6 @@
 // A class: an exercise is handed out by link, solved, handed in, and played again on the teacher's page.
 
+import { read, written } from './hand-in.mjs';
 import { check, phone, test } from './harness.mjs';
 
 const minute = { timeout: 60_000 };
@@ -40,6 +41,11 @@ test('what a student hands in is played again by the teacher', async ({ open }) 
   const row = teacher.locator('.desk tbody tr', { hasText: 'Ada' });
   await row.locator('.came', { hasText: 'solved' }).waitFor(minute);
   check((await row.textContent()).includes('start 7001'), await row.textContent());
+  const forged = { ...read(hand), name: '<img src=x>', solved: true, works: [] };
+  await teacher.getByLabel(/^Hand-ins/).fill(`${written(forged)}\n${hand.slice(0, -9)}`);
+  await button(teacher, 'Add').click();
+  await teacher.locator('.desk tbody tr', { hasText: '<img src=x>' }).locator('.came', { hasText: 'not yet' }).waitFor();
+  await teacher.locator('.came', { hasText: 'refused' }).waitFor();
   await row.getByRole('button', { name: /^Watch/ }).click();
   await teacher.locator('.desk').waitFor({ state: 'detached', ...minute });
 });

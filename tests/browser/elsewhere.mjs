@@ -6,7 +6,7 @@ import { createServer } from 'node:http';
 export const home = new URL(process.env.SLOTLAB_URL ?? 'http://127.0.0.1:8080/');
 
 /** Opens an article with this body; its policy allows no inline script or style, and nothing of others but ours. */
-export async function article(open, body, script = '') {
+export async function article(open, body, script = '', options = {}) {
   const policy = `default-src 'none'; script-src 'self' ${home.origin}; frame-src ${home.origin}; style-src 'none'`;
   const html = `<!doctype html><html lang="en"><title>An article</title><link rel="icon" href="data:,"><p>Some text.</p>${body}`
     + '<p>More text.</p><script type="module" src="/article.js"></script></html>';
@@ -18,8 +18,22 @@ export async function article(open, body, script = '') {
     });
     response.end(isScript ? script : html);
   });
-  await new Promise((listening) => { server.listen(0, '127.0.0.1', listening); });
-  // The tests end the process; until then it holds nothing up.
+  return open({ ...options, path: await listening(server) });
+}
+
+/** The address of a server, once it listens. The tests end the process; until then it holds nothing up. */
+export async function listening(server) {
+  await new Promise((listens) => { server.listen(0, '127.0.0.1', listens); });
   server.unref();
-  return open({ path: `http://127.0.0.1:${server.address().port}/` });
+  return `http://127.0.0.1:${server.address().port}/`;
+}
+
+/** The page under another address, which `leave` takes off the network. Nothing of it may be cached. */
+export async function mirror() {
+  const server = createServer(async (request, response) => {
+    const answer = await fetch(new URL(request.url.slice(1), home));
+    response.writeHead(answer.status, { 'content-type': answer.headers.get('content-type'), 'cache-control': 'no-store' });
+    response.end(Buffer.from(await answer.arrayBuffer()));
+  });
+  return { path: await listening(server), leave: () => server.close().closeAllConnections() };
 }

@@ -1,6 +1,7 @@
 // The first second, and the visits after it. Only a page that `cargo xtask` has built has all this.
 
-import { address, check, desktop, phone, screenshot, test } from './harness.mjs';
+import { mirror } from './elsewhere.mjs';
+import { address, check, desktop, inFirefox, phone, screenshot, test } from './harness.mjs';
 import { press, ready, say, told } from './learner.mjs';
 
 const isBuilt = (await (await fetch(address)).text()).includes('id="screen-en"');
@@ -55,15 +56,22 @@ built('who comes for another cluster is not shown the first one meanwhile', asyn
   await arrive();
 });
 
+built('a frame shows the true picture of its lab before it is wanted', async ({ open }) => {
+  const page = await open({ path: '?embed&lab=three-masters&start=click', viewport: { width: 480, height: 360 }, waitUntil: 'commit' });
+  await page.locator('#first .stage-svg').waitFor();
+  check(await page.locator('#first .node').count() === 3, 'it is another lab');
+  await screenshot(page, 'first-poster');
+});
+
 built('after one visit the page opens without a network, with lessons and both languages', async ({ open }) => {
-  const page = await open({ installs: true });
+  const { path, leave } = await mirror();
+  const page = await open({ path, installs: true });
   await page.waitForFunction(() => navigator.serviceWorker.controller);
-  const cdp = await page.context().newCDPSession(page);
-  const { installabilityErrors } = await cdp.send('Page.getInstallabilityErrors');
-  check(installabilityErrors.every(({ errorId }) => errorId === 'in-incognito'), JSON.stringify(installabilityErrors));
-  await cdp.send('Network.clearBrowserCache');
-  await page.context().setOffline(true);
-  await page.context().route('**', (route) => route.abort());
+  if (!inFirefox) {
+    const { installabilityErrors } = await (await page.context().newCDPSession(page)).send('Page.getInstallabilityErrors');
+    check(installabilityErrors.every(({ errorId }) => errorId === 'in-incognito'), JSON.stringify(installabilityErrors));
+  }
+  leave();
   await page.reload();
   await ready(page);
   await say(page, 'set score 42', 'OK');

@@ -27,6 +27,8 @@ const patience = 1000 * (process.env.SLOTLAB_PATIENCE ?? 60);
 /** A page mostly waits until somebody has read it: so many tests run side by side. */
 const atOnce = Number(process.env.SLOTLAB_AT_ONCE ?? 3);
 
+export const inFirefox = Boolean(process.env.SLOTLAB_FIREFOX);
+
 const tests = [];
 
 /**
@@ -56,7 +58,7 @@ export async function screenshot(page, name) {
  * `# N passed, N failed`, and ends the process.
  */
 export async function runAll(words = []) {
-  const browser = await chromium.launch({ executablePath: findChromium(), args: flags });
+  const browser = await launch();
   const chosen = tests.filter(({ sentence }) => !words.length || words.some((word) => sentence.includes(word)));
   let failed = 0;
   console.log(`1..${chosen.length}`);
@@ -76,6 +78,13 @@ export async function runAll(words = []) {
   await browser.close();
   console.log(`# ${chosen.length - failed} passed, ${failed} failed`);
   process.exit(failed === 0 ? 0 : 1);
+}
+
+/** The machine's own Firefox, if SLOTLAB_FIREFOX names it. Newer Playwrights ask it for what no ESR knows yet. */
+async function launch() {
+  if (!inFirefox) return chromium.launch({ executablePath: findChromium(), args: flags });
+  const { firefox } = await import('playwright-for-firefox');
+  return firefox.launch({ channel: 'moz-firefox', executablePath: process.env.SLOTLAB_FIREFOX });
 }
 
 async function runOne(browser, sentence, run) {
@@ -118,7 +127,8 @@ export function listen(page, complaints) {
   });
   page.on('pageerror', (error) => complaints.push(`uncaught: ${error.stack ?? error}`));
   page.on('requestfailed', (request) => {
-    if (!request.url().includes('/_dev/')) {
+    // What follows by itself is given up when its page is left.
+    if (!request.url().includes('/_dev/') && !/ABORT/.test(request.failure()?.errorText)) {
       complaints.push(`request failed: ${request.url()} (${request.failure()?.errorText})`);
     }
   });

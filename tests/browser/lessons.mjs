@@ -1,5 +1,6 @@
 // Lessons: found by an error message, gone through by keyboard, and one's own lab is there again afterwards.
 
+import { readdirSync } from 'node:fs';
 import { check, phone, test } from './harness.mjs';
 
 const minute = { timeout: 60_000 };
@@ -78,3 +79,43 @@ test('on a phone a lesson shows the cluster and the question', async ({ open: vi
   const wide = await page.evaluate(() => document.querySelector('.lead').scrollWidth - innerWidth);
   check(wide <= 0, `the text is ${wide} pixels too wide`);
 });
+
+/** Presses Tab until such an element has the focus, and then a key. */
+async function reach(page, which, key) {
+  for (let presses = 0; !await page.evaluate((it) => document.activeElement.matches(it), which); presses += 1) {
+    check(presses < 150, `Tab does not lead to ${which}`);
+    await page.keyboard.press('Tab');
+  }
+  await page.keyboard.press(key);
+}
+
+const everyLesson = process.env.SLOTLAB_LESSONS === 'all';
+const lessons = readdirSync(new URL('../../www/lessons/en', import.meta.url)).map((file) => file.replace('.md', ''));
+for (const lesson of everyLesson ? lessons : ['two-masters']) {
+  for (const lang of everyLesson ? ['en', 'ko'] : ['ko']) {
+    test(`by Tab alone through every question and hint of ${lesson} in ${lang}`, async ({ open: visit }) => {
+      const page = await visit({ path: `?embed&lesson=${lesson}&lang=${lang}` });
+      await page.locator('.class').waitFor();
+      const there = (which) => page.locator(which).count();
+      const UNANSWERED = '.choices:not(:has(:checked)) input';
+      let [answers, hints] = [0, 0];
+      for (let acts = 0; await there('.class') && !await there('.dialog'); acts += 1) {
+        check(acts < 60, 'it does not end');
+        const isLast = await there('.parts li:last-child[aria-current]');
+        if (await there(UNANSWERED)) {
+          await reach(page, UNANSWERED, 'Space');
+          answers += 1;
+        } else if (await there('.hints button.row')) {
+          await reach(page, '.hints button.row', 'Enter');
+          hints += 1;
+        } else if (isLast && !await there('.class > .choices, .pair:not(#happened)')) {
+          break;
+        } else {
+          if (await there('.hints .do button')) await reach(page, '.hints .do button', 'Enter');
+          await reach(page, '.class .on > :nth-last-child(1 of :not([aria-disabled]))', 'Enter');
+        }
+      }
+      check(answers > 1 && hints > 2, `${answers} answers, ${hints} hints`);
+    });
+  }
+}

@@ -27,7 +27,7 @@ function after(object, names, wait) {
 export function bePatient(page) {
   const ANSWER = '[data-awaits]';
   const acts = ['click', 'dblclick', 'tap', 'press', 'fill', 'focus', 'hover', 'selectOption', 'dispatchEvent'];
-  after(page.locator('body'), acts, (locator) => without(locator.page(), ANSWER));
+  after(page.locator('body'), [...acts, 'check'], (locator) => without(locator.page(), ANSWER));
   const devices = { keyboard: ['press', 'type', 'insertText'], mouse: ['click', 'move', 'down', 'up', 'wheel'], touchscreen: ['tap'] };
   for (const [device, names] of Object.entries(devices)) {
     pages.set(page[device], page);

@@ -3,7 +3,7 @@
 import { readFileSync } from 'node:fs';
 import { createServer } from 'node:http';
 import { inflateRawSync } from 'node:zlib';
-import { home } from './elsewhere.mjs';
+import { home, listening } from './elsewhere.mjs';
 import { check, test } from './harness.mjs';
 
 const minute = { timeout: 120_000 };
@@ -37,9 +37,7 @@ async function system(files) {
     response.writeHead(name && !file ? 404 : 200, { 'content-type': types[name.split('.').pop()] ?? types.html });
     response.end(name ? file : SYSTEM);
   });
-  await new Promise((listening) => { server.listen(0, '127.0.0.1', listening); });
-  server.unref();
-  return `http://127.0.0.1:${server.address().port}/`;
+  return listening(server);
 }
 
 test('a learning system hears that an exercise is solved, and keeps what was done', async ({ open }) => {

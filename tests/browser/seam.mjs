@@ -49,7 +49,7 @@ withWorker('after a panic of the engine the page stands, and goes on from the la
 test('a run comes to the same moment with a worker and without', async ({ open }) => {
   const page = await open();
   await press(page, '7001', 'k');
-  await speed(page, '10×');
+  await speed(page, '5×');
   await nodeIs(page, '7004', 'master');
   await button(page, 'Share').click();
   const path = await page.getByLabel('Link to this moment').inputValue();

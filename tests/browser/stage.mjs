@@ -37,7 +37,8 @@ test('whoever clicks a master and kills it has killed that master, also after a 
 });
 
 test('an isolated node loses packets with a cross, and the page goes on', async ({ open }) => {
-  const page = await open();
+  // Where nothing may move, packets are elements all the time.
+  const page = await open({ reducedMotion: 'reduce' });
   await ready(page);
   await press(page, '7001', 'i');
   await page.locator('.ghost .cross').first().waitFor({ state: 'attached' });

@@ -101,6 +101,12 @@ pub(super) fn elsewhere(event: &StorageEvent) -> Option<Msg> {
     here.then(|| Msg::Elsewhere { key, value: event.new_value() })
 }
 
+/// Whether the page is in a frame, and the reader is not: then focus and scrolling are the article's.
+pub(super) fn is_bystander() -> bool {
+    let framed = window().is_some_and(|window| window.top().ok().flatten() != Some(window));
+    framed && document().is_some_and(|document| document.has_focus() == Ok(false))
+}
+
 /// Whether nobody sees the page.
 pub(super) fn is_hidden() -> bool {
     document().is_some_and(|document| document.hidden())
@@ -212,6 +218,7 @@ pub(super) fn focus_node(name: &str) {
 /// Gives the focus to what the session wants to have it.
 pub(super) fn go_to(wish: &Wish) {
     match wish {
+        _ if is_bystander() => {}
         // Whoever is on a node by keyboard is on the stage, and stays there.
         Wish::Focus("stage") if node_in_focus().is_some() => {}
         Wish::Focus(id) => focus(id),
@@ -225,7 +232,13 @@ pub(super) fn go_to(wish: &Wish) {
 /// Scrolls no farther than it has to, or until it stands at the top.
 fn see(id: &str, at_top: bool) {
     if let Some(element) = document().and_then(|document| document.get_element_by_id(id)) {
-        element.scroll_into_view_with_bool(at_top);
+        // The browser's own way would scroll an article around the page, too.
+        let Ok(Some(column)) = element.closest(".framed .lead") else {
+            return element.scroll_into_view_with_bool(at_top);
+        };
+        let (it, room) = (element.get_bounding_client_rect(), column.get_bounding_client_rect());
+        let lead = if at_top { 0.0 } else { room.height() / 4.0 };
+        column.scroll_by_with_x_and_y(0.0, it.top() - room.top() - lead);
     }
 }
 

@@ -125,7 +125,7 @@ fn active() -> Option<HtmlElement> {
 }
 
 fn give(element: Option<HtmlElement>) {
-    if let Some(element) = element {
+    if let Some(element) = element.filter(|_| !browser::is_bystander()) {
         // Without focus a dialog still closes with Esc.
         let _ = element.focus();
     }

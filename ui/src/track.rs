@@ -132,6 +132,11 @@ fn use_wheel(track: &NodeRef, timeline: &Shared<TimelineView>, on_msg: &Callback
     use_effect_with(deps, move |(timeline, on_msg)| {
         let (timeline, on_msg, at) = (timeline.clone(), on_msg.clone(), track.clone());
         let turned = Closure::<dyn FnMut(WheelEvent)>::new(move |event: WheelEvent| {
+            // In an article the wheel is the article's, unless Ctrl or Shift say otherwise.
+            let framed = at.cast::<Element>().is_some_and(|it| it.matches(".framed *") == Ok(true));
+            if framed && !event.ctrl_key() && !event.shift_key() {
+                return;
+            }
             event.prevent_default();
             let (aside, up) = (event.delta_x(), event.delta_y());
             let Some(x) = place(&at, f64::from(event.client_x())) else { return };

@@ -6,6 +6,7 @@
 
 mod build;
 mod fidelity;
+mod measure;
 mod policy;
 mod project;
 mod run;
@@ -43,6 +44,7 @@ fn dispatch(command: &str, arguments: Vec<OsString>) -> Result<ExitCode> {
         "build" => build::run(arguments).map(|()| ExitCode::SUCCESS),
         "test" => test::run(arguments),
         "fidelity" => fidelity::run(arguments).map(|()| ExitCode::SUCCESS),
+        "measure" => measure::run(arguments).map(|()| ExitCode::SUCCESS),
         "test-runner" => test_runner::run(arguments).map(|()| ExitCode::SUCCESS),
         "" | "help" | "-h" | "--help" => {
             println!("{}", usage::all());

@@ -10,7 +10,7 @@ struct Usage {
     details: &'static str,
 }
 
-const COMMANDS: [Usage; 4] = [
+const COMMANDS: [Usage; 5] = [
     Usage {
         name: "serve",
         arguments: "[--port 8080]",
@@ -30,6 +30,13 @@ const COMMANDS: [Usage; 4] = [
         details: "  --published      Drive the page that readers get, and weigh it: its build takes long\n  \
                   --only <part>..  Run these parts only: cargo xtask test --only fmt clippy native\n\n\
                   The last line is `N passed, N failed`; the exit code is 0 if nothing failed.",
+    },
+    Usage {
+        name: "measure",
+        arguments: "[<folder>].. [--lighthouse]",
+        says: "How soon a built page is there on a slow phone, and what it costs while it runs",
+        details: "  <folder>..    Pages that `build` made, side by side; dist/ unless told otherwise\n  \
+                  --lighthouse  Also Lighthouse's scores; npx fetches it",
     },
     Usage {
         name: "fidelity",
@@ -66,7 +73,7 @@ mod tests {
 
     #[test]
     fn every_command_explains_itself() {
-        for name in ["serve", "build", "test", "fidelity"] {
+        for name in ["serve", "build", "test", "measure", "fidelity"] {
             let said = of(name, &["--help".into()]).expect("a text");
             assert!(said.starts_with(&format!("Usage: cargo xtask {name}")), "{said}");
             assert!(all().contains(&format!("\n  {name} ")), "{name}");

@@ -139,6 +139,10 @@ fn compile(more: &[&str]) -> std::process::Command {
     // Natively the engine is built for speed. A phone would wait for a tenth more of the page, and its six nodes run a
     // thousand times faster than they need to either way.
     cargo.args(["--config", "profile.release.package.slotlab-engine.opt-level=\"s\""]);
+    if more.contains(&"release") {
+        // What only shows the cluster is as small as it can be.
+        cargo.args(["--config", "profile.release.opt-level=\"z\""]);
+    }
     for program in &PROGRAMS {
         cargo.args(["--package", program.package, "--bin", program.bin]);
     }

@@ -21,6 +21,9 @@ const FEATURES: [&str; 6] = [
     "--enable-sign-ext",
 ];
 
+/// A function that is called once stays one of its own: it may belong into the part that comes later.
+const APART: &str = "--one-caller-inline-max-function-size=20";
+
 /// Shrinks wasm files in place, side by side. Without Node they stay as they are, and the page is only larger.
 pub(super) fn all(files: &[PathBuf]) -> Result<()> {
     if !setup::have_node() {
@@ -41,7 +44,8 @@ fn wasm(file: &Path) -> Result<()> {
         let tool = project::root().join(WASM_OPT);
         run::check(run::command(
             "node",
-            &[&[&*tool.to_string_lossy(), "-O3"], &FEATURES[..], &[&path, "-o", &path]].concat(),
+            &[&[&*tool.to_string_lossy(), "-O2", APART], &FEATURES[..], &[&path, "-o", &path]]
+                .concat(),
         ))
     })?;
     say::note(format_args!("wasm-opt: {before} bytes before, {} after", fs::metadata(file)?.len()));

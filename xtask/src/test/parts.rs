@@ -97,7 +97,7 @@ fn oracle() -> Result<Tally> {
 
 /// Clients that other people wrote, against simulated nodes.
 fn serve_part() -> Result<Tally> {
-    setup::debian(&[Package::Redis])?;
+    setup::debian(&[Package::Redis, Package::KoreanFont])?;
     setup::npm_packages()?;
     setup::python_packages()?;
     tests(&[], &test_targets("serve/tests")?, &["--test-threads=2"])

@@ -1,0 +1,43 @@
+//! `slotlab picture`: pixels for places that take no SVG.
+
+use resvg::tiny_skia::Pixmap;
+use slotlab::session::page::Page;
+use slotlab::session::wish::Kept;
+use slotlab::session::{Msg, Session};
+use slotlab::shapes::spec::ContainerIx;
+use slotlab::sim::Action;
+use std::process::{Command, Output};
+
+/// Of a run in which 7005 was killed.
+fn picture(flags: &[&str]) -> Output {
+    let mut session = Session::start(&Kept::default(), Page::default());
+    session.update(Msg::Act(Action::KillProcess(ContainerIx(4))));
+    session.update(Msg::Nudge(10_000_000));
+    let link = session.recording().expect("it runs").to_link();
+    Command::new(env!("CARGO_BIN_EXE_slotlab"))
+        .args(["picture", &link])
+        .args(flags)
+        .output()
+        .expect("it runs")
+}
+
+#[test]
+fn a_png_has_the_hue_of_each_shard_and_words_below_the_ring() {
+    let drawn = Pixmap::decode_png(&picture(&["--png", "--light"]).stdout).expect("a PNG");
+    let count = |from_row: usize, rgb: u32| {
+        let pixels = drawn.data()[from_row * 1440 * 4..].chunks(4);
+        pixels.filter(|pixel| pixel[..3] == rgb.to_be_bytes()[1..]).count()
+    };
+    for hue in [0x3B66E3, 0x0B5A40, 0x9A35AE] {
+        assert!(5_000 < count(0, hue), "{hue:x}");
+    }
+    assert!(200 < count(840, 0x14181D), "no words");
+}
+
+#[test]
+fn a_gif_moves_and_a_png_cannot() {
+    let gif = picture(&["--gif"]).stdout;
+    let frames = gif.windows(4).filter(|bytes| bytes == b"\0\x21\xF9\x04").count();
+    assert!(gif.starts_with(b"GIF89a") && 10 < frames, "{frames} frames");
+    assert!(String::from_utf8_lossy(&picture(&["--png", "--moves"]).stderr).contains("--gif"));
+}

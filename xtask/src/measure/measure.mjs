@@ -1,0 +1,164 @@
+// The figures of docs/FIGURES.md about the page, for one built page or several by turns; each is a median.
+
+import { execFile } from 'node:child_process';
+import { createHash } from 'node:crypto';
+import { existsSync } from 'node:fs';
+import { promisify } from 'node:util';
+import { chromium } from 'playwright-core';
+import { desktop, findChromium, flags, phone } from '../../../tests/browser/harness.mjs';
+import { written } from '../../../tests/browser/hand-in.mjs';
+import { host } from './host.mjs';
+
+const ROUNDS = Number(process.env.ROUNDS ?? 3);
+const named = process.argv.slice(2).filter((word) => !word.startsWith('--'));
+const folders = named.length ? named : ['dist'];
+for (const folder of folders.filter((one) => !existsSync(`${one}/index.html`))) {
+  console.error(`${folder} has no page: cargo xtask build makes one in dist/`);
+  process.exit(1);
+}
+const browser = await chromium.launch({ executablePath: findChromium(), args: flags });
+
+/** Notes in the page when things first are as a reader wants them, and presses the first step as soon as it lives. */
+function watch() {
+  const seen = { shift: 0, longest: 0 };
+  globalThis.seen = seen;
+  const observe = (type, note) => new PerformanceObserver((all) => all.getEntries().forEach(note)).observe({ type, buffered: true });
+  observe('paint', ({ startTime }) => { seen.content = startTime; });
+  observe('layout-shift', ({ value }) => { seen.shift += seen.lives ? 0 : value; });
+  observe('longtask', ({ duration }) => { seen.longest = Math.max(seen.longest, duration); });
+  setInterval(() => {
+    if (seen.content && document.querySelector('.stage .node')) seen.ring ??= performance.now();
+    if (!seen.lives && document.querySelector('[data-node]') && !document.getElementById('first')) {
+      seen.lives = true;
+      document.querySelector('.steps .btn').click();
+    }
+    if (document.querySelector('.answer')?.textContent.includes('OK')) seen.answers ??= performance.now();
+  }, 25);
+}
+
+/** A browser slows down the main thread only, so `alone` is how a phone without a second core would do. */
+async function load(line, encoding, alone) {
+  Object.assign(line, { slow: true, encoding, sent: 0 });
+  const page = await browser.newPage({ viewport: phone, isMobile: true, hasTouch: true });
+  await (await page.context().newCDPSession(page)).send('Emulation.setCPUThrottlingRate', { rate: 4 });
+  await page.addInitScript(watch);
+  if (alone) await page.addInitScript(() => delete globalThis.Worker);
+  await page.goto(line.address, { waitUntil: 'commit' });
+  await page.waitForFunction(() => globalThis.seen?.answers, null, { polling: 100, timeout: 120_000 });
+  const seen = { sent: line.sent, ...await page.evaluate(() => globalThis.seen) };
+  await page.close();
+  Object.assign(line, { slow: false, encoding: 'br' });
+  return seen;
+}
+
+/** The share of some seconds in which the main thread works, and its frames. */
+async function busy(page) {
+  const cdp = await page.context().newCDPSession(page);
+  await cdp.send('Performance.enable');
+  const read = async () => Object.fromEntries((await cdp.send('Performance.getMetrics')).metrics.map(({ name, value }) => [name, value]));
+  await page.waitForTimeout(3000);
+  const before = await read();
+  await page.waitForTimeout(4000);
+  const after = await read();
+  return 100 * (after.TaskDuration - before.TaskDuration) / (after.Timestamp - before.Timestamp);
+}
+
+/** Frames of the screen a second, and how many of them show a new moment. */
+const frames = (page) => page.evaluate(async () => {
+  const [until, clocks] = [performance.now() + 4000, []];
+  while (await new Promise(requestAnimationFrame) < until) clocks.push(document.querySelector('.clock b').textContent);
+  return [clocks.length / 4, new Set(clocks).size / 4];
+});
+
+/** CLUSTER NODES of so many masters with a replica each. */
+function cluster(masters) {
+  const id = (nth) => createHash('sha1').update(String(nth)).digest('hex');
+  const bound = (nth) => Math.floor(nth * 16384 / masters);
+  return Array.from({ length: masters }, (_, nth) => [
+    `${id(nth)} 10.0.1.${nth + 2}:6379@16379 ${nth ? '' : 'myself,'}master - 0 0 ${nth + 1} connected ${bound(nth)}-${bound(nth + 1) - 1}`,
+    `${id(nth + masters)} 10.0.2.${nth + 2}:6379@16379 slave ${id(nth)} 0 0 ${nth + 1} connected`,
+  ]).flat().join('\n');
+}
+
+async function running(line) {
+  const page = await browser.newPage({ viewport: desktop });
+  await page.goto(line.address);
+  await page.locator('#first').waitFor({ state: 'detached' });
+  const waits = await busy(page);
+  await page.click('.transport .play');
+  const idle = await busy(page);
+  await page.evaluate((text) => {
+    const clipboardData = new DataTransfer();
+    clipboardData.setData('text', text);
+    dispatchEvent(new ClipboardEvent('paste', { clipboardData }));
+  }, cluster(50));
+  await page.click('.dialog .btn.pri');
+  await page.locator('[data-node="7001"]').waitFor({ state: 'detached' });
+  await page.click('.transport .play');
+  await page.waitForTimeout(3000);
+  const [drawn, moments] = await frames(page);
+  await page.close();
+  return { waits, idle, drawn, moments };
+}
+
+/** Seconds for 200 students of "Two masters down at once", each with a luck of their own and 50 s of work. */
+async function grading(line) {
+  const page = await browser.newPage({ viewport: desktop });
+  await page.goto(`${line.address}#exercise=two-masters`);
+  await page.fill('#student', 'Ada');
+  await page.keyboard.press('Enter');
+  await page.locator('.class').waitFor();
+  await page.reload();
+  const [, exercise] = (await page.evaluate(() => Object.values(localStorage).join())).match(/"exercise":"(\w+)"/);
+  const works = [{ part: 1, acts: [[10e6, { Start: 0 }]], at: 50e6 }];
+  const [one, ...all] = Array.from({ length: 201 }, (_, seed) => written({ name: `Student ${seed}`, exercise, seed, works }));
+  await page.goto(`${line.address}?teacher#${one}`);
+  await page.locator('.came', { hasText: 'solved' }).waitFor();
+  await page.getByLabel(/^Hand-ins/).fill(all.join('\n'));
+  const began = performance.now();
+  await page.getByRole('button', { name: 'Add', exact: true }).click();
+  await page.waitForFunction(() => document.querySelectorAll('tbody .came').length > 200, null, { polling: 100, timeout: 600_000 });
+  const took = (performance.now() - began) / 1000;
+  await page.close();
+  return took;
+}
+
+async function lighthouse(line, ...more) {
+  const words = ['--yes', 'lighthouse@12', line.address, '--quiet', '--output=json', '--only-categories=performance'];
+  const options = { env: { ...process.env, CHROME_PATH: findChromium() }, maxBuffer: 2 ** 28 };
+  const { stdout } = await promisify(execFile)('npx', [...words, `--chrome-flags=${flags.join(' ')}`, ...more], options);
+  return 100 * JSON.parse(stdout).categories.performance.score;
+}
+
+async function round(line) {
+  const [first, run] = [await load(line, 'br'), await running(line)];
+  return {
+    'phone: first content, s': first.content / 1000,
+    'phone: the true ring, s': first.ring / 1000,
+    'phone: the cluster answers, s': first.answers / 1000,
+    'the same with gzip, s': (await load(line, 'gzip')).answers / 1000,
+    'the same without a worker, s': (await load(line, 'br', true)).answers / 1000,
+    'phone: files that have come by then, KB': first.sent / 1000,
+    'phone: layout shift': first.shift,
+    'phone: longest task, ms': first.longest,
+    'main thread busy, time stands still, %': run.waits,
+    'main thread busy, 6 idle nodes, %': run.idle,
+    '100 nodes: frames a second': run.drawn,
+    '100 nodes: those with a new moment': run.moments,
+    '200 hand-ins, s': await grading(line),
+    ...process.argv.includes('--lighthouse') && {
+      'Lighthouse, mobile': await lighthouse(line),
+      'Lighthouse, desktop': await lighthouse(line, '--preset=desktop'),
+    },
+  };
+}
+
+const lines = await Promise.all(folders.map(host));
+const rounds = lines.map(() => []);
+for (let turn = 0; turn < ROUNDS; turn += 1) {
+  for (const [nth, line] of lines.entries()) rounds[nth].push(await round(line));
+}
+await browser.close();
+const median = (all, name) => Number(all.map((one) => one[name]).sort((a, b) => a - b)[all.length >> 1].toPrecision(3));
+console.log(`| | ${folders.join(' | ')} |\n|---|${'---|'.repeat(folders.length)}`);
+for (const name of Object.keys(rounds[0][0])) console.log(`| ${name} | ${rounds.map((all) => median(all, name)).join(' | ')} |`);
