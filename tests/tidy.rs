@@ -12,6 +12,7 @@ const LAYERS: [&[&str]; 18] = [
     &["words"],
     &["shapes"],
     &["say"],
+    &["data"],
     &["node"],
     &["cli", "manager"],
     &["shell"],
@@ -30,7 +31,7 @@ const LAYERS: [&[&str]; 18] = [
 ];
 
 /// The layers that decide what happens; what they say is a fact, never a sentence.
-const ENGINE: [&str; 5] = ["node", "cli", "manager", "sim", "timeline"];
+const ENGINE: [&str; 6] = ["data", "node", "cli", "manager", "sim", "timeline"];
 
 /// Where the layers are: what needs no learner, and what needs no browser.
 const LAYERED: [&str; 2] = ["engine/src", "src"];

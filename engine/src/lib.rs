@@ -7,6 +7,7 @@
 
 pub mod cli;
 pub mod compose;
+pub mod data;
 pub mod export;
 pub mod manager;
 pub mod node;

@@ -2,11 +2,12 @@
 //!
 //! In Redis: `loadServerConfig` (config.c). A pattern may find nothing; a plain name has to be there.
 
-use super::paths::{self, Seen};
+use super::paths;
+use super::paths::Seen;
 use crate::compose::conf::Found;
 use crate::compose::files::Files;
 use crate::compose::model::{ConfigDef, Service};
-use crate::node::keyspace::matches;
+use crate::data::matches;
 use crate::words::order::Arrange;
 use std::collections::BTreeMap;
 use std::sync::Arc;

@@ -7,7 +7,7 @@
 //! In Redis: `clusterLink` (cluster.h), `clusterSendMessage`, `clusterWriteHandler`,
 //! `resizeClusterLinkBuffer`; `sdsMakeRoomFor` (sds.c), jemalloc's size classes.
 
-use crate::node::memory::size_class;
+use crate::data::memory::size_class;
 use crate::shapes::Message;
 use std::collections::VecDeque;
 use std::sync::Arc;

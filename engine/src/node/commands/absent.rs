@@ -3,8 +3,10 @@
 //! They pass the gate like all others, so that a wrong number of arguments, a foreign slot or a cluster
 //! that is down is answered as by a real server; what would run says that it is not simulated.
 
-use super::table::{Flags, Keys, node};
-use super::{Call, Command, Outcome, Refused};
+use super::table::node;
+use super::{Call, Command, Outcome};
+use crate::data::row::Flags;
+use crate::data::{Keys, Refused};
 use crate::node::Node;
 
 /// A row for a command that is known by name.

@@ -5,9 +5,11 @@
 use super::absent::absent;
 use super::facts::Facts;
 use super::gate::look_up;
-use super::table::{Flags, Keys, node};
-use super::words::{int, lower, text};
-use super::{Answer, Call, Command, Refused, acl_log, help};
+use super::table::node;
+use super::{Call, Command, acl_log};
+use crate::data::arguments::{int, lower, text};
+use crate::data::row::{Flags, help};
+use crate::data::{Answer, Keys, Refused};
 use crate::node::Node;
 use crate::words::Reply;
 use sha2::{Digest, Sha256};
@@ -28,7 +30,7 @@ pub(super) const SUBCOMMANDS: &[Command] = &[
         true => getuser(node).into(),
         false => Reply::Nil.into(),
     }),
-    help::row("acl|help"),
+    help("acl|help"),
     node("acl|list", 2, ADMIN, Keys::None, |node, _| {
         let line = format!("user default on {} ~* &* +@all", password(node));
         Reply::Array(vec![Reply::bulk(line)]).into()

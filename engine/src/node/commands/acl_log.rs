@@ -3,11 +3,12 @@
 //! Refusals of a minute that look alike are one entry, the newest first. In Redis: `addACLLogEntry`,
 //! `ACLLogMatchEntry` (acl.c).
 
+use super::Call;
 use super::client_list::{Asked, describe};
-use super::words::{int, is};
-use super::{Answer, Call};
+use crate::data::Answer;
+use crate::data::arguments::{int, is};
+use crate::data::number::show_float;
 use crate::node::Node;
-use crate::node::keyspace::number::show_float;
 use crate::words::{Millis, Reply, Time};
 use bytes::Bytes;
 use std::collections::VecDeque;

@@ -5,10 +5,7 @@
 //! when a key changes is [`super::ready`]'s business. In Redis: blocked.c,
 //! `handleBlockedClientsTimeout`, `clusterRedirectBlockedClientIfNeeded`.
 
-use super::gate::look_up;
-use super::streams::Reader;
-use super::table::Flags;
-use super::{Call, Outcome};
+use crate::data::wait::{Wait, Wants};
 use crate::node::Node;
 use crate::node::io::{ConnId, Outbox};
 use crate::node::route::{Query, Route};
@@ -22,31 +19,13 @@ const ROLE_CHANGED: &str = "UNBLOCKED force unblock from blocking operation, ins
 #[derive(Clone, PartialEq, Debug)]
 pub(in crate::node) enum Blocked {
     /// One of these keys.
-    Keys { wants: Wants, keys: Vec<Bytes>, until: Option<Time>, turn: u64 },
+    Keys { wants: Wants, keys: Vec<Bytes>, until: Option<Time>, place: u64 },
     /// So many replicas that have the stream up to an offset (WAIT).
     Replicas { wanted: i64, offset: u64, until: Option<Time> },
     /// The end of a pause; then the request is looked at anew.
     Paused { argv: Argv },
     /// MIGRATE: the other node's answers.
     Migration,
-}
-
-/// What a client waits for a key to do with it.
-#[derive(Clone, PartialEq, Debug)]
-pub(in crate::node) enum Wants {
-    /// A command that takes something out (BLPOP and its siblings).
-    Pop(Argv),
-    /// XREAD and XREADGROUP.
-    Read(Reader),
-}
-
-impl Wants {
-    fn writes(&self) -> bool {
-        match self {
-            Wants::Pop(argv) => look_up(argv).is_ok_and(|row| row.flags.has(Flags::WRITE)),
-            Wants::Read(reader) => reader.by.is_some(),
-        }
-    }
 }
 
 impl Blocked {
@@ -81,33 +60,11 @@ impl Node {
         self.process_waiting(now, conn, out);
     }
 
-    /// A command found none of its keys: it waits, unless it may not.
-    pub(super) fn block_on_keys(
-        &mut self,
-        call: &Call<'_>,
-        keys: Vec<Bytes>,
-        until: Option<Time>,
-        nothing: Reply,
-    ) -> Outcome {
-        self.wait_for_keys(call, Wants::Pop(call.argv.clone()), keys, until, nothing)
-    }
-
-    /// A client waits for keys to do something with, unless it may not.
-    pub(super) fn wait_for_keys(
-        &mut self,
-        call: &Call<'_>,
-        wants: Wants,
-        keys: Vec<Bytes>,
-        until: Option<Time>,
-        nothing: Reply,
-    ) -> Outcome {
-        if !call.may_block {
-            return nothing.into();
-        }
+    /// A client waits for keys, behind all who wait already.
+    pub(super) fn wait_for_keys(&mut self, conn: ConnId, Wait { wants, keys, until }: Wait) {
         self.clients.blocked_count += 1;
-        let turn = self.clients.blocked_count;
-        self.block(call.conn, Blocked::Keys { wants, keys, until, turn });
-        Outcome::Blocked
+        let place = self.clients.blocked_count;
+        self.block(conn, Blocked::Keys { wants, keys, until, place });
     }
 
     pub(in crate::node) fn clients_cron(&mut self, now: Time, out: &mut Outbox) {

@@ -6,11 +6,12 @@
 
 use super::gate::look_up;
 use super::monitor::Shown;
-use super::table::Handler;
-use super::{Answer, Call, Client, Command, Outcome};
+use super::{Call, Client, Command, Outcome, help};
+use crate::data::db::{Effects, Expired};
+use crate::data::row::Handler;
+use crate::data::{Answer, Db};
 use crate::node::Node;
 use crate::node::io::{ConnId, Outbox};
-use crate::node::keyspace::{Db, db::Effects, db::Expired};
 use crate::words::{Argv, Reply, Time};
 use bytes::Bytes;
 
@@ -101,31 +102,33 @@ impl Node {
     /// Runs a command's handler, and nobody counts it.
     pub(super) fn handle(&mut self, call: &mut Call<'_>) -> Outcome {
         let outcome = match call.command.handler {
-            Handler::Node(handler) => handler(self, call),
-            Handler::Data(handler) => self.with_db(call, handler).into(),
+            Handler::Server(handler) => handler(self, call),
+            Handler::Data(handler) => self.with_db(call, handler),
+            Handler::Help => help::text(call).into(),
+            Handler::Container => Outcome::Silent,
         };
         self.publish_events(call.out);
         outcome
     }
 
     /// Does something with the keyspace; what it changed is kept in `effects`.
-    pub(super) fn with_db(
-        &mut self,
-        call: &Call<'_>,
-        act: impl FnOnce(&mut Db<'_>, &Argv) -> Answer,
-    ) -> Answer {
+    fn with_db(&mut self, call: &Call<'_>, act: fn(&mut Db<'_>, &Argv) -> Answer) -> Outcome {
         let expired = self.expired_keys_are(call.now);
         let in_cluster = self.config.cluster_enabled;
         let mut db = Db::new(&mut self.keyspace, call.now, &mut self.rng, expired, in_cluster);
         db.counts_lookups = call.command.reads_values();
         db.published = self.config.notify_keyspace_events;
         db.longest = self.config.max_bulk_len.min(LONGEST_STRING);
+        db.in_script = call.shown == Shown::ByScript;
         let answer = act(&mut db, &call.argv);
+        let wait = db.wait.take().filter(|_| call.may_block);
         let effects = db.finish(&call.argv);
         // To a real server a script is a client of its own.
         let by = Some(call.conn).filter(|_| call.shown != Shown::ByScript);
         self.note_effects(effects, by);
-        answer
+        let Some(wait) = wait else { return answer.into() };
+        self.wait_for_keys(call.conn, wait);
+        Outcome::Blocked
     }
 
     /// Does something with the keyspace that no command asked for; what it propagates is kept in

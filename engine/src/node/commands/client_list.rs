@@ -4,11 +4,12 @@
 
 use super::kill::{Type, of_type};
 use super::tracking::Tracking;
-use super::words::{int, is, text};
-use super::{Answer, Call, Client, Outcome, Refused};
+use super::{Call, Client, Outcome};
+use crate::data::arguments::{int, is, text};
+use crate::data::memory::size_class;
+use crate::data::{Answer, Refused};
 use crate::node::Node;
 use crate::node::io::ConnId;
-use crate::node::memory::size_class;
 use crate::words::order::Arrange;
 use crate::words::resp::Protocol;
 use crate::words::{Argv, Reply, Time};

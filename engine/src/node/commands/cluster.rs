@@ -4,13 +4,14 @@
 //! `cluster_nodes`. Here are their rows, the check that this is a cluster node, and HELP. In Redis:
 //! `clusterCommand`. Spec: commands 1 to 3.
 
-use super::help;
-use super::table::{Flags, Keys, node};
-use super::words::{int, text};
+use super::table::node;
 use super::{
-    Answer, Call, Command, Outcome, Refused, cluster_nodes as nodes, cluster_read as read,
-    cluster_slots as slots,
+    Call, Command, Outcome, cluster_nodes as nodes, cluster_read as read, cluster_slots as slots,
+    help,
 };
+use crate::data::arguments::{int, text};
+use crate::data::row::{Flags, group};
+use crate::data::{Answer, Keys, Refused};
 use crate::node::Node;
 use crate::node::cluster::PeerIx;
 use crate::words::{NodeId, Slot};
@@ -20,7 +21,7 @@ const ADMIN: Flags = Flags::ADMIN.or(Flags::STALE).or(Flags::NO_ASYNC_LOADING);
 const ALSO_SWAPPING: Flags = Flags::ADMIN.or(Flags::STALE);
 const ASK: Flags = Flags::STALE;
 
-pub(super) const COMMANDS: &[Command] = &[super::table::group("cluster", -2, SUBCOMMANDS)];
+pub(super) const COMMANDS: &[Command] = &[group("cluster", -2, SUBCOMMANDS)];
 
 const SUBCOMMANDS: &[Command] = &[
     row("cluster|addslots", -3, ADMIN, |node, call| on(node, call, slots::addslots)),

@@ -3,9 +3,10 @@
 //! All of it is this node's view. In Redis: cluster.c `clusterCommand`, `clusterReplyMultiBulkSlots`,
 //! `addShardReplyForClusterShards`. Spec: commands 2.
 
+use super::Call;
 use super::cluster::known;
-use super::words::int;
-use super::{Answer, Call, Refused};
+use crate::data::arguments::int;
+use crate::data::{Answer, Refused};
 use crate::node::Node;
 use crate::node::cluster::{Peer, PeerIx};
 use crate::node::route::endpoint;

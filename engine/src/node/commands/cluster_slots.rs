@@ -2,9 +2,10 @@
 //!
 //! Everything is checked before anything is done. In Redis: `clusterCommand`. Spec: commands 3.
 
+use super::Call;
 use super::cluster::{find, known, slot};
-use super::words::{lower, text};
-use super::{Answer, Call, Refused};
+use crate::data::arguments::{lower, text};
+use crate::data::{Answer, Refused};
 use crate::node::Node;
 use crate::node::cluster::PeerIx;
 use crate::words::{Reply, Slot, SlotSet};

@@ -6,11 +6,12 @@
 
 use super::command_keys::{getkeys, getkeysandflags};
 use super::facts::{Facts, every_row};
-use super::table::{Flags, Keys, node};
-use super::words::{is, lower};
-use super::{COMMANDS, Call, Command, Outcome, Refused, find, help};
+use super::table::node;
+use super::{COMMANDS, Call, Command, Outcome, find};
+use crate::data::arguments::{is, lower};
+use crate::data::row::{Flags, help};
+use crate::data::{Answer, Keys, Refused, matches};
 use crate::node::Node;
-use crate::node::keyspace::matches;
 use crate::words::Reply;
 use bytes::Bytes;
 
@@ -21,7 +22,7 @@ pub(super) const SUBCOMMANDS: &[Command] = &[
     node("command|docs", -2, EVER, Keys::None, documentation),
     node("command|getkeys", -4, EVER, Keys::None, getkeys),
     node("command|getkeysandflags", -4, EVER, Keys::None, getkeysandflags),
-    help::row("command|help"),
+    help("command|help"),
     node("command|info", -2, EVER, Keys::None, info),
     node("command|list", -2, EVER, Keys::None, |_, call| list(&call.argv[2..]).into()),
 ];
@@ -93,7 +94,7 @@ fn documentation(_: &mut Node, call: &mut Call<'_>) -> Outcome {
 }
 
 /// COMMAND LIST, all or those that pass a filter.
-fn list(words: &[Bytes]) -> super::Answer {
+fn list(words: &[Bytes]) -> Answer {
     let names = |rows: Vec<&'static Command>| {
         Reply::Array(rows.into_iter().map(|row| Reply::bulk(row.name)).collect())
     };

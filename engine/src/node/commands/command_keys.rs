@@ -6,9 +6,10 @@
 use super::facts::{Facts, flags};
 use super::gate::look_up;
 use super::key_specs::KeySpec;
-use super::table::{Flags, Keys};
-use super::words::is;
-use super::{Call, Command, Outcome, Refused};
+use super::{Call, Command, Outcome};
+use crate::data::arguments::is;
+use crate::data::row::Flags;
+use crate::data::{Keys, Refused};
 use crate::node::Node;
 use crate::words::Reply;
 use bytes::Bytes;

@@ -2,11 +2,12 @@
 //!
 //! SET is all or nothing. In Redis: `configGetCommand`, `configSetCommand` (config.c).
 
-use super::table::{Flags, Keys, node};
-use super::words::text;
-use super::{Call, Command, Outcome, Refused};
+use super::table::node;
+use super::{Call, Command, Outcome};
+use crate::data::arguments::text;
+use crate::data::row::{Flags, help};
+use crate::data::{Keys, Refused, matches};
 use crate::node::Node;
-use crate::node::keyspace::matches;
 use crate::shapes::config::{ConfigFile, DIRECTIVES, Directive, directive};
 use crate::words::Reply;
 use bytes::Bytes;
@@ -21,7 +22,7 @@ pub(super) const SUBCOMMANDS: &[Command] = &[
         node.replication.forget_syncs();
         Reply::OK.into()
     }),
-    super::help::row("config|help"),
+    help("config|help"),
     node("config|rewrite", 2, ADMIN, Keys::None, rewrite),
 ];
 

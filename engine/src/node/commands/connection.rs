@@ -3,10 +3,11 @@
 //! In Redis: networking.c, `askingCommand` (cluster.c). Spec: redirections 4.
 
 use super::clients::{PauseKind, PausePurpose};
-use super::help;
-use super::table::{Flags, Keys, group, node};
-use super::words::{int, is, lower, text};
-use super::{Call, Client, Command, Outcome, Refused, client_list, tracking};
+use super::table::node;
+use super::{Call, Client, Command, Outcome, client_list, tracking};
+use crate::data::arguments::{int, is, lower, text};
+use crate::data::row::{Flags, group, help};
+use crate::data::{Answer, Keys, Refused};
 use crate::node::io::ConnId;
 use crate::node::{Node, VERSION};
 use crate::words::resp::Protocol;
@@ -74,7 +75,7 @@ pub(super) const COMMANDS: &[Command] = &[
             }),
             node("client|kill", -3, ADMIN, Keys::None, super::kill::kill),
             node("client|no-evict", 3, ADMIN, Keys::None, no_evict),
-            help::row("client|help"),
+            help("client|help"),
             tracking::CACHING,
             tracking::TRACKING,
             tracking::GETREDIR,
@@ -150,7 +151,7 @@ fn hello(node: &mut Node, call: &mut Call<'_>) -> Outcome {
     answer_hello(node, call).into()
 }
 
-fn answer_hello(node: &mut Node, call: &mut Call<'_>) -> super::Answer {
+fn answer_hello(node: &mut Node, call: &mut Call<'_>) -> Answer {
     let argv = call.argv.clone();
     let version = match argv.get(1).map(|word| (int(word), word)) {
         None => None,

@@ -4,11 +4,13 @@
 //! from that is answered, the rest is known by name. In Redis: latency.c, module.c, object.c.
 
 use super::absent::absent;
-use super::table::{Flags, Keys, READ, group, key, node};
-use super::words::{int, is, lower, text};
-use super::{Call, Command, Outcome, Refused, acl, functions, help, slowlog};
+use super::table::node;
+use super::{Call, Command, Outcome, acl, functions, slowlog};
+use crate::data::arguments::{int, is, lower, text};
+use crate::data::dump::memory_usage as memory_usage_of;
+use crate::data::row::{Flags, READ, group, help, key};
+use crate::data::{Keys, Refused};
 use crate::node::Node;
-use crate::node::keyspace::dump::memory_usage as memory_usage_of;
 use crate::words::Reply;
 
 const EVER: Flags = Flags::LOADING.or(Flags::STALE);
@@ -45,7 +47,7 @@ const LATENCY: &[Command] = &[
         let event = text(&call.argv[2]);
         Refused::text(format!("ERR No samples available for event '{event}'")).into()
     }),
-    help::row("latency|help"),
+    help("latency|help"),
     node("latency|histogram", -2, ADMIN, Keys::None, histogram),
     node("latency|history", 3, ADMIN, Keys::None, |_, _| Reply::Array(Vec::new()).into()),
     node("latency|latest", 2, ADMIN, Keys::None, |_, _| Reply::Array(Vec::new()).into()),
@@ -56,7 +58,7 @@ const MEMORY: &[Command] = &[
     node("memory|doctor", 2, Flags::NONE, Keys::None, |_, _| {
         Reply::Verbatim(LITTLE_MEMORY.into()).into()
     }),
-    help::row("memory|help"),
+    help("memory|help"),
     absent("memory|malloc-stats", 2, Flags::NONE, Keys::None),
     node("memory|purge", 2, Flags::NONE, Keys::None, |_, _| Reply::OK.into()),
     absent("memory|stats", 2, Flags::NONE, Keys::None),
@@ -64,7 +66,7 @@ const MEMORY: &[Command] = &[
 ];
 
 const MODULE: &[Command] = &[
-    help::row("module|help"),
+    help("module|help"),
     node("module|list", 2, Flags::ADMIN.or(Flags::NOSCRIPT), Keys::None, |_, _| {
         Reply::Array(Vec::new()).into()
     }),

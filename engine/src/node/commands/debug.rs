@@ -3,11 +3,11 @@
 //! In Redis: debug.c. Absent: all that looks into the process's memory.
 
 use super::cluster::known;
-use super::words::{int, is, lower, text};
-use super::{Answer, Call, Outcome, Refused};
+use super::{Call, Outcome};
+use crate::data::arguments::{int, is, lower, text};
+use crate::data::{Answer, Refused, Value};
 use crate::node::Node;
 use crate::node::io::Effect;
-use crate::node::keyspace::Value;
 use crate::words::{Millis, Reply};
 use bytes::Bytes;
 

@@ -4,14 +4,13 @@
 //! Absent: LOAD.
 
 use super::absent::absent;
-use super::help;
-use super::scripting::not_busy;
-use super::scripting::{COUNTED, SCRIPTED};
-use super::table::{Flags, Keys, data, node};
-use super::words::{is, text};
-use super::{Answer, Call, Command, Outcome, Refused};
+use super::scripting::{COUNTED, SCRIPTED, not_busy};
+use super::table::node;
+use super::{Call, Command, Outcome};
+use crate::data::arguments::{is, text};
+use crate::data::row::{Flags, data, help};
+use crate::data::{Answer, Db, Keys, Refused, dump};
 use crate::node::Node;
-use crate::node::keyspace::{Db, dump};
 use crate::words::{Argv, Reply};
 
 const WRITE: Flags = Flags::NOSCRIPT.or(Flags::WRITE);
@@ -25,7 +24,7 @@ pub(super) const SUBCOMMANDS: &[Command] = &[
         Reply::Bulk(dump::payload(Vec::new())).into()
     }),
     data("function|flush", -2, WRITE, Keys::None, flush),
-    help::row("function|help"),
+    help("function|help"),
     node("function|kill", 2, Flags::NOSCRIPT.or(Flags::ALLOW_BUSY), Keys::None, not_busy),
     node("function|list", -2, Flags::NOSCRIPT, Keys::None, |_, _| Reply::Array(Vec::new()).into()),
     absent("function|load", -3, DENIED, Keys::None),

@@ -4,12 +4,13 @@
 //! everything; redirection comes before READONLY, MASTERDOWN and LOADING; a request that is refused
 //! inside MULTI breaks the transaction. In Redis: `processCommand` (server.c 7.0.15). Spec: redirections 1.
 
+use super::blocking::Blocked;
 use super::clients::PauseKind;
-use super::table::Flags;
-use super::words::{lower, text};
-use super::{Client, Command, Refused, find};
+use super::{Client, Command, find};
+use crate::data::Refused;
+use crate::data::arguments::{is, lower, text};
+use crate::data::row::Flags;
 use crate::node::Node;
-use crate::node::commands::blocking::Blocked;
 use crate::node::io::{ConnId, Outbox};
 use crate::node::route::{Query, Route, route};
 use crate::words::request::{Limits, Malformed};
@@ -125,7 +126,7 @@ impl Node {
         if argv.is_empty() {
             return;
         }
-        if ["host:", "post"].iter().any(|word| super::words::is(&argv[0], word)) {
+        if ["host:", "post"].iter().any(|word| is(&argv[0], word)) {
             // A web page has been made to talk to us: it gets nothing, not even what it was to get.
             return self.close_at_once(now, conn, out);
         }

@@ -2,9 +2,7 @@
 //!
 //! The texts are those of a running 7.0.15, a file each. In Redis: `addReplyHelp`.
 
-use super::table::{Flags, Keys, node};
-use super::{Call, Command, Outcome};
-use crate::node::Node;
+use super::Call;
 use crate::words::Reply;
 use bytes::Bytes;
 
@@ -26,15 +24,6 @@ const TEXTS: [(&str, &str); 16] = [
     ("xgroup", include_str!("help/xgroup.txt")),
     ("xinfo", include_str!("help/xinfo.txt")),
 ];
-
-/// The row of `<container>|help`.
-pub(super) const fn row(name: &'static str) -> Command {
-    node(name, 2, Flags::LOADING.or(Flags::STALE), Keys::None, help)
-}
-
-fn help(_: &mut Node, call: &mut Call<'_>) -> Outcome {
-    text(call).into()
-}
 
 /// The lines about the command that is called.
 pub(super) fn text(call: &Call<'_>) -> Reply {

@@ -4,9 +4,8 @@
 //! memory, sockets and processors can tell is left out.
 
 use super::server::verbatim;
-use super::stats;
-use super::words::lower;
-use super::{Call, Outcome};
+use super::{Call, Outcome, stats};
+use crate::data::arguments::lower;
 use crate::node::{Node, VERSION};
 use crate::words::Time;
 use std::fmt::Write;

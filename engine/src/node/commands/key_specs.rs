@@ -4,8 +4,8 @@
 //! `getKeysUsingKeySpecs` (db.c).
 
 use super::facts::flags;
-use super::words::is;
-use crate::node::keyspace::number::integer;
+use crate::data::arguments::is;
+use crate::data::number::integer;
 use crate::words::Reply;
 use bytes::Bytes;
 

@@ -3,11 +3,12 @@
 //! The links of replicas and the link to the master are clients too. In Redis: `clientCommand`,
 //! `getClientType` (networking.c).
 
-use super::words::{is, text};
-use super::{Answer, Call, Outcome, Refused};
+use super::{Call, Outcome};
+use crate::data::arguments::{is, text};
+use crate::data::number::integer;
+use crate::data::{Answer, Refused};
 use crate::node::Node;
 use crate::node::io::ConnId;
-use crate::node::keyspace::number::integer;
 use crate::words::Reply;
 use bytes::Bytes;
 

@@ -3,9 +3,11 @@
 //! In Redis: lolwut.c. Absent: the drawings of versions 5 and 6, which C's `rand` makes.
 
 use super::absent::not_simulated;
-use super::table::{Keys, READ_FAST, node};
-use super::words::{int, is};
+use super::table::node;
 use super::{Call, Command, Outcome};
+use crate::data::Keys;
+use crate::data::arguments::{int, is};
+use crate::data::row::READ_FAST;
 use crate::node::Node;
 use crate::words::Reply;
 

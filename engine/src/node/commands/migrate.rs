@@ -1,33 +1,28 @@
-//! MIGRATE: keys on their way to another node, and RESTORE on that other side.
+//! MIGRATE: keys on their way to another node.
 //!
 //! The source asks the target to restore each key and deletes what was acknowledged. The process does
 //! nothing else meanwhile (`Node::step`): a target that does not answer makes its source look dead.
-//! Connections are kept for ten seconds. In Redis: `migrateCommand`, `restoreCommand` (cluster.c).
+//! Connections are kept for ten seconds. In Redis: `migrateCommand` (cluster.c).
 //! Spec: commands 4.
 
 use super::blocking::Blocked;
 use super::gate::look_up;
 use super::monitor::Shown;
-use super::table::{Flags, Keys, data, key, node};
-use super::words::{command, int, is, text};
-use super::{Answer, Call, Command, Outcome, Refused};
+use super::table::node;
+use super::{Call, Command, Outcome};
+use crate::data::arguments::{int, is, text};
+use crate::data::row::Flags;
+use crate::data::{Db, Keys, Refused, dump};
 use crate::node::Node;
 use crate::node::io::{ConnId, Outbox, Port};
-use crate::node::keyspace::{Db, dump};
 use crate::shapes::stream::ClientData;
 use crate::words::{Argv, Millis, Reply, Time};
 use bytes::Bytes;
 use std::collections::BTreeMap;
 use std::net::{IpAddr, SocketAddr};
 
-const GROW: Flags = Flags::WRITE.or(Flags::DENYOOM);
-
-pub(super) const COMMANDS: &[Command] = &[
-    node("migrate", -6, Flags::WRITE.or(Flags::MOVABLE), Keys::Migrate, migrate),
-    data("dump", 2, Flags::READONLY, key(1), dump_command),
-    data("restore", -4, GROW, key(1), restore),
-    data("restore-asking", -4, GROW.or(Flags::ASKING), key(1), restore),
-];
+pub(super) const COMMANDS: &[Command] =
+    &[node("migrate", -6, Flags::WRITE.or(Flags::MOVABLE), Keys::Migrate, migrate)];
 
 /// Idle connections to targets are closed once they are more than so many seconds old, which is looked at
 /// once a second.
@@ -384,71 +379,4 @@ impl Node {
             out.close(conn);
         }
     }
-}
-
-fn dump_command(db: &mut Db<'_>, argv: &Argv) -> Answer {
-    let value = db.value(&argv[1]);
-    Ok(value.map_or(Reply::Nil, |value| Reply::Bulk(dump::dump(value))))
-}
-
-fn restore(db: &mut Db<'_>, argv: &Argv) -> Answer {
-    let (mut replace, mut absolute, mut idle, mut frequency) = (false, false, false, false);
-    let mut words = argv[4..].iter();
-    while let Some(word) = words.next() {
-        match super::words::lower(word).as_str() {
-            "replace" => replace = true,
-            "absttl" => absolute = true,
-            "idletime" if !frequency => {
-                idle = true;
-                if int(words.next().ok_or(Refused::Syntax)?)? < 0 {
-                    return Err(Refused::text("ERR Invalid IDLETIME value, must be >= 0"));
-                }
-            }
-            "freq" if !idle => {
-                frequency = true;
-                if !(0..256).contains(&int(words.next().ok_or(Refused::Syntax)?)?) {
-                    return Err(Refused::text("ERR Invalid FREQ value, must be >= 0 and <= 255"));
-                }
-            }
-            _ => return Err(Refused::Syntax),
-        }
-    }
-    let key = &argv[1];
-    if !replace && db.has(key) {
-        return Err(Refused::BusyKey);
-    }
-    let ttl = int(&argv[2])?;
-    let Ok(ttl) = u64::try_from(ttl) else {
-        return Err(Refused::text("ERR Invalid TTL value, must be >= 0"));
-    };
-    if !dump::is_whole(&argv[3]) {
-        return Err(Refused::text("ERR DUMP payload version or checksum are wrong"));
-    }
-    let Some(value) = dump::restore(&argv[3]) else {
-        return Err(Refused::text("ERR Bad data format"));
-    };
-    let expires = match (ttl, absolute) {
-        (0, _) => None,
-        (at, true) => Some(at),
-        (ttl, false) => Some(db.now_ms() + ttl),
-    };
-    let replaced = replace && db.keys.remove(key).is_some();
-    if expires.is_some_and(|at| db.is_over(at)) {
-        if replaced {
-            db.changed(key);
-            db.tell("del", key);
-            db.rewrite(command([b"DEL", key]));
-        }
-        return Ok(Reply::OK);
-    }
-    db.put(key, value, expires);
-    db.changed(key);
-    db.tell("restore", key);
-    if let Some(at) = expires {
-        let at = Bytes::from(at.to_string());
-        let words = ["RESTORE".into(), key.clone(), at, argv[3].clone(), "ABSTTL".into()];
-        let replace = replace.then(|| Bytes::from("REPLACE"));
-        db.rewrite(Argv::new(words.into_iter().chain(replace)));
-    }
-    Ok(Reply::OK)
 }

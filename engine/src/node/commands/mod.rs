@@ -1,8 +1,9 @@
 //! Commands: what clients of a node ask, from the word to the answer.
 //!
 //! A request goes through `gate` (spec: redirections 1) to `call`, which runs its handler and propagates what
-//! it changed. Each family of commands has a file with its rows and handlers; [`table`] says what a row
-//! is, [`COMMANDS`] has them all. `clients` is the state of the connections, `blocking` those who wait.
+//! it changed. Each family of commands has a file with its rows and handlers, here or, if it sees nothing but
+//! keys, in [`crate::data`]; [`COMMANDS`] has them all.
+//! `clients` is the state of the connections, `blocking` those who wait.
 //!
 //! Invariants: every request gets one answer, unless it blocks, subscribes, or the connection ends;
 //! answers of a connection are in the order of its requests; a command that changed nothing
@@ -13,8 +14,6 @@
 mod absent;
 mod acl;
 mod acl_log;
-mod bitfield;
-mod bits;
 mod blocking;
 mod call;
 mod client_list;
@@ -32,51 +31,32 @@ mod debug;
 mod facts;
 mod functions;
 mod gate;
-mod geo;
-mod geo_search;
-mod hashes;
 mod help;
-mod hyperloglog;
 mod info;
 mod key_specs;
-mod keys;
 mod kill;
-mod lists;
 mod lolwut;
 mod migrate;
 mod monitor;
-mod mpop;
 mod output;
-mod picks;
 mod pubsub;
 mod ready;
-mod refused;
 mod scripting;
 mod server;
-mod sets;
 mod slowlog;
-mod sort;
 mod stats;
-mod streams;
-mod strings;
 pub mod table;
 mod tracking;
 mod transactions;
-mod words;
-mod zset_algebra;
-mod zset_range;
-mod zsets;
 
 pub use clients::{Client, Clients, PauseKind, PausePurpose};
 pub(in crate::node) use gate::{FEW_REPLICAS, LOADING};
-pub use refused::Refused;
+
 pub use table::Command;
 
+use crate::data::{Answer, Refused, commands as data};
 use crate::node::io::{ConnId, Outbox};
 use crate::words::{Argv, Reply, Time};
-
-/// What a command answers.
-pub type Answer = Result<Reply, Refused>;
 
 /// What comes of a command that may do more than answer.
 #[derive(Clone, PartialEq, Debug)]
@@ -108,7 +88,7 @@ impl From<Refused> for Outcome {
 }
 
 /// One command on its way through a node.
-pub(in crate::node) struct Call<'a> {
+pub struct Call<'a> {
     /// When.
     pub now: Time,
     /// Who asks. A script and a transaction ask in the name of their client.
@@ -120,41 +100,42 @@ pub(in crate::node) struct Call<'a> {
     /// Whether it may block: not inside EXEC or a script.
     pub may_block: bool,
     /// How MONITOR shows it.
-    pub shown: monitor::Shown,
+    pub(in crate::node) shown: monitor::Shown,
     /// Where effects go.
     pub out: &'a mut Outbox,
 }
 
 /// The rows of all commands, family by family.
 pub static COMMANDS: &[&[Command]] = &[
-    strings::COMMANDS,
-    bits::COMMANDS,
-    hyperloglog::COMMANDS,
-    bitfield::COMMANDS,
-    keys::COMMANDS,
-    lists::COMMANDS,
-    mpop::COMMANDS,
-    sets::COMMANDS,
-    hashes::COMMANDS,
-    zsets::COMMANDS,
-    zset_range::COMMANDS,
-    zset_algebra::COMMANDS,
-    geo::COMMANDS,
-    geo_search::COMMANDS,
-    streams::COMMANDS,
-    sort::COMMANDS,
+    data::strings::rows(),
+    data::bits::rows(),
+    data::hyperloglog::rows(),
+    data::bitfield::rows(),
+    data::keys::rows(),
+    data::lists::rows(),
+    data::mpop::rows(),
+    data::sets::rows(),
+    data::hashes::rows(),
+    data::zsets::rows(),
+    data::zset_range::rows(),
+    data::zset_algebra::rows(),
+    data::geo::rows(),
+    data::geo_search::rows(),
+    data::streams::rows(),
+    data::sort::rows(),
     scripting::COMMANDS,
     transactions::COMMANDS,
     connection::COMMANDS,
     pubsub::COMMANDS,
     migrate::COMMANDS,
+    data::restore::rows(),
     server::COMMANDS,
     cluster::COMMANDS,
     containers::COMMANDS,
     functions::COMMANDS,
     lolwut::COMMANDS,
     monitor::COMMANDS,
-    picks::COMMANDS,
+    data::picks::rows(),
 ];
 
 /// The row of the command with this name, in any case of letters.

@@ -7,9 +7,11 @@
 //! `redactClientCommandArgument` (networking.c).
 
 use super::gate::look_up;
-use super::table::{Flags, Keys, node};
-use super::words::{int, is};
-use super::{Call, Command, Outcome, Refused};
+use super::table::node;
+use super::{Call, Command, Outcome};
+use crate::data::arguments::{int, is};
+use crate::data::row::Flags;
+use crate::data::{Keys, Refused};
 use crate::node::Node;
 use crate::node::io::{ConnId, Outbox};
 use crate::words::{Argv, Reply, Time, quote};

@@ -15,10 +15,10 @@
 
 use super::client_list::{Asked, describe};
 use super::kill::Type;
+use crate::data::memory::size_class;
 use crate::node::Node;
 use crate::node::io::{ConnId, Effect, Outbox};
 use crate::node::log::Level::Warning;
-use crate::node::memory::size_class;
 use crate::shapes::Fact;
 use crate::shapes::config::{ClientClass, OutputLimit};
 use crate::shapes::stream::ClientData;

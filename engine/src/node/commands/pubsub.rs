@@ -3,11 +3,12 @@
 //! A message reaches this node's subscribers at once and those of other nodes over the bus; the
 //! answer counts the former only. In Redis: pubsub.c. Spec: redirections 7.
 
-use super::table::{Flags, Keys, group, keys_from, node};
-use super::{Call, Command, Outcome, Refused};
+use super::table::node;
+use super::{Call, Command, Outcome};
+use crate::data::row::{Flags, group, help, key, keys_from};
+use crate::data::{Keys, Refused, matches};
 use crate::node::Node;
 use crate::node::io::{ConnId, Outbox};
-use crate::node::keyspace::matches;
 use crate::words::{Reply, Slot};
 use bytes::Bytes;
 use std::collections::BTreeMap;
@@ -36,9 +37,7 @@ pub(super) const COMMANDS: &[Command] = &[
         node.unsubscribe(call, Kind::Shard)
     }),
     node("publish", 3, PUBLISHING, Keys::None, |node, call| node.publish(call, Kind::Channel)),
-    node("spublish", 3, PUBLISHING, super::table::key(1), |node, call| {
-        node.publish(call, Kind::Shard)
-    }),
+    node("spublish", 3, PUBLISHING, key(1), |node, call| node.publish(call, Kind::Shard)),
     group(
         "pubsub",
         -2,
@@ -55,7 +54,7 @@ pub(super) const COMMANDS: &[Command] = &[
             node("pubsub|shardnumsub", -2, ASKING, Keys::None, |node, call| {
                 count(node, call, Kind::Shard)
             }),
-            super::help::row("pubsub|help"),
+            help("pubsub|help"),
             node("pubsub|numpat", 2, ASKING, Keys::None, |node, _| {
                 let patterns = node.clients.subscriptions.of(Kind::Pattern).len();
                 Reply::Int(patterns as i64).into()

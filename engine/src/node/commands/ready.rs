@@ -5,11 +5,13 @@
 //! of the consumers of its groups. In Redis: `handleClientsBlockedOnKeys` and its siblings (blocked.c
 //! 7.0).
 
-use super::blocking::{Blocked, Wants};
+use super::blocking::Blocked;
 use super::gate::look_up;
 use super::monitor::Shown;
-use super::words::lower;
-use super::{Call, Outcome, Refused};
+use super::{Call, Outcome};
+use crate::data::Refused;
+use crate::data::arguments::lower;
+use crate::data::wait::Wants;
 use crate::node::Node;
 use crate::node::io::{ConnId, Outbox};
 use crate::words::order::Arrange;
@@ -33,10 +35,10 @@ impl Node {
     fn serve_key(&mut self, now: Time, key: &Bytes, out: &mut Outbox) {
         let holds = self.at_keys(now, |db| db.value(key).map(|value| value.type_name()));
         self.propagate_effects(now, out);
-        for (turn, conn) in self.waiting_for(key) {
+        for (place, conn) in self.waiting_for(key) {
             let blocked = self.clients.get(conn).and_then(|client| client.blocked.clone());
             match blocked {
-                Some(Blocked::Keys { wants, keys, turn: still, .. }) if still == turn => {
+                Some(Blocked::Keys { wants, keys, place: still, .. }) if still == place => {
                     self.serve_one(now, conn, (wants, &keys), (key, holds), out);
                 }
                 // Another one's turn has ended its wait.
@@ -49,13 +51,13 @@ impl Node {
     fn waiting_for(&self, key: &Bytes) -> Vec<(u64, ConnId)> {
         let mut waiting = Vec::new();
         for (conn, client) in self.clients.iter() {
-            if let Some(Blocked::Keys { keys, turn, .. }) = &client.blocked
+            if let Some(Blocked::Keys { keys, place, .. }) = &client.blocked
                 && keys.contains(key)
             {
-                waiting.push((*turn, conn));
+                waiting.push((*place, conn));
             }
         }
-        waiting.arrange_by(|(turn, _)| *turn);
+        waiting.arrange_by(|(place, _)| *place);
         waiting
     }
 

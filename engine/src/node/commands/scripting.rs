@@ -6,11 +6,12 @@
 
 use super::absent::not_simulated;
 use super::gate::look_up;
-use super::help;
 use super::monitor::Shown;
-use super::table::{Flags, Keys, group, node};
-use super::words::{int, is, lower};
-use super::{Call, Command, Outcome, Refused};
+use super::table::node;
+use super::{Call, Command, Outcome};
+use crate::data::arguments::{int, is, lower};
+use crate::data::row::{Flags, group, help};
+use crate::data::{Keys, Refused};
 use crate::node::Node;
 use crate::node::route::{Query, Route};
 use crate::words::{Argv, Reply};
@@ -56,7 +57,7 @@ pub(super) const COMMANDS: &[Command] = &[
                     _ => Refused::text("ERR Use SCRIPT DEBUG YES/SYNC/NO").into(),
                 }
             }),
-            help::row("script|help"),
+            help("script|help"),
         ],
     ),
 ];

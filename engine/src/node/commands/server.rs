@@ -3,9 +3,11 @@
 //! In Redis: server.c, replication.c, debug.c. What a cluster node refuses is refused here.
 
 use super::blocking::Blocked;
-use super::table::{Flags, Keys, group, node};
-use super::words::{int, is, text};
-use super::{Call, Command, Outcome, Refused, command_info, config, debug, info};
+use super::table::node;
+use super::{Call, Command, Outcome, command_info, config, debug, info};
+use crate::data::arguments::{int, is, text};
+use crate::data::row::{Flags, group};
+use crate::data::{Keys, Refused};
 use crate::node::Node;
 use crate::words::{Host, HostPort, Millis, Reply};
 use bytes::Bytes;

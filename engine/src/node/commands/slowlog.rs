@@ -5,9 +5,11 @@
 //! (server.c). Absent: a command that waited, which a real server notes when it is served.
 
 use super::monitor::{REDACTED, Shown, secrets};
-use super::table::{Flags, Keys, node};
-use super::words::{int, text};
-use super::{Call, Command, Outcome, Refused, help};
+use super::table::node;
+use super::{Call, Command, Outcome};
+use crate::data::arguments::{int, text};
+use crate::data::row::{Flags, help};
+use crate::data::{Keys, Refused};
 use crate::node::Node;
 use crate::node::io::Effect;
 use crate::words::{Reply, Time};
@@ -22,7 +24,7 @@ const SLOW: Flags = Flags::LOADING.or(Flags::STALE).or(Flags::ADMIN);
 
 pub(super) const SUBCOMMANDS: &[Command] = &[
     node("slowlog|get", -2, SLOW, Keys::None, get),
-    help::row("slowlog|help"),
+    help("slowlog|help"),
     node("slowlog|len", 2, SLOW, Keys::None, |node, _| {
         Reply::Int(node.clients.slowlog.entries.len() as i64).into()
     }),

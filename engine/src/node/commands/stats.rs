@@ -5,8 +5,8 @@
 //! Absent: how long commands took; here they take no time.
 
 use super::{Command, Outcome};
+use crate::data::db::Lookups;
 use crate::node::Node;
-use crate::node::keyspace::db::Lookups;
 use crate::words::Reply;
 use std::collections::BTreeMap;
 

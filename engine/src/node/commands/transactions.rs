@@ -7,11 +7,12 @@
 
 use super::clients::Watched;
 use super::monitor::Shown;
-use super::table::{Flags, Keys, keys_from, node};
-use super::{Call, Command, Outcome, Refused};
+use super::table::node;
+use super::{Call, Command, Outcome};
+use crate::data::row::{Flags, keys_from};
+use crate::data::{Keys, Keyspace, Refused};
 use crate::node::Node;
 use crate::node::io::{ConnId, Outbox};
-use crate::node::keyspace::Keyspace;
 use crate::words::resp::Protocol;
 use crate::words::{Argv, Reply, Time};
 use bytes::Bytes;

@@ -2,9 +2,9 @@
 //!
 //! Replicas get the dataset itself; only `redis-cli --cluster backup` reads this. In Redis: `rdbSaveRio`, `rdbSaveInfoAuxFields`.
 
+use super::Snapshot;
+use crate::data::dump;
 use crate::node::VERSION;
-use crate::node::keyspace::dump;
-use crate::node::persistence::Snapshot;
 use bytes::Bytes;
 
 const MAGIC: &[u8] = b"REDIS0010";

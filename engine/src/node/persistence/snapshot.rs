@@ -1,6 +1,6 @@
 //! A dataset at one moment: what a fork sees, what a file holds, what travels to a new replica.
 
-use crate::node::keyspace::Keyspace;
+use crate::data::Keyspace;
 use crate::node::replication::history::History;
 use crate::shapes::stream::Dataset;
 use crate::words::Time;

@@ -9,7 +9,7 @@
 //! command is never split, but may lie across two blocks. In Redis: `replBacklog`, `replBufBlock`,
 //! `feedReplicationBuffer`, `incrementalTrimReplicationBacklog`.
 
-use crate::node::memory::size_class;
+use crate::data::memory::size_class;
 use crate::words::Argv;
 use std::collections::VecDeque;
 use std::sync::Arc;

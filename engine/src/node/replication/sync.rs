@@ -6,15 +6,15 @@
 //! Absent: the temporary file (`repl-diskless-load disabled`): the old data stay until all is there,
 //! but a process killed while loading has no partial file; a dataset beside the old one (`swapdb`).
 
+use super::Replication;
+use super::backlog::Backlog;
+use super::history::History;
+use super::upstream::{Asked, Link, Upstream};
+use crate::data::Keyspace;
 use crate::node::Node;
 use crate::node::io::{ConnId, Outbox};
-use crate::node::keyspace::Keyspace;
 use crate::node::log::Level::Notice;
 use crate::node::persistence::Snapshot;
-use crate::node::replication::Replication;
-use crate::node::replication::backlog::Backlog;
-use crate::node::replication::history::History;
-use crate::node::replication::upstream::{Asked, Link, Upstream};
 use crate::shapes::Fact;
 use crate::shapes::stream::Dataset;
 use crate::words::order::Gather;

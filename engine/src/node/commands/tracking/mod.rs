@@ -15,8 +15,8 @@ mod options;
 pub(super) use options::{CACHING, GETREDIR, TRACKING, TRACKINGINFO};
 
 use super::monitor::Shown;
-use super::table::Flags;
 use super::{Call, Clients};
+use crate::data::row::Flags;
 use crate::node::Node;
 use crate::node::io::{ConnId, Outbox};
 use crate::words::order::Arrange;

@@ -5,10 +5,12 @@
 //! same unless the first is among them; so does ours.
 
 use super::{Prefix, Tracking};
+use crate::data::arguments::{int, is, lower, text};
+use crate::data::row::Flags;
+use crate::data::{Answer, Keys, Refused};
 use crate::node::Node;
-use crate::node::commands::table::{Flags, Keys, node};
-use crate::node::commands::words::{int, is, lower, text};
-use crate::node::commands::{Answer, Call, Command, Outcome, Refused};
+use crate::node::commands::table::node;
+use crate::node::commands::{Call, Command, Outcome};
 use crate::node::io::ConnId;
 use crate::words::Reply;
 use bytes::Bytes;

@@ -1,0 +1,139 @@
+//! Which words of a command are keys: what decides where it may run.
+//!
+//! In Redis: `getKeysFromCommand` and the `*GetKeys` functions (db.c).
+
+use super::arguments::{atoi, is};
+use bytes::Bytes;
+
+/// Which words of a command are keys.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum Keys {
+    /// None.
+    None,
+    /// From one place to another, by steps; `last` counts from the end if negative.
+    Range {
+        /** The first. */
+        first: usize,
+        /** The last. */
+        last: i32,
+        /** How far apart. */
+        step: usize,
+    },
+    /// As many as the word at `count` says, right after it; then the one at `store`, if that is not 0.
+    Counted {
+        /** Where their number is. */
+        count: usize,
+        /** Where a destination is. */
+        store: usize,
+    },
+    /// SORT: the word at 1, and the one after STORE.
+    Sort,
+    /// GEORADIUS: the word at 1, and the one after STORE or STOREDIST.
+    Radius,
+    /// MIGRATE: the word at 3, or those after KEYS.
+    Migrate,
+    /// XREAD: the first half of the words after STREAMS.
+    Streams,
+}
+
+impl Keys {
+    /// Their places in `words`. None if they do not say.
+    pub fn places(self, words: &[Bytes]) -> Vec<usize> {
+        match self {
+            Keys::None => Vec::new(),
+            Keys::Range { first, last, step } => {
+                let end = if last < 0 { words.len() as i32 + last } else { last };
+                let end = (end + 1).clamp(0, words.len() as i32) as usize;
+                (first..end).step_by(step).collect()
+            }
+            Keys::Counted { count, store } => counted(words, count, store),
+            Keys::Sort => [Some(1), sort_target(words)].into_iter().flatten().collect(),
+            Keys::Radius => [Some(1), radius_target(words)].into_iter().flatten().collect(),
+            Keys::Migrate => migrated(words),
+            Keys::Streams => streams(words),
+        }
+    }
+}
+
+fn counted(words: &[Bytes], count: usize, store: usize) -> Vec<usize> {
+    let room = words.len().saturating_sub(count + 1);
+    let number = words.get(count).map_or(0, |word| atoi(word));
+    let number = usize::try_from(number).unwrap_or(0);
+    if number == 0 || room < number {
+        return Vec::new();
+    }
+    (count + 1..count + 1 + number).chain((store != 0).then_some(store)).collect()
+}
+
+/// Moves past options and their values, as many as `values` says; where the first word is that it does
+/// not know.
+fn skip_options(words: &[Bytes], mut at: usize, values: impl Fn(&Bytes) -> Option<usize>) -> usize {
+    while let Some(skipped) = words.get(at).and_then(&values) {
+        at += 1 + skipped;
+    }
+    at
+}
+
+fn sort_target(words: &[Bytes]) -> Option<usize> {
+    let mut target = None;
+    let mut at = 2;
+    while at < words.len() {
+        let word = &words[at];
+        if is(word, "limit") {
+            at += 2;
+        } else if is(word, "get") || is(word, "by") {
+            at += 1;
+        } else if is(word, "store") && at + 1 < words.len() {
+            // Whatever follows is looked at again: a key with the name of an option is one.
+            target = Some(at + 1);
+        }
+        at += 1;
+    }
+    target
+}
+
+fn radius_target(words: &[Bytes]) -> Option<usize> {
+    let mut target = None;
+    let mut at = 5;
+    while at + 1 < words.len() {
+        if is(&words[at], "store") || is(&words[at], "storedist") {
+            at += 1;
+            target = Some(at);
+        }
+        at += 1;
+    }
+    target
+}
+
+fn migrated(words: &[Bytes]) -> Vec<usize> {
+    let option = |word: &Bytes| match () {
+        () if is(word, "keys") => None,
+        () if is(word, "auth") => Some(1),
+        () if is(word, "auth2") => Some(2),
+        () => Some(0),
+    };
+    let keys = skip_options(words, 6, option);
+    match words.get(3) {
+        Some(_) if words.len() <= keys => vec![3],
+        // KEYS and a key are an error, which the command will tell.
+        Some(key) if !key.is_empty() => Vec::new(),
+        Some(_) => (keys + 1..words.len()).collect(),
+        None => Vec::new(),
+    }
+}
+
+/// A group or a consumer may be called STREAMS, so the options are read one by one.
+fn streams(words: &[Bytes]) -> Vec<usize> {
+    let option = |word: &Bytes| match () {
+        () if is(word, "block") || is(word, "count") => Some(1),
+        () if is(word, "group") => Some(2),
+        () if is(word, "noack") => Some(0),
+        () => None,
+    };
+    let at = skip_options(words, 1, option);
+    if !words.get(at).is_some_and(|word| is(word, "streams")) {
+        return Vec::new();
+    }
+    let several = words.len() - (at + 1);
+    if several.is_multiple_of(2) { (at + 1..at + 1 + several / 2).collect() } else { Vec::new() }
+}

@@ -1,0 +1,189 @@
+//! What a command is: a row with its name, arity, flags, keys and handler.
+//!
+//! Each family file holds the rows of its commands; the gate, COMMAND and the errors read them. In
+//! Redis: the JSON files of src/commands (7.0.15), which the rows' numbers and flags were read from.
+
+use super::{Answer, Db, Keys};
+use crate::words::Argv;
+
+/// A command, or a subcommand of one.
+pub struct Row<E: Executor> {
+    /// Its name in lower case; of a subcommand with its container: `cluster|keyslot`.
+    pub name: &'static str,
+    /// How many words, its own included; negative: at least so many.
+    pub arity: i32,
+    /// What it is.
+    pub flags: Flags,
+    /// Which of its words are keys.
+    pub keys: Keys,
+    /// What it does.
+    pub(crate) handler: Handler<E>,
+    /// Its subcommands, if it is only a name for those.
+    pub subcommands: &'static [Row<E>],
+}
+
+/// Whoever runs commands. It has some of its own, in the same table, and what those get is its business.
+pub trait Executor: 'static {
+    /// One command on its way.
+    type Call<'a>;
+    /// What comes of it.
+    type Outcome;
+}
+
+/// What a command does.
+pub(crate) enum Handler<E: Executor> {
+    /// Something with keys, and nothing else.
+    Data(fn(&mut Db<'_>, &Argv) -> Answer),
+    /// Something with the whole process.
+    Server(fn(&mut E, &mut E::Call<'_>) -> E::Outcome),
+    /// It says what its siblings do.
+    Help,
+    /// Nothing: it is only a name for its subcommands.
+    Container,
+}
+
+impl<E: Executor> std::fmt::Debug for Row<E> {
+    fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
+        f.write_str(self.name)
+    }
+}
+
+/// Flags of commands, as COMMAND INFO names them.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub struct Flags(u32);
+
+macro_rules! flags {
+    ($($bit:literal $name:ident $word:literal)*) => {
+        impl Flags {
+            /// None of them.
+            pub const NONE: Flags = Flags(0);
+            $(
+                #[doc = concat!("`", $word, "`")]
+                pub const $name: Flags = Flags(1 << $bit);
+            )*
+            /// Their words.
+            pub fn words(self) -> impl Iterator<Item = &'static str> {
+                [$((Flags::$name, $word)),*].into_iter().filter(move |f| self.has(f.0)).map(|f| f.1)
+            }
+        }
+    };
+}
+flags! {
+    0 WRITE "write" 1 READONLY "readonly" 2 DENYOOM "denyoom" 3 ADMIN "admin" 4 PUBSUB "pubsub"
+    5 NOSCRIPT "noscript" 6 BLOCKING "blocking" 7 LOADING "loading" 8 STALE "stale"
+    9 SKIP_MONITOR "skip_monitor" 10 SKIP_SLOWLOG "skip_slowlog" 11 ASKING "asking" 12 FAST "fast"
+    13 NO_AUTH "no_auth" 14 NO_MANDATORY_KEYS "no_mandatory_keys"
+    15 NO_ASYNC_LOADING "no_async_loading" 16 NO_MULTI "no_multi" 17 MOVABLE "movablekeys"
+    18 ALLOW_BUSY "allow_busy"
+}
+
+impl Flags {
+    /// Whether any of `other` is among them.
+    pub const fn has(self, other: Flags) -> bool {
+        self.0 & other.0 != 0
+    }
+    /// With all of `other`.
+    pub const fn or(self, other: Flags) -> Flags {
+        Flags(self.0 | other.0)
+    }
+}
+
+/// A command that reads.
+pub(crate) const READ: Flags = Flags::READONLY;
+/// One that reads and takes no time.
+pub(crate) const READ_FAST: Flags = READ.or(Flags::FAST);
+/// A command that writes, but never needs memory.
+pub(crate) const WRITE: Flags = Flags::WRITE;
+/// One that takes no time.
+pub(crate) const WRITE_FAST: Flags = WRITE.or(Flags::FAST);
+/// A command that writes and may need memory.
+pub(crate) const GROW: Flags = WRITE.or(Flags::DENYOOM);
+/// One that takes no time.
+pub(crate) const GROW_FAST: Flags = GROW.or(Flags::FAST);
+
+/// A source and a destination.
+pub(crate) const TWO: Keys = Keys::Range { first: 1, last: 2, step: 1 };
+/// Keys, then a timeout.
+pub(crate) const BUT_LAST: Keys = Keys::Range { first: 1, last: -2, step: 1 };
+
+/// Keys at one place only.
+pub(crate) const fn key(at: usize) -> Keys {
+    Keys::Range { first: at, last: at as i32, step: 1 }
+}
+
+/// Keys from `first` to the end.
+pub(crate) const fn keys_from(first: usize) -> Keys {
+    Keys::Range { first, last: -1, step: 1 }
+}
+
+/// A row for a command on keys.
+pub(crate) const fn data<E: Executor>(
+    name: &'static str,
+    arity: i32,
+    flags: Flags,
+    keys: Keys,
+    handler: fn(&mut Db<'_>, &Argv) -> Answer,
+) -> Row<E> {
+    Row { name, arity, flags, keys, handler: Handler::Data(handler), subcommands: &[] }
+}
+
+/// A row for a name that is only a container of subcommands.
+pub(crate) const fn group<E: Executor>(
+    name: &'static str,
+    arity: i32,
+    subcommands: &'static [Row<E>],
+) -> Row<E> {
+    let handler = Handler::Container;
+    Row { name, arity, flags: Flags::NONE, keys: Keys::None, handler, subcommands }
+}
+
+/// The row of `<container>|help`.
+pub(crate) const fn help<E: Executor>(name: &'static str) -> Row<E> {
+    let flags = Flags::LOADING.or(Flags::STALE);
+    Row { name, arity: 2, flags, keys: Keys::None, handler: Handler::Help, subcommands: &[] }
+}
+
+impl<E: Executor> Row<E> {
+    /// Whether so many words are allowed.
+    pub fn takes(&self, words: usize) -> bool {
+        let words = words as i32;
+        if self.arity < 0 { -self.arity <= words } else { self.arity == words }
+    }
+    /// Whether the values that it looks up are hits and misses of INFO: it reads them, and writes at most
+    /// others.
+    pub(crate) fn reads_values(&self) -> bool {
+        const ALSO_WRITE: [&str; 22] = [
+            "bitop",
+            "copy",
+            "georadius",
+            "georadiusbymember",
+            "geosearchstore",
+            "getdel",
+            "getex",
+            "getset",
+            "pfmerge",
+            "sdiffstore",
+            "set",
+            "sinterstore",
+            "sort",
+            "sunionstore",
+            "xack",
+            "xautoclaim",
+            "xclaim",
+            "xreadgroup",
+            "zdiffstore",
+            "zinterstore",
+            "zrangestore",
+            "zunionstore",
+        ];
+        self.flags.has(Flags::READONLY) || ALSO_WRITE.contains(&self.name)
+    }
+    /// Whether redirection looks at it: it may have keys.
+    pub fn may_have_keys(&self) -> bool {
+        self.keys != Keys::None
+    }
+    /// A subcommand's own name.
+    pub fn short_name(&self) -> &'static str {
+        self.name.split_once('|').map_or(self.name, |(_, sub)| sub)
+    }
+}
