@@ -63,6 +63,7 @@ impl fmt::Display for Refused {
                 write!(f, "ERR wrong number of arguments for '{name}' command")
             }
             Refused::UnknownSubcommand { sub, of } => {
+                let of = of.to_ascii_uppercase();
                 write!(f, "ERR unknown subcommand '{sub}'. Try {of} HELP.")
             }
             Refused::UnknownOrArity { sub, of } => write!(

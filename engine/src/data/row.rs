@@ -77,6 +77,28 @@ flags! {
     18 ALLOW_BUSY "allow_busy"
 }
 
+/// What decides here, and COMMAND INFO does not show.
+impl Flags {
+    /// It writes, and what it reads for that are hits and misses of INFO all the same.
+    pub const COUNTS_LOOKUPS: Flags = Flags(1 << 19);
+    /// It is no write, but replicas may hear of it. In Redis: `CMD_MAY_REPLICATE`.
+    pub const MAY_REPLICATE: Flags = Flags(1 << 20);
+    /// A RESP2 connection may ask it while it is subscribed.
+    pub const WHILE_SUBSCRIBED: Flags = Flags(1 << 21);
+    /// It runs at once between MULTI and EXEC.
+    pub const NEVER_QUEUED: Flags = Flags(1 << 22);
+    /// Its keys are channels of a shard, which cannot be missing.
+    pub const SHARD_CHANNELS: Flags = Flags(1 << 23);
+    /// It is refused unless the configuration enables it. In Redis: `CMD_PROTECTED`.
+    pub const PROTECTED: Flags = Flags(1 << 24);
+    /// What it takes after a wait is not counted as a change: the push was one.
+    pub const SERVED_UNCOUNTED: Flags = Flags(1 << 25);
+    /// It reads nothing itself; the commands of its script do.
+    pub const RUNS_SCRIPT: Flags = Flags(1 << 26);
+    /// Its options decide how its key is used, so COMMAND GETKEYS asks it and no table.
+    pub const TELLS_KEY_USE: Flags = Flags(1 << 27);
+}
+
 impl Flags {
     /// Whether any of `other` is among them.
     pub const fn has(self, other: Flags) -> bool {
@@ -100,6 +122,9 @@ pub(crate) const WRITE_FAST: Flags = WRITE.or(Flags::FAST);
 pub(crate) const GROW: Flags = WRITE.or(Flags::DENYOOM);
 /// One that takes no time.
 pub(crate) const GROW_FAST: Flags = GROW.or(Flags::FAST);
+
+/// One that makes what it writes of what it reads.
+pub(crate) const DERIVE: Flags = GROW.or(Flags::COUNTS_LOOKUPS);
 
 /// A source and a destination.
 pub(crate) const TWO: Keys = Keys::Range { first: 1, last: 2, step: 1 };
@@ -149,39 +174,25 @@ impl<E: Executor> Row<E> {
         let words = words as i32;
         if self.arity < 0 { -self.arity <= words } else { self.arity == words }
     }
-    /// Whether the values that it looks up are hits and misses of INFO: it reads them, and writes at most
-    /// others.
+    /// Whether the values that it looks up are hits and misses of INFO.
     pub(crate) fn reads_values(&self) -> bool {
-        const ALSO_WRITE: [&str; 22] = [
-            "bitop",
-            "copy",
-            "georadius",
-            "georadiusbymember",
-            "geosearchstore",
-            "getdel",
-            "getex",
-            "getset",
-            "pfmerge",
-            "sdiffstore",
-            "set",
-            "sinterstore",
-            "sort",
-            "sunionstore",
-            "xack",
-            "xautoclaim",
-            "xclaim",
-            "xreadgroup",
-            "zdiffstore",
-            "zinterstore",
-            "zrangestore",
-            "zunionstore",
-        ];
-        self.flags.has(Flags::READONLY) || ALSO_WRITE.contains(&self.name)
+        self.flags.has(Flags::READONLY.or(Flags::COUNTS_LOOKUPS))
     }
+
+    /// Whether replicas may hear of it.
+    pub(crate) fn may_replicate(&self) -> bool {
+        self.flags.has(Flags::WRITE.or(Flags::MAY_REPLICATE))
+    }
+
     /// Whether redirection looks at it: it may have keys.
     pub fn may_have_keys(&self) -> bool {
         self.keys != Keys::None
     }
+    /// The first word of its name.
+    pub fn container(&self) -> &'static str {
+        self.name.split_once('|').map_or(self.name, |(first, _)| first)
+    }
+
     /// A subcommand's own name.
     pub fn short_name(&self) -> &'static str {
         self.name.split_once('|').map_or(self.name, |(_, sub)| sub)

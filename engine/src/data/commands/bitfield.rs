@@ -4,7 +4,7 @@
 //! itself, and only what changed a value or made room is propagated.
 
 use crate::data::arguments::{int, lower};
-use crate::data::row::{Executor, GROW, READ_FAST, Row, data, key};
+use crate::data::row::{Executor, Flags, GROW, READ_FAST, Row, data, key};
 use crate::data::{Answer, Db, Form, Refused, Text, number};
 use crate::words::{Argv, Reply};
 use bytes::Bytes;
@@ -12,7 +12,9 @@ use bytes::Bytes;
 pub(crate) const fn rows<E: Executor>() -> &'static [Row<E>] {
     const {
         &[
-            data("bitfield", -2, GROW, key(1), |db, argv| bitfield(db, argv, false)),
+            data("bitfield", -2, GROW.or(Flags::TELLS_KEY_USE), key(1), |db, argv| {
+                bitfield(db, argv, false)
+            }),
             data("bitfield_ro", -2, READ_FAST, key(1), |db, argv| bitfield(db, argv, true)),
         ]
     }

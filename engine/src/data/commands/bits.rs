@@ -4,7 +4,7 @@
 
 use super::strings::bytes_of;
 use crate::data::arguments::{clip_bytes, int, is, lower};
-use crate::data::row::{Executor, GROW, READ, READ_FAST, Row, data, key, keys_from};
+use crate::data::row::{DERIVE, Executor, GROW, READ, READ_FAST, Row, data, key, keys_from};
 use crate::data::{Answer, Db, Form, Refused, Text};
 use crate::words::{Argv, Reply};
 
@@ -15,7 +15,7 @@ pub(crate) const fn rows<E: Executor>() -> &'static [Row<E>] {
             data("getbit", 3, READ_FAST, key(1), getbit),
             data("bitcount", -2, READ, key(1), bitcount),
             data("bitpos", -3, READ, key(1), bitpos),
-            data("bitop", -4, GROW, keys_from(2), bitop),
+            data("bitop", -4, DERIVE, keys_from(2), bitop),
         ]
     }
 }

@@ -6,7 +6,7 @@
 use super::geo::{coordinates, distance, metres, parse, place_at};
 use crate::data::arguments::{int, lower, text};
 use crate::data::geohash::Place;
-use crate::data::row::{Executor, Flags, GROW, READ, Row, TWO, data, key};
+use crate::data::row::{DERIVE, Executor, Flags, GROW, READ, Row, TWO, data, key};
 use crate::data::{Answer, Db, Keys, Refused, Score, Zset, number};
 use crate::words::order::Arrange;
 use crate::words::{Argv, Reply};
@@ -18,12 +18,18 @@ pub(crate) const fn rows<E: Executor>() -> &'static [Row<E>] {
     const {
         &[
             data("geosearch", -7, READ, key(1), |db, argv| run(db, argv, Form::Search)),
-            data("geosearchstore", -8, GROW, TWO, |db, argv| run(db, argv, Form::SearchStore)),
-            data("georadius", -6, STORES, Keys::Radius, |db, argv| run(db, argv, Form::Radius)),
-            data("georadius_ro", -6, READ, key(1), |db, argv| run(db, argv, Form::RadiusRo)),
-            data("georadiusbymember", -5, STORES, Keys::Radius, |db, argv| {
-                run(db, argv, Form::Member)
+            data("geosearchstore", -8, DERIVE, TWO, |db, argv| run(db, argv, Form::SearchStore)),
+            data("georadius", -6, STORES.or(Flags::COUNTS_LOOKUPS), Keys::Radius, |db, argv| {
+                run(db, argv, Form::Radius)
             }),
+            data("georadius_ro", -6, READ, key(1), |db, argv| run(db, argv, Form::RadiusRo)),
+            data(
+                "georadiusbymember",
+                -5,
+                STORES.or(Flags::COUNTS_LOOKUPS),
+                Keys::Radius,
+                |db, argv| run(db, argv, Form::Member),
+            ),
             data("georadiusbymember_ro", -5, READ, key(1), |db, argv| {
                 run(db, argv, Form::MemberRo)
             }),

@@ -3,7 +3,7 @@
 //! In Redis: hyperloglog.c. PFCOUNT of one key keeps its estimate in the string, which is a change.
 
 use crate::data::arguments::{lower, text};
-use crate::data::row::{Executor, Flags, GROW, GROW_FAST, READ, Row, data, key, keys_from};
+use crate::data::row::{DERIVE, Executor, Flags, GROW, GROW_FAST, READ, Row, data, key, keys_from};
 use crate::data::{Answer, Db, Form, Hll, Keys, NoHll, REGISTERS, Refused, Text, estimate};
 use crate::words::{Argv, Reply};
 use bytes::Bytes;
@@ -12,8 +12,8 @@ pub(crate) const fn rows<E: Executor>() -> &'static [Row<E>] {
     const {
         &[
             data("pfadd", -2, GROW_FAST, key(1), pfadd),
-            data("pfcount", -2, READ, keys_from(1), pfcount),
-            data("pfmerge", -2, GROW, keys_from(1), pfmerge),
+            data("pfcount", -2, READ.or(Flags::MAY_REPLICATE), keys_from(1), pfcount),
+            data("pfmerge", -2, DERIVE, keys_from(1), pfmerge),
             data("pfdebug", 3, GROW.or(Flags::ADMIN), key(2), pfdebug),
             // It would compare two implementations for a while; here is one.
             data("pfselftest", 1, Flags::ADMIN, Keys::None, |_, _| Ok(Reply::OK)),

@@ -26,7 +26,7 @@ pub(crate) const fn rows<E: Executor>() -> &'static [Row<E>] {
             data("type", 2, READ_FAST, key(1), type_of),
             data("rename", 3, WRITE, TWO, |db, argv| rename(db, argv, false)),
             data("renamenx", 3, WRITE_FAST, TWO, |db, argv| rename(db, argv, true)),
-            data("copy", -3, WRITE.or(Flags::DENYOOM), TWO, copy),
+            data("copy", -3, WRITE.or(Flags::DENYOOM).or(Flags::COUNTS_LOOKUPS), TWO, copy),
             data("move", 3, WRITE_FAST, key(1), move_),
             data("keys", 2, READ, Keys::None, keys),
             data("scan", -2, READ, Keys::None, scan),

@@ -13,8 +13,8 @@ use crate::data::{Answer, Db, List, Refused};
 use crate::words::{Argv, Reply};
 use bytes::Bytes;
 
-const BLOCKS: Flags = WRITE.or(Flags::NOSCRIPT).or(Flags::BLOCKING);
-const MOVES: Flags = GROW.or(Flags::NOSCRIPT).or(Flags::BLOCKING);
+const BLOCKS: Flags = WRITE.or(Flags::NOSCRIPT).or(Flags::BLOCKING).or(Flags::SERVED_UNCOUNTED);
+const MOVES: Flags = GROW.or(Flags::NOSCRIPT).or(Flags::BLOCKING).or(Flags::SERVED_UNCOUNTED);
 
 pub(crate) const fn rows<E: Executor>() -> &'static [Row<E>] {
     const {

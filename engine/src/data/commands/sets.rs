@@ -5,7 +5,7 @@
 use super::picks::{Wanted, one};
 use crate::data::arguments::{command, int, is, lower, number_word, text};
 use crate::data::row::{
-    Executor, Flags, GROW, GROW_FAST, READ, READ_FAST, Row, TWO, WRITE_FAST, data, key, keys_from,
+    DERIVE, Executor, Flags, GROW_FAST, READ, READ_FAST, Row, TWO, WRITE_FAST, data, key, keys_from,
 };
 use crate::data::{Answer, Db, Keys, Refused, Set, matches};
 use crate::words::{Argv, Reply};
@@ -28,9 +28,11 @@ pub(crate) const fn rows<E: Executor>() -> &'static [Row<E>] {
             data("sinter", -2, READ, keys_from(1), |db, argv| combined(db, argv, Combine::All)),
             data("sunion", -2, READ, keys_from(1), |db, argv| combined(db, argv, Combine::Any)),
             data("sdiff", -2, READ, keys_from(1), |db, argv| combined(db, argv, Combine::First)),
-            data("sinterstore", -3, GROW, keys_from(1), |db, argv| store(db, argv, Combine::All)),
-            data("sunionstore", -3, GROW, keys_from(1), |db, argv| store(db, argv, Combine::Any)),
-            data("sdiffstore", -3, GROW, keys_from(1), |db, argv| store(db, argv, Combine::First)),
+            data("sinterstore", -3, DERIVE, keys_from(1), |db, argv| store(db, argv, Combine::All)),
+            data("sunionstore", -3, DERIVE, keys_from(1), |db, argv| store(db, argv, Combine::Any)),
+            data("sdiffstore", -3, DERIVE, keys_from(1), |db, argv| {
+                store(db, argv, Combine::First)
+            }),
             data("sintercard", -3, READ.or(Flags::MOVABLE), COUNTED, sintercard),
             data("sscan", -3, READ, key(1), sscan),
         ]

@@ -14,8 +14,8 @@ use bytes::Bytes;
 pub(crate) const fn rows<E: Executor>() -> &'static [Row<E>] {
     const {
         &[
-            data("sort", -2, GROW.or(Flags::MOVABLE), Keys::Sort, sort),
-            data("sort_ro", -2, READ.or(Flags::MOVABLE), key(1), sort),
+            data("sort", -2, GROW.or(Flags::MOVABLE).or(Flags::COUNTS_LOOKUPS), Keys::Sort, sort),
+            data("sort_ro", -2, READ.or(Flags::MOVABLE).or(Flags::TELLS_KEY_USE), key(1), sort),
         ]
     }
 }

@@ -5,7 +5,8 @@
 use crate::data::arguments::{clip_bytes, command, int, is, lower, number_word};
 use crate::data::number::Extended;
 use crate::data::row::{
-    Executor, GROW, GROW_FAST, READ, READ_FAST, Row, WRITE_FAST, data, key, keys_from,
+    DERIVE, Executor, Flags, GROW, GROW_FAST, READ, READ_FAST, Row, WRITE_FAST, data, key,
+    keys_from,
 };
 use crate::data::{Answer, Db, Form, Keys, Refused, Text, number};
 use crate::words::{Argv, Reply};
@@ -17,13 +18,13 @@ pub(crate) const fn rows<E: Executor>() -> &'static [Row<E>] {
     const {
         &[
             data("get", 2, READ_FAST, key(1), |db, argv| get(db, &argv[1])),
-            data("set", -3, GROW, key(1), set),
+            data("set", -3, DERIVE.or(Flags::TELLS_KEY_USE), key(1), set),
             data("setnx", 3, GROW_FAST, key(1), setnx),
             data("setex", 4, GROW, key(1), |db, argv| setex(db, argv, 1000)),
             data("psetex", 4, GROW, key(1), |db, argv| setex(db, argv, 1)),
-            data("getset", 3, GROW_FAST, key(1), getset),
-            data("getdel", 2, WRITE_FAST, key(1), getdel),
-            data("getex", -2, WRITE_FAST, key(1), getex),
+            data("getset", 3, GROW_FAST.or(Flags::COUNTS_LOOKUPS), key(1), getset),
+            data("getdel", 2, WRITE_FAST.or(Flags::COUNTS_LOOKUPS), key(1), getdel),
+            data("getex", -2, WRITE_FAST.or(Flags::COUNTS_LOOKUPS), key(1), getex),
             data("append", 3, GROW_FAST, key(1), append),
             data("strlen", 2, READ_FAST, key(1), strlen),
             data("getrange", 4, READ, key(1), getrange),

@@ -25,15 +25,27 @@ pub(crate) const fn rows<E: Executor>() -> &'static [Row<E>] {
             data("zinter", -3, READS, KEYS, |db, argv| shown(db, argv, Operation::Inter)),
             data("zdiff", -3, READS, KEYS, |db, argv| shown(db, argv, Operation::Diff)),
             data("zintercard", -3, READS, KEYS, zintercard),
-            data("zunionstore", -4, STORES, KEYS_AND_TARGET, |db, argv| {
-                stored(db, argv, Operation::Union)
-            }),
-            data("zinterstore", -4, STORES, KEYS_AND_TARGET, |db, argv| {
-                stored(db, argv, Operation::Inter)
-            }),
-            data("zdiffstore", -4, STORES, KEYS_AND_TARGET, |db, argv| {
-                stored(db, argv, Operation::Diff)
-            }),
+            data(
+                "zunionstore",
+                -4,
+                STORES.or(Flags::COUNTS_LOOKUPS),
+                KEYS_AND_TARGET,
+                |db, argv| stored(db, argv, Operation::Union),
+            ),
+            data(
+                "zinterstore",
+                -4,
+                STORES.or(Flags::COUNTS_LOOKUPS),
+                KEYS_AND_TARGET,
+                |db, argv| stored(db, argv, Operation::Inter),
+            ),
+            data(
+                "zdiffstore",
+                -4,
+                STORES.or(Flags::COUNTS_LOOKUPS),
+                KEYS_AND_TARGET,
+                |db, argv| stored(db, argv, Operation::Diff),
+            ),
         ]
     }
 }

@@ -5,7 +5,7 @@
 
 use super::zsets::{pair, take};
 use crate::data::arguments::{clip, int, lower};
-use crate::data::row::{Executor, GROW, READ, READ_FAST, Row, WRITE, data, key};
+use crate::data::row::{DERIVE, Executor, READ, READ_FAST, Row, WRITE, data, key};
 use crate::data::{Answer, Db, Keys, Refused, Score, Zset, number};
 use crate::words::{Argv, Reply};
 use bytes::Bytes;
@@ -23,7 +23,13 @@ pub(crate) const fn rows<E: Executor>() -> &'static [Row<E>] {
             }),
             data("zrangebylex", -4, READ, key(1), |db, argv| zrange(db, argv, By::Member, false)),
             data("zrevrangebylex", -4, READ, key(1), |db, argv| zrange(db, argv, By::Member, true)),
-            data("zrangestore", -5, GROW, Keys::Range { first: 1, last: 2, step: 1 }, zrangestore),
+            data(
+                "zrangestore",
+                -5,
+                DERIVE,
+                Keys::Range { first: 1, last: 2, step: 1 },
+                zrangestore,
+            ),
             data("zremrangebyrank", 4, WRITE, key(1), |db, argv| remove(db, argv, By::Rank)),
             data("zremrangebyscore", 4, WRITE, key(1), |db, argv| remove(db, argv, By::Score)),
             data("zremrangebylex", 4, WRITE, key(1), |db, argv| remove(db, argv, By::Member)),

@@ -4,7 +4,7 @@
 
 use super::absent::absent;
 use super::facts::Facts;
-use super::gate::look_up;
+use super::index::look_up;
 use super::table::node;
 use super::{Call, Command, acl_log};
 use crate::data::arguments::{int, lower, text};

@@ -4,7 +4,7 @@
 //! goes to the client, in MULTI and EXEC if it is more than one write. In Redis: `call`,
 //! `propagatePendingCommands` (server.c).
 
-use super::gate::look_up;
+use super::index::look_up;
 use super::monitor::Shown;
 use super::{Call, Client, Command, Outcome, help};
 use crate::data::db::{Effects, Expired};

@@ -4,7 +4,7 @@
 //! redirection. In Redis: `getKeysSubcommandImpl` (server.c), `getKeysFromCommandWithSpecs` (db.c).
 
 use super::facts::{Facts, flags};
-use super::gate::look_up;
+use super::index::look_up;
 use super::key_specs::KeySpec;
 use super::{Call, Command, Outcome};
 use crate::data::arguments::is;
@@ -69,7 +69,7 @@ fn by_specs(specs: &[KeySpec], words: &[Bytes]) -> Option<Vec<Key>> {
 fn asks_itself(command: &Command) -> bool {
     match command.keys {
         Keys::None => false,
-        Keys::Range { .. } => ["set", "bitfield", "sort_ro"].contains(&command.name),
+        Keys::Range { .. } => command.flags.has(Flags::TELLS_KEY_USE),
         Keys::Counted { .. } | Keys::Sort | Keys::Radius | Keys::Migrate | Keys::Streams => true,
     }
 }

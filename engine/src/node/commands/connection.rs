@@ -24,14 +24,14 @@ const CLIENT: Flags = Flags::NOSCRIPT.or(Flags::LOADING).or(Flags::STALE);
 const ADMIN: Flags = CLIENT.or(Flags::ADMIN);
 
 pub(super) const COMMANDS: &[Command] = &[
-    node("ping", -1, Flags::FAST, Keys::None, ping),
+    node("ping", -1, Flags::FAST.or(Flags::WHILE_SUBSCRIBED), Keys::None, ping),
     node("echo", 2, Flags::LOADING.or(Flags::STALE).or(Flags::FAST), Keys::None, |_, call| {
         Reply::Bulk(call.argv[1].clone()).into()
     }),
     node("auth", -2, ALWAYS, Keys::None, auth),
     node("hello", -1, ALWAYS, Keys::None, hello),
-    node("reset", 1, ALWAYS, Keys::None, reset),
-    node("quit", -1, ALWAYS, Keys::None, quit),
+    node("reset", 1, ALWAYS.or(Flags::WHILE_SUBSCRIBED).or(Flags::NEVER_QUEUED), Keys::None, reset),
+    node("quit", -1, ALWAYS.or(Flags::WHILE_SUBSCRIBED).or(Flags::NEVER_QUEUED), Keys::None, quit),
     node("select", 2, Flags::LOADING.or(Flags::STALE).or(Flags::FAST), Keys::None, select),
     node("asking", 1, Flags::FAST, Keys::None, |node, call| {
         cluster_flag(node, call, |client| client.asking = true)

@@ -15,7 +15,8 @@ use crate::words::Reply;
 
 const EVER: Flags = Flags::LOADING.or(Flags::STALE);
 const ADMIN: Flags = EVER.or(Flags::NOSCRIPT).or(Flags::ADMIN);
-const LOAD: Flags = Flags::ADMIN.or(Flags::NOSCRIPT).or(Flags::NO_ASYNC_LOADING);
+const LOAD: Flags =
+    Flags::ADMIN.or(Flags::NOSCRIPT).or(Flags::NO_ASYNC_LOADING).or(Flags::PROTECTED);
 
 pub(super) const COMMANDS: &[Command] = &[
     group("acl", -2, acl::SUBCOMMANDS),

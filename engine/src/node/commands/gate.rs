@@ -6,9 +6,10 @@
 
 use super::blocking::Blocked;
 use super::clients::PauseKind;
-use super::{Client, Command, find};
+use super::index::look_up;
+use super::{Client, Command};
 use crate::data::Refused;
-use crate::data::arguments::{is, lower, text};
+use crate::data::arguments::is;
 use crate::data::row::Flags;
 use crate::node::Node;
 use crate::node::io::{ConnId, Outbox};
@@ -17,19 +18,6 @@ use crate::words::request::{Limits, Malformed};
 use crate::words::resp::Protocol;
 use crate::words::{Argv, Reply, Time};
 use bytes::Bytes;
-
-/// Commands that a RESP2 connection may use while it is subscribed.
-const WHILE_SUBSCRIBED: [&str; 9] = [
-    "ping",
-    "subscribe",
-    "ssubscribe",
-    "unsubscribe",
-    "sunsubscribe",
-    "psubscribe",
-    "punsubscribe",
-    "quit",
-    "reset",
-];
 
 /// A write to a master that has too few replicas (`min-replicas-to-write`).
 pub(in crate::node) const FEW_REPLICAS: &str = "NOREPLICAS Not enough good replicas to write.";
@@ -164,10 +152,9 @@ impl Node {
         argv: Argv,
         out: &mut Outbox,
     ) {
-        const AT_ONCE: [&str; 6] = ["exec", "discard", "multi", "watch", "quit", "reset"];
         let Some(client) = self.clients.get_mut(conn) else { return };
         if let Some(transaction) = &mut client.transaction
-            && !AT_ONCE.contains(&command.name)
+            && !command.flags.has(Flags::NEVER_QUEUED)
         {
             // In Redis: `queueMultiCommand`. What EXEC will refuse anyway is not kept, so its keys do
             // not count when EXEC asks whose slots they are.
@@ -194,12 +181,12 @@ impl Node {
             return Err(Refused::WrongArity(command.name.into()).to_string());
         }
         let Some(client) = self.clients.get(conn) else { return Ok(()) };
-        let may_debug = || self.config.enable_debug_command.includes(client.peer.ip());
-        if command.name == "debug" && !may_debug() {
-            return Err(protected("DEBUG", "debug"));
-        }
-        if ["module|load", "module|loadex", "module|unload"].contains(&command.name) {
-            return Err(protected("MODULE", "module"));
+        // There are no modules to enable.
+        let enabled = || {
+            command.name == "debug" && self.config.enable_debug_command.includes(client.peer.ip())
+        };
+        if command.flags.has(Flags::PROTECTED) && !enabled() {
+            return Err(protected(command.container()));
         }
         let must_authenticate = self.config.requirepass.is_some() && !client.authenticated;
         if must_authenticate && !command.flags.has(Flags::NO_AUTH) {
@@ -221,7 +208,7 @@ impl Node {
             asking: client.asking || command.flags.has(Flags::ASKING),
             readonly: client.readonly,
             is_write_command: command.flags.has(Flags::WRITE),
-            is_shard_pubsub: ["spublish", "ssubscribe", "sunsubscribe"].contains(&command.name),
+            is_shard_pubsub: command.flags.has(Flags::SHARD_CHANNELS),
             is_migrate: command.name == "migrate",
             ..Query::default()
         };
@@ -273,7 +260,7 @@ impl Node {
         }
         let subscribed = self.clients.subscriptions.count(conn) != 0;
         let old = client.protocol == Protocol::Resp2;
-        if subscribed && old && !WHILE_SUBSCRIBED.contains(&command.name) {
+        if subscribed && old && !command.flags.has(Flags::WHILE_SUBSCRIBED) {
             return Err(format!(
                 "ERR Can't execute '{}': only (P|S)SUBSCRIBE / (P|S)UNSUBSCRIBE / PING / QUIT / \
                  RESET are allowed in this context",
@@ -290,7 +277,7 @@ impl Node {
             return Err(LOADING.into());
         }
         let touches =
-            |command: &Command| may_replicate(command) || command.flags.has(Flags::READONLY);
+            |command: &Command| command.may_replicate() || command.flags.has(Flags::READONLY);
         if self.is_monitor(conn) && (touches(command) || executes(client, command, touches)) {
             return Err("ERR Replica can't interact with the keyspace".into());
         }
@@ -309,8 +296,9 @@ impl Node {
             Some(PauseKind::Everything) => true,
             Some(PauseKind::Writes) => {
                 let client = self.clients.get(conn);
-                may_replicate(command)
-                    || client.is_some_and(|client| executes(client, command, may_replicate))
+                command.may_replicate()
+                    || client
+                        .is_some_and(|client| executes(client, command, Command::may_replicate))
             }
         }
     }
@@ -361,7 +349,8 @@ impl Node {
 }
 
 /// What a dangerous command is answered with, unless it was enabled.
-fn protected(name: &str, option: &str) -> String {
+fn protected(option: &str) -> String {
+    let name = option.to_ascii_uppercase();
     format!(
         "ERR {name} command not allowed. If the enable-{option}-command option is set to \"local\", \
          you can run it from a local connection, otherwise you need to set this option in the \
@@ -369,67 +358,8 @@ fn protected(name: &str, option: &str) -> String {
     )
 }
 
-/// Whether replicas may hear of it.
-fn may_replicate(command: &Command) -> bool {
-    const REPLICATED: [&str; 5] = ["publish", "spublish", "pfcount", "eval", "evalsha"];
-    command.flags.has(Flags::WRITE) || REPLICATED.contains(&command.name)
-}
-
 /// Whether a command is EXEC, and one of those that it would run is like that.
 fn executes(client: &Client, command: &Command, like_that: impl Fn(&Command) -> bool) -> bool {
     let queued = client.transaction.as_ref().filter(|_| command.name == "exec");
     queued.is_some_and(|queued| queued.commands.iter().any(|(command, _)| like_that(command)))
-}
-
-/// The row of a command or subcommand.
-pub(super) fn look_up(argv: &[Bytes]) -> Result<&'static Command, Refused> {
-    let Some(command) = find(&argv[0]) else { return Err(unknown(argv)) };
-    if command.subcommands.is_empty() || argv.len() < 2 {
-        return Ok(command);
-    }
-    let sub = lower(&argv[1]);
-    command.subcommands.iter().find(|row| row.short_name() == sub).ok_or_else(|| {
-        Refused::UnknownSubcommand { sub: clipped(&argv[1]), of: upper_name(command.name) }
-    })
-}
-
-/// Names of containers as their HELP writes them.
-fn upper_name(name: &'static str) -> &'static str {
-    const NAMES: [(&str, &str); 16] = [
-        ("acl", "ACL"),
-        ("client", "CLIENT"),
-        ("cluster", "CLUSTER"),
-        ("command", "COMMAND"),
-        ("config", "CONFIG"),
-        ("debug", "DEBUG"),
-        ("function", "FUNCTION"),
-        ("latency", "LATENCY"),
-        ("memory", "MEMORY"),
-        ("module", "MODULE"),
-        ("object", "OBJECT"),
-        ("pubsub", "PUBSUB"),
-        ("script", "SCRIPT"),
-        ("slowlog", "SLOWLOG"),
-        ("xgroup", "XGROUP"),
-        ("xinfo", "XINFO"),
-    ];
-    NAMES.iter().find(|(own, _)| *own == name).map_or(name, |(_, upper)| upper)
-}
-
-/// Names in errors are cut at 128 bytes.
-fn clipped(word: &[u8]) -> String {
-    text(&word[..word.len().min(128)])
-}
-
-fn unknown(argv: &[Bytes]) -> Refused {
-    let mut args = String::new();
-    for arg in &argv[1..] {
-        let room = 128usize.saturating_sub(args.len());
-        if room == 0 {
-            break;
-        }
-        args += &format!("'{}' ", text(&arg[..arg.len().min(room)]));
-    }
-    let name = clipped(&argv[0]);
-    Refused::text(format!("ERR unknown command '{name}', with args beginning with: {args}"))
 }

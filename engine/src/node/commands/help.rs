@@ -27,8 +27,8 @@ const TEXTS: [(&str, &str); 16] = [
 
 /// The lines about the command that is called.
 pub(super) fn text(call: &Call<'_>) -> Reply {
-    let container = call.command.name.split('|').next();
-    let text = TEXTS.iter().find(|(name, _)| Some(*name) == container).map_or("", |(_, text)| text);
+    let container = call.command.container();
+    let text = TEXTS.iter().find(|(name, _)| *name == container).map_or("", |(_, text)| text);
     let line = |line: &str| Reply::Simple(Bytes::copy_from_slice(line.as_bytes()));
     Reply::Array(text.lines().map(line).collect())
 }

@@ -6,7 +6,7 @@
 //! Spec: commands 4.
 
 use super::blocking::Blocked;
-use super::gate::look_up;
+use super::index::look_up;
 use super::monitor::Shown;
 use super::table::node;
 use super::{Call, Command, Outcome};

@@ -32,6 +32,7 @@ mod facts;
 mod functions;
 mod gate;
 mod help;
+mod index;
 mod info;
 mod key_specs;
 mod kill;
@@ -52,6 +53,7 @@ mod transactions;
 pub use clients::{Client, Clients, PauseKind, PausePurpose};
 pub(in crate::node) use gate::{FEW_REPLICAS, LOADING};
 
+pub use index::find;
 pub use table::Command;
 
 use crate::data::{Answer, Refused, commands as data};
@@ -137,9 +139,3 @@ pub static COMMANDS: &[&[Command]] = &[
     monitor::COMMANDS,
     data::picks::rows(),
 ];
-
-/// The row of the command with this name, in any case of letters.
-pub fn find(name: &[u8]) -> Option<&'static Command> {
-    let same = |command: &&Command| command.name.as_bytes().eq_ignore_ascii_case(name);
-    COMMANDS.iter().find_map(|family| family.iter().find(same))
-}

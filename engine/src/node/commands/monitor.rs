@@ -6,7 +6,7 @@
 //! In Redis: `monitorCommand`, `call` (server.c), `replicationFeedMonitors` (replication.c),
 //! `redactClientCommandArgument` (networking.c).
 
-use super::gate::look_up;
+use super::index::look_up;
 use super::table::node;
 use super::{Call, Command, Outcome};
 use crate::data::arguments::{int, is};

@@ -13,7 +13,11 @@ use crate::words::{Reply, Slot};
 use bytes::Bytes;
 use std::collections::BTreeMap;
 
-const SUBSCRIBING: Flags = Flags::PUBSUB.or(Flags::NOSCRIPT).or(Flags::LOADING).or(Flags::STALE);
+const SUBSCRIBING: Flags = Flags::PUBSUB
+    .or(Flags::NOSCRIPT)
+    .or(Flags::LOADING)
+    .or(Flags::STALE)
+    .or(Flags::WHILE_SUBSCRIBED);
 const PUBLISHING: Flags = Flags::PUBSUB.or(Flags::LOADING).or(Flags::STALE).or(Flags::FAST);
 const ASKING: Flags = Flags::PUBSUB.or(Flags::LOADING).or(Flags::STALE);
 
@@ -24,7 +28,7 @@ pub(super) const COMMANDS: &[Command] = &[
     node("psubscribe", -2, SUBSCRIBING, Keys::None, |node, call| {
         node.subscribe(call, Kind::Pattern)
     }),
-    node("ssubscribe", -2, SUBSCRIBING, keys_from(1), |node, call| {
+    node("ssubscribe", -2, SUBSCRIBING.or(Flags::SHARD_CHANNELS), keys_from(1), |node, call| {
         node.subscribe(call, Kind::Shard)
     }),
     node("unsubscribe", -1, SUBSCRIBING, Keys::None, |node, call| {
@@ -33,11 +37,19 @@ pub(super) const COMMANDS: &[Command] = &[
     node("punsubscribe", -1, SUBSCRIBING, Keys::None, |node, call| {
         node.unsubscribe(call, Kind::Pattern)
     }),
-    node("sunsubscribe", -1, SUBSCRIBING, keys_from(1), |node, call| {
+    node("sunsubscribe", -1, SUBSCRIBING.or(Flags::SHARD_CHANNELS), keys_from(1), |node, call| {
         node.unsubscribe(call, Kind::Shard)
     }),
-    node("publish", 3, PUBLISHING, Keys::None, |node, call| node.publish(call, Kind::Channel)),
-    node("spublish", 3, PUBLISHING, key(1), |node, call| node.publish(call, Kind::Shard)),
+    node("publish", 3, PUBLISHING.or(Flags::MAY_REPLICATE), Keys::None, |node, call| {
+        node.publish(call, Kind::Channel)
+    }),
+    node(
+        "spublish",
+        3,
+        PUBLISHING.or(Flags::MAY_REPLICATE).or(Flags::SHARD_CHANNELS),
+        key(1),
+        |node, call| node.publish(call, Kind::Shard),
+    ),
     group(
         "pubsub",
         -2,

@@ -6,11 +6,12 @@
 //! 7.0).
 
 use super::blocking::Blocked;
-use super::gate::look_up;
+use super::index::look_up;
 use super::monitor::Shown;
 use super::{Call, Outcome};
 use crate::data::Refused;
 use crate::data::arguments::lower;
+use crate::data::row::Flags;
 use crate::data::wait::Wants;
 use crate::node::Node;
 use crate::node::io::{ConnId, Outbox};
@@ -18,8 +19,6 @@ use crate::words::order::Arrange;
 use crate::words::{Argv, Reply, Time};
 use bytes::Bytes;
 
-/// When one that waited takes an element, no change is counted: the push was one.
-const UNCOUNTED: [&str; 4] = ["blpop", "brpop", "blmove", "brpoplpush"];
 const STREAM_IS_GONE: &str = "UNBLOCKED the stream key no longer exists";
 
 impl Node {
@@ -98,7 +97,7 @@ impl Node {
         // It was counted when it began to wait.
         let changes = self.persistence.changes();
         let outcome = self.handle(&mut call);
-        if UNCOUNTED.contains(&command.name) {
+        if command.flags.has(Flags::SERVED_UNCOUNTED) {
             self.persistence.forget_changes_since(changes);
         }
         self.propagate_effects(now, out);

@@ -5,7 +5,7 @@
 //! `scriptVerifyClusterState` (script.c). Spec: redirections 6. Absent: the rest of Lua, EVALSHA, functions.
 
 use super::absent::not_simulated;
-use super::gate::look_up;
+use super::index::look_up;
 use super::monitor::Shown;
 use super::table::node;
 use super::{Call, Command, Outcome};
@@ -23,14 +23,15 @@ pub(super) const SCRIPTED: Flags = Flags::NOSCRIPT
     .or(Flags::STALE)
     .or(Flags::SKIP_MONITOR)
     .or(Flags::NO_MANDATORY_KEYS)
-    .or(Flags::MOVABLE);
+    .or(Flags::MOVABLE)
+    .or(Flags::RUNS_SCRIPT);
 /// Its keys: as many as the second word says.
 pub(super) const COUNTED: Keys = Keys::Counted { count: 2, store: 0 };
 
 pub(super) const COMMANDS: &[Command] = &[
-    node("eval", -3, SCRIPTED, COUNTED, eval),
+    node("eval", -3, SCRIPTED.or(Flags::MAY_REPLICATE), COUNTED, eval),
     node("eval_ro", -3, SCRIPTED.or(Flags::READONLY), COUNTED, eval),
-    node("evalsha", -3, SCRIPTED, COUNTED, evalsha),
+    node("evalsha", -3, SCRIPTED.or(Flags::MAY_REPLICATE), COUNTED, evalsha),
     node("evalsha_ro", -3, SCRIPTED.or(Flags::READONLY), COUNTED, evalsha),
     group(
         "script",

@@ -68,7 +68,7 @@ pub(super) const COMMANDS: &[Command] = &[
         node.rewrite_aof(call.now, false, call.out);
         Reply::Simple("Background append only file rewriting started".into()).into()
     }),
-    node("debug", -2, ADMIN, Keys::None, debug::debug),
+    node("debug", -2, ADMIN.or(Flags::PROTECTED), Keys::None, debug::debug),
     group("config", -2, config::SUBCOMMANDS),
     Command {
         subcommands: command_info::SUBCOMMANDS,

@@ -23,10 +23,10 @@ const QUICK: Flags =
 const SLOW: Flags = Flags::NOSCRIPT.or(Flags::LOADING).or(Flags::STALE).or(Flags::SKIP_SLOWLOG);
 
 pub(super) const COMMANDS: &[Command] = &[
-    node("multi", 1, QUICK, Keys::None, multi),
-    node("exec", 1, SLOW, Keys::None, exec),
-    node("discard", 1, QUICK, Keys::None, discard),
-    node("watch", -2, QUICK, keys_from(1), watch),
+    node("multi", 1, QUICK.or(Flags::NEVER_QUEUED), Keys::None, multi),
+    node("exec", 1, SLOW.or(Flags::NEVER_QUEUED), Keys::None, exec),
+    node("discard", 1, QUICK.or(Flags::NEVER_QUEUED), Keys::None, discard),
+    node("watch", -2, QUICK.or(Flags::NEVER_QUEUED), keys_from(1), watch),
     node("unwatch", 1, QUICK, Keys::None, unwatch),
 ];
 

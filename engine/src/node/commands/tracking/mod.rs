@@ -196,11 +196,10 @@ impl Clients {
 impl Node {
     /// A command ran: if it reads, its client may keep what it got. In Redis: `trackingRememberKeys`.
     pub(super) fn remember_keys(&mut self, call: &Call<'_>) {
-        const NOT_ITSELF: [&str; 3] = ["eval_ro", "evalsha_ro", "fcall_ro"];
         let Some(client) = self.clients.get(call.conn) else { return };
         let remembers = client.tracking.as_ref().is_some_and(Tracking::remembers);
         let reads = call.command.flags.has(Flags::READONLY);
-        if !remembers || !reads || NOT_ITSELF.contains(&call.command.name) {
+        if !remembers || !reads || call.command.flags.has(Flags::RUNS_SCRIPT) {
             return;
         }
         let id = client.id.to_le_bytes();

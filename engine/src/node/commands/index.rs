@@ -1,0 +1,103 @@
+//! From the first words of a request to its row.
+//!
+//! Every request and every command of a master's stream is looked up, so the compiler sorts the rows by name; it
+//! also refuses a name that two of them have. In Redis: `lookupCommand` (server.c).
+
+use super::{COMMANDS, Command};
+use crate::data::Refused;
+use crate::data::arguments::{lower, text};
+use bytes::Bytes;
+
+const ROWS: usize = {
+    let (mut rows, mut family) = (0, 0);
+    while family < COMMANDS.len() {
+        rows += COMMANDS[family].len();
+        family += 1;
+    }
+    rows
+};
+
+static BY_NAME: [&Command; ROWS] = {
+    let mut sorted = [&COMMANDS[0][0]; ROWS];
+    let (mut len, mut families) = (0, COMMANDS);
+    while let [family, later @ ..] = families {
+        let mut rows = *family;
+        while let [row, rest @ ..] = rows {
+            let mut at = len;
+            while 0 < at && comes_before(row.name, sorted[at - 1].name) {
+                sorted[at] = sorted[at - 1];
+                at -= 1;
+            }
+            sorted[at] = row;
+            (len, rows) = (len + 1, rest);
+        }
+        families = later;
+    }
+    sorted
+};
+
+/// `<`, which constants cannot use.
+const fn comes_before(one: &str, other: &str) -> bool {
+    let (mut one, mut other) = (one.as_bytes(), other.as_bytes());
+    while let ([a, after_a @ ..], [b, after_b @ ..]) = (one, other) {
+        if *a != *b {
+            return *a < *b;
+        }
+        (one, other) = (after_a, after_b);
+    }
+    assert!(one.len() != other.len(), "two commands have one name");
+    one.is_empty()
+}
+
+/// The row of the command with this name, in any case of letters.
+pub fn find(name: &[u8]) -> Option<&'static Command> {
+    let letters = || name.iter().map(u8::to_ascii_lowercase);
+    let at = BY_NAME.binary_search_by(|row| row.name.bytes().cmp(letters())).ok()?;
+    Some(BY_NAME[at])
+}
+
+/// The row of a command or subcommand.
+pub(super) fn look_up(argv: &[Bytes]) -> Result<&'static Command, Refused> {
+    let Some(command) = find(&argv[0]) else { return Err(unknown(argv)) };
+    if command.subcommands.is_empty() || argv.len() < 2 {
+        return Ok(command);
+    }
+    let sub = lower(&argv[1]);
+    command
+        .subcommands
+        .iter()
+        .find(|row| row.short_name() == sub)
+        .ok_or_else(|| Refused::UnknownSubcommand { sub: clipped(&argv[1]), of: command.name })
+}
+
+/// Names in errors are cut at 128 bytes.
+fn clipped(word: &[u8]) -> String {
+    text(&word[..word.len().min(128)])
+}
+
+fn unknown(argv: &[Bytes]) -> Refused {
+    let mut args = String::new();
+    for arg in &argv[1..] {
+        let room = 128usize.saturating_sub(args.len());
+        if room == 0 {
+            break;
+        }
+        args += &format!("'{}' ", text(&arg[..arg.len().min(room)]));
+    }
+    let name = clipped(&argv[0]);
+    Refused::text(format!("ERR unknown command '{name}', with args beginning with: {args}"))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::{COMMANDS, find};
+
+    #[test]
+    fn every_row_is_found_in_any_case_of_letters() {
+        for row in COMMANDS.iter().copied().flatten() {
+            let found = find(row.name.to_uppercase().as_bytes());
+            assert_eq!(found.map(|found| found.name), Some(row.name));
+        }
+        assert!(find(b"ge").is_none() && find(b"").is_none());
+    }
+}
