@@ -179,11 +179,6 @@ impl<E: Executor> Row<E> {
         self.flags.has(Flags::READONLY.or(Flags::COUNTS_LOOKUPS))
     }
 
-    /// Whether replicas may hear of it.
-    pub(crate) fn may_replicate(&self) -> bool {
-        self.flags.has(Flags::WRITE.or(Flags::MAY_REPLICATE))
-    }
-
     /// Whether redirection looks at it: it may have keys.
     pub fn may_have_keys(&self) -> bool {
         self.keys != Keys::None

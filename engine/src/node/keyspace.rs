@@ -7,9 +7,9 @@
 use crate::data::Db;
 use crate::data::db::Expired;
 use crate::node::Node;
+use crate::node::clients::Clients;
 use crate::node::io::Outbox;
-use crate::words::{Slot, Time};
-use bytes::Bytes;
+use crate::words::Time;
 
 pub use crate::data::{Keyspace, StreamId, Value};
 
@@ -43,42 +43,12 @@ impl Node {
             let effects = db.finish(&crate::words::Argv::from("DEL"));
             self.clients.stats.count_lookups(effects.lookups);
             self.clients.events.extend(effects.events);
-            self.publish_events(out);
+            self.in_clients(now, out, Clients::publish_events);
             for command in effects.commands {
                 self.clients.ended(&key);
                 self.clients.signal(&key);
                 self.propagate(now, &command, out);
             }
         }
-    }
-}
-
-impl Node {
-    /// How many keys a slot has here.
-    pub(in crate::node) fn keys_in_slot(&self, slot: Slot) -> usize {
-        self.keyspace.count_in_slot(slot)
-    }
-    /// Deletes the keys of a slot here and nowhere else; how many there were. Who watches or kept one is not
-    /// told. In Redis: `delKeysInSlot`.
-    pub(in crate::node) fn delete_keys_in_slot(
-        &mut self,
-        _: Time,
-        slot: Slot,
-        _: &mut Outbox,
-    ) -> u32 {
-        let keys: Vec<Bytes> = self.keyspace.slot_keys(slot).cloned().collect();
-        for key in &keys {
-            self.clients.signal(key);
-        }
-        self.keyspace.clear_slot(slot)
-    }
-    /// Deletes all keys here and nowhere else. In Redis: `emptyData`.
-    pub(in crate::node) fn flush_dataset(&mut self, _: Time, _: &mut Outbox) {
-        self.keyspace.clear();
-        self.clients.touch_all();
-    }
-    /// What the node stores.
-    pub fn keyspace(&self) -> &Keyspace {
-        &self.keyspace
     }
 }

@@ -1,35 +1,46 @@
-//! Layer 3, the node: one Redis process as a pure state machine.
+//! The node: one Redis process as a pure state machine.
 //!
-//! [`io`] is its only door: one input in, effects and facts out. A node is four rooms: `cluster` (the
-//! bus and all beliefs about other nodes), `keyspace` with `commands` (data and what clients ask),
-//! `replication` (master and replica links, the stream), `persistence` (what a disk keeps).
+//! [`io`] is its only door: one input in, effects and facts out. A node is an event loop over rooms that
+//! cannot touch each other: [`cluster`] (the bus and all beliefs about other nodes), [`replication`] (master and
+//! replica links, the stream), [`persistence`] (what a disk keeps), [`clients`] (connections and what they are told)
+//! and `migrate` (keys on their way out). `between` gives each its turn and carries values from one to the next;
+//! [`commands`] is the way of a request, which may lead through all of them.
 //!
 //! Invariants: no clock, no luck but its own stream, no I/O; after each round of inputs that were ready
 //! together the node does what Redis does before it sleeps, in Redis's order.
 //! In Redis: `aeMain`, `serverCron`, `beforeSleep` (server.c 7.0.15). Spec: bus 10.
 
+mod between;
+pub mod clients;
 mod clock;
 pub mod cluster;
 pub mod commands;
+pub mod dataset;
 pub mod io;
 pub mod keyspace;
 pub mod log;
+mod migrate;
 pub mod persistence;
 pub mod replication;
 pub mod route;
+mod shutdown;
 mod stance;
+mod turn;
 
 use crate::data::Keyspace;
 use crate::shapes::spec::Server;
 use crate::shapes::stream::ClientData;
 use crate::shapes::{Config, Fact};
 use crate::words::{Rng, Seed, Time};
+use clients::Clients;
 use cluster::{Cluster, Found};
-use commands::Clients;
+use commands::{AclLog, SlowLog};
 use io::{Effect, Input, Outbox, Port};
 use log::{Level, Voice};
+use migrate::Migrations;
 use persistence::{Disk, Persistence};
 use replication::Replication;
+use shutdown::Shutdown;
 use std::collections::VecDeque;
 
 pub use stance::Stance;
@@ -50,6 +61,10 @@ pub struct Node {
     clients: Clients,
     replication: Replication,
     persistence: Persistence,
+    migrations: Migrations,
+    slowlog: SlowLog,
+    acl_log: AclLog,
+    shutdown: Option<Shutdown>,
     /// How it writes its log as a master.
     voice: Voice,
     /// What waits in its sockets while a command of its own waits for another server.
@@ -75,7 +90,8 @@ impl Node {
         let config = disk.redis_conf.as_deref().unwrap_or(&server.config).clone();
         let voice = Voice::new(&config);
         out.log.voice = voice;
-        let cluster = Cluster::boot(now, &config, disk, read, server.node_id, &mut rng, out);
+        let nodes_conf = disk.nodes_conf.as_deref();
+        let cluster = Cluster::boot(now, &config, nodes_conf, read, server.node_id, &mut rng, out);
         let exits = |out: &Outbox| out.effects.iter().any(|it| matches!(it, Effect::Exit { .. }));
         let mut last_word = out.log.lines.len();
         let replication = Replication::boot(now, &mut rng);
@@ -97,6 +113,10 @@ impl Node {
             clients: Clients::default(),
             replication,
             persistence: Persistence::boot(now, disk),
+            migrations: Migrations::default(),
+            slowlog: SlowLog::default(),
+            acl_log: AclLog::default(),
+            shutdown: None,
             voice,
             unread: VecDeque::new(),
         };
@@ -120,16 +140,16 @@ impl Node {
     /// the bus.
     pub fn read(&mut self, now: Time, input: Input, out: &mut Outbox) {
         self.speak(out);
-        self.clients.now = now;
-        if self.is_migrating() && !self.concerns_migration(&input) {
+
+        if self.migrations.is_running() && !self.concerns_migration(&input) {
             self.put_off(now, input, out);
-        } else if self.is_starting(now) && !self.concerns_clients(&input) {
+        } else if self.persistence.is_starting(now) && !self.concerns_clients(&input) {
             self.unread.push_back(input);
         } else {
             self.take_in(now, input, out);
         }
-        while !self.is_migrating()
-            && !self.is_starting(now)
+        while !self.migrations.is_running()
+            && !self.persistence.is_starting(now)
             && let Some(input) = self.unread.pop_front()
         {
             self.take_in(now, input, out);
@@ -143,17 +163,18 @@ impl Node {
     /// In Redis: `beforeSleep`.
     pub fn before_sleep(&mut self, now: Time, out: &mut Outbox) -> bool {
         self.speak(out);
-        if self.is_migrating() {
+        if self.migrations.is_running() {
             return false;
         }
-        self.clients.now = now;
-        let waits = self.is_starting(now) || self.replication.is_loading();
-        let goes_on = !waits && self.cluster_before_sleep(now, out);
+
+        let waits = self.persistence.is_starting(now) || self.replication.is_loading();
+        let goes_on = !waits && self.in_cluster(now, out, Cluster::before_sleep);
         self.clients_before_sleep(now, out);
-        self.persistence_before_sleep(now, out);
+        self.in_persistence(now, out, Persistence::before_sleep);
         self.replication_before_sleep(now, out);
-        self.clients.stats.writes();
-        self.settle_outputs(now, out);
+        for conn in self.clients.end_round(now) {
+            self.close_at_once(now, conn, out);
+        }
         goes_on
     }
 
@@ -188,7 +209,7 @@ impl Node {
             self.unread.push_back(input);
             return;
         }
-        self.migration_deadline(now, out);
+        self.in_migrations(now, out, |migrations, turn| migrations.deadline(now, turn.out));
         // It waits in a command: when that is over, timers are due before any socket is read.
         if !self.unread.contains(&Input::Cron) {
             self.unread.push_front(input);
@@ -200,7 +221,7 @@ impl Node {
             Input::Connected { conn, .. }
             | Input::ConnectFailed { conn, .. }
             | Input::Closed { conn }
-            | Input::Client { conn, .. } => self.is_migration_link(*conn),
+            | Input::Client { conn, .. } => self.migrations.owns(*conn),
             Input::Cron
             | Input::Accepted { .. }
             | Input::Bus { .. }
@@ -214,34 +235,43 @@ impl Node {
     fn take_in(&mut self, now: Time, input: Input, out: &mut Outbox) {
         match input {
             Input::Cron => self.cron(now, out),
-            Input::Connected { conn, .. } if self.is_migration_link(conn) => {
-                self.migration_connected(now, out);
+            Input::Connected { conn, .. } if self.migrations.owns(conn) => {
+                self.in_migrations(now, out, Migrations::connected);
             }
-            Input::Connected { conn, local } => match self.replication.is_master_link(conn) {
-                true => self.master_link_connected(now, conn, out),
-                false => self.bus_connected(now, conn, local, out),
+            Input::Connected { conn, .. } => match self.replication.is_master_link(conn) {
+                true => self.in_replication(now, out, |replication, turn| {
+                    replication.link_connected(conn, turn)
+                }),
+                false => self.in_cluster(now, out, |cluster, turn| cluster.connected(conn, turn)),
             },
-            Input::ConnectFailed { conn, .. } if self.is_migration_link(conn) => {
-                self.migration_lost(now, conn, out);
+            Input::ConnectFailed { conn, .. } if self.migrations.owns(conn) => {
+                self.in_migrations(now, out, |migrations, _| migrations.lost(conn));
             }
             Input::ConnectFailed { conn, why } => match self.replication.is_master_link(conn) {
-                true => self.master_link_failed(why, out),
-                false => self.bus_connect_failed(now, conn, out),
+                true => self.replication.link_failed(why, out),
+                false => self.cluster.closed(conn),
             },
             Input::Accepted { conn, port: Port::Bus, peer, local } => {
-                self.bus_accepted(now, conn, peer, local, out);
+                self.cluster.accepted(now, conn, peer, local);
             }
             Input::Accepted { conn, port: Port::Client, peer, local } => {
-                self.client_accepted(now, conn, peer, local, out);
+                let others = usize::from(self.replication.link_is_up()) + self.bus_connections();
+                self.in_clients(now, out, |clients, turn| {
+                    clients.accepted(conn, [peer, local], others, turn)
+                });
             }
             Input::Closed { conn } => self.closed(now, conn, out),
-            Input::Bus { conn, message } => self.bus_message(now, conn, &message, out),
-            Input::Unsent { conn, messages, written } => self.bus_unsent(conn, messages, written),
+            Input::Bus { conn, message } => {
+                self.in_cluster(now, out, |cluster, turn| cluster.receive(conn, &message, turn))
+            }
+            Input::Unsent { conn, messages, written } => {
+                self.cluster.unsent(conn, messages, written)
+            }
             Input::Undelivered { conn, data, written } => self.client_unsent(conn, data, written),
             Input::Writable { conn } if self.clients.has(conn) => {
                 self.client_writable(now, conn, out);
             }
-            Input::Writable { conn } => self.bus_writable(now, conn, out),
+            Input::Writable { conn } => self.cluster.writable(conn, out),
             Input::Client { conn, data: ClientData::Request(argv) } => {
                 self.client_request(now, conn, argv, out);
             }
@@ -249,12 +279,12 @@ impl Node {
                 self.client_bytes(now, conn, &bytes, out);
             }
             Input::Client { conn, data: ClientData::Reply { reply, .. } }
-                if self.is_migration_link(conn) =>
+                if self.migrations.owns(conn) =>
             {
-                self.migration_answer(now, &reply, out);
+                self.in_migrations(now, out, |migrations, _| migrations.answer(now, &reply));
             }
             Input::Client { conn, data } => self.master_link_data(now, conn, data, out),
-            Input::Terminate => self.shutdown_requested(now, out),
+            Input::Terminate => self.shutdown_requested(out),
         }
     }
 
@@ -264,29 +294,60 @@ impl Node {
         if self.is_loading_from_master(now, out) {
             return;
         }
+        let new_second = self.crons.is_multiple_of(10);
+        if new_second {
+            self.migrations.cron(now, out);
+        }
         self.clients_cron(now, out);
         self.keyspace_cron(now, out);
         self.persistence_cron(now, out);
-        if self.crons.is_multiple_of(10) {
+        if new_second {
             self.replication_cron(now, out);
         }
         if self.config.cluster_enabled {
-            self.cluster_cron(now, out);
+            self.in_cluster(now, out, Cluster::cron);
         }
         self.crons += 1;
     }
 
     fn closed(&mut self, now: Time, conn: io::ConnId, out: &mut Outbox) {
         if self.replication.is_master_link(conn) {
-            self.master_link_closed(now, conn, out);
+            self.master_link_closed(now, out);
         } else if self.clients.has(conn) {
-            self.replica_closed(now, conn, out);
-            self.client_closed(now, conn, out);
-        } else if self.is_migration_link(conn) {
-            self.migration_lost(now, conn, out);
+            self.in_replication(now, out, |replication, turn| {
+                replication.replica_closed(conn, turn)
+            });
+            self.clients.closed(conn);
+        } else if self.migrations.owns(conn) {
+            self.in_migrations(now, out, |migrations, _| migrations.lost(conn));
         } else {
-            self.bus_closed(now, conn, out);
+            self.cluster.closed(conn);
         }
+    }
+
+    /// What the node believes of its cluster.
+    pub fn cluster(&self) -> &Cluster {
+        &self.cluster
+    }
+
+    /// What the node stores.
+    pub fn keyspace(&self) -> &Keyspace {
+        &self.keyspace
+    }
+
+    /// The clients of the node.
+    pub fn clients(&self) -> &Clients {
+        &self.clients
+    }
+
+    /// What it knows of its files.
+    pub fn persistence(&self) -> &Persistence {
+        &self.persistence
+    }
+
+    /// What the node is in its replication history.
+    pub fn replication(&self) -> &Replication {
+        &self.replication
     }
 
     /// Its configuration as it is now.

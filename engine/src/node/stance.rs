@@ -38,4 +38,14 @@ impl Node {
         }
         if self.writes_are_paused(now) { Stance::Holds } else { Stance::Serves }
     }
+
+    /// Whether commands that may write have to wait (CLIENT PAUSE, a shutdown, a manual failover).
+    pub(in crate::node) fn writes_are_paused(&self, now: Time) -> bool {
+        self.clients.paused(now).is_some() || self.cluster.writes_paused(now)
+    }
+
+    /// Whether it reads a dataset into memory: most commands are refused with LOADING.
+    pub(in crate::node) fn is_loading(&self, now: Time) -> bool {
+        self.persistence.is_starting(now) || self.replication.is_loading()
+    }
 }

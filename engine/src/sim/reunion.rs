@@ -101,7 +101,7 @@ impl World {
     fn restore_connection(&mut self, from: ContainerIx, to: ContainerIx, conn: ConnId) {
         let ends = [from, to].map(|ix| End::Process { ix, life: self.runtime(ix).life });
         let peer = self.runtime(to).node_id;
-        let at = peer.and_then(|peer| self.node(from)?.bus_address(&peer));
+        let at = peer.and_then(|peer| self.node(from)?.cluster().bus_address(&peer));
         let dial = at.and_then(|at| self.dial_of(from, 1, conn, &at, Port::Bus));
         let Some((connection, None)) = dial.map(|dial| self.prospect(&dial)) else { return };
         if self.listener(connection.stands[1], connection.at) == Some((to, Port::Bus)) {

@@ -54,7 +54,8 @@ impl World {
         out.log.lines.extend(journal.lines);
         let clock = self.clock(ix);
         let node = Node::boot_with(clock, &server, &disk, read, luck, &mut out);
-        let starts_for = node.starts_until().map_or(0, |until| until.micros_since(clock));
+        let starts_for =
+            node.persistence().starts_until().map_or(0, |until| until.micros_since(clock));
         let starts_until = self.now.plus_micros(starts_for);
         self.runtime_mut(ix).node_id = Some(node.cluster().myself());
         Arc::make_mut(&mut self.ids).insert(node.cluster().myself(), ix);

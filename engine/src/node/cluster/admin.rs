@@ -4,162 +4,156 @@
 //! allowed. In Redis: `clusterCommand`, `clusterReset`.
 
 use super::peer::PeerIx;
-use crate::node::Node;
+use super::{BusTurn, Cluster, Consequence};
 use crate::node::io::Outbox;
 use crate::node::log::Level;
 use crate::shapes::fact::ReplicaWhy;
 use crate::shapes::{Epoch, Fact};
-use crate::words::{NodeId, Slot, SlotSet, Time};
+use crate::words::{NodeId, Slot, SlotSet};
 
-impl Node {
+impl Cluster {
     /// ADDSLOTS: these slots, which nobody owns, are this node's.
-    pub(in crate::node) fn cluster_add_slots(&mut self, slots: &SlotSet) {
+    pub(in crate::node) fn add_slots(&mut self, slots: &SlotSet) {
         for slot in slots.iter() {
-            self.cluster.slots.importing.remove(&slot);
-            self.cluster.slots.give(&mut self.cluster.roster, slot, PeerIx::MYSELF);
+            self.slots.importing.remove(&slot);
+            self.slots.give(&mut self.roster, slot, PeerIx::MYSELF);
         }
-        self.cluster.save_and_update_state();
+        self.save_and_update_state();
     }
 
     /// DELSLOTS: nobody owns these slots, in this node's view.
-    pub(in crate::node) fn cluster_del_slots(&mut self, slots: &SlotSet) {
+    pub(in crate::node) fn del_slots(&mut self, slots: &SlotSet) {
         for slot in slots.iter() {
-            self.cluster.slots.importing.remove(&slot);
-            self.cluster.slots.unbind(&mut self.cluster.roster, slot);
+            self.slots.importing.remove(&slot);
+            self.slots.unbind(&mut self.roster, slot);
         }
-        self.cluster.save_and_update_state();
+        self.save_and_update_state();
     }
 
     /// FLUSHSLOTS: this node owns no slots.
-    pub(in crate::node) fn cluster_flush_slots(&mut self) {
-        self.cluster.slots.unbind_all(&mut self.cluster.roster, PeerIx::MYSELF);
-        self.cluster.save_and_update_state();
+    pub(in crate::node) fn flush_slots(&mut self) {
+        self.slots.unbind_all(&mut self.roster, PeerIx::MYSELF);
+        self.save_and_update_state();
     }
 
     /// SETSLOT MIGRATING.
-    pub(in crate::node) fn cluster_set_migrating(&mut self, slot: Slot, to: PeerIx) {
-        self.cluster.slots.migrating.insert(slot, to);
-        self.cluster.save_and_update_state();
+    pub(in crate::node) fn set_migrating(&mut self, slot: Slot, to: PeerIx) {
+        self.slots.migrating.insert(slot, to);
+        self.save_and_update_state();
     }
 
     /// SETSLOT IMPORTING.
-    pub(in crate::node) fn cluster_set_importing(&mut self, slot: Slot, from: PeerIx) {
-        self.cluster.slots.importing.insert(slot, from);
-        self.cluster.save_and_update_state();
+    pub(in crate::node) fn set_importing(&mut self, slot: Slot, from: PeerIx) {
+        self.slots.importing.insert(slot, from);
+        self.save_and_update_state();
     }
 
     /// SETSLOT STABLE.
-    pub(in crate::node) fn cluster_set_stable(&mut self, slot: Slot) {
-        self.cluster.slots.migrating.remove(&slot);
-        self.cluster.slots.importing.remove(&slot);
-        self.cluster.save_and_update_state();
+    pub(in crate::node) fn set_stable(&mut self, slot: Slot) {
+        self.slots.migrating.remove(&slot);
+        self.slots.importing.remove(&slot);
+        self.save_and_update_state();
     }
 
     /// SETSLOT NODE: `to` owns the slot now. Who finishes an import takes a new epoch, so that the
     /// others believe the claim, and tells them at once.
-    pub(in crate::node) fn cluster_set_slot_owner(
+    pub(in crate::node) fn set_slot_owner(
         &mut self,
-        now: Time,
         slot: Slot,
         to: PeerIx,
-        out: &mut Outbox,
+        turn: &mut BusTurn<'_>,
     ) {
-        if self.keys_in_slot(slot) == 0 {
-            self.cluster.slots.migrating.remove(&slot);
+        if !turn.beside.has_keys_in(slot) {
+            self.slots.migrating.remove(&slot);
         }
-        let was = self.cluster.slots.give(&mut self.cluster.roster, slot, to);
+        let was = self.slots.give(&mut self.roster, slot, to);
         let mine = was == Some(PeerIx::MYSELF) && to != PeerIx::MYSELF;
-        let emptied = mine && self.cluster.me().slots().is_empty();
-        if emptied && self.config.allow_replica_migration {
-            self.become_replica_of(now, to, ReplicaWhy::LostItsSlots, out);
+        let emptied = mine && self.me().slots().is_empty();
+        if emptied && turn.config.allow_replica_migration {
+            self.become_replica_of(to, ReplicaWhy::LostItsSlots, turn);
         }
-        if to == PeerIx::MYSELF && self.cluster.importing(slot).is_some() {
-            if self.bump_epoch(out).is_some() {
+        if to == PeerIx::MYSELF && self.importing(slot).is_some() {
+            if self.bump_epoch(turn.out).is_some() {
                 let text = format_args!("configEpoch updated after importing slot {slot}");
-                out.log.write(Level::Warning, text);
+                turn.out.log.write(Level::Warning, text);
             }
-            self.cluster.slots.importing.remove(&slot);
-            self.broadcast_pong(out);
+            self.slots.importing.remove(&slot);
+            self.broadcast_pong(turn);
         }
-        self.cluster.save_and_update_state();
+        self.save_and_update_state();
     }
 
     /// REPLICATE.
-    pub(in crate::node) fn cluster_replicate(
-        &mut self,
-        now: Time,
-        master: PeerIx,
-        out: &mut Outbox,
-    ) {
-        self.become_replica_of(now, master, ReplicaWhy::Told, out);
-        self.cluster.save_and_update_state();
+    pub(in crate::node) fn replicate(&mut self, master: PeerIx, turn: &mut BusTurn<'_>) {
+        self.become_replica_of(master, ReplicaWhy::Told, turn);
+        self.save_and_update_state();
     }
 
     /// FORGET: the node is unknown, and gossip cannot bring it back for a minute.
-    pub(in crate::node) fn cluster_forget(&mut self, now: Time, peer: PeerIx, out: &mut Outbox) {
-        let id = self.cluster.peer(peer).id();
-        self.cluster.ban(now, id);
-        self.cluster.remove_peer(peer, out);
-        out.note(Fact::Forgotten { peer: id });
-        self.cluster.save_and_update_state();
+    pub(in crate::node) fn forget(&mut self, peer: PeerIx, turn: &mut BusTurn<'_>) {
+        let id = self.peer(peer).id();
+        self.ban(turn.now, id);
+        self.remove_peer(peer, turn.out);
+        turn.out.note(Fact::Forgotten { peer: id });
+        self.save_and_update_state();
     }
 
     /// RESET: a master without slots that knows nobody; if `hard`, another node altogether.
-    pub(in crate::node) fn cluster_reset(&mut self, now: Time, hard: bool, out: &mut Outbox) {
-        if self.cluster.me().is_replica() {
-            self.cluster.set_as_master(PeerIx::MYSELF);
-            self.stop_replicating(now, out);
-            self.flush_dataset(now, out);
+    pub(in crate::node) fn reset(&mut self, hard: bool, turn: &mut BusTurn<'_>) {
+        if self.me().is_replica() {
+            self.set_as_master(PeerIx::MYSELF);
+            turn.hand_over(Consequence::Lead);
+            turn.hand_over(Consequence::Flush);
         }
-        self.cluster.slots.close_all();
-        self.cluster.manual.reset();
-        for (peer, _) in self.cluster.in_order() {
-            self.cluster.slots.unbind_all(&mut self.cluster.roster, peer);
+        self.slots.close_all();
+        self.manual.reset();
+        for (peer, _) in self.in_order() {
+            self.slots.unbind_all(&mut self.roster, peer);
         }
-        for (peer, id) in self.cluster.in_order() {
+        for (peer, id) in self.in_order() {
             if peer != PeerIx::MYSELF {
-                self.cluster.remove_peer(peer, out);
-                out.note(Fact::Forgotten { peer: id });
+                self.remove_peer(peer, turn.out);
+                turn.out.note(Fact::Forgotten { peer: id });
             }
         }
         if hard {
-            self.cluster.current_epoch = Epoch(0);
-            self.cluster.last_vote_epoch = Epoch(0);
-            out.log.write(Level::Warning, "configEpoch set to 0 via CLUSTER RESET HARD");
-            let id = NodeId::random(&mut self.rng);
-            self.cluster.roster.standing_mut(PeerIx::MYSELF).config_epoch = Epoch(0);
-            self.cluster.roster.rename(PeerIx::MYSELF, id);
-            out.log.write(Level::Notice, format_args!("Node hard reset, now I'm {id}"));
-            self.cluster.rounds.reorder();
+            self.current_epoch = Epoch(0);
+            self.last_vote_epoch = Epoch(0);
+            turn.out.log.write(Level::Warning, "configEpoch set to 0 via CLUSTER RESET HARD");
+            let id = NodeId::random(turn.rng);
+            self.roster.standing_mut(PeerIx::MYSELF).config_epoch = Epoch(0);
+            self.roster.rename(PeerIx::MYSELF, id);
+            turn.out.log.write(Level::Notice, format_args!("Node hard reset, now I'm {id}"));
+            self.rounds.reorder();
         }
-        self.cluster.save_and_update_state();
+        self.save_and_update_state();
     }
 
     /// SET-CONFIG-EPOCH.
-    pub(in crate::node) fn cluster_set_config_epoch(&mut self, epoch: Epoch, out: &mut Outbox) {
+    pub(in crate::node) fn set_config_epoch(&mut self, epoch: Epoch, out: &mut Outbox) {
         let text = format_args!("configEpoch set to {epoch} via CLUSTER SET-CONFIG-EPOCH");
         out.log.write(Level::Warning, text);
-        self.cluster.roster.standing_mut(PeerIx::MYSELF).config_epoch = epoch;
-        self.cluster.current_epoch = self.cluster.current_epoch.max(epoch);
-        self.cluster.save_and_update_state();
+        self.roster.standing_mut(PeerIx::MYSELF).config_epoch = epoch;
+        self.current_epoch = self.current_epoch.max(epoch);
+        self.save_and_update_state();
     }
 
     /// BUMPEPOCH: the new epoch; None if this node's was the greatest already.
-    pub(in crate::node) fn cluster_bump_epoch(&mut self, out: &mut Outbox) -> Option<Epoch> {
+    pub(in crate::node) fn bump_epoch_and_save(&mut self, out: &mut Outbox) -> Option<Epoch> {
         let bumped = self.bump_epoch(out);
         if bumped.is_some() {
-            self.cluster.save();
+            self.save();
         }
         bumped
     }
 
     /// DEBUG DROP-CLUSTER-PACKET-FILTER: packets of this number are not looked at.
-    pub(in crate::node) fn cluster_drop_packets(&mut self, number: i64) {
-        self.cluster.drops = Some(number);
+    pub(in crate::node) fn drop_packets(&mut self, number: i64) {
+        self.drops = Some(number);
     }
 
     /// DEBUG CLUSTERLINK KILL: closes the link to a node, the one from it, or both.
-    pub(in crate::node) fn cluster_kill_links(
+    pub(in crate::node) fn kill_links(
         &mut self,
         peer: PeerIx,
         to: bool,
@@ -167,15 +161,15 @@ impl Node {
         out: &mut Outbox,
     ) {
         if to {
-            self.cluster.free_link(peer, out);
+            self.free_link(peer, out);
         }
         if from {
-            self.cluster.free_inbound(peer, out);
+            self.free_inbound(peer, out);
         }
     }
 
     /// SAVECONFIG.
-    pub(in crate::node) fn cluster_save_config(&mut self) {
-        self.cluster.write_conf();
+    pub(in crate::node) fn save_config(&mut self) {
+        self.write_conf();
     }
 }

@@ -2,13 +2,11 @@
 //!
 //! In Redis: `clusterInit`, `clusterLoadConfig`, `verifyClusterConfigWithData`. Spec: bus 9.
 
-use super::conf;
 use super::counters::Counters;
 use super::election::Election;
-use super::gossip;
 use super::manual::Manual;
 use super::peer::PeerIx;
-use super::recall::{self, Found};
+use super::recall::Found;
 use super::roster::Roster;
 use super::rounds::Rounds;
 use super::slots::SlotTable;
@@ -16,11 +14,9 @@ use super::stamp::Stamp;
 use super::standing::Standing;
 use super::state::State;
 use super::wires::Wires;
-use super::{Cluster, Todo};
-use crate::node::Node;
+use super::{BusTurn, Cluster, Todo, conf, gossip, recall};
 use crate::node::io::{Effect, Outbox};
 use crate::node::log::Level;
-use crate::node::persistence::Disk;
 use crate::shapes::message::Flags;
 use crate::shapes::topology::{NodeLine, Way};
 use crate::shapes::{Card, Config, Epoch, Fact};
@@ -34,7 +30,7 @@ impl Cluster {
     pub(in crate::node) fn boot(
         now: Time,
         config: &Config,
-        disk: &Disk,
+        nodes_conf: Option<&str>,
         read: Option<Found>,
         preset: Option<NodeId>,
         rng: &mut Rng,
@@ -42,7 +38,7 @@ impl Cluster {
     ) -> Cluster {
         let key = rng.next_u64();
         let id = preset.unwrap_or_else(|| NodeId::random(rng));
-        let text = disk.nodes_conf.as_deref().filter(|text| !text.is_empty());
+        let text = nodes_conf.filter(|text| !text.is_empty());
         let fresh = text.is_none();
         let mut cluster = match read.map(Ok).or_else(|| text.map(recall::read)) {
             Some(Ok(found)) => {
@@ -196,31 +192,25 @@ impl Cluster {
             self.add_peer(Flags::default(), Standing::new(card, Stamp::from(now), nothing))
         })
     }
-}
 
-impl Node {
-    /// After loading: takes unassigned slots in which there are keys, opens others' as importing.
-    pub(in crate::node) fn verify_config_with_data(&mut self, _now: Time, out: &mut Outbox) {
-        if self.cluster.is_replica() || self.keyspace.is_empty() {
-            return;
-        }
+    /// A master has loaded its keys: it takes unassigned slots in which there are keys, opens others' as importing.
+    pub(in crate::node) fn verify_config_with_data(&mut self, turn: &mut BusTurn<'_>) {
         for slot in Slot::all() {
-            let known = self.cluster.owner(slot) == Some(PeerIx::MYSELF)
-                || self.cluster.importing(slot).is_some();
-            if known || self.keys_in_slot(slot) == 0 {
+            let known = self.owner(slot) == Some(PeerIx::MYSELF) || self.importing(slot).is_some();
+            if known || !turn.beside.has_keys_in(slot) {
                 continue;
             }
-            match self.cluster.owner(slot) {
+            match self.owner(slot) {
                 None => {
-                    out.note(Fact::SlotAdopted { slot });
-                    self.cluster.slots.bind(&mut self.cluster.roster, slot, PeerIx::MYSELF);
+                    turn.out.note(Fact::SlotAdopted { slot });
+                    self.slots.bind(&mut self.roster, slot, PeerIx::MYSELF);
                 }
                 Some(owner) => {
-                    out.note(Fact::SlotHeldForOther { slot, owner: self.cluster.peer(owner).id() });
-                    self.cluster.slots.importing.insert(slot, owner);
+                    turn.out.note(Fact::SlotHeldForOther { slot, owner: self.peer(owner).id() });
+                    self.slots.importing.insert(slot, owner);
                 }
             }
-            self.cluster.save_and_update_state();
+            self.save_and_update_state();
         }
     }
 }

@@ -6,12 +6,11 @@
 use super::peer::PeerIx;
 use super::stamp::Stamp;
 use super::standing::Link;
-use super::{Cluster, Peer};
-use crate::node::Node;
+use super::{BusTurn, Cluster, Consequence, Peer};
 use crate::node::io::Outbox;
 use crate::shapes::Fact;
 use crate::shapes::message::Flags;
-use crate::words::{Millis, Time};
+use crate::words::Millis;
 
 /// How many nodes are drawn for the random ping.
 const SAMPLE: usize = 5;
@@ -28,136 +27,132 @@ enum Need {
     Suspect,
 }
 
-impl Node {
-    pub(in crate::node) fn cluster_cron(&mut self, now: Time, out: &mut Outbox) {
-        self.cluster.ticks += 1;
-        self.cluster.tend_buffers(Stamp::from(now), self.config.link_sendbuf_limit, out);
-        self.reconnect(now, out);
-        if self.cluster.ticks.is_multiple_of(RANDOM_PING_TICKS) {
-            self.ping_at_random(now, out);
+impl Cluster {
+    pub(in crate::node) fn cron(&mut self, turn: &mut BusTurn<'_>) {
+        self.ticks += 1;
+        self.tend_buffers(Stamp::from(turn.now), turn.config.link_sendbuf_limit, turn.out);
+        self.reconnect(turn);
+        if self.ticks.is_multiple_of(RANDOM_PING_TICKS) {
+            self.ping_at_random(turn);
         }
-        let suspected = self.look_at_peers(now, out);
-        self.ensure_replication(now, out);
-        self.manual_failover_timeout(now, out);
-        if self.cluster.me().is_replica() {
-            let counted = match self.cluster.orphans {
+        let suspected = self.look_at_peers(turn);
+        self.ensure_replication(turn);
+        self.manual_failover_timeout(turn);
+        if self.me().is_replica() {
+            let counted = match self.orphans {
                 Some(counted) => counted,
-                None => self.cluster.count_orphans(),
+                None => self.count_orphans(),
             };
-            self.cluster.orphans = Some(counted);
-            self.manual_failover_step(now, out);
-            self.failover_step(now, out);
-            if self.cluster.me().is_replica() {
-                self.migration_step(now, counted, out);
+            self.orphans = Some(counted);
+            self.manual_failover_step(turn);
+            self.failover_step(turn);
+            if self.me().is_replica() {
+                self.migration_step(counted, turn);
             }
         }
-        if suspected || !self.cluster.state.ok {
-            self.update_cluster_state(now, out);
+        if suspected || !self.state.ok {
+            self.update_state(turn);
         }
     }
 
     /// 2: counts the suspects, ends handshakes that took too long, opens links that are missing.
-    fn reconnect(&mut self, now: Time, out: &mut Outbox) {
-        self.cluster.pfail_count = 0;
-        if self.cluster.rounds.settled {
+    fn reconnect(&mut self, turn: &mut BusTurn<'_>) {
+        self.pfail_count = 0;
+        if self.rounds.settled {
             return;
         }
-        let now = Stamp::from(now);
-        let patience = self.config.cluster_node_timeout.max(MIN_HANDSHAKE_TIME);
+        let now = Stamp::from(turn.now);
+        let patience = turn.config.cluster_node_timeout.max(MIN_HANDSHAKE_TIME);
         let mut missing = Vec::new();
-        for (ix, peer) in self.cluster.roster.iter() {
+        for (ix, peer) in self.roster.iter() {
             if peer.flags().has(Flags::MYSELF.with(Flags::NOADDR)) {
                 continue;
             }
-            self.cluster.pfail_count += usize::from(peer.flags().has(Flags::PFAIL));
+            self.pfail_count += usize::from(peer.flags().has(Flags::PFAIL));
             if !peer.is_linked() || peer.in_handshake() {
                 missing.push(ix);
             }
         }
-        self.cluster.rounds.settled = missing.is_empty() && self.cluster.pfail_count == 0;
+        self.rounds.settled = missing.is_empty() && self.pfail_count == 0;
         for ix in missing {
-            let peer = self.cluster.peer(ix);
+            let peer = self.peer(ix);
             if peer.in_handshake() && now.since(peer.created()) > patience.0 {
                 if let Some(ip) = peer.ip() {
-                    out.note(Fact::HandshakeExpired { ip, port: peer.port() });
+                    turn.out.note(Fact::HandshakeExpired { ip, port: peer.port() });
                 }
-                self.cluster.remove_peer(ix, out);
+                self.remove_peer(ix, turn.out);
             } else if !peer.is_linked() {
-                self.cluster.connect(now, ix, out);
+                self.connect(now, ix, turn.out);
             }
         }
     }
 
     /// 3: of five nodes drawn, the one that has been silent longest is pinged.
-    fn ping_at_random(&mut self, now: Time, out: &mut Outbox) {
+    fn ping_at_random(&mut self, turn: &mut BusTurn<'_>) {
         let mut chosen: Option<PeerIx> = None;
         for _ in 0..SAMPLE {
-            let ix = self.cluster.roster.draw(&mut self.rng);
-            let peer = self.cluster.peer(ix);
+            let ix = self.roster.draw(turn.rng);
+            let peer = self.peer(ix);
             if !peer.is_linked()
                 || peer.is_awaited()
                 || peer.flags().has(Flags::MYSELF.with(Flags::HANDSHAKE))
             {
                 continue;
             }
-            let silent =
-                |other: PeerIx| self.cluster.peer(other).pong_received() > peer.pong_received();
+            let silent = |other: PeerIx| self.peer(other).pong_received() > peer.pong_received();
             if chosen.is_none_or(silent) {
                 chosen = Some(ix);
             }
         }
         if let Some(chosen) = chosen {
-            self.send_ping(now, chosen, out);
+            self.send_ping(chosen, turn);
         }
     }
 
     /// 4: pings who was silent for half the timeout, gives up links that stall, suspects who did not
     /// answer for the whole timeout. True if somebody is newly suspected.
-    fn look_at_peers(&mut self, now: Time, out: &mut Outbox) -> bool {
-        let stamp = Stamp::from(now);
-        let timeout = self.config.cluster_node_timeout.0;
-        let waiting =
-            self.cluster.manual.waiting_replica().filter(|_| self.cluster.me().is_master());
+    fn look_at_peers(&mut self, turn: &mut BusTurn<'_>) -> bool {
+        let stamp = Stamp::from(turn.now);
+        let timeout = turn.config.cluster_node_timeout.0;
+        let waiting = self.manual.waiting_replica().filter(|_| self.me().is_master());
         let mut suspected = false;
-        let known = self.cluster.roster.len();
-        self.cluster.rounds.begin(stamp, self.config.cluster_node_timeout, known);
+        let known = self.roster.len();
+        self.rounds.begin(stamp, turn.config.cluster_node_timeout, known);
         if let Some(waiting) = waiting {
-            self.cluster.wake(waiting);
+            self.wake(waiting);
         }
         let mut next = 0;
-        while let Some(at) = self.cluster.rounds.next_due(next, stamp) {
+        while let Some(at) = self.rounds.next_due(next, stamp) {
             next = at + 1;
-            let ix = self.cluster.roster.order()[at];
-            if self.cluster.peer(ix).link_stalls(stamp, timeout) {
-                self.cluster.free_link(ix, out);
+            let ix = self.roster.order()[at];
+            if self.peer(ix).link_stalls(stamp, timeout) {
+                self.free_link(ix, turn.out);
             }
-            match self.cluster.peer(ix).need(stamp, timeout, waiting == Some(ix)) {
+            match self.peer(ix).need(stamp, timeout, waiting == Some(ix)) {
                 Need::Nothing => {}
-                Need::Ping => self.send_ping(now, ix, out),
+                Need::Ping => self.send_ping(ix, turn),
                 Need::Suspect => {
                     suspected = true;
-                    self.cluster.suspect(ix, out);
+                    self.suspect(ix, turn.out);
                 }
             }
-            self.cluster.rounds.put_off(at, self.cluster.roster.get(ix));
+            self.rounds.put_off(at, self.roster.get(ix));
         }
         suspected
     }
 
     /// 5: a replica whose replication is off turns it on as soon as its master's address is known.
-    fn ensure_replication(&mut self, now: Time, out: &mut Outbox) {
-        let me = self.cluster.me();
-        if !me.is_replica() || self.replication.master().is_some() {
+    fn ensure_replication(&mut self, turn: &mut BusTurn<'_>) {
+        let me = self.me();
+        if !me.is_replica() || turn.beside.is_replicating() {
             return;
         }
-        let Some(master) = me.master().map(|ix| self.cluster.peer(ix)) else { return };
+        let Some(master) = me.master().map(|ix| self.peer(ix)) else { return };
         if let Some(addr) = master.client_addr().filter(|_| !master.flags().has(Flags::NOADDR)) {
-            self.replicate(now, addr, out);
+            turn.hand_over(Consequence::Follow { master: master.id(), at: addr });
         }
     }
-}
 
-impl Cluster {
     /// The next tick looks at this peer.
     pub(super) fn wake(&mut self, ix: PeerIx) {
         self.rounds.wake(self.roster.position(ix));

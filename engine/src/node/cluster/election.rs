@@ -5,16 +5,15 @@
 //!
 //! In Redis: `clusterHandleSlaveFailover`, `clusterGetSlaveRank`. Spec: failover 1, 2.
 
-use super::Cluster;
 use super::peer::PeerIx;
 use super::stamp::Stamp;
-use crate::node::Node;
+use super::{BusTurn, Cluster};
 use crate::node::io::Outbox;
 use crate::node::log::Level;
 use crate::shapes::fact::CannotWhy;
 use crate::shapes::message::{Flags, Header};
 use crate::shapes::{Epoch, Fact};
-use crate::words::{Millis, Time};
+use crate::words::Millis;
 
 /// Lets FAIL arrive everywhere first: a master that still believes in the old master refuses.
 const FIXED_DELAY: u64 = 500;
@@ -71,31 +70,29 @@ impl Cluster {
         });
         ahead.count() as u32
     }
-}
 
-impl Node {
     /// One look at the election: at every tick of a replica, and when a vote came.
-    pub(super) fn failover_step(&mut self, now: Time, out: &mut Outbox) {
-        let Some(master) = self.cluster.place_to_take(self.config.replica_no_failover) else {
-            self.cluster.election.obstacle = None;
+    pub(super) fn failover_step(&mut self, turn: &mut BusTurn<'_>) {
+        let Some(master) = self.place_to_take(turn.config.replica_no_failover) else {
+            self.election.obstacle = None;
             return;
         };
-        self.raise_rank(now, out);
-        match self.next_step(now) {
-            Step::Blocked(why) => self.note_obstacle(now, master, why, out),
-            Step::Schedule => self.schedule_election(now, out),
-            Step::AskForVotes => self.ask_for_votes(out),
-            Step::Promote => self.win(now, out),
+        self.raise_rank(turn);
+        match self.next_step(turn) {
+            Step::Blocked(why) => self.note_obstacle(master, why, turn),
+            Step::Schedule => self.schedule_election(turn),
+            Step::AskForVotes => self.ask_for_votes(turn),
+            Step::Promote => self.win(turn),
         }
     }
 
     /// In the order of Redis's checks.
-    fn next_step(&self, now: Time) -> Step {
-        let election = &self.cluster.election;
-        let voting_time = (2 * self.config.cluster_node_timeout.0).max(MIN_VOTING_TIME);
-        let now_ms = Stamp::from(now);
+    fn next_step(&self, turn: &BusTurn<'_>) -> Step {
+        let election = &self.election;
+        let voting_time = (2 * turn.config.cluster_node_timeout.0).max(MIN_VOTING_TIME);
+        let now_ms = Stamp::from(turn.now);
         let age = now_ms.since(election.start);
-        if self.data_is_too_old(now) {
+        if self.data_is_too_old(turn) {
             Step::Blocked(CannotWhy::DataTooOld)
         } else if age > 2 * voting_time {
             Step::Schedule
@@ -105,7 +102,7 @@ impl Node {
             Step::Blocked(CannotWhy::Expired)
         } else if !election.sent {
             Step::AskForVotes
-        } else if election.votes >= self.cluster.quorum() {
+        } else if election.votes >= self.quorum() {
             Step::Promote
         } else {
             Step::Blocked(CannotWhy::WaitingVotes)
@@ -113,100 +110,101 @@ impl Node {
     }
 
     /// A replica whose data are much older than the failure had better not be master.
-    fn data_is_too_old(&self, now: Time) -> bool {
+    fn data_is_too_old(&self, turn: &BusTurn<'_>) -> bool {
         let (timeout, factor) =
-            (self.config.cluster_node_timeout.0, u64::from(self.config.replica_validity_factor));
-        let age = self.replication.data_age_ms(now);
+            (turn.config.cluster_node_timeout.0, u64::from(turn.config.replica_validity_factor));
+        let age = turn.beside.data_age_ms(turn.now);
         let age = if age > timeout { age - timeout } else { age };
-        let limit = self.config.repl_ping_replica_period * 1000 + timeout * factor;
-        factor != 0 && age > limit && !self.cluster.manual.can_start()
+        let limit = turn.config.repl_ping_replica_period * 1000 + timeout * factor;
+        factor != 0 && age > limit && !self.manual.can_start()
     }
 
-    fn schedule_election(&mut self, now: Time, out: &mut Outbox) {
-        let offset = self.replication.bus_offset();
-        let manual = self.cluster.manual.is_pending();
-        let luck = self.rng.below(RANDOM_DELAY);
-        let rank = if manual { 0 } else { self.cluster.rank(offset) };
+    fn schedule_election(&mut self, turn: &mut BusTurn<'_>) {
+        let offset = turn.beside.offset();
+        let manual = self.manual.is_pending();
+        let luck = turn.rng.below(RANDOM_DELAY);
+        let rank = if manual { 0 } else { self.rank(offset) };
         let delay = match manual {
             true => 0,
             false => FIXED_DELAY + luck + DELAY_PER_RANK * u64::from(rank),
         };
-        let election = &mut self.cluster.election;
-        election.start = Stamp::from(now + Millis(delay));
+        let election = &mut self.election;
+        election.start = Stamp::from(turn.now + Millis(delay));
         (election.votes, election.sent, election.rank) = (0, false, rank);
-        self.cluster.todo.failover |= manual;
-        out.note(Fact::ElectionScheduled { delay, rank, offset });
-        self.broadcast_pong_to_ring(out);
+        self.todo.failover |= manual;
+        turn.out.note(Fact::ElectionScheduled { delay, rank, offset });
+        self.broadcast_pong_to_ring(turn);
     }
 
     /// Another replica turned out to have more data: this one waits longer. Never shorter.
-    fn raise_rank(&mut self, now: Time, out: &mut Outbox) {
-        let waiting = !self.cluster.election.sent && !self.cluster.manual.is_pending();
-        if !waiting || matches!(self.next_step(now), Step::Schedule) || self.data_is_too_old(now) {
+    fn raise_rank(&mut self, turn: &mut BusTurn<'_>) {
+        let waiting = !self.election.sent && !self.manual.is_pending();
+        if !waiting || matches!(self.next_step(turn), Step::Schedule) || self.data_is_too_old(turn)
+        {
             return;
         }
-        let rank = self.cluster.rank(self.replication.bus_offset());
-        let election = &mut self.cluster.election;
+        let rank = self.rank(turn.beside.offset());
+        let election = &mut self.election;
         if rank > election.rank {
             let added = u64::from(rank - election.rank) * DELAY_PER_RANK;
             election.start = Stamp::new(election.start.ms() + added);
             election.rank = rank;
-            out.note(Fact::RankUpdated { rank, added });
+            turn.out.note(Fact::RankUpdated { rank, added });
         }
     }
 
-    fn ask_for_votes(&mut self, out: &mut Outbox) {
-        self.cluster.current_epoch = self.cluster.current_epoch.next();
-        let epoch = self.cluster.current_epoch;
-        self.cluster.election.epoch = epoch;
-        self.cluster.election.sent = true;
-        out.note(Fact::ElectionStarted { epoch, needed: self.cluster.quorum() });
-        self.broadcast_auth_request(self.cluster.manual.is_pending(), out);
-        self.cluster.save_for_sure();
-        self.cluster.save_and_update_state();
+    fn ask_for_votes(&mut self, turn: &mut BusTurn<'_>) {
+        self.current_epoch = self.current_epoch.next();
+        let epoch = self.current_epoch;
+        self.election.epoch = epoch;
+        self.election.sent = true;
+        turn.out.note(Fact::ElectionStarted { epoch, needed: self.quorum() });
+        self.broadcast_auth_request(self.manual.is_pending(), turn);
+        self.save_for_sure();
+        self.save_and_update_state();
     }
 
     /// A vote, if it is a master's with slots and for this election.
     pub(super) fn on_auth_ack(&mut self, from: PeerIx, header: &Header, out: &mut Outbox) {
-        let needed = self.cluster.quorum();
-        let peer = self.cluster.peer(from);
+        let needed = self.quorum();
+        let peer = self.peer(from);
         let counts = peer.is_master() && !peer.slots().is_empty();
         let id = peer.id();
-        if counts && header.current_epoch >= self.cluster.election.epoch {
-            self.cluster.election.votes += 1;
-            self.cluster.todo.failover = true;
-            out.note(Fact::VoteReceived { from: id, votes: self.cluster.election.votes, needed });
+        if counts && header.current_epoch >= self.election.epoch {
+            self.election.votes += 1;
+            self.todo.failover = true;
+            out.note(Fact::VoteReceived { from: id, votes: self.election.votes, needed });
         }
     }
 
-    fn win(&mut self, now: Time, out: &mut Outbox) {
-        let epoch = self.cluster.election.epoch;
-        out.note(Fact::ElectionWon { epoch });
-        let standing = self.cluster.roster.standing_mut(PeerIx::MYSELF);
+    fn win(&mut self, turn: &mut BusTurn<'_>) {
+        let epoch = self.election.epoch;
+        turn.out.note(Fact::ElectionWon { epoch });
+        let standing = self.roster.standing_mut(PeerIx::MYSELF);
         if standing.config_epoch < epoch {
             standing.config_epoch = epoch;
             let text = format_args!("configEpoch set to {epoch} after successful failover");
-            out.log.write(Level::Warning, text);
+            turn.out.log.write(Level::Warning, text);
         }
-        self.take_masters_place(now, out);
+        self.take_masters_place(turn);
     }
 
     /// Says what is in the way, but not at every tick.
-    fn note_obstacle(&mut self, now: Time, master: PeerIx, why: CannotWhy, out: &mut Outbox) {
-        let now = Stamp::from(now);
-        let failed_for = now.since(self.cluster.peer(master).fail_time());
-        let quiet = self.config.cluster_node_timeout.0 + NO_LOG_BEFORE;
-        let election = &mut self.cluster.election;
+    fn note_obstacle(&mut self, master: PeerIx, why: CannotWhy, turn: &mut BusTurn<'_>) {
+        let now = Stamp::from(turn.now);
+        let failed_for = now.since(self.peer(master).fail_time());
+        let quiet = turn.config.cluster_node_timeout.0 + NO_LOG_BEFORE;
+        let election = &mut self.election;
         let again =
             election.obstacle == Some(why) && now.since(election.obstacle_reported) < RELOG_PERIOD;
         if again {
             return;
         }
         election.obstacle = Some(why);
-        if self.cluster.peer(master).has_failed() && failed_for < quiet {
+        if self.peer(master).has_failed() && failed_for < quiet {
             return;
         }
-        self.cluster.election.obstacle_reported = now;
-        out.note(Fact::CannotFailOver { why });
+        self.election.obstacle_reported = now;
+        turn.out.note(Fact::CannotFailOver { why });
     }
 }

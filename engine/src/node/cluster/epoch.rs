@@ -5,7 +5,6 @@
 
 use super::Cluster;
 use super::peer::PeerIx;
-use crate::node::Node;
 use crate::node::io::Outbox;
 use crate::shapes::message::Header;
 use crate::shapes::{Epoch, Fact};
@@ -23,29 +22,27 @@ impl Cluster {
         self.save_for_sure();
         self.current_epoch
     }
-}
 
-impl Node {
     /// Takes a new config epoch, unless this node's is the greatest already.
     pub(super) fn bump_epoch(&mut self, out: &mut Outbox) -> Option<Epoch> {
-        let mine = self.cluster.me().config_epoch();
-        if mine != Epoch(0) && mine == self.cluster.greatest_epoch() {
+        let mine = self.me().config_epoch();
+        if mine != Epoch(0) && mine == self.greatest_epoch() {
             return None;
         }
-        let epoch = self.cluster.take_next_epoch();
+        let epoch = self.take_next_epoch();
         out.note(Fact::EpochBumped { epoch });
         Some(epoch)
     }
 
     /// Two masters with one config epoch: the one with the smaller id moves on.
     pub(super) fn resolve_collision(&mut self, sender: PeerIx, header: &Header, out: &mut Outbox) {
-        let (me, peer) = (self.cluster.me(), self.cluster.peer(sender));
+        let (me, peer) = (self.me(), self.peer(sender));
         let collide = me.is_master()
             && peer.is_master()
             && header.config_epoch == me.config_epoch()
             && peer.id() > me.id();
         if collide {
-            let epoch = self.cluster.take_next_epoch();
+            let epoch = self.take_next_epoch();
             out.note(Fact::EpochCollision { peer: header.sender, epoch });
         }
     }

@@ -7,11 +7,9 @@
 //! In Redis: `markNodeAsFailingIfNeeded`, `clearNodeFailureIfNeeded`. Spec: failure 1 to 3.
 //! Absent: links. Whether a packet arrives is the world's business; here there is only silence.
 
-use super::Cluster;
 use super::peer::{Peer, PeerIx, Report};
 use super::stamp::Stamp;
-use crate::node::Node;
-use crate::node::io::Outbox;
+use super::{BusTurn, Cluster};
 use crate::shapes::Fact;
 use crate::shapes::fact::ClearedWhy;
 use crate::shapes::message::{Body, Flags};
@@ -62,75 +60,73 @@ impl Cluster {
         self.roster.set_fail_time(node, Stamp::from(now));
         self.save_and_update_state();
     }
-}
 
-impl Node {
     /// A master says that a node does not answer it.
-    pub(super) fn hear_report(&mut self, now: Time, node: PeerIx, by: PeerIx, out: &mut Outbox) {
-        let at = Stamp::from(now);
-        let (peer_id, by_id) = (self.cluster.peer(node).id(), self.cluster.peer(by).id());
-        let reports = self.cluster.reports.entry(node).or_default();
+    pub(super) fn hear_report(&mut self, node: PeerIx, by: PeerIx, turn: &mut BusTurn<'_>) {
+        let at = Stamp::from(turn.now);
+        let (peer_id, by_id) = (self.peer(node).id(), self.peer(by).id());
+        let reports = self.reports.entry(node).or_default();
         match reports.iter_mut().find(|report| report.by == by) {
             Some(report) => report.at = at,
             None => {
                 reports.push(Report { by, at });
-                out.note(Fact::FailureReported { peer: peer_id, by: by_id });
+                turn.out.note(Fact::FailureReported { peer: peer_id, by: by_id });
             }
         }
-        self.mark_failed_if_agreed(now, node, out);
+        self.mark_failed_if_agreed(node, turn);
     }
 
     /// A master says that a node answers.
-    pub(super) fn drop_report(&mut self, now: Time, node: PeerIx, by: PeerIx) {
-        if self.cluster.reports_about(node).iter().any(|report| report.by == by) {
-            self.cluster.keep_reports(node, |report| report.by != by);
-            self.cluster.valid_reports(now, node, self.config.cluster_node_timeout);
+    pub(super) fn drop_report(&mut self, node: PeerIx, by: PeerIx, turn: &BusTurn<'_>) {
+        if self.reports_about(node).iter().any(|report| report.by == by) {
+            self.keep_reports(node, |report| report.by != by);
+            self.valid_reports(turn.now, node, turn.config.cluster_node_timeout);
         }
     }
 
     /// The step from opinion to fact. A replica takes it too: it only counts the masters' reports.
-    fn mark_failed_if_agreed(&mut self, now: Time, node: PeerIx, out: &mut Outbox) {
-        if !self.cluster.peer(node).flags().has(Flags::PFAIL) {
+    fn mark_failed_if_agreed(&mut self, node: PeerIx, turn: &mut BusTurn<'_>) {
+        if !self.peer(node).flags().has(Flags::PFAIL) {
             return;
         }
-        let heard = self.cluster.valid_reports(now, node, self.config.cluster_node_timeout) as u32;
-        let reports = heard + u32::from(self.cluster.me().is_master());
-        let needed = self.cluster.quorum();
+        let heard = self.valid_reports(turn.now, node, turn.config.cluster_node_timeout) as u32;
+        let reports = heard + u32::from(self.me().is_master());
+        let needed = self.quorum();
         if reports < needed {
             return;
         }
-        self.cluster.set_failed(now, node);
-        let peer = self.cluster.peer(node).id();
-        out.note(Fact::Fail { peer, reports, needed });
-        self.broadcast(Body::Fail(peer), out);
+        self.set_failed(turn.now, node);
+        let peer = self.peer(node).id();
+        turn.out.note(Fact::Fail { peer, reports, needed });
+        self.broadcast(Body::Fail(peer), turn);
     }
 
     /// Somebody says that a majority agreed.
-    pub(super) fn hear_fail(&mut self, now: Time, from: PeerIx, id: NodeId, out: &mut Outbox) {
-        let Some(node) = self.cluster.find(&id) else { return };
-        if self.cluster.peer(node).flags().has(Flags::FAIL.with(Flags::MYSELF)) {
+    pub(super) fn hear_fail(&mut self, from: PeerIx, id: NodeId, turn: &mut BusTurn<'_>) {
+        let Some(node) = self.find(&id) else { return };
+        if self.peer(node).flags().has(Flags::FAIL.with(Flags::MYSELF)) {
             return;
         }
-        self.cluster.set_failed(now, node);
-        out.note(Fact::FailHeard { peer: id, from: self.cluster.peer(from).id() });
+        self.set_failed(turn.now, node);
+        turn.out.note(Fact::FailHeard { peer: id, from: self.peer(from).id() });
     }
 
     /// A node flagged as failing answered on this node's own link.
-    pub(super) fn heard_alive(&mut self, now: Time, node: PeerIx, out: &mut Outbox) {
-        let peer = self.cluster.peer(node);
+    pub(super) fn heard_alive(&mut self, node: PeerIx, turn: &mut BusTurn<'_>) {
+        let peer = self.peer(node);
         let id = peer.id();
         if peer.flags().has(Flags::PFAIL) {
-            self.cluster.roster.pulse_mut(node).remove(Flags::PFAIL);
-            out.note(Fact::PfailCleared { peer: id });
+            self.roster.pulse_mut(node).remove(Flags::PFAIL);
+            turn.out.note(Fact::PfailCleared { peer: id });
         } else if let Some(why) =
-            may_be_cleared(peer, Stamp::from(now), self.config.cluster_node_timeout)
+            may_be_cleared(peer, Stamp::from(turn.now), turn.config.cluster_node_timeout)
         {
-            self.cluster.roster.pulse_mut(node).remove(Flags::FAIL);
-            out.note(Fact::FailCleared { peer: id, why });
+            self.roster.pulse_mut(node).remove(Flags::FAIL);
+            turn.out.note(Fact::FailCleared { peer: id, why });
         } else {
             return;
         }
-        self.cluster.save_and_update_state();
+        self.save_and_update_state();
     }
 }
 

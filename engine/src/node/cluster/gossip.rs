@@ -6,12 +6,11 @@
 //! Invariants: no packet names its sender, nor a node in handshake; times travel in whole seconds.
 //! In Redis: `clusterSendPing`, `clusterProcessGossipSection`. Spec: bus 7.
 
-use super::Cluster;
 use super::peer::PeerIx;
 use super::pulse::Pulse;
 use super::stamp::Stamp;
 use super::standing::Standing;
-use crate::node::Node;
+use super::{BusTurn, Cluster};
 use crate::node::io::Outbox;
 use crate::shapes::message::{Flags, Gossip};
 use crate::shapes::{Card, CardNo, Cards, Fact};
@@ -29,33 +28,32 @@ const NEVER_DRAWN: Flags = Flags::MYSELF.with(Flags::PFAIL);
 /// Either kind of failure.
 const FAILING: Flags = Flags::PFAIL.with(Flags::FAIL);
 
-impl Node {
+impl Cluster {
     /// The gossip section of the next packet.
-    pub(super) fn build_gossip(&mut self, out: &mut Outbox) -> Vec<Gossip> {
-        self.cluster.sample_gossip(&mut self.rng, &mut out.cards)
+    pub(super) fn build_gossip(&mut self, turn: &mut BusTurn<'_>) -> Vec<Gossip> {
+        self.sample_gossip(turn.rng, &mut turn.out.cards)
     }
 
     /// Takes in what a packet says of others. A MEET from a stranger has no `sender`: nothing in it
     /// is trusted, but news of life are taken.
     pub(super) fn process_gossip(
         &mut self,
-        now: Time,
         sender: Option<PeerIx>,
         section: &[Gossip],
-        out: &mut Outbox,
+        turn: &mut BusTurn<'_>,
     ) {
-        let judge = sender.filter(|&ix| self.cluster.peer(ix).is_master());
-        let latest = Stamp::new(now.unix_ms() + FUTURE_TOLERANCE.0);
+        let judge = sender.filter(|&ix| self.peer(ix).is_master());
+        let latest = Stamp::new(turn.now.unix_ms() + FUTURE_TOLERANCE.0);
         for said in section {
-            let roster = &mut self.cluster.roster;
+            let roster = &mut self.roster;
             let known = roster.named(said.card);
-            let known = known.or_else(|| roster.look_up(said.card, out.cards.get(said.card)));
+            let known = known.or_else(|| roster.look_up(said.card, turn.out.cards.get(said.card)));
             match (known, sender) {
-                (Some(node), _) if self.cluster.nobody_doubts(node, said) => {
-                    self.cluster.roster.pulse_mut(node).hear_pong(said.pong_received_s, latest);
+                (Some(node), _) if self.nobody_doubts(node, said) => {
+                    self.roster.pulse_mut(node).hear_pong(said.pong_received_s, latest);
                 }
-                (Some(node), _) => self.hear_of(now, judge, node, said, out),
-                (None, Some(_)) => self.cluster.learn_of(now, said, out),
+                (Some(node), _) => self.hear_of(judge, node, said, turn),
+                (None, Some(_)) => self.learn_of(turn.now, said, turn.out),
                 (None, None) => {}
             }
         }
@@ -63,34 +61,29 @@ impl Node {
 
     fn hear_of(
         &mut self,
-        now: Time,
         judge: Option<PeerIx>,
         node: PeerIx,
         said: &Gossip,
-        out: &mut Outbox,
+        turn: &mut BusTurn<'_>,
     ) {
         let failing = said.flags.has(FAILING);
         if let Some(judge) = judge.filter(|_| node != PeerIx::MYSELF) {
             if failing {
-                self.hear_report(now, node, judge, out);
-            } else if self.cluster.is_reported(node) {
-                self.drop_report(now, node, judge);
+                self.hear_report(node, judge, turn);
+            } else if self.is_reported(node) {
+                self.drop_report(node, judge, turn);
             }
         }
         if !failing {
-            let timeout = self.config.cluster_node_timeout;
-            if !self.cluster.is_reported(node)
-                || self.cluster.valid_reports(now, node, timeout) == 0
-            {
-                let latest = Stamp::new(now.unix_ms() + FUTURE_TOLERANCE.0);
-                self.cluster.roster.pulse_mut(node).hear_pong(said.pong_received_s, latest);
+            let timeout = turn.config.cluster_node_timeout;
+            if !self.is_reported(node) || self.valid_reports(turn.now, node, timeout) == 0 {
+                let latest = Stamp::new(turn.now.unix_ms() + FUTURE_TOLERANCE.0);
+                self.roster.pulse_mut(node).hear_pong(said.pong_received_s, latest);
             }
-            self.cluster.hear_address(node, said, out);
+            self.hear_address(node, said, turn.out);
         }
     }
-}
 
-impl Cluster {
     fn sample_gossip(&mut self, rng: &mut Rng, cards: &mut Cards) -> Vec<Gossip> {
         let known = self.roster.len();
         self.told.forget_all(self.roster.places());

@@ -10,73 +10,70 @@ use super::peer::{Peer, PeerIx};
 use super::stamp::Stamp;
 use super::standing::Standing;
 use super::wires::Wire;
-use crate::node::Node;
+use super::{BusTurn, Cluster, Consequence};
 use crate::node::io::{ConnId, Outbox};
 use crate::shapes::message::{Flags, Header, Kind};
 use crate::shapes::{Card, Fact};
-use crate::words::{Host, HostPort, NodeId, Time};
+use crate::words::{Host, HostPort, NodeId};
 use std::sync::Arc;
 
-impl Node {
+impl Cluster {
     /// CLUSTER MEET: introduces the node at an address, unless that is under way already.
-    pub(in crate::node) fn cluster_meet(
+    pub(in crate::node) fn meet(
         &mut self,
-        now: Time,
         ip: Host,
         port: u16,
         bus_port: u16,
-        out: &mut Outbox,
+        turn: &mut BusTurn<'_>,
     ) {
         let same = |peer: Peer<'_>| {
             peer.in_handshake() && peer.ip() == Some(ip) && peer.bus_port() == bus_port
         };
-        if !self.cluster.peers().any(|(_, peer)| same(peer)) {
+        if !self.peers().any(|(_, peer)| same(peer)) {
             let flags = Flags::HANDSHAKE.with(Flags::MEET);
-            self.start_handshake(now, flags, ip, port, bus_port, out);
+            self.start_handshake(flags, ip, port, bus_port, turn);
         }
     }
 
     fn start_handshake(
         &mut self,
-        now: Time,
         flags: Flags,
         ip: Host,
         port: u16,
         bus_port: u16,
-        out: &mut Outbox,
+        turn: &mut BusTurn<'_>,
     ) {
-        let id = NodeId::random(&mut self.rng);
-        let nothing = self.cluster.slots.nothing.clone();
+        let id = NodeId::random(turn.rng);
+        let nothing = self.slots.nothing.clone();
         let card = Card { node: id, ip: Some(ip), port, bus_port };
-        let standing = Standing::new(Arc::new(card), Stamp::from(now), nothing);
-        self.cluster.add_peer(flags, standing);
-        out.note(Fact::HandshakeStarted { ip, port });
+        let standing = Standing::new(Arc::new(card), Stamp::from(turn.now), nothing);
+        self.add_peer(flags, standing);
+        turn.out.note(Fact::HandshakeStarted { ip, port });
     }
 
     /// What PING and MEET teach about addresses: who is connected to learns its own address, and a
     /// stranger's MEET makes it known.
     pub(super) fn learn_addresses(
         &mut self,
-        now: Time,
         conn: ConnId,
         sender: Option<PeerIx>,
         kind: Kind,
         header: &Header,
-        out: &mut Outbox,
+        turn: &mut BusTurn<'_>,
     ) {
-        let me = self.cluster.me();
+        let me = self.me();
         let may_learn =
-            (kind == Kind::Meet || me.ip().is_none()) && self.config.announce_ip.is_none();
-        let local = if may_learn { self.cluster.wires.local(conn) } else { None };
+            (kind == Kind::Meet || me.ip().is_none()) && turn.config.announce_ip.is_none();
+        let local = if may_learn { self.wires.local(conn) } else { None };
         if let Some(ip) = local.filter(|&ip| me.ip() != Some(ip)) {
-            self.cluster.roster.card_mut(PeerIx::MYSELF).ip = Some(ip);
-            out.note(Fact::OwnAddress { ip });
-            self.cluster.save();
+            self.roster.card_mut(PeerIx::MYSELF).ip = Some(ip);
+            turn.out.note(Fact::OwnAddress { ip });
+            self.save();
         }
         if sender.is_none() && kind == Kind::Meet {
-            let Some(ip) = header.announced_ip.or(self.cluster.wires.remote(conn)) else { return };
-            self.start_handshake(now, Flags::HANDSHAKE, ip, header.port, header.bus_port, out);
-            self.cluster.save();
+            let Some(ip) = header.announced_ip.or(self.wires.remote(conn)) else { return };
+            self.start_handshake(Flags::HANDSHAKE, ip, header.port, header.bus_port, turn);
+            self.save();
         }
     }
 
@@ -84,81 +81,80 @@ impl Node {
     /// known already and the temporary one is gone, link and all.
     pub(super) fn complete_handshake(
         &mut self,
-        now: Time,
         node: PeerIx,
         sender: Option<PeerIx>,
         header: &Header,
-        out: &mut Outbox,
+        turn: &mut BusTurn<'_>,
     ) -> bool {
         if let Some(known) = sender {
             // Somebody was introduced who is known, perhaps because he lives elsewhere now.
-            let reached = header.announced_ip.or(self.cluster.peer(node).ip());
+            let reached = header.announced_ip.or(self.peer(node).ip());
             let moved = reached.filter(|_| known != PeerIx::MYSELF);
             if let Some(ip) = moved.filter(|ip| !self.is_at(known, *ip, header)) {
-                self.move_to(now, known, ip, header, out);
+                self.move_to(known, ip, header, turn);
             }
-            self.cluster.remove_peer(node, out);
+            self.remove_peer(node, turn.out);
             return false;
         }
-        self.cluster.roster.rename(node, header.sender);
+        self.roster.rename(node, header.sender);
         let role = header.flags.only(Flags::MASTER.with(Flags::REPLICA));
-        let pulse = self.cluster.roster.pulse_mut(node);
+        let pulse = self.roster.pulse_mut(node);
         pulse.remove(Flags::HANDSHAKE);
         pulse.insert(role);
-        out.note(Fact::NodeJoined { peer: header.sender });
-        self.cluster.rounds.reorder();
-        self.cluster.save();
-        self.cluster.orphans = None;
+        turn.out.note(Fact::NodeJoined { peer: header.sender });
+        self.rounds.reorder();
+        self.save();
+        self.orphans = None;
         true
     }
 
     /// Somebody else answers at a node's address: the node's own is unknown from now on.
     pub(super) fn forget_address(&mut self, node: PeerIx, out: &mut Outbox) {
-        let id = self.cluster.peer(node).id();
-        self.cluster.roster.pulse_mut(node).insert(Flags::NOADDR);
-        *self.cluster.roster.card_mut(node) = Card::named(id);
+        let id = self.peer(node).id();
+        self.roster.pulse_mut(node).insert(Flags::NOADDR);
+        *self.roster.card_mut(node) = Card::named(id);
         out.note(Fact::AddressLost { peer: id });
-        self.cluster.address_changed(node);
-        self.cluster.free_link(node, out);
-        self.cluster.save();
+        self.address_changed(node);
+        self.free_link(node, out);
+        self.save();
     }
 
     /// A known node's PING on the connection it opened shows where it is now.
     pub(super) fn update_address(
         &mut self,
-        now: Time,
         conn: ConnId,
         wire: &Wire,
         node: PeerIx,
         header: &Header,
-        out: &mut Outbox,
+        turn: &mut BusTurn<'_>,
     ) {
-        let peer = self.cluster.peer(node);
+        let peer = self.peer(node);
         let same_ports = (peer.port(), peer.bus_port()) == (header.port, header.bus_port);
         let as_before = wire.from_known_ip && header.announced_ip.is_none();
         if wire.outbound || (same_ports && as_before) {
             return;
         }
-        let Some(ip) = header.announced_ip.or(self.cluster.wires.remote(conn)) else { return };
+        let Some(ip) = header.announced_ip.or(self.wires.remote(conn)) else { return };
         if self.is_at(node, ip, header) {
-            return self.cluster.wires.note_known_ip(conn, header.announced_ip.is_none());
+            return self.wires.note_known_ip(conn, header.announced_ip.is_none());
         }
-        self.move_to(now, node, ip, header, out);
+        self.move_to(node, ip, header, turn);
     }
 
     /// Whether a node is known to be there.
     fn is_at(&self, node: PeerIx, ip: Host, header: &Header) -> bool {
-        let peer = self.cluster.peer(node);
+        let peer = self.peer(node);
         (peer.ip(), peer.port(), peer.bus_port()) == (Some(ip), header.port, header.bus_port)
     }
 
     /// A known node is somewhere else now.
-    fn move_to(&mut self, now: Time, node: PeerIx, ip: Host, header: &Header, out: &mut Outbox) {
-        self.cluster.free_link(node, out);
-        self.cluster.set_address(node, Some(ip), header.port, header.bus_port, out);
-        if self.cluster.me().is_replica() && self.cluster.me().master() == Some(node) {
-            self.replicate(now, HostPort::new(ip, header.port), out);
+    fn move_to(&mut self, node: PeerIx, ip: Host, header: &Header, turn: &mut BusTurn<'_>) {
+        self.free_link(node, turn.out);
+        self.set_address(node, Some(ip), header.port, header.bus_port, turn.out);
+        if self.me().is_replica() && self.me().master() == Some(node) {
+            let (master, at) = (self.peer(node).id(), HostPort::new(ip, header.port));
+            turn.hand_over(Consequence::Follow { master, at });
         }
-        self.cluster.save_and_update_state();
+        self.save_and_update_state();
     }
 }

@@ -9,7 +9,7 @@
 
 use super::peer::PeerIx;
 use super::stamp::Stamp;
-use crate::node::Node;
+use super::{BusTurn, Cluster};
 use crate::node::io::{ConnId, Outbox};
 use crate::shapes::Fact;
 use crate::shapes::fact::ManualMode;
@@ -61,49 +61,42 @@ impl Manual {
     }
 }
 
-impl Node {
+impl Cluster {
     /// CLUSTER FAILOVER, after its checks.
-    pub(in crate::node) fn cluster_failover(
+    pub(in crate::node) fn begin_manual_failover(
         &mut self,
-        now: Time,
         mode: ManualMode,
-        out: &mut Outbox,
+        turn: &mut BusTurn<'_>,
     ) {
-        self.cluster.manual.reset();
-        self.cluster.manual.end = Stamp::from(now + TIMEOUT);
-        out.note(Fact::ManualRequested { mode });
+        self.manual.reset();
+        self.manual.end = Stamp::from(turn.now + TIMEOUT);
+        turn.out.note(Fact::ManualRequested { mode });
         match mode {
             ManualMode::Default => {
-                if let Some(master) = self.cluster.me().master() {
-                    self.send_plain(master, Body::MfStart, out);
+                if let Some(master) = self.me().master() {
+                    self.send_plain(master, Body::MfStart, turn);
                 }
             }
-            ManualMode::Force => self.cluster.manual.can_start = true,
+            ManualMode::Force => self.manual.can_start = true,
             ManualMode::Takeover => {
-                self.bump_epoch(out);
-                self.take_masters_place(now, out);
+                self.bump_epoch(turn.out);
+                self.take_masters_place(turn);
             }
         }
     }
 
     /// On the master: a replica wants its place.
-    pub(super) fn on_mf_start(
-        &mut self,
-        now: Time,
-        conn: ConnId,
-        replica: PeerIx,
-        out: &mut Outbox,
-    ) {
-        if self.cluster.peer(replica).master() != Some(PeerIx::MYSELF) {
+    pub(super) fn on_mf_start(&mut self, conn: ConnId, replica: PeerIx, turn: &mut BusTurn<'_>) {
+        if self.peer(replica).master() != Some(PeerIx::MYSELF) {
             return;
         }
-        self.cluster.manual.reset();
-        self.cluster.manual.end = Stamp::from(now + TIMEOUT);
-        self.cluster.manual.replica = Some(replica);
-        self.cluster.manual.paused_until = Stamp::from(now + PAUSE);
-        out.note(Fact::ManualPaused { replica: self.cluster.peer(replica).id() });
-        let section = self.build_gossip(out);
-        self.answer(conn, Body::Ping(section), out);
+        self.manual.reset();
+        self.manual.end = Stamp::from(turn.now + TIMEOUT);
+        self.manual.replica = Some(replica);
+        self.manual.paused_until = Stamp::from(turn.now + PAUSE);
+        turn.out.note(Fact::ManualPaused { replica: self.peer(replica).id() });
+        let section = self.build_gossip(turn);
+        self.answer(conn, Body::Ping(section), turn);
     }
 
     /// On the replica: the first packet of the paused master tells how far its stream goes.
@@ -113,38 +106,38 @@ impl Node {
         header: &Header,
         out: &mut Outbox,
     ) {
-        let me = self.cluster.me();
+        let me = self.me();
         let from_master = me.is_replica() && me.master() == Some(sender);
-        let manual = &mut self.cluster.manual;
+        let manual = &mut self.manual;
         if from_master && manual.is_pending() && manual.master_offset.is_none() {
             manual.master_offset = Some(header.offset);
-            self.cluster.todo.manual_failover = true;
+            self.todo.manual_failover = true;
             out.note(Fact::ManualOffset { offset: header.offset });
         }
     }
 
     /// On the replica: begins once all of the master's stream is processed.
-    pub(super) fn manual_failover_step(&mut self, _now: Time, out: &mut Outbox) {
-        let manual = &mut self.cluster.manual;
+    pub(super) fn manual_failover_step(&mut self, turn: &mut BusTurn<'_>) {
+        let manual = &mut self.manual;
         let (true, false, Some(offset)) =
             (manual.is_pending(), manual.can_start, manual.master_offset)
         else {
             return;
         };
-        if self.replication.bus_offset() == offset {
+        if turn.beside.offset() == offset {
             manual.can_start = true;
-            self.cluster.todo.failover = true;
-            out.note(Fact::ManualCaughtUp);
+            self.todo.failover = true;
+            turn.out.note(Fact::ManualCaughtUp);
         } else {
-            self.cluster.todo.manual_failover = true;
+            self.todo.manual_failover = true;
         }
     }
 
-    pub(super) fn manual_failover_timeout(&mut self, now: Time, out: &mut Outbox) {
-        let manual = &mut self.cluster.manual;
-        if manual.is_pending() && manual.end < Stamp::from(now) {
+    pub(super) fn manual_failover_timeout(&mut self, turn: &mut BusTurn<'_>) {
+        let manual = &mut self.manual;
+        if manual.is_pending() && manual.end < Stamp::from(turn.now) {
             manual.reset();
-            out.note(Fact::ManualTimedOut);
+            turn.out.note(Fact::ManualTimedOut);
         }
     }
 }

@@ -4,10 +4,9 @@
 //! In Redis: `clusterDelNode`, `clusterSetNodeAsMaster`, `clusterNodeAddSlave`, `clusterSetMaster`,
 //! `clusterBlacklistAddNode`. Spec: bus 1, 6, 8; failover 5.
 
-use super::Cluster;
 use super::peer::PeerIx;
 use super::standing::Standing;
-use crate::node::Node;
+use super::{BusTurn, Cluster, Consequence};
 use crate::node::io::Outbox;
 use crate::shapes::fact::ReplicaWhy;
 use crate::shapes::message::Flags;
@@ -127,30 +126,27 @@ impl Cluster {
         self.blacklist.retain(|_, until| *until >= now.unix_s());
         self.blacklist.contains_key(id)
     }
-}
 
-impl Node {
     /// In Redis: `clusterSetMaster`. This node owns no slots and follows `master` from now on.
     pub(super) fn become_replica_of(
         &mut self,
-        now: Time,
         master: PeerIx,
         why: ReplicaWhy,
-        out: &mut Outbox,
+        turn: &mut BusTurn<'_>,
     ) {
         assert!(master != PeerIx::MYSELF, "a node cannot be its own replica");
-        assert!(self.cluster.me().slots().is_empty(), "a replica owns no slots");
-        if self.cluster.me().is_master() {
-            let pulse = self.cluster.roster.pulse_mut(PeerIx::MYSELF);
+        assert!(self.me().slots().is_empty(), "a replica owns no slots");
+        if self.me().is_master() {
+            let pulse = self.roster.pulse_mut(PeerIx::MYSELF);
             pulse.remove(Flags::MASTER.with(Flags::MIGRATE_TO));
             pulse.insert(Flags::REPLICA);
-            self.cluster.slots.close_all();
+            self.slots.close_all();
         }
-        self.cluster.follow(PeerIx::MYSELF, master);
-        out.note(Fact::BecameReplica { master: self.cluster.peer(master).id(), why });
-        if let Some(addr) = self.cluster.peer(master).client_addr() {
-            self.replicate(now, addr, out);
+        self.follow(PeerIx::MYSELF, master);
+        turn.out.note(Fact::BecameReplica { master: self.peer(master).id(), why });
+        if let Some(addr) = self.peer(master).client_addr() {
+            turn.hand_over(Consequence::Follow { master: self.peer(master).id(), at: addr });
         }
-        self.cluster.manual.reset();
+        self.manual.reset();
     }
 }

@@ -3,15 +3,12 @@
 //! In Redis: `clusterHandleSlaveMigration` and the statistics in `clusterCron`. Spec: failover 7,
 //! bus 5.
 
-use super::Cluster;
 use super::peer::{Peer, PeerIx};
 use super::stamp::Stamp;
-use crate::node::Node;
-use crate::node::io::Outbox;
+use super::{BusTurn, Cluster};
 use crate::shapes::Fact;
 use crate::shapes::fact::ReplicaWhy;
 use crate::shapes::message::Flags;
-use crate::words::Time;
 
 /// How long a master must be without replicas (`CLUSTER_SLAVE_MIGRATION_DELAY`), in ms.
 const MIGRATION_DELAY: u64 = 5000;
@@ -78,34 +75,32 @@ impl Cluster {
         }
         (target, candidate)
     }
-}
 
-impl Node {
     /// Once a tick, on a replica whose master has as many replicas as any.
-    pub(super) fn migration_step(&mut self, now: Time, counted: Orphans, out: &mut Outbox) {
+    pub(super) fn migration_step(&mut self, counted: Orphans, turn: &mut BusTurn<'_>) {
         let rich = counted.most >= 2 && counted.ours == counted.most;
-        if counted.orphaned == 0 || !rich || !self.config.allow_replica_migration {
+        if counted.orphaned == 0 || !rich || !turn.config.allow_replica_migration {
             return;
         }
-        if !self.cluster.state.ok || !self.master_can_spare_one() {
+        if !self.state.ok || !self.master_can_spare_one(turn) {
             return;
         }
-        let stamp = Stamp::from(now);
-        let (target, candidate) = self.cluster.find_target(stamp, counted.most);
+        let stamp = Stamp::from(turn.now);
+        let (target, candidate) = self.find_target(stamp, counted.most);
         let Some(target) = target.filter(|_| candidate == PeerIx::MYSELF) else { return };
-        let since = self.cluster.orphaned.get(&target).copied().unwrap_or(stamp);
+        let since = self.orphaned.get(&target).copied().unwrap_or(stamp);
         let orphaned_for = stamp.since(since);
         if orphaned_for > MIGRATION_DELAY {
-            out.note(Fact::Migrating { to: self.cluster.peer(target).id() });
-            self.become_replica_of(now, target, ReplicaWhy::Migrated, out);
+            turn.out.note(Fact::Migrating { to: self.peer(target).id() });
+            self.become_replica_of(target, ReplicaWhy::Migrated, turn);
         }
     }
 
-    fn master_can_spare_one(&self) -> bool {
-        let Some(master) = self.cluster.me().master() else { return false };
+    fn master_can_spare_one(&self, turn: &BusTurn<'_>) -> bool {
+        let Some(master) = self.me().master() else { return false };
         let failing = Flags::PFAIL.with(Flags::FAIL);
-        let replicas = self.cluster.peer(master).replicas();
-        let well = replicas.filter(|&ix| !self.cluster.peer(ix).flags().has(failing)).count();
-        well as u32 > self.config.migration_barrier
+        let replicas = self.peer(master).replicas();
+        let well = replicas.filter(|&ix| !self.peer(ix).flags().has(failing)).count();
+        well as u32 > turn.config.migration_barrier
     }
 }

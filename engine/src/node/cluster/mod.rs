@@ -3,7 +3,7 @@
 //! Nothing here is true of the cluster; it is one node's opinion, formed from the packets it got and
 //! from silence. `peer` is one row of it, `roster` the table, `slots` the map of owners. The bus comes
 //! in through `wires` (connections) and `receive` (packets); `cron` is what happens ten times a second.
-//! The other modules are one rule of the protocol each.
+//! `beside` is all that it knows of the rest of its process. The other modules are one rule of the protocol each.
 //!
 //! Invariants: `current_epoch` never goes back (but by CLUSTER RESET HARD); at most one vote an epoch;
 //! every packet sent and received is counted.
@@ -11,10 +11,9 @@
 //! Absent: what clients ask (`commands`), data (`keyspace`), the stream (`replication`).
 
 mod admin;
+mod beside;
 mod boot;
 mod buffer;
-#[cfg(test)]
-mod check;
 mod conf;
 mod conn_table;
 mod counters;
@@ -48,9 +47,12 @@ mod slots;
 mod stamp;
 mod standing;
 mod state;
+#[cfg(test)]
+mod tests;
 mod vote;
 mod wires;
 
+pub(super) use beside::{BusTurn, Consequence, DataSide};
 pub use counters::Counters;
 pub use peer::{Peer, PeerIx, Report};
 pub use recall::{Found, Loaded, read_common};
@@ -58,8 +60,6 @@ pub use report::LinkRow;
 pub use stamp::Stamp;
 pub use standing::Link;
 
-use crate::node::Node;
-use crate::node::io::Outbox;
 use crate::shapes::Epoch;
 use crate::words::{NodeId, Time};
 use election::Election;
@@ -147,47 +147,40 @@ impl Cluster {
         self.todo.state = true;
         self.orphans = None;
     }
-}
 
-impl Node {
     /// What it leaves to do is done at the end of the next round; true if that comes at once, for a
     /// packet was sent: its socket is writable.
     ///
     /// In Redis: `clusterBeforeSleep`.
-    pub(in crate::node) fn cluster_before_sleep(&mut self, now: Time, out: &mut Outbox) -> bool {
-        for slot in std::mem::take(&mut self.cluster.slots.lost) {
-            self.end_shard_channels(slot, out);
+    pub(in crate::node) fn before_sleep(&mut self, turn: &mut BusTurn<'_>) -> bool {
+        for slot in std::mem::take(&mut self.slots.lost) {
+            turn.hand_over(Consequence::EndChannels(slot));
         }
-        let todo = std::mem::take(&mut self.cluster.todo);
+        let todo = std::mem::take(&mut self.todo);
         if todo != Todo::NOTHING {
-            self.do_before_sleep(now, todo, out);
+            self.do_before_sleep(todo, turn);
         }
-        let sent = self.cluster.counters.total_sent();
-        let wrote = std::mem::replace(&mut self.cluster.settled, sent) != sent;
-        wrote && self.cluster.todo != Todo::NOTHING
+        let sent = self.counters.total_sent();
+        let wrote = std::mem::replace(&mut self.settled, sent) != sent;
+        wrote && self.todo != Todo::NOTHING
     }
 
-    fn do_before_sleep(&mut self, now: Time, todo: Todo, out: &mut Outbox) {
-        out.stirred = true;
+    fn do_before_sleep(&mut self, todo: Todo, turn: &mut BusTurn<'_>) {
+        turn.out.stirred = true;
         if todo.manual_failover {
-            if self.cluster.me().is_replica() {
-                self.manual_failover_step(now, out);
-                self.failover_step(now, out);
+            if self.me().is_replica() {
+                self.manual_failover_step(turn);
+                self.failover_step(turn);
             }
         } else if todo.failover {
-            self.failover_step(now, out);
+            self.failover_step(turn);
         }
         if todo.state {
-            self.update_cluster_state(now, out);
+            self.update_state(turn);
         }
         if todo.save {
-            self.cluster.write_conf();
-            out.disk_syncs += u32::from(todo.sync);
+            self.write_conf();
+            turn.out.disk_syncs += u32::from(todo.sync);
         }
-    }
-
-    /// What the node believes of its cluster.
-    pub fn cluster(&self) -> &Cluster {
-        &self.cluster
     }
 }

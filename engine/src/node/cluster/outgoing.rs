@@ -13,10 +13,8 @@ use super::Cluster;
 use super::buffer::{EMPTY, Room, SendBuffer};
 use super::stamp::Stamp;
 use super::standing::Link;
-use crate::node::Node;
 use crate::node::io::{ConnId, Outbox};
 use crate::shapes::{Fact, Message};
-use crate::words::Time;
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
@@ -162,23 +160,21 @@ impl Cluster {
     pub fn links_over_limit(&self) -> u64 {
         self.wires.outgoing.exceeded
     }
-}
 
-impl Node {
     /// The kernel took only `written` bytes of the first of these packets, and none of the rest.
-    pub(in crate::node) fn bus_unsent(
+    pub(in crate::node) fn unsent(
         &mut self,
         conn: ConnId,
         unsent: Vec<Arc<Message>>,
         written: u64,
     ) {
-        if let Some(link) = self.cluster.link_of(conn) {
-            self.cluster.wires.outgoing.keep(link, unsent, written);
+        if let Some(link) = self.link_of(conn) {
+            self.wires.outgoing.keep(link, unsent, written);
         }
     }
 
     /// In Redis: `clusterWriteHandler`.
-    pub(in crate::node) fn bus_writable(&mut self, _: Time, conn: ConnId, out: &mut Outbox) {
-        self.cluster.wires.outgoing.write(conn, out);
+    pub(in crate::node) fn writable(&mut self, conn: ConnId, out: &mut Outbox) {
+        self.wires.outgoing.write(conn, out);
     }
 }

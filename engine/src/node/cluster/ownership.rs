@@ -5,14 +5,13 @@
 //!
 //! In Redis: `clusterUpdateSlotsConfigWith`, `clusterSendUpdate`. Spec: epochs 4 and 5.
 
-use super::Cluster;
 use super::peer::PeerIx;
-use crate::node::Node;
+use super::{BusTurn, Cluster, Consequence};
 use crate::node::io::Outbox;
 use crate::shapes::fact::{ReplicaWhy, Role};
 use crate::shapes::message::Header;
 use crate::shapes::{Epoch, Fact};
-use crate::words::{NodeId, Slot, SlotSet, Time};
+use crate::words::{NodeId, Slot, SlotSet};
 use std::sync::Arc;
 
 /// What believing a claim changed.
@@ -25,82 +24,74 @@ struct Rebound {
     mine: SlotSet,
 }
 
-impl Node {
+impl Cluster {
     /// Compares the slots in a packet with those this node knows, and settles the difference.
-    pub(super) fn note_claim(
-        &mut self,
-        now: Time,
-        sender: PeerIx,
-        header: &Header,
-        out: &mut Outbox,
-    ) {
-        let peer = self.cluster.peer(sender);
+    pub(super) fn note_claim(&mut self, sender: PeerIx, header: &Header, turn: &mut BusTurn<'_>) {
+        let peer = self.peer(sender);
         let Some(owner) = (if peer.is_master() { Some(sender) } else { peer.master() }) else {
             return;
         };
-        if !self.cluster.differs(owner, &header.slots) {
+        if !self.differs(owner, &header.slots) {
             return;
         }
         if owner == sender {
-            self.believe_claim(now, sender, header.config_epoch, &header.slots, out);
+            self.believe_claim(sender, header.config_epoch, &header.slots, turn);
         }
-        if let Some(newer) = self.cluster.stale_in(sender, header) {
-            let (peer, owner) = (header.sender, self.cluster.peer(newer).id());
-            out.note(Fact::StaleClaim { peer, owner });
-            self.send_update(sender, newer, out);
+        if let Some(newer) = self.stale_in(sender, header) {
+            let (peer, owner) = (header.sender, self.peer(newer).id());
+            turn.out.note(Fact::StaleClaim { peer, owner });
+            self.send_update(sender, newer, turn);
         }
     }
 
     /// UPDATE: a third node tells about a newer claim.
     pub(super) fn on_update(
         &mut self,
-        now: Time,
         node: &NodeId,
         epoch: Epoch,
         slots: &Arc<SlotSet>,
-        out: &mut Outbox,
+        turn: &mut BusTurn<'_>,
     ) {
-        let Some(node) = self.cluster.find(node) else { return };
-        if node == PeerIx::MYSELF || self.cluster.peer(node).config_epoch() >= epoch {
+        let Some(node) = self.find(node) else { return };
+        if node == PeerIx::MYSELF || self.peer(node).config_epoch() >= epoch {
             return;
         }
-        if self.cluster.set_as_master(node) {
-            out.note(Fact::RoleSeen { peer: self.cluster.peer(node).id(), role: Role::Master });
+        if self.set_as_master(node) {
+            turn.out.note(Fact::RoleSeen { peer: self.peer(node).id(), role: Role::Master });
         }
-        self.cluster.roster.standing_mut(node).config_epoch = epoch;
-        self.cluster.save_for_sure();
-        self.believe_claim(now, node, epoch, slots, out);
+        self.roster.standing_mut(node).config_epoch = epoch;
+        self.save_for_sure();
+        self.believe_claim(node, epoch, slots, turn);
     }
 
     /// In Redis: `clusterUpdateSlotsConfigWith`.
     fn believe_claim(
         &mut self,
-        now: Time,
         claimant: PeerIx,
         epoch: Epoch,
         slots: &Arc<SlotSet>,
-        out: &mut Outbox,
+        turn: &mut BusTurn<'_>,
     ) {
         if claimant == PeerIx::MYSELF {
             return;
         }
-        let me = self.cluster.me();
+        let me = self.me();
         let my_master = if me.is_master() { Some(PeerIx::MYSELF) } else { me.master() };
-        let rebound = self.cluster.rebind(claimant, epoch, slots, my_master);
-        self.cluster.share_claim(claimant, slots);
-        self.note_moved(claimant, epoch, &rebound, out);
-        if rebound.from_my_master > 0 && self.follows_its_slots(my_master, slots, &rebound) {
+        let rebound = self.rebind(claimant, epoch, slots, my_master);
+        self.share_claim(claimant, slots);
+        self.note_moved(claimant, epoch, &rebound, turn.out);
+        if rebound.from_my_master > 0 && self.follows_its_slots(my_master, slots, &rebound, turn) {
             let why = match my_master == Some(PeerIx::MYSELF) {
                 true => ReplicaWhy::LostItsSlots,
                 false => ReplicaWhy::MasterLostItsSlots,
             };
-            self.become_replica_of(now, claimant, why, out);
-            self.cluster.save_for_sure();
-            self.cluster.save_and_update_state();
-        } else if let Some(head) = self.cluster.grandmaster() {
-            self.become_replica_of(now, head, ReplicaWhy::MasterIsReplica, out);
+            self.become_replica_of(claimant, why, turn);
+            self.save_for_sure();
+            self.save_and_update_state();
+        } else if let Some(head) = self.grandmaster() {
+            self.become_replica_of(head, ReplicaWhy::MasterIsReplica, turn);
         } else {
-            self.delete_dirty(now, &rebound.mine, out);
+            turn.hand_over(Consequence::DropKeys(&rebound.mine));
         }
     }
 
@@ -111,34 +102,20 @@ impl Node {
         my_master: Option<PeerIx>,
         claimed: &SlotSet,
         rebound: &Rebound,
+        turn: &BusTurn<'_>,
     ) -> bool {
-        my_master.is_some_and(|master| self.cluster.peer(master).slots().is_empty())
-            && (self.config.allow_replica_migration || claimed.len() == rebound.from_my_master)
+        my_master.is_some_and(|master| self.peer(master).slots().is_empty())
+            && (turn.config.allow_replica_migration || claimed.len() == rebound.from_my_master)
     }
 
     fn note_moved(&mut self, to: PeerIx, epoch: Epoch, rebound: &Rebound, out: &mut Outbox) {
         let Some(first) = rebound.taken.iter().next() else { return };
-        let (to, count) = (self.cluster.peer(to).id(), u32::from(rebound.taken.len()));
+        let (to, count) = (self.peer(to).id(), u32::from(rebound.taken.len()));
         out.note(Fact::SlotsMoved { to, first, count, epoch });
-        self.cluster.save_for_sure();
-        self.cluster.save_and_update_state();
+        self.save_for_sure();
+        self.save_and_update_state();
     }
 
-    /// Keys of slots that went to another node are no longer this node's business.
-    fn delete_dirty(&mut self, now: Time, mine: &SlotSet, out: &mut Outbox) {
-        let mut count = 0;
-        for slot in mine.iter() {
-            if self.keys_in_slot(slot) > 0 {
-                count += self.delete_keys_in_slot(now, slot, out);
-            }
-        }
-        if count > 0 {
-            out.note(Fact::DirtyKeysDeleted { count });
-        }
-    }
-}
-
-impl Cluster {
     /// Whether a claim is not what this node knows. Sets that are equal are made the same, so that
     /// the next look is at a pointer.
     fn differs(&mut self, owner: PeerIx, claimed: &Arc<SlotSet>) -> bool {

@@ -3,30 +3,27 @@
 //! In Redis: `clusterFailoverReplaceYourMaster`. Spec: failover 4.
 
 use super::peer::PeerIx;
-use crate::node::Node;
-use crate::node::io::Outbox;
+use super::{BusTurn, Cluster, Consequence};
 use crate::shapes::Fact;
-use crate::words::Time;
 
-impl Node {
+impl Cluster {
     /// Becomes master, owns the old master's slots, and says so to everybody.
-    pub(super) fn take_masters_place(&mut self, now: Time, out: &mut Outbox) {
-        let Some(old) = self.cluster.me().master().filter(|_| self.cluster.me().is_replica())
-        else {
+    pub(super) fn take_masters_place(&mut self, turn: &mut BusTurn<'_>) {
+        let Some(old) = self.me().master().filter(|_| self.me().is_replica()) else {
             return;
         };
-        self.cluster.set_as_master(PeerIx::MYSELF);
-        self.stop_replicating(now, out);
-        let slots = self.cluster.peer(old).slots().clone();
+        self.set_as_master(PeerIx::MYSELF);
+        turn.hand_over(Consequence::Lead);
+        let slots = self.peer(old).slots().clone();
         for slot in slots.iter() {
-            self.cluster.slots.give(&mut self.cluster.roster, slot, PeerIx::MYSELF);
+            self.slots.give(&mut self.roster, slot, PeerIx::MYSELF);
         }
-        let (epoch, slots) = (self.cluster.me().config_epoch(), u32::from(slots.len()));
-        out.note(Fact::Promoted { epoch, slots });
-        self.update_cluster_state(now, out);
-        self.cluster.write_conf();
-        out.disk_syncs += 1;
-        self.broadcast_pong(out);
-        self.cluster.manual.reset();
+        let (epoch, slots) = (self.me().config_epoch(), u32::from(slots.len()));
+        turn.out.note(Fact::Promoted { epoch, slots });
+        self.update_state(turn);
+        self.write_conf();
+        turn.out.disk_syncs += 1;
+        self.broadcast_pong(turn);
+        self.manual.reset();
     }
 }

@@ -5,7 +5,6 @@ use super::peer::{Peer, PeerIx};
 use super::stamp::Stamp;
 use super::standing::Link;
 use super::{Cluster, Counters};
-use crate::node::Node;
 use crate::shapes::Epoch;
 use crate::shapes::topology::{Address, NodeLine, OpenSlot, Topology, Way};
 use crate::words::order::Arrange;
@@ -162,15 +161,13 @@ impl Cluster {
             out.into_iter().chain(known.inbound().map(|link| row(false, link)))
         })
     }
-}
 
-impl Node {
     /// Whether a manual failover is under way here (`mf_end`).
     pub(in crate::node) fn manual_failover_is_on(&self) -> bool {
-        self.cluster.manual.is_pending()
+        self.manual.is_pending()
     }
     /// Whether commands that may write wait because a manual failover is under way.
     pub fn writes_paused(&self, now: Time) -> bool {
-        self.cluster.manual.writes_paused(now)
+        self.manual.writes_paused(now)
     }
 }

@@ -4,14 +4,12 @@
 //! a word. Only a PONG goes back where the PING came from.
 //! In Redis: `clusterSendPing`, `clusterBroadcastPong`, `clusterBroadcastMessage`. Spec: bus 2, 7.
 
-use super::Cluster;
 use super::peer::{Peer, PeerIx};
 use super::stamp::Stamp;
-use crate::node::Node;
+use super::{BusTurn, Cluster};
 use crate::node::io::{ConnId, Outbox};
 use crate::shapes::Message;
 use crate::shapes::message::{Body, Flags};
-use crate::words::Time;
 use bytes::Bytes;
 use std::sync::Arc;
 
@@ -38,7 +36,7 @@ impl Cluster {
     }
 
     /// Puts a packet on the links to all nodes, but those whose name is not known yet.
-    fn broadcast(&mut self, message: &Arc<Message>, out: &mut Outbox) {
+    fn send_to_all(&mut self, message: &Arc<Message>, out: &mut Outbox) {
         for at in 0..self.roster.len() {
             let peer = self.roster.order()[at];
             if !self.roster.get(peer).flags().has(Flags::MYSELF.with(Flags::HANDSHAKE)) {
@@ -46,125 +44,126 @@ impl Cluster {
             }
         }
     }
-}
 
-impl Node {
-    fn packet(&self, body: Body) -> Arc<Message> {
-        Arc::new(Message { header: self.header(), body })
+    fn packet(&self, body: Body, turn: &BusTurn<'_>) -> Arc<Message> {
+        Arc::new(Message { header: self.header(turn), body })
     }
 
     /// Sends a PING on this node's link; from now on an answer is awaited.
-    pub(super) fn send_ping(&mut self, now: Time, to: PeerIx, out: &mut Outbox) {
-        let gossip = self.build_gossip(out);
-        self.cluster.roster.set_ping_sent(to, Stamp::from(now));
-        let message = self.packet(Body::Ping(gossip));
-        self.cluster.send_to(to, message, out);
+    pub(super) fn send_ping(&mut self, to: PeerIx, turn: &mut BusTurn<'_>) {
+        let gossip = self.build_gossip(turn);
+        self.roster.set_ping_sent(to, Stamp::from(turn.now));
+        let message = self.packet(Body::Ping(gossip), turn);
+        self.send_to(to, message, turn.out);
     }
 
     /// The first packet on a new link: MEET for a node that was introduced by an operator.
-    pub(super) fn greet(&mut self, now: Time, to: PeerIx, out: &mut Outbox) {
-        let outstanding = self.cluster.peer(to).ping_sent();
-        if self.cluster.peer(to).flags().has(Flags::MEET) {
-            let gossip = self.build_gossip(out);
-            let message = self.packet(Body::Meet(gossip));
-            self.cluster.send_to(to, message, out);
+    pub(super) fn greet(&mut self, to: PeerIx, turn: &mut BusTurn<'_>) {
+        let outstanding = self.peer(to).ping_sent();
+        if self.peer(to).flags().has(Flags::MEET) {
+            let gossip = self.build_gossip(turn);
+            let message = self.packet(Body::Meet(gossip), turn);
+            self.send_to(to, message, turn.out);
         } else {
-            self.send_ping(now, to, out);
+            self.send_ping(to, turn);
         }
         if outstanding.is_set() {
-            self.cluster.roster.set_ping_sent(to, outstanding);
+            self.roster.set_ping_sent(to, outstanding);
         }
-        self.cluster.roster.pulse_mut(to).remove(Flags::MEET);
+        self.roster.pulse_mut(to).remove(Flags::MEET);
     }
 
     /// Sends a PONG on this node's own link: news, not an answer.
-    fn send_pong(&mut self, to: PeerIx, out: &mut Outbox) {
-        let gossip = self.build_gossip(out);
-        let message = self.packet(Body::Pong(gossip));
-        self.cluster.send_to(to, message, out);
+    fn send_pong(&mut self, to: PeerIx, turn: &mut BusTurn<'_>) {
+        let gossip = self.build_gossip(turn);
+        let message = self.packet(Body::Pong(gossip), turn);
+        self.send_to(to, message, turn.out);
     }
 
     /// Answers where the question came from.
-    pub(super) fn answer(&mut self, conn: ConnId, body: Body, out: &mut Outbox) {
-        let message = self.packet(body);
-        self.cluster.put(conn, message, out);
+    pub(super) fn answer(&mut self, conn: ConnId, body: Body, turn: &mut BusTurn<'_>) {
+        let message = self.packet(body, turn);
+        self.put(conn, message, turn.out);
     }
 
     /// Tells a node that somebody owns slots by a newer claim.
-    pub(super) fn send_update(&mut self, to: PeerIx, about: PeerIx, out: &mut Outbox) {
-        let owner = self.cluster.peer(about);
+    pub(super) fn send_update(&mut self, to: PeerIx, about: PeerIx, turn: &mut BusTurn<'_>) {
+        let owner = self.peer(about);
         let body = Body::Update {
             node: owner.id(),
             config_epoch: owner.config_epoch(),
-            slots: Arc::new(owner.slots().without(&self.cluster.slots.unclaimed)),
+            slots: Arc::new(owner.slots().without(&self.slots.unclaimed)),
         };
-        let message = self.packet(body);
-        self.cluster.send_to(to, message, out);
+        let message = self.packet(body, turn);
+        self.send_to(to, message, turn.out);
     }
 
     /// Sends a packet without gossip to all.
-    pub(super) fn broadcast(&mut self, body: Body, out: &mut Outbox) {
-        let message = self.packet(body);
-        self.cluster.broadcast(&message, out);
+    pub(super) fn broadcast(&mut self, body: Body, turn: &mut BusTurn<'_>) {
+        let message = self.packet(body, turn);
+        self.send_to_all(&message, turn.out);
     }
 
     /// Asks all for their vote.
-    pub(super) fn broadcast_auth_request(&mut self, force_ack: bool, out: &mut Outbox) {
-        let mut header = self.header();
+    pub(super) fn broadcast_auth_request(&mut self, force_ack: bool, turn: &mut BusTurn<'_>) {
+        let mut header = self.header(turn);
         header.force_ack = force_ack;
         let message = Arc::new(Message { header, body: Body::AuthRequest });
-        self.cluster.broadcast(&message, out);
+        self.send_to_all(&message, turn.out);
     }
 
     /// Sends one packet to one node.
-    pub(super) fn send_plain(&mut self, to: PeerIx, body: Body, out: &mut Outbox) {
-        let message = self.packet(body);
-        self.cluster.send_to(to, message, out);
+    pub(super) fn send_plain(&mut self, to: PeerIx, body: Body, turn: &mut BusTurn<'_>) {
+        let message = self.packet(body, turn);
+        self.send_to(to, message, turn.out);
     }
 
     /// Tells all about this node's new claim.
-    pub(super) fn broadcast_pong(&mut self, out: &mut Outbox) {
-        self.pong_all(out, |_, _| true);
+    pub(super) fn broadcast_pong(&mut self, turn: &mut BusTurn<'_>) {
+        self.pong_all(|_, _| true, turn);
     }
 
     /// Tells the replicas of this node's master (and its own) about its offset.
-    pub(super) fn broadcast_pong_to_ring(&mut self, out: &mut Outbox) {
-        self.pong_all(out, |me, peer| {
-            let follows = |master| peer.is_replica() && peer.master() == Some(master);
-            follows(PeerIx::MYSELF) || me.master().is_some_and(follows)
-        });
+    pub(super) fn broadcast_pong_to_ring(&mut self, turn: &mut BusTurn<'_>) {
+        self.pong_all(
+            |me, peer| {
+                let follows = |master| peer.is_replica() && peer.master() == Some(master);
+                follows(PeerIx::MYSELF) || me.master().is_some_and(follows)
+            },
+            turn,
+        );
     }
 
-    fn pong_all(&mut self, out: &mut Outbox, wanted: fn(Peer<'_>, Peer<'_>) -> bool) {
-        for at in 0..self.cluster.roster.len() {
-            let ix = self.cluster.roster.order()[at];
-            let peer = self.cluster.peer(ix);
+    fn pong_all(&mut self, wanted: fn(Peer<'_>, Peer<'_>) -> bool, turn: &mut BusTurn<'_>) {
+        for at in 0..self.roster.len() {
+            let ix = self.roster.order()[at];
+            let peer = self.peer(ix);
             let named = !peer.flags().has(Flags::MYSELF.with(Flags::HANDSHAKE));
-            if named && peer.is_linked() && wanted(self.cluster.me(), peer) {
-                self.send_pong(ix, out);
+            if named && peer.is_linked() && wanted(self.me(), peer) {
+                self.send_pong(ix, turn);
             }
         }
     }
 
     /// PUBLISH: to everybody; SPUBLISH: to the nodes of this shard.
-    pub(in crate::node) fn cluster_publish(
+    pub(in crate::node) fn publish(
         &mut self,
         channel: Bytes,
         message: Bytes,
         shard: bool,
-        out: &mut Outbox,
+        turn: &mut BusTurn<'_>,
     ) {
         if !shard {
-            return self.broadcast(Body::Publish { channel, message, shard }, out);
+            return self.broadcast(Body::Publish { channel, message, shard }, turn);
         }
-        let me = self.cluster.me();
+        let me = self.me();
         let head = me.master().unwrap_or(PeerIx::MYSELF);
         let mut ring = vec![head];
-        ring.extend(self.cluster.peer(head).replicas());
-        let packet = self.packet(Body::Publish { channel, message, shard });
+        ring.extend(self.peer(head).replicas());
+        let packet = self.packet(Body::Publish { channel, message, shard }, turn);
         for peer in ring {
             if peer != PeerIx::MYSELF {
-                self.cluster.send_to(peer, packet.clone(), out);
+                self.send_to(peer, packet.clone(), turn.out);
             }
         }
     }

@@ -5,15 +5,13 @@
 //!
 //! In Redis: `clusterUpdateState`. Spec: failure 4.
 
-use super::Cluster;
 use super::peer::PeerIx;
 use super::stamp::Stamp;
-use crate::node::Node;
-use crate::node::io::Outbox;
+use super::{BusTurn, Cluster};
 use crate::shapes::Fact;
 use crate::shapes::fact::DownWhy;
 use crate::shapes::message::Flags;
-use crate::words::{Millis, Slot, Time};
+use crate::words::{Millis, Slot};
 
 /// A master that has just started waits for so long (`CLUSTER_WRITABLE_DELAY`).
 const WRITABLE_DELAY: Millis = Millis(2000);
@@ -44,37 +42,35 @@ struct Census {
     reachable: u32,
 }
 
-impl Node {
-    pub(super) fn update_cluster_state(&mut self, now: Time, out: &mut Outbox) {
-        let now = Stamp::from(now);
-        self.cluster.todo.state = false;
-        if !self.cluster.state.first_computed.is_set() {
-            self.cluster.state.first_computed = now;
+impl Cluster {
+    pub(super) fn update_state(&mut self, turn: &mut BusTurn<'_>) {
+        let now = Stamp::from(turn.now);
+        self.todo.state = false;
+        if !self.state.first_computed.is_set() {
+            self.state.first_computed = now;
         }
-        let (me_master, state) = (self.cluster.me().is_master(), self.cluster.state);
+        let (me_master, state) = (self.me().is_master(), self.state);
         if me_master && !state.ok && now.since(state.first_computed) < WRITABLE_DELAY.0 {
             return;
         }
-        let down = self.cluster.why_down(now, self.config.require_full_coverage);
-        let rejoin = self.config.cluster_node_timeout.0.clamp(MIN_REJOIN_DELAY, MAX_REJOIN_DELAY);
+        let down = self.why_down(now, turn.config.require_full_coverage);
+        let rejoin = turn.config.cluster_node_timeout.0.clamp(MIN_REJOIN_DELAY, MAX_REJOIN_DELAY);
         match (state.ok, down) {
             (true, Some(why)) => {
-                self.cluster.state.ok = false;
-                out.note(Fact::StateFail { why });
+                self.state.ok = false;
+                turn.out.note(Fact::StateFail { why });
             }
             (false, None) => {
-                let waits = now.since(self.cluster.state.last_minority) < rejoin;
+                let waits = now.since(self.state.last_minority) < rejoin;
                 if !(me_master && waits) {
-                    self.cluster.state.ok = true;
-                    out.note(Fact::StateOk);
+                    self.state.ok = true;
+                    turn.out.note(Fact::StateOk);
                 }
             }
             (true, None) | (false, Some(_)) => {}
         }
     }
-}
 
-impl Cluster {
     /// Why the cluster does not work, as far as this node sees.
     fn why_down(&mut self, now: Stamp, require_full_coverage: bool) -> Option<DownWhy> {
         let hole = if require_full_coverage { self.first_hole() } else { None };

@@ -4,45 +4,40 @@
 //! node timeouts. A refusal sends nothing: who asks only notices that votes are missing.
 //! In Redis: `clusterSendFailoverAuthIfNeeded`. Spec: failover 3.
 
-use super::Cluster;
 use super::peer::PeerIx;
 use super::stamp::Stamp;
-use crate::node::Node;
-use crate::node::io::Outbox;
+use super::{BusTurn, Cluster};
 use crate::shapes::Fact;
 use crate::shapes::fact::Denial;
 use crate::shapes::message::{Body, Header};
-use crate::words::{Millis, Time};
+use crate::words::Millis;
 
 /// Two votes about one master are so many node timeouts apart.
 const BETWEEN_VOTES: u64 = 2;
 
-impl Node {
+impl Cluster {
     /// A replica asks for this master's vote.
     pub(super) fn on_auth_request(
         &mut self,
-        now: Time,
         candidate: PeerIx,
         request: &Header,
-        out: &mut Outbox,
+        turn: &mut BusTurn<'_>,
     ) {
-        let stamp = Stamp::from(now);
-        let timeout = self.config.cluster_node_timeout;
-        match self.cluster.judge(stamp, candidate, request, timeout) {
+        let stamp = Stamp::from(turn.now);
+        let timeout = turn.config.cluster_node_timeout;
+        match self.judge(stamp, candidate, request, timeout) {
             Ok(about) => {
-                let epoch = self.cluster.current_epoch;
-                self.cluster.last_vote_epoch = epoch;
-                self.cluster.voted.insert(about, stamp);
-                self.cluster.save_for_sure();
-                self.send_plain(candidate, Body::AuthAck, out);
-                out.note(Fact::Voted { candidate: request.sender, epoch });
+                let epoch = self.current_epoch;
+                self.last_vote_epoch = epoch;
+                self.voted.insert(about, stamp);
+                self.save_for_sure();
+                self.send_plain(candidate, Body::AuthAck, turn);
+                turn.out.note(Fact::Voted { candidate: request.sender, epoch });
             }
-            Err(why) => out.note(Fact::VoteDenied { candidate: request.sender, why }),
+            Err(why) => turn.out.note(Fact::VoteDenied { candidate: request.sender, why }),
         }
     }
-}
 
-impl Cluster {
     /// The master about whom the vote would be, or why there is none. Decides; changes nothing.
     fn judge(
         &self,

@@ -8,13 +8,12 @@
 //! In Redis: `clusterLink`, `clusterAcceptHandler`, `freeClusterLink`. Spec: bus 2.
 //! Absent: what waits to be sent (`outgoing`).
 
-use super::Cluster;
 use super::conn_table::ConnTable;
 use super::outgoing::Outgoing;
 use super::peer::PeerIx;
 use super::stamp::Stamp;
 use super::standing::Link;
-use crate::node::Node;
+use super::{BusTurn, Cluster};
 use crate::node::io::{ConnId, Outbox, Port};
 use crate::words::{Host, HostPort, Time};
 use std::collections::BTreeMap;
@@ -207,8 +206,8 @@ impl Cluster {
         self.rounds.settled = false;
     }
 
-    /// The connection is gone, whoever closed it.
-    fn drop_wire(&mut self, conn: ConnId) {
+    /// The connection is gone, or never came to be. The failure clock does not move.
+    pub(in crate::node) fn closed(&mut self, conn: ConnId) {
         let Some(wire) = self.wires.get(conn) else { return };
         self.wires.forget(conn);
         if let Some(peer) = wire.peer {
@@ -219,49 +218,31 @@ impl Cluster {
             self.rounds.settled &= !wire.outbound;
         }
     }
-}
 
-impl Node {
     /// In Redis: `clusterLinkConnectHandler`. A packet is sent at once; a ping that was outstanding
     /// keeps its clock, so that reconnecting does not hide a failure.
-    pub(in crate::node) fn bus_connected(
-        &mut self,
-        now: Time,
-        conn: ConnId,
-        _local: SocketAddr,
-        out: &mut Outbox,
-    ) {
-        let Some(peer) = self.cluster.wires.get(conn).and_then(|wire| wire.peer) else { return };
-        let waits = self.cluster.wires.outgoing.waits(conn);
+    pub(in crate::node) fn connected(&mut self, conn: ConnId, turn: &mut BusTurn<'_>) {
+        let Some(peer) = self.wires.get(conn).and_then(|wire| wire.peer) else { return };
+        let waits = self.wires.outgoing.waits(conn);
         if waits {
-            self.greet(now, peer, out);
+            self.greet(peer, turn);
         }
-        let link = self.cluster.peer(peer).link().map(|link| Link { up: true, ..link });
-        self.cluster.roster.set_link(peer, link);
+        let link = self.peer(peer).link().map(|link| Link { up: true, ..link });
+        self.roster.set_link(peer, link);
         match waits {
-            true => self.cluster.wires.outgoing.write(conn, out),
-            false => self.greet(now, peer, out),
+            true => self.wires.outgoing.write(conn, turn.out),
+            false => self.greet(peer, turn),
         }
-    }
-
-    /// The link is dropped and the failure clock does not move.
-    pub(in crate::node) fn bus_connect_failed(&mut self, _: Time, conn: ConnId, _: &mut Outbox) {
-        self.cluster.drop_wire(conn);
     }
 
     /// In Redis: `clusterAcceptHandler`. Strangers are welcome; they cannot do much.
-    pub(in crate::node) fn bus_accepted(
+    pub(in crate::node) fn accepted(
         &mut self,
         now: Time,
         conn: ConnId,
         peer: SocketAddr,
         local: SocketAddr,
-        _out: &mut Outbox,
     ) {
-        self.cluster.wires.accept(now, conn, [peer, local]);
-    }
-
-    pub(in crate::node) fn bus_closed(&mut self, _now: Time, conn: ConnId, _out: &mut Outbox) {
-        self.cluster.drop_wire(conn);
+        self.wires.accept(now, conn, [peer, local]);
     }
 }

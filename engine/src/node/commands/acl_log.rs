@@ -4,7 +4,7 @@
 //! `ACLLogMatchEntry` (acl.c).
 
 use super::Call;
-use super::client_list::{Asked, describe};
+use super::client_list::describe;
 use crate::data::Answer;
 use crate::data::arguments::{int, is};
 use crate::data::number::show_float;
@@ -22,7 +22,7 @@ const SHOWN: i64 = 10;
 
 /// The entries, the newest first.
 #[derive(Clone, Debug, Default)]
-pub(super) struct AclLog(VecDeque<Entry>);
+pub(in crate::node) struct AclLog(VecDeque<Entry>);
 
 #[derive(Clone, Debug)]
 struct Entry {
@@ -51,33 +51,31 @@ impl AclLog {
     }
 }
 
-impl Node {
-    /// Notes that somebody gave a wrong password.
-    pub(super) fn note_denied(&mut self, call: &Call<'_>, user: &[u8]) {
-        let Some(client) = self.clients.get(call.conn) else { return };
-        let entry = Entry {
-            count: 1,
-            in_transaction: client.transaction.is_some(),
-            object: call.argv[0].clone(),
-            user: Bytes::copy_from_slice(user),
-            at: call.now,
-            client: describe(self, Asked::by(call), call.conn, client),
-        };
-        self.clients.acl_log.add(entry);
-    }
+/// Notes that somebody gave a wrong password.
+pub(super) fn note_denied(node: &mut Node, call: &Call<'_>, user: &[u8]) {
+    let Some(client) = node.clients.get(call.conn) else { return };
+    let entry = Entry {
+        count: 1,
+        in_transaction: client.transaction.is_some(),
+        object: call.argv[0].clone(),
+        user: Bytes::copy_from_slice(user),
+        at: call.now,
+        client: describe(node, call, call.conn, client),
+    };
+    node.acl_log.add(entry);
 }
 
 pub(super) fn log(node: &mut Node, call: &Call<'_>) -> Answer {
     let count = match &call.argv[2..] {
         [] => SHOWN,
         [word] if is(word, "reset") => {
-            node.clients.acl_log.0.clear();
+            node.acl_log.0.clear();
             return Ok(Reply::OK);
         }
         [count] => int(count)?.max(0),
         _ => return Err(super::acl::too_many(call)),
     };
-    let entries = node.clients.acl_log.0.iter().take(count as usize);
+    let entries = node.acl_log.0.iter().take(count as usize);
     Ok(Reply::Array(entries.map(|entry| show(entry, call.now)).collect()))
 }
 

@@ -5,12 +5,14 @@
 //! `propagatePendingCommands` (server.c).
 
 use super::index::look_up;
-use super::monitor::Shown;
-use super::{Call, Client, Command, Outcome, help};
+use super::monitor::{Shown, line_of};
+use super::tracking::remember_keys;
+use super::{Call, Command, Outcome, help};
 use crate::data::db::{Effects, Expired};
 use crate::data::row::Handler;
 use crate::data::{Answer, Db};
 use crate::node::Node;
+use crate::node::clients::{Client, Clients, Ending};
 use crate::node::io::{ConnId, Outbox};
 use crate::words::{Argv, Reply, Time};
 use bytes::Bytes;
@@ -34,7 +36,7 @@ impl Node {
         self.clients.limit_kept(self.config.tracking_table_max_keys, &mut self.rng);
         let ran = self.run_unseen(&mut call);
         // MIGRATE holds up the transaction that it is in.
-        if !self.is_in_transaction() {
+        if !self.clients.is_in_transaction() {
             self.after_run(now, conn, ran, out);
         }
     }
@@ -48,54 +50,54 @@ impl Node {
         out: &mut Outbox,
     ) {
         self.propagate_effects(now, out);
-        self.tell_of_changes(out);
+        self.in_clients(now, out, Clients::tell_of_changes);
         let offset = self.replication.offset();
         if let Some(client) = self.clients.get_mut(conn) {
             client.wrote_to = offset;
         }
         match outcome {
-            Outcome::Reply(reply) => self.reply(conn, reply, out),
+            Outcome::Reply(reply) => self.reply(now, conn, reply, out),
             Outcome::Silent | Outcome::Blocked => {}
         }
-        self.answer_exec(conn, out);
+        self.in_clients(now, out, |clients, turn| clients.answer_exec(conn, turn));
         let ends = self.clients.get(conn).is_some_and(Client::is_done);
         if ends {
             self.disconnect(now, conn, out);
         }
         // A client that monitors is answered before it sees what it asked.
-        self.show(line, out);
-        self.tell_of_own_changes(conn, out);
+        self.in_clients(now, out, |clients, turn| clients.show(line, turn));
+        self.in_clients(now, out, |clients, turn| clients.tell_of_own_changes(conn, turn));
         self.serve_ready_keys(now, out);
-        self.tell_of_changes(out);
-        self.tell_of_own_changes(conn, out);
+        self.in_clients(now, out, Clients::tell_of_changes);
+        self.in_clients(now, out, |clients, turn| clients.tell_of_own_changes(conn, turn));
         self.clients.kept.current = None;
     }
 
     /// Runs a command's handler and shows it to those who monitor; what it changed is kept in `effects`.
     pub(super) fn run(&mut self, call: &mut Call<'_>) -> Outcome {
         let (outcome, line) = self.run_unseen(call);
-        self.show(line, call.out);
+        self.in_clients(call.now, call.out, |clients, turn| clients.show(line, turn));
         outcome
     }
 
     /// Runs a command's handler; with what those who monitor are to be shown.
     pub(super) fn run_unseen(&mut self, call: &mut Call<'_>) -> (Outcome, Option<Reply>) {
-        let line = self.line_of(call);
+        let line = line_of(&self.clients, call);
         let before = call.out.effects.len();
         let errors = self.clients.stats.error_replies;
         let outcome = self.handle(call);
-        self.note_slow(call, &outcome, before);
+        self.slowlog.note(call, &outcome, before, &self.clients, &self.config);
         // MIGRATE holds up the process: it is shown and counted when it is done.
-        if outcome == Outcome::Blocked && self.is_migrating() {
+        if outcome == Outcome::Blocked && self.migrations.is_running() {
             return (outcome, None);
         }
         // INFO does not count itself, nor the EXEC around it.
-        self.clients.stats.count_call(call.command, &outcome);
+        self.clients.stats.count_call(call.command.name, outcome.ending());
         if errors < self.clients.stats.error_replies && call.command.name != "exec" {
             // CLIENT UNBLOCK told somebody else an error: to a real server that is its own.
-            self.clients.stats.count_failed(call.command);
+            self.clients.stats.count_failed(call.command.name);
         }
-        self.remember_keys(call);
+        remember_keys(self, call);
         (outcome, line)
     }
 
@@ -107,7 +109,7 @@ impl Node {
             Handler::Help => help::text(call).into(),
             Handler::Container => Outcome::Silent,
         };
-        self.publish_events(call.out);
+        self.in_clients(call.now, call.out, Clients::publish_events);
         outcome
     }
 
@@ -127,7 +129,7 @@ impl Node {
         let by = Some(call.conn).filter(|_| call.shown != Shown::ByScript);
         self.note_effects(effects, by);
         let Some(wait) = wait else { return answer.into() };
-        self.wait_for_keys(call.conn, wait);
+        self.clients.wait_for_keys(call.conn, wait);
         Outcome::Blocked
     }
 
@@ -145,29 +147,15 @@ impl Node {
         done
     }
 
-    /// Keeps what was changed until it is propagated; tells those who watch, or may have kept it. `by`:
-    /// the client that changed it.
+    /// The disk counts what was changed, and clients hear of it. `by`: the client that changed it.
     pub(super) fn note_effects(&mut self, effects: Effects, by: Option<ConnId>) {
-        self.clients.effects.extend(effects.commands);
-        self.clients.events.extend(effects.events);
         self.persistence.changed(effects.changes);
-        self.clients.stats.count_lookups(effects.lookups);
-        effects.ended.iter().for_each(|key| self.clients.ended(key));
-        for key in &effects.touched {
-            self.clients.touch_watchers(key);
-            if !effects.flushed {
-                self.clients.invalidate(key, by);
-            }
-        }
-        if effects.flushed {
-            self.clients.invalidate_all();
-        }
-        effects.ready.iter().for_each(|key| self.clients.signal(key));
+        self.clients.note_effects(effects, by);
     }
 
     /// Hands the effective writes over to replication.
     pub(super) fn propagate_effects(&mut self, now: Time, out: &mut Outbox) {
-        self.publish_events(out);
+        self.in_clients(now, out, Clients::publish_events);
         let effects = std::mem::take(&mut self.clients.effects);
         self.propagate_all(now, &effects, out);
     }
@@ -189,7 +177,7 @@ impl Node {
         let _answer = handler(&mut db, argv);
         let effects = db.finish(argv);
         self.note_effects(effects, None);
-        self.publish_events(out);
+        self.in_clients(now, out, Clients::publish_events);
         self.clients.effects.clear();
         // Nobody waits here to take something, only to read it: XREAD.
         self.serve_ready_keys(now, out);
@@ -198,14 +186,7 @@ impl Node {
     /// Counts a command of the master's stream: INFO does as if a client had sent it.
     pub(in crate::node) fn count_from_master(&mut self, argv: &Argv) {
         if let Ok(command) = look_up(argv) {
-            self.clients.stats.count_call(command, &Outcome::Silent);
+            self.clients.stats.count_call(command.name, Ending::Done);
         }
-    }
-
-    /// The keys that a command names.
-    pub(in crate::node) fn keys_of(&self, argv: &Argv) -> Vec<Bytes> {
-        let Ok(command) = look_up(argv) else { return Vec::new() };
-        let places = command.keys.places(argv);
-        places.into_iter().filter_map(|at| argv.get(at).cloned()).collect()
     }
 }

@@ -34,7 +34,7 @@ pub(super) fn meet(node: &mut Node, call: &mut Call<'_>) -> Answer {
         let address = format!("{}:{}", text(host), text(port));
         return Err(Refused::text(format!("ERR Invalid node address specified: {address}")));
     };
-    node.cluster_meet(call.now, ip.into(), base, bus, call.out);
+    node.in_cluster(call.now, call.out, |cluster, turn| cluster.meet(ip.into(), base, bus, turn));
     Ok(Reply::OK)
 }
 
@@ -51,7 +51,7 @@ pub(super) fn forget(node: &mut Node, call: &mut Call<'_>) -> Answer {
     if node.cluster.is_replica() && node.cluster.me().master() == Some(peer) {
         return Err(Refused::text("ERR Can't forget my master!"));
     }
-    node.cluster_forget(call.now, peer, call.out);
+    node.in_cluster(call.now, call.out, |cluster, turn| cluster.forget(peer, turn));
     Ok(Reply::OK)
 }
 
@@ -70,7 +70,7 @@ pub(super) fn replicate(node: &mut Node, call: &mut Call<'_>) -> Answer {
             "ERR To set a master the node must be empty and without assigned slots.",
         ));
     }
-    node.cluster_replicate(call.now, master, call.out);
+    node.in_cluster(call.now, call.out, |cluster, turn| cluster.replicate(master, turn));
     Ok(Reply::OK)
 }
 
@@ -95,7 +95,7 @@ pub(super) fn failover(node: &mut Node, call: &mut Call<'_>) -> Answer {
             "ERR Master is down or failed, please use CLUSTER FAILOVER FORCE",
         ));
     }
-    node.cluster_failover(call.now, mode, call.out);
+    node.in_cluster(call.now, call.out, |cluster, turn| cluster.begin_manual_failover(mode, turn));
     Ok(Reply::OK)
 }
 
@@ -112,7 +112,7 @@ pub(super) fn reset(node: &mut Node, call: &mut Call<'_>) -> Answer {
             "ERR CLUSTER RESET can't be called with master nodes containing keys",
         ));
     }
-    node.cluster_reset(call.now, hard, call.out);
+    node.in_cluster(call.now, call.out, |cluster, turn| cluster.reset(hard, turn));
     Ok(Reply::OK)
 }
 
@@ -130,12 +130,12 @@ pub(super) fn set_epoch(node: &mut Node, call: &mut Call<'_>) -> Answer {
     if node.cluster.me().config_epoch() != Epoch(0) {
         return Err(Refused::text("ERR Node config epoch is already non-zero"));
     }
-    node.cluster_set_config_epoch(Epoch(epoch), call.out);
+    node.cluster.set_config_epoch(Epoch(epoch), call.out);
     Ok(Reply::OK)
 }
 
 pub(super) fn bumpepoch(node: &mut Node, call: &mut Call<'_>) -> Answer {
-    let (word, epoch) = match node.cluster_bump_epoch(call.out) {
+    let (word, epoch) = match node.cluster.bump_epoch_and_save(call.out) {
         Some(epoch) => ("BUMPED", epoch),
         None => ("STILL", node.cluster.me().config_epoch()),
     };
@@ -143,6 +143,6 @@ pub(super) fn bumpepoch(node: &mut Node, call: &mut Call<'_>) -> Answer {
 }
 
 pub(super) fn saveconfig(node: &mut Node, _: &mut Call<'_>) -> Answer {
-    node.cluster_save_config();
+    node.cluster.save_config();
     Ok(Reply::OK)
 }

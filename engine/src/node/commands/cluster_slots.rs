@@ -60,25 +60,25 @@ fn ranges(name: &str, words: &[Bytes]) -> Result<Vec<(Slot, Slot)>, Refused> {
 
 pub(super) fn addslots(node: &mut Node, call: &mut Call<'_>) -> Answer {
     let slots = checked(node, &single(&call.argv[2..])?, Way::Add)?;
-    node.cluster_add_slots(&slots);
+    node.cluster.add_slots(&slots);
     Ok(Reply::OK)
 }
 
 pub(super) fn addslotsrange(node: &mut Node, call: &mut Call<'_>) -> Answer {
     let slots = checked(node, &ranges(call.command.name, &call.argv[2..])?, Way::Add)?;
-    node.cluster_add_slots(&slots);
+    node.cluster.add_slots(&slots);
     Ok(Reply::OK)
 }
 
 pub(super) fn delslots(node: &mut Node, call: &mut Call<'_>) -> Answer {
     let slots = checked(node, &single(&call.argv[2..])?, Way::Delete)?;
-    node.cluster_del_slots(&slots);
+    node.cluster.del_slots(&slots);
     Ok(Reply::OK)
 }
 
 pub(super) fn delslotsrange(node: &mut Node, call: &mut Call<'_>) -> Answer {
     let slots = checked(node, &ranges(call.command.name, &call.argv[2..])?, Way::Delete)?;
-    node.cluster_del_slots(&slots);
+    node.cluster.del_slots(&slots);
     Ok(Reply::OK)
 }
 
@@ -86,7 +86,7 @@ pub(super) fn flushslots(node: &mut Node, _: &mut Call<'_>) -> Answer {
     if !node.keyspace.is_empty() {
         return Err(Refused::text("ERR DB must be empty to perform CLUSTER FLUSHSLOTS."));
     }
-    node.cluster_flush_slots();
+    node.cluster.flush_slots();
     Ok(Reply::OK)
 }
 
@@ -103,7 +103,7 @@ pub(super) fn setslot(node: &mut Node, call: &mut Call<'_>) -> Answer {
                 return Err(Refused::text(text));
             }
             let to = other_master(node, id)?;
-            node.cluster_set_migrating(slot, to);
+            node.cluster.set_migrating(slot, to);
         }
         ("importing", [id]) => {
             if node.cluster.owner(slot) == Some(PeerIx::MYSELF) {
@@ -111,12 +111,14 @@ pub(super) fn setslot(node: &mut Node, call: &mut Call<'_>) -> Answer {
                 return Err(Refused::text(text));
             }
             let from = other_master(node, id)?;
-            node.cluster_set_importing(slot, from);
+            node.cluster.set_importing(slot, from);
         }
-        ("stable", []) => node.cluster_set_stable(slot),
+        ("stable", []) => node.cluster.set_stable(slot),
         ("node", [id]) => {
             let to = new_owner(node, slot, &id.clone())?;
-            node.cluster_set_slot_owner(call.now, slot, to, call.out);
+            node.in_cluster(call.now, call.out, |cluster, turn| {
+                cluster.set_slot_owner(slot, to, turn)
+            });
         }
         _ => {
             return Err(Refused::text(

@@ -55,7 +55,9 @@ fn set(node: &mut Node, call: &mut Call<'_>) -> Outcome {
             node.cluster.configure(&node.config);
             node.change_voice(call.out);
             if restarts_aof {
-                node.rewrite_aof(call.now, true, call.out);
+                node.in_persistence(call.now, call.out, |persistence, turn| {
+                    persistence.rewrite_aof(true, turn)
+                });
             }
             Reply::OK.into()
         }
@@ -68,7 +70,7 @@ fn rewrite(node: &mut Node, _call: &mut Call<'_>) -> Outcome {
         ConfigFile::None => Refused::text("ERR The server is running without a config file").into(),
         ConfigFile::NotOurs => Refused::text("ERR Rewriting config file: Permission denied").into(),
         ConfigFile::Ours => {
-            node.rewrite_config();
+            node.persistence.rewrite_config(&node.config);
             Reply::OK.into()
         }
     }

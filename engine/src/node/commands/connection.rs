@@ -2,12 +2,13 @@
 //!
 //! In Redis: networking.c, `askingCommand` (cluster.c). Spec: redirections 4.
 
-use super::clients::{PauseKind, PausePurpose};
+use super::acl_log::note_denied;
 use super::table::node;
-use super::{Call, Client, Command, Outcome, client_list, tracking};
+use super::{Call, Command, Outcome, client_list, tracking};
 use crate::data::arguments::{int, is, lower, text};
 use crate::data::row::{Flags, group, help};
 use crate::data::{Answer, Keys, Refused};
+use crate::node::clients::{Client, PauseKind, PausePurpose};
 use crate::node::io::ConnId;
 use crate::node::{Node, VERSION};
 use crate::words::resp::Protocol;
@@ -109,7 +110,7 @@ fn authenticate(
 ) -> Result<(), Refused> {
     let wanted = node.config.requirepass.as_ref();
     if user != b"default" || wanted.is_some_and(|wanted| wanted.as_bytes() != password) {
-        node.note_denied(call, user);
+        note_denied(node, call, user);
         return Err(Refused::text("WRONGPASS invalid username-password pair or user is disabled."));
     }
     if let Some(client) = node.clients.get_mut(call.conn) {

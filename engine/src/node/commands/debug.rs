@@ -29,7 +29,7 @@ pub(super) fn debug(node: &mut Node, call: &mut Call<'_>) -> Outcome {
         ("populate", [count, rest @ ..]) if rest.len() <= 2 => populate(node, count, rest).into(),
         ("drop-cluster-packet-filter", [number]) => match int(number) {
             Ok(number) => {
-                node.cluster_drop_packets(number);
+                node.cluster.drop_packets(number);
                 Reply::OK.into()
             }
             Err(refused) => refused.into(),
@@ -42,7 +42,7 @@ pub(super) fn debug(node: &mut Node, call: &mut Call<'_>) -> Outcome {
             Reply::OK.into()
         }
         ("change-repl-id", []) => {
-            node.change_replication_id();
+            node.replication.change_id(&mut node.rng);
             Reply::OK.into()
         }
         ("segfault" | "panic", []) => {
@@ -91,7 +91,7 @@ fn kill_link(node: &mut Node, way: &[u8], id: &[u8], call: &mut Call<'_>) -> Ans
     if !(to || from || both) {
         return Err(Refused::text(format!("ERR Unknown direction {}", text(way))));
     }
-    node.cluster_kill_links(peer, to || both, from || both, call.out);
+    node.cluster.kill_links(peer, to || both, from || both, call.out);
     Ok(Reply::OK)
 }
 

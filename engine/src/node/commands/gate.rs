@@ -4,20 +4,22 @@
 //! everything; redirection comes before READONLY, MASTERDOWN and LOADING; a request that is refused
 //! inside MULTI breaks the transaction. In Redis: `processCommand` (server.c 7.0.15). Spec: redirections 1.
 
-use super::blocking::Blocked;
-use super::clients::PauseKind;
+use super::Command;
 use super::index::look_up;
-use super::{Client, Command};
 use crate::data::Refused;
 use crate::data::arguments::is;
 use crate::data::row::Flags;
 use crate::node::Node;
+use crate::node::clients::{Blocked, Client, PauseKind, Queued};
 use crate::node::io::{ConnId, Outbox};
 use crate::node::route::{Query, Route, route};
 use crate::words::request::{Limits, Malformed};
 use crate::words::resp::Protocol;
 use crate::words::{Argv, Reply, Time};
 use bytes::Bytes;
+
+/// Replicas may hear of it.
+const REPLICATES: Flags = Flags::WRITE.or(Flags::MAY_REPLICATE);
 
 /// A write to a master that has too few replicas (`min-replicas-to-write`).
 pub(in crate::node) const FEW_REPLICAS: &str = "NOREPLICAS Not enough good replicas to write.";
@@ -33,7 +35,7 @@ impl Node {
         argv: Argv,
         out: &mut Outbox,
     ) {
-        let busy = self.clients.migrations.is_running();
+        let busy = self.migrations.is_running();
         let Some(client) = self.clients.get_mut(conn) else { return };
         client.asked = now;
         client.has_asked = true;
@@ -78,7 +80,7 @@ impl Node {
                 Ok(None) => return,
                 Ok(Some(argv)) => self.process(now, conn, argv, out),
                 Err(malformed) => {
-                    self.reply(conn, Reply::Error(malformed.text()), out);
+                    self.reply(now, conn, Reply::Error(malformed.text()), out);
                     return self.disconnect(now, conn, out);
                 }
             }
@@ -87,7 +89,7 @@ impl Node {
 
     /// What a client asks next, unless it or all must wait. Its bytes are not looked at before.
     fn next_request(&mut self, conn: ConnId) -> Result<Option<Argv>, Malformed> {
-        let busy = self.clients.migrations.is_running();
+        let busy = self.migrations.is_running();
         let password = self.config.requirepass.is_some();
         let largest_bulk = self.config.max_bulk_len;
         let Some(client) = self.clients.get_mut(conn) else { return Ok(None) };
@@ -122,24 +124,24 @@ impl Node {
             Ok(command) => command,
             Err(refused) => {
                 self.clients.get_mut(conn).into_iter().for_each(|c| c.last_command = "NULL");
-                return self.refuse(conn, None, &refused.to_string(), out);
+                return self.refuse(now, conn, None, &refused.to_string(), out);
             }
         };
         if let Some(client) = self.clients.get_mut(conn) {
             client.last_command = command.name;
         }
         if let Err(text) = self.may_run(conn, command, &argv) {
-            return self.refuse(conn, Some(command), &text, out);
+            return self.refuse(now, conn, Some(command), &text, out);
         }
         match self.redirect(now, conn, command, &argv) {
             Route::Here => {}
-            elsewhere => return self.send_elsewhere(conn, command, &elsewhere, out),
+            elsewhere => return self.send_elsewhere(now, conn, command, &elsewhere, out),
         }
         if let Err(text) = self.may_run_now(now, conn, command) {
-            return self.refuse(conn, Some(command), &text, out);
+            return self.refuse(now, conn, Some(command), &text, out);
         }
         if self.is_postponed(now, conn, command) {
-            return self.block(conn, Blocked::Paused { argv });
+            return self.clients.block(conn, Blocked::Paused { argv });
         }
         self.run_or_queue(now, conn, command, argv, out);
     }
@@ -159,9 +161,13 @@ impl Node {
             // In Redis: `queueMultiCommand`. What EXEC will refuse anyway is not kept, so its keys do
             // not count when EXEC asks whose slots they are.
             if !(transaction.broken || client.watch_broken) {
-                transaction.commands.push((command, argv));
+                transaction.commands.push(Queued {
+                    flags: command.flags,
+                    keys: command.keys,
+                    argv,
+                });
             }
-            return self.reply(conn, Reply::Simple("QUEUED".into()), out);
+            return self.reply(now, conn, Reply::Simple("QUEUED".into()), out);
         }
         self.run_for_client(now, conn, command, argv, out);
         self.end_of_request(conn, command);
@@ -214,9 +220,9 @@ impl Node {
         };
         match (&client.transaction, command.name) {
             (Some(transaction), "exec") => {
-                for (queued, words) in &transaction.commands {
-                    query.writes |= queued.flags.has(Flags::WRITE);
-                    let places = queued.keys.places(words);
+                for Queued { flags, keys, argv: words } in &transaction.commands {
+                    query.writes |= flags.has(Flags::WRITE);
+                    let places = keys.places(words);
                     query.keys.extend(places.into_iter().filter_map(|at| words.get(at)));
                 }
             }
@@ -247,8 +253,8 @@ impl Node {
         command: &'static Command,
     ) -> Result<(), String> {
         let Some(client) = self.clients.get(conn) else { return Ok(()) };
-        let is_write = |command: &Command| command.flags.has(Flags::WRITE);
-        let writes = is_write(command) || executes(client, command, is_write);
+        let flags = all_flags(client, command);
+        let writes = flags.has(Flags::WRITE);
         let is_replica = self.replication.master().is_some();
         let config = &self.config;
         let few = self.replication.good_replicas() < config.min_replicas_to_write;
@@ -276,9 +282,7 @@ impl Node {
         if self.is_loading(now) && !command.flags.has(Flags::LOADING) {
             return Err(LOADING.into());
         }
-        let touches =
-            |command: &Command| command.may_replicate() || command.flags.has(Flags::READONLY);
-        if self.is_monitor(conn) && (touches(command) || executes(client, command, touches)) {
+        if self.clients.is_monitor(conn) && flags.has(REPLICATES.or(Flags::READONLY)) {
             return Err("ERR Replica can't interact with the keyspace".into());
         }
         Ok(())
@@ -288,7 +292,7 @@ impl Node {
     fn is_postponed(&self, now: Time, conn: ConnId, command: &'static Command) -> bool {
         let by_failover = self.writes_are_paused(now).then_some(PauseKind::Writes);
         let paused = self.clients.paused(now).max(by_failover);
-        if self.replication.is_replica_link(conn) || self.is_monitor(conn) {
+        if self.replication.is_replica_link(conn) || self.clients.is_monitor(conn) {
             return false;
         }
         match paused {
@@ -296,9 +300,7 @@ impl Node {
             Some(PauseKind::Everything) => true,
             Some(PauseKind::Writes) => {
                 let client = self.clients.get(conn);
-                command.may_replicate()
-                    || client
-                        .is_some_and(|client| executes(client, command, Command::may_replicate))
+                client.map_or(command.flags, |client| all_flags(client, command)).has(REPLICATES)
             }
         }
     }
@@ -306,12 +308,13 @@ impl Node {
     /// MOVED and its siblings. In Redis: `clusterRedirectClient`.
     fn send_elsewhere(
         &mut self,
+        now: Time,
         conn: ConnId,
         command: &'static Command,
         route: &Route,
         out: &mut Outbox,
     ) {
-        self.clients.stats.count_rejected(command);
+        self.clients.stats.count_rejected(command.name);
         if let Some(client) = self.clients.get_mut(conn) {
             match &mut client.transaction {
                 Some(_) if command.name == "exec" => client.discard(),
@@ -319,20 +322,21 @@ impl Node {
                 None => {}
             }
         }
-        self.reply(conn, Reply::error(route.to_string()), out);
+        self.reply(now, conn, Reply::error(route.to_string()), out);
         self.end_of_request(conn, command);
     }
 
     /// In Redis: `rejectCommand`.
     fn refuse(
         &mut self,
+        now: Time,
         conn: ConnId,
         command: Option<&'static Command>,
         text: &str,
         out: &mut Outbox,
     ) {
         let mut text = text.to_string();
-        command.into_iter().for_each(|command| self.clients.stats.count_rejected(command));
+        command.into_iter().for_each(|command| self.clients.stats.count_rejected(command.name));
         if let Some(client) = self.clients.get_mut(conn) {
             match &mut client.transaction {
                 _ if command.is_some_and(|command| command.name == "exec") => {
@@ -344,7 +348,7 @@ impl Node {
                 None => client.asking = false,
             }
         }
-        self.reply(conn, Reply::error(text), out);
+        self.reply(now, conn, Reply::error(text), out);
     }
 }
 
@@ -358,8 +362,9 @@ fn protected(option: &str) -> String {
     )
 }
 
-/// Whether a command is EXEC, and one of those that it would run is like that.
-fn executes(client: &Client, command: &Command, like_that: impl Fn(&Command) -> bool) -> bool {
-    let queued = client.transaction.as_ref().filter(|_| command.name == "exec");
-    queued.is_some_and(|queued| queued.commands.iter().any(|(command, _)| like_that(command)))
+/// The flags of a command; of EXEC, with those of all that it would run.
+fn all_flags(client: &Client, command: &Command) -> Flags {
+    let transaction = client.transaction.as_ref().filter(|_| command.name == "exec");
+    let queued = transaction.iter().flat_map(|transaction| &transaction.commands);
+    queued.fold(command.flags, |flags, queued| flags.or(queued.flags))
 }

@@ -6,6 +6,7 @@
 use super::{COMMANDS, Command};
 use crate::data::Refused;
 use crate::data::arguments::{lower, text};
+use crate::words::Argv;
 use bytes::Bytes;
 
 const ROWS: usize = {
@@ -86,6 +87,13 @@ fn unknown(argv: &[Bytes]) -> Refused {
     }
     let name = clipped(&argv[0]);
     Refused::text(format!("ERR unknown command '{name}', with args beginning with: {args}"))
+}
+
+/// The keys that a command names.
+pub(in crate::node) fn keys_of(argv: &Argv) -> Vec<Bytes> {
+    let Ok(command) = look_up(argv) else { return Vec::new() };
+    let places = command.keys.places(argv);
+    places.into_iter().filter_map(|at| argv.get(at).cloned()).collect()
 }
 
 #[cfg(test)]

@@ -4,7 +4,7 @@
 //! memory, sockets and processors can tell is left out.
 
 use super::server::verbatim;
-use super::{Call, Outcome, stats};
+use super::{Call, Outcome};
 use crate::data::arguments::lower;
 use crate::node::{Node, VERSION};
 use crate::words::Time;
@@ -20,16 +20,16 @@ const SECTIONS: [(&str, Section); 13] = [
     ("Memory", memory),
     ("Persistence", persistence),
     ("Stats", counters),
-    ("Replication", |node, now| node.info_replication(now)),
+    ("Replication", |node, now| node.replication.info(now, &node.config)),
     ("CPU", |_, _| {
         let ends = ["", "_children", "_main_thread"];
         let line = |end| format!("used_cpu_sys{end}:0.000000\r\nused_cpu_user{end}:0.000000\r\n");
         ends.map(line).concat()
     }),
     ("Modules", |_, _| String::new()),
-    ("Commandstats", |node, _| stats::commandstats(node)),
-    ("Errorstats", |node, _| stats::errorstats(node)),
-    ("Latencystats", |node, _| stats::latencystats(node)),
+    ("Commandstats", |node, _| node.clients.stats.commandstats()),
+    ("Errorstats", |node, _| node.clients.stats.errorstats()),
+    ("Latencystats", |node, _| node.clients.stats.latencystats()),
     ("Cluster", |node, _| {
         lines(&[("cluster_enabled", if node.config.cluster_enabled { "1" } else { "0" })])
     }),
@@ -229,7 +229,7 @@ fn counters(node: &Node, _: Time) -> String {
         "total_connections_received" => stats.connections_received,
         "rejected_connections" => stats.connections_rejected,
         "total_commands_processed" => stats.commands_processed,
-        "migrate_cached_sockets" => node.clients.migrations.cached() as u64,
+        "migrate_cached_sockets" => node.migrations.cached() as u64,
         "total_net_input_bytes" => stats.net_input,
         "total_net_output_bytes" => stats.net_output,
         "sync_full" => syncs.full,

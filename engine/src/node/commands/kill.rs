@@ -8,35 +8,19 @@ use crate::data::arguments::{is, text};
 use crate::data::number::integer;
 use crate::data::{Answer, Refused};
 use crate::node::Node;
+use crate::node::clients::ClientType;
 use crate::node::io::ConnId;
 use crate::words::Reply;
 use bytes::Bytes;
 
-/// What a client is to this node.
-#[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub(super) enum Type {
-    Normal,
-    Replica,
-    Pubsub,
-    Master,
-}
-
-impl Type {
-    /// What a client that came to this node is.
-    pub(super) fn of(node: &Node, conn: ConnId) -> Type {
-        match () {
-            () if node.replication.is_replica_link(conn) => Type::Replica,
-            () if node.clients.subscriptions.count(conn) != 0 => Type::Pubsub,
-            () => Type::Normal,
-        }
-    }
-    fn named(word: &[u8]) -> Option<Type> {
-        const NAMES: [(&str, Type); 5] = [
-            ("normal", Type::Normal),
-            ("slave", Type::Replica),
-            ("replica", Type::Replica),
-            ("pubsub", Type::Pubsub),
-            ("master", Type::Master),
+impl ClientType {
+    fn named(word: &[u8]) -> Option<ClientType> {
+        const NAMES: [(&str, ClientType); 5] = [
+            ("normal", ClientType::Normal),
+            ("slave", ClientType::Replica),
+            ("replica", ClientType::Replica),
+            ("pubsub", ClientType::Pubsub),
+            ("master", ClientType::Master),
         ];
         NAMES.iter().find(|(name, _)| is(word, name)).map(|(_, of_type)| *of_type)
     }
@@ -48,7 +32,7 @@ struct Filter {
     address: Option<String>,
     local: Option<String>,
     id: Option<u64>,
-    of_type: Option<Type>,
+    of_type: Option<ClientType>,
     spares_me: bool,
 }
 
@@ -58,7 +42,7 @@ struct Candidate {
     address: String,
     local: String,
     id: Option<u64>,
-    of_type: Type,
+    of_type: ClientType,
 }
 
 impl Filter {
@@ -101,9 +85,9 @@ fn id(word: &[u8]) -> Result<u64, Refused> {
     id.ok_or_else(|| Refused::text("ERR client-id should be greater than 0"))
 }
 
-pub(super) fn of_type(word: &[u8]) -> Result<Type, Refused> {
+pub(super) fn of_type(word: &[u8]) -> Result<ClientType, Refused> {
     let unknown = || Refused::text(format!("ERR Unknown client type '{}'", text(word)));
-    Type::named(word).ok_or_else(unknown)
+    ClientType::named(word).ok_or_else(unknown)
 }
 
 pub(super) fn kill(node: &mut Node, call: &mut Call<'_>) -> Outcome {
@@ -117,7 +101,7 @@ fn close_all(node: &mut Node, call: &mut Call<'_>) -> Answer {
         .filter(|candidate| filter.hits(candidate, call.conn))
         .collect();
     for victim in &victims {
-        if victim.of_type == Type::Master {
+        if victim.of_type == ClientType::Master {
             node.drop_master_link(call.now, call.out);
         } else if victim.conn == call.conn {
             node.clients.get_mut(victim.conn).into_iter().for_each(|c| c.close_after_reply = true);
@@ -138,14 +122,14 @@ fn candidates(node: &Node) -> Vec<Candidate> {
         address: client.peer.to_string(),
         local: client.local.to_string(),
         id: Some(client.id),
-        of_type: Type::of(node, conn),
+        of_type: node.clients.type_of(conn, &node.replication),
     });
     let master = node.replication.master_link().map(|(conn, master)| Candidate {
         conn,
         address: master.to_string(),
         local: String::new(),
         id: None,
-        of_type: Type::Master,
+        of_type: ClientType::Master,
     });
     clients.chain(master).collect()
 }

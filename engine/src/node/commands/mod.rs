@@ -3,7 +3,7 @@
 //! A request goes through `gate` (spec: redirections 1) to `call`, which runs its handler and propagates what
 //! it changed. Each family of commands has a file with its rows and handlers, here or, if it sees nothing but
 //! keys, in [`crate::data`]; [`COMMANDS`] has them all.
-//! `clients` is the state of the connections, `blocking` those who wait.
+//! Commands are no room: one may ask any of them, so a request has the whole node.
 //!
 //! Invariants: every request gets one answer, unless it blocks, subscribes, or the connection ends;
 //! answers of a connection are in the order of its requests; a command that changed nothing
@@ -17,7 +17,6 @@ mod acl_log;
 mod blocking;
 mod call;
 mod client_list;
-mod clients;
 mod cluster;
 mod cluster_nodes;
 mod cluster_read;
@@ -39,24 +38,25 @@ mod kill;
 mod lolwut;
 mod migrate;
 mod monitor;
-mod output;
 mod pubsub;
 mod ready;
 mod scripting;
 mod server;
 mod slowlog;
-mod stats;
 pub mod table;
 mod tracking;
 mod transactions;
 
-pub use clients::{Client, Clients, PauseKind, PausePurpose};
+pub(super) use acl_log::AclLog;
 pub(in crate::node) use gate::{FEW_REPLICAS, LOADING};
+pub(super) use index::keys_of;
+pub(super) use slowlog::SlowLog;
 
 pub use index::find;
 pub use table::Command;
 
 use crate::data::{Answer, Refused, commands as data};
+use crate::node::clients::Ending;
 use crate::node::io::{ConnId, Outbox};
 use crate::words::{Argv, Reply, Time};
 
@@ -69,6 +69,17 @@ pub enum Outcome {
     Silent,
     /// The client waits; the answer comes later.
     Blocked,
+}
+
+impl Outcome {
+    /// What INFO counts it as.
+    fn ending(&self) -> Ending {
+        match self {
+            Outcome::Reply(Reply::Error(_)) => Ending::Failed,
+            Outcome::Reply(_) | Outcome::Silent => Ending::Done,
+            Outcome::Blocked => Ending::Waits,
+        }
+    }
 }
 
 impl From<Answer> for Outcome {

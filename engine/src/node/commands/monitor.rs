@@ -13,6 +13,7 @@ use crate::data::arguments::{int, is};
 use crate::data::row::Flags;
 use crate::data::{Keys, Refused};
 use crate::node::Node;
+use crate::node::clients::Clients;
 use crate::node::io::{ConnId, Outbox};
 use crate::words::{Argv, Reply, Time, quote};
 use bytes::Bytes;
@@ -43,7 +44,7 @@ fn monitor(node: &mut Node, call: &mut Call<'_>) -> Outcome {
     if !call.may_block {
         return Refused::text("ERR MONITOR isn't allowed for DENY BLOCKING client").into();
     }
-    if node.is_monitor(call.conn) || node.replication.is_replica_link(call.conn) {
+    if node.clients.is_monitor(call.conn) || node.replication.is_replica_link(call.conn) {
         return Outcome::Silent;
     }
     node.clients.monitors.push(call.conn);
@@ -54,40 +55,11 @@ fn monitor(node: &mut Node, call: &mut Call<'_>) -> Outcome {
 const HIDDEN: Flags = Flags::SKIP_MONITOR.or(Flags::ADMIN);
 
 impl Node {
-    /// Whether a client is shown what the others ask.
-    pub(in crate::node) fn is_monitor(&self, conn: ConnId) -> bool {
-        self.clients.monitors.contains(&conn)
-    }
-
-    /// What monitors will be shown of a command that is about to run, if there are any.
-    pub(super) fn line_of(&self, call: &Call<'_>) -> Option<Reply> {
-        let hidden = call.command.flags.has(HIDDEN) || call.shown == Shown::Already;
-        if hidden || self.clients.monitors.is_empty() {
-            return None;
-        }
-        self.whole_line(call)
-    }
-
     /// Shows a script's command, before those of the script.
     pub(super) fn show_now(&mut self, call: &mut Call<'_>) {
         if !self.clients.monitors.is_empty() {
-            self.show(self.whole_line(call), call.out);
-        }
-    }
-
-    fn whole_line(&self, call: &Call<'_>) -> Option<Reply> {
-        let by = match call.shown {
-            Shown::ByScript => "lua".to_owned(),
-            Shown::ByClient | Shown::Already => self.clients.peer(call.conn)?.to_string(),
-        };
-        Some(line(call.now, &by, call.command, &call.argv))
-    }
-
-    /// Shows a line to all who monitor.
-    pub(super) fn show(&mut self, line: Option<Reply>, out: &mut Outbox) {
-        let Some(line) = line else { return };
-        for conn in self.clients.monitors.clone() {
-            self.reply(conn, line.clone(), out);
+            let line = whole_line(&self.clients, call);
+            self.in_clients(call.now, call.out, |clients, turn| clients.show(line, turn));
         }
     }
 
@@ -101,7 +73,9 @@ impl Node {
     ) {
         let (Some(by), Ok(command)) = (self.clients.peer(conn), look_up(argv)) else { return };
         if !self.clients.monitors.is_empty() {
-            self.show(Some(line(now, &by.to_string(), command, argv)), out);
+            self.in_clients(now, out, |clients, turn| {
+                clients.show(Some(line(now, &by.to_string(), command, argv)), turn)
+            });
         }
     }
 
@@ -118,8 +92,27 @@ impl Node {
         let Some((_, master)) = self.replication.master_link() else { return };
         let command = look_up(argv).ok();
         let command = command.filter(|command| !command.flags.has(HIDDEN));
-        self.show(command.map(|command| line(now, &master.to_string(), command, argv)), out);
+        self.in_clients(now, out, |clients, turn| {
+            clients.show(command.map(|command| line(now, &master.to_string(), command, argv)), turn)
+        });
     }
+}
+
+/// What monitors will be shown of a command that is about to run, if there are any.
+pub(super) fn line_of(clients: &Clients, call: &Call<'_>) -> Option<Reply> {
+    let hidden = call.command.flags.has(HIDDEN) || call.shown == Shown::Already;
+    if hidden || clients.monitors.is_empty() {
+        return None;
+    }
+    whole_line(clients, call)
+}
+
+fn whole_line(clients: &Clients, call: &Call<'_>) -> Option<Reply> {
+    let by = match call.shown {
+        Shown::ByScript => "lua".to_owned(),
+        Shown::ByClient | Shown::Already => clients.peer(call.conn)?.to_string(),
+    };
+    Some(line(call.now, &by, call.command, &call.argv))
 }
 
 /// `1700000000.000000 [0 127.0.0.1:50000] "get" "key"`

@@ -5,7 +5,6 @@
 //! of the consumers of its groups. In Redis: `handleClientsBlockedOnKeys` and its siblings (blocked.c
 //! 7.0).
 
-use super::blocking::Blocked;
 use super::index::look_up;
 use super::monitor::Shown;
 use super::{Call, Outcome};
@@ -14,8 +13,8 @@ use crate::data::arguments::lower;
 use crate::data::row::Flags;
 use crate::data::wait::Wants;
 use crate::node::Node;
+use crate::node::clients::Blocked;
 use crate::node::io::{ConnId, Outbox};
-use crate::words::order::Arrange;
 use crate::words::{Argv, Reply, Time};
 use bytes::Bytes;
 
@@ -34,7 +33,7 @@ impl Node {
     fn serve_key(&mut self, now: Time, key: &Bytes, out: &mut Outbox) {
         let holds = self.at_keys(now, |db| db.value(key).map(|value| value.type_name()));
         self.propagate_effects(now, out);
-        for (place, conn) in self.waiting_for(key) {
+        for (place, conn) in self.clients.waiting_for(key) {
             let blocked = self.clients.get(conn).and_then(|client| client.blocked.clone());
             match blocked {
                 Some(Blocked::Keys { wants, keys, place: still, .. }) if still == place => {
@@ -44,20 +43,6 @@ impl Node {
                 _ => {}
             }
         }
-    }
-
-    /// Who waits for a key, the longest wait first.
-    fn waiting_for(&self, key: &Bytes) -> Vec<(u64, ConnId)> {
-        let mut waiting = Vec::new();
-        for (conn, client) in self.clients.iter() {
-            if let Some(Blocked::Keys { keys, place, .. }) = &client.blocked
-                && keys.contains(key)
-            {
-                waiting.push((*place, conn));
-            }
-        }
-        waiting.arrange_by(|(place, _)| *place);
-        waiting
     }
 
     fn serve_one(

@@ -2,13 +2,16 @@
 //!
 //! In Redis: server.c, replication.c, debug.c. What a cluster node refuses is refused here.
 
-use super::blocking::Blocked;
 use super::table::node;
 use super::{Call, Command, Outcome, command_info, config, debug, info};
 use crate::data::arguments::{int, is, text};
 use crate::data::row::{Flags, group};
 use crate::data::{Keys, Refused};
 use crate::node::Node;
+use crate::node::clients::Blocked;
+use crate::node::dataset::Snapshot;
+use crate::node::persistence::Persistence;
+use crate::node::replication::Enlisted;
 use crate::words::{Host, HostPort, Millis, Reply};
 use bytes::Bytes;
 
@@ -23,25 +26,23 @@ pub(super) const COMMANDS: &[Command] = &[
         Reply::Int(node.persistence().saved_at().unix_s() as i64).into()
     }),
     node("role", 1, EVER.or(Flags::NOSCRIPT).or(Flags::FAST), Keys::None, |node, _| {
-        node.role_reply().into()
+        node.replication.role_reply().into()
     }),
     node("wait", 3, Flags::NOSCRIPT, Keys::None, wait),
     node("info", -1, EVER, Keys::None, info::info),
     node("replconf", -1, ADMIN.or(Flags::ALLOW_BUSY), Keys::None, |node, call| {
-        optional(node.replconf(call.now, call.conn, &call.argv.clone(), call.out))
+        optional(node.in_replication(call.now, call.out, |replication, turn| {
+            replication.replconf(call.conn, &call.argv, turn)
+        }))
     }),
-    node("psync", -3, OFFLINE.or(Flags::NO_MULTI), Keys::None, |node, call| {
-        optional(node.psync(call.now, call.conn, &call.argv.clone(), call.out))
-    }),
+    node("psync", -3, OFFLINE.or(Flags::NO_MULTI), Keys::None, psync),
     node("sync", 1, OFFLINE.or(Flags::NO_MULTI), Keys::None, sync),
     node(
         "shutdown",
         -1,
         ADMIN.or(Flags::NO_MULTI).or(Flags::ALLOW_BUSY),
         Keys::None,
-        |node, call| {
-            optional(node.shutdown_command(call.now, call.conn, &call.argv.clone(), call.out))
-        },
+        |node, call| optional(node.shutdown_command(call.now, call.conn, &call.argv, call.out)),
     ),
     node("replicaof", 3, OFFLINE.or(Flags::STALE), Keys::None, replicaof),
     node("slaveof", 3, OFFLINE.or(Flags::STALE), Keys::None, replicaof),
@@ -56,16 +57,19 @@ pub(super) const COMMANDS: &[Command] = &[
     }),
     node("save", 1, OFFLINE.or(Flags::NO_MULTI), Keys::None, |node, call| {
         node.clients.stats.rdb_saves += 1;
-        node.save_and_tell(call.now, call.out);
+        node.in_persistence(call.now, call.out, Persistence::save_and_tell);
         Reply::OK.into()
     }),
     node("bgsave", -1, OFFLINE, Keys::None, |node, call| {
         // The fork sees the dataset of this moment, and is done before anybody could look.
-        node.save_in_background(call.now, call.out);
+        node.in_persistence(call.now, call.out, Persistence::save_in_background);
+        node.clients.stats.rdb_saves += 1;
         Reply::Simple("Background saving started".into()).into()
     }),
     node("bgrewriteaof", 1, OFFLINE, Keys::None, |node, call| {
-        node.rewrite_aof(call.now, false, call.out);
+        node.in_persistence(call.now, call.out, |persistence, turn| {
+            persistence.rewrite_aof(false, turn)
+        });
         Reply::Simple("Background append only file rewriting started".into()).into()
     }),
     node("debug", -2, ADMIN.or(Flags::PROTECTED), Keys::None, debug::debug),
@@ -93,21 +97,35 @@ fn replicaof(node: &mut Node, call: &mut Call<'_>) -> Outcome {
     }
     let (host, port) = (Host::read(&text(&call.argv[1])), text(&call.argv[2]).parse::<u16>());
     if is(&call.argv[1], "no") && is(&call.argv[2], "one") {
-        node.stop_replicating(call.now, call.out);
+        node.replicate(call.now, None, call.out);
     } else if let (Some(host), Ok(port)) = (host, port) {
-        node.replicate(call.now, HostPort::new(host, port), call.out);
+        node.replicate(call.now, Some(HostPort::new(host, port)), call.out);
     } else {
         return Refused::text("ERR Invalid master port").into();
     }
     Reply::OK.into()
 }
 
+fn psync(node: &mut Node, call: &mut Call<'_>) -> Outcome {
+    let peer = node.clients.peer(call.conn);
+    let enlisted = node.in_replication(call.now, call.out, |replication, turn| {
+        replication.psync(call.conn, peer, &call.argv, turn)
+    });
+    match enlisted {
+        Err(refused) => return refused.into(),
+        Ok(Enlisted::NeedsFork) => node.fork_for_replicas(call.now, call.out),
+        Ok(Enlisted::Follows | Enlisted::Waits) => {}
+    }
+    Outcome::Silent
+}
+
 /// A copy of the dataset for a client; replicas use PSYNC. The fork is done before anybody could look.
 fn sync(node: &mut Node, call: &mut Call<'_>) -> Outcome {
-    if !node.may_be_copied() {
+    if !node.replication.may_be_copied() {
         return Refused::text("NOMASTERLINK Can't SYNC while not connected with my master").into();
     }
-    Reply::Bulk(node.rdb(call.now)).into()
+    let snapshot = Snapshot::new(call.now, &node.keyspace, *node.replication.history());
+    Reply::Bulk(snapshot.rdb()).into()
 }
 
 fn wait(node: &mut Node, call: &mut Call<'_>) -> Outcome {
@@ -136,7 +154,7 @@ fn wait(node: &mut Node, call: &mut Call<'_>) -> Outcome {
         return Reply::Int(count).into();
     }
     let until = (timeout != 0).then(|| call.now + Millis(timeout));
-    node.block(call.conn, Blocked::Replicas { wanted, offset, until });
+    node.clients.block(call.conn, Blocked::Replicas { wanted, offset, until });
     node.replication.want_acks();
     Outcome::Blocked
 }

@@ -11,7 +11,9 @@ use crate::data::arguments::{int, text};
 use crate::data::row::{Flags, help};
 use crate::data::{Keys, Refused};
 use crate::node::Node;
+use crate::node::clients::Clients;
 use crate::node::io::Effect;
+use crate::shapes::Config;
 use crate::words::{Reply, Time};
 use bytes::Bytes;
 use std::collections::VecDeque;
@@ -26,17 +28,17 @@ pub(super) const SUBCOMMANDS: &[Command] = &[
     node("slowlog|get", -2, SLOW, Keys::None, get),
     help("slowlog|help"),
     node("slowlog|len", 2, SLOW, Keys::None, |node, _| {
-        Reply::Int(node.clients.slowlog.entries.len() as i64).into()
+        Reply::Int(node.slowlog.entries.len() as i64).into()
     }),
     node("slowlog|reset", 2, SLOW, Keys::None, |node, _| {
-        node.clients.slowlog.entries.clear();
+        node.slowlog.entries.clear();
         Reply::OK.into()
     }),
 ];
 
 /// The slow log.
 #[derive(Clone, Debug, Default)]
-pub(super) struct SlowLog {
+pub(in crate::node) struct SlowLog {
     /// The newest first.
     entries: VecDeque<Entry>,
     next_id: i64,
@@ -52,29 +54,36 @@ struct Entry {
     name: Bytes,
 }
 
-impl Node {
+impl SlowLog {
     /// A command ran; `before`: how many effects there were when it began.
-    pub(super) fn note_slow(&mut self, call: &Call<'_>, outcome: &Outcome, before: usize) {
-        let limit = self.config.slowlog_slower_than;
+    pub(super) fn note(
+        &mut self,
+        call: &Call<'_>,
+        outcome: &Outcome,
+        before: usize,
+        clients: &Clients,
+        config: &Config,
+    ) {
+        let limit = config.slowlog_slower_than;
         let skips = call.command.flags.has(Flags::SKIP_SLOWLOG) || *outcome == Outcome::Blocked;
         let own = call.out.effects.get(before..).unwrap_or_default();
         let took_us: u64 = own.iter().map(slept_us).sum();
-        let log = &mut self.clients.slowlog;
+
         if !skips && u64::try_from(limit).is_ok_and(|limit| limit <= took_us) {
             // A script is a client of its own, which comes from nowhere.
-            let client = self.clients.by_conn.get(&call.conn);
+            let client = clients.get(call.conn);
             let client = client.filter(|_| call.shown != Shown::ByScript);
-            log.entries.push_front(Entry {
-                id: log.next_id,
+            self.entries.push_front(Entry {
+                id: self.next_id,
                 at: call.now,
                 took_us,
                 words: shown(call),
                 peer: client.map_or_else(|| "?:0".to_owned(), |client| client.peer.to_string()),
                 name: client.map(|client| client.name.clone()).unwrap_or_default(),
             });
-            log.next_id += 1;
+            self.next_id += 1;
         }
-        log.entries.truncate(usize::try_from(self.config.slowlog_max_len).unwrap_or(usize::MAX));
+        self.entries.truncate(usize::try_from(config.slowlog_max_len).unwrap_or(usize::MAX));
     }
 }
 
@@ -124,5 +133,5 @@ fn get(node: &mut Node, call: &mut Call<'_>) -> Outcome {
             Reply::Bulk(entry.name.clone()),
         ])
     };
-    Reply::Array(node.clients.slowlog.entries.iter().take(count).map(row).collect()).into()
+    Reply::Array(node.slowlog.entries.iter().take(count).map(row).collect()).into()
 }

@@ -6,24 +6,21 @@
 //! In Redis: `rdbSaveBackground`, `rewriteAppendOnlyFileBackground`, `backgroundRewriteDoneHandler`,
 //! `loadAppendOnlyFiles`, `aofOpenIfNeededOnServerStart` (rdb.c, aof.c 7.0.15).
 
-use crate::node::io::Outbox;
+use super::{DiskTurn, Persistence};
+use crate::node::dataset::{tell_of_cow, tell_of_keys, tell_of_rdb, used_memory};
 use crate::node::log::Level::Notice;
-use crate::node::log::{Journal, Writer};
-use crate::node::persistence::used_memory;
-use crate::node::{Node, VERSION};
+use crate::node::log::Writer;
 use crate::words::Time;
 
 /// The number of a process's first child. In the image the script that starts the server and its own
 /// threads have had those before.
 const FIRST_CHILD: u32 = 20;
-/// A child's pages that were written to while it lived: never a whole megabyte here.
-const COW: &str = "current 0 MB, peak 0 MB, average 0 MB";
 /// The file that takes commands while the first rewriting goes on.
 const TEMPORARY: &str = "temp-appendonly.aof.incr";
 
 /// The children of a process.
 #[derive(Clone, Copy, Debug, Default)]
-pub(in crate::node) struct Children {
+pub(super) struct Children {
     born: u32,
     /// The one whose end was not noticed yet.
     working: Option<Child>,
@@ -42,7 +39,7 @@ enum Child {
 
 impl Children {
     /// The number of the next one.
-    pub(in crate::node) fn fork(&mut self) -> u32 {
+    pub(super) fn fork(&mut self) -> u32 {
         self.born += 1;
         FIRST_CHILD + self.born - 1
     }
@@ -78,36 +75,41 @@ impl AofFiles {
     }
 }
 
-impl Node {
+impl Persistence {
     /// What the append-only files are called.
-    fn aof_name(&self) -> String {
-        self.config.get("appendfilename").unwrap_or_default()
+    fn aof_name(&self, turn: &DiskTurn<'_>) -> String {
+        turn.config.get("appendfilename").unwrap_or_default()
     }
 
     /// After loading: the files are opened, or made.
-    pub(super) fn open_aof(&mut self, now: Time, found: bool, out: &mut Outbox) {
-        if !self.config.appendonly {
+    pub(super) fn open_aof(&mut self, found: bool, turn: &mut DiskTurn<'_>) {
+        if !turn.config.appendonly {
             return;
         }
-        let name = self.aof_name();
+        let name = self.aof_name(turn);
         if found {
-            let incr = self.persistence.aof.incr(&name);
-            return out.log.write(Notice, format!("Opening AOF incr file {incr} on server start"));
+            let incr = self.aof.incr(&name);
+            return turn
+                .out
+                .log
+                .write(Notice, format!("Opening AOF incr file {incr} on server start"));
         }
-        let files = AofFiles { generation: 1, made: now, ..AofFiles::default() };
-        out.log
+        let files = AofFiles { generation: 1, made: turn.now, ..AofFiles::default() };
+        turn.out
+            .log
             .write(Notice, format!("Creating AOF base file {} on server start", files.base(&name)));
-        out.log
+        turn.out
+            .log
             .write(Notice, format!("Creating AOF incr file {} on server start", files.incr(&name)));
-        self.persistence.aof = files;
+        self.aof = files;
     }
 
     /// It reads both parts.
-    pub(super) fn tell_of_aof(&self, now: Time, out: &mut Outbox) {
-        let (name, files) = (self.aof_name(), self.persistence.aof);
-        let log = &mut out.log;
+    pub(super) fn tell_of_aof(&self, turn: &mut DiskTurn<'_>) {
+        let (name, files) = (self.aof_name(turn), self.aof);
+        let log = &mut turn.out.log;
         log.write(Notice, "Reading RDB base file on AOF loading...");
-        tell_of_rdb(log, now, files.made, used_memory(0));
+        tell_of_rdb(log, turn.now, files.made, used_memory(0));
         log.write(Notice, "RDB is base AOF");
         tell_of_keys(log, files.base_keys, 0);
         log.write(Notice, format!("DB loaded from base file {}: 0.000 seconds", files.base(&name)));
@@ -119,65 +121,65 @@ impl Node {
     }
 
     /// A child writes `dump.rdb`.
-    pub(in crate::node) fn save_in_background(&mut self, now: Time, out: &mut Outbox) {
-        let pid = self.persistence.children.fork();
-        out.log.write(Notice, format!("Background saving started by pid {pid}"));
-        out.log.write_as(Writer::Child(pid), Notice, "DB saved on disk");
-        tell_of_cow(&mut out.log, pid, "RDB");
-        self.persistence.children.working = Some(Child::Saves);
-        self.clients.stats.rdb_saves += 1;
-        self.save(now);
+    pub(in crate::node) fn save_in_background(&mut self, turn: &mut DiskTurn<'_>) {
+        let pid = self.children.fork();
+        turn.out.log.write(Notice, format!("Background saving started by pid {pid}"));
+        turn.out.log.write_as(Writer::Child(pid), Notice, "DB saved on disk");
+        tell_of_cow(&mut turn.out.log, pid, "RDB");
+        self.children.working = Some(Child::Saves);
+
+        self.save(turn);
     }
 
     /// The process itself writes `dump.rdb`.
-    pub(in crate::node) fn save_and_tell(&mut self, now: Time, out: &mut Outbox) {
-        self.save(now);
-        out.log.write(Notice, "DB saved on disk");
+    pub(in crate::node) fn save_and_tell(&mut self, turn: &mut DiskTurn<'_>) {
+        self.save(turn);
+        turn.out.log.write(Notice, "DB saved on disk");
     }
 
     /// A child writes the append-only file anew; `restarts` if none was written until now.
-    pub(in crate::node) fn rewrite_aof(&mut self, now: Time, restarts: bool, out: &mut Outbox) {
-        let before = self.persistence.aof.generation != 0;
+    pub(in crate::node) fn rewrite_aof(&mut self, restarts: bool, turn: &mut DiskTurn<'_>) {
+        let before = self.aof.generation != 0;
         let next = AofFiles {
-            generation: self.persistence.aof.generation + 1,
-            base_keys: self.keyspace.len() as u64,
-            made: now,
+            generation: self.aof.generation + 1,
+            base_keys: turn.beside.keys.len() as u64,
+            made: turn.now,
             grown: false,
         };
         if restarts {
             let text = format!("Creating AOF incr file {TEMPORARY} on background rewrite");
-            out.log.write(Notice, text);
-        } else if self.config.appendonly {
-            let incr = next.incr(&self.aof_name());
+            turn.out.log.write(Notice, text);
+        } else if turn.config.appendonly {
+            let incr = next.incr(&self.aof_name(turn));
             let text = format!("Creating AOF incr file {incr} on background rewrite");
-            out.log.write(Notice, text);
+            turn.out.log.write(Notice, text);
         }
-        self.persistence.aof = next;
-        let pid = self.persistence.children.fork();
+        self.aof = next;
+        let pid = self.children.fork();
         let text = format!("Background append only file rewriting started by pid {pid}");
-        out.log.write(Notice, text);
+        turn.out.log.write(Notice, text);
         let file = format!("Successfully created the temporary AOF base file {}", temporary(pid));
-        out.log.write_as(Writer::Child(pid), Notice, file);
-        tell_of_cow(&mut out.log, pid, "AOF rewrite");
-        self.persistence.children.working = Some(Child::Rewrites { pid, before, restarts });
+        turn.out.log.write_as(Writer::Child(pid), Notice, file);
+        tell_of_cow(&mut turn.out.log, pid, "AOF rewrite");
+        self.children.working = Some(Child::Rewrites { pid, before, restarts });
     }
 
     /// Each `serverCron`. In Redis: `checkChildrenDone`.
-    pub(super) fn notice_children(&mut self, out: &mut Outbox) {
-        match self.persistence.children.working.take() {
+    pub(super) fn notice_children(&mut self, turn: &mut DiskTurn<'_>) {
+        match self.children.working.take() {
             None => {}
             Some(Child::Saves) => {
-                out.log.write(Notice, "Background saving terminated with success");
+                turn.out.log.write(Notice, "Background saving terminated with success");
             }
             Some(Child::Rewrites { pid, before, restarts }) => {
-                self.tell_of_rewriting(pid, before, restarts, out);
+                self.tell_of_rewriting(pid, before, restarts, turn);
             }
         }
     }
 
-    fn tell_of_rewriting(&self, pid: u32, before: bool, restarts: bool, out: &mut Outbox) {
-        let (name, files) = (self.aof_name(), self.persistence.aof);
-        let log = &mut out.log;
+    fn tell_of_rewriting(&self, pid: u32, before: bool, restarts: bool, turn: &mut DiskTurn<'_>) {
+        let (name, files) = (self.aof_name(turn), self.aof);
+        let log = &mut turn.out.log;
         log.write(Notice, "Background AOF rewrite terminated with success");
         let (from, to) = (temporary(pid), files.base(&name));
         let renamed = |kind, from: &str, to: &str| {
@@ -197,24 +199,4 @@ impl Node {
 
 fn temporary(pid: u32) -> String {
     format!("temp-rewriteaof-bg-{pid}.aof")
-}
-
-/// How much of its memory a child no longer shared.
-pub(in crate::node) fn tell_of_cow(log: &mut Journal, pid: u32, what: &str) {
-    log.write_as(Writer::Child(pid), Notice, format!("Fork CoW for {what}: {COW}"));
-}
-
-/// The head of a dataset in a file or from a master.
-pub(in crate::node) fn tell_of_rdb(log: &mut Journal, now: Time, made: Time, used_memory: u64) {
-    log.write(Notice, format!("Loading RDB produced by version {VERSION}"));
-    log.write(Notice, format!("RDB age {} seconds", now.unix_s().saturating_sub(made.unix_s())));
-    let hundredths = (used_memory * 100 + (1 << 19)) >> 20;
-    let (whole, rest) = (hundredths / 100, hundredths % 100);
-    log.write(Notice, format!("RDB memory usage when created {whole}.{rest:02} Mb"));
-}
-
-/// What was in it.
-pub(in crate::node) fn tell_of_keys(log: &mut Journal, loaded: u64, expired: u64) {
-    let text = format!("Done loading RDB, keys loaded: {loaded}, keys expired: {expired}.");
-    log.write(Notice, text);
 }

@@ -1,84 +1,93 @@
 //! The start of a process: from files to memory.
 //!
-//! In Redis: `loadDataFromDisk`, `verifyClusterConfigWithData`. Spec: replication 9, bus 9.
+//! In Redis: `loadDataFromDisk`. Spec: replication 9, bus 9.
 
-use crate::node::Node;
+use super::{Disk, DiskTurn, Persistence};
+use crate::data::Keyspace;
+use crate::node::dataset::{
+    CACHED_MYSELF, History, Snapshot, tell_of_keys, tell_of_rdb, travel_time, used_memory,
+};
 use crate::node::io::Outbox;
 use crate::node::log::Level::Notice;
-use crate::node::persistence::{Disk, Saved, files, used_memory};
-use crate::node::replication::CACHED_MYSELF;
-use crate::node::replication::sync::travel_time;
 use crate::shapes::Fact;
-use crate::shapes::fact::{DiskKind, Role};
+use crate::shapes::fact::DiskKind;
 use crate::words::{Millis, Time};
 
-/// It can be used.
-pub(in crate::node) const READY: &str = "Ready to accept connections";
+/// What a process begins with.
+#[derive(Default)]
+pub(in crate::node) struct Restored {
+    pub keyspace: Keyspace,
+    /// Its place in the stream, which only a snapshot tells.
+    pub history: Option<History>,
+}
 
-impl Node {
-    /// A master does not load from a snapshot what has expired since. In Redis: `rdbLoadRioWithLoadingCtx`.
-    fn leave_out_expired(&mut self, now: Time) {
-        while let Some((at, key)) = self.keyspace.first_deadline()
-            && at < now.unix_ms()
-        {
-            let key = key.clone();
-            self.keyspace.remove(&key);
-        }
-    }
-
-    /// It reads `dump.rdb`.
-    fn tell_of_dump(&self, now: Time, saved: &Saved, all: u64, out: &mut Outbox) {
-        let kept = self.keyspace.len() as u64;
-        let bytes = saved.snapshot().keyspace.approximate_bytes();
-        files::tell_of_rdb(&mut out.log, now, saved.snapshot().made, used_memory(bytes));
-        files::tell_of_keys(&mut out.log, kept, all - kept);
-        out.log.write(Notice, "DB loaded from disk: 0.000 seconds");
-        if self.cluster.is_replica() {
-            out.log.write(Notice, CACHED_MYSELF);
-        }
-    }
-
+impl Persistence {
     /// Reads the dataset at start: the append-only file if it is in use, else the snapshot.
-    pub(in crate::node) fn load(&mut self, now: Time, disk: &Disk, out: &mut Outbox) {
-        let file = match self.config.appendonly {
-            true => disk.aof.as_ref().map(|saved| (saved, DiskKind::Aof)),
-            false => disk.rdb.as_ref().map(|saved| (saved, DiskKind::Rdb)),
+    pub(in crate::node) fn load(
+        &mut self,
+        disk: &Disk,
+        is_replica: bool,
+        turn: &mut DiskTurn<'_>,
+    ) -> Restored {
+        let (file, from) = if turn.config.appendonly {
+            (&disk.aof, DiskKind::Aof)
+        } else {
+            (&disk.rdb, DiskKind::Rdb)
         };
-        let found = file.is_some();
-        match file {
-            Some((saved, from)) => self.load_from(now, saved, from, out),
-            // Only somebody who has been here before can have lost something.
-            None if disk.nodes_conf.is_some() => out.note(Fact::StartedEmpty),
-            None => {}
+        let restored =
+            file.as_ref().map(|saved| self.read(saved.snapshot(), from, is_replica, turn));
+        // Only somebody who has been here before can have lost something.
+        if file.is_none() && disk.nodes_conf.is_some() {
+            turn.out.note(Fact::StartedEmpty);
         }
-        self.open_aof(now, found, out);
-        self.verify_config_with_data(now, out);
-        let role = if self.cluster.is_replica() { Role::Replica } else { Role::Master };
-        out.note(Fact::Started { role });
-        if !self.is_starting(now) {
-            out.log.write(Notice, READY);
-        }
+        self.open_aof(file.is_some(), turn);
+        restored.unwrap_or_default()
     }
 
-    fn load_from(&mut self, now: Time, saved: &Saved, from: DiskKind, out: &mut Outbox) {
-        let snapshot = saved.snapshot();
-        self.keyspace = snapshot.keyspace.clone();
-        match from {
-            DiskKind::Aof => self.tell_of_aof(now, out),
-            DiskKind::Rdb => {
-                let is_replica = self.cluster.is_replica();
-                self.replication.restore(snapshot.history, is_replica);
-                let all = self.keyspace.len() as u64;
-                if !is_replica {
-                    self.leave_out_expired(now);
-                }
-                self.tell_of_dump(now, saved, all, out);
+    fn read(
+        &mut self,
+        snapshot: &Snapshot,
+        from: DiskKind,
+        is_replica: bool,
+        turn: &mut DiskTurn<'_>,
+    ) -> Restored {
+        let restored = match from {
+            DiskKind::Aof => {
+                self.tell_of_aof(turn);
+                Restored { keyspace: snapshot.keyspace.clone(), history: None }
             }
-        }
-        let window = travel_time(&self.keyspace);
+            DiskKind::Rdb => read_dump(turn.now, snapshot, is_replica, turn.out),
+        };
+        let window = travel_time(&restored.keyspace);
         if window != Millis(0) {
-            self.persistence.loading_until = Some(now + window);
+            self.loading_until = Some(turn.now + window);
         }
-        out.note(Fact::Loaded { keys: self.keyspace.len() as u32, from });
+        turn.out.note(Fact::Loaded { keys: restored.keyspace.len() as u32, from });
+        restored
     }
+}
+
+/// A master does not load from a snapshot what has expired since. In Redis: `rdbLoadRioWithLoadingCtx`.
+fn read_dump(now: Time, snapshot: &Snapshot, is_replica: bool, out: &mut Outbox) -> Restored {
+    let mut keyspace = snapshot.keyspace.clone();
+    while !is_replica
+        && let Some((at, key)) = keyspace.first_deadline()
+        && at < now.unix_ms()
+    {
+        let key = key.clone();
+        keyspace.remove(&key);
+    }
+    let (all, kept) = (snapshot.keyspace.len() as u64, keyspace.len() as u64);
+    tell_of_rdb(
+        &mut out.log,
+        now,
+        snapshot.made,
+        used_memory(snapshot.keyspace.approximate_bytes()),
+    );
+    tell_of_keys(&mut out.log, kept, all - kept);
+    out.log.write(Notice, "DB loaded from disk: 0.000 seconds");
+    if is_replica {
+        out.log.write(Notice, CACHED_MYSELF);
+    }
+    Restored { keyspace, history: Some(snapshot.history) }
 }

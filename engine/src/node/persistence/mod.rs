@@ -3,30 +3,43 @@
 //! With `appendonly yes` the append-only file is written before any reply leaves (`write(2)`; a killed
 //! process loses nothing, whatever `appendfsync` says); without it only snapshots (RDB) are kept: at
 //! save points, at FLUSHALL and at an orderly shutdown. `nodes.conf` is independent of both.
-//! A node is asked for its disk when it dies: [`Node::disk`].
+//! A node is asked for its disk when it dies: [`Node::disk`](super::Node::disk).
 //!
 //! Invariant: a disk is a value; two copies of it share what they hold.
 //! In Redis: aof.c, rdb.c, `serverCron`, `loadDataFromDisk`. Spec: replication 9, bus 9.
 //! Absent: power loss, a full disk, how large the append-only file is.
 
-pub(in crate::node) mod files;
+mod files;
 mod load;
-mod rdb;
-mod shutdown;
-mod snapshot;
 
-use crate::node::Node;
+use crate::data::Keyspace;
+use crate::node::dataset::{History, Saved, Snapshot};
 use crate::node::io::Outbox;
 use crate::node::log::Level::Notice;
+use crate::node::turn::Turn;
 use crate::shapes::Config;
 use crate::words::{Argv, Time};
-use bytes::Bytes;
 use files::{AofFiles, Children};
-pub(in crate::node) use rdb::used_memory;
-use shutdown::Shutdown;
-pub use shutdown::ShutdownFlags;
-pub use snapshot::{Saved, Snapshot};
 use std::sync::Arc;
+
+/// It can be used.
+pub(in crate::node) const READY: &str = "Ready to accept connections";
+
+/// Persistence's turn.
+pub(super) type DiskTurn<'a> = Turn<'a, InMemory<'a>>;
+
+/// What there is to be saved: all that this room sees of the others.
+#[derive(Clone, Copy)]
+pub(super) struct InMemory<'a> {
+    pub keys: &'a Keyspace,
+    pub history: &'a History,
+}
+
+impl InMemory<'_> {
+    fn saved(self, made: Time) -> Saved {
+        Saved::new(Snapshot::new(made, self.keys, *self.history))
+    }
+}
 
 /// The files of one data directory.
 #[derive(Clone, Debug, Default, PartialEq)]
@@ -52,7 +65,7 @@ pub struct Persistence {
     old_aof: Option<Saved>,
     /// The parts of the append-only file.
     aof: AofFiles,
-    pub(in crate::node) children: Children,
+    children: Children,
     saved_at: Time,
     /// Elements that changed since the last snapshot, as each command counts them. In Redis:
     /// `server.dirty`.
@@ -60,7 +73,6 @@ pub struct Persistence {
     /// FLUSHALL writes a snapshot at once.
     flushed: bool,
     loading_until: Option<Time>,
-    shutdown: Option<Shutdown>,
 }
 
 impl Persistence {
@@ -79,7 +91,6 @@ impl Persistence {
             changes: 0,
             flushed: false,
             loading_until: None,
-            shutdown: None,
         }
     }
     /// When `dump.rdb` was last written, or the process began.
@@ -107,86 +118,73 @@ impl Persistence {
         self.aof.grow();
         self.flushed |= command.first().is_some_and(|word| word.eq_ignore_ascii_case(b"flushall"));
     }
-}
-
-impl Node {
-    /// What its disk holds at this moment if the process is killed.
-    pub fn disk(&self) -> Disk {
-        let aof = match self.config.appendonly {
-            true => Some(self.snapshot(self.persistence.aof.made())),
-            false => self.persistence.old_aof.clone(),
-        };
-        let Persistence { rdb, redis_conf, aof: aof_files, .. } = self.persistence.clone();
-        Disk { nodes_conf: self.cluster.saved_conf(), aof, aof_files, rdb, redis_conf }
-    }
-    /// Writes its configuration as it is now into its file. In Redis: `rewriteConfig`.
-    pub(in crate::node) fn rewrite_config(&mut self) {
-        self.persistence.redis_conf = Some(Arc::new(self.config.clone()));
-    }
-
-    /// What it knows of its files.
-    pub fn persistence(&self) -> &Persistence {
-        &self.persistence
-    }
 
     /// Until when it reads its files at start, if that takes time: it has no cron before.
     pub fn starts_until(&self) -> Option<Time> {
-        self.persistence.loading_until
+        self.loading_until
     }
     /// Whether it reads its files at start.
     pub(in crate::node) fn is_starting(&self, now: Time) -> bool {
-        self.persistence.loading_until.is_some_and(|until| now < until)
-    }
-
-    /// Whether it reads a dataset into memory: most commands are refused with LOADING.
-    pub(in crate::node) fn is_loading(&self, now: Time) -> bool {
-        self.is_starting(now) || self.replication.is_loading()
-    }
-
-    /// Each `serverCron`: what takes time is looked at again, and snapshots that are due are made.
-    pub(in crate::node) fn persistence_cron(&mut self, now: Time, out: &mut Outbox) {
-        if self.persistence.loading_until.take().is_some() {
-            out.log.write(Notice, load::READY);
-        }
-        self.advance_transfer(now, out);
-        self.advance_fork(now, out);
-        self.advance_shutdown(now, out);
-        self.notice_children(out);
-        if let Some((seconds, changes)) = self.snapshot_is_due(now) {
-            let text = format!("{changes} changes in {seconds} seconds. Saving...");
-            out.log.write(Notice, text);
-            self.save_in_background(now, out);
-        }
-    }
-
-    /// After the commands of an iteration.
-    pub(in crate::node) fn persistence_before_sleep(&mut self, now: Time, out: &mut Outbox) {
-        if std::mem::take(&mut self.persistence.flushed) && !self.config.save.is_empty() {
-            self.save_and_tell(now, out);
-        }
+        self.loading_until.is_some_and(|until| now < until)
     }
 
     /// The save point that asks for one.
-    fn snapshot_is_due(&self, now: Time) -> Option<(u64, u64)> {
-        let age_s = now.unix_s().saturating_sub(self.persistence.saved_at.unix_s());
-        let changes = self.persistence.changes;
+    fn snapshot_is_due(&self, turn: &DiskTurn<'_>) -> Option<(u64, u64)> {
+        let age_s = turn.now.unix_s().saturating_sub(self.saved_at.unix_s());
+        let changes = self.changes;
         let due = |&&(seconds, least): &&(u64, u64)| least <= changes && seconds < age_s;
-        self.config.save.iter().find(due).copied()
+        turn.config.save.iter().find(due).copied()
     }
 
     /// Writes `dump.rdb`.
-    pub(in crate::node) fn save(&mut self, now: Time) {
-        self.persistence.rdb = Some(self.snapshot(now));
-        self.persistence.saved_at = now;
-        self.persistence.changes = 0;
+    fn save(&mut self, turn: &DiskTurn<'_>) {
+        self.rdb = Some(turn.beside.saved(turn.now));
+        self.saved_at = turn.now;
+        self.changes = 0;
     }
 
-    /// Its dataset as the bytes of a file.
-    pub(in crate::node) fn rdb(&self, now: Time) -> Bytes {
-        self.snapshot(now).snapshot().rdb()
+    /// What the disk holds at this moment, beside `nodes.conf`.
+    pub(in crate::node) fn disk(&self, config: &Config, memory: InMemory<'_>) -> Disk {
+        let aof = if config.appendonly {
+            Some(memory.saved(self.aof.made()))
+        } else {
+            self.old_aof.clone()
+        };
+        let (rdb, redis_conf) = (self.rdb.clone(), self.redis_conf.clone());
+        Disk { nodes_conf: None, aof, aof_files: self.aof, rdb, redis_conf }
     }
 
-    fn snapshot(&self, now: Time) -> Saved {
-        Saved::new(Snapshot::new(now, &self.keyspace, *self.replication.history()))
+    /// Writes the configuration into its file. In Redis: `rewriteConfig`.
+    pub(in crate::node) fn rewrite_config(&mut self, config: &Config) {
+        self.redis_conf = Some(Arc::new(config.clone()));
+    }
+
+    /// The number of a new child that works for somebody else.
+    pub(in crate::node) fn fork(&mut self) -> u32 {
+        self.children.fork()
+    }
+
+    /// There is a tick, so the files have been read.
+    pub(in crate::node) fn end_start(&mut self, out: &mut Outbox) {
+        if self.loading_until.take().is_some() {
+            out.log.write(Notice, READY);
+        }
+    }
+
+    /// Each `serverCron`. Says whether a snapshot was due, and made.
+    pub(in crate::node) fn cron(&mut self, turn: &mut DiskTurn<'_>) -> bool {
+        self.notice_children(turn);
+        let Some((seconds, changes)) = self.snapshot_is_due(turn) else { return false };
+        turn.out.log.write(Notice, format!("{changes} changes in {seconds} seconds. Saving..."));
+        self.save_in_background(turn);
+        true
+    }
+
+    /// After the commands of a round.
+    #[inline]
+    pub(in crate::node) fn before_sleep(&mut self, turn: &mut DiskTurn<'_>) {
+        if std::mem::take(&mut self.flushed) && !turn.config.save.is_empty() {
+            self.save_and_tell(turn);
+        }
     }
 }

@@ -4,12 +4,13 @@
 //! In Redis: `server.slaves`, `replstate`, `startBgsaveForReplication`, `updateSlavesWaitingBgsave`,
 //! `replicaStartCommandStream`. Spec: replication 3 to 5.
 
-use crate::node::Node;
+use super::{Replication, SyncTurn};
+use crate::data::Keyspace;
+use crate::node::dataset::{Snapshot, tell_of_cow, travel_time};
 use crate::node::io::{ConnId, Outbox};
-use crate::node::log::Level::Notice;
-use crate::node::persistence::Snapshot;
-use crate::node::replication::Replication;
-use crate::node::replication::sync::travel_time;
+use crate::node::log::Level::{Notice, Warning};
+use crate::node::log::Writer;
+use crate::node::turn::Turn;
 use crate::shapes::Fact;
 use crate::shapes::stream::{ClientData, ReplData};
 use crate::words::Time;
@@ -108,11 +109,6 @@ impl Replication {
         replica.map_or((0, 0), |replica| backlog.held_from(replica.written()))
     }
 
-    /// What a replica's output buffer takes, in bytes.
-    pub(in crate::node) fn unsent_memory(&self, conn: ConnId) -> u64 {
-        self.unsent_blocks(conn).1
-    }
-
     /// In Redis: `refreshGoodSlavesCount`.
     pub(super) fn count_good_replicas(&mut self, now: Time, max_lag_s: u64) {
         let good = |replica: &&Replica| {
@@ -121,91 +117,130 @@ impl Replication {
         };
         self.good_replicas = self.replicas.iter().filter(good).count() as u32;
     }
-}
 
-impl Node {
     /// In Redis: `checkChildrenDone`, for a child that wrote to sockets.
-    pub(super) fn end_fork(&mut self, now: Time, out: &mut Outbox) {
-        let Some(fork) = self.replication.fork.filter(|fork| fork.ends <= now) else { return };
-        Node::tell_of_forks_end(fork, &self.replication.replicas, out);
-        self.replication.fork = None;
-        for replica in &mut self.replication.replicas {
+    pub(in crate::node) fn end_fork(&mut self, turn: &mut SyncTurn<'_>) {
+        let Some(fork) = self.fork.filter(|fork| fork.ends <= turn.now) else { return };
+        tell_of_forks_end(fork, &self.replicas, turn.out);
+        self.fork = None;
+        for replica in &mut self.replicas {
             if replica.progress == Progress::Receiving {
                 replica.progress = Progress::AwaitingAck;
-                replica.acked_at = now;
+                replica.acked_at = turn.now;
             }
         }
     }
 
     /// Snapshots the dataset for all replicas that wait for one. In Redis: `rdbSaveToSlavesSockets`.
-    pub(super) fn fork_for_replicas(&mut self, now: Time, out: &mut Outbox) {
-        let diskless = self.config.repl_diskless_sync;
-        let pid = self.persistence.children.fork();
-        Node::tell_of_fork(pid, diskless, out);
-        let snapshot = Snapshot::new(now, &self.keyspace, self.replication.history);
+    pub(in crate::node) fn begin_fork(
+        &mut self,
+        pid: u32,
+        keyspace: &Keyspace,
+        turn: &mut SyncTurn<'_>,
+    ) {
+        let diskless = turn.config.repl_diskless_sync;
+
+        tell_of_fork(pid, diskless, turn.out);
+        let snapshot = Snapshot::new(turn.now, keyspace, self.history);
         let dataset = Snapshot { from_file: !diskless, ..snapshot }.into_dataset();
-        let replication = &mut self.replication;
-        let (replid, offset) = (replication.history.id, replication.history.offset);
-        for replica in &mut replication.replicas {
+        let (replid, offset) = (self.history.id, self.history.offset);
+        for replica in &mut self.replicas {
             if let Progress::AwaitingFork { .. } = replica.progress {
                 let begin = ReplData::FullResync { replid, offset };
-                out.send_client(replica.conn, ClientData::Stream(begin));
+                turn.out.send_client(replica.conn, ClientData::Stream(begin));
                 let all = ReplData::Dataset(dataset.clone());
-                out.send_client(replica.conn, ClientData::Stream(all));
+                turn.out.send_client(replica.conn, ClientData::Stream(all));
                 replica.progress = Progress::Receiving;
                 replica.sent = offset;
             }
         }
-        replication.selected = false;
-        replication.fork = Some(Fork { ends: now + travel_time(&self.keyspace), pid, diskless });
+        self.selected = false;
+        self.fork = Some(Fork { ends: turn.now + travel_time(keyspace), pid, diskless });
     }
 
     /// `REPLCONF ACK <offset>` from a replica.
-    pub(super) fn acknowledged(&mut self, now: Time, conn: ConnId, offset: u64, out: &mut Outbox) {
+    pub(super) fn acknowledged(&mut self, conn: ConnId, offset: u64, turn: &mut SyncTurn<'_>) {
         // The word may come before the child's end was noticed.
-        self.end_fork(now, out);
-        let lag = self.config.min_replicas_max_lag;
-        let replication = &mut self.replication;
-        let Some(replica) = replication.replicas.iter_mut().find(|r| r.conn == conn) else {
+        self.end_fork(turn);
+        let lag = turn.config.min_replicas_max_lag;
+        let Some(replica) = self.replicas.iter_mut().find(|r| r.conn == conn) else {
             return;
         };
         replica.acked = replica.acked.max(offset);
-        replica.acked_at = now;
+        replica.acked_at = turn.now;
         if replica.progress == Progress::AwaitingAck {
             replica.progress = Progress::Streaming;
             let text = format!("Synchronization with replica {} succeeded", replica.name());
-            out.log.write(Notice, text);
-            replication.count_good_replicas(now, lag);
+            turn.out.log.write(Notice, text);
+            self.count_good_replicas(turn.now, lag);
         }
     }
 
     /// A connection is gone that may have been a replica's.
-    pub(in crate::node) fn replica_closed(&mut self, now: Time, conn: ConnId, out: &mut Outbox) {
-        let replication = &mut self.replication;
-        replication.announced.remove(&conn);
-        let Some(at) = replication.replicas.iter().position(|r| r.conn == conn) else { return };
-        let replica = replication.replicas.remove(at);
-        if replication.replicas.is_empty() {
-            replication.alone_since = now;
+    pub(in crate::node) fn replica_closed<Beside>(
+        &mut self,
+        conn: ConnId,
+        turn: &mut Turn<'_, Beside>,
+    ) {
+        self.announced.remove(&conn);
+        let Some(at) = self.replicas.iter().position(|r| r.conn == conn) else { return };
+        let replica = self.replicas.remove(at);
+        if self.replicas.is_empty() {
+            self.alone_since = turn.now;
         }
-        if !replication.replicas.iter().any(|r| r.progress == Progress::Receiving) {
-            replication.fork = None;
+        if !self.replicas.iter().any(|r| r.progress == Progress::Receiving) {
+            self.fork = None;
         }
-        replication.count_good_replicas(now, self.config.min_replicas_max_lag);
-        out.note(Fact::ReplicaLost { replica: replica.name() });
+        self.count_good_replicas(turn.now, turn.config.min_replicas_max_lag);
+        turn.out.note(Fact::ReplicaLost { replica: replica.name() });
     }
 
     /// Closes the connection of one replica.
-    pub(super) fn drop_replica(&mut self, now: Time, conn: ConnId, out: &mut Outbox) {
-        out.close(conn);
-        self.replica_closed(now, conn, out);
-        self.client_closed(now, conn, out);
+    pub(super) fn drop_replica(&mut self, conn: ConnId, turn: &mut SyncTurn<'_>) {
+        turn.out.close(conn);
+        self.replica_closed(conn, turn);
+        turn.beside.dropped.push(conn);
     }
 
     /// In Redis: `disconnectSlaves`.
-    pub(super) fn drop_all_replicas(&mut self, now: Time, out: &mut Outbox) {
-        while let Some(conn) = self.replication.replicas.first().map(|replica| replica.conn) {
-            self.drop_replica(now, conn, out);
+    pub(super) fn drop_all_replicas(&mut self, turn: &mut SyncTurn<'_>) {
+        while let Some(conn) = self.replicas.first().map(|replica| replica.conn) {
+            self.drop_replica(conn, turn);
         }
+    }
+}
+
+/// A fork begins to write a dataset for those who wait.
+fn tell_of_fork(pid: u32, diskless: bool, out: &mut Outbox) {
+    let target = if diskless { "replicas sockets" } else { "disk" };
+    let text = format_args!("Starting BGSAVE for SYNC with target: {target}");
+    out.log.write(Notice, text);
+    let what = if diskless { "RDB transfer" } else { "saving" };
+    out.log.write(Notice, format_args!("Background {what} started by pid {pid}"));
+}
+
+/// It is done, for these replicas.
+fn tell_of_forks_end(fork: Fork, fed: &[Replica], out: &mut Outbox) {
+    let Fork { pid, diskless, .. } = fork;
+    let fed = fed.iter().filter(|replica| replica.progress == Progress::Receiving);
+    let names: Vec<String> = fed.map(Replica::name).collect();
+    if !diskless {
+        let child = Writer::Child(pid);
+        out.log.write_as(child, Notice, "DB saved on disk");
+        tell_of_cow(&mut out.log, pid, "RDB");
+        return out.log.write(Notice, "Background saving terminated with success");
+    }
+    tell_of_cow(&mut out.log, pid, "RDB");
+    let up = names.len();
+    out.log.write(
+        Warning,
+        format_args!("Diskless rdb transfer, done reading from pipe, {up} replicas still up."),
+    );
+    out.log.write(Notice, "Background RDB transfer terminated with success");
+    for name in names {
+        out.log.write(
+                Notice,
+                format_args!("Streamed RDB transfer with replica {name} succeeded (socket). Waiting for REPLCONF ACK from slave to enable streaming"),
+            );
     }
 }

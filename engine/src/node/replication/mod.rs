@@ -3,7 +3,7 @@
 //! Every effective write of a master is appended to one stream of bytes, counted by an offset; its
 //! replicas get it in order and answer how far they are, once a second. Nothing waits for them.
 //!
-//! Layout: [`history`] which stream an offset belongs to; [`backlog`] its last part; `upstream` the
+//! Layout: [`backlog`] its last part; `upstream` the
 //! link to a master; `downstream` the links to replicas; `psync` who gets a part and who needs all;
 //! `sync` the transfer of a dataset; `cron` what happens each second; `report` INFO and ROLE.
 //! Invariants: only a top-level master produces stream; a replica passes on, byte for byte, what it
@@ -13,25 +13,39 @@
 pub mod backlog;
 mod cron;
 mod downstream;
-pub mod history;
+mod link;
 mod log;
 mod psync;
 mod report;
 mod stream;
-pub(in crate::node) mod sync;
+mod sync;
 mod upstream;
 
-use crate::node::Node;
-use crate::node::io::{ConnId, Outbox};
+pub(super) use psync::Enlisted;
+pub(super) use stream::GETACK;
+pub(super) use upstream::FromMaster;
+
+use crate::node::dataset::{CACHED_MYSELF, Former, History};
+use crate::node::io::ConnId;
 use crate::node::log::Level::Notice;
+use crate::node::turn::Turn;
 use crate::words::{HostPort, NodeId, ReplId, Rng, Time};
 use backlog::Backlog;
 use downstream::{Fork, Replica};
-use history::{Former, History};
-pub(in crate::node) use log::CACHED_MYSELF;
+use link::{Attempt, Link, Transfer, Upstream};
+use log::tell_of_lost_master;
 use std::collections::BTreeMap;
-use sync::Transfer;
-use upstream::{Attempt, Link, Upstream};
+
+/// Replication's turn.
+pub(super) type SyncTurn<'a> = Turn<'a, Partners>;
+
+/// What replication is told of the other rooms, and what it leaves for them.
+pub(super) struct Partners {
+    /// The node it replicates from, as its cluster knows it: facts name it.
+    pub master: NodeId,
+    /// The replicas whose connections it has closed: they were clients, too.
+    pub dropped: Vec<ConnId>,
+}
 
 /// A node's part in a replication history.
 #[derive(Clone, Debug)]
@@ -53,7 +67,7 @@ pub struct Replication {
     alone_since: Time,
     /// Whether the stream has said `SELECT 0` since it began anew. In Redis: `slaveseldb`.
     selected: bool,
-    /// How often [`Node::replication_cron`] has run.
+    /// How often its cron has run.
     seconds: u64,
     /// A WAIT blocked in this iteration.
     acks_wanted: bool,
@@ -103,8 +117,13 @@ impl Replication {
     }
     /// Whether `conn` is this replica's connection to its master.
     pub(in crate::node) fn is_master_link(&self, conn: ConnId) -> bool {
-        self.upstream.as_ref().is_some_and(|up| up.link.conn() == Some(conn))
+        self.master_conn() == Some(conn)
     }
+    /// Its connection to its master, however far that has come.
+    pub(in crate::node) fn master_conn(&self) -> Option<ConnId> {
+        self.upstream.as_ref()?.link.conn()
+    }
+
     /// The offset that bus headers carry, in bytes: what a master produced, what a replica processed
     /// of a history it can still resume.
     pub(in crate::node) fn bus_offset(&self) -> u64 {
@@ -202,79 +221,57 @@ impl Replication {
         };
         now.unix_s().saturating_sub(since) * 1000
     }
-}
 
-impl Node {
-    /// In Redis: `replicationSetMaster`. Becomes (or stays) a replica, of the server at `master`.
-    pub(in crate::node) fn replicate(&mut self, now: Time, master: HostPort, out: &mut Outbox) {
-        out.log.voice = self.voice.replicating(false);
-        let before = self.replication.upstream.take();
-        let was_master = before.is_none();
-        let (resumable, mut down_since) = match &before {
-            Some(up) => (up.resumable, up.down_since),
+    /// The first half of `replicationSetMaster`: it follows nobody. Clients that wait are sent away before the second.
+    pub(in crate::node) fn leave_master(&mut self, turn: &mut SyncTurn<'_>) {
+        turn.out.log.voice = turn.out.log.voice.replicating(false);
+        let Some(up) = &mut self.upstream else { return };
+        if matches!(up.link, Link::Connected { .. }) {
+            up.down_since = Some(turn.now);
+            tell_of_lost_master(turn.out);
+        }
+        if let Some(conn) = std::mem::replace(&mut up.link, Link::Waiting).conn() {
+            turn.out.close(conn);
+        }
+    }
+
+    /// The second half: becomes (or stays) a replica, of the server at `master`.
+    pub(in crate::node) fn set_master(&mut self, master: HostPort, turn: &mut SyncTurn<'_>) {
+        turn.out.log.voice = turn.out.log.voice.replicating(true);
+        if let Some(up) = &mut self.upstream {
+            up.master = master;
+        } else {
+            if std::mem::take(&mut self.cached) {
+                turn.out.log.write(Notice, log::DISCARDED);
+            }
+            turn.out.log.write(Notice, CACHED_MYSELF);
             // A master's own stream may be a prefix of what the new master has.
-            None => (true, None),
-        };
-        if let Some(up) = before {
-            if matches!(up.link, Link::Connected { .. }) {
-                down_since = Some(now);
-                Node::tell_of_lost_master(out);
-            }
-            up.link.conn().into_iter().for_each(|conn| out.close(conn));
+            self.upstream =
+                Some(Upstream { master, link: Link::Waiting, resumable: true, down_since: None });
         }
-        self.disconnect_blocked_clients(now, out);
-        out.log.voice = self.voice.replicating(true);
-        if was_master {
-            if std::mem::take(&mut self.replication.cached) {
-                out.log.write(Notice, log::DISCARDED);
-            }
-            out.log.write(Notice, CACHED_MYSELF);
-        }
-        let link = Link::Waiting;
-        self.replication.upstream = Some(Upstream { master, link, resumable, down_since });
-        self.connect_to_master(now, Attempt::First, out);
+        self.connect_to_master(Attempt::First, turn);
     }
 
     /// In Redis: `replicationUnsetMaster`. A replica becomes a master: new replid, old one kept as second.
-    pub(in crate::node) fn stop_replicating(&mut self, now: Time, out: &mut Outbox) {
-        let Some(up) = self.replication.upstream.take() else { return };
-        out.log.voice = self.voice.replicating(false);
+    pub(in crate::node) fn stop_replicating(&mut self, turn: &mut SyncTurn<'_>) {
+        let Some(up) = self.upstream.take() else { return };
+        turn.out.log.voice = turn.out.log.voice.replicating(false);
         if matches!(up.link, Link::Connected { .. }) {
-            Node::tell_of_lost_master(out);
+            tell_of_lost_master(turn.out);
         }
         if up.resumable {
-            out.log.write(Notice, log::DISCARDED);
+            turn.out.log.write(Notice, log::DISCARDED);
         }
-        up.link.conn().into_iter().for_each(|conn| out.close(conn));
-        self.replication.history.shift(&mut self.rng);
-        self.replication.tell_of_shift(out);
-        self.drop_all_replicas(now, out);
-        self.replication.selected = false;
-        self.replication.alone_since = now;
-    }
-
-    /// Asks all replicas at once how far they are.
-    pub(in crate::node) fn ask_for_acks(&mut self, out: &mut Outbox) {
-        self.append_quietly("REPLCONF GETACK *", out);
-    }
-
-    /// Notices the end of a fork that writes a dataset.
-    pub(in crate::node) fn advance_fork(&mut self, now: Time, out: &mut Outbox) {
-        self.end_fork(now, out);
-    }
-
-    /// The node it replicates from, as its cluster knows it.
-    fn master_id(&self) -> NodeId {
-        self.cluster.my_master().unwrap_or(NodeId::ZERO)
+        up.link.conn().into_iter().for_each(|conn| turn.out.close(conn));
+        self.history.shift(turn.rng);
+        self.tell_of_shift(turn.out);
+        self.drop_all_replicas(turn);
+        self.selected = false;
+        self.alone_since = turn.now;
     }
 
     /// DEBUG CHANGE-REPL-ID.
-    pub(in crate::node) fn change_replication_id(&mut self) {
-        self.replication.history.renew(&mut self.rng);
-    }
-
-    /// What the node is in its replication history.
-    pub fn replication(&self) -> &Replication {
-        &self.replication
+    pub(in crate::node) fn change_id(&mut self, rng: &mut Rng) {
+        self.history.renew(rng);
     }
 }

@@ -2,20 +2,31 @@
 //!
 //! In Redis: `syncCommand`, `masterTryPartialResynchronization`, `replconfCommand`. Spec: replication 4.
 
-use crate::node::Node;
-use crate::node::io::{ConnId, Outbox};
+use super::backlog::Backlog;
+use super::downstream::{Progress, Replica};
+use super::{Replication, SyncTurn};
+use crate::node::io::ConnId;
 use crate::node::log::Level::Notice;
-use crate::node::replication::Replication;
-use crate::node::replication::backlog::Backlog;
-use crate::node::replication::downstream::{Progress, Replica};
 use crate::shapes::Fact;
 use crate::shapes::fact::FullWhy;
 use crate::shapes::stream::{ClientData, ReplData};
 use crate::words::{Argv, ReplId, Reply, Time};
 use bytes::Bytes;
+use std::net::SocketAddr;
 
 /// The longest name of a host (`NET_HOST_STR_LEN`).
 const LONGEST_HOST: usize = 255;
+
+/// What became of a replica that asked.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub(in crate::node) enum Enlisted {
+    /// It needs no dataset.
+    Follows,
+    /// It waits for others to share a fork with.
+    Waits,
+    /// A fork is to begin at once.
+    NeedsFork,
+}
 
 impl Replication {
     /// Whether a replica that followed `id` and wants the stream from the byte `wanted` on can have
@@ -35,16 +46,13 @@ impl Replication {
             Some(_) | None => Err(FullWhy::NotInBacklog),
         }
     }
-}
 
-impl Node {
     /// `REPLCONF option value ...`. Some forms have no answer.
     pub(in crate::node) fn replconf(
         &mut self,
-        now: Time,
         conn: ConnId,
         argv: &Argv,
-        out: &mut Outbox,
+        turn: &mut SyncTurn<'_>,
     ) -> Option<Reply> {
         if argv.len().is_multiple_of(2) {
             return Some(Reply::error("ERR syntax error"));
@@ -53,17 +61,17 @@ impl Node {
             match pair[0].to_ascii_lowercase().as_slice() {
                 b"listening-port" => match number(&pair[1]).and_then(|n| u16::try_from(n).ok()) {
                     Some(port) => {
-                        self.replication.announced.entry(conn).or_default().port = port;
+                        self.announced.entry(conn).or_default().port = port;
                     }
                     None => return Some(not_an_integer()),
                 },
                 b"ack" => {
                     let offset = number(&pair[1])?;
-                    self.acknowledged(now, conn, offset, out);
+                    self.acknowledged(conn, offset, turn);
                     return None;
                 }
                 b"getack" => {
-                    self.acknowledge(out);
+                    self.acknowledge(turn.out);
                     return None;
                 }
                 b"ip-address" => {
@@ -74,7 +82,7 @@ impl Node {
                         )));
                     }
                     let address = String::from_utf8_lossy(&pair[1]).into_owned();
-                    let announced = self.replication.announced.entry(conn).or_default();
+                    let announced = self.announced.entry(conn).or_default();
                     announced.address = Some(address);
                 }
                 b"capa" | b"rdb-only" | b"rdb-filter-only" => {}
@@ -92,47 +100,54 @@ impl Node {
     /// `PSYNC <replid> <offset>`. The connection becomes a replica's; the answer is part of the stream.
     pub(in crate::node) fn psync(
         &mut self,
-        now: Time,
         conn: ConnId,
+        peer: Option<SocketAddr>,
         argv: &Argv,
-        out: &mut Outbox,
-    ) -> Option<Reply> {
-        if self.replication.is_replica_link(conn) {
-            return None;
+        turn: &mut SyncTurn<'_>,
+    ) -> Result<Enlisted, Reply> {
+        if self.is_replica_link(conn) {
+            return Ok(Enlisted::Follows);
         }
         if !self.may_be_copied() {
             let text = "NOMASTERLINK Can't SYNC while not connected with my master";
-            return Some(Reply::error(text));
+            return Err(Reply::error(text));
         }
-        let (id, wanted) = (argv.get(1)?, argv.get(2)?);
+        let (id, wanted) = (&argv[1], &argv[2]);
         // A first sync asks for -1, which no history holds.
         let Some(wanted) = number(wanted).or((wanted.as_ref() == b"-1").then_some(0)) else {
-            return Some(not_an_integer());
+            return Err(not_an_integer());
         };
-        let replica = self.introduce(now, conn, wanted);
+        let replica = self.introduce(turn.now, conn, peer, wanted);
         let asks_for_a_part = id.as_ref() != b"?";
         let name = replica.name();
-        out.log.write(Notice, format_args!("Replica {name} asks for synchronization"));
-        match self.replication.judge(id, wanted) {
-            Ok(()) => self.resume_replica(now, replica, out),
+        turn.out.log.write(Notice, format_args!("Replica {name} asks for synchronization"));
+        match self.judge(id, wanted) {
+            Ok(()) => {
+                self.resume_replica(replica, turn);
+                Ok(Enlisted::Follows)
+            }
             Err(why) => {
                 let id = String::from_utf8_lossy(id).into_owned();
-                self.tell_of_refusal(&name, (&id, wanted), why, out);
-                self.replication.syncs.refused += u64::from(asks_for_a_part);
-                self.enlist_replica(now, replica, why, out);
+                self.tell_of_refusal(&name, (&id, wanted), why, turn.out);
+                self.syncs.refused += u64::from(asks_for_a_part);
+                Ok(self.enlist_replica(replica, why, turn))
             }
         }
-        None
     }
 
     /// Whether its dataset is its own, or its master's as it is now.
     pub(in crate::node) fn may_be_copied(&self) -> bool {
-        self.replication.upstream.is_none() || self.replication.link_is_up()
+        self.upstream.is_none() || self.link_is_up()
     }
 
-    fn introduce(&mut self, now: Time, conn: ConnId, wanted: u64) -> Replica {
-        let peer = self.clients.peer(conn);
-        let announced = self.replication.announced.remove(&conn).unwrap_or_default();
+    fn introduce(
+        &mut self,
+        now: Time,
+        conn: ConnId,
+        peer: Option<SocketAddr>,
+        wanted: u64,
+    ) -> Replica {
+        let announced = self.announced.remove(&conn).unwrap_or_default();
         let seen = || peer.map_or_else(String::new, |peer| peer.ip().to_string());
         Replica {
             conn,
@@ -149,47 +164,52 @@ impl Node {
     }
 
     /// `+CONTINUE`; the missing bytes follow before the node sleeps.
-    fn resume_replica(&mut self, now: Time, mut replica: Replica, out: &mut Outbox) {
-        let replication = &mut self.replication;
-        replication.syncs.partial += 1;
-        let replid = replication.history.id;
-        out.send_client(replica.conn, ClientData::Stream(ReplData::Continue { replid }));
-        let bytes = replication.history.offset - replica.sent;
+    fn resume_replica(&mut self, mut replica: Replica, turn: &mut SyncTurn<'_>) {
+        self.syncs.partial += 1;
+        let replid = self.history.id;
+        turn.out.send_client(replica.conn, ClientData::Stream(ReplData::Continue { replid }));
+        let bytes = self.history.offset - replica.sent;
         let text = format_args!(
             "Partial resynchronization request from {} accepted. Sending {bytes} bytes of backlog starting from offset {}.",
             replica.name(),
             replica.sent + 1
         );
-        out.log.write(Notice, text);
-        out.note(Fact::PartialResync { replica: replica.name(), bytes });
+        turn.out.log.write(Notice, text);
+        turn.out.note(Fact::PartialResync { replica: replica.name(), bytes });
         replica.progress = Progress::Streaming;
-        replica.holds = replication.backlog.as_ref().is_some_and(|backlog| !backlog.is_empty());
-        replication.replicas.push(replica);
-        replication.count_good_replicas(now, self.config.min_replicas_max_lag);
+        replica.holds = self.backlog.as_ref().is_some_and(|backlog| !backlog.is_empty());
+        self.replicas.push(replica);
+        self.count_good_replicas(turn.now, turn.config.min_replicas_max_lag);
     }
 
     /// It waits for a fork. With a disk between (no diskless sync) that can be at once.
-    fn enlist_replica(&mut self, now: Time, replica: Replica, why: FullWhy, out: &mut Outbox) {
-        out.note(Fact::FullResync { replica: replica.name(), why });
-        let replication = &mut self.replication;
-        replication.syncs.full += 1;
-        replication.replicas.push(replica);
-        if replication.backlog.is_none() {
+    fn enlist_replica(
+        &mut self,
+        replica: Replica,
+        why: FullWhy,
+        turn: &mut SyncTurn<'_>,
+    ) -> Enlisted {
+        turn.out.note(Fact::FullResync { replica: replica.name(), why });
+        self.syncs.full += 1;
+        self.replicas.push(replica);
+        if self.backlog.is_none() {
             // Nobody can have followed what was never kept.
-            replication.history.renew(&mut self.rng);
-            replication.backlog = Some(Backlog::begin(replication.history.offset));
+            self.history.renew(turn.rng);
+            self.backlog = Some(Backlog::begin(self.history.offset));
             let text = format_args!(
                 "Replication backlog created, my new replication IDs are '{}' and '{}'",
-                replication.history.id,
+                self.history.id,
                 ReplId::ZERO
             );
-            out.log.write(Notice, text);
+            turn.out.log.write(Notice, text);
         }
-        if !self.config.repl_diskless_sync && replication.fork.is_none() {
-            self.fork_for_replicas(now, out);
-        } else if self.config.repl_diskless_sync_delay != 0 {
-            out.note(Fact::SyncDelayed { seconds: self.config.repl_diskless_sync_delay });
+        if !turn.config.repl_diskless_sync && self.fork.is_none() {
+            return Enlisted::NeedsFork;
         }
+        if turn.config.repl_diskless_sync_delay != 0 {
+            turn.out.note(Fact::SyncDelayed { seconds: turn.config.repl_diskless_sync_delay });
+        }
+        Enlisted::Waits
     }
 }
 

@@ -2,47 +2,44 @@
 //!
 //! In Redis: `genRedisInfoString`, `roleCommand`. Spec: replication 11, commands 6 and 7.
 
-use crate::node::Node;
-use crate::node::replication::Replication;
-use crate::node::replication::downstream::{Progress, Replica};
-use crate::node::replication::sync::Transfer;
-use crate::node::replication::upstream::{Link, Upstream};
+use super::Replication;
+use super::downstream::{Progress, Replica};
+use super::link::{Link, Transfer, Upstream};
+use crate::shapes::Config;
 use crate::words::{ReplId, Reply, Time};
 use std::fmt::Write;
 
-impl Node {
+impl Replication {
     /// The section `# Replication` of INFO, without its title; lines end in CRLF.
-    pub(in crate::node) fn info_replication(&self, now: Time) -> String {
-        let replication = &self.replication;
+    pub(in crate::node) fn info(&self, now: Time, config: &Config) -> String {
         let mut text = String::new();
-        let role = if replication.upstream.is_some() { "slave" } else { "master" };
+        let role = if self.upstream.is_some() { "slave" } else { "master" };
         line(&mut text, "role", role);
-        if let Some(up) = &replication.upstream {
-            replication.info_upstream(now, up, &mut text);
+        if let Some(up) = &self.upstream {
+            self.info_upstream(now, up, &mut text);
             line(&mut text, "slave_priority", 100);
-            line(&mut text, "slave_read_only", u8::from(self.config.replica_read_only));
-            line(&mut text, "replica_announced", u8::from(self.config.replica_announced));
+            line(&mut text, "slave_read_only", u8::from(config.replica_read_only));
+            line(&mut text, "replica_announced", u8::from(config.replica_announced));
         }
-        line(&mut text, "connected_slaves", replication.replicas.len());
-        if 0 < self.config.min_replicas_to_write && 0 < self.config.min_replicas_max_lag {
-            line(&mut text, "min_slaves_good_slaves", replication.good_replicas);
+        line(&mut text, "connected_slaves", self.replicas.len());
+        if 0 < config.min_replicas_to_write && 0 < config.min_replicas_max_lag {
+            line(&mut text, "min_slaves_good_slaves", self.good_replicas);
         }
-        for (i, replica) in replication.replicas.iter().enumerate() {
+        for (i, replica) in self.replicas.iter().enumerate() {
             line(&mut text, &format!("slave{i}"), replica.describe(now));
         }
-        replication.info_history(self.config.repl_backlog_size, &mut text);
+        self.info_history(config.repl_backlog_size, &mut text);
         text
     }
 
     /// ROLE.
     pub(in crate::node) fn role_reply(&self) -> Reply {
-        let replication = &self.replication;
-        match &replication.upstream {
+        match &self.upstream {
             None => {
-                let replicas = replication.replicas.iter().filter(|r| r.is_online());
+                let replicas = self.replicas.iter().filter(|r| r.is_online());
                 Reply::Array(vec![
                     Reply::bulk("master"),
-                    Reply::Int(replication.history.offset as i64),
+                    Reply::Int(self.history.offset as i64),
                     Reply::Array(replicas.map(Replica::role_row).collect()),
                 ])
             }
@@ -52,15 +49,13 @@ impl Node {
                 Reply::Int(i64::from(up.master.port())),
                 Reply::bulk(up.link.word()),
                 Reply::Int(match up.link {
-                    Link::Connected { .. } => replication.history.offset as i64,
+                    Link::Connected { .. } => self.history.offset as i64,
                     _ => -1,
                 }),
             ]),
         }
     }
-}
 
-impl Replication {
     fn info_upstream(&self, now: Time, up: &Upstream, text: &mut String) {
         let ago = |then: Time| now.unix_s().saturating_sub(then.unix_s());
         line(text, "master_host", up.master.host());

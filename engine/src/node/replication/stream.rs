@@ -3,36 +3,54 @@
 //! In Redis: `replicationFeedSlaves`, `replicationFeedStreamFromMasterStream`, `beforeSleep`.
 //! Spec: replication 2 and 5.
 
-use crate::node::Node;
+use super::Replication;
+use super::backlog::Backlog;
+use super::downstream::{Progress, Replica};
 use crate::node::io::{ConnId, Effect, Outbox};
-use crate::node::replication::Replication;
-use crate::node::replication::backlog::Backlog;
-use crate::node::replication::downstream::{Progress, Replica};
-use crate::node::replication::upstream::Link;
 use crate::shapes::stream::{ClientData, ReplData};
-use crate::words::{Argv, Time};
+use crate::words::Argv;
+
+/// Asks all replicas how far they are.
+pub(in crate::node) const GETACK: &str = "REPLCONF GETACK *";
 
 impl Replication {
     /// Replicas to be can resume from here on.
-    pub(super) fn begin_backlog(&mut self) {
+    pub(in crate::node) fn begin_backlog(&mut self) {
         let offset = self.history.offset;
         self.backlog.get_or_insert_with(|| Backlog::begin(offset));
     }
 
-    /// Appends a command; without anybody who could ever want it, nothing is counted. Says whether that
-    /// took a new block.
-    pub(super) fn append(&mut self, command: Argv, keep_bytes: u64) -> bool {
+    /// Appends a command; without anybody who could ever want it, nothing is counted. If that took a new
+    /// block, gives the replicas for which more waits now.
+    pub(in crate::node) fn append(&mut self, command: Argv, keep_bytes: u64) -> Vec<ConnId> {
         let needed = self.first_needed();
-        let Some(backlog) = &mut self.backlog else { return false };
+        let Some(backlog) = &mut self.backlog else { return Vec::new() };
         self.history.offset += command.encoded_len();
         let grew = backlog.append(command, keep_bytes);
         if grew {
             backlog.trim(keep_bytes, needed);
         }
+        let mut burdened = Vec::new();
         for replica in self.replicas.iter_mut().filter(|replica| replica.holds_backlog()) {
             replica.holds = true;
+            burdened.extend(grew.then_some(replica.conn));
         }
-        grew
+        burdened
+    }
+
+    /// Whether `SELECT 0` has to come before the next write; it is said once.
+    pub(in crate::node) fn selects(&mut self) -> bool {
+        self.backlog.is_some() && !std::mem::replace(&mut self.selected, true)
+    }
+
+    /// Whether a WAIT wants the replicas to be asked.
+    pub(in crate::node) fn wants_acks(&self) -> bool {
+        self.acks_wanted
+    }
+
+    /// They are asked now.
+    pub(in crate::node) fn acks_are_asked(&mut self) {
+        self.acks_wanted = false;
     }
 
     /// Offset of the first byte that some replica's kernel has not taken yet.
@@ -49,82 +67,13 @@ impl Replication {
             self.backlog.iter_mut().for_each(|backlog| backlog.trim(keep_bytes, asked.1));
         }
     }
-}
-
-impl Node {
-    /// Appends an effective write to the stream and the append-only file.
-    pub(in crate::node) fn propagate(&mut self, _now: Time, command: &Argv, out: &mut Outbox) {
-        self.persistence.propagates(command);
-        if self.replication.upstream.is_some() {
-            return;
-        }
-        if !self.replication.selected && self.replication.backlog.is_some() {
-            self.replication.selected = true;
-            self.append(Argv::from("SELECT 0"), out);
-        }
-        self.append(command.clone(), out);
-    }
-
-    /// Appends a command; a replica for which too much waits is closed.
-    fn append(&mut self, command: Argv, out: &mut Outbox) {
-        if self.replication.append(command, self.config.repl_backlog_size) {
-            let replicas = self.replication.replicas.iter().filter(|r| r.holds_backlog());
-            for conn in replicas.map(|replica| replica.conn).collect::<Vec<_>>() {
-                self.check_output(conn, out);
-            }
-        }
-    }
-
-    /// Appends the effects of one transaction: bare if it is one command, else between MULTI and EXEC.
-    pub(in crate::node) fn propagate_all(&mut self, now: Time, effects: &[Argv], out: &mut Outbox) {
-        let wrapped = 1 < effects.len();
-        if wrapped {
-            self.propagate(now, &Argv::from("MULTI"), out);
-        }
-        effects.iter().for_each(|command| self.propagate(now, command, out));
-        if wrapped {
-            self.propagate(now, &Argv::from("EXEC"), out);
-        }
-    }
-
-    /// Appends what is no write (PING, GETACK): it counts, but selects no database.
-    pub(super) fn append_quietly(&mut self, line: &str, out: &mut Outbox) {
-        if self.replication.upstream.is_none() {
-            self.append(Argv::from(line), out);
-        }
-    }
-
-    /// A replica applies what its master sent, and passes it on.
-    pub(super) fn follow(&mut self, now: Time, conn: ConnId, commands: &[Argv], out: &mut Outbox) {
-        for command in commands {
-            // A command may end the link it came by (a role change); the rest is then not ours.
-            let up = self.replication.upstream.as_ref();
-            if !up.is_some_and(|up| matches!(up.link, Link::Connected { conn: c, .. } if c == conn))
-            {
-                return;
-            }
-            match command.name().as_str() {
-                "replconf" => self.acknowledge(out),
-                "ping" | "select" | "multi" | "exec" => {}
-                _ => self.apply_from_master(now, command, out),
-            }
-            self.count_from_master(command);
-            self.show_command_of_master(now, command, out);
-            self.replication.begin_backlog();
-            self.append(command.clone(), out);
-        }
-    }
 
     /// What was appended in this iteration goes out to the replicas before clients hear of it.
-    pub(in crate::node) fn replication_before_sleep(&mut self, now: Time, out: &mut Outbox) {
-        if self.replication.acks_wanted && !self.writes_are_paused(now) {
-            self.replication.acks_wanted = false;
-            self.append_quietly("REPLCONF GETACK *", out);
-        }
-        let Some(backlog) = &self.replication.backlog else { return };
-        let end = self.replication.history.offset;
+    pub(in crate::node) fn send_stream(&mut self, keep_bytes: u64, out: &mut Outbox) {
+        let Some(backlog) = &self.backlog else { return };
+        let end = self.history.offset;
         let mut sends = Vec::new();
-        for replica in &mut self.replication.replicas {
+        for replica in &mut self.replicas {
             let takes = replica.progress == Progress::Streaming && replica.unsent == 0;
             if takes && replica.sent < end {
                 let conn = replica.conn;
@@ -132,7 +81,7 @@ impl Node {
                 sends.extend(data.map(|data| Effect::SendClient { conn, data }));
             }
         }
-        self.replication.trim_backlog(self.config.repl_backlog_size);
+        self.trim_backlog(keep_bytes);
         if sends.is_empty() {
             return;
         }

@@ -4,215 +4,143 @@
 //! a full transfer begins. In Redis: `connectWithMaster`, `syncWithMaster`, `slaveTryPartialResynchronization`,
 //! `replicationHandleMasterDisconnection`. Spec: replication 4.
 
-use crate::node::Node;
+use super::link::{Asked, Attempt, Link};
+use super::log::tell_of_lost_master;
+use super::{Replication, SyncTurn};
 use crate::node::io::{ConnId, Outbox, Port};
 use crate::node::log::Level::{Notice, Warning};
-use crate::node::replication::sync::Transfer;
 use crate::shapes::Fact;
-use crate::shapes::stream::{ClientData, ReplData};
-use crate::words::{Argv, HostPort, ReplId, Reply, Time};
+use crate::shapes::stream::{ClientData, Dataset, ReplData};
+use crate::words::{Argv, ReplId, Reply, Time};
 use bytes::Bytes;
 
-/// Whose replica a node is, and how far that has come.
-#[derive(Clone, Debug)]
-pub(super) struct Upstream {
-    pub(super) master: HostPort,
-    pub(super) link: Link,
-    /// Whether the own history can be resumed at a master. In Redis: a cached (or current) master.
-    pub(super) resumable: bool,
-    /// When the link was lost; none if there was none since the start or the last promotion.
-    pub(super) down_since: Option<Time>,
+/// What a master sends that concerns the keys.
+pub(in crate::node) enum FromMaster {
+    Dataset(Dataset),
+    Commands(Vec<Argv>),
 }
 
-/// The connection to the master. In Redis: `repl_state`.
-#[derive(Clone, Debug)]
-pub(super) enum Link {
-    /// None; the next second's cron opens one.
-    Waiting,
-    /// Being opened.
-    Connecting { conn: ConnId, since: Time },
-    /// Question and answer.
-    Handshake { conn: ConnId, asked: Asked, heard: Time },
-    /// A dataset is awaited or on its way.
-    Transfer { conn: ConnId, heard: Time, transfer: Transfer },
-    /// The stream is followed.
-    Connected { conn: ConnId, heard: Time },
-}
-
-/// Why a connection to the master is opened.
-#[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub(super) enum Attempt {
-    /// There was none.
-    First,
-    /// The stream broke off.
-    Again,
-    /// A dataset did not arrive.
-    AfterFailure,
-}
-
-/// The question of the handshake that is not answered yet.
-#[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub(super) enum Asked {
-    Ping,
-    Auth,
-    ListeningPort,
-    IpAddress,
-    Capabilities,
-    Psync,
-}
-
-impl Link {
-    pub(super) fn conn(&self) -> Option<ConnId> {
-        match *self {
-            Link::Waiting => None,
-            Link::Connecting { conn, .. }
-            | Link::Handshake { conn, .. }
-            | Link::Transfer { conn, .. }
-            | Link::Connected { conn, .. } => Some(conn),
-        }
-    }
-    /// When something last happened on it.
-    pub(super) fn heard(&self) -> Option<Time> {
-        match *self {
-            Link::Waiting => None,
-            Link::Connecting { since, .. } => Some(since),
-            Link::Handshake { heard, .. }
-            | Link::Transfer { heard, .. }
-            | Link::Connected { heard, .. } => Some(heard),
-        }
-    }
-}
-
-impl Node {
+impl Replication {
     /// Opens the connection, at once, and says so.
-    pub(super) fn connect_to_master(&mut self, now: Time, how: Attempt, out: &mut Outbox) {
-        self.open_link(now, how, out);
-        out.note(Fact::SyncStarted { master: self.master_id() });
+    pub(super) fn connect_to_master(&mut self, how: Attempt, turn: &mut SyncTurn<'_>) {
+        self.open_link(how, turn);
+        turn.out.note(Fact::SyncStarted { master: turn.beside.master });
     }
 
     /// Opens the connection. In Redis: `connectWithMaster`.
-    pub(super) fn open_link(&mut self, now: Time, how: Attempt, out: &mut Outbox) {
-        self.tell_of_connecting(how, out);
-        let Some(up) = &mut self.replication.upstream else { return };
-        let conn = out.connect(up.master, Port::Client);
-        up.link = Link::Connecting { conn, since: now };
+    pub(super) fn open_link(&mut self, how: Attempt, turn: &mut SyncTurn<'_>) {
+        self.tell_of_connecting(how, turn.out);
+        let Some(up) = &mut self.upstream else { return };
+        let conn = turn.out.connect(up.master, Port::Client);
+        up.link = Link::Connecting { conn, since: turn.now };
     }
 
-    pub(in crate::node) fn master_link_connected(
-        &mut self,
-        now: Time,
-        conn: ConnId,
-        out: &mut Outbox,
-    ) {
-        out.log.write(Notice, "Non blocking connect for SYNC fired the event.");
-        self.ask(now, conn, Asked::Ping, out);
+    pub(in crate::node) fn link_connected(&mut self, conn: ConnId, turn: &mut SyncTurn<'_>) {
+        turn.out.log.write(Notice, "Non blocking connect for SYNC fired the event.");
+        self.ask(conn, Asked::Ping, turn);
     }
 
     /// The connection did not come to be: the next second's cron tries again.
-    pub(in crate::node) fn master_link_failed(&mut self, why: &str, out: &mut Outbox) {
+    pub(in crate::node) fn link_failed(&mut self, why: &str, out: &mut Outbox) {
         out.log.write(Warning, format_args!("Error condition on socket for SYNC: {why}"));
-        if let Some(up) = &mut self.replication.upstream {
+        if let Some(up) = &mut self.upstream {
             up.link = Link::Waiting;
         }
     }
 
     /// The connection is gone.
-    pub(in crate::node) fn master_link_closed(&mut self, now: Time, _: ConnId, out: &mut Outbox) {
-        self.finish_loading(now, out);
-        let Some(up) = &mut self.replication.upstream else { return };
+    pub(in crate::node) fn link_closed(&mut self, turn: &mut SyncTurn<'_>) {
+        let Some(up) = &mut self.upstream else { return };
         match std::mem::replace(&mut up.link, Link::Waiting) {
             Link::Waiting | Link::Connecting { .. } => {}
             Link::Handshake { .. } => {
-                out.log.write(Warning, "Failed to read response from the server: Success");
+                turn.out.log.write(Warning, "Failed to read response from the server: Success");
                 let text = "Master did not respond to command during SYNC handshake";
-                out.log.write(Warning, text);
+                turn.out.log.write(Warning, text);
             }
             Link::Transfer { .. } => {
-                out.log.write(Warning, "I/O error trying to sync with MASTER: connection lost");
-                self.connect_to_master(now, Attempt::AfterFailure, out);
+                turn.out
+                    .log
+                    .write(Warning, "I/O error trying to sync with MASTER: connection lost");
+                self.connect_to_master(Attempt::AfterFailure, turn);
             }
             Link::Connected { .. } => {
-                up.down_since = Some(now);
-                out.note(Fact::MasterLinkDown { offset: self.replication.history.offset });
-                Node::tell_of_lost_master(out);
-                self.connect_to_master(now, Attempt::Again, out);
+                up.down_since = Some(turn.now);
+                turn.out.note(Fact::MasterLinkDown { offset: self.history.offset });
+                tell_of_lost_master(turn.out);
+                self.connect_to_master(Attempt::Again, turn);
             }
         }
     }
 
-    /// Drops the connection and what was under way on it.
-    pub(in crate::node) fn drop_master_link(&mut self, now: Time, out: &mut Outbox) {
-        let Some(conn) = self.replication.upstream.as_ref().and_then(|up| up.link.conn()) else {
-            return;
-        };
-        out.close(conn);
-        self.master_link_closed(now, conn, out);
-    }
-
-    pub(in crate::node) fn master_link_data(
+    /// Something came on a connection that this node opened.
+    pub(in crate::node) fn link_data(
         &mut self,
-        now: Time,
         conn: ConnId,
         data: ClientData,
-        out: &mut Outbox,
-    ) {
-        let Some(up) = &mut self.replication.upstream else { return };
-        if up.link.conn() != Some(conn) {
-            return;
-        }
+        turn: &mut SyncTurn<'_>,
+    ) -> Option<FromMaster> {
+        let up = self.upstream.as_mut().filter(|up| up.link.conn() == Some(conn))?;
         match &mut up.link {
             Link::Handshake { heard, .. }
             | Link::Transfer { heard, .. }
-            | Link::Connected { heard, .. } => *heard = now,
+            | Link::Connected { heard, .. } => *heard = turn.now,
             Link::Waiting | Link::Connecting { .. } => {}
         }
         match data {
-            ClientData::Reply { reply, .. } => self.handshake_answer(now, conn, &reply, out),
-            ClientData::Stream(data) => self.stream_data(now, conn, data, out),
+            ClientData::Reply { reply, .. } => self.handshake_answer(conn, &reply, turn),
+            ClientData::Stream(data) => return self.stream_data(conn, data, turn),
             ClientData::Request(_) | ClientData::Bytes(_) => {}
         }
+        None
     }
 
-    fn stream_data(&mut self, now: Time, conn: ConnId, data: ReplData, out: &mut Outbox) {
+    fn stream_data(
+        &mut self,
+        conn: ConnId,
+        data: ReplData,
+        turn: &mut SyncTurn<'_>,
+    ) -> Option<FromMaster> {
         match data {
             ReplData::Newline => {}
             ReplData::FullResync { replid, offset } => {
-                self.transfer_announced(now, conn, replid, offset, out);
+                self.transfer_announced(conn, replid, offset, turn);
             }
-            ReplData::Continue { replid } => self.resume_stream(now, conn, replid, out),
-            ReplData::Dataset(dataset) => self.dataset_arrived(now, dataset, out),
-            ReplData::Commands { commands, .. } => self.follow(now, conn, &commands, out),
+            ReplData::Continue { replid } => self.resume_stream(conn, replid, turn),
+            ReplData::Dataset(dataset) => return Some(FromMaster::Dataset(dataset)),
+            ReplData::Commands { commands, .. } => return Some(FromMaster::Commands(commands)),
         }
+        None
     }
 
     /// In Redis: `syncWithMaster`, one call for each answer.
-    fn handshake_answer(&mut self, now: Time, conn: ConnId, reply: &Reply, out: &mut Outbox) {
-        let Some(up) = &self.replication.upstream else { return };
+    fn handshake_answer(&mut self, conn: ConnId, reply: &Reply, turn: &mut SyncTurn<'_>) {
+        let Some(up) = &self.upstream else { return };
         let Link::Handshake { asked, .. } = up.link else { return };
         let refused = reply.as_error();
-        self.tell_of_answer(asked, refused, out);
+        self.tell_of_answer(asked, refused, turn.out);
         match asked {
-            Asked::Ping if refused.is_some_and(|text| !is_only_auth(text)) => self.give_up(out),
-            Asked::Ping if self.config.masterauth.is_some() => {
-                self.ask(now, conn, Asked::Auth, out)
+            Asked::Ping if refused.is_some_and(|text| !is_only_auth(text)) => {
+                self.give_up(turn.out)
             }
-            Asked::Auth | Asked::Psync if refused.is_some() => self.give_up(out),
-            Asked::Ping | Asked::Auth => self.ask(now, conn, Asked::ListeningPort, out),
+            Asked::Ping if turn.config.masterauth.is_some() => self.ask(conn, Asked::Auth, turn),
+            Asked::Auth | Asked::Psync if refused.is_some() => self.give_up(turn.out),
+            Asked::Ping | Asked::Auth => self.ask(conn, Asked::ListeningPort, turn),
             // Old masters do not know these; their errors are no obstacle.
-            Asked::ListeningPort if self.config.replica_announce_ip.is_some() => {
-                self.await_answer(now, conn, Asked::IpAddress);
+            Asked::ListeningPort if turn.config.replica_announce_ip.is_some() => {
+                self.await_answer(turn.now, conn, Asked::IpAddress);
             }
             Asked::ListeningPort | Asked::IpAddress => {
-                self.await_answer(now, conn, Asked::Capabilities);
+                self.await_answer(turn.now, conn, Asked::Capabilities);
             }
-            Asked::Capabilities => self.ask(now, conn, Asked::Psync, out),
+            Asked::Capabilities => self.ask(conn, Asked::Psync, turn),
             Asked::Psync => {}
         }
     }
 
     /// Closes; the next second's cron tries again.
     fn give_up(&mut self, out: &mut Outbox) {
-        let Some(up) = &mut self.replication.upstream else { return };
+        let Some(up) = &mut self.upstream else { return };
         up.link.conn().into_iter().for_each(|conn| out.close(conn));
         up.link = Link::Waiting;
     }
@@ -240,33 +168,33 @@ impl Node {
         }
     }
 
-    fn ask(&mut self, now: Time, conn: ConnId, asked: Asked, out: &mut Outbox) {
+    fn ask(&mut self, conn: ConnId, asked: Asked, turn: &mut SyncTurn<'_>) {
         if asked == Asked::Psync {
-            self.tell_of_psync(out);
+            self.tell_of_psync(turn.out);
         }
-        for question in self.questions(asked) {
-            out.send_client(conn, ClientData::Request(question));
+        for question in self.questions(asked, turn) {
+            turn.out.send_client(conn, ClientData::Request(question));
         }
-        self.await_answer(now, conn, asked);
+        self.await_answer(turn.now, conn, asked);
     }
 
     fn await_answer(&mut self, now: Time, conn: ConnId, asked: Asked) {
-        if let Some(up) = &mut self.replication.upstream {
+        if let Some(up) = &mut self.upstream {
             up.link = Link::Handshake { conn, asked, heard: now };
         }
     }
 
-    fn questions(&self, asked: Asked) -> Vec<Argv> {
+    fn questions(&self, asked: Asked, turn: &SyncTurn<'_>) -> Vec<Argv> {
         match asked {
             Asked::Ping => vec![Argv::from("PING")],
             Asked::Auth => {
-                let password = self.config.masterauth.clone().unwrap_or_default();
+                let password = turn.config.masterauth.clone().unwrap_or_default();
                 vec![Argv::new([Bytes::from("AUTH"), Bytes::from(password)])]
             }
             // All go out before the first is answered.
             Asked::ListeningPort | Asked::IpAddress | Asked::Capabilities => {
-                let port = format!("REPLCONF listening-port {}", self.announced_port());
-                let address = self.config.replica_announce_ip.as_deref();
+                let port = format!("REPLCONF listening-port {}", self.announced_port(turn));
+                let address = turn.config.replica_announce_ip.as_deref();
                 let words = |address: &str| {
                     let words = ["REPLCONF", "ip-address", address];
                     words.map(|word| Bytes::copy_from_slice(word.as_bytes()))
@@ -280,16 +208,16 @@ impl Node {
         }
     }
 
-    fn announced_port(&self) -> u16 {
-        match self.config.replica_announce_port {
-            0 => self.config.port,
+    fn announced_port(&self, turn: &SyncTurn<'_>) -> u16 {
+        match turn.config.replica_announce_port {
+            0 => turn.config.port,
             port => port,
         }
     }
 
     fn psync_request(&self) -> Argv {
-        let history = &self.replication.history;
-        match &self.replication.upstream {
+        let history = &self.history;
+        match &self.upstream {
             Some(up) if up.resumable => {
                 Argv::from(format!("PSYNC {} {}", history.id, history.offset + 1).as_str())
             }
@@ -298,29 +226,29 @@ impl Node {
     }
 
     /// `+CONTINUE`. In Redis: `slaveTryPartialResynchronization`, `replicationResurrectCachedMaster`.
-    fn resume_stream(&mut self, now: Time, conn: ConnId, replid: ReplId, out: &mut Outbox) {
-        out.log.write(Notice, "Successful partial resynchronization with master.");
-        if replid != self.replication.history.id {
-            out.log.write(Warning, format_args!("Master replication ID changed to {replid}"));
-            self.replication.history.rename(replid);
+    fn resume_stream(&mut self, conn: ConnId, replid: ReplId, turn: &mut SyncTurn<'_>) {
+        turn.out.log.write(Notice, "Successful partial resynchronization with master.");
+        if replid != self.history.id {
+            turn.out.log.write(Warning, format_args!("Master replication ID changed to {replid}"));
+            self.history.rename(replid);
             // They have to learn the new id; they resume at once.
-            self.drop_all_replicas(now, out);
+            self.drop_all_replicas(turn);
         }
         let text = "MASTER <-> REPLICA sync: Master accepted a Partial Resynchronization.";
-        out.log.write(Notice, text);
-        self.replication.begin_backlog();
-        let Some(up) = &mut self.replication.upstream else { return };
-        up.link = Link::Connected { conn, heard: now };
+        turn.out.log.write(Notice, text);
+        self.begin_backlog();
+        let Some(up) = &mut self.upstream else { return };
+        up.link = Link::Connected { conn, heard: turn.now };
         up.down_since = None;
-        let offset = self.replication.history.offset;
-        out.note(Fact::SyncDone { master: self.master_id(), replid, offset, full: false });
+        let offset = self.history.offset;
+        turn.out.note(Fact::SyncDone { master: turn.beside.master, replid, offset, full: false });
     }
 
     /// `REPLCONF ACK`: how far it is. No reply comes.
-    pub(super) fn acknowledge(&mut self, out: &mut Outbox) {
-        let Some(up) = &self.replication.upstream else { return };
+    pub(in crate::node) fn acknowledge(&mut self, out: &mut Outbox) {
+        let Some(up) = &self.upstream else { return };
         if let Link::Connected { conn, .. } = up.link {
-            let ack = format!("REPLCONF ACK {}", self.replication.history.offset);
+            let ack = format!("REPLCONF ACK {}", self.history.offset);
             out.send_client(conn, ClientData::Request(Argv::from(ack.as_str())));
         }
     }

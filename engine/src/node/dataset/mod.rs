@@ -1,9 +1,18 @@
 //! A dataset at one moment: what a fork sees, what a file holds, what travels to a new replica.
+//!
+//! It is the value that crosses between replication and persistence, and belongs to neither.
+
+mod history;
+mod log;
+mod rdb;
+
+pub use history::{Former, History};
+pub(super) use log::{CACHED_MYSELF, tell_of_cow, tell_of_keys, tell_of_rdb};
+pub(super) use rdb::used_memory;
 
 use crate::data::Keyspace;
-use crate::node::replication::history::History;
 use crate::shapes::stream::Dataset;
-use crate::words::Time;
+use crate::words::{Millis, Time};
 use std::fmt;
 use std::sync::Arc;
 
@@ -61,4 +70,12 @@ impl fmt::Debug for Saved {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         write!(f, "Saved({} keys)", self.0.keyspace.len())
     }
+}
+
+/// Bytes of a dataset that travel, or are loaded, in a millisecond.
+const BYTES_PER_MS: u64 = 100_000;
+
+/// How long this dataset travels from one server to another, or loads.
+pub(in crate::node) fn travel_time(keyspace: &Keyspace) -> Millis {
+    Millis(keyspace.approximate_bytes() / BYTES_PER_MS)
 }

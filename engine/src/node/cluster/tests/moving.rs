@@ -11,9 +11,11 @@ fn who_finishes_an_import_takes_a_new_epoch_and_all_believe_it() {
     let (from, to) = (ring.id(0), ring.id(1));
     let (at_source, at_target) = (ring.place(0, to), ring.place(1, from));
     let itself = ring.place(1, to);
-    ring.tell(1, |node, _, _| node.cluster_set_importing(slot, at_target));
-    ring.tell(0, |node, _, _| node.cluster_set_migrating(slot, at_source));
-    ring.tell(1, |node, now, out| node.cluster_set_slot_owner(now, slot, itself, out));
+    ring.tell(1, |node, _, _| node.cluster.set_importing(slot, at_target));
+    ring.tell(0, |node, _, _| node.cluster.set_migrating(slot, at_source));
+    ring.tell(1, |node, now, out| {
+        node.in_cluster(now, out, |cluster, turn| cluster.set_slot_owner(slot, itself, turn))
+    });
     ring.run(1);
     assert_eq!(ring.view(1).me().config_epoch(), Epoch(7));
     assert!(ring.all(|view| view.owner(slot).is_some_and(|ix| view.peer(ix).id() == to)));
@@ -42,12 +44,14 @@ fn a_master_without_slots_left_follows_the_taker() {
     let source = ring.place(1, ring.id(0));
     for slot in slots {
         ring.tell(1, |node, now, out| {
-            node.cluster_set_importing(slot, source);
-            node.cluster_set_slot_owner(now, slot, itself, out);
+            node.cluster.set_importing(slot, source);
+            node.in_cluster(now, out, |cluster, turn| cluster.set_slot_owner(slot, itself, turn));
         });
         ring.tell(0, |node, now, out| {
             if node.cluster().me().is_master() {
-                node.cluster_set_slot_owner(now, slot, at_source, out);
+                node.in_cluster(now, out, |cluster, turn| {
+                    cluster.set_slot_owner(slot, at_source, turn)
+                });
             }
         });
     }

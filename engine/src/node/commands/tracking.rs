@@ -4,42 +4,28 @@
 //! (tracking.c). Of two prefixes that were given and overlap, a real server complains and goes on all the
 //! same unless the first is among them; so does ours.
 
-use super::{Prefix, Tracking};
+use super::monitor::Shown;
+use super::table::node;
+use super::{Call, Command, Outcome};
 use crate::data::arguments::{int, is, lower, text};
 use crate::data::row::Flags;
 use crate::data::{Answer, Keys, Refused};
 use crate::node::Node;
-use crate::node::commands::table::node;
-use crate::node::commands::{Call, Command, Outcome};
+use crate::node::clients::{Tracking, TrackingMode};
 use crate::node::io::ConnId;
 use crate::words::Reply;
 use bytes::Bytes;
 
 const CLIENT: Flags = Flags::NOSCRIPT.or(Flags::LOADING).or(Flags::STALE);
 
-pub(in crate::node::commands) const CACHING: Command =
+pub(super) const CACHING: Command =
     node("client|caching", 3, CLIENT, Keys::None, |node, call| caching(node, call).into());
-pub(in crate::node::commands) const GETREDIR: Command =
+pub(super) const GETREDIR: Command =
     node("client|getredir", 2, CLIENT, Keys::None, |node, call| {
         Reply::Int(redirect(node, call.conn)).into()
     });
-pub(in crate::node::commands) const TRACKING: Command =
-    node("client|tracking", -3, CLIENT, Keys::None, tracking);
-pub(in crate::node::commands) const TRACKINGINFO: Command =
-    node("client|trackinginfo", 2, CLIENT, Keys::None, info);
-
-/// Which keys a client is told of.
-#[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub(super) enum Mode {
-    /// All that it reads.
-    Plain,
-    /// Those that it reads right after CLIENT CACHING YES.
-    OptIn,
-    /// All that it reads, but right after CLIENT CACHING NO.
-    OptOut,
-    /// Those with its prefixes, read or not.
-    Broadcast,
-}
+pub(super) const TRACKING: Command = node("client|tracking", -3, CLIENT, Keys::None, tracking);
+pub(super) const TRACKINGINFO: Command = node("client|trackinginfo", 2, CLIENT, Keys::None, info);
 
 /// What CLIENT TRACKING was told.
 #[derive(Clone, Default)]
@@ -82,18 +68,18 @@ impl Options {
         there.ok_or_else(|| Refused::text("ERR The client ID you want redirect to does not exist"))
     }
 
-    fn mode(&self) -> Mode {
+    fn mode(&self) -> TrackingMode {
         match self {
-            Options { broadcast: true, .. } => Mode::Broadcast,
-            Options { opt_in: true, .. } => Mode::OptIn,
-            Options { opt_out: true, .. } => Mode::OptOut,
-            Options { .. } => Mode::Plain,
+            Options { broadcast: true, .. } => TrackingMode::Broadcast,
+            Options { opt_in: true, .. } => TrackingMode::OptIn,
+            Options { opt_out: true, .. } => TrackingMode::OptOut,
+            Options { .. } => TrackingMode::Plain,
         }
     }
 
     /// Whether they go together, and with what holds now.
-    fn check(&self, now: Option<Mode>) -> Result<(), Refused> {
-        let broadcasts = now.map(|mode| mode == Mode::Broadcast);
+    fn check(&self, now: Option<TrackingMode>) -> Result<(), Refused> {
+        let broadcasts = now.map(|mode| mode == TrackingMode::Broadcast);
         let why = match self {
             Options { broadcast: false, prefixes, .. } if !prefixes.is_empty() => {
                 "ERR PREFIX option requires BCAST mode to be enabled"
@@ -109,7 +95,8 @@ impl Options {
                 "ERR You can't specify both OPTIN mode and OPTOUT mode"
             }
             Options { opt_in, opt_out, .. }
-                if *opt_in && now == Some(Mode::OptOut) || *opt_out && now == Some(Mode::OptIn) =>
+                if *opt_in && now == Some(TrackingMode::OptOut)
+                    || *opt_out && now == Some(TrackingMode::OptIn) =>
             {
                 "ERR You can't switch OPTIN/OPTOUT mode before disabling tracking for this client, \
                  and then re-enabling it with a different mode."
@@ -165,12 +152,13 @@ fn turn_on(node: &mut Node, call: &mut Call<'_>, options: Options) -> Outcome {
         return refused.into();
     }
     if options.broadcast
-        && let Some((refused, is_obstacle)) = options.collision(&prefixes(node, call.conn))
+        && let Some((refused, is_obstacle)) =
+            options.collision(&node.clients.kept.prefixes_of(call.conn))
     {
         if is_obstacle {
             return refused.into();
         }
-        node.reply(call.conn, Reply::error(refused.to_string()), call.out);
+        node.reply(call.now, call.conn, Reply::error(refused.to_string()), call.out);
     }
     enable(node, call.conn, options);
     Reply::OK.into()
@@ -182,22 +170,15 @@ fn enable(node: &mut Node, conn: ConnId, options: Options) {
     let caching = client.tracking.as_ref().is_some_and(|tracking| tracking.caching);
     let Options { no_loop, redirect, mut prefixes, .. } = options;
     client.tracking = Some(Tracking { mode, redirect, no_loop, broken: false, caching });
-    if mode != Mode::Broadcast {
+    if mode != TrackingMode::Broadcast {
         return;
     }
     if prefixes.is_empty() {
         prefixes.push(Bytes::new());
     }
     for prefix in prefixes {
-        let prefix: &mut Prefix = node.clients.kept.prefixes.entry(prefix).or_default();
-        prefix.clients.insert(conn);
+        node.clients.kept.add_prefix(conn, prefix);
     }
-}
-
-/// The prefixes of a client, in order.
-fn prefixes(node: &Node, conn: ConnId) -> Vec<Bytes> {
-    let own = node.clients.kept.prefixes.iter();
-    own.filter(|(_, prefix)| prefix.clients.contains(&conn)).map(|(name, _)| name.clone()).collect()
 }
 
 fn redirect(node: &Node, conn: ConnId) -> i64 {
@@ -215,11 +196,11 @@ fn caching(node: &mut Node, call: &mut Call<'_>) -> Answer {
     })?;
     let (wanted, why) = match lower(&call.argv[2]).as_str() {
         "yes" => (
-            Mode::OptIn,
+            TrackingMode::OptIn,
             "ERR CLIENT CACHING YES is only valid when tracking is enabled in OPTIN mode.",
         ),
         "no" => (
-            Mode::OptOut,
+            TrackingMode::OptOut,
             "ERR CLIENT CACHING NO is only valid when tracking is enabled in OPTOUT mode.",
         ),
         _ => return Err(Refused::Syntax),
@@ -237,19 +218,40 @@ fn info(node: &mut Node, call: &mut Call<'_>) -> Outcome {
     let mut flags = vec![if tracking.is_some() { "on" } else { "off" }];
     if let Some(Tracking { mode, no_loop, broken, caching, .. }) = tracking {
         let of_mode: &[(&str, bool)] = match mode {
-            Mode::Plain => &[],
-            Mode::Broadcast => &[("bcast", true)],
-            Mode::OptIn => &[("optin", true), ("caching-yes", *caching)],
-            Mode::OptOut => &[("optout", true), ("caching-no", *caching)],
+            TrackingMode::Plain => &[],
+            TrackingMode::Broadcast => &[("bcast", true)],
+            TrackingMode::OptIn => &[("optin", true), ("caching-yes", *caching)],
+            TrackingMode::OptOut => &[("optout", true), ("caching-no", *caching)],
         };
         let more = [("noloop", *no_loop), ("broken_redirect", *broken)];
         flags.extend(of_mode.iter().chain(&more).filter(|(_, on)| *on).map(|(name, _)| name));
     }
-    let prefixes = prefixes(node, call.conn).into_iter().map(Reply::Bulk).collect();
+    let prefixes = node.clients.kept.prefixes_of(call.conn).into_iter().map(Reply::Bulk).collect();
     Reply::Map(vec![
         row("flags", Reply::Set(flags.into_iter().map(Reply::bulk).collect())),
         row("redirect", Reply::Int(redirect(node, call.conn))),
         row("prefixes", Reply::Array(prefixes)),
     ])
     .into()
+}
+
+/// A command ran: if it reads, its client may keep what it got. In Redis: `trackingRememberKeys`.
+pub(super) fn remember_keys(node: &mut Node, call: &Call<'_>) {
+    let Some(client) = node.clients.get(call.conn) else { return };
+    let remembers = client.tracking.as_ref().is_some_and(Tracking::remembers);
+    let reads = call.command.flags.has(Flags::READONLY);
+    if !remembers || !reads || call.command.flags.has(Flags::RUNS_SCRIPT) {
+        return;
+    }
+
+    let keys = match call.shown {
+        // Whatever the script reads, it is its own keys that are remembered.
+        Shown::ByScript => node.clients.kept.declared.clone(),
+        Shown::ByClient | Shown::Already => {
+            let places = call.command.keys.places(&call.argv);
+            places.into_iter().filter_map(|at| call.argv.get(at).cloned()).collect()
+        }
+    };
+    let id = client.id;
+    node.clients.kept.remember(id, keys);
 }

@@ -7,57 +7,62 @@
 //!
 //! Invariants: a key is told of once until it is read again; ids of clients that are gone stay in the
 //! table until its key changes. In Redis: tracking.c, `call` (server.c); networking.c for CLIENT TRACKING
-//! and its siblings (`options`). Absent: two clients of a pair that speak different protocols are told of
+//! and its siblings . Absent: two clients of a pair that speak different protocols are told of
 //! a flush in the target's.
 
-mod options;
-
-pub(super) use options::{CACHING, GETREDIR, TRACKING, TRACKINGINFO};
-
-use super::monitor::Shown;
-use super::{Call, Clients};
-use crate::data::row::Flags;
-use crate::node::Node;
-use crate::node::io::{ConnId, Outbox};
+use super::{ClientTurn, Clients};
+use crate::node::io::ConnId;
 use crate::words::order::Arrange;
 use crate::words::resp::Protocol;
 use crate::words::{Reply, Rng};
 use bytes::Bytes;
-use options::Mode;
 use std::collections::{BTreeMap, BTreeSet};
 
 /// Where RESP2 clients hear of what changed.
 const CHANNEL: &str = "__redis__:invalidate";
 
+/// Which keys a client is told of.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub(in crate::node) enum TrackingMode {
+    /// All that it reads.
+    Plain,
+    /// Those that it reads right after CLIENT CACHING YES.
+    OptIn,
+    /// All that it reads, but right after CLIENT CACHING NO.
+    OptOut,
+    /// Those with its prefixes, read or not.
+    Broadcast,
+}
+
 /// How a client tracks.
 #[derive(Clone, PartialEq, Eq, Debug)]
-pub(super) struct Tracking {
-    mode: Mode,
+pub(in crate::node) struct Tracking {
+    pub mode: TrackingMode,
     /// Whom its messages go to instead; 0 is nobody.
-    redirect: u64,
-    no_loop: bool,
+    pub redirect: u64,
+    pub no_loop: bool,
     /// Whether the client that its messages go to was gone when one was to be sent.
-    broken: bool,
+    pub broken: bool,
     /// CLIENT CACHING was said, and holds for the next command.
-    pub(super) caching: bool,
+    pub caching: bool,
 }
 
 impl Tracking {
     /// The letters of CLIENT LIST.
-    pub(super) fn letters(&self) -> impl Iterator<Item = char> {
-        let all = [(true, 't'), (self.broken, 'R'), (self.mode == Mode::Broadcast, 'B')];
+    pub(in crate::node) fn letters(&self) -> impl Iterator<Item = char> {
+        let all = [(true, 't'), (self.broken, 'R'), (self.mode == TrackingMode::Broadcast, 'B')];
         all.into_iter().filter(|(is_so, _)| *is_so).map(|(_, letter)| letter)
     }
     /// `redir` of CLIENT LIST.
-    pub(super) fn redirect(&self) -> u64 {
+    pub(in crate::node) fn redirect(&self) -> u64 {
         self.redirect
     }
-    fn remembers(&self) -> bool {
+    pub(in crate::node) fn remembers(&self) -> bool {
         match self.mode {
-            Mode::Plain => true,
-            Mode::OptIn => self.caching,
-            Mode::OptOut => !self.caching,
-            Mode::Broadcast => false,
+            TrackingMode::Plain => true,
+            TrackingMode::OptIn => self.caching,
+            TrackingMode::OptOut => !self.caching,
+            TrackingMode::Broadcast => false,
         }
     }
 }
@@ -79,14 +84,14 @@ struct Prefix {
 
 /// What a node remembers of what clients may have kept.
 #[derive(Clone, Debug, Default)]
-pub(super) struct Kept {
+pub(in crate::node) struct Kept {
     /// By key: the ids of clients, in the order of their bytes, the lowest first.
     readers: BTreeMap<Bytes, BTreeSet<[u8; 8]>>,
     prefixes: BTreeMap<Bytes, Prefix>,
     /// Whose command runs.
-    pub(super) current: Option<ConnId>,
+    pub(in crate::node) current: Option<ConnId>,
     /// The keys that the script which runs was given.
-    pub(super) declared: Vec<Bytes>,
+    pub(in crate::node) declared: Vec<Bytes>,
     /// What others are told before the command is answered.
     told: Vec<(ConnId, Changed)>,
     /// What its own client is told after it is answered.
@@ -97,10 +102,28 @@ pub(super) struct Kept {
 
 impl Kept {
     /// `tracking_total_keys`, `_items` and `_prefixes` of INFO.
-    pub(super) fn totals(&self) -> [usize; 3] {
+    pub(in crate::node) fn totals(&self) -> [usize; 3] {
         let items = self.readers.values().map(BTreeSet::len).sum();
         [self.readers.len(), items, self.prefixes.len()]
     }
+    /// The client with this id has read these keys.
+    pub(in crate::node) fn remember(&mut self, id: u64, keys: Vec<Bytes>) {
+        for key in keys {
+            self.readers.entry(key).or_default().insert(id.to_le_bytes());
+        }
+    }
+
+    /// A client is told of all keys that begin so.
+    pub(in crate::node) fn add_prefix(&mut self, conn: ConnId, prefix: Bytes) {
+        self.prefixes.entry(prefix).or_default().clients.insert(conn);
+    }
+
+    /// The prefixes of a client, in order.
+    pub(in crate::node) fn prefixes_of(&self, conn: ConnId) -> Vec<Bytes> {
+        let own = self.prefixes.iter().filter(|(_, prefix)| prefix.clients.contains(&conn));
+        own.map(|(name, _)| name.clone()).collect()
+    }
+
     fn is_idle(&self) -> bool {
         self.readers.is_empty() && self.prefixes.is_empty()
     }
@@ -108,16 +131,16 @@ impl Kept {
 
 impl Clients {
     /// How many track.
-    pub(super) fn tracking_count(&self) -> usize {
+    pub(in crate::node) fn tracking_count(&self) -> usize {
         self.by_conn.values().filter(|client| client.tracking.is_some()).count()
     }
 
-    fn with_id(&self, id: u64) -> Option<ConnId> {
+    pub(in crate::node) fn with_id(&self, id: u64) -> Option<ConnId> {
         self.by_conn.iter().find(|(_, client)| client.id == id).map(|(conn, _)| *conn)
     }
 
     /// A key changed; `by`: who changed it, if a client did. In Redis: `trackingInvalidateKey`.
-    pub(super) fn invalidate(&mut self, key: &Bytes, by: Option<ConnId>) {
+    pub(in crate::node) fn invalidate(&mut self, key: &Bytes, by: Option<ConnId>) {
         if self.kept.is_idle() {
             return;
         }
@@ -135,7 +158,7 @@ impl Clients {
         for id in self.kept.readers.remove(key).unwrap_or_default() {
             let Some(conn) = self.with_id(u64::from_le_bytes(id)) else { continue };
             let tracking = self.by_conn.get(&conn).and_then(|client| client.tracking.as_ref());
-            let Some(tracking) = tracking.filter(|own| own.mode != Mode::Broadcast) else {
+            let Some(tracking) = tracking.filter(|own| own.mode != TrackingMode::Broadcast) else {
                 continue;
             };
             let changed = Changed::Key(key.clone());
@@ -162,7 +185,7 @@ impl Clients {
     }
 
     /// In Redis: `disableTracking`.
-    pub(super) fn stop_tracking(&mut self, conn: ConnId) {
+    pub(in crate::node) fn stop_tracking(&mut self, conn: ConnId) {
         if let Some(client) = self.by_conn.get_mut(&conn) {
             client.tracking = None;
         }
@@ -174,7 +197,7 @@ impl Clients {
 
     /// Forgets some keys, at random, if there are more than there may be. In Redis:
     /// `trackingLimitUsedSlots`.
-    pub(super) fn limit_kept(&mut self, most: u64, rng: &mut Rng) {
+    pub(in crate::node) fn limit_kept(&mut self, most: u64, rng: &mut Rng) {
         const EFFORT: u64 = 100;
         if most == 0 || self.kept.readers.len() as u64 <= most {
             self.kept.crowded = 0;
@@ -191,98 +214,74 @@ impl Clients {
         }
         self.kept.crowded += 1;
     }
-}
-
-impl Node {
-    /// A command ran: if it reads, its client may keep what it got. In Redis: `trackingRememberKeys`.
-    pub(super) fn remember_keys(&mut self, call: &Call<'_>) {
-        let Some(client) = self.clients.get(call.conn) else { return };
-        let remembers = client.tracking.as_ref().is_some_and(Tracking::remembers);
-        let reads = call.command.flags.has(Flags::READONLY);
-        if !remembers || !reads || call.command.flags.has(Flags::RUNS_SCRIPT) {
-            return;
-        }
-        let id = client.id.to_le_bytes();
-        let keys = match call.shown {
-            // Whatever the script reads, it is its own keys that are remembered.
-            Shown::ByScript => self.clients.kept.declared.clone(),
-            Shown::ByClient | Shown::Already => {
-                let places = call.command.keys.places(&call.argv);
-                places.into_iter().filter_map(|at| call.argv.get(at).cloned()).collect()
-            }
-        };
-        for key in keys {
-            self.clients.kept.readers.entry(key).or_default().insert(id);
-        }
-    }
 
     /// Others hear of what changed.
-    pub(super) fn tell_of_changes(&mut self, out: &mut Outbox) {
-        for (conn, changed) in std::mem::take(&mut self.clients.kept.told) {
-            self.tell_of_change(conn, &changed, out);
+    pub(in crate::node) fn tell_of_changes(&mut self, turn: &mut ClientTurn<'_>) {
+        for (conn, changed) in std::mem::take(&mut self.kept.told) {
+            self.tell_of_change(conn, &changed, turn);
         }
     }
 
     /// The command's own client hears of what it changed itself.
-    pub(super) fn tell_of_own_changes(&mut self, conn: ConnId, out: &mut Outbox) {
-        for changed in std::mem::take(&mut self.clients.kept.pending) {
-            self.tell_of_change(conn, &changed, out);
+    pub(in crate::node) fn tell_of_own_changes(&mut self, conn: ConnId, turn: &mut ClientTurn<'_>) {
+        for changed in std::mem::take(&mut self.kept.pending) {
+            self.tell_of_change(conn, &changed, turn);
         }
     }
 
-    fn tell_of_change(&mut self, conn: ConnId, changed: &Changed, out: &mut Outbox) {
+    fn tell_of_change(&mut self, conn: ConnId, changed: &Changed, turn: &mut ClientTurn<'_>) {
         let what = match changed {
             Changed::Key(key) => Reply::Array(vec![Reply::Bulk(key.clone())]),
             Changed::Everything => Reply::Nil,
         };
-        self.send_change(conn, what, out);
+        self.send_change(conn, what, turn);
     }
 
     /// In Redis: `sendTrackingMessage`.
-    fn send_change(&mut self, conn: ConnId, what: Reply, out: &mut Outbox) {
-        let Some(client) = self.clients.get_mut(conn) else { return };
+    fn send_change(&mut self, conn: ConnId, what: Reply, turn: &mut ClientTurn<'_>) {
+        let Some(client) = self.get_mut(conn) else { return };
         let redirect = client.tracking.as_ref().map_or(0, |tracking| tracking.redirect);
         if redirect == 0 {
             if client.protocol == Protocol::Resp3 {
-                self.reply(conn, Reply::Push(vec![Reply::bulk("invalidate"), what]), out);
+                self.reply(conn, Reply::Push(vec![Reply::bulk("invalidate"), what]), turn);
             }
             return;
         }
-        let Some(target) = self.clients.with_id(redirect) else {
-            return self.redirect_is_broken(conn, redirect, out);
+        let Some(target) = self.with_id(redirect) else {
+            return self.redirect_is_broken(conn, redirect, turn);
         };
-        let subscribed = self.clients.is_subscriber(target);
-        match self.clients.get(target).map(|client| client.protocol) {
+        let subscribed = self.is_subscriber(target);
+        match self.get(target).map(|client| client.protocol) {
             Some(Protocol::Resp3) => {
-                self.reply(target, Reply::Push(vec![Reply::bulk("invalidate"), what]), out);
+                self.reply(target, Reply::Push(vec![Reply::bulk("invalidate"), what]), turn);
             }
             Some(Protocol::Resp2) if subscribed => {
                 let parts = vec![Reply::bulk("message"), Reply::bulk(CHANNEL), what];
-                self.reply(target, Reply::Push(parts), out);
+                self.reply(target, Reply::Push(parts), turn);
             }
             Some(Protocol::Resp2) | None => {}
         }
     }
 
-    fn redirect_is_broken(&mut self, conn: ConnId, redirect: u64, out: &mut Outbox) {
-        let Some(client) = self.clients.get_mut(conn) else { return };
+    fn redirect_is_broken(&mut self, conn: ConnId, redirect: u64, turn: &mut ClientTurn<'_>) {
+        let Some(client) = self.get_mut(conn) else { return };
         client.tracking.iter_mut().for_each(|tracking| tracking.broken = true);
         if client.protocol == Protocol::Resp3 {
             let parts = vec![Reply::bulk("tracking-redir-broken"), Reply::Int(redirect as i64)];
-            self.reply(conn, Reply::Push(parts), out);
+            self.reply(conn, Reply::Push(parts), turn);
         }
     }
 
     /// In Redis: `trackingBroadcastInvalidationMessages`.
-    pub(super) fn broadcast_changes(&mut self, out: &mut Outbox) {
+    pub(in crate::node) fn broadcast_changes(&mut self, turn: &mut ClientTurn<'_>) {
         let mut sends = Vec::new();
-        for prefix in self.clients.kept.prefixes.values_mut() {
+        for prefix in self.kept.prefixes.values_mut() {
             let keys = std::mem::take(&mut prefix.keys);
             if keys.is_empty() {
                 continue;
             }
             for &conn in &prefix.clients {
-                let tracking = self.clients.by_conn.get(&conn).and_then(|c| c.tracking.as_ref());
+                let tracking = self.by_conn.get(&conn).and_then(|c| c.tracking.as_ref());
                 let no_loop = tracking.is_some_and(|tracking| tracking.no_loop);
                 let told = keys.iter().filter(|(_, by)| !(no_loop && **by == Some(conn)));
                 let told: Vec<Reply> = told.map(|(key, _)| Reply::Bulk(key.clone())).collect();
@@ -292,7 +291,7 @@ impl Node {
             }
         }
         for (conn, what) in sends {
-            self.send_change(conn, what, out);
+            self.send_change(conn, what, turn);
         }
     }
 }

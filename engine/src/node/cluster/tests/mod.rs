@@ -91,12 +91,12 @@ impl Ring {
         for ix in 0..masters {
             let slots: SlotSet = Slot::all().skip(ix * share).take(share).collect();
             ring.tell(ix, |node, _, _| {
-                node.cluster_add_slots(&slots);
+                node.cluster.add_slots(&slots);
             });
         }
         for ix in 0..masters + replicas {
             ring.tell(ix, |node, _, out| {
-                node.cluster_set_config_epoch(Epoch(ix as u64 + 1), out);
+                node.cluster.set_config_epoch(Epoch(ix as u64 + 1), out);
             });
         }
         for ix in 1..masters + replicas {
@@ -110,7 +110,7 @@ impl Ring {
             let master = ring.id((ix - masters) % masters);
             ring.tell(ix, |node, now, out| {
                 let master = node.cluster().find(&master).expect("they have met");
-                node.cluster_replicate(now, master, out);
+                node.in_cluster(now, out, |cluster, turn| cluster.replicate(master, turn));
             });
         }
         ring.run(30_000);
@@ -176,7 +176,9 @@ impl Ring {
     pub(super) fn meet(&mut self, ix: usize, other: usize) {
         let (client, bus) = (addr(other, Port::Client), addr(other, Port::Bus));
         self.tell(ix, |node, now, out| {
-            node.cluster_meet(now, client.ip().into(), client.port(), bus.port(), out);
+            node.in_cluster(now, out, |cluster, turn| {
+                cluster.meet(client.ip().into(), client.port(), bus.port(), turn)
+            });
         });
     }
 

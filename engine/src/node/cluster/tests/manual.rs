@@ -5,7 +5,9 @@ use crate::shapes::Fact;
 use crate::shapes::fact::ManualMode;
 
 fn fail_over(ring: &mut Ring, ix: usize, mode: ManualMode) {
-    ring.tell(ix, |node, now, out| node.cluster_failover(now, mode, out));
+    ring.tell(ix, |node, now, out| {
+        node.in_cluster(now, out, |cluster, turn| cluster.begin_manual_failover(mode, turn))
+    });
 }
 
 #[test]
@@ -15,7 +17,7 @@ fn a_manual_failover_swaps_master_and_replica_at_once() {
     let took = ring.run_until(|ring| ring.view(0).is_replica() && ring.view(3).me().is_master());
     assert!(took < 10, "it takes some round trips, not {took} ms");
     assert_eq!(ring.who(|fact| matches!(fact, Fact::ManualPaused { .. })), [0]);
-    assert!(!ring.node(0).writes_paused(ring.now), "nobody waits any more");
+    assert!(!ring.node(0).cluster().writes_paused(ring.now), "nobody waits any more");
     assert!(ring.who(|fact| matches!(fact, Fact::StateFail { .. })).is_empty());
 }
 

@@ -13,14 +13,8 @@
 //! `clientsCronResizeOutputBuffer` (server.c). Absent: that no more than 64 KB are written in a turn;
 //! lengths that are filled in later, which begin a block of their own.
 
-use super::client_list::{Asked, describe};
-use super::kill::Type;
 use crate::data::memory::size_class;
-use crate::node::Node;
-use crate::node::io::{ConnId, Effect, Outbox};
-use crate::node::log::Level::Warning;
-use crate::shapes::Fact;
-use crate::shapes::config::{ClientClass, OutputLimit};
+use crate::shapes::config::OutputLimit;
 use crate::shapes::stream::ClientData;
 use crate::words::resp::{Piece, Protocol};
 use crate::words::{Reply, Time};
@@ -83,7 +77,7 @@ impl ReplyBuffer {
         self.filled + self.blocks.iter().map(|block| block.used).sum::<u64>() - self.written
     }
     /// Adds an answer; whether that took a new block.
-    fn add(&mut self, reply: &Reply, protocol: Protocol) -> bool {
+    pub(super) fn add(&mut self, reply: &Reply, protocol: Protocol) -> bool {
         let before = self.blocks.len();
         reply.pieces(protocol, &mut |piece| match piece {
             Piece::Small(bytes) => self.add_small(bytes as u64),
@@ -137,7 +131,7 @@ impl ReplyBuffer {
         }
     }
     /// Looked at by the cron: an idle client needs little.
-    fn resize(&mut self, now: Time) {
+    pub(super) fn resize(&mut self, now: Time) {
         let (less, more) = (self.usable / 2, self.usable * 2);
         let wanted = match self.peak {
             peak if SMALLEST <= less && peak < less => Some(SMALLEST.max(peak + 1)),
@@ -160,11 +154,11 @@ pub(in crate::node) struct Output {
     /// How it lies in memory.
     pub(super) buffer: ReplyBuffer,
     /// What the kernel did not take, in order.
-    waiting: VecDeque<ClientData>,
+    pub(super) waiting: VecDeque<ClientData>,
     /// What was given to the kernel in the last round, as it lay: some of it may come back.
     given: Option<Box<ReplyBuffer>>,
     /// Whether something was given to it in this round.
-    gives: bool,
+    pub(super) gives: bool,
     /// Since when more than the soft limit waits.
     soft_since: Option<Time>,
     /// Over its limit: it will be closed. In Redis: `CLIENT_CLOSE_ASAP`.
@@ -187,7 +181,13 @@ impl Output {
         !self.waiting.is_empty()
     }
     /// Whether it is too much, if that has lasted. In Redis: `checkClientOutputBufferLimits`.
-    fn is_over(&mut self, bytes: u64, limit: OutputLimit, least_hard: u64, now: Time) -> bool {
+    pub(super) fn is_over(
+        &mut self,
+        bytes: u64,
+        limit: OutputLimit,
+        least_hard: u64,
+        now: Time,
+    ) -> bool {
         let OutputLimit { hard, soft, seconds } = limit;
         let lasts = if soft != 0 && soft <= bytes {
             let since = *self.soft_since.get_or_insert(now);
@@ -198,139 +198,9 @@ impl Output {
         };
         lasts || hard != 0 && hard.max(least_hard) <= bytes
     }
-}
 
-impl Node {
-    /// Gives an answer to a client's kernel at the end of the round, or lets it wait behind others.
-    pub(super) fn say(&mut self, conn: ConnId, reply: Reply, out: &mut Outbox) {
-        let Some(client) = self.clients.by_conn.get_mut(&conn) else { return };
-        if client.output.doomed {
-            return;
-        }
-        let grew = client.output.buffer.add(&reply, client.protocol);
-        let data = ClientData::Reply { reply, protocol: client.protocol };
-        if client.output.waits() {
-            client.output.waiting.push_back(data);
-        } else {
-            if !std::mem::replace(&mut client.output.gives, true) {
-                self.clients.told.push(conn);
-            }
-            out.send_client(conn, data);
-        }
-        if grew {
-            self.check_output(conn, out);
-        }
-    }
-
-    /// Closes a client soon if too much waits for it.
-    pub(in crate::node) fn check_output(&mut self, conn: ConnId, out: &mut Outbox) {
-        if self.is_over_limit(conn) {
-            self.note_over_limit(conn, "scheduled to be closed ASAP", out);
-            self.clients.get_mut(conn).into_iter().for_each(|client| client.output.doomed = true);
-            self.clients.doomed.push(conn);
-        }
-    }
-
-    fn is_over_limit(&mut self, conn: ConnId) -> bool {
-        let of_type = Type::of(self, conn);
-        let now = self.clients.now;
-        let class = match of_type {
-            Type::Normal | Type::Master => ClientClass::Normal,
-            Type::Replica => ClientClass::Replica,
-            Type::Pubsub => ClientClass::Pubsub,
-        };
-        let (bytes, least_hard) = match class {
-            ClientClass::Replica => {
-                (self.replication.unsent_memory(conn), self.config.repl_backlog_size)
-            }
-            ClientClass::Normal | ClientClass::Pubsub => {
-                (self.clients.get(conn).map_or(0, |client| client.output.buffer.memory()), 0)
-            }
-        };
-        let limit = self.config.client_output_limits.of(class);
-        let Some(client) = self.clients.get_mut(conn) else { return false };
-        let nothing = class != ClientClass::Replica && bytes == 0;
-        !(nothing || client.output.doomed) && client.output.is_over(bytes, limit, least_hard, now)
-    }
-
-    fn note_over_limit(&mut self, conn: ConnId, what: &str, out: &mut Outbox) {
-        let Some(client) = self.clients.get(conn) else { return };
-        let of_type = Type::of(self, conn);
-        let (class, bytes) = match of_type {
-            Type::Normal | Type::Master => (ClientClass::Normal, client.output.buffer.memory()),
-            Type::Replica => (ClientClass::Replica, self.replication.unsent_memory(conn)),
-            Type::Pubsub => (ClientClass::Pubsub, client.output.buffer.memory()),
-        };
-        let address = client.peer.to_string();
-        let line = describe(self, Asked::by_nobody(self.clients.now), conn, client);
-        let text = format!("Client {line} {what} for overcoming of output buffer limits.");
-        out.log.write(Warning, text);
-        out.note(Fact::ClientOverLimit { class, address, bytes });
-    }
-
-    /// What clients were told in this round is the kernel's now, unless it comes back; who is over a
-    /// limit is closed, and what was not written yet is lost.
-    pub(in crate::node) fn settle_outputs(&mut self, now: Time, out: &mut Outbox) {
-        for conn in std::mem::take(&mut self.clients.told) {
-            let Some(client) = self.clients.get_mut(conn) else { continue };
-            client.asked = now;
-            client.output.give();
-        }
-        for conn in std::mem::take(&mut self.clients.doomed) {
-            self.close_at_once(now, conn, out);
-        }
-    }
-
-    /// Closes a connection and forgets what its kernel was not given yet.
-    pub(super) fn close_at_once(&mut self, now: Time, conn: ConnId, out: &mut Outbox) {
-        out.effects
-            .retain(|effect| !matches!(effect, Effect::SendClient { conn: to, .. } if *to == conn));
-        self.disconnect(now, conn, out);
-    }
-
-    /// The kernel took only `written` bytes of the first of these, and none of the others.
-    pub(in crate::node) fn client_unsent(
-        &mut self,
-        conn: ConnId,
-        unsent: Vec<ClientData>,
-        written: u64,
-    ) {
-        let bytes: u64 = unsent.iter().map(ClientData::wire_len).sum::<u64>() - written;
-        self.replication.keep_unsent(conn, bytes);
-        if let Some(client) = self.clients.get_mut(conn) {
-            client.output.keep(unsent, bytes);
-        }
-    }
-
-    /// The kernel has room: what waits is written, and what it does not take comes back.
-    pub(in crate::node) fn client_writable(&mut self, now: Time, conn: ConnId, out: &mut Outbox) {
-        self.replication.keep_unsent(conn, 0);
-        let Some(client) = self.clients.get_mut(conn) else { return };
-        client.asked = now;
-        for data in std::mem::take(&mut client.output.waiting) {
-            out.send_client(conn, data);
-        }
-        client.output.give();
-        if self.clients.get(conn).is_some_and(super::Client::is_done) {
-            self.disconnect(now, conn, out);
-        }
-    }
-
-    /// The cron looks at a client; it may be closed.
-    pub(super) fn tend_output(&mut self, now: Time, conn: ConnId, out: &mut Outbox) {
-        if let Some(client) = self.clients.get_mut(conn) {
-            client.output.buffer.resize(now);
-        }
-        if self.is_over_limit(conn) {
-            self.note_over_limit(conn, "closed", out);
-            self.close_at_once(now, conn, out);
-        }
-    }
-}
-
-impl Output {
     /// All is given to the kernel.
-    fn give(&mut self) {
+    pub(super) fn give(&mut self) {
         self.gives = false;
         if self.waits() || self.buffer.is_empty() {
             return;
@@ -345,7 +215,7 @@ impl Output {
         }
     }
     /// So many bytes came back.
-    fn keep(&mut self, unsent: Vec<ClientData>, bytes: u64) {
+    pub(super) fn keep(&mut self, unsent: Vec<ClientData>, bytes: u64) {
         // What a replica is sent is in no buffer of its own.
         let answers = unsent.iter().any(|data| matches!(data, ClientData::Reply { .. }));
         if answers && let Some(given) = self.given.take() {

@@ -6,14 +6,17 @@
 //! In Redis: `prepareForShutdown`, `isReadyToShutdown`, `finishShutdown`. Spec: replication 9.
 
 use crate::node::Node;
+use crate::node::clients::{PauseKind, PausePurpose};
 use crate::node::io::{ConnId, Effect, Outbox};
 use crate::node::log::Level::{Notice, Warning};
 use crate::node::log::Writer;
+use crate::node::persistence::Persistence;
+use crate::node::replication::GETACK;
 use crate::words::{Argv, Millis, Reply, Time};
 
 /// What SHUTDOWN was told.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
-pub struct ShutdownFlags {
+pub(super) struct ShutdownFlags {
     /// `SAVE`: a snapshot even without save points.
     pub save: bool,
     /// `NOSAVE`: no snapshot even with save points.
@@ -35,10 +38,10 @@ pub(super) enum Shutdown {
 
 impl Node {
     /// SIGTERM. In Redis: `sigShutdownHandler`.
-    pub(in crate::node) fn shutdown_requested(&mut self, _: Time, out: &mut Outbox) {
+    pub(in crate::node) fn shutdown_requested(&mut self, out: &mut Outbox) {
         let text = "Received SIGTERM scheduling shutdown...";
         out.log.write_as(Writer::Signal, Warning, text);
-        self.persistence.shutdown.get_or_insert(Shutdown::Signalled);
+        self.shutdown.get_or_insert(Shutdown::Signalled);
     }
 
     /// SHUTDOWN. There is no answer when it works: the connection closes with the process.
@@ -50,29 +53,29 @@ impl Node {
         out: &mut Outbox,
     ) -> Option<Reply> {
         let Some(asked) = parse(argv) else { return Some(Reply::error("ERR syntax error")) };
-        let Asked::ShutDown(flags) = asked else { return Some(self.abort_shutdown(out)) };
-        if self.persistence.shutdown.is_none() {
+        let Asked::ShutDown(flags) = asked else { return Some(self.abort_shutdown(now, out)) };
+        if self.shutdown.is_none() {
             self.prepare_shutdown(now, flags, Some(conn), out);
         }
         None
     }
 
     /// Whoever asked for it learns that it did not come; whoever aborts it, that it worked.
-    fn abort_shutdown(&mut self, out: &mut Outbox) -> Reply {
-        let Some(shutdown) = self.persistence.shutdown.take() else {
+    fn abort_shutdown(&mut self, now: Time, out: &mut Outbox) -> Reply {
+        let Some(shutdown) = self.shutdown.take() else {
             return Reply::error("ERR No shutdown in progress.");
         };
-        self.unpause_writes();
+        self.clients.unpause(PausePurpose::Shutdown);
         out.log.write(Notice, "Shutdown manually aborted.");
         if let Shutdown::Waiting { asked_by: Some(conn), .. } = shutdown {
             let text = "ERR Errors trying to SHUTDOWN. Check logs.";
-            self.reply(conn, Reply::error(text), out);
+            self.reply(now, conn, Reply::error(text), out);
         }
         Reply::OK
     }
 
     pub(super) fn advance_shutdown(&mut self, now: Time, out: &mut Outbox) {
-        match self.persistence.shutdown {
+        match self.shutdown {
             None => {}
             Some(Shutdown::Signalled) => {
                 self.prepare_shutdown(now, ShutdownFlags::default(), None, out)
@@ -99,20 +102,20 @@ impl Node {
             return self.finish_shutdown(now, flags, out);
         }
         let until = now + timeout;
-        self.persistence.shutdown = Some(Shutdown::Waiting { until, flags, asked_by });
-        self.pause_writes(Time(u64::MAX));
-        self.ask_for_acks(out);
+        self.shutdown = Some(Shutdown::Waiting { until, flags, asked_by });
+        self.clients.pause(PausePurpose::Shutdown, PauseKind::Writes, Time(u64::MAX));
+        self.append_quietly(now, GETACK, out);
         out.log.write(Notice, "Waiting for replicas before shutting down.");
     }
 
     fn finish_shutdown(&mut self, now: Time, flags: ShutdownFlags, out: &mut Outbox) {
-        self.tell_of_laggards(now, out);
+        self.in_replication(now, out, |replication, turn| replication.tell_of_laggards(turn));
         if self.config.appendonly {
             out.log.write(Notice, "Calling fsync() on the AOF file.");
         }
         if flags.save || !(flags.nosave || self.config.save.is_empty()) {
             out.log.write(Notice, "Saving the final RDB snapshot before exiting.");
-            self.save_and_tell(now, out);
+            self.in_persistence(now, out, Persistence::save_and_tell);
         }
         out.log.write(Warning, "Redis is now ready to exit, bye bye...");
         out.effects.push(Effect::Exit { code: 0 });

@@ -4,11 +4,17 @@
 //! `failed`. In Redis: `call`, `rejectCommand`, `afterErrorReply`, `genRedisInfoStringCommandStats`.
 //! Absent: how long commands took; here they take no time.
 
-use super::{Command, Outcome};
 use crate::data::db::Lookups;
-use crate::node::Node;
 use crate::words::Reply;
 use std::collections::BTreeMap;
+
+/// How a command that ran has ended.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub(in crate::node) enum Ending {
+    Done,
+    Failed,
+    Waits,
+}
 
 /// Counters of INFO.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
@@ -44,11 +50,11 @@ struct CommandStats {
 
 impl Stats {
     /// A client is told so many bytes.
-    pub(super) fn says(&mut self, bytes: u64) {
+    pub(in crate::node) fn says(&mut self, bytes: u64) {
         self.unwritten += bytes;
     }
     /// CONFIG RESETSTAT. What was said and not written yet will be counted.
-    pub(super) fn reset(&mut self) {
+    pub(in crate::node) fn reset(&mut self) {
         *self = Stats { unwritten: self.unwritten, ..Stats::default() };
     }
     /// What was said is written. In Redis: `handleClientsWithPendingWrites`.
@@ -62,30 +68,30 @@ impl Stats {
         self.expired_keys += lookups.expired;
     }
     /// A command ran.
-    pub(super) fn count_call(&mut self, command: &'static Command, outcome: &Outcome) {
+    pub(in crate::node) fn count_call(&mut self, command: &'static str, ending: Ending) {
         self.commands_processed += 1;
-        let failed = matches!(outcome, Outcome::Reply(Reply::Error(_)));
-        let stats = self.commands.entry(command.name).or_default();
+
+        let stats = self.commands.entry(command).or_default();
         stats.calls += 1;
-        stats.timed |= *outcome != Outcome::Blocked;
-        stats.failed += u64::from(failed);
+        stats.timed |= ending != Ending::Waits;
+        stats.failed += u64::from(ending == Ending::Failed);
     }
     /// A command that waited got what it waited for.
-    pub(super) fn count_served(&mut self, command: &'static str, reply: &Reply) {
+    pub(in crate::node) fn count_served(&mut self, command: &'static str, reply: &Reply) {
         let stats = self.commands.entry(command).or_default();
         stats.timed = true;
         stats.failed += u64::from(matches!(reply, Reply::Error(_)));
     }
     /// A command failed, whatever it answered.
-    pub(super) fn count_failed(&mut self, command: &'static Command) {
-        self.commands.entry(command.name).or_default().failed += 1;
+    pub(in crate::node) fn count_failed(&mut self, command: &'static str) {
+        self.commands.entry(command).or_default().failed += 1;
     }
     /// A command was refused before it ran.
-    pub(super) fn count_rejected(&mut self, command: &'static Command) {
-        self.commands.entry(command.name).or_default().rejected += 1;
+    pub(in crate::node) fn count_rejected(&mut self, command: &'static str) {
+        self.commands.entry(command).or_default().rejected += 1;
     }
     /// A client gets an error, or would if it were told anything.
-    pub(super) fn count_error(&mut self, reply: &Reply) {
+    pub(in crate::node) fn count_error(&mut self, reply: &Reply) {
         const LONGEST: usize = 32;
         let Reply::Error(text) = reply else { return };
         let start = &text[..text.len().min(LONGEST)];
@@ -94,39 +100,37 @@ impl Stats {
         *self.errors.entry(word).or_default() += 1;
         self.error_replies += 1;
     }
-}
 
-/// `# Commandstats`.
-pub(super) fn commandstats(node: &Node) -> String {
-    let line = |(name, stats): (&&'static str, &CommandStats)| {
-        let CommandStats { calls, rejected, failed, timed: _ } = stats;
-        format!(
-            "cmdstat_{name}:calls={calls},usec=0,usec_per_call=0.00,rejected_calls={rejected},\
-             failed_calls={failed}\r\n"
-        )
-    };
-    node.clients.stats.commands.iter().map(line).collect()
-}
-
-/// `# Latencystats`, of all commands that ran: they took no time.
-pub(super) fn latencystats(node: &Node) -> String {
-    let ran = node.clients.stats.commands.iter().filter(|(_, stats)| stats.timed);
-    let line = |(name, _): (&&'static str, &CommandStats)| {
-        format!("latency_percentiles_usec_{name}:p50=0.000,p99=0.000,p99.9=0.000\r\n")
-    };
-    ran.map(line).collect()
-}
-
-/// `# Errorstats`.
-pub(super) fn errorstats(node: &Node) -> String {
-    let line = |(word, count): (&String, &u64)| format!("errorstat_{word}:count={count}\r\n");
-    node.clients.stats.errors.iter().map(line).collect()
-}
-
-impl Stats {
     /// The commands that took a time, by name, with how often they ran.
-    pub(super) fn timed(&self) -> impl Iterator<Item = (&'static str, u64)> {
+    pub(in crate::node) fn timed(&self) -> impl Iterator<Item = (&'static str, u64)> {
         let timed = self.commands.iter().filter(|(_, stats)| stats.timed);
         timed.map(|(name, stats)| (*name, stats.calls))
+    }
+
+    /// `# Commandstats`.
+    pub(in crate::node) fn commandstats(&self) -> String {
+        let line = |(name, stats): (&&'static str, &CommandStats)| {
+            let CommandStats { calls, rejected, failed, timed: _ } = stats;
+            format!(
+                "cmdstat_{name}:calls={calls},usec=0,usec_per_call=0.00,rejected_calls={rejected},\
+             failed_calls={failed}\r\n"
+            )
+        };
+        self.commands.iter().map(line).collect()
+    }
+
+    /// `# Latencystats`, of all commands that ran: they took no time.
+    pub(in crate::node) fn latencystats(&self) -> String {
+        let ran = self.commands.iter().filter(|(_, stats)| stats.timed);
+        let line = |(name, _): (&&'static str, &CommandStats)| {
+            format!("latency_percentiles_usec_{name}:p50=0.000,p99=0.000,p99.9=0.000\r\n")
+        };
+        ran.map(line).collect()
+    }
+
+    /// `# Errorstats`.
+    pub(in crate::node) fn errorstats(&self) -> String {
+        let line = |(word, count): (&String, &u64)| format!("errorstat_{word}:count={count}\r\n");
+        self.errors.iter().map(line).collect()
     }
 }

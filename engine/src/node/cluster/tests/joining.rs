@@ -62,7 +62,9 @@ fn a_forgotten_node_stays_forgotten_for_a_minute() {
     let mut ring = Ring::cluster(3, 0, 5, 2000);
     let gone = ring.id(2);
     let place = ring.place(0, gone);
-    ring.tell(0, |node, now, out| node.cluster_forget(now, place, out));
+    ring.tell(0, |node, now, out| {
+        node.in_cluster(now, out, |cluster, turn| cluster.forget(place, turn))
+    });
     ring.run(55_000);
     assert_eq!(ring.view(0).known(), 2);
     ring.run(10_000);

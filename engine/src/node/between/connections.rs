@@ -1,0 +1,92 @@
+//! Connections. A client's may be a replica's, so both rooms hear what becomes of it.
+//!
+//! In Redis: `freeClient`, `writeToClient` (networking.c).
+
+use crate::node::Node;
+use crate::node::clients::{Client, ReplicaLinks};
+use crate::node::io::{ConnId, Effect, Outbox};
+use crate::node::replication::Replication;
+use crate::shapes::Cards;
+use crate::shapes::stream::ClientData;
+use crate::words::{NodeId, Reply, Time};
+use std::net::SocketAddr;
+
+impl Node {
+    /// Answers a client, in its protocol.
+    pub(in crate::node) fn reply(
+        &mut self,
+        now: Time,
+        conn: ConnId,
+        reply: Reply,
+        out: &mut Outbox,
+    ) {
+        self.in_clients(now, out, |clients, turn| clients.reply(conn, reply, turn));
+    }
+
+    /// Closes a client's connection from this side; what was said to it still arrives.
+    pub(in crate::node) fn disconnect(&mut self, now: Time, conn: ConnId, out: &mut Outbox) {
+        let (_, mut others, mut turn) = self.rooms(now, out);
+        others.disconnect(conn, &mut turn);
+    }
+
+    /// The kernel took only `written` bytes of the first of these, and none of the others.
+    pub(in crate::node) fn client_unsent(
+        &mut self,
+        conn: ConnId,
+        unsent: Vec<ClientData>,
+        written: u64,
+    ) {
+        let bytes = unsent.iter().map(ClientData::wire_len).sum::<u64>() - written;
+        self.replication.keep_unsent(conn, bytes);
+        self.clients.keep_unsent(conn, unsent, bytes);
+    }
+
+    /// The kernel has room again.
+    pub(in crate::node) fn client_writable(&mut self, now: Time, conn: ConnId, out: &mut Outbox) {
+        self.replication.keep_unsent(conn, 0);
+        self.clients.writable(now, conn, out);
+        if self.clients.get(conn).is_some_and(Client::is_done) {
+            self.disconnect(now, conn, out);
+        }
+    }
+
+    /// How many connections its bus has if every node has both of its links. In Redis:
+    /// `getClusterConnectionsCount`.
+    pub(in crate::node) fn bus_connections(&self) -> usize {
+        if self.config.cluster_enabled { 2 * self.cluster.known().saturating_sub(1) } else { 0 }
+    }
+
+    /// Closes a connection and forgets what its kernel was not given yet.
+    pub(in crate::node) fn close_at_once(&mut self, now: Time, conn: ConnId, out: &mut Outbox) {
+        out.effects
+            .retain(|effect| !matches!(effect, Effect::SendClient { conn: to, .. } if *to == conn));
+        self.disconnect(now, conn, out);
+    }
+
+    /// Its link to a node that it knows has been up for long.
+    pub fn restore_link(&mut self, now: Time, peer: &NodeId, conn: ConnId, cards: &mut Cards) {
+        let timeout = self.config.cluster_node_timeout;
+        self.cluster.restore_link(now, peer, conn, timeout, &mut self.rng, cards);
+    }
+
+    /// So has the link of that node to it: `ends` are the other's address and its own.
+    pub fn restore_inbound(
+        &mut self,
+        now: Time,
+        peer: &NodeId,
+        conn: ConnId,
+        ends: [SocketAddr; 2],
+    ) {
+        self.cluster.restore_inbound(now, peer, conn, ends);
+    }
+}
+
+impl ReplicaLinks for Replication {
+    fn has(&self, conn: ConnId) -> bool {
+        self.is_replica_link(conn)
+    }
+
+    fn unsent(&self, conn: ConnId) -> (u64, u64) {
+        self.unsent_blocks(conn)
+    }
+}

@@ -1,0 +1,52 @@
+//! Between the disk and the others: the start of a process, what takes time, and what is left of it.
+//!
+//! In Redis: `main`, `serverCron` (server.c). Spec: replication 9, bus 9.
+
+use crate::node::Node;
+use crate::node::cluster::Cluster;
+use crate::node::io::Outbox;
+use crate::node::log::Level::Notice;
+use crate::node::persistence::{Disk, InMemory, Persistence, READY};
+use crate::node::replication::Replication;
+use crate::shapes::Fact;
+use crate::shapes::fact::Role;
+use crate::words::Time;
+
+impl Node {
+    /// What its disk holds at this moment if the process is killed.
+    pub fn disk(&self) -> Disk {
+        let memory = InMemory { keys: &self.keyspace, history: self.replication.history() };
+        Disk {
+            nodes_conf: self.cluster.saved_conf(),
+            ..self.persistence.disk(&self.config, memory)
+        }
+    }
+
+    /// Reads the dataset at start.
+    pub(in crate::node) fn load(&mut self, now: Time, disk: &Disk, out: &mut Outbox) {
+        let is_replica = self.cluster.is_replica();
+        let restored = self
+            .in_persistence(now, out, |persistence, turn| persistence.load(disk, is_replica, turn));
+        self.keyspace = restored.keyspace;
+        if let Some(history) = restored.history {
+            self.replication.restore(history, is_replica);
+        }
+        if !is_replica && !self.keyspace.is_empty() {
+            self.in_cluster(now, out, Cluster::verify_config_with_data);
+        }
+        out.note(Fact::Started { role: if is_replica { Role::Replica } else { Role::Master } });
+        if !self.persistence.is_starting(now) {
+            out.log.write(Notice, READY);
+        }
+    }
+
+    /// Each `serverCron`: what takes time is looked at again, and snapshots that are due are made.
+    pub(in crate::node) fn persistence_cron(&mut self, now: Time, out: &mut Outbox) {
+        self.persistence.end_start(out);
+        self.advance_sync(now, out);
+        self.in_replication(now, out, Replication::end_fork);
+        self.advance_shutdown(now, out);
+        let saved = self.in_persistence(now, out, Persistence::cron);
+        self.clients.stats.rdb_saves += u64::from(saved);
+    }
+}

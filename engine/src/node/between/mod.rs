@@ -1,0 +1,110 @@
+//! Between the rooms: each is given its turn here, and what one leaves is carried to the next.
+//!
+//! Invariant: a room gets itself and a [`Turn`], never the node. So whatever concerns two rooms is in this folder,
+//! in the event loop or in a command, and the order in which they act can be read there.
+
+mod connections;
+mod disk;
+mod others;
+mod stream;
+mod sync;
+
+use crate::data::Keyspace;
+use crate::node::Node;
+use crate::node::clients::{ClientTurn, Clients};
+use crate::node::cluster::{BusTurn, Cluster, Consequence, DataSide};
+use crate::node::io::Outbox;
+use crate::node::migrate::{Migrated, Migrations};
+use crate::node::persistence::{DiskTurn, InMemory, Persistence};
+use crate::node::replication::{Replication, SyncTurn};
+use crate::node::turn::Turn;
+use crate::words::{HostPort, NodeId, Time};
+use others::Others;
+
+impl Node {
+    #[inline]
+    pub(super) fn in_cluster<T>(
+        &mut self,
+        now: Time,
+        out: &mut Outbox,
+        act: impl FnOnce(&mut Cluster, &mut BusTurn<'_>) -> T,
+    ) -> T {
+        let (cluster, mut others, mut turn) = self.rooms(now, out);
+        act(cluster, &mut turn.with(&mut others))
+    }
+
+    #[inline]
+    pub(super) fn in_replication<T>(
+        &mut self,
+        now: Time,
+        out: &mut Outbox,
+        act: impl FnOnce(&mut Replication, &mut SyncTurn<'_>) -> T,
+    ) -> T {
+        let (cluster, mut others, mut turn) = self.rooms(now, out);
+        others.in_replication(cluster.my_master().unwrap_or(NodeId::ZERO), &mut turn, act)
+    }
+
+    #[inline]
+    pub(super) fn in_persistence<T>(
+        &mut self,
+        now: Time,
+        out: &mut Outbox,
+        act: impl FnOnce(&mut Persistence, &mut DiskTurn<'_>) -> T,
+    ) -> T {
+        let beside = InMemory { keys: &self.keyspace, history: self.replication.history() };
+        act(
+            &mut self.persistence,
+            &mut Turn { now, config: &self.config, rng: &mut self.rng, out, beside },
+        )
+    }
+
+    #[inline]
+    pub(super) fn in_clients<T>(
+        &mut self,
+        now: Time,
+        out: &mut Outbox,
+        act: impl FnOnce(&mut Clients, &mut ClientTurn<'_>) -> T,
+    ) -> T {
+        let beside = &self.replication;
+        act(
+            &mut self.clients,
+            &mut Turn { now, config: &self.config, rng: &mut self.rng, out, beside },
+        )
+    }
+
+    /// A turn of MIGRATE, which may be its last.
+    pub(super) fn in_migrations(
+        &mut self,
+        now: Time,
+        out: &mut Outbox,
+        act: impl FnOnce(&mut Migrations, &mut Turn<'_, &Keyspace>) -> Option<Migrated>,
+    ) {
+        let beside = &self.keyspace;
+        let mut turn = Turn { now, config: &self.config, rng: &mut self.rng, out, beside };
+        if let Some(migrated) = act(&mut self.migrations, &mut turn) {
+            self.end_migration(now, migrated, out);
+        }
+    }
+
+    /// REPLICAOF, where there is no cluster to decide whom to follow.
+    pub(super) fn replicate(&mut self, now: Time, at: Option<HostPort>, out: &mut Outbox) {
+        let (cluster, mut others, mut turn) = self.rooms(now, out);
+        let master = cluster.my_master().unwrap_or(NodeId::ZERO);
+        others
+            .draw(at.map_or(Consequence::Lead, |at| Consequence::Follow { master, at }), &mut turn);
+    }
+
+    #[inline]
+    fn rooms<'a>(
+        &'a mut self,
+        now: Time,
+        out: &'a mut Outbox,
+    ) -> (&'a mut Cluster, Others<'a>, Turn<'a>) {
+        let Node { cluster, replication, clients, keyspace, config, rng, .. } = self;
+        (
+            cluster,
+            Others { replication, clients, keyspace },
+            Turn { now, config, rng, out, beside: () },
+        )
+    }
+}

@@ -1,0 +1,118 @@
+//! What follows from the cluster's decisions for replication, clients and keys.
+//!
+//! In Redis: `replicationSetMaster`, `disconnectAllBlockedClients`, `emptyData`, `delKeysInSlot`.
+
+use crate::data::Keyspace;
+use crate::node::clients::{Blocked, Clients};
+use crate::node::cluster::{Consequence, DataSide};
+use crate::node::io::{ConnId, Outbox};
+use crate::node::replication::{Partners, Replication, SyncTurn};
+use crate::node::turn::Turn;
+use crate::shapes::Fact;
+use crate::words::{HostPort, NodeId, Reply, Slot, SlotSet, Time};
+
+const ROLE_CHANGED: &str = "UNBLOCKED force unblock from blocking operation, instance state \
+    changed (master -> replica?)";
+
+/// What is still within reach while it is the cluster's turn.
+pub(super) struct Others<'a> {
+    pub replication: &'a mut Replication,
+    pub clients: &'a mut Clients,
+    pub keyspace: &'a mut Keyspace,
+}
+
+impl DataSide for Others<'_> {
+    fn offset(&self) -> u64 {
+        self.replication.bus_offset()
+    }
+
+    fn data_age_ms(&self, now: Time) -> u64 {
+        self.replication.data_age_ms(now)
+    }
+
+    fn is_replicating(&self) -> bool {
+        self.replication.master().is_some()
+    }
+
+    fn has_keys_in(&self, slot: Slot) -> bool {
+        self.keyspace.has_keys_in(slot)
+    }
+
+    fn draw(&mut self, consequence: Consequence<'_>, turn: &mut Turn<'_>) {
+        match consequence {
+            Consequence::Follow { master, at } => self.follow(master, at, turn),
+            Consequence::Lead => {
+                self.in_replication(NodeId::ZERO, turn, Replication::stop_replicating)
+            }
+            Consequence::Flush => {
+                self.keyspace.clear();
+                self.clients.touch_all();
+            }
+            Consequence::DropKeys(slots) => self.drop_keys(slots, turn.out),
+            Consequence::EndChannels(slot) => {
+                self.clients.end_shard_channels(slot, &mut turn.with(&*self.replication))
+            }
+            Consequence::Deliver { channel, message, shard } => {
+                self.clients.deliver_published(
+                    channel,
+                    message,
+                    shard,
+                    &mut turn.with(&*self.replication),
+                );
+            }
+        }
+    }
+}
+
+impl Others<'_> {
+    /// Replication's turn; the replicas that it drops are no clients any more.
+    pub(super) fn in_replication<T>(
+        &mut self,
+        master: NodeId,
+        turn: &mut Turn<'_>,
+        act: impl FnOnce(&mut Replication, &mut SyncTurn<'_>) -> T,
+    ) -> T {
+        let mut turn = turn.with(Partners { master, dropped: Vec::new() });
+        let done = act(self.replication, &mut turn);
+        for conn in turn.beside.dropped {
+            self.clients.closed(conn);
+        }
+        done
+    }
+
+    pub(super) fn disconnect(&mut self, conn: ConnId, turn: &mut Turn<'_>) {
+        if self.clients.has(conn) {
+            turn.out.close(conn);
+            self.replication.replica_closed(conn, turn);
+            self.clients.closed(conn);
+        }
+    }
+
+    fn follow(&mut self, master: NodeId, at: HostPort, turn: &mut Turn<'_>) {
+        self.in_replication(master, turn, Replication::leave_master);
+        // Who waits for the end of a pause stays, and will be redirected.
+        for conn in self.clients.blocked(|blocked| !matches!(blocked, Blocked::Paused { .. })) {
+            self.clients.reply(
+                conn,
+                Reply::error(ROLE_CHANGED),
+                &mut turn.with(&*self.replication),
+            );
+            self.disconnect(conn, turn);
+        }
+        self.in_replication(master, turn, |replication, turn| replication.set_master(at, turn));
+    }
+
+    /// Here and nowhere else. Who watches or kept one is not told.
+    fn drop_keys(&mut self, slots: &SlotSet, out: &mut Outbox) {
+        let mut count = 0;
+        for slot in slots.iter() {
+            for key in self.keyspace.slot_keys(slot) {
+                self.clients.signal(key);
+            }
+            count += self.keyspace.clear_slot(slot);
+        }
+        if 0 < count {
+            out.note(Fact::DirtyKeysDeleted { count });
+        }
+    }
+}

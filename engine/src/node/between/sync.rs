@@ -1,0 +1,114 @@
+//! The way of a dataset: from the keys of a master to those of its replica, and what else happens on their link.
+//!
+//! In Redis: `replicationCron`, `readSyncBulkPayload`, `startBgsaveForReplication`. Spec: replication 3 and 4.
+
+use crate::node::Node;
+use crate::node::commands::keys_of;
+use crate::node::io::{ConnId, Outbox};
+use crate::node::replication::{FromMaster, Replication};
+use crate::shapes::stream::ClientData;
+use crate::words::Time;
+
+impl Node {
+    /// Once a second, first at the start of the process.
+    pub(in crate::node) fn replication_cron(&mut self, now: Time, out: &mut Outbox) {
+        if self.in_replication(now, out, Replication::gives_up_on_master) {
+            self.drop_master_link(now, out);
+        }
+        self.in_replication(now, out, Replication::tend_master);
+        // A manual failover waits for equal offsets, which a PING would move.
+        let failing_over = self.cluster.manual_failover_is_on() && self.writes_are_paused(now);
+        if self.replication.ping_is_due(&self.config) && !failing_over {
+            self.append_quietly(now, "PING", out);
+        }
+        if self.in_replication(now, out, Replication::tend_replicas) {
+            self.fork_for_replicas(now, out);
+        }
+    }
+
+    /// A child takes the dataset as it is to all replicas that wait for one.
+    pub(in crate::node) fn fork_for_replicas(&mut self, now: Time, out: &mut Outbox) {
+        let (pid, keyspace) = (self.persistence.fork(), self.keyspace.clone());
+        self.in_replication(now, out, |replication, turn| {
+            replication.begin_fork(pid, &keyspace, turn)
+        });
+    }
+
+    pub(in crate::node) fn master_link_data(
+        &mut self,
+        now: Time,
+        conn: ConnId,
+        data: ClientData,
+        out: &mut Outbox,
+    ) {
+        match self
+            .in_replication(now, out, |replication, turn| replication.link_data(conn, data, turn))
+        {
+            None => {}
+            Some(FromMaster::Commands(commands)) => self.follow(now, conn, &commands, out),
+            Some(FromMaster::Dataset(dataset)) => {
+                let to_memory = self.loads_from_socket();
+                self.in_replication(now, out, |replication, turn| {
+                    replication.dataset_arrived(dataset, to_memory, turn)
+                });
+                self.advance_sync(now, out);
+            }
+        }
+    }
+
+    /// Drops the connection and what was under way on it.
+    pub(in crate::node) fn drop_master_link(&mut self, now: Time, out: &mut Outbox) {
+        if let Some(conn) = self.replication.master_conn() {
+            out.close(conn);
+            self.master_link_closed(now, out);
+        }
+    }
+
+    /// Redis hears nothing while it loads: that a link is gone it notices afterwards. Here it loads the rest at once.
+    pub(in crate::node) fn master_link_closed(&mut self, now: Time, out: &mut Outbox) {
+        self.take_dataset(now, out);
+        self.in_replication(now, out, Replication::link_closed);
+    }
+
+    /// Whether a dataset is read as it comes, and no file is made of it. In Redis: `useDisklessLoad`.
+    fn loads_from_socket(&self) -> bool {
+        let way = self.config.get("repl-diskless-load");
+        way.as_deref() == Some("on-empty-db") && self.keyspace.is_empty()
+    }
+
+    /// Whether a dataset is still being read into memory. In Redis: `processEventsWhileBlocked`, which runs
+    /// neither `serverCron` nor `clusterBeforeSleep`.
+    pub(in crate::node) fn is_loading_from_master(&mut self, now: Time, out: &mut Outbox) -> bool {
+        if self.replication.is_loading() {
+            self.advance_sync(now, out);
+        }
+        self.replication.is_loading()
+    }
+
+    pub(super) fn advance_sync(&mut self, now: Time, out: &mut Outbox) {
+        if self.in_replication(now, out, Replication::advance_transfer) {
+            self.take_dataset(now, out);
+        }
+    }
+
+    /// The dataset that is being loaded, if any, replaces the own one.
+    fn take_dataset(&mut self, now: Time, out: &mut Outbox) {
+        let Some((snapshot, history)) = self.replication.loading() else { return };
+        self.replication.note_lost_writes(&self.keyspace, &snapshot, keys_of, out);
+        // What no file has counts as a change.
+        if self.loads_from_socket() {
+            self.persistence.changed(1);
+        } else {
+            self.persistence.received(&snapshot);
+        }
+        self.keyspace = snapshot.keyspace.clone();
+        self.clients.touch_all();
+        self.in_replication(now, out, |replication, turn| {
+            replication.attach(&snapshot, history, turn)
+        });
+        if self.config.appendonly {
+            self.in_persistence(now, out, |persistence, turn| persistence.rewrite_aof(true, turn));
+        }
+        self.in_replication(now, out, Replication::confirm_sync);
+    }
+}
