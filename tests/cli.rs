@@ -1,6 +1,7 @@
 //! `redis-cli` at a terminal, answered by hand: what is on the screen afterwards.
 
-use slotlab::cli::{Answer, Env, Process, Request, Step, Then};
+use slotlab::cli::{Answer, Env, Request, Step, Then};
+use slotlab::manager::Process;
 use slotlab::words::{Argv, Reply, Time};
 
 /// What happens next to the program.

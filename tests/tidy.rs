@@ -3,18 +3,23 @@
 //! They read the source as text: a rule that needs more than that belongs into clippy or a type. Every
 //! failure lists all offences at once, as `file:line: what is wrong`.
 
+#[path = "tidy/imports.rs"]
+mod imports;
+
+use imports::{circles, each_path};
 use std::fs;
 use std::path::{Path, PathBuf};
 
 /// The layers, bottom to top. A module uses its own and lower ones only, so that everything can be
 /// understood, tested and reused without what is above it.
-const LAYERS: [&[&str]; 18] = [
+const LAYERS: [&[&str]; 19] = [
     &["words"],
     &["shapes"],
     &["say"],
     &["data"],
     &["node"],
-    &["cli", "manager"],
+    &["cli"],
+    &["manager"],
     &["shell"],
     &["compose"],
     &["paste"],
@@ -30,6 +35,12 @@ const LAYERS: [&[&str]; 18] = [
     &["seam"],
 ];
 
+/// The rooms of a node. The compiler keeps each from the others for as long as it is handed none of them.
+const ROOMS: [&str; 5] = ["cluster", "replication", "persistence", "clients", "migrate"];
+
+/// What of a node all rooms may know.
+const COMMON: [&str; 5] = ["io", "log", "turn", "dataset", "VERSION"];
+
 /// The layers that decide what happens; what they say is a fact, never a sentence.
 const ENGINE: [&str; 6] = ["data", "node", "cli", "manager", "sim", "timeline"];
 
@@ -44,13 +55,29 @@ const LONGEST_FILE: usize = 500;
 
 #[test]
 fn a_module_uses_only_its_own_and_lower_layers() {
-    let offences = each_line(&LAYERED, |file, line| {
-        let mine = file.layer().and_then(rank)?;
-        let higher =
-            used_modules(line).find(|name| rank(name).is_some_and(|other| mine < other))?;
-        Some(format!("{} must not know {higher}", file.layer().unwrap_or_default()))
+    let offences = each_path(&LAYERED, |file, path| {
+        let (mine, used) = (file.layer()?, path.split('/').next()?);
+        (rank(mine)? < rank(used)?).then(|| format!("{mine} must not know {used}"))
     });
     report("a layer knows a higher one (the list is in tests/tidy.rs)", &offences);
+}
+
+#[test]
+fn a_room_knows_neither_the_node_nor_another_room() {
+    let offences = each_path(&["engine/src/node"], |file, path| {
+        let module = file.module_path();
+        let room =
+            module.split('/').nth(1).filter(|it| ROOMS.contains(it) || COMMON.contains(it))?;
+        let used = path.strip_prefix("node/")?.split('/').next()?;
+        let may = used == room || COMMON.contains(&used) || module.contains("/tests");
+        (!may).then(|| format!("{room} must not know {used}"))
+    });
+    report("return a value, and let engine/src/node/between carry it", &offences);
+}
+
+#[test]
+fn files_of_the_engine_import_in_no_circle_but_parent_and_child() {
+    report("give what they share a file of its own", &circles(&files(&["engine/src"])));
 }
 
 #[test]
@@ -65,21 +92,10 @@ fn every_module_at_the_top_is_in_a_layer() {
 }
 
 #[test]
-fn no_module_climbs_out_of_its_layer_with_super() {
-    let offences = each_line(&LAYERED, |file, line| {
-        let depth = Path::new(&file.module_path()).components().count();
-        let path = line.strip_prefix("pub ").unwrap_or(line).strip_prefix("use ")?;
-        let climbs = path.matches("super::").count();
-        (depth <= climbs).then(|| "say crate::layer, so that the layer rule sees it".to_owned())
-    });
-    report("a use climbs to the crate's root", &offences);
-}
-
-#[test]
 fn the_engine_has_no_language() {
-    let offences = each_line(&LAYERED, |file, line| {
+    let offences = each_path(&LAYERED, |file, path| {
         let is_engine = file.layer().is_some_and(|layer| ENGINE.contains(&layer));
-        let speaks = used_modules(line).any(|name| name == "say");
+        let speaks = path.split('/').next() == Some("say");
         (is_engine && speaks).then(|| "note a Fact; its sentence is made above".to_owned())
     });
     report("an engine layer makes sentences", &offences);
@@ -238,26 +254,12 @@ fn rank(layer: &str) -> Option<usize> {
     LAYERS.iter().position(|names| names.contains(&layer))
 }
 
-/// The modules that follow a `crate::` in a line, also in braces.
-fn used_modules(line: &str) -> impl Iterator<Item = &str> {
-    line.split("crate::").skip(1).flat_map(|rest| {
-        let inside = rest.strip_prefix('{').map(|list| list.split(',').collect());
-        inside.unwrap_or_else(|| vec![rest]).into_iter().map(first_name)
-    })
-}
-
 /// Whether it stands in the line by itself: Redis's `CLUSTER_TODO_SAVE_CONFIG` is no note to us.
 fn has_word(line: &str, word: &str) -> bool {
     let part = |letter: char| letter.is_alphanumeric() || letter == '_';
     line.match_indices(word).any(|(start, _)| {
         !line[..start].ends_with(part) && !line[start + word.len()..].starts_with(part)
     })
-}
-
-fn first_name(text: &str) -> &str {
-    let text = text.trim_start();
-    let end = text.find(|letter: char| !letter.is_alphanumeric() && letter != '_');
-    &text[..end.unwrap_or(text.len())]
 }
 
 /// What a rule says about each line of code; comments are free.

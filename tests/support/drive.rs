@@ -1,6 +1,7 @@
 //! Running `redis-cli` against a cluster, of paper or of the engine, and keeping what it showed.
 
-use slotlab::cli::{Answer, Env, Output, Process, Request, Step, Stream, Then};
+use slotlab::cli::{Answer, Env, Output, Request, Step, Stream, Then};
+use slotlab::manager::Process;
 use slotlab::words::Time;
 
 /// Whatever can carry out what a program asks of the network and of time.

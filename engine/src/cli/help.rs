@@ -105,6 +105,12 @@ pub fn complete(line: &str) -> Vec<String> {
     names.map(|name| format!("{before}{name}")).collect()
 }
 
+/// What `help` prints, if that is the command.
+pub fn own_help(words: &[Vec<u8>]) -> Option<String> {
+    let name = words[0].to_ascii_lowercase();
+    (name == b"help" || name == b"?").then(|| help(&words[1..]))
+}
+
 #[cfg(test)]
 mod tests {
     use super::{complete, hint};

@@ -2,32 +2,16 @@
 //!
 //! In Redis: `issueCommandRepeat`, `cliSendCommand`, `cliReadReply`.
 
-use crate::cli::args::atoi;
-use crate::cli::connection::{LINK, OnFailure};
-use crate::cli::format::{as_received, format};
-use crate::cli::io::{Answer, Request};
-use crate::cli::session::{Stage, State, own_help};
-use crate::cli::tape::{Flow, Stop, Tape};
+use super::args::atoi;
+use super::connection::{LINK, OnFailure};
+use super::format::{as_received, format};
+use super::help::own_help;
+use super::io::{Answer, Request};
+use super::state::{Issue, Redirected, Stage, State};
+use super::tape::{Flow, Stop, Tape};
 use crate::words::resp::Protocol;
 use crate::words::{Argv, Millis, Reply, Time};
 use std::sync::Arc;
-
-/// A command and what is left of its repetitions.
-#[derive(Clone, PartialEq, Debug)]
-pub struct Issue {
-    words: Vec<Vec<u8>>,
-    /// How often in all; a redirection starts the count again. Negative: for ever.
-    repeat: i64,
-    left: i64,
-    since: Time,
-    redirected: Option<Redirected>,
-}
-
-#[derive(Clone, Copy, PartialEq, Eq, Debug)]
-enum Redirected {
-    Moved,
-    Ask,
-}
 
 impl Issue {
     /// A command typed at `since`, to be sent `repeat` times.

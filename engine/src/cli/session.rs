@@ -7,12 +7,12 @@
 //! In Redis: `repl`, `noninteractive`, `issueCommandRepeat`, `cliConnect`.
 //! Absent: the `COMMAND DOCS` that a real one asks for at its start, history, preferences.
 
-use crate::cli::args::{Ended, Format, Options, atoi};
-use crate::cli::connection::{Connection, OnFailure};
-use crate::cli::help::help;
-use crate::cli::io::{Answer, Env, Request, Step, Then};
-use crate::cli::issue::{Issue, issue, listen};
-use crate::cli::tape::{Flow, Stop, Tape};
+use super::args::{Ended, Format, Options, atoi};
+use super::connection::{Connection, OnFailure};
+use super::io::{Answer, Env, Request, Step, Then};
+use super::issue::{issue, listen};
+use super::state::{Issue, Setup, Stage, State};
+use super::tape::{Flow, Stop, Tape};
 use crate::words::Time;
 use crate::words::quote::split;
 use std::sync::Arc;
@@ -22,50 +22,6 @@ use std::sync::Arc;
 pub struct Session {
     state: Result<State, Ended>,
     tape: Tape,
-}
-
-/// A session between two stages.
-#[derive(Clone, Debug)]
-pub struct State {
-    /// The command line and the terminal.
-    pub setup: Arc<Setup>,
-    /// What it is connected to.
-    pub connection: Connection,
-    /// Whether SHUTDOWN was sent: a closed connection is then no error.
-    pub shutdown_sent: bool,
-    stage: Stage,
-}
-
-/// What does not change while a session runs.
-#[derive(Clone, PartialEq, Debug)]
-pub struct Setup {
-    /// The command line.
-    pub options: Options,
-    /// How replies are written.
-    pub format: Format,
-    /// Whether commands come from standard input, a terminal or not.
-    pub interactive: bool,
-    stdin_tty: bool,
-}
-
-/// What a session does next.
-#[derive(Clone, Debug)]
-pub enum Stage {
-    /// Connects, before anything else.
-    Begin,
-    /// Waits for a line.
-    Prompt,
-    /// Sends a command.
-    Issue(Issue),
-    /// Prints what comes, until it is interrupted.
-    Listen(Issue),
-    /// Is done with a command.
-    Done {
-        /// Whether it was carried out.
-        ok: bool,
-        /// When it was typed.
-        since: Time,
-    },
 }
 
 impl Setup {
@@ -278,10 +234,4 @@ fn prefer(tape: &mut Tape, words: &[Vec<u8>]) {
         Some(name) if name == b"hints" || name == b"nohints" => {}
         Some(_) => tape.out(format!("unknown redis-cli preference '{}'\n", text(&words[1]))),
     }
-}
-
-/// What `help` prints, if that is the command.
-pub fn own_help(words: &[Vec<u8>]) -> Option<String> {
-    let name = words[0].to_ascii_lowercase();
-    (name == b"help" || name == b"?").then(|| help(&words[1..]))
 }

@@ -27,7 +27,7 @@ const SETUP: &str = "/usr/local/bin/image-setup.sh";
 
 /// What is in the image of this name.
 pub(super) fn of(name: &str) -> Contents {
-    let (path, _) = super::image::split(name);
+    let (path, _) = split(name);
     let last = path.rsplit('/').next().unwrap_or(path);
     let bitnami = path.contains("bitnami");
     let script = match last {
@@ -97,5 +97,14 @@ impl Contents {
                 variables.entry(name).or_insert(value);
             }
         }
+    }
+}
+
+/// `registry:5000/path/name:tag@digest` as path and tag.
+pub(super) fn split(image: &str) -> (&str, &str) {
+    let image = image.split_once('@').map_or(image, |(image, _)| image);
+    match image.rsplit_once(':') {
+        Some((path, tag)) if !tag.contains('/') => (path, tag),
+        _ => (image, ""),
     }
 }

@@ -1,5 +1,6 @@
 //! Images: which version of Redis they bring.
 
+use super::contents::split;
 use super::model::fields::Text;
 use super::remark::{Code, Remarks};
 
@@ -19,15 +20,6 @@ pub(super) fn read(text: &Text, remarks: &mut Remarks) {
         None => remarks.add_once(&text.at, Code::ImageLatest, arg()),
         Some(tag) if name.starts_with("redis") && covers(tag) => {}
         Some(_) => remarks.add_once(&text.at, Code::ImageOther, arg()),
-    }
-}
-
-/// `registry:5000/path/name:tag@digest` as path and tag.
-pub(super) fn split(image: &str) -> (&str, &str) {
-    let image = image.split_once('@').map_or(image, |(image, _)| image);
-    match image.rsplit_once(':') {
-        Some((path, tag)) if !tag.contains('/') => (path, tag),
-        _ => (image, ""),
     }
 }
 

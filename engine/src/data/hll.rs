@@ -1,10 +1,12 @@
 //! HyperLogLog: counting distinct elements in at most 12 KB.
 //!
-//! A small one is kept as runs of registers (`hll_sparse`); it becomes dense when it outgrows them.
+//! A small one is kept as runs of registers (`sparse`); it becomes dense when it outgrows them.
 //! The last estimate is kept beside the registers until one of them changes. In Redis: hyperloglog.c.
 
-use super::hll_sparse::{Run, Runs};
+mod sparse;
+
 use bytes::Bytes;
+use sparse::{Run, Runs};
 
 /// How many registers there are.
 pub const REGISTERS: usize = 1 << 14;

@@ -14,7 +14,6 @@ pub mod dump;
 pub mod geohash;
 mod glob;
 mod hll;
-mod hll_sparse;
 mod key_places;
 mod keyspace;
 pub(crate) mod memory;

@@ -3,25 +3,17 @@
 //!
 //! In Redis: `clusterManagerCommandCheck`, `clusterManagerCommandFix`, `clusterManagerCheckCluster`.
 
+use super::cluster::Cluster;
+use super::findings::{Findings, Fix};
+use super::info::show_masters;
+use super::join::agree;
+use super::load::load_cluster;
+use super::node::ManagedNode;
+use super::shell::Shell;
+use super::siphash_dict::order_after_replacing;
+use super::{fix_coverage, fix_open, owners};
 use crate::cli::tape::Flow;
-use crate::manager::cluster::Cluster;
-use crate::manager::info::show_masters;
-use crate::manager::join::agree;
-use crate::manager::load::load_cluster;
-use crate::manager::node::ManagedNode;
-use crate::manager::shell::Shell;
-use crate::manager::siphash_dict::order_after_replacing;
-use crate::manager::{fix_coverage, fix_open, owners};
 use crate::words::Slot;
-
-/// Whether what is found is to be repaired.
-#[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub enum Fix {
-    /// `check` and all that look before they act.
-    No,
-    /// `fix`.
-    Yes,
-}
 
 /// Whether the check begins with a list of nodes.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -30,15 +22,6 @@ pub enum Blocks {
     Show,
     /// It does not.
     Hide,
-}
-
-/// What a check has found.
-#[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub struct Findings {
-    /// Whether the cluster is in order, perhaps since it was repaired.
-    pub in_order: bool,
-    /// How many problems were told, repaired or not.
-    pub errors: usize,
 }
 
 /// `--cluster check` and `--cluster fix`.
@@ -132,12 +115,4 @@ fn report_coverage(shell: &mut Shell, cluster: &Cluster, findings: &mut Findings
         findings.problem(shell, "[ERR] Not all 16384 slots are covered by nodes.\n\n");
     }
     all
-}
-
-impl Findings {
-    fn problem(&mut self, shell: &mut Shell, text: &str) {
-        shell.error(text);
-        self.in_order = false;
-        self.errors += 1;
-    }
 }

@@ -3,8 +3,8 @@
 //! Who owns a slot is what each node says of itself. In Redis: `cluster_manager`,
 //! `clusterManagerNodeByName`, `clusterManagerNodeWithLeastReplicas`.
 
+use super::node::ManagedNode;
 use crate::cli::io::LinkId;
-use crate::manager::node::ManagedNode;
 use crate::words::{Slot, SlotSet};
 
 /// All nodes that could be asked.
@@ -45,4 +45,15 @@ impl Cluster {
     pub fn addresses(&self, nodes: &[usize]) -> String {
         nodes.iter().map(|&node| self.nodes[node].address()).collect::<Vec<_>>().join(",")
     }
+}
+
+/// A slot, and where it goes; nodes by their places in the cluster.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub struct Move {
+    /// Which slot.
+    pub slot: Slot,
+    /// Who has it.
+    pub source: usize,
+    /// Who gets it.
+    pub target: usize,
 }

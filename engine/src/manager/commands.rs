@@ -2,15 +2,15 @@
 //!
 //! In Redis: `clusterManagerCommands`, `validateClusterManagerCommand`, `getClusterHostFromCmdArgs`.
 
+use super::findings::Fix;
+use super::load::parse_address;
+use super::shell::{Job, Shell};
+use super::{
+    add_node, backup, call, check, create, del_node, import, info, rebalance, reshard, set_timeout,
+};
 use crate::cli::args::{Options, PASSWORD_WARNING, atoi};
 use crate::cli::io::{Answer, Request};
 use crate::cli::tape::Flow;
-use crate::manager::check::{self, Fix};
-use crate::manager::load::parse_address;
-use crate::manager::shell::{Job, Shell};
-use crate::manager::{
-    add_node, backup, call, create, del_node, import, info, rebalance, reshard, set_timeout,
-};
 use std::sync::Arc;
 
 /// The text of `redis-cli --cluster help`.

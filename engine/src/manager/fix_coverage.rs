@@ -5,16 +5,16 @@
 //!
 //! In Redis: `clusterManagerFixSlotsCoverage`, `clusterManagerNodeMasterRandom`.
 
+use super::attempt::{Attempt, Halt, outcome};
+use super::cluster::{Cluster, Move};
+use super::fix_open::{carry_out, refuse_if_unreachable};
+use super::glibc_rand::GlibcRand;
+use super::move_slot::How;
+use super::node::bracketed;
+use super::prompt::confirm;
+use super::shell::Shell;
+use super::siphash_dict::order_after_replacing;
 use crate::cli::tape::Flow;
-use crate::manager::attempt::{Attempt, Halt, outcome};
-use crate::manager::cluster::Cluster;
-use crate::manager::fix_open::{carry_out, refuse_if_unreachable};
-use crate::manager::glibc_rand::GlibcRand;
-use crate::manager::move_slot::{How, Move};
-use crate::manager::node::bracketed;
-use crate::manager::prompt::confirm;
-use crate::manager::shell::Shell;
-use crate::manager::siphash_dict::order_after_replacing;
 use crate::words::order::Gather;
 use crate::words::{Reply, Slot, SlotSet};
 use std::collections::BTreeMap;

@@ -6,11 +6,11 @@
 //!
 //! In Redis: `clusterManagerFixOpenSlot`.
 
+use super::attempt::{Attempt, Halt, outcome};
+use super::cluster::{Cluster, Move};
+use super::move_slot::{How, move_slot};
+use super::shell::Shell;
 use crate::cli::tape::Flow;
-use crate::manager::attempt::{Attempt, Halt, outcome};
-use crate::manager::cluster::Cluster;
-use crate::manager::move_slot::{How, Move, move_slot};
-use crate::manager::shell::Shell;
 use crate::words::{NodeId, Slot};
 use std::sync::Arc;
 

@@ -3,12 +3,11 @@
 //! In Redis: `clusterManagerMigrateKeysInSlot`, `clusterManagerMigrateKeysInReply`,
 //! `clusterManagerCompareKeysValues`, `clusterManagerGetSlotOwner`.
 
+use super::cluster::{Cluster, Move};
+use super::node::ManagedNode;
+use super::shell::{Failure, Shell};
 use crate::cli::args::Options;
 use crate::cli::tape::Flow;
-use crate::manager::cluster::Cluster;
-use crate::manager::move_slot::Move;
-use crate::manager::node::ManagedNode;
-use crate::manager::shell::{Failure, Shell};
 use crate::words::{Argv, Reply, Slot};
 use bytes::Bytes;
 

@@ -1,6 +1,6 @@
 //! Layer 4: `redis-cli --cluster`, as readable procedures, one file for each command.
 //!
-//! [`start`] makes a [`Run`]; the world carries out what it asks ([`io::Request`]) one request at a
+//! [`start`] makes a [`Run`]; the world carries out what it asks ([`crate::cli::Request`]) one request at a
 //! time until it exits. Given the node ids and the second of the run, its transcript is a pure
 //! function of the answers.
 //!
@@ -20,6 +20,7 @@ pub mod cluster;
 pub mod commands;
 pub mod create;
 pub mod del_node;
+pub mod findings;
 pub mod fix_coverage;
 pub mod fix_open;
 pub mod glibc_rand;
@@ -33,6 +34,7 @@ pub mod node;
 pub mod owners;
 pub mod plan;
 pub mod print;
+mod process;
 pub mod prompt;
 pub mod rebalance;
 pub mod reshard;
@@ -41,12 +43,12 @@ pub mod set_timeout;
 pub mod shell;
 pub mod siphash_dict;
 
-pub use crate::cli::io;
+pub use process::Process;
 
 use crate::cli::args::{Ended, Options, parse};
+use crate::cli::io::{Answer, Env, Step, Then};
 use crate::cli::tape::{Stop, Tape};
 use crate::words::Time;
-use io::{Answer, Env, Step, Then};
 use shell::{Job, Shell};
 use std::sync::Arc;
 

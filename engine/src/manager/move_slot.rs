@@ -5,27 +5,16 @@
 //!
 //! In Redis: `clusterManagerMoveSlot`, `clusterManagerSetSlot`.
 
+use super::cluster::{Cluster, Move};
+use super::migrate::migrate_keys;
+use super::node::ManagedNode;
+use super::shell::{Failure, Shell};
 use crate::cli::tape::Flow;
-use crate::manager::cluster::Cluster;
-use crate::manager::migrate::migrate_keys;
-use crate::manager::node::ManagedNode;
-use crate::manager::shell::{Failure, Shell};
 use crate::words::Slot;
 use std::sync::Arc;
 
 /// What the source says that has just given its last slot away and is a replica now.
 const ONLY_WITH_MASTERS: &str = "ERR Please use SETSLOT only with masters.";
-
-/// A slot, and where it goes; nodes by their places in the cluster.
-#[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub struct Move {
-    /// Which slot.
-    pub slot: Slot,
-    /// Who has it.
-    pub source: usize,
-    /// Who gets it.
-    pub target: usize,
-}
 
 /// How a slot is moved, and what is shown of it.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]

@@ -3,12 +3,12 @@
 //! A master with keys of a slot counts as an owner. In Redis: the last part of
 //! `clusterManagerCheckCluster`, `clusterManagerFixMultipleSlotOwners`.
 
+use super::attempt::{Attempt, Halt, outcome};
+use super::cluster::{Cluster, Move};
+use super::findings::{Findings, Fix};
+use super::move_slot::{How, move_slot};
+use super::shell::Shell;
 use crate::cli::tape::Flow;
-use crate::manager::attempt::{Attempt, Halt, outcome};
-use crate::manager::check::{Findings, Fix};
-use crate::manager::cluster::Cluster;
-use crate::manager::move_slot::{How, Move, move_slot};
-use crate::manager::shell::Shell;
 use crate::words::Slot;
 
 /// Looks for slots with several owners, up to one that cannot be settled.

@@ -2,15 +2,15 @@
 //!
 //! In Redis: `clusterManagerCommandRebalance`.
 
+use super::balance::{Share, close, weigh};
+use super::check::{Blocks, check};
+use super::cluster::{Cluster, Move};
+use super::load::load_cluster;
+use super::move_slot::{How, move_slot};
+use super::reshard_plan::plan;
+use super::shell::Shell;
 use crate::cli::args::atof;
 use crate::cli::tape::Flow;
-use crate::manager::balance::{Share, close, weigh};
-use crate::manager::check::{Blocks, check};
-use crate::manager::cluster::Cluster;
-use crate::manager::load::load_cluster;
-use crate::manager::move_slot::{How, Move, move_slot};
-use crate::manager::reshard_plan::plan;
-use crate::manager::shell::Shell;
 use crate::words::Slot;
 use crate::words::order::Arrange;
 use std::sync::Arc;

@@ -3,15 +3,15 @@
 //! What the options do not say is asked. In Redis: `clusterManagerCommandReshard`,
 //! `clusterNodeForResharding`.
 
+use super::check::{Blocks, check};
+use super::cluster::{Cluster, Move};
+use super::load::load_cluster;
+use super::move_slot::{How, move_slot};
+use super::prompt::{Stdin, is_yes};
+use super::reshard_plan::plan;
+use super::shell::Shell;
 use crate::cli::args::atoi;
 use crate::cli::tape::Flow;
-use crate::manager::check::{Blocks, check};
-use crate::manager::cluster::Cluster;
-use crate::manager::load::load_cluster;
-use crate::manager::move_slot::{How, Move, move_slot};
-use crate::manager::prompt::{Stdin, is_yes};
-use crate::manager::reshard_plan::plan;
-use crate::manager::shell::Shell;
 use crate::words::Slot;
 use std::sync::Arc;
 

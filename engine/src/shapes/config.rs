@@ -4,6 +4,7 @@
 //! [`Config::apply`], [`Config::set`] and [`Config::get`].
 
 mod allowed;
+mod complaint;
 mod events;
 mod limits;
 mod setting;
@@ -11,9 +12,10 @@ mod shape;
 pub mod table;
 
 pub use allowed::Allowed;
+pub use complaint::Complaint;
 pub use events::Events;
-pub use limits::{ClientClass, OutputLimit, OutputLimits};
-pub use shape::{Complaint, Shape, memory, strict_integer};
+pub use limits::{ClientClass, OutputLimit, OutputLimits, memory};
+pub use shape::{Shape, strict_integer};
 pub use table::{DIRECTIVES, Directive, When};
 
 use crate::words::Millis;

@@ -110,7 +110,7 @@ fn tokens(text: &str) -> Option<Vec<Token>> {
                     end += 1;
                     let next = *letters.get(end)?;
                     match letter {
-                        '"' => text.push(super::lex::unescaped(next)),
+                        '"' => text.push(super::syntax::unescaped(next)),
                         _ if next == '/' => text.push('/'),
                         _ => text.extend(['\\', next]),
                     }

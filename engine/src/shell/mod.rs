@@ -10,8 +10,6 @@
 
 mod awk;
 mod date;
-mod expand;
-mod lex;
 mod number;
 mod own;
 mod parse;

@@ -4,10 +4,12 @@
 //! redirections. Absent: `select`, `coproc`, process substitution. A script with one of them, or one that is
 //! broken, is an error as a whole, as it is for a real shell.
 
-use super::lex::{Lexer, Token};
+mod lex;
+
 use super::syntax::{
     Assign, Command, Item, Kind, List, Part, Pipeline, Redirect, Then, Value, What, Word,
 };
+use lex::{Lexer, Token};
 use std::sync::Arc;
 
 /// A script that cannot be read.

@@ -1,6 +1,6 @@
 //! `echo` and `printf`.
 
-use super::lex::unescaped;
+use super::syntax::unescaped;
 
 /// What `echo` prints. That of `sh` knows backslashes by itself, that of bash with `-e`.
 pub(super) fn echo(mut words: &[String], bash: bool) -> String {

@@ -106,7 +106,7 @@ fn fill(to: &str, text: &[char], found: &Found, out: &mut String) {
             '\\' => match letters.next() {
                 Some(digit @ '0'..='9') => Some(digit as usize - '0' as usize),
                 Some(other) => {
-                    out.push(super::lex::unescaped(other));
+                    out.push(super::syntax::unescaped(other));
                     None
                 }
                 None => None,

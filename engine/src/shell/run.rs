@@ -3,10 +3,12 @@
 //! A pipe's commands run one after the other, and so does what is put into the background: each to its end.
 //! Only servers go on while others run.
 
+mod expand;
+
 use super::state::{State, Target, Variable};
 use super::syntax::{Assign, Command, Item, Kind, List, Pipeline, Redirect, Then, Value, What};
 use super::tape::{Answer, Ask, Flow, Stop, Tape};
-use super::{expand, number, pattern};
+use super::{number, pattern};
 use crate::shapes::start::Start;
 use std::sync::Arc;
 

@@ -195,3 +195,14 @@ impl Word {
         }
     }
 }
+
+/// What a backslash makes of a letter in `$'...'`, `printf` and `echo -e`.
+pub(super) fn unescaped(letter: char) -> char {
+    match letter {
+        'n' => '\n',
+        't' => '\t',
+        'r' => '\r',
+        'e' => '\u{1b}',
+        other => other,
+    }
+}

@@ -417,7 +417,7 @@ fn letters(set: &str) -> Vec<char> {
     let mut rest = set.chars().peekable();
     while let Some(letter) = rest.next() {
         let letter = match letter {
-            '\\' => super::lex::unescaped(rest.next().unwrap_or('\\')),
+            '\\' => super::syntax::unescaped(rest.next().unwrap_or('\\')),
             '-' if !all.is_empty() && rest.peek().is_some() => {
                 let (from, to) = (*all.last().unwrap_or(&'-'), rest.next().unwrap_or('-'));
                 all.extend((from..=to).skip(1).take(256));

@@ -3,10 +3,10 @@
 //! A run is a spec, a seed and the actions taken, each at its moment. Absent: what they do; each is
 //! carried out in the file of the thing it is done to.
 
+use super::ids::{ClientId, PacketId};
+use super::workload::{Application, Load};
 use crate::node::io::Port;
 use crate::shapes::spec::{ContainerIx, Latency};
-use crate::sim::entry::{ClientId, PacketId};
-use crate::sim::workload::{Application, Load};
 use crate::words::Millis;
 use bytes::Bytes;
 use serde::{Deserialize, Serialize};
@@ -360,7 +360,7 @@ impl std::error::Error for Refusal {}
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct Done {
     /// Its entry in the log.
-    pub entry: crate::sim::entry::EntryId,
+    pub entry: crate::sim::EntryId,
     /// The client or job that it started, if it started one.
     pub client: Option<ClientId>,
 }

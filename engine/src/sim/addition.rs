@@ -4,13 +4,14 @@
 //! lane of history where nobody added it, it does not exist. What it is like is the spec's business
 //! ([`Spec::add_beside`](crate::shapes::Spec::add_beside)).
 
+use super::action::Refusal;
+use super::entry::{Cause, Life, Log};
+use super::ids::EntryId;
+use super::network::{NamespaceState, holders};
+use super::runtime::{Runtime, State};
+use super::{LANE_CONTAINERS, World};
 use crate::shapes::Spec;
 use crate::shapes::spec::{ContainerIx, Program};
-use crate::sim::action::Refusal;
-use crate::sim::container::{Runtime, State};
-use crate::sim::entry::{Cause, EntryId, Life, Log};
-use crate::sim::network::{NamespaceState, holders};
-use crate::sim::{LANE_CONTAINERS, World};
 use crate::words::Rng;
 use std::sync::Arc;
 

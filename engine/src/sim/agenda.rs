@@ -2,9 +2,9 @@
 //!
 //! Invariants: the agenda never runs backwards; equal times come in the order they were scheduled.
 
+use super::ids::ClientId;
 use crate::node::io::ConnId;
 use crate::shapes::spec::ContainerIx;
-use crate::sim::entry::ClientId;
 use crate::words::Time;
 use std::cmp::Ordering;
 use std::collections::BinaryHeap;

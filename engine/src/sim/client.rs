@@ -3,19 +3,23 @@
 //! A plain connection for tests and for single commands; a program (`program`) for terminals and
 //! jobs. Invariant: a client's end of a connection is known to exactly one client.
 
+mod outside;
+mod program;
+
+use super::World;
+use super::action::Place;
+use super::connection::End;
+use super::entry::{Cause, Log, What, Who};
+use super::ids::{ClientId, EntryId};
+use super::packet::Payload;
+use super::transport::Dial;
 use crate::node::io::{ConnId, Port};
 use crate::shapes::spec::ContainerIx;
 use crate::shapes::stream::ClientData;
-use crate::sim::World;
-use crate::sim::action::Place;
-use crate::sim::connection::End;
-use crate::sim::entry::{Cause, ClientId, EntryId, Log, What, Who};
-use crate::sim::outside::Outside;
-use crate::sim::packet::Payload;
-use crate::sim::program::Program;
-use crate::sim::transport::Dial;
 use crate::words::resp::Protocol;
 use crate::words::{Argv, Millis, Reply};
+use outside::Outside;
+use program::Program;
 use std::collections::{BTreeMap, VecDeque};
 use std::net::{IpAddr, Ipv4Addr, SocketAddrV4};
 

@@ -11,13 +11,8 @@
 //! Absent: machines. Each container has a clock of its own, as with libfaketime; those of one real machine
 //! share theirs, and whoever wants that changes them all.
 
-use crate::node::log::Line;
-use crate::shapes::spec::ContainerIx;
-use crate::sim::World;
-use crate::sim::action::ClockChange;
-use crate::sim::container::State;
+use super::action::ClockChange;
 use crate::words::Time;
-use std::sync::Arc;
 
 /// A clock: what it was wrong by at a moment, and how it has run since.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
@@ -31,7 +26,7 @@ pub(in crate::sim) struct Clock {
 impl Clock {
     /// What it shows at a moment.
     #[inline]
-    fn at(self, now: Time) -> Time {
+    pub(super) fn at(self, now: Time) -> Time {
         if self == Clock::default() {
             return now;
         }
@@ -41,7 +36,7 @@ impl Clock {
         let run = i128::from(now.micros_since(self.since)) * i128::from(self.drift) / 1_000_000;
         self.ahead_us.saturating_add(i64::try_from(run).unwrap_or(i64::MAX))
     }
-    fn changed(self, now: Time, change: ClockChange) -> Clock {
+    pub(super) fn changed(self, now: Time, change: ClockChange) -> Clock {
         let ahead_us = self.error(now);
         match change {
             ClockChange::Jump(ms) => {
@@ -51,30 +46,6 @@ impl Clock {
             ClockChange::Drift(drift) => Clock { ahead_us, drift, since: now },
             ClockChange::Right => Clock::default(),
         }
-    }
-}
-
-impl World {
-    /// What the clock of a container's machine shows.
-    #[inline]
-    pub(in crate::sim) fn clock(&self, ix: ContainerIx) -> Time {
-        self.containers.get(usize::from(ix.0)).map_or(self.now, |own| own.clock.at(self.now))
-    }
-
-    pub(in crate::sim) fn change_clock(&mut self, ix: ContainerIx, change: ClockChange) {
-        let (now, before) = (self.now, self.clock(ix));
-        let runtime = self.runtime_mut(ix);
-        runtime.clock = runtime.clock.changed(now, change);
-        let after = runtime.clock.at(now);
-        if let State::Serving(process) = &mut runtime.state {
-            Arc::make_mut(&mut process.node).clock_was_set(before, after);
-        }
-    }
-
-    /// A line of a server's log with the time that its own clock shows.
-    pub(in crate::sim) fn dated(&self, ix: ContainerIx, line: Line) -> Line {
-        let clock = self.clock(ix);
-        if clock == self.now { line } else { Line::raw(&line.shown(clock)) }
     }
 }
 

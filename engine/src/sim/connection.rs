@@ -4,12 +4,11 @@
 //! arrives earlier. A thousand nodes hold a million connections, so snapshots share them until one
 //! changes: in chapters, of which there are few to count, and those in pages, which are short to copy.
 
+use super::action::Place;
+use super::ids::ClientId;
+use super::route::Standpoint;
 use crate::node::io::{ConnId, Port};
 use crate::shapes::spec::ContainerIx;
-use crate::sim::action::Place;
-use crate::sim::entry::ClientId;
-use crate::sim::nagle::Unanswered;
-use crate::sim::route::Standpoint;
 use crate::words::Time;
 use std::net::SocketAddrV4;
 use std::sync::Arc;
@@ -205,4 +204,17 @@ impl Connections {
             })
         })
     }
+}
+
+/// What the opener of a bus connection knows of what it sent.
+#[derive(Clone, Copy, Debug, Default)]
+pub(in crate::sim) struct Unanswered {
+    /// When the last thing it sent arrives that nothing came back for; the beginning of time if there is none.
+    pub(in crate::sim) arrives_at: Time,
+    /// At the end of which round of a process it was sent.
+    pub(in crate::sim) round: u64,
+    /// How often something came back, as far as it matters.
+    pub(in crate::sim) answers: u8,
+    /// Whether something waits.
+    pub(in crate::sim) corked: bool,
 }

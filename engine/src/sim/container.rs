@@ -5,17 +5,17 @@
 //! it keep only their loopback, even if the owner comes back.
 //! Absent: images, volumes, health checks; how containers are made (`up`) and removed (`removal`).
 
+use super::World;
+use super::action::Place;
+use super::agenda::Event;
+use super::connection::End;
+use super::entry::{Cause, Life, Log, What, Who};
+use super::ids::EntryId;
+use super::reunion::{READING_US, STARTING_US};
+use super::runtime::{Runtime, State};
 use crate::node::io::Input;
 use crate::shapes::spec::{ContainerIx, Program, Restart};
-use crate::sim::World;
-use crate::sim::action::Place;
-use crate::sim::agenda::Event;
-use crate::sim::clock::Clock;
-use crate::sim::connection::End;
-use crate::sim::entry::{Cause, ClientId, EntryId, Life, Log, What, Who};
-use crate::sim::process::Process;
-use crate::sim::reunion::{READING_US, STARTING_US};
-use crate::words::{Millis, NodeId, Rng, Time};
+use crate::words::Millis;
 
 const FIRST_BACKOFF_MS: u64 = 100;
 const LONGEST_BACKOFF_MS: u64 = 60_000;
@@ -25,95 +25,6 @@ const RAN_WELL: Millis = Millis(10_000);
 const STOP_PATIENCE: Millis = Millis(10_000);
 /// The exit code of a process that SIGKILL ended.
 pub(in crate::sim) const KILLED: i32 = 137;
-
-/// What a container does now.
-#[derive(Clone, Debug)]
-pub(in crate::sim) enum State {
-    /// Compose has not made it yet.
-    Absent,
-    /// Made, never started.
-    Created,
-    /// Docker starts it, or will after a back-off.
-    Starting,
-    /// A server that reads its files: its ports are closed.
-    Loading,
-    /// A server that serves.
-    Serving(Box<Process>),
-    /// `redis-cli`.
-    Job(ClientId),
-    /// A program that does nothing here.
-    Idle,
-    /// Ended with this code.
-    Exited(i32),
-}
-
-/// A container as it is now.
-#[derive(Clone, Debug)]
-pub(in crate::sim) struct Runtime {
-    pub(in crate::sim) state: State,
-    /// Counts starts: what was meant for an earlier process is ignored.
-    pub(in crate::sim) life: u32,
-    /// Which generation of its namespace it joined.
-    pub(in crate::sim) generation: u32,
-    pub(in crate::sim) luck: Rng,
-    started_at: Time,
-    /// Its server's node id at the last start.
-    pub(in crate::sim) node_id: Option<NodeId>,
-    /// Its health check has passed.
-    pub(in crate::sim) healthy: bool,
-    /// The `redis-cli` that it ran last.
-    pub(in crate::sim) job: Option<ClientId>,
-    failures: u32,
-    /// A person stopped it: Docker leaves it down.
-    stopped: bool,
-    /// A person restarts it: it comes back when it is down.
-    restarting: bool,
-    /// A person removes it when it is down; whether its named volume goes as well.
-    pub(in crate::sim) removing: Option<bool>,
-    /// Its machine's clock.
-    pub(in crate::sim) clock: Clock,
-    /// Its machine lost its power: others may still believe in their connections to it.
-    pub(in crate::sim) went_dark: bool,
-    /// Its disk was lost, and with it the id that the spec gives to its first start.
-    pub(in crate::sim) lost_its_id: bool,
-}
-
-impl Runtime {
-    pub(in crate::sim) fn new(luck: Rng) -> Runtime {
-        Runtime {
-            state: State::Absent,
-            life: 0,
-            generation: 0,
-            luck,
-            started_at: Time::default(),
-            node_id: None,
-            healthy: false,
-            job: None,
-            failures: 0,
-            stopped: false,
-            restarting: false,
-            removing: None,
-            clock: Clock::default(),
-            went_dark: false,
-            lost_its_id: false,
-        }
-    }
-    /// The container is gone; a new one will have this place. What was planned for the old one is void.
-    pub(in crate::sim) fn forget(&mut self) {
-        (self.state, self.started_at, self.life) = (State::Absent, Time::default(), self.life + 1);
-        (self.healthy, self.failures, self.removing) = (false, 0, None);
-        (self.stopped, self.restarting, self.job) = (false, false, None);
-    }
-    pub(in crate::sim) fn has_run(&self) -> bool {
-        self.started_at != Time::default()
-    }
-    pub(in crate::sim) fn is_up(&self) -> bool {
-        match self.state {
-            State::Loading | State::Serving(_) | State::Job(_) | State::Idle => true,
-            State::Absent | State::Created | State::Starting | State::Exited(_) => false,
-        }
-    }
-}
 
 impl World {
     pub(in crate::sim) fn runtime(&self, ix: ContainerIx) -> &Runtime {

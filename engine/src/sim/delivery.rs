@@ -3,14 +3,15 @@
 //! A frozen or sleeping process has a kernel that goes on: it completes handshakes and keeps what
 //! comes. Invariant: a process hears of a connection's end after everything that came before it.
 
+use super::World;
+use super::agenda::Event;
+use super::client::Heard;
+use super::connection::{Connection, End, Phase, side};
+use super::entry::{Cause, Log, PacketEvent};
+use super::ids::EntryId;
+use super::packet::{Packet, Payload};
 use crate::node::io::{ConnId, Input};
 use crate::shapes::stream::ClientData;
-use crate::sim::World;
-use crate::sim::agenda::Event;
-use crate::sim::client::Heard;
-use crate::sim::connection::{Connection, End, Phase, side};
-use crate::sim::entry::{Cause, EntryId, Log, PacketEvent};
-use crate::sim::packet::{Packet, Payload};
 use std::net::SocketAddr;
 
 impl World {

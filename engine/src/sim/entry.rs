@@ -3,31 +3,18 @@
 //! Ids count from the start of the run, so a replay gives the same ones. Absent: sentences, which
 //! are in the locale files.
 
+use super::action::{Action, Place};
+use super::ids::{ClientId, EntryId, PacketId};
+use super::workload::{Report, Write};
 use crate::cli::Output;
 use crate::node::io::Port;
 use crate::node::log::Line;
 use crate::shapes::spec::ContainerIx;
 use crate::shapes::{Fact, Message, message};
-use crate::sim::action::{Action, Place};
-use crate::sim::workload::{Report, Write};
 use crate::words::resp::Protocol;
 use crate::words::{NodeId, Reply, Time};
 use serde::{Deserialize, Serialize};
 use std::fmt;
-
-/// An entry's number, from 1.
-#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, Serialize, Deserialize)]
-pub struct EntryId(pub u64);
-
-/// A packet's number, from 1.
-#[derive(
-    Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, Default, Serialize, Deserialize,
-)]
-pub struct PacketId(pub u64);
-
-/// A client's or job's number, from 0.
-#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, Serialize, Deserialize)]
-pub struct ClientId(pub u32);
 
 /// Of whom an entry speaks.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, Serialize, Deserialize)]

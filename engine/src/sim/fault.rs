@@ -2,16 +2,16 @@
 //!
 //! Invariant: an action that is refused changes nothing, not even the log.
 
+use super::World;
+use super::action::{Action, Done, Place, Refusal};
+use super::agenda::Event;
+use super::connection::side;
+use super::entry::{Cause, Life, Log, What, Who};
+use super::ids::{EntryId, PacketId};
+use super::network::{FIRST_RETRANSMISSION_US, FIRST_SYN_AGAIN_US};
+use super::runtime::{Mode, State};
+use super::workload::{Application, Load};
 use crate::shapes::spec::ContainerIx;
-use crate::sim::World;
-use crate::sim::action::{Action, Done, Place, Refusal};
-use crate::sim::agenda::Event;
-use crate::sim::connection::side;
-use crate::sim::container::State;
-use crate::sim::entry::{Cause, EntryId, Life, Log, PacketId, What, Who};
-use crate::sim::network::{FIRST_RETRANSMISSION_US, FIRST_SYN_AGAIN_US};
-use crate::sim::process::Mode;
-use crate::sim::workload::{Application, Load};
 use crate::words::order::Arrange;
 
 impl World {

@@ -4,10 +4,11 @@
 //! Docker does not know of it. Where the first program is a shell, servers are beside it, and where it is a
 //! server, the shell that does something more.
 
+use super::World;
+use super::entry::Log;
+use super::ids::EntryId;
+use super::runtime::State;
 use crate::shapes::spec::{ContainerIx, Program};
-use crate::sim::World;
-use crate::sim::container::State;
-use crate::sim::entry::{EntryId, Log};
 
 impl World {
     /// Those that run beside the first program of `ix`.

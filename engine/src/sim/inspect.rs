@@ -1,15 +1,15 @@
 //! The truth, for those who look: containers, packets in flight, clients. Changes nothing.
 
+use super::World;
+use super::action::{Place, Rule};
+use super::client::Kind;
+use super::entry::PacketNote;
+use super::ids::ClientId;
+use super::runtime::{Mode, State};
 use crate::cli::io::Request;
 use crate::node::Node;
 use crate::shapes::spec::ContainerIx;
 use crate::shapes::{Message, NodeLine, Spec};
-use crate::sim::World;
-use crate::sim::action::{Place, Rule};
-use crate::sim::client::Kind;
-use crate::sim::container::State;
-use crate::sim::entry::{ClientId, PacketNote};
-use crate::sim::process::Mode;
 use crate::words::order::Arrange;
 use crate::words::{NodeId, Time};
 use std::collections::VecDeque;

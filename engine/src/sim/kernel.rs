@@ -12,18 +12,17 @@
 //! Absent: bandwidth: where both ends live, what is sent arrives however much it is. A kernel's buffer
 //! grows with what is acknowledged, which is two sizes here; what is asked (and not answered) always fits.
 
+use super::World;
+use super::action::Verdict;
+use super::agenda::Event;
+use super::connection::{Connection, End, Phase, side};
+use super::entry::{Cause, Log};
+use super::packet::Payload;
+use super::runtime::{Mode, State};
 use crate::node::io::{ConnId, Input};
 use crate::shapes::message::Body;
 use crate::shapes::spec::ContainerIx;
 use crate::shapes::stream::ClientData;
-use crate::sim::World;
-use crate::sim::action::Verdict;
-use crate::sim::agenda::Event;
-use crate::sim::connection::{Connection, End, Phase, side};
-use crate::sim::container::State;
-use crate::sim::entry::{Cause, Log};
-use crate::sim::packet::Payload;
-use crate::sim::process::Mode;
 use std::collections::BTreeMap;
 
 /// How much data two kernels hold, in bytes of packets. Seen on a Linux 6.18 with `cubic`, the usual

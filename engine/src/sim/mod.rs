@@ -19,6 +19,7 @@ mod delivery;
 pub mod docker;
 pub mod entry;
 mod fault;
+mod ids;
 mod inbox;
 mod inside;
 mod inspect;
@@ -26,16 +27,15 @@ mod join;
 mod kernel;
 mod nagle;
 mod network;
-mod outside;
 mod packet;
 mod power;
 mod process;
-mod program;
 mod ready;
 mod removal;
 mod reunion;
 mod round;
 mod route;
+mod runtime;
 mod serve;
 pub mod service;
 mod transport;
@@ -45,10 +45,8 @@ pub mod workload;
 
 pub use action::{Action, ClockChange, Done, Group, Place, Refusal, Rule, Verdict};
 pub use client::Line;
-pub use entry::{
-    Answer, Cause, ClientId, Entry, EntryId, Life, Log, PacketEvent, PacketId, PacketKind,
-    PacketNote, What, Who,
-};
+pub use entry::{Answer, Cause, Entry, Life, Log, PacketEvent, PacketKind, PacketNote, What, Who};
+pub use ids::{ClientId, EntryId, PacketId};
 pub use service::Service;
 pub use why::why;
 pub use workload::{Application, Came, Load, Report, Write};
@@ -64,11 +62,10 @@ use crate::words::{NodeId, Rng, Seed, Time};
 use agenda::{Agenda, Event};
 use client::Clients;
 use connection::Connections;
-use container::Runtime;
 use kernel::Kernels;
 use network::Network;
 use reunion::Reunion;
-use service::Face;
+use runtime::{Face, Runtime};
 use std::collections::BTreeMap;
 use std::sync::Arc;
 

@@ -12,12 +12,13 @@
 //! `clusterWriteHandler` writes all that `clusterSendMessage` gathered.
 //! Absent: the quick acknowledgements of a young connection are a count of answers here.
 
+use super::World;
+use super::agenda::Event;
+use super::connection::{Connection, Unanswered, side};
+use super::entry::Log;
+use super::ids::{EntryId, PacketId};
+use super::packet::Payload;
 use crate::node::io::{ConnId, Port};
-use crate::sim::World;
-use crate::sim::agenda::Event;
-use crate::sim::connection::{Connection, side};
-use crate::sim::entry::{EntryId, Log, PacketId};
-use crate::sim::packet::Payload;
 use crate::words::{Millis, Time};
 
 /// How long a kernel waits for data to send an acknowledgement with.
@@ -29,19 +30,6 @@ const ANSWERS_UNTIL_DELAY: u8 = 3;
 
 /// It sent nothing that is not acknowledged. (Not an `Option`, for there are a million of these.)
 const NOTHING: Time = Time(0);
-
-/// What the opener of a bus connection knows of what it sent.
-#[derive(Clone, Copy, Debug, Default)]
-pub(in crate::sim) struct Unanswered {
-    /// When the last thing it sent arrives that nothing came back for; [`NOTHING`] if there is none.
-    arrives_at: Time,
-    /// At the end of which round of a process it was sent.
-    round: u64,
-    /// How often something came back, as far as it matters.
-    answers: u8,
-    /// Whether something waits.
-    corked: bool,
-}
 
 impl World {
     /// Keeps a packet in the sender's kernel if Nagle's algorithm says so.

@@ -2,12 +2,13 @@
 //!
 //! Absent: the way a packet takes through it (`route`, `transport`).
 
+use super::action::{Place, Rule, Verdict};
+use super::entry::PacketNote;
+use super::ids::{EntryId, PacketId};
+use super::packet::{Packets, Payload};
 use crate::node::io::{ConnId, Port};
 use crate::shapes::Spec;
 use crate::shapes::spec::{ContainerIx, Latency, NamespaceIx, NetworkIx, Program};
-use crate::sim::action::{Place, Rule, Verdict};
-use crate::sim::entry::{EntryId, PacketId, PacketNote};
-use crate::sim::packet::{Packets, Payload};
 use crate::words::{Rng, Time};
 use std::collections::{BTreeMap, VecDeque};
 use std::net::Ipv4Addr;

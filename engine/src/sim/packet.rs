@@ -3,10 +3,11 @@
 //! Each has a place in a slab; an event of the agenda names the place and the low bits of the id,
 //! so that an event of a packet that was hurried or is gone means nothing.
 
+use super::entry::PacketKind;
+use super::ids::{EntryId, PacketId};
 use crate::node::io::ConnId;
 use crate::shapes::Message;
 use crate::shapes::stream::ClientData;
-use crate::sim::entry::{EntryId, PacketId, PacketKind};
 use crate::words::Time;
 use std::sync::Arc;
 

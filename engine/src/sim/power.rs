@@ -8,13 +8,14 @@
 //! Invariant: who shares a network namespace shares its machine. Absent: what the kernel had not yet
 //! written to the disk.
 
+use super::World;
+use super::action::Place;
+use super::connection::{End, side};
+use super::entry::{Cause, Life, Log};
+use super::ids::EntryId;
+use super::runtime::State;
 use crate::node::io::ConnId;
 use crate::shapes::spec::ContainerIx;
-use crate::sim::World;
-use crate::sim::action::Place;
-use crate::sim::connection::{End, side};
-use crate::sim::container::State;
-use crate::sim::entry::{Cause, EntryId, Life, Log};
 
 /// The exit code that Docker finds after such an end.
 const LOST: i32 = 255;

@@ -3,73 +3,21 @@
 //! Invariant: what arrives while a process does not read waits in its kernel, by socket.
 //! In Redis: `aeProcessEvents`, `debugCommand` (SLEEP). What it does once it reads again is `round`.
 
-use crate::node::Node;
+use super::World;
+use super::action::Place;
+use super::connection::{End, side};
+use super::entry::{Cause, Log};
+use super::ids::EntryId;
+use super::inbox::Pending;
+use super::kernel::weight;
+use super::packet::Payload;
+use super::runtime::{Mode, Process, State, Within};
+use super::transport::Dial;
 use crate::node::io::{ConnId, Effect, Input, Port};
 use crate::shapes::spec::{ContainerIx, Program, Server};
 use crate::shapes::stream::ClientData;
-use crate::sim::World;
-use crate::sim::action::Place;
-use crate::sim::connection::{End, side};
-use crate::sim::container::State;
-use crate::sim::entry::{Cause, EntryId, Log};
-use crate::sim::inbox::{Inbox, Pending};
-use crate::sim::kernel::weight;
-use crate::sim::packet::Payload;
-use crate::sim::service::Face;
-use crate::sim::transport::Dial;
-use crate::words::{Host, HostPort, Time};
+use crate::words::{Host, HostPort};
 use std::net::{IpAddr, Ipv4Addr, SocketAddrV4};
-use std::sync::Arc;
-
-/// Whether a process runs.
-#[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub(in crate::sim) enum Mode {
-    /// It waits for whatever comes.
-    Live,
-    /// It does one thing and does not read.
-    Asleep { until: Time, within: Within },
-    /// It is frozen (SIGSTOP); perhaps while asleep.
-    Frozen { asleep: Option<(Time, Within)> },
-}
-
-/// In which part of a round it does not read: that decides what it does first afterwards.
-#[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub(in crate::sim) enum Within {
-    /// In a command (DEBUG SLEEP): the sockets of this round are read, so its timers come next.
-    Command,
-    /// At its end (the disk, or work that had piled up): a new round begins.
-    End,
-}
-
-/// A running `redis-server`.
-#[derive(Clone, Debug)]
-pub(in crate::sim) struct Process {
-    pub(in crate::sim) node: Arc<Node>,
-    pub(in crate::sim) mode: Mode,
-    pub(in crate::sim) inbox: Inbox,
-    /// What clients get from it, when that was last looked at.
-    pub(in crate::sim) face: Face,
-    /// What it does when it is done with what it sleeps for, and because of what.
-    pub(in crate::sim) after_sleep: Vec<(Effect, Option<EntryId>)>,
-    /// Whether `serverCron` is overdue.
-    pub(in crate::sim) cron_overdue: bool,
-    /// Whether the round that it is in left something to do, and the next comes at once.
-    pub(in crate::sim) goes_on: bool,
-}
-
-impl Process {
-    pub(in crate::sim) fn new(node: Node) -> Process {
-        Process {
-            node: Arc::new(node),
-            mode: Mode::Live,
-            inbox: Inbox::default(),
-            face: Face::default(),
-            after_sleep: Vec::new(),
-            cron_overdue: false,
-            goes_on: false,
-        }
-    }
-}
 
 impl World {
     /// The process that has this life, if it is still there.

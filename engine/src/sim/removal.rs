@@ -4,11 +4,12 @@
 //! empty. Named volumes stay unless somebody says otherwise (`-v`), and folders of the host always do.
 //! Absent: networks. A spec names all addresses, so that a new network is as the old one was.
 
+use super::World;
+use super::agenda::Event;
+use super::entry::{Cause, Life, Log};
+use super::ids::EntryId;
+use super::runtime::State;
 use crate::shapes::spec::ContainerIx;
-use crate::sim::World;
-use crate::sim::agenda::Event;
-use crate::sim::container::State;
-use crate::sim::entry::{Cause, EntryId, Life, Log};
 use std::sync::Arc;
 
 impl World {

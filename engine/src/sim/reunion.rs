@@ -11,12 +11,12 @@
 //! Invariant: a link is there only if it could have been made: it takes the way that a connection attempt takes.
 //! Absent: whoever was down when the text was written, or is restarted later: it connects as always.
 
+use super::World;
+use super::agenda::Event;
+use super::connection::{Connection, End, Phase};
+use super::runtime::State;
 use crate::node::io::{ConnId, Port};
 use crate::shapes::spec::ContainerIx;
-use crate::sim::World;
-use crate::sim::agenda::Event;
-use crate::sim::connection::{Connection, End, Phase};
-use crate::sim::container::State;
 use crate::words::NodeId;
 use std::collections::BTreeSet;
 use std::net::SocketAddr;

@@ -10,15 +10,16 @@
 //! In Redis: `aeProcessEvents` (ae.c), `beforeSleep` (server.c). The wait for packets that SIGSTOP
 //! interrupts brings none; DEBUG SLEEP is in the middle of a round whose sockets were chosen before it.
 
+use super::World;
+use super::agenda::Event;
+use super::connection::End;
+use super::entry::{Cause, Log, What, Who};
+use super::ids::EntryId;
+use super::inbox::Pending;
+use super::kernel::weight;
+use super::runtime::{Mode, Within};
 use crate::node::io::{Effect, Input, Outbox};
 use crate::shapes::spec::ContainerIx;
-use crate::sim::World;
-use crate::sim::agenda::Event;
-use crate::sim::connection::End;
-use crate::sim::entry::{Cause, EntryId, Log, What, Who};
-use crate::sim::inbox::Pending;
-use crate::sim::kernel::weight;
-use crate::sim::process::{Mode, Within};
 use crate::words::{Millis, Time};
 use std::sync::Arc;
 

@@ -2,6 +2,12 @@
 //!
 //! In Redis: `clusterLockConfig`, `listenToPort`, `clusterInit`.
 
+use super::World;
+use super::action::Place;
+use super::agenda::Event;
+use super::entry::{Life, Log, What, Who};
+use super::network::Socket;
+use super::runtime::{Process, State};
 use crate::node::Node;
 use crate::node::cluster::{Found, read_common};
 use crate::node::io::Port;
@@ -10,13 +16,6 @@ use crate::node::persistence::Disk;
 use crate::shapes::spec::{ContainerIx, Program, Server};
 use crate::shapes::topology::as_own;
 use crate::shapes::{Config, Fact};
-use crate::sim::World;
-use crate::sim::action::Place;
-use crate::sim::agenda::Event;
-use crate::sim::container::State;
-use crate::sim::entry::{Life, Log, What, Who};
-use crate::sim::network::Socket;
-use crate::sim::process::Process;
 use crate::words::{Millis, Seed};
 use std::net::{IpAddr, Ipv4Addr, SocketAddrV4};
 use std::sync::Arc;

@@ -14,15 +14,14 @@
 //! Absent: keys. A slot that is being moved has its owner's answer, and a client whose key has left
 //! already is sent on with ASK.
 
+use super::World;
+use super::action::{Place, Verdict};
+use super::route::Route;
+use super::runtime::{Face, Mode, Process, State, Within};
 use crate::node::io::Port;
 use crate::node::{Node, Stance};
 use crate::shapes::Epoch;
 use crate::shapes::spec::{ContainerIx, Program};
-use crate::sim::World;
-use crate::sim::action::{Place, Verdict};
-use crate::sim::container::State;
-use crate::sim::process::{Mode, Process, Within};
-use crate::sim::route::Route;
 use crate::words::order::Arrange;
 use crate::words::{Host, NodeId, Slot, SlotSet, Time};
 use std::cmp::Reverse;
@@ -160,20 +159,6 @@ impl Samples {
         if self.list.last().is_none_or(|(_, last)| *last != service) {
             self.list.push((now, service));
         }
-    }
-}
-
-/// What a server claims and does: what clients get depends on nothing else of it.
-#[derive(Clone, PartialEq, Debug, Default)]
-pub(in crate::sim) struct Face {
-    epoch: Epoch,
-    slots: Arc<SlotSet>,
-    stance: Stance,
-}
-
-impl Face {
-    pub(in crate::sim) fn is_plain(&self) -> bool {
-        self.stance == Stance::Serves
     }
 }
 

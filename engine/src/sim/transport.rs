@@ -4,19 +4,19 @@
 //! a packet in flight when its sender dies still arrives, and then the end of the connection.
 //! Absent: bytes and windows (`kernel` counts what stands still). A packet is what one `write` wrote.
 
-use crate::node::io::{ConnId, Port};
-use crate::shapes::Message;
-use crate::sim::World;
-use crate::sim::action::{Place, Verdict};
-use crate::sim::agenda::Event;
-use crate::sim::connection::{Connection, End, Phase, side};
-use crate::sim::entry::{EntryId, Log, PacketEvent, PacketNote};
-use crate::sim::nagle::Unanswered;
-use crate::sim::network::{
+use super::World;
+use super::action::{Place, Verdict};
+use super::agenda::Event;
+use super::connection::{Connection, End, Phase, Unanswered, side};
+use super::entry::{Log, PacketEvent, PacketNote};
+use super::ids::EntryId;
+use super::network::{
     FIRST_RETRANSMISSION_US, FIRST_SYN_AGAIN_US, Held, LONGEST_RETRANSMISSION_US,
 };
-use crate::sim::packet::{Packet, Payload};
-use crate::sim::route::Route;
+use super::packet::{Packet, Payload};
+use super::route::Route;
+use crate::node::io::{ConnId, Port};
+use crate::shapes::Message;
 use std::net::{Ipv4Addr, SocketAddrV4};
 
 /// How long until the kernel gives up asking who has an address (three ARP requests).

@@ -3,12 +3,12 @@
 //! Invariant: by default a container waits until others have *started*, not until they serve.
 //! Absent: a health check's own command; it passes once the server serves.
 
+use super::World;
+use super::agenda::Event;
+use super::entry::{Life, Log};
+use super::runtime::State;
 use crate::shapes::Spec;
 use crate::shapes::spec::{ContainerIx, Dependency, Until};
-use crate::sim::World;
-use crate::sim::agenda::Event;
-use crate::sim::container::State;
-use crate::sim::entry::{Life, Log};
 use crate::words::{Millis, Rng};
 use std::sync::Arc;
 

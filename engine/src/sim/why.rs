@@ -4,8 +4,9 @@
 //! had been decided before, the decision is in the log too: an election starts because it was
 //! scheduled, and it was scheduled because of FAIL.
 
+use super::entry::{Entry, What, Who};
+use super::ids::EntryId;
 use crate::shapes::Fact;
-use crate::sim::entry::{Entry, EntryId, What, Who};
 use crate::words::NodeId;
 
 /// The entry that `of` came from, if the log has it; the log is in order of ids.

@@ -18,3 +18,12 @@ pub(crate) mod strings;
 pub(crate) mod zset_algebra;
 pub(crate) mod zset_range;
 pub(crate) mod zsets;
+
+use super::{Score, number};
+use crate::words::Reply;
+use bytes::Bytes;
+
+/// A score, as answers have it.
+fn shown(score: Score) -> Reply {
+    Reply::Double(Bytes::from(number::show_float(score.get())))
+}

@@ -4,7 +4,7 @@
 //! often, and the same one may come again. In Redis: `srandmemberWithCountCommand` (t_set.c),
 //! `hrandfieldWithCountCommand` (t_hash.c), `zrandmemberWithCountCommand` (t_zset.c).
 
-use super::zsets::shown;
+use super::shown;
 use crate::data::arguments::{int, is};
 use crate::data::row::{Executor, READ, Row, data, key};
 use crate::data::{Answer, Db, Refused, Zset};

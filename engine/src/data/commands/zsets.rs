@@ -3,6 +3,7 @@
 //! Ranges are in `zset_range`, unions and the like in `zset_algebra`. In Redis: t_zset.c.
 
 use super::sets::{positive, scan_reply};
+use super::shown;
 use crate::data::arguments::{float, lower};
 use crate::data::row::{Executor, GROW_FAST, READ, READ_FAST, Row, WRITE_FAST, data, key};
 use crate::data::{Answer, Db, Refused, Score, Zset, number};
@@ -29,11 +30,6 @@ pub(crate) const fn rows<E: Executor>() -> &'static [Row<E>] {
             data("zscan", -3, READ, key(1), zscan),
         ]
     }
-}
-
-/// A score, as answers have it.
-pub(super) fn shown(score: Score) -> Reply {
-    Reply::Double(Bytes::from(number::show_float(score.get())))
 }
 
 fn score_of(db: &mut Db<'_>, key: &Bytes, member: &Bytes) -> Result<Option<Score>, Refused> {

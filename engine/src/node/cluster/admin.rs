@@ -3,7 +3,7 @@
 //! The checks, and the texts of their errors, are the commands' own; here everything asked for is
 //! allowed. In Redis: `clusterCommand`, `clusterReset`.
 
-use super::peer::PeerIx;
+use super::peer_ix::PeerIx;
 use super::{BusTurn, Cluster, Consequence};
 use crate::node::io::Outbox;
 use crate::node::log::Level;

@@ -5,7 +5,7 @@
 use super::counters::Counters;
 use super::election::Election;
 use super::manual::Manual;
-use super::peer::PeerIx;
+use super::peer_ix::PeerIx;
 use super::recall::Found;
 use super::roster::Roster;
 use super::rounds::Rounds;

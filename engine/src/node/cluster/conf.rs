@@ -9,7 +9,8 @@
 //! Absent: other changes without a save of their own, since there are none.
 
 use super::Cluster;
-use super::peer::{Peer, PeerIx};
+use super::peer_ix::PeerIx;
+use super::roster::Peer;
 use super::stamp::Stamp;
 use crate::shapes::Epoch;
 use crate::shapes::message::Flags;

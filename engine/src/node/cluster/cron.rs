@@ -3,7 +3,7 @@
 //!
 //! In Redis: `clusterCron`. Spec: bus 5. The numbers in comments are the steps there.
 
-use super::peer::PeerIx;
+use super::peer_ix::PeerIx;
 use super::stamp::Stamp;
 use super::standing::Link;
 use super::{BusTurn, Cluster, Consequence, Peer};

@@ -5,7 +5,7 @@
 //!
 //! In Redis: `clusterHandleSlaveFailover`, `clusterGetSlaveRank`. Spec: failover 1, 2.
 
-use super::peer::PeerIx;
+use super::peer_ix::PeerIx;
 use super::stamp::Stamp;
 use super::{BusTurn, Cluster};
 use crate::node::io::Outbox;

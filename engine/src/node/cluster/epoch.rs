@@ -4,7 +4,7 @@
 //! Spec: epochs 1 to 3.
 
 use super::Cluster;
-use super::peer::PeerIx;
+use super::peer_ix::PeerIx;
 use crate::node::io::Outbox;
 use crate::shapes::message::Header;
 use crate::shapes::{Epoch, Fact};

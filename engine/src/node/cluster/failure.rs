@@ -7,7 +7,8 @@
 //! In Redis: `markNodeAsFailingIfNeeded`, `clearNodeFailureIfNeeded`. Spec: failure 1 to 3.
 //! Absent: links. Whether a packet arrives is the world's business; here there is only silence.
 
-use super::peer::{Peer, PeerIx, Report};
+use super::peer_ix::PeerIx;
+use super::roster::{Peer, Report};
 use super::stamp::Stamp;
 use super::{BusTurn, Cluster};
 use crate::shapes::Fact;

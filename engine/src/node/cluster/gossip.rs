@@ -6,7 +6,7 @@
 //! Invariants: no packet names its sender, nor a node in handshake; times travel in whole seconds.
 //! In Redis: `clusterSendPing`, `clusterProcessGossipSection`. Spec: bus 7.
 
-use super::peer::PeerIx;
+use super::peer_ix::PeerIx;
 use super::pulse::Pulse;
 use super::stamp::Stamp;
 use super::standing::Standing;

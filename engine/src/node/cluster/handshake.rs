@@ -6,7 +6,8 @@
 //! In Redis: `clusterStartHandshake`, `nodeUpdateAddressIfNeeded`, parts of `clusterProcessPacket`.
 //! Spec: bus 4.
 
-use super::peer::{Peer, PeerIx};
+use super::peer_ix::PeerIx;
+use super::roster::Peer;
 use super::stamp::Stamp;
 use super::standing::Standing;
 use super::wires::Wire;

@@ -7,7 +7,7 @@
 //! Invariant: writers are paused only while a manual failover is pending on this master.
 //! In Redis: `clusterHandleManualFailover`, `manualFailoverCheckTimeout`, MFSTART. Spec: failover 6.
 
-use super::peer::PeerIx;
+use super::peer_ix::PeerIx;
 use super::stamp::Stamp;
 use super::{BusTurn, Cluster};
 use crate::node::io::{ConnId, Outbox};

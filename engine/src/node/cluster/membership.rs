@@ -4,7 +4,7 @@
 //! In Redis: `clusterDelNode`, `clusterSetNodeAsMaster`, `clusterNodeAddSlave`, `clusterSetMaster`,
 //! `clusterBlacklistAddNode`. Spec: bus 1, 6, 8; failover 5.
 
-use super::peer::PeerIx;
+use super::peer_ix::PeerIx;
 use super::standing::Standing;
 use super::{BusTurn, Cluster, Consequence};
 use crate::node::io::Outbox;

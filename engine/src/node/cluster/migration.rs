@@ -3,7 +3,8 @@
 //! In Redis: `clusterHandleSlaveMigration` and the statistics in `clusterCron`. Spec: failover 7,
 //! bus 5.
 
-use super::peer::{Peer, PeerIx};
+use super::peer_ix::PeerIx;
+use super::roster::Peer;
 use super::stamp::Stamp;
 use super::{BusTurn, Cluster};
 use crate::shapes::Fact;

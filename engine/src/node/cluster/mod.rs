@@ -1,7 +1,7 @@
 //! The cluster: what this node believes of every node, and the bus on which they talk.
 //!
 //! Nothing here is true of the cluster; it is one node's opinion, formed from the packets it got and
-//! from silence. `peer` is one row of it, `roster` the table, `slots` the map of owners. The bus comes
+//! from silence. a [`Peer`] is one row of it, `roster` the table, `slots` the map of owners. The bus comes
 //! in through `wires` (connections) and `receive` (packets); `cron` is what happens ten times a second.
 //! `beside` is all that it knows of the rest of its process. The other modules are one rule of the protocol each.
 //!
@@ -33,7 +33,7 @@ mod outgoing;
 mod owners;
 mod ownership;
 mod pages;
-mod peer;
+mod peer_ix;
 mod promotion;
 mod pulse;
 mod recall;
@@ -54,9 +54,10 @@ mod wires;
 
 pub(super) use beside::{BusTurn, Consequence, DataSide};
 pub use counters::Counters;
-pub use peer::{Peer, PeerIx, Report};
+pub use peer_ix::PeerIx;
 pub use recall::{Found, Loaded, read_common};
 pub use report::LinkRow;
+pub use roster::{Peer, Report};
 pub use stamp::Stamp;
 pub use standing::Link;
 

@@ -2,7 +2,7 @@
 //!
 //! Invariant: both ways agree. A number that names nobody here is unknown, or of a card that was changed.
 
-use super::peer::PeerIx;
+use super::peer_ix::PeerIx;
 use crate::shapes::CardNo;
 
 /// Two tables: one is read for every node that is named in a packet that comes, one for those that are

@@ -13,7 +13,7 @@
 //! In Redis: `server.cluster->nodes`, `dictAdd`, `dictGetRandomKey` (dict.c).
 //! Absent: incremental rehashing; a grown table is complete at once.
 
-use super::peer::PeerIx;
+use super::peer_ix::PeerIx;
 use crate::words::{NodeId, Rng};
 
 /// The hash table of the nodes' ids, without the ids.

@@ -5,7 +5,7 @@
 //!
 //! Invariants: the runs are ascending, the first begins at slot 0, and neighbours differ.
 
-use super::peer::PeerIx;
+use super::peer_ix::PeerIx;
 use crate::words::Slot;
 
 /// From `first` to where the next run begins.

@@ -5,7 +5,7 @@
 //!
 //! In Redis: `clusterUpdateSlotsConfigWith`, `clusterSendUpdate`. Spec: epochs 4 and 5.
 
-use super::peer::PeerIx;
+use super::peer_ix::PeerIx;
 use super::{BusTurn, Cluster, Consequence};
 use crate::node::io::Outbox;
 use crate::shapes::fact::{ReplicaWhy, Role};

@@ -2,7 +2,7 @@
 //!
 //! In Redis: `clusterFailoverReplaceYourMaster`. Spec: failover 4.
 
-use super::peer::PeerIx;
+use super::peer_ix::PeerIx;
 use super::{BusTurn, Cluster, Consequence};
 use crate::shapes::Fact;
 

@@ -3,7 +3,7 @@
 //! In Redis: `clusterProcessPacket`, one function of 568 lines. Spec: bus 6.
 //! Absent: broken packets; the world does not bend bytes.
 
-use super::peer::PeerIx;
+use super::peer_ix::PeerIx;
 use super::stamp::Stamp;
 use super::wires::Wire;
 use super::{BusTurn, Cluster, Consequence};

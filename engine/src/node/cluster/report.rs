@@ -1,7 +1,8 @@
 //! What others may read of a node's view: commands, replication, the page.
 
 use super::failure::REPORT_VALIDITY;
-use super::peer::{Peer, PeerIx};
+use super::peer_ix::PeerIx;
+use super::roster::Peer;
 use super::stamp::Stamp;
 use super::standing::Link;
 use super::{Cluster, Counters};

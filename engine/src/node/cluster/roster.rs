@@ -9,10 +9,14 @@
 //! master's chain of replicas holds exactly those who follow it.
 //! In Redis: `server.cluster->nodes`.
 
+mod peer;
+
+pub use peer::{Peer, Report};
+
 use super::numbering::Numbering;
 use super::order::Order;
 use super::pages::Pages;
-use super::peer::{Peer, PeerIx};
+use super::peer_ix::PeerIx;
 use super::pulse::Pulse;
 use super::stamp::Stamp;
 use super::standing::{Link, Standing};

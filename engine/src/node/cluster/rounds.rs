@@ -11,7 +11,7 @@
 //! showed before.
 //! In Redis: nothing; `clusterCron` looks at everybody.
 
-use super::peer::Peer;
+use super::roster::Peer;
 use super::stamp::Stamp;
 use crate::shapes::message::Flags;
 use crate::words::Millis;

@@ -4,7 +4,8 @@
 //! a word. Only a PONG goes back where the PING came from.
 //! In Redis: `clusterSendPing`, `clusterBroadcastPong`, `clusterBroadcastMessage`. Spec: bus 2, 7.
 
-use super::peer::{Peer, PeerIx};
+use super::peer_ix::PeerIx;
+use super::roster::Peer;
 use super::stamp::Stamp;
 use super::{BusTurn, Cluster};
 use crate::node::io::{ConnId, Outbox};

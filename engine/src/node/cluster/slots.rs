@@ -5,7 +5,7 @@
 //! `owner_not_claiming_slot`.
 
 use super::owners::Owners;
-use super::peer::PeerIx;
+use super::peer_ix::PeerIx;
 use super::roster::Roster;
 use crate::shapes::message::Flags;
 use crate::words::{Slot, SlotSet};

@@ -1,6 +1,6 @@
 //! What a node knows of another beside its pulse: one row for each, read when that node itself speaks.
 
-use super::peer::PeerIx;
+use super::peer_ix::PeerIx;
 use super::stamp::Stamp;
 use crate::node::io::ConnId;
 use crate::shapes::{Card, Epoch};

@@ -5,7 +5,7 @@
 //!
 //! In Redis: `clusterUpdateState`. Spec: failure 4.
 
-use super::peer::PeerIx;
+use super::peer_ix::PeerIx;
 use super::stamp::Stamp;
 use super::{BusTurn, Cluster};
 use crate::shapes::Fact;

@@ -4,7 +4,7 @@
 //! node timeouts. A refusal sends nothing: who asks only notices that votes are missing.
 //! In Redis: `clusterSendFailoverAuthIfNeeded`. Spec: failover 3.
 
-use super::peer::PeerIx;
+use super::peer_ix::PeerIx;
 use super::stamp::Stamp;
 use super::{BusTurn, Cluster};
 use crate::shapes::Fact;

@@ -10,7 +10,7 @@
 
 use super::conn_table::ConnTable;
 use super::outgoing::Outgoing;
-use super::peer::PeerIx;
+use super::peer_ix::PeerIx;
 use super::stamp::Stamp;
 use super::standing::Link;
 use super::{BusTurn, Cluster};

@@ -3,6 +3,7 @@
 //! In Redis: `aclCommand` (acl.c). Absent: SETUSER, and with it other users.
 
 use super::absent::absent;
+use super::acl_log::too_many;
 use super::facts::Facts;
 use super::index::look_up;
 use super::table::node;
@@ -69,11 +70,6 @@ const CATEGORIES: [&str; 21] = [
     "transaction",
     "scripting",
 ];
-
-/// What more words than it knows are answered with.
-pub(super) fn too_many(call: &Call<'_>) -> Refused {
-    Refused::UnknownOrArity { sub: text(&call.argv[1]), of: "ACL" }
-}
 
 fn cat(call: &Call<'_>) -> Answer {
     let name = match &call.argv[2..] {

@@ -5,9 +5,9 @@
 
 use super::Call;
 use super::client_list::describe;
-use crate::data::Answer;
-use crate::data::arguments::{int, is};
+use crate::data::arguments::{int, is, text};
 use crate::data::number::show_float;
+use crate::data::{Answer, Refused};
 use crate::node::Node;
 use crate::words::{Millis, Reply, Time};
 use bytes::Bytes;
@@ -73,7 +73,7 @@ pub(super) fn log(node: &mut Node, call: &Call<'_>) -> Answer {
             return Ok(Reply::OK);
         }
         [count] => int(count)?.max(0),
-        _ => return Err(super::acl::too_many(call)),
+        _ => return Err(too_many(call)),
     };
     let entries = node.acl_log.0.iter().take(count as usize);
     Ok(Reply::Array(entries.map(|entry| show(entry, call.now)).collect()))
@@ -92,4 +92,9 @@ fn show(entry: &Entry, now: Time) -> Reply {
         row("age-seconds", Reply::Double(Bytes::from(show_float(age)))),
         row("client-info", Reply::bulk(entry.client.clone())),
     ])
+}
+
+/// What more words than it knows are answered with.
+pub(super) fn too_many(call: &Call<'_>) -> Refused {
+    Refused::UnknownOrArity { sub: text(&call.argv[1]), of: "ACL" }
 }

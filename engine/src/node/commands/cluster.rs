@@ -4,11 +4,12 @@
 //! `cluster_nodes`. Here are their rows, the check that this is a cluster node, and HELP. In Redis:
 //! `clusterCommand`. Spec: commands 1 to 3.
 
+mod nodes;
+mod read;
+mod slots;
+
 use super::table::node;
-use super::{
-    Call, Command, Outcome, cluster_nodes as nodes, cluster_read as read, cluster_slots as slots,
-    help,
-};
+use super::{Call, Command, Outcome, help};
 use crate::data::arguments::{int, text};
 use crate::data::row::{Flags, group};
 use crate::data::{Answer, Keys, Refused};

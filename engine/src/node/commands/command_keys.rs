@@ -3,9 +3,9 @@
 //! Key specifications are asked first; where they do not tell, the command itself is, as it is for
 //! redirection. In Redis: `getKeysSubcommandImpl` (server.c), `getKeysFromCommandWithSpecs` (db.c).
 
-use super::facts::{Facts, flags};
+use super::facts::Facts;
 use super::index::look_up;
-use super::key_specs::KeySpec;
+use super::key_specs::{KeySpec, flags};
 use super::{Call, Command, Outcome};
 use crate::data::arguments::is;
 use crate::data::row::Flags;

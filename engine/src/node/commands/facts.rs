@@ -6,11 +6,10 @@
 //! command does is said in our own words (`words::summary`).
 //! In Redis: `addReplyCommandDocs`, `addReplyCommandArgList` (server.c), src/commands/*.json.
 
-use super::key_specs::KeySpec;
+use super::key_specs::{KeySpec, flags};
 use super::{COMMANDS, Command};
 use crate::words::order::Gather;
 use crate::words::{Reply, summary};
-use bytes::Bytes;
 use std::collections::BTreeMap;
 use std::iter::Peekable;
 
@@ -116,12 +115,6 @@ impl About {
 fn change(line: &'static str) -> Option<Reply> {
     let (version, what) = line.split_once(' ')?;
     Some(Reply::Array(vec![Reply::bulk(version), Reply::bulk(what)]))
-}
-
-/// Words as a set.
-pub(super) fn flags(words: &'static str) -> Reply {
-    let words = words.split(' ').filter(|word| !word.is_empty());
-    Reply::Set(words.map(|word| Reply::Simple(Bytes::from_static(word.as_bytes()))).collect())
 }
 
 /// The arguments at one depth, with those that they are made of.

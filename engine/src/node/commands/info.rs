@@ -3,11 +3,11 @@
 //! In Redis: `genRedisInfoString` (server.c). A section that nobody knows is empty. What only real
 //! memory, sockets and processors can tell is left out.
 
-use super::server::verbatim;
 use super::{Call, Outcome};
 use crate::data::arguments::lower;
 use crate::node::{Node, VERSION};
-use crate::words::Time;
+use crate::words::{Reply, Time};
+use bytes::Bytes;
 use std::fmt::Write;
 
 /// What writes a section, without its title.
@@ -311,4 +311,9 @@ fn keyspace(node: &Node, _: Time) -> String {
         0 => String::new(),
         _ => lines(&[("db0", &format!("keys={keys},expires={expires},avg_ttl=0"))]),
     }
+}
+
+/// A text as a bulk string that RESP3 marks as text.
+fn verbatim(text: String) -> Outcome {
+    Reply::Verbatim(Bytes::from(text)).into()
 }

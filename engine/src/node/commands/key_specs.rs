@@ -3,7 +3,6 @@
 //! Each says where to begin to look and what follows there. In Redis: `keySpec` (server.h),
 //! `getKeysUsingKeySpecs` (db.c).
 
-use super::facts::flags;
 use crate::data::arguments::is;
 use crate::data::number::integer;
 use crate::words::Reply;
@@ -183,4 +182,10 @@ fn map(pairs: impl IntoIterator<Item = (&'static str, Reply)>) -> Reply {
 
 fn number(text: &str) -> i64 {
     text.parse().unwrap_or_default()
+}
+
+/// Words as a set.
+pub(super) fn flags(words: &'static str) -> Reply {
+    let words = words.split(' ').filter(|word| !word.is_empty());
+    Reply::Set(words.map(|word| Reply::Simple(Bytes::from_static(word.as_bytes()))).collect())
 }

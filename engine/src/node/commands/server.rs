@@ -13,7 +13,6 @@ use crate::node::dataset::Snapshot;
 use crate::node::persistence::Persistence;
 use crate::node::replication::Enlisted;
 use crate::words::{Host, HostPort, Millis, Reply};
-use bytes::Bytes;
 
 const ADMIN: Flags = Flags::ADMIN.or(Flags::NOSCRIPT).or(Flags::LOADING).or(Flags::STALE);
 const OFFLINE: Flags = Flags::ADMIN.or(Flags::NOSCRIPT).or(Flags::NO_ASYNC_LOADING);
@@ -157,9 +156,4 @@ fn wait(node: &mut Node, call: &mut Call<'_>) -> Outcome {
     node.clients.block(call.conn, Blocked::Replicas { wanted, offset, until });
     node.replication.want_acks();
     Outcome::Blocked
-}
-
-/// A text as a bulk string that RESP3 marks as text.
-pub(super) fn verbatim(text: String) -> Outcome {
-    Reply::Verbatim(Bytes::from(text)).into()
 }

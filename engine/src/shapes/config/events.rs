@@ -4,8 +4,8 @@
 //! are no classes: `K` publishes on the key's channel, `E` on the event's.
 //! In Redis: `keyspaceEventsStringToFlags` and back, `notifyKeyspaceEvent` (notify.c).
 
+use super::complaint::Complaint;
 use super::setting::Setting;
-use super::shape::Complaint;
 use serde::{Deserialize, Serialize};
 
 /// All letters, in the order of CONFIG GET.

@@ -2,8 +2,8 @@
 //!
 //! In Redis: `clientBufferLimitsConfig` (server.h), `updateClientOutputBufferLimit` (config.c).
 
+use super::complaint::Complaint;
 use super::setting::Setting;
-use super::shape::{Complaint, memory};
 use serde::{Deserialize, Serialize};
 
 /// What kind of client a limit is for. A master counts as a normal one.
@@ -100,4 +100,22 @@ pub(super) fn named_limits(text: &str) -> Result<Vec<(ClientClass, OutputLimit)>
         Ok((class, OutputLimit { hard, soft, seconds }))
     };
     words.chunks_exact(4).map(limit).collect()
+}
+
+/// Bytes: a number and one of `b k kb m mb g gb`. In Redis: `memtoull` (util.c).
+pub fn memory(text: &str) -> Option<u64> {
+    let digits = text.bytes().take_while(u8::is_ascii_digit).count();
+    let (number, unit) = text.split_at(digits);
+    let scale: u64 = match unit.to_ascii_lowercase().as_str() {
+        "" | "b" => 1,
+        "k" => 1000,
+        "kb" => 1 << 10,
+        "m" => 1000 * 1000,
+        "mb" => 1 << 20,
+        "g" => 1000 * 1000 * 1000,
+        "gb" => 1 << 30,
+        _ => return None,
+    };
+    let number = if number.is_empty() { 0 } else { number.parse::<u64>().ok()? };
+    Some(number.wrapping_mul(scale))
 }

@@ -3,9 +3,9 @@
 //! In Redis: the `set` functions of config.c. The words of a [`Complaint`] are Redis's: they appear in
 //! `*** FATAL CONFIG FILE ERROR` and in the errors of CONFIG SET.
 
+use super::complaint::Complaint;
 use super::events;
-use super::limits::named_limits;
-use std::fmt;
+use super::limits::{memory, named_limits};
 use std::net::IpAddr;
 
 /// The kinds of values.
@@ -121,24 +121,6 @@ fn integer(text: &str, min: i64, max: i64) -> Result<String, Complaint> {
     Ok(number.to_string())
 }
 
-/// Bytes: a number and one of `b k kb m mb g gb`. In Redis: `memtoull` (util.c).
-pub fn memory(text: &str) -> Option<u64> {
-    let digits = text.bytes().take_while(u8::is_ascii_digit).count();
-    let (number, unit) = text.split_at(digits);
-    let scale: u64 = match unit.to_ascii_lowercase().as_str() {
-        "" | "b" => 1,
-        "k" => 1000,
-        "kb" => 1 << 10,
-        "m" => 1000 * 1000,
-        "mb" => 1 << 20,
-        "g" => 1000 * 1000 * 1000,
-        "gb" => 1 << 30,
-        _ => return None,
-    };
-    let number = if number.is_empty() { 0 } else { number.parse::<u64>().ok()? };
-    Some(number.wrapping_mul(scale))
-}
-
 fn memory_from(text: &str, least: u64) -> Result<String, Complaint> {
     let bytes = memory(text).ok_or(Complaint::NotMemory)?;
     match i64::try_from(bytes) {
@@ -184,85 +166,3 @@ fn save_points(args: &[&str]) -> Result<String, Complaint> {
         false => Err(Complaint::SavePoints),
     }
 }
-
-/// Why a directive is refused. Its text is the server's.
-#[derive(Clone, PartialEq, Eq, Debug)]
-#[expect(missing_docs, reason = "the text says it")]
-pub enum Complaint {
-    Unknown,
-    ModuleWithoutValue,
-    WrongCount,
-    NotBool,
-    NotInteger,
-    NotMemory,
-    NotMemoryOrPercent,
-    OutOfRange { min: i64, max: i64 },
-    NotOneOf(&'static [&'static str]),
-    NotHostname,
-    HostnameTooLong,
-    CannotBind,
-    SavePoints,
-    SaveAndNot,
-    EventClass,
-    LimitWords,
-    LimitClass,
-    LimitNumbers,
-    Immutable,
-    Protected,
-    ReplicaOfInCluster,
-    PortTooHigh,
-}
-
-impl fmt::Display for Complaint {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        match self {
-            Complaint::Unknown => f.write_str("Bad directive or wrong number of arguments"),
-            Complaint::ModuleWithoutValue => f.write_str("Module config specified without value"),
-            Complaint::WrongCount => f.write_str("wrong number of arguments"),
-            Complaint::NotBool => f.write_str("argument must be 'yes' or 'no'"),
-            Complaint::NotInteger => f.write_str("argument couldn't be parsed into an integer"),
-            Complaint::NotMemory => f.write_str("argument must be a memory value"),
-            Complaint::NotMemoryOrPercent => {
-                f.write_str("argument must be a memory or percent value")
-            }
-            Complaint::OutOfRange { min, max } => {
-                write!(f, "argument must be between {min} and {max} inclusive")
-            }
-            Complaint::NotOneOf(words) => {
-                write!(f, "argument(s) must be one of the following: {}", words.join(", "))
-            }
-            Complaint::NotHostname => {
-                f.write_str("Hostnames may only contain alphanumeric characters, hyphens or dots")
-            }
-            Complaint::HostnameTooLong => f.write_str("Hostnames must be less than 256 characters"),
-            Complaint::CannotBind => f.write_str("Failed to bind to specified addresses."),
-            Complaint::SavePoints => f.write_str("Invalid save parameters"),
-            Complaint::SaveAndNot => {
-                f.write_str("shutdown options SAVE and NOSAVE can't be used simultaneously")
-            }
-            Complaint::EventClass => {
-                f.write_str("Invalid event class character. Use 'Ag$lshzxeKEtmdn'.")
-            }
-            Complaint::LimitWords => {
-                f.write_str("Wrong number of arguments in buffer limit configuration.")
-            }
-            Complaint::LimitClass => {
-                f.write_str("Invalid client class specified in buffer limit configuration.")
-            }
-            Complaint::LimitNumbers => f.write_str(
-                "Error in hard, soft or soft_seconds setting in buffer limit configuration.",
-            ),
-            Complaint::Immutable => f.write_str("can't set immutable config"),
-            Complaint::Protected => f.write_str("can't set protected config"),
-            Complaint::ReplicaOfInCluster => {
-                f.write_str("replicaof directive not allowed in cluster mode")
-            }
-            Complaint::PortTooHigh => f.write_str(
-                "Redis port number too high. Cluster communication port is 10,000 port numbers \
-                 higher than your Redis port. Your Redis port number must be 55535 or less.",
-            ),
-        }
-    }
-}
-
-impl std::error::Error for Complaint {}

@@ -7,34 +7,15 @@
 //! exclude each other; `slots` holds exactly the slots that the owner table gives to this peer.
 //! In Redis: `clusterNode` (cluster.h). Spec: bus 1.
 
-use super::pulse::Pulse;
-use super::roster::Roster;
-use super::stamp::Stamp;
-use super::standing::{Link, Standing};
+use super::Roster;
+use crate::node::cluster::peer_ix::PeerIx;
+use crate::node::cluster::pulse::Pulse;
+use crate::node::cluster::stamp::Stamp;
+use crate::node::cluster::standing::{Link, Standing};
 use crate::shapes::message::Flags;
 use crate::shapes::{Card, Epoch};
 use crate::words::{Host, HostPort, NodeId, SlotSet};
-use std::num::NonZeroU16;
 use std::sync::Arc;
-
-/// A peer's place in the roster. It stays while the peer is known; a place may be used again.
-#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
-pub struct PeerIx(NonZeroU16);
-
-impl PeerIx {
-    /// The node itself: always the first place.
-    pub const MYSELF: PeerIx = PeerIx(NonZeroU16::MIN);
-
-    pub(super) fn from_index(index: usize) -> PeerIx {
-        let place = u16::try_from(index + 1).expect("a roster has fewer than 65,535 places");
-        PeerIx(NonZeroU16::new(place).expect("it is one more than an index"))
-    }
-    /// Its number, from 0.
-    #[inline]
-    pub const fn index(self) -> usize {
-        self.0.get() as usize - 1
-    }
-}
 
 /// A master's opinion that a node has failed, heard through gossip.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -54,7 +35,7 @@ pub struct Peer<'a> {
 
 impl<'a> Peer<'a> {
     #[inline]
-    pub(super) const fn new(roster: &'a Roster, ix: PeerIx) -> Peer<'a> {
+    pub(in crate::node::cluster) const fn new(roster: &'a Roster, ix: PeerIx) -> Peer<'a> {
         Peer { roster, ix }
     }
     #[inline]
@@ -67,7 +48,7 @@ impl<'a> Peer<'a> {
     }
 
     /// Who it is and where.
-    pub(super) fn card(self) -> &'a Arc<Card> {
+    pub(in crate::node::cluster) fn card(self) -> &'a Arc<Card> {
         &self.standing().card
     }
     /// Its id; random while the handshake lasts.
@@ -149,7 +130,7 @@ impl<'a> Peer<'a> {
     pub fn fail_time(self) -> Stamp {
         self.roster.fail_time(self.ix)
     }
-    pub(super) fn added(self) -> u32 {
+    pub(in crate::node::cluster) fn added(self) -> u32 {
         self.standing().added
     }
 

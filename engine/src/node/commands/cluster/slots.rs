@@ -2,12 +2,12 @@
 //!
 //! Everything is checked before anything is done. In Redis: `clusterCommand`. Spec: commands 3.
 
-use super::Call;
-use super::cluster::{find, known, slot};
+use super::{find, known, slot};
 use crate::data::arguments::{lower, text};
 use crate::data::{Answer, Refused};
 use crate::node::Node;
 use crate::node::cluster::PeerIx;
+use crate::node::commands::Call;
 use crate::words::{Reply, Slot, SlotSet};
 use bytes::Bytes;
 

@@ -3,12 +3,12 @@
 //! The checks and the words of their refusals; the effects are the cluster's. In Redis:
 //! `clusterCommand`. Spec: commands 3, failover 6.
 
-use super::Call;
-use super::cluster::known;
+use super::known;
 use crate::data::arguments::{int, is, text};
 use crate::data::{Answer, Refused};
 use crate::node::Node;
 use crate::node::cluster::PeerIx;
+use crate::node::commands::Call;
 use crate::shapes::Epoch;
 use crate::shapes::fact::ManualMode;
 use crate::words::Reply;

@@ -4,7 +4,7 @@
 //! were split and joined shows in the string, so it is done as there. In Redis: `hllSparseSet`
 //! (hyperloglog.c).
 
-use super::hll::REGISTERS;
+use super::REGISTERS;
 
 /// The largest value that a run can have.
 const LARGEST_VALUE: u8 = 32;

@@ -6,17 +6,18 @@
 mod commands;
 mod stdin;
 
-use crate::cli::Process;
+use super::{Heard, Kind};
 use crate::cli::io::{Answer, Env, LinkId, Output, Request, Step, Stream, Then};
+use crate::manager::Process;
 use crate::node::io::{ConnId, Port};
 use crate::shapes::spec::ContainerIx;
 use crate::shapes::stream::ClientData;
 use crate::sim::World;
 use crate::sim::action::Place;
 use crate::sim::agenda::Event;
-use crate::sim::client::{Heard, Kind};
 use crate::sim::connection::End;
-use crate::sim::entry::{Cause, ClientId, EntryId, Log, What, Who};
+use crate::sim::entry::{Cause, Log, What, Who};
+use crate::sim::ids::{ClientId, EntryId};
 use crate::sim::packet::Payload;
 use crate::sim::transport::Dial;
 use crate::sim::workload::{Application, Load, Workload, Writer};

@@ -3,7 +3,8 @@
 use crate::cli::args::parse;
 use crate::cli::io::{Answer, Env, Step};
 use crate::cli::session::Session;
-use crate::manager::{self, Run};
+use crate::manager;
+use crate::manager::Run;
 use crate::words::Time;
 
 /// A `redis-cli` process. A clone of it goes on separately.

@@ -3,10 +3,10 @@
 //! First a word becomes pieces, which know whether they are quoted; from these come the words of a command, a
 //! single text, or a pattern.
 
-use super::run::Shell;
-use super::syntax::{How, Part, Word};
-use super::tape::{Flow, Stop};
-use super::{number, pattern};
+use super::Shell;
+use crate::shell::syntax::{How, Part, Word};
+use crate::shell::tape::{Flow, Stop};
+use crate::shell::{number, pattern};
 use crate::words::order::Arrange;
 
 /// A piece of a word.
@@ -58,13 +58,13 @@ impl Field {
 }
 
 /// The letters of a word that nothing is done with.
-pub(super) fn letters(word: &Word) -> Option<&str> {
+pub(in crate::shell) fn letters(word: &Word) -> Option<&str> {
     word.letters()
 }
 
 impl Shell<'_> {
     /// The words of a command.
-    pub(super) fn words(&mut self, words: &[Word]) -> Flow<Vec<String>> {
+    pub(in crate::shell) fn words(&mut self, words: &[Word]) -> Flow<Vec<String>> {
         let mut all = Vec::new();
         for word in words {
             let braced = if self.state.bash { braces(word) } else { vec![word.clone()] };
@@ -83,7 +83,7 @@ impl Shell<'_> {
     }
 
     /// A word as one text.
-    pub(super) fn one(&mut self, word: &Word) -> Flow<String> {
+    pub(in crate::shell) fn one(&mut self, word: &Word) -> Flow<String> {
         let mut text = String::new();
         for piece in self.pieces(word)? {
             match piece.kind {
@@ -96,7 +96,7 @@ impl Shell<'_> {
     }
 
     /// A word as a pattern.
-    pub(super) fn pattern(&mut self, word: &Word) -> Flow<String> {
+    pub(in crate::shell) fn pattern(&mut self, word: &Word) -> Flow<String> {
         let mut text = String::new();
         for piece in self.pieces(word)? {
             match piece.kind {

@@ -3,12 +3,12 @@
 //! All of it is this node's view. In Redis: cluster.c `clusterCommand`, `clusterReplyMultiBulkSlots`,
 //! `addShardReplyForClusterShards`. Spec: commands 2.
 
-use super::Call;
-use super::cluster::known;
+use super::known;
 use crate::data::arguments::int;
 use crate::data::{Answer, Refused};
 use crate::node::Node;
 use crate::node::cluster::{Peer, PeerIx};
+use crate::node::commands::Call;
 use crate::node::route::endpoint;
 use crate::shapes::config::EndpointType;
 use crate::shapes::message::{Flags, Kind};

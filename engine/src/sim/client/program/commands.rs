@@ -3,14 +3,15 @@
 //! Servers that it starts are containers of their own beside it (`Container::inside`), which run already; so a
 //! script that starts one goes on, or stays for ever if it would wait for it.
 
-use crate::cli::Process;
 use crate::cli::io::{Answer, Env, LinkId, Output, Request, Step, Stream, Then};
+use crate::manager::Process;
 use crate::shapes::spec::{ContainerIx, Program as Runs};
 use crate::shapes::start::Start;
 use crate::shell::{Answer as Said, Ask, Pause, Run};
 use crate::sim::World;
 use crate::sim::action::Place;
-use crate::sim::entry::{ClientId, Log};
+use crate::sim::entry::Log;
+use crate::sim::ids::ClientId;
 use crate::words::{Millis, Time};
 use bytes::Bytes;
 

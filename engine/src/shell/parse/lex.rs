@@ -3,8 +3,8 @@
 //! What a letter means depends on where it stands, so the parser asks for one token at a time. The text of a
 //! here-document is read where it is announced, and passed over when its line comes.
 
-use super::parse::Broken;
-use super::syntax::{How, List, Part, Word};
+use super::Broken;
+use crate::shell::syntax::{How, List, Part, Word, unescaped};
 use std::collections::BTreeMap;
 
 /// A piece of a script.
@@ -205,7 +205,7 @@ impl Lexer {
                 letter => inside.push(letter),
             }
         }
-        super::parse::parse_at(&inside, self.depth)
+        super::parse_at(&inside, self.depth)
     }
 
     /// Up to `))`, with parentheses inside.
@@ -353,17 +353,6 @@ impl Lexer {
             true => Ok(Word(vec![Part::Text { text: body, quoted: true }])),
             false => Lexer::document(&body),
         }
-    }
-}
-
-/// What a backslash makes of a letter in `$'...'`, `printf` and `echo -e`.
-pub(super) fn unescaped(letter: char) -> char {
-    match letter {
-        'n' => '\n',
-        't' => '\t',
-        'r' => '\r',
-        'e' => '\u{1b}',
-        other => other,
     }
 }
 

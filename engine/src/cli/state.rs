@@ -1,0 +1,67 @@
+//! Where a session of `redis-cli` stands between two of its stages.
+
+use super::args::{Format, Options};
+use super::connection::Connection;
+use crate::words::Time;
+use std::sync::Arc;
+
+/// What does not change while a session runs.
+#[derive(Clone, PartialEq, Debug)]
+pub struct Setup {
+    /// The command line.
+    pub options: Options,
+    /// How replies are written.
+    pub format: Format,
+    /// Whether commands come from standard input, a terminal or not.
+    pub interactive: bool,
+    pub(super) stdin_tty: bool,
+}
+
+/// What a session does next.
+#[derive(Clone, Debug)]
+pub enum Stage {
+    /// Connects, before anything else.
+    Begin,
+    /// Waits for a line.
+    Prompt,
+    /// Sends a command.
+    Issue(Issue),
+    /// Prints what comes, until it is interrupted.
+    Listen(Issue),
+    /// Is done with a command.
+    Done {
+        /// Whether it was carried out.
+        ok: bool,
+        /// When it was typed.
+        since: Time,
+    },
+}
+
+/// A session between two stages.
+#[derive(Clone, Debug)]
+pub struct State {
+    /// The command line and the terminal.
+    pub setup: Arc<Setup>,
+    /// What it is connected to.
+    pub connection: Connection,
+    /// Whether SHUTDOWN was sent: a closed connection is then no error.
+    pub shutdown_sent: bool,
+    pub(super) stage: Stage,
+}
+
+/// A command and what is left of its repetitions.
+#[derive(Clone, PartialEq, Debug)]
+pub struct Issue {
+    pub(super) words: Vec<Vec<u8>>,
+    /// How often in all; a redirection starts the count again. Negative: for ever.
+    pub(super) repeat: i64,
+    pub(super) left: i64,
+    pub(super) since: Time,
+    pub(super) redirected: Option<Redirected>,
+}
+
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub(super) enum Redirected {
+    Moved,
+    Ask,
+}

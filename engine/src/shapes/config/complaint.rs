@@ -1,0 +1,85 @@
+//! What is wrong with a directive, in the server's words.
+
+use std::fmt;
+
+/// Why a directive is refused. Its text is the server's.
+#[derive(Clone, PartialEq, Eq, Debug)]
+#[expect(missing_docs, reason = "the text says it")]
+pub enum Complaint {
+    Unknown,
+    ModuleWithoutValue,
+    WrongCount,
+    NotBool,
+    NotInteger,
+    NotMemory,
+    NotMemoryOrPercent,
+    OutOfRange { min: i64, max: i64 },
+    NotOneOf(&'static [&'static str]),
+    NotHostname,
+    HostnameTooLong,
+    CannotBind,
+    SavePoints,
+    SaveAndNot,
+    EventClass,
+    LimitWords,
+    LimitClass,
+    LimitNumbers,
+    Immutable,
+    Protected,
+    ReplicaOfInCluster,
+    PortTooHigh,
+}
+
+impl fmt::Display for Complaint {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        match self {
+            Complaint::Unknown => f.write_str("Bad directive or wrong number of arguments"),
+            Complaint::ModuleWithoutValue => f.write_str("Module config specified without value"),
+            Complaint::WrongCount => f.write_str("wrong number of arguments"),
+            Complaint::NotBool => f.write_str("argument must be 'yes' or 'no'"),
+            Complaint::NotInteger => f.write_str("argument couldn't be parsed into an integer"),
+            Complaint::NotMemory => f.write_str("argument must be a memory value"),
+            Complaint::NotMemoryOrPercent => {
+                f.write_str("argument must be a memory or percent value")
+            }
+            Complaint::OutOfRange { min, max } => {
+                write!(f, "argument must be between {min} and {max} inclusive")
+            }
+            Complaint::NotOneOf(words) => {
+                write!(f, "argument(s) must be one of the following: {}", words.join(", "))
+            }
+            Complaint::NotHostname => {
+                f.write_str("Hostnames may only contain alphanumeric characters, hyphens or dots")
+            }
+            Complaint::HostnameTooLong => f.write_str("Hostnames must be less than 256 characters"),
+            Complaint::CannotBind => f.write_str("Failed to bind to specified addresses."),
+            Complaint::SavePoints => f.write_str("Invalid save parameters"),
+            Complaint::SaveAndNot => {
+                f.write_str("shutdown options SAVE and NOSAVE can't be used simultaneously")
+            }
+            Complaint::EventClass => {
+                f.write_str("Invalid event class character. Use 'Ag$lshzxeKEtmdn'.")
+            }
+            Complaint::LimitWords => {
+                f.write_str("Wrong number of arguments in buffer limit configuration.")
+            }
+            Complaint::LimitClass => {
+                f.write_str("Invalid client class specified in buffer limit configuration.")
+            }
+            Complaint::LimitNumbers => f.write_str(
+                "Error in hard, soft or soft_seconds setting in buffer limit configuration.",
+            ),
+            Complaint::Immutable => f.write_str("can't set immutable config"),
+            Complaint::Protected => f.write_str("can't set protected config"),
+            Complaint::ReplicaOfInCluster => {
+                f.write_str("replicaof directive not allowed in cluster mode")
+            }
+            Complaint::PortTooHigh => f.write_str(
+                "Redis port number too high. Cluster communication port is 10,000 port numbers \
+                 higher than your Redis port. Your Redis port number must be 55535 or less.",
+            ),
+        }
+    }
+}
+
+impl std::error::Error for Complaint {}

@@ -1,0 +1,17 @@
+//! The numbers by which the world names what comes and goes.
+
+use serde::{Deserialize, Serialize};
+
+/// An entry's number, from 1.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, Serialize, Deserialize)]
+pub struct EntryId(pub u64);
+
+/// A packet's number, from 1.
+#[derive(
+    Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, Default, Serialize, Deserialize,
+)]
+pub struct PacketId(pub u64);
+
+/// A client's or job's number, from 0.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, Serialize, Deserialize)]
+pub struct ClientId(pub u32);

@@ -1,0 +1,191 @@
+//! A container as it is now, and the server in it: what the rest of the world looks at and changes.
+
+use super::World;
+use super::action::ClockChange;
+use super::clock::Clock;
+use super::ids::{ClientId, EntryId};
+use super::inbox::Inbox;
+use crate::node::io::Effect;
+use crate::node::log::Line;
+use crate::node::{Node, Stance};
+use crate::shapes::Epoch;
+use crate::shapes::spec::ContainerIx;
+use crate::words::{NodeId, Rng, SlotSet, Time};
+use std::sync::Arc;
+
+/// What a container does now.
+#[derive(Clone, Debug)]
+pub(in crate::sim) enum State {
+    /// Compose has not made it yet.
+    Absent,
+    /// Made, never started.
+    Created,
+    /// Docker starts it, or will after a back-off.
+    Starting,
+    /// A server that reads its files: its ports are closed.
+    Loading,
+    /// A server that serves.
+    Serving(Box<Process>),
+    /// `redis-cli`.
+    Job(ClientId),
+    /// A program that does nothing here.
+    Idle,
+    /// Ended with this code.
+    Exited(i32),
+}
+
+/// A container as it is now.
+#[derive(Clone, Debug)]
+pub(in crate::sim) struct Runtime {
+    pub(in crate::sim) state: State,
+    /// Counts starts: what was meant for an earlier process is ignored.
+    pub(in crate::sim) life: u32,
+    /// Which generation of its namespace it joined.
+    pub(in crate::sim) generation: u32,
+    pub(in crate::sim) luck: Rng,
+    pub(in crate::sim) started_at: Time,
+    /// Its server's node id at the last start.
+    pub(in crate::sim) node_id: Option<NodeId>,
+    /// Its health check has passed.
+    pub(in crate::sim) healthy: bool,
+    /// The `redis-cli` that it ran last.
+    pub(in crate::sim) job: Option<ClientId>,
+    pub(in crate::sim) failures: u32,
+    /// A person stopped it: Docker leaves it down.
+    pub(in crate::sim) stopped: bool,
+    /// A person restarts it: it comes back when it is down.
+    pub(in crate::sim) restarting: bool,
+    /// A person removes it when it is down; whether its named volume goes as well.
+    pub(in crate::sim) removing: Option<bool>,
+    /// Its machine's clock.
+    pub(in crate::sim) clock: Clock,
+    /// Its machine lost its power: others may still believe in their connections to it.
+    pub(in crate::sim) went_dark: bool,
+    /// Its disk was lost, and with it the id that the spec gives to its first start.
+    pub(in crate::sim) lost_its_id: bool,
+}
+
+impl Runtime {
+    pub(in crate::sim) fn new(luck: Rng) -> Runtime {
+        Runtime {
+            state: State::Absent,
+            life: 0,
+            generation: 0,
+            luck,
+            started_at: Time::default(),
+            node_id: None,
+            healthy: false,
+            job: None,
+            failures: 0,
+            stopped: false,
+            restarting: false,
+            removing: None,
+            clock: Clock::default(),
+            went_dark: false,
+            lost_its_id: false,
+        }
+    }
+    /// The container is gone; a new one will have this place. What was planned for the old one is void.
+    pub(in crate::sim) fn forget(&mut self) {
+        (self.state, self.started_at, self.life) = (State::Absent, Time::default(), self.life + 1);
+        (self.healthy, self.failures, self.removing) = (false, 0, None);
+        (self.stopped, self.restarting, self.job) = (false, false, None);
+    }
+    pub(in crate::sim) fn has_run(&self) -> bool {
+        self.started_at != Time::default()
+    }
+    pub(in crate::sim) fn is_up(&self) -> bool {
+        match self.state {
+            State::Loading | State::Serving(_) | State::Job(_) | State::Idle => true,
+            State::Absent | State::Created | State::Starting | State::Exited(_) => false,
+        }
+    }
+}
+
+/// Whether a process runs.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub(in crate::sim) enum Mode {
+    /// It waits for whatever comes.
+    Live,
+    /// It does one thing and does not read.
+    Asleep { until: Time, within: Within },
+    /// It is frozen (SIGSTOP); perhaps while asleep.
+    Frozen { asleep: Option<(Time, Within)> },
+}
+
+/// In which part of a round it does not read: that decides what it does first afterwards.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub(in crate::sim) enum Within {
+    /// In a command (DEBUG SLEEP): the sockets of this round are read, so its timers come next.
+    Command,
+    /// At its end (the disk, or work that had piled up): a new round begins.
+    End,
+}
+
+/// A running `redis-server`.
+#[derive(Clone, Debug)]
+pub(in crate::sim) struct Process {
+    pub(in crate::sim) node: Arc<Node>,
+    pub(in crate::sim) mode: Mode,
+    pub(in crate::sim) inbox: Inbox,
+    /// What clients get from it, when that was last looked at.
+    pub(in crate::sim) face: Face,
+    /// What it does when it is done with what it sleeps for, and because of what.
+    pub(in crate::sim) after_sleep: Vec<(Effect, Option<EntryId>)>,
+    /// Whether `serverCron` is overdue.
+    pub(in crate::sim) cron_overdue: bool,
+    /// Whether the round that it is in left something to do, and the next comes at once.
+    pub(in crate::sim) goes_on: bool,
+}
+
+impl Process {
+    pub(in crate::sim) fn new(node: Node) -> Process {
+        Process {
+            node: Arc::new(node),
+            mode: Mode::Live,
+            inbox: Inbox::default(),
+            face: Face::default(),
+            after_sleep: Vec::new(),
+            cron_overdue: false,
+            goes_on: false,
+        }
+    }
+}
+
+/// What a server claims and does: what clients get depends on nothing else of it.
+#[derive(Clone, PartialEq, Debug, Default)]
+pub(in crate::sim) struct Face {
+    pub(in crate::sim) epoch: Epoch,
+    pub(in crate::sim) slots: Arc<SlotSet>,
+    pub(in crate::sim) stance: Stance,
+}
+
+impl Face {
+    pub(in crate::sim) fn is_plain(&self) -> bool {
+        self.stance == Stance::Serves
+    }
+}
+
+impl World {
+    /// What the clock of a container's machine shows.
+    #[inline]
+    pub(in crate::sim) fn clock(&self, ix: ContainerIx) -> Time {
+        self.containers.get(usize::from(ix.0)).map_or(self.now, |own| own.clock.at(self.now))
+    }
+
+    pub(in crate::sim) fn change_clock(&mut self, ix: ContainerIx, change: ClockChange) {
+        let (now, before) = (self.now, self.clock(ix));
+        let runtime = self.runtime_mut(ix);
+        runtime.clock = runtime.clock.changed(now, change);
+        let after = runtime.clock.at(now);
+        if let State::Serving(process) = &mut runtime.state {
+            Arc::make_mut(&mut process.node).clock_was_set(before, after);
+        }
+    }
+
+    /// A line of a server's log with the time that its own clock shows.
+    pub(in crate::sim) fn dated(&self, ix: ContainerIx, line: Line) -> Line {
+        let clock = self.clock(ix);
+        if clock == self.now { line } else { Line::raw(&line.shown(clock)) }
+    }
+}
