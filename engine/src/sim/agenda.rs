@@ -2,15 +2,14 @@
 //!
 //! Invariants: the agenda never runs backwards; equal times come in the order they were scheduled.
 
-use super::ids::ClientId;
+use super::ids::{ClientId, Pid};
 use crate::node::io::ConnId;
 use crate::shapes::spec::ContainerIx;
 use crate::words::Time;
 use std::cmp::Ordering;
 use std::collections::BinaryHeap;
 
-/// Something that will happen. `life` tells a process from the one that ran before it in the same
-/// container: what was meant for a dead one is ignored.
+/// Something that will happen.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub(in crate::sim) enum Event {
     /// A packet arrives: its place among those in flight, and the low bits of its id.
@@ -18,25 +17,25 @@ pub(in crate::sim) enum Event {
     /// A server that was up before the world began has its links again.
     Reunion { ix: ContainerIx },
     /// `serverCron` is due.
-    Cron { ix: ContainerIx, life: u32 },
+    Cron(Pid),
     /// DEBUG SLEEP is over.
-    Wake { ix: ContainerIx, life: u32 },
+    Wake(Pid),
     /// A server has read its files.
-    Ready { ix: ContainerIx, life: u32 },
+    Ready(Pid),
     /// Ten seconds after SIGTERM.
-    KillStopped { ix: ContainerIx, life: u32 },
+    KillStopped(Pid),
     /// Docker makes a container.
     Create { ix: ContainerIx },
     /// Docker begins to start a container.
-    Start { ix: ContainerIx, life: u32 },
+    Start(Pid),
     /// Compose starts whatever waits for nothing any more.
     StartWaiting,
     /// A health check is due.
-    HealthCheck { ix: ContainerIx, life: u32 },
+    HealthCheck(Pid),
     /// The shell in a container has slept and runs `redis-cli`.
-    JobStarts { ix: ContainerIx, life: u32 },
+    JobStarts(Pid),
     /// Docker has started it.
-    Started { ix: ContainerIx, life: u32 },
+    Started(Pid),
     /// A kernel sends again what a network swallowed on the way to this end.
     Retransmit { to: ConnId, round: u32 },
     /// A delayed acknowledgement of what was sent to this end comes back.

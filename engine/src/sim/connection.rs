@@ -5,10 +5,9 @@
 //! changes: in chapters, of which there are few to count, and those in pages, which are short to copy.
 
 use super::action::Place;
-use super::ids::ClientId;
+use super::ids::{ClientId, Pid};
 use super::route::Standpoint;
 use crate::node::io::{ConnId, Port};
-use crate::shapes::spec::ContainerIx;
 use crate::words::Time;
 use std::net::SocketAddrV4;
 use std::sync::Arc;
@@ -18,8 +17,8 @@ use std::sync::Arc;
 pub(in crate::sim) enum End {
     /// Nobody (yet, or any more).
     Nobody,
-    /// A process: the one that has this life in this container.
-    Process { ix: ContainerIx, life: u32 },
+    /// A process.
+    Process(Pid),
     /// A client or a job.
     Client(ClientId),
 }

@@ -10,7 +10,7 @@ use super::action::Place;
 use super::agenda::Event;
 use super::connection::End;
 use super::entry::{Cause, Life, Log, What, Who};
-use super::ids::EntryId;
+use super::ids::{EntryId, Pid};
 use super::reunion::{READING_US, STARTING_US};
 use super::runtime::{Runtime, State};
 use crate::node::io::Input;
@@ -49,11 +49,11 @@ impl World {
     }
 
     /// Docker begins to start a container, unless something else happened to it meanwhile.
-    pub(in crate::sim) fn start_due(&mut self, ix: ContainerIx, life: u32, log: &mut dyn Log) {
-        let runtime = self.runtime(ix);
+    pub(in crate::sim) fn start_due(&mut self, pid: Pid, log: &mut dyn Log) {
+        let runtime = self.runtime(pid.ix);
         let waits = matches!(runtime.state, State::Created | State::Starting | State::Exited(_));
-        if runtime.life == life && waits {
-            self.start(ix, None, log);
+        if runtime.incarnation == pid.incarnation && waits {
+            self.start(pid.ix, None, log);
         }
     }
 
@@ -64,7 +64,7 @@ impl World {
         log: &mut dyn Log,
     ) {
         let plain = self.spec.is_plain();
-        self.runtime_mut(ix).life += 1;
+        self.runtime_mut(ix).incarnation += 1;
         let together = self.was_up_before(ix);
         let runtime = self.runtime_mut(ix);
         runtime.state = State::Starting;
@@ -76,20 +76,18 @@ impl World {
         } else {
             180_000 + runtime.luck.below(240_000)
         };
-        let life = runtime.life;
+        let pid = runtime.pid(ix);
         if !plain {
             self.life_entry(ix, Life::Starting, cause, log);
         }
-        self.agenda.add(self.now.plus_micros(delay), Event::Started { ix, life });
+        self.agenda.add(self.now.plus_micros(delay), Event::Started(pid));
     }
 
-    pub(in crate::sim) fn container_started(
-        &mut self,
-        ix: ContainerIx,
-        life: u32,
-        log: &mut dyn Log,
-    ) {
-        if self.runtime(ix).life != life || !matches!(self.runtime(ix).state, State::Starting) {
+    pub(in crate::sim) fn container_started(&mut self, pid: Pid, log: &mut dyn Log) {
+        let ix = pid.ix;
+        if self.runtime(ix).incarnation != pid.incarnation
+            || !matches!(self.runtime(ix).state, State::Starting)
+        {
             return;
         }
         if let Err(refused) = self.join_network(ix) {
@@ -102,22 +100,22 @@ impl World {
         self.runtime_mut(ix).started_at = now;
         self.life_entry(ix, Life::Started, None, log);
         self.plan_dependents(ix);
-        self.plan_health_check(ix, life);
+        self.plan_health_check(pid);
         match self.spec.containers[usize::from(ix.0)].program.clone() {
             Program::Server(_) => {
                 let together = self.was_up_before(ix);
                 let runtime = self.runtime_mut(ix);
                 runtime.state = State::Loading;
                 let reading = if together { READING_US } else { 4000 + runtime.luck.below(8000) };
-                self.agenda.add(self.now.plus_micros(reading), Event::Ready { ix, life });
+                self.agenda.add(self.now.plus_micros(reading), Event::Ready(pid));
             }
             Program::Cli { sleep, .. } => {
                 self.runtime_mut(ix).state = State::Idle;
-                self.agenda.add(self.now + sleep, Event::JobStarts { ix, life });
+                self.agenda.add(self.now + sleep, Event::JobStarts(pid));
             }
             Program::Shell(_) => {
                 self.runtime_mut(ix).state = State::Idle;
-                self.agenda.add(self.now.plus_micros(1000), Event::JobStarts { ix, life });
+                self.agenda.add(self.now.plus_micros(1000), Event::JobStarts(pid));
             }
             Program::Other { .. } => self.runtime_mut(ix).state = State::Idle,
         }
@@ -125,8 +123,9 @@ impl World {
     }
 
     /// The container's own `redis-cli` starts; the container ends with it.
-    pub(in crate::sim) fn job_starts(&mut self, ix: ContainerIx, life: u32, log: &mut dyn Log) {
-        if self.runtime(ix).life != life || !self.runtime(ix).is_up() {
+    pub(in crate::sim) fn job_starts(&mut self, pid: Pid, log: &mut dyn Log) {
+        let ix = pid.ix;
+        if self.runtime(ix).incarnation != pid.incarnation || !self.runtime(ix).is_up() {
             return;
         }
         let client = match self.spec.containers[usize::from(ix.0)].program.clone() {
@@ -146,13 +145,13 @@ impl World {
     /// A container's process ended: its disk stays, its kernel says goodbye, Docker decides.
     pub(in crate::sim) fn process_ended(
         &mut self,
-        ix: ContainerIx,
-        life: u32,
+        pid: Pid,
         code: i32,
         because: Option<EntryId>,
         log: &mut dyn Log,
     ) {
-        let Some(exited) = self.end_process(ix, life, code, because, log) else { return };
+        let ix = pid.ix;
+        let Some(exited) = self.end_process(pid, code, because, log) else { return };
         self.end_inside(ix, exited, log);
         self.end_clients_in(Place::Container(ix), log);
         self.tear_down_namespace(ix, exited, log);
@@ -168,19 +167,19 @@ impl World {
         because: EntryId,
         log: &mut dyn Log,
     ) {
-        let life = self.runtime(ix).life;
-        self.end_process(ix, life, KILLED, Some(because), log);
+        let pid = self.pid(ix);
+        self.end_process(pid, KILLED, Some(because), log);
     }
 
     pub(in crate::sim) fn end_process(
         &mut self,
-        ix: ContainerIx,
-        life: u32,
+        pid: Pid,
         code: i32,
         because: Option<EntryId>,
         log: &mut dyn Log,
     ) -> Option<EntryId> {
-        if self.runtime(ix).life != life || !self.runtime(ix).is_up() {
+        let ix = pid.ix;
+        if self.runtime(ix).incarnation != pid.incarnation || !self.runtime(ix).is_up() {
             return None;
         }
         let before = std::mem::replace(&mut self.runtime_mut(ix).state, State::Exited(code));
@@ -192,7 +191,7 @@ impl World {
         let cause = because.map(Cause::Entry);
         let exited = self.life_entry(ix, Life::Exited(code), cause, log);
         self.network.listeners.retain(|_, (listener, _)| *listener != ix);
-        for conn in self.connections.ends(|end| end == (End::Process { ix, life })) {
+        for conn in self.connections.ends(|end| end == End::Process(pid)) {
             self.close(conn, Some(exited), log);
         }
         if let State::Job(client) = before {
@@ -248,9 +247,9 @@ impl World {
             let in_ms = (FIRST_BACKOFF_MS << runtime.failures.min(10)).min(LONGEST_BACKOFF_MS);
             runtime.failures += 1;
             runtime.state = State::Starting;
-            let life = runtime.life;
+            let pid = runtime.pid(ix);
             self.life_entry(ix, Life::RestartPlanned { in_ms }, Some(Cause::Entry(exited)), log);
-            self.agenda.add(self.now + Millis(in_ms), Event::Start { ix, life });
+            self.agenda.add(self.now + Millis(in_ms), Event::Start(pid));
         }
     }
 
@@ -264,13 +263,13 @@ impl World {
     ) {
         let runtime = self.runtime_mut(ix);
         runtime.stopped = by_person;
-        let life = runtime.life;
+        let pid = runtime.pid(ix);
         if let State::Starting | State::Created = runtime.state {
-            runtime.life += 1;
+            runtime.incarnation += 1;
             runtime.state = State::Exited(KILLED);
             return;
         }
-        self.process_ended(ix, life, KILLED, Some(because), log);
+        self.process_ended(pid, KILLED, Some(because), log);
     }
 
     /// SIGTERM; with `patience`, SIGKILL ten seconds later.
@@ -283,19 +282,19 @@ impl World {
     ) {
         let runtime = self.runtime_mut(ix);
         runtime.stopped = patience;
-        let life = runtime.life;
+        let pid = runtime.pid(ix);
         if patience {
-            self.agenda.add(self.now + STOP_PATIENCE, Event::KillStopped { ix, life });
+            self.agenda.add(self.now + STOP_PATIENCE, Event::KillStopped(pid));
         }
         match &self.runtime(ix).state {
             State::Serving(_) => {
-                self.tell(ix, life, Input::Terminate, Some(Cause::Entry(because)), log);
+                self.tell(pid, Input::Terminate, Some(Cause::Entry(because)), log);
             }
             State::Absent | State::Created | State::Starting => {
                 self.kill(ix, patience, because, log);
             }
             State::Loading | State::Job(_) | State::Idle => {
-                self.process_ended(ix, life, 143, Some(because), log);
+                self.process_ended(pid, 143, Some(because), log);
             }
             State::Exited(_) => {}
         }
@@ -310,7 +309,7 @@ impl World {
         self.terminate(ix, true, because, log);
     }
 
-    pub(in crate::sim) fn kill_stopped(&mut self, ix: ContainerIx, life: u32, log: &mut dyn Log) {
-        self.process_ended(ix, life, KILLED, None, log);
+    pub(in crate::sim) fn kill_stopped(&mut self, pid: Pid, log: &mut dyn Log) {
+        self.process_ended(pid, KILLED, None, log);
     }
 }

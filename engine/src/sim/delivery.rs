@@ -68,9 +68,9 @@ impl World {
         let Some((ix, _)) = self.listener(connection.stands[1], connection.at) else {
             return self.transmit(to.other(), Payload::Reset, because, log);
         };
-        let life = self.containers[usize::from(ix.0)].life;
+        let pid = self.pid(ix);
         if let Some(connection) = self.connections.get_mut(to) {
-            connection.ends[1] = End::Process { ix, life };
+            connection.ends[1] = End::Process(pid);
             connection.places[1] = crate::sim::Place::Container(ix);
         }
         self.transmit(to.other(), Payload::SynAck, because, log);
@@ -90,8 +90,8 @@ impl World {
         match opener {
             End::Nobody => {}
             End::Client(client) => self.client_hears(client, conn, Heard::Failed(why), cause, log),
-            End::Process { ix, life } => {
-                self.tell(ix, life, Input::ConnectFailed { conn, why }, cause, log);
+            End::Process(pid) => {
+                self.tell(pid, Input::ConnectFailed { conn, why }, cause, log);
             }
         }
     }
@@ -125,7 +125,7 @@ impl World {
                 };
                 self.client_hears(client, to, heard, cause, log);
             }
-            End::Process { ix, life } => self.receive(ix, life, to, payload, cause, log),
+            End::Process(pid) => self.receive(pid, to, payload, cause, log),
         }
     }
 

@@ -113,6 +113,17 @@ pub enum Cause {
     Entry(EntryId),
 }
 
+impl Cause {
+    /// The entry that it goes back to, if any.
+    pub fn because(self) -> Option<EntryId> {
+        match self {
+            Cause::Tick => None,
+            Cause::Packet { because, .. } => because,
+            Cause::Entry(id) => Some(id),
+        }
+    }
+}
+
 /// One line of the log.
 #[derive(Clone, PartialEq, Debug)]
 pub struct Entry {
@@ -131,11 +142,7 @@ pub struct Entry {
 impl Entry {
     /// The earlier entry to which "why?" leads, if the log has one.
     pub fn because(&self) -> Option<EntryId> {
-        match self.cause? {
-            Cause::Tick => None,
-            Cause::Packet { because, .. } => because,
-            Cause::Entry(id) => Some(id),
-        }
+        self.cause?.because()
     }
     /// The line of a server's log, if it is one.
     pub fn logged(&self) -> Option<&Line> {

@@ -212,12 +212,12 @@ impl World {
     fn resume(&mut self, ix: ContainerIx, entry: EntryId, log: &mut dyn Log) {
         let what = What::Life(Life::Resumed);
         self.note(Who::Container(ix), what, Some(Cause::Entry(entry)), log);
-        let life = self.runtime(ix).life;
-        let Some(process) = self.process_mut(ix, life) else { return };
+        let pid = self.pid(ix);
+        let Some(process) = self.process_mut(pid) else { return };
         if let Mode::Frozen { asleep: Some((until, within)) } = process.mode {
             process.mode = Mode::Asleep { until, within };
         } else {
-            self.run_again(ix, life, true, log);
+            self.run_again(pid, true, log);
         }
     }
 

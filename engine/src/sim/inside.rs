@@ -22,10 +22,10 @@ impl World {
     pub(in crate::sim) fn start_inside(&mut self, ix: ContainerIx, log: &mut dyn Log) {
         for inner in self.inside(ix) {
             let runtime = self.runtime_mut(inner);
-            runtime.life += 1;
+            runtime.incarnation += 1;
             runtime.state = State::Starting;
-            let life = runtime.life;
-            self.container_started(inner, life, log);
+            let pid = runtime.pid(inner);
+            self.container_started(pid, log);
         }
     }
 
@@ -37,8 +37,8 @@ impl World {
         log: &mut dyn Log,
     ) {
         for inner in self.inside(ix) {
-            let life = self.runtime(inner).life;
-            self.end_process(inner, life, crate::sim::container::KILLED, Some(because), log);
+            let pid = self.pid(inner);
+            self.end_process(pid, crate::sim::container::KILLED, Some(because), log);
         }
     }
 

@@ -17,11 +17,11 @@ use super::action::Verdict;
 use super::agenda::Event;
 use super::connection::{Connection, End, Phase, side};
 use super::entry::{Cause, Log};
+use super::ids::Pid;
 use super::packet::Payload;
 use super::runtime::{Mode, State};
 use crate::node::io::{ConnId, Input};
 use crate::shapes::message::Body;
-use crate::shapes::spec::ContainerIx;
 use crate::shapes::stream::ClientData;
 use std::collections::BTreeMap;
 
@@ -205,22 +205,17 @@ impl World {
 
     /// After a step: who wrote more than was taken learns that.
     #[inline]
-    pub(in crate::sim) fn tell_of_refusals(
-        &mut self,
-        ix: ContainerIx,
-        life: u32,
-        log: &mut dyn Log,
-    ) {
+    pub(in crate::sim) fn tell_of_refusals(&mut self, pid: Pid, log: &mut dyn Log) {
         if !self.kernels.begun.is_empty() {
-            self.tell_of_each(ix, life, log);
+            self.tell_of_each(pid, log);
         }
     }
 
     #[cold]
-    fn tell_of_each(&mut self, ix: ContainerIx, life: u32, log: &mut dyn Log) {
+    fn tell_of_each(&mut self, pid: Pid, log: &mut dyn Log) {
         self.kernels.begun.clear();
         for (to, Refused { payloads, written }) in std::mem::take(&mut self.kernels.refused) {
-            self.tell(ix, life, came_back(to.other(), payloads, written), None, log);
+            self.tell(pid, came_back(to.other(), payloads, written), None, log);
         }
     }
 
@@ -247,8 +242,8 @@ impl World {
     fn reads(&self, end: End) -> bool {
         match end {
             End::Nobody | End::Client(_) => true,
-            End::Process { ix, life } => match self.containers.get(usize::from(ix.0)) {
-                Some(runtime) if runtime.life == life => match &runtime.state {
+            End::Process(pid) => match self.containers.get(usize::from(pid.ix.0)) {
+                Some(runtime) if runtime.incarnation == pid.incarnation => match &runtime.state {
                     State::Serving(process) => process.mode == Mode::Live,
                     _ => true,
                 },
@@ -282,8 +277,8 @@ impl World {
     }
 
     /// A process reads again: also what a kernel has of a packet that is not all there yet.
-    pub(in crate::sim) fn reads_again(&mut self, ix: ContainerIx, life: u32) {
-        let mine = End::Process { ix, life };
+    pub(in crate::sim) fn reads_again(&mut self, pid: Pid) {
+        let mine = End::Process(pid);
         let full: Vec<ConnId> = self.kernels.full.keys().copied().collect();
         for to in full {
             if self.connections.get(to).is_some_and(|c| c.ends[side(to)] == mine) {
@@ -326,9 +321,9 @@ impl World {
     /// The process that waits for room on the way to an end hears that there is some.
     pub(in crate::sim) fn tell_writable(&mut self, to: ConnId, log: &mut dyn Log) {
         let Some(connection) = self.connections.get(to) else { return };
-        if let End::Process { ix, life } = connection.ends[1 - side(to)] {
+        if let End::Process(pid) = connection.ends[1 - side(to)] {
             let writable = Input::Writable { conn: to.other() };
-            self.tell(ix, life, writable, Some(Cause::Tick), log);
+            self.tell(pid, writable, Some(Cause::Tick), log);
         }
     }
 }

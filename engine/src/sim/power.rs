@@ -58,7 +58,7 @@ impl World {
     fn go_dark(&mut self, ix: ContainerIx, because: EntryId, log: &mut dyn Log) {
         let runtime = self.runtime_mut(ix);
         if let State::Starting = runtime.state {
-            runtime.life += 1;
+            runtime.incarnation += 1;
         } else if !runtime.is_up() {
             return;
         }
@@ -80,7 +80,7 @@ impl World {
             let ours = side(conn);
             let dies_too = match connection.ends[1 - ours] {
                 End::Nobody => true,
-                End::Process { ix, .. } => machine.contains(&ix),
+                End::Process(pid) => machine.contains(&pid.ix),
                 End::Client(_) => {
                     machine.iter().any(|&ix| connection.places[1 - ours] == Place::Container(ix))
                 }
@@ -95,7 +95,7 @@ impl World {
     }
 
     fn held_by(&self, ix: ContainerIx) -> Vec<ConnId> {
-        let mine = |end| matches!(end, End::Process { ix: holder, .. } if holder == ix);
+        let mine = |end| matches!(end, End::Process(pid) if pid.ix == ix);
         self.connections.ends(mine)
     }
 

@@ -7,7 +7,7 @@ use super::World;
 use super::action::Place;
 use super::connection::{End, side};
 use super::entry::{Cause, Log};
-use super::ids::EntryId;
+use super::ids::{EntryId, Pid};
 use super::inbox::Pending;
 use super::kernel::weight;
 use super::packet::Payload;
@@ -20,15 +20,11 @@ use crate::words::{Host, HostPort};
 use std::net::{IpAddr, Ipv4Addr, SocketAddrV4};
 
 impl World {
-    /// The process that has this life, if it is still there.
-    pub(in crate::sim) fn process_mut(
-        &mut self,
-        ix: ContainerIx,
-        life: u32,
-    ) -> Option<&mut Process> {
-        let runtime = self.containers.get_mut(usize::from(ix.0))?;
+    /// This process, if it is still there.
+    pub(in crate::sim) fn process_mut(&mut self, pid: Pid) -> Option<&mut Process> {
+        let runtime = self.containers.get_mut(usize::from(pid.ix.0))?;
         match &mut runtime.state {
-            State::Serving(process) if runtime.life == life => Some(process),
+            State::Serving(process) if runtime.incarnation == pid.incarnation => Some(process),
             _ => None,
         }
     }
@@ -44,45 +40,43 @@ impl World {
     /// Gives a payload to a process, now or when it runs again.
     pub(in crate::sim) fn receive(
         &mut self,
-        ix: ContainerIx,
-        life: u32,
+        pid: Pid,
         to: ConnId,
         payload: Payload,
         cause: Option<Cause>,
         log: &mut dyn Log,
     ) {
-        if self.reads_later(ix, life) {
-            let Some(process) = self.process_mut(ix, life) else { return };
+        if self.reads_later(pid) {
+            let Some(process) = self.process_mut(pid) else { return };
             let bytes = weight(&payload);
             process.inbox.push(Pending::Packet(to, payload, cause));
             return self.kernels.keep(to, bytes);
         }
-        if let Some(input) = self.as_input(to, payload, End::Process { ix, life }) {
-            self.step(ix, life, input, cause, log);
+        if let Some(input) = self.as_input(to, payload, End::Process(pid)) {
+            self.step(pid, input, cause, log);
         }
     }
 
     /// Gives an input to a process, now or when it runs again.
     pub(in crate::sim) fn tell(
         &mut self,
-        ix: ContainerIx,
-        life: u32,
+        pid: Pid,
         input: Input,
         cause: Option<Cause>,
         log: &mut dyn Log,
     ) {
-        if self.reads_later(ix, life) {
-            let Some(process) = self.process_mut(ix, life) else { return };
+        if self.reads_later(pid) {
+            let Some(process) = self.process_mut(pid) else { return };
             return process.inbox.push(Pending::Input(input, cause));
         }
-        self.step(ix, life, input, cause, log);
+        self.step(pid, input, cause, log);
     }
 
     /// Whether what comes for a process now has to wait: it does something else, or it has to wake up.
-    fn reads_later(&mut self, ix: ContainerIx, life: u32) -> bool {
-        let mode = self.process_mut(ix, life).map(|process| process.mode);
+    fn reads_later(&mut self, pid: Pid) -> bool {
+        let mode = self.process_mut(pid).map(|process| process.mode);
         match mode {
-            Some(Mode::Live) => self.wakes_up_later(ix, life),
+            Some(Mode::Live) => self.wakes_up_later(pid),
             Some(Mode::Asleep { .. } | Mode::Frozen { .. }) => true,
             None => false,
         }
@@ -90,8 +84,7 @@ impl World {
 
     pub(in crate::sim) fn perform(
         &mut self,
-        ix: ContainerIx,
-        life: u32,
+        pid: Pid,
         effect: Effect,
         because: Option<EntryId>,
         log: &mut dyn Log,
@@ -99,19 +92,18 @@ impl World {
         match effect {
             Effect::SendBus { conn, message } => {
                 let payload = Payload::Bus(message);
-                if self.holds(ix, life, conn) && self.takes(conn.other(), &payload) {
+                if self.holds(pid, conn) && self.takes(conn.other(), &payload) {
                     self.transmit(conn.other(), payload, because, log);
                 }
             }
             Effect::SendClient { conn, data } => {
                 let payload = Payload::Client(data);
-                if self.holds(ix, life, conn) && self.takes_from_client_port(conn.other(), &payload)
-                {
+                if self.holds(pid, conn) && self.takes_from_client_port(conn.other(), &payload) {
                     self.transmit(conn.other(), payload, because, log);
                 }
             }
             Effect::Close { conn } => {
-                if self.holds(ix, life, conn) {
+                if self.holds(pid, conn) {
                     // Before it closes, a process writes all that it said in this step.
                     let begun = self.end_of_answers(conn.other());
                     for payload in self.take_refused(conn.other()).into_iter().skip(begun) {
@@ -121,29 +113,28 @@ impl World {
                 }
             }
             Effect::Connect { conn, to, port } => {
-                if let Some(dial) = self.dial_of(ix, life, conn, &to, port) {
+                if let Some(dial) = self.dial_of(pid, conn, &to, port) {
                     self.dial(&dial, because, log);
                 }
             }
-            Effect::Sleep(span) => self.sleep_until(ix, life, self.now + span, Within::Command),
-            Effect::Exit { code } => self.process_ended(ix, life, code, because, log),
+            Effect::Sleep(span) => self.sleep_until(pid, self.now + span, Within::Command),
+            Effect::Exit { code } => self.process_ended(pid, code, because, log),
         }
     }
 
     /// The connection that a process wants; None to an address that no network here has.
     pub(in crate::sim) fn dial_of(
         &self,
-        ix: ContainerIx,
-        life: u32,
+        pid: Pid,
         conn: ConnId,
         to: &HostPort,
         port: Port,
     ) -> Option<Dial> {
-        let source = self.node(ix).and_then(|node| match node.config().bind_source_addr {
+        let source = self.node(pid.ix).and_then(|node| match node.config().bind_source_addr {
             Some(IpAddr::V4(ip)) => Some(ip),
             Some(IpAddr::V6(_)) | None => None,
         });
-        let place = Place::Container(ix);
+        let place = Place::Container(pid.ix);
         let ip = match to.host() {
             Host::Ip(IpAddr::V4(ip)) => Some(ip),
             Host::Ip(IpAddr::V6(_)) => return None,
@@ -151,7 +142,7 @@ impl World {
         };
         // To a name that nobody knows there is no way.
         let to = SocketAddrV4::new(ip.unwrap_or(Ipv4Addr::BROADCAST), to.port());
-        Some(Dial { conn, end: End::Process { ix, life }, place, source, to, port })
+        Some(Dial { conn, end: End::Process(pid), place, source, to, port })
     }
 
     /// As [`World::takes`], for what is answered and replicated; what is asked always fits.
@@ -165,8 +156,8 @@ impl World {
         }
     }
 
-    fn holds(&self, ix: ContainerIx, life: u32, conn: ConnId) -> bool {
-        let mine = End::Process { ix, life };
+    fn holds(&self, pid: Pid, conn: ConnId) -> bool {
+        let mine = End::Process(pid);
         self.connections.get(conn).is_some_and(|c| c.ends[side(conn)] == mine)
     }
 }

@@ -14,6 +14,7 @@
 use super::World;
 use super::agenda::Event;
 use super::connection::{Connection, End, Phase};
+use super::ids::Pid;
 use super::runtime::State;
 use crate::node::io::{ConnId, Port};
 use crate::shapes::spec::ContainerIx;
@@ -49,7 +50,7 @@ impl World {
     /// Whether this is a server that was up, among others that were, before the world began.
     pub(in crate::sim) fn was_up_before(&self, ix: ContainerIx) -> bool {
         let is_known = |ix| self.server(ix).is_some_and(|server| server.node_id.is_some());
-        let is_first = self.runtime(ix).life == 1 && self.spec.known.is_some();
+        let is_first = self.runtime(ix).incarnation == 1 && self.spec.known.is_some();
         is_first && is_known(ix) && self.spec.container(ix).is_some_and(|container| !container.down)
     }
 
@@ -99,10 +100,11 @@ impl World {
 
     /// The connection of the bus that one server opened to another, if there is a way.
     fn restore_connection(&mut self, from: ContainerIx, to: ContainerIx, conn: ConnId) {
-        let ends = [from, to].map(|ix| End::Process { ix, life: self.runtime(ix).life });
+        let ends = [from, to].map(|ix| End::Process(self.pid(ix)));
         let peer = self.runtime(to).node_id;
         let at = peer.and_then(|peer| self.node(from)?.cluster().bus_address(&peer));
-        let dial = at.and_then(|at| self.dial_of(from, 1, conn, &at, Port::Bus));
+        let first = Pid { ix: from, incarnation: 1 };
+        let dial = at.and_then(|at| self.dial_of(first, conn, &at, Port::Bus));
         let Some((connection, None)) = dial.map(|dial| self.prospect(&dial)) else { return };
         if self.listener(connection.stands[1], connection.at) == Some((to, Port::Bus)) {
             let connection = Connection { ends, phase: Phase::Open, ..connection };
@@ -121,9 +123,9 @@ impl World {
     }
 
     fn take_links(&mut self, ix: ContainerIx, pairs: impl IntoIterator<Item = Pair>) {
-        let (now, life) = (self.clock(ix), self.runtime(ix).life);
+        let (now, pid) = (self.clock(ix), self.pid(ix));
         let mut cards = std::mem::take(&mut self.cards);
-        if let Some(process) = self.process_mut(ix, life) {
+        if let Some(process) = self.process_mut(pid) {
             let node = Arc::make_mut(&mut process.node);
             for Pair { peer, out, inbound } in pairs {
                 if let Some(conn) = out {

@@ -14,7 +14,7 @@ use super::World;
 use super::agenda::Event;
 use super::connection::End;
 use super::entry::{Cause, Log, What, Who};
-use super::ids::EntryId;
+use super::ids::{EntryId, Pid};
 use super::inbox::Pending;
 use super::kernel::weight;
 use super::runtime::{Mode, Within};
@@ -33,68 +33,61 @@ const READING_US: u64 = 250;
 
 impl World {
     /// `serverCron` is due.
-    pub(in crate::sim) fn cron_due(&mut self, ix: ContainerIx, life: u32, log: &mut dyn Log) {
-        let Some(process) = self.process_mut(ix, life) else { return };
+    pub(in crate::sim) fn cron_due(&mut self, pid: Pid, log: &mut dyn Log) {
+        let Some(process) = self.process_mut(pid) else { return };
         if process.mode != Mode::Live {
             process.cron_overdue = true;
             return;
         }
-        self.step(ix, life, Input::Cron, Some(Cause::Tick), log);
-        self.look_again(ix, life);
-        self.plan_cron(ix, life);
+        self.step(pid, Input::Cron, Some(Cause::Tick), log);
+        self.look_again(pid);
+        self.plan_cron(pid);
     }
 
-    fn plan_cron(&mut self, ix: ContainerIx, life: u32) {
-        let drift = self.containers[usize::from(ix.0)].luck.below(CRON_DRIFT_US);
+    fn plan_cron(&mut self, pid: Pid) {
+        let drift = self.containers[usize::from(pid.ix.0)].luck.below(CRON_DRIFT_US);
         let at = (self.now + CRON_PERIOD).plus_micros(drift);
-        self.agenda.add(at, Event::Cron { ix, life });
+        self.agenda.add(at, Event::Cron(pid));
     }
 
     /// A round of a live process in which one thing is ready.
     pub(in crate::sim) fn step(
         &mut self,
-        ix: ContainerIx,
-        life: u32,
+        pid: Pid,
         input: Input,
         cause: Option<Cause>,
         log: &mut dyn Log,
     ) {
         let mut out = self.lend_outbox();
-        let now = self.clock(ix);
-        if let Some(process) = self.process_mut(ix, life) {
+        let now = self.clock(pid.ix);
+        if let Some(process) = self.process_mut(pid) {
             let node = Arc::make_mut(&mut process.node);
             node.read(now, input, &mut out);
             process.goes_on = node.before_sleep(now, &mut out);
         }
-        self.carry_out(ix, life, out, cause, log);
+        self.carry_out(pid, out, cause, log);
     }
 
     /// A round in which several things are ready.
-    fn read_all(
-        &mut self,
-        ix: ContainerIx,
-        life: u32,
-        ready: Vec<(Input, Option<Cause>)>,
-        log: &mut dyn Log,
-    ) {
+    fn read_all(&mut self, pid: Pid, ready: Vec<(Input, Option<Cause>)>, log: &mut dyn Log) {
         let mut out = self.lend_outbox();
-        let (now, mut cause) = (self.clock(ix), None);
+        let (now, mut cause) = (self.clock(pid.ix), None);
         let mut effects = Vec::new();
         for (input, why) in ready {
-            if let Some(process) = self.process_mut(ix, life) {
+            if let Some(process) = self.process_mut(pid) {
                 Arc::make_mut(&mut process.node).read(now, input, &mut out);
             }
             cause = why;
-            let because = self.note_facts(ix, &mut out, cause, log);
+            let because = self.note_facts(pid.ix, &mut out, cause, log);
             effects.extend(out.effects.drain(..).map(|effect| (effect, because)));
         }
-        if let Some(process) = self.process_mut(ix, life) {
+        if let Some(process) = self.process_mut(pid) {
             process.goes_on = Arc::make_mut(&mut process.node).before_sleep(now, &mut out);
         }
-        let because = self.note_facts(ix, &mut out, cause, log);
+        let because = self.note_facts(pid.ix, &mut out, cause, log);
         effects.extend(out.effects.drain(..).map(|effect| (effect, because)));
         let syncs = self.take_back(out);
-        self.write(ix, life, effects.into_iter(), syncs, log);
+        self.write(pid, effects.into_iter(), syncs, log);
     }
 
     #[inline]
@@ -123,10 +116,10 @@ impl World {
         cause: Option<Cause>,
         log: &mut dyn Log,
     ) -> Option<EntryId> {
-        let mut because = cause.and_then(root);
+        let mut because = cause.and_then(Cause::because);
         if std::mem::take(&mut out.stirred) || !(out.facts.is_empty() && out.log.lines.is_empty()) {
-            let life = self.runtime(ix).life;
-            self.look_at(ix, life);
+            let pid = self.pid(ix);
+            self.look_at(pid);
         }
         for fact in out.facts.drain(..) {
             because = Some(self.note(Who::Container(ix), What::Fact(fact), cause, log));
@@ -141,16 +134,15 @@ impl World {
     /// Notes the facts of a round and does what it asks for.
     pub(in crate::sim) fn carry_out(
         &mut self,
-        ix: ContainerIx,
-        life: u32,
+        pid: Pid,
         mut out: Outbox,
         cause: Option<Cause>,
         log: &mut dyn Log,
     ) {
-        let because = self.note_facts(ix, &mut out, cause, log);
+        let because = self.note_facts(pid.ix, &mut out, cause, log);
         let mut effects = std::mem::take(&mut out.effects);
         let syncs = self.take_back(out);
-        self.write(ix, life, effects.drain(..).map(|effect| (effect, because)), syncs, log);
+        self.write(pid, effects.drain(..).map(|effect| (effect, because)), syncs, log);
         self.outbox.effects = effects;
     }
 
@@ -158,77 +150,70 @@ impl World {
     #[inline]
     fn write(
         &mut self,
-        ix: ContainerIx,
-        life: u32,
+        pid: Pid,
         mut effects: impl Iterator<Item = (Effect, Option<EntryId>)>,
         syncs: u32,
         log: &mut dyn Log,
     ) {
-        let waits = self.wait_for_disk(ix, life, syncs);
+        let waits = self.wait_for_disk(pid, syncs);
         self.rounds += 1;
         while let Some((effect, because)) = if waits { None } else { effects.next() } {
             if let Effect::Sleep(span) = effect {
-                self.sleep_until(ix, life, self.now + span, Within::Command);
+                self.sleep_until(pid, self.now + span, Within::Command);
                 break;
             }
-            self.perform(ix, life, effect, because, log);
+            self.perform(pid, effect, because, log);
         }
-        self.tell_of_refusals(ix, life, log);
-        let Some(process) = self.process_mut(ix, life) else { return };
+        self.tell_of_refusals(pid, log);
+        let Some(process) = self.process_mut(pid) else { return };
         if process.mode != Mode::Live {
             process.after_sleep.extend(effects);
         } else if std::mem::take(&mut process.goes_on) {
-            self.read_all(ix, life, Vec::new(), log);
+            self.read_all(pid, Vec::new(), log);
         }
     }
 
     /// Whether the round has to wait until its files are on disk: nothing leaves before.
     /// In Redis: `fsync` in `clusterSaveConfig`, before the sockets are written.
-    fn wait_for_disk(&mut self, ix: ContainerIx, life: u32, syncs: u32) -> bool {
+    fn wait_for_disk(&mut self, pid: Pid, syncs: u32) -> bool {
         if syncs == 0 {
             return false;
         }
         let disk = self.spec.disk_sync;
-        let luck = &mut self.containers[usize::from(ix.0)].luck;
+        let luck = &mut self.containers[usize::from(pid.ix.0)].luck;
         let spans: Vec<u64> = (0..syncs).filter_map(|_| disk.draw(luck)).collect();
         if !spans.is_empty() {
             let until = self.now.plus_micros(spans.iter().sum());
-            self.sleep_until(ix, life, until, Within::End);
+            self.sleep_until(pid, until, Within::End);
         }
         !spans.is_empty()
     }
 
     /// Whether a process that waits for whatever comes reads later what came now, and what comes until then
     /// in the same round: first it needs a processor.
-    pub(in crate::sim) fn wakes_up_later(&mut self, ix: ContainerIx, life: u32) -> bool {
-        let luck = &mut self.containers[usize::from(ix.0)].luck;
+    pub(in crate::sim) fn wakes_up_later(&mut self, pid: Pid) -> bool {
+        let luck = &mut self.containers[usize::from(pid.ix.0)].luck;
         let Some(span) = self.spec.wake_up.draw(luck) else { return false };
-        self.sleep_until(ix, life, self.now.plus_micros(span), Within::End);
+        self.sleep_until(pid, self.now.plus_micros(span), Within::End);
         true
     }
 
-    pub(in crate::sim) fn sleep_until(
-        &mut self,
-        ix: ContainerIx,
-        life: u32,
-        until: Time,
-        within: Within,
-    ) {
-        if let Some(process) = self.process_mut(ix, life) {
+    pub(in crate::sim) fn sleep_until(&mut self, pid: Pid, until: Time, within: Within) {
+        if let Some(process) = self.process_mut(pid) {
             process.mode = Mode::Asleep { until, within };
-            self.agenda.add(until, Event::Wake { ix, life });
+            self.agenda.add(until, Event::Wake(pid));
             self.stirs += u64::from(within == Within::Command);
         }
     }
 
     /// What a process slept for is over.
-    pub(in crate::sim) fn sleep_over(&mut self, ix: ContainerIx, life: u32, log: &mut dyn Log) {
+    pub(in crate::sim) fn sleep_over(&mut self, pid: Pid, log: &mut dyn Log) {
         let now = self.now;
-        let Some(process) = self.process_mut(ix, life) else { return };
+        let Some(process) = self.process_mut(pid) else { return };
         match process.mode {
             Mode::Asleep { until, within } if until <= now => {
                 self.stirs += u64::from(within == Within::Command);
-                self.run_again(ix, life, within == Within::Command, log);
+                self.run_again(pid, within == Within::Command, log);
             }
             Mode::Frozen { asleep: Some((until, _)) } if until <= now => {
                 process.mode = Mode::Frozen { asleep: None };
@@ -238,63 +223,51 @@ impl World {
     }
 
     /// The process runs again: first it finishes what it was doing, then it reads what waits.
-    pub(in crate::sim) fn run_again(
-        &mut self,
-        ix: ContainerIx,
-        life: u32,
-        timers_first: bool,
-        log: &mut dyn Log,
-    ) {
-        let Some(process) = self.process_mut(ix, life) else { return };
+    pub(in crate::sim) fn run_again(&mut self, pid: Pid, timers_first: bool, log: &mut dyn Log) {
+        let Some(process) = self.process_mut(pid) else { return };
         process.mode = Mode::Live;
         let goes_on = std::mem::take(&mut process.goes_on);
         let effects = std::mem::take(&mut process.after_sleep);
-        self.write(ix, life, effects.into_iter(), 0, log);
+        self.write(pid, effects.into_iter(), 0, log);
         if timers_first
-            && let Some(process) = self.process_mut(ix, life)
+            && let Some(process) = self.process_mut(pid)
             && std::mem::take(&mut process.cron_overdue)
         {
-            self.cron_due(ix, life, log);
+            self.cron_due(pid, log);
         }
-        self.read_what_waits(ix, life, goes_on, log);
-        self.reads_again(ix, life);
+        self.read_what_waits(pid, goes_on, log);
+        self.reads_again(pid);
     }
 
     /// A round with all that is ready. `comes_anyway`: even if nothing is.
-    fn read_what_waits(
-        &mut self,
-        ix: ContainerIx,
-        life: u32,
-        comes_anyway: bool,
-        log: &mut dyn Log,
-    ) {
-        let Some(process) = self.process_mut(ix, life) else { return };
+    fn read_what_waits(&mut self, pid: Pid, comes_anyway: bool, log: &mut dyn Log) {
+        let Some(process) = self.process_mut(pid) else { return };
         let idle = process.inbox.is_empty() && !process.cron_overdue && !comes_anyway;
         if process.mode != Mode::Live || idle {
             return;
         }
         let cron = std::mem::take(&mut process.cron_overdue);
-        let mut ready = self.take_ready(ix, life);
+        let mut ready = self.take_ready(pid);
         let count = ready.len() as u64;
         if cron {
             ready.push((Input::Cron, Some(Cause::Tick)));
         }
-        self.read_all(ix, life, ready, log);
+        self.read_all(pid, ready, log);
         if cron {
-            self.plan_cron(ix, life);
+            self.plan_cron(pid);
         }
-        self.catch_breath(ix, life, count, log);
+        self.catch_breath(pid, count, log);
     }
 
     /// What is ready in a process's sockets.
-    fn take_ready(&mut self, ix: ContainerIx, life: u32) -> Vec<(Input, Option<Cause>)> {
-        let Some(process) = self.process_mut(ix, life) else { return Vec::new() };
+    fn take_ready(&mut self, pid: Pid) -> Vec<(Input, Option<Cause>)> {
+        let Some(process) = self.process_mut(pid) else { return Vec::new() };
         let mut inbox = std::mem::take(&mut process.inbox);
         let ready = inbox.take_ready(|conn| self.connections.get(conn).map(|c| c.port));
-        if let Some(process) = self.process_mut(ix, life) {
+        if let Some(process) = self.process_mut(pid) {
             process.inbox = inbox;
         }
-        let mine = End::Process { ix, life };
+        let mine = End::Process(pid);
         let mut input = |pending| match pending {
             Pending::Packet(to, payload, cause) => {
                 self.was_read(to, weight(&payload));
@@ -306,21 +279,12 @@ impl World {
     }
 
     /// What waited took time to read; what comes meanwhile waits for the next round.
-    fn catch_breath(&mut self, ix: ContainerIx, life: u32, count: u64, log: &mut dyn Log) {
+    fn catch_breath(&mut self, pid: Pid, count: u64, log: &mut dyn Log) {
         let until = self.now.plus_micros(count * READING_US);
-        match self.process_mut(ix, life).map(|process| process.mode) {
-            Some(Mode::Live) if 1 < count => self.sleep_until(ix, life, until, Within::End),
-            Some(Mode::Live) => self.read_what_waits(ix, life, false, log),
+        match self.process_mut(pid).map(|process| process.mode) {
+            Some(Mode::Live) if 1 < count => self.sleep_until(pid, until, Within::End),
+            Some(Mode::Live) => self.read_what_waits(pid, false, log),
             Some(Mode::Asleep { .. } | Mode::Frozen { .. }) | None => {}
         }
-    }
-}
-
-/// The entry that a cause leads to: what is sent because of it inherits that.
-fn root(cause: Cause) -> Option<EntryId> {
-    match cause {
-        Cause::Tick => None,
-        Cause::Packet { because, .. } => because,
-        Cause::Entry(id) => Some(id),
     }
 }

@@ -3,7 +3,7 @@
 use super::World;
 use super::action::ClockChange;
 use super::clock::Clock;
-use super::ids::{ClientId, EntryId};
+use super::ids::{ClientId, EntryId, Pid};
 use super::inbox::Inbox;
 use crate::node::io::Effect;
 use crate::node::log::Line;
@@ -39,7 +39,7 @@ pub(in crate::sim) enum State {
 pub(in crate::sim) struct Runtime {
     pub(in crate::sim) state: State,
     /// Counts starts: what was meant for an earlier process is ignored.
-    pub(in crate::sim) life: u32,
+    pub(in crate::sim) incarnation: u32,
     /// Which generation of its namespace it joined.
     pub(in crate::sim) generation: u32,
     pub(in crate::sim) luck: Rng,
@@ -66,10 +66,15 @@ pub(in crate::sim) struct Runtime {
 }
 
 impl Runtime {
+    /// Its latest process, if it is the container `ix`.
+    pub(in crate::sim) fn pid(&self, ix: ContainerIx) -> Pid {
+        Pid { ix, incarnation: self.incarnation }
+    }
+
     pub(in crate::sim) fn new(luck: Rng) -> Runtime {
         Runtime {
             state: State::Absent,
-            life: 0,
+            incarnation: 0,
             generation: 0,
             luck,
             started_at: Time::default(),
@@ -87,7 +92,8 @@ impl Runtime {
     }
     /// The container is gone; a new one will have this place. What was planned for the old one is void.
     pub(in crate::sim) fn forget(&mut self) {
-        (self.state, self.started_at, self.life) = (State::Absent, Time::default(), self.life + 1);
+        (self.state, self.started_at, self.incarnation) =
+            (State::Absent, Time::default(), self.incarnation + 1);
         (self.healthy, self.failures, self.removing) = (false, 0, None);
         (self.stopped, self.restarting, self.job) = (false, false, None);
     }
@@ -167,6 +173,11 @@ impl Face {
 }
 
 impl World {
+    /// The latest process of a container.
+    pub(in crate::sim) fn pid(&self, ix: ContainerIx) -> Pid {
+        self.runtime(ix).pid(ix)
+    }
+
     /// What the clock of a container's machine shows.
     #[inline]
     pub(in crate::sim) fn clock(&self, ix: ContainerIx) -> Time {

@@ -6,6 +6,7 @@ use super::World;
 use super::action::Place;
 use super::agenda::Event;
 use super::entry::{Life, Log, What, Who};
+use super::ids::Pid;
 use super::network::Socket;
 use super::runtime::{Process, State};
 use crate::node::Node;
@@ -22,8 +23,11 @@ use std::sync::Arc;
 
 impl World {
     /// The server has read its files: it listens, or it gives up.
-    pub(in crate::sim) fn server_ready(&mut self, ix: ContainerIx, life: u32, log: &mut dyn Log) {
-        if self.runtime(ix).life != life || !matches!(self.runtime(ix).state, State::Loading) {
+    pub(in crate::sim) fn server_ready(&mut self, pid: Pid, log: &mut dyn Log) {
+        let ix = pid.ix;
+        if self.runtime(ix).incarnation != pid.incarnation
+            || !matches!(self.runtime(ix).state, State::Loading)
+        {
             return;
         }
         let Some(mut server) = self.server(ix).cloned() else { return };
@@ -39,7 +43,7 @@ impl World {
             }
             // A server that includes itself without end says nothing: its stack is spent.
             let code = if server.fatal.as_deref() == Some("") { 139 } else { 1 };
-            return self.process_ended(ix, life, code, Some(entry), log);
+            return self.process_ended(pid, code, Some(entry), log);
         }
         self.life_entry(ix, Life::Ready, None, log);
         for socket in self.sockets(ix, &server) {
@@ -60,9 +64,9 @@ impl World {
         Arc::make_mut(&mut self.ids).insert(node.cluster().myself(), ix);
         self.take_claim_back(node.cluster().myself());
         self.runtime_mut(ix).state = State::Serving(Box::new(Process::new(node)));
-        self.carry_out(ix, life, out, None, log);
+        self.carry_out(pid, out, None, log);
         self.plan_reunion(ix);
-        self.agenda.add(starts_until.max(self.now + Millis(1)), Event::Cron { ix, life });
+        self.agenda.add(starts_until.max(self.now + Millis(1)), Event::Cron(pid));
     }
 
     /// What a server finds on its disk, and what its `nodes.conf` says, if that is known already. While it runs its files are what its node says (`Node::disk`), and

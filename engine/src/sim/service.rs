@@ -16,6 +16,7 @@
 
 use super::World;
 use super::action::{Place, Verdict};
+use super::ids::Pid;
 use super::route::Route;
 use super::runtime::{Face, Mode, Process, State, Within};
 use crate::node::io::Port;
@@ -202,9 +203,9 @@ impl World {
     }
 
     /// A round of a server is over in which something changed: perhaps what clients get from it.
-    pub(in crate::sim) fn look_at(&mut self, ix: ContainerIx, life: u32) {
+    pub(in crate::sim) fn look_at(&mut self, pid: Pid) {
         let now = self.now;
-        let Some(process) = self.process_mut(ix, life) else { return };
+        let Some(process) = self.process_mut(pid) else { return };
         let me = process.node.cluster().me();
         let face = match me.is_master() && me.owns_slots() {
             true => Face {
@@ -221,16 +222,16 @@ impl World {
         }
         if self.had_id(id).is_none() {
             // CLUSTER RESET HARD gave it another one.
-            Arc::make_mut(&mut self.ids).insert(id, ix);
+            Arc::make_mut(&mut self.ids).insert(id, pid.ix);
         }
     }
 
     /// What a clock ends (a pause, a lack of replicas) is looked for at every tick while it lasts.
     #[inline]
-    pub(in crate::sim) fn look_again(&mut self, ix: ContainerIx, life: u32) {
-        let Some(process) = self.process_mut(ix, life) else { return };
+    pub(in crate::sim) fn look_again(&mut self, pid: Pid) {
+        let Some(process) = self.process_mut(pid) else { return };
         if !process.face.is_plain() || 0 < process.node.config().min_replicas_to_write {
-            self.look_at(ix, life);
+            self.look_at(pid);
         }
     }
 

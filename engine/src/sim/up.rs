@@ -6,6 +6,7 @@
 use super::World;
 use super::agenda::Event;
 use super::entry::{Life, Log};
+use super::ids::Pid;
 use super::runtime::State;
 use crate::shapes::Spec;
 use crate::shapes::spec::{ContainerIx, Dependency, Until};
@@ -47,13 +48,13 @@ impl World {
         self.runtime_mut(ix).state = State::Created;
         if self.spec.is_plain() {
             if !self.waits_for_somebody(ix) {
-                self.start_due(ix, 0, log);
+                self.start_due(Pid { ix, incarnation: 0 }, log);
             }
             return;
         }
         self.life_entry(ix, Life::Created, None, log);
         // One that was removed before is made alone: nobody else plans its start.
-        if 0 < self.runtime(ix).life {
+        if 0 < self.runtime(ix).incarnation {
             self.agenda.add(self.now.plus_micros(10_000), Event::StartWaiting);
         }
     }
@@ -82,7 +83,7 @@ impl World {
     /// Whether it was down before the world began, and nobody has touched it since.
     fn waits_for_somebody(&self, ix: ContainerIx) -> bool {
         self.spec.container(ix).is_some_and(|container| container.down)
-            && self.runtime(ix).life == 0
+            && self.runtime(ix).incarnation == 0
     }
 
     fn may_start(&self, ix: ContainerIx) -> bool {
@@ -117,26 +118,27 @@ impl World {
     }
 
     /// Plans the first health check, if somebody waits for it.
-    pub(in crate::sim) fn plan_health_check(&mut self, ix: ContainerIx, life: u32) {
+    pub(in crate::sim) fn plan_health_check(&mut self, pid: Pid) {
         let dependencies = self.spec.containers.iter().flat_map(|c| &c.depends_on);
-        let interval = dependencies.filter(|d| d.on == ix).find_map(|d| match d.until {
+        let interval = dependencies.filter(|d| d.on == pid.ix).find_map(|d| match d.until {
             Until::Healthy { interval } => Some(interval),
             Until::Started | Until::Completed => None,
         });
         if let Some(interval) = interval {
-            self.agenda.add(self.now + interval, Event::HealthCheck { ix, life });
+            self.agenda.add(self.now + interval, Event::HealthCheck(pid));
         }
     }
 
-    pub(in crate::sim) fn health_check(&mut self, ix: ContainerIx, life: u32) {
-        if self.runtime(ix).life != life || !self.runtime(ix).is_up() {
+    pub(in crate::sim) fn health_check(&mut self, pid: Pid) {
+        let ix = pid.ix;
+        if self.runtime(ix).incarnation != pid.incarnation || !self.runtime(ix).is_up() {
             return;
         }
         if self.serves(ix) {
             self.runtime_mut(ix).healthy = true;
             self.plan_dependents(ix);
         } else {
-            self.plan_health_check(ix, life);
+            self.plan_health_check(pid);
         }
     }
 }

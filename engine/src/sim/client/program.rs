@@ -276,8 +276,8 @@ impl World {
         let owner = self.program_mut(client).and_then(|program| program.owner);
         self.end_client(client, log);
         if let Some(ix) = owner {
-            let life = self.runtime(ix).life;
-            self.process_ended(ix, life, code, Some(entry), log);
+            let pid = self.pid(ix);
+            self.process_ended(pid, code, Some(entry), log);
         }
     }
 
@@ -289,11 +289,7 @@ impl World {
         cause: Option<Cause>,
         log: &mut dyn Log,
     ) -> Option<Answer> {
-        let because = cause.and_then(|cause| match cause {
-            Cause::Tick => None,
-            Cause::Packet { because, .. } => because,
-            Cause::Entry(id) => Some(id),
-        });
+        let because = cause.and_then(Cause::because);
         match request {
             Request::Connect { link, host, port } => {
                 self.connect_link(client, *link, host, *port, because, log)
