@@ -81,6 +81,9 @@ impl Run {
         }
         self.world.run_until(until, &mut self.log);
         self.rules.hear(&self.world, &self.log)?;
+        for (_, node) in self.world.nodes() {
+            node.cluster().check();
+        }
         truth::check(&self.world, &self.services)
     }
 

@@ -61,6 +61,8 @@ pub enum ConfigFile {
 
 /// The settings that this engine acts on; every other known directive is kept as text in `others`.
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Serialize, Deserialize)]
+// A recording of an earlier version does not say all of them.
+#[serde(default)]
 pub struct Config {
     /** Client port. */
     pub port: u16,
@@ -145,57 +147,27 @@ pub struct Config {
     /** `masterauth`. */
     pub masterauth: Option<String>,
     /** `client-output-buffer-limit`. */
-    #[serde(default)]
     pub client_output_limits: OutputLimits,
     /** `client-query-buffer-limit` in bytes. */
-    #[serde(default = "query_buffer_limit")]
     pub query_buffer_limit: u64,
     /** `proto-max-bulk-len` in bytes. */
-    #[serde(default = "max_bulk_len")]
     pub max_bulk_len: u64,
     /** `maxclients`. */
-    #[serde(default = "max_clients")]
     pub max_clients: u32,
     /** `timeout` in seconds: after this silence a client is closed; 0 means never. */
-    #[serde(default)]
     pub idle_timeout: u64,
     /** `tracking-table-max-keys`; 0 means as many as there are. */
-    #[serde(default = "tracking_table_max_keys")]
     pub tracking_table_max_keys: u64,
     /** `slowlog-log-slower-than` in microseconds; -1 means never. */
-    #[serde(default = "slowlog_slower_than")]
     pub slowlog_slower_than: i64,
     /** `slowlog-max-len`. */
-    #[serde(default = "slowlog_max_len")]
     pub slowlog_max_len: u64,
     /** `notify-keyspace-events`. */
-    #[serde(default)]
     pub notify_keyspace_events: Events,
     /** The file all this was read from. */
-    #[serde(default)]
     pub file: ConfigFile,
     /** Directives that are known but change nothing here, by name, in order of appearance. */
     pub others: Vec<(String, String)>,
-}
-
-// What a recording of an earlier version does not say.
-const fn query_buffer_limit() -> u64 {
-    1 << 30
-}
-const fn max_bulk_len() -> u64 {
-    512 << 20
-}
-const fn tracking_table_max_keys() -> u64 {
-    1_000_000
-}
-const fn slowlog_slower_than() -> i64 {
-    10_000
-}
-const fn slowlog_max_len() -> u64 {
-    128
-}
-const fn max_clients() -> u32 {
-    10_000
 }
 
 impl Default for Config {
@@ -243,13 +215,13 @@ impl Default for Config {
             requirepass: None,
             masterauth: None,
             client_output_limits: OutputLimits::default(),
-            query_buffer_limit: query_buffer_limit(),
-            max_bulk_len: max_bulk_len(),
-            max_clients: max_clients(),
+            query_buffer_limit: 1 << 30,
+            max_bulk_len: 512 << 20,
+            max_clients: 10_000,
             idle_timeout: 0,
-            tracking_table_max_keys: tracking_table_max_keys(),
-            slowlog_slower_than: slowlog_slower_than(),
-            slowlog_max_len: slowlog_max_len(),
+            tracking_table_max_keys: 1_000_000,
+            slowlog_slower_than: 10_000,
+            slowlog_max_len: 128,
             notify_keyspace_events: Events::default(),
             file: ConfigFile::None,
             others: Vec::new(),

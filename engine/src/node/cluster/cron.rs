@@ -168,6 +168,7 @@ impl Cluster {
     }
 
     fn suspect(&mut self, ix: PeerIx, out: &mut Outbox) {
+        debug_assert!(ix != PeerIx::MYSELF, "a node never suspects itself");
         let saves = self.file.saves();
         self.suspected.insert(ix, saves);
         self.rounds.settled = false;

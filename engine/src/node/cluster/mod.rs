@@ -129,6 +129,22 @@ impl Todo {
 }
 
 impl Cluster {
+    /// Panics unless the invariants of its tables hold. It reads every row, so it is for tests to call.
+    pub fn check(&self) {
+        for (ix, peer) in self.peers() {
+            self.roster.check(ix);
+            for link in peer.link().into_iter().chain(peer.inbound()) {
+                assert_eq!(
+                    self.wires.get(link.conn).and_then(|wire| wire.peer),
+                    Some(ix),
+                    "a link's wire names its peer"
+                );
+            }
+        }
+        let owned: u16 = self.peers().map(|(_, peer)| peer.slots().len()).sum();
+        assert_eq!(owned, self.assigned(), "an assigned slot has one owner");
+    }
+
     /// The clock showed `before` and shows `after`: the next ticks look at everybody.
     pub(in crate::node) fn clock_was_set(&mut self, before: Time, after: Time) {
         self.rounds.clock_was_set(Stamp::from(before.max(after)));

@@ -54,6 +54,18 @@ impl Roster {
         roster
     }
 
+    /// Panics unless what is kept twice of a peer agrees.
+    pub(super) fn check(&self, ix: PeerIx) {
+        let (pulse, standing) = (self.pulse(ix), self.standing(ix));
+        assert_eq!(pulse.is_awaited(), standing.ping_sent.is_set(), "the mark of a ping");
+        assert_eq!(pulse.is_linked(), standing.link.is_some(), "the mark of a link");
+        assert_eq!(pulse.owns_slots(), !standing.slots.is_empty(), "the mark of slots");
+        let follows = |replica| self.standing(replica).master == Some(ix);
+        assert!(self.get(ix).replicas().all(follows), "a master's replicas follow it");
+        let has_it = |master| self.get(master).replicas().any(|replica| replica == ix);
+        assert!(standing.master.is_none_or(has_it), "a replica is among its master's");
+    }
+
     /// How many nodes are known, the node itself and handshakes included.
     #[inline]
     pub(super) fn len(&self) -> usize {

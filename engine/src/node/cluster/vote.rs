@@ -28,6 +28,7 @@ impl Cluster {
         match self.judge(stamp, candidate, request, timeout) {
             Ok(about) => {
                 let epoch = self.current_epoch;
+                debug_assert!(self.last_vote_epoch != epoch, "one vote an epoch");
                 self.last_vote_epoch = epoch;
                 self.voted.insert(about, stamp);
                 self.save_for_sure();

@@ -10,79 +10,146 @@ use crate::shapes::fact::{CannotWhy, ClearedWhy, Denial, ManualMode, ReplicaWhy}
 impl Journal {
     /// Writes what Redis writes of a fact.
     pub(in crate::node) fn tell(&mut self, fact: &Fact) {
-        let level = level(fact);
-        if self.is_heard(level)
-            && let Some(text) = of_cluster(fact).or_else(|| of_election(fact))
-        {
+        if let Some((level, text)) = line(fact) {
             self.write(level, text);
         }
     }
 }
 
-/// How much its line matters, if it has one.
-fn level(fact: &Fact) -> Level {
-    match fact {
-        Fact::Pfail { .. } => Debug,
-        Fact::FailureReported { .. } | Fact::EpochCollision { .. } | Fact::StaleClaim { .. } => {
-            Verbose
-        }
-        Fact::Fail { .. }
-        | Fact::FailHeard { .. }
-        | Fact::FailCleared { .. }
-        | Fact::SyncDelayed { .. } => Notice,
-        _ => Warning,
-    }
-}
-
-fn of_cluster(fact: &Fact) -> Option<String> {
+/// Its line and how much that matters. No arm is for all others: a new fact has to say whether Redis logs it.
+#[expect(clippy::too_many_lines, reason = "a table, one row a fact")]
+fn line(fact: &Fact) -> Option<(Level, String)> {
     Some(match fact {
-        Fact::OwnAddress { ip } => format!("IP address for this node updated to {ip}"),
+        Fact::OwnAddress { ip } => (Warning, format!("IP address for this node updated to {ip}")),
         Fact::AddressChanged { peer, ip, port } => {
-            format!("Address updated for node {peer}, now {ip}:{port}")
+            (Warning, format!("Address updated for node {peer}, now {ip}:{port}"))
         }
         Fact::LinkOverLimit { peer, outbound, bytes } => {
             let way = if *outbound { "to" } else { "from" };
-            format!(
-                "Freeing cluster link({way} node {peer}, used memory: {bytes}) due to exceeding send buffer memory limit."
+            (
+                Warning,
+                format!(
+                    "Freeing cluster link({way} node {peer}, used memory: {bytes}) due to exceeding send buffer memory limit."
+                ),
             )
         }
-        Fact::Pfail { peer } => format!("*** NODE {peer} possibly failing"),
+        Fact::Pfail { peer } => (Debug, format!("*** NODE {peer} possibly failing")),
         Fact::FailureReported { peer, by } => {
-            format!("Node {by} reported node {peer} as not reachable.")
+            (Verbose, format!("Node {by} reported node {peer} as not reachable."))
         }
-        Fact::Fail { peer, .. } => format!("Marking node {peer} as failing (quorum reached)."),
-        Fact::FailHeard { peer, from } => format!("FAIL message received from {from} about {peer}"),
+        Fact::Fail { peer, .. } => {
+            (Notice, format!("Marking node {peer} as failing (quorum reached)."))
+        }
+        Fact::FailHeard { peer, from } => {
+            (Notice, format!("FAIL message received from {from} about {peer}"))
+        }
         Fact::FailCleared { peer, why } => {
-            format!("Clear FAIL state for node {peer}: {}", of_clearing(*why))
+            (Notice, format!("Clear FAIL state for node {peer}: {}", of_clearing(*why)))
         }
-        Fact::StateOk => "Cluster state changed: ok".into(),
-        Fact::StateFail { .. } => "Cluster state changed: fail".into(),
-        Fact::EpochBumped { epoch } => format!("New configEpoch set to {epoch}"),
-        Fact::EpochCollision { peer, epoch } => {
-            format!("WARNING: configEpoch collision with node {peer}. configEpoch set to {epoch}")
-        }
-        Fact::StaleClaim { peer, owner } => format!(
-            "Node {peer} has old slots configuration, sending an UPDATE message about {owner}"
+        Fact::StateOk => (Warning, "Cluster state changed: ok".into()),
+        Fact::StateFail { .. } => (Warning, "Cluster state changed: fail".into()),
+        Fact::EpochBumped { epoch } => (Warning, format!("New configEpoch set to {epoch}")),
+        Fact::EpochCollision { peer, epoch } => (
+            Verbose,
+            format!("WARNING: configEpoch collision with node {peer}. configEpoch set to {epoch}"),
         ),
-        Fact::SlotAdopted { slot } => {
-            format!("I have keys for unassigned slot {slot}. Taking responsibility for it.")
-        }
-        Fact::SlotHeldForOther { slot, .. } => format!(
-            "I have keys for slot {slot}, but the slot is assigned to another node. Setting it to importing state."
+        Fact::StaleClaim { peer, owner } => (
+            Verbose,
+            format!(
+                "Node {peer} has old slots configuration, sending an UPDATE message about {owner}"
+            ),
         ),
-        Fact::BecameReplica { master, why } => match why {
-            ReplicaWhy::LostItsSlots | ReplicaWhy::MasterLostItsSlots => format!(
-                "Configuration change detected. Reconfiguring myself as a replica of {master}"
+        Fact::SlotAdopted { slot } => (
+            Warning,
+            format!("I have keys for unassigned slot {slot}. Taking responsibility for it."),
+        ),
+        Fact::SlotHeldForOther { slot, .. } => (
+            Warning,
+            format!(
+                "I have keys for slot {slot}, but the slot is assigned to another node. Setting it to importing state."
             ),
-            ReplicaWhy::MasterIsReplica => format!(
-                "I'm a sub-replica! Reconfiguring myself as a replica of grandmaster {master}"
+        ),
+        Fact::BecameReplica { master, why } => (
+            Warning,
+            match why {
+                ReplicaWhy::LostItsSlots | ReplicaWhy::MasterLostItsSlots => format!(
+                    "Configuration change detected. Reconfiguring myself as a replica of {master}"
+                ),
+                ReplicaWhy::MasterIsReplica => format!(
+                    "I'm a sub-replica! Reconfiguring myself as a replica of grandmaster {master}"
+                ),
+                ReplicaWhy::Told | ReplicaWhy::Migrated => return None,
+            },
+        ),
+        Fact::Migrating { to } => (Warning, format!("Migrating to orphaned master {to}")),
+        Fact::SyncDelayed { .. } => (Notice, "Delay next BGSAVE for diskless SYNC".into()),
+        Fact::ReplicaLost { replica } => {
+            (Warning, format!("Connection with replica {replica} lost."))
+        }
+        Fact::ElectionScheduled { delay, rank, offset } => (
+            Warning,
+            format!(
+                "Start of election delayed for {delay} milliseconds (rank #{rank}, offset {offset})."
             ),
-            ReplicaWhy::Told | ReplicaWhy::Migrated => return None,
-        },
-        Fact::Migrating { to } => format!("Migrating to orphaned master {to}"),
-        Fact::SyncDelayed { .. } => "Delay next BGSAVE for diskless SYNC".into(),
-        Fact::ReplicaLost { replica } => format!("Connection with replica {replica} lost."),
-        _ => return None,
+        ),
+        Fact::RankUpdated { rank, added } => (
+            Warning,
+            format!("Replica rank updated to #{rank}, added {added} milliseconds of delay."),
+        ),
+        Fact::ElectionStarted { epoch, .. } => {
+            (Warning, format!("Starting a failover election for epoch {epoch}."))
+        }
+        Fact::Voted { candidate, epoch } => {
+            (Warning, format!("Failover auth granted to {candidate} for epoch {epoch}"))
+        }
+        Fact::VoteDenied { candidate, why } => {
+            (Warning, format!("Failover auth denied to {candidate}: {}", of_denial(*why)?))
+        }
+        Fact::ElectionWon { .. } => (Warning, "Failover election won: I'm the new master.".into()),
+        Fact::CannotFailOver { why } => {
+            (Warning, format!("Currently unable to failover: {}", of_obstacle(*why)))
+        }
+        Fact::ManualRequested { mode } => (
+            Warning,
+            match mode {
+                ManualMode::Default => "Manual failover user request accepted.".into(),
+                ManualMode::Force => "Forced failover user request accepted.".into(),
+                ManualMode::Takeover => "Taking over the master (user request).".into(),
+            },
+        ),
+        Fact::ManualPaused { replica } => {
+            (Warning, format!("Manual failover requested by replica {replica}."))
+        }
+        Fact::ManualOffset { offset } => (
+            Warning,
+            format!("Received replication offset for paused master manual failover: {offset}"),
+        ),
+        Fact::ManualCaughtUp => {
+            (Warning, "All master replication stream processed, manual failover can start.".into())
+        }
+        Fact::ManualTimedOut => (Warning, "Manual failover timed out.".into()),
+        Fact::Started { .. }
+        | Fact::Refused { .. }
+        | Fact::HandshakeStarted { .. }
+        | Fact::NodeJoined { .. }
+        | Fact::HandshakeExpired { .. }
+        | Fact::AddressLost { .. }
+        | Fact::Forgotten { .. }
+        | Fact::PfailCleared { .. }
+        | Fact::SlotsMoved { .. }
+        | Fact::DirtyKeysDeleted { .. }
+        | Fact::RoleSeen { .. }
+        | Fact::VoteReceived { .. }
+        | Fact::Promoted { .. }
+        | Fact::SyncStarted { .. }
+        | Fact::PartialResync { .. }
+        | Fact::FullResync { .. }
+        | Fact::SyncDone { .. }
+        | Fact::ClientOverLimit { .. }
+        | Fact::MasterLinkDown { .. }
+        | Fact::WriteLost { .. }
+        | Fact::Loaded { .. }
+        | Fact::StartedEmpty => return None,
     })
 }
 
@@ -94,46 +161,6 @@ fn of_clearing(why: ClearedWhy) -> &'static str {
             "is reachable again and nobody is serving its slots after some time."
         }
     }
-}
-
-fn of_election(fact: &Fact) -> Option<String> {
-    Some(match fact {
-        Fact::ElectionScheduled { delay, rank, offset } => format!(
-            "Start of election delayed for {delay} milliseconds (rank #{rank}, offset {offset})."
-        ),
-        Fact::RankUpdated { rank, added } => {
-            format!("Replica rank updated to #{rank}, added {added} milliseconds of delay.")
-        }
-        Fact::ElectionStarted { epoch, .. } => {
-            format!("Starting a failover election for epoch {epoch}.")
-        }
-        Fact::Voted { candidate, epoch } => {
-            format!("Failover auth granted to {candidate} for epoch {epoch}")
-        }
-        Fact::VoteDenied { candidate, why } => {
-            format!("Failover auth denied to {candidate}: {}", of_denial(*why)?)
-        }
-        Fact::ElectionWon { .. } => "Failover election won: I'm the new master.".into(),
-        Fact::CannotFailOver { why } => {
-            format!("Currently unable to failover: {}", of_obstacle(*why))
-        }
-        Fact::ManualRequested { mode } => match mode {
-            ManualMode::Default => "Manual failover user request accepted.".into(),
-            ManualMode::Force => "Forced failover user request accepted.".into(),
-            ManualMode::Takeover => "Taking over the master (user request).".into(),
-        },
-        Fact::ManualPaused { replica } => {
-            format!("Manual failover requested by replica {replica}.")
-        }
-        Fact::ManualOffset { offset } => {
-            format!("Received replication offset for paused master manual failover: {offset}")
-        }
-        Fact::ManualCaughtUp => {
-            "All master replication stream processed, manual failover can start.".into()
-        }
-        Fact::ManualTimedOut => "Manual failover timed out.".into(),
-        _ => return None,
-    })
 }
 
 /// Two refusals are silent.

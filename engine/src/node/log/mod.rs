@@ -2,14 +2,15 @@
 //! shows of it.
 //!
 //! Most lines tell of a fact ([`facts`]) and are written where the fact is noted; the others, as those of
-//! a synchronisation, are written where Redis writes them. Only a line that passes `loglevel` is put into
-//! words at all.
+//! a synchronisation, are written where Redis writes them.
 //!
 //! Invariants: a line's letter says what the process was when it wrote (`C` before it has read its
 //! configuration and in a child, then `M` or `S`); nothing is written if `logfile` names a file.
 //! In Redis: `serverLogRaw` (server.c 7.0.15).
 //! Absent: nearly all lines of `verbose` and `debug`, syslog, the logo (no container here has a terminal),
 //! time zones other than UTC, whose files the image does not set.
+
+#![warn(clippy::wildcard_enum_match_arm)]
 
 mod facts;
 mod start;
