@@ -104,10 +104,7 @@ fn closed(state: &mut State, tape: &mut Tape, command: &Issue) -> Flow<Stage> {
         return command.done(true);
     }
     tape.err("Error: Server closed the connection\n");
-    match state.setup.interactive {
-        true => command.done(false),
-        false => Err(Stop::Exit(1)),
-    }
+    if state.setup.interactive { command.done(false) } else { Err(Stop::Exit(1)) }
 }
 
 /// The reply in the protocol that it came in; HELLO switches before it is answered.

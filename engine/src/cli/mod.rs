@@ -1,4 +1,4 @@
-//! Layer 4: `redis-cli` 7.0.15 as a terminal program that does no input or output itself.
+//! `redis-cli` 7.0.15 as a terminal program that does no input or output itself.
 //!
 //! [`io`] is the contract with whoever drives it: a process asks, the world answers. The
 //! `--cluster` commands are in [`crate::manager`].

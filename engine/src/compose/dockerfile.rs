@@ -174,9 +174,10 @@ impl Builder<'_> {
 
     fn copy(&mut self, rest: &str, at: &Place) {
         let (line, body) = rest.split_once('\n').unwrap_or((rest, ""));
-        let mut words: Vec<String> = match line.trim_start().starts_with('[') {
-            true => serde_json::from_str(line.trim()).unwrap_or_default(),
-            false => super::split::words(line).unwrap_or_default(),
+        let mut words: Vec<String> = if line.trim_start().starts_with('[') {
+            serde_json::from_str(line.trim()).unwrap_or_default()
+        } else {
+            super::split::words(line).unwrap_or_default()
         };
         let from = words.iter().find_map(|word| word.strip_prefix("--from=")).map(str::to_owned);
         words.retain(|word| !word.starts_with("--"));

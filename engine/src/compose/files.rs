@@ -92,13 +92,6 @@ impl Files {
         let inside = |(path, text): (String, String)| (path[folder.len()..].to_owned(), text);
         Files(self.0.into_iter().map(inside).gather()).without_common_folder()
     }
-    /// Whether some file lies in the folder `path`.
-    pub fn has_folder(&self, path: &str) -> bool {
-        clean(path).is_some_and(|folder| {
-            let inside = format!("{folder}/");
-            folder.is_empty() || self.0.keys().any(|path| path.starts_with(&inside))
-        })
-    }
     /// Paths and texts, by path.
     pub fn iter(&self) -> impl Iterator<Item = (&str, &str)> {
         self.0.iter().map(|(path, text)| (path.as_str(), text.as_str()))

@@ -1,4 +1,4 @@
-//! Layer 5, compose: from `docker-compose.yml`, `.env` and `redis.conf` to what is to be built.
+//! Compose: from `docker-compose.yml`, `.env` and `redis.conf` to what is to be built.
 //!
 //! [`read`] is total: whatever the bytes, it answers with what could be understood and with
 //! [`Remark`]s about the rest. Text becomes a tree (`yaml`), the trees of several files one (`source`),

@@ -332,6 +332,13 @@ impl<'a> Db<'a> {
             self.tell("del", key);
         }
     }
+    /// So many members were taken out of `key`, which goes with the last one.
+    pub fn removed(&mut self, key: &Bytes, count: usize, event: &'static str) {
+        self.changed_by(key, count);
+        self.tell(event, key);
+        self.drop_if_empty(key);
+    }
+
     /// Takes an aggregate without members out: Redis has no empty ones.
     pub fn drop_if_empty(&mut self, key: &Bytes) {
         if self.keys.get(key).is_some_and(|entry| entry.value.parts() == 0) {

@@ -106,11 +106,16 @@ fn radius_target(words: &[Bytes]) -> Option<usize> {
 }
 
 fn migrated(words: &[Bytes]) -> Vec<usize> {
-    let option = |word: &Bytes| match () {
-        () if is(word, "keys") => None,
-        () if is(word, "auth") => Some(1),
-        () if is(word, "auth2") => Some(2),
-        () => Some(0),
+    let option = |word: &Bytes| {
+        if is(word, "keys") {
+            None
+        } else if is(word, "auth") {
+            Some(1)
+        } else if is(word, "auth2") {
+            Some(2)
+        } else {
+            Some(0)
+        }
     };
     let keys = skip_options(words, 6, option);
     match words.get(3) {
@@ -124,11 +129,16 @@ fn migrated(words: &[Bytes]) -> Vec<usize> {
 
 /// A group or a consumer may be called STREAMS, so the options are read one by one.
 fn streams(words: &[Bytes]) -> Vec<usize> {
-    let option = |word: &Bytes| match () {
-        () if is(word, "block") || is(word, "count") => Some(1),
-        () if is(word, "group") => Some(2),
-        () if is(word, "noack") => Some(0),
-        () => None,
+    let option = |word: &Bytes| {
+        if is(word, "block") || is(word, "count") {
+            Some(1)
+        } else if is(word, "group") {
+            Some(2)
+        } else if is(word, "noack") {
+            Some(0)
+        } else {
+            None
+        }
     };
     let at = skip_options(words, 1, option);
     if !words.get(at).is_some_and(|word| is(word, "streams")) {

@@ -89,9 +89,10 @@ impl Extended {
         // As many bits above the point as keep the quotient within 64.
         let mut shift = (divisor.ilog2() + BITS) as i32 - digits.ilog2() as i32;
         loop {
-            let (over, under) = match shift < 0 {
-                true => (digits, divisor.checked_shl(shift.unsigned_abs())?),
-                false => (digits.checked_mul(1u128.checked_shl(shift as u32)?)?, divisor),
+            let (over, under) = if shift < 0 {
+                (digits, divisor.checked_shl(shift.unsigned_abs())?)
+            } else {
+                (digits.checked_mul(1u128.checked_shl(shift as u32)?)?, divisor)
             };
             let quotient = round(over, under);
             if quotient < 1 << BITS {

@@ -1,4 +1,4 @@
-//! Layer 9b, export: a lab as a folder that works without this simulator.
+//! Export: a lab as a folder that works without this simulator.
 //!
 //! The project's files as they are; `lab.sh`, which plays what was done on real containers (`steps`); the log for
 //! other programs (`log`); a README. [`zip()`] packs them. Absent: pictures, which only a page has, and the run as one

@@ -66,12 +66,11 @@ pub(super) fn script(world: &World, entries: &[Entry], lang: Lang) -> String {
         let told = match action {
             Action::OpenClient { at, argv } => {
                 let cli = cli(world, *at, argv);
-                match reads_commands(argv) {
-                    true => {
-                        terminals.insert(entry.id, cli);
-                        Vec::new()
-                    }
-                    false => vec![Line::Do(said(typed.answers(entry.id), &cli))],
+                if reads_commands(argv) {
+                    terminals.insert(entry.id, cli);
+                    Vec::new()
+                } else {
+                    vec![Line::Do(said(typed.answers(entry.id), &cli))]
                 }
             }
             Action::Type { client, line } => match typed.start_of(*client) {

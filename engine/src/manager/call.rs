@@ -19,10 +19,8 @@ pub fn command(shell: &mut Shell) -> Flow<i32> {
     shell.info(">>> Calling");
     shell.plain(format!(" {}\n", words.join(" ")));
     let options = &job.options.cluster_options;
-    let asked = |is_replica: bool| match is_replica {
-        true => !options.only_masters,
-        false => !options.only_replicas,
-    };
+    let asked =
+        |is_replica: bool| if is_replica { !options.only_masters } else { !options.only_replicas };
     let argv = Argv::new(words.iter().map(|word| word.as_bytes().to_vec()));
     for node in cluster.nodes.iter().filter(|node| asked(node.replicates.is_some())) {
         let reply = shell.once(|shell| shell.tape.call(node.link, argv.clone()))?;

@@ -189,8 +189,12 @@ impl Migrate<'_> {
             }
             (_, Err(None)) => Ok(None),
             (here, there) => {
-                here.err().into_iter().for_each(|failure| shell.report(self.source, failure));
-                there.err().into_iter().for_each(|failure| shell.report(self.target, failure));
+                if let Err(failure) = here {
+                    shell.report(self.source, failure);
+                }
+                if let Err(failure) = there {
+                    shell.report(self.target, failure);
+                }
                 Ok(None)
             }
         }

@@ -1,4 +1,4 @@
-//! Layer 4: `redis-cli --cluster`, as readable procedures, one file for each command.
+//! `redis-cli --cluster`, as readable procedures, one file for each command.
 //!
 //! [`start`] makes a [`Run`]; the world carries out what it asks ([`crate::cli::Request`]) one request at a
 //! time until it exits. Given the node ids and the second of the run, its transcript is a pure

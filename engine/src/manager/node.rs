@@ -149,9 +149,8 @@ impl ManagedNode {
 
 /// `[0-5460],[5462]`
 pub fn bracketed(slots: &SlotSet) -> String {
-    let runs = slots.ranges().into_iter().map(|(first, last)| match first == last {
-        true => format!("[{first}]"),
-        false => format!("[{first}-{last}]"),
+    let runs = slots.ranges().into_iter().map(|(first, last)| {
+        if first == last { format!("[{first}]") } else { format!("[{first}-{last}]") }
     });
     runs.collect::<Vec<_>>().join(",")
 }

@@ -32,8 +32,9 @@ impl Level {
 /// Prints `text` to standard output, coloured if `colour`.
 pub fn log(tape: &mut Tape, colour: bool, level: Level, text: impl AsRef<str>) {
     let text = text.as_ref();
-    match colour {
-        true => tape.out(format!("\x1b[{}{text}\x1b[0m", level.colour())),
-        false => tape.out(text.to_owned()),
+    if colour {
+        tape.out(format!("\x1b[{}{text}\x1b[0m", level.colour()))
+    } else {
+        tape.out(text.to_owned())
     }
 }

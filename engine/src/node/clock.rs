@@ -11,9 +11,12 @@ use crate::words::Time;
 impl Node {
     /// The clock showed `before` and shows `after` now.
     pub fn clock_was_set(&mut self, before: Time, after: Time) {
-        let moved = |until: Time| match before <= after {
-            true => until.plus_micros(after.micros_since(before)),
-            false => Time(until.0.saturating_sub(before.micros_since(after))),
+        let moved = |until: Time| {
+            if before <= after {
+                until.plus_micros(after.micros_since(before))
+            } else {
+                Time(until.0.saturating_sub(before.micros_since(after)))
+            }
         };
         self.persistence.move_work(moved);
         self.replication.move_work(moved);

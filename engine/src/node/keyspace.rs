@@ -20,9 +20,10 @@ impl Node {
     /// A replica is one from its first moment on, before it has a link to its master: what it loaded is
     /// not its own to delete. In Redis: `iAmMaster`.
     fn is_a_master(&self) -> bool {
-        match self.config.cluster_enabled {
-            true => !self.cluster.is_replica(),
-            false => self.replication.master().is_none(),
+        if self.config.cluster_enabled {
+            !self.cluster.is_replica()
+        } else {
+            self.replication.master().is_none()
         }
     }
 

@@ -238,19 +238,25 @@ impl Node {
             Input::Connected { conn, .. } if self.migrations.owns(conn) => {
                 self.in_migrations(now, out, Migrations::connected);
             }
-            Input::Connected { conn, .. } => match self.replication.is_master_link(conn) {
-                true => self.in_replication(now, out, |replication, turn| {
-                    replication.link_connected(conn, turn)
-                }),
-                false => self.in_cluster(now, out, |cluster, turn| cluster.connected(conn, turn)),
-            },
+            Input::Connected { conn, .. } => {
+                if self.replication.is_master_link(conn) {
+                    self.in_replication(now, out, |replication, turn| {
+                        replication.link_connected(conn, turn)
+                    })
+                } else {
+                    self.in_cluster(now, out, |cluster, turn| cluster.connected(conn, turn))
+                }
+            }
             Input::ConnectFailed { conn, .. } if self.migrations.owns(conn) => {
                 self.in_migrations(now, out, |migrations, _| migrations.lost(conn));
             }
-            Input::ConnectFailed { conn, why } => match self.replication.is_master_link(conn) {
-                true => self.replication.link_failed(why, out),
-                false => self.cluster.closed(conn),
-            },
+            Input::ConnectFailed { conn, why } => {
+                if self.replication.is_master_link(conn) {
+                    self.replication.link_failed(why, out)
+                } else {
+                    self.cluster.closed(conn)
+                }
+            }
             Input::Accepted { conn, port: Port::Bus, peer, local } => {
                 self.cluster.accepted(now, conn, peer, local);
             }

@@ -189,9 +189,10 @@ fn refused_while_down(query: &Query<'_>, cluster: &Cluster, config: &Config) -> 
     if cluster.state_ok() {
         return None;
     }
-    let (allowed, writes) = match query.is_shard_pubsub {
-        true => (config.allow_pubsubshard_when_down, false),
-        false => (config.allow_reads_when_down, query.is_write_command),
+    let (allowed, writes) = if query.is_shard_pubsub {
+        (config.allow_pubsubshard_when_down, false)
+    } else {
+        (config.allow_reads_when_down, query.is_write_command)
     };
     match (allowed, writes) {
         (false, _) => Some(Route::Down),

@@ -1,4 +1,4 @@
-//! Layer 5b, paste: from what somebody copied out of a terminal to the cluster that it tells of.
+//! Paste: from what somebody copied out of a terminal to the cluster that it tells of.
 //!
 //! [`read`] is total: whatever the text, it answers with what could be understood and with [`Note`]s about the
 //! rest. It takes `CLUSTER NODES`, `nodes.conf`, `CLUSTER SLOTS`, `CLUSTER SHARDS` (as a terminal, a pipe or JSON

@@ -27,7 +27,9 @@ pub(super) fn read(text: &str, notes: &mut Vec<Note>) -> Vec<View> {
             if !is_whole && notes.len() < MOST_NOTES {
                 notes.push(Note::new(words[at].line, "paste-line-broken", []));
             }
-            node.into_iter().for_each(|node| reader.add(words[at].line, node));
+            if let Some(node) = node {
+                reader.add(words[at].line, node);
+            }
             at += length;
         } else {
             at += 1;

@@ -73,10 +73,8 @@ pub fn rewritten(text: &str, mut say: impl FnMut(&str) -> String) -> String {
             let said = said.trim_end_matches('\n');
             // A reader takes a line of INFO that is only its end for an empty one.
             let doubled = said.lines().any(str::is_empty) || said.is_empty();
-            let (open, close) = match doubled {
-                true => ("----\n----\n", "\n----\n----\n"),
-                false => ("----\n", "\n"),
-            };
+            let (open, close) =
+                if doubled { ("----\n----\n", "\n----\n----\n") } else { ("----\n", "\n") };
             out += &format!("{}\n{open}{said}{close}", block.input);
         }
         out.push('\n');

@@ -152,9 +152,8 @@ fn sides(world: &World, mut words: Vec<String>) -> Result<(Group, Group, Option<
         names.iter().map(|name| place(world, name)).collect()
     };
     let rest = |names: &[String]| names.len() == 1 && names[0] == "rest";
-    let group = |names: &[String], other: &[String]| match rest(names) {
-        true => places(other).map(Group::AllBut),
-        false => places(names).map(Group::These),
+    let group = |names: &[String], other: &[String]| {
+        if rest(names) { places(other).map(Group::AllBut) } else { places(names).map(Group::These) }
     };
     if left.is_empty() || right.is_empty() || (rest(left) && rest(right)) {
         return Err(String::new());

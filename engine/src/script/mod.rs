@@ -1,4 +1,4 @@
-//! Layer 8, the directive language: transcripts, shared links and the console speak it.
+//! The directive language: transcripts, shared links and the console speak it.
 //!
 //! ```text
 //! # comment
@@ -62,17 +62,9 @@ pub struct Runner {
 }
 
 impl Runner {
-    /// A runner that goes on with this history.
-    pub fn with(timeline: Timeline) -> Runner {
-        Runner { timeline: Some(timeline), ..Runner::default() }
-    }
     /// The history, if something was booted.
     pub fn timeline(&self) -> Option<&Timeline> {
         self.timeline.as_ref()
-    }
-    /// The history, to go on with it elsewhere.
-    pub fn into_timeline(self) -> Option<Timeline> {
-        self.timeline
     }
 
     /// Runs one directive (and the lines under it) and says what came of it.
@@ -128,10 +120,7 @@ impl Runner {
 impl Directive {
     /// What to say of a trouble; without a sentence of its own it is how the directive is used.
     fn or_usage(&self, trouble: Trouble) -> Trouble {
-        match trouble.is_empty() {
-            true => format!("usage: {} {}", self.name, self.args),
-            false => trouble,
-        }
+        if trouble.is_empty() { format!("usage: {} {}", self.name, self.args) } else { trouble }
     }
 }
 

@@ -94,10 +94,8 @@ impl Runner {
             let said = line(&world, entry);
             entry.logged().is_none() && wanted.iter().all(|word| said.contains(word.as_str()))
         };
-        let moved = match forwards {
-            true => history.next_event(matters),
-            false => history.previous_event(matters),
-        };
+        let moved =
+            if forwards { history.next_event(matters) } else { history.previous_event(matters) };
         let now = history.now();
         let here = history.log().iter().filter(|entry| entry.at == now && matters(entry));
         let said: String = here.map(|entry| line(&world, entry) + "\n").collect();
@@ -125,9 +123,10 @@ impl Runner {
         let lane = words.number()?;
         words.done()?;
         let history = self.history()?;
-        match history.switch(LaneId(lane as usize)) {
-            true => Ok("ok\n".into()),
-            false => Err(format!("there is no lane {lane}")),
+        if history.switch(LaneId(lane as usize)) {
+            Ok("ok\n".into())
+        } else {
+            Err(format!("there is no lane {lane}"))
         }
     }
 }

@@ -26,9 +26,10 @@ impl Spec {
         let shared = self.is_shared(like);
         let port = if shared { self.next_port()? } else { self.usual_port(server.config.port)? };
         let (service, name) = self.fresh_name(&model, port);
-        let home = match shared {
-            true => Home { namespace: model.namespace, address: None },
-            false => self.move_in(&model, ix, [&service, &name])?,
+        let home = if shared {
+            Home { namespace: model.namespace, address: None }
+        } else {
+            self.move_in(&model, ix, [&service, &name])?
         };
         let published = self.publish(&model, server, home.namespace, port);
         let mut server = server.as_ref().clone();

@@ -1,4 +1,4 @@
-//! Layer 2, shapes: what is to be built, what one node believes, what travels, what became true.
+//! Shapes: what is to be built, what one node believes, what travels, what became true.
 //!
 //! Data with its text forms; no behaviour of nodes or of the world.
 

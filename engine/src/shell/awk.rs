@@ -81,10 +81,7 @@ pub(super) fn read(text: &str) -> Option<Program> {
         } else {
             When::If(reader.test()?)
         };
-        let does = match reader.takes("{") {
-            true => reader.block()?,
-            false => vec![Does::Print(Vec::new())],
-        };
+        let does = if reader.takes("{") { reader.block()? } else { vec![Does::Print(Vec::new())] };
         rules.push((when, does));
     }
 }

@@ -1,4 +1,4 @@
-//! Layer 4b, the shell: what `command`, `entrypoint`, a mounted script or a Dockerfile does beside Redis.
+//! The shell: what `command`, `entrypoint`, a mounted script or a Dockerfile does beside Redis.
 //!
 //! [`Run`] asks for one thing at a time and is resumed with the answer: by the world in virtual time, or by
 //! who reads a project and only wants to know which servers it starts. Everything else it does itself, on

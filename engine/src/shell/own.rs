@@ -99,9 +99,10 @@ impl Shell<'_> {
             "command" | "type" | "which" if name != "command" || first == "-v" || first == "-V" => {
                 let mut all = 0;
                 for word in words.iter().filter(|word| !word.starts_with('-')) {
-                    match self.is_known(word) {
-                        true => self.out(&format!("/usr/local/bin/{word}\n"))?,
-                        false => all = 1,
+                    if self.is_known(word) {
+                        self.out(&format!("/usr/local/bin/{word}\n"))?
+                    } else {
+                        all = 1
                     }
                 }
                 all

@@ -34,9 +34,10 @@ pub(super) struct Regex {
 impl Regex {
     /// Reads an expression; `None` if it is none.
     pub(super) fn new(text: &str, extended: bool, ignores_case: bool) -> Option<Regex> {
-        let text: Vec<char> = match ignores_case {
-            true => text.to_lowercase().chars().collect(),
-            false => text.chars().collect(),
+        let text: Vec<char> = if ignores_case {
+            text.to_lowercase().chars().collect()
+        } else {
+            text.chars().collect()
         };
         let mut reader = Reader { text, at: 0, extended, groups: 0, depth: 0 };
         let ways = reader.ways()?;
@@ -49,12 +50,11 @@ impl Regex {
     /// The first match at or behind `from`.
     pub(super) fn find(&self, text: &[char], from: usize) -> Option<Found> {
         let lower: Vec<char>;
-        let text = match self.ignores_case {
-            true => {
-                lower = text.iter().map(|c| c.to_lowercase().next().unwrap_or(*c)).collect();
-                &lower
-            }
-            false => text,
+        let text = if self.ignores_case {
+            lower = text.iter().map(|c| c.to_lowercase().next().unwrap_or(*c)).collect();
+            &lower
+        } else {
+            text
         };
         let search = Search { text, steps: Cell::new(0) };
         (from..=text.len()).find_map(|at| {
@@ -200,9 +200,10 @@ struct Reader {
 impl Reader {
     /// Whether a sign that the dialects write differently comes next; it is taken.
     fn sign(&mut self, sign: char) -> bool {
-        let there = match self.extended {
-            true => self.text.get(self.at) == Some(&sign),
-            false => self.text[self.at..].starts_with(&['\\', sign]),
+        let there = if self.extended {
+            self.text.get(self.at) == Some(&sign)
+        } else {
+            self.text[self.at..].starts_with(&['\\', sign])
         };
         self.at += if there { 2 - usize::from(self.extended) } else { 0 };
         there

@@ -181,10 +181,7 @@ impl Shell<'_> {
             return run(self);
         }
         let before = (self.state.out.clone(), self.state.err.clone(), self.state.input.clone());
-        let result = match self.redirect(redirects)? {
-            true => run(self),
-            false => Ok(()),
-        };
+        let result = if self.redirect(redirects)? { run(self) } else { Ok(()) };
         (self.state.out, self.state.err, self.state.input) = before;
         result
     }

@@ -73,9 +73,10 @@ impl Shell<'_> {
             "date" => return self.date(words),
             "hostname" => {
                 let start = self.start;
-                let text = match has('i') || has('I') {
-                    true => start.addresses.join(" "),
-                    false => start.hostname.clone(),
+                let text = if has('i') || has('I') {
+                    start.addresses.join(" ")
+                } else {
+                    start.hostname.clone()
                 };
                 self.out(&format!("{text}\n"))?;
                 0

@@ -83,10 +83,13 @@ impl World {
             }
             Action::Clock { node, .. } => self.check_exists(*node),
             Action::AddServer { like } => self.check_addition(*like),
-            Action::Lift(rule) => match self.network.rules.contains(rule) {
-                true => Ok(()),
-                false => Err(Refusal::NoSuchRule),
-            },
+            Action::Lift(rule) => {
+                if self.network.rules.contains(rule) {
+                    Ok(())
+                } else {
+                    Err(Refusal::NoSuchRule)
+                }
+            }
             Action::Rule(_)
             | Action::Heal
             | Action::Latency(_)
@@ -115,10 +118,13 @@ impl World {
             | Action::Bytes { client, .. }
             | Action::Took { client, .. }
             | Action::Interrupt(client)
-            | Action::CloseClient(client) => match self.clients.is_open(*client) {
-                true => Ok(()),
-                false => Err(Refusal::NoSuchClient(*client)),
-            },
+            | Action::CloseClient(client) => {
+                if self.clients.is_open(*client) {
+                    Ok(())
+                } else {
+                    Err(Refusal::NoSuchClient(*client))
+                }
+            }
             Action::Command { node, argv } => {
                 self.check_running(*node)?;
                 self.server(*node).ok_or(Refusal::NotAServer(*node))?;

@@ -1,8 +1,9 @@
-//! Layer 6, the world: virtual time, networks, containers, clients, and every fault.
+//! The world: virtual time, networks, containers, clients, and every fault.
 //!
 //! [`World`] is all that exists in one simulation. It knows the truth; each node knows only what it
 //! heard. [`action::Action`] is the one way in, [`entry::Entry`] the one way out, and a clone is a
-//! snapshot: what did not change is shared.
+//! snapshot: what did not change is shared. (Tests have a side door, [`World::open`] and its
+//! siblings: what goes through it is in no recording.)
 //!
 //! Invariants: a world depends on its spec, its seed and the actions taken, on nothing else; equal
 //! times are handled in the order they were scheduled; a process hears only what the network brings.

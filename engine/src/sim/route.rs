@@ -122,9 +122,10 @@ impl World {
                 None => Route::Unreachable,
             };
         }
-        match self.is_host(*to.ip()) {
-            true => mine.first().map_or(Route::Nowhere, |&(_, own)| self.to_host(to, own)),
-            false => Route::Silence,
+        if self.is_host(*to.ip()) {
+            mine.first().map_or(Route::Nowhere, |&(_, own)| self.to_host(to, own))
+        } else {
+            Route::Silence
         }
     }
 

@@ -207,13 +207,14 @@ impl World {
         let now = self.now;
         let Some(process) = self.process_mut(pid) else { return };
         let me = process.node.cluster().me();
-        let face = match me.is_master() && me.owns_slots() {
-            true => Face {
+        let face = if me.is_master() && me.owns_slots() {
+            Face {
                 epoch: me.config_epoch(),
                 slots: me.slots().clone(),
                 stance: process.node.stance(now),
-            },
-            false => Face::default(),
+            }
+        } else {
+            Face::default()
         };
         let id = me.id();
         if face != process.face {
@@ -376,14 +377,12 @@ impl World {
         };
         let (lost, most): (Vec<ContainerIx>, Vec<ContainerIx>) =
             servers.into_iter().partition(alone);
-        match most.is_empty() {
-            false => lost,
-            true => {
-                let unheard = |ix: &ContainerIx| {
-                    !self.passes(Place::Host, Place::Container(*ix), Port::Client)
-                };
-                lost.into_iter().filter(unheard).collect()
-            }
+        if most.is_empty() {
+            let unheard =
+                |ix: &ContainerIx| !self.passes(Place::Host, Place::Container(*ix), Port::Client);
+            lost.into_iter().filter(unheard).collect()
+        } else {
+            lost
         }
     }
 }

@@ -260,9 +260,10 @@ impl World {
         }
         let back = self.network.verdict(to_place, from_place, port);
         let unheard = matches!(back, Verdict::Drop | Verdict::Reject);
-        match phase == Phase::Open && unheard {
-            true => Fate::Unacknowledged,
-            false => Fate::Arrives { after_us: 0 },
+        if phase == Phase::Open && unheard {
+            Fate::Unacknowledged
+        } else {
+            Fate::Arrives { after_us: 0 }
         }
     }
 
@@ -365,9 +366,10 @@ impl World {
     }
 
     fn try_later(&mut self, to: ConnId, round: u32, opens: bool, log: &mut dyn Log) {
-        let (first, last_round) = match opens {
-            true => (FIRST_SYN_AGAIN_US, SYN_GIVES_UP_ROUND),
-            false => (FIRST_RETRANSMISSION_US, DATA_GIVES_UP_ROUND),
+        let (first, last_round) = if opens {
+            (FIRST_SYN_AGAIN_US, SYN_GIVES_UP_ROUND)
+        } else {
+            (FIRST_RETRANSMISSION_US, DATA_GIVES_UP_ROUND)
         };
         if round == last_round {
             self.release(to);
@@ -382,9 +384,10 @@ impl World {
     }
 
     fn give_up(&mut self, to: ConnId, opens: bool, log: &mut dyn Log) {
-        match opens {
-            true => self.connect_failed(ConnId(to.0 & !1), "Connection timed out", None, log),
-            false => self.hear(to.other(), Payload::Reset, None, log),
+        if opens {
+            self.connect_failed(ConnId(to.0 & !1), "Connection timed out", None, log)
+        } else {
+            self.hear(to.other(), Payload::Reset, None, log)
         }
     }
 

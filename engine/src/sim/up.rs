@@ -22,9 +22,10 @@ impl World {
         let is_made =
             |ix: &ContainerIx| spec.container(*ix).is_some_and(|own| own.inside.is_none());
         for ix in self.container_ixs().filter(is_made) {
-            created = created.plus_micros(match plain {
-                true => 1000 + luck.below(9000),
-                false => 20_000 + luck.below(60_000),
+            created = created.plus_micros(if plain {
+                1000 + luck.below(9000)
+            } else {
+                20_000 + luck.below(60_000)
             });
             self.agenda.add(created, Event::Create { ix });
         }

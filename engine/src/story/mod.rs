@@ -1,4 +1,4 @@
-//! Layer 7b, the story of a failure: what happened to a server, who noticed, who decided, who took over.
+//! The story of a failure: what happened to a server, who noticed, who decided, who took over.
 //!
 //! [`Stories`] reads a history as it grows, entries of the log and samples of what clients got, and keeps
 //! one [`Story`] for each failure, in chapters. Timeline, director, caption, the card afterwards, the screen

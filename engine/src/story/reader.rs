@@ -179,7 +179,9 @@ impl Stories {
                 }
             }
             Fact::PfailCleared { peer } | Fact::FailCleared { peer, .. } => {
-                who(peer).into_iter().for_each(|peer| self.house.hears_again(peer, ix));
+                if let Some(peer) = who(peer) {
+                    self.house.hears_again(peer, ix);
+                }
             }
             Fact::FailureReported { peer, by } => {
                 if let (Some(peer), Some(by)) = (who(peer), who(by)) {
@@ -188,7 +190,9 @@ impl Stories {
             }
             Fact::Fail { peer, .. } => {
                 let strict = config(world, ix).is_some_and(|config| config.require_full_coverage);
-                who(peer).into_iter().for_each(|peer| self.agreed(peer, ix, strict, sign));
+                if let Some(peer) = who(peer) {
+                    self.agreed(peer, ix, strict, sign);
+                }
             }
             Fact::CannotFailOver { why: CannotWhy::DataTooOld } => {
                 self.house.get_mut(ix).too_old = true;

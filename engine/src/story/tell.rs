@@ -193,9 +193,8 @@ const MOST_NAMES: usize = 3;
 pub(super) const MOST_RANGES: usize = 3;
 
 pub(super) fn ranges(all: &[(Slot, Slot)]) -> String {
-    let range = |(first, last): &(Slot, Slot)| match first == last {
-        true => first.to_string(),
-        false => format!("{first}–{last}"),
+    let range = |(first, last): &(Slot, Slot)| {
+        if first == last { first.to_string() } else { format!("{first}–{last}") }
     };
     let all: Vec<String> = all.iter().map(range).collect();
     all.join(", ")

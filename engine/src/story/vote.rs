@@ -30,7 +30,9 @@ impl Stories {
                 self.ballot(of, ix, None, sign);
             }
             Fact::VoteDenied { candidate, why } if *why != Denial::IAmReplica => {
-                who(candidate).into_iter().for_each(|of| self.ballot(of, ix, Some(*why), sign));
+                if let Some(of) = who(candidate) {
+                    self.ballot(of, ix, Some(*why), sign);
+                }
             }
             Fact::VoteReceived { from, .. } => {
                 let from = who(from);

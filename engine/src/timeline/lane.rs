@@ -80,9 +80,10 @@ impl Lane {
     /// else became true at that moment is heard again when it is played.
     pub(super) fn part_before(&self, from: LaneId, at: Time, played: usize) -> Lane {
         let origin = self.origin();
-        let mut lane = match origin.world.now() < at {
-            true => self.part(from, Time(at.0 - 1), played),
-            false => Lane { actions: self.actions[..played].to_vec(), ..Lane::new(origin) },
+        let mut lane = if origin.world.now() < at {
+            self.part(from, Time(at.0 - 1), played)
+        } else {
+            Lane { actions: self.actions[..played].to_vec(), ..Lane::new(origin) }
         };
         lane.parted = Some((from, at));
         // It is played on from its last snapshot: what clients got since is looked at again.

@@ -1,4 +1,4 @@
-//! Layer 7, history: what was done, and snapshots that only make looking back fast.
+//! History: what was done, and snapshots that only make looking back fast.
 //!
 //! A [`Timeline`] is a cursor on one of several lanes. Acting where a lane already goes on makes a
 //! new lane; the old one stays and can be returned to.

@@ -1,4 +1,4 @@
-//! Layer 1, words: the quantities and names that everything else is said in.
+//! Words: the quantities and names that everything else is said in.
 //!
 //! Absent: any knowledge of nodes, networks or the page.
 

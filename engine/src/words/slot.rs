@@ -198,9 +198,10 @@ impl fmt::Display for SlotSet {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         for (i, (first, last)) in self.ranges().into_iter().enumerate() {
             let gap = if i == 0 { "" } else { " " };
-            match first == last {
-                true => write!(f, "{gap}{first}")?,
-                false => write!(f, "{gap}{first}-{last}")?,
+            if first == last {
+                write!(f, "{gap}{first}")?
+            } else {
+                write!(f, "{gap}{first}-{last}")?
             }
         }
         Ok(())

@@ -138,10 +138,8 @@ fn sheet(
     };
     // What is included depends on who reads it.
     let includes = text.to_ascii_lowercase().contains("include");
-    let mut loaded = match includes {
-        true => read(),
-        false => sheets.entry(file.clone()).or_insert_with(read).clone(),
-    };
+    let mut loaded =
+        if includes { read() } else { sheets.entry(file.clone()).or_insert_with(read).clone() };
     loaded.config.file = ConfigFile::NotOurs;
     loaded
 }

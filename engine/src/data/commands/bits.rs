@@ -88,10 +88,12 @@ fn bitcount(db: &mut Db<'_>, argv: &Argv) -> Answer {
 
 /// How many bits a unit has that ranges are given in.
 fn bits_of(unit: &[u8]) -> Result<usize, Refused> {
-    match () {
-        () if is(unit, "bit") => Ok(1),
-        () if is(unit, "byte") => Ok(8),
-        () => Err(Refused::Syntax),
+    if is(unit, "bit") {
+        Ok(1)
+    } else if is(unit, "byte") {
+        Ok(8)
+    } else {
+        Err(Refused::Syntax)
     }
 }
 

@@ -206,10 +206,8 @@ impl Asked {
         let is_circle = matches!(self.shape, Some(Shape::Circle { .. }));
         match (lower(&words[0]).as_str(), &words[1..]) {
             ("frommember", [name, rest @ ..]) => {
-                self.middle = Some(match exists {
-                    true => member(db, source, name)?,
-                    false => Middle::Nowhere,
-                });
+                self.middle =
+                    Some(if exists { member(db, source, name)? } else { Middle::Nowhere });
                 Ok(rest)
             }
             ("fromlonlat", [longitude, latitude, rest @ ..]) => {
@@ -293,9 +291,12 @@ impl Asked {
         }
         if let Some(descending) = self.descending {
             // Places equally far stay as they were found, in both orders.
-            found.arrange(|a, b| match descending {
-                true => b.metres.total_cmp(&a.metres),
-                false => a.metres.total_cmp(&b.metres),
+            found.arrange(|a, b| {
+                if descending {
+                    b.metres.total_cmp(&a.metres)
+                } else {
+                    a.metres.total_cmp(&b.metres)
+                }
             });
         }
         found.truncate(self.count.unwrap_or(usize::MAX));

@@ -91,9 +91,7 @@ fn hdel(db: &mut Db<'_>, argv: &Argv) -> Answer {
     let gone = |name: &&Bytes| hash.fields.shift_remove(*name).is_some();
     let removed = argv[2..].iter().filter(gone).count();
     if 0 < removed {
-        db.changed_by(key, removed);
-        db.tell("hdel", key);
-        db.drop_if_empty(key);
+        db.removed(key, removed, "hdel");
     }
     Ok(Reply::Int(removed as i64))
 }
@@ -143,8 +141,9 @@ fn hrandfield(db: &mut Db<'_>, argv: &Argv) -> Answer {
     };
     let rows = wanted.pick(all.len(), db.rng)?.into_iter().map(|place| all[place].clone());
     let rows = rows.map(|(field, value)| (Reply::Bulk(field), Reply::Bulk(value)));
-    Ok(match wanted.paired {
-        true => Reply::pairs(rows),
-        false => Reply::Array(rows.map(|(field, _)| field).collect()),
+    Ok(if wanted.paired {
+        Reply::pairs(rows)
+    } else {
+        Reply::Array(rows.map(|(field, _)| field).collect())
     })
 }

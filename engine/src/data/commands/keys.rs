@@ -146,9 +146,10 @@ fn copy(db: &mut Db<'_>, argv: &Argv) -> Answer {
 }
 
 fn move_(db: &mut Db<'_>, _: &Argv) -> Answer {
-    match db.in_cluster {
-        true => Err(Refused::text("ERR MOVE is not allowed in cluster mode")),
-        false => Err(Refused::text("ERR other databases are not simulated")),
+    if db.in_cluster {
+        Err(Refused::text("ERR MOVE is not allowed in cluster mode"))
+    } else {
+        Err(Refused::text("ERR other databases are not simulated"))
     }
 }
 

@@ -59,10 +59,12 @@ pub(super) enum End {
 
 impl End {
     pub(super) fn parse(word: &[u8]) -> Result<End, Refused> {
-        match () {
-            () if is(word, "left") => Ok(End::Left),
-            () if is(word, "right") => Ok(End::Right),
-            () => Err(Refused::Syntax),
+        if is(word, "left") {
+            Ok(End::Left)
+        } else if is(word, "right") {
+            Ok(End::Right)
+        } else {
+            Err(Refused::Syntax)
         }
     }
     fn push(self, list: &mut List, element: Bytes) {
@@ -116,9 +118,7 @@ fn pop(db: &mut Db<'_>, argv: &Argv, end: End) -> Answer {
     let popped: Vec<Reply> =
         (0..count.unwrap_or(1)).map_while(|_| end.pop(list)).map(Reply::Bulk).collect();
     if !popped.is_empty() {
-        db.changed_by(key, popped.len());
-        db.tell(end.pop_event(), key);
-        db.drop_if_empty(key);
+        db.removed(key, popped.len(), end.pop_event());
     }
     Ok(match count {
         Some(_) => Reply::Array(popped),
@@ -160,10 +160,12 @@ fn lset(db: &mut Db<'_>, argv: &Argv) -> Answer {
 }
 
 fn linsert(db: &mut Db<'_>, argv: &Argv) -> Answer {
-    let after = match () {
-        () if is(&argv[2], "before") => 0,
-        () if is(&argv[2], "after") => 1,
-        () => return Err(Refused::Syntax),
+    let after = if is(&argv[2], "before") {
+        0
+    } else if is(&argv[2], "after") {
+        1
+    } else {
+        return Err(Refused::Syntax);
     };
     let key = &argv[1];
     let Some(list) = db.get_mut::<List>(key)? else { return Ok(Reply::Int(0)) };
@@ -196,9 +198,7 @@ fn lrem(db: &mut Db<'_>, argv: &Argv) -> Answer {
     }
     let removed = before - list.len();
     if 0 < removed {
-        db.changed_by(key, removed);
-        db.tell("lrem", key);
-        db.drop_if_empty(key);
+        db.removed(key, removed, "lrem");
     }
     Ok(Reply::Int(removed as i64))
 }
@@ -212,9 +212,7 @@ fn ltrim(db: &mut Db<'_>, argv: &Argv) -> Answer {
     list.truncate(range.end);
     list.drain(..range.start);
     // Who watches it is told even if nothing went; replicas are not.
-    db.changed_by(key, gone);
-    db.tell("ltrim", key);
-    db.drop_if_empty(key);
+    db.removed(key, gone, "ltrim");
     Ok(Reply::OK)
 }
 
@@ -243,9 +241,10 @@ fn lpos(db: &mut Db<'_>, argv: &Argv) -> Answer {
     }
     let list = db.get::<List>(&argv[1])?.cloned().unwrap_or_default();
     let depth = if depth == 0 { list.len() } else { depth as usize };
-    let places: Box<dyn Iterator<Item = usize>> = match rank < 0 {
-        true => Box::new((0..list.len()).rev().take(depth)),
-        false => Box::new((0..list.len()).take(depth)),
+    let places: Box<dyn Iterator<Item = usize>> = if rank < 0 {
+        Box::new((0..list.len()).rev().take(depth))
+    } else {
+        Box::new((0..list.len()).take(depth))
     };
     let limit = count.map_or(1, |count| if count == 0 { usize::MAX } else { count as usize });
     let hits = places.filter(|&at| list[at] == argv[2]).skip(rank.unsigned_abs() as usize - 1);
@@ -280,9 +279,7 @@ fn blocking_pop(db: &mut Db<'_>, argv: &Argv, end: End) -> Answer {
     for key in keys {
         let Some(list) = db.get_mut::<List>(key)? else { continue };
         let Some(element) = end.pop(list) else { continue };
-        db.changed(key);
-        db.tell(end.pop_event(), key);
-        db.drop_if_empty(key);
+        db.removed(key, 1, end.pop_event());
         db.rewrite(command([end.pop_name(), key]));
         return Ok(Reply::Array(vec![Reply::Bulk(key.clone()), Reply::Bulk(element)]));
     }

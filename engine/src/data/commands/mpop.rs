@@ -49,10 +49,12 @@ impl End {
 }
 
 fn end_of_zset(word: &[u8]) -> Result<From, Refused> {
-    match () {
-        () if is(word, "min") => Ok(From::Zset { highest: false }),
-        () if is(word, "max") => Ok(From::Zset { highest: true }),
-        () => Err(Refused::Syntax),
+    if is(word, "min") {
+        Ok(From::Zset { highest: false })
+    } else if is(word, "max") {
+        Ok(From::Zset { highest: true })
+    } else {
+        Err(Refused::Syntax)
     }
 }
 
@@ -138,9 +140,7 @@ fn pop_list(
     let Some(list) = db.get_mut::<List>(key)? else { return Ok(None) };
     let count = count.min(list.len());
     let popped = (0..count).map_while(|_| end.pop(list)).map(Reply::Bulk).collect();
-    db.changed_by(key, count);
-    db.tell(end.pop_event(), key);
-    db.drop_if_empty(key);
+    db.removed(key, count, end.pop_event());
     Ok(Some((end.pop_name(), popped)))
 }
 

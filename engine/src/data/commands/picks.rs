@@ -98,8 +98,9 @@ fn zrandmember(db: &mut Db<'_>, argv: &Argv) -> Answer {
     }
     let picked = places.into_iter().map(|place| all[place].clone());
     let rows = picked.map(|(member, score)| (Reply::Bulk(member), shown(score)));
-    Ok(match wanted.paired {
-        true => Reply::pairs(rows),
-        false => Reply::Array(rows.map(|(member, _)| member).collect()),
+    Ok(if wanted.paired {
+        Reply::pairs(rows)
+    } else {
+        Reply::Array(rows.map(|(member, _)| member).collect())
     })
 }

@@ -54,9 +54,7 @@ fn srem(db: &mut Db<'_>, argv: &Argv) -> Answer {
     let Some(set) = db.get_mut::<Set>(key)? else { return Ok(Reply::Int(0)) };
     let removed = argv[2..].iter().filter(|member| set.remove(member)).count();
     if 0 < removed {
-        db.changed_by(key, removed);
-        db.tell("srem", key);
-        db.drop_if_empty(key);
+        db.removed(key, removed, "srem");
     }
     Ok(Reply::Int(removed as i64))
 }

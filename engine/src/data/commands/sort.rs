@@ -68,9 +68,10 @@ fn options(db: &Db<'_>, argv: &Argv) -> Result<Options, Refused> {
 
 /// Keys that a pattern makes may be anywhere.
 fn refuse_in_cluster(db: &Db<'_>, option: &str, names_keys: bool) -> Result<(), Refused> {
-    match db.in_cluster && names_keys {
-        true => Err(Refused::text(format!("ERR {option} option of SORT denied in Cluster mode."))),
-        false => Ok(()),
+    if db.in_cluster && names_keys {
+        Err(Refused::text(format!("ERR {option} option of SORT denied in Cluster mode.")))
+    } else {
+        Ok(())
     }
 }
 

@@ -71,9 +71,10 @@ fn set(db: &mut Db<'_>, argv: &Argv) -> Answer {
         return Ok(before.unwrap_or(Reply::Nil));
     }
     let value = Text::from(argv[2].clone());
-    match options.keep_ttl {
-        true => db.set_keeping_deadline(key, value),
-        false => db.set(key, value),
+    if options.keep_ttl {
+        db.set_keeping_deadline(key, value)
+    } else {
+        db.set(key, value)
     }
     db.tell("set", key);
     if let Some(at) = options.expires {
@@ -317,9 +318,10 @@ fn lcs(db: &mut Db<'_>, argv: &Argv) -> Answer {
     let mut best = vec![0u32; (a.len() + 1) * width];
     for (i, x) in a.iter().enumerate().rev() {
         for (j, y) in b.iter().enumerate().rev() {
-            best[i * width + j] = match x == y {
-                true => best[(i + 1) * width + j + 1] + 1,
-                false => best[(i + 1) * width + j].max(best[i * width + j + 1]),
+            best[i * width + j] = if x == y {
+                best[(i + 1) * width + j + 1] + 1
+            } else {
+                best[(i + 1) * width + j].max(best[i * width + j + 1])
             };
         }
     }

@@ -243,11 +243,14 @@ impl Source {
 }
 
 fn aggregate(word: &[u8]) -> Result<Aggregate, Refused> {
-    match () {
-        () if is(word, "sum") => Ok(Aggregate::Sum),
-        () if is(word, "min") => Ok(Aggregate::Min),
-        () if is(word, "max") => Ok(Aggregate::Max),
-        () => Err(Refused::Syntax),
+    if is(word, "sum") {
+        Ok(Aggregate::Sum)
+    } else if is(word, "min") {
+        Ok(Aggregate::Min)
+    } else if is(word, "max") {
+        Ok(Aggregate::Max)
+    } else {
+        Err(Refused::Syntax)
     }
 }
 
@@ -266,9 +269,10 @@ fn shown(db: &mut Db<'_>, argv: &Argv, operation: Operation) -> Answer {
     let with_scores = asked.with_scores;
     let zset = asked.result(operation);
     let rows = zset.iter().cloned();
-    Ok(match with_scores {
-        true => Reply::pairs(rows.map(pair)),
-        false => Reply::Array(rows.map(|(_, member)| Reply::Bulk(member)).collect()),
+    Ok(if with_scores {
+        Reply::pairs(rows.map(pair))
+    } else {
+        Reply::Array(rows.map(|(_, member)| Reply::Bulk(member)).collect())
     })
 }
 

@@ -75,15 +75,17 @@ impl Range {
         if let Range::Rank(start, end) = *self {
             let range = clip(start, end, zset.len()).unwrap_or(0..0);
             let (skip, count) = (range.start, range.len());
-            return match reversed {
-                true => zset.iter().rev().skip(skip).take(count).cloned().collect(),
-                false => zset.iter().skip(skip).take(count).cloned().collect(),
+            return if reversed {
+                zset.iter().rev().skip(skip).take(count).cloned().collect()
+            } else {
+                zset.iter().skip(skip).take(count).cloned().collect()
             };
         }
         let inside = |(score, member): &&(Score, Bytes)| self.holds(score.get(), member);
-        match reversed {
-            true => zset.iter().rev().filter(inside).cloned().collect(),
-            false => zset.iter().filter(inside).cloned().collect(),
+        if reversed {
+            zset.iter().rev().filter(inside).cloned().collect()
+        } else {
+            zset.iter().filter(inside).cloned().collect()
         }
     }
 
@@ -216,9 +218,10 @@ impl Asked {
 fn zrange(db: &mut Db<'_>, argv: &Argv, by: By, reversed: bool) -> Answer {
     let asked = Asked::parse(&lower(&argv[0]), &argv[4..], by, reversed)?;
     let rows = asked.rows(db, &argv[1], (&argv[2], &argv[3]))?.into_iter();
-    Ok(match asked.with_scores {
-        true => Reply::pairs(rows.map(pair)),
-        false => Reply::Array(rows.map(|(_, member)| Reply::Bulk(member)).collect()),
+    Ok(if asked.with_scores {
+        Reply::pairs(rows.map(pair))
+    } else {
+        Reply::Array(rows.map(|(_, member)| Reply::Bulk(member)).collect())
     })
 }
 

@@ -161,9 +161,7 @@ pub(super) fn take(db: &mut Db<'_>, key: &Bytes, members: &[Bytes], event: &'sta
     let Some(zset) = db.get_mut::<Zset>(key)? else { return Ok(Reply::Int(0)) };
     let removed = members.iter().filter(|member| zset.remove(member)).count();
     if 0 < removed {
-        db.changed_by(key, removed);
-        db.tell(event, key);
-        db.drop_if_empty(key);
+        db.removed(key, removed, event);
     }
     Ok(Reply::Int(removed as i64))
 }
@@ -190,9 +188,10 @@ pub(super) fn pair((score, member): (Score, Bytes)) -> (Reply, Reply) {
 
 /// So many rows from one end.
 pub(super) fn lowest_or_highest(zset: &Zset, highest: bool, count: usize) -> Vec<(Score, Bytes)> {
-    match highest {
-        true => zset.iter().rev().take(count).cloned().collect(),
-        false => zset.iter().take(count).cloned().collect(),
+    if highest {
+        zset.iter().rev().take(count).cloned().collect()
+    } else {
+        zset.iter().take(count).cloned().collect()
     }
 }
 

@@ -8,10 +8,12 @@ use bytes::Bytes;
 /// Writes integers that are in ascending order.
 pub(super) fn write(members: &[i64]) -> Vec<u8> {
     let fits = |low: i64, high: i64| members.iter().all(|n| (low..=high).contains(n));
-    let width: u32 = match () {
-        () if fits(i16::MIN.into(), i16::MAX.into()) => 2,
-        () if fits(i32::MIN.into(), i32::MAX.into()) => 4,
-        () => 8,
+    let width: u32 = if fits(i16::MIN.into(), i16::MAX.into()) {
+        2
+    } else if fits(i32::MIN.into(), i32::MAX.into()) {
+        4
+    } else {
+        8
     };
     let mut out = Vec::from(width.to_le_bytes());
     out.extend_from_slice(&(members.len() as u32).to_le_bytes());

@@ -148,9 +148,12 @@ fn of_stream(stream: &Stream, samples: usize) -> u64 {
     let nodes = stream.nodes();
     let last = nodes.keys().next_back();
     // A node has room from the beginning; what it does not need is given back when the next one begins.
-    let sizes = nodes.iter().map(|(first, node)| match Some(first) == last {
-        true => size_class(FIRST_ROOM.max(node.size() as u64)),
-        false => size_class(node.size() as u64),
+    let sizes = nodes.iter().map(|(first, node)| {
+        if Some(first) == last {
+            size_class(FIRST_ROOM.max(node.size() as u64))
+        } else {
+            size_class(node.size() as u64)
+        }
     });
     let all: Vec<u64> = sizes.collect();
     let packs = match all.len() {

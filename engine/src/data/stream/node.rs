@@ -88,12 +88,11 @@ fn entry_size(first: StreamId, entry: &Entry) -> usize {
     let pairs = entry.words.len() as i64 / 2;
     let head = FLAGS + integer_size(ms) + integer_size(seq);
     let values = entry.words.iter().skip(1).step_by(2).map(|word| string_size(word));
-    match entry.same_fields {
-        true => head + values.sum::<usize>() + integer_size(pairs + 3),
-        false => {
-            let words: usize = entry.words.iter().map(|word| string_size(word)).sum();
-            head + integer_size(pairs) + words + integer_size(2 * pairs + 4)
-        }
+    if entry.same_fields {
+        head + values.sum::<usize>() + integer_size(pairs + 3)
+    } else {
+        let words: usize = entry.words.iter().map(|word| string_size(word)).sum();
+        head + integer_size(pairs) + words + integer_size(2 * pairs + 4)
     }
 }
 

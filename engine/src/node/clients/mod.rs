@@ -240,9 +240,10 @@ impl Clients {
     /// In Redis: `acceptCommonHandler`.
     fn reject(&mut self, conn: ConnId, turn: &mut ClientTurn<'_>) {
         self.stats.connections_rejected += 1;
-        let text = match turn.config.cluster_enabled {
-            true => "ERR max number of clients + cluster connections reached",
-            false => "ERR max number of clients reached",
+        let text = if turn.config.cluster_enabled {
+            "ERR max number of clients + cluster connections reached"
+        } else {
+            "ERR max number of clients reached"
         };
         let (reply, protocol) = (Reply::error(text), Protocol::Resp2);
         turn.out.send_client(conn, ClientData::Reply { reply, protocol });

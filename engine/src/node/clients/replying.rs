@@ -88,7 +88,9 @@ impl Clients {
     pub(in crate::node) fn check_output(&mut self, conn: ConnId, turn: &mut ClientTurn<'_>) {
         if self.is_over_limit(conn, turn) {
             self.note_over_limit(conn, "scheduled to be closed ASAP", turn);
-            self.get_mut(conn).into_iter().for_each(|client| client.output.doomed = true);
+            if let Some(client) = self.get_mut(conn) {
+                client.output.doomed = true;
+            }
             self.doomed.push(conn);
         }
     }

@@ -176,9 +176,10 @@ impl Clients {
         let mut all: Vec<(u64, ConnId)> = tracks.map(|(conn, client)| (client.id, *conn)).collect();
         all.arrange(Ord::cmp);
         for (_, conn) in all {
-            match self.kept.current == Some(conn) {
-                true => self.kept.pending.push(Changed::Everything),
-                false => self.kept.told.push((conn, Changed::Everything)),
+            if self.kept.current == Some(conn) {
+                self.kept.pending.push(Changed::Everything)
+            } else {
+                self.kept.told.push((conn, Changed::Everything))
             }
         }
         self.kept.readers.clear();
@@ -265,7 +266,9 @@ impl Clients {
 
     fn redirect_is_broken(&mut self, conn: ConnId, redirect: u64, turn: &mut ClientTurn<'_>) {
         let Some(client) = self.get_mut(conn) else { return };
-        client.tracking.iter_mut().for_each(|tracking| tracking.broken = true);
+        if let Some(tracking) = &mut client.tracking {
+            tracking.broken = true;
+        }
         if client.protocol == Protocol::Resp3 {
             let parts = vec![Reply::bulk("tracking-redir-broken"), Reply::Int(redirect as i64)];
             self.reply(conn, Reply::Push(parts), turn);

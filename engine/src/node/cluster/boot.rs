@@ -158,9 +158,10 @@ impl Cluster {
         };
         let stamp = |time: u64| if time == 0 { Stamp::NEVER } else { Stamp::from(now) };
         let failed = Flags::FAIL.with(Flags::PFAIL).with(Flags::NOADDR);
-        let flags = match is_me && !line.flags.has(Flags::MYSELF) {
-            true => line.flags.without(failed).with(Flags::MYSELF),
-            false => line.flags,
+        let flags = if is_me && !line.flags.has(Flags::MYSELF) {
+            line.flags.without(failed).with(Flags::MYSELF)
+        } else {
+            line.flags
         };
         self.roster.pulse_mut(ix).set_flags(flags);
         if let Some(name) = line.address.hostname.as_deref() {

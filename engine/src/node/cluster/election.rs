@@ -124,10 +124,7 @@ impl Cluster {
         let manual = self.manual.is_pending();
         let luck = turn.rng.below(RANDOM_DELAY);
         let rank = if manual { 0 } else { self.rank(offset) };
-        let delay = match manual {
-            true => 0,
-            false => FIXED_DELAY + luck + DELAY_PER_RANK * u64::from(rank),
-        };
+        let delay = if manual { 0 } else { FIXED_DELAY + luck + DELAY_PER_RANK * u64::from(rank) };
         let election = &mut self.election;
         election.start = Stamp::from(turn.now + Millis(delay));
         (election.votes, election.sent, election.rank) = (0, false, rank);

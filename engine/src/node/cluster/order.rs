@@ -88,9 +88,10 @@ impl Order {
         self.tags.insert(first, tag(hash));
         self.starts[bucket + 1..].iter_mut().for_each(|start| *start += 1);
         let at = self.chain(first);
-        match first == end {
-            true => self.chains.insert(at, Chain { first: first as u16, len: 1 }),
-            false => self.chains[at].len += 1,
+        if first == end {
+            self.chains.insert(at, Chain { first: first as u16, len: 1 })
+        } else {
+            self.chains[at].len += 1
         }
         self.chains[at + 1..].iter_mut().for_each(|chain| chain.first += 1);
     }
@@ -104,10 +105,7 @@ impl Order {
         self.starts[bucket + 1..].iter_mut().for_each(|start| *start -= 1);
         let at = self.chain(first);
         self.chains[at + 1..].iter_mut().for_each(|chain| chain.first -= 1);
-        match first + 1 == end {
-            true => _ = self.chains.remove(at),
-            false => self.chains[at].len -= 1,
-        }
+        if first + 1 == end { _ = self.chains.remove(at) } else { self.chains[at].len -= 1 }
     }
     /// Which chain begins at `first` in `order`, or would.
     fn chain(&self, first: usize) -> usize {

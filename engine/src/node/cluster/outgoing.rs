@@ -135,9 +135,10 @@ impl Cluster {
             let Some(peer) = wire.peer else { continue };
             let (id, outbound) = (self.peer(peer).id(), wire.outbound);
             out.note(Fact::LinkOverLimit { peer: id, outbound, bytes });
-            match outbound {
-                true => self.free_link(peer, out),
-                false => self.free_inbound(peer, out),
+            if outbound {
+                self.free_link(peer, out)
+            } else {
+                self.free_inbound(peer, out)
             }
             self.wires.outgoing.exceeded += 1;
         }

@@ -73,9 +73,10 @@ impl Owners {
         }
         debug_assert!(old.is_none() && self.run(first) + 1 == at && begin == first.number() + 1);
         let end = self.0.get(at + 1).map_or(Slot::COUNT, |next| next.first);
-        match last.number() + 1 == end {
-            true => _ = self.0.remove(at),
-            false => self.0[at].first = last.number() + 1,
+        if last.number() + 1 == end {
+            _ = self.0.remove(at)
+        } else {
+            self.0[at].first = last.number() + 1
         }
         self.join(at);
     }

@@ -81,9 +81,10 @@ impl Cluster {
         self.share_claim(claimant, slots);
         self.note_moved(claimant, epoch, &rebound, turn.out);
         if rebound.from_my_master > 0 && self.follows_its_slots(my_master, slots, &rebound, turn) {
-            let why = match my_master == Some(PeerIx::MYSELF) {
-                true => ReplicaWhy::LostItsSlots,
-                false => ReplicaWhy::MasterLostItsSlots,
+            let why = if my_master == Some(PeerIx::MYSELF) {
+                ReplicaWhy::LostItsSlots
+            } else {
+                ReplicaWhy::MasterLostItsSlots
             };
             self.become_replica_of(claimant, why, turn);
             self.save_for_sure();

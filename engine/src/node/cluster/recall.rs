@@ -104,14 +104,13 @@ fn read_lines(text: &str) -> Result<Loaded, Unreadable> {
     for line in text.split('\n').filter(|line| !line.is_empty()) {
         let unquoted: Vec<String>;
         // Nobody but a person quotes anything here, and with a thousand nodes a million lines are read.
-        let words: Vec<&str> = match line.contains(['"', '\'', '\0']) {
-            false => line.split(quote::is_space).filter(|word| !word.is_empty()).collect(),
-            true => {
-                let words = quote::split(line.as_bytes()).ok_or(Corrupted)?;
-                let text = |word: &Vec<u8>| String::from_utf8_lossy(word).into_owned();
-                unquoted = words.iter().map(text).collect();
-                unquoted.iter().map(String::as_str).collect()
-            }
+        let words: Vec<&str> = if line.contains(['"', '\'', '\0']) {
+            let words = quote::split(line.as_bytes()).ok_or(Corrupted)?;
+            let text = |word: &Vec<u8>| String::from_utf8_lossy(word).into_owned();
+            unquoted = words.iter().map(text).collect();
+            unquoted.iter().map(String::as_str).collect()
+        } else {
+            line.split(quote::is_space).filter(|word| !word.is_empty()).collect()
         };
         // Blanks alone are no empty line, and have no first word.
         let first = words.first().ok_or(Segfault)?;

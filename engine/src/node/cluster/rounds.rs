@@ -91,9 +91,10 @@ impl Rounds {
         let passive = Flags::MYSELF.with(Flags::NOADDR).with(Flags::HANDSHAKE);
         let silent_since = if peer.is_awaited() { peer.ping_sent() } else { peer.pong_received() };
         let never = peer.flags().has(passive) || !(peer.is_awaited() || peer.is_linked());
-        let due = match never {
-            true => u64::MAX,
-            false => Stamp::new(silent_since.ms() + self.timeout.0 / 2 + 1).since(self.base),
+        let due = if never {
+            u64::MAX
+        } else {
+            Stamp::new(silent_since.ms() + self.timeout.0 / 2 + 1).since(self.base)
         };
         self.due[at] = u32::try_from(due).unwrap_or(u32::MAX);
     }

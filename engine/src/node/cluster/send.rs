@@ -18,12 +18,11 @@ impl Cluster {
     /// Puts a packet on this node's link to a peer, if it has one.
     pub(super) fn send_to(&mut self, peer: PeerIx, message: Arc<Message>, out: &mut Outbox) {
         let Some(link) = self.roster.get(peer).link() else { return };
-        match link.up {
-            true => self.put(link.conn, message, out),
-            false => {
-                self.counters.count_sent(message.kind());
-                self.wires.outgoing.wait_for_connection(link.conn, message);
-            }
+        if link.up {
+            self.put(link.conn, message, out)
+        } else {
+            self.counters.count_sent(message.kind());
+            self.wires.outgoing.wait_for_connection(link.conn, message);
         }
     }
 

@@ -211,9 +211,10 @@ impl Cluster {
         let Some(wire) = self.wires.get(conn) else { return };
         self.wires.forget(conn);
         if let Some(peer) = wire.peer {
-            match wire.outbound {
-                true => self.roster.set_link(peer, None),
-                false => self.roster.standing_mut(peer).inbound = None,
+            if wire.outbound {
+                self.roster.set_link(peer, None)
+            } else {
+                self.roster.standing_mut(peer).inbound = None
             }
             self.rounds.settled &= !wire.outbound;
         }
@@ -229,10 +230,7 @@ impl Cluster {
         }
         let link = self.peer(peer).link().map(|link| Link { up: true, ..link });
         self.roster.set_link(peer, link);
-        match waits {
-            true => self.wires.outgoing.write(conn, turn.out),
-            false => self.greet(peer, turn),
-        }
+        if waits { self.wires.outgoing.write(conn, turn.out) } else { self.greet(peer, turn) }
     }
 
     /// In Redis: `clusterAcceptHandler`. Strangers are welcome; they cannot do much.

@@ -27,9 +27,8 @@ pub(super) const SUBCOMMANDS: &[Command] = &[
     node("acl|deluser", -3, ADMIN, Keys::None, |_, call| deluser(call).into()),
     node("acl|dryrun", -4, ADMIN, Keys::None, |_, call| dryrun(call).into()),
     node("acl|genpass", -2, USER, Keys::None, |node, call| genpass(node, call).into()),
-    node("acl|getuser", 3, ADMIN, Keys::None, |node, call| match call.argv[2][..] == *b"default" {
-        true => getuser(node).into(),
-        false => Reply::Nil.into(),
+    node("acl|getuser", 3, ADMIN, Keys::None, |node, call| {
+        if call.argv[2][..] == *b"default" { getuser(node).into() } else { Reply::Nil.into() }
     }),
     help("acl|help"),
     node("acl|list", 2, ADMIN, Keys::None, |node, _| {
@@ -87,9 +86,10 @@ fn cat(call: &Call<'_>) -> Answer {
 }
 
 fn deluser(call: &Call<'_>) -> Answer {
-    match call.argv[2..].iter().any(|name| name[..] == *b"default") {
-        true => Err(Refused::text("ERR The 'default' user cannot be removed")),
-        false => Ok(Reply::Int(0)),
+    if call.argv[2..].iter().any(|name| name[..] == *b"default") {
+        Err(Refused::text("ERR The 'default' user cannot be removed"))
+    } else {
+        Ok(Reply::Int(0))
     }
 }
 

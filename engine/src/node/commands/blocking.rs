@@ -25,7 +25,9 @@ impl Node {
             return;
         }
         self.reply(now, conn, reply, out);
-        self.clients.get_mut(conn).into_iter().for_each(|client| client.silence.next());
+        if let Some(client) = self.clients.get_mut(conn) {
+            client.silence.next();
+        }
         self.process_waiting(now, conn, out);
     }
 
@@ -117,10 +119,7 @@ impl Node {
                 is_write_command: writes,
                 ..Query::default()
             };
-            let route = match self.cluster.state_ok() {
-                true => self.route(now, &query),
-                false => Route::Down,
-            };
+            let route = if self.cluster.state_ok() { self.route(now, &query) } else { Route::Down };
             if matches!(route, Route::Down | Route::NotServed | Route::Moved { .. }) {
                 elsewhere.push((conn, route));
             }

@@ -221,7 +221,9 @@ fn reset(node: &mut Node, call: &mut Call<'_>) -> Outcome {
 }
 
 fn quit(node: &mut Node, call: &mut Call<'_>) -> Outcome {
-    node.clients.get_mut(call.conn).into_iter().for_each(|client| client.close_after_reply = true);
+    if let Some(client) = node.clients.get_mut(call.conn) {
+        client.close_after_reply = true;
+    }
     Reply::OK.into()
 }
 
@@ -254,7 +256,9 @@ fn no_evict(node: &mut Node, call: &mut Call<'_>) -> Outcome {
         "off" => false,
         _ => return Refused::Syntax.into(),
     };
-    node.clients.get_mut(call.conn).into_iter().for_each(|c| c.never_evicted = never_evicted);
+    if let Some(client) = node.clients.get_mut(call.conn) {
+        client.never_evicted = never_evicted;
+    }
     Reply::OK.into()
 }
 

@@ -123,7 +123,9 @@ impl Node {
         let command = match look_up(&argv) {
             Ok(command) => command,
             Err(refused) => {
-                self.clients.get_mut(conn).into_iter().for_each(|c| c.last_command = "NULL");
+                if let Some(client) = self.clients.get_mut(conn) {
+                    client.last_command = "NULL";
+                }
                 return self.refuse(now, conn, None, &refused.to_string(), out);
             }
         };
@@ -336,7 +338,9 @@ impl Node {
         out: &mut Outbox,
     ) {
         let mut text = text.to_string();
-        command.into_iter().for_each(|command| self.clients.stats.count_rejected(command.name));
+        if let Some(command) = command {
+            self.clients.stats.count_rejected(command.name);
+        }
         if let Some(client) = self.clients.get_mut(conn) {
             match &mut client.transaction {
                 _ if command.is_some_and(|command| command.name == "exec") => {

@@ -104,7 +104,9 @@ fn close_all(node: &mut Node, call: &mut Call<'_>) -> Answer {
         if victim.of_type == ClientType::Master {
             node.drop_master_link(call.now, call.out);
         } else if victim.conn == call.conn {
-            node.clients.get_mut(victim.conn).into_iter().for_each(|c| c.close_after_reply = true);
+            if let Some(client) = node.clients.get_mut(victim.conn) {
+                client.close_after_reply = true;
+            }
         } else {
             node.disconnect(call.now, victim.conn, call.out);
         }

@@ -130,7 +130,9 @@ impl Node {
             self.go_on_with_exec(now, client, reply, out);
         } else {
             let offset = self.replication.offset();
-            self.clients.get_mut(client).into_iter().for_each(|client| client.wrote_to = offset);
+            if let Some(client) = self.clients.get_mut(client) {
+                client.wrote_to = offset;
+            }
             self.unblock(now, client, reply, out);
         }
         if self.migrations.is_running() {
@@ -153,14 +155,18 @@ impl Node {
 
     /// The rest of the transaction in which MIGRATE was.
     fn go_on_with_exec(&mut self, now: Time, conn: ConnId, reply: Reply, out: &mut Outbox) {
-        self.clients.get_mut(conn).into_iter().for_each(|client| client.blocked = None);
+        if let Some(client) = self.clients.get_mut(conn) {
+            client.blocked = None;
+        }
         self.reply(now, conn, reply, out);
         if self.execute(now, conn, out) == Outcome::Blocked {
             return;
         }
         self.has_run(now, conn, &Argv::from("EXEC"), &Reply::OK, out);
         self.after_run(now, conn, (Outcome::Silent, None), out);
-        self.clients.get_mut(conn).into_iter().for_each(|client| client.silence.next());
+        if let Some(client) = self.clients.get_mut(conn) {
+            client.silence.next();
+        }
         self.process_waiting(now, conn, out);
     }
 }

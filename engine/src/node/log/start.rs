@@ -18,11 +18,10 @@ impl Journal {
         let build = "bits=64, commit=00000000, modified=0";
         let version = format!("Redis version={VERSION}, {build}, pid={PID}, just started");
         self.write_as(early, Warning, version);
-        let read = match bare {
-            false => "Configuration loaded",
-            true => {
-                "Warning: no config file specified, using the default config. In order to specify a config file use redis-server /path/to/redis.conf"
-            }
+        let read = if bare {
+            "Warning: no config file specified, using the default config. In order to specify a config file use redis-server /path/to/redis.conf"
+        } else {
+            "Configuration loaded"
         };
         self.write_as(early, Warning, read);
         self.write(Notice, "monotonic clock: POSIX clock_gettime");

@@ -42,18 +42,17 @@ impl Replication {
     pub(super) fn tell_of_psync(&self, out: &mut Outbox) {
         let history = &self.history;
         let resumable = self.upstream.as_ref().is_some_and(|up| up.resumable);
-        match resumable {
-            true => out.log.write(
+        if resumable {
+            out.log.write(
                 Notice,
                 format_args!(
                     "Trying a partial resynchronization (request {}:{}).",
                     history.id,
                     history.offset + 1
                 ),
-            ),
-            false => {
-                out.log.write(Notice, "Partial resynchronization not possible (no cached master)")
-            }
+            )
+        } else {
+            out.log.write(Notice, "Partial resynchronization not possible (no cached master)")
         }
     }
 

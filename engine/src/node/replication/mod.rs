@@ -262,7 +262,9 @@ impl Replication {
         if up.resumable {
             turn.out.log.write(Notice, log::DISCARDED);
         }
-        up.link.conn().into_iter().for_each(|conn| turn.out.close(conn));
+        if let Some(conn) = up.link.conn() {
+            turn.out.close(conn);
+        }
         self.history.shift(turn.rng);
         self.tell_of_shift(turn.out);
         self.drop_all_replicas(turn);

@@ -64,7 +64,9 @@ impl Replication {
         let asked = (keep_bytes, self.first_needed(), self.history.offset);
         if self.trimmed != Some(asked) {
             self.trimmed = Some(asked);
-            self.backlog.iter_mut().for_each(|backlog| backlog.trim(keep_bytes, asked.1));
+            if let Some(backlog) = &mut self.backlog {
+                backlog.trim(keep_bytes, asked.1);
+            }
         }
     }
 

@@ -163,9 +163,10 @@ impl Replication {
 
 /// The dataset comes in.
 fn tell_of_receiving(snapshot: &Snapshot, to_memory: bool, cached: bool, out: &mut Outbox) {
-    let form = match snapshot.from_file {
-        false => "streamed RDB from master with EOF".into(),
-        true => format!("{} bytes from master", snapshot.rdb().len()),
+    let form = if snapshot.from_file {
+        format!("{} bytes from master", snapshot.rdb().len())
+    } else {
+        "streamed RDB from master with EOF".into()
     };
     let to = if to_memory { "parser" } else { "disk" };
     out.log.write(Notice, format_args!("MASTER <-> REPLICA sync: receiving {form} to {to}"));

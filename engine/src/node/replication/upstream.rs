@@ -141,7 +141,9 @@ impl Replication {
     /// Closes; the next second's cron tries again.
     fn give_up(&mut self, out: &mut Outbox) {
         let Some(up) = &mut self.upstream else { return };
-        up.link.conn().into_iter().for_each(|conn| out.close(conn));
+        if let Some(conn) = up.link.conn() {
+            out.close(conn);
+        }
         up.link = Link::Waiting;
     }
 

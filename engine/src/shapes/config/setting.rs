@@ -110,9 +110,10 @@ impl Setting for Vec<IpAddr> {
     fn write(&mut self, text: &str) {
         let words = || text.split(' ').map(|word| word.trim_start_matches('-'));
         let everything = |word: &str| word == "*" || word == "::*" || word == "0.0.0.0";
-        *self = match words().any(everything) {
-            true => Vec::new(),
-            false => words().filter_map(|word| word.parse().ok()).collect(),
+        *self = if words().any(everything) {
+            Vec::new()
+        } else {
+            words().filter_map(|word| word.parse().ok()).collect()
         };
     }
 }

@@ -254,13 +254,12 @@ impl Lexer {
             self.at += 1;
             name.push(digit);
         }
-        let index = match self.skips("[") {
-            true => {
-                let index = self.word(&|letter| letter == ']')?;
-                self.at += 1;
-                Some(index)
-            }
-            false => None,
+        let index = if self.skips("[") {
+            let index = self.word(&|letter| letter == ']')?;
+            self.at += 1;
+            Some(index)
+        } else {
+            None
         };
         let how = match (length, indirect) {
             (true, _) => How::Length,
@@ -349,9 +348,10 @@ impl Lexer {
             body.push('\n');
         }
         self.jumps.insert(line, at.min(self.text.len()));
-        match raw {
-            true => Ok(Word(vec![Part::Text { text: body, quoted: true }])),
-            false => Lexer::document(&body),
+        if raw {
+            Ok(Word(vec![Part::Text { text: body, quoted: true }]))
+        } else {
+            Lexer::document(&body)
         }
     }
 }

@@ -47,12 +47,11 @@ struct Field {
 impl Field {
     fn push(&mut self, text: &str, quoted: bool) {
         self.text += text;
-        match quoted {
-            true => pattern::literal(text, &mut self.pattern),
-            false => {
-                self.pattern += text;
-                self.wild |= text.contains(['*', '?', '[']);
-            }
+        if quoted {
+            pattern::literal(text, &mut self.pattern)
+        } else {
+            self.pattern += text;
+            self.wild |= text.contains(['*', '?', '[']);
         }
     }
 }

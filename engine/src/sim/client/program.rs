@@ -317,9 +317,10 @@ impl World {
                 let place = self.clients.all.get(&client)?.place;
                 Some(Answer::Resolved(self.resolve(place, host).map(|ip| ip.to_string())))
             }
-            Request::WriteFile { path, .. } => Some(match folder_exists(path) {
-                true => Answer::Done,
-                false => Answer::NotWritten("No such file or directory".into()),
+            Request::WriteFile { path, .. } => Some(if folder_exists(path) {
+                Answer::Done
+            } else {
+                Answer::NotWritten("No such file or directory".into())
             }),
             Request::ReadLine { .. } => self.program_mut(client)?.read_line(),
             Request::ReadBytes { most } => {

@@ -102,21 +102,19 @@ pub(super) fn xsetid(db: &mut Db<'_>, argv: &Argv) -> Answer {
     let (mut added, mut max_deleted) = (None, StreamId::MIN);
     let mut rest = &argv[3..];
     while let [option, value, others @ ..] = rest {
-        match () {
-            () if is(option, "entriesadded") => {
-                let negative = || Refused::text("ERR entries_added must be positive");
-                added = Some(Some(int(value)?).filter(|&n| 0 <= n).ok_or_else(negative)?);
-            }
-            () if is(option, "maxdeletedid") => {
-                max_deleted = id(value)?;
-                if last < max_deleted {
-                    return Err(Refused::text(
-                        "ERR The ID specified in XSETID is smaller than the provided \
+        if is(option, "entriesadded") {
+            let negative = || Refused::text("ERR entries_added must be positive");
+            added = Some(Some(int(value)?).filter(|&n| 0 <= n).ok_or_else(negative)?);
+        } else if is(option, "maxdeletedid") {
+            max_deleted = id(value)?;
+            if last < max_deleted {
+                return Err(Refused::text(
+                    "ERR The ID specified in XSETID is smaller than the provided \
                          max_deleted_entry_id",
-                    ));
-                }
+                ));
             }
-            () => return Err(Refused::Syntax),
+        } else {
+            return Err(Refused::Syntax);
         }
         rest = others;
     }

@@ -237,10 +237,9 @@ impl<'a> Claiming<'a> {
 
     /// Claims one entry; `word` is its id as it is propagated.
     fn one(&mut self, stream: &mut Stream, id: StreamId, word: Bytes) -> Claimed {
-        let entry = stream.get(id).map(|entry| match self.claim.just_id {
-            true => id_reply(id),
-            false => entry_reply(entry),
-        });
+        let entry = stream
+            .get(id)
+            .map(|entry| if self.claim.just_id { id_reply(id) } else { entry_reply(entry) });
         let Some(group) = stream.group_mut(self.group) else { return Claimed::No };
         let before = group.pending().get(&id).cloned();
         let Some(reply) = entry else {

@@ -73,33 +73,31 @@ impl Options {
     /// Reads the option at `at`; where the next one is, or None at the id.
     fn one(&mut self, words: &[Bytes], at: usize, of: Of) -> Result<Option<usize>, Refused> {
         let (word, more) = (&words[at], words.len() - 1 - at);
-        match () {
-            () if of == Of::Add && word == "*" => Ok(None),
-            () if is(word, "maxlen") && 0 < more => self.keep(words, at, |word| {
+        if of == Of::Add && word == "*" {
+            Ok(None)
+        } else if is(word, "maxlen") && 0 < more {
+            self.keep(words, at, |word| {
                 u64::try_from(int(word)?)
                     .map(Keep::Newest)
                     .map_err(|_| Refused::text("ERR The MAXLEN argument must be >= 0."))
-            }),
-            () if is(word, "minid") && 0 < more => {
-                self.keep(words, at, |word| id(word).map(Keep::From))
-            }
-            () if is(word, "limit") && 0 < more => {
-                let negative = |_| Refused::text("ERR The LIMIT argument must be >= 0.");
-                self.limit = Some(u64::try_from(int(&words[at + 1])?).map_err(negative)?);
-                Ok(Some(at + 2))
-            }
-            () if of == Of::Add && is(word, "nomkstream") => {
-                self.only_if_there = true;
-                Ok(Some(at + 1))
-            }
-            () if of == Of::Add => {
-                self.id = match StreamId::parse_open(word) {
-                    Some(ms) => NewId::NextIn(ms),
-                    None => StreamId::parse(word, 0).map(NewId::Exactly).ok_or_else(invalid_id)?,
-                };
-                Ok(None)
-            }
-            () => Err(Refused::Syntax),
+            })
+        } else if is(word, "minid") && 0 < more {
+            self.keep(words, at, |word| id(word).map(Keep::From))
+        } else if is(word, "limit") && 0 < more {
+            let negative = |_| Refused::text("ERR The LIMIT argument must be >= 0.");
+            self.limit = Some(u64::try_from(int(&words[at + 1])?).map_err(negative)?);
+            Ok(Some(at + 2))
+        } else if of == Of::Add && is(word, "nomkstream") {
+            self.only_if_there = true;
+            Ok(Some(at + 1))
+        } else if of == Of::Add {
+            self.id = match StreamId::parse_open(word) {
+                Some(ms) => NewId::NextIn(ms),
+                None => StreamId::parse(word, 0).map(NewId::Exactly).ok_or_else(invalid_id)?,
+            };
+            Ok(None)
+        } else {
+            Err(Refused::Syntax)
         }
     }
 

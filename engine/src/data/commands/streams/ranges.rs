@@ -26,8 +26,9 @@ pub(super) fn xrange(db: &mut Db<'_>, argv: &Argv, reversed: bool) -> Answer {
     if count == 0 {
         return Ok(Reply::NilArray);
     }
-    Ok(Reply::Array(match reversed {
-        true => stream.range_back(low, high).take(count).map(entry_reply).collect(),
-        false => stream.range(low, high).take(count).map(entry_reply).collect(),
+    Ok(Reply::Array(if reversed {
+        stream.range_back(low, high).take(count).map(entry_reply).collect()
+    } else {
+        stream.range(low, high).take(count).map(entry_reply).collect()
     }))
 }

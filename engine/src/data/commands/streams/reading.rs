@@ -37,11 +37,14 @@ const NO_NEW: &str = "ERR The > ID can be specified only when calling XREADGROUP
 impl Reading {
     fn parse(argv: &Argv, in_script: bool) -> Result<Reading, Refused> {
         let of_group = is(&argv[0], "xreadgroup");
-        let only_of_group = |option: &str| match of_group {
-            true => Ok(()),
-            false => Err(Refused::text(format!(
-                "ERR The {option} option is only supported by XREADGROUP. You called XREAD instead."
-            ))),
+        let only_of_group = |option: &str| {
+            if of_group {
+                Ok(())
+            } else {
+                Err(Refused::text(format!(
+                    "ERR The {option} option is only supported by XREADGROUP. You called XREAD instead."
+                )))
+            }
         };
         let mut reading =
             Reading { count: 0, block: None, by: None, keys: Vec::new(), after: Vec::new() };

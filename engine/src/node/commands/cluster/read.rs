@@ -174,10 +174,12 @@ pub(super) fn shards(node: &mut Node, _: &mut Call<'_>) -> Answer {
 fn member(node: &Node, ix: PeerIx) -> Reply {
     let peer = node.cluster.peer(ix);
     let offset = offset_of(node, ix, peer);
-    let health = match () {
-        () if peer.has_failed() => "fail",
-        () if peer.is_replica() && offset == 0 => "loading",
-        () => "online",
+    let health = if peer.has_failed() {
+        "fail"
+    } else if peer.is_replica() && offset == 0 {
+        "loading"
+    } else {
+        "online"
     };
     let role = if peer.is_replica() { "replica" } else { "master" };
     let shown = endpoint(&node.cluster, &node.config, ix);

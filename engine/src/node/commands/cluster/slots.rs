@@ -135,9 +135,10 @@ fn other_master(node: &Node, id: &[u8]) -> Result<PeerIx, Refused> {
 }
 
 fn must_be_master(node: &Node, ix: PeerIx) -> Result<PeerIx, Refused> {
-    match node.cluster.peer(ix).is_replica() {
-        true => Err(Refused::text("ERR Target node is not a master")),
-        false => Ok(ix),
+    if node.cluster.peer(ix).is_replica() {
+        Err(Refused::text("ERR Target node is not a master"))
+    } else {
+        Ok(ix)
     }
 }
 

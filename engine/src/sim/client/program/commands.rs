@@ -133,9 +133,10 @@ impl Commands {
             let Some(cli) = &mut self.cli else { return step };
             for output in step.printed {
                 let at = usize::from(output.stream == Stream::Stderr);
-                match cli.shown[at] {
-                    true => printed.push(output),
-                    false => cli.kept[at] += &String::from_utf8_lossy(&output.bytes),
+                if cli.shown[at] {
+                    printed.push(output)
+                } else {
+                    cli.kept[at] += &String::from_utf8_lossy(&output.bytes)
                 }
             }
             let answer = match step.then {
