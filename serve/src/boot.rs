@@ -19,7 +19,7 @@ use std::time::{SystemTime, UNIX_EPOCH};
 
 /// A port of this machine, and where it leads.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub(crate) struct Doorway {
+pub(crate) struct PortMap {
     /// Where to listen.
     pub(crate) here: SocketAddr,
     /// Where that is, seen from the simulated host.
@@ -30,7 +30,7 @@ pub(crate) struct Doorway {
 #[derive(Debug)]
 pub(crate) struct Plan {
     pub(crate) spec: Spec,
-    pub(crate) doorways: Vec<Doorway>,
+    pub(crate) doorways: Vec<PortMap>,
     /// What joins the servers before anybody connects.
     pub(crate) create: Option<Action>,
 }
@@ -56,9 +56,9 @@ pub(crate) fn plan(options: &Options) -> Result<Plan, String> {
             (Spec { start: wall_time(), ..state::spec(paths, language())? }, None)
         }
     };
-    let doorways: Vec<Doorway> = ports(&spec)
+    let doorways: Vec<PortMap> = ports(&spec)
         .into_iter()
-        .map(|(port, ip)| Doorway {
+        .map(|(port, ip)| PortMap {
             here: SocketAddr::new(options.bind, port),
             there: SocketAddrV4::new(ip, port),
         })

@@ -3,7 +3,7 @@
 //! Nothing is decided here. A piece that a socket gives goes to the world; what the world says goes to
 //! the socket. Invariant: a client that talks faster than the world listens is not read from.
 
-use crate::boot::Doorway;
+use crate::boot::PortMap;
 use crate::world::{Line, Message, SocketId};
 use bytes::Bytes;
 use std::collections::BTreeMap;
@@ -20,7 +20,7 @@ use tokio::sync::{Notify, Semaphore};
 use tokio::task::JoinHandle;
 
 /// What the world wants of a door: which, and whether it is open.
-pub(crate) type Knock = (Doorway, bool);
+pub(crate) type Knock = (PortMap, bool);
 
 /// How much is read at once. In Redis: `PROTO_IOBUF_LEN`.
 const PIECE: usize = 16 * 1024;
@@ -51,7 +51,7 @@ pub(crate) async fn keep(mut knocks: UnboundedReceiver<Knock>, world: Sender<Mes
 }
 
 /// Accepts whoever comes to a door.
-async fn welcome(doorway: Doorway, world: Sender<Message>, sockets: Arc<AtomicU64>) {
+async fn welcome(doorway: PortMap, world: Sender<Message>, sockets: Arc<AtomicU64>) {
     let mut told = false;
     let listener = loop {
         match TcpListener::bind(doorway.here).await {

@@ -1,7 +1,7 @@
 //! `slotlab serve`: puts the threads together, and apart again.
 
 use crate::args::Options;
-use crate::boot::{self, Doorway, Plan};
+use crate::boot::{self, Plan, PortMap};
 use crate::door;
 use crate::record::mark;
 use crate::world::{Message, Simulation};
@@ -41,7 +41,7 @@ pub(crate) fn run(options: &Options) -> Result<(), String> {
 
 fn tell(plan: &Plan, options: &Options) {
     let doors: Vec<String> =
-        plan.doorways.iter().map(|Doorway { here, .. }| here.to_string()).collect();
+        plan.doorways.iter().map(|PortMap { here, .. }| here.to_string()).collect();
     eprintln!("slotlab: serving {} (seed {})", doors.join(" "), options.seed.0);
     if let Some(first) = plan.doorways.first() {
         let (ip, port) = (first.here.ip(), first.here.port());

@@ -7,7 +7,7 @@
 //! A machine that is too slow for the speed loses speed, never events.
 
 use crate::args::Prints;
-use crate::boot::{self, Doorway, Plan};
+use crate::boot::{self, Plan, PortMap};
 use crate::clock::Clock;
 use crate::door::Knock;
 use crate::orders;
@@ -74,7 +74,7 @@ const CREATED_WITHIN: Millis = Millis(600_000);
 
 /// One real connection.
 #[derive(Debug)]
-struct Talk {
+struct RealConnection {
     client: ClientId,
     line: Line,
     splitter: Splitter,
@@ -82,7 +82,7 @@ struct Talk {
 
 /// What the world says while it runs.
 #[derive(Debug, Default)]
-struct Ears {
+struct Collector {
     answers: BTreeMap<ClientId, Vec<u8>>,
     /// Who was hung up on, and whether in the middle of an answer.
     gone: Vec<(ClientId, bool)>,
@@ -97,7 +97,7 @@ struct Ears {
     programs: Programs,
 }
 
-impl Log for Ears {
+impl Log for Collector {
     fn entry(&mut self, entry: Entry) {
         self.stirred |= matches!(entry.what, What::Life(_) | What::Fact(_));
         self.programs.hear(&entry);
@@ -133,7 +133,7 @@ impl Log for Ears {
     }
 }
 
-impl Ears {
+impl Collector {
     /// An answer that no server gave. It looks the same in both protocols.
     fn tell(&mut self, client: ClientId, reply: &Reply) {
         reply.encode_into(Protocol::Resp2, self.answers.entry(client).or_default());
@@ -146,13 +146,13 @@ pub(crate) struct Simulation {
     pub(crate) world: World,
     pub(crate) clock: Clock,
     pub(crate) record: Record,
-    ears: Ears,
+    ears: Collector,
     /// What clients get, since the last turn.
     services: Samples,
     stories: Stories,
-    talks: BTreeMap<SocketId, Talk>,
+    talks: BTreeMap<SocketId, RealConnection>,
     sockets: BTreeMap<ClientId, SocketId>,
-    doors: Vec<(Doorway, bool)>,
+    doors: Vec<(PortMap, bool)>,
     knocks: UnboundedSender<Knock>,
     /// Who waits for which packet, and until when.
     catches: Vec<(ClientId, Catch, Time)>,
@@ -172,7 +172,7 @@ impl Simulation {
             clock: Clock::start(world.now(), speed),
             record: Record::new(&plan.spec, seed),
             world,
-            ears: Ears { prints, entries: Vec::new(), stirred: true, ..Ears::default() },
+            ears: Collector { prints, entries: Vec::new(), stirred: true, ..Collector::default() },
             services: Samples::default(),
             stories: Stories::default(),
             talks: BTreeMap::new(),
@@ -274,7 +274,8 @@ impl Simulation {
                 let Ok(Done { client: Some(client), .. }) = self.act(&Action::Dial { to }) else {
                     return;
                 };
-                self.talks.insert(socket, Talk { client, line, splitter: Splitter::default() });
+                self.talks
+                    .insert(socket, RealConnection { client, line, splitter: Splitter::default() });
                 self.sockets.insert(client, socket);
             }
             Message::Said { socket, bytes, permit } => {
@@ -419,7 +420,7 @@ impl Simulation {
         for (port, there) in boot::ports(self.world.spec()) {
             if self.doors.iter().all(|(doorway, _)| doorway.here.port() != port) {
                 let there = SocketAddrV4::new(there, port);
-                self.doors.push((Doorway { here: SocketAddr::new(ip, port), there }, false));
+                self.doors.push((PortMap { here: SocketAddr::new(ip, port), there }, false));
             }
         }
     }
@@ -441,7 +442,7 @@ impl Simulation {
 struct Printed<'a> {
     text: String,
     code: Option<i32>,
-    ears: &'a mut Ears,
+    ears: &'a mut Collector,
 }
 
 impl Log for Printed<'_> {

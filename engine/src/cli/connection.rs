@@ -23,7 +23,7 @@ pub enum OnFailure {
 
 /// A session's connection.
 #[derive(Clone, PartialEq, Debug)]
-pub struct Connection {
+pub struct CliConnection {
     /// Where it leads, or will.
     pub host: String,
     /// And at which port.
@@ -42,10 +42,10 @@ pub struct Connection {
     pub protocol: Protocol,
 }
 
-impl Connection {
+impl CliConnection {
     /// The closed connection to where the options say.
-    pub fn new(options: &Options) -> Connection {
-        Connection {
+    pub fn new(options: &Options) -> CliConnection {
+        CliConnection {
             host: options.host.clone(),
             port: options.port,
             open: false,

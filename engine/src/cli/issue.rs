@@ -7,7 +7,7 @@ use super::connection::{LINK, OnFailure};
 use super::format::{as_received, format};
 use super::help::own_help;
 use super::io::{Answer, Request};
-use super::state::{Issue, Redirected, Stage, State};
+use super::state::{Issue, Redirected, SessionState, Stage};
 use super::tape::{Flow, Stop, Tape};
 use crate::words::resp::Protocol;
 use crate::words::{Argv, Millis, Reply, Time};
@@ -44,7 +44,7 @@ impl Issue {
 }
 
 /// Sends the command once and prints its reply, or follows where that points.
-pub fn issue(state: &mut State, tape: &mut Tape, mut command: Issue) -> Flow<Stage> {
+pub fn issue(state: &mut SessionState, tape: &mut Tape, mut command: Issue) -> Flow<Stage> {
     if let Some(text) = own_help(&command.words) {
         tape.out(text);
         return command.done(true);
@@ -85,7 +85,7 @@ pub fn issue(state: &mut State, tape: &mut Tape, mut command: Issue) -> Flow<Sta
 }
 
 /// Connects if need be, and announces a command that was sent here by ASK.
-fn ready(state: &mut State, tape: &mut Tape, command: &Issue) -> Flow<bool> {
+fn ready(state: &mut SessionState, tape: &mut Tape, command: &Issue) -> Flow<bool> {
     let setup = Arc::clone(&state.setup);
     let connects = command.redirected.is_some() || !state.connection.open;
     if connects && !state.connection.open(tape, &setup.options, OnFailure::Tell)? {
@@ -98,7 +98,7 @@ fn ready(state: &mut State, tape: &mut Tape, command: &Issue) -> Flow<bool> {
 }
 
 /// The node closed the connection instead of a reply.
-fn closed(state: &mut State, tape: &mut Tape, command: &Issue) -> Flow<Stage> {
+fn closed(state: &mut SessionState, tape: &mut Tape, command: &Issue) -> Flow<Stage> {
     state.connection.lost();
     if state.shutdown_sent {
         return command.done(true);
@@ -108,7 +108,7 @@ fn closed(state: &mut State, tape: &mut Tape, command: &Issue) -> Flow<Stage> {
 }
 
 /// The reply in the protocol that it came in; HELLO switches before it is answered.
-fn receive(state: &mut State, command: &Issue, reply: Reply) -> Reply {
+fn receive(state: &mut SessionState, command: &Issue, reply: Reply) -> Reply {
     if command.word(0) == b"hello" && reply.as_error().is_none() {
         match &command.word(1)[..] {
             b"3" => state.connection.protocol = Protocol::Resp3,
@@ -128,7 +128,7 @@ fn redirection(reply: &Reply) -> Option<Redirected> {
 }
 
 /// Turns to the node that `MOVED 3999 127.0.0.1:6381` names.
-fn follow(state: &mut State, tape: &mut Tape, error: &[u8]) {
+fn follow(state: &mut SessionState, tape: &mut Tape, error: &[u8]) {
     let text = String::from_utf8_lossy(error);
     let mut words = text.splitn(3, ' ').skip(1);
     let slot = atoi(words.next().unwrap_or(""));
@@ -141,7 +141,7 @@ fn follow(state: &mut State, tape: &mut Tape, error: &[u8]) {
     }
 }
 
-fn print(state: &State, tape: &mut Tape, command: &Issue, reply: &Reply) -> Flow<()> {
+fn print(state: &SessionState, tape: &mut Tape, command: &Issue, reply: &Reply) -> Flow<()> {
     let setup = &state.setup;
     if let (Reply::Error(text), true, false) = (reply, setup.options.errors_exit, setup.interactive)
     {
@@ -153,7 +153,7 @@ fn print(state: &State, tape: &mut Tape, command: &Issue, reply: &Reply) -> Flow
 }
 
 /// What a successful command changes in what is believed of the connection.
-fn remember(state: &mut State, tape: &mut Tape, command: &Issue, reply: &Reply) -> Flow<()> {
+fn remember(state: &mut SessionState, tape: &mut Tape, command: &Issue, reply: &Reply) -> Flow<()> {
     let connection = &mut state.connection;
     let failed = reply.as_error().is_some();
     match (&command.word(0)[..], command.words.len()) {
@@ -190,7 +190,7 @@ fn remember(state: &mut State, tape: &mut Tape, command: &Issue, reply: &Reply) 
 }
 
 /// Prints the next message; Ctrl-C leads back to the prompt, over a new connection.
-pub fn listen(state: &mut State, tape: &mut Tape, command: Issue) -> Flow<Stage> {
+pub fn listen(state: &mut SessionState, tape: &mut Tape, command: Issue) -> Flow<Stage> {
     match tape.ask(Request::Listen { link: LINK })? {
         Answer::Reply(message) => {
             let message = as_received(message, state.connection.protocol);

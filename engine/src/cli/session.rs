@@ -8,10 +8,10 @@
 //! Absent: the `COMMAND DOCS` that a real one asks for at its start, history, preferences.
 
 use super::args::{Ended, Format, Options, atoi};
-use super::connection::{Connection, OnFailure};
+use super::connection::{CliConnection, OnFailure};
 use super::io::{Answer, Env, Request, Step, Then};
 use super::issue::{issue, listen};
-use super::state::{Issue, Setup, Stage, State};
+use super::state::{Issue, SessionState, Setup, Stage};
 use super::tape::{Flow, Stop, Tape};
 use crate::words::Time;
 use crate::words::quote::split;
@@ -20,7 +20,7 @@ use std::sync::Arc;
 /// A running `redis-cli`. A clone of it goes on separately.
 #[derive(Clone, Debug)]
 pub struct Session {
-    state: Result<State, Ended>,
+    state: Result<SessionState, Ended>,
     tape: Tape,
 }
 
@@ -45,8 +45,8 @@ impl Session {
             stdin_tty: env.stdin_tty,
             options,
         };
-        let state = State {
-            connection: Connection::new(&setup.options),
+        let state = SessionState {
+            connection: CliConnection::new(&setup.options),
             setup: Arc::new(setup),
             shutdown_sent: false,
             stage: Stage::Begin,
@@ -89,7 +89,7 @@ impl Session {
             let mut next = state.clone();
             match next.run(tape) {
                 Ok(stage) => {
-                    *state = State { stage, ..next };
+                    *state = SessionState { stage, ..next };
                     tape.forget();
                 }
                 Err(stop) => break stop,
@@ -103,7 +103,7 @@ impl Session {
     }
 }
 
-impl State {
+impl SessionState {
     fn run(&mut self, tape: &mut Tape) -> Flow<Stage> {
         match self.stage.clone() {
             Stage::Begin => self.begin(tape),

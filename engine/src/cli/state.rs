@@ -1,7 +1,7 @@
 //! Where a session of `redis-cli` stands between two of its stages.
 
 use super::args::{Format, Options};
-use super::connection::Connection;
+use super::connection::CliConnection;
 use crate::words::Time;
 use std::sync::Arc;
 
@@ -39,11 +39,11 @@ pub enum Stage {
 
 /// A session between two stages.
 #[derive(Clone, Debug)]
-pub struct State {
+pub struct SessionState {
     /// The command line and the terminal.
     pub setup: Arc<Setup>,
     /// What it is connected to.
-    pub connection: Connection,
+    pub connection: CliConnection,
     /// Whether SHUTDOWN was sent: a closed connection is then no error.
     pub shutdown_sent: bool,
     pub(super) stage: Stage,

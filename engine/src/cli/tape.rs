@@ -30,7 +30,7 @@ pub type Flow<T> = Result<T, Stop>;
 /// The answers heard and the output given since the last [`Tape::forget`].
 #[derive(Clone, Debug, Default)]
 pub struct Tape {
-    heard: Vec<Heard>,
+    heard: Vec<TapeEntry>,
     played: usize,
     /// How many parts have begun and not finished.
     depth: usize,
@@ -43,7 +43,7 @@ pub struct Tape {
 
 /// One entry of a tape.
 #[derive(Clone, Debug)]
-enum Heard {
+enum TapeEntry {
     /// What the world answered, and when.
     Answer(Time, Answer),
     /// A part of the procedure that is over: in how many others it lies, when it ended, how often it
@@ -65,7 +65,7 @@ impl Tape {
     }
     /// Adds the answer to the last request.
     pub fn record(&mut self, now: Time, answer: Answer) {
-        self.heard.push(Heard::Answer(now, answer));
+        self.heard.push(TapeEntry::Answer(now, answer));
     }
     /// Goes back to the start, to run the procedure again.
     pub fn rewind(&mut self) {
@@ -95,17 +95,17 @@ impl Tape {
     pub fn ask(&mut self, request: Request) -> Flow<Answer> {
         match self.heard.get(self.played) {
             None => Err(Stop::Ask(request)),
-            Some(Heard::Answer(at, answer)) => {
+            Some(TapeEntry::Answer(at, answer)) => {
                 self.played += 1;
                 self.now = *at;
                 Ok(answer.clone())
             }
-            Some(Heard::Part { .. }) => panic!("a procedure asks what it did not ask before"),
+            Some(TapeEntry::Part { .. }) => panic!("a procedure asks what it did not ask before"),
         }
     }
     /// The result of the part that begins here, if it is over: it is not played again.
     pub fn skip<T: Clone + 'static>(&mut self) -> Option<T> {
-        let Some(Heard::Part { depth, at, said, result }) = self.heard.get(self.played) else {
+        let Some(TapeEntry::Part { depth, at, said, result }) = self.heard.get(self.played) else {
             return None;
         };
         // One that lies deeper is the first part of this one, which is not over.
@@ -127,7 +127,7 @@ impl Tape {
         self.depth -= 1;
         let said = self.said - began.said;
         let result = Arc::new(result);
-        let part = Heard::Part { depth: self.depth, at: self.now, said, result };
+        let part = TapeEntry::Part { depth: self.depth, at: self.now, said, result };
         self.heard.splice(began.played..self.played, [part]);
         self.played = began.played + 1;
     }

@@ -5,7 +5,7 @@
 //! master propagates the DEL of an expired key at the moment it removes it.
 //! In Redis: `lookupKey`, `expireIfNeeded`, `signalModifiedKey`, `alsoPropagate` (db.c, server.c).
 
-use super::wait::Wait;
+use super::wait::KeyWait;
 use super::{Keyspace, Refused, Typed, Value};
 use crate::shapes::config::Events;
 use crate::words::{Argv, Rng, Time};
@@ -43,7 +43,7 @@ pub struct Db<'a> {
     /// Whether a script asks: some options are refused there.
     pub in_script: bool,
     /// What the command would rather wait for than answer that there is nothing.
-    pub(crate) wait: Option<Wait>,
+    pub(crate) wait: Option<KeyWait>,
     lookups: Lookups,
     changes: u64,
     forced: bool,
@@ -52,13 +52,13 @@ pub struct Db<'a> {
     ended: Vec<Bytes>,
     touched: Vec<Bytes>,
     ready: Vec<Bytes>,
-    events: Vec<Event>,
+    events: Vec<KeyEvent>,
     /// Whether all keys went at once.
     flushed: bool,
 }
 
 /// What happened to a key, in Redis's word.
-pub type Event = (&'static str, Bytes);
+pub type KeyEvent = (&'static str, Bytes);
 
 /// What a command did, to be propagated and told to those who watch.
 #[derive(Debug, Default)]
@@ -74,7 +74,7 @@ pub struct Effects {
     /// Keys that those who wait for them may look at.
     pub ready: Vec<Bytes>,
     /// What is published, in order.
-    pub events: Vec<Event>,
+    pub events: Vec<KeyEvent>,
     /// How many changes: what `rdb_changes_since_last_save` counts.
     pub changes: u64,
     /// What was looked up.

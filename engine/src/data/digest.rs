@@ -5,7 +5,7 @@
 //! `xorObjectDigest` (debug.c), bit by bit.
 
 use super::number::show_float;
-use super::{Entry, Keyspace, StreamId, Value};
+use super::{KeyEntry, Keyspace, StreamId, Value};
 use bytes::Bytes;
 use sha1::{Digest as _, Sha1};
 use std::fmt;
@@ -33,7 +33,7 @@ impl Digest {
         self.add(&pair.0);
     }
     /// Mixes a value in.
-    fn mix_value(mut self, entry: &Entry) -> Digest {
+    fn mix_value(mut self, entry: &KeyEntry) -> Digest {
         let digest = &mut self;
         digest.mix(&type_number(&entry.value).to_be_bytes());
         match &entry.value {

@@ -5,7 +5,7 @@
 
 /// A place, in degrees.
 #[derive(Clone, Copy, PartialEq, Debug)]
-pub struct Place {
+pub struct GeoPoint {
     /// East is positive.
     pub longitude: f64,
     /// North is positive.
@@ -44,7 +44,7 @@ pub struct Edges {
     pub north: f64,
 }
 
-impl Place {
+impl GeoPoint {
     /// The cell that it lies in.
     pub fn cell(self, steps: u32) -> Cell {
         self.cell_within(LATITUDE, steps)
@@ -63,17 +63,17 @@ impl Place {
     }
 
     /// The place that a score stands for: the middle of its cell.
-    pub fn of_score(score: f64) -> Place {
+    pub fn of_score(score: f64) -> GeoPoint {
         let edges = Cell::of_bits(score as u64).edges();
         let middle = |low: f64, high: f64, most: f64| ((low + high) / 2.0).clamp(-most, most);
-        Place {
+        GeoPoint {
             longitude: middle(edges.west, edges.east, LONGITUDE),
             latitude: middle(edges.south, edges.north, LATITUDE),
         }
     }
 
     /// The way between two places over the Earth, in metres.
-    pub fn distance(self, other: Place) -> f64 {
+    pub fn distance(self, other: GeoPoint) -> f64 {
         let (from, to) = (self.latitude.to_radians(), other.latitude.to_radians());
         let v = ((other.longitude.to_radians() - self.longitude.to_radians()) / 2.0).sin();
         if v == 0.0 {

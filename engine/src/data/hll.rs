@@ -6,7 +6,7 @@
 mod sparse;
 
 use bytes::Bytes;
-use sparse::{Run, Runs};
+use sparse::{RegisterRun, Runs};
 
 /// How many registers there are.
 pub const REGISTERS: usize = 1 << 14;
@@ -105,7 +105,7 @@ impl Hll {
         matches!(self.registers, Registers::Dense(_))
     }
     /// The runs of registers, if it has those.
-    pub fn runs(&self) -> Option<&[Run]> {
+    pub fn runs(&self) -> Option<&[RegisterRun]> {
         match &self.registers {
             Registers::Sparse(runs) => Some(runs.all()),
             Registers::Dense(_) => None,

@@ -34,14 +34,14 @@ pub struct Keyspace {
 /// The keys of 64 slots.
 #[derive(Clone, Debug, Default)]
 struct Bucket {
-    keys: BTreeMap<Bytes, Entry>,
+    keys: BTreeMap<Bytes, KeyEntry>,
     /// By slot, the newest first.
     order: BTreeMap<(Slot, Reverse<u64>), Bytes>,
 }
 
 /// A value and when it ends.
 #[derive(Clone, PartialEq, Debug)]
-pub struct Entry {
+pub struct KeyEntry {
     /// The value.
     pub value: Value,
     /// When it expires, in Unix ms.
@@ -74,7 +74,7 @@ impl Keyspace {
         self.deadlines.len()
     }
     /// What is stored under `key`, expired or not.
-    pub fn get(&self, key: &[u8]) -> Option<&Entry> {
+    pub fn get(&self, key: &[u8]) -> Option<&KeyEntry> {
         self.bucket(Slot::of(key)).keys.get(key)
     }
     /// How many keys `slot` has.
@@ -98,14 +98,14 @@ impl Keyspace {
         self.buckets[first..].iter().find_map(|bucket| in_bucket(bucket))
     }
     /// Every key with its entry, oldest key first.
-    pub fn by_age(&self) -> Vec<(&Bytes, &Entry)> {
+    pub fn by_age(&self) -> Vec<(&Bytes, &KeyEntry)> {
         let mut all: Vec<_> = self.buckets.iter().flat_map(|bucket| bucket.keys.iter()).collect();
         all.arrange_by(|(_, entry)| entry.added);
         all
     }
     /// About how many bytes a snapshot of it takes on a wire.
     pub fn approximate_bytes(&self) -> u64 {
-        let size = |(key, entry): (&Bytes, &Entry)| key.len() + entry.value.approximate_bytes();
+        let size = |(key, entry): (&Bytes, &KeyEntry)| key.len() + entry.value.approximate_bytes();
         self.buckets.iter().flat_map(|bucket| &bucket.keys).map(size).sum::<usize>() as u64
     }
     /// Whether `key` holds the same here as in `other`, or is in neither. What a stream's groups do
@@ -136,7 +136,7 @@ impl Keyspace {
                 entry.expires = expires;
             }
             None => {
-                bucket.keys.insert(key.clone(), Entry { value, expires, added });
+                bucket.keys.insert(key.clone(), KeyEntry { value, expires, added });
                 bucket.order.insert((slot, Reverse(added)), key.clone());
                 self.added = added;
                 self.len += 1;
@@ -158,7 +158,7 @@ impl Keyspace {
         }
     }
     /// Takes `key` out.
-    pub fn remove(&mut self, key: &[u8]) -> Option<Entry> {
+    pub fn remove(&mut self, key: &[u8]) -> Option<KeyEntry> {
         self.get(key)?;
         self.forget_deadline(key);
         let slot = Slot::of(key);

@@ -30,7 +30,7 @@ pub use digest::Digest;
 pub use glob::matches;
 pub use hll::{Hll, NoHll, REGISTERS, estimate};
 pub use key_places::Keys;
-pub use keyspace::{Entry, Keyspace};
+pub use keyspace::{KeyEntry, Keyspace};
 pub use refused::{Answer, Refused};
 pub use stream::{Stream, StreamId};
 pub use value::{Form, Hash, List, Set, Text, Typed, Value};

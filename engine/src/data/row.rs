@@ -7,7 +7,7 @@ use super::{Answer, Db, Keys};
 use crate::words::Argv;
 
 /// A command, or a subcommand of one.
-pub struct Row<E: Executor> {
+pub struct CommandRow<E: Executor> {
     /// Its name in lower case; of a subcommand with its container: `cluster|keyslot`.
     pub name: &'static str,
     /// How many words, its own included; negative: at least so many.
@@ -19,7 +19,7 @@ pub struct Row<E: Executor> {
     /// What it does.
     pub(crate) handler: Handler<E>,
     /// Its subcommands, if it is only a name for those.
-    pub subcommands: &'static [Row<E>],
+    pub subcommands: &'static [CommandRow<E>],
 }
 
 /// Whoever runs commands. It has some of its own, in the same table, and what those get is its business.
@@ -42,7 +42,7 @@ pub(crate) enum Handler<E: Executor> {
     Container,
 }
 
-impl<E: Executor> std::fmt::Debug for Row<E> {
+impl<E: Executor> std::fmt::Debug for CommandRow<E> {
     fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
         f.write_str(self.name)
     }
@@ -148,27 +148,27 @@ pub(crate) const fn data<E: Executor>(
     flags: Flags,
     keys: Keys,
     handler: fn(&mut Db<'_>, &Argv) -> Answer,
-) -> Row<E> {
-    Row { name, arity, flags, keys, handler: Handler::Data(handler), subcommands: &[] }
+) -> CommandRow<E> {
+    CommandRow { name, arity, flags, keys, handler: Handler::Data(handler), subcommands: &[] }
 }
 
 /// A row for a name that is only a container of subcommands.
 pub(crate) const fn group<E: Executor>(
     name: &'static str,
     arity: i32,
-    subcommands: &'static [Row<E>],
-) -> Row<E> {
+    subcommands: &'static [CommandRow<E>],
+) -> CommandRow<E> {
     let handler = Handler::Container;
-    Row { name, arity, flags: Flags::NONE, keys: Keys::None, handler, subcommands }
+    CommandRow { name, arity, flags: Flags::NONE, keys: Keys::None, handler, subcommands }
 }
 
 /// The row of `<container>|help`.
-pub(crate) const fn help<E: Executor>(name: &'static str) -> Row<E> {
+pub(crate) const fn help<E: Executor>(name: &'static str) -> CommandRow<E> {
     let flags = Flags::LOADING.or(Flags::STALE);
-    Row { name, arity: 2, flags, keys: Keys::None, handler: Handler::Help, subcommands: &[] }
+    CommandRow { name, arity: 2, flags, keys: Keys::None, handler: Handler::Help, subcommands: &[] }
 }
 
-impl<E: Executor> Row<E> {
+impl<E: Executor> CommandRow<E> {
     /// Whether so many words are allowed.
     pub fn takes(&self, words: usize) -> bool {
         let words = words as i32;

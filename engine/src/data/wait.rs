@@ -8,17 +8,17 @@ use bytes::Bytes;
 
 /// A wait for one of some keys.
 #[derive(Clone, PartialEq, Debug)]
-pub(crate) struct Wait {
+pub(crate) struct KeyWait {
     pub wants: Wants,
     pub keys: Vec<Bytes>,
     /// None is for ever.
     pub until: Option<Time>,
 }
 
-impl Wait {
+impl KeyWait {
     /// The wait of a command that is run again when one of the keys has something.
-    pub(super) fn to_pop(argv: &Argv, keys: &[Bytes], until: Option<Time>) -> Wait {
-        Wait { wants: Wants::Pop(argv.clone()), keys: keys.to_vec(), until }
+    pub(super) fn to_pop(argv: &Argv, keys: &[Bytes], until: Option<Time>) -> KeyWait {
+        KeyWait { wants: Wants::Pop(argv.clone()), keys: keys.to_vec(), until }
     }
 }
 
@@ -28,23 +28,23 @@ pub(crate) enum Wants {
     /// A command that takes something out (BLPOP and its siblings).
     Pop(Argv),
     /// XREAD and XREADGROUP.
-    Read(Reader),
+    Read(StreamReader),
 }
 
 /// A client that waits for entries.
 #[derive(Clone, PartialEq, Debug)]
-pub(crate) struct Reader {
+pub(crate) struct StreamReader {
     /// After which id, for each of its keys; of no account for a consumer.
     pub(super) after: Vec<StreamId>,
     /// How many entries at most.
     pub(super) count: usize,
     /// On whose behalf.
-    pub(crate) by: Option<Consumer>,
+    pub(crate) by: Option<GroupReader>,
 }
 
 /// A consumer of a group.
 #[derive(Clone, PartialEq, Debug)]
-pub(crate) struct Consumer {
+pub(crate) struct GroupReader {
     pub(super) group: Bytes,
     pub(super) name: Bytes,
     /// What it is given does not become pending.

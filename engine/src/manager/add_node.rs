@@ -7,7 +7,7 @@ use crate::cli::tape::Flow;
 use crate::manager::apply::meet;
 use crate::manager::attempt::{Attempt, Halt, outcome};
 use crate::manager::check::{Blocks, check};
-use crate::manager::cluster::Cluster;
+use crate::manager::cluster::ManagedCluster;
 use crate::manager::join::wait_until_joined;
 use crate::manager::load::{load_cluster, load_newcomer};
 use crate::manager::node::ManagedNode;
@@ -38,7 +38,7 @@ pub fn command(shell: &mut Shell) -> Flow<i32> {
 }
 
 /// The master that the new node is to replicate, if it is.
-fn find_master(shell: &mut Shell, cluster: &Cluster) -> Flow<Option<usize>> {
+fn find_master(shell: &mut Shell, cluster: &ManagedCluster) -> Flow<Option<usize>> {
     let job = shell.job;
     let options = &job.options.cluster_options;
     if !options.slave {
@@ -63,7 +63,7 @@ fn find_master(shell: &mut Shell, cluster: &Cluster) -> Flow<Option<usize>> {
 
 fn add(
     shell: &mut Shell,
-    cluster: &Cluster,
+    cluster: &ManagedCluster,
     node: &ManagedNode,
     master: Option<usize>,
 ) -> Attempt<()> {

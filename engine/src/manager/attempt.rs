@@ -3,7 +3,7 @@
 //! In Redis: the `goto cleanup` of the `clusterManagerFix*` functions.
 
 use crate::cli::tape::{Flow, Stop};
-use crate::manager::cluster::Cluster;
+use crate::manager::cluster::ManagedCluster;
 use crate::manager::node::ManagedNode;
 use crate::manager::shell::Shell;
 use crate::words::{Argv, Reply, Slot};
@@ -72,7 +72,7 @@ impl Shell<'_> {
     /// Makes a node forget the owner of a slot; that it has none already is no failure.
     pub fn delete_slot(
         &mut self,
-        cluster: &Cluster,
+        cluster: &ManagedCluster,
         node: &ManagedNode,
         slot: Slot,
     ) -> Attempt<()> {
@@ -97,7 +97,7 @@ impl Shell<'_> {
     /// transaction only ADDSLOTS has to work.
     pub fn set_owner(
         &mut self,
-        cluster: &Cluster,
+        cluster: &ManagedCluster,
         owner: usize,
         slot: Slot,
         stable: bool,
@@ -123,7 +123,7 @@ impl Shell<'_> {
     /// The master among `nodes` with the most keys of a slot, the first of equals.
     pub fn with_most_keys(
         &mut self,
-        cluster: &Cluster,
+        cluster: &ManagedCluster,
         nodes: &[usize],
         slot: Slot,
     ) -> Attempt<Option<usize>> {

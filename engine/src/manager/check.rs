@@ -3,7 +3,7 @@
 //!
 //! In Redis: `clusterManagerCommandCheck`, `clusterManagerCommandFix`, `clusterManagerCheckCluster`.
 
-use super::cluster::Cluster;
+use super::cluster::ManagedCluster;
 use super::findings::{Findings, Fix};
 use super::info::show_masters;
 use super::join::agree;
@@ -34,13 +34,13 @@ pub fn command(shell: &mut Shell, fix: Fix) -> Flow<i32> {
 }
 
 /// Looks whether a cluster is in order, and changes nothing.
-pub fn check(shell: &mut Shell, cluster: &Cluster, blocks: Blocks) -> Flow<Findings> {
+pub fn check(shell: &mut Shell, cluster: &ManagedCluster, blocks: Blocks) -> Flow<Findings> {
     shell.once(|shell| check_and_fix(shell, cluster.clone(), blocks, Fix::No))
 }
 
 fn check_and_fix(
     shell: &mut Shell,
-    mut cluster: Cluster,
+    mut cluster: ManagedCluster,
     blocks: Blocks,
     fix: Fix,
 ) -> Flow<Findings> {
@@ -65,7 +65,11 @@ fn check_and_fix(
     Ok(findings)
 }
 
-fn check_agreement(shell: &mut Shell, cluster: &Cluster, findings: &mut Findings) -> Flow<()> {
+fn check_agreement(
+    shell: &mut Shell,
+    cluster: &ManagedCluster,
+    findings: &mut Findings,
+) -> Flow<()> {
     if agree(shell, &cluster.nodes)? {
         shell.ok("[OK] All nodes agree about slots configuration.\n");
     } else {
@@ -105,7 +109,7 @@ fn report_open_slots(
 }
 
 /// Whether every slot is some node's, as each says of itself.
-fn report_coverage(shell: &mut Shell, cluster: &Cluster, findings: &mut Findings) -> bool {
+fn report_coverage(shell: &mut Shell, cluster: &ManagedCluster, findings: &mut Findings) -> bool {
     shell.info(">>> Check slots coverage...\n");
     let all = cluster.covered().len() == Slot::COUNT;
     if all {

@@ -9,7 +9,7 @@ use crate::words::{Slot, SlotSet};
 
 /// All nodes that could be asked.
 #[derive(Clone, PartialEq, Debug)]
-pub struct Cluster {
+pub struct ManagedCluster {
     /// The entry node, then the others in the order in which it named them.
     pub nodes: Vec<ManagedNode>,
     /// Nodes that were named, but could not be asked or are gone, and are no replicas.
@@ -18,7 +18,7 @@ pub struct Cluster {
     pub free_link: LinkId,
 }
 
-impl Cluster {
+impl ManagedCluster {
     /// The place of the node with this id, whatever the case of its digits.
     pub fn find(&self, id: &str) -> Option<usize> {
         let id = id.to_ascii_lowercase();

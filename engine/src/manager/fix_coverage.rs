@@ -6,10 +6,10 @@
 //! In Redis: `clusterManagerFixSlotsCoverage`, `clusterManagerNodeMasterRandom`.
 
 use super::attempt::{Attempt, Halt, outcome};
-use super::cluster::{Cluster, Move};
+use super::cluster::{ManagedCluster, Move};
 use super::fix_open::{carry_out, refuse_if_unreachable};
 use super::glibc_rand::GlibcRand;
-use super::move_slot::How;
+use super::move_slot::MoveStyle;
 use super::node::bracketed;
 use super::prompt::confirm;
 use super::shell::Shell;
@@ -30,7 +30,7 @@ struct Kind {
     title: &'static str,
     question: &'static str,
     is: fn(&[usize]) -> bool,
-    cover: fn(&mut Shell, &Cluster, Slot, &[usize]) -> Attempt<()>,
+    cover: fn(&mut Shell, &ManagedCluster, Slot, &[usize]) -> Attempt<()>,
 }
 
 const KINDS: [Kind; 3] = [
@@ -55,7 +55,7 @@ const KINDS: [Kind; 3] = [
 ];
 
 /// Covers slots; whether any was, and none could not be.
-pub fn fix(shell: &mut Shell, cluster: &Cluster) -> Flow<bool> {
+pub fn fix(shell: &mut Shell, cluster: &ManagedCluster) -> Flow<bool> {
     refuse_if_unreachable(shell, cluster, "slots coverage")?;
     shell.info(">>> Fixing slots coverage...\n");
     let Some(all) = shell.once(|shell| find(shell, cluster))? else { return Ok(false) };
@@ -80,7 +80,7 @@ pub fn fix(shell: &mut Shell, cluster: &Cluster) -> Flow<bool> {
 }
 
 /// The uncovered slots and who has keys of them; None if somebody did not say.
-fn find(shell: &mut Shell, cluster: &Cluster) -> Flow<Option<Uncovered>> {
+fn find(shell: &mut Shell, cluster: &ManagedCluster) -> Flow<Option<Uncovered>> {
     let slots: Arc<[Slot]> = shell.once(|_| Ok(cluster.uncovered().into()))?;
     let found = shell.each(&slots, |shell, slot| outcome(find_holders(shell, cluster, *slot)))?;
     if found.len() < slots.len() {
@@ -92,7 +92,7 @@ fn find(shell: &mut Shell, cluster: &Cluster) -> Flow<Option<Uncovered>> {
 }
 
 /// The masters with keys of the slot.
-fn find_holders(shell: &mut Shell, cluster: &Cluster, slot: Slot) -> Attempt<Arc<[usize]>> {
+fn find_holders(shell: &mut Shell, cluster: &ManagedCluster, slot: Slot) -> Attempt<Arc<[usize]>> {
     let mut holders = Vec::new();
     for at in cluster.masters() {
         let command = format!("CLUSTER GETKEYSINSLOT {slot} 1");
@@ -123,7 +123,7 @@ fn wanted(shell: &mut Shell, kind: &Kind, slots: &Uncovered) -> Flow<bool> {
 /// with the time.
 fn cover_with_any(
     shell: &mut Shell,
-    cluster: &Cluster,
+    cluster: &ManagedCluster,
     slot: Slot,
     _holders: &[usize],
 ) -> Attempt<()> {
@@ -134,14 +134,14 @@ fn cover_with_any(
 
 fn cover_with_holder(
     shell: &mut Shell,
-    cluster: &Cluster,
+    cluster: &ManagedCluster,
     slot: Slot,
     holders: &[usize],
 ) -> Attempt<()> {
     cover(shell, cluster, slot, holders[0])
 }
 
-fn cover(shell: &mut Shell, cluster: &Cluster, slot: Slot, owner: usize) -> Attempt<()> {
+fn cover(shell: &mut Shell, cluster: &ManagedCluster, slot: Slot, owner: usize) -> Attempt<()> {
     let address = cluster.nodes[owner].address();
     shell.info(format!(">>> Covering slot {slot} with {address}\n"));
     shell.set_owner(cluster, owner, slot, false)
@@ -150,7 +150,7 @@ fn cover(shell: &mut Shell, cluster: &Cluster, slot: Slot, owner: usize) -> Atte
 /// The one with the most keys gets it, and the keys of the others.
 fn cover_with_fullest(
     shell: &mut Shell,
-    cluster: &Cluster,
+    cluster: &ManagedCluster,
     slot: Slot,
     holders: &[usize],
 ) -> Attempt<()> {
@@ -163,7 +163,7 @@ fn cover_with_fullest(
         for state in ["NODE", "IMPORTING"] {
             shell.set_slot(&cluster.nodes[at], slot, state, &cluster.nodes[owner])?;
         }
-        carry_out(shell, cluster, Move { slot, source: at, target: owner }, How::COLD)?;
+        carry_out(shell, cluster, Move { slot, source: at, target: owner }, MoveStyle::COLD)?;
         shell.set_stable(&cluster.nodes[at], slot)?;
     }
     Ok(())

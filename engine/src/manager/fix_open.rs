@@ -7,15 +7,15 @@
 //! In Redis: `clusterManagerFixOpenSlot`.
 
 use super::attempt::{Attempt, Halt, outcome};
-use super::cluster::{Cluster, Move};
-use super::move_slot::{How, move_slot};
+use super::cluster::{ManagedCluster, Move};
+use super::move_slot::{MoveStyle, move_slot};
 use super::shell::Shell;
 use crate::cli::tape::Flow;
 use crate::words::{NodeId, Slot};
 use std::sync::Arc;
 
 /// Repairs the slots one by one, up to the first that cannot be; whether the last one could.
-pub fn fix_all(shell: &mut Shell, cluster: &mut Cluster, slots: &[Slot]) -> Flow<bool> {
+pub fn fix_all(shell: &mut Shell, cluster: &mut ManagedCluster, slots: &[Slot]) -> Flow<bool> {
     for &slot in slots {
         let (fixed, now) = shell.once(|shell| {
             let mut now = cluster.clone();
@@ -31,7 +31,7 @@ pub fn fix_all(shell: &mut Shell, cluster: &mut Cluster, slots: &[Slot]) -> Flow
 }
 
 /// Refuses to repair what unreachable masters may still have, unless the command line insists.
-pub fn refuse_if_unreachable(shell: &mut Shell, cluster: &Cluster, what: &str) -> Flow<()> {
+pub fn refuse_if_unreachable(shell: &mut Shell, cluster: &ManagedCluster, what: &str) -> Flow<()> {
     let count = cluster.unreachable_masters;
     if count == 0 || shell.job.options.cluster_options.fix_with_unreachable_masters {
         return Ok(());
@@ -57,7 +57,7 @@ struct Open {
     importing_text: String,
 }
 
-fn fix_open_slot(shell: &mut Shell, cluster: &mut Cluster, slot: Slot) -> Attempt<()> {
+fn fix_open_slot(shell: &mut Shell, cluster: &mut ManagedCluster, slot: Slot) -> Attempt<()> {
     refuse_if_unreachable(shell, cluster, "open slots")?;
     shell.info(format!(">>> Fixing open slot {slot}\n"));
     let owners = find_owners(shell, cluster, slot)?;
@@ -81,7 +81,7 @@ fn fix_open_slot(shell: &mut Shell, cluster: &mut Cluster, slot: Slot) -> Attemp
 }
 
 /// The masters that own the slot or have keys of it.
-fn find_owners(shell: &mut Shell, cluster: &Cluster, slot: Slot) -> Attempt<Vec<usize>> {
+fn find_owners(shell: &mut Shell, cluster: &ManagedCluster, slot: Slot) -> Attempt<Vec<usize>> {
     let mut owners = Vec::new();
     for at in cluster.masters() {
         let node = &cluster.nodes[at];
@@ -100,7 +100,7 @@ fn find_owners(shell: &mut Shell, cluster: &Cluster, slot: Slot) -> Attempt<Vec<
 /// importing.
 fn find_states(
     shell: &mut Shell,
-    cluster: &Cluster,
+    cluster: &ManagedCluster,
     slot: Slot,
     owner: Option<usize>,
 ) -> Attempt<Open> {
@@ -130,7 +130,7 @@ fn find_states(
 /// Makes the master with the most keys the owner, since there is none or there are several.
 fn choose_owner(
     shell: &mut Shell,
-    cluster: &mut Cluster,
+    cluster: &mut ManagedCluster,
     slot: Slot,
     open: &mut Open,
 ) -> Attempt<usize> {
@@ -153,7 +153,7 @@ fn choose_owner(
 /// Of several owners all but the one become importers.
 fn depose_others(
     shell: &mut Shell,
-    cluster: &mut Cluster,
+    cluster: &mut ManagedCluster,
     slot: Slot,
     owner: usize,
     open: &mut Open,
@@ -175,11 +175,11 @@ fn depose_others(
 }
 
 /// Case 1: it was on its way from one node to one other.
-fn go_on(shell: &mut Shell, cluster: &mut Cluster, what: Move) -> Attempt<()> {
+fn go_on(shell: &mut Shell, cluster: &mut ManagedCluster, what: Move) -> Attempt<()> {
     let (slot, source, target) = (what.slot, what.source, what.target);
     let (from, to) = (cluster.nodes[source].address(), cluster.nodes[target].address());
     shell.info(format!(">>> Case 1: Moving slot {slot} from {from} to {to}\n"));
-    carry_out(shell, cluster, what, How::FIX)?;
+    carry_out(shell, cluster, what, MoveStyle::FIX)?;
     cluster.moved(what);
     Ok(())
 }
@@ -187,7 +187,7 @@ fn go_on(shell: &mut Shell, cluster: &mut Cluster, what: Move) -> Attempt<()> {
 /// Case 2: nobody migrates it; the keys of those that import it go to the owner.
 fn send_home(
     shell: &mut Shell,
-    cluster: &Cluster,
+    cluster: &ManagedCluster,
     slot: Slot,
     owner: usize,
     importing: &[usize],
@@ -196,7 +196,7 @@ fn send_home(
     let address = to.address();
     shell.info(format!(">>> Case 2: Moving all the {slot} slot keys to its owner {address}\n"));
     for &at in importing.iter().filter(|&&at| at != owner) {
-        carry_out(shell, cluster, Move { slot, source: at, target: owner }, How::COLD)?;
+        carry_out(shell, cluster, Move { slot, source: at, target: owner }, MoveStyle::COLD)?;
         let address = cluster.nodes[at].address();
         shell.info(format!(">>> Setting {slot} as STABLE in {address}\n"));
         shell.set_stable(&cluster.nodes[at], slot)?;
@@ -212,7 +212,7 @@ fn send_home(
 /// closed everywhere.
 fn choose_target(
     shell: &mut Shell,
-    cluster: &Cluster,
+    cluster: &ManagedCluster,
     slot: Slot,
     owner: usize,
     source: usize,
@@ -234,7 +234,7 @@ fn choose_target(
             ">>> Case 3: Moving slot {slot} from {from} to {to} and closing it on all the other \
              importing nodes.\n"
         ));
-        carry_out(shell, cluster, Move { slot, source, target }, How::FIX)?;
+        carry_out(shell, cluster, Move { slot, source, target }, MoveStyle::FIX)?;
     } else {
         shell.info(format!(
             ">>> Case 3: Closing slot {slot} on both migrating and importing nodes.\n"
@@ -251,7 +251,7 @@ fn choose_target(
 /// interrupted.
 fn close(
     shell: &mut Shell,
-    cluster: &Cluster,
+    cluster: &ManagedCluster,
     slot: Slot,
     owner: usize,
     at: usize,
@@ -269,7 +269,7 @@ fn close(
 
 fn give_up(
     shell: &mut Shell,
-    cluster: &Cluster,
+    cluster: &ManagedCluster,
     _slot: Slot,
     owner: usize,
     open: &Open,
@@ -285,6 +285,11 @@ fn give_up(
 }
 
 /// Moves a slot or its keys; that it fails has been told.
-pub fn carry_out(shell: &mut Shell, cluster: &Cluster, what: Move, how: How) -> Attempt<()> {
+pub fn carry_out(
+    shell: &mut Shell,
+    cluster: &ManagedCluster,
+    what: Move,
+    how: MoveStyle,
+) -> Attempt<()> {
     move_slot(shell, cluster, what, how)?.map_err(|_| Halt::Failed)
 }

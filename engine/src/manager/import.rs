@@ -7,7 +7,7 @@ use crate::cli::io::{Answer, LinkId, Request};
 use crate::cli::tape::Flow;
 use crate::manager::attempt::{Attempt, Halt, outcome};
 use crate::manager::check::{Blocks, check};
-use crate::manager::cluster::Cluster;
+use crate::manager::cluster::ManagedCluster;
 use crate::manager::load::{load_cluster, parse_address};
 use crate::manager::migrate::{login, texts};
 use crate::manager::shell::{Shell, info_number};
@@ -78,7 +78,7 @@ impl Source {
     }
 }
 
-fn import(shell: &mut Shell, cluster: &Cluster, source: &Source) -> Attempt<()> {
+fn import(shell: &mut Shell, cluster: &ManagedCluster, source: &Source) -> Attempt<()> {
     log_in(shell, source)?;
     let info = match source.order(shell, "INFO")? {
         Reply::Bulk(text) | Reply::Verbatim(text) => String::from_utf8_lossy(&text).into_owned(),
@@ -121,7 +121,12 @@ fn log_in(shell: &mut Shell, source: &Source) -> Attempt<()> {
 }
 
 /// The keys of one SCAN; the next cursor.
-fn import_some(shell: &mut Shell, cluster: &Cluster, source: &Source, cursor: i32) -> Attempt<i32> {
+fn import_some(
+    shell: &mut Shell,
+    cluster: &ManagedCluster,
+    source: &Source,
+    cursor: i32,
+) -> Attempt<i32> {
     let scan = format!("SCAN {cursor} COUNT {SCAN_COUNT}");
     let Reply::Array(found) = source.order(shell, scan.as_str())? else { return Ok(0) };
     let [Reply::Bulk(next), keys] = &found[..] else { return Ok(0) };
@@ -133,7 +138,12 @@ fn import_some(shell: &mut Shell, cluster: &Cluster, source: &Source, cursor: i3
     Ok(atoi(&String::from_utf8_lossy(next)))
 }
 
-fn import_key(shell: &mut Shell, cluster: &Cluster, source: &Source, key: &Bytes) -> Attempt<()> {
+fn import_key(
+    shell: &mut Shell,
+    cluster: &ManagedCluster,
+    source: &Source,
+    key: &Bytes,
+) -> Attempt<()> {
     let slot = Slot::of(key);
     let owner = cluster.masters().find(|&node| cluster.nodes[node].slots.contains(slot));
     // The check found an owner for every slot.

@@ -3,7 +3,7 @@
 //! In Redis: `clusterManagerCommandInfo`, `clusterManagerShowClusterInfo`.
 
 use crate::cli::tape::Flow;
-use crate::manager::cluster::Cluster;
+use crate::manager::cluster::ManagedCluster;
 use crate::manager::load::load_cluster;
 use crate::manager::node::ManagedNode;
 use crate::manager::shell::Shell;
@@ -18,7 +18,7 @@ pub fn command(shell: &mut Shell) -> Flow<i32> {
 }
 
 /// Shows the masters and the sum of their keys; stops at one that does not tell.
-pub fn show_masters(shell: &mut Shell, cluster: &Cluster) -> Flow<()> {
+pub fn show_masters(shell: &mut Shell, cluster: &ManagedCluster) -> Flow<()> {
     shell.once(|shell| {
         let (mut masters, mut keys) = (0, 0);
         for node in cluster.masters() {

@@ -6,7 +6,7 @@
 use crate::cli::args::atoi;
 use crate::cli::io::LinkId;
 use crate::cli::tape::Flow;
-use crate::manager::cluster::Cluster;
+use crate::manager::cluster::ManagedCluster;
 use crate::manager::node::ManagedNode;
 use crate::manager::shell::{Failure, Shell, info_number};
 use crate::shapes::topology::{NodeLine, Topology};
@@ -96,7 +96,7 @@ fn invalid_reply<T>(shell: &mut Shell) -> Result<T, Failure> {
 }
 
 /// Connects to one node of a cluster and learns of the others from it.
-pub fn load_cluster(shell: &mut Shell, host: &str, port: i32) -> Flow<Cluster> {
+pub fn load_cluster(shell: &mut Shell, host: &str, port: i32) -> Flow<ManagedCluster> {
     shell.once(|shell| {
         let entry = ManagedNode::new(LinkId(0), host, port, 0);
         if !shell.connect(&entry)? {
@@ -107,7 +107,7 @@ pub fn load_cluster(shell: &mut Shell, host: &str, port: i32) -> Flow<Cluster> {
 }
 
 /// Learns of a cluster from a node whose connection is open.
-pub fn load_from(shell: &mut Shell, entry: ManagedNode) -> Flow<Cluster> {
+pub fn load_from(shell: &mut Shell, entry: ManagedNode) -> Flow<ManagedCluster> {
     shell.once(|shell| {
         must_be_cluster_node(shell, &entry)?;
         let topology = match shell.call_for_text(&entry, "CLUSTER NODES")? {
@@ -125,13 +125,14 @@ pub fn load_from(shell: &mut Shell, entry: ManagedNode) -> Flow<Cluster> {
     })
 }
 
-fn load_friends(shell: &mut Shell, entry: ManagedNode, topology: Topology) -> Flow<Cluster> {
+fn load_friends(shell: &mut Shell, entry: ManagedNode, topology: Topology) -> Flow<ManagedCluster> {
     let mut entry = ManagedNode { replicates: None, replica_count: 0, ..entry };
     if let Some(line) = topology.myself() {
         entry.read_own_line(line);
     }
     let own_id = topology.myself().map(|line| line.id);
-    let mut cluster = Cluster { nodes: vec![entry], unreachable_masters: 0, free_link: LinkId(1) };
+    let mut cluster =
+        ManagedCluster { nodes: vec![entry], unreachable_masters: 0, free_link: LinkId(1) };
     for line in topology.nodes.iter().filter(|line| Some(line.id) != own_id) {
         let link = cluster.free_link;
         let friend = shell.once(|shell| load_friend(shell, link, line))?;

@@ -3,7 +3,7 @@
 //! In Redis: `clusterManagerMigrateKeysInSlot`, `clusterManagerMigrateKeysInReply`,
 //! `clusterManagerCompareKeysValues`, `clusterManagerGetSlotOwner`.
 
-use super::cluster::{Cluster, Move};
+use super::cluster::{ManagedCluster, Move};
 use super::node::ManagedNode;
 use super::shell::{Failure, Shell};
 use crate::cli::args::Options;
@@ -28,7 +28,7 @@ enum Batch {
 /// Moves all keys of a slot; with `dots`, one for each key.
 pub fn migrate_keys(
     shell: &mut Shell,
-    cluster: &Cluster,
+    cluster: &ManagedCluster,
     what: Move,
     dots: bool,
 ) -> Flow<Result<(), Failure>> {
@@ -41,7 +41,7 @@ pub fn migrate_keys(
     }
 }
 
-fn next_batch(shell: &mut Shell, cluster: &Cluster, what: Move, dots: bool) -> Flow<Batch> {
+fn next_batch(shell: &mut Shell, cluster: &ManagedCluster, what: Move, dots: bool) -> Flow<Batch> {
     let (source, target) = (&cluster.nodes[what.source], &cluster.nodes[what.target]);
     let slot = what.slot;
     let most = shell.job.options.cluster_options.pipeline;
@@ -85,7 +85,7 @@ pub fn texts(reply: &Reply) -> Vec<Bytes> {
 
 /// A batch on its way.
 struct Migrate<'a> {
-    cluster: &'a Cluster,
+    cluster: &'a ManagedCluster,
     source: &'a ManagedNode,
     target: &'a ManagedNode,
     slot: Slot,
@@ -231,7 +231,7 @@ impl Shell<'_> {
     /// Whether a node knows an owner of the slot, and it is one that can be asked.
     pub fn is_served(
         &mut self,
-        cluster: &Cluster,
+        cluster: &ManagedCluster,
         node: &ManagedNode,
         slot: Slot,
     ) -> Flow<Result<bool, Failure>> {

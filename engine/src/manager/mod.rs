@@ -1,6 +1,6 @@
 //! `redis-cli --cluster`, as readable procedures, one file for each command.
 //!
-//! [`start`] makes a [`Run`]; the world carries out what it asks ([`crate::cli::Request`]) one request at a
+//! [`start`] makes a [`ManagerProcess`]; the world carries out what it asks ([`crate::cli::Request`]) one request at a
 //! time until it exits. Given the node ids and the second of the run, its transcript is a pure
 //! function of the answers.
 //!
@@ -54,20 +54,20 @@ use std::sync::Arc;
 
 /// A `redis-cli --cluster` command, running. A clone of it goes on separately.
 #[derive(Clone, Debug)]
-pub struct Run {
+pub struct ManagerProcess {
     job: Result<Job, Ended>,
     tape: Tape,
 }
 
 /// A run of `redis-cli` with these arguments (without the program's name).
-pub fn start(argv: &[String], env: Env) -> Run {
+pub fn start(argv: &[String], env: Env) -> ManagerProcess {
     let job = parse(argv).map(|options| job(options, env));
-    Run { job, tape: Tape::default() }
+    ManagerProcess { job, tape: Tape::default() }
 }
 
 /// A run of a command line that was read already.
-pub fn with_options(options: Options, env: Env) -> Run {
-    Run { job: Ok(job(options, env)), tape: Tape::default() }
+pub fn with_options(options: Options, env: Env) -> ManagerProcess {
+    ManagerProcess { job: Ok(job(options, env)), tape: Tape::default() }
 }
 
 fn job(options: Options, env: Env) -> Job {
@@ -75,7 +75,7 @@ fn job(options: Options, env: Env) -> Job {
     Job { options: Arc::new(options), colour: env.term_xterm, yes }
 }
 
-impl Run {
+impl ManagerProcess {
     /// Runs until the first request.
     pub fn start(&mut self, now: Time) -> Step {
         self.tape = Tape::new(now);
@@ -88,7 +88,7 @@ impl Run {
     }
 
     fn advance(&mut self) -> Step {
-        let Run { job, tape } = self;
+        let ManagerProcess { job, tape } = self;
         tape.rewind();
         let ended = match job {
             Ok(job) => commands::run(&mut Shell { job, tape }),

@@ -5,7 +5,7 @@
 //!
 //! In Redis: `clusterManagerMoveSlot`, `clusterManagerSetSlot`.
 
-use super::cluster::{Cluster, Move};
+use super::cluster::{ManagedCluster, Move};
 use super::migrate::migrate_keys;
 use super::node::ManagedNode;
 use super::shell::{Failure, Shell};
@@ -18,7 +18,7 @@ const ONLY_WITH_MASTERS: &str = "ERR Please use SETSLOT only with masters.";
 
 /// How a slot is moved, and what is shown of it.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub struct How {
+pub struct MoveStyle {
     /// The line `Moving slot ...` and its end.
     pub line: bool,
     /// A dot for each key.
@@ -29,23 +29,25 @@ pub struct How {
     pub tell_errors: bool,
 }
 
-impl How {
+impl MoveStyle {
     /// As `reshard` does.
-    pub const RESHARD: How = How { line: true, dots: true, cold: false, tell_errors: false };
+    pub const RESHARD: MoveStyle =
+        MoveStyle { line: true, dots: true, cold: false, tell_errors: false };
     /// As `rebalance` does.
-    pub const REBALANCE: How = How { line: false, dots: false, cold: false, tell_errors: false };
+    pub const REBALANCE: MoveStyle =
+        MoveStyle { line: false, dots: false, cold: false, tell_errors: false };
     /// As `fix` does with a slot that was on its way.
-    pub const FIX: How = How { line: true, dots: true, cold: false, tell_errors: true };
+    pub const FIX: MoveStyle = MoveStyle { line: true, dots: true, cold: false, tell_errors: true };
     /// As `fix` does with keys that are in the wrong place.
-    pub const COLD: How = How { line: true, dots: true, cold: true, tell_errors: true };
+    pub const COLD: MoveStyle = MoveStyle { line: true, dots: true, cold: true, tell_errors: true };
 }
 
 /// Moves a slot; the error is that of the step that did not work, if it had one.
 pub fn move_slot(
     shell: &mut Shell,
-    cluster: &Cluster,
+    cluster: &ManagedCluster,
     what: Move,
-    how: How,
+    how: MoveStyle,
 ) -> Flow<Result<(), Failure>> {
     shell.once(|shell| {
         let (source, target) = (&cluster.nodes[what.source], &cluster.nodes[what.target]);
@@ -76,9 +78,9 @@ pub fn move_slot(
 /// Tells the target, the source, and then all other masters who has the slot now.
 fn hand_over(
     shell: &mut Shell,
-    cluster: &Cluster,
+    cluster: &ManagedCluster,
     what: Move,
-    how: How,
+    how: MoveStyle,
 ) -> Flow<Result<(), Failure>> {
     let target = &cluster.nodes[what.target];
     if let Err(failure) = set_slot(shell, target, what.slot, "node", target, how)? {
@@ -106,7 +108,7 @@ fn set_slot(
     slot: Slot,
     state: &str,
     other: &ManagedNode,
-    how: How,
+    how: MoveStyle,
 ) -> Flow<Result<(), Failure>> {
     let command = format!("CLUSTER SETSLOT {slot} {state} {}", other.id);
     match shell.call(node, command.as_str())? {
@@ -121,7 +123,7 @@ fn set_slot(
     }
 }
 
-impl Cluster {
+impl ManagedCluster {
     /// Writes down that a slot has moved. The numbers of slots stay what they were when they were read.
     pub fn moved(&mut self, what: Move) {
         Arc::make_mut(&mut self.nodes[what.source].slots).remove(what.slot);

@@ -4,15 +4,20 @@
 //! `clusterManagerCheckCluster`, `clusterManagerFixMultipleSlotOwners`.
 
 use super::attempt::{Attempt, Halt, outcome};
-use super::cluster::{Cluster, Move};
+use super::cluster::{ManagedCluster, Move};
 use super::findings::{Findings, Fix};
-use super::move_slot::{How, move_slot};
+use super::move_slot::{MoveStyle, move_slot};
 use super::shell::Shell;
 use crate::cli::tape::Flow;
 use crate::words::Slot;
 
 /// Looks for slots with several owners, up to one that cannot be settled.
-pub fn search(shell: &mut Shell, cluster: &Cluster, fix: Fix, findings: &mut Findings) -> Flow<()> {
+pub fn search(
+    shell: &mut Shell,
+    cluster: &ManagedCluster,
+    fix: Fix,
+    findings: &mut Findings,
+) -> Flow<()> {
     shell.info(">>> Check for multiple slot owners...\n");
     let slots: Vec<Slot> = Slot::all().collect();
     let found = shell.each(&slots, |shell, slot| search_slot(shell, cluster, *slot, fix))?;
@@ -39,7 +44,12 @@ enum Found {
     Settled,
 }
 
-fn search_slot(shell: &mut Shell, cluster: &Cluster, slot: Slot, fix: Fix) -> Flow<Option<Found>> {
+fn search_slot(
+    shell: &mut Shell,
+    cluster: &ManagedCluster,
+    slot: Slot,
+    fix: Fix,
+) -> Flow<Option<Found>> {
     let mut owners = Vec::new();
     for at in cluster.masters() {
         let node = &cluster.nodes[at];
@@ -66,7 +76,12 @@ fn search_slot(shell: &mut Shell, cluster: &Cluster, slot: Slot, fix: Fix) -> Fl
 }
 
 /// Makes the one with the most keys the owner and moves the keys of the others to it.
-fn settle(shell: &mut Shell, cluster: &Cluster, slot: Slot, owners: &[usize]) -> Attempt<()> {
+fn settle(
+    shell: &mut Shell,
+    cluster: &ManagedCluster,
+    slot: Slot,
+    owners: &[usize],
+) -> Attempt<()> {
     shell.info(format!(">>> Fixing multiple owners for slot {slot}...\n"));
     let owner = shell.with_most_keys(cluster, owners, slot)?.unwrap_or(owners[0]);
     let address = cluster.nodes[owner].address();
@@ -80,7 +95,7 @@ fn settle(shell: &mut Shell, cluster: &Cluster, slot: Slot, owners: &[usize]) ->
         shell.set_slot(node, slot, "node", &cluster.nodes[owner])?;
         if keys > 0 {
             let what = Move { slot, source: at, target: owner };
-            move_slot(shell, cluster, what, How::COLD)?.map_err(|_| Halt::Failed)?;
+            move_slot(shell, cluster, what, MoveStyle::COLD)?.map_err(|_| Halt::Failed)?;
         }
     }
     Ok(())

@@ -7,7 +7,7 @@ use crate::cli::tape::Tape;
 
 /// How loud a line is.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub enum Level {
+pub enum PrintLevel {
     /// What is going on: bold.
     Info,
     /// A caution: yellow.
@@ -18,19 +18,19 @@ pub enum Level {
     Success,
 }
 
-impl Level {
+impl PrintLevel {
     const fn colour(self) -> &'static str {
         match self {
-            Level::Info => "29;1m",
-            Level::Warn => "33;1m",
-            Level::Error => "31;1m",
-            Level::Success => "32;1m",
+            PrintLevel::Info => "29;1m",
+            PrintLevel::Warn => "33;1m",
+            PrintLevel::Error => "31;1m",
+            PrintLevel::Success => "32;1m",
         }
     }
 }
 
 /// Prints `text` to standard output, coloured if `colour`.
-pub fn log(tape: &mut Tape, colour: bool, level: Level, text: impl AsRef<str>) {
+pub fn log(tape: &mut Tape, colour: bool, level: PrintLevel, text: impl AsRef<str>) {
     let text = text.as_ref();
     if colour {
         tape.out(format!("\x1b[{}{text}\x1b[0m", level.colour()))

@@ -4,7 +4,7 @@ use crate::cli::args::parse;
 use crate::cli::io::{Answer, Env, Step};
 use crate::cli::session::Session;
 use crate::manager;
-use crate::manager::Run;
+use crate::manager::ManagerProcess;
 use crate::words::Time;
 
 /// A `redis-cli` process. A clone of it goes on separately.
@@ -13,7 +13,7 @@ pub enum Process {
     /// It talks to one node at a time.
     Session(Session),
     /// It runs a `--cluster` command.
-    Manager(Run),
+    Manager(ManagerProcess),
 }
 
 impl Process {

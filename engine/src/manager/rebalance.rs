@@ -4,9 +4,9 @@
 
 use super::balance::{Share, close, weigh};
 use super::check::{Blocks, check};
-use super::cluster::{Cluster, Move};
+use super::cluster::{ManagedCluster, Move};
 use super::load::load_cluster;
-use super::move_slot::{How, move_slot};
+use super::move_slot::{MoveStyle, move_slot};
 use super::reshard_plan::plan;
 use super::shell::Shell;
 use crate::cli::args::atof;
@@ -47,7 +47,7 @@ pub fn command(shell: &mut Shell) -> Flow<i32> {
 }
 
 /// The masters that take part, with their weights.
-fn involved(shell: &mut Shell, cluster: &Cluster) -> Flow<Vec<Share>> {
+fn involved(shell: &mut Shell, cluster: &ManagedCluster) -> Flow<Vec<Share>> {
     let mut weights = vec![1.0; cluster.nodes.len()];
     let options = Arc::clone(&shell.job.options);
     for word in &options.cluster_options.weights {
@@ -72,7 +72,7 @@ fn involved(shell: &mut Shell, cluster: &Cluster) -> Flow<Vec<Share>> {
 }
 
 /// Lets the one that gives most give to the one that takes most, until all are even.
-fn pair_up(shell: &mut Shell, cluster: &mut Cluster, mut shares: Vec<Share>) -> Flow<()> {
+fn pair_up(shell: &mut Shell, cluster: &mut ManagedCluster, mut shares: Vec<Share>) -> Flow<()> {
     let (mut first, mut last) = (0, shares.len().saturating_sub(1));
     while first < last {
         let (taker, giver) = (shares[first], shares[last]);
@@ -94,7 +94,7 @@ fn pair_up(shell: &mut Shell, cluster: &mut Cluster, mut shares: Vec<Share>) -> 
 /// Moves the lowest slots of a giver, each with its `#`; the moves.
 fn give(
     shell: &mut Shell,
-    cluster: &Cluster,
+    cluster: &ManagedCluster,
     source: usize,
     target: usize,
     count: i32,
@@ -114,7 +114,7 @@ fn give(
         shell.plain("#".repeat(moves.len()));
     } else {
         shell.each(&moves, |shell, &what| {
-            if let Err(failure) = move_slot(shell, cluster, what, How::REBALANCE)? {
+            if let Err(failure) = move_slot(shell, cluster, what, MoveStyle::REBALANCE)? {
                 // C prints a missing text so.
                 let error = failure.unwrap_or_else(|| "(null)".to_owned());
                 shell.error(format!("*** clusterManagerMoveSlot: {error}\n"));

@@ -4,9 +4,9 @@
 //! `clusterNodeForResharding`.
 
 use super::check::{Blocks, check};
-use super::cluster::{Cluster, Move};
+use super::cluster::{ManagedCluster, Move};
 use super::load::load_cluster;
-use super::move_slot::{How, move_slot};
+use super::move_slot::{MoveStyle, move_slot};
 use super::prompt::{Stdin, is_yes};
 use super::reshard_plan::plan;
 use super::shell::Shell;
@@ -45,7 +45,7 @@ pub fn command(shell: &mut Shell) -> Flow<i32> {
         return Ok(1);
     }
     shell.each(&moves, |shell, &(slot, source)| {
-        match move_slot(shell, &cluster, Move { slot, source, target }, How::RESHARD)? {
+        match move_slot(shell, &cluster, Move { slot, source, target }, MoveStyle::RESHARD)? {
             Ok(()) => return Ok(Some(())),
             Err(Some(error)) => shell.error(format!("clusterManagerMoveSlot failed: {error}\n")),
             Err(None) => {}
@@ -66,7 +66,7 @@ fn number_of_slots(shell: &mut Shell, stdin: &mut Stdin) -> Flow<i32> {
     Ok(wanted)
 }
 
-fn find_target(shell: &mut Shell, cluster: &Cluster, stdin: &mut Stdin) -> Flow<usize> {
+fn find_target(shell: &mut Shell, cluster: &ManagedCluster, stdin: &mut Stdin) -> Flow<usize> {
     let id = match &shell.job.options.cluster_options.to {
         Some(id) => id.clone(),
         None => loop {
@@ -80,7 +80,7 @@ fn find_target(shell: &mut Shell, cluster: &Cluster, stdin: &mut Stdin) -> Flow<
 }
 
 /// The master with this id; the program ends if there is none.
-fn find_master(shell: &mut Shell, cluster: &Cluster, id: &str) -> Flow<usize> {
+fn find_master(shell: &mut Shell, cluster: &ManagedCluster, id: &str) -> Flow<usize> {
     match cluster.find(id).filter(|&node| !cluster.nodes[node].is_slave) {
         Some(node) => Ok(node),
         None => {
@@ -94,7 +94,7 @@ fn find_master(shell: &mut Shell, cluster: &Cluster, id: &str) -> Flow<usize> {
 
 fn find_sources(
     shell: &mut Shell,
-    cluster: &Cluster,
+    cluster: &ManagedCluster,
     target: usize,
     stdin: &mut Stdin,
 ) -> Flow<Vec<usize>> {
@@ -131,7 +131,7 @@ fn find_sources(
 /// Adds a source, unless it is the target, which is told.
 fn add_source(
     shell: &mut Shell,
-    cluster: &Cluster,
+    cluster: &ManagedCluster,
     target: usize,
     id: &str,
     sources: &mut Vec<usize>,
@@ -147,7 +147,7 @@ fn add_source(
 
 fn show_plan(
     shell: &mut Shell,
-    cluster: &Cluster,
+    cluster: &ManagedCluster,
     sources: &[usize],
     target: usize,
     wanted: i32,

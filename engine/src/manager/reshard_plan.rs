@@ -3,12 +3,12 @@
 //! The shares are C floats, the first (largest) source's rounded up and the others' down, so a plan may
 //! have a few slots less than were asked for. In Redis: `clusterManagerComputeReshardTable`.
 
-use crate::manager::cluster::Cluster;
+use crate::manager::cluster::ManagedCluster;
 use crate::words::Slot;
 use crate::words::order::Arrange;
 
 /// Slots and the places of the nodes that they leave, in the order of the moves.
-pub fn plan(cluster: &Cluster, sources: &[usize], wanted: i32) -> Vec<(Slot, usize)> {
+pub fn plan(cluster: &ManagedCluster, sources: &[usize], wanted: i32) -> Vec<(Slot, usize)> {
     let count = |node: usize| cluster.nodes[node].slot_count;
     let total: u32 = sources.iter().map(|&source| count(source)).sum();
     let mut sorted = sources.to_vec();

@@ -9,7 +9,7 @@ use crate::cli::args::Options;
 use crate::cli::io::{Answer, Request};
 use crate::cli::tape::{Flow, Stop, Tape};
 use crate::manager::node::ManagedNode;
-use crate::manager::print::{Level, log};
+use crate::manager::print::{PrintLevel, log};
 use crate::words::{Argv, Reply};
 use std::sync::Arc;
 
@@ -49,19 +49,19 @@ pub type Failure = Option<String>;
 impl Shell<'_> {
     /// A line of the `>>>` kind.
     pub fn info(&mut self, text: impl AsRef<str>) {
-        log(self.tape, self.job.colour, Level::Info, text);
+        log(self.tape, self.job.colour, PrintLevel::Info, text);
     }
     /// A caution.
     pub fn warn(&mut self, text: impl AsRef<str>) {
-        log(self.tape, self.job.colour, Level::Warn, text);
+        log(self.tape, self.job.colour, PrintLevel::Warn, text);
     }
     /// A failure.
     pub fn error(&mut self, text: impl AsRef<str>) {
-        log(self.tape, self.job.colour, Level::Error, text);
+        log(self.tape, self.job.colour, PrintLevel::Error, text);
     }
     /// A success.
     pub fn ok(&mut self, text: impl AsRef<str>) {
-        log(self.tape, self.job.colour, Level::Success, text);
+        log(self.tape, self.job.colour, PrintLevel::Success, text);
     }
     /// A line that is never coloured.
     pub fn plain(&mut self, text: impl Into<String>) {

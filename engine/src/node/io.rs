@@ -3,7 +3,7 @@
 //! Invariants: every effect leaves through [`Outbox`], in order; a node never learns whether a packet
 //! arrives, only what it hears itself. Absent: latency, loss, processes: the world's business.
 
-use crate::node::log::Journal;
+use crate::node::log::ServerLog;
 use crate::shapes::stream::ClientData;
 use crate::shapes::{Cards, Fact, Message};
 use crate::words::{HostPort, Millis};
@@ -93,7 +93,7 @@ pub struct Outbox {
     /// What became true.
     pub facts: Vec<Fact>,
     /// What the process writes into its log.
-    pub log: Journal,
+    pub log: ServerLog,
     /// The number of the next connection; the world sets it before a step and reads it after.
     pub next_connection: u32,
     /// How often the step waits until a file is on disk, before any of its effects is seen.

@@ -33,10 +33,10 @@ use crate::shapes::stream::ClientData;
 use crate::shapes::{Config, Fact};
 use crate::words::{Rng, Seed, Time};
 use clients::Clients;
-use cluster::{Cluster, Found};
+use cluster::{Cluster, FoundConf};
 use commands::{AclLog, SlowLog};
 use io::{Effect, Input, Outbox, Port};
-use log::{Level, Voice};
+use log::{Level, LogFilter};
 use migrate::Migrations;
 use persistence::{Disk, Persistence};
 use replication::Replication;
@@ -66,7 +66,7 @@ pub struct Node {
     acl_log: AclLog,
     shutdown: Option<Shutdown>,
     /// How it writes its log as a master.
-    voice: Voice,
+    log_filter: LogFilter,
     /// What waits in its sockets while a command of its own waits for another server.
     unread: VecDeque<Input>,
 }
@@ -82,14 +82,14 @@ impl Node {
         now: Time,
         server: &Server,
         disk: &Disk,
-        read: Option<Found>,
+        read: Option<FoundConf>,
         luck: Seed,
         out: &mut Outbox,
     ) -> Node {
         let mut rng = Rng::new(luck, 0);
         let config = disk.redis_conf.as_deref().unwrap_or(&server.config).clone();
-        let voice = Voice::new(&config);
-        out.log.voice = voice;
+        let log_filter = LogFilter::new(&config);
+        out.log.filter = log_filter;
         let nodes_conf = disk.nodes_conf.as_deref();
         let cluster = Cluster::boot(now, &config, nodes_conf, read, server.node_id, &mut rng, out);
         let exits = |out: &Outbox| out.effects.iter().any(|it| matches!(it, Effect::Exit { .. }));
@@ -117,7 +117,7 @@ impl Node {
             slowlog: SlowLog::default(),
             acl_log: AclLog::default(),
             shutdown: None,
-            voice,
+            log_filter,
             unread: VecDeque::new(),
         };
         node.load(now, disk, out);
@@ -180,12 +180,12 @@ impl Node {
 
     /// What is logged next is logged by this node, as what it is now.
     fn speak(&self, out: &mut Outbox) {
-        out.log.voice = self.voice.replicating(self.replication.master().is_some());
+        out.log.filter = self.log_filter.replicating(self.replication.master().is_some());
     }
 
     /// `loglevel` may have changed.
-    fn change_voice(&mut self, out: &mut Outbox) {
-        self.voice = Voice::new(&self.config);
+    fn renew_log_filter(&mut self, out: &mut Outbox) {
+        self.log_filter = LogFilter::new(&self.config);
         self.speak(out);
     }
 

@@ -3,7 +3,7 @@
 use crate::compose::labs::{self, LABS};
 use crate::compose::{self, Remark};
 use crate::script::words::Words;
-use crate::script::{Runner, Trouble};
+use crate::script::{Runner, ScriptError};
 use crate::shapes::{Config, Spec};
 use crate::sim::{Action, Place, World};
 use crate::timeline::Timeline;
@@ -22,7 +22,7 @@ pub fn loopback(
     first_port: u16,
     count: u16,
     directives: &[(String, String)],
-) -> Result<Spec, Trouble> {
+) -> Result<Spec, ScriptError> {
     let mut config = Config { cluster_enabled: true, ..Config::default() };
     for (name, value) in directives {
         apply(&mut config, name, value)?;
@@ -49,13 +49,13 @@ fn remark_line(remark: &Remark) -> String {
     format!("{}\n", text.trim_end())
 }
 
-fn apply(config: &mut Config, name: &str, value: &str) -> Result<(), Trouble> {
+fn apply(config: &mut Config, name: &str, value: &str) -> Result<(), ScriptError> {
     let args: Vec<&str> = if value.is_empty() { vec![""] } else { value.split(' ').collect() };
     config.apply(name, &args).map_err(|complaint| format!("{name} {value}: {complaint}"))
 }
 
 /// `3+3`: masters and replicas.
-fn shape(text: &str) -> Result<(u64, u64), Trouble> {
+fn shape(text: &str) -> Result<(u64, u64), ScriptError> {
     let (masters, replicas) = text.split_once('+').unwrap_or((text, "0"));
     match (masters.parse(), replicas.parse()) {
         (Ok(masters), Ok(replicas))
@@ -71,7 +71,7 @@ fn shape(text: &str) -> Result<(u64, u64), Trouble> {
 }
 
 impl Runner {
-    pub(super) fn servers(&mut self, words: &mut Words) -> Result<String, Trouble> {
+    pub(super) fn servers(&mut self, words: &mut Words) -> Result<String, ScriptError> {
         let count = words.number()?;
         self.boot(count, words)?;
         let history = self.history()?;
@@ -80,7 +80,7 @@ impl Runner {
         Ok(format!("{count} servers\n"))
     }
 
-    pub(super) fn cluster(&mut self, words: &mut Words) -> Result<String, Trouble> {
+    pub(super) fn cluster(&mut self, words: &mut Words) -> Result<String, ScriptError> {
         let (masters, replicas) = shape(&words.need()?)?;
         if !replicas.is_multiple_of(masters) {
             return Err("so many replicas cannot be shared evenly".into());
@@ -104,7 +104,7 @@ impl Runner {
         Ok(settled)
     }
 
-    pub(super) fn ready(&mut self, words: &mut Words) -> Result<String, Trouble> {
+    pub(super) fn ready(&mut self, words: &mut Words) -> Result<String, ScriptError> {
         let (masters, replicas) = shape(&words.need()?)?;
         let seed = if words.eat("seed") { words.number()? } else { 1 };
         let mut config = Config { cluster_enabled: true, ..Config::default() };
@@ -124,7 +124,7 @@ impl Runner {
         self.shown = None;
     }
 
-    fn boot(&mut self, count: u64, words: &mut Words) -> Result<(), Trouble> {
+    fn boot(&mut self, count: u64, words: &mut Words) -> Result<(), ScriptError> {
         if count == 0 || MOST_SERVERS < count {
             return Err(format!("between 1 and {MOST_SERVERS} servers"));
         }
@@ -138,14 +138,14 @@ impl Runner {
         Ok(())
     }
 
-    pub(super) fn file(&mut self, words: &mut Words) -> Result<String, Trouble> {
+    pub(super) fn file(&mut self, words: &mut Words) -> Result<String, ScriptError> {
         let path = words.need()?;
         words.done()?;
         self.files.insert(&path, words.body.clone() + "\n");
         Ok("ok\n".into())
     }
 
-    pub(super) fn lab(&mut self, words: &mut Words) -> Result<String, Trouble> {
+    pub(super) fn lab(&mut self, words: &mut Words) -> Result<String, ScriptError> {
         let name = words.need()?;
         let names = || LABS.iter().map(|lab| lab.name).collect::<Vec<_>>().join(", ");
         let lab = labs::find(&name).ok_or_else(|| format!("there are the labs {}", names()))?;
@@ -153,7 +153,7 @@ impl Runner {
         self.up(words)
     }
 
-    pub(super) fn up(&mut self, words: &mut Words) -> Result<String, Trouble> {
+    pub(super) fn up(&mut self, words: &mut Words) -> Result<String, ScriptError> {
         let seed = if words.eat("seed") { words.number()? } else { 1 };
         words.done()?;
         let reading = compose::read(&self.files);

@@ -1,7 +1,7 @@
 //! Directives that wait for a packet in flight.
 
 use crate::script::words::Words;
-use crate::script::{Runner, Trouble, show};
+use crate::script::{Runner, ScriptError, show};
 use crate::sim::{Action, World};
 use crate::words::Millis;
 
@@ -31,18 +31,18 @@ impl Catch {
     }
 }
 
-pub(super) fn drop_packet(words: &mut Words) -> Result<Catch, Trouble> {
+pub(super) fn drop_packet(words: &mut Words) -> Result<Catch, ScriptError> {
     Ok(Catch { words: words.rest(), delay: None })
 }
 
-pub(super) fn delay_packet(words: &mut Words) -> Result<Catch, Trouble> {
+pub(super) fn delay_packet(words: &mut Words) -> Result<Catch, ScriptError> {
     let span = Millis(words.span_us()? / 1000);
     Ok(Catch { words: words.rest(), delay: Some(span) })
 }
 
 impl Runner {
     /// Lets time pass until the packet is there.
-    pub(super) fn catch(&mut self, catch: &Catch) -> Result<String, Trouble> {
+    pub(super) fn catch(&mut self, catch: &Catch) -> Result<String, ScriptError> {
         let history = self.history()?;
         let limit = history.now() + PATIENCE;
         loop {

@@ -1,7 +1,7 @@
 //! The table of directives.
 
 use crate::script::words::Words;
-use crate::script::{Runner, Trouble, catch, faults, show, story, terminal};
+use crate::script::{Runner, ScriptError, catch, faults, show, story, terminal};
 use crate::sim::{Action, World};
 
 /// One directive.
@@ -19,13 +19,13 @@ pub struct Directive {
 /// to any world, also to one whose time follows a clock.
 pub(super) enum Does {
     /// Moves about in a history.
-    Runs(fn(&mut Runner, &mut Words) -> Result<String, Trouble>),
+    Runs(fn(&mut Runner, &mut Words) -> Result<String, ScriptError>),
     /// Does something to the world.
-    Acts(fn(&World, &mut Words) -> Result<Vec<Action>, Trouble>),
+    Acts(fn(&World, &mut Words) -> Result<Vec<Action>, ScriptError>),
     /// Waits for a packet, and does something to it.
-    Catches(fn(&mut Words) -> Result<catch::Catch, Trouble>),
+    Catches(fn(&mut Words) -> Result<catch::Catch, ScriptError>),
     /// Shows something of the world, and changes nothing.
-    Looks(fn(&World, &mut Words) -> Result<String, Trouble>),
+    Looks(fn(&World, &mut Words) -> Result<String, ScriptError>),
 }
 use Does::{Acts, Catches, Looks, Runs};
 
@@ -378,7 +378,7 @@ pub const DIRECTIVES: &[Directive] = &[
     },
 ];
 
-fn help(_: &mut Runner, words: &mut Words) -> Result<String, Trouble> {
+fn help(_: &mut Runner, words: &mut Words) -> Result<String, ScriptError> {
     words.done()?;
     let mut out = String::new();
     for directive in DIRECTIVES {

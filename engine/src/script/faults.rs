@@ -1,12 +1,12 @@
 //! Directives that are actions: faults of processes and of the network.
 
 use crate::node::io::Port;
-use crate::script::Trouble;
+use crate::script::ScriptError;
 use crate::script::words::{Words, container};
 use crate::shapes::spec::{ContainerIx, Latency};
 use crate::sim::{Action, ClockChange, Group, Place, Rule, Verdict, World};
 
-type Actions = Result<Vec<Action>, Trouble>;
+type Actions = Result<Vec<Action>, ScriptError>;
 
 fn each(world: &World, words: &mut Words, make: fn(ContainerIx) -> Action) -> Actions {
     let mut all = vec![words.container(world)?];
@@ -135,7 +135,10 @@ pub(super) fn latency(_: &World, words: &mut Words) -> Actions {
 }
 
 /// `a b | c d`, `a | rest`, with `bus` or `clients` at the end.
-fn sides(world: &World, mut words: Vec<String>) -> Result<(Group, Group, Option<Port>), Trouble> {
+fn sides(
+    world: &World,
+    mut words: Vec<String>,
+) -> Result<(Group, Group, Option<Port>), ScriptError> {
     let port = match words.last().map(String::as_str) {
         Some("bus") => Some(Port::Bus),
         Some("clients") => Some(Port::Client),
@@ -148,7 +151,7 @@ fn sides(world: &World, mut words: Vec<String>) -> Result<(Group, Group, Option<
     let (Some(left), Some(right), None) = (halves.next(), halves.next(), halves.next()) else {
         return Err(String::new());
     };
-    let places = |names: &[String]| -> Result<Vec<Place>, Trouble> {
+    let places = |names: &[String]| -> Result<Vec<Place>, ScriptError> {
         names.iter().map(|name| place(world, name)).collect()
     };
     let rest = |names: &[String]| names.len() == 1 && names[0] == "rest";
@@ -161,7 +164,7 @@ fn sides(world: &World, mut words: Vec<String>) -> Result<(Group, Group, Option<
     Ok((group(left, right)?, group(right, left)?, port))
 }
 
-fn place(world: &World, name: &str) -> Result<Place, Trouble> {
+fn place(world: &World, name: &str) -> Result<Place, ScriptError> {
     match name {
         "host" => Ok(Place::Host),
         name => container(world, name).map(Place::Container),

@@ -5,7 +5,7 @@
 
 use crate::script::catch::Catch;
 use crate::script::directives::Does;
-use crate::script::{Directive, Trouble, named};
+use crate::script::{Directive, ScriptError, named};
 use crate::sim::{Action, World};
 
 /// What a directive asks for.
@@ -30,7 +30,7 @@ impl Directive {
 }
 
 /// What a directive asks for in `world`, which it does not change.
-pub fn live(world: &World, input: &str) -> Result<Deed, Trouble> {
+pub fn live(world: &World, input: &str) -> Result<Deed, ScriptError> {
     let (directive, mut words) = named(input)?;
     let deed = match directive.does {
         Does::Acts(acts) => acts(world, &mut words).map(Deed::Act),

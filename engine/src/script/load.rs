@@ -3,7 +3,7 @@
 use crate::say::Lang;
 use crate::script::marks::load_report;
 use crate::script::words::Words;
-use crate::script::{Runner, Trouble};
+use crate::script::{Runner, ScriptError};
 use crate::shapes::spec::ContainerIx;
 use crate::sim::{Action, Application, ClientId, Load, Report, What, Who};
 use crate::words::{Millis, Seed};
@@ -12,7 +12,7 @@ use crate::words::{Millis, Seed};
 const PATIENCE: Millis = Millis(600_000);
 
 impl Runner {
-    pub(super) fn begin_application(&mut self, words: &mut Words) -> Result<String, Trouble> {
+    pub(super) fn begin_application(&mut self, words: &mut Words) -> Result<String, ScriptError> {
         let mut application = Application::default();
         if words.eat("every") {
             application.every = Millis((words.span_us()? / 1000).max(1));
@@ -30,14 +30,14 @@ impl Runner {
     }
 
     /// The server that a client is told of: the one behind `via`, or the first that runs.
-    fn door(&mut self, words: &mut Words) -> Result<ContainerIx, Trouble> {
+    fn door(&mut self, words: &mut Words) -> Result<ContainerIx, ScriptError> {
         let via = words.eat("via");
         let world = self.history()?.world();
         let first = || world.nodes().next().map(|(ix, _)| ix).ok_or("no server runs".to_owned());
         if via { words.container(world) } else { first() }
     }
 
-    pub(super) fn begin_load(&mut self, words: &mut Words) -> Result<String, Trouble> {
+    pub(super) fn begin_load(&mut self, words: &mut Words) -> Result<String, ScriptError> {
         let writes = short(words.number()?)?;
         let mut load = Load { writes, keys: 100, every: Millis(1), seed: Seed(1) };
         if words.eat("keys") {
@@ -57,7 +57,7 @@ impl Runner {
         Ok("ok\n".into())
     }
 
-    pub(super) fn check_load(&mut self, words: &mut Words) -> Result<String, Trouble> {
+    pub(super) fn check_load(&mut self, words: &mut Words) -> Result<String, ScriptError> {
         words.done()?;
         let client = self.load.ok_or("nothing was loaded; try `load 1000`")?;
         let written = self.report(client, |report| matches!(report, Report::Written { .. }), 0)?;
@@ -75,7 +75,7 @@ impl Runner {
         client: ClientId,
         wanted: fn(&Report) -> bool,
         since: usize,
-    ) -> Result<String, Trouble> {
+    ) -> Result<String, ScriptError> {
         let history = self.history()?;
         let limit = history.now() + PATIENCE;
         loop {
@@ -95,7 +95,7 @@ impl Runner {
     }
 }
 
-fn short(number: u64) -> Result<u32, Trouble> {
+fn short(number: u64) -> Result<u32, ScriptError> {
     const MOST: u64 = 1_000_000;
     if MOST < number {
         return Err(format!("at most {MOST}"));

@@ -44,7 +44,7 @@ use std::collections::BTreeMap;
 use words::Words;
 
 /// Why a directive was not done, in a sentence.
-pub type Trouble = String;
+pub type ScriptError = String;
 
 /// Runs directives against a history of its own.
 #[derive(Default)]
@@ -76,7 +76,7 @@ impl Runner {
         }
     }
 
-    fn attempt(&mut self, input: &str) -> Result<String, Trouble> {
+    fn attempt(&mut self, input: &str) -> Result<String, ScriptError> {
         if input.trim().is_empty() {
             return Ok(String::new());
         }
@@ -95,7 +95,7 @@ impl Runner {
     }
 
     /// Does actions in turn and shows what came of them at once.
-    fn act_each(&mut self, actions: Vec<Action>) -> Result<String, Trouble> {
+    fn act_each(&mut self, actions: Vec<Action>) -> Result<String, ScriptError> {
         let mut said = String::new();
         for action in actions {
             said += &self.act(action)?;
@@ -104,7 +104,7 @@ impl Runner {
     }
 
     /// Does an action and shows what came of it at once.
-    fn act(&mut self, action: Action) -> Result<String, Trouble> {
+    fn act(&mut self, action: Action) -> Result<String, ScriptError> {
         let history = self.history()?;
         let before = history.log().last().map(|entry| entry.id);
         history.act(action).map_err(|refusal| refused(history.world(), &refusal))?;
@@ -112,20 +112,20 @@ impl Runner {
         self.show_new(&[])
     }
 
-    fn history(&mut self) -> Result<&mut Timeline, Trouble> {
+    fn history(&mut self) -> Result<&mut Timeline, ScriptError> {
         self.timeline.as_mut().ok_or_else(|| "nothing was booted; try `cluster 3+3`".into())
     }
 }
 
 impl Directive {
     /// What to say of a trouble; without a sentence of its own it is how the directive is used.
-    fn or_usage(&self, trouble: Trouble) -> Trouble {
+    fn or_usage(&self, trouble: ScriptError) -> ScriptError {
         if trouble.is_empty() { format!("usage: {} {}", self.name, self.args) } else { trouble }
     }
 }
 
 /// The directive that a text begins with, and its words.
-fn named(input: &str) -> Result<(&'static Directive, Words), Trouble> {
+fn named(input: &str) -> Result<(&'static Directive, Words), ScriptError> {
     let (first, body) = input.split_once('\n').unwrap_or((input, ""));
     let mut words = Words::of(first, body)?;
     let name = words.next().unwrap_or_default();
@@ -135,7 +135,7 @@ fn named(input: &str) -> Result<(&'static Directive, Words), Trouble> {
 }
 
 /// A refusal, with the name of whatever it speaks of.
-pub fn refused(world: &World, refusal: &Refusal) -> Trouble {
+pub fn refused(world: &World, refusal: &Refusal) -> ScriptError {
     use Refusal as R;
     match refusal {
         R::AlreadyRunning(ix)

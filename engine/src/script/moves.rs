@@ -2,7 +2,7 @@
 
 use crate::script::marks::line;
 use crate::script::words::{Words, span_us};
-use crate::script::{Runner, Trouble};
+use crate::script::{Runner, ScriptError};
 use crate::sim::World;
 use crate::timeline::LaneId;
 use crate::words::Millis;
@@ -12,7 +12,7 @@ use crate::words::order::Arrange;
 const PATIENCE_US: u64 = 120_000_000;
 
 impl Runner {
-    pub(super) fn let_pass(&mut self, words: &mut Words) -> Result<String, Trouble> {
+    pub(super) fn let_pass(&mut self, words: &mut Words) -> Result<String, ScriptError> {
         let span = words.span_us()?;
         let quiet = words.eat("quiet");
         let only = words.rest();
@@ -24,7 +24,7 @@ impl Runner {
         Ok(if quiet { "ok\n".into() } else { said })
     }
 
-    pub(super) fn until(&mut self, words: &mut Words) -> Result<String, Trouble> {
+    pub(super) fn until(&mut self, words: &mut Words) -> Result<String, ScriptError> {
         let mut wanted = words.rest();
         let mut patience = PATIENCE_US;
         if let [.., within, span] = wanted.as_slice()
@@ -53,7 +53,7 @@ impl Runner {
         }
     }
 
-    pub(super) fn settle(&mut self, words: &mut Words) -> Result<String, Trouble> {
+    pub(super) fn settle(&mut self, words: &mut Words) -> Result<String, ScriptError> {
         words.done()?;
         let history = self.history()?;
         let start = history.now();
@@ -69,7 +69,7 @@ impl Runner {
         Err("the nodes do not agree within two minutes".into())
     }
 
-    pub(super) fn seek(&mut self, words: &mut Words) -> Result<String, Trouble> {
+    pub(super) fn seek(&mut self, words: &mut Words) -> Result<String, ScriptError> {
         let since = words.span_us()?;
         words.done()?;
         let history = self.history()?;
@@ -78,15 +78,15 @@ impl Runner {
         Ok("ok\n".into())
     }
 
-    pub(super) fn next_event(&mut self, words: &mut Words) -> Result<String, Trouble> {
+    pub(super) fn next_event(&mut self, words: &mut Words) -> Result<String, ScriptError> {
         self.find_event(words, true)
     }
 
-    pub(super) fn previous_event(&mut self, words: &mut Words) -> Result<String, Trouble> {
+    pub(super) fn previous_event(&mut self, words: &mut Words) -> Result<String, ScriptError> {
         self.find_event(words, false)
     }
 
-    fn find_event(&mut self, words: &mut Words, forwards: bool) -> Result<String, Trouble> {
+    fn find_event(&mut self, words: &mut Words, forwards: bool) -> Result<String, ScriptError> {
         let wanted = words.rest();
         let history = self.history()?;
         let world = history.world().clone();
@@ -102,7 +102,7 @@ impl Runner {
         if moved { Ok(said) } else { Err("there is none".into()) }
     }
 
-    pub(super) fn lanes(&mut self, words: &mut Words) -> Result<String, Trouble> {
+    pub(super) fn lanes(&mut self, words: &mut Words) -> Result<String, ScriptError> {
         words.done()?;
         let history = self.history()?;
         let (origin, current) = (history.origin(), history.current_lane());
@@ -119,7 +119,7 @@ impl Runner {
         Ok(out)
     }
 
-    pub(super) fn switch(&mut self, words: &mut Words) -> Result<String, Trouble> {
+    pub(super) fn switch(&mut self, words: &mut Words) -> Result<String, ScriptError> {
         let lane = words.number()?;
         words.done()?;
         let history = self.history()?;

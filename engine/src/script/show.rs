@@ -2,14 +2,14 @@
 
 use crate::script::marks::{fingerprint, line};
 use crate::script::words::Words;
-use crate::script::{Runner, Trouble};
+use crate::script::{Runner, ScriptError};
 use crate::sim::{ContainerState, Entry, PacketNote, Place, What, Who, World, why};
 use crate::words::Reply;
 use crate::words::order::Arrange;
 
 impl Runner {
     /// The lines of the log that were not shown yet, up to the cursor: those with one of `words`.
-    pub(super) fn show_new(&mut self, words: &[String]) -> Result<String, Trouble> {
+    pub(super) fn show_new(&mut self, words: &[String]) -> Result<String, ScriptError> {
         let shown = self.shown;
         let history = self.history()?;
         let mut out = String::new();
@@ -28,7 +28,7 @@ impl Runner {
         Ok(out)
     }
 
-    pub(super) fn why(&mut self, words: &mut Words) -> Result<String, Trouble> {
+    pub(super) fn why(&mut self, words: &mut Words) -> Result<String, ScriptError> {
         let wanted = words.rest();
         let history = self.history()?;
         let world = history.world();
@@ -50,7 +50,7 @@ impl Runner {
         Ok(out)
     }
 
-    pub(super) fn log(&mut self, words: &mut Words) -> Result<String, Trouble> {
+    pub(super) fn log(&mut self, words: &mut Words) -> Result<String, ScriptError> {
         const MOST: usize = 20;
         let wanted = words.rest();
         let history = self.history()?;
@@ -65,7 +65,7 @@ impl Runner {
         Ok(lines[skipped..].iter().map(|said| format!("{said}\n")).collect())
     }
 
-    pub(super) fn output(&mut self, words: &mut Words) -> Result<String, Trouble> {
+    pub(super) fn output(&mut self, words: &mut Words) -> Result<String, ScriptError> {
         let history = self.history()?;
         let world = history.world();
         let ix = words.container(world)?;
@@ -83,7 +83,7 @@ impl Runner {
     }
 
     /// The lines of a server's own log that have one of the words.
-    pub(super) fn logs(&mut self, words: &mut Words) -> Result<String, Trouble> {
+    pub(super) fn logs(&mut self, words: &mut Words) -> Result<String, ScriptError> {
         let history = self.history()?;
         let ix = words.container(history.world())?;
         let wanted = words.rest();
@@ -97,7 +97,7 @@ impl Runner {
         Ok(out)
     }
 
-    pub(super) fn hash(&mut self, words: &mut Words) -> Result<String, Trouble> {
+    pub(super) fn hash(&mut self, words: &mut Words) -> Result<String, ScriptError> {
         words.done()?;
         let history = self.history()?;
         Ok(format!("{:016x}\n", fingerprint(history.world(), history.log())))
@@ -109,7 +109,7 @@ fn is_told(entry: &Entry) -> bool {
     !matches!(entry.what, What::Action(_) | What::Output(_) | What::Logged(_))
 }
 
-pub(super) fn nodes(world: &World, words: &mut Words) -> Result<String, Trouble> {
+pub(super) fn nodes(world: &World, words: &mut Words) -> Result<String, ScriptError> {
     let ix = words.container(world)?;
     words.done()?;
     let node = world.node(ix).ok_or_else(|| format!("{} does not serve", world.name(ix)))?;
@@ -129,7 +129,7 @@ pub(super) fn nodes(world: &World, words: &mut Words) -> Result<String, Trouble>
     Ok(out)
 }
 
-pub(super) fn info(world: &World, words: &mut Words) -> Result<String, Trouble> {
+pub(super) fn info(world: &World, words: &mut Words) -> Result<String, ScriptError> {
     let ix = words.container(world)?;
     words.done()?;
     let mut world = world.clone();
@@ -142,12 +142,12 @@ pub(super) fn info(world: &World, words: &mut Words) -> Result<String, Trouble> 
     Ok(kept.map(|line| format!("{line}\n")).collect())
 }
 
-pub(super) fn truth(world: &World, words: &mut Words) -> Result<String, Trouble> {
+pub(super) fn truth(world: &World, words: &mut Words) -> Result<String, ScriptError> {
     words.done()?;
     Ok(world.container_ixs().map(|ix| truth_line(world, ix)).collect())
 }
 
-pub(super) fn packets(world: &World, words: &mut Words) -> Result<String, Trouble> {
+pub(super) fn packets(world: &World, words: &mut Words) -> Result<String, ScriptError> {
     words.done()?;
     Ok(world.packets().iter().map(|(note, _)| packet(world, note)).collect())
 }

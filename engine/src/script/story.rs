@@ -2,7 +2,7 @@
 
 use crate::say::Lang;
 use crate::script::words::Words;
-use crate::script::{Runner, Trouble};
+use crate::script::{Runner, ScriptError};
 use crate::shapes::spec::ContainerIx;
 use crate::sim::World;
 use crate::sim::service::{Answer, Silence, Span};
@@ -11,7 +11,7 @@ use crate::story::{Stories, Story};
 use crate::words::Time;
 
 impl Runner {
-    pub(super) fn story(&mut self, words: &mut Words) -> Result<String, Trouble> {
+    pub(super) fn story(&mut self, words: &mut Words) -> Result<String, ScriptError> {
         let lang = if words.eat("in") { Lang::of_tag(&words.need()?) } else { Lang::En };
         let chapters = words.eat("chapters");
         words.done()?;
@@ -46,7 +46,7 @@ fn lines(teller: &Teller<'_>, story: &Story) -> String {
     story.chapters.iter().map(|chapter| line(chapter.at, told(chapter))).collect()
 }
 
-pub(super) fn service(world: &World, words: &mut Words) -> Result<String, Trouble> {
+pub(super) fn service(world: &World, words: &mut Words) -> Result<String, ScriptError> {
     words.done()?;
     let service = world.service();
     let mut said: String = service.spans.iter().map(|span| of_span(world, span)).collect();

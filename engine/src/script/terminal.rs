@@ -1,7 +1,7 @@
 //! Directives that run `redis-cli`.
 
 use crate::script::words::{Words, container};
-use crate::script::{Runner, Trouble};
+use crate::script::{Runner, ScriptError};
 use crate::sim::{Action, ClientId, Place, What, Who, World};
 use crate::words::Millis;
 
@@ -15,24 +15,24 @@ const GLANCE: Millis = Millis(200);
 const MOST_FILLING: usize = 1024 * 1024;
 
 impl Runner {
-    pub(super) fn cli(&mut self, words: &mut Words) -> Result<String, Trouble> {
+    pub(super) fn cli(&mut self, words: &mut Words) -> Result<String, ScriptError> {
         let action = cli_action(self.history()?.world(), words)?;
         self.job(action)
     }
 
-    pub(super) fn redis_cli(&mut self, words: &mut Words) -> Result<String, Trouble> {
+    pub(super) fn redis_cli(&mut self, words: &mut Words) -> Result<String, ScriptError> {
         let at = self.place(words)?;
         let argv = self.rest_with_ids(words)?;
         let stdin = (!words.body.is_empty()).then(|| words.body.clone() + "\n");
         self.job(Action::RunJob { at, argv, stdin })
     }
 
-    fn rest_with_ids(&mut self, words: &mut Words) -> Result<Vec<String>, Trouble> {
+    fn rest_with_ids(&mut self, words: &mut Words) -> Result<Vec<String>, ScriptError> {
         let world = self.history()?.world();
         words.rest().iter().map(|word| with_ids(world, word)).collect()
     }
 
-    pub(super) fn place(&mut self, words: &mut Words) -> Result<Place, Trouble> {
+    pub(super) fn place(&mut self, words: &mut Words) -> Result<Place, ScriptError> {
         if !words.eat("at") {
             return Ok(Place::Host);
         }
@@ -41,7 +41,7 @@ impl Runner {
     }
 
     /// Runs a job to its end; what it printed, and its exit code if that is not 0.
-    pub(super) fn job(&mut self, action: Action) -> Result<String, Trouble> {
+    pub(super) fn job(&mut self, action: Action) -> Result<String, ScriptError> {
         let history = self.history()?;
         let seen = history.log().len();
         let done = history.act(action).map_err(|refusal| refusal.to_string())?;
@@ -65,7 +65,7 @@ impl Runner {
 
     /// What a program printed since the log had so many entries; the byte that begins a terminal's order
     /// is `\e` here, so that a transcript stays a text.
-    fn printed(&mut self, client: ClientId, since: usize) -> Result<String, Trouble> {
+    fn printed(&mut self, client: ClientId, since: usize) -> Result<String, ScriptError> {
         let mut text = String::new();
         for entry in &self.history()?.log()[since..] {
             if let (Who::Client(id), What::Output(output)) = (entry.who, &entry.what)
@@ -77,7 +77,7 @@ impl Runner {
         Ok(text.replace('\u{1b}', "\\e"))
     }
 
-    pub(super) fn open_terminal(&mut self, words: &mut Words) -> Result<String, Trouble> {
+    pub(super) fn open_terminal(&mut self, words: &mut Words) -> Result<String, ScriptError> {
         let name = if words.eat("as") { Some(words.need()?) } else { None };
         let at = self.place(words)?;
         let argv = self.rest_with_ids(words)?;
@@ -93,12 +93,12 @@ impl Runner {
         Ok(said)
     }
 
-    pub(super) fn type_line(&mut self, words: &mut Words) -> Result<String, Trouble> {
+    pub(super) fn type_line(&mut self, words: &mut Words) -> Result<String, ScriptError> {
         let client = self.terminal.ok_or("no terminal is open; try `terminal`")?;
         self.type_into(client, &words.line)
     }
 
-    fn type_into(&mut self, client: ClientId, line: &str) -> Result<String, Trouble> {
+    fn type_into(&mut self, client: ClientId, line: &str) -> Result<String, ScriptError> {
         let history = self.history()?;
         let seen = history.log().len();
         let line = with_ids(history.world(), line)?;
@@ -106,7 +106,7 @@ impl Runner {
         self.wait_for_prompt(client, seen, PROMPT_PATIENCE)
     }
 
-    pub(super) fn type_as(&mut self, words: &mut Words) -> Result<String, Trouble> {
+    pub(super) fn type_as(&mut self, words: &mut Words) -> Result<String, ScriptError> {
         let name = words.need()?;
         let (client, seen) = self.named_terminal(&name)?;
         let history = self.history()?;
@@ -118,7 +118,7 @@ impl Runner {
         Ok(said)
     }
 
-    pub(super) fn hear(&mut self, words: &mut Words) -> Result<String, Trouble> {
+    pub(super) fn hear(&mut self, words: &mut Words) -> Result<String, ScriptError> {
         let mut names = vec![words.need()?];
         names.extend(words.rest());
         let several = names.len() > 1;
@@ -135,13 +135,13 @@ impl Runner {
         Ok(out)
     }
 
-    fn looked_at(&mut self, name: String, client: ClientId) -> Result<(), Trouble> {
+    fn looked_at(&mut self, name: String, client: ClientId) -> Result<(), ScriptError> {
         let seen = self.history()?.log().len();
         self.terminals.insert(name, (client, seen));
         Ok(())
     }
 
-    fn named_terminal(&self, name: &str) -> Result<(ClientId, usize), Trouble> {
+    fn named_terminal(&self, name: &str) -> Result<(ClientId, usize), ScriptError> {
         let known = self.terminals.get(name).copied();
         known.ok_or_else(|| format!("no terminal is called {name:?}; try `terminal as {name}`"))
     }
@@ -151,7 +151,7 @@ impl Runner {
         client: ClientId,
         seen: usize,
         patience: Millis,
-    ) -> Result<String, Trouble> {
+    ) -> Result<String, ScriptError> {
         let history = self.history()?;
         let limit = history.now() + patience;
         let prompt = loop {
@@ -177,11 +177,11 @@ impl Runner {
 }
 
 /// `cli`, but nobody waits for it.
-pub(super) fn begin(world: &World, words: &mut Words) -> Result<Vec<Action>, Trouble> {
+pub(super) fn begin(world: &World, words: &mut Words) -> Result<Vec<Action>, ScriptError> {
     cli_action(world, words).map(|action| vec![action])
 }
 
-fn cli_action(world: &World, words: &mut Words) -> Result<Action, Trouble> {
+fn cli_action(world: &World, words: &mut Words) -> Result<Action, ScriptError> {
     let ix = words.container(world)?;
     let door = world.front_door(ix);
     let mut argv = vec!["-h".into(), door.ip().to_string(), "-p".into(), door.port().to_string()];
@@ -192,7 +192,7 @@ fn cli_action(world: &World, words: &mut Words) -> Result<Action, Trouble> {
 }
 
 /// The word with every `<id:7002>` replaced by that node's id, and every `<x:100>` by so many x.
-fn with_ids(world: &World, word: &str) -> Result<String, Trouble> {
+fn with_ids(world: &World, word: &str) -> Result<String, ScriptError> {
     let with_ids = replaced(word, "<id:", |name| {
         let ix = container(world, name)?;
         let id = world.node_id(ix).ok_or_else(|| format!("{name} has no id yet"))?;
@@ -208,8 +208,8 @@ fn with_ids(world: &World, word: &str) -> Result<String, Trouble> {
 fn replaced(
     word: &str,
     mark: &str,
-    by: impl Fn(&str) -> Result<String, Trouble>,
-) -> Result<String, Trouble> {
+    by: impl Fn(&str) -> Result<String, ScriptError>,
+) -> Result<String, ScriptError> {
     let mut out = String::new();
     let mut rest = word;
     while let Some((before, after)) = rest.split_once(mark) {

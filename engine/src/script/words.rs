@@ -1,6 +1,6 @@
 //! The words of a directive, and what they can mean: places, spans of time, numbers.
 
-use crate::script::Trouble;
+use crate::script::ScriptError;
 use crate::shapes::spec::ContainerIx;
 use crate::sim::World;
 use crate::words::quote;
@@ -16,7 +16,7 @@ pub(super) struct Words {
 }
 
 impl Words {
-    pub(super) fn of(line: &str, body: &str) -> Result<Words, Trouble> {
+    pub(super) fn of(line: &str, body: &str) -> Result<Words, ScriptError> {
         let words = quote::split(line.as_bytes()).ok_or("a quote is not closed")?;
         let text = |word: Vec<u8>| String::from_utf8_lossy(&word).into_owned();
         let raw = line.split_once(' ').map_or("", |(_, rest)| rest).to_owned();
@@ -27,7 +27,7 @@ impl Words {
         self.left.pop_front()
     }
     /// The next word; without one the directive shows its usage.
-    pub(super) fn need(&mut self) -> Result<String, Trouble> {
+    pub(super) fn need(&mut self) -> Result<String, ScriptError> {
         self.next().ok_or_else(String::new)
     }
     /// Takes the next word if it is this one.
@@ -43,27 +43,27 @@ impl Words {
         self.left.drain(..).collect()
     }
     /// Nothing may be left.
-    pub(super) fn done(&self) -> Result<(), Trouble> {
+    pub(super) fn done(&self) -> Result<(), ScriptError> {
         match self.left.front() {
             None => Ok(()),
             Some(word) => Err(format!("what is {word:?}?")),
         }
     }
-    pub(super) fn number(&mut self) -> Result<u64, Trouble> {
+    pub(super) fn number(&mut self) -> Result<u64, ScriptError> {
         let word = self.need()?;
         word.parse().map_err(|_| format!("{word:?} is not a number"))
     }
     /// A span of time in microseconds: `2s`, `1.5s`, `100ms`, `30us`.
-    pub(super) fn span_us(&mut self) -> Result<u64, Trouble> {
+    pub(super) fn span_us(&mut self) -> Result<u64, ScriptError> {
         span_us(&self.need()?)
     }
-    pub(super) fn container(&mut self, world: &World) -> Result<ContainerIx, Trouble> {
+    pub(super) fn container(&mut self, world: &World) -> Result<ContainerIx, ScriptError> {
         container(world, &self.need()?)
     }
 }
 
 /// `2s`, `1.5s`, `100ms`, `30us` in microseconds.
-pub(super) fn span_us(text: &str) -> Result<u64, Trouble> {
+pub(super) fn span_us(text: &str) -> Result<u64, ScriptError> {
     let bad = || format!("{text:?} is not a span of time such as 2s, 1.5s, 100ms or 30us");
     let (number, unit) = match text {
         _ if text.ends_with("us") => (&text[..text.len() - 2], 1),
@@ -84,7 +84,7 @@ pub(super) fn span_us(text: &str) -> Result<u64, Trouble> {
 }
 
 /// The container with this name, service, port, or address.
-pub(super) fn container(world: &World, word: &str) -> Result<ContainerIx, Trouble> {
+pub(super) fn container(world: &World, word: &str) -> Result<ContainerIx, ScriptError> {
     let by_port = || {
         let port: u16 = word.parse().ok()?;
         world.container_ixs().find(|&ix| world.server(ix).is_some_and(|s| s.config.port == port))

@@ -8,7 +8,7 @@ use super::action::Refusal;
 use super::entry::{Cause, Life, Log};
 use super::ids::EntryId;
 use super::network::{NamespaceState, holders};
-use super::runtime::{Runtime, State};
+use super::runtime::{Runtime, RuntimeState};
 use super::{LANE_CONTAINERS, World};
 use crate::shapes::Spec;
 use crate::shapes::spec::{ContainerIx, Program};
@@ -32,7 +32,7 @@ impl World {
         let Some(ix) = Arc::make_mut(&mut self.spec).add_beside(like) else { return };
         let luck = Rng::new(self.seed, LANE_CONTAINERS + u64::from(ix.0));
         let mut runtime = Runtime::new(luck);
-        runtime.state = State::Created;
+        runtime.state = RuntimeState::Created;
         self.containers.push(runtime);
         let down = NamespaceState { generation: 0, up: false };
         self.network.namespaces.resize(self.spec.namespaces.len() + 1, down);

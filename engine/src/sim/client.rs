@@ -19,13 +19,13 @@ use crate::shapes::stream::ClientData;
 use crate::words::resp::Protocol;
 use crate::words::{Argv, Millis, Reply};
 use outside::Outside;
-use program::Program;
+use program::ClientProgram;
 use std::collections::{BTreeMap, VecDeque};
 use std::net::{IpAddr, Ipv4Addr, SocketAddrV4};
 
 /// What a client hears on a connection.
 #[derive(Clone, Debug)]
-pub(in crate::sim) enum Heard<'a> {
+pub(in crate::sim) enum ClientEvent<'a> {
     Connected,
     Failed(&'a str),
     Reply(Reply, Protocol),
@@ -58,26 +58,26 @@ pub(in crate::sim) struct Plain {
 }
 
 #[derive(Clone, Debug)]
-pub(in crate::sim) enum Kind {
+pub(in crate::sim) enum ClientKind {
     Plain(Plain),
-    Program(Box<Program>),
+    Program(Box<ClientProgram>),
     Outside(Outside),
 }
 
 #[derive(Clone, Debug)]
-pub(in crate::sim) struct Client {
+pub(in crate::sim) struct PlacedClient {
     pub(in crate::sim) place: Place,
-    pub(in crate::sim) kind: Kind,
+    pub(in crate::sim) kind: ClientKind,
 }
 
 /// All clients that have not ended.
 #[derive(Clone, Debug, Default)]
-pub(in crate::sim) struct Clients {
-    pub(in crate::sim) all: BTreeMap<ClientId, Client>,
+pub(in crate::sim) struct PlacedClients {
+    pub(in crate::sim) all: BTreeMap<ClientId, PlacedClient>,
     next: u32,
 }
 
-impl Clients {
+impl PlacedClients {
     pub(in crate::sim) fn is_open(&self, client: ClientId) -> bool {
         self.all.contains_key(&client)
     }
@@ -85,10 +85,10 @@ impl Clients {
     pub(in crate::sim) fn number(&self) -> u32 {
         self.next
     }
-    pub(in crate::sim) fn add(&mut self, place: Place, kind: Kind) -> ClientId {
+    pub(in crate::sim) fn add(&mut self, place: Place, kind: ClientKind) -> ClientId {
         let id = ClientId(self.next);
         self.next += 1;
-        self.all.insert(id, Client { place, kind });
+        self.all.insert(id, PlacedClient { place, kind });
         id
     }
 }
@@ -145,8 +145,8 @@ impl World {
 
     fn plain_mut(&mut self, client: ClientId) -> Option<&mut Plain> {
         match &mut self.clients.all.get_mut(&client)?.kind {
-            Kind::Plain(plain) => Some(plain),
-            Kind::Program(_) | Kind::Outside(_) => None,
+            ClientKind::Plain(plain) => Some(plain),
+            ClientKind::Program(_) | ClientKind::Outside(_) => None,
         }
     }
 
@@ -166,7 +166,7 @@ impl World {
             replies: VecDeque::new(),
             once,
         };
-        let client = self.clients.add(place, Kind::Plain(plain));
+        let client = self.clients.add(place, ClientKind::Plain(plain));
         let end = End::Client(client);
         let to = self.front_door(node);
         self.dial(&Dial { conn, end, place, source: None, to, port: Port::Client }, because, log);
@@ -241,14 +241,14 @@ impl World {
         &mut self,
         client: ClientId,
         conn: ConnId,
-        heard: Heard<'_>,
+        heard: ClientEvent<'_>,
         cause: Option<Cause>,
         log: &mut dyn Log,
     ) {
         match self.clients.all.get(&client).map(|client| &client.kind) {
-            Some(Kind::Program(_)) => self.program_hears(client, conn, heard, cause, log),
-            Some(Kind::Plain(_)) => self.plain_hears(client, heard, cause, log),
-            Some(Kind::Outside(_)) => self.outside_hears(client, heard, cause, log),
+            Some(ClientKind::Program(_)) => self.program_hears(client, conn, heard, cause, log),
+            Some(ClientKind::Plain(_)) => self.plain_hears(client, heard, cause, log),
+            Some(ClientKind::Outside(_)) => self.outside_hears(client, heard, cause, log),
             None => self.close(conn, None, log),
         }
     }
@@ -256,13 +256,13 @@ impl World {
     fn plain_hears(
         &mut self,
         client: ClientId,
-        heard: Heard<'_>,
+        heard: ClientEvent<'_>,
         cause: Option<Cause>,
         log: &mut dyn Log,
     ) {
         let Some(plain) = self.plain_mut(client) else { return };
         match heard {
-            Heard::Connected => {
+            ClientEvent::Connected => {
                 plain.line = Line::Open;
                 let because = cause.and_then(|cause| match cause {
                     Cause::Packet { because, .. } => because,
@@ -272,14 +272,14 @@ impl World {
                     self.send_plain(client, argv, because, log);
                 }
             }
-            Heard::Reply(reply, _) if plain.once => {
+            ClientEvent::Reply(reply, _) if plain.once => {
                 self.note(Who::Client(client), What::Reply(reply), cause, log);
                 self.end_client(client, log);
             }
-            Heard::Reply(reply, protocol) => plain.replies.push_back((reply, protocol)),
-            Heard::Stream => {}
-            Heard::Failed(why) => self.plain_ends(client, why, cause, log),
-            Heard::Closed => {
+            ClientEvent::Reply(reply, protocol) => plain.replies.push_back((reply, protocol)),
+            ClientEvent::Stream => {}
+            ClientEvent::Failed(why) => self.plain_ends(client, why, cause, log),
+            ClientEvent::Closed => {
                 self.plain_ends(client, "Server closed the connection", cause, log);
             }
         }
@@ -297,7 +297,7 @@ impl World {
     /// Ends a client and closes its connections.
     pub(in crate::sim) fn end_client(&mut self, client: ClientId, log: &mut dyn Log) {
         let client_was = self.clients.all.remove(&client);
-        if let Some(Client { kind: Kind::Outside(outside), .. }) = client_was {
+        if let Some(PlacedClient { kind: ClientKind::Outside(outside), .. }) = client_was {
             return self.close(outside.conn, None, log);
         }
         for conn in self.connections.ends(|end| end == End::Client(client)) {
@@ -310,7 +310,7 @@ impl World {
         let there = self.clients.all.iter().filter(|(_, client)| client.place == place);
         let gone: Vec<ClientId> = there.map(|(id, _)| *id).collect();
         for client in gone {
-            if let Some(Kind::Program(_)) = self.clients.all.get(&client).map(|c| &c.kind) {
+            if let Some(ClientKind::Program(_)) = self.clients.all.get(&client).map(|c| &c.kind) {
                 self.note(Who::Client(client), What::Ended(137), None, log);
             }
             self.end_client(client, log);

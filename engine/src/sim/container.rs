@@ -12,7 +12,7 @@ use super::connection::End;
 use super::entry::{Cause, Life, Log, What, Who};
 use super::ids::{EntryId, Pid};
 use super::reunion::{READING_US, STARTING_US};
-use super::runtime::{Runtime, State};
+use super::runtime::{Runtime, RuntimeState};
 use crate::node::io::Input;
 use crate::shapes::spec::{ContainerIx, Program, Restart};
 use crate::words::Millis;
@@ -51,7 +51,10 @@ impl World {
     /// Docker begins to start a container, unless something else happened to it meanwhile.
     pub(in crate::sim) fn start_due(&mut self, pid: Pid, log: &mut dyn Log) {
         let runtime = self.runtime(pid.ix);
-        let waits = matches!(runtime.state, State::Created | State::Starting | State::Exited(_));
+        let waits = matches!(
+            runtime.state,
+            RuntimeState::Created | RuntimeState::Starting | RuntimeState::Exited(_)
+        );
         if runtime.incarnation == pid.incarnation && waits {
             self.start(pid.ix, None, log);
         }
@@ -67,7 +70,7 @@ impl World {
         self.runtime_mut(ix).incarnation += 1;
         let together = self.was_up_before(ix);
         let runtime = self.runtime_mut(ix);
-        runtime.state = State::Starting;
+        runtime.state = RuntimeState::Starting;
         runtime.stopped = false;
         let delay = if together {
             STARTING_US
@@ -86,13 +89,13 @@ impl World {
     pub(in crate::sim) fn container_started(&mut self, pid: Pid, log: &mut dyn Log) {
         let ix = pid.ix;
         if self.runtime(ix).incarnation != pid.incarnation
-            || !matches!(self.runtime(ix).state, State::Starting)
+            || !matches!(self.runtime(ix).state, RuntimeState::Starting)
         {
             return;
         }
         if let Err(refused) = self.join_network(ix) {
             self.life_entry(ix, refused, None, log);
-            self.runtime_mut(ix).state = State::Exited(128);
+            self.runtime_mut(ix).state = RuntimeState::Exited(128);
             return;
         }
         self.forget_old_connections(ix);
@@ -105,19 +108,19 @@ impl World {
             Program::Server(_) => {
                 let together = self.was_up_before(ix);
                 let runtime = self.runtime_mut(ix);
-                runtime.state = State::Loading;
+                runtime.state = RuntimeState::Loading;
                 let reading = if together { READING_US } else { 4000 + runtime.luck.below(8000) };
                 self.agenda.add(self.now.plus_micros(reading), Event::Ready(pid));
             }
             Program::Cli { sleep, .. } => {
-                self.runtime_mut(ix).state = State::Idle;
+                self.runtime_mut(ix).state = RuntimeState::Idle;
                 self.agenda.add(self.now + sleep, Event::JobStarts(pid));
             }
             Program::Shell(_) => {
-                self.runtime_mut(ix).state = State::Idle;
+                self.runtime_mut(ix).state = RuntimeState::Idle;
                 self.agenda.add(self.now.plus_micros(1000), Event::JobStarts(pid));
             }
-            Program::Other { .. } => self.runtime_mut(ix).state = State::Idle,
+            Program::Other { .. } => self.runtime_mut(ix).state = RuntimeState::Idle,
         }
         self.start_inside(ix, log);
     }
@@ -138,7 +141,7 @@ impl World {
         };
         self.runtime_mut(ix).job = Some(client);
         if self.clients.is_open(client) {
-            self.runtime_mut(ix).state = State::Job(client);
+            self.runtime_mut(ix).state = RuntimeState::Job(client);
         }
     }
 
@@ -182,8 +185,8 @@ impl World {
         if self.runtime(ix).incarnation != pid.incarnation || !self.runtime(ix).is_up() {
             return None;
         }
-        let before = std::mem::replace(&mut self.runtime_mut(ix).state, State::Exited(code));
-        if let (State::Serving(process), Some(server)) = (&before, self.server(ix)) {
+        let before = std::mem::replace(&mut self.runtime_mut(ix).state, RuntimeState::Exited(code));
+        if let (RuntimeState::Serving(process), Some(server)) = (&before, self.server(ix)) {
             let disk = server.disk.clone();
             self.disks.insert(disk, process.node.disk());
             self.leave_claim(ix, process);
@@ -194,7 +197,7 @@ impl World {
         for conn in self.connections.ends(|end| end == End::Process(pid)) {
             self.close(conn, Some(exited), log);
         }
-        if let State::Job(client) = before {
+        if let RuntimeState::Job(client) = before {
             self.end_client(client, log);
         }
         Some(exited)
@@ -246,7 +249,7 @@ impl World {
         if again {
             let in_ms = (FIRST_BACKOFF_MS << runtime.failures.min(10)).min(LONGEST_BACKOFF_MS);
             runtime.failures += 1;
-            runtime.state = State::Starting;
+            runtime.state = RuntimeState::Starting;
             let pid = runtime.pid(ix);
             self.life_entry(ix, Life::RestartPlanned { in_ms }, Some(Cause::Entry(exited)), log);
             self.agenda.add(self.now + Millis(in_ms), Event::Start(pid));
@@ -264,9 +267,9 @@ impl World {
         let runtime = self.runtime_mut(ix);
         runtime.stopped = by_person;
         let pid = runtime.pid(ix);
-        if let State::Starting | State::Created = runtime.state {
+        if let RuntimeState::Starting | RuntimeState::Created = runtime.state {
             runtime.incarnation += 1;
-            runtime.state = State::Exited(KILLED);
+            runtime.state = RuntimeState::Exited(KILLED);
             return;
         }
         self.process_ended(pid, KILLED, Some(because), log);
@@ -287,16 +290,16 @@ impl World {
             self.agenda.add(self.now + STOP_PATIENCE, Event::KillStopped(pid));
         }
         match &self.runtime(ix).state {
-            State::Serving(_) => {
+            RuntimeState::Serving(_) => {
                 self.tell(pid, Input::Terminate, Some(Cause::Entry(because)), log);
             }
-            State::Absent | State::Created | State::Starting => {
+            RuntimeState::Absent | RuntimeState::Created | RuntimeState::Starting => {
                 self.kill(ix, patience, because, log);
             }
-            State::Loading | State::Job(_) | State::Idle => {
+            RuntimeState::Loading | RuntimeState::Job(_) | RuntimeState::Idle => {
                 self.process_ended(pid, 143, Some(because), log);
             }
-            State::Exited(_) => {}
+            RuntimeState::Exited(_) => {}
         }
     }
 

@@ -5,7 +5,7 @@
 
 use super::World;
 use super::agenda::Event;
-use super::client::Heard;
+use super::client::ClientEvent;
 use super::connection::{Connection, End, Phase, side};
 use super::entry::{Cause, Log, PacketEvent};
 use super::ids::EntryId;
@@ -89,7 +89,9 @@ impl World {
         self.forget_connection(conn);
         match opener {
             End::Nobody => {}
-            End::Client(client) => self.client_hears(client, conn, Heard::Failed(why), cause, log),
+            End::Client(client) => {
+                self.client_hears(client, conn, ClientEvent::Failed(why), cause, log)
+            }
             End::Process(pid) => {
                 self.tell(pid, Input::ConnectFailed { conn, why }, cause, log);
             }
@@ -109,15 +111,15 @@ impl World {
             End::Nobody => self.nobody_hears(to, &payload, log),
             End::Client(client) => {
                 let heard = match payload {
-                    Payload::SynAck => Heard::Connected,
+                    Payload::SynAck => ClientEvent::Connected,
                     Payload::Client(ClientData::Reply { reply, protocol }) => {
-                        Heard::Reply(reply, protocol)
+                        ClientEvent::Reply(reply, protocol)
                     }
                     Payload::Fin | Payload::Reset => {
                         self.leave(to);
-                        Heard::Closed
+                        ClientEvent::Closed
                     }
-                    Payload::Client(ClientData::Stream(_)) => Heard::Stream,
+                    Payload::Client(ClientData::Stream(_)) => ClientEvent::Stream,
                     Payload::Client(ClientData::Request(_) | ClientData::Bytes(_))
                     | Payload::Bus(_)
                     | Payload::Syn

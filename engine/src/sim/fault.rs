@@ -9,7 +9,7 @@ use super::connection::side;
 use super::entry::{Cause, Life, Log, What, Who};
 use super::ids::{EntryId, PacketId};
 use super::network::{FIRST_RETRANSMISSION_US, FIRST_SYN_AGAIN_US};
-use super::runtime::{Mode, State};
+use super::runtime::{Mode, RuntimeState};
 use super::workload::{Application, Load};
 use crate::shapes::spec::ContainerIx;
 use crate::words::order::Arrange;
@@ -53,7 +53,7 @@ impl World {
             | Action::Stop(ix) => self.check_running(*ix),
             Action::Restart(ix) => self.check_exists(*ix),
             Action::Remove { node, .. } => match self.spec.container(*node) {
-                Some(_) if !matches!(self.runtime(*node).state, State::Absent) => Ok(()),
+                Some(_) if !matches!(self.runtime(*node).state, RuntimeState::Absent) => Ok(()),
                 Some(_) => Err(Refusal::NotRunning(*node)),
                 None => Err(Refusal::NoSuchContainer(*node)),
             },
@@ -139,13 +139,13 @@ impl World {
 
     fn check_running(&self, ix: ContainerIx) -> Result<(), Refusal> {
         self.check_exists(ix)?;
-        let starting = matches!(self.runtime(ix).state, State::Starting);
+        let starting = matches!(self.runtime(ix).state, RuntimeState::Starting);
         if self.runtime(ix).is_up() || starting { Ok(()) } else { Err(Refusal::NotRunning(ix)) }
     }
 
     fn check_frozen(&self, ix: ContainerIx, wanted: bool) -> Result<(), Refusal> {
         self.check_exists(ix)?;
-        let State::Serving(process) = &self.runtime(ix).state else {
+        let RuntimeState::Serving(process) = &self.runtime(ix).state else {
             return Err(Refusal::NotRunning(ix));
         };
         let frozen = matches!(process.mode, Mode::Frozen { .. });
@@ -205,7 +205,7 @@ impl World {
     }
 
     fn pause(&mut self, ix: ContainerIx, entry: EntryId, log: &mut dyn Log) {
-        if let State::Serving(process) = &mut self.runtime_mut(ix).state {
+        if let RuntimeState::Serving(process) = &mut self.runtime_mut(ix).state {
             process.mode = match process.mode {
                 Mode::Asleep { until, within } => Mode::Frozen { asleep: Some((until, within)) },
                 Mode::Live | Mode::Frozen { .. } => Mode::Frozen { asleep: None },

@@ -7,7 +7,7 @@
 use super::World;
 use super::entry::Log;
 use super::ids::EntryId;
-use super::runtime::State;
+use super::runtime::RuntimeState;
 use crate::shapes::spec::{ContainerIx, Program};
 
 impl World {
@@ -23,7 +23,7 @@ impl World {
         for inner in self.inside(ix) {
             let runtime = self.runtime_mut(inner);
             runtime.incarnation += 1;
-            runtime.state = State::Starting;
+            runtime.state = RuntimeState::Starting;
             let pid = runtime.pid(inner);
             self.container_started(pid, log);
         }
@@ -44,7 +44,8 @@ impl World {
 
     /// Whether a container's server serves, be it its first program or not.
     pub(in crate::sim) fn serves(&self, ix: ContainerIx) -> bool {
-        let is_serving = |ix: ContainerIx| matches!(self.runtime(ix).state, State::Serving(_));
+        let is_serving =
+            |ix: ContainerIx| matches!(self.runtime(ix).state, RuntimeState::Serving(_));
         let is_server = |ix: &ContainerIx| {
             matches!(self.spec.containers[usize::from(ix.0)].program, Program::Server(_))
         };

@@ -2,10 +2,10 @@
 
 use super::World;
 use super::action::{Place, Rule};
-use super::client::Kind;
+use super::client::ClientKind;
 use super::entry::PacketNote;
 use super::ids::ClientId;
-use super::runtime::{Mode, State};
+use super::runtime::{Mode, RuntimeState};
 use crate::cli::io::Request;
 use crate::node::Node;
 use crate::shapes::spec::ContainerIx;
@@ -63,23 +63,23 @@ impl World {
             return ContainerState::Absent;
         };
         match &runtime.state {
-            State::Absent => ContainerState::Absent,
-            State::Created => ContainerState::Created,
-            State::Starting => ContainerState::Starting,
-            State::Loading => ContainerState::Loading,
-            State::Serving(process) => match process.mode {
+            RuntimeState::Absent => ContainerState::Absent,
+            RuntimeState::Created => ContainerState::Created,
+            RuntimeState::Starting => ContainerState::Starting,
+            RuntimeState::Loading => ContainerState::Loading,
+            RuntimeState::Serving(process) => match process.mode {
                 Mode::Live => ContainerState::Running,
                 Mode::Asleep { until, .. } => ContainerState::Asleep(until),
                 Mode::Frozen { .. } => ContainerState::Paused,
             },
-            State::Job(_) | State::Idle => ContainerState::Running,
-            State::Exited(code) => ContainerState::Exited(*code),
+            RuntimeState::Job(_) | RuntimeState::Idle => ContainerState::Running,
+            RuntimeState::Exited(code) => ContainerState::Exited(*code),
         }
     }
     /// Whether a container runs, or starts.
     pub fn is_up(&self, ix: ContainerIx) -> bool {
         let runtime = self.containers.get(usize::from(ix.0));
-        runtime.is_some_and(|own| own.is_up() || matches!(own.state, State::Starting))
+        runtime.is_some_and(|own| own.is_up() || matches!(own.state, RuntimeState::Starting))
     }
     /// What a server that does not run believed of itself last, as its `nodes.conf` says.
     pub fn last_belief(&self, ix: ContainerIx) -> Option<NodeLine> {
@@ -91,7 +91,7 @@ impl World {
     /// The server in a container, if one serves there (or is frozen).
     pub fn node(&self, ix: ContainerIx) -> Option<&Node> {
         match &self.containers.get(usize::from(ix.0))?.state {
-            State::Serving(process) => Some(&process.node),
+            RuntimeState::Serving(process) => Some(&process.node),
             _ => None,
         }
     }
@@ -180,28 +180,28 @@ impl World {
         self.clients.all.iter().map(|(id, client)| ClientView {
             id: *id,
             place: client.place,
-            is_program: matches!(client.kind, Kind::Program(_)),
+            is_program: matches!(client.kind, ClientKind::Program(_)),
             listens: match &client.kind {
-                Kind::Plain(_) | Kind::Outside(_) => false,
-                Kind::Program(program) => {
+                ClientKind::Plain(_) | ClientKind::Outside(_) => false,
+                ClientKind::Program(program) => {
                     matches!(program.waiting, Some(Request::Listen { .. }))
                 }
             },
             writes: match &client.kind {
-                Kind::Plain(_) | Kind::Outside(_) => false,
-                Kind::Program(program) => World::is_application(program),
+                ClientKind::Plain(_) | ClientKind::Outside(_) => false,
+                ClientKind::Program(program) => World::is_application(program),
             },
             cut: match &client.kind {
-                Kind::Plain(_) | Kind::Outside(_) => false,
-                Kind::Program(program) => program.is_cut(),
+                ClientKind::Plain(_) | ClientKind::Outside(_) => false,
+                ClientKind::Program(program) => program.is_cut(),
             },
             address: match &client.kind {
-                Kind::Plain(_) | Kind::Outside(_) => None,
-                Kind::Program(program) => program.address(),
+                ClientKind::Plain(_) | ClientKind::Outside(_) => None,
+                ClientKind::Program(program) => program.address(),
             },
             prompt: match &client.kind {
-                Kind::Plain(_) | Kind::Outside(_) => None,
-                Kind::Program(program) => match &program.waiting {
+                ClientKind::Plain(_) | ClientKind::Outside(_) => None,
+                ClientKind::Program(program) => match &program.waiting {
                     Some(Request::ReadLine { prompt }) => Some(prompt.as_str()),
                     // The question was printed.
                     Some(Request::ReadBytes { .. }) => Some(""),

@@ -19,7 +19,7 @@ use super::connection::{Connection, End, Phase, side};
 use super::entry::{Cause, Log};
 use super::ids::Pid;
 use super::packet::Payload;
-use super::runtime::{Mode, State};
+use super::runtime::{Mode, RuntimeState};
 use crate::node::io::{ConnId, Input};
 use crate::shapes::message::Body;
 use crate::shapes::stream::ClientData;
@@ -244,7 +244,7 @@ impl World {
             End::Nobody | End::Client(_) => true,
             End::Process(pid) => match self.containers.get(usize::from(pid.ix.0)) {
                 Some(runtime) if runtime.incarnation == pid.incarnation => match &runtime.state {
-                    State::Serving(process) => process.mode == Mode::Live,
+                    RuntimeState::Serving(process) => process.mode == Mode::Live,
                     _ => true,
                 },
                 Some(_) | None => true,

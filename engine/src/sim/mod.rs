@@ -54,17 +54,17 @@ pub use workload::{Application, Came, Load, Report, Write};
 
 pub use inspect::{ClientView, ContainerState};
 
-use crate::node::cluster::Loaded;
+use crate::node::cluster::LoadedConf;
 use crate::node::io::Outbox;
 use crate::node::persistence::Disk;
 use crate::shapes::spec::ContainerIx;
 use crate::shapes::{Cards, Fact, Spec};
 use crate::words::{NodeId, Rng, Seed, Time};
 use agenda::{Agenda, Event};
-use client::Clients;
+use client::PlacedClients;
 use connection::Connections;
 use kernel::Kernels;
-use network::Network;
+use network::NetworkState;
 use reunion::Reunion;
 use runtime::{Face, Runtime};
 use std::collections::BTreeMap;
@@ -81,13 +81,13 @@ pub struct World {
     /// The files of servers that do not run.
     disks: BTreeMap<String, Disk>,
     /// What [`Spec::known`] says, once somebody has read it; None in it if nobody can.
-    common: Option<Option<Arc<Loaded>>>,
+    common: Option<Option<Arc<LoadedConf>>>,
     /// Where servers that were up before have their links from.
     reunion: Option<Reunion>,
-    network: Network,
+    network: NetworkState,
     kernels: Kernels,
     connections: Connections,
-    clients: Clients,
+    clients: PlacedClients,
     /// What the packets' numbers of cards mean; lent to each step.
     cards: Cards,
     /// How many entries were noted.
@@ -131,10 +131,10 @@ impl World {
             disks: BTreeMap::new(),
             common: None,
             reunion: None,
-            network: Network::new(&spec, Rng::new(seed, LANE_NETWORK)),
+            network: NetworkState::new(&spec, Rng::new(seed, LANE_NETWORK)),
             kernels: Kernels::default(),
             connections: Connections::default(),
-            clients: Clients::default(),
+            clients: PlacedClients::default(),
             cards: Cards::default(),
             entries: 0,
             answers: 0,

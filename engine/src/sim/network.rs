@@ -39,7 +39,7 @@ pub(in crate::sim) struct Held {
 }
 
 #[derive(Clone, Debug)]
-pub(in crate::sim) struct Network {
+pub(in crate::sim) struct NetworkState {
     pub(in crate::sim) namespaces: Vec<NamespaceState>,
     /// The host's own namespace: one past the last if the spec has none.
     pub(in crate::sim) host: NamespaceIx,
@@ -60,12 +60,12 @@ pub(in crate::sim) struct Network {
     pub(in crate::sim) arrived: Option<VecDeque<PacketNote>>,
 }
 
-impl Network {
-    pub(in crate::sim) fn new(spec: &Spec, rng: Rng) -> Network {
+impl NetworkState {
+    pub(in crate::sim) fn new(spec: &Spec, rng: Rng) -> NetworkState {
         let count = spec.namespaces.len();
         let host = spec.namespaces.iter().position(|ns| ns.owner.is_none()).unwrap_or(count);
         let state = |ix: usize| NamespaceState { generation: 0, up: ix == host };
-        Network {
+        NetworkState {
             namespaces: (0..=count).map(state).collect(),
             host: NamespaceIx(host as u16),
             listeners: BTreeMap::new(),

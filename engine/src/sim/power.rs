@@ -13,7 +13,7 @@ use super::action::Place;
 use super::connection::{End, side};
 use super::entry::{Cause, Life, Log};
 use super::ids::EntryId;
-use super::runtime::State;
+use super::runtime::RuntimeState;
 use crate::node::io::ConnId;
 use crate::shapes::spec::ContainerIx;
 
@@ -57,14 +57,14 @@ impl World {
 
     fn go_dark(&mut self, ix: ContainerIx, because: EntryId, log: &mut dyn Log) {
         let runtime = self.runtime_mut(ix);
-        if let State::Starting = runtime.state {
+        if let RuntimeState::Starting = runtime.state {
             runtime.incarnation += 1;
         } else if !runtime.is_up() {
             return;
         }
         runtime.went_dark = true;
-        let before = std::mem::replace(&mut runtime.state, State::Exited(LOST));
-        if let (State::Serving(process), Some(server)) = (&before, self.server(ix)) {
+        let before = std::mem::replace(&mut runtime.state, RuntimeState::Exited(LOST));
+        if let (RuntimeState::Serving(process), Some(server)) = (&before, self.server(ix)) {
             let disk = server.disk.clone();
             self.disks.insert(disk, process.node.disk());
             self.leave_claim(ix, process);

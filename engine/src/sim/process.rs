@@ -11,7 +11,7 @@ use super::ids::{EntryId, Pid};
 use super::inbox::Pending;
 use super::kernel::weight;
 use super::packet::Payload;
-use super::runtime::{Mode, Process, State, Within};
+use super::runtime::{Mode, RuntimeState, ServerProcess, Within};
 use super::transport::Dial;
 use crate::node::io::{ConnId, Effect, Input, Port};
 use crate::shapes::spec::{ContainerIx, Program, Server};
@@ -21,10 +21,12 @@ use std::net::{IpAddr, Ipv4Addr, SocketAddrV4};
 
 impl World {
     /// This process, if it is still there.
-    pub(in crate::sim) fn process_mut(&mut self, pid: Pid) -> Option<&mut Process> {
+    pub(in crate::sim) fn process_mut(&mut self, pid: Pid) -> Option<&mut ServerProcess> {
         let runtime = self.containers.get_mut(usize::from(pid.ix.0))?;
         match &mut runtime.state {
-            State::Serving(process) if runtime.incarnation == pid.incarnation => Some(process),
+            RuntimeState::Serving(process) if runtime.incarnation == pid.incarnation => {
+                Some(process)
+            }
             _ => None,
         }
     }

@@ -8,7 +8,7 @@ use super::World;
 use super::agenda::Event;
 use super::entry::{Cause, Life, Log};
 use super::ids::EntryId;
-use super::runtime::State;
+use super::runtime::RuntimeState;
 use crate::shapes::spec::ContainerIx;
 use std::sync::Arc;
 
@@ -21,14 +21,17 @@ impl World {
         because: EntryId,
         log: &mut dyn Log,
     ) {
-        if let State::Loading | State::Serving(_) | State::Job(_) | State::Idle | State::Starting =
-            self.runtime(ix).state
+        if let RuntimeState::Loading
+        | RuntimeState::Serving(_)
+        | RuntimeState::Job(_)
+        | RuntimeState::Idle
+        | RuntimeState::Starting = self.runtime(ix).state
         {
             self.runtime_mut(ix).removing = Some(volumes);
             self.terminate(ix, true, because, log);
         }
         // Nothing had to end first.
-        if let State::Created | State::Exited(_) = self.runtime(ix).state {
+        if let RuntimeState::Created | RuntimeState::Exited(_) = self.runtime(ix).state {
             self.removed(ix, volumes, because, log);
         }
     }
@@ -62,7 +65,7 @@ impl World {
 
     /// Where no container is left, nobody remembers what servers claimed whose files are gone.
     fn forget_claims(&mut self) {
-        if self.containers.iter().any(|own| !matches!(own.state, State::Absent)) {
+        if self.containers.iter().any(|own| !matches!(own.state, RuntimeState::Absent)) {
             return;
         }
         let gone = |ix: ContainerIx| {
@@ -76,7 +79,7 @@ impl World {
 
     /// Whether `docker compose up` has to make it first.
     pub(in crate::sim) fn is_to_be_made(&self, ix: ContainerIx) -> bool {
-        matches!(self.runtime(ix).state, State::Absent) && !self.spec.is_plain()
+        matches!(self.runtime(ix).state, RuntimeState::Absent) && !self.spec.is_plain()
     }
 
     /// It is made soon, and starts as its dependencies allow.

@@ -15,7 +15,7 @@ use super::World;
 use super::agenda::Event;
 use super::connection::{Connection, End, Phase};
 use super::ids::Pid;
-use super::runtime::State;
+use super::runtime::RuntimeState;
 use crate::node::io::{ConnId, Port};
 use crate::shapes::spec::ContainerIx;
 use crate::words::NodeId;
@@ -64,7 +64,8 @@ impl World {
     /// It has its links, and those who have theirs already get one to it.
     pub(in crate::sim) fn reunite(&mut self, ix: ContainerIx) {
         let is_up = |other: &ContainerIx| {
-            matches!(self.runtime(*other).state, State::Serving(_)) && self.was_up_before(*other)
+            matches!(self.runtime(*other).state, RuntimeState::Serving(_))
+                && self.was_up_before(*other)
         };
         if !is_up(&ix) {
             return;

@@ -20,7 +20,7 @@ pub(in crate::sim) struct Standpoint {
 
 /// Where a connection attempt goes.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub(in crate::sim) enum Route {
+pub(in crate::sim) enum NetworkRoute {
     /// To this namespace and address; the acceptor sees the opener as `seen`, which knows itself as
     /// `local`. `wired`: it leaves the namespace.
     To { there: Standpoint, at: SocketAddrV4, local: Ipv4Addr, seen: Ipv4Addr, wired: bool },
@@ -50,14 +50,14 @@ impl World {
         here: Standpoint,
         source: Option<Ipv4Addr>,
         to: SocketAddrV4,
-    ) -> Route {
+    ) -> NetworkRoute {
         if to.ip().is_broadcast() {
-            return Route::Nowhere;
+            return NetworkRoute::Nowhere;
         }
         let mine = self.namespace(here.namespace);
         let inside = |own: Ipv4Addr| {
             let local = source.unwrap_or(own);
-            Route::To { there: here, at: to, local, seen: local, wired: false }
+            NetworkRoute::To { there: here, at: to, local, seen: local, wired: false }
         };
         if to.ip().is_loopback() || to.ip().is_unspecified() {
             return match self.published_on_host(here, to) {
@@ -69,7 +69,7 @@ impl World {
             return inside(*to.ip());
         }
         if !self.is_connected(here) {
-            return Route::Nowhere;
+            return NetworkRoute::Nowhere;
         }
         if mine.is_some_and(|ns| ns.addresses.iter().any(|(_, ip)| ip == to.ip())) {
             return inside(*to.ip());
@@ -91,23 +91,23 @@ impl World {
         state.up && state.generation == here.generation
     }
 
-    fn out_of_the_host(&self, to: SocketAddrV4) -> Route {
+    fn out_of_the_host(&self, to: SocketAddrV4) -> NetworkRoute {
         let host = Standpoint { namespace: self.network.host, generation: 0 };
         if self.is_host(*to.ip()) {
             if let Some(forwarded) = self.published_on_host(host, to) {
                 return forwarded;
             }
             let local = *to.ip();
-            return Route::To { there: host, at: to, local, seen: local, wired: false };
+            return NetworkRoute::To { there: host, at: to, local, seen: local, wired: false };
         }
         match self.owner_of(*to.ip()) {
             Some((ix, gateway)) => self.reach(ix, to, gateway, gateway),
-            None if self.in_any_subnet(*to.ip()) => Route::Unreachable,
-            None => Route::Silence,
+            None if self.in_any_subnet(*to.ip()) => NetworkRoute::Unreachable,
+            None => NetworkRoute::Silence,
         }
     }
 
-    fn out_of_a_bridge(&self, here: Standpoint, to: SocketAddrV4) -> Route {
+    fn out_of_a_bridge(&self, here: Standpoint, to: SocketAddrV4) -> NetworkRoute {
         let mine = self.namespace(here.namespace).map(|ns| ns.addresses.as_slice()).unwrap_or(&[]);
         for &(net, own) in mine {
             let network = &self.spec.networks[usize::from(net.0)];
@@ -119,24 +119,24 @@ impl World {
             }
             return match self.holder(*to.ip(), Some(net)) {
                 Some(holder) => self.reach(holder, to, own, own),
-                None => Route::Unreachable,
+                None => NetworkRoute::Unreachable,
             };
         }
         if self.is_host(*to.ip()) {
-            mine.first().map_or(Route::Nowhere, |&(_, own)| self.to_host(to, own))
+            mine.first().map_or(NetworkRoute::Nowhere, |&(_, own)| self.to_host(to, own))
         } else {
-            Route::Silence
+            NetworkRoute::Silence
         }
     }
 
     /// From a container to the host's address: to a published port, or to what runs on the host.
-    fn to_host(&self, to: SocketAddrV4, own: Ipv4Addr) -> Route {
+    fn to_host(&self, to: SocketAddrV4, own: Ipv4Addr) -> NetworkRoute {
         let host = Standpoint { namespace: self.network.host, generation: 0 };
         match self.published_on_host(host, to) {
-            Some(Route::To { there, at, seen, .. }) => {
-                Route::To { there, at, local: own, seen, wired: true }
+            Some(NetworkRoute::To { there, at, seen, .. }) => {
+                NetworkRoute::To { there, at, local: own, seen, wired: true }
             }
-            _ => Route::To { there: host, at: to, local: own, seen: own, wired: true },
+            _ => NetworkRoute::To { there: host, at: to, local: own, seen: own, wired: true },
         }
     }
 
@@ -145,18 +145,24 @@ impl World {
         self.spec.host.contains(&ip) || self.spec.networks.iter().any(|own| own.gateway == ip)
     }
 
-    fn reach(&self, ix: NamespaceIx, at: SocketAddrV4, local: Ipv4Addr, seen: Ipv4Addr) -> Route {
+    fn reach(
+        &self,
+        ix: NamespaceIx,
+        at: SocketAddrV4,
+        local: Ipv4Addr,
+        seen: Ipv4Addr,
+    ) -> NetworkRoute {
         let state = self.network.namespace(ix);
         let there = Standpoint { namespace: ix, generation: state.generation };
         if state.up {
-            Route::To { there, at, local, seen, wired: true }
+            NetworkRoute::To { there, at, local, seen, wired: true }
         } else {
-            Route::Unreachable
+            NetworkRoute::Unreachable
         }
     }
 
     /// Forwarding of a published port: from the host itself, to an address of the host.
-    fn published_on_host(&self, here: Standpoint, to: SocketAddrV4) -> Option<Route> {
+    fn published_on_host(&self, here: Standpoint, to: SocketAddrV4) -> Option<NetworkRoute> {
         if here.namespace != self.network.host || self.listener(here, to).is_some() {
             return None;
         }

@@ -15,7 +15,7 @@ use std::sync::Arc;
 
 /// What a container does now.
 #[derive(Clone, Debug)]
-pub(in crate::sim) enum State {
+pub(in crate::sim) enum RuntimeState {
     /// Compose has not made it yet.
     Absent,
     /// Made, never started.
@@ -25,7 +25,7 @@ pub(in crate::sim) enum State {
     /// A server that reads its files: its ports are closed.
     Loading,
     /// A server that serves.
-    Serving(Box<Process>),
+    Serving(Box<ServerProcess>),
     /// `redis-cli`.
     Job(ClientId),
     /// A program that does nothing here.
@@ -37,7 +37,7 @@ pub(in crate::sim) enum State {
 /// A container as it is now.
 #[derive(Clone, Debug)]
 pub(in crate::sim) struct Runtime {
-    pub(in crate::sim) state: State,
+    pub(in crate::sim) state: RuntimeState,
     /// Counts starts: what was meant for an earlier process is ignored.
     pub(in crate::sim) incarnation: u32,
     /// Which generation of its namespace it joined.
@@ -73,7 +73,7 @@ impl Runtime {
 
     pub(in crate::sim) fn new(luck: Rng) -> Runtime {
         Runtime {
-            state: State::Absent,
+            state: RuntimeState::Absent,
             incarnation: 0,
             generation: 0,
             luck,
@@ -93,7 +93,7 @@ impl Runtime {
     /// The container is gone; a new one will have this place. What was planned for the old one is void.
     pub(in crate::sim) fn forget(&mut self) {
         (self.state, self.started_at, self.incarnation) =
-            (State::Absent, Time::default(), self.incarnation + 1);
+            (RuntimeState::Absent, Time::default(), self.incarnation + 1);
         (self.healthy, self.failures, self.removing) = (false, 0, None);
         (self.stopped, self.restarting, self.job) = (false, false, None);
     }
@@ -102,8 +102,14 @@ impl Runtime {
     }
     pub(in crate::sim) fn is_up(&self) -> bool {
         match self.state {
-            State::Loading | State::Serving(_) | State::Job(_) | State::Idle => true,
-            State::Absent | State::Created | State::Starting | State::Exited(_) => false,
+            RuntimeState::Loading
+            | RuntimeState::Serving(_)
+            | RuntimeState::Job(_)
+            | RuntimeState::Idle => true,
+            RuntimeState::Absent
+            | RuntimeState::Created
+            | RuntimeState::Starting
+            | RuntimeState::Exited(_) => false,
         }
     }
 }
@@ -130,7 +136,7 @@ pub(in crate::sim) enum Within {
 
 /// A running `redis-server`.
 #[derive(Clone, Debug)]
-pub(in crate::sim) struct Process {
+pub(in crate::sim) struct ServerProcess {
     pub(in crate::sim) node: Arc<Node>,
     pub(in crate::sim) mode: Mode,
     pub(in crate::sim) inbox: Inbox,
@@ -144,9 +150,9 @@ pub(in crate::sim) struct Process {
     pub(in crate::sim) goes_on: bool,
 }
 
-impl Process {
-    pub(in crate::sim) fn new(node: Node) -> Process {
-        Process {
+impl ServerProcess {
+    pub(in crate::sim) fn new(node: Node) -> ServerProcess {
+        ServerProcess {
             node: Arc::new(node),
             mode: Mode::Live,
             inbox: Inbox::default(),
@@ -189,7 +195,7 @@ impl World {
         let runtime = self.runtime_mut(ix);
         runtime.clock = runtime.clock.changed(now, change);
         let after = runtime.clock.at(now);
-        if let State::Serving(process) = &mut runtime.state {
+        if let RuntimeState::Serving(process) = &mut runtime.state {
             Arc::make_mut(&mut process.node).clock_was_set(before, after);
         }
     }

@@ -8,11 +8,11 @@ use super::agenda::Event;
 use super::entry::{Life, Log, What, Who};
 use super::ids::Pid;
 use super::network::Socket;
-use super::runtime::{Process, State};
+use super::runtime::{RuntimeState, ServerProcess};
 use crate::node::Node;
-use crate::node::cluster::{Found, read_common};
+use crate::node::cluster::{FoundConf, read_common};
 use crate::node::io::Port;
-use crate::node::log::{Journal, Level, Line, Voice, Writer};
+use crate::node::log::{Level, Line, LogFilter, ServerLog, Writer};
 use crate::node::persistence::Disk;
 use crate::shapes::spec::{ContainerIx, Program, Server};
 use crate::shapes::topology::as_own;
@@ -26,7 +26,7 @@ impl World {
     pub(in crate::sim) fn server_ready(&mut self, pid: Pid, log: &mut dyn Log) {
         let ix = pid.ix;
         if self.runtime(ix).incarnation != pid.incarnation
-            || !matches!(self.runtime(ix).state, State::Loading)
+            || !matches!(self.runtime(ix).state, RuntimeState::Loading)
         {
             return;
         }
@@ -34,7 +34,8 @@ impl World {
         if self.runtime(ix).lost_its_id {
             server.node_id = None;
         }
-        let mut journal = Journal { voice: Voice::new(&server.config), ..Journal::default() };
+        let mut journal =
+            ServerLog { filter: LogFilter::new(&server.config), ..ServerLog::default() };
         if let Err(text) = self.begin_to_serve(ix, &server, &mut journal) {
             let fact = What::Fact(Fact::Refused { text });
             let entry = self.note(Who::Container(ix), fact, None, log);
@@ -63,7 +64,7 @@ impl World {
         self.runtime_mut(ix).node_id = Some(node.cluster().myself());
         Arc::make_mut(&mut self.ids).insert(node.cluster().myself(), ix);
         self.take_claim_back(node.cluster().myself());
-        self.runtime_mut(ix).state = State::Serving(Box::new(Process::new(node)));
+        self.runtime_mut(ix).state = RuntimeState::Serving(Box::new(ServerProcess::new(node)));
         self.carry_out(pid, out, None, log);
         self.plan_reunion(ix);
         self.agenda.add(starts_until.max(self.now + Millis(1)), Event::Cron(pid));
@@ -72,7 +73,7 @@ impl World {
     /// What a server finds on its disk, and what its `nodes.conf` says, if that is known already. While it runs its files are what its node says (`Node::disk`), and
     /// the world forgets them: a thousand `nodes.conf` of a thousand lines are 130 MB. Only who shares a
     /// directory leaves them to the others.
-    fn open_disk(&mut self, server: &Server) -> (Disk, Option<Found>) {
+    fn open_disk(&mut self, server: &Server) -> (Disk, Option<FoundConf>) {
         let programs = self.spec.containers.iter().map(|container| &container.program);
         let sharers = programs.filter(
             |program| matches!(program, Program::Server(other) if other.disk == server.disk),
@@ -92,13 +93,13 @@ impl World {
 
     /// What a server reads in the text that many find: it is read once for all of them. None if it finds another one,
     /// or is not in it.
-    fn in_common(&mut self, server: &Server, conf: Option<&Arc<str>>) -> Option<Found> {
+    fn in_common(&mut self, server: &Server, conf: Option<&Arc<str>>) -> Option<FoundConf> {
         let (known, me) = (self.spec.known.as_ref()?, server.node_id?);
         if !conf.is_some_and(|conf| Arc::ptr_eq(known, conf)) {
             return None;
         }
         let read = self.common.get_or_insert_with(|| read_common(known).map(Arc::new)).clone();
-        Some(Found { conf: read.filter(|conf| conf.has(&me))?, me })
+        Some(FoundConf { conf: read.filter(|conf| conf.has(&me))?, me })
     }
 
     /// What a server reads there: of the text that many find, each has its own.
@@ -121,7 +122,7 @@ impl World {
         &self,
         ix: ContainerIx,
         server: &Server,
-        log: &mut Journal,
+        log: &mut ServerLog,
     ) -> Result<(), String> {
         if let Some(text) = &server.fatal {
             match text.strip_prefix("Fatal error") {
@@ -148,7 +149,8 @@ impl World {
                     && o.config.cluster_config_file == server.config.cluster_config_file
             };
             let locked = server.config.cluster_enabled && other.is_some_and(shares);
-            if n != usize::from(ix.0) && matches!(runtime.state, State::Serving(_)) && locked {
+            if n != usize::from(ix.0) && matches!(runtime.state, RuntimeState::Serving(_)) && locked
+            {
                 let file = &server.config.cluster_config_file;
                 return Err(vec![format!(
                     "Sorry, the cluster configuration file {file} is already used by a different Redis Cluster node. Please make sure that different nodes use different cluster configuration files."

@@ -17,8 +17,8 @@
 use super::World;
 use super::action::{Place, Verdict};
 use super::ids::Pid;
-use super::route::Route;
-use super::runtime::{Face, Mode, Process, State, Within};
+use super::route::NetworkRoute;
+use super::runtime::{Face, Mode, RuntimeState, ServerProcess, Within};
 use crate::node::io::Port;
 use crate::node::{Node, Stance};
 use crate::shapes::Epoch;
@@ -237,7 +237,7 @@ impl World {
     }
 
     /// A server's process is gone: what it claimed is still its own.
-    pub(in crate::sim) fn leave_claim(&mut self, ix: ContainerIx, process: &Process) {
+    pub(in crate::sim) fn leave_claim(&mut self, ix: ContainerIx, process: &ServerProcess) {
         if !process.face.slots.is_empty() {
             let claim = (ix, process.face.clone());
             Arc::make_mut(&mut self.departed).insert(process.node.cluster().myself(), claim);
@@ -298,14 +298,14 @@ impl World {
             return Answer::Silent(Silence::Gone);
         };
         let process = match &runtime.state {
-            State::Serving(process) => process,
-            State::Loading => return Answer::Silent(Silence::Loading),
-            State::Absent
-            | State::Created
-            | State::Starting
-            | State::Job(_)
-            | State::Idle
-            | State::Exited(_) => return Answer::Silent(Silence::Gone),
+            RuntimeState::Serving(process) => process,
+            RuntimeState::Loading => return Answer::Silent(Silence::Loading),
+            RuntimeState::Absent
+            | RuntimeState::Created
+            | RuntimeState::Starting
+            | RuntimeState::Job(_)
+            | RuntimeState::Idle
+            | RuntimeState::Exited(_) => return Answer::Silent(Silence::Gone),
         };
         match process.mode {
             Mode::Frozen { .. } => return Answer::Silent(Silence::Paused),
@@ -333,8 +333,10 @@ impl World {
     fn is_reached(&self, ix: ContainerIx, node: &Node) -> bool {
         let host = self.standpoint(Place::Host);
         match self.route(host, None, self.told_address(ix, node)) {
-            Route::To { there, at, .. } => self.listener(there, at) == Some((ix, Port::Client)),
-            Route::Nowhere | Route::Unreachable | Route::Silence => false,
+            NetworkRoute::To { there, at, .. } => {
+                self.listener(there, at) == Some((ix, Port::Client))
+            }
+            NetworkRoute::Nowhere | NetworkRoute::Unreachable | NetworkRoute::Silence => false,
         }
     }
 

@@ -14,7 +14,7 @@ use super::network::{
     FIRST_RETRANSMISSION_US, FIRST_SYN_AGAIN_US, Held, LONGEST_RETRANSMISSION_US,
 };
 use super::packet::{Packet, Payload};
-use super::route::Route;
+use super::route::NetworkRoute;
 use crate::node::io::{ConnId, Port};
 use crate::shapes::Message;
 use std::net::{Ipv4Addr, SocketAddrV4};
@@ -76,7 +76,7 @@ impl World {
             wired: false,
         };
         let wait = match self.route(here, dial.source, dial.to) {
-            Route::To { there, at, local, seen, wired } => {
+            NetworkRoute::To { there, at, local, seen, wired } => {
                 connection.local.set_ip(local);
                 connection.seen.set_ip(seen);
                 connection.at = at;
@@ -85,9 +85,9 @@ impl World {
                 connection.places[1] = self.place_at(there, at);
                 return (connection, None);
             }
-            Route::Nowhere => 1,
-            Route::Unreachable => ARP_GIVES_UP_US,
-            Route::Silence => FIRST_SYN_AGAIN_US * 127,
+            NetworkRoute::Nowhere => 1,
+            NetworkRoute::Unreachable => ARP_GIVES_UP_US,
+            NetworkRoute::Silence => FIRST_SYN_AGAIN_US * 127,
         };
         (connection, Some(wait))
     }

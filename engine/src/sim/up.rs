@@ -7,7 +7,7 @@ use super::World;
 use super::agenda::Event;
 use super::entry::{Life, Log};
 use super::ids::Pid;
-use super::runtime::State;
+use super::runtime::RuntimeState;
 use crate::shapes::Spec;
 use crate::shapes::spec::{ContainerIx, Dependency, Until};
 use crate::words::{Millis, Rng};
@@ -43,10 +43,10 @@ impl World {
     }
 
     pub(in crate::sim) fn create(&mut self, ix: ContainerIx, log: &mut dyn Log) {
-        if !matches!(self.runtime(ix).state, State::Absent) {
+        if !matches!(self.runtime(ix).state, RuntimeState::Absent) {
             return;
         }
-        self.runtime_mut(ix).state = State::Created;
+        self.runtime_mut(ix).state = RuntimeState::Created;
         if self.spec.is_plain() {
             if !self.waits_for_somebody(ix) {
                 self.start_due(Pid { ix, incarnation: 0 }, log);
@@ -64,7 +64,7 @@ impl World {
     pub(in crate::sim) fn start_waiting(&mut self, log: &mut dyn Log) {
         for ix in self.container_ixs() {
             let runtime = self.runtime(ix);
-            if matches!(runtime.state, State::Created) && self.may_start(ix) {
+            if matches!(runtime.state, RuntimeState::Created) && self.may_start(ix) {
                 self.start(ix, None, log);
             }
         }
@@ -102,7 +102,9 @@ impl World {
         match dependency.until {
             Until::Started => runtime.has_run(),
             Until::Healthy { .. } => runtime.healthy,
-            Until::Completed => runtime.has_run() && matches!(runtime.state, State::Exited(0)),
+            Until::Completed => {
+                runtime.has_run() && matches!(runtime.state, RuntimeState::Exited(0))
+            }
         }
     }
 
@@ -112,7 +114,9 @@ impl World {
         let shares = |n: usize| self.namespace_owner(ContainerIx(n as u16)) == Some(ix);
         let containers = self.spec.containers.iter().enumerate();
         let mut waiting = containers.filter(|(n, c)| c.depends_on.iter().any(waits) || shares(*n));
-        let waits = |n: usize| matches!(self.containers[n].state, State::Absent | State::Created);
+        let waits = |n: usize| {
+            matches!(self.containers[n].state, RuntimeState::Absent | RuntimeState::Created)
+        };
         if waiting.any(|(n, _)| waits(n)) {
             self.agenda.add(self.now.plus_micros(5000), Event::StartWaiting);
         }

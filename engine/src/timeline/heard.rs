@@ -23,12 +23,12 @@ pub struct Answered {
 
 /// What was heard and is not known to be new: a replay brings known things again.
 #[derive(Debug, Default)]
-pub(super) struct Heard {
+pub(super) struct NewEntries {
     pub(super) entries: Vec<Entry>,
     pub(super) answers: Vec<Answered>,
 }
 
-impl Log for Heard {
+impl Log for NewEntries {
     fn entry(&mut self, entry: Entry) {
         self.entries.push(entry);
     }

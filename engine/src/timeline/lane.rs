@@ -7,7 +7,7 @@
 use crate::sim::service::Samples;
 use crate::sim::{Action, Entry, World};
 use crate::timeline::LaneId;
-use crate::timeline::heard::{Answered, Heard};
+use crate::timeline::heard::{Answered, NewEntries};
 use crate::words::Time;
 
 /// A world, and how many of its lane's actions it has seen.
@@ -105,7 +105,7 @@ impl Lane {
     }
 
     /// Adds what is not known yet; a replay brings known things again.
-    pub(super) fn remember(&mut self, fresh: Heard) {
+    pub(super) fn remember(&mut self, fresh: NewEntries) {
         let last = self.log.last().map(|entry| entry.id);
         self.log.extend(fresh.entries.into_iter().filter(|entry| last < Some(entry.id)));
         let last = self.answers.last().map(|answer| answer.nth);
@@ -126,7 +126,7 @@ impl Lane {
         while let Some((at, action)) = self.actions.get(moment.played).filter(|(at, _)| *at <= to) {
             let (at, action) = (*at, action.clone());
             self.run(moment, at);
-            let mut fresh = Heard::default();
+            let mut fresh = NewEntries::default();
             let again = moment.world.apply(&action, &mut fresh);
             assert!(again.is_ok(), "an action that was possible once is possible in every replay");
             moment.world.run_until(at, &mut fresh);
@@ -145,7 +145,7 @@ impl Lane {
 
     /// As `run`, handling at most so many events; true when it is there.
     pub(super) fn run_within(&mut self, moment: &mut Moment, to: Time, events: &mut u64) -> bool {
-        let mut fresh = Heard::default();
+        let mut fresh = NewEntries::default();
         loop {
             let next = self.next_snapshot(moment);
             // A snapshot lies between moments: all that is due at its own is done.

@@ -24,7 +24,7 @@ pub use setting::Setting;
 
 use crate::sim::{Action, Done, Entry, Refusal, Service, World};
 use crate::words::{Millis, Time};
-use heard::Heard;
+use heard::NewEntries;
 use lane::{Lane, Moment};
 use serde::{Deserialize, Serialize};
 
@@ -156,7 +156,7 @@ impl Timeline {
     /// Does `action` at the cursor. Where the lane already goes on, a new lane begins.
     pub fn act(&mut self, action: Action) -> Result<Done, Refusal> {
         let now = self.now();
-        let mut fresh = Heard::default();
+        let mut fresh = NewEntries::default();
         let world = &mut self.present.world;
         // One that is refused changes nothing.
         let done = world.apply(&action, &mut fresh)?;

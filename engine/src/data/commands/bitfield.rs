@@ -4,12 +4,12 @@
 //! itself, and only what changed a value or made room is propagated.
 
 use crate::data::arguments::{int, lower};
-use crate::data::row::{Executor, Flags, GROW, READ_FAST, Row, data, key};
+use crate::data::row::{CommandRow, Executor, Flags, GROW, READ_FAST, data, key};
 use crate::data::{Answer, Db, Form, Refused, Text, number};
 use crate::words::{Argv, Reply};
 use bytes::Bytes;
 
-pub(crate) const fn rows<E: Executor>() -> &'static [Row<E>] {
+pub(crate) const fn rows<E: Executor>() -> &'static [CommandRow<E>] {
     const {
         &[
             data("bitfield", -2, GROW.or(Flags::TELLS_KEY_USE), key(1), |db, argv| {

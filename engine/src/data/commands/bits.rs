@@ -4,11 +4,11 @@
 
 use super::strings::bytes_of;
 use crate::data::arguments::{clip_bytes, int, is, lower};
-use crate::data::row::{DERIVE, Executor, GROW, READ, READ_FAST, Row, data, key, keys_from};
+use crate::data::row::{CommandRow, DERIVE, Executor, GROW, READ, READ_FAST, data, key, keys_from};
 use crate::data::{Answer, Db, Form, Refused, Text};
 use crate::words::{Argv, Reply};
 
-pub(crate) const fn rows<E: Executor>() -> &'static [Row<E>] {
+pub(crate) const fn rows<E: Executor>() -> &'static [CommandRow<E>] {
     const {
         &[
             data("setbit", 4, GROW, key(1), setbit),

@@ -4,13 +4,13 @@
 
 use super::zsets::zadd;
 use crate::data::arguments::{float, is, lower, number_word};
-use crate::data::geohash::{LATITUDE, LONGITUDE, Place};
-use crate::data::row::{Executor, GROW, READ, Row, data, key};
+use crate::data::geohash::{GeoPoint, LATITUDE, LONGITUDE};
+use crate::data::row::{CommandRow, Executor, GROW, READ, data, key};
 use crate::data::{Answer, Db, Refused, Zset};
 use crate::words::{Argv, Reply};
 use bytes::Bytes;
 
-pub(crate) const fn rows<E: Executor>() -> &'static [Row<E>] {
+pub(crate) const fn rows<E: Executor>() -> &'static [CommandRow<E>] {
     const {
         &[
             data("geoadd", -5, GROW, key(1), geoadd),
@@ -45,14 +45,14 @@ fn geoadd(db: &mut Db<'_>, argv: &Argv) -> Answer {
 }
 
 /// A longitude and a latitude.
-pub(super) fn parse(longitude: &[u8], latitude: &[u8]) -> Result<Place, Refused> {
-    let place = Place { longitude: float(longitude)?, latitude: float(latitude)? };
+pub(super) fn parse(longitude: &[u8], latitude: &[u8]) -> Result<GeoPoint, Refused> {
+    let place = GeoPoint { longitude: float(longitude)?, latitude: float(latitude)? };
     let on_the_map =
         place.longitude.abs() <= LONGITUDE && (-LATITUDE..=LATITUDE).contains(&place.latitude);
     if on_the_map {
         return Ok(place);
     }
-    let Place { longitude, latitude } = place;
+    let GeoPoint { longitude, latitude } = place;
     Err(Refused::text(format!("ERR invalid longitude,latitude pair {longitude:.6},{latitude:.6}")))
 }
 
@@ -73,7 +73,7 @@ pub(super) fn distance(number: f64) -> Reply {
 }
 
 /// Longitude and latitude of a place.
-pub(super) fn coordinates(place: Place) -> Reply {
+pub(super) fn coordinates(place: GeoPoint) -> Reply {
     let shown = |degrees: f64| {
         let text = format!("{degrees:.17}");
         let short = text.trim_end_matches('0').trim_end_matches('.');
@@ -82,8 +82,8 @@ pub(super) fn coordinates(place: Place) -> Reply {
     Reply::Array(vec![shown(place.longitude), shown(place.latitude)])
 }
 
-fn place_of(zset: &Zset, member: &[u8]) -> Option<Place> {
-    zset.score(member).map(|score| Place::of_score(score.get()))
+fn place_of(zset: &Zset, member: &[u8]) -> Option<GeoPoint> {
+    zset.score(member).map(|score| GeoPoint::of_score(score.get()))
 }
 
 /// Where a member is.
@@ -91,7 +91,7 @@ pub(super) fn place_at(
     db: &mut Db<'_>,
     key: &Bytes,
     member: &[u8],
-) -> Result<Option<Place>, Refused> {
+) -> Result<Option<GeoPoint>, Refused> {
     Ok(db.get::<Zset>(key)?.and_then(|zset| place_of(zset, member)))
 }
 
@@ -110,7 +110,7 @@ fn geodist(db: &mut Db<'_>, argv: &Argv) -> Answer {
     })
 }
 
-fn each(db: &mut Db<'_>, argv: &Argv, missing: Reply, shown: fn(Place) -> Reply) -> Answer {
+fn each(db: &mut Db<'_>, argv: &Argv, missing: Reply, shown: fn(GeoPoint) -> Reply) -> Answer {
     let zset = db.get::<Zset>(&argv[1])?;
     let place = |member: &Bytes| zset.and_then(|zset| place_of(zset, member));
     let reply = |member: &Bytes| place(member).map_or(missing.clone(), shown);

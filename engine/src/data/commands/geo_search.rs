@@ -5,8 +5,8 @@
 
 use super::geo::{coordinates, distance, metres, parse, place_at};
 use crate::data::arguments::{int, lower, text};
-use crate::data::geohash::Place;
-use crate::data::row::{DERIVE, Executor, Flags, GROW, READ, Row, TWO, data, key};
+use crate::data::geohash::GeoPoint;
+use crate::data::row::{CommandRow, DERIVE, Executor, Flags, GROW, READ, TWO, data, key};
 use crate::data::{Answer, Db, Keys, Refused, Score, Zset, number};
 use crate::words::order::Arrange;
 use crate::words::{Argv, Reply};
@@ -14,7 +14,7 @@ use bytes::Bytes;
 
 const STORES: Flags = GROW.or(Flags::MOVABLE);
 
-pub(crate) const fn rows<E: Executor>() -> &'static [Row<E>] {
+pub(crate) const fn rows<E: Executor>() -> &'static [CommandRow<E>] {
     const {
         &[
             data("geosearch", -7, READ, key(1), |db, argv| run(db, argv, Form::Search)),
@@ -63,7 +63,7 @@ enum Shape {
 /// Where the middle is.
 #[derive(Clone, Copy)]
 enum Middle {
-    At(Place),
+    At(GeoPoint),
     /// Of a member of a key that is not there.
     Nowhere,
 }
@@ -264,7 +264,7 @@ impl Asked {
         &self,
         db: &mut Db<'_>,
         source: &Bytes,
-        middle: Place,
+        middle: GeoPoint,
         shape: Shape,
     ) -> Result<Vec<Found>, Refused> {
         let (width, height, radius) = match shape {
@@ -282,7 +282,7 @@ impl Asked {
             let (first, end) = cell.scores();
             let inside = |score: f64| first as f64 <= score && score < end as f64;
             for (score, member) in zset.iter().filter(|(score, _)| inside(score.get())) {
-                let place = Place::of_score(score.get());
+                let place = GeoPoint::of_score(score.get());
                 let reached = reaches(middle, place, shape, unit);
                 if let Some(metres) = reached.filter(|_| found.len() < enough) {
                     found.push(Found { member: member.clone(), score: score.get(), metres });
@@ -316,7 +316,7 @@ impl Asked {
             parts.push(Reply::Int(found.score as i64));
         }
         if self.with_place {
-            parts.push(coordinates(Place::of_score(found.score)));
+            parts.push(coordinates(GeoPoint::of_score(found.score)));
         }
         Reply::Array(parts)
     }
@@ -353,13 +353,13 @@ fn member(db: &mut Db<'_>, source: &Bytes, name: &[u8]) -> Result<Middle, Refuse
 }
 
 /// How far a place is, in metres, if the shape around the middle reaches it.
-fn reaches(middle: Place, place: Place, shape: Shape, unit: f64) -> Option<f64> {
+fn reaches(middle: GeoPoint, place: GeoPoint, shape: Shape, unit: f64) -> Option<f64> {
     let metres = middle.distance(place);
     let inside = match shape {
         Shape::Circle { radius } => metres <= radius * unit,
         Shape::Box { width, height } => {
-            let across = place.distance(Place { latitude: place.latitude, ..middle });
-            let up = place.distance(Place { longitude: place.longitude, ..middle });
+            let across = place.distance(GeoPoint { latitude: place.latitude, ..middle });
+            let up = place.distance(GeoPoint { longitude: place.longitude, ..middle });
             across <= width * unit / 2.0 && up <= height * unit / 2.0
         }
     };

@@ -6,12 +6,12 @@ use super::picks::{Wanted, one};
 use super::sets::scan_reply;
 use super::strings::add_decimals;
 use crate::data::arguments::{command, int, number_word};
-use crate::data::row::{Executor, GROW_FAST, READ, READ_FAST, Row, WRITE_FAST, data, key};
+use crate::data::row::{CommandRow, Executor, GROW_FAST, READ, READ_FAST, WRITE_FAST, data, key};
 use crate::data::{Answer, Db, Hash, Refused, number};
 use crate::words::{Argv, Reply};
 use bytes::Bytes;
 
-pub(crate) const fn rows<E: Executor>() -> &'static [Row<E>] {
+pub(crate) const fn rows<E: Executor>() -> &'static [CommandRow<E>] {
     const {
         &[
             data("hset", -4, GROW_FAST, key(1), |db, argv| hset(db, argv, "hset")),

@@ -3,12 +3,14 @@
 //! In Redis: hyperloglog.c. PFCOUNT of one key keeps its estimate in the string, which is a change.
 
 use crate::data::arguments::{lower, text};
-use crate::data::row::{DERIVE, Executor, Flags, GROW, GROW_FAST, READ, Row, data, key, keys_from};
+use crate::data::row::{
+    CommandRow, DERIVE, Executor, Flags, GROW, GROW_FAST, READ, data, key, keys_from,
+};
 use crate::data::{Answer, Db, Form, Hll, Keys, NoHll, REGISTERS, Refused, Text, estimate};
 use crate::words::{Argv, Reply};
 use bytes::Bytes;
 
-pub(crate) const fn rows<E: Executor>() -> &'static [Row<E>] {
+pub(crate) const fn rows<E: Executor>() -> &'static [CommandRow<E>] {
     const {
         &[
             data("pfadd", -2, GROW_FAST, key(1), pfadd),

@@ -5,7 +5,7 @@
 
 use crate::data::arguments::{command, int, is, lower, number_word, text};
 use crate::data::row::{
-    Executor, Flags, READ, READ_FAST, Row, TWO, WRITE, WRITE_FAST, data, group, help, key,
+    CommandRow, Executor, Flags, READ, READ_FAST, TWO, WRITE, WRITE_FAST, data, group, help, key,
     keys_from,
 };
 use crate::data::{Answer, Db, Keys, Refused, matches};
@@ -16,7 +16,7 @@ use bytes::Bytes;
 /// expired or not.
 const TRIES: u32 = 100;
 
-pub(crate) const fn rows<E: Executor>() -> &'static [Row<E>] {
+pub(crate) const fn rows<E: Executor>() -> &'static [CommandRow<E>] {
     const {
         &[
             data("del", -2, WRITE, keys_from(1), del),

@@ -5,10 +5,10 @@
 use super::sets::positive;
 use crate::data::arguments::{clip, command, deadline, int, is, lower};
 use crate::data::row::{
-    BUT_LAST, Executor, Flags, GROW, GROW_FAST, READ, READ_FAST, Row, TWO, WRITE, WRITE_FAST, data,
-    key,
+    BUT_LAST, CommandRow, Executor, Flags, GROW, GROW_FAST, READ, READ_FAST, TWO, WRITE,
+    WRITE_FAST, data, key,
 };
-use crate::data::wait::Wait;
+use crate::data::wait::KeyWait;
 use crate::data::{Answer, Db, List, Refused};
 use crate::words::{Argv, Reply};
 use bytes::Bytes;
@@ -16,15 +16,15 @@ use bytes::Bytes;
 const BLOCKS: Flags = WRITE.or(Flags::NOSCRIPT).or(Flags::BLOCKING).or(Flags::SERVED_UNCOUNTED);
 const MOVES: Flags = GROW.or(Flags::NOSCRIPT).or(Flags::BLOCKING).or(Flags::SERVED_UNCOUNTED);
 
-pub(crate) const fn rows<E: Executor>() -> &'static [Row<E>] {
+pub(crate) const fn rows<E: Executor>() -> &'static [CommandRow<E>] {
     const {
         &[
-            data("lpush", -3, GROW_FAST, key(1), |db, argv| push(db, argv, End::Left, true)),
-            data("rpush", -3, GROW_FAST, key(1), |db, argv| push(db, argv, End::Right, true)),
-            data("lpushx", -3, GROW_FAST, key(1), |db, argv| push(db, argv, End::Left, false)),
-            data("rpushx", -3, GROW_FAST, key(1), |db, argv| push(db, argv, End::Right, false)),
-            data("lpop", -2, WRITE_FAST, key(1), |db, argv| pop(db, argv, End::Left)),
-            data("rpop", -2, WRITE_FAST, key(1), |db, argv| pop(db, argv, End::Right)),
+            data("lpush", -3, GROW_FAST, key(1), |db, argv| push(db, argv, ListEnd::Left, true)),
+            data("rpush", -3, GROW_FAST, key(1), |db, argv| push(db, argv, ListEnd::Right, true)),
+            data("lpushx", -3, GROW_FAST, key(1), |db, argv| push(db, argv, ListEnd::Left, false)),
+            data("rpushx", -3, GROW_FAST, key(1), |db, argv| push(db, argv, ListEnd::Right, false)),
+            data("lpop", -2, WRITE_FAST, key(1), |db, argv| pop(db, argv, ListEnd::Left)),
+            data("rpop", -2, WRITE_FAST, key(1), |db, argv| pop(db, argv, ListEnd::Right)),
             data("llen", 2, READ_FAST, key(1), llen),
             data("lrange", 4, READ, key(1), lrange),
             data("lindex", 3, READ, key(1), lindex),
@@ -33,18 +33,20 @@ pub(crate) const fn rows<E: Executor>() -> &'static [Row<E>] {
             data("lrem", 4, WRITE, key(1), lrem),
             data("ltrim", 4, WRITE, key(1), ltrim),
             data("lpos", -3, READ, key(1), lpos),
-            data("rpoplpush", 3, GROW, TWO, |db, argv| transfer(db, argv, End::Right, End::Left)),
+            data("rpoplpush", 3, GROW, TWO, |db, argv| {
+                transfer(db, argv, ListEnd::Right, ListEnd::Left)
+            }),
             data("lmove", 5, GROW, TWO, |db, argv| {
-                let (from, to) = (End::parse(&argv[3])?, End::parse(&argv[4])?);
+                let (from, to) = (ListEnd::parse(&argv[3])?, ListEnd::parse(&argv[4])?);
                 transfer(db, argv, from, to)
             }),
-            data("blpop", -3, BLOCKS, BUT_LAST, |db, argv| blocking_pop(db, argv, End::Left)),
-            data("brpop", -3, BLOCKS, BUT_LAST, |db, argv| blocking_pop(db, argv, End::Right)),
+            data("blpop", -3, BLOCKS, BUT_LAST, |db, argv| blocking_pop(db, argv, ListEnd::Left)),
+            data("brpop", -3, BLOCKS, BUT_LAST, |db, argv| blocking_pop(db, argv, ListEnd::Right)),
             data("blmove", 6, MOVES, TWO, |db, argv| {
-                blocking_move(db, argv, End::parse(&argv[3])?, End::parse(&argv[4])?)
+                blocking_move(db, argv, ListEnd::parse(&argv[3])?, ListEnd::parse(&argv[4])?)
             }),
             data("brpoplpush", 4, MOVES, TWO, |db, argv| {
-                blocking_move(db, argv, End::Right, End::Left)
+                blocking_move(db, argv, ListEnd::Right, ListEnd::Left)
             }),
         ]
     }
@@ -52,45 +54,45 @@ pub(crate) const fn rows<E: Executor>() -> &'static [Row<E>] {
 
 /// An end of a list.
 #[derive(Clone, Copy, PartialEq, Eq)]
-pub(super) enum End {
+pub(super) enum ListEnd {
     Left,
     Right,
 }
 
-impl End {
-    pub(super) fn parse(word: &[u8]) -> Result<End, Refused> {
+impl ListEnd {
+    pub(super) fn parse(word: &[u8]) -> Result<ListEnd, Refused> {
         if is(word, "left") {
-            Ok(End::Left)
+            Ok(ListEnd::Left)
         } else if is(word, "right") {
-            Ok(End::Right)
+            Ok(ListEnd::Right)
         } else {
             Err(Refused::Syntax)
         }
     }
     fn push(self, list: &mut List, element: Bytes) {
         match self {
-            End::Left => list.push_front(element),
-            End::Right => list.push_back(element),
+            ListEnd::Left => list.push_front(element),
+            ListEnd::Right => list.push_back(element),
         }
     }
     pub(super) fn pop(self, list: &mut List) -> Option<Bytes> {
         match self {
-            End::Left => list.pop_front(),
-            End::Right => list.pop_back(),
+            ListEnd::Left => list.pop_front(),
+            ListEnd::Right => list.pop_back(),
         }
     }
     pub(super) fn pop_name(self) -> &'static [u8] {
-        if self == End::Left { b"LPOP" } else { b"RPOP" }
+        if self == ListEnd::Left { b"LPOP" } else { b"RPOP" }
     }
     pub(super) fn pop_event(self) -> &'static str {
-        if self == End::Left { "lpop" } else { "rpop" }
+        if self == ListEnd::Left { "lpop" } else { "rpop" }
     }
     fn push_event(self) -> &'static str {
-        if self == End::Left { "lpush" } else { "rpush" }
+        if self == ListEnd::Left { "lpush" } else { "rpush" }
     }
 }
 
-fn push(db: &mut Db<'_>, argv: &Argv, end: End, make: bool) -> Answer {
+fn push(db: &mut Db<'_>, argv: &Argv, end: ListEnd, make: bool) -> Answer {
     let key = &argv[1];
     if !make && db.get::<List>(key)?.is_none() {
         return Ok(Reply::Int(0));
@@ -105,7 +107,7 @@ fn push(db: &mut Db<'_>, argv: &Argv, end: End, make: bool) -> Answer {
     Ok(Reply::Int(len))
 }
 
-fn pop(db: &mut Db<'_>, argv: &Argv, end: End) -> Answer {
+fn pop(db: &mut Db<'_>, argv: &Argv, end: ListEnd) -> Answer {
     let key = &argv[1];
     let count = match &argv[2..] {
         [] => None,
@@ -255,7 +257,7 @@ fn lpos(db: &mut Db<'_>, argv: &Argv) -> Answer {
     })
 }
 
-fn transfer(db: &mut Db<'_>, argv: &Argv, from: End, to: End) -> Answer {
+fn transfer(db: &mut Db<'_>, argv: &Argv, from: ListEnd, to: ListEnd) -> Answer {
     let (source, target) = (&argv[1], &argv[2]);
     if db.get::<List>(source)?.is_none() {
         return Ok(Reply::Nil);
@@ -273,7 +275,7 @@ fn transfer(db: &mut Db<'_>, argv: &Argv, from: End, to: End) -> Answer {
     Ok(Reply::Bulk(element))
 }
 
-fn blocking_pop(db: &mut Db<'_>, argv: &Argv, end: End) -> Answer {
+fn blocking_pop(db: &mut Db<'_>, argv: &Argv, end: ListEnd) -> Answer {
     let (keys, timeout) = argv[1..].split_at(argv.len() - 2);
     let until = deadline(db.now, &timeout[0])?;
     for key in keys {
@@ -283,11 +285,11 @@ fn blocking_pop(db: &mut Db<'_>, argv: &Argv, end: End) -> Answer {
         db.rewrite(command([end.pop_name(), key]));
         return Ok(Reply::Array(vec![Reply::Bulk(key.clone()), Reply::Bulk(element)]));
     }
-    db.wait = Some(Wait::to_pop(argv, keys, until));
+    db.wait = Some(KeyWait::to_pop(argv, keys, until));
     Ok(Reply::NilArray)
 }
 
-fn blocking_move(db: &mut Db<'_>, argv: &Argv, from: End, to: End) -> Answer {
+fn blocking_move(db: &mut Db<'_>, argv: &Argv, from: ListEnd, to: ListEnd) -> Answer {
     let until = deadline(db.now, &argv[argv.len() - 1])?;
     let answer = transfer(db, argv, from, to);
     db.rewrite(match argv.len() {
@@ -297,7 +299,7 @@ fn blocking_move(db: &mut Db<'_>, argv: &Argv, from: End, to: End) -> Answer {
         }
     });
     if answer == Ok(Reply::Nil) {
-        db.wait = Some(Wait::to_pop(argv, &argv[1..2], until));
+        db.wait = Some(KeyWait::to_pop(argv, &argv[1..2], until));
     }
     answer
 }

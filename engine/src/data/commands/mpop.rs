@@ -3,11 +3,11 @@
 //! What was taken is propagated as the pop of one key that it amounts to. In Redis: `mpopGenericCommand`,
 //! `blockingGenericZpopCommand` (t_list.c, t_zset.c).
 
-use super::lists::End;
+use super::lists::ListEnd;
 use super::zsets::{lowest_or_highest, pair, pop_event, take};
 use crate::data::arguments::{deadline, int, is, number_word};
-use crate::data::row::{BUT_LAST, Executor, Flags, Row, WRITE, data};
-use crate::data::wait::Wait;
+use crate::data::row::{BUT_LAST, CommandRow, Executor, Flags, WRITE, data};
+use crate::data::wait::KeyWait;
 use crate::data::{Answer, Db, Keys, List, Refused, Zset};
 use crate::words::{Argv, Reply};
 use bytes::Bytes;
@@ -18,13 +18,15 @@ const WAITS_FAST: Flags = WRITE.or(Flags::NOSCRIPT).or(Flags::BLOCKING).or(Flags
 const KEYS: Keys = Keys::Counted { count: 1, store: 0 };
 const KEYS_AFTER_TIMEOUT: Keys = Keys::Counted { count: 2, store: 0 };
 
-pub(crate) const fn rows<E: Executor>() -> &'static [Row<E>] {
+pub(crate) const fn rows<E: Executor>() -> &'static [CommandRow<E>] {
     const {
         &[
-            data("lmpop", -4, POPS, KEYS, |db, argv| Asked::parse(argv, 1, End::of_list)?.pop(db)),
+            data("lmpop", -4, POPS, KEYS, |db, argv| {
+                Asked::parse(argv, 1, ListEnd::of_list)?.pop(db)
+            }),
             data("zmpop", -4, POPS, KEYS, |db, argv| Asked::parse(argv, 1, end_of_zset)?.pop(db)),
             data("blmpop", -5, WAITS, KEYS_AFTER_TIMEOUT, |db, argv| {
-                wait(db, argv, &Asked::parse(argv, 2, End::of_list)?, 1)
+                wait(db, argv, &Asked::parse(argv, 2, ListEnd::of_list)?, 1)
             }),
             data("bzmpop", -5, WAITS, KEYS_AFTER_TIMEOUT, |db, argv| {
                 wait(db, argv, &Asked::parse(argv, 2, end_of_zset)?, 1)
@@ -38,13 +40,13 @@ pub(crate) const fn rows<E: Executor>() -> &'static [Row<E>] {
 /// What is popped, and from which end.
 #[derive(Clone, Copy)]
 enum From {
-    List(End),
+    List(ListEnd),
     Zset { highest: bool },
 }
 
-impl End {
+impl ListEnd {
     fn of_list(word: &[u8]) -> Result<From, Refused> {
-        End::parse(word).map(From::List)
+        ListEnd::parse(word).map(From::List)
     }
 }
 
@@ -134,7 +136,7 @@ impl Asked {
 fn pop_list(
     db: &mut Db<'_>,
     key: &Bytes,
-    end: End,
+    end: ListEnd,
     count: usize,
 ) -> Result<Option<Popped>, Refused> {
     let Some(list) = db.get_mut::<List>(key)? else { return Ok(None) };
@@ -155,7 +157,7 @@ fn wait(db: &mut Db<'_>, argv: &Argv, asked: &Asked, timeout: usize) -> Answer {
     let until = deadline(db.now, &argv[timeout])?;
     let reply = asked.pop(db)?;
     if reply == Reply::NilArray {
-        db.wait = Some(Wait::to_pop(argv, &asked.keys, until));
+        db.wait = Some(KeyWait::to_pop(argv, &asked.keys, until));
     }
     Ok(reply)
 }

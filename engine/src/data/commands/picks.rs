@@ -6,12 +6,12 @@
 
 use super::shown;
 use crate::data::arguments::{int, is};
-use crate::data::row::{Executor, READ, Row, data, key};
+use crate::data::row::{CommandRow, Executor, READ, data, key};
 use crate::data::{Answer, Db, Refused, Zset};
 use crate::words::{Argv, Reply, Rng};
 use bytes::Bytes;
 
-pub(crate) const fn rows<E: Executor>() -> &'static [Row<E>] {
+pub(crate) const fn rows<E: Executor>() -> &'static [CommandRow<E>] {
     const { &[data("zrandmember", -2, READ, key(1), zrandmember)] }
 }
 

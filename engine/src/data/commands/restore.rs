@@ -3,12 +3,12 @@
 //! In Redis: `dumpCommand`, `restoreCommand` (cluster.c). Spec: commands 4.
 
 use crate::data::arguments::{command, int, lower};
-use crate::data::row::{Executor, Flags, GROW, Row, data, key};
+use crate::data::row::{CommandRow, Executor, Flags, GROW, data, key};
 use crate::data::{Answer, Db, Refused, dump};
 use crate::words::{Argv, Reply};
 use bytes::Bytes;
 
-pub(crate) const fn rows<E: Executor>() -> &'static [Row<E>] {
+pub(crate) const fn rows<E: Executor>() -> &'static [CommandRow<E>] {
     const {
         &[
             data("dump", 2, Flags::READONLY, key(1), dump_command),

@@ -5,7 +5,8 @@
 use super::picks::{Wanted, one};
 use crate::data::arguments::{command, int, is, lower, number_word, text};
 use crate::data::row::{
-    DERIVE, Executor, Flags, GROW_FAST, READ, READ_FAST, Row, TWO, WRITE_FAST, data, key, keys_from,
+    CommandRow, DERIVE, Executor, Flags, GROW_FAST, READ, READ_FAST, TWO, WRITE_FAST, data, key,
+    keys_from,
 };
 use crate::data::{Answer, Db, Keys, Refused, Set, matches};
 use crate::words::{Argv, Reply};
@@ -13,7 +14,7 @@ use bytes::Bytes;
 
 const COUNTED: Keys = Keys::Counted { count: 1, store: 0 };
 
-pub(crate) const fn rows<E: Executor>() -> &'static [Row<E>] {
+pub(crate) const fn rows<E: Executor>() -> &'static [CommandRow<E>] {
     const {
         &[
             data("sadd", -3, GROW_FAST, key(1), sadd),

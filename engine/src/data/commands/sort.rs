@@ -5,13 +5,13 @@
 
 use super::sets::members;
 use crate::data::arguments::{float, int, lower};
-use crate::data::row::{Executor, Flags, GROW, READ, Row, data, key};
+use crate::data::row::{CommandRow, Executor, Flags, GROW, READ, data, key};
 use crate::data::{Answer, Db, Keys, List, Refused, Value, Zset};
 use crate::words::order::Arrange;
 use crate::words::{Argv, Reply};
 use bytes::Bytes;
 
-pub(crate) const fn rows<E: Executor>() -> &'static [Row<E>] {
+pub(crate) const fn rows<E: Executor>() -> &'static [CommandRow<E>] {
     const {
         &[
             data("sort", -2, GROW.or(Flags::MOVABLE).or(Flags::COUNTS_LOOKUPS), Keys::Sort, sort),

@@ -5,7 +5,7 @@
 use crate::data::arguments::{clip_bytes, command, int, is, lower, number_word};
 use crate::data::number::Extended;
 use crate::data::row::{
-    DERIVE, Executor, Flags, GROW, GROW_FAST, READ, READ_FAST, Row, WRITE_FAST, data, key,
+    CommandRow, DERIVE, Executor, Flags, GROW, GROW_FAST, READ, READ_FAST, WRITE_FAST, data, key,
     keys_from,
 };
 use crate::data::{Answer, Db, Form, Keys, Refused, Text, number};
@@ -14,7 +14,7 @@ use bytes::Bytes;
 
 const PAIRS: Keys = Keys::Range { first: 1, last: -1, step: 2 };
 
-pub(crate) const fn rows<E: Executor>() -> &'static [Row<E>] {
+pub(crate) const fn rows<E: Executor>() -> &'static [CommandRow<E>] {
     const {
         &[
             data("get", 2, READ_FAST, key(1), |db, argv| get(db, &argv[1])),

@@ -6,7 +6,7 @@
 use super::sets::members;
 use super::zsets::{pair, store};
 use crate::data::arguments::{float, int, is, lower};
-use crate::data::row::{Executor, Flags, GROW, READ, Row, data};
+use crate::data::row::{CommandRow, Executor, Flags, GROW, READ, data};
 use crate::data::{Answer, Db, Keys, Refused, Score, Value, Zset};
 use crate::words::order::{Arrange, Gather};
 use crate::words::{Argv, Reply};
@@ -18,7 +18,7 @@ const STORES: Flags = GROW.or(Flags::MOVABLE);
 const KEYS: Keys = Keys::Counted { count: 1, store: 0 };
 const KEYS_AND_TARGET: Keys = Keys::Counted { count: 2, store: 1 };
 
-pub(crate) const fn rows<E: Executor>() -> &'static [Row<E>] {
+pub(crate) const fn rows<E: Executor>() -> &'static [CommandRow<E>] {
     const {
         &[
             data("zunion", -3, READS, KEYS, |db, argv| shown(db, argv, Operation::Union)),

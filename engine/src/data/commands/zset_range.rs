@@ -5,12 +5,12 @@
 
 use super::zsets::{pair, take};
 use crate::data::arguments::{clip, int, lower};
-use crate::data::row::{DERIVE, Executor, READ, READ_FAST, Row, WRITE, data, key};
+use crate::data::row::{CommandRow, DERIVE, Executor, READ, READ_FAST, WRITE, data, key};
 use crate::data::{Answer, Db, Keys, Refused, Score, Zset, number};
 use crate::words::{Argv, Reply};
 use bytes::Bytes;
 
-pub(crate) const fn rows<E: Executor>() -> &'static [Row<E>] {
+pub(crate) const fn rows<E: Executor>() -> &'static [CommandRow<E>] {
     const {
         &[
             data("zcount", 4, READ_FAST, key(1), |db, argv| count(db, argv, By::Score)),

@@ -5,12 +5,12 @@
 use super::sets::{positive, scan_reply};
 use super::shown;
 use crate::data::arguments::{float, lower};
-use crate::data::row::{Executor, GROW_FAST, READ, READ_FAST, Row, WRITE_FAST, data, key};
+use crate::data::row::{CommandRow, Executor, GROW_FAST, READ, READ_FAST, WRITE_FAST, data, key};
 use crate::data::{Answer, Db, Refused, Score, Zset, number};
 use crate::words::{Argv, Reply};
 use bytes::Bytes;
 
-pub(crate) const fn rows<E: Executor>() -> &'static [Row<E>] {
+pub(crate) const fn rows<E: Executor>() -> &'static [CommandRow<E>] {
     const {
         &[
             data("zadd", -4, GROW_FAST, key(1), zadd),

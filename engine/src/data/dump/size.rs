@@ -11,7 +11,7 @@
 
 use super::{PACKED, intset, list_nodes, listpack};
 use crate::data::memory::size_class;
-use crate::data::stream::{Pending, tree_nodes};
+use crate::data::stream::{PendingEntry, tree_nodes};
 use crate::data::value::{Hash, List, Set, Text, Value};
 use crate::data::{Stream, Zset, number};
 use bytes::Bytes;
@@ -168,12 +168,12 @@ fn of_stream(stream: &Stream, samples: usize) -> u64 {
         const CONSUMER: u64 = 24;
         const PENDING: u64 = 24;
         let pending = group.pending();
-        let tree = |of: &dyn Fn(&Pending) -> bool| {
+        let tree = |of: &dyn Fn(&PendingEntry) -> bool| {
             let ids = || pending.iter().filter(|(_, one)| of(one)).map(|(id, _)| *id);
             radix_tree(ids().count(), tree_nodes(ids()))
         };
         let consumers = group.consumers().keys().map(|name| {
-            CONSUMER + name.len() as u64 + tree(&|one: &Pending| one.consumer == *name)
+            CONSUMER + name.len() as u64 + tree(&|one: &PendingEntry| one.consumer == *name)
         });
         GROUP + tree(&|_| true) + PENDING * pending.len() as u64 + consumers.sum::<u64>()
     });

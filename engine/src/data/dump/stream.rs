@@ -5,7 +5,9 @@
 use super::listpack;
 use super::rdb::{Reader, put, put_len};
 use crate::data::number::integer;
-use crate::data::stream::{Entry, Group, Marks, Node, Pending, Stream, StreamId};
+use crate::data::stream::{
+    ConsumerGroup, Marks, PendingEntry, Stream, StreamEntry, StreamId, StreamNode,
+};
 use bytes::Bytes;
 use std::collections::BTreeMap;
 use std::sync::Arc;
@@ -39,7 +41,7 @@ fn put_id(out: &mut Vec<u8>, id: StreamId) {
     put_len(out, id.seq);
 }
 
-fn put_group(out: &mut Vec<u8>, name: &[u8], group: &Group) {
+fn put_group(out: &mut Vec<u8>, name: &[u8], group: &ConsumerGroup) {
     put(out, name);
     put_id(out, group.last);
     put_len(out, group.read.unwrap_or(UNKNOWN) as u64);
@@ -58,7 +60,7 @@ fn put_group(out: &mut Vec<u8>, name: &[u8], group: &Group) {
     }
 }
 
-fn packed(first: StreamId, node: &Node) -> Vec<u8> {
+fn packed(first: StreamId, node: &StreamNode) -> Vec<u8> {
     let mut pack = listpack::Writer::new();
     pack.integer(node.live() as i64);
     pack.integer(node.deleted() as i64);
@@ -69,7 +71,7 @@ fn packed(first: StreamId, node: &Node) -> Vec<u8> {
     pack.done()
 }
 
-fn pack_entry(pack: &mut listpack::Writer, first: StreamId, entry: &Entry) {
+fn pack_entry(pack: &mut listpack::Writer, first: StreamId, entry: &StreamEntry) {
     let same = if entry.same_fields { SAME_FIELDS } else { 0 };
     pack.integer(same | if entry.deleted { DELETED } else { 0 });
     let (ms, seq) = entry.id.from_first(first);
@@ -127,13 +129,13 @@ fn read_raw_id(from: &mut Reader<'_>) -> Option<StreamId> {
     from.array().map(StreamId::from_bytes)
 }
 
-fn read_group(from: &mut Reader<'_>, old: Option<&Marks>) -> Option<Group> {
+fn read_group(from: &mut Reader<'_>, old: Option<&Marks>) -> Option<ConsumerGroup> {
     let last = read_id(from)?;
     let read = match old {
         Some(marks) => marks.added_until(last),
         None => Some(from.number()? as i64).filter(|&read| read != UNKNOWN),
     };
-    let mut group = Group::new(last, read);
+    let mut group = ConsumerGroup::new(last, read);
     let mut given = BTreeMap::new();
     for _ in 0..from.len()? {
         let id = read_raw_id(from)?;
@@ -150,18 +152,18 @@ fn read_group(from: &mut Reader<'_>, old: Option<&Marks>) -> Option<Group> {
         for _ in 0..from.len()? {
             let id = read_raw_id(from)?;
             let (delivered_ms, deliveries) = given.remove(&id)?;
-            group.give(id, Pending { consumer: consumer.clone(), delivered_ms, deliveries });
+            group.give(id, PendingEntry { consumer: consumer.clone(), delivered_ms, deliveries });
         }
     }
     Some(group)
 }
 
-fn read_node(first: StreamId, pack: &[u8]) -> Option<Node> {
+fn read_node(first: StreamId, pack: &[u8]) -> Option<StreamNode> {
     let mut words = listpack::read(pack)?.into_iter();
     let number = |word: Option<Bytes>| integer(&word?);
     let (live, deleted) = (number(words.next())?, number(words.next())?);
     let fields = usize::try_from(number(words.next())?).ok()?;
-    let mut node = Node::new(words.by_ref().take(fields).collect());
+    let mut node = StreamNode::new(words.by_ref().take(fields).collect());
     words.next()?;
     for _ in 0..live.checked_add(deleted)? {
         let flags = number(words.next())?;
@@ -178,7 +180,10 @@ fn read_node(first: StreamId, pack: &[u8]) -> Option<Node> {
         }
         words.next()?;
         let id = StreamId::after_first(first, ms, seq);
-        node.push(first, Entry { id, words: pairs, same_fields, deleted: flags & DELETED != 0 });
+        node.push(
+            first,
+            StreamEntry { id, words: pairs, same_fields, deleted: flags & DELETED != 0 },
+        );
     }
     Some(node)
 }

@@ -16,14 +16,14 @@ const LOOKED_AT: usize = 5;
 
 /// Some registers in a row with the same value.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub struct Run {
+pub struct RegisterRun {
     /// What each of them is.
     pub value: u8,
     /// How many.
     pub len: usize,
 }
 
-impl Run {
+impl RegisterRun {
     /// How long it is in the string.
     fn bytes(self) -> usize {
         if self.is_long() { 2 } else { 1 }
@@ -36,11 +36,11 @@ impl Run {
 
 /// All registers.
 #[derive(Clone, PartialEq, Debug)]
-pub(super) struct Runs(Vec<Run>);
+pub(super) struct Runs(Vec<RegisterRun>);
 
 impl Default for Runs {
     fn default() -> Runs {
-        Runs(vec![Run { value: 0, len: REGISTERS }])
+        Runs(vec![RegisterRun { value: 0, len: REGISTERS }])
     }
 }
 
@@ -52,13 +52,13 @@ impl Runs {
             let low = usize::from(byte & 0x3f);
             bytes = rest;
             runs.push(match byte >> 6 {
-                0 => Run { value: 0, len: low + 1 },
+                0 => RegisterRun { value: 0, len: low + 1 },
                 1 => {
                     let (&second, rest) = rest.split_first()?;
                     bytes = rest;
-                    Run { value: 0, len: (low << 8 | usize::from(second)) + 1 }
+                    RegisterRun { value: 0, len: (low << 8 | usize::from(second)) + 1 }
                 }
-                _ => Run { value: (byte >> 2 & 0x1f) + 1, len: usize::from(byte & 3) + 1 },
+                _ => RegisterRun { value: (byte >> 2 & 0x1f) + 1, len: usize::from(byte & 3) + 1 },
             });
         }
         let covered: usize = runs.iter().map(|run| run.len).sum();
@@ -77,7 +77,7 @@ impl Runs {
         }
         bytes
     }
-    pub(super) fn all(&self) -> &[Run] {
+    pub(super) fn all(&self) -> &[RegisterRun] {
         &self.0
     }
     pub(super) fn registers(&self) -> Vec<u8> {
@@ -98,10 +98,12 @@ impl Runs {
         if value <= old.value {
             return Some(false);
         }
-        let before = Run { len: at + old.len - first, ..old };
-        let after = Run { len: first - at - 1, ..old };
-        let new: Vec<Run> =
-            [before, Run { value, len: 1 }, after].into_iter().filter(|run| run.len != 0).collect();
+        let before = RegisterRun { len: at + old.len - first, ..old };
+        let after = RegisterRun { len: first - at - 1, ..old };
+        let new: Vec<RegisterRun> = [before, RegisterRun { value, len: 1 }, after]
+            .into_iter()
+            .filter(|run| run.len != 0)
+            .collect();
         let grown = new.iter().map(|run| run.bytes()).sum::<usize>();
         let size = self.0.iter().map(|run| run.bytes()).sum::<usize>() + grown - old.bytes();
         if old.bytes() < grown && most_bytes < size {

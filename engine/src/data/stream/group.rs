@@ -9,12 +9,12 @@ use std::collections::{BTreeMap, BTreeSet};
 
 /// A group, which reads as one.
 #[derive(Clone, PartialEq, Debug, Default)]
-pub struct Group {
+pub struct ConsumerGroup {
     /// The last entry that was given to any of its consumers.
     pub last: StreamId,
     /// How many entries it has read, if that is known.
     pub read: Option<i64>,
-    pending: BTreeMap<StreamId, Pending>,
+    pending: BTreeMap<StreamId, PendingEntry>,
     consumers: BTreeMap<Bytes, Consumer>,
 }
 
@@ -29,7 +29,7 @@ pub struct Consumer {
 
 /// An entry that was given and not acknowledged.
 #[derive(Clone, PartialEq, Eq, Debug)]
-pub struct Pending {
+pub struct PendingEntry {
     /// To whom.
     pub consumer: Bytes,
     /// When, in Unix ms.
@@ -38,17 +38,17 @@ pub struct Pending {
     pub deliveries: i64,
 }
 
-impl Group {
+impl ConsumerGroup {
     /// A group that has read up to `last`.
-    pub fn new(last: StreamId, read: Option<i64>) -> Group {
-        Group { last, read, ..Group::default() }
+    pub fn new(last: StreamId, read: Option<i64>) -> ConsumerGroup {
+        ConsumerGroup { last, read, ..ConsumerGroup::default() }
     }
     /// Its consumers, in the order of their names.
     pub fn consumers(&self) -> &BTreeMap<Bytes, Consumer> {
         &self.consumers
     }
     /// What is pending, whose ever it is.
-    pub fn pending(&self) -> &BTreeMap<StreamId, Pending> {
+    pub fn pending(&self) -> &BTreeMap<StreamId, PendingEntry> {
         &self.pending
     }
     /// Notes that a consumer asked for something; whether it is a new one.
@@ -79,7 +79,7 @@ impl Group {
         Some(consumer.pending.len())
     }
     /// Gives an entry to a consumer that is there, whoever had it before.
-    pub fn give(&mut self, id: StreamId, pending: Pending) {
+    pub fn give(&mut self, id: StreamId, pending: PendingEntry) {
         self.take_back(id);
         if let Some(consumer) = self.consumers.get_mut(&pending.consumer) {
             consumer.pending.insert(id);
@@ -87,7 +87,7 @@ impl Group {
         }
     }
     /// What was given is pending no more; it, if it was.
-    pub fn take_back(&mut self, id: StreamId) -> Option<Pending> {
+    pub fn take_back(&mut self, id: StreamId) -> Option<PendingEntry> {
         let pending = self.pending.remove(&id)?;
         if let Some(consumer) = self.consumers.get_mut(&pending.consumer) {
             consumer.pending.remove(&id);

@@ -4,7 +4,7 @@
 //! a place that is known for certain, or not known at all. In Redis: `streamRangeHasTombstones`,
 //! `streamEstimateDistanceFromFirstEverEntry`, `streamReplyWithCGLag` (t_stream.c 7.0).
 
-use super::{Group, StreamId};
+use super::{ConsumerGroup, StreamId};
 
 /// Numbers of a stream.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
@@ -45,7 +45,7 @@ impl Marks {
         }
     }
     /// How many entries a group has not read yet, if that is known.
-    pub fn lag(&self, group: &Group) -> Option<i64> {
+    pub fn lag(&self, group: &ConsumerGroup) -> Option<i64> {
         if self.added == 0 {
             return Some(0);
         }
@@ -54,7 +54,7 @@ impl Marks {
         Some(self.added.wrapping_sub(read))
     }
     /// A group reads on to `id`.
-    pub fn read_to(&self, group: &mut Group, id: StreamId) {
+    pub fn read_to(&self, group: &mut ConsumerGroup, id: StreamId) {
         match group.read {
             Some(read) if !self.has_deleted_from(id) => group.read = Some(read.wrapping_add(1)),
             _ if self.added != 0 => group.read = self.added_until(id),

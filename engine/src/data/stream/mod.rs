@@ -10,10 +10,10 @@ mod node;
 mod tree;
 mod trim;
 
-pub use group::{Consumer, Group, Pending};
+pub use group::{Consumer, ConsumerGroup, PendingEntry};
 pub use id::StreamId;
 pub use marks::Marks;
-pub use node::{Entry, NODE_ENTRIES, Node};
+pub use node::{NODE_ENTRIES, StreamEntry, StreamNode};
 pub(in crate::data) use tree::nodes as tree_nodes;
 pub use trim::{Keep, Trim};
 
@@ -26,21 +26,21 @@ use std::sync::Arc;
 pub struct Stream {
     /// Its numbers.
     pub marks: Marks,
-    nodes: BTreeMap<StreamId, Arc<Node>>,
-    groups: BTreeMap<Bytes, Arc<Group>>,
+    nodes: BTreeMap<StreamId, Arc<StreamNode>>,
+    groups: BTreeMap<Bytes, Arc<ConsumerGroup>>,
 }
 
 impl Stream {
     /// A stream of these parts.
     pub fn of(
-        nodes: BTreeMap<StreamId, Arc<Node>>,
+        nodes: BTreeMap<StreamId, Arc<StreamNode>>,
         marks: Marks,
-        groups: BTreeMap<Bytes, Arc<Group>>,
+        groups: BTreeMap<Bytes, Arc<ConsumerGroup>>,
     ) -> Stream {
         Stream { marks, nodes, groups }
     }
     /// Its nodes by the id of their first entry.
-    pub fn nodes(&self) -> &BTreeMap<StreamId, Arc<Node>> {
+    pub fn nodes(&self) -> &BTreeMap<StreamId, Arc<StreamNode>> {
         &self.nodes
     }
     /// How many nodes its radix tree has.
@@ -53,10 +53,10 @@ impl Stream {
         let room = self.nodes.last_key_value().filter(|(_, node)| !node.is_full_for(&words));
         let first = room.map_or(id, |(&first, _)| first);
         let names = || words.iter().step_by(2).cloned().collect();
-        let node = self.nodes.entry(first).or_insert_with(|| Arc::new(Node::new(names())));
+        let node = self.nodes.entry(first).or_insert_with(|| Arc::new(StreamNode::new(names())));
         let node = Arc::make_mut(node);
         let same_fields = node.has_fields_of(&words);
-        node.push(first, Entry { id, words, same_fields, deleted: false });
+        node.push(first, StreamEntry { id, words, same_fields, deleted: false });
         self.marks.len += 1;
         self.marks.added = self.marks.added.wrapping_add(1);
         self.marks.last = id;
@@ -82,25 +82,25 @@ impl Stream {
     }
 
     /// The entries from one id to another.
-    pub fn range(&self, low: StreamId, high: StreamId) -> impl Iterator<Item = &Entry> {
+    pub fn range(&self, low: StreamId, high: StreamId) -> impl Iterator<Item = &StreamEntry> {
         let nodes = self.nodes.range(self.node_of(low)..);
         let entries = nodes.flat_map(|(_, node)| &node.entries);
         let from = entries.filter(move |entry| low <= entry.id && !entry.deleted);
         from.take_while(move |entry| entry.id <= high)
     }
     /// The entries from one id to another, the last one first.
-    pub fn range_back(&self, low: StreamId, high: StreamId) -> impl Iterator<Item = &Entry> {
+    pub fn range_back(&self, low: StreamId, high: StreamId) -> impl Iterator<Item = &StreamEntry> {
         let nodes = self.nodes.range(..=high).rev();
         let entries = nodes.flat_map(|(_, node)| node.entries.iter().rev());
         let until = entries.filter(move |entry| entry.id <= high && !entry.deleted);
         until.take_while(move |entry| low <= entry.id)
     }
     /// An entry.
-    pub fn get(&self, id: StreamId) -> Option<&Entry> {
+    pub fn get(&self, id: StreamId) -> Option<&StreamEntry> {
         self.range(id, id).next()
     }
     /// The last entry.
-    pub fn last_entry(&self) -> Option<&Entry> {
+    pub fn last_entry(&self) -> Option<&StreamEntry> {
         self.range_back(StreamId::MIN, StreamId::MAX).next()
     }
     /// The first entry or the mark of one.
@@ -130,12 +130,13 @@ impl Stream {
             all.map(|entry| (entry.id, entry.words.clone())).collect::<Vec<_>>()
         };
         let groups = |stream: &Stream| {
-            let owners = |group: &Group| {
+            let owners = |group: &ConsumerGroup| {
                 let pending = group.pending().iter();
                 pending.map(|(&id, pending)| (id, pending.consumer.clone())).collect::<Vec<_>>()
             };
-            let group =
-                |(name, group): (&Bytes, &Arc<Group>)| (name.clone(), group.last, owners(group));
+            let group = |(name, group): (&Bytes, &Arc<ConsumerGroup>)| {
+                (name.clone(), group.last, owners(group))
+            };
             stream.groups.iter().map(group).collect::<Vec<_>>()
         };
         self.marks.last == other.marks.last
@@ -144,19 +145,19 @@ impl Stream {
     }
 
     /// Its groups, in the order of their names.
-    pub fn groups(&self) -> &BTreeMap<Bytes, Arc<Group>> {
+    pub fn groups(&self) -> &BTreeMap<Bytes, Arc<ConsumerGroup>> {
         &self.groups
     }
     /// A group.
-    pub fn group(&self, name: &[u8]) -> Option<&Group> {
+    pub fn group(&self, name: &[u8]) -> Option<&ConsumerGroup> {
         self.groups.get(name).map(|group| &**group)
     }
     /// A group, to be changed.
-    pub fn group_mut(&mut self, name: &[u8]) -> Option<&mut Group> {
+    pub fn group_mut(&mut self, name: &[u8]) -> Option<&mut ConsumerGroup> {
         self.groups.get_mut(name).map(Arc::make_mut)
     }
     /// Adds a group; whether there was none of this name.
-    pub fn add_group(&mut self, name: &Bytes, group: Group) -> bool {
+    pub fn add_group(&mut self, name: &Bytes, group: ConsumerGroup) -> bool {
         let fresh = !self.groups.contains_key(name);
         if fresh {
             self.groups.insert(name.clone(), Arc::new(group));
@@ -164,11 +165,11 @@ impl Stream {
         fresh
     }
     /// Takes a group out, to be put back when it has read.
-    pub fn take_group(&mut self, name: &[u8]) -> Option<Arc<Group>> {
+    pub fn take_group(&mut self, name: &[u8]) -> Option<Arc<ConsumerGroup>> {
         self.groups.remove(name)
     }
     /// Puts it back.
-    pub fn put_group(&mut self, name: &Bytes, group: Arc<Group>) {
+    pub fn put_group(&mut self, name: &Bytes, group: Arc<ConsumerGroup>) {
         self.groups.insert(name.clone(), group);
     }
     /// Takes a group out; whether it was there.

@@ -17,7 +17,7 @@ const FRAME: usize = 7;
 
 /// An entry.
 #[derive(Clone, PartialEq, Debug)]
-pub struct Entry {
+pub struct StreamEntry {
     /// Its id.
     pub id: StreamId,
     /// Fields and values, alternating.
@@ -30,22 +30,22 @@ pub struct Entry {
 
 /// Several entries.
 #[derive(Clone, PartialEq, Debug)]
-pub struct Node {
+pub struct StreamNode {
     /// The fields of its first entry.
     pub fields: Vec<Bytes>,
     /// Its entries, in the order in which they came.
-    pub entries: Vec<Entry>,
+    pub entries: Vec<StreamEntry>,
     live: usize,
     /// What the counts leave out, in bytes.
     rest: usize,
 }
 
-impl Node {
+impl StreamNode {
     /// A node without entries.
-    pub fn new(fields: Vec<Bytes>) -> Node {
+    pub fn new(fields: Vec<Bytes>) -> StreamNode {
         let names: usize = fields.iter().map(|name| string_size(name)).sum();
         let rest = FRAME + integer_size(fields.len() as i64) + names + integer_size(0);
-        Node { fields, entries: Vec::new(), live: 0, rest }
+        StreamNode { fields, entries: Vec::new(), live: 0, rest }
     }
     /// How many entries are not deleted.
     pub fn live(&self) -> usize {
@@ -69,7 +69,7 @@ impl Node {
         words.len() == 2 * self.fields.len() && words.iter().step_by(2).eq(&self.fields)
     }
     /// Adds an entry at the end of the node that `first` is the key of.
-    pub fn push(&mut self, first: StreamId, entry: Entry) {
+    pub fn push(&mut self, first: StreamId, entry: StreamEntry) {
         self.rest += entry_size(first, &entry);
         self.live += usize::from(!entry.deleted);
         self.entries.push(entry);
@@ -82,7 +82,7 @@ impl Node {
     }
 }
 
-fn entry_size(first: StreamId, entry: &Entry) -> usize {
+fn entry_size(first: StreamId, entry: &StreamEntry) -> usize {
     const FLAGS: usize = 2;
     let (ms, seq) = entry.id.from_first(first);
     let pairs = entry.words.len() as i64 / 2;

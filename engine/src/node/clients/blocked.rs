@@ -3,7 +3,7 @@
 //! In Redis: `blockingState` (server.h), `blockClient`, `blockForKeys` (blocked.c).
 
 use super::Clients;
-use crate::data::wait::{Wait, Wants};
+use crate::data::wait::{KeyWait, Wants};
 use crate::node::io::ConnId;
 use crate::words::order::Arrange;
 use crate::words::{Argv, Time};
@@ -41,7 +41,7 @@ impl Clients {
     pub(in crate::node) fn wait_for_keys(
         &mut self,
         conn: ConnId,
-        Wait { wants, keys, until }: Wait,
+        KeyWait { wants, keys, until }: KeyWait,
     ) {
         self.blocked_count += 1;
         let place = self.blocked_count;

@@ -4,7 +4,7 @@
 
 use super::Tracking;
 use super::blocked::Blocked;
-use super::output::Output;
+use super::output::ClientOutput;
 use super::transaction::{Owed, Transaction};
 use crate::words::request::Requests;
 use crate::words::resp::Protocol;
@@ -38,7 +38,7 @@ pub struct Client {
     pub asking: bool,
     /// READONLY: until READWRITE.
     pub readonly: bool,
-    pub(in crate::node) silence: Silence,
+    pub(in crate::node) silence: ReplyMode,
     /// MULTI.
     pub transaction: Option<Transaction>,
     /// How many commands EXEC runs at this moment.
@@ -51,7 +51,7 @@ pub struct Client {
     pub(in crate::node) close_after_reply: bool,
     /// CLIENT TRACKING.
     pub(in crate::node) tracking: Option<Tracking>,
-    pub(super) output: Output,
+    pub(super) output: ClientOutput,
     /// CLIENT NO-EVICT, which is only shown: no memory is measured.
     pub(in crate::node) never_evicted: bool,
     pub(in crate::node) blocked: Option<Blocked>,
@@ -67,7 +67,7 @@ pub struct Client {
 
 /// CLIENT REPLY: what a client is not told. Published messages reach it all the same.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
-pub(in crate::node) struct Silence {
+pub(in crate::node) struct ReplyMode {
     /// Until ON.
     pub off: bool,
     /// For the command that runs.
@@ -76,7 +76,7 @@ pub(in crate::node) struct Silence {
     pub skip_next: bool,
 }
 
-impl Silence {
+impl ReplyMode {
     fn holds(self) -> bool {
         self.off || self.skip
     }
@@ -108,7 +108,7 @@ impl Client {
             authenticated: false,
             asking: false,
             readonly: false,
-            silence: Silence::default(),
+            silence: ReplyMode::default(),
             transaction: None,
             executes: None,
             owed: None,
@@ -116,7 +116,7 @@ impl Client {
             watch_broken: false,
             close_after_reply: false,
             tracking: None,
-            output: Output::new(now),
+            output: ClientOutput::new(now),
             never_evicted: false,
             blocked: None,
             waiting: VecDeque::new(),

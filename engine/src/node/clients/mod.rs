@@ -24,7 +24,7 @@ pub(super) use tracking::{Tracking, TrackingMode};
 pub(super) use transaction::Queued;
 pub use transaction::Transaction;
 
-use crate::data::db::{Effects, Event};
+use crate::data::db::{Effects, KeyEvent};
 use crate::node::io::ConnId;
 use crate::node::turn::Turn;
 use crate::shapes::stream::ClientData;
@@ -57,12 +57,12 @@ pub struct Clients {
     pub(in crate::node) subscriptions: Subscriptions,
     /// Who is shown every command, in order of their MONITOR.
     pub(in crate::node) monitors: Vec<ConnId>,
-    pauses: Vec<Pause>,
+    pauses: Vec<ClientPause>,
 
     /// Effective writes of the command, transaction or script that runs.
     pub(in crate::node) effects: Vec<Argv>,
     /// What happened to keys since it was last published.
-    pub(in crate::node) events: Vec<Event>,
+    pub(in crate::node) events: Vec<KeyEvent>,
     /// The transaction that runs; while MIGRATE waits in it, what is left of it.
     execution: Option<Execution>,
     /// Keys that changed since blocked clients were last looked at.
@@ -106,7 +106,7 @@ pub enum PauseKind {
 
 /// A pause of all clients.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub(in crate::node) struct Pause {
+pub(in crate::node) struct ClientPause {
     purpose: PausePurpose,
     kind: PauseKind,
     until: Time,
@@ -207,7 +207,7 @@ impl Clients {
                 pause.kind = kind;
                 pause.until = pause.until.max(until);
             }
-            None => self.pauses.push(Pause { purpose, kind, until }),
+            None => self.pauses.push(ClientPause { purpose, kind, until }),
         }
     }
     /// Ends a pause.

@@ -150,7 +150,7 @@ impl ReplyBuffer {
 
 /// What one client still has to be told.
 #[derive(Clone, Debug)]
-pub(in crate::node) struct Output {
+pub(in crate::node) struct ClientOutput {
     /// How it lies in memory.
     pub(super) buffer: ReplyBuffer,
     /// What the kernel did not take, in order.
@@ -165,9 +165,9 @@ pub(in crate::node) struct Output {
     pub(super) doomed: bool,
 }
 
-impl Output {
-    pub(super) fn new(now: Time) -> Output {
-        Output {
+impl ClientOutput {
+    pub(super) fn new(now: Time) -> ClientOutput {
+        ClientOutput {
             buffer: ReplyBuffer::new(now),
             waiting: VecDeque::new(),
             given: None,

@@ -6,13 +6,13 @@ use super::counters::Counters;
 use super::election::Election;
 use super::manual::Manual;
 use super::peer_ix::PeerIx;
-use super::recall::Found;
+use super::recall::FoundConf;
+use super::record::PeerRecord;
 use super::roster::Roster;
 use super::rounds::Rounds;
 use super::slots::SlotTable;
 use super::stamp::Stamp;
-use super::standing::Standing;
-use super::state::State;
+use super::state::ClusterState;
 use super::wires::Wires;
 use super::{BusTurn, Cluster, Todo, conf, gossip, recall};
 use crate::node::io::{Effect, Outbox};
@@ -31,7 +31,7 @@ impl Cluster {
         now: Time,
         config: &Config,
         nodes_conf: Option<&str>,
-        read: Option<Found>,
+        read: Option<FoundConf>,
         preset: Option<NodeId>,
         rng: &mut Rng,
         out: &mut Outbox,
@@ -71,7 +71,7 @@ impl Cluster {
     fn alone(now: Time, id: NodeId, key: u64) -> Cluster {
         let nothing = Arc::new(SlotSet::EMPTY);
         let flags = Flags::MYSELF.with(Flags::MASTER);
-        let me = Standing::new(Arc::new(Card::named(id)), Stamp::from(now), nothing.clone());
+        let me = PeerRecord::new(Arc::new(Card::named(id)), Stamp::from(now), nothing.clone());
         Cluster {
             roster: Roster::new(flags, me, key),
             slots: SlotTable::new(nothing),
@@ -79,7 +79,7 @@ impl Cluster {
             rounds: Rounds::new(Stamp::from(now)),
             current_epoch: Epoch(0),
             last_vote_epoch: Epoch(0),
-            state: State::AT_START,
+            state: ClusterState::AT_START,
             election: Election::default(),
             manual: Manual::default(),
             counters: Counters::default(),
@@ -87,7 +87,7 @@ impl Cluster {
             blacklist: BTreeMap::new(),
             ticks: 0,
             pfail_count: 0,
-            told: gossip::Told::default(),
+            told: gossip::NamedPeers::default(),
             orphans: None,
             reports: BTreeMap::new(),
             suspected: BTreeMap::new(),
@@ -110,15 +110,15 @@ impl Cluster {
         }
         let hostname = config.announce_hostname.as_deref().map(Arc::from);
         self.roster.set_hostname(PeerIx::MYSELF, hostname);
-        let pulse = self.roster.pulse_mut(PeerIx::MYSELF);
-        pulse.remove(Flags::NOFAILOVER);
+        let bits = self.roster.bits_mut(PeerIx::MYSELF);
+        bits.remove(Flags::NOFAILOVER);
         if config.replica_no_failover {
-            pulse.insert(Flags::NOFAILOVER);
+            bits.insert(Flags::NOFAILOVER);
         }
     }
 
-    fn restore(now: Time, found: &Found, key: u64) -> Cluster {
-        let Found { conf, me } = found;
+    fn restore(now: Time, found: &FoundConf, key: u64) -> Cluster {
+        let FoundConf { conf, me } = found;
         let lines = &conf.topology.nodes;
         let mut cluster = Cluster::alone(now, *me, key);
         for (line, card) in lines.iter().zip(&conf.cards) {
@@ -152,8 +152,8 @@ impl Cluster {
             Some(ix) => ix,
             None => {
                 let nothing = self.slots.nothing.clone();
-                let standing = Standing::new(card.clone(), Stamp::from(now), nothing);
-                self.add_peer(Flags::default(), standing)
+                let record = PeerRecord::new(card.clone(), Stamp::from(now), nothing);
+                self.add_peer(Flags::default(), record)
             }
         };
         let stamp = |time: u64| if time == 0 { Stamp::NEVER } else { Stamp::from(now) };
@@ -163,16 +163,16 @@ impl Cluster {
         } else {
             line.flags
         };
-        self.roster.pulse_mut(ix).set_flags(flags);
+        self.roster.bits_mut(ix).set_flags(flags);
         if let Some(name) = line.address.hostname.as_deref() {
             self.roster.set_hostname(ix, Some(Arc::from(name)));
         }
-        let standing = self.roster.standing_mut(ix);
-        standing.card = card.clone();
+        let record = self.roster.record_mut(ix);
+        record.card = card.clone();
         let is_replica = flags.has(Flags::REPLICA);
-        standing.config_epoch = if is_replica { Epoch(0) } else { line.config_epoch };
+        record.config_epoch = if is_replica { Epoch(0) } else { line.config_epoch };
         self.roster.set_ping_sent(ix, stamp(line.ping_sent));
-        self.roster.pulse_mut(ix).set_pong_received(stamp(line.pong_received));
+        self.roster.bits_mut(ix).set_pong_received(stamp(line.pong_received));
         if flags.has(Flags::FAIL) {
             self.roster.set_fail_time(ix, Stamp::from(now));
         }
@@ -190,7 +190,7 @@ impl Cluster {
         self.find(&id).unwrap_or_else(|| {
             let nothing = self.slots.nothing.clone();
             let card = Arc::new(Card::named(id));
-            self.add_peer(Flags::default(), Standing::new(card, Stamp::from(now), nothing))
+            self.add_peer(Flags::default(), PeerRecord::new(card, Stamp::from(now), nothing))
         })
     }
 

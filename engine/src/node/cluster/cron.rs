@@ -4,8 +4,8 @@
 //! In Redis: `clusterCron`. Spec: bus 5. The numbers in comments are the steps there.
 
 use super::peer_ix::PeerIx;
+use super::record::BusLink;
 use super::stamp::Stamp;
-use super::standing::Link;
 use super::{BusTurn, Cluster, Consequence, Peer};
 use crate::node::io::Outbox;
 use crate::shapes::Fact;
@@ -172,7 +172,7 @@ impl Cluster {
         let saves = self.file.saves();
         self.suspected.insert(ix, saves);
         self.rounds.settled = false;
-        self.roster.pulse_mut(ix).insert(Flags::PFAIL);
+        self.roster.bits_mut(ix).insert(Flags::PFAIL);
         out.note(Fact::Pfail { peer: self.peer(ix).id() });
     }
 }
@@ -183,7 +183,7 @@ impl Peer<'_> {
         if !self.is_awaited() || self.flags().has(Flags::NOADDR.with(Flags::HANDSHAKE)) {
             return false;
         }
-        let is_old = |link: Link| now.since(link.created) > timeout;
+        let is_old = |link: BusLink| now.since(link.created) > timeout;
         now.since(self.ping_sent()) > timeout / 2
             && now.since(self.data_received()) > timeout / 2
             && self.link().is_some_and(is_old)

@@ -177,9 +177,9 @@ impl Cluster {
     fn win(&mut self, turn: &mut BusTurn<'_>) {
         let epoch = self.election.epoch;
         turn.out.note(Fact::ElectionWon { epoch });
-        let standing = self.roster.standing_mut(PeerIx::MYSELF);
-        if standing.config_epoch < epoch {
-            standing.config_epoch = epoch;
+        let record = self.roster.record_mut(PeerIx::MYSELF);
+        if record.config_epoch < epoch {
+            record.config_epoch = epoch;
             let text = format_args!("configEpoch set to {epoch} after successful failover");
             turn.out.log.write(Level::Warning, text);
         }

@@ -8,7 +8,7 @@
 //! Absent: links. Whether a packet arrives is the world's business; here there is only silence.
 
 use super::peer_ix::PeerIx;
-use super::roster::{Peer, Report};
+use super::roster::{FailureReport, Peer};
 use super::stamp::Stamp;
 use super::{BusTurn, Cluster};
 use crate::shapes::Fact;
@@ -26,12 +26,12 @@ impl Cluster {
     /// Drops reports that are too old and counts the rest.
     pub(super) fn valid_reports(&mut self, now: Time, node: PeerIx, timeout: Millis) -> usize {
         let now = Stamp::from(now);
-        let valid = |report: &Report| now.since(report.at) <= REPORT_VALIDITY * timeout.0;
+        let valid = |report: &FailureReport| now.since(report.at) <= REPORT_VALIDITY * timeout.0;
         self.keep_reports(node, valid);
         self.reports_about(node).len()
     }
     /// Who reported a node as failing, the oldest first.
-    pub(super) fn reports_about(&self, node: PeerIx) -> &[Report] {
+    pub(super) fn reports_about(&self, node: PeerIx) -> &[FailureReport] {
         self.reports.get(&node).map_or(&[], Vec::as_slice)
     }
     /// Whether anybody did.
@@ -39,7 +39,7 @@ impl Cluster {
     pub(super) fn is_reported(&self, node: PeerIx) -> bool {
         !self.reports.is_empty() && self.reports.contains_key(&node)
     }
-    pub(super) fn keep_reports(&mut self, node: PeerIx, keep: impl Fn(&Report) -> bool) {
+    pub(super) fn keep_reports(&mut self, node: PeerIx, keep: impl Fn(&FailureReport) -> bool) {
         if let Some(reports) = self.reports.get_mut(&node) {
             reports.retain(keep);
             if reports.is_empty() {
@@ -55,9 +55,9 @@ impl Cluster {
 
     /// Flags a node FAIL.
     fn set_failed(&mut self, now: Time, node: PeerIx) {
-        let pulse = self.roster.pulse_mut(node);
-        pulse.remove(Flags::PFAIL);
-        pulse.insert(Flags::FAIL);
+        let bits = self.roster.bits_mut(node);
+        bits.remove(Flags::PFAIL);
+        bits.insert(Flags::FAIL);
         self.roster.set_fail_time(node, Stamp::from(now));
         self.save_and_update_state();
     }
@@ -70,7 +70,7 @@ impl Cluster {
         match reports.iter_mut().find(|report| report.by == by) {
             Some(report) => report.at = at,
             None => {
-                reports.push(Report { by, at });
+                reports.push(FailureReport { by, at });
                 turn.out.note(Fact::FailureReported { peer: peer_id, by: by_id });
             }
         }
@@ -117,12 +117,12 @@ impl Cluster {
         let peer = self.peer(node);
         let id = peer.id();
         if peer.flags().has(Flags::PFAIL) {
-            self.roster.pulse_mut(node).remove(Flags::PFAIL);
+            self.roster.bits_mut(node).remove(Flags::PFAIL);
             turn.out.note(Fact::PfailCleared { peer: id });
         } else if let Some(why) =
             may_be_cleared(peer, Stamp::from(turn.now), turn.config.cluster_node_timeout)
         {
-            self.roster.pulse_mut(node).remove(Flags::FAIL);
+            self.roster.bits_mut(node).remove(Flags::FAIL);
             turn.out.note(Fact::FailCleared { peer: id, why });
         } else {
             return;

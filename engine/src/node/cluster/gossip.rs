@@ -6,10 +6,10 @@
 //! Invariants: no packet names its sender, nor a node in handshake; times travel in whole seconds.
 //! In Redis: `clusterSendPing`, `clusterProcessGossipSection`. Spec: bus 7.
 
+use super::bits::PeerBits;
 use super::peer_ix::PeerIx;
-use super::pulse::Pulse;
+use super::record::PeerRecord;
 use super::stamp::Stamp;
-use super::standing::Standing;
 use super::{BusTurn, Cluster};
 use crate::node::io::Outbox;
 use crate::shapes::message::{Flags, Gossip};
@@ -50,7 +50,7 @@ impl Cluster {
             let known = known.or_else(|| roster.look_up(said.card, turn.out.cards.get(said.card)));
             match (known, sender) {
                 (Some(node), _) if self.nobody_doubts(node, said) => {
-                    self.roster.pulse_mut(node).hear_pong(said.pong_received_s, latest);
+                    self.roster.bits_mut(node).hear_pong(said.pong_received_s, latest);
                 }
                 (Some(node), _) => self.hear_of(judge, node, said, turn),
                 (None, Some(_)) => self.learn_of(turn.now, said, turn.out),
@@ -78,7 +78,7 @@ impl Cluster {
             let timeout = turn.config.cluster_node_timeout;
             if !self.is_reported(node) || self.valid_reports(turn.now, node, timeout) == 0 {
                 let latest = Stamp::new(turn.now.unix_ms() + FUTURE_TOLERANCE.0);
-                self.roster.pulse_mut(node).hear_pong(said.pong_received_s, latest);
+                self.roster.bits_mut(node).hear_pong(said.pong_received_s, latest);
             }
             self.hear_address(node, said, turn.out);
         }
@@ -98,19 +98,19 @@ impl Cluster {
             draws -= drawn.len();
             let some_are_special = self.any_special(drawn);
             for &ix in &*drawn {
-                let pulse = self.roster.pulse(ix);
+                let bits = self.roster.bits(ix);
                 if fresh == 0
                     || self.told.has(ix)
-                    || (some_are_special && pulse.flags().has(NEVER_DRAWN))
+                    || (some_are_special && bits.flags().has(NEVER_DRAWN))
                 {
                     continue;
                 }
                 fresh -= 1;
-                if is_worth_telling(pulse) {
+                if is_worth_telling(bits) {
                     self.told.note(ix);
                     match self.roster.known_number(ix) {
-                        Some(card) if !pulse.is_awaited() => {
-                            section.push(pulse.tell(card, Stamp::NEVER));
+                        Some(card) if !bits.is_awaited() => {
+                            section.push(bits.tell(card, Stamp::NEVER));
                         }
                         _ => section.push(self.entry(ix, cards)),
                     }
@@ -124,7 +124,7 @@ impl Cluster {
     /// Whether any of these is the node itself or suspected.
     #[inline]
     fn any_special(&self, drawn: &[PeerIx]) -> bool {
-        let all = |flags: Flags, &ix: &PeerIx| flags.with(self.roster.pulse(ix).flags());
+        let all = |flags: Flags, &ix: &PeerIx| flags.with(self.roster.bits(ix).flags());
         drawn.iter().fold(Flags::default(), all).has(NEVER_DRAWN)
     }
 
@@ -143,13 +143,13 @@ impl Cluster {
 
     fn entry(&mut self, ix: PeerIx, cards: &mut Cards) -> Gossip {
         let card = self.roster.number(ix, cards);
-        self.roster.pulse(ix).tell(card, self.peer(ix).ping_sent())
+        self.roster.bits(ix).tell(card, self.peer(ix).ping_sent())
     }
 
     /// Whether a node is well in everybody's eyes: then news of its life are all there is to hear.
     #[inline]
     fn nobody_doubts(&self, node: PeerIx, said: &Gossip) -> bool {
-        self.reports.is_empty() && !self.roster.pulse(node).flags().with(said.flags).has(FAILING)
+        self.reports.is_empty() && !self.roster.bits(node).flags().with(said.flags).has(FAILING)
     }
 
     /// A node that does not answer here, but answers somebody else at another address, has moved.
@@ -175,16 +175,16 @@ impl Cluster {
         let nothing = self.slots.nothing.clone();
         let card = out.cards.get(said.card).clone();
         let peer = card.node;
-        self.add_peer(said.flags, Standing::new(card, Stamp::from(now), nothing));
+        self.add_peer(said.flags, PeerRecord::new(card, Stamp::from(now), nothing));
         out.note(Fact::NodeJoined { peer });
     }
 }
 
 /// Who is named already in the packet that is being built: a bit for each place.
 #[derive(Clone, Debug, Default)]
-pub(super) struct Told(Vec<u64>);
+pub(super) struct NamedPeers(Vec<u64>);
 
-impl Told {
+impl NamedPeers {
     fn forget_all(&mut self, places: usize) {
         self.0.clear();
         self.0.resize(places.div_ceil(64), 0);
@@ -199,7 +199,7 @@ impl Told {
     }
 }
 
-impl Pulse {
+impl PeerBits {
     /// What a packet says of it.
     #[inline]
     fn tell(self, card: CardNo, ping_sent: Stamp) -> Gossip {
@@ -213,7 +213,7 @@ impl Pulse {
 }
 
 #[inline]
-fn is_worth_telling(pulse: Pulse) -> bool {
-    let named = !pulse.flags().has(Flags::HANDSHAKE.with(Flags::NOADDR));
-    named && (pulse.is_linked() || pulse.owns_slots())
+fn is_worth_telling(bits: PeerBits) -> bool {
+    let named = !bits.flags().has(Flags::HANDSHAKE.with(Flags::NOADDR));
+    named && (bits.is_linked() || bits.owns_slots())
 }

@@ -7,9 +7,9 @@
 //! Spec: bus 4.
 
 use super::peer_ix::PeerIx;
+use super::record::PeerRecord;
 use super::roster::Peer;
 use super::stamp::Stamp;
-use super::standing::Standing;
 use super::wires::Wire;
 use super::{BusTurn, Cluster, Consequence};
 use crate::node::io::{ConnId, Outbox};
@@ -47,8 +47,8 @@ impl Cluster {
         let id = NodeId::random(turn.rng);
         let nothing = self.slots.nothing.clone();
         let card = Card { node: id, ip: Some(ip), port, bus_port };
-        let standing = Standing::new(Arc::new(card), Stamp::from(turn.now), nothing);
-        self.add_peer(flags, standing);
+        let record = PeerRecord::new(Arc::new(card), Stamp::from(turn.now), nothing);
+        self.add_peer(flags, record);
         turn.out.note(Fact::HandshakeStarted { ip, port });
     }
 
@@ -99,9 +99,9 @@ impl Cluster {
         }
         self.roster.rename(node, header.sender);
         let role = header.flags.only(Flags::MASTER.with(Flags::REPLICA));
-        let pulse = self.roster.pulse_mut(node);
-        pulse.remove(Flags::HANDSHAKE);
-        pulse.insert(role);
+        let bits = self.roster.bits_mut(node);
+        bits.remove(Flags::HANDSHAKE);
+        bits.insert(role);
         turn.out.note(Fact::NodeJoined { peer: header.sender });
         self.rounds.reorder();
         self.save();
@@ -112,7 +112,7 @@ impl Cluster {
     /// Somebody else answers at a node's address: the node's own is unknown from now on.
     pub(super) fn forget_address(&mut self, node: PeerIx, out: &mut Outbox) {
         let id = self.peer(node).id();
-        self.roster.pulse_mut(node).insert(Flags::NOADDR);
+        self.roster.bits_mut(node).insert(Flags::NOADDR);
         *self.roster.card_mut(node) = Card::named(id);
         out.note(Fact::AddressLost { peer: id });
         self.address_changed(node);

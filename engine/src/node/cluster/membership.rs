@@ -5,7 +5,7 @@
 //! `clusterBlacklistAddNode`. Spec: bus 1, 6, 8; failover 5.
 
 use super::peer_ix::PeerIx;
-use super::standing::Standing;
+use super::record::PeerRecord;
 use super::{BusTurn, Cluster, Consequence};
 use crate::node::io::Outbox;
 use crate::shapes::fact::ReplicaWhy;
@@ -22,12 +22,12 @@ impl Cluster {
         self.roster.iter().map(|(ix, peer)| (ix, peer.id())).collect()
     }
 
-    pub(super) fn add_peer(&mut self, flags: Flags, standing: Standing) -> PeerIx {
-        let standing = Standing { added: self.file.saves(), ..standing };
+    pub(super) fn add_peer(&mut self, flags: Flags, record: PeerRecord) -> PeerIx {
+        let record = PeerRecord { added: self.file.saves(), ..record };
         self.orphans = None;
         self.rounds.settled = false;
         self.rounds.reorder();
-        self.roster.add(flags, standing)
+        self.roster.add(flags, record)
     }
 
     /// Forgets all about a node.
@@ -43,7 +43,7 @@ impl Cluster {
         self.suspected.remove(&gone);
         self.voted.remove(&gone);
         self.orphaned.remove(&gone);
-        while let Some(replica) = self.roster.standing(gone).first_replica {
+        while let Some(replica) = self.roster.record(gone).first_replica {
             self.roster.remove_replica(replica);
         }
         self.leave_master(gone);
@@ -59,7 +59,7 @@ impl Cluster {
     pub(super) fn follow(&mut self, replica: PeerIx, master: PeerIx) {
         self.leave_master(replica);
         self.roster.add_replica(master, replica);
-        self.roster.pulse_mut(master).insert(Flags::MIGRATE_TO);
+        self.roster.bits_mut(master).insert(Flags::MIGRATE_TO);
         self.orphans = None;
     }
 
@@ -67,7 +67,7 @@ impl Cluster {
     fn leave_master(&mut self, replica: PeerIx) {
         let Some(master) = self.roster.remove_replica(replica) else { return };
         if !self.peer(master).has_replicas() {
-            self.roster.pulse_mut(master).remove(Flags::MIGRATE_TO);
+            self.roster.bits_mut(master).remove(Flags::MIGRATE_TO);
         }
         self.orphans = None;
     }
@@ -80,12 +80,12 @@ impl Cluster {
         if self.roster.get(node).master().is_some() {
             self.leave_master(node);
             if node != PeerIx::MYSELF {
-                self.roster.pulse_mut(node).insert(Flags::MIGRATE_TO);
+                self.roster.bits_mut(node).insert(Flags::MIGRATE_TO);
             }
         }
-        let pulse = self.roster.pulse_mut(node);
-        pulse.remove(Flags::REPLICA);
-        pulse.insert(Flags::MASTER);
+        let bits = self.roster.bits_mut(node);
+        bits.remove(Flags::REPLICA);
+        bits.insert(Flags::MASTER);
         self.save_and_update_state();
         true
     }
@@ -93,9 +93,9 @@ impl Cluster {
     /// The node is a replica, of whom may not be known yet; its slots are nobody's.
     pub(super) fn set_as_replica(&mut self, node: PeerIx) {
         self.slots.unbind_all(&mut self.roster, node);
-        let pulse = self.roster.pulse_mut(node);
-        pulse.remove(Flags::MASTER.with(Flags::MIGRATE_TO));
-        pulse.insert(Flags::REPLICA);
+        let bits = self.roster.bits_mut(node);
+        bits.remove(Flags::MASTER.with(Flags::MIGRATE_TO));
+        bits.insert(Flags::REPLICA);
         self.save_and_update_state();
     }
 
@@ -110,7 +110,7 @@ impl Cluster {
     ) {
         let peer = self.peer(node).id();
         *self.roster.card_mut(node) = Card { node: peer, ip, port, bus_port };
-        self.roster.pulse_mut(node).remove(Flags::NOADDR);
+        self.roster.bits_mut(node).remove(Flags::NOADDR);
         if let Some(ip) = ip {
             out.note(Fact::AddressChanged { peer, ip, port });
         }
@@ -137,9 +137,9 @@ impl Cluster {
         assert!(master != PeerIx::MYSELF, "a node cannot be its own replica");
         assert!(self.me().slots().is_empty(), "a replica owns no slots");
         if self.me().is_master() {
-            let pulse = self.roster.pulse_mut(PeerIx::MYSELF);
-            pulse.remove(Flags::MASTER.with(Flags::MIGRATE_TO));
-            pulse.insert(Flags::REPLICA);
+            let bits = self.roster.bits_mut(PeerIx::MYSELF);
+            bits.remove(Flags::MASTER.with(Flags::MIGRATE_TO));
+            bits.insert(Flags::REPLICA);
             self.slots.close_all();
         }
         self.follow(PeerIx::MYSELF, master);

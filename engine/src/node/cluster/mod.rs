@@ -12,6 +12,7 @@
 
 mod admin;
 mod beside;
+mod bits;
 mod boot;
 mod buffer;
 mod conf;
@@ -35,9 +36,9 @@ mod ownership;
 mod pages;
 mod peer_ix;
 mod promotion;
-mod pulse;
 mod recall;
 mod receive;
+mod record;
 mod report;
 mod reunion;
 mod roster;
@@ -45,7 +46,6 @@ mod rounds;
 mod send;
 mod slots;
 mod stamp;
-mod standing;
 mod state;
 #[cfg(test)]
 mod tests;
@@ -55,21 +55,21 @@ mod wires;
 pub(super) use beside::{BusTurn, Consequence, DataSide};
 pub use counters::Counters;
 pub use peer_ix::PeerIx;
-pub use recall::{Found, Loaded, read_common};
+pub use recall::{FoundConf, LoadedConf, read_common};
+pub use record::BusLink;
 pub use report::LinkRow;
-pub use roster::{Peer, Report};
+pub use roster::{FailureReport, Peer};
 pub use stamp::Stamp;
-pub use standing::Link;
 
 use crate::shapes::Epoch;
 use crate::words::{NodeId, Time};
 use election::Election;
-use gossip::Told;
+use gossip::NamedPeers;
 use manual::Manual;
 use roster::Roster;
 use rounds::Rounds;
 use slots::SlotTable;
-use state::State;
+use state::ClusterState;
 use std::collections::BTreeMap;
 use wires::Wires;
 
@@ -82,7 +82,7 @@ pub struct Cluster {
     rounds: Rounds,
     current_epoch: Epoch,
     last_vote_epoch: Epoch,
-    state: State,
+    state: ClusterState,
     election: Election,
     manual: Manual,
     counters: Counters,
@@ -95,11 +95,11 @@ pub struct Cluster {
     /// How many nodes were PFAIL at the last tick: so many are told of in every packet.
     pfail_count: usize,
     /// Only while a packet is built; kept for its memory.
-    told: Told,
+    told: NamedPeers,
     /// What migration needs to know, until something changes it.
     orphans: Option<migration::Orphans>,
     /// Who says that a node failed, for those of whom anybody says so.
-    reports: BTreeMap<PeerIx, Vec<Report>>,
+    reports: BTreeMap<PeerIx, Vec<FailureReport>>,
     /// How often `nodes.conf` had been written when a node became PFAIL.
     suspected: BTreeMap<PeerIx, u32>,
     /// When this node last voted for a replica of a master.

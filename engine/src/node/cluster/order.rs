@@ -18,7 +18,7 @@ use crate::words::{NodeId, Rng};
 
 /// The hash table of the nodes' ids, without the ids.
 #[derive(Clone, Debug)]
-pub(super) struct Order {
+pub(super) struct HashOrder {
     key: u64,
     order: Vec<PeerIx>,
     tags: Vec<u8>,
@@ -36,10 +36,10 @@ struct Chain {
 /// `DICT_HT_INITIAL_SIZE`.
 const FIRST_BUCKETS: usize = 4;
 
-impl Order {
-    pub(super) fn new(key: u64) -> Order {
+impl HashOrder {
+    pub(super) fn new(key: u64) -> HashOrder {
         let starts = vec![0; FIRST_BUCKETS + 1];
-        Order { key, order: Vec::new(), tags: Vec::new(), starts, chains: Vec::new() }
+        HashOrder { key, order: Vec::new(), tags: Vec::new(), starts, chains: Vec::new() }
     }
 
     /// The places in use, in hash order.

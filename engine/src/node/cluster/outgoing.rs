@@ -11,8 +11,8 @@
 
 use super::Cluster;
 use super::buffer::{EMPTY, Room, SendBuffer};
+use super::record::BusLink;
 use super::stamp::Stamp;
-use super::standing::Link;
 use crate::node::io::{ConnId, Outbox};
 use crate::shapes::{Fact, Message};
 use std::collections::BTreeMap;
@@ -77,7 +77,7 @@ impl Outgoing {
     }
 
     /// The kernel did not take all that was written.
-    fn keep(&mut self, link: Link, unsent: Vec<Arc<Message>>, written: u64) {
+    fn keep(&mut self, link: BusLink, unsent: Vec<Arc<Message>>, written: u64) {
         let Room { allocated, .. } = self.room(link, None);
         self.written.retain(|written| written.conn != link.conn);
         self.buffers.insert(link.conn, SendBuffer::kept(unsent, written, allocated));
@@ -93,7 +93,7 @@ impl Outgoing {
     }
 
     /// What a link's buffer holds and has room for. `turn`: the turn whose packets are not written yet.
-    pub(super) fn room(&self, link: Link, turn: Option<u64>) -> Room {
+    pub(super) fn room(&self, link: BusLink, turn: Option<u64>) -> Room {
         let unused = if link.created < self.ticked { 0 } else { EMPTY };
         let buffer = self.buffers.get(&link.conn);
         let mut room = buffer.map_or(Room::new(unused), SendBuffer::room);
@@ -149,7 +149,7 @@ impl Cluster {
     }
 
     /// `send-buffer-used` and `send-buffer-allocated` of a link, in bytes.
-    pub fn send_buffer(&self, link: Link) -> (u64, u64) {
+    pub fn send_buffer(&self, link: BusLink) -> (u64, u64) {
         let Room { used, allocated } = self.wires.outgoing.room(link, Some(self.settled));
         (used, allocated)
     }

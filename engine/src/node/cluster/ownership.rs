@@ -59,7 +59,7 @@ impl Cluster {
         if self.set_as_master(node) {
             turn.out.note(Fact::RoleSeen { peer: self.peer(node).id(), role: Role::Master });
         }
-        self.roster.standing_mut(node).config_epoch = epoch;
+        self.roster.record_mut(node).config_epoch = epoch;
         self.save_for_sure();
         self.believe_claim(node, epoch, slots, turn);
     }

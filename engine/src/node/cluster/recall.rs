@@ -15,7 +15,7 @@ use std::sync::Arc;
 
 /// What a file says.
 #[derive(Debug, Default, PartialEq)]
-pub struct Loaded {
+pub struct LoadedConf {
     pub(super) topology: Topology,
     /// By line: who and where it is, and what it owns. Shared by all who find the same file.
     pub(super) cards: Vec<Arc<Card>>,
@@ -28,9 +28,9 @@ pub struct Loaded {
 
 /// A file as one server has it.
 #[derive(Clone, Debug, PartialEq)]
-pub struct Found {
+pub struct FoundConf {
     /// What it says.
-    pub conf: Arc<Loaded>,
+    pub conf: Arc<LoadedConf>,
     /// Who finds it.
     pub me: NodeId,
 }
@@ -80,18 +80,18 @@ impl Unreadable {
 }
 
 /// Reads a file.
-pub(super) fn read(text: &str) -> Result<Found, Unreadable> {
+pub(super) fn read(text: &str) -> Result<FoundConf, Unreadable> {
     let conf = read_lines(text)?;
     let me = conf.topology.myself().ok_or(Corrupted)?.id;
-    Ok(Found { conf: Arc::new(conf), me })
+    Ok(FoundConf { conf: Arc::new(conf), me })
 }
 
 /// Reads a file that many servers find, each as its own; None if they would not start with it. Nobody is `myself` in it.
-pub fn read_common(text: &str) -> Option<Loaded> {
+pub fn read_common(text: &str) -> Option<LoadedConf> {
     read_lines(text).ok().filter(|conf| conf.topology.myself().is_none())
 }
 
-impl Loaded {
+impl LoadedConf {
     /// Whether a node is in it.
     pub fn has(&self, id: &NodeId) -> bool {
         self.topology.node(*id).is_some()
@@ -99,8 +99,8 @@ impl Loaded {
 }
 
 /// Lines that are empty are skipped: an older, longer file was padded with them.
-fn read_lines(text: &str) -> Result<Loaded, Unreadable> {
-    let mut loaded = Loaded::default();
+fn read_lines(text: &str) -> Result<LoadedConf, Unreadable> {
+    let mut loaded = LoadedConf::default();
     for line in text.split('\n').filter(|line| !line.is_empty()) {
         let unquoted: Vec<String>;
         // Nobody but a person quotes anything here, and with a thousand nodes a million lines are read.
@@ -123,7 +123,7 @@ fn read_lines(text: &str) -> Result<Loaded, Unreadable> {
     Ok(loaded)
 }
 
-impl Loaded {
+impl LoadedConf {
     fn take_vars(&mut self, words: &[&str]) -> Result<(), Unreadable> {
         for pair in words.chunks(2) {
             let [name, value] = pair else { return Err(Corrupted) };

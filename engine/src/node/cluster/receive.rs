@@ -68,14 +68,14 @@ impl Cluster {
     /// What any packet tells about its sender.
     fn note_sender(&mut self, sender: PeerIx, header: &Header, turn: &mut BusTurn<'_>) {
         let in_handshake = self.peer(sender).in_handshake();
-        let standing = self.roster.standing_mut(sender);
-        standing.data_received = Stamp::from(turn.now);
+        let record = self.roster.record_mut(sender);
+        record.data_received = Stamp::from(turn.now);
         if in_handshake {
             return;
         }
-        standing.offset = header.offset;
-        if header.config_epoch > standing.config_epoch {
-            standing.config_epoch = header.config_epoch;
+        record.offset = header.offset;
+        if header.config_epoch > record.config_epoch {
+            record.config_epoch = header.config_epoch;
             self.save_for_sure();
         }
         self.current_epoch = self.current_epoch.max(header.current_epoch);
@@ -142,16 +142,16 @@ impl Cluster {
     }
 
     fn note_nofailover(&mut self, sender: PeerIx, header: &Header) {
-        let pulse = self.roster.pulse_mut(sender);
-        pulse.remove(Flags::NOFAILOVER);
-        pulse.insert(header.flags.only(Flags::NOFAILOVER));
+        let bits = self.roster.bits_mut(sender);
+        bits.remove(Flags::NOFAILOVER);
+        bits.insert(header.flags.only(Flags::NOFAILOVER));
     }
 
     fn pong_arrived(&mut self, peer: PeerIx, turn: &mut BusTurn<'_>) {
         let roster = &mut self.roster;
-        roster.pulse_mut(peer).set_pong_received(Stamp::from(turn.now));
+        roster.bits_mut(peer).set_pong_received(Stamp::from(turn.now));
         roster.set_ping_sent(peer, Stamp::NEVER);
-        if roster.pulse(peer).flags().has(Flags::PFAIL.with(Flags::FAIL)) {
+        if roster.bits(peer).flags().has(Flags::PFAIL.with(Flags::FAIL)) {
             self.heard_alive(peer, turn);
         }
     }

@@ -2,9 +2,9 @@
 
 use super::failure::REPORT_VALIDITY;
 use super::peer_ix::PeerIx;
+use super::record::BusLink;
 use super::roster::Peer;
 use super::stamp::Stamp;
-use super::standing::Link;
 use super::{Cluster, Counters};
 use crate::shapes::Epoch;
 use crate::shapes::topology::{Address, NodeLine, OpenSlot, Topology, Way};
@@ -19,7 +19,7 @@ pub struct LinkRow {
     /// Whether this node opened it.
     pub outbound: bool,
     /// The connection.
-    pub link: Link,
+    pub link: BusLink,
 }
 
 impl Cluster {
@@ -157,7 +157,7 @@ impl Cluster {
     /// The connections of the bus: by node in hash order, outbound first.
     pub fn links(&self) -> impl Iterator<Item = LinkRow> {
         self.roster.iter().flat_map(|(peer, known)| {
-            let row = move |outbound: bool, link: Link| LinkRow { peer, outbound, link };
+            let row = move |outbound: bool, link: BusLink| LinkRow { peer, outbound, link };
             let out = known.link().map(|link| row(true, link));
             out.into_iter().chain(known.inbound().map(|link| row(false, link)))
         })

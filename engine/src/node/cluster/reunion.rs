@@ -5,8 +5,8 @@
 //! In Redis: nothing; this is what `clusterCron` and the first packets come to.
 
 use super::Cluster;
+use super::record::BusLink;
 use super::stamp::Stamp;
-use super::standing::Link;
 use crate::node::io::ConnId;
 use crate::shapes::Cards;
 use crate::words::{HostPort, Millis, NodeId, Rng, Time};
@@ -34,9 +34,9 @@ impl Cluster {
         let silent = rng.below((timeout.0 / 2).max(1));
         let heard = Stamp::new(now.unix_ms().saturating_sub(silent));
         let roster = &mut self.roster;
-        roster.set_link(ix, Some(Link { conn, up: true, created: heard }));
-        roster.pulse_mut(ix).set_pong_received(heard);
-        roster.standing_mut(ix).data_received = heard;
+        roster.set_link(ix, Some(BusLink { conn, up: true, created: heard }));
+        roster.bits_mut(ix).set_pong_received(heard);
+        roster.record_mut(ix).data_received = heard;
         // From now on there is one card of it for all, not one for each who knows it.
         roster.number(ix, cards);
         self.wires.opened(conn, ix);

@@ -1,25 +1,25 @@
 //! The roster: all nodes that one node knows, itself included.
 //!
-//! With a thousand nodes there are a million rows, so they are tables rather than records: what gossip
-//! touches is eight bytes a peer (`pulse`) and the numbers of cards (`numbering`); what a packet tells of
-//! its sender is another table (`standing`); what few have is apart. What seldom changes is shared with
-//! snapshots whole, the standings page by page.
+//! With a thousand nodes there are a million rows, so a row is spread over tables: what gossip
+//! touches is eight bytes a peer (`bits`) and the numbers of cards (`numbering`); what a packet tells of
+//! its sender is another table (`record`); what few have is apart. What seldom changes is shared with
+//! snapshots whole, the records page by page.
 //!
-//! Invariants: place 0 is the node itself; the marks in a pulse repeat what the standing says; a
+//! Invariants: place 0 is the node itself; the marks in a peer's bits repeat what the record says; a
 //! master's chain of replicas holds exactly those who follow it.
 //! In Redis: `server.cluster->nodes`.
 
 mod peer;
 
-pub use peer::{Peer, Report};
+pub use peer::{FailureReport, Peer};
 
+use super::bits::PeerBits;
 use super::numbering::Numbering;
-use super::order::Order;
+use super::order::HashOrder;
 use super::pages::Pages;
 use super::peer_ix::PeerIx;
-use super::pulse::Pulse;
+use super::record::{BusLink, PeerRecord};
 use super::stamp::Stamp;
-use super::standing::{Link, Standing};
 use crate::shapes::message::Flags;
 use crate::shapes::{Card, CardNo, Cards};
 use crate::words::{NodeId, Rng, SlotSet};
@@ -29,10 +29,10 @@ use std::sync::Arc;
 /// All known nodes.
 #[derive(Clone, Debug)]
 pub(super) struct Roster {
-    pulses: Vec<Pulse>,
-    order: Arc<Order>,
+    bits: Vec<PeerBits>,
+    order: Arc<HashOrder>,
     numbering: Arc<Numbering>,
-    standings: Pages<Standing>,
+    records: Pages<PeerRecord>,
     hostnames: BTreeMap<PeerIx, Arc<str>>,
     fail_times: BTreeMap<PeerIx, Stamp>,
     vacant: Vec<PeerIx>,
@@ -40,12 +40,12 @@ pub(super) struct Roster {
 
 impl Roster {
     /// A roster that knows only the node itself.
-    pub(super) fn new(flags: Flags, myself: Standing, key: u64) -> Roster {
+    pub(super) fn new(flags: Flags, myself: PeerRecord, key: u64) -> Roster {
         let mut roster = Roster {
-            pulses: Vec::new(),
-            order: Arc::new(Order::new(key)),
+            bits: Vec::new(),
+            order: Arc::new(HashOrder::new(key)),
             numbering: Arc::default(),
-            standings: Pages::new(),
+            records: Pages::new(),
             hostnames: BTreeMap::new(),
             fail_times: BTreeMap::new(),
             vacant: Vec::new(),
@@ -56,14 +56,14 @@ impl Roster {
 
     /// Panics unless what is kept twice of a peer agrees.
     pub(super) fn check(&self, ix: PeerIx) {
-        let (pulse, standing) = (self.pulse(ix), self.standing(ix));
-        assert_eq!(pulse.is_awaited(), standing.ping_sent.is_set(), "the mark of a ping");
-        assert_eq!(pulse.is_linked(), standing.link.is_some(), "the mark of a link");
-        assert_eq!(pulse.owns_slots(), !standing.slots.is_empty(), "the mark of slots");
-        let follows = |replica| self.standing(replica).master == Some(ix);
+        let (bits, record) = (self.bits(ix), self.record(ix));
+        assert_eq!(bits.is_awaited(), record.ping_sent.is_set(), "the mark of a ping");
+        assert_eq!(bits.is_linked(), record.link.is_some(), "the mark of a link");
+        assert_eq!(bits.owns_slots(), !record.slots.is_empty(), "the mark of slots");
+        let follows = |replica| self.record(replica).master == Some(ix);
         assert!(self.get(ix).replicas().all(follows), "a master's replicas follow it");
         let has_it = |master| self.get(master).replicas().any(|replica| replica == ix);
-        assert!(standing.master.is_none_or(has_it), "a replica is among its master's");
+        assert!(record.master.is_none_or(has_it), "a replica is among its master's");
     }
 
     /// How many nodes are known, the node itself and handshakes included.
@@ -92,7 +92,7 @@ impl Roster {
     /// How many places there are, vacant ones included.
     #[inline]
     pub(super) fn places(&self) -> usize {
-        self.pulses.len()
+        self.bits.len()
     }
     /// By place, vacant ones included: when each was pinged and answered.
     pub(super) fn times(&self) -> impl ExactSizeIterator<Item = (Stamp, Stamp)> {
@@ -104,7 +104,7 @@ impl Roster {
     /// The place of the node with this id.
     #[inline]
     pub(super) fn find(&self, id: &NodeId) -> Option<PeerIx> {
-        self.order.find(id, |ix| self.standing(ix).card.node == *id)
+        self.order.find(id, |ix| self.record(ix).card.node == *id)
     }
     /// A node at random.
     #[inline]
@@ -113,33 +113,33 @@ impl Roster {
     }
 
     #[inline]
-    pub(super) fn pulse(&self, ix: PeerIx) -> Pulse {
-        self.pulses[ix.index()]
+    pub(super) fn bits(&self, ix: PeerIx) -> PeerBits {
+        self.bits[ix.index()]
     }
     #[inline]
-    pub(super) fn pulse_mut(&mut self, ix: PeerIx) -> &mut Pulse {
-        &mut self.pulses[ix.index()]
+    pub(super) fn bits_mut(&mut self, ix: PeerIx) -> &mut PeerBits {
+        &mut self.bits[ix.index()]
     }
     #[inline]
-    pub(super) fn standing(&self, ix: PeerIx) -> &Standing {
-        self.standings.get(ix.index())
+    pub(super) fn record(&self, ix: PeerIx) -> &PeerRecord {
+        self.records.get(ix.index())
     }
     /// For what no mark and no other table repeats.
     #[inline]
-    pub(super) fn standing_mut(&mut self, ix: PeerIx) -> &mut Standing {
-        self.standings.get_mut(ix.index())
+    pub(super) fn record_mut(&mut self, ix: PeerIx) -> &mut PeerRecord {
+        self.records.get_mut(ix.index())
     }
     pub(super) fn set_ping_sent(&mut self, ix: PeerIx, at: Stamp) {
-        self.standing_mut(ix).ping_sent = at;
-        self.pulse_mut(ix).mark_awaited(at.is_set());
+        self.record_mut(ix).ping_sent = at;
+        self.bits_mut(ix).mark_awaited(at.is_set());
     }
-    pub(super) fn set_link(&mut self, ix: PeerIx, link: Option<Link>) {
-        self.standing_mut(ix).link = link;
-        self.pulse_mut(ix).mark_linked(link.is_some());
+    pub(super) fn set_link(&mut self, ix: PeerIx, link: Option<BusLink>) {
+        self.record_mut(ix).link = link;
+        self.bits_mut(ix).mark_linked(link.is_some());
     }
     pub(super) fn set_slots(&mut self, ix: PeerIx, slots: Arc<SlotSet>) {
-        self.pulse_mut(ix).mark_slots(!slots.is_empty());
-        self.standing_mut(ix).slots = slots;
+        self.bits_mut(ix).mark_slots(!slots.is_empty());
+        self.record_mut(ix).slots = slots;
     }
 
     pub(super) fn hostname(&self, ix: PeerIx) -> Option<&Arc<str>> {
@@ -187,37 +187,37 @@ impl Roster {
     /// A node's card has this number; `card` is the one that everybody shares.
     fn note_number(&mut self, ix: PeerIx, number: CardNo, card: &Arc<Card>) {
         Arc::make_mut(&mut self.numbering).note(ix, number);
-        self.standing_mut(ix).card = card.clone();
+        self.record_mut(ix).card = card.clone();
     }
     /// A node's card, to be changed: it is another one then.
     pub(super) fn card_mut(&mut self, ix: PeerIx) -> &mut Card {
         if self.known_number(ix).is_some() {
             Arc::make_mut(&mut self.numbering).forget(ix);
         }
-        Arc::make_mut(&mut self.standing_mut(ix).card)
+        Arc::make_mut(&mut self.record_mut(ix).card)
     }
 
     /// Adds a node whose id is not known yet to any place.
-    pub(super) fn add(&mut self, flags: Flags, standing: Standing) -> PeerIx {
-        let id = standing.card.node;
+    pub(super) fn add(&mut self, flags: Flags, record: PeerRecord) -> PeerIx {
+        let id = record.card.node;
         debug_assert!(self.find(&id).is_none(), "a node has one place");
-        let mut pulse = Pulse::new(flags);
-        pulse.mark_slots(!standing.slots.is_empty());
+        let mut bits = PeerBits::new(flags);
+        bits.mark_slots(!record.slots.is_empty());
         let ix = match self.vacant.pop() {
             Some(ix) => {
-                *self.pulse_mut(ix) = pulse;
-                *self.standing_mut(ix) = standing;
+                *self.bits_mut(ix) = bits;
+                *self.record_mut(ix) = record;
                 ix
             }
             None => {
-                self.pulses.push(pulse);
-                self.standings.push(standing);
+                self.bits.push(bits);
+                self.records.push(record);
                 PeerIx::from_index(self.places() - 1)
             }
         };
         let order = Arc::make_mut(&mut self.order);
         if order.is_full() {
-            order.grow(|ix| self.standings.get(ix.index()).card.node);
+            order.grow(|ix| self.records.get(ix.index()).card.node);
         }
         order.enter(ix, &id);
         ix
@@ -242,22 +242,22 @@ impl Roster {
 
     /// `replica` follows `master`, behind those who do already.
     pub(super) fn add_replica(&mut self, master: PeerIx, replica: PeerIx) {
-        debug_assert!(self.standing(replica).master.is_none(), "it follows nobody yet");
+        debug_assert!(self.record(replica).master.is_none(), "it follows nobody yet");
         match self.get(master).replicas().last() {
-            Some(last) => self.standing_mut(last).next_replica = Some(replica),
-            None => self.standing_mut(master).first_replica = Some(replica),
+            Some(last) => self.record_mut(last).next_replica = Some(replica),
+            None => self.record_mut(master).first_replica = Some(replica),
         }
-        let standing = self.standing_mut(replica);
-        (standing.master, standing.next_replica) = (Some(master), None);
+        let record = self.record_mut(replica);
+        (record.master, record.next_replica) = (Some(master), None);
     }
     /// `replica` follows nobody; whom it followed is returned.
     pub(super) fn remove_replica(&mut self, replica: PeerIx) -> Option<PeerIx> {
-        let master = self.standing_mut(replica).master.take()?;
-        let next = self.standing_mut(replica).next_replica.take();
+        let master = self.record_mut(replica).master.take()?;
+        let next = self.record_mut(replica).next_replica.take();
         let before = self.get(master).replicas().take_while(|&ix| ix != replica).last();
         match before {
-            Some(before) => self.standing_mut(before).next_replica = next,
-            None => self.standing_mut(master).first_replica = next,
+            Some(before) => self.record_mut(before).next_replica = next,
+            None => self.record_mut(master).first_replica = next,
         }
         Some(master)
     }
@@ -268,9 +268,9 @@ mod check {
     use super::*;
     use crate::words::{Seed, SlotSet};
 
-    fn peer(rng: &mut Rng) -> Standing {
+    fn peer(rng: &mut Rng) -> PeerRecord {
         let card = Arc::new(Card::named(NodeId::random(rng)));
-        Standing::new(card, Stamp::new(1), Arc::new(SlotSet::EMPTY))
+        PeerRecord::new(card, Stamp::new(1), Arc::new(SlotSet::EMPTY))
     }
 
     fn roster(nodes: usize, rng: &mut Rng) -> Roster {

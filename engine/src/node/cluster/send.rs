@@ -70,7 +70,7 @@ impl Cluster {
         if outstanding.is_set() {
             self.roster.set_ping_sent(to, outstanding);
         }
-        self.roster.pulse_mut(to).remove(Flags::MEET);
+        self.roster.bits_mut(to).remove(Flags::MEET);
     }
 
     /// Sends a PONG on this node's own link: news, not an answer.

@@ -84,10 +84,10 @@ impl SlotTable {
         Arc::make_mut(&mut self.owners).set(slot, Some(to));
         self.assigned += 1;
         let first = !roster.get(to).owns_slots();
-        Arc::make_mut(&mut roster.standing_mut(to).slots).insert(slot);
-        roster.pulse_mut(to).mark_slots(true);
+        Arc::make_mut(&mut roster.record_mut(to).slots).insert(slot);
+        roster.bits_mut(to).mark_slots(true);
         if first && roster.iter().any(|(_, peer)| !peer.is_replica() && peer.has_replicas()) {
-            roster.pulse_mut(to).insert(Flags::MIGRATE_TO);
+            roster.bits_mut(to).insert(Flags::MIGRATE_TO);
         }
     }
 
@@ -133,7 +133,7 @@ impl SlotTable {
             self.lost.push(slot);
         }
         self.assigned -= 1;
-        let slots = &mut roster.standing_mut(owner).slots;
+        let slots = &mut roster.record_mut(owner).slots;
         Arc::make_mut(slots).remove(slot);
         if slots.is_empty() {
             roster.set_slots(owner, self.nothing.clone());

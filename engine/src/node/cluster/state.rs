@@ -22,7 +22,7 @@ const MAX_REJOIN_DELAY: u64 = 5000;
 
 /// The state and what its delays need.
 #[derive(Clone, Copy, Debug)]
-pub(super) struct State {
+pub(super) struct ClusterState {
     pub(super) ok: bool,
     /// Masters with slots.
     pub(super) size: u32,
@@ -30,10 +30,14 @@ pub(super) struct State {
     last_minority: Stamp,
 }
 
-impl State {
+impl ClusterState {
     /// Before it is first computed: down, and one master, as Redis shows it.
-    pub(super) const AT_START: State =
-        State { ok: false, size: 1, first_computed: Stamp::NEVER, last_minority: Stamp::NEVER };
+    pub(super) const AT_START: ClusterState = ClusterState {
+        ok: false,
+        size: 1,
+        first_computed: Stamp::NEVER,
+        last_minority: Stamp::NEVER,
+    };
 }
 
 /// Masters with slots: all, and those that are not suspected.

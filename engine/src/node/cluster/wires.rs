@@ -11,8 +11,8 @@
 use super::conn_table::ConnTable;
 use super::outgoing::Outgoing;
 use super::peer_ix::PeerIx;
+use super::record::BusLink;
 use super::stamp::Stamp;
-use super::standing::Link;
 use super::{BusTurn, Cluster};
 use crate::node::io::{ConnId, Outbox, Port};
 use crate::words::{Host, HostPort, Time};
@@ -112,8 +112,8 @@ impl Wires {
         self.ends.get(conn).map(|ends| ends.local.into())
     }
     /// The link that an accepted connection is: it exists from the moment it was accepted.
-    fn accepted_link(&self, conn: ConnId) -> Option<Link> {
-        self.ends.get(conn).map(|ends| Link { conn, up: true, created: ends.since })
+    fn accepted_link(&self, conn: ConnId) -> Option<BusLink> {
+        self.ends.get(conn).map(|ends| BusLink { conn, up: true, created: ends.since })
     }
     /// Notes whether its peer is known to be where it comes from.
     pub(super) fn note_known_ip(&mut self, conn: ConnId, known: bool) {
@@ -152,7 +152,7 @@ impl Cluster {
     /// Opens this node's link to a peer.
     pub(super) fn open_link(&mut self, peer: PeerIx, ip: Host, now: Stamp, out: &mut Outbox) {
         let conn = out.connect(HostPort::new(ip, self.peer(peer).bus_port()), Port::Bus);
-        self.roster.set_link(peer, Some(Link { conn, up: false, created: now }));
+        self.roster.set_link(peer, Some(BusLink { conn, up: false, created: now }));
         self.wires.opened(conn, peer);
         self.wake(peer);
     }
@@ -169,7 +169,7 @@ impl Cluster {
 
     /// Closes the connection a peer opened, if there is one.
     pub(super) fn free_inbound(&mut self, peer: PeerIx, out: &mut Outbox) {
-        if let Some(link) = self.roster.standing_mut(peer).inbound.take() {
+        if let Some(link) = self.roster.record_mut(peer).inbound.take() {
             self.wires.forget(link.conn);
             out.close(link.conn);
         }
@@ -184,12 +184,12 @@ impl Cluster {
     /// As [`Cluster::bind_inbound`], where there is no older one.
     pub(super) fn take_inbound(&mut self, conn: ConnId, peer: PeerIx) {
         let link = self.wires.accepted_link(conn);
-        self.roster.standing_mut(peer).inbound = link;
+        self.roster.record_mut(peer).inbound = link;
         self.wires.bind(conn, peer);
     }
 
     /// The link that a connection is.
-    pub(super) fn link_of(&self, conn: ConnId) -> Option<Link> {
+    pub(super) fn link_of(&self, conn: ConnId) -> Option<BusLink> {
         let wire = self.wires.get(conn)?;
         match wire.peer {
             Some(peer) if wire.outbound => self.peer(peer).link(),
@@ -214,7 +214,7 @@ impl Cluster {
             if wire.outbound {
                 self.roster.set_link(peer, None)
             } else {
-                self.roster.standing_mut(peer).inbound = None
+                self.roster.record_mut(peer).inbound = None
             }
             self.rounds.settled &= !wire.outbound;
         }
@@ -228,7 +228,7 @@ impl Cluster {
         if waits {
             self.greet(peer, turn);
         }
-        let link = self.peer(peer).link().map(|link| Link { up: true, ..link });
+        let link = self.peer(peer).link().map(|link| BusLink { up: true, ..link });
         self.roster.set_link(peer, link);
         if waits { self.wires.outgoing.write(conn, turn.out) } else { self.greet(peer, turn) }
     }

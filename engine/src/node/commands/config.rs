@@ -53,7 +53,7 @@ fn set(node: &mut Node, call: &mut Call<'_>) -> Outcome {
             let restarts_aof = config.appendonly && !node.config.appendonly;
             node.config = config;
             node.cluster.configure(&node.config);
-            node.change_voice(call.out);
+            node.renew_log_filter(call.out);
             if restarts_aof {
                 node.in_persistence(call.now, call.out, |persistence, turn| {
                     persistence.rewrite_aof(true, turn)

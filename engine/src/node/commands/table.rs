@@ -2,13 +2,13 @@
 
 use super::{Call, Outcome};
 use crate::data::Keys;
-use crate::data::row::{Executor, Handler, Row};
+use crate::data::row::{CommandRow, Executor, Handler};
 use crate::node::Node;
 
 pub use crate::data::row::Flags;
 
 /// A command of a node, or a subcommand of one.
-pub type Command = Row<Node>;
+pub type Command = CommandRow<Node>;
 
 impl Executor for Node {
     type Call<'a> = Call<'a>;

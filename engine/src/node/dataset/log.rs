@@ -4,7 +4,7 @@
 
 use crate::node::VERSION;
 use crate::node::log::Level::Notice;
-use crate::node::log::{Journal, Writer};
+use crate::node::log::{ServerLog, Writer};
 use crate::words::Time;
 
 /// A master's own history becomes what it asks a new master for, or a replica's after a restart.
@@ -14,12 +14,12 @@ pub(in crate::node) const CACHED_MYSELF: &str = "Before turning into a replica, 
 const COW: &str = "current 0 MB, peak 0 MB, average 0 MB";
 
 /// How much of its memory a child no longer shared.
-pub(in crate::node) fn tell_of_cow(log: &mut Journal, pid: u32, what: &str) {
+pub(in crate::node) fn tell_of_cow(log: &mut ServerLog, pid: u32, what: &str) {
     log.write_as(Writer::Child(pid), Notice, format!("Fork CoW for {what}: {COW}"));
 }
 
 /// The head of a dataset in a file or from a master.
-pub(in crate::node) fn tell_of_rdb(log: &mut Journal, now: Time, made: Time, used_memory: u64) {
+pub(in crate::node) fn tell_of_rdb(log: &mut ServerLog, now: Time, made: Time, used_memory: u64) {
     log.write(Notice, format!("Loading RDB produced by version {VERSION}"));
     log.write(Notice, format!("RDB age {} seconds", now.unix_s().saturating_sub(made.unix_s())));
     let hundredths = (used_memory * 100 + (1 << 19)) >> 20;
@@ -28,7 +28,7 @@ pub(in crate::node) fn tell_of_rdb(log: &mut Journal, now: Time, made: Time, use
 }
 
 /// What was in it.
-pub(in crate::node) fn tell_of_keys(log: &mut Journal, loaded: u64, expired: u64) {
+pub(in crate::node) fn tell_of_keys(log: &mut ServerLog, loaded: u64, expired: u64) {
     let text = format!("Done loading RDB, keys loaded: {loaded}, keys expired: {expired}.");
     log.write(Notice, text);
 }

@@ -2,12 +2,12 @@
 //!
 //! In Redis: the calls of `serverLog` in cluster.c and replication.c (7.0.15).
 
-use super::Journal;
 use super::Level::{self, Debug, Notice, Verbose, Warning};
+use super::ServerLog;
 use crate::shapes::Fact;
 use crate::shapes::fact::{CannotWhy, ClearedWhy, Denial, ManualMode, ReplicaWhy};
 
-impl Journal {
+impl ServerLog {
     /// Writes what Redis writes of a fact.
     pub(in crate::node) fn tell(&mut self, fact: &Fact) {
         if let Some((level, text)) = line(fact) {

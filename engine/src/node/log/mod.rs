@@ -117,50 +117,50 @@ impl fmt::Display for Stamp {
 
 /// What decides of the next line whether it is written, and its letter.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub struct Voice {
+pub struct LogFilter {
     /// Lines that matter less are not written; none are if there is none.
     least: Option<Level>,
     writer: Writer,
 }
 
-impl Voice {
-    /// The voice of a server with this configuration, before it replicates.
-    pub fn new(config: &Config) -> Voice {
+impl LogFilter {
+    /// The filter of a server with this configuration, before it replicates.
+    pub fn new(config: &Config) -> LogFilter {
         let word = |name| config.get(name).unwrap_or_default();
         let least = word("logfile").is_empty().then(|| Level::from_word(&word("loglevel")));
-        Voice { least, writer: Writer::Master }
+        LogFilter { least, writer: Writer::Master }
     }
     /// The same one's as a replica or as a master.
     #[must_use]
-    pub const fn replicating(self, replica: bool) -> Voice {
-        Voice { writer: if replica { Writer::Replica } else { Writer::Master }, ..self }
+    pub const fn replicating(self, replica: bool) -> LogFilter {
+        LogFilter { writer: if replica { Writer::Replica } else { Writer::Master }, ..self }
     }
 }
 
 /// Silent.
-impl Default for Voice {
-    fn default() -> Voice {
-        Voice { least: None, writer: Writer::Master }
+impl Default for LogFilter {
+    fn default() -> LogFilter {
+        LogFilter { least: None, writer: Writer::Master }
     }
 }
 
-/// Lines in the order in which they are written, and the voice that writes the next one.
+/// Lines in the order in which they are written, and the filter for the next one.
 #[derive(Clone, Debug, Default)]
-pub struct Journal {
+pub struct ServerLog {
     /// What was written and not taken yet.
     pub lines: Vec<Line>,
-    /// Whose words the next line is in.
-    pub voice: Voice,
+    /// What the next line has to pass.
+    pub filter: LogFilter,
 }
 
-impl Journal {
+impl ServerLog {
     /// Whether such lines are written.
     pub fn is_heard(&self, level: Level) -> bool {
-        self.voice.least.is_some_and(|least| least <= level)
+        self.filter.least.is_some_and(|least| least <= level)
     }
     /// Writes a line.
     pub fn write(&mut self, level: Level, text: impl fmt::Display) {
-        self.write_as(self.voice.writer, level, text);
+        self.write_as(self.filter.writer, level, text);
     }
     /// Writes a line in the name of another.
     pub fn write_as(&mut self, writer: Writer, level: Level, text: impl fmt::Display) {

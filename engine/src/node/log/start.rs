@@ -3,14 +3,14 @@
 //! In Redis: `main`, `initServer`, `redisAsciiArt`, `linuxMemoryWarnings` (server.c, syscheck.c 7.0.15).
 
 use super::Level::{Notice, Warning};
-use super::{Journal, PID, Writer};
+use super::{PID, ServerLog, Writer};
 use crate::node::VERSION;
 use crate::shapes::Config;
 
 /// What the kernel of a machine out of the box lets Redis say, as Docker's hosts are.
 const OVERCOMMIT: &str = "WARNING Memory overcommit must be enabled! Without it, a background save or replication may fail under low memory condition. Being disabled, it can can also cause failures without low memory condition, see https://github.com/jemalloc/jemalloc/issues/1328. To fix this issue add 'vm.overcommit_memory = 1' to /etc/sysctl.conf and then reboot or run the command 'sysctl vm.overcommit_memory=1' for this to take effect.";
 
-impl Journal {
+impl ServerLog {
     /// The first lines, before the server knows which node it is.
     pub fn open(&mut self, bare: bool) {
         let early = Writer::Early;

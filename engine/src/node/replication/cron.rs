@@ -2,8 +2,8 @@
 //!
 //! In Redis: `replicationCron`. Spec: replication 3.
 
-use super::downstream::{Progress, Replica};
-use super::link::{Attempt, Link};
+use super::downstream::{Replica, ReplicaState};
+use super::link::{ConnectWhy, MasterLink};
 use super::{Replication, SyncTurn};
 use crate::node::io::{ConnId, Outbox};
 use crate::node::log::Level::{Notice, Warning};
@@ -14,9 +14,9 @@ use crate::words::Time;
 impl Replication {
     /// Connects to the master if there is no link, or says how far it is.
     pub(in crate::node) fn tend_master(&mut self, turn: &mut SyncTurn<'_>) {
-        if matches!(self.upstream.as_ref().map(|up| &up.link), Some(Link::Waiting)) {
+        if matches!(self.upstream.as_ref().map(|up| &up.link), Some(MasterLink::Waiting)) {
             // No fact: it may go on for hours.
-            self.open_link(Attempt::First, turn);
+            self.open_link(ConnectWhy::First, turn);
         }
         self.acknowledge(turn.out);
     }
@@ -53,7 +53,7 @@ impl Replication {
 
     fn keep_waiting_replicas(&mut self, out: &mut Outbox) {
         for replica in &self.replicas {
-            if let Progress::AwaitingFork { .. } = replica.progress {
+            if let ReplicaState::AwaitingFork { .. } = replica.progress {
                 out.send_client(replica.conn, ClientData::Stream(ReplData::Newline));
             }
         }
@@ -88,10 +88,10 @@ impl Replication {
     /// Whether the replica that waits longest has waited long enough for others to join it.
     fn fork_is_due(&self, turn: &SyncTurn<'_>) -> bool {
         let waiting = self.replicas.iter().filter_map(|replica| match replica.progress {
-            Progress::AwaitingFork { since } => {
+            ReplicaState::AwaitingFork { since } => {
                 Some(turn.now.unix_s().saturating_sub(since.unix_s()))
             }
-            Progress::Receiving | Progress::AwaitingAck | Progress::Streaming => None,
+            ReplicaState::Receiving | ReplicaState::AwaitingAck | ReplicaState::Streaming => None,
         });
         let delay =
             if turn.config.repl_diskless_sync { turn.config.repl_diskless_sync_delay } else { 0 };
@@ -100,14 +100,14 @@ impl Replication {
 }
 
 /// What is said of a master that was silent for too long.
-fn timeout(link: &Link) -> &'static str {
+fn timeout(link: &MasterLink) -> &'static str {
     match link {
-        Link::Waiting | Link::Connecting { .. } | Link::Handshake { .. } => {
+        MasterLink::Waiting | MasterLink::Connecting { .. } | MasterLink::Handshake { .. } => {
             "Timeout connecting to the MASTER..."
         }
-        Link::Transfer { .. } => {
+        MasterLink::Transfer { .. } => {
             "Timeout receiving bulk data from MASTER... If the problem persists try to set the 'repl-timeout' parameter in redis.conf to a larger value."
         }
-        Link::Connected { .. } => "MASTER timeout: no data nor PING received...",
+        MasterLink::Connected { .. } => "MASTER timeout: no data nor PING received...",
     }
 }

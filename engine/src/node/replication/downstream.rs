@@ -22,7 +22,7 @@ pub(super) struct Replica {
     /// Where it says that it is, or where it comes from.
     pub(super) address: String,
     pub(super) port: u16,
-    pub(super) progress: Progress,
+    pub(super) progress: ReplicaState,
     /// Offset of the last byte that was put on its connection.
     pub(super) sent: u64,
     /// How many of these bytes its kernel has not taken.
@@ -39,7 +39,7 @@ pub(super) struct Replica {
 
 /// How far a replica is on its way to the stream.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub(super) enum Progress {
+pub(super) enum ReplicaState {
     /// Waits for a fork, since then. In Redis: `SLAVE_STATE_WAIT_BGSAVE_START`.
     AwaitingFork { since: Time },
     /// A fork writes its dataset. In Redis: `SLAVE_STATE_WAIT_BGSAVE_END`.
@@ -60,19 +60,19 @@ pub(super) struct Fork {
     pub(super) diskless: bool,
 }
 
-impl Progress {
+impl ReplicaState {
     /// In Redis: `replstateToString`.
     pub(super) const fn word(self) -> &'static str {
         match self {
-            Progress::AwaitingFork { .. } | Progress::Receiving => "wait_bgsave",
-            Progress::AwaitingAck | Progress::Streaming => "online",
+            ReplicaState::AwaitingFork { .. } | ReplicaState::Receiving => "wait_bgsave",
+            ReplicaState::AwaitingAck | ReplicaState::Streaming => "online",
         }
     }
 }
 
 impl Replica {
     pub(super) fn is_online(&self) -> bool {
-        matches!(self.progress, Progress::AwaitingAck | Progress::Streaming)
+        matches!(self.progress, ReplicaState::AwaitingAck | ReplicaState::Streaming)
     }
     /// Offset of the last byte that its kernel has.
     pub(super) fn written(&self) -> u64 {
@@ -80,7 +80,7 @@ impl Replica {
     }
     /// Whether it needs the stream from `sent` on, at once or later.
     pub(super) fn holds_backlog(&self) -> bool {
-        !matches!(self.progress, Progress::AwaitingFork { .. })
+        !matches!(self.progress, ReplicaState::AwaitingFork { .. })
     }
     /// `ip:port`, as log lines name it. In Redis: `replicationGetSlaveName`.
     pub(super) fn name(&self) -> String {
@@ -124,8 +124,8 @@ impl Replication {
         tell_of_forks_end(fork, &self.replicas, turn.out);
         self.fork = None;
         for replica in &mut self.replicas {
-            if replica.progress == Progress::Receiving {
-                replica.progress = Progress::AwaitingAck;
+            if replica.progress == ReplicaState::Receiving {
+                replica.progress = ReplicaState::AwaitingAck;
                 replica.acked_at = turn.now;
             }
         }
@@ -145,12 +145,12 @@ impl Replication {
         let dataset = Snapshot { from_file: !diskless, ..snapshot }.into_dataset();
         let (replid, offset) = (self.history.id, self.history.offset);
         for replica in &mut self.replicas {
-            if let Progress::AwaitingFork { .. } = replica.progress {
+            if let ReplicaState::AwaitingFork { .. } = replica.progress {
                 let begin = ReplData::FullResync { replid, offset };
                 turn.out.send_client(replica.conn, ClientData::Stream(begin));
                 let all = ReplData::Dataset(dataset.clone());
                 turn.out.send_client(replica.conn, ClientData::Stream(all));
-                replica.progress = Progress::Receiving;
+                replica.progress = ReplicaState::Receiving;
                 replica.sent = offset;
             }
         }
@@ -168,8 +168,8 @@ impl Replication {
         };
         replica.acked = replica.acked.max(offset);
         replica.acked_at = turn.now;
-        if replica.progress == Progress::AwaitingAck {
-            replica.progress = Progress::Streaming;
+        if replica.progress == ReplicaState::AwaitingAck {
+            replica.progress = ReplicaState::Streaming;
             let text = format!("Synchronization with replica {} succeeded", replica.name());
             turn.out.log.write(Notice, text);
             self.count_good_replicas(turn.now, lag);
@@ -188,7 +188,7 @@ impl Replication {
         if self.replicas.is_empty() {
             self.alone_since = turn.now;
         }
-        if !self.replicas.iter().any(|r| r.progress == Progress::Receiving) {
+        if !self.replicas.iter().any(|r| r.progress == ReplicaState::Receiving) {
             self.fork = None;
         }
         self.count_good_replicas(turn.now, turn.config.min_replicas_max_lag);
@@ -222,7 +222,7 @@ fn tell_of_fork(pid: u32, diskless: bool, out: &mut Outbox) {
 /// It is done, for these replicas.
 fn tell_of_forks_end(fork: Fork, fed: &[Replica], out: &mut Outbox) {
     let Fork { pid, diskless, .. } = fork;
-    let fed = fed.iter().filter(|replica| replica.progress == Progress::Receiving);
+    let fed = fed.iter().filter(|replica| replica.progress == ReplicaState::Receiving);
     let names: Vec<String> = fed.map(Replica::name).collect();
     if !diskless {
         let child = Writer::Child(pid);

@@ -11,7 +11,7 @@ use std::sync::Arc;
 #[derive(Clone, Debug)]
 pub(super) struct Upstream {
     pub(super) master: HostPort,
-    pub(super) link: Link,
+    pub(super) link: MasterLink,
     /// Whether the own history can be resumed at a master. In Redis: a cached (or current) master.
     pub(super) resumable: bool,
     /// When the link was lost; none if there was none since the start or the last promotion.
@@ -20,13 +20,13 @@ pub(super) struct Upstream {
 
 /// The connection to the master. In Redis: `repl_state`.
 #[derive(Clone, Debug)]
-pub(super) enum Link {
+pub(super) enum MasterLink {
     /// None; the next second's cron opens one.
     Waiting,
     /// Being opened.
     Connecting { conn: ConnId, since: Time },
     /// Question and answer.
-    Handshake { conn: ConnId, asked: Asked, heard: Time },
+    Handshake { conn: ConnId, asked: HandshakeStep, heard: Time },
     /// A dataset is awaited or on its way.
     Transfer { conn: ConnId, heard: Time, transfer: Transfer },
     /// The stream is followed.
@@ -35,7 +35,7 @@ pub(super) enum Link {
 
 /// Why a connection to the master is opened.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub(super) enum Attempt {
+pub(super) enum ConnectWhy {
     /// There was none.
     First,
     /// The stream broke off.
@@ -46,7 +46,7 @@ pub(super) enum Attempt {
 
 /// The question of the handshake that is not answered yet.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub(super) enum Asked {
+pub(super) enum HandshakeStep {
     Ping,
     Auth,
     ListeningPort,
@@ -67,24 +67,24 @@ pub(super) enum Transfer {
     Loading { id: ReplId, offset: u64, snapshot: Arc<Snapshot>, until: Time },
 }
 
-impl Link {
+impl MasterLink {
     pub(super) fn conn(&self) -> Option<ConnId> {
         match *self {
-            Link::Waiting => None,
-            Link::Connecting { conn, .. }
-            | Link::Handshake { conn, .. }
-            | Link::Transfer { conn, .. }
-            | Link::Connected { conn, .. } => Some(conn),
+            MasterLink::Waiting => None,
+            MasterLink::Connecting { conn, .. }
+            | MasterLink::Handshake { conn, .. }
+            | MasterLink::Transfer { conn, .. }
+            | MasterLink::Connected { conn, .. } => Some(conn),
         }
     }
     /// When something last happened on it.
     pub(super) fn heard(&self) -> Option<Time> {
         match *self {
-            Link::Waiting => None,
-            Link::Connecting { since, .. } => Some(since),
-            Link::Handshake { heard, .. }
-            | Link::Transfer { heard, .. }
-            | Link::Connected { heard, .. } => Some(heard),
+            MasterLink::Waiting => None,
+            MasterLink::Connecting { since, .. } => Some(since),
+            MasterLink::Handshake { heard, .. }
+            | MasterLink::Transfer { heard, .. }
+            | MasterLink::Connected { heard, .. } => Some(heard),
         }
     }
 }

@@ -2,8 +2,8 @@
 //!
 //! In Redis: the calls of `serverLog` in replication.c, rdb.c and networking.c (7.0.15), in their order.
 
-use super::downstream::{Progress, Replica};
-use super::link::Attempt;
+use super::downstream::{Replica, ReplicaState};
+use super::link::ConnectWhy;
 use super::{Replication, SyncTurn};
 use crate::node::io::Outbox;
 use crate::node::log::Level::{Notice, Warning};
@@ -26,13 +26,13 @@ impl Replication {
     }
 
     /// A connection to the master is being opened.
-    pub(super) fn tell_of_connecting(&self, how: Attempt, out: &mut Outbox) {
+    pub(super) fn tell_of_connecting(&self, how: ConnectWhy, out: &mut Outbox) {
         let Some(master) = self.master() else { return };
         let (ip, port) = (master.host(), master.port());
         let (verb, why) = match how {
-            Attempt::First => ("Connecting", ""),
-            Attempt::Again => ("Reconnecting", ""),
-            Attempt::AfterFailure => ("Reconnecting", " after failure"),
+            ConnectWhy::First => ("Connecting", ""),
+            ConnectWhy::Again => ("Reconnecting", ""),
+            ConnectWhy::AfterFailure => ("Reconnecting", " after failure"),
         };
         out.log.write(Notice, format_args!("{verb} to MASTER {ip}:{port}{why}"));
         out.log.write(Notice, "MASTER <-> REPLICA sync started");
@@ -103,7 +103,9 @@ impl Replication {
         let late = |replica: &&Replica| replica.acked != offset;
         for replica in replicas.iter().filter(late) {
             let lag = match replica.progress {
-                Progress::Streaming => turn.now.unix_s().saturating_sub(replica.acked_at.unix_s()),
+                ReplicaState::Streaming => {
+                    turn.now.unix_s().saturating_sub(replica.acked_at.unix_s())
+                }
                 _ => 0,
             };
             let (name, state) = (replica.name(), replica.progress.word());

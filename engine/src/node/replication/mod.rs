@@ -32,7 +32,7 @@ use crate::node::turn::Turn;
 use crate::words::{HostPort, NodeId, ReplId, Rng, Time};
 use backlog::Backlog;
 use downstream::{Fork, Replica};
-use link::{Attempt, Link, Transfer, Upstream};
+use link::{ConnectWhy, MasterLink, Transfer, Upstream};
 use log::tell_of_lost_master;
 use std::collections::BTreeMap;
 
@@ -153,16 +153,16 @@ impl Replication {
     pub fn master_link(&self) -> Option<(ConnId, HostPort)> {
         let up = self.upstream.as_ref()?;
         match up.link {
-            Link::Connected { conn, .. } => Some((conn, up.master)),
-            Link::Waiting
-            | Link::Connecting { .. }
-            | Link::Handshake { .. }
-            | Link::Transfer { .. } => None,
+            MasterLink::Connected { conn, .. } => Some((conn, up.master)),
+            MasterLink::Waiting
+            | MasterLink::Connecting { .. }
+            | MasterLink::Handshake { .. }
+            | MasterLink::Transfer { .. } => None,
         }
     }
     /// Whether it is a replica whose link to its master is up.
     pub fn link_is_up(&self) -> bool {
-        matches!(self.upstream, Some(Upstream { link: Link::Connected { .. }, .. }))
+        matches!(self.upstream, Some(Upstream { link: MasterLink::Connected { .. }, .. }))
     }
     /// Replicas that are online and were heard of within `min-replicas-max-lag`; counted each second.
     pub fn good_replicas(&self) -> u32 {
@@ -197,7 +197,10 @@ impl Replication {
     pub(in crate::node) fn is_loading(&self) -> bool {
         matches!(
             self.upstream,
-            Some(Upstream { link: Link::Transfer { transfer: Transfer::Loading { .. }, .. }, .. })
+            Some(Upstream {
+                link: MasterLink::Transfer { transfer: Transfer::Loading { .. }, .. },
+                ..
+            })
         )
     }
     /// What an RDB file says of its place in the stream. A replica resumes from there, and has no backlog
@@ -216,7 +219,7 @@ impl Replication {
     pub(in crate::node) fn data_age_ms(&self, now: Time) -> u64 {
         let Some(up) = &self.upstream else { return 0 };
         let since = match up.link {
-            Link::Connected { heard, .. } => heard.unix_s(),
+            MasterLink::Connected { heard, .. } => heard.unix_s(),
             _ => up.down_since.map_or(0, Time::unix_s),
         };
         now.unix_s().saturating_sub(since) * 1000
@@ -224,20 +227,20 @@ impl Replication {
 
     /// The first half of `replicationSetMaster`: it follows nobody. Clients that wait are sent away before the second.
     pub(in crate::node) fn leave_master(&mut self, turn: &mut SyncTurn<'_>) {
-        turn.out.log.voice = turn.out.log.voice.replicating(false);
+        turn.out.log.filter = turn.out.log.filter.replicating(false);
         let Some(up) = &mut self.upstream else { return };
-        if matches!(up.link, Link::Connected { .. }) {
+        if matches!(up.link, MasterLink::Connected { .. }) {
             up.down_since = Some(turn.now);
             tell_of_lost_master(turn.out);
         }
-        if let Some(conn) = std::mem::replace(&mut up.link, Link::Waiting).conn() {
+        if let Some(conn) = std::mem::replace(&mut up.link, MasterLink::Waiting).conn() {
             turn.out.close(conn);
         }
     }
 
     /// The second half: becomes (or stays) a replica, of the server at `master`.
     pub(in crate::node) fn set_master(&mut self, master: HostPort, turn: &mut SyncTurn<'_>) {
-        turn.out.log.voice = turn.out.log.voice.replicating(true);
+        turn.out.log.filter = turn.out.log.filter.replicating(true);
         if let Some(up) = &mut self.upstream {
             up.master = master;
         } else {
@@ -246,17 +249,21 @@ impl Replication {
             }
             turn.out.log.write(Notice, CACHED_MYSELF);
             // A master's own stream may be a prefix of what the new master has.
-            self.upstream =
-                Some(Upstream { master, link: Link::Waiting, resumable: true, down_since: None });
+            self.upstream = Some(Upstream {
+                master,
+                link: MasterLink::Waiting,
+                resumable: true,
+                down_since: None,
+            });
         }
-        self.connect_to_master(Attempt::First, turn);
+        self.connect_to_master(ConnectWhy::First, turn);
     }
 
     /// In Redis: `replicationUnsetMaster`. A replica becomes a master: new replid, old one kept as second.
     pub(in crate::node) fn stop_replicating(&mut self, turn: &mut SyncTurn<'_>) {
         let Some(up) = self.upstream.take() else { return };
-        turn.out.log.voice = turn.out.log.voice.replicating(false);
-        if matches!(up.link, Link::Connected { .. }) {
+        turn.out.log.filter = turn.out.log.filter.replicating(false);
+        if matches!(up.link, MasterLink::Connected { .. }) {
             tell_of_lost_master(turn.out);
         }
         if up.resumable {

@@ -3,7 +3,7 @@
 //! In Redis: `syncCommand`, `masterTryPartialResynchronization`, `replconfCommand`. Spec: replication 4.
 
 use super::backlog::Backlog;
-use super::downstream::{Progress, Replica};
+use super::downstream::{Replica, ReplicaState};
 use super::{Replication, SyncTurn};
 use crate::node::io::ConnId;
 use crate::node::log::Level::Notice;
@@ -153,7 +153,7 @@ impl Replication {
             conn,
             address: announced.address.unwrap_or_else(seen),
             port: announced.port,
-            progress: Progress::AwaitingFork { since: now },
+            progress: ReplicaState::AwaitingFork { since: now },
             sent: wanted.saturating_sub(1),
             unsent: 0,
             lags: false,
@@ -176,7 +176,7 @@ impl Replication {
         );
         turn.out.log.write(Notice, text);
         turn.out.note(Fact::PartialResync { replica: replica.name(), bytes });
-        replica.progress = Progress::Streaming;
+        replica.progress = ReplicaState::Streaming;
         replica.holds = self.backlog.as_ref().is_some_and(|backlog| !backlog.is_empty());
         self.replicas.push(replica);
         self.count_good_replicas(turn.now, turn.config.min_replicas_max_lag);

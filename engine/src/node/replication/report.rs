@@ -3,8 +3,8 @@
 //! In Redis: `genRedisInfoString`, `roleCommand`. Spec: replication 11, commands 6 and 7.
 
 use super::Replication;
-use super::downstream::{Progress, Replica};
-use super::link::{Link, Transfer, Upstream};
+use super::downstream::{Replica, ReplicaState};
+use super::link::{MasterLink, Transfer, Upstream};
 use crate::shapes::Config;
 use crate::words::{ReplId, Reply, Time};
 use std::fmt::Write;
@@ -49,7 +49,7 @@ impl Replication {
                 Reply::Int(i64::from(up.master.port())),
                 Reply::bulk(up.link.word()),
                 Reply::Int(match up.link {
-                    Link::Connected { .. } => self.history.offset as i64,
+                    MasterLink::Connected { .. } => self.history.offset as i64,
                     _ => -1,
                 }),
             ]),
@@ -61,19 +61,23 @@ impl Replication {
         line(text, "master_host", up.master.host());
         line(text, "master_port", up.master.port());
         let (status, last_io) = match up.link {
-            Link::Connected { heard, .. } => ("up", ago(heard).to_string()),
+            MasterLink::Connected { heard, .. } => ("up", ago(heard).to_string()),
             _ => ("down", "-1".to_owned()),
         };
         line(text, "master_link_status", status);
         line(text, "master_last_io_seconds_ago", last_io);
-        line(text, "master_sync_in_progress", u8::from(matches!(up.link, Link::Transfer { .. })));
+        line(
+            text,
+            "master_sync_in_progress",
+            u8::from(matches!(up.link, MasterLink::Transfer { .. })),
+        );
         let offset = if up.resumable { self.history.offset } else { 1 };
         line(text, "slave_read_repl_offset", offset);
         line(text, "slave_repl_offset", offset);
-        if let Link::Transfer { heard, transfer, .. } = &up.link {
+        if let MasterLink::Transfer { heard, transfer, .. } = &up.link {
             info_transfer(transfer, ago(*heard), text);
         }
-        if !matches!(up.link, Link::Connected { .. }) {
+        if !matches!(up.link, MasterLink::Connected { .. }) {
             let since = up.down_since.map_or("-1".to_owned(), |since| ago(since).to_string());
             line(text, "master_link_down_since_seconds", since);
         }
@@ -111,8 +115,8 @@ fn info_transfer(transfer: &Transfer, last_io_s: u64, text: &mut String) {
 impl Replica {
     fn describe(&self, now: Time) -> String {
         let (state, lag) = match self.progress {
-            Progress::AwaitingFork { .. } | Progress::Receiving => ("wait_bgsave", 0),
-            Progress::AwaitingAck | Progress::Streaming => {
+            ReplicaState::AwaitingFork { .. } | ReplicaState::Receiving => ("wait_bgsave", 0),
+            ReplicaState::AwaitingAck | ReplicaState::Streaming => {
                 ("online", now.unix_s().saturating_sub(self.acked_at.unix_s()))
             }
         };
@@ -125,14 +129,14 @@ impl Replica {
     }
 }
 
-impl Link {
+impl MasterLink {
     fn word(&self) -> &'static str {
         match self {
-            Link::Waiting => "connect",
-            Link::Connecting { .. } => "connecting",
-            Link::Handshake { .. } => "handshake",
-            Link::Transfer { .. } => "sync",
-            Link::Connected { .. } => "connected",
+            MasterLink::Waiting => "connect",
+            MasterLink::Connecting { .. } => "connecting",
+            MasterLink::Handshake { .. } => "handshake",
+            MasterLink::Transfer { .. } => "sync",
+            MasterLink::Connected { .. } => "connected",
         }
     }
 }

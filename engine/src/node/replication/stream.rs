@@ -5,7 +5,7 @@
 
 use super::Replication;
 use super::backlog::Backlog;
-use super::downstream::{Progress, Replica};
+use super::downstream::{Replica, ReplicaState};
 use crate::node::io::{ConnId, Effect, Outbox};
 use crate::shapes::stream::{ClientData, ReplData};
 use crate::words::Argv;
@@ -76,7 +76,7 @@ impl Replication {
         let end = self.history.offset;
         let mut sends = Vec::new();
         for replica in &mut self.replicas {
-            let takes = replica.progress == Progress::Streaming && replica.unsent == 0;
+            let takes = replica.progress == ReplicaState::Streaming && replica.unsent == 0;
             if takes && replica.sent < end {
                 let conn = replica.conn;
                 let data = replica.next_of_stream(backlog, end).map(ClientData::Stream);

@@ -7,7 +7,7 @@
 //! but a process killed while loading has no partial file; a dataset beside the old one (`swapdb`).
 
 use super::backlog::Backlog;
-use super::link::{Asked, Link, Transfer, Upstream};
+use super::link::{HandshakeStep, MasterLink, Transfer, Upstream};
 use super::log::DISCARDED;
 use super::{Replication, SyncTurn};
 use crate::data::Keyspace;
@@ -27,7 +27,9 @@ use std::sync::Arc;
 impl Replication {
     /// A dataset travels and loads as long as it takes, whatever a clock says.
     pub(in crate::node) fn move_work(&mut self, moved: impl Fn(Time) -> Time) {
-        if let Some(Upstream { link: Link::Transfer { transfer, .. }, .. }) = &mut self.upstream {
+        if let Some(Upstream { link: MasterLink::Transfer { transfer, .. }, .. }) =
+            &mut self.upstream
+        {
             match transfer {
                 Transfer::Receiving { until, .. } | Transfer::Loading { until, .. } => {
                     *until = moved(*until);
@@ -46,11 +48,11 @@ impl Replication {
         turn: &mut SyncTurn<'_>,
     ) {
         let Some(up) = &mut self.upstream else { return };
-        if let Link::Handshake { asked: Asked::Psync, .. } = up.link {
+        if let MasterLink::Handshake { asked: HandshakeStep::Psync, .. } = up.link {
             let cached = std::mem::replace(&mut up.resumable, false);
             turn.out.log.write(Notice, format_args!("Full resync from master: {id}:{offset}"));
             let transfer = Transfer::Announced { id, offset, cached };
-            up.link = Link::Transfer { conn, heard: turn.now, transfer };
+            up.link = MasterLink::Transfer { conn, heard: turn.now, transfer };
         }
     }
 
@@ -60,7 +62,7 @@ impl Replication {
         to_memory: bool,
         turn: &mut SyncTurn<'_>,
     ) {
-        let Some(Upstream { link: Link::Transfer { transfer, .. }, .. }) = &mut self.upstream
+        let Some(Upstream { link: MasterLink::Transfer { transfer, .. }, .. }) = &mut self.upstream
         else {
             return;
         };
@@ -74,7 +76,7 @@ impl Replication {
 
     /// Goes on when the time has come. Says whether the dataset is loaded by now.
     pub(in crate::node) fn advance_transfer(&mut self, turn: &mut SyncTurn<'_>) -> bool {
-        let Some(Upstream { link: Link::Transfer { transfer, .. }, .. }) = &mut self.upstream
+        let Some(Upstream { link: MasterLink::Transfer { transfer, .. }, .. }) = &mut self.upstream
         else {
             return false;
         };
@@ -95,7 +97,9 @@ impl Replication {
 
     /// The dataset that is being loaded, and the history that goes on from it.
     pub(in crate::node) fn loading(&self) -> Option<(Arc<Snapshot>, History)> {
-        let Link::Transfer { transfer, .. } = &self.upstream.as_ref()?.link else { return None };
+        let MasterLink::Transfer { transfer, .. } = &self.upstream.as_ref()?.link else {
+            return None;
+        };
         let Transfer::Loading { id, offset, snapshot, .. } = transfer else { return None };
         Some((snapshot.clone(), History { id: *id, offset: *offset, former: None }))
     }
@@ -111,7 +115,7 @@ impl Replication {
         self.backlog = Some(Backlog::begin(history.offset));
         let Some(up) = &mut self.upstream else { return };
         let Some(conn) = up.link.conn() else { return };
-        up.link = Link::Connected { conn, heard: turn.now };
+        up.link = MasterLink::Connected { conn, heard: turn.now };
         up.resumable = true;
         up.down_since = None;
         tell_of_loaded(snapshot, turn.out);

@@ -4,7 +4,7 @@
 //! a full transfer begins. In Redis: `connectWithMaster`, `syncWithMaster`, `slaveTryPartialResynchronization`,
 //! `replicationHandleMasterDisconnection`. Spec: replication 4.
 
-use super::link::{Asked, Attempt, Link};
+use super::link::{ConnectWhy, HandshakeStep, MasterLink};
 use super::log::tell_of_lost_master;
 use super::{Replication, SyncTurn};
 use crate::node::io::{ConnId, Outbox, Port};
@@ -22,53 +22,53 @@ pub(in crate::node) enum FromMaster {
 
 impl Replication {
     /// Opens the connection, at once, and says so.
-    pub(super) fn connect_to_master(&mut self, how: Attempt, turn: &mut SyncTurn<'_>) {
+    pub(super) fn connect_to_master(&mut self, how: ConnectWhy, turn: &mut SyncTurn<'_>) {
         self.open_link(how, turn);
         turn.out.note(Fact::SyncStarted { master: turn.beside.master });
     }
 
     /// Opens the connection. In Redis: `connectWithMaster`.
-    pub(super) fn open_link(&mut self, how: Attempt, turn: &mut SyncTurn<'_>) {
+    pub(super) fn open_link(&mut self, how: ConnectWhy, turn: &mut SyncTurn<'_>) {
         self.tell_of_connecting(how, turn.out);
         let Some(up) = &mut self.upstream else { return };
         let conn = turn.out.connect(up.master, Port::Client);
-        up.link = Link::Connecting { conn, since: turn.now };
+        up.link = MasterLink::Connecting { conn, since: turn.now };
     }
 
     pub(in crate::node) fn link_connected(&mut self, conn: ConnId, turn: &mut SyncTurn<'_>) {
         turn.out.log.write(Notice, "Non blocking connect for SYNC fired the event.");
-        self.ask(conn, Asked::Ping, turn);
+        self.ask(conn, HandshakeStep::Ping, turn);
     }
 
     /// The connection did not come to be: the next second's cron tries again.
     pub(in crate::node) fn link_failed(&mut self, why: &str, out: &mut Outbox) {
         out.log.write(Warning, format_args!("Error condition on socket for SYNC: {why}"));
         if let Some(up) = &mut self.upstream {
-            up.link = Link::Waiting;
+            up.link = MasterLink::Waiting;
         }
     }
 
     /// The connection is gone.
     pub(in crate::node) fn link_closed(&mut self, turn: &mut SyncTurn<'_>) {
         let Some(up) = &mut self.upstream else { return };
-        match std::mem::replace(&mut up.link, Link::Waiting) {
-            Link::Waiting | Link::Connecting { .. } => {}
-            Link::Handshake { .. } => {
+        match std::mem::replace(&mut up.link, MasterLink::Waiting) {
+            MasterLink::Waiting | MasterLink::Connecting { .. } => {}
+            MasterLink::Handshake { .. } => {
                 turn.out.log.write(Warning, "Failed to read response from the server: Success");
                 let text = "Master did not respond to command during SYNC handshake";
                 turn.out.log.write(Warning, text);
             }
-            Link::Transfer { .. } => {
+            MasterLink::Transfer { .. } => {
                 turn.out
                     .log
                     .write(Warning, "I/O error trying to sync with MASTER: connection lost");
-                self.connect_to_master(Attempt::AfterFailure, turn);
+                self.connect_to_master(ConnectWhy::AfterFailure, turn);
             }
-            Link::Connected { .. } => {
+            MasterLink::Connected { .. } => {
                 up.down_since = Some(turn.now);
                 turn.out.note(Fact::MasterLinkDown { offset: self.history.offset });
                 tell_of_lost_master(turn.out);
-                self.connect_to_master(Attempt::Again, turn);
+                self.connect_to_master(ConnectWhy::Again, turn);
             }
         }
     }
@@ -82,10 +82,10 @@ impl Replication {
     ) -> Option<FromMaster> {
         let up = self.upstream.as_mut().filter(|up| up.link.conn() == Some(conn))?;
         match &mut up.link {
-            Link::Handshake { heard, .. }
-            | Link::Transfer { heard, .. }
-            | Link::Connected { heard, .. } => *heard = turn.now,
-            Link::Waiting | Link::Connecting { .. } => {}
+            MasterLink::Handshake { heard, .. }
+            | MasterLink::Transfer { heard, .. }
+            | MasterLink::Connected { heard, .. } => *heard = turn.now,
+            MasterLink::Waiting | MasterLink::Connecting { .. } => {}
         }
         match data {
             ClientData::Reply { reply, .. } => self.handshake_answer(conn, &reply, turn),
@@ -116,25 +116,31 @@ impl Replication {
     /// In Redis: `syncWithMaster`, one call for each answer.
     fn handshake_answer(&mut self, conn: ConnId, reply: &Reply, turn: &mut SyncTurn<'_>) {
         let Some(up) = &self.upstream else { return };
-        let Link::Handshake { asked, .. } = up.link else { return };
+        let MasterLink::Handshake { asked, .. } = up.link else { return };
         let refused = reply.as_error();
         self.tell_of_answer(asked, refused, turn.out);
         match asked {
-            Asked::Ping if refused.is_some_and(|text| !is_only_auth(text)) => {
+            HandshakeStep::Ping if refused.is_some_and(|text| !is_only_auth(text)) => {
                 self.give_up(turn.out)
             }
-            Asked::Ping if turn.config.masterauth.is_some() => self.ask(conn, Asked::Auth, turn),
-            Asked::Auth | Asked::Psync if refused.is_some() => self.give_up(turn.out),
-            Asked::Ping | Asked::Auth => self.ask(conn, Asked::ListeningPort, turn),
+            HandshakeStep::Ping if turn.config.masterauth.is_some() => {
+                self.ask(conn, HandshakeStep::Auth, turn)
+            }
+            HandshakeStep::Auth | HandshakeStep::Psync if refused.is_some() => {
+                self.give_up(turn.out)
+            }
+            HandshakeStep::Ping | HandshakeStep::Auth => {
+                self.ask(conn, HandshakeStep::ListeningPort, turn)
+            }
             // Old masters do not know these; their errors are no obstacle.
-            Asked::ListeningPort if turn.config.replica_announce_ip.is_some() => {
-                self.await_answer(turn.now, conn, Asked::IpAddress);
+            HandshakeStep::ListeningPort if turn.config.replica_announce_ip.is_some() => {
+                self.await_answer(turn.now, conn, HandshakeStep::IpAddress);
             }
-            Asked::ListeningPort | Asked::IpAddress => {
-                self.await_answer(turn.now, conn, Asked::Capabilities);
+            HandshakeStep::ListeningPort | HandshakeStep::IpAddress => {
+                self.await_answer(turn.now, conn, HandshakeStep::Capabilities);
             }
-            Asked::Capabilities => self.ask(conn, Asked::Psync, turn),
-            Asked::Psync => {}
+            HandshakeStep::Capabilities => self.ask(conn, HandshakeStep::Psync, turn),
+            HandshakeStep::Psync => {}
         }
     }
 
@@ -144,23 +150,23 @@ impl Replication {
         if let Some(conn) = up.link.conn() {
             out.close(conn);
         }
-        up.link = Link::Waiting;
+        up.link = MasterLink::Waiting;
     }
 
     /// In Redis: the errors of `syncWithMaster`, `slaveTryPartialResynchronization`.
-    fn tell_of_answer(&self, asked: Asked, refused: Option<&str>, out: &mut Outbox) {
+    fn tell_of_answer(&self, asked: HandshakeStep, refused: Option<&str>, out: &mut Outbox) {
         let log = &mut out.log;
         match (asked, refused) {
-            (Asked::Ping, Some(text)) if !is_only_auth(text) => {
+            (HandshakeStep::Ping, Some(text)) if !is_only_auth(text) => {
                 log.write(Warning, format_args!("Error reply to PING from master: '-{text}'"));
             }
-            (Asked::Ping, _) => {
+            (HandshakeStep::Ping, _) => {
                 log.write(Notice, "Master replied to PING, replication can continue...");
             }
-            (Asked::Auth, Some(text)) => {
+            (HandshakeStep::Auth, Some(text)) => {
                 log.write(Warning, format_args!("Unable to AUTH to MASTER: -{text}"));
             }
-            (Asked::Psync, Some(text)) => {
+            (HandshakeStep::Psync, Some(text)) => {
                 let text = format_args!(
                     "Master is currently unable to PSYNC but should be in the future: -{text}"
                 );
@@ -170,8 +176,8 @@ impl Replication {
         }
     }
 
-    fn ask(&mut self, conn: ConnId, asked: Asked, turn: &mut SyncTurn<'_>) {
-        if asked == Asked::Psync {
+    fn ask(&mut self, conn: ConnId, asked: HandshakeStep, turn: &mut SyncTurn<'_>) {
+        if asked == HandshakeStep::Psync {
             self.tell_of_psync(turn.out);
         }
         for question in self.questions(asked, turn) {
@@ -180,21 +186,23 @@ impl Replication {
         self.await_answer(turn.now, conn, asked);
     }
 
-    fn await_answer(&mut self, now: Time, conn: ConnId, asked: Asked) {
+    fn await_answer(&mut self, now: Time, conn: ConnId, asked: HandshakeStep) {
         if let Some(up) = &mut self.upstream {
-            up.link = Link::Handshake { conn, asked, heard: now };
+            up.link = MasterLink::Handshake { conn, asked, heard: now };
         }
     }
 
-    fn questions(&self, asked: Asked, turn: &SyncTurn<'_>) -> Vec<Argv> {
+    fn questions(&self, asked: HandshakeStep, turn: &SyncTurn<'_>) -> Vec<Argv> {
         match asked {
-            Asked::Ping => vec![Argv::from("PING")],
-            Asked::Auth => {
+            HandshakeStep::Ping => vec![Argv::from("PING")],
+            HandshakeStep::Auth => {
                 let password = turn.config.masterauth.clone().unwrap_or_default();
                 vec![Argv::new([Bytes::from("AUTH"), Bytes::from(password)])]
             }
             // All go out before the first is answered.
-            Asked::ListeningPort | Asked::IpAddress | Asked::Capabilities => {
+            HandshakeStep::ListeningPort
+            | HandshakeStep::IpAddress
+            | HandshakeStep::Capabilities => {
                 let port = format!("REPLCONF listening-port {}", self.announced_port(turn));
                 let address = turn.config.replica_announce_ip.as_deref();
                 let words = |address: &str| {
@@ -206,7 +214,7 @@ impl Replication {
                 questions.push(Argv::from("REPLCONF capa eof capa psync2"));
                 questions
             }
-            Asked::Psync => vec![self.psync_request()],
+            HandshakeStep::Psync => vec![self.psync_request()],
         }
     }
 
@@ -240,7 +248,7 @@ impl Replication {
         turn.out.log.write(Notice, text);
         self.begin_backlog();
         let Some(up) = &mut self.upstream else { return };
-        up.link = Link::Connected { conn, heard: turn.now };
+        up.link = MasterLink::Connected { conn, heard: turn.now };
         up.down_since = None;
         let offset = self.history.offset;
         turn.out.note(Fact::SyncDone { master: turn.beside.master, replid, offset, full: false });
@@ -249,7 +257,7 @@ impl Replication {
     /// `REPLCONF ACK`: how far it is. No reply comes.
     pub(in crate::node) fn acknowledge(&mut self, out: &mut Outbox) {
         let Some(up) = &self.upstream else { return };
-        if let Link::Connected { conn, .. } = up.link {
+        if let MasterLink::Connected { conn, .. } = up.link {
             let ack = format!("REPLCONF ACK {}", self.history.offset);
             out.send_client(conn, ClientData::Request(Argv::from(ack.as_str())));
         }

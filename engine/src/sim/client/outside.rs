@@ -15,13 +15,13 @@ use crate::node::io::{ConnId, Port};
 use crate::shapes::stream::ClientData;
 use crate::sim::World;
 use crate::sim::action::Place;
-use crate::sim::client::{Heard, Kind};
+use crate::sim::client::{ClientEvent, ClientKind};
 use crate::sim::connection::End;
 use crate::sim::entry::{Answer, Cause, Log};
 use crate::sim::ids::{ClientId, EntryId};
 use crate::sim::kernel::weight;
 use crate::sim::packet::Payload;
-use crate::sim::route::Route;
+use crate::sim::route::NetworkRoute;
 use crate::sim::transport::Dial;
 use bytes::Bytes;
 use std::net::SocketAddrV4;
@@ -54,7 +54,7 @@ impl World {
         let conn = self.connections.fresh();
         let place = Place::Host;
         let outside = Outside { conn, open: false, waiting: Vec::new(), unread: 0, begun: false };
-        let client = self.clients.add(place, Kind::Outside(outside));
+        let client = self.clients.add(place, ClientKind::Outside(outside));
         let end = End::Client(client);
         let because = Some(because);
         self.dial(&Dial { conn, end, place, source: None, to, port: Port::Client }, because, log);
@@ -80,8 +80,8 @@ impl World {
     /// Whether a server listens at an address, as the host sees it.
     pub fn is_served(&self, at: SocketAddrV4) -> bool {
         match self.route(self.standpoint(Place::Host), None, at) {
-            Route::To { there, at, .. } => self.listener(there, at).is_some(),
-            Route::Nowhere | Route::Unreachable | Route::Silence => false,
+            NetworkRoute::To { there, at, .. } => self.listener(there, at).is_some(),
+            NetworkRoute::Nowhere | NetworkRoute::Unreachable | NetworkRoute::Silence => false,
         }
     }
 
@@ -135,25 +135,25 @@ impl World {
     /// Whether a program outside holds this end.
     pub(in crate::sim) fn is_outside(&self, end: End) -> bool {
         let End::Client(client) = end else { return false };
-        self.clients.all.get(&client).is_some_and(|c| matches!(c.kind, Kind::Outside(_)))
+        self.clients.all.get(&client).is_some_and(|c| matches!(c.kind, ClientKind::Outside(_)))
     }
 
     fn outside_mut(&mut self, client: ClientId) -> Option<&mut Outside> {
         match &mut self.clients.all.get_mut(&client)?.kind {
-            Kind::Outside(outside) => Some(outside),
-            Kind::Plain(_) | Kind::Program(_) => None,
+            ClientKind::Outside(outside) => Some(outside),
+            ClientKind::Plain(_) | ClientKind::Program(_) => None,
         }
     }
 
     pub(in crate::sim) fn outside_hears(
         &mut self,
         client: ClientId,
-        heard: Heard<'_>,
+        heard: ClientEvent<'_>,
         cause: Option<Cause>,
         log: &mut dyn Log,
     ) {
         match heard {
-            Heard::Connected => {
+            ClientEvent::Connected => {
                 let Some(outside) = self.outside_mut(client) else { return };
                 outside.open = true;
                 let because = match cause {
@@ -164,12 +164,12 @@ impl World {
                     self.outside_says(client, bytes, because, log);
                 }
             }
-            Heard::Reply(reply, protocol) => {
+            ClientEvent::Reply(reply, protocol) => {
                 self.answers += 1;
                 let (nth, at, after) = (self.answers, self.now, EntryId(self.entries));
                 log.answer(Answer { nth, at, after, to: client, reply: &reply, protocol });
             }
-            Heard::Failed(_) | Heard::Closed | Heard::Stream => {
+            ClientEvent::Failed(_) | ClientEvent::Closed | ClientEvent::Stream => {
                 let cut = self.outside_mut(client).is_some_and(|outside| outside.begun);
                 log.hung_up(client, cut);
                 self.end_client(client, log);

@@ -6,7 +6,7 @@
 mod commands;
 mod stdin;
 
-use super::{Heard, Kind};
+use super::{ClientEvent, ClientKind};
 use crate::cli::io::{Answer, Env, LinkId, Output, Request, Step, Stream, Then};
 use crate::manager::Process;
 use crate::node::io::{ConnId, Port};
@@ -41,52 +41,54 @@ struct Link {
 
 /// What a program runs.
 #[derive(Clone, Debug)]
-enum Run {
+enum ProgramKind {
     RedisCli(Box<Process>),
     Shell(Box<Commands>),
     Workload(Box<Workload>),
     Application(Box<Writer>),
 }
 
-impl Run {
+impl ProgramKind {
     fn start(&mut self, now: Time) -> Step {
         match self {
-            Run::RedisCli(process) => process.start(now),
-            Run::Shell(commands) => commands.start(now),
-            Run::Workload(workload) => workload.start(now),
-            Run::Application(writer) => writer.start(now),
+            ProgramKind::RedisCli(process) => process.start(now),
+            ProgramKind::Shell(commands) => commands.start(now),
+            ProgramKind::Workload(workload) => workload.start(now),
+            ProgramKind::Application(writer) => writer.start(now),
         }
     }
     fn resume(&mut self, now: Time, answer: Answer) -> Step {
         match self {
-            Run::RedisCli(process) => process.resume(now, answer),
-            Run::Shell(commands) => commands.resume(now, answer),
-            Run::Workload(workload) => workload.resume(now, answer),
-            Run::Application(writer) => writer.resume(now, answer),
+            ProgramKind::RedisCli(process) => process.resume(now, answer),
+            ProgramKind::Shell(commands) => commands.resume(now, answer),
+            ProgramKind::Workload(workload) => workload.resume(now, answer),
+            ProgramKind::Application(writer) => writer.resume(now, answer),
         }
     }
     fn take_reports(&mut self) -> Vec<What> {
         match self {
-            Run::RedisCli(_) | Run::Shell(_) => Vec::new(),
-            Run::Workload(workload) => {
+            ProgramKind::RedisCli(_) | ProgramKind::Shell(_) => Vec::new(),
+            ProgramKind::Workload(workload) => {
                 workload.take_reports().into_iter().map(What::Load).collect()
             }
-            Run::Application(writer) => writer.take_writes().into_iter().map(What::Write).collect(),
+            ProgramKind::Application(writer) => {
+                writer.take_writes().into_iter().map(What::Write).collect()
+            }
         }
     }
     /// How long it waits for a connection or an answer; None: as long as it takes.
     fn patience(&self) -> Option<Millis> {
         match self {
-            Run::RedisCli(_) | Run::Shell(_) | Run::Workload(_) => None,
-            Run::Application(writer) => Some(writer.patience()),
+            ProgramKind::RedisCli(_) | ProgramKind::Shell(_) | ProgramKind::Workload(_) => None,
+            ProgramKind::Application(writer) => Some(writer.patience()),
         }
     }
 }
 
 /// A running program.
 #[derive(Clone, Debug)]
-pub(in crate::sim) struct Program {
-    run: Run,
+pub(in crate::sim) struct ClientProgram {
+    run: ProgramKind,
     /// What it waits for.
     pub(in crate::sim) waiting: Option<Request>,
     links: BTreeMap<LinkId, Link>,
@@ -103,7 +105,7 @@ pub(in crate::sim) struct Program {
 
 /// How a program is started.
 struct Command<'a> {
-    run: Run,
+    run: ProgramKind,
     stdin: Option<&'a str>,
     owner: Option<ContainerIx>,
 }
@@ -119,7 +121,7 @@ impl World {
         log: &mut dyn Log,
     ) -> ClientId {
         let env = Env { term_xterm: true, stdin_tty: true, stdout_tty: true, ..Env::default() };
-        let run = Run::RedisCli(Box::new(Process::new(argv, env)));
+        let run = ProgramKind::RedisCli(Box::new(Process::new(argv, env)));
         let command = Command { run, stdin: None, owner: None };
         self.start_program(at, command, because, log)
     }
@@ -138,9 +140,9 @@ impl World {
         let run = match (argv, at) {
             // Redis has no command of this name.
             ([shell, flag, _, ..], Place::Container(ix)) if shell == "sh" && flag == "-c" => {
-                Run::Shell(Box::new(Commands::new(self.start_of(ix, argv, stdin))))
+                ProgramKind::Shell(Box::new(Commands::new(self.start_of(ix, argv, stdin))))
             }
-            _ => Run::RedisCli(Box::new(Process::new(argv, Env::default()))),
+            _ => ProgramKind::RedisCli(Box::new(Process::new(argv, Env::default()))),
         };
         self.start_program(at, Command { run, stdin, owner }, because, log)
     }
@@ -155,7 +157,7 @@ impl World {
         log: &mut dyn Log,
     ) -> ClientId {
         let workload = Workload::new(load, self.clients.number(), self.front_door(door));
-        let run = Run::Workload(Box::new(workload));
+        let run = ProgramKind::Workload(Box::new(workload));
         self.start_program(at, Command { run, stdin: None, owner: None }, Some(entry), log)
     }
 
@@ -169,7 +171,7 @@ impl World {
         log: &mut dyn Log,
     ) -> ClientId {
         let writer = Writer::new(application, self.clients.number(), self.door_from(at, door));
-        let run = Run::Application(Box::new(writer));
+        let run = ProgramKind::Application(Box::new(writer));
         self.start_program(at, Command { run, stdin: None, owner: None }, Some(entry), log)
     }
 
@@ -181,7 +183,7 @@ impl World {
         log: &mut dyn Log,
     ) -> ClientId {
         let Command { run, stdin, owner } = command;
-        let program = Program {
+        let program = ClientProgram {
             run,
             waiting: None,
             links: BTreeMap::new(),
@@ -191,7 +193,7 @@ impl World {
             turn: 0,
             owner,
         };
-        let client = self.clients.add(at, Kind::Program(Box::new(program)));
+        let client = self.clients.add(at, ClientKind::Program(Box::new(program)));
         let now = self.now;
         if let Some(program) = self.program_mut(client) {
             let step = program.run.start(now);
@@ -200,10 +202,10 @@ impl World {
         client
     }
 
-    fn program_mut(&mut self, client: ClientId) -> Option<&mut Program> {
+    fn program_mut(&mut self, client: ClientId) -> Option<&mut ClientProgram> {
         match &mut self.clients.all.get_mut(&client)?.kind {
-            Kind::Program(program) => Some(program),
-            Kind::Plain(_) | Kind::Outside(_) => None,
+            ClientKind::Program(program) => Some(program),
+            ClientKind::Plain(_) | ClientKind::Outside(_) => None,
         }
     }
 
@@ -373,7 +375,7 @@ impl World {
         &mut self,
         client: ClientId,
         conn: ConnId,
-        heard: Heard<'_>,
+        heard: ClientEvent<'_>,
         cause: Option<Cause>,
         log: &mut dyn Log,
     ) {
@@ -382,26 +384,27 @@ impl World {
             return;
         };
         match heard {
-            Heard::Connected => link.open = true,
-            Heard::Failed(_) | Heard::Closed => link.open = false,
-            Heard::Reply(ref reply, _) => link.replies.push_back(reply.clone()),
-            Heard::Stream => return,
+            ClientEvent::Connected => link.open = true,
+            ClientEvent::Failed(_) | ClientEvent::Closed => link.open = false,
+            ClientEvent::Reply(ref reply, _) => link.replies.push_back(reply.clone()),
+            ClientEvent::Stream => return,
         }
         let answer = match (&program.waiting, heard) {
-            (Some(Request::Connect { link, .. }), Heard::Connected) if *link == id => {
+            (Some(Request::Connect { link, .. }), ClientEvent::Connected) if *link == id => {
                 Answer::Connected
             }
-            (Some(Request::Connect { link, .. }), Heard::Failed(why)) if *link == id => {
+            (Some(Request::Connect { link, .. }), ClientEvent::Failed(why)) if *link == id => {
                 Answer::NotConnected(why.to_string())
             }
-            (Some(Request::Call { link, .. } | Request::Listen { link }), Heard::Closed)
+            (Some(Request::Call { link, .. } | Request::Listen { link }), ClientEvent::Closed)
                 if *link == id =>
             {
                 Answer::Closed
             }
-            (Some(Request::Call { link, .. } | Request::Listen { link }), Heard::Reply(..))
-                if *link == id =>
-            {
+            (
+                Some(Request::Call { link, .. } | Request::Listen { link }),
+                ClientEvent::Reply(..),
+            ) if *link == id => {
                 let next = program.links.get_mut(&id).and_then(|link| link.replies.pop_front());
                 next.map_or(Answer::Closed, Answer::Reply)
             }
@@ -429,8 +432,8 @@ impl World {
     }
 
     /// Whether a client is an application that keeps writing.
-    pub(in crate::sim) fn is_application(program: &Program) -> bool {
-        matches!(program.run, Run::Application(_))
+    pub(in crate::sim) fn is_application(program: &ClientProgram) -> bool {
+        matches!(program.run, ProgramKind::Application(_))
     }
 
     pub(in crate::sim) fn type_line(

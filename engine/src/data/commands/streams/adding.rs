@@ -2,7 +2,7 @@
 //!
 //! XADD is propagated with the id it got. In Redis: `xaddCommand`, `xdelCommand`, `xsetidCommand`.
 
-use super::options::{NewId, Of, Options};
+use super::options::{NewId, Of, StreamOptions};
 use super::{id, trimming};
 use crate::data::arguments::{int, is};
 use crate::data::stream::Marks;
@@ -11,7 +11,7 @@ use crate::words::{Argv, Reply};
 use bytes::Bytes;
 
 pub(super) fn xadd(db: &mut Db<'_>, argv: &Argv) -> Answer {
-    let options = Options::parse(argv, Of::Add, db.obeys())?;
+    let options = StreamOptions::parse(argv, Of::Add, db.obeys())?;
     let words = argv.get(options.id_at + 1..).unwrap_or_default();
     if words.is_empty() || !words.len().is_multiple_of(2) {
         return Err(Refused::WrongArity("xadd".into()));

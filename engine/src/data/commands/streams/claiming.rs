@@ -5,7 +5,7 @@
 
 use super::{entry_reply, id, id_reply, no_group, propagated, start};
 use crate::data::arguments::{int, is, text};
-use crate::data::stream::{Group, Pending};
+use crate::data::stream::{ConsumerGroup, PendingEntry};
 use crate::data::{Answer, Db, Refused, Stream, StreamId};
 use crate::words::{Argv, Reply};
 use bytes::Bytes;
@@ -264,7 +264,7 @@ impl<'a> Claiming<'a> {
             self.made_consumer = true;
         }
         let once_more = i64::from(!self.claim.just_id);
-        let pending = Pending {
+        let pending = PendingEntry {
             consumer: self.consumer.clone(),
             delivered_ms: self.claim.delivered_ms,
             deliveries: self.claim.deliveries.unwrap_or(deliveries.wrapping_add(once_more)),
@@ -274,7 +274,7 @@ impl<'a> Claiming<'a> {
         Claimed::Yes(reply)
     }
 
-    fn note(&mut self, group: &Group, word: Bytes, pending: &Pending) {
+    fn note(&mut self, group: &ConsumerGroup, word: Bytes, pending: &PendingEntry) {
         self.effects.push(propagated::claim(self.key, self.group, group, word, pending));
         self.changes += 1;
     }

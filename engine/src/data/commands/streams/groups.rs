@@ -4,13 +4,13 @@
 
 use super::{bound, id, no_group_of_key};
 use crate::data::arguments::{int, is, text};
-use crate::data::row::{Executor, GROW, Row, WRITE, data, help, key};
-use crate::data::stream::Group;
+use crate::data::row::{CommandRow, Executor, GROW, WRITE, data, help, key};
+use crate::data::stream::ConsumerGroup;
 use crate::data::{Answer, Db, Refused, Stream, StreamId};
 use crate::words::{Argv, Reply};
 use bytes::Bytes;
 
-pub(super) const fn rows<E: Executor>() -> &'static [Row<E>] {
+pub(super) const fn rows<E: Executor>() -> &'static [CommandRow<E>] {
     const {
         &[
             data("xgroup|create", -5, GROW, key(2), create),
@@ -77,7 +77,7 @@ fn stream<'a>(db: &'a mut Db<'_>, key: &Bytes) -> Result<&'a mut Stream, Refused
 }
 
 /// The group to be changed.
-fn group<'a>(db: &'a mut Db<'_>, argv: &Argv) -> Result<&'a mut Group, Refused> {
+fn group<'a>(db: &'a mut Db<'_>, argv: &Argv) -> Result<&'a mut ConsumerGroup, Refused> {
     let (key, name) = (&argv[2], &argv[3]);
     stream(db, key)?.group_mut(name).ok_or_else(|| no_group_of_key(key, name))
 }
@@ -97,7 +97,7 @@ fn create(db: &mut Db<'_>, argv: &Argv) -> Answer {
         word => id(word)?,
     };
     let stream = db.get_or_make::<Stream>(key)?;
-    let fresh = stream.add_group(name, Group::new(last, options.read));
+    let fresh = stream.add_group(name, ConsumerGroup::new(last, options.read));
     match there {
         None => db.changed(key),
         Some(_) if fresh => db.changed_anyway(),

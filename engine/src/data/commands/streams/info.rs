@@ -4,13 +4,13 @@
 
 use super::{entry_reply, id_reply, no_group_of_key};
 use crate::data::arguments::{int, is, text};
-use crate::data::row::{Executor, READ, Row, data, help, key};
-use crate::data::stream::{Consumer, Group, Pending};
+use crate::data::row::{CommandRow, Executor, READ, data, help, key};
+use crate::data::stream::{Consumer, ConsumerGroup, PendingEntry};
 use crate::data::{Answer, Db, Refused, Stream, StreamId};
 use crate::words::{Argv, Reply};
 use bytes::Bytes;
 
-pub(super) const fn rows<E: Executor>() -> &'static [Row<E>] {
+pub(super) const fn rows<E: Executor>() -> &'static [CommandRow<E>] {
     const {
         &[
             data("xinfo|consumers", 4, READ, key(2), consumers),
@@ -49,7 +49,7 @@ fn consumers(db: &mut Db<'_>, argv: &Argv) -> Answer {
 
 fn groups(db: &mut Db<'_>, argv: &Argv) -> Answer {
     let stream = db.get::<Stream>(&argv[2])?.ok_or(Refused::NoSuchKey)?;
-    let row = |(name, group): (&Bytes, &std::sync::Arc<Group>)| {
+    let row = |(name, group): (&Bytes, &std::sync::Arc<ConsumerGroup>)| {
         Reply::Map(vec![
             field("name", Reply::Bulk(name.clone())),
             field("consumers", count(group.consumers().len())),
@@ -115,8 +115,8 @@ fn full(stream: &Stream, most: usize) -> Reply {
     Reply::Map(fields)
 }
 
-fn full_group(stream: &Stream, name: &Bytes, group: &Group, most: usize) -> Reply {
-    let pending = |(&id, pending): (&StreamId, &Pending)| {
+fn full_group(stream: &Stream, name: &Bytes, group: &ConsumerGroup, most: usize) -> Reply {
+    let pending = |(&id, pending): (&StreamId, &PendingEntry)| {
         Reply::Array(vec![
             id_reply(id),
             Reply::Bulk(pending.consumer.clone()),
@@ -136,7 +136,11 @@ fn full_group(stream: &Stream, name: &Bytes, group: &Group, most: usize) -> Repl
     ])
 }
 
-fn full_consumer(group: &Group, (name, consumer): (&Bytes, &Consumer), most: usize) -> Reply {
+fn full_consumer(
+    group: &ConsumerGroup,
+    (name, consumer): (&Bytes, &Consumer),
+    most: usize,
+) -> Reply {
     let pending = |id: &StreamId| {
         let pending = group.pending().get(id)?;
         let (at, times) = (pending.delivered_ms, pending.deliveries);

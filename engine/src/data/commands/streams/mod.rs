@@ -17,13 +17,13 @@ mod waiting;
 
 use crate::data::arguments::text;
 use crate::data::row::{
-    Executor, Flags, GROW_FAST, READ, READ_FAST, Row, WRITE, WRITE_FAST, data, group, key,
+    CommandRow, Executor, Flags, GROW_FAST, READ, READ_FAST, WRITE, WRITE_FAST, data, group, key,
 };
-use crate::data::stream::{Entry, StreamId};
+use crate::data::stream::{StreamEntry, StreamId};
 use crate::data::{Keys, Refused, Stream};
 use crate::words::Reply;
 
-pub(crate) const fn rows<E: Executor>() -> &'static [Row<E>] {
+pub(crate) const fn rows<E: Executor>() -> &'static [CommandRow<E>] {
     const {
         &[
             data("xadd", -5, GROW_FAST, key(1), adding::xadd),
@@ -108,7 +108,7 @@ fn id_reply(id: StreamId) -> Reply {
     Reply::bulk(id.to_string())
 }
 
-fn entry_reply(entry: &Entry) -> Reply {
+fn entry_reply(entry: &StreamEntry) -> Reply {
     let words = entry.words.iter().cloned().map(Reply::Bulk).collect();
     Reply::Array(vec![id_reply(entry.id), Reply::Array(words)])
 }

@@ -31,7 +31,7 @@ pub(super) enum NewId {
 
 /// What was read.
 #[derive(Debug)]
-pub(super) struct Options {
+pub(super) struct StreamOptions {
     /// How to trim.
     pub(super) trim: Option<Trim>,
     /// The place of the number or id to trim to.
@@ -45,10 +45,10 @@ pub(super) struct Options {
     limit: Option<u64>,
 }
 
-impl Options {
+impl StreamOptions {
     /// Reads them; who obeys (a replica) limits nothing, for its master did.
-    pub(super) fn parse(words: &[Bytes], of: Of, obeys: bool) -> Result<Options, Refused> {
-        let mut options = Options {
+    pub(super) fn parse(words: &[Bytes], of: Of, obeys: bool) -> Result<StreamOptions, Refused> {
+        let mut options = StreamOptions {
             trim: None,
             trim_at: 0,
             only_if_there: false,

@@ -4,7 +4,7 @@
 
 use super::{end, id, id_reply, no_group, start};
 use crate::data::arguments::{int, is};
-use crate::data::stream::{Group, Pending};
+use crate::data::stream::{ConsumerGroup, PendingEntry};
 use crate::data::{Answer, Db, Refused, Stream, StreamId};
 use crate::words::{Argv, Reply};
 use bytes::Bytes;
@@ -40,7 +40,7 @@ pub(super) fn xpending(db: &mut Db<'_>, argv: &Argv) -> Answer {
     })
 }
 
-fn summary(group: &Group) -> Reply {
+fn summary(group: &ConsumerGroup) -> Reply {
     let pending = group.pending();
     let ends = (pending.first_key_value(), pending.last_key_value());
     let (Some((&first, _)), Some((&last, _))) = ends else {
@@ -81,17 +81,17 @@ impl Asked {
         Ok(Asked { idle_ms, start, end, count, consumer: words.get(3).cloned() })
     }
 
-    fn rows(&self, group: &Group, now_ms: i64) -> Reply {
+    fn rows(&self, group: &ConsumerGroup, now_ms: i64) -> Reply {
         if self.end < self.start {
             return Reply::Array(Vec::new());
         }
         let mine =
-            |pending: &Pending| self.consumer.as_ref().is_none_or(|c| *c == pending.consumer);
-        let idle = |pending: &Pending| now_ms.wrapping_sub(pending.delivered_ms);
+            |pending: &PendingEntry| self.consumer.as_ref().is_none_or(|c| *c == pending.consumer);
+        let idle = |pending: &PendingEntry| now_ms.wrapping_sub(pending.delivered_ms);
         let rows = group.pending().range(self.start..=self.end);
         let rows = rows.filter(|(_, pending)| mine(pending));
         let rows = rows.filter(|(_, p)| self.idle_ms == 0 || self.idle_ms <= idle(p));
-        let row = |(&id, pending): (&StreamId, &Pending)| {
+        let row = |(&id, pending): (&StreamId, &PendingEntry)| {
             Reply::Array(vec![
                 id_reply(id),
                 Reply::Bulk(pending.consumer.clone()),

@@ -5,12 +5,18 @@
 //! `streamPropagateConsumerCreation`.
 
 use crate::data::arguments::number_word;
-use crate::data::stream::{Group, Pending};
+use crate::data::stream::{ConsumerGroup, PendingEntry};
 use crate::words::Argv;
 use bytes::Bytes;
 
 /// A pending entry is that consumer's.
-pub(super) fn claim(key: &Bytes, name: &Bytes, group: &Group, id: Bytes, entry: &Pending) -> Argv {
+pub(super) fn claim(
+    key: &Bytes,
+    name: &Bytes,
+    group: &ConsumerGroup,
+    id: Bytes,
+    entry: &PendingEntry,
+) -> Argv {
     Argv::new([
         Bytes::from_static(b"XCLAIM"),
         key.clone(),
@@ -30,7 +36,7 @@ pub(super) fn claim(key: &Bytes, name: &Bytes, group: &Group, id: Bytes, entry: 
 }
 
 /// The group has read so far.
-pub(super) fn set_id(key: &Bytes, name: &Bytes, group: &Group) -> Argv {
+pub(super) fn set_id(key: &Bytes, name: &Bytes, group: &ConsumerGroup) -> Argv {
     const UNKNOWN: i64 = -1;
     Argv::new([
         Bytes::from_static(b"XGROUP"),

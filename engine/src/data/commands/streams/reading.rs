@@ -6,7 +6,7 @@
 use super::id;
 use super::waiting::{by_stream, read};
 use crate::data::arguments::{int, is, text};
-use crate::data::wait::{Consumer, Reader, Wait, Wants};
+use crate::data::wait::{GroupReader, KeyWait, StreamReader, Wants};
 use crate::data::{Answer, Db, Refused, Stream, StreamId};
 use crate::words::{Argv, Millis, Reply};
 use bytes::Bytes;
@@ -20,7 +20,7 @@ struct Reading {
     count: usize,
     /// How long it waits for one, in ms; 0 is for ever.
     block: Option<u64>,
-    by: Option<Consumer>,
+    by: Option<GroupReader>,
     keys: Vec<Bytes>,
     /// After which ids; None: what the group has not read.
     after: Vec<Bytes>,
@@ -90,7 +90,7 @@ impl Reading {
         if of_group && group.is_none() {
             return Err(Refused::text("ERR Missing GROUP option for XREADGROUP"));
         }
-        reading.by = group.map(|(group, name)| Consumer { group, name, no_ack });
+        reading.by = group.map(|(group, name)| GroupReader { group, name, no_ack });
         Ok(reading)
     }
 
@@ -113,8 +113,8 @@ pub(super) fn xread(db: &mut Db<'_>, argv: &Argv) -> Answer {
     if let (Reply::NilArray, Some(ms)) = (&reply, reading.block) {
         let until = (ms != 0).then(|| db.now + Millis(ms));
         let count = if reading.count == 0 { WHEN_IT_COMES } else { reading.count };
-        let wants = Wants::Read(Reader { after, count, by: reading.by });
-        db.wait = Some(Wait { wants, keys: reading.keys, until });
+        let wants = Wants::Read(StreamReader { after, count, by: reading.by });
+        db.wait = Some(KeyWait { wants, keys: reading.keys, until });
     }
     Ok(reply)
 }
@@ -125,7 +125,7 @@ impl Reading {
         let ids = self.keys.iter().zip(&self.after);
         ids.map(|(key, word)| {
             let stream = db.get::<Stream>(key)?;
-            if let Some(Consumer { group, .. }) = &self.by {
+            if let Some(GroupReader { group, .. }) = &self.by {
                 let there = stream.is_some_and(|stream| stream.group(group).is_some());
                 if !there {
                     return Err(no_group(key, group));

@@ -3,7 +3,7 @@
 //! A trim that is only near enough depends on how the stream lies in memory, so it is propagated as an
 //! exact one to what was left. In Redis: `xtrimCommand`, `streamRewriteTrimArgument`.
 
-use super::options::{Of, Options};
+use super::options::{Of, StreamOptions};
 use crate::data::arguments::number_word;
 use crate::data::stream::{Keep, Trim};
 use crate::data::{Answer, Db, Stream, StreamId};
@@ -11,7 +11,7 @@ use crate::words::{Argv, Reply};
 use bytes::Bytes;
 
 pub(super) fn xtrim(db: &mut Db<'_>, argv: &Argv) -> Answer {
-    let options = Options::parse(argv, Of::Trim, db.obeys())?;
+    let options = StreamOptions::parse(argv, Of::Trim, db.obeys())?;
     let key = &argv[1];
     let (Some(stream), Some(trim)) = (db.get_mut::<Stream>(key)?, options.trim) else {
         return Ok(Reply::Int(0));

@@ -3,8 +3,8 @@
 //! In Redis: `serveClientsBlockedOnStreamKey` (blocked.c), `streamReplyWithRange` (t_stream.c).
 
 use super::{entry_reply, id_reply, propagated};
-use crate::data::stream::{Pending, StreamId};
-use crate::data::wait::{Consumer, Reader};
+use crate::data::stream::{PendingEntry, StreamId};
+use crate::data::wait::{GroupReader, StreamReader};
 use crate::data::{Db, Refused, Stream};
 use crate::words::{Argv, Reply};
 use bytes::Bytes;
@@ -13,7 +13,7 @@ use std::sync::Arc;
 const GROUP_IS_GONE: &str =
     "NOGROUP the consumer group this client was blocked on no longer exists";
 
-impl Reader {
+impl StreamReader {
     /// The command that it asked with.
     pub(crate) fn command(&self) -> &'static str {
         if self.by.is_some() { "xreadgroup" } else { "xread" }
@@ -59,7 +59,7 @@ pub(super) fn read(stream: &Stream, after: StreamId, count: usize) -> Vec<Reply>
     stream.range(from, StreamId::MAX).take(count).map(entry_reply).collect()
 }
 
-impl Consumer {
+impl GroupReader {
     /// Gives it the entries that its group has not read.
     pub(super) fn give(
         &self,
@@ -134,8 +134,8 @@ impl Consumer {
         Ok(rows)
     }
 
-    fn pending(&self, now_ms: i64) -> Pending {
-        Pending { consumer: self.name.clone(), delivered_ms: now_ms, deliveries: 1 }
+    fn pending(&self, now_ms: i64) -> PendingEntry {
+        PendingEntry { consumer: self.name.clone(), delivered_ms: now_ms, deliveries: 1 }
     }
 }
 

@@ -1,6 +1,6 @@
 //! What one node remembers of another (and of itself): one row of its view.
 //!
-//! The row is in several tables (`pulse`, `standing`, and some for what few have); a [`Peer`] reads them
+//! The row is in several tables (`bits`, `record`, and some for what few have); a [`Peer`] reads them
 //! as one.
 //!
 //! Invariants: exactly one of MASTER and REPLICA is set once the handshake is over; PFAIL and FAIL
@@ -8,10 +8,10 @@
 //! In Redis: `clusterNode` (cluster.h). Spec: bus 1.
 
 use super::Roster;
+use crate::node::cluster::bits::PeerBits;
 use crate::node::cluster::peer_ix::PeerIx;
-use crate::node::cluster::pulse::Pulse;
+use crate::node::cluster::record::{BusLink, PeerRecord};
 use crate::node::cluster::stamp::Stamp;
-use crate::node::cluster::standing::{Link, Standing};
 use crate::shapes::message::Flags;
 use crate::shapes::{Card, Epoch};
 use crate::words::{Host, HostPort, NodeId, SlotSet};
@@ -19,7 +19,7 @@ use std::sync::Arc;
 
 /// A master's opinion that a node has failed, heard through gossip.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub struct Report {
+pub struct FailureReport {
     /// Who said so.
     pub by: PeerIx,
     /// When it was last heard.
@@ -39,17 +39,17 @@ impl<'a> Peer<'a> {
         Peer { roster, ix }
     }
     #[inline]
-    fn pulse(self) -> Pulse {
-        self.roster.pulse(self.ix)
+    fn bits(self) -> PeerBits {
+        self.roster.bits(self.ix)
     }
     #[inline]
-    fn standing(self) -> &'a Standing {
-        self.roster.standing(self.ix)
+    fn record(self) -> &'a PeerRecord {
+        self.roster.record(self.ix)
     }
 
     /// Who it is and where.
     pub(in crate::node::cluster) fn card(self) -> &'a Arc<Card> {
-        &self.standing().card
+        &self.record().card
     }
     /// Its id; random while the handshake lasts.
     #[inline]
@@ -80,7 +80,7 @@ impl<'a> Peer<'a> {
     /// Its flags.
     #[inline]
     pub fn flags(self) -> Flags {
-        self.pulse().flags()
+        self.bits().flags()
     }
     /// Whether it is a master.
     #[inline]
@@ -106,80 +106,80 @@ impl<'a> Peer<'a> {
     /// When it last answered (or was last seen by others to answer).
     #[inline]
     pub fn pong_received(self) -> Stamp {
-        self.pulse().pong_received()
+        self.bits().pong_received()
     }
     /// When the ping was sent that it has not yet answered.
     #[inline]
     pub fn ping_sent(self) -> Stamp {
-        if self.is_awaited() { self.standing().ping_sent } else { Stamp::NEVER }
+        if self.is_awaited() { self.record().ping_sent } else { Stamp::NEVER }
     }
     /// Whether a ping is not answered.
     #[inline]
     pub fn is_awaited(self) -> bool {
-        self.pulse().is_awaited()
+        self.bits().is_awaited()
     }
     /// When anything last came from it.
     pub fn data_received(self) -> Stamp {
-        self.standing().data_received
+        self.record().data_received
     }
     /// When it became known.
     pub fn created(self) -> Stamp {
-        self.standing().created
+        self.record().created
     }
     /// When it was flagged FAIL.
     pub fn fail_time(self) -> Stamp {
         self.roster.fail_time(self.ix)
     }
     pub(in crate::node::cluster) fn added(self) -> u32 {
-        self.standing().added
+        self.record().added
     }
 
     /// The epoch of its claim of slots; 0 for a replica.
     pub fn config_epoch(self) -> Epoch {
-        self.standing().config_epoch
+        self.record().config_epoch
     }
     /// The replication offset it last told, in bytes.
     pub fn offset(self) -> u64 {
-        self.standing().offset
+        self.record().offset
     }
     /// The slots it owns in this node's view.
     #[inline]
     pub fn slots(self) -> &'a Arc<SlotSet> {
-        &self.standing().slots
+        &self.record().slots
     }
     /// Whether it owns any.
     #[inline]
     pub fn owns_slots(self) -> bool {
-        self.pulse().owns_slots()
+        self.bits().owns_slots()
     }
     /// Its master, if it is a replica of a known one.
     pub fn master(self) -> Option<PeerIx> {
-        self.standing().master
+        self.record().master
     }
     /// Its replicas, in the order in which this node learnt of them.
     pub fn replicas(self) -> impl Iterator<Item = PeerIx> + 'a {
         let roster = self.roster;
-        let next = move |&ix: &PeerIx| roster.standing(ix).next_replica;
-        std::iter::successors(self.standing().first_replica, next)
+        let next = move |&ix: &PeerIx| roster.record(ix).next_replica;
+        std::iter::successors(self.record().first_replica, next)
     }
     /// Whether it has any.
     pub fn has_replicas(self) -> bool {
-        self.standing().first_replica.is_some()
+        self.record().first_replica.is_some()
     }
 
     /// The connection this node opened to it.
     #[inline]
-    pub fn link(self) -> Option<Link> {
-        self.standing().link
+    pub fn link(self) -> Option<BusLink> {
+        self.record().link
     }
     /// Whether this node has a connection to it, be it only half made.
     #[inline]
     pub fn is_linked(self) -> bool {
-        self.pulse().is_linked()
+        self.bits().is_linked()
     }
     /// The connection it opened to this node.
-    pub fn inbound(self) -> Option<Link> {
-        self.standing().inbound
+    pub fn inbound(self) -> Option<BusLink> {
+        self.record().inbound
     }
     /// Whether `CLUSTER NODES` says `connected`: a link exists, be it only half made.
     pub fn shown_connected(self) -> bool {

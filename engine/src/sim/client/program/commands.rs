@@ -171,7 +171,7 @@ impl World {
         start: Start,
         log: &mut dyn Log,
     ) -> ClientId {
-        let run = super::Run::Shell(Box::new(Commands::new(start)));
+        let run = super::ProgramKind::Shell(Box::new(Commands::new(start)));
         let command = super::Command { run, stdin: Some(""), owner: Some(ix) };
         self.start_program(Place::Container(ix), command, None, log)
     }

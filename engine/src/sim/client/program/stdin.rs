@@ -1,14 +1,14 @@
 //! What a program reads: lines as a terminal hands them over, or bytes as they are piped into it.
 
-use super::{Program, Run};
+use super::{ClientProgram, ProgramKind};
 use crate::cli::io::{Answer, Request};
 
-impl Program {
+impl ClientProgram {
     /// The node that a `redis-cli` talks to.
     pub(in crate::sim) fn address(&self) -> Option<(&str, i32)> {
         match &self.run {
-            Run::RedisCli(process) => process.address(),
-            Run::Shell(_) | Run::Workload(_) | Run::Application(_) => None,
+            ProgramKind::RedisCli(process) => process.address(),
+            ProgramKind::Shell(_) | ProgramKind::Workload(_) | ProgramKind::Application(_) => None,
         }
     }
     /// Whether its server closed the connection, and it has not noticed.

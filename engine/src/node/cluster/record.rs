@@ -1,4 +1,4 @@
-//! What a node knows of another beside its pulse: one row for each, read when that node itself speaks.
+//! What a node knows of another beside its bits: one row for each, read when that node itself speaks.
 
 use super::peer_ix::PeerIx;
 use super::stamp::Stamp;
@@ -9,7 +9,7 @@ use std::sync::Arc;
 
 /// One end of a connection with a peer.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub struct Link {
+pub struct BusLink {
     /// This node's end.
     pub conn: ConnId,
     /// Whether the connection is established; an outbound link exists while it is being made.
@@ -18,9 +18,9 @@ pub struct Link {
     pub created: Stamp,
 }
 
-/// What a node knows of another beside its pulse.
+/// What a node knows of another beside its bits.
 #[derive(Clone, Debug)]
-pub(super) struct Standing {
+pub(super) struct PeerRecord {
     pub(super) card: Arc<Card>,
     /// The slots it owns in this node's view.
     pub(super) slots: Arc<SlotSet>,
@@ -35,9 +35,9 @@ pub(super) struct Standing {
     /// When it became known.
     pub(super) created: Stamp,
     /// The connection this node opened to it.
-    pub(super) link: Option<Link>,
+    pub(super) link: Option<BusLink>,
     /// The connection it opened to this node.
-    pub(super) inbound: Option<Link>,
+    pub(super) inbound: Option<BusLink>,
     /// Its master, if it is a replica of a known one.
     pub(super) master: Option<PeerIx>,
     /// The first of its replicas.
@@ -49,11 +49,11 @@ pub(super) struct Standing {
 }
 
 /// Bytes a peer, and there are a million: what few have (hostnames) is elsewhere.
-const _: () = assert!(size_of::<Standing>() <= 88);
+const _: () = assert!(size_of::<PeerRecord>() <= 88);
 
-impl Standing {
-    pub(super) fn new(card: Arc<Card>, created: Stamp, nothing: Arc<SlotSet>) -> Standing {
-        Standing {
+impl PeerRecord {
+    pub(super) fn new(card: Arc<Card>, created: Stamp, nothing: Arc<SlotSet>) -> PeerRecord {
+        PeerRecord {
             card,
             slots: nothing,
             config_epoch: Epoch(0),

@@ -1,10 +1,10 @@
-//! The pulse of a peer: all that gossip reads and writes of it, in eight bytes.
+//! The bits of a peer: all that gossip reads and writes of it, in eight bytes.
 //!
 //! A packet names a tenth of the cluster, and with a thousand nodes there are a million of these. They lie
 //! side by side, eight in a line of the cache, so that what a node knows of a thousand others fits into
-//! the fastest one; all else that it knows of them is elsewhere (`standing`).
+//! the fastest one; all else that it knows of them is elsewhere (`record`).
 //!
-//! Invariant: each mark repeats what the standing says.
+//! Invariant: each mark repeats what the record says.
 
 use super::stamp::Stamp;
 use crate::shapes::message::Flags;
@@ -12,25 +12,25 @@ use std::fmt;
 
 /// The moment of the last pong in the upper 48 bits, then marks, then the flags of the protocol.
 #[derive(Clone, Copy, PartialEq, Eq)]
-pub(super) struct Pulse(u64);
+pub(super) struct PeerBits(u64);
 
 /// Bytes a peer: eight, or a thousand nodes no longer fit.
-const _: () = assert!(size_of::<Pulse>() == 8);
+const _: () = assert!(size_of::<PeerBits>() == 8);
 
 /// How many bits the flags have.
 const FLAGS: u64 = (1 << 10) - 1;
-/// The standing has slots.
+/// The record has slots.
 const OWNS_SLOTS: u64 = 1 << 13;
-/// The standing has a ping that is not answered.
+/// The record has a ping that is not answered.
 const AWAITED: u64 = 1 << 14;
-/// The standing has a link.
+/// The record has a link.
 const LINKED: u64 = 1 << 15;
 /// Where the moment begins.
 const MOMENT: u32 = 16;
 
-impl Pulse {
-    pub(super) const fn new(flags: Flags) -> Pulse {
-        Pulse(flags.0 as u64 & FLAGS)
+impl PeerBits {
+    pub(super) const fn new(flags: Flags) -> PeerBits {
+        PeerBits(flags.0 as u64 & FLAGS)
     }
     #[inline]
     pub(super) const fn flags(self) -> Flags {
@@ -95,8 +95,8 @@ impl Pulse {
     }
 }
 
-impl fmt::Debug for Pulse {
+impl fmt::Debug for PeerBits {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        write!(f, "Pulse({:?}, {:?})", self.flags(), self.pong_received())
+        write!(f, "PeerBits({:?}, {:?})", self.flags(), self.pong_received())
     }
 }
