@@ -3,20 +3,29 @@
 //! A deterministic library: no clock, no randomness of its own, no I/O, no browser. Layers from the bottom;
 //! a module uses its own layer and lower ones only (`tests/tidy.rs` holds the list). What a page, a command
 //! line or a test wants to do with a cluster, it does through these modules; how it shows that is not known
-//! here.
+//! here. `examples/failover.rs` is the shortest way in.
 
+// What all agree on.
+pub mod say;
+pub mod shapes;
+pub mod words;
+
+// One server, and the programs that talk to it.
 pub mod cli;
-pub mod compose;
 pub mod data;
-pub mod export;
 pub mod manager;
 pub mod node;
-pub mod paste;
-pub mod say;
-pub mod script;
-pub mod shapes;
 pub mod shell;
+
+// From text to a spec.
+pub mod compose;
+pub mod paste;
+
+// The world, and its history.
 pub mod sim;
-pub mod story;
 pub mod timeline;
-pub mod words;
+
+// What is made of a history.
+pub mod export;
+pub mod script;
+pub mod story;
