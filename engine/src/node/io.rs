@@ -3,7 +3,7 @@
 //! Invariants: every effect leaves through [`Outbox`], in order; a node never learns whether a packet
 //! arrives, only what it hears itself. Absent: latency, loss, processes: the world's business.
 
-use crate::node::log::ServerLog;
+use crate::node::log::{ServerLog, tell};
 use crate::shapes::stream::ClientData;
 use crate::shapes::{Cards, Fact, Message};
 use crate::words::{HostPort, Millis};
@@ -126,7 +126,7 @@ impl Outbox {
     }
     /// Notes what became true.
     pub fn note(&mut self, fact: Fact) {
-        self.log.tell(&fact);
+        tell(&mut self.log, &fact);
         self.facts.push(fact);
     }
 }

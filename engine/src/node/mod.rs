@@ -235,27 +235,12 @@ impl Node {
     fn take_in(&mut self, now: Time, input: Input, out: &mut Outbox) {
         match input {
             Input::Cron => self.cron(now, out),
-            Input::Connected { conn, .. } if self.migrations.owns(conn) => {
-                self.in_migrations(now, out, Migrations::connected);
+            Input::Connected { conn, .. } => self.connected(now, conn, out),
+            Input::ConnectFailed { conn, why } if self.replication.is_master_link(conn) => {
+                self.replication.link_failed(why, out);
             }
-            Input::Connected { conn, .. } => {
-                if self.replication.is_master_link(conn) {
-                    self.in_replication(now, out, |replication, turn| {
-                        replication.link_connected(conn, turn)
-                    })
-                } else {
-                    self.in_cluster(now, out, |cluster, turn| cluster.connected(conn, turn))
-                }
-            }
-            Input::ConnectFailed { conn, .. } if self.migrations.owns(conn) => {
-                self.in_migrations(now, out, |migrations, _| migrations.lost(conn));
-            }
-            Input::ConnectFailed { conn, why } => {
-                if self.replication.is_master_link(conn) {
-                    self.replication.link_failed(why, out)
-                } else {
-                    self.cluster.closed(conn)
-                }
+            Input::ConnectFailed { conn, .. } | Input::Closed { conn } => {
+                self.closed(now, conn, out)
             }
             Input::Accepted { conn, port: Port::Bus, peer, local } => {
                 self.cluster.accepted(now, conn, peer, local);
@@ -266,7 +251,6 @@ impl Node {
                     clients.accepted(conn, [peer, local], others, turn)
                 });
             }
-            Input::Closed { conn } => self.closed(now, conn, out),
             Input::Bus { conn, message } => {
                 self.in_cluster(now, out, |cluster, turn| cluster.receive(conn, &message, turn))
             }
@@ -314,6 +298,18 @@ impl Node {
             self.in_cluster(now, out, Cluster::cron);
         }
         self.crons += 1;
+    }
+
+    fn connected(&mut self, now: Time, conn: io::ConnId, out: &mut Outbox) {
+        if self.migrations.owns(conn) {
+            self.in_migrations(now, out, Migrations::connected);
+        } else if self.replication.is_master_link(conn) {
+            self.in_replication(now, out, |replication, turn| {
+                replication.link_connected(conn, turn)
+            });
+        } else {
+            self.in_cluster(now, out, |cluster, turn| cluster.connected(conn, turn));
+        }
     }
 
     fn closed(&mut self, now: Time, conn: io::ConnId, out: &mut Outbox) {

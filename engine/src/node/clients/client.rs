@@ -127,10 +127,11 @@ impl Client {
     }
     /// CLIENT CACHING holds for the next command or transaction. In Redis: `resetClient`.
     pub(in crate::node) fn next_may_not_cache(&mut self) {
-        if self.transaction.is_none() && !self.last_command.starts_with("client") {
-            if let Some(tracking) = &mut self.tracking {
-                tracking.caching = false;
-            }
+        if self.transaction.is_none()
+            && !self.last_command.starts_with("client")
+            && let Some(tracking) = &mut self.tracking
+        {
+            tracking.caching = false;
         }
     }
     /// Whether answers are kept from it.

@@ -85,7 +85,6 @@ impl Cluster {
     }
 
     /// PING, PONG and MEET. The answer is built before the packet is believed.
-
     fn heartbeat(
         &mut self,
         conn: ConnId,

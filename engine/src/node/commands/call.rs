@@ -65,11 +65,15 @@ impl Node {
             self.disconnect(now, conn, out);
         }
         // A client that monitors is answered before it sees what it asked.
-        self.in_clients(now, out, |clients, turn| clients.show(line, turn));
-        self.in_clients(now, out, |clients, turn| clients.tell_of_own_changes(conn, turn));
+        self.in_clients(now, out, |clients, turn| {
+            clients.show(line, turn);
+            clients.tell_of_own_changes(conn, turn);
+        });
         self.serve_ready_keys(now, out);
-        self.in_clients(now, out, Clients::tell_of_changes);
-        self.in_clients(now, out, |clients, turn| clients.tell_of_own_changes(conn, turn));
+        self.in_clients(now, out, |clients, turn| {
+            clients.tell_of_changes(turn);
+            clients.tell_of_own_changes(conn, turn);
+        });
         self.clients.kept.current = None;
     }
 

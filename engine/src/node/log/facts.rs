@@ -2,132 +2,142 @@
 //!
 //! In Redis: the calls of `serverLog` in cluster.c and replication.c (7.0.15).
 
-use super::Level::{self, Debug, Notice, Verbose, Warning};
+use super::Level::{Debug, Notice, Verbose, Warning};
 use super::ServerLog;
 use crate::shapes::Fact;
 use crate::shapes::fact::{CannotWhy, ClearedWhy, Denial, ManualMode, ReplicaWhy};
 
-impl ServerLog {
-    /// Writes what Redis writes of a fact.
-    pub(in crate::node) fn tell(&mut self, fact: &Fact) {
-        if let Some((level, text)) = line(fact) {
-            self.write(level, text);
-        }
-    }
-}
-
-/// Its line and how much that matters. No arm is for all others: a new fact has to say whether Redis logs it.
+/// Writes what Redis writes of a fact. No arm is for all others: a new fact has to say whether it is logged.
 #[expect(clippy::too_many_lines, reason = "a table, one row a fact")]
-fn line(fact: &Fact) -> Option<(Level, String)> {
-    Some(match fact {
-        Fact::OwnAddress { ip } => (Warning, format!("IP address for this node updated to {ip}")),
+pub(in crate::node) fn tell(log: &mut ServerLog, fact: &Fact) {
+    match fact {
+        Fact::OwnAddress { ip } => {
+            log.write(Warning, format_args!("IP address for this node updated to {ip}"))
+        }
         Fact::AddressChanged { peer, ip, port } => {
-            (Warning, format!("Address updated for node {peer}, now {ip}:{port}"))
+            log.write(Warning, format_args!("Address updated for node {peer}, now {ip}:{port}"))
         }
         Fact::LinkOverLimit { peer, outbound, bytes } => {
             let way = if *outbound { "to" } else { "from" };
-            (
+            log.write(
                 Warning,
-                format!(
-                    "Freeing cluster link({way} node {peer}, used memory: {bytes}) due to exceeding send buffer memory limit."
+                format_args!(
+                    "Freeing cluster link({way} node {peer}, used memory: {bytes}) due to \
+                     exceeding send buffer memory limit."
                 ),
             )
         }
-        Fact::Pfail { peer } => (Debug, format!("*** NODE {peer} possibly failing")),
+        Fact::Pfail { peer } => log.write(Debug, format_args!("*** NODE {peer} possibly failing")),
         Fact::FailureReported { peer, by } => {
-            (Verbose, format!("Node {by} reported node {peer} as not reachable."))
+            log.write(Verbose, format_args!("Node {by} reported node {peer} as not reachable."))
         }
         Fact::Fail { peer, .. } => {
-            (Notice, format!("Marking node {peer} as failing (quorum reached)."))
+            log.write(Notice, format_args!("Marking node {peer} as failing (quorum reached)."))
         }
         Fact::FailHeard { peer, from } => {
-            (Notice, format!("FAIL message received from {from} about {peer}"))
+            log.write(Notice, format_args!("FAIL message received from {from} about {peer}"))
         }
-        Fact::FailCleared { peer, why } => {
-            (Notice, format!("Clear FAIL state for node {peer}: {}", of_clearing(*why)))
+        Fact::FailCleared { peer, why } => log
+            .write(Notice, format_args!("Clear FAIL state for node {peer}: {}", of_clearing(*why))),
+        Fact::StateOk => log.write(Warning, "Cluster state changed: ok"),
+        Fact::StateFail { .. } => log.write(Warning, "Cluster state changed: fail"),
+        Fact::EpochBumped { epoch } => {
+            log.write(Warning, format_args!("New configEpoch set to {epoch}"))
         }
-        Fact::StateOk => (Warning, "Cluster state changed: ok".into()),
-        Fact::StateFail { .. } => (Warning, "Cluster state changed: fail".into()),
-        Fact::EpochBumped { epoch } => (Warning, format!("New configEpoch set to {epoch}")),
-        Fact::EpochCollision { peer, epoch } => (
+        Fact::EpochCollision { peer, epoch } => log.write(
             Verbose,
-            format!("WARNING: configEpoch collision with node {peer}. configEpoch set to {epoch}"),
-        ),
-        Fact::StaleClaim { peer, owner } => (
-            Verbose,
-            format!(
-                "Node {peer} has old slots configuration, sending an UPDATE message about {owner}"
+            format_args!(
+                "WARNING: configEpoch collision with node {peer}. configEpoch set to \
+                 {epoch}"
             ),
         ),
-        Fact::SlotAdopted { slot } => (
-            Warning,
-            format!("I have keys for unassigned slot {slot}. Taking responsibility for it."),
-        ),
-        Fact::SlotHeldForOther { slot, .. } => (
-            Warning,
-            format!(
-                "I have keys for slot {slot}, but the slot is assigned to another node. Setting it to importing state."
+        Fact::StaleClaim { peer, owner } => log.write(
+            Verbose,
+            format_args!(
+                "Node {peer} has old slots configuration, sending an UPDATE message \
+                 about {owner}"
             ),
         ),
-        Fact::BecameReplica { master, why } => (
+        Fact::SlotAdopted { slot } => log.write(
             Warning,
-            match why {
-                ReplicaWhy::LostItsSlots | ReplicaWhy::MasterLostItsSlots => format!(
-                    "Configuration change detected. Reconfiguring myself as a replica of {master}"
-                ),
-                ReplicaWhy::MasterIsReplica => format!(
-                    "I'm a sub-replica! Reconfiguring myself as a replica of grandmaster {master}"
-                ),
-                ReplicaWhy::Told | ReplicaWhy::Migrated => return None,
-            },
+            format_args!("I have keys for unassigned slot {slot}. Taking responsibility for it."),
         ),
-        Fact::Migrating { to } => (Warning, format!("Migrating to orphaned master {to}")),
-        Fact::SyncDelayed { .. } => (Notice, "Delay next BGSAVE for diskless SYNC".into()),
+        Fact::SlotHeldForOther { slot, .. } => log.write(
+            Warning,
+            format_args!(
+                "I have keys for slot {slot}, but the slot is assigned to another node. \
+                 Setting it to importing state."
+            ),
+        ),
+        Fact::BecameReplica { master, why } => match why {
+            ReplicaWhy::LostItsSlots | ReplicaWhy::MasterLostItsSlots => log.write(
+                Warning,
+                format_args!(
+                    "Configuration change detected. Reconfiguring myself as a replica of \
+                     {master}"
+                ),
+            ),
+            ReplicaWhy::MasterIsReplica => log.write(
+                Warning,
+                format_args!(
+                    "I'm a sub-replica! Reconfiguring myself as a replica of grandmaster \
+                     {master}"
+                ),
+            ),
+            ReplicaWhy::Told | ReplicaWhy::Migrated => {}
+        },
+        Fact::Migrating { to } => {
+            log.write(Warning, format_args!("Migrating to orphaned master {to}"))
+        }
+        Fact::SyncDelayed { .. } => log.write(Notice, "Delay next BGSAVE for diskless SYNC"),
         Fact::ReplicaLost { replica } => {
-            (Warning, format!("Connection with replica {replica} lost."))
+            log.write(Warning, format_args!("Connection with replica {replica} lost."))
         }
-        Fact::ElectionScheduled { delay, rank, offset } => (
+        Fact::ElectionScheduled { delay, rank, offset } => log.write(
             Warning,
-            format!(
-                "Start of election delayed for {delay} milliseconds (rank #{rank}, offset {offset})."
+            format_args!(
+                "Start of election delayed for {delay} milliseconds (rank #{rank}, \
+                 offset {offset})."
             ),
         ),
-        Fact::RankUpdated { rank, added } => (
+        Fact::RankUpdated { rank, added } => log.write(
             Warning,
-            format!("Replica rank updated to #{rank}, added {added} milliseconds of delay."),
+            format_args!("Replica rank updated to #{rank}, added {added} milliseconds of delay."),
         ),
         Fact::ElectionStarted { epoch, .. } => {
-            (Warning, format!("Starting a failover election for epoch {epoch}."))
+            log.write(Warning, format_args!("Starting a failover election for epoch {epoch}."))
         }
-        Fact::Voted { candidate, epoch } => {
-            (Warning, format!("Failover auth granted to {candidate} for epoch {epoch}"))
-        }
+        Fact::Voted { candidate, epoch } => log
+            .write(Warning, format_args!("Failover auth granted to {candidate} for epoch {epoch}")),
         Fact::VoteDenied { candidate, why } => {
-            (Warning, format!("Failover auth denied to {candidate}: {}", of_denial(*why)?))
+            if let Some(why) = of_denial(*why) {
+                log.write(Warning, format_args!("Failover auth denied to {candidate}: {why}"));
+            }
         }
-        Fact::ElectionWon { .. } => (Warning, "Failover election won: I'm the new master.".into()),
+        Fact::ElectionWon { .. } => {
+            log.write(Warning, "Failover election won: I'm the new master.")
+        }
         Fact::CannotFailOver { why } => {
-            (Warning, format!("Currently unable to failover: {}", of_obstacle(*why)))
+            log.write(Warning, format_args!("Currently unable to failover: {}", of_obstacle(*why)))
         }
-        Fact::ManualRequested { mode } => (
+        Fact::ManualRequested { mode } => log.write(
             Warning,
             match mode {
-                ManualMode::Default => "Manual failover user request accepted.".into(),
-                ManualMode::Force => "Forced failover user request accepted.".into(),
-                ManualMode::Takeover => "Taking over the master (user request).".into(),
+                ManualMode::Default => "Manual failover user request accepted.",
+                ManualMode::Force => "Forced failover user request accepted.",
+                ManualMode::Takeover => "Taking over the master (user request).",
             },
         ),
         Fact::ManualPaused { replica } => {
-            (Warning, format!("Manual failover requested by replica {replica}."))
+            log.write(Warning, format_args!("Manual failover requested by replica {replica}."))
         }
-        Fact::ManualOffset { offset } => (
+        Fact::ManualOffset { offset } => log.write(
             Warning,
-            format!("Received replication offset for paused master manual failover: {offset}"),
+            format_args!("Received replication offset for paused master manual failover: {offset}"),
         ),
-        Fact::ManualCaughtUp => {
-            (Warning, "All master replication stream processed, manual failover can start.".into())
-        }
-        Fact::ManualTimedOut => (Warning, "Manual failover timed out.".into()),
+        Fact::ManualCaughtUp => log
+            .write(Warning, "All master replication stream processed, manual failover can start."),
+        Fact::ManualTimedOut => log.write(Warning, "Manual failover timed out."),
         Fact::Started { .. }
         | Fact::Refused { .. }
         | Fact::HandshakeStarted { .. }
@@ -149,8 +159,8 @@ fn line(fact: &Fact) -> Option<(Level, String)> {
         | Fact::MasterLinkDown { .. }
         | Fact::WriteLost { .. }
         | Fact::Loaded { .. }
-        | Fact::StartedEmpty => return None,
-    })
+        | Fact::StartedEmpty => {}
+    }
 }
 
 fn of_clearing(why: ClearedWhy) -> &'static str {

@@ -2,7 +2,8 @@
 //! shows of it.
 //!
 //! Most lines tell of a fact ([`facts`]) and are written where the fact is noted; the others, as those of
-//! a synchronisation, are written where Redis writes them.
+//! a synchronisation, are written where Redis writes them. Only a line that passes `loglevel` is put into
+//! words at all.
 //!
 //! Invariants: a line's letter says what the process was when it wrote (`C` before it has read its
 //! configuration and in a child, then `M` or `S`); nothing is written if `logfile` names a file.
@@ -14,6 +15,8 @@
 
 mod facts;
 mod start;
+
+pub(super) use facts::tell;
 
 use crate::shapes::Config;
 use crate::words::Time;
