@@ -43,8 +43,10 @@ impl Node {
     /// Each `serverCron`: what takes time is looked at again, and snapshots that are due are made.
     pub(in crate::node) fn persistence_cron(&mut self, now: Time, out: &mut Outbox) {
         self.persistence.end_start(out);
-        self.advance_sync(now, out);
-        self.in_replication(now, out, Replication::end_fork);
+        if self.replication.moves_a_dataset() {
+            self.advance_sync(now, out);
+            self.in_replication(now, out, Replication::end_fork);
+        }
         self.advance_shutdown(now, out);
         let saved = self.in_persistence(now, out, Persistence::cron);
         self.clients.stats.rdb_saves += u64::from(saved);

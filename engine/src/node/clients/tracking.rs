@@ -124,6 +124,12 @@ impl Kept {
         own.map(|(name, _)| name.clone()).collect()
     }
 
+    /// Whether anybody may have to be told something at the end of a round.
+    #[inline]
+    pub(in crate::node) fn may_have_news(&self) -> bool {
+        !self.told.is_empty() || !self.prefixes.is_empty()
+    }
+
     fn is_idle(&self) -> bool {
         self.readers.is_empty() && self.prefixes.is_empty()
     }

@@ -62,10 +62,12 @@ impl Node {
             self.serve_waits(now, out);
         }
         self.serve_ready_keys(now, out);
-        self.in_clients(now, out, |clients, turn| {
-            clients.tell_of_changes(turn);
-            clients.broadcast_changes(turn);
-        });
+        if self.clients.kept.may_have_news() {
+            self.in_clients(now, out, |clients, turn| {
+                clients.tell_of_changes(turn);
+                clients.broadcast_changes(turn);
+            });
+        }
     }
 
     /// A wait is over, whether it was long enough or not.

@@ -25,6 +25,12 @@ use std::collections::BTreeSet;
 use std::sync::Arc;
 
 impl Replication {
+    /// Whether one is on its way, from this node or to it. In nearly all ticks none is.
+    pub(in crate::node) fn moves_a_dataset(&self) -> bool {
+        self.fork.is_some()
+            || matches!(self.upstream, Some(Upstream { link: MasterLink::Transfer { .. }, .. }))
+    }
+
     /// A dataset travels and loads as long as it takes, whatever a clock says.
     pub(in crate::node) fn move_work(&mut self, moved: impl Fn(Time) -> Time) {
         if let Some(Upstream { link: MasterLink::Transfer { transfer, .. }, .. }) =
