@@ -18,6 +18,8 @@ export interface Options {
   controls?: string;
   /** When the programs are fetched; `now` unless it is said. Any request starts the lab, too. */
   start?: 'click' | 'seen' | 'now';
+  /** The ring that is shown until then, as Share writes it for `run`. */
+  sketch?: string;
   lang?: 'en' | 'ko';
   theme?: 'light' | 'dark';
   /** Panels that are open, with commas: `console,node,files`. */

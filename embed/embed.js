@@ -4,7 +4,7 @@
 (() => {
   const VERSION = 1;
   const here = document.currentScript?.src;
-  const OPTIONS = 'lab lesson script at view panels controls task steps lang theme start'.split(' ');
+  const OPTIONS = 'lab lesson script at view panels controls task steps lang theme start sketch'.split(' ');
   const EVENTS = 'ready step change predicted passed work error'.split(' ');
 
   /** The frame's address. What is not set is left to the page. */
@@ -110,8 +110,8 @@
       style.replaceSync(`:host{display:block;height:${parseInt(options.height, 10) || 480}px;
         border:1px solid #8886;border-radius:12px;overflow:hidden}`);
       root.adoptedStyleSheets = [style];
-      // Only a ready lab has a picture before the engine has drawn one.
-      const start = options.run || options.script || options.lesson || options.at ? 'seen' : 'click';
+      // What has no picture before the engine has drawn one does not wait for a click.
+      const start = !options.sketch && (options.run || options.script || options.lesson || options.at) ? 'seen' : 'click';
       this.lab = embed(root, { lang: this.closest('[lang]')?.lang, start, ...options });
       for (const event of EVENTS) {
         this.lab.on(event, (detail) => this.dispatchEvent(new CustomEvent(event, { detail })));

@@ -171,7 +171,10 @@ fn every_place_where_people_write_gets_what_it_lets_in() {
     let touched = ways();
     assert!(touched["HTML"].code.contains("run=\"#run=1."), "{}", touched["HTML"].code);
     let frame = &touched["Jekyll"].code;
-    assert!(frame.contains("/?embed&amp;lang=en&amp;start=seen#run=1."), "{frame}");
+    assert!(
+        frame.contains("/?embed&amp;lang=en&amp;sketch=arc+") && frame.contains("click#run=1."),
+        "{frame}"
+    );
     let First::Pen(pen) = &touched["Velog"].first else { panic!("Velog takes frames of CodePen") };
     let pen: Value = serde_json::from_str(pen).expect("JSON");
     assert!(pen["html"].as_str().is_some_and(|html| html.contains("#run=1.")), "{pen}");

@@ -2,7 +2,6 @@
 // In an article they are not even fetched before they are wanted.
 
 import { press } from './ahead.js';
-import { file } from './host.js';
 
 const first = document.getElementById('first');
 const app = document.getElementById('app');
@@ -48,19 +47,11 @@ export function handOver() {
   else if (pressed) twin(pressed)?.dispatchEvent(new PointerEvent('click', { bubbles: true, detail: 1 }));
 }
 
-/** A ready lab looks the same for everybody, so its picture was drawn when the page was built. */
-async function showPoster() {
-  if (location.hash || ['script', 'at', 'lesson'].some((name) => asked.has(name))) return;
-  const posters = await (await file(new URL('./texts/posters.txt', import.meta.url))).json();
-  const poster = posters[`${document.documentElement.lang} ${asked.get('lab') ?? ''}`];
-  // Markup of our own build, chosen by name.
-  if (poster) first.querySelector('.wait > svg').outerHTML = poster;
-}
-
 /** Until the lab is wanted: at once, when it is seen, or by its button; the article's script may want it, too. */
 export async function wanted() {
   if (!asked.has('embed')) return;
-  showPoster().catch(() => {}); // The logo stays.
+  // Without a picture the logo stays.
+  import('./poster.js').then(({ show }) => show(first.querySelector('.sign'), asked)).catch(() => {});
   const when = asked.get('start');
   if (when !== 'click' && when !== 'seen') return;
   first.classList.add('unwanted');

@@ -103,6 +103,10 @@ impl Backstage {
                 }
             }
         }
+        // What an act begins is told in its answer: the step between would be seen for one frame.
+        if self.runs() {
+            self.session.update(Msg::Frame { elapsed: 0 });
+        }
         self.answer(true)
     }
 

@@ -65,7 +65,13 @@ impl Embedding {
         match pick {
             Pick::Moment => (article.at, article.lesson) = (String::new(), String::new()),
             Pick::Beginning => (article.at, article.lesson) = ("0".into(), String::new()),
-            Pick::Lesson(name) => (article.at, article.lesson) = (String::new(), name),
+            Pick::Lesson(name) => {
+                // A lesson has much to read.
+                if article.lesson.is_empty() {
+                    self.height = 600;
+                }
+                (article.at, article.lesson) = (String::new(), name);
+            }
             Pick::Launch(launch) => self.launch = Some(launch),
             Pick::Control(control) if article.without.contains(&control) => {
                 article.without.retain(|other| *other != control);

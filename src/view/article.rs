@@ -1,7 +1,8 @@
 //! Ways into an article: what its author pastes, by the place where they write. Each place lets in something else, so
 //! each has its own way, and a sentence that says which.
 
-use super::reel;
+use super::stage::Stage;
+use super::{reel, sketch};
 use crate::compose::labs;
 use crate::say::word;
 use crate::session::Session;
@@ -85,7 +86,12 @@ pub(super) struct Embedded<'a> {
 
 impl<'a> Embedded<'a> {
     /// The moment with this link. A lab in which nothing was done is named; anything else is in its link.
-    pub(super) fn new(session: &'a Session, chosen: &Embedding, link: &'a str) -> Embedded<'a> {
+    pub(super) fn new(
+        session: &'a Session,
+        chosen: &Embedding,
+        link: &'a str,
+        stage: &Stage,
+    ) -> Embedded<'a> {
         let article = &chosen.article;
         let free = article.lesson.is_empty();
         let untouched = free && session.run.as_ref().is_some_and(|run| run.deeds() == 0);
@@ -94,7 +100,10 @@ impl<'a> Embedded<'a> {
         let shown = Control::ALL.into_iter().filter(|control| !article.without.contains(control));
         let shown = shown.map(Control::name).collect::<Vec<_>>().join(",");
         let controls = if shown.is_empty() { "none" } else { &shown };
-        let options: [(_, Option<&str>); 9] = [
+        let is_moment = free && ready.is_none() && article.at.is_empty();
+        let sketch = if is_moment { sketch::of(stage) } else { String::new() };
+        let has_picture = ready.is_some() || !sketch.is_empty();
+        let options: [(_, Option<&str>); 10] = [
             ("lab", ready),
             ("lesson", Some(&article.lesson)),
             ("at", ready.is_none().then_some(&article.at)),
@@ -104,6 +113,7 @@ impl<'a> Embedded<'a> {
             ("task", free.then_some(article.task.trim())),
             ("lang", article.lang.map(|lang| lang.tag())),
             ("theme", article.theme.map(|theme| theme.name())),
+            ("sketch", Some(&sketch)),
         ];
         let said = |(name, value): (_, Option<&str>)| {
             Some((name, value.filter(|it| !it.is_empty())?.to_owned()))
@@ -112,12 +122,7 @@ impl<'a> Embedded<'a> {
             home: session.page.address.rsplit_once('/').map_or("", |(home, _)| home),
             run: if free && ready.is_none() { link } else { "" },
             options: options.into_iter().filter_map(said).collect(),
-            // Only a ready lab has a picture before the engine has drawn one.
-            launch: chosen.launch.unwrap_or(if ready.is_some() {
-                Launch::Click
-            } else {
-                Launch::Seen
-            }),
+            launch: chosen.launch.unwrap_or(if has_picture { Launch::Click } else { Launch::Seen }),
             height: chosen.height,
         }
     }
@@ -130,8 +135,15 @@ impl<'a> Embedded<'a> {
         }
     }
 
+    /// The address of a frame that shows it at once.
+    pub(super) fn preview(&self) -> String {
+        // A sketch follows the size of the window, and a preview shall not start anew for that.
+        let options = self.options.iter().filter(|(name, _)| *name != "sketch").cloned().collect();
+        Embedded { options, ..*self }.address("now")
+    }
+
     /// The address of its frame, which starts like this.
-    pub(super) fn address(&self, start: &str) -> String {
+    fn address(&self, start: &str) -> String {
         let options =
             self.options.iter().map(|(name, value)| format!("&{name}={}", in_address(value)));
         format!("{}/?embed{}&start={start}{}", self.home, options.collect::<String>(), self.run)
@@ -151,10 +163,12 @@ impl<'a> Embedded<'a> {
 }
 
 fn in_address(text: &str) -> String {
-    let plain = |byte: u8| byte.is_ascii_alphanumeric() || b"-.,".contains(&byte);
-    text.bytes()
-        .map(|byte| if plain(byte) { char::from(byte).into() } else { format!("%{byte:02X}") })
-        .collect()
+    let written = |byte: u8| match byte {
+        b' ' => "+".to_owned(),
+        _ if byte.is_ascii_alphanumeric() || b"-.,_".contains(&byte) => char::from(byte).into(),
+        _ => format!("%{byte:02X}"),
+    };
+    text.bytes().map(written).collect()
 }
 
 fn in_html(text: &str) -> String {

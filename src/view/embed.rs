@@ -3,6 +3,7 @@
 use super::article::{self, Embedded, Way};
 use super::partition::Choice;
 use super::reel;
+use super::stage::Stage;
 use crate::say::{Lang, word};
 use crate::session::article::{Article, Control};
 use crate::session::embedding::{Embedding, Launch, Pick};
@@ -34,19 +35,19 @@ pub struct EmbedView {
 }
 
 /// The dialog, if it is open.
-pub fn draw(session: &Session) -> Option<EmbedView> {
+pub fn draw(session: &Session, stage: &Stage) -> Option<EmbedView> {
     let (lang, address) = (session.page.lang, &session.page.address);
     let chosen =
         session.embedding.as_ref().filter(|_| session.page.dialog == Some(Dialog::Embed))?;
     let (link, wanted) = (&session.share.as_ref()?.link, &chosen.article);
-    let embedded = Embedded::new(session, chosen, link);
+    let embedded = Embedded::new(session, chosen, link, stage);
     let free = wanted.lesson.is_empty();
     let fits = session.fits() || !free;
     let lessons = session.class.lessons().iter().filter(|_| !free);
     let one_file = address.starts_with("file:") || address.ends_with("slotlab.html");
     let only_here = article::is_only_here(address).then_some("embed-only-here");
     Some(EmbedView {
-        preview: (fits && !one_file).then(|| embedded.address("now")),
+        preview: (fits && !one_file).then(|| embedded.preview()),
         height: chosen.height,
         rows: rows(session, chosen, embedded.launch),
         shows: shows(lang, wanted),

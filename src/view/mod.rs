@@ -59,6 +59,7 @@ pub mod sentence;
 pub mod share;
 pub mod shelf;
 pub mod sides;
+mod sketch;
 pub mod stage;
 pub mod state;
 pub mod steps;
@@ -215,6 +216,7 @@ pub fn of(session: &Session) -> View {
         term: terms::card(session),
         partition: partition::draw(session, &members, &stage),
         deeds: help::deeds(session),
+        embed: embed::draw(session, &stage),
         stage,
         shelf: shelf::draw(session),
         undo: undo::draw(session),
@@ -224,7 +226,6 @@ pub fn of(session: &Session) -> View {
         guest: share::guest(session),
         console: console::draw(session),
         notice: notice(session),
-        embed: embed::draw(session),
     }
 }
 

@@ -20,6 +20,9 @@ test('what the preview shows is what the pasted line shows', async ({ open }) =>
   await page.getByRole('switch', { name: 'Command line' }).click();
   await page.getByLabel('Task').fill('Bring "7001" back & look');
   const pasted = await article(open, await page.getByRole('textbox', { name: 'HTML' }).inputValue());
+  await pasted.frameLocator('iframe').locator('#first .node.master', { hasText: '7004' }).waitFor();
+  await screenshot(pasted, 'embed-sketch');
+  await pasted.frameLocator('iframe').getByRole('button', { name: 'Start the cluster' }).click();
   for (const lab of [pasted.frameLocator('iframe'), page.frameLocator('iframe')]) {
     await lab.getByText('Bring "7001" back & look').waitFor();
     await lab.locator('[data-node="7004"].master').waitFor();

@@ -89,7 +89,7 @@ test('a line is drawn by keyboard, too: L leads to a node, arrows to others, Spa
   await page.keyboard.press('Space');
   await page.keyboard.press('Enter');
   for (const name of [first, second]) await nodeIs(page, name, 'cutoff');
-  await button(page, 'Heal').click();
+  await button(page, 'Heal').last().click();
   await page.locator('.cutoff').first().waitFor({ state: 'detached' });
 });
 

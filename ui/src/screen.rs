@@ -159,6 +159,7 @@ fn classes(outline: &Outline) -> Classes {
     classes!(
         "app",
         article.map(|_| "framed"),
+        article.filter(|article| !article.lesson.is_empty()).map(|_| "one-lesson"),
         article.filter(|article| article.ring_alone).map(|_| "ring-alone"),
         without.map(|control| format!("no-{}", control.name())).collect::<Classes>(),
         outline.on_wall.then_some("on-wall"),

@@ -92,6 +92,8 @@ fn places(text: &str, name: &str) -> Vec<usize> {
         let after = &text[start + name.len()..];
         before.ends_with(['"', '\'', '(', '`'])
             && after.starts_with(['"', '\'', ')', '`', '?', '#'])
+            // A key: the name under which a wasm program asks for a module, which stays what it was.
+            && !after.starts_with("\":")
     };
     text.match_indices(name).map(|(start, _)| start).filter(|start| whole(*start)).collect()
 }
@@ -138,6 +140,13 @@ mod tests {
         let boot = names.iter().find(|name| name.starts_with("www/boot.")).unwrap();
         let index = String::from_utf8_lossy(&page[Path::new("index.html")]).into_owned();
         assert_eq!(index, format!(r#"<script src="./{boot}"></script>"#));
+    }
+
+    #[test]
+    fn the_name_under_which_wasm_imports_a_module_stays() {
+        let script = r#"import * as it from "b.js"; ({ "b.js": it })"#;
+        let script = renamed(script, "a.js".as_ref(), "b.js".as_ref(), "b.1.js");
+        assert_eq!(script, r#"import * as it from "b.1.js"; ({ "b.js": it })"#);
     }
 
     #[test]

@@ -1,0 +1,42 @@
+// What a frame in an article shows of its lab before any program has come.
+
+import { file } from './host.js';
+
+/** Puts the picture that the address asks for in the place of `sign`, if there is one. */
+export async function show(sign, asked) {
+  if (asked.has('sketch')) {
+    draw(sign, asked.get('sketch'));
+  } else if (!location.hash && !['script', 'at', 'lesson'].some((name) => asked.has(name))) {
+    // A ready lab looks the same for everybody: this is markup of our own build, chosen by name.
+    const posters = await (await file(new URL('./texts/posters.txt', import.meta.url))).json();
+    const poster = posters[`${document.documentElement.lang} ${asked.get('lab') ?? ''}`];
+    if (poster) sign.outerHTML = poster;
+  }
+}
+
+/** A sketch (src/view/sketch.rs) comes from outside: it gives values to attributes of our choice, and text. */
+function draw(svg, sketch) {
+  const add = (to, name, attributes) => {
+    const element = to.appendChild(document.createElementNS(svg.namespaceURI, name));
+    Object.entries(attributes).forEach((pair) => element.setAttribute(...pair));
+    return element;
+  };
+  svg.replaceChildren();
+  svg.setAttribute('class', 'stage-svg');
+  for (const thing of sketch.split('_', 40)) {
+    const [classes, size, where, name] = thing.split(',');
+    if (name === undefined) {
+      add(svg, 'path', { class: classes, 'stroke-width': size, d: where });
+      continue;
+    }
+    const node = add(svg, 'g', { class: classes, transform: `translate(${where})` });
+    add(node, 'circle', { class: 'cut', r: Number(size) + 4 });
+    add(node, 'circle', { class: 'disc', r: size });
+    add(node, 'text', { class: 'port t13 mono b', y: 4.5 }).textContent = name;
+  }
+  // A frame on a slide that is not shown yet has no sizes.
+  new ResizeObserver(() => {
+    const { x, y, width, height } = svg.getBBox();
+    svg.setAttribute('viewBox', `${x - 16} ${y - 16} ${width + 32} ${height + 32}`);
+  }).observe(svg);
+}
