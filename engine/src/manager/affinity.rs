@@ -113,14 +113,33 @@ impl Group {
     }
 }
 
+/// The offenders of placements that were met before: three replicas on one host go through the same six, 3,000 times.
+#[derive(Default)]
+struct Judged(Vec<(Vec<Option<usize>>, Vec<usize>)>);
+
+impl Judged {
+    const MOST: usize = 24;
+
+    fn offenders(&mut self, placement: &Placement) -> &[usize] {
+        let known = self.0.iter().position(|(own, _)| *own == placement.replicates);
+        let nth = known.unwrap_or_else(|| {
+            self.0.truncate(Judged::MOST - 1);
+            self.0.push((placement.replicates.clone(), placement.offenders()));
+            self.0.len() - 1
+        });
+        &self.0[nth].1
+    }
+}
+
 /// Swaps masters until the score is 0 or the budget is used up; the score at the end.
 ///
 /// `second` is Unix time, the seed of `srand`.
 pub fn optimise(placement: &mut Placement, second: u64) -> u64 {
     let mut rand = GlibcRand::new(second as u32);
     let mut score = placement.score();
+    let mut judged = Judged::default();
     for _ in 0..SWAPS_PER_NODE * placement.id_of.len() {
-        let offenders = placement.offenders();
+        let offenders = judged.offenders(placement);
         if score == 0 || offenders.is_empty() {
             break;
         }

@@ -7,8 +7,9 @@ use crate::cli::io::{Answer, Request};
 use crate::cli::tape::Flow;
 use crate::manager::node::ManagedNode;
 use crate::manager::shell::{Failure, Shell};
-use crate::words::{Argv, Millis};
+use crate::words::{Argv, Millis, Slot};
 use bytes::Bytes;
+use std::sync::LazyLock;
 
 /// How much higher a bus port is than the client port, by default.
 const BUS_PORT_DISTANCE: i32 = 10_000;
@@ -60,7 +61,17 @@ fn tell(shell: &mut Shell, node: &ManagedNode) -> Flow<ManagedNode> {
 
 fn add_slots(node: &ManagedNode) -> Argv {
     let words = [Bytes::from_static(b"CLUSTER"), Bytes::from_static(b"ADDSLOTS")];
-    let slots = node.slots.iter().map(|slot| Bytes::from(slot.to_string()));
+    // Thousands of words, in every cluster that is made: each is a piece of one text.
+    static NUMBERS: LazyLock<Vec<u8>> = LazyLock::new(|| {
+        let digits = |slot: Slot| {
+            [10_000, 1_000, 100, 10, 1].map(|place| b'0' + (slot.number() / place % 10) as u8)
+        };
+        Slot::all().flat_map(digits).collect()
+    });
+    let slots = node.slots.iter().map(|slot| {
+        let (end, digits) = (5 * (slot.index() + 1), slot.number().max(1).ilog10() as usize + 1);
+        Bytes::from_static(&NUMBERS[end - digits..end])
+    });
     Argv::new(words.into_iter().chain(slots))
 }
 

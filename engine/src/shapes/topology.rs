@@ -213,8 +213,10 @@ impl NodeLine {
             return Ok(());
         }
         let (first, last) = word.split_once('-').unwrap_or((word, word));
-        for number in field::<u16>("slot", first)?..=field("slot", last)? {
-            self.slots.insert(Slot::new(number).ok_or_else(|| wrong("slot")(word))?);
+        let (first, last): (u16, u16) = (field("slot", first)?, field("slot", last)?);
+        let slot = |number| Slot::new(number).ok_or_else(|| wrong("slot")(word));
+        if first <= last {
+            self.slots.insert_range(slot(first)?, slot(last)?);
         }
         Ok(())
     }

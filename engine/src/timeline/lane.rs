@@ -164,10 +164,15 @@ impl Lane {
                 }
                 self.services.look(&moment.world);
             }
-            if self.snapshots.last().is_some_and(|s| s.world.now() < moment.world.now()) {
-                self.snapshots.push(moment.clone());
-                self.thin_out(&moment.world);
-            }
+            self.keep(moment);
+        }
+    }
+
+    /// Leaves a snapshot, unless there is one as late.
+    pub(super) fn keep(&mut self, moment: &Moment) {
+        if self.snapshots.last().is_some_and(|s| s.world.now() < moment.world.now()) {
+            self.snapshots.push(moment.clone());
+            self.thin_out(&moment.world);
         }
     }
 

@@ -196,6 +196,14 @@ impl Timeline {
         lane.bring(&mut self.present, to);
     }
 
+    /// Seeks a moment to which one will come back often, also to go on without what was done there: nothing before
+    /// it is played again then. Making a cluster takes few events and much time, which their count does not tell.
+    pub fn anchor(&mut self, at: Time) {
+        self.seek(Time(at.0.saturating_sub(1)));
+        self.lanes[self.current.0].keep(&self.present);
+        self.seek(at);
+    }
+
     /// Moves the cursor on to `to`, which is beyond the horizon, handling at most so many events; true
     /// when it is there. Until then not all that is due at the cursor may be done, and nobody may act.
     pub fn approach(&mut self, to: Time, events: &mut u64) -> bool {

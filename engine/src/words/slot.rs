@@ -107,6 +107,11 @@ impl SlotSet {
     }
     /// Adds `slot`; false if it was there.
     pub fn insert(&mut self, Slot(slot): Slot) -> bool {
+        // Slots come in their order, thousands at a time.
+        if let Some(run) = self.runs.last_mut().filter(|run| run.last + 1 == slot) {
+            (run.last, self.len) = (slot, self.len + 1);
+            return true;
+        }
         let at = self.reaching(slot);
         let touches_next = match self.runs.get(at) {
             Some(run) if run.first <= slot => return false,
@@ -122,6 +127,15 @@ impl SlotSet {
         }
         self.len += 1;
         true
+    }
+    /// Adds the slots from `first` to `last`, both included.
+    pub fn insert_range(&mut self, first: Slot, Slot(last): Slot) {
+        if first.0 <= last && self.runs.last().is_none_or(|run| run.last + 1 < first.0) {
+            self.runs.push(Run { first: first.0, last });
+            self.len += last - first.0 + 1;
+        } else {
+            (first.0..=last).for_each(|slot| _ = self.insert(Slot(slot)));
+        }
     }
     /// Takes `slot` out; false if it was not there.
     pub fn remove(&mut self, Slot(slot): Slot) -> bool {

@@ -14,10 +14,8 @@ use crate::words::{NodeId, Slot, SlotSet};
 impl Cluster {
     /// ADDSLOTS: these slots, which nobody owns, are this node's.
     pub(in crate::node) fn add_slots(&mut self, slots: &SlotSet) {
-        for slot in slots.iter() {
-            self.slots.importing.remove(&slot);
-            self.slots.give(&mut self.roster, slot, PeerIx::MYSELF);
-        }
+        self.slots.importing.retain(|slot, _| !slots.contains(*slot));
+        self.slots.restore(&mut self.roster, &slots.clone().into(), PeerIx::MYSELF);
         self.save_and_update_state();
     }
 

@@ -56,6 +56,12 @@ impl Owners {
         self.join(at + usize::from(before.is_some()));
     }
 
+    /// What `owner` had is nobody's.
+    pub(super) fn clear(&mut self, owner: PeerIx) {
+        self.0.iter_mut().for_each(|run| _ = run.owner.take_if(|own| *own == owner));
+        self.0.dedup_by_key(|run| run.owner);
+    }
+
     /// Whether nobody owns any slot of these ranges, bounds included.
     pub(super) fn are_free(&self, ranges: &[(Slot, Slot)]) -> bool {
         ranges.iter().all(|&(first, last)| {

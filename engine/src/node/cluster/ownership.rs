@@ -144,6 +144,9 @@ impl Cluster {
         claimed: &SlotSet,
         my_master: Option<PeerIx>,
     ) -> Rebound {
+        if let Some(rebound) = self.rebind_whole(claimant, epoch, claimed, my_master) {
+            return rebound;
+        }
         let mut rebound =
             Rebound { taken: SlotSet::EMPTY, from_my_master: 0, mine: SlotSet::EMPTY };
         let held = self.peer(claimant).slots().clone();
@@ -169,6 +172,33 @@ impl Cluster {
             self.slots.set_unclaimed(slot, false);
         }
         rebound
+    }
+
+    /// The same at one stroke, where a node without slots claims free ones or all that another had: a cluster that
+    /// forms, and a failover. Slot by slot these two took longer than minutes of gossip.
+    fn rebind_whole(
+        &mut self,
+        claimant: PeerIx,
+        epoch: Epoch,
+        claimed: &SlotSet,
+        my_master: Option<PeerIx>,
+    ) -> Option<Rebound> {
+        let first = claimed.iter().next().filter(|_| !self.peer(claimant).owns_slots())?;
+        let owner = self.owner(first);
+        let all_of = |owner| self.slots.is_settled() && **self.peer(owner).slots() == *claimed;
+        match owner {
+            None if self.slots.are_plainly_free(claimed) => {}
+            Some(old) if all_of(old) && self.yields(first, owner, epoch) => {
+                self.slots.unbind_all(&mut self.roster, old)
+            }
+            None | Some(_) => return None,
+        }
+        self.slots.restore(&mut self.roster, &claimed.clone().into(), claimant);
+        Some(Rebound {
+            taken: claimed.clone(),
+            from_my_master: if owner.is_some() && owner == my_master { claimed.len() } else { 0 },
+            mine: if owner == Some(PeerIx::MYSELF) { claimed.clone() } else { SlotSet::EMPTY },
+        })
     }
 
     /// Whether a slot goes to who claims it with this epoch.

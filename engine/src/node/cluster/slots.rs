@@ -56,6 +56,14 @@ impl SlotTable {
     pub(super) fn is_unclaimed(&self, slot: Slot) -> bool {
         self.owner(slot).is_none() || self.unclaimed.contains(slot)
     }
+    /// Whether nobody owns any of these, and no slot is being imported or was given up.
+    pub(super) fn are_plainly_free(&self, slots: &SlotSet) -> bool {
+        self.is_settled() && self.owners.are_free(&slots.ranges())
+    }
+    /// Whether the owner's epoch alone decides who may take a slot.
+    pub(super) fn is_settled(&self) -> bool {
+        self.importing.is_empty() && self.unclaimed.is_empty()
+    }
     /// Notes whether the slot's owner claims it.
     pub(super) fn set_unclaimed(&mut self, slot: Slot, unclaimed: bool) {
         if self.unclaimed.contains(slot) != unclaimed {
@@ -101,7 +109,7 @@ impl SlotTable {
         owner
     }
 
-    /// Gives its slots to who claims them in a `nodes.conf`. Where two lines claim a slot, the first one has it.
+    /// Gives those of these slots that nobody owns to `to`: of two lines of a `nodes.conf` the first one has a slot.
     pub(super) fn restore(&mut self, roster: &mut Roster, claim: &Arc<SlotSet>, to: PeerIx) {
         let Some(first) = claim.iter().next() else { return };
         let ranges = claim.ranges();
@@ -151,8 +159,7 @@ impl SlotTable {
         if mine {
             self.lost.extend(slots.iter());
         }
-        let owners = Arc::make_mut(&mut self.owners);
-        slots.iter().for_each(|slot| owners.set(slot, None));
+        Arc::make_mut(&mut self.owners).clear(from);
         self.assigned -= slots.len();
     }
 }
