@@ -10,8 +10,8 @@ export interface Options {
   lesson?: string;
   /** What is played first, with `;` between lines: `set score 42; kill 7001; wait 3 s`. */
   script?: string;
-  /** The moment to stand at, in seconds since the beginning. */
-  at?: number;
+  /** The moment to stand at, in seconds since the beginning; `replay` plays from just before the first failure. */
+  at?: number | 'replay';
   /** `ring` leaves out the explanations beside it. */
   view?: 'story' | 'ring';
   /** The controls that are shown, with commas: `bar,tools,time,prompt`; or `none`. */

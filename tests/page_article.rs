@@ -313,3 +313,29 @@ fn what_an_author_chooses_is_in_every_line_and_never_markup() {
     assert!(html.contains(r#"controls="tools,time,prompt" task="&quot;>&lt;b>&amp;#">"#), "{html}");
     assert!(!embed.moves, "nothing has failed");
 }
+
+#[test]
+fn a_replay_plays_by_itself_and_does_not_give_its_end_away() {
+    let mut session =
+        article(&[("script", "wait 9 s; kill 7001; wait 90 s"), ("at", "replay")], &[]);
+    let first = view::of(&session);
+    assert!(first.card.is_none() && first.steps.is_none() && first.transport.playing);
+    pass(&mut session, 2_500);
+    assert!(view::of(&session).telling.is_some(), "chapter by chapter");
+    pass(&mut session, 30_000);
+    assert!(view::of(&session).card.is_some_and(|card| card.title.contains("7004")));
+    let run = session.run.as_ref().expect("it runs");
+    assert_eq!(run.world().now(), run.timeline().horizon(), "who types now is not in the past");
+}
+
+#[test]
+fn a_part_of_a_lesson_never_begins_in_the_past() {
+    let mut session = article(&[("lesson", "moved")], &[]);
+    for step in [Step::Book(Lang::En, Some(lessons())), Step::Lock, Step::End] {
+        session.update(Msg::Class(step));
+    }
+    session.update(Msg::Nudge(50_000));
+    session.update(Msg::Class(Step::Next));
+    session.update(Msg::Say("set a 1".into()));
+    assert!(view::of(&session).timeline.lanes.is_empty(), "there is one run");
+}

@@ -64,6 +64,26 @@ fn only_what_differs_crosses() {
 }
 
 #[test]
+fn idle_gossip_wants_few_frames_and_an_election_all() {
+    let (mut engine, _) = start(Kept::default());
+    tell(&mut engine, &Down::Msg(Msg::TogglePlay));
+    let idle: Vec<Cadence> =
+        (0..80).map(|_| tell(&mut engine, &Down::Msg(FRAME)).cadence).collect();
+    assert_eq!(idle[40..], [Cadence::Drifts; 40]);
+    tell(&mut engine, &kill("7001"));
+    let votes = |up: &Up| {
+        up.changes.traffic.open().is_some_and(|all| all.flights.iter().any(|one| one.glyph.loud()))
+    };
+    let seen: Vec<Cadence> = (0..400)
+        .map(|_| tell(&mut engine, &Down::Msg(FRAME)))
+        .filter(votes)
+        .map(|up| up.cadence)
+        .collect();
+    let smooth = seen.iter().filter(|cadence| **cadence == Cadence::Plays).count();
+    assert!(20 < smooth && seen.len() < smooth + 4, "{seen:?}");
+}
+
+#[test]
 fn a_page_that_is_left_without_a_word_has_kept_the_last_act() {
     let (mut engine, _) = start(Kept::default());
     let mut farewell = tell(&mut engine, &kill("7002")).farewell.expect("each act has one");

@@ -31,12 +31,11 @@ async function boot() {
   await wanted();
   const language = fetchText(document.documentElement.lang);
   const withWords = async (module) => (await Promise.all([module, language]))[0];
-  const [page, module] = await Promise.all([
-    import('../pkg/page.js'),
-    withWords(compiled(new URL('../pkg/page_bg.wasm', import.meta.url))),
-    startEngine(withWords(compiled(new URL('../pkg/engine_bg.wasm', import.meta.url)))),
-  ]);
-  await page.default({ module_or_path: module });
+  const engine = startEngine(withWords(compiled(new URL('../pkg/engine_bg.wasm', import.meta.url))));
+  const module = withWords(compiled(new URL('../pkg/page_bg.wasm', import.meta.url)));
+  const page = await import('../pkg/page.js');
+  // The page is the smaller one, and makes ready while the engine is still on its way.
+  await Promise.all([page.default({ module_or_path: module }), engine]);
   await settled;
   handOver();
   await Promise.all([page.fetchRest?.(), shareTexts()]);

@@ -14,6 +14,7 @@
     // Forbidden storage: what the browser prefers will do.
   }
   const chosen = (name) => (framed && asked.get(name)) || kept[`slotlab.${name}`];
+  root.toggleAttribute('data-framed', framed);
   root.lang = (chosen('lang') ?? navigator.language).startsWith('ko') ? 'ko' : 'en';
   root.dataset.theme = chosen('theme') ?? (matchMedia('(prefers-color-scheme: light)').matches ? 'light' : 'dark');
 

@@ -4,9 +4,6 @@ import { holdKeys } from './ahead.js';
 import { engineStopped } from './broken.js';
 import { fetchAllTexts, texts } from './host.js';
 
-/** While time stands still the engine hears of the clock so often, in milliseconds: a toast has to go. */
-const REST = 90;
-
 const app = document.getElementById('app');
 let page; // Whom to tell of answers and frames.
 let worker;
@@ -88,11 +85,10 @@ let seen = true;
 let timer;
 let drawing;
 
-/** One frame, in place of any that was asked for. Unless somebody waits for work, a page out of sight gets none. */
-export function askForFrame(rests, works) {
+/** One frame, in place of any that was asked for: after so many milliseconds, or with the screen's next one. */
+export function askForFrame(after, unseenToo) {
   clearTimeout(timer);
-  if (works) timer = setTimeout(page.frame, 1);
-  else if (rests) timer = setTimeout(() => seen && !document.hidden && page.frame(), REST);
+  if (after) timer = setTimeout(() => (unseenToo || (seen && !document.hidden)) && page.frame(), after);
   else if (seen) drawing ??= requestAnimationFrame(() => { drawing = null; page.frame(); });
 }
 

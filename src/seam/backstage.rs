@@ -39,6 +39,8 @@ pub struct Backstage {
     /// For which state of the files, in which language, the rail was drawn.
     edited: Option<(u64, Lang)>,
     sent: Changes,
+    /// Until when on the session's wall every frame of the screen is wanted.
+    lively: u64,
     /// Whether the page's farewell is out of date, and from when on there is time for a new one.
     farewell: (bool, u64),
 }
@@ -49,7 +51,11 @@ const REFRESH_US: u64 = 150_000;
 /// Where nothing on the screen may move, it changes in steps this far apart, in wall microseconds.
 const STEP_US: u64 = 1_000_000;
 /// For so long a frame plays a recording or grades, in wall microseconds: a press waits no longer.
-const WORK_US: u64 = 40_000;
+const WORK_US: u64 = 80_000;
+/// For so long after something moved every frame is wanted, in wall microseconds.
+const LIVELY_US: u64 = 500_000;
+/// The gossip of a small cluster has no more events in a frame.
+const FEW_EVENTS: u64 = 120;
 /// The most memory that this may take, in bytes.
 const MOST_MEMORY: u64 = 1 << 30;
 /// Nobody notices a farewell that is written in this time, in wall microseconds.
@@ -65,6 +71,7 @@ impl Backstage {
             drawn: None,
             edited: None,
             sent: Changes::default(),
+            lively: 0,
             farewell: (true, 0),
         };
         let up = backstage.answer(true);
@@ -103,6 +110,7 @@ impl Backstage {
                 }
             }
         }
+        self.lively = self.session.playback.wall + LIVELY_US;
         // What an act begins is told in its answer: the step between would be seen for one frame.
         if self.runs() {
             self.session.update(Msg::Frame { elapsed: 0 });
@@ -116,7 +124,7 @@ impl Backstage {
         // toast goes also while time stands still.
         let worked = self.works();
         let before = (self.session.playback.playing, self.session.past.said());
-        self.session.update(Msg::Frame { elapsed });
+        self.pass(elapsed);
         let until = (self.gauges.wall)() + WORK_US;
         while self.works() && (self.gauges.wall)() < until {
             self.session.update(Msg::Frame { elapsed: 0 });
@@ -125,12 +133,31 @@ impl Backstage {
             }
         }
         let Session { playback, past, page, .. } = &self.session;
-        let every = if page.still { STEP_US } else { REFRESH_US };
+        // A table of two hundred rows takes as long to draw as some of them take to play.
+        let grades = self.session.desk.is_busy();
+        let every = if page.still || grades { STEP_US } else { REFRESH_US };
         let stale = |(_, heard, at): &(View, Heard, u64)| {
             let goes_on = self.cadence() != Cadence::Rests;
             *heard != self.heard() || (goes_on && at + every <= playback.wall)
         };
-        worked || before != (playback.playing, past.said()) || self.drawn.as_ref().is_none_or(stale)
+        (worked && !grades)
+            || before != (playback.playing, past.said())
+            || self.drawn.as_ref().is_none_or(stale)
+    }
+
+    /// Packets are seen flying where time is slowed; where it is hurried, or much happens, a frame should be short.
+    fn pass(&mut self, elapsed: u64) {
+        let read = |session: &Session| {
+            let world = session.run.as_ref().map(|run| run.world());
+            world.map_or((0, 0), |world| (world.now().0, world.events_handled()))
+        };
+        let (then, handled) = read(&self.session);
+        self.session.update(Msg::Frame { elapsed });
+        let (now, events) = read(&self.session);
+        let plain = (elapsed / 4..=elapsed * 2).contains(&now.saturating_sub(then));
+        if !plain || FEW_EVENTS < events.saturating_sub(handled) {
+            self.lively = self.session.playback.wall + LIVELY_US;
+        }
     }
 
     fn works(&self) -> bool {
@@ -145,10 +172,12 @@ impl Backstage {
         let (.., owed) = self.heard();
         if self.works() || 0 < owed || self.door.as_ref().is_some_and(Door::is_busy) {
             Cadence::Works
-        } else if self.runs() {
+        } else if !self.runs() {
+            Cadence::Rests
+        } else if self.session.playback.wall <= self.lively {
             Cadence::Plays
         } else {
-            Cadence::Rests
+            Cadence::Drifts
         }
     }
 

@@ -66,6 +66,8 @@ pub enum Cadence {
     /// Now and then, while somebody sees the page: time stands still.
     #[default]
     Rests,
+    /// With every fourth frame or so: time runs, but nothing moves except the clock.
+    Drifts,
     /// With each frame of the screen, while somebody sees the page.
     Plays,
     /// At once, seen or not: somebody waits for a recording, for marks or for an answer.

@@ -24,6 +24,8 @@ impl Run {
     pub fn whole(spec: &Spec, seed: Seed, warnings: Vec<String>) -> Run {
         let mut run = Run::new(spec, seed, warnings);
         let zero = beginning(run.world(), run.servers());
+        run.seek(Time(zero.0.saturating_sub(1)));
+        run.timeline.anchor(zero);
         run.seek(zero);
         run.count_from(zero);
         run
@@ -36,7 +38,11 @@ impl Run {
         let servers = run.servers().to_vec();
         let mut find = Finding::new(run.world());
         while let Some(next) = find.next(run.world(), &servers) {
-            run.timeline.seek(next);
+            // Which look will be the last one is not known; one of the last ten is near enough.
+            match next.micros_since(find.start) % (10 * LOOK.0 * 1000) {
+                0 => run.timeline.anchor(next),
+                _ => run.timeline.seek(next),
+            }
         }
         run.seek(find.made);
         run.count_from(find.made);

@@ -7,12 +7,18 @@ use crate::session::article::Article;
 use crate::session::class::Step;
 use crate::session::{Notice, Session};
 use crate::teach::Line;
+use crate::words::Time;
 
 /// An address can ask for no more lines, and for no more virtual microseconds, than these.
 const MOST_LINES: usize = 100;
 const LONGEST_US: u64 = 600_000_000;
 /// So long a line that is typed has for its answer, in virtual microseconds.
 const ANSWER_US: u64 = 20_000;
+
+/// So long before a failure its replay begins, in virtual microseconds.
+const CALM_US: u64 = 2_000_000;
+/// What `at` says instead of a moment.
+pub(super) const REPLAY: &str = "replay";
 
 impl Session {
     /// Whether the article's lab is still on its way.
@@ -70,7 +76,28 @@ impl Session {
         Ok(())
     }
 
+    /// Plays the run from a moment before its first failure, as if for the first time, and without the idle time
+    /// at its end.
+    fn replay(&mut self) {
+        let Some(run) = &mut self.run else { return };
+        let (beats, acts) = (run.all_beats(), run.timeline().actions());
+        let first =
+            beats.first().map_or(run.zero(), |beat| Time(beat.at.0.saturating_sub(CALM_US)));
+        let last = beats.last().map(|beat| beat.at).max(acts.last().map(|(at, _)| *at));
+        run.seek(last.unwrap_or(first).plus_micros(ANSWER_US));
+        run.again(&run.mark());
+        run.look();
+        let first = first.max(run.zero());
+        self.seek(first);
+        self.card.again();
+        (self.playback.playing, self.waits, self.steps.shown) = (true, false, false);
+    }
+
     fn stand_at(&mut self, at: &str) -> Result<(), String> {
+        if at == REPLAY {
+            self.replay();
+            return Ok(());
+        }
         let Some(run) = self.run.as_mut().filter(|_| !at.is_empty()) else { return Ok(()) };
         let micros = at.trim_end_matches(['s', ' ']).parse::<f64>().map(|seconds| seconds * 1e6);
         let Some(micros) = micros.ok().filter(|it| (0.0..=LONGEST_US as f64).contains(it)) else {
@@ -80,6 +107,8 @@ impl Session {
         let moment = run.zero().plus_micros(micros as u64);
         run.seek(moment);
         self.seek(moment);
+        // How it ends is not told before it is seen.
+        self.card.again();
         self.waits = true;
         Ok(())
     }

@@ -2,6 +2,7 @@
 
 use crate::say::Lang;
 use crate::session::article::{Article, Control};
+use crate::session::cue::REPLAY;
 use crate::session::page::Theme;
 use serde::{Deserialize, Serialize};
 
@@ -21,7 +22,7 @@ pub enum Launch {
 pub enum Pick {
     /// This moment.
     Moment,
-    /// The beginning of this run, with all that follows to be played.
+    /// This run, played from before its first failure.
     Beginning,
     /// The lesson with this name.
     Lesson(String),
@@ -55,8 +56,9 @@ pub struct Embedding {
 }
 
 impl Embedding {
-    pub(super) fn new(lang: Lang) -> Embedding {
-        let article = Article { lang: Some(lang), steps: true, ..Article::default() };
+    /// The first minute's `steps` would lead away from anything that the author did.
+    pub(super) fn new(lang: Lang, steps: bool) -> Embedding {
+        let article = Article { lang: Some(lang), steps, ..Article::default() };
         Embedding { article, launch: None, height: 480 }
     }
 
@@ -64,7 +66,7 @@ impl Embedding {
         let article = &mut self.article;
         match pick {
             Pick::Moment => (article.at, article.lesson) = (String::new(), String::new()),
-            Pick::Beginning => (article.at, article.lesson) = ("0".into(), String::new()),
+            Pick::Beginning => (article.at, article.lesson) = (REPLAY.into(), String::new()),
             Pick::Lesson(name) => {
                 // A lesson has much to read.
                 if article.lesson.is_empty() {

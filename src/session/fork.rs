@@ -85,6 +85,10 @@ impl Run {
     }
     /// Back to `mark`, in a lane of its own: what was done there and later is put aside.
     pub(super) fn again(&mut self, mark: &Mark) {
+        let end = (self.timeline.horizon(), self.timeline.actions().len());
+        if mark.place == self.timeline.mark() && (mark.place.at, mark.place.played) == end {
+            return;
+        }
         let from = self.timeline.current_lane();
         self.timeline.go_without(mark.place);
         let spec = self.timeline.world().spec();

@@ -105,7 +105,8 @@ impl Session {
     /// Opens a dialog, or none.
     pub(super) fn show(&mut self, dialog: Option<Dialog>) {
         if dialog == Some(Dialog::Embed) {
-            self.embedding.get_or_insert(Embedding::new(self.page.lang));
+            let untouched = self.run.as_ref().is_some_and(|run| run.deeds() == 0);
+            self.embedding.get_or_insert(Embedding::new(self.page.lang, untouched));
         }
         self.share = matches!(dialog, Some(Dialog::Share | Dialog::Embed)).then(|| Share {
             link: self.recording().map(|recording| recording.to_link()).unwrap_or_default(),

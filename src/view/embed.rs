@@ -120,7 +120,7 @@ fn shows(lang: Lang, wanted: &Article) -> Vec<Choice> {
     if wanted.lesson.is_empty() {
         all.push(choice(word(lang, "embed-story"), Pick::Story, !wanted.ring_alone));
         all.extend(
-            (!wanted.ring_alone)
+            (!wanted.ring_alone && wanted.at.is_empty())
                 .then(|| choice(word(lang, "embed-steps"), Pick::Steps, wanted.steps)),
         );
     }

@@ -99,10 +99,14 @@ fn failure(session: &mut Session) -> Result<Vec<Shot>, String> {
     let (story, chapter) =
         first.ok_or("nothing failed in this run, so there is nothing that moves")?;
     session.update(Msg::Chapter(story, chapter));
+    // First what there is to lose.
+    session.update(Msg::Nudge(-1_000));
+    let title = view::of(session).top.state;
+    let mut frames = vec![Shot { title, says: String::new(), lasts: REST / 2, ..shot(session) }];
+    session.update(Msg::Chapter(story, chapter));
     if !session.playback.playing {
         session.update(Msg::TogglePlay);
     }
-    let mut frames: Vec<Shot> = Vec::new();
     while frames.len() < MOST {
         frames.push(shot(session));
         if session.playback.director.is_done() {

@@ -29,6 +29,18 @@ withWorker('who types ahead of a slow engine loses no letter and kills no node',
   check(await page.locator('.node:is(.off, .paused, .cutoff)').count() === 0, 'a letter went to a node');
 });
 
+withWorker('a task that is typed while the preview changes keeps all its letters', async ({ open }) => {
+  const page = await open({ init: tap });
+  await button(page, 'Share').click();
+  await button(page, 'Embed, or save a picture').click();
+  await page.evaluate(() => { globalThis.lag = 300; });
+  await button(page, 'Dark').click();
+  await page.getByLabel('Task').focus();
+  const task = 'Watch 7002 die, and guess who takes over';
+  await page.keyboard.type(task, { delay: 30 });
+  check(await page.getByLabel('Task').inputValue() === task, await page.getByLabel('Task').inputValue());
+});
+
 withWorker('after a panic of the engine the page stands, and goes on from the last moment', async ({ open }) => {
   const page = await open({ init: tap });
   await say(page, 'set score 42', 'OK');

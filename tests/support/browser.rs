@@ -124,6 +124,7 @@ impl Browser {
             | Wish::Nodes
             | Wish::Window(_)
             | Wish::Top
+            | Wish::HandOver { .. }
             | Wish::Dress => {}
         }
     }

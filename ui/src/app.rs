@@ -108,6 +108,8 @@ impl Component for App {
 
 fn greet(ctx: &Context<App>, kept: &Kept) -> Wire {
     let hello = Hello { page: browser::page(kept), kept: kept.clone() };
+    // The language is read now, while the page has nothing else to do.
+    browser::dress(hello.page.lang, hello.page.theme);
     Wire::open(&hello, ctx.link().callback(Input::Answer), ctx.link().callback(|()| Input::Frame))
 }
 
@@ -184,7 +186,9 @@ impl App {
         self.note(&wish);
         match wish {
             Wish::Focus(_) | Wish::See(_) | Wish::Read(_) | Wish::Nodes => self.focus = Some(wish),
-            Wish::Dress => self.parts.iter().for_each(|parts| browser::dress(&parts.outline)),
+            Wish::Dress => {
+                self.parts.iter().for_each(|it| browser::dress(it.outline.lang, it.outline.theme))
+            }
             Wish::Top => browser::to_top(),
             Wish::Window(address) => browser::open_window(&address),
             Wish::Address(visit, lab) => carry::visit(&visit, lab),

@@ -12,7 +12,6 @@ use slotlab::session::console::HEIGHT;
 use slotlab::session::page::{Page, Theme};
 use slotlab::session::wish::{Kept, Wish};
 use slotlab::view::curve::Point;
-use slotlab::view::outline::Outline;
 use slotlab::words::order::Gather;
 use std::collections::BTreeMap;
 use wasm_bindgen::JsCast;
@@ -157,14 +156,14 @@ fn prefers(what: &str) -> bool {
 }
 
 /// Tells the document its language, theme and title.
-pub(super) fn dress(page: &Outline) {
+pub(super) fn dress(lang: Lang, theme: Theme) {
     if let Some(document) = document() {
-        document.set_title(&word(page.lang, "page-title"));
+        document.set_title(&word(lang, "page-title"));
     }
     let Some(root) = document().and_then(|document| document.document_element()) else { return };
     // A document always takes these two.
-    let _ = root.set_attribute("lang", page.lang.tag());
-    let _ = root.set_attribute("data-theme", page.theme.name());
+    let _ = root.set_attribute("lang", lang.tag());
+    let _ = root.set_attribute("data-theme", theme.name());
 }
 
 /// The sizes of the window, of the stage and of the timeline's track.

@@ -125,7 +125,7 @@ fn body(
                     }
                 </div>
                 if !*solved && !hints.is_empty() {
-                    <ol class="hints" id="hints">{ for hints.iter().zip(1..).map(|(one, nth)| hint(one, nth, lang, on_msg)) }</ol>
+                    <ol class="hints" id="hints">{ for hints.iter().zip(1..).map(|(one, nth)| hint(one, nth, hints.get(nth), lang, on_msg)) }</ol>
                     <p class="note">{ say("lesson-hints-says") }</p>
                 }
             </>
@@ -213,10 +213,11 @@ fn check(check: &Check, is_goal: bool) -> Html {
     }
 }
 
-fn hint(hint: &Hint, nth: usize, lang: Lang, on_msg: &Callback<Msg>) -> Html {
+fn hint(hint: &Hint, nth: usize, next: Option<&Hint>, lang: Lang, on_msg: &Callback<Msg>) -> Html {
+    let is_last = hint.says.is_some() && next.is_none_or(|next| next.says.is_none());
     let title = html! { <><span class="n">{ nth }</span><b>{ &hint.title }</b></> };
     html! {
-        <li>
+        <li id={is_last.then_some("last-hint")}>
             if let Some(says) = &hint.says {
                 <p class="row">{ title }</p>
                 { for says.iter().map(|piece| piece_view(piece, lang, on_msg)) }
@@ -233,7 +234,9 @@ fn hint(hint: &Hint, nth: usize, lang: Lang, on_msg: &Callback<Msg>) -> Html {
 
 fn piece_view(piece: &PieceView, lang: Lang, on_msg: &Callback<Msg>) -> Html {
     match piece {
-        PieceView::Text(text) => html! { <p><RichText text={text.clone()} /></p> },
+        PieceView::Text(text) => {
+            html! { <p onclick={to_prompt(on_msg)}><RichText text={text.clone()} /></p> }
+        }
         PieceView::Output(lines) if lines.is_empty() => html! {},
         PieceView::Output(lines) => html! { <pre tabindex="0">{ lines.join("\n") }</pre> },
         PieceView::Do(lines) => html! {
@@ -255,6 +258,19 @@ fn piece_view(piece: &PieceView, lang: Lang, on_msg: &Callback<Msg>) -> Html {
             </div>
         },
     }
+}
+
+/// A command within a sentence goes into the prompt when it is pressed, to be finished or sent: on a phone it is long.
+fn to_prompt(on_msg: &Callback<Msg>) -> Callback<MouseEvent> {
+    let on_msg = on_msg.clone();
+    Callback::from(move |event: MouseEvent| {
+        let code = event.target_dyn_into::<web_sys::Element>().filter(|it| it.tag_name() == "CODE");
+        let is_command = |text: &String| text.contains(' ') && text.starts_with(char::is_lowercase);
+        if let Some(line) = code.and_then(|code| code.text_content()).filter(is_command) {
+            on_msg.emit(Msg::Input(line));
+            on_msg.emit(Msg::Prompt);
+        }
+    })
 }
 
 fn verdict(right: bool, lang: Lang) -> String {

@@ -42,7 +42,7 @@ pub fn EmbedDialog(EmbedDialogProps { embed, reel, lang, on_msg }: &EmbedDialogP
             <p class="sec">{ say("embed-says") }</p>
             <div class="halves">
                 <div>
-                    { choices(embed, *lang, on_msg) }
+                    <Choices embed={embed.clone()} lang={*lang} {on_msg} />
                     <Ways ways={embed.ways.clone()} lang={*lang} on_picture={&on_picture} {on_msg} />
                     if let Some(warning) = &embed.warning { <p class="sec">{ warning }</p> }
                 </div>
@@ -74,7 +74,18 @@ fn use_calm(address: Option<String>) -> Option<String> {
     (*calm).clone()
 }
 
-fn choices(embed: &EmbedView, lang: Lang, on_msg: &Callback<Msg>) -> Html {
+#[derive(Properties, PartialEq)]
+struct ChoicesProps {
+    embed: EmbedView,
+    lang: Lang,
+    on_msg: Callback<Msg>,
+}
+
+/// A component without a state of its own, as each must be whose field has the engine's text: drawn again for any
+/// reason but an answer, it would take back the letters that are not answered yet.
+#[component]
+fn Choices(ChoicesProps { embed, lang, on_msg }: &ChoicesProps) -> Html {
+    let lang = *lang;
     let press = |choice: &Choice| {
         let msg = choice.msg.clone();
         sometimes(on_msg, move |_: MouseEvent| msg.clone())

@@ -15,7 +15,7 @@ extern "C" {
     fn connect(answered: &JsValue, frame: &JsValue);
     fn send(said: Vec<u8>);
     #[wasm_bindgen(js_name = askForFrame)]
-    fn ask_for_frame(rests: bool, works: bool);
+    fn ask_for_frame(after_ms: u32, unseen_too: bool);
     fn awaits(anything: bool, act: bool);
 }
 
@@ -94,7 +94,12 @@ impl Wire {
             self.framed = browser::wall();
         }
         self.cadence = up.cadence;
-        ask_for_frame(up.cadence == Cadence::Rests, up.cadence == Cadence::Works);
+        match up.cadence {
+            Cadence::Rests => ask_for_frame(90, false),
+            Cadence::Drifts => ask_for_frame(58, false),
+            Cadence::Plays => ask_for_frame(0, false),
+            Cadence::Works => ask_for_frame(1, true),
+        }
         self.held.push(up);
         self.report();
         let typed_since = self.waits_for(&[Sent::Letter, Sent::Entry]);

@@ -138,6 +138,11 @@ impl Session {
         } else if part != 0 && self.given().is_some() {
             self.come_anew(lesson, part);
         } else {
+            // What was watched may have run on beyond its end: the first act here shall not part from that.
+            if let Some(run) = &mut self.run {
+                run.again(&run.mark());
+                run.look();
+            }
             self.perform_all(&lesson.parts[part].begin);
         }
         if let Some(given) = self.given_mut() {
@@ -147,7 +152,9 @@ impl Session {
         let Some(run) = &mut self.run else { return };
         // In a lane of its own it begins anew.
         let begin = Begin { mark: run.mark(), at: run.world().now(), log: run.log().len() };
-        run.seek(begin.at + APART);
+        if !self.class.unseen {
+            run.seek(begin.at + APART);
+        }
         self.playback.director.follow(0, run.beats());
         self.lens.follow(run.world().now());
         self.card.leave();

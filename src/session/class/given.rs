@@ -127,13 +127,9 @@ impl Session {
 
     /// Where nobody looks, nobody did anything after a prediction: its end is where the next part comes from. Which
     /// part that is.
-    fn foreseen(&mut self) -> Option<usize> {
+    fn foreseen(&self) -> Option<usize> {
         let at = self.class.at.as_ref().filter(|_| self.class.unseen)?;
-        let (Stage::Watch(seeing), next) = (at.stage, at.part + 1) else { return None };
-        let run = self.run.as_mut()?;
-        run.switch(seeing.lane);
-        run.seek(seeing.end);
-        Some(next)
+        matches!(at.stage, Stage::Watch(_)).then_some(at.part + 1)
     }
 
     /// Notes what was done in this part: when it is solved, and when it is handed in as it is.

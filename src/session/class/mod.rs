@@ -274,9 +274,8 @@ impl Session {
             Step::Hint => {
                 self.class.at.iter_mut().for_each(|at| at.hints += 1);
                 self.note_hint();
-                if self.class.presented().is_some() {
-                    self.wish(Wish::See("hints"));
-                }
+                let on_wall = self.class.presented().is_some();
+                self.wish(if on_wall { Wish::See("hints") } else { Wish::Read("last-hint") });
             }
             Step::ToWhy => {
                 self.ask_class();

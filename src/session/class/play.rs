@@ -88,6 +88,9 @@ impl Session {
         let happened = see(run, begin, right);
         let seeing =
             Seeing { guess, happened, lane: run.timeline().current_lane(), end: run.world().now() };
+        if self.class.unseen {
+            return self.set_stage(Stage::Watch(seeing));
+        }
         run.seek(begin.at);
         // Whoever watches has a calm moment first, however long they thought about the question.
         self.playback.director.cut(run.beats(), run.beats().len());

@@ -17,11 +17,11 @@ article-hugo = Paste this into the text. Hugo needs unsafe = true under markup.g
 embed-title = Embed, or save a picture
 embed-says = A living cluster in your text. It loads when it is wanted, and leaves scrolling and keys to your page.
 embed-preview = What readers see once it has started
-embed-only-here = This Slotlab is only on your computer, so readers cannot load the lab from here. Make the code in a published Slotlab; pictures work anywhere.
+embed-only-here = This Slotlab is only on your computer, so readers cannot load the lab from here. Run cargo xtask build, put the folder dist on any web server, and make the code there (docs/EMBED.md). Pictures work anywhere.
 embed-too-long = This run is too long for an address. Go back to an earlier moment, or save a picture.
 embed-begins = Begin with
 embed-moment = This moment
-embed-beginning = A replay
+embed-beginning = A replay of the run
 embed-lesson = A lesson
 embed-which = Lesson
 embed-starts = Loads

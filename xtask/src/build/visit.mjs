@@ -12,12 +12,11 @@ try {
 
 export const browser = await chromium.launch({ executablePath, args: flags });
 
-/** A first visit, once the page lives. The engine is within the page, where a script can look at it. */
+/** A first visit, once the page lives. */
 export async function visit(options, path = '') {
   const page = await browser.newPage(options);
   page.setDefaultTimeout(240_000);
   page.on('pageerror', (error) => console.error(error));
-  await page.addInitScript(() => delete globalThis.Worker);
   await page.goto(address + path);
   await page.locator('#first').waitFor({ state: 'detached' });
   return page;

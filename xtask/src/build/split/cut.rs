@@ -9,7 +9,7 @@
 use std::collections::BTreeSet;
 
 use anyhow::{Context, Result};
-use walrus::ir::{Const, GlobalSet, UnaryOp, Value};
+use walrus::ir::{Const, GlobalSet, UnaryOp, Value, Visitor, dfs_in_order};
 use walrus::{
     ConstExpr, ElementItems, ElementKind, ExportItem, FunctionBuilder, FunctionId, FunctionKind,
     GlobalId, GlobalKind, ImportedFunction, LocalId, Module, ModuleConfig, RefType, TableId,
@@ -47,10 +47,18 @@ pub(super) fn traced(program: &[u8]) -> Result<Vec<u8>> {
     Ok(module.emit_wasm())
 }
 
-/// The part with the functions at these places, and the rest.
-pub(super) fn cut(program: &[u8], used: &BTreeSet<usize>) -> Result<(Vec<u8>, Vec<u8>)> {
+/// The part with the functions at these places, and the rest. What they call and has at most `trifle` instructions
+/// stays with them.
+pub(super) fn cut(
+    program: &[u8],
+    used: &BTreeSet<usize>,
+    trifle: u64,
+) -> Result<(Vec<u8>, Vec<u8>)> {
     let (mut first, mut rest) = (parse(program)?, parse(program)?);
-    let goes = |(nth, id): &(usize, FunctionId)| !used.contains(nth) && first.start != Some(*id);
+    let all = functions(&first);
+    let used = used.iter().filter_map(|nth| all.get(*nth).copied()).chain(first.start);
+    let stays = with_trifles(&first, used.collect(), trifle);
+    let goes = |(_, id): &(usize, FunctionId)| !stays.contains(id);
     let gone: Vec<(usize, FunctionId)> =
         functions(&first).into_iter().enumerate().filter(goes).collect();
     let real: Vec<FunctionId> = functions(&rest);
@@ -74,6 +82,39 @@ pub(super) fn cut(program: &[u8], used: &BTreeSet<usize>) -> Result<(Vec<u8>, Ve
     }
     passes::gc::run(&mut first);
     Ok((first.emit_wasm(), rest.emit_wasm()))
+}
+
+/// Whether a list has to grow, or which value is dropped, differs from visit to visit: nobody shall wait for the rest
+/// because of that. So a function stays if it is small together with all that it calls.
+fn with_trifles(module: &Module, used: BTreeSet<FunctionId>, most: u64) -> BTreeSet<FunctionId> {
+    let near: BTreeSet<FunctionId> = used.iter().flat_map(|id| body(module, *id).1).collect();
+    let trifle = |id: FunctionId| {
+        let (mut all, mut open, mut size) = (Vec::new(), vec![id], 0);
+        while let Some(id) = open.pop().filter(|_| size <= most) {
+            if !used.contains(&id) && !all.contains(&id) {
+                let (own, calls) = body(module, id);
+                size += own;
+                all.push(id);
+                open.extend(calls);
+            }
+        }
+        (size <= most).then_some(all)
+    };
+    near.into_iter().filter_map(trifle).flatten().chain(used.iter().copied()).collect()
+}
+
+/// How many instructions a function has, and whom it calls by name.
+fn body(module: &Module, id: FunctionId) -> (u64, Vec<FunctionId>) {
+    struct Calls(Vec<FunctionId>);
+    impl Visitor<'_> for Calls {
+        fn visit_function_id(&mut self, id: &FunctionId) {
+            self.0.push(*id);
+        }
+    }
+    let FunctionKind::Local(function) = &module.funcs.get(id).kind else { return (0, Vec::new()) };
+    let mut calls = Calls(Vec::new());
+    dfs_in_order(&mut calls, function, function.entry_block());
+    (function.size(), calls.0)
 }
 
 /// Everything that one part can lend the other.
@@ -194,11 +235,17 @@ mod tests {
 
     #[test]
     fn what_is_not_used_first_goes_and_shares_the_memory() {
-        let (first, rest) = cut(&program(), &BTreeSet::from([0])).expect("it can be cut");
+        let (first, rest) = cut(&program(), &BTreeSet::from([0]), 0).expect("it can be cut");
         let (imports, exports) = names(&first);
         assert_eq!(imports, ["rest.load"]);
         assert_eq!(exports, ["one", "memory", "rest_there", "rest_table", "2"]);
         assert_eq!(names(&rest), (vec!["first.2".into(), "first.rest_table".into()], Vec::new()));
+    }
+
+    #[test]
+    fn a_trifle_stays_with_who_calls_it() {
+        let (_, rest) = cut(&program(), &BTreeSet::from([0]), 2).expect("it can be cut");
+        assert!(functions(&parse(&rest).expect("it is wasm")).is_empty());
     }
 
     #[test]

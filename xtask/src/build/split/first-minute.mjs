@@ -1,7 +1,7 @@
 // Plays the first minute of the page in a folder, whose program notes which of its functions were called, and prints
 // their numbers: on a phone in Korean and in a window in English, for each needs something of its own.
 
-import { desktop, phone } from '../../../../tests/browser/harness.mjs';
+import { address, desktop, phone } from '../../../../tests/browser/harness.mjs';
 import { browser, visit } from '../visit.mjs';
 
 const visits = [
@@ -17,7 +17,13 @@ async function play(options) {
     await page.keyboard.press('Enter');
   };
   const press = (which) => page.locator(which).first().click();
-  await run('set score 42');
+  // By its button, or by hand; a pointer comes across much on its way.
+  if (options.hasTouch) await page.locator('.steps .btn').tap();
+  else await run('set score 42');
+  await page.locator('.steps .btn.danger').waitFor();
+  for (const which of ['[data-node]', '.client', '.track', '.lead .term']) {
+    for (const x of [8, 10]) await page.locator(which).first().hover({ position: { x, y: 8 }, force: true, timeout: 2000 }).catch(() => {});
+  }
   // The master that has the key; then whoever took over tells it.
   await press(':is(.first, .next-step) .btn.danger');
   await page.locator('dl .link').first().waitFor();
@@ -30,13 +36,17 @@ async function play(options) {
   return called(page);
 }
 
-/** The numbers for each program. */
-const called = (page) => page.evaluate(() => Promise.all(['page', 'engine'].map(async (name) => {
-  const { default: start } = await import(`./pkg/${name}.js`);
-  const program = await start();
+async function numbers(script) {
+  const program = await (await import(script)).default();
   const flags = Object.keys(program).filter((flag) => flag.startsWith('called_') && program[flag].value);
   return flags.map((flag) => flag.slice('called_'.length));
-})));
+}
+
+/** The numbers for each program. */
+const called = (page) => Promise.all([
+  page.evaluate(numbers, `${address}pkg/page.js`),
+  page.workers()[0].evaluate(numbers, `${address}pkg/engine.js`),
+]);
 
 const framed = visit({ viewport: { width: 720, height: 480 } }, '?embed&lab=tutorial-6').then(called);
 const all = await Promise.all([...visits.map(play), framed]);

@@ -21,6 +21,9 @@ use crate::{project, say};
 /// The end of the file with the rest.
 const REST: &str = "_rest.wasm";
 
+/// A function with no more instructions weighs little more than the stub in its place.
+const TRIFLE: u64 = 60;
+
 /// What the written JavaScript needs more.
 const LOADER: &str = include_str!("rest.js");
 
@@ -37,7 +40,7 @@ pub(super) fn page(folder: &Path) -> Result<()> {
         let used: Result<BTreeSet<usize>, _> = used.split_whitespace().map(str::parse).collect();
         let used = used.context("first-minute.mjs prints numbers")?;
         let (file, script) = (program.file(folder, WASM), program.file(folder, ".js"));
-        let (first, rest) = cut::cut(&fs::read(&file)?, &used)?;
+        let (first, rest) = cut::cut(&fs::read(&file)?, &used, TRIFLE)?;
         fs::write(&script, with_loader(&fs::read_to_string(&script)?, program.name)?)?;
         fs::write(&file, first)?;
         fs::write(program.file(folder, REST), rest)?;
