@@ -12,7 +12,7 @@ use std::path::{Path, PathBuf};
 
 /// The layers, bottom to top. A module uses its own and lower ones only, so that everything can be
 /// understood, tested and reused without what is above it.
-const LAYERS: [&[&str]; 19] = [
+const LAYERS: &[&[&str]] = &[
     &["words"],
     &["shapes"],
     &["say"],
