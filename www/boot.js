@@ -2,7 +2,7 @@
 
 import { showBroken } from './broken.js';
 import { handOver, wanted } from './early.js';
-import { fetchText, file } from './host.js';
+import { fetchAllTexts, fetchText, file, isKept } from './host.js';
 import { settled, shareTexts, startEngine } from './wire.js';
 
 const bar = document.getElementById('wait-progress');
@@ -29,11 +29,13 @@ async function install() {
 
 async function boot() {
   await wanted();
-  const language = fetchText(document.documentElement.lang);
+  const language = isKept ? fetchAllTexts() : Promise.all([document.documentElement.lang, 'rehearsal'].map(fetchText));
   const withWords = async (module) => (await Promise.all([module, language]))[0];
   const engine = startEngine(withWords(compiled(new URL('../pkg/engine_bg.wasm', import.meta.url))));
   const module = withWords(compiled(new URL('../pkg/page_bg.wasm', import.meta.url)));
   const page = await import('../pkg/page.js');
+  // Whoever comes back, or by a link, needs more than a first minute does.
+  if (isKept || location.hash || document.querySelector(':root:not([data-framed]) #first.other')) await page.compileRest?.();
   // The page is the smaller one, and makes ready while the engine is still on its way.
   await Promise.all([page.default({ module_or_path: module }), engine]);
   await settled;

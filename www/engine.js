@@ -4,7 +4,7 @@ import * as program from '../pkg/engine.js';
 import { texts } from './host.js';
 
 /**
- * An engine: what this returns hears `{ module }` first, then `{ said }` and `{ texts }`; `tell` gets `{ answer }` for
+ * An engine: what this returns hears `{ module, whole }` first, then `{ said }` and `{ texts }`; `tell` gets `{ answer }` for
  * each that was said, in order, or `{ stopped }` once.
  */
 export function open(tell) {
@@ -13,6 +13,7 @@ export function open(tell) {
   async function hear(message) {
     Object.assign(texts, message.texts);
     if (message.module) {
+      if (message.whole) await program.compileRest?.();
       await program.default({ module_or_path: message.module });
       engine = new program.Engine();
       program.fetchRest?.();

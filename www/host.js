@@ -4,8 +4,15 @@
 const ADDRESSES = {
   en: new URL('./texts/en.txt', import.meta.url),
   ko: new URL('./texts/ko.txt', import.meta.url),
+  rehearsal: new URL('./texts/rehearsal.txt', import.meta.url),
   ledger: new URL('./texts/ledger.txt', import.meta.url),
 };
+
+/**
+ * Whether the page's files come from its service worker. Then all is taken before anything starts: it costs nothing,
+ * and a request that is waited for would go past that worker, to a network that may not be there.
+ */
+export const isKept = globalThis.isSecureContext && origin !== 'null' && Boolean(navigator.serviceWorker?.controller);
 
 /** Those that are here, by name. */
 export const texts = {};

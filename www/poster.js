@@ -32,6 +32,12 @@ function draw(svg, sketch) {
     const node = add(svg, 'g', { class: classes, transform: `translate(${where})` });
     add(node, 'circle', { class: 'cut', r: Number(size) + 4 });
     add(node, 'circle', { class: 'disc', r: size });
+    if (classes.includes('fail')) {
+      // Not by colour alone.
+      const far = size * Math.SQRT1_2;
+      add(node, 'path', { class: 'x', d: `M-${far}-${far} ${far} ${far}M${far}-${far}-${far} ${far}` });
+      add(node, 'rect', { class: 'plate', x: -18, y: -9, width: 36, height: 18, rx: 4 });
+    }
     add(node, 'text', { class: 'port t13 mono b', y: 4.5 }).textContent = name;
   }
   // A frame on a slide that is not shown yet has no sizes.

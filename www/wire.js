@@ -2,7 +2,7 @@
 
 import { holdKeys } from './ahead.js';
 import { engineStopped } from './broken.js';
-import { fetchAllTexts, texts } from './host.js';
+import { fetchAllTexts, isKept, texts } from './host.js';
 
 const app = document.getElementById('app');
 let page; // Whom to tell of answers and frames.
@@ -14,7 +14,7 @@ let program; // A promise of its compiled module.
 export function startEngine(module) {
   program = module;
   engine = Promise.all([inWorker().catch(inPage), module]).then(([tell, compiled]) => {
-    tell({ module: compiled, texts });
+    tell({ module: compiled, texts, whole: isKept });
     return tell;
   });
   return engine;

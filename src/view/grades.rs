@@ -169,7 +169,11 @@ fn notes(lang: Lang, marks: &Marks, nth: usize, grade: &Grade) -> Vec<String> {
     let mut notes = Vec::new();
     let like = marks.like(nth);
     if !like.is_empty() {
-        let names: Vec<&str> = like.iter().map(|&other| marks.0[other].from.as_str()).collect();
+        /// A run that went through the whole class needs no list of it in every row.
+        const NAMED: usize = 5;
+        let mut names: Vec<String> =
+            like.iter().take(NAMED).map(|&other| marks.0[other].from.clone()).collect();
+        names.extend((NAMED < like.len()).then(|| format!("+{}", like.len() - NAMED)));
         notes.push(text(lang, "grade-same", &[("who", names.join(", ").into())]));
     } else if grade.is_borrowed {
         notes.push(word(lang, "grade-borrowed"));

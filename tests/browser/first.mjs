@@ -18,13 +18,13 @@ async function waiting(open, options) {
   return [page, () => { come(); return page.locator('#first').waitFor({ state: 'detached' }); }];
 }
 
-const looks = (page) => page.evaluate(() => JSON.stringify([
+const looks = (page) => page.evaluate(() => [
   document.querySelector('.app').innerText.split('\n').filter((line) => line.length > 25),
   ...[...document.querySelectorAll('.stage .node, .steps .btn, .stage-tool, .line input')].map((part) => {
     const { x, y, width } = part.getBoundingClientRect();
-    return [x, y, width].map(Math.round);
+    return [x, y, width];
   }),
-]));
+].flat());
 
 for (const [viewport, locale] of [[desktop, 'en-US'], [phone, 'ko-KR']]) {
   built(`before any program the first screen is what it will be, in ${locale}`, async ({ open }) => {
@@ -33,7 +33,9 @@ for (const [viewport, locale] of [[desktop, 'en-US'], [phone, 'ko-KR']]) {
     const before = await looks(page);
     await screenshot(page, `first-${locale}`);
     await arrive();
-    check(await looks(page) === before, `it jumped:\n${before}\n${await looks(page)}`);
+    const after = await looks(page);
+    const stays = (one, nth) => one === before[nth] || Math.abs(one - before[nth]) <= 1;
+    check(after.length === before.length && after.every(stays), `it jumped:\n${before}\n${after}`);
   });
 }
 

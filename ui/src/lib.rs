@@ -57,6 +57,7 @@ pub mod port;
 pub mod present;
 pub mod prompt;
 pub mod rail;
+mod rehearsal;
 pub mod runs;
 pub mod screen;
 pub mod share;
@@ -94,4 +95,5 @@ pub fn mount() {
         .expect("index.html has an element with the id app");
     slotlab::say::fetch_with(|lang| wire::text(lang.tag()));
     yew::Renderer::<app::App>::with_root(root).render();
+    gloo_timers::callback::Timeout::new(0, || _ = rehearsal::play()).forget();
 }

@@ -21,7 +21,7 @@ extern "C" {
 
 #[wasm_bindgen(raw_module = "../www/host.js")]
 extern "C" {
-    /// A text that is no part of the program: a language by its tag, or `ledger`.
+    /// A text that is no part of the program: a language by its tag, `ledger` or `rehearsal`.
     pub(super) fn text(name: &str) -> String;
 }
 

@@ -114,10 +114,11 @@ pub(crate) fn dist(whom: For, home: Option<&str>) -> Result<()> {
     fs::write(&index, policy::with_meta(&fs::read_to_string(&index)?)?)?;
     // A file from a disk can fetch nothing later: its program is whole.
     let single = say::step("Packing the page into one file", || single::of(&next))?;
+    first::draw(&next)?;
     if whom == For::Readers {
         split::page(&next)?;
     }
-    first::draw(&next)?;
+    first::weigh(&next)?;
     keeper::announce(&next)?;
     names::hash(&next)?;
     keeper::write(&next)?;

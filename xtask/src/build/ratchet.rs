@@ -48,7 +48,11 @@ fn measured(sizes: &[(PathBuf, Size)]) -> Vec<(String, usize)> {
             || (name.starts_with("www/") && name.ends_with(".js"))
     };
     let first = |name: &str| name.starts_with("pkg/") && !name.contains("_rest");
-    let lab = |name: &str| screen(name) || first(name) || name.starts_with("www/texts/ko.");
+    let lab = |name: &str| {
+        screen(name)
+            || first(name)
+            || ["/texts/ko.", "/texts/rehearsal."].iter().any(|text| name.contains(text))
+    };
     let in_two = sizes.iter().any(|(path, _)| path.to_string_lossy().contains("_rest"));
     [("first screen", sum(&screen)), ("all", sum(&|_| true))]
         .into_iter()

@@ -19,6 +19,7 @@ pub(super) fn gather(www: &Path) -> Result<()> {
     by_language(&www.join("locales"), "ftl", &texts, uncommented)?;
     fs::rename(www.join("ledger.json"), texts.join("ledger.txt"))?;
     // Until a browser has drawn some (`first`).
+    fs::write(texts.join("rehearsal.txt"), "")?;
     Ok(fs::write(texts.join("posters.txt"), "{}")?)
 }
 

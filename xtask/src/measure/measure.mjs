@@ -110,8 +110,8 @@ async function grading(line) {
   await page.locator('.class').waitFor();
   await page.reload();
   const [, exercise] = (await page.evaluate(() => Object.values(localStorage).join())).match(/"exercise":"(\w+)"/);
-  const works = [{ part: 1, acts: [[10e6, { Start: 0 }]], at: 50e6 }];
-  const [one, ...all] = Array.from({ length: 201 }, (_, seed) => written({ name: `Student ${seed}`, exercise, seed, works }));
+  const works = (nth) => [{ part: 1, acts: [[10e6 + nth, { Start: 0 }]], at: 50e6 }];
+  const [one, ...all] = Array.from({ length: 201 }, (_, seed) => written({ name: `Student ${seed}`, exercise, seed, works: works(seed) }));
   await page.goto(`${line.address}?teacher#${one}`);
   await page.locator('.came', { hasText: 'solved' }).waitFor();
   await page.getByLabel(/^Hand-ins/).fill(all.join('\n'));
@@ -154,6 +154,11 @@ async function round(line) {
 }
 
 const lines = await Promise.all(folders.map(host));
+// A browser that has just started looks for its fonts first, which is no page's doing.
+const warm = await browser.newPage();
+await warm.goto(lines[0].address);
+await warm.locator('[data-node]').first().waitFor();
+await warm.close();
 const rounds = lines.map(() => []);
 for (let turn = 0; turn < ROUNDS; turn += 1) {
   for (const [nth, line] of lines.entries()) rounds[nth].push(await round(line));

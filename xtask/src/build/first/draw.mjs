@@ -58,4 +58,5 @@ for (const lab of ['', ...labs.filter((entry) => entry.isDirectory()).map(({ nam
   }
 }
 writeFileSync(join(folder, 'www/texts/posters.txt'), JSON.stringify(posters));
+writeFileSync(join(folder, 'www/texts/rehearsal.txt'), await pages[0].evaluate(() => globalThis.firstAnswer));
 await browser.close();

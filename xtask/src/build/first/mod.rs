@@ -13,20 +13,27 @@ use super::bind::{PROGRAMS, WASM};
 use super::visit;
 use crate::say;
 
-/// Writes them into the page in `folder`, and how much there is to wait for.
+/// Writes them into the page in `folder`.
 pub(super) fn draw(folder: &Path) -> Result<()> {
     const SCRIPT: &str = "<script src=\"./www/first.js\">";
     let drawn = say::step("Drawing the first screen", || visit::play("first/draw.mjs", folder))?;
     if drawn.is_none() {
         say::note("readers wait before a sketch: Node and Chromium draw the first screen");
     }
+    rewrite(folder, SCRIPT, &(drawn.unwrap_or_default() + SCRIPT))
+}
+
+/// Tells its bar of progress how much there is to wait for.
+pub(super) fn weigh(folder: &Path) -> Result<()> {
     let mut bytes = 0;
     for program in &PROGRAMS {
         bytes += program.file(folder, WASM).metadata()?.len();
     }
+    let bar = |most: u64| format!("id=\"wait-progress\" max=\"{most}\"");
+    rewrite(folder, &bar(1), &bar(bytes))
+}
+
+fn rewrite(folder: &Path, old: &str, new: &str) -> Result<()> {
     let index = folder.join("index.html");
-    let html = fs::read_to_string(&index)?
-        .replace("id=\"wait-progress\" max=\"1\"", &format!("id=\"wait-progress\" max=\"{bytes}\""))
-        .replace(SCRIPT, &(drawn.unwrap_or_default() + SCRIPT));
-    Ok(fs::write(index, html)?)
+    Ok(fs::write(&index, fs::read_to_string(&index)?.replace(old, new))?)
 }

@@ -6,11 +6,18 @@ function takeRest() {
     wasm.rest_there.value = 1;
 }
 
+let restModule;
+
+/** Also before the first part runs, for whoever will need the rest at once. */
+export async function compileRest() {
+    restModule ??= await WebAssembly.compile(await (await fetch(restAddress)).arrayBuffer());
+}
+
 export async function fetchRest() {
     try {
-        const module = await WebAssembly.compileStreaming(fetch(restAddress));
+        await compileRest();
         if (!wasm.rest_there.value) {
-            await WebAssembly.instantiate(module, { first: wasm });
+            await WebAssembly.instantiate(restModule, { first: wasm });
             takeRest();
         }
     } catch {
@@ -19,6 +26,11 @@ export async function fetchRest() {
 }
 
 function loadRest() {
+    new WebAssembly.Instance(restModule ?? new WebAssembly.Module(restAtOnce()), { first: wasm });
+    takeRest();
+}
+
+function restAtOnce() {
     const request = new XMLHttpRequest();
     request.open('GET', restAddress, false);
     // A request that is waited for gives text only; so each byte is a letter.
@@ -28,7 +40,5 @@ function loadRest() {
     } catch {
         throw new WebAssembly.RuntimeError('The rest of Slotlab could not be fetched: is there a network?');
     }
-    const bytes = Uint8Array.from(request.responseText, (letter) => letter.charCodeAt(0) & 255);
-    new WebAssembly.Instance(new WebAssembly.Module(bytes), { first: wasm });
-    takeRest();
+    return Uint8Array.from(request.responseText, (letter) => letter.charCodeAt(0) & 255);
 }
