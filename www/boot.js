@@ -34,8 +34,8 @@ async function boot() {
   const engine = startEngine(withWords(compiled(new URL('../pkg/engine_bg.wasm', import.meta.url))));
   const module = withWords(compiled(new URL('../pkg/page_bg.wasm', import.meta.url)));
   const page = await import('../pkg/page.js');
-  // Whoever comes back, or by a link, needs more than a first minute does.
-  if (isKept || location.hash || document.querySelector(':root:not([data-framed]) #first.other')) await page.compileRest?.();
+  // Whoever comes back, by a link or in an article, needs more than a first minute does.
+  if (isKept || document.querySelector('#first.other')) await page.compileRest?.();
   // The page is the smaller one, and makes ready while the engine is still on its way.
   await Promise.all([page.default({ module_or_path: module }), engine]);
   await settled;

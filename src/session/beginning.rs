@@ -34,7 +34,7 @@ impl Run {
     pub(super) fn whole_unseen(spec: &Spec, seed: Seed) -> Run {
         let origin = World::new(spec, seed);
         let parts = vec![Part::Alone; spec.servers().count()];
-        let mut run = Run::with_parts(origin, parts, Vec::new());
+        let mut run = Run::unseen(origin, parts, Vec::new());
         let servers = run.servers().to_vec();
         let mut find = Finding::new(run.world());
         while let Some(next) = find.next(run.world(), &servers) {

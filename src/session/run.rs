@@ -20,6 +20,8 @@ use std::net::SocketAddrV4;
 /// A run.
 #[derive(Debug)]
 pub struct Run {
+    /// How often it is looked at on the way to a moment that nobody has seen.
+    look_every: Millis,
     pub(super) timeline: Timeline,
     start: Time,
     /// What it was built from; servers can be added later.
@@ -77,10 +79,15 @@ impl Run {
     }
     /// A run from `origin` on, whose servers will be `parts` of a cluster.
     pub(super) fn with_parts(mut origin: World, parts: Vec<Part>, warnings: Vec<String>) -> Run {
+        origin.watch_packets(true);
+        Run { look_every: LOOK_EVERY, ..Run::unseen(origin, parts, warnings) }
+    }
+    /// The same for nobody's eyes: no packet is noted, and nothing is looked at on the way to a moment.
+    pub(super) fn unseen(origin: World, parts: Vec<Part>, warnings: Vec<String>) -> Run {
         let spec = origin.spec().clone();
         let servers: Vec<ContainerIx> = spec.servers().map(|(ix, _)| ix).collect();
-        origin.watch_packets(true);
         Run {
+            look_every: Millis::from_s(3600),
             start: origin.now(),
             zero: origin.now(),
             names: names::of(&spec, &servers),
@@ -254,8 +261,8 @@ impl Run {
     }
     /// Goes on towards `to`, handling at most so many events; true when it is there.
     pub(super) fn approach(&mut self, to: Time, events: &mut u64) -> bool {
-        while self.timeline.horizon() + LOOK_EVERY < to {
-            let next = self.timeline.horizon() + LOOK_EVERY;
+        while self.timeline.horizon() + self.look_every < to {
+            let next = self.timeline.horizon() + self.look_every;
             if !self.timeline.approach(next, events) {
                 return false;
             }
@@ -314,8 +321,8 @@ impl Run {
     }
     /// Moves the cursor; what was in the air is forgotten, for it is not this moment's.
     pub(super) fn seek(&mut self, to: Time) {
-        while self.timeline.horizon() + LOOK_EVERY < to {
-            self.timeline.seek(self.timeline.horizon() + LOOK_EVERY);
+        while self.timeline.horizon() + self.look_every < to {
+            self.timeline.seek(self.timeline.horizon() + self.look_every);
             self.look();
         }
         self.timeline.seek(to.max(self.start));

@@ -49,6 +49,8 @@ export function check(holds, message) {
 
 /** Keeps a picture of the page under target/screenshots/. */
 export async function screenshot(page, name) {
+  // There Playwright would put a style into the page, which its policy refuses aloud.
+  if (inFirefox) return;
   mkdirSync(screenshots, { recursive: true });
   await page.screenshot({ path: `${screenshots}${name}.png` });
 }
