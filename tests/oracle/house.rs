@@ -13,9 +13,8 @@ use slotlab::shapes::config::ConfigFile;
 use slotlab::shapes::{Config, Topology};
 use slotlab::words::{Argv, Millis, NodeId, Reply, Slot, SlotSet, Time};
 use std::collections::BTreeMap;
+use std::net::SocketAddr;
 
-/// The server that is no cluster node.
-const OUTSIDE: &str = "127.0.0.1:7020";
 /// Between two looks whether something has happened, and how long it is waited for.
 const GLANCE: Millis = Millis(100);
 const PATIENCE: Millis = Millis::from_s(30);
@@ -33,19 +32,19 @@ impl House {
     /// The servers where the recording begins; the time is not before `at`.
     pub(crate) fn of(recording: &Value, at: Time) -> House {
         let ids = ids(&recording["ids"]);
+        let outside = outside(recording);
         let with_file = text(recording, "case").ends_with("with_conf_file");
         let planned = |(address, id): (&String, &NodeId)| Planned {
             address: address.clone(),
             id: *id,
             config: Config {
-                cluster_enabled: address != OUTSIDE,
+                cluster_enabled: Some(address) != outside.as_ref(),
                 file: if with_file { ConfigFile::Ours } else { ConfigFile::None },
                 ..recorded_config()
             },
         };
-        let outside = (OUTSIDE.to_owned(), NodeId([0x20; 20]));
         let mut all = ids.clone();
-        all.extend([outside]);
+        all.extend(outside.clone().map(|address| (address, NodeId([0x20; 20]))));
         let servers: Vec<Planned> = all.iter().map(planned).collect();
         let views = views(recording, &ids);
         let mut orders = Orders::of_keys(scanned(recording));
@@ -202,6 +201,14 @@ impl House {
             ours.nodes.is_empty() || beliefs(&ours) == beliefs(theirs)
         })
     }
+}
+
+/// The server that is no cluster node, if the recording has one: the command names it, it has no id, and it answered.
+pub(crate) fn outside(recording: &Value) -> Option<String> {
+    strings(&recording["argv"]).into_iter().find(|word| {
+        let refused = text(recording, "stderr").contains(&format!("connect to Redis at {word}:"));
+        word.parse::<SocketAddr>().is_ok() && recording["ids"][word].is_null() && !refused
+    })
 }
 
 /// Who has which role, master and slots in a view.

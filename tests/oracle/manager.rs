@@ -6,7 +6,7 @@
 
 use crate::Case;
 use crate::folder::Folder;
-use crate::house::{House, slots_in};
+use crate::house::{House, outside, slots_in};
 use crate::recording::{arguments, environment, same, strings, text};
 use crate::support::drive::{Transcript, drive_until};
 use crate::support::side;
@@ -193,7 +193,8 @@ fn same_settings(recording: &Value, house: &mut House) -> Result<(), String> {
             let ours = house.ask(name, "CONFIG GET cluster-node-timeout");
             compare(&format!("the timeout of {name}"), timeout, &ours)?;
         } else if name == "source_dbsize" {
-            let ours = house.ask("127.0.0.1:7020", "DBSIZE");
+            let source = outside(recording).ok_or("the recording names no source")?;
+            let ours = house.ask(&source, "DBSIZE");
             compare("DBSIZE of the source", &value.to_string(), &ours)?;
         }
     }
