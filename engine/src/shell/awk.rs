@@ -52,6 +52,9 @@ enum When {
     If(Value),
 }
 
+/// A chain of operators is as deep as it is long.
+const MOST_TOKENS: usize = 1000;
+
 /// A program: what to do, and when.
 #[derive(Clone, Debug)]
 pub(super) struct Program(Vec<(When, Vec<Does>)>);
@@ -65,7 +68,8 @@ impl Program {
 
 /// Reads a program; `None` if it has something that is not known here.
 pub(super) fn read(text: &str) -> Option<Program> {
-    let mut reader = Reader { tokens: tokens(text)?, at: 0, depth: 0, compares: false };
+    let tokens = tokens(text).filter(|tokens| tokens.len() <= MOST_TOKENS)?;
+    let mut reader = Reader { tokens, at: 0, depth: 0, compares: false };
     let mut rules = Vec::new();
     loop {
         while reader.takes("\n") || reader.takes(";") {}

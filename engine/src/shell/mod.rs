@@ -9,6 +9,8 @@
 //! Absent: two things at a time. What is put into the background runs to its end first; servers are others'.
 
 mod awk;
+mod braces;
+mod budget;
 mod date;
 mod number;
 mod own;
@@ -120,6 +122,7 @@ impl Run {
             tape: &mut self.tape,
             start: &self.start,
             guesses: self.guesses,
+            open: 0,
         };
         let stop = shell.call(&self.start.argv);
         let status = shell.state.status;

@@ -4,11 +4,17 @@
 
 use super::state::State;
 
+/// Each comma and each assignment is a level of the stack.
+const MOST_PARTS: usize = 100;
+
 /// The value of an expression; `None` if it is none. It may change a variable.
 pub(super) fn value(state: &mut State, text: &str) -> Option<i64> {
     let text = text.trim();
     if text.is_empty() {
         return Some(0);
+    }
+    if MOST_PARTS < text.matches([',', '=']).count() {
+        return None;
     }
     if let Some((left, right)) = text.split_once(',') {
         value(state, left)?;
@@ -17,11 +23,11 @@ pub(super) fn value(state: &mut State, text: &str) -> Option<i64> {
     for (sign, step) in [("++", 1), ("--", -1)] {
         if let Some(name) = text.strip_suffix(sign).filter(|name| is_name(name.trim())) {
             let before = number(state, name.trim());
-            state.set(name.trim(), (before + step).to_string());
+            state.set(name.trim(), before.wrapping_add(step).to_string());
             return Some(before);
         }
         if let Some(name) = text.strip_prefix(sign).filter(|name| is_name(name.trim())) {
-            let after = number(state, name.trim()) + step;
+            let after = number(state, name.trim()).wrapping_add(step);
             state.set(name.trim(), after.to_string());
             return Some(after);
         }

@@ -27,7 +27,9 @@ impl Shell<'_> {
             "printf" => {
                 match words {
                     [flag, name, rest @ ..] if flag == "-v" => {
-                        self.state.set(name, print::printf(rest))
+                        let text = print::printf(rest);
+                        self.spend(text.len() / 64)?;
+                        self.state.set(name, text);
                     }
                     _ => self.out(&print::printf(words))?,
                 }

@@ -332,8 +332,9 @@ impl Parser<'_> {
             if is_first && self.takes("(")? {
                 self.sign(")")?;
                 let name = words.remove(0).letters().ok_or(Broken)?.to_owned();
+                let what = self.function(name)?;
                 self.lexer.depth -= 1;
-                return Ok(Command { what: self.function(name)?, redirects });
+                return Ok(Command { what, redirects });
             }
         }
         if assigns.is_empty() && words.is_empty() && redirects.is_empty() {

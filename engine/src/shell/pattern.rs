@@ -1,5 +1,7 @@
 //! Patterns of the shell: `*`, `?`, `[a-z]`; a backslash makes a letter mean itself.
 
+use super::budget::LONGEST;
+
 /// Whether a whole text matches.
 pub(super) fn matches(pattern: &str, text: &str) -> bool {
     let pattern: Vec<char> = pattern.chars().collect();
@@ -124,7 +126,7 @@ pub(super) fn replace(text: &str, pattern: &str, to: &str, all: bool) -> String 
             Some(&end) => {
                 out += to;
                 at = end;
-                if !all {
+                if !all || LONGEST < out.len() {
                     break;
                 }
             }

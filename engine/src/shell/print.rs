@@ -1,5 +1,6 @@
 //! `echo` and `printf`.
 
+use super::budget::{LONGEST, WIDEST};
 use super::syntax::unescaped;
 
 /// What `echo` prints. That of `sh` knows backslashes by itself, that of bash with `-e`.
@@ -54,7 +55,7 @@ pub(super) fn printf(words: &[String]) -> String {
     loop {
         let left = words.len();
         out += &once(format, &mut words);
-        if words.is_empty() || words.len() == left {
+        if words.is_empty() || words.len() == left || LONGEST < out.len() {
             return out;
         }
     }
@@ -64,9 +65,11 @@ fn once(format: &str, words: &mut &[String]) -> String {
     let mut out = String::new();
     let format = escaped(format);
     let mut rest = format.as_str();
-    while let Some((before, after)) = rest.split_once('%') {
+    while let Some((before, after)) = rest.split_once('%')
+        && out.len() <= LONGEST
+    {
         out += before;
-        let len = after.find(|letter: char| letter.is_alphabetic() || letter == '%');
+        let len = after.find(|letter: char| letter.is_ascii_alphabetic() || letter == '%');
         let Some(len) = len else { return out };
         let (flags, letter) = (&after[..len], &after[len..=len]);
         rest = &after[len + 1..];
@@ -100,7 +103,7 @@ pub(super) fn padded(flags: &str, letter: &str, word: &str) -> String {
     let left = width.contains('-');
     let zero = width.trim_start_matches(['-', '+', ' ']).starts_with('0') && letter != "s";
     let width: usize =
-        width.trim_start_matches(['-', '+', ' ', '0']).parse().unwrap_or(0).min(1000);
+        width.trim_start_matches(['-', '+', ' ', '0']).parse().unwrap_or(0).min(WIDEST);
     match (left, zero) {
         (true, _) => format!("{text:width$}"),
         (_, true) => format!("{text:0>width$}"),

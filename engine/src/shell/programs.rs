@@ -83,6 +83,10 @@ pub fn program(path: &str) -> &str {
 impl Shell<'_> {
     /// Calls what `argv` names.
     pub(super) fn call(&mut self, argv: &[String]) -> Flow<()> {
+        self.deeper(|shell| shell.dispatch(argv))
+    }
+
+    fn dispatch(&mut self, argv: &[String]) -> Flow<()> {
         let Some((name, words)) = argv.split_first() else { return Ok(()) };
         if let Some(body) = self.state.functions.get(name).cloned() {
             return self.function(&body, argv);
@@ -318,7 +322,9 @@ impl Shell<'_> {
             command.push("echo".into());
         }
         if let Some(mark) = mark {
+            let marks: usize = command.iter().map(|word| word.matches(&mark).count()).sum();
             for line in input.lines() {
+                self.spend(1 + marks.saturating_mul(line.len()) / 64)?;
                 let filled: Vec<String> =
                     command.iter().map(|word| word.replace(&mark, line)).collect();
                 self.call(&filled)?;
@@ -327,6 +333,7 @@ impl Shell<'_> {
         }
         let items: Vec<String> = input.split_whitespace().map(str::to_owned).collect();
         for some in items.chunks(each.clamp(1, items.len().max(1))) {
+            self.spend(command.len())?;
             self.call(&[command.as_slice(), some].concat())?;
         }
         Ok(())

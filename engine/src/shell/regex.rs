@@ -2,11 +2,14 @@
 //!
 //! It tries one way after the other, up to a bound: a pattern that would take for ever matches nothing.
 
+use super::budget::LONGEST;
 use super::pattern;
 use std::cell::Cell;
 
 /// The most steps of one search.
 const MOST: u32 = 50_000;
+/// The most letters of a pattern, and the most steps that wait for each other: each is a level of the stack.
+const DEEPEST: usize = 1000;
 
 #[derive(Clone, Debug)]
 enum Node {
@@ -39,6 +42,9 @@ impl Regex {
         } else {
             text.chars().collect()
         };
+        if DEEPEST < text.len() {
+            return None;
+        }
         let mut reader = Reader { text, at: 0, extended, groups: 0, depth: 0 };
         let ways = reader.ways()?;
         (reader.at == reader.text.len()).then_some(Regex {
@@ -56,7 +62,7 @@ impl Regex {
         } else {
             text
         };
-        let search = Search { text, steps: Cell::new(0) };
+        let search = Search { text, steps: Cell::new(0), depth: Cell::new(0) };
         (from..=text.len()).find_map(|at| {
             let mut found: Found = vec![None; self.groups + 1];
             let mut end = None;
@@ -88,7 +94,7 @@ impl Regex {
                 out.extend(text.get(at));
                 at += 1;
             }
-            if !all || text.len() < at {
+            if !all || text.len() < at || LONGEST < out.len() {
                 break;
             }
         }
@@ -100,7 +106,9 @@ impl Regex {
 /// `&` and `\1` in what a match is replaced by.
 fn fill(to: &str, text: &[char], found: &Found, out: &mut String) {
     let mut letters = to.chars();
-    while let Some(letter) = letters.next() {
+    while let Some(letter) = letters.next()
+        && out.len() <= LONGEST
+    {
         let group = match letter {
             '&' => Some(0),
             '\\' => match letters.next() {
@@ -125,6 +133,7 @@ fn fill(to: &str, text: &[char], found: &Found, out: &mut String) {
 struct Search<'a> {
     text: &'a [char],
     steps: Cell<u32>,
+    depth: Cell<usize>,
 }
 
 type Next<'a> = &'a mut dyn FnMut(usize, &mut Found) -> bool;
@@ -132,9 +141,16 @@ type Next<'a> = &'a mut dyn FnMut(usize, &mut Found) -> bool;
 impl Search<'_> {
     fn run(&self, nodes: &[Node], at: usize, found: &mut Found, next: Next<'_>) -> bool {
         self.steps.set(self.steps.get() + 1);
-        if MOST < self.steps.get() {
+        if MOST < self.steps.get() || DEEPEST < self.depth.get() {
             return false;
         }
+        self.depth.set(self.depth.get() + 1);
+        let hit = self.step(nodes, at, found, next);
+        self.depth.set(self.depth.get() - 1);
+        hit
+    }
+
+    fn step(&self, nodes: &[Node], at: usize, found: &mut Found, next: Next<'_>) -> bool {
         let Some((node, rest)) = nodes.split_first() else { return next(at, found) };
         let letter = self.text.get(at);
         match node {

@@ -5,6 +5,7 @@
 
 mod expand;
 
+use super::budget::{MOST, MOST_OPEN};
 use super::state::{State, Target, Variable};
 use super::syntax::{Assign, Command, Item, Kind, List, Pipeline, Redirect, Then, Value, What};
 use super::tape::{Answer, Ask, Flow, Stop, Tape};
@@ -12,8 +13,6 @@ use super::{number, pattern};
 use crate::shapes::start::Start;
 use std::sync::Arc;
 
-/// A script may do so much, in commands and in pieces of text.
-const MOST: u64 = 50_000;
 /// Functions and scripts may call each other so deep.
 pub(super) const DEEPEST: u32 = 30;
 /// A loop that waits for something which nobody can know is over after so many rounds.
@@ -26,6 +25,8 @@ pub(super) struct Shell<'a> {
     pub(super) start: &'a Start,
     /// Whether answers are guesses: then a loop that waits for one ends in time.
     pub(super) guesses: bool,
+    /// How deep it is: see [`Shell::deeper`].
+    pub(super) open: u32,
 }
 
 impl Shell<'_> {
@@ -36,6 +37,16 @@ impl Shell<'_> {
     pub(super) fn spend(&mut self, steps: usize) -> Flow<()> {
         self.state.steps += steps as u64;
         if self.state.steps < MOST { Ok(()) } else { Err(Stop::Spent) }
+    }
+    /// Does something that may come to itself again.
+    pub(super) fn deeper<T>(&mut self, run: impl FnOnce(&mut Self) -> Flow<T>) -> Flow<T> {
+        if MOST_OPEN <= self.open {
+            return Err(Stop::Spent);
+        }
+        self.open += 1;
+        let result = run(self);
+        self.open -= 1;
+        result
     }
 
     pub(super) fn list(&mut self, list: &List) -> Flow<()> {
@@ -254,7 +265,7 @@ impl Shell<'_> {
             // From here on, for all that follows.
             return self.redirect(&command.redirects).map(|_| ());
         }
-        self.redirected(&command.redirects, |shell| shell.what(&command.what))
+        self.deeper(|shell| shell.redirected(&command.redirects, |shell| shell.what(&command.what)))
     }
 
     fn what(&mut self, what: &What) -> Flow<()> {

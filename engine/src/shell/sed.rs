@@ -2,7 +2,9 @@
 //!
 //! Absent: the hold space, branches, reading and writing of files.
 
+use super::budget::afford;
 use super::regex::Regex;
+use super::tape::Flow;
 
 #[derive(Clone, Debug)]
 enum Line {
@@ -150,7 +152,7 @@ impl Reader {
 }
 
 /// What a script makes of a text.
-pub(super) fn run(commands: &[Command], text: &str, quiet: bool) -> String {
+pub(super) fn run(commands: &[Command], text: &str, quiet: bool) -> Flow<String> {
     let mut out = String::new();
     let mut inside = vec![false; commands.len()];
     let lines: Vec<&str> = text.lines().collect();
@@ -191,6 +193,7 @@ pub(super) fn run(commands: &[Command], text: &str, quiet: bool) -> String {
                 Does::Add('c', text) => line.clone_from(text),
                 Does::Add(_, text) => after += &format!("{text}\n"),
             }
+            afford(out.len() + line.len())?;
         }
         if !quiet {
             out += &format!("{line}\n");
@@ -200,5 +203,5 @@ pub(super) fn run(commands: &[Command], text: &str, quiet: bool) -> String {
             break;
         }
     }
-    out
+    Ok(out)
 }

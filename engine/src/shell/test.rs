@@ -9,6 +9,10 @@ use super::{number, pattern};
 impl Shell<'_> {
     /// Whether an expression of `test` is true.
     pub(super) fn test(&mut self, words: &[String]) -> Flow<bool> {
+        self.deeper(|shell| shell.in_brackets(words))
+    }
+
+    fn in_brackets(&mut self, words: &[String]) -> Flow<bool> {
         // The loosest operator comes first.
         for (sign, or) in [("-o", true), ("-a", false)] {
             // As the first word it would be something else.
@@ -89,6 +93,10 @@ impl Shell<'_> {
 
     /// `[[ ... ]]`: words are not split, and signs are words.
     pub(super) fn test_words(&mut self, words: &[Word]) -> Flow<bool> {
+        self.deeper(|shell| shell.in_double_brackets(words))
+    }
+
+    fn in_double_brackets(&mut self, words: &[Word]) -> Flow<bool> {
         for (sign, or) in [("||", true), ("&&", false)] {
             if let Some(at) = outside(words, sign) {
                 let left = self.test_words(&words[..at])?;

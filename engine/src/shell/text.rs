@@ -1,5 +1,6 @@
 //! Programs that work on text, line by line.
 
+use super::budget::{WIDEST, afford};
 use super::regex::Regex;
 use super::run::Shell;
 use super::tape::{Ask, Flow};
@@ -8,7 +9,7 @@ use super::{awk, sed};
 use crate::words::order::Arrange;
 
 /// The most lines that a program makes out of nothing.
-const MOST_LINES: i64 = 20_000;
+const MOST_LINES: u64 = 20_000;
 /// How often `yes` says it: whoever asks asks less often.
 const YES: usize = 16;
 
@@ -256,9 +257,12 @@ impl Shell<'_> {
         for paths in groups {
             let Some(text) = self.text_of("sed", &paths)? else { return Ok(Some(2)) };
             self.spend(text.lines().count() * commands.len())?;
-            let said = sed::run(&commands, &text, has('n'));
+            let said = sed::run(&commands, &text, has('n'))?;
             match paths.first().filter(|_| edits) {
-                Some(path) => self.state.write(path, &said, false),
+                Some(path) => {
+                    self.spend(said.len() / 64)?;
+                    self.state.write(path, &said, false);
+                }
                 None => self.out(&said)?,
             }
         }
@@ -302,19 +306,23 @@ impl Shell<'_> {
             (Some(to), None) => (first, 1, to),
             (Some(step), Some(to)) => (first, step, to),
         };
-        if step == 0 || MOST_LINES < to.saturating_sub(from).abs() / step.abs().max(1) {
+        if step == 0 || MOST_LINES < to.abs_diff(from) / step.unsigned_abs() {
             return Ok(1);
         }
         let width = if wide { numbers.iter().map(|text| text.len()).max().unwrap_or(0) } else { 0 };
-        let values = (0..)
-            .map(|nth| from + nth * step)
+        let width = width.min(WIDEST);
+        let values = std::iter::successors(Some(from), |value| value.checked_add(step))
             .take_while(|value| if 0 < step { *value <= to } else { to <= *value });
-        let text: Vec<String> = values
-            .map(|value| match &format {
+        let (mut text, mut bytes) = (Vec::new(), 0);
+        for value in values {
+            let line = match &format {
                 Some(format) => super::print::printf(&[format.clone(), value.to_string()]),
                 None => format!("{value:0width$}"),
-            })
-            .collect();
+            };
+            bytes += line.len() + between.len();
+            afford(bytes)?;
+            text.push(line);
+        }
         if !text.is_empty() {
             self.out(&(text.join(&between) + "\n"))?;
         }

@@ -1,6 +1,7 @@
 //! What an `awk` program does with a text.
 
 use super::{Does, Program, Value, When};
+use crate::shell::budget::LONGEST;
 use crate::shell::print::padded;
 use crate::shell::regex::Regex;
 use crate::words::order::Gather;
@@ -12,6 +13,8 @@ struct Run {
     line: String,
     fields: Vec<String>,
     out: String,
+    /// Bytes of all texts that it has made; it stops when they are too many.
+    made: usize,
 }
 
 /// What stops a block.
@@ -20,7 +23,7 @@ enum Stop {
     Exit(i32),
 }
 
-/// What a program prints about a text, and its exit code.
+/// What a program prints about a text, and its exit code; `None` if it cannot be followed.
 pub(in crate::shell) fn run<'a>(
     program: &Program,
     text: &str,
@@ -36,11 +39,17 @@ pub(in crate::shell) fn run<'a>(
         Some(regex) => Some(Regex::new(regex, true, false)?),
     };
     let variables = set.map(|(name, value)| (name.to_owned(), value.to_owned())).gather();
-    let mut run =
-        Run { variables, between, line: String::new(), fields: Vec::new(), out: String::new() };
+    let mut run = Run {
+        variables,
+        between,
+        line: String::new(),
+        fields: Vec::new(),
+        out: String::new(),
+        made: 0,
+    };
     let mut code = run.rules(program, |when| matches!(when, When::Begin));
     for (line, number) in text.lines().zip(1..) {
-        if code.is_some() {
+        if code.is_some() || run.is_spent() {
             break;
         }
         run.take(line);
@@ -48,10 +57,13 @@ pub(in crate::shell) fn run<'a>(
         code = run.rules(program, |when| matches!(when, When::Always | When::If(_)));
     }
     let end = run.rules(program, |when| matches!(when, When::End));
-    Some((run.out, end.or(code).unwrap_or(0)))
+    (!run.is_spent()).then_some((run.out, end.or(code).unwrap_or(0)))
 }
 
 impl Run {
+    fn is_spent(&self) -> bool {
+        LONGEST < self.made + self.out.len()
+    }
     fn take(&mut self, line: &str) {
         self.fields = match &self.between {
             None => line.split_whitespace().map(str::to_owned).collect(),
@@ -84,6 +96,13 @@ impl Run {
                     let between = self.variables.get("OFS").map_or(" ", String::as_str).to_owned();
                     let end = self.variables.get("ORS").map_or("\n", String::as_str).to_owned();
                     let said: Vec<String> = values.iter().map(|value| self.value(value)).collect();
+                    self.made = self
+                        .made
+                        .saturating_add(between.len().saturating_mul(said.len()))
+                        .min(LONGEST + 1);
+                    if self.is_spent() {
+                        return Some(Stop::Next);
+                    }
                     let said =
                         if values.is_empty() { self.line.clone() } else { said.join(&between) };
                     self.out += &(said + &end);
@@ -116,6 +135,14 @@ impl Run {
         }
     }
     fn value(&mut self, value: &Value) -> String {
+        if self.is_spent() {
+            return String::new();
+        }
+        let text = self.work_out(value);
+        self.made += text.len();
+        text
+    }
+    fn work_out(&mut self, value: &Value) -> String {
         match value {
             Value::Fixed(text) => text.clone(),
             Value::Like(regex) => truth(regex.is_in(&self.line)),
@@ -184,6 +211,7 @@ impl Run {
             };
             let Some(regex) = regex else { return truth(false) };
             let (line, hit) = regex.replace(&self.line, &to, name == "gsub");
+            self.made += line.len();
             self.take(&line);
             return truth(hit);
         }
@@ -216,7 +244,9 @@ fn formatted(words: &[String]) -> String {
     let Some((format, mut words)) = words.split_first() else { return String::new() };
     let mut out = String::new();
     let mut rest = format.as_str();
-    while let Some((before, after)) = rest.split_once('%') {
+    while let Some((before, after)) = rest.split_once('%')
+        && out.len() <= LONGEST
+    {
         out += before;
         let Some(len) = after.find(|letter: char| letter.is_ascii_alphabetic() || letter == '%')
         else {

@@ -4,6 +4,8 @@
 //! single text, or a pattern.
 
 use super::Shell;
+use crate::shell::braces::braces;
+use crate::shell::budget::afford;
 use crate::shell::syntax::{How, Part, Word};
 use crate::shell::tape::{Flow, Stop};
 use crate::shell::{number, pattern};
@@ -36,6 +38,15 @@ enum Values {
     Many(Vec<String>, bool),
 }
 
+impl Values {
+    fn bytes(&self) -> usize {
+        match self {
+            Values::One(value) => value.as_ref().map_or(0, String::len),
+            Values::Many(values, _) => values.iter().map(|value| value.len() + 1).sum(),
+        }
+    }
+}
+
 /// A word as it grows.
 #[derive(Default)]
 struct Field {
@@ -66,7 +77,7 @@ impl Shell<'_> {
     pub(in crate::shell) fn words(&mut self, words: &[Word]) -> Flow<Vec<String>> {
         let mut all = Vec::new();
         for word in words {
-            let braced = if self.state.bash { braces(word) } else { vec![word.clone()] };
+            let braced = if self.state.bash { braces(word)? } else { vec![word.clone()] };
             self.spend(braced.len())?;
             for word in &braced {
                 let fields = self.fields(word)?;
@@ -84,7 +95,7 @@ impl Shell<'_> {
     /// A word as one text.
     pub(in crate::shell) fn one(&mut self, word: &Word) -> Flow<String> {
         let mut text = String::new();
-        for piece in self.pieces(word)? {
+        for piece in self.deeper(|shell| shell.pieces(word))? {
             match piece.kind {
                 Kind::End => text.push(' '),
                 Kind::Written if text.is_empty() => text += &self.at_home(&piece.text),
@@ -97,7 +108,7 @@ impl Shell<'_> {
     /// A word as a pattern.
     pub(in crate::shell) fn pattern(&mut self, word: &Word) -> Flow<String> {
         let mut text = String::new();
-        for piece in self.pieces(word)? {
+        for piece in self.deeper(|shell| shell.pieces(word))? {
             match piece.kind {
                 Kind::Quoted => pattern::literal(&piece.text, &mut text),
                 _ => text += &piece.text,
@@ -119,7 +130,7 @@ impl Shell<'_> {
     fn fields(&mut self, word: &Word) -> Flow<Vec<Field>> {
         let between = self.state.get("IFS").unwrap_or(" \t\n").to_owned();
         let (mut done, mut open): (Vec<Field>, Option<Field>) = (Vec::new(), None);
-        let pieces = self.pieces(word)?;
+        let pieces = self.deeper(|shell| shell.pieces(word))?;
         let nothing = pieces.iter().any(|piece| piece.kind == Kind::None)
             && pieces.iter().all(|piece| piece.text.is_empty());
         for piece in pieces {
@@ -158,7 +169,7 @@ impl Shell<'_> {
     }
 
     fn pieces(&mut self, word: &Word) -> Flow<Vec<Piece>> {
-        let mut pieces = Vec::new();
+        let (mut pieces, mut bytes) = (Vec::new(), 0);
         for part in &word.0 {
             let (text, quoted) = match part {
                 Part::Text { text, quoted } => {
@@ -173,6 +184,8 @@ impl Shell<'_> {
                 Part::Number { word, quoted } => (self.number(word)?.to_string(), *quoted),
                 Part::Variable { name, index, how, quoted } => {
                     let values = self.variable(name, index.as_ref(), how, *quoted)?;
+                    bytes += values.bytes();
+                    afford(bytes)?;
                     self.add_values(values, *quoted, &mut pieces);
                     continue;
                 }
@@ -291,8 +304,7 @@ impl Shell<'_> {
                     }
                     // Arguments count from 1.
                     Values::Many(values, joined) => {
-                        let from =
-                            if name == "@" || name == "*" { (from - 1).max(0) } else { from };
+                        let from = if name == "@" || name == "*" { from.max(1) - 1 } else { from };
                         Values::Many(slice(&values, from, length).to_vec(), joined)
                     }
                 })
@@ -301,12 +313,9 @@ impl Shell<'_> {
     }
 
     fn each(&mut self, values: Values, of: impl Fn(&str) -> String) -> Flow<Values> {
-        let size = match &values {
-            Values::One(value) => value.as_ref().map_or(0, String::len),
-            Values::Many(values, _) => values.iter().map(String::len).sum(),
-        };
+        let size = values.bytes();
         // Matching takes up to the square of the length.
-        self.spend(size * size / 4096)?;
+        self.spend(size.saturating_mul(size) / 4096)?;
         Ok(match values {
             Values::One(value) => Values::One(Some(of(&value.unwrap_or_default()))),
             Values::Many(values, joined) => {
@@ -393,64 +402,4 @@ fn slice<T>(all: &[T], from: i64, length: Option<i64>) -> &[T] {
         None => len,
     };
     &all[from as usize..to as usize]
-}
-
-/// The most words that braces make.
-const MOST_BRACED: i64 = 4096;
-
-/// `n{1..3}`, `{a,b}`: the words that one with braces stands for.
-fn braces(word: &Word) -> Vec<Word> {
-    for (at, part) in word.0.iter().enumerate() {
-        let Part::Text { text, quoted: false } = part else { continue };
-        let Some((open, close, inside)) = braced(text) else { continue };
-        let mut all = Vec::new();
-        for choice in inside {
-            let text = format!("{}{choice}{}", &text[..open], &text[close..]);
-            let mut parts = word.0.clone();
-            parts[at] = Part::Text { text, quoted: false };
-            if all.len() < MOST_BRACED as usize {
-                all.extend(braces(&Word(parts)));
-            }
-        }
-        return all;
-    }
-    vec![word.clone()]
-}
-
-/// Where the first braces are that mean a choice, and what there is to choose from.
-fn braced(text: &str) -> Option<(usize, usize, Vec<String>)> {
-    for (open, _) in text.match_indices('{') {
-        let close = open + text[open..].find('}')?;
-        let inside = &text[open + 1..close];
-        let choices = match inside.split_once("..") {
-            Some((from, to)) => range(from, to),
-            None if inside.contains(',') => Some(inside.split(',').map(str::to_owned).collect()),
-            None => None,
-        };
-        if let Some(choices) = choices {
-            return Some((open, close + 1, choices));
-        }
-    }
-    None
-}
-
-/// `01..30`, `a..f`, `0..10..2`
-fn range(from: &str, to: &str) -> Option<Vec<String>> {
-    let (to, step) = to.split_once("..").unwrap_or((to, "1"));
-    let step = step.parse::<i64>().ok()?.abs().max(1);
-    if let ([from], [to]) = (from.as_bytes(), to.as_bytes())
-        && from.is_ascii_alphabetic()
-        && to.is_ascii_alphabetic()
-    {
-        return Some((*from..=*to).map(|letter| char::from(letter).to_string()).collect());
-    }
-    let padded = [from, to].iter().any(|number| 1 < number.len() && number.starts_with('0'));
-    let width = if padded { from.len().max(to.len()) } else { 0 };
-    let (from, to): (i64, i64) = (from.parse().ok()?, to.parse().ok()?);
-    let count = from.checked_sub(to)?.abs() / step;
-    if MOST_BRACED < count {
-        return None;
-    }
-    let sign = if to < from { -step } else { step };
-    Some((0..=count).map(|nth| format!("{:0width$}", from + nth * sign)).collect())
 }
