@@ -14,6 +14,9 @@ use std::sync::Arc;
 
 /// Ids of a ready cluster are drawn in this lane.
 const LANE_IDS: u64 = 3;
+/// The files of so many servers are in the spec, so that a recording plays the same run. Those of a thousand are
+/// 130 MB, which no recording holds: they are only on the disks, and forgotten when they are read.
+const MOST_TOLD: u16 = 400;
 
 impl World {
     /// Servers 7001, 7002, ... on one machine: first `masters` masters with equal shares of the
@@ -44,16 +47,22 @@ impl World {
         }
         let line = |n| line(&ids, masters, first_port, n);
         let lines: Vec<NodeLine> = (0..count).map(line).collect();
-        let mut world = World::new(&spec, seed);
-        for (n, container) in spec.containers.iter().enumerate() {
-            let Program::Server(server) = &container.program else { continue };
+        let mut disks = Vec::new();
+        for (n, container) in spec.containers.iter_mut().enumerate() {
+            let Program::Server(server) = &mut container.program else { continue };
             let mut known = Topology { nodes: lines.clone() };
             let me = &mut known.nodes[n];
             me.flags = me.flags.with(Flags::MYSELF);
             let conf = format!("{known}vars currentEpoch {masters} lastVoteEpoch 0\n");
-            let nodes_conf = Some(Arc::from(conf.as_str()));
-            world.disks.insert(server.disk.clone(), Disk { nodes_conf, ..Disk::default() });
+            if count <= MOST_TOLD {
+                server.nodes_conf = Some(conf);
+            } else {
+                let nodes_conf = Some(Arc::from(conf));
+                disks.push((server.disk.clone(), Disk { nodes_conf, ..Disk::default() }));
+            }
         }
+        let mut world = World::new(&spec, seed);
+        world.disks.extend(disks);
         world
     }
 }
