@@ -172,6 +172,9 @@ impl Cluster {
         if said.flags.has(Flags::NOADDR) || self.is_banned(now, &out.cards.get(said.card).node) {
             return;
         }
+        if self.roster.is_full() {
+            return;
+        }
         let nothing = self.slots.nothing.clone();
         let card = out.cards.get(said.card).clone();
         let peer = card.node;

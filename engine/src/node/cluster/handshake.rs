@@ -44,6 +44,9 @@ impl Cluster {
         bus_port: u16,
         turn: &mut BusTurn<'_>,
     ) {
+        if self.roster.is_full() {
+            return;
+        }
         let id = NodeId::random(turn.rng);
         let nothing = self.slots.nothing.clone();
         let card = Card { node: id, ip: Some(ip), port, bus_port };

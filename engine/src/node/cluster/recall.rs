@@ -101,6 +101,7 @@ impl LoadedConf {
 /// Lines that are empty are skipped: an older, longer file was padded with them.
 fn read_lines(text: &str) -> Result<LoadedConf, Unreadable> {
     let mut loaded = LoadedConf::default();
+    let mut names = 0;
     for line in text.split('\n').filter(|line| !line.is_empty()) {
         let unquoted: Vec<String>;
         // Nobody but a person quotes anything here, and with a thousand nodes a million lines are read.
@@ -118,6 +119,11 @@ fn read_lines(text: &str) -> Result<LoadedConf, Unreadable> {
             loaded.take_vars(&words[1..])?;
         } else {
             loaded.take_node(&words)?;
+            // Itself, its master and the other end of each open slot may all want a place in the roster.
+            names += 2 + words.iter().filter(|word| word.starts_with('[')).count();
+            if usize::from(u16::MAX) <= names {
+                return Err(Corrupted);
+            }
         }
     }
     Ok(loaded)

@@ -71,6 +71,10 @@ impl Roster {
     pub(super) fn len(&self) -> usize {
         self.order().len()
     }
+    /// Whether nobody more is met: as many as there are slots, and far fewer than places have numbers.
+    pub(super) fn is_full(&self) -> bool {
+        16_384 <= self.len()
+    }
     /// The places in use, in hash order.
     #[inline]
     pub(super) fn order(&self) -> &[PeerIx] {
