@@ -15,6 +15,8 @@ pub(super) enum Token {
     Sign(&'static str),
 }
 
+/// Each may be a level of the reader's stack.
+const MOST_TOKENS: usize = 200;
 const SIGNS: [&str; 9] = ["==", "!=", "<=", ">=", "<", ">", "(", ")", ","];
 /// How many microseconds a unit has.
 const UNITS: [(&str, u64); 4] = [("us", 1), ("ms", 1_000), ("s", 1_000_000), ("min", 60_000_000)];
@@ -24,6 +26,9 @@ pub(super) fn tokens(text: &str) -> Result<Vec<Token>, String> {
     let mut found = Vec::new();
     let mut rest = text.trim_start();
     while let Some(first) = rest.chars().next() {
+        if MOST_TOKENS <= found.len() {
+            return Err(format!("a check has at most {MOST_TOKENS} words and signs"));
+        }
         let sign = SIGNS.into_iter().find(|sign| rest.starts_with(sign));
         if let Some(sign) = sign {
             rest = &rest[sign.len()..];

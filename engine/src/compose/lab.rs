@@ -49,11 +49,8 @@ impl Default for Lab {
 }
 
 impl Lab {
-    /// The latest start that is believed: the end of the year 9999.
-    const LATEST_MS: u64 = 253_402_300_799_000;
-
     /// When `docker compose up` runs.
     pub fn starts(&self) -> Time {
-        Time::from_unix_ms(self.start_ms.min(Lab::LATEST_MS))
+        Time::from_unix_ms(self.start_ms.min(Time::LATEST_START.unix_ms()))
     }
 }

@@ -47,10 +47,13 @@ pub fn up(rows: &[Row], columns: usize) -> Vec<String> {
     progress("Running", rows, columns)
 }
 
+/// `format!` panics at a greater width, and a name is as long as its file says.
+pub const WIDEST: usize = u16::MAX as usize;
+
 /// The same under another title: `Stopping`, `Restarting`.
 pub fn progress(title: &str, rows: &[Row], columns: usize) -> Vec<String> {
     let done = rows.iter().filter(|row| row.progress != Progress::Working).count();
-    let name = rows.iter().map(|row| row.what.chars().count()).max().unwrap_or(0);
+    let name = rows.iter().map(|row| row.what.chars().count()).max().unwrap_or(0).min(WIDEST);
     let mut lines = vec![format!("[+] {title} {done}/{}", rows.len())];
     for row in rows {
         let tenths = (row.ms + 50) / 100;
@@ -110,6 +113,7 @@ pub fn version_obsolete(at: Time, offset_minutes: i32, file: &str) -> String {
 
 /// A line of a container's log as `docker compose logs` shows it; names are padded to `width`.
 pub fn log_line(container: &str, width: usize, line: &str) -> String {
+    let width = width.min(WIDEST);
     format!("{container:width$}  | {line}")
 }
 

@@ -6,6 +6,8 @@ use miniz_oxide::inflate::decompress_to_vec_with_limit;
 
 /// The most bytes that all files together may unpack to.
 const MOST_BYTES: usize = 32 << 20;
+/// And with those that are left out: each entry of the directory may lead to the same bomb.
+const MOST_TRIED: usize = 4 * MOST_BYTES;
 /// How far from its end a zip may have its last record: that has a comment.
 const LONGEST_END: usize = 22 + 0xffff;
 
@@ -15,13 +17,15 @@ pub fn unzip(bytes: &[u8]) -> Option<Files> {
     let end = tail + bytes[tail..].windows(4).rposition(|sign| sign == b"PK\x05\x06")?;
     let (count, mut at) = (number(bytes, end + 10, 2)?, number(bytes, end + 16, 4)?);
     let (mut files, mut room) = (Files::new(), MOST_BYTES);
+    let mut tried = 0;
     for _ in 0..count {
         let Some(name) = number(bytes, at + 28, 2).and_then(|length| part(bytes, at + 46, length))
         else {
             break;
         };
         let path = String::from_utf8_lossy(name);
-        let content = content(bytes, at, room).filter(|_| !path.ends_with('/') && !is_noise(&path));
+        let is_wanted = tried < MOST_TRIED && !path.ends_with('/') && !is_noise(&path);
+        let content = if is_wanted { content(bytes, at, room, &mut tried) } else { None };
         if let Some(content) = content.filter(|content| !content.contains(&0)) {
             room -= content.len();
             files.insert_bytes(&path, &content);
@@ -33,17 +37,21 @@ pub fn unzip(bytes: &[u8]) -> Option<Files> {
 }
 
 /// What is in the file of which the directory tells at `at`.
-fn content(bytes: &[u8], at: usize, room: usize) -> Option<Vec<u8>> {
+fn content(bytes: &[u8], at: usize, room: usize, tried: &mut usize) -> Option<Vec<u8>> {
     let [method, packed, offset] =
         [(10, 2), (20, 4), (42, 4)].map(|(field, size)| number(bytes, at + field, size));
     let offset = offset?;
     let start = offset + 30 + number(bytes, offset + 26, 2)? + number(bytes, offset + 28, 2)?;
     let packed = part(bytes, start, packed?)?;
-    match method? {
+    let content = match method? {
         0 if packed.len() <= room => Some(packed.to_vec()),
-        8 => decompress_to_vec_with_limit(packed, room).ok(),
+        8 => decompress_to_vec_with_limit(packed, room)
+            .inspect_err(|failed| *tried += failed.output.len())
+            .ok(),
         _ => None,
-    }
+    };
+    *tried += packed.len() + content.as_ref().map_or(0, Vec::len);
+    content
 }
 
 fn part(bytes: &[u8], at: usize, length: usize) -> Option<&[u8]> {

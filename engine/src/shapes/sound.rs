@@ -8,11 +8,9 @@ use crate::shapes::Spec;
 use crate::shapes::spec::{
     Container, ContainerIx, Latency, Namespace, NetworkIx, Program, Server, Until, Wait,
 };
-use crate::words::Millis;
+use crate::words::{Millis, Time};
 use std::collections::BTreeSet;
 
-/// The last moment at which a run may begin: the year 9000. Dates are printed with four digits.
-const LATEST_US: u64 = 221_845_392_000_000_000;
 /// The longest of all durations: a week.
 const LONGEST_US: u64 = 7 * 24 * 60 * 60 * 1_000_000;
 
@@ -30,7 +28,7 @@ impl Spec {
     pub fn check(&self) -> Result<(), String> {
         let fits = |holds: bool, part: &str| if holds { Ok(()) } else { Err(part.to_owned()) };
         let most = usize::from(u16::MAX);
-        fits(self.start.0 <= LATEST_US, "start")?;
+        fits(self.start <= Time::LATEST_START, "start")?;
         fits(is_short(self.latency), "latency")?;
         fits(is_bearable(self.disk_sync), "disk_sync")?;
         fits(is_bearable(self.wake_up), "wake_up")?;
@@ -112,7 +110,7 @@ mod tests {
     use super::*;
     use crate::shapes::Config;
     use crate::shapes::spec::{Dependency, NamespaceIx};
-    use crate::words::{NodeId, Time};
+    use crate::words::NodeId;
     use std::net::Ipv4Addr;
 
     fn spec() -> Spec {

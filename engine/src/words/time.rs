@@ -14,6 +14,9 @@ use std::ops::{Add, AddAssign, Sub};
 pub struct Time(pub u64);
 
 impl Time {
+    /// The last moment at which a run may begin: the year 9000. Dates are printed with four digits.
+    pub const LATEST_START: Time = Time::from_unix_s(221_845_392_000);
+
     /// The moment `seconds` after the Unix epoch.
     pub const fn from_unix_s(seconds: u64) -> Time {
         Time(seconds * 1_000_000)

@@ -191,7 +191,8 @@ fn table(rows: &[Vec<String>]) -> String {
     let mut text = String::new();
     for row in rows {
         for (n, cell) in row.iter().enumerate() {
-            let width = if n + 1 == columns { 0 } else { widths[n] };
+            let width =
+                if n + 1 == columns { 0 } else { widths[n].min(crate::compose::print::WIDEST) };
             text += &format!("{cell:width$}");
         }
         text.push('\n');

@@ -107,7 +107,7 @@ impl<'a> Create<'a> {
 
     fn arguments(&self, planned: &[Planned], remarks: &mut Remarks) {
         let at = command_place(self.it.service);
-        let masters = self.nodes.len() / (self.replicas + 1);
+        let masters = self.nodes.len() / self.replicas.saturating_add(1);
         if masters < FEWEST_MASTERS {
             let args = [
                 ("nodes", self.nodes.len().to_string()),

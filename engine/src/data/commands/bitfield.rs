@@ -50,7 +50,7 @@ struct Operation {
 }
 
 fn bitfield(db: &mut Db<'_>, argv: &Argv, read_only: bool) -> Answer {
-    let operations = parse(&argv[2..])?;
+    let operations = parse(&argv[2..], db.longest)?;
     let writes = |operation: &&Operation| !matches!(operation.action, Action::Get);
     let room = operations.iter().filter(writes).map(|operation| operation.field.end()).max();
     if read_only && room.is_some() {
@@ -83,19 +83,19 @@ fn bitfield(db: &mut Db<'_>, argv: &Argv, read_only: bool) -> Answer {
     Ok(Reply::Array(replies))
 }
 
-fn parse(mut words: &[Bytes]) -> Result<Vec<Operation>, Refused> {
+fn parse(mut words: &[Bytes], longest: u64) -> Result<Vec<Operation>, Refused> {
     let mut operations = Vec::new();
     let mut overflow = Overflow::Wrap;
     while let Some((name, rest)) = words.split_first() {
         let name = lower(name);
         words = match (name.as_str(), rest) {
             ("get", [kind, offset, rest @ ..]) => {
-                let field = Field::parse(kind, offset)?;
+                let field = Field::parse(kind, offset, longest)?;
                 operations.push(Operation { field, action: Action::Get, overflow });
                 rest
             }
             ("set" | "incrby", [kind, offset, value, rest @ ..]) => {
-                let field = Field::parse(kind, offset)?;
+                let field = Field::parse(kind, offset, longest)?;
                 let value = int(value)?;
                 let action = if name == "set" { Action::Set(value) } else { Action::Add(value) };
                 operations.push(Operation { field, action, overflow });
@@ -123,7 +123,7 @@ impl Overflow {
 }
 
 impl Field {
-    fn parse(kind: &[u8], offset: &[u8]) -> Result<Field, Refused> {
+    fn parse(kind: &[u8], offset: &[u8], longest: u64) -> Result<Field, Refused> {
         let (signed, digits) = match kind {
             [b'i', digits @ ..] => (true, digits),
             [b'u', digits @ ..] => (false, digits),
@@ -140,6 +140,7 @@ impl Field {
         // A string has at most 512 MiB.
         let offset = offset.and_then(|offset| u32::try_from(offset).ok());
         let offset = offset
+            .filter(|offset| u64::from(offset / 8) < longest)
             .ok_or_else(|| Refused::text("ERR bit offset is not an integer or out of range"))?;
         Ok(Field { signed, bits, offset: offset as usize })
     }

@@ -315,6 +315,10 @@ fn lcs(db: &mut Db<'_>, argv: &Argv) -> Answer {
         _ => return Err(Refused::Syntax),
     };
     let width = b.len() + 1;
+    if db.longest < (a.len() as u64 + 1) * width as u64 * 4 {
+        let text = "ERR Insufficient memory, transient memory for LCS exceeds proto-max-bulk-len";
+        return Err(Refused::text(text));
+    }
     let mut best = vec![0u32; (a.len() + 1) * width];
     for (i, x) in a.iter().enumerate().rev() {
         for (j, y) in b.iter().enumerate().rev() {

@@ -185,7 +185,7 @@ pub fn restore(payload: &[u8]) -> Option<Value> {
         kind::SET => set(strings(&mut from)?).into_value(),
         kind::SET_INTSET => set(intset::read(&from.string()?)?).into_value(),
         kind::HASH => {
-            let words = 2 * from.len()?;
+            let words = from.len()?.checked_mul(2)?;
             hash((0..words).map(|_| from.string()).collect::<Option<_>>()?)?.into_value()
         }
         kind::HASH_LISTPACK => hash(listpack::read(&from.string()?)?)?.into_value(),

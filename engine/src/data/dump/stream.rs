@@ -104,7 +104,8 @@ pub(super) fn read(from: &mut Reader<'_>, is_old: bool) -> Option<Stream> {
         (marks.first, marks.max_deleted) = (read_id(from)?, read_id(from)?);
         marks.added = from.number()? as i64;
     }
-    if len != 0 && nodes.is_empty() {
+    // Redis believes any length; here it is counted up and down, and must not run over.
+    if len != nodes.values().map(|node| node.live() as u64).sum::<u64>() {
         return None;
     }
     let mut stream = Stream::of(nodes, marks, BTreeMap::new());

@@ -109,7 +109,8 @@ struct Stamp(Time);
 impl fmt::Display for Stamp {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         let (ms, unix) = (self.0.unix_ms() % 1000, self.0.unix_s());
-        let at = OffsetDateTime::from_unix_timestamp(unix as i64).map_err(|_| fmt::Error)?;
+        let at =
+            OffsetDateTime::from_unix_timestamp(unix as i64).unwrap_or(OffsetDateTime::UNIX_EPOCH);
         let month = at.month().to_string();
         let month = &month[..3];
         let (hour, minute, second) = at.to_hms();
