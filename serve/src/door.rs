@@ -1,7 +1,8 @@
 //! Real sockets: doors that open and close as the world says, and the conversations behind them.
 //!
 //! Nothing is decided here. A piece that a socket gives goes to the world; what the world says goes to
-//! the socket. Invariant: a client that talks faster than the world listens is not read from.
+//! the socket. Invariant: a client that talks faster than the world listens is not read from, and one that
+//! connects faster is not accepted.
 
 use crate::boot::PortMap;
 use crate::world::{Line, Message, SocketId};
@@ -16,12 +17,14 @@ use tokio::io::{AsyncReadExt, AsyncWriteExt};
 use tokio::net::tcp::OwnedReadHalf;
 use tokio::net::{TcpListener, TcpStream};
 use tokio::sync::mpsc::{UnboundedReceiver, unbounded_channel};
-use tokio::sync::{Notify, Semaphore};
+use tokio::sync::{Notify, OwnedSemaphorePermit, Semaphore};
 use tokio::task::JoinHandle;
 
 /// What the world wants of a door: which, and whether it is open.
 pub(crate) type Knock = (PortMap, bool);
 
+/// The most connections at all doors together: more than `maxclients`, so that a node gets to say its own no.
+const MOST_SOCKETS: usize = 10_240;
 /// How much is read at once. In Redis: `PROTO_IOBUF_LEN`.
 const PIECE: usize = 16 * 1024;
 /// How many pieces of one connection may wait for the world.
@@ -36,6 +39,7 @@ const TRY_AGAIN: Duration = Duration::from_millis(100);
 /// Opens and closes doors until there is nobody left who asks.
 pub(crate) async fn keep(mut knocks: UnboundedReceiver<Knock>, world: Sender<Message>) {
     let sockets = Arc::new(AtomicU64::new(0));
+    let seats = Arc::new(Semaphore::new(MOST_SOCKETS));
     let mut open: BTreeMap<SocketAddr, JoinHandle<()>> = BTreeMap::new();
     while let Some((doorway, wanted)) = knocks.recv().await {
         if let Some(before) = open.remove(&doorway.here) {
@@ -44,14 +48,19 @@ pub(crate) async fn keep(mut knocks: UnboundedReceiver<Knock>, world: Sender<Mes
             _ = before.await;
         }
         if wanted {
-            let task = welcome(doorway, world.clone(), sockets.clone());
+            let task = welcome(doorway, world.clone(), sockets.clone(), seats.clone());
             open.insert(doorway.here, tokio::spawn(task));
         }
     }
 }
 
 /// Accepts whoever comes to a door.
-async fn welcome(doorway: PortMap, world: Sender<Message>, sockets: Arc<AtomicU64>) {
+async fn welcome(
+    doorway: PortMap,
+    world: Sender<Message>,
+    sockets: Arc<AtomicU64>,
+    seats: Arc<Semaphore>,
+) {
     let mut told = false;
     let listener = loop {
         match TcpListener::bind(doorway.here).await {
@@ -67,8 +76,9 @@ async fn welcome(doorway: PortMap, world: Sender<Message>, sockets: Arc<AtomicU6
     loop {
         match listener.accept().await {
             Ok((stream, _)) => {
+                let Ok(seat) = seats.clone().acquire_owned().await else { return };
                 let socket = SocketId(sockets.fetch_add(1, Ordering::Relaxed));
-                tokio::spawn(converse(stream, doorway.there, socket, world.clone()));
+                tokio::spawn(converse(stream, doorway.there, socket, seat.into(), world.clone()));
             }
             // Out of files, most likely: those that are open may close.
             Err(_) => tokio::time::sleep(TRY_AGAIN).await,
@@ -77,14 +87,20 @@ async fn welcome(doorway: PortMap, world: Sender<Message>, sockets: Arc<AtomicU6
 }
 
 /// One connection, until either side ends it.
-async fn converse(stream: TcpStream, to: SocketAddrV4, socket: SocketId, world: Sender<Message>) {
+async fn converse(
+    stream: TcpStream,
+    to: SocketAddrV4,
+    socket: SocketId,
+    seat: Arc<OwnedSemaphorePermit>,
+    world: Sender<Message>,
+) {
     // Only speed is lost if the system does not want to.
     _ = stream.set_nodelay(true);
     let (read, mut write) = stream.into_split();
     let (say, mut to_say) = unbounded_channel::<Bytes>();
     let unsent = Arc::new(AtomicUsize::new(0));
     let cut = Arc::new(Notify::new());
-    let line = Line { say, unsent: unsent.clone(), cut: cut.clone() };
+    let line = Line { say, unsent: unsent.clone(), cut: cut.clone(), _seat: seat.clone() };
     // If the world is gone, so is everything.
     if world.send(Message::Opened { socket, to, line }).is_err() {
         return;

@@ -9,7 +9,8 @@ use slotlab::shapes::Spec;
 use slotlab::sim::service::Samples;
 use slotlab::sim::{Action, Done, Entry, Log, Refusal, World};
 use slotlab::story::Stories;
-use slotlab::timeline::link::{LONGEST_LINK, MARK};
+use slotlab::timeline::check::MOST_ACTIONS;
+use slotlab::timeline::link::{LONGEST_LINK, MARK, MOST_JSON};
 use slotlab::timeline::{Flaw, Recording};
 use slotlab::view::console::transcript;
 use slotlab::words::{Seed, Time};
@@ -17,17 +18,26 @@ use std::fmt::Write;
 use std::fs;
 use std::path::Path;
 
-/// A recording that goes on.
+/// Bytes of JSON around an action: its moment, brackets and commas.
+const AROUND_ACTION: usize = 20;
+/// And of what a recording gets at its end.
+const AT_END: usize = 100;
+
+/// A recording that goes on, until nobody could read a longer one: clients cannot fill the memory with it.
 #[derive(Clone, Debug)]
 pub(crate) struct Record {
     recording: Recording,
     start: Time,
+    /// Bytes of JSON that are left; none once it has ended.
+    room: Option<usize>,
 }
 
 impl Record {
     /// Nothing has happened yet.
     pub(crate) fn new(spec: &Spec, seed: Seed) -> Record {
-        Record { recording: Recording::new(spec.clone(), seed), start: spec.start }
+        let recording = Recording::new(spec.clone(), seed);
+        let room = Some(MOST_JSON.saturating_sub(recording.to_json().len() + AT_END));
+        Record { recording, start: spec.start, room }
     }
 
     /// Does an action, with all that follows at this moment, as a replay will. A refused one is not
@@ -40,14 +50,35 @@ impl Record {
     ) -> Result<Done, Refusal> {
         let now = world.now();
         world.run_until(now, log);
+        let left = self.room_after(action);
+        if self.room.is_some() && left.is_none() {
+            self.end(world);
+        }
         let done = world.apply(action, log)?;
-        self.recording.actions.push((now.micros_since(self.start), action.clone()));
+        if left.is_some() {
+            self.room = left;
+            self.recording.actions.push((now.micros_since(self.start), action.clone()));
+        }
         world.run_until(now, log);
         Ok(done)
     }
 
-    /// The run until now: where all that is due at this moment is done.
+    fn room_after(&self, action: &Action) -> Option<usize> {
+        let room = self.room.filter(|_| self.recording.actions.len() < MOST_ACTIONS)?;
+        room.checked_sub(serde_json::to_vec(action).ok()?.len() + AROUND_ACTION)
+    }
+
+    fn end(&mut self, world: &World) {
+        (self.recording, self.room) = (self.until(world), None);
+        let count = self.recording.actions.len();
+        eprintln!("slotlab: the recording is full and ends here, after {count} actions");
+    }
+
+    /// The run until now, where all that is due at this moment is done; or until the recording was full.
     pub(crate) fn until(&self, world: &World) -> Recording {
+        if self.room.is_none() {
+            return self.recording.clone();
+        }
         Recording {
             at: world.now().micros_since(self.start),
             fingerprint: Some(fingerprint(world, &[])),
@@ -60,7 +91,8 @@ impl Record {
         let recording = self.until(world);
         fs::write(path, recording.to_json())
             .map_err(|error| format!("{}: {error}", path.display()))?;
-        Ok(format!("{}: {} actions", path.display(), recording.actions.len()))
+        let end = if self.room.is_some() { mark(world) } else { "until it was full".into() };
+        Ok(format!("{}: {} actions, {end}", path.display(), recording.actions.len()))
     }
 }
 
@@ -145,7 +177,7 @@ fn read(path: &Path) -> Result<Recording, String> {
         return Recording::read(link).map_err(|why| told(&why));
     }
     let text = fs::read_to_string(path).map_err(|error| error.to_string())?;
-    serde_json::from_str(&text).map_err(|why| why.to_string())
+    Recording::read(&text).map_err(|why| told(&why))
 }
 
 /// Tells whether a replay came to the same moment.

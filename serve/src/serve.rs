@@ -3,7 +3,6 @@
 use crate::args::Options;
 use crate::boot::{self, Plan, PortMap};
 use crate::door;
-use crate::record::mark;
 use crate::world::{Message, Simulation};
 use std::net::TcpListener;
 use std::sync::mpsc;
@@ -34,7 +33,7 @@ pub(crate) fn run(options: &Options) -> Result<(), String> {
     _ = to_world.send(Message::Stop);
     let (record, world) = world.join().map_err(|_| "the simulation panicked")?;
     if let Some(path) = &options.record {
-        eprintln!("slotlab: {}, {}", record.save(&world, path)?, mark(&world));
+        eprintln!("slotlab: {}", record.save(&world, path)?);
     }
     Ok(())
 }

@@ -13,6 +13,8 @@ const NAME: &[u8] = b"slotlab";
 
 /// The most words of a request of ours.
 const MOST_WORDS: u64 = 64;
+/// The most bytes of each: no node sees them, so no limit of a node holds for them.
+const LONGEST_WORD: u64 = 64 * 1024;
 
 /// A part of what a client says.
 #[derive(Clone, PartialEq, Eq, Debug)]
@@ -71,7 +73,7 @@ impl Splitter {
             }
             At::Ours(requests) => {
                 requests.feed(&said);
-                match requests.next(Limits::default()) {
+                match requests.next(Limits { largest_bulk: LONGEST_WORD, ..Limits::default() }) {
                     Ok(None) => return Bytes::new(),
                     Ok(Some(argv)) => pieces.push(Piece::Order(argv)),
                     Err(_) => pieces.push(Piece::Through(Bytes::from_static(b"*1\r\n?\r\n"))),

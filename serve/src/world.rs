@@ -3,8 +3,8 @@
 //! One turn: run every event that is due, take what came from the sockets, answer. What comes in one
 //! turn comes at one virtual moment, in the order in which it came.
 //!
-//! Invariant: the world changes by time and by actions, and every action is recorded with its moment.
-//! A machine that is too slow for the speed loses speed, never events.
+//! Invariant: the world changes by time and by actions, and every action is recorded with its moment until the
+//! recording is full. A machine that is too slow for the speed loses speed, never events.
 
 use crate::args::Prints;
 use crate::boot::{self, Plan, PortMap};
@@ -44,6 +44,8 @@ pub(crate) struct Line {
     pub(crate) unsent: Arc<AtomicUsize>,
     /// Ends it at once, whatever waits.
     pub(crate) cut: Arc<Notify>,
+    /// Its seat is free when both the socket and the world are done with it.
+    pub(crate) _seat: Arc<OwnedSemaphorePermit>,
 }
 
 /// What the sockets tell.

@@ -1,0 +1,58 @@
+//! Clients that mean no good: the others are served all the same. `OPENINGS=1000000` opens more connections.
+
+mod support;
+
+use slotlab::timeline::Recording;
+use slotlab::words::{Rng, Seed};
+use std::io::{Read, Write};
+use std::net::Shutdown;
+use support::{PATIENCE, Served, connect, talk, text};
+
+fn is_serving(served: &Served) -> bool {
+    talk(served.port, b"PING\r\nQUIT\r\n") == b"+PONG\r\n+OK\r\n"
+}
+
+#[test]
+fn garbage_and_half_requests_on_ever_new_connections_keep_nobody_out() {
+    const HALVES: [&[u8]; 5] =
+        [b"", b"*2147483647\r\n", b"*1\r\n$536870912\r\n", b"*2\r\n$7\r\nSLOTLAB\r\n$", b"GET \""];
+    const AT_ONCE: usize = 50;
+    let openings = std::env::var("OPENINGS").map_or(2000, |it| it.parse().expect("a number"));
+    let served = Served::start(1, &["--empty"]);
+    let mut luck = Rng::new(Seed(1), 0);
+    for _ in 0..openings / AT_ONCE {
+        let streams = [served.port; AT_ONCE].map(connect);
+        for (mut stream, half) in streams.iter().zip(HALVES.iter().cycle()) {
+            let garbage: Vec<u8> = (0..luck.below(40)).map(|_| luck.below(256) as u8).collect();
+            // Once the answer is there, to close is to reset: no port is left waiting for a minute.
+            stream.write_all(&[b"PING\r\n", *half, &garbage].concat()).expect("it is open");
+        }
+        for stream in &streams {
+            stream.set_read_timeout(Some(PATIENCE)).expect("a timeout can be set");
+            stream.peek(&mut [0]).expect("an answer");
+        }
+        assert!(is_serving(&served));
+    }
+    served.end();
+}
+
+#[test]
+fn an_order_of_half_a_gigabyte_is_not_waited_for() {
+    let served = Served::start(1, &["--empty"]);
+    let heard = text(&talk(served.port, b"*2\r\n$7\r\nSLOTLAB\r\n$536870912\r\n"));
+    assert!(heard.starts_with("-ERR Protocol error"), "{heard}");
+}
+
+#[test]
+fn a_recording_ends_where_nobody_could_play_it_and_the_servers_go_on() {
+    let served = Served::start(1, &["--empty"]);
+    let mut stream = connect(served.port);
+    stream.write_all(b"*1\r\n$536870912\r\n").expect("it is open");
+    stream.write_all(&vec![b'x'; 33 << 20]).expect("it is open");
+    stream.shutdown(Shutdown::Write).expect("it is open");
+    stream.read_to_end(&mut Vec::new()).expect("all was heard");
+    assert!(is_serving(&served));
+    let heard = text(&talk(served.port, b"SLOTLAB RECORD\r\nQUIT\r\n"));
+    assert_eq!(Recording::read(heard.lines().nth(1).expect("a bulk")).err(), None);
+    assert!(served.end().contains("the recording is full"));
+}
