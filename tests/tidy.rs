@@ -48,8 +48,18 @@ const ENGINE: [&str; 6] = ["data", "node", "cli", "manager", "sim", "timeline"];
 const LAYERED: [&str; 2] = ["engine/src", "src"];
 
 /// All code of ours.
-const CODE: [&str; 9] =
-    ["engine", "src", "ui", "worker", "tests", "benches", "examples", "serve", "xtask/src"];
+const CODE: [&str; 10] = [
+    "engine",
+    "src",
+    "ui",
+    "worker",
+    "tests",
+    "benches",
+    "examples",
+    "serve",
+    "xtask/src",
+    "fuzz/src",
+];
 
 const LONGEST_FILE: usize = 500;
 

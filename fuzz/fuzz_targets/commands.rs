@@ -1,0 +1,4 @@
+//! Fuzzes `targets::commands`.
+#![no_main]
+
+slotlab_fuzz::target!("commands");

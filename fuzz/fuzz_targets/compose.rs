@@ -1,0 +1,4 @@
+//! Fuzzes `targets::compose`.
+#![no_main]
+
+slotlab_fuzz::target!("compose");

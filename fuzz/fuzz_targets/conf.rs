@@ -1,0 +1,4 @@
+//! Fuzzes `targets::conf`.
+#![no_main]
+
+slotlab_fuzz::target!("conf");

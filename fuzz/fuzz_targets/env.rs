@@ -1,0 +1,4 @@
+//! Fuzzes `targets::env`.
+#![no_main]
+
+slotlab_fuzz::target!("env");

@@ -1,0 +1,4 @@
+//! Fuzzes `targets::lesson`.
+#![no_main]
+
+slotlab_fuzz::target!("lesson");

@@ -1,0 +1,4 @@
+//! Fuzzes `targets::link`.
+#![no_main]
+
+slotlab_fuzz::target!("link");

@@ -1,0 +1,4 @@
+//! Fuzzes `targets::page`.
+#![no_main]
+
+slotlab_fuzz::target!("page");

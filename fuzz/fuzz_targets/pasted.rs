@@ -1,0 +1,4 @@
+//! Fuzzes `targets::pasted`.
+#![no_main]
+
+slotlab_fuzz::target!("pasted");

@@ -1,0 +1,4 @@
+//! Fuzzes `targets::recording`.
+#![no_main]
+
+slotlab_fuzz::target!("recording");

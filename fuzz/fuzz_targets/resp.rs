@@ -1,0 +1,4 @@
+//! Fuzzes `targets::resp`.
+#![no_main]
+
+slotlab_fuzz::target!("resp");

@@ -1,0 +1,4 @@
+//! Fuzzes `targets::restore`.
+#![no_main]
+
+slotlab_fuzz::target!("restore");

@@ -1,0 +1,4 @@
+//! Fuzzes `targets::shell`.
+#![no_main]
+
+slotlab_fuzz::target!("shell");

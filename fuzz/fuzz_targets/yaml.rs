@@ -1,0 +1,4 @@
+//! Fuzzes `targets::yaml`.
+#![no_main]
+
+slotlab_fuzz::target!("yaml");

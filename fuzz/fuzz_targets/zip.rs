@@ -1,0 +1,4 @@
+//! Fuzzes `targets::zip`.
+#![no_main]
+
+slotlab_fuzz::target!("zip");

@@ -1,0 +1,84 @@
+//! What somebody drops or pastes: the files of a project, a script, the state of a cluster.
+
+use super::live;
+use slotlab::compose::{self, Files};
+use slotlab::say::Lang;
+use slotlab::shapes::Spec;
+use slotlab::shapes::start::Start;
+use slotlab::shell::{Answer, Ask, Pause, Run};
+use slotlab::sim::World;
+use slotlab::words::{Millis, Seed};
+use slotlab::{export, paste};
+
+pub(super) const COMPOSE: &str = "docker-compose.yml";
+/// After the compose file this begins each other file, with its name.
+pub(super) const NEXT_FILE: &str = "\n=== ";
+
+/// A whole project: read, remarked on, and started.
+pub(super) fn compose(input: &[u8]) {
+    let text = String::from_utf8_lossy(input);
+    let mut parts = text.split(NEXT_FILE);
+    let mut files = Files::new().with(COMPOSE, parts.next().unwrap_or_default());
+    for (name, text) in parts.filter_map(|part| part.split_once('\n')) {
+        files.insert(name, text);
+    }
+    let reading = compose::read(&files);
+    reading.remarks.iter().for_each(|remark| _ = remark.told(Lang::En));
+    reading.spec.iter().for_each(start);
+}
+
+pub(super) fn yaml(input: &[u8]) {
+    read(Files::new(), COMPOSE, input);
+}
+
+/// It is read before there is a compose file; what its values do in one is `compose`'s to find.
+pub(super) fn env(input: &[u8]) {
+    read(Files::new(), ".env", input);
+}
+
+pub(super) fn conf(input: &[u8]) {
+    let one = "services: {a: {image: redis, command: redis-server /c, volumes: ['./c:/c']}}";
+    read(Files::new().with(COMPOSE, one), "c", input).iter().for_each(start);
+}
+
+/// A script in both shells, in which every program answers.
+pub(super) fn shell(input: &[u8]) {
+    for shell in ["sh", "bash"] {
+        let argv = [shell, "-c", &String::from_utf8_lossy(input)].map(str::to_owned).into();
+        let mut run =
+            Run::new(Start { argv, folder: "/data".into(), ..Start::default() }).guessing();
+        for _ in 0..8 {
+            match run.go() {
+                Pause::Spent => return,
+                Pause::Ended(_) | Pause::Ask(Ask::Forever) => break,
+                Pause::Ask(Ask::Resolve(_)) => run.hear(Answer::Found(None)),
+                Pause::Ask(Ask::Cli { .. } | Ask::Unknown(_)) => run.hear(Answer::says("PONG\n")),
+                Pause::Ask(_) => run.hear(Answer::Done(true)),
+            }
+        }
+    }
+}
+
+pub(super) fn pasted(input: &[u8]) {
+    let pasted = paste::read(&String::from_utf8_lossy(input));
+    _ = paste::Summary::of(&pasted);
+    _ = paste::quarrels(&pasted);
+    _ = paste::lab::project(&pasted, Lang::En);
+}
+
+pub(super) fn zip(input: &[u8]) {
+    _ = export::unzip(input).map(Files::without_common_folder);
+}
+
+fn read(mut files: Files, name: &str, input: &[u8]) -> Option<Spec> {
+    files.insert_bytes(name, input);
+    compose::read(&files).spec
+}
+
+fn start(spec: &Spec) {
+    // Redis takes control characters in a setting, and so do we; only a link may not have them.
+    if let Err(part) = spec.check() {
+        assert!(part.contains(".config."), "what is read can be built: {part}");
+    }
+    live(&mut World::new(spec, Seed(1)), spec.start + Millis(1500));
+}

@@ -1,0 +1,158 @@
+//! What one server is given: bytes on its port, a payload, a file on its disk.
+
+use super::{Inputs, seeds};
+use slotlab::node::Node;
+use slotlab::node::io::{ConnId, Effect, Input, Outbox, Port};
+use slotlab::node::persistence::Disk;
+use slotlab::shapes::Config;
+use slotlab::shapes::spec::Server;
+use slotlab::shapes::stream::ClientData;
+use slotlab::words::request::{Limits, Requests};
+use slotlab::words::{Argv, Millis, Reply, Seed, Time};
+use std::path::Path;
+
+const CLIENT: ConnId = ConnId(1);
+/// What a payload ends with: the version of its form, and a checksum.
+const VERSION: [u8; 2] = [10, 0];
+static CHECKSUM: crc::Crc<u64> = crc::Crc::<u64>::new(&crc::CRC_64_REDIS);
+
+thread_local! {
+    static SERVING: Talk = Talk::serving();
+}
+
+/// Requests are the same wherever the network cuts them.
+pub(super) fn resp(input: &[u8]) {
+    let read = |size: usize| {
+        let (mut requests, mut all) = (Requests::default(), Vec::new());
+        for piece in input.chunks(size) {
+            requests.feed(piece);
+            loop {
+                match requests.next(Limits::default()) {
+                    Ok(Some(argv)) => all.push(argv),
+                    Ok(None) => break,
+                    Err(_) => return all,
+                }
+            }
+        }
+        all
+    };
+    assert_eq!(read(usize::MAX), read(1 + input.len() / 3));
+}
+
+/// The same bytes, obeyed by a master of all slots.
+pub(super) fn commands(input: &[u8]) {
+    let mut talk = SERVING.with(Talk::clone);
+    talk.say(input);
+    talk.wait(Millis(100));
+}
+
+/// A payload gets the checksum that a forger would give it. What is taken is then used: a value that
+/// contradicts itself does its harm later.
+pub(super) fn restore(input: &[u8]) {
+    let mut payload = [input, &VERSION].concat();
+    payload.extend(CHECKSUM.checksum(&payload).to_le_bytes());
+    let mut talk = SERVING.with(Talk::clone);
+    let restore = Argv::new([b"RESTORE".to_vec(), b"k".to_vec(), b"0".to_vec(), payload]);
+    if talk.ask(restore) != Some(Reply::OK) {
+        return;
+    }
+    let Some(Reply::Simple(kind)) = talk.ask("TYPE k".into()) else { return };
+    talk.say(b"DUMP k\nMEMORY USAGE k\n");
+    talk.say(match &kind[..] {
+        b"string" => b"PFCOUNT k\nPFADD k a\nINCR k\n",
+        b"list" => b"LINDEX k -1\nRPOP k\n",
+        b"set" => b"SRANDMEMBER k -2\nSPOP k\n",
+        b"hash" => b"HRANDFIELD k -2\n",
+        b"zset" => b"ZRANDMEMBER k -2\nGEOPOS k a\nZPOPMIN k\n",
+        _ => {
+            b"XINFO STREAM k FULL\nXINFO CONSUMERS k g\nXPENDING k g\nXADD k * a b\n\
+            XREADGROUP GROUP g c STREAMS k >\nXAUTOCLAIM k g d 0 0\nXACK k g 1-1\nXDEL k 1-1\n\
+            XTRIM k MAXLEN 1\nXINFO GROUPS k\nDUMP k\n"
+        }
+    });
+}
+
+/// The payloads of all keys that the transcripts make, without their ends.
+pub(super) fn dumps(root: &Path) -> Inputs {
+    let mut all = Inputs::new();
+    for lines in seeds::typed(root) {
+        let mut talk = SERVING.with(Talk::clone);
+        for line in lines {
+            talk.say(format!("{line}\n").as_bytes());
+            let key = line.split(' ').nth(1).unwrap_or_default().to_owned();
+            if let Some(Reply::Bulk(payload)) = talk.ask(Argv::new(["DUMP".into(), key])) {
+                all.push(payload[..payload.len().saturating_sub(VERSION.len() + 8)].to_vec());
+            }
+        }
+    }
+    all.dedup();
+    all
+}
+
+pub(super) fn nodes_conf(input: &[u8]) {
+    let nodes_conf = Some(String::from_utf8_lossy(input).into());
+    let mut talk = Talk::boot(&Disk { nodes_conf, ..Disk::default() });
+    talk.wait(Millis(100));
+    talk.say(
+        b"CLUSTER NODES\nCLUSTER SHARDS\nCLUSTER BUMPEPOCH\nCLUSTER FAILOVER TAKEOVER\nGET k\n",
+    );
+    talk.wait(Millis(20_000));
+}
+
+/// A server and its one client, without a world: that is many times as fast.
+#[derive(Clone)]
+struct Talk {
+    node: Node,
+    now: Time,
+    out: Outbox,
+}
+
+impl Talk {
+    fn boot(disk: &Disk) -> Talk {
+        let config = Config { cluster_enabled: true, ..Config::default() };
+        let (now, server) =
+            (Time::from_unix_s(1_726_896_968), Server { config, ..Server::default() });
+        let mut out = Outbox { next_connection: 1, ..Outbox::default() };
+        let mut talk = Talk { node: Node::boot(now, &server, disk, Seed(1), &mut out), now, out };
+        let [peer, local] = [40_000, 6379].map(|port| ([127, 0, 0, 1], port).into());
+        talk.step(Input::Accepted { conn: CLIENT, port: Port::Client, peer, local });
+        talk
+    }
+
+    fn serving() -> Talk {
+        let mut talk = Talk::boot(&Disk::default());
+        talk.wait(Millis(100));
+        // Who asks Redis for a string of 512 MB gets one, and so it is here: that is no finding.
+        talk.say(b"CONFIG SET proto-max-bulk-len 1mb\nCLUSTER ADDSLOTSRANGE 0 16383\n");
+        talk.wait(Millis(6000));
+        talk.wait(Millis(6000));
+        assert_eq!(talk.ask("EXISTS k".into()), Some(Reply::Int(0)), "it serves");
+        Talk { out: Outbox { next_connection: 1, ..Outbox::default() }, ..talk }
+    }
+
+    fn say(&mut self, bytes: &[u8]) {
+        self.step(Input::Client { conn: CLIENT, data: ClientData::Bytes(bytes.to_vec().into()) });
+    }
+
+    fn ask(&mut self, argv: Argv) -> Option<Reply> {
+        self.step(Input::Client { conn: CLIENT, data: ClientData::Request(argv) });
+        self.out.effects.iter().find_map(|effect| match effect {
+            Effect::SendClient { data: ClientData::Reply { reply, .. }, .. } => {
+                Some(Reply::clone(reply))
+            }
+            _ => None,
+        })
+    }
+
+    fn wait(&mut self, span: Millis) {
+        self.now += span;
+        self.step(Input::Cron);
+    }
+
+    fn step(&mut self, input: Input) {
+        if !self.out.effects.iter().any(|effect| matches!(effect, Effect::Exit { .. })) {
+            self.out.effects.clear();
+            self.node.step(self.now, input, &mut self.out);
+        }
+    }
+}

@@ -1,0 +1,61 @@
+//! What others send: links, recordings, lessons, hand-ins, and the messages of an article.
+
+use super::live;
+use slotlab::api::{Door, Request};
+use slotlab::session::page::Page;
+use slotlab::session::wish::Kept;
+use slotlab::session::{Msg, Session};
+use slotlab::sim::World;
+use slotlab::teach::{self, HandIn, hand_in::HAND_IN};
+use slotlab::timeline::{Recording, link::pack};
+use slotlab::words::Millis;
+use std::cell::Cell;
+
+/// So many messages go to one page: to start one takes as long as hundreds of them.
+const MESSAGES_A_PAGE: u32 = 100;
+
+thread_local! {
+    static PAGE: Cell<Option<(Session, u32)>> = const { Cell::new(None) };
+}
+
+/// The letters of a link. Hardly any change gets past its checksum: what is inside is `recording`'s.
+pub(super) fn link(input: &[u8]) {
+    _ = Recording::read(&String::from_utf8_lossy(input));
+}
+
+/// What passes the checks is played. When the events are spent, the actions that are left come at once.
+pub(super) fn recording(input: &[u8]) {
+    let Ok(recording) = Recording::read(&String::from_utf8_lossy(input)) else { return };
+    let mut world = World::new(&recording.spec, recording.seed);
+    for (at, action) in &recording.actions {
+        live(&mut world, recording.spec.start.plus_micros(*at));
+        _ = world.apply(action, &mut ());
+    }
+    live(&mut world, recording.spec.start.plus_micros(recording.at) + Millis(500));
+}
+
+pub(super) fn page(input: &[u8]) {
+    let text = String::from_utf8_lossy(input);
+    let fresh = || (Session::start(&Kept::default(), Page::default()), 0);
+    let (mut session, mut heard) = PAGE.take().unwrap_or_else(fresh);
+    let mut door = Door::default();
+    door.hear(&text, &mut session);
+    if serde_json::from_str::<Request>(&text).is_ok() {
+        session.update(Msg::Frame { elapsed: 50_000 });
+        door.tell(&mut session);
+        heard += 1;
+    }
+    PAGE.set((heard < MESSAGES_A_PAGE).then_some((session, heard)));
+}
+
+pub(super) fn lesson(input: &[u8]) {
+    _ = teach::read("lesson", &String::from_utf8_lossy(input));
+}
+
+/// The JSON in a hand-in. To pack it is slow, so that is only done with what has its form.
+pub(super) fn hand_in(input: &[u8]) {
+    let json = String::from_utf8_lossy(input);
+    if serde_json::from_str::<HandIn>(&json).is_ok() {
+        _ = HandIn::read(&format!("{HAND_IN}{}", pack(&json)));
+    }
+}
