@@ -7,7 +7,8 @@ use super::lanes;
 use crate::session::page::{Dialog, Panel};
 use crate::session::partition::Step;
 use crate::session::shelf::Ask;
-use crate::session::{Msg, Session, handful};
+use crate::session::{Msg, Session, class, handful};
+use crate::teach::Task;
 use serde::{Deserialize, Serialize};
 
 /// The keys that do something, as browsers name them.
@@ -79,7 +80,7 @@ pub fn message(session: &Session, key: &str) -> Option<Msg> {
             }
             None => Msg::Deselect,
         },
-        _ => return None,
+        _ => return guess(session, key),
     })
 }
 
@@ -92,6 +93,15 @@ fn turn(session: &Session, key: &str) -> Option<Msg> {
     };
     let covered = session.page.dialog.is_some() || session.opening.is_some();
     if covered { None } else { present::turn(session, forward) }
+}
+
+/// The number of an answer chooses it, from wherever the question is read.
+fn guess(session: &Session, key: &str) -> Option<Msg> {
+    let nth = key.parse::<usize>().ok()?.checked_sub(1)?;
+    let (lesson, at) = session.class.lesson()?;
+    let Task::Predict(predict) = &lesson.parts.get(at.part)?.task else { return None };
+    let asks = matches!(at.stage, class::Stage::Ask { .. }) && at.presented.is_none();
+    (asks && nth < predict.choices.len()).then_some(Msg::Class(class::Step::Guess(nth)))
 }
 
 fn next_lane(session: &Session) -> Option<Msg> {

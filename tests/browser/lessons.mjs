@@ -21,6 +21,8 @@ test('who pastes an error is led to its lesson, guesses by keyboard, and sees wh
   await page.getByRole('heading', name('Two at the same moment')).waitFor(minute);
   const lock = page.getByRole('button', { name: 'Lock in and run' });
   check(await lock.getAttribute('aria-disabled') === 'true', 'a guess comes first');
+  await page.keyboard.press('2');
+  check(await page.getByRole('radio').nth(1).isChecked(), 'a number does nothing from the heading');
   await page.getByRole('radio').first().focus();
   await page.keyboard.press('3');
   check(await page.getByRole('radio').nth(2).isChecked(), 'the third answer is chosen');

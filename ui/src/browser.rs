@@ -230,6 +230,10 @@ pub(super) fn go_to(wish: &Wish) {
 
 /// Scrolls no farther than it has to, or until it stands at the top.
 fn see(id: &str, at_top: bool) {
+    // The button that brought it is gone.
+    if is_on("body") {
+        focus(id);
+    }
     if let Some(element) = document().and_then(|document| document.get_element_by_id(id)) {
         // The browser's own way would scroll an article around the page, too.
         let Ok(Some(column)) = element.closest(".framed .lead") else {

@@ -217,7 +217,7 @@ fn hint(hint: &Hint, nth: usize, next: Option<&Hint>, lang: Lang, on_msg: &Callb
     let is_last = hint.says.is_some() && next.is_none_or(|next| next.says.is_none());
     let title = html! { <><span class="n">{ nth }</span><b>{ &hint.title }</b></> };
     html! {
-        <li id={is_last.then_some("last-hint")}>
+        <li id={is_last.then_some("last-hint")} tabindex={is_last.then_some("-1")}>
             if let Some(says) = &hint.says {
                 <p class="row">{ title }</p>
                 { for says.iter().map(|piece| piece_view(piece, lang, on_msg)) }

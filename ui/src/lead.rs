@@ -66,7 +66,7 @@ pub fn Lead(props: &LeadProps) -> Html {
     let draws = (**partition).as_ref().filter(|note| note.drawing);
     let told = draws.is_some() || telling.is_some() || card.is_some();
     html! {
-        <section class={classes!("lead", told.then_some("told"))} aria-label={word(*lang, "lead")}>
+        <section class={classes!("lead", told.then_some("told"))} tabindex="-1" aria-label={word(*lang, "lead")}>
             if let Some(task) = task.as_ref().filter(|task| !task.is_empty()) {
                 <p class="task">{ task }</p>
             }
@@ -83,10 +83,10 @@ pub fn Lead(props: &LeadProps) -> Html {
                 <TellingView {telling} lang={*lang} on_msg={on_msg.clone()} />
             } else if card.is_some() {
                 <StoryCardView {card} lang={*lang} {on_msg} />
-                { next_step(steps, on_msg) }
+                { next_step(steps, *lang, on_msg) }
             } else if let Some(note) = &**partition {
                 <PartitionNoteView note={note.clone()} {on_msg} />
-                { next_step(steps, on_msg) }
+                { next_step(steps, *lang, on_msg) }
             } else if let Some(steps) = &**steps {
                 <StepsList steps={steps.clone()} lang={*lang} {on_msg} />
             }
@@ -96,9 +96,9 @@ pub fn Lead(props: &LeadProps) -> Html {
 }
 
 /// Whoever goes through steps goes on, whatever else is told.
-fn next_step(steps: &Option<StepsView>, on_msg: &Callback<Msg>) -> Html {
+fn next_step(steps: &Option<StepsView>, lang: Lang, on_msg: &Callback<Msg>) -> Html {
     match steps.as_ref().filter(|steps| steps.goes_on) {
-        Some(steps) => html! { <NextStep steps={steps.clone()} {on_msg} /> },
+        Some(steps) => html! { <NextStep steps={steps.clone()} {lang} {on_msg} /> },
         None => html! {},
     }
 }

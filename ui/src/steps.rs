@@ -45,6 +45,8 @@ pub fn StepsList(StepsListProps { steps, lang, on_msg }: &StepsListProps) -> Htm
 /// Properties of [`NextStep`].
 #[derive(Properties, PartialEq)]
 pub struct NextStepProps {
+    /// The language.
+    pub lang: Lang,
     /// The steps.
     pub steps: StepsView,
     /// Where it sends what the learner did.
@@ -53,7 +55,7 @@ pub struct NextStepProps {
 
 /// The next step alone, below something that has the room of the others; or what came of the last one.
 #[component]
-pub fn NextStep(NextStepProps { steps, on_msg }: &NextStepProps) -> Html {
+pub fn NextStep(NextStepProps { steps, lang, on_msg }: &NextStepProps) -> Html {
     let next = steps.steps.iter().find(|step| step.stands == Stands::Current);
     html! {
         <section class="next-step" id="next-step" aria-label={steps.nth.clone()}>
@@ -64,6 +66,7 @@ pub fn NextStep(NextStepProps { steps, on_msg }: &NextStepProps) -> Html {
                 if let Some(button) = &step.button { { button_view(button, on_msg) } }
             } else {
                 <p><IconView icon={Icon::Check} /><RichText text={steps.says.clone()} /></p>
+                <button class="link" onclick={on_msg.reform(|_| Msg::Dialog(Some(Dialog::Lessons)))}>{ word(*lang, "steps-lessons") }</button>
             }
         </section>
     }
@@ -98,8 +101,9 @@ fn button_view(button: &StepButton, on_msg: &Callback<Msg>) -> Html {
     let class = if button.danger { "btn danger" } else { "btn pri" };
     let press = move |event: MouseEvent| {
         // Pressed by a key it would take the focus with it; on a node the next key would do something to that.
+        // From the text, Tab leads on to the next step.
         if event.detail() == 0 {
-            browser::focus("stage");
+            browser::focus_on(".lead");
         }
         on_msg.emit(msg.clone());
         // A phone's keyboard would stay open over what is to be seen now.

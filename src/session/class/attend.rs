@@ -220,6 +220,7 @@ impl Session {
         }
         let open = back.map_or(self.shelf.open().lab, |spot| spot.lab);
         self.wish(wish::Wish::Address(wish::Visit::Same, open.0));
+        self.wish(wish::Wish::Focus("stage"));
     }
     /// A lesson's lab is in no list: nothing of it is left.
     fn forget_lesson(&mut self) {

@@ -155,6 +155,7 @@ impl Session {
                 if solved {
                     self.note_work(true);
                     self.set_stage(Stage::Solved);
+                    self.wish(Wish::Read("checks"));
                     let part = self.class.at.as_ref().map_or(0, |at| at.part);
                     self.note_progress(part + 1, false);
                 }

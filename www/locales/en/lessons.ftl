@@ -49,4 +49,4 @@ goal-all-refuse = See what the other two do
 goal-serve-rest = Let them serve what they have
     .says = A setting says whether a cluster serves all slots or none.
     .news = The other two thirds are served again. The rest waits for its master.
-lesson-anew = The cluster is as it was when this lesson began.
+lesson-anew = The cluster was set up anew for this part.
