@@ -27,8 +27,15 @@ async function install() {
   if (keeper && top === self) await navigator.serviceWorker?.register(`${keeper.content}.js`);
 }
 
+/** What is read comes first: programs that are fetched and compiled meanwhile make it wait. */
+const painted = () => new Promise((done) => {
+  // A frame or a tab that nobody sees is not painted.
+  setTimeout(done, 500);
+  new PerformanceObserver(done).observe({ type: 'paint', buffered: true });
+});
+
 async function boot() {
-  await wanted();
+  await Promise.all([wanted(), painted()]);
   const language = isKept ? fetchAllTexts() : Promise.all([document.documentElement.lang, 'rehearsal'].map(fetchText));
   const withWords = async (module) => (await Promise.all([module, language]))[0];
   const engine = startEngine(withWords(compiled(new URL('../pkg/engine_bg.wasm', import.meta.url))));

@@ -22,11 +22,6 @@
   const screen = document.getElementById(`screen-${root.lang}`);
   first.classList.toggle('other', !isNew);
   if (isNew && screen) {
-    // The line has nothing to do while the screen is laid out.
-    for (const program of ['../pkg/page_bg.wasm', '../pkg/engine_bg.wasm']) {
-      const href = new URL(program, document.currentScript.src);
-      document.head.append(Object.assign(document.createElement('link'), { rel: 'preload', as: 'fetch', crossOrigin: '', href }));
-    }
     first.querySelector('.wait').replaceWith(screen.content);
     const stage = first.querySelector('.stage');
     const { clientWidth: width, clientHeight: height } = stage;
