@@ -1,9 +1,9 @@
 //! Page and engine as two programs: everything here crosses as bytes, as it does in a browser.
 
 use slotlab::seam::{Backstage, Cadence, Down, Gauges, Hello, Up, pack, unpack};
-use slotlab::session::Msg;
 use slotlab::session::page::{Dialog, Panel};
-use slotlab::session::wish::Kept;
+use slotlab::session::wish::{Kept, Wish};
+use slotlab::session::{Msg, Notice};
 use slotlab::view;
 
 const FRAME: Msg = Msg::Frame { elapsed: 50_000 };
@@ -95,4 +95,22 @@ fn a_page_that_is_left_without_a_word_has_kept_the_last_act() {
     let lab = kept.always.keys().next().expect("a lab is kept");
     farewell.outdate(lab);
     assert!(farewell.take().iter().all(|wish| wish.key() != Some(lab)), "another window wrote it");
+}
+
+#[test]
+fn a_browser_without_room_is_not_asked_for_ever() {
+    let (mut engine, _) = start(Kept::default());
+    let mut wishes = tell(&mut engine, &kill("7001")).wishes;
+    wishes.extend((0..40).flat_map(|_| tell(&mut engine, &Down::Msg(FRAME)).wishes));
+    let mut refusals = 0;
+    while let Some(wish) = wishes.pop() {
+        if matches!(wish, Wish::Keep { .. }) {
+            wishes.extend(tell(&mut engine, &Down::Msg(Msg::NotKept { wish, full: true })).wishes);
+            refusals += 1;
+        }
+        assert!(refusals < 20, "each refusal brings a new wish");
+    }
+    assert_eq!(engine.session().notice, Some(Notice::NotKept { full: true }));
+    tell(&mut engine, &Down::Msg(Msg::Undo));
+    assert_eq!(view::of(engine.session()).top.state, "Cluster ok", "undo works for the visit");
 }

@@ -120,6 +120,15 @@ pub struct Told {
 }
 
 impl Lab {
+    /// Leaves out what only undo needs.
+    fn forget_past(&mut self) {
+        self.past.clear();
+        for run in &mut self.runs {
+            run.lanes.clear();
+            (run.aside, run.life) = (BTreeSet::new(), 0);
+            run.numbers.clear();
+        }
+    }
     /// The ready lab that it began as.
     pub fn project(&self) -> Option<&'static Project> {
         labs::find(&self.ready)
@@ -175,6 +184,9 @@ pub struct Shelf {
     date: (u64, u64),
     /// Whether the browser's refusal to keep anything was told.
     pub(super) told: bool,
+    /// The lab that was open when the browser had no room for what undo needs. That is not written down again until a
+    /// lab goes: it would be refused, taken away and written without end.
+    cramped: Option<LabId>,
     /// When what was done is kept, as a date.
     due: Option<u64>,
     /// When something was kept last, as a date.
@@ -277,7 +289,7 @@ impl Shelf {
     pub(super) fn put(&mut self, id: LabId, lab: Option<Lab>) -> Option<Lab> {
         match lab {
             Some(lab) => self.labs.insert(id, lab),
-            None => self.labs.remove(&id),
+            None => self.labs.remove(&id).inspect(|_| self.cramped = None),
         }
     }
     pub(super) fn get_mut(&mut self, lab: LabId) -> Option<&mut Lab> {
@@ -289,11 +301,15 @@ impl Shelf {
         let date = self.date();
         let Some(lab) = self.labs.get_mut(&id) else { return };
         (lab.files, lab.date, lab.past) = (files.clone(), date, past);
-        let Some(run) = run else { return };
-        lab.runs.retain(|old| old.nth != run.nth && 0 < old.acts);
-        lab.runs.push(run);
-        let extra = lab.runs.len().saturating_sub(MOST_RUNS);
-        lab.runs.drain(..extra);
+        if let Some(run) = run {
+            lab.runs.retain(|old| old.nth != run.nth && 0 < old.acts);
+            lab.runs.push(run);
+            let extra = lab.runs.len().saturating_sub(MOST_RUNS);
+            lab.runs.drain(..extra);
+        }
+        if self.cramped == Some(id) {
+            lab.forget_past();
+        }
     }
     /// Takes away a lab that is the same as the open one, to the letter, and in which nobody did anything: a link
     /// was opened again.
@@ -347,11 +363,9 @@ impl Shelf {
             |lab: &Lab| !lab.past.is_empty() || lab.runs.iter().any(|run| !run.lanes.is_empty());
         let heavy = self.labs.iter_mut().filter(|(_, lab)| heavy(lab));
         let (id, lab) = heavy.min_by_key(|(id, lab)| (**id == open, lab.date))?;
-        lab.past.clear();
-        for run in &mut lab.runs {
-            run.lanes.clear();
-            (run.aside, run.life) = (BTreeSet::new(), 0);
-            run.numbers.clear();
+        lab.forget_past();
+        if *id == open {
+            self.cramped = Some(open);
         }
         Some(*id)
     }

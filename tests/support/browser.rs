@@ -92,6 +92,8 @@ impl Browser {
                     self.always.insert(key.clone(), value.clone());
                 } else {
                     session.update(Msg::NotKept { wish, full: self.room.is_some() });
+                    // As the seam asks after every answer.
+                    session.last_wishes();
                 }
             }
             Wish::Forget(key) => {
