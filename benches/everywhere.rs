@@ -1,9 +1,11 @@
-//! How fast it is: natively with `cargo bench`, and the same work in wasm, in Node, as a test (what runs
-//! wasm for cargo has no benchmarks without a harness): `cargo test --no-default-features --profile bench
-//! --target wasm32-unknown-unknown --bench everywhere -- --nocapture`.
+//! How fast it is: natively with `cargo bench`, and the same work in wasm, in Node, with
+//! `cargo bench --bench everywhere --target wasm32-unknown-unknown`.
 //!
 //! Each figure is the best of some runs, so that other work on the machine disturbs it least.
 
+#[cfg(target_arch = "wasm32")]
+#[path = "../tests/support/node.rs"]
+mod node;
 mod work;
 
 /// Seconds on a clock that only benchmarks read.
@@ -43,12 +45,9 @@ fn main() {
 }
 
 #[cfg(target_arch = "wasm32")]
-fn main() {}
-
-#[cfg(target_arch = "wasm32")]
-#[wasm_bindgen_test::wasm_bindgen_test]
-fn figures() {
+fn main() {
+    node::begin();
     for (name, work) in work::ALL {
-        wasm_bindgen_test::console_log!("{name}: {}", work());
+        node::print(&format!("{name}: {}", work()));
     }
 }

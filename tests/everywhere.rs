@@ -3,22 +3,22 @@
 //! The transcripts are compiled in, since there are no files in wasm; most end with `hash`, which
 //! tells worlds apart that only look alike.
 
-#![cfg(target_arch = "wasm32")]
+#[path = "support/node.rs"]
+mod node;
 
 use include_dir::{Dir, include_dir};
 use slotlab::script::{Runner, rewritten};
-use wasm_bindgen_test::wasm_bindgen_test as test;
 
 static TRANSCRIPTS: Dir<'static> = include_dir!("$CARGO_MANIFEST_DIR/tests/testdata");
 
-#[test]
-fn every_transcript_says_the_same_everywhere() {
-    slotlab::say::fetch_with(slotlab::say::built_in);
+fn main() {
+    node::begin();
     let mut played = Vec::new();
     play_all(&TRANSCRIPTS, &mut played);
     assert!(10 < played.len(), "the transcripts are there");
     let different: Vec<String> = played.into_iter().filter_map(Result::err).collect();
     assert!(different.is_empty(), "{}", different.join("\n"));
+    node::print("the same everywhere: 1 passed, 0 failed");
 }
 
 fn play_all(folder: &Dir<'_>, played: &mut Vec<Result<(), String>>) {

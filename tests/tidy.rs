@@ -48,7 +48,7 @@ const ENGINE: [&str; 6] = ["data", "node", "cli", "manager", "sim", "timeline"];
 const LAYERED: [&str; 2] = ["engine/src", "src"];
 
 /// All code of ours.
-const CODE: [&str; 10] = [
+const CODE: [&str; 11] = [
     "engine",
     "src",
     "ui",
@@ -56,6 +56,7 @@ const CODE: [&str; 10] = [
     "tests",
     "benches",
     "examples",
+    "fidelity/src",
     "serve",
     "xtask/src",
     "fuzz/src",

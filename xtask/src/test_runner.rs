@@ -1,20 +1,22 @@
-//! Runs one wasm test binary in Node, for cargo (see `.cargo/config.toml`).
+//! Runs the `main` of a wasm test or benchmark in Node, for cargo (see `.cargo/config.toml`).
 //!
-//! wasm-bindgen's own runner, linked in: nothing to install, and never another version than the page's.
+//! Not wasm-bindgen's own runner: that brings a web server and drivers for browsers, which take minutes to compile.
 
 use std::ffi::OsString;
+use std::fs;
+use std::path::Path;
 
-use anyhow::Result;
+use anyhow::{Context, Result};
+use wasm_bindgen_cli_support::Bindgen;
 
-#[cfg(feature = "test-runner")]
+use crate::run;
+
 pub(crate) fn run(arguments: Vec<OsString>) -> Result<()> {
-    let program = OsString::from("wasm-bindgen-test-runner");
-    wasm_bindgen_cli::wasm_bindgen_test_runner::run_cli_with_args(
-        std::iter::once(program).chain(arguments),
-    )
-}
-
-#[cfg(not(feature = "test-runner"))]
-pub(crate) fn run(_: Vec<OsString>) -> Result<()> {
-    anyhow::bail!("this xtask was built without `--features test-runner`")
+    let wasm = Path::new(arguments.first().context("cargo names a wasm file")?);
+    let folder = wasm.with_extension("bound");
+    Bindgen::new().nodejs(true)?.input_path(wasm).out_name("main").generate(&folder)?;
+    // CommonJS, whatever a package.json above it says.
+    let script = folder.join("main.cjs");
+    fs::rename(folder.join("main.js"), &script)?;
+    run::check(run::command("node", &[&script.to_string_lossy()]))
 }

@@ -5,7 +5,7 @@
 //! text and the transcript: one source.
 //!
 //! Invariants: every id exists in every language and is used; a missing id shows itself as the id,
-//! never as an empty string (`tests/locales.rs`). Texts of Redis, redis-cli and Docker are not
+//! never as an empty string (`tests/page/locales.rs`). Texts of Redis, redis-cli and Docker are not
 //! translated and not here: they are interface. Absent: HTML. What comes out is plain text.
 
 mod bundle;

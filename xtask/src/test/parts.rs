@@ -62,6 +62,8 @@ pub(super) const PUBLISHED: Part =
 
 /// The test that reads recordings; a part of its own.
 const ORACLE: &str = "oracle";
+/// The test that is compiled to wasm.
+const IN_WASM: &str = "everywhere";
 
 fn fmt() -> Result<Tally> {
     check(&["fmt", "--all", "--check"])
@@ -80,7 +82,7 @@ fn native() -> Result<Tally> {
     setup::debian(&[Package::Redis])?;
     let mut names = test_targets("tests")?;
     names.extend(test_targets("ui/tests")?);
-    names.retain(|name| name != ORACLE);
+    names.retain(|name| name != ORACLE && name != IN_WASM);
     Ok([
         tests(&["--lib", "--bins"], &names, &[])?,
         tests(&["--doc"], &[], &[])?,
@@ -117,7 +119,7 @@ fn wasm() -> Result<Tally> {
     setup::wasm_target()?;
     setup::node()?;
     let target = "--target=wasm32-unknown-unknown";
-    count(&["test", target, "--profile", build::TRIED, "--test", "everywhere"])
+    count(&["test", target, "--profile", build::TRIED, "--test", IN_WASM])
 }
 
 fn page() -> Result<Tally> {

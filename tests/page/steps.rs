@@ -1,9 +1,6 @@
 //! The ready labs as a learner goes through them: each says what is on the screen, and its steps tick themselves.
 
-#[path = "support/browser.rs"]
-mod browser;
-
-use browser::Browser;
+use crate::browser::Browser;
 use slotlab::compose::labs::LABS;
 use slotlab::say::Lang;
 use slotlab::session::{Msg, Session};

@@ -2,33 +2,30 @@
 //!
 //! `cargo xtask fidelity` runs it. Real numbers come from recordings of Redis 7.0.15 (summaries in
 //! `tests/oracle/{bus,failover}`), ours from the same scenarios played in the world with many seeds.
-//! `cargo run --example fidelity -- 50` plays fewer.
+//! `cargo xtask fidelity 50` plays fewer.
 
+#[cfg(test)]
+mod bounds;
 mod bus;
 mod causes;
-#[path = "../../tests/ledger/claims.rs"]
-mod claims;
 mod exact;
 mod failover;
 mod lab;
+mod ledger;
 mod logs;
 mod measures;
 mod numbers;
 mod recorded;
 mod report;
-#[path = "../../tests/ledger/sources.rs"]
-mod sources;
 mod stories;
-#[path = "../../tests/ledger/table.rs"]
-#[allow(dead_code, reason = "the test of the ledger writes the document")]
-mod table;
 
 use std::path::Path;
 
 fn main() -> std::io::Result<()> {
     let seeds = std::env::args().nth(1).and_then(|word| word.parse().ok()).unwrap_or(200);
-    let folder = Path::new(env!("CARGO_MANIFEST_DIR")).join("docs/fidelity");
-    std::fs::create_dir_all(&folder)?;
+    go_to_root();
+    let folder = Path::new("docs/fidelity");
+    std::fs::create_dir_all(folder)?;
     let reports = [
         ("bus.md", bus::report(seeds)),
         ("failover.md", report::report(seeds)),
@@ -38,6 +35,16 @@ fn main() -> std::io::Result<()> {
         std::fs::write(folder.join(name), report)?;
         println!("wrote docs/fidelity/{name}");
     }
-    println!("ledger: {}", table::totals(&claims::all()));
+    // It counts the experiments of these reports.
+    for (path, text) in ledger::files() {
+        std::fs::write(path, text)?;
+        println!("wrote {path}");
+    }
     Ok(())
+}
+
+/// Paths are those that the ledger shows: from the repository's root.
+fn go_to_root() {
+    std::env::set_current_dir(concat!(env!("CARGO_MANIFEST_DIR"), "/.."))
+        .expect("it was built there");
 }

@@ -10,7 +10,7 @@ use slotlab::sim::{Action, Place};
 use slotlab::view::console::transcript;
 
 /// What is read.
-const TOLD: &str = "tests/page_transcript.md";
+const TOLD: &str = "tests/page/transcript.md";
 
 #[test]
 fn what_was_typed_and_answered_is_told_with_what_came_of_it() {

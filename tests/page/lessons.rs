@@ -1,13 +1,9 @@
 //! Every lesson, in both languages, as its worst learner and its best one go through it.
 //!
-//! `SHOW=1 cargo test --test lessons -- --nocapture` prints what one reads, with the numbers of the engine.
+//! `SHOW=1 cargo test --test page -- lessons:: --nocapture` prints what one reads, with the numbers of the engine.
 
-#[path = "support/browser.rs"]
-mod browser;
-#[path = "support/side.rs"]
-mod side;
-
-use browser::{Browser, lessons};
+use crate::browser::{Browser, lessons};
+use crate::side;
 use slotlab::say::Lang;
 use slotlab::session::class::{Stage, Step};
 use slotlab::session::{Msg, Session};

@@ -4,7 +4,11 @@
 //! of whom; a recording of the real thing is a claim that ours is the same; a row of the fidelity
 //! reports is one with a figure; `differs.txt` and `absent.txt` have what is not so.
 
-use super::sources;
+mod sources;
+mod table;
+#[cfg(test)]
+mod tests;
+
 use std::fmt;
 
 /// One claim.
@@ -52,12 +56,19 @@ impl fmt::Display for State {
 }
 
 /// All claims, sorted by area.
-pub(crate) fn all() -> Vec<Claim> {
+fn all() -> Vec<Claim> {
+    crate::go_to_root();
     let mut claims = sources::transcripts();
     claims.extend(sources::recordings());
     claims.extend(sources::experiments());
-    claims.extend(sources::listed("tests/ledger/differs.txt", State::Differs));
-    claims.extend(sources::listed("tests/ledger/absent.txt", State::Absent));
+    claims.extend(sources::listed("fidelity/src/ledger/differs.txt", State::Differs));
+    claims.extend(sources::listed("fidelity/src/ledger/absent.txt", State::Absent));
     claims.sort_by(|one, other| one.area.cmp(&other.area).then(one.state.cmp(&other.state)));
     claims
+}
+
+/// The ledger to read and the one that the page shows, each with its path.
+pub(crate) fn files() -> [(&'static str, String); 2] {
+    let claims = all();
+    [("docs/LEDGER.md", table::markdown(&claims)), ("www/ledger.json", table::json(&claims))]
 }

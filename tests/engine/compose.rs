@@ -235,7 +235,7 @@ fn mutilate(bytes: &mut Vec<u8>, rng: &mut slotlab::words::Rng) {
 }
 
 /// The seed's own lines: what the tutorial's author saw.
-const PLAN: &str = include_str!("testdata/compose/tutorial-plan.txt");
+const PLAN: &str = include_str!("../testdata/compose/tutorial-plan.txt");
 
 #[test]
 fn the_tutorial_boots_and_its_plan_is_the_one_in_the_article() {

@@ -1,9 +1,7 @@
 //! A class: exercises are handed out, done, handed in, and played again. Nothing that a hand-in says counts.
 
-#[path = "support/browser.rs"]
-mod browser;
-
-use browser::Browser;
+use crate::browser;
+use crate::browser::Browser;
 use slotlab::compose::Files;
 use slotlab::say::Lang;
 use slotlab::session::class::author::Draw;

@@ -1,11 +1,7 @@
 //! Lessons on the wall, in front of a class: one key leads through them, and nothing is told before it is shown.
 
-#[path = "support/browser.rs"]
-mod browser;
-#[path = "support/side.rs"]
-mod side;
-
-use browser::{Browser, lessons};
+use crate::browser::{Browser, lessons};
+use crate::side;
 use slotlab::session::class::{Stage, Step};
 use slotlab::session::page::Dialog;
 use slotlab::session::{Msg, Session};

@@ -1,28 +1,8 @@
 //! The world keeps within its distance of real servers: the reports' bounds, on fewer seeds.
 //!
 //! `cargo xtask fidelity` writes the whole reports; here they are only held to what they promise.
-#![expect(dead_code, reason = "writing reports is the example's part")]
 
-#[path = "../examples/fidelity/bus.rs"]
-mod bus;
-#[path = "../examples/fidelity/causes.rs"]
-mod causes;
-#[path = "../examples/fidelity/exact.rs"]
-mod exact;
-#[path = "../examples/fidelity/failover.rs"]
-mod failover;
-#[path = "../examples/fidelity/lab.rs"]
-mod lab;
-#[path = "../examples/fidelity/logs.rs"]
-mod logs;
-#[path = "../examples/fidelity/measures.rs"]
-mod measures;
-#[path = "../examples/fidelity/numbers.rs"]
-mod numbers;
-#[path = "../examples/fidelity/recorded.rs"]
-mod recorded;
-#[path = "../examples/fidelity/stories.rs"]
-mod stories;
+use crate::{bus, causes, failover, logs, recorded, stories};
 
 #[test]
 fn steady_clusters_send_as_much_as_real_ones() {

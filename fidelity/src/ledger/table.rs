@@ -1,6 +1,6 @@
 //! The ledger as a document and as data for the page.
 
-use super::claims::{Claim, State};
+use super::{Claim, State};
 use serde_json::json;
 use std::collections::BTreeMap;
 use std::fmt::Write;
@@ -19,7 +19,7 @@ pub(crate) fn totals(claims: &[Claim]) -> String {
 pub(crate) fn markdown(claims: &[Claim]) -> String {
     let mut out = String::from(
         "# The ledger\n\nWhat Slotlab says of Redis 7.0.15, where each claim comes from, and what \
-         holds it. Written by\n`REWRITE=1 cargo test --test ledger` from the tests themselves. A \
+         holds it. Written by\n`REWRITE=1 cargo test --bin fidelity ledger` from the tests themselves. A \
          source `spec: bus 5` is section 5 of\n[bus.md](protocol/bus.md), and so on; \
          [protocol](protocol/README.md) describes how a cluster works.\n",
     );

@@ -1,6 +1,6 @@
 //! Where claims come from.
 
-use super::claims::{Claim, State};
+use super::{Claim, State};
 use slotlab::script::blocks;
 use std::fs;
 use std::path::{Path, PathBuf};

@@ -1,9 +1,6 @@
 //! A lab that was kept is as it was left: its other runs, and what can be undone and done again.
 
-#[path = "support/browser.rs"]
-mod browser;
-
-use browser::Browser;
+use crate::browser::Browser;
 use serde_json::Value;
 use slotlab::compose::Files;
 use slotlab::session::class::Step;

@@ -451,7 +451,7 @@ fn six_nodes_have_their_ports_in_their_discs_in_the_smallest_frame() {
 
 #[test]
 fn no_letter_is_smaller_than_twelve_pixels() {
-    let css = include_str!("../www/css/stage.css");
+    let css = include_str!("../../www/css/stage.css");
     for size in css.split("font-size: ").skip(1) {
         let size: f64 = size.split("px").next().and_then(|n| n.parse().ok()).expect("pixels");
         assert!(12.0 <= size, "{size}");

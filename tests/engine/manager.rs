@@ -1,16 +1,14 @@
 //! `redis-cli --cluster` against nodes of paper and of the engine: what it prints, to the last newline.
 
-mod support;
-
+use crate::support::drive::{Cluster, drive};
+use crate::support::scripted::Scripted;
+use crate::support::transcript::canonical;
 use slotlab::cli::{Answer, Env, Request, Step, Then};
 use slotlab::manager;
 use slotlab::shapes::spec::Program;
 use slotlab::shapes::{Config, Spec};
 use slotlab::sim::{Action, Entry, Place, What, World};
 use slotlab::words::{Millis, NodeId, Reply, Seed, Time};
-use support::drive::{Cluster, drive};
-use support::scripted::Scripted;
-use support::transcript::canonical;
 
 fn argv(line: &str) -> Vec<String> {
     line.split_whitespace().map(str::to_owned).collect()
@@ -60,7 +58,7 @@ const ITS_SECOND: Time = Time::from_unix_s(1_726_896_968);
 fn the_tutorials_cluster_is_created_word_for_word() {
     let mut cluster = tutorial().at(ITS_SECOND);
     let transcript = drive(&argv(TUTORIAL), Env::default(), &mut cluster, b"");
-    let expected = include_str!("testdata/create/tutorial.txt");
+    let expected = include_str!("../testdata/create/tutorial.txt");
     assert_eq!(transcript.stdout, expected, "\n{}", transcript.stdout);
     assert_eq!((transcript.stderr.as_str(), transcript.code), ("", 0));
 }
@@ -77,7 +75,7 @@ fn the_engine_creates_the_tutorials_cluster_word_for_word() {
         _ => None,
     });
     let printed: String = printed.collect();
-    let expected = include_str!("testdata/create/tutorial.txt");
+    let expected = include_str!("../testdata/create/tutorial.txt");
     assert_eq!(canonical(&printed), canonical(expected), "\n{printed}");
     assert!(log.iter().any(|entry| entry.what == What::Ended(0)));
 }

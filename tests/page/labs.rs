@@ -1,9 +1,6 @@
 //! My labs: whatever one opens, boots, reloads or closes, nothing of one's own is lost.
 
-#[path = "support/browser.rs"]
-mod browser;
-
-use browser::Browser;
+use crate::browser::Browser;
 use slotlab::compose::Files;
 use slotlab::session::shelf::{Ask, LabId};
 use slotlab::session::{Msg, Notice, Session};

@@ -4,17 +4,14 @@
 //! `PROPERTY_SEEDS=100000` looks further than the usual thousand; `PROPERTY_FIND="asks for votes"` finds
 //! a run in which a line of the log has these words.
 
-mod properties {
-    pub(crate) mod chaos;
-    pub(crate) mod rules;
-    pub(crate) mod travel;
-    pub(crate) mod truth;
-    pub(crate) mod workload;
-}
+mod chaos;
+mod rules;
+mod travel;
+mod truth;
+mod workload;
 
-use properties::workload::Blows;
-use properties::{chaos, travel, workload};
 use std::env;
+use workload::Blows;
 
 fn seeds(usual: u64) -> u64 {
     env::var("PROPERTY_SEEDS").ok().and_then(|text| text.parse().ok()).unwrap_or(usual)

@@ -232,7 +232,7 @@ fn lessons() -> String {
 
 #[test]
 fn the_faults_of_a_code_block_are_no_commands_of_redis() {
-    let script = include_str!("../embed/blocks.js");
+    let script = include_str!("../../embed/blocks.js");
     let (_, rest) = script.split_once("const FAULT = /^(").expect("the list of faults");
     for name in rest.split_once(')').expect("it ends").0.split('|') {
         let known = DIRECTIVES.iter().find(|directive| directive.name == name);

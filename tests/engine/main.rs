@@ -1,0 +1,17 @@
+//! What the engine does that no transcript can show: `cargo test --test engine -- compose::`.
+
+#[path = "../support/mod.rs"]
+mod support;
+
+mod cli;
+mod compose;
+mod compose_output;
+mod export;
+mod manager;
+mod nonsense;
+mod pasted;
+mod projects;
+mod properties;
+mod protocol;
+mod shell;
+mod stories;

@@ -1,0 +1,38 @@
+//! What a learner does and is shown, without a browser: `cargo test --test page -- undo::`.
+//!
+//! One program for all of it: each would compile the view's types once more.
+
+#[path = "../support/browser.rs"]
+mod browser;
+#[path = "../support/side.rs"]
+mod side;
+
+mod article;
+mod classroom;
+mod controls;
+mod director;
+mod docker;
+mod drills;
+mod files;
+mod geometry;
+mod kept;
+mod labs;
+mod lanes;
+mod lessons;
+mod line;
+mod links;
+mod locales;
+mod operator;
+mod paste;
+mod presented;
+mod seam;
+mod shell;
+mod slots;
+mod stage;
+mod steps;
+mod story;
+mod timeline;
+mod transcript;
+mod truth;
+mod undo;
+mod way_on;
