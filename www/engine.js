@@ -3,12 +3,44 @@
 import * as program from '../pkg/engine.js';
 import { texts } from './host.js';
 
+/** The engine looks up from its own work only now and then: so many hand-ins lie ready for each grader. */
+const AHEAD = 5;
+
+/**
+ * The other cores grade hand-ins, too. What this returns gives them what the engine lends; they last while there is
+ * any. One that fails is not missed: the engine grades whatever does not come back (src/session/class/pile.rs).
+ */
+function graders(module, hear) {
+  const most = globalThis.document || !globalThis.Worker ? 0 : Math.min(3, (navigator.hardwareConcurrency ?? 1) - 1);
+  const all = Array.from({ length: most }, () => ({ worker: null, owes: 0 }));
+  function start(grader) {
+    const worker = new Worker(import.meta.url, { type: 'module' });
+    worker.onerror = (error) => error.preventDefault();
+    worker.onmessage = ({ data: { graded } }) => {
+      if (!graded) return;
+      grader.owes -= 1;
+      hear({ graded });
+    };
+    worker.postMessage({ module, texts, whole: true });
+    return worker;
+  }
+  return (engine) => all.forEach((grader) => {
+    for (let lent; grader.owes < AHEAD && (lent = engine.lend()); grader.owes += 1) {
+      (grader.worker ??= start(grader)).postMessage({ lent });
+    }
+    if (grader.owes) return;
+    grader.worker?.terminate();
+    grader.worker = null;
+  });
+}
+
 /**
  * An engine: what this returns hears `{ module, whole }` first, then `{ said }` and `{ texts }`; `tell` gets `{ answer }` for
- * each that was said, in order, or `{ stopped }` once.
+ * each that was said, in order, or `{ stopped }` once. As a grader it answers `{ lent }` with `{ graded }`.
  */
 export function open(tell) {
   let engine;
+  let lendFrom;
   let turn = Promise.resolve();
   async function hear(message) {
     Object.assign(texts, message.texts);
@@ -16,15 +48,23 @@ export function open(tell) {
       if (message.whole) await program.compileRest?.();
       await program.default({ module_or_path: message.module });
       engine = new program.Engine();
+      lendFrom = graders(message.module, inTurn);
       program.fetchRest?.();
     }
-    if (message.said && engine) tell({ answer: engine.hear(message.said) });
+    if (!engine) return;
+    if (message.said) tell({ answer: engine.hear(message.said) });
+    if (message.lent) tell({ graded: program.grade(message.lent) });
+    if (message.graded) engine.takeBack(message.graded);
+    lendFrom(engine);
   }
   function stop(error) {
     engine = null; // Its state may be half changed.
     tell({ stopped: `${error}\n${error?.stack ?? ''}` });
   }
-  return (message) => { turn = turn.then(() => hear(message)).catch(stop); };
+  function inTurn(message) {
+    turn = turn.then(() => hear(message)).catch(stop);
+  }
+  return inTurn;
 }
 
 if (!globalThis.document) {

@@ -7,6 +7,7 @@ use super::{Cadence, Changes, Down, Farewell, Hello, Packed, Up};
 use crate::api::Door;
 use crate::export;
 use crate::say::Lang;
+use crate::session::desk::Desk;
 use crate::session::wish::Wish;
 use crate::session::{Msg, Session};
 use crate::timeline::Flaw;
@@ -81,6 +82,11 @@ impl Backstage {
     /// The session as it is.
     pub fn session(&self) -> &Session {
         &self.session
+    }
+
+    /// The teacher's desk, for other threads that help with its hand-ins.
+    pub fn desk(&mut self) -> &mut Desk {
+        &mut self.session.desk
     }
 
     /// Does what the page says.

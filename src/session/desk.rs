@@ -1,17 +1,16 @@
-//! A teacher's desk: hand-ins that were put on it are played again, one after the other, while the page goes on.
+//! A teacher's desk: hand-ins that were put on it are played again while the page goes on.
 //!
 //! Nothing on it is kept: it holds names of students. Absent: how one is graded (`class::grade`), and every word.
 
 use crate::compose::Files;
 use crate::session::Session;
-use crate::session::class::grade::Grading;
 use crate::session::class::marks::Marks;
+use crate::session::class::pile::{GradedPaper, LentPaper, Pile};
 use crate::session::page::Dialog;
 use crate::session::wish::Wish;
-use crate::teach::hand_in::{Trouble, all};
+use crate::teach::hand_in::all;
 use crate::teach::{HandIn, Handout, Lesson};
 use serde::{Deserialize, Serialize};
-use std::collections::VecDeque;
 
 /// What the teacher does there.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
@@ -43,13 +42,9 @@ pub struct Desk {
     pub found_none: bool,
     /// Whether a run is being opened to be watched from its beginning.
     watches: bool,
-    /// What waits, with the name of its file.
-    waiting: VecDeque<(String, Result<HandIn, Trouble>)>,
-    now: Option<(String, Box<Grading>)>,
+    pile: Pile,
 }
 
-/// Events that are played before somebody looks at the clock again.
-const PIECE: u64 = 1_500;
 /// So many letters tell texts apart.
 const FIRST: usize = 20;
 /// More hand-ins are no class.
@@ -58,33 +53,23 @@ const MOST: usize = 1_000;
 impl Desk {
     /// Whether something is being played, or can be.
     pub fn is_busy(&self) -> bool {
-        self.now.is_some() || (self.exercise.is_some() && !self.waiting.is_empty())
+        self.exercise.is_some() && 0 < self.pile.len()
     }
     /// How many hand-ins there are, played or not.
     pub fn count(&self) -> usize {
-        self.marks.0.len() + self.waiting.len() + usize::from(self.now.is_some())
+        self.marks.0.len() + self.pile.len()
     }
-    /// Plays a piece of what is next.
-    fn go_on(&mut self) {
-        let Some(exercise) = &self.exercise else { return };
-        let Some((from, mut grading)) = self.now.take() else {
-            let Some((from, hand)) = self.waiting.pop_front() else { return };
-            match hand {
-                Ok(hand) => {
-                    self.now = Some((hand.name.clone(), Box::new(Grading::new(exercise, hand))));
-                }
-                Err(trouble) => self.marks.add(from, Err(trouble)),
-            }
-            return;
-        };
-        match grading.go_on(PIECE) {
-            Some(came) => self.marks.add(from, came),
-            None => self.now = Some((from, grading)),
-        }
+    /// A copy of a hand-in for another thread, if so many wait that this pays.
+    pub fn lend(&mut self) -> Option<LentPaper> {
+        self.pile.lend(self.exercise.as_ref()?)
+    }
+    /// What came of such a copy; it is among the marks when its turn has come.
+    pub fn take_back(&mut self, graded: GradedPaper) {
+        self.pile.take_back(graded);
     }
     fn clear(&mut self) {
-        let (exercise, sorted) = (self.exercise.take(), self.sorted);
-        *self = Desk { exercise, sorted, ..Desk::default() };
+        self.pile.clear();
+        (self.marks, self.found_none, self.watches) = (Marks::default(), false, false);
     }
 }
 
@@ -133,11 +118,11 @@ impl Session {
             "" => own.chars().take(FIRST).collect(),
             path => path.to_owned(),
         };
-        let found = all(text).take(room).map(|own| (name(own), HandIn::read(own)));
-        let found: Vec<_> = found.collect();
-        let any = !found.is_empty();
-        self.desk.waiting.extend(found);
-        any
+        let before = self.desk.count();
+        for own in all(text).take(room) {
+            self.desk.pile.add(name(own), HandIn::read(own));
+        }
+        before < self.desk.count()
     }
     pub(super) fn put_exercise(&mut self, handout: &Handout) -> bool {
         let lesson = self.class.handed(handout).cloned();
@@ -163,10 +148,11 @@ impl Session {
     /// Goes on with what lies on the desk. For which exercise that is, the first hand-in says.
     pub(super) fn grade_on(&mut self) {
         if self.desk.exercise.is_none() {
-            let first = self.desk.waiting.iter().find_map(|(_, hand)| hand.as_ref().ok());
-            let Some(digest) = first.map(|hand| hand.exercise.as_str()) else { return };
+            let Some(digest) = self.desk.pile.exercise() else { return };
             self.desk.exercise = self.class.with_digest(digest).cloned();
         }
-        self.desk.go_on();
+        if let Some(exercise) = &self.desk.exercise {
+            self.desk.pile.go_on(exercise, &mut self.desk.marks);
+        }
     }
 }

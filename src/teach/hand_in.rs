@@ -63,7 +63,7 @@ pub struct Work {
 }
 
 /// Why a text is no hand-in.
-#[derive(Clone, PartialEq, Eq, Debug)]
+#[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
 pub enum Trouble {
     /// It has none in it.
     None,

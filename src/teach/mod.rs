@@ -69,6 +69,8 @@ pub struct Lesson {
     pub parts: Vec<Part>,
     /// What tells it from other exercises; the same in every language.
     pub digest: String,
+    /// The file that it was read from.
+    pub text: String,
 }
 
 impl Lesson {

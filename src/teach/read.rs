@@ -34,7 +34,7 @@ pub fn read(id: &str, text: &str) -> Result<Lesson, Flaw> {
     for block in blocks(body, head.lines().count() + 3)? {
         put(&mut lesson, block)?;
     }
-    lesson.digest = digest(head, body);
+    (lesson.digest, lesson.text) = (digest(head, body), text.to_owned());
     match lesson.parts.is_empty() {
         true => Err(Flaw::new(1, "it has no part: a line with ## and a title begins one")),
         false => Ok(lesson),

@@ -4,9 +4,11 @@ use crate::browser;
 use crate::browser::Browser;
 use slotlab::compose::Files;
 use slotlab::say::Lang;
+use slotlab::seam;
 use slotlab::session::class::author::Draw;
 use slotlab::session::class::grade::{Grade, Grading, Wrong};
 use slotlab::session::class::marks::Marks;
+use slotlab::session::class::pile::LentPaper;
 use slotlab::session::class::{Stage, Step};
 use slotlab::session::lab::Change;
 use slotlab::session::page::Dialog;
@@ -269,6 +271,42 @@ fn a_desk_takes_what_it_gets_and_plays_it_while_the_page_goes_on() {
     assert_eq!(view::of(&session).top.state, "Cluster down", "it begins where the exercise did");
     play(&mut browser, &mut session, 30);
     assert_eq!(view::of(&session).top.state, "Cluster ok");
+}
+
+#[test]
+fn marks_are_the_same_whoever_helps_and_whatever_is_lost_on_the_way() {
+    let ada = hand_in("Ada", Lang::En, &["start 7001"], 30);
+    let fill = |session: &mut Session, first: u64| {
+        let hands = (first..first + 10).map(|seed| HandIn { seed, ..ada.clone() }.to_text() + "\n");
+        session.update(Msg::Desk(desk::Step::Clear));
+        session.update(Msg::Desk(desk::Step::Take(BACK.into())));
+        session.update(Msg::Desk(desk::Step::Take(hands.collect())));
+    };
+    let marks = |session: &mut Session| {
+        while session.desk.is_busy() {
+            session.update(Msg::Frame { elapsed: 0 });
+        }
+        session.desk.marks.clone()
+    };
+    let elsewhere = |session: &mut Session| {
+        let lent: LentPaper = seam::unpack(&seam::pack(&session.desk.lend().expect("many wait")));
+        seam::pack(&lent.grade())
+    };
+    let mut session = Browser::new().load();
+    fill(&mut session, 0);
+    let alone = marks(&mut session);
+    assert_eq!(alone.solved(), 10);
+
+    fill(&mut session, 100);
+    let of_another_class = elsewhere(&mut session);
+    fill(&mut session, 0);
+    let [first, _lost, third] = [(); 3].map(|()| elsewhere(&mut session));
+    for graded in [third, first, of_another_class] {
+        session.desk.take_back(seam::unpack(&graded));
+    }
+    session.update(Msg::Frame { elapsed: 0 });
+    assert_eq!(session.desk.marks.0.len(), 1, "the first is not played once more");
+    assert_eq!(marks(&mut session), alone);
 }
 
 /// Time goes on for so many seconds, whether it stood still or not.

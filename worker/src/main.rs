@@ -2,6 +2,7 @@
 
 use slotlab::say;
 use slotlab::seam::{Backstage, Gauges, pack, unpack};
+use slotlab::session::class::pile::LentPaper;
 use wasm_bindgen::prelude::wasm_bindgen;
 
 #[wasm_bindgen(raw_module = "../www/host.js")]
@@ -47,4 +48,23 @@ impl Engine {
         self.0 = Some(backstage);
         pack(&up)
     }
+
+    /// A hand-in for another worker to [`grade`], if many wait.
+    pub fn lend(&mut self) -> Option<Vec<u8>> {
+        self.0.as_mut()?.desk().lend().map(|lent| pack(&lent))
+    }
+
+    /// What came of it.
+    #[wasm_bindgen(js_name = takeBack)]
+    pub fn take_back(&mut self, graded: &[u8]) {
+        if let Some(backstage) = &mut self.0 {
+            backstage.desk().take_back(unpack(graded));
+        }
+    }
+}
+
+/// Plays a hand-in that an engine has lent.
+#[wasm_bindgen]
+pub fn grade(lent: &[u8]) -> Vec<u8> {
+    pack(&unpack::<LentPaper>(lent).grade())
 }

@@ -14,9 +14,10 @@ use crate::teach::hand_in::Trouble;
 use crate::teach::{Ask, Exercise, HandIn, Lesson, OWN, Seen, Task, Work, seed_of};
 use crate::timeline::{Recording, Setting};
 use crate::words::Time;
+use serde::{Deserialize, Serialize};
 
 /// What came of a hand-in.
-#[derive(Clone, PartialEq, Debug, Default)]
+#[derive(Clone, PartialEq, Debug, Default, Serialize, Deserialize)]
 pub struct Grade {
     /// What was handed in.
     pub hand: HandIn,
@@ -29,7 +30,7 @@ pub struct Grade {
 }
 
 /// A part, played again.
-#[derive(Clone, PartialEq, Debug, Default)]
+#[derive(Clone, PartialEq, Debug, Default, Serialize, Deserialize)]
 pub struct Judged {
     /// Which.
     pub part: usize,
@@ -50,7 +51,7 @@ pub struct Judged {
 }
 
 /// A wrong turn.
-#[derive(Clone, PartialEq, Eq, Debug)]
+#[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
 pub enum Wrong {
     /// Something that was refused, and in which words.
     Refused(String, String),
@@ -59,7 +60,7 @@ pub enum Wrong {
 }
 
 /// A prediction.
-#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize, Deserialize)]
 pub struct Guess {
     /// In which part.
     pub part: usize,

@@ -10,6 +10,7 @@ pub mod author;
 mod given;
 pub mod grade;
 pub mod marks;
+pub mod pile;
 mod play;
 mod present;
 mod progress;
