@@ -283,6 +283,8 @@ impl Session {
                 if let Some(run) = &mut self.run {
                     run.seek(run.start().plus_micros(told.at));
                 }
+                // As on a first visit: the first act is seen to have consequences.
+                self.waits = told.acts == 0;
                 self.recall();
             }
             Whose::Theirs { text, setting } => {

@@ -69,6 +69,19 @@ impl Ask {
     pub fn holds(&self, seen: &Seen<'_>) -> bool {
         self.value(seen) == Value::Truth(true)
     }
+    /// The first word that is not what it shall be: what it is, and whether that is too much.
+    pub fn miss(&self, seen: &Seen<'_>) -> Option<(&'static Word, Value, bool)> {
+        match self {
+            Ask::Join(a, true, b) => if a.holds(seen) { b } else { a }.miss(seen),
+            Ask::Compare(a, _, b) if !self.holds(seen) => {
+                let Ask::Word(word, _) = **a else { return None };
+                let value = a.value(seen);
+                let is_over = b.value(seen) < value;
+                Some((word, value, is_over))
+            }
+            _ => None,
+        }
+    }
     /// What comes of it.
     pub fn value(&self, seen: &Seen<'_>) -> Value {
         Value::Truth(match self {

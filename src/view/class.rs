@@ -135,6 +135,8 @@ pub struct Check {
     pub holds: bool,
     /// `reached`, `so far`
     pub says: String,
+    /// How far it is from holding, if that can be said: `Now: 1`
+    pub miss: String,
 }
 
 /// A hint.
@@ -166,13 +168,18 @@ pub fn draw(session: &Session) -> Option<ClassView> {
     if part.begin.contains(&Line::Again) {
         before.insert(0, PieceView::Text(Rich::marked(&view.say("lesson-anew"))));
     }
+    let mut after = if over { after.pieces(&part.after, at.why) } else { Vec::new() };
+    let is_alone = session.given().is_none() && at.presented.is_none();
+    if over && is_alone && at.part + 1 == lesson.parts.len() && !view.asks_why() {
+        after.push(PieceView::Text(Rich::marked(&view.say("lesson-end"))));
+    }
     Some(ClassView {
         place: view.place(),
         lesson: lesson.title.clone(),
         title: part.title.clone(),
         parts: view.parts(),
         before,
-        after: if over { after.pieces(&part.after, at.why) } else { Vec::new() },
+        after,
         status: view.status(&body),
         body,
         main,
@@ -267,10 +274,11 @@ impl Draw<'_> {
     fn work(&self, exercise: &Exercise, solved: bool) -> Body {
         let (goals, rules) = self.session.checks().unwrap_or_default();
         let check = |yes: &'static str, no: &'static str| {
-            move |((text, _), holds): (&(String, crate::teach::Ask), bool)| Check {
+            move |((text, ask), holds): (&(String, crate::teach::Ask), bool)| Check {
                 text: self.rich(text),
                 holds,
                 says: self.say(if holds { yes } else { no }),
+                miss: if solved { String::new() } else { self.prose(When::Now).miss(ask) },
             }
         };
         // What was reached stays reached, wherever one goes afterwards.

@@ -389,3 +389,21 @@ fn lessons_can_be_solved_under_any_name() {
         }
     }
 }
+
+#[test]
+fn a_goal_that_was_missed_says_by_how_much() {
+    let (mut browser, mut session) = student("#exercise=how-long", "Ada", Lang::En);
+    let misses = |session: &Session| match view::class::draw(session).map(|class| class.body) {
+        Some(view::class::Body::Work { goals, .. }) => {
+            goals.into_iter().map(|goal| goal.miss).collect::<String>()
+        }
+        other => panic!("{other:?}"),
+    };
+    for step in [Step::Lock, Step::End, Step::Next] {
+        browser.send(&mut session, Msg::Class(step));
+    }
+    assert_eq!(misses(&session), "");
+    does(&mut browser, &mut session, &["kill 7002"]);
+    browser.send(&mut session, Msg::Class(Step::Do(Line::Wait(15_000_000))));
+    assert!(misses(&session).contains("s, which is too long"), "{}", misses(&session));
+}

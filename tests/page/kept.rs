@@ -240,3 +240,13 @@ fn whoever_goes_on_elsewhere_takes_their_progress_along() {
     let session = other.reload(session);
     assert_eq!(session.class.progress.of("moved").map(|done| done.part), Some(1));
 }
+
+#[test]
+fn a_lab_in_which_nothing_was_done_still_waits_for_the_first_act_after_a_reload() {
+    let mut browser = Browser::new();
+    let session = browser.load();
+    let mut session = browser.reload(session);
+    browser.settle(&mut session);
+    browser.send(&mut session, Msg::Say("set a 1".into()));
+    assert!(session.playback.playing);
+}

@@ -209,6 +209,7 @@ fn check(check: &Check, is_goal: bool) -> Html {
             <span class="n">if let Some(icon) = icon { <IconView {icon} /> }</span>
             <span><RichText text={check.text.clone()} /></span>
             <small>{ &check.says }</small>
+            if !check.miss.is_empty() { <span class="miss">{ &check.miss }</span> }
         </li>
     }
 }
@@ -235,7 +236,7 @@ fn hint(hint: &Hint, nth: usize, next: Option<&Hint>, lang: Lang, on_msg: &Callb
 fn piece_view(piece: &PieceView, lang: Lang, on_msg: &Callback<Msg>) -> Html {
     match piece {
         PieceView::Text(text) => {
-            html! { <p onclick={to_prompt(on_msg)}><RichText text={text.clone()} /></p> }
+            html! { <p class="prose" onclick={to_prompt(on_msg)}><RichText text={text.clone()} /></p> }
         }
         PieceView::Output(lines) if lines.is_empty() => html! {},
         PieceView::Output(lines) => html! { <pre tabindex="0">{ lines.join("\n") }</pre> },
@@ -264,9 +265,9 @@ fn piece_view(piece: &PieceView, lang: Lang, on_msg: &Callback<Msg>) -> Html {
 fn to_prompt(on_msg: &Callback<Msg>) -> Callback<MouseEvent> {
     let on_msg = on_msg.clone();
     Callback::from(move |event: MouseEvent| {
-        let code = event.target_dyn_into::<web_sys::Element>().filter(|it| it.tag_name() == "CODE");
-        let is_command = |text: &String| text.contains(' ') && text.starts_with(char::is_lowercase);
-        if let Some(line) = code.and_then(|code| code.text_content()).filter(is_command) {
+        let code =
+            event.target_dyn_into::<web_sys::Element>().filter(|it| it.class_name() == "command");
+        if let Some(line) = code.and_then(|code| code.text_content()) {
             on_msg.emit(Msg::Input(line));
             on_msg.emit(Msg::Prompt);
         }

@@ -193,6 +193,9 @@ pub fn RichText(RichTextProps { text }: &RichTextProps) -> Html {
         .iter()
         .map(|piece| match piece {
             Piece::Text(text) => html! { text },
+            Piece::Code(text) if text.contains(' ') && text.starts_with(char::is_lowercase) => {
+                html! { <code class="command">{ text }</code> }
+            }
             Piece::Code(text) => html! { <code>{ text }</code> },
             Piece::Term { id, text } => html! { <Term {id} text={text.clone()} /> },
         })

@@ -89,6 +89,19 @@ impl Prose<'_> {
         let said = fill(text, |ask| Ok::<_, Infallible>(self.value(ask)));
         Rich::marked(said.ok().flatten().as_deref().unwrap_or(text))
     }
+    /// How far a check is from holding, where that is a number; else nothing.
+    pub(super) fn miss(&self, ask: &Ask) -> String {
+        let (id, value) = match self.session.with_seen(|seen| ask.miss(seen)).flatten() {
+            // Time that has passed is not won back by waiting.
+            Some((word, value @ Value::Span(_), true)) if word.past => ("lesson-too-long", value),
+            Some((_, value @ (Value::Span(1..) | Value::Number(1..)), _)) => {
+                ("lesson-at-present", value)
+            }
+            _ => return String::new(),
+        };
+        let lang = self.session.page.lang;
+        text(lang, id, &[("value", shown(lang, &value).into())])
+    }
     fn value(&self, ask: &str) -> String {
         let Ok(ask) = Ask::read_value(ask, 0) else { return String::new() };
         let value = self.session.with_seen_at(self.when, |seen: &Seen<'_>| ask.value(seen));
