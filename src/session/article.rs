@@ -10,7 +10,7 @@ use crate::say::Lang;
 use crate::session::page::{Page, Theme};
 use crate::session::shelf::Shelf;
 use crate::session::wish::{Kept, Wish};
-use crate::session::{Notice, Session};
+use crate::session::{Msg, Notice, Session};
 use serde::{Deserialize, Serialize};
 
 /// What an article asks for.
@@ -134,6 +134,30 @@ impl Session {
         session.take_cue();
         session.look_at_class();
         session
+    }
+
+    /// What the reader of `article` comes to, with the run of `link` if it has one; None if that takes long to play.
+    pub fn for_reader(
+        &self,
+        article: &Article,
+        link: Option<&str>,
+        stage: (f64, f64),
+    ) -> Option<Session> {
+        const MOST_PIECES: usize = 200;
+        let kept = Kept { link: link.map(str::to_owned), ..Kept::default() };
+        let mut session = Session::in_article(
+            article,
+            &kept,
+            Page { stage, lang: self.page.lang, ..Page::default() },
+        );
+        session.class.book.clone_from(&self.class.book);
+        for _ in 0..MOST_PIECES {
+            if session.cue.is_none() {
+                return Some(session);
+            }
+            session.update(Msg::Frame { elapsed: 0 });
+        }
+        None
     }
 
     /// Whether a wish is the business of whoever has the page for himself.

@@ -5,6 +5,7 @@ use crate::session::article::{Article, Control};
 use crate::session::cue::REPLAY;
 use crate::session::page::Theme;
 use serde::{Deserialize, Serialize};
+use std::cell::OnceCell;
 
 /// When a lab in an article fetches its programs.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize, Deserialize)]
@@ -53,16 +54,21 @@ pub struct Embedding {
     pub launch: Option<Launch>,
     /// In pixels.
     pub height: u32,
+    /// How a lesson or a replay looks at first, once a view has asked: it has to be played for that.
+    pub first_sketch: OnceCell<String>,
 }
 
 impl Embedding {
     /// The first minute's `steps` would lead away from anything that the author did.
     pub(super) fn new(lang: Lang, steps: bool) -> Embedding {
         let article = Article { lang: Some(lang), steps, ..Article::default() };
-        Embedding { article, launch: None, height: 480 }
+        Embedding { article, launch: None, height: 480, first_sketch: OnceCell::new() }
     }
 
     pub(super) fn pick(&mut self, pick: Pick) {
+        if matches!(pick, Pick::Beginning | Pick::Lesson(_)) {
+            self.first_sketch.take();
+        }
         let article = &mut self.article;
         match pick {
             Pick::Moment => (article.at, article.lesson) = (String::new(), String::new()),

@@ -106,7 +106,8 @@ impl Session {
     pub(super) fn show(&mut self, dialog: Option<Dialog>) {
         if dialog == Some(Dialog::Embed) {
             let untouched = self.run.as_ref().is_some_and(|run| run.deeds() == 0);
-            self.embedding.get_or_insert(Embedding::new(self.page.lang, untouched));
+            let chosen = self.embedding.get_or_insert(Embedding::new(self.page.lang, untouched));
+            chosen.first_sketch.take();
         }
         self.share = matches!(dialog, Some(Dialog::Share | Dialog::Embed)).then(|| Share {
             link: self.recording().map(|recording| recording.to_link()).unwrap_or_default(),

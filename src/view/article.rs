@@ -100,8 +100,15 @@ impl<'a> Embedded<'a> {
         let shown = Control::ALL.into_iter().filter(|control| !article.without.contains(control));
         let shown = shown.map(Control::name).collect::<Vec<_>>().join(",");
         let controls = if shown.is_empty() { "none" } else { &shown };
-        let is_moment = free && ready.is_none() && article.at.is_empty();
-        let sketch = if is_moment { sketch::of(stage) } else { String::new() };
+        let first = || {
+            let reader = session.for_reader(article, free.then_some(link), reel::STAGE);
+            reader.map(|reader| sketch::of(&super::of(&reader).stage)).unwrap_or_default()
+        };
+        let sketch = match ready {
+            Some(_) => String::new(),
+            None if free && article.at.is_empty() => sketch::of(stage),
+            None => chosen.first_sketch.get_or_init(first).clone(),
+        };
         let has_picture = ready.is_some() || !sketch.is_empty();
         let options: [(_, Option<&str>); 10] = [
             ("lab", ready),

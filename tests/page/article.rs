@@ -339,3 +339,23 @@ fn a_part_of_a_lesson_never_begins_in_the_past() {
     session.update(Msg::Say("set a 1".into()));
     assert!(view::of(&session).timeline.lanes.is_empty(), "there is one run");
 }
+
+#[test]
+fn a_replay_and_a_lesson_show_their_own_beginning_until_they_are_wanted() {
+    let mut session = article(&[("script", "wait 9 s; kill 7001; wait 20 s")], &[]);
+    session.update(Msg::Dialog(Some(Dialog::Embed)));
+    session.update(Msg::Class(Step::Book(Lang::En, Some(crate::browser::lessons("en")))));
+    let mut sketch = |pick| {
+        session.update(Msg::Embed(pick));
+        let html = view::of(&session).embed.expect("it is open").ways[0].code.clone();
+        html.split("sketch=\"")
+            .nth(1)
+            .and_then(|rest| rest.split('"').next())
+            .expect(&html)
+            .to_owned()
+    };
+    assert!(sketch(Pick::Moment).contains("off"));
+    let replay = sketch(Pick::Beginning);
+    assert!(replay.contains("7001") && !replay.contains("off"), "{replay}");
+    assert_ne!(sketch(Pick::Lesson("docker-ports".into())), replay);
+}

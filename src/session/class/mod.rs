@@ -94,7 +94,7 @@ impl Step {
 #[derive(Clone, PartialEq, Debug, Default)]
 pub struct Class {
     /// The lessons, in their order, and their language.
-    book: Option<(Lang, Vec<Lesson>)>,
+    pub(super) book: Option<(Lang, Vec<Lesson>)>,
     /// The language that was asked for and is not here yet.
     asked: Option<Lang>,
     /// Whether that did not work.
