@@ -80,7 +80,7 @@ fn the_same_twenty_thousand_times_fills_neither_stack_nor_memory() {
 
 #[test]
 fn a_check_of_a_lesson_is_not_as_deep_as_its_author_likes() {
-    assert!(slotlab::teach::Ask::read(&"(".repeat(100_000), 1).is_err());
+    assert!(slotlab::teach::Expression::read(&"(".repeat(100_000), 1).is_err());
 }
 
 #[test]

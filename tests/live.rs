@@ -10,7 +10,7 @@ mod server;
 mod support;
 
 use server::{Server, both_are_there, redis_cli, say, unix_second};
-use slotlab::cli::Env;
+use slotlab::cli::CliEnv;
 use slotlab::words::{Millis, Rng, Seed, Time};
 use std::fmt;
 use std::process::Output;
@@ -80,7 +80,7 @@ fn same_as_the_real_one(topology: &Topology) -> Result<(), String> {
     let second =
         (before..=after).find(|second| same(&theirs, &on_paper(&argv, &ours, *second)).is_ok());
     let at = Time::from_unix_s(second.unwrap_or(before)) + INTO_THE_SECOND;
-    same(&theirs, &drive(&argv, Env::default(), &mut Engine::boot(&ours, at), b""))
+    same(&theirs, &drive(&argv, CliEnv::default(), &mut Engine::boot(&ours, at), b""))
 }
 
 fn on_paper(argv: &[String], servers: &[Planned], second: u64) -> Transcript {
@@ -88,7 +88,7 @@ fn on_paper(argv: &[String], servers: &[Planned], second: u64) -> Transcript {
     for server in servers {
         cluster.add(&server.address, server.id);
     }
-    drive(argv, Env::default(), &mut cluster.at(Time::from_unix_s(second)), b"")
+    drive(argv, CliEnv::default(), &mut cluster.at(Time::from_unix_s(second)), b"")
 }
 
 fn same(theirs: &Output, ours: &Transcript) -> Result<(), String> {

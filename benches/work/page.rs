@@ -4,7 +4,7 @@ use super::best;
 use crate::{memory_mib, seconds};
 use slotlab::session::lab::Workbench;
 use slotlab::session::page::{ConsoleTab, Page};
-use slotlab::session::paste::Step;
+use slotlab::session::paste::PasteMsg;
 use slotlab::session::{Msg, Session};
 use slotlab::sim::Action;
 use slotlab::view;
@@ -69,9 +69,9 @@ fn nodes(count: usize) -> String {
 pub(crate) fn pasted(count: usize) -> String {
     let mut session = Session::new(Workbench::tutorial(), Page::default());
     let began = seconds();
-    session.update(Msg::Cluster(Step::Text(nodes(count))));
+    session.update(Msg::Cluster(PasteMsg::Text(nodes(count))));
     let read = seconds() - began;
-    session.update(Msg::Cluster(Step::Open));
+    session.update(Msg::Cluster(PasteMsg::Open));
     while session.is_opening() {
         session.update(Msg::Frame { elapsed: 16_000 });
     }

@@ -6,7 +6,7 @@ use super::lab::{self, Lab};
 use super::numbers::say_p;
 use super::recorded;
 use serde_json::Value;
-use slotlab::shapes::message::Kind;
+use slotlab::shapes::message::MessageKind;
 use slotlab::shapes::spec::{Latency, Wait};
 use slotlab::sim::Action;
 use std::fmt::Write;
@@ -55,8 +55,8 @@ pub(crate) fn ours(scenario: &str, seeds: u64) -> Vec<Rates> {
         let rate = |kind| counts.get(&kind).map_or(0.0, |&n| n as f64 / seconds);
         let entries: u64 = lab.watch.packets.iter().map(|sent| u64::from(sent.gossip)).sum();
         Rates {
-            pings: rate(Kind::Ping),
-            pongs: rate(Kind::Pong),
+            pings: rate(MessageKind::Ping),
+            pongs: rate(MessageKind::Pong),
             entries: entries as f64 / lab.watch.packets.len() as f64,
         }
     };

@@ -9,7 +9,7 @@ use super::lab::{self, Lab, Sent};
 use super::numbers::{Sample, say_p};
 use super::recorded;
 use serde_json::Value;
-use slotlab::shapes::message::Kind;
+use slotlab::shapes::message::MessageKind;
 use slotlab::shapes::spec::Wait;
 use slotlab::sim::{Action, Group};
 use slotlab::words::Time;
@@ -85,7 +85,7 @@ pub(crate) fn ours(scenario: &str, seed: u64) -> Vec<Step> {
 }
 
 fn is_news(sent: &Sent) -> bool {
-    sent.kind != Kind::Ping && !sent.is_answer
+    sent.kind != MessageKind::Ping && !sent.is_answer
 }
 
 fn marks(recording: &Value) -> Vec<(f64, String)> {
@@ -148,18 +148,18 @@ fn role<'a>(kind: &str, from: &'a str) -> &'a str {
     }
 }
 
-fn word(kind: Kind) -> &'static str {
+fn word(kind: MessageKind) -> &'static str {
     match kind {
-        Kind::Ping => "PING",
-        Kind::Pong => "PONG",
-        Kind::Meet => "MEET",
-        Kind::Fail => "FAIL",
-        Kind::Publish => "PUBLISH",
-        Kind::AuthRequest => "FAILOVER_AUTH_REQUEST",
-        Kind::AuthAck => "FAILOVER_AUTH_ACK",
-        Kind::Update => "UPDATE",
-        Kind::MfStart => "MFSTART",
-        Kind::PublishShard => "PUBLISHSHARD",
+        MessageKind::Ping => "PING",
+        MessageKind::Pong => "PONG",
+        MessageKind::Meet => "MEET",
+        MessageKind::Fail => "FAIL",
+        MessageKind::Publish => "PUBLISH",
+        MessageKind::AuthRequest => "FAILOVER_AUTH_REQUEST",
+        MessageKind::AuthAck => "FAILOVER_AUTH_ACK",
+        MessageKind::Update => "UPDATE",
+        MessageKind::MfStart => "MFSTART",
+        MessageKind::PublishShard => "PUBLISHSHARD",
     }
 }
 

@@ -3,7 +3,7 @@
 use super::recorded::Member;
 use slotlab::node::Node;
 use slotlab::node::log::Line;
-use slotlab::shapes::message::Kind;
+use slotlab::shapes::message::MessageKind;
 use slotlab::shapes::spec::{ContainerIx, Latency, Wait};
 use slotlab::shapes::{Config, Fact, Spec};
 use slotlab::sim::{Action, Entry, Log, PacketEvent, Place, What, Who, World};
@@ -18,7 +18,7 @@ pub(crate) struct Sent {
     /// By whom.
     pub(crate) from: ContainerIx,
     /// What it is.
-    pub(crate) kind: Kind,
+    pub(crate) kind: MessageKind,
     /// How many nodes it gossips about.
     pub(crate) gossip: u16,
     /// Whether it answers a ping or a MEET.
@@ -65,13 +65,14 @@ impl Log for Watch {
         let (Place::Container(from), Place::Container(to)) = (note.from, note.to) else { return };
         let kind = message.kind();
         if !sent {
-            if matches!(kind, Kind::Ping | Kind::Meet) {
+            if matches!(kind, MessageKind::Ping | MessageKind::Meet) {
                 *self.asked.entry((from, to)).or_default() += 1;
             }
             return;
         }
         let gossip = message.gossip().len() as u16;
-        let open = self.asked.get_mut(&(to, from)).filter(|open| kind == Kind::Pong && 0 < **open);
+        let open =
+            self.asked.get_mut(&(to, from)).filter(|open| kind == MessageKind::Pong && 0 < **open);
         let is_answer = open.map(|open| *open -= 1).is_some();
         self.packets.push(Sent { at, from, kind, gossip, is_answer });
     }
@@ -257,7 +258,7 @@ impl Lab {
         self.world.nodes().map(sent).sum()
     }
     /// Packets by kind since they are watched.
-    pub(crate) fn count_packets(&self) -> BTreeMap<Kind, u64> {
+    pub(crate) fn count_packets(&self) -> BTreeMap<MessageKind, u64> {
         let mut counts = BTreeMap::new();
         for sent in &self.watch.packets {
             *counts.entry(sent.kind).or_default() += 1;

@@ -1,13 +1,13 @@
 //! What was typed after `slotlab`.
 
-use crate::grade::Order;
+use crate::grade::GradeOptions;
 use crate::record::PAGE;
 use lexopt::prelude::{Long, Short, Value, ValueExt};
 use slotlab::say::Lang;
 use slotlab::session::page::Theme;
 use slotlab::view::reel::Look;
 use slotlab::words::{Seed, quote};
-use slotlab_ui::still::Format;
+use slotlab_ui::still::PictureFormat;
 use std::net::{IpAddr, Ipv4Addr};
 use std::path::PathBuf;
 
@@ -69,21 +69,21 @@ picture: prints a recorded run as SVG, where it stands at its last moment: for a
 
 /// What is to be done.
 #[derive(Debug)]
-pub(crate) enum Command {
+pub(crate) enum Subcommand {
     Help,
     Version,
-    Serve(Options),
+    Serve(ServeOptions),
     Replay(PathBuf),
     Link { path: PathBuf, page: String },
-    Grade(Order),
+    Grade(GradeOptions),
     Export { path: PathBuf, folder: PathBuf },
-    Picture { path: PathBuf, look: Look, format: Format },
+    Picture { path: PathBuf, look: Look, format: PictureFormat },
 }
 
 /// What is to be served, and how.
 #[derive(Clone, Debug)]
-pub(crate) struct Options {
-    pub(crate) what: What,
+pub(crate) struct ServeOptions {
+    pub(crate) what: Simulated,
     pub(crate) bind: IpAddr,
     /// Virtual seconds a second.
     pub(crate) speed: f64,
@@ -105,18 +105,18 @@ pub(crate) enum Prints {
 
 /// What is simulated.
 #[derive(Clone, Debug)]
-pub(crate) enum What {
+pub(crate) enum Simulated {
     /// Servers on one machine.
     Nodes { count: u16, replicas: u16, empty: bool, port: u16, conf: Vec<(String, String)> },
     /// A compose project.
-    Lab(Lab),
+    Lab(LabArgs),
     /// A cluster as its nodes tell of it in these files.
     State(Vec<String>),
 }
 
 /// A compose project, and what `docker compose` would be told with it.
 #[derive(Clone, Debug, Default)]
-pub(crate) struct Lab {
+pub(crate) struct LabArgs {
     /// A ready one by name, a folder or a file.
     pub(crate) what: Option<String>,
     /// `-f`
@@ -130,22 +130,22 @@ pub(crate) struct Lab {
 const WHICH: &str = "serve needs --nodes, --lab or --state (slotlab help)";
 
 /// Reads a command line. An error is a sentence.
-pub(crate) fn read(mut words: lexopt::Parser) -> Result<Command, String> {
+pub(crate) fn read(mut words: lexopt::Parser) -> Result<Subcommand, String> {
     let plain = |error: lexopt::Error| format!("{error} (slotlab help)");
     let command = match words.next().map_err(plain)? {
-        None | Some(Short('h') | Long("help")) => return Ok(Command::Help),
-        Some(Short('v' | 'V') | Long("version")) => return Ok(Command::Version),
+        None | Some(Short('h') | Long("help")) => return Ok(Subcommand::Help),
+        Some(Short('v' | 'V') | Long("version")) => return Ok(Subcommand::Version),
         Some(Value(word)) => word.string().map_err(plain)?,
         Some(other) => return Err(plain(other.unexpected())),
     };
     match command.as_str() {
-        "help" => Ok(Command::Help),
-        "version" => Ok(Command::Version),
+        "help" => Ok(Subcommand::Help),
+        "version" => Ok(Subcommand::Version),
         "serve" => read_serve(&mut words).map_err(plain)?,
         "replay" => {
             let path = words.value().map_err(plain)?;
             end(&mut words).map_err(plain)?;
-            Ok(Command::Replay(path.into()))
+            Ok(Subcommand::Replay(path.into()))
         }
         "link" => read_link(&mut words).map_err(plain),
         "grade" => read_grade(&mut words).map_err(plain),
@@ -153,7 +153,7 @@ pub(crate) fn read(mut words: lexopt::Parser) -> Result<Command, String> {
             let path = words.value().map_err(plain)?.into();
             let folder = words.value().map_err(plain)?.into();
             end(&mut words).map_err(plain)?;
-            Ok(Command::Export { path, folder })
+            Ok(Subcommand::Export { path, folder })
         }
         "picture" => read_picture(&mut words).map_err(plain),
         other => Err(format!(
@@ -163,7 +163,7 @@ pub(crate) fn read(mut words: lexopt::Parser) -> Result<Command, String> {
     }
 }
 
-fn read_link(words: &mut lexopt::Parser) -> Result<Command, lexopt::Error> {
+fn read_link(words: &mut lexopt::Parser) -> Result<Subcommand, lexopt::Error> {
     let (mut path, mut page) = (None, PAGE.to_owned());
     while let Some(word) = words.next()? {
         match word {
@@ -173,11 +173,11 @@ fn read_link(words: &mut lexopt::Parser) -> Result<Command, lexopt::Error> {
         }
     }
     let path = path.ok_or("link needs a recorded file")?;
-    Ok(Command::Link { path, page })
+    Ok(Subcommand::Link { path, page })
 }
 
-fn read_grade(words: &mut lexopt::Parser) -> Result<Command, lexopt::Error> {
-    let mut order = Order::default();
+fn read_grade(words: &mut lexopt::Parser) -> Result<Subcommand, lexopt::Error> {
+    let mut order = GradeOptions::default();
     while let Some(word) = words.next()? {
         match word {
             Long("exercise") => order.exercise = words.value()?.string()?,
@@ -190,16 +190,16 @@ fn read_grade(words: &mut lexopt::Parser) -> Result<Command, lexopt::Error> {
     if order.what.is_empty() || order.exercise.is_empty() {
         return Err("grade needs hand-ins and --exercise".into());
     }
-    Ok(Command::Grade(order))
+    Ok(Subcommand::Grade(order))
 }
 
-fn read_picture(words: &mut lexopt::Parser) -> Result<Command, lexopt::Error> {
-    let (mut path, mut look, mut format) = (None, Look::default(), Format::Svg);
+fn read_picture(words: &mut lexopt::Parser) -> Result<Subcommand, lexopt::Error> {
+    let (mut path, mut look, mut format) = (None, Look::default(), PictureFormat::Svg);
     while let Some(word) = words.next()? {
         match word {
             Long("moves") => look.moves = true,
-            Long("png") => format = Format::Png,
-            Long("gif") => (format, look.moves) = (Format::Gif, true),
+            Long("png") => format = PictureFormat::Png,
+            Long("gif") => (format, look.moves) = (PictureFormat::Gif, true),
             Long("light") => look.theme = Theme::Light,
             Long("korean") => look.lang = Lang::Ko,
             Value(file) if path.is_none() => path = Some(PathBuf::from(file)),
@@ -207,10 +207,10 @@ fn read_picture(words: &mut lexopt::Parser) -> Result<Command, lexopt::Error> {
         }
     }
     let path = path.ok_or("picture needs a recorded file or a link")?;
-    if look.moves && format == Format::Png {
+    if look.moves && format == PictureFormat::Png {
         return Err("a PNG does not move: take --gif, or --moves alone for SVG".into());
     }
-    Ok(Command::Picture { path, look, format })
+    Ok(Subcommand::Picture { path, look, format })
 }
 
 fn end(words: &mut lexopt::Parser) -> Result<(), lexopt::Error> {
@@ -220,30 +220,30 @@ fn end(words: &mut lexopt::Parser) -> Result<(), lexopt::Error> {
 /// The flags of `serve`, before they are put together.
 struct Flags {
     nodes: Option<u16>,
-    lab: Lab,
+    lab: LabArgs,
     state: Vec<String>,
     replicas: u16,
     empty: bool,
     port: u16,
     conf: Vec<(String, String)>,
-    options: Options,
+    options: ServeOptions,
 }
 
-fn read_serve(words: &mut lexopt::Parser) -> Result<Result<Command, String>, lexopt::Error> {
-    let options = Options {
-        what: What::Lab(Lab::default()),
+fn read_serve(words: &mut lexopt::Parser) -> Result<Result<Subcommand, String>, lexopt::Error> {
+    let options = ServeOptions {
+        what: Simulated::Lab(LabArgs::default()),
         bind: IpAddr::V4(Ipv4Addr::LOCALHOST),
         speed: 1.0,
         seed: Seed(1),
         record: None,
         prints: Prints::Facts,
     };
-    let (nodes, lab, state, conf) = (None, Lab::default(), Vec::new(), Vec::new());
+    let (nodes, lab, state, conf) = (None, LabArgs::default(), Vec::new(), Vec::new());
     let mut flags =
         Flags { nodes, lab, state, replicas: 0, empty: false, port: 7001, conf, options };
     while let Some(word) = words.next()? {
         match word {
-            Short('h') | Long("help") => return Ok(Ok(Command::Help)),
+            Short('h') | Long("help") => return Ok(Ok(Subcommand::Help)),
             Long("nodes") => flags.nodes = Some(words.value()?.parse()?),
             Long("lab") => flags.lab.what = Some(words.value()?.string()?),
             Short('f') | Long("file") => flags.lab.files.push(words.value()?.string()?),
@@ -266,7 +266,7 @@ fn read_serve(words: &mut lexopt::Parser) -> Result<Result<Command, String>, lex
             other => return Err(other.unexpected()),
         }
     }
-    Ok(flags.put_together().map(Command::Serve))
+    Ok(flags.put_together().map(Subcommand::Serve))
 }
 
 /// A line of redis.conf. `save ""` has an empty value, as it has there.
@@ -280,7 +280,7 @@ fn directive(line: &str) -> (String, String) {
     (name.to_owned(), value)
 }
 
-impl Lab {
+impl LabArgs {
     fn is_named(&self) -> bool {
         self.what.is_some() || !self.files.is_empty()
     }
@@ -290,10 +290,10 @@ impl Lab {
 }
 
 impl Flags {
-    fn put_together(self) -> Result<Options, String> {
+    fn put_together(self) -> Result<ServeOptions, String> {
         let Flags { nodes, lab, state, replicas, empty, port, conf, options } = self;
         let what = match (nodes, lab.is_named()) {
-            (None, false) if !state.is_empty() => What::State(state),
+            (None, false) if !state.is_empty() => Simulated::State(state),
             _ if !state.is_empty() => return Err("--state goes without --nodes and --lab".into()),
             (None, false) => return Err(WHICH.into()),
             (Some(_), true) => return Err("--nodes or --lab, not both".into()),
@@ -305,7 +305,7 @@ impl Flags {
                             files say all of that"
                     .into());
             }
-            (None, true) => What::Lab(lab),
+            (None, true) => Simulated::Lab(lab),
             (Some(0), false) => return Err("--nodes 0: there must be one".into()),
             (Some(_), false) if replicas != 0 && empty => {
                 return Err("--empty servers have no --replicas".into());
@@ -315,11 +315,11 @@ impl Flags {
                     "the ports and those of the bus, 10000 higher, must be below 65536".into()
                 );
             }
-            (Some(count), false) => What::Nodes { count, replicas, empty, port, conf },
+            (Some(count), false) => Simulated::Nodes { count, replicas, empty, port, conf },
         };
         if !(0.0..=100_000.0).contains(&options.speed) {
             return Err("--speed is between 0 and 100000".into());
         }
-        Ok(Options { what, ..options })
+        Ok(ServeOptions { what, ..options })
     }
 }

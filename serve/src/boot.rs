@@ -4,7 +4,7 @@
 //! anybody can connect, as fast as this machine can. That is an action like any other: a recording
 //! begins with it.
 
-use crate::args::{Lab, Options, What};
+use crate::args::{LabArgs, ServeOptions, Simulated};
 use crate::{project, state};
 use slotlab::compose::{self, Remark};
 use slotlab::say::Lang;
@@ -28,7 +28,7 @@ pub(crate) struct PortMap {
 
 /// What is to be served.
 #[derive(Debug)]
-pub(crate) struct Plan {
+pub(crate) struct ServePlan {
     pub(crate) spec: Spec,
     pub(crate) doorways: Vec<PortMap>,
     /// What joins the servers before anybody connects.
@@ -36,9 +36,9 @@ pub(crate) struct Plan {
 }
 
 /// What the options say. An error is a sentence.
-pub(crate) fn plan(options: &Options) -> Result<Plan, String> {
+pub(crate) fn plan(options: &ServeOptions) -> Result<ServePlan, String> {
     let (spec, create) = match &options.what {
-        What::Nodes { count, replicas, empty, port, conf } => {
+        Simulated::Nodes { count, replicas, empty, port, conf } => {
             // A real server would end where such a file is missing.
             let reads = |(name, _): &&(String, String)| ["aclfile", "include"].contains(&&**name);
             if let Some((name, file)) = conf.iter().find(reads) {
@@ -51,8 +51,8 @@ pub(crate) fn plan(options: &Options) -> Result<Plan, String> {
             let create = (!empty).then(|| create(*port, *count, *replicas));
             (spec, create)
         }
-        What::Lab(named) => (lab(named)?, None),
-        What::State(paths) => {
+        Simulated::Lab(named) => (lab(named)?, None),
+        Simulated::State(paths) => {
             (Spec { start: wall_time(), ..state::spec(paths, language())? }, None)
         }
     };
@@ -70,7 +70,7 @@ pub(crate) fn plan(options: &Options) -> Result<Plan, String> {
                 .into(),
         );
     }
-    Ok(Plan { spec, doorways, create })
+    Ok(ServePlan { spec, doorways, create })
 }
 
 /// Now, to the millisecond.
@@ -91,7 +91,7 @@ fn language() -> Lang {
 }
 
 /// A ready project by its name, or the files of one on this machine. Its remarks are printed.
-fn lab(lab: &Lab) -> Result<Spec, String> {
+fn lab(lab: &LabArgs) -> Result<Spec, String> {
     let (files, caller) = project::read(lab)?;
     let reading = compose::read_for(&caller, &files);
     let lang = language();

@@ -5,7 +5,7 @@ use std::time::{Duration, Instant};
 
 /// Tells virtual time. It may be asked to go faster, slower, or to stand still.
 #[derive(Clone, Copy, Debug)]
-pub(crate) struct Clock {
+pub(crate) struct PacedClock {
     /// When the speed was last changed, on the wall,
     wall: Instant,
     /// and in the world.
@@ -14,10 +14,10 @@ pub(crate) struct Clock {
     speed: f64,
 }
 
-impl Clock {
+impl PacedClock {
     /// A clock that shows `world` now.
-    pub(crate) fn start(world: Time, speed: f64) -> Clock {
-        Clock { wall: Instant::now(), world, speed }
+    pub(crate) fn start(world: Time, speed: f64) -> PacedClock {
+        PacedClock { wall: Instant::now(), world, speed }
     }
     /// Virtual seconds a second.
     pub(crate) fn speed(&self) -> f64 {

@@ -3,28 +3,32 @@
 //! The words mean what they mean there ([`slotlab::session::shell`]). A program in a container answers when
 //! it has ended, with all that it printed. Absent: tables and logs, which `--logs` and `SLOTLAB NODES` show.
 
-use crate::orders::{Answer, error};
+use crate::orders::{OrderReply, error};
 use crate::world::Simulation;
-use slotlab::session::shell::command::{Command, of_words};
+use slotlab::session::shell::command::{ConsoleCommand, of_words};
 use slotlab::session::shell::errand::plan;
 use slotlab::sim::{Action, ClientId, ContainerState, Place};
 use slotlab::words::Reply;
 
 /// Does what `words` say, typed at the host's shell.
-pub(crate) fn carry_out(simulation: &mut Simulation, words: &[String], from: ClientId) -> Answer {
+pub(crate) fn carry_out(
+    simulation: &mut Simulation,
+    words: &[String],
+    from: ClientId,
+) -> OrderReply {
     let world = &simulation.world;
     if world.spec().is_plain() {
         return Some(error("there is no Docker here: the servers are processes of one machine"));
     }
     let said = match of_words(words, world.spec(), Place::Host) {
-        Command::Cli { at, argv, stdin, .. } => {
+        ConsoleCommand::Cli { at, argv, stdin, .. } => {
             if let Some(name) = stopped(simulation, at) {
                 let why = format!("Error response from daemon: container {name} is not running");
                 return Some(Reply::bulk(why));
             }
             return simulation.run_for(from, &Action::RunJob { at, argv, stdin });
         }
-        Command::Errand(errand) => {
+        ConsoleCommand::Errand(errand) => {
             let (plan, actions) = plan(world, &errand);
             for action in &actions {
                 if let Err(refusal) = simulation.act(action) {
@@ -35,18 +39,18 @@ pub(crate) fn carry_out(simulation: &mut Simulation, words: &[String], from: Cli
             let done = plan.steps.iter().filter_map(|step| name(step.ix));
             plan.refused.clone() + &done.collect::<Vec<_>>().join("\n")
         }
-        Command::NodesConf(ix) => {
+        ConsoleCommand::NodesConf(ix) => {
             let conf = world.node(ix).and_then(|node| node.disk().nodes_conf);
             conf.as_deref().unwrap_or_default().to_owned()
         }
-        Command::Says(text) => text,
-        Command::List(_)
-        | Command::Logs(_)
-        | Command::Enter(_)
-        | Command::Leave
-        | Command::Clear
-        | Command::Help
-        | Command::Unknown(_) => {
+        ConsoleCommand::Says(text) => text,
+        ConsoleCommand::List(_)
+        | ConsoleCommand::Logs(_)
+        | ConsoleCommand::Enter(_)
+        | ConsoleCommand::Leave
+        | ConsoleCommand::Clear
+        | ConsoleCommand::Help
+        | ConsoleCommand::Unknown(_) => {
             return Some(error(&format!(
                 "{}: not here; the page's console has it",
                 words.join(" ")

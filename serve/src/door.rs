@@ -5,7 +5,7 @@
 //! connects faster is not accepted.
 
 use crate::boot::PortMap;
-use crate::world::{Line, Message, SocketId};
+use crate::world::{ReplyChannel, SocketEvent, SocketId};
 use bytes::Bytes;
 use std::collections::BTreeMap;
 use std::net::{SocketAddr, SocketAddrV4};
@@ -37,7 +37,7 @@ const TOLD_BUSY: usize = 32 * 1024;
 const TRY_AGAIN: Duration = Duration::from_millis(100);
 
 /// Opens and closes doors until there is nobody left who asks.
-pub(crate) async fn keep(mut knocks: UnboundedReceiver<Knock>, world: Sender<Message>) {
+pub(crate) async fn keep(mut knocks: UnboundedReceiver<Knock>, world: Sender<SocketEvent>) {
     let sockets = Arc::new(AtomicU64::new(0));
     let seats = Arc::new(Semaphore::new(MOST_SOCKETS));
     let mut open: BTreeMap<SocketAddr, JoinHandle<()>> = BTreeMap::new();
@@ -57,7 +57,7 @@ pub(crate) async fn keep(mut knocks: UnboundedReceiver<Knock>, world: Sender<Mes
 /// Accepts whoever comes to a door.
 async fn welcome(
     doorway: PortMap,
-    world: Sender<Message>,
+    world: Sender<SocketEvent>,
     sockets: Arc<AtomicU64>,
     seats: Arc<Semaphore>,
 ) {
@@ -92,7 +92,7 @@ async fn converse(
     to: SocketAddrV4,
     socket: SocketId,
     seat: Arc<OwnedSemaphorePermit>,
-    world: Sender<Message>,
+    world: Sender<SocketEvent>,
 ) {
     // Only speed is lost if the system does not want to.
     _ = stream.set_nodelay(true);
@@ -100,9 +100,9 @@ async fn converse(
     let (say, mut to_say) = unbounded_channel::<Bytes>();
     let unsent = Arc::new(AtomicUsize::new(0));
     let cut = Arc::new(Notify::new());
-    let line = Line { say, unsent: unsent.clone(), cut: cut.clone(), _seat: seat.clone() };
+    let line = ReplyChannel { say, unsent: unsent.clone(), cut: cut.clone(), _seat: seat.clone() };
     // If the world is gone, so is everything.
-    if world.send(Message::Opened { socket, to, line }).is_err() {
+    if world.send(SocketEvent::Opened { socket, to, line }).is_err() {
         return;
     }
     let reader = tokio::spawn(listen(read, socket, world.clone()));
@@ -120,21 +120,21 @@ async fn converse(
             // Each is recorded, so small answers are told of together.
             if TOLD_IDLE <= taken && left == 0 || TOLD_BUSY <= taken {
                 let bytes = std::mem::take(&mut taken) as u64;
-                _ = world.send(Message::Took { socket, bytes });
+                _ = world.send(SocketEvent::Took { socket, bytes });
             }
             if written == 0 {
                 reader.abort();
-                _ = world.send(Message::Closed { socket });
+                _ = world.send(SocketEvent::Closed { socket });
                 return;
             }
         }
     }
     reader.abort();
-    _ = world.send(Message::Closed { socket });
+    _ = world.send(SocketEvent::Closed { socket });
 }
 
 /// Reads until the client has no more to say.
-async fn listen(mut read: OwnedReadHalf, socket: SocketId, world: Sender<Message>) {
+async fn listen(mut read: OwnedReadHalf, socket: SocketId, world: Sender<SocketEvent>) {
     let room = Arc::new(Semaphore::new(WAITING));
     let mut piece = vec![0; PIECE];
     while let Ok(permit) = room.clone().acquire_owned().await {
@@ -142,9 +142,9 @@ async fn listen(mut read: OwnedReadHalf, socket: SocketId, world: Sender<Message
             Ok(0) | Err(_) => break,
             Ok(len) => Bytes::copy_from_slice(&piece[..len]),
         };
-        if world.send(Message::Said { socket, bytes, permit }).is_err() {
+        if world.send(SocketEvent::Said { socket, bytes, permit }).is_err() {
             break;
         }
     }
-    _ = world.send(Message::Closed { socket });
+    _ = world.send(SocketEvent::Closed { socket });
 }

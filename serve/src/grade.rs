@@ -5,7 +5,7 @@
 
 use slotlab::say::Lang;
 use slotlab::session::class::grade::{Grade, Grading};
-use slotlab::session::class::marks::Marks;
+use slotlab::session::class::marks::ClassMarks;
 use slotlab::teach::hand_in::{LONGEST, Trouble, all};
 use slotlab::teach::{HandIn, Handout, Lesson, exercise, read};
 use slotlab::view::grades::{csv, told};
@@ -18,7 +18,7 @@ use std::thread;
 
 /// What is graded, and how it is told.
 #[derive(Clone, Debug, Default)]
-pub(crate) struct Order {
+pub(crate) struct GradeOptions {
     /// Folders, files with hand-ins, or hand-ins themselves.
     pub(crate) what: Vec<String>,
     /// A file, a link, or a lesson's name.
@@ -36,7 +36,7 @@ struct Found {
 }
 
 /// Grades a class; the table.
-pub(crate) fn grade(order: &Order) -> Result<String, String> {
+pub(crate) fn grade(order: &GradeOptions) -> Result<String, String> {
     let lesson = find_exercise(&order.exercise, order.lang)?;
     let mut found = Vec::new();
     for what in &order.what {
@@ -120,7 +120,7 @@ fn named(text: &str) -> String {
     text.chars().take(16).collect()
 }
 
-fn play_all(lesson: &Lesson, found: &[Found]) -> Marks {
+fn play_all(lesson: &Lesson, found: &[Found]) -> ClassMarks {
     let next = AtomicUsize::new(0);
     let came: Vec<Mutex<Option<Result<Grade, Trouble>>>> =
         found.iter().map(|_| Mutex::new(None)).collect();
@@ -137,7 +137,7 @@ fn play_all(lesson: &Lesson, found: &[Found]) -> Marks {
             scope.spawn(work);
         }
     });
-    let mut marks = Marks::default();
+    let mut marks = ClassMarks::default();
     for (own, came) in found.iter().zip(came) {
         let came = came.into_inner().unwrap_or_else(PoisonError::into_inner);
         let came = came.unwrap_or(Err(Trouble::Impossible));

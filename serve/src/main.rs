@@ -22,22 +22,24 @@ mod split;
 mod state;
 mod world;
 
-use args::{Command, HELP};
+use args::{HELP, Subcommand};
 use std::io::Write;
 use std::process::ExitCode;
 
 fn main() -> ExitCode {
     let outcome = args::read(lexopt::Parser::from_env()).and_then(|command| match command {
-        Command::Help => print(HELP),
-        Command::Version => {
+        Subcommand::Help => print(HELP),
+        Subcommand::Version => {
             print(concat!("slotlab ", env!("CARGO_PKG_VERSION"), ", Redis 7.0.15\n"))
         }
-        Command::Serve(options) => serve::run(&options),
-        Command::Link { path, page } => record::link_to(&path, &page).and_then(|link| print(&link)),
-        Command::Grade(order) => grade::grade(&order).and_then(|said| print(&said)),
-        Command::Export { path, folder } => record::export(&path, &folder),
-        Command::Picture { path, look, format } => picture::write(&path, look, format),
-        Command::Replay(path) => record::replay(&path).and_then(|said| print(&said)),
+        Subcommand::Serve(options) => serve::run(&options),
+        Subcommand::Link { path, page } => {
+            record::link_to(&path, &page).and_then(|link| print(&link))
+        }
+        Subcommand::Grade(order) => grade::grade(&order).and_then(|said| print(&said)),
+        Subcommand::Export { path, folder } => record::export(&path, &folder),
+        Subcommand::Picture { path, look, format } => picture::write(&path, look, format),
+        Subcommand::Replay(path) => record::replay(&path).and_then(|said| print(&said)),
     });
     match outcome {
         Ok(()) => ExitCode::SUCCESS,

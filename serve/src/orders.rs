@@ -3,12 +3,12 @@
 //! A directive is done at the moment at which it came. Nothing here has a grammar of its own: the words
 //! after `SLOTLAB` are a line of a script, its first word in any case of letters.
 
-use crate::clock::Clock;
+use crate::clock::PacedClock;
 use crate::docker;
 use crate::record::{self, PAGE};
 use crate::world::Simulation;
 use slotlab::say::Lang;
-use slotlab::script::{DIRECTIVES, Deed, PATIENCE, live, refused, told};
+use slotlab::script::{DIRECTIVES, PATIENCE, ScriptRequest, live, refused, told};
 use slotlab::sim::ClientId;
 use slotlab::words::{Argv, Reply, quote};
 
@@ -36,10 +36,10 @@ const OWN: [[&str; 3]; 7] = [
 ];
 
 /// The answer, unless it comes later.
-pub(crate) type Answer = Option<Reply>;
+pub(crate) type OrderReply = Option<Reply>;
 
 /// Does what is asked.
-pub(crate) fn carry_out(simulation: &mut Simulation, argv: &Argv, from: ClientId) -> Answer {
+pub(crate) fn carry_out(simulation: &mut Simulation, argv: &Argv, from: ClientId) -> OrderReply {
     let Some(name) = argv.get(1) else { return Some(lines(&help())) };
     let name = String::from_utf8_lossy(name).to_lowercase();
     if let "docker" | "docker-compose" = name.as_str() {
@@ -81,11 +81,11 @@ fn line_of(name: &str, words: &[bytes::Bytes]) -> String {
     String::from_utf8_lossy(&line).into_owned()
 }
 
-fn directive(simulation: &mut Simulation, line: &str, from: ClientId) -> Answer {
+fn directive(simulation: &mut Simulation, line: &str, from: ClientId) -> OrderReply {
     match live(&simulation.world, line) {
         Err(trouble) => Some(error(&trouble)),
-        Ok(Deed::Said(said)) => Some(lines(&said)),
-        Ok(Deed::Act(actions)) => {
+        Ok(ScriptRequest::Said(said)) => Some(lines(&said)),
+        Ok(ScriptRequest::Act(actions)) => {
             for action in &actions {
                 if let Err(refusal) = simulation.act(action) {
                     return Some(error(&refused(&simulation.world, &refusal)));
@@ -93,7 +93,7 @@ fn directive(simulation: &mut Simulation, line: &str, from: ClientId) -> Answer 
             }
             Some(Reply::OK)
         }
-        Ok(Deed::Catch(catch)) => {
+        Ok(ScriptRequest::Catch(catch)) => {
             let until = simulation.world.now() + PATIENCE;
             simulation.wait_for(from, catch, until);
             None
@@ -110,9 +110,9 @@ fn script_of(simulation: &mut Simulation, script: &str) -> Reply {
         }
         match live(&simulation.world, line) {
             Err(trouble) => return error(&format!("{line}: {trouble}")),
-            Ok(Deed::Catch(_)) => return error(&format!("{line}: not in a script here")),
-            Ok(Deed::Said(more)) => said += &more,
-            Ok(Deed::Act(actions)) => {
+            Ok(ScriptRequest::Catch(_)) => return error(&format!("{line}: not in a script here")),
+            Ok(ScriptRequest::Said(more)) => said += &more,
+            Ok(ScriptRequest::Act(actions)) => {
                 for action in &actions {
                     if let Err(refusal) = simulation.act(action) {
                         let why = refused(&simulation.world, &refusal);
@@ -143,7 +143,7 @@ fn link_to(simulation: &mut Simulation, page: &str) -> Reply {
 fn set_speed(simulation: &mut Simulation, speed: &str) -> Reply {
     match speed.parse::<f64>() {
         Ok(speed) if (0.0..=100_000.0).contains(&speed) => {
-            simulation.clock = Clock::start(simulation.world.now(), speed);
+            simulation.clock = PacedClock::start(simulation.world.now(), speed);
             Reply::OK
         }
         _ => error("a speed is between 0 and 100000"),

@@ -4,14 +4,14 @@ use resvg::tiny_skia::{Pixmap, Transform};
 use resvg::usvg::{Options, Tree, fontdb};
 use slotlab::timeline::link::MARK;
 use slotlab::view::reel::{self, Look};
-use slotlab_ui::still::{self, Format, SIZE};
+use slotlab_ui::still::{self, PictureFormat, SIZE};
 use std::fs;
 use std::io::{IsTerminal, Write, stdout};
 use std::path::Path;
 
 /// Writes the picture of a link or a file to the standard output.
-pub(crate) fn write(path: &Path, look: Look, format: Format) -> Result<(), String> {
-    if format != Format::Svg && stdout().is_terminal() {
+pub(crate) fn write(path: &Path, look: Look, format: PictureFormat) -> Result<(), String> {
+    if format != PictureFormat::Svg && stdout().is_terminal() {
         return Err("this picture is no text: send it into a file with > NAME".into());
     }
     let text = match path.to_str().filter(|text| text.contains(MARK)) {
@@ -20,11 +20,11 @@ pub(crate) fn write(path: &Path, look: Look, format: Format) -> Result<(), Strin
     };
     let print = still::print(&reel::of(&text, look)?);
     let bytes = match format {
-        Format::Svg => print.svg().into_bytes(),
-        Format::Png => {
+        PictureFormat::Svg => print.svg().into_bytes(),
+        PictureFormat::Png => {
             paint(&print.svg(), 2, &fonts()?)?.encode_png().map_err(|why| why.to_string())?
         }
-        Format::Gif => {
+        PictureFormat::Gif => {
             let (mut gif, fonts) = (print.gif(), fonts()?);
             for (svg, lasts) in print.stills() {
                 gif.add(paint(&svg, 1, &fonts)?.take(), lasts);

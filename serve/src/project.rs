@@ -4,7 +4,7 @@
 //! outside of it (`../conf/redis.conf`). Where that is so, paths are told from the folder that holds all.
 //! Invariant: no more than [`MOST`] files, and none that is no text, however large the folder is.
 
-use crate::args::Lab;
+use crate::args::LabArgs;
 use slotlab::compose::{Caller, Files, labs};
 use std::collections::{BTreeSet, VecDeque};
 use std::path::{Component, Path, PathBuf};
@@ -18,7 +18,7 @@ const LARGEST: u64 = 2 << 20;
 const SKIPPED: [&str; 5] = [".git", "node_modules", "target", ".venv", "__pycache__"];
 
 /// The files of `lab`, and who calls. An error is a sentence.
-pub(crate) fn read(lab: &Lab) -> Result<(Files, Caller), String> {
+pub(crate) fn read(lab: &LabArgs) -> Result<(Files, Caller), String> {
     let caller = Caller {
         variables: env::vars_os()
             .filter_map(|(name, value)| Some((name.into_string().ok()?, value.into_string().ok()?)))
@@ -34,7 +34,7 @@ pub(crate) fn read(lab: &Lab) -> Result<(Files, Caller), String> {
     }
 }
 
-fn on_disk(lab: &Lab, caller: Caller) -> Result<(Files, Caller), String> {
+fn on_disk(lab: &LabArgs, caller: Caller) -> Result<(Files, Caller), String> {
     let mut named: Vec<PathBuf> = Vec::new();
     let mut folder = None;
     if let Some(what) = &lab.what {

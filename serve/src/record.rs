@@ -1,6 +1,6 @@
 //! What happened, so that it can happen again: spec, seed, and every action with its moment.
 
-use slotlab::compose::labs::{self, Project};
+use slotlab::compose::labs::{self, ReadyLab};
 use slotlab::export;
 use slotlab::say::Lang;
 use slotlab::script::{fingerprint, flaw, line, told as stories_told};
@@ -150,7 +150,7 @@ pub(crate) fn replay(path: &Path) -> Result<String, String> {
 pub(crate) fn export(path: &Path, folder: &Path) -> Result<(), String> {
     let recording = read(path).map_err(|why| format!("{}: {why}", path.display()))?;
     let setting = recording.setting.as_deref();
-    let ready = setting.and_then(|setting| labs::find(&setting.ready)).map(Project::files);
+    let ready = setting.and_then(|setting| labs::find(&setting.ready)).map(ReadyLab::files);
     let files = ready.or_else(|| Some(setting?.files.clone())).unwrap_or_default();
     let mut replay = Replay::new(recording);
     let run = loop {

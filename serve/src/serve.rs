@@ -1,16 +1,16 @@
 //! `slotlab serve`: puts the threads together, and apart again.
 
-use crate::args::Options;
-use crate::boot::{self, Plan, PortMap};
+use crate::args::ServeOptions;
+use crate::boot::{self, PortMap, ServePlan};
 use crate::door;
-use crate::world::{Message, Simulation};
+use crate::world::{Simulation, SocketEvent};
 use std::net::TcpListener;
 use std::sync::mpsc;
 use std::thread;
 use tokio::sync::mpsc::unbounded_channel;
 
 /// Serves until Ctrl-C.
-pub(crate) fn run(options: &Options) -> Result<(), String> {
+pub(crate) fn run(options: &ServeOptions) -> Result<(), String> {
     let plan = boot::plan(options)?;
     for doorway in &plan.doorways {
         // The world opens the doors; whether they can be is better known now.
@@ -30,7 +30,7 @@ pub(crate) fn run(options: &Options) -> Result<(), String> {
         }
     });
     // If it has stopped by itself, joining it tells why.
-    _ = to_world.send(Message::Stop);
+    _ = to_world.send(SocketEvent::Stop);
     let (record, world) = world.join().map_err(|_| "the simulation panicked")?;
     if let Some(path) = &options.record {
         eprintln!("slotlab: {}", record.save(&world, path)?);
@@ -38,7 +38,7 @@ pub(crate) fn run(options: &Options) -> Result<(), String> {
     Ok(())
 }
 
-fn tell(plan: &Plan, options: &Options) {
+fn tell(plan: &ServePlan, options: &ServeOptions) {
     let doors: Vec<String> =
         plan.doorways.iter().map(|PortMap { here, .. }| here.to_string()).collect();
     eprintln!("slotlab: serving {} (seed {})", doors.join(" "), options.seed.0);

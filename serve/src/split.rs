@@ -18,7 +18,7 @@ const LONGEST_WORD: u64 = 64 * 1024;
 
 /// A part of what a client says.
 #[derive(Clone, PartialEq, Eq, Debug)]
-pub(crate) enum Piece {
+pub(crate) enum RequestPiece {
     /// For the node.
     Through(Bytes),
     /// For us.
@@ -54,7 +54,7 @@ impl Default for Splitter {
 
 impl Splitter {
     /// The pieces that are decided now.
-    pub(crate) fn split(&mut self, said: Bytes) -> Vec<Piece> {
+    pub(crate) fn split(&mut self, said: Bytes) -> Vec<RequestPiece> {
         let mut pieces = Vec::new();
         let mut rest = said;
         while !rest.is_empty() {
@@ -64,7 +64,7 @@ impl Splitter {
     }
 
     /// Reads a part of `said`; what is left is to be read next.
-    fn step(&mut self, said: Bytes, pieces: &mut Vec<Piece>) -> Bytes {
+    fn step(&mut self, said: Bytes, pieces: &mut Vec<RequestPiece>) -> Bytes {
         match &mut self.0 {
             At::Start(held) => {
                 let mut all = std::mem::take(held);
@@ -75,8 +75,10 @@ impl Splitter {
                 requests.feed(&said);
                 match requests.next(Limits { largest_bulk: LONGEST_WORD, ..Limits::default() }) {
                     Ok(None) => return Bytes::new(),
-                    Ok(Some(argv)) => pieces.push(Piece::Order(argv)),
-                    Err(_) => pieces.push(Piece::Through(Bytes::from_static(b"*1\r\n?\r\n"))),
+                    Ok(Some(argv)) => pieces.push(RequestPiece::Order(argv)),
+                    Err(_) => {
+                        pieces.push(RequestPiece::Through(Bytes::from_static(b"*1\r\n?\r\n")))
+                    }
                 }
                 let rest = requests.rest().to_vec();
                 *self = Splitter::default();
@@ -84,7 +86,7 @@ impl Splitter {
             }
             At::Line | At::Header { .. } | At::Word { .. } | At::Lost => {
                 let end = self.skip(&said);
-                pieces.push(Piece::Through(said.slice(..end)));
+                pieces.push(RequestPiece::Through(said.slice(..end)));
                 said.slice(end..)
             }
         }
@@ -158,15 +160,15 @@ impl Splitter {
 }
 
 /// Neighbours that go through are one piece again: a node that hears a request hears what came with it.
-fn joined(pieces: Vec<Piece>) -> Vec<Piece> {
+fn joined(pieces: Vec<RequestPiece>) -> Vec<RequestPiece> {
     let mut out = Vec::with_capacity(1);
     let mut through = BytesMut::new();
     let only = pieces.len() == 1;
     for piece in pieces {
         match piece {
-            Piece::Through(bytes) if only => return vec![Piece::Through(bytes)],
-            Piece::Through(bytes) => through.extend_from_slice(&bytes),
-            order @ Piece::Order(_) => {
+            RequestPiece::Through(bytes) if only => return vec![RequestPiece::Through(bytes)],
+            RequestPiece::Through(bytes) => through.extend_from_slice(&bytes),
+            order @ RequestPiece::Order(_) => {
                 out.extend(passed(&mut through));
                 out.push(order);
             }
@@ -176,8 +178,8 @@ fn joined(pieces: Vec<Piece>) -> Vec<Piece> {
     out
 }
 
-fn passed(through: &mut BytesMut) -> Option<Piece> {
-    (!through.is_empty()).then(|| Piece::Through(through.split().freeze()))
+fn passed(through: &mut BytesMut) -> Option<RequestPiece> {
+    (!through.is_empty()).then(|| RequestPiece::Through(through.split().freeze()))
 }
 
 /// What follows `*3` or `$5`.
@@ -244,7 +246,7 @@ fn whose(bytes: &[u8]) -> Whose {
 
 #[cfg(test)]
 mod tests {
-    use super::{Piece, Splitter};
+    use super::{RequestPiece, Splitter};
     use bytes::Bytes;
 
     /// What goes through, with `<words>` where an order was.
@@ -255,8 +257,8 @@ mod tests {
             for chunk in said.as_bytes().chunks(size) {
                 for piece in splitter.split(Bytes::copy_from_slice(chunk)) {
                     match piece {
-                        Piece::Through(bytes) => seen += &String::from_utf8_lossy(&bytes),
-                        Piece::Order(argv) => {
+                        RequestPiece::Through(bytes) => seen += &String::from_utf8_lossy(&bytes),
+                        RequestPiece::Order(argv) => {
                             let words = argv.iter().map(|word| String::from_utf8_lossy(word));
                             seen += &format!("<{}>", words.collect::<Vec<_>>().join(" "));
                         }

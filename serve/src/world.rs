@@ -7,17 +7,17 @@
 //! recording is full. A machine that is too slow for the speed loses speed, never events.
 
 use crate::args::Prints;
-use crate::boot::{self, Plan, PortMap};
-use crate::clock::Clock;
+use crate::boot::{self, PortMap, ServePlan};
+use crate::clock::PacedClock;
 use crate::door::Knock;
 use crate::orders;
 use crate::programs::Programs;
 use crate::record::Record;
-use crate::split::{Piece, Splitter};
+use crate::split::{RequestPiece, Splitter};
 use bytes::Bytes;
 use slotlab::script::{Catch, is_settled, line};
 use slotlab::sim::service::Samples;
-use slotlab::sim::{Action, Answer, ClientId, Done, Entry, Log, Refusal, What, World};
+use slotlab::sim::{Action, ClientId, Done, Entry, Log, OutsideReply, Refusal, What, World};
 use slotlab::story::Stories;
 use slotlab::timeline::Recording;
 use slotlab::words::resp::Protocol;
@@ -38,7 +38,7 @@ pub(crate) struct SocketId(pub(crate) u64);
 
 /// The way back to a real connection. It ends with its last sender.
 #[derive(Debug)]
-pub(crate) struct Line {
+pub(crate) struct ReplyChannel {
     pub(crate) say: UnboundedSender<Bytes>,
     /// How many bytes the socket has not taken yet.
     pub(crate) unsent: Arc<AtomicUsize>,
@@ -50,9 +50,9 @@ pub(crate) struct Line {
 
 /// What the sockets tell.
 #[derive(Debug)]
-pub(crate) enum Message {
+pub(crate) enum SocketEvent {
     /// Somebody connected.
-    Opened { socket: SocketId, to: SocketAddrV4, line: Line },
+    Opened { socket: SocketId, to: SocketAddrV4, line: ReplyChannel },
     /// Somebody said something; the permit is given back when it was heard.
     Said { socket: SocketId, bytes: Bytes, permit: OwnedSemaphorePermit },
     /// Somebody's socket took some of what was said to it.
@@ -78,7 +78,7 @@ const CREATED_WITHIN: Millis = Millis(600_000);
 #[derive(Debug)]
 struct RealConnection {
     client: ClientId,
-    line: Line,
+    line: ReplyChannel,
     splitter: Splitter,
 }
 
@@ -127,7 +127,7 @@ impl Log for Collector {
             self.entries.push(entry);
         }
     }
-    fn answer(&mut self, Answer { to, reply, protocol, .. }: Answer<'_>) {
+    fn answer(&mut self, OutsideReply { to, reply, protocol, .. }: OutsideReply<'_>) {
         reply.encode_into(protocol, self.answers.entry(to).or_default());
     }
     fn hung_up(&mut self, client: ClientId, cut: bool) {
@@ -146,7 +146,7 @@ impl Collector {
 #[derive(Debug)]
 pub(crate) struct Simulation {
     pub(crate) world: World,
-    pub(crate) clock: Clock,
+    pub(crate) clock: PacedClock,
     pub(crate) record: Record,
     ears: Collector,
     /// What clients get, since the last turn.
@@ -163,7 +163,7 @@ pub(crate) struct Simulation {
 impl Simulation {
     /// Builds the world of `plan`, and joins its servers if that is planned.
     pub(crate) fn boot(
-        plan: &Plan,
+        plan: &ServePlan,
         seed: Seed,
         speed: f64,
         prints: Prints,
@@ -171,7 +171,7 @@ impl Simulation {
     ) -> Result<Simulation, String> {
         let world = World::new(&plan.spec, seed);
         let mut simulation = Simulation {
-            clock: Clock::start(world.now(), speed),
+            clock: PacedClock::start(world.now(), speed),
             record: Record::new(&plan.spec, seed),
             world,
             ears: Collector { prints, entries: Vec::new(), stirred: true, ..Collector::default() },
@@ -186,7 +186,7 @@ impl Simulation {
         if let Some(create) = &plan.create {
             simulation.join(create)?;
         }
-        simulation.clock = Clock::start(simulation.world.now(), speed);
+        simulation.clock = PacedClock::start(simulation.world.now(), speed);
         Ok(simulation)
     }
 
@@ -212,7 +212,7 @@ impl Simulation {
     }
 
     /// Takes turns until it is told to stop; then gives back what there is.
-    pub(crate) fn run(mut self, messages: &Receiver<Message>) -> (Record, World) {
+    pub(crate) fn run(mut self, messages: &Receiver<SocketEvent>) -> (Record, World) {
         loop {
             let first = match self.wait() {
                 Some(wait) => messages.recv_timeout(wait),
@@ -222,11 +222,11 @@ impl Simulation {
             let first = match first {
                 Ok(message) => Some(message),
                 Err(RecvTimeoutError::Timeout) => None,
-                Err(RecvTimeoutError::Disconnected) => Some(Message::Stop),
+                Err(RecvTimeoutError::Disconnected) => Some(SocketEvent::Stop),
             };
             let began = Instant::now();
             for message in first.into_iter().chain(messages.try_iter().take(MOST_MESSAGES)) {
-                if let Message::Stop = message {
+                if let SocketEvent::Stop = message {
                     self.settle();
                     return (self.record, self.world);
                 }
@@ -262,7 +262,7 @@ impl Simulation {
             if handled % STRIDE == 0 && PATIENCE < began.elapsed() {
                 let late = due.micros_since(self.world.now()) as f64 / 1e6 / self.clock.speed();
                 if LATEST.as_secs_f64() < late {
-                    self.clock = Clock::start(self.world.now(), self.clock.speed());
+                    self.clock = PacedClock::start(self.world.now(), self.clock.speed());
                 }
                 return;
             }
@@ -270,9 +270,9 @@ impl Simulation {
         self.world.run_until(due, &mut self.ears);
     }
 
-    fn hear(&mut self, message: Message) {
+    fn hear(&mut self, message: SocketEvent) {
         match message {
-            Message::Opened { socket, to, line } => {
+            SocketEvent::Opened { socket, to, line } => {
                 let Ok(Done { client: Some(client), .. }) = self.act(&Action::Dial { to }) else {
                     return;
                 };
@@ -280,29 +280,31 @@ impl Simulation {
                     .insert(socket, RealConnection { client, line, splitter: Splitter::default() });
                 self.sockets.insert(client, socket);
             }
-            Message::Said { socket, bytes, permit } => {
+            SocketEvent::Said { socket, bytes, permit } => {
                 let Some(talk) = self.talks.get_mut(&socket) else { return };
                 let client = talk.client;
                 for piece in talk.splitter.split(bytes) {
                     match piece {
                         // A client that the world has hung up on is told so at the turn's end.
-                        Piece::Through(bytes) => _ = self.act(&Action::Bytes { client, bytes }),
-                        Piece::Order(argv) => self.order(client, &argv),
+                        RequestPiece::Through(bytes) => {
+                            _ = self.act(&Action::Bytes { client, bytes })
+                        }
+                        RequestPiece::Order(argv) => self.order(client, &argv),
                     }
                 }
                 drop(permit);
             }
-            Message::Took { socket, bytes } => {
+            SocketEvent::Took { socket, bytes } => {
                 let Some(client) = self.talks.get(&socket).map(|talk| talk.client) else { return };
                 // It may have been hung up on.
                 _ = self.act(&Action::Took { client, bytes });
             }
-            Message::Closed { socket } => {
+            SocketEvent::Closed { socket } => {
                 // What it was still told goes out before.
                 self.speak();
                 self.drop_talk(socket);
             }
-            Message::Stop => {}
+            SocketEvent::Stop => {}
         }
     }
 
@@ -353,7 +355,7 @@ impl Simulation {
     }
 
     /// Runs a program; `from` is answered with what it has printed when it has ended.
-    pub(crate) fn run_for(&mut self, from: ClientId, action: &Action) -> orders::Answer {
+    pub(crate) fn run_for(&mut self, from: ClientId, action: &Action) -> orders::OrderReply {
         self.ears.programs.begin();
         let done = self.act(action);
         let program = done.as_ref().ok().and_then(|done| done.client);

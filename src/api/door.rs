@@ -3,14 +3,14 @@
 //! A line in the console is answered when its prompt is back, which takes frames; what was asked meanwhile
 //! waits its turn, so that an article's lines are typed in their order.
 
-use super::{Answer, Event, Order, Outcome, Request, State, VERSION};
-use crate::script::{self, Deed};
-use crate::session::class::{Stage, Step};
+use super::{ApiAnswer, ApiEvent, ApiOrder, ApiOutcome, ApiRequest, ClusterStatus, VERSION};
+use crate::script::{self, ScriptRequest};
+use crate::session::class::{ClassMsg, PartPhase};
 use crate::session::{Msg, Session};
 use crate::sim::Action;
 use crate::teach::Task;
 use crate::view::member::Members;
-use crate::view::steps::{self, Stands};
+use crate::view::steps::{self, StepStatus};
 use crate::view::{self, console};
 use crate::words::{Millis, Time};
 use serde::Serialize;
@@ -28,17 +28,17 @@ const PATIENCE_US: u64 = 10_000_000;
 /// The page's side of the talk with an article.
 #[derive(Debug, Default)]
 pub struct Door {
-    waiting: VecDeque<Request>,
+    waiting: VecDeque<ApiRequest>,
     /// The request whose line is being obeyed, and since when on the wall.
     typed: Option<(u64, u64)>,
     /// What the article knows.
-    known: Option<State>,
+    known: Option<ClusterStatus>,
     /// How many steps it knows to be done,
     steps: usize,
     /// and how much of an exercise.
     work: Option<(usize, usize)>,
     /// What it was told of the lesson and of trouble, for as long as that holds.
-    news: Vec<Event>,
+    news: Vec<ApiEvent>,
     out: Vec<String>,
 }
 
@@ -46,14 +46,14 @@ impl Door {
     /// Takes what the article said.
     pub fn hear(&mut self, text: &str, session: &mut Session) {
         let request = match text.len() <= LONGEST {
-            true => serde_json::from_str::<Request>(text).map_err(|error| error.to_string()),
+            true => serde_json::from_str::<ApiRequest>(text).map_err(|error| error.to_string()),
             false => Err(format!("a request has at most {LONGEST} bytes")),
         };
         match request {
-            Err(error) => self.answer(id_of(text), Outcome::Error { error }),
+            Err(error) => self.answer(id_of(text), ApiOutcome::Error { error }),
             Ok(request) if MOST_WAITING <= self.waiting.len() => {
                 let error = format!("{MOST_WAITING} requests wait already");
-                self.answer(request.id, Outcome::Error { error });
+                self.answer(request.id, ApiOutcome::Error { error });
             }
             Ok(request) => self.waiting.push_back(request),
         }
@@ -82,50 +82,51 @@ impl Door {
                 }
                 let lines = printed.unwrap_or_else(|| console::so_far(session));
                 self.typed = None;
-                self.answer(id, Outcome::Printed { lines, open });
+                self.answer(id, ApiOutcome::Printed { lines, open });
             }
-            let Some(Request { id, order }) = self.waiting.pop_front() else { return };
+            let Some(ApiRequest { id, order }) = self.waiting.pop_front() else { return };
             match order {
-                Order::Begin { name } if is_coming(session) => {
-                    self.waiting.push_front(Request { id, order: Order::Begin { name } });
+                ApiOrder::Begin { name } if is_coming(session) => {
+                    self.waiting.push_front(ApiRequest { id, order: ApiOrder::Begin { name } });
                     return;
                 }
-                Order::Run { line } => {
+                ApiOrder::Run { line } => {
                     session.update(Msg::Say(line));
                     self.typed = Some((id, session.playback.wall));
                 }
                 order => {
                     let outcome =
-                        obey(order, session).unwrap_or_else(|error| Outcome::Error { error });
+                        obey(order, session).unwrap_or_else(|error| ApiOutcome::Error { error });
                     self.answer(id, outcome);
                 }
             }
         }
     }
 
-    fn answer(&mut self, id: u64, outcome: Outcome) {
-        self.say(&Answer { id, outcome });
+    fn answer(&mut self, id: u64, outcome: ApiOutcome) {
+        self.say(&ApiAnswer { id, outcome });
     }
 
     /// Tells what is different since it was told last.
     fn note(&mut self, session: &Session) {
         self.note_work(session);
-        let news: Vec<Event> = [learnt(session), trouble(session)].into_iter().flatten().collect();
+        let news: Vec<ApiEvent> =
+            [learnt(session), trouble(session)].into_iter().flatten().collect();
         let known = std::mem::replace(&mut self.news, news.clone());
         news.iter().filter(|event| !known.contains(event)).for_each(|event| self.say(event));
-        let Some(state) = State::of(session).filter(|_| !session.is_cued()) else { return };
+        let Some(state) = ClusterStatus::of(session).filter(|_| !session.is_cued()) else { return };
         match &self.known {
-            None => self.say(&Event::Ready { version: VERSION, state: state.clone() }),
+            None => self.say(&ApiEvent::Ready { version: VERSION, state: state.clone() }),
             Some(known) if !state.differs(known) => {}
-            Some(_) => self.say(&Event::Change { state: state.clone() }),
+            Some(_) => self.say(&ApiEvent::Change { state: state.clone() }),
         }
         self.known = Some(state);
         let Some(run) = &session.run else { return };
         let steps =
             steps::draw(session, &Members::of(run)).map(|view| view.steps).unwrap_or_default();
-        let done = steps.iter().take_while(|step| step.stands == Stands::Done).count();
+        let done = steps.iter().take_while(|step| step.stands == StepStatus::Done).count();
         for (nth, step) in steps.iter().enumerate().take(done).skip(self.steps) {
-            self.say(&Event::Step { nth: nth + 1, title: step.title.clone() });
+            self.say(&ApiEvent::Step { nth: nth + 1, title: step.title.clone() });
         }
         self.steps = done;
     }
@@ -139,7 +140,7 @@ impl Door {
         let solved: Vec<bool> = tasks.map(|(nth, _)| given.has_solved(nth)).collect();
         let (of, solved) = (solved.len(), solved.iter().filter(|solved| **solved).count());
         if self.work.replace((solved, of)) != Some((solved, of)) {
-            self.say(&Event::Work { solved, of, hand_in: given.hand.to_text() });
+            self.say(&ApiEvent::Work { solved, of, hand_in: given.hand.to_text() });
         }
     }
 
@@ -150,25 +151,25 @@ impl Door {
 }
 
 /// What came of the part of a lesson that is on the screen.
-fn learnt(session: &Session) -> Option<Event> {
+fn learnt(session: &Session) -> Option<ApiEvent> {
     let at = session.class.at.as_ref()?;
     let (lesson, part, nth) = (at.id.clone(), at.part + 1, |choice: usize| choice + 1);
     match at.stage {
-        Stage::Seen(seen) => Some(Event::Predicted {
+        PartPhase::Seen(seen) => Some(ApiEvent::Predicted {
             lesson,
             part,
             guess: seen.guess.map(nth),
             happened: seen.happened.map(nth),
         }),
-        Stage::Solved => Some(Event::Passed { lesson, part, hints: at.hints }),
-        Stage::Read | Stage::Ask { .. } | Stage::Watch(_) | Stage::Work => None,
+        PartPhase::Solved => Some(ApiEvent::Passed { lesson, part, hints: at.hints }),
+        PartPhase::Read | PartPhase::Ask { .. } | PartPhase::Watch(_) | PartPhase::Work => None,
     }
 }
 
-fn trouble(session: &Session) -> Option<Event> {
+fn trouble(session: &Session) -> Option<ApiEvent> {
     let unopened = view::share::opening(session).filter(|opening| opening.percent.is_none());
     let message = unopened.map(|opening| opening.says).or_else(|| view::notice(session))?;
-    Some(Event::Error { message })
+    Some(ApiEvent::Error { message })
 }
 
 /// The number of a request of which the rest cannot be read.
@@ -183,36 +184,36 @@ fn is_coming(session: &Session) -> bool {
     class.offered.is_some() && class.lessons().is_empty() && !class.failed
 }
 
-fn obey(order: Order, session: &mut Session) -> Result<Outcome, String> {
+fn obey(order: ApiOrder, session: &mut Session) -> Result<ApiOutcome, String> {
     let nothing = || "nothing runs".to_owned();
     match order {
-        Order::Run { .. } => {}
-        Order::Act { what } => return act(&what, session),
-        Order::Seek { to } => {
+        ApiOrder::Run { .. } => {}
+        ApiOrder::Act { what } => return act(&what, session),
+        ApiOrder::Seek { to } => {
             let to = moment(session, to).ok_or_else(nothing)?;
             session.update(Msg::Seek(to));
         }
-        Order::Play | Order::Pause => {
-            if session.playback.playing != (order == Order::Play) {
+        ApiOrder::Play | ApiOrder::Pause => {
+            if session.playback.playing != (order == ApiOrder::Play) {
                 session.update(Msg::TogglePlay);
             }
         }
-        Order::Undo => session.update(Msg::Undo),
-        Order::Begin { name } => {
+        ApiOrder::Undo => session.update(Msg::Undo),
+        ApiOrder::Begin { name } => {
             session.class.offer().ok_or("there is no exercise in the frame's address")?;
-            session.update(Msg::Class(Step::Accept(name)));
+            session.update(Msg::Class(ClassMsg::Accept(name)));
         }
-        Order::State => {
-            let state = State::of(session).ok_or_else(nothing)?;
-            return Ok(Outcome::State { state });
+        ApiOrder::State => {
+            let state = ClusterStatus::of(session).ok_or_else(nothing)?;
+            return Ok(ApiOutcome::State { state });
         }
-        Order::Share => {
+        ApiOrder::Share => {
             let recording = session.recording().ok_or_else(nothing)?;
             let link = format!("{}{}", session.page.address, recording.to_link());
-            return Ok(Outcome::Link { link });
+            return Ok(ApiOutcome::Link { link });
         }
     }
-    Ok(Outcome::Done {})
+    Ok(ApiOutcome::Done {})
 }
 
 /// So many seconds after the run's beginning; not before its first moment, and not long after what was seen.
@@ -235,21 +236,21 @@ fn as_by_hand(action: Action) -> Action {
     }
 }
 
-fn act(what: &str, session: &mut Session) -> Result<Outcome, String> {
+fn act(what: &str, session: &mut Session) -> Result<ApiOutcome, String> {
     let run = session.run.as_ref().ok_or("nothing runs")?;
     match script::live(run.world(), what)? {
-        Deed::Said(text) => {
+        ScriptRequest::Said(text) => {
             let lines = text.lines().map(str::to_owned).collect();
-            return Ok(Outcome::Printed { lines, open: false });
+            return Ok(ApiOutcome::Printed { lines, open: false });
         }
-        Deed::Catch(_) => {
+        ScriptRequest::Catch(_) => {
             return Err("a packet is caught by hand: pause, and press on it".to_owned());
         }
-        Deed::Act(actions) => {
+        ScriptRequest::Act(actions) => {
             for action in actions {
                 session.update(Msg::Act(as_by_hand(action)));
             }
         }
     }
-    Ok(Outcome::Done {})
+    Ok(ApiOutcome::Done {})
 }

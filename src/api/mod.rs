@@ -1,7 +1,7 @@
 //! Layer 11, beside the page: how an article talks with the page in its frame.
 //!
 //! The article's script (`embed/embed.js`) and the page hold the two ends of a channel. What is asked and told
-//! is JSON: [`Request`] comes in, [`Answer`] and [`Event`] go out. Invariants: a text from outside is read,
+//! is JSON: [`ApiRequest`] comes in, [`ApiAnswer`] and [`ApiEvent`] go out. Invariants: a text from outside is read,
 //! never run; what cannot be understood or done is answered with why; how much waits is bounded. Absent: what a
 //! frame may keep (`session::article`).
 
@@ -9,7 +9,7 @@ mod door;
 mod state;
 
 pub use door::Door;
-pub use state::{Node, State};
+pub use state::{ClusterStatus, NodeStatus};
 
 use serde::{Deserialize, Serialize};
 
@@ -18,18 +18,18 @@ pub const VERSION: u32 = 1;
 
 /// What an article asks.
 #[derive(Clone, PartialEq, Debug, Deserialize)]
-pub struct Request {
+pub struct ApiRequest {
     /// The article's number for it; the answer bears it.
     pub id: u64,
     /// What to do.
     #[serde(flatten)]
-    pub order: Order,
+    pub order: ApiOrder,
 }
 
 /// What to do.
 #[derive(Clone, PartialEq, Debug, Deserialize)]
 #[serde(tag = "do", rename_all = "lowercase")]
-pub enum Order {
+pub enum ApiOrder {
     /// Type a line into the console, and say what came of it.
     Run {
         /// `set score 42`, `docker kill redis-master-1`
@@ -64,18 +64,18 @@ pub enum Order {
 
 /// What came of a request.
 #[derive(Clone, PartialEq, Debug, Serialize)]
-pub struct Answer {
+pub struct ApiAnswer {
     /// The request's number; 0 if it had none that could be read.
     pub id: u64,
     /// What came of it.
     #[serde(flatten)]
-    pub outcome: Outcome,
+    pub outcome: ApiOutcome,
 }
 
 /// What came of a request.
 #[derive(Clone, PartialEq, Debug, Serialize)]
 #[serde(untagged)]
-pub enum Outcome {
+pub enum ApiOutcome {
     /// It was done.
     Done {},
     /// What was printed.
@@ -88,7 +88,7 @@ pub enum Outcome {
     /// How the cluster is.
     State {
         /// All that is known.
-        state: State,
+        state: ClusterStatus,
     },
     /// Where this moment is.
     Link {
@@ -105,18 +105,18 @@ pub enum Outcome {
 /// What an article is told without asking.
 #[derive(Clone, PartialEq, Debug, Serialize)]
 #[serde(tag = "event", rename_all = "lowercase")]
-pub enum Event {
+pub enum ApiEvent {
     /// The cluster is there.
     Ready {
         /// Of these messages.
         version: u32,
         /// How it is.
-        state: State,
+        state: ClusterStatus,
     },
     /// Something about it is different.
     Change {
         /// How it is now.
-        state: State,
+        state: ClusterStatus,
     },
     /// The reader has done one of the steps.
     Step {

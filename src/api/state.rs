@@ -10,7 +10,7 @@ use serde::Serialize;
 
 /// How the cluster is.
 #[derive(Clone, PartialEq, Debug, Serialize)]
-pub struct State {
+pub struct ClusterStatus {
     /// Seconds since the run's beginning.
     pub at: f64,
     /// Whether time passes.
@@ -20,12 +20,12 @@ pub struct State {
     /// The same in a sentence, in the page's language.
     pub says: String,
     /// Its nodes.
-    pub nodes: Vec<Node>,
+    pub nodes: Vec<NodeStatus>,
 }
 
 /// A node.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
-pub struct Node {
+pub struct NodeStatus {
     /// `7001`
     pub name: String,
     /// `master` or `replica`, as it sees itself, or did last.
@@ -38,14 +38,14 @@ pub struct Node {
     pub slots: String,
 }
 
-impl State {
+impl ClusterStatus {
     /// The state of a session; None if nothing runs.
-    pub fn of(session: &Session) -> Option<State> {
+    pub fn of(session: &Session) -> Option<ClusterStatus> {
         let run = session.run.as_ref()?;
         let members = Members::of(run);
         let clients = state::of(session.page.lang, run);
         let says = [clients.title, clients.detail].join(", ");
-        Some(State {
+        Some(ClusterStatus {
             at: seconds(run),
             playing: session.playback.playing && !session.is_held(),
             cluster: match run.world().service().served() {
@@ -59,8 +59,8 @@ impl State {
         })
     }
     /// Whether it differs in more than the time.
-    pub fn differs(&self, other: &State) -> bool {
-        State { at: other.at, ..self.clone() } != *other
+    pub fn differs(&self, other: &ClusterStatus) -> bool {
+        ClusterStatus { at: other.at, ..self.clone() } != *other
     }
 }
 
@@ -70,11 +70,11 @@ fn seconds(run: &Run) -> f64 {
     (micros / 1000) as f64 / 1000.0
 }
 
-fn node(member: &Member, members: &Members) -> Node {
+fn node(member: &Member, members: &Members) -> NodeStatus {
     let own = member.myself().or(member.last.as_ref());
     let master = own.and_then(|line| line.master);
     let named = |other: &&Member| master.is_some() && other.id == master;
-    Node {
+    NodeStatus {
         name: member.name.clone(),
         role: if own.is_some_and(|line| line.flags.has(Flags::REPLICA)) {
             "replica"

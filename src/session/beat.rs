@@ -4,7 +4,7 @@
 //! others share one, so that an election lasts no longer than one can watch. Invariant: beats are in
 //! the order of time. Absent: when they come on the screen (`director`).
 
-use crate::story::{Chapter, Fault, Kind, Stories, Story};
+use crate::story::{Chapter, ChapterKind, Fault, Stories, Story};
 use crate::words::Time;
 use crate::words::order::Arrange;
 
@@ -46,7 +46,7 @@ pub(super) fn beats(stories: &Stories) -> Vec<Beat> {
         let mut answers = 0;
         for (place, chapter) in told.chapters.iter().enumerate() {
             match chapter.kind {
-                Kind::Vote | Kind::Refusal(_) => answers += 1,
+                ChapterKind::Vote | ChapterKind::Refusal(_) => answers += 1,
                 _ => answers = 0,
             }
             if answers <= ANSWERS {
@@ -78,13 +78,13 @@ pub fn view_at(beats: &[Beat], at: Time) -> Time {
 
 fn beat(chapter: &Chapter, of: (usize, usize)) -> Beat {
     let (pace, millis) = match chapter.kind {
-        Kind::Silence | Kind::Handover => (Pace::Waiting, 1_800),
-        Kind::Suspected | Kind::ServedAgain => (Pace::Waiting, 1_500),
+        ChapterKind::Silence | ChapterKind::Handover => (Pace::Waiting, 1_800),
+        ChapterKind::Suspected | ChapterKind::ServedAgain => (Pace::Waiting, 1_500),
         // Often the last thing that is told, and the longest to read.
-        Kind::Returned => (Pace::Waiting, 3_000),
-        Kind::Agreed | Kind::Promoted => (Pace::Packets, 1_500),
-        Kind::Asks => (Pace::Packets, 1_600),
-        Kind::Vote | Kind::Refusal(_) => (Pace::Packets, 1_200),
+        ChapterKind::Returned => (Pace::Waiting, 3_000),
+        ChapterKind::Agreed | ChapterKind::Promoted => (Pace::Packets, 1_500),
+        ChapterKind::Asks => (Pace::Packets, 1_600),
+        ChapterKind::Vote | ChapterKind::Refusal(_) => (Pace::Packets, 1_200),
     };
     let begins = of.1 == 0;
     Beat { at: chapter.at, pace, stands: millis * 1000, begins, of }

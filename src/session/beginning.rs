@@ -4,7 +4,7 @@
 //! clock's zero is when every server sees the cluster as ok and every replica follows its master. What was
 //! before can be looked at. Absent: waiting for the learner, which is the session's business.
 
-use crate::session::forecast::Part;
+use crate::session::forecast::FutureRole;
 use crate::session::run::Run;
 use crate::shapes::Spec;
 use crate::shapes::spec::ContainerIx;
@@ -33,7 +33,7 @@ impl Run {
     /// The same moment for a run that nobody looks at: where its servers would be drawn is not worth a look ahead.
     pub(super) fn whole_unseen(spec: &Spec, seed: Seed) -> Run {
         let origin = World::new(spec, seed);
-        let parts = vec![Part::Alone; spec.servers().count()];
+        let parts = vec![FutureRole::Alone; spec.servers().count()];
         let mut run = Run::unseen(origin, parts, Vec::new());
         let servers = run.servers().to_vec();
         let mut find = Finding::new(run.world());

@@ -5,9 +5,9 @@
 //! anew, since another future may follow there.
 
 use crate::session::beat::{Beat, beats};
-use crate::session::index::{Clients, Index};
+use crate::session::index::{Index, KnownClients};
 use crate::session::seats::Seats;
-use crate::session::shell::Reply;
+use crate::session::shell::ShellReply;
 use crate::session::terminal::Terminals;
 use crate::shapes::Spec;
 use crate::sim::{ClientId, Entry, EntryId, Place, Service, World};
@@ -28,11 +28,11 @@ pub(super) struct Book {
     /// The prompts at which lines were typed, by the entry of the line.
     prompts: BTreeMap<EntryId, (Option<ClientId>, String)>,
     /// What a shell answered, by the entry of the line: it follows from the line and its moment.
-    replies: BTreeMap<EntryId, Reply>,
+    replies: BTreeMap<EntryId, ShellReply>,
 }
 
 /// Where clients run or ran.
-pub(super) type Places = BTreeMap<ClientId, Place>;
+pub(super) type ClientPlaces = BTreeMap<ClientId, Place>;
 
 impl Book {
     pub(super) fn new(spec: &Spec, seats: Seats) -> Book {
@@ -66,7 +66,7 @@ impl Book {
         world: &World,
         log: &[Entry],
         services: &[(Time, Service)],
-        places: &Places,
+        places: &ClientPlaces,
     ) {
         let known = Known { terminals: &self.terminals, places };
         self.index.read(log, world.spec(), &known);
@@ -76,7 +76,7 @@ impl Book {
     pub(super) fn typed_at(&mut self, line: EntryId, client: Option<ClientId>, prompt: String) {
         self.prompts.insert(line, (client, prompt));
     }
-    pub(super) fn replied(&mut self, line: EntryId, reply: Reply) {
+    pub(super) fn replied(&mut self, line: EntryId, reply: ShellReply) {
         self.replies.insert(line, reply);
     }
     /// The prompt at which a line was typed.
@@ -84,7 +84,7 @@ impl Book {
         self.prompts.get(&line).map_or("", |(_, prompt)| prompt)
     }
     /// What a shell answered to a line.
-    pub(super) fn reply(&self, line: EntryId) -> Option<&Reply> {
+    pub(super) fn reply(&self, line: EntryId) -> Option<&ShellReply> {
         self.replies.get(&line)
     }
     /// The prompt at which a terminal's last line was typed.
@@ -96,10 +96,10 @@ impl Book {
 
 struct Known<'a> {
     terminals: &'a Terminals,
-    places: &'a Places,
+    places: &'a ClientPlaces,
 }
 
-impl Clients for Known<'_> {
+impl KnownClients for Known<'_> {
     fn is_terminal(&self, client: ClientId) -> bool {
         self.terminals.get(client).is_some()
     }

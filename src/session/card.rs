@@ -6,7 +6,7 @@
 use crate::session::Session;
 use crate::session::speed::Tempo;
 use crate::shapes::spec::ContainerIx;
-use crate::story::{Kind, Outcome, Story};
+use crate::story::{ChapterKind, Story, StoryOutcome};
 use crate::words::Time;
 
 /// A story, however many others there are in a lane: of whom, and when it began.
@@ -14,7 +14,7 @@ type Name = (ContainerIx, Time);
 
 /// Which story was told.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
-pub struct Card {
+pub struct ToldStory {
     told: Option<Name>,
     /// Whether its card was not closed yet.
     open: bool,
@@ -37,7 +37,7 @@ pub enum Beside {
     Card(usize),
 }
 
-impl Card {
+impl ToldStory {
     /// Whether the learner went to it from another card.
     pub fn is_chosen(&self) -> bool {
         self.over.is_some()
@@ -55,10 +55,10 @@ impl Card {
     }
     /// A story is told again from its beginning.
     pub(super) fn again(&mut self) {
-        *self = Card::default();
+        *self = ToldStory::default();
     }
     fn tell(&mut self, name: Name) {
-        *self = Card { told: Some(name), open: true, ..Card::default() };
+        *self = ToldStory { told: Some(name), open: true, ..ToldStory::default() };
     }
 }
 
@@ -69,7 +69,7 @@ fn name(story: &Story) -> Name {
 /// Whether a story goes on after a moment. That the old master came back later belongs to it, but its end is when
 /// clients had again what they asked for.
 pub fn goes_on(story: &Story, now: Time) -> bool {
-    story.chapters.iter().any(|chapter| now < chapter.at && chapter.kind != Kind::Returned)
+    story.chapters.iter().any(|chapter| now < chapter.at && chapter.kind != ChapterKind::Returned)
 }
 
 impl Session {
@@ -111,8 +111,8 @@ impl Session {
         let (story, told) = (run.stories().all().nth(place), run.stories().all().nth(told));
         let returned = story.and_then(|story| story.chapters.get(nth));
         let is_stuck = told.and_then(|told| told.until(run.world().now()));
-        returned.is_some_and(|chapter| chapter.kind == Kind::Returned)
-            && is_stuck.is_some_and(|told| matches!(told.outcome, Outcome::Stuck { .. }))
+        returned.is_some_and(|chapter| chapter.kind == ChapterKind::Returned)
+            && is_stuck.is_some_and(|told| matches!(told.outcome, StoryOutcome::Stuck { .. }))
             && self.playback.director.has_stood()
     }
 
@@ -121,7 +121,7 @@ impl Session {
     fn is_return(&self, place: usize, nth: usize) -> bool {
         let story = self.run.as_ref().and_then(|run| run.stories().all().nth(place));
         let chapter = story.and_then(|story| story.chapters.get(nth));
-        chapter.is_some_and(|chapter| chapter.kind == Kind::Returned)
+        chapter.is_some_and(|chapter| chapter.kind == ChapterKind::Returned)
             && !self.playback.director.has_stood()
     }
 
@@ -131,7 +131,7 @@ impl Session {
         let story = self.run.as_ref().and_then(|run| run.stories().all().nth(beat.of.0));
         let returned = story.is_some_and(|story| {
             let chapter = story.chapters.get(beat.of.1);
-            story.is_told() && chapter.is_some_and(|chapter| chapter.kind == Kind::Returned)
+            story.is_told() && chapter.is_some_and(|chapter| chapter.kind == ChapterKind::Returned)
         });
         if returned {
             self.card.over = Some(beat.of);
@@ -166,7 +166,7 @@ impl Session {
         let Some(last) = story.chapters.get(beat.of.1) else { return };
         let director = &self.playback.director;
         let ends = match self.playback.tempo {
-            _ if last.kind == Kind::ServedAgain => true,
+            _ if last.kind == ChapterKind::ServedAgain => true,
             Tempo::Auto => director.is_done(),
             Tempo::Fixed(_) => story.chapters.len() == beat.of.1 + 1,
         };
@@ -175,7 +175,7 @@ impl Session {
         // The old master came back while there is another failure to tell of.
         let now = run.world().now();
         let mut later = run.stories().all().skip(beat.of.0 + 1);
-        if last.kind == Kind::Returned && later.any(|other| other.began <= now) {
+        if last.kind == ChapterKind::Returned && later.any(|other| other.began <= now) {
             return;
         }
         if ends && director.has_stood() && story.is_told() && !known {

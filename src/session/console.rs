@@ -6,8 +6,10 @@
 use crate::session::index::until;
 use crate::session::page::{ConsoleTab, Panel};
 use crate::session::run::Run;
-use crate::session::shell::suggest::{self, Offer};
-use crate::session::shell::{self, Reply, Then, command::is_for_a_shell, complete, silence};
+use crate::session::shell::suggest::{self, Suggestion};
+use crate::session::shell::{
+    self, LineEffect, ShellReply, command::is_for_a_shell, complete, silence,
+};
 use crate::session::terminal::{Foreground, command};
 use crate::session::wish::Wish;
 use crate::session::{Msg, Session};
@@ -97,19 +99,19 @@ impl Session {
         }
     }
     /// What the prompt suggests while nothing is typed.
-    pub fn offer(&self) -> Option<Offer> {
+    pub fn offer(&self) -> Option<Suggestion> {
         let run = self.run.as_ref()?;
         match suggest::offer(run, self.foreground()?, self.follow) {
-            Some(Offer::GoOn { silent, why, since, to, line }) => {
+            Some(Suggestion::GoOn { silent, why, since, to, line }) => {
                 let known = suggest::keeper(run).or_else(|| self.detour.around(run, silent));
                 let to = known.unwrap_or(to);
-                Some(Offer::GoOn { silent, why, since, to, line })
+                Some(Suggestion::GoOn { silent, why, since, to, line })
             }
             line => {
                 // In a lesson it would be the answer.
                 let may = self.class.at.is_none() && self.is_at_command();
                 let mend = if may { suggest::mend(run) } else { None };
-                mend.map(Offer::Line).or(line)
+                mend.map(Suggestion::Line).or(line)
             }
         }
     }
@@ -142,7 +144,7 @@ impl Session {
             self.end_peek();
             self.obey(line);
             self.await_answer(Unfold::May);
-        } else if let Some(Offer::Line(line)) = self.offer().filter(|_| self.is_at_command()) {
+        } else if let Some(Suggestion::Line(line)) = self.offer().filter(|_| self.is_at_command()) {
             match self.run.as_ref().is_some_and(suggest::found_it_closed) {
                 // It was typed, and lost with its connection: that is what is meant.
                 true => self.say(&line),
@@ -160,15 +162,15 @@ impl Session {
     /// A suggested line is typed, and waits for Enter; a way on is taken.
     fn take_offer(&mut self) {
         match self.offer() {
-            Some(Offer::Line(line)) => self.typing.set(line),
-            Some(Offer::GoOn { to, line, .. }) => self.go_on(to, line),
+            Some(Suggestion::Line(line)) => self.typing.set(line),
+            Some(Suggestion::GoOn { to, line, .. }) => self.go_on(to, line),
             None => {}
         }
     }
     /// Types a line and submits it, for whoever pressed a button instead. Where the node of the prompt is
     /// down, one that answers is asked.
     pub(super) fn say(&mut self, line: &str) {
-        if let Some(Offer::GoOn { to, .. }) = self.offer() {
+        if let Some(Suggestion::GoOn { to, .. }) = self.offer() {
             self.stop_waiting();
             self.asked = Some(to);
         } else if self.is_busy() {
@@ -223,7 +225,7 @@ impl Session {
         let then = shell::answer(run, &line, at).then;
         self.asked = None;
         self.act(Action::Shell { at, line });
-        let Then::Act(actions) = then else { return };
+        let LineEffect::Act(actions) = then else { return };
         for action in actions {
             if let Some(client) = self.act(action).and_then(|done| done.client) {
                 self.wait_for_prompt(client);
@@ -335,7 +337,7 @@ impl Session {
     }
     /// The Tab key.
     fn complete(&mut self) {
-        if let (true, Some(Offer::Line(line))) = (self.typing.line.is_empty(), self.offer()) {
+        if let (true, Some(Suggestion::Line(line))) = (self.typing.line.is_empty(), self.offer()) {
             return self.typing.set(line);
         }
         let redis = self.types_to_redis();
@@ -375,10 +377,13 @@ fn has_long_answer(run: &Run) -> bool {
     let log = run.log();
     let Some(&typed) = until(run.index().typed(), log.len()).last() else { return false };
     let said = run.reply(&log[typed]).map_or(0, |reply| match reply {
-        Reply::Text(text) => text.lines().count(),
-        Reply::Plan(plan) => plan.steps.len() + 1,
-        Reply::Logs(..) | Reply::Help => ROOM,
-        Reply::Program(_) | Reply::Clear | Reply::Unknown(_) | Reply::NoDocker => 0,
+        ShellReply::Text(text) => text.lines().count(),
+        ShellReply::Plan(plan) => plan.steps.len() + 1,
+        ShellReply::Logs(..) | ShellReply::Help => ROOM,
+        ShellReply::Program(_)
+        | ShellReply::Clear
+        | ShellReply::Unknown(_)
+        | ShellReply::NoDocker => 0,
     });
     let shown = until(run.index().terminals(), log.len());
     let after = &shown[shown.partition_point(|&place| place <= typed)..];

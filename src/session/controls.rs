@@ -5,8 +5,8 @@
 //! Absent: the table of what can be done to a node (`view::deeds`), and rules of the network.
 
 use crate::node::Node;
-use crate::session::keys::{self, Deed};
-use crate::session::moving::{Moving, Step};
+use crate::session::keys::{self, KeysMsg};
+use crate::session::moving::{MoveStep, Moving};
 use crate::session::page::InspectorTab;
 use crate::session::wish::Wish;
 use crate::session::{Msg, Session};
@@ -102,11 +102,11 @@ impl Session {
         self.moving = self.moving.take().filter(|moving| !moving.is_over());
         let Some(moving) = &mut self.moving else { return };
         match moving.next(run) {
-            Some(Step::Type(line)) => self.take(Msg::Say(line)),
-            Some(Step::Pipe(node, lines)) => self.pipe(node, lines),
-            Some(Step::AskFor(node, key)) => self.ask_for(node, key),
-            Some(Step::Arrived(arrival)) => self.past.arrived(arrival, self.shelf.date()),
-            Some(Step::Keys(_) | Step::Ask | Step::Wait) | None => {}
+            Some(MoveStep::Type(line)) => self.take(Msg::Say(line)),
+            Some(MoveStep::Pipe(node, lines)) => self.pipe(node, lines),
+            Some(MoveStep::AskFor(node, key)) => self.ask_for(node, key),
+            Some(MoveStep::Arrived(arrival)) => self.past.arrived(arrival, self.shelf.date()),
+            Some(MoveStep::Keys(_) | MoveStep::Ask | MoveStep::Wait) | None => {}
         }
         if let (Some(moving), Some(run)) = (&mut self.moving, &self.run) {
             moving.is_under_way(run);
@@ -132,17 +132,17 @@ impl Session {
     }
 
     /// One command is typed into the console; many are piped into `redis-cli -c`, as from a file.
-    pub(super) fn keys_deed(&mut self, deed: Deed) {
+    pub(super) fn keys_deed(&mut self, deed: KeysMsg) {
         self.keys.fill(&deed);
         match deed {
-            Deed::Send => self.write_keys(),
-            Deed::Delete(key) => self.take(Msg::Say(format!("del {}", keys::word(&key)))),
-            Deed::Open(Some(key)) => self.look_for(&key),
-            Deed::Name(_)
-            | Deed::Value(_)
-            | Deed::Count(_)
-            | Deed::Spread(_)
-            | Deed::Open(None) => {}
+            KeysMsg::Send => self.write_keys(),
+            KeysMsg::Delete(key) => self.take(Msg::Say(format!("del {}", keys::word(&key)))),
+            KeysMsg::Open(Some(key)) => self.look_for(&key),
+            KeysMsg::Name(_)
+            | KeysMsg::Value(_)
+            | KeysMsg::Count(_)
+            | KeysMsg::Spread(_)
+            | KeysMsg::Open(None) => {}
         }
     }
 

@@ -4,9 +4,9 @@
 
 use crate::say::text;
 use crate::session::article::Article;
-use crate::session::class::Step;
+use crate::session::class::ClassMsg;
 use crate::session::{Notice, Session};
-use crate::teach::Line;
+use crate::teach::LessonLine;
 use crate::words::Time;
 
 /// An address can ask for no more lines, and for no more virtual microseconds, than these.
@@ -47,15 +47,16 @@ impl Session {
             let args = [("name", name.into()), ("all", all.join(", ").into())];
             return Err(text(self.page.lang, "cue-no-lesson", &args));
         }
-        self.learn(Step::Enter(name.to_owned()));
+        self.learn(ClassMsg::Enter(name.to_owned()));
         Ok(())
     }
 
     fn play_script(&mut self, script: &str) -> Result<(), String> {
         let lang = self.page.lang;
         let lines = script.split([';', '\n']).map(str::trim).filter(|line| !line.is_empty());
-        let lines: Vec<Line> = lines.map(Line::loose).collect();
-        let waits = lines.iter().map(|line| if let Line::Wait(span) = line { *span } else { 0 });
+        let lines: Vec<LessonLine> = lines.map(LessonLine::loose).collect();
+        let waits =
+            lines.iter().map(|line| if let LessonLine::Wait(span) = line { *span } else { 0 });
         if MOST_LINES < lines.len() || LONGEST_US < waits.fold(0, u64::saturating_add) {
             let args = [("lines", MOST_LINES.into()), ("seconds", (LONGEST_US / 1_000_000).into())];
             return Err(text(lang, "cue-too-long", &args));
@@ -64,8 +65,8 @@ impl Session {
             if let Some(why) = self.perform(line) {
                 return Err(text(lang, "cue-line", &[("nth", nth.into()), ("why", why.into())]));
             }
-            if matches!(line, Line::Type(_)) {
-                self.perform(&Line::Wait(ANSWER_US));
+            if matches!(line, LessonLine::Type(_)) {
+                self.perform(&LessonLine::Wait(ANSWER_US));
             }
         }
         if let Some(run) = self.run.as_ref().filter(|_| !lines.is_empty()) {

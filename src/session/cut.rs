@@ -19,7 +19,7 @@ pub enum Scope {
 
 /// Which ways a line stops, seen from the nodes behind it; of a pair: from the first to the second is out.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default, Serialize, Deserialize)]
-pub enum Way {
+pub enum CutDirection {
     /// Out and in.
     #[default]
     Both,
@@ -29,13 +29,13 @@ pub enum Way {
     In,
 }
 
-impl Way {
+impl CutDirection {
     /// The way between two nodes: `7001 → 7004`.
     pub fn between(self, one: &str, other: &str) -> String {
         match self {
-            Way::Both => format!("{one} ↔ {other}"),
-            Way::Out => format!("{one} → {other}"),
-            Way::In => format!("{other} → {one}"),
+            CutDirection::Both => format!("{one} ↔ {other}"),
+            CutDirection::Out => format!("{one} → {other}"),
+            CutDirection::In => format!("{other} → {one}"),
         }
     }
 }
@@ -74,7 +74,7 @@ pub struct Cut {
     /// From whom it parts them.
     pub scope: Scope,
     /// Which ways it stops.
-    pub way: Way,
+    pub way: CutDirection,
     /// What it does; None if it is a rule that no line makes.
     pub harm: Option<Harm>,
 }
@@ -86,17 +86,17 @@ impl Cut {
     }
     /// A rule as a line; None if it is more than that.
     pub fn of(rule: &Rule) -> Option<Cut> {
-        let one_way = |way| if rule.both_ways { Way::Both } else { way };
+        let one_way = |way| if rule.both_ways { CutDirection::Both } else { way };
         let (behind, scope, way) = match (&rule.from, &rule.to) {
             (Group::These(these), Group::AllBut(others)) if these == others => {
-                (containers(these), Scope::Others, one_way(Way::Out))
+                (containers(these), Scope::Others, one_way(CutDirection::Out))
             }
             (Group::AllBut(others), Group::These(these)) if these == others => {
-                (containers(these), Scope::Others, one_way(Way::In))
+                (containers(these), Scope::Others, one_way(CutDirection::In))
             }
             (Group::These(from), Group::These(to)) => match (&from[..], &to[..]) {
                 (&[Place::Container(one)], &[Place::Container(other)]) if one != other => {
-                    let way = if one < other { Way::Out } else { Way::In };
+                    let way = if one < other { CutDirection::Out } else { CutDirection::In };
                     (vec![one.min(other), one.max(other)], Scope::Pair, one_way(way))
                 }
                 _ => return None,
@@ -113,9 +113,10 @@ impl Cut {
             Scope::Others => (Group::of(behind()), Group::all_but(behind())),
             Scope::Pair => (Group::of(behind().take(1)), Group::of(behind().skip(1))),
         };
-        let (from, to) = if self.way == Way::In { (others, these) } else { (these, others) };
+        let (from, to) =
+            if self.way == CutDirection::In { (others, these) } else { (these, others) };
         let verdict = self.harm.unwrap_or_default().verdict();
-        Rule { from, to, port: None, verdict, both_ways: self.way == Way::Both }
+        Rule { from, to, port: None, verdict, both_ways: self.way == CutDirection::Both }
     }
 }
 
@@ -134,7 +135,7 @@ mod tests {
     #[test]
     fn every_line_is_read_back_from_its_rule() {
         let servers = [ContainerIx(3), ContainerIx(5)];
-        for way in [Way::Both, Way::Out, Way::In] {
+        for way in [CutDirection::Both, CutDirection::Out, CutDirection::In] {
             for harm in Harm::ALL.map(Some) {
                 for scope in [Scope::Others, Scope::Pair] {
                     let cut = Cut { behind: servers.to_vec(), scope, way, harm };

@@ -4,7 +4,7 @@
 
 use crate::compose::Files;
 use crate::session::Session;
-use crate::session::class::marks::Marks;
+use crate::session::class::marks::ClassMarks;
 use crate::session::class::pile::{GradedPaper, LentPaper, Pile};
 use crate::session::page::Dialog;
 use crate::session::wish::Wish;
@@ -14,7 +14,7 @@ use serde::{Deserialize, Serialize};
 
 /// What the teacher does there.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
-pub enum Step {
+pub enum DeskMsg {
     /// Puts a text on it: hand-ins, or an exercise.
     Take(String),
     /// Hands out this lesson, and grades it.
@@ -35,7 +35,7 @@ pub struct Desk {
     /// What is graded.
     pub exercise: Option<Lesson>,
     /// What was played.
-    pub marks: Marks,
+    pub marks: ClassMarks,
     /// By which column it is sorted, and whether from its end.
     pub sorted: (usize, bool),
     /// Whether the last text had nothing in it.
@@ -69,31 +69,31 @@ impl Desk {
     }
     fn clear(&mut self) {
         self.pile.clear();
-        (self.marks, self.found_none, self.watches) = (Marks::default(), false, false);
+        (self.marks, self.found_none, self.watches) = (ClassMarks::default(), false, false);
     }
 }
 
 impl Session {
-    pub(super) fn at_desk(&mut self, step: Step) {
+    pub(super) fn at_desk(&mut self, step: DeskMsg) {
         match step {
-            Step::Take(text) => {
+            DeskMsg::Take(text) => {
                 self.desk.found_none = !self.put("", &text);
             }
-            Step::Choose(id) => {
+            DeskMsg::Choose(id) => {
                 let lesson = self.class.find(&id).cloned();
                 self.desk.clear();
                 self.desk.exercise = lesson;
             }
-            Step::Sort(column) => {
+            DeskMsg::Sort(column) => {
                 let (by, turned) = self.desk.sorted;
                 self.desk.sorted = (column, by == column && !turned);
             }
-            Step::Save(text) => self.wish(Wish::Save { name: "slotlab-class.csv".into(), text }),
-            Step::Watch(link) => {
+            DeskMsg::Save(text) => self.wish(Wish::Save { name: "slotlab-class.csv".into(), text }),
+            DeskMsg::Watch(link) => {
                 self.open_recording(&link);
                 self.desk.watches = true;
             }
-            Step::Clear => self.desk.clear(),
+            DeskMsg::Clear => self.desk.clear(),
         }
     }
     /// Files that are dropped while the desk is open are for it.

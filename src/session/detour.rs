@@ -11,12 +11,12 @@ use crate::session::Session;
 use crate::session::index::until;
 use crate::session::run::Run;
 use crate::session::shell::silence;
-use crate::session::shell::suggest::{self, Offer};
+use crate::session::shell::suggest::{self, Suggestion};
 use crate::session::terminal::Foreground;
 use crate::session::wish::Wish;
 use crate::shapes::spec::ContainerIx;
 use crate::sim::Action;
-use crate::story::Outcome;
+use crate::story::StoryOutcome;
 use crate::words::Time;
 
 /// The way on that was offered last.
@@ -52,8 +52,8 @@ impl Session {
             self.detour = Detour::default();
         }
         let way = match self.offer() {
-            Some(Offer::GoOn { silent, to, .. }) => Some((silent, to)),
-            Some(Offer::Line(_)) | None => None,
+            Some(Suggestion::GoOn { silent, to, .. }) => Some((silent, to)),
+            Some(Suggestion::Line(_)) | None => None,
         };
         self.detour = Detour { way, heard, at };
     }
@@ -69,7 +69,7 @@ impl Session {
             return None;
         }
         let story = run.stories().all().rev().find(|story| story.of == silent)?;
-        let Outcome::TookOver { by, at } = story.outcome else { return None };
+        let StoryOutcome::TookOver { by, at } = story.outcome else { return None };
         let log = run.log();
         let typed = until(run.index().typed(), log.len()).last().map(|&place| log[place].at);
         let is_new = at <= run.world().now() && typed.is_none_or(|typed| typed < at);

@@ -8,7 +8,7 @@ use serde::{Deserialize, Serialize};
 
 /// What somebody does with drills.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize, Deserialize)]
-pub enum Step {
+pub enum DrillMsg {
     /// Practises this topic; None: all of them in turn.
     Begin(Option<Topic>),
     /// Chooses an answer.
@@ -33,25 +33,25 @@ pub struct Practice {
 }
 
 impl Session {
-    pub(super) fn practise(&mut self, step: Step) {
+    pub(super) fn practise(&mut self, step: DrillMsg) {
         match (step, &mut self.practice) {
-            (Step::Begin(topic), before) => {
+            (DrillMsg::Begin(topic), before) => {
                 // Another topic goes on with the count: it is one sitting.
                 let (answered, right) =
                     before.as_ref().map_or((0, 0), |before| (before.answered, before.right));
                 self.next_drill(topic, answered, right);
                 self.show(Some(Dialog::Drill));
             }
-            (Step::Answer(answer), Some(practice)) if practice.answer.is_none() => {
+            (DrillMsg::Answer(answer), Some(practice)) if practice.answer.is_none() => {
                 practice.answer = Some(answer);
                 practice.answered += 1;
                 practice.right += u32::from(answer == practice.drill.right);
             }
-            (Step::Next, Some(practice)) => {
+            (DrillMsg::Next, Some(practice)) => {
                 let (topic, answered, right) = (practice.topic, practice.answered, practice.right);
                 self.next_drill(topic, answered, right);
             }
-            (Step::Answer(_) | Step::Next, _) => {}
+            (DrillMsg::Answer(_) | DrillMsg::Next, _) => {}
         }
     }
 

@@ -9,7 +9,7 @@ use std::cell::OnceCell;
 
 /// When a lab in an article fetches its programs.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize, Deserialize)]
-pub enum Launch {
+pub enum LoadWhen {
     /// When its button is pressed.
     Click,
     /// When it comes into sight.
@@ -28,7 +28,7 @@ pub enum Pick {
     /// The lesson with this name.
     Lesson(String),
     /// When it starts.
-    Launch(Launch),
+    Launch(LoadWhen),
     /// A control is left out, or no longer.
     Control(Control),
     /// The same for the story beside the ring,
@@ -51,7 +51,7 @@ pub struct Embedding {
     /// What the frame will be asked for.
     pub article: Article,
     /// When it starts; None until somebody says.
-    pub launch: Option<Launch>,
+    pub launch: Option<LoadWhen>,
     /// In pixels.
     pub height: u32,
     /// How a lesson or a replay looks at first, once a view has asked: it has to be played for that.

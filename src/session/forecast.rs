@@ -10,7 +10,7 @@ use crate::words::{Millis, NodeId, Slot, SlotSet, Time};
 
 /// What a node will be when its cluster has formed.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub enum Part {
+pub enum FutureRole {
     /// A master whose largest range is this.
     Master {
         /** First slot. */
@@ -26,20 +26,22 @@ pub enum Part {
     Joined,
 }
 
-impl Part {
+impl FutureRole {
     /// That of a master with these slots.
-    fn of_slots(slots: &SlotSet) -> Part {
+    fn of_slots(slots: &SlotSet) -> FutureRole {
         let length = |(first, last): &&(Slot, Slot)| last.number() - first.number();
         match slots.ranges().iter().rev().max_by_key(length) {
-            Some((first, last)) => Part::Master { first: first.number(), last: last.number() },
-            None => Part::Alone,
+            Some((first, last)) => {
+                FutureRole::Master { first: first.number(), last: last.number() }
+            }
+            None => FutureRole::Alone,
         }
     }
     /// With whom the server with this place is drawn where a shard is one disc: its master, or itself.
     pub const fn host(self, place: usize) -> usize {
         match self {
-            Part::ReplicaOf(master) => master,
-            Part::Master { .. } | Part::Alone | Part::Joined => place,
+            FutureRole::ReplicaOf(master) => master,
+            FutureRole::Master { .. } | FutureRole::Alone | FutureRole::Joined => place,
         }
     }
 }
@@ -50,10 +52,10 @@ const PATIENCE: Millis = Millis::from_s(20);
 const LOOK: Millis = Millis(250);
 
 /// A part for each server, in the order of the list.
-pub fn parts(origin: &World, servers: &[ContainerIx]) -> Vec<Part> {
+pub fn parts(origin: &World, servers: &[ContainerIx]) -> Vec<FutureRole> {
     let mut enough = u64::MAX;
     let parts = Forecast::new(origin, servers, &[]).look(&mut enough);
-    parts.unwrap_or_else(|| vec![Part::Alone; servers.len()])
+    parts.unwrap_or_else(|| vec![FutureRole::Alone; servers.len()])
 }
 
 /// A look ahead that can be taken in pieces.
@@ -78,7 +80,7 @@ impl Forecast {
         Forecast { world: origin.clone(), servers: servers.to_vec(), end, next_look, actions }
     }
     /// What it comes to, where that is written from the start: servers that were up before have their parts.
-    fn written(&self) -> Option<Vec<Part>> {
+    fn written(&self) -> Option<Vec<FutureRole>> {
         let known = self.world.spec().known.as_deref()?;
         let lines = known.lines().filter(|line| !line.starts_with("vars "));
         let nodes: Vec<NodeLine> = lines.map(str::parse).collect::<Result<_, _>>().ok()?;
@@ -93,15 +95,17 @@ impl Forecast {
             let id = self.world.server(*ix).and_then(|server| server.node_id);
             let line = nodes.iter().find(|line| Some(line.id) == id).filter(|_| !is_down);
             match line.map(|line| (line.master, &line.slots)) {
-                Some((Some(master), _)) => place(master).map_or(Part::Alone, Part::ReplicaOf),
-                Some((None, slots)) => Part::of_slots(slots),
-                None => Part::Alone,
+                Some((Some(master), _)) => {
+                    place(master).map_or(FutureRole::Alone, FutureRole::ReplicaOf)
+                }
+                Some((None, slots)) => FutureRole::of_slots(slots),
+                None => FutureRole::Alone,
             }
         };
         Some(self.servers.iter().map(part).collect())
     }
     /// Looks on, handling at most so many events; a part for each server once that is known.
-    pub fn look(&mut self, events: &mut u64) -> Option<Vec<Part>> {
+    pub fn look(&mut self, events: &mut u64) -> Option<Vec<FutureRole>> {
         if let Some(parts) = self.written() {
             return Some(parts);
         }
@@ -136,19 +140,19 @@ fn has_formed(world: &World, servers: &[ContainerIx]) -> bool {
 }
 
 /// What each server is now.
-pub(super) fn parts_now(world: &World, servers: &[ContainerIx]) -> Vec<Part> {
+pub(super) fn parts_now(world: &World, servers: &[ContainerIx]) -> Vec<FutureRole> {
     servers.iter().map(|&ix| part(world, servers, ix)).collect()
 }
 
-fn part(world: &World, servers: &[ContainerIx], ix: ContainerIx) -> Part {
-    let Some(node) = world.node(ix) else { return Part::Alone };
+fn part(world: &World, servers: &[ContainerIx], ix: ContainerIx) -> FutureRole {
+    let Some(node) = world.node(ix) else { return FutureRole::Alone };
     let me = node.cluster().me();
     if let Some(master) = me.master() {
         let master = node.cluster().peer(master).id();
         let is_it = |ix: &ContainerIx| {
             world.node(*ix).is_some_and(|node| node.cluster().myself() == master)
         };
-        return servers.iter().position(is_it).map_or(Part::Alone, Part::ReplicaOf);
+        return servers.iter().position(is_it).map_or(FutureRole::Alone, FutureRole::ReplicaOf);
     }
-    Part::of_slots(me.slots())
+    FutureRole::of_slots(me.slots())
 }

@@ -18,8 +18,8 @@ use serde::{Deserialize, Serialize};
 
 /// A place in a run at which something is about to be done.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize, Deserialize)]
-pub(super) struct Mark {
-    place: timeline::Mark,
+pub(super) struct RunMark {
+    place: timeline::HistoryMark,
     /// The last entry before it.
     last: EntryId,
     /// How many actions had been done.
@@ -28,7 +28,7 @@ pub(super) struct Mark {
     life: u64,
 }
 
-impl Mark {
+impl RunMark {
     pub(super) fn life(&self) -> u64 {
         self.life
     }
@@ -41,8 +41,8 @@ impl Mark {
 const MOST_EVENTS: u64 = 150_000;
 
 impl Run {
-    pub(super) fn mark(&self) -> Mark {
-        Mark {
+    pub(super) fn mark(&self) -> RunMark {
+        RunMark {
             place: self.timeline.mark(),
             last: self.log().last().map_or(EntryId(0), |entry| entry.id),
             done: self.done,
@@ -50,14 +50,14 @@ impl Run {
         }
     }
     /// What was done after `mark`, which was at this moment; None if the cursor's lane does not come from there.
-    pub(super) fn acts_since(&self, mark: &Mark, at: Time) -> Option<&[(Time, Action)]> {
+    pub(super) fn acts_since(&self, mark: &RunMark, at: Time) -> Option<&[(Time, Action)]> {
         let parted = self.timeline.parting(mark.lane(), self.timeline.current_lane());
         let acts = self.timeline.actions_played().get(mark.place.played..)?;
         parted.is_none_or(|parted| at <= parted).then_some(acts)
     }
     /// What a person changed since `mark`, if anything, and the lane that this parted from. None if nothing
     /// was done.
-    pub(super) fn done_since(&self, mark: &Mark) -> Option<(Option<&Entry>, Option<LaneId>)> {
+    pub(super) fn done_since(&self, mark: &RunMark) -> Option<(Option<&Entry>, Option<LaneId>)> {
         if self.done == mark.done || self.life() != mark.life {
             return None;
         }
@@ -78,13 +78,13 @@ impl Run {
     }
     /// Goes on as if nothing had been done since `mark`; false if it stays there, for playing on to the
     /// moment that is shown would take long.
-    pub(super) fn without(&mut self, mark: &Mark) -> bool {
+    pub(super) fn without(&mut self, mark: &RunMark) -> bool {
         let now = self.world().now();
         self.again(mark);
         self.arrive(now)
     }
     /// Back to `mark`, in a lane of its own: what was done there and later is put aside.
-    pub(super) fn again(&mut self, mark: &Mark) {
+    pub(super) fn again(&mut self, mark: &RunMark) {
         let end = (self.timeline.horizon(), self.timeline.actions().len());
         if mark.place == self.timeline.mark() && (mark.place.at, mark.place.played) == end {
             return;

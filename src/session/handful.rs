@@ -19,7 +19,7 @@ const ROUND: u16 = 100;
 /// What is done with slots.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
 #[expect(missing_docs, reason = "fields are named for what they are")]
-pub enum Step {
+pub enum SlotsMsg {
     /// Takes those around a slot, or the slot of a key alone.
     Take {
         at: u16,
@@ -127,33 +127,33 @@ pub fn takers(run: &Run, from: ContainerIx) -> Vec<ContainerIx> {
 }
 
 impl Session {
-    pub(super) fn handle_slots(&mut self, step: Step) {
+    pub(super) fn handle_slots(&mut self, step: SlotsMsg) {
         match step {
-            Step::Take { at, key, carried } => {
+            SlotsMsg::Take { at, key, carried } => {
                 self.close_menu();
                 self.put_down();
                 let Some(run) = &self.run else { return };
                 let played = std::mem::take(&mut self.playback.playing);
                 self.hand = Some(Handful { carried, played, ..Handful::take(run, at, key) });
             }
-            Step::All(all) => {
+            SlotsMsg::All(all) => {
                 if let Some(hand) = &mut self.hand {
                     hand.slots = if all { hand.run } else { piece(hand.run, hand.at) };
                 }
             }
-            Step::Over(over) => {
+            SlotsMsg::Over(over) => {
                 if let Some(hand) = &mut self.hand {
                     hand.over = over.filter(|ix| hand.takers.contains(ix));
                 }
             }
-            Step::Drop => {
+            SlotsMsg::Drop => {
                 let Some(Handful { slots: (first, last), over: Some(to), .. }) = self.put_down()
                 else {
                     return;
                 };
                 self.control(Msg::MoveSlots { first, last, to });
             }
-            Step::Leave => _ = self.put_down(),
+            SlotsMsg::Leave => _ = self.put_down(),
         }
     }
     /// Time goes on as it did.

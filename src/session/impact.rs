@@ -4,7 +4,7 @@
 //! known to be harmless counts as a change. Absent: whether a command worked.
 
 use crate::cli::args;
-use crate::node::commands::{find, table::Flags};
+use crate::node::commands::{find, table::CommandFlags};
 use crate::session::weight::{Weight, weight};
 use crate::sim::{Action, Entry, What};
 
@@ -117,7 +117,7 @@ fn writes(words: &[String]) -> bool {
     };
     // A word that Redis does not know is answered with an error.
     let Some(command) = find(name.as_bytes()) else { return false };
-    if command.flags.has(Flags::READONLY) {
+    if command.flags.has(CommandFlags::READONLY) {
         return false;
     }
     let sub = words.get(1).map(|word| word.to_lowercase()).unwrap_or_default();

@@ -9,7 +9,7 @@ use crate::session::terminal::is_manager;
 use crate::session::weight::{Weight, weight};
 use crate::shapes::Spec;
 use crate::shapes::spec::ContainerIx;
-use crate::sim::docker::{Up, refusal};
+use crate::sim::docker::{ComposeUp, refusal};
 use crate::sim::entry::Cause;
 use crate::sim::{Action, ClientId, Entry, Life, Place, What, Who};
 use std::collections::BTreeMap;
@@ -37,7 +37,7 @@ pub enum Says {
 }
 
 /// Who a client is, as the log does not say.
-pub(super) trait Clients {
+pub(super) trait KnownClients {
     /// Whether it is one of the learner's terminals.
     fn is_terminal(&self, client: ClientId) -> bool;
     /// Where it runs or ran.
@@ -54,7 +54,7 @@ pub struct Index {
     logged: Vec<Vec<usize>>,
     terminals: Vec<usize>,
     typed: Vec<usize>,
-    up: Up,
+    up: ComposeUp,
     up_steps: Vec<usize>,
     printed: Vec<Printed>,
     /// With which code the learner's programs ended, and where the log says so.
@@ -78,7 +78,7 @@ impl Index {
             logged: vec![Vec::new(); spec.containers.len()],
             terminals: Vec::new(),
             typed: Vec::new(),
-            up: Up::new(spec),
+            up: ComposeUp::new(spec),
             up_steps: Vec::new(),
             printed: Vec::new(),
             ended: BTreeMap::new(),
@@ -127,7 +127,7 @@ impl Index {
     }
 
     /// Reads what the log has more than before.
-    pub(super) fn read(&mut self, log: &[Entry], spec: &Spec, clients: &impl Clients) {
+    pub(super) fn read(&mut self, log: &[Entry], spec: &Spec, clients: &impl KnownClients) {
         for (place, entry) in log.iter().enumerate().skip(self.read) {
             self.hear(place, entry, log, spec, clients);
         }
@@ -140,7 +140,7 @@ impl Index {
         entry: &Entry,
         log: &[Entry],
         spec: &Spec,
-        clients: &impl Clients,
+        clients: &impl KnownClients,
     ) {
         let weight = weight(entry);
         if Weight::Plain <= weight {
@@ -187,7 +187,7 @@ impl Index {
         place: usize,
         entry: &Entry,
         client: ClientId,
-        clients: &impl Clients,
+        clients: &impl KnownClients,
     ) {
         let terminal = clients.is_terminal(client);
         match (&entry.what, clients.place(client)) {

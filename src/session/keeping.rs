@@ -8,8 +8,8 @@ use crate::compose::Files;
 use crate::compose::labs::{self, LABS};
 use crate::say::text;
 use crate::session::run::Run;
-use crate::session::shelf::{Ask, Lab, LabId, Spot, Told};
-use crate::session::undo::{Deed, Past, Way};
+use crate::session::shelf::{KeptRun, Lab, LabId, ShelfMsg, Spot};
+use crate::session::undo::{Deed, Past, Transition};
 use crate::session::wish::{Kept, Visit, Wish};
 use crate::session::{Notice, Session};
 use serde::{Deserialize, Serialize};
@@ -44,13 +44,13 @@ pub(super) fn lab_of(key: &str) -> Option<LabId> {
     numbered(LAB, key)
 }
 
-fn told(run: &Run, nth: u32, date: u64) -> Option<Told> {
+fn told(run: &Run, nth: u32, date: u64) -> Option<KeptRun> {
     let count = run.timeline().actions().len();
     let now = run.world().now();
     let others = run.timeline().branches();
     // With too many of them this lane is kept alone, and undo begins anew.
     let fit = others.as_ref().is_none_or(|others| count + others.actions() <= MOST_ACTIONS);
-    (count <= MOST_ACTIONS).then(|| Told {
+    (count <= MOST_ACTIONS).then(|| KeptRun {
         lanes: others.filter(|_| fit).map(|others| others.to_text()).unwrap_or_default(),
         aside: if fit { run.aside.clone() } else { BTreeSet::new() },
         numbers: if fit { run.numbers.clone() } else { Vec::new() },
@@ -187,26 +187,26 @@ impl Session {
     }
 
     /// What the learner asks of the shelf.
-    pub(super) fn ask(&mut self, ask: Ask) {
+    pub(super) fn ask(&mut self, ask: ShelfMsg) {
         match ask {
-            Ask::List(listed) => self.shelf.listed = listed,
-            Ask::Go(lab) => self.go_to_lab(lab, Visit::Step),
-            Ask::Return(lab) if self.shelf.get(lab).is_none() => {
+            ShelfMsg::List(listed) => self.shelf.listed = listed,
+            ShelfMsg::Go(lab) => self.go_to_lab(lab, Visit::Step),
+            ShelfMsg::Return(lab) if self.shelf.get(lab).is_none() => {
                 // Nobody had done anything in it, or it was deleted: a fresh one is as good.
                 self.begin(&LABS[0]);
                 self.wish(Wish::Address(Visit::Same, self.shelf.open().lab.0));
             }
-            Ask::Return(lab) => self.go_to_lab(lab, Visit::Same),
-            Ask::Run(spot) => self.go_from(spot, Visit::Step),
-            Ask::Name(id, name) => {
+            ShelfMsg::Return(lab) => self.go_to_lab(lab, Visit::Same),
+            ShelfMsg::Run(spot) => self.go_from(spot, Visit::Step),
+            ShelfMsg::Name(id, name) => {
                 let name = name.trim().to_owned();
                 if let Some(before) = self.rename_lab(id, name.clone()) {
-                    self.did(Deed::Named(name), Way::Name(id, before));
+                    self.did(Deed::Named(name), Transition::Name(id, before));
                 }
             }
-            Ask::Delete(id) => self.delete_lab(id),
-            Ask::Restore(id) => self.restore_lab(id),
-            Ask::Copy(id) => self.copy_lab(id),
+            ShelfMsg::Delete(id) => self.delete_lab(id),
+            ShelfMsg::Restore(id) => self.restore_lab(id),
+            ShelfMsg::Copy(id) => self.copy_lab(id),
         }
     }
 
@@ -225,7 +225,7 @@ impl Session {
         self.go_to(spot);
         self.wish(Wish::Focus("stage"));
         if spot.lab == before.lab {
-            self.did(Deed::Opened, Way::Spot(before));
+            self.did(Deed::Opened, Transition::Spot(before));
         } else {
             self.came_from(before);
         }
@@ -249,7 +249,7 @@ impl Session {
             self.begin(&LABS[0]);
         }
         let lab = self.shelve(id, None);
-        self.did(Deed::Deleted(name), Way::Lab { id, lab: lab.map(Box::new), open });
+        self.did(Deed::Deleted(name), Transition::Lab { id, lab: lab.map(Box::new), open });
     }
     /// A lab is on the shelf or in the bin, never in both; what was on the shelf.
     fn shelve(&mut self, id: LabId, lab: Option<Lab>) -> Option<Lab> {
@@ -268,7 +268,7 @@ impl Session {
         let Some(lab) = self.take_out(id) else { return };
         let name = lab.title(self.page.lang);
         self.shelve(id, Some(lab));
-        self.did(Deed::Restored(name), Way::Lab { id, lab: None, open: self.shelf.open() });
+        self.did(Deed::Restored(name), Transition::Lab { id, lab: None, open: self.shelf.open() });
     }
     fn copy_lab(&mut self, id: LabId) {
         self.write_down();
@@ -283,7 +283,7 @@ impl Session {
         self.shelf.put(copy, Some(lab));
         self.keep_lab(copy);
         let open = self.shelf.open();
-        self.did(Deed::Copied(name), Way::Lab { id: copy, lab: None, open });
+        self.did(Deed::Copied(name), Transition::Lab { id: copy, lab: None, open });
     }
     /// Puts a lab on the shelf, or takes it away, with what was open then; what was there before.
     pub(super) fn replace_lab(&mut self, id: LabId, lab: Option<Lab>, open: Spot) -> Option<Lab> {

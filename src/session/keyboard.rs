@@ -4,16 +4,16 @@
 //! Absent: what is being typed, which is no part of a run.
 
 use crate::session::run::Run;
-use crate::session::shell::{self, Reply, Then};
+use crate::session::shell::{self, LineEffect, ShellReply};
 use crate::session::terminal::{self, Foreground, Terminal, command, fresh_prompt};
 use crate::shapes::spec::ContainerIx;
 use crate::sim::{Action, ClientId, Done, Entry, What};
 
 /// What an action means for the keyboard.
-pub(super) enum Keys {
+pub(super) enum KeyboardChange {
     None,
     Typed(ClientId, String),
-    Shell(String, Box<shell::Answer>),
+    Shell(String, Box<shell::LineResult>),
     /// Against which node, whether it follows redirections, and whether it reads commands.
     Opened(Option<(ContainerIx, bool)>, bool),
 }
@@ -40,7 +40,7 @@ impl Run {
         busy.last().map(|view| view.id)
     }
     /// What a shell answered to the line of this entry.
-    pub fn reply(&self, typed: &Entry) -> Option<&Reply> {
+    pub fn reply(&self, typed: &Entry) -> Option<&ShellReply> {
         self.book().reply(typed.id)
     }
     /// The prompt at which the learner typed the line of this entry.
@@ -60,22 +60,22 @@ impl Run {
     }
 
     /// What an action means for the keyboard, as it is seen before it is done.
-    pub(super) fn keys(&self, action: &Action) -> Keys {
+    pub(super) fn keys(&self, action: &Action) -> KeyboardChange {
         match action {
-            Action::Type { client, .. } => Keys::Typed(*client, self.prompt_of(*client)),
+            Action::Type { client, .. } => KeyboardChange::Typed(*client, self.prompt_of(*client)),
             Action::Shell { at, line } => {
                 let answer = shell::answer(self, line, *at);
-                Keys::Shell(shell::prompt(self.world().spec(), *at), Box::new(answer))
+                KeyboardChange::Shell(shell::prompt(self.world().spec(), *at), Box::new(answer))
             }
-            Action::OpenClient { at, argv } => Keys::Opened(
+            Action::OpenClient { at, argv } => KeyboardChange::Opened(
                 terminal::whose(self, *at, argv),
                 crate::cli::args::reads_commands(argv),
             ),
             // One that nobody typed is no business of the keyboard.
             Action::RunJob { at, argv, .. } if self.was_typed() => {
-                Keys::Opened(terminal::whose(self, *at, argv), false)
+                KeyboardChange::Opened(terminal::whose(self, *at, argv), false)
             }
-            _ => Keys::None,
+            _ => KeyboardChange::None,
         }
     }
     /// Whether the last entry is a line in a shell: what is done now follows from it.
@@ -83,24 +83,24 @@ impl Run {
         let last = self.log().last().map(|entry| &entry.what);
         matches!(last, Some(What::Action(Action::Shell { .. })))
     }
-    pub(super) fn note_keys(&mut self, keys: Keys, done: Done) {
+    pub(super) fn note_keys(&mut self, keys: KeyboardChange, done: Done) {
         let book = self.book_mut();
         match keys {
-            Keys::None | Keys::Opened(None, _) => {}
-            Keys::Typed(client, prompt) => {
+            KeyboardChange::None | KeyboardChange::Opened(None, _) => {}
+            KeyboardChange::Typed(client, prompt) => {
                 book.terminals.typed(done.entry, client);
                 book.typed_at(done.entry, Some(client), prompt);
             }
-            Keys::Shell(prompt, answer) => {
+            KeyboardChange::Shell(prompt, answer) => {
                 match answer.then {
-                    Then::Enter(ix) => book.terminals.enter(done.entry, ix),
-                    Then::Leave => book.terminals.leave(done.entry),
-                    Then::Nothing | Then::Act(_) => {}
+                    LineEffect::Enter(ix) => book.terminals.enter(done.entry, ix),
+                    LineEffect::Leave => book.terminals.leave(done.entry),
+                    LineEffect::Nothing | LineEffect::Act(_) => {}
                 }
                 book.typed_at(done.entry, None, prompt);
                 book.replied(done.entry, answer.reply);
             }
-            Keys::Opened(Some((node, follow)), reads) => {
+            KeyboardChange::Opened(Some((node, follow)), reads) => {
                 let open = |client| Terminal { client, node, follow, reads };
                 if let Some(terminal) = done.client.map(open) {
                     book.terminals.open(done.entry, terminal);

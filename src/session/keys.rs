@@ -7,7 +7,7 @@ use serde::{Deserialize, Serialize};
 
 /// How many keys are spread over the slots.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default, Serialize, Deserialize)]
-pub enum Spread {
+pub enum KeySpread {
     /// One key.
     #[default]
     One,
@@ -19,14 +19,15 @@ pub enum Spread {
     Tag,
 }
 
-impl Spread {
+impl KeySpread {
     /// All of them.
-    pub const ALL: [Spread; 4] = [Spread::One, Spread::Even, Spread::Hot, Spread::Tag];
+    pub const ALL: [KeySpread; 4] =
+        [KeySpread::One, KeySpread::Even, KeySpread::Hot, KeySpread::Tag];
 }
 
 /// What was filled in, and which key is looked at.
 #[derive(Clone, PartialEq, Eq, Debug)]
-pub struct Form {
+pub struct KeysForm {
     /// The key, or what many begin with.
     pub name: String,
     /// The value of a single key.
@@ -34,21 +35,21 @@ pub struct Form {
     /// How many are written.
     pub count: u32,
     /// How they are spread.
-    pub spread: Spread,
+    pub spread: KeySpread,
     /// The key whose value is shown.
     pub open: Option<String>,
 }
 
-impl Default for Form {
-    fn default() -> Form {
+impl Default for KeysForm {
+    fn default() -> KeysForm {
         let (name, value) = ("score".into(), "42".into());
-        Form { name, value, count: 100, spread: Spread::One, open: None }
+        KeysForm { name, value, count: 100, spread: KeySpread::One, open: None }
     }
 }
 
 /// What a person does with keys.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
-pub enum Deed {
+pub enum KeysMsg {
     /// The key has this name, or many begin with this.
     Name(String),
     /// The value.
@@ -56,7 +57,7 @@ pub enum Deed {
     /// How many.
     Count(u32),
     /// How they are spread.
-    Spread(Spread),
+    Spread(KeySpread),
     /// Writes them.
     Send,
     /// Looks at the value of a key, or at none.
@@ -68,7 +69,7 @@ pub enum Deed {
 /// Never more at once: they are all in the log.
 pub const MOST: u32 = 1000;
 
-impl Form {
+impl KeysForm {
     /// The names that would be written to, each once, in order.
     pub fn names(&self) -> Vec<String> {
         let name = self.name.trim();
@@ -76,20 +77,20 @@ impl Form {
             return Vec::new();
         }
         match self.spread {
-            Spread::One | Spread::Hot => vec![name.to_owned()],
-            Spread::Even => (1..=self.count()).map(|nth| format!("{name}:{nth}")).collect(),
-            Spread::Tag => (1..=self.count()).map(|nth| format!("{{{name}}}:{nth}")).collect(),
+            KeySpread::One | KeySpread::Hot => vec![name.to_owned()],
+            KeySpread::Even => (1..=self.count()).map(|nth| format!("{name}:{nth}")).collect(),
+            KeySpread::Tag => (1..=self.count()).map(|nth| format!("{{{name}}}:{nth}")).collect(),
         }
     }
     /// The commands that would be sent.
     pub fn commands(&self) -> Vec<String> {
         match self.spread {
-            Spread::One => self.names().iter().map(|key| set(key, &self.value)).collect(),
-            Spread::Hot => {
+            KeySpread::One => self.names().iter().map(|key| set(key, &self.value)).collect(),
+            KeySpread::Hot => {
                 let key = word(self.name.trim());
                 vec![format!("incr {key}"); self.count() as usize]
             }
-            Spread::Even | Spread::Tag => {
+            KeySpread::Even | KeySpread::Tag => {
                 self.names().iter().zip(1..).map(|(key, nth)| set(key, &nth.to_string())).collect()
             }
         }
@@ -97,15 +98,15 @@ impl Form {
     fn count(&self) -> u32 {
         self.count.clamp(1, MOST)
     }
-    pub(super) fn fill(&mut self, deed: &Deed) {
+    pub(super) fn fill(&mut self, deed: &KeysMsg) {
         match deed {
-            Deed::Name(name) => self.name.clone_from(name),
-            Deed::Value(value) => self.value.clone_from(value),
-            Deed::Count(count) => self.count = (*count).clamp(1, MOST),
-            Deed::Spread(spread) => self.spread = *spread,
-            Deed::Open(open) => self.open.clone_from(open),
-            Deed::Delete(key) if self.open.as_ref() == Some(key) => self.open = None,
-            Deed::Delete(_) | Deed::Send => {}
+            KeysMsg::Name(name) => self.name.clone_from(name),
+            KeysMsg::Value(value) => self.value.clone_from(value),
+            KeysMsg::Count(count) => self.count = (*count).clamp(1, MOST),
+            KeysMsg::Spread(spread) => self.spread = *spread,
+            KeysMsg::Open(open) => self.open.clone_from(open),
+            KeysMsg::Delete(key) if self.open.as_ref() == Some(key) => self.open = None,
+            KeysMsg::Delete(_) | KeysMsg::Send => {}
         }
     }
 }
@@ -130,8 +131,8 @@ mod tests {
     use crate::words::Slot;
     use std::collections::BTreeSet;
 
-    fn slots(spread: Spread) -> usize {
-        let form = Form { name: "cart".into(), spread, ..Form::default() };
+    fn slots(spread: KeySpread) -> usize {
+        let form = KeysForm { name: "cart".into(), spread, ..KeysForm::default() };
         let slots: BTreeSet<Slot> =
             form.names().iter().map(|name| Slot::of(name.as_bytes())).collect();
         slots.len()
@@ -139,14 +140,14 @@ mod tests {
 
     #[test]
     fn many_names_spread_over_the_slots_and_a_hash_tag_keeps_them_in_one() {
-        assert!(90 < slots(Spread::Even));
-        assert_eq!(slots(Spread::Tag), 1);
-        assert_eq!(slots(Spread::Hot), 1);
+        assert!(90 < slots(KeySpread::Even));
+        assert_eq!(slots(KeySpread::Tag), 1);
+        assert_eq!(slots(KeySpread::Hot), 1);
     }
 
     #[test]
     fn what_has_spaces_or_quotes_is_quoted() {
-        let form = Form { value: "hello \"world\"".into(), ..Form::default() };
+        let form = KeysForm { value: "hello \"world\"".into(), ..KeysForm::default() };
         assert_eq!(form.commands(), ["set score \"hello \\\"world\\\"\""]);
     }
 }

@@ -54,23 +54,23 @@ pub struct Workbench {
 
 /// A workbench as undo remembers it.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
-pub(super) struct Desk {
+pub(super) struct BenchSnapshot {
     files: Files,
     open: String,
 }
 
-impl Desk {
+impl BenchSnapshot {
     pub(super) fn text(&self, file: &str) -> Option<&str> {
         self.files.get(file)
     }
 }
 
 impl Workbench {
-    pub(super) fn of(desk: Desk) -> Workbench {
+    pub(super) fn of(desk: BenchSnapshot) -> Workbench {
         Workbench { open: desk.open, ..Workbench::new(desk.files) }
     }
-    pub(super) fn desk(&self) -> Desk {
-        Desk { files: self.files.clone(), open: self.open.clone() }
+    pub(super) fn desk(&self) -> BenchSnapshot {
+        BenchSnapshot { files: self.files.clone(), open: self.open.clone() }
     }
     /// These files.
     pub fn new(files: Files) -> Workbench {

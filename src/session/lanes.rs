@@ -4,11 +4,11 @@
 //! then it is known of each where it parted and how far it was seen. Who wants to go to one that is not there
 //! yet goes there when it is, and it is the next that is played.
 
-use crate::session::book::{Book, Places};
+use crate::session::book::{Book, ClientPlaces};
 use crate::session::run::Run;
 use crate::session::seats::Seats;
-use crate::session::shelf::Told;
-use crate::session::undo::Way;
+use crate::session::shelf::KeptRun;
+use crate::session::undo::Transition;
 use crate::session::{Msg, Session};
 use crate::shapes::spec::ContainerIx;
 use crate::sim::{Action, Refusal};
@@ -19,7 +19,7 @@ use std::collections::BTreeMap;
 
 /// Lanes that are not there yet.
 #[derive(Debug, Default)]
-pub(super) struct Owed {
+pub(super) struct OwedLanes {
     branches: Vec<Branch>,
     playing: Option<Box<Playing>>,
     /// The lane that somebody waits for.
@@ -31,7 +31,7 @@ pub(super) struct Owed {
 struct Playing {
     apart: Apart,
     book: Book,
-    places: Places,
+    places: ClientPlaces,
     ids: BTreeMap<ContainerIx, NodeId>,
     actions: Vec<(Time, Action)>,
     played: usize,
@@ -65,7 +65,7 @@ impl Run {
     }
 
     /// What was kept of the run beside the lane that was played.
-    pub(super) fn recall_lanes(&mut self, told: &Told) {
+    pub(super) fn recall_lanes(&mut self, told: &KeptRun) {
         if told.lanes.is_empty() {
             self.life = told.life;
         } else if let Some(branches) = Branches::read(&told.lanes) {
@@ -175,8 +175,8 @@ impl Session {
     pub(super) fn must_wait(&mut self, msg: &Msg) -> bool {
         let lane = match msg {
             Msg::Lane(lane) => Some(*lane),
-            Msg::Undo => self.past.way_back().and_then(Way::lane),
-            Msg::Redo => self.past.way_forth().and_then(Way::lane),
+            Msg::Undo => self.past.way_back().and_then(Transition::lane),
+            Msg::Redo => self.past.way_forth().and_then(Transition::lane),
             _ => return false,
         };
         let Some(run) = &mut self.run else { return false };

@@ -11,9 +11,9 @@ use crate::session::lab::Workbench;
 use crate::session::run::Run;
 use crate::session::steps::written;
 use crate::shapes::spec::ContainerIx;
-use crate::sim::service::{Answer, Service};
+use crate::sim::service::{Service, SlotAnswer};
 use crate::sim::{Action, What};
-use crate::story::{Fault, Hindrance, Kind, Outcome, Story};
+use crate::story::{ChapterKind, Fault, Hindrance, Story, StoryOutcome};
 use crate::words::{Slot, Time};
 
 /// Something to do or to see.
@@ -55,7 +55,7 @@ const LESSONS: [(&str, &[Goal]); 4] = [
 
 /// The steps of the lab that is open, and how many of them are behind.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub struct Lesson {
+pub struct Tour {
     /// The lab's name.
     pub lab: &'static str,
     /// Its steps.
@@ -66,13 +66,13 @@ pub struct Lesson {
 
 impl Session {
     /// The steps of the lab that is open, if it has some of its own.
-    pub fn lesson(&self) -> Option<Lesson> {
+    pub fn lesson(&self) -> Option<Tour> {
         let run = self.run.as_ref()?;
         let ready = &self.shelf.get(self.shelf.open().lab)?.ready;
         let &(lab, goals) = LESSONS.iter().find(|(lab, _)| lab == ready)?;
         let known = Known::of(run);
         let done = goals.iter().rposition(|goal| goal.is_reached(&known, &self.bench));
-        Some(Lesson { lab, goals, done: done.map_or(0, |last| last + 1) })
+        Some(Tour { lab, goals, done: done.map_or(0, |last| last + 1) })
     }
 }
 
@@ -88,7 +88,7 @@ impl Goal {
         match self {
             Goal::LoseMachine => known.stories.iter().any(|own| known.machine_went(own, own.began)),
             Goal::TakeOver => known.stories.iter().any(|own| match own.outcome {
-                Outcome::TookOver { at, .. } => known.machine_went(own, at),
+                StoryOutcome::TookOver { at, .. } => known.machine_went(own, at),
                 _ => false,
             }),
             Goal::LoseMajority => known.stories.iter().any(|own| own.was(is_without_majority)),
@@ -132,22 +132,22 @@ impl Known<'_> {
     }
     fn was_away(&self, ix: ContainerIx, at: Time) -> bool {
         self.stories.iter().filter(|own| own.of == ix && own.began <= at).any(|own| {
-            !own.chapters.iter().any(|part| part.kind == Kind::Returned && part.at <= at)
+            !own.chapters.iter().any(|part| part.kind == ChapterKind::Returned && part.at <= at)
         })
     }
 }
 
-fn is_without_majority(outcome: &Outcome) -> bool {
-    matches!(outcome, Outcome::Stuck { why: Hindrance::FewMasters { .. }, .. })
+fn is_without_majority(outcome: &StoryOutcome) -> bool {
+    matches!(outcome, StoryOutcome::Stuck { why: Hindrance::FewMasters { .. }, .. })
 }
 
 /// Whether the other masters answered for their own slots while this one was held for failed. Those that do not
 /// want to serve a part of the slots did so for a moment, too, until they had heard of it.
 fn served_rest(run: &Run, own: &Story) -> bool {
-    let Some(agreed) = own.first(|kind| kind == Kind::Agreed) else { return false };
+    let Some(agreed) = own.first(|kind| kind == ChapterKind::Agreed) else { return false };
     let content = run.world().nodes().any(|(_, node)| !node.config().require_full_coverage);
     let is_gap = |service: &Service| {
-        own.slots.iter().any(|(first, _)| service.of(*first).answer != Answer::Served)
+        own.slots.iter().any(|(first, _)| service.of(*first).answer != SlotAnswer::Served)
             && 0 < service.served()
     };
     let services = run.timeline().services();

@@ -69,9 +69,9 @@ use crate::timeline::LaneId;
 use crate::words::Seed;
 use article::Article;
 use bin::Bin;
-use card::Card;
+use card::ToldStory;
 use class::Class;
-use class::author::Draft;
+use class::author::ExerciseDraft;
 use console::Unfold;
 use desk::Desk;
 use lab::{Change, Workbench};
@@ -80,7 +80,7 @@ use open::Opening;
 use page::{Dialog, Page, Panel};
 use playback::Playback;
 use run::Run;
-use share::{Guest, Share};
+use share::{Guest, SharedMoment};
 use shelf::{LabId, Shelf};
 use std::collections::BTreeMap;
 use steps::Steps;
@@ -112,7 +112,7 @@ pub enum Notice {
 
 /// The menu of a server.
 #[derive(Clone, PartialEq, Eq, Debug)]
-pub struct Menu {
+pub struct OpenMenu {
     /// Whose.
     pub node: ContainerIx,
     /// Whether time ran when it was opened.
@@ -131,7 +131,7 @@ pub struct Session {
     /// Which part of the run the track shows.
     pub lens: Lens,
     /// Which story stays on the screen after it was told.
-    pub card: Card,
+    pub card: ToldStory,
     /// The server that is looked at.
     pub selected: Option<ContainerIx>,
     /// The server that was chosen for the console.
@@ -153,19 +153,19 @@ pub struct Session {
     /// The hand-ins of a class.
     pub desk: Desk,
     /// An exercise that is being made.
-    pub draft: Option<Draft>,
+    pub draft: Option<ExerciseDraft>,
     /// The first minute's steps.
     pub steps: Steps,
     /// The menu that is open.
-    pub menu: Option<Menu>,
+    pub menu: Option<OpenMenu>,
     /// The line between nodes that is being drawn.
-    pub drawing: Option<partition::Draft>,
+    pub drawing: Option<partition::PartitionDraft>,
     /// What did not work.
     pub notice: Option<Notice>,
     /// The moment that is shared.
-    pub share: Option<Share>,
+    pub share: Option<SharedMoment>,
     /// The cluster that is being pasted.
-    pub pasted: Option<paste::Draft>,
+    pub pasted: Option<paste::PasteDraft>,
     /// Files that came by their names alone: their compose file may follow.
     loose: Files,
     /// The recording that is being opened.
@@ -183,7 +183,7 @@ pub struct Session {
     /// and those that were deleted.
     pub bin: Bin,
     /// The form that writes keys.
-    pub keys: keys::Form,
+    pub keys: keys::KeysForm,
     /// Slots that were taken from the ring.
     pub hand: Option<handful::Handful>,
     /// Slots on their way to another master.
@@ -409,7 +409,7 @@ impl Session {
         self.close_menu();
         self.put_down();
         self.selected = Some(ix);
-        self.menu = Some(Menu { node: ix, played: self.playback.playing });
+        self.menu = Some(OpenMenu { node: ix, played: self.playback.playing });
         self.playback.playing = false;
     }
 

@@ -32,11 +32,11 @@ const PATIENCE: Millis = Millis(120_000);
 const KEYS_AT_ONCE: usize = 10;
 
 /// The last step of every move.
-const END: (Millis, Step) = (BREATH, Step::Wait);
+const END: (Millis, MoveStep) = (BREATH, MoveStep::Wait);
 
 /// What is to be done next.
 #[derive(Clone, PartialEq, Eq, Debug)]
-pub enum Step {
+pub enum MoveStep {
     /// This line is typed into the console.
     Type(String),
     /// These lines are piped into `redis-cli` of a server.
@@ -73,7 +73,7 @@ pub struct Moving {
     slots: (u16, u16),
     from: ContainerIx,
     to: ContainerIx,
-    steps: VecDeque<(Millis, Step)>,
+    steps: VecDeque<(Millis, MoveStep)>,
     due: Time,
     /// Since when.
     began: Time,
@@ -110,7 +110,7 @@ impl Moving {
                     ids.0,
                     ids.1,
                 );
-                [(Millis(0), Step::Type(line)), END].into()
+                [(Millis(0), MoveStep::Type(line)), END].into()
             }
             _ => piped(&slots, from, to, ids).into(),
         };
@@ -138,7 +138,7 @@ impl Moving {
     }
 
     /// What is to be done now, if its moment has come.
-    pub fn next(&mut self, run: &Run) -> Option<Step> {
+    pub fn next(&mut self, run: &Run) -> Option<MoveStep> {
         let now = run.world().now();
         let elsewhere = self.lane.is_some_and(|lane| lane != run.timeline().current_lane());
         if elsewhere || now + PAUSE < self.due {
@@ -148,9 +148,9 @@ impl Moving {
             let (_, step) = self.steps.pop_front()?;
             self.due = now + self.steps.front().map_or(Millis(0), |(wait, _)| *wait);
             let step = match step {
-                Step::Keys(slots) => self.migrate(run, &slots),
-                Step::Ask => self.gone.clone().map(|key| Step::AskFor(self.from, key)),
-                Step::Wait => self.arrive(run),
+                MoveStep::Keys(slots) => self.migrate(run, &slots),
+                MoveStep::Ask => self.gone.clone().map(|key| MoveStep::AskFor(self.from, key)),
+                MoveStep::Wait => self.arrive(run),
                 step => Some(step),
             };
             if step.is_some() {
@@ -161,7 +161,7 @@ impl Moving {
     }
 
     /// Whether all slots have arrived; until then it is looked at again and again.
-    fn arrive(&mut self, run: &Run) -> Option<Step> {
+    fn arrive(&mut self, run: &Run) -> Option<MoveStep> {
         let own = |ix| Some(run.world().node(ix)?.cluster().me().slots());
         let within = || (self.slots.0..=self.slots.1).filter_map(Slot::new);
         let has_some = |ix| own(ix).is_some_and(|own| within().any(|slot| own.contains(slot)));
@@ -176,11 +176,11 @@ impl Moving {
         let keyspace = run.world().node(self.to)?.keyspace();
         let keys = within().map(|slot| keyspace.slot_keys(slot).count()).sum();
         let (slots, from, to) = (self.slots, self.from, self.to);
-        Some(Step::Arrived(Arrival { slots, from, to, keys }))
+        Some(MoveStep::Arrived(Arrival { slots, from, to, keys }))
     }
 
     /// The keys of the slots that still have some.
-    fn migrate(&mut self, run: &Run, slots: &[Slot]) -> Option<Step> {
+    fn migrate(&mut self, run: &Run, slots: &[Slot]) -> Option<MoveStep> {
         let world = run.world();
         let keyspace = world.node(self.from)?.keyspace();
         let to = world.node(self.to)?.cluster().me();
@@ -197,8 +197,8 @@ impl Moving {
         }
         match &lines[..] {
             [] => None,
-            [line] => Some(Step::Type(format!("{} {line}", shell_to(world, self.from)))),
-            _ => Some(Step::Pipe(self.from, lines.join("\n") + "\n")),
+            [line] => Some(MoveStep::Type(format!("{} {line}", shell_to(world, self.from)))),
+            _ => Some(MoveStep::Pipe(self.from, lines.join("\n") + "\n")),
         }
     }
 }
@@ -210,19 +210,19 @@ fn typed(
     from: ContainerIx,
     to: ContainerIx,
     (theirs, ours): (NodeId, NodeId),
-) -> [(Millis, Step); 8] {
+) -> [(Millis, MoveStep); 8] {
     let set = |node: ContainerIx, what: &str, id: NodeId| {
         let shell = shell_to(run.world(), node);
-        Step::Type(format!("{shell} cluster setslot {slot} {what} {id}"))
+        MoveStep::Type(format!("{shell} cluster setslot {slot} {what} {id}"))
     };
     [
         (BREATH, set(to, "importing", theirs)),
         (BREATH, set(from, "migrating", ours)),
-        (PAUSE, Step::Keys(vec![slot])),
-        (BREATH, Step::Ask),
+        (PAUSE, MoveStep::Keys(vec![slot])),
+        (BREATH, MoveStep::Ask),
         (PAUSE, set(to, "node", ours)),
         (BREATH, set(from, "node", ours)),
-        (BREATH, Step::Ask),
+        (BREATH, MoveStep::Ask),
         END,
     ]
 }
@@ -233,19 +233,19 @@ fn piped(
     from: ContainerIx,
     to: ContainerIx,
     (theirs, ours): (NodeId, NodeId),
-) -> [(Millis, Step); 8] {
+) -> [(Millis, MoveStep); 8] {
     let set = |node: ContainerIx, what: &str, id: NodeId| {
         let line = |slot: &Slot| format!("cluster setslot {slot} {what} {id}\n");
-        Step::Pipe(node, slots.iter().map(line).collect())
+        MoveStep::Pipe(node, slots.iter().map(line).collect())
     };
     [
         (BREATH, set(to, "importing", theirs)),
         (BREATH, set(from, "migrating", ours)),
-        (PAUSE, Step::Keys(slots.to_vec())),
-        (BREATH, Step::Ask),
+        (PAUSE, MoveStep::Keys(slots.to_vec())),
+        (BREATH, MoveStep::Ask),
         (PAUSE, set(to, "node", ours)),
         (BREATH, set(from, "node", ours)),
-        (BREATH, Step::Ask),
+        (BREATH, MoveStep::Ask),
         END,
     ]
 }

@@ -5,7 +5,7 @@ use super::console::Press;
 use super::lab::Change;
 use super::lens::Zoom;
 use super::page::{Asked, Claims, ConsoleTab, Dialog, InspectorTab, Panel, Theme};
-use super::shelf::Ask;
+use super::shelf::ShelfMsg;
 use super::speed::Tempo;
 use super::wish::Wish;
 use super::{desk, drill, embedding, handful, keys, partition, paste};
@@ -82,7 +82,7 @@ pub enum Msg {
     /// Do something to the project's files.
     Files(Change),
     /// Something about my labs.
-    Shelf(Ask),
+    Shelf(ShelfMsg),
 
     /// Take back what was done last.
     Undo,
@@ -108,7 +108,7 @@ pub enum Msg {
     /// A text was pasted onto the page. It is opened if it is a run or a project.
     Paste(String),
     /// A cluster is pasted into its dialog, and opened.
-    Cluster(paste::Step),
+    Cluster(paste::PasteMsg),
     /// What is being opened cannot be.
     Fail(Flaw),
     /// Open it no further; or: what is wrong with it was read.
@@ -141,9 +141,9 @@ pub enum Msg {
         to: ContainerIx,
     },
     /// Slots are taken from the ring, and given to another master or left.
-    Slots(handful::Step),
+    Slots(handful::SlotsMsg),
     /// What the learner does with keys.
-    Keys(keys::Deed),
+    Keys(keys::KeysMsg),
     /// Cut a container off from everybody, or let it back.
     Isolate(ContainerIx),
     /// Look at a server: exactly at this one.
@@ -170,7 +170,7 @@ pub enum Msg {
     /// The focus goes to a node.
     Nodes,
     /// Draw a line between nodes, change it, heal it.
-    Partition(partition::Step),
+    Partition(partition::PartitionMsg),
 
     /// The line in the console.
     Input(String),
@@ -207,11 +207,11 @@ pub enum Msg {
     /// It was read that this is somebody else's lab.
     Greeted,
     /// Lessons: going to one, through it, and back.
-    Class(class::Step),
+    Class(class::ClassMsg),
     /// What a teacher does with an exercise and its hand-ins.
-    Desk(desk::Step),
+    Desk(desk::DeskMsg),
     /// What somebody does with drills.
-    Drill(drill::Step),
+    Drill(drill::DrillMsg),
     /// Makes a moment an exercise.
     Author(class::author::Draw),
     /// Show the first steps, or close them.

@@ -3,16 +3,16 @@
 //! A run that is not there whole is played again, in pieces, while the one before stays on the page; that
 //! one is still there if it cannot be played. What is come back to stands still.
 
-use crate::compose::labs::{self, LABS, Project};
+use crate::compose::labs::{self, LABS, ReadyLab};
 use crate::compose::{Files, print};
-use crate::session::card::Card;
+use crate::session::card::ToldStory;
 use crate::session::lab::Workbench;
 use crate::session::lens::Lens;
 use crate::session::paste::is_cluster;
 use crate::session::replay::{self, Replay};
 use crate::session::run::Run;
-use crate::session::shelf::{Away, Lab, Spot, Told};
-use crate::session::undo::{Deed, Way};
+use crate::session::shelf::{Away, KeptRun, Lab, Spot};
+use crate::session::undo::{Deed, Transition};
 use crate::session::wish::{Visit, Wish};
 use crate::session::{Notice, Session};
 use crate::shapes::Spec;
@@ -47,7 +47,7 @@ pub(super) enum Whose {
     /// The learner's own, which begins: a cluster that was pasted, with its files.
     Pasted(Files),
     /// The learner's own, as it was kept.
-    Mine { spot: Spot, told: Box<Told> },
+    Mine { spot: Spot, told: Box<KeptRun> },
 }
 
 /// Pieces of a run that are played before the page is drawn for the first time.
@@ -71,7 +71,7 @@ impl Session {
         self.enter(spot, Run::new(&spec, self.seed, warnings));
         self.playback.playing = true;
         if let Some(before) = before {
-            self.did(Deed::Booted, Way::Spot(before));
+            self.did(Deed::Booted, Transition::Spot(before));
         }
         self.wish(Wish::Address(Visit::Same, spot.lab.0));
     }
@@ -98,7 +98,7 @@ impl Session {
     }
 
     /// Begins a ready lab where a visit begins: its cluster is whole, and time waits for the learner.
-    pub(super) fn begin(&mut self, project: &Project) -> Option<Spot> {
+    pub(super) fn begin(&mut self, project: &ReadyLab) -> Option<Spot> {
         let before = self.leave();
         self.new_lab(project.files_in(self.page.lang));
         self.start_whole(self.shelf.open());
@@ -132,7 +132,7 @@ impl Session {
     /// Another lab is open: the browser's Back leads to the one before, and so does undo.
     fn opened(&mut self, before: Option<Spot>) {
         if let Some(before) = before {
-            self.did(Deed::Opened, Way::Spot(before));
+            self.did(Deed::Opened, Transition::Spot(before));
         }
         self.wish(Wish::Address(Visit::Step, self.shelf.open().lab.0));
     }
@@ -156,7 +156,7 @@ impl Session {
         (self.notice, self.menu, self.selected, self.asked) = (None, None, None, None);
         self.drawing = None;
         (self.guest, self.waits, self.page.logs_of, self.wiped) = (None, false, None, None);
-        (self.card, self.lens) = (Card::default(), Lens::default());
+        (self.card, self.lens) = (ToldStory::default(), Lens::default());
         (self.drawing, self.moving, self.wiped) = (None, None, None);
         self.playback.renew();
         self.run = Some(run);
@@ -295,7 +295,7 @@ impl Session {
                 self.watch_from_start();
                 self.recall();
                 if let Some(before) = before {
-                    self.did(Deed::Opened, Way::Spot(before));
+                    self.did(Deed::Opened, Transition::Spot(before));
                 }
                 self.wish(Wish::Address(Visit::Opened(text), self.shelf.open().lab.0));
             }

@@ -3,7 +3,7 @@
 //! While it is drawn, time stands still. What a finished line does is rules of the network and nothing
 //! else, so whoever made them, a line can be changed, moved and healed.
 
-use crate::session::cut::{Cut, Harm, Scope, Way};
+use crate::session::cut::{Cut, CutDirection, Harm, Scope};
 use crate::session::run::Run;
 use crate::session::wish::Wish;
 use crate::session::{Msg, Session, handful};
@@ -16,7 +16,7 @@ use std::collections::BTreeSet;
 
 /// What the learner does with lines.
 #[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
-pub enum Step {
+pub enum PartitionMsg {
     /// Begin one, or leave it.
     Draw,
     /// The same with a key: whoever draws so goes on from a node.
@@ -32,7 +32,7 @@ pub enum Step {
     /// From whom it parts two nodes; of the line that is there, if none is being drawn.
     Scope(Scope),
     /// Which ways it stops, likewise.
-    Way(Way),
+    Way(CutDirection),
     /// What it does, likewise.
     Harm(Harm),
     /// It is finished.
@@ -45,20 +45,20 @@ pub enum Step {
 
 /// A line that is being drawn.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
-pub struct Draft {
+pub struct PartitionDraft {
     /// Who is behind it.
     pub marked: BTreeSet<ContainerIx>,
     /// From whom it will part them, if they are two.
     scope: Scope,
     /// Which ways it will stop.
-    pub way: Way,
+    pub way: CutDirection,
     /// What it will do.
     pub harm: Harm,
     /// Whether time ran before.
     played: bool,
 }
 
-impl Draft {
+impl PartitionDraft {
     /// From whom it will part them: only two can be parted from each other alone.
     pub fn scope(&self) -> Scope {
         if self.marked.len() == 2 { self.scope } else { Scope::Others }
@@ -94,40 +94,40 @@ impl Session {
     }
     /// While a line is drawn, whatever is done on the stage is about the line. Decided here and not where the
     /// key was pressed: what is on the screen may be a moment older.
-    pub(super) fn on_the_line(&self, msg: &Msg) -> Option<Step> {
+    pub(super) fn on_the_line(&self, msg: &Msg) -> Option<PartitionMsg> {
         let draft = self.drawing.as_ref()?;
         Some(match msg {
-            Msg::Pick(ix) | Msg::Menu(ix) => Step::Mark(*ix),
-            Msg::Unfold(Some(ix)) => Step::Shard(*ix),
-            Msg::EnterShard(ix) if !draft.marked.contains(ix) => Step::Shard(*ix),
-            Msg::Enter(_) | Msg::EnterShard(_) => Step::Cut,
-            Msg::Slots(handful::Step::Take { at, .. }) => Step::Slot(*at),
+            Msg::Pick(ix) | Msg::Menu(ix) => PartitionMsg::Mark(*ix),
+            Msg::Unfold(Some(ix)) => PartitionMsg::Shard(*ix),
+            Msg::EnterShard(ix) if !draft.marked.contains(ix) => PartitionMsg::Shard(*ix),
+            Msg::Enter(_) | Msg::EnterShard(_) => PartitionMsg::Cut,
+            Msg::Slots(handful::SlotsMsg::Take { at, .. }) => PartitionMsg::Slot(*at),
             _ => return None,
         })
     }
-    pub(super) fn partition(&mut self, step: Step) {
+    pub(super) fn partition(&mut self, step: PartitionMsg) {
         match (step, &mut self.drawing) {
-            (Step::Draw, None) => self.draw(Draft::default()),
-            (Step::Draw, Some(_)) => self.stop_drawing(),
-            (Step::Key, _) => {
-                self.partition(Step::Draw);
+            (PartitionMsg::Draw, None) => self.draw(PartitionDraft::default()),
+            (PartitionMsg::Draw, Some(_)) => self.stop_drawing(),
+            (PartitionMsg::Key, _) => {
+                self.partition(PartitionMsg::Draw);
                 if self.drawing.is_some() {
                     self.wish(Wish::Nodes);
                 }
             }
-            (Step::Mark(ix), Some(draft)) => draft.mark(&[ix]),
-            (Step::Shard(ix), Some(draft)) => {
+            (PartitionMsg::Mark(ix), Some(draft)) => draft.mark(&[ix]),
+            (PartitionMsg::Shard(ix), Some(draft)) => {
                 draft.mark(&self.run.as_ref().map(|run| shard(run, ix)).unwrap_or_default());
             }
-            (Step::Slot(slot), Some(draft)) => {
+            (PartitionMsg::Slot(slot), Some(draft)) => {
                 let owner = |run| handful::owner(run, Slot::new(slot)?);
                 draft.mark(self.run.as_ref().and_then(owner).as_slice());
             }
-            (Step::Around(nodes), Some(draft)) => draft.marked = nodes.into_iter().gather(),
-            (Step::Scope(scope), Some(draft)) => draft.scope = scope,
-            (Step::Way(way), Some(draft)) => draft.way = way,
-            (Step::Harm(harm), Some(draft)) => draft.harm = harm,
-            (Step::Cut, Some(draft)) => {
+            (PartitionMsg::Around(nodes), Some(draft)) => draft.marked = nodes.into_iter().gather(),
+            (PartitionMsg::Scope(scope), Some(draft)) => draft.scope = scope,
+            (PartitionMsg::Way(way), Some(draft)) => draft.way = way,
+            (PartitionMsg::Harm(harm), Some(draft)) => draft.harm = harm,
+            (PartitionMsg::Cut, Some(draft)) => {
                 let cut = draft.cut();
                 if !cut.behind.is_empty() {
                     self.stop_drawing();
@@ -135,32 +135,36 @@ impl Session {
                     self.act(Action::Rule(cut.rule()));
                 }
             }
-            (Step::Scope(scope), None) => self.alter(|cut| cut.scope = scope),
-            (Step::Way(way), None) => self.alter(|cut| cut.way = way),
-            (Step::Harm(harm), None) => self.alter(|cut| cut.harm = Some(harm)),
-            (Step::Heal, _) => {
+            (PartitionMsg::Scope(scope), None) => self.alter(|cut| cut.scope = scope),
+            (PartitionMsg::Way(way), None) => self.alter(|cut| cut.way = way),
+            (PartitionMsg::Harm(harm), None) => self.alter(|cut| cut.harm = Some(harm)),
+            (PartitionMsg::Heal, _) => {
                 self.heal();
                 // Where the button was there is another one now, which the next Space would press.
                 self.wish(Wish::Focus("stage"));
             }
-            (Step::Move, _) => {
+            (PartitionMsg::Move, _) => {
                 let Some(Cut { behind, scope, way, harm }) = self.cut() else { return };
                 self.heal();
                 let (marked, harm) = (behind.into_iter().gather(), harm.unwrap_or_default());
-                self.draw(Draft { marked, scope, way, harm, played: false });
+                self.draw(PartitionDraft { marked, scope, way, harm, played: false });
             }
             (
-                Step::Mark(_) | Step::Shard(_) | Step::Slot(_) | Step::Around(_) | Step::Cut,
+                PartitionMsg::Mark(_)
+                | PartitionMsg::Shard(_)
+                | PartitionMsg::Slot(_)
+                | PartitionMsg::Around(_)
+                | PartitionMsg::Cut,
                 None,
             ) => {}
         }
     }
 
-    fn draw(&mut self, draft: Draft) {
+    fn draw(&mut self, draft: PartitionDraft) {
         self.close_menu();
         self.put_down();
         self.wish(Wish::Top);
-        self.drawing = Some(Draft { played: self.playback.playing, ..draft });
+        self.drawing = Some(PartitionDraft { played: self.playback.playing, ..draft });
         self.playback.playing = false;
     }
     pub(super) fn stop_drawing(&mut self) {

@@ -6,7 +6,7 @@
 use crate::compose::labs::LABS;
 use crate::session::Session;
 use crate::session::shelf::{LabId, Spot};
-use crate::session::undo::{Deed, Past, Step, Way};
+use crate::session::undo::{Deed, Past, Transition, UndoStep};
 use crate::timeline::link::{pack, unpack};
 
 /// The most bytes of steps that are kept, before they are packed; the oldest go.
@@ -16,7 +16,7 @@ impl Past {
     /// As text that is kept; empty if there is nothing.
     pub(super) fn to_text(&self) -> String {
         let mut room = MOST_BYTES;
-        let mut told = |steps: &[Step]| -> Vec<String> {
+        let mut told = |steps: &[UndoStep]| -> Vec<String> {
             let steps = steps.iter().rev().filter_map(|step| serde_json::to_string(step).ok());
             let fits = |json: &String| {
                 let left = room.checked_sub(json.len());
@@ -78,7 +78,7 @@ impl Session {
     pub(super) fn came_from(&mut self, before: Spot) {
         if !self.past.has_work() {
             self.past.done.clear();
-            self.did(Deed::Opened, Way::Spot(before));
+            self.did(Deed::Opened, Transition::Spot(before));
         }
     }
     /// Goes back to what was open. Nobody had done anything in a lab that is not there any more: a fresh one is

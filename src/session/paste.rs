@@ -1,14 +1,14 @@
 //! A cluster that somebody pastes: what is recognised in the text while it is typed, and the lab that it becomes.
 
 use crate::compose::{self, Files};
-use crate::paste::lab::{self, Project};
-use crate::paste::{self, Note, Pasted, Source, Summary};
+use crate::paste::lab::{self, PastedProject};
+use crate::paste::{self, PasteNote, PasteSource, Pasted, Summary};
 use crate::say::word;
 use crate::session::Session;
 use crate::session::open::{Opening, Whose};
 use crate::session::page::Dialog;
 use crate::session::run::Run;
-use crate::session::undo::{Deed, Way};
+use crate::session::undo::{Deed, Transition};
 use crate::session::wish::{Visit, Wish};
 use crate::sim::World;
 use crate::timeline::Recording;
@@ -23,7 +23,7 @@ const SETTLED: Millis = Millis(5000);
 
 /// What somebody does in the dialog.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
-pub enum Step {
+pub enum PasteMsg {
     /// The text is this now.
     Text(String),
     /// What was recognised becomes a lab.
@@ -32,22 +32,22 @@ pub enum Step {
 
 /// The text in the dialog, as far as it was understood.
 #[derive(Clone, PartialEq, Debug)]
-pub struct Draft {
+pub struct PasteDraft {
     /// The text that the dialog began with.
     pub given: Rc<str>,
     /// What was recognised.
     pub summary: Option<Summary>,
     /// What could not be read.
-    pub notes: Vec<Note>,
+    pub notes: Vec<PasteNote>,
     /// Where several views disagree.
-    pub quarrels: Vec<Note>,
+    pub quarrels: Vec<PasteNote>,
     /// What it becomes.
-    pub project: Project,
+    pub project: PastedProject,
 }
 
-impl Draft {
-    fn new(given: &str, pasted: &Pasted, session: &Session) -> Draft {
-        Draft {
+impl PasteDraft {
+    fn new(given: &str, pasted: &Pasted, session: &Session) -> PasteDraft {
+        PasteDraft {
             given: given.into(),
             summary: Summary::of(pasted),
             notes: pasted.notes.clone(),
@@ -63,7 +63,7 @@ pub fn is_cluster(text: &str) -> bool {
     const SHORTEST: usize = 50;
     SHORTEST < text.len()
         && paste::read(text).best().is_some_and(|view| {
-            view.source != Source::Slots || text.split('"').any(|word| word.len() == 40)
+            view.source != PasteSource::Slots || text.split('"').any(|word| word.len() == 40)
         })
 }
 
@@ -71,17 +71,17 @@ impl Session {
     /// Opens the dialog with a text in it.
     pub(super) fn offer_cluster(&mut self, text: &str) {
         self.show(Some(Dialog::Paste));
-        self.pasted = Some(Draft::new(text, &paste::read(text), self));
+        self.pasted = Some(PasteDraft::new(text, &paste::read(text), self));
     }
 
-    pub(super) fn paste_cluster(&mut self, step: Step) {
+    pub(super) fn paste_cluster(&mut self, step: PasteMsg) {
         match step {
-            Step::Text(text) => {
+            PasteMsg::Text(text) => {
                 let given = self.pasted.as_ref().map(|draft| draft.given.clone());
-                let draft = Draft::new("", &paste::read(&text), self);
-                self.pasted = Some(Draft { given: given.unwrap_or_default(), ..draft });
+                let draft = PasteDraft::new("", &paste::read(&text), self);
+                self.pasted = Some(PasteDraft { given: given.unwrap_or_default(), ..draft });
             }
-            Step::Open => self.open_cluster(),
+            PasteMsg::Open => self.open_cluster(),
         }
     }
 
@@ -115,7 +115,7 @@ impl Session {
             None => self.start_whole(spot),
         }
         if let Some(before) = before {
-            self.did(Deed::Opened, Way::Spot(before));
+            self.did(Deed::Opened, Transition::Spot(before));
         }
         self.wish(Wish::Address(Visit::Step, spot.lab.0));
     }

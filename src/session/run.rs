@@ -1,10 +1,10 @@
 //! A run of a lab: its history, and what is known of it for as long as it lasts.
 
 use crate::session::beat::Beat;
-use crate::session::book::{Book, Places};
-use crate::session::forecast::{self, Part};
+use crate::session::book::{Book, ClientPlaces};
+use crate::session::forecast::{self, FutureRole};
 use crate::session::index::Index;
-use crate::session::lanes::Owed;
+use crate::session::lanes::OwedLanes;
 use crate::session::names;
 use crate::session::seats::Seats;
 use crate::session::weight::{Weight, weight};
@@ -38,7 +38,7 @@ pub struct Run {
     looked_up: (LaneId, usize),
     /// The ids that servers had when they were last seen running.
     pub(super) ids: BTreeMap<ContainerIx, NodeId>,
-    pub(super) places: Places,
+    pub(super) places: ClientPlaces,
     /// Where programs outside connected to.
     dialed: BTreeMap<ClientId, SocketAddrV4>,
     /// One for each lane.
@@ -58,7 +58,7 @@ pub struct Run {
     /// Its number, which no other run has; 0 until it is on the page.
     pub(super) life: u64,
     /// Lanes that were kept and are not there yet.
-    pub(super) owed: Owed,
+    pub(super) owed: OwedLanes,
 }
 
 /// For so long, in wall microseconds, an arrived packet is shown.
@@ -78,12 +78,16 @@ impl Run {
         Run::with_parts(origin, parts, warnings)
     }
     /// A run from `origin` on, whose servers will be `parts` of a cluster.
-    pub(super) fn with_parts(mut origin: World, parts: Vec<Part>, warnings: Vec<String>) -> Run {
+    pub(super) fn with_parts(
+        mut origin: World,
+        parts: Vec<FutureRole>,
+        warnings: Vec<String>,
+    ) -> Run {
         origin.watch_packets(true);
         Run { look_every: LOOK_EVERY, ..Run::unseen(origin, parts, warnings) }
     }
     /// The same for nobody's eyes: no packet is noted, and nothing is looked at on the way to a moment.
-    pub(super) fn unseen(origin: World, parts: Vec<Part>, warnings: Vec<String>) -> Run {
+    pub(super) fn unseen(origin: World, parts: Vec<FutureRole>, warnings: Vec<String>) -> Run {
         let spec = origin.spec().clone();
         let servers: Vec<ContainerIx> = spec.servers().map(|(ix, _)| ix).collect();
         Run {
@@ -98,7 +102,7 @@ impl Run {
             warnings,
             servers,
             ids: BTreeMap::new(),
-            places: Places::new(),
+            places: ClientPlaces::new(),
             dialed: BTreeMap::new(),
             books: vec![Book::new(&spec, Seats::new(parts))],
             arrived: VecDeque::new(),
@@ -108,7 +112,7 @@ impl Run {
             numbers: vec![1],
             done: 0,
             life: 0,
-            owed: Owed::default(),
+            owed: OwedLanes::default(),
         }
     }
     /// The world at the cursor.

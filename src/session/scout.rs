@@ -9,7 +9,7 @@ use crate::session::beat::{Beat, beats};
 use crate::session::director::Next;
 use crate::session::run::Run;
 use crate::sim::{Entry, World};
-use crate::story::{Outcome, Stories, Story};
+use crate::story::{Stories, Story, StoryOutcome};
 use crate::timeline::LaneId;
 use crate::words::{Millis, Time};
 
@@ -50,7 +50,7 @@ impl Scout {
             return done.find(|at| now < *at).map_or(Next::Far, Next::At);
         }
         if LARGEST < run.world().weight() {
-            let open = |story: &Story| story.outcome == Outcome::Open;
+            let open = |story: &Story| story.outcome == StoryOutcome::Open;
             return if run.stories().all().any(open) { Next::Hidden } else { Next::Far };
         }
         let of = (run.timeline().current_lane(), run.timeline().actions().len());

@@ -6,7 +6,7 @@
 //! its master. Both hold for every moment of the lane, also for those before it was settled.
 //! Absent: pixels and hues.
 
-use crate::session::forecast::{self, Part};
+use crate::session::forecast::{self, FutureRole};
 use crate::shapes::spec::ContainerIx;
 use crate::sim::World;
 use crate::words::order::Arrange;
@@ -20,7 +20,7 @@ const PATIENCE: Millis = Millis::from_s(5);
 #[derive(Clone, PartialEq, Debug)]
 pub struct Seats {
     /// One for each server.
-    parts: Vec<Part>,
+    parts: Vec<FutureRole>,
     /// Of which shard a server is since when, one list a server.
     shards: Vec<Vec<(Time, usize)>>,
     settled: Settled,
@@ -48,15 +48,15 @@ enum Role {
 
 impl Seats {
     /// Seats for servers that will be `parts` of a cluster.
-    pub(super) fn new(parts: Vec<Part>) -> Seats {
-        let known = parts.iter().any(|part| matches!(part, Part::Master { .. }));
+    pub(super) fn new(parts: Vec<FutureRole>) -> Seats {
+        let known = parts.iter().any(|part| matches!(part, FutureRole::Master { .. }));
         let settled = if known { Settled::Always } else { Settled::No { served_since: None } };
         let mut seats = Seats { shards: vec![Vec::new(); parts.len()], parts, settled };
         seats.number_shards();
         seats
     }
     /// What each server is, or will be when the cluster has formed.
-    pub fn parts(&self) -> &[Part] {
+    pub fn parts(&self) -> &[FutureRole] {
         &self.parts
     }
     /// The number of a server's shard at a moment; None if it is of none.
@@ -74,7 +74,7 @@ impl Seats {
         if let Settled::At(at) = self.settled
             && now < at
         {
-            return Seats::new(vec![Part::Alone; self.parts.len()]);
+            return Seats::new(vec![FutureRole::Alone; self.parts.len()]);
         }
         let mut seats = self.clone();
         for since in &mut seats.shards {
@@ -86,7 +86,7 @@ impl Seats {
     pub(super) fn look(&mut self, world: &World, servers: &[ContainerIx]) {
         // Before the moment at which a server came there are fewer: its place waits for it.
         let count = self.parts.len().max(servers.len());
-        self.parts.resize(count, Part::Joined);
+        self.parts.resize(count, FutureRole::Joined);
         self.shards.resize(count, Vec::new());
         if !self.are_settled() && self.has_formed(world, servers) {
             let late = self.parts.split_off(servers.len());
@@ -120,9 +120,9 @@ impl Seats {
 
     /// Shards are numbered in the order of their slots.
     fn number_shards(&mut self) {
-        let first = |(place, part): (usize, &Part)| match part {
-            Part::Master { first, .. } => Some((*first, place)),
-            Part::ReplicaOf(_) | Part::Alone | Part::Joined => None,
+        let first = |(place, part): (usize, &FutureRole)| match part {
+            FutureRole::Master { first, .. } => Some((*first, place)),
+            FutureRole::ReplicaOf(_) | FutureRole::Alone | FutureRole::Joined => None,
         };
         let mut masters: Vec<(u16, usize)> =
             self.parts.iter().enumerate().filter_map(first).collect();
@@ -130,9 +130,9 @@ impl Seats {
         let number = |place| masters.iter().position(|&(_, master)| master == place);
         for (place, part) in self.parts.iter().enumerate() {
             let shard = match *part {
-                Part::Master { .. } => number(place),
-                Part::ReplicaOf(master) => number(master),
-                Part::Alone | Part::Joined => None,
+                FutureRole::Master { .. } => number(place),
+                FutureRole::ReplicaOf(master) => number(master),
+                FutureRole::Alone | FutureRole::Joined => None,
             };
             self.shards[place] = shard.map(|shard| (Time::default(), shard)).into_iter().collect();
         }
@@ -170,7 +170,7 @@ impl Seats {
         let since = |place: usize| {
             let list = &self.shards[place];
             let at = list[..list.partition_point(|(at, _)| *at <= now)].last().map(|(at, _)| *at);
-            (at, !matches!(self.parts[place], Part::Master { .. }), place)
+            (at, !matches!(self.parts[place], FutureRole::Master { .. }), place)
         };
         roles.iter().enumerate().any(|(other, role)| match role {
             Role::Master(theirs) => {

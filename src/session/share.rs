@@ -10,7 +10,7 @@ use crate::say::Lang;
 use crate::script::fingerprint;
 use crate::session::embedding::Embedding;
 use crate::session::page::{ConsoleTab, Dialog};
-use crate::session::paste::Step;
+use crate::session::paste::PasteMsg;
 use crate::session::run::Run;
 use crate::session::shelf::{LabId, Spot};
 use crate::session::wish::Wish;
@@ -21,7 +21,7 @@ use crate::words::Time;
 
 /// A moment that can be told to others; made when the dialog opens, for time stands still meanwhile.
 #[derive(Clone, PartialEq, Eq, Debug)]
-pub struct Share {
+pub struct SharedMoment {
     /// From the `#` on.
     pub link: String,
 }
@@ -109,14 +109,14 @@ impl Session {
             let chosen = self.embedding.get_or_insert(Embedding::new(self.page.lang, untouched));
             chosen.first_sketch.take();
         }
-        self.share = matches!(dialog, Some(Dialog::Share | Dialog::Embed)).then(|| Share {
+        self.share = matches!(dialog, Some(Dialog::Share | Dialog::Embed)).then(|| SharedMoment {
             link: self.recording().map(|recording| recording.to_link()).unwrap_or_default(),
         });
         self.page.update(Msg::Dialog(dialog));
         self.pasted = None;
         self.shelf.listed &= dialog.is_none();
         if dialog == Some(Dialog::Paste) {
-            self.paste_cluster(Step::Text(String::new()));
+            self.paste_cluster(PasteMsg::Text(String::new()));
         }
     }
 

@@ -5,9 +5,9 @@
 //! write the same lab. Absent: where it is kept (`wish`), and going from one to another (`open`).
 
 use crate::compose::Files;
-use crate::compose::labs::{self, Project};
+use crate::compose::labs::{self, ReadyLab};
 use crate::say::{Lang, word};
-use crate::session::class::Visit;
+use crate::session::class::LessonVisit;
 use crate::session::keeping::lab_of;
 use crate::session::lab::Workbench;
 use crate::session::run::Run;
@@ -39,7 +39,7 @@ pub struct Spot {
 
 /// What the learner asks of the shelf.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
-pub enum Ask {
+pub enum ShelfMsg {
     /// To see the list, or no longer.
     List(bool),
     /// To go on with this lab, as it was left.
@@ -72,7 +72,7 @@ pub struct Lab {
     /// Its files.
     pub files: Files,
     /// Its runs, the last one last.
-    pub runs: Vec<Told>,
+    pub runs: Vec<KeptRun>,
     /// When something was last done in it, in milliseconds since 1970.
     pub date: u64,
     /// What can be undone and redone in it, packed.
@@ -80,7 +80,7 @@ pub struct Lab {
     pub past: String,
     /// The lesson that it belongs to: then it is in no list.
     #[serde(skip_serializing_if = "Option::is_none")]
-    pub lesson: Option<Visit>,
+    pub lesson: Option<LessonVisit>,
 }
 
 fn is_zero(count: &u32) -> bool {
@@ -89,7 +89,7 @@ fn is_zero(count: &u32) -> bool {
 
 /// A run as it is kept.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
-pub struct Told {
+pub struct KeptRun {
     /// Which of the lab's runs it is.
     pub nth: u32,
     /// The run up to where it was seen, as a link.
@@ -130,7 +130,7 @@ impl Lab {
         }
     }
     /// The ready lab that it began as.
-    pub fn project(&self) -> Option<&'static Project> {
+    pub fn project(&self) -> Option<&'static ReadyLab> {
         labs::find(&self.ready)
     }
     /// The name it was given, or that of the ready lab that it began as; the second one of a name says so.
@@ -297,7 +297,7 @@ impl Shelf {
     }
     /// Writes down the files, what was done, and a run of a lab, if it is still there. Of runs in which nothing
     /// was done only the last one stays, and of the others the last ones.
-    pub(super) fn write(&mut self, id: LabId, files: &Files, past: String, run: Option<Told>) {
+    pub(super) fn write(&mut self, id: LabId, files: &Files, past: String, run: Option<KeptRun>) {
         let date = self.date();
         let Some(lab) = self.labs.get_mut(&id) else { return };
         (lab.files, lab.date, lab.past) = (files.clone(), date, past);

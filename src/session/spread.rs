@@ -5,12 +5,12 @@
 //! and names differ on purpose. Absent: compose files.
 
 use crate::session::Session;
-use crate::session::undo::{Deed, Way};
+use crate::session::undo::{Deed, Transition};
 use std::collections::BTreeSet;
 
 /// What the other files would get.
 #[derive(Clone, PartialEq, Eq, Debug)]
-pub struct Spread {
+pub struct EditSpread {
     /// Their paths and new texts.
     pub files: Vec<(String, String)>,
     /// How many files servers have, if then all of them say the same.
@@ -29,7 +29,7 @@ struct Change<'a> {
 
 impl Session {
     /// What was changed in the open file and can be changed in the other servers' files, too.
-    pub fn spread(&self) -> Option<Spread> {
+    pub fn spread(&self) -> Option<EditSpread> {
         let (bench, open) = (&self.bench, self.bench.open_file());
         let configs: BTreeSet<&str> =
             bench.reading().configs.values().map(String::as_str).collect();
@@ -56,18 +56,18 @@ impl Session {
             }
         }
         let all = (agree == others.len()).then_some(configs.len());
-        (!files.is_empty()).then_some(Spread { files, all, settings })
+        (!files.is_empty()).then_some(EditSpread { files, all, settings })
     }
     /// What a file said before the learner wrote in it, as far as undo remembers.
     fn before(&self, file: &str) -> Option<&str> {
         self.past.done.iter().find_map(|step| match (&step.deed, &step.way) {
-            (Deed::Edited(edited), Way::Files(desk)) if edited == file => desk.text(file),
+            (Deed::Edited(edited), Transition::Files(desk)) if edited == file => desk.text(file),
             _ => None,
         })
     }
     /// Does it.
     pub(super) fn spread_change(&mut self) {
-        let Some(Spread { files, .. }) = self.spread() else { return };
+        let Some(EditSpread { files, .. }) = self.spread() else { return };
         let before = self.bench.clone();
         self.bench.rewrite(&files);
         self.changed_files(Deed::Spread(files.len() + 1), before);

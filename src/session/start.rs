@@ -3,7 +3,7 @@
 use crate::compose::Files;
 use crate::compose::labs::LABS;
 use crate::session::bin::Bin;
-use crate::session::card::Card;
+use crate::session::card::ToldStory;
 use crate::session::class::{Class, Progress};
 use crate::session::console::Unfold;
 use crate::session::desk::Desk;
@@ -30,7 +30,7 @@ impl Session {
             run: None,
             playback: Playback::new(Tempo::Auto),
             lens: Lens::default(),
-            card: Card::default(),
+            card: ToldStory::default(),
             selected: None,
             asked: None,
             follow: true,
@@ -56,7 +56,7 @@ impl Session {
             embedding: None,
             shelf,
             bin: Bin::default(),
-            keys: keys::Form::default(),
+            keys: keys::KeysForm::default(),
             hand: None,
             moving: None,
             unfolded: None,

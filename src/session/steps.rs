@@ -9,9 +9,9 @@ use crate::session::index::until;
 use crate::session::run::Run;
 use crate::shapes::Fact;
 use crate::shapes::spec::ContainerIx;
-use crate::sim::service::{Answer, Service};
+use crate::sim::service::{Service, SlotAnswer};
 use crate::sim::{Action, What};
-use crate::story::{Outcome, Story};
+use crate::story::{Story, StoryOutcome};
 use crate::words::quote::split;
 use crate::words::{Slot, Time};
 
@@ -32,7 +32,7 @@ impl Default for Steps {
 
 /// How far the learner is.
 #[derive(Clone, PartialEq, Eq, Debug)]
-pub enum Progress {
+pub enum StepsProgress {
     /// No key was written.
     Write,
     /// The key is in this master, which runs.
@@ -70,30 +70,30 @@ const LAST_LINES: usize = 64;
 
 impl Steps {
     /// Where the learner is in this run; None where no step would be true.
-    pub fn progress(&self, run: &Run) -> Option<Progress> {
+    pub fn progress(&self, run: &Run) -> Option<StepsProgress> {
         let service = run.world().service();
         let Some((key, home)) = &self.home else {
-            return is_whole(run, &service).then_some(Progress::Write);
+            return is_whole(run, &service).then_some(StepsProgress::Write);
         };
         let (key, home) = (key.clone(), *home);
         let span = service.of(Slot::of(key.as_bytes()));
         let owner = span.owner?;
         match span.answer {
-            Answer::Served if !has(run, owner, &key) => None,
+            SlotAnswer::Served if !has(run, owner, &key) => None,
             // A slot that was moved has another master, too, and nobody died for that.
-            Answer::Served if owner == home || !was_replaced(run, home) => {
-                Some(Progress::Kill { key, master: owner })
+            SlotAnswer::Served if owner == home || !was_replaced(run, home) => {
+                Some(StepsProgress::Kill { key, master: owner })
             }
-            Answer::Served if was_read(run, &key, owner) => {
-                Some(Progress::Done { key, successor: owner })
+            SlotAnswer::Served if was_read(run, &key, owner) => {
+                Some(StepsProgress::Done { key, successor: owner })
             }
             // Until every master has heard of it, whoever asks one of the others is still refused.
-            Answer::Served if !all_agree(run, &service) => {
-                Some(Progress::Watch { key, master: home })
+            SlotAnswer::Served if !all_agree(run, &service) => {
+                Some(StepsProgress::Watch { key, master: home })
             }
-            Answer::Served => Some(Progress::Read { key, successor: owner }),
+            SlotAnswer::Served => Some(StepsProgress::Read { key, successor: owner }),
             _ if run.world().node(home).is_none() && !is_stuck(run, home) => {
-                Some(Progress::Watch { key, master: home })
+                Some(StepsProgress::Watch { key, master: home })
             }
             _ => None,
         }
@@ -127,7 +127,7 @@ fn is_whole(run: &Run, service: &Service) -> bool {
             master.is_some() && master == id && node.replication().link_is_up()
         })
     };
-    service.spans.iter().all(|span| span.answer == Answer::Served)
+    service.spans.iter().all(|span| span.answer == SlotAnswer::Served)
         && service.owners().into_iter().all(copied)
 }
 
@@ -143,16 +143,16 @@ fn has(run: &Run, ix: ContainerIx, key: &str) -> bool {
 
 /// Whether it is known that nobody can take a master's place.
 fn is_stuck(run: &Run, master: ContainerIx) -> bool {
-    outcomes(run, master).next().is_some_and(|last| matches!(last, Outcome::Stuck { .. }))
+    outcomes(run, master).next().is_some_and(|last| matches!(last, StoryOutcome::Stuck { .. }))
 }
 
 /// Whether a replica took a master's place.
 fn was_replaced(run: &Run, master: ContainerIx) -> bool {
-    outcomes(run, master).any(|outcome| matches!(outcome, Outcome::TookOver { .. }))
+    outcomes(run, master).any(|outcome| matches!(outcome, StoryOutcome::TookOver { .. }))
 }
 
 /// How the failures of a master have gone until now, the last one first.
-fn outcomes(run: &Run, master: ContainerIx) -> impl Iterator<Item = Outcome> {
+fn outcomes(run: &Run, master: ContainerIx) -> impl Iterator<Item = StoryOutcome> {
     let now = run.world().now();
     let of = move |story: &&Story| story.of == master && story.began <= now;
     let told = run.stories().all().rev().filter(of);

@@ -4,8 +4,8 @@
 //! redo are one function. Invariant: nothing is ever removed from a run's history. What was taken back can be
 //! done again; once something else is done, it is a run beside this one.
 
-use crate::session::fork::Mark;
-use crate::session::lab::{Desk, Workbench};
+use crate::session::fork::RunMark;
+use crate::session::lab::{BenchSnapshot, Workbench};
 use crate::session::moving::{Arrival, Moving};
 use crate::session::past::acted;
 use crate::session::shelf::{Lab, LabId, Spot};
@@ -58,9 +58,9 @@ pub enum Deed {
 
 /// From one state of things to another.
 #[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
-pub(super) enum Way {
+pub(super) enum Transition {
     /// The run as if nothing had been done since.
-    Without(Mark),
+    Without(RunMark),
     /// Another lane of a run.
     Lane {
         /// The run's number.
@@ -72,34 +72,37 @@ pub(super) enum Way {
     /// Another run, or another lab.
     Spot(Spot),
     /// The files as they were.
-    Files(Box<Desk>),
+    Files(Box<BenchSnapshot>),
     /// A lab's name as it was.
     Name(LabId, String),
     /// A lab as it was on the shelf, if it was there; and what was open then.
     Lab { id: LabId, lab: Option<Box<Lab>>, open: Spot },
 }
 
-impl Way {
+impl Transition {
     /// The lane of the run that it needs.
     pub(super) fn lane(&self) -> Option<LaneId> {
         match self {
-            Way::Without(mark) => Some(mark.lane()),
-            Way::Lane { to, .. } => Some(*to),
-            Way::Spot(_) | Way::Files(_) | Way::Name(..) | Way::Lab { .. } => None,
+            Transition::Without(mark) => Some(mark.lane()),
+            Transition::Lane { to, .. } => Some(*to),
+            Transition::Spot(_)
+            | Transition::Files(_)
+            | Transition::Name(..)
+            | Transition::Lab { .. } => None,
         }
     }
 }
 
 /// Something that was done, or taken back.
 #[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
-pub(super) struct Step {
+pub(super) struct UndoStep {
     pub(super) deed: Deed,
-    pub(super) way: Way,
+    pub(super) way: Transition,
 }
 
 /// What the page says of the last step.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub enum Said {
+pub enum UndoToast {
     /// It was done,
     Done,
     /// or taken back,
@@ -120,10 +123,10 @@ pub enum Said {
 /// What was done in a lab, and what was taken back.
 #[derive(Clone, PartialEq, Debug, Default)]
 pub struct Past {
-    pub(super) done: Vec<Step>,
-    pub(super) undone: Vec<Step>,
+    pub(super) done: Vec<UndoStep>,
+    pub(super) undone: Vec<UndoStep>,
     /// What is said of it, since when, in milliseconds on the wall.
-    said: Option<(Said, u64)>,
+    said: Option<(UndoToast, u64)>,
     /// Where that is kept which was undone when the last deed was done.
     kept: Option<LaneId>,
 }
@@ -136,7 +139,7 @@ const SAID_SHORT_MS: u64 = 5_000;
 const MOST_STEPS: usize = 200;
 
 impl Past {
-    pub(super) fn of(done: Vec<Step>, undone: Vec<Step>) -> Past {
+    pub(super) fn of(done: Vec<UndoStep>, undone: Vec<UndoStep>) -> Past {
         Past { done, undone, ..Past::default() }
     }
     /// What undo would take back.
@@ -151,32 +154,32 @@ impl Past {
     /// lane to go back to as well, but that one was put aside.
     pub fn parted(&self) -> Option<LaneId> {
         match (self.said()?, self.done.last()?) {
-            (Said::Done, Step { deed: Deed::Switched(_), .. }) => None,
-            (Said::Done, Step { way: Way::Lane { to, .. }, .. }) => Some(*to),
+            (UndoToast::Done, UndoStep { deed: Deed::Switched(_), .. }) => None,
+            (UndoToast::Done, UndoStep { way: Transition::Lane { to, .. }, .. }) => Some(*to),
             _ => None,
         }
     }
     /// The lane of what had been taken back before the deed that was just done.
     pub fn kept(&self) -> Option<LaneId> {
-        self.kept.filter(|_| self.said() == Some(Said::Done))
+        self.kept.filter(|_| self.said() == Some(UndoToast::Done))
     }
-    pub(super) fn way_back(&self) -> Option<&Way> {
+    pub(super) fn way_back(&self) -> Option<&Transition> {
         self.done.last().map(|step| &step.way)
     }
-    pub(super) fn way_forth(&self) -> Option<&Way> {
+    pub(super) fn way_forth(&self) -> Option<&Transition> {
         self.undone.last().map(|step| &step.way)
     }
     /// What is said of the last step, for a while or until the learner does something else.
-    pub fn said(&self) -> Option<Said> {
+    pub fn said(&self) -> Option<UndoToast> {
         self.said.map(|(said, _)| said)
     }
     /// What was done has come to its end.
     pub(super) fn arrived(&mut self, arrival: Arrival, date: u64) {
-        self.said = Some((Said::Arrived(arrival), date));
+        self.said = Some((UndoToast::Arrived(arrival), date));
     }
     /// The learner looks at another moment: what was asked now is not missed there.
     pub(super) fn travelled(&mut self) {
-        self.said = self.said.filter(|(said, _)| *said != Said::Asked);
+        self.said = self.said.filter(|(said, _)| *said != UndoToast::Asked);
     }
     /// Nothing is said any more.
     pub(super) fn hush(&mut self) {
@@ -185,8 +188,8 @@ impl Past {
     /// Whether something was done or asked of which nothing comes until time goes on.
     pub fn needs_time(&self) -> bool {
         match self.said() {
-            Some(Said::Asked) => true,
-            Some(Said::Done) => {
+            Some(UndoToast::Asked) => true,
+            Some(UndoToast::Done) => {
                 matches!(self.last(), Some(Deed::Acted(_) | Deed::Slots { .. }))
             }
             _ => false,
@@ -205,14 +208,16 @@ impl Past {
     pub(super) fn renumber(&mut self, from: LabId, to: LabId) {
         for step in self.done.iter_mut().chain(&mut self.undone) {
             match &mut step.way {
-                Way::Spot(spot) | Way::Lab { open: spot, .. } if spot.lab == from => spot.lab = to,
-                Way::Name(lab, _) if *lab == from => *lab = to,
-                Way::Spot(_)
-                | Way::Lab { .. }
-                | Way::Name(..)
-                | Way::Without(_)
-                | Way::Lane { .. }
-                | Way::Files(_) => {}
+                Transition::Spot(spot) | Transition::Lab { open: spot, .. } if spot.lab == from => {
+                    spot.lab = to
+                }
+                Transition::Name(lab, _) if *lab == from => *lab = to,
+                Transition::Spot(_)
+                | Transition::Lab { .. }
+                | Transition::Name(..)
+                | Transition::Without(_)
+                | Transition::Lane { .. }
+                | Transition::Files(_) => {}
             }
         }
     }
@@ -220,25 +225,26 @@ impl Past {
 
 impl Session {
     /// What runs, before a message; frames are no deed.
-    pub(super) fn mark(&self, msg: &Msg) -> Option<Mark> {
+    pub(super) fn mark(&self, msg: &Msg) -> Option<RunMark> {
         let may = !matches!(msg, Msg::Frame { .. } | Msg::Resized { .. } | Msg::Undo | Msg::Redo);
         let may = may && !matches!(msg, Msg::Class(step) if !step.is_deed());
         self.run.as_ref().filter(|_| may).map(|run| run.mark())
     }
     /// Notes what a message did to the run, so that it can be taken back.
-    pub(super) fn note(&mut self, before: Option<Mark>) {
+    pub(super) fn note(&mut self, before: Option<RunMark>) {
         let (Some(mark), Some(run)) = (before, &self.run) else { return };
         let Some((entry, parted)) = run.done_since(&mark) else { return };
         let life = run.life();
-        let back = |to| Way::Lane { life, to, aside: true };
-        let way = parted.map_or(Way::Without(mark), back);
+        let back = |to| Transition::Lane { life, to, aside: true };
+        let way = parted.map_or(Transition::Without(mark), back);
         let entry = entry.map(|entry| Deed::Acted(Box::new(entry.clone())));
         let begun = self.moving.as_mut().and_then(Moving::begun);
         match entry.map(|entry| begun.map_or(entry, |(slots, to)| Deed::Slots { slots, to })) {
             Some(deed) => self.did(deed, way),
             // Who only looked has nothing to take back.
             None => {
-                let said = parted.map(Said::Parted).or(self.is_busy().then_some(Said::Asked));
+                let said =
+                    parted.map(UndoToast::Parted).or(self.is_busy().then_some(UndoToast::Asked));
                 self.past.said = said.map(|said| (said, self.shelf.date()));
                 self.shelf.touch();
             }
@@ -250,24 +256,24 @@ impl Session {
         self.wish(Wish::Note { key: "report".into(), value });
     }
     /// Notes a deed, and the way back.
-    pub(super) fn did(&mut self, deed: Deed, way: Way) {
+    pub(super) fn did(&mut self, deed: Deed, way: Transition) {
         self.later = None;
         if let Some(guest) = self.guest.as_mut().filter(|_| deed != Deed::Opened) {
             guest.greets = false;
         }
         self.past.kept = self.keep_undone();
         self.past.undone.clear();
-        self.past.done.push(Step { deed, way });
+        self.past.done.push(UndoStep { deed, way });
         let extra = self.past.done.len().saturating_sub(MOST_STEPS);
         self.past.done.drain(..extra);
-        self.past.said = Some((Said::Done, self.shelf.date()));
+        self.past.said = Some((UndoToast::Done, self.shelf.date()));
         self.shelf.touch();
     }
     /// Notes that the learner went over from one lane to another. It is a step like others, or undo would take
     /// back what was done in a run that is not on the screen. Who looks at one run after the other takes one step.
     pub(super) fn switched(&mut self, to: LaneId, from: LaneId, life: u64) {
         let before = match self.past.done.last() {
-            Some(Step { deed: Deed::Switched(_), way: Way::Lane { to, .. } })
+            Some(UndoStep { deed: Deed::Switched(_), way: Transition::Lane { to, .. } })
                 if self.past.undone.is_empty() =>
             {
                 Some(*to)
@@ -279,7 +285,7 @@ impl Session {
         }
         let from = before.unwrap_or(from);
         if from != to {
-            self.did(Deed::Switched(to), Way::Lane { life, to: from, aside: false });
+            self.did(Deed::Switched(to), Transition::Lane { life, to: from, aside: false });
         }
         // What was said was said of the other run.
         if self.past.kept().is_none() {
@@ -290,7 +296,7 @@ impl Session {
     fn keep_undone(&mut self) -> Option<LaneId> {
         let run = self.run.as_mut()?;
         self.past.undone.iter().find_map(|step| match step.way {
-            Way::Lane { life, to, .. } if life == run.life() => run.show(to).then_some(to),
+            Transition::Lane { life, to, .. } if life == run.life() => run.show(to).then_some(to),
             _ => None,
         })
     }
@@ -300,25 +306,25 @@ impl Session {
         if goes_on && self.past.undone.is_empty() {
             return self.shelf.touch();
         }
-        self.did(deed, Way::Files(Box::new(before.desk())));
+        self.did(deed, Transition::Files(Box::new(before.desk())));
     }
 
     pub(super) fn undo(&mut self) {
-        let Some(Step { deed, way }) = self.past.done.pop() else { return };
+        let Some(UndoStep { deed, way }) = self.past.done.pop() else { return };
         let ran = self.playback.playing;
         let Some((way, stays)) = self.go(way) else { return self.past.done.clear() };
         self.playback.playing |= ran;
-        self.past.undone.push(Step { deed, way });
-        self.past.said = Some((Said::Undone { stays }, self.shelf.date()));
+        self.past.undone.push(UndoStep { deed, way });
+        self.past.said = Some((UndoToast::Undone { stays }, self.shelf.date()));
         self.look_around();
     }
     pub(super) fn redo(&mut self) {
-        let Some(Step { deed, way }) = self.past.undone.pop() else { return };
+        let Some(UndoStep { deed, way }) = self.past.undone.pop() else { return };
         let ran = self.playback.playing;
         let Some((way, _)) = self.go(way) else { return self.past.undone.clear() };
         self.playback.playing |= ran;
-        self.past.done.push(Step { deed, way });
-        self.past.said = Some((Said::Redone, self.shelf.date()));
+        self.past.done.push(UndoStep { deed, way });
+        self.past.said = Some((UndoToast::Redone, self.shelf.date()));
         self.look_around();
     }
     /// The run goes on from another past: what is told of it begins there.
@@ -335,38 +341,38 @@ impl Session {
 
     /// Goes a way; the way back, and whether time stayed behind. None if there is no way any more: the run
     /// has too many lanes to be kept, or another Slotlab kept it.
-    fn go(&mut self, way: Way) -> Option<(Way, bool)> {
+    fn go(&mut self, way: Transition) -> Option<(Transition, bool)> {
         let open = self.shelf.open();
         Some(match way {
-            Way::Without(mark) => {
+            Transition::Without(mark) => {
                 let run = self.run.as_mut().filter(|run| run.life() == mark.life())?;
                 let (life, to) = (run.life(), run.timeline().current_lane());
                 let arrived = run.without(&mark);
-                (Way::Lane { life, to, aside: true }, !arrived)
+                (Transition::Lane { life, to, aside: true }, !arrived)
             }
-            Way::Lane { life, to, aside } => {
+            Transition::Lane { life, to, aside } => {
                 let run = self.run.as_mut().filter(|run| run.life() == life)?;
                 let here = run.timeline().current_lane();
                 if !aside && !run.aside.contains(&to) {
                     run.switch(to);
-                    return Some((Way::Lane { life, to: here, aside }, false));
+                    return Some((Transition::Lane { life, to: here, aside }, false));
                 }
                 let (arrived, aside) = run.cross(to, aside);
-                (Way::Lane { life, to: here, aside }, !arrived)
+                (Transition::Lane { life, to: here, aside }, !arrived)
             }
-            Way::Spot(spot) => {
+            Transition::Spot(spot) => {
                 self.go_back_to(spot);
-                (Way::Spot(open), false)
+                (Transition::Spot(open), false)
             }
-            Way::Files(desk) => {
+            Transition::Files(desk) => {
                 let now = self.bench.desk();
                 self.bench = self.bench.replaced_by(Workbench::of(*desk));
-                (Way::Files(Box::new(now)), false)
+                (Transition::Files(Box::new(now)), false)
             }
-            Way::Name(id, name) => (Way::Name(id, self.rename_lab(id, name)?), false),
-            Way::Lab { id, lab, open: to } => {
+            Transition::Name(id, name) => (Transition::Name(id, self.rename_lab(id, name)?), false),
+            Transition::Lab { id, lab, open: to } => {
                 let before = self.replace_lab(id, lab.map(|lab| *lab), to);
-                (Way::Lab { id, lab: before.map(Box::new), open }, false)
+                (Transition::Lab { id, lab: before.map(Box::new), open }, false)
             }
         })
     }

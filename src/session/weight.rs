@@ -2,7 +2,7 @@
 //! timeline marks.
 
 use crate::shapes::Fact;
-use crate::sim::{Action, Came, Entry, Life, What};
+use crate::sim::{Action, Entry, Life, What, WriteOutcome};
 
 /// How much an entry matters.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
@@ -26,10 +26,11 @@ pub fn weight(entry: &Entry) -> Weight {
         }
         What::Load(_) => Weight::Plain,
         What::Write(write) => match write.came {
-            Came::Lost => Weight::Major,
-            Came::Fine | Came::Redirected { .. } | Came::Refused(_) | Came::NoAnswer => {
-                Weight::Quiet
-            }
+            WriteOutcome::Lost => Weight::Major,
+            WriteOutcome::Fine
+            | WriteOutcome::Redirected { .. }
+            | WriteOutcome::Refused(_)
+            | WriteOutcome::NoAnswer => Weight::Quiet,
         },
     }
 }

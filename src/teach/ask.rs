@@ -8,36 +8,36 @@
 //! ```
 //! Invariant: it is checked when the file is read, so that asking never fails.
 
-use super::Flaw;
+use super::LessonFlaw;
 use super::seen::Seen;
-use super::table::{ANSWERS, DEEDS, Kind, TABLE, Word};
-use super::tokens::{Token, tokens};
+use super::table::{ANSWERS, DEEDS, ExpressionType, Predicate, TABLE};
+use super::tokens::{ExpressionToken, tokens};
 use std::cmp::Ordering;
 
 /// What can be asked of a run.
 #[derive(Clone, PartialEq, Debug)]
-pub enum Ask {
+pub enum Expression {
     /// A value that the file names.
-    Just(Value),
+    Just(Evaluated),
     /// A word of the table, with what it is about.
-    Word(&'static Word, Vec<Value>),
+    Word(&'static Predicate, Vec<Evaluated>),
     /// A client was answered with this word.
     Answered(String),
     /// Somebody used this way.
     Used(String),
     /// The opposite.
-    Not(Box<Ask>),
+    Not(Box<Expression>),
     /// Both, or one of them.
-    Join(Box<Ask>, bool, Box<Ask>),
+    Join(Box<Expression>, bool, Box<Expression>),
     /// Two values, and which orders of them are meant.
-    Compare(Box<Ask>, &'static [Ordering], Box<Ask>),
+    Compare(Box<Expression>, &'static [Ordering], Box<Expression>),
     /// It became true before so many microseconds were over.
-    Within(Box<Ask>, u64),
+    Within(Box<Expression>, u64),
 }
 
 /// What is asked about, and answered.
 #[derive(Clone, PartialEq, PartialOrd, Debug)]
-pub enum Value {
+pub enum Evaluated {
     /// Yes or no.
     Truth(bool),
     /// A number.
@@ -48,17 +48,17 @@ pub enum Value {
     Text(String),
 }
 
-impl Ask {
+impl Expression {
     /// Reads a check that stands in this line of a file.
-    pub fn read(text: &str, line: usize) -> Result<Ask, Flaw> {
+    pub fn read(text: &str, line: usize) -> Result<Expression, LessonFlaw> {
         let mut reader = Reader::new(text, line)?;
         let (ask, kind) = reader.any()?;
         reader.end()?;
-        reader.expect(Kind::Truth, kind)?;
+        reader.expect(ExpressionType::Truth, kind)?;
         Ok(ask)
     }
     /// Reads a value that stands in a sentence.
-    pub fn read_value(text: &str, line: usize) -> Result<Ask, Flaw> {
+    pub fn read_value(text: &str, line: usize) -> Result<Expression, LessonFlaw> {
         let mut reader = Reader::new(text, line)?;
         let (ask, _) = reader.any()?;
         reader.end()?;
@@ -67,14 +67,14 @@ impl Ask {
 
     /// Whether it is true.
     pub fn holds(&self, seen: &Seen<'_>) -> bool {
-        self.value(seen) == Value::Truth(true)
+        self.value(seen) == Evaluated::Truth(true)
     }
     /// The first word that is not what it shall be: what it is, and whether that is too much.
-    pub fn miss(&self, seen: &Seen<'_>) -> Option<(&'static Word, Value, bool)> {
+    pub fn miss(&self, seen: &Seen<'_>) -> Option<(&'static Predicate, Evaluated, bool)> {
         match self {
-            Ask::Join(a, true, b) => if a.holds(seen) { b } else { a }.miss(seen),
-            Ask::Compare(a, _, b) if !self.holds(seen) => {
-                let Ask::Word(word, _) = **a else { return None };
+            Expression::Join(a, true, b) => if a.holds(seen) { b } else { a }.miss(seen),
+            Expression::Compare(a, _, b) if !self.holds(seen) => {
+                let Expression::Word(word, _) = **a else { return None };
                 let value = a.value(seen);
                 let is_over = b.value(seen) < value;
                 Some((word, value, is_over))
@@ -83,67 +83,67 @@ impl Ask {
         }
     }
     /// What comes of it.
-    pub fn value(&self, seen: &Seen<'_>) -> Value {
-        Value::Truth(match self {
-            Ask::Just(value) => return value.clone(),
-            Ask::Word(word, args) => return (word.look)(seen, args),
-            Ask::Answered(word) => seen.answered(word),
-            Ask::Used(deed) => seen.used(deed),
-            Ask::Not(ask) => !ask.holds(seen),
-            Ask::Join(a, true, b) => a.holds(seen) && b.holds(seen),
-            Ask::Join(a, false, b) => a.holds(seen) || b.holds(seen),
-            Ask::Compare(a, orders, b) => {
+    pub fn value(&self, seen: &Seen<'_>) -> Evaluated {
+        Evaluated::Truth(match self {
+            Expression::Just(value) => return value.clone(),
+            Expression::Word(word, args) => return (word.look)(seen, args),
+            Expression::Answered(word) => seen.answered(word),
+            Expression::Used(deed) => seen.used(deed),
+            Expression::Not(ask) => !ask.holds(seen),
+            Expression::Join(a, true, b) => a.holds(seen) && b.holds(seen),
+            Expression::Join(a, false, b) => a.holds(seen) || b.holds(seen),
+            Expression::Compare(a, orders, b) => {
                 let order = a.value(seen).partial_cmp(&b.value(seen));
                 order.is_some_and(|order| orders.contains(&order))
             }
-            Ask::Within(ask, span) => seen.moments(*span).any(|at| ask.holds(&seen.at(at))),
+            Expression::Within(ask, span) => seen.moments(*span).any(|at| ask.holds(&seen.at(at))),
         })
     }
 }
 
 /// Reads words from the left.
 struct Reader {
-    tokens: Vec<Token>,
+    tokens: Vec<ExpressionToken>,
     at: usize,
     line: usize,
     /// Whether everything so far can be asked of an earlier moment.
     past: Option<&'static str>,
 }
 
-type Read = Result<(Ask, Kind), Flaw>;
+type Read = Result<(Expression, ExpressionType), LessonFlaw>;
 
 impl Reader {
-    fn new(text: &str, line: usize) -> Result<Reader, Flaw> {
-        let tokens = tokens(text).map_err(|why| Flaw::new(line, why))?;
+    fn new(text: &str, line: usize) -> Result<Reader, LessonFlaw> {
+        let tokens = tokens(text).map_err(|why| LessonFlaw::new(line, why))?;
         Ok(Reader { tokens, at: 0, line, past: None })
     }
-    fn flaw(&self, why: impl Into<String>) -> Flaw {
-        Flaw::new(self.line, why)
+    fn flaw(&self, why: impl Into<String>) -> LessonFlaw {
+        LessonFlaw::new(self.line, why)
     }
-    fn next(&mut self) -> Option<Token> {
+    fn next(&mut self) -> Option<ExpressionToken> {
         self.at += 1;
         self.tokens.get(self.at - 1).cloned()
     }
     fn eat(&mut self, name: &str) -> bool {
         let there = match self.tokens.get(self.at) {
-            Some(Token::Name(own)) => own == name,
-            Some(Token::Sign(own)) => *own == name,
+            Some(ExpressionToken::Name(own)) => own == name,
+            Some(ExpressionToken::Sign(own)) => *own == name,
             _ => false,
         };
         self.at += usize::from(there);
         there
     }
-    fn end(&mut self) -> Result<(), Flaw> {
+    fn end(&mut self) -> Result<(), LessonFlaw> {
         match self.tokens.get(self.at) {
             None => Ok(()),
-            Some(Token::Name(name)) => {
+            Some(ExpressionToken::Name(name)) => {
                 let joints = ["and", "or", "within"];
-                Err(Flaw::unknown(self.line, "word between two checks", name, joints))
+                Err(LessonFlaw::unknown(self.line, "word between two checks", name, joints))
             }
             Some(more) => Err(self.flaw(format!("{more:?} is too much"))),
         }
     }
-    fn expect(&self, wanted: Kind, found: Kind) -> Result<(), Flaw> {
+    fn expect(&self, wanted: ExpressionType, found: ExpressionType) -> Result<(), LessonFlaw> {
         if wanted == found {
             return Ok(());
         }
@@ -154,9 +154,10 @@ impl Reader {
         let (mut ask, mut kind) = self.all()?;
         while self.eat("or") {
             let (other, its) = self.all()?;
-            self.expect(Kind::Truth, kind)?;
-            self.expect(Kind::Truth, its)?;
-            (ask, kind) = (Ask::Join(ask.into(), false, other.into()), Kind::Truth);
+            self.expect(ExpressionType::Truth, kind)?;
+            self.expect(ExpressionType::Truth, its)?;
+            (ask, kind) =
+                (Expression::Join(ask.into(), false, other.into()), ExpressionType::Truth);
         }
         Ok((ask, kind))
     }
@@ -164,17 +165,17 @@ impl Reader {
         let (mut ask, mut kind) = self.one()?;
         while self.eat("and") {
             let (other, its) = self.one()?;
-            self.expect(Kind::Truth, kind)?;
-            self.expect(Kind::Truth, its)?;
-            (ask, kind) = (Ask::Join(ask.into(), true, other.into()), Kind::Truth);
+            self.expect(ExpressionType::Truth, kind)?;
+            self.expect(ExpressionType::Truth, its)?;
+            (ask, kind) = (Expression::Join(ask.into(), true, other.into()), ExpressionType::Truth);
         }
         Ok((ask, kind))
     }
     fn one(&mut self) -> Read {
         if self.eat("not") {
             let (ask, kind) = self.one()?;
-            self.expect(Kind::Truth, kind)?;
-            return Ok((Ask::Not(ask.into()), kind));
+            self.expect(ExpressionType::Truth, kind)?;
+            return Ok((Expression::Not(ask.into()), kind));
         }
         let before = self.past.take();
         let (ask, kind) = self.compared()?;
@@ -182,12 +183,14 @@ impl Reader {
         if !self.eat("within") {
             return Ok((ask, kind));
         }
-        self.expect(Kind::Truth, kind)?;
+        self.expect(ExpressionType::Truth, kind)?;
         if let Some(word) = now {
             return Err(self.flaw(format!("{word} can be asked of the present only: no within")));
         }
         match self.next() {
-            Some(Token::Span(span)) => Ok((Ask::Within(ask.into(), span), Kind::Truth)),
+            Some(ExpressionToken::Span(span)) => {
+                Ok((Expression::Within(ask.into(), span), ExpressionType::Truth))
+            }
             _ => Err(self.flaw("after within comes a span of time, such as 10 s")),
         }
     }
@@ -206,33 +209,41 @@ impl Reader {
             return Ok((left, kind));
         };
         let values = match &left {
-            Ask::Word(word, _) => word.values,
+            Expression::Word(word, _) => word.values,
             _ => &[],
         };
         let (right, its) = self.term(values)?;
         self.expect(kind, its)?;
-        Ok((Ask::Compare(left.into(), orders, right.into()), Kind::Truth))
+        Ok((Expression::Compare(left.into(), orders, right.into()), ExpressionType::Truth))
     }
     /// A value; `values` are the names that may stand here without quotes.
     fn term(&mut self, values: &'static [&'static str]) -> Read {
-        let just = |value, kind| Ok((Ask::Just(value), kind));
+        let just = |value, kind| Ok((Expression::Just(value), kind));
         match self.next() {
-            Some(Token::Number(number)) => just(Value::Number(number), Kind::Number),
-            Some(Token::Span(span)) => just(Value::Span(span), Kind::Span),
-            Some(Token::Text(text)) => just(Value::Text(text), Kind::Text),
-            Some(Token::Sign("(")) => {
+            Some(ExpressionToken::Number(number)) => {
+                just(Evaluated::Number(number), ExpressionType::Number)
+            }
+            Some(ExpressionToken::Span(span)) => just(Evaluated::Span(span), ExpressionType::Span),
+            Some(ExpressionToken::Text(text)) => just(Evaluated::Text(text), ExpressionType::Text),
+            Some(ExpressionToken::Sign("(")) => {
                 let inner = self.any()?;
                 if !self.eat(")") {
                     return Err(self.flaw("a bracket is open"));
                 }
                 Ok(inner)
             }
-            Some(Token::Name(name)) if !values.is_empty() => match values.contains(&&*name) {
-                true => just(Value::Text(name), Kind::Text),
-                false => Err(Flaw::unknown(self.line, "value", &name, values.iter().copied())),
-            },
-            Some(Token::Name(name)) => self.named(&name),
-            Some(Token::Sign(sign)) => Err(self.flaw(format!("{sign} cannot stand here"))),
+            Some(ExpressionToken::Name(name)) if !values.is_empty() => {
+                match values.contains(&&*name) {
+                    true => just(Evaluated::Text(name), ExpressionType::Text),
+                    false => {
+                        Err(LessonFlaw::unknown(self.line, "value", &name, values.iter().copied()))
+                    }
+                }
+            }
+            Some(ExpressionToken::Name(name)) => self.named(&name),
+            Some(ExpressionToken::Sign(sign)) => {
+                Err(self.flaw(format!("{sign} cannot stand here")))
+            }
             None => Err(self.flaw("something is missing at the end")),
         }
     }
@@ -240,16 +251,18 @@ impl Reader {
         match name {
             "never" | "answered" => {
                 let word = self.one_of("answer", &ANSWERS)?;
-                let ask = Ask::Answered(word);
-                let ask = if name == "never" { Ask::Not(ask.into()) } else { ask };
-                return Ok((ask, Kind::Truth));
+                let ask = Expression::Answered(word);
+                let ask = if name == "never" { Expression::Not(ask.into()) } else { ask };
+                return Ok((ask, ExpressionType::Truth));
             }
-            "used" => return Ok((Ask::Used(self.one_of("way", &DEEDS)?), Kind::Truth)),
+            "used" => {
+                return Ok((Expression::Used(self.one_of("way", &DEEDS)?), ExpressionType::Truth));
+            }
             _ => {}
         }
         let Some(word) = TABLE.iter().find(|word| word.name == name) else {
             let known = TABLE.iter().map(|word| word.name).chain(["never", "used", "answered"]);
-            return Err(Flaw::unknown(self.line, "check", name, known));
+            return Err(LessonFlaw::unknown(self.line, "check", name, known));
         };
         if !word.past {
             self.past = Some(word.name);
@@ -262,21 +275,27 @@ impl Reader {
             let comma = nth == 0 || self.eat(",");
             let found = self.next().filter(|_| comma);
             args.push(match (kind, found) {
-                (Kind::Text | Kind::Place, Some(Token::Text(text))) => Value::Text(text),
-                (Kind::Number | Kind::Place, Some(Token::Number(number))) => Value::Number(number),
+                (
+                    ExpressionType::Text | ExpressionType::Place,
+                    Some(ExpressionToken::Text(text)),
+                ) => Evaluated::Text(text),
+                (
+                    ExpressionType::Number | ExpressionType::Place,
+                    Some(ExpressionToken::Number(number)),
+                ) => Evaluated::Number(number),
                 _ => return Err(self.flaw(format!("{} is asked as {}", word.name, word.usage()))),
             });
         }
         if !word.args.is_empty() && !self.eat(")") {
             return Err(self.flaw(format!("{} is asked as {}", word.name, word.usage())));
         }
-        Ok((Ask::Word(word, args), word.gives))
+        Ok((Expression::Word(word, args), word.gives))
     }
-    fn one_of(&mut self, what: &str, known: &[&'static str]) -> Result<String, Flaw> {
+    fn one_of(&mut self, what: &str, known: &[&'static str]) -> Result<String, LessonFlaw> {
         match self.next() {
-            Some(Token::Name(name)) if known.contains(&&*name) => Ok(name),
-            Some(Token::Name(name)) => {
-                Err(Flaw::unknown(self.line, what, &name, known.iter().copied()))
+            Some(ExpressionToken::Name(name)) if known.contains(&&*name) => Ok(name),
+            Some(ExpressionToken::Name(name)) => {
+                Err(LessonFlaw::unknown(self.line, what, &name, known.iter().copied()))
             }
             _ => Err(self.flaw(format!("here stands an {what}: {}", known.join(", ")))),
         }
@@ -285,10 +304,10 @@ impl Reader {
 
 #[cfg(test)]
 mod tests {
-    use super::Ask;
+    use super::Expression;
 
     fn wrong(text: &str) -> String {
-        Ask::read(text, 7).expect_err("it is wrong").to_string()
+        Expression::read(text, 7).expect_err("it is wrong").to_string()
     }
 
     #[test]
@@ -301,7 +320,7 @@ mod tests {
             "not used TAKEOVER or (promotions >= 1)",
             r#"outage("user:1") < 2.5 s"#,
         ] {
-            Ask::read(text, 1).unwrap_or_else(|flaw| panic!("{text}: {flaw}"));
+            Expression::read(text, 1).unwrap_or_else(|flaw| panic!("{text}: {flaw}"));
         }
     }
 

@@ -1,16 +1,16 @@
 //! A lesson's file in blocks: headings, paragraphs, and what stands between two fences.
 
-use super::flaw::Flaw;
+use super::flaw::LessonFlaw;
 
 /// A block, with the line that it begins in.
 #[derive(Clone, PartialEq, Eq, Debug)]
-pub(super) struct Block<'a> {
+pub(super) struct LessonBlock<'a> {
     pub(super) line: usize,
-    pub(super) kind: Kind<'a>,
+    pub(super) kind: BlockKind<'a>,
 }
 
 #[derive(Clone, PartialEq, Eq, Debug)]
-pub(super) enum Kind<'a> {
+pub(super) enum BlockKind<'a> {
     /// `## Title`
     Heading(&'a str),
     /// Lines without an empty one between them.
@@ -29,16 +29,18 @@ pub fn bundle(text: &str) -> impl Iterator<Item = (&str, &str)> {
 type Fence<'a> = (usize, &'a str, Vec<(usize, &'a str)>);
 
 /// The blocks of a text whose first line has this number.
-pub(super) fn blocks(text: &str, first: usize) -> Result<Vec<Block<'_>>, Flaw> {
-    let mut found: Vec<Block<'_>> = Vec::new();
+pub(super) fn blocks(text: &str, first: usize) -> Result<Vec<LessonBlock<'_>>, LessonFlaw> {
+    let mut found: Vec<LessonBlock<'_>> = Vec::new();
     let mut fence: Option<Fence<'_>> = None;
     let mut goes_on = false;
     for (line, text) in (first..).zip(text.lines()) {
         let mark = text.trim_end().strip_prefix("```");
         if let Some((start, name, mut lines)) = fence.take() {
             match mark {
-                Some("") => found.push(Block { line: start, kind: Kind::Fence(name, lines) }),
-                Some(_) => return Err(Flaw::new(line, "a block begins within another one")),
+                Some("") => {
+                    found.push(LessonBlock { line: start, kind: BlockKind::Fence(name, lines) })
+                }
+                Some(_) => return Err(LessonFlaw::new(line, "a block begins within another one")),
                 None => {
                     if !text.trim().is_empty() {
                         lines.push((line, text.trim_end()));
@@ -50,22 +52,22 @@ pub(super) fn blocks(text: &str, first: usize) -> Result<Vec<Block<'_>>, Flaw> {
             fence = Some((line, name.trim(), Vec::new()));
             goes_on = false;
         } else if let Some(title) = text.strip_prefix("## ") {
-            found.push(Block { line, kind: Kind::Heading(title.trim()) });
+            found.push(LessonBlock { line, kind: BlockKind::Heading(title.trim()) });
             goes_on = false;
         } else if text.trim().is_empty() {
             goes_on = false;
-        } else if let (true, Some(Block { kind: Kind::Paragraph(paragraph), .. })) =
+        } else if let (true, Some(LessonBlock { kind: BlockKind::Paragraph(paragraph), .. })) =
             (goes_on, found.last_mut())
         {
             paragraph.push(' ');
             paragraph.push_str(text.trim());
         } else {
-            found.push(Block { line, kind: Kind::Paragraph(text.trim().to_owned()) });
+            found.push(LessonBlock { line, kind: BlockKind::Paragraph(text.trim().to_owned()) });
             goes_on = true;
         }
     }
     match fence {
         None => Ok(found),
-        Some((start, ..)) => Err(Flaw::new(start, "a block begins here and does not end")),
+        Some((start, ..)) => Err(LessonFlaw::new(start, "a block begins here and does not end")),
     }
 }

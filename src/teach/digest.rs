@@ -3,7 +3,7 @@
 //! Its words do not count, so that a student with the Korean file and a teacher with the English one mean the same
 //! exercise; nor do hints and solutions, which change nothing in a run.
 
-use super::blocks::{Kind, blocks};
+use super::blocks::{BlockKind, blocks};
 use sha1::{Digest, Sha1};
 use std::fmt::Write;
 
@@ -20,9 +20,9 @@ pub(super) fn digest(head: &str, body: &str) -> String {
     head.lines().filter(|line| HEAD.iter().any(|own| line.starts_with(own))).for_each(&mut add);
     for block in blocks(body, 1).unwrap_or_default() {
         match block.kind {
-            Kind::Heading(_) => add("##"),
-            Kind::Fence("begin", lines) => lines.iter().for_each(|(_, line)| add(line)),
-            Kind::Fence("predict" | "check", lines) => {
+            BlockKind::Heading(_) => add("##"),
+            BlockKind::Fence("begin", lines) => lines.iter().for_each(|(_, line)| add(line)),
+            BlockKind::Fence("predict" | "check", lines) => {
                 for (_, line) in lines {
                     match line.rsplit_once("=>") {
                         Some((says, ask)) => add(&format!("{}{ask}", &says[..says.len().min(1)])),
@@ -31,7 +31,7 @@ pub(super) fn digest(head: &str, body: &str) -> String {
                     }
                 }
             }
-            Kind::Fence(..) | Kind::Paragraph(_) => {}
+            BlockKind::Fence(..) | BlockKind::Paragraph(_) => {}
         }
     }
     short(&bones)

@@ -3,7 +3,7 @@
 //! Each begins a small cluster, brings something about in it, and asks a node what the learner is asked. Invariant:
 //! no answer is written down here; one of the choices is what the node said, and no other choice says the same.
 
-use crate::cli::args::Format;
+use crate::cli::args::ReplyFormat;
 use crate::cli::format::{as_received, format};
 use crate::shapes::{Config, ContainerIx};
 use crate::sim::{Action, Entry, What, World};
@@ -134,7 +134,8 @@ impl Scene {
             });
             if let Some(reply) = reply {
                 let bare = matches!(reply, Reply::Verbatim(_));
-                let text = format(&as_received(reply, Protocol::Resp2), Format::Standard, bare);
+                let text =
+                    format(&as_received(reply, Protocol::Resp2), ReplyFormat::Standard, bare);
                 return String::from_utf8_lossy(&text).trim_end().to_owned();
             }
             if !self.world.step_event(until, &mut log) {
@@ -156,7 +157,7 @@ impl Scene {
     /// Who has which slots, a line each.
     fn ranges(&self) -> String {
         let service = self.world.service();
-        let line = |span: &crate::sim::service::Span| {
+        let line = |span: &crate::sim::service::SlotSpan| {
             let owner = span.owner.map(|ix| self.name(ix)).unwrap_or_default();
             format!("{owner}  {}-{}\n", span.first, span.last)
         };

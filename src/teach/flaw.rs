@@ -4,7 +4,7 @@ use std::fmt;
 
 /// Where, why, and what was probably meant.
 #[derive(Clone, PartialEq, Eq, Debug)]
-pub struct Flaw {
+pub struct LessonFlaw {
     /// The line, from 1.
     pub line: usize,
     /// What is wrong, in a sentence for the author.
@@ -13,9 +13,9 @@ pub struct Flaw {
     pub near: Option<String>,
 }
 
-impl Flaw {
-    pub(super) fn new(line: usize, why: impl Into<String>) -> Flaw {
-        Flaw { line, why: why.into(), near: None }
+impl LessonFlaw {
+    pub(super) fn new(line: usize, why: impl Into<String>) -> LessonFlaw {
+        LessonFlaw { line, why: why.into(), near: None }
     }
     /// `found` is none of `known`.
     pub(super) fn unknown<'a>(
@@ -23,13 +23,13 @@ impl Flaw {
         what: &str,
         found: &str,
         known: impl IntoIterator<Item = &'a str>,
-    ) -> Flaw {
+    ) -> LessonFlaw {
         let near = super::near::nearest(found, known).map(str::to_owned);
-        Flaw { line, why: format!("there is no {what} {found:?}"), near }
+        LessonFlaw { line, why: format!("there is no {what} {found:?}"), near }
     }
 }
 
-impl fmt::Display for Flaw {
+impl fmt::Display for LessonFlaw {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         write!(f, "line {}: {}", self.line, self.why)?;
         match &self.near {

@@ -1,6 +1,6 @@
 //! An exercise as a link: the name of a lesson that every page has, or the whole file.
 
-use super::{Flaw, Lesson, read};
+use super::{Lesson, LessonFlaw, read};
 use crate::timeline::link::{pack, unpack};
 
 /// What stands before an exercise in an address.
@@ -43,14 +43,14 @@ impl Handout {
 }
 
 /// An exercise from its file. It must have something to do.
-pub fn exercise(text: &str) -> Result<Lesson, Flaw> {
+pub fn exercise(text: &str) -> Result<Lesson, LessonFlaw> {
     if text.is_empty() {
-        return Err(Flaw::new(1, "the link lost letters on its way, or has none"));
+        return Err(LessonFlaw::new(1, "the link lost letters on its way, or has none"));
     }
     let lesson = read(OWN, &plain(text))?;
     match lesson.is_exercise() {
         true => Ok(lesson),
-        false => Err(Flaw::new(1, "nothing is to be done in it: a block check says what")),
+        false => Err(LessonFlaw::new(1, "nothing is to be done in it: a block check says what")),
     }
 }
 

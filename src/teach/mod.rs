@@ -2,7 +2,7 @@
 //!
 //! A lesson is one Markdown file a language (`www/lessons/en/two-masters.md`): prose, and blocks that ask, show
 //! and check. `docs/LESSONS.md` is the author's guide. A file that is wrong says where, why, and what was
-//! probably meant ([`Flaw`]).
+//! probably meant ([`LessonFlaw`]).
 //!
 //! Invariants: a check asks what is true of the cluster and what happened, never what was typed ([`ask`]);
 //! nobody writes the answer to a prediction down: it is looked up in the run. Absent: running anything
@@ -23,16 +23,16 @@ mod seen;
 mod table;
 mod tokens;
 
-pub use ask::{Ask, Value};
+pub use ask::{Evaluated, Expression};
 pub use blocks::bundle;
 pub use digest::seed_of;
 pub use fill::fill;
-pub use flaw::Flaw;
+pub use flaw::LessonFlaw;
 pub use hand_in::{HandIn, Work};
 pub use handout::{EXERCISE, Handout, OWN, exercise};
 pub use read::read;
 pub use seen::Seen;
-pub use table::{ANSWERS, DEEDS, Kind, TABLE, Word};
+pub use table::{ANSWERS, DEEDS, ExpressionType, Predicate, TABLE};
 
 use crate::timeline::Recording;
 use serde::{Deserialize, Serialize};
@@ -62,7 +62,7 @@ pub struct Lesson {
     /// What makes its runs what they are; another seed has other luck.
     pub seed: Option<u64>,
     /// What is done before it begins.
-    pub begin: Vec<Line>,
+    pub begin: Vec<LessonLine>,
     /// The moment that it begins at, if it begins in somebody's run and not in a ready lab.
     pub run: Option<Box<Recording>>,
     /// Its parts, in order.
@@ -86,7 +86,7 @@ pub struct Part {
     /// Its title.
     pub title: String,
     /// What is done before it begins.
-    pub begin: Vec<Line>,
+    pub begin: Vec<LessonLine>,
     /// What is read first.
     pub before: Vec<Piece>,
     /// What there is to do.
@@ -113,7 +113,7 @@ pub enum Piece {
     /// A paragraph, with marks as in a locale file and values of the run in braces.
     Text(String),
     /// Something to run, a button each.
-    Do(Vec<Line>),
+    Do(Vec<LessonLine>),
     /// Lines with this text that programs printed so far.
     Output(Vec<String>),
     /// A question about the cause: the right answer is known to the author.
@@ -126,24 +126,24 @@ pub struct Predict {
     /// The question.
     pub question: String,
     /// What can be guessed, and when it was right.
-    pub choices: Vec<(String, Ask)>,
+    pub choices: Vec<(String, Expression)>,
     /// What happens then.
-    pub run: Vec<Line>,
+    pub run: Vec<LessonLine>,
 }
 
 /// Something to bring about.
 #[derive(Clone, PartialEq, Debug, Default)]
 pub struct Exercise {
     /// What must become true.
-    pub goals: Vec<(String, Ask)>,
+    pub goals: Vec<(String, Expression)>,
     /// What must stay true.
-    pub rules: Vec<(String, Ask)>,
+    pub rules: Vec<(String, Expression)>,
     /// Hints: the idea first, then the way.
     pub hints: Vec<String>,
     /// One way to do it; the last hint.
-    pub solution: Vec<Line>,
+    pub solution: Vec<LessonLine>,
     /// What one may think would do it, and does not. Tests play it; nobody is shown it.
-    pub wrong: Vec<Line>,
+    pub wrong: Vec<LessonLine>,
 }
 
 /// A question about the cause.
@@ -161,7 +161,7 @@ pub struct Why {
 
 /// Something that a lesson does.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
-pub enum Line {
+pub enum LessonLine {
     /// `$ set user:1 ada`: typed into the console.
     Type(String),
     /// `kill 7001`: a directive, as in a transcript.

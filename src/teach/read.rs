@@ -1,12 +1,12 @@
 //! Reads a lesson's file.
 
-use super::ask::Ask;
-use super::blocks::{Block, Kind, blocks};
+use super::ask::Expression;
+use super::blocks::{BlockKind, LessonBlock, blocks};
 use super::digest::digest;
 use super::fill::fill;
-use super::flaw::Flaw;
+use super::flaw::LessonFlaw;
 use super::tokens::span;
-use super::{CHAPTERS, Exercise, Lesson, Line, Part, Piece, Predict, Task, Why};
+use super::{CHAPTERS, Exercise, Lesson, LessonLine, Part, Piece, Predict, Task, Why};
 use crate::compose::labs::LABS;
 use crate::node::commands;
 use crate::script::DIRECTIVES;
@@ -20,34 +20,35 @@ const HEAD: [&str; 9] =
     ["title", "chapter", "order", "minutes", "symptoms", "lab", "start", "seed", "run"];
 
 /// Reads the lesson `id`.
-pub fn read(id: &str, text: &str) -> Result<Lesson, Flaw> {
+pub fn read(id: &str, text: &str) -> Result<Lesson, LessonFlaw> {
     let mut lesson = Lesson { id: id.to_owned(), lab: LABS[0].name.into(), ..Lesson::default() };
     let inner = text.strip_prefix("---\n").and_then(|rest| rest.split_once("\n---\n"));
-    let (head, body) = inner
-        .ok_or_else(|| Flaw::new(1, "it begins with a line ---, its title, and a line ---"))?;
+    let (head, body) = inner.ok_or_else(|| {
+        LessonFlaw::new(1, "it begins with a line ---, its title, and a line ---")
+    })?;
     for (line, text) in (2..).zip(head.lines()) {
         said(&mut lesson, line, text)?;
     }
     if lesson.title.is_empty() {
-        return Err(Flaw::new(1, "it has no title"));
+        return Err(LessonFlaw::new(1, "it has no title"));
     }
     for block in blocks(body, head.lines().count() + 3)? {
         put(&mut lesson, block)?;
     }
     (lesson.digest, lesson.text) = (digest(head, body), text.to_owned());
     match lesson.parts.is_empty() {
-        true => Err(Flaw::new(1, "it has no part: a line with ## and a title begins one")),
+        true => Err(LessonFlaw::new(1, "it has no part: a line with ## and a title begins one")),
         false => Ok(lesson),
     }
 }
 
 /// A line of the head.
-fn said(lesson: &mut Lesson, line: usize, text: &str) -> Result<(), Flaw> {
+fn said(lesson: &mut Lesson, line: usize, text: &str) -> Result<(), LessonFlaw> {
     let (name, value) =
-        text.split_once(':').ok_or_else(|| Flaw::new(line, "here stands name: value"))?;
+        text.split_once(':').ok_or_else(|| LessonFlaw::new(line, "here stands name: value"))?;
     let value = value.trim();
     let number = || {
-        let flaw = |_| Flaw::new(line, format!("{name} is a number, not {value:?}"));
+        let flaw = |_| LessonFlaw::new(line, format!("{name} is a number, not {value:?}"));
         value.parse::<u32>().map_err(flaw)
     };
     match name.trim() {
@@ -55,7 +56,7 @@ fn said(lesson: &mut Lesson, line: usize, text: &str) -> Result<(), Flaw> {
         "chapter" => {
             let place = CHAPTERS.iter().position(|own| *own == value);
             lesson.chapter =
-                place.ok_or_else(|| Flaw::unknown(line, "chapter", value, CHAPTERS))?;
+                place.ok_or_else(|| LessonFlaw::unknown(line, "chapter", value, CHAPTERS))?;
         }
         "order" => lesson.order = number()?,
         "minutes" => lesson.minutes = number()?,
@@ -63,34 +64,38 @@ fn said(lesson: &mut Lesson, line: usize, text: &str) -> Result<(), Flaw> {
             lesson.symptoms = value.split('|').map(|own| own.trim().to_owned()).collect();
         }
         "lab" if LABS.iter().any(|lab| lab.name == value) => lesson.lab = value.to_owned(),
-        "lab" => return Err(Flaw::unknown(line, "lab", value, LABS.iter().map(|lab| lab.name))),
+        "lab" => {
+            return Err(LessonFlaw::unknown(line, "lab", value, LABS.iter().map(|lab| lab.name)));
+        }
         "start" if ["boot", "whole"].contains(&value) => lesson.from_boot = value == "boot",
-        "start" => return Err(Flaw::unknown(line, "start", value, ["boot", "whole"])),
+        "start" => return Err(LessonFlaw::unknown(line, "start", value, ["boot", "whole"])),
         "seed" => lesson.seed = Some(u64::from(number()?)),
         "run" => {
-            let why = |_| Flaw::new(line, "run is a moment as a link: it begins with #run=");
+            let why = |_| LessonFlaw::new(line, "run is a moment as a link: it begins with #run=");
             lesson.run = Some(Box::new(Recording::read(value).map_err(why)?));
         }
-        other => return Err(Flaw::unknown(line, "name", other, HEAD)),
+        other => return Err(LessonFlaw::unknown(line, "name", other, HEAD)),
     }
     Ok(())
 }
 
-fn put(lesson: &mut Lesson, block: Block<'_>) -> Result<(), Flaw> {
+fn put(lesson: &mut Lesson, block: LessonBlock<'_>) -> Result<(), LessonFlaw> {
     let line = block.line;
     match block.kind {
-        Kind::Heading(title) => {
+        BlockKind::Heading(title) => {
             lesson.parts.push(Part { title: title.to_owned(), ..Part::default() });
         }
-        Kind::Fence("begin", lines) if lesson.parts.is_empty() => lesson.begin = script(&lines)?,
-        _ if lesson.parts.is_empty() => {
-            return Err(Flaw::new(line, "before it stands a title of its part: ## Title"));
+        BlockKind::Fence("begin", lines) if lesson.parts.is_empty() => {
+            lesson.begin = script(&lines)?
         }
-        Kind::Paragraph(text) => {
+        _ if lesson.parts.is_empty() => {
+            return Err(LessonFlaw::new(line, "before it stands a title of its part: ## Title"));
+        }
+        BlockKind::Paragraph(text) => {
             values(&text, line)?;
             add(lesson, Piece::Text(text));
         }
-        Kind::Fence(name, lines) => fence(lesson, line, name, &lines)?,
+        BlockKind::Fence(name, lines) => fence(lesson, line, name, &lines)?,
     }
     Ok(())
 }
@@ -105,7 +110,12 @@ fn add(lesson: &mut Lesson, piece: Piece) {
 
 type Lines<'a> = [(usize, &'a str)];
 
-fn fence(lesson: &mut Lesson, line: usize, name: &str, lines: &Lines<'_>) -> Result<(), Flaw> {
+fn fence(
+    lesson: &mut Lesson,
+    line: usize,
+    name: &str,
+    lines: &Lines<'_>,
+) -> Result<(), LessonFlaw> {
     let piece = match name {
         "do" => Some(Piece::Do(script(lines)?)),
         "output" => {
@@ -126,7 +136,10 @@ fn fence(lesson: &mut Lesson, line: usize, name: &str, lines: &Lines<'_>) -> Res
     let Some(part) = lesson.parts.last_mut() else { return Ok(()) };
     if let Some(task) = task {
         if part.task != Task::Read {
-            return Err(Flaw::new(line, "a part has one predict or one check: begin another part"));
+            return Err(LessonFlaw::new(
+                line,
+                "a part has one predict or one check: begin another part",
+            ));
         }
         part.task = task;
         return Ok(());
@@ -137,9 +150,12 @@ fn fence(lesson: &mut Lesson, line: usize, name: &str, lines: &Lines<'_>) -> Res
         ("solution", Task::Exercise(own)) => own.solution = script(lines)?,
         ("wrong", Task::Exercise(own)) => own.wrong = script(lines)?,
         ("hint" | "solution" | "wrong", _) => {
-            return Err(Flaw::new(line, format!("{name} stands below the check that it is for")));
+            return Err(LessonFlaw::new(
+                line,
+                format!("{name} stands below the check that it is for"),
+            ));
         }
-        _ => return Err(Flaw::unknown(line, "block", name, FENCES)),
+        _ => return Err(LessonFlaw::unknown(line, "block", name, FENCES)),
     }
     Ok(())
 }
@@ -150,24 +166,24 @@ fn paragraph(lines: &Lines<'_>) -> String {
 }
 
 /// Values in braces are checked when the file is read.
-fn values(text: &str, line: usize) -> Result<(), Flaw> {
-    let read = |ask: &str| Ask::read_value(ask, line).map(|_| String::new());
+fn values(text: &str, line: usize) -> Result<(), LessonFlaw> {
+    let read = |ask: &str| Expression::read_value(ask, line).map(|_| String::new());
     match fill(text, read)? {
         Some(_) => Ok(()),
-        None => Err(Flaw::new(line, "a value begins with { and does not end with }")),
+        None => Err(LessonFlaw::new(line, "a value begins with { and does not end with }")),
     }
 }
 
 /// `text => check`
-fn asked(line: usize, text: &str) -> Result<(String, Ask), Flaw> {
-    let (says, ask) = text
-        .rsplit_once("=>")
-        .ok_or_else(|| Flaw::new(line, "behind the sentence stands => and what is checked"))?;
+fn asked(line: usize, text: &str) -> Result<(String, Expression), LessonFlaw> {
+    let (says, ask) = text.rsplit_once("=>").ok_or_else(|| {
+        LessonFlaw::new(line, "behind the sentence stands => and what is checked")
+    })?;
     values(says, line)?;
-    Ok((says.trim().to_owned(), Ask::read(ask, line)?))
+    Ok((says.trim().to_owned(), Expression::read(ask, line)?))
 }
 
-fn predict(line: usize, lines: &Lines<'_>) -> Result<Predict, Flaw> {
+fn predict(line: usize, lines: &Lines<'_>) -> Result<Predict, LessonFlaw> {
     let mut predict = Predict { question: String::new(), choices: Vec::new(), run: Vec::new() };
     for &(line, text) in lines {
         if let Some(choice) = text.strip_prefix("- ") {
@@ -177,7 +193,7 @@ fn predict(line: usize, lines: &Lines<'_>) -> Result<Predict, Flaw> {
         } else if predict.choices.is_empty() {
             predict.question = format!("{} {}", predict.question, text.trim()).trim().to_owned();
         } else {
-            return Err(Flaw::new(
+            return Err(LessonFlaw::new(
                 line,
                 "a line begins with - for a choice, or > for what happens",
             ));
@@ -185,12 +201,12 @@ fn predict(line: usize, lines: &Lines<'_>) -> Result<Predict, Flaw> {
     }
     if predict.choices.len() < 2 || predict.question.is_empty() || predict.run.is_empty() {
         let why = "a prediction has a question, two choices (-) at least, and what happens (>)";
-        return Err(Flaw::new(line, why));
+        return Err(LessonFlaw::new(line, why));
     }
     Ok(predict)
 }
 
-fn check(line: usize, lines: &Lines<'_>) -> Result<Exercise, Flaw> {
+fn check(line: usize, lines: &Lines<'_>) -> Result<Exercise, LessonFlaw> {
     let mut exercise = Exercise::default();
     for &(line, text) in lines {
         if let Some(goal) = text.strip_prefix("- ") {
@@ -200,16 +216,16 @@ fn check(line: usize, lines: &Lines<'_>) -> Result<Exercise, Flaw> {
         } else {
             let why =
                 "a line begins with - for what must become true, or ! for what must stay true";
-            return Err(Flaw::new(line, why));
+            return Err(LessonFlaw::new(line, why));
         }
     }
     match exercise.goals.is_empty() {
-        true => Err(Flaw::new(line, "nothing must become true here: a line begins with -")),
+        true => Err(LessonFlaw::new(line, "nothing must become true here: a line begins with -")),
         false => Ok(exercise),
     }
 }
 
-fn why(line: usize, lines: &Lines<'_>) -> Result<Why, Flaw> {
+fn why(line: usize, lines: &Lines<'_>) -> Result<Why, LessonFlaw> {
     let mut why = Why::default();
     let mut right = None;
     for (_, text) in lines {
@@ -224,32 +240,33 @@ fn why(line: usize, lines: &Lines<'_>) -> Result<Why, Flaw> {
             why.question = format!("{} {}", why.question, text.trim()).trim().to_owned();
         }
     }
-    why.right = right.ok_or_else(|| Flaw::new(line, "no answer is right: it begins with *"))?;
+    why.right =
+        right.ok_or_else(|| LessonFlaw::new(line, "no answer is right: it begins with *"))?;
     Ok(why)
 }
 
-fn script(lines: &Lines<'_>) -> Result<Vec<Line>, Flaw> {
+fn script(lines: &Lines<'_>) -> Result<Vec<LessonLine>, LessonFlaw> {
     lines.iter().map(|&(line, text)| one(line, text.trim())).collect()
 }
 
-fn one(line: usize, text: &str) -> Result<Line, Flaw> {
+fn one(line: usize, text: &str) -> Result<LessonLine, LessonFlaw> {
     if let Some(typed) = text.strip_prefix("$ ") {
-        return Ok(Line::Type(typed.trim().to_owned()));
+        return Ok(LessonLine::Type(typed.trim().to_owned()));
     }
     let (name, rest) = text.split_once(' ').unwrap_or((text, ""));
     match name {
-        "again" => Ok(Line::Again),
-        "application" => Ok(Line::Application),
+        "again" => Ok(LessonLine::Again),
+        "application" => Ok(LessonLine::Application),
         "wait" => {
-            let why = || Flaw::new(line, "after wait comes a span of time, such as 10 s");
-            span(rest).map(Line::Wait).ok_or_else(why)
+            let why = || LessonFlaw::new(line, "after wait comes a span of time, such as 10 s");
+            span(rest).map(LessonLine::Wait).ok_or_else(why)
         }
         _ if DIRECTIVES.iter().any(|own| own.name == name && own.is_live()) => {
-            Ok(Line::Do(text.to_owned()))
+            Ok(LessonLine::Do(text.to_owned()))
         }
         _ => {
             let live = DIRECTIVES.iter().filter(|own| own.is_live()).map(|own| own.name);
-            Err(Flaw::unknown(
+            Err(LessonFlaw::unknown(
                 line,
                 "directive",
                 name,
@@ -259,23 +276,24 @@ fn one(line: usize, text: &str) -> Result<Line, Flaw> {
     }
 }
 
-impl Line {
+impl LessonLine {
     /// As an article writes it, without `$`: what Redis knows is typed, and so is whatever is no directive.
-    pub fn loose(text: &str) -> Line {
+    pub fn loose(text: &str) -> LessonLine {
         let name = text.split(' ').next().unwrap_or_default();
-        let for_redis =
-            |line: &Line| matches!(line, Line::Do(_)) && commands::find(name.as_bytes()).is_some();
+        let for_redis = |line: &LessonLine| {
+            matches!(line, LessonLine::Do(_)) && commands::find(name.as_bytes()).is_some()
+        };
         one(1, text)
             .ok()
             .filter(|line| !for_redis(line))
-            .unwrap_or_else(|| Line::Type(text.to_owned()))
+            .unwrap_or_else(|| LessonLine::Type(text.to_owned()))
     }
 }
 
 #[cfg(test)]
 mod tests {
     use super::read;
-    use crate::teach::{Line, Task};
+    use crate::teach::{LessonLine, Task};
 
     const HEAD: &str = "---\ntitle: One\nchapter: failures\n---\n## Part\n";
 
@@ -291,7 +309,7 @@ mod tests {
         let part = &lesson.parts[0];
         assert_eq!((lesson.chapter, part.before.len(), part.after.len()), (2, 1, 1));
         let Task::Predict(predict) = &part.task else { panic!("it asks") };
-        assert_eq!(predict.run, [Line::Do("kill 7001".into()), Line::Wait(20_000_000)]);
+        assert_eq!(predict.run, [LessonLine::Do("kill 7001".into()), LessonLine::Wait(20_000_000)]);
         assert_eq!(predict.choices[1].0, "nobody");
     }
 

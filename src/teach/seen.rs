@@ -1,13 +1,13 @@
 //! A run as checks see it: the world at a moment, and what became true since a part of a lesson began.
 
-use super::ask::Value;
+use super::ask::Evaluated;
 use crate::node::Node;
 use crate::node::keyspace::Value as Stored;
 use crate::shapes::Fact;
 use crate::shapes::fact::ManualMode;
 use crate::shapes::spec::ContainerIx;
-use crate::sim::service::{Answer, Service, Span};
-use crate::sim::{Action, Came, Entry, What, Who, World};
+use crate::sim::service::{Service, SlotAnswer, SlotSpan};
+use crate::sim::{Action, Entry, What, Who, World, WriteOutcome};
 use crate::words::{Slot, Time};
 
 /// What there is to look at.
@@ -27,21 +27,21 @@ pub struct Seen<'a> {
     pub name: &'a dyn Fn(ContainerIx) -> String,
 }
 
-fn number(count: usize) -> Value {
-    Value::Number(count as i64)
+fn number(count: usize) -> Evaluated {
+    Evaluated::Number(count as i64)
 }
 
-fn text(args: &[Value], nth: usize) -> &str {
+fn text(args: &[Evaluated], nth: usize) -> &str {
     match args.get(nth) {
-        Some(Value::Text(text)) => text,
+        Some(Evaluated::Text(text)) => text,
         _ => "",
     }
 }
 
 /// The slot with this number, or that of this key.
-fn place(args: &[Value]) -> Slot {
+fn place(args: &[Evaluated]) -> Slot {
     match args.first() {
-        Some(Value::Number(number)) => {
+        Some(Evaluated::Number(number)) => {
             Slot::all().nth(*number as usize).unwrap_or_else(|| Slot::of(b""))
         }
         _ => Slot::of(text(args, 0).as_bytes()),
@@ -73,17 +73,17 @@ impl<'a> Seen<'a> {
         let next = self.services.partition_point(|(from, _)| *from <= at);
         Some(&self.services.get(next.checked_sub(1)?)?.1)
     }
-    fn spans(&self) -> impl Iterator<Item = &'a Span> {
+    fn spans(&self) -> impl Iterator<Item = &'a SlotSpan> {
         self.service_at(self.now).into_iter().flat_map(|service| &service.spans)
     }
     fn find(&self, name: &str) -> Option<ContainerIx> {
         self.world.container_ixs().find(|&ix| (self.name)(ix) == name)
     }
-    fn node(&self, args: &[Value]) -> Option<&'a Node> {
+    fn node(&self, args: &[Evaluated]) -> Option<&'a Node> {
         self.world.node(self.find(text(args, 0))?)
     }
-    fn named(&self, ix: Option<ContainerIx>) -> Value {
-        Value::Text(ix.map(|ix| (self.name)(ix)).unwrap_or_default())
+    fn named(&self, ix: Option<ContainerIx>) -> Evaluated {
+        Evaluated::Text(ix.map(|ix| (self.name)(ix)).unwrap_or_default())
     }
 
     /// Whether a client was answered with this word.
@@ -92,17 +92,17 @@ impl<'a> Seen<'a> {
         self.entries().any(|entry| match &entry.what {
             What::Output(output) => says(&String::from_utf8_lossy(&output.bytes)),
             What::Write(write) => match &write.came {
-                Came::Refused(why) => says(why),
-                Came::Redirected { moved, asked } => {
+                WriteOutcome::Refused(why) => says(why),
+                WriteOutcome::Redirected { moved, asked } => {
                     (word == "MOVED" && 0 < *moved) || (word == "ASK" && 0 < *asked)
                 }
-                Came::Fine | Came::NoAnswer | Came::Lost => false,
+                WriteOutcome::Fine | WriteOutcome::NoAnswer | WriteOutcome::Lost => false,
             },
             _ => false,
         })
     }
-    pub(super) fn printed(&self, args: &[Value]) -> Value {
-        Value::Truth(self.entries().any(|entry| match &entry.what {
+    pub(super) fn printed(&self, args: &[Evaluated]) -> Evaluated {
+        Evaluated::Truth(self.entries().any(|entry| match &entry.what {
             What::Output(output) => String::from_utf8_lossy(&output.bytes).contains(text(args, 0)),
             _ => false,
         }))
@@ -125,60 +125,62 @@ impl<'a> Seen<'a> {
         })
     }
 
-    pub(super) fn state(&self) -> Value {
+    pub(super) fn state(&self) -> Evaluated {
         let served = self.served();
-        Value::Text(match served {
+        Evaluated::Text(match served {
             0 => "down".into(),
             _ if served == i64::from(Slot::COUNT) => "ok".into(),
             _ => "partly".into(),
         })
     }
     fn served(&self) -> i64 {
-        let served = self.spans().filter(|span| span.answer == Answer::Served);
+        let served = self.spans().filter(|span| span.answer == SlotAnswer::Served);
         served.map(|span| i64::from(span.count())).sum()
     }
-    pub(super) fn slots_served(&self) -> Value {
-        Value::Number(self.served())
+    pub(super) fn slots_served(&self) -> Evaluated {
+        Evaluated::Number(self.served())
     }
-    pub(super) fn serves(&self, args: &[Value]) -> Value {
+    pub(super) fn serves(&self, args: &[Evaluated]) -> Evaluated {
         let service = self.service_at(self.now);
-        Value::Truth(service.is_some_and(|own| own.of(place(args)).answer == Answer::Served))
+        Evaluated::Truth(
+            service.is_some_and(|own| own.of(place(args)).answer == SlotAnswer::Served),
+        )
     }
-    pub(super) fn master_of(&self, args: &[Value]) -> Value {
+    pub(super) fn master_of(&self, args: &[Evaluated]) -> Evaluated {
         self.named(self.service_at(self.now).and_then(|own| own.of(place(args)).owner))
     }
-    pub(super) fn slots(&self, args: &[Value]) -> Value {
+    pub(super) fn slots(&self, args: &[Evaluated]) -> Evaluated {
         let ix = self.find(text(args, 0));
         let own = self.spans().filter(|span| span.owner.is_some() && span.owner == ix);
-        Value::Number(own.map(|span| i64::from(span.count())).sum())
+        Evaluated::Number(own.map(|span| i64::from(span.count())).sum())
     }
-    pub(super) fn slot(args: &[Value]) -> Value {
-        Value::Number(i64::from(place(args).number()))
+    pub(super) fn slot(args: &[Evaluated]) -> Evaluated {
+        Evaluated::Number(i64::from(place(args).number()))
     }
-    pub(super) fn masters(&self) -> Value {
+    pub(super) fn masters(&self) -> Evaluated {
         number(self.service_at(self.now).map_or(0, |service| service.owners().len()))
     }
-    pub(super) fn moved_slots(&self) -> Value {
+    pub(super) fn moved_slots(&self) -> Evaluated {
         let (Some(then), Some(now)) = (self.service_at(self.since), self.service_at(self.now))
         else {
-            return Value::Number(0);
+            return Evaluated::Number(0);
         };
         number(Slot::all().filter(|slot| then.of(*slot).owner != now.of(*slot).owner).count())
     }
 
-    pub(super) fn role(&self, args: &[Value]) -> Value {
+    pub(super) fn role(&self, args: &[Evaluated]) -> Evaluated {
         let role = match self.node(args) {
             None => "gone",
             Some(node) if node.cluster().is_replica() => "replica",
             Some(_) => "master",
         };
-        Value::Text(role.into())
+        Evaluated::Text(role.into())
     }
-    pub(super) fn follows(&self, args: &[Value]) -> Value {
+    pub(super) fn follows(&self, args: &[Evaluated]) -> Evaluated {
         let master = self.node(args).and_then(|node| node.cluster().my_master());
         self.named(master.and_then(|id| self.world.had_id(id)))
     }
-    pub(super) fn replicas(&self, args: &[Value]) -> Value {
+    pub(super) fn replicas(&self, args: &[Evaluated]) -> Evaluated {
         let id = self.node(args).map(|node| node.cluster().myself());
         let copies = |node: &Node| {
             let master = node.cluster().my_master();
@@ -186,27 +188,27 @@ impl<'a> Seen<'a> {
         };
         number(self.world.nodes().filter(|(_, node)| copies(node)).count())
     }
-    pub(super) fn members(&self) -> Value {
+    pub(super) fn members(&self) -> Evaluated {
         let known = self.world.nodes().map(|(_, node)| node.cluster().known());
         number(known.max().unwrap_or(0))
     }
-    pub(super) fn has(&self, args: &[Value]) -> Value {
+    pub(super) fn has(&self, args: &[Evaluated]) -> Evaluated {
         let key = text(args, 1).as_bytes();
-        Value::Truth(self.node(args).is_some_and(|node| node.keyspace().get(key).is_some()))
+        Evaluated::Truth(self.node(args).is_some_and(|node| node.keyspace().get(key).is_some()))
     }
-    pub(super) fn value_of(&self, args: &[Value]) -> Value {
+    pub(super) fn value_of(&self, args: &[Evaluated]) -> Evaluated {
         let owner = self.service_at(self.now).and_then(|own| own.of(place(args)).owner);
         let node = owner.and_then(|ix| self.world.node(ix));
         let entry = node.and_then(|node| node.keyspace().get(text(args, 0).as_bytes()));
-        Value::Text(match entry.map(|entry| &entry.value) {
+        Evaluated::Text(match entry.map(|entry| &entry.value) {
             Some(Stored::Text(text)) => String::from_utf8_lossy(&text.bytes).into_owned(),
             _ => String::new(),
         })
     }
-    pub(super) fn keys(&self, args: &[Value]) -> Value {
+    pub(super) fn keys(&self, args: &[Evaluated]) -> Evaluated {
         number(self.node(args).map_or(0, |node| node.keyspace().len()))
     }
-    pub(super) fn keys_together(&self) -> Value {
+    pub(super) fn keys_together(&self) -> Evaluated {
         let masters = self.world.nodes().filter(|(_, node)| !node.cluster().is_replica());
         let most = |node: &Node| {
             let count = |slot| node.keyspace().count_in_slot(slot);
@@ -214,14 +216,14 @@ impl<'a> Seen<'a> {
         };
         number(masters.map(|(_, node)| most(node)).max().unwrap_or(0))
     }
-    pub(super) fn open_slots(&self) -> Value {
+    pub(super) fn open_slots(&self) -> Evaluated {
         let open = |node: &Node| {
             let cluster = node.cluster();
             cluster.all_migrating().count().max(cluster.all_importing().count())
         };
         number(self.world.nodes().map(|(_, node)| open(node)).max().unwrap_or(0))
     }
-    pub(super) fn masters_together(&self) -> Value {
+    pub(super) fn masters_together(&self) -> Evaluated {
         let owners = self.service_at(self.now).map(Service::owners).unwrap_or_default();
         let beside = |ix: &ContainerIx| {
             let machine = self.world.spec().machine_of(*ix);
@@ -229,29 +231,33 @@ impl<'a> Seen<'a> {
         };
         number(owners.iter().map(beside).max().unwrap_or(0))
     }
-    pub(super) fn node_timeout(&self) -> Value {
+    pub(super) fn node_timeout(&self) -> Evaluated {
         let first = self.world.nodes().next();
-        Value::Span(first.map_or(0, |(_, node)| node.config().cluster_node_timeout.0 * 1000))
+        Evaluated::Span(first.map_or(0, |(_, node)| node.config().cluster_node_timeout.0 * 1000))
     }
 
-    fn about(&self, args: &[Value], is: impl Fn(&Fact) -> Option<crate::words::NodeId>) -> Value {
+    fn about(
+        &self,
+        args: &[Evaluated],
+        is: impl Fn(&Fact) -> Option<crate::words::NodeId>,
+    ) -> Evaluated {
         let ix = self.find(text(args, 0));
         let mut peers = self.facts().filter_map(|(_, fact)| is(fact));
-        Value::Truth(ix.is_some() && peers.any(|peer| self.world.had_id(peer) == ix))
+        Evaluated::Truth(ix.is_some() && peers.any(|peer| self.world.had_id(peer) == ix))
     }
-    pub(super) fn suspected(&self, args: &[Value]) -> Value {
+    pub(super) fn suspected(&self, args: &[Evaluated]) -> Evaluated {
         self.about(args, |fact| match fact {
             Fact::Pfail { peer } => Some(*peer),
             _ => None,
         })
     }
-    pub(super) fn failed(&self, args: &[Value]) -> Value {
+    pub(super) fn failed(&self, args: &[Evaluated]) -> Evaluated {
         self.about(args, |fact| match fact {
             Fact::Fail { peer, .. } => Some(*peer),
             _ => None,
         })
     }
-    pub(super) fn elections(&self) -> Value {
+    pub(super) fn elections(&self) -> Evaluated {
         let asked = self.facts().filter(|(_, fact)| matches!(fact, Fact::ElectionStarted { .. }));
         number(asked.count())
     }
@@ -259,46 +265,52 @@ impl<'a> Seen<'a> {
         let promoted = |fact: &Fact| matches!(fact, Fact::Promoted { .. });
         self.facts().filter(move |(_, fact)| promoted(fact)).map(|(ix, _)| ix)
     }
-    pub(super) fn promoted(&self, args: &[Value]) -> Value {
+    pub(super) fn promoted(&self, args: &[Evaluated]) -> Evaluated {
         let ix = self.find(text(args, 0));
-        Value::Truth(self.became_masters().any(|own| Some(own) == ix))
+        Evaluated::Truth(self.became_masters().any(|own| Some(own) == ix))
     }
-    pub(super) fn promotions(&self) -> Value {
+    pub(super) fn promotions(&self) -> Evaluated {
         number(self.became_masters().count())
     }
 
     /// From the beginning on, or from the first moment at which it was served.
-    pub(super) fn outage(&self, args: &[Value]) -> Value {
+    pub(super) fn outage(&self, args: &[Evaluated]) -> Evaluated {
         let slot = place(args);
         let mut lasted = 0;
         for (nth, (at, service)) in self.services.iter().enumerate() {
             let next = self.services.get(nth + 1).map_or(self.now, |(next, _)| *next);
             let (from, to) = ((*at).max(self.since), next.min(self.now));
-            if service.of(slot).answer != Answer::Served {
+            if service.of(slot).answer != SlotAnswer::Served {
                 lasted += to.micros_since(from);
             }
         }
-        Value::Span(lasted)
+        Evaluated::Span(lasted)
     }
 
-    fn writes(&self, is: fn(&Came) -> bool) -> usize {
+    fn writes(&self, is: fn(&WriteOutcome) -> bool) -> usize {
         let came = self.entries().filter_map(|entry| match &entry.what {
             What::Write(write) => Some(&write.came),
             _ => None,
         });
         came.filter(|came| is(came)).count()
     }
-    pub(super) fn acknowledged(&self) -> Value {
-        number(self.writes(|came| matches!(came, Came::Fine | Came::Redirected { .. })))
+    pub(super) fn acknowledged(&self) -> Evaluated {
+        number(
+            self.writes(|came| {
+                matches!(came, WriteOutcome::Fine | WriteOutcome::Redirected { .. })
+            }),
+        )
     }
-    pub(super) fn refused(&self) -> Value {
-        number(self.writes(|came| matches!(came, Came::Refused(_) | Came::NoAnswer)))
+    pub(super) fn refused(&self) -> Evaluated {
+        number(
+            self.writes(|came| matches!(came, WriteOutcome::Refused(_) | WriteOutcome::NoAnswer)),
+        )
     }
     /// What an application missed, and what servers found out themselves of other keys.
-    pub(super) fn lost(&self) -> Value {
+    pub(super) fn lost(&self) -> Evaluated {
         let others = self.facts().filter(
             |(_, fact)| matches!(fact, Fact::WriteLost { key } if !key.starts_with(b"app")),
         );
-        number(self.writes(|came| *came == Came::Lost) + others.count())
+        number(self.writes(|came| *came == WriteOutcome::Lost) + others.count())
     }
 }

@@ -1,11 +1,11 @@
 //! The table of what checks can ask. `docs/LESSONS.md` shows the same rows, and a test compares them.
 
-use super::ask::Value;
+use super::ask::Evaluated;
 use super::seen::Seen;
 
 /// What a value is.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub enum Kind {
+pub enum ExpressionType {
     /// Yes or no.
     Truth,
     /// A number.
@@ -18,49 +18,49 @@ pub enum Kind {
     Place,
 }
 
-impl Kind {
+impl ExpressionType {
     /// As an author reads it.
     pub const fn says(self) -> &'static str {
         match self {
-            Kind::Truth => "yes or no",
-            Kind::Number => "a number",
-            Kind::Span => "a span of time",
-            Kind::Text => "a text",
-            Kind::Place => "a key or a slot",
+            ExpressionType::Truth => "yes or no",
+            ExpressionType::Number => "a number",
+            ExpressionType::Span => "a span of time",
+            ExpressionType::Text => "a text",
+            ExpressionType::Place => "a key or a slot",
         }
     }
 }
 
 /// A row of the table.
 #[derive(Debug)]
-pub struct Word {
+pub struct Predicate {
     /// Its name.
     pub name: &'static str,
     /// What it is about.
-    pub args: &'static [Kind],
+    pub args: &'static [ExpressionType],
     /// What it gives.
-    pub gives: Kind,
+    pub gives: ExpressionType,
     /// What it can be, if that is one of a few names.
     pub values: &'static [&'static str],
     /// Whether it can also be asked of an earlier moment (`within`).
     pub past: bool,
     /// What it asks, in a sentence.
     pub says: &'static str,
-    pub(super) look: fn(&Seen<'_>, &[Value]) -> Value,
+    pub(super) look: fn(&Seen<'_>, &[Evaluated]) -> Evaluated,
 }
 
-impl PartialEq for Word {
-    fn eq(&self, other: &Word) -> bool {
+impl PartialEq for Predicate {
+    fn eq(&self, other: &Predicate) -> bool {
         self.name == other.name
     }
 }
 
-impl Word {
+impl Predicate {
     /// `master_of("key" or slot)`
     pub fn usage(&self) -> String {
-        let arg = |kind: &Kind| match kind {
-            Kind::Place => "\"key\" or slot",
-            Kind::Number => "number",
+        let arg = |kind: &ExpressionType| match kind {
+            ExpressionType::Place => "\"key\" or slot",
+            ExpressionType::Number => "number",
             _ => "\"name\"",
         };
         let args: Vec<&str> = self.args.iter().map(arg).collect();
@@ -92,27 +92,27 @@ pub const DEEDS: [&str; 6] = ["FAILOVER", "FORCE", "TAKEOVER", "START", "KILL", 
 
 const fn word(
     name: &'static str,
-    args: &'static [Kind],
-    gives: Kind,
+    args: &'static [ExpressionType],
+    gives: ExpressionType,
     says: &'static str,
-    look: fn(&Seen<'_>, &[Value]) -> Value,
-) -> Word {
-    Word { name, args, gives, values: &[], past: true, says, look }
+    look: fn(&Seen<'_>, &[Evaluated]) -> Evaluated,
+) -> Predicate {
+    Predicate { name, args, gives, values: &[], past: true, says, look }
 }
 
 /// One that can be asked of the present only.
-const fn now(word: Word) -> Word {
-    Word { past: false, ..word }
+const fn now(word: Predicate) -> Predicate {
+    Predicate { past: false, ..word }
 }
 
-const fn one_of(values: &'static [&'static str], word: Word) -> Word {
-    Word { values, ..word }
+const fn one_of(values: &'static [&'static str], word: Predicate) -> Predicate {
+    Predicate { values, ..word }
 }
 
-use Kind::{Number, Place, Span, Text, Truth};
+use ExpressionType::{Number, Place, Span, Text, Truth};
 
 /// Everything that can be asked beside `answered`, `never` and `used`.
-pub const TABLE: &[Word] = &[
+pub const TABLE: &[Predicate] = &[
     // -- what is true
     one_of(
         &["ok", "partly", "down"],

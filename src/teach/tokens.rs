@@ -2,7 +2,7 @@
 
 /// A word of a check.
 #[derive(Clone, PartialEq, Debug)]
-pub(super) enum Token {
+pub(super) enum ExpressionToken {
     /// `serves`, `and`, `CLUSTERDOWN`
     Name(String),
     /// `"user:1"`
@@ -22,7 +22,7 @@ const SIGNS: [&str; 9] = ["==", "!=", "<=", ">=", "<", ">", "(", ")", ","];
 const UNITS: [(&str, u64); 4] = [("us", 1), ("ms", 1_000), ("s", 1_000_000), ("min", 60_000_000)];
 
 /// The words of a check, or why they are none.
-pub(super) fn tokens(text: &str) -> Result<Vec<Token>, String> {
+pub(super) fn tokens(text: &str) -> Result<Vec<ExpressionToken>, String> {
     let mut found = Vec::new();
     let mut rest = text.trim_start();
     while let Some(first) = rest.chars().next() {
@@ -32,11 +32,11 @@ pub(super) fn tokens(text: &str) -> Result<Vec<Token>, String> {
         let sign = SIGNS.into_iter().find(|sign| rest.starts_with(sign));
         if let Some(sign) = sign {
             rest = &rest[sign.len()..];
-            found.push(Token::Sign(sign));
+            found.push(ExpressionToken::Sign(sign));
         } else if first == '"' {
             let (inner, after) =
                 rest[1..].split_once('"').ok_or("a text begins here and does not end")?;
-            found.push(Token::Text(inner.to_owned()));
+            found.push(ExpressionToken::Text(inner.to_owned()));
             rest = after;
         } else {
             let is_part = |c: char| c.is_alphanumeric() || c == '_' || c == '.';
@@ -51,7 +51,7 @@ pub(super) fn tokens(text: &str) -> Result<Vec<Token>, String> {
             let whole = (0 < unit).then(|| span(&format!("{own}{}", &next[..unit]))).flatten();
             match whole.filter(|_| first.is_ascii_digit()) {
                 Some(span) => {
-                    found.push(Token::Span(span));
+                    found.push(ExpressionToken::Span(span));
                     rest = &next[unit..];
                 }
                 None => {
@@ -65,13 +65,13 @@ pub(super) fn tokens(text: &str) -> Result<Vec<Token>, String> {
     Ok(found)
 }
 
-fn word(text: &str) -> Result<Token, String> {
+fn word(text: &str) -> Result<ExpressionToken, String> {
     if !text.starts_with(|c: char| c.is_ascii_digit()) {
-        return Ok(Token::Name(text.to_owned()));
+        return Ok(ExpressionToken::Name(text.to_owned()));
     }
     match (text.parse(), span(text)) {
-        (Ok(number), _) => Ok(Token::Number(number)),
-        (_, Some(span)) => Ok(Token::Span(span)),
+        (Ok(number), _) => Ok(ExpressionToken::Number(number)),
+        (_, Some(span)) => Ok(ExpressionToken::Span(span)),
         _ => Err(format!("{text:?} is no number and no span such as 10 s or 500 ms")),
     }
 }
@@ -91,15 +91,18 @@ pub(super) fn span(text: &str) -> Option<u64> {
 
 #[cfg(test)]
 mod tests {
-    use super::{Token, span, tokens};
+    use super::{ExpressionToken, span, tokens};
 
     #[test]
     fn a_check_is_cut_into_words() {
         let found = tokens(r#"outage("user:1") <= 10 s"#).expect("it is one");
-        let name = Token::Name("outage".into());
-        let key = Token::Text("user:1".into());
-        let sign = Token::Sign;
-        assert_eq!(found, [name, sign("("), key, sign(")"), sign("<="), Token::Span(10_000_000)]);
+        let name = ExpressionToken::Name("outage".into());
+        let key = ExpressionToken::Text("user:1".into());
+        let sign = ExpressionToken::Sign;
+        assert_eq!(
+            found,
+            [name, sign("("), key, sign(")"), sign("<="), ExpressionToken::Span(10_000_000)]
+        );
         assert_eq!(span("1.5s"), Some(1_500_000));
         assert_eq!(span("250 ms"), Some(250_000));
         assert!(tokens("serves(\"user").is_err());

@@ -7,13 +7,13 @@ use crate::compose::labs;
 use crate::say::word;
 use crate::session::Session;
 use crate::session::article::Control;
-use crate::session::embedding::{Embedding, Launch};
+use crate::session::embedding::{Embedding, LoadWhen};
 use crate::words::token::{self, Token};
 use serde::{Deserialize, Serialize};
 
 /// How a moment comes into an article at one place.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
-pub struct Way {
+pub struct Snippet {
     /// The place, by its own name.
     #[serde(with = "token")]
     pub place: Token,
@@ -80,7 +80,7 @@ pub(super) struct Embedded<'a> {
     /// The run from the `#` on, unless a name says as much.
     run: &'a str,
     options: Vec<(&'static str, String)>,
-    pub(super) launch: Launch,
+    pub(super) launch: LoadWhen,
     height: u32,
 }
 
@@ -129,16 +129,20 @@ impl<'a> Embedded<'a> {
             home: session.page.address.rsplit_once('/').map_or("", |(home, _)| home),
             run: if free && ready.is_none() { link } else { "" },
             options: options.into_iter().filter_map(said).collect(),
-            launch: chosen.launch.unwrap_or(if has_picture { Launch::Click } else { Launch::Seen }),
+            launch: chosen.launch.unwrap_or(if has_picture {
+                LoadWhen::Click
+            } else {
+                LoadWhen::Seen
+            }),
             height: chosen.height,
         }
     }
 
     fn start(&self) -> &'static str {
         match self.launch {
-            Launch::Click => "click",
-            Launch::Seen => "seen",
-            Launch::Now => "now",
+            LoadWhen::Click => "click",
+            LoadWhen::Seen => "seen",
+            LoadWhen::Now => "now",
         }
     }
 
@@ -183,7 +187,7 @@ fn in_html(text: &str) -> String {
 }
 
 /// All ways for it; a picture leads to `link`.
-pub(super) fn ways(session: &Session, embedded: &Embedded<'_>, link: &str) -> Vec<Way> {
+pub(super) fn ways(session: &Session, embedded: &Embedded<'_>, link: &str) -> Vec<Snippet> {
     let (home, framed) = (embedded.home, embedded.address(embedded.start()));
     let frame = |height: &str| {
         let address = in_html(&framed);
@@ -202,7 +206,7 @@ pub(super) fn ways(session: &Session, embedded: &Embedded<'_>, link: &str) -> Ve
                 (code, First::Picture(reel::can_move(session)))
             }
         };
-        Way { place, how: word(session.page.lang, how), code, first }
+        Snippet { place, how: word(session.page.lang, how), code, first }
     };
     PLACES.map(way).into()
 }

@@ -2,7 +2,7 @@
 
 use crate::say::{Arg, Lang, text, word};
 use crate::session::Session;
-use crate::session::class::author::{Check, Draft, Stand};
+use crate::session::class::author::{DraftCheck, ExerciseDraft, Stand};
 use crate::session::page::Dialog;
 use crate::session::run::Run;
 use serde::{Deserialize, Serialize};
@@ -15,9 +15,9 @@ pub struct AuthorView {
     /// What is to be done.
     pub task: String,
     /// Its checks, and how each stands.
-    pub checks: Vec<(Check, String)>,
+    pub checks: Vec<(DraftCheck, String)>,
     /// What else can be checked here.
-    pub offers: Vec<Check>,
+    pub offers: Vec<DraftCheck>,
     /// Whether it is false at its beginning, whether the author's own run makes it true, and what that means.
     pub lights: Vec<(bool, String)>,
     /// Whether it can be handed out.
@@ -68,7 +68,7 @@ fn near(lang: Lang, near: Option<&str>) -> String {
 }
 
 /// Checks that fit the moment: what is false there can be brought about, what is true can be kept.
-fn offers(session: &Session, draft: &Draft) -> Vec<Check> {
+fn offers(session: &Session, draft: &ExerciseDraft) -> Vec<DraftCheck> {
     let (Some(run), lang) = (&session.run, session.page.lang) else { return Vec::new() };
     let mut all = vec![
         check(lang, "author-all-served", "state == ok", &[]),
@@ -82,19 +82,20 @@ fn offers(session: &Session, draft: &Draft) -> Vec<Check> {
         one("author-has-replica", format!("replicas(\"{name}\") > 0"));
         one("author-no-slots", format!("slots(\"{name}\") == 0"));
     }
-    let stay = |id, ask: &str| Check { stays: true, ..check(lang, id, ask, &[]) };
+    let stay = |id, ask: &str| DraftCheck { stays: true, ..check(lang, id, ask, &[]) };
     let rules = [
         stay("author-no-takeover", "not used TAKEOVER"),
         stay("author-no-loss", "lost_writes == 0"),
         stay("author-no-clusterdown", "never CLUSTERDOWN"),
     ];
-    let is_new = |own: &Check| draft.checks.iter().all(|known| known.ask != own.ask);
-    let is_false = |own: &Check| matches!(session.stand(draft, &own.ask), Stand::Known(false, _));
+    let is_new = |own: &DraftCheck| draft.checks.iter().all(|known| known.ask != own.ask);
+    let is_false =
+        |own: &DraftCheck| matches!(session.stand(draft, &own.ask), Stand::Known(false, _));
     all.into_iter().filter(is_false).chain(rules).filter(is_new).collect()
 }
 
-fn check(lang: Lang, id: &str, ask: &str, args: &[(&'static str, Arg)]) -> Check {
-    Check { says: text(lang, id, args), ask: ask.to_owned(), stays: false }
+fn check(lang: Lang, id: &str, ask: &str, args: &[(&'static str, Arg)]) -> DraftCheck {
+    DraftCheck { says: text(lang, id, args), ask: ask.to_owned(), stays: false }
 }
 
 /// The server that is looked at; all, if there are few.

@@ -6,7 +6,7 @@
 /// A rectangle.
 #[derive(Clone, Copy, PartialEq, Debug, Default)]
 #[expect(missing_docs, reason = "named for what they are")]
-pub struct Area {
+pub struct ScreenRect {
     pub left: f64,
     pub top: f64,
     pub width: f64,
@@ -16,9 +16,9 @@ pub struct Area {
 /// Between the card and its word, and between the card and the window's edge.
 const GAP: f64 = 8.0;
 
-impl Area {
+impl ScreenRect {
     /// How much of `other` it covers, in square pixels.
-    fn over(&self, other: &Area) -> f64 {
+    fn over(&self, other: &ScreenRect) -> f64 {
         let common = |a: f64, a_size: f64, b: f64, b_size: f64| {
             ((a + a_size).min(b + b_size) - a.max(b)).max(0.0)
         };
@@ -29,7 +29,12 @@ impl Area {
 
 /// The place of a card of this size: below its word if nothing speaks against it, else above or beside
 /// it, wherever it covers least of what is to be seen.
-pub fn beside(word: Area, card: (f64, f64), window: (f64, f64), seen: &[Area]) -> Area {
+pub fn beside(
+    word: ScreenRect,
+    card: (f64, f64),
+    window: (f64, f64),
+    seen: &[ScreenRect],
+) -> ScreenRect {
     let (width, height) = card;
     let (below, above) = (word.top + word.height + GAP, word.top - height - GAP);
     let (right, left) = (word.left + word.width + GAP, word.left - width - GAP);
@@ -45,14 +50,14 @@ pub fn beside(word: Area, card: (f64, f64), window: (f64, f64), seen: &[Area]) -
         (left, up),
     ];
     let inside = |at: f64, size: f64, of: f64| at.min(of - size - GAP).max(GAP);
-    let cost = |area: &Area| {
+    let cost = |area: &ScreenRect| {
         let covered: f64 = seen.iter().map(|thing| area.over(thing)).sum();
         // Nothing is worth as much as the word itself.
         area.over(&word) * 1e6 + covered
     };
     places
         .into_iter()
-        .map(|(left, top)| Area {
+        .map(|(left, top)| ScreenRect {
             left: inside(left, width, window.0),
             top: inside(top, height, window.1),
             width,
@@ -68,8 +73,8 @@ mod tests {
 
     const DESK: (f64, f64) = (1440.0, 900.0);
 
-    fn word(left: f64, top: f64) -> Area {
-        Area { left, top, width: 60.0, height: 20.0 }
+    fn word(left: f64, top: f64) -> ScreenRect {
+        ScreenRect { left, top, width: 60.0, height: 20.0 }
     }
 
     #[test]
@@ -80,7 +85,7 @@ mod tests {
 
     #[test]
     fn a_card_goes_out_of_the_way_of_a_node() {
-        let node = Area { left: 200.0, top: 150.0, width: 64.0, height: 64.0 };
+        let node = ScreenRect { left: 200.0, top: 150.0, width: 64.0, height: 64.0 };
         let card = beside(word(100.0, 300.0), (300.0, 140.0), DESK, &[node]);
         assert_eq!(card.over(&node), 0.0);
         let card = beside(word(190.0, 100.0), (300.0, 140.0), DESK, &[node]);

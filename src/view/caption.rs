@@ -14,7 +14,7 @@ use crate::session::card::Beside;
 use crate::session::index::until;
 use crate::session::run::Run;
 use crate::session::weight::{Weight, weight};
-use crate::sim::{Came, Entry, Service, What};
+use crate::sim::{Entry, Service, What, WriteOutcome};
 use crate::words::order::Arrange;
 use crate::words::{Slot, Time};
 use serde::{Deserialize, Serialize};
@@ -101,5 +101,7 @@ fn was_down(services: &[(Time, Service)]) -> bool {
 fn lost_a_write(run: &Run) -> bool {
     let log = run.log();
     let last = until(run.index().writes(), log.len()).last();
-    last.is_some_and(|&place| matches!(&log[place].what, What::Write(w) if w.came == Came::Lost))
+    last.is_some_and(
+        |&place| matches!(&log[place].what, What::Write(w) if w.came == WriteOutcome::Lost),
+    )
 }

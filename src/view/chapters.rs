@@ -2,11 +2,11 @@
 //! follows stands there without a time, for nothing is foretold.
 
 use super::clock::{self, seconds};
-use super::part::{Part, usual};
+use super::part::{StoryPart, usual};
 use crate::say::{Arg, text};
 use crate::session::Session;
 use crate::session::card::Beside;
-use crate::story::{Kind, Outcome, Story};
+use crate::story::{ChapterKind, Story, StoryOutcome};
 use crate::words::Time;
 use serde::{Deserialize, Serialize};
 
@@ -26,7 +26,7 @@ pub struct Chapters {
 #[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
 pub struct ChapterBox {
     /// Which.
-    pub part: Part,
+    pub part: StoryPart,
     /// Its word.
     pub name: String,
     /// `16.099 s`; empty if it is yet to come.
@@ -48,7 +48,7 @@ pub fn draw(session: &Session) -> Chapters {
     let story = known.as_ref().unwrap_or(story);
     let mut boxes: Vec<ChapterBox> = Vec::new();
     for (nth, chapter) in story.chapters.iter().enumerate() {
-        let part = Part::of(chapter.kind, story.fault);
+        let part = StoryPart::of(chapter.kind, story.fault);
         if boxes.last().is_none_or(|last| last.part != part) {
             boxes.push(seen(session, part, (place, nth), story));
         }
@@ -84,7 +84,8 @@ pub fn bar(session: &Session) -> f64 {
     let Some((_, story, Some(current))) = shown(session) else { return 0.0 };
     let Some((done, whole)) = session.playback.director.bar() else { return 1.0 };
     let share = done as f64 / whole.max(1) as f64;
-    let asked = story.chapters[..=current].iter().rposition(|chapter| chapter.kind == Kind::Asks);
+    let asked =
+        story.chapters[..=current].iter().rposition(|chapter| chapter.kind == ChapterKind::Asks);
     match (asked, story.elections.last()) {
         (Some(asked), Some(election)) if is_vote(story.chapters[current].kind) => {
             let beats = 1 + election.needed.min(3);
@@ -94,8 +95,8 @@ pub fn bar(session: &Session) -> f64 {
     }
 }
 
-fn is_vote(kind: Kind) -> bool {
-    matches!(kind, Kind::Asks | Kind::Vote | Kind::Refusal(_))
+fn is_vote(kind: ChapterKind) -> bool {
+    matches!(kind, ChapterKind::Asks | ChapterKind::Vote | ChapterKind::Refusal(_))
 }
 
 /// The story that is on the screen, its place, and the place of the chapter at the cursor: none once the story
@@ -117,7 +118,7 @@ pub(super) fn shown(session: &Session) -> Option<(usize, &Story, Option<usize>)>
     Some((beat.of.0, story, current))
 }
 
-fn seen(session: &Session, part: Part, of: (usize, usize), story: &Story) -> ChapterBox {
+fn seen(session: &Session, part: StoryPart, of: (usize, usize), story: &Story) -> ChapterBox {
     let lang = session.page.lang;
     let zero = session.run.as_ref().map(|run| run.zero()).unwrap_or_default();
     let (name, at) = (part.name(lang), seconds(zero, story.chapters[of.1].at));
@@ -129,21 +130,23 @@ fn seen(session: &Session, part: Part, of: (usize, usize), story: &Story) -> Cha
 /// What usually follows, as long as nobody knows better.
 fn to_come(session: &Session, story: &Story) -> Vec<ChapterBox> {
     let lang = session.page.lang;
-    let happened = |part: Part| {
+    let happened = |part: StoryPart| {
         let mut kinds = story.chapters.iter().map(|chapter| chapter.kind);
-        kinds.any(|kind| Part::of(kind, story.fault) == part)
+        kinds.any(|kind| StoryPart::of(kind, story.fault) == part)
     };
-    let served = happened(Part::Served);
+    let served = happened(StoryPart::Served);
     let waits = match story.outcome {
-        Outcome::Open | Outcome::Spare => !story.over,
-        Outcome::TookOver { .. } => !served,
-        Outcome::CameBack { .. } | Outcome::Stuck { .. } => false,
+        StoryOutcome::Open | StoryOutcome::Spare => !story.over,
+        StoryOutcome::TookOver { .. } => !served,
+        StoryOutcome::CameBack { .. } | StoryOutcome::Stuck { .. } => false,
     };
     let usual = usual(story);
     let next = usual.iter().rposition(|&part| happened(part)).map_or(1, |last| last + 1);
     // Who is back before anybody took over keeps its place: only service is still to come.
-    let back = happened(Part::Returned) && !matches!(story.outcome, Outcome::TookOver { .. });
-    let coming = usual.iter().skip(next).filter(|&&part| waits && (!back || part == Part::Served));
+    let back =
+        happened(StoryPart::Returned) && !matches!(story.outcome, StoryOutcome::TookOver { .. });
+    let coming =
+        usual.iter().skip(next).filter(|&&part| waits && (!back || part == StoryPart::Served));
     coming
         .map(|&part| {
             let name = part.name(lang);

@@ -7,14 +7,14 @@ mod moments;
 pub mod present;
 mod prose;
 
-pub use moments::Moment;
+pub use moments::MomentLink;
 pub use present::Counted;
 pub use prose::PieceView;
 
 use crate::say::{Arg, Lang, text, word};
-use crate::session::class::{Attended, Stage, Step, When};
+use crate::session::class::{Attended, ClassMsg, PartPhase, When};
 use crate::session::{Msg, Session};
-use crate::teach::{CHAPTERS, Exercise, Lesson, Line, Part, Piece, Task};
+use crate::teach::{CHAPTERS, Exercise, Lesson, LessonLine, Part, Piece, Task};
 use crate::view::rich::Rich;
 use prose::Prose;
 use serde::{Deserialize, Serialize};
@@ -33,7 +33,7 @@ pub struct ClassView {
     /// What is read first.
     pub before: Vec<PieceView>,
     /// What there is to do.
-    pub body: Body,
+    pub body: TaskView,
     /// What is read afterwards.
     pub after: Vec<PieceView>,
     /// The way on.
@@ -70,7 +70,7 @@ pub struct Button {
 
 /// What there is to do.
 #[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
-pub enum Body {
+pub enum TaskView {
     /// Nothing but to read.
     Read,
     /// To guess.
@@ -94,7 +94,7 @@ pub enum Body {
         /** What happened. */
         happened: Rich,
         /** How it came about. */
-        moments: Vec<Moment>,
+        moments: Vec<MomentLink>,
         /** Why nobody took over, if nobody did. */
         cause: String,
     },
@@ -109,16 +109,16 @@ pub enum Body {
         /** Whether what happened is none of the choices. */
         other: bool,
         /** How it came about, as far as it is shown. */
-        moments: Vec<Moment>,
+        moments: Vec<MomentLink>,
         /** Why nobody took over, if nobody did. */
         cause: String,
     },
     /// To bring something about.
     Work {
         /** What must become true. */
-        goals: Vec<Check>,
+        goals: Vec<CheckView>,
         /** What must stay true. */
-        rules: Vec<Check>,
+        rules: Vec<CheckView>,
         /** The hints, the open ones with what they say. */
         hints: Vec<Hint>,
         /** Whether it was done. */
@@ -128,7 +128,7 @@ pub enum Body {
 
 /// Something that is checked.
 #[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
-pub struct Check {
+pub struct CheckView {
     /// What it says.
     pub text: Rich,
     /// Whether it is so.
@@ -158,14 +158,15 @@ pub fn draw(session: &Session) -> Option<ClassView> {
     let view = Draw { session, lang, lesson, at, part };
     let (main, side) = view.buttons();
     let back = at.presented.as_ref().and_then(|presented| view.back_on_wall(presented));
-    let over = matches!(at.stage, Stage::Seen(_) | Stage::Solved | Stage::Read) && !view.hides();
+    let over = matches!(at.stage, PartPhase::Seen(_) | PartPhase::Solved | PartPhase::Read)
+        && !view.hides();
     let after = view.prose(match at.stage {
-        Stage::Seen(seeing) => When::End(seeing),
+        PartPhase::Seen(seeing) => When::End(seeing),
         _ => When::Now,
     });
     let body = view.body();
     let mut before = view.prose(When::Begin).pieces(&part.before, at.why);
-    if part.begin.contains(&Line::Again) {
+    if part.begin.contains(&LessonLine::Again) {
         before.insert(0, PieceView::Text(Rich::marked(&view.say("lesson-anew"))));
     }
     let mut after = if over { after.pieces(&part.after, at.why) } else { Vec::new() };
@@ -228,7 +229,7 @@ impl Draw<'_> {
         all.map(|(nth, part)| PartMark {
             title: part.title.clone(),
             is_current: nth == self.at.part,
-            to: (nth < self.at.part).then_some(Msg::Class(Step::Part(nth))),
+            to: (nth < self.at.part).then_some(Msg::Class(ClassMsg::Part(nth))),
         })
         .collect()
     }
@@ -240,41 +241,41 @@ impl Draw<'_> {
             None => Rich::marked(&self.say(none)),
         }
     }
-    fn body(&self) -> Body {
+    fn body(&self) -> TaskView {
         if let (Task::Predict(predict), Some(presented)) = (&self.part.task, &self.at.presented) {
             return self.counted(presented, predict);
         }
         match (&self.part.task, self.at.stage) {
-            (Task::Predict(predict), Stage::Ask { guess }) => {
+            (Task::Predict(predict), PartPhase::Ask { guess }) => {
                 let choices = predict.choices.iter().enumerate();
-                Body::Ask {
+                TaskView::Ask {
                     question: self.rich(&predict.question),
                     choices: choices
                         .map(|(nth, (text, _))| (self.rich(text), guess == Some(nth)))
                         .collect(),
                 }
             }
-            (Task::Predict(predict), Stage::Watch(seeing)) => Body::Watch {
+            (Task::Predict(predict), PartPhase::Watch(seeing)) => TaskView::Watch {
                 question: self.rich(&predict.question),
                 guess: self.choice(seeing.guess, "lesson-no-guess"),
             },
-            (Task::Predict(_), Stage::Seen(seeing)) => {
+            (Task::Predict(_), PartPhase::Seen(seeing)) => {
                 let (moments, cause) = moments::draw(self.session, &seeing);
-                Body::Seen {
+                TaskView::Seen {
                     guess: self.choice(seeing.guess, "lesson-no-guess"),
                     happened: self.choice(seeing.happened, "lesson-other"),
                     moments,
                     cause,
                 }
             }
-            (Task::Exercise(exercise), stage) => self.work(exercise, stage == Stage::Solved),
-            _ => Body::Read,
+            (Task::Exercise(exercise), stage) => self.work(exercise, stage == PartPhase::Solved),
+            _ => TaskView::Read,
         }
     }
-    fn work(&self, exercise: &Exercise, solved: bool) -> Body {
+    fn work(&self, exercise: &Exercise, solved: bool) -> TaskView {
         let (goals, rules) = self.session.checks().unwrap_or_default();
         let check = |yes: &'static str, no: &'static str| {
-            move |((text, ask), holds): (&(String, crate::teach::Ask), bool)| Check {
+            move |((text, ask), holds): (&(String, crate::teach::Expression), bool)| CheckView {
                 text: self.rich(text),
                 holds,
                 says: self.say(if holds { yes } else { no }),
@@ -284,7 +285,7 @@ impl Draw<'_> {
         // What was reached stays reached, wherever one goes afterwards.
         let goals = exercise.goals.iter().zip(goals.into_iter().map(|holds| holds || solved));
         let rules = exercise.rules.iter().zip(rules);
-        Body::Work {
+        TaskView::Work {
             goals: goals.map(check("lesson-reached", "lesson-not-yet")).collect(),
             rules: rules.map(check("lesson-so-far", "lesson-broken")).collect(),
             hints: self.hints(exercise),
@@ -320,16 +321,16 @@ impl Draw<'_> {
     }
     fn buttons(&self) -> (Option<Button>, Vec<Button>) {
         let button =
-            |label: String, step: Step| Button { label, msg: Msg::Class(step), works: true };
+            |label: String, step: ClassMsg| Button { label, msg: Msg::Class(step), works: true };
         let given = self.session.given().is_some();
-        let hand_in = || button(self.say("hand-in"), Step::HandIn);
+        let hand_in = || button(self.say("hand-in"), ClassMsg::HandIn);
         let next = match self.lesson.parts.get(self.at.part + 1) {
             Some(part) => {
                 let args = [("title", part.title.as_str().into())];
-                button(text(self.lang, "lesson-next", &args), Step::Next)
+                button(text(self.lang, "lesson-next", &args), ClassMsg::Next)
             }
             None if given => hand_in(),
-            None => button(self.say("lesson-over"), Step::Next),
+            None => button(self.say("lesson-over"), ClassMsg::Next),
         };
         if let Some(presented) = &self.at.presented {
             return match self.next_on_wall(presented) {
@@ -338,37 +339,39 @@ impl Draw<'_> {
             };
         }
         let is_last = self.at.part + 1 == self.lesson.parts.len();
-        let again = button(self.say("lesson-part-again"), Step::Part(self.at.part));
+        let again = button(self.say("lesson-part-again"), ClassMsg::Part(self.at.part));
         match self.at.stage {
             // Nobody shall pass a question that is out of sight.
-            Stage::Read | Stage::Seen(_) | Stage::Solved if self.asks_why() => {
-                let skip = button(self.say("lesson-skip"), Step::Next);
-                (Some(button(self.say("lesson-question"), Step::ToWhy)), vec![skip])
+            PartPhase::Read | PartPhase::Seen(_) | PartPhase::Solved if self.asks_why() => {
+                let skip = button(self.say("lesson-skip"), ClassMsg::Next);
+                (Some(button(self.say("lesson-question"), ClassMsg::ToWhy)), vec![skip])
             }
-            Stage::Read => (Some(next), Vec::new()),
-            Stage::Ask { guess } => {
+            PartPhase::Read => (Some(next), Vec::new()),
+            PartPhase::Ask { guess } => {
                 let lock = Button {
                     works: guess.is_some(),
-                    ..button(self.say("lesson-lock"), Step::Lock)
+                    ..button(self.say("lesson-lock"), ClassMsg::Lock)
                 };
-                let without = button(self.say("lesson-without"), Step::Lock);
+                let without = button(self.say("lesson-without"), ClassMsg::Lock);
                 (Some(lock), if guess.is_none() { vec![without] } else { Vec::new() })
             }
-            Stage::Watch(_) => (Some(button(self.say("lesson-to-end"), Step::End)), Vec::new()),
-            Stage::Seen(_) | Stage::Solved => (Some(next), vec![again]),
-            Stage::Work if given && is_last => (None, vec![again, hand_in()]),
-            Stage::Work => (None, vec![again, button(self.say("lesson-skip"), Step::Next)]),
+            PartPhase::Watch(_) => {
+                (Some(button(self.say("lesson-to-end"), ClassMsg::End)), Vec::new())
+            }
+            PartPhase::Seen(_) | PartPhase::Solved => (Some(next), vec![again]),
+            PartPhase::Work if given && is_last => (None, vec![again, hand_in()]),
+            PartPhase::Work => (None, vec![again, button(self.say("lesson-skip"), ClassMsg::Next)]),
         }
     }
-    fn status(&self, body: &Body) -> String {
+    fn status(&self, body: &TaskView) -> String {
         match body {
-            Body::Seen { guess, happened, .. } => {
+            TaskView::Seen { guess, happened, .. } => {
                 let args =
                     [("guess", guess.to_text().into()), ("happened", happened.to_text().into())];
                 text(self.lang, "lesson-spoken", &args)
             }
-            Body::Work { solved: true, .. } => self.say("lesson-solved"),
-            Body::Work { goals, .. } => {
+            TaskView::Work { solved: true, .. } => self.say("lesson-solved"),
+            TaskView::Work { goals, .. } => {
                 let reached = goals.iter().filter(|goal| goal.holds);
                 let titles: Vec<String> = reached.map(|goal| goal.text.to_text()).collect();
                 match titles.is_empty() {
@@ -398,14 +401,14 @@ pub(super) fn chapter_id(place: usize) -> &'static str {
 }
 
 /// What a line of a lesson says to whoever may press it; None if there is nothing to press.
-pub(super) fn line(lang: Lang, line: &Line) -> (String, bool) {
+pub(super) fn line(lang: Lang, line: &LessonLine) -> (String, bool) {
     match line {
-        Line::Type(line) | Line::Do(line) => (line.clone(), true),
-        Line::Wait(span) => {
+        LessonLine::Type(line) | LessonLine::Do(line) => (line.clone(), true),
+        LessonLine::Wait(span) => {
             let seconds = format!("{}", span.div_ceil(1_000_000));
             (text(lang, "lesson-wait", &[("n", seconds.into())]), false)
         }
-        Line::Again => (word(lang, "lesson-again"), true),
-        Line::Application => ("application".into(), true),
+        LessonLine::Again => (word(lang, "lesson-again"), true),
+        LessonLine::Application => ("application".into(), true),
     }
 }

@@ -2,12 +2,12 @@
 
 use super::curve::Point;
 use super::place::Layout;
-use super::width::{Face, width};
+use super::width::{Typeface, width};
 use serde::{Deserialize, Serialize};
 
 /// The sign.
 #[derive(Clone, PartialEq, Debug, Default, Serialize, Deserialize)]
-pub struct Client {
+pub struct ClientSign {
     /// x, y, width, height in pixels.
     pub frame: [f64; 4],
     /// Where packets to and from clients start and end.
@@ -31,8 +31,8 @@ const CORNER: f64 = 60.0;
 const SIDE: f64 = 34.0;
 
 /// The sign on a stage of this size: at its lower edge, as near to the ring's middle as nodes let it.
-pub fn draw(size: (f64, f64), layout: &Layout, name: &str) -> Client {
-    let wide = width(name, Face::Mono) + SIDE;
+pub fn draw(size: (f64, f64), layout: &Layout, name: &str) -> ClientSign {
+    let wide = width(name, Typeface::Mono) + SIDE;
     let y = size.1 - HIGH - 4.0;
     let middle = layout.ring.center.x - wide / 2.0;
     // On a small stage a button stands in the corner.
@@ -50,13 +50,16 @@ pub fn draw(size: (f64, f64), layout: &Layout, name: &str) -> Client {
     let spots = steps.flat_map(|step| [middle - step, middle + step]);
     let Some(x) = spots.into_iter().find(free) else {
         // No room for a sign: commands come from below all the same.
-        return Client { at: Point { x: layout.ring.center.x, y: size.1 }, ..Client::default() };
+        return ClientSign {
+            at: Point { x: layout.ring.center.x, y: size.1 },
+            ..ClientSign::default()
+        };
     };
-    Client {
+    ClientSign {
         frame: [x, y, wide, HIGH],
         at: Point { x: x + wide / 2.0, y },
         name: name.to_owned(),
         tip_at: ((x + wide / 2.0).clamp(140.0, (size.0 - 140.0).max(140.0)), (y - 72.0).max(0.0)),
-        ..Client::default()
+        ..ClientSign::default()
     }
 }

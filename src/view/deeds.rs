@@ -8,7 +8,7 @@
 //! which are drawn on the stage.
 
 use super::joining;
-use super::member::{Member, Members, State};
+use super::member::{Member, Members, ProcessState};
 use crate::say::{Arg, Lang, text};
 use crate::session::controls::shell_to;
 use crate::session::run::Run;
@@ -21,7 +21,7 @@ use serde::{Deserialize, Serialize};
 
 /// Something that can be done to a node.
 #[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
-pub struct Deed {
+pub struct NodeButton {
     /// The key that does it while the node has the focus; empty if none does.
     #[serde(with = "token")]
     pub key: Token,
@@ -41,11 +41,11 @@ pub struct Deed {
 #[derive(Clone, PartialEq, Debug, Default, Serialize, Deserialize)]
 pub struct Deeds {
     /// The usual ones. The first is what one came for: it kills, or starts what is dead.
-    pub first: Vec<Deed>,
+    pub first: Vec<NodeButton>,
     /// Other ways to fail, and to repair.
-    pub more: Vec<Deed>,
+    pub more: Vec<NodeButton>,
     /// What brings a fresh node into the cluster; empty once it has its part.
-    pub join: Vec<Deed>,
+    pub join: Vec<NodeButton>,
 }
 
 /// How long a clock jumps, in milliseconds: longer than any node timeout here.
@@ -55,8 +55,8 @@ const JUMP: i64 = 60_000;
 pub fn of(lang: Lang, run: &Run, members: &Members, member: &Member) -> Deeds {
     let at = At { lang, run, members, member, container: run.container_name(member.ix) };
     let first = match member.state {
-        State::Off => vec![at.restart(), at.isolate(), at.kill(), at.pause()],
-        State::Up | State::Paused | State::Loading => {
+        ProcessState::Off => vec![at.restart(), at.isolate(), at.kill(), at.pause()],
+        ProcessState::Up | ProcessState::Paused | ProcessState::Loading => {
             vec![at.kill(), at.pause(), at.restart(), at.isolate()]
         }
     };
@@ -78,7 +78,7 @@ pub fn of(lang: Lang, run: &Run, members: &Members, member: &Member) -> Deeds {
 
 /// What a key does to a node, if it does anything.
 pub fn by_key(deeds: &Deeds, key: &str) -> Option<Msg> {
-    let pressed = |deed: &&Deed| !deed.key.is_empty() && deed.key.eq_ignore_ascii_case(key);
+    let pressed = |deed: &&NodeButton| !deed.key.is_empty() && deed.key.eq_ignore_ascii_case(key);
     deeds.first.iter().chain(&deeds.more).find(pressed)?.msg.clone()
 }
 
@@ -114,7 +114,7 @@ impl At<'_> {
         self.member.ix
     }
     fn is_off(&self) -> Option<&'static str> {
-        (self.member.state == State::Off).then_some("act-why-not-running")
+        (self.member.state == ProcessState::Off).then_some("act-why-not-running")
     }
     /// The process's name in a list of processes: by that one finds it among others.
     fn process(&self) -> String {
@@ -122,17 +122,17 @@ impl At<'_> {
         format!(":{port}")
     }
 
-    fn deed(&self, row: Row<'_>) -> Deed {
+    fn deed(&self, row: Row<'_>) -> NodeButton {
         self.deed_with(row, &[])
     }
-    fn deed_with(&self, row: Row<'_>, others: &[ContainerIx]) -> Deed {
+    fn deed_with(&self, row: Row<'_>, others: &[ContainerIx]) -> NodeButton {
         let names: Vec<String> = others.iter().map(|&ix| self.run.name_of(ix)).collect();
         let args = [
             ("who", Arg::from(self.member.name.as_str())),
             ("others", names.join(", ").into()),
             ("count", names.len().into()),
         ];
-        Deed {
+        NodeButton {
             key: row.key,
             label: text(self.lang, row.label, &args),
             command: row.command,
@@ -141,11 +141,11 @@ impl At<'_> {
             danger: false,
         }
     }
-    fn danger(&self, row: Row<'_>, others: &[ContainerIx]) -> Deed {
-        Deed { danger: true, ..self.deed_with(row, others) }
+    fn danger(&self, row: Row<'_>, others: &[ContainerIx]) -> NodeButton {
+        NodeButton { danger: true, ..self.deed_with(row, others) }
     }
 
-    fn kill(&self) -> Deed {
+    fn kill(&self) -> NodeButton {
         let row = Row {
             key: "K",
             label: "deed-kill",
@@ -157,8 +157,8 @@ impl At<'_> {
         self.danger(row, &[])
     }
 
-    fn pause(&self) -> Deed {
-        let paused = self.member.state == State::Paused;
+    fn pause(&self) -> NodeButton {
+        let paused = self.member.state == ProcessState::Paused;
         let (label, says, signal, action) = match paused {
             true => ("act-resume", "deed-resume-says", "CONT", Action::Resume(self.ix())),
             false => ("act-pause", "deed-pause-says", "STOP", Action::Pause(self.ix())),
@@ -168,10 +168,12 @@ impl At<'_> {
         self.deed(Row { key: "P", label, says, command, why_not: silent, msg: Msg::Act(action) })
     }
 
-    fn restart(&self) -> Deed {
+    fn restart(&self) -> NodeButton {
         let (label, says, verb, action) = match self.member.state {
-            State::Off => ("act-start", "deed-start-says", "start", Action::Start(self.ix())),
-            State::Paused | State::Loading | State::Up => {
+            ProcessState::Off => {
+                ("act-start", "deed-start-says", "start", Action::Start(self.ix()))
+            }
+            ProcessState::Paused | ProcessState::Loading | ProcessState::Up => {
                 ("act-restart", "deed-restart-says", "restart", Action::Restart(self.ix()))
             }
         };
@@ -179,7 +181,7 @@ impl At<'_> {
         self.deed(Row { key: "R", label, says, command, why_not: None, msg: Msg::Act(action) })
     }
 
-    fn isolate(&self) -> Deed {
+    fn isolate(&self) -> NodeButton {
         let (label, says, flag) = match self.member.isolated {
             true => ("act-rejoin", "deed-rejoin-says", "-D"),
             false => ("act-isolate", "deed-isolate-says", "-A"),
@@ -196,7 +198,7 @@ impl At<'_> {
     }
 
     /// What Docker does about a process that dies is what the file says.
-    fn crash(&self) -> Deed {
+    fn crash(&self) -> NodeButton {
         let spec = self.run.world().spec();
         let policy = spec.container(self.ix()).map(|own| own.restart).unwrap_or_default();
         let says = match policy {
@@ -216,7 +218,7 @@ impl At<'_> {
         self.danger(row, &self.sharers())
     }
 
-    fn stop(&self) -> Deed {
+    fn stop(&self) -> NodeButton {
         let others = self.sharers();
         let row = Row {
             key: "",
@@ -229,7 +231,7 @@ impl At<'_> {
         self.danger(row, &others)
     }
 
-    fn kill_container(&self) -> Deed {
+    fn kill_container(&self) -> NodeButton {
         let others = self.sharers();
         let row = Row {
             key: "",
@@ -245,7 +247,7 @@ impl At<'_> {
         self.danger(row, &others)
     }
 
-    fn power(&self) -> Deed {
+    fn power(&self) -> NodeButton {
         let machine = self.run.world().spec().machine_of(self.ix());
         let others: Vec<ContainerIx> =
             machine.iter().copied().filter(|ix| self.is_other_server(*ix)).collect();
@@ -260,7 +262,7 @@ impl At<'_> {
         self.danger(row, &others)
     }
 
-    fn disk(&self) -> Deed {
+    fn disk(&self) -> NodeButton {
         let row = Row {
             key: "",
             label: "deed-disk",
@@ -273,7 +275,7 @@ impl At<'_> {
     }
 
     /// A clock that is wrong already can be set right.
-    fn clock(&self, by: i64) -> Deed {
+    fn clock(&self, by: i64) -> NodeButton {
         let wrong = self.run.world().clock_error(self.ix()) != 0;
         let (label, says, command, change) = match (wrong, 0 < by) {
             (true, true) => (
@@ -299,7 +301,7 @@ impl At<'_> {
         self.deed(Row { key: "", label, says, command: command.into(), why_not: None, msg })
     }
 
-    fn failover(&self) -> Deed {
+    fn failover(&self) -> NodeButton {
         let replica = self.member.myself().is_some_and(|line| line.flags.has(Flags::REPLICA));
         let command = format!("{} cluster failover", shell_to(self.run.world(), self.ix()));
         self.deed(Row {
@@ -326,6 +328,7 @@ impl At<'_> {
         }
     }
     fn is_other_server(&self, ix: ContainerIx) -> bool {
-        ix != self.ix() && self.members.get(ix).is_some_and(|other| other.state != State::Off)
+        ix != self.ix()
+            && self.members.get(ix).is_some_and(|other| other.state != ProcessState::Off)
     }
 }

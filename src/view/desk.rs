@@ -1,10 +1,10 @@
 //! A teacher's desk: what is handed out, the class as a table, and what to talk about.
 
 use super::article;
-use super::grades::{Bars, COLUMNS, Row, bars, csv, headline, rows};
+use super::grades::{Bars, COLUMNS, GradeRow, bars, csv, headline, rows};
 use super::qr::{self, Code};
 use crate::say::{Arg, text, word};
-use crate::session::class::Step;
+use crate::session::class::ClassMsg;
 use crate::session::page::Dialog;
 use crate::session::{Msg, Session};
 use crate::teach::{Handout, OWN};
@@ -35,7 +35,7 @@ pub struct DeskView {
     /// The columns: title, and whether it is sorted by it, and turned.
     pub columns: Vec<(String, Option<bool>)>,
     /// The class.
-    pub rows: Vec<Row>,
+    pub rows: Vec<GradeRow>,
     /// What was predicted.
     pub bars: Vec<Bars>,
     /// The table for a spreadsheet.
@@ -80,7 +80,7 @@ pub fn draw(session: &Session) -> Option<DeskView> {
         handout: handout.unwrap_or_default(),
         only_here: article::is_only_here(&session.page.address)
             .then(|| word(lang, "share-only-here")),
-        present: chosen.map(|own| Msg::Class(Step::Present(own.id.clone()))),
+        present: chosen.map(|own| Msg::Class(ClassMsg::Present(own.id.clone()))),
         code: link.as_deref().and_then(qr::of),
         link,
         says,
@@ -95,7 +95,7 @@ pub fn draw(session: &Session) -> Option<DeskView> {
     })
 }
 
-fn sort(rows: &mut [Row], by: usize) {
+fn sort(rows: &mut [GradeRow], by: usize) {
     match COLUMNS[by.min(COLUMNS.len() - 1)] {
         "grade-result" => rows.arrange_by(|row| row.came),
         "grade-hints" => rows.arrange_by(|row| row.hints),

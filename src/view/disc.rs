@@ -1,12 +1,12 @@
 //! A node on the stage: its drawing follows its role and state, its place never does.
 
 use super::curve::{self, Point};
-use super::member::{Member, Opinions, State};
+use super::member::{Member, Opinions, ProcessState};
 use super::note::suspected;
-use super::owners::{self, Run};
+use super::owners::{self, OwnedSlots};
 use super::place::Seat;
 use super::stage::Scene;
-use super::width::{Face, width};
+use super::width::{Typeface, width};
 use crate::say::{Arg, text, word};
 use crate::shapes::message::Flags;
 use crate::shapes::spec::ContainerIx;
@@ -27,7 +27,7 @@ pub struct Disc {
     /// Its name.
     pub name: String,
     /// The letters of its name; None if it has no room in the disc and is a label.
-    pub face: Option<Face>,
+    pub face: Option<Typeface>,
     /// How many nodes it stands for, if a shard is one disc.
     pub count: Option<usize>,
     /// Whether it is selected: corner brackets.
@@ -35,7 +35,7 @@ pub struct Disc {
     /// Whether it is pressed, as a button is: it is selected, or behind the line that is drawn.
     pub pressed: bool,
     /// What is drawn on it.
-    pub marks: Vec<Mark>,
+    pub marks: Vec<DiscMark>,
     /// Its name and state for a screen reader, and for a tip.
     pub spoken: String,
     /// Where the upper edge of its tip has its middle, in pixels of the stage.
@@ -44,7 +44,7 @@ pub struct Disc {
 
 /// What is drawn on a disc.
 #[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
-pub enum Mark {
+pub enum DiscMark {
     /// Agreed to have failed: hatch in its hue, diagonal cross, plate.
     Fail {
         /** The pattern. */
@@ -69,10 +69,10 @@ pub enum Mark {
 impl Disc {
     /// To the edge of all that is drawn around it, in pixels.
     pub fn reach(&self) -> f64 {
-        let around = |mark: &Mark| match mark {
-            Mark::Vote(..) | Mark::Behind | Mark::Takes(_) => 11.0,
-            Mark::Pfail | Mark::Part(_) => 8.0,
-            Mark::Fail { .. } | Mark::Bars | Mark::Second => 1.0,
+        let around = |mark: &DiscMark| match mark {
+            DiscMark::Vote(..) | DiscMark::Behind | DiscMark::Takes(_) => 11.0,
+            DiscMark::Pfail | DiscMark::Part(_) => 8.0,
+            DiscMark::Fail { .. } | DiscMark::Bars | DiscMark::Second => 1.0,
         };
         let selected = if self.selected { 14.0 } else { 2.0 };
         self.radius + self.marks.iter().map(around).fold(selected, f64::max)
@@ -80,7 +80,7 @@ impl Disc {
 }
 
 /// All nodes, in the order of their homes along the ring.
-pub fn draw(scene: &Scene<'_>, runs: &[Run]) -> Vec<Disc> {
+pub fn draw(scene: &Scene<'_>, runs: &[OwnedSlots]) -> Vec<Disc> {
     let mut discs: Vec<(f64, Disc)> = Vec::new();
     for place in 0..scene.members.0.len() {
         if scene.layout.host[place] != place {
@@ -89,7 +89,7 @@ pub fn draw(scene: &Scene<'_>, runs: &[Run]) -> Vec<Disc> {
         let sharing: Vec<usize> =
             (0..scene.layout.host.len()).filter(|&at| scene.layout.host[at] == place).collect();
         let slots = |at: usize| -> u32 {
-            runs.iter().filter(|run| run.owner == Some(at)).map(Run::len).sum()
+            runs.iter().filter(|run| run.owner == Some(at)).map(OwnedSlots::len).sum()
         };
         // A shard that is one disc is drawn as whoever serves it.
         let shown = sharing.iter().copied().max_by_key(|&at| (slots(at), at == place));
@@ -167,17 +167,19 @@ impl<'a> Subject<'a> {
 
     fn class(&self) -> String {
         let role = match (self.member.state, self.master, self.slots) {
-            (State::Off, _, 0) if self.member.id.is_none() => "none",
+            (ProcessState::Off, _, 0) if self.member.id.is_none() => "none",
             (_, true, 0) => "none",
             (_, true, _) => "master",
             (_, false, _) => "replica",
         };
         let state = match (self.failed, self.member.state) {
             (true, _) => " fail",
-            (_, State::Off) => " off",
-            (_, State::Paused) => " paused",
-            (_, State::Up | State::Loading) if self.scene.is_off(self.place) => " cutoff",
-            (_, State::Up | State::Loading) => "",
+            (_, ProcessState::Off) => " off",
+            (_, ProcessState::Paused) => " paused",
+            (_, ProcessState::Up | ProcessState::Loading) if self.scene.is_off(self.place) => {
+                " cutoff"
+            }
+            (_, ProcessState::Up | ProcessState::Loading) => "",
         };
         format!("node {role} {}{state}", owners::hue(self.shard))
     }
@@ -193,28 +195,29 @@ impl<'a> Subject<'a> {
         !self.member.linked && self.member.answers() && master.is_some_and(answers)
     }
 
-    fn marks(&self, radius: f64) -> Vec<Mark> {
+    fn marks(&self, radius: f64) -> Vec<DiscMark> {
         let mut marks = Vec::new();
         if self.failed {
-            marks.push(Mark::Fail { hatch: format!("url(#hatch-{})", owners::hue(self.shard)) });
+            marks
+                .push(DiscMark::Fail { hatch: format!("url(#hatch-{})", owners::hue(self.shard)) });
         }
         if !self.failed && self.opinions.pfail > 0 {
-            marks.push(Mark::Pfail);
+            marks.push(DiscMark::Pfail);
         }
-        if self.member.state == State::Paused && !self.failed {
-            marks.push(Mark::Bars);
+        if self.member.state == ProcessState::Paused && !self.failed {
+            marks.push(DiscMark::Bars);
         }
-        if self.member.state == State::Loading || self.copies() {
-            marks.push(Mark::Part(curve::arc(Point::default(), radius + 6.0, 0.0, 250.0)));
+        if self.member.state == ProcessState::Loading || self.copies() {
+            marks.push(DiscMark::Part(curve::arc(Point::default(), radius + 6.0, 0.0, 250.0)));
         }
         if self.shard.is_some_and(|shard| shard >= 8) {
-            marks.push(Mark::Second);
+            marks.push(DiscMark::Second);
         }
         if self.is_behind() {
-            marks.push(Mark::Behind);
+            marks.push(DiscMark::Behind);
         }
         if let Some(hand) = self.scene.hand.filter(|hand| hand.takers.contains(&self.member.ix)) {
-            marks.push(Mark::Takes(hand.over == Some(self.member.ix)));
+            marks.push(DiscMark::Takes(hand.over == Some(self.member.ix)));
         }
         if let Some(candidate) = self.member.candidate {
             let needed = candidate.needed.clamp(1, 60);
@@ -222,7 +225,7 @@ impl<'a> Subject<'a> {
             for vote in 0..needed {
                 let from = -90.0 + f64::from(vote) * each + 4.0;
                 let path = curve::arc(Point::default(), radius + 8.0, from, from + each - 8.0);
-                marks.push(Mark::Vote(path, vote < candidate.votes));
+                marks.push(DiscMark::Vote(path, vote < candidate.votes));
             }
         }
         marks
@@ -245,12 +248,12 @@ impl<'a> Subject<'a> {
             parts.push(suspected(self.scene, &self.opinions));
         }
         match self.member.state {
-            State::Off => parts.push(word(lang, "tag-off")),
-            State::Paused => parts.push(word(lang, "tag-paused")),
-            State::Loading => parts.push(word(lang, "tag-loading")),
-            State::Up if self.scene.is_off(self.place) => parts.push(word(lang, "cut-off")),
-            State::Up if self.copies() => parts.push(word(lang, "copying")),
-            State::Up => {}
+            ProcessState::Off => parts.push(word(lang, "tag-off")),
+            ProcessState::Paused => parts.push(word(lang, "tag-paused")),
+            ProcessState::Loading => parts.push(word(lang, "tag-loading")),
+            ProcessState::Up if self.scene.is_off(self.place) => parts.push(word(lang, "cut-off")),
+            ProcessState::Up if self.copies() => parts.push(word(lang, "copying")),
+            ProcessState::Up => {}
         }
         // While a line is drawn, who is marked counts, and nothing else.
         if self.scene.selected == Some(self.member.ix) && self.scene.drawing.is_none() {
@@ -264,8 +267,8 @@ impl<'a> Subject<'a> {
 }
 
 /// The letters in which a name fits into a disc of this radius: they are 10 px high.
-fn face(name: &str, radius: f64) -> Option<Face> {
-    [Face::MonoBold, Face::MonoSmall].into_iter().find(|&face| {
+fn face(name: &str, radius: f64) -> Option<Typeface> {
+    [Typeface::MonoBold, Typeface::MonoSmall].into_iter().find(|&face| {
         let half = 5.0;
         let room = (radius - 2.0).powi(2) - half * half;
         0.0 < room && width(name, face) <= 2.0 * room.sqrt() + 1.0

@@ -2,7 +2,7 @@
 
 use super::rich::{self, Rich};
 use crate::say::{Arg, text, word};
-use crate::session::drill::Step;
+use crate::session::drill::DrillMsg;
 use crate::session::page::Dialog;
 use crate::session::{Msg, Session};
 use crate::teach::drill::Topic;
@@ -20,7 +20,7 @@ pub struct DrillView {
     /// What is to be read first.
     pub shown: String,
     /// What can be answered.
-    pub choices: Vec<Choice>,
+    pub choices: Vec<DrillChoice>,
     /// Whether the answer was right; empty before it.
     pub verdict: String,
     /// Why it is so.
@@ -29,7 +29,7 @@ pub struct DrillView {
 
 /// An answer.
 #[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
-pub struct Choice {
+pub struct DrillChoice {
     /// What it says.
     pub text: String,
     /// Whether it is right, once something was answered,
@@ -49,13 +49,13 @@ pub fn draw(session: &Session) -> Option<DrillView> {
         drill.args.iter().map(|(name, value)| (*name, value.as_str().into())).collect();
     let topic = |topic: Option<Topic>| {
         let id = topic.map_or("drill-all", Topic::id);
-        (word(lang, id), Msg::Drill(Step::Begin(topic)), topic == practice.topic)
+        (word(lang, id), Msg::Drill(DrillMsg::Begin(topic)), topic == practice.topic)
     };
-    let choice = |(nth, text): (usize, &String)| Choice {
+    let choice = |(nth, text): (usize, &String)| DrillChoice {
         text: text.clone(),
         is_right: practice.answer.map(|_| nth == drill.right),
         is_chosen: practice.answer == Some(nth),
-        msg: Msg::Drill(Step::Answer(nth)),
+        msg: Msg::Drill(DrillMsg::Answer(nth)),
     };
     let is_right = practice.answer.map(|answer| answer == drill.right);
     let score = [

@@ -1,12 +1,12 @@
 //! The dialog in which a moment goes into an article: what can be chosen, how it will look, what to paste.
 
-use super::article::{self, Embedded, Way};
+use super::article::{self, Embedded, Snippet};
 use super::partition::Choice;
 use super::reel;
 use super::stage::Stage;
 use crate::say::{Lang, word};
 use crate::session::article::{Article, Control};
-use crate::session::embedding::{Embedding, Launch, Pick};
+use crate::session::embedding::{Embedding, LoadWhen, Pick};
 use crate::session::page::{Dialog, Theme};
 use crate::session::{Msg, Session};
 use serde::{Deserialize, Serialize};
@@ -27,7 +27,7 @@ pub struct EmbedView {
     /// What the reader shall do; None in a lesson, which says so itself.
     pub task: Option<String>,
     /// What to paste, by the place where one writes; none if the run is too long for a link.
-    pub ways: Vec<Way>,
+    pub ways: Vec<Snippet>,
     /// Why readers will not see it, if so.
     pub warning: Option<String>,
     /// Whether there is a failure for a picture that moves.
@@ -65,7 +65,7 @@ fn choice(label: String, pick: Pick, on: bool) -> Choice {
     Choice { label, msg: Some(Msg::Embed(pick)), on }
 }
 
-fn rows(session: &Session, chosen: &Embedding, launch: Launch) -> Vec<(String, Vec<Choice>)> {
+fn rows(session: &Session, chosen: &Embedding, launch: LoadWhen) -> Vec<(String, Vec<Choice>)> {
     let say = |id: &str| word(session.page.lang, id);
     let Article { at, lesson, lang, theme, .. } = &chosen.article;
     let class = &session.class;
@@ -80,9 +80,12 @@ fn rows(session: &Session, chosen: &Embedding, launch: Launch) -> Vec<(String, V
             choice(say("embed-lesson"), Pick::Lesson(own.id.clone()), !lesson.is_empty())
         }),
     );
-    let launches =
-        [("embed-click", Launch::Click), ("embed-seen", Launch::Seen), ("embed-now", Launch::Now)]
-            .map(|(id, own)| choice(say(id), Pick::Launch(own), own == launch));
+    let launches = [
+        ("embed-click", LoadWhen::Click),
+        ("embed-seen", LoadWhen::Seen),
+        ("embed-now", LoadWhen::Now),
+    ]
+    .map(|(id, own)| choice(say(id), Pick::Launch(own), own == launch));
     let heights = [300, 360, 420, 480, 600]
         .map(|own: u32| choice(own.to_string(), Pick::Height(own), own == chosen.height));
     let langs = [

@@ -5,7 +5,7 @@
 use crate::export::cell;
 use crate::say::{Arg, Lang, text, word};
 use crate::session::class::grade::{Grade, Guess, Wrong};
-use crate::session::class::marks::{Marked, Marks};
+use crate::session::class::marks::{ClassMarks, Marked};
 use crate::teach::hand_in::Trouble;
 use crate::teach::{Lesson, Task};
 use serde::{Deserialize, Serialize};
@@ -13,7 +13,7 @@ use std::fmt::Write;
 
 /// How a hand-in came out.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug, Serialize, Deserialize)]
-pub enum Came {
+pub enum GradeOutcome {
     /** All is as it must be. */
     Solved,
     /** Not yet. */
@@ -24,13 +24,13 @@ pub enum Came {
 
 /// A hand-in.
 #[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
-pub struct Row {
+pub struct GradeRow {
     /// Its place among all, as they came.
     pub nth: usize,
     /// Whose.
     pub name: String,
     /// How it came out,
-    pub came: Came,
+    pub came: GradeOutcome,
     /// in a word.
     pub result: String,
     /// What was done; why it is refused, if it is.
@@ -65,29 +65,30 @@ pub const COLUMNS: [&str; 8] = [
     "grade-notes",
 ];
 
-impl Row {
+impl GradeRow {
     /// What stands in each column.
     pub fn cells(&self) -> [String; 8] {
-        let Row { name, result, way, hints, time, predicted, wrong, notes, .. } = self;
-        let hints = if self.came == Came::Refused { String::new() } else { hints.to_string() };
+        let GradeRow { name, result, way, hints, time, predicted, wrong, notes, .. } = self;
+        let hints =
+            if self.came == GradeOutcome::Refused { String::new() } else { hints.to_string() };
         let own = [name, result, way, &hints, time, predicted, wrong, &notes.join(" ")];
         own.map(String::clone)
     }
 }
 
 /// A row for each hand-in.
-pub fn rows(lang: Lang, exercise: &Lesson, marks: &Marks) -> Vec<Row> {
+pub fn rows(lang: Lang, exercise: &Lesson, marks: &ClassMarks) -> Vec<GradeRow> {
     (0..marks.0.len()).map(|nth| row(lang, exercise, marks, nth)).collect()
 }
 
-fn row(lang: Lang, exercise: &Lesson, marks: &Marks, nth: usize) -> Row {
+fn row(lang: Lang, exercise: &Lesson, marks: &ClassMarks, nth: usize) -> GradeRow {
     let Marked { from, came, .. } = &marks.0[nth];
     match came {
         Ok(grade) => graded(lang, exercise, marks, nth, grade),
-        Err(trouble) => Row {
+        Err(trouble) => GradeRow {
             nth,
             name: from.clone(),
-            came: Came::Refused,
+            came: GradeOutcome::Refused,
             result: word(lang, "grade-refused"),
             way: self::trouble(lang, trouble),
             hints: 0,
@@ -102,18 +103,27 @@ fn row(lang: Lang, exercise: &Lesson, marks: &Marks, nth: usize) -> Row {
     }
 }
 
-fn graded(lang: Lang, exercise: &Lesson, marks: &Marks, nth: usize, grade: &Grade) -> Row {
-    let came = if grade.is_solved() { Came::Solved } else { Came::NotYet };
+fn graded(
+    lang: Lang,
+    exercise: &Lesson,
+    marks: &ClassMarks,
+    nth: usize,
+    grade: &Grade,
+) -> GradeRow {
+    let came = if grade.is_solved() { GradeOutcome::Solved } else { GradeOutcome::NotYet };
     let ways: Vec<&str> =
         grade.tasks.iter().flat_map(|task| &task.way).map(String::as_str).collect();
     let right = grade.guesses.iter().filter(|own| own.guess.is_some() && own.guess == own.happened);
     let args = [("right", Arg::from(right.count())), ("of", grade.guesses.len().into())];
     let seconds = grade.hand.seconds;
-    Row {
+    GradeRow {
         nth,
         name: grade.hand.name.clone(),
         came,
-        result: word(lang, if came == Came::Solved { "grade-solved" } else { "grade-not-yet" }),
+        result: word(
+            lang,
+            if came == GradeOutcome::Solved { "grade-solved" } else { "grade-not-yet" },
+        ),
         way: if ways.is_empty() { word(lang, "grade-nothing") } else { few(&ways) },
         hints: grade.hints(),
         seconds,
@@ -165,7 +175,7 @@ fn wrong(lang: Lang, exercise: &Lesson, grade: &Grade, wrong: &Wrong) -> String 
     }
 }
 
-fn notes(lang: Lang, marks: &Marks, nth: usize, grade: &Grade) -> Vec<String> {
+fn notes(lang: Lang, marks: &ClassMarks, nth: usize, grade: &Grade) -> Vec<String> {
     let mut notes = Vec::new();
     let like = marks.like(nth);
     if !like.is_empty() {
@@ -218,7 +228,7 @@ pub struct Bars {
 }
 
 /// The predictions of the class.
-pub fn bars(exercise: &Lesson, marks: &Marks) -> Vec<Bars> {
+pub fn bars(exercise: &Lesson, marks: &ClassMarks) -> Vec<Bars> {
     let guesses: Vec<&Guess> =
         marks.0.iter().filter_map(|own| own.came.as_ref().ok()).flat_map(|g| &g.guesses).collect();
     let ask = |(part, own): (usize, &crate::teach::Part)| {
@@ -235,7 +245,7 @@ pub fn bars(exercise: &Lesson, marks: &Marks) -> Vec<Bars> {
 }
 
 /// `Two masters down at once: 25 of 29 solved`
-pub fn headline(lang: Lang, exercise: &Lesson, marks: &Marks) -> String {
+pub fn headline(lang: Lang, exercise: &Lesson, marks: &ClassMarks) -> String {
     let args = [
         ("title", Arg::from(exercise.title.as_str())),
         ("solved", marks.solved().into()),
@@ -245,9 +255,9 @@ pub fn headline(lang: Lang, exercise: &Lesson, marks: &Marks) -> String {
 }
 
 /// The table as a terminal shows it.
-pub fn told(lang: Lang, exercise: &Lesson, marks: &Marks) -> String {
+pub fn told(lang: Lang, exercise: &Lesson, marks: &ClassMarks) -> String {
     let head = COLUMNS.map(|id| word(lang, id));
-    let rows: Vec<[String; 8]> = rows(lang, exercise, marks).iter().map(Row::cells).collect();
+    let rows: Vec<[String; 8]> = rows(lang, exercise, marks).iter().map(GradeRow::cells).collect();
     let width = |nth: usize| {
         let cells = rows.iter().map(|row| &row[nth]).chain([&head[nth]]);
         cells.map(|cell| cell.chars().count()).max().unwrap_or(0)
@@ -267,11 +277,11 @@ pub fn told(lang: Lang, exercise: &Lesson, marks: &Marks) -> String {
 }
 
 /// The table for a spreadsheet: a byte order mark, or else Excel reads Korean wrongly.
-pub fn csv(lang: Lang, exercise: &Lesson, marks: &Marks) -> String {
+pub fn csv(lang: Lang, exercise: &Lesson, marks: &ClassMarks) -> String {
     let mut said = String::from("\u{feff}");
     let head = COLUMNS.map(|id| word(lang, id));
     let rows = rows(lang, exercise, marks);
-    for row in [head].into_iter().chain(rows.iter().map(Row::cells)) {
+    for row in [head].into_iter().chain(rows.iter().map(GradeRow::cells)) {
         said += &row.map(|own| cell(&own)).join(",");
         said += "\r\n";
     }

@@ -5,7 +5,7 @@
 
 use super::contour;
 use super::curve::{Chord, Point};
-use super::labels::Desk;
+use super::labels::LabelLayout;
 use super::wall::Wall;
 use super::way::{Trail, Way};
 use crate::words::order::Arrange;
@@ -18,7 +18,7 @@ pub struct Ground<'a> {
     /// Between the sides of partitions.
     pub walls: &'a [Wall],
     /// What is taken: words avoid it.
-    pub desk: &'a Desk,
+    pub desk: &'a LabelLayout,
 }
 
 /// A bent way is looked at in so many straight parts.

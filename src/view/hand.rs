@@ -6,7 +6,7 @@ use super::menu;
 use super::stage::{Scene, Stage};
 use crate::say::{Arg, text, word};
 use crate::session::Msg;
-use crate::session::handful::{Handful, PIECE, Step};
+use crate::session::handful::{Handful, PIECE, SlotsMsg};
 use crate::shapes::spec::ContainerIx;
 use serde::{Deserialize, Serialize};
 
@@ -18,12 +18,12 @@ pub struct Hand {
     /// What they are, and where they go: said while they are carried.
     pub says: String,
     /// The card, unless a pointer carries them.
-    pub card: Option<Card>,
+    pub card: Option<MoveCard>,
 }
 
 /// The card that asks where they go.
 #[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
-pub struct Card {
+pub struct MoveCard {
     /// `Slots 2400–2899`, or a key.
     pub title: String,
     /// Whose they are.
@@ -53,7 +53,7 @@ pub struct Grip {
 impl Grip {
     /// Takes them: with a pointer, or to be asked where they go.
     pub fn take(self, carried: bool) -> Msg {
-        Msg::Slots(Step::Take { at: self.slot, key: self.key, carried })
+        Msg::Slots(SlotsMsg::Take { at: self.slot, key: self.key, carried })
     }
 }
 
@@ -146,7 +146,7 @@ fn why_not(scene: &Scene<'_>, hand: &Handful) -> String {
     }
 }
 
-fn card(scene: &Scene<'_>, hand: &Handful, at: Point) -> Card {
+fn card(scene: &Scene<'_>, hand: &Handful, at: Point) -> MoveCard {
     let lang = scene.lang;
     let (first, last) = hand.slots;
     let owner = hand.owner.map(|ix| name(scene, ix)).unwrap_or_default();
@@ -160,10 +160,10 @@ fn card(scene: &Scene<'_>, hand: &Handful, at: Point) -> Card {
     let all = hand.slots == hand.run;
     let much = |chosen: bool, count: u16| {
         let label = text(lang, "hand-count", &[("count", u64::from(count).into())]);
-        (label, chosen == all, Msg::Slots(Step::All(chosen)))
+        (label, chosen == all, Msg::Slots(SlotsMsg::All(chosen)))
     };
     let whole = hand.run.1 - hand.run.0 + 1;
-    Card {
+    MoveCard {
         title: title(scene, hand),
         sub: if hand.owner.is_some() { text(lang, sub, &args) } else { String::new() },
         says: match hand.takers.is_empty() {

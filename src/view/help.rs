@@ -4,13 +4,13 @@ use super::terms::Try;
 use crate::say::word;
 use crate::session::keys;
 use crate::session::page::{Dialog, InspectorTab, Panel};
-use crate::session::partition::Step;
+use crate::session::partition::PartitionMsg;
 use crate::session::{Msg, Session};
 use serde::{Deserialize, Serialize};
 
 /// Something to do, as a button.
 #[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
-pub struct Deed {
+pub struct HelpButton {
     /// What it is.
     pub title: String,
     /// What there is to see.
@@ -26,32 +26,32 @@ const CREATE: &str = "redis-cli --cluster create 127.0.0.1:7001 127.0.0.1:7002 1
 /// The form that writes many keys at once.
 fn many_keys() -> Vec<Msg> {
     vec![
-        Msg::Keys(keys::Deed::Spread(keys::Spread::Even)),
+        Msg::Keys(keys::KeysMsg::Spread(keys::KeySpread::Even)),
         Msg::Inspector(InspectorTab::Keys),
         Msg::Show(Panel::Node),
     ]
 }
 
 /// What can be done here; nothing while the help is closed.
-pub fn deeds(session: &Session) -> Vec<Deed> {
+pub fn deeds(session: &Session) -> Vec<HelpButton> {
     if session.page.dialog != Some(Dialog::Help) {
         return Vec::new();
     }
     let lang = session.page.lang;
-    let deed = |id: &str, does: Vec<Msg>| Deed {
+    let deed = |id: &str, does: Vec<Msg>| HelpButton {
         title: word(lang, id),
         says: word(lang, &format!("{id}.says")),
         does,
     };
     let offered = |id: &str, attempt: Try| {
         let (title, msg) = attempt.offer(lang, session.run.as_ref()?)?;
-        Some(Deed { title, says: word(lang, id), does: vec![msg] })
+        Some(HelpButton { title, says: word(lang, id), does: vec![msg] })
     };
     [
         Some(deed("help-steps", vec![Msg::Steps(true)])),
         offered("help-kill", Try::Kill),
         Some(deed("help-many", many_keys())),
-        Some(deed("help-line", vec![Msg::Partition(Step::Key)])),
+        Some(deed("help-line", vec![Msg::Partition(PartitionMsg::Key)])),
         offered("help-move", Try::Reshard),
         Some(deed("help-by-hand", vec![Msg::OpenLab("by-hand".into()), Msg::Input(CREATE.into())])),
         Some(deed("help-own-files", vec![Msg::Show(Panel::Files)])),

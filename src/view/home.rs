@@ -3,7 +3,7 @@
 //! Angles are in degrees, 0 at the top, clockwise, as slots run.
 
 use super::curve::Point;
-use crate::session::forecast::Part;
+use crate::session::forecast::FutureRole;
 use crate::words::Slot;
 use crate::words::order::Arrange;
 
@@ -27,7 +27,7 @@ const APART: f64 = 34.0;
 const STEP: f64 = 24.0;
 
 /// A home for each server, in the order of the list; those that are not their `own` host need no room.
-pub(super) fn homes(parts: &[Part], own: &dyn Fn(usize) -> bool) -> Vec<Home> {
+pub(super) fn homes(parts: &[FutureRole], own: &dyn Fn(usize) -> bool) -> Vec<Home> {
     let mut homes = vec![Home::Ring(0.0); parts.len()];
     let masters = masters(parts);
     for &(angle, place) in &masters {
@@ -35,16 +35,17 @@ pub(super) fn homes(parts: &[Part], own: &dyn Fn(usize) -> bool) -> Vec<Home> {
     }
     for (nth, &(angle, master)) in masters.iter().enumerate() {
         let replicas: Vec<usize> = (0..parts.len())
-            .filter(|&place| own(place) && parts[place] == Part::ReplicaOf(master))
+            .filter(|&place| own(place) && parts[place] == FutureRole::ReplicaOf(master))
             .collect();
         let sector = sector(&masters, nth);
         for (offset, &place) in offsets(replicas.len(), sector).iter().zip(&replicas) {
             homes[place] = Home::Outside((angle + offset).rem_euclid(360.0));
         }
     }
-    let alone: Vec<usize> = (0..parts.len()).filter(|&place| parts[place] == Part::Alone).collect();
+    let alone: Vec<usize> =
+        (0..parts.len()).filter(|&place| parts[place] == FutureRole::Alone).collect();
     let mut taken: Vec<usize> = masters.iter().map(|&(_, place)| place).collect();
-    let replicas = |place: &usize| own(*place) && matches!(parts[*place], Part::ReplicaOf(_));
+    let replicas = |place: &usize| own(*place) && matches!(parts[*place], FutureRole::ReplicaOf(_));
     taken.extend((0..parts.len()).filter(replicas));
     let mut late: Vec<usize> = Vec::new();
     if masters.is_empty() {
@@ -56,7 +57,7 @@ pub(super) fn homes(parts: &[Part], own: &dyn Fn(usize) -> bool) -> Vec<Home> {
     } else {
         late.extend(&alone);
     }
-    late.extend((0..parts.len()).filter(|&place| parts[place] == Part::Joined));
+    late.extend((0..parts.len()).filter(|&place| parts[place] == FutureRole::Joined));
     for place in late {
         let others: Vec<Home> = taken.iter().map(|&place| homes[place]).collect();
         homes[place] = Home::Outside(free(&others));
@@ -66,12 +67,12 @@ pub(super) fn homes(parts: &[Part], own: &dyn Fn(usize) -> bool) -> Vec<Home> {
 }
 
 /// The masters along the ring, each at the middle of its largest range or as near as others let it.
-fn masters(parts: &[Part]) -> Vec<(f64, usize)> {
-    let seat = |(place, part): (usize, &Part)| match *part {
-        Part::Master { first, last } => {
+fn masters(parts: &[FutureRole]) -> Vec<(f64, usize)> {
+    let seat = |(place, part): (usize, &FutureRole)| match *part {
+        FutureRole::Master { first, last } => {
             Some(((angle_of(first) + angle_of(last) + angle_of(1)) / 2.0, place))
         }
-        Part::ReplicaOf(_) | Part::Alone | Part::Joined => None,
+        FutureRole::ReplicaOf(_) | FutureRole::Alone | FutureRole::Joined => None,
     };
     let mut masters: Vec<(f64, usize)> = parts.iter().enumerate().filter_map(seat).collect();
     masters.arrange(|a, b| a.0.total_cmp(&b.0));
@@ -157,16 +158,16 @@ fn free(others: &[Home]) -> f64 {
 mod tests {
     use super::*;
 
-    fn all(parts: &[Part]) -> Vec<Home> {
+    fn all(parts: &[FutureRole]) -> Vec<Home> {
         homes(parts, &|_| true)
     }
 
     #[test]
     fn a_replica_stands_24_degrees_before_its_master() {
         let parts = [
-            Part::Master { first: 0, last: 5460 },
-            Part::Master { first: 5461, last: 16383 },
-            Part::ReplicaOf(0),
+            FutureRole::Master { first: 0, last: 5460 },
+            FutureRole::Master { first: 5461, last: 16383 },
+            FutureRole::ReplicaOf(0),
         ];
         let [Home::Ring(master), _, Home::Outside(replica)] = all(&parts)[..] else {
             panic!("a master and its replica");
@@ -177,15 +178,15 @@ mod tests {
 
     #[test]
     fn nodes_of_a_cluster_that_never_forms_stand_evenly_on_the_ring() {
-        assert_eq!(all(&[Part::Alone; 4])[1], Home::Ring(120.0));
+        assert_eq!(all(&[FutureRole::Alone; 4])[1], Home::Ring(120.0));
     }
 
     #[test]
     fn masters_of_tiny_ranges_do_not_sit_on_each_other() {
         let parts = [
-            Part::Master { first: 0, last: 9 },
-            Part::Master { first: 10, last: 19 },
-            Part::Master { first: 20, last: 16383 },
+            FutureRole::Master { first: 0, last: 9 },
+            FutureRole::Master { first: 10, last: 19 },
+            FutureRole::Master { first: 20, last: 16383 },
         ];
         let [Home::Ring(a), Home::Ring(b), Home::Ring(c)] = all(&parts)[..] else {
             panic!("three masters");
@@ -200,11 +201,11 @@ mod tests {
     #[test]
     fn a_node_without_slots_has_a_place_of_its_own() {
         let parts = [
-            Part::Master { first: 0, last: 8191 },
-            Part::Master { first: 8192, last: 16383 },
-            Part::ReplicaOf(0),
-            Part::ReplicaOf(1),
-            Part::Joined,
+            FutureRole::Master { first: 0, last: 8191 },
+            FutureRole::Master { first: 8192, last: 16383 },
+            FutureRole::ReplicaOf(0),
+            FutureRole::ReplicaOf(1),
+            FutureRole::Joined,
         ];
         let homes = all(&parts);
         assert!(matches!(homes[4], Home::Outside(_)));

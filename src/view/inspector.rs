@@ -3,8 +3,8 @@
 use super::clock::seconds;
 use super::deeds::{self, Deeds};
 use super::disc::Disc;
-use super::keys::{self, Keys};
-use super::member::{Member, Members, State};
+use super::keys::{self, KeysListing};
+use super::member::{Member, Members, ProcessState};
 use super::menu::what_it_is;
 use super::rich::{self, Rich};
 use super::sentence;
@@ -40,23 +40,23 @@ pub struct Inspector {
     /// How many keys it has.
     pub key_count: String,
     /// The body of the open tab.
-    pub body: Body,
+    pub body: TabView,
     /// What can be done.
     pub deeds: Deeds,
 }
 
 /// The body of a tab.
 #[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
-pub enum Body {
+pub enum TabView {
     /// Its beliefs, one row a node.
     Nodes {
         /// As a table.
-        rows: Vec<Row>,
+        rows: Vec<BeliefRow>,
         /// As its redis-cli prints it.
         text: String,
     },
     /// Its keys.
-    Keys(Box<Keys>),
+    Keys(Box<KeysListing>),
     /// What happened to it, the latest last.
     Log {
         /// As sentences.
@@ -70,7 +70,7 @@ pub enum Body {
 
 /// What it believes of one node.
 #[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
-pub struct Row {
+pub struct BeliefRow {
     /// Its name.
     pub name: String,
     /// Its flags, each a word.
@@ -88,7 +88,7 @@ pub struct Row {
 
 /// A server that can be looked at.
 #[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
-pub struct Entry {
+pub struct ServerChoice {
     /// Which.
     pub node: ContainerIx,
     /// Its name on the stage.
@@ -100,11 +100,11 @@ pub struct Entry {
 }
 
 /// All servers, while the panel is open and none is chosen.
-pub fn entries(session: &Session, members: &Members, discs: &[Disc]) -> Vec<Entry> {
+pub fn entries(session: &Session, members: &Members, discs: &[Disc]) -> Vec<ServerChoice> {
     if !session.page.open.node || session.selected.is_some() {
         return Vec::new();
     }
-    let entry = |member: &Member| Entry {
+    let entry = |member: &Member| ServerChoice {
         node: member.ix,
         name: member.name.clone(),
         says: what_it_is(session.page.lang, members, member, false),
@@ -172,9 +172,9 @@ fn values(lang: Lang, run: &Run, members: &Members, member: &Member) -> Vec<(Ric
     };
     let state = match member.state {
         // Who does not run sees nothing.
-        State::Off | State::Loading => dash(),
-        State::Paused => word(lang, "tag-paused"),
-        State::Up => match member.cluster_ok {
+        ProcessState::Off | ProcessState::Loading => dash(),
+        ProcessState::Paused => word(lang, "tag-paused"),
+        ProcessState::Up => match member.cluster_ok {
             Some(true) => "ok".into(),
             Some(false) => "fail".into(),
             None => dash(),
@@ -210,22 +210,26 @@ fn key_count(run: &Run, member: &Member) -> String {
 /// At most so many lines of a body: the rest is a command away.
 const MOST_LINES: usize = 200;
 
-fn body(session: &Session, run: &Run, members: &Members, member: &Member) -> Body {
+fn body(session: &Session, run: &Run, members: &Members, member: &Member) -> TabView {
     let lang = session.page.lang;
     match session.page.inspector {
         InspectorTab::Nodes if member.me.is_none() => {
-            Body::Empty(text(lang, "nodes-none", &[("who", member.name.as_str().into())]))
+            TabView::Empty(text(lang, "nodes-none", &[("who", member.name.as_str().into())]))
         }
-        InspectorTab::Nodes => Body::Nodes { rows: rows(members, member), text: raw(run, member) },
+        InspectorTab::Nodes => {
+            TabView::Nodes { rows: rows(members, member), text: raw(run, member) }
+        }
         InspectorTab::Keys => match keys::draw(session, run, members, member) {
-            Some(keys) => Body::Keys(Box::new(keys)),
-            None => Body::Empty(text(lang, "nodes-none", &[("who", member.name.as_str().into())])),
+            Some(keys) => TabView::Keys(Box::new(keys)),
+            None => {
+                TabView::Empty(text(lang, "nodes-none", &[("who", member.name.as_str().into())]))
+            }
         },
         InspectorTab::Log => log(lang, run, member),
     }
 }
 
-fn log(lang: Lang, run: &Run, member: &Member) -> Body {
+fn log(lang: Lang, run: &Run, member: &Member) -> TabView {
     let log = run.log();
     let of = until(run.index().of(member.ix), log.len()).iter().rev();
     let mut lines: Vec<(String, String)> = of
@@ -238,8 +242,8 @@ fn log(lang: Lang, run: &Run, member: &Member) -> Body {
     let last = &logged[logged.len().saturating_sub(MOST_LINES / 2)..];
     let shown = |&place: &usize| log[place].logged().map(|line| line.shown(log[place].at) + "\n");
     match lines.is_empty() {
-        true => Body::Empty(word(lang, "log-none")),
-        false => Body::Log { lines, text: last.iter().filter_map(shown).collect() },
+        true => TabView::Empty(word(lang, "log-none")),
+        false => TabView::Log { lines, text: last.iter().filter_map(shown).collect() },
     }
 }
 
@@ -254,11 +258,11 @@ fn raw(run: &Run, member: &Member) -> String {
 /// So many ranges of slots are listed of each node: after a few moves there are many.
 const MOST_RANGES: usize = 4;
 
-fn rows(members: &Members, member: &Member) -> Vec<Row> {
-    let mut rows: Vec<Row> = member
+fn rows(members: &Members, member: &Member) -> Vec<BeliefRow> {
+    let mut rows: Vec<BeliefRow> = member
         .lines()
         .iter()
-        .map(|line| Row {
+        .map(|line| BeliefRow {
             name: members.name(line.id),
             flags: line.flags.to_string().split(',').map(str::to_owned).collect(),
             of: line.master.map_or_else(|| "–".into(), |master| members.name(master)),

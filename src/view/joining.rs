@@ -4,8 +4,8 @@
 //! A command is offered once it will go through: `rebalance` stops halfway if a node does not know the new
 //! master, and does not begin while a slot is open. In Redis: `clusterManagerCommandRebalance`.
 
-use super::deeds::Deed;
-use super::member::{Line, Member, Members};
+use super::deeds::NodeButton;
+use super::member::{Member, Members, PeerBelief};
 use crate::node::cluster::Cluster;
 use crate::say::{Arg, Lang, text};
 use crate::session::run::Run;
@@ -33,7 +33,7 @@ pub struct Newcomer {
     /// Where it stands.
     pub says: String,
     /// What brings it on.
-    pub deeds: Vec<Deed>,
+    pub deeds: Vec<NodeButton>,
 }
 
 /// The first server that was added and has no place yet.
@@ -59,7 +59,7 @@ pub fn newcomer(session: &Session, members: &Members) -> Option<Newcomer> {
 }
 
 /// What brings a server further on its way into the cluster.
-pub fn deeds(lang: Lang, run: &Run, members: &Members, member: &Member) -> Vec<Deed> {
+pub fn deeds(lang: Lang, run: &Run, members: &Members, member: &Member) -> Vec<NodeButton> {
     let Some(stand) = stand(run, members, member) else { return Vec::new() };
     let Some(door) = insider(members, member) else { return Vec::new() };
     let address = |member: &Member| controls::address(run.world(), member.ix);
@@ -68,7 +68,7 @@ pub fn deeds(lang: Lang, run: &Run, members: &Members, member: &Member) -> Vec<D
         Stand::Met => Some("deed-why-not-met"),
         _ => run.busy().map(|_| "deed-why-busy"),
     };
-    let typed = |label: &str, says: &str, command: String| Deed {
+    let typed = |label: &str, says: &str, command: String| NodeButton {
         key: "",
         label: text(lang, label, &[]),
         says: text(lang, why_not.unwrap_or(says), &[]),
@@ -100,7 +100,7 @@ fn stand(run: &Run, members: &Members, member: &Member) -> Option<Stand> {
         return Some(Stand::Alone);
     }
     // One that failed gives nothing away until somebody has taken over its slots.
-    let master = |line: &&Line| {
+    let master = |line: &&PeerBelief| {
         line.flags.has(Flags::MASTER) && (!line.flags.has(Flags::FAIL) || !line.slots.is_empty())
     };
     let masters = member.lines().iter().filter(master).count();
@@ -125,8 +125,9 @@ fn insider<'a>(members: &'a Members<'a>, member: &Member) -> Option<&'a Member<'
 }
 
 /// Whether all who answer for the cluster have met the node, and hold that every slot is served.
-fn is_known(members: &Members, me: &Line) -> bool {
-    let met = |line: &Line| !line.flags.has(Flags::HANDSHAKE) && !line.flags.has(Flags::NOADDR);
+fn is_known(members: &Members, me: &PeerBelief) -> bool {
+    let met =
+        |line: &PeerBelief| !line.flags.has(Flags::HANDSHAKE) && !line.flags.has(Flags::NOADDR);
     let knows = |other: &Member| other.line(me.id).is_some_and(|line| met(&line));
     let others = members.0.iter().filter(|other| other.answers() && other.has_met());
     others.into_iter().all(|other| other.cluster_ok == Some(true) && knows(other))

@@ -5,8 +5,8 @@
 use super::class::present;
 use super::lanes;
 use crate::session::page::{Dialog, Panel};
-use crate::session::partition::Step;
-use crate::session::shelf::Ask;
+use crate::session::partition::PartitionMsg;
+use crate::session::shelf::ShelfMsg;
 use crate::session::{Msg, Session, class, handful};
 use crate::teach::Task;
 use serde::{Deserialize, Serialize};
@@ -44,7 +44,7 @@ pub fn message(session: &Session, key: &str) -> Option<Msg> {
         return Some(Msg::CloseTerm(asked.place));
     }
     if session.shelf.listed {
-        return (key == "Escape").then_some(Msg::Shelf(Ask::List(false)));
+        return (key == "Escape").then_some(Msg::Shelf(ShelfMsg::List(false)));
     }
     if session.page.dialog.is_some() {
         return (key == "Escape").then_some(Msg::Dialog(None));
@@ -52,7 +52,7 @@ pub fn message(session: &Session, key: &str) -> Option<Msg> {
     Some(match key {
         // Time stands still while a line is drawn: these two go on with the line.
         " " if session.drawing.is_some() => Msg::Nodes,
-        "Enter" if session.drawing.is_some() => Msg::Partition(Step::Cut),
+        "Enter" if session.drawing.is_some() => Msg::Partition(PartitionMsg::Cut),
         " " => Msg::TogglePlay,
         "," => Msg::Back,
         "." => Msg::Next,
@@ -65,11 +65,11 @@ pub fn message(session: &Session, key: &str) -> Option<Msg> {
         "=" | "+" => Msg::Faster(true),
         "[" => Msg::Panel(Panel::Files),
         "]" => Msg::Panel(Panel::Node),
-        "l" | "L" => Msg::Partition(Step::Key),
-        "h" | "H" => return session.cut().map(|_| Msg::Partition(Step::Heal)),
+        "l" | "L" => Msg::Partition(PartitionMsg::Key),
+        "h" | "H" => return session.cut().map(|_| Msg::Partition(PartitionMsg::Heal)),
         "?" => Msg::Dialog(Some(Dialog::Help)),
-        "Escape" if session.hand.is_some() => Msg::Slots(handful::Step::Leave),
-        "Escape" if session.drawing.is_some() => Msg::Partition(Step::Key),
+        "Escape" if session.hand.is_some() => Msg::Slots(handful::SlotsMsg::Leave),
+        "Escape" if session.drawing.is_some() => Msg::Partition(PartitionMsg::Key),
         "Escape" if session.notice.is_some() => Msg::Dismiss,
         "Escape" => match session.page.covering() {
             Some(panel) => Msg::Panel(panel),
@@ -100,8 +100,8 @@ fn guess(session: &Session, key: &str) -> Option<Msg> {
     let nth = key.parse::<usize>().ok()?.checked_sub(1)?;
     let (lesson, at) = session.class.lesson()?;
     let Task::Predict(predict) = &lesson.parts.get(at.part)?.task else { return None };
-    let asks = matches!(at.stage, class::Stage::Ask { .. }) && at.presented.is_none();
-    (asks && nth < predict.choices.len()).then_some(Msg::Class(class::Step::Guess(nth)))
+    let asks = matches!(at.stage, class::PartPhase::Ask { .. }) && at.presented.is_none();
+    (asks && nth < predict.choices.len()).then_some(Msg::Class(class::ClassMsg::Guess(nth)))
 }
 
 fn next_lane(session: &Session) -> Option<Msg> {

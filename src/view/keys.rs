@@ -3,11 +3,11 @@
 //! Before anything is sent it says where it goes: slot, master, and whether that answers. Absent: keys of
 //! other servers; whoever looks for one finds its master by it.
 
-use super::member::{Member, Members, State};
+use super::member::{Member, Members, ProcessState};
 use crate::node::Node;
 use crate::node::keyspace::Value;
 use crate::say::{Arg, Lang, text, word};
-use crate::session::keys::{Form, Spread};
+use crate::session::keys::{KeySpread, KeysForm};
 use crate::session::run::Run;
 use crate::session::{Msg, Session};
 use crate::shapes::message::Flags;
@@ -17,7 +17,7 @@ use std::collections::BTreeMap;
 
 /// The tab of keys.
 #[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
-pub struct Keys {
+pub struct KeysListing {
     /// The form.
     pub form: FormView,
     /// Keys of the server, the newest first.
@@ -38,7 +38,7 @@ pub struct FormView {
     /// How many, where that is asked for.
     pub count: Option<u32>,
     /// The ways to spread keys: which, its name, whether it is chosen.
-    pub spreads: Vec<(Spread, String, bool)>,
+    pub spreads: Vec<(KeySpread, String, bool)>,
     /// Where it will go.
     pub goes: String,
     /// The button: its words.
@@ -81,7 +81,12 @@ const MOST: usize = 100;
 const LONGEST: usize = 600;
 
 /// The tab of keys of a server; None while it does not run.
-pub fn draw(session: &Session, run: &Run, members: &Members, member: &Member) -> Option<Keys> {
+pub fn draw(
+    session: &Session,
+    run: &Run,
+    members: &Members,
+    member: &Member,
+) -> Option<KeysListing> {
     let (lang, node) = (session.page.lang, run.world().node(member.ix)?);
     let now = run.world().now().unix_ms();
     let all = node.keyspace().by_age();
@@ -98,7 +103,7 @@ pub fn draw(session: &Session, run: &Run, members: &Members, member: &Member) ->
         (_, left) => text(lang, "keys-more", &[("count", left.into())]),
     };
     let open = session.keys.open.as_ref();
-    Some(Keys {
+    Some(KeysListing {
         form: form(lang, &session.keys, members),
         rows: shown.collect(),
         note,
@@ -127,14 +132,14 @@ fn owner<'a>(members: &'a Members<'a>, slot: Slot) -> Option<&'a Member<'a>> {
     claims.max_by_key(|(epoch, _)| *epoch).map(|(_, member)| member)
 }
 
-fn form(lang: Lang, form: &Form, members: &Members) -> FormView {
+fn form(lang: Lang, form: &KeysForm, members: &Members) -> FormView {
     let names = form.names();
-    let one = form.spread == Spread::One;
-    let label = |spread: Spread| match spread {
-        Spread::One => word(lang, "keys-one"),
-        Spread::Even => word(lang, "keys-even"),
-        Spread::Hot => word(lang, "keys-hot"),
-        Spread::Tag => word(lang, "keys-tag"),
+    let one = form.spread == KeySpread::One;
+    let label = |spread: KeySpread| match spread {
+        KeySpread::One => word(lang, "keys-one"),
+        KeySpread::Even => word(lang, "keys-even"),
+        KeySpread::Hot => word(lang, "keys-hot"),
+        KeySpread::Tag => word(lang, "keys-tag"),
     };
     let commands = form.commands();
     let first = commands.first().cloned().unwrap_or_default();
@@ -143,7 +148,7 @@ fn form(lang: Lang, form: &Form, members: &Members) -> FormView {
         name: form.name.clone(),
         value: one.then(|| form.value.clone()),
         count: (!one).then_some(form.count),
-        spreads: Spread::ALL.map(|spread| (spread, label(spread), spread == form.spread)).into(),
+        spreads: KeySpread::ALL.map(|spread| (spread, label(spread), spread == form.spread)).into(),
         goes: goes(lang, members, &names),
         send: text(lang, if one { "keys-send-one" } else { "keys-send-many" }, &args),
         ready: !names.is_empty(),
@@ -163,8 +168,10 @@ fn goes(lang: Lang, members: &Members, names: &[String]) -> String {
         ];
         let id = match found.map(|member| member.state) {
             None => "keys-goes-nowhere",
-            Some(State::Up) => "keys-goes",
-            Some(State::Off | State::Loading | State::Paused) => "keys-goes-silent",
+            Some(ProcessState::Up) => "keys-goes",
+            Some(ProcessState::Off | ProcessState::Loading | ProcessState::Paused) => {
+                "keys-goes-silent"
+            }
         };
         return text(lang, id, &args);
     }

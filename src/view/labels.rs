@@ -6,7 +6,7 @@
 //! are in a tip and spoken, too.
 
 use super::curve::Point;
-use super::width::{Face, width};
+use super::width::{Typeface, width};
 use crate::words::token::{self, Token};
 use serde::{Deserialize, Serialize};
 
@@ -72,11 +72,11 @@ impl Area {
 
 /// A line of a label.
 #[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
-pub struct Line {
+pub struct LabelLine {
     /// The words.
     pub text: String,
     /// Its letters.
-    pub face: Face,
+    pub face: Typeface,
     /// `sec`, `bad`, ...: its tone's class.
     #[serde(with = "token")]
     pub tone: Token,
@@ -84,10 +84,10 @@ pub struct Line {
     pub at: Point,
 }
 
-impl Line {
+impl LabelLine {
     /// A line that has no place yet.
-    pub fn new(text: impl Into<String>, face: Face, tone: &'static str) -> Line {
-        Line { text: text.into(), face, tone, at: Point::default() }
+    pub fn new(text: impl Into<String>, face: Typeface, tone: &'static str) -> LabelLine {
+        LabelLine { text: text.into(), face, tone, at: Point::default() }
     }
 }
 
@@ -119,7 +119,7 @@ pub struct Label {
     /// What they take.
     pub area: Area,
     /// One or two lines.
-    pub lines: Vec<Line>,
+    pub lines: Vec<LabelLine>,
     /// Which end of the lines is given.
     pub anchor: Anchor,
     /// The class of a pill around them: `fail`, `warn`, `plain`.
@@ -138,7 +138,7 @@ enum Thing {
 
 /// The stage while words get their places.
 #[derive(Clone, PartialEq, Debug, Default)]
-pub struct Desk {
+pub struct LabelLayout {
     size: (f64, f64),
     things: Vec<Thing>,
     lines: Vec<(Point, Point)>,
@@ -153,10 +153,10 @@ const AIR: f64 = 3.0;
 /// What a pill has around its words, in pixels.
 const PILL: (f64, f64) = (10.0, 4.0);
 
-impl Desk {
+impl LabelLayout {
     /// A stage of this size.
-    pub fn new(width: f64, height: f64) -> Desk {
-        Desk { size: (width, height), ..Desk::default() }
+    pub fn new(width: f64, height: f64) -> LabelLayout {
+        LabelLayout { size: (width, height), ..LabelLayout::default() }
     }
     /// A disc that no words may cover.
     pub fn keep_disc(&mut self, at: Point, radius: f64) {
@@ -227,7 +227,7 @@ impl Desk {
         crossed + if on_ring { ON_RING } else { 0 }
     }
     /// Gives `words` the best of these places; None if none is free.
-    pub fn place(&mut self, words: &Words, spots: &[Spot]) -> Option<Label> {
+    pub fn place(&mut self, words: &LabelWords, spots: &[LabelSpot]) -> Option<Label> {
         let areas = spots.iter().map(|spot| (spot, words.area(spot)));
         let free = areas.filter(|(_, area)| {
             self.is_free(area) && words.of.is_none_or(|own| self.is_beside(area, own))
@@ -245,7 +245,7 @@ impl Desk {
 
 /// Where words could stand.
 #[derive(Clone, Copy, PartialEq, Debug)]
-pub struct Spot {
+pub struct LabelSpot {
     /// A point of their area,
     pub at: Point,
     /// and which: start, middle or end of the lines,
@@ -255,17 +255,21 @@ pub struct Spot {
 }
 
 /// The eight places around a disc, first to the side that looks away from `center`.
-pub fn around(disc: Point, radius: f64, center: Point) -> Vec<Spot> {
+pub fn around(disc: Point, radius: f64, center: Point) -> Vec<LabelSpot> {
     let (right, below) = (center.x <= disc.x + 1.0, center.y <= disc.y);
     let side = |right: bool, rise: f64| {
         let (way, anchor) = if right { (1.0, Anchor::Start) } else { (-1.0, Anchor::End) };
         let (x, y) = (radius * (1.0 - rise.abs() * 0.3) + 9.0, rise * radius);
-        Spot { at: Point { x: disc.x + way * x, y: disc.y + y }, anchor, down: 0.5 - rise * 0.5 }
+        LabelSpot {
+            at: Point { x: disc.x + way * x, y: disc.y + y },
+            anchor,
+            down: 0.5 - rise * 0.5,
+        }
     };
     let over = |below: bool| {
         let (way, down) = if below { (1.0, 0.0) } else { (-1.0, 1.0) };
         let at = Point { x: disc.x, y: disc.y + way * (radius + 5.0) };
-        Spot { at, anchor: Anchor::Middle, down }
+        LabelSpot { at, anchor: Anchor::Middle, down }
     };
     let away = if below { 1.0 } else { -1.0 };
     vec![
@@ -282,8 +286,8 @@ pub fn around(disc: Point, radius: f64, center: Point) -> Vec<Spot> {
 
 /// Words that look for a place.
 #[derive(Clone, PartialEq, Debug)]
-pub struct Words {
-    lines: Vec<Line>,
+pub struct LabelWords {
+    lines: Vec<LabelLine>,
     pill: Option<&'static str>,
     /// What they may cover at most: words that matter may lie on a rail, others are left out.
     most: u32,
@@ -293,14 +297,17 @@ pub struct Words {
     brief: Option<&'static str>,
 }
 
-impl Words {
+impl LabelWords {
     /// These lines; they may lie on rails and on the ring if there is no other room.
-    pub fn new(lines: Vec<Line>) -> Words {
-        Words { lines, pill: None, most: u32::MAX, of: None, brief: None }
+    pub fn new(lines: Vec<LabelLine>) -> LabelWords {
+        LabelWords { lines, pill: None, most: u32::MAX, of: None, brief: None }
     }
     /// A word in a pill.
-    pub fn pill(text: String, class: &'static str, tone: &'static str) -> Words {
-        Words { pill: Some(class), ..Words::new(vec![Line::new(text, Face::SmallBold, tone)]) }
+    pub fn pill(text: String, class: &'static str, tone: &'static str) -> LabelWords {
+        LabelWords {
+            pill: Some(class),
+            ..LabelWords::new(vec![LabelLine::new(text, Typeface::SmallBold, tone)])
+        }
     }
     /// Whether it is a word in a pill.
     pub fn is_pill(&self) -> bool {
@@ -308,38 +315,38 @@ impl Words {
     }
     /// Rather left out than on a rail or on the ring.
     #[must_use]
-    pub fn only_where_nothing_is(self) -> Words {
-        Words { most: 0, ..self }
+    pub fn only_where_nothing_is(self) -> LabelWords {
+        LabelWords { most: 0, ..self }
     }
     /// Not on the ring.
     #[must_use]
-    pub fn off_ring(&self) -> Words {
-        Words { most: self.most.min(ON_RING - 1), ..self.clone() }
+    pub fn off_ring(&self) -> LabelWords {
+        LabelWords { most: self.most.min(ON_RING - 1), ..self.clone() }
     }
     /// They speak of the disc with this middle.
     #[must_use]
-    pub fn beside(self, disc: Point) -> Words {
-        Words { of: Some(disc), ..self }
+    pub fn beside(self, disc: Point) -> LabelWords {
+        LabelWords { of: Some(disc), ..self }
     }
     /// Where there is no room for them, this word.
     #[must_use]
-    pub fn or_only(self, word: &'static str) -> Words {
-        Words { brief: Some(word), ..self }
+    pub fn or_only(self, word: &'static str) -> LabelWords {
+        LabelWords { brief: Some(word), ..self }
     }
     /// Without the last line, if there are two; the one word that may stand for them.
-    pub fn shorter(&self) -> Option<Words> {
+    pub fn shorter(&self) -> Option<LabelWords> {
         if let (Some(word), Some(line)) = (self.brief, self.lines.first()) {
-            let line = Line { text: word.to_owned(), ..line.clone() };
-            return Some(Words { lines: vec![line], brief: None, ..self.clone() });
+            let line = LabelLine { text: word.to_owned(), ..line.clone() };
+            return Some(LabelWords { lines: vec![line], brief: None, ..self.clone() });
         }
         let (_, rest) = self.lines.split_last()?;
-        (!rest.is_empty()).then(|| Words { lines: rest.to_vec(), ..self.clone() })
+        (!rest.is_empty()).then(|| LabelWords { lines: rest.to_vec(), ..self.clone() })
     }
 
     fn around(&self) -> (f64, f64) {
         if self.pill.is_some() { PILL } else { (0.0, 0.0) }
     }
-    fn area(&self, spot: &Spot) -> Area {
+    fn area(&self, spot: &LabelSpot) -> Area {
         let (side, top) = self.around();
         let wide = self.lines.iter().map(|line| width(&line.text, line.face)).fold(0.0, f64::max);
         let (wide, high) = (
@@ -376,14 +383,14 @@ impl Words {
 mod tests {
     use super::*;
 
-    fn words(text: &str) -> Words {
-        Words::new(vec![Line::new(text, Face::Small, "sec")])
+    fn words(text: &str) -> LabelWords {
+        LabelWords::new(vec![LabelLine::new(text, Typeface::Small, "sec")])
     }
 
     #[test]
     fn words_go_to_the_next_place_when_the_best_is_taken() {
         let (disc, center) = (Point { x: 100.0, y: 100.0 }, Point { x: 0.0, y: 100.0 });
-        let mut desk = Desk::new(300.0, 200.0);
+        let mut desk = LabelLayout::new(300.0, 200.0);
         desk.keep_disc(disc, 20.0);
         let spots = around(disc, 20.0, center);
         let first = desk.place(&words("first"), &spots).expect("there is room");
@@ -394,7 +401,7 @@ mod tests {
 
     #[test]
     fn words_without_a_free_place_are_left_out() {
-        let mut desk = Desk::new(60.0, 20.0);
+        let mut desk = LabelLayout::new(60.0, 20.0);
         let spots = around(Point { x: 30.0, y: 10.0 }, 8.0, Point::default());
         assert_eq!(desk.place(&words("far too long for this"), &spots), None);
     }
@@ -402,7 +409,7 @@ mod tests {
     #[test]
     fn words_lie_on_a_rail_only_if_nothing_else_is_free() {
         let (disc, center) = (Point { x: 100.0, y: 100.0 }, Point { x: 0.0, y: 100.0 });
-        let mut desk = Desk::new(300.0, 200.0);
+        let mut desk = LabelLayout::new(300.0, 200.0);
         desk.avoid(Point { x: 120.0, y: 100.0 }, Point { x: 300.0, y: 100.0 });
         let label = desk.place(&words("beside"), &around(disc, 20.0, center)).expect("room");
         assert!(label.area.distance(Point { x: 150.0, y: 100.0 }) > 0.0, "{label:?}");

@@ -5,7 +5,7 @@
 //! its number, whichever the cursor is on.
 
 use super::clock::seconds;
-use super::marks::{self, Mark, Window};
+use super::marks::{self, TrackMark, Window};
 use super::sentence;
 use super::timeline::TimelineView;
 use crate::say::{Arg, text};
@@ -20,18 +20,18 @@ use serde::{Deserialize, Serialize};
 
 /// What the page says of lanes beside the track.
 #[derive(Clone, PartialEq, Eq, Debug, Default, Serialize, Deserialize)]
-pub struct Label {
+pub struct LanesLabel {
     /// `Run 2`; empty if there is one only.
     pub text: String,
     /// All runs, by number.
-    pub all: Vec<Choice>,
+    pub all: Vec<LaneChoice>,
     /// The next lane, around; None if there is one only.
     pub next: Option<LaneId>,
 }
 
 /// A run that can be gone to.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
-pub struct Choice {
+pub struct LaneChoice {
     /// Its lane.
     pub lane: LaneId,
     /// `Run 2: You killed 7001`
@@ -56,7 +56,7 @@ pub struct OtherLane {
     /// When its clients lacked something.
     pub windows: Vec<Window>,
     /// What happened in it.
-    pub marks: Vec<Mark>,
+    pub marks: Vec<TrackMark>,
     /// From where to where it can be pressed, in pixels.
     pub reach: (f64, f64),
     /// `Run 2`, and with what it began, as far as there is room.
@@ -90,22 +90,22 @@ pub fn drawn(run: &Run) -> Vec<LaneView> {
 }
 
 /// What stands beside the track.
-pub fn label(session: &Session, run: &Run) -> Label {
+pub fn label(session: &Session, run: &Run) -> LanesLabel {
     let lanes: Vec<LaneView> = run.lanes().collect();
     let current = run.timeline().current_lane();
     let Some(here) = lanes.iter().position(|lane| lane.id == current).filter(|_| 1 < lanes.len())
     else {
-        return Label::default();
+        return LanesLabel::default();
     };
-    let choice = |lane: &LaneView| Choice {
+    let choice = |lane: &LaneView| LaneChoice {
         lane: lane.id,
         name: name(session, run, lane),
         until: seconds(run.zero(), lane.horizon),
         is_here: lane.id == current,
     };
-    let mut all: Vec<Choice> = lanes.iter().map(choice).collect();
+    let mut all: Vec<LaneChoice> = lanes.iter().map(choice).collect();
     all.arrange_by(|choice| run.number_of(choice.lane));
-    Label {
+    LanesLabel {
         text: text(session.page.lang, "run-number", &[("number", run.number_of(current).into())]),
         all,
         next: Some(lanes[(here + 1) % lanes.len()].id),
@@ -168,7 +168,7 @@ const GAP: f64 = 12.0;
 
 /// The name stands behind the lane's end, before its beginning, or on it between two marks: in the first
 /// of these places that holds it, or in the widest. What does not fit is cut.
-fn beside(name: String, (from, to): (f64, f64), marks: &[Mark], width: f64) -> Beside {
+fn beside(name: String, (from, to): (f64, f64), marks: &[TrackMark], width: f64) -> Beside {
     let behind = (to + GAP, width - GAP);
     let before = (GAP, from - GAP);
     let edges: Vec<f64> =

@@ -11,16 +11,16 @@ use serde::Deserialize;
 #[derive(Clone, PartialEq, Debug)]
 pub struct Ledger {
     /// States to choose from, all of them first.
-    pub states: Vec<Choice>,
+    pub states: Vec<StateFilter>,
     /// How many claims are shown, in words.
     pub shown: String,
     /// What is shown.
-    pub areas: Vec<Area>,
+    pub areas: Vec<ClaimArea>,
 }
 
 /// A state to choose.
 #[derive(Clone, PartialEq, Debug)]
-pub struct Choice {
+pub struct StateFilter {
     /// What it chooses.
     pub which: Option<Claims>,
     /// Its name, with how many claims there are.
@@ -31,16 +31,16 @@ pub struct Choice {
 
 /// Claims about one part of Redis.
 #[derive(Clone, PartialEq, Debug)]
-pub struct Area {
+pub struct ClaimArea {
     /// The part.
     pub name: String,
     /// Its claims.
-    pub rows: Vec<Row>,
+    pub rows: Vec<ClaimRow>,
 }
 
 /// A claim.
 #[derive(Clone, PartialEq, Debug)]
-pub struct Row {
+pub struct ClaimRow {
     /// The claim.
     pub says: String,
     /// Where it comes from.
@@ -61,14 +61,14 @@ pub fn draw(data: &str, lang: Lang, filter: &LedgerFilter) -> Ledger {
         let count =
             claims.iter().filter(|claim| which.is_none_or(|which| which == claim.4)).count();
         let name = word(lang, which.map_or("ledger-all", Claims::id));
-        Choice { which, text: format!("{name} {count}"), chosen: filter.state == which }
+        StateFilter { which, text: format!("{name} {count}"), chosen: filter.state == which }
     };
     let states = [None].into_iter().chain(Claims::ALL.map(Some)).map(choice).collect();
-    let mut areas: Vec<Area> = Vec::new();
+    let mut areas: Vec<ClaimArea> = Vec::new();
     let mut shown = 0;
     for claim in claims.iter().filter(|claim| is_wanted(claim, filter)) {
         let Claim(area, says, source, test, state) = claim;
-        let row = Row {
+        let row = ClaimRow {
             says: says.clone(),
             source: source.clone(),
             test: test.clone(),
@@ -77,7 +77,7 @@ pub fn draw(data: &str, lang: Lang, filter: &LedgerFilter) -> Ledger {
         shown += 1;
         match areas.last_mut().filter(|last| last.name == *area) {
             Some(last) => last.rows.push(row),
-            None => areas.push(Area { name: area.clone(), rows: vec![row] }),
+            None => areas.push(ClaimArea { name: area.clone(), rows: vec![row] }),
         }
     }
     Ledger { states, shown: text(lang, "ledger-shown", &[("count", Arg::Count(shown))]), areas }
@@ -104,7 +104,7 @@ mod tests {
         assert!(all.areas.len() > 5);
         let words = "vote clusterSendFailoverAuthIfNeeded".to_owned();
         let some = draw(DATA, Lang::Ko, &LedgerFilter { words, state: Some(Claims::Matches) });
-        let rows: Vec<&Row> = some.areas.iter().flat_map(|area| &area.rows).collect();
+        let rows: Vec<&ClaimRow> = some.areas.iter().flat_map(|area| &area.rows).collect();
         assert!(!rows.is_empty());
         assert!(rows.iter().all(|row| row.source.contains("clusterSendFailoverAuthIfNeeded")));
         let words = "nosuchwordanywhere".to_owned();

@@ -1,20 +1,20 @@
 //! The steps of a ready lab in words: what is on the screen and why, what to do next, and the button that does it.
 
 use super::rich;
-use super::steps::{Stands, Step, StepButton, StepsView, WRITE, nth};
+use super::steps::{Step, StepButton, StepStatus, StepsView, WRITE, nth};
 use crate::say::{Arg, Lang, text, word};
 use crate::session::lab::Change;
-use crate::session::lesson::{self, Goal, Lesson};
+use crate::session::lesson::{self, Goal, Tour};
 use crate::session::run::Run;
-use crate::session::shell::suggest::{self, Offer};
+use crate::session::shell::suggest::{self, Suggestion};
 use crate::session::{Msg, Session, controls};
 use crate::shapes::spec::ContainerIx;
 use crate::sim::Action;
-use crate::sim::service::Answer;
+use crate::sim::service::SlotAnswer;
 
 /// The steps of the lab that is open, if it has some of its own.
 pub(super) fn draw(session: &Session) -> Option<StepsView> {
-    let (run, Lesson { lab, goals, done }) = (session.run.as_ref()?, session.lesson()?);
+    let (run, Tour { lab, goals, done }) = (session.run.as_ref()?, session.lesson()?);
     let words = Words { lang: session.page.lang, session, run };
     let steps: Vec<Step> =
         goals.iter().enumerate().map(|(place, goal)| words.step(*goal, place.cmp(&done))).collect();
@@ -76,11 +76,11 @@ impl Words<'_> {
     fn step(&self, goal: Goal, place: std::cmp::Ordering) -> Step {
         let title = word(self.lang, id(goal));
         let (stands, says, button) = match place {
-            std::cmp::Ordering::Less => (Stands::Done, String::new(), None),
-            std::cmp::Ordering::Greater => (Stands::Later, String::new(), None),
+            std::cmp::Ordering::Less => (StepStatus::Done, String::new(), None),
+            std::cmp::Ordering::Greater => (StepStatus::Later, String::new(), None),
             std::cmp::Ordering::Equal => {
                 let says = text(self.lang, &format!("{}.says", id(goal)), &self.args());
-                (Stands::Current, says, self.button(goal))
+                (StepStatus::Current, says, self.button(goal))
             }
         };
         Step { stands, title, says, button }
@@ -126,7 +126,7 @@ impl Words<'_> {
             Goal::Agree if self.is_being_made() => None,
             // Whoever said no may ask for the plan again.
             Goal::Agree => match self.session.offer() {
-                Some(Offer::Line(line)) if line == "yes" => Some(self.types(line)),
+                Some(Suggestion::Line(line)) if line == "yes" => Some(self.types(line)),
                 _ => self.button(Goal::Plan),
             },
             Goal::Write => Some(self.types(WRITE.into())),
@@ -155,7 +155,7 @@ impl Words<'_> {
         let world = self.run.world();
         let owners = world.service().owners();
         let runs = |ix: &ContainerIx| {
-            owners.contains(ix) && !matches!(world.answer_beside(*ix), Answer::Silent(_))
+            owners.contains(ix) && !matches!(world.answer_beside(*ix), SlotAnswer::Silent(_))
         };
         self.run.servers().iter().copied().filter(runs).collect()
     }

@@ -14,7 +14,7 @@ pub struct Map {
     /// What is looked for.
     pub wanted: String,
     /// The lessons that fit best, the best one first.
-    pub found: Vec<Card>,
+    pub found: Vec<LessonCard>,
     /// What is said while there are no lessons, or none that fits.
     pub says: String,
     /// Whether they could not be fetched.
@@ -24,14 +24,14 @@ pub struct Map {
     /// What came of a file with progress; empty without one.
     pub came: String,
     /// The lesson to go on with.
-    pub resume: Option<Card>,
+    pub resume: Option<LessonCard>,
     /// The chapters.
-    pub chapters: Vec<Chapter>,
+    pub chapters: Vec<MapChapter>,
 }
 
 /// A chapter.
 #[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
-pub struct Chapter {
+pub struct MapChapter {
     /// Its name.
     pub title: String,
     /// What it is about.
@@ -39,12 +39,12 @@ pub struct Chapter {
     /// So many of its lessons are done.
     pub done: usize,
     /// Its lessons.
-    pub lessons: Vec<Card>,
+    pub lessons: Vec<LessonCard>,
 }
 
 /// A lesson on the map.
 #[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
-pub struct Card {
+pub struct LessonCard {
     /// Its name in the code.
     pub id: String,
     /// Its title.
@@ -52,14 +52,14 @@ pub struct Card {
     /// `8 min, 2 of 4`
     pub says: String,
     /// How far one is.
-    pub stands: Stands,
+    pub stands: LessonStatus,
     /// Whether it is among those that were looked for.
     pub is_found: bool,
 }
 
 /// How far one is in a lesson.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize, Deserialize)]
-pub enum Stands {
+pub enum LessonStatus {
     /** Not begun. */
     New,
     /** Begun. */
@@ -85,12 +85,13 @@ pub fn draw(session: &Session) -> Option<Map> {
     let card = |lesson: &Lesson| card(session, lesson, found.iter().any(|own| own.id == lesson.id));
     let chapters = (0..CHAPTERS.len()).map(|nth| {
         let own = lessons.iter().filter(|lesson| lesson.chapter == nth);
-        let lessons: Vec<Card> = own.map(card).collect();
-        let done = lessons.iter().filter(|card| card.stands == Stands::Done).count();
+        let lessons: Vec<LessonCard> = own.map(card).collect();
+        let done = lessons.iter().filter(|card| card.stands == LessonStatus::Done).count();
         let says = word(lang, &format!("{}.says", chapter_id(nth)));
-        Chapter { title: chapter(lang, nth), says, done, lessons }
+        MapChapter { title: chapter(lang, nth), says, done, lessons }
     });
-    let chapters: Vec<Chapter> = chapters.filter(|chapter| !chapter.lessons.is_empty()).collect();
+    let chapters: Vec<MapChapter> =
+        chapters.filter(|chapter| !chapter.lessons.is_empty()).collect();
     let done: usize = chapters.iter().map(|chapter| chapter.done).sum();
     let says = match (class.failed, lessons.is_empty()) {
         (true, _) => "map-failed",
@@ -120,27 +121,27 @@ pub fn draw(session: &Session) -> Option<Map> {
     })
 }
 
-fn card(session: &Session, lesson: &Lesson, is_found: bool) -> Card {
+fn card(session: &Session, lesson: &Lesson, is_found: bool) -> LessonCard {
     let lang = session.page.lang;
     let known = session.class.progress.of(&lesson.id);
     let stands = match known {
-        None => Stands::New,
-        Some(done) if done.done && done.skipped => Stands::Skipped,
-        Some(done) if done.done => Stands::Done,
-        Some(_) => Stands::Open,
+        None => LessonStatus::New,
+        Some(done) if done.done && done.skipped => LessonStatus::Skipped,
+        Some(done) if done.done => LessonStatus::Done,
+        Some(_) => LessonStatus::Open,
     };
     let id = match stands {
-        Stands::New => "map-new",
-        Stands::Open => "map-open",
-        Stands::Done => "map-over",
-        Stands::Skipped => "map-skipped",
+        LessonStatus::New => "map-new",
+        LessonStatus::Open => "map-open",
+        LessonStatus::Done => "map-over",
+        LessonStatus::Skipped => "map-skipped",
     };
     let args = [
         ("minutes", Arg::from(u64::from(lesson.minutes))),
         ("part", known.map_or(0, |done| done.part + 1).into()),
         ("of", lesson.parts.len().into()),
     ];
-    Card {
+    LessonCard {
         id: lesson.id.clone(),
         title: lesson.title.clone(),
         says: text(lang, id, &args),

@@ -5,7 +5,7 @@
 //! others; they come out as one zooms in.
 
 use super::clock::seconds;
-use super::part::Part;
+use super::part::StoryPart;
 use super::timeline::TimelineView;
 use crate::say::{Arg, Lang, text};
 use crate::session::run::Run;
@@ -17,13 +17,13 @@ use serde::{Deserialize, Serialize};
 
 /// A mark: a chapter, or the first of several that belong together.
 #[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
-pub struct Mark {
+pub struct TrackMark {
     /// Pixels.
     pub x: f64,
     /// When.
     pub at: Time,
     /// What it stands for, which is its symbol.
-    pub part: Part,
+    pub part: StoryPart,
     /// The story and the chapter.
     pub of: (usize, usize),
     /// What it says, with those that found no room.
@@ -62,11 +62,11 @@ pub(super) fn marks(
     run: &Run,
     stories: &Stories,
     since: Time,
-) -> Vec<Mark> {
-    let mut all: Vec<Mark> = Vec::new();
+) -> Vec<TrackMark> {
+    let mut all: Vec<TrackMark> = Vec::new();
     for (story, told) in stories.told() {
         for (place, chapter) in told.chapters.iter().enumerate() {
-            let part = Part::of(chapter.kind, told.fault);
+            let part = StoryPart::of(chapter.kind, told.fault);
             let of = (story, place);
             let goes_on = all.last().is_some_and(|last| last.of.0 == story && last.part == part);
             if !goes_on && since <= chapter.at && view.shows(chapter.at) {
@@ -74,12 +74,12 @@ pub(super) fn marks(
                 let args =
                     [("name", Arg::from(name)), ("at", seconds(run.zero(), chapter.at).into())];
                 let text = text(lang, "chapter-go", &args);
-                all.push(Mark { x: view.x(chapter.at), at: chapter.at, part, of, text });
+                all.push(TrackMark { x: view.x(chapter.at), at: chapter.at, part, of, text });
             }
         }
     }
     all.arrange_by(|mark| (mark.part.rank(), mark.at));
-    let mut kept: Vec<Mark> = Vec::new();
+    let mut kept: Vec<TrackMark> = Vec::new();
     for mark in all {
         match kept.iter_mut().find(|other| (other.x - mark.x).abs() < APART) {
             Some(other) => other.text = format!("{}. {}", other.text, mark.text),

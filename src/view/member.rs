@@ -31,21 +31,21 @@ pub struct Member<'a> {
     /// Its id, also while it is down; None before its first start.
     pub id: Option<NodeId>,
     /// Its process.
-    pub state: State,
+    pub state: ProcessState,
     /// Whether rules of the network cut it off from everybody.
     pub isolated: bool,
     /// What it believes of itself, while it runs.
-    pub me: Option<Line>,
+    pub me: Option<PeerBelief>,
     /// Whom it suspects or holds to have failed.
-    pub doubts: Vec<Line>,
+    pub doubts: Vec<PeerBelief>,
     /// What it believes of everybody.
     pub belief: Belief<'a>,
     /// What the others believe of it, while it does not answer: the newest of it ([`Members::new`]).
-    pub theirs: Option<Line>,
+    pub theirs: Option<PeerBelief>,
     /// Whether it is a replica that follows its master's stream: it has a copy.
     pub linked: bool,
     /// What it believed of itself last, while it does not run: its files say that.
-    pub last: Option<Line>,
+    pub last: Option<PeerBelief>,
     /// Its attempt to become master, if there is one.
     pub candidate: Option<Candidate>,
 }
@@ -60,12 +60,12 @@ pub enum Belief<'a> {
     /// What this node says,
     Of(/** which runs, */ &'a Node, /** now. */ Time),
     /// These lines.
-    Told(Vec<Line>),
+    Told(Vec<PeerBelief>),
 }
 
 /// Whether a process runs.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub enum State {
+pub enum ProcessState {
     /// No process.
     Off,
     /// It reads its files.
@@ -78,7 +78,7 @@ pub enum State {
 
 /// What a node believes of one node.
 #[derive(Clone, PartialEq, Debug)]
-pub struct Line {
+pub struct PeerBelief {
     /// Of whom.
     pub id: NodeId,
     /// Its flags.
@@ -107,10 +107,10 @@ pub struct Candidate {
 impl Member<'_> {
     /// Whether its process answers.
     pub fn answers(&self) -> bool {
-        self.state == State::Up
+        self.state == ProcessState::Up
     }
     /// Its line about a node.
-    pub fn line(&self, id: NodeId) -> Option<Line> {
+    pub fn line(&self, id: NodeId) -> Option<PeerBelief> {
         match &self.belief {
             Belief::None => None,
             Belief::Of(node, now) => line(node, *now, node.cluster().find(&id)?),
@@ -118,11 +118,11 @@ impl Member<'_> {
         }
     }
     /// Its line about itself.
-    pub fn myself(&self) -> Option<&Line> {
+    pub fn myself(&self) -> Option<&PeerBelief> {
         self.me.as_ref()
     }
     /// All its lines; none while it does not run.
-    pub fn lines(&self) -> Vec<Line> {
+    pub fn lines(&self) -> Vec<PeerBelief> {
         match &self.belief {
             Belief::None => Vec::new(),
             Belief::Of(node, now) => {
@@ -148,7 +148,7 @@ impl Member<'_> {
 }
 
 /// What a node believes of one that it knows; nothing of a handshake.
-fn line(node: &Node, now: Time, ix: PeerIx) -> Option<Line> {
+fn line(node: &Node, now: Time, ix: PeerIx) -> Option<PeerBelief> {
     let cluster = node.cluster();
     let peer = cluster.peer(ix);
     let reports = || {
@@ -156,7 +156,7 @@ fn line(node: &Node, now: Time, ix: PeerIx) -> Option<Line> {
         let timeout = node.config().cluster_node_timeout;
         cluster.failure_reports(now, ix, timeout) as u32 + own
     };
-    (!peer.in_handshake()).then(|| Line {
+    (!peer.in_handshake()).then(|| PeerBelief {
         id: peer.id(),
         flags: peer.flags(),
         reports: if is_missed(peer.flags()) { reports() } else { 0 },
@@ -215,7 +215,7 @@ impl<'a> Members<'a> {
         self.1.contains(&id)
     }
     /// The newest of what running servers believe of another.
-    fn told_of(&self, place: usize) -> Option<Line> {
+    fn told_of(&self, place: usize) -> Option<PeerBelief> {
         let about = &self.0[place];
         let others = self.0.iter().filter(|other| other.answers() && other.ix != about.ix);
         others.filter_map(|other| other.line(about.id?)).max_by_key(|line| line.config_epoch)
@@ -237,15 +237,15 @@ impl<'a> Members<'a> {
     }
     /// The freshest line about a member: its own while it answers, for who is frozen knows nothing new; else the one of a running other with
     /// the highest config epoch, or what its own files say.
-    pub fn line<'m>(&self, about: &'m Member<'a>) -> Option<&'m Line> {
-        if matches!(about.state, State::Up | State::Loading)
+    pub fn line<'m>(&self, about: &'m Member<'a>) -> Option<&'m PeerBelief> {
+        if matches!(about.state, ProcessState::Up | ProcessState::Loading)
             && let Some(own) = about.myself()
         {
             return Some(own);
         }
         let theirs = about.theirs.as_ref();
         // A replica that died before its first packet told of it is a master without slots to the others.
-        let unheard = |line: &&Line| line.slots.is_empty() && !line.flags.has(Flags::REPLICA);
+        let unheard = |line: &&PeerBelief| line.slots.is_empty() && !line.flags.has(Flags::REPLICA);
         let last = about.last.as_ref();
         match (theirs, last) {
             (Some(line), Some(last)) if unheard(&line) && last.flags.has(Flags::REPLICA) => {
@@ -283,7 +283,7 @@ fn member<'a>(run: &Run, world: &'a World, place: usize, ix: ContainerIx) -> Mem
         belief: node.map_or(Belief::None, |node| Belief::Of(node, world.now())),
         theirs: None,
         linked: node.is_some_and(|node| node.replication().link_is_up()),
-        last: world.last_belief(ix).filter(|_| node.is_none()).map(|line| Line {
+        last: world.last_belief(ix).filter(|_| node.is_none()).map(|line| PeerBelief {
             id: line.id,
             flags: line.flags,
             reports: 0,
@@ -295,15 +295,15 @@ fn member<'a>(run: &Run, world: &'a World, place: usize, ix: ContainerIx) -> Mem
     }
 }
 
-fn state(state: ContainerState) -> State {
+fn state(state: ContainerState) -> ProcessState {
     match state {
         ContainerState::Absent
         | ContainerState::Created
         | ContainerState::Starting
-        | ContainerState::Exited(_) => State::Off,
-        ContainerState::Loading => State::Loading,
-        ContainerState::Running => State::Up,
-        ContainerState::Asleep(_) | ContainerState::Paused => State::Paused,
+        | ContainerState::Exited(_) => ProcessState::Off,
+        ContainerState::Loading => ProcessState::Loading,
+        ContainerState::Running => ProcessState::Up,
+        ContainerState::Asleep(_) | ContainerState::Paused => ProcessState::Paused,
     }
 }
 

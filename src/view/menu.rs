@@ -3,7 +3,7 @@
 use super::curve::Point;
 use super::deeds::{self, Deeds};
 use super::disc::Disc;
-use super::member::{Member, Members, State};
+use super::member::{Member, Members, ProcessState};
 use crate::say::{Arg, Lang, text};
 use crate::session::Session;
 use crate::shapes::message::Flags;
@@ -61,11 +61,11 @@ pub(super) fn beside((width, height): (f64, f64), at: Point, radius: f64, high: 
 /// `master, slots 0-5460`, `replica of 7001`; and how it is, if it does not run or is cut off from the others.
 pub(super) fn what_it_is(lang: Lang, members: &Members, member: &Member, is_off: bool) -> String {
     let state = match member.state {
-        State::Up if is_off => "cut-off",
-        State::Up => "up",
-        State::Off => "off",
-        State::Loading => "loading",
-        State::Paused => "paused",
+        ProcessState::Up if is_off => "cut-off",
+        ProcessState::Up => "up",
+        ProcessState::Off => "off",
+        ProcessState::Loading => "loading",
+        ProcessState::Paused => "paused",
     };
     let line = members.line(member);
     let replica = line.is_some_and(|line| line.flags.has(Flags::REPLICA));

@@ -89,8 +89,8 @@ use console::Console;
 use desk::DeskView;
 use drill::DrillView;
 use exercise::{HandInView, Offer};
-use help::Deed;
-use inspector::{Entry, Inspector};
+use help::HelpButton;
+use inspector::{Inspector, ServerChoice};
 use joining::Newcomer;
 use keymap::Keymap;
 use map::Map;
@@ -101,7 +101,7 @@ use partition::PartitionNote;
 use paste::Paste;
 use place::Layout;
 use share::{GuestCard, OpeningView, Share};
-use shelf::Shelf;
+use shelf::ShelfMenu;
 use stage::{Scene, Stage};
 use steps::StepsView;
 use story_card::StoryCard;
@@ -158,13 +158,13 @@ pub struct View {
     /// The selected server.
     pub inspector: Option<Inspector>,
     /// The servers to choose one from, if none is selected and the panel is open.
-    pub nodes: Vec<Entry>,
+    pub nodes: Vec<ServerChoice>,
     /// The console.
     pub console: Console,
     /// The menu of a node, if it is open.
     pub menu: Option<Menu>,
     /// The open lab's name, and the list of all labs.
-    pub shelf: Shelf,
+    pub shelf: ShelfMenu,
     /// What can be taken back, and what was just done.
     pub undo: Undo,
     /// The card of a term, if one was asked for.
@@ -172,7 +172,7 @@ pub struct View {
     /// What a line between nodes means, if there is one.
     pub partition: Option<PartitionNote>,
     /// What the help offers to do, while it is open.
-    pub deeds: Vec<Deed>,
+    pub deeds: Vec<HelpButton>,
     /// What did not work.
     pub notice: Option<String>,
     /// The moment that is shared.

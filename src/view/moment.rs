@@ -3,7 +3,7 @@
 use super::curve::Point;
 use super::ground::Ground;
 use super::loupe::{self, Loupe};
-use super::packets::{self, Flight, Glyph, Packets, Sight};
+use super::packets::{self, Flight, Glyph, PacketSight, Packets};
 use super::partition::Choice;
 use super::stage::Stage;
 use super::talk::Speech;
@@ -12,7 +12,7 @@ use super::{chapters, transport};
 use crate::say::{Arg, Lang, text, word};
 use crate::session::run::{GHOST_US, LOUD_GHOST_US, Run};
 use crate::session::{Msg, Session};
-use crate::shapes::message::Kind;
+use crate::shapes::message::MessageKind;
 use crate::sim::{Action, PacketId, PacketKind, PacketNote, Place};
 use crate::words::{Millis, Time};
 use serde::{Deserialize, Serialize};
@@ -116,7 +116,7 @@ fn offer(lang: Lang, flight: &mut Flight, (width, height): (f64, f64)) {
     flight.menu_at = (beside(flight.at.x, MENU.0, width), beside(flight.at.y, MENU.1, height));
 }
 
-fn sight(map: &Map<'_>, note: &PacketNote, now: Time) -> Option<Sight> {
+fn sight(map: &Map<'_>, note: &PacketNote, now: Time) -> Option<PacketSight> {
     let (from, to) = (map.at(note.from), map.at(note.to));
     // A node that talks to itself, or a client to a client: nothing to draw.
     if from.0 == to.0 {
@@ -130,7 +130,7 @@ fn sight(map: &Map<'_>, note: &PacketNote, now: Time) -> Option<Sight> {
         (_, gone) => (gone as f64 / way).min(1.0),
     };
     let glyph = glyph(note.kind, map.is_server(note.from) && map.is_server(note.to));
-    Some(Sight {
+    Some(PacketSight {
         ends: (note.from, note.to),
         about: note.about.and_then(|id| map.run.world().had_id(id)),
         id: note.id.0,
@@ -156,7 +156,7 @@ impl Voice<'_> {
         let node = self.run.world().node(ix);
         node.is_some_and(|node| !node.cluster().me().slots().is_empty())
     }
-    fn args(&self, sight: &Sight) -> [(&'static str, Arg); 3] {
+    fn args(&self, sight: &PacketSight) -> [(&'static str, Arg); 3] {
         let about = sight.about.map(|ix| self.run.name_of(ix)).unwrap_or_default();
         [
             ("from", self.name(sight.ends.0).into()),
@@ -174,7 +174,7 @@ impl Voice<'_> {
 
 impl Speech for Voice<'_> {
     /// `PING 7001 → 7003`
-    fn title(&self, sight: &Sight) -> String {
+    fn title(&self, sight: &PacketSight) -> String {
         let what = sight.glyph.name().map_or_else(|id| word(self.lang, id), str::to_owned);
         let title = format!("{what} {} → {}", self.name(sight.ends.0), self.name(sight.ends.1));
         match sight.held {
@@ -182,10 +182,10 @@ impl Speech for Voice<'_> {
             false => title,
         }
     }
-    fn means(&self, sight: &Sight) -> String {
+    fn means(&self, sight: &PacketSight) -> String {
         text(self.lang, sight.glyph.means(), &self.args(sight))
     }
-    fn words(&self, sight: &Sight, arrived: bool) -> Option<[String; 2]> {
+    fn words(&self, sight: &PacketSight, arrived: bool) -> Option<[String; 2]> {
         let [says, flies, there] = sight.glyph.words()?;
         // Only masters vote: what asks a replica, too, says nothing.
         if sight.glyph == Glyph::AuthRequest && !self.votes(sight.ends.1) {
@@ -211,15 +211,15 @@ fn glyph(kind: PacketKind, inside: bool) -> Glyph {
         PacketKind::Reply => Glyph::Reply,
         PacketKind::Stream => Glyph::Stream,
         PacketKind::Bus(kind) => match kind {
-            Kind::Ping => Glyph::Ping,
-            Kind::Pong => Glyph::Pong,
-            Kind::Meet => Glyph::Meet,
-            Kind::Fail => Glyph::Fail,
-            Kind::AuthRequest => Glyph::AuthRequest,
-            Kind::AuthAck => Glyph::AuthAck,
-            Kind::Update => Glyph::Update,
-            Kind::MfStart => Glyph::MfStart,
-            Kind::Publish | Kind::PublishShard => Glyph::Publish,
+            MessageKind::Ping => Glyph::Ping,
+            MessageKind::Pong => Glyph::Pong,
+            MessageKind::Meet => Glyph::Meet,
+            MessageKind::Fail => Glyph::Fail,
+            MessageKind::AuthRequest => Glyph::AuthRequest,
+            MessageKind::AuthAck => Glyph::AuthAck,
+            MessageKind::Update => Glyph::Update,
+            MessageKind::MfStart => Glyph::MfStart,
+            MessageKind::Publish | MessageKind::PublishShard => Glyph::Publish,
         },
     }
 }

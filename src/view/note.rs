@@ -4,17 +4,17 @@
 //! replica say what they are, and whoever is selected.
 
 use super::disc::Disc;
-use super::labels::{Desk, Label, Line, Words, around};
-use super::member::{Member, Opinions, State};
-use super::owners::Run;
+use super::labels::{Label, LabelLayout, LabelLine, LabelWords, around};
+use super::member::{Member, Opinions, ProcessState};
+use super::owners::OwnedSlots;
 use super::place::{Ring, Seat};
 use super::ring::WORDED;
 use super::stage::Scene;
 use super::wall::Wall;
-use super::width::Face;
+use super::width::Typeface;
 use crate::say::{Arg, text, word};
-use crate::session::forecast::Part;
-use crate::sim::service::{Answer, Silence};
+use crate::session::forecast::FutureRole;
+use crate::sim::service::{Silence, SlotAnswer};
 
 /// Rings smaller than this have no room for sentences, in pixels.
 const SPOKEN: f64 = 64.0;
@@ -27,16 +27,16 @@ pub(super) struct Note {
     reach: f64,
     /// It is out of the ordinary.
     loud: bool,
-    words: Words,
+    words: LabelWords,
 }
 
 /// The names that have no room in their discs.
-pub(super) fn names(discs: &[Disc], ring: &Ring, desk: &mut Desk) -> Vec<Label> {
+pub(super) fn names(discs: &[Disc], ring: &Ring, desk: &mut LabelLayout) -> Vec<Label> {
     let outside = discs.iter().filter(|disc| disc.face.is_none());
     let label = |disc: &Disc| {
-        let line = Line::new(disc.name.clone(), Face::MonoSmall, "");
+        let line = LabelLine::new(disc.name.clone(), Typeface::MonoSmall, "");
         desk.place(
-            &Words::new(vec![line]).beside(disc.at),
+            &LabelWords::new(vec![line]).beside(disc.at),
             &around(disc.at, disc.reach(), ring.center),
         )
     };
@@ -48,21 +48,26 @@ pub(super) fn place(
     notes: &[Note],
     loud: bool,
     ring: &Ring,
-    desk: &mut Desk,
+    desk: &mut LabelLayout,
     labels: &mut Vec<Label>,
 ) {
     for note in notes.iter().filter(|note| note.loud == loud) {
         let spots = around(note.seat.at, note.reach, ring.center);
         // One line beside the ring reads better than two on it.
         let (words, shorter) = (&note.words, note.words.shorter());
-        let beside = [Some(words.off_ring()), shorter.as_ref().map(Words::off_ring)];
+        let beside = [Some(words.off_ring()), shorter.as_ref().map(LabelWords::off_ring)];
         let ways = beside.into_iter().chain([Some(words.clone()), shorter]);
         labels.extend(ways.flatten().find_map(|words| desk.place(&words, &spots)));
     }
 }
 
 /// What is to be said beside each node.
-pub(super) fn all(scene: &Scene<'_>, runs: &[Run], discs: &[Disc], walls: &[Wall]) -> Vec<Note> {
+pub(super) fn all(
+    scene: &Scene<'_>,
+    runs: &[OwnedSlots],
+    discs: &[Disc],
+    walls: &[Wall],
+) -> Vec<Note> {
     let rounds = || walls.iter().flat_map(|wall| &wall.rounds);
     let members = scene.members.0.iter().enumerate();
     let note = |(place, member): (usize, &Member)| {
@@ -93,7 +98,7 @@ pub(super) fn all(scene: &Scene<'_>, runs: &[Run], discs: &[Disc], walls: &[Wall
 
 struct Speaker<'a> {
     scene: &'a Scene<'a>,
-    runs: &'a [Run],
+    runs: &'a [OwnedSlots],
     place: usize,
     member: &'a Member<'a>,
 }
@@ -115,18 +120,18 @@ pub(super) fn suspected(scene: &Scene<'_>, opinions: &Opinions) -> String {
 }
 
 impl Speaker<'_> {
-    fn two(&self, title: &str, says: &str, args: &[(&str, Arg)]) -> Words {
+    fn two(&self, title: &str, says: &str, args: &[(&str, Arg)]) -> LabelWords {
         let lang = self.scene.lang;
-        Words::new(vec![
-            Line::new(text(lang, title, args), Face::Bold, ""),
-            Line::new(text(lang, says, args), Face::Small, "sec"),
+        LabelWords::new(vec![
+            LabelLine::new(text(lang, title, args), Typeface::Bold, ""),
+            LabelLine::new(text(lang, says, args), Typeface::Small, "sec"),
         ])
     }
-    fn pill(&self, id: &str, class: &'static str, tone: &'static str) -> Words {
-        Words::pill(word(self.scene.lang, id), class, tone)
+    fn pill(&self, id: &str, class: &'static str, tone: &'static str) -> LabelWords {
+        LabelWords::pill(word(self.scene.lang, id), class, tone)
     }
     fn slots(&self) -> u32 {
-        self.runs.iter().filter(|run| run.owner == Some(self.place)).map(Run::len).sum()
+        self.runs.iter().filter(|run| run.owner == Some(self.place)).map(OwnedSlots::len).sum()
     }
     fn master(&self) -> Option<&str> {
         let master = self.scene.members.master_of(self.member)?;
@@ -134,22 +139,24 @@ impl Speaker<'_> {
     }
 
     /// What is out of the ordinary.
-    fn state(&self) -> Option<Words> {
+    fn state(&self) -> Option<LabelWords> {
         let member = self.member;
         let opinions = self.scene.opinions(self.place);
         if 0 < opinions.fail && opinions.of <= opinions.fail * 2 {
             return Some(self.pill("tag-fail", "fail", "bad"));
         }
         if 0 < opinions.pfail {
-            let words = Words::pill(suspected(self.scene, &opinions), "warn", "wrn");
+            let words = LabelWords::pill(suspected(self.scene, &opinions), "warn", "wrn");
             return Some(words.or_only("PFAIL"));
         }
         match member.state {
-            State::Off if member.id.is_some() => return Some(self.pill("tag-off", "plain", "sec")),
-            State::Off => return None,
-            State::Paused => return Some(self.pill("tag-paused", "plain", "sec")),
-            State::Loading => return Some(self.pill("tag-loading", "plain", "sec")),
-            State::Up => {}
+            ProcessState::Off if member.id.is_some() => {
+                return Some(self.pill("tag-off", "plain", "sec"));
+            }
+            ProcessState::Off => return None,
+            ProcessState::Paused => return Some(self.pill("tag-paused", "plain", "sec")),
+            ProcessState::Loading => return Some(self.pill("tag-loading", "plain", "sec")),
+            ProcessState::Up => {}
         }
         if let Some(candidate) = member.candidate {
             let args = [
@@ -159,7 +166,7 @@ impl Speaker<'_> {
             return Some(self.two("candidate", "candidate-votes", &args));
         }
         let answer = self.runs.iter().find(|run| run.owner == Some(self.place));
-        if answer.is_some_and(|run| run.answer == Answer::Silent(Silence::NoPort)) {
+        if answer.is_some_and(|run| run.answer == SlotAnswer::Silent(Silence::NoPort)) {
             return Some(self.two("no-port", "no-port-says", &[]));
         }
         if self.scene.is_off(self.place) {
@@ -171,7 +178,7 @@ impl Speaker<'_> {
             return Some(self.two("copying", "copying-says", &args));
         }
         // Whoever sits where another role belongs says what it is now.
-        let seated = matches!(self.scene.parts[self.place], Part::Master { .. });
+        let seated = matches!(self.scene.parts[self.place], FutureRole::Master { .. });
         match (seated, self.master().is_some(), self.slots()) {
             (true, true, _) => self.role(),
             (false, false, 1..) if self.was_replica() => {
@@ -181,10 +188,10 @@ impl Speaker<'_> {
         }
     }
     /// What being cut off means for this one.
-    fn cut_off(&self) -> Words {
+    fn cut_off(&self) -> LabelWords {
         let master = self.scene.members.master_of(self.member);
         let follows = master.is_some_and(|at| self.answers(at));
-        let runs = master.is_some_and(|at| self.scene.members.0[at].state == State::Up);
+        let runs = master.is_some_and(|at| self.scene.members.0[at].state == ProcessState::Up);
         let says = match (self.master(), self.member.cluster_ok) {
             (Some(_), _) if follows => "cut-off-follows",
             (Some(_), _) if !runs => "cut-off-orphan",
@@ -195,14 +202,15 @@ impl Speaker<'_> {
         self.two("cut-off", says, &[("master", self.master().unwrap_or("").into())])
     }
     fn answers(&self, place: usize) -> bool {
-        self.scene.members.0[place].state == State::Up && !self.scene.is_cut(self.place, place)
+        self.scene.members.0[place].state == ProcessState::Up
+            && !self.scene.is_cut(self.place, place)
     }
     fn was_replica(&self) -> bool {
-        matches!(self.scene.parts[self.place], Part::ReplicaOf(_))
+        matches!(self.scene.parts[self.place], FutureRole::ReplicaOf(_))
     }
 
     /// What it is.
-    fn role(&self) -> Option<Words> {
+    fn role(&self) -> Option<LabelWords> {
         if let Some(master) = self.master() {
             let says = if self.member.linked { "replica-says" } else { "replica-alone-says" };
             return Some(self.two("replica-of", says, &[("master", master.into())]));
@@ -212,11 +220,11 @@ impl Speaker<'_> {
     }
     /// The sentence of a master's slots.
     fn serves(&self) -> (&'static str, [(&'static str, Arg); 3]) {
-        let mine: Vec<&Run> =
+        let mine: Vec<&OwnedSlots> =
             self.runs.iter().filter(|run| run.owner == Some(self.place)).collect();
         let says = match mine.first().map(|run| run.answer) {
-            Some(Answer::Refused(_)) => Some("master-refuses"),
-            Some(Answer::Silent(Silence::Cut)) => Some("master-unreached"),
+            Some(SlotAnswer::Refused(_)) => Some("master-refuses"),
+            Some(SlotAnswer::Silent(Silence::Cut)) => Some("master-unreached"),
             _ => None,
         };
         let args = |first: u16, last: u16| {

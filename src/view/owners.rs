@@ -3,12 +3,12 @@
 use super::member::Members;
 use crate::node::Node;
 use crate::session;
-use crate::sim::service::{Answer, Service};
+use crate::sim::service::{Service, SlotAnswer};
 use crate::words::order::Arrange;
 
 /// A run of slots with one owner.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub struct Run {
+pub struct OwnedSlots {
     /// First slot.
     pub first: u16,
     /// Last slot.
@@ -16,12 +16,12 @@ pub struct Run {
     /// The owner's place among the members; None if nobody owns them.
     pub owner: Option<usize>,
     /// What a client is answered.
-    pub answer: Answer,
+    pub answer: SlotAnswer,
     /// Whether that is what it asked for.
     pub served: bool,
 }
 
-impl Run {
+impl OwnedSlots {
     /// How many slots.
     pub fn len(&self) -> u32 {
         u32::from(self.last - self.first) + 1
@@ -33,14 +33,14 @@ impl Run {
 }
 
 /// The ring, run by run, from slot 0 on.
-pub fn runs(members: &Members, service: &Service) -> Vec<Run> {
+pub fn runs(members: &Members, service: &Service) -> Vec<OwnedSlots> {
     let place = |ix| members.0.iter().position(|member| member.ix == ix);
-    let run = |span: &crate::sim::service::Span| Run {
+    let run = |span: &crate::sim::service::SlotSpan| OwnedSlots {
         first: span.first.number(),
         last: span.last.number(),
         owner: span.owner.and_then(place),
         answer: span.answer,
-        served: span.answer == Answer::Served,
+        served: span.answer == SlotAnswer::Served,
     };
     service.spans.iter().map(run).collect()
 }
@@ -92,8 +92,8 @@ pub fn of_shards(
 
 /// Each member's shard, a number from 0: shards are ordered by where their largest run begins, and a
 /// replica is of its master's shard.
-fn shards(members: &Members, runs: &[Run]) -> Vec<Option<usize>> {
-    let mut largest: Vec<Option<Run>> = vec![None; members.0.len()];
+fn shards(members: &Members, runs: &[OwnedSlots]) -> Vec<Option<usize>> {
+    let mut largest: Vec<Option<OwnedSlots>> = vec![None; members.0.len()];
     for run in runs {
         if let Some(place) = run.owner
             && largest[place].is_none_or(|best| best.len() < run.len())

@@ -6,7 +6,7 @@
 use super::curve::Point;
 use super::ground::Ground;
 use super::partition::Choice;
-use super::talk::{self, Said, Speech};
+use super::talk::{self, Speech, Utterance};
 use super::way::Way;
 use crate::shapes::spec::ContainerIx;
 use crate::sim::Place;
@@ -139,7 +139,7 @@ impl Glyph {
 
 /// What is known of a packet that is to be drawn.
 #[derive(Clone, Copy, PartialEq, Debug)]
-pub struct Sight {
+pub struct PacketSight {
     /// Its number.
     pub id: u64,
     /// Its shape.
@@ -170,7 +170,7 @@ pub struct Packets {
     /// Arrived a moment ago.
     pub ghosts: Vec<Ghost>,
     /// What they say, in words.
-    pub said: Vec<Said>,
+    pub said: Vec<Utterance>,
     /// Time stands still: what is in flight can be reached by keyboard.
     pub resting: bool,
 }
@@ -248,8 +248,8 @@ const MOST_GHOSTS: usize = 28;
 /// Draws what is in flight and what arrived. `still`: nothing may move, so that what flies is an arrow
 /// from the one to the other, with its shape halfway. Words avoid what the ground has already.
 pub fn draw(
-    mut flying: Vec<Sight>,
-    mut arrived: Vec<Sight>,
+    mut flying: Vec<PacketSight>,
+    mut arrived: Vec<PacketSight>,
     ground: Ground<'_>,
     still: bool,
     speech: &dyn Speech,
@@ -275,7 +275,7 @@ pub fn draw(
 }
 
 /// The way of a packet, from disc to disc.
-pub(super) fn way(sight: &Sight, ground: Ground<'_>) -> Way {
+pub(super) fn way(sight: &PacketSight, ground: Ground<'_>) -> Way {
     let clear = if sight.glyph.quiet() { 5.0 } else { 12.0 };
     ground.way(sight.from.0, sight.to.0).trimmed(sight.from.1 + clear, sight.to.1 + clear)
 }
@@ -284,7 +284,7 @@ fn turn(glyph: Glyph, way: &Way, share: f64) -> f64 {
     if glyph.points() { way.turn(share) } else { 0.0 }
 }
 
-fn flight(sight: &Sight, ground: Ground<'_>) -> Flight {
+fn flight(sight: &PacketSight, ground: Ground<'_>) -> Flight {
     let way = way(sight, ground);
     let at = way.at(sight.done);
     let (behind, ahead) = way.split(sight.done);
@@ -303,7 +303,7 @@ fn flight(sight: &Sight, ground: Ground<'_>) -> Flight {
     }
 }
 
-fn arrow(sight: &Sight, ground: Ground<'_>) -> Flight {
+fn arrow(sight: &PacketSight, ground: Ground<'_>) -> Flight {
     let way = way(sight, ground);
     let tip = format!("{} rotate({:.0})", way.at(1.0).translate(), way.turn(1.0));
     let at = way.at(0.5);
@@ -322,7 +322,7 @@ fn arrow(sight: &Sight, ground: Ground<'_>) -> Flight {
     }
 }
 
-fn ghost(sight: &Sight, ground: Ground<'_>) -> Ghost {
+fn ghost(sight: &PacketSight, ground: Ground<'_>) -> Ghost {
     let way = way(sight, ground);
     // What a wall stopped died there.
     let share = if sight.held { ground.stop(&way).unwrap_or(sight.done) } else { 1.0 };
@@ -346,7 +346,7 @@ fn ghost(sight: &Sight, ground: Ground<'_>) -> Ghost {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::view::labels::Desk;
+    use crate::view::labels::LabelLayout;
 
     const HERE: (Place, Place) = (Place::Host, Place::Host);
 
@@ -354,25 +354,25 @@ mod tests {
     struct Plain;
 
     impl Speech for Plain {
-        fn title(&self, _: &Sight) -> String {
+        fn title(&self, _: &PacketSight) -> String {
             String::new()
         }
-        fn means(&self, _: &Sight) -> String {
+        fn means(&self, _: &PacketSight) -> String {
             String::new()
         }
-        fn words(&self, sight: &Sight, _: bool) -> Option<[String; 2]> {
+        fn words(&self, sight: &PacketSight, _: bool) -> Option<[String; 2]> {
             sight.glyph.words().map(|[says, more, _]| [says.to_owned(), more.to_owned()])
         }
     }
 
-    fn desk() -> Desk {
-        Desk::new(600.0, 600.0)
+    fn desk() -> LabelLayout {
+        LabelLayout::new(600.0, 600.0)
     }
 
     #[test]
     fn votes_outrank_gossip_when_there_is_no_room() {
         let at = |x| (Point { x, y: 0.0 }, 10.0);
-        let sight = |id, glyph| Sight {
+        let sight = |id, glyph| PacketSight {
             id,
             glyph,
             ends: HERE,
@@ -384,7 +384,7 @@ mod tests {
             held: false,
             ended: 0,
         };
-        let mut flying: Vec<Sight> = (0..100).map(|id| sight(id, Glyph::Ping)).collect();
+        let mut flying: Vec<PacketSight> = (0..100).map(|id| sight(id, Glyph::Ping)).collect();
         flying.push(sight(100, Glyph::AuthAck));
         let center = Point { x: 50.0, y: 50.0 };
         let drawn =
@@ -396,7 +396,7 @@ mod tests {
     #[test]
     fn where_nothing_may_move_a_packet_is_an_arrow_that_stands() {
         let at = |x| (Point { x, y: 0.0 }, 10.0);
-        let sight = |done| Sight {
+        let sight = |done| PacketSight {
             id: 1,
             glyph: Glyph::AuthAck,
             ends: HERE,
@@ -426,7 +426,7 @@ mod tests {
     #[test]
     fn a_message_to_many_has_its_words_once_beside_its_sender() {
         let sender = (Point { x: 300.0, y: 200.0 }, 24.0);
-        let request = |id: u64| Sight {
+        let request = |id: u64| PacketSight {
             id,
             glyph: Glyph::AuthRequest,
             ends: HERE,

@@ -1,12 +1,12 @@
 //! The parts of a failure as one sees them at a glance: a symbol and a word each. Votes are one.
 
 use crate::say::{Lang, word};
-use crate::story::{Fault, Kind, Story};
+use crate::story::{ChapterKind, Fault, Story};
 use serde::{Deserialize, Serialize};
 
 /// A part; its symbol is that of the state or packet it stands for.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug, Serialize, Deserialize)]
-pub enum Part {
+pub enum StoryPart {
     /// Nobody answers: filled red circle with a cross.
     Silence,
     /// The network keeps it from the others: a cut line.
@@ -27,19 +27,19 @@ pub enum Part {
     Returned,
 }
 
-impl Part {
+impl StoryPart {
     /// The part that a chapter belongs to.
-    pub fn of(kind: Kind, fault: Fault) -> Part {
+    pub fn of(kind: ChapterKind, fault: Fault) -> StoryPart {
         match kind {
-            Kind::Silence if fault == Fault::CutOff => Part::CutOff,
-            Kind::Silence => Part::Silence,
-            Kind::Handover => Part::Handover,
-            Kind::Suspected => Part::Suspected,
-            Kind::Agreed => Part::Agreed,
-            Kind::Asks | Kind::Vote | Kind::Refusal(_) => Part::Votes,
-            Kind::Promoted => Part::Promoted,
-            Kind::ServedAgain => Part::Served,
-            Kind::Returned => Part::Returned,
+            ChapterKind::Silence if fault == Fault::CutOff => StoryPart::CutOff,
+            ChapterKind::Silence => StoryPart::Silence,
+            ChapterKind::Handover => StoryPart::Handover,
+            ChapterKind::Suspected => StoryPart::Suspected,
+            ChapterKind::Agreed => StoryPart::Agreed,
+            ChapterKind::Asks | ChapterKind::Vote | ChapterKind::Refusal(_) => StoryPart::Votes,
+            ChapterKind::Promoted => StoryPart::Promoted,
+            ChapterKind::ServedAgain => StoryPart::Served,
+            ChapterKind::Returned => StoryPart::Returned,
         }
     }
     /// Its word.
@@ -47,40 +47,54 @@ impl Part {
         word(
             lang,
             match self {
-                Part::Silence => "part-silence",
-                Part::CutOff => "part-cut-off",
-                Part::Handover => "part-handover",
-                Part::Suspected => "part-suspected",
-                Part::Agreed => "part-agreed",
-                Part::Votes => "part-votes",
-                Part::Promoted => "part-promoted",
-                Part::Served => "part-served",
-                Part::Returned => "part-returned",
+                StoryPart::Silence => "part-silence",
+                StoryPart::CutOff => "part-cut-off",
+                StoryPart::Handover => "part-handover",
+                StoryPart::Suspected => "part-suspected",
+                StoryPart::Agreed => "part-agreed",
+                StoryPart::Votes => "part-votes",
+                StoryPart::Promoted => "part-promoted",
+                StoryPart::Served => "part-served",
+                StoryPart::Returned => "part-returned",
             },
         )
     }
     /// How much it tells where there is room for one mark only; 0 is the most.
     pub(super) fn rank(self) -> u8 {
         match self {
-            Part::Silence | Part::CutOff | Part::Handover => 0,
-            Part::Served => 1,
-            Part::Agreed => 2,
-            Part::Promoted => 3,
-            Part::Returned => 4,
-            Part::Suspected => 5,
-            Part::Votes => 6,
+            StoryPart::Silence | StoryPart::CutOff | StoryPart::Handover => 0,
+            StoryPart::Served => 1,
+            StoryPart::Agreed => 2,
+            StoryPart::Promoted => 3,
+            StoryPart::Returned => 4,
+            StoryPart::Suspected => 5,
+            StoryPart::Votes => 6,
         }
     }
 }
 
 /// The parts that a failure has if all goes well, in order.
-pub(super) fn usual(story: &Story) -> &'static [Part] {
-    const MASTER: [Part; 6] =
-        [Part::Silence, Part::Suspected, Part::Agreed, Part::Votes, Part::Promoted, Part::Served];
-    const CUT_OFF: [Part; 6] =
-        [Part::CutOff, Part::Suspected, Part::Agreed, Part::Votes, Part::Promoted, Part::Served];
+pub(super) fn usual(story: &Story) -> &'static [StoryPart] {
+    const MASTER: [StoryPart; 6] = [
+        StoryPart::Silence,
+        StoryPart::Suspected,
+        StoryPart::Agreed,
+        StoryPart::Votes,
+        StoryPart::Promoted,
+        StoryPart::Served,
+    ];
+    const CUT_OFF: [StoryPart; 6] = [
+        StoryPart::CutOff,
+        StoryPart::Suspected,
+        StoryPart::Agreed,
+        StoryPart::Votes,
+        StoryPart::Promoted,
+        StoryPart::Served,
+    ];
     match story.fault {
-        Fault::Handover => &[Part::Handover, Part::Votes, Part::Promoted, Part::Served],
+        Fault::Handover => {
+            &[StoryPart::Handover, StoryPart::Votes, StoryPart::Promoted, StoryPart::Served]
+        }
         Fault::Unreached => &[],
         // Nobody has to take a replica's place.
         Fault::CutOff if story.slots.is_empty() => &CUT_OFF[..3],

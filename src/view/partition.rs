@@ -9,8 +9,8 @@ use super::stage::Stage;
 use super::transport::is_past;
 use super::wall::Cuts;
 use crate::say::{Arg, Lang, text, word};
-use crate::session::cut::{Cut, Harm, Scope, Way};
-use crate::session::partition::{Draft, Step};
+use crate::session::cut::{Cut, CutDirection, Harm, Scope};
+use crate::session::partition::{PartitionDraft, PartitionMsg};
 use crate::session::run::Run;
 use crate::session::{Msg, Session};
 use crate::shapes::spec::ContainerIx;
@@ -65,7 +65,7 @@ pub fn draw(session: &Session, members: &Members, stage: &Stage) -> Option<Parti
     }
 }
 
-fn step(step: Step) -> Option<Msg> {
+fn step(step: PartitionMsg) -> Option<Msg> {
     Some(Msg::Partition(step))
 }
 
@@ -73,42 +73,47 @@ fn step(step: Step) -> Option<Msg> {
 /// While it is drawn that can be seen before there are two.
 fn choices(
     lang: Lang,
-    (harm, way, scope): (Option<Harm>, Way, Scope),
+    (harm, way, scope): (Option<Harm>, CutDirection, Scope),
     pair: Option<(String, String)>,
     drawing: bool,
 ) -> Vec<Vec<Choice>> {
-    let choice = |label, step: Step, on| Choice { label, msg: Some(Msg::Partition(step)), on };
+    let choice =
+        |label, step: PartitionMsg, on| Choice { label, msg: Some(Msg::Partition(step)), on };
     let named = |id, step, on| choice(word(lang, id), step, on);
     let harms = [(Harm::Stop, "harm-stop"), (Harm::Slow, "harm-slow"), (Harm::Lose, "harm-lose")];
-    let harms = harms.map(|(own, id)| named(id, Step::Harm(own), Some(own) == harm));
+    let harms = harms.map(|(own, id)| named(id, PartitionMsg::Harm(own), Some(own) == harm));
     let ways = match &pair {
         Some((one, other)) if scope == Scope::Pair => {
-            let ways = [Way::Both, Way::Out, Way::In];
-            ways.map(|own| choice(own.between(one, other), Step::Way(own), own == way))
+            let ways = [CutDirection::Both, CutDirection::Out, CutDirection::In];
+            ways.map(|own| choice(own.between(one, other), PartitionMsg::Way(own), own == way))
         }
-        _ => [(Way::Both, "way-both"), (Way::Out, "way-out"), (Way::In, "way-in")]
-            .map(|(own, id)| named(id, Step::Way(own), own == way)),
+        _ => [
+            (CutDirection::Both, "way-both"),
+            (CutDirection::Out, "way-out"),
+            (CutDirection::In, "way-in"),
+        ]
+        .map(|(own, id)| named(id, PartitionMsg::Way(own), own == way)),
     };
     let mut all = vec![harms.to_vec(), ways.to_vec()];
     if drawing || pair.is_some() {
         let scopes = [(Scope::Others, "scope-others"), (Scope::Pair, "scope-pair")];
-        let mut scopes = scopes.map(|(own, id)| named(id, Step::Scope(own), own == scope));
+        let mut scopes = scopes.map(|(own, id)| named(id, PartitionMsg::Scope(own), own == scope));
         scopes[1].msg = scopes[1].msg.take().filter(|_| pair.is_some());
         all.push(scopes.to_vec());
     }
     all
 }
 
-fn way_says(lang: Lang, way: Way, harm: Option<Harm>) -> String {
+fn way_says(lang: Lang, way: CutDirection, harm: Option<Harm>) -> String {
     match (way, harm) {
         (_, Some(Harm::Slow)) => word(lang, "harm-slow-says"),
         (_, Some(Harm::Lose)) => word(lang, "harm-lose-says"),
-        (Way::Both, _) => word(lang, "way-both-says"),
-        (Way::Out | Way::In, _) => word(lang, "way-one-says"),
+        (CutDirection::Both, _) => word(lang, "way-both-says"),
+        (CutDirection::Out | CutDirection::In, _) => word(lang, "way-one-says"),
     }
 }
 
-fn drawing(session: &Session, draft: &Draft, stage: &Stage) -> PartitionNote {
+fn drawing(session: &Session, draft: &PartitionDraft, stage: &Stage) -> PartitionNote {
     let lang = session.page.lang;
     // A disc that stands for a shard is behind it with all its nodes.
     let name = |disc: &Disc| match disc.count {
@@ -123,7 +128,7 @@ fn drawing(session: &Session, draft: &Draft, stage: &Stage) -> PartitionNote {
     let shards = stage.discs.iter().any(|disc| disc.count.is_some());
     let marked: Vec<ContainerIx> = draft.marked.iter().copied().collect();
     let pair = session.run.as_ref().and_then(|run| pair(run, &marked));
-    let act = |id, done: Step, may: bool| Choice {
+    let act = |id, done: PartitionMsg, may: bool| Choice {
         label: word(lang, id),
         msg: step(done).filter(|_| may),
         on: false,
@@ -143,8 +148,8 @@ fn drawing(session: &Session, draft: &Draft, stage: &Stage) -> PartitionNote {
         choices: choices(lang, (Some(draft.harm), draft.way, draft.scope()), pair, true),
         way_says: way_says(lang, draft.way, Some(draft.harm)),
         acts: vec![
-            act("line-cut", Step::Cut, !names.is_empty()),
-            act("line-cancel", Step::Draw, true),
+            act("line-cut", PartitionMsg::Cut, !names.is_empty()),
+            act("line-cancel", PartitionMsg::Draw, true),
         ],
         clients: Vec::new(),
     }
@@ -168,9 +173,9 @@ fn there(session: &Session, run: &Run, members: &Members, cut: &Cut) -> Partitio
         choices: choices(lang, (cut.harm, cut.way, cut.scope), pair, false),
         way_says: way_says(lang, cut.way, cut.harm),
         acts: vec![
-            act("line-heal", Step::Heal),
-            act("line-move", Step::Move),
-            act("line-another", Step::Draw),
+            act("line-heal", PartitionMsg::Heal),
+            act("line-move", PartitionMsg::Move),
+            act("line-another", PartitionMsg::Draw),
         ],
         clients: speaker.clients(),
     }

@@ -1,6 +1,6 @@
 //! The dialog into which a cluster is pasted: what was recognised, and what is otherwise in the lab.
 
-use crate::paste::{Note, Summary};
+use crate::paste::{PasteNote, Summary};
 use crate::say::word;
 use crate::session::Session;
 use serde::{Deserialize, Serialize};
@@ -27,7 +27,7 @@ pub struct Paste {
 pub fn draw(session: &Session) -> Option<Paste> {
     let lang = session.page.lang;
     let draft = session.pasted.as_ref()?;
-    let told = |notes: &[Note]| notes.iter().map(|note| note.told(lang)).collect();
+    let told = |notes: &[PasteNote]| notes.iter().map(|note| note.told(lang)).collect();
     // Whoever repairs slots here loses no keys, and would there.
     let opens = draft.project.files.is_some();
     let mut differs: Vec<String> = opens.then(|| word(lang, "paste-compose")).into_iter().collect();

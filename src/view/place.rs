@@ -6,7 +6,7 @@
 
 use super::curve::Point;
 use super::home::{self, Home};
-use crate::session::forecast::Part;
+use crate::session::forecast::FutureRole;
 use serde::{Deserialize, Serialize};
 
 /// The ring's measures.
@@ -129,7 +129,7 @@ pub struct Layout {
 
 impl Layout {
     /// For servers with these parts on a stage of so many pixels.
-    pub fn new(width: f64, height: f64, parts: &[Part]) -> Layout {
+    pub fn new(width: f64, height: f64, parts: &[FutureRole]) -> Layout {
         let each: Vec<usize> = (0..parts.len()).collect();
         if parts.len() <= TOO_MANY {
             let layout = Layout::with(width, height, parts, each.clone());
@@ -168,12 +168,12 @@ impl Layout {
         self
     }
 
-    fn with(width: f64, height: f64, parts: &[Part], host: Vec<usize>) -> Layout {
+    fn with(width: f64, height: f64, parts: &[FutureRole], host: Vec<usize>) -> Layout {
         let own = |place: usize| host[place] == place;
         let homes = home::homes(parts, &own);
         let count = (0..parts.len()).filter(|&place| own(place)).count();
         // Who joined later takes what room there is: the ring does not shrink for them.
-        let founding = |place: &usize| own(*place) && parts[*place] != Part::Joined;
+        let founding = |place: &usize| own(*place) && parts[*place] != FutureRole::Joined;
         let founders: Vec<Home> =
             (0..parts.len()).filter(founding).map(|place| homes[place]).collect();
         let ring = Ring::fit(width, height, &founders, founders.len());
@@ -213,13 +213,13 @@ fn room(seats: &[Seat], own: &dyn Fn(usize) -> bool) -> f64 {
 mod tests {
     use super::*;
 
-    fn three_shards() -> Vec<Part> {
+    fn three_shards() -> Vec<FutureRole> {
         let mut parts = vec![
-            Part::Master { first: 0, last: 5460 },
-            Part::Master { first: 5461, last: 10922 },
-            Part::Master { first: 10923, last: 16383 },
+            FutureRole::Master { first: 0, last: 5460 },
+            FutureRole::Master { first: 5461, last: 10922 },
+            FutureRole::Master { first: 10923, last: 16383 },
         ];
-        parts.extend((0..3).map(Part::ReplicaOf));
+        parts.extend((0..3).map(FutureRole::ReplicaOf));
         parts
     }
 
@@ -235,7 +235,7 @@ mod tests {
     fn who_joins_later_moves_nobody() {
         let mut parts = three_shards();
         let before = Layout::new(1040.0, 660.0, &parts);
-        parts.extend([Part::Joined, Part::Joined]);
+        parts.extend([FutureRole::Joined, FutureRole::Joined]);
         let after = Layout::new(1040.0, 660.0, &parts);
         let places = |layout: &Layout| -> Vec<Point> {
             layout.seats[..6].iter().map(|seat| seat.at).collect()

@@ -2,19 +2,19 @@
 
 use super::curve::Point;
 use super::home::angle_of;
-use super::member::{Member, State};
-use super::owners::Run;
+use super::member::{Member, ProcessState};
+use super::owners::OwnedSlots;
 use super::place::Seat;
 use super::stage::Scene;
 use crate::say::{Arg, text};
-use crate::sim::service::{Answer, Silence};
+use crate::sim::service::{Silence, SlotAnswer};
 use crate::words::order::Arrange;
 use crate::words::token::{self, Token};
 use serde::{Deserialize, Serialize};
 
 /// A replication link: a double rail.
 #[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
-pub struct Rail {
+pub struct ReplicationRail {
     /// The two lines.
     pub paths: [String; 2],
     /// Its ends.
@@ -40,7 +40,7 @@ pub struct Stem {
 }
 
 /// From each replica to its master.
-pub(super) fn rails(scene: &Scene<'_>) -> Vec<Rail> {
+pub(super) fn rails(scene: &Scene<'_>) -> Vec<ReplicationRail> {
     let members = &scene.members.0;
     let rail = |(place, member): (usize, &Member)| {
         let master = scene.members.master_of(member)?;
@@ -54,7 +54,8 @@ pub(super) fn rails(scene: &Scene<'_>) -> Vec<Rail> {
         if from.at.distance(to.at) < from.radius + to.radius + 20.0 {
             return None;
         }
-        let dead = |place: usize| matches!(members[place].state, State::Off | State::Paused);
+        let dead =
+            |place: usize| matches!(members[place].state, ProcessState::Off | ProcessState::Paused);
         let cut = dead(place) || dead(master) || scene.is_cut(place, master);
         let id = match (cut, member.linked) {
             (true, _) => "rail-cut",
@@ -63,7 +64,7 @@ pub(super) fn rails(scene: &Scene<'_>) -> Vec<Rail> {
         };
         let name = |place: usize| Arg::from(members[place].name.as_str());
         let middle = a.toward(b, 0.5);
-        Some(Rail {
+        Some(ReplicationRail {
             paths: [2.5, -2.5].map(|by| beside(a, b, by)),
             ends: (a, b),
             cut: cut.then_some(middle),
@@ -75,11 +76,14 @@ pub(super) fn rails(scene: &Scene<'_>) -> Vec<Rail> {
 }
 
 /// From where commands come to each master that runs, but that they cannot reach.
-pub(super) fn lost_ways(scene: &Scene<'_>, runs: &[Run]) -> Vec<Rail> {
-    let lost = |run: &Run| match run.answer {
-        Answer::Silent(Silence::NoPort) => Some((run.owner?, "way-no-port")),
-        Answer::Silent(Silence::Cut) => Some((run.owner?, "way-cut")),
-        Answer::Served | Answer::Silent(_) | Answer::Refused(_) | Answer::Unowned => None,
+pub(super) fn lost_ways(scene: &Scene<'_>, runs: &[OwnedSlots]) -> Vec<ReplicationRail> {
+    let lost = |run: &OwnedSlots| match run.answer {
+        SlotAnswer::Silent(Silence::NoPort) => Some((run.owner?, "way-no-port")),
+        SlotAnswer::Silent(Silence::Cut) => Some((run.owner?, "way-cut")),
+        SlotAnswer::Served
+        | SlotAnswer::Silent(_)
+        | SlotAnswer::Refused(_)
+        | SlotAnswer::Unowned => None,
     };
     let mut masters: Vec<(usize, &str)> = runs.iter().filter_map(lost).collect();
     masters.arrange(Ord::cmp);
@@ -89,7 +93,7 @@ pub(super) fn lost_ways(scene: &Scene<'_>, runs: &[Run]) -> Vec<Rail> {
         let to = seat.at.step_to(from, seat.radius + 8.0);
         let cut = from.toward(to, 0.5);
         let args = [("who", Arg::from(scene.members.0[place].name.as_str()))];
-        Rail {
+        ReplicationRail {
             paths: [format!("M{}L{}", from.svg(), to.svg()), String::new()],
             ends: (from, to),
             cut: Some(cut),
@@ -109,15 +113,16 @@ fn beside(a: Point, b: Point, by: f64) -> String {
 }
 
 /// From masters that do not sit on their slots to the nearest of them.
-pub(super) fn stems(scene: &Scene<'_>, runs: &[Run]) -> Vec<Stem> {
+pub(super) fn stems(scene: &Scene<'_>, runs: &[OwnedSlots]) -> Vec<Stem> {
     let ring = &scene.layout.ring;
     let stem = |(place, seat): (usize, &Seat)| {
         let mine = || runs.iter().filter(|run| run.owner == Some(place));
-        let sits = |run: &Run| (angle_of(run.first)..=angle_of(run.last + 1)).contains(&seat.angle);
+        let sits =
+            |run: &OwnedSlots| (angle_of(run.first)..=angle_of(run.last + 1)).contains(&seat.angle);
         if (seat.on_ring && mine().any(sits)) || scene.layout.host[place] != place {
             return None;
         }
-        let foot = |run: &Run| {
+        let foot = |run: &OwnedSlots| {
             let (from, to) = (angle_of(run.first), angle_of(run.last + 1));
             // A little inside the run, so that the whole stem stands on it.
             let edge = ((to - from) / 2.0).min(2.0);

@@ -15,11 +15,11 @@ use serde::{Deserialize, Serialize};
 
 /// A sentence in pieces.
 #[derive(Clone, PartialEq, Eq, Debug, Default, Serialize, Deserialize)]
-pub struct Rich(pub Vec<Piece>);
+pub struct Rich(pub Vec<RichPiece>);
 
 /// A piece of a sentence.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
-pub enum Piece {
+pub enum RichPiece {
     /// Plain words.
     Text(String),
     /// Something to type, or that a program printed.
@@ -90,7 +90,7 @@ impl Rich {
                 Some(id) => {
                     known.push(id);
                     rich.plain(&rest[..start]);
-                    rich.0.push(Piece::Term { id, text: word.to_owned() });
+                    rich.0.push(RichPiece::Term { id, text: word.to_owned() });
                 }
                 None => rich.plain(&rest[..end]),
             }
@@ -109,24 +109,27 @@ impl Rich {
     fn explained(mut self, lang: Lang, id: &'static str) -> Rich {
         let name = say::word(lang, &format!("term-{id}"));
         let found = self.0.iter().enumerate().find_map(|(nth, piece)| match piece {
-            Piece::Text(text) => text.find(&name).map(|at| (nth, at)),
-            Piece::Code(_) | Piece::Term { .. } => None,
+            RichPiece::Text(text) => text.find(&name).map(|at| (nth, at)),
+            RichPiece::Code(_) | RichPiece::Term { .. } => None,
         });
         let Some((nth, at)) = found else { return self };
-        let Piece::Text(text) = self.0.remove(nth) else { return self };
+        let RichPiece::Text(text) = self.0.remove(nth) else { return self };
         let (before, rest) = text.split_at(at);
         let more = rest[name.len()..].find(|c: char| !c.is_ascii_lowercase());
         let (word, after) = rest.split_at(more.map_or(rest.len(), |more| name.len() + more));
-        let plain = |text: &str| Some(Piece::Text(text.to_owned())).filter(|_| !text.is_empty());
-        let term = Piece::Term { id, text: word.to_owned() };
+        let plain =
+            |text: &str| Some(RichPiece::Text(text.to_owned())).filter(|_| !text.is_empty());
+        let term = RichPiece::Term { id, text: word.to_owned() };
         self.0.splice(nth..nth, [plain(before), Some(term), plain(after)].into_iter().flatten());
         self
     }
 
     /// The sentence as it is read aloud or copied.
     pub fn to_text(&self) -> String {
-        let text = |piece: &Piece| match piece {
-            Piece::Text(text) | Piece::Code(text) | Piece::Term { text, .. } => text.clone(),
+        let text = |piece: &RichPiece| match piece {
+            RichPiece::Text(text) | RichPiece::Code(text) | RichPiece::Term { text, .. } => {
+                text.clone()
+            }
         };
         self.0.iter().map(text).collect()
     }
@@ -137,8 +140,8 @@ impl Rich {
         }
         let text = shown(text);
         match self.0.last_mut() {
-            Some(Piece::Text(last)) => last.push_str(&text),
-            _ => self.0.push(Piece::Text(text)),
+            Some(RichPiece::Text(last)) => last.push_str(&text),
+            _ => self.0.push(RichPiece::Text(text)),
         }
     }
 }
@@ -150,31 +153,31 @@ fn shown(text: &str) -> String {
     })
 }
 
-fn code(from: &str) -> Option<(Piece, &str)> {
+fn code(from: &str) -> Option<(RichPiece, &str)> {
     let (text, after) = from.strip_prefix('`')?.split_once('`')?;
-    Some((Piece::Code(shown(text)), after))
+    Some((RichPiece::Code(shown(text)), after))
 }
 
-fn term(from: &str) -> Option<(Piece, &str)> {
+fn term(from: &str) -> Option<(RichPiece, &str)> {
     let (text, after) = from.strip_prefix('[')?.split_once("](")?;
     let (id, after) = after.split_once(')')?;
     let id = terms::find(id)?.id;
-    Some((Piece::Term { id, text: shown(text) }, after))
+    Some((RichPiece::Term { id, text: shown(text) }, after))
 }
 
 #[cfg(test)]
 mod tests {
     use super::*;
 
-    fn words(text: &str) -> Piece {
-        Piece::Text(text.to_owned())
+    fn words(text: &str) -> RichPiece {
+        RichPiece::Text(text.to_owned())
     }
 
     #[test]
     fn a_marked_word_is_a_term_and_the_rest_is_plain() {
         let rich = Rich::read("Each has a [copy](replica): type `get score` [or not].");
-        let copy = Piece::Term { id: "replica", text: "copy".into() };
-        let typed = Piece::Code("get score".into());
+        let copy = RichPiece::Term { id: "replica", text: "copy".into() };
+        let typed = RichPiece::Code("get score".into());
         assert_eq!(
             rich.0,
             [words("Each has a "), copy, words(": type "), typed, words(" [or not].")]
@@ -187,13 +190,13 @@ mod tests {
         let args = [("at", Arg::from("[x](slot) `y`"))];
         let rich = text(Lang::En, "term-go", &args);
         assert!(rich.to_text().contains("[x](slot) `y`"));
-        assert!(rich.0.iter().all(|piece| matches!(piece, Piece::Text(_))));
+        assert!(rich.0.iter().all(|piece| matches!(piece, RichPiece::Text(_))));
     }
 
     #[test]
     fn redis_own_words_are_found_where_they_stand_first() {
         let rich = Rich::of("(error) MOVED 5176 127.0.0.1:7001, MOVED again, MOVEDX");
-        let moved = Piece::Term { id: "moved", text: "MOVED".into() };
+        let moved = RichPiece::Term { id: "moved", text: "MOVED".into() };
         let rest = " 5176 127.0.0.1:7001, MOVED again, MOVEDX";
         assert_eq!(rich.0, [words("(error) "), moved, words(rest)]);
     }

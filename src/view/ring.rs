@@ -2,15 +2,15 @@
 
 use super::curve::{self, Point};
 use super::home::angle_of;
-use super::labels::{Anchor, Area, Desk, Label, Line, Spot, Words};
-use super::owners::{self, Run, Trip};
+use super::labels::{Anchor, Area, Label, LabelLayout, LabelLine, LabelSpot, LabelWords};
+use super::owners::{self, OwnedSlots, Trip};
 use super::place::{Layout, Ring};
 use super::stage::Scene;
-use super::width::{Face, fit, width};
+use super::width::{Typeface, fit, width};
 use crate::say::{Arg, text, word};
-use crate::session::forecast::Part;
+use crate::session::forecast::FutureRole;
 use crate::shapes::spec::ContainerIx;
-use crate::sim::service::{Answer, Silence};
+use crate::sim::service::{Silence, SlotAnswer};
 use crate::words::order::Arrange;
 use crate::words::token::{self, Token};
 use serde::{Deserialize, Serialize};
@@ -28,7 +28,7 @@ pub struct Arc {
     #[serde(with = "token")]
     pub hue: Token,
     /// What a client gets there.
-    pub service: Service,
+    pub service: ArcService,
     /// Its path.
     pub path: String,
     /// Its inner and outer edge, drawn when nobody answers for it.
@@ -41,7 +41,7 @@ pub struct Arc {
 
 /// What a client gets for a run of slots.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize, Deserialize)]
-pub enum Service {
+pub enum ArcService {
     /// Its answer.
     Served,
     /// No answer: the owner is gone, silent or out of reach.
@@ -88,26 +88,26 @@ const GAP: f64 = 0.35;
 /// The most ticks between arcs: of a shredded ring only the long ones have some.
 const BOUNDS: usize = 16;
 
-pub(super) fn service(run: &Run) -> Service {
+pub(super) fn service(run: &OwnedSlots) -> ArcService {
     match (run.owner, run.answer) {
-        (None, _) | (_, Answer::Unowned) => Service::Unowned,
-        (_, Answer::Served) => Service::Served,
-        (_, Answer::Silent(_)) => Service::Silent,
-        (_, Answer::Refused(_)) => Service::Refused,
+        (None, _) | (_, SlotAnswer::Unowned) => ArcService::Unowned,
+        (_, SlotAnswer::Served) => ArcService::Served,
+        (_, SlotAnswer::Silent(_)) => ArcService::Silent,
+        (_, SlotAnswer::Refused(_)) => ArcService::Refused,
     }
 }
 
 /// The arcs, from slot 0 on.
-pub(super) fn arcs(scene: &Scene<'_>, runs: &[Run]) -> Vec<Arc> {
+pub(super) fn arcs(scene: &Scene<'_>, runs: &[OwnedSlots]) -> Vec<Arc> {
     let ring = &scene.layout.ring;
-    let arc = |(run, (from, to)): (&Run, (f64, f64))| {
+    let arc = |(run, (from, to)): (&OwnedSlots, (f64, f64))| {
         let from = from + GAP;
         let to = (to - GAP).max(from + 0.2);
         let half = ring.band / 2.0;
         let edge = |radius: f64| curve::arc(ring.center, radius, from, to);
         let at = ring.center.polar((from + to) / 2.0, ring.radius);
         let service = service(run);
-        let inner = if service == Service::Refused { half + 3.0 } else { half };
+        let inner = if service == ArcService::Refused { half + 3.0 } else { half };
         Arc {
             first: run.first,
             last: run.last,
@@ -130,7 +130,7 @@ const SHREDDED: usize = 32;
 
 /// From which angle to which each run is drawn: as its slots lie, but that the narrowest take a little from their
 /// neighbours.
-fn spans(runs: &[Run]) -> Vec<(f64, f64)> {
+fn spans(runs: &[OwnedSlots]) -> Vec<(f64, f64)> {
     let mut spans: Vec<(f64, f64)> =
         runs.iter().map(|run| (angle_of(run.first), angle_of(run.last + 1))).collect();
     if SHREDDED < runs.len() {
@@ -150,19 +150,19 @@ fn spans(runs: &[Run]) -> Vec<(f64, f64)> {
     spans
 }
 
-fn says(scene: &Scene<'_>, run: &Run, service: Service) -> String {
+fn says(scene: &Scene<'_>, run: &OwnedSlots, service: ArcService) -> String {
     let id = match service {
-        Service::Served => "arc-says-served",
-        Service::Silent => match run.answer {
-            Answer::Silent(Silence::NoPort) => "arc-says-no-port",
-            Answer::Silent(Silence::Cut) => "arc-says-cut",
+        ArcService::Served => "arc-says-served",
+        ArcService::Silent => match run.answer {
+            SlotAnswer::Silent(Silence::NoPort) => "arc-says-no-port",
+            SlotAnswer::Silent(Silence::Cut) => "arc-says-cut",
             _ => "arc-says-silent",
         },
-        Service::Refused => "arc-says-refused",
-        Service::Unowned => "arc-says-unowned",
+        ArcService::Refused => "arc-says-refused",
+        ArcService::Unowned => "arc-says-unowned",
     };
     let owner = run.owner.map(|place| scene.members.0[place].name.clone()).unwrap_or_default();
-    let error = if let Answer::Refused(error) = run.answer { error } else { "" };
+    let error = if let SlotAnswer::Refused(error) = run.answer { error } else { "" };
     let args = [
         ("first", Arg::from(u64::from(run.first))),
         ("last", u64::from(run.last).into()),
@@ -170,7 +170,7 @@ fn says(scene: &Scene<'_>, run: &Run, service: Service) -> String {
         ("error", error.into()),
     ];
     let says = text(scene.lang, id, &args);
-    match service == Service::Served && 1 < scene.members.0.len() {
+    match service == ArcService::Served && 1 < scene.members.0.len() {
         true => format!("{says} {}", word(scene.lang, "hand-grip")),
         false => says,
     }
@@ -191,7 +191,7 @@ pub struct OnTheWay {
 }
 
 /// What is on its way, and to whom, in words where there is room.
-pub(super) fn on_the_way(scene: &Scene<'_>, desk: &mut Desk) -> (Vec<OnTheWay>, Vec<Label>) {
+pub(super) fn on_the_way(scene: &Scene<'_>, desk: &mut LabelLayout) -> (Vec<OnTheWay>, Vec<Label>) {
     let ring = &scene.layout.ring;
     let mut labels = Vec::new();
     let mut way = |trip: &Trip| {
@@ -205,8 +205,8 @@ pub(super) fn on_the_way(scene: &Scene<'_>, desk: &mut Desk) -> (Vec<OnTheWay>, 
             ("from", name(trip.from)),
             ("to", name(trip.to)),
         ];
-        let line = Line::new(text(scene.lang, "way-to", &args), Face::SmallBold, "");
-        labels.extend(desk.place(&Words::new(vec![line]), &beside_key(ring, middle)));
+        let line = LabelLine::new(text(scene.lang, "way-to", &args), Typeface::SmallBold, "");
+        labels.extend(desk.place(&LabelWords::new(vec![line]), &beside_key(ring, middle)));
         let (from, to) = (from.min(middle - 0.5), to.max(middle + 0.5));
         OnTheWay {
             hue: owners::hue(scene.shards[trip.to]),
@@ -220,7 +220,7 @@ pub(super) fn on_the_way(scene: &Scene<'_>, desk: &mut Desk) -> (Vec<OnTheWay>, 
 }
 
 /// Where arcs meet: ticks across the band.
-pub(super) fn bounds(ring: &Ring, runs: &[Run]) -> Vec<String> {
+pub(super) fn bounds(ring: &Ring, runs: &[OwnedSlots]) -> Vec<String> {
     let half = ring.band / 2.0 + 3.0;
     let many = BOUNDS < runs.len();
     let long = runs.iter().zip(spans(runs)).filter(|(run, _)| !many || 500 < run.len());
@@ -241,29 +241,33 @@ const OFF: f64 = 7.0;
 const LABELLED: usize = 8;
 
 /// The slots of each run, along the ring, where there is room.
-pub(super) fn ranges(scene: &Scene<'_>, runs: &[Run], desk: &mut Desk) -> Vec<Curved> {
+pub(super) fn ranges(
+    scene: &Scene<'_>,
+    runs: &[OwnedSlots],
+    desk: &mut LabelLayout,
+) -> Vec<Curved> {
     if scene.layout.ring.radius < WORDED {
         return Vec::new();
     }
-    let mut largest: Vec<&Run> = runs.iter().collect();
+    let mut largest: Vec<&OwnedSlots> = runs.iter().collect();
     largest.arrange_by(|run| (std::cmp::Reverse(run.len()), run.first));
     largest.truncate(LABELLED);
     largest.into_iter().filter_map(|run| range(scene, run, desk)).collect()
 }
 
-fn range(scene: &Scene<'_>, run: &Run, desk: &mut Desk) -> Option<Curved> {
+fn range(scene: &Scene<'_>, run: &OwnedSlots, desk: &mut LabelLayout) -> Option<Curved> {
     let ring = &scene.layout.ring;
     let args = [("first", Arg::from(u64::from(run.first))), ("last", u64::from(run.last).into())];
     let (id, class) = match service(run) {
-        Service::Unowned => ("arc-unassigned", "t12 mono mut mid"),
-        Service::Served => ("arc-served", "t12 mono sec mid"),
-        Service::Refused => ("arc-refused", "t12 mono bad mid"),
-        Service::Silent => ("arc-silent", "t12 mono bad mid"),
+        ArcService::Unowned => ("arc-unassigned", "t12 mono mut mid"),
+        ArcService::Served => ("arc-served", "t12 mono sec mid"),
+        ArcService::Refused => ("arc-refused", "t12 mono bad mid"),
+        ArcService::Silent => ("arc-silent", "t12 mono bad mid"),
     };
     let text = text(scene.lang, id, &args);
     let (from, to) = (angle_of(run.first), angle_of(run.last + 1));
-    let radius = ring.radius + ring.band / 2.0 + OFF + Face::Mono.height() / 2.0;
-    let wide = (width(&text, Face::Mono) / radius).to_degrees() + 2.0;
+    let radius = ring.radius + ring.band / 2.0 + OFF + Typeface::Mono.height() / 2.0;
+    let wide = (width(&text, Typeface::Mono) / radius).to_degrees() + 2.0;
     if to - from < wide {
         return None;
     }
@@ -296,13 +300,17 @@ fn pieces(center: Point, radius: f64, middle: f64, wide: f64) -> Vec<Area> {
 }
 
 /// The keys' ticks, and their names inside or outside the ring.
-pub(super) fn keys(scene: &Scene<'_>, runs: &[Run], desk: &mut Desk) -> (Vec<KeyTick>, Vec<Label>) {
+pub(super) fn keys(
+    scene: &Scene<'_>,
+    runs: &[OwnedSlots],
+    desk: &mut LabelLayout,
+) -> (Vec<KeyTick>, Vec<Label>) {
     let ring = &scene.layout.ring;
     let half = ring.band / 2.0;
     let mut labels = Vec::new();
     let mut tick = |(key, slot): &(String, u16)| {
         let angle = angle_of(*slot);
-        let name = fit(key, Face::Bold, 120.0);
+        let name = fit(key, Typeface::Bold, 120.0);
         let owner = elsewhere(scene, runs, *slot);
         let args = [
             ("key", Arg::from(name.as_str())),
@@ -315,7 +323,7 @@ pub(super) fn keys(scene: &Scene<'_>, runs: &[Run], desk: &mut Desk) -> (Vec<Key
         };
         // Where it has no room with its owner, it has one without.
         let mut place = |label| {
-            let words = Words::new(vec![Line::new(label, Face::Bold, "")]);
+            let words = LabelWords::new(vec![LabelLine::new(label, Typeface::Bold, "")]);
             desk.place(&words, &beside_key(ring, angle))
         };
         labels.extend(place(label).or_else(|| place(name)));
@@ -332,16 +340,16 @@ pub(super) fn keys(scene: &Scene<'_>, runs: &[Run], desk: &mut Desk) -> (Vec<Key
 }
 
 /// Who has a slot, if it is not the node that sits there: nobody may think that the key is still in that.
-fn elsewhere<'a>(scene: &Scene<'a>, runs: &[Run], slot: u16) -> Option<&'a str> {
+fn elsewhere<'a>(scene: &Scene<'a>, runs: &[OwnedSlots], slot: u16) -> Option<&'a str> {
     let owner = runs.iter().find(|run| (run.first..=run.last).contains(&slot))?.owner?;
-    let sits = |part: &Part| matches!(part, Part::Master { first, last } if (*first..=*last).contains(&slot));
+    let sits = |part: &FutureRole| matches!(part, FutureRole::Master { first, last } if (*first..=*last).contains(&slot));
     let seated = scene.parts.iter().position(sits)?;
     let host = &scene.layout.host;
     (host[owner] != host[seated]).then(|| scene.members.0[owner].name.as_str())
 }
 
 /// Inside the ring at the tick's end, a little higher or lower, then farther in, then outside.
-fn beside_key(ring: &Ring, angle: f64) -> Vec<Spot> {
+fn beside_key(ring: &Ring, angle: f64) -> Vec<LabelSpot> {
     let half = ring.band / 2.0;
     let spot = |(off, shift): (f64, f64)| {
         let at = ring.center.polar(angle, ring.radius + off);
@@ -352,7 +360,7 @@ fn beside_key(ring: &Ring, angle: f64) -> Vec<Spot> {
             false if inside == right => Anchor::End,
             false => Anchor::Start,
         };
-        Spot { at: Point { x: at.x, y: at.y + shift }, anchor, down: 0.5 }
+        LabelSpot { at: Point { x: at.x, y: at.y + shift }, anchor, down: 0.5 }
     };
     let inner = -half - 14.0;
     let outer = half + 12.0;
@@ -372,23 +380,26 @@ fn beside_key(ring: &Ring, angle: f64) -> Vec<Spot> {
 }
 
 /// What the ring is, in its middle, while nothing else is there.
-pub(super) fn middle(scene: &Scene<'_>, layout: &Layout, desk: &mut Desk) -> Option<Label> {
-    let line = |id, face, tone| Line::new(word(scene.lang, id), face, tone);
-    let title = line("ring-title", Face::Title, "");
-    let words = Words::new(vec![title, line("ring-says", Face::Bold, "sec light")]);
+pub(super) fn middle(scene: &Scene<'_>, layout: &Layout, desk: &mut LabelLayout) -> Option<Label> {
+    let line = |id, face, tone| LabelLine::new(word(scene.lang, id), face, tone);
+    let title = line("ring-title", Typeface::Title, "");
+    let words = LabelWords::new(vec![title, line("ring-says", Typeface::Bold, "sec light")]);
     let at = layout.ring.center;
-    desk.place(&words.only_where_nothing_is(), &[Spot { at, anchor: Anchor::Middle, down: 0.5 }])
+    desk.place(
+        &words.only_where_nothing_is(),
+        &[LabelSpot { at, anchor: Anchor::Middle, down: 0.5 }],
+    )
 }
 
 #[cfg(test)]
 mod tests {
-    use super::{Answer, LEAST, Run, spans};
+    use super::{LEAST, OwnedSlots, SlotAnswer, spans};
 
     #[test]
     fn a_single_slot_that_moved_is_wide_enough_to_be_seen() {
         let run = |first, last, owner| {
-            let answer = Answer::Served;
-            Run { first, last, owner: Some(owner), answer, served: true }
+            let answer = SlotAnswer::Served;
+            OwnedSlots { first, last, owner: Some(owner), answer, served: true }
         };
         let spans = spans(&[run(0, 3632, 0), run(3633, 3633, 2), run(3634, 16383, 1)]);
         let [before, slot, after] = spans[..] else { panic!("three runs") };

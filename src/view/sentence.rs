@@ -2,7 +2,7 @@
 
 use crate::say::{self, Arg, Lang, text, word};
 use crate::script::{load_report, write_told};
-use crate::session::cut::{Cut, Harm, Scope, Way};
+use crate::session::cut::{Cut, CutDirection, Harm, Scope};
 use crate::session::run::Run;
 use crate::shapes::spec::ContainerIx;
 use crate::sim::{Action, ClockChange, Entry, Life, Place, Rule, What, Who};
@@ -143,9 +143,9 @@ fn of_rule(lang: Lang, run: &Run, rule: &Rule) -> String {
             Some(Harm::Stop) | None => "did-cut-off",
         };
         let way = match cut.way {
-            Way::Both => "both",
-            Way::Out => "out",
-            Way::In => "in",
+            CutDirection::Both => "both",
+            CutDirection::Out => "out",
+            CutDirection::In => "in",
         };
         return text(lang, id, &[("who", behind(run, rule).into()), ("way", way.into())]);
     }

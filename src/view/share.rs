@@ -8,7 +8,7 @@ use crate::script;
 use crate::session::open::Opening;
 use crate::session::run::Run;
 use crate::session::share::Guest;
-use crate::session::shelf::Ask;
+use crate::session::shelf::ShelfMsg;
 use crate::session::{Msg, Session};
 use crate::timeline::link::LONGEST_LINK;
 use serde::{Deserialize, Serialize};
@@ -136,7 +136,7 @@ pub fn guest(session: &Session) -> Option<GuestCard> {
                 "guest-came-with-files"
             },
         ),
-        back: guest.before.map(|lab| Msg::Shelf(Ask::Go(lab))),
+        back: guest.before.map(|lab| Msg::Shelf(ShelfMsg::Go(lab))),
         same: guest
             .same
             .map(|same| (same, word(lang, if same { "guest-same" } else { "guest-differs" }))),

@@ -1,26 +1,26 @@
 //! The lab that is open, and the list of all labs: ready ones and one's own.
 
 use super::clock::seconds;
-use crate::compose::labs::{LABS, Project};
+use crate::compose::labs::{LABS, ReadyLab};
 use crate::say::{Lang, text, word};
 use crate::session::Session;
-use crate::session::shelf::{Lab, LabId, Spot, Told};
+use crate::session::shelf::{KeptRun, Lab, LabId, Spot};
 use crate::words::Time;
 use crate::words::token::{self, Token};
 use serde::{Deserialize, Serialize};
 
 /// The lab button and its list.
 #[derive(Clone, PartialEq, Debug, Default, Serialize, Deserialize)]
-pub struct Shelf {
+pub struct ShelfMenu {
     /// The name of the open lab.
     pub name: String,
     /// The list, if it is open.
-    pub list: Option<List>,
+    pub list: Option<LabListing>,
 }
 
 /// All labs.
 #[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
-pub struct List {
+pub struct LabListing {
     /// Ready labs.
     pub ready: Vec<Ready>,
     /// The learner's own, the last one first.
@@ -57,18 +57,18 @@ pub struct Mine {
 }
 
 /// The labs of a session.
-pub fn draw(session: &Session) -> Shelf {
+pub fn draw(session: &Session) -> ShelfMenu {
     let (lang, open) = (session.page.lang, session.shelf.open());
     let name = session.shelf.get(open.lab).map(|lab| lab.title(lang)).unwrap_or_default();
-    let list = session.shelf.listed.then(|| List {
+    let list = session.shelf.listed.then(|| LabListing {
         ready: LABS.iter().map(|project| ready(lang, project)).collect(),
         mine: session.shelf.used().iter().map(|(id, lab)| mine(session, *id, lab)).collect(),
         gone: session.bin.labs().iter().map(|(id, lab)| mine(session, *id, lab)).collect(),
     });
-    Shelf { name, list }
+    ShelfMenu { name, list }
 }
 
-fn ready(lang: Lang, project: &Project) -> Ready {
+fn ready(lang: Lang, project: &ReadyLab) -> Ready {
     let learn = match project.name {
         "tutorial-6" => "learn-tutorial-6",
         "three-hosts" => "learn-three-hosts",
@@ -82,11 +82,11 @@ fn ready(lang: Lang, project: &Project) -> Ready {
 
 fn mine(session: &Session, id: LabId, lab: &Lab) -> Mine {
     let lang = session.page.lang;
-    let told = |run: &Told| run_says(lang, run, session.shelf.date());
+    let told = |run: &KeptRun| run_says(lang, run, session.shelf.date());
     let mut runs = lab.runs.iter().rev();
     let last = runs.next();
     let says = last.map_or_else(|| ago(lang, lab.date, session.shelf.date()), told);
-    let spot = |run: &Told| Spot { lab: id, run: run.nth };
+    let spot = |run: &KeptRun| Spot { lab: id, run: run.nth };
     Mine {
         id,
         title: lab.title(lang),
@@ -96,7 +96,7 @@ fn mine(session: &Session, id: LabId, lab: &Lab) -> Mine {
     }
 }
 
-fn run_says(lang: Lang, run: &Told, now: u64) -> String {
+fn run_says(lang: Lang, run: &KeptRun, now: u64) -> String {
     // The clock as the page shows it: before its zero it has a minus.
     let zero = Time(u64::MAX / 2);
     let clock = seconds(zero, Time(zero.0.saturating_add_signed(run.clock)));

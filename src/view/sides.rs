@@ -3,14 +3,14 @@
 //! Said is what follows from it now: a side without most masters refuses, but only once it has noticed; and the
 //! larger side refuses as well while nobody answers for the slots of those who are gone.
 
-use super::member::{Line, Member, Members};
+use super::member::{Member, Members, PeerBelief};
 use super::wall::Cuts;
 use crate::say::{Arg, Lang, text, word};
 use crate::session::cut::{Cut, Harm, Scope};
 use crate::session::run::Run;
 use crate::shapes::message::Flags;
 use crate::shapes::spec::ContainerIx;
-use crate::sim::service::{Answer, Silence};
+use crate::sim::service::{Silence, SlotAnswer};
 use serde::{Deserialize, Serialize};
 
 /// What a client is answered.
@@ -87,8 +87,9 @@ impl<'a> Speaker<'a> {
         let (mine, id) = (master.myself()?, master.id?);
         let first = mine.slots.ranges().first().map(|(first, _)| *first)?;
         let successor = members.iter().find(|other| {
-            let newer =
-                |line: &Line| mine.config_epoch < line.config_epoch && line.slots.contains(first);
+            let newer = |line: &PeerBelief| {
+                mine.config_epoch < line.config_epoch && line.slots.contains(first)
+            };
             other.id != Some(id) && other.answers() && other.myself().is_some_and(newer)
         });
         Some(Voter {
@@ -200,7 +201,8 @@ impl<'a> Speaker<'a> {
 
     /// What it means that no master is behind the line.
     fn of_replicas(&self) -> String {
-        let served = self.run.world().service().spans.iter().all(|s| s.answer == Answer::Served);
+        let served =
+            self.run.world().service().spans.iter().all(|s| s.answer == SlotAnswer::Served);
         let id = if served { "part-replicas-why" } else { "part-replicas-useless" };
         let mut says = word(self.lang, id);
         let stale = |place: usize| {
@@ -224,13 +226,13 @@ impl<'a> Speaker<'a> {
         let world = self.run.world();
         let beside = world.answer_beside(master.ix);
         let why = match (beside, master.successor) {
-            (Answer::Refused(_) | Answer::Unowned, _) if master.has_most() => "",
-            (Answer::Refused(_) | Answer::Unowned, _) if master.refuses => "beside-refused",
-            (Answer::Refused(_) | Answer::Unowned, _) => "",
-            (Answer::Silent(_), _) => "beside-silent-why",
-            (Answer::Served, _) if master.has_most() => "",
-            (Answer::Served, Some(_)) => "beside-lost",
-            (Answer::Served, None) => "beside-served",
+            (SlotAnswer::Refused(_) | SlotAnswer::Unowned, _) if master.has_most() => "",
+            (SlotAnswer::Refused(_) | SlotAnswer::Unowned, _) if master.refuses => "beside-refused",
+            (SlotAnswer::Refused(_) | SlotAnswer::Unowned, _) => "",
+            (SlotAnswer::Silent(_), _) => "beside-silent-why",
+            (SlotAnswer::Served, _) if master.has_most() => "",
+            (SlotAnswer::Served, Some(_)) => "beside-lost",
+            (SlotAnswer::Served, None) => "beside-served",
         };
         let mut all = vec![self.gets("beside-title", beside, why, &master, "")];
         if let Some(other) = self.voter(false).filter(|other| other.refuses) {
@@ -244,8 +246,8 @@ impl<'a> Speaker<'a> {
         all.extend(here.map(|span| {
             let new = span.owner.map(|ix| self.run.name_of(ix)).unwrap_or_default();
             let why = match span.answer {
-                Answer::Silent(Silence::Cut) => "here-cut",
-                Answer::Served if span.owner != Some(master.ix) => "here-new",
+                SlotAnswer::Silent(Silence::Cut) => "here-cut",
+                SlotAnswer::Served if span.owner != Some(master.ix) => "here-new",
                 _ => "",
             };
             self.gets("here-title", span.answer, why, &master, &new)
@@ -256,7 +258,7 @@ impl<'a> Speaker<'a> {
     fn gets(
         &self,
         title: &str,
-        answer: Answer,
+        answer: SlotAnswer,
         why: &str,
         master: &Voter<'_>,
         new: &str,
@@ -265,12 +267,12 @@ impl<'a> Speaker<'a> {
         ClientGets {
             title: text(self.lang, title, &args),
             answer: match answer {
-                Answer::Served => "OK".into(),
-                Answer::Silent(_) => word(self.lang, "beside-silent"),
-                Answer::Refused(error) => format!("(error) {error}"),
-                Answer::Unowned => "(error) CLUSTERDOWN Hash slot not served".into(),
+                SlotAnswer::Served => "OK".into(),
+                SlotAnswer::Silent(_) => word(self.lang, "beside-silent"),
+                SlotAnswer::Refused(error) => format!("(error) {error}"),
+                SlotAnswer::Unowned => "(error) CLUSTERDOWN Hash slot not served".into(),
             },
-            bad: answer != Answer::Served,
+            bad: answer != SlotAnswer::Served,
             text: if why.is_empty() { String::new() } else { text(self.lang, why, &args) },
         }
     }

@@ -4,7 +4,7 @@
 //! Things stand between `_`, their fields between `,`: an arc is its classes, width and path; a node is its classes,
 //! radius, place and name.
 
-use super::ring::Service;
+use super::ring::ArcService;
 use super::stage::Stage;
 
 /// More things make an address too long.
@@ -14,9 +14,9 @@ const MOST: usize = 40;
 pub(super) fn of(stage: &Stage) -> String {
     let arcs = stage.arcs.iter().map(|arc| {
         let class = match arc.service {
-            Service::Served | Service::Refused => "arc",
-            Service::Silent => "arc down",
-            Service::Unowned => "band",
+            ArcService::Served | ArcService::Refused => "arc",
+            ArcService::Silent => "arc down",
+            ArcService::Unowned => "band",
         };
         format!("{class} {},{:.0},{}", arc.hue, stage.ring.band, arc.path)
     });

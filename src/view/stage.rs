@@ -3,23 +3,23 @@
 //! Things get their places first, then words, the most important first (`labels`). The drawing is made
 //! for the stage's own box and never scaled.
 
-use super::client::Client;
+use super::client::ClientSign;
 use super::curve::{self, Point};
 use super::disc::{self, Disc};
 use super::hand::{self, Hand};
-use super::labels::{Area, Desk, Label};
+use super::labels::{Area, Label, LabelLayout};
 use super::member::{Member, Members, Opinions};
 use super::note;
-use super::owners::{self, Run, Trip};
+use super::owners::{self, OwnedSlots, Trip};
 use super::place::{Layout, Ring};
-use super::rails::{self, Rail, Stem};
+use super::rails::{self, ReplicationRail, Stem};
 use super::ring::{self, Arc, Curved, KeyTick, OnTheWay};
 use super::tool::{self, Tool};
 use super::wall::{self, Cuts, Wall};
 use crate::say::{Lang, text, word};
-use crate::session::forecast::Part;
+use crate::session::forecast::FutureRole;
 use crate::session::handful::Handful;
-use crate::session::partition::Draft;
+use crate::session::partition::PartitionDraft;
 use crate::shapes::message::Flags;
 use crate::shapes::spec::ContainerIx;
 use crate::sim::service::Service;
@@ -31,7 +31,7 @@ pub struct Scene<'a> {
     /// The servers.
     pub members: &'a Members<'a>,
     /// What each of them is, by its place.
-    pub parts: &'a [Part],
+    pub parts: &'a [FutureRole],
     /// Where they stand.
     pub layout: &'a Layout,
     /// Each one's shard, which is its hue.
@@ -47,9 +47,9 @@ pub struct Scene<'a> {
     /// The names of keys pinned to the ring, and their slots.
     pub keys: &'a [(String, u16)],
     /// Where commands come from.
-    pub client: &'a Client,
+    pub client: &'a ClientSign,
     /// The line between nodes that is being drawn.
-    pub drawing: Option<&'a Draft>,
+    pub drawing: Option<&'a PartitionDraft>,
     /// Slots that were taken from the ring.
     pub hand: Option<&'a Handful>,
     /// Slots on their way to another master.
@@ -156,7 +156,7 @@ pub struct Stage {
     /// Keys.
     pub keys: Vec<KeyTick>,
     /// Replication links.
-    pub rails: Vec<Rail>,
+    pub rails: Vec<ReplicationRail>,
     /// From masters outside the ring to their slots.
     pub stems: Vec<Stem>,
     /// Between the sides of a partition.
@@ -166,12 +166,12 @@ pub struct Stage {
     /// Words.
     pub labels: Vec<Label>,
     /// Where commands come from.
-    pub client: Client,
+    pub client: ClientSign,
     /// Where each server stands, and its disc's radius.
     pub seats: Vec<Seated>,
     /// What is taken: words that come later avoid it.
     #[serde(skip)]
-    pub desk: Desk,
+    pub desk: LabelLayout,
     /// What can be done to the lab as a whole.
     pub tools: Vec<Tool>,
     /// Whether a line between nodes is being drawn.
@@ -242,9 +242,9 @@ pub fn draw(scene: &Scene<'_>) -> Stage {
 }
 
 /// The stage before the first word: nodes with all that is drawn around them, and the client.
-fn desk(scene: &Scene<'_>, discs: &[Disc]) -> Desk {
+fn desk(scene: &Scene<'_>, discs: &[Disc]) -> LabelLayout {
     let ring = &scene.layout.ring;
-    let mut desk = Desk::new(scene.size.0, scene.size.1);
+    let mut desk = LabelLayout::new(scene.size.0, scene.size.1);
     for disc in discs {
         desk.keep_disc(disc.at, disc.reach());
     }
@@ -255,8 +255,8 @@ fn desk(scene: &Scene<'_>, discs: &[Disc]) -> Desk {
     desk
 }
 
-fn spoken(scene: &Scene<'_>, runs: &[Run]) -> String {
-    let lost: u32 = runs.iter().filter(|run| !run.served).map(Run::len).sum();
+fn spoken(scene: &Scene<'_>, runs: &[OwnedSlots]) -> String {
+    let lost: u32 = runs.iter().filter(|run| !run.served).map(OwnedSlots::len).sum();
     match lost {
         0 => word(scene.lang, "ring-whole"),
         _ => text(scene.lang, "ring-holes", &[("count", u64::from(lost).into())]),

@@ -6,14 +6,14 @@
 use crate::say::{Arg, Lang, text, word};
 use crate::session::run::Run;
 use crate::shapes::spec::ContainerIx;
-use crate::sim::service::{Answer, Service};
+use crate::sim::service::{Service, SlotAnswer};
 use crate::sim::{ContainerState, World};
 use crate::words::Slot;
 use crate::words::order::Arrange;
 
 /// What the pill shows.
 #[derive(Clone, PartialEq, Eq, Debug)]
-pub struct State {
+pub struct PillState {
     /// `pill`, `pill weak` (all is served, but not all run), `pill idle`, `pill down`, `pill warn`.
     pub tone: &'static str,
     /// `Cluster ok`
@@ -23,7 +23,7 @@ pub struct State {
 }
 
 /// The state at the cursor of a run.
-pub fn of(lang: Lang, run: &Run) -> State {
+pub fn of(lang: Lang, run: &Run) -> PillState {
     let name = |ix: ContainerIx| run.name_of(ix);
     let service = run.world().service();
     let served = |service: &Service| 0 < service.served();
@@ -35,7 +35,7 @@ pub fn of(lang: Lang, run: &Run) -> State {
         && !run.timeline().services().iter().any(|(_, service)| served(service))
     {
         let detail = running(lang, run.world(), run.servers());
-        return State { tone: "pill idle", title: word(lang, "state-forming"), detail };
+        return PillState { tone: "pill idle", title: word(lang, "state-forming"), detail };
     }
     describe(lang, run.world(), &service, run.servers(), &name)
 }
@@ -46,13 +46,13 @@ fn describe(
     service: &Service,
     servers: &[ContainerIx],
     name: &dyn Fn(ContainerIx) -> String,
-) -> State {
-    let state = |tone, title: String, detail: String| State { tone, title, detail };
+) -> PillState {
+    let state = |tone, title: String, detail: String| PillState { tone, title, detail };
     let count = |id: &str, count: u32| text(lang, id, &[("count", u64::from(count).into())]);
     let served = service.served();
-    let silent = service.count(|answer| matches!(answer, Answer::Silent(_)));
-    let refused = service.count(|answer| matches!(answer, Answer::Refused(_)));
-    let unowned = service.count(|answer| answer == Answer::Unowned);
+    let silent = service.count(|answer| matches!(answer, SlotAnswer::Silent(_)));
+    let refused = service.count(|answer| matches!(answer, SlotAnswer::Refused(_)));
+    let unowned = service.count(|answer| answer == SlotAnswer::Unowned);
     let all = u32::from(Slot::COUNT);
     if unowned == all {
         return state("pill idle", word(lang, "state-no-cluster"), running(lang, world, servers));
@@ -87,7 +87,7 @@ fn is_down(world: &World, ix: ContainerIx) -> bool {
 
 /// Whose slots they are, if that can be said shortly.
 fn who(lang: Lang, service: &Service, name: &dyn Fn(ContainerIx) -> String) -> String {
-    let spans = service.spans.iter().filter(|span| span.answer != Answer::Served);
+    let spans = service.spans.iter().filter(|span| span.answer != SlotAnswer::Served);
     let mut owners: Vec<ContainerIx> = spans.filter_map(|span| span.owner).collect();
     owners.arrange(Ord::cmp);
     owners.dedup();

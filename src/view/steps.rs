@@ -5,7 +5,7 @@ use super::member::Members;
 use super::rich::{self, Rich};
 use crate::say::{Arg, Lang, text, word};
 use crate::session::run::Run;
-use crate::session::steps::Progress;
+use crate::session::steps::StepsProgress;
 use crate::session::{Msg, Session};
 use crate::shapes::spec::ContainerIx;
 use crate::sim::Action;
@@ -32,7 +32,7 @@ pub struct StepsView {
 #[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
 pub struct Step {
     /// Where it stands.
-    pub stands: Stands,
+    pub stands: StepStatus,
     /// What to do.
     pub title: String,
     /// More about it, while it is the current one.
@@ -43,7 +43,7 @@ pub struct Step {
 
 /// Where a step stands.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize, Deserialize)]
-pub enum Stands {
+pub enum StepStatus {
     /** It has happened. */
     Done,
     /** It is next. */
@@ -84,9 +84,9 @@ pub fn draw(session: &Session, members: &Members) -> Option<StepsView> {
     let steps = vec![words.write(&progress), words.kill(&progress), words.see(&progress)];
     Some(StepsView {
         says: words.headline(&progress, masters),
-        news: progress != Progress::Write,
+        news: progress != StepsProgress::Write,
         nth: nth(session.page.lang, &steps),
-        done: steps.iter().all(|step| step.stands == Stands::Done),
+        done: steps.iter().all(|step| step.stands == StepStatus::Done),
         // The card of the story offers to read the key.
         goes_on: false,
         steps,
@@ -95,7 +95,7 @@ pub fn draw(session: &Session, members: &Members) -> Option<StepsView> {
 
 /// `Step 2 of 3`
 pub(super) fn nth(lang: Lang, steps: &[Step]) -> String {
-    let done = steps.iter().filter(|step| step.stands == Stands::Done).count();
+    let done = steps.iter().filter(|step| step.stands == StepStatus::Done).count();
     let nth = (done + 1).min(steps.len());
     text(lang, "steps-nth", &[("nth", nth.into()), ("of", steps.len().into())])
 }
@@ -107,14 +107,16 @@ struct Words<'a> {
 }
 
 impl Words<'_> {
-    fn headline(&self, progress: &Progress, masters: usize) -> Rich {
+    fn headline(&self, progress: &StepsProgress, masters: usize) -> Rich {
         let with = |id: &str, key: &str, name: &str, ix| {
             let args = [("key", Arg::from(key)), (name, self.run.name_of(ix).into())];
             rich::text(self.lang, id, &args)
         };
         match progress {
-            Progress::Write => rich::text(self.lang, "steps-intro", &[("masters", masters.into())]),
-            Progress::Kill { key, master } => {
+            StepsProgress::Write => {
+                rich::text(self.lang, "steps-intro", &[("masters", masters.into())])
+            }
+            StepsProgress::Kill { key, master } => {
                 let replicas = self.replicas_of(*master);
                 let args = [
                     ("key", Arg::from(key.as_str())),
@@ -124,31 +126,34 @@ impl Words<'_> {
                 ];
                 rich::text(self.lang, "steps-at", &args)
             }
-            Progress::Watch { key, master } => with("steps-gone", key, "master", *master),
-            Progress::Read { key, successor } => with("steps-back", key, "successor", *successor),
-            Progress::Done { key, .. } => {
+            StepsProgress::Watch { key, master } => with("steps-gone", key, "master", *master),
+            StepsProgress::Read { key, successor } => {
+                with("steps-back", key, "successor", *successor)
+            }
+            StepsProgress::Done { key, .. } => {
                 rich::text(self.lang, "steps-over", &[("key", key.as_str().into())])
             }
         }
     }
 
-    fn write(&self, progress: &Progress) -> Step {
-        let stands = if *progress == Progress::Write { Stands::Current } else { Stands::Done };
+    fn write(&self, progress: &StepsProgress) -> Step {
+        let stands =
+            if *progress == StepsProgress::Write { StepStatus::Current } else { StepStatus::Done };
         let typed = || self.types(WRITE.to_owned());
         self.step("step-write", stands, word(self.lang, "step-write-says"), typed)
     }
 
-    fn kill(&self, progress: &Progress) -> Step {
-        let Progress::Kill { master, .. } = progress else {
-            let later = *progress == Progress::Write;
-            let stands = if later { Stands::Later } else { Stands::Done };
+    fn kill(&self, progress: &StepsProgress) -> Step {
+        let StepsProgress::Kill { master, .. } = progress else {
+            let later = *progress == StepsProgress::Write;
+            let stands = if later { StepStatus::Later } else { StepStatus::Done };
             return self.plain("step-kill", stands);
         };
         let replicas: Vec<String> = self.replicas_of(*master);
         let name = self.run.name_of(*master);
         let args = [("master", Arg::from(name.as_str())), ("replicas", replicas.len().into())];
         let says = text(self.lang, "step-kill-says", &args);
-        self.step("step-kill", Stands::Current, says, || StepButton {
+        self.step("step-kill", StepStatus::Current, says, || StepButton {
             label: text(self.lang, "step-kill-button", &[("master", name.clone().into())]),
             code: String::new(),
             msg: Msg::Act(Action::KillProcess(*master)),
@@ -156,25 +161,27 @@ impl Words<'_> {
         })
     }
 
-    fn see(&self, progress: &Progress) -> Step {
+    fn see(&self, progress: &StepsProgress) -> Step {
         let took_over = |successor| {
             text(self.lang, "step-see-reads", &[("successor", self.run.name_of(successor).into())])
         };
         match progress {
-            Progress::Write | Progress::Kill { .. } => self.plain("step-see", Stands::Later),
-            Progress::Watch { .. } => {
+            StepsProgress::Write | StepsProgress::Kill { .. } => {
+                self.plain("step-see", StepStatus::Later)
+            }
+            StepsProgress::Watch { .. } => {
                 let says = word(self.lang, "step-see-waits");
-                Step { says, ..self.plain("step-see", Stands::Current) }
+                Step { says, ..self.plain("step-see", StepStatus::Current) }
             }
-            Progress::Read { key, successor } => {
+            StepsProgress::Read { key, successor } => {
                 let typed = || self.types(format!("get {key}"));
-                self.step("step-see", Stands::Current, took_over(*successor), typed)
+                self.step("step-see", StepStatus::Current, took_over(*successor), typed)
             }
-            Progress::Done { .. } => self.plain("step-see", Stands::Done),
+            StepsProgress::Done { .. } => self.plain("step-see", StepStatus::Done),
         }
     }
 
-    fn plain(&self, title: &str, stands: Stands) -> Step {
+    fn plain(&self, title: &str, stands: StepStatus) -> Step {
         Step { stands, title: word(self.lang, title), says: String::new(), button: None }
     }
 
@@ -182,13 +189,15 @@ impl Words<'_> {
     fn step(
         &self,
         title: &str,
-        stands: Stands,
+        stands: StepStatus,
         says: String,
         button: impl FnOnce() -> StepButton,
     ) -> Step {
         match stands {
-            Stands::Current => Step { says, button: Some(button()), ..self.plain(title, stands) },
-            Stands::Done | Stands::Later => self.plain(title, stands),
+            StepStatus::Current => {
+                Step { says, button: Some(button()), ..self.plain(title, stands) }
+            }
+            StepStatus::Done | StepStatus::Later => self.plain(title, stands),
         }
     }
 

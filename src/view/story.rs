@@ -1,6 +1,6 @@
 //! What the learner asked last, and what came of it; a refusal.
 
-use super::client::{self, Client};
+use super::client::{self, ClientSign};
 use super::place::Layout;
 use crate::say::text;
 use crate::script;
@@ -11,20 +11,20 @@ use crate::sim::{Action, ClientId, Entry, Refusal, What, Who};
 use crate::words::{Slot, Time};
 
 /// Where commands come from: what was asked last, and what came of it.
-pub fn client(session: &Session, layout: &Layout) -> Client {
-    let Some(run) = session.run.as_ref() else { return Client::default() };
+pub fn client(session: &Session, layout: &Layout) -> ClientSign {
+    let Some(run) = session.run.as_ref() else { return ClientSign::default() };
     let lang = session.page.lang;
     let client = client::draw(session.page.stage, layout, "redis-cli");
     let log = run.log();
     let Some((place, who, line)) = typed(run).next() else {
         let whom = session.asked().map(|ix| run.name_of(ix)).unwrap_or_default();
-        return Client { says: text(lang, "client-says", &[("who", whom.into())]), ..client };
+        return ClientSign { says: text(lang, "client-says", &[("who", whom.into())]), ..client };
     };
     let shown = until(run.index().terminals(), log.len()).iter().rev();
     let after = shown.map(|&place| &log[place]).take_while(|entry| log[place].id < entry.id);
     let reply = after.filter_map(|entry| printed(entry, Who::Client(who))).next();
     let args = [("line", line.into()), ("reply", reply.unwrap_or_default().into())];
-    Client { says: text(lang, "client-asked", &args), ..client }
+    ClientSign { says: text(lang, "client-asked", &args), ..client }
 }
 
 /// The lines that were typed, the last first, with their places in the log.

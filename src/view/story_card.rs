@@ -9,8 +9,8 @@ use crate::session::Session;
 use crate::session::beat::view_at;
 use crate::session::card::Beside;
 use crate::session::run::Run;
-use crate::story::tell::{Piece, Teller};
-use crate::story::{Fault, Measure, Number, Outcome, Story};
+use crate::story::tell::{StoryPiece, Teller};
+use crate::story::{Fault, Measure, Number, Story, StoryOutcome};
 use crate::words::{Slot, Time};
 use serde::{Deserialize, Serialize};
 
@@ -22,13 +22,13 @@ pub struct StoryCard {
     /// `7004 replaced 7001`; where a number led back to a chapter, that chapter's.
     pub title: String,
     /// `7001 died at 8.0 s.`
-    pub began: Vec<Piece>,
+    pub began: Vec<StoryPiece>,
     /// The numbers.
-    pub rows: Vec<Row>,
+    pub rows: Vec<FigureRow>,
     /// Why the one who took over did, and no other replica.
     pub reason: String,
     /// That who failed is back, and as what.
-    pub returned: Vec<Piece>,
+    pub returned: Vec<StoryPiece>,
     /// Why nobody took over, if nobody did.
     pub stuck: String,
     /// What brings back who failed.
@@ -52,7 +52,7 @@ pub struct Besides {
 
 /// A number of the card.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
-pub struct Row {
+pub struct FigureRow {
     /// `Noticed by 7002`
     pub label: String,
     /// `6.3 s`
@@ -88,7 +88,7 @@ pub fn draw(session: &Session) -> Option<StoryCard> {
         let mut numbers = story.numbers(until);
         // Where the first suspicion is the beginning it took no time.
         numbers.retain(|number| number.measure != Measure::Noticed || 0 < number.value);
-        let mut rows: Vec<Row> = numbers
+        let mut rows: Vec<FigureRow> = numbers
             .iter()
             .map(|number| row(session.page.lang, run, teller, story, number))
             .collect();
@@ -115,7 +115,8 @@ fn besides(run: &Run, teller: &Teller<'_>, place: usize) -> Vec<Besides> {
     // Who fell in the same moment is named in the first sentence; that nobody has to replace them says nothing new.
     let own = run.stories().all().nth(place).and_then(|story| story.until(teller.now));
     let Some(own) = own else { return Vec::new() };
-    let named = |other: &Story| other.outcome == Outcome::Spare && own.with.contains(&other.of);
+    let named =
+        |other: &Story| other.outcome == StoryOutcome::Spare && own.with.contains(&other.of);
     let lasted = |story: &Story| (story.began, story.settled().unwrap_or(teller.now));
     let (from, to) = lasted(&own);
     let others = run.stories().all().enumerate().filter(|(nth, _)| *nth != place);
@@ -139,7 +140,7 @@ fn besides(run: &Run, teller: &Teller<'_>, place: usize) -> Vec<Besides> {
     all
 }
 
-fn row(lang: Lang, run: &Run, teller: &Teller<'_>, story: &Story, number: &Number) -> Row {
+fn row(lang: Lang, run: &Run, teller: &Teller<'_>, story: &Story, number: &Number) -> FigureRow {
     let (id, is_time) = match number.measure {
         Measure::Noticed => ("card-noticed", true),
         Measure::Agreed => ("card-agreed", true),
@@ -158,7 +159,7 @@ fn row(lang: Lang, run: &Run, teller: &Teller<'_>, story: &Story, number: &Numbe
     let at = number.at.filter(|_| 0 < number.value).map(|at| view_at(run.all_beats(), at));
     let is_here = at == Some(teller.now);
     let why = why(story, number.measure).filter(|_| is_here);
-    Row {
+    FigureRow {
         label: text(lang, id, &args),
         value,
         at,
@@ -176,7 +177,7 @@ fn why(story: &Story, measure: Measure) -> Option<&'static str> {
         Measure::Noticed => Some("card-why-noticed"),
         Measure::Agreed => Some("card-why-agreed"),
         Measure::Elected if !story.voters().is_empty() => Some("card-why-voted"),
-        Measure::WithoutService if matches!(story.outcome, Outcome::Stuck { .. }) => {
+        Measure::WithoutService if matches!(story.outcome, StoryOutcome::Stuck { .. }) => {
             Some("card-why-outage-stuck")
         }
         Measure::WithoutService => Some("card-why-outage"),
@@ -186,7 +187,7 @@ fn why(story: &Story, measure: Measure) -> Option<&'static str> {
 }
 
 /// Steps after the first are told as what they add.
-fn add_up(rows: &mut [Row], numbers: &[Number]) {
+fn add_up(rows: &mut [FigureRow], numbers: &[Number]) {
     let steps = [Measure::Agreed, Measure::Elected];
     for (row, number) in rows.iter_mut().zip(numbers) {
         if steps.contains(&number.measure) {
@@ -196,7 +197,7 @@ fn add_up(rows: &mut [Row], numbers: &[Number]) {
 }
 
 /// Whether the learner's keys are still there, once somebody answers for their slots again.
-fn keys_kept(lang: Lang, run: &Run, story: &Story, now: Time) -> Option<Row> {
+fn keys_kept(lang: Lang, run: &Run, story: &Story, now: Time) -> Option<FigureRow> {
     let is_served = story.outage.is_none_or(|outage| outage.to.is_some_and(|to| to <= now));
     let known: Vec<String> = keys_in(known_keys(run, story.began), story).collect();
     let all = known.len();
@@ -206,7 +207,14 @@ fn keys_kept(lang: Lang, run: &Run, story: &Story, now: Time) -> Option<Row> {
     let found = keys_in(pinned_keys(run, story.began), story).count();
     let args = [("found", Arg::from(found as u64)), ("all", (all as u64).into())];
     let [label, value] = ["card-keys", "card-keys-found"].map(|id| text(lang, id, &args));
-    Some(Row { label, value, at: None, moment: String::new(), is_here: false, why: String::new() })
+    Some(FigureRow {
+        label,
+        value,
+        at: None,
+        moment: String::new(),
+        is_here: false,
+        why: String::new(),
+    })
 }
 
 /// The last key of the learner's that was in the story's slots.

@@ -4,25 +4,25 @@
 //! cover nothing at all; where there is no such place they are left out, for a packet's tip has them, too.
 
 use super::ground::Ground;
-use super::labels::{Label, Line, Words, around};
-use super::packets::{Glyph, Sight, way};
-use super::width::Face;
+use super::labels::{Label, LabelLine, LabelWords, around};
+use super::packets::{Glyph, PacketSight, way};
+use super::width::Typeface;
 use crate::sim::Place;
 use serde::{Deserialize, Serialize};
 
 /// What a packet is called and what it says.
 pub trait Speech {
     /// What it is, from whom and to whom.
-    fn title(&self, sight: &Sight) -> String;
+    fn title(&self, sight: &PacketSight) -> String;
     /// What its kind means.
-    fn means(&self, sight: &Sight) -> String;
+    fn means(&self, sight: &PacketSight) -> String;
     /// What it says and what becomes of that; None for the quiet ones.
-    fn words(&self, sight: &Sight, arrived: bool) -> Option<[String; 2]>;
+    fn words(&self, sight: &PacketSight, arrived: bool) -> Option<[String; 2]>;
 }
 
 /// What somebody says.
 #[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
-pub struct Said {
+pub struct Utterance {
     /// Who says what: the same for as long as it is said.
     pub key: (Place, Glyph),
     /// The words.
@@ -36,13 +36,13 @@ const MOST: usize = 6;
 
 /// The words of what flies and of what arrived, those that matter most first.
 pub(super) fn said(
-    (flying, arrived): (&[Sight], &[Sight]),
+    (flying, arrived): (&[PacketSight], &[PacketSight]),
     ground: Ground<'_>,
     speech: &dyn Speech,
-) -> Vec<Said> {
+) -> Vec<Utterance> {
     let flying = flying.iter().map(|sight| (sight, false));
     let sights = flying.chain(arrived.iter().map(|sight| (sight, true)));
-    let loud: Vec<(&Sight, bool)> = sights.filter(|(sight, _)| sight.glyph.loud()).collect();
+    let loud: Vec<(&PacketSight, bool)> = sights.filter(|(sight, _)| sight.glyph.loud()).collect();
     if loud.is_empty() {
         return Vec::new();
     }
@@ -52,20 +52,23 @@ pub(super) fn said(
         let at = |nth: u32| way.at(f64::from(nth) / 6.0);
         (0..6).for_each(|nth| desk.avoid(at(nth), at(nth + 1)));
     }
-    let mut all: Vec<Said> = Vec::new();
+    let mut all: Vec<Utterance> = Vec::new();
     for (sight, past) in loud {
         let key = (sight.ends.0, sight.glyph);
         if all.len() == MOST || all.iter().any(|said| said.key == key) {
             continue;
         }
         let Some([says, more]) = speech.words(sight, past) else { continue };
-        let lines = vec![Line::new(says, Face::Bold, ""), Line::new(more, Face::Small, "sec")];
-        let words = Words::new(lines).beside(sight.from.0).only_where_nothing_is();
+        let lines = vec![
+            LabelLine::new(says, Typeface::Bold, ""),
+            LabelLine::new(more, Typeface::Small, "sec"),
+        ];
+        let words = LabelWords::new(lines).beside(sight.from.0).only_where_nothing_is();
         // Close to the disc, or beyond what is drawn around it.
         let (at, radius) = sight.from;
         let spots = [around(at, radius, center), around(at, radius + 14.0, center)].concat();
         let label = desk.place(&words, &spots).or_else(|| desk.place(&words.shorter()?, &spots));
-        all.extend(label.map(|label| Said { key, label, past }));
+        all.extend(label.map(|label| Utterance { key, label, past }));
     }
     all
 }

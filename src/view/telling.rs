@@ -9,7 +9,7 @@ use crate::session::{Msg, Session};
 use crate::shapes::spec::ContainerIx;
 use crate::sim::{Action, ContainerState};
 use crate::story::tell::Teller;
-use crate::story::{Chapter, Election, Kind, Outcome, Story};
+use crate::story::{Chapter, ChapterKind, Story, StoryOutcome, ToldElection};
 use serde::{Deserialize, Serialize};
 
 /// A chapter in words.
@@ -40,7 +40,7 @@ pub struct Help {
 
 /// What brings back who failed, be it that its place was taken or that nobody can take it.
 pub(super) fn help(session: &Session, run: &Run, story: &Story) -> Option<Help> {
-    if !matches!(story.outcome, Outcome::Stuck { .. } | Outcome::TookOver { .. }) {
+    if !matches!(story.outcome, StoryOutcome::Stuck { .. } | StoryOutcome::TookOver { .. }) {
         return None;
     }
     let (id, action) = match run.world().state(story.of) {
@@ -114,8 +114,10 @@ pub fn draw(session: &Session) -> Option<Telling> {
     let chapter = *story.chapters.get(nth)?;
     with_teller(session, run, |teller| {
         let told = teller.chapter(&story, &chapter);
-        let votes = matches!(chapter.kind, Kind::Asks | Kind::Vote | Kind::Refusal(_));
-        let election = story.elections.last().filter(|_| votes || chapter.kind == Kind::Promoted);
+        let votes =
+            matches!(chapter.kind, ChapterKind::Asks | ChapterKind::Vote | ChapterKind::Refusal(_));
+        let election =
+            story.elections.last().filter(|_| votes || chapter.kind == ChapterKind::Promoted);
         Some(Telling {
             place: place_of(session, &chapters::draw(session)),
             title: told.title,
@@ -138,12 +140,12 @@ fn place_of(session: &Session, chapters: &Chapters) -> String {
     }
 }
 
-fn voters(teller: &Teller<'_>, election: &Election) -> Vec<Voter> {
+fn voters(teller: &Teller<'_>, election: &ToldElection) -> Vec<Voter> {
     let said = teller.ballots(election).into_iter().zip(&election.masters);
     said.map(|((name, says), ix)| Voter { name, says, vote: vote(election, *ix) }).collect()
 }
 
-fn vote(election: &Election, master: ContainerIx) -> Vote {
+fn vote(election: &ToldElection, master: ContainerIx) -> Vote {
     let ballot = election.ballots.iter().rev().find(|ballot| ballot.by == master);
     match ballot {
         _ if election.away.contains(&master) => Vote::Away,

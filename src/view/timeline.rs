@@ -3,10 +3,10 @@
 //!
 //! Invariant: everything on it lies within its width, however wide that was measured.
 
-use super::lanes::{self, Label, OtherLane};
-use super::marks::{self, Mark, Window};
-use super::width::{Face, width};
-use super::writes::{self, Writes};
+use super::lanes::{self, LanesLabel, OtherLane};
+use super::marks::{self, TrackMark, Window};
+use super::width::{Typeface, width};
+use super::writes::{self, WritesLane};
 use crate::say::word;
 use crate::session::Session;
 use crate::session::run::Run;
@@ -31,13 +31,13 @@ pub struct TimelineView {
     /// When clients lacked something.
     pub windows: Vec<Window>,
     /// What happened.
-    pub marks: Vec<Mark>,
+    pub marks: Vec<TrackMark>,
     /// What came of an application's writes.
-    pub writes: Writes,
+    pub writes: WritesLane,
     /// Other lanes of history.
     pub lanes: Vec<OtherLane>,
     /// What stands beside the track.
-    pub label: Label,
+    pub label: LanesLabel,
     /// What it says until something happens, or the playhead comes there.
     pub empty: String,
     /// Whether it shows a stretch only.
@@ -108,7 +108,7 @@ pub fn draw(session: &Session) -> TimelineView {
 fn is_clear(view: &TimelineView, run: &Run, text: &str) -> bool {
     /// Beside the text, in pixels.
     const AIR: f64 = 16.0;
-    view.x(run.world().now()) + AIR < (view.width - width(text, Face::Small)) / 2.0
+    view.x(run.world().now()) + AIR < (view.width - width(text, Typeface::Small)) / 2.0
 }
 
 /// Steps of the axis, in microseconds.

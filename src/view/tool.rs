@@ -8,17 +8,17 @@
 use super::curve::Point;
 use super::labels::Area;
 use super::stage::Scene;
-use super::width::{Face, width};
+use super::width::{Typeface, width};
 use crate::say::word;
 use crate::session::Msg;
-use crate::session::partition::Step;
+use crate::session::partition::PartitionMsg;
 use serde::{Deserialize, Serialize};
 
 /// A button.
 #[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
 pub struct Tool {
     /// Its sign.
-    pub sign: Sign,
+    pub sign: ToolSign,
     /// Its word.
     pub text: String,
     /// Whether that stands below its sign.
@@ -35,7 +35,7 @@ pub struct Tool {
 
 /// What a button is for.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize, Deserialize)]
-pub enum Sign {
+pub enum ToolSign {
     /// A fresh node.
     Add,
     /// An application that keeps writing.
@@ -64,13 +64,13 @@ pub(super) fn draw(scene: &Scene<'_>) -> Vec<Tool> {
     let (lang, drawing) = (scene.lang, scene.drawing.is_some());
     let heals = !drawing && scene.cuts.line().is_some();
     let (sign, cut, says) = match heals {
-        true => (Sign::Heal, "line-heal", "line-heal"),
-        false => (Sign::Cut, "line-name", "line-tool"),
+        true => (ToolSign::Heal, "line-heal", "line-heal"),
+        false => (ToolSign::Cut, "line-name", "line-tool"),
     };
     let tools = [
-        (Sign::Add, SHORT[0], "lab-add-node", "lab-add-node-says", None, Msg::AddServer),
+        (ToolSign::Add, SHORT[0], "lab-add-node", "lab-add-node-says", None, Msg::AddServer),
         (
-            Sign::Write,
+            ToolSign::Write,
             SHORT[1],
             "lab-writes",
             "lab-writes-says",
@@ -83,7 +83,7 @@ pub(super) fn draw(scene: &Scene<'_>) -> Vec<Tool> {
             cut,
             says,
             (!heals).then_some(drawing),
-            Msg::Partition(if heals { Step::Heal } else { Step::Draw }),
+            Msg::Partition(if heals { PartitionMsg::Heal } else { PartitionMsg::Draw }),
         ),
     ];
     let (areas, worded) = places(scene);
@@ -91,8 +91,8 @@ pub(super) fn draw(scene: &Scene<'_>) -> Vec<Tool> {
         let (short, text, says) = (word(lang, short), word(lang, text), word(lang, says));
         // Whoever speaks to the page says what they see.
         let says = if says.starts_with(&text) { says } else { format!("{text}: {says}") };
-        let room = width(&short, Face::Bold) + AIR + ICON <= area.width;
-        let below = !worded && !room && sign != Sign::Heal;
+        let room = width(&short, Typeface::Bold) + AIR + ICON <= area.width;
+        let below = !worded && !room && sign != ToolSign::Heal;
         Tool { sign, text: if worded { text } else { short }, below, says, on, msg, area }
     };
     // Alone nobody can be cut off.
@@ -104,7 +104,7 @@ pub(super) fn draw(scene: &Scene<'_>) -> Vec<Tool> {
 /// What each takes, and whether there is room for words: the first of these ways that covers nothing.
 fn places(scene: &Scene<'_>) -> ([Option<Area>; 3], bool) {
     let wide = |ids: &[&str], icon: f64| {
-        let widths = ids.iter().map(|id| width(&word(scene.lang, id), Face::Bold) + AIR + icon);
+        let widths = ids.iter().map(|id| width(&word(scene.lang, id), Typeface::Bold) + AIR + icon);
         widths.fold(SIDE, f64::max).ceil()
     };
     // The last one is as wide as what it becomes.
@@ -113,7 +113,7 @@ fn places(scene: &Scene<'_>) -> ([Option<Area>; 3], bool) {
         wide(&["lab-writes"], ICON),
         wide(&["line-name"], ICON).max(wide(&["line-heal"], 0.0)),
     ];
-    let short = |id: &str| (width(&word(scene.lang, id), Face::Small) + EDGE).max(SIDE).ceil();
+    let short = |id: &str| (width(&word(scene.lang, id), Typeface::Small) + EDGE).max(SIDE).ceil();
     let signs = [short(SHORT[0]), short(SHORT[1]), short(SHORT[2]).max(wide(&["line-heal"], 0.0))];
     let ways = [
         (row(words), true),

@@ -1,6 +1,6 @@
 //! The top bar: the state of the cluster.
 
-use super::state::{self, State};
+use super::state::{self, PillState};
 use crate::say::word;
 use crate::session::Session;
 use crate::session::page::ConsoleTab;
@@ -24,10 +24,10 @@ pub struct Top {
 /// The top bar of a session.
 pub fn draw(session: &Session) -> Top {
     let lang = session.page.lang;
-    let State { tone, title, detail } = match &session.run {
+    let PillState { tone, title, detail } = match &session.run {
         None => {
             let title = word(lang, "state-nothing");
-            State { tone: "pill idle", title, detail: String::new() }
+            PillState { tone: "pill idle", title, detail: String::new() }
         }
         Some(run) => state::of(lang, run),
     };

@@ -4,7 +4,7 @@ use super::sentence;
 use crate::say::{Arg, Lang, text, word};
 use crate::session::moving::Arrival;
 use crate::session::run::Run;
-use crate::session::undo::{Deed, Said};
+use crate::session::undo::{Deed, UndoToast};
 use crate::session::weight::{Weight, weight};
 use crate::session::{Msg, Session};
 use crate::sim::{Action, Entry, What};
@@ -108,28 +108,30 @@ fn toast(session: &Session, done: Option<&str>, undone: Option<&str>) -> Option<
     }
     let still = session.is_paused();
     match session.past.said()? {
-        Said::Done if still && session.past.needs_time() => {
+        UndoToast::Done if still && session.past.needs_time() => {
             Some(play(lang, text(lang, "toast-still", &[("deed", done?.into())])))
         }
-        Said::Parted(lane) => {
+        UndoToast::Parted(lane) => {
             let number = session.run.as_ref()?.number_of(lane);
             let on = |id| text(lang, id, &[("number", number.into())]);
             let (says, button) = (on("toast-parted"), on("toast-to-run"));
             Some(Toast { says, button, keys: "B", msg: Msg::Lane(lane) })
         }
-        Said::Asked => still.then(|| play(lang, word(lang, "toast-asked-still"))),
+        UndoToast::Asked => still.then(|| play(lang, word(lang, "toast-asked-still"))),
         // Where something is kept is news, however small the deed.
-        Said::Done if parted.is_some() || is_loud(session.past.last()?) => {
+        UndoToast::Done if parted.is_some() || is_loud(session.past.last()?) => {
             Some(undo(lang, done?.to_owned()))
         }
-        Said::Done => None,
-        Said::Undone { stays } => {
+        UndoToast::Done => None,
+        UndoToast::Undone { stays } => {
             let id = if stays { "toast-undone-stays" } else { "toast-undone" };
             let says = text(lang, id, &[("deed", undone?.into())]);
             Some(Toast { says, button: word(lang, "redo"), keys: "Ctrl Y", msg: Msg::Redo })
         }
-        Said::Arrived(arrival) => Some(arrived(session, &arrival)),
-        Said::Redone => Some(undo(lang, text(lang, "toast-redone", &[("deed", done?.into())]))),
+        UndoToast::Arrived(arrival) => Some(arrived(session, &arrival)),
+        UndoToast::Redone => {
+            Some(undo(lang, text(lang, "toast-redone", &[("deed", done?.into())])))
+        }
     }
 }
 

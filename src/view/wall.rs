@@ -6,10 +6,10 @@
 use super::contour;
 use super::curve::Point;
 use super::fence::Fence;
-use super::labels::{Anchor, Desk, Label, Line, Spot, Words};
+use super::labels::{Anchor, Label, LabelLayout, LabelLine, LabelSpot, LabelWords};
 use super::place::Seat;
 use super::stage::Scene;
-use super::width::Face;
+use super::width::Typeface;
 use crate::say::{Arg, text, word};
 use crate::session::cut::Cut;
 use crate::session::run::Run;
@@ -28,7 +28,7 @@ pub struct Cuts {
 
 /// What a rule does to what it matches.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
-pub enum Harm {
+pub enum WallKind {
     /// Nothing gets through.
     Stops,
     /// It takes so many more milliseconds.
@@ -37,13 +37,13 @@ pub enum Harm {
     Loses(u16),
 }
 
-impl Harm {
+impl WallKind {
     /// Milliseconds, or of a hundred.
     fn much(self) -> u64 {
         match self {
-            Harm::Stops => 0,
-            Harm::Slows(millis) => millis,
-            Harm::Loses(per_mille) => u64::from(per_mille) / 10,
+            WallKind::Stops => 0,
+            WallKind::Slows(millis) => millis,
+            WallKind::Loses(per_mille) => u64::from(per_mille) / 10,
         }
     }
 }
@@ -109,15 +109,15 @@ impl Cuts {
             rule.port.is_none() && (there || back)
         };
         let first = self.rules.iter().find(matches);
-        matches!(first.and_then(harm), Some(Harm::Stops))
+        matches!(first.and_then(harm), Some(WallKind::Stops))
     }
 }
 
-fn harm(rule: &Rule) -> Option<Harm> {
+fn harm(rule: &Rule) -> Option<WallKind> {
     match rule.verdict {
-        Verdict::Drop | Verdict::Reject | Verdict::Reset => Some(Harm::Stops),
-        Verdict::Slow(micros) => Some(Harm::Slows(micros / 1000)),
-        Verdict::Lossy(per_mille) => Some(Harm::Loses(per_mille)),
+        Verdict::Drop | Verdict::Reject | Verdict::Reset => Some(WallKind::Stops),
+        Verdict::Slow(micros) => Some(WallKind::Slows(micros / 1000)),
+        Verdict::Lossy(per_mille) => Some(WallKind::Loses(per_mille)),
         Verdict::Pass => None,
     }
 }
@@ -126,14 +126,14 @@ fn harm(rule: &Rule) -> Option<Harm> {
 struct Parting {
     /// Whether each server is on the smaller side.
     inside: Vec<bool>,
-    harm: Harm,
+    harm: WallKind,
     /// Whether it harms what leaves the smaller side, and what enters it.
     out: bool,
     into: bool,
 }
 
 /// Walls for all rules, with their words.
-pub(super) fn draw(scene: &Scene<'_>, desk: &mut Desk) -> Vec<Wall> {
+pub(super) fn draw(scene: &Scene<'_>, desk: &mut LabelLayout) -> Vec<Wall> {
     let mut partings: Vec<Parting> = Vec::new();
     let mut walls = Vec::new();
     for rule in &scene.cuts.rules {
@@ -154,7 +154,7 @@ pub(super) fn draw(scene: &Scene<'_>, desk: &mut Desk) -> Vec<Wall> {
 }
 
 /// A rule that parts some servers from all others.
-fn parting(servers: &[ContainerIx], rule: &Rule, harm: Harm) -> Option<Parting> {
+fn parting(servers: &[ContainerIx], rule: &Rule, harm: WallKind) -> Option<Parting> {
     let side = |group: &crate::sim::Group| -> Vec<bool> {
         servers.iter().map(|&ix| group.has(Place::Container(ix))).collect()
     };
@@ -184,7 +184,7 @@ fn parting(servers: &[ContainerIx], rule: &Rule, harm: Harm) -> Option<Parting> 
 const PAIRS: usize = 12;
 
 /// A rule between some nodes and some others: a line between each two, with a cross halfway where it stops.
-fn crossed(scene: &Scene<'_>, rule: &Rule, harm: Harm, desk: &mut Desk) -> Wall {
+fn crossed(scene: &Scene<'_>, rule: &Rule, harm: WallKind, desk: &mut LabelLayout) -> Wall {
     let servers = scene.cuts.servers.iter().enumerate();
     let places = |group: &crate::sim::Group| -> Vec<usize> {
         let has = |&(_, &ix): &(usize, &ContainerIx)| group.has(Place::Container(ix));
@@ -199,23 +199,23 @@ fn crossed(scene: &Scene<'_>, rule: &Rule, harm: Harm, desk: &mut Desk) -> Wall 
     let path = pairs.iter().map(line).collect();
     pairs.iter().for_each(|&(a, b)| desk.avoid(seat(a), seat(b)));
     let middle = halfway.first().copied().unwrap_or(scene.layout.ring.center);
-    let words =
-        much(scene, harm).map(|words| Words::new(vec![Line::new(words, Face::SmallBold, "")]));
+    let words = much(scene, harm)
+        .map(|words| LabelWords::new(vec![LabelLine::new(words, Typeface::SmallBold, "")]));
     let labels = words.and_then(|words| desk.place(&words, &beside(middle, 10.0)));
     Wall {
         path,
         lines: Vec::new(),
         rounds: Vec::new(),
-        class: if harm == Harm::Stops { "link" } else { "link harms" },
-        crosses: if harm == Harm::Stops { halfway } else { Vec::new() },
+        class: if harm == WallKind::Stops { "link" } else { "link harms" },
+        crosses: if harm == WallKind::Stops { halfway } else { Vec::new() },
         arrows: Vec::new(),
         labels: labels.into_iter().collect(),
         says: {
             let ways = if rule.both_ways { "both" } else { "out" };
             let says = match harm {
-                Harm::Stops => "link-stops",
-                Harm::Slows(_) => "link-slows",
-                Harm::Loses(_) => "link-loses",
+                WallKind::Stops => "link-stops",
+                WallKind::Slows(_) => "link-slows",
+                WallKind::Loses(_) => "link-loses",
             };
             let args = [
                 ("one", Arg::from(names(scene, &from))),
@@ -237,28 +237,28 @@ fn names(scene: &Scene<'_>, side: &[usize]) -> String {
 }
 
 /// By how much it harms, where it does not stop all.
-fn much(scene: &Scene<'_>, harm: Harm) -> Option<String> {
+fn much(scene: &Scene<'_>, harm: WallKind) -> Option<String> {
     let id = match harm {
-        Harm::Stops => return None,
-        Harm::Slows(_) => "wall-slow",
-        Harm::Loses(_) => "wall-lossy",
+        WallKind::Stops => return None,
+        WallKind::Slows(_) => "wall-slow",
+        WallKind::Loses(_) => "wall-lossy",
     };
     Some(text(scene.lang, id, &[("much", harm.much().into())]))
 }
 
 /// `way`: `out`, `in` or `both`, seen from those inside.
-fn says(scene: &Scene<'_>, side: &[usize], harm: Harm, way: &str) -> String {
+fn says(scene: &Scene<'_>, side: &[usize], harm: WallKind, way: &str) -> String {
     let id = match harm {
-        Harm::Stops => "wall-stops",
-        Harm::Slows(_) => "wall-slows",
-        Harm::Loses(_) => "wall-loses",
+        WallKind::Stops => "wall-stops",
+        WallKind::Slows(_) => "wall-slows",
+        WallKind::Loses(_) => "wall-loses",
     };
     let who = Arg::from(names(scene, side));
     let args = [("who", who), ("much", harm.much().into()), ("way", way.into())];
     text(scene.lang, id, &args)
 }
 
-fn wall(scene: &Scene<'_>, parting: &Parting, desk: &mut Desk) -> Option<Wall> {
+fn wall(scene: &Scene<'_>, parting: &Parting, desk: &mut LabelLayout) -> Option<Wall> {
     let fence = Fence::new(scene.layout, &parting.inside, scene.size);
     let longest = fence.lines.first()?;
     for pair in fence.lines.iter().flat_map(|line| line.windows(2)) {
@@ -268,7 +268,7 @@ fn wall(scene: &Scene<'_>, parting: &Parting, desk: &mut Desk) -> Option<Wall> {
         path: fence.lines.iter().map(|line| contour::smooth(line)).collect(),
         lines: fence.lines.clone(),
         rounds: fence.rounds(),
-        class: if parting.harm == Harm::Stops { "wall stops" } else { "wall harms" },
+        class: if parting.harm == WallKind::Stops { "wall stops" } else { "wall harms" },
         crosses: Vec::new(),
         arrows: Vec::new(),
         labels: Vec::new(),
@@ -293,16 +293,16 @@ fn signs(
     scene: &Scene<'_>,
     parting: &Parting,
     fence: &Fence<'_>,
-    desk: &mut Desk,
+    desk: &mut LabelLayout,
     wall: &mut Wall,
 ) {
     let lang = scene.lang;
-    if parting.harm == Harm::Stops && parting.out && parting.into {
+    if parting.harm == WallKind::Stops && parting.out && parting.into {
         return;
     }
     let mut spots = places(scene, fence);
     if let Some(words) = much(scene, parting.harm) {
-        let label = Words::new(vec![Line::new(words, Face::SmallBold, "")]);
+        let label = LabelWords::new(vec![LabelLine::new(words, Typeface::SmallBold, "")]);
         wall.labels.extend(spots.find_map(|(at, _)| desk.place(&label, &beside(at, 10.0))));
         return;
     }
@@ -325,8 +325,8 @@ fn signs(
         }
         desk.avoid(start, end);
         let tone = if stopped { "bad" } else { "" };
-        let line = Line::new(word(lang, ids[usize::from(stopped)]), Face::SmallBold, tone);
-        wall.labels.extend(desk.place(&Words::new(vec![line]), &beside(inner, 6.0)));
+        let line = LabelLine::new(word(lang, ids[usize::from(stopped)]), Typeface::SmallBold, tone);
+        wall.labels.extend(desk.place(&LabelWords::new(vec![line]), &beside(inner, 6.0)));
     }
 }
 
@@ -358,8 +358,8 @@ fn places(scene: &Scene<'_>, fence: &Fence<'_>) -> impl Iterator<Item = (Point, 
     found.into_iter()
 }
 
-fn beside(at: Point, off: f64) -> Vec<Spot> {
-    let spot = |x: f64, y: f64, anchor, down| Spot {
+fn beside(at: Point, off: f64) -> Vec<LabelSpot> {
+    let spot = |x: f64, y: f64, anchor, down| LabelSpot {
         at: Point { x: at.x + x, y: at.y + y },
         anchor,
         down,

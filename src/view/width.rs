@@ -7,7 +7,7 @@ use serde::{Deserialize, Serialize};
 
 /// A kind of letters on the stage, as the style sheet has them.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize, Deserialize)]
-pub enum Face {
+pub enum Typeface {
     /// 12 px.
     Small,
     /// 12 px, half bold.
@@ -24,14 +24,14 @@ pub enum Face {
     MonoSmall,
 }
 
-impl Face {
+impl Typeface {
     /// From the top of its letters to the bottom, in pixels.
     pub const fn height(self) -> f64 {
         match self {
-            Face::Mono | Face::MonoSmall | Face::SmallBold => 15.0,
-            Face::Small => 16.0,
-            Face::Bold | Face::MonoBold => 17.0,
-            Face::Title => 22.0,
+            Typeface::Mono | Typeface::MonoSmall | Typeface::SmallBold => 15.0,
+            Typeface::Small => 16.0,
+            Typeface::Bold | Typeface::MonoBold => 17.0,
+            Typeface::Title => 22.0,
         }
     }
     /// From the top of its letters to the line they stand on, in pixels.
@@ -41,42 +41,42 @@ impl Face {
     /// Its class in the style sheet.
     pub const fn class(self) -> &'static str {
         match self {
-            Face::Small => "t12",
-            Face::SmallBold => "t12 b",
-            Face::Bold => "t13 b",
-            Face::Title => "t16 b",
-            Face::Mono => "t12 mono",
-            Face::MonoBold => "t13 mono b",
-            Face::MonoSmall => "t12 mono b",
+            Typeface::Small => "t12",
+            Typeface::SmallBold => "t12 b",
+            Typeface::Bold => "t13 b",
+            Typeface::Title => "t16 b",
+            Typeface::Mono => "t12 mono",
+            Typeface::MonoBold => "t13 mono b",
+            Typeface::MonoSmall => "t12 mono b",
         }
     }
     const fn size(self) -> f64 {
         match self {
-            Face::Small | Face::SmallBold | Face::Mono | Face::MonoSmall => 12.0,
-            Face::Bold | Face::MonoBold => 13.0,
-            Face::Title => 16.0,
+            Typeface::Small | Typeface::SmallBold | Typeface::Mono | Typeface::MonoSmall => 12.0,
+            Typeface::Bold | Typeface::MonoBold => 13.0,
+            Typeface::Title => 16.0,
         }
     }
 }
 
 /// How wide `text` is at most.
-pub fn width(text: &str, face: Face) -> f64 {
+pub fn width(text: &str, face: Typeface) -> f64 {
     let em = |letter: char| match face {
-        Face::Mono | Face::MonoBold | Face::MonoSmall => {
+        Typeface::Mono | Typeface::MonoBold | Typeface::MonoSmall => {
             if letter.is_ascii() {
                 0.62
             } else {
                 wide(letter)
             }
         }
-        Face::Small => wide(letter),
-        Face::SmallBold | Face::Bold | Face::Title => wide(letter) * 1.07,
+        Typeface::Small => wide(letter),
+        Typeface::SmallBold | Typeface::Bold | Typeface::Title => wide(letter) * 1.07,
     };
     text.chars().map(em).sum::<f64>() * face.size()
 }
 
 /// `text`, or its beginning and an ellipsis, so that it is no wider than `most`.
-pub fn fit(text: &str, face: Face, most: f64) -> String {
+pub fn fit(text: &str, face: Typeface, most: f64) -> String {
     if width(text, face) <= most {
         return text.to_owned();
     }
@@ -112,8 +112,8 @@ mod tests {
 
     #[test]
     fn a_text_is_cut_where_its_room_ends() {
-        assert_eq!(fit("score", Face::Mono, 100.0), "score");
-        let cut = fit("a-very-long-name-of-a-key", Face::Mono, 60.0);
-        assert!(cut.ends_with('…') && width(&cut, Face::Mono) <= 60.0, "{cut}");
+        assert_eq!(fit("score", Typeface::Mono, 100.0), "score");
+        let cut = fit("a-very-long-name-of-a-key", Typeface::Mono, 60.0);
+        assert!(cut.ends_with('…') && width(&cut, Typeface::Mono) <= 60.0, "{cut}");
     }
 }

@@ -7,7 +7,7 @@ use crate::say::{Arg, Lang, text};
 use crate::session::Session;
 use crate::session::index::until;
 use crate::session::run::Run;
-use crate::sim::{Came, What, Write};
+use crate::sim::{What, Write, WriteOutcome};
 use serde::{Deserialize, Serialize};
 
 /// What came of a write; a later one is worse.
@@ -32,11 +32,11 @@ impl Fate {
 
     fn of(write: &Write) -> Fate {
         match write.came {
-            Came::Fine => Fate::Fine,
-            Came::Redirected { .. } => Fate::Redirected,
-            Came::Refused(_) => Fate::Refused,
-            Came::NoAnswer => Fate::Unanswered,
-            Came::Lost => Fate::Lost,
+            WriteOutcome::Fine => Fate::Fine,
+            WriteOutcome::Redirected { .. } => Fate::Redirected,
+            WriteOutcome::Refused(_) => Fate::Refused,
+            WriteOutcome::NoAnswer => Fate::Unanswered,
+            WriteOutcome::Lost => Fate::Lost,
         }
     }
     fn id(self) -> &'static str {
@@ -52,7 +52,7 @@ impl Fate {
 
 /// The lane.
 #[derive(Clone, PartialEq, Debug, Default, Serialize, Deserialize)]
-pub struct Writes {
+pub struct WritesLane {
     /// Where a write stands, in pixels, and what came of it.
     pub ticks: Vec<(f64, Fate)>,
     /// `17 fine`, and so on; empty if nothing was written.
@@ -63,7 +63,7 @@ pub struct Writes {
 const APART: f64 = 6.0;
 
 /// The writes of a run up to its cursor.
-pub(super) fn draw(view: &TimelineView, session: &Session, run: &Run) -> Writes {
+pub(super) fn draw(view: &TimelineView, session: &Session, run: &Run) -> WritesLane {
     let log = run.log();
     let mut ticks: Vec<(f64, Fate)> = Vec::new();
     let mut counts = [0u64; Fate::ALL.len()];
@@ -93,7 +93,7 @@ pub(super) fn draw(view: &TimelineView, session: &Session, run: &Run) -> Writes 
     } else {
         legend(session.page.lang, counts)
     };
-    Writes { ticks, legend }
+    WritesLane { ticks, legend }
 }
 
 fn add(ticks: &mut Vec<(f64, Fate)>, x: f64, fate: Fate) {

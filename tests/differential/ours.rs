@@ -6,7 +6,7 @@ use super::socket::Traffic;
 use super::value::{Value, read};
 use slotlab::shapes::config::{Allowed, Config};
 use slotlab::shapes::spec::ContainerIx;
-use slotlab::sim::{ClientId, Line, World};
+use slotlab::sim::{ClientId, DialState, World};
 use slotlab::words::{Argv, Millis, NodeId, Seed, Time};
 use std::collections::VecDeque;
 use std::time::{SystemTime, UNIX_EPOCH};
@@ -157,7 +157,7 @@ impl Ours {
             self.traffic[line / CONNECTIONS].heard += bytes.len() as u64;
             connection.heard.push_back(whole(&bytes));
         }
-        if self.world.line(connection.client) == Line::Closed && !connection.gone {
+        if self.world.line(connection.client) == DialState::Closed && !connection.gone {
             connection.gone = true;
             connection.heard.push_back(Value::Closed);
         }

@@ -1,6 +1,6 @@
 //! `redis-cli` at a terminal, answered by hand: what is on the screen afterwards.
 
-use slotlab::cli::{Answer, Env, Request, Step, Then};
+use slotlab::cli::{CliAnswer, CliEnv, CliStep, Request, Then};
 use slotlab::manager::Process;
 use slotlab::words::{Argv, Reply, Time};
 
@@ -38,7 +38,7 @@ fn error(reply: &str) -> Event {
 /// The screen after these events; what was asked of the world is shown in brackets.
 fn screen(line: &str, events: Vec<Event>) -> String {
     let argv: Vec<String> = line.split_whitespace().map(str::to_owned).collect();
-    let tty = Env { stdin_tty: true, stdout_tty: true, ..Env::default() };
+    let tty = CliEnv { stdin_tty: true, stdout_tty: true, ..CliEnv::default() };
     let mut program = Process::new(&argv, tty);
     let mut now = Time::from_unix_s(1_726_896_968);
     let mut screen = String::new();
@@ -48,17 +48,17 @@ fn screen(line: &str, events: Vec<Event>) -> String {
         let answer = match event {
             Type(line) => {
                 screen += &format!("{line}\n");
-                Answer::Line(Some(line.as_bytes().to_vec().into()))
+                CliAnswer::Line(Some(line.as_bytes().to_vec().into()))
             }
-            Event::Reply(reply) => Answer::Reply(reply),
+            Event::Reply(reply) => CliAnswer::Reply(reply),
             Slow(ms, reply) => {
                 now = Time(now.0 + ms * 1000);
-                Answer::Reply(reply)
+                CliAnswer::Reply(reply)
             }
-            Connects => Answer::Connected,
-            Refused => Answer::NotConnected("Connection refused".to_owned()),
-            Closes => Answer::Closed,
-            Interrupt => Answer::Interrupted,
+            Connects => CliAnswer::Connected,
+            Refused => CliAnswer::NotConnected("Connection refused".to_owned()),
+            Closes => CliAnswer::Closed,
+            Interrupt => CliAnswer::Interrupted,
         };
         assert!(request.is_some(), "the program has ended:\n{screen}");
         step = program.resume(now, answer);
@@ -67,7 +67,7 @@ fn screen(line: &str, events: Vec<Event>) -> String {
     screen
 }
 
-fn show(screen: &mut String, step: &Step) -> Option<Request> {
+fn show(screen: &mut String, step: &CliStep) -> Option<Request> {
     for output in &step.printed {
         *screen += &String::from_utf8_lossy(&output.bytes);
     }

@@ -1,6 +1,6 @@
 //! What `docker compose` prints, beside the lines that the tutorial's author saw.
 
-use slotlab::compose::print::{self, COLUMNS, Progress, Row};
+use slotlab::compose::print::{self, COLUMNS, RowProgress, UpRow};
 use slotlab::words::Time;
 
 /// Korea, in minutes east of UTC.
@@ -8,10 +8,10 @@ const KOREA: i32 = 540;
 
 #[test]
 fn the_table_of_up_is_drawn_as_in_the_article() {
-    let row = |what: &str, status: &str, ms| Row {
+    let row = |what: &str, status: &str, ms| UpRow {
         what: what.into(),
         status: status.into(),
-        progress: Progress::Done,
+        progress: RowProgress::Done,
         ms,
     };
     let rows = [

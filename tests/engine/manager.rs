@@ -3,7 +3,7 @@
 use crate::support::drive::{Cluster, drive};
 use crate::support::scripted::Scripted;
 use crate::support::transcript::canonical;
-use slotlab::cli::{Answer, Env, Request, Step, Then};
+use slotlab::cli::{CliAnswer, CliEnv, CliStep, Request, Then};
 use slotlab::manager;
 use slotlab::shapes::spec::Program;
 use slotlab::shapes::{Config, Spec};
@@ -57,7 +57,7 @@ const ITS_SECOND: Time = Time::from_unix_s(1_726_896_968);
 #[test]
 fn the_tutorials_cluster_is_created_word_for_word() {
     let mut cluster = tutorial().at(ITS_SECOND);
-    let transcript = drive(&argv(TUTORIAL), Env::default(), &mut cluster, b"");
+    let transcript = drive(&argv(TUTORIAL), CliEnv::default(), &mut cluster, b"");
     let expected = include_str!("../testdata/create/tutorial.txt");
     assert_eq!(transcript.stdout, expected, "\n{}", transcript.stdout);
     assert_eq!((transcript.stderr.as_str(), transcript.code), ("", 0));
@@ -84,7 +84,7 @@ fn the_engine_creates_the_tutorials_cluster_word_for_word() {
 fn a_run_can_be_cloned_at_its_question_and_answered_both_ways() {
     let line = TUTORIAL.replace(" --cluster-yes", "");
     let mut cluster = tutorial();
-    let mut run = manager::start(&argv(&line), Env::default());
+    let mut run = manager::start(&argv(&line), CliEnv::default());
     let mut step = run.start(ITS_SECOND);
     while let Then::Ask(request) = &step.then {
         if matches!(request, Request::ReadBytes { .. }) {
@@ -92,15 +92,15 @@ fn a_run_can_be_cloned_at_its_question_and_answered_both_ways() {
         }
         step = run.resume(ITS_SECOND, cluster.answer(request));
     }
-    let answer = |text: &'static [u8]| Answer::Line(Some(text.into()));
+    let answer = |text: &'static [u8]| CliAnswer::Line(Some(text.into()));
     let no = run.clone().resume(ITS_SECOND, answer(b"no\n"));
-    assert_eq!(no, Step { printed: Vec::new(), then: Then::Exit(0) });
+    assert_eq!(no, CliStep { printed: Vec::new(), then: Then::Exit(0) });
     let yes = run.resume(ITS_SECOND, answer(b"yes\n"));
     assert!(matches!(yes.then, Then::Ask(Request::Call { .. })), "{yes:?}");
 }
 
 /// Three fresh nodes until they are introduced; then two of them say this of the others, for ever.
-fn never_joins(later: &'static str) -> impl FnMut(&Request) -> Answer {
+fn never_joins(later: &'static str) -> impl FnMut(&Request) -> CliAnswer {
     let mut introduced = false;
     move |request| match request {
         Request::Call { argv, link } => {
@@ -108,10 +108,10 @@ fn never_joins(later: &'static str) -> impl FnMut(&Request) -> Answer {
                 argv.iter().map(|w| String::from_utf8_lossy(w)).collect::<Vec<_>>().join(" ");
             introduced |= line.starts_with("cluster meet");
             let own = NodeId([link.0 as u8; 20]);
-            Answer::Reply(match line.as_str() {
+            CliAnswer::Reply(match line.as_str() {
                 "INFO" => Reply::bulk("cluster_enabled:1\r\n"),
                 "CLUSTER INFO" => Reply::bulk("cluster_known_nodes:1\r\n"),
-                "CLUSTER NODES" if introduced && link.0 == 2 => return Answer::Closed,
+                "CLUSTER NODES" if introduced && link.0 == 2 => return CliAnswer::Closed,
                 "CLUSTER NODES" => Reply::bulk(format!(
                     "{own} :0@0 myself,master - 0 0 0 connected {}\n{}",
                     link.0,
@@ -120,16 +120,16 @@ fn never_joins(later: &'static str) -> impl FnMut(&Request) -> Answer {
                 _ => Reply::OK,
             })
         }
-        Request::Resolve { host } => Answer::Resolved(Some(host.clone())),
-        Request::Connect { .. } => Answer::Connected,
-        _ => Answer::Done,
+        Request::Resolve { host } => CliAnswer::Resolved(Some(host.clone())),
+        Request::Connect { .. } => CliAnswer::Connected,
+        _ => CliAnswer::Done,
     }
 }
 
 #[test]
 fn after_twenty_dots_it_says_who_cannot_be_reached() {
     let line = "--cluster create 10.0.0.1:7000 10.0.0.2:7000 10.0.0.3:7000 --cluster-yes";
-    let mut run = manager::start(&argv(line), Env::default());
+    let mut run = manager::start(&argv(line), CliEnv::default());
     let mut answer = never_joins(
         "a 10.0.0.3:7000@17000 master,fail? - 0 0 3 disconnected\n\
          b 10.0.0.9:7000@17000 handshake - 0 0 0 connected\n",
@@ -163,11 +163,11 @@ fn after_twenty_dots_it_says_who_cannot_be_reached() {
 #[test]
 fn a_wrong_password_is_told_before_anything_else() {
     let line = "--cluster create h:1 h:2 h:3 -a secret";
-    let mut run = manager::start(&argv(line), Env::default());
+    let mut run = manager::start(&argv(line), CliEnv::default());
     run.start(ITS_SECOND);
-    let step = run.resume(ITS_SECOND, Answer::Connected);
+    let step = run.resume(ITS_SECOND, CliAnswer::Connected);
     assert!(matches!(&step.then, Then::Ask(Request::Call { argv, .. }) if argv.name() == "auth"));
-    let step = run.resume(ITS_SECOND, Answer::Reply(Reply::error("WRONGPASS no")));
+    let step = run.resume(ITS_SECOND, CliAnswer::Reply(Reply::error("WRONGPASS no")));
     let text: Vec<_> = step.printed.iter().map(|o| String::from_utf8_lossy(&o.bytes)).collect();
     assert_eq!(text.concat(), "Node h:1 replied with error:\nWRONGPASS no\n");
     assert_eq!(step.then, Then::Exit(1));

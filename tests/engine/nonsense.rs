@@ -7,7 +7,7 @@
 use slotlab::compose::{self, Files, labs};
 use slotlab::say::Lang;
 use slotlab::shapes::start::Start;
-use slotlab::shell::{Answer, Ask, Pause, Run};
+use slotlab::shell::{Pause, ScriptRun, Syscall, SyscallResult};
 use slotlab::sim::World;
 use slotlab::words::{Millis, Rng, Seed};
 use std::any::Any;
@@ -142,7 +142,7 @@ fn real() -> Vec<Files> {
             }
         }
     }
-    let mut all: Vec<Files> = labs::LABS.iter().map(labs::Project::files).collect();
+    let mut all: Vec<Files> = labs::LABS.iter().map(labs::ReadyLab::files).collect();
     for folder in ["tests/testdata/compose", "tests/testdata/projects"] {
         let mut folders: Vec<_> = fs::read_dir(folder).expect("the folder").flatten().collect();
         folders.sort_by_key(fs::DirEntry::path);
@@ -198,13 +198,15 @@ fn open(files: &Files, boots: bool) {
 fn run(shell: &str, script: &str) {
     let argv = [shell, "-c", script].map(str::to_owned).into();
     let start = Start { argv, folder: "/data".into(), hostname: "box".into(), ..Start::default() };
-    let mut run = Run::new(start).guessing();
+    let mut run = ScriptRun::new(start).guessing();
     for _ in 0..500 {
         match run.go() {
-            Pause::Ended(_) | Pause::Spent | Pause::Ask(Ask::Forever) => return,
-            Pause::Ask(Ask::Resolve(_)) => run.hear(Answer::Found(None)),
-            Pause::Ask(Ask::Cli { .. } | Ask::Unknown(_)) => run.hear(Answer::says("PONG\n")),
-            Pause::Ask(_) => run.hear(Answer::Done(true)),
+            Pause::Ended(_) | Pause::Spent | Pause::Ask(Syscall::Forever) => return,
+            Pause::Ask(Syscall::Resolve(_)) => run.hear(SyscallResult::Found(None)),
+            Pause::Ask(Syscall::Cli { .. } | Syscall::Unknown(_)) => {
+                run.hear(SyscallResult::says("PONG\n"))
+            }
+            Pause::Ask(_) => run.hear(SyscallResult::Done(true)),
         }
     }
 }

@@ -3,7 +3,7 @@
 //! The texts in `tests/pasted` were recorded from redis-server and redis-cli 7.0.15, but for `by-hand.txt`.
 
 use slotlab::compose::{self, Files};
-use slotlab::paste::{self, Note, Pasted, Summary, lab};
+use slotlab::paste::{self, PasteNote, Pasted, Summary, lab};
 use slotlab::say::Lang;
 use slotlab::shapes::message::Flags;
 use slotlab::shapes::topology::{NodeLine, Topology};
@@ -84,7 +84,7 @@ fn other_versions_and_what_stands_around_a_reply() {
 }
 
 /// A cluster that runs from a pasted text.
-fn run(text: &str) -> (World, Vec<Note>) {
+fn run(text: &str) -> (World, Vec<PasteNote>) {
     let project = lab::project(&paste::read(text), Lang::En);
     let files = project.files.unwrap_or_else(|| panic!("{:?}", project.notes));
     (start(&files), project.notes)

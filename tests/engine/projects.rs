@@ -7,7 +7,7 @@
 
 use slotlab::compose::{self, Caller, Files, Reading};
 use slotlab::say::Lang;
-use slotlab::session::shell::command::{Command, of_words};
+use slotlab::session::shell::command::{ConsoleCommand, of_words};
 use slotlab::shapes::message::Flags;
 use slotlab::sim::{Action, ClientId, Entry, Log, Place, What, Who, World};
 use slotlab::words::{Millis, Seed};
@@ -49,8 +49,8 @@ impl Play {
     fn answer(&mut self, line: &str) -> String {
         let words: Vec<String> = line.split_whitespace().map(str::to_owned).collect();
         let (at, argv) = match of_words(&words, self.world.spec(), Place::Host) {
-            Command::Cli { at, argv, .. } => (at, argv),
-            Command::Says(text) => return text,
+            ConsoleCommand::Cli { at, argv, .. } => (at, argv),
+            ConsoleCommand::Says(text) => return text,
             other => panic!("{line}: {other:?}"),
         };
         let mut printed = Printed::default();

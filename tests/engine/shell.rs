@@ -1,24 +1,26 @@
 //! Scripts and what they print, recorded in real shells: `testdata/shell`.
 
 use slotlab::shapes::start::Start;
-use slotlab::shell::{Answer, Ask, Pause, Run};
+use slotlab::shell::{Pause, ScriptRun, Syscall, SyscallResult};
 use std::fs;
 
 /// What a script prints, if every `redis-cli` in it says PONG.
 fn printed(shell: &str, script: &str) -> String {
     let argv = [shell, "-c", script].map(str::to_owned).into();
     let start = Start { argv, folder: "/data".into(), hostname: "box".into(), ..Start::default() };
-    let mut run = Run::new(start).guessing();
+    let mut run = ScriptRun::new(start).guessing();
     let mut out = String::new();
     for _ in 0..500 {
         let pause = run.go();
         let shown = run.take_printed().into_iter().filter(|(error, _)| !error);
         out.extend(shown.map(|(_, text)| text));
         match pause {
-            Pause::Ended(_) | Pause::Spent | Pause::Ask(Ask::Forever) => break,
-            Pause::Ask(Ask::Resolve(_)) => run.hear(Answer::Found(None)),
-            Pause::Ask(Ask::Cli { .. } | Ask::Unknown(_)) => run.hear(Answer::says("PONG\n")),
-            Pause::Ask(_) => run.hear(Answer::Done(true)),
+            Pause::Ended(_) | Pause::Spent | Pause::Ask(Syscall::Forever) => break,
+            Pause::Ask(Syscall::Resolve(_)) => run.hear(SyscallResult::Found(None)),
+            Pause::Ask(Syscall::Cli { .. } | Syscall::Unknown(_)) => {
+                run.hear(SyscallResult::says("PONG\n"))
+            }
+            Pause::Ask(_) => run.hear(SyscallResult::Done(true)),
         }
     }
     out

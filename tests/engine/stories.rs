@@ -1,9 +1,9 @@
 //! Stories are read as history grows, and cut where somebody looks back: both must tell the same.
 
 use slotlab::shapes::{Config, ContainerIx};
-use slotlab::sim::service::Answer;
+use slotlab::sim::service::SlotAnswer;
 use slotlab::sim::{Action, Application, Group, Place, World};
-use slotlab::story::{Kind, Outage, Outcome, Reason, Stories, Story};
+use slotlab::story::{ChapterKind, Outage, Reason, Stories, Story, StoryOutcome};
 use slotlab::timeline::Timeline;
 use slotlab::words::{Millis, Rng, Seed, Time};
 use std::collections::BTreeSet;
@@ -81,7 +81,7 @@ fn why_a_replica_asked_first_is_not_denied_by_its_numbers() {
                         assert!(mine.delay <= theirs.delay, "seed {seed}: {mine:?}, {theirs:?}");
                     }
                     Some(Reason::Second(other)) => {
-                        let won = matches!(story.outcome, Outcome::TookOver { by, at } if by == other && at <= election.at);
+                        let won = matches!(story.outcome, StoryOutcome::TookOver { by, at } if by == other && at <= election.at);
                         assert!(!won, "seed {seed}: who asked before had won");
                     }
                     Some(Reason::Late(_)) => late += 1,
@@ -112,13 +112,14 @@ fn a_master_that_is_started_again_has_a_story_with_an_end() {
         history.seek(history.now() + Millis(25_000));
         let mut stories = Stories::default();
         stories.read(history.world(), history.log(), history.services());
-        let served = history.world().service().count(|answer| answer == Answer::Served);
+        let served = history.world().service().count(|answer| answer == SlotAnswer::Served);
         assert_eq!(served, 16_384, "{wait:?}: all is well again");
         assert_eq!(stories.all().len(), 1, "{wait:?}");
         for story in stories.all() {
-            let kinds: Vec<Kind> = story.chapters.iter().map(|chapter| chapter.kind).collect();
-            assert!(kinds.contains(&Kind::ServedAgain), "{wait:?}: {kinds:?}");
-            assert!(kinds.contains(&Kind::Returned), "{wait:?}: {kinds:?}");
+            let kinds: Vec<ChapterKind> =
+                story.chapters.iter().map(|chapter| chapter.kind).collect();
+            assert!(kinds.contains(&ChapterKind::ServedAgain), "{wait:?}: {kinds:?}");
+            assert!(kinds.contains(&ChapterKind::Returned), "{wait:?}: {kinds:?}");
             let lasts = |outage: Option<Outage>| outage.is_some_and(|outage| outage.to.is_none());
             assert!(
                 story.over && !lasts(story.outage) && !lasts(story.down),
@@ -127,7 +128,7 @@ fn a_master_that_is_started_again_has_a_story_with_an_end() {
         }
         ends.insert(matches!(
             stories.all().next().map(|s| &s.outcome),
-            Some(Outcome::TookOver { .. })
+            Some(StoryOutcome::TookOver { .. })
         ));
     }
     assert_eq!(ends.len(), 2, "some are back in time, some are replaced");

@@ -5,7 +5,7 @@ use crate::support::drive::{Transcript, drive};
 use crate::support::engine::{Engine, Planned};
 use crate::support::ordered::{Ordered, Orders};
 use crate::support::transcript::{compare, without_dots};
-use slotlab::cli::Env;
+use slotlab::cli::CliEnv;
 use slotlab::manager::allocate::slot_ranges;
 use slotlab::shapes::Topology;
 use slotlab::words::{Millis, NodeId, Reply, Slot, Time};
@@ -126,7 +126,7 @@ impl Pair {
         }
         let theirs = redis_cli(&argv, "dumb").map_err(|error| error.to_string())?;
         let mut ours = Ordered { engine: &mut self.engine, orders: &orders };
-        let ours = drive(&argv, Env::default(), &mut ours, b"");
+        let ours = drive(&argv, CliEnv::default(), &mut ours, b"");
         same(&theirs, &ours)?;
         self.settle();
         Ok(())

@@ -9,7 +9,7 @@ use crate::runs::{full_runs, special};
 use crate::support::drive::{Transcript, drive};
 use crate::support::side;
 use serde_json::Value;
-use slotlab::cli::Env;
+use slotlab::cli::CliEnv;
 use slotlab::words::Time;
 use std::collections::BTreeMap;
 
@@ -45,7 +45,7 @@ fn plans(name: &str, recording: &Value) -> Vec<Case> {
     let plan = |seeded: &Value| {
         let second = seeded["time"].as_u64().unwrap_or(0);
         let mut nodes = nodes.at(Time::from_unix_s(second));
-        let ours = drive(&argv, Env::default(), &mut nodes, b"no\n");
+        let ours = drive(&argv, CliEnv::default(), &mut nodes, b"no\n");
         Case::new(format!("create/{name}/plan/{second}"), same_plan(seeded, runs, &ours))
     };
     seeded.map(plan).collect()

@@ -53,7 +53,7 @@ fn play(recording: &Value) -> Result<(), String> {
 }
 
 /// The terminals of these recordings had colours.
-fn environment_of(recording: &Value) -> slotlab::cli::Env {
+fn environment_of(recording: &Value) -> slotlab::cli::CliEnv {
     let mut env = environment(recording);
     env.term_xterm = text(recording, "tty_output_esc").contains("\\x1b[");
     env

@@ -1,7 +1,7 @@
 //! Reading the fields of a recording.
 
 use serde_json::Value;
-use slotlab::cli::Env;
+use slotlab::cli::CliEnv;
 use slotlab::words::NodeId;
 use std::collections::BTreeMap;
 
@@ -28,10 +28,10 @@ pub(crate) fn ids(value: &Value) -> BTreeMap<String, NodeId> {
 }
 
 /// What the program found around it.
-pub(crate) fn environment(recording: &Value) -> Env {
+pub(crate) fn environment(recording: &Value) -> CliEnv {
     let variable = |name: &str| recording["env"][name].as_str().unwrap_or("");
     let tty = recording["tty"].as_bool().unwrap_or(false);
-    Env {
+    CliEnv {
         term_xterm: variable("TERM").contains("xterm"),
         yes_env: variable("REDISCLI_CLUSTER_YES") == "1",
         stdin_tty: tty,

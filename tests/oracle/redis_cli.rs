@@ -11,7 +11,7 @@ use crate::support::drive::drive;
 use crate::support::engine::Engine;
 use crate::support::transcript::{compare, unescape};
 use serde_json::Value;
-use slotlab::cli::Env;
+use slotlab::cli::CliEnv;
 use slotlab::words::{Millis, NodeId, Slot, Time};
 use std::collections::BTreeMap;
 
@@ -129,7 +129,7 @@ fn same_output(
     engine: &mut Engine,
 ) -> Result<(), String> {
     let tty = text(row, "mode") != "pipe";
-    let env = Env { stdin_tty: tty, stdout_tty: tty, ..Env::default() };
+    let env = CliEnv { stdin_tty: tty, stdout_tty: tty, ..CliEnv::default() };
     let typed = strings(&row["typed"]).iter().map(|line| format!("{line}\n")).collect::<String>();
     let stdin = if tty { typed.into_bytes() } else { unescape(text(row, "stdin")) };
     let argv: Vec<String> = arguments(row).iter().map(|word| with_ids(word, ids)).collect();

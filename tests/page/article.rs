@@ -7,14 +7,14 @@ use slotlab::say::Lang;
 use slotlab::script::{DIRECTIVES, Directive};
 use slotlab::session::article::Article;
 use slotlab::session::article::Control;
-use slotlab::session::class::Step;
+use slotlab::session::class::ClassMsg;
 use slotlab::session::embedding::Pick;
 use slotlab::session::page::{Dialog, Page, Panel};
 use slotlab::session::wish::{Kept, Wish};
 use slotlab::session::{Msg, Session};
 use slotlab::teach::HandIn;
 use slotlab::view;
-use slotlab::view::article::{First, Way};
+use slotlab::view::article::{First, Snippet};
 use std::collections::BTreeMap;
 
 /// The page as an article shows it whose address has this behind its `?embed`.
@@ -152,7 +152,7 @@ fn what_cannot_be_understood_or_done_is_answered_with_why() {
 fn every_place_where_people_write_gets_what_it_lets_in() {
     let page = Page { address: "https://here/lab/index.html".into(), ..Page::default() };
     let mut session = Session::start(&Kept::default(), page);
-    let mut ways = || -> BTreeMap<&str, Way> {
+    let mut ways = || -> BTreeMap<&str, Snippet> {
         session.update(Msg::Dialog(Some(Dialog::Embed)));
         let ways = view::of(&session).embed.expect("it is open").ways;
         session.update(Msg::Dialog(None));
@@ -211,7 +211,7 @@ fn a_learning_system_hears_how_much_of_an_exercise_is_solved() {
     };
     door.hear(r#"{"id":1,"do":"begin","name":"Kim, Ada"}"#, &mut session);
     assert!(told(&mut door, &mut session).iter().all(|told| told["id"] != 1), "no lessons yet");
-    session.update(Msg::Class(Step::Book(Lang::En, Some(lessons()))));
+    session.update(Msg::Class(ClassMsg::Book(Lang::En, Some(lessons()))));
     let first = told(&mut door, &mut session);
     assert!(first.contains(&json!({ "id": 1 })), "{first:?}");
     let work = first.iter().find(|told| told["event"] == "work").expect("it has begun");
@@ -272,7 +272,7 @@ fn an_option_that_does_not_work_is_told_once_with_where_and_why() {
         (("lesson", "two-master"), "two-masters"),
     ] {
         let (mut session, mut door) = (article(&[option], &[]), Door::default());
-        session.update(Msg::Class(Step::Book(Lang::En, Some(lessons()))));
+        session.update(Msg::Class(ClassMsg::Book(Lang::En, Some(lessons()))));
         let told = events(&mut door, &mut session, "error");
         assert!(told.len() == 1 && told[0].to_string().contains(says), "{option:?}: {told:?}");
         assert!(events(&mut door, &mut session, "error").is_empty());
@@ -283,14 +283,14 @@ fn an_option_that_does_not_work_is_told_once_with_where_and_why() {
 fn an_article_hears_what_its_reader_predicted_and_solved() {
     let (mut session, mut door) = (article(&[("lesson", "two-masters")], &[]), Door::default());
     assert!(session.take_wishes().contains(&Wish::Lessons(Lang::En)));
-    for step in [Step::Book(Lang::En, Some(lessons())), Step::Guess(0), Step::Lock] {
+    for step in [ClassMsg::Book(Lang::En, Some(lessons())), ClassMsg::Guess(0), ClassMsg::Lock] {
         session.update(Msg::Class(step));
     }
     assert!(events(&mut door, &mut session, "predicted").is_empty(), "not before it was seen");
-    session.update(Msg::Class(Step::End));
+    session.update(Msg::Class(ClassMsg::End));
     let predicted = json!({ "event": "predicted", "lesson": "two-masters", "part": 1, "guess": 1, "happened": 3 });
     assert_eq!(events(&mut door, &mut session, "predicted"), [predicted]);
-    session.update(Msg::Class(Step::Next));
+    session.update(Msg::Class(ClassMsg::Next));
     door.hear(r#"{"id":1,"do":"act","what":"start 7001"}"#, &mut session);
     pass(&mut session, 60_000);
     let passed = json!({ "event": "passed", "lesson": "two-masters", "part": 2, "hints": 0 });
@@ -331,11 +331,11 @@ fn a_replay_plays_by_itself_and_does_not_give_its_end_away() {
 #[test]
 fn a_part_of_a_lesson_never_begins_in_the_past() {
     let mut session = article(&[("lesson", "moved")], &[]);
-    for step in [Step::Book(Lang::En, Some(lessons())), Step::Lock, Step::End] {
+    for step in [ClassMsg::Book(Lang::En, Some(lessons())), ClassMsg::Lock, ClassMsg::End] {
         session.update(Msg::Class(step));
     }
     session.update(Msg::Nudge(50_000));
-    session.update(Msg::Class(Step::Next));
+    session.update(Msg::Class(ClassMsg::Next));
     session.update(Msg::Say("set a 1".into()));
     assert!(view::of(&session).timeline.lanes.is_empty(), "there is one run");
 }
@@ -344,7 +344,7 @@ fn a_part_of_a_lesson_never_begins_in_the_past() {
 fn a_replay_and_a_lesson_show_their_own_beginning_until_they_are_wanted() {
     let mut session = article(&[("script", "wait 9 s; kill 7001; wait 20 s")], &[]);
     session.update(Msg::Dialog(Some(Dialog::Embed)));
-    session.update(Msg::Class(Step::Book(Lang::En, Some(crate::browser::lessons("en")))));
+    session.update(Msg::Class(ClassMsg::Book(Lang::En, Some(crate::browser::lessons("en")))));
     let mut sketch = |pick| {
         session.update(Msg::Embed(pick));
         let html = view::of(&session).embed.expect("it is open").ways[0].code.clone();

@@ -7,15 +7,15 @@ use slotlab::say::Lang;
 use slotlab::seam;
 use slotlab::session::class::author::Draw;
 use slotlab::session::class::grade::{Grade, Grading, Wrong};
-use slotlab::session::class::marks::Marks;
+use slotlab::session::class::marks::ClassMarks;
 use slotlab::session::class::pile::LentPaper;
-use slotlab::session::class::{Stage, Step};
+use slotlab::session::class::{ClassMsg, PartPhase};
 use slotlab::session::lab::Change;
 use slotlab::session::page::Dialog;
 use slotlab::session::{Msg, Session, desk};
 use slotlab::sim::Action;
 use slotlab::teach::hand_in::Trouble;
-use slotlab::teach::{HandIn, Handout, Lesson, Line, Task, exercise};
+use slotlab::teach::{HandIn, Handout, Lesson, LessonLine, Task, exercise};
 use slotlab::timeline::link::{pack, unpack};
 use slotlab::view;
 use slotlab::view::grades::{csv, rows};
@@ -65,17 +65,17 @@ fn student(text: &str, name: &str, lang: Lang) -> (Browser, Session) {
     let mut session = browser.load_at(Some(text.into()));
     // Lessons that every page has are fetched.
     browser.wait(&mut session, 1);
-    browser.send(&mut session, Msg::Class(Step::Accept(name.into())));
+    browser.send(&mut session, Msg::Class(ClassMsg::Accept(name.into())));
     (browser, session)
 }
 
 fn does(browser: &mut Browser, session: &mut Session, lines: &[&str]) {
     for line in lines {
         let line = match line.strip_prefix("$ ") {
-            Some(typed) => Line::Type(typed.into()),
-            None => Line::Do((*line).into()),
+            Some(typed) => LessonLine::Type(typed.into()),
+            None => LessonLine::Do((*line).into()),
         };
-        browser.send(session, Msg::Class(Step::Do(line)));
+        browser.send(session, Msg::Class(ClassMsg::Do(line)));
         assert_eq!(session.class.trouble, None);
         browser.wait(session, 1);
     }
@@ -84,20 +84,20 @@ fn does(browser: &mut Browser, session: &mut Session, lines: &[&str]) {
 /// What somebody hands in who guesses, does these lines, and waits.
 fn hand_in(name: &str, lang: Lang, lines: &[&str], seconds: u64) -> HandIn {
     let (mut browser, mut session) = student(BACK, name, lang);
-    browser.send(&mut session, Msg::Class(Step::Guess(1)));
-    browser.send(&mut session, Msg::Class(Step::Lock));
-    browser.send(&mut session, Msg::Class(Step::End));
-    browser.send(&mut session, Msg::Class(Step::Next));
-    assert_eq!(stage(&session), Stage::Work);
+    browser.send(&mut session, Msg::Class(ClassMsg::Guess(1)));
+    browser.send(&mut session, Msg::Class(ClassMsg::Lock));
+    browser.send(&mut session, Msg::Class(ClassMsg::End));
+    browser.send(&mut session, Msg::Class(ClassMsg::Next));
+    assert_eq!(stage(&session), PartPhase::Work);
     does(&mut browser, &mut session, lines);
-    browser.send(&mut session, Msg::Class(Step::Do(Line::Wait(100_000))));
+    browser.send(&mut session, Msg::Class(ClassMsg::Do(LessonLine::Wait(100_000))));
     browser.wait(&mut session, seconds);
-    browser.send(&mut session, Msg::Class(Step::HandIn));
+    browser.send(&mut session, Msg::Class(ClassMsg::HandIn));
     let text = session.given().expect("it was handed out").hand.to_text();
     HandIn::read(&text).expect("the page writes what it reads")
 }
 
-fn stage(session: &Session) -> Stage {
+fn stage(session: &Session) -> PartPhase {
     session.class.at.as_ref().expect("an exercise is open").stage
 }
 
@@ -172,7 +172,7 @@ fn one_run_under_two_names_is_told() {
     let ada = hand_in("Ada", Lang::En, &["start 7001"], 30);
     let grace = hand_in("Grace", Lang::En, &["start 7001"], 30);
     let copied = HandIn { name: "Eve".into(), ..ada.clone() };
-    let mut marks = Marks::default();
+    let mut marks = ClassMarks::default();
     for hand in [ada, grace, copied] {
         marks.add(hand.name.clone(), grade(hand));
     }
@@ -207,12 +207,12 @@ fn what_is_damaged_or_hostile_is_refused_in_a_sentence() {
 #[test]
 fn who_loads_the_page_again_goes_on_and_has_what_was_solved() {
     let (mut browser, mut session) = student(BACK, "Ada", Lang::En);
-    browser.send(&mut session, Msg::Class(Step::Lock));
-    browser.send(&mut session, Msg::Class(Step::End));
-    browser.send(&mut session, Msg::Class(Step::Next));
+    browser.send(&mut session, Msg::Class(ClassMsg::Lock));
+    browser.send(&mut session, Msg::Class(ClassMsg::End));
+    browser.send(&mut session, Msg::Class(ClassMsg::Next));
     does(&mut browser, &mut session, &["start 7001"]);
     browser.wait(&mut session, 30);
-    assert_eq!(stage(&session), Stage::Solved);
+    assert_eq!(stage(&session), PartPhase::Solved);
     let mut session = browser.reload(session);
     browser.settle(&mut session);
     browser.wait(&mut session, 1);
@@ -245,11 +245,11 @@ fn a_desk_takes_what_it_gets_and_plays_it_while_the_page_goes_on() {
     let mut session = browser.load();
     browser.send(&mut session, Msg::Say("set mine 1".into()));
     browser.send(&mut session, Msg::Dialog(Some(Dialog::Desk)));
-    browser.send(&mut session, Msg::Desk(desk::Step::Take("Ada: I did it!".into())));
+    browser.send(&mut session, Msg::Desk(desk::DeskMsg::Take("Ada: I did it!".into())));
     let says = |session: &Session| view::of(session).desk.expect("it is open").says;
     assert!(says(&session).starts_with("There is no hand-in"), "{}", says(&session));
     let chat = format!("Ada\n{}\nGrace\n{} thanks\n handin=1.lost", hands[0], hands[1]);
-    browser.send(&mut session, Msg::Desk(desk::Step::Take(chat)));
+    browser.send(&mut session, Msg::Desk(desk::DeskMsg::Take(chat)));
     assert!(says(&session).starts_with("These hand-ins are for an exercise"), "{}", says(&session));
     let file = Files::new().with("back.md", BACK);
     browser.send(&mut session, Msg::Files(Change::Take(file)));
@@ -263,7 +263,7 @@ fn a_desk_takes_what_it_gets_and_plays_it_while_the_page_goes_on() {
     assert_eq!(table.bars[0].choices[1], ("None".into(), 2, 2));
     // One of them is watched; one's own lab stays.
     let link = table.rows[0].link.clone().expect("it has a run");
-    browser.send(&mut session, Msg::Desk(desk::Step::Watch(link)));
+    browser.send(&mut session, Msg::Desk(desk::DeskMsg::Watch(link)));
     browser.settle(&mut session);
     let guest = session.guest.as_ref().expect("it is somebody's");
     assert!(guest.before.is_some_and(|lab| session.shelf.get(lab).is_some()));
@@ -278,9 +278,9 @@ fn marks_are_the_same_whoever_helps_and_whatever_is_lost_on_the_way() {
     let ada = hand_in("Ada", Lang::En, &["start 7001"], 30);
     let fill = |session: &mut Session, first: u64| {
         let hands = (first..first + 10).map(|seed| HandIn { seed, ..ada.clone() }.to_text() + "\n");
-        session.update(Msg::Desk(desk::Step::Clear));
-        session.update(Msg::Desk(desk::Step::Take(BACK.into())));
-        session.update(Msg::Desk(desk::Step::Take(hands.collect())));
+        session.update(Msg::Desk(desk::DeskMsg::Clear));
+        session.update(Msg::Desk(desk::DeskMsg::Take(BACK.into())));
+        session.update(Msg::Desk(desk::DeskMsg::Take(hands.collect())));
     };
     let marks = |session: &mut Session| {
         while session.desk.is_busy() {
@@ -346,10 +346,10 @@ fn a_moment_becomes_an_exercise_that_can_be_handed_out() {
     let link = view::of(&session).desk.and_then(|desk| desk.link).expect("it has a link");
 
     let (mut browser, mut session) = student(&link, "Ada", Lang::Ko);
-    assert_eq!(stage(&session), Stage::Work);
+    assert_eq!(stage(&session), PartPhase::Work);
     does(&mut browser, &mut session, &["start 7001"]);
     browser.wait(&mut session, 30);
-    assert_eq!(stage(&session), Stage::Solved);
+    assert_eq!(stage(&session), PartPhase::Solved);
     let Some(Handout::File(text)) = Handout::read(&link) else { panic!("it carries the file") };
     let lesson = exercise(&text).expect("it is one");
     let hand = session.given().expect("it was handed out").hand.clone();
@@ -371,17 +371,20 @@ fn lessons_can_be_solved_under_any_name() {
             for part in &lesson.parts {
                 if let Task::Exercise(own) = &part.task {
                     for line in &own.solution {
-                        browser.send(&mut session, Msg::Class(Step::Do(line.clone())));
-                        browser.send(&mut session, Msg::Class(Step::Do(Line::Wait(400_000))));
+                        browser.send(&mut session, Msg::Class(ClassMsg::Do(line.clone())));
+                        browser.send(
+                            &mut session,
+                            Msg::Class(ClassMsg::Do(LessonLine::Wait(400_000))),
+                        );
                     }
                     assert_eq!(
                         stage(&session),
-                        Stage::Solved,
+                        PartPhase::Solved,
                         "{id} {name}: {:?}",
                         session.checks()
                     );
                 }
-                browser.send(&mut session, Msg::Class(Step::Next));
+                browser.send(&mut session, Msg::Class(ClassMsg::Next));
             }
             let hand = session.given().expect("it was handed out").hand.clone();
             let grade = grade_for(&lesson, hand).expect("it can be played");
@@ -394,16 +397,16 @@ fn lessons_can_be_solved_under_any_name() {
 fn a_goal_that_was_missed_says_by_how_much() {
     let (mut browser, mut session) = student("#exercise=how-long", "Ada", Lang::En);
     let misses = |session: &Session| match view::class::draw(session).map(|class| class.body) {
-        Some(view::class::Body::Work { goals, .. }) => {
+        Some(view::class::TaskView::Work { goals, .. }) => {
             goals.into_iter().map(|goal| goal.miss).collect::<String>()
         }
         other => panic!("{other:?}"),
     };
-    for step in [Step::Lock, Step::End, Step::Next] {
+    for step in [ClassMsg::Lock, ClassMsg::End, ClassMsg::Next] {
         browser.send(&mut session, Msg::Class(step));
     }
     assert_eq!(misses(&session), "");
     does(&mut browser, &mut session, &["kill 7002"]);
-    browser.send(&mut session, Msg::Class(Step::Do(Line::Wait(15_000_000))));
+    browser.send(&mut session, Msg::Class(ClassMsg::Do(LessonLine::Wait(15_000_000))));
     assert!(misses(&session).contains("s, which is too long"), "{}", misses(&session));
 }

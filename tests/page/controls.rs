@@ -1,15 +1,15 @@
 //! What a person can do to nodes, keys and the lab, as the page offers it.
 
 use slotlab::compose::labs;
-use slotlab::session::keys::{Deed as KeyDeed, Spread};
+use slotlab::session::keys::{KeySpread, KeysMsg as KeyDeed};
 use slotlab::session::lab::Workbench;
 use slotlab::session::page::{InspectorTab, Page};
-use slotlab::session::steps::Progress;
+use slotlab::session::steps::StepsProgress;
 use slotlab::session::{Msg, Session};
 use slotlab::shapes::spec::ContainerIx;
-use slotlab::sim::{Action, Came, ContainerState, What};
-use slotlab::view::deeds::{self, Deed, Deeds};
-use slotlab::view::inspector::Body;
+use slotlab::sim::{Action, ContainerState, What, WriteOutcome};
+use slotlab::view::deeds::{self, Deeds, NodeButton};
+use slotlab::view::inspector::TabView;
 use slotlab::view::member::Members;
 use slotlab::view::{self, View};
 use slotlab::words::Slot;
@@ -39,7 +39,7 @@ fn of(session: &Session, ix: ContainerIx) -> Deeds {
     deeds::of(session.page.lang, run, &members, member)
 }
 
-fn named<'a>(deeds: &'a [Deed], label: &str) -> &'a Deed {
+fn named<'a>(deeds: &'a [NodeButton], label: &str) -> &'a NodeButton {
     deeds.iter().find(|deed| deed.label == label).unwrap_or_else(|| panic!("{label}: {deeds:?}"))
 }
 
@@ -98,7 +98,7 @@ fn who_goes_down_as_well_is_said_before() {
 }
 
 /// What the page offers for the server that was added.
-fn offered(session: &Session) -> Vec<Deed> {
+fn offered(session: &Session) -> Vec<NodeButton> {
     view::of(session).newcomer.map(|newcomer| newcomer.deeds).unwrap_or_default()
 }
 
@@ -189,16 +189,17 @@ fn the_log_of_a_node_is_read_from_top_to_bottom() {
     let mut session = lab("tutorial-6");
     session.update(Msg::Select(server(&session, 1)));
     session.update(Msg::Inspector(InspectorTab::Log));
-    let Some(Body::Log { lines, .. }) = view::of(&session).inspector.map(|panel| panel.body) else {
+    let Some(TabView::Log { lines, .. }) = view::of(&session).inspector.map(|panel| panel.body)
+    else {
         panic!("the log is open")
     };
     let at = |line: &(String, String)| line.0.parse::<f64>().expect("seconds");
     assert!(lines.windows(2).all(|pair| at(&pair[0]) <= at(&pair[1])), "{lines:?}");
 }
 
-fn keys(view: View) -> view::keys::Keys {
+fn keys(view: View) -> view::keys::KeysListing {
     match view.inspector.expect("one is selected").body {
-        Body::Keys(keys) => *keys,
+        TabView::Keys(keys) => *keys,
         other => panic!("the keys are open, not {other:?}"),
     }
 }
@@ -225,7 +226,7 @@ fn where_a_key_goes_is_said_before_it_is_sent() {
     );
 
     session.update(Msg::Keys(KeyDeed::Name("user".into())));
-    session.update(Msg::Keys(KeyDeed::Spread(Spread::Even)));
+    session.update(Msg::Keys(KeyDeed::Spread(KeySpread::Even)));
     let goes = keys(view::of(&session)).form.goes;
     assert!(
         goes.contains("7001: ") && goes.contains("7002: ") && goes.contains("7003: "),
@@ -264,7 +265,11 @@ fn a_keys_slot_moves_step_by_step_and_asks_on_the_way() {
     assert_eq!(seen, [(true, true), (true, false), (false, false)]);
     assert_eq!(has(&session, to), (true, true));
     let next = session.steps.progress(session.run.as_ref().expect("it runs"));
-    assert_eq!(next, Some(Progress::Kill { key: "score".into(), master: to }), "nobody died yet");
+    assert_eq!(
+        next,
+        Some(StepsProgress::Kill { key: "score".into(), master: to }),
+        "nobody died yet"
+    );
 }
 
 #[test]
@@ -275,7 +280,7 @@ fn an_application_writes_until_it_is_told_to_stop() {
     pass(&mut session, 4);
     let fine = |session: &Session| {
         let log = session.run.as_ref().expect("it runs").log();
-        let fine = |entry: &&slotlab::sim::Entry| matches!(&entry.what, What::Write(write) if write.came == Came::Fine);
+        let fine = |entry: &&slotlab::sim::Entry| matches!(&entry.what, What::Write(write) if write.came == WriteOutcome::Fine);
         log.iter().filter(fine).count()
     };
     let written = fine(&session);

@@ -8,11 +8,11 @@ use slotlab::session::speed::{REAL_TIME, Tempo};
 use slotlab::session::{Msg, Session};
 use slotlab::shapes::spec::ContainerIx;
 use slotlab::sim::{Action, Group};
-use slotlab::story::{Kind, Outcome};
+use slotlab::story::{ChapterKind, StoryOutcome};
 use slotlab::words::Millis;
 
 /// A chapter that was on the screen, and for how many wall milliseconds.
-type Scene = (Kind, u64);
+type Scene = (ChapterKind, u64);
 
 /// Masters with a replica each, in one container's network as in the tutorial, a while after they were joined.
 fn cluster(masters: usize, node_timeout: u64) -> Session {
@@ -78,7 +78,11 @@ fn check(scenes: &[Scene], what: &str) {
 
 /// From the first chapter to the one in which clients are served again.
 fn to_recovery(scenes: &[Scene]) -> u64 {
-    scenes.iter().take_while(|(kind, _)| *kind != Kind::ServedAgain).map(|(_, stood)| stood).sum()
+    scenes
+        .iter()
+        .take_while(|(kind, _)| *kind != ChapterKind::ServedAgain)
+        .map(|(_, stood)| stood)
+        .sum()
 }
 
 #[test]
@@ -92,16 +96,16 @@ fn an_election_is_seen_in_ten_to_twenty_seconds_at_any_node_timeout() {
             let scenes = watch(&mut session, frame, 25);
             let what = format!("node timeout {node_timeout}, frames of {frame}");
             check(&scenes, &what);
-            let kinds: Vec<Kind> = scenes.iter().map(|(kind, _)| *kind).collect();
+            let kinds: Vec<ChapterKind> = scenes.iter().map(|(kind, _)| *kind).collect();
             let told = [
-                Kind::Silence,
-                Kind::Suspected,
-                Kind::Agreed,
-                Kind::Asks,
-                Kind::Vote,
-                Kind::Vote,
-                Kind::Promoted,
-                Kind::ServedAgain,
+                ChapterKind::Silence,
+                ChapterKind::Suspected,
+                ChapterKind::Agreed,
+                ChapterKind::Asks,
+                ChapterKind::Vote,
+                ChapterKind::Vote,
+                ChapterKind::Promoted,
+                ChapterKind::ServedAgain,
             ];
             assert_eq!(kinds, told, "{what}");
             let wall = to_recovery(&scenes);
@@ -120,7 +124,7 @@ fn with_many_masters_the_later_votes_share_a_beat() {
         check(&scenes, &format!("{masters} masters"));
         let wall = to_recovery(&scenes);
         assert!((10_000..=20_000).contains(&wall), "{masters} masters: {wall} ms, {scenes:?}");
-        assert_eq!(scenes.iter().filter(|(kind, _)| *kind == Kind::Vote).count(), 3);
+        assert_eq!(scenes.iter().filter(|(kind, _)| *kind == ChapterKind::Vote).count(), 3);
     }
 }
 
@@ -133,7 +137,7 @@ fn a_frozen_master_a_partition_and_the_return_of_the_old_master_are_seen_as_well
     session.update(Msg::Act(Action::Resume(first)));
     let back = watch(&mut session, 16_000, 8);
     check(&back[1..], "it wakes up");
-    assert_eq!(back.last().map(|(kind, _)| *kind), Some(Kind::Returned));
+    assert_eq!(back.last().map(|(kind, _)| *kind), Some(ChapterKind::Returned));
 
     let mut session = cluster(3, 5_000);
     let first = server(&session, 0);
@@ -157,7 +161,7 @@ fn that_the_old_master_is_back_is_read_although_the_story_was_told() {
         if let Some(Beside::Chapter(story, nth)) = session.beside() {
             let stories = session.run.as_ref().expect("it runs").stories();
             let chapter = stories.all().nth(story).expect("it is told").chapters[nth];
-            read += if chapter.kind == Kind::Returned { 16 } else { 0 };
+            read += if chapter.kind == ChapterKind::Returned { 16 } else { 0 };
         }
     }
     assert!(1200 <= read, "it stood for {read} ms");
@@ -175,7 +179,7 @@ fn a_failover_that_cannot_happen_is_told_to_its_end_and_time_goes_on() {
     check(&watch(&mut session, 16_000, 12), "no replica is left");
     let run = session.run.as_ref().expect("it runs");
     let story = run.stories().all().next_back().expect("it is told");
-    assert!(matches!(story.outcome, Outcome::Stuck { .. }), "{:?}", story.outcome);
+    assert!(matches!(story.outcome, StoryOutcome::Stuck { .. }), "{:?}", story.outcome);
     let before = run.world().now();
     watch(&mut session, 50_000, 2);
     let passed = session.run.as_ref().expect("it runs").world().now().since(before);
@@ -202,7 +206,7 @@ fn what_is_typed_in_the_middle_of_an_election_is_answered_within_a_second() {
     session.update(Msg::Act(Action::KillProcess(first)));
     let asks = |session: &Session| {
         let run = session.run.as_ref().expect("it runs");
-        run.stories().all().any(|story| story.first(|kind| kind == Kind::Asks).is_some())
+        run.stories().all().any(|story| story.first(|kind| kind == ChapterKind::Asks).is_some())
     };
     for _ in 0..1_000 {
         if !asks(&session) {
@@ -253,7 +257,7 @@ fn steps_stop_once_a_chapter_in_both_directions() {
         session.update(Msg::Next);
         forth.push(here(&session));
     }
-    assert_eq!(forth.last(), Some(&Kind::ServedAgain), "{forth:?}");
+    assert_eq!(forth.last(), Some(&ChapterKind::ServedAgain), "{forth:?}");
     let mut back = Vec::new();
     for _ in 0..7 {
         session.update(Msg::Back);
@@ -274,7 +278,11 @@ fn when_a_machine_dies_its_master_is_the_story() {
     let machine = vec![server(&session, 0), server(&session, 1)];
     session.update(Msg::Act(Action::LosePower(machine)));
     let scenes = watch(&mut session, 50_000, 30);
-    assert_eq!(scenes.iter().filter(|(kind, _)| *kind == Kind::Silence).count(), 1, "{scenes:?}");
+    assert_eq!(
+        scenes.iter().filter(|(kind, _)| *kind == ChapterKind::Silence).count(),
+        1,
+        "{scenes:?}"
+    );
     let run = session.run.as_ref().expect("it runs");
     assert_eq!(run.stories().all().len(), 2, "a master and a replica");
     let told = run.stories().told().map(|(_, story)| story.of).collect::<Vec<_>>();

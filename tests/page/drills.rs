@@ -1,7 +1,7 @@
 //! Drills: whatever the luck, one choice is what the servers say, and the page can ask and explain it.
 
 use slotlab::say::Lang;
-use slotlab::session::drill::Step;
+use slotlab::session::drill::DrillMsg;
 use slotlab::session::lab::Workbench;
 use slotlab::session::page::Page;
 use slotlab::session::{Msg, Session};
@@ -62,21 +62,21 @@ fn the_page_asks_counts_and_explains_in_both_languages() {
         let mut session = Session::new(Workbench::tutorial(), Page::default());
         session.page.lang = lang;
         for topic in Topic::ALL {
-            session.update(Msg::Drill(Step::Begin(Some(topic))));
+            session.update(Msg::Drill(DrillMsg::Begin(Some(topic))));
             for _ in 0..4 {
                 let shown = |session: &Session| view::of(session).drill.expect("a question");
                 let before = shown(&session);
                 assert!(before.why.to_text().is_empty() && before.verdict.is_empty());
                 let right = session.practice.as_ref().expect("it is asked").drill.right;
-                session.update(Msg::Drill(Step::Answer(right)));
+                session.update(Msg::Drill(DrillMsg::Answer(right)));
                 let after = shown(&session);
                 let told = format!("{} {}", after.question.to_text(), after.why.to_text());
                 assert!(!told.contains("drill-") && 20 < told.len(), "{told}");
                 assert_eq!(after.choices[right].is_right, Some(true));
                 // A second press changes nothing.
-                session.update(Msg::Drill(Step::Answer((right + 1) % after.choices.len())));
+                session.update(Msg::Drill(DrillMsg::Answer((right + 1) % after.choices.len())));
                 assert_eq!(shown(&session), after);
-                session.update(Msg::Drill(Step::Next));
+                session.update(Msg::Drill(DrillMsg::Next));
             }
         }
         let practice = session.practice.as_ref().expect("it goes on");

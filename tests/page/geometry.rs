@@ -4,23 +4,23 @@
 //! no text covers a node or another text, nothing is cut by the edge, no letter is below 12 px.
 
 use slotlab::say::Lang;
-use slotlab::session::forecast::Part;
+use slotlab::session::forecast::FutureRole;
 use slotlab::session::lab::Workbench;
 use slotlab::session::page::Page;
 use slotlab::session::{Msg, Session};
 use slotlab::shapes::Epoch;
 use slotlab::shapes::message::Flags;
 use slotlab::shapes::spec::ContainerIx;
-use slotlab::sim::service::{Answer, Service, Silence, Span};
+use slotlab::sim::service::{Service, Silence, SlotAnswer, SlotSpan};
 use slotlab::sim::{Action, Group, Rule, Verdict};
 use slotlab::view::client;
 use slotlab::view::curve::Point;
 use slotlab::view::labels::Area;
-use slotlab::view::member::{Belief, Candidate, Line, Member, Members, State};
+use slotlab::view::member::{Belief, Candidate, Member, Members, PeerBelief, ProcessState};
 use slotlab::view::place::Layout;
 use slotlab::view::stage::{self, Scene, Stage};
 use slotlab::view::wall::Cuts;
-use slotlab::view::width::{Face, width};
+use slotlab::view::width::{Typeface, width};
 use slotlab::view::{self, moment};
 use slotlab::words::{NodeId, Slot, SlotSet};
 use std::sync::Arc;
@@ -88,13 +88,13 @@ impl Cluster {
         let edge = |nth: usize| (nth * usize::from(Slot::COUNT) / self.masters) as u16;
         (edge(master), edge(master + 1) - 1)
     }
-    fn parts(&self) -> Vec<Part> {
+    fn parts(&self) -> Vec<FutureRole> {
         let part = |place: usize| match place < self.masters {
             true => {
                 let (first, last) = self.range(place);
-                Part::Master { first, last }
+                FutureRole::Master { first, last }
             }
-            false => Part::ReplicaOf(place % self.masters),
+            false => FutureRole::ReplicaOf(place % self.masters),
         };
         (0..self.count()).map(part).collect()
     }
@@ -105,10 +105,10 @@ impl Cluster {
         everything || self.trouble == trouble && place == 0
     }
     fn members(&self) -> Members<'_> {
-        let belief: Vec<Line> = (0..self.count()).map(|place| self.line(place)).collect();
+        let belief: Vec<PeerBelief> = (0..self.count()).map(|place| self.line(place)).collect();
         Members::new((0..self.count()).map(|place| self.member(place, &belief)).collect())
     }
-    fn line(&self, place: usize) -> Line {
+    fn line(&self, place: usize) -> PeerBelief {
         let master = place < self.masters;
         let mut flags = if master { Flags::MASTER } else { Flags::REPLICA };
         if self.has(Trouble::Fail, place) {
@@ -124,7 +124,7 @@ impl Cluster {
                 .filter(|slot| (first..=last).contains(&slot.number()))
                 .for_each(|slot| _ = slots.insert(slot));
         }
-        Line {
+        PeerBelief {
             id: id(place),
             flags,
             reports: 1,
@@ -133,13 +133,13 @@ impl Cluster {
             slots: Arc::new(slots),
         }
     }
-    fn member(&self, place: usize, belief: &[Line]) -> Member<'_> {
+    fn member(&self, place: usize, belief: &[PeerBelief]) -> Member<'_> {
         let has = |trouble| self.has(trouble, place);
         let state = match () {
-            () if has(Trouble::Off) || has(Trouble::Fail) => State::Off,
-            () if has(Trouble::Paused) => State::Paused,
-            () if has(Trouble::Loading) => State::Loading,
-            () => State::Up,
+            () if has(Trouble::Off) || has(Trouble::Fail) => ProcessState::Off,
+            () if has(Trouble::Paused) => ProcessState::Paused,
+            () if has(Trouble::Loading) => ProcessState::Loading,
+            () => ProcessState::Up,
         };
         let name = match self.long_names {
             true => format!("a-rather-long-name-{}", place + 1),
@@ -149,8 +149,9 @@ impl Cluster {
         belief[place].flags.insert(Flags::MYSELF);
         let asks =
             has(Trouble::Candidate) || self.trouble == Trouble::Fail && place == self.masters;
-        let is_up = state == State::Up;
-        let missed = |line: &Line| line.flags.has(Flags::PFAIL) || line.flags.has(Flags::FAIL);
+        let is_up = state == ProcessState::Up;
+        let missed =
+            |line: &PeerBelief| line.flags.has(Flags::PFAIL) || line.flags.has(Flags::FAIL);
         Member {
             ix: ContainerIx(place as u16),
             container: name.clone(),
@@ -192,13 +193,13 @@ impl Cluster {
             let slot = |slot| Slot::new(slot).expect("a slot");
             let answer = match self.trouble {
                 Trouble::Off | Trouble::Fail | Trouble::Everything if place == 0 => {
-                    Answer::Silent(Silence::Gone)
+                    SlotAnswer::Silent(Silence::Gone)
                 }
-                Trouble::Fail => Answer::Refused("CLUSTERDOWN The cluster is down"),
-                _ => Answer::Served,
+                Trouble::Fail => SlotAnswer::Refused("CLUSTERDOWN The cluster is down"),
+                _ => SlotAnswer::Served,
             };
             let owner = Some(ContainerIx(place as u16));
-            Span { first: slot(first), last: slot(last), owner, answer }
+            SlotSpan { first: slot(first), last: slot(last), owner, answer }
         };
         let cut = matches!(self.trouble, Trouble::Cut | Trouble::CutOut | Trouble::Everything);
         let cut_off = cut.then_some(ContainerIx(0)).into_iter().collect();
@@ -456,5 +457,5 @@ fn no_letter_is_smaller_than_twelve_pixels() {
         let size: f64 = size.split("px").next().and_then(|n| n.parse().ok()).expect("pixels");
         assert!(12.0 <= size, "{size}");
     }
-    assert!(12.0 <= Face::Small.height());
+    assert!(12.0 <= Typeface::Small.height());
 }

@@ -3,10 +3,10 @@
 use crate::browser::Browser;
 use serde_json::Value;
 use slotlab::compose::Files;
-use slotlab::session::class::Step;
+use slotlab::session::class::ClassMsg;
 use slotlab::session::lab::Change;
 use slotlab::session::page::Dialog;
-use slotlab::session::shelf::{Ask, LabId, Spot};
+use slotlab::session::shelf::{LabId, ShelfMsg, Spot};
 use slotlab::session::{Msg, Session};
 use slotlab::sim::Action;
 use slotlab::timeline::LaneId;
@@ -131,11 +131,11 @@ fn a_lab_of_another_window_comes_with_its_runs_and_its_undo() {
     let mut window = browser.window();
     let mut session = window.load();
     settle(&mut window, &mut session);
-    window.send(&mut session, Msg::Shelf(Ask::Go(lab)));
+    window.send(&mut session, Msg::Shelf(ShelfMsg::Go(lab)));
     settle(&mut window, &mut session);
     assert_eq!(now(&session), moment);
     assert_eq!(timeline(&session).label.text, "Run 1");
-    window.send(&mut session, Msg::Shelf(Ask::Go(other)));
+    window.send(&mut session, Msg::Shelf(ShelfMsg::Go(other)));
     settle(&mut window, &mut session);
     window.send(&mut session, Msg::Undo);
     settle(&mut window, &mut session);
@@ -151,7 +151,7 @@ fn the_browsers_back_leads_to_a_lab_with_its_undo() {
     let first = session.shelf.open().lab;
     browser.send(&mut session, Msg::OpenLab("three-hosts".into()));
     kill(&mut browser, &mut session, 1, 2);
-    browser.send(&mut session, Msg::Shelf(Ask::Return(first)));
+    browser.send(&mut session, Msg::Shelf(ShelfMsg::Return(first)));
     browser.send(&mut session, Msg::Undo);
     assert!(session.shelf.open().lab == first && is_up(&session, 0));
 }
@@ -215,14 +215,14 @@ fn many_runs_take_little_room() {
 
 #[test]
 fn whoever_goes_on_elsewhere_takes_their_progress_along() {
-    let lesson = || Msg::Class(Step::Enter("moved".into()));
+    let lesson = || Msg::Class(ClassMsg::Enter("moved".into()));
     let map = |session: &Session| view::of(session).map.expect("all lessons");
     let mut browser = Browser::new();
     let mut session = browser.load();
     browser.send(&mut session, Msg::Dialog(Some(Dialog::Lessons)));
     browser.send(&mut session, lesson());
-    browser.send(&mut session, Msg::Class(Step::Next));
-    browser.send(&mut session, Msg::Class(Step::SaveProgress));
+    browser.send(&mut session, Msg::Class(ClassMsg::Next));
+    browser.send(&mut session, Msg::Class(ClassMsg::SaveProgress));
     let file = browser.files["slotlab-progress.json"].clone();
 
     let mut other = Browser::new();

@@ -5,7 +5,7 @@ use slotlab::session::page::{ConsoleTab, Page};
 use slotlab::session::{Msg, Session};
 use slotlab::sim::Action;
 use slotlab::timeline::LaneId;
-use slotlab::view::part::Part;
+use slotlab::view::part::StoryPart;
 use slotlab::view::{self, View};
 
 /// Seconds of virtual time, from the start.
@@ -33,7 +33,7 @@ fn two_runs() -> Session {
     session
 }
 
-fn parts(view: &View) -> Vec<Part> {
+fn parts(view: &View) -> Vec<StoryPart> {
     view.timeline.lanes[0].marks.iter().map(|mark| mark.part).collect()
 }
 
@@ -44,10 +44,10 @@ fn acting_in_the_past_leaves_the_old_run_below_this_one() {
     let [other] = view.timeline.lanes.as_slice() else { panic!("one other lane") };
     assert_eq!(other.spoken.split(". ").next(), Some("Run 1: You killed 7001"));
     assert_eq!(other.ends.0, view.timeline.x(view.timeline.start.plus_micros(6_000_000)));
-    assert_eq!(parts(&view).first(), Some(&Part::Silence), "the kill");
-    assert!(parts(&view).contains(&Part::Served), "and what it led to");
-    let marks: Vec<Part> = view.timeline.marks.iter().map(|mark| mark.part).collect();
-    assert!(!marks.contains(&Part::Served), "nothing of it is in this run");
+    assert_eq!(parts(&view).first(), Some(&StoryPart::Silence), "the kill");
+    assert!(parts(&view).contains(&StoryPart::Served), "and what it led to");
+    let marks: Vec<StoryPart> = view.timeline.marks.iter().map(|mark| mark.part).collect();
+    assert!(!marks.contains(&StoryPart::Served), "nothing of it is in this run");
 }
 
 #[test]
@@ -57,7 +57,11 @@ fn whoever_comes_back_to_a_run_is_where_they_left_it() {
     assert_eq!(now(&session), 20, "the first time it is shown to its end");
     let view = view::of(&session);
     assert_eq!(view.timeline.label.text, "Run 1");
-    assert_eq!(parts(&view).first(), Some(&Part::Silence), "the pause, seen from the first run");
+    assert_eq!(
+        parts(&view).first(),
+        Some(&StoryPart::Silence),
+        "the pause, seen from the first run"
+    );
     let next = view.timeline.label.next.expect("there is another");
     seek(&mut session, 8);
     session.update(Msg::Lane(next));

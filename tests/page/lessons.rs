@@ -5,11 +5,11 @@
 use crate::browser::{Browser, lessons};
 use crate::side;
 use slotlab::say::Lang;
-use slotlab::session::class::{Stage, Step};
+use slotlab::session::class::{ClassMsg, PartPhase};
 use slotlab::session::{Msg, Session};
-use slotlab::teach::{Exercise, Lesson, Line, Piece, TABLE, Task, bundle, read};
+use slotlab::teach::{Exercise, Lesson, LessonLine, Piece, TABLE, Task, bundle, read};
 use slotlab::view;
-use slotlab::view::class::{Body, ClassView, PieceView};
+use slotlab::view::class::{ClassView, PieceView, TaskView};
 
 fn all(lang: Lang) -> Vec<Lesson> {
     let text = lessons(lang.tag());
@@ -26,11 +26,11 @@ fn begin(lang: Lang, id: &str) -> (Browser, Session) {
     let mut session = browser.load();
     browser.send(&mut session, Msg::Lang(lang));
     browser.send(&mut session, Msg::Dialog(Some(slotlab::session::page::Dialog::Lessons)));
-    browser.send(&mut session, Msg::Class(Step::Enter(id.into())));
+    browser.send(&mut session, Msg::Class(ClassMsg::Enter(id.into())));
     (browser, session)
 }
 
-fn stage(session: &Session) -> Stage {
+fn stage(session: &Session) -> PartPhase {
     session.class.at.as_ref().expect("a lesson is open").stage
 }
 
@@ -39,40 +39,40 @@ fn screen(session: &Session) -> ClassView {
 }
 
 /// Does lines as whoever presses their buttons, and waits as they say.
-fn does(browser: &mut Browser, session: &mut Session, lines: &[Line], at: &str) {
+fn does(browser: &mut Browser, session: &mut Session, lines: &[LessonLine], at: &str) {
     for line in lines {
-        browser.send(session, Msg::Class(Step::Do(line.clone())));
+        browser.send(session, Msg::Class(ClassMsg::Do(line.clone())));
         assert_eq!(session.class.trouble, None, "{at}: {line:?}");
         // Whoever types reads the answer.
-        browser.send(session, Msg::Class(Step::Do(Line::Wait(400_000))));
+        browser.send(session, Msg::Class(ClassMsg::Do(LessonLine::Wait(400_000))));
     }
 }
 
-fn waits(lines: &[Line]) -> u64 {
-    let span = |line: &Line| if let Line::Wait(span) = line { *span } else { 100_000 };
+fn waits(lines: &[LessonLine]) -> u64 {
+    let span = |line: &LessonLine| if let LessonLine::Wait(span) = line { *span } else { 100_000 };
     lines.iter().map(span).sum()
 }
 
 /// An exercise: nothing is true by itself, and only the way that is taught leads there.
 fn work(browser: &mut Browser, session: &mut Session, exercise: &Exercise, part: usize, at: &str) {
-    let again = Msg::Class(Step::Part(part));
+    let again = Msg::Class(ClassMsg::Part(part));
     let (goals, rules) = session.checks().expect("it has checks");
     assert!(goals.iter().any(|holds| !holds), "{at}: it is solved before it begins");
     assert!(rules.iter().all(|holds| *holds), "{at}: a rule is broken before it begins");
     assert!(!exercise.solution.is_empty(), "{at}: no solution");
-    let rest = [Line::Wait(waits(&exercise.solution) + 20_000_000)];
+    let rest = [LessonLine::Wait(waits(&exercise.solution) + 20_000_000)];
     does(browser, session, &rest, at);
-    assert_eq!(stage(session), Stage::Work, "{at}: waiting solves it");
+    assert_eq!(stage(session), PartPhase::Work, "{at}: waiting solves it");
     assert!(!exercise.wrong.is_empty(), "{at}: no cheap way that fails");
     browser.send(session, again.clone());
     does(browser, session, &exercise.wrong, at);
     does(browser, session, &rest, at);
-    assert_eq!(stage(session), Stage::Work, "{at}: the cheap way solves it");
+    assert_eq!(stage(session), PartPhase::Work, "{at}: the cheap way solves it");
     browser.send(session, again);
     does(browser, session, &exercise.solution, at);
     assert_eq!(
         stage(session),
-        Stage::Solved,
+        PartPhase::Solved,
         "{at}: {:?} {:?}",
         session.checks(),
         screen(session).body
@@ -83,7 +83,7 @@ fn work(browser: &mut Browser, session: &mut Session, exercise: &Exercise, part:
 fn watch(browser: &mut Browser, session: &mut Session, at: &str) {
     const PATIENCE: u64 = 45;
     for _ in 0..PATIENCE {
-        if let Stage::Seen(_) = stage(session) {
+        if let PartPhase::Seen(_) = stage(session) {
             return;
         }
         browser.wait(session, 1);
@@ -93,14 +93,14 @@ fn watch(browser: &mut Browser, session: &mut Session, at: &str) {
 }
 
 fn predict(browser: &mut Browser, session: &mut Session, at: &str) {
-    browser.send(session, Msg::Class(Step::Guess(0)));
-    browser.send(session, Msg::Class(Step::Lock));
+    browser.send(session, Msg::Class(ClassMsg::Guess(0)));
+    browser.send(session, Msg::Class(ClassMsg::Lock));
     assert_eq!(session.class.trouble, None, "{at}");
-    let Stage::Watch(seeing) = stage(session) else { panic!("{at}: one watches") };
+    let PartPhase::Watch(seeing) = stage(session) else { panic!("{at}: one watches") };
     assert!(seeing.happened.is_some(), "{at}: none of the choices is what happened");
     watch(browser, session, at);
-    browser.send(session, Msg::Class(Step::End));
-    let Stage::Seen(_) = stage(session) else { panic!("{at}: one has seen it") };
+    browser.send(session, Msg::Class(ClassMsg::End));
+    let PartPhase::Seen(_) = stage(session) else { panic!("{at}: one has seen it") };
 }
 
 /// All that is offered to be pressed runs.
@@ -128,7 +128,7 @@ fn go_through(lang: Lang, lesson: &Lesson) {
             press(&mut browser, &mut session, &part.before, &at);
             press(&mut browser, &mut session, &part.after, &at);
         }
-        browser.send(&mut session, Msg::Class(Step::Next));
+        browser.send(&mut session, Msg::Class(ClassMsg::Next));
     }
     let done = session.class.progress.of(&lesson.id).expect("it was begun");
     assert!(done.done && !done.skipped, "{}: {done:?}", lesson.id);
@@ -155,7 +155,7 @@ fn both_languages_teach_the_same() {
                 };
                 all.iter().map(piece).collect::<Vec<String>>()
             };
-            let asks = |all: &[(String, slotlab::teach::Ask)]| {
+            let asks = |all: &[(String, slotlab::teach::Expression)]| {
                 all.iter().map(|(_, ask)| format!("{ask:?}")).collect::<Vec<String>>()
             };
             let task = match &part.task {
@@ -238,7 +238,7 @@ fn ones_own_lab_stays_as_it_was() {
         (view::of(&session).shelf.name, session.run.as_ref().expect("it runs").world().now());
     browser.send(&mut session, Msg::Dialog(Some(slotlab::session::page::Dialog::Lessons)));
     let id = all(Lang::En)[0].id.clone();
-    browser.send(&mut session, Msg::Class(Step::Enter(id.clone())));
+    browser.send(&mut session, Msg::Class(ClassMsg::Enter(id.clone())));
     assert!(view::of(&session).class.is_some());
     browser.send(&mut session, Msg::Say("set other 1".into()));
     browser.wait(&mut session, 2);
@@ -247,7 +247,7 @@ fn ones_own_lab_stays_as_it_was() {
     browser.settle(&mut session);
     browser.wait(&mut session, 1);
     assert!(view::of(&session).class.is_some(), "the lesson goes on");
-    browser.send(&mut session, Msg::Class(Step::Leave));
+    browser.send(&mut session, Msg::Class(ClassMsg::Leave));
     browser.settle(&mut session);
     assert!(view::of(&session).class.is_none());
     let after =
@@ -263,14 +263,14 @@ fn who_pastes_an_error_is_led_to_its_lesson() {
     browser.send(&mut session, Msg::Dialog(Some(slotlab::session::page::Dialog::Lessons)));
     for lesson in all(Lang::En) {
         let symptom = lesson.symptoms[0].clone();
-        browser.send(&mut session, Msg::Class(Step::Search(format!("(error) {symptom}"))));
+        browser.send(&mut session, Msg::Class(ClassMsg::Search(format!("(error) {symptom}"))));
         let map = view::of(&session).map.expect("it is open");
         let found: Vec<&str> = map.found.iter().map(|card| card.id.as_str()).collect();
         assert!(found.contains(&lesson.id.as_str()), "{symptom}: {found:?}");
     }
     browser.send(&mut session, Msg::Lang(Lang::Ko));
     for word in ["슬롯", "장애"] {
-        browser.send(&mut session, Msg::Class(Step::Search(word.into())));
+        browser.send(&mut session, Msg::Class(ClassMsg::Search(word.into())));
         assert!(!view::of(&session).map.expect("it is open").found.is_empty(), "{word}");
     }
 }
@@ -305,12 +305,12 @@ fn show(session: &Session, lang: Lang) {
     };
     pieces(&view.before);
     match &view.body {
-        Body::Seen { happened, moments, cause, .. } => {
+        TaskView::Seen { happened, moments, cause, .. } => {
             println!("  => {}", happened.to_text());
             moments.iter().for_each(|one| println!("  {} {}", one.time, one.text));
             println!("  {cause}");
         }
-        Body::Work { goals, rules, .. } => {
+        TaskView::Work { goals, rules, .. } => {
             goals
                 .iter()
                 .chain(rules)

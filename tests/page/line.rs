@@ -5,7 +5,7 @@ use slotlab::session::cut::{Harm, Scope};
 use slotlab::session::handful;
 use slotlab::session::lab::Workbench;
 use slotlab::session::page::Page;
-use slotlab::session::partition::Step;
+use slotlab::session::partition::PartitionMsg;
 use slotlab::session::wish::Wish;
 use slotlab::session::{Msg, Session};
 use slotlab::shapes::spec::ContainerIx;
@@ -35,26 +35,26 @@ fn behind(session: &Session) -> Vec<ContainerIx> {
 #[test]
 fn whoever_presses_l_goes_on_from_a_node() {
     let (mut session, _) = tutorial();
-    session.update(Msg::Partition(Step::Key));
+    session.update(Msg::Partition(PartitionMsg::Key));
     assert!(session.drawing.is_some());
     assert!(session.take_wishes().contains(&Wish::Nodes), "no node gets the focus");
     // Whoever uses a pointer keeps the focus where it is.
     let (mut session, _) = tutorial();
-    session.update(Msg::Partition(Step::Draw));
+    session.update(Msg::Partition(PartitionMsg::Draw));
     assert!(!session.take_wishes().contains(&Wish::Nodes));
 }
 
 #[test]
 fn a_press_on_slots_is_about_the_line_while_one_is_drawn() {
     let (mut session, servers) = tutorial();
-    session.update(Msg::Partition(Step::Key));
-    let press = Msg::Slots(handful::Step::Take { at: 100, key: None, carried: false });
+    session.update(Msg::Partition(PartitionMsg::Key));
+    let press = Msg::Slots(handful::SlotsMsg::Take { at: 100, key: None, carried: false });
     session.update(press.clone());
     assert!(session.hand.is_none(), "the card of the slots opened");
     assert_eq!(behind(&session), [servers[0]], "7001 has slot 100");
     session.update(press.clone());
     assert_eq!(behind(&session), []);
-    session.update(Msg::Partition(Step::Key));
+    session.update(Msg::Partition(PartitionMsg::Key));
     session.update(press);
     assert!(session.hand.is_some(), "without a line it opens the card");
 }
@@ -62,13 +62,13 @@ fn a_press_on_slots_is_about_the_line_while_one_is_drawn() {
 #[test]
 fn what_is_behind_the_line_is_said_and_the_button_becomes_possible() {
     let (mut session, servers) = tutorial();
-    session.update(Msg::Partition(Step::Key));
+    session.update(Msg::Partition(PartitionMsg::Key));
     let empty = note(&session);
     assert_eq!((empty.who.as_str(), &empty.acts[0].msg), ("Behind the line: nobody yet", &None));
     session.update(Msg::Pick(servers[1]));
     let one = note(&session);
     assert_eq!(one.who, "Behind the line: 7002");
-    assert_eq!(one.acts[0].msg, Some(Msg::Partition(Step::Cut)));
+    assert_eq!(one.acts[0].msg, Some(Msg::Partition(PartitionMsg::Cut)));
     assert_eq!((one.title, one.text), (empty.title, empty.text), "what stands above stays");
     let stage = view::of(&session).stage;
     let pressed = stage.discs.iter().filter(|disc| disc.pressed).map(|disc| disc.name.as_str());
@@ -97,7 +97,7 @@ fn shards() -> Session {
 #[test]
 fn where_a_disc_is_a_shard_enter_marks_all_its_nodes_and_enter_again_cuts() {
     let mut session = shards();
-    session.update(Msg::Partition(Step::Key));
+    session.update(Msg::Partition(PartitionMsg::Key));
     let discs = view::of(&session).stage.discs;
     assert_eq!(discs.len(), 3, "each shard is one disc");
     assert!(note(&session).text.starts_with("Each disc is a whole shard"));
@@ -118,29 +118,29 @@ fn whoever_is_cut_off_together_stands_in_one_fence() {
         session.update(Msg::Resized { window: (1440.0, 900.0), stage, track: 640.0 });
         let mut several = Vec::new();
         for (a, b) in (0..6).flat_map(|a| (0..a).map(move |b| (a, b))) {
-            session.update(Msg::Partition(Step::Draw));
-            session.update(Msg::Partition(Step::Around(vec![servers[a], servers[b]])));
-            session.update(Msg::Partition(Step::Cut));
+            session.update(Msg::Partition(PartitionMsg::Draw));
+            session.update(Msg::Partition(PartitionMsg::Around(vec![servers[a], servers[b]])));
+            session.update(Msg::Partition(PartitionMsg::Cut));
             let fences = view::of(&session).stage.walls;
             assert_eq!(fences.len(), 1);
             // Each line begins with an M.
             if fences[0].path.matches('M').count() != 1 {
                 several.push((7001 + b, 7001 + a));
             }
-            session.update(Msg::Partition(Step::Heal));
+            session.update(Msg::Partition(PartitionMsg::Heal));
         }
         assert_eq!(several, [], "they have several fences at {stage:?}");
     }
 }
 
 /// Draws a line around these, and lets so many seconds pass.
-fn cut(session: &mut Session, around: &[ContainerIx], steps: &[Step], seconds: u64) {
-    session.update(Msg::Partition(Step::Draw));
-    session.update(Msg::Partition(Step::Around(around.to_vec())));
+fn cut(session: &mut Session, around: &[ContainerIx], steps: &[PartitionMsg], seconds: u64) {
+    session.update(Msg::Partition(PartitionMsg::Draw));
+    session.update(Msg::Partition(PartitionMsg::Around(around.to_vec())));
     for step in steps {
         session.update(Msg::Partition(step.clone()));
     }
-    session.update(Msg::Partition(Step::Cut));
+    session.update(Msg::Partition(PartitionMsg::Cut));
     let now = session.run.as_ref().expect("it runs").world().now();
     session.update(Msg::Seek(now.plus_micros(seconds * 1_000_000)));
 }
@@ -149,14 +149,19 @@ fn cut(session: &mut Session, around: &[ContainerIx], steps: &[Step], seconds: u
 fn two_servers_can_be_parted_from_each_other_alone() {
     let (mut session, servers) = tutorial();
     let pair = [servers[0], servers[3]];
-    cut(&mut session, &pair, &[Step::Scope(Scope::Pair), Step::Harm(Harm::Slow)], 1);
+    cut(
+        &mut session,
+        &pair,
+        &[PartitionMsg::Scope(Scope::Pair), PartitionMsg::Harm(Harm::Slow)],
+        1,
+    );
     assert_eq!(note(&session).title, "The way between 7001 and 7004 is slow");
     let walls = view::of(&session).stage.walls;
     assert_eq!(
         (walls.len(), walls[0].says.as_str()),
         (1, "What goes between 7001 and 7004 takes 300 ms more.")
     );
-    session.update(Msg::Partition(Step::Harm(Harm::Stop)));
+    session.update(Msg::Partition(PartitionMsg::Harm(Harm::Stop)));
     let now = session.run.as_ref().expect("it runs").world().now();
     session.update(Msg::Seek(now.plus_micros(30_000_000)));
     let view = view::of(&session);
@@ -168,14 +173,14 @@ fn two_servers_can_be_parted_from_each_other_alone() {
         note.text
     );
     assert_eq!(view.top.state, "Cluster ok", "nobody is replaced");
-    session.update(Msg::Partition(Step::Heal));
+    session.update(Msg::Partition(PartitionMsg::Heal));
     assert!(session.cut().is_none());
 }
 
 #[test]
 fn only_two_can_be_parted_from_each_other_alone() {
     let (mut session, servers) = tutorial();
-    cut(&mut session, &servers[..3], &[Step::Scope(Scope::Pair)], 0);
+    cut(&mut session, &servers[..3], &[PartitionMsg::Scope(Scope::Pair)], 0);
     assert_eq!(session.cut().map(|cut| cut.scope), Some(Scope::Others));
 }
 
@@ -227,11 +232,11 @@ fn packets_cross_the_wall_once_or_not_at_all() {
         session.page.stage = size;
         for behind in (1_u32..1 << 6).filter(|behind| behind.count_ones() <= 3) {
             let is_behind = |nth: usize| behind & (1 << nth) != 0;
-            session.update(Msg::Partition(Step::Key));
+            session.update(Msg::Partition(PartitionMsg::Key));
             for nth in (0..6).filter(|&nth| is_behind(nth)) {
                 session.update(Msg::Pick(servers[nth]));
             }
-            session.update(Msg::Partition(Step::Cut));
+            session.update(Msg::Partition(PartitionMsg::Cut));
             let stage = view::of(&session).stage;
             let (center, walls, desk) = (stage.ring.center, &stage.walls, &stage.desk);
             let ground = Ground { center, walls, desk };
@@ -242,7 +247,7 @@ fn packets_cross_the_wall_once_or_not_at_all() {
                 let crossed = ground.crossings(&way);
                 assert_eq!(crossed, usize::from(parted), "{size:?} {behind:06b} {one} to {other}");
             }
-            session.update(Msg::Partition(Step::Heal));
+            session.update(Msg::Partition(PartitionMsg::Heal));
         }
     }
 }

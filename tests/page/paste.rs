@@ -4,7 +4,7 @@ use slotlab::compose::Files;
 use slotlab::say::Lang;
 use slotlab::session::lab::Change;
 use slotlab::session::page::{Dialog, Page};
-use slotlab::session::paste::{Step, is_cluster};
+use slotlab::session::paste::{PasteMsg, is_cluster};
 use slotlab::session::wish::Kept;
 use slotlab::session::{Msg, Session};
 use slotlab::view;
@@ -26,13 +26,13 @@ fn what_is_pasted_is_recognised_while_it_is_typed_and_opens_as_a_lab_of_ones_own
     let says = |session: &Session| view::of(session).pasted.expect("it is open").says;
     assert!(says(&session).starts_with("No cluster recognised yet."), "{}", says(&session));
     assert!(!view::of(&session).pasted.expect("it is open").opens);
-    session.update(Msg::Cluster(Step::Text(recorded("nodes-failed.txt"))));
+    session.update(Msg::Cluster(PasteMsg::Text(recorded("nodes-failed.txt"))));
     assert_eq!(
         says(&session),
         "CLUSTER NODES: 6 nodes, 3 masters. 2 nodes have failed. \
          5461 slots do not answer, for their master failed. Slot 5460 is being migrated."
     );
-    session.update(Msg::Cluster(Step::Open));
+    session.update(Msg::Cluster(PasteMsg::Open));
     let view = view::of(&session);
     assert_eq!(
         (view.pasted, view.notice, view.shelf.name.as_str()),

@@ -2,12 +2,12 @@
 
 use crate::browser::{Browser, lessons};
 use crate::side;
-use slotlab::session::class::{Stage, Step};
+use slotlab::session::class::{ClassMsg, PartPhase};
 use slotlab::session::page::Dialog;
 use slotlab::session::{Msg, Session};
 use slotlab::teach::{Lesson, OWN, bundle, read};
 use slotlab::view;
-use slotlab::view::class::{Body, ClassView, Counted, present};
+use slotlab::view::class::{ClassView, Counted, TaskView, present};
 
 fn all() -> Vec<Lesson> {
     bundle(&lessons("en")).map(|(id, text)| read(id, text).expect("a lesson")).collect()
@@ -18,7 +18,7 @@ fn presented(id: &str) -> (Browser, Session) {
     let mut browser = Browser::new();
     let mut session = browser.load();
     browser.send(&mut session, Msg::Dialog(Some(Dialog::Desk)));
-    browser.send(&mut session, Msg::Desk(slotlab::session::desk::Step::Choose(id.into())));
+    browser.send(&mut session, Msg::Desk(slotlab::session::desk::DeskMsg::Choose(id.into())));
     let desk = view::of(&session).desk.expect("it is open");
     browser.send(&mut session, desk.present.expect("a lesson is chosen"));
     (browser, session)
@@ -28,7 +28,7 @@ fn screen(session: &Session) -> ClassView {
     view::of(session).class.expect("a lesson is on the screen")
 }
 
-fn stage(session: &Session) -> Stage {
+fn stage(session: &Session) -> PartPhase {
     session.class.at.as_ref().expect("a lesson is open").stage
 }
 
@@ -42,7 +42,7 @@ fn turn(browser: &mut Browser, session: &mut Session, forward: bool) {
 
 fn choices(session: &Session) -> Vec<Counted> {
     match screen(session).body {
-        Body::Counted { choices, .. } => choices,
+        TaskView::Counted { choices, .. } => choices,
         body => panic!("a question is on the wall, not {body:?}"),
     }
 }
@@ -50,7 +50,7 @@ fn choices(session: &Session) -> Vec<Counted> {
 /// Whether the wall tells how a prediction ended.
 fn tells(view: &ClassView) -> bool {
     match &view.body {
-        Body::Counted { choices, other, moments, cause, .. } => {
+        TaskView::Counted { choices, other, moments, cause, .. } => {
             let marked = choices.iter().any(|choice| choice.happened.is_some());
             marked || *other || !moments.is_empty() || !cause.is_empty() || !view.after.is_empty()
         }
@@ -75,7 +75,8 @@ fn one_key_leads_a_class_through_every_lesson() {
             }
             let before = stage(&session);
             turn(&mut browser, &mut session, true);
-            solved += usize::from(before == Stage::Work && stage(&session) == Stage::Solved);
+            solved +=
+                usize::from(before == PartPhase::Work && stage(&session) == PartPhase::Solved);
         }
         assert_ne!(solved, 0, "{}: its answer was not shown", lesson.id);
         assert!(session.class.progress.of(&lesson.id).is_none(), "a class is not its teacher");
@@ -85,14 +86,14 @@ fn one_key_leads_a_class_through_every_lesson() {
 #[test]
 fn hands_stand_beside_what_happened_and_stay_for_who_goes_back() {
     let (mut browser, mut session) = presented("two-masters");
-    while !matches!(stage(&session), Stage::Ask { .. }) {
+    while !matches!(stage(&session), PartPhase::Ask { .. }) {
         turn(&mut browser, &mut session, true);
     }
     for (choice, hands) in [(0, 12), (1, 7)] {
-        browser.send(&mut session, Msg::Class(Step::Hands(choice, hands)));
+        browser.send(&mut session, Msg::Class(ClassMsg::Hands(choice, hands)));
     }
     turn(&mut browser, &mut session, true);
-    if matches!(stage(&session), Stage::Watch(_)) {
+    if matches!(stage(&session), PartPhase::Watch(_)) {
         turn(&mut browser, &mut session, true);
     }
     assert!(choices(&session).iter().all(|choice| choice.happened.is_none()), "it is hidden yet");
@@ -101,20 +102,20 @@ fn hands_stand_beside_what_happened_and_stay_for_who_goes_back() {
     assert_eq!(shown.iter().filter(|choice| choice.happened == Some(true)).count(), 1);
     assert_eq!(shown.iter().map(|choice| choice.hands).take(2).collect::<Vec<_>>(), [12, 7]);
     // It is over: nobody's hand counts any more.
-    browser.send(&mut session, Msg::Class(Step::Hands(0, 30)));
+    browser.send(&mut session, Msg::Class(ClassMsg::Hands(0, 30)));
     assert_eq!(choices(&session), shown);
 
     turn(&mut browser, &mut session, false);
     assert!(choices(&session).iter().all(|choice| choice.happened.is_none()), "hidden again");
     turn(&mut browser, &mut session, false);
-    assert!(matches!(stage(&session), Stage::Ask { .. }), "and asked again");
+    assert!(matches!(stage(&session), PartPhase::Ask { .. }), "and asked again");
     assert_eq!(choices(&session)[0].hands, 12);
 }
 
 #[test]
 fn hands_that_were_counted_outlive_a_reload() {
     let (mut browser, mut session) = presented("two-masters");
-    browser.send(&mut session, Msg::Class(Step::Hands(1, 12)));
+    browser.send(&mut session, Msg::Class(ClassMsg::Hands(1, 12)));
     let mut session = browser.reload(session);
     browser.settle(&mut session);
     browser.wait(&mut session, 1);
@@ -134,7 +135,7 @@ fn who_loads_the_page_again_has_the_same_part_on_the_wall() {
     browser.wait(&mut session, 1);
     assert_eq!(screen(&session).title, second);
     assert!(session.class.presented().is_some());
-    browser.send(&mut session, Msg::Class(Step::Leave));
+    browser.send(&mut session, Msg::Class(ClassMsg::Leave));
     browser.settle(&mut session);
     assert!(session.class.presented().is_none(), "one's own lab is no wall");
     assert!(present::turn(&session, true).is_none());

@@ -1,14 +1,14 @@
 //! Slots that a learner takes from the ring and gives to another master.
 
 use slotlab::compose::labs;
-use slotlab::session::handful::Step;
+use slotlab::session::handful::SlotsMsg;
 use slotlab::session::lab::Workbench;
 use slotlab::session::page::Page;
 use slotlab::session::{Msg, Session};
 use slotlab::shapes::spec::ContainerIx;
 use slotlab::sim::{Action, Entry, What};
 use slotlab::view;
-use slotlab::view::console::Line;
+use slotlab::view::console::ConsoleLine;
 use slotlab::view::curve::Point;
 use slotlab::view::home::angle_of;
 use slotlab::view::stage::Stage;
@@ -81,12 +81,12 @@ fn a_part_of_an_arc_is_carried_to_another_master_and_undone_in_one_go() {
     let second = server(&session, 1);
     let under = stage.under(on_the_ring(&stage, 6_000)).expect("7002 has that arc");
     assert_eq!(under, second);
-    session.update(Msg::Slots(Step::Over(Some(under))));
+    session.update(Msg::Slots(SlotsMsg::Over(Some(under))));
     let hand = view::of(&session).stage.hand.expect("slots in hand");
     assert_eq!(hand.says, "Slots 4500–4999 → 7002");
     assert!(hand.card.is_none(), "a pointer carries them");
 
-    session.update(Msg::Slots(Step::Drop));
+    session.update(Msg::Slots(SlotsMsg::Drop));
     assert!(session.playback.playing && session.hand.is_none());
     let undo = view::of(&session).undo;
     assert_eq!(undo.toast.expect("it is said").says, "You move slots 4500–4999 to 7002");
@@ -125,9 +125,9 @@ fn a_key_is_carried_and_its_old_master_answers_ask_then_moved() {
     assert_eq!((grip.key.as_deref(), grip.slot), (Some("score"), slot));
     session.update(grip.take(true));
     let third = server(&session, 2);
-    session.update(Msg::Slots(Step::Over(Some(third))));
+    session.update(Msg::Slots(SlotsMsg::Over(Some(third))));
     assert_eq!(view::of(&session).stage.hand.expect("in hand").says, "score → 7003");
-    session.update(Msg::Slots(Step::Drop));
+    session.update(Msg::Slots(SlotsMsg::Drop));
     pass(&mut session, 1);
     let way = view::of(&session).stage.on_the_way;
     assert_eq!(way.len(), 1, "the ring shows that it is on its way");
@@ -141,7 +141,8 @@ fn a_key_is_carried_and_its_old_master_answers_ask_then_moved() {
     let printed = printed(&session);
     let at = |text: &str| printed.find(text).unwrap_or_else(|| panic!("{text}: {printed}"));
     assert!(at("ASK 5176 127.0.0.1:7003") < at("MOVED 5176 127.0.0.1:7003"));
-    let shown: Vec<String> = view::of(&session).console.lines.iter().map(Line::text).collect();
+    let shown: Vec<String> =
+        view::of(&session).console.lines.iter().map(ConsoleLine::text).collect();
     assert!(shown.iter().any(|line| line.contains("cluster setslot 5176")), "{shown:?}");
     let errors = shown.iter().filter(|line| line.contains("ASK ") || line.contains("MOVED "));
     assert_eq!(errors.count(), 0, "nobody typed what that answers: {shown:?}");
@@ -150,7 +151,7 @@ fn a_key_is_carried_and_its_old_master_answers_ask_then_moved() {
 #[test]
 fn whoever_has_no_pointer_chooses_a_master_in_a_card() {
     let mut session = lab();
-    session.update(Msg::Slots(Step::Take { at: 0, key: None, carried: false }));
+    session.update(Msg::Slots(SlotsMsg::Take { at: 0, key: None, carried: false }));
     let card = |session: &Session| {
         view::of(session).stage.hand.and_then(|hand| hand.card).expect("a card is open")
     };
@@ -165,7 +166,7 @@ fn whoever_has_no_pointer_chooses_a_master_in_a_card() {
     let all = card(&session);
     assert_eq!(all.title, "Slots 0–5460");
     let msg = all.takers[0].1.clone();
-    session.update(Msg::Slots(Step::Leave));
+    session.update(Msg::Slots(SlotsMsg::Leave));
     session.update(msg);
     let began = session.run.as_ref().expect("it runs").world().now();
     for _ in 0..60 {
@@ -184,10 +185,10 @@ fn whoever_has_no_pointer_chooses_a_master_in_a_card() {
 fn slots_that_nobody_answers_for_cannot_be_taken_and_it_says_why() {
     let mut session = lab();
     session.update(Msg::Act(Action::KillProcess(server(&session, 0))));
-    session.update(Msg::Slots(Step::Take { at: 100, key: None, carried: true }));
+    session.update(Msg::Slots(SlotsMsg::Take { at: 100, key: None, carried: true }));
     let hand = view::of(&session).stage.hand.expect("in hand");
     assert_eq!(hand.says, "Nobody answers for these slots, so they cannot be moved.");
-    session.update(Msg::Slots(Step::Over(Some(server(&session, 1)))));
-    session.update(Msg::Slots(Step::Drop));
+    session.update(Msg::Slots(SlotsMsg::Over(Some(server(&session, 1)))));
+    session.update(Msg::Slots(SlotsMsg::Drop));
     assert!(session.moving.is_none());
 }

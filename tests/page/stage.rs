@@ -1,11 +1,11 @@
 //! The stage follows what happens in a run: places, hues, walls, words.
 
 use slotlab::compose::Files;
-use slotlab::session::cut::{Harm, Way};
+use slotlab::session::cut::{CutDirection, Harm};
 use slotlab::session::keys;
 use slotlab::session::lab::Workbench;
 use slotlab::session::page::Page;
-use slotlab::session::partition::Step;
+use slotlab::session::partition::PartitionMsg;
 use slotlab::session::{Msg, Session};
 use slotlab::shapes::spec::ContainerIx;
 use slotlab::sim::{Action, Place};
@@ -145,7 +145,7 @@ fn a_replica_that_takes_over_goes_on_with_the_hue_and_reaches_its_slots() {
 #[test]
 fn a_line_cuts_whom_it_was_drawn_around_and_heals_with_one_press() {
     let mut session = tutorial();
-    session.update(Msg::Partition(Step::Draw));
+    session.update(Msg::Partition(PartitionMsg::Draw));
     assert!(!session.playback.playing, "time runs while a line is drawn");
     let calm = stage(&session);
     let at = disc(&calm, "7001").at;
@@ -154,9 +154,9 @@ fn a_line_cuts_whom_it_was_drawn_around_and_heals_with_one_press() {
         [corner(-40.0, -40.0), corner(40.0, -40.0), corner(40.0, 40.0), corner(-40.0, 40.0)];
     let behind = view::stroke::behind(&calm, &around);
     assert_eq!(behind, [server(&session, 0)]);
-    session.update(Msg::Partition(Step::Around(behind)));
-    session.update(Msg::Partition(Step::Way(Way::Out)));
-    session.update(Msg::Partition(Step::Cut));
+    session.update(Msg::Partition(PartitionMsg::Around(behind)));
+    session.update(Msg::Partition(PartitionMsg::Way(CutDirection::Out)));
+    session.update(Msg::Partition(PartitionMsg::Cut));
     seek(&mut session, 40);
     let view = view::of(&session);
     assert_eq!(view.stage.walls.len(), 1);
@@ -166,7 +166,7 @@ fn a_line_cuts_whom_it_was_drawn_around_and_heals_with_one_press() {
         view.stage.labels
     );
     let tool = view.stage.tools.last().expect("a button on the stage");
-    assert_eq!((tool.text.as_str(), &tool.msg), ("Heal", &Msg::Partition(Step::Heal)));
+    assert_eq!((tool.text.as_str(), &tool.msg), ("Heal", &Msg::Partition(PartitionMsg::Heal)));
     let note = view.partition.expect("a note beside the ring");
     assert_eq!(note.title, "7001 is alive, but outvoted");
     assert_eq!(
@@ -174,7 +174,7 @@ fn a_line_cuts_whom_it_was_drawn_around_and_heals_with_one_press() {
         "7001 reaches 1 of 3 masters: itself. So it refuses every read and write. The other side chose 7004 \
          in its place."
     );
-    session.update(Msg::Partition(Step::Heal));
+    session.update(Msg::Partition(PartitionMsg::Heal));
     let healed = view::of(&session);
     assert!(healed.stage.walls.is_empty() && healed.partition.is_none());
     let tool = healed.stage.tools.last().expect("a button on the stage");
@@ -206,10 +206,10 @@ fn a_line_across_the_stage_puts_the_fewer_behind_it() {
 fn a_slow_line_is_no_partition() {
     let mut session = tutorial();
     let third = server(&session, 2);
-    session.update(Msg::Partition(Step::Draw));
-    session.update(Msg::Partition(Step::Mark(third)));
-    session.update(Msg::Partition(Step::Harm(Harm::Slow)));
-    session.update(Msg::Partition(Step::Cut));
+    session.update(Msg::Partition(PartitionMsg::Draw));
+    session.update(Msg::Partition(PartitionMsg::Mark(third)));
+    session.update(Msg::Partition(PartitionMsg::Harm(Harm::Slow)));
+    session.update(Msg::Partition(PartitionMsg::Cut));
     seek(&mut session, 30);
     let stage = stage(&session);
     assert!(says(&stage, "300 ms slower"), "{:?}", stage.labels);
@@ -220,9 +220,9 @@ fn a_slow_line_is_no_partition() {
 fn two_behind_one_line_still_reach_each_other() {
     let mut session = tutorial();
     let both = vec![server(&session, 0), server(&session, 3)];
-    session.update(Msg::Partition(Step::Draw));
-    session.update(Msg::Partition(Step::Around(both)));
-    session.update(Msg::Partition(Step::Cut));
+    session.update(Msg::Partition(PartitionMsg::Draw));
+    session.update(Msg::Partition(PartitionMsg::Around(both)));
+    session.update(Msg::Partition(PartitionMsg::Cut));
     seek(&mut session, 16);
     let view = view::of(&session);
     let note = view.partition.expect("a note beside the ring");
@@ -270,14 +270,17 @@ fn the_first_steps_are_there_only_while_they_are_true() {
 fn while_a_line_is_drawn_a_node_goes_behind_it_and_enter_finishes() {
     let mut session = tutorial();
     let node = server(&session, 5);
-    for msg in [Msg::Partition(Step::Draw), Msg::Pick(node)] {
+    for msg in [Msg::Partition(PartitionMsg::Draw), Msg::Pick(node)] {
         session.update(msg);
     }
     assert_eq!(view::of(&session).menu, None, "no card opens over the line");
     session.update(Msg::Enter(node));
     assert!(session.drawing.is_none());
     let tools = view::of(&session).stage.tools;
-    assert!(tools.iter().any(|tool| tool.msg == Msg::Partition(Step::Heal)), "it can be healed");
+    assert!(
+        tools.iter().any(|tool| tool.msg == Msg::Partition(PartitionMsg::Heal)),
+        "it can be healed"
+    );
     session.update(Msg::Enter(node));
     assert!(view::of(&session).menu.is_some(), "without a line Enter opens the card");
 }
@@ -285,11 +288,11 @@ fn while_a_line_is_drawn_a_node_goes_behind_it_and_enter_finishes() {
 #[test]
 fn many_keys_are_a_written_key_too() {
     let mut session = tutorial();
-    session.update(Msg::Keys(keys::Deed::Spread(keys::Spread::Even)));
-    session.update(Msg::Keys(keys::Deed::Send));
+    session.update(Msg::Keys(keys::KeysMsg::Spread(keys::KeySpread::Even)));
+    session.update(Msg::Keys(keys::KeysMsg::Send));
     seek(&mut session, 16);
     let steps = view::of(&session).steps.expect("the first steps");
-    assert_eq!(steps.steps[0].stands, view::steps::Stands::Done);
+    assert_eq!(steps.steps[0].stands, view::steps::StepStatus::Done);
     assert!(steps.says.to_text().contains("score:1"), "{}", steps.says.to_text());
 }
 

@@ -7,7 +7,7 @@ use slotlab::session::{Msg, Session};
 use slotlab::shapes::spec::ContainerIx;
 use slotlab::sim::{Action, Group};
 use slotlab::view;
-use slotlab::view::steps::{Stands, StepsView};
+use slotlab::view::steps::{StepStatus, StepsView};
 
 fn open(lab: &str) -> Session {
     let mut session = Browser::new().load();
@@ -24,7 +24,7 @@ fn says(session: &Session) -> String {
 }
 
 fn done(session: &Session) -> usize {
-    steps(session).steps.iter().filter(|step| step.stands == Stands::Done).count()
+    steps(session).steps.iter().filter(|step| step.stands == StepStatus::Done).count()
 }
 
 fn wait(session: &mut Session, seconds: u64) {
@@ -40,7 +40,7 @@ fn server(session: &Session, name: &str) -> ContainerIx {
 
 /// Presses the button of the step that is next; its title and the button's words.
 fn press(session: &mut Session) -> (String, String) {
-    let next = steps(session).steps.into_iter().find(|step| step.stands == Stands::Current);
+    let next = steps(session).steps.into_iter().find(|step| step.stands == StepStatus::Current);
     let next = next.expect("there is a next step");
     let button = next.button.expect("it has a button");
     session.update(button.msg);

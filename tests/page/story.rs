@@ -6,7 +6,7 @@ use slotlab::session::{Msg, Session};
 use slotlab::shapes::spec::ContainerIx;
 use slotlab::sim::{Action, Group};
 use slotlab::view;
-use slotlab::view::part::Part;
+use slotlab::view::part::StoryPart;
 use slotlab::view::story_card::StoryCard;
 
 /// The tutorial's cluster, whole and copied.
@@ -77,20 +77,20 @@ fn who_is_back_before_anybody_took_over_has_only_service_to_come() {
     let mut session = tutorial();
     let cut = ["7003", "7006"].map(|port| server(&session, port));
     session.update(Msg::Act(Action::partition(Group::of(cut), Group::all_but(cut), true)));
-    let parts = |session: &Session| -> Vec<(Part, bool)> {
+    let parts = |session: &Session| -> Vec<(StoryPart, bool)> {
         let boxes = view::of(session).chapters.boxes.into_iter();
         boxes.map(|one| (one.part, one.of.is_some())).collect()
     };
-    while !parts(&session).contains(&(Part::Agreed, true)) {
+    while !parts(&session).contains(&(StoryPart::Agreed, true)) {
         pass(&mut session, 1);
     }
     session.update(Msg::Act(Action::Heal));
-    while !parts(&session).contains(&(Part::Returned, true)) {
+    while !parts(&session).contains(&(StoryPart::Returned, true)) {
         session.update(Msg::Frame { elapsed: 50_000 });
     }
-    let coming: Vec<Part> =
+    let coming: Vec<StoryPart> =
         parts(&session).into_iter().filter(|(_, seen)| !seen).map(|(part, _)| part).collect();
-    assert_eq!(coming, [Part::Served]);
+    assert_eq!(coming, [StoryPart::Served]);
 }
 
 #[test]
@@ -193,7 +193,10 @@ fn an_old_master_that_is_back_without_data_does_not_hide_that_nobody_can_take_ov
     assert!(card.stuck.starts_with("Nobody can take over from 7004: 7001"), "{}", card.stuck);
     assert_eq!(card.help.map(|help| help.label).as_deref(), Some("Start 7004 again"));
     let row = view::of(&session).chapters;
-    assert!(row.boxes.iter().all(|own| own.part != Part::Promoted), "the row is about 7004, too");
+    assert!(
+        row.boxes.iter().all(|own| own.part != StoryPart::Promoted),
+        "the row is about 7004, too"
+    );
 }
 
 #[test]

@@ -7,7 +7,7 @@ use slotlab::session::speed::Tempo;
 use slotlab::session::wish::Wish;
 use slotlab::session::{Msg, Session};
 use slotlab::sim::Action;
-use slotlab::story::Kind;
+use slotlab::story::ChapterKind;
 use slotlab::view::marks::Lack;
 use slotlab::view::{self, View};
 use slotlab::words::{Millis, Time};
@@ -28,7 +28,7 @@ fn now(session: &Session) -> Time {
 }
 
 /// Plays until this chapter is on the screen, or for 30 wall seconds.
-fn play_to(session: &mut Session, kind: Kind) {
+fn play_to(session: &mut Session, kind: ChapterKind) {
     for _ in 0..600 {
         session.update(Msg::Frame { elapsed: 50_000 });
         let run = session.run.as_ref().expect("it runs");
@@ -55,7 +55,7 @@ fn names(view: &View) -> Vec<String> {
 #[test]
 fn during_an_election_the_text_says_who_asks_and_who_has_voted() {
     let mut session = failure();
-    play_to(&mut session, Kind::Asks);
+    play_to(&mut session, ChapterKind::Asks);
     let view = view::of(&session);
     let telling = view.telling.as_ref().expect("the director speaks");
     assert_eq!(telling.place, "Chapter 4 of 6");
@@ -73,7 +73,7 @@ fn during_an_election_the_text_says_who_asks_and_who_has_voted() {
 #[test]
 fn the_card_of_a_failure_stays_until_it_is_closed_wherever_its_numbers_lead() {
     let mut session = failure();
-    play_to(&mut session, Kind::ServedAgain);
+    play_to(&mut session, ChapterKind::ServedAgain);
     pass(&mut session, 3);
     let card = view::of(&session).card.expect("the story is told");
     assert_eq!(card.title, "7004 replaced 7001");
@@ -109,7 +109,7 @@ fn the_card_of_a_failure_stays_until_it_is_closed_wherever_its_numbers_lead() {
 #[test]
 fn a_click_on_the_votes_leads_to_where_they_are_seen_on_their_way() {
     let mut session = failure();
-    play_to(&mut session, Kind::ServedAgain);
+    play_to(&mut session, ChapterKind::ServedAgain);
     pass(&mut session, 3);
     let votes = view::of(&session).card.expect("the story is told").rows.remove(2);
     session.update(Msg::Seek(votes.at.expect("it leads to its moment")));
@@ -151,7 +151,7 @@ fn an_outage_has_one_length_wherever_it_is_told() {
 fn slots_without_service_are_hatched_from_the_first_moment_and_densely_while_all_are() {
     let mut session = failure();
     let killed = now(&session);
-    play_to(&mut session, Kind::ServedAgain);
+    play_to(&mut session, ChapterKind::ServedAgain);
     pass(&mut session, 2);
     let track = view::of(&session).timeline;
     let lacks: Vec<Lack> = track.windows.iter().map(|window| window.lack).collect();
@@ -163,12 +163,12 @@ fn slots_without_service_are_hatched_from_the_first_moment_and_densely_while_all
 #[test]
 fn no_mark_lies_on_another_and_zooming_brings_out_what_had_no_room() {
     let mut session = failure();
-    play_to(&mut session, Kind::ServedAgain);
+    play_to(&mut session, ChapterKind::ServedAgain);
     pass(&mut session, 2);
     let promoted = {
         let run = session.run.as_ref().expect("it runs");
         let story = run.stories().all().next_back().expect("it is told");
-        story.first(|kind| kind == Kind::Promoted).expect("somebody took over").at
+        story.first(|kind| kind == ChapterKind::Promoted).expect("somebody took over").at
     };
     let mut most = 0;
     for _ in 0..18 {
@@ -247,7 +247,7 @@ fn the_card_names_what_else_went_wrong_meanwhile_and_leads_there() {
 fn who_had_stopped_time_finds_it_standing_when_they_are_back() {
     for (stops, plays) in [(true, false), (false, true)] {
         let mut session = failure();
-        play_to(&mut session, Kind::Asks);
+        play_to(&mut session, ChapterKind::Asks);
         if stops {
             session.update(Msg::TogglePlay);
         }

@@ -4,7 +4,7 @@ use slotlab::compose::Files;
 use slotlab::say::Lang;
 use slotlab::session::lab::Workbench;
 use slotlab::session::page::Page;
-use slotlab::session::partition::Step;
+use slotlab::session::partition::PartitionMsg;
 use slotlab::session::{Msg, Session};
 use slotlab::shapes::ContainerIx;
 use slotlab::sim::{Action, Group, Rule, Verdict};
@@ -184,7 +184,7 @@ fn who_was_cut_off_spreads_no_suspicion_when_it_is_back() {
     let mut session = tutorial(15);
     isolate(&mut session, &["7001"]);
     seek(&mut session, 40);
-    session.update(Msg::Partition(Step::Heal));
+    session.update(Msg::Partition(PartitionMsg::Heal));
     let suspected = |session: &Session| {
         let stage = view::of(session).stage;
         let discs = stage.discs.iter().filter(|disc| disc.spoken.contains("PFAIL"));

@@ -61,7 +61,7 @@ fn the_run_without_the_kill_is_the_run_in_which_it_never_was() {
     assert!(!told.actions.iter().any(|(_, action)| matches!(action, Action::KillProcess(_))));
     session.update(Msg::Console(ConsoleTab::Cli));
     let console = view::of(&session).console;
-    let mut lines = console.lines.iter().map(view::console::Line::text);
+    let mut lines = console.lines.iter().map(view::console::ConsoleLine::text);
     assert!(lines.any(|line| line == "set score 42"), "the command before it stays");
 }
 

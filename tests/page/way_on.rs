@@ -3,7 +3,7 @@
 use slotlab::compose::Files;
 use slotlab::session::lab::{Change, Workbench};
 use slotlab::session::page::{Page, Panel};
-use slotlab::session::paste::Step;
+use slotlab::session::paste::PasteMsg;
 use slotlab::session::wish::Kept;
 use slotlab::session::{Msg, Session};
 use slotlab::shapes::spec::ContainerIx;
@@ -112,14 +112,14 @@ fn what_is_typed_after_a_look_at_a_number_is_for_the_cluster_as_it_is() {
 #[test]
 fn a_pasted_cluster_with_holes_is_checked_and_repaired() {
     let mut session = visit();
-    session.update(Msg::Cluster(Step::Text(PRODUCTION.into())));
+    session.update(Msg::Cluster(PasteMsg::Text(PRODUCTION.into())));
     let says = view::of(&session).pasted.expect("it is open").says;
     assert_eq!(
         says,
         "CLUSTER NODES: 5 nodes, 3 masters. 1 node has failed. \
          5461 slots do not answer, for their master failed. 1 slot has no master."
     );
-    session.update(Msg::Cluster(Step::Open));
+    session.update(Msg::Cluster(PasteMsg::Open));
     assert_eq!(
         remarks(&session),
         Vec::<String>::new(),

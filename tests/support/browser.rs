@@ -2,7 +2,7 @@
 
 #![allow(dead_code, reason = "each test uses a part of it")]
 
-use slotlab::session::class::Step;
+use slotlab::session::class::ClassMsg;
 use slotlab::session::page::Page;
 use slotlab::session::speed::{REAL_TIME, Tempo};
 use slotlab::session::wish::{Kept, Visit, Wish};
@@ -112,7 +112,7 @@ impl Browser {
             Wish::Address(_, lab) => self.steps.push(lab),
             Wish::Lessons(lang) => {
                 let text = lessons(lang.tag());
-                session.update(Msg::Class(Step::Book(lang, Some(text))));
+                session.update(Msg::Class(ClassMsg::Book(lang, Some(text))));
             }
             Wish::Save { name, text } => {
                 self.files.insert(name, text);

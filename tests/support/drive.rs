@@ -1,6 +1,6 @@
 //! Running `redis-cli` against a cluster, of paper or of the engine, and keeping what it showed.
 
-use slotlab::cli::{Answer, Env, Output, Request, Step, Stream, Then};
+use slotlab::cli::{CliAnswer, CliEnv, CliStep, Output, OutputStream, Request, Then};
 use slotlab::manager::Process;
 use slotlab::words::Time;
 
@@ -9,7 +9,7 @@ pub(crate) trait Cluster {
     /// The time there.
     fn now(&self) -> Time;
     /// Carries out a request; never one for input.
-    fn answer(&mut self, request: &Request) -> Answer;
+    fn answer(&mut self, request: &Request) -> CliAnswer;
 }
 
 /// Everything a program showed, and its exit code.
@@ -28,7 +28,7 @@ pub(crate) struct Transcript {
 /// Runs `redis-cli` with these arguments to its end, with `stdin` piped or typed into it.
 pub(crate) fn drive(
     argv: &[String],
-    env: Env,
+    env: CliEnv,
     cluster: &mut impl Cluster,
     stdin: &[u8],
 ) -> Transcript {
@@ -39,7 +39,7 @@ pub(crate) fn drive(
 /// standard output has `most` bytes.
 pub(crate) fn drive_until(
     argv: &[String],
-    env: Env,
+    env: CliEnv,
     cluster: &mut impl Cluster,
     stdin: &[Vec<u8>],
     most: Option<usize>,
@@ -50,7 +50,7 @@ pub(crate) fn drive_until(
     let mut input = chunks.next().unwrap_or_default();
     let mut step = program.start(cluster.now());
     loop {
-        let Step { printed, then } = step;
+        let CliStep { printed, then } = step;
         printed.iter().for_each(|output| transcript.add(output));
         if let Some(most) = most.filter(|&most| most <= transcript.stdout.len()) {
             transcript.stdout.truncate(most);
@@ -64,13 +64,13 @@ pub(crate) fn drive_until(
             Then::Ask(Request::ReadLine { prompt }) => {
                 let line = take_line(&mut input);
                 transcript.echo(env, &prompt, line);
-                Answer::Line(line.map(|line| line.to_vec().into()))
+                CliAnswer::Line(line.map(|line| line.to_vec().into()))
             }
             Then::Ask(Request::ReadBytes { most }) => {
                 let bytes = take(&mut input, most);
                 // A terminal hands over a line, and shows all of it.
                 transcript.echo(env, "", bytes.map(<[u8]>::trim_ascii_end));
-                Answer::Line(bytes.map(|bytes| bytes.to_vec().into()))
+                CliAnswer::Line(bytes.map(|bytes| bytes.to_vec().into()))
             }
             Then::Ask(request) => cluster.answer(&request),
         };
@@ -102,11 +102,11 @@ impl Transcript {
         let text = String::from_utf8_lossy(&output.bytes);
         self.screen += &text;
         match output.stream {
-            Stream::Stdout => self.stdout += &text,
-            Stream::Stderr => self.stderr += &text,
+            OutputStream::Stdout => self.stdout += &text,
+            OutputStream::Stderr => self.stderr += &text,
         }
     }
-    fn echo(&mut self, env: Env, prompt: &str, typed: Option<&[u8]>) {
+    fn echo(&mut self, env: CliEnv, prompt: &str, typed: Option<&[u8]>) {
         if env.stdin_tty {
             let typed =
                 typed.map_or(String::new(), |line| format!("{}\n", String::from_utf8_lossy(line)));

@@ -1,10 +1,10 @@
 //! The real engine under a recorded command: a world of servers on one machine's loopback.
 
 use super::drive::Cluster;
-use slotlab::cli::{Answer, LinkId, Request};
+use slotlab::cli::{CliAnswer, LinkId, Request};
 use slotlab::shapes::spec::{ContainerIx, Program};
 use slotlab::shapes::{Config, Spec};
-use slotlab::sim::client::Line;
+use slotlab::sim::client::DialState;
 use slotlab::sim::{Action, ClientId, ContainerState, World};
 use slotlab::words::{Argv, Millis, NodeId, Reply, Seed, Time};
 use std::collections::BTreeMap;
@@ -93,11 +93,11 @@ impl Engine {
         }
     }
 
-    fn connect(&mut self, link: LinkId, host: &str, port: i32) -> Answer {
+    fn connect(&mut self, link: LinkId, host: &str, port: i32) -> CliAnswer {
         if let Some(old) = self.links.remove(&link) {
             self.world.hang_up(old);
         }
-        let failed = |why: &str| Answer::NotConnected(why.to_owned());
+        let failed = |why: &str| CliAnswer::NotConnected(why.to_owned());
         let refused = || failed("Connection refused");
         let host = if host == "localhost" { "127.0.0.1" } else { host };
         match host.parse::<IpAddr>() {
@@ -110,15 +110,15 @@ impl Engine {
             return refused();
         }
         let client = self.world.open(*ix);
-        while self.world.line(client) == Line::Opening {
+        while self.world.line(client) == DialState::Opening {
             self.wait(Millis(1));
         }
         match self.world.line(client) {
-            Line::Open => {
+            DialState::Open => {
                 self.links.insert(link, client);
-                Answer::Connected
+                CliAnswer::Connected
             }
-            Line::Opening | Line::Closed => refused(),
+            DialState::Opening | DialState::Closed => refused(),
         }
     }
 }
@@ -127,27 +127,27 @@ impl Cluster for Engine {
     fn now(&self) -> Time {
         self.world.now()
     }
-    fn answer(&mut self, request: &Request) -> Answer {
+    fn answer(&mut self, request: &Request) -> CliAnswer {
         match request {
             Request::Connect { link, host, port } => self.connect(*link, host, *port),
             Request::Call { link, argv } => {
                 let client = self.links[link];
-                self.world.call(client, argv.clone()).map_or(Answer::Closed, Answer::Reply)
+                self.world.call(client, argv.clone()).map_or(CliAnswer::Closed, CliAnswer::Reply)
             }
             Request::Sleep(span) => {
                 self.wait(*span);
-                Answer::Done
+                CliAnswer::Done
             }
             Request::Resolve { host } => {
                 let ip = if host == "localhost" { "127.0.0.1" } else { host };
-                Answer::Resolved(Some(ip.to_owned()))
+                CliAnswer::Resolved(Some(ip.to_owned()))
             }
             Request::WriteFile { path, .. } => match path.starts_with("/nonexistent") {
-                true => Answer::NotWritten("No such file or directory".to_owned()),
-                false => Answer::Done,
+                true => CliAnswer::NotWritten("No such file or directory".to_owned()),
+                false => CliAnswer::Done,
             },
             Request::Listen { .. } | Request::ReadLine { .. } | Request::ReadBytes { .. } => {
-                Answer::Interrupted
+                CliAnswer::Interrupted
             }
         }
     }

@@ -6,7 +6,7 @@
 
 use super::drive::Cluster;
 use super::engine::Engine;
-use slotlab::cli::{Answer, Request};
+use slotlab::cli::{CliAnswer, Request};
 use slotlab::shapes::Topology;
 use slotlab::words::{NodeId, Reply, Time};
 use std::collections::BTreeMap;
@@ -62,19 +62,19 @@ impl Cluster for Ordered<'_> {
     fn now(&self) -> Time {
         self.engine.now()
     }
-    fn answer(&mut self, request: &Request) -> Answer {
+    fn answer(&mut self, request: &Request) -> CliAnswer {
         let answer = self.engine.answer(request);
         let Request::Call { argv, .. } = request else { return answer };
         match (argv.name().as_str(), answer) {
-            ("cluster", Answer::Reply(Reply::Bulk(text) | Reply::Verbatim(text))) => {
+            ("cluster", CliAnswer::Reply(Reply::Bulk(text) | Reply::Verbatim(text))) => {
                 let ordered = self.orders.nodes(&String::from_utf8_lossy(&text));
-                Answer::Reply(ordered.map_or(Reply::Bulk(text), Reply::bulk))
+                CliAnswer::Reply(ordered.map_or(Reply::Bulk(text), Reply::bulk))
             }
-            ("scan", Answer::Reply(Reply::Array(mut parts))) => {
+            ("scan", CliAnswer::Reply(Reply::Array(mut parts))) => {
                 if let Some(Reply::Array(keys)) = parts.pop() {
                     parts.push(Reply::Array(self.orders.keys(keys)));
                 }
-                Answer::Reply(Reply::Array(parts))
+                CliAnswer::Reply(Reply::Array(parts))
             }
             (_, answer) => answer,
         }

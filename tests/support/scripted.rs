@@ -5,7 +5,7 @@
 //! there is for the engine to show.
 
 use super::drive::Cluster;
-use slotlab::cli::{Answer, Request};
+use slotlab::cli::{CliAnswer, Request};
 use slotlab::shapes::message::{Epoch, Flags};
 use slotlab::shapes::topology::{Address, NodeLine, Topology};
 use slotlab::words::{Argv, NodeId, Reply, Slot, SlotSet, Time};
@@ -188,24 +188,24 @@ impl Cluster for Scripted {
     fn now(&self) -> Time {
         self.now
     }
-    fn answer(&mut self, request: &Request) -> Answer {
+    fn answer(&mut self, request: &Request) -> CliAnswer {
         match request {
             Request::Connect { link, host, port } => {
                 let address = format!("{}:{port}", resolve(host));
                 if !self.servers.contains_key(&address) {
-                    return Answer::NotConnected("Connection refused".to_owned());
+                    return CliAnswer::NotConnected("Connection refused".to_owned());
                 }
                 self.links.insert(link.0, address);
-                Answer::Connected
+                CliAnswer::Connected
             }
             Request::Call { link, argv } => {
                 let address = self.links[&link.0].clone();
-                Answer::Reply(self.reply(&address, argv))
+                CliAnswer::Reply(self.reply(&address, argv))
             }
-            Request::Resolve { host } => Answer::Resolved(Some(resolve(host).to_owned())),
-            Request::Sleep(_) | Request::WriteFile { .. } => Answer::Done,
+            Request::Resolve { host } => CliAnswer::Resolved(Some(resolve(host).to_owned())),
+            Request::Sleep(_) | Request::WriteFile { .. } => CliAnswer::Done,
             Request::ReadBytes { .. } | Request::ReadLine { .. } | Request::Listen { .. } => {
-                Answer::Line(None)
+                CliAnswer::Line(None)
             }
         }
     }

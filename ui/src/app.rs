@@ -1,11 +1,11 @@
 //! The page: the one component that talks with the engine, and does what that wants from the browser.
 
-use crate::events::{self, Input};
+use crate::events::{self, PageEvent};
 use crate::parts::Parts;
-use crate::port::{Bell, Port};
-use crate::screen::{Places, Screen};
+use crate::port::{ArticlePort, Bell};
+use crate::screen::{Screen, ScreenRefs};
 use crate::traffic::Painter;
-use crate::wire::Wire;
+use crate::wire::EngineLink;
 use crate::{browser, carry, keyboard};
 use slotlab::seam::{Down, Farewell, Hello, Up};
 use slotlab::session::Msg;
@@ -15,7 +15,7 @@ use yew::prelude::*;
 /// The page.
 #[derive(Debug)]
 pub(super) struct App {
-    wire: Wire,
+    wire: EngineLink,
     /// None until the engine has answered.
     parts: Option<Parts>,
     /// What the browser has kept, or would have if it could.
@@ -23,19 +23,19 @@ pub(super) struct App {
     farewell: Farewell,
     /// One for as long as the page lives, so that a part whose view is the same is not drawn again.
     on_msg: Callback<Msg>,
-    places: Places,
+    places: ScreenRefs,
     painter: Painter,
     /// Whether the browser's events are listened to.
     listens: bool,
     /// What shall have the focus when it is drawn.
     focus: Option<Wish>,
     /// The channel to the article around the page, and what waits for it.
-    port: Option<Port>,
+    port: Option<ArticlePort>,
     bell: Option<Bell>,
 }
 
 impl Component for App {
-    type Message = Input;
+    type Message = PageEvent;
     type Properties = ();
 
     fn create(ctx: &Context<Self>) -> App {
@@ -45,8 +45,8 @@ impl Component for App {
             parts: None,
             kept,
             farewell: Farewell::default(),
-            on_msg: ctx.link().callback(Input::Msg),
-            places: Places::default(),
+            on_msg: ctx.link().callback(PageEvent::Msg),
+            places: ScreenRefs::default(),
             painter: Painter::default(),
             listens: false,
             focus: None,
@@ -64,9 +64,9 @@ impl Component for App {
         }
     }
 
-    fn update(&mut self, ctx: &Context<Self>, input: Input) -> bool {
+    fn update(&mut self, ctx: &Context<Self>, input: PageEvent) -> bool {
         match input {
-            Input::Answer(up) => {
+            PageEvent::Answer(up) => {
                 let (acts, mut differs) = (self.wire.acts, false);
                 for up in self.wire.hear(*up) {
                     differs |= self.show(up) || acts != self.wire.acts;
@@ -74,22 +74,22 @@ impl Component for App {
                 self.paint();
                 return differs || self.focus.is_some();
             }
-            Input::Msg(msg) => self.take(msg),
-            Input::Frame => self.wire.frame(),
-            Input::Resized => self.measure(),
-            Input::Key(event) => {
+            PageEvent::Msg(msg) => self.take(msg),
+            PageEvent::Frame => self.wire.frame(),
+            PageEvent::Resized => self.measure(),
+            PageEvent::Key(event) => {
                 let keymap = self.parts.as_ref().map(|parts| &parts.keymap);
                 if let Some(down) = keymap.and_then(|keymap| keyboard::pressed(&event, keymap)) {
                     event.prevent_default();
                     self.wire.say(&down);
                 }
             }
-            Input::Door(port) => {
+            PageEvent::Door(port) => {
                 self.port = Some(port);
                 self.wire.say(&Down::Door);
             }
-            Input::Asked(text) => self.wire.say(&Down::Asked(text)),
-            Input::NewEngine => {
+            PageEvent::Asked(text) => self.wire.say(&Down::Asked(text)),
+            PageEvent::NewEngine => {
                 self.wire = greet(ctx, &self.kept);
                 self.measure();
                 if self.port.is_some() {
@@ -106,11 +106,15 @@ impl Component for App {
     }
 }
 
-fn greet(ctx: &Context<App>, kept: &Kept) -> Wire {
+fn greet(ctx: &Context<App>, kept: &Kept) -> EngineLink {
     let hello = Hello { page: browser::page(kept), kept: kept.clone() };
     // The language is read now, while the page has nothing else to do.
     browser::dress(hello.page.lang, hello.page.theme);
-    Wire::open(&hello, ctx.link().callback(Input::Answer), ctx.link().callback(|()| Input::Frame))
+    EngineLink::open(
+        &hello,
+        ctx.link().callback(PageEvent::Answer),
+        ctx.link().callback(|()| PageEvent::Frame),
+    )
 }
 
 impl App {
@@ -124,7 +128,7 @@ impl App {
             browser::focus("cli");
         }
         if self.kept.article.is_some() {
-            let (opened, heard) = (link.callback(Input::Door), link.callback(Input::Asked));
+            let (opened, heard) = (link.callback(PageEvent::Door), link.callback(PageEvent::Asked));
             self.bell = Bell::hang(move |port| opened.emit(port), move |text| heard.emit(text));
         }
     }

@@ -6,7 +6,7 @@ use crate::icon::{Icon, IconView};
 use crate::input;
 use slotlab::say::{Lang, word};
 use slotlab::session::Msg;
-use slotlab::session::class::author::{Check, Draw};
+use slotlab::session::class::author::{DraftCheck, Draw};
 use slotlab::view::author::AuthorView;
 use web_sys::HtmlTextAreaElement;
 use yew::prelude::*;
@@ -46,7 +46,7 @@ pub fn AuthorDialog(AuthorDialogProps { author, lang, on_msg }: &AuthorDialogPro
                     <textarea class="field" id="author-task" rows="4" value={author.task.clone()} oninput={task} />
                     <h3>{ say("author-checks") }</h3>
                     <ul class="author-checks">{ for author.checks.iter().enumerate().map(|(nth, own)| check(nth, own, *lang, on_msg)) }</ul>
-                    <button class="btn bare" onclick={draw(on_msg, Draw::Add(Check::default()))}>{ say("author-other") }</button>
+                    <button class="btn bare" onclick={draw(on_msg, Draw::Add(DraftCheck::default()))}>{ say("author-other") }</button>
                 </section>
                 <section>
                     <ul class="lights" role="status">{ for author.lights.iter().map(|(good, says)| html! {
@@ -73,7 +73,12 @@ fn draw(on_msg: &Callback<Msg>, draw: Draw) -> Callback<MouseEvent> {
     on_msg.reform(move |_: MouseEvent| Msg::Author(draw.clone()))
 }
 
-fn check(nth: usize, (own, says): &(Check, String), lang: Lang, on_msg: &Callback<Msg>) -> Html {
+fn check(
+    nth: usize,
+    (own, says): &(DraftCheck, String),
+    lang: Lang,
+    on_msg: &Callback<Msg>,
+) -> Html {
     let word = |id: &str| word(lang, id);
     let kind = if own.stays { "lesson-stay" } else { "lesson-must" };
     let change = |make: fn(usize, String) -> Draw| {

@@ -10,7 +10,7 @@ use slotlab::compose::files::is_noise;
 use slotlab::export::{unzip, zip};
 use slotlab::say::Lang;
 use slotlab::session::Msg;
-use slotlab::session::class::Step;
+use slotlab::session::class::ClassMsg;
 use slotlab::session::lab::Change;
 use slotlab::session::wish::Visit;
 use slotlab::teach::EXERCISE;
@@ -123,7 +123,7 @@ fn write_to_clipboard(text: &str) -> Option<Promise> {
 pub(super) fn fetch_lessons(lang: Lang, on_msg: Callback<Msg>) {
     spawn_local(async move {
         let text = text_at(&format!("link[rel=help][hreflang={}]", lang.tag())).await;
-        on_msg.emit(Msg::Class(Step::Book(lang, text)));
+        on_msg.emit(Msg::Class(ClassMsg::Book(lang, text)));
     });
 }
 

@@ -7,8 +7,10 @@ use crate::telling::TellingView;
 use crate::term::RichText;
 use slotlab::say::{Lang, word};
 use slotlab::session::Msg;
-use slotlab::session::class::Step;
-use slotlab::view::class::{Body, Button, Check, ClassView, Hint, Moment, PartMark, PieceView};
+use slotlab::session::class::ClassMsg;
+use slotlab::view::class::{
+    Button, CheckView, ClassView, Hint, MomentLink, PartMark, PieceView, TaskView,
+};
 use slotlab::view::rich::Rich;
 use slotlab::view::telling::Telling;
 use yew::prelude::*;
@@ -78,21 +80,21 @@ fn button(button: &Button, class: &'static str, on_msg: &Callback<Msg>) -> Html 
 }
 
 fn body(
-    body: &Body,
+    body: &TaskView,
     telling: &Shared<Option<Telling>>,
     lang: Lang,
     on_msg: &Callback<Msg>,
 ) -> Html {
     let say = |id: &str| word(lang, id);
     match body {
-        Body::Read => html! {},
-        Body::Ask { question, choices } => html! {
+        TaskView::Read => html! {},
+        TaskView::Ask { question, choices } => html! {
             <>
-                { group(question, choices, Step::Guess, Some(Step::Lock), on_msg) }
+                { group(question, choices, ClassMsg::Guess, Some(ClassMsg::Lock), on_msg) }
                 <p class="note"><IconView icon={Icon::Eye} /><span>{ say("lesson-nobody-wrote") }</span></p>
             </>
         },
-        Body::Watch { question, guess } => html! {
+        TaskView::Watch { question, guess } => html! {
             <>
                 <div class="pair">
                     <div><span>{ question.to_text() }</span><p><RichText text={guess.clone()} /></p></div>
@@ -100,7 +102,7 @@ fn body(
                 <TellingView {telling} {lang} />
             </>
         },
-        Body::Seen { guess, happened, cause, .. } => html! {
+        TaskView::Seen { guess, happened, cause, .. } => html! {
             <>
                 <div class="pair" id="happened">
                     <div><span>{ say("lesson-guessed") }</span><p><RichText text={guess.clone()} /></p></div>
@@ -109,11 +111,11 @@ fn body(
                 if !cause.is_empty() { <p class="stuck">{ cause }</p> }
             </>
         },
-        Body::Counted { question, choices, counts, other, moments, cause } => html! {
+        TaskView::Counted { question, choices, counts, other, moments, cause } => html! {
             <CountedView question={question.clone()} choices={choices.clone()} {counts} {other} moments={moments.clone()}
                 cause={cause.clone()} {lang} {on_msg} />
         },
-        Body::Work { goals, rules, hints, solved } => html! {
+        TaskView::Work { goals, rules, hints, solved } => html! {
             <>
                 <div class="checks" id="checks">
                     if *solved { <p class="solved"><IconView icon={Icon::Check} />{ say("lesson-solved") }</p> }
@@ -134,8 +136,8 @@ fn body(
 }
 
 /// How what happened came about: below the reason, which is what one is after.
-fn how(body: &Body, lang: Lang, on_msg: &Callback<Msg>) -> Html {
-    let Body::Seen { moments, .. } = body else { return html! {} };
+fn how(body: &TaskView, lang: Lang, on_msg: &Callback<Msg>) -> Html {
+    let TaskView::Seen { moments, .. } = body else { return html! {} };
     if moments.is_empty() {
         return html! {};
     }
@@ -151,8 +153,8 @@ fn how(body: &Body, lang: Lang, on_msg: &Callback<Msg>) -> Html {
 fn group(
     question: &Rich,
     choices: &[(Rich, bool)],
-    choose: fn(usize) -> Step,
-    lock: Option<Step>,
+    choose: fn(usize) -> ClassMsg,
+    lock: Option<ClassMsg>,
     on_msg: &Callback<Msg>,
 ) -> Html {
     let (count, chosen) = (choices.len(), choices.iter().any(|(_, chosen)| *chosen));
@@ -185,7 +187,7 @@ fn group(
     }
 }
 
-pub(crate) fn moment(moment: &Moment, on_msg: &Callback<Msg>) -> Html {
+pub(crate) fn moment(moment: &MomentLink, on_msg: &Callback<Msg>) -> Html {
     let msg = moment.msg.clone();
     html! {
         <li key={format!("{} {}", moment.time, moment.text)}>
@@ -197,7 +199,7 @@ pub(crate) fn moment(moment: &Moment, on_msg: &Callback<Msg>) -> Html {
     }
 }
 
-fn check(check: &Check, is_goal: bool) -> Html {
+fn check(check: &CheckView, is_goal: bool) -> Html {
     let icon = match (check.holds, is_goal) {
         (true, _) => Some(Icon::Check),
         (false, true) => None,
@@ -223,7 +225,7 @@ fn hint(hint: &Hint, nth: usize, next: Option<&Hint>, lang: Lang, on_msg: &Callb
                 <p class="row">{ title }</p>
                 { for says.iter().map(|piece| piece_view(piece, lang, on_msg)) }
             } else if hint.is_next {
-                <button class="row" onclick={on_msg.reform(|_: MouseEvent| Msg::Class(Step::Hint))}>
+                <button class="row" onclick={on_msg.reform(|_: MouseEvent| Msg::Class(ClassMsg::Hint))}>
                     { title }<small>{ word(lang, "lesson-show") }</small>
                 </button>
             } else {
@@ -252,7 +254,7 @@ fn piece_view(piece: &PieceView, lang: Lang, on_msg: &Callback<Msg>) -> Html {
         },
         PieceView::Why { question, choices, says } => html! {
             <div class="why" id="why" tabindex="-1">
-                { group(question, choices, Step::Why, None, on_msg) }
+                { group(question, choices, ClassMsg::Why, None, on_msg) }
                 if let Some((right, says)) = says {
                     <p id="why-says" role="status"><b>{ verdict(*right, lang) }</b>{ " " }<RichText text={says.clone()} /></p>
                 }

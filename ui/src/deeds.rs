@@ -2,14 +2,14 @@
 
 use crate::input::sometimes;
 use slotlab::session::Msg;
-use slotlab::view::deeds::Deed;
+use slotlab::view::deeds::NodeButton;
 use yew::prelude::*;
 
 /// Properties of [`Rows`].
 #[derive(Properties, PartialEq)]
 pub struct RowsProps {
     /// The deeds.
-    pub deeds: Vec<Deed>,
+    pub deeds: Vec<NodeButton>,
     /// Where it sends what the learner did.
     pub on_msg: Callback<Msg>,
 }
@@ -26,7 +26,7 @@ pub fn Rows(RowsProps { deeds, on_msg }: &RowsProps) -> Html {
 #[derive(Properties, PartialEq)]
 pub struct DeedRowProps {
     /// The deed.
-    pub deed: Deed,
+    pub deed: NodeButton,
     /// Where it sends what the learner did.
     pub on_msg: Callback<Msg>,
 }

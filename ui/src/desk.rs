@@ -8,9 +8,9 @@ use crate::packed::Packed;
 use slotlab::say::{Lang, word};
 use slotlab::session::Msg;
 use slotlab::session::class::author::Draw;
-use slotlab::session::desk::Step;
+use slotlab::session::desk::DeskMsg;
 use slotlab::view::desk::{DeskView, progress};
-use slotlab::view::grades::{Bars, Came, Row};
+use slotlab::view::grades::{Bars, GradeOutcome, GradeRow};
 use slotlab::view::qr::Code;
 use web_sys::{HtmlSelectElement, HtmlTextAreaElement};
 use yew::prelude::*;
@@ -34,7 +34,7 @@ pub fn DeskDialog(DeskDialogProps { desk, lang, on_msg }: &DeskDialogProps) -> H
     let say = |id: &str| word(*lang, id);
     let choose = on_msg.reform(|event: Event| {
         let select = event.target_dyn_into::<HtmlSelectElement>();
-        Msg::Desk(Step::Choose(select.map(|own| own.value()).unwrap_or_default()))
+        Msg::Desk(DeskMsg::Choose(select.map(|own| own.value()).unwrap_or_default()))
     });
     let none = desk.exercises.iter().all(|(.., chosen)| !chosen);
     html! {
@@ -71,8 +71,8 @@ pub fn DeskDialog(DeskDialogProps { desk, lang, on_msg }: &DeskDialogProps) -> H
                     <span class="sec">{ progress(*lang, (done, of)) }</span>
                 }
                 if !desk.csv.is_empty() {
-                    <button class="btn" onclick={send(on_msg, Step::Save(desk.csv.clone()))}>{ say("desk-csv") }</button>
-                    <button class="btn bare" onclick={send(on_msg, Step::Clear)}>{ say("desk-clear") }</button>
+                    <button class="btn" onclick={send(on_msg, DeskMsg::Save(desk.csv.clone()))}>{ say("desk-csv") }</button>
+                    <button class="btn bare" onclick={send(on_msg, DeskMsg::Clear)}>{ say("desk-clear") }</button>
                 }
             </div>
             if !desk.rows.is_empty() {
@@ -92,7 +92,7 @@ pub fn DeskDialog(DeskDialogProps { desk, lang, on_msg }: &DeskDialogProps) -> H
     }
 }
 
-fn send(on_msg: &Callback<Msg>, step: Step) -> Callback<MouseEvent> {
+fn send(on_msg: &Callback<Msg>, step: DeskMsg) -> Callback<MouseEvent> {
     on_msg.reform(move |_: MouseEvent| Msg::Desk(step.clone()))
 }
 
@@ -135,7 +135,7 @@ fn Take(TakeProps { lang, on_msg }: &TakeProps) -> Html {
         let (field, on_msg) = (field.clone(), on_msg.clone());
         Callback::from(move |_: MouseEvent| {
             if let Some(field) = field.cast::<HtmlTextAreaElement>() {
-                on_msg.emit(Msg::Desk(Step::Take(field.value())));
+                on_msg.emit(Msg::Desk(DeskMsg::Take(field.value())));
                 field.set_value("");
             }
         })
@@ -158,7 +158,7 @@ fn table(desk: &DeskView, lang: Lang, on_msg: &Callback<Msg>) -> Html {
     let head = |(nth, (title, sorted)): (usize, &(String, Option<bool>))| {
         let order = sorted.map(|turned| if turned { "descending" } else { "ascending" });
         html! {
-            <th scope="col" aria-sort={order}><button onclick={send(on_msg, Step::Sort(nth))}>
+            <th scope="col" aria-sort={order}><button onclick={send(on_msg, DeskMsg::Sort(nth))}>
                 { title }if let Some(turned) = sorted { <IconView icon={if *turned { Icon::Up } else { Icon::Down }} /> }
             </button></th>
         }
@@ -172,15 +172,15 @@ fn table(desk: &DeskView, lang: Lang, on_msg: &Callback<Msg>) -> Html {
 }
 
 fn row_view(
-    row: &Row,
+    row: &GradeRow,
     columns: &[(String, Option<bool>)],
     lang: Lang,
     on_msg: &Callback<Msg>,
 ) -> Html {
     let (class, icon) = match row.came {
-        Came::Solved => ("is-solved", Icon::Check),
-        Came::NotYet => ("not-yet", Icon::Part),
-        Came::Refused => ("refused", Icon::Stop),
+        GradeOutcome::Solved => ("is-solved", Icon::Check),
+        GradeOutcome::NotYet => ("not-yet", Icon::Part),
+        GradeOutcome::Refused => ("refused", Icon::Stop),
     };
     let class = classes!(class, (!row.notes.is_empty()).then_some("noted"));
     let checks = row.checks.iter().map(|(says, holds)| {
@@ -191,7 +191,7 @@ fn row_view(
     let cells = row.cells();
     let cell = |(nth, text): (usize, &String)| {
         // Where a student is a card, each line has its column's name; a refusal speaks for itself.
-        let titled = columns.get(nth).filter(|_| row.came != Came::Refused);
+        let titled = columns.get(nth).filter(|_| row.came != GradeOutcome::Refused);
         let title = titled.map(|(title, _)| title.clone());
         match nth {
             0 => html! { <th scope="row">{ text }</th> },
@@ -208,7 +208,7 @@ fn row_view(
             { for cells.iter().enumerate().map(cell) }
             <td>if let Some(link) = &row.link {
                 <button class="btn bare" aria-label={format!("{}: {}", word(lang, "desk-watch"), row.name)}
-                    onclick={send(on_msg, Step::Watch(link.clone()))}>{ word(lang, "desk-watch") }</button>
+                    onclick={send(on_msg, DeskMsg::Watch(link.clone()))}>{ word(lang, "desk-watch") }</button>
             }</td>
         </tr>
     }

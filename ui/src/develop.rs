@@ -3,7 +3,7 @@
 
 use crate::shared::Shared;
 use crate::stage::StageView;
-use crate::still::{self, Format, Print};
+use crate::still::{self, PictureFormat, Print};
 use crate::{carry, picture};
 use gloo_timers::callback::Timeout;
 use js_sys::Promise;
@@ -30,9 +30,9 @@ pub(super) enum Developing {
 pub(super) fn use_darkroom(
     reel: &Shared<Option<Reel>>,
     on_msg: &Callback<Msg>,
-) -> (Callback<(Format, bool)>, Developing) {
+) -> (Callback<(PictureFormat, bool)>, Developing) {
     let state = use_state_eq(|| Developing::Nothing);
-    let wanted = use_mut_ref(|| None::<Format>);
+    let wanted = use_mut_ref(|| None::<PictureFormat>);
     {
         let (wanted, state) = (wanted.clone(), state.setter());
         use_effect_with(reel.clone(), move |reel| {
@@ -56,10 +56,10 @@ pub(super) fn use_darkroom(
 }
 
 /// The name of the file that the learner got.
-async fn save(reel: Option<&Reel>, format: Format, tell: impl Fn(usize)) -> Option<String> {
+async fn save(reel: Option<&Reel>, format: PictureFormat, tell: impl Fn(usize)) -> Option<String> {
     let reel = reel?;
     // Most of a GIF's time goes into its pixels.
-    let drawing = if format == Format::Gif { 20 } else { 100 };
+    let drawing = if format == PictureFormat::Gif { 20 } else { 100 };
     let mut print = Print::new(reel.look.theme);
     let unseen = web_sys::window()?.document()?.create_element("div").ok()?;
     for (nth, shot) in reel.shots.iter().enumerate() {
@@ -71,9 +71,9 @@ async fn save(reel: Option<&Reel>, format: Format, tell: impl Fn(usize)) -> Opti
         tell(drawing * nth / reel.shots.len());
     }
     let (bytes, extension, is) = match format {
-        Format::Svg => (print.svg().into_bytes(), "svg", "image/svg+xml"),
-        Format::Png => (picture::png(&print.svg()).await?, "png", "image/png"),
-        Format::Gif => {
+        PictureFormat::Svg => (print.svg().into_bytes(), "svg", "image/svg+xml"),
+        PictureFormat::Png => (picture::png(&print.svg()).await?, "png", "image/png"),
+        PictureFormat::Gif => {
             let (mut gif, count) = (print.gif(), print.stills().len());
             for (nth, (svg, lasts)) in print.stills().enumerate() {
                 gif.add(picture::pixels(&svg, still::SIZE).await?, lasts);

@@ -1,11 +1,11 @@
 //! A node on the stage: a button with a drawing.
 
 use crate::focus::step_among;
-use crate::pointed::{By, Pointed, Pointing};
+use crate::pointed::{Pointed, Pointing, TipTrigger};
 use crate::term::has_moved;
 use slotlab::session::Msg;
-use slotlab::view::disc::{Disc, Mark};
-use slotlab::view::width::{Face, width};
+use slotlab::view::disc::{Disc, DiscMark};
+use slotlab::view::width::{Typeface, width};
 use web_sys::{KeyboardEvent, PointerEvent};
 use yew::prelude::*;
 
@@ -36,9 +36,9 @@ pub fn DiscView(DiscViewProps { disc, on_msg, on_point }: &DiscViewProps) -> Htm
         event.prevent_default();
         Msg::Menu(ix)
     });
-    let point = |by: By| on_point.reform(move |()| Some((Pointed::Node(ix), by)));
+    let point = |by: TipTrigger| on_point.reform(move |()| Some((Pointed::Node(ix), by)));
     let off = on_point.reform(|()| None);
-    let (over, focus) = (point(By::Pointer), point(By::Focus));
+    let (over, focus) = (point(TipTrigger::Pointer), point(TipTrigger::Focus));
     let (out, blur) = (off.clone(), off);
     let press = {
         let on_msg = on_msg.clone();
@@ -56,7 +56,7 @@ pub fn DiscView(DiscViewProps { disc, on_msg, on_point }: &DiscViewProps) -> Htm
             on_msg.emit(msg);
         })
     };
-    let failed = disc.marks.iter().any(|mark| matches!(mark, Mark::Fail { .. }));
+    let failed = disc.marks.iter().any(|mark| matches!(mark, DiscMark::Fail { .. }));
     html! {
         <g class={disc.class.clone()} transform={disc.at.translate()} role="button" tabindex="0"
             aria-label={disc.spoken.clone()} aria-pressed={disc.pressed.to_string()}
@@ -85,7 +85,7 @@ pub fn DiscView(DiscViewProps { disc, on_msg, on_point }: &DiscViewProps) -> Htm
 }
 
 /// Half the width of a name's plate.
-fn plate(name: &str, face: Face) -> f64 {
+fn plate(name: &str, face: Typeface) -> f64 {
     width(name, face) / 2.0 + 2.0
 }
 
@@ -94,9 +94,9 @@ fn brackets(r: f64) -> String {
     format!("M-{r} -{c}V-{r}H-{c}M{c} -{r}H{r}V-{c}M{r} {c}V{r}H{c}M-{c} {r}H-{r}V{c}")
 }
 
-fn mark_view(mark: &Mark, radius: f64) -> Html {
+fn mark_view(mark: &DiscMark, radius: f64) -> Html {
     match mark {
-        Mark::Fail { hatch } => {
+        DiscMark::Fail { hatch } => {
             let c = radius * std::f64::consts::FRAC_1_SQRT_2;
             html! {
                 <>
@@ -105,19 +105,19 @@ fn mark_view(mark: &Mark, radius: f64) -> Html {
                 </>
             }
         }
-        Mark::Pfail => html! { <circle class="pfail" r={(radius + 5.5).to_string()} /> },
-        Mark::Bars => {
+        DiscMark::Pfail => html! { <circle class="pfail" r={(radius + 5.5).to_string()} /> },
+        DiscMark::Bars => {
             html! { <path class="bars" d={format!("M-5 {0}v6M5 {0}v6", radius * 0.42)} /> }
         }
-        Mark::Part(path) => html! { <path class="part" d={path.clone()} /> },
-        Mark::Behind => html! { <circle class="behind" r={(radius + 9.0).to_string()} /> },
-        Mark::Takes(over) => {
+        DiscMark::Part(path) => html! { <path class="part" d={path.clone()} /> },
+        DiscMark::Behind => html! { <circle class="behind" r={(radius + 9.0).to_string()} /> },
+        DiscMark::Takes(over) => {
             html! { <circle class={classes!("takes", over.then_some("over"))} r={(radius + 9.0).to_string()} /> }
         }
-        Mark::Second => {
+        DiscMark::Second => {
             html! { <circle class="second" r={(radius - 4.0).max(radius / 2.0).to_string()} /> }
         }
-        Mark::Vote(path, counted) => {
+        DiscMark::Vote(path, counted) => {
             html! { <path class={classes!("vote", counted.then_some("counted"))} d={path.clone()} /> }
         }
     }

@@ -6,8 +6,8 @@ use crate::icon::{Icon, IconView};
 use crate::term::RichText;
 use slotlab::say::{Lang, word};
 use slotlab::session::Msg;
-use slotlab::session::drill::Step;
-use slotlab::view::drill::{Choice, DrillView};
+use slotlab::session::drill::DrillMsg;
+use slotlab::view::drill::{DrillChoice, DrillView};
 use yew::prelude::*;
 
 /// Properties of [`DrillDialog`].
@@ -50,7 +50,7 @@ pub fn DrillDialog(DrillDialogProps { drill, lang, on_msg }: &DrillDialogProps) 
             </div>
             <p class="row-of">
                 if !drill.verdict.is_empty() {
-                    <button class="btn pri" onclick={on_msg.reform(|_: MouseEvent| Msg::Drill(Step::Next))}>{ say("drill-next") }</button>
+                    <button class="btn pri" onclick={on_msg.reform(|_: MouseEvent| Msg::Drill(DrillMsg::Next))}>{ say("drill-next") }</button>
                 }
                 <span class="sec">{ &drill.score }</span>
             </p>
@@ -59,7 +59,7 @@ pub fn DrillDialog(DrillDialogProps { drill, lang, on_msg }: &DrillDialogProps) 
 }
 
 /// An answer; once one was given, what is so has a tick, and what was said wrongly a cross.
-fn choice_view(choice: &Choice, onclick: Callback<MouseEvent>) -> Html {
+fn choice_view(choice: &DrillChoice, onclick: Callback<MouseEvent>) -> Html {
     let (class, icon) = match (choice.is_right, choice.is_chosen) {
         (Some(true), _) => ("right", Some(Icon::Check)),
         (Some(false), true) => ("wrong", Some(Icon::Cross)),

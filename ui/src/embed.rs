@@ -5,7 +5,7 @@ use crate::dialog::DialogFrame;
 use crate::focus::use_focus;
 use crate::input::{sometimes, value};
 use crate::shared::Shared;
-use crate::still::Format;
+use crate::still::PictureFormat;
 use crate::ways::Ways;
 use gloo_timers::callback::Timeout;
 use slotlab::say::{Lang, text, word};
@@ -133,13 +133,13 @@ fn pictures(
     can_move: bool,
     developing: &Developing,
     lang: Lang,
-    ask: &Callback<(Format, bool)>,
+    ask: &Callback<(PictureFormat, bool)>,
 ) -> Html {
-    const ALL: [(&str, Format, bool); 4] = [
-        ("picture-png", Format::Png, false),
-        ("picture-svg", Format::Svg, false),
-        ("picture-gif", Format::Gif, true),
-        ("picture-film", Format::Svg, true),
+    const ALL: [(&str, PictureFormat, bool); 4] = [
+        ("picture-png", PictureFormat::Png, false),
+        ("picture-svg", PictureFormat::Svg, false),
+        ("picture-gif", PictureFormat::Gif, true),
+        ("picture-film", PictureFormat::Svg, true),
     ];
     let says = match developing {
         Developing::Nothing => {

@@ -1,10 +1,10 @@
 //! What reaches the page from the browser: keys, sizes, steps of its history, other windows.
 
-use crate::port::Port;
+use crate::port::ArticlePort;
 use crate::{browser, carry};
 use slotlab::seam::Up;
 use slotlab::session::Msg;
-use slotlab::session::shelf::{Ask, LabId};
+use slotlab::session::shelf::{LabId, ShelfMsg};
 use wasm_bindgen::JsCast;
 use wasm_bindgen::closure::Closure;
 use web_sys::{DragEvent, Element, Event, KeyboardEvent, ResizeObserver};
@@ -12,7 +12,7 @@ use yew::{Callback, NodeRef};
 
 /// What reaches the page.
 #[derive(Debug)]
-pub(super) enum Input {
+pub(super) enum PageEvent {
     /// From a component, or from the browser.
     Msg(Msg),
     /// From the engine.
@@ -24,7 +24,7 @@ pub(super) enum Input {
     /// The window has another size.
     Resized,
     /// The article around the page wants to talk.
-    Door(Port),
+    Door(ArticlePort),
     /// It said something.
     Asked(String),
     /// The engine had stopped, and another one waits.
@@ -32,40 +32,40 @@ pub(super) enum Input {
 }
 
 /// What an event of the window means.
-type Meaning = fn(Event) -> Option<Input>;
+type Meaning = fn(Event) -> Option<PageEvent>;
 
 const EVENTS: [(&str, Meaning); 9] = [
-    ("keydown", |event| event.dyn_into().ok().map(Input::Key)),
+    ("keydown", |event| event.dyn_into().ok().map(PageEvent::Key)),
     ("paste", |event| {
         let text = carry::pasted(&event).filter(|_| !browser::is_typing())?;
-        Some(Input::Msg(Msg::Paste(text)))
+        Some(PageEvent::Msg(Msg::Paste(text)))
     }),
-    ("pagehide", |_| Some(Input::Msg(Msg::Leave))),
-    ("visibilitychange", |_| browser::is_hidden().then_some(Input::Msg(Msg::Leave))),
-    ("popstate", |_| Some(Input::Msg(Msg::Shelf(Ask::Return(LabId(carry::lab()?)))))),
+    ("pagehide", |_| Some(PageEvent::Msg(Msg::Leave))),
+    ("visibilitychange", |_| browser::is_hidden().then_some(PageEvent::Msg(Msg::Leave))),
+    ("popstate", |_| Some(PageEvent::Msg(Msg::Shelf(ShelfMsg::Return(LabId(carry::lab()?)))))),
     ("hashchange", |_| {
         // A step of the browser's history that was made here knows its lab.
         let link = carry::link().filter(|_| carry::lab().is_none())?;
-        Some(Input::Msg(Msg::Open(link)))
+        Some(PageEvent::Msg(Msg::Open(link)))
     }),
-    ("storage", |event| browser::elsewhere(event.unchecked_ref()).map(Input::Msg)),
+    ("storage", |event| browser::elsewhere(event.unchecked_ref()).map(PageEvent::Msg)),
     // These two are of `www/wire.js`.
-    ("slotlab:engine-stopped", |_| Some(Input::Msg(Msg::Leave))),
-    ("slotlab:new-engine", |_| Some(Input::NewEngine)),
+    ("slotlab:engine-stopped", |_| Some(PageEvent::Msg(Msg::Leave))),
+    ("slotlab:new-engine", |_| Some(PageEvent::NewEngine)),
 ];
 
 /// Connects the page with the browser, for as long as it lives; the sizes of `measured` are watched.
-pub(super) fn listen(hear: &Callback<Input>, measured: &[&NodeRef]) {
+pub(super) fn listen(hear: &Callback<PageEvent>, measured: &[&NodeRef]) {
     for (name, meaning) in EVENTS {
         let hear = hear.filter_reform(meaning);
         on(name, move |event| _ = hear.emit(event));
     }
     for name in ["dragover", "drop"] {
-        let on_msg = hear.reform(Input::Msg);
+        let on_msg = hear.reform(PageEvent::Msg);
         on(name, move |event| dragged(event.unchecked_ref(), &on_msg));
     }
     let hear = hear.clone();
-    let resized = Closure::<dyn Fn()>::new(move || hear.emit(Input::Resized)).into_js_value();
+    let resized = Closure::<dyn Fn()>::new(move || hear.emit(PageEvent::Resized)).into_js_value();
     if let Ok(observer) = ResizeObserver::new(resized.unchecked_ref()) {
         let elements = measured.iter().filter_map(|node| node.cast::<Element>());
         elements.for_each(|element| observer.observe(&element));

@@ -5,7 +5,7 @@ use crate::focus::use_focus;
 use crate::icon::{Icon, IconView};
 use slotlab::say::{Lang, word};
 use slotlab::session::Msg;
-use slotlab::session::class::Step;
+use slotlab::session::class::ClassMsg;
 use slotlab::view::exercise::{HandInView, Offer};
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
@@ -32,7 +32,7 @@ pub fn OfferDialog(OfferDialogProps { offer, lang, on_msg }: &OfferDialogProps) 
         Callback::from(move |event: SubmitEvent| {
             event.prevent_default();
             if let Some(field) = field.cast::<HtmlInputElement>() {
-                on_msg.emit(Msg::Class(Step::Accept(field.value())));
+                on_msg.emit(Msg::Class(ClassMsg::Accept(field.value())));
             }
         })
     };
@@ -87,7 +87,7 @@ pub fn HandInDialog(HandInDialogProps { hand, lang, on_msg }: &HandInDialogProps
             <p class="row-of">
                 <button class="btn pri" ref={button} onclick={copy(&hand.link)}>{ say("share-copy") }</button>
                 <button class="btn" onclick={copy(&hand.code)}>{ say("hand-in-code") }</button>
-                <button class="btn" onclick={on_msg.reform(|_: MouseEvent| Msg::Class(Step::SaveHandIn))}>{ say("share-save") }</button>
+                <button class="btn" onclick={on_msg.reform(|_: MouseEvent| Msg::Class(ClassMsg::SaveHandIn))}>{ say("share-save") }</button>
             </p>
         </DialogFrame>
     }

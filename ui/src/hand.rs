@@ -8,10 +8,10 @@ use crate::place::use_place;
 use crate::shared::Shared;
 use slotlab::say::{Lang, text, word};
 use slotlab::session::Msg;
-use slotlab::session::handful::Step;
+use slotlab::session::handful::SlotsMsg;
 use slotlab::shapes::spec::ContainerIx;
 use slotlab::view::curve::Point;
-use slotlab::view::hand::{Card, Grip};
+use slotlab::view::hand::{Grip, MoveCard};
 use slotlab::view::stage::Stage;
 use std::rc::Rc;
 use web_sys::{Element, KeyboardEvent, PointerEvent};
@@ -90,12 +90,12 @@ pub fn use_hands(layer: &NodeRef, stage: &Shared<Stage>, on_msg: &Callback<Msg>)
             at.set(point);
             let under = stage.under(point);
             if under != over {
-                on_msg.emit(Msg::Slots(Step::Over(under)));
+                on_msg.emit(Msg::Slots(SlotsMsg::Over(under)));
             }
             *grasp.borrow_mut() = Grasp::Carries(under);
         })
     };
-    let end = |step: Step| {
+    let end = |step: SlotsMsg| {
         let (grasp, on_msg) = (grasp.clone(), on_msg.clone());
         Callback::from(move |_: PointerEvent| {
             let carried = matches!(&*grasp.borrow(), Grasp::Carries(_));
@@ -105,7 +105,7 @@ pub fn use_hands(layer: &NodeRef, stage: &Shared<Stage>, on_msg: &Callback<Msg>)
             }
         })
     };
-    let (up, cancel) = (end(Step::Drop), end(Step::Leave));
+    let (up, cancel) = (end(SlotsMsg::Drop), end(SlotsMsg::Leave));
     // One for as long as the stage is the same: what lies below the packets is not drawn with every frame.
     let press = use_callback(
         (stage.clone(), on_msg.clone()),
@@ -149,7 +149,7 @@ pub fn Carried(CarriedProps { says, at, width }: &CarriedProps) -> Html {
 #[derive(Properties, PartialEq)]
 pub struct SlotCardProps {
     /// What it says.
-    pub card: Card,
+    pub card: MoveCard,
     /// The language.
     pub lang: Lang,
     /// Where it sends what the learner did.
@@ -165,13 +165,13 @@ pub fn SlotCard(SlotCardProps { card, lang, on_msg }: &SlotCardProps) -> Html {
     let give = |msg: &Msg| {
         let (on_msg, msg) = (on_msg.clone(), msg.clone());
         Callback::from(move |_: MouseEvent| {
-            on_msg.emit(Msg::Slots(Step::Leave));
+            on_msg.emit(Msg::Slots(SlotsMsg::Leave));
             on_msg.emit(msg.clone());
         })
     };
     html! {
         <div class="menu slots" role="dialog" tabindex="-1" aria-labelledby="hand-title" ref={frame.clone()}
-            onkeydown={keys(&frame, on_msg)} onfocusout={on_left(&frame, on_msg.reform(|()| Msg::Slots(Step::Leave)))}>
+            onkeydown={keys(&frame, on_msg)} onfocusout={on_left(&frame, on_msg.reform(|()| Msg::Slots(SlotsMsg::Leave)))}>
             <header><h2 id="hand-title">{ &card.title }</h2><p>{ &card.sub }</p></header>
             if !card.much.is_empty() {
                 <div class="seg" role="group" aria-label={card.title.clone()}>
@@ -199,7 +199,7 @@ fn keys(frame: &NodeRef, on_msg: &Callback<Msg>) -> Callback<KeyboardEvent> {
         match event.key().as_str() {
             "ArrowDown" | "ArrowRight" => step(&frame, 1),
             "ArrowUp" | "ArrowLeft" => step(&frame, -1),
-            "Escape" => on_msg.emit(Msg::Slots(Step::Leave)),
+            "Escape" => on_msg.emit(Msg::Slots(SlotsMsg::Leave)),
             _ => return,
         }
         event.prevent_default();

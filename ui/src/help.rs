@@ -12,7 +12,7 @@ use crate::term::Term;
 use slotlab::say::{Lang, word};
 use slotlab::session::Msg;
 use slotlab::session::page::Dialog;
-use slotlab::view::help::Deed;
+use slotlab::view::help::HelpButton;
 use slotlab::view::terms;
 use yew::prelude::*;
 
@@ -22,7 +22,7 @@ pub struct HelpProps {
     /// The language.
     pub lang: Lang,
     /// What can be done.
-    pub deeds: Shared<Vec<Deed>>,
+    pub deeds: Shared<Vec<HelpButton>>,
     /// Where it sends what the learner did.
     pub on_msg: Callback<Msg>,
 }
@@ -70,7 +70,7 @@ pub fn Help(HelpProps { lang, deeds, on_msg }: &HelpProps) -> Html {
     }
 }
 
-fn button(deed: &Deed, on_msg: &Callback<Msg>) -> Html {
+fn button(deed: &HelpButton, on_msg: &Callback<Msg>) -> Html {
     let (does, on_msg) = (deed.does.clone(), on_msg.clone());
     let onclick = Callback::from(move |_: MouseEvent| {
         on_msg.emit(Msg::Dialog(None));

@@ -10,7 +10,7 @@ use slotlab::say::{Lang, word};
 use slotlab::session::Msg;
 use slotlab::session::page::{InspectorTab, Panel};
 use slotlab::view::disc::Disc;
-use slotlab::view::inspector::{Body, Entry, Inspector, Row};
+use slotlab::view::inspector::{BeliefRow, Inspector, ServerChoice, TabView};
 use yew::prelude::*;
 
 /// Properties of [`InspectorView`].
@@ -21,7 +21,7 @@ pub struct InspectorViewProps {
     /// What to show.
     pub inspector: Shared<Option<Inspector>>,
     /// Whom to choose from, if nobody is chosen.
-    pub nodes: Shared<Vec<Entry>>,
+    pub nodes: Shared<Vec<ServerChoice>>,
     /// The language.
     pub lang: Lang,
     /// Where it sends what the learner did.
@@ -83,7 +83,7 @@ pub fn InspectorView(props: &InspectorViewProps) -> Html {
 }
 
 /// A node that one tap chooses.
-fn entry(node: &Entry, on_msg: &Callback<Msg>) -> Html {
+fn entry(node: &ServerChoice, on_msg: &Callback<Msg>) -> Html {
     let ix = node.node;
     html! {
         <li key={ix.0}>
@@ -121,14 +121,14 @@ fn tab(
     }
 }
 
-fn body(body: &Body, lang: Lang, on_msg: &Callback<Msg>) -> Html {
+fn body(body: &TabView, lang: Lang, on_msg: &Callback<Msg>) -> Html {
     match body {
-        Body::Empty(why) => html! { <p class="empty">{ why }</p> },
-        Body::Keys(keys) => html! { <KeysTab keys={(**keys).clone()} {lang} {on_msg} /> },
-        Body::Log { lines, text } => {
+        TabView::Empty(why) => html! { <p class="empty">{ why }</p> },
+        TabView::Keys(keys) => html! { <KeysTab keys={(**keys).clone()} {lang} {on_msg} /> },
+        TabView::Log { lines, text } => {
             html! { <>{ raw("log-raw", "raw tail", text, lang) }{ list(lines) }</> }
         }
-        Body::Nodes { rows, text } => {
+        TabView::Nodes { rows, text } => {
             html! { <>{ table(rows, lang) }{ raw("nodes-raw", "raw", text, lang) }</> }
         }
     }
@@ -155,7 +155,7 @@ fn raw(label: &'static str, class: &'static str, text: &str, lang: Lang) -> Html
     }
 }
 
-fn table(rows: &[Row], lang: Lang) -> Html {
+fn table(rows: &[BeliefRow], lang: Lang) -> Html {
     html! {
         <table class="grid">
             <thead><tr>
@@ -171,7 +171,7 @@ fn table(rows: &[Row], lang: Lang) -> Html {
 }
 
 /// Words stand below each other where they do not fit beside each other; none is cut.
-fn row(row: &Row) -> Html {
+fn row(row: &BeliefRow) -> Html {
     let flags = if row.class == "me" { "" } else { row.class };
     let words = |words: &[String]| -> Html {
         words.iter().map(|word| html! { <><span>{ word }</span>{ " " }</> }).collect()

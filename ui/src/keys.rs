@@ -3,15 +3,15 @@
 use crate::input::value;
 use slotlab::say::{Lang, word};
 use slotlab::session::Msg;
-use slotlab::session::keys::Deed;
-use slotlab::view::keys::{FormView, KeyRow, Keys, ValueView};
+use slotlab::session::keys::KeysMsg;
+use slotlab::view::keys::{FormView, KeyRow, KeysListing, ValueView};
 use yew::prelude::*;
 
 /// Properties of [`KeysTab`].
 #[derive(Properties, PartialEq)]
 pub struct KeysTabProps {
     /// What to show.
-    pub keys: Keys,
+    pub keys: KeysListing,
     /// The language.
     pub lang: Lang,
     /// Where it sends what the learner did.
@@ -35,9 +35,9 @@ fn form(form: &FormView, lang: Lang, on_msg: &Callback<Msg>) -> Html {
     let say = |id: &str| word(lang, id);
     let send = on_msg.reform(|event: SubmitEvent| {
         event.prevent_default();
-        Msg::Keys(Deed::Send)
+        Msg::Keys(KeysMsg::Send)
     });
-    let count = |event: InputEvent| Msg::Keys(Deed::Count(value(&event).parse().unwrap_or(1)));
+    let count = |event: InputEvent| Msg::Keys(KeysMsg::Count(value(&event).parse().unwrap_or(1)));
     html! {
         <form class="write" onsubmit={send}>
             <div class="chips" role="group" aria-label={say("keys-spread")}>
@@ -45,19 +45,19 @@ fn form(form: &FormView, lang: Lang, on_msg: &Callback<Msg>) -> Html {
                     let spread = *spread;
                     html! {
                         <button type="button" class="chip" aria-pressed={chosen.to_string()}
-                            onclick={on_msg.reform(move |_: MouseEvent| Msg::Keys(Deed::Spread(spread)))}>{ label }</button>
+                            onclick={on_msg.reform(move |_: MouseEvent| Msg::Keys(KeysMsg::Spread(spread)))}>{ label }</button>
                     }
                 }) }
             </div>
             <div class="fields">
                 <label>{ say("keys-name") }
                     <input type="text" autocomplete="off" spellcheck="false" value={form.name.clone()}
-                        oninput={on_msg.reform(|event: InputEvent| Msg::Keys(Deed::Name(value(&event))))} />
+                        oninput={on_msg.reform(|event: InputEvent| Msg::Keys(KeysMsg::Name(value(&event))))} />
                 </label>
                 if let Some(text) = &form.value {
                     <label>{ say("keys-value") }
                         <input type="text" autocomplete="off" spellcheck="false" value={text.clone()}
-                            oninput={on_msg.reform(|event: InputEvent| Msg::Keys(Deed::Value(value(&event))))} />
+                            oninput={on_msg.reform(|event: InputEvent| Msg::Keys(KeysMsg::Value(value(&event))))} />
                     </label>
                 }
                 if let Some(many) = form.count {
@@ -75,7 +75,7 @@ fn form(form: &FormView, lang: Lang, on_msg: &Callback<Msg>) -> Html {
 fn key_row(row: &KeyRow, on_msg: &Callback<Msg>) -> Html {
     let (key, open) = (row.key.clone(), row.open);
     let onclick =
-        on_msg.reform(move |_: MouseEvent| Msg::Keys(Deed::Open((!open).then(|| key.clone()))));
+        on_msg.reform(move |_: MouseEvent| Msg::Keys(KeysMsg::Open((!open).then(|| key.clone()))));
     html! {
         <li key={row.key.clone()}>
             <button aria-expanded={row.open.to_string()} {onclick}>
@@ -88,7 +88,7 @@ fn key_row(row: &KeyRow, on_msg: &Callback<Msg>) -> Html {
 fn value_view(open: &ValueView, lang: Lang, on_msg: &Callback<Msg>) -> Html {
     let say = |id: &str| word(lang, id);
     let key = open.key.clone();
-    let delete = on_msg.reform(move |_: MouseEvent| Msg::Keys(Deed::Delete(key.clone())));
+    let delete = on_msg.reform(move |_: MouseEvent| Msg::Keys(KeysMsg::Delete(key.clone())));
     html! {
         <section class="value" aria-label={open.key.clone()}>
             <h3>{ &open.key }</h3>
@@ -106,7 +106,7 @@ fn value_view(open: &ValueView, lang: Lang, on_msg: &Callback<Msg>) -> Html {
                     html! { <button class="btn" onclick={on_msg.reform(move |_: MouseEvent| msg.clone())}>{ name }</button> }
                 }) }
                 <button class="btn danger" onclick={delete}>{ say("keys-delete") }</button>
-                <button class="btn" onclick={on_msg.reform(|_: MouseEvent| Msg::Keys(Deed::Open(None)))}>{ say("close") }</button>
+                <button class="btn" onclick={on_msg.reform(|_: MouseEvent| Msg::Keys(KeysMsg::Open(None)))}>{ say("close") }</button>
             </div>
         </section>
     }

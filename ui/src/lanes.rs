@@ -5,7 +5,7 @@ use crate::symbol::symbol;
 use crate::writes;
 use slotlab::session::Msg;
 use slotlab::view::lanes::{OtherLane, THIS_RUN};
-use slotlab::view::marks::{Lack, Mark, Window};
+use slotlab::view::marks::{Lack, TrackMark, Window};
 use slotlab::view::timeline::TimelineView;
 use web_sys::PointerEvent;
 use yew::prelude::*;
@@ -80,7 +80,7 @@ fn presses(on_msg: &Callback<Msg>, msg: Msg) -> (Callback<MouseEvent>, Callback<
     )
 }
 
-fn mark_view(mark: &Mark, width: f64, on_msg: &Callback<Msg>) -> Html {
+fn mark_view(mark: &TrackMark, width: f64, on_msg: &Callback<Msg>) -> Html {
     let (story, chapter) = mark.of;
     let (onclick, onkeydown) = presses(on_msg, Msg::Chapter(story, chapter));
     let onpointerdown = Callback::from(|event: PointerEvent| event.stop_propagation());

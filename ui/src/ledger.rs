@@ -6,7 +6,7 @@ use crate::{input, wire};
 use slotlab::say::{Lang, word};
 use slotlab::session::Msg;
 use slotlab::session::page::LedgerFilter;
-use slotlab::view::ledger::{self, Area, Choice};
+use slotlab::view::ledger::{self, ClaimArea, StateFilter};
 use yew::prelude::*;
 
 /// Properties of [`Ledger`].
@@ -43,7 +43,7 @@ pub fn Ledger(LedgerProps { lang, filter, on_msg }: &LedgerProps) -> Html {
     }
 }
 
-fn chip(choice: &Choice, on_msg: &Callback<Msg>) -> Html {
+fn chip(choice: &StateFilter, on_msg: &Callback<Msg>) -> Html {
     let which = choice.which;
     html! {
         <button aria-pressed={choice.chosen.to_string()}
@@ -51,7 +51,7 @@ fn chip(choice: &Choice, on_msg: &Callback<Msg>) -> Html {
     }
 }
 
-fn area(area: &Area) -> Html {
+fn area(area: &ClaimArea) -> Html {
     html! {
         <section key={area.name.clone()}>
             <h3>{ &area.name }</h3>

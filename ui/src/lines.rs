@@ -3,7 +3,7 @@
 use crate::shared::Shared;
 use crate::term::RichText;
 use slotlab::session::Msg;
-use slotlab::view::console::{Console, Line, Span};
+use slotlab::view::console::{Console, ConsoleLine, InkSpan};
 use slotlab::view::rich::Rich;
 use wasm_bindgen::JsCast;
 use web_sys::HtmlElement;
@@ -40,7 +40,7 @@ struct BlockProps {
 }
 
 impl BlockProps {
-    fn lines(&self) -> &[Line] {
+    fn lines(&self) -> &[ConsoleLine] {
         self.console.lines.chunks(BLOCK).nth(self.nth).unwrap_or_default()
     }
 }
@@ -106,7 +106,7 @@ fn go_on(body: &NodeRef, down: bool) -> Option<()> {
 }
 
 /// A line; one of the log leads to its moment.
-fn view(line: &Line, on_msg: &Callback<Msg>) -> Html {
+fn view(line: &ConsoleLine, on_msg: &Callback<Msg>) -> Html {
     let body = html! { <><time>{ &line.time }</time>{ text(line) }</> };
     if line.class != "say" {
         return html! { <div class="l">{ body }</div> };
@@ -118,7 +118,7 @@ fn view(line: &Line, on_msg: &Callback<Msg>) -> Html {
 }
 
 /// What a line says, behind its prompt. In an error of Redis, its own words explain themselves.
-pub(super) fn text(line: &Line) -> Html {
+pub(super) fn text(line: &ConsoleLine) -> Html {
     let said: Html = match line.class {
         "bad" => explained(&line.spans),
         _ => line.spans.iter().map(span).collect(),
@@ -128,11 +128,11 @@ pub(super) fn text(line: &Line) -> Html {
     }
 }
 
-fn explained(spans: &[Span]) -> Html {
+fn explained(spans: &[InkSpan]) -> Html {
     spans.iter().map(|span| html! { <RichText text={Rich::of(&span.text)} /> }).collect()
 }
 
-fn span(Span { text, ink }: &Span) -> Html {
+fn span(InkSpan { text, ink }: &InkSpan) -> Html {
     match ink.class() {
         None => html! { text },
         Some(class) => html! { <b {class}>{ text }</b> },

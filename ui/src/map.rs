@@ -7,10 +7,10 @@ use crate::icon::{Icon, IconView};
 use crate::input;
 use slotlab::say::{Lang, word};
 use slotlab::session::Msg;
-use slotlab::session::class::Step;
+use slotlab::session::class::ClassMsg;
 use slotlab::session::drill;
 use slotlab::session::page::Dialog;
-use slotlab::view::map::{Card, Chapter, Map, Stands};
+use slotlab::view::map::{LessonCard, LessonStatus, Map, MapChapter};
 use yew::prelude::*;
 
 /// Properties of [`MapView`].
@@ -30,7 +30,8 @@ pub fn MapView(MapViewProps { map, lang, on_msg }: &MapViewProps) -> Html {
     let search = use_node_ref();
     use_focus(&search);
     let say = |id: &str| word(*lang, id);
-    let oninput = on_msg.reform(|event: InputEvent| Msg::Class(Step::Search(input::value(&event))));
+    let oninput =
+        on_msg.reform(|event: InputEvent| Msg::Class(ClassMsg::Search(input::value(&event))));
     html! {
         <DialogFrame name="map" title={say("lesson-title")} lang={*lang} {on_msg}>
             <div class="map-top">
@@ -39,7 +40,7 @@ pub fn MapView(MapViewProps { map, lang, on_msg }: &MapViewProps) -> Html {
                     <input id="map-search" type="search" ref={search} value={map.wanted.clone()} {oninput} autocomplete="off" />
                     <p role="status" class="sec">{ &map.says }</p>
                     if map.failed {
-                        <button class="btn" onclick={on_msg.reform(|_: MouseEvent| Msg::Class(Step::Fetch))}>{ say("map-again") }</button>
+                        <button class="btn" onclick={on_msg.reform(|_: MouseEvent| Msg::Class(ClassMsg::Fetch))}>{ say("map-again") }</button>
                     }
                     if !map.found.is_empty() { <ul>{ for map.found.iter().map(|card| card_view(card, on_msg)) }</ul> }
                 </div>
@@ -48,15 +49,15 @@ pub fn MapView(MapViewProps { map, lang, on_msg }: &MapViewProps) -> Html {
                         <p class="sec">{ &map.done }</p>
                         <b>{ &resume.title }</b>
                         <button class="btn pri" onclick={enter(&resume.id, on_msg)}>
-                            { say(if resume.stands == Stands::New { "map-begin" } else { "map-go-on" }) }
+                            { say(if resume.stands == LessonStatus::New { "map-begin" } else { "map-go-on" }) }
                         </button>
                     </div>
                 }
             </div>
             <p class="row-of">
                 <button class="btn" onclick={on_msg.reform(|_: MouseEvent| Msg::Dialog(Some(Dialog::Desk)))}>{ say("desk-title") }</button>
-                <button class="btn" onclick={on_msg.reform(|_: MouseEvent| Msg::Drill(drill::Step::Begin(None)))}>{ say("drill-open") }</button>
-                <button class="btn" onclick={on_msg.reform(|_: MouseEvent| Msg::Class(Step::SaveProgress))}>{ say("map-save") }</button>
+                <button class="btn" onclick={on_msg.reform(|_: MouseEvent| Msg::Drill(drill::DrillMsg::Begin(None)))}>{ say("drill-open") }</button>
+                <button class="btn" onclick={on_msg.reform(|_: MouseEvent| Msg::Class(ClassMsg::SaveProgress))}>{ say("map-save") }</button>
                 <ChooseFiles label={say("map-load")} accept=".json,application/json" {on_msg} />
                 <span role="status">{ &map.came }</span>
             </p>
@@ -67,10 +68,10 @@ pub fn MapView(MapViewProps { map, lang, on_msg }: &MapViewProps) -> Html {
 
 fn enter(id: &str, on_msg: &Callback<Msg>) -> Callback<MouseEvent> {
     let id = id.to_owned();
-    on_msg.reform(move |_: MouseEvent| Msg::Class(Step::Enter(id.clone())))
+    on_msg.reform(move |_: MouseEvent| Msg::Class(ClassMsg::Enter(id.clone())))
 }
 
-fn chapter_view(chapter: &Chapter, on_msg: &Callback<Msg>) -> Html {
+fn chapter_view(chapter: &MapChapter, on_msg: &Callback<Msg>) -> Html {
     let (done, of) = (chapter.done, chapter.lessons.len());
     html! {
         <section key={chapter.title.clone()}>
@@ -82,12 +83,12 @@ fn chapter_view(chapter: &Chapter, on_msg: &Callback<Msg>) -> Html {
     }
 }
 
-fn card_view(card: &Card, on_msg: &Callback<Msg>) -> Html {
+fn card_view(card: &LessonCard, on_msg: &Callback<Msg>) -> Html {
     let (class, icon) = match card.stands {
-        Stands::New => ("new", None),
-        Stands::Open => ("half", None),
-        Stands::Done => ("done", Some(Icon::Check)),
-        Stands::Skipped => ("skipped", Some(Icon::Skim)),
+        LessonStatus::New => ("new", None),
+        LessonStatus::Open => ("half", None),
+        LessonStatus::Done => ("done", Some(Icon::Check)),
+        LessonStatus::Skipped => ("skipped", Some(Icon::Skim)),
     };
     html! {
         <li key={card.id.clone()}>

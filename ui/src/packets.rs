@@ -3,7 +3,7 @@
 
 use crate::focus::step_among;
 use crate::glyph::{GlyphView, LOST};
-use crate::pointed::{By, Pointed, Pointing};
+use crate::pointed::{Pointed, Pointing, TipTrigger};
 use crate::shared::Shared;
 use crate::stage::label;
 use slotlab::view::curve::Point;
@@ -66,7 +66,8 @@ fn resting(
     on_open: &Callback<u64>,
 ) -> Html {
     let id = packet.id;
-    let focus = on_point.reform(move |_: FocusEvent| Some((Pointed::Packet(id), By::Focus)));
+    let focus =
+        on_point.reform(move |_: FocusEvent| Some((Pointed::Packet(id), TipTrigger::Focus)));
     let blur = on_point.reform(|_: FocusEvent| None);
     let open = on_open.reform(move |_: MouseEvent| id);
     let press = {

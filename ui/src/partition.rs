@@ -3,7 +3,7 @@
 use crate::browser;
 use crate::shared::Shared;
 use slotlab::session::Msg;
-use slotlab::session::partition::Step;
+use slotlab::session::partition::PartitionMsg;
 use slotlab::view::curve::Point;
 use slotlab::view::partition::{Choice, PartitionNote};
 use slotlab::view::stage::Stage;
@@ -66,10 +66,10 @@ pub fn LineLayer(LineLayerProps { stage, on_msg }: &LineLayerProps) -> Html {
             line.set(Vec::new());
             let Some(&first) = drawn.first() else { return };
             let step = match drawn.iter().any(|at| STILL < at.distance(first)) {
-                true => Step::Around(behind(&stage, &drawn)),
+                true => PartitionMsg::Around(behind(&stage, &drawn)),
                 false => match stage.disc_at(first) {
-                    Some(disc) if disc.count.is_some() => Step::Shard(disc.ix),
-                    Some(disc) => Step::Mark(disc.ix),
+                    Some(disc) if disc.count.is_some() => PartitionMsg::Shard(disc.ix),
+                    Some(disc) => PartitionMsg::Mark(disc.ix),
                     None => return,
                 },
             };

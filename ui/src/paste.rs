@@ -5,7 +5,7 @@ use crate::dialog::DialogFrame;
 use crate::focus::use_focus;
 use slotlab::say::{Lang, word};
 use slotlab::session::Msg;
-use slotlab::session::paste::Step;
+use slotlab::session::paste::PasteMsg;
 use slotlab::view::paste::Paste;
 use web_sys::HtmlTextAreaElement;
 use yew::prelude::*;
@@ -37,9 +37,9 @@ pub fn PasteDialog(PasteDialogProps { paste, lang, on_msg }: &PasteDialogProps) 
     }
     let typed = on_msg.reform(|event: InputEvent| {
         let field = event.target_dyn_into::<HtmlTextAreaElement>();
-        Msg::Cluster(Step::Text(field.map(|field| field.value()).unwrap_or_default()))
+        Msg::Cluster(PasteMsg::Text(field.map(|field| field.value()).unwrap_or_default()))
     });
-    let open = on_msg.reform(|_: MouseEvent| Msg::Cluster(Step::Open));
+    let open = on_msg.reform(|_: MouseEvent| Msg::Cluster(PasteMsg::Open));
     html! {
         <DialogFrame name="paste" title={say("paste-title")} lang={*lang} {on_msg}>
             <p class="sec" id="paste-note">{ say("paste-note") }</p>

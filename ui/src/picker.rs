@@ -8,7 +8,7 @@ use yew::prelude::*;
 
 /// One of the list.
 #[derive(Clone, PartialEq, Debug)]
-pub struct Choice {
+pub struct PickerItem {
     /// What it is called.
     pub name: String,
     /// What else is to be said of it.
@@ -31,7 +31,7 @@ pub struct PickerProps {
     /// What the list is called.
     pub name: String,
     /// The list.
-    pub all: Vec<Choice>,
+    pub all: Vec<PickerItem>,
     /// Where it sends what the learner did.
     pub on_msg: Callback<Msg>,
 }
@@ -70,7 +70,7 @@ pub fn Picker(props: &PickerProps) -> Html {
 struct ListProps {
     class: &'static str,
     name: String,
-    all: Vec<Choice>,
+    all: Vec<PickerItem>,
     on_msg: Callback<Msg>,
     turn: Callback<bool>,
     /// Where the focus goes when something was chosen.

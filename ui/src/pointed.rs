@@ -31,7 +31,7 @@ pub enum Pointed {
 
 /// What brought the tip.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub enum By {
+pub enum TipTrigger {
     /// The pointer is on it.
     Pointer,
     /// It has the focus.
@@ -39,7 +39,7 @@ pub enum By {
 }
 
 /// What is pointed at, and by what; None: nothing any more.
-pub type Pointing = Option<(Pointed, By)>;
+pub type Pointing = Option<(Pointed, TipTrigger)>;
 
 /// Properties of [`Explained`].
 #[derive(Properties, PartialEq)]
@@ -71,9 +71,9 @@ pub struct ExplainedProps {
 pub fn Explained(props: &ExplainedProps) -> Html {
     let ExplainedProps { what, says, on_point, on_press, grip, stop, covered, children } = props;
     let what = *what;
-    let on = |by: By| on_point.reform(move |()| Some((what, by)));
+    let on = |by: TipTrigger| on_point.reform(move |()| Some((what, by)));
     let off = on_point.reform(|()| None);
-    let (over, focus) = (on(By::Pointer), on(By::Focus));
+    let (over, focus) = (on(TipTrigger::Pointer), on(TipTrigger::Focus));
     let (out, blur) = (off.clone(), off);
     let press = on_press.clone().filter(|_| !covered);
     let click = press.clone().map(|press| press.reform(Some));
@@ -98,7 +98,7 @@ pub fn Explained(props: &ExplainedProps) -> Html {
 }
 
 /// What is pointed at, and how much had been done by then.
-type Since = (Pointed, By, u64);
+type Since = (Pointed, TipTrigger, u64);
 
 /// Where things send that they are pointed at, and what the one says of itself that is. A tip goes when its thing
 /// goes, and with whatever is done: `acts` counts that.
@@ -115,7 +115,7 @@ pub fn use_tip(stage: &Stage, packets: &Packets, acts: u64) -> (Callback<Pointin
         if let Some((what, by)) = now {
             // The focus that comes back after a deed has nothing new to tell.
             let again = told.borrow().is_some_and(|(known, then)| known == what && then != acts);
-            if again && by == By::Focus {
+            if again && by == TipTrigger::Focus {
                 return;
             }
             *told.borrow_mut() = Some((what, acts));
@@ -129,8 +129,8 @@ pub fn use_tip(stage: &Stage, packets: &Packets, acts: u64) -> (Callback<Pointin
     // What has another place under a resting pointer is another thing; packets move, and the focus goes along.
     let before = place.borrow().filter(|(known, _)| *known == since);
     let (_, first) = *place.borrow_mut().insert(before.unwrap_or((since, at)));
-    let same = first == at || matches!(since.0, Pointed::Packet(_)) || since.1 == By::Focus;
-    let late = since.1 == By::Pointer;
+    let same = first == at || matches!(since.0, Pointed::Packet(_)) || since.1 == TipTrigger::Focus;
+    let late = since.1 == TipTrigger::Pointer;
     (
         on_point,
         if same {

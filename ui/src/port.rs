@@ -14,12 +14,12 @@ const NAME: &str = "slotlab";
 
 /// The page's end of the channel.
 #[derive(Debug)]
-pub struct Port {
+pub struct ArticlePort {
     port: MessagePort,
     _hear: Closure<dyn FnMut(MessageEvent)>,
 }
 
-impl Port {
+impl ArticlePort {
     /// Says something to the article. One that is gone hears nothing.
     pub fn say(&self, text: &str) {
         let _ = self.port.post_message(&JsValue::from_str(text));
@@ -36,7 +36,7 @@ impl Bell {
     /// Tells the window around the frame that the page is there. `opened` gets the channel, `heard` what comes
     /// through it.
     pub fn hang(
-        opened: impl Fn(Port) + 'static,
+        opened: impl Fn(ArticlePort) + 'static,
         heard: impl Fn(String) + Clone + 'static,
     ) -> Option<Bell> {
         let around = around()?;
@@ -72,7 +72,7 @@ fn port_of(event: &MessageEvent) -> Option<MessagePort> {
     (version.as_f64() == Some(f64::from(VERSION))).then(|| event.ports().get(0).dyn_into().ok())?
 }
 
-fn connect(port: MessagePort, heard: impl Fn(String) + 'static) -> Port {
+fn connect(port: MessagePort, heard: impl Fn(String) + 'static) -> ArticlePort {
     let hear = Closure::<dyn FnMut(MessageEvent)>::new(move |event: MessageEvent| {
         if let Some(text) = event.data().as_string() {
             heard(text);
@@ -80,5 +80,5 @@ fn connect(port: MessagePort, heard: impl Fn(String) + 'static) -> Port {
     });
     // This also opens it.
     port.set_onmessage(Some(hear.as_ref().unchecked_ref()));
-    Port { port, _hear: hear }
+    ArticlePort { port, _hear: hear }
 }

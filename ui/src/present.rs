@@ -6,8 +6,8 @@ use crate::input;
 use crate::term::RichText;
 use slotlab::say::{Lang, text, word};
 use slotlab::session::Msg;
-use slotlab::session::class::Step;
-use slotlab::view::class::{Counted, Moment};
+use slotlab::session::class::ClassMsg;
+use slotlab::view::class::{Counted, MomentLink};
 use slotlab::view::rich::Rich;
 use yew::prelude::*;
 
@@ -23,7 +23,7 @@ pub struct CountedProps {
     /// Whether what happened is none of the choices.
     pub other: bool,
     /// How it came about, as far as it is shown.
-    pub moments: Vec<Moment>,
+    pub moments: Vec<MomentLink>,
     /// Why nobody took over, if nobody did.
     pub cause: String,
     /// The language.
@@ -64,7 +64,7 @@ fn choice(
     let happened = own.happened == Some(true);
     // With every digit: the next key may be the remote control's.
     let counted = on_msg.reform(move |event: InputEvent| {
-        Msg::Class(Step::Hands(nth, input::value(&event).parse().unwrap_or(0)))
+        Msg::Class(ClassMsg::Hands(nth, input::value(&event).parse().unwrap_or(0)))
     });
     let hands = if own.hands == 0 { String::new() } else { own.hands.to_string() };
     let label = text(lang, "present-hands", &[("choice", own.text.to_text().into())]);

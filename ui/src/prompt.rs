@@ -15,7 +15,7 @@ use slotlab::session::console::Press;
 use slotlab::session::page::{ConsoleTab, Panel};
 use slotlab::session::paste;
 use slotlab::session::typing::edit;
-use slotlab::view::console::{Choice, Console, Entering};
+use slotlab::view::console::{Console, Entering, WayOn};
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
@@ -65,7 +65,7 @@ pub fn Prompt(PromptProps { console, lang, on_msg }: &PromptProps) -> Html {
 }
 
 /// Past a node that does not answer, or into it.
-fn way_on(choice: &Choice, on_msg: &Callback<Msg>) -> Html {
+fn way_on(choice: &WayOn, on_msg: &Callback<Msg>) -> Html {
     html! {
         <div class="choice">
             <span>{ &choice.why }</span>

@@ -1,16 +1,16 @@
 //! Which run this is, and the list of all that one can go to.
 
-use crate::picker::{Choice, Picker};
+use crate::picker::{Picker, PickerItem};
 use slotlab::say::{Lang, text, word};
 use slotlab::session::Msg;
-use slotlab::view::lanes::Label;
+use slotlab::view::lanes::LanesLabel;
 use yew::prelude::*;
 
 /// Properties of [`RunMenu`].
 #[derive(Properties, PartialEq)]
 pub struct RunMenuProps {
     /// The runs.
-    pub label: Label,
+    pub label: LanesLabel,
     /// The language.
     pub lang: Lang,
     /// Where it sends what the learner did.
@@ -24,12 +24,12 @@ pub fn RunMenu(RunMenuProps { label, lang, on_msg }: &RunMenuProps) -> Html {
         return html! {};
     }
     let spoken = text(*lang, "run-choose", &[("name", label.text.as_str().into())]);
-    let all = label.all.iter().map(|run| Choice {
+    let all = label.all.iter().map(|run| PickerItem {
         name: run.name.clone(),
         says: text(*lang, "run-until", &[("at", run.until.as_str().into())]),
         chosen: run.is_here,
         msg: Msg::Lane(run.lane),
     });
-    let all: Vec<Choice> = all.collect();
+    let all: Vec<PickerItem> = all.collect();
     html! { <Picker class="run" shows={label.text.clone()} {spoken} name={word(*lang, "runs")} {all} {on_msg} /> }
 }

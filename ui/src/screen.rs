@@ -34,7 +34,7 @@ use yew::prelude::*;
 
 /// The elements that are measured or painted on.
 #[derive(Clone, PartialEq, Debug, Default)]
-pub struct Places {
+pub struct ScreenRefs {
     pub(super) stage: NodeRef,
     pub(super) track: NodeRef,
     pub(super) canvas: NodeRef,
@@ -50,7 +50,7 @@ pub struct ScreenProps {
     pub acts: u64,
     /// Where it notes its elements.
     #[prop_or_default]
-    pub places: Places,
+    pub places: ScreenRefs,
     /// Where it sends what the learner did.
     #[prop_or_default]
     pub on_msg: Callback<Msg>,

@@ -12,22 +12,22 @@ use gloo_timers::callback::Timeout;
 use slotlab::say::{Lang, text, word};
 use slotlab::session::Msg;
 use slotlab::session::page::Dialog;
-use slotlab::session::shelf::Ask;
-use slotlab::view::shelf::{List, Mine, Ready, Shelf};
+use slotlab::session::shelf::ShelfMsg;
+use slotlab::view::shelf::{LabListing, Mine, Ready, ShelfMenu};
 use yew::prelude::*;
 
 /// Properties of [`LabButton`].
 #[derive(Properties, PartialEq)]
 pub struct LabButtonProps {
     /// What to show.
-    pub shelf: Shared<Shelf>,
+    pub shelf: Shared<ShelfMenu>,
     /// The language.
     pub lang: Lang,
     /// Where it sends what the learner did.
     pub on_msg: Callback<Msg>,
 }
 
-fn ask(on_msg: &Callback<Msg>, ask: Ask) -> Callback<MouseEvent> {
+fn ask(on_msg: &Callback<Msg>, ask: ShelfMsg) -> Callback<MouseEvent> {
     on_msg.reform(move |_: MouseEvent| Msg::Shelf(ask.clone()))
 }
 
@@ -39,7 +39,7 @@ pub fn LabButton(LabButtonProps { shelf, lang, on_msg }: &LabButtonProps) -> Htm
     html! {
         <div class="labs">
             <button class="labs-open" id="labs" aria-haspopup="dialog" aria-expanded={open.to_string()} aria-label={label}
-                onclick={ask(on_msg, Ask::List(!open))}>
+                onclick={ask(on_msg, ShelfMsg::List(!open))}>
                 <span>{ &shelf.name }</span><IconView icon={Icon::Down} />
             </button>
             if let Some(list) = &shelf.list {
@@ -51,7 +51,7 @@ pub fn LabButton(LabButtonProps { shelf, lang, on_msg }: &LabButtonProps) -> Htm
 
 #[derive(Properties, PartialEq)]
 struct LabListProps {
-    list: List,
+    list: LabListing,
     lang: Lang,
     on_msg: Callback<Msg>,
 }
@@ -65,7 +65,7 @@ fn LabList(LabListProps { list, lang, on_msg }: &LabListProps) -> Html {
     let paste = {
         let on_msg = on_msg.clone();
         Callback::from(move |_: MouseEvent| {
-            on_msg.emit(Msg::Shelf(Ask::List(false)));
+            on_msg.emit(Msg::Shelf(ShelfMsg::List(false)));
             let on_msg = on_msg.clone();
             Timeout::new(0, move || on_msg.emit(Msg::Dialog(Some(Dialog::Paste)))).forget();
         })
@@ -73,7 +73,7 @@ fn LabList(LabListProps { list, lang, on_msg }: &LabListProps) -> Html {
     let take = {
         let on_msg = on_msg.clone();
         Callback::from(move |files: Msg| {
-            on_msg.emit(Msg::Shelf(Ask::List(false)));
+            on_msg.emit(Msg::Shelf(ShelfMsg::List(false)));
             on_msg.emit(files);
         })
     };
@@ -82,18 +82,18 @@ fn LabList(LabListProps { list, lang, on_msg }: &LabListProps) -> Html {
         Callback::from(move |event: KeyboardEvent| match event.key().as_str() {
             "Escape" => {
                 event.prevent_default();
-                on_msg.emit(Msg::Shelf(Ask::List(false)));
+                on_msg.emit(Msg::Shelf(ShelfMsg::List(false)));
             }
             _ => keep_inside(&event),
         })
     };
     html! {
         <>
-            <div class="labs-behind" onclick={ask(on_msg, Ask::List(false))} />
+            <div class="labs-behind" onclick={ask(on_msg, ShelfMsg::List(false))} />
             <section class="labs-list" role="dialog" aria-modal="true" aria-label={say("lab-list")} onkeydown={press}>
                 <div class="head">
                     <h2>{ say("labs-mine") }</h2>
-                    <button class="ib" ref={first} aria-label={say("close")} onclick={ask(on_msg, Ask::List(false))}>
+                    <button class="ib" ref={first} aria-label={say("close")} onclick={ask(on_msg, ShelfMsg::List(false))}>
                         <IconView icon={Icon::Cross} />
                     </button>
                 </div>
@@ -123,7 +123,7 @@ fn gone(lab: &Mine, lang: Lang, on_msg: &Callback<Msg>) -> Html {
     let label = text(lang, "lab-restore", &[("name", lab.title.as_str().into())]);
     html! {
         <li key={lab.id.0.to_string()}>
-            <button class="lab" onclick={ask(on_msg, Ask::Restore(lab.id))}><b>{ label }</b><span>{ &lab.says }</span></button>
+            <button class="lab" onclick={ask(on_msg, ShelfMsg::Restore(lab.id))}><b>{ label }</b><span>{ &lab.says }</span></button>
         </li>
     }
 }
@@ -150,7 +150,7 @@ fn MineView(MineProps { lab, lang, on_msg }: &MineProps) -> Html {
         let (id, on_msg, naming) = (lab.id, on_msg.clone(), naming.clone());
         Callback::from(move |name: Option<String>| {
             naming.set(false);
-            name.into_iter().for_each(|name| on_msg.emit(Msg::Shelf(Ask::Name(id, name))));
+            name.into_iter().for_each(|name| on_msg.emit(Msg::Shelf(ShelfMsg::Name(id, name))));
         })
     };
     let on = |id: &str| text(*lang, id, &[("name", lab.title.as_str().into())]);
@@ -163,7 +163,7 @@ fn MineView(MineProps { lab, lang, on_msg }: &MineProps) -> Html {
         Callback::from(move |_: MouseEvent| naming.set(true))
     };
     let earlier = lab.earlier.iter().map(|(spot, says)| {
-        html! { <li><button class="lab" onclick={ask(on_msg, Ask::Run(*spot))}><span>{ says }</span></button></li> }
+        html! { <li><button class="lab" onclick={ask(on_msg, ShelfMsg::Run(*spot))}><span>{ says }</span></button></li> }
     });
     html! {
         <li>
@@ -171,12 +171,12 @@ fn MineView(MineProps { lab, lang, on_msg }: &MineProps) -> Html {
                 <NameField label={word(*lang, "lab-name")} name={lab.title.clone()} done={named} />
             } else {
                 <div class="lab-row">
-                    <button class="lab" aria-current={lab.open.then_some("true")} onclick={ask(on_msg, Ask::Go(lab.id))}>
+                    <button class="lab" aria-current={lab.open.then_some("true")} onclick={ask(on_msg, ShelfMsg::Go(lab.id))}>
                         <b>{ &lab.title }</b><span>{ &lab.says }</span>
                     </button>
                     { tool(Icon::Edit, "lab-rename", name) }
-                    { tool(Icon::Copy, "lab-copy", ask(on_msg, Ask::Copy(lab.id))) }
-                    { tool(Icon::Trash, "lab-delete", ask(on_msg, Ask::Delete(lab.id))) }
+                    { tool(Icon::Copy, "lab-copy", ask(on_msg, ShelfMsg::Copy(lab.id))) }
+                    { tool(Icon::Trash, "lab-delete", ask(on_msg, ShelfMsg::Delete(lab.id))) }
                 </div>
             }
             if !lab.earlier.is_empty() {

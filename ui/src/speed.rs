@@ -1,6 +1,6 @@
 //! The speed, chosen from a list.
 
-use crate::picker::{Choice, Picker};
+use crate::picker::{Picker, PickerItem};
 use slotlab::say::{Lang, text, word};
 use slotlab::session::Msg;
 use slotlab::session::speed::Tempo;
@@ -23,12 +23,12 @@ pub struct SpeedMenuProps {
 pub fn SpeedMenu(SpeedMenuProps { tempo, lang, on_msg }: &SpeedMenuProps) -> Html {
     let shows = transport::speed(*lang, *tempo);
     let spoken = text(*lang, "speed-spoken", &[("speed", shows.as_str().into())]);
-    let choice = |one: Tempo| Choice {
+    let choice = |one: Tempo| PickerItem {
         name: transport::speed(*lang, one),
         says: if one == Tempo::Auto { word(*lang, "speed-auto-says") } else { String::new() },
         chosen: one == *tempo,
         msg: Msg::Tempo(one),
     };
-    let all: Vec<Choice> = Tempo::all().map(choice).collect();
+    let all: Vec<PickerItem> = Tempo::all().map(choice).collect();
     html! { <Picker class="speed" {shows} {spoken} name={word(*lang, "speed")} {all} {on_msg} /> }
 }

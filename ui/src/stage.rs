@@ -10,12 +10,12 @@ use crate::shared::Shared;
 use crate::tools::StageTool;
 use slotlab::say::Lang;
 use slotlab::session::Msg;
-use slotlab::view::client::Client;
+use slotlab::view::client::ClientSign;
 use slotlab::view::hand::Grip;
 use slotlab::view::labels::Label;
 use slotlab::view::packets::Packets;
-use slotlab::view::rails::{Rail, Stem};
-use slotlab::view::ring::{Arc, Curved, KeyTick, Service};
+use slotlab::view::rails::{ReplicationRail, Stem};
+use slotlab::view::ring::{Arc, ArcService, Curved, KeyTick};
 use slotlab::view::stage::Stage;
 use slotlab::view::wall::Wall;
 use yew::prelude::*;
@@ -171,16 +171,16 @@ fn arc_view(arc: &Arc, width: f64) -> Html {
     let [inner, outer] = arc.edges.clone();
     let class = classes!("arc", arc.hue);
     match arc.service {
-        Service::Served => {
+        ArcService::Served => {
             html! { <path {class} d={arc.path.clone()} stroke-width={width} /> }
         }
-        Service::Refused => html! {
+        ArcService::Refused => html! {
             <>
                 <path {class} d={arc.path.clone()} stroke-width={width} />
                 <path class="arc-edge refused" d={inner} />
             </>
         },
-        Service::Silent => html! {
+        ArcService::Silent => html! {
             <>
                 <path class={classes!(class, "down")} d={arc.path.clone()} stroke-width={width.clone()} />
                 <path class="arc-hatch" d={arc.path.clone()} stroke-width={width}
@@ -189,7 +189,7 @@ fn arc_view(arc: &Arc, width: f64) -> Html {
                 <path class="arc-edge" d={outer} />
             </>
         },
-        Service::Unowned => html! {
+        ArcService::Unowned => html! {
             <>
                 <path class="band none" d={inner} />
                 <path class="band none" d={outer} />
@@ -211,7 +211,7 @@ fn key_view(key: &KeyTick) -> Html {
     }
 }
 
-fn rail_view(rail: &Rail) -> Html {
+fn rail_view(rail: &ReplicationRail) -> Html {
     let class = classes!("rails", rail.cut.map(|_| "cut"));
     html! {
         <>
@@ -250,7 +250,7 @@ fn wall_view(wall: &Wall) -> Html {
 }
 
 /// A small prompt at the lower edge.
-fn client_view(client: &Client) -> Html {
+fn client_view(client: &ClientSign) -> Html {
     let [x, y, width, height] = client.frame;
     html! {
         <g class={classes!("client", client.cut.as_ref().map(|_| "cut"))} transform={format!("translate({x:.1} {y:.1})")}>

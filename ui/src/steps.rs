@@ -6,7 +6,7 @@ use crate::term::RichText;
 use slotlab::say::{Lang, word};
 use slotlab::session::Msg;
 use slotlab::session::page::Dialog;
-use slotlab::view::steps::{Stands, Step, StepButton, StepsView};
+use slotlab::view::steps::{Step, StepButton, StepStatus, StepsView};
 use yew::prelude::*;
 
 /// Properties of [`StepsList`].
@@ -56,7 +56,7 @@ pub struct NextStepProps {
 /// The next step alone, below something that has the room of the others; or what came of the last one.
 #[component]
 pub fn NextStep(NextStepProps { steps, lang, on_msg }: &NextStepProps) -> Html {
-    let next = steps.steps.iter().find(|step| step.stands == Stands::Current);
+    let next = steps.steps.iter().find(|step| step.stands == StepStatus::Current);
     html! {
         <section class="next-step" id="next-step" aria-label={steps.nth.clone()}>
             if let Some(step) = next {
@@ -74,14 +74,14 @@ pub fn NextStep(NextStepProps { steps, lang, on_msg }: &NextStepProps) -> Html {
 
 fn step_view(step: &Step, nth: usize, lang: Lang, on_msg: &Callback<Msg>) -> Html {
     let class = match step.stands {
-        Stands::Done => "done",
-        Stands::Current => "cur",
-        Stands::Later => "later",
+        StepStatus::Done => "done",
+        StepStatus::Current => "cur",
+        StepStatus::Later => "later",
     };
     html! {
-        <li {class} aria-current={(step.stands == Stands::Current).then_some("step")}>
+        <li {class} aria-current={(step.stands == StepStatus::Current).then_some("step")}>
             <span class="n">
-                if step.stands == Stands::Done {
+                if step.stands == StepStatus::Done {
                     <IconView icon={Icon::Check} /><span class="vh">{ word(lang, "step-done") }</span>
                 } else {
                     { nth }

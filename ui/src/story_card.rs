@@ -4,8 +4,8 @@ use crate::icon::{Icon, IconView};
 use crate::shared::Shared;
 use slotlab::say::{Lang, word};
 use slotlab::session::Msg;
-use slotlab::story::tell::Piece;
-use slotlab::view::story_card::{Besides, Row, StoryCard};
+use slotlab::story::tell::StoryPiece;
+use slotlab::view::story_card::{Besides, FigureRow, StoryCard};
 use slotlab::view::telling::Help;
 use slotlab::words::Time;
 use yew::prelude::*;
@@ -85,7 +85,7 @@ fn run(line: &str, lang: Lang, on_msg: &Callback<Msg>) -> Html {
 }
 
 /// A piece of a sentence; one that has a moment leads there.
-fn part(piece: &Piece, on_msg: &Callback<Msg>) -> Html {
+fn part(piece: &StoryPiece, on_msg: &Callback<Msg>) -> Html {
     match piece.at {
         Some(at) => to_moment(&piece.text, at, on_msg),
         None => html! { { &piece.text } },
@@ -97,7 +97,7 @@ fn to_moment(text: &str, at: Time, on_msg: &Callback<Msg>) -> Html {
     html! { <button class="link" {onclick}>{ text.to_owned() }</button> }
 }
 
-fn number(row: &Row, on_msg: &Callback<Msg>) -> Html {
+fn number(row: &FigureRow, on_msg: &Callback<Msg>) -> Html {
     html! {
         <div key={row.label.clone()} class={classes!(row.is_here.then_some("here"))}>
             <dt>{ &row.label }</dt>

@@ -11,7 +11,7 @@ use gloo_timers::callback::Timeout;
 use slotlab::say::Lang;
 use slotlab::session::Msg;
 use slotlab::session::page::Asked;
-use slotlab::view::rich::{Piece, Rich};
+use slotlab::view::rich::{Rich, RichPiece};
 use slotlab::view::terms::{self, TermCard};
 use std::cell::RefCell;
 use std::rc::Rc;
@@ -192,12 +192,12 @@ pub fn RichText(RichTextProps { text }: &RichTextProps) -> Html {
     text.0
         .iter()
         .map(|piece| match piece {
-            Piece::Text(text) => html! { text },
-            Piece::Code(text) if text.contains(' ') && text.starts_with(char::is_lowercase) => {
+            RichPiece::Text(text) => html! { text },
+            RichPiece::Code(text) if text.contains(' ') && text.starts_with(char::is_lowercase) => {
                 html! { <code class="command">{ text }</code> }
             }
-            Piece::Code(text) => html! { <code>{ text }</code> },
-            Piece::Term { id, text } => html! { <Term {id} text={text.clone()} /> },
+            RichPiece::Code(text) => html! { <code>{ text }</code> },
+            RichPiece::Term { id, text } => html! { <Term {id} text={text.clone()} /> },
         })
         .collect()
 }

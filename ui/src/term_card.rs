@@ -2,7 +2,7 @@
 
 use slotlab::say::Lang;
 use slotlab::session::Msg;
-use slotlab::view::beside::{Area, beside};
+use slotlab::view::beside::{ScreenRect, beside};
 use slotlab::view::terms::TermCard;
 use wasm_bindgen::closure::Closure;
 use wasm_bindgen::{JsCast, JsValue};
@@ -94,9 +94,9 @@ fn put(card: &NodeRef, word: &NodeRef) {
     }
 }
 
-fn area(element: &Element) -> Area {
+fn area(element: &Element) -> ScreenRect {
     let rect = element.get_bounding_client_rect();
-    Area { left: rect.left(), top: rect.top(), width: rect.width(), height: rect.height() }
+    ScreenRect { left: rect.left(), top: rect.top(), width: rect.width(), height: rect.height() }
 }
 
 fn window_size() -> Option<(f64, f64)> {
@@ -105,7 +105,7 @@ fn window_size() -> Option<(f64, f64)> {
 }
 
 /// The nodes on the stage: what a card should not cover.
-fn nodes() -> Vec<Area> {
+fn nodes() -> Vec<ScreenRect> {
     let found = window()
         .and_then(|window| window.document())
         .and_then(|document| document.query_selector_all(".stage .node").ok());

@@ -3,8 +3,8 @@
 use crate::icon::{Icon, IconView};
 use crate::place::use_area;
 use slotlab::session::Msg;
-use slotlab::session::partition::Step;
-use slotlab::view::tool::{Sign, Tool};
+use slotlab::session::partition::PartitionMsg;
+use slotlab::view::tool::{Tool, ToolSign};
 use yew::prelude::*;
 
 /// Properties of [`StageTool`].
@@ -24,14 +24,16 @@ pub fn StageTool(StageToolProps { tool, on_msg }: &StageToolProps) -> Html {
     let msg = tool.msg.clone();
     let press = on_msg.reform(move |event: MouseEvent| match &msg {
         // Pressed by a key: the focus goes to the nodes, where the line is drawn.
-        Msg::Partition(Step::Draw) if event.detail() == 0 => Msg::Partition(Step::Key),
+        Msg::Partition(PartitionMsg::Draw) if event.detail() == 0 => {
+            Msg::Partition(PartitionMsg::Key)
+        }
         msg => msg.clone(),
     });
     let (class, icon) = match tool.sign {
-        Sign::Add => ("add-tool", Some(Icon::Plus)),
-        Sign::Write => ("write-tool", Some(Icon::Feed)),
-        Sign::Cut => ("line-tool", Some(Icon::Part)),
-        Sign::Heal => ("line-tool pri", None),
+        ToolSign::Add => ("add-tool", Some(Icon::Plus)),
+        ToolSign::Write => ("write-tool", Some(Icon::Feed)),
+        ToolSign::Cut => ("line-tool", Some(Icon::Part)),
+        ToolSign::Heal => ("line-tool pri", None),
     };
     html! {
         <button class={classes!("btn", "stage-tool", class, tool.below.then_some("below"))} ref={element} aria-label={tool.says.clone()}

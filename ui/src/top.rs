@@ -7,9 +7,9 @@ use crate::shelf::LabButton;
 use crate::toast::UndoButton;
 use slotlab::say::{Lang, word};
 use slotlab::session::Msg;
-use slotlab::session::class::Step;
+use slotlab::session::class::ClassMsg;
 use slotlab::session::page::{ConsoleTab, Dialog, Panel, Panels, Theme};
-use slotlab::view::shelf::Shelf;
+use slotlab::view::shelf::ShelfMenu;
 use slotlab::view::top::Top;
 use slotlab::view::undo::Undo;
 use yew::prelude::*;
@@ -20,7 +20,7 @@ pub struct TopBarProps {
     /// What to show.
     pub top: Shared<Top>,
     /// The open lab and the list of all.
-    pub shelf: Shared<Shelf>,
+    pub shelf: Shared<ShelfMenu>,
     /// What can be taken back.
     pub undo: Shared<Undo>,
     /// Which panels are open.
@@ -50,7 +50,7 @@ pub fn TopBar(props: &TopBarProps) -> Html {
             <div class="brand" title={say("baseline-says")}>
                 <Logo /><h1 class="name">{ say("brand") }</h1>
                 if *learns {
-                    <button class="btn back" onclick={on_msg.reform(|_: MouseEvent| Msg::Class(Step::Leave))}>
+                    <button class="btn back" onclick={on_msg.reform(|_: MouseEvent| Msg::Class(ClassMsg::Leave))}>
                         <IconView icon={Icon::Left} /><span>{ say("lesson-back") }</span>
                     </button>
                 } else {

@@ -1,9 +1,9 @@
 //! What puts a moment into an article: one chooses where one writes, and gets what that place lets in.
 
-use crate::still::Format;
+use crate::still::PictureFormat;
 use slotlab::say::{Lang, word};
 use slotlab::session::Msg;
-use slotlab::view::article::{First, Way};
+use slotlab::view::article::{First, Snippet};
 use web_sys::HtmlTextAreaElement;
 use yew::prelude::*;
 
@@ -14,11 +14,11 @@ const NEW_PEN: &str = "https://codepen.io/pen/define";
 #[derive(Properties, PartialEq)]
 pub struct WaysProps {
     /// One for each place.
-    pub ways: Vec<Way>,
+    pub ways: Vec<Snippet>,
     /// The language.
     pub lang: Lang,
     /// What asks for a picture: its format, and whether it moves.
-    pub on_picture: Callback<(Format, bool)>,
+    pub on_picture: Callback<(PictureFormat, bool)>,
     /// Where it sends what the learner did.
     pub on_msg: Callback<Msg>,
 }
@@ -66,7 +66,7 @@ fn select(event: FocusEvent) {
 }
 
 /// The button that makes what will be pasted.
-fn first(first: &First, lang: Lang, on_picture: &Callback<(Format, bool)>) -> Html {
+fn first(first: &First, lang: Lang, on_picture: &Callback<(PictureFormat, bool)>) -> Html {
     match first {
         First::Nothing => html! {},
         // A form is how CodePen wants it; nothing is sent before it is pressed.
@@ -77,7 +77,7 @@ fn first(first: &First, lang: Lang, on_picture: &Callback<(Format, bool)>) -> Ht
             </form>
         },
         &First::Picture(moves) => {
-            let save = on_picture.reform(move |_: MouseEvent| (Format::Svg, moves));
+            let save = on_picture.reform(move |_: MouseEvent| (PictureFormat::Svg, moves));
             html! { <p class="row-of"><button class="btn" onclick={save}>{ word(lang, "article-picture") }</button></p> }
         }
     }

@@ -40,7 +40,7 @@ enum Sent {
 
 /// The connection with the engine.
 #[derive(Debug)]
-pub(super) struct Wire {
+pub(super) struct EngineLink {
     sent: VecDeque<Sent>,
     /// Answers that are older than what a field has.
     held: Vec<Up>,
@@ -51,16 +51,20 @@ pub(super) struct Wire {
     pub(super) acts: u64,
 }
 
-impl Wire {
+impl EngineLink {
     /// Greets an engine that has just started.
-    pub(super) fn open(hello: &Hello, answered: Callback<Box<Up>>, frame: Callback<()>) -> Wire {
+    pub(super) fn open(
+        hello: &Hello,
+        answered: Callback<Box<Up>>,
+        frame: Callback<()>,
+    ) -> EngineLink {
         let answered =
             Closure::<dyn Fn(Vec<u8>)>::new(move |up: Vec<u8>| answered.emit(unpack(&up)));
         let frame = Closure::<dyn Fn()>::new(move || frame.emit(()));
         connect(&answered.into_js_value(), &frame.into_js_value());
         send(pack(hello));
         let sent = [Sent::Routine].into();
-        Wire { sent, held: Vec::new(), cadence: Cadence::Rests, framed: None, acts: 0 }
+        EngineLink { sent, held: Vec::new(), cadence: Cadence::Rests, framed: None, acts: 0 }
     }
 
     /// Tells the engine.

@@ -1,14 +1,14 @@
 //! The application's writes: a lane of small marks below the track, and what they mean beside it.
 
 use slotlab::say::{Lang, word};
-use slotlab::view::writes::{Fate, Writes};
+use slotlab::view::writes::{Fate, WritesLane};
 use yew::prelude::*;
 
 /// Where the lane lies, in pixels from the top of the track.
 const LANE: f64 = 60.0;
 
 /// The marks, inside the track's `svg`.
-pub(super) fn ticks(writes: &Writes, width: f64) -> Html {
+pub(super) fn ticks(writes: &WritesLane, width: f64) -> Html {
     writes
         .ticks
         .iter()
@@ -36,7 +36,7 @@ fn shape(fate: Fate) -> Html {
 #[derive(Properties, PartialEq)]
 pub struct WritesLegendProps {
     /// The lane.
-    pub writes: Writes,
+    pub writes: WritesLane,
     /// The language.
     pub lang: Lang,
 }

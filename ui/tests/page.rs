@@ -9,8 +9,8 @@ use slotlab::session::page::Page;
 use slotlab::session::wish::Kept;
 use slotlab::session::{Msg, Session};
 use slotlab::sim::Action;
-use slotlab::view::inspector::Body;
-use slotlab::view::rich::Piece;
+use slotlab::view::inspector::TabView;
+use slotlab::view::rich::RichPiece;
 use slotlab::view::{self, View};
 use slotlab_ui::parts::Parts;
 use slotlab_ui::rail::{RailView, RailViewProps};
@@ -57,7 +57,8 @@ fn the_first_screen_is_alive_without_a_click() {
     let view = view::of(&session);
     assert_eq!(names(&view), ["7001", "7002", "7003", "7004", "7005", "7006"]);
     assert_eq!(view.top.state, "Cluster ok");
-    let printed: Vec<String> = view.console.lines.iter().map(view::console::Line::text).collect();
+    let printed: Vec<String> =
+        view.console.lines.iter().map(view::console::ConsoleLine::text).collect();
     assert!(printed.iter().any(|line| line == "[OK] All 16384 slots covered."), "{printed:?}");
 }
 
@@ -68,8 +69,10 @@ fn whoever_waits_for_the_program_reads_what_it_will_say() {
     for lang in Lang::ALL {
         let session = Session::start(&Kept::default(), Page { lang, ..Page::default() });
         let steps = view::of(&session).steps.expect("a first visit has steps");
-        let words = |piece: &Piece| match piece {
-            Piece::Text(text) | Piece::Code(text) | Piece::Term { text, .. } => text.clone(),
+        let words = |piece: &RichPiece| match piece {
+            RichPiece::Text(text) | RichPiece::Code(text) | RichPiece::Term { text, .. } => {
+                text.clone()
+            }
         };
         let intro: String = steps.says.0.iter().map(words).collect();
         for sentence in std::iter::once(&intro).chain(steps.steps.iter().map(|step| &step.title)) {
@@ -123,7 +126,7 @@ fn the_inspector_says_what_the_node_itself_would_print() {
     let second = session.run.as_ref().expect("it runs").servers()[1];
     session.update(Msg::Select(second));
     let inspector = view::of(&session).inspector.expect("one is selected");
-    let Body::Nodes { rows, text } = inspector.body else { panic!("the nodes come first") };
+    let TabView::Nodes { rows, text } = inspector.body else { panic!("the nodes come first") };
     assert_eq!(rows.len(), 6);
     let mine = text.lines().find(|line| line.contains(" myself,master ")).expect("its own line");
     assert!(mine.starts_with("0fae62ed32710043f84f23cb850217351381f7f2 127.0.0.1:7002@17002 "));
@@ -137,7 +140,7 @@ fn the_inspector_shows_the_servers_own_log() {
     session.update(Msg::Select(second));
     session.update(Msg::Inspector(slotlab::session::page::InspectorTab::Log));
     let inspector = view::of(&session).inspector.expect("one is selected");
-    let Body::Log { lines, text } = inspector.body else { panic!("the log is open") };
+    let TabView::Log { lines, text } = inspector.body else { panic!("the log is open") };
     assert!(lines.iter().all(|(_, said)| !said.contains("Ready to accept")), "{lines:?}");
     let own: Vec<&str> = text.lines().collect();
     assert!(own[0].ends_with("# oO0OoO0OoO0Oo Redis is starting oO0OoO0OoO0Oo"), "{text}");

@@ -5,7 +5,7 @@
 //! Absent, and so not recognised: TLS, sockets, `--pipe`, `--scan`, `--latency` and the other modes
 //! that measure instead of talking.
 
-use crate::cli::io::Stream;
+use crate::cli::io::OutputStream;
 use crate::words::Millis;
 
 /// The text of `redis-cli --help`.
@@ -48,7 +48,7 @@ pub struct Options {
     /// `--verbose`
     pub verbose: bool,
     /// `--raw`, `--no-raw`, `--csv`, `--json`; by default it depends on the terminal.
-    pub format: Option<Format>,
+    pub format: Option<ReplyFormat>,
     /// The words after the options.
     pub command: Vec<String>,
     /// `--cluster`
@@ -59,7 +59,7 @@ pub struct Options {
 
 /// How replies are written.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub enum Format {
+pub enum ReplyFormat {
     /// For people: types are shown, strings quoted.
     Standard,
     /// For pipes: the bare bytes.
@@ -185,7 +185,7 @@ impl Default for ClusterOptions {
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Ended {
     /// Where the text goes.
-    pub stream: Stream,
+    pub stream: OutputStream,
     /// What is printed.
     pub text: String,
     /// The exit code.
@@ -194,11 +194,11 @@ pub struct Ended {
 
 impl Ended {
     fn usage(code: i32) -> Ended {
-        let stream = if code == 0 { Stream::Stdout } else { Stream::Stderr };
+        let stream = if code == 0 { OutputStream::Stdout } else { OutputStream::Stderr };
         Ended { stream, text: USAGE.to_owned(), code }
     }
     fn error(text: impl Into<String>) -> Ended {
-        Ended { stream: Stream::Stderr, text: text.into(), code: 1 }
+        Ended { stream: OutputStream::Stderr, text: text.into(), code: 1 }
     }
 }
 
@@ -235,7 +235,7 @@ fn take_option(options: &mut Options, word: &str, rest: &[String]) -> Result<Tak
         ("--cluster-weight", Some(_)) => take_weights(options, rest),
         ("--help", _) | ("-h", None) => Err(Ended::usage(0)),
         ("-v" | "--version", _) => {
-            Err(Ended { stream: Stream::Stdout, text: VERSION.to_owned(), code: 0 })
+            Err(Ended { stream: OutputStream::Stdout, text: VERSION.to_owned(), code: 0 })
         }
         (flag, _) if set_flag(options, flag) => Ok(Taken::Words(1)),
         (name, Some(value)) if set_value(options, name, value) => Ok(Taken::Words(2)),
@@ -295,11 +295,11 @@ fn set_flag(options: &mut Options, name: &str) -> bool {
         "-e" => options.errors_exit = true,
         "-2" => options.resp3 = false,
         "-3" => options.resp3 = true,
-        "--raw" => options.format = Some(Format::Raw),
-        "--no-raw" => options.format = Some(Format::Standard),
-        "--csv" => options.format = Some(Format::Csv),
+        "--raw" => options.format = Some(ReplyFormat::Raw),
+        "--no-raw" => options.format = Some(ReplyFormat::Standard),
+        "--csv" => options.format = Some(ReplyFormat::Csv),
         "--json" | "--quoted-json" => {
-            options.format = Some(Format::Json);
+            options.format = Some(ReplyFormat::Json);
             options.resp3 = true;
         }
         "--quoted-input" => options.quoted_input = true,

@@ -4,7 +4,7 @@
 //! In Redis: `cliConnect`, `cliAuth`, `cliSelect`, `cliSwitchProto`, `cliRefreshPrompt`.
 
 use crate::cli::args::Options;
-use crate::cli::io::{Answer, LinkId, Request};
+use crate::cli::io::{CliAnswer, LinkId, Request};
 use crate::cli::tape::{Flow, Tape};
 use crate::words::resp::Protocol;
 use crate::words::{Argv, Reply};
@@ -91,7 +91,7 @@ impl CliConnection {
         }
         self.protocol = Protocol::Resp2;
         let request = Request::Connect { link: LINK, host: self.host.clone(), port: self.port };
-        if let Answer::NotConnected(why) = tape.ask(request)? {
+        if let CliAnswer::NotConnected(why) = tape.ask(request)? {
             self.open = false;
             if on_failure == OnFailure::Tell {
                 let (host, port) = (&self.host, self.port);

@@ -2,7 +2,7 @@
 //!
 //! In Redis: `cliFormatReplyTTY`, `cliFormatReplyRaw`, `cliFormatReplyCSV`, `cliFormatReplyJson`.
 
-use crate::cli::args::Format;
+use crate::cli::args::ReplyFormat;
 use crate::words::Reply;
 use crate::words::quote::quoted;
 use crate::words::resp::Protocol;
@@ -42,14 +42,14 @@ pub fn as_received(reply: Reply, protocol: Protocol) -> Reply {
 
 /// The text of a reply, its last newline included. `bare` replies (CLUSTER NODES, INFO) are never
 /// quoted, and end as the node ended them.
-pub fn format(reply: &Reply, format: Format, bare: bool) -> Bytes {
+pub fn format(reply: &Reply, format: ReplyFormat, bare: bool) -> Bytes {
     let mut out = Vec::new();
     match format {
         _ if bare => raw(reply, &mut out),
-        Format::Standard => standard(reply, "", &mut out),
-        Format::Raw => line(raw, reply, &mut out),
-        Format::Csv => line(csv, reply, &mut out),
-        Format::Json => line(json, reply, &mut out),
+        ReplyFormat::Standard => standard(reply, "", &mut out),
+        ReplyFormat::Raw => line(raw, reply, &mut out),
+        ReplyFormat::Csv => line(csv, reply, &mut out),
+        ReplyFormat::Json => line(json, reply, &mut out),
     }
     out.into()
 }
@@ -232,11 +232,11 @@ fn separated<T>(items: &[T], mark: u8, out: &mut Vec<u8>, write: impl Fn(&T, &mu
 
 #[cfg(test)]
 mod tests {
-    use super::{Format, format};
+    use super::{ReplyFormat, format};
     use crate::words::Reply;
 
     fn check(reply: Reply, expected: &str) {
-        let text = format(&reply, Format::Standard, false);
+        let text = format(&reply, ReplyFormat::Standard, false);
         assert_eq!(String::from_utf8_lossy(&text), expected);
     }
 
@@ -244,8 +244,9 @@ mod tests {
     fn nested_arrays_stand_under_their_number() {
         let inner = Reply::Array((1..=2).map(Reply::Int).collect());
         let items: Vec<Reply> = (0..10).map(|_| inner.clone()).collect();
-        let text = String::from_utf8_lossy(&format(&Reply::Array(items), Format::Standard, false))
-            .into_owned();
+        let text =
+            String::from_utf8_lossy(&format(&Reply::Array(items), ReplyFormat::Standard, false))
+                .into_owned();
         assert!(text.starts_with(" 1) 1) (integer) 1\n    2) (integer) 2\n 2) 1) "), "{text}");
     }
 
@@ -265,6 +266,6 @@ mod tests {
     #[test]
     fn an_error_in_a_pipe_is_followed_by_an_empty_line() {
         let error = Reply::error("MOVED 12182 127.0.0.1:7003");
-        assert_eq!(&format(&error, Format::Raw, false)[..], b"MOVED 12182 127.0.0.1:7003\n\n");
+        assert_eq!(&format(&error, ReplyFormat::Raw, false)[..], b"MOVED 12182 127.0.0.1:7003\n\n");
     }
 }

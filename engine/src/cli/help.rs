@@ -14,7 +14,7 @@ To get help about Redis commands type:\n      \"help @<group>\" to get a list of
 
 /// A row of the table.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub struct Command {
+pub struct HelpRow {
     /// `CLUSTER SETSLOT`
     pub name: &'static str,
     /// `key value [NX|XX]`
@@ -26,10 +26,10 @@ pub struct Command {
 }
 
 /// All commands, in order of their names.
-pub fn commands() -> impl Iterator<Item = Command> + Clone {
+pub fn commands() -> impl Iterator<Item = HelpRow> + Clone {
     TABLE.lines().filter_map(|line| {
         let mut cells = line.split('\t');
-        Some(Command {
+        Some(HelpRow {
             name: cells.next()?,
             arguments: cells.next()?,
             since: cells.next()?,
@@ -44,7 +44,7 @@ pub fn help(words: &[Vec<u8>]) -> String {
     let words: Vec<String> =
         words.iter().map(|word| String::from_utf8_lossy(word).to_uppercase()).collect();
     let group = first.strip_prefix(b"@").map(|_| words[0][1..].to_lowercase());
-    let wanted = |command: &Command| match &group {
+    let wanted = |command: &HelpRow| match &group {
         Some(group) => command.group == group,
         None => {
             let mut name = command.name.split(' ');
@@ -70,9 +70,9 @@ pub fn help(words: &[Vec<u8>]) -> String {
 }
 
 /// The command that `line` begins with: the longest name that fits.
-pub fn command(line: &str) -> Option<Command> {
+pub fn command(line: &str) -> Option<HelpRow> {
     let words = quote::split(line.as_bytes())?;
-    let matching = |command: &Command| {
+    let matching = |command: &HelpRow| {
         let name: Vec<&str> = command.name.split(' ').collect();
         name.len() <= words.len()
             && name.iter().zip(&words).all(|(a, b)| a.as_bytes().eq_ignore_ascii_case(b))

@@ -20,7 +20,7 @@ pub struct LinkId(pub u32);
 #[derive(Clone, PartialEq, Debug)]
 pub enum Request {
     /// Open `link` to this address; an open connection of that number is closed first.
-    /// Answered by [`Answer::Connected`] or [`Answer::NotConnected`].
+    /// Answered by [`CliAnswer::Connected`] or [`CliAnswer::NotConnected`].
     Connect {
         /// The number that the program gives to the connection.
         link: LinkId,
@@ -29,40 +29,40 @@ pub enum Request {
         /// A TCP port; as in C, whatever number was typed.
         port: i32,
     },
-    /// Send a command and wait for its reply: [`Answer::Reply`] or [`Answer::Closed`].
+    /// Send a command and wait for its reply: [`CliAnswer::Reply`] or [`CliAnswer::Closed`].
     Call {
         /// An open connection.
         link: LinkId,
         /// The command.
         argv: Argv,
     },
-    /// Wait for a message that nobody asked for (pub/sub, MONITOR): [`Answer::Reply`],
-    /// [`Answer::Closed`], or [`Answer::Interrupted`] by Ctrl-C.
+    /// Wait for a message that nobody asked for (pub/sub, MONITOR): [`CliAnswer::Reply`],
+    /// [`CliAnswer::Closed`], or [`CliAnswer::Interrupted`] by Ctrl-C.
     Listen {
         /// An open connection.
         link: LinkId,
     },
-    /// Do nothing for so long: [`Answer::Done`].
+    /// Do nothing for so long: [`CliAnswer::Done`].
     Sleep(Millis),
-    /// The IP address behind a host name: [`Answer::Resolved`].
+    /// The IP address behind a host name: [`CliAnswer::Resolved`].
     Resolve {
         /// An IP address or a name.
         host: String,
     },
-    /// Write a file: [`Answer::Done`] or [`Answer::NotWritten`].
+    /// Write a file: [`CliAnswer::Done`] or [`CliAnswer::NotWritten`].
     WriteFile {
         /// As it was typed.
         path: String,
         /// All of it.
         bytes: Bytes,
     },
-    /// A line of standard input: [`Answer::Line`]. On a terminal `prompt` is shown before it (and
+    /// A line of standard input: [`CliAnswer::Line`]. On a terminal `prompt` is shown before it (and
     /// belongs to the screen); it is empty when standard input is not a terminal.
     ReadLine {
         /// `127.0.0.1:7001> `
         prompt: String,
     },
-    /// At most so many bytes of standard input, read at once as read(2) does: [`Answer::Line`].
+    /// At most so many bytes of standard input, read at once as read(2) does: [`CliAnswer::Line`].
     ReadBytes {
         /// The size of the buffer.
         most: usize,
@@ -71,7 +71,7 @@ pub enum Request {
 
 /// The world's answer to a [`Request`].
 #[derive(Clone, PartialEq, Debug)]
-pub enum Answer {
+pub enum CliAnswer {
     /// The connection is open.
     Connected,
     /// It could not be opened; the system's words, as `Connection refused`.
@@ -94,7 +94,7 @@ pub enum Answer {
 
 /// One of a program's two output streams.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub enum Stream {
+pub enum OutputStream {
     /// Standard output.
     Stdout,
     /// Standard error.
@@ -105,14 +105,14 @@ pub enum Stream {
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Output {
     /// Where to.
-    pub stream: Stream,
+    pub stream: OutputStream,
     /// What.
     pub bytes: Bytes,
 }
 
 /// What a program did until it had to wait or ended.
 #[derive(Clone, PartialEq, Debug)]
-pub struct Step {
+pub struct CliStep {
     /// What it printed, in order, before `then`.
     pub printed: Vec<Output>,
     /// Why it stopped.
@@ -130,7 +130,7 @@ pub enum Then {
 
 /// What a program finds around it when it starts.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
-pub struct Env {
+pub struct CliEnv {
     /// Whether TERM contains `xterm`: `--cluster` commands then print in colour, terminal or not.
     pub term_xterm: bool,
     /// Whether REDISCLI_CLUSTER_YES is exactly `1`.

@@ -6,8 +6,8 @@ use super::args::atoi;
 use super::connection::{LINK, OnFailure};
 use super::format::{as_received, format};
 use super::help::own_help;
-use super::io::{Answer, Request};
-use super::state::{Issue, Redirected, SessionState, Stage};
+use super::io::{CliAnswer, Request};
+use super::state::{CliPhase, Issue, Redirected, SessionState};
 use super::tape::{Flow, Stop, Tape};
 use crate::words::resp::Protocol;
 use crate::words::{Argv, Millis, Reply, Time};
@@ -18,8 +18,8 @@ impl Issue {
     pub fn new(words: Vec<Vec<u8>>, repeat: i64, since: Time) -> Issue {
         Issue { words, repeat, left: repeat, since, redirected: None }
     }
-    fn done(&self, ok: bool) -> Flow<Stage> {
-        Ok(Stage::Done { ok, since: self.since })
+    fn done(&self, ok: bool) -> Flow<CliPhase> {
+        Ok(CliPhase::Done { ok, since: self.since })
     }
     /// The word at `at`, in lower case.
     fn word(&self, at: usize) -> Vec<u8> {
@@ -44,7 +44,7 @@ impl Issue {
 }
 
 /// Sends the command once and prints its reply, or follows where that points.
-pub fn issue(state: &mut SessionState, tape: &mut Tape, mut command: Issue) -> Flow<Stage> {
+pub fn issue(state: &mut SessionState, tape: &mut Tape, mut command: Issue) -> Flow<CliPhase> {
     if let Some(text) = own_help(&command.words) {
         tape.out(text);
         return command.done(true);
@@ -65,7 +65,7 @@ pub fn issue(state: &mut SessionState, tape: &mut Tape, mut command: Issue) -> F
     if let (Some(_), Reply::Error(text)) = (command.redirected, &reply) {
         follow(state, tape, text);
         command.left = command.repeat;
-        return Ok(Stage::Issue(command));
+        return Ok(CliPhase::Issue(command));
     }
     if command.subscribes() && !state.setup.format_is_raw() {
         tape.out("Reading messages... (press Ctrl-C to quit)\n");
@@ -73,7 +73,7 @@ pub fn issue(state: &mut SessionState, tape: &mut Tape, mut command: Issue) -> F
     print(state, tape, &command, &reply)?;
     let listens = command.subscribes() || command.word(0) == b"monitor";
     if listens && reply.as_error().is_none() {
-        return Ok(Stage::Listen(command));
+        return Ok(CliPhase::Listen(command));
     }
     remember(state, tape, &command, &reply)?;
     command.left -= i64::from(command.left > 0);
@@ -81,7 +81,7 @@ pub fn issue(state: &mut SessionState, tape: &mut Tape, mut command: Issue) -> F
     if pause != Millis(0) {
         tape.ask(Request::Sleep(pause))?;
     }
-    Ok(Stage::Issue(command))
+    Ok(CliPhase::Issue(command))
 }
 
 /// Connects if need be, and announces a command that was sent here by ASK.
@@ -98,7 +98,7 @@ fn ready(state: &mut SessionState, tape: &mut Tape, command: &Issue) -> Flow<boo
 }
 
 /// The node closed the connection instead of a reply.
-fn closed(state: &mut SessionState, tape: &mut Tape, command: &Issue) -> Flow<Stage> {
+fn closed(state: &mut SessionState, tape: &mut Tape, command: &Issue) -> Flow<CliPhase> {
     state.connection.lost();
     if state.shutdown_sent {
         return command.done(true);
@@ -190,14 +190,14 @@ fn remember(state: &mut SessionState, tape: &mut Tape, command: &Issue, reply: &
 }
 
 /// Prints the next message; Ctrl-C leads back to the prompt, over a new connection.
-pub fn listen(state: &mut SessionState, tape: &mut Tape, command: Issue) -> Flow<Stage> {
+pub fn listen(state: &mut SessionState, tape: &mut Tape, command: Issue) -> Flow<CliPhase> {
     match tape.ask(Request::Listen { link: LINK })? {
-        Answer::Reply(message) => {
+        CliAnswer::Reply(message) => {
             let message = as_received(message, state.connection.protocol);
             print(state, tape, &command, &message)?;
-            Ok(Stage::Listen(command))
+            Ok(CliPhase::Listen(command))
         }
-        Answer::Interrupted => {
+        CliAnswer::Interrupted => {
             let setup = Arc::clone(&state.setup);
             let ok = state.connection.open(tape, &setup.options, OnFailure::Tell)?;
             command.done(ok)

@@ -13,5 +13,5 @@ pub mod session;
 pub mod state;
 pub mod tape;
 
-pub use io::{Answer, Env, LinkId, Output, Request, Step, Stream, Then};
-pub use session::Session;
+pub use io::{CliAnswer, CliEnv, CliStep, LinkId, Output, OutputStream, Request, Then};
+pub use session::CliSession;

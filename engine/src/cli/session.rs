@@ -7,11 +7,11 @@
 //! In Redis: `repl`, `noninteractive`, `issueCommandRepeat`, `cliConnect`.
 //! Absent: the `COMMAND DOCS` that a real one asks for at its start, history, preferences.
 
-use super::args::{Ended, Format, Options, atoi};
+use super::args::{Ended, Options, ReplyFormat, atoi};
 use super::connection::{CliConnection, OnFailure};
-use super::io::{Answer, Env, Request, Step, Then};
+use super::io::{CliAnswer, CliEnv, CliStep, Request, Then};
 use super::issue::{issue, listen};
-use super::state::{Issue, SessionState, Setup, Stage};
+use super::state::{CliPhase, Issue, SessionState, Setup};
 use super::tape::{Flow, Stop, Tape};
 use crate::words::Time;
 use crate::words::quote::split;
@@ -19,7 +19,7 @@ use std::sync::Arc;
 
 /// A running `redis-cli`. A clone of it goes on separately.
 #[derive(Clone, Debug)]
-pub struct Session {
+pub struct CliSession {
     state: Result<SessionState, Ended>,
     tape: Tape,
 }
@@ -27,18 +27,18 @@ pub struct Session {
 impl Setup {
     /// Whether replies are written bare, as into a pipe.
     pub fn format_is_raw(&self) -> bool {
-        self.format == Format::Raw
+        self.format == ReplyFormat::Raw
     }
 }
 
-impl Session {
+impl CliSession {
     /// One that ends at once, for what its command line said.
-    pub fn refused(ended: Ended) -> Session {
-        Session { state: Err(ended), tape: Tape::default() }
+    pub fn refused(ended: Ended) -> CliSession {
+        CliSession { state: Err(ended), tape: Tape::default() }
     }
     /// A session with a command line that was read already.
-    pub fn with_options(options: Options, env: Env) -> Session {
-        let by_terminal = if env.stdout_tty { Format::Standard } else { Format::Raw };
+    pub fn with_options(options: Options, env: CliEnv) -> CliSession {
+        let by_terminal = if env.stdout_tty { ReplyFormat::Standard } else { ReplyFormat::Raw };
         let setup = Setup {
             format: options.format.unwrap_or(by_terminal),
             interactive: options.command.is_empty(),
@@ -49,9 +49,9 @@ impl Session {
             connection: CliConnection::new(&setup.options),
             setup: Arc::new(setup),
             shutdown_sent: false,
-            stage: Stage::Begin,
+            stage: CliPhase::Begin,
         };
-        Session { state: Ok(state), tape: Tape::default() }
+        CliSession { state: Ok(state), tape: Tape::default() }
     }
     /// What it shows before the cursor: where it is connected.
     pub fn prompt(&self) -> String {
@@ -63,25 +63,25 @@ impl Session {
         Some((&connection.host, connection.port))
     }
     /// Runs until the first request.
-    pub fn start(&mut self, now: Time) -> Step {
+    pub fn start(&mut self, now: Time) -> CliStep {
         self.tape = Tape::new(now);
         match &self.state {
             Ok(_) => self.advance(),
             Err(ended) => {
                 self.tape.print(ended.stream, ended.text.clone());
                 let then = Then::Exit(ended.code);
-                Step { printed: self.tape.take_output(), then }
+                CliStep { printed: self.tape.take_output(), then }
             }
         }
     }
     /// Takes the answer to the last request and runs until the next one.
-    pub fn resume(&mut self, now: Time, answer: Answer) -> Step {
+    pub fn resume(&mut self, now: Time, answer: CliAnswer) -> CliStep {
         self.tape.record(now, answer);
         self.advance()
     }
 
-    fn advance(&mut self) -> Step {
-        let Session { state: Ok(state), tape } = self else {
+    fn advance(&mut self) -> CliStep {
+        let CliSession { state: Ok(state), tape } = self else {
             unreachable!("a refused command line asks nothing")
         };
         tape.rewind();
@@ -99,22 +99,22 @@ impl Session {
             Stop::Ask(request) => Then::Ask(request),
             Stop::Exit(code) => Then::Exit(code),
         };
-        Step { printed: tape.take_output(), then }
+        CliStep { printed: tape.take_output(), then }
     }
 }
 
 impl SessionState {
-    fn run(&mut self, tape: &mut Tape) -> Flow<Stage> {
+    fn run(&mut self, tape: &mut Tape) -> Flow<CliPhase> {
         match self.stage.clone() {
-            Stage::Begin => self.begin(tape),
-            Stage::Prompt => self.read_line(tape),
-            Stage::Issue(command) => issue(self, tape, command),
-            Stage::Listen(command) => listen(self, tape, command),
-            Stage::Done { ok, since } => self.done(tape, ok, since),
+            CliPhase::Begin => self.begin(tape),
+            CliPhase::Prompt => self.read_line(tape),
+            CliPhase::Issue(command) => issue(self, tape, command),
+            CliPhase::Listen(command) => listen(self, tape, command),
+            CliPhase::Done { ok, since } => self.done(tape, ok, since),
         }
     }
 
-    fn begin(&mut self, tape: &mut Tape) -> Flow<Stage> {
+    fn begin(&mut self, tape: &mut Tape) -> Flow<CliPhase> {
         let setup = Arc::clone(&self.setup);
         if setup.options.auth.is_some() && setup.options.warn_of_auth {
             tape.err(crate::cli::args::PASSWORD_WARNING);
@@ -122,14 +122,14 @@ impl SessionState {
         let on_failure = if setup.interactive { OnFailure::Tell } else { OnFailure::Quiet };
         self.connection.open(tape, &setup.options, on_failure)?;
         if setup.interactive {
-            return Ok(Stage::Prompt);
+            return Ok(CliPhase::Prompt);
         }
         let words = setup.options.command.iter().map(|word| self.argument(word));
         let Some(words) = words.collect::<Option<Vec<_>>>() else {
             tape.out("Invalid quoted string\n");
             return Err(Stop::Exit(1));
         };
-        Ok(Stage::Issue(Issue::new(words, setup.options.repeat, tape.now())))
+        Ok(CliPhase::Issue(Issue::new(words, setup.options.repeat, tape.now())))
     }
 
     /// A word of the command line; with `--quoted-input` it is read as a quoted one if it is.
@@ -142,29 +142,29 @@ impl SessionState {
         (words.len() == 1).then(|| words.swap_remove(0))
     }
 
-    fn read_line(&mut self, tape: &mut Tape) -> Flow<Stage> {
+    fn read_line(&mut self, tape: &mut Tape) -> Flow<CliPhase> {
         let prompt = if self.setup.stdin_tty { self.connection.prompt() } else { String::new() };
-        let Answer::Line(Some(line)) = tape.ask(Request::ReadLine { prompt })? else {
+        let CliAnswer::Line(Some(line)) = tape.ask(Request::ReadLine { prompt })? else {
             return Err(Stop::Exit(0));
         };
         match split(&line) {
             None => {
                 tape.out("Invalid argument(s)\n");
-                Ok(Stage::Prompt)
+                Ok(CliPhase::Prompt)
             }
-            Some(words) if words.is_empty() => Ok(Stage::Prompt),
+            Some(words) if words.is_empty() => Ok(CliPhase::Prompt),
             Some(words) => self.obey(tape, words),
         }
     }
 
     /// Does what a line says: something of `redis-cli`'s own, or a command for the node.
-    fn obey(&mut self, tape: &mut Tape, mut words: Vec<Vec<u8>>) -> Flow<Stage> {
+    fn obey(&mut self, tape: &mut Tape, mut words: Vec<Vec<u8>>) -> Flow<CliPhase> {
         let repeat = match repeat_prefix(&words) {
             Repeat::None => 1,
             Repeat::Times(times) => times,
             Repeat::Invalid => {
                 tape.out("Invalid redis-cli repeat command option value.\n");
-                return Ok(Stage::Prompt);
+                return Ok(CliPhase::Prompt);
             }
         };
         let name = words[0].to_ascii_lowercase();
@@ -183,21 +183,21 @@ impl SessionState {
                 if !matches!(repeat_prefix(&words), Repeat::None) {
                     words.remove(0);
                 }
-                return Ok(Stage::Issue(Issue::new(words, repeat, tape.now())));
+                return Ok(CliPhase::Issue(Issue::new(words, repeat, tape.now())));
             }
         }
-        Ok(Stage::Prompt)
+        Ok(CliPhase::Prompt)
     }
 
-    fn done(&mut self, tape: &mut Tape, ok: bool, since: Time) -> Flow<Stage> {
+    fn done(&mut self, tape: &mut Tape, ok: bool, since: Time) -> Flow<CliPhase> {
         if !self.setup.interactive {
             return Err(Stop::Exit(i32::from(!ok)));
         }
         let took = tape.now().since(since).0;
-        if took >= SLOW_MS && self.setup.format == Format::Standard {
+        if took >= SLOW_MS && self.setup.format == ReplyFormat::Standard {
             tape.out(format!("({:.2}s)\n", took as f64 / 1000.0));
         }
-        Ok(Stage::Prompt)
+        Ok(CliPhase::Prompt)
     }
 }
 

@@ -1,6 +1,6 @@
 //! Where a session of `redis-cli` stands between two of its stages.
 
-use super::args::{Format, Options};
+use super::args::{Options, ReplyFormat};
 use super::connection::CliConnection;
 use crate::words::Time;
 use std::sync::Arc;
@@ -11,7 +11,7 @@ pub struct Setup {
     /// The command line.
     pub options: Options,
     /// How replies are written.
-    pub format: Format,
+    pub format: ReplyFormat,
     /// Whether commands come from standard input, a terminal or not.
     pub interactive: bool,
     pub(super) stdin_tty: bool,
@@ -19,7 +19,7 @@ pub struct Setup {
 
 /// What a session does next.
 #[derive(Clone, Debug)]
-pub enum Stage {
+pub enum CliPhase {
     /// Connects, before anything else.
     Begin,
     /// Waits for a line.
@@ -46,7 +46,7 @@ pub struct SessionState {
     pub connection: CliConnection,
     /// Whether SHUTDOWN was sent: a closed connection is then no error.
     pub shutdown_sent: bool,
-    pub(super) stage: Stage,
+    pub(super) stage: CliPhase,
 }
 
 /// A command and what is left of its repetitions.

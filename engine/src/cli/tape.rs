@@ -9,7 +9,7 @@
 //! To keep re-runs short a finished part of a procedure can leave its result in place of what it heard
 //! ([`Tape::finish`]), or a procedure is cut into phases, and each ends with [`Tape::forget`].
 
-use crate::cli::io::{Answer, LinkId, Output, Request, Stream};
+use crate::cli::io::{CliAnswer, LinkId, Output, OutputStream, Request};
 use crate::words::{Argv, Reply, Time};
 use bytes::Bytes;
 use std::any::Any;
@@ -45,7 +45,7 @@ pub struct Tape {
 #[derive(Clone, Debug)]
 enum TapeEntry {
     /// What the world answered, and when.
-    Answer(Time, Answer),
+    Answer(Time, CliAnswer),
     /// A part of the procedure that is over: in how many others it lies, when it ended, how often it
     /// printed, and its result.
     Part { depth: usize, at: Time, said: usize, result: Arc<dyn Any + Send + Sync> },
@@ -53,7 +53,7 @@ enum TapeEntry {
 
 /// Where a part of a procedure began.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub struct Mark {
+pub struct TapeMark {
     played: usize,
     said: usize,
 }
@@ -64,7 +64,7 @@ impl Tape {
         Tape { now, started: now, ..Tape::default() }
     }
     /// Adds the answer to the last request.
-    pub fn record(&mut self, now: Time, answer: Answer) {
+    pub fn record(&mut self, now: Time, answer: CliAnswer) {
         self.heard.push(TapeEntry::Answer(now, answer));
     }
     /// Goes back to the start, to run the procedure again.
@@ -92,7 +92,7 @@ impl Tape {
     }
 
     /// Asks the world, or plays what it answered.
-    pub fn ask(&mut self, request: Request) -> Flow<Answer> {
+    pub fn ask(&mut self, request: Request) -> Flow<CliAnswer> {
         match self.heard.get(self.played) {
             None => Err(Stop::Ask(request)),
             Some(TapeEntry::Answer(at, answer)) => {
@@ -118,12 +118,12 @@ impl Tape {
         Some(result.downcast_ref::<T>().expect("a part has one type of result").clone())
     }
     /// Begins a part.
-    pub fn begin(&mut self) -> Mark {
+    pub fn begin(&mut self) -> TapeMark {
         self.depth += 1;
-        Mark { played: self.played, said: self.said }
+        TapeMark { played: self.played, said: self.said }
     }
     /// Ends a part: its result stands for all it has heard.
-    pub fn finish<T: Clone + Send + Sync + 'static>(&mut self, began: Mark, result: T) {
+    pub fn finish<T: Clone + Send + Sync + 'static>(&mut self, began: TapeMark, result: T) {
         self.depth -= 1;
         let said = self.said - began.said;
         let result = Arc::new(result);
@@ -134,12 +134,12 @@ impl Tape {
     /// Sends a command; `None` if the connection closed instead of a reply.
     pub fn call(&mut self, link: LinkId, argv: impl Into<Argv>) -> Flow<Option<Reply>> {
         match self.ask(Request::Call { link, argv: argv.into() })? {
-            Answer::Reply(reply) => Ok(Some(reply)),
+            CliAnswer::Reply(reply) => Ok(Some(reply)),
             _ => Ok(None),
         }
     }
     /// Prints, unless an earlier run of this phase did.
-    pub fn print(&mut self, stream: Stream, text: impl Into<Bytes>) {
+    pub fn print(&mut self, stream: OutputStream, text: impl Into<Bytes>) {
         self.said += 1;
         if self.said > self.delivered {
             self.delivered = self.said;
@@ -148,10 +148,10 @@ impl Tape {
     }
     /// Prints to standard output.
     pub fn out(&mut self, text: impl Into<Bytes>) {
-        self.print(Stream::Stdout, text);
+        self.print(OutputStream::Stdout, text);
     }
     /// Prints to standard error.
     pub fn err(&mut self, text: impl Into<Bytes>) {
-        self.print(Stream::Stderr, text);
+        self.print(OutputStream::Stderr, text);
     }
 }

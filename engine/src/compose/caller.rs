@@ -5,7 +5,7 @@
 
 use super::env::Env;
 use super::files::Files;
-use super::remark::{Code, Place, Remarks};
+use super::remark::{Code, FilePlace, Remarks};
 use std::collections::BTreeMap;
 
 /// What stands around a call of `docker compose`.
@@ -42,7 +42,11 @@ impl Caller {
             match files.get(path) {
                 Some(text) => env.read(path, text, remarks),
                 None => {
-                    remarks.add(&Place::file(path), Code::EnvFileMissing, [("file", path.clone())]);
+                    remarks.add(
+                        &FilePlace::file(path),
+                        Code::EnvFileMissing,
+                        [("file", path.clone())],
+                    );
                 }
             }
         }

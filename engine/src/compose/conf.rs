@@ -5,21 +5,21 @@
 //! In Redis: `loadServerConfig`, `loadServerConfigFromString`, `sdssplitargs` (7.0.15).
 //! Absent: ACL users, modules and renamed commands are passed over.
 
-use super::remark::{Code, Place, Remarks};
+use super::remark::{Code, FilePlace, Remarks};
 use crate::shapes::Config;
 use crate::shapes::config::Complaint;
 use crate::words::quote;
 use std::collections::BTreeMap;
 
 /// A file that is included.
-pub(super) struct Found {
+pub(super) struct IncludedFile {
     pub(super) text: String,
     /// Where it begins; a script's own files stand nowhere.
-    pub(super) at: Option<Place>,
+    pub(super) at: Option<FilePlace>,
 }
 
 /// Finds the files that an `include` names; None if the server ends without them.
-pub(super) type Find<'a> = dyn Fn(&str) -> Option<Vec<Found>> + 'a;
+pub(super) type Find<'a> = dyn Fn(&str) -> Option<Vec<IncludedFile>> + 'a;
 
 /// A server's configuration with the places of its directives.
 #[derive(Clone, Debug, Default)]
@@ -28,7 +28,7 @@ pub(super) struct Loaded {
     /// What the server prints instead of starting.
     pub(super) fatal: Option<String>,
     /// Where each directive was set last.
-    directives: BTreeMap<String, Place>,
+    directives: BTreeMap<String, FilePlace>,
     /// How many lines were read.
     lines: usize,
     /// How many bytes of directives were read.
@@ -45,13 +45,19 @@ const MOST_INCLUDED: usize = 100;
 
 impl Loaded {
     /// Where `directive` was set last.
-    pub(super) fn place(&self, directive: &str) -> Option<&Place> {
+    pub(super) fn place(&self, directive: &str) -> Option<&FilePlace> {
         self.directives.get(directive)
     }
 
     /// Reads the lines of a file; `at` is the place of its first line (of the scalar, if the text
     /// stands inside a compose file). A file with too much in it is passed over as a whole.
-    pub(super) fn read_file(&mut self, text: &str, at: &Place, find: &Find, remarks: &mut Remarks) {
+    pub(super) fn read_file(
+        &mut self,
+        text: &str,
+        at: &FilePlace,
+        find: &Find,
+        remarks: &mut Remarks,
+    ) {
         let first = at.line.max(1);
         for (number, line) in (0..).zip(text.split('\n')) {
             if LARGEST < self.bytes {
@@ -68,7 +74,7 @@ impl Loaded {
     pub(super) fn read_written(
         &mut self,
         text: &str,
-        at: &Place,
+        at: &FilePlace,
         find: &Find,
         remarks: &mut Remarks,
     ) {
@@ -81,7 +87,7 @@ impl Loaded {
     pub(super) fn read_flags(
         &mut self,
         flags: &[String],
-        at: &Place,
+        at: &FilePlace,
         find: &Find,
         remarks: &mut Remarks,
     ) {
@@ -93,7 +99,7 @@ impl Loaded {
         }
     }
 
-    fn read_line(&mut self, line: &str, at: &Place, find: &Find, remarks: &mut Remarks) {
+    fn read_line(&mut self, line: &str, at: &FilePlace, find: &Find, remarks: &mut Remarks) {
         self.lines += 1;
         let line = line.trim_matches([' ', '\t', '\r', '\n']);
         if self.fatal.is_some() || line.is_empty() || line.starts_with('#') {
@@ -124,14 +130,21 @@ impl Loaded {
     }
 
     /// Reads other files where their name stands. Each has lines of its own.
-    fn include(&mut self, file: &str, line: &str, at: &Place, find: &Find, remarks: &mut Remarks) {
+    fn include(
+        &mut self,
+        file: &str,
+        line: &str,
+        at: &FilePlace,
+        find: &Find,
+        remarks: &mut Remarks,
+    ) {
         let Some(found) = find(file) else {
             remarks.add(at, Code::ConfigNotMounted, [("path", file.to_owned())]);
             self.fatal = Some(cannot_read(file));
             return;
         };
         let before = self.lines;
-        for Found { text, at: place } in found {
+        for IncludedFile { text, at: place } in found {
             self.included += 1;
             if MOST_INCLUDED < self.included {
                 // It reads itself until its stack ends.
@@ -162,7 +175,7 @@ impl Loaded {
         find(&file).is_none().then_some(text)
     }
 
-    fn refuse(&mut self, line: &str, complaint: &str, at: &Place, remarks: &mut Remarks) {
+    fn refuse(&mut self, line: &str, complaint: &str, at: &FilePlace, remarks: &mut Remarks) {
         let text = super::env::shorten(complaint);
         remarks.add(at, Code::ConfigFatal, [("text", text), ("line", super::env::shorten(line))]);
         self.fatal = Some(format!(
@@ -173,7 +186,7 @@ impl Loaded {
     }
 
     /// The checks that a server makes when all is read.
-    pub(super) fn finish(&mut self, at: &Place, remarks: &mut Remarks) {
+    pub(super) fn finish(&mut self, at: &FilePlace, remarks: &mut Remarks) {
         if self.fatal.is_some() {
             return;
         }

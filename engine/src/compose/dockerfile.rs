@@ -8,9 +8,9 @@ use super::contents::{self, Contents};
 use super::env::{Env, shorten};
 use super::files::{Files, clean};
 use super::model::Build;
-use super::remark::{Code, Place, Remarks};
+use super::remark::{Code, FilePlace, Remarks};
 use crate::shapes::start::Start;
-use crate::shell::{Answer, Ask, Pause, Run};
+use crate::shell::{Pause, ScriptRun, Syscall, SyscallResult};
 
 /// The most stages, and the most questions of one RUN.
 const MOST: usize = 100;
@@ -24,7 +24,7 @@ pub(super) fn build(build: &Build, files: &Files, remarks: &mut Remarks) -> Cont
     let path = format!("{context}/{name}");
     let (at, text) = match (&build.inline, files.get_key_value(&path)) {
         (Some(inline), _) => (inline.at.clone(), inline.value.as_str()),
-        (None, Some((path, text))) => (Place::file(path).line(1), text),
+        (None, Some((path, text))) => (FilePlace::file(path).line(1), text),
         (None, None) => {
             let path = clean(&path).unwrap_or(path);
             let args = [("key", "build".into()), ("file", path)];
@@ -100,7 +100,7 @@ struct Builder<'a> {
 }
 
 impl Builder<'_> {
-    fn step(&mut self, instruction: &str, rest: &str, at: &Place) {
+    fn step(&mut self, instruction: &str, rest: &str, at: &FilePlace) {
         match instruction {
             "FROM" => return self.from(rest, at),
             "ARG" => return self.argument(rest, at),
@@ -144,7 +144,7 @@ impl Builder<'_> {
         }
     }
 
-    fn from(&mut self, rest: &str, at: &Place) {
+    fn from(&mut self, rest: &str, at: &FilePlace) {
         let rest = self.globals.put_in(rest, at, &mut Remarks::default());
         let mut words = rest.split_whitespace().filter(|word| !word.starts_with("--"));
         let image = words.next().unwrap_or_default().to_owned();
@@ -159,7 +159,7 @@ impl Builder<'_> {
         self.stages.push((name, stage));
     }
 
-    fn argument(&mut self, rest: &str, at: &Place) {
+    fn argument(&mut self, rest: &str, at: &FilePlace) {
         let (name, default) =
             rest.split_once('=').map_or((rest.trim(), None), |(name, value)| (name, Some(value)));
         let given =
@@ -172,7 +172,7 @@ impl Builder<'_> {
         into.set(name, value);
     }
 
-    fn copy(&mut self, rest: &str, at: &Place) {
+    fn copy(&mut self, rest: &str, at: &FilePlace) {
         let (line, body) = rest.split_once('\n').unwrap_or((rest, ""));
         let mut words: Vec<String> = if line.trim_start().starts_with('[') {
             serde_json::from_str(line.trim()).unwrap_or_default()
@@ -267,7 +267,7 @@ impl Builder<'_> {
         .collect()
     }
 
-    fn run(&mut self, rest: &str, at: &Place) {
+    fn run(&mut self, rest: &str, at: &FilePlace) {
         let Some((_, stage)) = self.stages.last_mut() else { return };
         let rest = rest
             .split_whitespace()
@@ -292,17 +292,17 @@ impl Builder<'_> {
             hostname: "buildkitsandbox".into(),
             ..Start::default()
         };
-        let mut run = Run::new(start).guessing();
+        let mut run = ScriptRun::new(start).guessing();
         let mut unknown = None;
         for _ in 0..MOST {
             match run.go() {
-                Pause::Ask(Ask::Unknown(name)) => {
+                Pause::Ask(Syscall::Unknown(name)) => {
                     unknown.get_or_insert(name);
-                    run.hear(Answer::says(""));
+                    run.hear(SyscallResult::says(""));
                 }
-                Pause::Ask(Ask::Resolve(_)) => run.hear(Answer::Found(None)),
-                Pause::Ask(Ask::Cli { .. }) => run.hear(Answer::says("")),
-                Pause::Ask(_) => run.hear(Answer::Done(true)),
+                Pause::Ask(Syscall::Resolve(_)) => run.hear(SyscallResult::Found(None)),
+                Pause::Ask(Syscall::Cli { .. }) => run.hear(SyscallResult::says("")),
+                Pause::Ask(_) => run.hear(SyscallResult::Done(true)),
                 Pause::Ended(_) | Pause::Spent => break,
             }
         }

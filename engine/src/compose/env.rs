@@ -4,7 +4,7 @@
 //! `${NAME?err}`, `${NAME:+x}`, `${NAME+x}`, `$$`; what stands behind the operator may hold variables
 //! again. Absent: the shell's own environment; a web page has none.
 
-use super::remark::{Code, Place, Remarks};
+use super::remark::{Code, FilePlace, Remarks};
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
@@ -13,7 +13,7 @@ use std::sync::Arc;
 pub(super) struct Env {
     values: BTreeMap<String, String>,
     /// Where those stand that were read from a file.
-    places: BTreeMap<String, Place>,
+    places: BTreeMap<String, FilePlace>,
     /// How many more bytes may be put in: `A=$B$B`, `B=$C$C` and so on would fill any memory.
     budget: usize,
 }
@@ -39,7 +39,7 @@ impl Env {
             if line.is_empty() || line.starts_with('#') {
                 continue;
             }
-            let at = Place { file: file.clone(), line: number, column: 0 };
+            let at = FilePlace { file: file.clone(), line: number, column: 0 };
             let assignment = line.strip_prefix("export ").unwrap_or(line);
             let split = assignment.split_once(['=', ':']);
             let (name, value) = split.unwrap_or((assignment, ""));
@@ -69,7 +69,7 @@ impl Env {
         self.values.clone()
     }
     /// Where a variable was set in a file.
-    pub(super) fn place(&self, name: &str) -> Place {
+    pub(super) fn place(&self, name: &str) -> FilePlace {
         self.places.get(name).cloned().unwrap_or_default()
     }
     /// The value of a variable.
@@ -78,7 +78,7 @@ impl Env {
     }
 
     /// `'as it is'`, `"with \n and ${NAME}"`, or bare up to ` #`.
-    fn env_value(&mut self, text: &str, at: &Place, remarks: &mut Remarks) -> String {
+    fn env_value(&mut self, text: &str, at: &FilePlace, remarks: &mut Remarks) -> String {
         if let Some(rest) = text.strip_prefix('\'') {
             return rest.split_once('\'').map_or(rest, |(inside, _)| inside).into();
         }
@@ -92,14 +92,14 @@ impl Env {
     }
 
     /// `text` with its variables' values.
-    pub(super) fn put_in(&mut self, text: &str, at: &Place, remarks: &mut Remarks) -> String {
+    pub(super) fn put_in(&mut self, text: &str, at: &FilePlace, remarks: &mut Remarks) -> String {
         if !text.contains('$') {
             return text.into();
         }
         self.expand(text, DEPTH, at, remarks)
     }
 
-    fn expand(&mut self, text: &str, depth: u32, at: &Place, remarks: &mut Remarks) -> String {
+    fn expand(&mut self, text: &str, depth: u32, at: &FilePlace, remarks: &mut Remarks) -> String {
         let mut out = String::with_capacity(text.len());
         let mut rest = text;
         while let Some(dollar) = rest.find('$') {
@@ -129,7 +129,7 @@ impl Env {
         out + rest
     }
 
-    fn plain(&mut self, name: &str, at: &Place, remarks: &mut Remarks) -> String {
+    fn plain(&mut self, name: &str, at: &FilePlace, remarks: &mut Remarks) -> String {
         if name.is_empty() {
             return String::new();
         }
@@ -150,7 +150,13 @@ impl Env {
     }
 
     /// What stands between the braces: a name, and perhaps an operator with its word.
-    fn braced(&mut self, inside: &str, depth: u32, at: &Place, remarks: &mut Remarks) -> String {
+    fn braced(
+        &mut self,
+        inside: &str,
+        depth: u32,
+        at: &FilePlace,
+        remarks: &mut Remarks,
+    ) -> String {
         let (name, tail) = inside.split_at(name_len(inside));
         let (empty_is_unset, tail) = match tail.strip_prefix(':') {
             Some(tail) => (true, tail),

@@ -1,14 +1,14 @@
 //! Images: which version of Redis they bring.
 
 use super::contents::split;
-use super::model::fields::Text;
+use super::model::fields::PlacedText;
 use super::remark::{Code, Remarks};
 
 /// The version whose behaviour is simulated.
 const BASELINE: &str = "7.0.15";
 
 /// Remarks on what differs between the image `text` and the baseline.
-pub(super) fn read(text: &Text, remarks: &mut Remarks) {
+pub(super) fn read(text: &PlacedText, remarks: &mut Remarks) {
     let arg = || [("image", super::env::shorten(&text.value))];
     let (path, tag) = split(&text.value);
     let name = path.rsplit('/').next().unwrap_or(path);

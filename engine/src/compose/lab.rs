@@ -10,7 +10,7 @@ pub const LAB_FILE: &str = "lab.json";
 /// The contents of `lab.json`; every field may be left out.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
 #[serde(default)]
-pub struct Lab {
+pub struct LabFile {
     /// Key of its title in the locale files.
     pub title: String,
     /// Name of the compose project: what `docker compose` takes from the folder.
@@ -31,11 +31,11 @@ pub struct Lab {
     pub known: String,
 }
 
-impl Default for Lab {
+impl Default for LabFile {
     /// A moment before the second in which the tutorial's cluster was made: 2024-09-21 14:36:08 in
     /// Korea.
-    fn default() -> Lab {
-        Lab {
+    fn default() -> LabFile {
+        LabFile {
             title: String::new(),
             project: "slotlab".into(),
             start_ms: 1_726_896_966_500,
@@ -48,7 +48,7 @@ impl Default for Lab {
     }
 }
 
-impl Lab {
+impl LabFile {
     /// When `docker compose up` runs.
     pub fn starts(&self) -> Time {
         Time::from_unix_ms(self.start_ms.min(Time::LATEST_START.unix_ms()))

@@ -8,7 +8,7 @@ use crate::say::{Lang, word};
 
 /// A project in `www/labs`.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub struct Project {
+pub struct ReadyLab {
     /// The folder's name.
     pub name: &'static str,
     /// Id of its title in the locale files.
@@ -16,7 +16,7 @@ pub struct Project {
     files: &'static [(&'static str, &'static str)],
 }
 
-impl Project {
+impl ReadyLab {
     /// Its files, with English comments.
     pub fn files(&self) -> Files {
         self.files_in(Lang::En)
@@ -31,7 +31,7 @@ impl Project {
 
 macro_rules! project {
     ($name:literal, $title:literal, $($file:literal),+) => {
-        Project {
+        ReadyLab {
             name: $name,
             title: $title,
             files: &[$((
@@ -43,7 +43,7 @@ macro_rules! project {
 }
 
 /// All of them; the first is what a newcomer sees: the tutorial that Slotlab grew from.
-pub const LABS: &[Project] = &[
+pub const LABS: &[ReadyLab] = &[
     project!(
         "tutorial-6",
         "lab-tutorial-6",
@@ -83,11 +83,11 @@ pub fn translated(files: &Files, lang: Lang) -> Option<Files> {
 }
 
 /// The ready lab whose files these are, in any language, if nobody has changed them.
-pub fn ready(files: &Files) -> Option<&'static Project> {
+pub fn ready(files: &Files) -> Option<&'static ReadyLab> {
     LABS.iter().find(|lab| Lang::ALL.iter().any(|&lang| lab.files_in(lang) == *files))
 }
 
 /// The project with this name.
-pub fn find(name: &str) -> Option<&'static Project> {
+pub fn find(name: &str) -> Option<&'static ReadyLab> {
     LABS.iter().find(|lab| lab.name == name)
 }

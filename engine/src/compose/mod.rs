@@ -27,8 +27,8 @@ mod yaml;
 
 pub use caller::Caller;
 pub use files::Files;
-pub use lab::Lab;
-pub use remark::{Code, Place, Remark, Severity};
+pub use lab::LabFile;
+pub use remark::{Code, FilePlace, Remark, Severity};
 pub use shell::pipelines;
 
 use crate::shapes::Spec;
@@ -49,7 +49,7 @@ pub struct Reading {
     /// Remarks, in the order of files and lines.
     pub remarks: Vec<Remark>,
     /// What the project fixes beyond its compose file.
-    pub lab: Lab,
+    pub lab: LabFile,
 }
 
 /// The most bytes of a file that are read: a compose file of a thousand services is smaller.
@@ -76,7 +76,7 @@ pub fn read_for(caller: &Caller, files: &Files) -> Reading {
 fn spec(
     caller: &Caller,
     files: &Files,
-    lab: &Lab,
+    lab: &LabFile,
     remarks: &mut Remarks,
 ) -> Option<(Spec, Configs)> {
     let mut env = caller.env(files, remarks);
@@ -91,27 +91,28 @@ fn readable(files: &Files, remarks: &mut Remarks) -> Files {
     for (path, text) in files.iter() {
         if LARGEST < text.len() {
             let sizes = [("bytes", text.len().to_string()), ("limit", LARGEST.to_string())];
-            remarks.add(&Place::file(path), Code::FileTooLarge, sizes);
+            remarks.add(&FilePlace::file(path), Code::FileTooLarge, sizes);
             readable.insert(path, "");
             continue;
         }
         let strange = |line: &str| line.contains(['\0', '\u{fffd}']);
         if let Some(line) = text.lines().position(strange) {
-            remarks.add(&Place::file(path).line(line as u32 + 1), Code::NotText, []);
+            remarks.add(&FilePlace::file(path).line(line as u32 + 1), Code::NotText, []);
         }
         readable.insert(path, text);
     }
     readable
 }
 
-fn lab(files: &Files, caller: &Caller, remarks: &mut Remarks) -> Lab {
+fn lab(files: &Files, caller: &Caller, remarks: &mut Remarks) -> LabFile {
     let Some(text) = files.get(lab::LAB_FILE) else {
         let folder = caller.folder.clone();
-        return folder.map_or_else(Lab::default, |project| Lab { project, ..Lab::default() });
+        return folder
+            .map_or_else(LabFile::default, |project| LabFile { project, ..LabFile::default() });
     };
     serde_json::from_str(text).unwrap_or_else(|error| {
-        let at = Place::file(lab::LAB_FILE).line(error.line() as u32);
+        let at = FilePlace::file(lab::LAB_FILE).line(error.line() as u32);
         remarks.add(&at, Code::YamlBroken, [("text", error.to_string())]);
-        Lab::default()
+        LabFile::default()
     })
 }

@@ -20,7 +20,7 @@ const SPINNER: [char; 10] = ['⠋', '⠙', '⠹', '⠸', '⠼', '⠴', '⠦', '�
 
 /// How far a row of the table is.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub enum Progress {
+pub enum RowProgress {
     /// Something turns.
     Working,
     /// A tick.
@@ -31,19 +31,19 @@ pub enum Progress {
 
 /// A line of the table that `docker compose up -d` draws.
 #[derive(Clone, PartialEq, Eq, Debug)]
-pub struct Row {
+pub struct UpRow {
     /// `Network config_default`, `Container redis-master-1`.
     pub what: String,
     /// `Creating`, `Created`, `Starting`, `Started`.
     pub status: String,
     /// How far it is.
-    pub progress: Progress,
+    pub progress: RowProgress,
     /// How long it took, or takes so far, in milliseconds.
     pub ms: u64,
 }
 
 /// The table: a head that counts, and a row for each network and container.
-pub fn up(rows: &[Row], columns: usize) -> Vec<String> {
+pub fn up(rows: &[UpRow], columns: usize) -> Vec<String> {
     progress("Running", rows, columns)
 }
 
@@ -51,8 +51,8 @@ pub fn up(rows: &[Row], columns: usize) -> Vec<String> {
 pub const WIDEST: usize = u16::MAX as usize;
 
 /// The same under another title: `Stopping`, `Restarting`.
-pub fn progress(title: &str, rows: &[Row], columns: usize) -> Vec<String> {
-    let done = rows.iter().filter(|row| row.progress != Progress::Working).count();
+pub fn progress(title: &str, rows: &[UpRow], columns: usize) -> Vec<String> {
+    let done = rows.iter().filter(|row| row.progress != RowProgress::Working).count();
     let name = rows.iter().map(|row| row.what.chars().count()).max().unwrap_or(0).min(WIDEST);
     let mut lines = vec![format!("[+] {title} {done}/{}", rows.len())];
     for row in rows {
@@ -65,11 +65,11 @@ pub fn progress(title: &str, rows: &[Row], columns: usize) -> Vec<String> {
     lines
 }
 
-fn mark(row: &Row) -> char {
+fn mark(row: &UpRow) -> char {
     match row.progress {
-        Progress::Working => SPINNER[(row.ms / 100 % SPINNER.len() as u64) as usize],
-        Progress::Done => '✔',
-        Progress::Failed => '✘',
+        RowProgress::Working => SPINNER[(row.ms / 100 % SPINNER.len() as u64) as usize],
+        RowProgress::Done => '✔',
+        RowProgress::Failed => '✘',
     }
 }
 

@@ -9,7 +9,7 @@ use std::sync::Arc;
 
 /// A place in a file.
 #[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Debug, Default, Serialize)]
-pub struct Place {
+pub struct FilePlace {
     /// The file's path in the project.
     pub file: Arc<str>,
     /// Line, from 1; 0 if it is about the file as a whole.
@@ -18,14 +18,14 @@ pub struct Place {
     pub column: u32,
 }
 
-impl Place {
+impl FilePlace {
     /// The file as a whole.
-    pub fn file(file: &str) -> Place {
-        Place { file: file.into(), line: 0, column: 0 }
+    pub fn file(file: &str) -> FilePlace {
+        FilePlace { file: file.into(), line: 0, column: 0 }
     }
     /// A whole line (from 1) of the same file.
-    pub fn line(&self, line: u32) -> Place {
-        Place { file: self.file.clone(), line, column: 0 }
+    pub fn line(&self, line: u32) -> FilePlace {
+        FilePlace { file: self.file.clone(), line, column: 0 }
     }
 }
 
@@ -33,7 +33,7 @@ impl Place {
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
 pub struct Remark {
     /// What it is about.
-    pub at: Place,
+    pub at: FilePlace,
     /// Which remark it is.
     pub code: Code,
     /// Names and values that its sentences speak of.
@@ -70,7 +70,7 @@ impl Remarks {
     /// Adds one, unless it was said already.
     pub fn add<const N: usize>(
         &mut self,
-        at: &Place,
+        at: &FilePlace,
         code: Code,
         args: [(&'static str, String); N],
     ) {
@@ -82,7 +82,7 @@ impl Remarks {
     /// Adds one unless its code was used already: what is true of every service is said of the first.
     pub fn add_once<const N: usize>(
         &mut self,
-        at: &Place,
+        at: &FilePlace,
         code: Code,
         args: [(&'static str, String); N],
     ) {
@@ -92,7 +92,7 @@ impl Remarks {
     }
     /// Whether one about this file as a whole was added.
     pub fn about(&self, file: &str) -> bool {
-        self.0.iter().any(|remark| remark.at == Place::file(file))
+        self.0.iter().any(|remark| remark.at == FilePlace::file(file))
     }
     /// Whether one with this code was added.
     pub fn has(&self, code: Code) -> bool {

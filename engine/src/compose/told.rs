@@ -5,7 +5,7 @@ use crate::say::{Arg, Lang, text};
 
 /// The sentences of a remark.
 #[derive(Clone, PartialEq, Eq, Debug)]
-pub struct Told {
+pub struct ToldRemark {
     /// What is wrong.
     pub says: String,
     /// What it means for the cluster, and how to mend it.
@@ -14,7 +14,7 @@ pub struct Told {
 
 impl Remark {
     /// Its sentences.
-    pub fn told(&self, lang: Lang) -> Told {
+    pub fn told(&self, lang: Lang) -> ToldRemark {
         let args: Vec<(&str, Arg)> =
             self.args.iter().map(|(name, value)| (*name, Arg::from(value.as_str()))).collect();
         let id = format!("remark-{}", self.code.name());
@@ -23,6 +23,6 @@ impl Remark {
             Some(text(lang, &id, &args)).filter(|said| *said != id)
         };
         let more = [part("meaning"), part("mend")].into_iter().flatten().collect();
-        Told { says: text(lang, &id, &args), more }
+        ToldRemark { says: text(lang, &id, &args), more }
     }
 }

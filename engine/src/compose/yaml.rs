@@ -7,7 +7,7 @@
 
 mod margin;
 
-use super::remark::{Code, Place, Remarks};
+use super::remark::{Code, FilePlace, Remarks};
 use margin::Moved;
 use saphyr_parser::{Event, Parser, ScalarStyle, ScanError, Span, StrInput};
 use std::collections::BTreeMap;
@@ -21,26 +21,26 @@ const WEIGHT: usize = 200_000;
 
 /// A value and its place.
 #[derive(Clone, Debug)]
-pub(super) struct Value {
-    pub(super) at: Place,
-    pub(super) kind: Kind,
+pub(super) struct YamlValue {
+    pub(super) at: FilePlace,
+    pub(super) kind: YamlKind,
 }
 
 /// What a value is.
 #[derive(Clone, Debug)]
-pub(super) enum Kind {
+pub(super) enum YamlKind {
     Null,
     Scalar(Arc<str>),
-    List(Arc<[Value]>),
-    Map(Arc<[Entry]>),
+    List(Arc<[YamlValue]>),
+    Map(Arc<[YamlEntry]>),
 }
 
 /// One `key: value`.
 #[derive(Clone, Debug)]
-pub(super) struct Entry {
+pub(super) struct YamlEntry {
     pub(super) key: Arc<str>,
-    pub(super) at: Place,
-    pub(super) value: Value,
+    pub(super) at: FilePlace,
+    pub(super) value: YamlValue,
 }
 
 /// Reads the first document of `text`. `say` is asked for the final text of every scalar that is
@@ -49,8 +49,8 @@ pub(super) fn read(
     file: &Arc<str>,
     text: &str,
     remarks: &mut Remarks,
-    say: &mut dyn FnMut(&str, &Place, &mut Remarks) -> String,
-) -> Option<Value> {
+    say: &mut dyn FnMut(&str, &FilePlace, &mut Remarks) -> String,
+) -> Option<YamlValue> {
     let moved = margin::moved(text);
     let (open, anchors) = (Vec::new(), BTreeMap::new());
     let mut builder = Builder { file, remarks, say, open, anchors, moved: &moved };
@@ -79,9 +79,9 @@ fn report(file: &Arc<str>, text: &str, error: &ScanError, moved: &Moved, remarks
     }
 }
 
-fn place(file: &Arc<str>, line: usize, column: usize) -> Place {
+fn place(file: &Arc<str>, line: usize, column: usize) -> FilePlace {
     let number = |n: usize| u32::try_from(n).unwrap_or(u32::MAX);
-    Place { file: file.clone(), line: number(line), column: number(column).saturating_add(1) }
+    FilePlace { file: file.clone(), line: number(line), column: number(column).saturating_add(1) }
 }
 
 /// Why reading ended early.
@@ -94,36 +94,39 @@ enum Stop {
 
 /// A list or mapping that is not closed yet.
 struct Frame {
-    at: Place,
+    at: FilePlace,
     anchor: usize,
     weight: usize,
     shape: Shape,
 }
 
 enum Shape {
-    List(Vec<Value>),
-    Map { entries: Vec<Entry>, index: BTreeMap<Arc<str>, usize>, key: Option<Key> },
+    List(Vec<YamlValue>),
+    Map { entries: Vec<YamlEntry>, index: BTreeMap<Arc<str>, usize>, key: Option<Key> },
 }
 
 /// A key that waits for its value; a key that is no scalar has no text, and its value is dropped.
 struct Key {
     text: Option<Arc<str>>,
-    at: Place,
+    at: FilePlace,
 }
 
 struct Builder<'a> {
     file: &'a Arc<str>,
     remarks: &'a mut Remarks,
-    say: &'a mut dyn FnMut(&str, &Place, &mut Remarks) -> String,
+    say: &'a mut dyn FnMut(&str, &FilePlace, &mut Remarks) -> String,
     open: Vec<Frame>,
     /// What an anchor names, and how many values that is.
-    anchors: BTreeMap<usize, (Value, usize)>,
+    anchors: BTreeMap<usize, (YamlValue, usize)>,
     /// The text that is read, and how it was written.
     moved: &'a Moved,
 }
 
 impl Builder<'_> {
-    fn document(&mut self, parser: &mut Parser<'_, StrInput<'_>>) -> Result<Option<Value>, Stop> {
+    fn document(
+        &mut self,
+        parser: &mut Parser<'_, StrInput<'_>>,
+    ) -> Result<Option<YamlValue>, Stop> {
         let mut root = None;
         while let Some(next) = parser.next_event() {
             let (event, span) = next.map_err(Stop::Broken)?;
@@ -140,7 +143,7 @@ impl Builder<'_> {
     }
 
     /// Takes one event; the root value when it closes that.
-    fn event(&mut self, event: Event<'_>, span: Span) -> Result<Option<Value>, Stop> {
+    fn event(&mut self, event: Event<'_>, span: Span) -> Result<Option<YamlValue>, Stop> {
         let at = self.place(span);
         match event {
             Event::Scalar(text, style, anchor, _) => {
@@ -162,26 +165,31 @@ impl Builder<'_> {
         }
     }
 
-    fn place(&self, span: Span) -> Place {
+    fn place(&self, span: Span) -> FilePlace {
         let (line, column) = (span.start.line(), span.start.col());
         place(self.file, line, self.moved.column(line, column))
     }
 
-    fn scalar(&mut self, text: &str, style: ScalarStyle, at: Place) -> Value {
+    fn scalar(&mut self, text: &str, style: ScalarStyle, at: FilePlace) -> YamlValue {
         let plain = style == ScalarStyle::Plain;
         let kind = match text {
-            "" | "~" | "null" | "Null" | "NULL" if plain => Kind::Null,
-            _ if self.expects_key() => Kind::Scalar(text.into()),
-            _ => Kind::Scalar((self.say)(text, &at, self.remarks).into()),
+            "" | "~" | "null" | "Null" | "NULL" if plain => YamlKind::Null,
+            _ if self.expects_key() => YamlKind::Scalar(text.into()),
+            _ => YamlKind::Scalar((self.say)(text, &at, self.remarks).into()),
         };
-        Value { at, kind }
+        YamlValue { at, kind }
     }
 
     fn expects_key(&self) -> bool {
         matches!(self.open.last(), Some(Frame { shape: Shape::Map { key: None, .. }, .. }))
     }
 
-    fn enter(&mut self, at: Place, anchor: usize, shape: Shape) -> Result<Option<Value>, Stop> {
+    fn enter(
+        &mut self,
+        at: FilePlace,
+        anchor: usize,
+        shape: Shape,
+    ) -> Result<Option<YamlValue>, Stop> {
         if self.open.len() == DEPTH {
             self.remarks.add(&at, Code::YamlTooDeep, [("limit", DEPTH.to_string())]);
             return Err(Stop::Remarked);
@@ -190,30 +198,30 @@ impl Builder<'_> {
         Ok(None)
     }
 
-    fn leave(&mut self) -> Result<Option<Value>, Stop> {
+    fn leave(&mut self) -> Result<Option<YamlValue>, Stop> {
         let Some(frame) = self.open.pop() else { return Ok(None) };
         let kind = match frame.shape {
-            Shape::List(values) => Kind::List(values.into()),
-            Shape::Map { entries, index, .. } => Kind::Map(merged(entries, &index).into()),
+            Shape::List(values) => YamlKind::List(values.into()),
+            Shape::Map { entries, index, .. } => YamlKind::Map(merged(entries, &index).into()),
         };
-        self.complete(Value { at: frame.at, kind }, frame.anchor, frame.weight)
+        self.complete(YamlValue { at: frame.at, kind }, frame.anchor, frame.weight)
     }
 
     /// An anchor that is not complete is its own alias's inside: it never ends.
-    fn alias(&mut self, anchor: usize, at: Place) -> Result<Option<Value>, Stop> {
+    fn alias(&mut self, anchor: usize, at: FilePlace) -> Result<Option<YamlValue>, Stop> {
         let Some((value, weight)) = self.anchors.get(&anchor).cloned() else {
             self.remarks.add(&at, Code::YamlBomb, [("limit", WEIGHT.to_string())]);
             return Err(Stop::Remarked);
         };
-        self.complete(Value { at, ..value }, 0, weight)
+        self.complete(YamlValue { at, ..value }, 0, weight)
     }
 
     fn complete(
         &mut self,
-        value: Value,
+        value: YamlValue,
         anchor: usize,
         weight: usize,
-    ) -> Result<Option<Value>, Stop> {
+    ) -> Result<Option<YamlValue>, Stop> {
         if anchor != 0 {
             self.anchors.insert(anchor, (value.clone(), weight));
         }
@@ -236,11 +244,11 @@ impl Builder<'_> {
 
 impl Remarks {
     /// A value in the place of a key.
-    fn key(&mut self, value: Value) -> Key {
+    fn key(&mut self, value: YamlValue) -> Key {
         let text = match value.kind {
-            Kind::Scalar(text) => Some(text),
-            Kind::Null => Some("".into()),
-            Kind::List(_) | Kind::Map(_) => {
+            YamlKind::Scalar(text) => Some(text),
+            YamlKind::Null => Some("".into()),
+            YamlKind::List(_) | YamlKind::Map(_) => {
                 let wanted = [("key", "?".into()), ("wanted", "text".into())];
                 self.add(&value.at, Code::WrongType, wanted);
                 None
@@ -252,10 +260,10 @@ impl Remarks {
 
 /// Adds an entry; of two with one key the later one stays, as a reader of the file would expect.
 fn insert(
-    entries: &mut Vec<Entry>,
+    entries: &mut Vec<YamlEntry>,
     index: &mut BTreeMap<Arc<str>, usize>,
     key: Key,
-    value: Value,
+    value: YamlValue,
     remarks: &mut Remarks,
 ) {
     let Some(text) = key.text else { return };
@@ -266,16 +274,16 @@ fn insert(
         return;
     }
     index.insert(text.clone(), entries.len());
-    entries.push(Entry { key: text, at: key.at, value });
+    entries.push(YamlEntry { key: text, at: key.at, value });
 }
 
 /// Puts the mappings under `<<` behind the entries, where these do not have the key themselves.
-fn merged(entries: Vec<Entry>, index: &BTreeMap<Arc<str>, usize>) -> Vec<Entry> {
+fn merged(entries: Vec<YamlEntry>, index: &BTreeMap<Arc<str>, usize>) -> Vec<YamlEntry> {
     if !index.contains_key("<<") {
         return entries;
     }
     let mut index = index.clone();
-    let (merges, mut merged): (Vec<Entry>, Vec<Entry>) =
+    let (merges, mut merged): (Vec<YamlEntry>, Vec<YamlEntry>) =
         entries.into_iter().partition(|entry| &*entry.key == "<<");
     for source in merges.iter().flat_map(|entry| entry.value.maps()) {
         for entry in source {
@@ -288,31 +296,31 @@ fn merged(entries: Vec<Entry>, index: &BTreeMap<Arc<str>, usize>) -> Vec<Entry> 
     merged
 }
 
-impl Value {
+impl YamlValue {
     /// The mapping that this is, or the mappings in the list that this is.
-    fn maps(&self) -> Vec<&[Entry]> {
+    fn maps(&self) -> Vec<&[YamlEntry]> {
         match &self.kind {
-            Kind::Map(entries) => vec![entries],
-            Kind::List(values) => values.iter().filter_map(Value::map).collect(),
-            Kind::Null | Kind::Scalar(_) => Vec::new(),
+            YamlKind::Map(entries) => vec![entries],
+            YamlKind::List(values) => values.iter().filter_map(YamlValue::map).collect(),
+            YamlKind::Null | YamlKind::Scalar(_) => Vec::new(),
         }
     }
     /// Its entries, if it is a mapping.
-    pub(super) fn map(&self) -> Option<&[Entry]> {
+    pub(super) fn map(&self) -> Option<&[YamlEntry]> {
         match &self.kind {
-            Kind::Map(entries) => Some(entries),
-            Kind::Null | Kind::Scalar(_) | Kind::List(_) => None,
+            YamlKind::Map(entries) => Some(entries),
+            YamlKind::Null | YamlKind::Scalar(_) | YamlKind::List(_) => None,
         }
     }
     /// The value of `key`, if it is a mapping that has it.
-    pub(super) fn get(&self, key: &str) -> Option<&Value> {
+    pub(super) fn get(&self, key: &str) -> Option<&YamlValue> {
         self.map()?.iter().find(|entry| &*entry.key == key).map(|entry| &entry.value)
     }
     /// Its text, if it is a scalar.
     pub(super) fn text(&self) -> Option<&str> {
         match &self.kind {
-            Kind::Scalar(text) => Some(text),
-            Kind::Null | Kind::List(_) | Kind::Map(_) => None,
+            YamlKind::Scalar(text) => Some(text),
+            YamlKind::Null | YamlKind::List(_) | YamlKind::Map(_) => None,
         }
     }
 }

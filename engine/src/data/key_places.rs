@@ -7,7 +7,7 @@ use bytes::Bytes;
 
 /// Which words of a command are keys.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub enum Keys {
+pub enum KeyPlaces {
     /// None.
     None,
     /// From one place to another, by steps; `last` counts from the end if negative.
@@ -36,21 +36,21 @@ pub enum Keys {
     Streams,
 }
 
-impl Keys {
+impl KeyPlaces {
     /// Their places in `words`. None if they do not say.
     pub fn places(self, words: &[Bytes]) -> Vec<usize> {
         match self {
-            Keys::None => Vec::new(),
-            Keys::Range { first, last, step } => {
+            KeyPlaces::None => Vec::new(),
+            KeyPlaces::Range { first, last, step } => {
                 let end = if last < 0 { words.len() as i32 + last } else { last };
                 let end = (end + 1).clamp(0, words.len() as i32) as usize;
                 (first..end).step_by(step).collect()
             }
-            Keys::Counted { count, store } => counted(words, count, store),
-            Keys::Sort => [Some(1), sort_target(words)].into_iter().flatten().collect(),
-            Keys::Radius => [Some(1), radius_target(words)].into_iter().flatten().collect(),
-            Keys::Migrate => migrated(words),
-            Keys::Streams => streams(words),
+            KeyPlaces::Counted { count, store } => counted(words, count, store),
+            KeyPlaces::Sort => [Some(1), sort_target(words)].into_iter().flatten().collect(),
+            KeyPlaces::Radius => [Some(1), radius_target(words)].into_iter().flatten().collect(),
+            KeyPlaces::Migrate => migrated(words),
+            KeyPlaces::Streams => streams(words),
         }
     }
 }

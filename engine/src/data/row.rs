@@ -3,7 +3,7 @@
 //! Each family file holds the rows of its commands; the gate, COMMAND and the errors read them. In
 //! Redis: the JSON files of src/commands (7.0.15), which the rows' numbers and flags were read from.
 
-use super::{Answer, Db, Keys};
+use super::{Answer, Db, KeyPlaces};
 use crate::words::Argv;
 
 /// A command, or a subcommand of one.
@@ -13,9 +13,9 @@ pub struct CommandRow<E: Executor> {
     /// How many words, its own included; negative: at least so many.
     pub arity: i32,
     /// What it is.
-    pub flags: Flags,
+    pub flags: CommandFlags,
     /// Which of its words are keys.
-    pub keys: Keys,
+    pub keys: KeyPlaces,
     /// What it does.
     pub(crate) handler: Handler<E>,
     /// Its subcommands, if it is only a name for those.
@@ -50,20 +50,20 @@ impl<E: Executor> std::fmt::Debug for CommandRow<E> {
 
 /// Flags of commands, as COMMAND INFO names them.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub struct Flags(u32);
+pub struct CommandFlags(u32);
 
 macro_rules! flags {
     ($($bit:literal $name:ident $word:literal)*) => {
-        impl Flags {
+        impl CommandFlags {
             /// None of them.
-            pub const NONE: Flags = Flags(0);
+            pub const NONE: CommandFlags = CommandFlags(0);
             $(
                 #[doc = concat!("`", $word, "`")]
-                pub const $name: Flags = Flags(1 << $bit);
+                pub const $name: CommandFlags = CommandFlags(1 << $bit);
             )*
             /// Their words.
             pub fn words(self) -> impl Iterator<Item = &'static str> {
-                [$((Flags::$name, $word)),*].into_iter().filter(move |f| self.has(f.0)).map(|f| f.1)
+                [$((CommandFlags::$name, $word)),*].into_iter().filter(move |f| self.has(f.0)).map(|f| f.1)
             }
         }
     };
@@ -78,75 +78,75 @@ flags! {
 }
 
 /// What decides here, and COMMAND INFO does not show.
-impl Flags {
+impl CommandFlags {
     /// It writes, and what it reads for that are hits and misses of INFO all the same.
-    pub const COUNTS_LOOKUPS: Flags = Flags(1 << 19);
+    pub const COUNTS_LOOKUPS: CommandFlags = CommandFlags(1 << 19);
     /// It is no write, but replicas may hear of it. In Redis: `CMD_MAY_REPLICATE`.
-    pub const MAY_REPLICATE: Flags = Flags(1 << 20);
+    pub const MAY_REPLICATE: CommandFlags = CommandFlags(1 << 20);
     /// A RESP2 connection may ask it while it is subscribed.
-    pub const WHILE_SUBSCRIBED: Flags = Flags(1 << 21);
+    pub const WHILE_SUBSCRIBED: CommandFlags = CommandFlags(1 << 21);
     /// It runs at once between MULTI and EXEC.
-    pub const NEVER_QUEUED: Flags = Flags(1 << 22);
+    pub const NEVER_QUEUED: CommandFlags = CommandFlags(1 << 22);
     /// Its keys are channels of a shard, which cannot be missing.
-    pub const SHARD_CHANNELS: Flags = Flags(1 << 23);
+    pub const SHARD_CHANNELS: CommandFlags = CommandFlags(1 << 23);
     /// It is refused unless the configuration enables it. In Redis: `CMD_PROTECTED`.
-    pub const PROTECTED: Flags = Flags(1 << 24);
+    pub const PROTECTED: CommandFlags = CommandFlags(1 << 24);
     /// What it takes after a wait is not counted as a change: the push was one.
-    pub const SERVED_UNCOUNTED: Flags = Flags(1 << 25);
+    pub const SERVED_UNCOUNTED: CommandFlags = CommandFlags(1 << 25);
     /// It reads nothing itself; the commands of its script do.
-    pub const RUNS_SCRIPT: Flags = Flags(1 << 26);
+    pub const RUNS_SCRIPT: CommandFlags = CommandFlags(1 << 26);
     /// Its options decide how its key is used, so COMMAND GETKEYS asks it and no table.
-    pub const TELLS_KEY_USE: Flags = Flags(1 << 27);
+    pub const TELLS_KEY_USE: CommandFlags = CommandFlags(1 << 27);
 }
 
-impl Flags {
+impl CommandFlags {
     /// Whether any of `other` is among them.
-    pub const fn has(self, other: Flags) -> bool {
+    pub const fn has(self, other: CommandFlags) -> bool {
         self.0 & other.0 != 0
     }
     /// With all of `other`.
-    pub const fn or(self, other: Flags) -> Flags {
-        Flags(self.0 | other.0)
+    pub const fn or(self, other: CommandFlags) -> CommandFlags {
+        CommandFlags(self.0 | other.0)
     }
 }
 
 /// A command that reads.
-pub(crate) const READ: Flags = Flags::READONLY;
+pub(crate) const READ: CommandFlags = CommandFlags::READONLY;
 /// One that reads and takes no time.
-pub(crate) const READ_FAST: Flags = READ.or(Flags::FAST);
+pub(crate) const READ_FAST: CommandFlags = READ.or(CommandFlags::FAST);
 /// A command that writes, but never needs memory.
-pub(crate) const WRITE: Flags = Flags::WRITE;
+pub(crate) const WRITE: CommandFlags = CommandFlags::WRITE;
 /// One that takes no time.
-pub(crate) const WRITE_FAST: Flags = WRITE.or(Flags::FAST);
+pub(crate) const WRITE_FAST: CommandFlags = WRITE.or(CommandFlags::FAST);
 /// A command that writes and may need memory.
-pub(crate) const GROW: Flags = WRITE.or(Flags::DENYOOM);
+pub(crate) const GROW: CommandFlags = WRITE.or(CommandFlags::DENYOOM);
 /// One that takes no time.
-pub(crate) const GROW_FAST: Flags = GROW.or(Flags::FAST);
+pub(crate) const GROW_FAST: CommandFlags = GROW.or(CommandFlags::FAST);
 
 /// One that makes what it writes of what it reads.
-pub(crate) const DERIVE: Flags = GROW.or(Flags::COUNTS_LOOKUPS);
+pub(crate) const DERIVE: CommandFlags = GROW.or(CommandFlags::COUNTS_LOOKUPS);
 
 /// A source and a destination.
-pub(crate) const TWO: Keys = Keys::Range { first: 1, last: 2, step: 1 };
+pub(crate) const TWO: KeyPlaces = KeyPlaces::Range { first: 1, last: 2, step: 1 };
 /// Keys, then a timeout.
-pub(crate) const BUT_LAST: Keys = Keys::Range { first: 1, last: -2, step: 1 };
+pub(crate) const BUT_LAST: KeyPlaces = KeyPlaces::Range { first: 1, last: -2, step: 1 };
 
 /// Keys at one place only.
-pub(crate) const fn key(at: usize) -> Keys {
-    Keys::Range { first: at, last: at as i32, step: 1 }
+pub(crate) const fn key(at: usize) -> KeyPlaces {
+    KeyPlaces::Range { first: at, last: at as i32, step: 1 }
 }
 
 /// Keys from `first` to the end.
-pub(crate) const fn keys_from(first: usize) -> Keys {
-    Keys::Range { first, last: -1, step: 1 }
+pub(crate) const fn keys_from(first: usize) -> KeyPlaces {
+    KeyPlaces::Range { first, last: -1, step: 1 }
 }
 
 /// A row for a command on keys.
 pub(crate) const fn data<E: Executor>(
     name: &'static str,
     arity: i32,
-    flags: Flags,
-    keys: Keys,
+    flags: CommandFlags,
+    keys: KeyPlaces,
     handler: fn(&mut Db<'_>, &Argv) -> Answer,
 ) -> CommandRow<E> {
     CommandRow { name, arity, flags, keys, handler: Handler::Data(handler), subcommands: &[] }
@@ -159,13 +159,27 @@ pub(crate) const fn group<E: Executor>(
     subcommands: &'static [CommandRow<E>],
 ) -> CommandRow<E> {
     let handler = Handler::Container;
-    CommandRow { name, arity, flags: Flags::NONE, keys: Keys::None, handler, subcommands }
+    CommandRow {
+        name,
+        arity,
+        flags: CommandFlags::NONE,
+        keys: KeyPlaces::None,
+        handler,
+        subcommands,
+    }
 }
 
 /// The row of `<container>|help`.
 pub(crate) const fn help<E: Executor>(name: &'static str) -> CommandRow<E> {
-    let flags = Flags::LOADING.or(Flags::STALE);
-    CommandRow { name, arity: 2, flags, keys: Keys::None, handler: Handler::Help, subcommands: &[] }
+    let flags = CommandFlags::LOADING.or(CommandFlags::STALE);
+    CommandRow {
+        name,
+        arity: 2,
+        flags,
+        keys: KeyPlaces::None,
+        handler: Handler::Help,
+        subcommands: &[],
+    }
 }
 
 impl<E: Executor> CommandRow<E> {
@@ -176,12 +190,12 @@ impl<E: Executor> CommandRow<E> {
     }
     /// Whether the values that it looks up are hits and misses of INFO.
     pub(crate) fn reads_values(&self) -> bool {
-        self.flags.has(Flags::READONLY.or(Flags::COUNTS_LOOKUPS))
+        self.flags.has(CommandFlags::READONLY.or(CommandFlags::COUNTS_LOOKUPS))
     }
 
     /// Whether redirection looks at it: it may have keys.
     pub fn may_have_keys(&self) -> bool {
-        self.keys != Keys::None
+        self.keys != KeyPlaces::None
     }
     /// The first word of its name.
     pub fn container(&self) -> &'static str {

@@ -27,7 +27,7 @@ pub enum Value {
 
 /// How a string came to be, which its encoding shows.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
-pub enum Form {
+pub enum StringForm {
     /// Stored whole: a number is kept as one.
     #[default]
     Whole,
@@ -43,18 +43,18 @@ pub struct Text {
     /// Its bytes.
     pub bytes: Bytes,
     /// How it came to be.
-    pub form: Form,
+    pub form: StringForm,
 }
 
 impl Text {
     fn is_number(&self) -> bool {
-        self.form == Form::Whole && number::integer(&self.bytes).is_some()
+        self.form == StringForm::Whole && number::integer(&self.bytes).is_some()
     }
 }
 
 impl From<Bytes> for Text {
     fn from(bytes: Bytes) -> Text {
-        Text { bytes, form: Form::Whole }
+        Text { bytes, form: StringForm::Whole }
     }
 }
 
@@ -100,7 +100,7 @@ impl Value {
     /// As OBJECT ENCODING says it.
     pub fn encoding(&self) -> &'static str {
         match self {
-            Value::Text(text) if text.form == Form::Edited => "raw",
+            Value::Text(text) if text.form == StringForm::Edited => "raw",
             Value::Text(text) if text.is_number() => "int",
             Value::Text(text) if text.bytes.len() <= EMBSTR => "embstr",
             Value::Text(_) => "raw",

@@ -3,7 +3,7 @@
 //! What Docker and redis-cli can do is done by them. The network is cut with iptables in the containers' namespaces,
 //! which needs root. What has no counterpart on a real machine stands there as a comment.
 
-use super::typed::Typed;
+use super::typed::TypedLines;
 use crate::cli::args::reads_commands;
 use crate::say::{Lang, word};
 use crate::shapes::spec::{ContainerIx, Program};
@@ -59,7 +59,7 @@ pub(super) fn script(world: &World, entries: &[Entry], lang: Lang) -> String {
         word(lang, "export-script"),
         quoted(&world.spec().project)
     );
-    let typed = Typed::read(entries);
+    let typed = TypedLines::read(entries);
     let mut terminals: BTreeMap<EntryId, String> = BTreeMap::new();
     for entry in entries {
         let What::Action(action) = &entry.what else { continue };

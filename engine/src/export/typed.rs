@@ -6,16 +6,16 @@ use std::collections::BTreeMap;
 
 /// What was typed to each redis-cli that somebody started, by the entry that tells of its start.
 #[derive(Default)]
-pub(super) struct Typed {
+pub(super) struct TypedLines {
     started: BTreeMap<ClientId, EntryId>,
     answers: BTreeMap<EntryId, Vec<String>>,
 }
 
-impl Typed {
+impl TypedLines {
     /// A program that carries out a command tells whose it is with its first output; one that reads commands says
     /// nothing before the first line, which goes to the oldest that has heard none.
-    pub(super) fn read(entries: &[Entry]) -> Typed {
-        let mut typed = Typed::default();
+    pub(super) fn read(entries: &[Entry]) -> TypedLines {
+        let mut typed = TypedLines::default();
         // Those to whom nobody has typed yet.
         let mut fresh: Vec<EntryId> = Vec::new();
         let mut programs: Vec<EntryId> = Vec::new();

@@ -11,7 +11,7 @@ use crate::manager::cluster::ManagedCluster;
 use crate::manager::join::wait_until_joined;
 use crate::manager::load::{load_cluster, load_newcomer};
 use crate::manager::node::ManagedNode;
-use crate::manager::shell::{Failure, Shell};
+use crate::manager::shell::{Failure, ManagerIo};
 use crate::words::{Argv, Millis, NodeId, Reply};
 use bytes::Bytes;
 
@@ -19,7 +19,7 @@ use bytes::Bytes;
 const HEAD_START: Millis = Millis(1000);
 
 /// `--cluster add-node`.
-pub fn command(shell: &mut Shell) -> Flow<i32> {
+pub fn command(shell: &mut ManagerIo) -> Flow<i32> {
     let job = shell.job;
     let args = job.cluster_args();
     let (entry_host, entry_port) = shell.entry_address(&args[1..])?;
@@ -38,7 +38,7 @@ pub fn command(shell: &mut Shell) -> Flow<i32> {
 }
 
 /// The master that the new node is to replicate, if it is.
-fn find_master(shell: &mut Shell, cluster: &ManagedCluster) -> Flow<Option<usize>> {
+fn find_master(shell: &mut ManagerIo, cluster: &ManagedCluster) -> Flow<Option<usize>> {
     let job = shell.job;
     let options = &job.options.cluster_options;
     if !options.slave {
@@ -62,7 +62,7 @@ fn find_master(shell: &mut Shell, cluster: &ManagedCluster) -> Flow<Option<usize
 }
 
 fn add(
-    shell: &mut Shell,
+    shell: &mut ManagerIo,
     cluster: &ManagedCluster,
     node: &ManagedNode,
     master: Option<usize>,
@@ -88,12 +88,16 @@ fn add(
     Ok(())
 }
 
-fn replicate(shell: &mut Shell, node: &ManagedNode, master: NodeId) -> Attempt<()> {
+fn replicate(shell: &mut ManagerIo, node: &ManagedNode, master: NodeId) -> Attempt<()> {
     shell.order(node, format!("CLUSTER REPLICATE {master}").as_str()).map(|_| ())
 }
 
 /// Copies the functions of the cluster to a new master; a replica gets them from its master.
-fn hand_over_functions(shell: &mut Shell, entry: &ManagedNode, node: &ManagedNode) -> Attempt<()> {
+fn hand_over_functions(
+    shell: &mut ManagerIo,
+    entry: &ManagedNode,
+    node: &ManagedNode,
+) -> Attempt<()> {
     let address = node.address();
     // C prints a reply that never came so.
     let text = |failure: Failure| failure.unwrap_or_else(|| "NULL reply".to_owned());

@@ -3,10 +3,10 @@
 //! In Redis: the last third of `clusterManagerCommandCreate`, `clusterManagerFlushNodeConfig`,
 //! `clusterManagerAddSlots`.
 
-use crate::cli::io::{Answer, Request};
+use crate::cli::io::{CliAnswer, Request};
 use crate::cli::tape::Flow;
 use crate::manager::node::ManagedNode;
-use crate::manager::shell::{Failure, Shell};
+use crate::manager::shell::{Failure, ManagerIo};
 use crate::words::{Argv, Millis, Slot};
 use bytes::Bytes;
 use std::sync::LazyLock;
@@ -21,7 +21,7 @@ const HEAD_START: Millis = Millis(1000);
 ///
 /// Errors are not reported: a master that refuses its slots (it had some already) shows only in the
 /// final check.
-pub fn configure(shell: &mut Shell, nodes: &[ManagedNode]) -> Flow<Vec<ManagedNode>> {
+pub fn configure(shell: &mut ManagerIo, nodes: &[ManagedNode]) -> Flow<Vec<ManagedNode>> {
     let nodes = shell.each(nodes, |shell, node| tell(shell, node).map(Some))?;
     shell.info(">>> Nodes configuration updated\n");
     shell.info(">>> Assign a different config epoch to each node\n");
@@ -35,12 +35,12 @@ pub fn configure(shell: &mut Shell, nodes: &[ManagedNode]) -> Flow<Vec<ManagedNo
 }
 
 /// Tells the replicas whom to follow, now that they know each other.
-pub fn replicate(shell: &mut Shell, nodes: &[ManagedNode]) -> Flow<()> {
+pub fn replicate(shell: &mut ManagerIo, nodes: &[ManagedNode]) -> Flow<()> {
     shell.each(nodes, |shell, node| tell(shell, node).map(Some)).map(|_| ())
 }
 
 /// A replica that could not be told stays dirty: it does not know its master yet.
-fn tell(shell: &mut Shell, node: &ManagedNode) -> Flow<ManagedNode> {
+fn tell(shell: &mut ManagerIo, node: &ManagedNode) -> Flow<ManagedNode> {
     let mut node = node.clone();
     if !node.dirty {
         return Ok(node);
@@ -76,7 +76,7 @@ fn add_slots(node: &ManagedNode) -> Argv {
 }
 
 /// Introduces all nodes to the first one, and lets them have a second.
-pub fn introduce(shell: &mut Shell, nodes: &[ManagedNode]) -> Flow<()> {
+pub fn introduce(shell: &mut ManagerIo, nodes: &[ManagedNode]) -> Flow<()> {
     shell.info(">>> Sending CLUSTER MEET messages to join the cluster\n");
     for node in &nodes[1..] {
         shell.once(|shell| match meet(shell, node, &nodes[0], "cluster meet")? {
@@ -96,12 +96,12 @@ pub fn introduce(shell: &mut Shell, nodes: &[ManagedNode]) -> Flow<()> {
 /// Has `node` meet `first`: with its IP address, since a name will not do, and with its bus port if that
 /// is an unusual one. `verb` is the command as it is written there.
 pub fn meet(
-    shell: &mut Shell,
+    shell: &mut ManagerIo,
     node: &ManagedNode,
     first: &ManagedNode,
     verb: &str,
 ) -> Flow<Result<(), Failure>> {
-    let Answer::Resolved(Some(ip)) =
+    let CliAnswer::Resolved(Some(ip)) =
         shell.tape.ask(Request::Resolve { host: first.host.to_string() })?
     else {
         shell.tape.err(format!("Invalid IP address or hostname specified: {}\n", first.host));

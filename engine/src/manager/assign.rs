@@ -7,7 +7,7 @@ pub type Pair = (usize, usize);
 
 /// The draft.
 #[derive(Clone, PartialEq, Eq, Debug)]
-pub struct Draft {
+pub struct Assignment {
     /// `replicas` for each master, as far as the nodes go.
     pub pairs: Vec<Pair>,
     /// One more for each master, of the nodes left over; `None` if none were.
@@ -15,7 +15,7 @@ pub struct Draft {
 }
 
 /// Gives each of `masters` its replicas out of `rest`; `hosts` are those of all nodes.
-pub fn assign(hosts: &[&str], masters: &[usize], rest: &[usize], replicas: usize) -> Draft {
+pub fn assign(hosts: &[&str], masters: &[usize], rest: &[usize], replicas: usize) -> Assignment {
     let mut free: Vec<Option<usize>> = rest.iter().copied().map(Some).collect();
     // A rotation that makes it likelier that a master's replica is on the next host.
     if !free.is_empty() {
@@ -25,7 +25,7 @@ pub fn assign(hosts: &[&str], masters: &[usize], rest: &[usize], replicas: usize
     let pairs = pool.deal(masters, replicas);
     // With more spares than masters the last ones stay masters without slots.
     let extra = (pool.available > 0).then(|| pool.deal(masters, replicas.min(1)));
-    Draft { pairs, extra }
+    Assignment { pairs, extra }
 }
 
 /// The nodes that replicate nobody yet.

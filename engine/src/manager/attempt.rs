@@ -5,7 +5,7 @@
 use crate::cli::tape::{Flow, Stop};
 use crate::manager::cluster::ManagedCluster;
 use crate::manager::node::ManagedNode;
-use crate::manager::shell::Shell;
+use crate::manager::shell::ManagerIo;
 use crate::words::{Argv, Reply, Slot};
 
 /// Why a repair goes no further.
@@ -35,7 +35,7 @@ pub fn outcome<T>(attempt: Attempt<T>) -> Flow<Option<T>> {
     }
 }
 
-impl Shell<'_> {
+impl ManagerIo<'_> {
     /// Sends a command; its error is told and ends the attempt.
     pub fn order(&mut self, node: &ManagedNode, argv: impl Into<Argv>) -> Attempt<Reply> {
         match self.call(node, argv)? {

@@ -2,18 +2,18 @@
 //!
 //! In Redis: `clusterManagerCommandBackup`, `clusterManagerNodeGetJSON`, `getRDB`, `sendSync`.
 
-use crate::cli::io::{Answer, Request};
+use crate::cli::io::{CliAnswer, Request};
 use crate::cli::tape::Flow;
 use crate::manager::check::{Blocks, check};
 use crate::manager::load::load_cluster;
 use crate::manager::node::{ManagedNode, bracketed};
-use crate::manager::shell::Shell;
+use crate::manager::shell::ManagerIo;
 use crate::shapes::message::Flags;
 use crate::words::{NodeId, Reply, Slot};
 use std::fmt::Write as _;
 
 /// `--cluster backup`.
-pub fn command(shell: &mut Shell) -> Flow<i32> {
+pub fn command(shell: &mut ManagerIo) -> Flow<i32> {
     let job = shell.job;
     let args = job.cluster_args();
     let (host, port) = shell.entry_address(&args[..1])?;
@@ -29,7 +29,7 @@ pub fn command(shell: &mut Shell) -> Flow<i32> {
     let path = in_folder(folder, "nodes.json");
     shell.info(format!("Saving cluster configuration to: {path}\n"));
     let bytes = format!("[\n{}\n]", nodes.join(",\n")).into();
-    if let Answer::NotWritten(_) =
+    if let CliAnswer::NotWritten(_) =
         shell.tape.ask(Request::WriteFile { path: path.clone(), bytes })?
     {
         shell.error(format!("Could not save nodes to: {path}\n"));
@@ -53,7 +53,7 @@ fn in_folder(folder: &str, file: &str) -> String {
 }
 
 /// Has a master send its dataset as to a new replica.
-fn save_rdb(shell: &mut Shell, node: &ManagedNode, folder: &str) -> Flow<()> {
+fn save_rdb(shell: &mut ManagerIo, node: &ManagedNode, folder: &str) -> Flow<()> {
     let file = format!("redis-node-{}-{}-{}.rdb", node.host, node.port, node.id);
     let path = in_folder(folder, &file);
     let bytes = match shell.call(node, "SYNC")? {
@@ -68,7 +68,7 @@ fn save_rdb(shell: &mut Shell, node: &ManagedNode, folder: &str) -> Flow<()> {
         }
     };
     shell.tape.err(format!("SYNC sent to master, writing {} bytes to '{path}'\n", bytes.len()));
-    if let Answer::NotWritten(why) =
+    if let CliAnswer::NotWritten(why) =
         shell.tape.ask(Request::WriteFile { path: path.clone(), bytes })?
     {
         shell.tape.err(format!("Error opening '{path}': {why}\n"));

@@ -7,7 +7,7 @@ use crate::words::Slot;
 
 /// One master's part.
 #[derive(Clone, Copy, PartialEq, Debug)]
-pub struct Share {
+pub struct SlotShare {
     /// The place of the master in the cluster.
     pub node: usize,
     /// Its slots now.
@@ -19,7 +19,7 @@ pub struct Share {
 }
 
 /// Sets the balances; whether any is out of its share by more than `threshold` per cent.
-pub fn weigh(shares: &mut [Share], total_weight: f32, threshold: f32) -> bool {
+pub fn weigh(shares: &mut [SlotShare], total_weight: f32, threshold: f32) -> bool {
     let mut worth_it = false;
     for share in &mut *shares {
         let expected = to_int(f32::from(Slot::COUNT) / total_weight * share.weight);
@@ -44,7 +44,7 @@ fn error(expected: i32, slots: u32) -> f32 {
 }
 
 /// Lets those that take one more each, in turns, until what is given is taken.
-pub fn close(shares: &mut [Share]) {
+pub fn close(shares: &mut [SlotShare]) {
     let mut left = shares.iter().fold(0_i32, |sum, share| sum.wrapping_add(share.balance));
     while left > 0 && shares.iter().any(|share| share.balance <= 0) {
         for share in shares.iter_mut().filter(|share| share.balance <= 0) {
@@ -58,16 +58,16 @@ pub fn close(shares: &mut [Share]) {
 
 #[cfg(test)]
 mod tests {
-    use super::{Share, close, weigh};
+    use super::{SlotShare, close, weigh};
 
     fn check(masters: &[(u32, f32)], expected: &[i32]) {
-        let share = |(node, &(slots, weight)): (usize, &(u32, f32))| Share {
+        let share = |(node, &(slots, weight)): (usize, &(u32, f32))| SlotShare {
             node,
             slots,
             weight,
             balance: 0,
         };
-        let mut shares: Vec<Share> = masters.iter().enumerate().map(share).collect();
+        let mut shares: Vec<SlotShare> = masters.iter().enumerate().map(share).collect();
         let total = masters.iter().map(|(_, weight)| weight).sum();
         assert!(weigh(&mut shares, total, 2.0));
         close(&mut shares);

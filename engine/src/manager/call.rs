@@ -2,16 +2,16 @@
 //!
 //! In Redis: `clusterManagerCommandCall`.
 
-use crate::cli::args::Format;
+use crate::cli::args::ReplyFormat;
 use crate::cli::format::{as_received, format};
 use crate::cli::tape::Flow;
 use crate::manager::load::load_cluster;
-use crate::manager::shell::Shell;
+use crate::manager::shell::ManagerIo;
 use crate::words::resp::Protocol;
 use crate::words::{Argv, Reply};
 
 /// `--cluster call`.
-pub fn command(shell: &mut Shell) -> Flow<i32> {
+pub fn command(shell: &mut ManagerIo) -> Flow<i32> {
     let job = shell.job;
     let [_, words @ ..] = job.cluster_args() else { return Ok(1) };
     let (host, port) = shell.entry_address(&job.cluster_args()[..1])?;
@@ -33,5 +33,5 @@ pub fn command(shell: &mut Shell) -> Flow<i32> {
 /// Bare as in a pipe, even on a terminal.
 fn raw(reply: Reply) -> String {
     let reply = as_received(reply, Protocol::Resp2);
-    String::from_utf8_lossy(&format(&reply, Format::Raw, true)).into_owned()
+    String::from_utf8_lossy(&format(&reply, ReplyFormat::Raw, true)).into_owned()
 }

@@ -4,12 +4,12 @@
 //! In Redis: `clusterManagerCommandCheck`, `clusterManagerCommandFix`, `clusterManagerCheckCluster`.
 
 use super::cluster::ManagedCluster;
-use super::findings::{Findings, Fix};
+use super::findings::{CheckFindings, Fix};
 use super::info::show_masters;
 use super::join::agree;
 use super::load::load_cluster;
 use super::node::ManagedNode;
-use super::shell::Shell;
+use super::shell::ManagerIo;
 use super::siphash_dict::order_after_replacing;
 use super::{fix_coverage, fix_open, owners};
 use crate::cli::tape::Flow;
@@ -25,7 +25,7 @@ pub enum Blocks {
 }
 
 /// `--cluster check` and `--cluster fix`.
-pub fn command(shell: &mut Shell, fix: Fix) -> Flow<i32> {
+pub fn command(shell: &mut ManagerIo, fix: Fix) -> Flow<i32> {
     let (host, port) = shell.entry_address(shell.job.cluster_args())?;
     let cluster = load_cluster(shell, &host, port)?;
     show_masters(shell, &cluster)?;
@@ -34,22 +34,26 @@ pub fn command(shell: &mut Shell, fix: Fix) -> Flow<i32> {
 }
 
 /// Looks whether a cluster is in order, and changes nothing.
-pub fn check(shell: &mut Shell, cluster: &ManagedCluster, blocks: Blocks) -> Flow<Findings> {
+pub fn check(
+    shell: &mut ManagerIo,
+    cluster: &ManagedCluster,
+    blocks: Blocks,
+) -> Flow<CheckFindings> {
     shell.once(|shell| check_and_fix(shell, cluster.clone(), blocks, Fix::No))
 }
 
 fn check_and_fix(
-    shell: &mut Shell,
+    shell: &mut ManagerIo,
     mut cluster: ManagedCluster,
     blocks: Blocks,
     fix: Fix,
-) -> Flow<Findings> {
+) -> Flow<CheckFindings> {
     let first = cluster.nodes[0].address();
     shell.info(format!(">>> Performing Cluster Check (using node {first})\n"));
     if blocks == Blocks::Show {
         shell.show_nodes(&cluster.nodes);
     }
-    let mut findings = Findings { in_order: true, errors: 0 };
+    let mut findings = CheckFindings { in_order: true, errors: 0 };
     check_agreement(shell, &cluster, &mut findings)?;
     let open = report_open_slots(shell, &cluster.nodes, &mut findings);
     if fix == Fix::Yes && !open.is_empty() {
@@ -66,9 +70,9 @@ fn check_and_fix(
 }
 
 fn check_agreement(
-    shell: &mut Shell,
+    shell: &mut ManagerIo,
     cluster: &ManagedCluster,
-    findings: &mut Findings,
+    findings: &mut CheckFindings,
 ) -> Flow<()> {
     if agree(shell, &cluster.nodes)? {
         shell.ok("[OK] All nodes agree about slots configuration.\n");
@@ -80,9 +84,9 @@ fn check_agreement(
 
 /// The open slots, in the order of a hash table.
 fn report_open_slots(
-    shell: &mut Shell,
+    shell: &mut ManagerIo,
     nodes: &[ManagedNode],
-    findings: &mut Findings,
+    findings: &mut CheckFindings,
 ) -> Vec<Slot> {
     shell.info(">>> Check for open slots...\n");
     let mut open: Vec<String> = Vec::new();
@@ -109,7 +113,11 @@ fn report_open_slots(
 }
 
 /// Whether every slot is some node's, as each says of itself.
-fn report_coverage(shell: &mut Shell, cluster: &ManagedCluster, findings: &mut Findings) -> bool {
+fn report_coverage(
+    shell: &mut ManagerIo,
+    cluster: &ManagedCluster,
+    findings: &mut CheckFindings,
+) -> bool {
     shell.info(">>> Check slots coverage...\n");
     let all = cluster.covered().len() == Slot::COUNT;
     if all {

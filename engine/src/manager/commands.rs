@@ -4,12 +4,12 @@
 
 use super::findings::Fix;
 use super::load::parse_address;
-use super::shell::{Job, Shell};
+use super::shell::{Job, ManagerIo};
 use super::{
     add_node, backup, call, check, create, del_node, import, info, rebalance, reshard, set_timeout,
 };
 use crate::cli::args::{Options, PASSWORD_WARNING, atoi};
-use crate::cli::io::{Answer, Request};
+use crate::cli::io::{CliAnswer, Request};
 use crate::cli::tape::Flow;
 use std::sync::Arc;
 
@@ -30,7 +30,7 @@ enum Arity {
 struct Command {
     name: &'static str,
     arity: Arity,
-    run: fn(&mut Shell) -> Flow<i32>,
+    run: fn(&mut ManagerIo) -> Flow<i32>,
 }
 
 const COMMANDS: [Command; 13] = [
@@ -50,22 +50,22 @@ const COMMANDS: [Command; 13] = [
 ];
 
 /// Runs the command that the command line names, after the one question that comes before it.
-pub fn run(shell: &mut Shell) -> Flow<i32> {
+pub fn run(shell: &mut ManagerIo) -> Flow<i32> {
     if !shell.job.options.cluster_options.from_askpass {
         return run_command(shell);
     }
     let prompt = "Please input import source node password: ".to_owned();
     let answer = shell.tape.ask(Request::ReadLine { prompt })?;
     let mut options = Options::clone(&shell.job.options);
-    if let Answer::Line(Some(line)) = answer {
+    if let CliAnswer::Line(Some(line)) = answer {
         let password = String::from_utf8_lossy(&line).into_owned();
         options.cluster_options.from_pass = Some(password);
     }
     let job = Job { options: Arc::new(options), ..shell.job.clone() };
-    run_command(&mut Shell { job: &job, tape: shell.tape })
+    run_command(&mut ManagerIo { job: &job, tape: shell.tape })
 }
 
-fn run_command(shell: &mut Shell) -> Flow<i32> {
+fn run_command(shell: &mut ManagerIo) -> Flow<i32> {
     let options = &shell.job.options;
     if options.auth.is_some() && options.warn_of_auth {
         shell.tape.err(PASSWORD_WARNING);
@@ -87,7 +87,7 @@ fn run_command(shell: &mut Shell) -> Flow<i32> {
     (command.run)(shell)
 }
 
-fn help(shell: &mut Shell) -> Flow<i32> {
+fn help(shell: &mut ManagerIo) -> Flow<i32> {
     shell.plain(HELP);
     Ok(1)
 }
@@ -99,7 +99,7 @@ impl Job {
     }
 }
 
-impl Shell<'_> {
+impl ManagerIo<'_> {
     /// The host and port of the node to begin with, of one word or two.
     pub fn entry_address(&mut self, words: &[String]) -> Flow<(String, i32)> {
         let entry = match words {

@@ -11,10 +11,10 @@ use crate::manager::load::{load_from, load_newcomer, parse_address};
 use crate::manager::node::ManagedNode;
 use crate::manager::plan::plan;
 use crate::manager::prompt::confirm;
-use crate::manager::shell::Shell;
+use crate::manager::shell::ManagerIo;
 
 /// `--cluster create`.
-pub fn create(shell: &mut Shell) -> Flow<i32> {
+pub fn create(shell: &mut ManagerIo) -> Flow<i32> {
     let nodes = shell.once(load_all)?;
     let nodes = shell.once(|shell| plan(shell, &nodes))?;
     // Anything but yes ends the program, in peace.
@@ -31,7 +31,7 @@ pub fn create(shell: &mut Shell) -> Flow<i32> {
     Ok(0)
 }
 
-fn load_all(shell: &mut Shell) -> Flow<Vec<ManagedNode>> {
+fn load_all(shell: &mut ManagerIo) -> Flow<Vec<ManagedNode>> {
     let job = shell.job;
     let mut nodes = Vec::new();
     for (address, link) in job.cluster_args().iter().zip(0..) {

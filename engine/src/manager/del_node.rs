@@ -6,10 +6,10 @@ use crate::cli::tape::Flow;
 use crate::manager::attempt::{Attempt, outcome};
 use crate::manager::cluster::ManagedCluster;
 use crate::manager::load::load_cluster;
-use crate::manager::shell::Shell;
+use crate::manager::shell::ManagerIo;
 
 /// `--cluster del-node`.
-pub fn command(shell: &mut Shell) -> Flow<i32> {
+pub fn command(shell: &mut ManagerIo) -> Flow<i32> {
     let job = shell.job;
     let args = job.cluster_args();
     let (host, port) = shell.entry_address(&args[..1])?;
@@ -32,7 +32,7 @@ pub fn command(shell: &mut Shell) -> Flow<i32> {
     Ok(i32::from(done.is_none()))
 }
 
-fn forget(shell: &mut Shell, cluster: &ManagedCluster, gone: usize, id: &str) -> Attempt<()> {
+fn forget(shell: &mut ManagerIo, cluster: &ManagedCluster, gone: usize, id: &str) -> Attempt<()> {
     shell.info(">>> Sending CLUSTER FORGET messages to the cluster...\n");
     let others = cluster.nodes.iter().enumerate().filter(|(at, _)| *at != gone);
     for (_, node) in others {

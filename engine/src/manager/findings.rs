@@ -1,18 +1,18 @@
 //! What a check has found, and whether it repairs that.
 
-use super::shell::Shell;
+use super::shell::ManagerIo;
 
 /// What a check has found.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub struct Findings {
+pub struct CheckFindings {
     /// Whether the cluster is in order, perhaps since it was repaired.
     pub in_order: bool,
     /// How many problems were told, repaired or not.
     pub errors: usize,
 }
 
-impl Findings {
-    pub(super) fn problem(&mut self, shell: &mut Shell, text: &str) {
+impl CheckFindings {
+    pub(super) fn problem(&mut self, shell: &mut ManagerIo, text: &str) {
         shell.error(text);
         self.in_order = false;
         self.errors += 1;

@@ -12,7 +12,7 @@ use super::glibc_rand::GlibcRand;
 use super::move_slot::MoveStyle;
 use super::node::bracketed;
 use super::prompt::confirm;
-use super::shell::Shell;
+use super::shell::ManagerIo;
 use super::siphash_dict::order_after_replacing;
 use crate::cli::tape::Flow;
 use crate::words::order::Gather;
@@ -30,7 +30,7 @@ struct Kind {
     title: &'static str,
     question: &'static str,
     is: fn(&[usize]) -> bool,
-    cover: fn(&mut Shell, &ManagedCluster, Slot, &[usize]) -> Attempt<()>,
+    cover: fn(&mut ManagerIo, &ManagedCluster, Slot, &[usize]) -> Attempt<()>,
 }
 
 const KINDS: [Kind; 3] = [
@@ -55,13 +55,13 @@ const KINDS: [Kind; 3] = [
 ];
 
 /// Covers slots; whether any was, and none could not be.
-pub fn fix(shell: &mut Shell, cluster: &ManagedCluster) -> Flow<bool> {
+pub fn fix(shell: &mut ManagerIo, cluster: &ManagedCluster) -> Flow<bool> {
     refuse_if_unreachable(shell, cluster, "slots coverage")?;
     shell.info(">>> Fixing slots coverage...\n");
     let Some(all) = shell.once(|shell| find(shell, cluster))? else { return Ok(false) };
     let mut fixed = 0;
     for kind in KINDS {
-        let own = |_: &mut Shell| {
+        let own = |_: &mut ManagerIo| {
             Ok(all.iter().filter(|(_, holders)| (kind.is)(holders)).cloned().collect())
         };
         let slots: Uncovered = shell.once(own)?;
@@ -80,7 +80,7 @@ pub fn fix(shell: &mut Shell, cluster: &ManagedCluster) -> Flow<bool> {
 }
 
 /// The uncovered slots and who has keys of them; None if somebody did not say.
-fn find(shell: &mut Shell, cluster: &ManagedCluster) -> Flow<Option<Uncovered>> {
+fn find(shell: &mut ManagerIo, cluster: &ManagedCluster) -> Flow<Option<Uncovered>> {
     let slots: Arc<[Slot]> = shell.once(|_| Ok(cluster.uncovered().into()))?;
     let found = shell.each(&slots, |shell, slot| outcome(find_holders(shell, cluster, *slot)))?;
     if found.len() < slots.len() {
@@ -92,7 +92,11 @@ fn find(shell: &mut Shell, cluster: &ManagedCluster) -> Flow<Option<Uncovered>> 
 }
 
 /// The masters with keys of the slot.
-fn find_holders(shell: &mut Shell, cluster: &ManagedCluster, slot: Slot) -> Attempt<Arc<[usize]>> {
+fn find_holders(
+    shell: &mut ManagerIo,
+    cluster: &ManagedCluster,
+    slot: Slot,
+) -> Attempt<Arc<[usize]>> {
     let mut holders = Vec::new();
     for at in cluster.masters() {
         let command = format!("CLUSTER GETKEYSINSLOT {slot} 1");
@@ -109,7 +113,7 @@ fn hash_table_order(holders: &Holders) -> Vec<Slot> {
     order.iter().filter_map(|slot| Slot::new(slot.parse().ok()?)).collect()
 }
 
-fn wanted(shell: &mut Shell, kind: &Kind, slots: &Uncovered) -> Flow<bool> {
+fn wanted(shell: &mut ManagerIo, kind: &Kind, slots: &Uncovered) -> Flow<bool> {
     shell.once(|shell| {
         shell.plain(kind.title);
         let all = SlotSet::of_ranges(slots.iter().map(|(slot, _)| (*slot, *slot)).collect());
@@ -122,7 +126,7 @@ fn wanted(shell: &mut Shell, kind: &Kind, slots: &Uncovered) -> Flow<bool> {
 /// A random master: the same one for all slots of a second, since the generator is seeded anew for each
 /// with the time.
 fn cover_with_any(
-    shell: &mut Shell,
+    shell: &mut ManagerIo,
     cluster: &ManagedCluster,
     slot: Slot,
     _holders: &[usize],
@@ -133,7 +137,7 @@ fn cover_with_any(
 }
 
 fn cover_with_holder(
-    shell: &mut Shell,
+    shell: &mut ManagerIo,
     cluster: &ManagedCluster,
     slot: Slot,
     holders: &[usize],
@@ -141,7 +145,7 @@ fn cover_with_holder(
     cover(shell, cluster, slot, holders[0])
 }
 
-fn cover(shell: &mut Shell, cluster: &ManagedCluster, slot: Slot, owner: usize) -> Attempt<()> {
+fn cover(shell: &mut ManagerIo, cluster: &ManagedCluster, slot: Slot, owner: usize) -> Attempt<()> {
     let address = cluster.nodes[owner].address();
     shell.info(format!(">>> Covering slot {slot} with {address}\n"));
     shell.set_owner(cluster, owner, slot, false)
@@ -149,7 +153,7 @@ fn cover(shell: &mut Shell, cluster: &ManagedCluster, slot: Slot, owner: usize) 
 
 /// The one with the most keys gets it, and the keys of the others.
 fn cover_with_fullest(
-    shell: &mut Shell,
+    shell: &mut ManagerIo,
     cluster: &ManagedCluster,
     slot: Slot,
     holders: &[usize],

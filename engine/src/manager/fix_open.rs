@@ -9,13 +9,13 @@
 use super::attempt::{Attempt, Halt, outcome};
 use super::cluster::{ManagedCluster, Move};
 use super::move_slot::{MoveStyle, move_slot};
-use super::shell::Shell;
+use super::shell::ManagerIo;
 use crate::cli::tape::Flow;
 use crate::words::{NodeId, Slot};
 use std::sync::Arc;
 
 /// Repairs the slots one by one, up to the first that cannot be; whether the last one could.
-pub fn fix_all(shell: &mut Shell, cluster: &mut ManagedCluster, slots: &[Slot]) -> Flow<bool> {
+pub fn fix_all(shell: &mut ManagerIo, cluster: &mut ManagedCluster, slots: &[Slot]) -> Flow<bool> {
     for &slot in slots {
         let (fixed, now) = shell.once(|shell| {
             let mut now = cluster.clone();
@@ -31,7 +31,11 @@ pub fn fix_all(shell: &mut Shell, cluster: &mut ManagedCluster, slots: &[Slot]) 
 }
 
 /// Refuses to repair what unreachable masters may still have, unless the command line insists.
-pub fn refuse_if_unreachable(shell: &mut Shell, cluster: &ManagedCluster, what: &str) -> Flow<()> {
+pub fn refuse_if_unreachable(
+    shell: &mut ManagerIo,
+    cluster: &ManagedCluster,
+    what: &str,
+) -> Flow<()> {
     let count = cluster.unreachable_masters;
     if count == 0 || shell.job.options.cluster_options.fix_with_unreachable_masters {
         return Ok(());
@@ -57,7 +61,7 @@ struct Open {
     importing_text: String,
 }
 
-fn fix_open_slot(shell: &mut Shell, cluster: &mut ManagedCluster, slot: Slot) -> Attempt<()> {
+fn fix_open_slot(shell: &mut ManagerIo, cluster: &mut ManagedCluster, slot: Slot) -> Attempt<()> {
     refuse_if_unreachable(shell, cluster, "open slots")?;
     shell.info(format!(">>> Fixing open slot {slot}\n"));
     let owners = find_owners(shell, cluster, slot)?;
@@ -81,7 +85,7 @@ fn fix_open_slot(shell: &mut Shell, cluster: &mut ManagedCluster, slot: Slot) ->
 }
 
 /// The masters that own the slot or have keys of it.
-fn find_owners(shell: &mut Shell, cluster: &ManagedCluster, slot: Slot) -> Attempt<Vec<usize>> {
+fn find_owners(shell: &mut ManagerIo, cluster: &ManagedCluster, slot: Slot) -> Attempt<Vec<usize>> {
     let mut owners = Vec::new();
     for at in cluster.masters() {
         let node = &cluster.nodes[at];
@@ -99,7 +103,7 @@ fn find_owners(shell: &mut Shell, cluster: &ManagedCluster, slot: Slot) -> Attem
 /// The masters that have the slot open; one that has not, but has keys and is not the owner, counts as
 /// importing.
 fn find_states(
-    shell: &mut Shell,
+    shell: &mut ManagerIo,
     cluster: &ManagedCluster,
     slot: Slot,
     owner: Option<usize>,
@@ -129,7 +133,7 @@ fn find_states(
 
 /// Makes the master with the most keys the owner, since there is none or there are several.
 fn choose_owner(
-    shell: &mut Shell,
+    shell: &mut ManagerIo,
     cluster: &mut ManagedCluster,
     slot: Slot,
     open: &mut Open,
@@ -152,7 +156,7 @@ fn choose_owner(
 
 /// Of several owners all but the one become importers.
 fn depose_others(
-    shell: &mut Shell,
+    shell: &mut ManagerIo,
     cluster: &mut ManagedCluster,
     slot: Slot,
     owner: usize,
@@ -175,7 +179,7 @@ fn depose_others(
 }
 
 /// Case 1: it was on its way from one node to one other.
-fn go_on(shell: &mut Shell, cluster: &mut ManagedCluster, what: Move) -> Attempt<()> {
+fn go_on(shell: &mut ManagerIo, cluster: &mut ManagedCluster, what: Move) -> Attempt<()> {
     let (slot, source, target) = (what.slot, what.source, what.target);
     let (from, to) = (cluster.nodes[source].address(), cluster.nodes[target].address());
     shell.info(format!(">>> Case 1: Moving slot {slot} from {from} to {to}\n"));
@@ -186,7 +190,7 @@ fn go_on(shell: &mut Shell, cluster: &mut ManagedCluster, what: Move) -> Attempt
 
 /// Case 2: nobody migrates it; the keys of those that import it go to the owner.
 fn send_home(
-    shell: &mut Shell,
+    shell: &mut ManagerIo,
     cluster: &ManagedCluster,
     slot: Slot,
     owner: usize,
@@ -211,7 +215,7 @@ fn send_home(
 /// Case 3: one migrates it, several import it and have no keys; the one that was meant gets it, or it is
 /// closed everywhere.
 fn choose_target(
-    shell: &mut Shell,
+    shell: &mut ManagerIo,
     cluster: &ManagedCluster,
     slot: Slot,
     owner: usize,
@@ -250,7 +254,7 @@ fn choose_target(
 /// Case 4: nobody imports it, and who migrates it owns it or has no keys: a reshard that was
 /// interrupted.
 fn close(
-    shell: &mut Shell,
+    shell: &mut ManagerIo,
     cluster: &ManagedCluster,
     slot: Slot,
     owner: usize,
@@ -268,7 +272,7 @@ fn close(
 }
 
 fn give_up(
-    shell: &mut Shell,
+    shell: &mut ManagerIo,
     cluster: &ManagedCluster,
     _slot: Slot,
     owner: usize,
@@ -286,7 +290,7 @@ fn give_up(
 
 /// Moves a slot or its keys; that it fails has been told.
 pub fn carry_out(
-    shell: &mut Shell,
+    shell: &mut ManagerIo,
     cluster: &ManagedCluster,
     what: Move,
     how: MoveStyle,

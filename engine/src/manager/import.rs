@@ -3,14 +3,14 @@
 //! In Redis: `clusterManagerCommandImport`. Absent: reconnecting to a source that was restarted.
 
 use crate::cli::args::{ClusterOptions, atoi};
-use crate::cli::io::{Answer, LinkId, Request};
+use crate::cli::io::{CliAnswer, LinkId, Request};
 use crate::cli::tape::Flow;
 use crate::manager::attempt::{Attempt, Halt, outcome};
 use crate::manager::check::{Blocks, check};
 use crate::manager::cluster::ManagedCluster;
 use crate::manager::load::{load_cluster, parse_address};
 use crate::manager::migrate::{login, texts};
-use crate::manager::shell::{Shell, info_number};
+use crate::manager::shell::{ManagerIo, info_number};
 use crate::words::{Argv, Reply, Slot};
 use bytes::Bytes;
 
@@ -18,7 +18,7 @@ use bytes::Bytes;
 const SCAN_COUNT: usize = 1000;
 
 /// `--cluster import`.
-pub fn command(shell: &mut Shell) -> Flow<i32> {
+pub fn command(shell: &mut ManagerIo) -> Flow<i32> {
     let job = shell.job;
     let (host, port) = shell.entry_address(job.cluster_args())?;
     let options = &job.options.cluster_options;
@@ -32,7 +32,7 @@ pub fn command(shell: &mut Shell) -> Flow<i32> {
     }
     let source = Source { link: cluster.free_link, address: format!("{from_host}:{from_port}") };
     let request = Request::Connect { link: source.link, host: from_host, port: from_port };
-    if let Answer::NotConnected(why) = shell.tape.ask(request)? {
+    if let CliAnswer::NotConnected(why) = shell.tape.ask(request)? {
         shell.tape.err(format!("Could not connect to Redis at {}: {why}.\n", source.address));
         return Ok(1);
     }
@@ -40,7 +40,7 @@ pub fn command(shell: &mut Shell) -> Flow<i32> {
     Ok(i32::from(imported.is_none()))
 }
 
-fn source_address(shell: &mut Shell, options: &ClusterOptions) -> Flow<(String, i32)> {
+fn source_address(shell: &mut ManagerIo, options: &ClusterOptions) -> Flow<(String, i32)> {
     let Some(from) = &options.from else {
         shell.tape.err("[ERR] Option '--cluster-from' is required for subcommand 'import'.\n");
         return shell.exit(1);
@@ -65,7 +65,7 @@ struct Source {
 
 impl Source {
     /// Sends a command; its error is told and ends the import.
-    fn order(&self, shell: &mut Shell, argv: impl Into<Argv>) -> Attempt<Reply> {
+    fn order(&self, shell: &mut ManagerIo, argv: impl Into<Argv>) -> Attempt<Reply> {
         match shell.tape.call(self.link, argv)? {
             Some(Reply::Error(error)) => {
                 let error = String::from_utf8_lossy(&error);
@@ -78,7 +78,7 @@ impl Source {
     }
 }
 
-fn import(shell: &mut Shell, cluster: &ManagedCluster, source: &Source) -> Attempt<()> {
+fn import(shell: &mut ManagerIo, cluster: &ManagedCluster, source: &Source) -> Attempt<()> {
     log_in(shell, source)?;
     let info = match source.order(shell, "INFO")? {
         Reply::Bulk(text) | Reply::Verbatim(text) => String::from_utf8_lossy(&text).into_owned(),
@@ -101,7 +101,7 @@ fn import(shell: &mut Shell, cluster: &ManagedCluster, source: &Source) -> Attem
     }
 }
 
-fn log_in(shell: &mut Shell, source: &Source) -> Attempt<()> {
+fn log_in(shell: &mut ManagerIo, source: &Source) -> Attempt<()> {
     let job = shell.job;
     let options = &job.options.cluster_options;
     let Some(password) = &options.from_pass else { return Ok(()) };
@@ -122,7 +122,7 @@ fn log_in(shell: &mut Shell, source: &Source) -> Attempt<()> {
 
 /// The keys of one SCAN; the next cursor.
 fn import_some(
-    shell: &mut Shell,
+    shell: &mut ManagerIo,
     cluster: &ManagedCluster,
     source: &Source,
     cursor: i32,
@@ -139,7 +139,7 @@ fn import_some(
 }
 
 fn import_key(
-    shell: &mut Shell,
+    shell: &mut ManagerIo,
     cluster: &ManagedCluster,
     source: &Source,
     key: &Bytes,

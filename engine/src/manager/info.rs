@@ -6,11 +6,11 @@ use crate::cli::tape::Flow;
 use crate::manager::cluster::ManagedCluster;
 use crate::manager::load::load_cluster;
 use crate::manager::node::ManagedNode;
-use crate::manager::shell::Shell;
+use crate::manager::shell::ManagerIo;
 use crate::words::{Reply, Slot};
 
 /// `--cluster info`.
-pub fn command(shell: &mut Shell) -> Flow<i32> {
+pub fn command(shell: &mut ManagerIo) -> Flow<i32> {
     let (host, port) = shell.entry_address(shell.job.cluster_args())?;
     let cluster = load_cluster(shell, &host, port)?;
     show_masters(shell, &cluster)?;
@@ -18,7 +18,7 @@ pub fn command(shell: &mut Shell) -> Flow<i32> {
 }
 
 /// Shows the masters and the sum of their keys; stops at one that does not tell.
-pub fn show_masters(shell: &mut Shell, cluster: &ManagedCluster) -> Flow<()> {
+pub fn show_masters(shell: &mut ManagerIo, cluster: &ManagedCluster) -> Flow<()> {
     shell.once(|shell| {
         let (mut masters, mut keys) = (0, 0);
         for node in cluster.masters() {
@@ -43,7 +43,7 @@ pub fn show_masters(shell: &mut Shell, cluster: &ManagedCluster) -> Flow<()> {
     })
 }
 
-fn count_keys(shell: &mut Shell, node: &ManagedNode) -> Flow<Option<i64>> {
+fn count_keys(shell: &mut ManagerIo, node: &ManagedNode) -> Flow<Option<i64>> {
     match shell.call(node, "DBSIZE")? {
         Ok(Reply::Int(keys)) => return Ok(Some(keys)),
         Ok(_) | Err(None) => shell.node_error(node, ""),

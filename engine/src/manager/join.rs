@@ -6,7 +6,7 @@
 use crate::cli::io::Request;
 use crate::cli::tape::Flow;
 use crate::manager::node::ManagedNode;
-use crate::manager::shell::Shell;
+use crate::manager::shell::ManagerIo;
 use crate::manager::siphash_dict::order_after_replacing;
 use crate::words::Millis;
 use crate::words::order::Arrange;
@@ -20,7 +20,7 @@ const PATIENCE: usize = 20;
 const PATIENCE_PER_NODE: f32 = 0.15;
 
 /// Looks at the nodes once a second until they agree.
-pub fn wait_until_joined(shell: &mut Shell, nodes: &[ManagedNode]) -> Flow<()> {
+pub fn wait_until_joined(shell: &mut ManagerIo, nodes: &[ManagedNode]) -> Flow<()> {
     shell.plain("Waiting for the cluster to join\n");
     let patience = PATIENCE + (nodes.len() as f32 * PATIENCE_PER_NODE) as usize;
     let mut dots = 0;
@@ -40,7 +40,7 @@ pub fn wait_until_joined(shell: &mut Shell, nodes: &[ManagedNode]) -> Flow<()> {
 }
 
 /// Whether all nodes think the same about slots; nobody is asked after the first that differs.
-pub fn agree(shell: &mut Shell, nodes: &[ManagedNode]) -> Flow<bool> {
+pub fn agree(shell: &mut ManagerIo, nodes: &[ManagedNode]) -> Flow<bool> {
     // One node always agrees with itself.
     let [first, others @ ..] = nodes else { return Ok(true) };
     if others.is_empty() {
@@ -61,7 +61,7 @@ pub fn agree(shell: &mut Shell, nodes: &[ManagedNode]) -> Flow<bool> {
     })
 }
 
-fn ask_signature(shell: &mut Shell, node: &ManagedNode) -> Flow<Option<Arc<str>>> {
+fn ask_signature(shell: &mut ManagerIo, node: &ManagedNode) -> Flow<Option<Arc<str>>> {
     let text = shell.call_for_text(node, "CLUSTER NODES")?.ok();
     Ok(text.and_then(|text| signature(&text)).map(Arc::from))
 }
@@ -83,7 +83,7 @@ fn owner_and_slots(line: &str) -> Option<String> {
 }
 
 /// Asks every node which links it has no luck with, and says so.
-fn say_who_is_lost(shell: &mut Shell, nodes: &[ManagedNode]) -> Flow<()> {
+fn say_who_is_lost(shell: &mut ManagerIo, nodes: &[ManagedNode]) -> Flow<()> {
     let mut told: Vec<(String, Vec<String>)> = Vec::new();
     for node in nodes {
         let text = match shell.call_for_text(node, "CLUSTER NODES")? {
@@ -112,7 +112,7 @@ fn lost_address(line: &str) -> Option<&str> {
     (lost && !flags.contains("myself")).then_some(*address)
 }
 
-fn warn(shell: &mut Shell, told: &[(String, Vec<String>)]) {
+fn warn(shell: &mut ManagerIo, told: &[(String, Vec<String>)]) {
     if told.is_empty() {
         return;
     }

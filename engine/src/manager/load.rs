@@ -8,7 +8,7 @@ use crate::cli::io::LinkId;
 use crate::cli::tape::Flow;
 use crate::manager::cluster::ManagedCluster;
 use crate::manager::node::ManagedNode;
-use crate::manager::shell::{Failure, Shell, info_number};
+use crate::manager::shell::{Failure, ManagerIo, info_number};
 use crate::shapes::topology::{NodeLine, Topology};
 
 const NOT_EMPTY: &str = "is not empty. Either the node already knows other nodes (check with \
@@ -23,7 +23,7 @@ pub fn parse_address(text: &str) -> Option<(&str, i32)> {
 
 /// Connects to a node that is to join a cluster: it must have cluster mode and be empty. `why_not` is
 /// printed as well if nobody answers.
-pub fn load_newcomer(shell: &mut Shell, node: ManagedNode, why_not: &str) -> Flow<ManagedNode> {
+pub fn load_newcomer(shell: &mut ManagerIo, node: ManagedNode, why_not: &str) -> Flow<ManagedNode> {
     shell.once(|shell| {
         let mut node = node;
         if !shell.connect(&node)? {
@@ -45,7 +45,7 @@ pub fn load_newcomer(shell: &mut Shell, node: ManagedNode, why_not: &str) -> Flo
     })
 }
 
-fn must_be_cluster_node(shell: &mut Shell, node: &ManagedNode) -> Flow<()> {
+fn must_be_cluster_node(shell: &mut ManagerIo, node: &ManagedNode) -> Flow<()> {
     let why = match shell.call_for_text(node, "INFO")? {
         Ok(info) if info_number(&info, "cluster_enabled").unwrap_or(0) != 0 => return Ok(()),
         Err(Some(error)) => error,
@@ -56,7 +56,7 @@ fn must_be_cluster_node(shell: &mut Shell, node: &ManagedNode) -> Flow<()> {
 }
 
 /// Only that it knows nobody and has no key in database 0; slots and epochs are not looked at.
-fn must_be_empty(shell: &mut Shell, node: &ManagedNode) -> Flow<()> {
+fn must_be_empty(shell: &mut ManagerIo, node: &ManagedNode) -> Flow<()> {
     let why = match is_empty(shell, node)? {
         Ok(true) => return Ok(()),
         Err(Some(error)) => error,
@@ -66,7 +66,7 @@ fn must_be_empty(shell: &mut Shell, node: &ManagedNode) -> Flow<()> {
     shell.exit(1)
 }
 
-fn is_empty(shell: &mut Shell, node: &ManagedNode) -> Flow<Result<bool, Failure>> {
+fn is_empty(shell: &mut ManagerIo, node: &ManagedNode) -> Flow<Result<bool, Failure>> {
     match shell.call_for_text(node, "INFO")? {
         Ok(info) if info.contains("db0:") => return Ok(Ok(false)),
         Ok(_) => {}
@@ -77,7 +77,7 @@ fn is_empty(shell: &mut Shell, node: &ManagedNode) -> Flow<Result<bool, Failure>
 }
 
 /// The line of `CLUSTER NODES` that a node writes about itself.
-fn own_line(shell: &mut Shell, node: &ManagedNode) -> Flow<Result<NodeLine, Failure>> {
+fn own_line(shell: &mut ManagerIo, node: &ManagedNode) -> Flow<Result<NodeLine, Failure>> {
     let nodes = match shell.call_for_text(node, "CLUSTER NODES")? {
         Ok(nodes) => nodes,
         Err(failure) => return Ok(Err(failure)),
@@ -90,13 +90,13 @@ fn own_line(shell: &mut Shell, node: &ManagedNode) -> Flow<Result<NodeLine, Fail
     }
 }
 
-fn invalid_reply<T>(shell: &mut Shell) -> Result<T, Failure> {
+fn invalid_reply<T>(shell: &mut ManagerIo) -> Result<T, Failure> {
     shell.tape.err("Error: invalid CLUSTER NODES reply\n");
     Err(None)
 }
 
 /// Connects to one node of a cluster and learns of the others from it.
-pub fn load_cluster(shell: &mut Shell, host: &str, port: i32) -> Flow<ManagedCluster> {
+pub fn load_cluster(shell: &mut ManagerIo, host: &str, port: i32) -> Flow<ManagedCluster> {
     shell.once(|shell| {
         let entry = ManagedNode::new(LinkId(0), host, port, 0);
         if !shell.connect(&entry)? {
@@ -107,7 +107,7 @@ pub fn load_cluster(shell: &mut Shell, host: &str, port: i32) -> Flow<ManagedClu
 }
 
 /// Learns of a cluster from a node whose connection is open.
-pub fn load_from(shell: &mut Shell, entry: ManagedNode) -> Flow<ManagedCluster> {
+pub fn load_from(shell: &mut ManagerIo, entry: ManagedNode) -> Flow<ManagedCluster> {
     shell.once(|shell| {
         must_be_cluster_node(shell, &entry)?;
         let topology = match shell.call_for_text(&entry, "CLUSTER NODES")? {
@@ -125,7 +125,11 @@ pub fn load_from(shell: &mut Shell, entry: ManagedNode) -> Flow<ManagedCluster> 
     })
 }
 
-fn load_friends(shell: &mut Shell, entry: ManagedNode, topology: Topology) -> Flow<ManagedCluster> {
+fn load_friends(
+    shell: &mut ManagerIo,
+    entry: ManagedNode,
+    topology: Topology,
+) -> Flow<ManagedCluster> {
     let mut entry = ManagedNode { replicates: None, replica_count: 0, ..entry };
     if let Some(line) = topology.myself() {
         entry.read_own_line(line);
@@ -148,7 +152,7 @@ fn load_friends(shell: &mut Shell, entry: ManagedNode, topology: Topology) -> Fl
 
 /// Asks a friend about itself; one that cannot be asked, or is gone, is an error.
 fn load_friend(
-    shell: &mut Shell,
+    shell: &mut ManagerIo,
     link: LinkId,
     line: &NodeLine,
 ) -> Flow<Result<ManagedNode, ManagedNode>> {
@@ -157,7 +161,7 @@ fn load_friend(
     Ok(if known && !friend.is_lost { Ok(friend) } else { Err(friend) })
 }
 
-fn load_own_view(shell: &mut Shell, friend: &mut ManagedNode) -> Flow<bool> {
+fn load_own_view(shell: &mut ManagerIo, friend: &mut ManagedNode) -> Flow<bool> {
     if friend.host.is_empty() || friend.port == 0 || !shell.connect(friend)? {
         return Ok(false);
     }
@@ -173,7 +177,7 @@ fn load_own_view(shell: &mut Shell, friend: &mut ManagedNode) -> Flow<bool> {
     }
 }
 
-fn count_replicas(shell: &mut Shell, nodes: &mut [ManagedNode]) {
+fn count_replicas(shell: &mut ManagerIo, nodes: &mut [ManagedNode]) {
     for i in 0..nodes.len() {
         let Some(master) = nodes[i].replicates else { continue };
         match nodes.iter_mut().find(|node| node.id == master) {

@@ -5,7 +5,7 @@
 
 use super::cluster::{ManagedCluster, Move};
 use super::node::ManagedNode;
-use super::shell::{Failure, Shell};
+use super::shell::{Failure, ManagerIo};
 use crate::cli::args::Options;
 use crate::cli::tape::Flow;
 use crate::words::{Argv, Reply, Slot};
@@ -27,7 +27,7 @@ enum Batch {
 
 /// Moves all keys of a slot; with `dots`, one for each key.
 pub fn migrate_keys(
-    shell: &mut Shell,
+    shell: &mut ManagerIo,
     cluster: &ManagedCluster,
     what: Move,
     dots: bool,
@@ -41,7 +41,12 @@ pub fn migrate_keys(
     }
 }
 
-fn next_batch(shell: &mut Shell, cluster: &ManagedCluster, what: Move, dots: bool) -> Flow<Batch> {
+fn next_batch(
+    shell: &mut ManagerIo,
+    cluster: &ManagedCluster,
+    what: Move,
+    dots: bool,
+) -> Flow<Batch> {
     let (source, target) = (&cluster.nodes[what.source], &cluster.nodes[what.target]);
     let slot = what.slot;
     let most = shell.job.options.cluster_options.pipeline;
@@ -104,7 +109,7 @@ impl Migrate<'_> {
     }
 
     /// Tries again if the error can be dealt with; the error that remains.
-    fn retry(&self, shell: &mut Shell, error: &str) -> Flow<Result<(), Failure>> {
+    fn retry(&self, shell: &mut ManagerIo, error: &str) -> Flow<Result<(), Failure>> {
         let busy = error.contains("BUSYKEY");
         if busy {
             if !self.may_replace(shell)? {
@@ -127,14 +132,14 @@ impl Migrate<'_> {
         }
     }
 
-    fn tell(&self, shell: &mut Shell, error: &str) -> Failure {
+    fn tell(&self, shell: &mut ManagerIo, error: &str) -> Failure {
         shell.plain("\n");
         shell.node_error(self.source, error);
         Some(error.to_owned())
     }
 
     /// A slot that nobody serves is given to the target, in the source's view, if this is a repair.
-    fn serve(&self, shell: &mut Shell) -> Flow<()> {
+    fn serve(&self, shell: &mut ManagerIo) -> Flow<()> {
         if !shell.job.is_fix() {
             return Ok(());
         }
@@ -152,7 +157,7 @@ impl Migrate<'_> {
 
     /// Whether keys that the target has already may be replaced: they are the same, or the command
     /// line says so.
-    fn may_replace(&self, shell: &mut Shell) -> Flow<bool> {
+    fn may_replace(&self, shell: &mut ManagerIo) -> Flow<bool> {
         shell.warn("\n*** Target key exists\n");
         if !shell.job.options.cluster_options.replace {
             shell.warn("*** Checking key values on both nodes...\n");
@@ -170,7 +175,7 @@ impl Migrate<'_> {
     }
 
     /// The keys that both nodes have with different values, unless they do not tell.
-    fn different_keys(&self, shell: &mut Shell) -> Flow<Option<Vec<Bytes>>> {
+    fn different_keys(&self, shell: &mut ManagerIo) -> Flow<Option<Vec<Bytes>>> {
         let words = [Bytes::from_static(b"DEBUG"), Bytes::from_static(b"DIGEST-VALUE")];
         let command = Argv::new(words.into_iter().chain(self.keys.iter().cloned()));
         let here = shell.call(self.source, command.clone())?;
@@ -200,7 +205,7 @@ impl Migrate<'_> {
         }
     }
 
-    fn tell_different(&self, shell: &mut Shell, keys: &[Bytes]) {
+    fn tell_different(&self, shell: &mut ManagerIo, keys: &[Bytes]) {
         shell.error(format!(
             "*** Found {} key(s) in both source node and target node having different values.\n    \
              Source node: {}\n    Target node: {}\n    Keys(s):\n",
@@ -227,7 +232,7 @@ pub fn login(options: &Options) -> Vec<String> {
     }
 }
 
-impl Shell<'_> {
+impl ManagerIo<'_> {
     /// Whether a node knows an owner of the slot, and it is one that can be asked.
     pub fn is_served(
         &mut self,

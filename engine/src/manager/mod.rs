@@ -46,10 +46,10 @@ pub mod siphash_dict;
 pub use process::Process;
 
 use crate::cli::args::{Ended, Options, parse};
-use crate::cli::io::{Answer, Env, Step, Then};
+use crate::cli::io::{CliAnswer, CliEnv, CliStep, Then};
 use crate::cli::tape::{Stop, Tape};
 use crate::words::Time;
-use shell::{Job, Shell};
+use shell::{Job, ManagerIo};
 use std::sync::Arc;
 
 /// A `redis-cli --cluster` command, running. A clone of it goes on separately.
@@ -60,38 +60,38 @@ pub struct ManagerProcess {
 }
 
 /// A run of `redis-cli` with these arguments (without the program's name).
-pub fn start(argv: &[String], env: Env) -> ManagerProcess {
+pub fn start(argv: &[String], env: CliEnv) -> ManagerProcess {
     let job = parse(argv).map(|options| job(options, env));
     ManagerProcess { job, tape: Tape::default() }
 }
 
 /// A run of a command line that was read already.
-pub fn with_options(options: Options, env: Env) -> ManagerProcess {
+pub fn with_options(options: Options, env: CliEnv) -> ManagerProcess {
     ManagerProcess { job: Ok(job(options, env)), tape: Tape::default() }
 }
 
-fn job(options: Options, env: Env) -> Job {
+fn job(options: Options, env: CliEnv) -> Job {
     let yes = options.cluster_options.yes || env.yes_env;
     Job { options: Arc::new(options), colour: env.term_xterm, yes }
 }
 
 impl ManagerProcess {
     /// Runs until the first request.
-    pub fn start(&mut self, now: Time) -> Step {
+    pub fn start(&mut self, now: Time) -> CliStep {
         self.tape = Tape::new(now);
         self.advance()
     }
     /// Takes the answer to the last request and runs until the next one.
-    pub fn resume(&mut self, now: Time, answer: Answer) -> Step {
+    pub fn resume(&mut self, now: Time, answer: CliAnswer) -> CliStep {
         self.tape.record(now, answer);
         self.advance()
     }
 
-    fn advance(&mut self) -> Step {
+    fn advance(&mut self) -> CliStep {
         let ManagerProcess { job, tape } = self;
         tape.rewind();
         let ended = match job {
-            Ok(job) => commands::run(&mut Shell { job, tape }),
+            Ok(job) => commands::run(&mut ManagerIo { job, tape }),
             Err(ended) => {
                 tape.print(ended.stream, ended.text.clone());
                 Ok(ended.code)
@@ -101,6 +101,6 @@ impl ManagerProcess {
             Ok(code) | Err(Stop::Exit(code)) => Then::Exit(code),
             Err(Stop::Ask(request)) => Then::Ask(request),
         };
-        Step { printed: tape.take_output(), then }
+        CliStep { printed: tape.take_output(), then }
     }
 }

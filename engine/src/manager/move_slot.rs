@@ -8,7 +8,7 @@
 use super::cluster::{ManagedCluster, Move};
 use super::migrate::migrate_keys;
 use super::node::ManagedNode;
-use super::shell::{Failure, Shell};
+use super::shell::{Failure, ManagerIo};
 use crate::cli::tape::Flow;
 use crate::words::Slot;
 use std::sync::Arc;
@@ -44,7 +44,7 @@ impl MoveStyle {
 
 /// Moves a slot; the error is that of the step that did not work, if it had one.
 pub fn move_slot(
-    shell: &mut Shell,
+    shell: &mut ManagerIo,
     cluster: &ManagedCluster,
     what: Move,
     how: MoveStyle,
@@ -77,7 +77,7 @@ pub fn move_slot(
 
 /// Tells the target, the source, and then all other masters who has the slot now.
 fn hand_over(
-    shell: &mut Shell,
+    shell: &mut ManagerIo,
     cluster: &ManagedCluster,
     what: Move,
     how: MoveStyle,
@@ -103,7 +103,7 @@ fn hand_over(
 }
 
 fn set_slot(
-    shell: &mut Shell,
+    shell: &mut ManagerIo,
     node: &ManagedNode,
     slot: Slot,
     state: &str,

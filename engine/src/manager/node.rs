@@ -5,7 +5,7 @@
 
 use crate::cli::io::LinkId;
 use crate::shapes::message::Flags;
-use crate::shapes::topology::{NodeLine, Way};
+use crate::shapes::topology::{NodeLine, SlotDirection};
 use crate::words::{NodeId, Slot, SlotSet};
 use std::fmt::Write as _;
 use std::sync::Arc;
@@ -87,8 +87,8 @@ impl ManagedNode {
             let ours = line.open.iter().filter(move |open| open.way == way);
             ours.map(|open| (open.slot, open.peer)).collect()
         };
-        self.migrating = open(Way::Migrating);
-        self.importing = open(Way::Importing);
+        self.migrating = open(SlotDirection::Migrating);
+        self.importing = open(SlotDirection::Importing);
         self.dirty = false;
     }
     /// What has once been said of its role and its health stays said.

@@ -5,18 +5,18 @@
 
 use super::attempt::{Attempt, Halt, outcome};
 use super::cluster::{ManagedCluster, Move};
-use super::findings::{Findings, Fix};
+use super::findings::{CheckFindings, Fix};
 use super::move_slot::{MoveStyle, move_slot};
-use super::shell::Shell;
+use super::shell::ManagerIo;
 use crate::cli::tape::Flow;
 use crate::words::Slot;
 
 /// Looks for slots with several owners, up to one that cannot be settled.
 pub fn search(
-    shell: &mut Shell,
+    shell: &mut ManagerIo,
     cluster: &ManagedCluster,
     fix: Fix,
-    findings: &mut Findings,
+    findings: &mut CheckFindings,
 ) -> Flow<()> {
     shell.info(">>> Check for multiple slot owners...\n");
     let slots: Vec<Slot> = Slot::all().collect();
@@ -45,7 +45,7 @@ enum Found {
 }
 
 fn search_slot(
-    shell: &mut Shell,
+    shell: &mut ManagerIo,
     cluster: &ManagedCluster,
     slot: Slot,
     fix: Fix,
@@ -77,7 +77,7 @@ fn search_slot(
 
 /// Makes the one with the most keys the owner and moves the keys of the others to it.
 fn settle(
-    shell: &mut Shell,
+    shell: &mut ManagerIo,
     cluster: &ManagedCluster,
     slot: Slot,
     owners: &[usize],

@@ -7,14 +7,14 @@ use crate::manager::affinity::{self, Placement};
 use crate::manager::allocate::{group_by_host, interleave, slot_ranges};
 use crate::manager::assign::{Pair, assign};
 use crate::manager::node::ManagedNode;
-use crate::manager::shell::Shell;
+use crate::manager::shell::ManagerIo;
 
 const FEWEST_MASTERS: i64 = 3;
 /// The exit of a process that divided by zero.
 const SIGFPE: i32 = -8;
 
 /// Makes the plan, prints it and shows the nodes; they are returned as they will be.
-pub fn plan(shell: &mut Shell, nodes: &[ManagedNode]) -> Flow<Vec<ManagedNode>> {
+pub fn plan(shell: &mut ManagerIo, nodes: &[ManagedNode]) -> Flow<Vec<ManagedNode>> {
     let replicas = i64::from(shell.job.options.cluster_options.replicas);
     let masters_count = count_masters(shell, nodes.len(), replicas)?;
     let mut nodes = nodes.to_vec();
@@ -39,7 +39,7 @@ pub fn plan(shell: &mut Shell, nodes: &[ManagedNode]) -> Flow<Vec<ManagedNode>> 
     Ok(nodes)
 }
 
-fn count_masters(shell: &mut Shell, nodes: usize, replicas: i64) -> Flow<usize> {
+fn count_masters(shell: &mut ManagerIo, nodes: usize, replicas: i64) -> Flow<usize> {
     // Nobody checks for `--cluster-replicas -1`.
     let Some(masters) = (nodes as i64).checked_div(replicas + 1) else {
         return shell.exit(SIGFPE);
@@ -57,7 +57,7 @@ fn count_masters(shell: &mut Shell, nodes: usize, replicas: i64) -> Flow<usize> 
     Ok(masters as usize)
 }
 
-fn adopt(shell: &mut Shell, nodes: &mut [ManagedNode], pairs: &[Pair]) {
+fn adopt(shell: &mut ManagerIo, nodes: &mut [ManagedNode], pairs: &[Pair]) {
     for &(replica, master) in pairs {
         nodes[replica].replicates = Some(nodes[master].id);
         nodes[replica].dirty = true;
@@ -66,7 +66,7 @@ fn adopt(shell: &mut Shell, nodes: &mut [ManagedNode], pairs: &[Pair]) {
     }
 }
 
-fn optimise(shell: &mut Shell, nodes: &mut [ManagedNode], hosts: &[&str]) {
+fn optimise(shell: &mut ManagerIo, nodes: &mut [ManagedNode], hosts: &[&str]) {
     let ids: Vec<_> = nodes.iter().map(|node| node.id).collect();
     let masters: Vec<_> = nodes.iter().map(|node| node.replicates).collect();
     let mut placement = Placement::new(hosts, &ids, &masters);

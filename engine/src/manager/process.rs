@@ -1,8 +1,8 @@
 //! The whole of `redis-cli`, whichever way it was called.
 
 use crate::cli::args::parse;
-use crate::cli::io::{Answer, Env, Step};
-use crate::cli::session::Session;
+use crate::cli::io::{CliAnswer, CliEnv, CliStep};
+use crate::cli::session::CliSession;
 use crate::manager;
 use crate::manager::ManagerProcess;
 use crate::words::Time;
@@ -11,20 +11,20 @@ use crate::words::Time;
 #[derive(Clone, Debug)]
 pub enum Process {
     /// It talks to one node at a time.
-    Session(Session),
+    Session(CliSession),
     /// It runs a `--cluster` command.
     Manager(ManagerProcess),
 }
 
 impl Process {
     /// `redis-cli` with these arguments (without the program's name).
-    pub fn new(argv: &[String], env: Env) -> Process {
+    pub fn new(argv: &[String], env: CliEnv) -> Process {
         match parse(argv) {
             Ok(options) if options.cluster.is_some() => {
                 Process::Manager(manager::with_options(options, env))
             }
-            Ok(options) => Process::Session(Session::with_options(options, env)),
-            Err(ended) => Process::Session(Session::refused(ended)),
+            Ok(options) => Process::Session(CliSession::with_options(options, env)),
+            Err(ended) => Process::Session(CliSession::refused(ended)),
         }
     }
     /// The node that it talks to, if it talks to one.
@@ -35,14 +35,14 @@ impl Process {
         }
     }
     /// Runs until the first request.
-    pub fn start(&mut self, now: Time) -> Step {
+    pub fn start(&mut self, now: Time) -> CliStep {
         match self {
             Process::Session(session) => session.start(now),
             Process::Manager(run) => run.start(now),
         }
     }
     /// Takes the answer to the last request and runs until the next one.
-    pub fn resume(&mut self, now: Time, answer: Answer) -> Step {
+    pub fn resume(&mut self, now: Time, answer: CliAnswer) -> CliStep {
         match self {
             Process::Session(session) => session.resume(now, answer),
             Process::Manager(run) => run.resume(now, answer),

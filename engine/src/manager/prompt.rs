@@ -6,9 +6,9 @@
 //!
 //! In Redis: `confirmWithYes`, the prompts of `clusterManagerCommandReshard`.
 
-use crate::cli::io::{Answer, Request};
+use crate::cli::io::{CliAnswer, Request};
 use crate::cli::tape::Flow;
-use crate::manager::shell::Shell;
+use crate::manager::shell::ManagerIo;
 use bytes::Bytes;
 
 /// How much `getchar` reads at once.
@@ -22,7 +22,7 @@ pub struct Stdin {
 
 impl Stdin {
     /// Asks until there is an answer, of at most `most` bytes with its newline.
-    pub fn ask(&mut self, shell: &mut Shell, question: &str, most: usize) -> Flow<String> {
+    pub fn ask(&mut self, shell: &mut ManagerIo, question: &str, most: usize) -> Flow<String> {
         loop {
             shell.plain(question);
             if let Some(mut line) = read(shell, most)?.map(Vec::from) {
@@ -36,7 +36,7 @@ impl Stdin {
         }
     }
 
-    fn skip_line(&mut self, shell: &mut Shell) -> Flow<()> {
+    fn skip_line(&mut self, shell: &mut ManagerIo) -> Flow<()> {
         loop {
             if let Some(end) = self.buffer.iter().position(|&byte| byte == b'\n') {
                 self.buffer.drain(..=end);
@@ -52,20 +52,20 @@ impl Stdin {
 }
 
 /// Whether the answer to a question starts with `yes`.
-pub fn is_yes(shell: &mut Shell, question: &str) -> Flow<bool> {
+pub fn is_yes(shell: &mut ManagerIo, question: &str) -> Flow<bool> {
     shell.plain(question);
     // The fourth byte is read but not looked at.
     Ok(read(shell, 4)?.is_some_and(|bytes| bytes.starts_with(b"yes")))
 }
 
 /// As [`is_yes`], with the usual end of a question.
-pub fn confirm(shell: &mut Shell, question: &str) -> Flow<bool> {
+pub fn confirm(shell: &mut ManagerIo, question: &str) -> Flow<bool> {
     is_yes(shell, &format!("{question} (type 'yes' to accept): "))
 }
 
-fn read(shell: &mut Shell, most: usize) -> Flow<Option<Bytes>> {
+fn read(shell: &mut ManagerIo, most: usize) -> Flow<Option<Bytes>> {
     match shell.tape.ask(Request::ReadBytes { most })? {
-        Answer::Line(bytes) => Ok(bytes.filter(|bytes| !bytes.is_empty())),
+        CliAnswer::Line(bytes) => Ok(bytes.filter(|bytes| !bytes.is_empty())),
         _ => Ok(None),
     }
 }

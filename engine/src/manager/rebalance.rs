@@ -2,13 +2,13 @@
 //!
 //! In Redis: `clusterManagerCommandRebalance`.
 
-use super::balance::{Share, close, weigh};
+use super::balance::{SlotShare, close, weigh};
 use super::check::{Blocks, check};
 use super::cluster::{ManagedCluster, Move};
 use super::load::load_cluster;
 use super::move_slot::{MoveStyle, move_slot};
 use super::reshard_plan::plan;
-use super::shell::Shell;
+use super::shell::ManagerIo;
 use crate::cli::args::atof;
 use crate::cli::tape::Flow;
 use crate::words::Slot;
@@ -16,7 +16,7 @@ use crate::words::order::Arrange;
 use std::sync::Arc;
 
 /// `--cluster rebalance`.
-pub fn command(shell: &mut Shell) -> Flow<i32> {
+pub fn command(shell: &mut ManagerIo) -> Flow<i32> {
     let (host, port) = shell.entry_address(shell.job.cluster_args())?;
     let mut cluster = load_cluster(shell, &host, port)?;
     let mut shares = involved(shell, &cluster)?;
@@ -47,7 +47,7 @@ pub fn command(shell: &mut Shell) -> Flow<i32> {
 }
 
 /// The masters that take part, with their weights.
-fn involved(shell: &mut Shell, cluster: &ManagedCluster) -> Flow<Vec<Share>> {
+fn involved(shell: &mut ManagerIo, cluster: &ManagedCluster) -> Flow<Vec<SlotShare>> {
     let mut weights = vec![1.0; cluster.nodes.len()];
     let options = Arc::clone(&shell.job.options);
     for word in &options.cluster_options.weights {
@@ -65,14 +65,19 @@ fn involved(shell: &mut Shell, cluster: &ManagedCluster) -> Flow<Vec<Share>> {
     }
     let share = |node: usize| {
         let slots = cluster.nodes[node].slot_count;
-        Share { node, slots, weight: weights[node], balance: 0 }
+        SlotShare { node, slots, weight: weights[node], balance: 0 }
     };
-    let takes_part = |share: &Share| options.cluster_options.use_empty_masters || share.slots > 0;
+    let takes_part =
+        |share: &SlotShare| options.cluster_options.use_empty_masters || share.slots > 0;
     Ok(cluster.masters().map(share).filter(takes_part).collect())
 }
 
 /// Lets the one that gives most give to the one that takes most, until all are even.
-fn pair_up(shell: &mut Shell, cluster: &mut ManagedCluster, mut shares: Vec<Share>) -> Flow<()> {
+fn pair_up(
+    shell: &mut ManagerIo,
+    cluster: &mut ManagedCluster,
+    mut shares: Vec<SlotShare>,
+) -> Flow<()> {
     let (mut first, mut last) = (0, shares.len().saturating_sub(1));
     while first < last {
         let (taker, giver) = (shares[first], shares[last]);
@@ -93,7 +98,7 @@ fn pair_up(shell: &mut Shell, cluster: &mut ManagedCluster, mut shares: Vec<Shar
 
 /// Moves the lowest slots of a giver, each with its `#`; the moves.
 fn give(
-    shell: &mut Shell,
+    shell: &mut ManagerIo,
     cluster: &ManagedCluster,
     source: usize,
     target: usize,

@@ -9,7 +9,7 @@ use super::load::load_cluster;
 use super::move_slot::{MoveStyle, move_slot};
 use super::prompt::{Stdin, is_yes};
 use super::reshard_plan::plan;
-use super::shell::Shell;
+use super::shell::ManagerIo;
 use crate::cli::args::atoi;
 use crate::cli::tape::Flow;
 use crate::words::Slot;
@@ -20,7 +20,7 @@ const NUMBER: usize = 6;
 const ID: usize = 255;
 
 /// `--cluster reshard`.
-pub fn command(shell: &mut Shell) -> Flow<i32> {
+pub fn command(shell: &mut ManagerIo) -> Flow<i32> {
     let (host, port) = shell.entry_address(shell.job.cluster_args())?;
     let cluster = load_cluster(shell, &host, port)?;
     if check(shell, &cluster, Blocks::Show)?.errors > 0 {
@@ -55,7 +55,7 @@ pub fn command(shell: &mut Shell) -> Flow<i32> {
     Ok(0)
 }
 
-fn number_of_slots(shell: &mut Shell, stdin: &mut Stdin) -> Flow<i32> {
+fn number_of_slots(shell: &mut ManagerIo, stdin: &mut Stdin) -> Flow<i32> {
     let mut wanted = shell.job.options.cluster_options.slots;
     // An option is taken as it is, an answer must be in range.
     let asked = wanted == 0;
@@ -66,7 +66,7 @@ fn number_of_slots(shell: &mut Shell, stdin: &mut Stdin) -> Flow<i32> {
     Ok(wanted)
 }
 
-fn find_target(shell: &mut Shell, cluster: &ManagedCluster, stdin: &mut Stdin) -> Flow<usize> {
+fn find_target(shell: &mut ManagerIo, cluster: &ManagedCluster, stdin: &mut Stdin) -> Flow<usize> {
     let id = match &shell.job.options.cluster_options.to {
         Some(id) => id.clone(),
         None => loop {
@@ -80,7 +80,7 @@ fn find_target(shell: &mut Shell, cluster: &ManagedCluster, stdin: &mut Stdin) -
 }
 
 /// The master with this id; the program ends if there is none.
-fn find_master(shell: &mut Shell, cluster: &ManagedCluster, id: &str) -> Flow<usize> {
+fn find_master(shell: &mut ManagerIo, cluster: &ManagedCluster, id: &str) -> Flow<usize> {
     match cluster.find(id).filter(|&node| !cluster.nodes[node].is_slave) {
         Some(node) => Ok(node),
         None => {
@@ -93,7 +93,7 @@ fn find_master(shell: &mut Shell, cluster: &ManagedCluster, id: &str) -> Flow<us
 }
 
 fn find_sources(
-    shell: &mut Shell,
+    shell: &mut ManagerIo,
     cluster: &ManagedCluster,
     target: usize,
     stdin: &mut Stdin,
@@ -130,7 +130,7 @@ fn find_sources(
 
 /// Adds a source, unless it is the target, which is told.
 fn add_source(
-    shell: &mut Shell,
+    shell: &mut ManagerIo,
     cluster: &ManagedCluster,
     target: usize,
     id: &str,
@@ -146,7 +146,7 @@ fn add_source(
 }
 
 fn show_plan(
-    shell: &mut Shell,
+    shell: &mut ManagerIo,
     cluster: &ManagedCluster,
     sources: &[usize],
     target: usize,

@@ -6,12 +6,12 @@ use crate::cli::args::atoi;
 use crate::cli::tape::Flow;
 use crate::manager::load::load_cluster;
 use crate::manager::node::ManagedNode;
-use crate::manager::shell::{Failure, Shell};
+use crate::manager::shell::{Failure, ManagerIo};
 
 const LEAST_MS: i32 = 100;
 
 /// `--cluster set-timeout`.
-pub fn command(shell: &mut Shell) -> Flow<i32> {
+pub fn command(shell: &mut ManagerIo) -> Flow<i32> {
     let job = shell.job;
     let args = job.cluster_args();
     let (host, port) = shell.entry_address(&args[..1])?;
@@ -42,7 +42,7 @@ pub fn command(shell: &mut Shell) -> Flow<i32> {
 }
 
 /// A node without a configuration file has the new timeout all the same.
-fn configure(shell: &mut Shell, node: &ManagedNode, timeout: i32) -> Flow<Result<(), Failure>> {
+fn configure(shell: &mut ManagerIo, node: &ManagedNode, timeout: i32) -> Flow<Result<(), Failure>> {
     let set = format!("CONFIG SET cluster-node-timeout {timeout}");
     for command in [set.as_str(), "CONFIG REWRITE"] {
         if let Err(failure) = shell.call(node, command)? {

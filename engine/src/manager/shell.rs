@@ -1,12 +1,12 @@
 //! What every manager procedure does: connect, call, print.
 //!
 //! A procedure is played again from its start with every answer ([`crate::cli::tape`]), so whatever is
-//! long goes into [`Shell::once`] or [`Shell::each`].
+//! long goes into [`ManagerIo::once`] or [`ManagerIo::each`].
 //!
 //! In Redis: `clusterManagerNodeConnect`, `clusterManagerCheckRedisReply`, `clusterManagerLog`.
 
 use crate::cli::args::Options;
-use crate::cli::io::{Answer, Request};
+use crate::cli::io::{CliAnswer, Request};
 use crate::cli::tape::{Flow, Stop, Tape};
 use crate::manager::node::ManagedNode;
 use crate::manager::print::{PrintLevel, log};
@@ -33,7 +33,7 @@ impl Job {
 
 /// A run's hands: its command line and its tape.
 #[derive(Debug)]
-pub struct Shell<'a> {
+pub struct ManagerIo<'a> {
     /// What does not change.
     pub job: &'a Job,
     /// What was heard and said.
@@ -46,7 +46,7 @@ const BATCH: usize = 64;
 /// Why a command has no good reply: the node's error, or nothing if the connection broke.
 pub type Failure = Option<String>;
 
-impl Shell<'_> {
+impl ManagerIo<'_> {
     /// A line of the `>>>` kind.
     pub fn info(&mut self, text: impl AsRef<str>) {
         log(self.tape, self.job.colour, PrintLevel::Info, text);
@@ -80,7 +80,7 @@ impl Shell<'_> {
     /// Does a part of a procedure; when it is over, only its result is remembered.
     pub fn once<T: Clone + Send + Sync + 'static>(
         &mut self,
-        part: impl FnOnce(&mut Shell) -> Flow<T>,
+        part: impl FnOnce(&mut ManagerIo) -> Flow<T>,
     ) -> Flow<T> {
         if let Some(result) = self.tape.skip() {
             return Ok(result);
@@ -94,7 +94,7 @@ impl Shell<'_> {
     pub fn each<T, R: Clone + Send + Sync + 'static>(
         &mut self,
         items: &[T],
-        mut act: impl FnMut(&mut Shell, &T) -> Flow<Option<R>>,
+        mut act: impl FnMut(&mut ManagerIo, &T) -> Flow<Option<R>>,
     ) -> Flow<Vec<R>> {
         let mut results = Vec::new();
         for batch in items.chunks(BATCH) {
@@ -119,7 +119,7 @@ impl Shell<'_> {
     pub fn connect(&mut self, node: &ManagedNode) -> Flow<bool> {
         let request =
             Request::Connect { link: node.link, host: node.host.to_string(), port: node.port };
-        if let Answer::NotConnected(why) = self.tape.ask(request)? {
+        if let CliAnswer::NotConnected(why) = self.tape.ask(request)? {
             self.tape.err(format!("Could not connect to Redis at {}: {why}\n", node.address()));
             return Ok(false);
         }

@@ -9,7 +9,7 @@ use crate::node::Node;
 use crate::node::clients::{PauseKind, PausePurpose};
 use crate::node::io::{ConnId, Effect, Outbox};
 use crate::node::log::Level::{Notice, Warning};
-use crate::node::log::Writer;
+use crate::node::log::LogWriter;
 use crate::node::persistence::Persistence;
 use crate::node::replication::GETACK;
 use crate::words::{Argv, Millis, Reply, Time};
@@ -40,7 +40,7 @@ impl Node {
     /// SIGTERM. In Redis: `sigShutdownHandler`.
     pub(in crate::node) fn shutdown_requested(&mut self, out: &mut Outbox) {
         let text = "Received SIGTERM scheduling shutdown...";
-        out.log.write_as(Writer::Signal, Warning, text);
+        out.log.write_as(LogWriter::Signal, Warning, text);
         self.shutdown.get_or_insert(Shutdown::Signalled);
     }
 

@@ -10,17 +10,17 @@
 //! ```
 //! A node that is told again replaces itself: `create` shows what it plans, and then what is.
 
-use super::note::Note;
-use super::words::{self, Word};
-use super::{MOST_NODES, Source, View, plain};
+use super::note::PasteNote;
+use super::words::{self, PastedWord};
+use super::{MOST_NODES, PasteSource, PastedView, plain};
 use crate::shapes::message::Flags;
-use crate::shapes::topology::{NodeLine, OpenSlot, Way};
+use crate::shapes::topology::{NodeLine, OpenSlot, SlotDirection};
 use crate::words::{NodeId, Slot, SlotSet};
 use std::collections::BTreeMap;
 
-pub(super) fn read(text: &str, notes: &mut Vec<Note>) -> Vec<View> {
+pub(super) fn read(text: &str, notes: &mut Vec<PasteNote>) -> Vec<PastedView> {
     let words = words::of(text);
-    let mut view = View::new(Source::Check, 0);
+    let mut view = PastedView::new(PasteSource::Check, 0);
     let mut places: BTreeMap<NodeId, usize> = BTreeMap::new();
     let mut last = None;
     for at in 0..words.len() {
@@ -48,7 +48,7 @@ pub(super) fn read(text: &str, notes: &mut Vec<Note>) -> Vec<View> {
 }
 
 /// `M: <id> <address>`.
-fn begins(words: &[Word<'_>]) -> Option<NodeLine> {
+fn begins(words: &[PastedWord<'_>]) -> Option<NodeLine> {
     let [kind, id, address, ..] = words else { return None };
     // A colour may have lost its first letter on the way: `[0mM:`.
     let kind = kind.text.rsplit_once("[0m").map_or(kind.text, |(_, kind)| kind);
@@ -62,7 +62,7 @@ fn begins(words: &[Word<'_>]) -> Option<NodeLine> {
 }
 
 /// `slots:[0-5460],[5462] (5461 slots) master`, `slots:0-5460,5462`, `replicates <id>`.
-fn detail(node: &mut NodeLine, words: &[Word<'_>]) {
+fn detail(node: &mut NodeLine, words: &[PastedWord<'_>]) {
     if let Some(slots) = words[0].text.strip_prefix("slots:") {
         let runs = slots.split(',').filter_map(|run| words::run(run.trim_matches(['[', ']'])));
         node.slots = SlotSet::of_ranges(runs.collect());
@@ -73,7 +73,7 @@ fn detail(node: &mut NodeLine, words: &[Word<'_>]) {
 
 /// `Node 127.0.0.1:7001 has slots in migrating state 5460,5461.` Who is at the other end is told by nobody: the one
 /// that has the same slot open the other way.
-fn open_slots(words: &[Word<'_>], view: &mut View, notes: &mut Vec<Note>) {
+fn open_slots(words: &[PastedWord<'_>], view: &mut PastedView, notes: &mut Vec<PasteNote>) {
     let mut open: BTreeMap<Slot, [Option<usize>; 2]> = BTreeMap::new();
     for (at, word) in words.iter().enumerate().filter(|(_, word)| word.text == "state") {
         let Some([node, has, slots, within, way]) =
@@ -99,14 +99,14 @@ fn open_slots(words: &[Word<'_>], view: &mut View, notes: &mut Vec<Note>) {
     }
     for (slot, ends) in open {
         let [Some(from), Some(to)] = ends else {
-            notes.push(Note::new(0, "paste-half-open", [("slot", slot.to_string())]));
+            notes.push(PasteNote::new(0, "paste-half-open", [("slot", slot.to_string())]));
             continue;
         };
         let ids = [from, to].map(|place| view.known.nodes[place].id);
         let mut add = |place: usize, way, peer| {
             view.known.nodes[place].open.push(OpenSlot { slot, way, peer });
         };
-        add(from, Way::Migrating, ids[1]);
-        add(to, Way::Importing, ids[0]);
+        add(from, SlotDirection::Migrating, ids[1]);
+        add(to, SlotDirection::Importing, ids[0]);
     }
 }

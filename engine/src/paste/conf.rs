@@ -1,15 +1,15 @@
 //! What each node of a pasted cluster finds on its disk: a `nodes.conf` as its own view tells, or else as others do.
 
-use super::homes::{Home, Homes};
-use super::{Source, View};
+use super::homes::{Homes, MachineAddress};
+use super::{PasteSource, PastedView};
 use crate::shapes::message::{Epoch, Flags};
-use crate::shapes::topology::{NodeLine, OpenSlot, Topology, Way};
+use crate::shapes::topology::{NodeLine, OpenSlot, SlotDirection, Topology};
 use crate::words::NodeId;
 use std::collections::BTreeMap;
 
 /// The file that a node finds. `is_told` says that others tell of it: then it has no open slots of its own but those
 /// whose other end is told.
-pub(super) fn own(view: &View, is_told: bool, line: &NodeLine, homes: &Homes) -> String {
+pub(super) fn own(view: &PastedView, is_told: bool, line: &NodeLine, homes: &Homes) -> String {
     let me = line.id;
     let mut nodes = others(view, homes);
     let mirrored: Vec<OpenSlot> =
@@ -33,34 +33,34 @@ pub(super) fn own(view: &View, is_told: bool, line: &NodeLine, homes: &Homes) ->
 /// One file for all who know what this view tells; nobody is `myself` in it ([`as_own`]).
 ///
 /// [`as_own`]: crate::shapes::topology::as_own
-pub(super) fn everybodys(view: &View, homes: &Homes) -> String {
+pub(super) fn everybodys(view: &PastedView, homes: &Homes) -> String {
     written(view, others(view, homes), Epoch(0))
 }
 
 /// Whether a node finds nothing else than [`everybodys`], if others tell of it: it knows of no open slot.
-pub(super) fn is_everybodys(view: &View, me: NodeId) -> bool {
+pub(super) fn is_everybodys(view: &PastedView, me: NodeId) -> bool {
     let mut ends = view.known.nodes.iter().flat_map(|node| node.open.iter().map(|it| it.peer));
     view.known.node(me).is_some_and(|node| node.open.is_empty()) && !ends.any(|end| end == me)
 }
 
 /// The nodes as each tells of the others.
-fn others(view: &View, homes: &Homes) -> Vec<NodeLine> {
+fn others(view: &PastedView, homes: &Homes) -> Vec<NodeLine> {
     let mut nodes: Vec<NodeLine> =
         view.known.nodes.iter().filter(|node| !node.flags.has(Flags::HANDSHAKE)).cloned().collect();
-    if view.source != Source::Nodes {
+    if view.source != PasteSource::Nodes {
         number(&mut nodes);
     }
     for node in &mut nodes {
         node.flags.remove(Flags::MYSELF);
         node.open.clear();
-        if let Some(Home::Ip(ip)) = homes.of.get(&node.address.ip) {
+        if let Some(MachineAddress::Ip(ip)) = homes.of.get(&node.address.ip) {
             node.address.ip = ip.to_string();
         }
     }
     nodes
 }
 
-fn written(view: &View, nodes: Vec<NodeLine>, voted: Epoch) -> String {
+fn written(view: &PastedView, nodes: Vec<NodeLine>, voted: Epoch) -> String {
     let highest = nodes.iter().map(|node| node.config_epoch).max().unwrap_or_default();
     let current = view.current_epoch.unwrap_or_default().max(highest);
     format!("{}vars currentEpoch {current} lastVoteEpoch {voted}\n", Topology { nodes })
@@ -71,8 +71,8 @@ fn mirror(node: &NodeLine, end: NodeId) -> impl Iterator<Item = OpenSlot> {
     node.open.iter().filter(move |open| open.peer == end).map(|open| OpenSlot {
         slot: open.slot,
         way: match open.way {
-            Way::Migrating => Way::Importing,
-            Way::Importing => Way::Migrating,
+            SlotDirection::Migrating => SlotDirection::Importing,
+            SlotDirection::Importing => SlotDirection::Migrating,
         },
         peer: node.id,
     })

@@ -4,7 +4,7 @@
 //! which. Nodes that share an address share a machine. A name stays a name.
 
 use super::Pasted;
-use super::note::Note;
+use super::note::PasteNote;
 use crate::shapes::topology::NodeLine;
 use crate::words::NodeId;
 use crate::words::order::Gather;
@@ -13,7 +13,7 @@ use std::net::Ipv4Addr;
 
 /// What a machine has for an address.
 #[derive(Clone, PartialEq, Eq, Debug)]
-pub(super) enum Home {
+pub(super) enum MachineAddress {
     /// This one.
     Ip(Ipv4Addr),
     /// Its loopback only: all nodes are on one machine.
@@ -26,7 +26,7 @@ pub(super) enum Home {
 pub(super) struct Homes {
     /// The subnet, if addresses are fixed.
     pub(super) subnet: Option<(Ipv4Addr, u8)>,
-    pub(super) of: BTreeMap<String, Home>,
+    pub(super) of: BTreeMap<String, MachineAddress>,
 }
 
 /// Docker takes no larger network than this.
@@ -36,11 +36,14 @@ const ELSEWHERE: (Ipv4Addr, u8) = (Ipv4Addr::new(172, 30, 0, 0), 16);
 
 impl Homes {
     /// A home for each address.
-    pub(super) fn new(addresses: &BTreeSet<&str>, notes: &mut Vec<Note>) -> Homes {
+    pub(super) fn new(addresses: &BTreeSet<&str>, notes: &mut Vec<PasteNote>) -> Homes {
         let parsed = |text: &&&str| text.parse::<Ipv4Addr>().ok();
         let loopback = |text: &&str| text.parse().is_ok_and(|ip: Ipv4Addr| ip.is_loopback());
         if addresses.iter().all(loopback) {
-            let of = addresses.iter().map(|text| ((*text).to_owned(), Home::Loopback)).gather();
+            let of = addresses
+                .iter()
+                .map(|text| ((*text).to_owned(), MachineAddress::Loopback))
+                .gather();
             return Homes { subnet: None, of };
         }
         let usual = |ip: &Ipv4Addr| !ip.is_loopback() && !ip.is_unspecified();
@@ -54,8 +57,10 @@ impl Homes {
         let mut needs_subnet = false;
         for text in addresses {
             let home = match text.parse::<Ipv4Addr>() {
-                Ok(ip) if taken.contains(&ip) && usual(&ip) && subnet.is_some() => Home::Ip(ip),
-                Err(_) if is_name(text) => Home::Name((*text).to_owned()),
+                Ok(ip) if taken.contains(&ip) && usual(&ip) && subnet.is_some() => {
+                    MachineAddress::Ip(ip)
+                }
+                Err(_) if is_name(text) => MachineAddress::Name((*text).to_owned()),
                 // An address of its own for everything else: IPv6, loopback among others, far networks.
                 _ => {
                     let last = base.to_bits() | (u32::MAX >> bits);
@@ -64,11 +69,11 @@ impl Homes {
                     let ip = next.unwrap_or(base);
                     taken.insert(ip);
                     let args = [("address", shown(text)), ("here", ip.to_string())];
-                    notes.push(Note::new(0, "paste-moved", args));
-                    Home::Ip(ip)
+                    notes.push(PasteNote::new(0, "paste-moved", args));
+                    MachineAddress::Ip(ip)
                 }
             };
-            needs_subnet |= matches!(home, Home::Ip(_));
+            needs_subnet |= matches!(home, MachineAddress::Ip(_));
             of.insert((*text).to_owned(), home);
         }
         Homes { subnet: needs_subnet.then_some((base, bits)), of }

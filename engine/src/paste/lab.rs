@@ -4,10 +4,10 @@
 //! Each node knows what its own view says, or else what the best one does. Everything that is not in the text (keys,
 //! timeouts, passwords) is as a fresh server has it, and the compose file says so.
 
-use super::homes::{Home, Homes, is_name};
-use super::note::{Note, list};
-use super::{Pasted, Source, View, conf, quarrels, summary::Summary};
-use crate::compose::{Files, Lab};
+use super::homes::{Homes, MachineAddress, is_name};
+use super::note::{PasteNote, list};
+use super::{PasteSource, Pasted, PastedView, conf, quarrels, summary::Summary};
+use crate::compose::{Files, LabFile};
 use crate::say::{Lang, word};
 use crate::shapes::message::Flags;
 use crate::shapes::topology::NodeLine;
@@ -25,32 +25,32 @@ const KNOWN: &str = "nodes.conf";
 
 /// A project, and what of the text it does not show.
 #[derive(Clone, PartialEq, Debug)]
-pub struct Project {
+pub struct PastedProject {
     /// Its files; none if there is nothing to play, and a note says why.
     pub files: Option<Files>,
     /// What is otherwise than in the text.
-    pub notes: Vec<Note>,
+    pub notes: Vec<PasteNote>,
 }
 
 /// A node that gets a container.
 struct Member<'a> {
     line: &'a NodeLine,
     service: String,
-    home: Home,
+    home: MachineAddress,
     is_down: bool,
     /// The `nodes.conf` that it alone has.
     conf: Option<String>,
 }
 
 /// Makes a project of a cluster; its comments are in this language.
-pub fn project(pasted: &Pasted, lang: Lang) -> Project {
+pub fn project(pasted: &Pasted, lang: Lang) -> PastedProject {
     let mut notes = Vec::new();
-    let Some(best) = pasted.best() else { return Project { files: None, notes } };
+    let Some(best) = pasted.best() else { return PastedProject { files: None, notes } };
     let nodes = playable(pasted, best, &mut notes);
     if nodes.is_empty() || MOST_NODES < nodes.len() {
         let args = [("count", nodes.len().to_string()), ("most", MOST_NODES.to_string())];
         let id = if nodes.is_empty() { "paste-no-address" } else { "paste-too-large" };
-        return Project { files: None, notes: vec![Note::new(0, id, args)] };
+        return PastedProject { files: None, notes: vec![PasteNote::new(0, id, args)] };
     }
     let addresses: BTreeSet<&str> = nodes.iter().map(|(node, _)| &*node.address.ip).gather();
     let homes = Homes::new(&addresses, &mut notes);
@@ -64,7 +64,7 @@ pub fn project(pasted: &Pasted, lang: Lang) -> Project {
             continue;
         }
         let view = own.unwrap_or_else(|| {
-            let knows = |view: &&View| view.known.node(me).is_some();
+            let knows = |view: &&PastedView| view.known.node(me).is_some();
             Some(best).filter(knows).or_else(|| pasted.views.iter().find(knows)).unwrap_or(best)
         });
         member.conf = Some(conf::own(view, own.is_none(), member.line, &homes));
@@ -81,10 +81,10 @@ pub fn project(pasted: &Pasted, lang: Lang) -> Project {
             files.insert(&format!("{}/nodes.conf", member.service), text);
         }
     }
-    Project { files: Some(files), notes }
+    PastedProject { files: Some(files), notes }
 }
 
-fn teller(view: &View) -> Option<NodeId> {
+fn teller(view: &PastedView) -> Option<NodeId> {
     view.teller().map(|node| node.id)
 }
 
@@ -92,8 +92,8 @@ fn teller(view: &View) -> Option<NodeId> {
 /// that works.
 fn playable<'a>(
     pasted: &'a Pasted,
-    best: &'a View,
-    notes: &mut Vec<Note>,
+    best: &'a PastedView,
+    notes: &mut Vec<PasteNote>,
 ) -> Vec<(&'a NodeLine, bool)> {
     let tellers: BTreeSet<NodeId> = pasted.views.iter().filter_map(teller).gather();
     let mut known: BTreeMap<NodeId, &NodeLine> = BTreeMap::new();
@@ -128,7 +128,7 @@ fn playable<'a>(
     if !ghosts.is_empty() {
         let ids = list(ghosts.iter().map(|id| id.to_string()[..8].to_owned()));
         let args = [("count", ghosts.len().to_string()), ("ids", ids)];
-        notes.push(Note::new(0, "paste-ghosts", args));
+        notes.push(PasteNote::new(0, "paste-ghosts", args));
     }
     places.into_values().map(|node| (node, is_down(node))).collect()
 }
@@ -144,9 +144,9 @@ fn members<'a>(nodes: &[(&'a NodeLine, bool)], homes: &Homes) -> Vec<Member<'a>>
         let short = |name: &str| name.split('.').next().unwrap_or(name).to_lowercase();
         let place = match (&home, host) {
             (_, Some(name)) => short(name),
-            (Home::Name(name), None) => short(name),
-            (Home::Ip(ip), None) => format!("redis-{}", ip.to_string().replace('.', "-")),
-            (Home::Loopback, None) => "redis".into(),
+            (MachineAddress::Name(name), None) => short(name),
+            (MachineAddress::Ip(ip), None) => format!("redis-{}", ip.to_string().replace('.', "-")),
+            (MachineAddress::Loopback, None) => "redis".into(),
         };
         let mut service = if by_port { format!("redis-{port}") } else { place.clone() };
         if !used.insert(service.clone()) {
@@ -161,27 +161,29 @@ fn members<'a>(nodes: &[(&'a NodeLine, bool)], homes: &Homes) -> Vec<Member<'a>>
 }
 
 /// What the text did not tell, and what is made up for it.
-fn missing(pasted: &Pasted, best: &View, members: &[Member<'_>], notes: &mut Vec<Note>) {
-    let mut add = |id: &'static str| notes.push(Note::new(0, id, []));
-    if best.source != Source::Nodes {
+fn missing(pasted: &Pasted, best: &PastedView, members: &[Member<'_>], notes: &mut Vec<PasteNote>) {
+    let mut add = |id: &'static str| notes.push(PasteNote::new(0, id, []));
+    if best.source != PasteSource::Nodes {
         add("paste-no-epochs");
     }
     let tellers: BTreeSet<NodeId> = pasted.views.iter().filter_map(teller).gather();
     let open = pasted.views.iter().flat_map(|view| &view.known.nodes).flat_map(|node| &node.open);
-    if best.source == Source::Nodes && open.into_iter().any(|open| !tellers.contains(&open.peer)) {
+    if best.source == PasteSource::Nodes
+        && open.into_iter().any(|open| !tellers.contains(&open.peer))
+    {
         add("paste-open-inferred");
     }
     if members.iter().any(|member| member.is_down) {
         let down = members.iter().filter(|member| member.is_down);
         let names = list(down.map(|member| member.service.clone()));
-        notes.push(Note::new(0, "paste-down", [("names", names)]));
+        notes.push(PasteNote::new(0, "paste-down", [("names", names)]));
     }
     // Redis lets no replica take over that has not heard of its master since its start.
     let is_down = |id| members.iter().any(|member| member.is_down && member.line.id == id);
     let orphans = members.iter().filter(|it| !it.is_down && it.line.master.is_some_and(is_down));
     let names = list(orphans.map(|member| member.service.clone()));
     if !names.is_empty() {
-        notes.push(Note::new(0, "paste-orphans", [("names", names)]));
+        notes.push(PasteNote::new(0, "paste-orphans", [("names", names)]));
     }
 }
 
@@ -194,16 +196,16 @@ fn lab(pasted: &Pasted, members: &[Member<'_>], shared: bool) -> String {
     // Time goes on where the text stands, if that is a moment: 2009 to 2100.
     let pongs = pasted.views.iter().flat_map(|view| &view.known.nodes).map(|it| it.pong_received);
     let last = pongs.max().filter(|ms| (1_230_768_000_000..4_102_444_800_000).contains(ms));
-    let start_ms = last.map_or(Lab::default().start_ms, |ms| ms + 1000);
+    let start_ms = last.map_or(LabFile::default().start_ms, |ms| ms + 1000);
     let ids = members.iter().filter(|_| shared).map(|it| (it.service.clone(), it.line.id));
-    let lab = Lab {
+    let lab = LabFile {
         project: "cluster".into(),
         start_ms,
         profiles,
         stopped,
         ids: ids.gather(),
         known: if shared { KNOWN.into() } else { String::new() },
-        ..Lab::default()
+        ..LabFile::default()
     };
     serde_json::to_string_pretty(&lab).unwrap_or_default() + "\n"
 }
@@ -226,7 +228,7 @@ fn compose(
     pasted: &Pasted,
     members: &[Member<'_>],
     homes: &Homes,
-    notes: &[Note],
+    notes: &[PasteNote],
     lang: Lang,
 ) -> String {
     let mut text = String::new();
@@ -239,13 +241,17 @@ fn compose(
     text += "services:\n";
     let mut machines: BTreeMap<&str, Vec<&Member<'_>>> = BTreeMap::new();
     for member in members {
-        let at = if member.home == Home::Loopback { "" } else { member.line.address.ip.as_str() };
+        let at = if member.home == MachineAddress::Loopback {
+            ""
+        } else {
+            member.line.address.ip.as_str()
+        };
         machines.entry(at).or_default().push(member);
     }
     for (nth, inside) in machines.values().enumerate() {
         let network = network(&inside[0].home);
         if let [only] = inside[..]
-            && only.home != Home::Loopback
+            && only.home != MachineAddress::Loopback
         {
             service(&mut text, only, &network);
             continue;
@@ -265,7 +271,7 @@ fn compose(
             text,
             "networks:\n  cluster:\n    ipam:\n      config:\n        - subnet: {base}/{bits}\n"
         );
-    } else if members.iter().any(|member| member.home != Home::Loopback) {
+    } else if members.iter().any(|member| member.home != MachineAddress::Loopback) {
         text += "networks:\n  cluster: {}\n";
     }
     text
@@ -275,7 +281,7 @@ fn compose(
 fn ports(inside: &[&Member<'_>]) -> String {
     let mut own: BTreeSet<u16> = BTreeSet::new();
     let fits = |member: &&Member<'_>| {
-        member.home == Home::Loopback && own.insert(member.line.address.port)
+        member.home == MachineAddress::Loopback && own.insert(member.line.address.port)
     };
     if !inside.iter().all(fits) {
         return String::new();
@@ -288,13 +294,15 @@ fn ports(inside: &[&Member<'_>]) -> String {
 }
 
 /// How a machine is reached.
-fn network(home: &Home) -> String {
+fn network(home: &MachineAddress) -> String {
     match home {
-        Home::Ip(ip) => format!("    networks:\n      cluster:\n        ipv4_address: {ip}\n"),
-        Home::Name(name) => {
+        MachineAddress::Ip(ip) => {
+            format!("    networks:\n      cluster:\n        ipv4_address: {ip}\n")
+        }
+        MachineAddress::Name(name) => {
             format!("    networks:\n      cluster:\n        aliases: [\"{name}\"]\n")
         }
-        Home::Loopback => String::new(),
+        MachineAddress::Loopback => String::new(),
     }
 }
 
@@ -306,7 +314,7 @@ fn service(text: &mut String, member: &Member<'_>, network: &str) {
     if bus != 0 && bus != address.port.saturating_add(10_000) {
         let _infallible = write!(command, " --cluster-port {bus}");
     }
-    if let Home::Name(name) = home {
+    if let MachineAddress::Name(name) = home {
         let _infallible = write!(command, " --cluster-announce-ip {name}");
     }
     if let Some(name) = address.hostname.as_deref().filter(|name| is_name(name)) {

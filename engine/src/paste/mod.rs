@@ -1,11 +1,11 @@
 //! Paste: from what somebody copied out of a terminal to the cluster that it tells of.
 //!
-//! [`read`] is total: whatever the text, it answers with what could be understood and with [`Note`]s about the
+//! [`read`] is total: whatever the text, it answers with what could be understood and with [`PasteNote`]s about the
 //! rest. It takes `CLUSTER NODES`, `nodes.conf`, `CLUSTER SLOTS`, `CLUSTER SHARDS` (as a terminal, a pipe or JSON
 //! shows them) and what `redis-cli --cluster check` and `create` print, of any version, with prompts, time stamps
 //! and other lines between. [`lab::project`] makes a project of it that starts where the text stands.
 //!
-//! Text becomes words (`words`) or values (`values`), these a [`View`] (`nodes`, `check`, `shards`, `slots`).
+//! Text becomes words (`words`) or values (`values`), these a [`PastedView`] (`nodes`, `check`, `shards`, `slots`).
 //! Absent: anything that runs; what cannot be known from a text is named in a note.
 
 mod check;
@@ -21,7 +21,7 @@ mod summary;
 mod values;
 mod words;
 
-pub use note::Note;
+pub use note::PasteNote;
 pub use quarrel::quarrels;
 pub use summary::Summary;
 
@@ -36,7 +36,7 @@ const MOST_NODES: usize = 100_000;
 
 /// What a text is.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub enum Source {
+pub enum PasteSource {
     /// `CLUSTER NODES` or `nodes.conf`: all that a node knows.
     Nodes,
     /// `CLUSTER SHARDS`.
@@ -49,9 +49,9 @@ pub enum Source {
 
 /// A cluster as one node, or one command, sees it.
 #[derive(Clone, PartialEq, Debug)]
-pub struct View {
+pub struct PastedView {
     /// What was read.
-    pub source: Source,
+    pub source: PasteSource,
     /// Its first line in the text, from 1.
     pub line: u32,
     /// Every node, as far as it is told.
@@ -62,10 +62,10 @@ pub struct View {
     pub last_vote_epoch: Option<Epoch>,
 }
 
-impl View {
-    fn new(source: Source, line: u32) -> View {
+impl PastedView {
+    fn new(source: PasteSource, line: u32) -> PastedView {
         let known = Topology::default();
-        View { source, line, known, current_epoch: None, last_vote_epoch: None }
+        PastedView { source, line, known, current_epoch: None, last_vote_epoch: None }
     }
     /// The node that tells, if it says so.
     pub fn teller(&self) -> Option<&NodeLine> {
@@ -82,15 +82,15 @@ impl View {
 #[derive(Clone, PartialEq, Debug, Default)]
 pub struct Pasted {
     /// The cluster, once for each node that tells of it.
-    pub views: Vec<View>,
+    pub views: Vec<PastedView>,
     /// What could not be read.
-    pub notes: Vec<Note>,
+    pub notes: Vec<PasteNote>,
 }
 
 impl Pasted {
     /// The view that knows most: the one with the highest epoch, and of those the one with most nodes.
-    pub fn best(&self) -> Option<&View> {
-        let rank = |view: &&View| (view.epoch(), view.known.nodes.len());
+    pub fn best(&self) -> Option<&PastedView> {
+        let rank = |view: &&PastedView| (view.epoch(), view.known.nodes.len());
         self.views.iter().rev().max_by_key(rank)
     }
     /// Further views of the same cluster.
@@ -107,7 +107,7 @@ pub fn read(text: &str) -> Pasted {
     let read = &text[..end.unwrap_or(0)];
     if read.len() < text.len() {
         let line = read.lines().count() as u32;
-        notes.push(Note::new(line, "paste-too-long", [("most", (LARGEST >> 20).to_string())]));
+        notes.push(PasteNote::new(line, "paste-too-long", [("most", (LARGEST >> 20).to_string())]));
     }
     let text = words::without_colours(read);
     let found = nodes::read(&text, &mut notes);

@@ -4,9 +4,9 @@
 //! not matter what stands before, nor whether the ends of lines are still there. A new view begins where a node is
 //! told a second time, or where a second one says `myself`.
 
-use super::note::Note;
-use super::words::{self, Word};
-use super::{MOST_NODES, Source, View, plain};
+use super::note::PasteNote;
+use super::words::{self, PastedWord};
+use super::{MOST_NODES, PasteSource, PastedView, plain};
 use crate::shapes::message::{Epoch, Flags};
 use crate::shapes::topology::{Address, NodeLine, OpenSlot};
 use crate::words::{NodeId, SlotSet};
@@ -15,7 +15,7 @@ use std::collections::BTreeSet;
 /// Notes of one kind that are given; a file that is cut in every line says it often enough.
 const MOST_NOTES: usize = 5;
 
-pub(super) fn read(text: &str, notes: &mut Vec<Note>) -> Vec<View> {
+pub(super) fn read(text: &str, notes: &mut Vec<PasteNote>) -> Vec<PastedView> {
     let words = words::of(text);
     let mut reader = Reader { views: Vec::new(), ids: BTreeSet::new(), count: 0 };
     let mut at = 0;
@@ -25,7 +25,7 @@ pub(super) fn read(text: &str, notes: &mut Vec<Note>) -> Vec<View> {
         } else if begins(&words[at..]) {
             let Found { node, length, is_whole } = node(&words[at..]);
             if !is_whole && notes.len() < MOST_NOTES {
-                notes.push(Note::new(words[at].line, "paste-line-broken", []));
+                notes.push(PasteNote::new(words[at].line, "paste-line-broken", []));
             }
             if let Some(node) = node {
                 reader.add(words[at].line, node);
@@ -36,13 +36,13 @@ pub(super) fn read(text: &str, notes: &mut Vec<Note>) -> Vec<View> {
         }
     }
     if MOST_NODES < reader.count {
-        notes.push(Note::new(0, "paste-too-many", [("most", MOST_NODES.to_string())]));
+        notes.push(PasteNote::new(0, "paste-too-many", [("most", MOST_NODES.to_string())]));
     }
     reader.views
 }
 
 struct Reader {
-    views: Vec<View>,
+    views: Vec<PastedView>,
     /// Who is in the last view.
     ids: BTreeSet<NodeId>,
     count: usize,
@@ -54,10 +54,10 @@ impl Reader {
         if MOST_NODES < self.count {
             return;
         }
-        let has_teller = |view: &View| view.teller().is_some();
+        let has_teller = |view: &PastedView| view.teller().is_some();
         let second = node.flags.has(Flags::MYSELF) && self.views.last().is_some_and(has_teller);
         if self.views.is_empty() || second || self.ids.contains(&node.id) {
-            self.views.push(View::new(Source::Nodes, line));
+            self.views.push(PastedView::new(PasteSource::Nodes, line));
             self.ids.clear();
         }
         self.ids.insert(node.id);
@@ -67,7 +67,7 @@ impl Reader {
     }
 
     /// `vars currentEpoch 6 lastVoteEpoch 0` at the end of a file, or a line of CLUSTER INFO.
-    fn take_epoch(&mut self, words: &[Word<'_>], at: usize) -> bool {
+    fn take_epoch(&mut self, words: &[PastedWord<'_>], at: usize) -> bool {
         let Some(view) = self.views.last_mut() else { return false };
         let value = words.get(at + 1).and_then(|word| word.text.parse().ok()).map(Epoch);
         match (words[at].text, value) {
@@ -80,7 +80,7 @@ impl Reader {
 }
 
 /// Whether a node begins here.
-fn begins(words: &[Word<'_>]) -> bool {
+fn begins(words: &[PastedWord<'_>]) -> bool {
     let [id, address, flags, ..] = words else { return false };
     words::id(id.text).is_some()
         && words::is_address(address.text)
@@ -113,7 +113,7 @@ struct Found {
     is_whole: bool,
 }
 
-fn node(words: &[Word<'_>]) -> Found {
+fn node(words: &[PastedWord<'_>]) -> Found {
     let Ok(mut address) = words[1].text.parse() else {
         return Found { node: None, length: 3, is_whole: false };
     };
@@ -148,7 +148,7 @@ fn node(words: &[Word<'_>]) -> Found {
 }
 
 /// Whether the line that begins here holds slots and nothing else: a terminal has wrapped the one before.
-fn goes_on(words: &[Word<'_>]) -> bool {
+fn goes_on(words: &[PastedWord<'_>]) -> bool {
     let line = words.first().map(|word| word.line);
     let mut rest = words.iter().take_while(|word| Some(word.line) == line);
     rest.all(|word| words::run(word.text).is_some() || word.text.parse::<OpenSlot>().is_ok())

@@ -4,7 +4,7 @@ use crate::say::{Arg, Lang, text};
 
 /// A remark about a pasted text.
 #[derive(Clone, PartialEq, Eq, Debug)]
-pub struct Note {
+pub struct PasteNote {
     /// The line that it is about, from 1; 0 if it is about all.
     pub line: u32,
     /// Its sentence in the locale files.
@@ -13,13 +13,13 @@ pub struct Note {
     pub args: Vec<(&'static str, String)>,
 }
 
-impl Note {
+impl PasteNote {
     pub(super) fn new<const N: usize>(
         line: u32,
         id: &'static str,
         args: [(&'static str, String); N],
-    ) -> Note {
-        Note { line, id, args: args.into() }
+    ) -> PasteNote {
+        PasteNote { line, id, args: args.into() }
     }
     /// Its sentence.
     pub fn told(&self, lang: Lang) -> String {

@@ -3,8 +3,8 @@
 //! A sentence names what is seen differently; behind it stands who sees what, as `7001, 7002 → master`.
 
 use super::homes::names;
-use super::note::{Note, list};
-use super::{Pasted, View};
+use super::note::{PasteNote, list};
+use super::{Pasted, PastedView};
 use crate::shapes::message::Flags;
 use crate::shapes::topology::NodeLine;
 use crate::words::order::Gather;
@@ -17,7 +17,7 @@ const MOST_VIEWS: usize = 60;
 const MOST: usize = 40;
 
 /// What the views do not agree on.
-pub fn quarrels(pasted: &Pasted) -> Vec<Note> {
+pub fn quarrels(pasted: &Pasted) -> Vec<PasteNote> {
     let views = &pasted.views[..pasted.views.len().min(MOST_VIEWS)];
     if views.len() < 2 {
         return Vec::new();
@@ -41,7 +41,7 @@ pub fn quarrels(pasted: &Pasted) -> Vec<Note> {
         let mut compare = |sentence: &'static str, says: &dyn Fn(&NodeLine) -> Option<String>| {
             let said = known.iter().map(|view| view.get(&id).and_then(|node| says(node)));
             if let Some(sides) = sides(&tellers, said) {
-                notes.push(Note::new(0, sentence, [("node", name(&id)), ("sides", sides)]));
+                notes.push(PasteNote::new(0, sentence, [("node", name(&id)), ("sides", sides)]));
             }
         };
         compare("quarrel-role", &|node| {
@@ -61,7 +61,7 @@ pub fn quarrels(pasted: &Pasted) -> Vec<Note> {
         let strangers: Vec<String> = strangers.map(|(_, teller)| teller.clone()).collect();
         if !strangers.is_empty() {
             let args = [("node", name(&id)), ("sides", list(strangers))];
-            notes.push(Note::new(0, "quarrel-unknown", args));
+            notes.push(PasteNote::new(0, "quarrel-unknown", args));
         }
         if MOST <= notes.len() {
             break;
@@ -87,7 +87,11 @@ fn sides(tellers: &[String], said: impl Iterator<Item = Option<String>>) -> Opti
 }
 
 /// Runs of slots whose owner is disputed.
-fn slots(views: &[View], tellers: &[String], name: &dyn Fn(&NodeId) -> String) -> Vec<Note> {
+fn slots(
+    views: &[PastedView],
+    tellers: &[String],
+    name: &dyn Fn(&NodeId) -> String,
+) -> Vec<PasteNote> {
     let owners: Vec<Vec<Option<NodeId>>> = views.iter().map(owners).collect();
     let at = |slot: usize| owners.iter().map(|own| own[slot]).collect::<Vec<_>>();
     let mut runs: Vec<(usize, usize, Vec<Option<NodeId>>)> = Vec::new();
@@ -107,12 +111,12 @@ fn slots(views: &[View], tellers: &[String], name: &dyn Fn(&NodeId) -> String) -
         let slots = if first == last { first.to_string() } else { format!("{first}-{last}") };
         let count = (last - first + 1).to_string();
         let args = [("count", count), ("slots", slots), ("sides", sides(tellers, said)?)];
-        Some(Note::new(0, "quarrel-slots", args))
+        Some(PasteNote::new(0, "quarrel-slots", args))
     };
     runs.into_iter().filter_map(note).collect()
 }
 
-fn owners(view: &View) -> Vec<Option<NodeId>> {
+fn owners(view: &PastedView) -> Vec<Option<NodeId>> {
     let mut owners = vec![None; usize::from(Slot::COUNT)];
     // A text may give every slot to everybody.
     let mut work = 4 * owners.len();

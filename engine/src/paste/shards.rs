@@ -1,7 +1,7 @@
 //! `CLUSTER SHARDS`, since 7.0: names and values, so that new ones do no harm.
 
-use super::values::{Placed, Value};
-use super::{MOST_NODES, Source, View, address, plain, words};
+use super::values::{PastedValue, Placed};
+use super::{MOST_NODES, PasteSource, PastedView, address, plain, words};
 use crate::shapes::message::Flags;
 use crate::shapes::topology::NodeLine;
 use crate::words::{Slot, SlotSet};
@@ -27,19 +27,19 @@ struct Shard {
     nodes: Vec<NodeLine>,
 }
 
-pub(super) fn read(values: &[Placed<'_>]) -> Vec<View> {
-    let mut view = View::new(Source::Shards, 0);
+pub(super) fn read(values: &[Placed<'_>]) -> Vec<PastedView> {
+    let mut view = PastedView::new(PasteSource::Shards, 0);
     let mut shard = Shard::default();
     let (mut in_nodes, mut in_slots) = (false, false);
     for (at, &(line, value)) in values.iter().enumerate() {
         let name = match value {
-            Value::Int(number) => {
+            PastedValue::Int(number) => {
                 if in_slots {
                     shard.runs.extend(u16::try_from(number));
                 }
                 continue;
             }
-            Value::Text(name) => name,
+            PastedValue::Text(name) => name,
         };
         match name {
             "slots" => {
@@ -62,9 +62,9 @@ pub(super) fn read(values: &[Placed<'_>]) -> Vec<View> {
 }
 
 impl Shard {
-    fn take(&mut self, name: &str, value: Option<Value<'_>>) {
+    fn take(&mut self, name: &str, value: Option<PastedValue<'_>>) {
         if name == "id" {
-            if let Some(Value::Text(text)) = value
+            if let Some(PastedValue::Text(text)) = value
                 && let Some(id) = words::id(text)
             {
                 self.nodes.push(plain(id, address("", 0), Flags::MASTER));
@@ -73,14 +73,14 @@ impl Shard {
         }
         let Some(node) = self.nodes.last_mut() else { return };
         let text = match value {
-            Some(Value::Text(text)) if !NAMES.contains(&text) => text,
+            Some(PastedValue::Text(text)) if !NAMES.contains(&text) => text,
             _ => "",
         };
         match (name, value) {
-            ("port", Some(Value::Int(port))) => {
+            ("port", Some(PastedValue::Int(port))) => {
                 node.address.port = u16::try_from(port).unwrap_or_default();
             }
-            ("tls-port", Some(Value::Int(port))) if node.address.port == 0 => {
+            ("tls-port", Some(PastedValue::Int(port))) if node.address.port == 0 => {
                 node.address.port = u16::try_from(port).unwrap_or_default();
             }
             ("ip", _) => text.clone_into(&mut node.address.ip),
@@ -95,7 +95,7 @@ impl Shard {
     }
 
     /// All of it was read. The slots are the master's; of several masters, one that works.
-    fn end(&mut self, view: &mut View) {
+    fn end(&mut self, view: &mut PastedView) {
         let Shard { runs, mut nodes } = std::mem::take(self);
         // Later versions give the shard an id as well.
         nodes.retain(|node| node.address.port != 0);

@@ -5,15 +5,15 @@
 //! ```
 //! Before version 4 nobody told ids: then a node gets one that is made from its address.
 
-use super::values::{Placed, Value};
-use super::{MOST_NODES, Source, View, address, plain, words};
+use super::values::{PastedValue, Placed};
+use super::{MOST_NODES, PasteSource, PastedView, address, plain, words};
 use crate::shapes::message::Flags;
 use crate::shapes::topology::NodeLine;
 use crate::words::{NodeId, Slot, SlotSet};
 use sha1::{Digest, Sha1};
 use std::collections::BTreeMap;
 
-pub(super) fn read(values: &[Placed<'_>]) -> Vec<View> {
+pub(super) fn read(values: &[Placed<'_>]) -> Vec<PastedView> {
     let mut found = Found { nodes: Vec::new(), runs: Vec::new(), places: BTreeMap::new() };
     let (mut at, mut line) = (0, 0);
     while at < values.len() {
@@ -36,7 +36,7 @@ pub(super) fn read(values: &[Placed<'_>]) -> Vec<View> {
     if found.nodes.is_empty() {
         return Vec::new();
     }
-    let mut view = View::new(Source::Slots, line);
+    let mut view = PastedView::new(PasteSource::Slots, line);
     for (node, runs) in found.nodes.iter_mut().zip(found.runs) {
         node.slots = SlotSet::of_ranges(runs);
     }
@@ -72,7 +72,9 @@ impl Found {
 
 /// Two slots, and a node behind them.
 fn run(values: &[Placed<'_>]) -> Option<(Slot, Slot)> {
-    let &[(_, Value::Int(first)), (_, Value::Int(last)), ..] = values else { return None };
+    let &[(_, PastedValue::Int(first)), (_, PastedValue::Int(last)), ..] = values else {
+        return None;
+    };
     let slot = |number: u64| Slot::new(u16::try_from(number).ok()?);
     let run = (slot(first)?, slot(last)?);
     (run.0 <= run.1 && node(&values[2..]).is_some()).then_some(run)
@@ -80,11 +82,13 @@ fn run(values: &[Placed<'_>]) -> Option<(Slot, Slot)> {
 
 /// A node, and how many values it takes.
 fn node(values: &[Placed<'_>]) -> Option<(NodeLine, usize)> {
-    let &[(_, Value::Text(ip)), (_, Value::Int(port)), ..] = values else { return None };
+    let &[(_, PastedValue::Text(ip)), (_, PastedValue::Int(port)), ..] = values else {
+        return None;
+    };
     let mut address = address(ip, u16::try_from(port).ok()?);
     let mut length = 2;
     let text = |at: usize| match values.get(at) {
-        Some((_, Value::Text(text))) => Some(*text),
+        Some((_, PastedValue::Text(text))) => Some(*text),
         _ => None,
     };
     let id = match text(2).and_then(words::id) {

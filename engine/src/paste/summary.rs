@@ -1,10 +1,10 @@
 //! What was recognised, in one line: what somebody who pastes reads at once.
 
 use super::note::list;
-use super::{Pasted, Source, View};
+use super::{PasteSource, Pasted, PastedView};
 use crate::say::{Lang, text, word};
 use crate::shapes::message::Flags;
-use crate::shapes::topology::{NodeLine, Way};
+use crate::shapes::topology::{NodeLine, SlotDirection};
 use crate::words::order::Gather;
 use crate::words::{Slot, SlotSet};
 use std::collections::BTreeSet;
@@ -13,7 +13,7 @@ use std::collections::BTreeSet;
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Summary {
     /// What was read.
-    pub source: Source,
+    pub source: PasteSource,
     /// How many nodes tell of it.
     pub views: usize,
     /// All nodes.
@@ -36,8 +36,9 @@ impl Summary {
         let best = pasted.best()?;
         let nodes = &best.known.nodes;
         let count = |holds: &dyn Fn(&NodeLine) -> bool| nodes.iter().filter(|it| holds(it)).count();
-        let tells =
-            |view: &View| view.known.nodes.iter().flat_map(|node| node.open.clone()).collect();
+        let tells = |view: &PastedView| {
+            view.known.nodes.iter().flat_map(|node| node.open.clone()).collect()
+        };
         let open = pasted.views.iter().flat_map(|view| -> Vec<_> { tells(view) });
         let taken = nodes.iter().flat_map(|node| node.slots.ranges()).collect();
         Some(Summary {
@@ -47,7 +48,9 @@ impl Summary {
             masters: count(&|node| !node.flags.has(Flags::REPLICA)),
             failed: count(&|node| node.flags.has(Flags::FAIL.with(Flags::PFAIL))),
             open: open
-                .filter(|open| matches!(open.way, Way::Migrating | Way::Importing))
+                .filter(|open| {
+                    matches!(open.way, SlotDirection::Migrating | SlotDirection::Importing)
+                })
                 .map(|open| open.slot)
                 .gather(),
             lost: nodes
@@ -62,10 +65,10 @@ impl Summary {
     /// `CLUSTER NODES: 6 nodes, 3 masters. Slot 5460 is on the move.`
     pub fn told(&self, lang: Lang) -> String {
         let source = match self.source {
-            Source::Nodes => "CLUSTER NODES",
-            Source::Shards => "CLUSTER SHARDS",
-            Source::Slots => "CLUSTER SLOTS",
-            Source::Check => "redis-cli --cluster",
+            PasteSource::Nodes => "CLUSTER NODES",
+            PasteSource::Shards => "CLUSTER SHARDS",
+            PasteSource::Slots => "CLUSTER SLOTS",
+            PasteSource::Check => "redis-cli --cluster",
         };
         let count = [("nodes", self.nodes.into()), ("masters", self.masters.into())];
         let mut said = vec![format!("{source}: {}", text(lang, "paste-nodes", &count))];

@@ -5,13 +5,13 @@
 
 /// A value.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub(super) enum Value<'a> {
+pub(super) enum PastedValue<'a> {
     Int(u64),
     Text(&'a str),
 }
 
 /// A value and its line, from 1.
-pub(super) type Placed<'a> = (u32, Value<'a>);
+pub(super) type Placed<'a> = (u32, PastedValue<'a>);
 
 pub(super) fn of(text: &str) -> Vec<Placed<'_>> {
     let mut values = Vec::new();
@@ -41,7 +41,7 @@ fn is_number_of(word: &str) -> bool {
     digits.is_some_and(|text| !text.is_empty() && text.bytes().all(|byte| byte.is_ascii_digit()))
 }
 
-fn take<'a>(line: &'a str, mut add: impl FnMut(Value<'a>)) {
+fn take<'a>(line: &'a str, mut add: impl FnMut(PastedValue<'a>)) {
     let between = |letter: char| letter.is_whitespace() || "[]{},".contains(letter);
     let mut rest = line;
     loop {
@@ -51,7 +51,7 @@ fn take<'a>(line: &'a str, mut add: impl FnMut(Value<'a>)) {
         }
         if let Some(inside) = rest.strip_prefix('"') {
             let (text, after) = inside.split_once('"').unwrap_or((inside, ""));
-            add(Value::Text(text));
+            add(PastedValue::Text(text));
             rest = after.strip_prefix(':').unwrap_or(after);
             continue;
         }
@@ -64,9 +64,9 @@ fn take<'a>(line: &'a str, mut add: impl FnMut(Value<'a>)) {
         let (word, after) = rest.split_at(end);
         rest = after;
         match word.parse() {
-            Ok(number) => add(Value::Int(number)),
+            Ok(number) => add(PastedValue::Int(number)),
             Err(_) if word == "=>" || is_number_of(word) => {}
-            Err(_) => add(Value::Text(word)),
+            Err(_) => add(PastedValue::Text(word)),
         }
     }
 }

@@ -6,14 +6,14 @@ use std::borrow::Cow;
 
 /// A word.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub(super) struct Word<'a> {
+pub(super) struct PastedWord<'a> {
     /// Its line, from 1.
     pub(super) line: u32,
     pub(super) text: &'a str,
 }
 
 /// All words. A client that prints a reply as one quoted text writes its ends of lines as `\n`.
-pub(super) fn of(text: &str) -> Vec<Word<'_>> {
+pub(super) fn of(text: &str) -> Vec<PastedWord<'_>> {
     let mut words = Vec::new();
     for (nth, line) in text.lines().enumerate() {
         for part in line.split("\\n") {
@@ -22,7 +22,7 @@ pub(super) fn of(text: &str) -> Vec<Word<'_>> {
                 word.trim_matches(['"', '\'', '`', '|'])
             });
             let full = bare.filter(|word| !word.is_empty());
-            words.extend(full.map(|text| Word { line: nth as u32 + 1, text }));
+            words.extend(full.map(|text| PastedWord { line: nth as u32 + 1, text }));
         }
     }
     words

@@ -10,7 +10,7 @@ use crate::sim::{Action, World};
 
 /// What a directive asks for.
 #[derive(Clone, PartialEq, Debug)]
-pub enum Deed {
+pub enum ScriptRequest {
     /// To do this.
     Act(Vec<Action>),
     /// To do something to a packet as soon as there is one.
@@ -30,12 +30,12 @@ impl Directive {
 }
 
 /// What a directive asks for in `world`, which it does not change.
-pub fn live(world: &World, input: &str) -> Result<Deed, ScriptError> {
+pub fn live(world: &World, input: &str) -> Result<ScriptRequest, ScriptError> {
     let (directive, mut words) = named(input)?;
     let deed = match directive.does {
-        Does::Acts(acts) => acts(world, &mut words).map(Deed::Act),
-        Does::Catches(catches) => catches(&mut words).map(Deed::Catch),
-        Does::Looks(looks) => looks(world, &mut words).map(Deed::Said),
+        Does::Acts(acts) => acts(world, &mut words).map(ScriptRequest::Act),
+        Does::Catches(catches) => catches(&mut words).map(ScriptRequest::Catch),
+        Does::Looks(looks) => looks(world, &mut words).map(ScriptRequest::Said),
         Does::Runs(_) => return Err(format!("time follows the clock here: no {}", directive.name)),
     };
     deed.map_err(|trouble| directive.or_usage(trouble))

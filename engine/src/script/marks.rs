@@ -2,7 +2,7 @@
 
 use crate::cli::io::Output;
 use crate::say::{self, Arg, Lang};
-use crate::sim::{Came, Entry, Life, Report, What, Who, World, Write as Told};
+use crate::sim::{Entry, Life, Report, What, Who, World, Write as Told, WriteOutcome};
 use std::fmt::{self, Write};
 
 /// An entry as one line of English (or more: what was printed is shown as it is).
@@ -68,15 +68,18 @@ fn deed(life: Life) -> String {
 /// A write of an application, as a sentence.
 pub fn write_told(lang: Lang, write: &Told) -> String {
     let (id, why) = match &write.came {
-        Came::Fine => ("write-fine", ""),
-        Came::Redirected { .. } => ("write-redirected", ""),
-        Came::Refused(why) => ("write-refused", why.as_str()),
-        Came::NoAnswer => ("write-no-answer", ""),
-        Came::Lost => ("write-lost", ""),
+        WriteOutcome::Fine => ("write-fine", ""),
+        WriteOutcome::Redirected { .. } => ("write-redirected", ""),
+        WriteOutcome::Refused(why) => ("write-refused", why.as_str()),
+        WriteOutcome::NoAnswer => ("write-no-answer", ""),
+        WriteOutcome::Lost => ("write-lost", ""),
     };
     let (moved, asked) = match write.came {
-        Came::Redirected { moved, asked } => (moved, asked),
-        Came::Fine | Came::Refused(_) | Came::NoAnswer | Came::Lost => (0, 0),
+        WriteOutcome::Redirected { moved, asked } => (moved, asked),
+        WriteOutcome::Fine
+        | WriteOutcome::Refused(_)
+        | WriteOutcome::NoAnswer
+        | WriteOutcome::Lost => (0, 0),
     };
     let args = [
         ("nth", Arg::Count(write.nth.into())),

@@ -31,7 +31,7 @@ pub use boot::loopback;
 pub use catch::{Catch, PATIENCE};
 pub use directives::{DIRECTIVES, Directive};
 pub use flaw::{flaw, refusal};
-pub use live::{Deed, live};
+pub use live::{ScriptRequest, live};
 pub use marks::{fingerprint, line, load_report, sentence, who, write_told};
 pub use moves::is_settled;
 pub use story::told;

@@ -5,7 +5,7 @@ use crate::script::words::Words;
 use crate::script::{Runner, ScriptError};
 use crate::shapes::spec::ContainerIx;
 use crate::sim::World;
-use crate::sim::service::{Answer, Silence, Span};
+use crate::sim::service::{Silence, SlotAnswer, SlotSpan};
 use crate::story::tell::Teller;
 use crate::story::{Stories, Story};
 use crate::words::Time;
@@ -57,12 +57,12 @@ pub(super) fn service(world: &World, words: &mut Words) -> Result<String, Script
     Ok(said)
 }
 
-fn of_span(world: &World, span: &Span) -> String {
+fn of_span(world: &World, span: &SlotSpan) -> String {
     let answer = match span.answer {
-        Answer::Served => "served",
-        Answer::Unowned => "nobody owns them",
-        Answer::Refused(text) => text,
-        Answer::Silent(why) => match why {
+        SlotAnswer::Served => "served",
+        SlotAnswer::Unowned => "nobody owns them",
+        SlotAnswer::Refused(text) => text,
+        SlotAnswer::Silent(why) => match why {
             Silence::Gone => "silent: its process is gone",
             Silence::Loading => "silent: it reads its files",
             Silence::Paused => "silent: it is frozen",

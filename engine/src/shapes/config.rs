@@ -16,11 +16,11 @@ pub use complaint::Complaint;
 pub use events::Events;
 pub use limits::{ClientClass, OutputLimit, OutputLimits, memory};
 pub use shape::{Shape, strict_integer};
-pub use table::{DIRECTIVES, Directive, When};
+pub use table::{ConfigDirective, DIRECTIVES, Mutability};
 
 use crate::words::Millis;
 use serde::{Deserialize, Serialize};
-use setting::Place;
+use setting::ConfigField;
 use std::net::IpAddr;
 
 /// How `MOVED`, `ASK` and `CLUSTER SLOTS` name a node (`cluster-preferred-endpoint-type`).
@@ -270,11 +270,11 @@ impl Config {
     }
 
     /// CONFIG SET of one directive, which is known: while the server runs.
-    pub fn set(&mut self, directive: &Directive, text: &str) -> Result<(), Complaint> {
+    pub fn set(&mut self, directive: &ConfigDirective, text: &str) -> Result<(), Complaint> {
         match directive.when {
-            When::Anytime => {}
-            When::AtStart => return Err(Complaint::Immutable),
-            When::Protected => return Err(Complaint::Protected),
+            Mutability::Anytime => {}
+            Mutability::AtStart => return Err(Complaint::Immutable),
+            Mutability::Protected => return Err(Complaint::Protected),
         }
         let value = directive.shape.check(&[text])?;
         self.write(directive, &value);
@@ -287,10 +287,10 @@ impl Config {
     }
 
     /// The value of a row of the table, as CONFIG GET shows it.
-    pub fn read(&self, directive: &Directive) -> String {
+    pub fn read(&self, directive: &ConfigDirective) -> String {
         match directive.place {
-            Place::Field(field, _) => field(self).read(),
-            Place::Kept(default) => {
+            ConfigField::Field(field, _) => field(self).read(),
+            ConfigField::Kept(default) => {
                 let kept = self.others.iter().find(|(name, _)| name == directive.name);
                 kept.map_or(default, |(_, value)| value).into()
             }
@@ -299,7 +299,7 @@ impl Config {
 
     /// The first directive whose value is none that a file could have given it.
     pub fn misfit(&self) -> Option<&str> {
-        let fits = |directive: &Directive, value: &str| {
+        let fits = |directive: &ConfigDirective, value: &str| {
             let plain = !value.contains(char::is_control);
             plain && directive.shape.check(&[value]).is_ok()
         };
@@ -311,10 +311,10 @@ impl Config {
         known.map(|row| row.name).or_else(kept)
     }
 
-    fn write(&mut self, directive: &Directive, value: &str) {
+    fn write(&mut self, directive: &ConfigDirective, value: &str) {
         match directive.place {
-            Place::Field(_, field) => field(self).write(value),
-            Place::Kept(_) => {
+            ConfigField::Field(_, field) => field(self).write(value),
+            ConfigField::Kept(_) => {
                 match self.others.iter_mut().find(|(name, _)| name == directive.name) {
                     Some((_, kept)) => *kept = value.into(),
                     None => self.others.push((directive.name.into(), value.into())),
@@ -325,6 +325,6 @@ impl Config {
 }
 
 /// The directive with this name or older name.
-pub fn directive(name: &str) -> Option<&'static Directive> {
+pub fn directive(name: &str) -> Option<&'static ConfigDirective> {
     DIRECTIVES.iter().find(|directive| directive.is_called(name))
 }

@@ -206,7 +206,7 @@ pub struct Message {
 /// The kinds of packets, in the order of the counters in `CLUSTER INFO`.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, Serialize, Deserialize)]
 #[expect(missing_docs, reason = "the variants are the words of the protocol")]
-pub enum Kind {
+pub enum MessageKind {
     Ping,
     Pong,
     Meet,
@@ -219,24 +219,24 @@ pub enum Kind {
     PublishShard,
 }
 
-impl Kind {
+impl MessageKind {
     /// All of them, and the words that `CLUSTER INFO` names them by.
-    pub const ALL: [(Kind, &str); 10] = [
-        (Kind::Ping, "ping"),
-        (Kind::Pong, "pong"),
-        (Kind::Meet, "meet"),
-        (Kind::Fail, "fail"),
-        (Kind::Publish, "publish"),
-        (Kind::AuthRequest, "auth-req"),
-        (Kind::AuthAck, "auth-ack"),
-        (Kind::Update, "update"),
-        (Kind::MfStart, "mfstart"),
-        (Kind::PublishShard, "publishshard"),
+    pub const ALL: [(MessageKind, &str); 10] = [
+        (MessageKind::Ping, "ping"),
+        (MessageKind::Pong, "pong"),
+        (MessageKind::Meet, "meet"),
+        (MessageKind::Fail, "fail"),
+        (MessageKind::Publish, "publish"),
+        (MessageKind::AuthRequest, "auth-req"),
+        (MessageKind::AuthAck, "auth-ack"),
+        (MessageKind::Update, "update"),
+        (MessageKind::MfStart, "mfstart"),
+        (MessageKind::PublishShard, "publishshard"),
     ];
     /// Its number in a packet: `CLUSTERMSG_TYPE_PING` and its siblings. 9 is for modules.
     pub const fn number(self) -> i64 {
         match self {
-            Kind::PublishShard => 10,
+            MessageKind::PublishShard => 10,
             kind => kind as i64,
         }
     }
@@ -244,18 +244,18 @@ impl Kind {
 
 impl Message {
     /// What it is.
-    pub fn kind(&self) -> Kind {
+    pub fn kind(&self) -> MessageKind {
         match &self.body {
-            Body::Ping(_) => Kind::Ping,
-            Body::Pong(_) => Kind::Pong,
-            Body::Meet(_) => Kind::Meet,
-            Body::Fail(_) => Kind::Fail,
-            Body::AuthRequest => Kind::AuthRequest,
-            Body::AuthAck => Kind::AuthAck,
-            Body::Update { .. } => Kind::Update,
-            Body::MfStart => Kind::MfStart,
-            Body::Publish { shard: false, .. } => Kind::Publish,
-            Body::Publish { shard: true, .. } => Kind::PublishShard,
+            Body::Ping(_) => MessageKind::Ping,
+            Body::Pong(_) => MessageKind::Pong,
+            Body::Meet(_) => MessageKind::Meet,
+            Body::Fail(_) => MessageKind::Fail,
+            Body::AuthRequest => MessageKind::AuthRequest,
+            Body::AuthAck => MessageKind::AuthAck,
+            Body::Update { .. } => MessageKind::Update,
+            Body::MfStart => MessageKind::MfStart,
+            Body::Publish { shard: false, .. } => MessageKind::Publish,
+            Body::Publish { shard: true, .. } => MessageKind::PublishShard,
         }
     }
     /// Its gossip section, if its kind has one.

@@ -89,14 +89,14 @@ pub struct OpenSlot {
     /// Which.
     pub slot: Slot,
     /// Which way.
-    pub way: Way,
+    pub way: SlotDirection,
     /// The node at the other end.
     pub peer: NodeId,
 }
 
 /// Which way an open slot moves.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub enum Way {
+pub enum SlotDirection {
     /// `[slot->-peer]`: out of this node.
     Migrating,
     /// `[slot-<-peer]`: into this node.
@@ -113,8 +113,8 @@ impl fmt::Display for Address {
 impl fmt::Display for OpenSlot {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         let arrow = match self.way {
-            Way::Migrating => "->-",
-            Way::Importing => "-<-",
+            SlotDirection::Migrating => "->-",
+            SlotDirection::Importing => "-<-",
         };
         write!(f, "[{}{arrow}{}]", self.slot, self.peer)
     }
@@ -257,8 +257,8 @@ impl FromStr for OpenSlot {
         let error = || wrong("open slot")(text);
         let inner = text.strip_prefix('[').and_then(|t| t.strip_suffix(']')).ok_or_else(error)?;
         let (slot, way, peer) = match (inner.split_once("->-"), inner.split_once("-<-")) {
-            (Some((slot, peer)), _) => (slot, Way::Migrating, peer),
-            (None, Some((slot, peer))) => (slot, Way::Importing, peer),
+            (Some((slot, peer)), _) => (slot, SlotDirection::Migrating, peer),
+            (None, Some((slot, peer))) => (slot, SlotDirection::Importing, peer),
             (None, None) => return Err(error()),
         };
         let slot = Slot::new(field("open slot", slot)?).ok_or_else(error)?;

@@ -57,9 +57,9 @@ const MOST_TOKENS: usize = 1000;
 
 /// A program: what to do, and when.
 #[derive(Clone, Debug)]
-pub(super) struct Program(Vec<(When, Vec<Does>)>);
+pub(super) struct AwkProgram(Vec<(When, Vec<Does>)>);
 
-impl Program {
+impl AwkProgram {
     /// Whether it has nothing but BEGIN.
     pub(super) fn reads_nothing(&self) -> bool {
         self.0.iter().all(|(when, _)| matches!(when, When::Begin))
@@ -67,14 +67,14 @@ impl Program {
 }
 
 /// Reads a program; `None` if it has something that is not known here.
-pub(super) fn read(text: &str) -> Option<Program> {
+pub(super) fn read(text: &str) -> Option<AwkProgram> {
     let tokens = tokens(text).filter(|tokens| tokens.len() <= MOST_TOKENS)?;
     let mut reader = Reader { tokens, at: 0, depth: 0, compares: false };
     let mut rules = Vec::new();
     loop {
         while reader.takes("\n") || reader.takes(";") {}
         if reader.at == reader.tokens.len() {
-            return Some(Program(rules));
+            return Some(AwkProgram(rules));
         }
         let when = if reader.name("BEGIN") {
             When::Begin

@@ -1,18 +1,18 @@
 //! Braces of bash: one word that stands for many.
 
 use super::budget::{WIDEST, afford};
-use super::syntax::{Part, Word};
-use super::tape::Flow;
+use super::syntax::{Word, WordPart};
+use super::tape::ShellFlow;
 
 /// The most words that a range makes.
 const MOST_BRACED: i64 = 4096;
 
 /// `n{1..3}`, `{a,b}`: the words that one with braces stands for.
-pub(super) fn braces(word: &Word) -> Flow<Vec<Word>> {
+pub(super) fn braces(word: &Word) -> ShellFlow<Vec<Word>> {
     let (mut open, mut done, mut bytes) = (vec![word.clone()], Vec::new(), 0);
     while let Some(word) = open.pop() {
         let first = word.0.iter().enumerate().find_map(|(at, part)| match part {
-            Part::Text { text, quoted: false } => Some((at, text, braced(text)?)),
+            WordPart::Text { text, quoted: false } => Some((at, text, braced(text)?)),
             _ => None,
         });
         let Some((at, text, (from, to, choices))) = first else {
@@ -22,7 +22,7 @@ pub(super) fn braces(word: &Word) -> Flow<Vec<Word>> {
         for choice in choices.iter().rev() {
             let text = format!("{}{choice}{}", &text[..from], &text[to..]);
             let mut parts = word.0.clone();
-            parts[at] = Part::Text { text, quoted: false };
+            parts[at] = WordPart::Text { text, quoted: false };
             bytes += parts.iter().map(weight).sum::<usize>();
             afford(bytes)?;
             open.push(Word(parts));
@@ -32,8 +32,8 @@ pub(super) fn braces(word: &Word) -> Flow<Vec<Word>> {
 }
 
 /// About so many bytes a copy takes, the same on every machine.
-fn weight(part: &Part) -> usize {
-    64 + if let Part::Text { text, .. } = part { text.len() } else { 0 }
+fn weight(part: &WordPart) -> usize {
+    64 + if let WordPart::Text { text, .. } = part { text.len() } else { 0 }
 }
 
 /// Where the first braces are that mean a choice, and what there is to choose from.

@@ -1,6 +1,6 @@
 //! How much a script may do, make and nest, so that none fills the memory or the stack.
 
-use super::tape::{Flow, Stop};
+use super::tape::{ShellFlow, ShellStop};
 
 /// A script may do so much, in commands and in pieces of text.
 pub(super) const MOST: u64 = 50_000;
@@ -12,6 +12,6 @@ pub(super) const MOST_OPEN: u32 = 150;
 pub(super) const WIDEST: usize = 1000;
 
 /// Ends the script before a text of so many bytes is made that it could not pay for.
-pub(super) fn afford(bytes: usize) -> Flow<()> {
-    if bytes < LONGEST { Ok(()) } else { Err(Stop::Spent) }
+pub(super) fn afford(bytes: usize) -> ShellFlow<()> {
+    if bytes < LONGEST { Ok(()) } else { Err(ShellStop::Spent) }
 }

@@ -4,7 +4,7 @@
 //! whoever asks for one of those runs a program that is not known here.
 
 use super::run::Shell;
-use super::tape::{Answer, Ask, Flow};
+use super::tape::{ShellFlow, Syscall, SyscallResult};
 use super::tools::split;
 use crate::words::Time;
 use std::fmt::Write;
@@ -31,15 +31,15 @@ const PLAIN: &str = "%a %b %e %H:%M:%S UTC %Y";
 
 impl Shell<'_> {
     /// What the clock says.
-    pub(super) fn now(&mut self) -> Flow<Time> {
-        match self.ask(Ask::Now)? {
-            Answer::At(now) => Ok(now),
+    pub(super) fn now(&mut self) -> ShellFlow<Time> {
+        match self.ask(Syscall::Now)? {
+            SyscallResult::At(now) => Ok(now),
             _ => Ok(Time::default()),
         }
     }
 
     /// Its exit code; None if it is asked for what is not known here.
-    pub(super) fn date(&mut self, words: &[String]) -> Flow<Option<i32>> {
+    pub(super) fn date(&mut self, words: &[String]) -> ShellFlow<Option<i32>> {
         let now = self.now()?;
         // `-Iseconds`: the only short option whose value may be missing.
         let iso = |word: &String| match word.strip_prefix("-I") {

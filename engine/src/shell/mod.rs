@@ -1,11 +1,11 @@
 //! The shell: what `command`, `entrypoint`, a mounted script or a Dockerfile does beside Redis.
 //!
-//! [`Run`] asks for one thing at a time and is resumed with the answer: by the world in virtual time, or by
+//! [`ScriptRun`] asks for one thing at a time and is resumed with the answer: by the world in virtual time, or by
 //! who reads a project and only wants to know which servers it starts. Everything else it does itself, on
 //! files that exist only here.
 //!
 //! Invariants: pure and deterministic; what it may do is bounded, however the script goes on; a program or a
-//! construct that is not known is asked about ([`Ask::Unknown`]), so that nobody takes a guess for a fact.
+//! construct that is not known is asked about ([`Syscall::Unknown`]), so that nobody takes a guess for a fact.
 //! Absent: two things at a time. What is put into the background runs to its end first; servers are others'.
 
 mod awk;
@@ -30,21 +30,21 @@ mod text;
 mod tools;
 
 pub use programs::program;
-pub use tape::{Answer, Ask};
+pub use tape::{Syscall, SyscallResult};
 pub use tools::is_program;
 
 use crate::shapes::start::Start;
 use crate::words::order::Gather;
-use state::{State, Target, Variable};
+use state::{ShellState, Target, Variable};
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
-use tape::{Stop, Tape};
+use tape::{ShellStop, ShellTape};
 
 /// Why a script does not go on by itself.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum Pause {
     /// It needs this.
-    Ask(Ask),
+    Ask(Syscall),
     /// It has ended with this exit code.
     Ended(i32),
     /// It has done more than is allowed here.
@@ -53,19 +53,19 @@ pub enum Pause {
 
 /// A script that runs. A clone of it goes on separately.
 #[derive(Clone, Debug)]
-pub struct Run {
+pub struct ScriptRun {
     start: Arc<Start>,
-    first: State,
-    tape: Tape,
+    first: ShellState,
+    tape: ShellTape,
     /// Whether its answers are guesses.
     guesses: bool,
     /// The files when it last stopped.
     files: Arc<BTreeMap<String, Arc<str>>>,
 }
 
-impl Run {
+impl ScriptRun {
     /// What a container starts with.
-    pub fn new(start: Start) -> Run {
+    pub fn new(start: Start) -> ScriptRun {
         let exported = |value: &String| Variable { values: vec![value.clone()], exported: true };
         let mut variables: BTreeMap<String, Variable> =
             start.variables.iter().map(|(name, value)| (name.clone(), exported(value))).gather();
@@ -80,7 +80,7 @@ impl Run {
         let folders: BTreeSet<String> =
             folders.iter().map(|path| (*path).to_owned()).chain([start.folder.clone()]).gather();
         let files = Arc::new(files);
-        let first = State {
+        let first = ShellState {
             variables: Arc::new(variables),
             functions: Arc::default(),
             args: Arc::new(vec!["sh".into()]),
@@ -102,16 +102,22 @@ impl Run {
             background: false,
             servers: 0,
         };
-        Run { start: Arc::new(start), first, tape: Tape::default(), guesses: false, files }
+        ScriptRun {
+            start: Arc::new(start),
+            first,
+            tape: ShellTape::default(),
+            guesses: false,
+            files,
+        }
     }
     /// The same, for somebody who answers with guesses: loops that wait end in time.
     #[must_use]
-    pub fn guessing(mut self) -> Run {
+    pub fn guessing(mut self) -> ScriptRun {
         self.guesses = true;
         self
     }
     /// Takes the answer to what was asked last.
-    pub fn hear(&mut self, answer: Answer) {
+    pub fn hear(&mut self, answer: SyscallResult) {
         self.tape.record(answer);
     }
     /// Goes on as far as it can.
@@ -128,10 +134,10 @@ impl Run {
         let status = shell.state.status;
         self.files = shell.state.files;
         match stop {
-            Err(Stop::Ask(ask)) => Pause::Ask(ask),
-            Err(Stop::Spent) => Pause::Spent,
-            Err(Stop::Exit(code) | Stop::Return(code)) => Pause::Ended(code),
-            Ok(()) | Err(Stop::Break(_) | Stop::Continue(_)) => Pause::Ended(status),
+            Err(ShellStop::Ask(ask)) => Pause::Ask(ask),
+            Err(ShellStop::Spent) => Pause::Spent,
+            Err(ShellStop::Exit(code) | ShellStop::Return(code)) => Pause::Ended(code),
+            Ok(()) | Err(ShellStop::Break(_) | ShellStop::Continue(_)) => Pause::Ended(status),
         }
     }
     /// What it printed since this was last asked, in order; whether it is an error.

@@ -2,13 +2,13 @@
 //!
 //! Absent: assignments inside of an expression but `i++`, `i--`, `i += 1` and the like as a whole.
 
-use super::state::State;
+use super::state::ShellState;
 
 /// Each comma and each assignment is a level of the stack.
 const MOST_PARTS: usize = 100;
 
 /// The value of an expression; `None` if it is none. It may change a variable.
-pub(super) fn value(state: &mut State, text: &str) -> Option<i64> {
+pub(super) fn value(state: &mut ShellState, text: &str) -> Option<i64> {
     let text = text.trim();
     if text.is_empty() {
         return Some(0);
@@ -58,7 +58,7 @@ fn is_name(text: &str) -> bool {
     super::parse::is_name(text)
 }
 
-fn number(state: &State, name: &str) -> i64 {
+fn number(state: &ShellState, name: &str) -> i64 {
     state.get(name).and_then(|text| text.trim().parse().ok()).unwrap_or(0)
 }
 
@@ -77,7 +77,7 @@ const LEVELS: [&[&str]; 10] = [
 ];
 
 struct Reader<'a> {
-    state: &'a State,
+    state: &'a ShellState,
     text: &'a [u8],
     at: usize,
     depth: u32,

@@ -3,23 +3,23 @@
 use super::parse::is_name;
 use super::print;
 use super::run::Shell;
-use super::tape::{Ask, Flow, Stop};
+use super::tape::{ShellFlow, ShellStop, Syscall};
 use std::sync::Arc;
 
 impl Shell<'_> {
     /// The exit code of a command of the shell's own; `None` if it is none.
     #[expect(clippy::too_many_lines, reason = "a table: what each of them does")]
-    pub(super) fn own(&mut self, name: &str, words: &[String]) -> Flow<Option<i32>> {
+    pub(super) fn own(&mut self, name: &str, words: &[String]) -> ShellFlow<Option<i32>> {
         let first = words.first().map_or("", String::as_str);
         let number = || first.parse::<i32>().ok();
         let status = self.state.status;
         let code = match name {
             ":" | "true" => 0,
             "false" => 1,
-            "exit" => return Err(Stop::Exit(number().unwrap_or(status) & 255)),
-            "return" => return Err(Stop::Return(number().unwrap_or(status) & 255)),
-            "break" => return Err(Stop::Break(number().unwrap_or(1).unsigned_abs())),
-            "continue" => return Err(Stop::Continue(number().unwrap_or(1).unsigned_abs())),
+            "exit" => return Err(ShellStop::Exit(number().unwrap_or(status) & 255)),
+            "return" => return Err(ShellStop::Return(number().unwrap_or(status) & 255)),
+            "break" => return Err(ShellStop::Break(number().unwrap_or(1).unsigned_abs())),
+            "continue" => return Err(ShellStop::Continue(number().unwrap_or(1).unsigned_abs())),
             "echo" => {
                 self.out(&print::echo(words, self.state.bash))?;
                 0
@@ -46,7 +46,7 @@ impl Shell<'_> {
             "exec" => {
                 let words = if first == "-a" { words.get(2..).unwrap_or_default() } else { words };
                 self.call(words)?;
-                return Err(Stop::Exit(self.state.status));
+                return Err(ShellStop::Exit(self.state.status));
             }
             "eval" => {
                 self.here(&words.join(" "))?;
@@ -94,7 +94,7 @@ impl Shell<'_> {
             }
             "wait" | "fg" => {
                 if 0 < self.state.servers && !self.state.background {
-                    self.ask(Ask::Forever)?;
+                    self.ask(Syscall::Forever)?;
                 }
                 0
             }
@@ -114,7 +114,7 @@ impl Shell<'_> {
         Ok(Some(code))
     }
 
-    fn go(&mut self, to: &str) -> Flow<i32> {
+    fn go(&mut self, to: &str) -> ShellFlow<i32> {
         let to = match to {
             "" => self.state.get("HOME").unwrap_or("/root").to_owned(),
             "-" => self.state.get("OLDPWD").unwrap_or("/").to_owned(),
@@ -130,21 +130,21 @@ impl Shell<'_> {
         Ok(0)
     }
 
-    fn source(&mut self, words: &[String]) -> Flow<i32> {
+    fn source(&mut self, words: &[String]) -> ShellFlow<i32> {
         let path = words.first().map_or("", String::as_str);
         let Some(text) = self.state.read(path) else {
             self.err(&format!("sh: .: {path}: not found\n"))?;
-            return if self.state.bash { Ok(1) } else { Err(Stop::Exit(2)) };
+            return if self.state.bash { Ok(1) } else { Err(ShellStop::Exit(2)) };
         };
         self.state.status = 0;
         match self.here(&text) {
-            Err(Stop::Return(code)) => Ok(code),
+            Err(ShellStop::Return(code)) => Ok(code),
             other => other.map(|()| self.state.status),
         }
     }
 
     /// `export A=b C`
-    fn declare(&mut self, exports: bool, words: &[String]) -> Flow<()> {
+    fn declare(&mut self, exports: bool, words: &[String]) -> ShellFlow<()> {
         let exports = exports || words.iter().any(|word| word == "-x");
         if exports && words.is_empty() {
             return self.call(&["env".to_owned()]);
@@ -197,7 +197,7 @@ impl Shell<'_> {
     }
 
     /// `read -r a b`: a line of the input, its last name taking the rest.
-    fn read_line(&mut self, words: &[String]) -> Flow<i32> {
+    fn read_line(&mut self, words: &[String]) -> ShellFlow<i32> {
         let (mut names, mut array) = (Vec::new(), false);
         let mut words = words.iter();
         while let Some(word) = words.next() {

@@ -7,9 +7,10 @@
 mod lex;
 
 use super::syntax::{
-    Assign, Command, Item, Kind, List, Part, Pipeline, Redirect, Then, Value, What, Word,
+    AndOrList, Assign, AssignedValue, CommandKind, CommandList, Connector, Pipeline, Redirect,
+    RedirectKind, ShellCommand, Word, WordPart,
 };
-use lex::{Lexer, Token};
+use lex::{Lexer, ShellToken};
 use std::sync::Arc;
 
 /// A script that cannot be read.
@@ -19,25 +20,25 @@ pub(super) struct Broken;
 type Read<T> = Result<T, Broken>;
 
 /// Reads a script.
-pub(super) fn parse(text: &str) -> Read<List> {
+pub(super) fn parse(text: &str) -> Read<CommandList> {
     parse_at(text, 0)
 }
 
 /// Reads a script that stands so deep in another one.
-pub(super) fn parse_at(text: &str, depth: u32) -> Read<List> {
+pub(super) fn parse_at(text: &str, depth: u32) -> Read<CommandList> {
     let mut lexer = Lexer::new(text);
     lexer.depth = depth;
     let mut parser = Parser { lexer: &mut lexer, ahead: None };
     let list = parser.list(&[])?;
     match parser.peek()? {
-        Token::End => Ok(list),
+        ShellToken::End => Ok(list),
         _ => Err(Broken),
     }
 }
 
 impl Lexer {
     /// The commands up to the `)` of a `$(`.
-    pub(super) fn list_until_parenthesis(&mut self) -> Read<List> {
+    pub(super) fn list_until_parenthesis(&mut self) -> Read<CommandList> {
         let mut parser = Parser { lexer: self, ahead: None };
         let list = parser.list(&[])?;
         parser.sign(")")?;
@@ -47,22 +48,22 @@ impl Lexer {
 
 struct Parser<'a> {
     lexer: &'a mut Lexer,
-    ahead: Option<Token>,
+    ahead: Option<ShellToken>,
 }
 
 impl Parser<'_> {
-    fn next(&mut self) -> Read<Token> {
+    fn next(&mut self) -> Read<ShellToken> {
         match self.ahead.take() {
             Some(token) => Ok(token),
             None => self.lexer.token(),
         }
     }
-    fn peek(&mut self) -> Read<&Token> {
+    fn peek(&mut self) -> Read<&ShellToken> {
         let token = self.next()?;
         Ok(self.ahead.insert(token))
     }
     fn takes(&mut self, sign: &str) -> Read<bool> {
-        let there = matches!(self.peek()?, Token::Sign(next) if *next == sign);
+        let there = matches!(self.peek()?, ShellToken::Sign(next) if *next == sign);
         if there {
             self.ahead = None;
         }
@@ -77,7 +78,7 @@ impl Parser<'_> {
     }
     /// Whether the next word is this keyword; it is taken.
     fn keyword(&mut self, word: &str) -> Read<bool> {
-        let there = matches!(self.peek()?, Token::Word(next) if next.letters() == Some(word));
+        let there = matches!(self.peek()?, ShellToken::Word(next) if next.letters() == Some(word));
         if there {
             self.ahead = None;
         }
@@ -88,31 +89,33 @@ impl Parser<'_> {
     }
 
     /// Commands up to one of these keywords, which stays; or up to a sign that no command begins with.
-    fn list(&mut self, ends: &[&str]) -> Read<List> {
+    fn list(&mut self, ends: &[&str]) -> Read<CommandList> {
         self.lexer.enter()?;
         let mut items = Vec::new();
         loop {
             while self.takes("\n")? || self.takes(";")? {}
             match self.peek()? {
-                Token::End | Token::Sign(")" | ";;" | ";;&") => break,
-                Token::Word(word) if word.letters().is_some_and(|word| ends.contains(&word)) => {
+                ShellToken::End | ShellToken::Sign(")" | ";;" | ";;&") => break,
+                ShellToken::Word(word)
+                    if word.letters().is_some_and(|word| ends.contains(&word)) =>
+                {
                     break;
                 }
-                Token::Word(_) | Token::Sign(_) => items.push(self.item()?),
+                ShellToken::Word(_) | ShellToken::Sign(_) => items.push(self.item()?),
             }
         }
         self.lexer.depth -= 1;
         Ok(items.into())
     }
 
-    fn item(&mut self) -> Read<Item> {
+    fn item(&mut self) -> Read<AndOrList> {
         let first = self.pipeline()?;
         let mut rest = Vec::new();
         loop {
             let then = if self.takes("&&")? {
-                Then::IfTrue
+                Connector::IfTrue
             } else if self.takes("||")? {
-                Then::IfFalse
+                Connector::IfFalse
             } else {
                 break;
             };
@@ -121,10 +124,10 @@ impl Parser<'_> {
         }
         let background = self.takes("&")?;
         let ended = match self.peek()? {
-            Token::End | Token::Sign("\n" | ";" | ")" | ";;" | ";;&") => true,
+            ShellToken::End | ShellToken::Sign("\n" | ";" | ")" | ";;" | ";;&") => true,
             _ => background,
         };
-        if ended { Ok(Item { first, rest, background }) } else { Err(Broken) }
+        if ended { Ok(AndOrList { first, rest, background }) } else { Err(Broken) }
     }
 
     fn pipeline(&mut self) -> Read<Pipeline> {
@@ -137,7 +140,7 @@ impl Parser<'_> {
         Ok(Pipeline { negated, commands })
     }
 
-    fn command(&mut self) -> Read<Command> {
+    fn command(&mut self) -> Read<ShellCommand> {
         self.lexer.enter()?;
         let what = match self.compound()? {
             Some(what) => what,
@@ -148,20 +151,20 @@ impl Parser<'_> {
         while let Some(redirect) = self.redirect()? {
             redirects.push(redirect);
         }
-        Ok(Command { what, redirects })
+        Ok(ShellCommand { what, redirects })
     }
 
-    fn compound(&mut self) -> Read<Option<What>> {
+    fn compound(&mut self) -> Read<Option<CommandKind>> {
         if self.takes("(")? {
             if self.lexer.peek() == Some('(') {
                 self.lexer.at += 1;
-                return Ok(Some(What::Number(self.lexer.arithmetic()?)));
+                return Ok(Some(CommandKind::Number(self.lexer.arithmetic()?)));
             }
             let list = self.list(&[])?;
             self.sign(")")?;
-            return Ok(Some(What::Subshell(list)));
+            return Ok(Some(CommandKind::Subshell(list)));
         }
-        let Token::Word(word) = self.peek()? else { return Ok(None) };
+        let ShellToken::Word(word) = self.peek()? else { return Ok(None) };
         let word = word.letters().unwrap_or_default().to_owned();
         let what = match word.as_str() {
             "{" => self.group()?,
@@ -169,14 +172,14 @@ impl Parser<'_> {
             "while" | "until" => {
                 self.ahead = None;
                 let test = self.list(&["do"])?;
-                What::Loop { until: word == "until", test, body: self.body()? }
+                CommandKind::Loop { until: word == "until", test, body: self.body()? }
             }
             "for" => self.for_loop()?,
             "case" => self.case()?,
             "[[" => self.test()?,
             "function" => {
                 self.ahead = None;
-                let Token::Word(name) = self.next()? else { return Err(Broken) };
+                let ShellToken::Word(name) = self.next()? else { return Err(Broken) };
                 let name = name.letters().ok_or(Broken)?.to_owned();
                 if self.takes("(")? {
                     self.sign(")")?;
@@ -188,14 +191,14 @@ impl Parser<'_> {
         Ok(Some(what))
     }
 
-    fn group(&mut self) -> Read<What> {
+    fn group(&mut self) -> Read<CommandKind> {
         self.ahead = None;
         let list = self.list(&["}"])?;
         self.expect("}")?;
-        Ok(What::Group(list))
+        Ok(CommandKind::Group(list))
     }
 
-    fn condition(&mut self) -> Read<What> {
+    fn condition(&mut self) -> Read<CommandKind> {
         let (mut branches, mut otherwise) = (Vec::new(), None);
         while self.keyword("if")? || self.keyword("elif")? {
             let test = self.list(&["then"])?;
@@ -206,11 +209,11 @@ impl Parser<'_> {
             otherwise = Some(self.list(&["fi"])?);
         }
         self.expect("fi")?;
-        Ok(What::If { branches, otherwise })
+        Ok(CommandKind::If { branches, otherwise })
     }
 
     /// `do ... done`
-    fn body(&mut self) -> Read<List> {
+    fn body(&mut self) -> Read<CommandList> {
         while self.takes("\n")? || self.takes(";")? {}
         self.expect("do")?;
         let body = self.list(&["done"])?;
@@ -218,7 +221,7 @@ impl Parser<'_> {
         Ok(body)
     }
 
-    fn for_loop(&mut self) -> Read<What> {
+    fn for_loop(&mut self) -> Read<CommandKind> {
         self.ahead = None;
         if self.takes("(")? {
             self.lexer.at += 1;
@@ -228,38 +231,38 @@ impl Parser<'_> {
                 part
             };
             let parts = [part()?, part()?, self.lexer.arithmetic()?];
-            return Ok(What::Count { parts, body: self.body()? });
+            return Ok(CommandKind::Count { parts, body: self.body()? });
         }
-        let Token::Word(name) = self.next()? else { return Err(Broken) };
+        let ShellToken::Word(name) = self.next()? else { return Err(Broken) };
         let name = name.letters().ok_or(Broken)?.to_owned();
         self.newlines()?;
         let mut words = None;
         if self.keyword("in")? {
             let words = words.insert(Vec::new());
-            while let Token::Word(_) = self.peek()? {
-                if let Token::Word(word) = self.next()? {
+            while let ShellToken::Word(_) = self.peek()? {
+                if let ShellToken::Word(word) = self.next()? {
                     words.push(word);
                 }
             }
         }
-        Ok(What::For { name, words, body: self.body()? })
+        Ok(CommandKind::For { name, words, body: self.body()? })
     }
 
-    fn case(&mut self) -> Read<What> {
+    fn case(&mut self) -> Read<CommandKind> {
         self.ahead = None;
-        let Token::Word(word) = self.next()? else { return Err(Broken) };
+        let ShellToken::Word(word) = self.next()? else { return Err(Broken) };
         self.newlines()?;
         self.expect("in")?;
         let mut arms = Vec::new();
         loop {
             self.newlines()?;
             if self.keyword("esac")? {
-                return Ok(What::Case { word, arms });
+                return Ok(CommandKind::Case { word, arms });
             }
             self.takes("(")?;
             let mut patterns = Vec::new();
             loop {
-                let Token::Word(pattern) = self.next()? else { return Err(Broken) };
+                let ShellToken::Word(pattern) = self.next()? else { return Err(Broken) };
                 patterns.push(pattern);
                 if !self.takes("|")? {
                     break;
@@ -272,16 +275,18 @@ impl Parser<'_> {
     }
 
     /// `[[ ... ]]`: what follows `=~` is one word, whatever signs are in it.
-    fn test(&mut self) -> Read<What> {
+    fn test(&mut self) -> Read<CommandKind> {
         self.ahead = None;
         let mut words = Vec::new();
         loop {
             match self.next()? {
-                Token::End => return Err(Broken),
-                Token::Sign("\n") => {}
-                Token::Sign(sign) => words.push(Word::plain(sign)),
-                Token::Word(word) if word.letters() == Some("]]") => return Ok(What::Test(words)),
-                Token::Word(word) => {
+                ShellToken::End => return Err(Broken),
+                ShellToken::Sign("\n") => {}
+                ShellToken::Sign(sign) => words.push(Word::plain(sign)),
+                ShellToken::Word(word) if word.letters() == Some("]]") => {
+                    return Ok(CommandKind::Test(words));
+                }
+                ShellToken::Word(word) => {
                     let matches = word.letters() == Some("=~");
                     words.push(word);
                     if matches {
@@ -295,20 +300,20 @@ impl Parser<'_> {
         }
     }
 
-    fn function(&mut self, name: String) -> Read<What> {
+    fn function(&mut self, name: String) -> Read<CommandKind> {
         self.newlines()?;
-        Ok(What::Function { name, body: Arc::new(self.command()?) })
+        Ok(CommandKind::Function { name, body: Arc::new(self.command()?) })
     }
 
-    fn simple(&mut self) -> Read<Command> {
+    fn simple(&mut self) -> Read<ShellCommand> {
         let (mut assigns, mut words, mut redirects) = (Vec::new(), Vec::new(), Vec::new());
         loop {
             if let Some(redirect) = self.redirect()? {
                 redirects.push(redirect);
                 continue;
             }
-            let Token::Word(_) = self.peek()? else { break };
-            let Token::Word(word) = self.next()? else { break };
+            let ShellToken::Word(_) = self.peek()? else { break };
+            let ShellToken::Word(word) = self.next()? else { break };
             if words.is_empty()
                 && let Some(assign) = self.assign(&word)?
             {
@@ -334,19 +339,19 @@ impl Parser<'_> {
                 let name = words.remove(0).letters().ok_or(Broken)?.to_owned();
                 let what = self.function(name)?;
                 self.lexer.depth -= 1;
-                return Ok(Command { what, redirects });
+                return Ok(ShellCommand { what, redirects });
             }
         }
         if assigns.is_empty() && words.is_empty() && redirects.is_empty() {
             return Err(Broken);
         }
         self.lexer.depth -= 1;
-        Ok(Command { what: What::Simple { assigns, words }, redirects })
+        Ok(ShellCommand { what: CommandKind::Simple { assigns, words }, redirects })
     }
 
     /// `name=value`, if the word is that.
     fn assign(&mut self, word: &Word) -> Read<Option<Assign>> {
-        let Some(Part::Text { text, quoted: false }) = word.0.first() else { return Ok(None) };
+        let Some(WordPart::Text { text, quoted: false }) = word.0.first() else { return Ok(None) };
         let Some((name, value)) = text.split_once('=') else { return Ok(None) };
         let append = name.ends_with('+');
         let name = name.trim_end_matches('+');
@@ -363,51 +368,51 @@ impl Parser<'_> {
             let mut many = Vec::new();
             loop {
                 match self.next()? {
-                    Token::Word(word) => many.push(word),
-                    Token::Sign("\n") => {}
-                    Token::Sign(")") => break,
-                    Token::Sign(_) | Token::End => return Err(Broken),
+                    ShellToken::Word(word) => many.push(word),
+                    ShellToken::Sign("\n") => {}
+                    ShellToken::Sign(")") => break,
+                    ShellToken::Sign(_) | ShellToken::End => return Err(Broken),
                 }
             }
-            return Ok(Some(Assign { name, index, append, value: Value::Many(many) }));
+            return Ok(Some(Assign { name, index, append, value: AssignedValue::Many(many) }));
         }
-        let first = Part::Text { text: value.to_owned(), quoted: false };
+        let first = WordPart::Text { text: value.to_owned(), quoted: false };
         let parts = std::iter::once(first).chain(word.0[1..].iter().cloned()).collect();
-        Ok(Some(Assign { name, index, append, value: Value::One(Word(parts)) }))
+        Ok(Some(Assign { name, index, append, value: AssignedValue::One(Word(parts)) }))
     }
 
     fn redirect(&mut self) -> Read<Option<Redirect>> {
         let mut stream = None;
-        if let Token::Word(word) = self.peek()?
+        if let ShellToken::Word(word) = self.peek()?
             && let Some(number) = word.letters().and_then(|text| text.parse::<u8>().ok())
             && matches!(self.lexer.peek(), Some('<' | '>'))
         {
             stream = Some(number);
             self.ahead = None;
         }
-        let Token::Sign(sign) = *self.peek()? else { return Ok(None) };
+        let ShellToken::Sign(sign) = *self.peek()? else { return Ok(None) };
         let default = u8::from(!sign.starts_with('<'));
         if !sign.contains(['<', '>']) {
             return Ok(None);
         }
         self.ahead = None;
         let kind = match sign {
-            "<<" | "<<-" => Kind::Text(self.lexer.here(sign == "<<-")?),
+            "<<" | "<<-" => RedirectKind::Text(self.lexer.here(sign == "<<-")?),
             _ => {
-                let Token::Word(mut word) = self.next()? else { return Err(Broken) };
+                let ShellToken::Word(mut word) = self.next()? else { return Err(Broken) };
                 let is_stream = word.letters().is_none_or(|text| {
                     text == "-" || text.bytes().all(|digit| digit.is_ascii_digit())
                 });
                 match sign {
-                    "<" => Kind::From(word),
+                    "<" => RedirectKind::From(word),
                     "<<<" => {
-                        word.0.push(Part::Text { text: "\n".into(), quoted: true });
-                        Kind::Text(word)
+                        word.0.push(WordPart::Text { text: "\n".into(), quoted: true });
+                        RedirectKind::Text(word)
                     }
-                    ">&" | "<&" if is_stream => Kind::Like(word),
+                    ">&" | "<&" if is_stream => RedirectKind::Like(word),
                     _ => {
                         let both = sign.starts_with('&') || sign == ">&";
-                        Kind::To { word, append: sign.ends_with(">>"), both }
+                        RedirectKind::To { word, append: sign.ends_with(">>"), both }
                     }
                 }
             }

@@ -3,13 +3,13 @@
 //! Whether a machine answers is found out as a connection finds it: who refuses one is there.
 
 use super::run::Shell;
-use super::tape::{Answer, Ask, Flow};
+use super::tape::{ShellFlow, Syscall, SyscallResult};
 use super::tools::split;
 use crate::words::Millis;
 
 impl Shell<'_> {
     /// Its exit code: 0 if anybody answered.
-    pub(super) fn ping(&mut self, words: &[String]) -> Flow<i32> {
+    pub(super) fn ping(&mut self, words: &[String]) -> ShellFlow<i32> {
         let (options, others) = split(words, "cswWiItpm");
         let quiet = options.iter().any(|(option, _)| *option == 'q');
         let count = options.iter().find(|(option, _)| *option == 'c');
@@ -23,10 +23,10 @@ impl Shell<'_> {
         let (mut sent, mut took) = (0, Vec::new());
         while count.is_none_or(|count| sent < count) {
             if 0 < sent {
-                self.ask(Ask::Sleep(Millis(1000)))?;
+                self.ask(Syscall::Sleep(Millis(1000)))?;
             }
             let asked = self.now()?;
-            let there = self.ask(Ask::Reach(address.clone()))? == Answer::Done(true);
+            let there = self.ask(Syscall::Reach(address.clone()))? == SyscallResult::Done(true);
             if there {
                 let millis = self.now()?.micros_since(asked) as f64 / 1000.0;
                 took.push(millis);

@@ -2,7 +2,7 @@
 
 use super::parse;
 use super::run::{DEEPEST, Shell};
-use super::tape::{Answer, Ask, Flow, Stop};
+use super::tape::{ShellFlow, ShellStop, Syscall, SyscallResult};
 use std::sync::Arc;
 
 /// Programs that only start what follows, with so many words of their own before it.
@@ -82,11 +82,11 @@ pub fn program(path: &str) -> &str {
 
 impl Shell<'_> {
     /// Calls what `argv` names.
-    pub(super) fn call(&mut self, argv: &[String]) -> Flow<()> {
+    pub(super) fn call(&mut self, argv: &[String]) -> ShellFlow<()> {
         self.deeper(|shell| shell.dispatch(argv))
     }
 
-    fn dispatch(&mut self, argv: &[String]) -> Flow<()> {
+    fn dispatch(&mut self, argv: &[String]) -> ShellFlow<()> {
         let Some((name, words)) = argv.split_first() else { return Ok(()) };
         if let Some(body) = self.state.functions.get(name).cloned() {
             return self.function(&body, argv);
@@ -123,8 +123,8 @@ impl Shell<'_> {
     }
 
     /// A program that is not known here.
-    pub(super) fn unknown(&mut self, name: &str) -> Flow<()> {
-        self.ask(Ask::Unknown(name.to_owned()))?;
+    pub(super) fn unknown(&mut self, name: &str) -> ShellFlow<()> {
+        self.ask(Syscall::Unknown(name.to_owned()))?;
         self.state.status = 0;
         Ok(())
     }
@@ -151,7 +151,7 @@ impl Shell<'_> {
     }
 
     /// Runs a script as a program of its own.
-    fn script(&mut self, path: &str, words: &[String]) -> Flow<()> {
+    fn script(&mut self, path: &str, words: &[String]) -> ShellFlow<()> {
         let text = self.state.read(path).unwrap_or_default();
         let first = text.lines().next().unwrap_or_default();
         let interpreter = first.strip_prefix("#!").map(str::trim).unwrap_or("/bin/sh");
@@ -168,7 +168,7 @@ impl Shell<'_> {
     }
 
     /// `sh -c "..." name words`, `sh file words`, `sh < file`
-    fn shell(&mut self, name: &str, words: &[String]) -> Flow<()> {
+    fn shell(&mut self, name: &str, words: &[String]) -> ShellFlow<()> {
         let (mut command, mut stops, mut at) = (false, false, 0);
         while let Some(flags) = words.get(at).and_then(|word| word.strip_prefix(['-', '+'])) {
             at += 1;
@@ -199,10 +199,16 @@ impl Shell<'_> {
     }
 
     /// Runs a text as a shell of its own does.
-    fn run_text(&mut self, text: &str, shell: &str, args: Vec<String>, stops: bool) -> Flow<()> {
+    fn run_text(
+        &mut self,
+        text: &str,
+        shell: &str,
+        args: Vec<String>,
+        stops: bool,
+    ) -> ShellFlow<()> {
         self.spend(1 + text.len() / 256)?;
         if DEEPEST < self.state.calls {
-            return Err(Stop::Spent);
+            return Err(ShellStop::Spent);
         }
         let Ok(list) = parse::parse(text) else {
             return self.unknown(args.first().map_or(shell, String::as_str));
@@ -220,10 +226,10 @@ impl Shell<'_> {
     }
 
     /// Runs a text in this shell: `eval`, `source`.
-    pub(super) fn here(&mut self, text: &str) -> Flow<()> {
+    pub(super) fn here(&mut self, text: &str) -> ShellFlow<()> {
         self.spend(1 + text.len() / 256)?;
         if DEEPEST < self.state.calls {
-            return Err(Stop::Spent);
+            return Err(ShellStop::Spent);
         }
         let Ok(list) = parse::parse(text) else { return self.unknown("eval") };
         self.state.calls += 1;
@@ -232,14 +238,14 @@ impl Shell<'_> {
         result
     }
 
-    fn redis_cli(&mut self, words: &[String]) -> Flow<()> {
+    fn redis_cli(&mut self, words: &[String]) -> ShellFlow<()> {
         let is_shown =
             |target: &super::state::Target| matches!(target, super::state::Target::Shown { .. });
         let shown = [is_shown(&self.state.out), is_shown(&self.state.err)];
         let password = self.state.environment().remove("REDISCLI_AUTH");
         let input = self.state.input.to_string();
-        let ask = Ask::Cli { argv: words.to_vec(), input, password, shown };
-        if let Answer::Ended { code, out, err } = self.ask(ask)? {
+        let ask = Syscall::Cli { argv: words.to_vec(), input, password, shown };
+        if let SyscallResult::Ended { code, out, err } = self.ask(ask)? {
             self.out(&out)?;
             self.err(&err)?;
             self.state.status = code;
@@ -247,7 +253,7 @@ impl Shell<'_> {
         Ok(())
     }
 
-    fn serve(&mut self, name: &str, words: &[String]) -> Flow<()> {
+    fn serve(&mut self, name: &str, words: &[String]) -> ShellFlow<()> {
         let mut argv = vec![name.to_owned()];
         argv.extend(words.iter().cloned());
         if let Some(dash) = argv.get_mut(1).filter(|word| *word == "-") {
@@ -264,14 +270,14 @@ impl Shell<'_> {
         let flag = argv.windows(2).any(|two| two[0] == "--daemonize" && two[1] == "yes");
         let background = self.state.background || flag || file.lines().any(set);
         let folder = self.state.folder.clone();
-        self.ask(Ask::Serve { argv, folder, background })?;
+        self.ask(Syscall::Serve { argv, folder, background })?;
         self.state.servers += 1;
         self.state.status = 0;
         Ok(())
     }
 
     /// `env A=b program words`
-    fn with_environment(&mut self, words: &[String]) -> Flow<()> {
+    fn with_environment(&mut self, words: &[String]) -> ShellFlow<()> {
         let before = self.state.variables.clone();
         let mut words = words;
         while let [first, rest @ ..] = words {
@@ -298,7 +304,7 @@ impl Shell<'_> {
     }
 
     /// `xargs [-n 1] [-I{}] program words`
-    fn xargs(&mut self, words: &[String]) -> Flow<()> {
+    fn xargs(&mut self, words: &[String]) -> ShellFlow<()> {
         let input = std::mem::replace(&mut self.state.input, "".into());
         let (mut at, mut each, mut mark) = (0, usize::MAX, None);
         while let Some(flag) = words.get(at).filter(|word| word.starts_with('-')) {

@@ -24,7 +24,7 @@ enum Node {
 }
 
 /// Where the whole match is, and each group.
-pub(super) type Found = Vec<Option<(usize, usize)>>;
+pub(super) type Captures = Vec<Option<(usize, usize)>>;
 
 /// A compiled expression.
 #[derive(Clone, Debug)]
@@ -54,7 +54,7 @@ impl Regex {
         })
     }
     /// The first match at or behind `from`.
-    pub(super) fn find(&self, text: &[char], from: usize) -> Option<Found> {
+    pub(super) fn find(&self, text: &[char], from: usize) -> Option<Captures> {
         let lower: Vec<char>;
         let text = if self.ignores_case {
             lower = text.iter().map(|c| c.to_lowercase().next().unwrap_or(*c)).collect();
@@ -64,7 +64,7 @@ impl Regex {
         };
         let search = Search { text, steps: Cell::new(0), depth: Cell::new(0) };
         (from..=text.len()).find_map(|at| {
-            let mut found: Found = vec![None; self.groups + 1];
+            let mut found: Captures = vec![None; self.groups + 1];
             let mut end = None;
             let hit = self.ways.iter().any(|way| {
                 search.run(way, at, &mut found, &mut |to, _| {
@@ -104,7 +104,7 @@ impl Regex {
 }
 
 /// `&` and `\1` in what a match is replaced by.
-fn fill(to: &str, text: &[char], found: &Found, out: &mut String) {
+fn fill(to: &str, text: &[char], found: &Captures, out: &mut String) {
     let mut letters = to.chars();
     while let Some(letter) = letters.next()
         && out.len() <= LONGEST
@@ -136,10 +136,10 @@ struct Search<'a> {
     depth: Cell<usize>,
 }
 
-type Next<'a> = &'a mut dyn FnMut(usize, &mut Found) -> bool;
+type Next<'a> = &'a mut dyn FnMut(usize, &mut Captures) -> bool;
 
 impl Search<'_> {
-    fn run(&self, nodes: &[Node], at: usize, found: &mut Found, next: Next<'_>) -> bool {
+    fn run(&self, nodes: &[Node], at: usize, found: &mut Captures, next: Next<'_>) -> bool {
         self.steps.set(self.steps.get() + 1);
         if MOST < self.steps.get() || DEEPEST < self.depth.get() {
             return false;
@@ -150,7 +150,7 @@ impl Search<'_> {
         hit
     }
 
-    fn step(&self, nodes: &[Node], at: usize, found: &mut Found, next: Next<'_>) -> bool {
+    fn step(&self, nodes: &[Node], at: usize, found: &mut Captures, next: Next<'_>) -> bool {
         let Some((node, rest)) = nodes.split_first() else { return next(at, found) };
         let letter = self.text.get(at);
         match node {
@@ -185,7 +185,7 @@ impl Search<'_> {
         (least, most): (usize, usize),
         rest: &[Node],
         at: usize,
-        found: &mut Found,
+        found: &mut Captures,
         next: Next<'_>,
     ) -> bool {
         // What takes one letter needs no way back into it, and no stack.

@@ -6,9 +6,12 @@
 mod expand;
 
 use super::budget::{MOST, MOST_OPEN};
-use super::state::{State, Target, Variable};
-use super::syntax::{Assign, Command, Item, Kind, List, Pipeline, Redirect, Then, Value, What};
-use super::tape::{Answer, Ask, Flow, Stop, Tape};
+use super::state::{ShellState, Target, Variable};
+use super::syntax::{
+    AndOrList, Assign, AssignedValue, CommandKind, CommandList, Connector, Pipeline, Redirect,
+    RedirectKind, ShellCommand,
+};
+use super::tape::{ShellFlow, ShellStop, ShellTape, Syscall, SyscallResult};
 use super::{number, pattern};
 use crate::shapes::start::Start;
 use std::sync::Arc;
@@ -20,8 +23,8 @@ const GUESSED: usize = 3;
 
 /// A running script.
 pub(super) struct Shell<'a> {
-    pub(super) state: State,
-    pub(super) tape: &'a mut Tape,
+    pub(super) state: ShellState,
+    pub(super) tape: &'a mut ShellTape,
     pub(super) start: &'a Start,
     /// Whether answers are guesses: then a loop that waits for one ends in time.
     pub(super) guesses: bool,
@@ -30,18 +33,21 @@ pub(super) struct Shell<'a> {
 }
 
 impl Shell<'_> {
-    pub(super) fn ask(&mut self, ask: Ask) -> Flow<Answer> {
+    pub(super) fn ask(&mut self, ask: Syscall) -> ShellFlow<SyscallResult> {
         self.tape.ask(ask)
     }
     /// Counts what is done.
-    pub(super) fn spend(&mut self, steps: usize) -> Flow<()> {
+    pub(super) fn spend(&mut self, steps: usize) -> ShellFlow<()> {
         self.state.steps += steps as u64;
-        if self.state.steps < MOST { Ok(()) } else { Err(Stop::Spent) }
+        if self.state.steps < MOST { Ok(()) } else { Err(ShellStop::Spent) }
     }
     /// Does something that may come to itself again.
-    pub(super) fn deeper<T>(&mut self, run: impl FnOnce(&mut Self) -> Flow<T>) -> Flow<T> {
+    pub(super) fn deeper<T>(
+        &mut self,
+        run: impl FnOnce(&mut Self) -> ShellFlow<T>,
+    ) -> ShellFlow<T> {
         if MOST_OPEN <= self.open {
-            return Err(Stop::Spent);
+            return Err(ShellStop::Spent);
         }
         self.open += 1;
         let result = run(self);
@@ -49,7 +55,7 @@ impl Shell<'_> {
         result
     }
 
-    pub(super) fn list(&mut self, list: &List) -> Flow<()> {
+    pub(super) fn list(&mut self, list: &CommandList) -> ShellFlow<()> {
         let (mut place, from) = self.tape.enter(&mut self.state);
         for (at, item) in list.iter().enumerate().skip(from) {
             self.item(item)?;
@@ -58,7 +64,7 @@ impl Shell<'_> {
         Ok(())
     }
 
-    fn item(&mut self, item: &Item) -> Flow<()> {
+    fn item(&mut self, item: &AndOrList) -> ShellFlow<()> {
         if !item.background {
             return self.chain(item);
         }
@@ -70,15 +76,15 @@ impl Shell<'_> {
         Ok(())
     }
 
-    fn chain(&mut self, item: &Item) -> Flow<()> {
+    fn chain(&mut self, item: &AndOrList) -> ShellFlow<()> {
         let pipelines = std::iter::once(&item.first).chain(item.rest.iter().map(|(_, next)| next));
         let thens = std::iter::once(None).chain(item.rest.iter().map(|(then, _)| Some(*then)));
         let last = item.rest.len();
         for (at, (then, pipeline)) in thens.zip(pipelines).enumerate() {
             let runs = match then {
                 None => true,
-                Some(Then::IfTrue) => self.state.status == 0,
-                Some(Then::IfFalse) => self.state.status != 0,
+                Some(Connector::IfTrue) => self.state.status == 0,
+                Some(Connector::IfFalse) => self.state.status != 0,
             };
             if !runs {
                 continue;
@@ -89,13 +95,13 @@ impl Shell<'_> {
             let looked_at = std::mem::replace(&mut self.state.tested, tested);
             result?;
             if self.state.stops_at_errors && !looked_at && self.state.status != 0 {
-                return Err(Stop::Exit(self.state.status));
+                return Err(ShellStop::Exit(self.state.status));
             }
         }
         Ok(())
     }
 
-    fn pipeline(&mut self, pipeline: &Pipeline) -> Flow<()> {
+    fn pipeline(&mut self, pipeline: &Pipeline) -> ShellFlow<()> {
         let Some((last, before)) = pipeline.commands.split_last() else { return Ok(()) };
         let input = self.state.input.clone();
         for command in before {
@@ -116,7 +122,7 @@ impl Shell<'_> {
     }
 
     /// Runs something in a shell of its own: what it sets is gone afterwards, what it writes is not.
-    pub(super) fn apart(&mut self, run: impl FnOnce(&mut Self) -> Flow<()>) -> Flow<()> {
+    pub(super) fn apart(&mut self, run: impl FnOnce(&mut Self) -> ShellFlow<()>) -> ShellFlow<()> {
         let before = self.state.clone();
         let result = run(self);
         let state = &mut self.state;
@@ -129,15 +135,18 @@ impl Shell<'_> {
         state.tested = before.tested;
         state.bash = before.bash;
         match result {
-            Err(Stop::Exit(code) | Stop::Return(code)) => state.status = code,
-            Err(Stop::Break(_) | Stop::Continue(_)) => {}
+            Err(ShellStop::Exit(code) | ShellStop::Return(code)) => state.status = code,
+            Err(ShellStop::Break(_) | ShellStop::Continue(_)) => {}
             other => return other,
         }
         Ok(())
     }
 
     /// What something prints.
-    pub(super) fn catch(&mut self, run: impl FnOnce(&mut Self) -> Flow<()>) -> Flow<String> {
+    pub(super) fn catch(
+        &mut self,
+        run: impl FnOnce(&mut Self) -> ShellFlow<()>,
+    ) -> ShellFlow<String> {
         let place = Target::Caught(self.state.caught.len());
         let before = std::mem::replace(&mut self.state.out, place);
         self.state.caught.push(String::new());
@@ -147,16 +156,16 @@ impl Shell<'_> {
     }
 
     /// Prints to standard output.
-    pub(super) fn out(&mut self, text: &str) -> Flow<()> {
+    pub(super) fn out(&mut self, text: &str) -> ShellFlow<()> {
         let target = self.state.out.clone();
         self.write(&target, text)
     }
     /// Prints to standard error.
-    pub(super) fn err(&mut self, text: &str) -> Flow<()> {
+    pub(super) fn err(&mut self, text: &str) -> ShellFlow<()> {
         let target = self.state.err.clone();
         self.write(&target, text)
     }
-    fn write(&mut self, target: &Target, text: &str) -> Flow<()> {
+    fn write(&mut self, target: &Target, text: &str) -> ShellFlow<()> {
         if text.is_empty() {
             return Ok(());
         }
@@ -186,8 +195,8 @@ impl Shell<'_> {
     fn redirected(
         &mut self,
         redirects: &[Redirect],
-        run: impl FnOnce(&mut Self) -> Flow<()>,
-    ) -> Flow<()> {
+        run: impl FnOnce(&mut Self) -> ShellFlow<()>,
+    ) -> ShellFlow<()> {
         if redirects.is_empty() {
             return run(self);
         }
@@ -198,11 +207,11 @@ impl Shell<'_> {
     }
 
     /// Turns streams elsewhere; false if a file cannot be read.
-    fn redirect(&mut self, redirects: &[Redirect]) -> Flow<bool> {
+    fn redirect(&mut self, redirects: &[Redirect]) -> ShellFlow<bool> {
         for Redirect { stream, kind } in redirects {
             match kind {
-                Kind::Text(word) => self.state.input = self.one(word)?.into(),
-                Kind::From(word) => {
+                RedirectKind::Text(word) => self.state.input = self.one(word)?.into(),
+                RedirectKind::From(word) => {
                     let path = self.one(word)?;
                     let Some(text) = self.state.read(&path) else {
                         self.err(&format!("sh: {path}: No such file or directory\n"))?;
@@ -211,7 +220,7 @@ impl Shell<'_> {
                     };
                     self.state.input = text;
                 }
-                Kind::Like(word) => {
+                RedirectKind::Like(word) => {
                     let like = match self.one(word)?.as_str() {
                         "1" => self.state.out.clone(),
                         "2" => self.state.err.clone(),
@@ -219,7 +228,7 @@ impl Shell<'_> {
                     };
                     *self.stream(*stream) = like;
                 }
-                Kind::To { word, append, both } => {
+                RedirectKind::To { word, append, both } => {
                     let path = self.one(word)?;
                     if let Some((host, port)) =
                         path.strip_prefix("/dev/tcp/").and_then(|at| at.split_once('/'))
@@ -256,9 +265,9 @@ impl Shell<'_> {
         if number == 2 { &mut self.state.err } else { &mut self.state.out }
     }
 
-    pub(super) fn command(&mut self, command: &Command) -> Flow<()> {
+    pub(super) fn command(&mut self, command: &ShellCommand) -> ShellFlow<()> {
         self.spend(1)?;
-        if let What::Simple { words, .. } = &command.what
+        if let CommandKind::Simple { words, .. } = &command.what
             && let [only] = words.as_slice()
             && only.letters() == Some("exec")
         {
@@ -268,12 +277,12 @@ impl Shell<'_> {
         self.deeper(|shell| shell.redirected(&command.redirects, |shell| shell.what(&command.what)))
     }
 
-    fn what(&mut self, what: &What) -> Flow<()> {
+    fn what(&mut self, what: &CommandKind) -> ShellFlow<()> {
         match what {
-            What::Simple { assigns, words } => return self.simple(assigns, words),
-            What::Group(list) => return self.list(list),
-            What::Subshell(list) => return self.apart(|shell| shell.list(list)),
-            What::If { branches, otherwise } => {
+            CommandKind::Simple { assigns, words } => return self.simple(assigns, words),
+            CommandKind::Group(list) => return self.list(list),
+            CommandKind::Subshell(list) => return self.apart(|shell| shell.list(list)),
+            CommandKind::If { branches, otherwise } => {
                 for (test, body) in branches {
                     if self.holds(test)? {
                         return self.list(body);
@@ -282,8 +291,8 @@ impl Shell<'_> {
                 self.state.status = 0;
                 return otherwise.as_ref().map_or(Ok(()), |body| self.list(body));
             }
-            What::Loop { until, test, body } => return self.wait(*until, test, body),
-            What::For { name, words, body } => {
+            CommandKind::Loop { until, test, body } => return self.wait(*until, test, body),
+            CommandKind::For { name, words, body } => {
                 let values = match words {
                     Some(words) => self.words(words)?,
                     None => self.state.args.get(1..).unwrap_or_default().to_vec(),
@@ -295,7 +304,7 @@ impl Shell<'_> {
                     shell.list(body).map(|()| true)
                 })?;
             }
-            What::Count { parts: [first, test, step], body } => {
+            CommandKind::Count { parts: [first, test, step], body } => {
                 self.number(first)?;
                 self.repeat(|shell, round| {
                     if round != 0 {
@@ -307,7 +316,7 @@ impl Shell<'_> {
                     Ok(false)
                 })?;
             }
-            What::Case { word, arms } => {
+            CommandKind::Case { word, arms } => {
                 let text = self.one(word)?;
                 self.state.status = 0;
                 for (patterns, body) in arms {
@@ -318,29 +327,29 @@ impl Shell<'_> {
                     }
                 }
             }
-            What::Function { name, body } => {
+            CommandKind::Function { name, body } => {
                 Arc::make_mut(&mut self.state.functions).insert(name.clone(), body.clone());
                 self.state.status = 0;
             }
-            What::Test(words) => self.state.status = i32::from(!self.test_words(words)?),
-            What::Number(word) => self.state.status = i32::from(self.number(word)? == 0),
+            CommandKind::Test(words) => self.state.status = i32::from(!self.test_words(words)?),
+            CommandKind::Number(word) => self.state.status = i32::from(self.number(word)? == 0),
         }
         Ok(())
     }
 
-    pub(super) fn number(&mut self, word: &super::syntax::Word) -> Flow<i64> {
+    pub(super) fn number(&mut self, word: &super::syntax::Word) -> ShellFlow<i64> {
         let text = self.one(word)?;
         match number::value(&mut self.state, &text) {
             Some(value) => Ok(value),
             None => {
                 self.err(&format!("sh: {text}: arithmetic syntax error\n"))?;
-                Err(Stop::Exit(2))
+                Err(ShellStop::Exit(2))
             }
         }
     }
 
     /// Whether a list ends well; nothing in it ends the script.
-    fn holds(&mut self, list: &List) -> Flow<bool> {
+    fn holds(&mut self, list: &CommandList) -> ShellFlow<bool> {
         let before = std::mem::replace(&mut self.state.tested, true);
         let result = self.list(list);
         self.state.tested = before;
@@ -348,7 +357,7 @@ impl Shell<'_> {
     }
 
     /// `while` and `until`.
-    fn wait(&mut self, until: bool, test: &List, body: &List) -> Flow<()> {
+    fn wait(&mut self, until: bool, test: &CommandList, body: &CommandList) -> ShellFlow<()> {
         let always = !until && is_true(test);
         let mut status = 0;
         self.repeat(|shell, round| {
@@ -357,7 +366,7 @@ impl Shell<'_> {
             let asked = heard != shell.tape.played;
             if shell.guesses && GUESSED <= round && holds && (asked || always) {
                 // Only a break ends it, and none came; or what it waits for comes some day.
-                return if always { shell.ask(Ask::Forever).map(|_| false) } else { Ok(false) };
+                return if always { shell.ask(Syscall::Forever).map(|_| false) } else { Ok(false) };
             }
             if holds {
                 shell.list(body)?;
@@ -370,15 +379,18 @@ impl Shell<'_> {
     }
 
     /// Does something again and again until it says that it is over.
-    fn repeat(&mut self, mut round: impl FnMut(&mut Self, usize) -> Flow<bool>) -> Flow<()> {
+    fn repeat(
+        &mut self,
+        mut round: impl FnMut(&mut Self, usize) -> ShellFlow<bool>,
+    ) -> ShellFlow<()> {
         let (mut place, from) = self.tape.enter(&mut self.state);
         for at in from.. {
             self.spend(1)?;
             match round(self, at) {
-                Ok(true) | Err(Stop::Continue(0 | 1)) => {}
-                Ok(false) | Err(Stop::Break(0 | 1)) => break,
-                Err(Stop::Continue(levels)) => return Err(Stop::Continue(levels - 1)),
-                Err(Stop::Break(levels)) => return Err(Stop::Break(levels - 1)),
+                Ok(true) | Err(ShellStop::Continue(0 | 1)) => {}
+                Ok(false) | Err(ShellStop::Break(0 | 1)) => break,
+                Err(ShellStop::Continue(levels)) => return Err(ShellStop::Continue(levels - 1)),
+                Err(ShellStop::Break(levels)) => return Err(ShellStop::Break(levels - 1)),
                 Err(other) => return Err(other),
             }
             self.tape.mark(&mut place, at + 1, &self.state);
@@ -386,7 +398,7 @@ impl Shell<'_> {
         Ok(())
     }
 
-    fn simple(&mut self, assigns: &[Assign], words: &[super::syntax::Word]) -> Flow<()> {
+    fn simple(&mut self, assigns: &[Assign], words: &[super::syntax::Word]) -> ShellFlow<()> {
         let argv = self.words(words)?;
         let declares = ["export", "local", "declare", "readonly", "typeset"];
         if argv.first().is_none_or(|name| declares.contains(&name.as_str())) {
@@ -408,18 +420,18 @@ impl Shell<'_> {
         result
     }
 
-    fn assign(&mut self, assign: &Assign) -> Flow<()> {
+    fn assign(&mut self, assign: &Assign) -> ShellFlow<()> {
         let Assign { name, index, append, value } = assign;
         let mut variable: Variable = self.state.variables.get(name).cloned().unwrap_or_default();
         match (value, index) {
-            (Value::Many(words), _) => {
+            (AssignedValue::Many(words), _) => {
                 let words = self.words(words)?;
                 if !append {
                     variable.values.clear();
                 }
                 variable.values.extend(words);
             }
-            (Value::One(word), index) => {
+            (AssignedValue::One(word), index) => {
                 let at = match index {
                     Some(index) => usize::try_from(self.number(index)?).unwrap_or(0).min(10_000),
                     None => 0,
@@ -443,9 +455,9 @@ impl Shell<'_> {
     }
 
     /// Calls a function.
-    pub(super) fn function(&mut self, body: &Command, argv: &[String]) -> Flow<()> {
+    pub(super) fn function(&mut self, body: &ShellCommand, argv: &[String]) -> ShellFlow<()> {
         if DEEPEST < self.state.calls {
-            return Err(Stop::Spent);
+            return Err(ShellStop::Spent);
         }
         let zero = self.state.args.first().cloned().unwrap_or_default();
         let args = std::iter::once(zero).chain(argv.iter().skip(1).cloned()).collect();
@@ -455,7 +467,7 @@ impl Shell<'_> {
         self.state.calls -= 1;
         self.state.args = before;
         match result {
-            Err(Stop::Return(code)) => self.state.status = code,
+            Err(ShellStop::Return(code)) => self.state.status = code,
             other => return other,
         }
         Ok(())
@@ -463,11 +475,11 @@ impl Shell<'_> {
 }
 
 /// Whether a test is `true`, `:` or `[ 1 ]`.
-fn is_true(test: &List) -> bool {
-    let [Item { first: Pipeline { negated: false, commands }, rest, .. }] = &**test else {
+fn is_true(test: &CommandList) -> bool {
+    let [AndOrList { first: Pipeline { negated: false, commands }, rest, .. }] = &**test else {
         return false;
     };
-    let [Command { what: What::Simple { words, .. }, .. }] = commands.as_slice() else {
+    let [ShellCommand { what: CommandKind::Simple { words, .. }, .. }] = commands.as_slice() else {
         return false;
     };
     let words: Option<Vec<&str>> = words.iter().map(expand::letters).collect();

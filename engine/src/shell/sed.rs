@@ -4,7 +4,7 @@
 
 use super::budget::afford;
 use super::regex::Regex;
-use super::tape::Flow;
+use super::tape::ShellFlow;
 
 #[derive(Clone, Debug)]
 enum Line {
@@ -30,7 +30,7 @@ enum Does {
 
 /// A command, and for which lines it is.
 #[derive(Clone, Debug)]
-pub(super) struct Command {
+pub(super) struct SedCommand {
     from: Option<Line>,
     to: Option<Line>,
     negated: bool,
@@ -38,7 +38,7 @@ pub(super) struct Command {
 }
 
 /// Reads a script; `None` if it has something that is not known here.
-pub(super) fn read(script: &str, extended: bool) -> Option<Vec<Command>> {
+pub(super) fn read(script: &str, extended: bool) -> Option<Vec<SedCommand>> {
     let mut reader = Reader { text: script.chars().collect(), at: 0, extended };
     let mut commands = Vec::new();
     loop {
@@ -70,7 +70,7 @@ impl Reader {
         self.at += usize::from(there);
         there
     }
-    fn command(&mut self) -> Option<Command> {
+    fn command(&mut self) -> Option<SedCommand> {
         let from = self.line()?;
         let to = if self.takes(',') { self.line()? } else { None };
         while self.takes(' ') {}
@@ -106,7 +106,7 @@ impl Reader {
             }
             _ => return None,
         };
-        Some(Command { from, to, negated, does })
+        Some(SedCommand { from, to, negated, does })
     }
     /// `3`, `$`, `/x/`, or nothing.
     fn line(&mut self) -> Option<Option<Line>> {
@@ -152,7 +152,7 @@ impl Reader {
 }
 
 /// What a script makes of a text.
-pub(super) fn run(commands: &[Command], text: &str, quiet: bool) -> Flow<String> {
+pub(super) fn run(commands: &[SedCommand], text: &str, quiet: bool) -> ShellFlow<String> {
     let mut out = String::new();
     let mut inside = vec![false; commands.len()];
     let lines: Vec<&str> = text.lines().collect();

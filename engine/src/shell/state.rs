@@ -2,7 +2,7 @@
 //!
 //! It is cloned at every point from which a script may have to go on, so what is large is shared.
 
-use super::syntax::Command;
+use super::syntax::ShellCommand;
 use crate::words::order::Gather;
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
@@ -22,7 +22,7 @@ pub(super) enum Target {
     Shown {
         error: bool,
     },
-    /// A text that something waits for, by its place in [`State::caught`].
+    /// A text that something waits for, by its place in [`ShellState::caught`].
     Caught(usize),
     /// A file, by its whole path.
     File(String),
@@ -30,15 +30,15 @@ pub(super) enum Target {
 }
 
 /// Files by their whole path.
-pub(super) type Disk = BTreeMap<String, Arc<str>>;
+pub(super) type ShellFiles = BTreeMap<String, Arc<str>>;
 
 #[derive(Clone, Debug)]
-pub(super) struct State {
+pub(super) struct ShellState {
     pub(super) variables: Arc<BTreeMap<String, Variable>>,
-    pub(super) functions: Arc<BTreeMap<String, Arc<Command>>>,
+    pub(super) functions: Arc<BTreeMap<String, Arc<ShellCommand>>>,
     /// `$0`, `$1`, ...
     pub(super) args: Arc<Vec<String>>,
-    pub(super) files: Arc<Disk>,
+    pub(super) files: Arc<ShellFiles>,
     pub(super) folders: Arc<BTreeSet<String>>,
     /// The folder that one is in.
     pub(super) folder: String,
@@ -68,7 +68,7 @@ pub(super) struct State {
     pub(super) servers: u32,
 }
 
-impl State {
+impl ShellState {
     /// `path`, told from the root.
     pub(super) fn whole(&self, path: &str) -> String {
         let from = if path.starts_with('/') { "" } else { self.folder.as_str() };

@@ -4,19 +4,19 @@
 use std::sync::Arc;
 
 /// Commands, one after the other.
-pub(super) type List = Arc<[Item]>;
+pub(super) type CommandList = Arc<[AndOrList]>;
 
 /// `a && b || c`, perhaps in the background.
 #[derive(Clone, PartialEq, Eq, Debug)]
-pub(super) struct Item {
+pub(super) struct AndOrList {
     pub(super) first: Pipeline,
-    pub(super) rest: Vec<(Then, Pipeline)>,
+    pub(super) rest: Vec<(Connector, Pipeline)>,
     pub(super) background: bool,
 }
 
 /// When the next pipeline runs.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub(super) enum Then {
+pub(super) enum Connector {
     /// `&&`
     IfTrue,
     /// `||`
@@ -27,53 +27,53 @@ pub(super) enum Then {
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub(super) struct Pipeline {
     pub(super) negated: bool,
-    pub(super) commands: Vec<Command>,
+    pub(super) commands: Vec<ShellCommand>,
 }
 
 /// A command, and where its input and output go.
 #[derive(Clone, PartialEq, Eq, Debug)]
-pub(super) struct Command {
-    pub(super) what: What,
+pub(super) struct ShellCommand {
+    pub(super) what: CommandKind,
     pub(super) redirects: Vec<Redirect>,
 }
 
 /// What a command is.
 #[derive(Clone, PartialEq, Eq, Debug)]
-pub(super) enum What {
+pub(super) enum CommandKind {
     Simple {
         assigns: Vec<Assign>,
         words: Vec<Word>,
     },
-    Group(List),
-    Subshell(List),
+    Group(CommandList),
+    Subshell(CommandList),
     If {
-        branches: Vec<(List, List)>,
-        otherwise: Option<List>,
+        branches: Vec<(CommandList, CommandList)>,
+        otherwise: Option<CommandList>,
     },
     /// `while`, or `until` if that is true.
     Loop {
         until: bool,
-        test: List,
-        body: List,
+        test: CommandList,
+        body: CommandList,
     },
     /// Over the words, or over the arguments.
     For {
         name: String,
         words: Option<Vec<Word>>,
-        body: List,
+        body: CommandList,
     },
     /// `for ((a; b; c))`
     Count {
         parts: [Word; 3],
-        body: List,
+        body: CommandList,
     },
     Case {
         word: Word,
-        arms: Vec<(Vec<Word>, List)>,
+        arms: Vec<(Vec<Word>, CommandList)>,
     },
     Function {
         name: String,
-        body: Arc<Command>,
+        body: Arc<ShellCommand>,
     },
     /// `[[ ... ]]`; its operators are words, too.
     Test(Vec<Word>),
@@ -87,22 +87,22 @@ pub(super) struct Assign {
     pub(super) name: String,
     pub(super) index: Option<Word>,
     pub(super) append: bool,
-    pub(super) value: Value,
+    pub(super) value: AssignedValue,
 }
 
 #[derive(Clone, PartialEq, Eq, Debug)]
-pub(super) enum Value {
+pub(super) enum AssignedValue {
     One(Word),
     Many(Vec<Word>),
 }
 
 /// A word, not put together yet.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
-pub(super) struct Word(pub(super) Vec<Part>);
+pub(super) struct Word(pub(super) Vec<WordPart>);
 
 /// A piece of a word. What is quoted is neither split nor a pattern.
 #[derive(Clone, PartialEq, Eq, Debug)]
-pub(super) enum Part {
+pub(super) enum WordPart {
     Text {
         text: String,
         quoted: bool,
@@ -115,7 +115,7 @@ pub(super) enum Part {
     },
     /// `$(...)`
     Output {
-        list: List,
+        list: CommandList,
         quoted: bool,
     },
     /// `$((...))`
@@ -167,11 +167,11 @@ pub(super) enum How {
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub(super) struct Redirect {
     pub(super) stream: u8,
-    pub(super) kind: Kind,
+    pub(super) kind: RedirectKind,
 }
 
 #[derive(Clone, PartialEq, Eq, Debug)]
-pub(super) enum Kind {
+pub(super) enum RedirectKind {
     /// `< file`
     From(Word),
     /// `> file`, `>> file`; `both` streams: `&> file`
@@ -185,12 +185,12 @@ pub(super) enum Kind {
 impl Word {
     /// A word of letters that nothing is done with.
     pub(super) fn plain(text: &str) -> Word {
-        Word(vec![Part::Text { text: text.into(), quoted: false }])
+        Word(vec![WordPart::Text { text: text.into(), quoted: false }])
     }
     /// Its letters, if it is nothing but unquoted ones: only such a word can be a keyword.
     pub(super) fn letters(&self) -> Option<&str> {
         match self.0.as_slice() {
-            [Part::Text { text, quoted: false }] => Some(text),
+            [WordPart::Text { text, quoted: false }] => Some(text),
             _ => None,
         }
     }

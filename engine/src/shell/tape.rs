@@ -7,12 +7,12 @@
 //!
 //! Invariant: a script asks and prints the same things when it hears the same answers.
 
-use super::state::State;
+use super::state::ShellState;
 use crate::words::{Millis, Time};
 
 /// What a script cannot do by itself.
 #[derive(Clone, PartialEq, Eq, Debug)]
-pub enum Ask {
+pub enum Syscall {
     /// Run `redis-cli` to its end.
     Cli {
         /// Its words, without its name.
@@ -54,9 +54,9 @@ pub enum Ask {
     Forever,
 }
 
-/// The answer to an [`Ask`].
+/// The answer to an [`Syscall`].
 #[derive(Clone, PartialEq, Eq, Debug)]
-pub enum Answer {
+pub enum SyscallResult {
     /// A program ended.
     Ended {
         /// Its exit code.
@@ -74,17 +74,17 @@ pub enum Answer {
     Done(bool),
 }
 
-impl Answer {
+impl SyscallResult {
     /// A program ended well and said this.
-    pub fn says(out: &str) -> Answer {
-        Answer::Ended { code: 0, out: out.into(), err: String::new() }
+    pub fn says(out: &str) -> SyscallResult {
+        SyscallResult::Ended { code: 0, out: out.into(), err: String::new() }
     }
 }
 
 /// Why a script does not go on with its next command.
 #[derive(Clone, PartialEq, Eq, Debug)]
-pub(super) enum Stop {
-    Ask(Ask),
+pub(super) enum ShellStop {
+    Ask(Syscall),
     Exit(i32),
     Return(i32),
     Break(u32),
@@ -93,22 +93,22 @@ pub(super) enum Stop {
     Spent,
 }
 
-pub(super) type Flow<T> = Result<T, Stop>;
+pub(super) type ShellFlow<T> = Result<T, ShellStop>;
 
 #[derive(Clone, Debug)]
 enum Heard {
-    Answer(Answer),
+    Answer(SyscallResult),
     /// So far was this list or loop.
     Point {
         of: u64,
         at: usize,
-        state: Box<State>,
+        state: Box<ShellState>,
     },
 }
 
 /// What was heard, and what was shown.
 #[derive(Clone, Debug, Default)]
-pub(super) struct Tape {
+pub(super) struct ShellTape {
     heard: Vec<Heard>,
     pub(super) played: usize,
     delivered: usize,
@@ -117,33 +117,33 @@ pub(super) struct Tape {
 }
 
 /// A list or a loop that runs.
-pub(super) struct Place {
+pub(super) struct RunningBlock {
     of: u64,
     began: usize,
     /// How much was heard at the last point.
     left: usize,
 }
 
-impl Tape {
-    pub(super) fn record(&mut self, answer: Answer) {
+impl ShellTape {
+    pub(super) fn record(&mut self, answer: SyscallResult) {
         self.heard.push(Heard::Answer(answer));
     }
     pub(super) fn rewind(&mut self) {
         self.played = 0;
     }
     /// What was answered to this before; without that the run ends here.
-    pub(super) fn ask(&mut self, ask: Ask) -> Flow<Answer> {
+    pub(super) fn ask(&mut self, ask: Syscall) -> ShellFlow<SyscallResult> {
         match self.heard.get(self.played) {
             Some(Heard::Answer(answer)) => {
                 self.played += 1;
                 Ok(answer.clone())
             }
-            Some(Heard::Point { .. }) => Err(Stop::Spent),
-            None => Err(Stop::Ask(ask)),
+            Some(Heard::Point { .. }) => Err(ShellStop::Spent),
+            None => Err(ShellStop::Ask(ask)),
         }
     }
     /// A list or a loop begins: perhaps where an earlier run has left it.
-    pub(super) fn enter(&mut self, state: &mut State) -> (Place, usize) {
+    pub(super) fn enter(&mut self, state: &mut ShellState) -> (RunningBlock, usize) {
         state.entered += 1;
         let (of, began) = (state.entered, self.played);
         let mut from = 0;
@@ -154,10 +154,10 @@ impl Tape {
             *state = (**then).clone();
             self.played += 1;
         }
-        (Place { of, began, left: self.played }, from)
+        (RunningBlock { of, began, left: self.played }, from)
     }
     /// So far it has come: what was heard on the way is not needed any more.
-    pub(super) fn mark(&mut self, place: &mut Place, at: usize, state: &State) {
+    pub(super) fn mark(&mut self, place: &mut RunningBlock, at: usize, state: &ShellState) {
         if self.played == place.left {
             return;
         }

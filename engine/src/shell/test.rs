@@ -3,16 +3,16 @@
 use super::regex::Regex;
 use super::run::Shell;
 use super::syntax::Word;
-use super::tape::{Flow, Stop};
+use super::tape::{ShellFlow, ShellStop};
 use super::{number, pattern};
 
 impl Shell<'_> {
     /// Whether an expression of `test` is true.
-    pub(super) fn test(&mut self, words: &[String]) -> Flow<bool> {
+    pub(super) fn test(&mut self, words: &[String]) -> ShellFlow<bool> {
         self.deeper(|shell| shell.in_brackets(words))
     }
 
-    fn in_brackets(&mut self, words: &[String]) -> Flow<bool> {
+    fn in_brackets(&mut self, words: &[String]) -> ShellFlow<bool> {
         // The loosest operator comes first.
         for (sign, or) in [("-o", true), ("-a", false)] {
             // As the first word it would be something else.
@@ -37,7 +37,7 @@ impl Shell<'_> {
         }
     }
 
-    fn one_word(&mut self, sign: &str, word: &str) -> Flow<bool> {
+    fn one_word(&mut self, sign: &str, word: &str) -> ShellFlow<bool> {
         let state = &self.state;
         Ok(match sign {
             "-n" => !word.is_empty(),
@@ -57,7 +57,7 @@ impl Shell<'_> {
     }
 
     /// `matches`: the right side may be a pattern.
-    fn two_words(&mut self, left: &str, sign: &str, right: &str, matches: bool) -> Flow<bool> {
+    fn two_words(&mut self, left: &str, sign: &str, right: &str, matches: bool) -> ShellFlow<bool> {
         let same = || if matches { pattern::matches(right, left) } else { left == right };
         Ok(match sign {
             "=" | "==" => same(),
@@ -66,7 +66,7 @@ impl Shell<'_> {
             ">" => right < left,
             "=~" => match Regex::new(right, true, false) {
                 Some(regex) => regex.is_in(left),
-                None => return Err(Stop::Exit(2)),
+                None => return Err(ShellStop::Exit(2)),
             },
             "-nt" | "-ot" | "-ef" => false,
             _ => {
@@ -92,11 +92,11 @@ impl Shell<'_> {
     }
 
     /// `[[ ... ]]`: words are not split, and signs are words.
-    pub(super) fn test_words(&mut self, words: &[Word]) -> Flow<bool> {
+    pub(super) fn test_words(&mut self, words: &[Word]) -> ShellFlow<bool> {
         self.deeper(|shell| shell.in_double_brackets(words))
     }
 
-    fn in_double_brackets(&mut self, words: &[Word]) -> Flow<bool> {
+    fn in_double_brackets(&mut self, words: &[Word]) -> ShellFlow<bool> {
         for (sign, or) in [("||", true), ("&&", false)] {
             if let Some(at) = outside(words, sign) {
                 let left = self.test_words(&words[..at])?;

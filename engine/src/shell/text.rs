@@ -3,7 +3,7 @@
 use super::budget::{WIDEST, afford};
 use super::regex::Regex;
 use super::run::Shell;
-use super::tape::{Ask, Flow};
+use super::tape::{ShellFlow, Syscall};
 use super::tools::split;
 use super::{awk, sed};
 use crate::words::order::Arrange;
@@ -15,7 +15,7 @@ const YES: usize = 16;
 
 impl Shell<'_> {
     /// What a program reads: these files, or else its input. `None`: one is missing, and it said so.
-    fn text_of(&mut self, program: &str, paths: &[&str]) -> Flow<Option<String>> {
+    fn text_of(&mut self, program: &str, paths: &[&str]) -> ShellFlow<Option<String>> {
         if paths.is_empty() {
             return Ok(Some(std::mem::replace(&mut self.state.input, "".into()).to_string()));
         }
@@ -34,7 +34,7 @@ impl Shell<'_> {
 
     /// The exit code of a program that works on text; `None` if it is not known.
     #[expect(clippy::too_many_lines, reason = "a table: what each of them does")]
-    pub(super) fn text_tool(&mut self, name: &str, words: &[String]) -> Flow<Option<i32>> {
+    pub(super) fn text_tool(&mut self, name: &str, words: &[String]) -> ShellFlow<Option<i32>> {
         match name {
             "grep" | "egrep" | "fgrep" => return self.grep(name, words),
             "sed" => return self.sed(words),
@@ -64,7 +64,7 @@ impl Shell<'_> {
             "tr" | "tee" | "envsubst" => self.text_of(name, &[])?,
             // The old way to say how many: `head -1`.
             "tail" if has('f') || has('F') => {
-                self.ask(Ask::Forever)?;
+                self.ask(Syscall::Forever)?;
                 None
             }
             _ => self.text_of(name, &others)?,
@@ -187,7 +187,7 @@ impl Shell<'_> {
         out + rest
     }
 
-    fn grep(&mut self, name: &str, words: &[String]) -> Flow<Option<i32>> {
+    fn grep(&mut self, name: &str, words: &[String]) -> ShellFlow<Option<i32>> {
         let (options, mut others) = split(words, "emABC");
         let has = |wanted: char| options.iter().any(|(option, _)| *option == wanted);
         let given: Vec<&str> =
@@ -234,7 +234,7 @@ impl Shell<'_> {
         Ok(Some(i32::from(hits.is_empty())))
     }
 
-    fn sed(&mut self, words: &[String]) -> Flow<Option<i32>> {
+    fn sed(&mut self, words: &[String]) -> ShellFlow<Option<i32>> {
         let in_place = |word: &&String| word.starts_with("-i") || word.as_str() == "--in-place";
         let edits = words.iter().any(|word| in_place(&word));
         let words: Vec<String> = words.iter().filter(|word| !in_place(word)).cloned().collect();
@@ -269,7 +269,7 @@ impl Shell<'_> {
         Ok(Some(0))
     }
 
-    fn awk(&mut self, words: &[String]) -> Flow<Option<i32>> {
+    fn awk(&mut self, words: &[String]) -> ShellFlow<Option<i32>> {
         let (options, others) = split(words, "Fvf");
         let Some((script, paths)) = others.split_first() else { return Ok(None) };
         let between = options.iter().find(|(option, _)| *option == 'F').map(|(_, value)| *value);
@@ -287,7 +287,7 @@ impl Shell<'_> {
         Ok(Some(code))
     }
 
-    fn seq(&mut self, words: &[String]) -> Flow<i32> {
+    fn seq(&mut self, words: &[String]) -> ShellFlow<i32> {
         let (mut between, mut format, mut numbers) = ("\n".to_owned(), None, Vec::new());
         let mut wide = false;
         let mut words = words.iter();
@@ -330,7 +330,7 @@ impl Shell<'_> {
     }
 
     /// `expr 1 + 2`
-    fn expr(&mut self, words: &[String]) -> Flow<i32> {
+    fn expr(&mut self, words: &[String]) -> ShellFlow<i32> {
         let said = match words {
             [left, sign, right] if sign == "=" || sign == "!=" => {
                 i64::from((left == right) == (sign == "=")).to_string()

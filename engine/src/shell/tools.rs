@@ -1,7 +1,7 @@
 //! The programs that cluster projects call: files, names, ports, time. Those that work on text are in `text`.
 
 use super::run::Shell;
-use super::tape::{Answer, Ask, Flow};
+use super::tape::{ShellFlow, Syscall, SyscallResult};
 use crate::words::Millis;
 
 /// All of them.
@@ -61,7 +61,7 @@ pub fn is_program(name: &str) -> bool {
 impl Shell<'_> {
     /// The exit code of a program; `None` if it is not known.
     #[expect(clippy::too_many_lines, reason = "a table: what each of them does")]
-    pub(super) fn tool(&mut self, name: &str, words: &[String]) -> Flow<Option<i32>> {
+    pub(super) fn tool(&mut self, name: &str, words: &[String]) -> ShellFlow<Option<i32>> {
         if !NAMES.contains(&name) {
             return Ok(None);
         }
@@ -144,7 +144,7 @@ impl Shell<'_> {
         Ok(Some(code))
     }
 
-    fn sleep(&mut self, spans: &[&str]) -> Flow<i32> {
+    fn sleep(&mut self, spans: &[&str]) -> ShellFlow<i32> {
         let mut seconds = 0.0;
         for span in spans {
             let (number, unit) = match span.chars().last() {
@@ -164,26 +164,26 @@ impl Shell<'_> {
             seconds += number * times;
         }
         if seconds < LONGEST_S {
-            self.ask(Ask::Sleep(Millis((seconds.max(0.0) * 1000.0) as u64)))?;
+            self.ask(Syscall::Sleep(Millis((seconds.max(0.0) * 1000.0) as u64)))?;
         } else {
-            self.ask(Ask::Forever)?;
+            self.ask(Syscall::Forever)?;
         }
         Ok(0)
     }
 
     /// The address behind a name.
-    pub(super) fn resolve(&mut self, name: &str) -> Flow<Option<String>> {
+    pub(super) fn resolve(&mut self, name: &str) -> ShellFlow<Option<String>> {
         if name == self.start.hostname && !name.is_empty() {
             return Ok(self.start.addresses.first().cloned());
         }
-        match self.ask(Ask::Resolve(name.to_owned()))? {
-            Answer::Found(address) => Ok(address),
+        match self.ask(Syscall::Resolve(name.to_owned()))? {
+            SyscallResult::Found(address) => Ok(address),
             _ => Ok(None),
         }
     }
 
     /// `getent hosts a b`, `dig +short a`
-    fn look_up(&mut self, program: &str, words: &[&str]) -> Flow<i32> {
+    fn look_up(&mut self, program: &str, words: &[&str]) -> ShellFlow<i32> {
         let short = words.contains(&"+short");
         let names = match (program, words) {
             ("getent", [_database, names @ ..]) => names,
@@ -219,7 +219,7 @@ impl Shell<'_> {
     }
 
     /// `nc -z host port`; what talks is not known here.
-    fn knock(&mut self, words: &[String]) -> Flow<Option<i32>> {
+    fn knock(&mut self, words: &[String]) -> ShellFlow<Option<i32>> {
         let (options, others) = split(words, "wipqs");
         let [host, port, ..] = others.as_slice() else { return Ok(None) };
         let Ok(port) = port.parse() else { return Ok(None) };
@@ -230,12 +230,12 @@ impl Shell<'_> {
     }
 
     /// Whether somebody listens at a port.
-    pub(super) fn is_open(&mut self, host: &str, port: u16) -> Flow<bool> {
-        let answer = self.ask(Ask::Knock { host: host.to_owned(), port })?;
-        Ok(answer == Answer::Done(true))
+    pub(super) fn is_open(&mut self, host: &str, port: u16) -> ShellFlow<bool> {
+        let answer = self.ask(Syscall::Knock { host: host.to_owned(), port })?;
+        Ok(answer == SyscallResult::Done(true))
     }
 
-    fn copy(&mut self, name: &str, paths: &[&str]) -> Flow<i32> {
+    fn copy(&mut self, name: &str, paths: &[&str]) -> ShellFlow<i32> {
         let Some((to, from)) = paths.split_last() else { return Ok(1) };
         let into = self.state.is_folder(to) || 1 < from.len() || to.ends_with('/');
         let mut code = 0;
@@ -273,7 +273,7 @@ impl Shell<'_> {
         Ok(code)
     }
 
-    fn show_folder(&mut self, path: &str) -> Flow<i32> {
+    fn show_folder(&mut self, path: &str) -> ShellFlow<i32> {
         let path = if path.is_empty() { "." } else { path };
         if self.state.read(path).is_some() {
             self.out(&format!("{path}\n"))?;

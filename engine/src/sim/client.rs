@@ -36,7 +36,7 @@ pub(in crate::sim) enum ClientEvent<'a> {
 
 /// Where a plain connection stands.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub enum Line {
+pub enum DialState {
     /// Being opened.
     Opening,
     /// Open.
@@ -49,7 +49,7 @@ pub enum Line {
 #[derive(Clone, Debug)]
 pub(in crate::sim) struct Plain {
     pub(in crate::sim) conn: ConnId,
-    pub(in crate::sim) line: Line,
+    pub(in crate::sim) line: DialState,
     /// What is sent once the connection is open.
     waiting: Vec<Argv>,
     pub(in crate::sim) replies: VecDeque<(Reply, Protocol)>,
@@ -112,8 +112,8 @@ impl World {
         replies.unwrap_or_default().into_iter().map(|(reply, _)| reply).collect()
     }
     /// Whether a plain connection is open.
-    pub fn line(&mut self, client: ClientId) -> Line {
-        self.plain_mut(client).map_or(Line::Closed, |plain| plain.line)
+    pub fn line(&mut self, client: ClientId) -> DialState {
+        self.plain_mut(client).map_or(DialState::Closed, |plain| plain.line)
     }
     /// Closes a plain connection.
     pub fn hang_up(&mut self, client: ClientId) {
@@ -137,7 +137,7 @@ impl World {
             if let Some((reply, _)) = self.receive_reply(client) {
                 return Some(reply);
             }
-            if self.line(client) == Line::Closed || !self.step_event(deadline, log) {
+            if self.line(client) == DialState::Closed || !self.step_event(deadline, log) {
                 return None;
             }
         }
@@ -161,7 +161,7 @@ impl World {
         let place = Place::Container(node);
         let plain = Plain {
             conn,
-            line: Line::Opening,
+            line: DialState::Opening,
             waiting: Vec::new(),
             replies: VecDeque::new(),
             once,
@@ -214,13 +214,13 @@ impl World {
     ) {
         let Some(plain) = self.plain_mut(client) else { return };
         match plain.line {
-            Line::Opening => plain.waiting.push(argv),
-            Line::Open => {
+            DialState::Opening => plain.waiting.push(argv),
+            DialState::Open => {
                 let to = plain.conn.other();
                 let request = Payload::Client(ClientData::Request(argv));
                 self.transmit(to, request, because, log);
             }
-            Line::Closed => {}
+            DialState::Closed => {}
         }
     }
 
@@ -263,7 +263,7 @@ impl World {
         let Some(plain) = self.plain_mut(client) else { return };
         match heard {
             ClientEvent::Connected => {
-                plain.line = Line::Open;
+                plain.line = DialState::Open;
                 let because = cause.and_then(|cause| match cause {
                     Cause::Packet { because, .. } => because,
                     Cause::Tick | Cause::Entry(_) => None,
@@ -287,7 +287,7 @@ impl World {
 
     fn plain_ends(&mut self, client: ClientId, why: &str, cause: Option<Cause>, log: &mut dyn Log) {
         let Some(plain) = self.plain_mut(client) else { return };
-        plain.line = Line::Closed;
+        plain.line = DialState::Closed;
         if plain.once {
             self.note(Who::Client(client), What::NoReply(why.to_string()), cause, log);
             self.end_client(client, log);

@@ -6,7 +6,7 @@
 //! again until the first of them starts. Compose ends when all is started, or at its first error.
 //! Absent: what it prints ([`crate::compose::print`]), and images that must be pulled.
 
-use crate::compose::print::{self, Progress, Row};
+use crate::compose::print::{self, RowProgress, UpRow};
 use crate::shapes::Spec;
 use crate::shapes::spec::{Container, ContainerIx, Until};
 use crate::sim::action::Action;
@@ -28,7 +28,7 @@ enum Task {
 
 /// `docker compose up -d` at a moment.
 #[derive(Clone, PartialEq, Eq, Debug)]
-pub struct Up {
+pub struct ComposeUp {
     tasks: Vec<Task>,
     /// Which containers have been started, whatever became of them.
     started: Vec<bool>,
@@ -40,10 +40,10 @@ pub struct Up {
 /// How long the networks take, in microseconds: less than the quickest container (`sim::up`).
 const NETWORKS_US: u64 = 15_000;
 
-impl Up {
+impl ComposeUp {
     /// Nothing is done yet.
-    pub fn new(spec: &Spec) -> Up {
-        let mut up = Up {
+    pub fn new(spec: &Spec) -> ComposeUp {
+        let mut up = ComposeUp {
             tasks: vec![Task::Ahead; spec.containers.len()],
             started: spec.containers.iter().map(|own| own.inside.is_some()).collect(),
             start: spec.start,
@@ -132,12 +132,12 @@ impl Up {
     }
 
     /// The rows of its table, in the order in which compose came to them.
-    pub fn rows(&self, spec: &Spec, now: Time) -> Vec<Row> {
+    pub fn rows(&self, spec: &Spec, now: Time) -> Vec<UpRow> {
         let made = NETWORKS_US <= now.micros_since(self.start);
-        let network = |name: &str| Row {
+        let network = |name: &str| UpRow {
             what: format!("Network {name}"),
             status: if made { "Created" } else { "Creating" }.into(),
-            progress: if made { Progress::Done } else { Progress::Working },
+            progress: if made { RowProgress::Done } else { RowProgress::Working },
             ms: now.micros_since(self.start).min(NETWORKS_US) / 1000,
         };
         let networks = spec.networks.iter().map(|own| network(&own.name));
@@ -232,18 +232,22 @@ fn is_awaited(spec: &Spec, ix: ContainerIx, so_far: impl Fn(Until) -> bool) -> b
     dependencies.any(|dependency| dependency.on == ix && so_far(dependency.until))
 }
 
-fn row(container: &Container, task: &Task, now: Time) -> Option<Row> {
+fn row(container: &Container, task: &Task, now: Time) -> Option<UpRow> {
     let (since, until, status, progress) = match task {
         Task::Ahead => return None,
-        Task::Working { since, status } => (*since, now, (*status).to_owned(), Progress::Working),
-        Task::Done { since, until, status } => {
-            (*since, *until, (*status).to_owned(), Progress::Done)
+        Task::Working { since, status } => {
+            (*since, now, (*status).to_owned(), RowProgress::Working)
         }
-        Task::Failed { since, until, status } => (*since, *until, status.clone(), Progress::Failed),
+        Task::Done { since, until, status } => {
+            (*since, *until, (*status).to_owned(), RowProgress::Done)
+        }
+        Task::Failed { since, until, status } => {
+            (*since, *until, status.clone(), RowProgress::Failed)
+        }
     };
     let ms = until.micros_since(since) / 1000;
     // What begins later is not there yet: the cursor stands before it.
-    (since <= now).then(|| Row {
+    (since <= now).then(|| UpRow {
         what: format!("Container {}", container.name),
         status,
         progress,

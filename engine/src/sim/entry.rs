@@ -168,7 +168,7 @@ pub enum PacketKind {
     /// The answer to it, and the answer to that.
     SynAck,
     /// A packet of the cluster bus.
-    Bus(message::Kind),
+    Bus(message::MessageKind),
     /// A command.
     Request,
     /// A reply.
@@ -241,7 +241,7 @@ pub enum PacketEvent<'a> {
 
 /// What a server answers to a program outside of the simulation.
 #[derive(Clone, Copy, Debug)]
-pub struct Answer<'a> {
+pub struct OutsideReply<'a> {
     /// Its number, from 1: answers are no entries.
     pub nth: u64,
     /// When it arrives.
@@ -265,7 +265,7 @@ pub trait Log {
         false
     }
     /// A server answered a program outside ([`Action::Bytes`]).
-    fn answer(&mut self, _answer: Answer<'_>) {}
+    fn answer(&mut self, _answer: OutsideReply<'_>) {}
     /// The connection of a program outside was refused, closed, or reset. `cut`: in the middle of an
     /// answer, of which the program has got no more than its kernel took.
     fn hung_up(&mut self, _client: ClientId, _cut: bool) {}

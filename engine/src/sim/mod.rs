@@ -45,12 +45,14 @@ mod why;
 pub mod workload;
 
 pub use action::{Action, ClockChange, Done, Group, Place, Refusal, Rule, Verdict};
-pub use client::Line;
-pub use entry::{Answer, Cause, Entry, Life, Log, PacketEvent, PacketKind, PacketNote, What, Who};
+pub use client::DialState;
+pub use entry::{
+    Cause, Entry, Life, Log, OutsideReply, PacketEvent, PacketKind, PacketNote, What, Who,
+};
 pub use ids::{ClientId, EntryId, PacketId};
 pub use service::Service;
 pub use why::why;
-pub use workload::{Application, Came, Load, Report, Write};
+pub use workload::{Application, Load, Report, Write, WriteOutcome};
 
 pub use inspect::{ClientView, ContainerState};
 

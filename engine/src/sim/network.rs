@@ -5,7 +5,7 @@
 use super::action::{Place, Rule, Verdict};
 use super::entry::PacketNote;
 use super::ids::{EntryId, PacketId};
-use super::packet::{Packets, Payload};
+use super::packet::{PacketsInFlight, Payload};
 use crate::node::io::{ConnId, Port};
 use crate::shapes::Spec;
 use crate::shapes::spec::{ContainerIx, Latency, NamespaceIx, NetworkIx, Program};
@@ -51,7 +51,7 @@ pub(in crate::sim) struct NetworkState {
     /// The latest made first.
     pub(in crate::sim) rules: VecDeque<Rule>,
     pub(in crate::sim) latency: Latency,
-    pub(in crate::sim) packets: Packets,
+    pub(in crate::sim) packets: PacketsInFlight,
     pub(in crate::sim) held: BTreeMap<ConnId, Held>,
     /// What Nagle's algorithm keeps in senders' kernels.
     pub(in crate::sim) corked: BTreeMap<ConnId, VecDeque<(PacketId, Payload, Option<EntryId>)>>,
@@ -73,7 +73,7 @@ impl NetworkState {
             holders: Arc::new(holders(spec)),
             rules: VecDeque::new(),
             latency: spec.latency,
-            packets: Packets::default(),
+            packets: PacketsInFlight::default(),
             held: BTreeMap::new(),
             corked: BTreeMap::new(),
             rng,

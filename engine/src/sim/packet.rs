@@ -69,13 +69,13 @@ pub(in crate::sim) struct Packet {
 
 /// All packets in flight.
 #[derive(Clone, Debug, Default)]
-pub(in crate::sim) struct Packets {
+pub(in crate::sim) struct PacketsInFlight {
     slots: Vec<Option<Packet>>,
     free: Vec<u32>,
     sent: u64,
 }
 
-impl Packets {
+impl PacketsInFlight {
     /// The id of the next packet.
     pub(in crate::sim) fn next_id(&mut self) -> PacketId {
         self.sent += 1;

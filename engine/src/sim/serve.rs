@@ -12,7 +12,7 @@ use super::runtime::{RuntimeState, ServerProcess};
 use crate::node::Node;
 use crate::node::cluster::{FoundConf, read_common};
 use crate::node::io::Port;
-use crate::node::log::{Level, Line, LogFilter, ServerLog, Writer};
+use crate::node::log::{Level, Line, LogFilter, LogWriter, ServerLog};
 use crate::node::persistence::Disk;
 use crate::shapes::spec::{ContainerIx, Program, Server};
 use crate::shapes::topology::as_own;
@@ -127,7 +127,7 @@ impl World {
         if let Some(text) = &server.fatal {
             match text.strip_prefix("Fatal error") {
                 // It has no file to read, and so a log like any other.
-                Some(_) => log.write_as(Writer::Early, Level::Warning, text.trim_end()),
+                Some(_) => log.write_as(LogWriter::Early, Level::Warning, text.trim_end()),
                 // To its standard error, whatever the configuration says of a log.
                 None => log.lines.push(Line::raw(text)),
             }

@@ -31,7 +31,7 @@ use std::sync::Arc;
 
 /// What a client is answered.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
-pub enum Answer {
+pub enum SlotAnswer {
     /// What it asked for.
     Served,
     /// Nothing, or that nobody is there.
@@ -63,7 +63,7 @@ pub enum Silence {
 
 /// Neighbouring slots of one owner.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub struct Span {
+pub struct SlotSpan {
     /// First slot.
     pub first: Slot,
     /// Last slot.
@@ -71,10 +71,10 @@ pub struct Span {
     /// Who owns them by the newest claim; None if nobody does, or a node whose files are lost.
     pub owner: Option<ContainerIx>,
     /// What a client is answered.
-    pub answer: Answer,
+    pub answer: SlotAnswer,
 }
 
-impl Span {
+impl SlotSpan {
     /// How many slots.
     pub fn count(&self) -> u32 {
         u32::from(self.last.number() - self.first.number()) + 1
@@ -85,7 +85,7 @@ impl Span {
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Service {
     /// All slots, in order.
-    pub spans: Vec<Span>,
+    pub spans: Vec<SlotSpan>,
     /// Servers that run, but rules of the network keep them from most masters.
     pub cut_off: Vec<ContainerIx>,
     /// How many slots are served. It is asked of every moment of a history, so it is counted once.
@@ -94,8 +94,9 @@ pub struct Service {
 
 impl Service {
     /// What `spans` say, all slots in order.
-    pub fn new(spans: Vec<Span>, cut_off: Vec<ContainerIx>) -> Service {
-        let served = spans.iter().filter(|span| span.answer == Answer::Served).map(Span::count);
+    pub fn new(spans: Vec<SlotSpan>, cut_off: Vec<ContainerIx>) -> Service {
+        let served =
+            spans.iter().filter(|span| span.answer == SlotAnswer::Served).map(SlotSpan::count);
         Service { served: served.sum(), spans, cut_off }
     }
     /// How many slots are served.
@@ -103,15 +104,15 @@ impl Service {
         self.served
     }
     /// How many slots are answered so.
-    pub fn count(&self, is: impl Fn(Answer) -> bool) -> u32 {
-        self.spans.iter().filter(|span| is(span.answer)).map(Span::count).sum()
+    pub fn count(&self, is: impl Fn(SlotAnswer) -> bool) -> u32 {
+        self.spans.iter().filter(|span| is(span.answer)).map(SlotSpan::count).sum()
     }
     /// Whether rules of the network keep the owner of some slots from most masters.
     pub fn is_off(&self, owner: Option<ContainerIx>) -> bool {
         owner.is_some_and(|owner| self.cut_off.contains(&owner))
     }
     /// The span that a slot is in.
-    pub fn of(&self, slot: Slot) -> &Span {
+    pub fn of(&self, slot: Slot) -> &SlotSpan {
         &self.spans[self.spans.partition_point(|span| span.last < slot)]
     }
     /// Who owns slots, in the order of the first of them.
@@ -174,15 +175,15 @@ impl World {
     /// What clients get now.
     pub fn service(&self) -> Service {
         let owned = owned(&self.claims());
-        let mut known: Vec<(Option<ContainerIx>, Answer)> = Vec::new();
-        let mut spans: Vec<Span> = Vec::with_capacity(owned.len());
+        let mut known: Vec<(Option<ContainerIx>, SlotAnswer)> = Vec::new();
+        let mut spans: Vec<SlotSpan> = Vec::with_capacity(owned.len());
         for (first, last, owner) in owned {
             let (owner, answer) = match owner {
-                None => (None, Answer::Unowned),
+                None => (None, SlotAnswer::Unowned),
                 Some(by) => {
                     let found = known.iter().find(|(of, _)| *of == by).map(|(_, answer)| *answer);
                     let answer = found.unwrap_or_else(|| {
-                        let gone = Answer::Silent(Silence::Gone);
+                        let gone = SlotAnswer::Silent(Silence::Gone);
                         let answer = by.map_or(gone, |ix| self.answer_of(ix));
                         known.push((by, answer));
                         answer
@@ -190,7 +191,7 @@ impl World {
                     (by, answer)
                 }
             };
-            spans.push(Span { first, last, owner, answer });
+            spans.push(SlotSpan { first, last, owner, answer });
         }
         let cut_off = if self.network.rules.is_empty() { Vec::new() } else { self.cut_off(&spans) };
         Service::new(spans, cut_off)
@@ -271,52 +272,54 @@ impl World {
     }
 
     /// What a client on the host is answered by a server, if it asks for a slot that this one owns.
-    pub fn answer_of(&self, ix: ContainerIx) -> Answer {
+    pub fn answer_of(&self, ix: ContainerIx) -> SlotAnswer {
         self.answer_from(Place::Host, ix)
     }
 
     /// The same for a client that runs in `at`.
-    pub fn answer_from(&self, at: Place, ix: ContainerIx) -> Answer {
+    pub fn answer_from(&self, at: Place, ix: ContainerIx) -> SlotAnswer {
         let there = Place::Container(ix);
         let beside = self.answer_beside(ix);
         let is_mute = |silence| silence != Silence::Held;
         match (beside, self.node(ix)) {
-            (Answer::Silent(silence), _) if is_mute(silence) => beside,
+            (SlotAnswer::Silent(silence), _) if is_mute(silence) => beside,
             (_, Some(_)) if at != there && !self.passes(at, there, Port::Client) => {
-                Answer::Silent(Silence::Cut)
+                SlotAnswer::Silent(Silence::Cut)
             }
             (_, Some(node)) if at == Place::Host && !self.is_reached(ix, node) => {
-                Answer::Silent(Silence::NoPort)
+                SlotAnswer::Silent(Silence::NoPort)
             }
             _ => beside,
         }
     }
 
     /// The same for a client right beside the server, where no network is in the way.
-    pub fn answer_beside(&self, ix: ContainerIx) -> Answer {
+    pub fn answer_beside(&self, ix: ContainerIx) -> SlotAnswer {
         let Some(runtime) = self.containers.get(usize::from(ix.0)) else {
-            return Answer::Silent(Silence::Gone);
+            return SlotAnswer::Silent(Silence::Gone);
         };
         let process = match &runtime.state {
             RuntimeState::Serving(process) => process,
-            RuntimeState::Loading => return Answer::Silent(Silence::Loading),
+            RuntimeState::Loading => return SlotAnswer::Silent(Silence::Loading),
             RuntimeState::Absent
             | RuntimeState::Created
             | RuntimeState::Starting
             | RuntimeState::Job(_)
             | RuntimeState::Idle
-            | RuntimeState::Exited(_) => return Answer::Silent(Silence::Gone),
+            | RuntimeState::Exited(_) => return SlotAnswer::Silent(Silence::Gone),
         };
         match process.mode {
-            Mode::Frozen { .. } => return Answer::Silent(Silence::Paused),
-            Mode::Asleep { within: Within::Command, .. } => return Answer::Silent(Silence::Busy),
+            Mode::Frozen { .. } => return SlotAnswer::Silent(Silence::Paused),
+            Mode::Asleep { within: Within::Command, .. } => {
+                return SlotAnswer::Silent(Silence::Busy);
+            }
             // A moment later it reads on.
             Mode::Asleep { within: Within::End, .. } | Mode::Live => {}
         }
         match process.node.stance(self.now) {
-            Stance::Serves => Answer::Served,
-            Stance::Holds => Answer::Silent(Silence::Held),
-            Stance::Refuses(text) => Answer::Refused(text),
+            Stance::Serves => SlotAnswer::Served,
+            Stance::Holds => SlotAnswer::Silent(Silence::Held),
+            Stance::Refuses(text) => SlotAnswer::Refused(text),
         }
     }
 
@@ -361,7 +364,7 @@ impl World {
 
     /// Who runs, but is kept by rules from as many masters as have to agree on anything. If that is true of
     /// all, the host's side is the one that is not cut off.
-    fn cut_off(&self, spans: &[Span]) -> Vec<ContainerIx> {
+    fn cut_off(&self, spans: &[SlotSpan]) -> Vec<ContainerIx> {
         let mut masters: Vec<ContainerIx> = spans.iter().filter_map(|span| span.owner).collect();
         masters.arrange(Ord::cmp);
         masters.dedup();

@@ -2,7 +2,7 @@
 
 use super::reason::Tense;
 use super::tell::Teller;
-use super::{Ballot, Chapter, Election, Fault, Kind, Outcome, Story};
+use super::{Ballot, Chapter, ChapterKind, Fault, Story, StoryOutcome, ToldElection};
 use crate::say::{self, text, word};
 use crate::shapes::fact::Denial;
 use crate::shapes::spec::ContainerIx;
@@ -10,7 +10,7 @@ use crate::words::order::Arrange;
 
 /// A chapter in words.
 #[derive(Clone, PartialEq, Eq, Debug)]
-pub struct Told {
+pub struct ToldChapter {
     /// `7004 asks for votes`
     pub title: String,
     /// What that means, in a line or two.
@@ -21,13 +21,13 @@ pub struct Told {
 
 impl Teller<'_> {
     /// A chapter in words.
-    pub fn chapter(&self, story: &Story, chapter: &Chapter) -> Told {
+    pub fn chapter(&self, story: &Story, chapter: &Chapter) -> ToldChapter {
         let id = chapter_id(story, chapter);
         let mut parts = self.parts(story);
         let who = (self.name)(chapter.who);
         parts.retain(|(name, _)| *name != "who");
         parts.push(("who", who.as_str().into()));
-        if chapter.kind == Kind::Silence && !story.beside.is_empty() {
+        if chapter.kind == ChapterKind::Silence && !story.beside.is_empty() {
             let mut all = [&story.slots[..], &story.beside].concat();
             all.arrange(Ord::cmp);
             all.dedup_by(|next, last| {
@@ -42,7 +42,7 @@ impl Teller<'_> {
         if let Some(election) = election {
             parts.push(("candidate", (self.name)(election.candidate).into()));
         }
-        if let Kind::Refusal(why) = chapter.kind {
+        if let ChapterKind::Refusal(why) = chapter.kind {
             parts.push(("why", self.denial(&who, why).into()));
         }
         if let Some(outage) = story.outage {
@@ -50,7 +50,7 @@ impl Teller<'_> {
             parts.push(("span", self.span(span).into()));
         }
         let mut says = self.text(&format!("{id}.says"), &parts);
-        if let (Kind::Asks, Some(election)) = (chapter.kind, election) {
+        if let (ChapterKind::Asks, Some(election)) = (chapter.kind, election) {
             says =
                 format!("{says} {}", self.turn(story, election, Tense::Now)).trim_end().to_owned();
         }
@@ -58,11 +58,11 @@ impl Teller<'_> {
             says = format!("{says} {}", self.text(more, &parts));
         }
         let (title, line) = (self.text(id, &parts), self.text(&format!("{id}.line"), &parts));
-        Told { title, says, line }
+        ToldChapter { title, says, line }
     }
 
     /// What each master says to a candidate, in a few words: `7002`, `says yes, on its way`.
-    pub fn ballots(&self, election: &Election) -> Vec<(String, String)> {
+    pub fn ballots(&self, election: &ToldElection) -> Vec<(String, String)> {
         let said = |ix: &ContainerIx| {
             let name = (self.name)(*ix);
             let ballot = election.ballots.iter().rev().find(|ballot| ballot.by == *ix);
@@ -90,23 +90,27 @@ impl Teller<'_> {
 
 /// What the chapter means for its replicas and for clients: no hope where it is known that there is none.
 fn what_follows(story: &Story, chapter: &Chapter) -> Vec<&'static str> {
-    let stuck = matches!(story.outcome, Outcome::Stuck { .. });
+    let stuck = matches!(story.outcome, StoryOutcome::Stuck { .. });
     let lasts = story.down.is_some_and(|down| down.to.is_none());
-    let took_over = matches!(story.outcome, Outcome::TookOver { at, .. } if at <= chapter.at);
+    let took_over = matches!(story.outcome, StoryOutcome::TookOver { at, .. } if at <= chapter.at);
     let waits = story.outage.is_some_and(|gap| gap.to.is_none_or(|to| chapter.at < to));
     match chapter.kind {
-        Kind::Agreed if story.slots.is_empty() => Vec::new(),
-        Kind::Agreed if stuck && story.strict => vec!["chapter-all-refused"],
-        Kind::Agreed if stuck => Vec::new(),
-        Kind::Agreed if story.strict => vec!["chapter-may-ask", "chapter-all-refused-until"],
-        Kind::Agreed => vec!["chapter-may-ask"],
-        Kind::Silence if story.fault == Fault::CutOff && !story.slots.is_empty() && !lasts => {
+        ChapterKind::Agreed if story.slots.is_empty() => Vec::new(),
+        ChapterKind::Agreed if stuck && story.strict => vec!["chapter-all-refused"],
+        ChapterKind::Agreed if stuck => Vec::new(),
+        ChapterKind::Agreed if story.strict => vec!["chapter-may-ask", "chapter-all-refused-until"],
+        ChapterKind::Agreed => vec!["chapter-may-ask"],
+        ChapterKind::Silence
+            if story.fault == Fault::CutOff && !story.slots.is_empty() && !lasts =>
+        {
             vec!["chapter-still-writes"]
         }
-        Kind::Silence | Kind::Suspected if lasts => vec!["chapter-all-refused"],
-        Kind::Returned if took_over && !story.agreed.is_empty() => vec!["chapter-still-fail"],
+        ChapterKind::Silence | ChapterKind::Suspected if lasts => vec!["chapter-all-refused"],
+        ChapterKind::Returned if took_over && !story.agreed.is_empty() => {
+            vec!["chapter-still-fail"]
+        }
         // In Redis: `clusterUpdateState`, CLUSTER_MAX_REJOIN_DELAY.
-        Kind::Returned if !took_over && story.fault == Fault::CutOff && waits => {
+        ChapterKind::Returned if !took_over && story.fault == Fault::CutOff && waits => {
             vec!["chapter-waits"]
         }
         _ => Vec::new(),
@@ -116,31 +120,31 @@ fn what_follows(story: &Story, chapter: &Chapter) -> Vec<&'static str> {
 fn chapter_id(story: &Story, chapter: &Chapter) -> &'static str {
     let spare = story.slots.is_empty();
     match (chapter.kind, story.fault) {
-        (Kind::Silence, Fault::CutOff) => "chapter-cut-off",
-        (Kind::Silence, _) if spare => "chapter-spare",
-        (Kind::Silence, Fault::Died | Fault::Handover) => "chapter-died",
-        (Kind::Silence, Fault::Stopped) => "chapter-stopped",
-        (Kind::Silence, Fault::Paused) => "chapter-paused",
-        (Kind::Silence, Fault::Unreached) => "chapter-unreached",
-        (Kind::Silence, Fault::Unheard) if story.is_late() => "chapter-late",
-        (Kind::Silence, Fault::Unheard) => "chapter-unheard",
-        (Kind::Handover, _) => "chapter-handover",
-        (Kind::Suspected, _) => "chapter-suspected",
-        (Kind::Agreed, _) if spare => "chapter-agreed-spare",
-        (Kind::Agreed, _) => "chapter-agreed",
-        (Kind::Asks, Fault::Handover) => "chapter-asks-handover",
-        (Kind::Asks, _) => "chapter-asks",
-        (Kind::Vote, _) => "chapter-vote",
-        (Kind::Refusal(_), _) => "chapter-refusal",
-        (Kind::Promoted, _) if story.voters().is_empty() => "chapter-promoted-alone",
-        (Kind::Promoted, _) => "chapter-promoted",
-        (Kind::ServedAgain, _) => "chapter-served",
-        (Kind::Returned, _) if spare => "chapter-back-spare",
-        (Kind::Returned, fault) => match (&story.outcome, fault) {
-            (Outcome::TookOver { at, .. }, _) if *at <= chapter.at => "chapter-back-replica",
+        (ChapterKind::Silence, Fault::CutOff) => "chapter-cut-off",
+        (ChapterKind::Silence, _) if spare => "chapter-spare",
+        (ChapterKind::Silence, Fault::Died | Fault::Handover) => "chapter-died",
+        (ChapterKind::Silence, Fault::Stopped) => "chapter-stopped",
+        (ChapterKind::Silence, Fault::Paused) => "chapter-paused",
+        (ChapterKind::Silence, Fault::Unreached) => "chapter-unreached",
+        (ChapterKind::Silence, Fault::Unheard) if story.is_late() => "chapter-late",
+        (ChapterKind::Silence, Fault::Unheard) => "chapter-unheard",
+        (ChapterKind::Handover, _) => "chapter-handover",
+        (ChapterKind::Suspected, _) => "chapter-suspected",
+        (ChapterKind::Agreed, _) if spare => "chapter-agreed-spare",
+        (ChapterKind::Agreed, _) => "chapter-agreed",
+        (ChapterKind::Asks, Fault::Handover) => "chapter-asks-handover",
+        (ChapterKind::Asks, _) => "chapter-asks",
+        (ChapterKind::Vote, _) => "chapter-vote",
+        (ChapterKind::Refusal(_), _) => "chapter-refusal",
+        (ChapterKind::Promoted, _) if story.voters().is_empty() => "chapter-promoted-alone",
+        (ChapterKind::Promoted, _) => "chapter-promoted",
+        (ChapterKind::ServedAgain, _) => "chapter-served",
+        (ChapterKind::Returned, _) if spare => "chapter-back-spare",
+        (ChapterKind::Returned, fault) => match (&story.outcome, fault) {
+            (StoryOutcome::TookOver { at, .. }, _) if *at <= chapter.at => "chapter-back-replica",
             // In Redis: FAIL is taken back from a master with slots only after twice the node timeout.
             (outcome, _)
-                if !story.agreed.is_empty() && !matches!(outcome, Outcome::Stuck { .. }) =>
+                if !story.agreed.is_empty() && !matches!(outcome, StoryOutcome::Stuck { .. }) =>
             {
                 "chapter-back-late"
             }

@@ -1,10 +1,10 @@
 //! What a failure costs: for how long slots had no service, and what became of writes.
 
 use super::reader::{Sign, Stories};
-use super::{Kind, Outage, Outcome, Story};
+use super::{ChapterKind, Outage, Story, StoryOutcome};
 use crate::shapes::spec::ContainerIx;
-use crate::sim::service::{Answer, Service, Span};
-use crate::sim::{Came, Write};
+use crate::sim::service::{Service, SlotAnswer, SlotSpan};
+use crate::sim::{Write, WriteOutcome};
 use crate::words::{Slot, Time};
 use std::sync::Arc;
 
@@ -15,16 +15,17 @@ impl Story {
 
     /// What clients get from now on of its slots, and of all others.
     pub(super) fn serve(&mut self, service: &Service, sign: Sign) {
-        if self.first(|kind| kind == Kind::ServedAgain).is_some() {
+        if self.first(|kind| kind == ChapterKind::ServedAgain).is_some() {
             return;
         }
-        let is_mine = |span: &&Span| {
+        let is_mine = |span: &&SlotSpan| {
             self.slots.iter().any(|(first, last)| *first <= span.last && span.first <= *last)
         };
-        let (mine, others): (Vec<&Span>, Vec<&Span>) = service.spans.iter().partition(is_mine);
-        let is_served = |span: &&Span| span.answer == Answer::Served;
+        let (mine, others): (Vec<&SlotSpan>, Vec<&SlotSpan>) =
+            service.spans.iter().partition(is_mine);
+        let is_served = |span: &&SlotSpan| span.answer == SlotAnswer::Served;
         let served = mine.iter().all(is_served);
-        let refuses = |span: &&Span| is_down(span.answer) && !service.is_off(span.owner);
+        let refuses = |span: &&SlotSpan| is_down(span.answer) && !service.is_off(span.owner);
         // It begins when nobody is served any more, and is over when nobody refuses any more. Where no way leads
         // to the others there is nobody to refuse, and nobody is served either.
         let lasts = self.down.is_some_and(|down| down.to.is_none());
@@ -39,15 +40,15 @@ impl Story {
             self.gaps.push((sign.at, [self.outage, self.down]));
         }
         if self.outage.is_some() && served && !refused {
-            self.add(Kind::ServedAgain, owner.unwrap_or(self.of), sign);
+            self.add(ChapterKind::ServedAgain, owner.unwrap_or(self.of), sign);
             // Who was replaced and has learnt it already is waited for no more.
             self.over = match self.outcome {
-                Outcome::TookOver { at, .. } => self
+                StoryOutcome::TookOver { at, .. } => self
                     .chapters
                     .iter()
-                    .any(|chapter| chapter.kind == Kind::Returned && at <= chapter.at),
+                    .any(|chapter| chapter.kind == ChapterKind::Returned && at <= chapter.at),
                 _ => {
-                    self.ends(Outcome::CameBack { at: sign.at }, sign.at);
+                    self.ends(StoryOutcome::CameBack { at: sign.at }, sign.at);
                     true
                 }
             };
@@ -66,8 +67,8 @@ impl Story {
 }
 
 /// Whether a master refuses because of the whole cluster, not for a reason of its own.
-fn is_down(answer: Answer) -> bool {
-    matches!(answer, Answer::Refused(error) if error.starts_with("CLUSTERDOWN"))
+fn is_down(answer: SlotAnswer) -> bool {
+    matches!(answer, SlotAnswer::Refused(error) if error.starts_with("CLUSTERDOWN"))
 }
 
 /// Opens or closes an outage. One that goes on after a moment was never over.
@@ -90,7 +91,7 @@ impl Stories {
         if !self.watched.contains(&write.key) {
             Arc::make_mut(&mut self.watched).insert(write.key.clone());
         }
-        if let Came::Fine | Came::Redirected { .. } = write.came {
+        if let WriteOutcome::Fine | WriteOutcome::Redirected { .. } = write.came {
             return;
         }
         let last = || self.list.iter().enumerate().rev().take(LAST_STORIES);
@@ -103,10 +104,10 @@ impl Stories {
         let writes = &mut Arc::make_mut(&mut self.list[place]).writes;
         writes.watched.get_or_insert(at);
         match write.came {
-            Came::Lost => writes.lost.push(at),
-            Came::Refused(_) => writes.refused.push(at),
-            Came::NoAnswer => writes.unanswered.push(at),
-            Came::Fine | Came::Redirected { .. } => {}
+            WriteOutcome::Lost => writes.lost.push(at),
+            WriteOutcome::Refused(_) => writes.refused.push(at),
+            WriteOutcome::NoAnswer => writes.unanswered.push(at),
+            WriteOutcome::Fine | WriteOutcome::Redirected { .. } => {}
         }
     }
 

@@ -1,6 +1,6 @@
 //! A story as it was known at an earlier moment: who looks from there must not see how it goes on.
 
-use super::{Election, Kind, Outcome, Story};
+use super::{ChapterKind, Story, StoryOutcome, ToldElection};
 use crate::words::{Millis, Time};
 
 impl Story {
@@ -13,8 +13,10 @@ impl Story {
         let outcome = self.course.iter().rev().find(|(at, _)| *at <= now);
         let gaps = self.gaps.iter().rev().find(|(at, _)| *at <= now);
         let [outage, down] = gaps.map_or([None; 2], |(_, both)| *both);
-        let agreed = self.first(|kind| kind == Kind::Agreed).is_some_and(|own| own.at <= now);
-        let suspected = self.first(|kind| kind == Kind::Suspected).is_some_and(|own| own.at <= now);
+        let agreed =
+            self.first(|kind| kind == ChapterKind::Agreed).is_some_and(|own| own.at <= now);
+        let suspected =
+            self.first(|kind| kind == ChapterKind::Suspected).is_some_and(|own| own.at <= now);
         let elections = self.elections.iter().filter(|election| election.at <= now);
         Some(Story {
             slots: self.slots.clone(),
@@ -25,7 +27,7 @@ impl Story {
             strict: self.strict && agreed,
             timeout: if suspected { self.timeout } else { Millis(0) },
             elections: elections.map(|election| cut_election(election, now)).collect(),
-            outcome: outcome.map_or(Outcome::Open, |(_, outcome)| outcome.clone()),
+            outcome: outcome.map_or(StoryOutcome::Open, |(_, outcome)| outcome.clone()),
             outage,
             down,
             writes: self.writes.until(now),
@@ -37,18 +39,18 @@ impl Story {
     }
 
     /// Whether it ever looked as if it would end so, also if that was taken back.
-    pub fn was(&self, is: impl Fn(&Outcome) -> bool) -> bool {
+    pub fn was(&self, is: impl Fn(&StoryOutcome) -> bool) -> bool {
         self.course.iter().any(|(_, outcome)| is(outcome))
     }
 
     /// From `at` on it is known to end so.
-    pub(super) fn ends(&mut self, outcome: Outcome, at: Time) {
+    pub(super) fn ends(&mut self, outcome: StoryOutcome, at: Time) {
         self.course.push((at, outcome.clone()));
         self.outcome = outcome;
     }
 }
 
-fn cut_election(election: &Election, now: Time) -> Election {
+fn cut_election(election: &ToldElection, now: Time) -> ToldElection {
     let mut election = election.clone();
     election.ballots.retain(|ballot| ballot.at <= now);
     for ballot in &mut election.ballots {

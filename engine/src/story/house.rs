@@ -2,7 +2,7 @@
 //!
 //! All of it is true of the moment up to which the log was read, whenever it is read.
 
-use super::turn::{Rival, Turn};
+use super::turn::{ElectionDelay, Rival};
 use crate::shapes::spec::ContainerIx;
 use crate::sim::EntryId;
 use crate::words::order::Arrange;
@@ -11,7 +11,7 @@ use std::collections::BTreeMap;
 
 /// A server.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
-pub(super) struct Server {
+pub(super) struct StoryServer {
     /// It serves.
     pub(super) up: bool,
     /// It is frozen.
@@ -28,7 +28,7 @@ pub(super) struct Server {
     /// It found its data too old to take its master's place.
     pub(super) too_old: bool,
     /// When it may ask for votes, of the last time that it meant to.
-    pub(super) turn: Option<Turn>,
+    pub(super) turn: Option<ElectionDelay>,
     /// In which epoch it voted last, and for whom.
     pub(super) voted: Option<(u64, ContainerIx)>,
 }
@@ -46,7 +46,7 @@ pub(super) struct Suspicion {
 /// All servers.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
 pub(super) struct House {
-    servers: BTreeMap<ContainerIx, Server>,
+    servers: BTreeMap<ContainerIx, StoryServer>,
     suspicions: BTreeMap<ContainerIx, Vec<Suspicion>>,
     /// Whom masters reported as silent: to whom, and who did.
     reports: BTreeMap<ContainerIx, Vec<(ContainerIx, ContainerIx)>>,
@@ -55,10 +55,10 @@ pub(super) struct House {
 }
 
 impl House {
-    pub(super) fn get(&self, ix: ContainerIx) -> Server {
+    pub(super) fn get(&self, ix: ContainerIx) -> StoryServer {
         self.servers.get(&ix).copied().unwrap_or_default()
     }
-    pub(super) fn get_mut(&mut self, ix: ContainerIx) -> &mut Server {
+    pub(super) fn get_mut(&mut self, ix: ContainerIx) -> &mut StoryServer {
         self.servers.entry(ix).or_default()
     }
     /// Whether it runs and the others can hear it.

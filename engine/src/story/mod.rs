@@ -23,10 +23,10 @@ mod turns;
 mod vote;
 mod writes;
 
-pub use chapters::Told;
+pub use chapters::ToldChapter;
 pub use numbers::{Measure, Number};
 pub use reader::Stories;
-pub use turn::{Reason, Rival, Turn};
+pub use turn::{ElectionDelay, Reason, Rival};
 pub use writes::Writes;
 
 use crate::shapes::fact::Denial;
@@ -57,7 +57,7 @@ pub enum Fault {
 
 /// A step of a story.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
-pub enum Kind {
+pub enum ChapterKind {
     /// The server does not answer any more.
     Silence,
     /// A replica is asked to take over from a master that lives.
@@ -84,7 +84,7 @@ pub enum Kind {
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct Chapter {
     /// What happens in it.
-    pub kind: Kind,
+    pub kind: ChapterKind,
     /// When it begins.
     pub at: Time,
     /// The entry of the log that tells it; for what clients see, the last entry before it.
@@ -95,7 +95,7 @@ pub struct Chapter {
 
 /// A replica's attempt to become master.
 #[derive(Clone, PartialEq, Eq, Debug)]
-pub struct Election {
+pub struct ToldElection {
     /// Who asks.
     pub candidate: ContainerIx,
     /// In which epoch.
@@ -111,7 +111,7 @@ pub struct Election {
     /// What they said so far.
     pub ballots: Vec<Ballot>,
     /// Why it asked when it did.
-    pub turn: Option<Turn>,
+    pub turn: Option<ElectionDelay>,
     /// Who else could have asked: the other replicas of its master.
     pub rivals: Vec<Rival>,
 }
@@ -133,7 +133,7 @@ pub struct Ballot {
 
 /// How it ended, as far as is known.
 #[derive(Clone, PartialEq, Eq, Debug)]
-pub enum Outcome {
+pub enum StoryOutcome {
     /// Not yet.
     Open,
     /// A replica is master in its place.
@@ -218,9 +218,9 @@ pub struct Story {
     /// The masters that agreed that it failed.
     pub agreed: Vec<ContainerIx>,
     /// Who asked for votes, in order.
-    pub elections: Vec<Election>,
+    pub elections: Vec<ToldElection>,
     /// How it ended.
-    pub outcome: Outcome,
+    pub outcome: StoryOutcome,
     /// When its slots were without service.
     pub outage: Option<Outage>,
     /// When the whole cluster refused commands because of it.
@@ -236,7 +236,7 @@ pub struct Story {
     /// Since when it is known to be one: some begin with a suspicion that proves right later.
     known: Time,
     /// What was known of how it ends, and since when.
-    course: Vec<(Time, Outcome)>,
+    course: Vec<(Time, StoryOutcome)>,
     /// What was known of both outages, and since when.
     gaps: Vec<(Time, [Option<Outage>; 2])>,
 }
@@ -247,12 +247,12 @@ impl Story {
         count(&self.slots)
     }
     /// The first chapter of a kind for which this holds.
-    pub fn first(&self, is: impl Fn(Kind) -> bool) -> Option<&Chapter> {
+    pub fn first(&self, is: impl Fn(ChapterKind) -> bool) -> Option<&Chapter> {
         self.chapters.iter().find(|chapter| is(chapter.kind))
     }
     /// The election of who took over, if there was one.
-    pub fn won(&self) -> Option<&Election> {
-        let Outcome::TookOver { by, .. } = self.outcome else { return None };
+    pub fn won(&self) -> Option<&ToldElection> {
+        let StoryOutcome::TookOver { by, .. } = self.outcome else { return None };
         self.elections.iter().rev().find(|election| election.candidate == by)
     }
     /// The masters that voted for who took over.
@@ -274,9 +274,9 @@ impl Story {
     pub fn settled(&self) -> Option<Time> {
         let answered = self.outage.map(|outage| outage.to);
         match self.outcome {
-            Outcome::Open | Outcome::Stuck { .. } => None,
-            Outcome::Spare => Some(self.began),
-            Outcome::TookOver { at, .. } | Outcome::CameBack { at } => {
+            StoryOutcome::Open | StoryOutcome::Stuck { .. } => None,
+            StoryOutcome::Spare => Some(self.began),
+            StoryOutcome::TookOver { at, .. } | StoryOutcome::CameBack { at } => {
                 answered.unwrap_or(Some(at)).map(|served| served.max(at))
             }
         }
@@ -285,9 +285,9 @@ impl Story {
     pub fn is_told(&self) -> bool {
         let served = self.outage.is_none_or(|outage| outage.to.is_some());
         match self.outcome {
-            Outcome::Open => false,
-            Outcome::TookOver { .. } | Outcome::CameBack { .. } => served,
-            Outcome::Spare | Outcome::Stuck { .. } => true,
+            StoryOutcome::Open => false,
+            StoryOutcome::TookOver { .. } | StoryOutcome::CameBack { .. } => served,
+            StoryOutcome::Spare | StoryOutcome::Stuck { .. } => true,
         }
     }
 }

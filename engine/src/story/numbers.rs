@@ -1,6 +1,6 @@
 //! The numbers of a story. Each knows its moment, so that it can lead there.
 
-use super::{Kind, Outcome, Story};
+use super::{ChapterKind, Story, StoryOutcome};
 use crate::words::Time;
 
 /// What is measured.
@@ -43,7 +43,7 @@ impl Story {
     /// When the master cast its vote that decided who takes over: what is worth seeing is the vote on its way,
     /// not that it was counted.
     fn decided(&self) -> Option<Time> {
-        let Outcome::TookOver { at, .. } = self.outcome else { return None };
+        let StoryOutcome::TookOver { at, .. } = self.outcome else { return None };
         let ballots = &self.won()?.ballots;
         let cast = ballots.iter().filter(|ballot| ballot.denial.is_none() && ballot.at <= at);
         // One that was held on its way decided nothing until it was there.
@@ -61,9 +61,9 @@ impl Story {
             }
         };
         let first = |kind| self.first(|other| other == kind).map(|chapter| chapter.at);
-        add(Measure::Noticed, first(Kind::Suspected));
-        add(Measure::Agreed, first(Kind::Agreed));
-        if let Outcome::TookOver { at, .. } = self.outcome {
+        add(Measure::Noticed, first(ChapterKind::Suspected));
+        add(Measure::Agreed, first(ChapterKind::Agreed));
+        if let StoryOutcome::TookOver { at, .. } = self.outcome {
             add(Measure::Elected, Some(self.decided().unwrap_or(at)));
         }
         let outages = [(Measure::WithoutService, self.outage), (Measure::AllRefused, self.down)];

@@ -6,7 +6,7 @@
 
 use super::house::House;
 use super::reader::config;
-use super::{Fault, Hindrance, Outcome, Story};
+use super::{Fault, Hindrance, Story, StoryOutcome};
 use crate::shapes::spec::ContainerIx;
 use crate::sim::{Service, World};
 use crate::words::Time;
@@ -19,8 +19,8 @@ impl Story {
         house: &House,
         service: &Service,
         world: &World,
-    ) -> Option<Outcome> {
-        if !matches!(self.outcome, Outcome::Open | Outcome::Stuck { .. }) || self.over {
+    ) -> Option<StoryOutcome> {
+        if !matches!(self.outcome, StoryOutcome::Open | StoryOutcome::Stuck { .. }) || self.over {
             return None;
         }
         let why = match self.fault {
@@ -30,10 +30,10 @@ impl Story {
             _ => hindrance(at, self.of, house, service, world),
         };
         match (why, &self.outcome) {
-            (None, Outcome::Open) => None,
-            (None, _) => Some(Outcome::Open),
-            (Some(why), Outcome::Stuck { why: known, .. }) if why == *known => None,
-            (Some(why), _) => Some(Outcome::Stuck { why, since: at }),
+            (None, StoryOutcome::Open) => None,
+            (None, _) => Some(StoryOutcome::Open),
+            (Some(why), StoryOutcome::Stuck { why: known, .. }) if why == *known => None,
+            (Some(why), _) => Some(StoryOutcome::Stuck { why, since: at }),
         }
     }
 }

@@ -4,7 +4,7 @@
 //! somebody acts again at the last moment that was read, its sample is another one and is read again.
 
 use super::house::{House, Suspicion};
-use super::{Fault, Kind, Outcome, Story};
+use super::{ChapterKind, Fault, Story, StoryOutcome};
 use crate::shapes::fact::CannotWhy;
 use crate::shapes::spec::ContainerIx;
 use crate::shapes::{Config, Fact};
@@ -202,8 +202,8 @@ impl Stories {
             Fact::WriteLost { key } => self.lost(ix, key, sign.at),
             Fact::Promoted { .. } => {
                 if let Some(story) = self.about_master_of(ix) {
-                    story.ends(Outcome::TookOver { by: ix, at: sign.at }, sign.at);
-                    story.add(Kind::Promoted, ix, sign);
+                    story.ends(StoryOutcome::TookOver { by: ix, at: sign.at }, sign.at);
+                    story.add(ChapterKind::Promoted, ix, sign);
                 }
                 self.house.get_mut(ix).follows = None;
             }

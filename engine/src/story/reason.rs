@@ -1,8 +1,8 @@
 //! Why this replica, in words; and who of the masters did not vote for it.
 
 use super::tell::Teller;
-use super::turn::{Reason, Turn};
-use super::{Ballot, Election, Story};
+use super::turn::{ElectionDelay, Reason};
+use super::{Ballot, Story, ToldElection};
 use crate::say::Arg;
 use crate::shapes::fact::Denial;
 use crate::shapes::spec::ContainerIx;
@@ -29,7 +29,7 @@ impl Teller<'_> {
     }
 
     /// Why it is this candidate's turn to ask.
-    pub(super) fn turn(&self, story: &Story, election: &Election, tense: Tense) -> String {
+    pub(super) fn turn(&self, story: &Story, election: &ToldElection, tense: Tense) -> String {
         let Some(reason) = story.reason(election) else { return String::new() };
         let id = match (reason, tense) {
             (Reason::Only, Tense::Then) => "won-only",
@@ -100,6 +100,9 @@ impl Teller<'_> {
     }
 }
 
-fn numbers([delay, rank, offset]: [&'static str; 3], turn: Turn) -> [(&'static str, Arg); 3] {
+fn numbers(
+    [delay, rank, offset]: [&'static str; 3],
+    turn: ElectionDelay,
+) -> [(&'static str, Arg); 3] {
     [(delay, turn.delay.into()), (rank, u64::from(turn.rank).into()), (offset, turn.offset.into())]
 }

@@ -1,7 +1,7 @@
 //! The whole of a story in some sentences: what happened, who took over or why nobody can, what it cost.
 
-use super::tell::{MOST_RANGES, Piece, Teller, ranges};
-use super::{Chapter, Fault, Hindrance, Kind, Measure, Number, Outcome, Story};
+use super::tell::{MOST_RANGES, StoryPiece, Teller, ranges};
+use super::{Chapter, ChapterKind, Fault, Hindrance, Measure, Number, Story, StoryOutcome};
 use crate::say::Arg;
 use crate::shapes::spec::ContainerIx;
 
@@ -9,12 +9,12 @@ use crate::shapes::spec::ContainerIx;
 const JUST_BEGUN_US: u64 = 100_000;
 impl Teller<'_> {
     /// All that is known: what happened, who noticed, who took over or why nobody can, and what it cost.
-    pub fn summary(&self, story: &Story) -> Vec<Piece> {
+    pub fn summary(&self, story: &Story) -> Vec<StoryPiece> {
         let mut pieces = self.began(story);
         self.course(story, &mut pieces);
         let reason = self.reason(story);
         if !reason.is_empty() {
-            pieces.push(Piece { text: format!(" {reason}"), at: None });
+            pieces.push(StoryPiece { text: format!(" {reason}"), at: None });
         }
         self.cost(story, &mut pieces);
         self.ending(story, &mut pieces);
@@ -22,7 +22,7 @@ impl Teller<'_> {
     }
 
     /// What happened to whom, and when: the first sentence of all.
-    pub fn began(&self, story: &Story) -> Vec<Piece> {
+    pub fn began(&self, story: &Story) -> Vec<StoryPiece> {
         let mut pieces = Vec::new();
         let began = match story.fault {
             Fault::Died => "story-died",
@@ -38,10 +38,10 @@ impl Teller<'_> {
         parts.push(("at", self.moment(story.began).into()));
         self.say(&mut pieces, began, &parts, &[("at", Some(story.began))]);
         // Where not even that side can replace it, why is said instead.
-        let stuck = story.was(|outcome| matches!(outcome, Outcome::Stuck { .. }));
+        let stuck = story.was(|outcome| matches!(outcome, StoryOutcome::Stuck { .. }));
         if story.fault == Fault::CutOff && !story.slots.is_empty() && !stuck {
             self.say(&mut pieces, "story-side", &parts, &[]);
-            if story.was(|outcome| matches!(outcome, Outcome::TookOver { .. })) {
+            if story.was(|outcome| matches!(outcome, StoryOutcome::TookOver { .. })) {
                 self.say(&mut pieces, "story-side-lost", &parts, &[]);
             }
         }
@@ -54,7 +54,7 @@ impl Teller<'_> {
     }
 
     /// Who noticed, agreed and was elected, and how long each of it took.
-    fn course(&self, story: &Story, pieces: &mut Vec<Piece>) {
+    fn course(&self, story: &Story, pieces: &mut Vec<StoryPiece>) {
         let numbers = story.numbers(self.now);
         let found = |measure| numbers.iter().find(|number| number.measure == measure);
         let names = [
@@ -87,7 +87,7 @@ impl Teller<'_> {
     }
 
     /// What clients had to do without.
-    fn cost(&self, story: &Story, pieces: &mut Vec<Piece>) {
+    fn cost(&self, story: &Story, pieces: &mut Vec<StoryPiece>) {
         let numbers = story.numbers(self.now);
         let found = |measure| numbers.iter().find(|number| number.measure == measure);
         if let (Some(number), Some(outage)) = (found(Measure::WithoutService), story.outage) {
@@ -126,7 +126,7 @@ impl Teller<'_> {
         story: &Story,
         served: bool,
         number: Option<&Number>,
-        pieces: &mut Vec<Piece>,
+        pieces: &mut Vec<StoryPiece>,
     ) {
         let (Some(down), Some(number)) = (story.down, number) else { return };
         let id = match (down.to.is_some(), served) {
@@ -139,22 +139,22 @@ impl Teller<'_> {
     }
 
     /// That who failed is back, and as what; nothing before that.
-    pub fn returned(&self, story: &Story) -> Vec<Piece> {
+    pub fn returned(&self, story: &Story) -> Vec<StoryPiece> {
         let mut pieces = Vec::new();
         let replaced = match story.outcome {
-            Outcome::TookOver { at, .. } => Some(at),
+            StoryOutcome::TookOver { at, .. } => Some(at),
             _ => None,
         };
         let is_back = |chapter: &&Chapter| {
-            chapter.kind == Kind::Returned && replaced.is_none_or(|at| at <= chapter.at)
+            chapter.kind == ChapterKind::Returned && replaced.is_none_or(|at| at <= chapter.at)
         };
         let Some(back) = story.chapters.iter().rfind(is_back).map(|chapter| chapter.at) else {
             return pieces;
         };
-        let noticed = story.first(|kind| kind == Kind::Suspected).is_some();
+        let noticed = story.first(|kind| kind == ChapterKind::Suspected).is_some();
         let id = match (&story.outcome, story.fault) {
-            (Outcome::TookOver { .. }, _) => "story-returned-replica",
-            (Outcome::Spare, _) => "story-returned-spare",
+            (StoryOutcome::TookOver { .. }, _) => "story-returned-replica",
+            (StoryOutcome::Spare, _) => "story-returned-spare",
             (_, Fault::Unreached) => "story-reached-again",
             _ if noticed => "story-returned",
             _ => "story-returned-unnoticed",
@@ -167,26 +167,26 @@ impl Teller<'_> {
     }
 
     /// How it ended.
-    fn ending(&self, story: &Story, pieces: &mut Vec<Piece>) {
+    fn ending(&self, story: &Story, pieces: &mut Vec<StoryPiece>) {
         let returned = self.returned(story);
         let is_back = !returned.is_empty();
         if is_back {
-            pieces.push(Piece { text: " ".into(), at: None });
+            pieces.push(StoryPiece { text: " ".into(), at: None });
             pieces.extend(returned);
         }
         match &story.outcome {
-            Outcome::Open | Outcome::TookOver { .. } | Outcome::CameBack { .. } => {}
-            Outcome::Spare if is_back => {}
-            Outcome::Spare => self.say(pieces, "story-spare", &self.parts(story), &[]),
-            Outcome::Stuck { .. } => {
-                pieces.push(Piece { text: format!(" {}", self.stuck(story)), at: None });
+            StoryOutcome::Open | StoryOutcome::TookOver { .. } | StoryOutcome::CameBack { .. } => {}
+            StoryOutcome::Spare if is_back => {}
+            StoryOutcome::Spare => self.say(pieces, "story-spare", &self.parts(story), &[]),
+            StoryOutcome::Stuck { .. } => {
+                pieces.push(StoryPiece { text: format!(" {}", self.stuck(story)), at: None });
             }
         }
     }
 
     /// Why nobody takes over, in a sentence; empty if somebody has, or still may.
     pub fn stuck(&self, story: &Story) -> String {
-        let Outcome::Stuck { why, .. } = &story.outcome else { return String::new() };
+        let StoryOutcome::Stuck { why, .. } = &story.outcome else { return String::new() };
         let id = match why {
             Hindrance::NotMissed => "story-not-missed",
             Hindrance::TimedOut => "story-given-up",

@@ -3,7 +3,7 @@
 //! A text is made of pieces, and every number leads to its moment. Absent: where it stands (`view`) and
 //! whatever is not known yet at the moment to which a story was cut.
 
-use super::{Fault, Kind, Outcome, Story, count};
+use super::{ChapterKind, Fault, Story, StoryOutcome, count};
 use crate::say::{self, Arg, Lang, text};
 use crate::shapes::spec::ContainerIx;
 use crate::words::order::Arrange;
@@ -12,7 +12,7 @@ use serde::{Deserialize, Serialize};
 
 /// A piece of a text.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
-pub struct Piece {
+pub struct StoryPiece {
     /// What it says.
     pub text: String,
     /// The moment that it leads to.
@@ -40,9 +40,9 @@ impl Teller<'_> {
     /// `7004 replaced 7001`
     pub fn title(&self, story: &Story) -> String {
         let id = match (&story.outcome, story.fault) {
-            (Outcome::TookOver { .. }, _) => "story-title-took-over",
-            (Outcome::CameBack { .. }, _) => "story-title-came-back",
-            (Outcome::Stuck { .. }, Fault::Died | Fault::Stopped | Fault::Paused) => {
+            (StoryOutcome::TookOver { .. }, _) => "story-title-took-over",
+            (StoryOutcome::CameBack { .. }, _) => "story-title-came-back",
+            (StoryOutcome::Stuck { .. }, Fault::Died | Fault::Stopped | Fault::Paused) => {
                 "story-title-stuck"
             }
             (_, Fault::Died) => "story-title-died",
@@ -60,8 +60,8 @@ impl Teller<'_> {
     /// What most sentences of a story speak of.
     pub fn parts(&self, story: &Story) -> Vec<(&'static str, Arg)> {
         let of = (self.name)(story.of);
-        let by = match (&story.outcome, story.first(|kind| kind == Kind::Handover)) {
-            (Outcome::TookOver { by, .. }, _) => (self.name)(*by),
+        let by = match (&story.outcome, story.first(|kind| kind == ChapterKind::Handover)) {
+            (StoryOutcome::TookOver { by, .. }, _) => (self.name)(*by),
             (_, Some(asked)) => (self.name)(asked.who),
             _ => String::new(),
         };
@@ -72,7 +72,7 @@ impl Teller<'_> {
             [] => self.text("story-masters", &[("count", (masters / 2 + 1).into())]),
             agreed => self.masters(agreed),
         };
-        let noticed = story.first(|kind| kind == Kind::Suspected).map(|chapter| chapter.who);
+        let noticed = story.first(|kind| kind == ChapterKind::Suspected).map(|chapter| chapter.who);
         vec![
             ("first", noticed.map(|ix| (self.name)(ix)).unwrap_or_default().into()),
             ("agreers", agreers.into()),
@@ -151,7 +151,7 @@ impl Teller<'_> {
     /// Adds a sentence to `pieces`, in which some parts lead to moments.
     pub(super) fn say(
         &self,
-        pieces: &mut Vec<Piece>,
+        pieces: &mut Vec<StoryPiece>,
         id: &str,
         parts: &[(&'static str, Arg)],
         links: &[(&str, Option<Time>)],
@@ -176,12 +176,12 @@ impl Teller<'_> {
                 None => (part, ""),
             };
             if !before.is_empty() {
-                pieces.push(Piece { text: before.to_owned(), at: None });
+                pieces.push(StoryPiece { text: before.to_owned(), at: None });
             }
             let mut letters = link.chars();
             if let Some(place) = letters.next().and_then(|c| LINKS.iter().position(|m| *m == c)) {
                 let text = letters.as_str().trim_end_matches(END).to_owned();
-                pieces.push(Piece { text, at: links[place].1 });
+                pieces.push(StoryPiece { text, at: links[place].1 });
             }
         }
     }

@@ -4,13 +4,13 @@
 //! In Redis the replica with the most of its master's stream asks first, a second before the next one; among
 //! equals luck decides (`clusterHandleSlaveFailover`, `clusterGetSlaveRank`). Absent: the words (`reason`).
 
-use super::{Election, Fault, Outcome, Story};
+use super::{Fault, Story, StoryOutcome, ToldElection};
 use crate::shapes::spec::ContainerIx;
 use crate::words::Time;
 
 /// When a replica may ask for votes after it heard of the failure, and what made it wait so long.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub struct Turn {
+pub struct ElectionDelay {
     /// When that was settled.
     pub(super) since: Time,
     /// How many others had more of their master's stream.
@@ -27,7 +27,7 @@ pub struct Rival {
     /// Which.
     pub who: ContainerIx,
     /// Its own turn, if it had one.
-    pub turn: Option<Turn>,
+    pub turn: Option<ElectionDelay>,
     /// Whether it was down, frozen or cut off.
     pub away: bool,
 }
@@ -40,19 +40,19 @@ pub enum Reason {
     /// None of the others was there.
     OnlyLeft,
     /// It had more data than the next one.
-    Data(Turn, ContainerIx, Turn),
+    Data(ElectionDelay, ContainerIx, ElectionDelay),
     /// It had as much data as the next one, and the shorter random delay.
-    Luck(Turn, ContainerIx, Turn),
+    Luck(ElectionDelay, ContainerIx, ElectionDelay),
     /// It had as much data as the next one and a longer random delay, but learnt of the failure sooner, or looked at
     /// its clock sooner: a node does so ten times a second.
-    Chance(Turn, ContainerIx, Turn),
+    Chance(ElectionDelay, ContainerIx, ElectionDelay),
     /// This one had asked before it, and did not get enough votes.
     Second(ContainerIx),
     /// This one had won already, which it had not heard yet.
     Late(ContainerIx),
 }
 
-impl Turn {
+impl ElectionDelay {
     /// When it may ask.
     fn comes(&self) -> Time {
         self.since.plus_micros(self.delay * 1000)
@@ -61,14 +61,15 @@ impl Turn {
 
 impl Story {
     /// Why it was this candidate's turn; None where a person chose it, or too little is known.
-    pub fn reason(&self, election: &Election) -> Option<Reason> {
+    pub fn reason(&self, election: &ToldElection) -> Option<Reason> {
         if self.fault == Fault::Handover {
             return None;
         }
         let asked_before =
-            |other: &&Election| other.at < election.at && other.candidate != election.candidate;
+            |other: &&ToldElection| other.at < election.at && other.candidate != election.candidate;
         if let Some(first) = self.elections.iter().rev().find(asked_before) {
-            let won = matches!(self.outcome, Outcome::TookOver { at, .. } if at <= election.at);
+            let won =
+                matches!(self.outcome, StoryOutcome::TookOver { at, .. } if at <= election.at);
             let winner = self.won().filter(|_| won).map(|won| won.candidate);
             return Some(winner.map_or(Reason::Second(first.candidate), Reason::Late));
         }

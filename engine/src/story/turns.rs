@@ -2,10 +2,10 @@
 
 use super::house::Suspicion;
 use super::reader::{Sign, Stories};
-use super::{Chapter, Fault, Hindrance, Kind, Outage, Outcome, Story, Writes};
+use super::{Chapter, ChapterKind, Fault, Hindrance, Outage, Story, StoryOutcome, Writes};
 use crate::shapes::spec::ContainerIx;
 use crate::sim::Service;
-use crate::sim::service::{Answer, Silence};
+use crate::sim::service::{Silence, SlotAnswer};
 use crate::words::order::Arrange;
 use crate::words::{Millis, Slot, Time};
 use std::sync::Arc;
@@ -40,7 +40,8 @@ impl Stories {
             story.over = true;
         }
         let (with, beside) = self.fall_together(of, &slots, fault, sign.at);
-        let kind = if fault == Fault::Handover { Kind::Handover } else { Kind::Silence };
+        let kind =
+            if fault == Fault::Handover { ChapterKind::Handover } else { ChapterKind::Silence };
         let writes = self.wrote.is_some_and(|at| sign.at.micros_since(at) < WRITES_ON_US);
         self.list.push(Arc::new(Story {
             of,
@@ -49,8 +50,12 @@ impl Stories {
             fault,
             began: sign.at,
             known: sign.at,
-            outcome: if slots.is_empty() { Outcome::Spare } else { Outcome::Open },
-            course: slots.is_empty().then_some((sign.at, Outcome::Spare)).into_iter().collect(),
+            outcome: if slots.is_empty() { StoryOutcome::Spare } else { StoryOutcome::Open },
+            course: slots
+                .is_empty()
+                .then_some((sign.at, StoryOutcome::Spare))
+                .into_iter()
+                .collect(),
             slots,
             masters,
             chapters: vec![Chapter { kind, at: sign.at, entry: sign.entry, who: of }],
@@ -95,8 +100,8 @@ impl Stories {
     pub(super) fn comes_back(&mut self, ix: ContainerIx, sign: Sign) {
         let Some(story) = self.about(ix) else { return };
         // Who was replaced is back when it has learnt that.
-        if !matches!(story.outcome, Outcome::TookOver { .. }) && !story.is_back() {
-            story.add(Kind::Returned, ix, sign);
+        if !matches!(story.outcome, StoryOutcome::TookOver { .. }) && !story.is_back() {
+            story.add(ChapterKind::Returned, ix, sign);
             story.over = story.slots.is_empty();
         }
     }
@@ -104,8 +109,8 @@ impl Stories {
     /// A master that was replaced follows another one now.
     pub(super) fn steps_back(&mut self, ix: ContainerIx, sign: Sign) {
         let Some(story) = self.about(ix) else { return };
-        if let Outcome::TookOver { .. } = story.outcome {
-            story.add(Kind::Returned, ix, sign);
+        if let StoryOutcome::TookOver { .. } = story.outcome {
+            story.add(ChapterKind::Returned, ix, sign);
             story.over = story.is_served() && !story.is_down();
         }
     }
@@ -115,10 +120,10 @@ impl Stories {
         let Suspicion { by, at, entry, timeout } = suspicion;
         if let Some(story) = self.about(whom)
             && story.fault != Fault::Handover
-            && story.first(|kind| kind == Kind::Suspected).is_none()
+            && story.first(|kind| kind == ChapterKind::Suspected).is_none()
         {
             story.timeout = timeout;
-            story.add(Kind::Suspected, by, Sign { at, entry });
+            story.add(ChapterKind::Suspected, by, Sign { at, entry });
         }
     }
 
@@ -131,23 +136,23 @@ impl Stories {
             self.begin(whom, Fault::Unheard, since);
             if let (Some(first), Some(story)) = (first, self.about(whom)) {
                 story.timeout = first.timeout;
-                story.add(Kind::Suspected, first.by, since);
+                story.add(ChapterKind::Suspected, first.by, since);
                 story.known = sign.at;
             }
         }
         let agreed = self.house.agree_on(whom, by);
         if let Some(story) = self.about(whom)
-            && story.first(|kind| kind == Kind::Agreed).is_none()
+            && story.first(|kind| kind == ChapterKind::Agreed).is_none()
         {
             (story.agreed, story.strict) = (agreed, strict);
-            story.add(Kind::Agreed, by, sign);
+            story.add(ChapterKind::Agreed, by, sign);
         }
     }
 
     pub(super) fn asked_to_take_over(&mut self, ix: ContainerIx, sign: Sign) {
         let Some(master) = self.house.get(ix).follows else { return };
         if let Some(story) = self.about(master).filter(|story| story.goes_on()) {
-            return story.add(Kind::Handover, ix, sign);
+            return story.add(ChapterKind::Handover, ix, sign);
         }
         self.begin(master, Fault::Handover, sign);
         if let Some(story) = self.about(master) {
@@ -158,7 +163,7 @@ impl Stories {
     pub(super) fn gave_up(&mut self, ix: ContainerIx, sign: Sign) {
         let of = self.house.get(ix).follows.unwrap_or(ix);
         if let Some(story) = self.about(of).filter(|story| story.fault == Fault::Handover) {
-            story.ends(Outcome::Stuck { why: Hindrance::TimedOut, since: sign.at }, sign.at);
+            story.ends(StoryOutcome::Stuck { why: Hindrance::TimedOut, since: sign.at }, sign.at);
             story.over = true;
         }
     }
@@ -187,7 +192,8 @@ impl Stories {
     /// Whether a story waits for this server to answer in another one's place.
     fn has_taken_over(&self, ix: ContainerIx) -> bool {
         let waits = |story: &Story| {
-            matches!(story.outcome, Outcome::TookOver { by, .. } if by == ix) && !story.is_served()
+            matches!(story.outcome, StoryOutcome::TookOver { by, .. } if by == ix)
+                && !story.is_served()
         };
         self.list.iter().any(|story| waits(story))
     }
@@ -210,20 +216,20 @@ impl Stories {
             match now {
                 // Who takes over out of reach is no news: the slots were without service before. Nor is who gets
                 // its first slots there: no client has ever reached it.
-                Some(Answer::Silent(Silence::Cut | Silence::NoPort))
+                Some(SlotAnswer::Silent(Silence::Cut | Silence::NoPort))
                     if !self.has_taken_over(of)
                         && before.is_some_and(|(_, it)| answer(it).is_some()) =>
                 {
                     self.begin(of, Fault::Unreached, sign);
                 }
-                Some(Answer::Silent(Silence::Busy)) => self.begin(of, Fault::Unheard, sign),
-                Some(Answer::Served | Answer::Refused(_)) => {
+                Some(SlotAnswer::Silent(Silence::Busy)) => self.begin(of, Fault::Unheard, sign),
+                Some(SlotAnswer::Served | SlotAnswer::Refused(_)) => {
                     let quiet = [Fault::Unreached, Fault::Unheard];
                     if self.about(of).is_some_and(|story| quiet.contains(&story.fault)) {
                         self.comes_back(of, sign);
                     }
                 }
-                Some(Answer::Silent(_) | Answer::Unowned) | None => {}
+                Some(SlotAnswer::Silent(_) | SlotAnswer::Unowned) | None => {}
             }
         }
     }
@@ -235,7 +241,7 @@ fn slots_of(service: &Service, of: ContainerIx) -> Vec<(Slot, Slot)> {
 }
 
 impl Story {
-    pub(super) fn add(&mut self, kind: Kind, who: ContainerIx, sign: Sign) {
+    pub(super) fn add(&mut self, kind: ChapterKind, who: ContainerIx, sign: Sign) {
         self.chapters.push(Chapter { kind, at: sign.at, entry: sign.entry, who });
     }
     /// Whether a new fault of the same server still belongs to it.
@@ -245,7 +251,7 @@ impl Story {
     }
     /// Whether the server was back with its slots: what happens to it now is another story.
     fn was_back(&self) -> bool {
-        self.is_back() && !matches!(self.outcome, Outcome::TookOver { .. })
+        self.is_back() && !matches!(self.outcome, StoryOutcome::TookOver { .. })
     }
     /// Another story goes on from here, also where clients did not get anything in between.
     fn ends_unserved(&mut self, at: Time) {
@@ -258,7 +264,7 @@ impl Story {
     }
     /// Whether the server has been back since.
     fn is_back(&self) -> bool {
-        self.first(|kind| kind == Kind::Returned).is_some()
+        self.first(|kind| kind == ChapterKind::Returned).is_some()
     }
     /// Whether the whole cluster refuses because of it, as far as is known.
     fn is_down(&self) -> bool {

@@ -2,8 +2,8 @@
 //! out.
 
 use super::reader::{Sign, Stories};
-use super::turn::Turn;
-use super::{Ballot, Election, Kind};
+use super::turn::ElectionDelay;
+use super::{Ballot, ChapterKind, ToldElection};
 use crate::shapes::Fact;
 use crate::shapes::fact::Denial;
 use crate::shapes::spec::ContainerIx;
@@ -16,7 +16,8 @@ impl Stories {
         match fact {
             Fact::ElectionScheduled { delay, rank, offset } => {
                 let (delay, rank, offset) = (*delay, *rank, *offset);
-                self.house.get_mut(ix).turn = Some(Turn { since: sign.at, rank, delay, offset });
+                self.house.get_mut(ix).turn =
+                    Some(ElectionDelay { since: sign.at, rank, delay, offset });
             }
             Fact::RankUpdated { rank, added } => {
                 if let Some(turn) = &mut self.house.get_mut(ix).turn {
@@ -53,7 +54,7 @@ impl Stories {
         let rivals = self.house.rivals(candidate, began);
         let Some(story) = self.about_master_of(candidate) else { return };
         let at = sign.at;
-        story.elections.push(Election {
+        story.elections.push(ToldElection {
             candidate,
             epoch,
             at,
@@ -64,7 +65,7 @@ impl Stories {
             turn,
             rivals,
         });
-        story.add(Kind::Asks, candidate, sign);
+        story.add(ChapterKind::Asks, candidate, sign);
     }
 
     fn ballot(
@@ -83,12 +84,12 @@ impl Stories {
         let Some(election) = self.election_of(candidate) else { return };
         election.ballots.push(Ballot { by, at: sign.at, denial, instead, counted: None });
         if let Some(story) = self.about_master_of(candidate) {
-            story.add(denial.map_or(Kind::Vote, Kind::Refusal), by, sign);
+            story.add(denial.map_or(ChapterKind::Vote, ChapterKind::Refusal), by, sign);
         }
     }
 
     /// The last election of a candidate.
-    fn election_of(&mut self, candidate: ContainerIx) -> Option<&mut Election> {
+    fn election_of(&mut self, candidate: ContainerIx) -> Option<&mut ToldElection> {
         let elections = &mut self.about_master_of(candidate)?.elections;
         elections.iter_mut().rev().find(|election| election.candidate == candidate)
     }

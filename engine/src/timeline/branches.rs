@@ -7,7 +7,7 @@
 
 use crate::sim::service::Samples;
 use crate::sim::{Action, Entry, EntryId};
-use crate::timeline::lane::{Lane, Moment};
+use crate::timeline::lane::{Lane, LanePoint};
 use crate::timeline::link::{pack, unpack};
 use crate::timeline::{LaneId, Timeline};
 use crate::words::Time;
@@ -46,7 +46,7 @@ pub struct Branch {
 pub struct Apart {
     id: LaneId,
     lane: Lane,
-    cursor: (LaneId, Moment),
+    cursor: (LaneId, LanePoint),
 }
 
 impl Branches {

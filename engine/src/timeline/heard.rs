@@ -1,6 +1,6 @@
 //! What a lane hears of the world: entries of the log, and what programs outside are answered.
 
-use crate::sim::{Answer, ClientId, Entry, EntryId, Log};
+use crate::sim::{ClientId, Entry, EntryId, Log, OutsideReply};
 use crate::words::resp::Protocol;
 use crate::words::{Reply, Time};
 
@@ -32,8 +32,8 @@ impl Log for NewEntries {
     fn entry(&mut self, entry: Entry) {
         self.entries.push(entry);
     }
-    fn answer(&mut self, answer: Answer<'_>) {
-        let Answer { nth, at, after, to, reply, protocol } = answer;
+    fn answer(&mut self, answer: OutsideReply<'_>) {
+        let OutsideReply { nth, at, after, to, reply, protocol } = answer;
         self.answers.push(Answered { nth, at, after, to, reply: reply.clone(), protocol });
     }
 }

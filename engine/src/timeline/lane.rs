@@ -12,7 +12,7 @@ use crate::words::Time;
 
 /// A world, and how many of its lane's actions it has seen.
 #[derive(Clone, Debug)]
-pub(super) struct Moment {
+pub(super) struct LanePoint {
     pub(super) world: World,
     pub(super) played: usize,
 }
@@ -22,7 +22,7 @@ pub(super) struct Lane {
     pub(super) parted: Option<(LaneId, Time)>,
     pub(super) actions: Vec<(Time, Action)>,
     /// In order of time; the first is the origin.
-    pub(super) snapshots: Vec<Moment>,
+    pub(super) snapshots: Vec<LanePoint>,
     /// What became true up to the horizon.
     pub(super) log: Vec<Entry>,
     /// What programs outside were answered last, up to the horizon.
@@ -46,7 +46,7 @@ const MOST: u64 = 128;
 const MOST_ANSWERS: usize = 2_000;
 
 impl Lane {
-    pub(super) fn new(origin: &Moment) -> Lane {
+    pub(super) fn new(origin: &LanePoint) -> Lane {
         let mut services = Samples::default();
         services.look(&origin.world);
         Lane {
@@ -63,7 +63,7 @@ impl Lane {
 
     /// A lane that shares this one's past up to `now`.
     pub(super) fn part(&self, from: LaneId, now: Time, played: usize) -> Lane {
-        let past = |moment: &&Moment| moment.played <= played && moment.world.now() <= now;
+        let past = |moment: &&LanePoint| moment.played <= played && moment.world.now() <= now;
         Lane {
             parted: Some((from, now)),
             actions: self.actions[..played].to_vec(),
@@ -92,7 +92,7 @@ impl Lane {
         lane
     }
 
-    pub(super) fn origin(&self) -> &Moment {
+    pub(super) fn origin(&self) -> &LanePoint {
         &self.snapshots[0]
     }
 
@@ -116,7 +116,7 @@ impl Lane {
     }
 
     /// Brings `moment`, which is on this lane, to `to`.
-    pub(super) fn bring(&mut self, moment: &mut Moment, to: Time) {
+    pub(super) fn bring(&mut self, moment: &mut LanePoint, to: Time) {
         let now = moment.world.now();
         let nearest = self.snapshots.partition_point(|s| s.world.now() <= to).saturating_sub(1);
         let nearest = &self.snapshots[nearest];
@@ -138,13 +138,18 @@ impl Lane {
     }
 
     /// Runs to `to` without actions, leaving snapshots on the way.
-    fn run(&mut self, moment: &mut Moment, to: Time) {
+    fn run(&mut self, moment: &mut LanePoint, to: Time) {
         let mut enough = u64::MAX;
         self.run_within(moment, to, &mut enough);
     }
 
     /// As `run`, handling at most so many events; true when it is there.
-    pub(super) fn run_within(&mut self, moment: &mut Moment, to: Time, events: &mut u64) -> bool {
+    pub(super) fn run_within(
+        &mut self,
+        moment: &mut LanePoint,
+        to: Time,
+        events: &mut u64,
+    ) -> bool {
         let mut fresh = NewEntries::default();
         loop {
             let next = self.next_snapshot(moment);
@@ -169,7 +174,7 @@ impl Lane {
     }
 
     /// Leaves a snapshot, unless there is one as late.
-    pub(super) fn keep(&mut self, moment: &Moment) {
+    pub(super) fn keep(&mut self, moment: &LanePoint) {
         if self.snapshots.last().is_some_and(|s| s.world.now() < moment.world.now()) {
             self.snapshots.push(moment.clone());
             self.thin_out(&moment.world);
@@ -177,7 +182,7 @@ impl Lane {
     }
 
     /// At how many handled events the next snapshot is due.
-    fn next_snapshot(&self, moment: &Moment) -> u64 {
+    fn next_snapshot(&self, moment: &LanePoint) -> u64 {
         let here = moment.world.events_handled();
         let last = self.snapshots.last().map_or(0, |s| s.world.events_handled());
         let spacing = self.spacing.max(moment.world.weight() / 8);

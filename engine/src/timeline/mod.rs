@@ -25,7 +25,7 @@ pub use setting::Setting;
 use crate::sim::{Action, Done, Entry, Refusal, Service, World};
 use crate::words::{Millis, Time};
 use heard::NewEntries;
-use lane::{Lane, Moment};
+use lane::{Lane, LanePoint};
 use serde::{Deserialize, Serialize};
 
 /// A lane's place in [`Timeline::lanes`].
@@ -47,7 +47,7 @@ pub struct LaneView {
 
 /// A place in history at which something is about to be done.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize, Deserialize)]
-pub struct Mark {
+pub struct HistoryMark {
     /// On this lane,
     pub lane: LaneId,
     /// at this moment,
@@ -61,7 +61,7 @@ pub struct Mark {
 pub struct Timeline {
     lanes: Vec<Lane>,
     current: LaneId,
-    present: Moment,
+    present: LanePoint,
 }
 
 /// How far to look for the next event before giving up.
@@ -70,7 +70,7 @@ const LOOK_AHEAD: Millis = Millis(60_000);
 impl Timeline {
     /// A history that starts at `origin`.
     pub fn new(origin: World) -> Timeline {
-        let present = Moment { world: origin, played: 0 };
+        let present = LanePoint { world: origin, played: 0 };
         Timeline { lanes: vec![Lane::new(&present)], current: LaneId(0), present }
     }
 
@@ -175,12 +175,12 @@ impl Timeline {
     }
 
     /// The place of the cursor.
-    pub fn mark(&self) -> Mark {
-        Mark { lane: self.current, at: self.now(), played: self.present.played }
+    pub fn mark(&self) -> HistoryMark {
+        HistoryMark { lane: self.current, at: self.now(), played: self.present.played }
     }
     /// Makes a lane that goes on from `mark` as if nothing had been done there or later, and moves the
     /// cursor to its end, which is the mark. What was done stays in its own lane.
-    pub fn go_without(&mut self, mark: Mark) {
+    pub fn go_without(&mut self, mark: HistoryMark) {
         let Some(lane) = self.lanes.get(mark.lane.0) else { return };
         let lane = lane.part_before(mark.lane, mark.at, mark.played);
         self.present = lane.origin().clone();

@@ -40,7 +40,7 @@ pub enum Reply {
 
 /// What is written at once, in bytes.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub enum Piece {
+pub enum RespChunk {
     /// The head or the end of something.
     Small(usize),
     /// A string.
@@ -93,14 +93,14 @@ impl Reply {
     pub fn encoded_len(&self, protocol: Protocol) -> u64 {
         let mut len = 0;
         self.pieces(protocol, &mut |piece| match piece {
-            Piece::Small(bytes) | Piece::Whole(bytes) => len += bytes as u64,
+            RespChunk::Small(bytes) | RespChunk::Whole(bytes) => len += bytes as u64,
         });
         len
     }
     /// The pieces in which Redis writes it to a client's buffer.
-    pub fn pieces(&self, protocol: Protocol, each: &mut impl FnMut(Piece)) {
+    pub fn pieces(&self, protocol: Protocol, each: &mut impl FnMut(RespChunk)) {
         let resp3 = protocol == Protocol::Resp3;
-        let mut line = |text: usize| each(Piece::Small(1 + text + 2));
+        let mut line = |text: usize| each(RespChunk::Small(1 + text + 2));
         match self {
             Reply::Simple(text) | Reply::Error(text) => line(text.len()),
             Reply::Int(n) => line(int_len(*n)),
@@ -162,10 +162,10 @@ fn int_len(n: i64) -> usize {
     digits + usize::from(n < 0)
 }
 
-fn bulk_pieces(len: usize, each: &mut impl FnMut(Piece)) {
-    each(Piece::Small(1 + int_len(len as i64) + 2));
-    each(Piece::Whole(len));
-    each(Piece::Small(2));
+fn bulk_pieces(len: usize, each: &mut impl FnMut(RespChunk)) {
+    each(RespChunk::Small(1 + int_len(len as i64) + 2));
+    each(RespChunk::Whole(len));
+    each(RespChunk::Small(2));
 }
 
 fn line(out: &mut Vec<u8>, mark: u8, text: &[u8]) {

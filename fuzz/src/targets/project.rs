@@ -5,7 +5,7 @@ use slotlab::compose::{self, Files};
 use slotlab::say::Lang;
 use slotlab::shapes::Spec;
 use slotlab::shapes::start::Start;
-use slotlab::shell::{Answer, Ask, Pause, Run};
+use slotlab::shell::{Pause, ScriptRun, Syscall, SyscallResult};
 use slotlab::sim::World;
 use slotlab::words::{Millis, Seed};
 use slotlab::{export, paste};
@@ -46,14 +46,16 @@ pub(super) fn shell(input: &[u8]) {
     for shell in ["sh", "bash"] {
         let argv = [shell, "-c", &String::from_utf8_lossy(input)].map(str::to_owned).into();
         let mut run =
-            Run::new(Start { argv, folder: "/data".into(), ..Start::default() }).guessing();
+            ScriptRun::new(Start { argv, folder: "/data".into(), ..Start::default() }).guessing();
         for _ in 0..8 {
             match run.go() {
                 Pause::Spent => return,
-                Pause::Ended(_) | Pause::Ask(Ask::Forever) => break,
-                Pause::Ask(Ask::Resolve(_)) => run.hear(Answer::Found(None)),
-                Pause::Ask(Ask::Cli { .. } | Ask::Unknown(_)) => run.hear(Answer::says("PONG\n")),
-                Pause::Ask(_) => run.hear(Answer::Done(true)),
+                Pause::Ended(_) | Pause::Ask(Syscall::Forever) => break,
+                Pause::Ask(Syscall::Resolve(_)) => run.hear(SyscallResult::Found(None)),
+                Pause::Ask(Syscall::Cli { .. } | Syscall::Unknown(_)) => {
+                    run.hear(SyscallResult::says("PONG\n"))
+                }
+                Pause::Ask(_) => run.hear(SyscallResult::Done(true)),
             }
         }
     }

@@ -1,7 +1,7 @@
 //! What others send: links, recordings, lessons, hand-ins, and the messages of an article.
 
 use super::live;
-use slotlab::api::{Door, Request};
+use slotlab::api::{ApiRequest, Door};
 use slotlab::session::page::Page;
 use slotlab::session::wish::Kept;
 use slotlab::session::{Msg, Session};
@@ -40,7 +40,7 @@ pub(super) fn page(input: &[u8]) {
     let (mut session, mut heard) = PAGE.take().unwrap_or_else(fresh);
     let mut door = Door::default();
     door.hear(&text, &mut session);
-    if serde_json::from_str::<Request>(&text).is_ok() {
+    if serde_json::from_str::<ApiRequest>(&text).is_ok() {
         session.update(Msg::Frame { elapsed: 50_000 });
         door.tell(&mut session);
         heard += 1;

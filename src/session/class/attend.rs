@@ -1,6 +1,6 @@
 //! Coming to a lesson, going through its parts, and going back to one's own lab.
 
-use super::{Attended, Begin, Given, Presented, Stage, Visit};
+use super::{Attended, Begin, Given, LessonVisit, PartPhase, Presented};
 use crate::compose::labs::{self, LABS};
 use crate::compose::print;
 use crate::say::Lang;
@@ -64,7 +64,7 @@ impl Session {
         if let Some(own) = self.shelf.get_mut(lab) {
             let given = given.map(Box::new);
             own.lesson =
-                Some(Visit { id: id.to_owned(), back, presents, hands: Vec::new(), given });
+                Some(LessonVisit { id: id.to_owned(), back, presents, hands: Vec::new(), given });
         }
         let seed = own_seed.or(lesson.seed).map_or(self.seed, Seed);
         let Some(run) = self.first_moment(&lesson, seed) else { return };
@@ -78,7 +78,7 @@ impl Session {
             back,
             part: 0,
             begins: Vec::new(),
-            stage: Stage::Read,
+            stage: PartPhase::Read,
             hints: 0,
             why: None,
             presented: presents.map(|_| Presented::default()),
@@ -164,12 +164,12 @@ impl Session {
         (at.part, at.hints, at.why) = (part, 0, None);
         at.looked = (LaneId(0), 0, 0);
         at.stage = match lesson.parts[part].task {
-            Task::Read => Stage::Read,
-            Task::Predict(_) => Stage::Ask { guess: None },
-            Task::Exercise(_) => Stage::Work,
+            Task::Read => PartPhase::Read,
+            Task::Predict(_) => PartPhase::Ask { guess: None },
+            Task::Exercise(_) => PartPhase::Work,
         };
         // Whoever reads first finds the cluster as the exercise begins.
-        self.waits = at.stage == Stage::Work;
+        self.waits = at.stage == PartPhase::Work;
         self.notice = None;
         self.past.hush();
         self.wish(wish::Wish::Top);
@@ -180,9 +180,9 @@ impl Session {
     pub(super) fn go_on_learning(&mut self) {
         let Some((lesson, at)) = self.class.lesson() else { return };
         let (lesson, next, stage) = (lesson.clone(), at.part + 1, at.stage);
-        let skipped = stage == Stage::Work;
+        let skipped = stage == PartPhase::Work;
         self.note_work(false);
-        if let Stage::Seen(_) = stage {
+        if let PartPhase::Seen(_) = stage {
             self.see_the_end();
         }
         self.note_progress(next, skipped);
@@ -205,7 +205,7 @@ impl Session {
 
     /// Back to what was open before the lesson, as it was.
     pub(super) fn dismiss(&mut self) {
-        let Some(Visit { back, .. }) = self.visit().cloned() else { return };
+        let Some(LessonVisit { back, .. }) = self.visit().cloned() else { return };
         self.forget_lesson();
         self.show(None);
         match back.filter(|spot| self.shelf.get(spot.lab).is_some()) {
@@ -242,7 +242,8 @@ impl Session {
         let life = self.run.as_ref().map_or(0, Run::life);
         match (&mut self.class.at, &self.run) {
             (None, Some(_)) => {
-                let Some(Visit { id, given, presents, hands, .. }) = self.visit().cloned() else {
+                let Some(LessonVisit { id, given, presents, hands, .. }) = self.visit().cloned()
+                else {
                     return;
                 };
                 if let Some(given) = given.as_ref().filter(|_| id == OWN) {

@@ -9,7 +9,7 @@ use crate::session::Session;
 use crate::session::page::Dialog;
 use crate::session::wish::Wish;
 use crate::sim::World;
-use crate::teach::{Ask, Flaw, Handout, Seen, exercise};
+use crate::teach::{Expression, Handout, LessonFlaw, Seen, exercise};
 use serde::{Deserialize, Serialize};
 
 /// What the author does.
@@ -24,7 +24,7 @@ pub enum Draw {
     /// Another task.
     Task(String),
     /// One more check.
-    Add(Check),
+    Add(DraftCheck),
     /// Another sentence for a check.
     Says(usize, String),
     /// Another question for it.
@@ -39,7 +39,7 @@ pub enum Draw {
 
 /// A check on its way into an exercise.
 #[derive(Clone, PartialEq, Eq, Debug, Default, Serialize, Deserialize)]
-pub struct Check {
+pub struct DraftCheck {
     /// What the student reads.
     pub says: String,
     /// What is asked: words of the table.
@@ -50,13 +50,13 @@ pub struct Check {
 
 /// An exercise that is being made.
 #[derive(Debug)]
-pub struct Draft {
+pub struct ExerciseDraft {
     /// Its title.
     pub title: String,
     /// What is to be done, in words.
     pub task: String,
     /// Its checks.
-    pub checks: Vec<Check>,
+    pub checks: Vec<DraftCheck>,
     /// The moment as a link,
     link: String,
     /// its world,
@@ -70,7 +70,7 @@ pub struct Draft {
 #[derive(Clone, PartialEq, Debug)]
 pub enum Stand {
     /// It cannot be read.
-    Wrong(Flaw),
+    Wrong(LessonFlaw),
     /// Whether it is true at the beginning, and where the author is now; None if that is in another run.
     Known(bool, Option<bool>),
 }
@@ -109,12 +109,12 @@ impl Session {
             }
         }
     }
-    fn fresh_draft(&self) -> Option<Draft> {
+    fn fresh_draft(&self) -> Option<ExerciseDraft> {
         let (run, link) = (self.run.as_ref()?, self.recording()?.to_link());
         let begin = Begin { mark: run.mark(), at: run.world().now(), log: run.log().len() };
         let (title, task, checks) = (String::new(), String::new(), Vec::new());
         let world = run.world().clone();
-        Some(Draft { title, task, checks, link, world, begin, life: run.life() })
+        Some(ExerciseDraft { title, task, checks, link, world, begin, life: run.life() })
     }
 
     /// How each check of the draft stands.
@@ -123,8 +123,8 @@ impl Session {
         draft.checks.iter().map(|check| self.stand(draft, &check.ask)).collect()
     }
     /// How a question stands.
-    pub fn stand(&self, draft: &Draft, ask: &str) -> Stand {
-        let ask = match Ask::read(ask, 1) {
+    pub fn stand(&self, draft: &ExerciseDraft, ask: &str) -> Stand {
+        let ask = match Expression::read(ask, 1) {
             Ok(ask) => ask,
             Err(flaw) => return Stand::Wrong(flaw),
         };
@@ -140,7 +140,7 @@ impl Session {
     }
 }
 
-impl Draft {
+impl ExerciseDraft {
     /// The file.
     pub fn text(&self) -> String {
         let line = |text: &str| text.split_whitespace().collect::<Vec<_>>().join(" ");
@@ -158,7 +158,7 @@ impl Draft {
         )
     }
     /// What is still wrong with it.
-    pub fn flaw(&self) -> Option<Flaw> {
+    pub fn flaw(&self) -> Option<LessonFlaw> {
         exercise(&self.text()).err()
     }
 }

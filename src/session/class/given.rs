@@ -4,14 +4,14 @@
 //! there, whatever was done in the parts before: nobody brings a better beginning along. Absent: how it is read again
 //! (`grade`), and what it says (`teach::hand_in`).
 
-use super::{Begin, Stage};
+use super::{Begin, PartPhase};
 use crate::script::fingerprint;
 use crate::session::Session;
 use crate::session::page::Dialog;
 use crate::session::run::Run;
 use crate::session::wish::{Kept, Wish};
 use crate::teach::{
-    HandIn, Handout, Lesson, Line, OWN, Task, Work, exercise, hand_in::name, seed_of,
+    HandIn, Handout, Lesson, LessonLine, OWN, Task, Work, exercise, hand_in::name, seed_of,
 };
 use serde::{Deserialize, Serialize};
 
@@ -105,7 +105,7 @@ impl Session {
     pub(super) fn come_anew(&mut self, lesson: &Lesson, part: usize) {
         self.put_straight();
         // What was before `again` is forgotten by it.
-        let is_fresh = |nth: &usize| lesson.parts[*nth].begin.contains(&Line::Again);
+        let is_fresh = |nth: &usize| lesson.parts[*nth].begin.contains(&LessonLine::Again);
         let first = (1..=part).rev().find(is_fresh).unwrap_or(0);
         if let Some(next) = self.foreseen().filter(|next| first < *next && *next <= part) {
             for own in &lesson.parts[next..=part] {
@@ -113,7 +113,7 @@ impl Session {
             }
             return;
         }
-        self.perform_all(&[Line::Again]);
+        self.perform_all(&[LessonLine::Again]);
         for (nth, own) in lesson.parts.iter().enumerate().take(part + 1).skip(first) {
             if nth != 0 {
                 self.perform_all(&own.begin);
@@ -129,12 +129,14 @@ impl Session {
     /// part that is.
     fn foreseen(&self) -> Option<usize> {
         let at = self.class.at.as_ref().filter(|_| self.class.unseen)?;
-        matches!(at.stage, Stage::Watch(_)).then_some(at.part + 1)
+        matches!(at.stage, PartPhase::Watch(_)).then_some(at.part + 1)
     }
 
     /// Notes what was done in this part: when it is solved, and when it is handed in as it is.
     pub(super) fn note_work(&mut self, solved: bool) {
-        let Some(at) = self.class.at.as_ref().filter(|at| at.stage == Stage::Work) else { return };
+        let Some(at) = self.class.at.as_ref().filter(|at| at.stage == PartPhase::Work) else {
+            return;
+        };
         let (part, hints, begin) = (at.part, at.hints, at.begin());
         let work = self.run.as_ref().zip(begin).and_then(|(run, begin)| work(run, &begin));
         if let Some(given) = self.given_mut().filter(|given| !given.solved.contains(&part)) {

@@ -4,14 +4,14 @@
 //! that nobody sees. Invariant: whatever was handed in, it ends: events are counted. Absent: words (`view::grades`).
 
 use super::way::{deed, refused};
-use super::{Begin, Given, Stage, see};
+use super::{Begin, Given, PartPhase, see};
 use crate::script::fingerprint;
 use crate::session::Session;
 use crate::session::page::Page;
 use crate::session::run::Run;
 use crate::session::shelf::Shelf;
 use crate::teach::hand_in::Trouble;
-use crate::teach::{Ask, Exercise, HandIn, Lesson, OWN, Seen, Task, Work, seed_of};
+use crate::teach::{Exercise, Expression, HandIn, Lesson, OWN, Seen, Task, Work, seed_of};
 use crate::timeline::{Recording, Setting};
 use crate::words::Time;
 use serde::{Deserialize, Serialize};
@@ -154,7 +154,7 @@ impl Grading {
                 self.session.come_on(&self.exercise, part);
                 self.session.foresee();
                 let happened = match self.session.class.at.as_ref().map(|at| at.stage) {
-                    Some(Stage::Watch(seeing)) => seeing.happened,
+                    Some(PartPhase::Watch(seeing)) => seeing.happened,
                     _ => None,
                 };
                 let guess = self.grade.hand.guesses.iter().find(|(own, _)| *own == part);
@@ -231,7 +231,7 @@ impl Grading {
     }
 }
 
-fn all(seen: &Seen<'_>, list: &[(String, Ask)]) -> Vec<bool> {
+fn all(seen: &Seen<'_>, list: &[(String, Expression)]) -> Vec<bool> {
     list.iter().map(|(_, ask)| ask.holds(seen)).collect()
 }
 

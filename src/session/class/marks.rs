@@ -19,9 +19,9 @@ pub struct Marked {
 
 /// All of them, in the order in which they came.
 #[derive(Clone, PartialEq, Debug, Default)]
-pub struct Marks(pub Vec<Marked>);
+pub struct ClassMarks(pub Vec<Marked>);
 
-impl Marks {
+impl ClassMarks {
     /// Adds one.
     pub fn add(&mut self, from: String, came: Result<Grade, Trouble>) {
         let grades = self.0.iter().enumerate();

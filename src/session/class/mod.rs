@@ -18,17 +18,17 @@ mod way;
 
 pub use given::Given;
 pub use present::Presented;
-pub use progress::{Done, Progress};
+pub use progress::{LessonProgress, Progress};
 
 use crate::say::Lang;
 use crate::session::Session;
-use crate::session::fork::Mark;
+use crate::session::fork::RunMark;
 use crate::session::page::Dialog;
 use crate::session::run::Run;
 use crate::session::shelf::{LabId, Spot};
 use crate::session::wish::Wish;
 use crate::shapes::spec::ContainerIx;
-use crate::teach::{Flaw, Handout, Lesson, Line, OWN, Seen, Task};
+use crate::teach::{Handout, Lesson, LessonFlaw, LessonLine, OWN, Seen, Task};
 use crate::timeline::LaneId;
 use crate::words::Time;
 use crate::words::token::{self, Token};
@@ -36,7 +36,7 @@ use serde::{Deserialize, Serialize};
 
 /// What the learner does with lessons, and what the browser fetched for them.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
-pub enum Step {
+pub enum ClassMsg {
     /// The lessons in this language are here; None: they could not be fetched.
     Book(Lang, Option<String>),
     /// Asks for the lessons once more.
@@ -64,7 +64,7 @@ pub enum Step {
     /// Answers a question about the cause.
     Why(usize),
     /// Does what a lesson offers to do.
-    Do(Line),
+    Do(LessonLine),
     /// Puts this lesson on the wall, to lead a class through it.
     Present(String),
     /// So many hands are up for this choice.
@@ -83,10 +83,10 @@ pub enum Step {
     SaveProgress,
 }
 
-impl Step {
+impl ClassMsg {
     /// Whether it does something to the run that can be taken back.
     pub(super) const fn is_deed(&self) -> bool {
-        matches!(self, Step::Do(_) | Step::Answer)
+        matches!(self, ClassMsg::Do(_) | ClassMsg::Answer)
     }
 }
 
@@ -113,7 +113,7 @@ pub struct Class {
     own: Option<Lesson>,
     own_text: String,
     /// or what is wrong with that file.
-    pub flaw: Option<Flaw>,
+    pub flaw: Option<LessonFlaw>,
     /// Whether nobody looks: a hand-in is played again.
     unseen: bool,
     /// What was handed out and is not begun yet.
@@ -140,7 +140,7 @@ pub struct Attended {
     /// Where each part began that was come to.
     begins: Vec<Begin>,
     /// How far one is in the part.
-    pub stage: Stage,
+    pub stage: PartPhase,
     /// So many hints were opened.
     pub hints: usize,
     /// What was answered to the question about the cause.
@@ -154,7 +154,7 @@ pub struct Attended {
 /// Where a part begins.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct Begin {
-    mark: Mark,
+    mark: RunMark,
     /// When.
     pub at: Time,
     /// So many entries the log had then.
@@ -163,7 +163,7 @@ pub struct Begin {
 
 /// How far one is in a part.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub enum Stage {
+pub enum PartPhase {
     /// There is only something to read.
     Read,
     /// A guess is wanted.
@@ -206,7 +206,7 @@ pub enum When {
 
 /// What a lab is that belongs to a lesson.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
-pub struct Visit {
+pub struct LessonVisit {
     /// Which.
     id: String,
     /// What was open before.
@@ -256,52 +256,54 @@ impl Attended {
 }
 
 impl Session {
-    pub(super) fn learn(&mut self, step: Step) {
+    pub(super) fn learn(&mut self, step: ClassMsg) {
         match step {
-            Step::Book(lang, text) => self.open_book(lang, text.as_deref()),
-            Step::Fetch => (self.class.asked, self.class.failed) = (None, false),
-            Step::Search(words) => (self.class.wanted, self.class.came) = (words, None),
-            Step::Enter(id) => self.attend_as(&id, None, None),
-            Step::Leave => self.dismiss(),
-            Step::Guess(choice) => {
-                if let Some(Stage::Ask { guess }) = self.class.at.as_mut().map(|at| &mut at.stage) {
+            ClassMsg::Book(lang, text) => self.open_book(lang, text.as_deref()),
+            ClassMsg::Fetch => (self.class.asked, self.class.failed) = (None, false),
+            ClassMsg::Search(words) => (self.class.wanted, self.class.came) = (words, None),
+            ClassMsg::Enter(id) => self.attend_as(&id, None, None),
+            ClassMsg::Leave => self.dismiss(),
+            ClassMsg::Guess(choice) => {
+                if let Some(PartPhase::Ask { guess }) =
+                    self.class.at.as_mut().map(|at| &mut at.stage)
+                {
                     *guess = Some(choice);
                 }
             }
-            Step::Lock => self.foresee(),
-            Step::End => self.see_the_end(),
-            Step::Next => self.go_on_learning(),
-            Step::Part(part) => self.go_to_part(part),
-            Step::Hint => {
+            ClassMsg::Lock => self.foresee(),
+            ClassMsg::End => self.see_the_end(),
+            ClassMsg::Next => self.go_on_learning(),
+            ClassMsg::Part(part) => self.go_to_part(part),
+            ClassMsg::Hint => {
                 self.class.at.iter_mut().for_each(|at| at.hints += 1);
                 self.note_hint();
                 let on_wall = self.class.presented().is_some();
                 self.wish(if on_wall { Wish::See("hints") } else { Wish::Read("last-hint") });
             }
-            Step::ToWhy => {
+            ClassMsg::ToWhy => {
                 self.ask_class();
                 self.wish(Wish::Focus("why"));
             }
-            Step::Why(answer) => {
+            ClassMsg::Why(answer) => {
                 self.class.at.iter_mut().for_each(|at| at.why = Some(answer));
                 self.wish(Wish::See("why-says"));
             }
-            Step::Do(line) => {
+            ClassMsg::Do(line) => {
                 let trouble = self.perform(&line);
                 self.class.trouble = trouble;
                 self.playback.playing = true;
             }
-            Step::Present(id) => self.present(&id),
-            Step::Hands(choice, hands) => self.count_hands(choice, hands),
-            Step::Reveal(shown, at, place) => self.reveal(shown, at, place),
-            Step::Answer => self.do_answer(),
-            Step::Accept(name) => self.accept(&name),
-            Step::HandIn => {
+            ClassMsg::Present(id) => self.present(&id),
+            ClassMsg::Hands(choice, hands) => self.count_hands(choice, hands),
+            ClassMsg::Reveal(shown, at, place) => self.reveal(shown, at, place),
+            ClassMsg::Answer => self.do_answer(),
+            ClassMsg::Accept(name) => self.accept(&name),
+            ClassMsg::HandIn => {
                 self.note_work(false);
                 self.show(Some(Dialog::HandIn));
             }
-            Step::SaveHandIn => self.save_hand_in(),
-            Step::SaveProgress => self.save_progress(),
+            ClassMsg::SaveHandIn => self.save_hand_in(),
+            ClassMsg::SaveProgress => self.save_progress(),
         }
     }
 
@@ -325,11 +327,11 @@ impl Session {
 
     /// Whether one watches what was played ahead: nothing may tell how it ends.
     pub fn is_foreseen(&self) -> bool {
-        self.class.at.as_ref().is_some_and(|at| matches!(at.stage, Stage::Watch(_)))
+        self.class.at.as_ref().is_some_and(|at| matches!(at.stage, PartPhase::Watch(_)))
     }
 
     /// Whether the open lab is a lesson's, and which.
-    fn visit(&self) -> Option<&Visit> {
+    fn visit(&self) -> Option<&LessonVisit> {
         self.shelf.get(self.shelf.open().lab)?.lesson.as_ref()
     }
 
@@ -364,7 +366,7 @@ impl Session {
         let (lesson, at) = self.class.lesson()?;
         let Task::Exercise(exercise) = &lesson.parts.get(at.part)?.task else { return None };
         self.with_seen(|seen| {
-            let all = |list: &[(String, crate::teach::Ask)]| {
+            let all = |list: &[(String, crate::teach::Expression)]| {
                 list.iter().map(|(_, ask)| ask.holds(seen)).collect()
             };
             (all(&exercise.goals), all(&exercise.rules))

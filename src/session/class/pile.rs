@@ -4,7 +4,7 @@
 //! when all else is done it is graded here as well.
 
 use super::grade::{Grade, Grading};
-use super::marks::Marks;
+use super::marks::ClassMarks;
 use crate::teach::hand_in::Trouble;
 use crate::teach::{HandIn, Lesson, OWN, read};
 use serde::{Deserialize, Serialize};
@@ -93,7 +93,7 @@ impl Pile {
     }
 
     /// Plays a piece of what is next, and gives `marks` what is finished.
-    pub(in crate::session) fn go_on(&mut self, exercise: &Lesson, marks: &mut Marks) {
+    pub(in crate::session) fn go_on(&mut self, exercise: &Lesson, marks: &mut ClassMarks) {
         if let Some((number, grading)) = &mut self.playing {
             let number = *number;
             if let Some(came) = grading.go_on(PIECE) {

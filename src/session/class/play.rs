@@ -1,12 +1,12 @@
 //! What a lesson does by itself: bringing a lab to a beginning, and playing a prediction ahead.
 
-use super::{Seeing, Stage, see};
-use crate::script::{Deed, live};
+use super::{PartPhase, Seeing, see};
+use crate::script::{ScriptRequest, live};
 use crate::session::speed::Tempo;
 use crate::session::wish::Wish;
 use crate::session::{Msg, Notice, Session};
 use crate::sim::Action;
-use crate::teach::{Line, Seen, Task};
+use crate::teach::{LessonLine, Seen, Task};
 use crate::words::Millis;
 
 /// One sees that all is calm before something happens.
@@ -16,23 +16,23 @@ const REST_US: u64 = 2_500_000;
 
 impl Session {
     /// Does a line; why it did not work, if it did not.
-    pub(in crate::session) fn perform(&mut self, line: &Line) -> Option<String> {
+    pub(in crate::session) fn perform(&mut self, line: &LessonLine) -> Option<String> {
         self.notice = None;
         match line {
-            Line::Type(line) => self.say(line),
-            Line::Wait(span) => {
+            LessonLine::Type(line) => self.say(line),
+            LessonLine::Wait(span) => {
                 let run = self.run.as_mut()?;
                 run.seek(run.world().now().plus_micros(*span));
             }
-            Line::Again => {
+            LessonLine::Again => {
                 let begin = *self.class.at.as_ref()?.begins.first()?;
                 let run = self.run.as_mut()?;
                 run.again(&begin.mark);
                 run.look();
             }
-            Line::Application => self.take(Msg::Application(true)),
-            Line::Do(directive) => match live(self.run.as_ref()?.world(), directive) {
-                Ok(Deed::Act(actions)) => {
+            LessonLine::Application => self.take(Msg::Application(true)),
+            LessonLine::Do(directive) => match live(self.run.as_ref()?.world(), directive) {
+                Ok(ScriptRequest::Act(actions)) => {
                     for action in actions {
                         self.act(match action {
                             // As the page's button does: the container stays, and its network.
@@ -41,7 +41,7 @@ impl Session {
                         });
                     }
                 }
-                Ok(Deed::Catch(_) | Deed::Said(_)) => {}
+                Ok(ScriptRequest::Catch(_) | ScriptRequest::Said(_)) => {}
                 Err(trouble) => return Some(format!("{directive}: {trouble}")),
             },
         }
@@ -51,7 +51,7 @@ impl Session {
         }
     }
     /// Does all of it, while time stands still but for what it says.
-    pub(super) fn perform_all(&mut self, lines: &[Line]) {
+    pub(super) fn perform_all(&mut self, lines: &[LessonLine]) {
         self.playback.playing = false;
         for line in lines {
             if let Some(trouble) = self.perform(line) {
@@ -69,7 +69,7 @@ impl Session {
     /// Plays a prediction to its end, so that it is known; then it is watched from its beginning.
     pub(super) fn foresee(&mut self) {
         let Some((lesson, at)) = self.class.lesson() else { return };
-        let (Stage::Ask { guess }, Some(begin)) = (at.stage, at.begin()) else { return };
+        let (PartPhase::Ask { guess }, Some(begin)) = (at.stage, at.begin()) else { return };
         let Some(Task::Predict(predict)) = lesson.parts.get(at.part).map(|part| &part.task) else {
             return;
         };
@@ -89,7 +89,7 @@ impl Session {
         let seeing =
             Seeing { guess, happened, lane: run.timeline().current_lane(), end: run.world().now() };
         if self.class.unseen {
-            return self.set_stage(Stage::Watch(seeing));
+            return self.set_stage(PartPhase::Watch(seeing));
         }
         run.seek(begin.at);
         // Whoever watches has a calm moment first, however long they thought about the question.
@@ -97,11 +97,11 @@ impl Session {
         self.card.again();
         self.playback.tempo = Tempo::Auto;
         self.playback.playing = true;
-        self.set_stage(Stage::Watch(seeing));
+        self.set_stage(PartPhase::Watch(seeing));
     }
     /// To the moment at which a prediction is over, wherever one went since.
     pub(super) fn see_the_end(&mut self) {
-        let Some(Stage::Watch(seeing) | Stage::Seen(seeing)) =
+        let Some(PartPhase::Watch(seeing) | PartPhase::Seen(seeing)) =
             self.class.at.as_ref().map(|at| at.stage)
         else {
             return;
@@ -114,10 +114,10 @@ impl Session {
             self.lens.follow(run.world().now());
         }
         self.card.leave();
-        self.set_stage(Stage::Seen(seeing));
+        self.set_stage(PartPhase::Seen(seeing));
         self.wish(Wish::Read("happened"));
     }
-    pub(super) fn set_stage(&mut self, stage: Stage) {
+    pub(super) fn set_stage(&mut self, stage: PartPhase) {
         if let Some(at) = &mut self.class.at {
             at.stage = stage;
         }
@@ -127,7 +127,7 @@ impl Session {
     pub(super) fn look_at_stage(&mut self) {
         let (Some(run), Some(at)) = (&self.run, &self.class.at) else { return };
         match at.stage {
-            Stage::Watch(seeing) => {
+            PartPhase::Watch(seeing) => {
                 let now = run.world().now();
                 let told =
                     run.all_beats().iter().all(|beat| beat.at <= now || seeing.end < beat.at);
@@ -137,7 +137,7 @@ impl Session {
                     self.see_the_end();
                 }
             }
-            Stage::Work => {
+            PartPhase::Work => {
                 let now = (
                     run.timeline().current_lane(),
                     run.log().len(),
@@ -154,13 +154,13 @@ impl Session {
                 }
                 if solved {
                     self.note_work(true);
-                    self.set_stage(Stage::Solved);
+                    self.set_stage(PartPhase::Solved);
                     self.wish(Wish::Read("checks"));
                     let part = self.class.at.as_ref().map_or(0, |at| at.part);
                     self.note_progress(part + 1, false);
                 }
             }
-            Stage::Read | Stage::Ask { .. } | Stage::Seen(_) | Stage::Solved => {}
+            PartPhase::Read | PartPhase::Ask { .. } | PartPhase::Seen(_) | PartPhase::Solved => {}
         }
     }
 }

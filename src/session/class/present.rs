@@ -4,10 +4,10 @@
 //! Invariants: what a class did is no progress of the learner whose page it is; hands that were counted stay, also
 //! for whoever goes back. Absent: what the next press shows (`view::class::present`).
 
-use super::{Class, Stage, Step};
+use super::{Class, ClassMsg, PartPhase};
 use crate::session::wish::Wish;
 use crate::session::{Msg, Session};
-use crate::teach::{Line, Task};
+use crate::teach::{LessonLine, Task};
 use crate::words::Time;
 use std::collections::BTreeMap;
 
@@ -61,7 +61,8 @@ impl Session {
         }
     }
     pub(super) fn count_hands(&mut self, choice: usize, hands: u32) {
-        if let Some(at) = self.class.at.as_ref().filter(|at| matches!(at.stage, Stage::Ask { .. }))
+        if let Some(at) =
+            self.class.at.as_ref().filter(|at| matches!(at.stage, PartPhase::Ask { .. }))
         {
             self.note_hands(vec![((at.part, choice), hands.min(MOST_HANDS))]);
         }
@@ -95,11 +96,11 @@ impl Session {
     pub(super) fn do_answer(&mut self) {
         let Some(line) = self.next_of_answer().cloned() else { return };
         self.class.presented_mut().iter_mut().for_each(|own| own.lines += 1);
-        self.learn(Step::Do(line));
+        self.learn(ClassMsg::Do(line));
         self.wish(Wish::See("checks"));
     }
     /// The line of the answer that nobody did yet.
-    pub fn next_of_answer(&self) -> Option<&Line> {
+    pub fn next_of_answer(&self) -> Option<&LessonLine> {
         let (lesson, at) = self.class.lesson()?;
         match &lesson.parts.get(at.part)?.task {
             Task::Exercise(exercise) => exercise.solution.get(at.presented.as_ref()?.lines),

@@ -12,7 +12,7 @@ const KEY: &str = "lessons";
 /// How far one is in a lesson.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default, Serialize, Deserialize)]
 #[serde(default)]
-pub struct Done {
+pub struct LessonProgress {
     /// The part that comes next.
     pub part: usize,
     /// Of how many.
@@ -27,7 +27,7 @@ pub struct Done {
 
 /// Each lesson that was begun, by name.
 #[derive(Clone, PartialEq, Eq, Debug, Default, Serialize, Deserialize)]
-pub struct Progress(pub BTreeMap<String, Done>);
+pub struct Progress(pub BTreeMap<String, LessonProgress>);
 
 /// Progress on its way to another browser.
 #[derive(Serialize, Deserialize)]
@@ -71,7 +71,7 @@ impl Progress {
         text.and_then(|json| serde_json::from_str(json).ok()).unwrap_or_default()
     }
     /// How far one is in a lesson; None if it was not begun.
-    pub fn of(&self, id: &str) -> Option<Done> {
+    pub fn of(&self, id: &str) -> Option<LessonProgress> {
         self.0.get(id).copied()
     }
     /// The lesson in which something was done last and that is not over.
@@ -112,7 +112,7 @@ impl Session {
         let Some((lesson, at)) = self.class.lesson() else { return };
         let (id, of) = (at.id.clone(), lesson.parts.len());
         let known = self.class.progress.of(&id).unwrap_or_default();
-        let done = Done {
+        let done = LessonProgress {
             part: part % of,
             of,
             done: known.done || of <= part,

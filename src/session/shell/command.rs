@@ -1,6 +1,6 @@
 //! What a line means that is typed into a shell beside the containers, or into one inside of them.
 //!
-//! Pure: a line and the project it is typed in give a [`Command`]; nothing is done here. Names are looked
+//! Pure: a line and the project it is typed in give a [`ConsoleCommand`]; nothing is done here. Names are looked
 //! up as the program that is called does it: `docker` knows containers, `docker compose` services.
 //! Absent: a shell's language. Pipes lead to `grep`, `head`, `tail` and `wc`, and that is all.
 
@@ -16,16 +16,16 @@ use crate::sim::Place;
 
 /// A command, and what its output goes through.
 #[derive(Clone, PartialEq, Eq, Debug)]
-pub struct Line {
+pub struct PipedCommand {
     /// What runs.
-    pub command: Command,
+    pub command: ConsoleCommand,
     /// `| grep master | wc -l`
     pub filters: Vec<Filter>,
 }
 
 /// What a command is.
 #[derive(Clone, PartialEq, Eq, Debug)]
-pub enum Command {
+pub enum ConsoleCommand {
     /// `redis-cli` with these words after its name.
     Cli {
         /// Where it runs.
@@ -40,7 +40,7 @@ pub enum Command {
     /// Something is done to containers.
     Errand(Errand),
     /// `docker ps`, `docker compose ps`
-    List(List),
+    List(ContainerTable),
     /// `docker logs`, `docker compose logs`
     Logs(Logs),
     /// `docker exec -it NODE sh`: the shell inside begins.
@@ -72,7 +72,7 @@ pub enum Unknown {
 
 /// Whose words are used.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub enum By {
+pub enum DockerTool {
     /// `docker`
     Docker,
     /// `docker compose`
@@ -100,7 +100,7 @@ pub struct Errand {
     /// What.
     pub verb: Verb,
     /// Whose words are used.
-    pub by: By,
+    pub by: DockerTool,
     /// To whom.
     pub to: Vec<ContainerIx>,
     /// Whether that is the whole project: its network comes and goes with it.
@@ -111,9 +111,9 @@ pub struct Errand {
 
 /// A table of containers.
 #[derive(Clone, PartialEq, Eq, Debug)]
-pub struct List {
+pub struct ContainerTable {
     /// Whose words are used.
-    pub by: By,
+    pub by: DockerTool,
     /// Those that do not run as well.
     pub all: bool,
     /// Only their ids (`-q`).
@@ -128,7 +128,7 @@ pub struct List {
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Logs {
     /// Whose words are used.
-    pub by: By,
+    pub by: DockerTool,
     /// Whose lines.
     pub of: Vec<ContainerIx>,
     /// Whether what comes is shown as well.
@@ -150,7 +150,7 @@ pub fn is_for_a_shell(line: &str) -> bool {
 }
 
 /// What a line means, typed at a shell in `at`. Of several commands (`a && b`) the first.
-pub fn read(line: &str, spec: &Spec, at: Place) -> Option<Line> {
+pub fn read(line: &str, spec: &Spec, at: Place) -> Option<PipedCommand> {
     let stages = pipelines(line).into_iter().next()?;
     let mut stdin = None;
     let mut stages = stages.as_slice();
@@ -163,15 +163,15 @@ pub fn read(line: &str, spec: &Spec, at: Place) -> Option<Line> {
     let [words, filters @ ..] = stages else { return None };
     let filters: Vec<Filter> = filters.iter().filter_map(|words| Filter::read(words)).collect();
     let command = of_words(words, spec, at);
-    Some(Line { command: piped(command, stdin, !filters.is_empty()), filters })
+    Some(PipedCommand { command: piped(command, stdin, !filters.is_empty()), filters })
 }
 
 /// What a command is when others stand before or behind it.
-fn piped(command: Command, input: Option<String>, output: bool) -> Command {
+fn piped(command: ConsoleCommand, input: Option<String>, output: bool) -> ConsoleCommand {
     match command {
-        Command::Cli { at, argv, stdin, terminal } => {
+        ConsoleCommand::Cli { at, argv, stdin, terminal } => {
             let terminal = terminal && input.is_none() && !output;
-            Command::Cli { at, argv, stdin: input.or(stdin), terminal }
+            ConsoleCommand::Cli { at, argv, stdin: input.or(stdin), terminal }
         }
         other => other,
     }
@@ -190,40 +190,42 @@ fn echoed(words: &[String]) -> Option<String> {
 }
 
 /// What a program does that is called with these words.
-pub fn of_words(words: &[String], spec: &Spec, at: Place) -> Command {
+pub fn of_words(words: &[String], spec: &Spec, at: Place) -> ConsoleCommand {
     let words = match words {
         [first, rest @ ..] if ["sudo", "$", "#", "exec", "winpty"].contains(&first.as_str()) => {
             rest
         }
         _ => words,
     };
-    let Some((name, rest)) = words.split_first() else { return Command::Says(String::new()) };
+    let Some((name, rest)) = words.split_first() else {
+        return ConsoleCommand::Says(String::new());
+    };
     let inside = matches!(at, Place::Container(_));
     match name.rsplit('/').next().unwrap_or(name) {
         "redis-cli" | "valkey-cli" => {
-            Command::Cli { at, argv: rest.to_vec(), stdin: None, terminal: true }
+            ConsoleCommand::Cli { at, argv: rest.to_vec(), stdin: None, terminal: true }
         }
         "docker" if !inside => docker_line::read(rest, spec),
         "docker-compose" if !inside => compose_line::read(rest, spec),
-        "exit" | "logout" => Command::Leave,
-        "clear" | "reset" => Command::Clear,
-        "help" | "man" | "?" => Command::Help,
+        "exit" | "logout" => ConsoleCommand::Leave,
+        "clear" | "reset" => ConsoleCommand::Clear,
+        "help" | "man" | "?" => ConsoleCommand::Help,
         "redis-server" => redis_server(rest),
         "cat" => cat(rest, at),
         "ls" => ls(at, spec),
         "hostname" => hostname(at, spec),
-        "echo" => Command::Says(rest.join(" ") + "\n"),
-        "pwd" => Command::Says(if inside { "/data\n" } else { "/home/slotlab\n" }.into()),
+        "echo" => ConsoleCommand::Says(rest.join(" ") + "\n"),
+        "pwd" => ConsoleCommand::Says(if inside { "/data\n" } else { "/home/slotlab\n" }.into()),
         "sh" | "bash" => script(rest, spec, at),
         // Programs of the image run there as in a script.
         own if inside && is_program(own) => {
             let quoted = words.iter().map(|word| format!("'{}'", word.replace('\'', r"'\''")));
             let line: Vec<String> = quoted.collect();
             let argv = vec!["sh".to_owned(), "-c".to_owned(), line.join(" ")];
-            Command::Cli { at, argv, stdin: None, terminal: false }
+            ConsoleCommand::Cli { at, argv, stdin: None, terminal: false }
         }
-        _ if is_redis(name) => Command::Unknown(Unknown::Redis(words.join(" "))),
-        _ => Command::Unknown(Unknown::Program(name.clone())),
+        _ if is_redis(name) => ConsoleCommand::Unknown(Unknown::Redis(words.join(" "))),
+        _ => ConsoleCommand::Unknown(Unknown::Program(name.clone())),
     }
 }
 
@@ -231,46 +233,46 @@ pub fn of_words(words: &[String], spec: &Spec, at: Place) -> Command {
 const SCRIPTED: [char; 8] = ['|', ';', '&', '$', '`', '\n', '<', '>'];
 
 /// `sh -c "redis-cli ..."`, or a shell in a container.
-fn script(words: &[String], spec: &Spec, at: Place) -> Command {
+fn script(words: &[String], spec: &Spec, at: Place) -> ConsoleCommand {
     match (words, at) {
         // More than one program is a script, which runs in the container as any other.
         ([flag, script, ..], Place::Container(_))
             if flag.starts_with('-') && flag.ends_with('c') && script.contains(SCRIPTED) =>
         {
             let argv = ["sh", "-c", script].map(str::to_owned).into();
-            Command::Cli { at, argv, stdin: None, terminal: false }
+            ConsoleCommand::Cli { at, argv, stdin: None, terminal: false }
         }
         ([flag, script, ..], _) if flag.starts_with('-') && flag.ends_with('c') => {
-            read(script, spec, at).map_or(Command::Says(String::new()), |line| line.command)
+            read(script, spec, at).map_or(ConsoleCommand::Says(String::new()), |line| line.command)
         }
-        (_, Place::Container(ix)) => Command::Enter(ix),
-        (_, Place::Host) => Command::Says(String::new()),
+        (_, Place::Container(ix)) => ConsoleCommand::Enter(ix),
+        (_, Place::Host) => ConsoleCommand::Says(String::new()),
     }
 }
 
-fn redis_server(words: &[String]) -> Command {
+fn redis_server(words: &[String]) -> ConsoleCommand {
     match words {
-        [flag, ..] if ["-v", "--version"].contains(&flag.as_str()) => Command::Says(
+        [flag, ..] if ["-v", "--version"].contains(&flag.as_str()) => ConsoleCommand::Says(
             "Redis server v=7.0.15 sha=00000000:0 malloc=jemalloc-5.2.1 bits=64 build=0\n".into(),
         ),
-        _ => Command::Unknown(Unknown::Docker("redis-server".into())),
+        _ => ConsoleCommand::Unknown(Unknown::Docker("redis-server".into())),
     }
 }
 
-fn cat(words: &[String], at: Place) -> Command {
+fn cat(words: &[String], at: Place) -> ConsoleCommand {
     let path = words.first().map(String::as_str).unwrap_or_default();
     match at {
         Place::Container(ix) if path.rsplit('/').next() == Some("nodes.conf") => {
-            Command::NodesConf(ix)
+            ConsoleCommand::NodesConf(ix)
         }
-        _ => Command::Says(format!("cat: {path}: No such file or directory\n")),
+        _ => ConsoleCommand::Says(format!("cat: {path}: No such file or directory\n")),
     }
 }
 
 /// What lies in a server's folder; on the host, the project.
-fn ls(at: Place, spec: &Spec) -> Command {
+fn ls(at: Place, spec: &Spec) -> ConsoleCommand {
     let Place::Container(ix) = at else {
-        return Command::Says("docker-compose.yml\n".into());
+        return ConsoleCommand::Says("docker-compose.yml\n".into());
     };
     let mut files = String::new();
     if let Some(Program::Server(server)) = spec.container(ix).map(|own| &own.program) {
@@ -278,16 +280,16 @@ fn ls(at: Place, spec: &Spec) -> Command {
         files += "dump.rdb  ";
         files += if server.config.cluster_enabled { "nodes.conf" } else { "" };
     }
-    Command::Says(files.trim_end().to_owned() + "\n")
+    ConsoleCommand::Says(files.trim_end().to_owned() + "\n")
 }
 
 /// `hostname -i`: the shortest way to an address.
-fn hostname(at: Place, spec: &Spec) -> Command {
+fn hostname(at: Place, spec: &Spec) -> ConsoleCommand {
     let address = match at {
         Place::Host => None,
         Place::Container(ix) => super::address::inside(spec, ix).map(|(ip, _)| ip),
     };
-    Command::Says(address.map_or("localhost\n".into(), |ip| format!("{ip}\n")))
+    ConsoleCommand::Says(address.map_or("localhost\n".into(), |ip| format!("{ip}\n")))
 }
 
 /// Whether Redis has a command of this name.

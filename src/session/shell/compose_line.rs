@@ -2,7 +2,7 @@
 //!
 //! Names are those of services. Absent: building and pulling.
 
-use super::command::{By, Command, Errand, Logs, Unknown, Verb};
+use super::command::{ConsoleCommand, DockerTool, Errand, Logs, Unknown, Verb};
 use super::docker_line;
 use super::docker_line::{first_name, flags, has, inside, tail};
 use crate::shapes::Spec;
@@ -13,10 +13,10 @@ const GLOBAL: [&str; 8] =
     ["-f", "--file", "-p", "--project-name", "--profile", "--env-file", "--ansi", "--progress"];
 
 /// Reads what follows `docker compose`.
-pub(super) fn read(words: &[String], spec: &Spec) -> Command {
+pub(super) fn read(words: &[String], spec: &Spec) -> ConsoleCommand {
     let words = &words[first_name(words, &GLOBAL)..];
     let Some((name, rest)) = words.split_first() else {
-        return Command::Help;
+        return ConsoleCommand::Help;
     };
     let errand = |verb| errand(verb, rest, spec);
     match name.as_str() {
@@ -31,17 +31,17 @@ pub(super) fn read(words: &[String], spec: &Spec) -> Command {
         "down" => errand(Verb::Down(has(&flags(rest, &WITH_VALUE).0, 'v', "--volumes"))),
         "logs" => logs(rest, spec),
         "exec" => exec(rest, spec),
-        "help" | "--help" => Command::Help,
-        "version" => Command::Says("Docker Compose version v2.29.7\n".into()),
-        _ => Command::Unknown(Unknown::Docker(format!("docker compose {name}"))),
+        "help" | "--help" => ConsoleCommand::Help,
+        "version" => ConsoleCommand::Says("Docker Compose version v2.29.7\n".into()),
+        _ => ConsoleCommand::Unknown(Unknown::Docker(format!("docker compose {name}"))),
     }
 }
 
 /// The containers of these services, of all if none is named; or the name that no service has.
-fn of_services(names: &[&String], spec: &Spec) -> Result<Vec<ContainerIx>, Command> {
+fn of_services(names: &[&String], spec: &Spec) -> Result<Vec<ContainerIx>, ConsoleCommand> {
     let all = || (0..).map(ContainerIx).zip(&spec.containers);
     if let Some(name) = names.iter().find(|name| all().all(|(_, own)| own.service != ***name)) {
-        return Err(Command::Says(format!("no such service: {name}\n")));
+        return Err(ConsoleCommand::Says(format!("no such service: {name}\n")));
     }
     let wanted = |service: &String| names.is_empty() || names.contains(&service);
     // What runs beside a container's first program comes and goes with it.
@@ -52,28 +52,34 @@ fn of_services(names: &[&String], spec: &Spec) -> Result<Vec<ContainerIx>, Comma
 /// Options with a value of what is done to containers.
 const WITH_VALUE: [&str; 6] = ["-t", "--timeout", "-s", "--signal", "--scale", "--rmi"];
 
-fn errand(verb: Verb, words: &[String], spec: &Spec) -> Command {
+fn errand(verb: Verb, words: &[String], spec: &Spec) -> ConsoleCommand {
     let (_, names) = flags(words, &WITH_VALUE);
     let whole = names.is_empty();
     match of_services(&names, spec) {
-        Ok(to) => Command::Errand(Errand { verb, by: By::Compose, to, whole, unknown: Vec::new() }),
+        Ok(to) => ConsoleCommand::Errand(Errand {
+            verb,
+            by: DockerTool::Compose,
+            to,
+            whole,
+            unknown: Vec::new(),
+        }),
         Err(unknown) => unknown,
     }
 }
 
-fn list(words: &[String], spec: &Spec) -> Command {
+fn list(words: &[String], spec: &Spec) -> ConsoleCommand {
     let (flags, names) = flags(words, &["--filter", "--format", "--status"]);
     match of_services(&names, spec) {
-        Ok(of) => docker_line::list(By::Compose, words, &flags, of),
+        Ok(of) => docker_line::list(DockerTool::Compose, words, &flags, of),
         Err(unknown) => unknown,
     }
 }
 
-fn logs(words: &[String], spec: &Spec) -> Command {
+fn logs(words: &[String], spec: &Spec) -> ConsoleCommand {
     let (flags, names) = flags(words, &["--tail", "-n", "--since", "--until", "--index"]);
     match of_services(&names, spec) {
-        Ok(of) => Command::Logs(Logs {
-            by: By::Compose,
+        Ok(of) => ConsoleCommand::Logs(Logs {
+            by: DockerTool::Compose,
             of,
             follow: has(&flags, 'f', "--follow"),
             tail: tail(words),
@@ -83,20 +89,20 @@ fn logs(words: &[String], spec: &Spec) -> Command {
 }
 
 /// `docker compose exec` has a terminal unless it is told otherwise.
-fn exec(words: &[String], spec: &Spec) -> Command {
+fn exec(words: &[String], spec: &Spec) -> ConsoleCommand {
     const WITH_VALUE: [&str; 7] = ["-e", "--env", "-u", "--user", "-w", "--workdir", "--index"];
     let start = first_name(words, &WITH_VALUE);
     let (flags, _) = flags(&words[..start], &WITH_VALUE);
     let [name, inner @ ..] = &words[start..] else {
-        return Command::Says("requires at least 2 arg(s), only received 0\n".into());
+        return ConsoleCommand::Says("requires at least 2 arg(s), only received 0\n".into());
     };
     if inner.is_empty() {
-        return Command::Says("requires at least 2 arg(s), only received 1\n".into());
+        return ConsoleCommand::Says("requires at least 2 arg(s), only received 1\n".into());
     }
     match of_services(&[name], spec) {
         Ok(of) => match of.first() {
             Some(&ix) => inside(ix, inner, spec, !has(&flags, 'T', "--no-TTY")),
-            None => Command::Says(format!("no such service: {name}\n")),
+            None => ConsoleCommand::Says(format!("no such service: {name}\n")),
         },
         Err(unknown) => unknown,
     }

@@ -2,7 +2,9 @@
 //!
 //! Names are those of containers. Absent: images, volumes, networks: they are as the files say.
 
-use super::command::{By, Command, Errand, List, Logs, Unknown, Verb, of_words};
+use super::command::{
+    ConsoleCommand, ContainerTable, DockerTool, Errand, Logs, Unknown, Verb, of_words,
+};
 use super::compose_line;
 use super::template::Template;
 use crate::shapes::Spec;
@@ -10,20 +12,20 @@ use crate::shapes::spec::ContainerIx;
 use crate::sim::Place;
 
 /// Reads what follows `docker`.
-pub(super) fn read(words: &[String], spec: &Spec) -> Command {
+pub(super) fn read(words: &[String], spec: &Spec) -> ConsoleCommand {
     let words = match words {
         [first, rest @ ..] if first == "container" => rest,
         _ => words,
     };
     let Some((name, rest)) = words.split_first() else {
-        return Command::Help;
+        return ConsoleCommand::Help;
     };
     let errand = |verb| errand(verb, rest, spec);
     match name.as_str() {
         "compose" => compose_line::read(rest, spec),
         "ps" | "ls" => {
             let (flags, _) = flags(rest, &["-n", "--filter", "-f", "--format"]);
-            list(By::Docker, rest, &flags, Vec::new())
+            list(DockerTool::Docker, rest, &flags, Vec::new())
         }
         "exec" => exec(rest, spec),
         "logs" => logs(rest, spec),
@@ -33,9 +35,9 @@ pub(super) fn read(words: &[String], spec: &Spec) -> Command {
         "restart" => errand(Verb::Restart),
         "pause" => errand(Verb::Pause),
         "unpause" => errand(Verb::Unpause),
-        "help" | "--help" | "-h" => Command::Help,
-        "--version" | "-v" => Command::Says("Docker version 27.3.1, build ce12230\n".into()),
-        _ => Command::Unknown(Unknown::Docker(format!("docker {name}"))),
+        "help" | "--help" | "-h" => ConsoleCommand::Help,
+        "--version" | "-v" => ConsoleCommand::Says("Docker version 27.3.1, build ce12230\n".into()),
+        _ => ConsoleCommand::Unknown(Unknown::Docker(format!("docker {name}"))),
     }
 }
 
@@ -48,17 +50,17 @@ pub(super) fn container(spec: &Spec, name: &str) -> Option<ContainerIx> {
     named.or_else(by_id).map(|(ix, _)| ix)
 }
 
-fn errand(verb: Verb, words: &[String], spec: &Spec) -> Command {
+fn errand(verb: Verb, words: &[String], spec: &Spec) -> ConsoleCommand {
     let (_, names) = flags(words, &["-t", "--time", "-s", "--signal", "--timeout"]);
     if names.is_empty() {
         let verb = format!("{verb:?}").to_lowercase();
-        return Command::Says(format!("\"docker {verb}\" requires at least 1 argument.\n"));
+        return ConsoleCommand::Says(format!("\"docker {verb}\" requires at least 1 argument.\n"));
     }
     let found = |name: &&String| container(spec, name).is_some();
     let (known, unknown): (Vec<&String>, Vec<&String>) = names.into_iter().partition(found);
-    Command::Errand(Errand {
+    ConsoleCommand::Errand(Errand {
         verb,
-        by: By::Docker,
+        by: DockerTool::Docker,
         whole: false,
         to: known.into_iter().filter_map(|name| container(spec, name)).collect(),
         unknown: unknown.into_iter().cloned().collect(),
@@ -66,16 +68,21 @@ fn errand(verb: Verb, words: &[String], spec: &Spec) -> Command {
 }
 
 /// A table of containers, or what a template makes of them.
-pub(super) fn list(by: By, words: &[String], flags: &[&String], of: Vec<ContainerIx>) -> Command {
+pub(super) fn list(
+    by: DockerTool,
+    words: &[String],
+    flags: &[&String],
+    of: Vec<ContainerIx>,
+) -> ConsoleCommand {
     let fields: Vec<&str> = super::tables::columns(by).iter().map(|(field, _)| *field).collect();
     let asked = value(words, &["--format"]).filter(|format| format != "table");
     let format = asked.as_deref().map(|format| Template::read(format, &fields));
     match (format, asked) {
         (Some(None), Some(asked)) => {
-            let program = if by == By::Docker { "docker ps" } else { "docker compose ps" };
-            Command::Unknown(Unknown::Docker(format!("{program} --format {asked}")))
+            let program = if by == DockerTool::Docker { "docker ps" } else { "docker compose ps" };
+            ConsoleCommand::Unknown(Unknown::Docker(format!("{program} --format {asked}")))
         }
-        (format, _) => Command::List(List {
+        (format, _) => ConsoleCommand::List(ContainerTable {
             by,
             all: has(flags, 'a', "--all"),
             quiet: has(flags, 'q', "--quiet"),
@@ -85,15 +92,15 @@ pub(super) fn list(by: By, words: &[String], flags: &[&String], of: Vec<Containe
     }
 }
 
-fn logs(words: &[String], spec: &Spec) -> Command {
+fn logs(words: &[String], spec: &Spec) -> ConsoleCommand {
     let (flags, names) = flags(words, &["--tail", "-n", "--since", "--until"]);
     let [name, ..] = names.as_slice() else {
-        return Command::Says("\"docker logs\" requires exactly 1 argument.\n".into());
+        return ConsoleCommand::Says("\"docker logs\" requires exactly 1 argument.\n".into());
     };
     match container(spec, name) {
-        None => Command::Says(no_such(name)),
-        Some(ix) => Command::Logs(Logs {
-            by: By::Docker,
+        None => ConsoleCommand::Says(no_such(name)),
+        Some(ix) => ConsoleCommand::Logs(Logs {
+            by: DockerTool::Docker,
             of: vec![ix],
             follow: has(&flags, 'f', "--follow"),
             tail: tail(words),
@@ -101,32 +108,32 @@ fn logs(words: &[String], spec: &Spec) -> Command {
     }
 }
 
-fn exec(words: &[String], spec: &Spec) -> Command {
+fn exec(words: &[String], spec: &Spec) -> ConsoleCommand {
     const WITH_VALUE: [&str; 8] =
         ["-e", "--env", "-u", "--user", "-w", "--workdir", "--env-file", "--detach-keys"];
     let start = first_name(words, &WITH_VALUE);
     let (flags, _) = flags(&words[..start], &WITH_VALUE);
     let [name, inner @ ..] = &words[start..] else {
-        return Command::Says("\"docker exec\" requires at least 2 arguments.\n".into());
+        return ConsoleCommand::Says("\"docker exec\" requires at least 2 arguments.\n".into());
     };
-    let Some(ix) = container(spec, name) else { return Command::Says(no_such(name)) };
+    let Some(ix) = container(spec, name) else { return ConsoleCommand::Says(no_such(name)) };
     if inner.is_empty() {
-        return Command::Says("\"docker exec\" requires at least 2 arguments.\n".into());
+        return ConsoleCommand::Says("\"docker exec\" requires at least 2 arguments.\n".into());
     }
     inside(ix, inner, spec, has(&flags, 't', "--tty"))
 }
 
 /// What a command means that is run in a container.
-pub(super) fn inside(ix: ContainerIx, words: &[String], spec: &Spec, tty: bool) -> Command {
+pub(super) fn inside(ix: ContainerIx, words: &[String], spec: &Spec, tty: bool) -> ConsoleCommand {
     match of_words(words, spec, Place::Container(ix)) {
-        Command::Cli { at, argv, stdin, terminal } => {
-            Command::Cli { at, argv, stdin, terminal: terminal && tty }
+        ConsoleCommand::Cli { at, argv, stdin, terminal } => {
+            ConsoleCommand::Cli { at, argv, stdin, terminal: terminal && tty }
         }
         // Without a terminal a shell reads the end of its input at once.
-        Command::Enter(_) if !tty => Command::Says(String::new()),
-        Command::Unknown(Unknown::Program(name) | Unknown::Redis(name)) => {
+        ConsoleCommand::Enter(_) if !tty => ConsoleCommand::Says(String::new()),
+        ConsoleCommand::Unknown(Unknown::Program(name) | Unknown::Redis(name)) => {
             let name = name.split(' ').next().unwrap_or_default();
-            Command::Says(format!(
+            ConsoleCommand::Says(format!(
                 "OCI runtime exec failed: exec failed: unable to start container process: exec: \
                  \"{name}\": executable file not found in $PATH: unknown\n"
             ))

@@ -1,9 +1,9 @@
 //! What `docker` and `docker compose` do to containers: which actions that are, and how it is told.
 //!
-//! A [`Plan`] is made from the world as it is when the line is typed; how far it is follows later from the
+//! A [`ErrandPlan`] is made from the world as it is when the line is typed; how far it is follows later from the
 //! log. Absent: the order of `depends_on`, which only `up` of a new project keeps.
 
-use super::command::{By, Errand, Verb};
+use super::command::{DockerTool, Errand, Verb};
 use super::docker_line::no_such;
 use super::tables::id;
 use crate::compose::print::daemon_refuses;
@@ -13,13 +13,13 @@ use std::collections::BTreeSet;
 
 /// What is told of an errand.
 #[derive(Clone, PartialEq, Eq, Debug)]
-pub struct Plan {
+pub struct ErrandPlan {
     /// Whose words are used.
-    pub by: By,
+    pub by: DockerTool,
     /// `Stopping`, above the table.
     pub title: &'static str,
     /// What is done, to one after the other.
-    pub steps: Vec<Step>,
+    pub steps: Vec<ErrandStep>,
     /// The project's networks, which are made before.
     pub made: Vec<String>,
     /// Volumes and networks that are removed when all is done: `Network config_default`.
@@ -30,7 +30,7 @@ pub struct Plan {
 
 /// What is done to a container.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub struct Step {
+pub struct ErrandStep {
     /// Which.
     pub ix: ContainerIx,
     /// While it is being done.
@@ -38,12 +38,12 @@ pub struct Step {
     /// When it is done.
     pub done: &'static str,
     /// When that is.
-    pub when: When,
+    pub when: ErrandTime,
 }
 
 /// When something is done.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub enum When {
+pub enum ErrandTime {
     /// At once.
     Now,
     /// When the container has ended.
@@ -55,7 +55,7 @@ pub enum When {
 }
 
 /// What comes of an errand now.
-pub fn plan(world: &World, errand: &Errand) -> (Plan, Vec<Action>) {
+pub fn plan(world: &World, errand: &Errand) -> (ErrandPlan, Vec<Action>) {
     let title = match errand.verb {
         Verb::Stop => "Stopping",
         Verb::Kill => "Killing",
@@ -71,7 +71,7 @@ pub fn plan(world: &World, errand: &Errand) -> (Plan, Vec<Action>) {
     });
     let (made, removed) = around(world, errand);
     let refused = refused.collect::<String>();
-    let mut plan = Plan { by: errand.by, title, steps: Vec::new(), made, removed, refused };
+    let mut plan = ErrandPlan { by: errand.by, title, steps: Vec::new(), made, removed, refused };
     let mut actions = Vec::new();
     for &ix in &errand.to {
         match decide(world, ix, errand) {
@@ -116,49 +116,51 @@ fn decide(
     world: &World,
     ix: ContainerIx,
     errand: &Errand,
-) -> Result<(Step, Option<Action>), Option<String>> {
+) -> Result<(ErrandStep, Option<Action>), Option<String>> {
     use ContainerState as S;
     let state = world.state(ix);
     let up = !matches!(state, S::Absent | S::Created | S::Exited(_));
-    let step = |doing, done, when| Step { ix, doing, done, when };
-    let already = |done| Ok((step("", done, When::Now), None));
+    let step = |doing, done, when| ErrandStep { ix, doing, done, when };
+    let already = |done| Ok((step("", done, ErrandTime::Now), None));
     let id = id(world.spec(), ix);
     let refuse = |why: String| match errand.by {
-        By::Docker => Err(Some(why)),
-        By::Compose => Err(None),
+        DockerTool::Docker => Err(Some(why)),
+        DockerTool::Compose => Err(None),
     };
     let there = state != S::Absent;
     match (errand.verb, up) {
         (Verb::Down(volumes), _) if there => {
             let action = Action::Remove { node: ix, volumes };
             let doing = if up { "Stopping" } else { "Removing" };
-            Ok((step(doing, "Removed", When::Removed), Some(action)))
+            Ok((step(doing, "Removed", ErrandTime::Removed), Some(action)))
         }
         (Verb::Down(_), _) => Err(None),
         (Verb::Up, false) => {
-            Ok((step("Starting", "Started", When::Started), Some(Action::Start(ix))))
+            Ok((step("Starting", "Started", ErrandTime::Started), Some(Action::Start(ix))))
         }
         // What is gone can only be made anew.
         _ if !there => match errand.by {
-            By::Docker => Err(Some(no_such_container(world, ix))),
-            By::Compose => Err(None),
+            DockerTool::Docker => Err(Some(no_such_container(world, ix))),
+            DockerTool::Compose => Err(None),
         },
         (Verb::Up, true) => already("Running"),
         (Verb::Start, true) => match errand.by {
-            By::Docker => already("Started"),
-            By::Compose => Err(None),
+            DockerTool::Docker => already("Started"),
+            DockerTool::Compose => Err(None),
         },
         (Verb::Start, false) => {
-            Ok((step("Starting", "Started", When::Started), Some(Action::Start(ix))))
+            Ok((step("Starting", "Started", ErrandTime::Started), Some(Action::Start(ix))))
         }
         (Verb::Stop, false) => already("Stopped"),
         (Verb::Stop, true) => {
-            Ok((step("Stopping", "Stopped", When::Ended), Some(Action::Stop(ix))))
+            Ok((step("Stopping", "Stopped", ErrandTime::Ended), Some(Action::Stop(ix))))
         }
         (Verb::Restart, _) => {
-            Ok((step("Restarting", "Started", When::Started), Some(Action::Restart(ix))))
+            Ok((step("Restarting", "Started", ErrandTime::Started), Some(Action::Restart(ix))))
         }
-        (Verb::Kill, true) => Ok((step("Killing", "Killed", When::Ended), Some(Action::Kill(ix)))),
+        (Verb::Kill, true) => {
+            Ok((step("Killing", "Killed", ErrandTime::Ended), Some(Action::Kill(ix))))
+        }
         (Verb::Kill, false) => {
             let name = world.spec().container(ix).map(|own| own.name.as_str()).unwrap_or_default();
             refuse(format!("Cannot kill container: {name}: Container {id} is not running"))
@@ -167,11 +169,11 @@ fn decide(
             refuse(format!("Container {id} is already paused"))
         }
         (Verb::Pause, _) if world.node(ix).is_some() => {
-            Ok((step("Pausing", "Paused", When::Now), Some(Action::Pause(ix))))
+            Ok((step("Pausing", "Paused", ErrandTime::Now), Some(Action::Pause(ix))))
         }
         (Verb::Pause, _) => refuse(format!("Container {id} is not running")),
         (Verb::Unpause, _) if state == S::Paused => {
-            Ok((step("Unpausing", "Unpaused", When::Now), Some(Action::Resume(ix))))
+            Ok((step("Unpausing", "Unpaused", ErrandTime::Now), Some(Action::Resume(ix))))
         }
         (Verb::Unpause, _) => refuse(format!("Container {id} is not paused")),
     }

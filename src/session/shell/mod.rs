@@ -3,7 +3,7 @@
 //! A line is an action of the run that changes nothing ([`Action::Shell`]); what it does are the actions
 //! that follow. What it prints is no part of the recording: [`answer`] makes it from the line and the
 //! moment at which it was typed, here as there, so that a link, another lane and a replay show the same.
-//! Absent: words of ours; a [`Reply`] says which ones are needed.
+//! Absent: words of ours; a [`ShellReply`] says which ones are needed.
 
 pub mod address;
 pub mod command;
@@ -25,22 +25,22 @@ use crate::session::terminal::{Foreground, command as start};
 use crate::shapes::Spec;
 use crate::shapes::spec::ContainerIx;
 use crate::sim::{Action, Place};
-use command::{Command, Line, Logs, Unknown};
-use errand::Plan;
+use command::{ConsoleCommand, Logs, PipedCommand, Unknown};
+use errand::ErrandPlan;
 use filter::Filter;
 
 /// What comes of a line.
 #[derive(Clone, PartialEq, Debug)]
-pub struct Answer {
+pub struct LineResult {
     /// What the shell prints.
-    pub reply: Reply,
+    pub reply: ShellReply,
     /// What it does.
-    pub then: Then,
+    pub then: LineEffect,
 }
 
 /// What a line does.
 #[derive(Clone, PartialEq, Debug)]
-pub enum Then {
+pub enum LineEffect {
     /// Nothing to the cluster.
     Nothing,
     /// These, one after the other.
@@ -53,13 +53,13 @@ pub enum Then {
 
 /// What a shell prints.
 #[derive(Clone, PartialEq, Debug)]
-pub enum Reply {
+pub enum ShellReply {
     /// Nothing of its own: a program prints, through these.
     Program(Vec<Filter>),
     /// This text.
     Text(String),
     /// How far Docker is with something, and what it complains of at once.
-    Plan(Plan),
+    Plan(ErrandPlan),
     /// What containers printed before, or go on printing.
     Logs(Logs, Vec<Filter>),
     /// Nothing is left of what stood there.
@@ -93,7 +93,7 @@ pub fn place(run: &Run, front: Foreground, line: &str) -> Place {
 pub fn is_following(run: &Run) -> bool {
     let log = run.log();
     let last = until(run.index().typed(), log.len()).last().and_then(|&at| run.reply(&log[at]));
-    matches!(last, Some(Reply::Logs(logs, _)) if logs.follow)
+    matches!(last, Some(ShellReply::Logs(logs, _)) if logs.follow)
 }
 
 /// The prompt of a shell.
@@ -105,43 +105,55 @@ pub fn prompt(spec: &Spec, at: Place) -> String {
 }
 
 /// What comes of `line`, typed at a shell in `at` at the run's cursor.
-pub fn answer(run: &Run, line: &str, at: Place) -> Answer {
+pub fn answer(run: &Run, line: &str, at: Place) -> LineResult {
     let spec = run.world().spec();
-    let Some(Line { command, filters }) = command::read(line, spec, at) else {
-        return says(Reply::Text(String::new()));
+    let Some(PipedCommand { command, filters }) = command::read(line, spec, at) else {
+        return says(ShellReply::Text(String::new()));
     };
-    let docker = matches!(command, Command::Errand(_) | Command::List(_) | Command::Logs(_));
+    let docker = matches!(
+        command,
+        ConsoleCommand::Errand(_) | ConsoleCommand::List(_) | ConsoleCommand::Logs(_)
+    );
     if docker && spec.is_plain() {
-        return says(Reply::NoDocker);
+        return says(ShellReply::NoDocker);
     }
     match command {
-        Command::Cli { at: Place::Container(ix), .. } if !is_up(run, ix) => {
+        ConsoleCommand::Cli { at: Place::Container(ix), .. } if !is_up(run, ix) => {
             let why = format!("container {} is not running", tables::id(spec, ix));
-            says(Reply::Text(daemon_refuses(&why) + "\n"))
+            says(ShellReply::Text(daemon_refuses(&why) + "\n"))
         }
-        Command::Cli { at, argv, stdin, terminal } => {
+        ConsoleCommand::Cli { at, argv, stdin, terminal } => {
             let action = match terminal {
                 true => Action::OpenClient { at, argv },
                 false => Action::RunJob { at, argv, stdin },
             };
-            Answer { reply: Reply::Program(filters), then: Then::Act(vec![action]) }
+            LineResult { reply: ShellReply::Program(filters), then: LineEffect::Act(vec![action]) }
         }
-        Command::Errand(errand) => {
+        ConsoleCommand::Errand(errand) => {
             let (plan, actions) = errand::plan(run.world(), &errand);
-            Answer { reply: Reply::Plan(plan), then: Then::Act(actions) }
+            LineResult { reply: ShellReply::Plan(plan), then: LineEffect::Act(actions) }
         }
-        Command::List(list) => says(Reply::Text(filtered(tables::list(run, &list), &filters))),
-        Command::Logs(logs) => says(Reply::Logs(logs, filters)),
-        Command::Enter(ix) => Answer { reply: Reply::Text(String::new()), then: Then::Enter(ix) },
-        Command::Leave => Answer { reply: Reply::Text("exit\n".into()), then: Then::Leave },
-        Command::Clear => says(Reply::Clear),
-        Command::Help => says(Reply::Help),
-        Command::NodesConf(ix) => {
+        ConsoleCommand::List(list) => {
+            says(ShellReply::Text(filtered(tables::list(run, &list), &filters)))
+        }
+        ConsoleCommand::Logs(logs) => says(ShellReply::Logs(logs, filters)),
+        ConsoleCommand::Enter(ix) => {
+            LineResult { reply: ShellReply::Text(String::new()), then: LineEffect::Enter(ix) }
+        }
+        ConsoleCommand::Leave => {
+            LineResult { reply: ShellReply::Text("exit\n".into()), then: LineEffect::Leave }
+        }
+        ConsoleCommand::Clear => says(ShellReply::Clear),
+        ConsoleCommand::Help => says(ShellReply::Help),
+        ConsoleCommand::NodesConf(ix) => {
             let conf = run.world().node(ix).and_then(|node| node.disk().nodes_conf);
-            says(Reply::Text(filtered(conf.as_deref().unwrap_or_default().to_owned(), &filters)))
+            says(ShellReply::Text(filtered(
+                conf.as_deref().unwrap_or_default().to_owned(),
+                &filters,
+            )))
         }
-        Command::Says(text) => says(Reply::Text(filtered(text, &filters))),
-        Command::Unknown(unknown) => says(Reply::Unknown(unknown)),
+        ConsoleCommand::Says(text) => says(ShellReply::Text(filtered(text, &filters))),
+        ConsoleCommand::Unknown(unknown) => says(ShellReply::Unknown(unknown)),
     }
 }
 
@@ -150,8 +162,8 @@ fn is_up(run: &Run, ix: ContainerIx) -> bool {
     !matches!(run.world().state(ix), S::Absent | S::Created | S::Exited(_))
 }
 
-fn says(reply: Reply) -> Answer {
-    Answer { reply, then: Then::Nothing }
+fn says(reply: ShellReply) -> LineResult {
+    LineResult { reply, then: LineEffect::Nothing }
 }
 
 /// What is left of a text behind a pipe.

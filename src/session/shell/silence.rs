@@ -9,16 +9,16 @@ use crate::session::index::until;
 use crate::session::run::Run;
 use crate::session::terminal::command;
 use crate::shapes::spec::ContainerIx;
-use crate::sim::service::{Answer, Silence};
+use crate::sim::service::{Silence, SlotAnswer};
 use crate::sim::{Action, ClientId, Life, Place, Verdict, What};
 use crate::words::Time;
 
 /// Why a client in `at` gets no answer from a server, and will get none as things are.
 pub fn why(run: &Run, at: Place, node: ContainerIx) -> Option<Silence> {
     match run.world().answer_from(at, node) {
-        Answer::Silent(Silence::Held | Silence::Busy) => None,
-        Answer::Silent(why) => Some(why),
-        Answer::Served | Answer::Refused(_) | Answer::Unowned => None,
+        SlotAnswer::Silent(Silence::Held | Silence::Busy) => None,
+        SlotAnswer::Silent(why) => Some(why),
+        SlotAnswer::Served | SlotAnswer::Refused(_) | SlotAnswer::Unowned => None,
     }
 }
 

@@ -3,18 +3,18 @@
 //! Pure: it follows from what was typed, and from who runs. Absent: doing it, which is the learner's business.
 
 use super::{address, silence};
-use crate::session::forecast::Part;
+use crate::session::forecast::FutureRole;
 use crate::session::index::until;
 use crate::session::run::Run;
 use crate::session::terminal::{Foreground, command};
 use crate::shapes::spec::{ContainerIx, Program};
-use crate::sim::service::{Answer, Silence};
+use crate::sim::service::{Silence, SlotAnswer};
 use crate::sim::{Action, ClientId, Place, What, Who};
 use crate::words::{Slot, Time};
 
 /// What is suggested while nothing is typed.
 #[derive(Clone, PartialEq, Eq, Debug)]
-pub enum Offer {
+pub enum Suggestion {
     /// This line.
     Line(String),
     /// The node does not answer to which the prompt leads: another one can be asked.
@@ -40,30 +40,30 @@ const WITH_REPLICAS: usize = 6;
 const FEWEST: usize = 3;
 
 /// What is suggested to whoever has the keyboard.
-pub fn offer(run: &Run, front: Foreground, follow: bool) -> Option<Offer> {
+pub fn offer(run: &Run, front: Foreground, follow: bool) -> Option<Suggestion> {
     if let Some(create) = create(run).filter(|_| may_type(run, front)) {
-        return Some(Offer::Line(create));
+        return Some(Suggestion::Line(create));
     }
     match front {
         Foreground::Cli(client) if may_type(run, front) => {
             let at = place_of(run, client);
             let on = asks(run, client).and_then(|node| gone_on(run, at, node));
-            on.or_else(|| next(run).map(Offer::Line))
+            on.or_else(|| next(run).map(Suggestion::Line))
         }
         Foreground::Cli(client) => match is_asked(run, client) {
-            true => Some(Offer::Line("yes".to_owned())),
+            true => Some(Suggestion::Line("yes".to_owned())),
             false => gone_on(run, place_of(run, client), silence::awaited(run, client)?),
         },
         Foreground::Fresh(node) => {
             let at = command(run.world().spec(), node, false).0;
-            gone_on(run, at, node).or_else(|| next(run).map(Offer::Line))
+            gone_on(run, at, node).or_else(|| next(run).map(Suggestion::Line))
         }
         Foreground::Shell(at) => {
             let node = match at {
                 Place::Container(ix) => ix,
                 Place::Host => home(run)?,
             };
-            Some(Offer::Line(format!(
+            Some(Suggestion::Line(format!(
                 "redis-cli {}",
                 command(run.world().spec(), node, follow).1.join(" ")
             )))
@@ -101,7 +101,7 @@ pub fn home(run: &Run) -> Option<ContainerIx> {
 pub fn create(run: &Run) -> Option<String> {
     let world = run.world();
     let made = |ix: &ContainerIx| world.node(*ix).is_some_and(|node| 0 < node.cluster().assigned());
-    let alone = run.seats().parts().iter().all(|part| *part == Part::Alone);
+    let alone = run.seats().parts().iter().all(|part| *part == FutureRole::Alone);
     if !alone || run.servers().iter().any(made) || run.servers().len() < FEWEST {
         return None;
     }
@@ -123,14 +123,20 @@ fn place_of(run: &Run, client: ClientId) -> Place {
 }
 
 /// The node behind a prompt in `at` does not answer, but another does.
-fn gone_on(run: &Run, at: Place, silent: ContainerIx) -> Option<Offer> {
+fn gone_on(run: &Run, at: Place, silent: ContainerIx) -> Option<Suggestion> {
     let why = silence::why(run, at, silent)?;
-    let served = |ix: &&ContainerIx| run.world().answer_of(**ix) == Answer::Served;
+    let served = |ix: &&ContainerIx| run.world().answer_of(**ix) == SlotAnswer::Served;
     let to = run.servers().iter().find(served).copied().or_else(|| home(run))?;
     let since = silence::since(run, at, silent, why);
     let line = last_typed(run).filter(|(line, failed)| *failed && !leads_back(run, line, silent));
     let line = line.map(|(line, _)| line.to_owned());
-    silence::why_fresh(run, to).is_none().then_some(Offer::GoOn { silent, why, since, to, line })
+    silence::why_fresh(run, to).is_none().then_some(Suggestion::GoOn {
+        silent,
+        why,
+        since,
+        to,
+        line,
+    })
 }
 
 /// How to get into a server that nobody outside reaches, though it answers whoever is in its container.
@@ -138,7 +144,7 @@ pub fn way_in(run: &Run, node: ContainerIx, follow: bool) -> Option<String> {
     let (world, spec) = (run.world(), run.world().spec());
     let outside = silence::why(run, command(spec, node, follow).0, node);
     let shut = matches!(outside, Some(Silence::Cut | Silence::NoPort)) && !spec.is_plain();
-    let answers = !matches!(world.answer_beside(node), Answer::Silent(_));
+    let answers = !matches!(world.answer_beside(node), SlotAnswer::Silent(_));
     let port = address::port(spec, node).filter(|_| shut && answers)?;
     let cluster = if follow { "-c " } else { "" };
     Some(format!("docker exec -it {} redis-cli {cluster}-p {port}", run.container_name(node)))
@@ -150,7 +156,7 @@ pub fn keeper(run: &Run) -> Option<ContainerIx> {
     let name = words.next()?.to_lowercase();
     let key = words.next().filter(|_| ["get", "set"].contains(&name.as_str()))?;
     let owner = run.world().service().of(Slot::of(key.as_bytes())).owner;
-    owner.filter(|ix| run.world().answer_of(*ix) == Answer::Served)
+    owner.filter(|ix| run.world().answer_of(*ix) == SlotAnswer::Served)
 }
 
 /// Whether any other node would send this line on to the one that keeps it waiting.
@@ -158,7 +164,7 @@ fn leads_back(run: &Run, line: &str, silent: ContainerIx) -> bool {
     let Some(key) = line.split_whitespace().nth(1) else { return false };
     let service = run.world().service();
     let span = service.of(Slot::of(key.as_bytes()));
-    let waits = matches!(span.answer, Answer::Silent(Silence::Cut | Silence::Paused));
+    let waits = matches!(span.answer, SlotAnswer::Silent(Silence::Cut | Silence::Paused));
     span.owner == Some(silent) && waits && 0 < service.served()
 }
 
@@ -202,7 +208,7 @@ pub fn mend(run: &Run) -> Option<String> {
     let world = run.world();
     let entry = home(run)?;
     let (_, service) = run.timeline().services().last()?;
-    let lost = service.count(|answer| answer == Answer::Unowned);
+    let lost = service.count(|answer| answer == SlotAnswer::Unowned);
     if lost == 0 || world.node(entry)?.cluster().size() < 2 {
         return None;
     }

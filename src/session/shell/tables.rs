@@ -3,7 +3,7 @@
 //! Columns are as wide as their longest cell and three spaces, and never less than ten. Texts are
 //! interface, and not translated. Absent: images' real names; every server is a Redis 7.0.15 here.
 
-use super::command::{By, List};
+use super::command::{ContainerTable, DockerTool};
 use crate::session::index::until;
 use crate::session::run::Run;
 use crate::shapes::Spec;
@@ -21,7 +21,7 @@ pub fn id(spec: &Spec, ix: ContainerIx) -> String {
 }
 
 /// The table.
-pub fn list(run: &Run, list: &List) -> String {
+pub fn list(run: &Run, list: &ContainerTable) -> String {
     let world = run.world();
     // Docker does not know of programs beside the first one.
     let is_own =
@@ -35,8 +35,8 @@ pub fn list(run: &Run, list: &List) -> String {
     let mut all: Vec<ContainerIx> = world.container_ixs().filter(chosen).filter(shown).collect();
     match list.by {
         // The newest first.
-        By::Docker => all.reverse(),
-        By::Compose => all.arrange_by(|ix| run.container_name(*ix)),
+        DockerTool::Docker => all.reverse(),
+        DockerTool::Compose => all.arrange_by(|ix| run.container_name(*ix)),
     }
     if list.quiet {
         return all.iter().map(|ix| id(world.spec(), *ix) + "\n").collect();
@@ -65,21 +65,21 @@ pub fn list(run: &Run, list: &List) -> String {
 }
 
 /// The columns of a table: how a template calls them, and what stands above them.
-pub(super) fn columns(by: By) -> [(&'static str, &'static str); 7] {
+pub(super) fn columns(by: DockerTool) -> [(&'static str, &'static str); 7] {
     let [image, command] = [("Image", "IMAGE"), ("Command", "COMMAND")];
     let [created, status] = [("RunningFor", "CREATED"), ("Status", "STATUS")];
     let ports = ("Ports", "PORTS");
     match by {
-        By::Docker => {
+        DockerTool::Docker => {
             [("ID", "CONTAINER ID"), image, command, created, status, ports, ("Names", "NAMES")]
         }
-        By::Compose => {
+        DockerTool::Compose => {
             [("Name", "NAME"), image, command, ("Service", "SERVICE"), created, status, ports]
         }
     }
 }
 
-fn row(run: &Run, ix: ContainerIx, by: By) -> Vec<String> {
+fn row(run: &Run, ix: ContainerIx, by: DockerTool) -> Vec<String> {
     let spec = run.world().spec();
     let Some(own) = spec.container(ix) else { return Vec::new() };
     let image = match &own.program {
@@ -91,10 +91,10 @@ fn row(run: &Run, ix: ContainerIx, by: By) -> Vec<String> {
     let created = format!("{} ago", span(created, run.world().now()));
     let (status, ports) = (status(run, ix), ports(run, ix));
     match by {
-        By::Docker => {
+        DockerTool::Docker => {
             vec![id(spec, ix), image, command, created, status, ports, own.name.clone()]
         }
-        By::Compose => {
+        DockerTool::Compose => {
             vec![own.name.clone(), image, command, own.service.clone(), created, status, ports]
         }
     }

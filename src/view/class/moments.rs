@@ -4,7 +4,7 @@ use crate::session::class::Seeing;
 use crate::session::run::Run;
 use crate::session::{Msg, Session};
 use crate::sim::{Action, What, Who};
-use crate::story::{Kind, Outcome};
+use crate::story::{ChapterKind, StoryOutcome};
 use crate::view::clock::row;
 use crate::view::console::plain;
 use crate::view::telling::with_teller;
@@ -14,7 +14,7 @@ use serde::{Deserialize, Serialize};
 
 /// A moment.
 #[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
-pub struct Moment {
+pub struct MomentLink {
     /// When.
     pub at: Time,
     /// `5.204 s`
@@ -33,7 +33,7 @@ pub struct Moment {
 const MOST: usize = 12;
 
 /// The moments of what was watched, and why nobody took over, if nobody did.
-pub(super) fn draw(session: &Session, seeing: &Seeing) -> (Vec<Moment>, String) {
+pub(super) fn draw(session: &Session, seeing: &Seeing) -> (Vec<MomentLink>, String) {
     let (Some(run), Some(begin)) =
         (&session.run, session.class.at.as_ref().and_then(|at| at.begin()))
     else {
@@ -48,12 +48,12 @@ pub(super) fn draw(session: &Session, seeing: &Seeing) -> (Vec<Moment>, String) 
                 continue;
             };
             for chapter in &story.chapters {
-                let is_vote = matches!(chapter.kind, Kind::Vote | Kind::Refusal(_));
+                let is_vote = matches!(chapter.kind, ChapterKind::Vote | ChapterKind::Refusal(_));
                 if !is_vote && within(chapter.at) {
                     found.push((chapter.at, teller.chapter(&story, chapter).title, false));
                 }
             }
-            if matches!(story.outcome, Outcome::Stuck { .. }) {
+            if matches!(story.outcome, StoryOutcome::Stuck { .. }) {
                 cause = teller.stuck(&story);
             }
         }
@@ -68,13 +68,15 @@ pub(super) fn draw(session: &Session, seeing: &Seeing) -> (Vec<Moment>, String) 
     let times: Vec<Time> = found.iter().map(|(at, ..)| *at).collect();
     let times = row(session.page.lang, run.zero(), &times);
     let moments =
-        found.into_iter().zip(times).enumerate().map(|(nth, ((at, text, is_code), time))| Moment {
-            at,
-            time,
-            text,
-            is_code,
-            msg: Msg::Seek(at),
-            is_current: last == Some(nth) && now < seeing.end,
+        found.into_iter().zip(times).enumerate().map(|(nth, ((at, text, is_code), time))| {
+            MomentLink {
+                at,
+                time,
+                text,
+                is_code,
+                msg: Msg::Seek(at),
+                is_current: last == Some(nth) && now < seeing.end,
+            }
         });
     (moments.collect(), cause)
 }

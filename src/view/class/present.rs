@@ -1,9 +1,9 @@
 //! A part of a lesson on the wall. One press (also of a presenter's remote control) shows the next thing, and one
 //! takes it back; nothing tells it before.
 
-use super::{Body, Button, Draw, Moment, line, moments};
+use super::{Button, Draw, MomentLink, TaskView, line, moments};
 use crate::say::{Arg, text};
-use crate::session::class::{Presented, Seeing, Stage, Step};
+use crate::session::class::{ClassMsg, PartPhase, Presented, Seeing};
 use crate::session::{Msg, Session};
 use crate::teach::{Piece, Predict, Task, Why};
 use crate::view::rich::Rich;
@@ -31,9 +31,9 @@ pub fn turn(session: &Session, forward: bool) -> Option<Msg> {
 
 impl Draw<'_> {
     /// A question, the hands for each choice, and what is shown of what happened.
-    pub(super) fn counted(&self, presented: &Presented, predict: &Predict) -> Body {
+    pub(super) fn counted(&self, presented: &Presented, predict: &Predict) -> TaskView {
         let seen = match self.at.stage {
-            Stage::Seen(seeing) if 0 < presented.shown => Some(seeing),
+            PartPhase::Seen(seeing) if 0 < presented.shown => Some(seeing),
             _ => None,
         };
         let choices = predict.choices.iter().enumerate().map(|(nth, (text, _))| Counted {
@@ -44,16 +44,16 @@ impl Draw<'_> {
         let (mut told, cause) = seen.map(|seen| self.told(&seen)).unwrap_or_default();
         let is_all = told.len() < presented.shown;
         told.truncate(presented.shown.saturating_sub(1));
-        Body::Counted {
+        TaskView::Counted {
             question: self.rich(&predict.question),
             choices: choices.collect(),
-            counts: matches!(self.at.stage, Stage::Ask { .. }),
+            counts: matches!(self.at.stage, PartPhase::Ask { .. }),
             other: seen.is_some_and(|seen| seen.happened.is_none()),
             moments: told,
             cause: if is_all { cause } else { String::new() },
         }
     }
-    fn told(&self, seeing: &Seeing) -> (Vec<Moment>, String) {
+    fn told(&self, seeing: &Seeing) -> (Vec<MomentLink>, String) {
         moments::draw(self.session, seeing)
     }
 
@@ -62,7 +62,7 @@ impl Draw<'_> {
         let now = self.session.run.as_ref().map(|run| run.world().now()).unwrap_or_default();
         let mut all = Vec::new();
         let mut last = now;
-        if let Stage::Seen(seeing) = self.at.stage {
+        if let PartPhase::Seen(seeing) = self.at.stage {
             all.push((seeing.end, "lesson-title"));
             all.extend(self.told(&seeing).0.iter().map(|moment| (moment.at, "how")));
             last = seeing.end;
@@ -79,7 +79,7 @@ impl Draw<'_> {
     }
     /// Shows the next of it; None if nothing is hidden, or if it is not over yet.
     fn reveal(&self, presented: &Presented) -> Option<Button> {
-        if !matches!(self.at.stage, Stage::Seen(_) | Stage::Solved) {
+        if !matches!(self.at.stage, PartPhase::Seen(_) | PartPhase::Solved) {
             return None;
         }
         let (shows, shown) = (self.shows(), presented.shown);
@@ -93,24 +93,26 @@ impl Draw<'_> {
             "after" => self.say("present-after"),
             _ => self.say("present-happened"),
         };
-        Some(Button { label, msg: Msg::Class(Step::Reveal(shown + 1, at, place)), works: true })
+        Some(Button { label, msg: Msg::Class(ClassMsg::Reveal(shown + 1, at, place)), works: true })
     }
 
     /// What the next press shows; None if that is the next part.
     pub(super) fn next_on_wall(&self, presented: &Presented) -> Option<Button> {
         let button =
-            |label: String, step: Step| Button { label, msg: Msg::Class(step), works: true };
+            |label: String, step: ClassMsg| Button { label, msg: Msg::Class(step), works: true };
         match self.at.stage {
-            Stage::Ask { .. } => Some(button(self.say("present-run"), Step::Lock)),
-            Stage::Watch(_) => Some(button(self.say("lesson-to-end"), Step::End)),
-            Stage::Work => self.next_help(),
-            Stage::Read | Stage::Seen(_) | Stage::Solved => self.reveal(presented).or_else(|| {
-                let why = self.open_why()?;
-                Some(match presented.asked {
-                    true => button(self.say("present-answer"), Step::Why(why.right)),
-                    false => button(self.say("present-ask"), Step::ToWhy),
+            PartPhase::Ask { .. } => Some(button(self.say("present-run"), ClassMsg::Lock)),
+            PartPhase::Watch(_) => Some(button(self.say("lesson-to-end"), ClassMsg::End)),
+            PartPhase::Work => self.next_help(),
+            PartPhase::Read | PartPhase::Seen(_) | PartPhase::Solved => {
+                self.reveal(presented).or_else(|| {
+                    let why = self.open_why()?;
+                    Some(match presented.asked {
+                        true => button(self.say("present-answer"), ClassMsg::Why(why.right)),
+                        false => button(self.say("present-ask"), ClassMsg::ToWhy),
+                    })
                 })
-            }),
+            }
         }
     }
     /// What an exercise's next hint is; once all are open, its answer is done line by line.
@@ -120,9 +122,9 @@ impl Draw<'_> {
         let (label, step) = match hint {
             Some(hint) => {
                 let args = [("hint", Arg::from(hint.title))];
-                (text(self.lang, "present-hint", &args), Step::Hint)
+                (text(self.lang, "present-hint", &args), ClassMsg::Hint)
             }
-            None => (line(self.lang, self.session.next_of_answer()?).0, Step::Answer),
+            None => (line(self.lang, self.session.next_of_answer()?).0, ClassMsg::Answer),
         };
         Some(Button { label, msg: Msg::Class(step), works: true })
     }
@@ -141,14 +143,16 @@ impl Draw<'_> {
     pub(super) fn back_on_wall(&self, presented: &Presented) -> Option<Button> {
         let begun = 0 < presented.lines + self.at.hints;
         let step = match (self.at.stage, presented.shown) {
-            _ if self.at.why.is_some() => Step::ToWhy,
-            (Stage::Seen(_) | Stage::Solved, shown @ 1..) => {
+            _ if self.at.why.is_some() => ClassMsg::ToWhy,
+            (PartPhase::Seen(_) | PartPhase::Solved, shown @ 1..) => {
                 let (at, place) = *self.shows().get(shown.saturating_sub(2))?;
-                Step::Reveal(shown - 1, at, place)
+                ClassMsg::Reveal(shown - 1, at, place)
             }
-            (Stage::Seen(_) | Stage::Watch(_) | Stage::Solved, _) => Step::Part(self.at.part),
-            (Stage::Work, _) if begun => Step::Part(self.at.part),
-            _ => Step::Part(self.at.part.checked_sub(1)?),
+            (PartPhase::Seen(_) | PartPhase::Watch(_) | PartPhase::Solved, _) => {
+                ClassMsg::Part(self.at.part)
+            }
+            (PartPhase::Work, _) if begun => ClassMsg::Part(self.at.part),
+            _ => ClassMsg::Part(self.at.part.checked_sub(1)?),
         };
         Some(Button { label: self.say("present-back"), msg: Msg::Class(step), works: true })
     }

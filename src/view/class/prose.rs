@@ -1,10 +1,10 @@
 //! What is read in a lesson, with values of the run in it.
 
 use crate::say::{Lang, text, word};
-use crate::session::class::{Step, When};
+use crate::session::class::{ClassMsg, When};
 use crate::session::{Msg, Session};
 use crate::sim::What;
-use crate::teach::{Ask, Line, Piece, Seen, Value, Why, fill};
+use crate::teach::{Evaluated, Expression, LessonLine, Piece, Seen, Why, fill};
 use crate::view::rich::Rich;
 use serde::{Deserialize, Serialize};
 use std::convert::Infallible;
@@ -48,10 +48,10 @@ impl Prose<'_> {
         };
         pieces.iter().map(piece).collect()
     }
-    pub(super) fn lines(&self, lines: &[Line]) -> PieceView {
-        let line = |line: &Line| {
+    pub(super) fn lines(&self, lines: &[LessonLine]) -> PieceView {
+        let line = |line: &LessonLine| {
             let (says, works) = super::line(self.session.page.lang, line);
-            (says, works.then(|| Msg::Class(Step::Do(line.clone()))))
+            (says, works.then(|| Msg::Class(ClassMsg::Do(line.clone()))))
         };
         PieceView::Do(lines.iter().map(line).collect())
     }
@@ -90,11 +90,13 @@ impl Prose<'_> {
         Rich::marked(said.ok().flatten().as_deref().unwrap_or(text))
     }
     /// How far a check is from holding, where that is a number; else nothing.
-    pub(super) fn miss(&self, ask: &Ask) -> String {
+    pub(super) fn miss(&self, ask: &Expression) -> String {
         let (id, value) = match self.session.with_seen(|seen| ask.miss(seen)).flatten() {
             // Time that has passed is not won back by waiting.
-            Some((word, value @ Value::Span(_), true)) if word.past => ("lesson-too-long", value),
-            Some((_, value @ (Value::Span(1..) | Value::Number(1..)), _)) => {
+            Some((word, value @ Evaluated::Span(_), true)) if word.past => {
+                ("lesson-too-long", value)
+            }
+            Some((_, value @ (Evaluated::Span(1..) | Evaluated::Number(1..)), _)) => {
                 ("lesson-at-present", value)
             }
             _ => return String::new(),
@@ -103,25 +105,25 @@ impl Prose<'_> {
         text(lang, id, &[("value", shown(lang, &value).into())])
     }
     fn value(&self, ask: &str) -> String {
-        let Ok(ask) = Ask::read_value(ask, 0) else { return String::new() };
+        let Ok(ask) = Expression::read_value(ask, 0) else { return String::new() };
         let value = self.session.with_seen_at(self.when, |seen: &Seen<'_>| ask.value(seen));
         value.map(|value| shown(self.session.page.lang, &value)).unwrap_or_default()
     }
 }
 
-fn shown(lang: Lang, value: &Value) -> String {
+fn shown(lang: Lang, value: &Evaluated) -> String {
     match value {
-        Value::Text(text) if text.is_empty() => word(lang, "lesson-nobody"),
-        Value::Text(text) => text.clone(),
-        Value::Number(number) => number.to_string(),
-        Value::Span(micros) => {
+        Evaluated::Text(text) if text.is_empty() => word(lang, "lesson-nobody"),
+        Evaluated::Text(text) => text.clone(),
+        Evaluated::Number(number) => number.to_string(),
+        Evaluated::Span(micros) => {
             let number = match micros % 1_000_000 {
                 0 => format!("{}", micros / 1_000_000),
                 _ => format!("{:.1}", *micros as f64 / 1e6),
             };
             text(lang, "story-seconds", &[("n", number.into())])
         }
-        Value::Truth(_) => String::new(),
+        Evaluated::Truth(_) => String::new(),
     }
 }
 

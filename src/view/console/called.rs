@@ -1,11 +1,11 @@
 //! What Docker calls a server that it did not find: the stage shows ports, Docker knows names.
 
-use super::Line;
+use super::ConsoleLine;
 use crate::say::{Lang, text};
 use crate::session::run::Run;
 
 /// A remark behind `No such container: 7001`, if the stage has a 7001.
-pub(super) fn names(lang: Lang, run: &Run, said: &[Line]) -> Option<String> {
+pub(super) fn names(lang: Lang, run: &Run, said: &[ConsoleLine]) -> Option<String> {
     let found: Vec<String> = said.iter().filter_map(|line| name(run, &line.text())).collect();
     let args = [("count", found.len().into()), ("list", found.join(", ").into())];
     (!found.is_empty()).then(|| text(lang, "shell-is-called", &args))

@@ -1,15 +1,15 @@
 //! The console's own tab: what was typed, at the prompt that stood there, and what came of it.
 
 use super::ink::{Ink, Pen, push};
-use super::outside::Outside;
-use super::{Line, MOST_LINES, called, errand, first_of_last, line, shelled};
-use crate::cli::args::Format;
+use super::outside::OutsideRequests;
+use super::{ConsoleLine, MOST_LINES, called, errand, first_of_last, line, shelled};
+use crate::cli::args::ReplyFormat;
 use crate::cli::format::{as_received, format};
 use crate::session::Session;
 use crate::session::index::until;
 use crate::session::page::Page;
 use crate::session::run::Run;
-use crate::session::shell::Reply;
+use crate::session::shell::ShellReply;
 use crate::session::shell::filter::Filter;
 use crate::sim::{Action, ClientId, Entry, EntryId, What, Who};
 use crate::timeline::Answered;
@@ -18,7 +18,7 @@ use crate::timeline::Answered;
 const MOST_ENTRIES: usize = 3 * MOST_LINES;
 
 /// The last lines.
-pub(super) fn lines(session: &Session, run: &Run) -> Vec<Line> {
+pub(super) fn lines(session: &Session, run: &Run) -> Vec<ConsoleLine> {
     let places = on_screen(session, run);
     read(&session.page, run, &places[first_of_last(places.len(), MOST_ENTRIES)..]).lines
 }
@@ -60,12 +60,12 @@ fn read(page: &Page, run: &Run, places: &[usize]) -> Screen {
 /// What a terminal shows.
 #[derive(Default)]
 pub(super) struct Screen {
-    pub(super) lines: Vec<Line>,
+    pub(super) lines: Vec<ConsoleLine>,
     /// Whether its last line has not ended: a question, or something that goes on.
     pub(super) open: bool,
     /// The colour that was set last: it holds until it is reset, be that lines later.
     pen: Pen,
-    outside: Outside,
+    outside: OutsideRequests,
     /// Whose line or answer stands last, of those that read commands.
     front: Option<ClientId>,
     /// What the lines from here on go through before they are seen.
@@ -134,7 +134,7 @@ impl Screen {
     }
 
     pub(super) fn typed(&mut self, run: &Run, entry: &Entry, prompt: String, typed: &str) {
-        self.lines.push(Line { prompt, ..line(run, entry.at, typed, "cmd") });
+        self.lines.push(ConsoleLine { prompt, ..line(run, entry.at, typed, "cmd") });
         self.open = false;
     }
 
@@ -144,21 +144,23 @@ impl Screen {
         let (lang, from) = (page.lang, self.lines.len());
         match run.reply(entry) {
             None => {}
-            Some(Reply::Program(filters)) if filters.is_empty() => {}
-            Some(Reply::Program(filters)) => {
+            Some(ShellReply::Program(filters)) if filters.is_empty() => {}
+            Some(ShellReply::Program(filters)) => {
                 self.pipe = Some((self.lines.len(), filters.clone()));
             }
-            Some(Reply::Text(text)) => {
+            Some(ShellReply::Text(text)) => {
                 let lines = text.lines().map(|text| line(run, entry.at, text, class(text)));
                 self.lines.extend(lines);
             }
-            Some(Reply::Clear) if self.keeps => {}
-            Some(Reply::Clear) => self.lines.clear(),
-            Some(Reply::Plan(plan)) => self.lines.extend(errand::lines(page, run, place, plan)),
-            Some(Reply::Logs(logs, filters)) => {
+            Some(ShellReply::Clear) if self.keeps => {}
+            Some(ShellReply::Clear) => self.lines.clear(),
+            Some(ShellReply::Plan(plan)) => {
+                self.lines.extend(errand::lines(page, run, place, plan))
+            }
+            Some(ShellReply::Logs(logs, filters)) => {
                 self.lines.extend(shelled::logs(run, place, logs, filters));
             }
-            Some(reply @ (Reply::Help | Reply::Unknown(_) | Reply::NoDocker)) => {
+            Some(reply @ (ShellReply::Help | ShellReply::Unknown(_) | ShellReply::NoDocker)) => {
                 let says = shelled::own_words(lang, run, reply).into_iter();
                 self.lines.extend(says.map(|text| line(run, entry.at, text, "out")));
             }
@@ -169,10 +171,10 @@ impl Screen {
 
     pub(super) fn show_answer(&mut self, run: &Run, answer: &Answered) {
         let reply = as_received(answer.reply.clone(), answer.protocol);
-        let text = format(&reply, Format::Standard, false);
+        let text = format(&reply, ReplyFormat::Standard, false);
         for text in String::from_utf8_lossy(&text).lines().take(MOST_LINES) {
             let prompt = format!("#{} ", answer.to.0);
-            self.lines.push(Line { prompt, ..line(run, answer.at, text, class(text)) });
+            self.lines.push(ConsoleLine { prompt, ..line(run, answer.at, text, class(text)) });
         }
         self.open = false;
     }
@@ -182,7 +184,7 @@ impl Screen {
         for part in text.split_inclusive('\n') {
             if !self.open {
                 let empty = line(run, entry.at, "", class(part));
-                self.lines.push(Line { time: String::new(), spans: Vec::new(), ..empty });
+                self.lines.push(ConsoleLine { time: String::new(), spans: Vec::new(), ..empty });
             }
             if let Some(last) = self.lines.last_mut() {
                 push(&mut last.spans, part.trim_end_matches('\n'), ink);

@@ -1,24 +1,24 @@
 //! What `docker compose up -d` and then `docker compose logs -f` print, at this moment.
 //!
 //! A terminal in which both were typed: the second as soon as the first has ended. What was done is
-//! decided by [`Up`] and the index; the words are those of [`print`] and of the servers' own logs.
+//! decided by [`ComposeUp`] and the index; the words are those of [`print`] and of the servers' own logs.
 
 use super::ink::plain;
-use super::{Line, MOST_LINES, line};
-use crate::compose::print::{self, COLUMNS, Progress};
+use super::{ConsoleLine, MOST_LINES, line};
+use crate::compose::print::{self, COLUMNS, RowProgress};
 use crate::session::Session;
 use crate::session::index::{Printed, Says, until};
 use crate::session::run::Run;
 use crate::shapes::Spec;
 use crate::shapes::spec::ContainerIx;
-use crate::sim::docker::Up;
+use crate::sim::docker::ComposeUp;
 use crate::words::Time;
 
 /// What a shell shows before a command.
 const SHELL: &str = "$ ";
 
 /// The last lines.
-pub(super) fn lines(session: &Session, run: &Run) -> Vec<Line> {
+pub(super) fn lines(session: &Session, run: &Run) -> Vec<ConsoleLine> {
     let (spec, now) = (run.world().spec(), run.world().now());
     let log = run.log();
     if session.guest.is_some() && spec.is_plain() {
@@ -29,7 +29,7 @@ pub(super) fn lines(session: &Session, run: &Run) -> Vec<Line> {
     }
     // Whoever added a server later gave another command.
     let first = run.built();
-    let mut up = Up::new(first);
+    let mut up = ComposeUp::new(first);
     for &place in until(run.index().up_steps(), log.len()) {
         up.hear(first, &log[place]);
     }
@@ -63,25 +63,25 @@ pub(super) fn services(session: &Session, run: &Run) -> Vec<(ContainerIx, String
     all.filter_map(|ix| Some((ix, spec.container(ix)?.service.clone(), of(ix)))).collect()
 }
 
-fn typed(run: &Run, at: Time, command: &str) -> Vec<Line> {
-    vec![Line { prompt: SHELL.into(), ..line(run, at, command, "cmd") }]
+fn typed(run: &Run, at: Time, command: &str) -> Vec<ConsoleLine> {
+    vec![ConsoleLine { prompt: SHELL.into(), ..line(run, at, command, "cmd") }]
 }
 
-fn table(run: &Run, up: &Up, columns: usize) -> Vec<Line> {
+fn table(run: &Run, up: &ComposeUp, columns: usize) -> Vec<ConsoleLine> {
     let rows = up.rows(run.built(), run.world().now());
-    let failed = rows.iter().map(|row| row.progress == Progress::Failed);
+    let failed = rows.iter().map(|row| row.progress == RowProgress::Failed);
     let failed: Vec<bool> = std::iter::once(false).chain(failed).collect();
     let text = print::up(&rows, columns).into_iter().zip(failed);
     text.map(|(text, failed)| line(run, run.start(), text, if failed { "bad" } else { "out" }))
         .collect()
 }
 
-fn shown(run: &Run, printed: &Printed, width: usize, at: Time) -> Line {
+fn shown(run: &Run, printed: &Printed, width: usize, at: Time) -> ConsoleLine {
     let name = run.container_name(printed.of);
     match &printed.says {
         Says::Line(text) => {
             let (text, prompt) = (plain(text), print::log_line(name, width, ""));
-            Line { prompt, ..line(run, at, text, "out") }
+            ConsoleLine { prompt, ..line(run, at, text, "out") }
         }
         Says::Exited(code) => line(run, at, print::exited(name, *code), "out"),
         Says::Refused(why) => line(run, at, why.as_str(), "bad"),

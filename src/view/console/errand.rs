@@ -3,37 +3,37 @@
 //! What was planned is known; whether it is done, the log says.
 
 use super::compose::columns;
-use super::{Line, line};
-use crate::compose::print::{self, Progress, Row};
+use super::{ConsoleLine, line};
+use crate::compose::print::{self, RowProgress, UpRow};
 use crate::session::page::Page;
 use crate::session::run::Run;
-use crate::session::shell::command::By;
-use crate::session::shell::errand::{Plan, Step, When};
+use crate::session::shell::command::DockerTool;
+use crate::session::shell::errand::{ErrandPlan, ErrandStep, ErrandTime};
 use crate::sim::{Life, What};
 use crate::words::Time;
 
 /// What stands below the line at `place`.
-pub(super) fn lines(page: &Page, run: &Run, place: usize, plan: &Plan) -> Vec<Line> {
+pub(super) fn lines(page: &Page, run: &Run, place: usize, plan: &ErrandPlan) -> Vec<ConsoleLine> {
     let at = run.log()[place].at;
-    let done = |step: &Step| done(run, place, step);
+    let done = |step: &ErrandStep| done(run, place, step);
     let refused = plan.refused.lines().map(|text| line(run, at, text, "bad"));
     match plan.by {
         // Docker names each container when it is done with it.
-        By::Docker => {
+        DockerTool::Docker => {
             let done = plan.steps.iter().filter_map(|step| Some((done(step)?, step.ix)));
             let names = done.map(|(at, ix)| line(run, at, run.container_name(ix), "out"));
             refused.chain(names).collect()
         }
-        By::Compose if plan.steps.is_empty() => refused.collect(),
-        By::Compose => {
+        DockerTool::Compose if plan.steps.is_empty() => refused.collect(),
+        DockerTool::Compose => {
             let now = run.world().now();
-            let container = |step: &Step| {
+            let container = |step: &ErrandStep| {
                 let what = format!("Container {}", run.container_name(step.ix));
                 row(what, [step.doing, step.done], at, done(step), now)
             };
             let ends = plan.steps.iter().map(&done);
             let all: Option<Vec<Time>> = ends.collect();
-            let mut rows: Vec<Row> = network(&plan.made, ["Creating", "Created"], at, now);
+            let mut rows: Vec<UpRow> = network(&plan.made, ["Creating", "Created"], at, now);
             rows.extend(plan.steps.iter().map(container));
             // Only when no container is left in it a network can go.
             if let Some(last) = all.and_then(|all| all.into_iter().max()) {
@@ -48,25 +48,25 @@ pub(super) fn lines(page: &Page, run: &Run, place: usize, plan: &Plan) -> Vec<Li
 /// How long a network or a volume takes, in microseconds.
 const NETWORK_US: u64 = 90_000;
 
-fn network(all: &[String], status: [&str; 2], from: Time, now: Time) -> Vec<Row> {
+fn network(all: &[String], status: [&str; 2], from: Time, now: Time) -> Vec<UpRow> {
     let end = from.plus_micros(NETWORK_US);
     let end = (end <= now).then_some(end);
     all.iter().map(|what| row(what.clone(), status, from, end, now)).collect()
 }
 
-fn row(what: String, [doing, done]: [&str; 2], from: Time, end: Option<Time>, now: Time) -> Row {
+fn row(what: String, [doing, done]: [&str; 2], from: Time, end: Option<Time>, now: Time) -> UpRow {
     let (status, progress) = match end {
-        Some(_) => (done, Progress::Done),
-        None => (doing, Progress::Working),
+        Some(_) => (done, RowProgress::Done),
+        None => (doing, RowProgress::Working),
     };
     let ms = end.unwrap_or(now).micros_since(from) / 1000;
-    Row { what, status: status.to_owned(), progress, ms }
+    UpRow { what, status: status.to_owned(), progress, ms }
 }
 
 /// When a step was done, if it is.
-fn done(run: &Run, place: usize, step: &Step) -> Option<Time> {
+fn done(run: &Run, place: usize, step: &ErrandStep) -> Option<Time> {
     let log = run.log();
-    if step.when == When::Now {
+    if step.when == ErrandTime::Now {
         return Some(log[place].at);
     }
     let places = run.index().of(step.ix);
@@ -75,9 +75,9 @@ fn done(run: &Run, place: usize, step: &Step) -> Option<Time> {
     let ends = |what: &What| {
         matches!(
             (step.when, what),
-            (When::Ended, What::Life(Life::Exited(_)))
-                | (When::Started, What::Life(Life::Started))
-                | (When::Removed, What::Life(Life::Removed))
+            (ErrandTime::Ended, What::Life(Life::Exited(_)))
+                | (ErrandTime::Started, What::Life(Life::Started))
+                | (ErrandTime::Removed, What::Life(Life::Removed))
         )
     };
     after.find(|entry| ends(&entry.what)).map(|entry| entry.at)

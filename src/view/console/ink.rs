@@ -37,7 +37,7 @@ impl Ink {
 
 /// A part of a line.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
-pub struct Span {
+pub struct InkSpan {
     /// What it says.
     pub text: String,
     /// How it is written.
@@ -45,11 +45,11 @@ pub struct Span {
 }
 
 /// Adds text to a line; of the colour of what stands before it, it belongs to that.
-pub(super) fn push(spans: &mut Vec<Span>, text: &str, ink: Ink) {
+pub(super) fn push(spans: &mut Vec<InkSpan>, text: &str, ink: Ink) {
     match spans.last_mut() {
         _ if text.is_empty() => {}
         Some(last) if last.ink == ink => last.text.push_str(text),
-        _ => spans.push(Span { text: text.to_owned(), ink }),
+        _ => spans.push(InkSpan { text: text.to_owned(), ink }),
     }
 }
 
@@ -59,7 +59,7 @@ pub(super) struct Pen(Ink);
 
 impl Pen {
     /// What is printed, without carriage returns, in parts of one colour.
-    pub(super) fn read(&mut self, text: &str) -> Vec<Span> {
+    pub(super) fn read(&mut self, text: &str) -> Vec<InkSpan> {
         let mut spans = Vec::new();
         let mut pieces = text.split('\u{1b}');
         push(&mut spans, &printable(pieces.next().unwrap_or_default()), self.0);

@@ -1,6 +1,6 @@
 //! The log: one plain sentence for each fact that matters.
 
-use super::{Line, first_of_last, line};
+use super::{ConsoleLine, first_of_last, line};
 use crate::say::Lang;
 use crate::session::index::until;
 use crate::session::run::Run;
@@ -11,7 +11,7 @@ use crate::view::sentence;
 const MOST_SENTENCES: usize = 500;
 
 /// The last lines.
-pub(super) fn lines(lang: Lang, run: &Run) -> Vec<Line> {
+pub(super) fn lines(lang: Lang, run: &Run) -> Vec<ConsoleLine> {
     let log = run.log();
     let places = until(run.index().at_least(Weight::Plain), log.len());
     let said = |&place: &usize| {

@@ -16,8 +16,8 @@ mod shelled;
 mod transcript;
 
 pub(super) use ink::plain;
-pub use ink::{Ink, Span};
-pub use row::{Choice, Entering};
+pub use ink::{Ink, InkSpan};
+pub use row::{Entering, WayOn};
 pub use transcript::transcript;
 
 use super::clock::seconds;
@@ -42,7 +42,7 @@ pub struct Console {
     /// The open tab.
     pub tab: ConsoleTab,
     /// Its lines, the newest last.
-    pub lines: Vec<Line>,
+    pub lines: Vec<ConsoleLine>,
     /// The line to type into, and the last answer.
     pub entry: Entering,
     /// The servers to choose from: index, name, chosen.
@@ -57,13 +57,13 @@ pub struct Console {
 
 /// A line.
 #[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
-pub struct Line {
+pub struct ConsoleLine {
     /// When, in seconds; empty if the line above says it.
     pub time: String,
     /// The prompt or the container before it.
     pub prompt: String,
     /// The text, in parts of one colour.
-    pub spans: Vec<Span>,
+    pub spans: Vec<InkSpan>,
     /// `cmd`, `out`, `bad`, `say`.
     #[serde(with = "token")]
     pub class: Token,
@@ -71,15 +71,15 @@ pub struct Line {
     pub at: Time,
 }
 
-impl Line {
+impl ConsoleLine {
     /// The text without its colours.
     pub fn text(&self) -> String {
         self.spans.iter().map(|span| span.text.as_str()).collect()
     }
     /// Another text of the same moment.
-    fn with(&self, text: String) -> Line {
-        let spans = vec![Span { text, ink: Ink::Plain }];
-        Line { spans, prompt: String::new(), ..self.clone() }
+    fn with(&self, text: String) -> ConsoleLine {
+        let spans = vec![InkSpan { text, ink: Ink::Plain }];
+        ConsoleLine { spans, prompt: String::new(), ..self.clone() }
     }
 }
 
@@ -134,18 +134,18 @@ pub fn printed(session: &Session) -> Option<Vec<String>> {
 pub fn so_far(session: &Session) -> Vec<String> {
     let Some(run) = &session.run else { return Vec::new() };
     // The first is the typed line itself.
-    cli::last(session, run).lines.iter().skip(1).map(Line::text).collect()
+    cli::last(session, run).lines.iter().skip(1).map(ConsoleLine::text).collect()
 }
 
 /// A line that nothing stands before.
-fn line(run: &Run, at: Time, text: impl Into<String>, class: &'static str) -> Line {
+fn line(run: &Run, at: Time, text: impl Into<String>, class: &'static str) -> ConsoleLine {
     let time = seconds(run.zero(), at);
-    let spans = vec![Span { text: text.into(), ink: Ink::Plain }];
-    Line { time, prompt: String::new(), spans, class, at }
+    let spans = vec![InkSpan { text: text.into(), ink: Ink::Plain }];
+    ConsoleLine { time, prompt: String::new(), spans, class, at }
 }
 
 /// The last lines; a time that the line above says is not said again.
-fn last(mut lines: Vec<Line>) -> Vec<Line> {
+fn last(mut lines: Vec<ConsoleLine>) -> Vec<ConsoleLine> {
     lines.drain(..first_of_last(lines.len(), MOST_LINES));
     for n in (1..lines.len()).rev() {
         if lines[n].time == lines[n - 1].time {

@@ -7,12 +7,12 @@ use std::collections::BTreeMap;
 
 /// What each of them has said of a command that has no end yet.
 #[derive(Default)]
-pub(super) struct Outside(BTreeMap<ClientId, Requests>);
+pub(super) struct OutsideRequests(BTreeMap<ClientId, Requests>);
 
 /// Longer commands are cut, in letters.
 const LONGEST: usize = 240;
 
-impl Outside {
+impl OutsideRequests {
     /// The commands that are whole with these bytes.
     pub(super) fn hear(&mut self, client: ClientId, bytes: &[u8]) -> Vec<String> {
         let requests = self.0.entry(client).or_default();

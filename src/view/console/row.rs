@@ -1,11 +1,11 @@
 //! The prompt row: the line to type into, what is suggested there, and the last answer above it.
 
-use super::{Line, cli, seconds};
+use super::{ConsoleLine, cli, seconds};
 use crate::say::{text, word};
 use crate::session::Session;
 use crate::session::console::ROOM;
 use crate::session::run::Run;
-use crate::session::shell::suggest::{self, Offer, way_in};
+use crate::session::shell::suggest::{self, Suggestion, way_in};
 use crate::session::shell::{self, address, silence, usage};
 use crate::session::terminal::{Foreground, command, fresh_prompt};
 use crate::shapes::spec::Program;
@@ -38,11 +38,11 @@ pub struct Entering {
     /// Whether one looks for an earlier line.
     pub searches: bool,
     /// The last line that was typed, and what came of it: its end.
-    pub answer: Vec<Line>,
+    pub answer: Vec<ConsoleLine>,
     /// Whether there is more of it.
     pub more: bool,
     /// A way on that one click takes.
-    pub choice: Option<Choice>,
+    pub choice: Option<WayOn>,
     /// Keys that help while one types, and what they do,
     #[serde(with = "token")]
     pub inside: Vec<(Token, String)>,
@@ -53,7 +53,7 @@ pub struct Entering {
 
 /// A way on.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
-pub struct Choice {
+pub struct WayOn {
     /// `7001 has been down since 7.2 s.`
     pub why: String,
     /// `Go on with 7002`
@@ -73,7 +73,7 @@ pub(super) fn draw(session: &Session) -> Entering {
     let question = screen.lines.pop_if(|_| screen.open).map(|line| line.text());
     // A node that is still away is told of beside the prompt.
     if suggest::found_it_closed(run)
-        && matches!(session.offer(), Some(Offer::Line(_)))
+        && matches!(session.offer(), Some(Suggestion::Line(_)))
         && let Some(last) = screen.lines.last()
     {
         let says = word(session.page.lang, "shell-closed");
@@ -153,8 +153,8 @@ fn suggested(session: &Session, run: &Run, entry: Entering) -> Entering {
     }
     match session.offer() {
         None => entry,
-        Some(Offer::Line(ghost)) => Entering { ghost, ..entry },
-        Some(Offer::GoOn { silent, why, since, to, .. }) => {
+        Some(Suggestion::Line(ghost)) => Entering { ghost, ..entry },
+        Some(Suggestion::GoOn { silent, why, since, to, .. }) => {
             let lang = session.page.lang;
             let id = match why {
                 Silence::Paused => "shell-is-frozen",
@@ -167,7 +167,7 @@ fn suggested(session: &Session, run: &Run, entry: Entering) -> Entering {
             let label = text(lang, "shell-go-on", &[("node", run.name_of(to).into())]);
             let inside =
                 way_in(run, silent, session.follow).map(|line| (word(lang, "shell-inside"), line));
-            Entering { choice: Some(Choice { why, label, inside }), ..entry }
+            Entering { choice: Some(WayOn { why, label, inside }), ..entry }
         }
     }
 }
@@ -198,7 +198,7 @@ fn node(session: &Session, run: &Run) -> String {
 }
 
 /// Where the servers are, while there is no cluster that would tell.
-fn addresses(session: &Session, run: &Run) -> Option<Line> {
+fn addresses(session: &Session, run: &Run) -> Option<ConsoleLine> {
     let spec = run.world().spec();
     let made = |ix: &_| run.world().node(*ix).is_some_and(|node| 0 < node.cluster().assigned());
     let clustered = spec.containers.iter().any(

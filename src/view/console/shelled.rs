@@ -1,13 +1,13 @@
 //! What the shell says itself: the logs of containers, the help, and what there is instead.
 
 use super::ink::plain;
-use super::{Line, MOST_LINES, line};
+use super::{ConsoleLine, MOST_LINES, line};
 use crate::compose::print;
 use crate::say::{Lang, text, word};
 use crate::session::index::{Says, until};
 use crate::session::run::Run;
-use crate::session::shell::Reply;
-use crate::session::shell::command::{By, Logs, Unknown};
+use crate::session::shell::ShellReply;
+use crate::session::shell::command::{DockerTool, Logs, Unknown};
 use crate::session::shell::filter::Filter;
 use crate::session::shell::suggest;
 use crate::session::shell::usage::TABLE;
@@ -15,7 +15,7 @@ use crate::session::terminal::command as start;
 
 /// What containers had printed when the line at `place` was typed; if it follows them, also what they
 /// print until the next line is typed.
-pub(super) fn logs(run: &Run, place: usize, logs: &Logs, filters: &[Filter]) -> Vec<Line> {
+pub(super) fn logs(run: &Run, place: usize, logs: &Logs, filters: &[Filter]) -> Vec<ConsoleLine> {
     let log = run.log();
     let typed = until(run.index().typed(), log.len());
     let next = typed.iter().find(|&&other| place < other).copied();
@@ -33,8 +33,8 @@ pub(super) fn logs(run: &Run, place: usize, logs: &Logs, filters: &[Filter]) -> 
     let shown = before.into_iter().chain(after).filter_map(|own| {
         let Says::Line(text) = &own.says else { return None };
         let name = match logs.by {
-            By::Compose => print::log_line(run.container_name(own.of), width, ""),
-            By::Docker => String::new(),
+            DockerTool::Compose => print::log_line(run.container_name(own.of), width, ""),
+            DockerTool::Docker => String::new(),
         };
         Some(name + &plain(text))
     });
@@ -44,11 +44,11 @@ pub(super) fn logs(run: &Run, place: usize, logs: &Logs, filters: &[Filter]) -> 
 }
 
 /// What is said in the learner's language.
-pub(super) fn own_words(lang: Lang, run: &Run, reply: &Reply) -> Vec<String> {
+pub(super) fn own_words(lang: Lang, run: &Run, reply: &ShellReply) -> Vec<String> {
     match reply {
-        Reply::Help => help(lang),
-        Reply::NoDocker => vec![word(lang, "shell-no-docker")],
-        Reply::Unknown(unknown) => {
+        ShellReply::Help => help(lang),
+        ShellReply::NoDocker => vec![word(lang, "shell-no-docker")],
+        ShellReply::Unknown(unknown) => {
             let (first, what) = match unknown {
                 Unknown::Program(name) => (format!("{name}: command not found"), "shell-there-is"),
                 Unknown::Redis(command) => {

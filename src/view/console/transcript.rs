@@ -4,8 +4,8 @@
 //! stands between fences, so that what shows Markdown leaves it as it is.
 
 use super::cli::Screen;
-use super::{Line, line};
-use crate::cli::args::Format;
+use super::{ConsoleLine, line};
+use crate::cli::args::ReplyFormat;
 use crate::cli::format::format;
 use crate::say::{Lang, text, word};
 use crate::session::index::until;
@@ -64,7 +64,7 @@ struct Paper {
     /// Whether the next one that is heard of is such a one.
     expects: bool,
     /// What became true while a program was in the middle of a line.
-    notes: Vec<Line>,
+    notes: Vec<ConsoleLine>,
 }
 
 impl Paper {
@@ -116,7 +116,8 @@ impl Paper {
         };
         let matters = Weight::Major <= weight(entry) && !follows;
         if let Some(says) = matters.then(|| sentence::of(lang, run, entry)).flatten() {
-            self.notes.push(Line { prompt: OURS.into(), ..line(run, entry.at, says, "say") });
+            self.notes
+                .push(ConsoleLine { prompt: OURS.into(), ..line(run, entry.at, says, "say") });
         }
         if !self.screen.open && self.screen.pipe.is_none() {
             self.screen.lines.append(&mut self.notes);
@@ -125,7 +126,7 @@ impl Paper {
 }
 
 fn answered(reply: &Reply) -> String {
-    String::from_utf8_lossy(&format(reply, Format::Standard, false)).into_owned()
+    String::from_utf8_lossy(&format(reply, ReplyFormat::Standard, false)).into_owned()
 }
 
 /// A program as one would type it, with what is piped into it.
@@ -144,7 +145,7 @@ fn piped(argv: &[String], stdin: Option<&str>) -> String {
 }
 
 /// Lines with their moments, between fences that are longer than any in them.
-fn fenced(lines: &[Line]) -> String {
+fn fenced(lines: &[ConsoleLine]) -> String {
     let width = lines.iter().map(|line| line.time.len()).max().unwrap_or_default();
     let (mut text, mut before) = (String::new(), "");
     for line in lines {

@@ -1,6 +1,6 @@
 //! What the world says that clients get is what a client on the host gets.
 
-use slotlab::sim::service::{Answer, Samples, Service};
+use slotlab::sim::service::{Samples, Service, SlotAnswer};
 use slotlab::sim::{self, Action, ClientId, Entry, Log, World};
 use slotlab::words::{Millis, Reply, Slot};
 
@@ -13,7 +13,7 @@ struct Ears(Vec<(ClientId, Reply)>);
 
 impl Log for Ears {
     fn entry(&mut self, _: Entry) {}
-    fn answer(&mut self, answer: sim::Answer<'_>) {
+    fn answer(&mut self, answer: sim::OutsideReply<'_>) {
         self.0.push((answer.to, answer.reply.clone()));
     }
 }
@@ -32,9 +32,9 @@ pub(crate) fn check(world: &World, samples: &Samples) -> Result<(), String> {
     let Some(heard) = ask(&mut world, owner, &key, &service) else { return Ok(()) };
     let said = heard.as_ref().map(|reply| reply.as_error().unwrap_or("OK"));
     let expected = match span.answer {
-        Answer::Served => Some("OK"),
-        Answer::Refused(text) => Some(text),
-        Answer::Silent(_) | Answer::Unowned => None,
+        SlotAnswer::Served => Some("OK"),
+        SlotAnswer::Refused(text) => Some(text),
+        SlotAnswer::Silent(_) | SlotAnswer::Unowned => None,
     };
     match said == expected {
         true => Ok(()),

@@ -1,7 +1,7 @@
 //! Frames in one picture that moves by itself, where no script may run: each element is there once, and a rule says when
 //! it is seen.
 
-use super::markup::Item;
+use super::markup::MarkupNode;
 use std::collections::BTreeSet;
 use std::fmt::Write;
 
@@ -9,14 +9,14 @@ use std::fmt::Write;
 #[derive(Clone, Debug)]
 pub(super) struct Frame {
     /// From below to above.
-    pub(super) items: Vec<Item>,
+    pub(super) items: Vec<MarkupNode>,
     /// In milliseconds.
     pub(super) lasts: u64,
 }
 
 /// An element, and in which frames it is seen.
 struct Seen {
-    item: Item,
+    item: MarkupNode,
     frames: BTreeSet<usize>,
 }
 

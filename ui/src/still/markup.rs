@@ -4,14 +4,14 @@ use std::fmt::Write;
 
 /// An element or a text.
 #[derive(Clone, PartialEq, Debug)]
-pub(super) enum Item {
+pub(super) enum MarkupNode {
     /// Escaped as it was.
     Text(String),
     Element {
         name: String,
         /// Names and escaped values.
         attributes: Vec<(String, String)>,
-        inside: Vec<Item>,
+        inside: Vec<MarkupNode>,
     },
 }
 
@@ -21,17 +21,17 @@ const LIVE: [&str; 5] = ["role", "tabindex", "aria-", "data-", "key"];
 const UNSEEN: [&str; 3] = ["hit", "reach", "ground"];
 
 /// Reads markup that a program wrote: every element is closed, every value quoted.
-pub(super) fn read(markup: &str) -> Vec<Item> {
+pub(super) fn read(markup: &str) -> Vec<MarkupNode> {
     let mut rest = markup;
     items(&mut rest)
 }
 
-fn items(rest: &mut &str) -> Vec<Item> {
+fn items(rest: &mut &str) -> Vec<MarkupNode> {
     let mut found = Vec::new();
     while !rest.is_empty() && !rest.starts_with("</") {
         let text = rest.find('<').unwrap_or(rest.len());
         if text != 0 {
-            found.push(Item::Text(rest[..text].to_owned()));
+            found.push(MarkupNode::Text(rest[..text].to_owned()));
             *rest = &rest[text..];
             continue;
         }
@@ -41,7 +41,7 @@ fn items(rest: &mut &str) -> Vec<Item> {
 }
 
 /// None if it is not seen.
-fn element(rest: &mut &str) -> Option<Item> {
+fn element(rest: &mut &str) -> Option<MarkupNode> {
     let mut quoted = false;
     let end = rest.find(|letter: char| {
         quoted ^= letter == '"';
@@ -67,14 +67,14 @@ fn element(rest: &mut &str) -> Option<Item> {
         inside = items(rest);
         *rest = rest.split_once('>').map_or("", |(_, after)| after);
     }
-    let item = Item::Element { name: name.to_owned(), attributes, inside };
+    let item = MarkupNode::Element { name: name.to_owned(), attributes, inside };
     let unseen = name == "title" || item.classes().any(|class| UNSEEN.contains(&class));
     (!unseen).then_some(item)
 }
 
-impl Item {
+impl MarkupNode {
     fn attribute(&self, wanted: &str) -> Option<&str> {
-        let Item::Element { attributes, .. } = self else { return None };
+        let MarkupNode::Element { attributes, .. } = self else { return None };
         attributes.iter().find(|(name, _)| name == wanted).map(|(_, value)| value.as_str())
     }
     /// The classes of this element alone.
@@ -82,12 +82,12 @@ impl Item {
         self.attribute("class").unwrap_or_default().split_whitespace()
     }
     /// Itself, or what is in it if it only holds things together.
-    pub(super) fn loose(self) -> Vec<Item> {
+    pub(super) fn loose(self) -> Vec<MarkupNode> {
         let holds = self.attribute("transform").is_none()
             && self.classes().all(|class| ["labels", "explained", "grip"].contains(&class));
         match self {
-            Item::Element { name, inside, .. } if holds && name == "g" => {
-                inside.into_iter().flat_map(Item::loose).collect()
+            MarkupNode::Element { name, inside, .. } if holds && name == "g" => {
+                inside.into_iter().flat_map(MarkupNode::loose).collect()
             }
             item => vec![item],
         }
@@ -95,15 +95,15 @@ impl Item {
     /// Everything with a class, here and below.
     pub(super) fn each_class<'a>(&'a self, tell: &mut impl FnMut(&'a str)) {
         self.classes().for_each(&mut *tell);
-        if let Item::Element { inside, .. } = self {
+        if let MarkupNode::Element { inside, .. } = self {
             inside.iter().for_each(|item| item.each_class(tell));
         }
     }
     /// As text again.
     pub(super) fn write(&self, out: &mut String) {
         match self {
-            Item::Text(text) => *out += text,
-            Item::Element { name, attributes, inside } => {
+            MarkupNode::Text(text) => *out += text,
+            MarkupNode::Element { name, attributes, inside } => {
                 // Writing to a string cannot fail.
                 let _ = write!(out, "<{name}");
                 for (name, value) in attributes {
@@ -130,7 +130,7 @@ mod tests {
         let drawn = r#"<g class="explained" tabindex="0" aria-label="7001"><path class="reach" d="M0 0"></path><text x="1">a &lt; b</text></g><path d="M1 1"/>"#;
         let mut out = String::new();
         let items = read(drawn);
-        items.into_iter().flat_map(super::Item::loose).for_each(|item| item.write(&mut out));
+        items.into_iter().flat_map(super::MarkupNode::loose).for_each(|item| item.write(&mut out));
         assert_eq!(out, r#"<text x="1">a &lt; b</text><path d="M1 1"/>"#);
     }
 }

@@ -13,7 +13,7 @@ pub use self::gif::Gif;
 use crate::shared::Shared;
 use crate::stage::StageViewProps;
 use film::{Frame, cut};
-use markup::{Item, read};
+use markup::{MarkupNode, read};
 use slotlab::session::page::Theme;
 use slotlab::view::reel::{Reel, STAGE, Shot};
 use std::collections::BTreeSet;
@@ -24,7 +24,7 @@ pub const SIZE: (u16, u16) = (STAGE.0 as u16, STAGE.1 as u16 + 112);
 
 /// The kinds of file.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
-pub enum Format {
+pub enum PictureFormat {
     /// A drawing; it may move.
     #[default]
     Svg,
@@ -73,8 +73,9 @@ impl Print {
     pub(crate) fn add(&mut self, shot: &Shot, html: &str) {
         // A browser writes one entity that SVG does not know.
         let stage = read(&html.replace("&nbsp;", "\u{a0}")).into_iter().next();
-        let Some(Item::Element { inside, .. }) = stage else { return };
-        let items = inside.into_iter().flat_map(Item::loose).chain(read(&words(shot))).collect();
+        let Some(MarkupNode::Element { inside, .. }) = stage else { return };
+        let items =
+            inside.into_iter().flat_map(MarkupNode::loose).chain(read(&words(shot))).collect();
         match self.frames.last_mut().filter(|last| last.items == items) {
             Some(last) => last.lasts += shot.lasts,
             None => self.frames.push(Frame { items, lasts: shot.lasts }),

@@ -147,7 +147,12 @@ impl Easel {
         Some(())
     }
 
-    fn stamp(&mut self, look: pens::Look, outline: &'static str, strength: f64) -> Option<()> {
+    fn stamp(
+        &mut self,
+        look: pens::PenClasses,
+        outline: &'static str,
+        strength: f64,
+    ) -> Option<()> {
         let known = self.shapes.iter().position(|(own, _)| *own == outline);
         let nth = known.unwrap_or(self.shapes.len());
         if known.is_none() {

@@ -7,7 +7,7 @@ use wasm_bindgen::JsValue;
 use web_sys::{CanvasRenderingContext2d, Path2d};
 
 /// The class of a group, and of the path in it.
-pub(super) type Look = (&'static str, &'static str);
+pub(super) type PenClasses = (&'static str, &'static str);
 
 #[derive(Debug)]
 struct Pen {
@@ -23,7 +23,7 @@ struct Pen {
 #[derive(Debug)]
 pub(super) struct Pens {
     pub(super) context: CanvasRenderingContext2d,
-    known: Vec<(Look, Option<Pen>)>,
+    known: Vec<(PenClasses, Option<Pen>)>,
     in_hand: Option<usize>,
 }
 
@@ -34,7 +34,7 @@ impl Pens {
     }
 
     /// Draws a path as an element with these classes looks, faded to `strength` of 1.
-    pub(super) fn draw(&mut self, look: Look, path: &Path2d, strength: f64) {
+    pub(super) fn draw(&mut self, look: PenClasses, path: &Path2d, strength: f64) {
         let nth = self.known.iter().position(|(own, _)| *own == look).unwrap_or_else(|| {
             self.known.push((look, ask(look)));
             self.known.len() - 1
@@ -58,7 +58,7 @@ impl Pens {
 }
 
 /// What the style sheet says of an element that is there for this moment only.
-fn ask((around, class): Look) -> Option<Pen> {
+fn ask((around, class): PenClasses) -> Option<Pen> {
     let window = web_sys::window()?;
     let document = window.document()?;
     let make = |name, class| {

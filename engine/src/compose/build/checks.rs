@@ -2,7 +2,7 @@
 
 use super::namespaces::Spaces;
 use super::{Planned, server::Built};
-use crate::compose::remark::{Code, Place, Remarks};
+use crate::compose::remark::{Code, FilePlace, Remarks};
 use crate::shapes::spec::{Namespace, Restart};
 use crate::words::Millis;
 use std::collections::BTreeMap;
@@ -73,7 +73,7 @@ fn ports_differ(spaces: &Spaces, servers: &[Seen], remarks: &mut Remarks) {
 
 /// Docker forwards a port of the host to one container only.
 fn host_ports_differ(planned: &[Planned], spaces: &Spaces, remarks: &mut Remarks) {
-    let mut taken: BTreeMap<(u16, Ipv4Addr), &Place> = BTreeMap::new();
+    let mut taken: BTreeMap<(u16, Ipv4Addr), &FilePlace> = BTreeMap::new();
     for (ix, it) in planned.iter().enumerate() {
         if spaces.of(ix).owner.map(|owner| usize::from(owner.0)) != Some(ix) {
             continue;
@@ -181,7 +181,7 @@ fn inner_address(namespace: &Namespace) -> Option<Ipv4Addr> {
 }
 
 /// Where the port of a server is published: in its own service, or its namespace's owner's.
-fn port_place(server: &Seen, spaces: &Spaces) -> Option<Place> {
+fn port_place(server: &Seen, spaces: &Spaces) -> Option<FilePlace> {
     let port = server.built.server.config.port;
     let own = server.it.service.ports.iter().find(|p| p.publish.container_port == port);
     let shared = spaces.of(server.ix).owner.map(|owner| usize::from(owner.0)) != Some(server.ix);

@@ -3,11 +3,11 @@
 //! Most containers start one program, which is read off their words. Where it is a shell, that is rehearsed:
 //! servers that it starts are built as any other, and if it does more, it runs in the simulation, too.
 
-use super::rehearse::{Called, Files, Rehearsal, Served, matters, rehearse};
+use super::rehearse::{Called, ContainerFiles, Rehearsal, Served, matters, rehearse};
 use crate::compose::contents::Contents;
 use crate::compose::env::shorten;
-use crate::compose::model::Service;
-use crate::compose::remark::{Code, Place, Remarks};
+use crate::compose::model::ComposeService;
+use crate::compose::remark::{Code, FilePlace, Remarks};
 use crate::shapes::start::Start;
 use crate::shell::program;
 use crate::words::Millis;
@@ -24,7 +24,7 @@ pub(super) enum Launch {
         /// The folder in which it starts, if that is not the service's.
         folder: Option<String>,
         /// Files that are the image's, or were written by the shell.
-        files: Arc<Files>,
+        files: Arc<ContainerFiles>,
     },
     /// `redis-cli` with these arguments.
     Cli { argv: Vec<String>, stdin: Option<String>, sleep: Millis },
@@ -57,11 +57,11 @@ pub(super) struct Recipe {
     variables: BTreeMap<String, String>,
     folder: String,
     image: Contents,
-    files: Arc<Files>,
+    files: Arc<ContainerFiles>,
 }
 
 /// What of a container only its place in the project says.
-pub(super) struct Home<'a> {
+pub(super) struct ContainerHome<'a> {
     pub(super) hostname: String,
     pub(super) addresses: Vec<String>,
     /// Files that are mounted, by their path inside.
@@ -72,11 +72,11 @@ pub(super) struct Home<'a> {
 
 /// Reads the words of a service.
 pub(super) fn recipe(
-    service: &Service,
+    service: &ComposeService,
     image: Contents,
     mut variables: BTreeMap<String, String>,
 ) -> Recipe {
-    let own = |words: &Option<crate::compose::model::fields::Words>| {
+    let own = |words: &Option<crate::compose::model::fields::CommandWords>| {
         words.as_ref().map(|words| words.words.clone())
     };
     // Another entry point does not get the image's words.
@@ -98,7 +98,7 @@ pub(super) fn recipe(
 }
 
 /// Where a reader looks for what a service runs.
-pub(super) fn command_place(service: &Service) -> &Place {
+pub(super) fn command_place(service: &ComposeService) -> &FilePlace {
     let words = service.command.as_ref().or(service.entrypoint.as_ref());
     let build = service.build.as_ref().map(|build| &build.at);
     words.map(|words| &words.at).or(build).unwrap_or(&service.at)
@@ -153,8 +153,8 @@ impl Recipe {
     /// The programs of a container of `service`.
     pub(super) fn launch(
         &self,
-        service: &Service,
-        home: Home<'_>,
+        service: &ComposeService,
+        home: ContainerHome<'_>,
         remarks: &mut Remarks,
     ) -> Launched {
         let mut files = self.image.files.clone();
@@ -179,7 +179,7 @@ impl Recipe {
         &self,
         start: Start,
         found: Rehearsal,
-        service: &Service,
+        service: &ComposeService,
         remarks: &mut Remarks,
     ) -> Launched {
         let at = command_place(service);
@@ -234,7 +234,7 @@ impl Recipe {
     }
 
     /// What a reader has to know of a script.
-    fn tell(&self, found: &Rehearsal, service: &Service, remarks: &mut Remarks) {
+    fn tell(&self, found: &Rehearsal, service: &ComposeService, remarks: &mut Remarks) {
         let at = command_place(service);
         let does_redis =
             found.last.is_some() || !found.servers.is_empty() || !found.calls.is_empty();
@@ -253,7 +253,7 @@ impl Recipe {
     }
 
     /// That nothing is known of the image, once for all who use it.
-    pub(super) fn tell_image(&self, service: &Service, remarks: &mut Remarks) {
+    pub(super) fn tell_image(&self, service: &ComposeService, remarks: &mut Remarks) {
         if self.image.has_redis || self.image.name.is_empty() {
             return;
         }

@@ -20,9 +20,9 @@ use super::contents::{self, Contents};
 use super::dockerfile;
 use super::env::{Env, shorten};
 use super::files::Files;
-use super::lab::Lab;
-use super::model::fields::Text;
-use super::model::{Project, Service};
+use super::lab::LabFile;
+use super::model::fields::PlacedText;
+use super::model::{ComposeService, Project};
 use super::remark::{Code, Remarks};
 use crate::shapes::Spec;
 use crate::shapes::spec::{
@@ -30,10 +30,10 @@ use crate::shapes::spec::{
 };
 use crate::shapes::start::Start;
 use crate::words::order::Gather;
-use launch::{Home, Launch, Recipe, command_place};
+use launch::{ContainerHome, Launch, Recipe, command_place};
 use namespaces::Spaces;
 use network::Networks;
-use order::Order;
+use order::StartOrder;
 use reach::Ways;
 use std::collections::{BTreeMap, BTreeSet};
 use std::net::Ipv4Addr;
@@ -47,7 +47,7 @@ const ENV_BYTES: usize = 4 << 20;
 
 /// A container to be, with what the files say of it.
 struct Planned<'a> {
-    service: &'a Service,
+    service: &'a ComposeService,
     /// Its service's place among the active services.
     of: usize,
     /// Which of its service's containers it is, from 0.
@@ -69,7 +69,7 @@ struct Planned<'a> {
 pub(super) fn build(
     project: &Project,
     files: &Files,
-    lab: &Lab,
+    lab: &LabFile,
     env: &Env,
     remarks: &mut Remarks,
 ) -> Option<(Spec, Configs)> {
@@ -118,7 +118,7 @@ pub(super) fn build(
 }
 
 /// The project's name: that of the environment, of the file, or of the folder.
-fn project_name(project: &Project, lab: &Lab, env: &Env, remarks: &mut Remarks) -> String {
+fn project_name(project: &Project, lab: &LabFile, env: &Env, remarks: &mut Remarks) -> String {
     const VARIABLE: &str = "COMPOSE_PROJECT_NAME";
     let Some(given) = env.get(VARIABLE).filter(|name| !name.is_empty()) else {
         return network::project_name(project.name.as_deref().unwrap_or(&lab.project));
@@ -131,7 +131,7 @@ fn project_name(project: &Project, lab: &Lab, env: &Env, remarks: &mut Remarks) 
 }
 
 /// The active profiles: those asked for, or else those of the environment.
-fn profiles(lab: &Lab, env: &Env) -> Vec<String> {
+fn profiles(lab: &LabFile, env: &Env) -> Vec<String> {
     if !lab.profiles.is_empty() {
         return lab.profiles.clone();
     }
@@ -144,9 +144,9 @@ fn active<'a>(
     project: &'a Project,
     profiles: &[String],
     remarks: &mut Remarks,
-) -> Vec<&'a Service> {
+) -> Vec<&'a ComposeService> {
     let all = profiles.iter().any(|name| name == "*");
-    let wanted = |service: &&Service| {
+    let wanted = |service: &&ComposeService| {
         all || service.profiles.is_empty()
             || service.profiles.iter().any(|name| profiles.contains(name))
     };
@@ -160,7 +160,7 @@ fn active<'a>(
 
 /// The containers of `services`; none if there are too many.
 fn plan<'a>(
-    services: &[&'a Service],
+    services: &[&'a ComposeService],
     prefix: &str,
     files: &Files,
     env: &Env,
@@ -199,7 +199,7 @@ fn plan<'a>(
 }
 
 /// What is in the image of a service, pulled or built.
-fn image(service: &Service, files: &Files, remarks: &mut Remarks) -> Contents {
+fn image(service: &ComposeService, files: &Files, remarks: &mut Remarks) -> Contents {
     match (&service.build, &service.image) {
         (Some(build), _) => dockerfile::build(build, files, remarks),
         (None, Some(image)) => {
@@ -247,7 +247,7 @@ fn launch_all<'a>(
         let resolve = |name: &str| {
             spaces.resolve(ix, name, &networks.list).map(|address| address.to_string())
         };
-        let home = Home {
+        let home = ContainerHome {
             hostname: service.hostname.clone().unwrap_or_else(|| it.name.clone()),
             addresses,
             mounted: paths::mounted(files, &project.configs, service),
@@ -324,7 +324,7 @@ fn nothing_runs(project: &Project, planned: &[Planned], remarks: &mut Remarks) {
 
 /// The variables that the processes of `service` have: not those of `.env`, unless they are named.
 fn environment(
-    service: &Service,
+    service: &ComposeService,
     files: &Files,
     env: &Env,
     budget: &mut usize,
@@ -354,10 +354,15 @@ fn environment(
     inside
 }
 
-fn container_name(service: &Service, number: u16, prefix: &str, remarks: &mut Remarks) -> String {
+fn container_name(
+    service: &ComposeService,
+    number: u16,
+    prefix: &str,
+    remarks: &mut Remarks,
+) -> String {
     match &service.container_name {
         Some(name) if service.replicas == 1 => name.value.clone(),
-        Some(Text { value, at }) => {
+        Some(PlacedText { value, at }) => {
             remarks.add(at, Code::ContainerNameScaled, [("name", value.clone())]);
             format!("{prefix}-{}-{}", service.name, number + 1)
         }
@@ -366,7 +371,7 @@ fn container_name(service: &Service, number: u16, prefix: &str, remarks: &mut Re
 }
 
 fn names_differ(planned: &[Planned], remarks: &mut Remarks) {
-    let mut first: BTreeMap<&str, &Service> = BTreeMap::new();
+    let mut first: BTreeMap<&str, &ComposeService> = BTreeMap::new();
     for Planned { name, service, .. } in planned {
         if let Some(other) = first.insert(name, service) {
             let at = service.container_name.as_ref().map_or(&service.at, |text| &text.at);
@@ -377,7 +382,7 @@ fn names_differ(planned: &[Planned], remarks: &mut Remarks) {
 }
 
 /// `service_healthy` needs a health check.
-fn waits_for_health(services: &[&Service], remarks: &mut Remarks) {
+fn waits_for_health(services: &[&ComposeService], remarks: &mut Remarks) {
     for wait in services.iter().flat_map(|service| &service.depends_on) {
         let target = services.iter().find(|service| service.name == wait.service.value);
         // An image that is built may bring a check of its own.
@@ -390,7 +395,7 @@ fn waits_for_health(services: &[&Service], remarks: &mut Remarks) {
     }
 }
 
-fn container(ix: usize, planned: &[Planned], spaces: &Spaces, order: &Order) -> Container {
+fn container(ix: usize, planned: &[Planned], spaces: &Spaces, order: &StartOrder) -> Container {
     let it = &planned[ix];
     let mut depends_on = Vec::new();
     let waits = if it.inside.is_some() { &[] } else { order.waits[it.of].as_slice() };
@@ -432,7 +437,7 @@ fn container(ix: usize, planned: &[Planned], spaces: &Spaces, order: &Order) -> 
 }
 
 /// How far the service at `before` must be for `service`.
-fn until(service: &Service, planned: &[Planned], before: usize) -> Until {
+fn until(service: &ComposeService, planned: &[Planned], before: usize) -> Until {
     use super::model::Condition;
     let Some(other) = planned.iter().find(|planned| planned.of == before) else {
         return Until::Started;

@@ -2,8 +2,8 @@
 
 use super::Planned;
 use super::network::Networks;
-use super::order::{Order, shares_network_of};
-use crate::compose::model::Service;
+use super::order::{StartOrder, shares_network_of};
+use crate::compose::model::ComposeService;
 use crate::compose::remark::{Code, Remarks};
 use crate::shapes::spec::{ContainerIx, Namespace, NamespaceIx, Network, NetworkIx};
 use std::net::Ipv4Addr;
@@ -27,8 +27,8 @@ enum Origin {
 impl Spaces {
     /// Makes them in the order in which containers start.
     pub(super) fn new(
-        services: &[&Service],
-        order: &Order,
+        services: &[&ComposeService],
+        order: &StartOrder,
         planned: &[Planned],
         networks: &mut Networks,
         remarks: &mut Remarks,
@@ -123,7 +123,7 @@ fn end_of_chain(ix: usize, origins: &[Origin]) -> Option<usize> {
 }
 
 /// The networks in which a service does not say its address.
-fn drawn(service: &Service, addresses: &[(NetworkIx, Ipv4Addr)]) -> Vec<NetworkIx> {
+fn drawn(service: &ComposeService, addresses: &[(NetworkIx, Ipv4Addr)]) -> Vec<NetworkIx> {
     let fixed: Vec<Ipv4Addr> = service
         .networks
         .iter()

@@ -4,8 +4,8 @@
 //! address, and containers the following ones as they start.
 
 use crate::compose::files::clean;
-use crate::compose::model::{NetworkDef, Project, Service};
-use crate::compose::remark::{Code, Place, Remarks};
+use crate::compose::model::{ComposeService, NetworkDef, Project};
+use crate::compose::remark::{Code, FilePlace, Remarks};
 use crate::shapes::spec::{Network, NetworkIx, Publish};
 use crate::words::order::Gather;
 use std::collections::{BTreeMap, BTreeSet};
@@ -35,7 +35,7 @@ impl Networks {
     pub(super) fn new(
         project: &Project,
         prefix: &str,
-        services: &[&Service],
+        services: &[&ComposeService],
         remarks: &mut Remarks,
     ) -> Networks {
         let used: BTreeSet<&str> = services.iter().flat_map(|service| keys(service)).gather();
@@ -73,7 +73,7 @@ impl Networks {
     }
 
     /// Keeps the fixed addresses of `service` free for it.
-    pub(super) fn reserve(&mut self, service: &Service, remarks: &mut Remarks) {
+    pub(super) fn reserve(&mut self, service: &ComposeService, remarks: &mut Remarks) {
         for attachment in &service.networks {
             let Some(address) = &attachment.address else { continue };
             let Some(&ix) = self.by_key.get(&attachment.network.value) else { continue };
@@ -103,7 +103,7 @@ impl Networks {
     /// one address: Docker finds that out when the second starts.
     pub(super) fn addresses(
         &mut self,
-        service: &Service,
+        service: &ComposeService,
         remarks: &mut Remarks,
     ) -> Vec<(NetworkIx, Ipv4Addr)> {
         if service.networks.is_empty() {
@@ -128,7 +128,7 @@ impl Networks {
     }
 
     /// What a container of `service` publishes; a port of the host that the file leaves open is drawn.
-    pub(super) fn published(&mut self, service: &Service) -> Vec<Publish> {
+    pub(super) fn published(&mut self, service: &ComposeService) -> Vec<Publish> {
         let mut published: Vec<Publish> = service.ports.iter().map(|port| port.publish).collect();
         for publish in published.iter_mut().filter(|publish| publish.host_port == 0) {
             publish.host_port = self.free_port;
@@ -154,7 +154,7 @@ impl Networks {
 }
 
 /// The networks that a service asks for.
-fn keys(service: &Service) -> Vec<&str> {
+fn keys(service: &ComposeService) -> Vec<&str> {
     match (&service.network_mode, service.networks.as_slice()) {
         (Some(_), _) => Vec::new(),
         (None, []) => vec![DEFAULT],
@@ -162,7 +162,7 @@ fn keys(service: &Service) -> Vec<&str> {
     }
 }
 
-fn twice(at: &Place, ip: Ipv4Addr, first: &str, remarks: &mut Remarks) {
+fn twice(at: &FilePlace, ip: Ipv4Addr, first: &str, remarks: &mut Remarks) {
     remarks.add(at, Code::AddressTwice, [("address", ip.to_string()), ("first", first.into())]);
 }
 

@@ -1,24 +1,28 @@
 //! Who is started before whom.
 
-use crate::compose::model::{Project, Service};
+use crate::compose::model::{ComposeService, Project};
 use crate::compose::remark::{Code, Remarks};
 use crate::words::order::Gather;
 use std::collections::BTreeMap;
 
 /// Which services each service waits for, by their places in the file; free of cycles.
-pub(super) struct Order {
+pub(super) struct StartOrder {
     pub(super) waits: Vec<Vec<usize>>,
     /// All services, those that nobody waits for last; else as in the file.
     pub(super) sequence: Vec<usize>,
 }
 
 /// Places of services by name.
-pub(super) fn index(services: &[&Service]) -> BTreeMap<String, usize> {
+pub(super) fn index(services: &[&ComposeService]) -> BTreeMap<String, usize> {
     services.iter().enumerate().map(|(ix, service)| (service.name.clone(), ix)).gather()
 }
 
 /// The order of `services`. An edge that closes a cycle is remarked on and left out.
-pub(super) fn order(project: &Project, services: &[&Service], remarks: &mut Remarks) -> Order {
+pub(super) fn order(
+    project: &Project,
+    services: &[&ComposeService],
+    remarks: &mut Remarks,
+) -> StartOrder {
     let index = index(services);
     let mut waits: Vec<Vec<usize>> = Vec::new();
     for service in services {
@@ -38,7 +42,7 @@ pub(super) fn order(project: &Project, services: &[&Service], remarks: &mut Rema
         waits.push(before);
     }
     let sequence = sequence(services, &mut waits, remarks);
-    Order { waits, sequence }
+    StartOrder { waits, sequence }
 }
 
 /// Whether the file has that service, active or not.
@@ -47,7 +51,7 @@ pub(super) fn is_service(project: &Project, name: &str) -> bool {
 }
 
 /// The service whose network namespace it uses.
-pub(super) fn shares_network_of(service: &Service) -> Option<&str> {
+pub(super) fn shares_network_of(service: &ComposeService) -> Option<&str> {
     service.network_mode.as_ref()?.value.strip_prefix("service:")
 }
 
@@ -61,7 +65,11 @@ enum Mark {
 }
 
 /// Depth first, without recursion: a file may chain a thousand services.
-fn sequence(services: &[&Service], waits: &mut [Vec<usize>], remarks: &mut Remarks) -> Vec<usize> {
+fn sequence(
+    services: &[&ComposeService],
+    waits: &mut [Vec<usize>],
+    remarks: &mut Remarks,
+) -> Vec<usize> {
     let mut marks = vec![Mark::New; waits.len()];
     let mut done = Vec::new();
     for root in 0..waits.len() {

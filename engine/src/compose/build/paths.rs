@@ -1,18 +1,18 @@
 //! From a path inside a container to what is there: a file of the project, or a place on some disk.
 
 use crate::compose::files::{Files, clean};
-use crate::compose::model::mounts::{Mount, Source};
-use crate::compose::model::{ConfigDef, Service};
-use crate::compose::remark::Place;
+use crate::compose::model::mounts::{Mount, MountSource};
+use crate::compose::model::{ComposeService, ConfigDef};
+use crate::compose::remark::FilePlace;
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
 /// What a container sees at a path.
-pub(super) enum Seen<'a> {
+pub(super) enum SeenPath<'a> {
     /// A file with this text, which begins at this place.
-    File { text: &'a str, at: Place },
+    File { text: &'a str, at: FilePlace },
     /// Docker makes an empty folder in the place of a missing file: `source` as written at `at`.
-    EmptyFolder { source: &'a str, at: &'a Place },
+    EmptyFolder { source: &'a str, at: &'a FilePlace },
     /// No such file.
     Nothing,
 }
@@ -21,7 +21,7 @@ pub(super) enum Seen<'a> {
 const WORKING_DIR: &str = "/data";
 
 /// `path` of a container, made absolute and clean.
-pub(super) fn absolute(service: &Service, dir: Option<&str>, path: &str) -> String {
+pub(super) fn absolute(service: &ComposeService, dir: Option<&str>, path: &str) -> String {
     let base = dir.or(service.working_dir.as_deref()).unwrap_or(WORKING_DIR);
     let joined = if path.starts_with('/') { path.into() } else { format!("{base}/{path}") };
     let inside = joined.trim_start_matches('/');
@@ -29,7 +29,7 @@ pub(super) fn absolute(service: &Service, dir: Option<&str>, path: &str) -> Stri
 }
 
 /// The mount that covers `path`, and what of the path is left behind its target.
-fn covering<'a, 'p>(service: &'a Service, path: &'p str) -> Option<(&'a Mount, &'p str)> {
+fn covering<'a, 'p>(service: &'a ComposeService, path: &'p str) -> Option<(&'a Mount, &'p str)> {
     let rest = |mount: &Mount| -> Option<&'p str> {
         let rest = path.strip_prefix(mount.target.trim_end_matches('/'))?;
         (rest.is_empty() || rest.starts_with('/')).then_some(rest)
@@ -42,20 +42,20 @@ fn covering<'a, 'p>(service: &'a Service, path: &'p str) -> Option<(&'a Mount, &
 pub(super) fn seen<'a>(
     files: &'a Files,
     configs: &'a [ConfigDef],
-    service: &'a Service,
+    service: &'a ComposeService,
     path: &str,
-) -> Seen<'a> {
+) -> SeenPath<'a> {
     match covering(service, path) {
         Some((mount, rest)) => match &mount.source {
-            Source::Host(source) => match files.get_key_value(&format!("{source}{rest}")) {
-                Some((name, text)) => Seen::File { text, at: Place::file(name) },
-                None if rest.is_empty() => Seen::EmptyFolder { source, at: &mount.at },
-                None => Seen::Nothing,
+            MountSource::Host(source) => match files.get_key_value(&format!("{source}{rest}")) {
+                Some((name, text)) => SeenPath::File { text, at: FilePlace::file(name) },
+                None if rest.is_empty() => SeenPath::EmptyFolder { source, at: &mount.at },
+                None => SeenPath::Nothing,
             },
-            Source::Config(name) => config(files, configs, name),
-            Source::Volume(_) | Source::Own => Seen::Nothing,
+            MountSource::Config(name) => config(files, configs, name),
+            MountSource::Volume(_) | MountSource::Own => SeenPath::Nothing,
         },
-        None => Seen::Nothing,
+        None => SeenPath::Nothing,
     }
 }
 
@@ -66,7 +66,7 @@ const MOUNTED: usize = 1 << 20;
 pub(super) fn mounted(
     files: &Files,
     configs: &[ConfigDef],
-    service: &Service,
+    service: &ComposeService,
 ) -> BTreeMap<String, String> {
     let (mut found, mut left) = (BTreeMap::new(), MOUNTED);
     let mut add = |path: String, text: &str| {
@@ -78,7 +78,7 @@ pub(super) fn mounted(
     for mount in &service.mounts {
         let target = mount.target.trim_end_matches('/');
         match &mount.source {
-            Source::Host(source) => {
+            MountSource::Host(source) => {
                 if let Some(text) = files.get(source) {
                     add(target.to_owned(), text);
                     continue;
@@ -91,37 +91,37 @@ pub(super) fn mounted(
                     }
                 }
             }
-            Source::Config(name) => {
-                if let Seen::File { text, .. } = config(files, configs, name) {
+            MountSource::Config(name) => {
+                if let SeenPath::File { text, .. } = config(files, configs, name) {
                     add(target.to_owned(), text);
                 }
             }
-            Source::Volume(_) | Source::Own => {}
+            MountSource::Volume(_) | MountSource::Own => {}
         }
     }
     found
 }
 
-fn config<'a>(files: &'a Files, configs: &'a [ConfigDef], name: &str) -> Seen<'a> {
-    let Some(def) = configs.iter().find(|def| def.key == name) else { return Seen::Nothing };
+fn config<'a>(files: &'a Files, configs: &'a [ConfigDef], name: &str) -> SeenPath<'a> {
+    let Some(def) = configs.iter().find(|def| def.key == name) else { return SeenPath::Nothing };
     let file = def.file.as_ref().and_then(|file| files.get_key_value(&file.value));
     match (&def.content, file) {
-        (Some(content), _) => Seen::File { text: &content.value, at: content.at.clone() },
-        (None, Some((name, text))) => Seen::File { text, at: Place::file(name) },
-        (None, None) => Seen::Nothing,
+        (Some(content), _) => SeenPath::File { text: &content.value, at: content.at.clone() },
+        (None, Some((name, text))) => SeenPath::File { text, at: FilePlace::file(name) },
+        (None, None) => SeenPath::Nothing,
     }
 }
 
 /// A name for the place on some disk that `path` of this container is: equal for two containers
 /// exactly if they share it.
-pub(super) fn disk(service: &Service, container: &str, path: &str) -> Arc<str> {
+pub(super) fn disk(service: &ComposeService, container: &str, path: &str) -> Arc<str> {
     let own = || format!("{container}:{path}");
     let place = match covering(service, path) {
         None => own(),
         Some((mount, rest)) => match &mount.source {
-            Source::Own | Source::Config(_) => own(),
-            Source::Volume(name) => format!("volume {name}:{rest}"),
-            Source::Host(source) => {
+            MountSource::Own | MountSource::Config(_) => own(),
+            MountSource::Volume(name) => format!("volume {name}:{rest}"),
+            MountSource::Host(source) => {
                 let whole = format!("{source}{rest}");
                 clean(&whole).map_or(whole, |path| format!("./{path}"))
             }

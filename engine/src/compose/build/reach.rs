@@ -21,14 +21,18 @@ pub(super) struct Ways<'a> {
 
 /// A port in a namespace.
 #[derive(Clone, Copy, PartialEq, Eq)]
-pub(super) struct End {
+pub(super) struct NamespacePort {
     pub(super) namespace: NamespaceIx,
     pub(super) port: u16,
 }
 
 impl Ways<'_> {
     /// The containers whose servers have `port_of` at the end of the way.
-    pub(super) fn servers(&self, end: End, port_of: fn(&Planned) -> Option<u16>) -> Vec<usize> {
+    pub(super) fn servers(
+        &self,
+        end: NamespacePort,
+        port_of: fn(&Planned) -> Option<u16>,
+    ) -> Vec<usize> {
         let there = |ix: &usize| {
             self.spaces.of[*ix] == end.namespace && port_of(&self.planned[*ix]) == Some(end.port)
         };
@@ -36,7 +40,7 @@ impl Ways<'_> {
     }
 
     /// Whether somebody lives there of whom nothing is known: perhaps a server.
-    pub(super) fn is_unclear(&self, end: End) -> bool {
+    pub(super) fn is_unclear(&self, end: NamespacePort) -> bool {
         let there = |(ix, it): (usize, &Planned)| {
             self.spaces.of[ix] == end.namespace && (it.unclear || it.launch == Launch::Other)
         };
@@ -44,7 +48,7 @@ impl Ways<'_> {
     }
 
     /// Where `host:port` leads from the container `from`; None if nobody is there.
-    pub(super) fn end(&self, from: usize, host: &str, port: u16) -> Option<End> {
+    pub(super) fn end(&self, from: usize, host: &str, port: u16) -> Option<NamespacePort> {
         let here = self.spaces.of[from];
         let mine = self.spaces.of(from);
         let address = match host.parse::<Ipv4Addr>() {
@@ -55,7 +59,7 @@ impl Ways<'_> {
         };
         let own = mine.addresses.iter().any(|&(_, ip)| ip == address);
         if mine.owner.is_some() && (address.is_loopback() || own) {
-            return Some(End { namespace: here, port });
+            return Some(NamespacePort { namespace: here, port });
         }
         let is_gateway = self.networks.iter().any(|network| network.gateway == address)
             || self.host.contains(&address);
@@ -66,7 +70,7 @@ impl Ways<'_> {
             namespace.addresses.iter().any(|&(net, ip)| ip == address && self.is_near(mine, net))
         };
         let namespace = self.spaces.list.iter().position(shared)?;
-        Some(End { namespace: NamespaceIx(namespace as u16), port })
+        Some(NamespacePort { namespace: NamespaceIx(namespace as u16), port })
     }
 
     fn gateways(&self, of: &Namespace) -> impl Iterator<Item = Ipv4Addr> {
@@ -78,21 +82,21 @@ impl Ways<'_> {
         mine.owner.is_none() || mine.addresses.iter().any(|&(own, _)| own == net)
     }
 
-    fn named(&self, mine: &Namespace, name: &str, port: u16) -> Option<End> {
+    fn named(&self, mine: &Namespace, name: &str, port: u16) -> Option<NamespacePort> {
         let has = |namespace: &Namespace| {
             namespace.names.iter().any(|known| known == name)
                 && namespace.addresses.iter().any(|&(net, _)| self.is_near(mine, net))
         };
         let namespace = self.spaces.list.iter().position(has)?;
-        Some(End { namespace: NamespaceIx(namespace as u16), port })
+        Some(NamespacePort { namespace: NamespaceIx(namespace as u16), port })
     }
 
     /// A program on the host itself goes first, then whoever publishes the port.
-    fn on_the_host(&self, address: Ipv4Addr, port: u16) -> Option<End> {
+    fn on_the_host(&self, address: Ipv4Addr, port: u16) -> Option<NamespacePort> {
         let spaces = || self.spaces.list.iter().enumerate();
-        let end = |ix: usize, port| End { namespace: NamespaceIx(ix as u16), port };
+        let end = |ix: usize, port| NamespacePort { namespace: NamespaceIx(ix as u16), port };
         let host = spaces().find(|(_, namespace)| namespace.owner.is_none());
-        let listens = |end: &End| {
+        let listens = |end: &NamespacePort| {
             let clients = |it: &Planned| it.server().map(|server| server.config.port);
             let nodes = |it: &Planned| it.server().map(|server| server.config.bus_port());
             !self.servers(*end, clients).is_empty() || !self.servers(*end, nodes).is_empty()

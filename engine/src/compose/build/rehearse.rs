@@ -5,7 +5,7 @@
 
 use crate::cli::args::parse;
 use crate::shapes::start::Start;
-use crate::shell::{Answer, Ask, Pause, Run};
+use crate::shell::{Pause, ScriptRun, Syscall, SyscallResult};
 use crate::words::{Millis, Time};
 use std::collections::BTreeMap;
 use std::sync::Arc;
@@ -17,11 +17,11 @@ pub(super) struct Served {
     pub(super) argv: Vec<String>,
     pub(super) folder: String,
     /// The files as they are at that moment.
-    pub(super) files: Files,
+    pub(super) files: ContainerFiles,
 }
 
 /// Text files by their whole path.
-pub(super) type Files = BTreeMap<String, Arc<str>>;
+pub(super) type ContainerFiles = BTreeMap<String, Arc<str>>;
 
 /// A `redis-cli` that a script runs.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -61,7 +61,7 @@ const LONGEST: Millis = Millis(86_400_000);
 /// Runs what a container starts with; `resolve` knows the addresses behind names.
 #[expect(clippy::too_many_lines, reason = "a table: what each question is answered")]
 pub(super) fn rehearse(start: Start, resolve: &dyn Fn(&str) -> Option<String>) -> Rehearsal {
-    let mut run = Run::new(start).guessing();
+    let mut run = ScriptRun::new(start).guessing();
     let mut found = Rehearsal::default();
     let (mut slept, mut waited) = (Millis(0), false);
     for _ in 0..MOST {
@@ -76,7 +76,7 @@ pub(super) fn rehearse(start: Start, resolve: &dyn Fn(&str) -> Option<String>) -
             Pause::Spent => break,
         };
         let answer = match ask {
-            Ask::Cli { argv, input, shown, .. } => {
+            Syscall::Cli { argv, input, shown, .. } => {
                 let said = guess(&argv);
                 let looks = said != CHANGES;
                 waited |= looks;
@@ -85,13 +85,13 @@ pub(super) fn rehearse(start: Start, resolve: &dyn Fn(&str) -> Option<String>) -
                 found.is_more |= looks;
                 found.calls.push(call);
                 // What is shown is nothing that the script reads.
-                Answer::says(match (shown[0], looks) {
+                SyscallResult::says(match (shown[0], looks) {
                     (true, _) => "",
                     (false, true) => said,
                     (false, false) => "OK\n",
                 })
             }
-            Ask::Serve { argv, folder, background } => {
+            Syscall::Serve { argv, folder, background } => {
                 found.is_more = true;
                 let server = Served { argv, folder, files: run.files().clone() };
                 if !background {
@@ -99,29 +99,29 @@ pub(super) fn rehearse(start: Start, resolve: &dyn Fn(&str) -> Option<String>) -
                     return found;
                 }
                 found.servers.push(server);
-                Answer::Done(true)
+                SyscallResult::Done(true)
             }
-            Ask::Sleep(span) => {
+            Syscall::Sleep(span) => {
                 slept = Millis(slept.0.saturating_add(span.0)).min(LONGEST);
-                Answer::Done(true)
+                SyscallResult::Done(true)
             }
-            Ask::Resolve(name) => {
+            Syscall::Resolve(name) => {
                 found.is_more = true;
-                Answer::Found(resolve(&name))
+                SyscallResult::Found(resolve(&name))
             }
-            Ask::Now => Answer::At(Time(slept.0 * 1000)),
-            Ask::Reach(_) | Ask::Knock { .. } => {
+            Syscall::Now => SyscallResult::At(Time(slept.0 * 1000)),
+            Syscall::Reach(_) | Syscall::Knock { .. } => {
                 (found.is_more, waited) = (true, true);
-                Answer::Done(true)
+                SyscallResult::Done(true)
             }
-            Ask::Unknown(name) => {
+            Syscall::Unknown(name) => {
                 found.is_more = true;
                 if !found.unknown.contains(&name) {
                     found.unknown.push(name);
                 }
-                Answer::says("")
+                SyscallResult::says("")
             }
-            Ask::Forever => return found,
+            Syscall::Forever => return found,
         };
         run.hear(answer);
     }

@@ -2,13 +2,13 @@
 
 use super::Planned;
 use super::launch::{Launch, command_place};
-use super::paths::{self, Seen};
-use super::sight::Sight;
+use super::paths::{self, SeenPath};
+use super::sight::ServerSight;
 use crate::compose::conf::{Find, Loaded, cannot_read};
 use crate::compose::files::Files;
-use crate::compose::lab::Lab;
+use crate::compose::lab::LabFile;
 use crate::compose::model::ConfigDef;
-use crate::compose::remark::{Code, Place, Remarks};
+use crate::compose::remark::{Code, FilePlace, Remarks};
 use crate::shapes::config::ConfigFile;
 use crate::shapes::spec::Server;
 use std::collections::BTreeMap;
@@ -19,7 +19,7 @@ pub(super) struct Built {
     pub(super) server: Server,
     pub(super) loaded: Loaded,
     /// Where a reader looks for its configuration: its file, or its command.
-    pub(super) at: Place,
+    pub(super) at: FilePlace,
     /// The file that it reads, if it is one of the project.
     pub(super) file: Option<Arc<str>>,
     /// The place of its data folder on some disk.
@@ -29,7 +29,7 @@ pub(super) struct Built {
 }
 
 /// Configuration files as they were read, by where they begin: a thousand servers may share one.
-pub(super) type Sheets = BTreeMap<Place, Loaded>;
+pub(super) type Sheets = BTreeMap<FilePlace, Loaded>;
 
 impl Planned<'_> {
     /// Reads what its server is started with, if it runs one.
@@ -38,7 +38,7 @@ impl Planned<'_> {
         &mut self,
         files: &Files,
         configs: &[ConfigDef],
-        lab: &Lab,
+        lab: &LabFile,
         sheets: &mut Sheets,
         remarks: &mut Remarks,
     ) {
@@ -49,7 +49,7 @@ impl Planned<'_> {
         // What follows from something unknown is nobody's mistake.
         let remarks = if self.unclear { &mut unsaid } else { remarks };
         let (service, unclear) = (self.service, self.unclear);
-        let sight = Sight { files, configs, service, folder, written, unclear };
+        let sight = ServerSight { files, configs, service, folder, written, unclear };
         let find: &Find = &|name| sight.find(name);
         let mut loaded = Loaded::default();
         let mut at = command.clone();
@@ -62,7 +62,7 @@ impl Planned<'_> {
             match written.get(&path) {
                 Some(text) => match origin(files, text) {
                     Some((name, text)) => {
-                        at = Place::file(name);
+                        at = FilePlace::file(name);
                         loaded = sheet(text, &at, find, sheets, remarks);
                         read = Some(at.file.clone());
                     }
@@ -72,21 +72,21 @@ impl Planned<'_> {
                     }
                 },
                 None => match paths::seen(files, configs, self.service, &path) {
-                    Seen::File { text, at: file } => {
+                    SeenPath::File { text, at: file } => {
                         loaded = sheet(text, &file, find, sheets, remarks);
                         // One that is written into the compose file has no file of its own.
                         read = Some(file.file.clone()).filter(|_| file.line == 0);
                         at = file;
                     }
                     // Redis opens the folder, reads nothing, and starts with what is built in.
-                    Seen::EmptyFolder { source, at } => {
+                    SeenPath::EmptyFolder { source, at } => {
                         let args = [("path", path.clone()), ("file", source.into())];
                         remarks.add(at, Code::ConfigMissing, args);
                         is_bare = true;
                     }
                     // Somebody unknown may have written it.
-                    Seen::Nothing if self.unclear => return,
-                    Seen::Nothing => {
+                    SeenPath::Nothing if self.unclear => return,
+                    SeenPath::Nothing => {
                         remarks.add(command, Code::ConfigNotMounted, [("path", path.clone())]);
                         fatal = Some(cannot_read(&path));
                     }
@@ -107,7 +107,7 @@ impl Planned<'_> {
         let file = paths::absolute(self.service, Some(&folder), &config.cluster_config_file);
         let node_id = lab.ids.get(&self.service.name).copied().filter(|_| self.number == 0);
         let nodes_conf = match paths::seen(files, configs, self.service, &file) {
-            Seen::File { text, .. } if config.cluster_enabled => Some(text.to_owned()),
+            SeenPath::File { text, .. } if config.cluster_enabled => Some(text.to_owned()),
             _ => None,
         };
         let server = Server {
@@ -126,7 +126,7 @@ impl Planned<'_> {
 /// A configuration file as it was read, or will be.
 fn sheet(
     text: &str,
-    file: &Place,
+    file: &FilePlace,
     find: &Find,
     sheets: &mut Sheets,
     remarks: &mut Remarks,
@@ -151,7 +151,7 @@ fn origin<'a>(files: &'a Files, text: &str) -> Option<(&'a str, &'a str)> {
 
 impl Built {
     /// Where `directive` was set, or else where the configuration stands.
-    pub(super) fn place(&self, directive: &str) -> &Place {
+    pub(super) fn place(&self, directive: &str) -> &FilePlace {
         self.loaded.place(directive).unwrap_or(&self.at)
     }
 }

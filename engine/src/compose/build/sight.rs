@@ -3,20 +3,20 @@
 //! In Redis: `loadServerConfig` (config.c). A pattern may find nothing; a plain name has to be there.
 
 use super::paths;
-use super::paths::Seen;
-use crate::compose::conf::Found;
+use super::paths::SeenPath;
+use crate::compose::conf::IncludedFile;
 use crate::compose::files::Files;
-use crate::compose::model::{ConfigDef, Service};
+use crate::compose::model::{ComposeService, ConfigDef};
 use crate::data::matches;
 use crate::words::order::Arrange;
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
 /// What a server sees from the folder that it starts in.
-pub(super) struct Sight<'a> {
+pub(super) struct ServerSight<'a> {
     pub(super) files: &'a Files,
     pub(super) configs: &'a [ConfigDef],
-    pub(super) service: &'a Service,
+    pub(super) service: &'a ComposeService,
     pub(super) folder: Option<&'a str>,
     /// What the container's scripts wrote, by path.
     pub(super) written: &'a BTreeMap<String, Arc<str>>,
@@ -24,9 +24,9 @@ pub(super) struct Sight<'a> {
     pub(super) unclear: bool,
 }
 
-impl Sight<'_> {
+impl ServerSight<'_> {
     /// The files with this name; None if that ends the server.
-    pub(super) fn find(&self, name: &str) -> Option<Vec<Found>> {
+    pub(super) fn find(&self, name: &str) -> Option<Vec<IncludedFile>> {
         let path = paths::absolute(self.service, self.folder, name);
         if !name.contains(['*', '?', '[']) {
             let found = self.at(&path).map(|found| vec![found]);
@@ -44,15 +44,17 @@ impl Sight<'_> {
         Some(paths.into_iter().filter_map(|path| self.at(path)).collect())
     }
 
-    fn at(&self, path: &str) -> Option<Found> {
+    fn at(&self, path: &str) -> Option<IncludedFile> {
         if let Some(text) = self.written.get(path) {
-            return Some(Found { text: text.to_string(), at: None });
+            return Some(IncludedFile { text: text.to_string(), at: None });
         }
         match paths::seen(self.files, self.configs, self.service, path) {
-            Seen::File { text, at } => Some(Found { text: text.to_owned(), at: Some(at) }),
+            SeenPath::File { text, at } => {
+                Some(IncludedFile { text: text.to_owned(), at: Some(at) })
+            }
             // Nothing can be read in a folder.
-            Seen::EmptyFolder { .. } => Some(Found { text: String::new(), at: None }),
-            Seen::Nothing => None,
+            SeenPath::EmptyFolder { .. } => Some(IncludedFile { text: String::new(), at: None }),
+            SeenPath::Nothing => None,
         }
     }
 }

@@ -1,29 +1,31 @@
 //! Reading fields: the shapes that the compose specification allows for a value.
 
-use crate::compose::remark::{Code, Place, Remarks};
+use crate::compose::remark::{Code, FilePlace, Remarks};
 use crate::compose::split;
-use crate::compose::yaml::{Kind, Value};
+use crate::compose::yaml::{YamlKind, YamlValue};
 use crate::words::Millis;
 
 /// A text and where it stands.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(in crate::compose) struct Text {
+pub(in crate::compose) struct PlacedText {
     pub(in crate::compose) value: String,
-    pub(in crate::compose) at: Place,
+    pub(in crate::compose) at: FilePlace,
 }
 
 /// Says that `key` should have been `wanted`.
-pub(super) fn wrong(at: &Place, key: &str, wanted: &str, remarks: &mut Remarks) {
+pub(super) fn wrong(at: &FilePlace, key: &str, wanted: &str, remarks: &mut Remarks) {
     let args = [("key", key.into()), ("wanted", wanted.into())];
     remarks.add(at, Code::WrongType, args);
 }
 
 /// A scalar; nothing at all is no mistake.
-pub(super) fn text(value: &Value, key: &str, remarks: &mut Remarks) -> Option<Text> {
+pub(super) fn text(value: &YamlValue, key: &str, remarks: &mut Remarks) -> Option<PlacedText> {
     match &value.kind {
-        Kind::Scalar(text) => Some(Text { value: text.to_string(), at: value.at.clone() }),
-        Kind::Null => None,
-        Kind::List(_) | Kind::Map(_) => {
+        YamlKind::Scalar(text) => {
+            Some(PlacedText { value: text.to_string(), at: value.at.clone() })
+        }
+        YamlKind::Null => None,
+        YamlKind::List(_) | YamlKind::Map(_) => {
             wrong(&value.at, key, "text", remarks);
             None
         }
@@ -31,17 +33,17 @@ pub(super) fn text(value: &Value, key: &str, remarks: &mut Remarks) -> Option<Te
 }
 
 /// The scalar under `key` of a mapping.
-pub(super) fn field(of: &Value, key: &str, remarks: &mut Remarks) -> Option<Text> {
+pub(super) fn field(of: &YamlValue, key: &str, remarks: &mut Remarks) -> Option<PlacedText> {
     text(of.get(key)?, key, remarks)
 }
 
 /// A list of scalars, or one scalar.
-pub(super) fn texts(value: &Value, key: &str, remarks: &mut Remarks) -> Vec<Text> {
+pub(super) fn texts(value: &YamlValue, key: &str, remarks: &mut Remarks) -> Vec<PlacedText> {
     match &value.kind {
-        Kind::List(values) => values.iter().filter_map(|v| text(v, key, remarks)).collect(),
-        Kind::Scalar(_) => text(value, key, remarks).into_iter().collect(),
-        Kind::Null => Vec::new(),
-        Kind::Map(_) => {
+        YamlKind::List(values) => values.iter().filter_map(|v| text(v, key, remarks)).collect(),
+        YamlKind::Scalar(_) => text(value, key, remarks).into_iter().collect(),
+        YamlKind::Null => Vec::new(),
+        YamlKind::Map(_) => {
             wrong(&value.at, key, "list", remarks);
             Vec::new()
         }
@@ -49,24 +51,24 @@ pub(super) fn texts(value: &Value, key: &str, remarks: &mut Remarks) -> Vec<Text
 }
 
 /// `NAME: value` as a mapping, or `- NAME=value` as a list.
-pub(super) fn pairs(value: &Value, key: &str, remarks: &mut Remarks) -> Vec<(String, String)> {
+pub(super) fn pairs(value: &YamlValue, key: &str, remarks: &mut Remarks) -> Vec<(String, String)> {
     match &value.kind {
-        Kind::Map(entries) => entries
+        YamlKind::Map(entries) => entries
             .iter()
             .map(|entry| {
                 let value = text(&entry.value, key, remarks);
                 (entry.key.to_string(), value.map(|text| text.value).unwrap_or_default())
             })
             .collect(),
-        Kind::List(_) => texts(value, key, remarks)
+        YamlKind::List(_) => texts(value, key, remarks)
             .into_iter()
             .map(|text| match text.value.split_once('=') {
                 Some((name, value)) => (name.into(), value.into()),
                 None => (text.value, String::new()),
             })
             .collect(),
-        Kind::Null => Vec::new(),
-        Kind::Scalar(_) => {
+        YamlKind::Null => Vec::new(),
+        YamlKind::Scalar(_) => {
             wrong(&value.at, key, "mapping", remarks);
             Vec::new()
         }
@@ -75,27 +77,29 @@ pub(super) fn pairs(value: &Value, key: &str, remarks: &mut Remarks) -> Vec<(Str
 
 /// A command: words in a list, or a line that is split into words.
 #[derive(Clone, Debug)]
-pub(in crate::compose) struct Words {
-    pub(in crate::compose) at: Place,
+pub(in crate::compose) struct CommandWords {
+    pub(in crate::compose) at: FilePlace,
     pub(in crate::compose) words: Vec<String>,
 }
 
 /// `command:` and `entrypoint:`.
-pub(super) fn command(value: &Value, key: &str, remarks: &mut Remarks) -> Option<Words> {
+pub(super) fn command(value: &YamlValue, key: &str, remarks: &mut Remarks) -> Option<CommandWords> {
     let at = value.at.clone();
     let words = match &value.kind {
-        Kind::Scalar(line) => split::words(line).or_else(|| {
+        YamlKind::Scalar(line) => split::words(line).or_else(|| {
             wrong(&at, key, "closed-quotes", remarks);
             None
         })?,
-        Kind::List(_) => texts(value, key, remarks).into_iter().map(|text| text.value).collect(),
-        Kind::Null => return None,
-        Kind::Map(_) => {
+        YamlKind::List(_) => {
+            texts(value, key, remarks).into_iter().map(|text| text.value).collect()
+        }
+        YamlKind::Null => return None,
+        YamlKind::Map(_) => {
             wrong(&at, key, "list", remarks);
             return None;
         }
     };
-    Some(Words { at, words })
+    Some(CommandWords { at, words })
 }
 
 /// A duration as compose writes it: `1m30s`, `500ms`, `5s`.

@@ -7,21 +7,21 @@ pub(super) mod mounts;
 pub(super) mod ports;
 mod service;
 
-use super::remark::{Code, Place, Remarks};
-use super::yaml::{Entry, Kind, Value};
-use fields::{Text, field, wrong};
-pub(super) use service::{Build, Condition, Service};
+use super::remark::{Code, FilePlace, Remarks};
+use super::yaml::{YamlEntry, YamlKind, YamlValue};
+use fields::{PlacedText, field, wrong};
+pub(super) use service::{Build, ComposeService, Condition};
 
 /// A compose file.
 #[derive(Clone, Debug, Default)]
 pub(super) struct Project {
     /// `name:`.
     pub(super) name: Option<String>,
-    pub(super) services: Vec<Service>,
+    pub(super) services: Vec<ComposeService>,
     pub(super) networks: Vec<NetworkDef>,
     pub(super) configs: Vec<ConfigDef>,
     /// Where `services:` stands.
-    pub(super) at: Place,
+    pub(super) at: FilePlace,
 }
 
 /// An entry of the top-level `networks:`.
@@ -31,7 +31,7 @@ pub(super) struct NetworkDef {
     /// `name:`, the name that Docker gives it instead of `project_key`.
     pub(super) name: Option<String>,
     /// The first `subnet:` of its `ipam:`.
-    pub(super) subnet: Option<Text>,
+    pub(super) subnet: Option<PlacedText>,
 }
 
 /// An entry of the top-level `configs:`.
@@ -39,9 +39,9 @@ pub(super) struct NetworkDef {
 pub(super) struct ConfigDef {
     pub(super) key: String,
     /// `file:`.
-    pub(super) file: Option<Text>,
+    pub(super) file: Option<PlacedText>,
     /// `content:`.
-    pub(super) content: Option<Text>,
+    pub(super) content: Option<PlacedText>,
 }
 
 /// Top-level keys of the compose specification.
@@ -50,7 +50,7 @@ const TOP_LEVEL: [&str; 9] = [
 ];
 
 /// Reads the tree of a compose file.
-pub(super) fn read(root: &Value, remarks: &mut Remarks) -> Option<Project> {
+pub(super) fn read(root: &YamlValue, remarks: &mut Remarks) -> Option<Project> {
     let Some(entries) = root.map() else {
         wrong(&root.at, "docker-compose.yml", "mapping", remarks);
         return None;
@@ -75,10 +75,10 @@ pub(super) fn read(root: &Value, remarks: &mut Remarks) -> Option<Project> {
             content: field(&entry.value, "content", remarks),
         })
         .collect();
-    let services: Vec<Service> = named(root, "services", remarks)
+    let services: Vec<ComposeService> = named(root, "services", remarks)
         .into_iter()
         .filter(|entry| !entry.key.starts_with("x-"))
-        .filter_map(|entry| Service::read(entry, remarks))
+        .filter_map(|entry| ComposeService::read(entry, remarks))
         .collect();
     let at = entries.iter().find(|entry| &*entry.key == "services").map(|entry| entry.at.clone());
     if services.is_empty() {
@@ -89,22 +89,22 @@ pub(super) fn read(root: &Value, remarks: &mut Remarks) -> Option<Project> {
 }
 
 /// The entries of the mapping under `key`.
-fn named<'a>(root: &'a Value, key: &str, remarks: &mut Remarks) -> Vec<&'a Entry> {
+fn named<'a>(root: &'a YamlValue, key: &str, remarks: &mut Remarks) -> Vec<&'a YamlEntry> {
     match root.get(key).map(|value| (&value.kind, &value.at)) {
-        Some((Kind::Map(entries), _)) => entries.iter().collect(),
-        None | Some((Kind::Null, _)) => Vec::new(),
-        Some((Kind::Scalar(_) | Kind::List(_), at)) => {
+        Some((YamlKind::Map(entries), _)) => entries.iter().collect(),
+        None | Some((YamlKind::Null, _)) => Vec::new(),
+        Some((YamlKind::Scalar(_) | YamlKind::List(_), at)) => {
             wrong(at, key, "mapping", remarks);
             Vec::new()
         }
     }
 }
 
-fn network(entry: &Entry, remarks: &mut Remarks) -> NetworkDef {
+fn network(entry: &YamlEntry, remarks: &mut Remarks) -> NetworkDef {
     let value = &entry.value;
     let pools = value.get("ipam").and_then(|ipam| ipam.get("config"));
-    let pools: &[Value] = match pools.map(|pools| &pools.kind) {
-        Some(Kind::List(pools)) => pools,
+    let pools: &[YamlValue] = match pools.map(|pools| &pools.kind) {
+        Some(YamlKind::List(pools)) => pools,
         _ => &[],
     };
     NetworkDef {

@@ -1,22 +1,22 @@
 //! `volumes:` and `configs:` of a service: what a path inside the container shows.
 
-use super::fields::{Text, field, text, texts};
-use crate::compose::remark::{Place, Remarks};
-use crate::compose::yaml::{Kind, Value};
+use super::fields::{PlacedText, field, text, texts};
+use crate::compose::remark::{FilePlace, Remarks};
+use crate::compose::yaml::{YamlKind, YamlValue};
 
 /// One mount.
 #[derive(Clone, Debug)]
 pub(in crate::compose) struct Mount {
-    pub(in crate::compose) at: Place,
+    pub(in crate::compose) at: FilePlace,
     /// What is mounted.
-    pub(in crate::compose) source: Source,
+    pub(in crate::compose) source: MountSource,
     /// Where, as an absolute path in the container.
     pub(in crate::compose) target: String,
 }
 
 /// What is mounted.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(in crate::compose) enum Source {
+pub(in crate::compose) enum MountSource {
     /// A file or folder of the host, as written.
     Host(String),
     /// A volume with a name, shared by all who name it.
@@ -28,7 +28,7 @@ pub(in crate::compose) enum Source {
 }
 
 /// `volumes:` of a service.
-pub(super) fn volumes(value: &Value, remarks: &mut Remarks) -> Vec<Mount> {
+pub(super) fn volumes(value: &YamlValue, remarks: &mut Remarks) -> Vec<Mount> {
     items(value, "volumes", remarks)
         .into_iter()
         .filter_map(|item| match item.map() {
@@ -39,7 +39,7 @@ pub(super) fn volumes(value: &Value, remarks: &mut Remarks) -> Vec<Mount> {
 }
 
 /// `configs:` of a service.
-pub(super) fn configs(value: &Value, remarks: &mut Remarks) -> Vec<Mount> {
+pub(super) fn configs(value: &YamlValue, remarks: &mut Remarks) -> Vec<Mount> {
     items(value, "configs", remarks)
         .into_iter()
         .filter_map(|item| {
@@ -49,31 +49,31 @@ pub(super) fn configs(value: &Value, remarks: &mut Remarks) -> Vec<Mount> {
             };
             let target = field(item, "target", remarks).map(|text| text.value);
             let target = target.unwrap_or_else(|| format!("/{}", name.value));
-            Some(Mount { at: item.at.clone(), source: Source::Config(name.value), target })
+            Some(Mount { at: item.at.clone(), source: MountSource::Config(name.value), target })
         })
         .collect()
 }
 
 /// `tmpfs:` of a service: memory of this container only.
-pub(super) fn tmpfs(value: &Value, remarks: &mut Remarks) -> Vec<Mount> {
+pub(super) fn tmpfs(value: &YamlValue, remarks: &mut Remarks) -> Vec<Mount> {
     texts(value, "tmpfs", remarks)
         .into_iter()
-        .map(|Text { value, at }| Mount { at, source: Source::Own, target: value })
+        .map(|PlacedText { value, at }| Mount { at, source: MountSource::Own, target: value })
         .collect()
 }
 
-fn items<'a>(value: &'a Value, key: &str, remarks: &mut Remarks) -> Vec<&'a Value> {
+fn items<'a>(value: &'a YamlValue, key: &str, remarks: &mut Remarks) -> Vec<&'a YamlValue> {
     match &value.kind {
-        Kind::List(items) => items.iter().collect(),
-        Kind::Null => Vec::new(),
-        Kind::Scalar(_) | Kind::Map(_) => {
+        YamlKind::List(items) => items.iter().collect(),
+        YamlKind::Null => Vec::new(),
+        YamlKind::Scalar(_) | YamlKind::Map(_) => {
             super::fields::wrong(&value.at, key, "list", remarks);
             Vec::new()
         }
     }
 }
 
-fn short_volume(text: &Text) -> Mount {
+fn short_volume(text: &PlacedText) -> Mount {
     let (source, target) = halves(&text.value);
     Mount { at: text.at.clone(), source: source_of(source), target: target.into() }
 }
@@ -98,25 +98,25 @@ fn halves(text: &str) -> (&str, &str) {
     }
 }
 
-fn source_of(text: &str) -> Source {
+fn source_of(text: &str) -> MountSource {
     match text {
-        "" => Source::Own,
+        "" => MountSource::Own,
         _ if text.starts_with(['.', '/', '~']) || text.contains(['\\', ':']) => {
-            Source::Host(text.into())
+            MountSource::Host(text.into())
         }
-        name => Source::Volume(name.into()),
+        name => MountSource::Volume(name.into()),
     }
 }
 
-fn long_volume(item: &Value, remarks: &mut Remarks) -> Option<Mount> {
+fn long_volume(item: &YamlValue, remarks: &mut Remarks) -> Option<Mount> {
     let target = field(item, "target", remarks)?.value;
     let kind = field(item, "type", remarks).map(|text| text.value);
     let source = field(item, "source", remarks).map(|text| text.value);
     let source = match (kind.as_deref(), source) {
-        (Some("bind"), Some(path)) => Source::Host(path),
-        (Some("volume"), Some(name)) => Source::Volume(name),
+        (Some("bind"), Some(path)) => MountSource::Host(path),
+        (Some("volume"), Some(name)) => MountSource::Volume(name),
         (None, Some(text)) => source_of(&text),
-        (Some(_), Some(_)) | (_, None) => Source::Own,
+        (Some(_), Some(_)) | (_, None) => MountSource::Own,
     };
     Some(Mount { at: item.at.clone(), source, target })
 }

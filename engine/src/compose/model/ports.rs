@@ -1,17 +1,17 @@
 //! `ports:` — `8001:7001`, `127.0.0.1:8001:7001/tcp`, `7001-7006:7001-7006`, and the long form.
 
-use super::fields::{Text, field, text};
+use super::fields::{PlacedText, field, text};
 use crate::compose::env::shorten;
-use crate::compose::remark::{Code, Place, Remarks};
-use crate::compose::yaml::{Kind, Value};
+use crate::compose::remark::{Code, FilePlace, Remarks};
+use crate::compose::yaml::{YamlKind, YamlValue};
 use crate::shapes::spec::Publish;
 use std::net::Ipv4Addr;
 
 /// One published port, and its line. Where the file names no port of the host, that is 0: Docker draws
 /// one when the container starts.
 #[derive(Clone, Debug)]
-pub(in crate::compose) struct Port {
-    pub(in crate::compose) at: Place,
+pub(in crate::compose) struct PublishedPort {
+    pub(in crate::compose) at: FilePlace,
     pub(in crate::compose) publish: Publish,
 }
 
@@ -22,8 +22,8 @@ const LONGEST: u16 = 4096;
 const MOST: usize = 8192;
 
 /// Reads the list under `ports:`.
-pub(super) fn read(value: &Value, remarks: &mut Remarks) -> Vec<Port> {
-    let Kind::List(items) = &value.kind else {
+pub(super) fn read(value: &YamlValue, remarks: &mut Remarks) -> Vec<PublishedPort> {
+    let YamlKind::List(items) = &value.kind else {
         super::fields::wrong(&value.at, "ports", "list", remarks);
         return Vec::new();
     };
@@ -56,19 +56,19 @@ struct Range {
 }
 
 impl Range {
-    fn each(&self, at: &Place) -> Vec<Port> {
+    fn each(&self, at: &FilePlace) -> Vec<PublishedPort> {
         let (first, last) = if self.udp { (1, 0) } else { self.container };
         (first..=last)
             .map(|container_port| {
                 let host_port = self.host.map_or(0, |(host, _)| host + (container_port - first));
                 let publish = Publish { host_ip: self.host_ip, host_port, container_port };
-                Port { at: at.clone(), publish }
+                PublishedPort { at: at.clone(), publish }
             })
             .collect()
     }
 }
 
-fn short(text: &Text) -> Option<Range> {
+fn short(text: &PlacedText) -> Option<Range> {
     let (body, protocol) = text.value.split_once('/').unwrap_or((&text.value, "tcp"));
     let (head, container) = body.rsplit_once(':').unwrap_or(("", body));
     let (ip, host) = match head.rsplit_once(':') {
@@ -85,7 +85,7 @@ fn short(text: &Text) -> Option<Range> {
 }
 
 /// `target:`, `published:`, `host_ip:`, `protocol:`. A wrong field is remarked on where it stands.
-fn long(value: &Value, remarks: &mut Remarks) -> Option<Option<Range>> {
+fn long(value: &YamlValue, remarks: &mut Remarks) -> Option<Option<Range>> {
     let mut part = |key: &str| field(value, key, remarks).map(|text| text.value);
     let (target, published) = (part("target"), part("published"));
     let (ip, protocol) = (part("host_ip"), part("protocol"));

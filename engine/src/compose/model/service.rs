@@ -1,35 +1,35 @@
 //! One service of the file.
 
-use super::fields::{self, Text, Words, field, text, texts, wrong};
+use super::fields::{self, CommandWords, PlacedText, field, text, texts, wrong};
 use super::mounts::{self, Mount};
-use super::ports::{self, Port};
-use crate::compose::remark::{Code, Place, Remarks};
-use crate::compose::yaml::{Entry, Kind, Value};
+use super::ports::{self, PublishedPort};
+use crate::compose::remark::{Code, FilePlace, Remarks};
+use crate::compose::yaml::{YamlEntry, YamlKind, YamlValue};
 use crate::shapes::spec::Restart;
 use crate::words::Millis;
 
 /// A service, as written.
 #[derive(Clone, Debug)]
-pub(in crate::compose) struct Service {
+pub(in crate::compose) struct ComposeService {
     pub(in crate::compose) name: String,
     /// Where its name stands.
-    pub(in crate::compose) at: Place,
-    pub(in crate::compose) image: Option<Text>,
+    pub(in crate::compose) at: FilePlace,
+    pub(in crate::compose) image: Option<PlacedText>,
     pub(in crate::compose) build: Option<Build>,
-    pub(in crate::compose) container_name: Option<Text>,
+    pub(in crate::compose) container_name: Option<PlacedText>,
     pub(in crate::compose) hostname: Option<String>,
-    pub(in crate::compose) command: Option<Words>,
-    pub(in crate::compose) entrypoint: Option<Words>,
+    pub(in crate::compose) command: Option<CommandWords>,
+    pub(in crate::compose) entrypoint: Option<CommandWords>,
     pub(in crate::compose) working_dir: Option<String>,
-    pub(in crate::compose) network_mode: Option<Text>,
+    pub(in crate::compose) network_mode: Option<PlacedText>,
     pub(in crate::compose) networks: Vec<Attachment>,
-    pub(in crate::compose) ports: Vec<Port>,
+    pub(in crate::compose) ports: Vec<PublishedPort>,
     pub(in crate::compose) mounts: Vec<Mount>,
-    pub(in crate::compose) env_files: Vec<(Text, bool)>,
+    pub(in crate::compose) env_files: Vec<(PlacedText, bool)>,
     pub(in crate::compose) environment: Vec<(String, String)>,
-    pub(in crate::compose) depends_on: Vec<Wait>,
+    pub(in crate::compose) depends_on: Vec<DependsOn>,
     pub(in crate::compose) restart: Restart,
-    pub(in crate::compose) restart_at: Place,
+    pub(in crate::compose) restart_at: FilePlace,
     pub(in crate::compose) replicas: u16,
     pub(in crate::compose) profiles: Vec<String>,
     /// `interval:` of its health check, if it has one.
@@ -39,11 +39,11 @@ pub(in crate::compose) struct Service {
 /// `build:`.
 #[derive(Clone, Debug)]
 pub(in crate::compose) struct Build {
-    pub(in crate::compose) at: Place,
-    pub(in crate::compose) context: Text,
+    pub(in crate::compose) at: FilePlace,
+    pub(in crate::compose) context: PlacedText,
     pub(in crate::compose) dockerfile: Option<String>,
     /// `dockerfile_inline:`.
-    pub(in crate::compose) inline: Option<Text>,
+    pub(in crate::compose) inline: Option<PlacedText>,
     pub(in crate::compose) args: Vec<(String, String)>,
     pub(in crate::compose) target: Option<String>,
 }
@@ -51,16 +51,16 @@ pub(in crate::compose) struct Build {
 /// A network that a service joins.
 #[derive(Clone, Debug)]
 pub(in crate::compose) struct Attachment {
-    pub(in crate::compose) network: Text,
+    pub(in crate::compose) network: PlacedText,
     /// `ipv4_address:`.
-    pub(in crate::compose) address: Option<Text>,
+    pub(in crate::compose) address: Option<PlacedText>,
     pub(in crate::compose) aliases: Vec<String>,
 }
 
 /// One entry of `depends_on:`.
 #[derive(Clone, Debug)]
-pub(in crate::compose) struct Wait {
-    pub(in crate::compose) service: Text,
+pub(in crate::compose) struct DependsOn {
+    pub(in crate::compose) service: PlacedText,
     pub(in crate::compose) condition: Condition,
 }
 
@@ -97,15 +97,15 @@ const KEYS: [&str; 92] = [
 /// Keys that would change what runs, and that are not followed.
 const IGNORED: [&str; 2] = ["provider", "volumes_from"];
 
-impl Service {
+impl ComposeService {
     /// Reads an entry of `services:`.
-    pub(super) fn read(entry: &Entry, remarks: &mut Remarks) -> Option<Service> {
+    pub(super) fn read(entry: &YamlEntry, remarks: &mut Remarks) -> Option<ComposeService> {
         let value = &entry.value;
         let Some(entries) = value.map() else {
             wrong(&entry.at, &entry.key, "mapping", remarks);
             return None;
         };
-        for Entry { key, at, .. } in entries {
+        for YamlEntry { key, at, .. } in entries {
             if IGNORED.contains(&&**key) {
                 remarks.add(at, Code::KeyIgnored, [("key", key.to_string())]);
             } else if KEYS.binary_search(&&**key).is_err() && !key.starts_with("x-") {
@@ -117,7 +117,7 @@ impl Service {
         mounts.extend(list(value, "tmpfs", remarks, mounts::tmpfs));
         let restart = field(value, "restart", remarks);
         let restart_at = restart.as_ref().map_or(&entry.at, |text| &text.at).clone();
-        Some(Service {
+        Some(ComposeService {
             name: entry.key.to_string(),
             at: entry.at.clone(),
             image: field(value, "image", remarks),
@@ -150,22 +150,22 @@ impl Service {
 
 /// What `read` makes of the value under `key`; nothing if there is none.
 fn list<T>(
-    of: &Value,
+    of: &YamlValue,
     key: &str,
     remarks: &mut Remarks,
-    read: impl FnOnce(&Value, &mut Remarks) -> Vec<T>,
+    read: impl FnOnce(&YamlValue, &mut Remarks) -> Vec<T>,
 ) -> Vec<T> {
     of.get(key).map(|value| read(value, remarks)).unwrap_or_default()
 }
 
-fn command(of: &Value, key: &str, remarks: &mut Remarks) -> Option<Words> {
+fn command(of: &YamlValue, key: &str, remarks: &mut Remarks) -> Option<CommandWords> {
     fields::command(of.get(key)?, key, remarks)
 }
 
 /// A folder, or a mapping with `context:`.
-fn build(value: &Value, remarks: &mut Remarks) -> Option<Build> {
+fn build(value: &YamlValue, remarks: &mut Remarks) -> Option<Build> {
     let at = value.at.clone();
-    let here = || Text { value: ".".into(), at: at.clone() };
+    let here = || PlacedText { value: ".".into(), at: at.clone() };
     if value.map().is_none() {
         let context = text(value, "build", remarks)?;
         let (dockerfile, inline, target) = (None, None, None);
@@ -185,8 +185,8 @@ fn build(value: &Value, remarks: &mut Remarks) -> Option<Build> {
 }
 
 /// A list of names, or a mapping from names to addresses and aliases.
-fn networks(value: &Value, remarks: &mut Remarks) -> Vec<Attachment> {
-    let Kind::Map(entries) = &value.kind else {
+fn networks(value: &YamlValue, remarks: &mut Remarks) -> Vec<Attachment> {
+    let YamlKind::Map(entries) = &value.kind else {
         return texts(value, "networks", remarks)
             .into_iter()
             .map(|network| Attachment { network, address: None, aliases: Vec::new() })
@@ -195,7 +195,7 @@ fn networks(value: &Value, remarks: &mut Remarks) -> Vec<Attachment> {
     entries
         .iter()
         .map(|entry| Attachment {
-            network: Text { value: entry.key.to_string(), at: entry.at.clone() },
+            network: PlacedText { value: entry.key.to_string(), at: entry.at.clone() },
             address: field(&entry.value, "ipv4_address", remarks),
             aliases: list(&entry.value, "aliases", remarks, |v, r| texts(v, "aliases", r))
                 .into_iter()
@@ -206,11 +206,11 @@ fn networks(value: &Value, remarks: &mut Remarks) -> Vec<Attachment> {
 }
 
 /// A list of services, or a mapping with conditions.
-fn waits(value: &Value, remarks: &mut Remarks) -> Vec<Wait> {
-    let Kind::Map(entries) = &value.kind else {
+fn waits(value: &YamlValue, remarks: &mut Remarks) -> Vec<DependsOn> {
+    let YamlKind::Map(entries) = &value.kind else {
         return texts(value, "depends_on", remarks)
             .into_iter()
-            .map(|service| Wait { service, condition: Condition::Started })
+            .map(|service| DependsOn { service, condition: Condition::Started })
             .collect();
     };
     entries
@@ -226,15 +226,15 @@ fn waits(value: &Value, remarks: &mut Remarks) -> Vec<Wait> {
                     Condition::Started
                 }
             };
-            let service = Text { value: entry.key.to_string(), at: entry.at.clone() };
-            Wait { service, condition }
+            let service = PlacedText { value: entry.key.to_string(), at: entry.at.clone() };
+            DependsOn { service, condition }
         })
         .collect()
 }
 
 /// Paths, or mappings with `path:` and `required:`.
-fn env_files(value: &Value, remarks: &mut Remarks) -> Vec<(Text, bool)> {
-    let Kind::List(items) = &value.kind else {
+fn env_files(value: &YamlValue, remarks: &mut Remarks) -> Vec<(PlacedText, bool)> {
+    let YamlKind::List(items) = &value.kind else {
         return texts(value, "env_file", remarks).into_iter().map(|path| (path, true)).collect();
     };
     items
@@ -250,7 +250,7 @@ fn env_files(value: &Value, remarks: &mut Remarks) -> Vec<(Text, bool)> {
         .collect()
 }
 
-fn policy(text: &Text, remarks: &mut Remarks) -> Restart {
+fn policy(text: &PlacedText, remarks: &mut Remarks) -> Restart {
     let (policy, count) = text.value.split_once(':').unwrap_or((&text.value, "0"));
     match (policy, count.parse()) {
         ("no" | "false", Ok(0)) => Restart::No,
@@ -265,7 +265,7 @@ fn policy(text: &Text, remarks: &mut Remarks) -> Restart {
 }
 
 /// `deploy.replicas`, or `scale`.
-fn replicas(value: &Value, remarks: &mut Remarks) -> u16 {
+fn replicas(value: &YamlValue, remarks: &mut Remarks) -> u16 {
     let deploy = value.get("deploy").and_then(|deploy| field(deploy, "replicas", remarks));
     let Some(text) = deploy.or_else(|| field(value, "scale", remarks)) else { return 1 };
     text.value.parse().unwrap_or_else(|_| {
@@ -274,7 +274,7 @@ fn replicas(value: &Value, remarks: &mut Remarks) -> u16 {
     })
 }
 
-fn health(value: &Value, remarks: &mut Remarks) -> Option<Millis> {
+fn health(value: &YamlValue, remarks: &mut Remarks) -> Option<Millis> {
     let check = value.get("healthcheck")?;
     if field(check, "disable", remarks).is_some_and(|text| text.value == "true") {
         return None;

@@ -9,7 +9,7 @@ use std::str::Chars;
 
 /// A piece of a script.
 #[derive(Clone, PartialEq, Eq, Debug)]
-pub(super) enum Token {
+pub(super) enum ScriptToken {
     Word(String),
     /// `|`
     Pipe,
@@ -19,7 +19,7 @@ pub(super) enum Token {
 
 /// The tokens of a script.
 pub(super) struct Lexed {
-    pub(super) tokens: Vec<Token>,
+    pub(super) tokens: Vec<ScriptToken>,
     /// Whether something in it was not understood.
     pub(super) unclear: bool,
 }
@@ -82,7 +82,7 @@ impl Lexer<'_> {
     fn end_word(&mut self) {
         let Some(word) = self.word.take() else { return };
         if !std::mem::take(&mut self.redirects) {
-            self.out.tokens.push(Token::Word(word));
+            self.out.tokens.push(ScriptToken::Word(word));
         }
     }
 
@@ -92,13 +92,13 @@ impl Lexer<'_> {
             return;
         }
         self.end_word();
-        self.out.tokens.push(Token::End);
+        self.out.tokens.push(ScriptToken::End);
     }
 
     fn pipe(&mut self) {
         self.end_word();
         let or = self.chars.next_if_eq(&'|').is_some();
-        self.out.tokens.push(if or { Token::End } else { Token::Pipe });
+        self.out.tokens.push(if or { ScriptToken::End } else { ScriptToken::Pipe });
     }
 
     /// The number before `>` names a stream, and is no word.

@@ -5,7 +5,7 @@
 mod lex;
 
 use super::env::Env;
-use lex::Token;
+use lex::ScriptToken;
 
 /// The commands of a line: a pipeline for each, and its stages from left to right.
 ///
@@ -14,9 +14,9 @@ pub fn pipelines(line: &str) -> Vec<Vec<Vec<String>>> {
     let mut all = vec![vec![Vec::new()]];
     for token in lex::tokens(line, &Env::default()).tokens {
         match (token, all.last_mut()) {
-            (Token::End, _) => all.push(vec![Vec::new()]),
-            (Token::Pipe, Some(stages)) => stages.push(Vec::new()),
-            (Token::Word(word), Some(stages)) => {
+            (ScriptToken::End, _) => all.push(vec![Vec::new()]),
+            (ScriptToken::Pipe, Some(stages)) => stages.push(Vec::new()),
+            (ScriptToken::Word(word), Some(stages)) => {
                 if let Some(words) = stages.last_mut() {
                     words.push(word);
                 }

@@ -1,8 +1,8 @@
 //! `extends:`: a service that begins with what another one says.
 
 use super::{Loader, Scope, relocate};
-use crate::compose::remark::{Code, Place};
-use crate::compose::yaml::{Entry, Value};
+use crate::compose::remark::{Code, FilePlace};
+use crate::compose::yaml::{YamlEntry, YamlValue};
 use crate::words::order::Gather;
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
@@ -11,15 +11,15 @@ use std::sync::Arc;
 #[derive(Clone)]
 pub(super) struct Bases {
     file: Arc<str>,
-    services: Arc<BTreeMap<Arc<str>, Entry>>,
+    services: Arc<BTreeMap<Arc<str>, YamlEntry>>,
 }
 
 /// A service, by its scope, its file and its name.
-pub(super) type Step = (usize, Arc<str>, Arc<str>);
+pub(super) type ExtendedService = (usize, Arc<str>, Arc<str>);
 
 impl Bases {
-    fn of(root: &Value, file: &str) -> Bases {
-        let services = root.get("services").map(Value::entries).unwrap_or_default();
+    fn of(root: &YamlValue, file: &str) -> Bases {
+        let services = root.get("services").map(YamlValue::entries).unwrap_or_default();
         let by_name = services.iter().map(|entry| (entry.key.clone(), entry.clone())).gather();
         Bases { file: file.into(), services: Arc::new(by_name) }
     }
@@ -27,8 +27,13 @@ impl Bases {
 
 impl Loader<'_> {
     /// The tree of `file` with every service whole.
-    pub(super) fn extended(&mut self, root: &Value, file: &str, scope: &mut Scope<'_>) -> Value {
-        let extends = |entry: &Entry| entry.value.get("extends").is_some();
+    pub(super) fn extended(
+        &mut self,
+        root: &YamlValue,
+        file: &str,
+        scope: &mut Scope<'_>,
+    ) -> YamlValue {
+        let extends = |entry: &YamlEntry| entry.value.get("extends").is_some();
         let Some(services) = root.get("services").filter(|all| all.entries().iter().any(extends))
         else {
             return root.clone();
@@ -36,17 +41,17 @@ impl Loader<'_> {
         let bases = Bases::of(root, file);
         let whole = services.entries().iter().map(|entry| {
             let value = self.whole(entry, &bases, scope);
-            Entry { value, ..entry.clone() }
+            YamlEntry { value, ..entry.clone() }
         });
         root.with("services", services.with_entries(whole.collect()))
     }
 
     /// A service laid over the one that it extends, and so on to the end of the chain. Without
     /// recursion: a file may chain ten thousand services.
-    fn whole(&mut self, entry: &Entry, bases: &Bases, scope: &mut Scope<'_>) -> Value {
+    fn whole(&mut self, entry: &YamlEntry, bases: &Bases, scope: &mut Scope<'_>) -> YamlValue {
         let (mut entry, mut bases) = (entry.clone(), bases.clone());
-        let mut chain: Vec<(Step, Value)> = Vec::new();
-        let mut seen: BTreeSet<Step> = BTreeSet::new();
+        let mut chain: Vec<(ExtendedService, YamlValue)> = Vec::new();
+        let mut seen: BTreeSet<ExtendedService> = BTreeSet::new();
         let mut value = loop {
             let step = (scope.number, bases.file.clone(), entry.key.clone());
             if let Some(whole) = self.wholes.get(&step) {
@@ -72,11 +77,11 @@ impl Loader<'_> {
     /// The service that `extends` names, and the file that it stands in.
     fn base(
         &mut self,
-        extends: &Value,
+        extends: &YamlValue,
         here: &Bases,
         scope: &mut Scope<'_>,
-    ) -> Option<(Entry, Bases)> {
-        let field = |key: &str| extends.get(key).and_then(Value::text);
+    ) -> Option<(YamlEntry, Bases)> {
+        let field = |key: &str| extends.get(key).and_then(YamlValue::text);
         let Some(name) = extends.text().or_else(|| field("service")) else {
             let args = [("key", "extends".into()), ("wanted", "text".into())];
             self.remarks.add(&extends.at, Code::WrongType, args);
@@ -95,7 +100,7 @@ impl Loader<'_> {
     }
 
     /// The services of another file; it is read once.
-    fn bases(&mut self, path: &str, at: &Place, scope: &mut Scope<'_>) -> Option<Bases> {
+    fn bases(&mut self, path: &str, at: &FilePlace, scope: &mut Scope<'_>) -> Option<Bases> {
         let Some((path, _)) = self.files.get_key_value(path) else {
             self.missing(at, "extends", path);
             return None;

@@ -3,8 +3,8 @@
 use super::{Loader, Scope, relocate};
 use crate::compose::env::Env;
 use crate::compose::files::clean;
-use crate::compose::remark::Place;
-use crate::compose::yaml::{Kind, Value};
+use crate::compose::remark::FilePlace;
+use crate::compose::yaml::{YamlKind, YamlValue};
 use crate::words::order::Gather;
 use std::collections::BTreeMap;
 
@@ -15,10 +15,10 @@ impl Loader<'_> {
     /// The tree with all that it includes; `trail` names the files on the way to it.
     pub(super) fn included(
         &mut self,
-        root: Value,
+        root: YamlValue,
         scope: &mut Scope<'_>,
         trail: &mut Vec<String>,
-    ) -> Value {
+    ) -> YamlValue {
         let Some(include) = root.get("include").cloned() else { return root };
         let mut root = root.without("include");
         for item in include.items() {
@@ -36,10 +36,10 @@ impl Loader<'_> {
     /// first.
     fn import(
         &mut self,
-        item: &Value,
+        item: &YamlValue,
         scope: &mut Scope<'_>,
         trail: &mut Vec<String>,
-    ) -> Option<Value> {
+    ) -> Option<YamlValue> {
         let paths = item.get("path").unwrap_or(item);
         let mut found = Vec::new();
         for path in paths.items() {
@@ -53,7 +53,7 @@ impl Loader<'_> {
             }
         }
         let own = relocate::folder(found.first()?);
-        let dir = item.get("project_directory").and_then(Value::text).unwrap_or(own);
+        let dir = item.get("project_directory").and_then(YamlValue::text).unwrap_or(own);
         let dir = clean(dir).unwrap_or_default();
         let mut env = scope.env.clone();
         self.variables(item, &dir, &mut env);
@@ -63,9 +63,12 @@ impl Loader<'_> {
     }
 
     /// Variables of the included project's own; those that are set already stay.
-    fn variables(&mut self, item: &Value, dir: &str, env: &mut Env) {
+    fn variables(&mut self, item: &YamlValue, dir: &str, env: &mut Env) {
         let outer = env.clone();
-        let own = Value { at: Place::default(), kind: Kind::Scalar(format!("{dir}/.env").into()) };
+        let own = YamlValue {
+            at: FilePlace::default(),
+            kind: YamlKind::Scalar(format!("{dir}/.env").into()),
+        };
         let named = item.get("env_file");
         for file in named.unwrap_or(&own).items() {
             let path = file.text().unwrap_or_default();
@@ -79,7 +82,7 @@ impl Loader<'_> {
     }
 
     /// `theirs` beside what `root` has under `key`; of two with one name its own is laid over theirs.
-    fn beside(&mut self, root: &Value, key: &str, theirs: &Value) -> Value {
+    fn beside(&mut self, root: &YamlValue, key: &str, theirs: &YamlValue) -> YamlValue {
         let Some(ours) = root.get(key) else { return root.with(key, theirs.clone()) };
         if !self.count(ours.entries().len() + theirs.entries().len(), theirs) {
             return root.clone();

@@ -6,7 +6,7 @@
 use super::{COPIED, Loader};
 use crate::compose::model;
 use crate::compose::remark::Code;
-use crate::compose::yaml::{Entry, Kind, Value};
+use crate::compose::yaml::{YamlEntry, YamlKind, YamlValue};
 use crate::words::order::Gather;
 use std::collections::BTreeMap;
 
@@ -41,10 +41,10 @@ impl Loader<'_> {
     /// `over` laid over `base`; both stand at `path`.
     pub(super) fn lay<'a>(
         &mut self,
-        base: &'a Value,
-        over: &'a Value,
+        base: &'a YamlValue,
+        over: &'a YamlValue,
         path: &mut Vec<&'a str>,
-    ) -> Value {
+    ) -> YamlValue {
         match rule(path) {
             Rule::Replace => over.clone(),
             Rule::Mapping => {
@@ -58,21 +58,21 @@ impl Loader<'_> {
                 over.with_items(items)
             }
             Rule::Deep => match (&base.kind, &over.kind) {
-                (_, Kind::Null) => base.clone(),
-                (Kind::Map(_), Kind::Map(_)) => self.join(base, over, path),
-                (Kind::List(below), Kind::List(above)) => {
+                (_, YamlKind::Null) => base.clone(),
+                (YamlKind::Map(_), YamlKind::Map(_)) => self.join(base, over, path),
+                (YamlKind::List(below), YamlKind::List(above)) => {
                     self.count(below.len() + above.len(), over);
                     over.with_items(below.iter().chain(above.iter()).cloned().collect())
                 }
-                (Kind::Map(_), _) => self.keep(base, over, "mapping", path),
-                (Kind::List(_), _) => self.keep(base, over, "list", path),
-                (Kind::Null | Kind::Scalar(_), _) => over.clone(),
+                (YamlKind::Map(_), _) => self.keep(base, over, "mapping", path),
+                (YamlKind::List(_), _) => self.keep(base, over, "list", path),
+                (YamlKind::Null | YamlKind::Scalar(_), _) => over.clone(),
             },
         }
     }
 
     /// Two mappings, key by key; what only one of them has is taken as it is.
-    fn join(&mut self, base: &Value, over: &Value, path: &[&str]) -> Value {
+    fn join(&mut self, base: &YamlValue, over: &YamlValue, path: &[&str]) -> YamlValue {
         let (below, above) = (base.entries(), over.entries());
         if !self.count(below.len() + above.len(), over) {
             return base.clone();
@@ -87,7 +87,7 @@ impl Loader<'_> {
                     let mut path = path.to_vec();
                     path.push(&entry.key);
                     let value = self.lay(&below[at].value, &entry.value, &mut path);
-                    entries[at] = Entry { value, ..entry.clone() };
+                    entries[at] = YamlEntry { value, ..entry.clone() };
                 }
             }
         }
@@ -95,7 +95,13 @@ impl Loader<'_> {
     }
 
     /// What cannot be laid over is left out; compose would refuse.
-    fn keep(&mut self, base: &Value, over: &Value, wanted: &str, path: &[&str]) -> Value {
+    fn keep(
+        &mut self,
+        base: &YamlValue,
+        over: &YamlValue,
+        wanted: &str,
+        path: &[&str],
+    ) -> YamlValue {
         let key = path.last().copied().unwrap_or("?");
         let args = [("key", key.into()), ("wanted", wanted.into())];
         self.remarks.add(&over.at, Code::WrongType, args);
@@ -103,7 +109,7 @@ impl Loader<'_> {
     }
 
     /// Whether so many more values may be copied.
-    pub(super) fn count(&mut self, values: usize, at: &Value) -> bool {
+    pub(super) fn count(&mut self, values: usize, at: &YamlValue) -> bool {
         let left = self.copies.checked_sub(values);
         self.copies = left.unwrap_or(0);
         if left.is_none() {
@@ -114,30 +120,30 @@ impl Loader<'_> {
 }
 
 /// A list of names or of `NAME=value` as a mapping.
-fn as_mapping(value: &Value, path: &[&str]) -> Value {
-    let Kind::List(items) = &value.kind else { return value.clone() };
+fn as_mapping(value: &YamlValue, path: &[&str]) -> YamlValue {
+    let YamlKind::List(items) = &value.kind else { return value.clone() };
     let waits = path.last() == Some(&"depends_on");
-    let entry = |item: &Value| {
+    let entry = |item: &YamlValue| {
         let (key, text) = match item.text()?.split_once('=') {
             Some((key, text)) => (key, Some(text)),
             None => (item.text()?, None),
         };
-        let null = Value { at: item.at.clone(), kind: Kind::Null };
+        let null = YamlValue { at: item.at.clone(), kind: YamlKind::Null };
         let value = match text {
             Some(text) => item.with_text(text),
             // In its short form it says this, and that replaces another condition.
             None if waits => null.with("condition", item.with_text("service_started")),
             None => null,
         };
-        Some(Entry { key: key.into(), at: item.at.clone(), value })
+        Some(YamlEntry { key: key.into(), at: item.at.clone(), value })
     };
     value.with_entries(items.iter().filter_map(entry).collect())
 }
 
 /// Items in their order; one that is for the same place as an earlier one takes its place.
-fn each_once<'a>(items: impl Iterator<Item = &'a Value>, path: &[&str]) -> Vec<Value> {
+fn each_once<'a>(items: impl Iterator<Item = &'a YamlValue>, path: &[&str]) -> Vec<YamlValue> {
     let mut places: BTreeMap<String, usize> = BTreeMap::new();
-    let mut kept: Vec<Value> = Vec::new();
+    let mut kept: Vec<YamlValue> = Vec::new();
     for item in items {
         match place(item, path.last().copied().unwrap_or_default()) {
             Some(place) => match places.get(&place) {
@@ -154,8 +160,8 @@ fn each_once<'a>(items: impl Iterator<Item = &'a Value>, path: &[&str]) -> Vec<V
 }
 
 /// What an item is for: where a volume is mounted, which file, which port.
-fn place(item: &Value, list: &str) -> Option<String> {
-    let field = |key: &str| item.get(key).and_then(Value::text).map(str::to_owned);
+fn place(item: &YamlValue, list: &str) -> Option<String> {
+    let field = |key: &str| item.get(key).and_then(YamlValue::text).map(str::to_owned);
     match (list, item.text()) {
         ("volumes", Some(text)) => Some(model::mounts::target(text).into()),
         (_, Some(text)) => Some(text.into()),

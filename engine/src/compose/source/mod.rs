@@ -17,9 +17,9 @@ mod tree;
 
 use super::env::Env;
 use super::files::Files;
-use super::remark::{Code, Place, Remarks};
-use super::yaml::{self, Value};
-use extend::{Bases, Step};
+use super::remark::{Code, FilePlace, Remarks};
+use super::yaml::{self, YamlValue};
+use extend::{Bases, ExtendedService};
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
@@ -30,7 +30,7 @@ const COPIED: usize = 200_000;
 const MOST_FILES: usize = 100;
 
 /// The tree of the project's compose files, and of all that they include and extend.
-pub(super) fn load(files: &Files, env: &mut Env, remarks: &mut Remarks) -> Option<Value> {
+pub(super) fn load(files: &Files, env: &mut Env, remarks: &mut Remarks) -> Option<YamlValue> {
     let paths = main_files(files, env, remarks);
     let first = paths.first()?;
     let dir = relocate::folder(first).to_owned();
@@ -46,7 +46,7 @@ pub(super) fn load(files: &Files, env: &mut Env, remarks: &mut Remarks) -> Optio
     };
     let root = loader.merged(&paths, &mut Scope { env, dir, number: 0 }, &mut Vec::new());
     if root.is_none() && files.get(first).is_some_and(str::is_empty) && !remarks.about(first) {
-        remarks.add(&Place::file(first), Code::NoServices, []);
+        remarks.add(&FilePlace::file(first), Code::NoServices, []);
     }
     root
 }
@@ -57,7 +57,7 @@ fn main_files(files: &Files, env: &Env, remarks: &mut Remarks) -> Vec<String> {
     let Some(listed) = listed else {
         let found = files.compose_file().map(|(name, _)| name);
         if found.is_none() {
-            remarks.add(&Place::default(), Code::NoComposeFile, []);
+            remarks.add(&FilePlace::default(), Code::NoComposeFile, []);
         }
         let both = found.into_iter().chain(found.and_then(|_| files.override_file()));
         return both.map(str::to_owned).collect();
@@ -86,10 +86,10 @@ fn project_name(files: &Files, paths: &[String], env: &mut Env) {
     let texts = paths.iter().filter_map(|path| files.get_key_value(path));
     for (path, text) in texts.filter(|(_, text)| text.contains(VARIABLE)) {
         let mut unsaid = Remarks::default();
-        let mut say = |text: &str, _: &Place, _: &mut Remarks| text.to_owned();
+        let mut say = |text: &str, _: &FilePlace, _: &mut Remarks| text.to_owned();
         let root = yaml::read(&path.into(), text, &mut unsaid, &mut say);
         if let Some(name) = root.as_ref().and_then(|root| root.get("name")?.text()) {
-            let name = env.put_in(name, &Place::file(path), &mut unsaid);
+            let name = env.put_in(name, &FilePlace::file(path), &mut unsaid);
             env.set(VARIABLE, name);
         }
     }
@@ -109,7 +109,7 @@ struct Loader<'a> {
     /// The services of files that are extended, by scope and path.
     bases: BTreeMap<(usize, String), Bases>,
     /// Services that extend others, whole.
-    wholes: BTreeMap<Step, Value>,
+    wholes: BTreeMap<ExtendedService, YamlValue>,
     /// How many more values may be copied.
     copies: usize,
     /// How many more files may be read.
@@ -126,8 +126,8 @@ impl Loader<'_> {
         paths: &[String],
         scope: &mut Scope<'_>,
         trail: &mut Vec<String>,
-    ) -> Option<Value> {
-        let mut merged: Option<Value> = None;
+    ) -> Option<YamlValue> {
+        let mut merged: Option<YamlValue> = None;
         for path in paths {
             let dir = scope.dir.clone();
             let Some(root) = self.read(path, &dir, scope) else { continue };
@@ -144,29 +144,29 @@ impl Loader<'_> {
     }
 
     /// One file, its paths made relative to the project's folder.
-    fn read(&mut self, path: &str, dir: &str, scope: &mut Scope<'_>) -> Option<Value> {
+    fn read(&mut self, path: &str, dir: &str, scope: &mut Scope<'_>) -> Option<YamlValue> {
         let (path, text) = self.files.get_key_value(path)?;
         let file: Arc<str> = path.into();
         let Some(reads) = self.reads.checked_sub(1) else {
             let limit = [("limit", MOST_FILES.to_string())];
-            self.remarks.add(&Place::file(path), Code::YamlBomb, limit);
+            self.remarks.add(&FilePlace::file(path), Code::YamlBomb, limit);
             return None;
         };
         self.reads = reads;
         let mut say =
-            |text: &str, at: &Place, remarks: &mut Remarks| scope.env.put_in(text, at, remarks);
+            |text: &str, at: &FilePlace, remarks: &mut Remarks| scope.env.put_in(text, at, remarks);
         let root = yaml::read(&file, text, self.remarks, &mut say)?;
         Some(relocate::relocated(root, dir))
     }
 
     /// Says that a file is not among the given ones.
-    fn missing(&mut self, at: &Place, key: &str, file: &str) {
+    fn missing(&mut self, at: &FilePlace, key: &str, file: &str) {
         let args = [("key", key.into()), ("file", file.into())];
         self.remarks.add(at, Code::SourceMissing, args);
     }
 
     /// Says that what is named leads back to itself.
-    fn circle(&mut self, at: &Place, name: &str) {
+    fn circle(&mut self, at: &FilePlace, name: &str) {
         self.remarks.add(at, Code::SourceCircle, [("name", name.into())]);
     }
 }

@@ -1,6 +1,6 @@
 //! Paths of a file in another folder, told from the project's folder.
 
-use crate::compose::yaml::{Entry, Kind, Value};
+use crate::compose::yaml::{YamlEntry, YamlKind, YamlValue};
 
 /// The folder of a path; nothing if it is the project's own.
 pub(super) fn folder(path: &str) -> &str {
@@ -8,7 +8,7 @@ pub(super) fn folder(path: &str) -> &str {
 }
 
 /// The tree of a file whose paths are relative to `dir`.
-pub(super) fn relocated(root: Value, dir: &str) -> Value {
+pub(super) fn relocated(root: YamlValue, dir: &str) -> YamlValue {
     if dir.is_empty() { root } else { walk(&root, &mut Vec::new(), dir) }
 }
 
@@ -39,26 +39,26 @@ fn text_at(path: &[&str]) -> Text {
     }
 }
 
-fn walk<'a>(value: &'a Value, path: &mut Vec<&'a str>, dir: &str) -> Value {
+fn walk<'a>(value: &'a YamlValue, path: &mut Vec<&'a str>, dir: &str) -> YamlValue {
     match &value.kind {
-        Kind::Null => value.clone(),
-        Kind::Scalar(text) => match text_at(path) {
+        YamlKind::Null => value.clone(),
+        YamlKind::Scalar(text) => match text_at(path) {
             Text::Path => value.with_text(&joined(dir, text)),
             Text::Volume if text.starts_with('.') => value.with_text(&format!("./{dir}/{text}")),
             Text::Volume | Text::Other => value.clone(),
         },
-        Kind::List(items) => {
+        YamlKind::List(items) => {
             path.push("*");
             let items = items.iter().map(|item| walk(item, path, dir)).collect();
             path.pop();
             value.with_items(items)
         }
-        Kind::Map(entries) => {
-            let entry = |entry: &'a Entry| {
+        YamlKind::Map(entries) => {
+            let entry = |entry: &'a YamlEntry| {
                 path.push(&entry.key);
                 let value = walk(&entry.value, path, dir);
                 path.pop();
-                Entry { value, ..entry.clone() }
+                YamlEntry { value, ..entry.clone() }
             };
             value.with_entries(entries.iter().map(entry).collect())
         }

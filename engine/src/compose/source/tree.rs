@@ -1,51 +1,51 @@
 //! Small changes of a YAML tree: it is shared, so each makes another tree.
 
-use crate::compose::yaml::{Entry, Kind, Value};
+use crate::compose::yaml::{YamlEntry, YamlKind, YamlValue};
 
-impl Value {
+impl YamlValue {
     /// The same mapping without `key`.
-    pub(super) fn without(&self, key: &str) -> Value {
+    pub(super) fn without(&self, key: &str) -> YamlValue {
         self.with_entries(
             self.entries().iter().filter(|entry| &*entry.key != key).cloned().collect(),
         )
     }
 
     /// The same mapping with another value under `key`, which it need not have had.
-    pub(super) fn with(&self, key: &str, value: Value) -> Value {
+    pub(super) fn with(&self, key: &str, value: YamlValue) -> YamlValue {
         let mut entries = self.entries().to_vec();
         match entries.iter_mut().find(|entry| &*entry.key == key) {
             Some(entry) => entry.value = value,
-            None => entries.push(Entry { key: key.into(), at: value.at.clone(), value }),
+            None => entries.push(YamlEntry { key: key.into(), at: value.at.clone(), value }),
         }
         self.with_entries(entries)
     }
 
     /// A mapping with these entries at the same place.
-    pub(super) fn with_entries(&self, entries: Vec<Entry>) -> Value {
-        Value { at: self.at.clone(), kind: Kind::Map(entries.into()) }
+    pub(super) fn with_entries(&self, entries: Vec<YamlEntry>) -> YamlValue {
+        YamlValue { at: self.at.clone(), kind: YamlKind::Map(entries.into()) }
     }
 
     /// A list of these values at the same place.
-    pub(super) fn with_items(&self, items: Vec<Value>) -> Value {
-        Value { at: self.at.clone(), kind: Kind::List(items.into()) }
+    pub(super) fn with_items(&self, items: Vec<YamlValue>) -> YamlValue {
+        YamlValue { at: self.at.clone(), kind: YamlKind::List(items.into()) }
     }
 
     /// A text at the same place.
-    pub(super) fn with_text(&self, text: &str) -> Value {
-        Value { at: self.at.clone(), kind: Kind::Scalar(text.into()) }
+    pub(super) fn with_text(&self, text: &str) -> YamlValue {
+        YamlValue { at: self.at.clone(), kind: YamlKind::Scalar(text.into()) }
     }
 
     /// Its entries; none if it is no mapping.
-    pub(super) fn entries(&self) -> &[Entry] {
+    pub(super) fn entries(&self) -> &[YamlEntry] {
         self.map().unwrap_or_default()
     }
 
     /// Its items; itself, if it is a text; none otherwise.
-    pub(super) fn items(&self) -> &[Value] {
+    pub(super) fn items(&self) -> &[YamlValue] {
         match &self.kind {
-            Kind::List(items) => items,
-            Kind::Scalar(_) => std::slice::from_ref(self),
-            Kind::Null | Kind::Map(_) => &[],
+            YamlKind::List(items) => items,
+            YamlKind::Scalar(_) => std::slice::from_ref(self),
+            YamlKind::Null | YamlKind::Map(_) => &[],
         }
     }
 }

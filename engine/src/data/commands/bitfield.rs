@@ -4,15 +4,15 @@
 //! itself, and only what changed a value or made room is propagated.
 
 use crate::data::arguments::{int, lower};
-use crate::data::row::{CommandRow, Executor, Flags, GROW, READ_FAST, data, key};
-use crate::data::{Answer, Db, Form, Refused, Text, number};
+use crate::data::row::{CommandFlags, CommandRow, Executor, GROW, READ_FAST, data, key};
+use crate::data::{Answer, Db, Refused, StringForm, Text, number};
 use crate::words::{Argv, Reply};
 use bytes::Bytes;
 
 pub(crate) const fn rows<E: Executor>() -> &'static [CommandRow<E>] {
     const {
         &[
-            data("bitfield", -2, GROW.or(Flags::TELLS_KEY_USE), key(1), |db, argv| {
+            data("bitfield", -2, GROW.or(CommandFlags::TELLS_KEY_USE), key(1), |db, argv| {
                 bitfield(db, argv, false)
             }),
             data("bitfield_ro", -2, READ_FAST, key(1), |db, argv| bitfield(db, argv, true)),
@@ -74,7 +74,7 @@ fn bitfield(db: &mut Db<'_>, argv: &Argv, read_only: bool) -> Answer {
         changes += usize::from(changed);
         replies.push(reply);
     }
-    let value = Text { bytes: bytes.into(), form: Form::Edited };
+    let value = Text { bytes: bytes.into(), form: StringForm::Edited };
     db.stays(&argv[1], value);
     if 0 < changes {
         db.changed_by(&argv[1], changes);

@@ -5,7 +5,7 @@
 use super::strings::bytes_of;
 use crate::data::arguments::{clip_bytes, int, is, lower};
 use crate::data::row::{CommandRow, DERIVE, Executor, GROW, READ, READ_FAST, data, key, keys_from};
-use crate::data::{Answer, Db, Form, Refused, Text};
+use crate::data::{Answer, Db, Refused, StringForm, Text};
 use crate::words::{Argv, Reply};
 
 pub(crate) const fn rows<E: Executor>() -> &'static [CommandRow<E>] {
@@ -44,11 +44,11 @@ fn setbit(db: &mut Db<'_>, argv: &Argv) -> Answer {
     let mask = 0x80 >> (offset % 8);
     let before = bytes[offset / 8] & mask != 0;
     if before == on && !grows {
-        db.stays(&argv[1], Text { bytes: bytes.into(), form: Form::Edited });
+        db.stays(&argv[1], Text { bytes: bytes.into(), form: StringForm::Edited });
         return Ok(Reply::Int(i64::from(before)));
     }
     bytes[offset / 8] = bytes[offset / 8] & !mask | if on { mask } else { 0 };
-    db.set_keeping_deadline(&argv[1], Text { bytes: bytes.into(), form: Form::Edited });
+    db.set_keeping_deadline(&argv[1], Text { bytes: bytes.into(), form: StringForm::Edited });
     db.tell("setbit", &argv[1]);
     Ok(Reply::Int(i64::from(before)))
 }
@@ -163,7 +163,7 @@ fn bitop(db: &mut Db<'_>, argv: &Argv) -> Answer {
     if result.is_empty() {
         db.clear(&argv[2]);
     } else {
-        db.set(&argv[2], Text { bytes: result.into(), form: Form::Edited });
+        db.set(&argv[2], Text { bytes: result.into(), form: StringForm::Edited });
         db.tell("set", &argv[2]);
     }
     Ok(Reply::Int(len as i64))

@@ -6,28 +6,32 @@
 use super::geo::{coordinates, distance, metres, parse, place_at};
 use crate::data::arguments::{int, lower, text};
 use crate::data::geohash::GeoPoint;
-use crate::data::row::{CommandRow, DERIVE, Executor, Flags, GROW, READ, TWO, data, key};
-use crate::data::{Answer, Db, Keys, Refused, Score, Zset, number};
+use crate::data::row::{CommandFlags, CommandRow, DERIVE, Executor, GROW, READ, TWO, data, key};
+use crate::data::{Answer, Db, KeyPlaces, Refused, Score, Zset, number};
 use crate::words::order::Arrange;
 use crate::words::{Argv, Reply};
 use bytes::Bytes;
 
-const STORES: Flags = GROW.or(Flags::MOVABLE);
+const STORES: CommandFlags = GROW.or(CommandFlags::MOVABLE);
 
 pub(crate) const fn rows<E: Executor>() -> &'static [CommandRow<E>] {
     const {
         &[
             data("geosearch", -7, READ, key(1), |db, argv| run(db, argv, Form::Search)),
             data("geosearchstore", -8, DERIVE, TWO, |db, argv| run(db, argv, Form::SearchStore)),
-            data("georadius", -6, STORES.or(Flags::COUNTS_LOOKUPS), Keys::Radius, |db, argv| {
-                run(db, argv, Form::Radius)
-            }),
+            data(
+                "georadius",
+                -6,
+                STORES.or(CommandFlags::COUNTS_LOOKUPS),
+                KeyPlaces::Radius,
+                |db, argv| run(db, argv, Form::Radius),
+            ),
             data("georadius_ro", -6, READ, key(1), |db, argv| run(db, argv, Form::RadiusRo)),
             data(
                 "georadiusbymember",
                 -5,
-                STORES.or(Flags::COUNTS_LOOKUPS),
-                Keys::Radius,
+                STORES.or(CommandFlags::COUNTS_LOOKUPS),
+                KeyPlaces::Radius,
                 |db, argv| run(db, argv, Form::Member),
             ),
             data("georadiusbymember_ro", -5, READ, key(1), |db, argv| {

@@ -4,9 +4,11 @@
 
 use crate::data::arguments::{lower, text};
 use crate::data::row::{
-    CommandRow, DERIVE, Executor, Flags, GROW, GROW_FAST, READ, data, key, keys_from,
+    CommandFlags, CommandRow, DERIVE, Executor, GROW, GROW_FAST, READ, data, key, keys_from,
 };
-use crate::data::{Answer, Db, Form, Hll, Keys, NoHll, REGISTERS, Refused, Text, estimate};
+use crate::data::{
+    Answer, Db, Hll, KeyPlaces, NoHll, REGISTERS, Refused, StringForm, Text, estimate,
+};
 use crate::words::{Argv, Reply};
 use bytes::Bytes;
 
@@ -14,11 +16,11 @@ pub(crate) const fn rows<E: Executor>() -> &'static [CommandRow<E>] {
     const {
         &[
             data("pfadd", -2, GROW_FAST, key(1), pfadd),
-            data("pfcount", -2, READ.or(Flags::MAY_REPLICATE), keys_from(1), pfcount),
+            data("pfcount", -2, READ.or(CommandFlags::MAY_REPLICATE), keys_from(1), pfcount),
             data("pfmerge", -2, DERIVE, keys_from(1), pfmerge),
-            data("pfdebug", 3, GROW.or(Flags::ADMIN), key(2), pfdebug),
+            data("pfdebug", 3, GROW.or(CommandFlags::ADMIN), key(2), pfdebug),
             // It would compare two implementations for a while; here is one.
-            data("pfselftest", 1, Flags::ADMIN, Keys::None, |_, _| Ok(Reply::OK)),
+            data("pfselftest", 1, CommandFlags::ADMIN, KeyPlaces::None, |_, _| Ok(Reply::OK)),
         ]
     }
 }
@@ -34,7 +36,7 @@ fn read(db: &mut Db<'_>, key: &Bytes) -> Result<Option<Hll>, Refused> {
 }
 
 fn write(db: &mut Db<'_>, key: &Bytes, hll: &Hll, changes: usize) {
-    db.stays(key, Text { bytes: hll.to_bytes(), form: Form::Edited });
+    db.stays(key, Text { bytes: hll.to_bytes(), form: StringForm::Edited });
     db.changed_by(key, changes);
 }
 

@@ -5,10 +5,10 @@
 
 use crate::data::arguments::{command, int, is, lower, number_word, text};
 use crate::data::row::{
-    CommandRow, Executor, Flags, READ, READ_FAST, TWO, WRITE, WRITE_FAST, data, group, help, key,
-    keys_from,
+    CommandFlags, CommandRow, Executor, READ, READ_FAST, TWO, WRITE, WRITE_FAST, data, group, help,
+    key, keys_from,
 };
-use crate::data::{Answer, Db, Keys, Refused, matches};
+use crate::data::{Answer, Db, KeyPlaces, Refused, matches};
 use crate::words::{Argv, Reply, Slot};
 use bytes::Bytes;
 
@@ -26,12 +26,20 @@ pub(crate) const fn rows<E: Executor>() -> &'static [CommandRow<E>] {
             data("type", 2, READ_FAST, key(1), type_of),
             data("rename", 3, WRITE, TWO, |db, argv| rename(db, argv, false)),
             data("renamenx", 3, WRITE_FAST, TWO, |db, argv| rename(db, argv, true)),
-            data("copy", -3, WRITE.or(Flags::DENYOOM).or(Flags::COUNTS_LOOKUPS), TWO, copy),
+            data(
+                "copy",
+                -3,
+                WRITE.or(CommandFlags::DENYOOM).or(CommandFlags::COUNTS_LOOKUPS),
+                TWO,
+                copy,
+            ),
             data("move", 3, WRITE_FAST, key(1), move_),
-            data("keys", 2, READ, Keys::None, keys),
-            data("scan", -2, READ, Keys::None, scan),
-            data("dbsize", 1, READ_FAST, Keys::None, |db, _| Ok(Reply::Int(db.keys.len() as i64))),
-            data("randomkey", 1, READ, Keys::None, randomkey),
+            data("keys", 2, READ, KeyPlaces::None, keys),
+            data("scan", -2, READ, KeyPlaces::None, scan),
+            data("dbsize", 1, READ_FAST, KeyPlaces::None, |db, _| {
+                Ok(Reply::Int(db.keys.len() as i64))
+            }),
+            data("randomkey", 1, READ, KeyPlaces::None, randomkey),
             data("expire", -3, WRITE_FAST, key(1), |db, argv| {
                 expire(db, argv, Span::Seconds, true)
             }),
@@ -53,8 +61,8 @@ pub(crate) const fn rows<E: Executor>() -> &'static [CommandRow<E>] {
                 ttl(db, argv, Span::Millis, false)
             }),
             data("persist", 2, WRITE_FAST, key(1), persist),
-            data("flushall", -1, WRITE, Keys::None, flush),
-            data("flushdb", -1, WRITE, Keys::None, flush),
+            data("flushall", -1, WRITE, KeyPlaces::None, flush),
+            data("flushdb", -1, WRITE, KeyPlaces::None, flush),
             group(
                 "object",
                 -2,

@@ -5,7 +5,7 @@
 use super::sets::positive;
 use crate::data::arguments::{clip, command, deadline, int, is, lower};
 use crate::data::row::{
-    BUT_LAST, CommandRow, Executor, Flags, GROW, GROW_FAST, READ, READ_FAST, TWO, WRITE,
+    BUT_LAST, CommandFlags, CommandRow, Executor, GROW, GROW_FAST, READ, READ_FAST, TWO, WRITE,
     WRITE_FAST, data, key,
 };
 use crate::data::wait::KeyWait;
@@ -13,8 +13,10 @@ use crate::data::{Answer, Db, List, Refused};
 use crate::words::{Argv, Reply};
 use bytes::Bytes;
 
-const BLOCKS: Flags = WRITE.or(Flags::NOSCRIPT).or(Flags::BLOCKING).or(Flags::SERVED_UNCOUNTED);
-const MOVES: Flags = GROW.or(Flags::NOSCRIPT).or(Flags::BLOCKING).or(Flags::SERVED_UNCOUNTED);
+const BLOCKS: CommandFlags =
+    WRITE.or(CommandFlags::NOSCRIPT).or(CommandFlags::BLOCKING).or(CommandFlags::SERVED_UNCOUNTED);
+const MOVES: CommandFlags =
+    GROW.or(CommandFlags::NOSCRIPT).or(CommandFlags::BLOCKING).or(CommandFlags::SERVED_UNCOUNTED);
 
 pub(crate) const fn rows<E: Executor>() -> &'static [CommandRow<E>] {
     const {

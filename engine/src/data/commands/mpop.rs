@@ -6,17 +6,18 @@
 use super::lists::ListEnd;
 use super::zsets::{lowest_or_highest, pair, pop_event, take};
 use crate::data::arguments::{deadline, int, is, number_word};
-use crate::data::row::{BUT_LAST, CommandRow, Executor, Flags, WRITE, data};
+use crate::data::row::{BUT_LAST, CommandFlags, CommandRow, Executor, WRITE, data};
 use crate::data::wait::KeyWait;
-use crate::data::{Answer, Db, Keys, List, Refused, Zset};
+use crate::data::{Answer, Db, KeyPlaces, List, Refused, Zset};
 use crate::words::{Argv, Reply};
 use bytes::Bytes;
 
-const POPS: Flags = WRITE.or(Flags::MOVABLE);
-const WAITS: Flags = WRITE.or(Flags::BLOCKING).or(Flags::MOVABLE);
-const WAITS_FAST: Flags = WRITE.or(Flags::NOSCRIPT).or(Flags::BLOCKING).or(Flags::FAST);
-const KEYS: Keys = Keys::Counted { count: 1, store: 0 };
-const KEYS_AFTER_TIMEOUT: Keys = Keys::Counted { count: 2, store: 0 };
+const POPS: CommandFlags = WRITE.or(CommandFlags::MOVABLE);
+const WAITS: CommandFlags = WRITE.or(CommandFlags::BLOCKING).or(CommandFlags::MOVABLE);
+const WAITS_FAST: CommandFlags =
+    WRITE.or(CommandFlags::NOSCRIPT).or(CommandFlags::BLOCKING).or(CommandFlags::FAST);
+const KEYS: KeyPlaces = KeyPlaces::Counted { count: 1, store: 0 };
+const KEYS_AFTER_TIMEOUT: KeyPlaces = KeyPlaces::Counted { count: 2, store: 0 };
 
 pub(crate) const fn rows<E: Executor>() -> &'static [CommandRow<E>] {
     const {

@@ -3,7 +3,7 @@
 //! In Redis: `dumpCommand`, `restoreCommand` (cluster.c). Spec: commands 4.
 
 use crate::data::arguments::{command, int, lower};
-use crate::data::row::{CommandRow, Executor, Flags, GROW, data, key};
+use crate::data::row::{CommandFlags, CommandRow, Executor, GROW, data, key};
 use crate::data::{Answer, Db, Refused, dump};
 use crate::words::{Argv, Reply};
 use bytes::Bytes;
@@ -11,9 +11,9 @@ use bytes::Bytes;
 pub(crate) const fn rows<E: Executor>() -> &'static [CommandRow<E>] {
     const {
         &[
-            data("dump", 2, Flags::READONLY, key(1), dump_command),
+            data("dump", 2, CommandFlags::READONLY, key(1), dump_command),
             data("restore", -4, GROW, key(1), restore),
-            data("restore-asking", -4, GROW.or(Flags::ASKING), key(1), restore),
+            data("restore-asking", -4, GROW.or(CommandFlags::ASKING), key(1), restore),
         ]
     }
 }

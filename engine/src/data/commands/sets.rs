@@ -5,14 +5,14 @@
 use super::picks::{Wanted, one};
 use crate::data::arguments::{command, int, is, lower, number_word, text};
 use crate::data::row::{
-    CommandRow, DERIVE, Executor, Flags, GROW_FAST, READ, READ_FAST, TWO, WRITE_FAST, data, key,
-    keys_from,
+    CommandFlags, CommandRow, DERIVE, Executor, GROW_FAST, READ, READ_FAST, TWO, WRITE_FAST, data,
+    key, keys_from,
 };
-use crate::data::{Answer, Db, Keys, Refused, Set, matches};
+use crate::data::{Answer, Db, KeyPlaces, Refused, Set, matches};
 use crate::words::{Argv, Reply};
 use bytes::Bytes;
 
-const COUNTED: Keys = Keys::Counted { count: 1, store: 0 };
+const COUNTED: KeyPlaces = KeyPlaces::Counted { count: 1, store: 0 };
 
 pub(crate) const fn rows<E: Executor>() -> &'static [CommandRow<E>] {
     const {
@@ -34,7 +34,7 @@ pub(crate) const fn rows<E: Executor>() -> &'static [CommandRow<E>] {
             data("sdiffstore", -3, DERIVE, keys_from(1), |db, argv| {
                 store(db, argv, Combine::First)
             }),
-            data("sintercard", -3, READ.or(Flags::MOVABLE), COUNTED, sintercard),
+            data("sintercard", -3, READ.or(CommandFlags::MOVABLE), COUNTED, sintercard),
             data("sscan", -3, READ, key(1), sscan),
         ]
     }

@@ -5,8 +5,8 @@
 
 use super::sets::members;
 use crate::data::arguments::{float, int, lower};
-use crate::data::row::{CommandRow, Executor, Flags, GROW, READ, data, key};
-use crate::data::{Answer, Db, Keys, List, Refused, Value, Zset};
+use crate::data::row::{CommandFlags, CommandRow, Executor, GROW, READ, data, key};
+use crate::data::{Answer, Db, KeyPlaces, List, Refused, Value, Zset};
 use crate::words::order::Arrange;
 use crate::words::{Argv, Reply};
 use bytes::Bytes;
@@ -14,8 +14,20 @@ use bytes::Bytes;
 pub(crate) const fn rows<E: Executor>() -> &'static [CommandRow<E>] {
     const {
         &[
-            data("sort", -2, GROW.or(Flags::MOVABLE).or(Flags::COUNTS_LOOKUPS), Keys::Sort, sort),
-            data("sort_ro", -2, READ.or(Flags::MOVABLE).or(Flags::TELLS_KEY_USE), key(1), sort),
+            data(
+                "sort",
+                -2,
+                GROW.or(CommandFlags::MOVABLE).or(CommandFlags::COUNTS_LOOKUPS),
+                KeyPlaces::Sort,
+                sort,
+            ),
+            data(
+                "sort_ro",
+                -2,
+                READ.or(CommandFlags::MOVABLE).or(CommandFlags::TELLS_KEY_USE),
+                key(1),
+                sort,
+            ),
         ]
     }
 }

@@ -5,26 +5,26 @@
 use crate::data::arguments::{clip_bytes, command, int, is, lower, number_word};
 use crate::data::number::Extended;
 use crate::data::row::{
-    CommandRow, DERIVE, Executor, Flags, GROW, GROW_FAST, READ, READ_FAST, WRITE_FAST, data, key,
-    keys_from,
+    CommandFlags, CommandRow, DERIVE, Executor, GROW, GROW_FAST, READ, READ_FAST, WRITE_FAST, data,
+    key, keys_from,
 };
-use crate::data::{Answer, Db, Form, Keys, Refused, Text, number};
+use crate::data::{Answer, Db, KeyPlaces, Refused, StringForm, Text, number};
 use crate::words::{Argv, Reply};
 use bytes::Bytes;
 
-const PAIRS: Keys = Keys::Range { first: 1, last: -1, step: 2 };
+const PAIRS: KeyPlaces = KeyPlaces::Range { first: 1, last: -1, step: 2 };
 
 pub(crate) const fn rows<E: Executor>() -> &'static [CommandRow<E>] {
     const {
         &[
             data("get", 2, READ_FAST, key(1), |db, argv| get(db, &argv[1])),
-            data("set", -3, DERIVE.or(Flags::TELLS_KEY_USE), key(1), set),
+            data("set", -3, DERIVE.or(CommandFlags::TELLS_KEY_USE), key(1), set),
             data("setnx", 3, GROW_FAST, key(1), setnx),
             data("setex", 4, GROW, key(1), |db, argv| setex(db, argv, 1000)),
             data("psetex", 4, GROW, key(1), |db, argv| setex(db, argv, 1)),
-            data("getset", 3, GROW_FAST.or(Flags::COUNTS_LOOKUPS), key(1), getset),
-            data("getdel", 2, WRITE_FAST.or(Flags::COUNTS_LOOKUPS), key(1), getdel),
-            data("getex", -2, WRITE_FAST.or(Flags::COUNTS_LOOKUPS), key(1), getex),
+            data("getset", 3, GROW_FAST.or(CommandFlags::COUNTS_LOOKUPS), key(1), getset),
+            data("getdel", 2, WRITE_FAST.or(CommandFlags::COUNTS_LOOKUPS), key(1), getdel),
+            data("getex", -2, WRITE_FAST.or(CommandFlags::COUNTS_LOOKUPS), key(1), getex),
             data("append", 3, GROW_FAST, key(1), append),
             data("strlen", 2, READ_FAST, key(1), strlen),
             data("getrange", 4, READ, key(1), getrange),
@@ -41,7 +41,7 @@ pub(crate) const fn rows<E: Executor>() -> &'static [CommandRow<E>] {
             }),
             data("decrby", 3, GROW_FAST, key(1), decrby),
             data("incrbyfloat", 3, GROW_FAST, key(1), incrbyfloat),
-            data("lcs", -3, READ, Keys::Range { first: 1, last: 2, step: 1 }, lcs),
+            data("lcs", -3, READ, KeyPlaces::Range { first: 1, last: 2, step: 1 }, lcs),
         ]
     }
 }
@@ -195,7 +195,7 @@ fn getex(db: &mut Db<'_>, argv: &Argv) -> Answer {
 /// Replaces a string by an edited one and answers its length.
 fn edit(db: &mut Db<'_>, key: &Bytes, bytes: Vec<u8>, event: &'static str) -> Answer {
     let len = bytes.len() as i64;
-    db.set_keeping_deadline(key, Text { bytes: bytes.into(), form: Form::Edited });
+    db.set_keeping_deadline(key, Text { bytes: bytes.into(), form: StringForm::Edited });
     db.tell(event, key);
     Ok(Reply::Int(len))
 }
@@ -297,7 +297,7 @@ fn incrbyfloat(db: &mut Db<'_>, argv: &Argv) -> Answer {
     let key = &argv[1];
     let before = db.get::<Text>(key)?.map(|text| text.bytes.clone());
     let sum = add_decimals(before.as_deref(), &argv[2])?;
-    db.set_keeping_deadline(key, Text { bytes: sum.clone(), form: Form::Plain });
+    db.set_keeping_deadline(key, Text { bytes: sum.clone(), form: StringForm::Plain });
     db.tell("incrbyfloat", key);
     db.rewrite(command([b"SET", key, &sum, b"KEEPTTL"]));
     Ok(Reply::Bulk(sum))

@@ -6,17 +6,17 @@
 use super::sets::members;
 use super::zsets::{pair, store};
 use crate::data::arguments::{float, int, is, lower};
-use crate::data::row::{CommandRow, Executor, Flags, GROW, READ, data};
-use crate::data::{Answer, Db, Keys, Refused, Score, Value, Zset};
+use crate::data::row::{CommandFlags, CommandRow, Executor, GROW, READ, data};
+use crate::data::{Answer, Db, KeyPlaces, Refused, Score, Value, Zset};
 use crate::words::order::{Arrange, Gather};
 use crate::words::{Argv, Reply};
 use bytes::Bytes;
 use std::collections::BTreeMap;
 
-const READS: Flags = READ.or(Flags::MOVABLE);
-const STORES: Flags = GROW.or(Flags::MOVABLE);
-const KEYS: Keys = Keys::Counted { count: 1, store: 0 };
-const KEYS_AND_TARGET: Keys = Keys::Counted { count: 2, store: 1 };
+const READS: CommandFlags = READ.or(CommandFlags::MOVABLE);
+const STORES: CommandFlags = GROW.or(CommandFlags::MOVABLE);
+const KEYS: KeyPlaces = KeyPlaces::Counted { count: 1, store: 0 };
+const KEYS_AND_TARGET: KeyPlaces = KeyPlaces::Counted { count: 2, store: 1 };
 
 pub(crate) const fn rows<E: Executor>() -> &'static [CommandRow<E>] {
     const {
@@ -28,21 +28,21 @@ pub(crate) const fn rows<E: Executor>() -> &'static [CommandRow<E>] {
             data(
                 "zunionstore",
                 -4,
-                STORES.or(Flags::COUNTS_LOOKUPS),
+                STORES.or(CommandFlags::COUNTS_LOOKUPS),
                 KEYS_AND_TARGET,
                 |db, argv| stored(db, argv, Operation::Union),
             ),
             data(
                 "zinterstore",
                 -4,
-                STORES.or(Flags::COUNTS_LOOKUPS),
+                STORES.or(CommandFlags::COUNTS_LOOKUPS),
                 KEYS_AND_TARGET,
                 |db, argv| stored(db, argv, Operation::Inter),
             ),
             data(
                 "zdiffstore",
                 -4,
-                STORES.or(Flags::COUNTS_LOOKUPS),
+                STORES.or(CommandFlags::COUNTS_LOOKUPS),
                 KEYS_AND_TARGET,
                 |db, argv| stored(db, argv, Operation::Diff),
             ),

@@ -6,7 +6,7 @@
 use super::zsets::{pair, take};
 use crate::data::arguments::{clip, int, lower};
 use crate::data::row::{CommandRow, DERIVE, Executor, READ, READ_FAST, WRITE, data, key};
-use crate::data::{Answer, Db, Keys, Refused, Score, Zset, number};
+use crate::data::{Answer, Db, KeyPlaces, Refused, Score, Zset, number};
 use crate::words::{Argv, Reply};
 use bytes::Bytes;
 
@@ -27,7 +27,7 @@ pub(crate) const fn rows<E: Executor>() -> &'static [CommandRow<E>] {
                 "zrangestore",
                 -5,
                 DERIVE,
-                Keys::Range { first: 1, last: 2, step: 1 },
+                KeyPlaces::Range { first: 1, last: 2, step: 1 },
                 zrangestore,
             ),
             data("zremrangebyrank", 4, WRITE, key(1), |db, argv| remove(db, argv, By::Rank)),

@@ -11,15 +11,15 @@ const END: u8 = 0xFF;
 const HEADER: usize = 6;
 
 /// A listpack that is being written.
-pub(super) struct Writer {
+pub(super) struct ListpackWriter {
     bytes: Vec<u8>,
     count: usize,
 }
 
-impl Writer {
+impl ListpackWriter {
     /// An empty one.
-    pub(super) fn new() -> Writer {
-        Writer { bytes: vec![0; HEADER], count: 0 }
+    pub(super) fn new() -> ListpackWriter {
+        ListpackWriter { bytes: vec![0; HEADER], count: 0 }
     }
     /// Its size in bytes when it is finished.
     pub(super) fn size(&self) -> usize {

@@ -89,12 +89,12 @@ pub fn sign(out: &mut Vec<u8>) {
 /// The nodes of a quicklist, as if it had grown at its tail: their kinds and their bytes.
 fn list_nodes(list: &List) -> Vec<(u64, Vec<u8>)> {
     let mut nodes: Vec<(u64, Vec<u8>)> = Vec::new();
-    let mut pack = listpack::Writer::new();
+    let mut pack = listpack::ListpackWriter::new();
     let mut any = false;
     for element in list {
         let is_large = LIST_NODE < element.len();
         if any && (is_large || LIST_NODE < pack.size() + element.len() + LIST_ENTRY) {
-            let full = std::mem::replace(&mut pack, listpack::Writer::new());
+            let full = std::mem::replace(&mut pack, listpack::ListpackWriter::new());
             nodes.push((PACKED, full.done()));
             any = false;
         }
@@ -135,7 +135,7 @@ fn put_set(out: &mut Vec<u8>, set: &Set, is_intset: bool) {
 fn put_hash(out: &mut Vec<u8>, hash: &Hash, is_small: bool) {
     let words = hash.fields.iter().flat_map(|(field, value)| [field, value]);
     if is_small {
-        let mut pack = listpack::Writer::new();
+        let mut pack = listpack::ListpackWriter::new();
         words.for_each(|word| pack.string(word));
         out.push(kind::HASH_LISTPACK);
         return put(out, &pack.done());
@@ -147,7 +147,7 @@ fn put_hash(out: &mut Vec<u8>, hash: &Hash, is_small: bool) {
 
 fn put_zset(out: &mut Vec<u8>, zset: &Zset) {
     if !zset.is_large() {
-        let mut pack = listpack::Writer::new();
+        let mut pack = listpack::ListpackWriter::new();
         for (score, member) in zset.iter() {
             pack.string(member);
             pack.string(number::show_float(score.get()).as_bytes());

@@ -85,7 +85,7 @@ fn of_text(text: &Text, encoding: &str) -> u64 {
 }
 
 fn packed<'a>(words: impl Iterator<Item = &'a Bytes>) -> u64 {
-    let mut pack = listpack::Writer::new();
+    let mut pack = listpack::ListpackWriter::new();
     words.for_each(|word| pack.string(word));
     size_class(pack.size() as u64)
 }

@@ -61,7 +61,7 @@ fn put_group(out: &mut Vec<u8>, name: &[u8], group: &ConsumerGroup) {
 }
 
 fn packed(first: StreamId, node: &StreamNode) -> Vec<u8> {
-    let mut pack = listpack::Writer::new();
+    let mut pack = listpack::ListpackWriter::new();
     pack.integer(node.live() as i64);
     pack.integer(node.deleted() as i64);
     pack.integer(node.fields.len() as i64);
@@ -71,7 +71,7 @@ fn packed(first: StreamId, node: &StreamNode) -> Vec<u8> {
     pack.done()
 }
 
-fn pack_entry(pack: &mut listpack::Writer, first: StreamId, entry: &StreamEntry) {
+fn pack_entry(pack: &mut listpack::ListpackWriter, first: StreamId, entry: &StreamEntry) {
     let same = if entry.same_fields { SAME_FIELDS } else { 0 };
     pack.integer(same | if entry.deleted { DELETED } else { 0 });
     let (ms, seq) = entry.id.from_first(first);

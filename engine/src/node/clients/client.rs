@@ -5,7 +5,7 @@
 use super::Tracking;
 use super::blocked::Blocked;
 use super::output::ClientOutput;
-use super::transaction::{Owed, Transaction};
+use super::transaction::{OwedArray, Transaction};
 use crate::words::request::Requests;
 use crate::words::resp::Protocol;
 use crate::words::{Argv, Time};
@@ -44,7 +44,7 @@ pub struct Client {
     /// How many commands EXEC runs at this moment.
     pub(super) executes: Option<usize>,
     /// An array whose last elements were not said yet: CLIENT REPLY kept some back.
-    pub(super) owed: Option<Owed>,
+    pub(super) owed: Option<OwedArray>,
     pub(in crate::node) watched: Vec<Watched>,
     pub(in crate::node) watch_broken: bool,
     /// QUIT, or CLIENT KILL of itself: it is not listened to any more.

@@ -35,7 +35,7 @@ use stats::Stats;
 use std::collections::{BTreeMap, VecDeque};
 use std::net::SocketAddr;
 use subscriptions::Subscriptions;
-use tracking::Kept;
+use tracking::TrackedKeys;
 use transaction::Execution;
 
 /// The clients' turn.
@@ -73,7 +73,7 @@ pub struct Clients {
     pub(in crate::node) active_expire: bool,
 
     /// What clients may have kept of what they read.
-    pub(in crate::node) kept: Kept,
+    pub(in crate::node) kept: TrackedKeys,
 
     /// What INFO counts.
     pub(in crate::node) stats: Stats,
@@ -128,7 +128,7 @@ impl Default for Clients {
             blocked_count: 0,
             active_expire: true,
 
-            kept: Kept::default(),
+            kept: TrackedKeys::default(),
 
             stats: Stats::default(),
 

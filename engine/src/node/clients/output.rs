@@ -16,7 +16,7 @@
 use crate::data::memory::size_class;
 use crate::shapes::config::OutputLimit;
 use crate::shapes::stream::ClientData;
-use crate::words::resp::{Piece, Protocol};
+use crate::words::resp::{Protocol, RespChunk};
 use crate::words::{Reply, Time};
 use std::collections::VecDeque;
 
@@ -80,8 +80,8 @@ impl ReplyBuffer {
     pub(super) fn add(&mut self, reply: &Reply, protocol: Protocol) -> bool {
         let before = self.blocks.len();
         reply.pieces(protocol, &mut |piece| match piece {
-            Piece::Small(bytes) => self.add_small(bytes as u64),
-            Piece::Whole(bytes) => self.add_piece(bytes as u64),
+            RespChunk::Small(bytes) => self.add_small(bytes as u64),
+            RespChunk::Whole(bytes) => self.add_piece(bytes as u64),
         });
         before < self.blocks.len()
     }

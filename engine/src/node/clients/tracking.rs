@@ -84,7 +84,7 @@ struct Prefix {
 
 /// What a node remembers of what clients may have kept.
 #[derive(Clone, Debug, Default)]
-pub(in crate::node) struct Kept {
+pub(in crate::node) struct TrackedKeys {
     /// By key: the ids of clients, in the order of their bytes, the lowest first.
     readers: BTreeMap<Bytes, BTreeSet<[u8; 8]>>,
     prefixes: BTreeMap<Bytes, Prefix>,
@@ -100,7 +100,7 @@ pub(in crate::node) struct Kept {
     crowded: u64,
 }
 
-impl Kept {
+impl TrackedKeys {
     /// `tracking_total_keys`, `_items` and `_prefixes` of INFO.
     pub(in crate::node) fn totals(&self) -> [usize; 3] {
         let items = self.readers.values().map(BTreeSet::len).sum();

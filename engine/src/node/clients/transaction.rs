@@ -3,8 +3,8 @@
 //! In Redis: `multiState` (server.h), multi.c.
 
 use super::{ClientTurn, Clients};
-use crate::data::Keys;
-use crate::data::row::Flags;
+use crate::data::KeyPlaces;
+use crate::data::row::CommandFlags;
 use crate::node::io::ConnId;
 use crate::words::resp::Protocol;
 use crate::words::{Argv, Reply};
@@ -21,8 +21,8 @@ pub struct Transaction {
 /// A command that waits for EXEC, with what the gate then asks of its row.
 #[derive(Clone, Debug)]
 pub(in crate::node) struct Queued {
-    pub flags: Flags,
-    pub keys: Keys,
+    pub flags: CommandFlags,
+    pub keys: KeyPlaces,
     pub argv: Argv,
 }
 
@@ -51,14 +51,14 @@ impl Execution {
 
 /// An array that is not whole yet.
 #[derive(Clone, PartialEq, Debug)]
-pub(in crate::node) struct Owed {
+pub(in crate::node) struct OwedArray {
     length: usize,
     parts: Vec<Reply>,
 }
 
-impl Owed {
+impl OwedArray {
     /// With one more element: the array, if that makes it whole.
-    pub(in crate::node) fn with(mut self, reply: Reply) -> Result<Reply, Owed> {
+    pub(in crate::node) fn with(mut self, reply: Reply) -> Result<Reply, OwedArray> {
         self.parts.push(reply);
         if self.parts.len() < self.length { Err(self) } else { Ok(Reply::Array(self.parts)) }
     }
@@ -131,7 +131,7 @@ impl Clients {
         let begins = Reply::Int(length as i64);
         let told = [&begins].into_iter().chain(&parts);
         let bytes = told.map(|reply| reply.encoded_len(client.protocol)).sum();
-        client.owed = Some(Owed { length, parts });
+        client.owed = Some(OwedArray { length, parts });
         self.stats.says(bytes);
     }
 }

@@ -18,7 +18,7 @@ use super::{BusTurn, Cluster, Todo, conf, gossip, recall};
 use crate::node::io::{Effect, Outbox};
 use crate::node::log::Level;
 use crate::shapes::message::Flags;
-use crate::shapes::topology::{NodeLine, Way};
+use crate::shapes::topology::{NodeLine, SlotDirection};
 use crate::shapes::{Card, Config, Epoch, Fact};
 use crate::words::{Host, NodeId, Rng, Slot, SlotSet, Time};
 use std::collections::BTreeMap;
@@ -135,8 +135,8 @@ impl Cluster {
         for open in open {
             let peer = cluster.place_of(now, open.peer);
             match open.way {
-                Way::Migrating => cluster.slots.migrating.insert(open.slot, peer),
-                Way::Importing => cluster.slots.importing.insert(open.slot, peer),
+                SlotDirection::Migrating => cluster.slots.migrating.insert(open.slot, peer),
+                SlotDirection::Importing => cluster.slots.importing.insert(open.slot, peer),
             };
         }
         cluster.last_vote_epoch = conf.last_vote_epoch;

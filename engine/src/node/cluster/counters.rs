@@ -1,31 +1,31 @@
 //! How many packets of each kind went out and came in: the counters of `CLUSTER INFO`.
 
-use crate::shapes::message::Kind;
+use crate::shapes::message::MessageKind;
 
 /// Packets by kind since the process started.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Counters {
-    sent: [u64; Kind::ALL.len()],
-    received: [u64; Kind::ALL.len()],
+    sent: [u64; MessageKind::ALL.len()],
+    received: [u64; MessageKind::ALL.len()],
     total_sent: u64,
 }
 
 impl Counters {
     #[inline]
-    pub(super) fn count_sent(&mut self, kind: Kind) {
+    pub(super) fn count_sent(&mut self, kind: MessageKind) {
         self.sent[kind as usize] += 1;
         self.total_sent += 1;
     }
     #[inline]
-    pub(super) fn count_received(&mut self, kind: Kind) {
+    pub(super) fn count_received(&mut self, kind: MessageKind) {
         self.received[kind as usize] += 1;
     }
     /// How many packets of a kind were sent.
-    pub const fn sent(&self, kind: Kind) -> u64 {
+    pub const fn sent(&self, kind: MessageKind) -> u64 {
         self.sent[kind as usize]
     }
     /// How many packets of a kind came in.
-    pub const fn received(&self, kind: Kind) -> u64 {
+    pub const fn received(&self, kind: MessageKind) -> u64 {
         self.received[kind as usize]
     }
     /// How many packets were sent.

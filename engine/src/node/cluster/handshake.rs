@@ -13,7 +13,7 @@ use super::stamp::Stamp;
 use super::wires::Wire;
 use super::{BusTurn, Cluster, Consequence};
 use crate::node::io::{ConnId, Outbox};
-use crate::shapes::message::{Flags, Header, Kind};
+use crate::shapes::message::{Flags, Header, MessageKind};
 use crate::shapes::{Card, Fact};
 use crate::words::{Host, HostPort, NodeId};
 use std::sync::Arc;
@@ -61,20 +61,20 @@ impl Cluster {
         &mut self,
         conn: ConnId,
         sender: Option<PeerIx>,
-        kind: Kind,
+        kind: MessageKind,
         header: &Header,
         turn: &mut BusTurn<'_>,
     ) {
         let me = self.me();
         let may_learn =
-            (kind == Kind::Meet || me.ip().is_none()) && turn.config.announce_ip.is_none();
+            (kind == MessageKind::Meet || me.ip().is_none()) && turn.config.announce_ip.is_none();
         let local = if may_learn { self.wires.local(conn) } else { None };
         if let Some(ip) = local.filter(|&ip| me.ip() != Some(ip)) {
             self.roster.card_mut(PeerIx::MYSELF).ip = Some(ip);
             turn.out.note(Fact::OwnAddress { ip });
             self.save();
         }
-        if sender.is_none() && kind == Kind::Meet {
+        if sender.is_none() && kind == MessageKind::Meet {
             let Some(ip) = header.announced_ip.or(self.wires.remote(conn)) else { return };
             self.start_handshake(Flags::HANDSHAKE, ip, header.port, header.bus_port, turn);
             self.save();

@@ -8,7 +8,7 @@
 use crate::node::io::{Effect, Outbox};
 use crate::node::log::{Level::Warning, Line};
 use crate::shapes::message::Flags;
-use crate::shapes::topology::{Address, NodeLine, OpenSlot, Topology, Way};
+use crate::shapes::topology::{Address, NodeLine, OpenSlot, SlotDirection, Topology};
 use crate::shapes::{Card, Epoch, Fact};
 use crate::words::{Host, NodeId, Slot, SlotSet, quote};
 use std::sync::Arc;
@@ -213,7 +213,8 @@ fn take_slots(node: &mut NodeLine, word: &str) -> Result<(), Unreadable> {
     let slot = |text: &str| u16::try_from(number(text)).ok().and_then(Slot::new).ok_or(Corrupted);
     if let Some(open) = word.strip_prefix('[') {
         let (number, rest) = open.split_once('-').ok_or(NO_ARROW)?;
-        let way = if rest.starts_with('>') { Way::Migrating } else { Way::Importing };
+        let way =
+            if rest.starts_with('>') { SlotDirection::Migrating } else { SlotDirection::Importing };
         let peer = rest.get(2..).and_then(|rest| rest.split_once(']')).ok_or(Corrupted)?.0;
         node.open.push(OpenSlot { slot: slot(number)?, way, peer: node_id(peer)? });
         return Ok(());

@@ -9,7 +9,7 @@ use super::wires::Wire;
 use super::{BusTurn, Cluster, Consequence};
 use crate::node::io::{ConnId, Outbox};
 use crate::shapes::fact::Role;
-use crate::shapes::message::{Body, Flags, Gossip, Header, Kind};
+use crate::shapes::message::{Body, Flags, Gossip, Header, MessageKind};
 use crate::shapes::{Fact, Message};
 
 impl Cluster {
@@ -95,9 +95,9 @@ impl Cluster {
         turn: &mut BusTurn<'_>,
     ) {
         let (kind, header) = (message.kind(), &message.header);
-        if kind != Kind::Pong {
+        if kind != MessageKind::Pong {
             self.learn_addresses(conn, sender, kind, header, turn);
-            if sender.is_none() && kind == Kind::Meet {
+            if sender.is_none() && kind == MessageKind::Meet {
                 self.process_gossip(None, gossip, turn);
             }
             let section = self.build_gossip(turn);
@@ -110,11 +110,11 @@ impl Cluster {
         }
         if let Some(sender) = sender {
             self.note_nofailover(sender, header);
-            if kind == Kind::Ping && !self.peer(sender).in_handshake() {
+            if kind == MessageKind::Ping && !self.peer(sender).in_handshake() {
                 self.update_address(conn, wire, sender, header, turn);
             }
         }
-        if let (Kind::Pong, true, Some(peer)) = (kind, wire.outbound, wire.peer) {
+        if let (MessageKind::Pong, true, Some(peer)) = (kind, wire.outbound, wire.peer) {
             self.pong_arrived(peer, turn);
         }
         if let Some(sender) = sender {

@@ -7,7 +7,7 @@ use super::roster::Peer;
 use super::stamp::Stamp;
 use super::{Cluster, Counters};
 use crate::shapes::Epoch;
-use crate::shapes::topology::{Address, NodeLine, OpenSlot, Topology, Way};
+use crate::shapes::topology::{Address, NodeLine, OpenSlot, SlotDirection, Topology};
 use crate::words::order::Arrange;
 use crate::words::{Millis, NodeId, Slot, Time};
 
@@ -137,9 +137,9 @@ impl Cluster {
     /// Slots on the move, ascending; a slot that goes both ways is shown as migrating.
     fn open_slots(&self) -> Vec<OpenSlot> {
         let id = |peer| self.peer(peer).id();
-        let out = self.all_migrating().map(|(slot, to)| (slot, Way::Migrating, id(to)));
+        let out = self.all_migrating().map(|(slot, to)| (slot, SlotDirection::Migrating, id(to)));
         let entering = self.all_importing().filter(|&(slot, _)| self.migrating(slot).is_none());
-        let entering = entering.map(|(slot, from)| (slot, Way::Importing, id(from)));
+        let entering = entering.map(|(slot, from)| (slot, SlotDirection::Importing, id(from)));
         let mut open: Vec<OpenSlot> =
             out.chain(entering).map(|(slot, way, peer)| OpenSlot { slot, way, peer }).collect();
         open.arrange_by(|open| open.slot);

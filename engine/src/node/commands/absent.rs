@@ -5,12 +5,17 @@
 
 use super::table::node;
 use super::{Call, Command, Outcome};
-use crate::data::row::Flags;
-use crate::data::{Keys, Refused};
+use crate::data::row::CommandFlags;
+use crate::data::{KeyPlaces, Refused};
 use crate::node::Node;
 
 /// A row for a command that is known by name.
-pub(super) const fn absent(name: &'static str, arity: i32, flags: Flags, keys: Keys) -> Command {
+pub(super) const fn absent(
+    name: &'static str,
+    arity: i32,
+    flags: CommandFlags,
+    keys: KeyPlaces,
+) -> Command {
     node(name, arity, flags, keys, not_simulated)
 }
 

@@ -9,40 +9,40 @@ use super::index::look_up;
 use super::table::node;
 use super::{Call, Command, acl_log};
 use crate::data::arguments::{int, lower, text};
-use crate::data::row::{Flags, help};
-use crate::data::{Answer, Keys, Refused};
+use crate::data::row::{CommandFlags, help};
+use crate::data::{Answer, KeyPlaces, Refused};
 use crate::node::Node;
 use crate::words::Reply;
 use sha2::{Digest, Sha256};
 
-const USER: Flags = Flags::NOSCRIPT.or(Flags::LOADING).or(Flags::STALE);
-const ADMIN: Flags = USER.or(Flags::ADMIN);
+const USER: CommandFlags = CommandFlags::NOSCRIPT.or(CommandFlags::LOADING).or(CommandFlags::STALE);
+const ADMIN: CommandFlags = USER.or(CommandFlags::ADMIN);
 
 const NO_FILE: &str = "ERR This Redis instance is not configured to use an ACL file. You may want to \
     specify users via the ACL SETUSER command and then issue a CONFIG REWRITE (assuming you have a \
     Redis configuration file set) in order to store users in the Redis configuration.";
 
 pub(super) const SUBCOMMANDS: &[Command] = &[
-    node("acl|cat", -2, USER, Keys::None, |_, call| cat(call).into()),
-    node("acl|deluser", -3, ADMIN, Keys::None, |_, call| deluser(call).into()),
-    node("acl|dryrun", -4, ADMIN, Keys::None, |_, call| dryrun(call).into()),
-    node("acl|genpass", -2, USER, Keys::None, |node, call| genpass(node, call).into()),
-    node("acl|getuser", 3, ADMIN, Keys::None, |node, call| {
+    node("acl|cat", -2, USER, KeyPlaces::None, |_, call| cat(call).into()),
+    node("acl|deluser", -3, ADMIN, KeyPlaces::None, |_, call| deluser(call).into()),
+    node("acl|dryrun", -4, ADMIN, KeyPlaces::None, |_, call| dryrun(call).into()),
+    node("acl|genpass", -2, USER, KeyPlaces::None, |node, call| genpass(node, call).into()),
+    node("acl|getuser", 3, ADMIN, KeyPlaces::None, |node, call| {
         if call.argv[2][..] == *b"default" { getuser(node).into() } else { Reply::Nil.into() }
     }),
     help("acl|help"),
-    node("acl|list", 2, ADMIN, Keys::None, |node, _| {
+    node("acl|list", 2, ADMIN, KeyPlaces::None, |node, _| {
         let line = format!("user default on {} ~* &* +@all", password(node));
         Reply::Array(vec![Reply::bulk(line)]).into()
     }),
-    node("acl|load", 2, ADMIN, Keys::None, |_, _| Refused::text(NO_FILE).into()),
-    node("acl|log", -2, ADMIN, Keys::None, |node, call| acl_log::log(node, call).into()),
-    node("acl|save", 2, ADMIN, Keys::None, |_, _| Refused::text(NO_FILE).into()),
-    absent("acl|setuser", -3, ADMIN, Keys::None),
-    node("acl|users", 2, ADMIN, Keys::None, |_, _| {
+    node("acl|load", 2, ADMIN, KeyPlaces::None, |_, _| Refused::text(NO_FILE).into()),
+    node("acl|log", -2, ADMIN, KeyPlaces::None, |node, call| acl_log::log(node, call).into()),
+    node("acl|save", 2, ADMIN, KeyPlaces::None, |_, _| Refused::text(NO_FILE).into()),
+    absent("acl|setuser", -3, ADMIN, KeyPlaces::None),
+    node("acl|users", 2, ADMIN, KeyPlaces::None, |_, _| {
         Reply::Array(vec![Reply::bulk("default")]).into()
     }),
-    node("acl|whoami", 2, USER, Keys::None, |_, _| Reply::bulk("default").into()),
+    node("acl|whoami", 2, USER, KeyPlaces::None, |_, _| Reply::bulk("default").into()),
 ];
 
 /// Categories of commands, in the server's order.

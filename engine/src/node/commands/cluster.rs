@@ -11,16 +11,17 @@ mod slots;
 use super::table::node;
 use super::{Call, Command, Outcome, help};
 use crate::data::arguments::{int, text};
-use crate::data::row::{Flags, group};
-use crate::data::{Answer, Keys, Refused};
+use crate::data::row::{CommandFlags, group};
+use crate::data::{Answer, KeyPlaces, Refused};
 use crate::node::Node;
 use crate::node::cluster::PeerIx;
 use crate::words::{NodeId, Slot};
 
-const ADMIN: Flags = Flags::ADMIN.or(Flags::STALE).or(Flags::NO_ASYNC_LOADING);
+const ADMIN: CommandFlags =
+    CommandFlags::ADMIN.or(CommandFlags::STALE).or(CommandFlags::NO_ASYNC_LOADING);
 /// Those of [`ADMIN`] that may run while a dataset is swapped in.
-const ALSO_SWAPPING: Flags = Flags::ADMIN.or(Flags::STALE);
-const ASK: Flags = Flags::STALE;
+const ALSO_SWAPPING: CommandFlags = CommandFlags::ADMIN.or(CommandFlags::STALE);
+const ASK: CommandFlags = CommandFlags::STALE;
 
 pub(super) const COMMANDS: &[Command] = &[group("cluster", -2, SUBCOMMANDS)];
 
@@ -38,7 +39,7 @@ const SUBCOMMANDS: &[Command] = &[
     row("cluster|flushslots", 2, ADMIN, |node, call| on(node, call, slots::flushslots)),
     row("cluster|forget", 3, ADMIN, |node, call| on(node, call, nodes::forget)),
     row("cluster|getkeysinslot", 4, ASK, |node, call| on(node, call, read::getkeysinslot)),
-    row("cluster|help", 2, ASK.or(Flags::LOADING), |node, call| {
+    row("cluster|help", 2, ASK.or(CommandFlags::LOADING), |node, call| {
         on(node, call, |_, call| Ok(help::text(call)))
     }),
     row("cluster|info", 2, ASK, |node, call| on(node, call, read::info)),
@@ -49,7 +50,7 @@ const SUBCOMMANDS: &[Command] = &[
     row("cluster|nodes", 2, ASK, |node, call| on(node, call, read::nodes)),
     row("cluster|replicas", 3, ALSO_SWAPPING, |node, call| on(node, call, read::replicas)),
     row("cluster|replicate", 3, ADMIN, |node, call| on(node, call, nodes::replicate)),
-    row("cluster|reset", -2, ALSO_SWAPPING.or(Flags::NOSCRIPT), |node, call| {
+    row("cluster|reset", -2, ALSO_SWAPPING.or(CommandFlags::NOSCRIPT), |node, call| {
         on(node, call, nodes::reset)
     }),
     row("cluster|saveconfig", 2, ADMIN, |node, call| on(node, call, nodes::saveconfig)),
@@ -63,10 +64,10 @@ const SUBCOMMANDS: &[Command] = &[
 const fn row(
     name: &'static str,
     arity: i32,
-    flags: Flags,
+    flags: CommandFlags,
     handler: fn(&mut Node, &mut Call<'_>) -> Outcome,
 ) -> Command {
-    node(name, arity, flags, Keys::None, handler)
+    node(name, arity, flags, KeyPlaces::None, handler)
 }
 
 /// Runs a subcommand on a cluster node.

@@ -9,22 +9,24 @@ use super::facts::{Facts, every_row};
 use super::table::node;
 use super::{COMMANDS, Call, Command, Outcome, find};
 use crate::data::arguments::{is, lower};
-use crate::data::row::{Flags, help};
-use crate::data::{Answer, Keys, Refused, matches};
+use crate::data::row::{CommandFlags, help};
+use crate::data::{Answer, KeyPlaces, Refused, matches};
 use crate::node::Node;
 use crate::words::Reply;
 use bytes::Bytes;
 
-const EVER: Flags = Flags::LOADING.or(Flags::STALE);
+const EVER: CommandFlags = CommandFlags::LOADING.or(CommandFlags::STALE);
 
 pub(super) const SUBCOMMANDS: &[Command] = &[
-    node("command|count", 2, EVER, Keys::None, |_, _| Reply::Int(rows().count() as i64).into()),
-    node("command|docs", -2, EVER, Keys::None, documentation),
-    node("command|getkeys", -4, EVER, Keys::None, getkeys),
-    node("command|getkeysandflags", -4, EVER, Keys::None, getkeysandflags),
+    node("command|count", 2, EVER, KeyPlaces::None, |_, _| {
+        Reply::Int(rows().count() as i64).into()
+    }),
+    node("command|docs", -2, EVER, KeyPlaces::None, documentation),
+    node("command|getkeys", -4, EVER, KeyPlaces::None, getkeys),
+    node("command|getkeysandflags", -4, EVER, KeyPlaces::None, getkeysandflags),
     help("command|help"),
-    node("command|info", -2, EVER, Keys::None, info),
-    node("command|list", -2, EVER, Keys::None, |_, call| list(&call.argv[2..]).into()),
+    node("command|info", -2, EVER, KeyPlaces::None, info),
+    node("command|list", -2, EVER, KeyPlaces::None, |_, call| list(&call.argv[2..]).into()),
 ];
 
 /// The rows of the commands that are no subcommands.
@@ -56,11 +58,11 @@ fn info(node: &mut Node, call: &mut Call<'_>) -> Outcome {
 
 fn describe(command: &Command, facts: &Facts) -> Reply {
     let (first, last, step) = match command.keys {
-        Keys::Range { first, last, step } => (first as i64, i64::from(last), step as i64),
-        Keys::Sort | Keys::Radius => (1, 1, 1),
-        Keys::Migrate => (3, 3, 1),
-        Keys::Counted { store, .. } if store != 0 => (1, 1, 1),
-        Keys::None | Keys::Counted { .. } | Keys::Streams => (0, 0, 0),
+        KeyPlaces::Range { first, last, step } => (first as i64, i64::from(last), step as i64),
+        KeyPlaces::Sort | KeyPlaces::Radius => (1, 1, 1),
+        KeyPlaces::Migrate => (3, 3, 1),
+        KeyPlaces::Counted { store, .. } if store != 0 => (1, 1, 1),
+        KeyPlaces::None | KeyPlaces::Counted { .. } | KeyPlaces::Streams => (0, 0, 0),
     };
     let about = facts.of(command);
     let flags = command.flags.words().map(|word| Reply::Simple(word.into())).collect();

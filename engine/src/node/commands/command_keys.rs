@@ -8,8 +8,8 @@ use super::index::look_up;
 use super::key_specs::{KeySpec, flags};
 use super::{Call, Command, Outcome};
 use crate::data::arguments::is;
-use crate::data::row::Flags;
-use crate::data::{Keys, Refused};
+use crate::data::row::CommandFlags;
+use crate::data::{KeyPlaces, Refused};
 use crate::node::Node;
 use crate::words::Reply;
 use bytes::Bytes;
@@ -46,7 +46,7 @@ fn found(words: &[Bytes]) -> Result<Vec<Key>, Refused> {
         return Err(Refused::text("ERR Invalid number of arguments specified for command"));
     }
     let keys = by_specs(&specs, words).unwrap_or_else(|| by_command(command, words));
-    if keys.is_empty() && !command.flags.has(Flags::NO_MANDATORY_KEYS) {
+    if keys.is_empty() && !command.flags.has(CommandFlags::NO_MANDATORY_KEYS) {
         return Err(Refused::text("ERR Invalid arguments specified for command"));
     }
     Ok(keys)
@@ -68,9 +68,13 @@ fn by_specs(specs: &[KeySpec], words: &[Bytes]) -> Option<Vec<Key>> {
 /// Whether the places of its keys cannot be said in a table. In Redis: `getkeys_proc`.
 fn asks_itself(command: &Command) -> bool {
     match command.keys {
-        Keys::None => false,
-        Keys::Range { .. } => command.flags.has(Flags::TELLS_KEY_USE),
-        Keys::Counted { .. } | Keys::Sort | Keys::Radius | Keys::Migrate | Keys::Streams => true,
+        KeyPlaces::None => false,
+        KeyPlaces::Range { .. } => command.flags.has(CommandFlags::TELLS_KEY_USE),
+        KeyPlaces::Counted { .. }
+        | KeyPlaces::Sort
+        | KeyPlaces::Radius
+        | KeyPlaces::Migrate
+        | KeyPlaces::Streams => true,
     }
 }
 

@@ -5,25 +5,28 @@
 use super::table::node;
 use super::{Call, Command, Outcome};
 use crate::data::arguments::text;
-use crate::data::row::{Flags, help};
-use crate::data::{Keys, Refused, matches};
+use crate::data::row::{CommandFlags, help};
+use crate::data::{KeyPlaces, Refused, matches};
 use crate::node::Node;
-use crate::shapes::config::{ConfigFile, DIRECTIVES, Directive, directive};
+use crate::shapes::config::{ConfigDirective, ConfigFile, DIRECTIVES, directive};
 use crate::words::Reply;
 use bytes::Bytes;
 
-const ADMIN: Flags = Flags::ADMIN.or(Flags::NOSCRIPT).or(Flags::LOADING).or(Flags::STALE);
+const ADMIN: CommandFlags = CommandFlags::ADMIN
+    .or(CommandFlags::NOSCRIPT)
+    .or(CommandFlags::LOADING)
+    .or(CommandFlags::STALE);
 
 pub(super) const SUBCOMMANDS: &[Command] = &[
-    node("config|get", -3, ADMIN, Keys::None, get),
-    node("config|set", -4, ADMIN, Keys::None, set),
-    node("config|resetstat", 2, ADMIN, Keys::None, |node, _| {
+    node("config|get", -3, ADMIN, KeyPlaces::None, get),
+    node("config|set", -4, ADMIN, KeyPlaces::None, set),
+    node("config|resetstat", 2, ADMIN, KeyPlaces::None, |node, _| {
         node.clients.stats.reset();
         node.replication.forget_syncs();
         Reply::OK.into()
     }),
     help("config|help"),
-    node("config|rewrite", 2, ADMIN, Keys::None, rewrite),
+    node("config|rewrite", 2, ADMIN, KeyPlaces::None, rewrite),
 ];
 
 fn get(node: &mut Node, call: &mut Call<'_>) -> Outcome {
@@ -78,7 +81,7 @@ fn rewrite(node: &mut Node, _call: &mut Call<'_>) -> Outcome {
 
 /// The configuration with these changes; the first that cannot be is the answer.
 fn changed(node: &Node, words: &[Bytes]) -> Result<crate::shapes::Config, Refused> {
-    let mut asked: Vec<(&'static Directive, String, String)> = Vec::new();
+    let mut asked: Vec<(&'static ConfigDirective, String, String)> = Vec::new();
     for pair in words.chunks_exact(2) {
         let name = text(&pair[0]);
         let Some(directive) = directive(&name) else {

@@ -6,8 +6,8 @@ use super::acl_log::note_denied;
 use super::table::node;
 use super::{Call, Command, Outcome, client_list, tracking};
 use crate::data::arguments::{int, is, lower, text};
-use crate::data::row::{Flags, group, help};
-use crate::data::{Answer, Keys, Refused};
+use crate::data::row::{CommandFlags, group, help};
+use crate::data::{Answer, KeyPlaces, Refused};
 use crate::node::clients::{Client, PauseKind, PausePurpose};
 use crate::node::io::ConnId;
 use crate::node::{Node, VERSION};
@@ -15,74 +15,97 @@ use crate::words::resp::Protocol;
 use crate::words::{Millis, Reply};
 use bytes::Bytes;
 
-const ALWAYS: Flags = Flags::NOSCRIPT
-    .or(Flags::LOADING)
-    .or(Flags::STALE)
-    .or(Flags::FAST)
-    .or(Flags::NO_AUTH)
-    .or(Flags::ALLOW_BUSY);
-const CLIENT: Flags = Flags::NOSCRIPT.or(Flags::LOADING).or(Flags::STALE);
-const ADMIN: Flags = CLIENT.or(Flags::ADMIN);
+const ALWAYS: CommandFlags = CommandFlags::NOSCRIPT
+    .or(CommandFlags::LOADING)
+    .or(CommandFlags::STALE)
+    .or(CommandFlags::FAST)
+    .or(CommandFlags::NO_AUTH)
+    .or(CommandFlags::ALLOW_BUSY);
+const CLIENT: CommandFlags =
+    CommandFlags::NOSCRIPT.or(CommandFlags::LOADING).or(CommandFlags::STALE);
+const ADMIN: CommandFlags = CLIENT.or(CommandFlags::ADMIN);
 
 pub(super) const COMMANDS: &[Command] = &[
-    node("ping", -1, Flags::FAST.or(Flags::WHILE_SUBSCRIBED), Keys::None, ping),
-    node("echo", 2, Flags::LOADING.or(Flags::STALE).or(Flags::FAST), Keys::None, |_, call| {
-        Reply::Bulk(call.argv[1].clone()).into()
-    }),
-    node("auth", -2, ALWAYS, Keys::None, auth),
-    node("hello", -1, ALWAYS, Keys::None, hello),
-    node("reset", 1, ALWAYS.or(Flags::WHILE_SUBSCRIBED).or(Flags::NEVER_QUEUED), Keys::None, reset),
-    node("quit", -1, ALWAYS.or(Flags::WHILE_SUBSCRIBED).or(Flags::NEVER_QUEUED), Keys::None, quit),
-    node("select", 2, Flags::LOADING.or(Flags::STALE).or(Flags::FAST), Keys::None, select),
-    node("asking", 1, Flags::FAST, Keys::None, |node, call| {
+    node("ping", -1, CommandFlags::FAST.or(CommandFlags::WHILE_SUBSCRIBED), KeyPlaces::None, ping),
+    node(
+        "echo",
+        2,
+        CommandFlags::LOADING.or(CommandFlags::STALE).or(CommandFlags::FAST),
+        KeyPlaces::None,
+        |_, call| Reply::Bulk(call.argv[1].clone()).into(),
+    ),
+    node("auth", -2, ALWAYS, KeyPlaces::None, auth),
+    node("hello", -1, ALWAYS, KeyPlaces::None, hello),
+    node(
+        "reset",
+        1,
+        ALWAYS.or(CommandFlags::WHILE_SUBSCRIBED).or(CommandFlags::NEVER_QUEUED),
+        KeyPlaces::None,
+        reset,
+    ),
+    node(
+        "quit",
+        -1,
+        ALWAYS.or(CommandFlags::WHILE_SUBSCRIBED).or(CommandFlags::NEVER_QUEUED),
+        KeyPlaces::None,
+        quit,
+    ),
+    node(
+        "select",
+        2,
+        CommandFlags::LOADING.or(CommandFlags::STALE).or(CommandFlags::FAST),
+        KeyPlaces::None,
+        select,
+    ),
+    node("asking", 1, CommandFlags::FAST, KeyPlaces::None, |node, call| {
         cluster_flag(node, call, |client| client.asking = true)
     }),
     node(
         "readonly",
         1,
-        Flags::LOADING.or(Flags::STALE).or(Flags::FAST),
-        Keys::None,
+        CommandFlags::LOADING.or(CommandFlags::STALE).or(CommandFlags::FAST),
+        KeyPlaces::None,
         |node, call| cluster_flag(node, call, |client| client.readonly = true),
     ),
     node(
         "readwrite",
         1,
-        Flags::LOADING.or(Flags::STALE).or(Flags::FAST),
-        Keys::None,
+        CommandFlags::LOADING.or(CommandFlags::STALE).or(CommandFlags::FAST),
+        KeyPlaces::None,
         |node, call| cluster_flag(node, call, |client| client.readonly = false),
     ),
     group(
         "client",
         -2,
         &[
-            node("client|id", 2, CLIENT, Keys::None, |node, call| {
+            node("client|id", 2, CLIENT, KeyPlaces::None, |node, call| {
                 Reply::Int(node.clients.get(call.conn).map_or(0, |client| client.id as i64)).into()
             }),
-            node("client|getname", 2, CLIENT, Keys::None, |node, call| {
+            node("client|getname", 2, CLIENT, KeyPlaces::None, |node, call| {
                 let name = node.clients.get(call.conn).map(|client| client.name.clone());
                 name.filter(|name| !name.is_empty()).map_or(Reply::Nil, Reply::Bulk).into()
             }),
-            node("client|setname", 3, CLIENT, Keys::None, |node, call| {
+            node("client|setname", 3, CLIENT, KeyPlaces::None, |node, call| {
                 let name = call.argv[2].clone();
                 set_name(node, call.conn, name).map(|()| Reply::OK).into()
             }),
-            node("client|list", -2, ADMIN, Keys::None, client_list::list),
-            node("client|info", 2, CLIENT, Keys::None, client_list::info),
-            node("client|pause", -3, ADMIN, Keys::None, pause),
-            node("client|unpause", 2, ADMIN, Keys::None, |node, call| {
+            node("client|list", -2, ADMIN, KeyPlaces::None, client_list::list),
+            node("client|info", 2, CLIENT, KeyPlaces::None, client_list::info),
+            node("client|pause", -3, ADMIN, KeyPlaces::None, pause),
+            node("client|unpause", 2, ADMIN, KeyPlaces::None, |node, call| {
                 node.clients.unpause(PausePurpose::Command);
                 call.out.stirred = true;
                 Reply::OK.into()
             }),
-            node("client|kill", -3, ADMIN, Keys::None, super::kill::kill),
-            node("client|no-evict", 3, ADMIN, Keys::None, no_evict),
+            node("client|kill", -3, ADMIN, KeyPlaces::None, super::kill::kill),
+            node("client|no-evict", 3, ADMIN, KeyPlaces::None, no_evict),
             help("client|help"),
             tracking::CACHING,
             tracking::TRACKING,
             tracking::GETREDIR,
             tracking::TRACKINGINFO,
-            node("client|unblock", -3, ADMIN, Keys::None, unblock),
-            node("client|reply", 3, CLIENT, Keys::None, client_reply),
+            node("client|unblock", -3, ADMIN, KeyPlaces::None, unblock),
+            node("client|reply", 3, CLIENT, KeyPlaces::None, client_reply),
         ],
     ),
 ];

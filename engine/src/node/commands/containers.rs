@@ -8,15 +8,17 @@ use super::table::node;
 use super::{Call, Command, Outcome, acl, functions, slowlog};
 use crate::data::arguments::{int, is, lower, text};
 use crate::data::dump::memory_usage as memory_usage_of;
-use crate::data::row::{Flags, READ, group, help, key};
-use crate::data::{Keys, Refused};
+use crate::data::row::{CommandFlags, READ, group, help, key};
+use crate::data::{KeyPlaces, Refused};
 use crate::node::Node;
 use crate::words::Reply;
 
-const EVER: Flags = Flags::LOADING.or(Flags::STALE);
-const ADMIN: Flags = EVER.or(Flags::NOSCRIPT).or(Flags::ADMIN);
-const LOAD: Flags =
-    Flags::ADMIN.or(Flags::NOSCRIPT).or(Flags::NO_ASYNC_LOADING).or(Flags::PROTECTED);
+const EVER: CommandFlags = CommandFlags::LOADING.or(CommandFlags::STALE);
+const ADMIN: CommandFlags = EVER.or(CommandFlags::NOSCRIPT).or(CommandFlags::ADMIN);
+const LOAD: CommandFlags = CommandFlags::ADMIN
+    .or(CommandFlags::NOSCRIPT)
+    .or(CommandFlags::NO_ASYNC_LOADING)
+    .or(CommandFlags::PROTECTED);
 
 pub(super) const COMMANDS: &[Command] = &[
     group("acl", -2, acl::SUBCOMMANDS),
@@ -40,40 +42,44 @@ const LITTLE_MEMORY: &str = "Hi Sam, this instance is empty or is using very lit
     rebooting.\n";
 
 const LATENCY: &[Command] = &[
-    node("latency|doctor", 2, ADMIN, Keys::None, |node, _| {
+    node("latency|doctor", 2, ADMIN, KeyPlaces::None, |node, _| {
         let off = node.config.get("latency-monitor-threshold").is_none_or(|ms| ms == "0");
         Reply::Verbatim(if off { NO_MONITOR } else { NO_SPIKE }.into()).into()
     }),
-    node("latency|graph", 3, ADMIN, Keys::None, |_, call| {
+    node("latency|graph", 3, ADMIN, KeyPlaces::None, |_, call| {
         let event = text(&call.argv[2]);
         Refused::text(format!("ERR No samples available for event '{event}'")).into()
     }),
     help("latency|help"),
-    node("latency|histogram", -2, ADMIN, Keys::None, histogram),
-    node("latency|history", 3, ADMIN, Keys::None, |_, _| Reply::Array(Vec::new()).into()),
-    node("latency|latest", 2, ADMIN, Keys::None, |_, _| Reply::Array(Vec::new()).into()),
-    node("latency|reset", -2, ADMIN, Keys::None, |_, _| Reply::Int(0).into()),
+    node("latency|histogram", -2, ADMIN, KeyPlaces::None, histogram),
+    node("latency|history", 3, ADMIN, KeyPlaces::None, |_, _| Reply::Array(Vec::new()).into()),
+    node("latency|latest", 2, ADMIN, KeyPlaces::None, |_, _| Reply::Array(Vec::new()).into()),
+    node("latency|reset", -2, ADMIN, KeyPlaces::None, |_, _| Reply::Int(0).into()),
 ];
 
 const MEMORY: &[Command] = &[
-    node("memory|doctor", 2, Flags::NONE, Keys::None, |_, _| {
+    node("memory|doctor", 2, CommandFlags::NONE, KeyPlaces::None, |_, _| {
         Reply::Verbatim(LITTLE_MEMORY.into()).into()
     }),
     help("memory|help"),
-    absent("memory|malloc-stats", 2, Flags::NONE, Keys::None),
-    node("memory|purge", 2, Flags::NONE, Keys::None, |_, _| Reply::OK.into()),
-    absent("memory|stats", 2, Flags::NONE, Keys::None),
+    absent("memory|malloc-stats", 2, CommandFlags::NONE, KeyPlaces::None),
+    node("memory|purge", 2, CommandFlags::NONE, KeyPlaces::None, |_, _| Reply::OK.into()),
+    absent("memory|stats", 2, CommandFlags::NONE, KeyPlaces::None),
     node("memory|usage", -3, READ, key(2), memory_usage),
 ];
 
 const MODULE: &[Command] = &[
     help("module|help"),
-    node("module|list", 2, Flags::ADMIN.or(Flags::NOSCRIPT), Keys::None, |_, _| {
-        Reply::Array(Vec::new()).into()
-    }),
-    absent("module|load", -3, LOAD, Keys::None),
-    absent("module|loadex", -3, LOAD, Keys::None),
-    absent("module|unload", 3, LOAD, Keys::None),
+    node(
+        "module|list",
+        2,
+        CommandFlags::ADMIN.or(CommandFlags::NOSCRIPT),
+        KeyPlaces::None,
+        |_, _| Reply::Array(Vec::new()).into(),
+    ),
+    absent("module|load", -3, LOAD, KeyPlaces::None),
+    absent("module|loadex", -3, LOAD, KeyPlaces::None),
+    absent("module|unload", 3, LOAD, KeyPlaces::None),
 ];
 
 /// How long commands took, as steps of microseconds with how many took no longer: here all took none. A

@@ -8,33 +8,47 @@ use super::scripting::{COUNTED, SCRIPTED, not_busy};
 use super::table::node;
 use super::{Call, Command, Outcome};
 use crate::data::arguments::{is, text};
-use crate::data::row::{Flags, data, help};
-use crate::data::{Answer, Db, Keys, Refused, dump};
+use crate::data::row::{CommandFlags, data, help};
+use crate::data::{Answer, Db, KeyPlaces, Refused, dump};
 use crate::node::Node;
 use crate::words::{Argv, Reply};
 
-const WRITE: Flags = Flags::NOSCRIPT.or(Flags::WRITE);
-const DENIED: Flags = WRITE.or(Flags::DENYOOM);
+const WRITE: CommandFlags = CommandFlags::NOSCRIPT.or(CommandFlags::WRITE);
+const DENIED: CommandFlags = WRITE.or(CommandFlags::DENYOOM);
 
 pub(super) const SUBCOMMANDS: &[Command] = &[
-    node("function|delete", 3, WRITE, Keys::None, |_, _| {
+    node("function|delete", 3, WRITE, KeyPlaces::None, |_, _| {
         Refused::text("ERR Library not found").into()
     }),
-    node("function|dump", 2, Flags::NOSCRIPT, Keys::None, |_, _| {
+    node("function|dump", 2, CommandFlags::NOSCRIPT, KeyPlaces::None, |_, _| {
         Reply::Bulk(dump::payload(Vec::new())).into()
     }),
-    data("function|flush", -2, WRITE, Keys::None, flush),
+    data("function|flush", -2, WRITE, KeyPlaces::None, flush),
     help("function|help"),
-    node("function|kill", 2, Flags::NOSCRIPT.or(Flags::ALLOW_BUSY), Keys::None, not_busy),
-    node("function|list", -2, Flags::NOSCRIPT, Keys::None, |_, _| Reply::Array(Vec::new()).into()),
-    absent("function|load", -3, DENIED, Keys::None),
-    data("function|restore", -3, DENIED, Keys::None, restore),
-    node("function|stats", 2, Flags::NOSCRIPT.or(Flags::ALLOW_BUSY), Keys::None, stats),
+    node(
+        "function|kill",
+        2,
+        CommandFlags::NOSCRIPT.or(CommandFlags::ALLOW_BUSY),
+        KeyPlaces::None,
+        not_busy,
+    ),
+    node("function|list", -2, CommandFlags::NOSCRIPT, KeyPlaces::None, |_, _| {
+        Reply::Array(Vec::new()).into()
+    }),
+    absent("function|load", -3, DENIED, KeyPlaces::None),
+    data("function|restore", -3, DENIED, KeyPlaces::None, restore),
+    node(
+        "function|stats",
+        2,
+        CommandFlags::NOSCRIPT.or(CommandFlags::ALLOW_BUSY),
+        KeyPlaces::None,
+        stats,
+    ),
 ];
 
 pub(super) const COMMANDS: &[Command] = &[
     node("fcall", -3, SCRIPTED, COUNTED, fcall),
-    node("fcall_ro", -3, SCRIPTED.or(Flags::READONLY), COUNTED, fcall),
+    node("fcall_ro", -3, SCRIPTED.or(CommandFlags::READONLY), COUNTED, fcall),
 ];
 
 fn fcall(node: &mut Node, call: &mut Call<'_>) -> Outcome {

@@ -8,7 +8,7 @@ use super::Command;
 use super::index::look_up;
 use crate::data::Refused;
 use crate::data::arguments::is;
-use crate::data::row::Flags;
+use crate::data::row::CommandFlags;
 use crate::node::Node;
 use crate::node::clients::{Blocked, Client, PauseKind, Queued};
 use crate::node::io::{ConnId, Outbox};
@@ -19,7 +19,7 @@ use crate::words::{Argv, Reply, Time};
 use bytes::Bytes;
 
 /// Replicas may hear of it.
-const REPLICATES: Flags = Flags::WRITE.or(Flags::MAY_REPLICATE);
+const REPLICATES: CommandFlags = CommandFlags::WRITE.or(CommandFlags::MAY_REPLICATE);
 
 /// A write to a master that has too few replicas (`min-replicas-to-write`).
 pub(in crate::node) const FEW_REPLICAS: &str = "NOREPLICAS Not enough good replicas to write.";
@@ -158,7 +158,7 @@ impl Node {
     ) {
         let Some(client) = self.clients.get_mut(conn) else { return };
         if let Some(transaction) = &mut client.transaction
-            && !command.flags.has(Flags::NEVER_QUEUED)
+            && !command.flags.has(CommandFlags::NEVER_QUEUED)
         {
             // In Redis: `queueMultiCommand`. What EXEC will refuse anyway is not kept, so its keys do
             // not count when EXEC asks whose slots they are.
@@ -193,14 +193,14 @@ impl Node {
         let enabled = || {
             command.name == "debug" && self.config.enable_debug_command.includes(client.peer.ip())
         };
-        if command.flags.has(Flags::PROTECTED) && !enabled() {
+        if command.flags.has(CommandFlags::PROTECTED) && !enabled() {
             return Err(protected(command.container()));
         }
         let must_authenticate = self.config.requirepass.is_some() && !client.authenticated;
-        if must_authenticate && !command.flags.has(Flags::NO_AUTH) {
+        if must_authenticate && !command.flags.has(CommandFlags::NO_AUTH) {
             return Err("NOAUTH Authentication required.".into());
         }
-        if client.transaction.is_some() && command.flags.has(Flags::NO_MULTI) {
+        if client.transaction.is_some() && command.flags.has(CommandFlags::NO_MULTI) {
             return Err("ERR Command not allowed inside a transaction".into());
         }
         Ok(())
@@ -213,17 +213,17 @@ impl Node {
         }
         let Some(client) = self.clients.get(conn) else { return Route::Here };
         let mut query = Query {
-            asking: client.asking || command.flags.has(Flags::ASKING),
+            asking: client.asking || command.flags.has(CommandFlags::ASKING),
             readonly: client.readonly,
-            is_write_command: command.flags.has(Flags::WRITE),
-            is_shard_pubsub: command.flags.has(Flags::SHARD_CHANNELS),
+            is_write_command: command.flags.has(CommandFlags::WRITE),
+            is_shard_pubsub: command.flags.has(CommandFlags::SHARD_CHANNELS),
             is_migrate: command.name == "migrate",
             ..Query::default()
         };
         match (&client.transaction, command.name) {
             (Some(transaction), "exec") => {
                 for Queued { flags, keys, argv: words } in &transaction.commands {
-                    query.writes |= flags.has(Flags::WRITE);
+                    query.writes |= flags.has(CommandFlags::WRITE);
                     let places = keys.places(words);
                     query.keys.extend(places.into_iter().filter_map(|at| words.get(at)));
                 }
@@ -256,7 +256,7 @@ impl Node {
     ) -> Result<(), String> {
         let Some(client) = self.clients.get(conn) else { return Ok(()) };
         let flags = all_flags(client, command);
-        let writes = flags.has(Flags::WRITE);
+        let writes = flags.has(CommandFlags::WRITE);
         let is_replica = self.replication.master().is_some();
         let config = &self.config;
         let few = self.replication.good_replicas() < config.min_replicas_to_write;
@@ -268,7 +268,7 @@ impl Node {
         }
         let subscribed = self.clients.subscriptions.count(conn) != 0;
         let old = client.protocol == Protocol::Resp2;
-        if subscribed && old && !command.flags.has(Flags::WHILE_SUBSCRIBED) {
+        if subscribed && old && !command.flags.has(CommandFlags::WHILE_SUBSCRIBED) {
             return Err(format!(
                 "ERR Can't execute '{}': only (P|S)SUBSCRIBE / (P|S)UNSUBSCRIBE / PING / QUIT / \
                  RESET are allowed in this context",
@@ -276,15 +276,15 @@ impl Node {
             ));
         }
         let stale = is_replica && !self.replication.link_is_up();
-        if stale && !config.replica_serve_stale_data && !command.flags.has(Flags::STALE) {
+        if stale && !config.replica_serve_stale_data && !command.flags.has(CommandFlags::STALE) {
             return Err("MASTERDOWN Link with MASTER is down and replica-serve-stale-data is set \
                         to 'no'."
                 .into());
         }
-        if self.is_loading(now) && !command.flags.has(Flags::LOADING) {
+        if self.is_loading(now) && !command.flags.has(CommandFlags::LOADING) {
             return Err(LOADING.into());
         }
-        if self.clients.is_monitor(conn) && flags.has(REPLICATES.or(Flags::READONLY)) {
+        if self.clients.is_monitor(conn) && flags.has(REPLICATES.or(CommandFlags::READONLY)) {
             return Err("ERR Replica can't interact with the keyspace".into());
         }
         Ok(())
@@ -367,7 +367,7 @@ fn protected(option: &str) -> String {
 }
 
 /// The flags of a command; of EXEC, with those of all that it would run.
-fn all_flags(client: &Client, command: &Command) -> Flags {
+fn all_flags(client: &Client, command: &Command) -> CommandFlags {
     let transaction = client.transaction.as_ref().filter(|_| command.name == "exec");
     let queued = transaction.iter().flat_map(|transaction| &transaction.commands);
     queued.fold(command.flags, |flags, queued| flags.or(queued.flags))

@@ -5,13 +5,13 @@
 use super::absent::not_simulated;
 use super::table::node;
 use super::{Call, Command, Outcome};
-use crate::data::Keys;
+use crate::data::KeyPlaces;
 use crate::data::arguments::{int, is};
 use crate::data::row::READ_FAST;
 use crate::node::Node;
 use crate::words::Reply;
 
-pub(super) const COMMANDS: &[Command] = &[node("lolwut", -1, READ_FAST, Keys::None, lolwut)];
+pub(super) const COMMANDS: &[Command] = &[node("lolwut", -1, READ_FAST, KeyPlaces::None, lolwut)];
 
 /// Without a drawing of its own, a version tells its number.
 fn lolwut(node: &mut Node, call: &mut Call<'_>) -> Outcome {

@@ -10,8 +10,8 @@ use super::monitor::Shown;
 use super::table::node;
 use super::{Call, Command, Outcome};
 use crate::data::arguments::{int, is, text};
-use crate::data::row::Flags;
-use crate::data::{Db, Keys, Refused};
+use crate::data::row::CommandFlags;
+use crate::data::{Db, KeyPlaces, Refused};
 use crate::node::Node;
 use crate::node::clients::{Blocked, Clients};
 use crate::node::io::{ConnId, Outbox};
@@ -20,8 +20,13 @@ use crate::words::{Argv, Millis, Reply, Time};
 use bytes::Bytes;
 use std::net::{IpAddr, SocketAddr};
 
-pub(super) const COMMANDS: &[Command] =
-    &[node("migrate", -6, Flags::WRITE.or(Flags::MOVABLE), Keys::Migrate, migrate)];
+pub(super) const COMMANDS: &[Command] = &[node(
+    "migrate",
+    -6,
+    CommandFlags::WRITE.or(CommandFlags::MOVABLE),
+    KeyPlaces::Migrate,
+    migrate,
+)];
 
 /// A timeout of 0 or less means this.
 const DEFAULT_TIMEOUT: i64 = 1000;

@@ -10,8 +10,8 @@ use super::index::look_up;
 use super::table::node;
 use super::{Call, Command, Outcome};
 use crate::data::arguments::{int, is};
-use crate::data::row::Flags;
-use crate::data::{Keys, Refused};
+use crate::data::row::CommandFlags;
+use crate::data::{KeyPlaces, Refused};
 use crate::node::Node;
 use crate::node::clients::Clients;
 use crate::node::io::{ConnId, Outbox};
@@ -21,8 +21,11 @@ use bytes::Bytes;
 pub(super) const COMMANDS: &[Command] = &[node(
     "monitor",
     1,
-    Flags::ADMIN.or(Flags::NOSCRIPT).or(Flags::LOADING).or(Flags::STALE),
-    Keys::None,
+    CommandFlags::ADMIN
+        .or(CommandFlags::NOSCRIPT)
+        .or(CommandFlags::LOADING)
+        .or(CommandFlags::STALE),
+    KeyPlaces::None,
     monitor,
 )];
 
@@ -52,7 +55,7 @@ fn monitor(node: &mut Node, call: &mut Call<'_>) -> Outcome {
 }
 
 /// Whether MONITOR hides it, or its handler shows it in time.
-const HIDDEN: Flags = Flags::SKIP_MONITOR.or(Flags::ADMIN);
+const HIDDEN: CommandFlags = CommandFlags::SKIP_MONITOR.or(CommandFlags::ADMIN);
 
 impl Node {
     /// Shows a script's command, before those of the script.

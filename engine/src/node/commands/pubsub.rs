@@ -5,47 +5,60 @@
 
 use super::table::node;
 use super::{Call, Command, Outcome};
-use crate::data::row::{Flags, group, help, key, keys_from};
-use crate::data::{Keys, Refused, matches};
+use crate::data::row::{CommandFlags, group, help, key, keys_from};
+use crate::data::{KeyPlaces, Refused, matches};
 use crate::node::Node;
 use crate::node::clients::ChannelKind;
 use crate::words::Reply;
 use bytes::Bytes;
 
-const SUBSCRIBING: Flags = Flags::PUBSUB
-    .or(Flags::NOSCRIPT)
-    .or(Flags::LOADING)
-    .or(Flags::STALE)
-    .or(Flags::WHILE_SUBSCRIBED);
-const PUBLISHING: Flags = Flags::PUBSUB.or(Flags::LOADING).or(Flags::STALE).or(Flags::FAST);
-const ASKING: Flags = Flags::PUBSUB.or(Flags::LOADING).or(Flags::STALE);
+const SUBSCRIBING: CommandFlags = CommandFlags::PUBSUB
+    .or(CommandFlags::NOSCRIPT)
+    .or(CommandFlags::LOADING)
+    .or(CommandFlags::STALE)
+    .or(CommandFlags::WHILE_SUBSCRIBED);
+const PUBLISHING: CommandFlags =
+    CommandFlags::PUBSUB.or(CommandFlags::LOADING).or(CommandFlags::STALE).or(CommandFlags::FAST);
+const ASKING: CommandFlags = CommandFlags::PUBSUB.or(CommandFlags::LOADING).or(CommandFlags::STALE);
 
 pub(super) const COMMANDS: &[Command] = &[
-    node("subscribe", -2, SUBSCRIBING, Keys::None, |node, call| {
+    node("subscribe", -2, SUBSCRIBING, KeyPlaces::None, |node, call| {
         subscribe(node, call, ChannelKind::Channel)
     }),
-    node("psubscribe", -2, SUBSCRIBING, Keys::None, |node, call| {
+    node("psubscribe", -2, SUBSCRIBING, KeyPlaces::None, |node, call| {
         subscribe(node, call, ChannelKind::Pattern)
     }),
-    node("ssubscribe", -2, SUBSCRIBING.or(Flags::SHARD_CHANNELS), keys_from(1), |node, call| {
-        subscribe(node, call, ChannelKind::Shard)
-    }),
-    node("unsubscribe", -1, SUBSCRIBING, Keys::None, |node, call| {
+    node(
+        "ssubscribe",
+        -2,
+        SUBSCRIBING.or(CommandFlags::SHARD_CHANNELS),
+        keys_from(1),
+        |node, call| subscribe(node, call, ChannelKind::Shard),
+    ),
+    node("unsubscribe", -1, SUBSCRIBING, KeyPlaces::None, |node, call| {
         unsubscribe(node, call, ChannelKind::Channel)
     }),
-    node("punsubscribe", -1, SUBSCRIBING, Keys::None, |node, call| {
+    node("punsubscribe", -1, SUBSCRIBING, KeyPlaces::None, |node, call| {
         unsubscribe(node, call, ChannelKind::Pattern)
     }),
-    node("sunsubscribe", -1, SUBSCRIBING.or(Flags::SHARD_CHANNELS), keys_from(1), |node, call| {
-        unsubscribe(node, call, ChannelKind::Shard)
-    }),
-    node("publish", 3, PUBLISHING.or(Flags::MAY_REPLICATE), Keys::None, |node, call| {
-        publish(node, call, ChannelKind::Channel)
-    }),
+    node(
+        "sunsubscribe",
+        -1,
+        SUBSCRIBING.or(CommandFlags::SHARD_CHANNELS),
+        keys_from(1),
+        |node, call| unsubscribe(node, call, ChannelKind::Shard),
+    ),
+    node(
+        "publish",
+        3,
+        PUBLISHING.or(CommandFlags::MAY_REPLICATE),
+        KeyPlaces::None,
+        |node, call| publish(node, call, ChannelKind::Channel),
+    ),
     node(
         "spublish",
         3,
-        PUBLISHING.or(Flags::MAY_REPLICATE).or(Flags::SHARD_CHANNELS),
+        PUBLISHING.or(CommandFlags::MAY_REPLICATE).or(CommandFlags::SHARD_CHANNELS),
         key(1),
         |node, call| publish(node, call, ChannelKind::Shard),
     ),
@@ -53,20 +66,20 @@ pub(super) const COMMANDS: &[Command] = &[
         "pubsub",
         -2,
         &[
-            node("pubsub|channels", -2, ASKING, Keys::None, |node, call| {
+            node("pubsub|channels", -2, ASKING, KeyPlaces::None, |node, call| {
                 list(node, call, ChannelKind::Channel)
             }),
-            node("pubsub|shardchannels", -2, ASKING, Keys::None, |node, call| {
+            node("pubsub|shardchannels", -2, ASKING, KeyPlaces::None, |node, call| {
                 list(node, call, ChannelKind::Shard)
             }),
-            node("pubsub|numsub", -2, ASKING, Keys::None, |node, call| {
+            node("pubsub|numsub", -2, ASKING, KeyPlaces::None, |node, call| {
                 count(node, call, ChannelKind::Channel)
             }),
-            node("pubsub|shardnumsub", -2, ASKING, Keys::None, |node, call| {
+            node("pubsub|shardnumsub", -2, ASKING, KeyPlaces::None, |node, call| {
                 count(node, call, ChannelKind::Shard)
             }),
             help("pubsub|help"),
-            node("pubsub|numpat", 2, ASKING, Keys::None, |node, _| {
+            node("pubsub|numpat", 2, ASKING, KeyPlaces::None, |node, _| {
                 let patterns = node.clients.subscriptions.of(ChannelKind::Pattern).len();
                 Reply::Int(patterns as i64).into()
             }),

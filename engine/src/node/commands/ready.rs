@@ -10,7 +10,7 @@ use super::monitor::Shown;
 use super::{Call, Outcome};
 use crate::data::Refused;
 use crate::data::arguments::lower;
-use crate::data::row::Flags;
+use crate::data::row::CommandFlags;
 use crate::data::wait::Wants;
 use crate::node::Node;
 use crate::node::clients::Blocked;
@@ -82,7 +82,7 @@ impl Node {
         // It was counted when it began to wait.
         let changes = self.persistence.changes();
         let outcome = self.handle(&mut call);
-        if command.flags.has(Flags::SERVED_UNCOUNTED) {
+        if command.flags.has(CommandFlags::SERVED_UNCOUNTED) {
             self.persistence.forget_changes_since(changes);
         }
         self.propagate_effects(now, out);

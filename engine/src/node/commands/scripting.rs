@@ -10,8 +10,8 @@ use super::monitor::Shown;
 use super::table::node;
 use super::{Call, Command, Outcome};
 use crate::data::arguments::{int, is, lower};
-use crate::data::row::{Flags, group, help};
-use crate::data::{Keys, Refused};
+use crate::data::row::{CommandFlags, group, help};
+use crate::data::{KeyPlaces, Refused};
 use crate::node::Node;
 use crate::node::route::{Query, Route};
 use crate::words::{Argv, Reply};
@@ -19,49 +19,62 @@ use bytes::Bytes;
 use sha1::{Digest, Sha1};
 
 /// What runs a script, be it sent along or kept as a function.
-pub(super) const SCRIPTED: Flags = Flags::NOSCRIPT
-    .or(Flags::STALE)
-    .or(Flags::SKIP_MONITOR)
-    .or(Flags::NO_MANDATORY_KEYS)
-    .or(Flags::MOVABLE)
-    .or(Flags::RUNS_SCRIPT);
+pub(super) const SCRIPTED: CommandFlags = CommandFlags::NOSCRIPT
+    .or(CommandFlags::STALE)
+    .or(CommandFlags::SKIP_MONITOR)
+    .or(CommandFlags::NO_MANDATORY_KEYS)
+    .or(CommandFlags::MOVABLE)
+    .or(CommandFlags::RUNS_SCRIPT);
 /// Its keys: as many as the second word says.
-pub(super) const COUNTED: Keys = Keys::Counted { count: 2, store: 0 };
+pub(super) const COUNTED: KeyPlaces = KeyPlaces::Counted { count: 2, store: 0 };
 
-pub(super) const COMMANDS: &[Command] = &[
-    node("eval", -3, SCRIPTED.or(Flags::MAY_REPLICATE), COUNTED, eval),
-    node("eval_ro", -3, SCRIPTED.or(Flags::READONLY), COUNTED, eval),
-    node("evalsha", -3, SCRIPTED.or(Flags::MAY_REPLICATE), COUNTED, evalsha),
-    node("evalsha_ro", -3, SCRIPTED.or(Flags::READONLY), COUNTED, evalsha),
-    group(
-        "script",
-        -2,
-        &[
-            node("script|load", 3, Flags::NOSCRIPT.or(Flags::STALE), Keys::None, |_, call| {
-                Reply::bulk(digest(&call.argv[2])).into()
-            }),
-            node("script|exists", -3, Flags::NOSCRIPT, Keys::None, |_, call| {
-                Reply::Array(call.argv[2..].iter().map(|_| Reply::Int(0)).collect()).into()
-            }),
-            node("script|flush", -2, Flags::NOSCRIPT, Keys::None, |_, call| {
-                match &call.argv[2..] {
-                    [] => Reply::OK.into(),
-                    [how] if is(how, "async") || is(how, "sync") => Reply::OK.into(),
-                    _ => Refused::text("ERR SCRIPT FLUSH only support SYNC|ASYNC option").into(),
-                }
-            }),
-            node("script|kill", 2, Flags::NOSCRIPT.or(Flags::ALLOW_BUSY), Keys::None, not_busy),
-            node("script|debug", 3, Flags::NOSCRIPT, Keys::None, |node, call| {
-                match lower(&call.argv[2]).as_str() {
-                    "no" => Reply::OK.into(),
-                    "yes" | "sync" => not_simulated(node, call),
-                    _ => Refused::text("ERR Use SCRIPT DEBUG YES/SYNC/NO").into(),
-                }
-            }),
-            help("script|help"),
-        ],
-    ),
-];
+pub(super) const COMMANDS: &[Command] =
+    &[
+        node("eval", -3, SCRIPTED.or(CommandFlags::MAY_REPLICATE), COUNTED, eval),
+        node("eval_ro", -3, SCRIPTED.or(CommandFlags::READONLY), COUNTED, eval),
+        node("evalsha", -3, SCRIPTED.or(CommandFlags::MAY_REPLICATE), COUNTED, evalsha),
+        node("evalsha_ro", -3, SCRIPTED.or(CommandFlags::READONLY), COUNTED, evalsha),
+        group(
+            "script",
+            -2,
+            &[
+                node(
+                    "script|load",
+                    3,
+                    CommandFlags::NOSCRIPT.or(CommandFlags::STALE),
+                    KeyPlaces::None,
+                    |_, call| Reply::bulk(digest(&call.argv[2])).into(),
+                ),
+                node("script|exists", -3, CommandFlags::NOSCRIPT, KeyPlaces::None, |_, call| {
+                    Reply::Array(call.argv[2..].iter().map(|_| Reply::Int(0)).collect()).into()
+                }),
+                node("script|flush", -2, CommandFlags::NOSCRIPT, KeyPlaces::None, |_, call| {
+                    match &call.argv[2..] {
+                        [] => Reply::OK.into(),
+                        [how] if is(how, "async") || is(how, "sync") => Reply::OK.into(),
+                        _ => {
+                            Refused::text("ERR SCRIPT FLUSH only support SYNC|ASYNC option").into()
+                        }
+                    }
+                }),
+                node(
+                    "script|kill",
+                    2,
+                    CommandFlags::NOSCRIPT.or(CommandFlags::ALLOW_BUSY),
+                    KeyPlaces::None,
+                    not_busy,
+                ),
+                node("script|debug", 3, CommandFlags::NOSCRIPT, KeyPlaces::None, |node, call| {
+                    match lower(&call.argv[2]).as_str() {
+                        "no" => Reply::OK.into(),
+                        "yes" | "sync" => not_simulated(node, call),
+                        _ => Refused::text("ERR Use SCRIPT DEBUG YES/SYNC/NO").into(),
+                    }
+                }),
+                help("script|help"),
+            ],
+        ),
+    ];
 
 /// No script runs longer than a moment.
 pub(super) fn not_busy(_: &mut Node, _: &mut Call<'_>) -> Outcome {
@@ -180,11 +193,11 @@ fn call_from_script(node: &mut Node, call: &mut Call<'_>, words: &[Expression]) 
         Ok(_) => return at("Wrong number of args calling Redis command from script"),
         Err(_) => return at("Unknown Redis command called from script"),
     };
-    if command.flags.has(Flags::NOSCRIPT) {
+    if command.flags.has(CommandFlags::NOSCRIPT) {
         return at("This Redis command is not allowed from script");
     }
     let is_replica = node.replication.master().is_some();
-    if command.flags.has(Flags::WRITE) && is_replica && node.config.replica_read_only {
+    if command.flags.has(CommandFlags::WRITE) && is_replica && node.config.replica_read_only {
         return Refused::ReadOnlyReplica.into();
     }
     match route_from_script(node, call, command, &argv) {
@@ -237,8 +250,8 @@ fn route_from_script(node: &Node, call: &Call<'_>, command: &Command, argv: &Arg
     let places = command.keys.places(argv);
     let query = Query {
         keys: places.into_iter().filter_map(|at| argv.get(at)).collect(),
-        writes: command.flags.has(Flags::WRITE),
-        is_write_command: command.flags.has(Flags::WRITE),
+        writes: command.flags.has(CommandFlags::WRITE),
+        is_write_command: command.flags.has(CommandFlags::WRITE),
         asking: client.is_some_and(|client| client.asking),
         readonly: client.is_some_and(|client| client.readonly),
         ..Query::default()

@@ -5,8 +5,8 @@
 use super::table::node;
 use super::{Call, Command, Outcome, command_info, config, debug, info};
 use crate::data::arguments::{int, is, text};
-use crate::data::row::{Flags, group};
-use crate::data::{Keys, Refused};
+use crate::data::row::{CommandFlags, group};
+use crate::data::{KeyPlaces, Refused};
 use crate::node::Node;
 use crate::node::clients::Blocked;
 use crate::node::dataset::Snapshot;
@@ -14,68 +14,82 @@ use crate::node::persistence::Persistence;
 use crate::node::replication::Enlisted;
 use crate::words::{Host, HostPort, Millis, Reply};
 
-const ADMIN: Flags = Flags::ADMIN.or(Flags::NOSCRIPT).or(Flags::LOADING).or(Flags::STALE);
-const OFFLINE: Flags = Flags::ADMIN.or(Flags::NOSCRIPT).or(Flags::NO_ASYNC_LOADING);
-const EVER: Flags = Flags::LOADING.or(Flags::STALE);
-const QUICK: Flags = EVER.or(Flags::FAST);
+const ADMIN: CommandFlags = CommandFlags::ADMIN
+    .or(CommandFlags::NOSCRIPT)
+    .or(CommandFlags::LOADING)
+    .or(CommandFlags::STALE);
+const OFFLINE: CommandFlags =
+    CommandFlags::ADMIN.or(CommandFlags::NOSCRIPT).or(CommandFlags::NO_ASYNC_LOADING);
+const EVER: CommandFlags = CommandFlags::LOADING.or(CommandFlags::STALE);
+const QUICK: CommandFlags = EVER.or(CommandFlags::FAST);
 
 pub(super) const COMMANDS: &[Command] = &[
-    node("time", 1, QUICK, Keys::None, time),
-    node("lastsave", 1, QUICK, Keys::None, |node, _| {
+    node("time", 1, QUICK, KeyPlaces::None, time),
+    node("lastsave", 1, QUICK, KeyPlaces::None, |node, _| {
         Reply::Int(node.persistence().saved_at().unix_s() as i64).into()
     }),
-    node("role", 1, EVER.or(Flags::NOSCRIPT).or(Flags::FAST), Keys::None, |node, _| {
-        node.replication.role_reply().into()
-    }),
-    node("wait", 3, Flags::NOSCRIPT, Keys::None, wait),
-    node("info", -1, EVER, Keys::None, info::info),
-    node("replconf", -1, ADMIN.or(Flags::ALLOW_BUSY), Keys::None, |node, call| {
+    node(
+        "role",
+        1,
+        EVER.or(CommandFlags::NOSCRIPT).or(CommandFlags::FAST),
+        KeyPlaces::None,
+        |node, _| node.replication.role_reply().into(),
+    ),
+    node("wait", 3, CommandFlags::NOSCRIPT, KeyPlaces::None, wait),
+    node("info", -1, EVER, KeyPlaces::None, info::info),
+    node("replconf", -1, ADMIN.or(CommandFlags::ALLOW_BUSY), KeyPlaces::None, |node, call| {
         optional(node.in_replication(call.now, call.out, |replication, turn| {
             replication.replconf(call.conn, &call.argv, turn)
         }))
     }),
-    node("psync", -3, OFFLINE.or(Flags::NO_MULTI), Keys::None, psync),
-    node("sync", 1, OFFLINE.or(Flags::NO_MULTI), Keys::None, sync),
+    node("psync", -3, OFFLINE.or(CommandFlags::NO_MULTI), KeyPlaces::None, psync),
+    node("sync", 1, OFFLINE.or(CommandFlags::NO_MULTI), KeyPlaces::None, sync),
     node(
         "shutdown",
         -1,
-        ADMIN.or(Flags::NO_MULTI).or(Flags::ALLOW_BUSY),
-        Keys::None,
+        ADMIN.or(CommandFlags::NO_MULTI).or(CommandFlags::ALLOW_BUSY),
+        KeyPlaces::None,
         |node, call| optional(node.shutdown_command(call.now, call.conn, &call.argv, call.out)),
     ),
-    node("replicaof", 3, OFFLINE.or(Flags::STALE), Keys::None, replicaof),
-    node("slaveof", 3, OFFLINE.or(Flags::STALE), Keys::None, replicaof),
-    node("failover", -1, Flags::ADMIN.or(Flags::NOSCRIPT).or(Flags::STALE), Keys::None, |_, _| {
-        Refused::text(
-            "ERR FAILOVER not allowed in cluster mode. Use CLUSTER FAILOVER command instead.",
-        )
-        .into()
-    }),
-    node("swapdb", 3, Flags::WRITE.or(Flags::FAST), Keys::None, |_, _| {
+    node("replicaof", 3, OFFLINE.or(CommandFlags::STALE), KeyPlaces::None, replicaof),
+    node("slaveof", 3, OFFLINE.or(CommandFlags::STALE), KeyPlaces::None, replicaof),
+    node(
+        "failover",
+        -1,
+        CommandFlags::ADMIN.or(CommandFlags::NOSCRIPT).or(CommandFlags::STALE),
+        KeyPlaces::None,
+        |_, _| {
+            Refused::text(
+                "ERR FAILOVER not allowed in cluster mode. Use CLUSTER FAILOVER command instead.",
+            )
+            .into()
+        },
+    ),
+    node("swapdb", 3, CommandFlags::WRITE.or(CommandFlags::FAST), KeyPlaces::None, |_, _| {
         Refused::text("ERR SWAPDB is not allowed in cluster mode").into()
     }),
-    node("save", 1, OFFLINE.or(Flags::NO_MULTI), Keys::None, |node, call| {
+    node("save", 1, OFFLINE.or(CommandFlags::NO_MULTI), KeyPlaces::None, |node, call| {
         node.clients.stats.rdb_saves += 1;
         node.in_persistence(call.now, call.out, Persistence::save_and_tell);
         Reply::OK.into()
     }),
-    node("bgsave", -1, OFFLINE, Keys::None, |node, call| {
+    node("bgsave", -1, OFFLINE, KeyPlaces::None, |node, call| {
         // The fork sees the dataset of this moment, and is done before anybody could look.
         node.in_persistence(call.now, call.out, Persistence::save_in_background);
         node.clients.stats.rdb_saves += 1;
         Reply::Simple("Background saving started".into()).into()
     }),
-    node("bgrewriteaof", 1, OFFLINE, Keys::None, |node, call| {
+    node("bgrewriteaof", 1, OFFLINE, KeyPlaces::None, |node, call| {
         node.in_persistence(call.now, call.out, |persistence, turn| {
             persistence.rewrite_aof(false, turn)
         });
         Reply::Simple("Background append only file rewriting started".into()).into()
     }),
-    node("debug", -2, ADMIN.or(Flags::PROTECTED), Keys::None, debug::debug),
+    node("debug", -2, ADMIN.or(CommandFlags::PROTECTED), KeyPlaces::None, debug::debug),
     group("config", -2, config::SUBCOMMANDS),
     Command {
         subcommands: command_info::SUBCOMMANDS,
-        ..node("command", -1, EVER, Keys::None, command_info::all)
+        ..node("command", -1, EVER, KeyPlaces::None, command_info::all)
     },
 ];
 

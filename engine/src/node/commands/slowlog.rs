@@ -8,8 +8,8 @@ use super::monitor::{REDACTED, Shown, secrets};
 use super::table::node;
 use super::{Call, Command, Outcome};
 use crate::data::arguments::{int, text};
-use crate::data::row::{Flags, help};
-use crate::data::{Keys, Refused};
+use crate::data::row::{CommandFlags, help};
+use crate::data::{KeyPlaces, Refused};
 use crate::node::Node;
 use crate::node::clients::Clients;
 use crate::node::io::Effect;
@@ -22,15 +22,15 @@ use std::collections::VecDeque;
 const MOST_WORDS: usize = 32;
 const LONGEST_WORD: usize = 128;
 
-const SLOW: Flags = Flags::LOADING.or(Flags::STALE).or(Flags::ADMIN);
+const SLOW: CommandFlags = CommandFlags::LOADING.or(CommandFlags::STALE).or(CommandFlags::ADMIN);
 
 pub(super) const SUBCOMMANDS: &[Command] = &[
-    node("slowlog|get", -2, SLOW, Keys::None, get),
+    node("slowlog|get", -2, SLOW, KeyPlaces::None, get),
     help("slowlog|help"),
-    node("slowlog|len", 2, SLOW, Keys::None, |node, _| {
+    node("slowlog|len", 2, SLOW, KeyPlaces::None, |node, _| {
         Reply::Int(node.slowlog.entries.len() as i64).into()
     }),
-    node("slowlog|reset", 2, SLOW, Keys::None, |node, _| {
+    node("slowlog|reset", 2, SLOW, KeyPlaces::None, |node, _| {
         node.slowlog.entries.clear();
         Reply::OK.into()
     }),
@@ -65,7 +65,8 @@ impl SlowLog {
         config: &Config,
     ) {
         let limit = config.slowlog_slower_than;
-        let skips = call.command.flags.has(Flags::SKIP_SLOWLOG) || *outcome == Outcome::Blocked;
+        let skips =
+            call.command.flags.has(CommandFlags::SKIP_SLOWLOG) || *outcome == Outcome::Blocked;
         let own = call.out.effects.get(before..).unwrap_or_default();
         let took_us: u64 = own.iter().map(slept_us).sum();
 

@@ -1,11 +1,11 @@
 //! The rows of the commands that need the whole process.
 
 use super::{Call, Outcome};
-use crate::data::Keys;
+use crate::data::KeyPlaces;
 use crate::data::row::{CommandRow, Executor, Handler};
 use crate::node::Node;
 
-pub use crate::data::row::Flags;
+pub use crate::data::row::CommandFlags;
 
 /// A command of a node, or a subcommand of one.
 pub type Command = CommandRow<Node>;
@@ -19,8 +19,8 @@ impl Executor for Node {
 pub(super) const fn node(
     name: &'static str,
     arity: i32,
-    flags: Flags,
-    keys: Keys,
+    flags: CommandFlags,
+    keys: KeyPlaces,
     handler: fn(&mut Node, &mut Call<'_>) -> Outcome,
 ) -> Command {
     Command {

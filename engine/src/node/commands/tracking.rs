@@ -8,24 +8,26 @@ use super::monitor::Shown;
 use super::table::node;
 use super::{Call, Command, Outcome};
 use crate::data::arguments::{int, is, lower, text};
-use crate::data::row::Flags;
-use crate::data::{Answer, Keys, Refused};
+use crate::data::row::CommandFlags;
+use crate::data::{Answer, KeyPlaces, Refused};
 use crate::node::Node;
 use crate::node::clients::{Tracking, TrackingMode};
 use crate::node::io::ConnId;
 use crate::words::Reply;
 use bytes::Bytes;
 
-const CLIENT: Flags = Flags::NOSCRIPT.or(Flags::LOADING).or(Flags::STALE);
+const CLIENT: CommandFlags =
+    CommandFlags::NOSCRIPT.or(CommandFlags::LOADING).or(CommandFlags::STALE);
 
 pub(super) const CACHING: Command =
-    node("client|caching", 3, CLIENT, Keys::None, |node, call| caching(node, call).into());
+    node("client|caching", 3, CLIENT, KeyPlaces::None, |node, call| caching(node, call).into());
 pub(super) const GETREDIR: Command =
-    node("client|getredir", 2, CLIENT, Keys::None, |node, call| {
+    node("client|getredir", 2, CLIENT, KeyPlaces::None, |node, call| {
         Reply::Int(redirect(node, call.conn)).into()
     });
-pub(super) const TRACKING: Command = node("client|tracking", -3, CLIENT, Keys::None, tracking);
-pub(super) const TRACKINGINFO: Command = node("client|trackinginfo", 2, CLIENT, Keys::None, info);
+pub(super) const TRACKING: Command = node("client|tracking", -3, CLIENT, KeyPlaces::None, tracking);
+pub(super) const TRACKINGINFO: Command =
+    node("client|trackinginfo", 2, CLIENT, KeyPlaces::None, info);
 
 /// What CLIENT TRACKING was told.
 #[derive(Clone, Default)]
@@ -239,8 +241,8 @@ fn info(node: &mut Node, call: &mut Call<'_>) -> Outcome {
 pub(super) fn remember_keys(node: &mut Node, call: &Call<'_>) {
     let Some(client) = node.clients.get(call.conn) else { return };
     let remembers = client.tracking.as_ref().is_some_and(Tracking::remembers);
-    let reads = call.command.flags.has(Flags::READONLY);
-    if !remembers || !reads || call.command.flags.has(Flags::RUNS_SCRIPT) {
+    let reads = call.command.flags.has(CommandFlags::READONLY);
+    if !remembers || !reads || call.command.flags.has(CommandFlags::RUNS_SCRIPT) {
         return;
     }
 

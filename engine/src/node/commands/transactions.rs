@@ -9,24 +9,30 @@ use super::index::look_up;
 use super::monitor::Shown;
 use super::table::node;
 use super::{Call, Command, Outcome};
-use crate::data::row::{Flags, keys_from};
-use crate::data::{Keys, Keyspace, Refused};
+use crate::data::row::{CommandFlags, keys_from};
+use crate::data::{KeyPlaces, Keyspace, Refused};
 use crate::node::Node;
 use crate::node::clients::{Transaction, Watched};
 use crate::node::io::{ConnId, Outbox};
 use crate::words::{Reply, Time};
 use bytes::Bytes;
 
-const QUICK: Flags =
-    Flags::NOSCRIPT.or(Flags::LOADING).or(Flags::STALE).or(Flags::FAST).or(Flags::ALLOW_BUSY);
-const SLOW: Flags = Flags::NOSCRIPT.or(Flags::LOADING).or(Flags::STALE).or(Flags::SKIP_SLOWLOG);
+const QUICK: CommandFlags = CommandFlags::NOSCRIPT
+    .or(CommandFlags::LOADING)
+    .or(CommandFlags::STALE)
+    .or(CommandFlags::FAST)
+    .or(CommandFlags::ALLOW_BUSY);
+const SLOW: CommandFlags = CommandFlags::NOSCRIPT
+    .or(CommandFlags::LOADING)
+    .or(CommandFlags::STALE)
+    .or(CommandFlags::SKIP_SLOWLOG);
 
 pub(super) const COMMANDS: &[Command] = &[
-    node("multi", 1, QUICK.or(Flags::NEVER_QUEUED), Keys::None, multi),
-    node("exec", 1, SLOW.or(Flags::NEVER_QUEUED), Keys::None, exec),
-    node("discard", 1, QUICK.or(Flags::NEVER_QUEUED), Keys::None, discard),
-    node("watch", -2, QUICK.or(Flags::NEVER_QUEUED), keys_from(1), watch),
-    node("unwatch", 1, QUICK, Keys::None, unwatch),
+    node("multi", 1, QUICK.or(CommandFlags::NEVER_QUEUED), KeyPlaces::None, multi),
+    node("exec", 1, SLOW.or(CommandFlags::NEVER_QUEUED), KeyPlaces::None, exec),
+    node("discard", 1, QUICK.or(CommandFlags::NEVER_QUEUED), KeyPlaces::None, discard),
+    node("watch", -2, QUICK.or(CommandFlags::NEVER_QUEUED), keys_from(1), watch),
+    node("unwatch", 1, QUICK, KeyPlaces::None, unwatch),
 ];
 
 fn multi(node: &mut Node, call: &mut Call<'_>) -> Outcome {

@@ -4,7 +4,7 @@
 
 use crate::node::VERSION;
 use crate::node::log::Level::Notice;
-use crate::node::log::{ServerLog, Writer};
+use crate::node::log::{LogWriter, ServerLog};
 use crate::words::Time;
 
 /// A master's own history becomes what it asks a new master for, or a replica's after a restart.
@@ -15,7 +15,7 @@ const COW: &str = "current 0 MB, peak 0 MB, average 0 MB";
 
 /// How much of its memory a child no longer shared.
 pub(in crate::node) fn tell_of_cow(log: &mut ServerLog, pid: u32, what: &str) {
-    log.write_as(Writer::Child(pid), Notice, format!("Fork CoW for {what}: {COW}"));
+    log.write_as(LogWriter::Child(pid), Notice, format!("Fork CoW for {what}: {COW}"));
 }
 
 /// The head of a dataset in a file or from a master.

@@ -54,7 +54,7 @@ impl Level {
 
 /// Who writes a line.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
-pub enum Writer {
+pub enum LogWriter {
     /// The server before it has begun to be one.
     Early,
     /// A master, or a server that does not replicate yet.
@@ -75,7 +75,7 @@ pub struct Line {
     /// How much it matters.
     pub level: Level,
     /// Who writes it.
-    pub writer: Writer,
+    pub writer: LogWriter,
     /// What it says; raw text may have several lines.
     pub text: String,
 }
@@ -86,18 +86,18 @@ pub const PID: u32 = 1;
 impl Line {
     /// Text that is printed as it is.
     pub fn raw(text: &str) -> Line {
-        Line { level: Level::Warning, writer: Writer::Raw, text: text.into() }
+        Line { level: Level::Warning, writer: LogWriter::Raw, text: text.into() }
     }
     /// As it stands in the log, without its end.
     pub fn shown(&self, at: Time) -> String {
         let Line { level, text, .. } = self;
         let (pid, letter) = match self.writer {
-            Writer::Raw => return text.clone(),
-            Writer::Signal => return format!("{PID}:signal-handler ({}) {text}", at.unix_s()),
-            Writer::Early => (PID, 'C'),
-            Writer::Master => (PID, 'M'),
-            Writer::Replica => (PID, 'S'),
-            Writer::Child(pid) => (pid, 'C'),
+            LogWriter::Raw => return text.clone(),
+            LogWriter::Signal => return format!("{PID}:signal-handler ({}) {text}", at.unix_s()),
+            LogWriter::Early => (PID, 'C'),
+            LogWriter::Master => (PID, 'M'),
+            LogWriter::Replica => (PID, 'S'),
+            LogWriter::Child(pid) => (pid, 'C'),
         };
         format!("{pid}:{letter} {} {} {text}", Stamp(at), level.mark())
     }
@@ -124,7 +124,7 @@ impl fmt::Display for Stamp {
 pub struct LogFilter {
     /// Lines that matter less are not written; none are if there is none.
     least: Option<Level>,
-    writer: Writer,
+    writer: LogWriter,
 }
 
 impl LogFilter {
@@ -132,19 +132,19 @@ impl LogFilter {
     pub fn new(config: &Config) -> LogFilter {
         let word = |name| config.get(name).unwrap_or_default();
         let least = word("logfile").is_empty().then(|| Level::from_word(&word("loglevel")));
-        LogFilter { least, writer: Writer::Master }
+        LogFilter { least, writer: LogWriter::Master }
     }
     /// The same one's as a replica or as a master.
     #[must_use]
     pub const fn replicating(self, replica: bool) -> LogFilter {
-        LogFilter { writer: if replica { Writer::Replica } else { Writer::Master }, ..self }
+        LogFilter { writer: if replica { LogWriter::Replica } else { LogWriter::Master }, ..self }
     }
 }
 
 /// Silent.
 impl Default for LogFilter {
     fn default() -> LogFilter {
-        LogFilter { least: None, writer: Writer::Master }
+        LogFilter { least: None, writer: LogWriter::Master }
     }
 }
 
@@ -167,7 +167,7 @@ impl ServerLog {
         self.write_as(self.filter.writer, level, text);
     }
     /// Writes a line in the name of another.
-    pub fn write_as(&mut self, writer: Writer, level: Level, text: impl fmt::Display) {
+    pub fn write_as(&mut self, writer: LogWriter, level: Level, text: impl fmt::Display) {
         if self.is_heard(level) {
             self.lines.push(Line { level, writer, text: text.to_string() });
         }

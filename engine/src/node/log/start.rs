@@ -3,7 +3,7 @@
 //! In Redis: `main`, `initServer`, `redisAsciiArt`, `linuxMemoryWarnings` (server.c, syscheck.c 7.0.15).
 
 use super::Level::{Notice, Warning};
-use super::{PID, ServerLog, Writer};
+use super::{LogWriter, PID, ServerLog};
 use crate::node::VERSION;
 use crate::shapes::Config;
 
@@ -13,7 +13,7 @@ const OVERCOMMIT: &str = "WARNING Memory overcommit must be enabled! Without it,
 impl ServerLog {
     /// The first lines, before the server knows which node it is.
     pub fn open(&mut self, bare: bool) {
-        let early = Writer::Early;
+        let early = LogWriter::Early;
         self.write_as(early, Warning, "oO0OoO0OoO0Oo Redis is starting oO0OoO0OoO0Oo");
         let build = "bits=64, commit=00000000, modified=0";
         let version = format!("Redis version={VERSION}, {build}, pid={PID}, just started");

@@ -9,7 +9,7 @@
 use super::{DiskTurn, Persistence};
 use crate::node::dataset::{tell_of_cow, tell_of_keys, tell_of_rdb, used_memory};
 use crate::node::log::Level::Notice;
-use crate::node::log::Writer;
+use crate::node::log::LogWriter;
 use crate::words::Time;
 
 /// The number of a process's first child. In the image the script that starts the server and its own
@@ -124,7 +124,7 @@ impl Persistence {
     pub(in crate::node) fn save_in_background(&mut self, turn: &mut DiskTurn<'_>) {
         let pid = self.children.fork();
         turn.out.log.write(Notice, format!("Background saving started by pid {pid}"));
-        turn.out.log.write_as(Writer::Child(pid), Notice, "DB saved on disk");
+        turn.out.log.write_as(LogWriter::Child(pid), Notice, "DB saved on disk");
         tell_of_cow(&mut turn.out.log, pid, "RDB");
         self.children.working = Some(Child::Saves);
 
@@ -159,7 +159,7 @@ impl Persistence {
         let text = format!("Background append only file rewriting started by pid {pid}");
         turn.out.log.write(Notice, text);
         let file = format!("Successfully created the temporary AOF base file {}", temporary(pid));
-        turn.out.log.write_as(Writer::Child(pid), Notice, file);
+        turn.out.log.write_as(LogWriter::Child(pid), Notice, file);
         tell_of_cow(&mut turn.out.log, pid, "AOF rewrite");
         self.children.working = Some(Child::Rewrites { pid, before, restarts });
     }

@@ -9,7 +9,7 @@ use crate::data::Keyspace;
 use crate::node::dataset::{Snapshot, tell_of_cow, travel_time};
 use crate::node::io::{ConnId, Outbox};
 use crate::node::log::Level::{Notice, Warning};
-use crate::node::log::Writer;
+use crate::node::log::LogWriter;
 use crate::node::turn::Turn;
 use crate::shapes::Fact;
 use crate::shapes::stream::{ClientData, ReplData};
@@ -225,7 +225,7 @@ fn tell_of_forks_end(fork: Fork, fed: &[Replica], out: &mut Outbox) {
     let fed = fed.iter().filter(|replica| replica.progress == ReplicaState::Receiving);
     let names: Vec<String> = fed.map(Replica::name).collect();
     if !diskless {
-        let child = Writer::Child(pid);
+        let child = LogWriter::Child(pid);
         out.log.write_as(child, Notice, "DB saved on disk");
         tell_of_cow(&mut out.log, pid, "RDB");
         return out.log.write(Notice, "Background saving terminated with success");

@@ -2,7 +2,7 @@
 //!
 //! In Redis: `allowProtectedAction`, `islocalClient` (networking.c).
 
-use super::setting::Setting;
+use super::setting::ConfigValue;
 use serde::{Deserialize, Serialize};
 use std::net::IpAddr;
 
@@ -30,7 +30,7 @@ impl Allowed {
     }
 }
 
-impl Setting for Allowed {
+impl ConfigValue for Allowed {
     fn read(&self) -> String {
         match self {
             Allowed::No => "no",

@@ -5,7 +5,7 @@
 //! In Redis: `keyspaceEventsStringToFlags` and back, `notifyKeyspaceEvent` (notify.c).
 
 use super::complaint::Complaint;
-use super::setting::Setting;
+use super::setting::ConfigValue;
 use serde::{Deserialize, Serialize};
 
 /// All letters, in the order of CONFIG GET.
@@ -80,7 +80,7 @@ impl Events {
     }
 }
 
-impl Setting for Events {
+impl ConfigValue for Events {
     /// Beside `A`, a real server does not say `n`, though it has it.
     fn read(&self) -> String {
         let has_all = ALL.chars().all(|letter| self.has(letter));

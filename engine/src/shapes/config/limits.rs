@@ -3,7 +3,7 @@
 //! In Redis: `clientBufferLimitsConfig` (server.h), `updateClientOutputBufferLimit` (config.c).
 
 use super::complaint::Complaint;
-use super::setting::Setting;
+use super::setting::ConfigValue;
 use serde::{Deserialize, Serialize};
 
 /// What kind of client a limit is for. A master counts as a normal one.
@@ -67,7 +67,7 @@ impl Default for OutputLimits {
     }
 }
 
-impl Setting for OutputLimits {
+impl ConfigValue for OutputLimits {
     fn read(&self) -> String {
         let one = |class: ClientClass| {
             let OutputLimit { hard, soft, seconds } = self.of(class);

@@ -1,6 +1,6 @@
 //! Where a directive's value lives: in a field that the engine acts on, or kept as text.
 //!
-//! A [`Setting`] is a field that can be read and written in the form of CONFIG GET; the text that is
+//! A [`ConfigValue`] is a field that can be read and written in the form of CONFIG GET; the text that is
 //! written has passed its directive's shape, so that a mismatch is our own mistake.
 
 use super::{AppendFsync, Config, EndpointType};
@@ -9,25 +9,25 @@ use std::fmt;
 use std::net::IpAddr;
 
 /// Where a value lives.
-pub(super) enum Place {
+pub(super) enum ConfigField {
     /// In a field of [`Config`].
-    Field(fn(&Config) -> &dyn Setting, fn(&mut Config) -> &mut dyn Setting),
+    Field(fn(&Config) -> &dyn ConfigValue, fn(&mut Config) -> &mut dyn ConfigValue),
     /// Among [`Config::others`]; this is its default.
     Kept(&'static str),
 }
 
-impl fmt::Debug for Place {
+impl fmt::Debug for ConfigField {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
-            Place::Field(..) => f.write_str("Field"),
-            Place::Kept(default) => write!(f, "Kept({default:?})"),
+            ConfigField::Field(..) => f.write_str("Field"),
+            ConfigField::Kept(default) => write!(f, "Kept({default:?})"),
         }
     }
 }
 
 macro_rules! field {
     ($name:ident) => {
-        $crate::shapes::config::setting::Place::Field(
+        $crate::shapes::config::setting::ConfigField::Field(
             |config| &config.$name,
             |config| &mut config.$name,
         )
@@ -36,12 +36,12 @@ macro_rules! field {
 pub(super) use field;
 
 /// A field with a text form.
-pub(super) trait Setting {
+pub(super) trait ConfigValue {
     fn read(&self) -> String;
     fn write(&mut self, text: &str);
 }
 
-impl Setting for bool {
+impl ConfigValue for bool {
     fn read(&self) -> String {
         (if *self { "yes" } else { "no" }).into()
     }
@@ -52,7 +52,7 @@ impl Setting for bool {
 
 macro_rules! numbers {
     ($($number:ty)*) => { $(
-        impl Setting for $number {
+        impl ConfigValue for $number {
             fn read(&self) -> String {
                 self.to_string()
             }
@@ -64,7 +64,7 @@ macro_rules! numbers {
 }
 numbers!(u16 u32 u64 i64);
 
-impl Setting for Millis {
+impl ConfigValue for Millis {
     fn read(&self) -> String {
         self.0.to_string()
     }
@@ -73,7 +73,7 @@ impl Setting for Millis {
     }
 }
 
-impl Setting for String {
+impl ConfigValue for String {
     fn read(&self) -> String {
         self.clone()
     }
@@ -82,7 +82,7 @@ impl Setting for String {
     }
 }
 
-impl Setting for Option<String> {
+impl ConfigValue for Option<String> {
     fn read(&self) -> String {
         self.clone().unwrap_or_default()
     }
@@ -91,7 +91,7 @@ impl Setting for Option<String> {
     }
 }
 
-impl Setting for Option<IpAddr> {
+impl ConfigValue for Option<IpAddr> {
     fn read(&self) -> String {
         self.map(|ip| ip.to_string()).unwrap_or_default()
     }
@@ -100,7 +100,7 @@ impl Setting for Option<IpAddr> {
     }
 }
 
-impl Setting for Vec<IpAddr> {
+impl ConfigValue for Vec<IpAddr> {
     fn read(&self) -> String {
         if self.is_empty() {
             return "* -::*".into();
@@ -118,7 +118,7 @@ impl Setting for Vec<IpAddr> {
     }
 }
 
-impl Setting for Vec<(u64, u64)> {
+impl ConfigValue for Vec<(u64, u64)> {
     fn read(&self) -> String {
         let point = |(seconds, changes): &(u64, u64)| format!("{seconds} {changes}");
         self.iter().map(point).collect::<Vec<_>>().join(" ")
@@ -129,7 +129,7 @@ impl Setting for Vec<(u64, u64)> {
     }
 }
 
-impl Setting for EndpointType {
+impl ConfigValue for EndpointType {
     fn read(&self) -> String {
         match self {
             EndpointType::Ip => "ip",
@@ -147,7 +147,7 @@ impl Setting for EndpointType {
     }
 }
 
-impl Setting for AppendFsync {
+impl ConfigValue for AppendFsync {
     fn read(&self) -> String {
         match self {
             AppendFsync::Always => "always",

@@ -4,7 +4,7 @@
 //! and CONFIG SET all read these rows. In Redis: `static_configs` (config.c). Absent: the hidden
 //! directives of Redis's own tests.
 
-use super::setting::{Place, Place::Kept, field};
+use super::setting::{ConfigField, ConfigField::Kept, field};
 use super::shape::Shape::{
     self, Addresses, Hostname, List, MemoryOrPercent, OneOf, OutputLimits, SavePoints,
 };
@@ -23,7 +23,7 @@ const PROTECTED: &[&str] = &["no", "yes", "local"];
 
 /// A configuration directive.
 #[derive(Debug)]
-pub struct Directive {
+pub struct ConfigDirective {
     /// Its name.
     pub name: &'static str,
     /// Its older name, still accepted.
@@ -31,13 +31,13 @@ pub struct Directive {
     /// What may be written after it.
     pub shape: Shape,
     /// When it may change.
-    pub when: When,
-    pub(super) place: Place,
+    pub when: Mutability,
+    pub(super) place: ConfigField,
 }
 
 /// When a directive may change.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub enum When {
+pub enum Mutability {
     /// Also with CONFIG SET.
     Anytime,
     /// Only before the server starts.
@@ -46,17 +46,17 @@ pub enum When {
     Protected,
 }
 
-impl Directive {
-    const fn alias(mut self, name: &'static str) -> Directive {
+impl ConfigDirective {
+    const fn alias(mut self, name: &'static str) -> ConfigDirective {
         self.alias = Some(name);
         self
     }
-    const fn at_start(mut self) -> Directive {
-        self.when = When::AtStart;
+    const fn at_start(mut self) -> ConfigDirective {
+        self.when = Mutability::AtStart;
         self
     }
-    const fn protected(mut self) -> Directive {
-        self.when = When::Protected;
+    const fn protected(mut self) -> ConfigDirective {
+        self.when = Mutability::Protected;
         self
     }
     /// Whether it answers to `name`, in any case of letters.
@@ -70,12 +70,12 @@ const fn int(min: i64, max: i64) -> Shape {
     Shape::Integer { min, max }
 }
 
-const fn row(name: &'static str, place: Place, shape: Shape) -> Directive {
-    Directive { name, alias: None, shape, when: When::Anytime, place }
+const fn row(name: &'static str, place: ConfigField, shape: Shape) -> ConfigDirective {
+    ConfigDirective { name, alias: None, shape, when: Mutability::Anytime, place }
 }
 
 /// All directives, by name.
-pub static DIRECTIVES: &[Directive] = &[
+pub static DIRECTIVES: &[ConfigDirective] = &[
     row("acl-pubsub-default", Kept("resetchannels"), OneOf(&["allchannels", "resetchannels"])),
     row("aclfile", Kept(""), TEXT).at_start(),
     row("acllog-max-len", Kept("128"), int(0, I64)),

@@ -1,6 +1,6 @@
 //! What an `awk` program does with a text.
 
-use super::{Does, Program, Value, When};
+use super::{AwkProgram, Does, Value, When};
 use crate::shell::budget::LONGEST;
 use crate::shell::print::padded;
 use crate::shell::regex::Regex;
@@ -25,7 +25,7 @@ enum Stop {
 
 /// What a program prints about a text, and its exit code; `None` if it cannot be followed.
 pub(in crate::shell) fn run<'a>(
-    program: &Program,
+    program: &AwkProgram,
     text: &str,
     between: Option<&str>,
     set: impl Iterator<Item = (&'a str, &'a str)>,
@@ -74,7 +74,7 @@ impl Run {
         self.line = line.to_owned();
         self.variables.insert("NF".into(), self.fields.len().to_string());
     }
-    fn rules(&mut self, program: &Program, when: impl Fn(&When) -> bool) -> Option<i32> {
+    fn rules(&mut self, program: &AwkProgram, when: impl Fn(&When) -> bool) -> Option<i32> {
         for (rule, does) in program.0.iter().filter(|(rule, _)| when(rule)) {
             if let When::If(test) = rule
                 && !self.holds(test)

@@ -4,12 +4,12 @@
 //! here-document is read where it is announced, and passed over when its line comes.
 
 use super::Broken;
-use crate::shell::syntax::{How, List, Part, Word, unescaped};
+use crate::shell::syntax::{CommandList, How, Word, WordPart, unescaped};
 use std::collections::BTreeMap;
 
 /// A piece of a script.
 #[derive(Clone, PartialEq, Eq, Debug)]
-pub(super) enum Token {
+pub(super) enum ShellToken {
     Word(Word),
     /// `;`, `&&`, `|`, a newline, ...
     Sign(&'static str),
@@ -63,12 +63,12 @@ impl Lexer {
         if self.depth < DEPTH { Ok(()) } else { Err(Broken) }
     }
 
-    pub(super) fn token(&mut self) -> Result<Token, Broken> {
+    pub(super) fn token(&mut self) -> Result<ShellToken, Broken> {
         while let Some(' ' | '\t' | '\r') = self.peek() {
             self.at += 1;
         }
         match self.peek() {
-            None => return Ok(Token::End),
+            None => return Ok(ShellToken::End),
             Some('#') => {
                 while self.peek().is_some_and(|letter| letter != '\n') {
                     self.at += 1;
@@ -77,15 +77,15 @@ impl Lexer {
             }
             Some('\n') => {
                 self.at = self.jumps.get(&self.at).copied().unwrap_or(self.at + 1);
-                return Ok(Token::Sign("\n"));
+                return Ok(ShellToken::Sign("\n"));
             }
             Some(_) => {}
         }
         if let Some(sign) = SIGNS.iter().find(|sign| self.starts(sign)) {
             self.at += sign.len();
-            return Ok(Token::Sign(sign));
+            return Ok(ShellToken::Sign(sign));
         }
-        Ok(Token::Word(self.word(&|letter| " \t\r\n;&|<>()".contains(letter))?))
+        Ok(ShellToken::Word(self.word(&|letter| " \t\r\n;&|<>()".contains(letter))?))
     }
 
     /// A word up to an unquoted letter that ends it.
@@ -173,11 +173,11 @@ impl Lexer {
     fn expansion(&mut self, sign: char, word: &mut Word, quoted: bool) -> Result<(), Broken> {
         self.enter()?;
         let part = if sign == '`' {
-            Part::Output { list: self.backticks()?, quoted }
+            WordPart::Output { list: self.backticks()?, quoted }
         } else if self.skips("((") {
-            Part::Number { word: self.arithmetic()?, quoted }
+            WordPart::Number { word: self.arithmetic()?, quoted }
         } else if self.skips("(") {
-            Part::Output { list: self.list_until_parenthesis()?, quoted }
+            WordPart::Output { list: self.list_until_parenthesis()?, quoted }
         } else if self.skips("{") {
             self.braced(quoted)?
         } else {
@@ -187,14 +187,14 @@ impl Lexer {
                 word.add('$', true);
                 return Ok(());
             }
-            Part::Variable { name, index: None, how: How::Plain, quoted }
+            WordPart::Variable { name, index: None, how: How::Plain, quoted }
         };
         self.depth -= 1;
         word.0.push(part);
         Ok(())
     }
 
-    fn backticks(&mut self) -> Result<List, Broken> {
+    fn backticks(&mut self) -> Result<CommandList, Broken> {
         let mut inside = String::new();
         loop {
             match self.next().ok_or(Broken)? {
@@ -246,7 +246,7 @@ impl Lexer {
     }
 
     /// `${...}`
-    fn braced(&mut self, quoted: bool) -> Result<Part, Broken> {
+    fn braced(&mut self, quoted: bool) -> Result<WordPart, Broken> {
         let length = self.starts("#") && !self.starts("#}") && self.skips("#");
         let indirect = self.starts("!") && !self.starts("!}") && self.skips("!");
         let mut name = self.name();
@@ -269,7 +269,7 @@ impl Lexer {
         if name.is_empty() || !self.skips("}") {
             return Err(Broken);
         }
-        Ok(Part::Variable { name, index, how, quoted })
+        Ok(WordPart::Variable { name, index, how, quoted })
     }
 
     /// A word inside of braces: what is quoted around it is quoted in it.
@@ -320,13 +320,13 @@ impl Lexer {
 
     /// The text of a here-document that is announced here; `indented`: without its leading tabs.
     pub(super) fn here(&mut self, indented: bool) -> Result<Word, Broken> {
-        let Token::Word(end) = self.token()? else { return Err(Broken) };
-        let raw = end.0.iter().any(|part| matches!(part, Part::Text { quoted: true, .. }));
+        let ShellToken::Word(end) = self.token()? else { return Err(Broken) };
+        let raw = end.0.iter().any(|part| matches!(part, WordPart::Text { quoted: true, .. }));
         let end: String = end
             .0
             .iter()
             .map(|part| match part {
-                Part::Text { text, .. } => text.as_str(),
+                WordPart::Text { text, .. } => text.as_str(),
                 _ => "",
             })
             .collect();
@@ -349,7 +349,7 @@ impl Lexer {
         }
         self.jumps.insert(line, at.min(self.text.len()));
         if raw {
-            Ok(Word(vec![Part::Text { text: body, quoted: true }]))
+            Ok(Word(vec![WordPart::Text { text: body, quoted: true }]))
         } else {
             Lexer::document(&body)
         }
@@ -359,11 +359,11 @@ impl Lexer {
 impl Word {
     fn add(&mut self, letter: char, is_quoted: bool) {
         match self.0.last_mut() {
-            Some(Part::Text { text, quoted }) if *quoted == is_quoted => text.push(letter),
-            _ => self.0.push(Part::Text { text: letter.into(), quoted: is_quoted }),
+            Some(WordPart::Text { text, quoted }) if *quoted == is_quoted => text.push(letter),
+            _ => self.0.push(WordPart::Text { text: letter.into(), quoted: is_quoted }),
         }
     }
     fn add_text(&mut self, text: &str, quoted: bool) {
-        self.0.push(Part::Text { text: text.into(), quoted });
+        self.0.push(WordPart::Text { text: text.into(), quoted });
     }
 }

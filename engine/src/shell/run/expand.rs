@@ -6,8 +6,8 @@
 use super::Shell;
 use crate::shell::braces::braces;
 use crate::shell::budget::afford;
-use crate::shell::syntax::{How, Part, Word};
-use crate::shell::tape::{Flow, Stop};
+use crate::shell::syntax::{How, Word, WordPart};
+use crate::shell::tape::{ShellFlow, ShellStop};
 use crate::shell::{number, pattern};
 use crate::words::order::Arrange;
 
@@ -74,7 +74,7 @@ pub(in crate::shell) fn letters(word: &Word) -> Option<&str> {
 
 impl Shell<'_> {
     /// The words of a command.
-    pub(in crate::shell) fn words(&mut self, words: &[Word]) -> Flow<Vec<String>> {
+    pub(in crate::shell) fn words(&mut self, words: &[Word]) -> ShellFlow<Vec<String>> {
         let mut all = Vec::new();
         for word in words {
             let braced = if self.state.bash { braces(word)? } else { vec![word.clone()] };
@@ -93,7 +93,7 @@ impl Shell<'_> {
     }
 
     /// A word as one text.
-    pub(in crate::shell) fn one(&mut self, word: &Word) -> Flow<String> {
+    pub(in crate::shell) fn one(&mut self, word: &Word) -> ShellFlow<String> {
         let mut text = String::new();
         for piece in self.deeper(|shell| shell.pieces(word))? {
             match piece.kind {
@@ -106,7 +106,7 @@ impl Shell<'_> {
     }
 
     /// A word as a pattern.
-    pub(in crate::shell) fn pattern(&mut self, word: &Word) -> Flow<String> {
+    pub(in crate::shell) fn pattern(&mut self, word: &Word) -> ShellFlow<String> {
         let mut text = String::new();
         for piece in self.deeper(|shell| shell.pieces(word))? {
             match piece.kind {
@@ -127,7 +127,7 @@ impl Shell<'_> {
         }
     }
 
-    fn fields(&mut self, word: &Word) -> Flow<Vec<Field>> {
+    fn fields(&mut self, word: &Word) -> ShellFlow<Vec<Field>> {
         let between = self.state.get("IFS").unwrap_or(" \t\n").to_owned();
         let (mut done, mut open): (Vec<Field>, Option<Field>) = (Vec::new(), None);
         let pieces = self.deeper(|shell| shell.pieces(word))?;
@@ -168,21 +168,21 @@ impl Shell<'_> {
         Ok(done)
     }
 
-    fn pieces(&mut self, word: &Word) -> Flow<Vec<Piece>> {
+    fn pieces(&mut self, word: &Word) -> ShellFlow<Vec<Piece>> {
         let (mut pieces, mut bytes) = (Vec::new(), 0);
         for part in &word.0 {
             let (text, quoted) = match part {
-                Part::Text { text, quoted } => {
+                WordPart::Text { text, quoted } => {
                     let kind = if *quoted { Kind::Quoted } else { Kind::Written };
                     pieces.push(Piece { text: text.clone(), kind });
                     continue;
                 }
-                Part::Output { list, quoted } => {
+                WordPart::Output { list, quoted } => {
                     let text = self.catch(|shell| shell.apart(|shell| shell.list(list)))?;
                     (text.trim_end_matches('\n').to_owned(), *quoted)
                 }
-                Part::Number { word, quoted } => (self.number(word)?.to_string(), *quoted),
-                Part::Variable { name, index, how, quoted } => {
+                WordPart::Number { word, quoted } => (self.number(word)?.to_string(), *quoted),
+                WordPart::Variable { name, index, how, quoted } => {
                     let values = self.variable(name, index.as_ref(), how, *quoted)?;
                     bytes += values.bytes();
                     afford(bytes)?;
@@ -222,7 +222,7 @@ impl Shell<'_> {
     }
 
     /// What a variable has, before anything is done with it.
-    fn values(&mut self, name: &str, index: Option<&Word>) -> Flow<Values> {
+    fn values(&mut self, name: &str, index: Option<&Word>) -> ShellFlow<Values> {
         let state = &self.state;
         let args = || state.args.get(1..).unwrap_or_default().to_vec();
         let one = |text: String| Ok(Values::One(Some(text)));
@@ -258,7 +258,7 @@ impl Shell<'_> {
         index: Option<&Word>,
         how: &How,
         quoted: bool,
-    ) -> Flow<Values> {
+    ) -> ShellFlow<Values> {
         let values = self.values(name, index)?;
         let one = |text: String| Ok(Values::One(Some(text)));
         match how {
@@ -312,7 +312,7 @@ impl Shell<'_> {
         }
     }
 
-    fn each(&mut self, values: Values, of: impl Fn(&str) -> String) -> Flow<Values> {
+    fn each(&mut self, values: Values, of: impl Fn(&str) -> String) -> ShellFlow<Values> {
         let size = values.bytes();
         // Matching takes up to the square of the length.
         self.spend(size.saturating_mul(size) / 4096)?;
@@ -333,7 +333,7 @@ impl Shell<'_> {
         empty: bool,
         word: &Word,
         quoted: bool,
-    ) -> Flow<Values> {
+    ) -> ShellFlow<Values> {
         let is_set = match &values {
             Values::One(None) => false,
             Values::One(Some(text)) => !(empty && text.is_empty()),
@@ -348,7 +348,7 @@ impl Shell<'_> {
                     "sh: {name}: {}\n",
                     if why.is_empty() { "parameter not set" } else { &why }
                 ))?;
-                Err(Stop::Exit(2))
+                Err(ShellStop::Exit(2))
             }
             ('=', false) => {
                 let text = self.one(word)?;

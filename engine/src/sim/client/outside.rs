@@ -17,7 +17,7 @@ use crate::sim::World;
 use crate::sim::action::Place;
 use crate::sim::client::{ClientEvent, ClientKind};
 use crate::sim::connection::End;
-use crate::sim::entry::{Answer, Cause, Log};
+use crate::sim::entry::{Cause, Log, OutsideReply};
 use crate::sim::ids::{ClientId, EntryId};
 use crate::sim::kernel::weight;
 use crate::sim::packet::Payload;
@@ -167,7 +167,7 @@ impl World {
             ClientEvent::Reply(reply, protocol) => {
                 self.answers += 1;
                 let (nth, at, after) = (self.answers, self.now, EntryId(self.entries));
-                log.answer(Answer { nth, at, after, to: client, reply: &reply, protocol });
+                log.answer(OutsideReply { nth, at, after, to: client, reply: &reply, protocol });
             }
             ClientEvent::Failed(_) | ClientEvent::Closed | ClientEvent::Stream => {
                 let cut = self.outside_mut(client).is_some_and(|outside| outside.begun);

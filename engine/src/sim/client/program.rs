@@ -7,7 +7,7 @@ mod commands;
 mod stdin;
 
 use super::{ClientEvent, ClientKind};
-use crate::cli::io::{Answer, Env, LinkId, Output, Request, Step, Stream, Then};
+use crate::cli::io::{CliAnswer, CliEnv, CliStep, LinkId, Output, OutputStream, Request, Then};
 use crate::manager::Process;
 use crate::node::io::{ConnId, Port};
 use crate::shapes::spec::ContainerIx;
@@ -20,7 +20,7 @@ use crate::sim::entry::{Cause, Log, What, Who};
 use crate::sim::ids::{ClientId, EntryId};
 use crate::sim::packet::Payload;
 use crate::sim::transport::Dial;
-use crate::sim::workload::{Application, Load, Workload, Writer};
+use crate::sim::workload::{Application, Load, RunningApplication, Workload};
 use crate::words::{Millis, Reply, Time};
 use bytes::Bytes;
 use commands::Commands;
@@ -45,11 +45,11 @@ enum ProgramKind {
     RedisCli(Box<Process>),
     Shell(Box<Commands>),
     Workload(Box<Workload>),
-    Application(Box<Writer>),
+    Application(Box<RunningApplication>),
 }
 
 impl ProgramKind {
-    fn start(&mut self, now: Time) -> Step {
+    fn start(&mut self, now: Time) -> CliStep {
         match self {
             ProgramKind::RedisCli(process) => process.start(now),
             ProgramKind::Shell(commands) => commands.start(now),
@@ -57,7 +57,7 @@ impl ProgramKind {
             ProgramKind::Application(writer) => writer.start(now),
         }
     }
-    fn resume(&mut self, now: Time, answer: Answer) -> Step {
+    fn resume(&mut self, now: Time, answer: CliAnswer) -> CliStep {
         match self {
             ProgramKind::RedisCli(process) => process.resume(now, answer),
             ProgramKind::Shell(commands) => commands.resume(now, answer),
@@ -120,7 +120,8 @@ impl World {
         because: Option<EntryId>,
         log: &mut dyn Log,
     ) -> ClientId {
-        let env = Env { term_xterm: true, stdin_tty: true, stdout_tty: true, ..Env::default() };
+        let env =
+            CliEnv { term_xterm: true, stdin_tty: true, stdout_tty: true, ..CliEnv::default() };
         let run = ProgramKind::RedisCli(Box::new(Process::new(argv, env)));
         let command = Command { run, stdin: None, owner: None };
         self.start_program(at, command, because, log)
@@ -142,7 +143,7 @@ impl World {
             ([shell, flag, _, ..], Place::Container(ix)) if shell == "sh" && flag == "-c" => {
                 ProgramKind::Shell(Box::new(Commands::new(self.start_of(ix, argv, stdin))))
             }
-            _ => ProgramKind::RedisCli(Box::new(Process::new(argv, Env::default()))),
+            _ => ProgramKind::RedisCli(Box::new(Process::new(argv, CliEnv::default()))),
         };
         self.start_program(at, Command { run, stdin, owner }, because, log)
     }
@@ -170,7 +171,8 @@ impl World {
         entry: EntryId,
         log: &mut dyn Log,
     ) -> ClientId {
-        let writer = Writer::new(application, self.clients.number(), self.door_from(at, door));
+        let writer =
+            RunningApplication::new(application, self.clients.number(), self.door_from(at, door));
         let run = ProgramKind::Application(Box::new(writer));
         self.start_program(at, Command { run, stdin: None, owner: None }, Some(entry), log)
     }
@@ -213,7 +215,7 @@ impl World {
     fn resume_program(
         &mut self,
         client: ClientId,
-        answer: Answer,
+        answer: CliAnswer,
         cause: Option<Cause>,
         log: &mut dyn Log,
     ) {
@@ -229,7 +231,7 @@ impl World {
     fn follow(
         &mut self,
         client: ClientId,
-        mut step: Step,
+        mut step: CliStep,
         cause: Option<Cause>,
         log: &mut dyn Log,
     ) {
@@ -290,7 +292,7 @@ impl World {
         request: &Request,
         cause: Option<Cause>,
         log: &mut dyn Log,
-    ) -> Option<Answer> {
+    ) -> Option<CliAnswer> {
         let because = cause.and_then(Cause::because);
         match request {
             Request::Connect { link, host, port } => {
@@ -298,7 +300,9 @@ impl World {
             }
             Request::Call { link, argv } => {
                 let link = self.program_mut(client)?.links.get(link);
-                let Some(link) = link.filter(|link| link.open) else { return Some(Answer::Closed) };
+                let Some(link) = link.filter(|link| link.open) else {
+                    return Some(CliAnswer::Closed);
+                };
                 let to = link.conn.other();
                 let payload = Payload::Client(ClientData::Request(argv.clone()));
                 self.transmit(to, payload, because, log);
@@ -306,8 +310,10 @@ impl World {
             }
             Request::Listen { link } => {
                 let link = self.program_mut(client)?.links.get_mut(link);
-                let Some(link) = link.filter(|link| link.open) else { return Some(Answer::Closed) };
-                link.replies.pop_front().map(Answer::Reply)
+                let Some(link) = link.filter(|link| link.open) else {
+                    return Some(CliAnswer::Closed);
+                };
+                link.replies.pop_front().map(CliAnswer::Reply)
             }
             Request::Sleep(span) => {
                 let at = self.now + *span;
@@ -317,12 +323,12 @@ impl World {
             }
             Request::Resolve { host } => {
                 let place = self.clients.all.get(&client)?.place;
-                Some(Answer::Resolved(self.resolve(place, host).map(|ip| ip.to_string())))
+                Some(CliAnswer::Resolved(self.resolve(place, host).map(|ip| ip.to_string())))
             }
             Request::WriteFile { path, .. } => Some(if folder_exists(path) {
-                Answer::Done
+                CliAnswer::Done
             } else {
-                Answer::NotWritten("No such file or directory".into())
+                CliAnswer::NotWritten("No such file or directory".into())
             }),
             Request::ReadLine { .. } => self.program_mut(client)?.read_line(),
             Request::ReadBytes { most } => {
@@ -345,13 +351,13 @@ impl World {
         port: i32,
         because: Option<EntryId>,
         log: &mut dyn Log,
-    ) -> Option<Answer> {
+    ) -> Option<CliAnswer> {
         let place = self.clients.all.get(&client)?.place;
         if let Some(old) = self.program_mut(client)?.links.remove(&link) {
             self.close(old.conn, because, log);
         }
         if port < 0 {
-            return Some(Answer::NotConnected("Servname not supported for ai_socktype".into()));
+            return Some(CliAnswer::NotConnected("Servname not supported for ai_socktype".into()));
         }
         let Some(ip) = self.resolve(place, host) else {
             // Nobody listens on IPv6 here.
@@ -359,7 +365,7 @@ impl World {
                 Ok(_) => "Connection refused",
                 Err(_) => "Name or service not known",
             };
-            return Some(Answer::NotConnected(why.into()));
+            return Some(CliAnswer::NotConnected(why.into()));
         };
         // A port of more than 16 bits loses the rest, as in C.
         let conn = self.connections.fresh();
@@ -391,22 +397,22 @@ impl World {
         }
         let answer = match (&program.waiting, heard) {
             (Some(Request::Connect { link, .. }), ClientEvent::Connected) if *link == id => {
-                Answer::Connected
+                CliAnswer::Connected
             }
             (Some(Request::Connect { link, .. }), ClientEvent::Failed(why)) if *link == id => {
-                Answer::NotConnected(why.to_string())
+                CliAnswer::NotConnected(why.to_string())
             }
             (Some(Request::Call { link, .. } | Request::Listen { link }), ClientEvent::Closed)
                 if *link == id =>
             {
-                Answer::Closed
+                CliAnswer::Closed
             }
             (
                 Some(Request::Call { link, .. } | Request::Listen { link }),
                 ClientEvent::Reply(..),
             ) if *link == id => {
                 let next = program.links.get_mut(&id).and_then(|link| link.replies.pop_front());
-                next.map_or(Answer::Closed, Answer::Reply)
+                next.map_or(CliAnswer::Closed, CliAnswer::Reply)
             }
             _ => return,
         };
@@ -420,10 +426,10 @@ impl World {
         // It has waited long enough: a client library gives such a connection up.
         let (link, answer) = match program.waiting {
             Some(Request::Connect { link, .. }) => {
-                (Some(link), Answer::NotConnected("Connection timed out".into()))
+                (Some(link), CliAnswer::NotConnected("Connection timed out".into()))
             }
-            Some(Request::Call { link, .. }) => (Some(link), Answer::Closed),
-            _ => (None, Answer::Done),
+            Some(Request::Call { link, .. }) => (Some(link), CliAnswer::Closed),
+            _ => (None, CliAnswer::Done),
         };
         if let Some(link) = link.and_then(|link| program.links.remove(&link)) {
             self.close(link.conn, None, log);
@@ -465,9 +471,9 @@ impl World {
         let Some(program) = self.program_mut(client) else { return };
         let cause = Some(Cause::Entry(entry));
         if let Some(Request::Listen { .. }) = program.waiting {
-            return self.resume_program(client, Answer::Interrupted, cause, log);
+            return self.resume_program(client, CliAnswer::Interrupted, cause, log);
         }
-        let output = Output { stream: Stream::Stdout, bytes: Bytes::from_static(b"^C\n") };
+        let output = Output { stream: OutputStream::Stdout, bytes: Bytes::from_static(b"^C\n") };
         self.note(Who::Client(client), What::Output(output), cause, log);
         self.program_exits(client, 130, cause, log);
     }

@@ -10,8 +10,8 @@
 //! depends on its seed and on the answers it hears. Absent: reads, pipelines, more than one write at a time.
 
 use super::guide::{Guide, Tried};
-use super::ledger::{Findings, Ledger};
-use crate::cli::io::{Request, Step, Then};
+use super::ledger::{Findings, WriteLedger};
+use crate::cli::io::{CliStep, Request, Then};
 use crate::cli::tape::{Flow, Stop, Tape};
 use crate::words::{Argv, Millis, Reply, Rng, Seed, Slot, Time};
 use bytes::Bytes;
@@ -51,12 +51,12 @@ pub struct Write {
     /// When it was sent.
     pub sent_at: Time,
     /// What came of it.
-    pub came: Came,
+    pub came: WriteOutcome,
 }
 
 /// What came of a write.
 #[derive(Clone, PartialEq, Eq, Debug)]
-pub enum Came {
+pub enum WriteOutcome {
     /// It was acknowledged by the first server that was asked.
     Fine,
     /// It was acknowledged, after so many answers MOVED and ASK.
@@ -82,7 +82,7 @@ const REMEMBERED: usize = 64;
 
 /// A running application.
 #[derive(Clone, Debug)]
-pub(in crate::sim) struct Writer {
+pub(in crate::sim) struct RunningApplication {
     application: Application,
     /// Its lists have this in front, so that two applications never share one.
     prefix: String,
@@ -91,7 +91,7 @@ pub(in crate::sim) struct Writer {
     lengths: BTreeMap<u32, i64>,
     /// When the values that are remembered were sent.
     sent: BTreeMap<u32, Time>,
-    ledger: Ledger,
+    ledger: WriteLedger,
     guide: Guide,
     stage: Stage,
     tape: Tape,
@@ -111,20 +111,20 @@ enum Stage {
     Rest,
 }
 
-impl Writer {
+impl RunningApplication {
     /// One that begins at a server it was told of.
     pub(in crate::sim) fn new(
         application: &Application,
         number: u32,
         door: SocketAddrV4,
-    ) -> Writer {
-        Writer {
+    ) -> RunningApplication {
+        RunningApplication {
             application: application.clone(),
             prefix: format!("app{number}"),
             nth: 1,
             lengths: BTreeMap::new(),
             sent: BTreeMap::new(),
-            ledger: Ledger::default(),
+            ledger: WriteLedger::default(),
             guide: Guide::new(door),
             stage: Stage::Push,
             tape: Tape::default(),
@@ -137,13 +137,17 @@ impl Writer {
         self.application.patience
     }
     /// Runs until the first request.
-    pub(in crate::sim) fn start(&mut self, now: Time) -> Step {
+    pub(in crate::sim) fn start(&mut self, now: Time) -> CliStep {
         self.now = now;
         self.tape = Tape::new(now);
         self.advance(now)
     }
     /// Takes the answer to the last request and runs until the next one.
-    pub(in crate::sim) fn resume(&mut self, now: Time, answer: crate::cli::io::Answer) -> Step {
+    pub(in crate::sim) fn resume(
+        &mut self,
+        now: Time,
+        answer: crate::cli::io::CliAnswer,
+    ) -> CliStep {
         self.tape.record(now, answer);
         self.advance(now)
     }
@@ -152,7 +156,7 @@ impl Writer {
         std::mem::take(&mut self.told)
     }
 
-    fn advance(&mut self, now: Time) -> Step {
+    fn advance(&mut self, now: Time) -> CliStep {
         let then = loop {
             self.tape.rewind();
             match self.step() {
@@ -165,7 +169,7 @@ impl Writer {
                 Err(Stop::Exit(code)) => break Then::Exit(code),
             }
         };
-        Step { printed: Vec::new(), then }
+        CliStep { printed: Vec::new(), then }
     }
 
     /// Does the stage to its end; its books change only then.
@@ -197,12 +201,12 @@ impl Writer {
         let (came, next) = match tried {
             Tried::Answer(Reply::Int(length)) => (fine(detours), self.note_length(key, length)),
             Tried::Answer(reply) => {
-                (Came::Refused(reply.as_error().unwrap_or("?").into()), Stage::Rest)
+                (WriteOutcome::Refused(reply.as_error().unwrap_or("?").into()), Stage::Rest)
             }
-            Tried::Refused(why) => (Came::Refused(why), Stage::Rest),
+            Tried::Refused(why) => (WriteOutcome::Refused(why), Stage::Rest),
             Tried::NoAnswer => {
                 self.note(key, false);
-                (Came::NoAnswer, Stage::Rest)
+                (WriteOutcome::NoAnswer, Stage::Rest)
             }
         };
         self.tell(key, self.nth, self.now, came);
@@ -238,7 +242,7 @@ impl Writer {
         findings.compare(&name, self.ledger.written(key), &values);
         for loss in &findings.lost {
             let sent_at = self.sent.get(&loss.value).copied().unwrap_or(self.now);
-            self.tell(key, loss.value, sent_at, Came::Lost);
+            self.tell(key, loss.value, sent_at, WriteOutcome::Lost);
         }
         for gone in self.ledger.settle(key, &values) {
             self.sent.remove(&gone);
@@ -246,7 +250,7 @@ impl Writer {
         Ok(Stage::Rest)
     }
 
-    fn tell(&mut self, key: u32, nth: u32, sent_at: Time, came: Came) {
+    fn tell(&mut self, key: u32, nth: u32, sent_at: Time, came: WriteOutcome) {
         let key = self.name(key);
         let slot = Slot::of(key.as_bytes());
         self.told.push(Write { nth, key, slot, sent_at, came });
@@ -257,8 +261,8 @@ impl Writer {
     }
 }
 
-fn fine([moved, asked]: [u32; 2]) -> Came {
-    if moved + asked == 0 { Came::Fine } else { Came::Redirected { moved, asked } }
+fn fine([moved, asked]: [u32; 2]) -> WriteOutcome {
+    if moved + asked == 0 { WriteOutcome::Fine } else { WriteOutcome::Redirected { moved, asked } }
 }
 
 fn words<const N: usize>(words: [&str; N]) -> Argv {

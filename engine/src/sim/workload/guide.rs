@@ -5,7 +5,7 @@
 //! server is gone it asks another one anew. What it waits for (a failover, a slot on its way) it
 //! tries again after a short rest, for half a minute.
 
-use crate::cli::io::{Answer, LinkId, Request};
+use crate::cli::io::{CliAnswer, LinkId, Request};
 use crate::cli::tape::{Flow, Tape};
 use crate::words::{Argv, Millis, Reply, Slot};
 use std::collections::{BTreeMap, BTreeSet};
@@ -31,7 +31,7 @@ pub struct Detours {
 
 /// What came of a command.
 #[derive(Clone, PartialEq, Debug)]
-pub(super) enum Outcome {
+pub(super) enum RoutedOutcome {
     /// A server answered.
     Answer(Reply),
     /// The connection was closed before the answer: it may have been executed.
@@ -136,7 +136,7 @@ impl Guide {
     }
 
     /// Has a command on one slot executed, wherever that is.
-    pub(super) fn ask(&mut self, tape: &mut Tape, slot: Slot, argv: &Argv) -> Flow<Outcome> {
+    pub(super) fn ask(&mut self, tape: &mut Tape, slot: Slot, argv: &Argv) -> Flow<RoutedOutcome> {
         if self.ranges.is_empty() {
             self.look_around(tape)?;
         }
@@ -154,16 +154,16 @@ impl Guide {
             }
             let Some(reply) = tape.call(link, argv.clone())? else {
                 self.lose(link);
-                return Ok(Outcome::Unknown);
+                return Ok(RoutedOutcome::Unknown);
             };
             match self.judge(slot, reply) {
-                Next::Take(reply) => return Ok(Outcome::Answer(reply)),
+                Next::Take(reply) => return Ok(RoutedOutcome::Answer(reply)),
                 Next::Go { to, once: true } => sent_to = Some(to),
                 Next::Go { .. } => {}
                 Next::Wait => self.rest(tape)?,
             }
         }
-        Ok(Outcome::GaveUp)
+        Ok(RoutedOutcome::GaveUp)
     }
 
     /// The next attempt begins with a look around, and this server is asked for the way last.
@@ -229,14 +229,14 @@ impl Guide {
         self.next_link += 1;
         let request = Request::Connect { link, host: to.ip().to_string(), port: to.port().into() };
         match tape.ask(request)? {
-            Answer::Connected => {
+            CliAnswer::Connected => {
                 self.links.insert(to, link);
                 Ok(Ok(link))
             }
             answer => {
                 self.detours.cut += 1;
                 let why = match answer {
-                    Answer::NotConnected(why) => why,
+                    CliAnswer::NotConnected(why) => why,
                     _ => String::new(),
                 };
                 Ok(Err(why))

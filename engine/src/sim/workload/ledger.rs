@@ -15,7 +15,7 @@ pub(super) struct Written {
 
 /// Everything that was pushed and not refused.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
-pub(super) struct Ledger {
+pub(super) struct WriteLedger {
     lists: BTreeMap<u32, Vec<Written>>,
 }
 
@@ -45,7 +45,7 @@ pub struct Findings {
     pub unreadable: u32,
 }
 
-impl Ledger {
+impl WriteLedger {
     pub(super) fn note(&mut self, key: u32, value: u32, acknowledged: bool) {
         self.lists.entry(key).or_default().push(Written { value, acknowledged });
     }

@@ -13,17 +13,17 @@ mod application;
 mod guide;
 mod ledger;
 
-pub(in crate::sim) use application::Writer;
-pub use application::{Application, Came, Write};
+pub(in crate::sim) use application::RunningApplication;
+pub use application::{Application, Write, WriteOutcome};
 pub use guide::Detours;
 pub use ledger::{Findings, Loss};
 
-use crate::cli::io::{Answer, Request, Step, Then};
+use crate::cli::io::{CliAnswer, CliStep, Request, Then};
 use crate::cli::tape::{Flow, Stop, Tape};
 use crate::words::{Argv, Millis, Reply, Rng, Seed, Slot, Time};
 use bytes::Bytes;
-use guide::{Guide, Outcome};
-use ledger::Ledger;
+use guide::{Guide, RoutedOutcome};
+use ledger::WriteLedger;
 use serde::{Deserialize, Serialize};
 use std::net::SocketAddrV4;
 
@@ -67,7 +67,7 @@ pub(in crate::sim) struct Workload {
     prefix: String,
     pushed: u32,
     refused: u32,
-    ledger: Ledger,
+    ledger: WriteLedger,
     guide: Guide,
     stage: Stage,
     tape: Tape,
@@ -97,7 +97,7 @@ impl Workload {
             prefix: format!("load{number}"),
             pushed: 0,
             refused: 0,
-            ledger: Ledger::default(),
+            ledger: WriteLedger::default(),
             guide: Guide::new(door),
             stage: Stage::Wait,
             tape: Tape::default(),
@@ -107,12 +107,12 @@ impl Workload {
         workload
     }
     /// Runs until the first request.
-    pub(in crate::sim) fn start(&mut self, now: Time) -> Step {
+    pub(in crate::sim) fn start(&mut self, now: Time) -> CliStep {
         self.tape = Tape::new(now);
         self.advance()
     }
     /// Takes the answer to the last request and runs until the next one.
-    pub(in crate::sim) fn resume(&mut self, now: Time, answer: Answer) -> Step {
+    pub(in crate::sim) fn resume(&mut self, now: Time, answer: CliAnswer) -> CliStep {
         self.tape.record(now, answer);
         self.advance()
     }
@@ -121,7 +121,7 @@ impl Workload {
         std::mem::take(&mut self.reports)
     }
 
-    fn advance(&mut self) -> Step {
+    fn advance(&mut self) -> CliStep {
         loop {
             self.tape.rewind();
             match self.step() {
@@ -130,10 +130,10 @@ impl Workload {
                     self.tape.forget();
                 }
                 Err(Stop::Ask(request)) => {
-                    return Step { printed: Vec::new(), then: Then::Ask(request) };
+                    return CliStep { printed: Vec::new(), then: Then::Ask(request) };
                 }
                 Err(Stop::Exit(code)) => {
-                    return Step { printed: Vec::new(), then: Then::Exit(code) };
+                    return CliStep { printed: Vec::new(), then: Then::Exit(code) };
                 }
             }
         }
@@ -171,9 +171,9 @@ impl Workload {
         let outcome = outcome?;
         self.guide = guide;
         match outcome {
-            Outcome::Answer(Reply::Int(_)) => self.ledger.note(key, value, true),
-            Outcome::Answer(_) | Outcome::GaveUp => self.refused += 1,
-            Outcome::Unknown => self.ledger.note(key, value, false),
+            RoutedOutcome::Answer(Reply::Int(_)) => self.ledger.note(key, value, true),
+            RoutedOutcome::Answer(_) | RoutedOutcome::GaveUp => self.refused += 1,
+            RoutedOutcome::Unknown => self.ledger.note(key, value, false),
         }
         self.pushed += 1;
         if self.pushed == self.load.writes {
@@ -187,10 +187,10 @@ impl Workload {
 
     fn listen(&mut self) -> Flow<Stage> {
         match self.tape.ask(Request::ReadLine { prompt: PROMPT.into() })? {
-            Answer::Line(Some(line)) if &line[..] == CHECK => {
+            CliAnswer::Line(Some(line)) if &line[..] == CHECK => {
                 Ok(Stage::Read { place: 0, findings: Findings::default() })
             }
-            Answer::Line(Some(_)) => Ok(Stage::Wait),
+            CliAnswer::Line(Some(_)) => Ok(Stage::Wait),
             _ => Err(Stop::Exit(0)),
         }
     }
@@ -204,15 +204,19 @@ impl Workload {
         let words = ["LRANGE", &name, "0", "-1"].map(|word| Bytes::from(word.to_owned()));
         let mut guide = self.guide.clone();
         let question = Argv::new(words);
-        let mut outcome = Outcome::Unknown;
+        let mut outcome = RoutedOutcome::Unknown;
         for _ in 0..READ_ATTEMPTS {
-            if outcome == Outcome::Unknown {
+            if outcome == RoutedOutcome::Unknown {
                 outcome = guide.ask(&mut self.tape, Slot::of(name.as_bytes()), &question)?;
             }
         }
         match outcome {
-            Outcome::Answer(Reply::Array(values)) => findings.compare(&name, written, &values),
-            Outcome::Answer(_) | Outcome::GaveUp | Outcome::Unknown => findings.unreadable += 1,
+            RoutedOutcome::Answer(Reply::Array(values)) => {
+                findings.compare(&name, written, &values)
+            }
+            RoutedOutcome::Answer(_) | RoutedOutcome::GaveUp | RoutedOutcome::Unknown => {
+                findings.unreadable += 1
+            }
         }
         self.guide = guide;
         Ok(Stage::Read { place: place + 1, findings })

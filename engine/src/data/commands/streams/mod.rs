@@ -17,10 +17,11 @@ mod waiting;
 
 use crate::data::arguments::text;
 use crate::data::row::{
-    CommandRow, Executor, Flags, GROW_FAST, READ, READ_FAST, WRITE, WRITE_FAST, data, group, key,
+    CommandFlags, CommandRow, Executor, GROW_FAST, READ, READ_FAST, WRITE, WRITE_FAST, data, group,
+    key,
 };
 use crate::data::stream::{StreamEntry, StreamId};
-use crate::data::{Keys, Refused, Stream};
+use crate::data::{KeyPlaces, Refused, Stream};
 use crate::words::Reply;
 
 pub(crate) const fn rows<E: Executor>() -> &'static [CommandRow<E>] {
@@ -38,24 +39,33 @@ pub(crate) const fn rows<E: Executor>() -> &'static [CommandRow<E>] {
             data(
                 "xread",
                 -4,
-                READ.or(Flags::BLOCKING).or(Flags::MOVABLE),
-                Keys::Streams,
+                READ.or(CommandFlags::BLOCKING).or(CommandFlags::MOVABLE),
+                KeyPlaces::Streams,
                 reading::xread,
             ),
             data(
                 "xreadgroup",
                 -7,
-                WRITE.or(Flags::BLOCKING).or(Flags::MOVABLE).or(Flags::COUNTS_LOOKUPS),
-                Keys::Streams,
+                WRITE
+                    .or(CommandFlags::BLOCKING)
+                    .or(CommandFlags::MOVABLE)
+                    .or(CommandFlags::COUNTS_LOOKUPS),
+                KeyPlaces::Streams,
                 reading::xread,
             ),
-            data("xack", -4, WRITE_FAST.or(Flags::COUNTS_LOOKUPS), key(1), pending::xack),
+            data("xack", -4, WRITE_FAST.or(CommandFlags::COUNTS_LOOKUPS), key(1), pending::xack),
             data("xpending", -3, READ, key(1), pending::xpending),
-            data("xclaim", -6, WRITE_FAST.or(Flags::COUNTS_LOOKUPS), key(1), claiming::xclaim),
+            data(
+                "xclaim",
+                -6,
+                WRITE_FAST.or(CommandFlags::COUNTS_LOOKUPS),
+                key(1),
+                claiming::xclaim,
+            ),
             data(
                 "xautoclaim",
                 -6,
-                WRITE_FAST.or(Flags::COUNTS_LOOKUPS),
+                WRITE_FAST.or(CommandFlags::COUNTS_LOOKUPS),
                 key(1),
                 claiming::xautoclaim,
             ),

@@ -1,17 +1,17 @@
 //! Nodes die, are suspected, agreed about, replaced, and come back.
 
-use super::Ring;
+use super::TestCluster;
 use crate::shapes::Fact;
 use crate::shapes::fact::Denial;
 use crate::shapes::message::Flags;
 
-fn failed_over(ring: &Ring) -> bool {
+fn failed_over(ring: &TestCluster) -> bool {
     ring.view(3).me().is_master() && ring.all(super::Cluster::state_ok)
 }
 
 #[test]
 fn a_dead_master_is_replaced_by_its_replica() {
-    let mut ring = Ring::cluster(3, 3, 11, 5000);
+    let mut ring = TestCluster::cluster(3, 3, 11, 5000);
     let dead = ring.id(0);
     ring.kill(0);
     let took = ring.run_until(failed_over);
@@ -23,7 +23,7 @@ fn a_dead_master_is_replaced_by_its_replica() {
 
 #[test]
 fn the_old_master_returns_as_a_replica_of_its_successor() {
-    let mut ring = Ring::cluster(3, 3, 12, 2000);
+    let mut ring = TestCluster::cluster(3, 3, 12, 2000);
     ring.kill(0);
     ring.run_until(failed_over);
     ring.start(0, 99);
@@ -39,7 +39,7 @@ fn the_old_master_returns_as_a_replica_of_its_successor() {
 
 #[test]
 fn a_frozen_master_learns_of_its_fall_when_it_wakes() {
-    let mut ring = Ring::cluster(3, 3, 13, 2000);
+    let mut ring = TestCluster::cluster(3, 3, 13, 2000);
     ring.freeze(0);
     ring.run_until(|ring| ring.view(3).me().is_master());
     ring.run(2000);
@@ -51,7 +51,7 @@ fn a_frozen_master_learns_of_its_fall_when_it_wakes() {
 
 #[test]
 fn without_a_majority_suspicion_stays_suspicion() {
-    let mut ring = Ring::cluster(3, 3, 14, 2000);
+    let mut ring = TestCluster::cluster(3, 3, 14, 2000);
     ring.kill(0);
     ring.kill(1);
     ring.run(20_000);
@@ -63,7 +63,7 @@ fn without_a_majority_suspicion_stays_suspicion() {
 
 #[test]
 fn a_master_that_nobody_could_replace_is_taken_back_after_two_timeouts() {
-    let mut ring = Ring::cluster(3, 0, 15, 2000);
+    let mut ring = TestCluster::cluster(3, 0, 15, 2000);
     ring.freeze(0);
     ring.run_until(|ring| !ring.view(1).state_ok());
     ring.thaw(0);
@@ -76,7 +76,7 @@ fn a_master_that_nobody_could_replace_is_taken_back_after_two_timeouts() {
 
 #[test]
 fn of_two_replicas_one_wins_and_the_other_follows_it() {
-    let mut ring = Ring::cluster(3, 6, 16, 2000);
+    let mut ring = TestCluster::cluster(3, 6, 16, 2000);
     ring.kill(0);
     ring.run_until(|ring| {
         ring.all(super::Cluster::state_ok)
@@ -91,7 +91,7 @@ fn of_two_replicas_one_wins_and_the_other_follows_it() {
 
 #[test]
 fn a_minority_master_stops_and_waits_before_it_serves_again() {
-    let mut ring = Ring::cluster(3, 3, 17, 2000);
+    let mut ring = TestCluster::cluster(3, 3, 17, 2000);
     for other in 1..6 {
         ring.cut(0, other);
     }
@@ -102,13 +102,13 @@ fn a_minority_master_stops_and_waits_before_it_serves_again() {
     ring.run_until(|ring| ring.view(0).is_replica());
 }
 
-fn failed_over_without_the_first(ring: &Ring) -> bool {
+fn failed_over_without_the_first(ring: &TestCluster) -> bool {
     ring.view(3).me().is_master() && (1..6).all(|ix| ring.view(ix).state_ok())
 }
 
 #[test]
 fn a_voter_refuses_a_second_vote_about_one_master() {
-    let mut ring = Ring::cluster(3, 3, 18, 5000);
+    let mut ring = TestCluster::cluster(3, 3, 18, 5000);
     ring.kill(0);
     ring.run_until(failed_over);
     let voters = ring.who(|fact| matches!(fact, Fact::Voted { .. }));

@@ -1,12 +1,12 @@
 //! Nodes meet, agree on slots and follow one another.
 
-use super::Ring;
+use super::TestCluster;
 use crate::shapes::Fact;
-use crate::shapes::message::{Flags, Kind};
+use crate::shapes::message::{Flags, MessageKind};
 
 #[test]
 fn six_nodes_that_met_through_one_know_each_other_by_name() {
-    let mut ring = Ring::new(6, 1, 5000);
+    let mut ring = TestCluster::new(6, 1, 5000);
     for ix in 1..6 {
         ring.meet(ix, 0);
     }
@@ -15,12 +15,12 @@ fn six_nodes_that_met_through_one_know_each_other_by_name() {
     });
     assert!(took < 4000, "gossip spreads names within some seconds, not {took} ms");
     assert!(ring.all(|view| view.me().ip().is_some()), "everybody has learnt its own address");
-    assert_eq!(ring.view(0).counters().received(Kind::Meet), 5);
+    assert_eq!(ring.view(0).counters().received(MessageKind::Meet), 5);
 }
 
 #[test]
 fn a_cluster_of_three_masters_and_three_replicas_agrees() {
-    let ring = Ring::cluster(3, 3, 2, 5000);
+    let ring = TestCluster::cluster(3, 3, 2, 5000);
     let first = ring.view(0).topology();
     for ix in 0..6 {
         let view = ring.view(ix);
@@ -36,7 +36,7 @@ fn a_cluster_of_three_masters_and_three_replicas_agrees() {
 
 #[test]
 fn a_handshake_without_answer_is_given_up() {
-    let mut ring = Ring::new(2, 3, 2000);
+    let mut ring = TestCluster::new(2, 3, 2000);
     ring.kill(1);
     ring.meet(0, 1);
     ring.run(1500);
@@ -48,7 +48,7 @@ fn a_handshake_without_answer_is_given_up() {
 
 #[test]
 fn two_fresh_masters_with_one_epoch_are_told_apart() {
-    let mut ring = Ring::new(2, 4, 2000);
+    let mut ring = TestCluster::new(2, 4, 2000);
     ring.meet(0, 1);
     ring.run(3000);
     let epochs = [0, 1].map(|ix| ring.view(ix).me().config_epoch());
@@ -59,7 +59,7 @@ fn two_fresh_masters_with_one_epoch_are_told_apart() {
 
 #[test]
 fn a_forgotten_node_stays_forgotten_for_a_minute() {
-    let mut ring = Ring::cluster(3, 0, 5, 2000);
+    let mut ring = TestCluster::cluster(3, 0, 5, 2000);
     let gone = ring.id(2);
     let place = ring.place(0, gone);
     ring.tell(0, |node, now, out| {

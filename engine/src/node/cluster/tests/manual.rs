@@ -1,10 +1,10 @@
 //! An operator moves a shard's master.
 
-use super::Ring;
+use super::TestCluster;
 use crate::shapes::Fact;
 use crate::shapes::fact::ManualMode;
 
-fn fail_over(ring: &mut Ring, ix: usize, mode: ManualMode) {
+fn fail_over(ring: &mut TestCluster, ix: usize, mode: ManualMode) {
     ring.tell(ix, |node, now, out| {
         node.in_cluster(now, out, |cluster, turn| cluster.begin_manual_failover(mode, turn))
     });
@@ -12,7 +12,7 @@ fn fail_over(ring: &mut Ring, ix: usize, mode: ManualMode) {
 
 #[test]
 fn a_manual_failover_swaps_master_and_replica_at_once() {
-    let mut ring = Ring::cluster(3, 3, 21, 5000);
+    let mut ring = TestCluster::cluster(3, 3, 21, 5000);
     fail_over(&mut ring, 3, ManualMode::Default);
     let took = ring.run_until(|ring| ring.view(0).is_replica() && ring.view(3).me().is_master());
     assert!(took < 10, "it takes some round trips, not {took} ms");
@@ -23,7 +23,7 @@ fn a_manual_failover_swaps_master_and_replica_at_once() {
 
 #[test]
 fn a_forced_failover_leaves_the_master_out_of_it() {
-    let mut ring = Ring::cluster(3, 3, 22, 5000);
+    let mut ring = TestCluster::cluster(3, 3, 22, 5000);
     ring.freeze(0);
     fail_over(&mut ring, 3, ManualMode::Force);
     ring.run_until(|ring| ring.view(3).me().is_master());
@@ -32,7 +32,7 @@ fn a_forced_failover_leaves_the_master_out_of_it() {
 
 #[test]
 fn a_takeover_needs_nobody() {
-    let mut ring = Ring::cluster(3, 3, 23, 2000);
+    let mut ring = TestCluster::cluster(3, 3, 23, 2000);
     ring.kill(0);
     ring.kill(1);
     ring.run(4000);
@@ -45,7 +45,7 @@ fn a_takeover_needs_nobody() {
 
 #[test]
 fn a_frozen_master_lets_a_manual_failover_time_out() {
-    let mut ring = Ring::cluster(3, 3, 24, 15_000);
+    let mut ring = TestCluster::cluster(3, 3, 24, 15_000);
     ring.freeze(0);
     fail_over(&mut ring, 3, ManualMode::Default);
     ring.run(5200);

@@ -1,11 +1,11 @@
 //! `nodes.conf` outlives the process.
 
-use super::Ring;
+use super::TestCluster;
 use crate::shapes::Epoch;
 
 #[test]
 fn a_restarted_node_knows_what_it_knew() {
-    let mut ring = Ring::cluster(3, 3, 41, 15_000);
+    let mut ring = TestCluster::cluster(3, 3, 41, 15_000);
     let before = ring.view(4).topology();
     ring.kill(4);
     ring.start(4, 7);
@@ -27,7 +27,7 @@ fn a_restarted_node_knows_what_it_knew() {
 
 #[test]
 fn a_first_file_does_not_know_its_ports() {
-    let ring = Ring::new(1, 42, 2000);
+    let ring = TestCluster::new(1, 42, 2000);
     let text = ring.node(0).disk().nodes_conf.expect("it is saved at once");
     let id = ring.id(0);
     let line = format!("{id} :0@0 myself,master - 0 0 0 connected\n");
@@ -36,7 +36,7 @@ fn a_first_file_does_not_know_its_ports() {
 
 #[test]
 fn a_master_that_restarts_serves_after_two_seconds() {
-    let mut ring = Ring::cluster(3, 0, 43, 5000);
+    let mut ring = TestCluster::cluster(3, 0, 43, 5000);
     ring.kill(0);
     ring.start(0, 8);
     let took = ring.run_until(|ring| ring.view(0).state_ok());

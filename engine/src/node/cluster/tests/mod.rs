@@ -39,7 +39,7 @@ struct Process {
 }
 
 /// Some nodes, their connections, and what is under way.
-pub(super) struct Ring {
+pub(super) struct TestCluster {
     pub(super) now: Time,
     processes: Vec<Process>,
     agenda: BTreeMap<(Time, u64), Event>,
@@ -52,10 +52,10 @@ pub(super) struct Ring {
     luck: Rng,
 }
 
-impl Ring {
+impl TestCluster {
     /// Servers that know nobody yet.
-    pub(super) fn new(nodes: usize, seed: u64, timeout: u64) -> Ring {
-        let mut ring = Ring {
+    pub(super) fn new(nodes: usize, seed: u64, timeout: u64) -> TestCluster {
+        let mut ring = TestCluster {
             now: Time::from_unix_s(1_700_000_000),
             processes: Vec::new(),
             agenda: BTreeMap::new(),
@@ -85,8 +85,8 @@ impl Ring {
     }
 
     /// Masters with equal shares, and one replica for each if `replicas`; all agree and are ok.
-    pub(super) fn cluster(masters: usize, replicas: usize, seed: u64, timeout: u64) -> Ring {
-        let mut ring = Ring::new(masters + replicas, seed, timeout);
+    pub(super) fn cluster(masters: usize, replicas: usize, seed: u64, timeout: u64) -> TestCluster {
+        let mut ring = TestCluster::new(masters + replicas, seed, timeout);
         let share = usize::from(Slot::COUNT).div_ceil(masters);
         for ix in 0..masters {
             let slots: SlotSet = Slot::all().skip(ix * share).take(share).collect();
@@ -195,7 +195,7 @@ impl Ring {
         self.now = until;
     }
     /// Runs until something is true, and says how long that took in ms; fails after a minute.
-    pub(super) fn run_until(&mut self, what: impl Fn(&Ring) -> bool) -> u64 {
+    pub(super) fn run_until(&mut self, what: impl Fn(&TestCluster) -> bool) -> u64 {
         let began = self.now;
         while !what(self) {
             self.run(1);

@@ -1,12 +1,12 @@
 //! Slots move by command, and replicas move to masters that have none.
 
-use super::Ring;
+use super::TestCluster;
 use crate::shapes::{Epoch, Fact};
 use crate::words::Slot;
 
 #[test]
 fn who_finishes_an_import_takes_a_new_epoch_and_all_believe_it() {
-    let mut ring = Ring::cluster(3, 3, 31, 2000);
+    let mut ring = TestCluster::cluster(3, 3, 31, 2000);
     let slot = Slot::new(100).expect("it exists");
     let (from, to) = (ring.id(0), ring.id(1));
     let (at_source, at_target) = (ring.place(0, to), ring.place(1, from));
@@ -25,10 +25,10 @@ fn who_finishes_an_import_takes_a_new_epoch_and_all_believe_it() {
 
 #[test]
 fn a_replica_to_spare_goes_to_an_orphaned_master() {
-    let mut ring = Ring::cluster(3, 4, 32, 2000);
+    let mut ring = TestCluster::cluster(3, 4, 32, 2000);
     let orphan = ring.id(1);
     ring.kill(4);
-    let movers = |ring: &Ring| ring.who(|fact| matches!(fact, Fact::Migrating { .. }));
+    let movers = |ring: &TestCluster| ring.who(|fact| matches!(fact, Fact::Migrating { .. }));
     let took = ring.run_until(|ring| !movers(ring).is_empty());
     assert!((7000..9500).contains(&took), "real replicas leave after 7.4 to 8.3 s, not {took} ms");
     let [mover] = movers(&ring)[..] else { panic!("one goes") };
@@ -37,7 +37,7 @@ fn a_replica_to_spare_goes_to_an_orphaned_master() {
 
 #[test]
 fn a_master_without_slots_left_follows_the_taker() {
-    let mut ring = Ring::cluster(3, 3, 33, 2000);
+    let mut ring = TestCluster::cluster(3, 3, 33, 2000);
     let taker = ring.id(1);
     let slots: Vec<Slot> = ring.view(0).me().slots().iter().collect();
     let (itself, at_source) = (ring.place(1, taker), ring.place(0, taker));

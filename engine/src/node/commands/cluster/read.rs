@@ -11,7 +11,7 @@ use crate::node::cluster::{Peer, PeerIx};
 use crate::node::commands::Call;
 use crate::node::route::endpoint;
 use crate::shapes::config::EndpointType;
-use crate::shapes::message::{Flags, Kind};
+use crate::shapes::message::{Flags, MessageKind};
 use crate::words::order::Arrange;
 use crate::words::{Reply, Slot};
 use bytes::Bytes;
@@ -86,7 +86,7 @@ pub(super) fn info(node: &mut Node, _: &mut Call<'_>) -> Answer {
     let ways = [("sent", false), ("received", true)];
     for (way, received) in ways {
         let count = |kind| if received { counters.received(kind) } else { counters.sent(kind) };
-        for (kind, word) in Kind::ALL {
+        for (kind, word) in MessageKind::ALL {
             if count(kind) != 0 {
                 line(&format!("cluster_stats_messages_{word}_{way}"), &count(kind));
             }

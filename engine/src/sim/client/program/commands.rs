@@ -3,11 +3,11 @@
 //! Servers that it starts are containers of their own beside it (`Container::inside`), which run already; so a
 //! script that starts one goes on, or stays for ever if it would wait for it.
 
-use crate::cli::io::{Answer, Env, LinkId, Output, Request, Step, Stream, Then};
+use crate::cli::io::{CliAnswer, CliEnv, CliStep, LinkId, Output, OutputStream, Request, Then};
 use crate::manager::Process;
 use crate::shapes::spec::{ContainerIx, Program as Runs};
 use crate::shapes::start::Start;
-use crate::shell::{Answer as Said, Ask, Pause, Run};
+use crate::shell::{Pause, ScriptRun, Syscall, SyscallResult as Said};
 use crate::sim::World;
 use crate::sim::action::Place;
 use crate::sim::entry::Log;
@@ -29,11 +29,11 @@ const SPENT: &str = "sh: too many steps: the script ends here\n";
 /// A running script.
 #[derive(Clone, Debug)]
 pub(super) struct Commands {
-    run: Run,
+    run: ScriptRun,
     /// The `redis-cli` that it runs now.
     cli: Option<Cli>,
     /// What it waits for, if that is not `redis-cli`.
-    asked: Option<Ask>,
+    asked: Option<Syscall>,
 }
 
 /// A `redis-cli` inside of a script.
@@ -48,27 +48,27 @@ struct Cli {
 
 impl Commands {
     pub(super) fn new(start: Start) -> Commands {
-        Commands { run: Run::new(start), cli: None, asked: None }
+        Commands { run: ScriptRun::new(start), cli: None, asked: None }
     }
-    pub(super) fn start(&mut self, now: Time) -> Step {
+    pub(super) fn start(&mut self, now: Time) -> CliStep {
         self.go_on(now, Vec::new())
     }
-    pub(super) fn resume(&mut self, now: Time, answer: Answer) -> Step {
+    pub(super) fn resume(&mut self, now: Time, answer: CliAnswer) -> CliStep {
         if let Some(cli) = &mut self.cli {
             let step = cli.process.resume(now, answer);
             return self.follow(now, step, Vec::new());
         }
         let said = match answer {
-            Answer::Resolved(address) => Said::Found(address),
+            CliAnswer::Resolved(address) => Said::Found(address),
             // Who says no is there.
-            Answer::NotConnected(why) if matches!(self.asked, Some(Ask::Reach(_))) => {
+            CliAnswer::NotConnected(why) if matches!(self.asked, Some(Syscall::Reach(_))) => {
                 Said::Done(why == REFUSED)
             }
-            Answer::NotConnected(_) => Said::Done(false),
+            CliAnswer::NotConnected(_) => Said::Done(false),
             _ => Said::Done(true),
         };
-        if let Some(Ask::Forever | Ask::Serve { .. }) = self.asked {
-            return Step { printed: Vec::new(), then: Then::Ask(Request::Sleep(FOR_EVER)) };
+        if let Some(Syscall::Forever | Syscall::Serve { .. }) = self.asked {
+            return CliStep { printed: Vec::new(), then: Then::Ask(Request::Sleep(FOR_EVER)) };
         }
         self.asked = None;
         self.run.hear(said);
@@ -76,63 +76,63 @@ impl Commands {
     }
 
     /// The script runs until the world has to do something.
-    fn go_on(&mut self, now: Time, mut printed: Vec<Output>) -> Step {
+    fn go_on(&mut self, now: Time, mut printed: Vec<Output>) -> CliStep {
         loop {
             let pause = self.run.go();
             printed.extend(self.run.take_printed().into_iter().map(|(error, text)| Output {
-                stream: if error { Stream::Stderr } else { Stream::Stdout },
+                stream: if error { OutputStream::Stderr } else { OutputStream::Stdout },
                 bytes: text.into(),
             }));
             let ask = match pause {
                 Pause::Ask(ask) => ask,
-                Pause::Ended(code) => return Step { printed, then: Then::Exit(code) },
+                Pause::Ended(code) => return CliStep { printed, then: Then::Exit(code) },
                 Pause::Spent => {
-                    printed.push(Output { stream: Stream::Stderr, bytes: SPENT.into() });
-                    return Step { printed, then: Then::Exit(1) };
+                    printed.push(Output { stream: OutputStream::Stderr, bytes: SPENT.into() });
+                    return CliStep { printed, then: Then::Exit(1) };
                 }
             };
             let request = match &ask {
-                Ask::Cli { argv, input, password, shown } => {
+                Syscall::Cli { argv, input, password, shown } => {
                     let process =
-                        Process::new(&with_password(argv, password.as_deref()), Env::default());
+                        Process::new(&with_password(argv, password.as_deref()), CliEnv::default());
                     let (input, kept) = (input.clone().into(), Default::default());
                     let cli = self.cli.insert(Cli { process, input, shown: *shown, kept });
                     let step = cli.process.start(now);
                     return self.follow(now, step, printed);
                 }
-                Ask::Unknown(_) => {
+                Syscall::Unknown(_) => {
                     self.run.hear(Said::says(""));
                     continue;
                 }
-                Ask::Serve { background: true, .. } => {
+                Syscall::Serve { background: true, .. } => {
                     self.run.hear(Said::Done(true));
                     continue;
                 }
-                Ask::Serve { .. } | Ask::Forever => Request::Sleep(FOR_EVER),
-                Ask::Sleep(span) => Request::Sleep(*span),
-                Ask::Resolve(host) => Request::Resolve { host: host.clone() },
-                Ask::Now => {
+                Syscall::Serve { .. } | Syscall::Forever => Request::Sleep(FOR_EVER),
+                Syscall::Sleep(span) => Request::Sleep(*span),
+                Syscall::Resolve(host) => Request::Resolve { host: host.clone() },
+                Syscall::Now => {
                     self.run.hear(Said::At(now));
                     continue;
                 }
-                Ask::Reach(host) => {
+                Syscall::Reach(host) => {
                     Request::Connect { link: KNOCK, host: host.clone(), port: ECHO }
                 }
-                Ask::Knock { host, port } => {
+                Syscall::Knock { host, port } => {
                     Request::Connect { link: KNOCK, host: host.clone(), port: i32::from(*port) }
                 }
             };
             self.asked = Some(ask);
-            return Step { printed, then: Then::Ask(request) };
+            return CliStep { printed, then: Then::Ask(request) };
         }
     }
 
     /// What `redis-cli` does is the script's doing; when it ends, the script goes on.
-    fn follow(&mut self, now: Time, mut step: Step, mut printed: Vec<Output>) -> Step {
+    fn follow(&mut self, now: Time, mut step: CliStep, mut printed: Vec<Output>) -> CliStep {
         loop {
             let Some(cli) = &mut self.cli else { return step };
             for output in step.printed {
-                let at = usize::from(output.stream == Stream::Stderr);
+                let at = usize::from(output.stream == OutputStream::Stderr);
                 if cli.shown[at] {
                     printed.push(output)
                 } else {
@@ -150,13 +150,13 @@ impl Commands {
                     let end = cli.input.iter().position(|&byte| byte == b'\n');
                     let line = cli.input.split_to(end.unwrap_or(cli.input.len()));
                     _ = cli.input.split_to(cli.input.len().min(1));
-                    Answer::Line(Some(line))
+                    CliAnswer::Line(Some(line))
                 }
                 Then::Ask(Request::ReadBytes { most }) if !cli.input.is_empty() => {
-                    Answer::Line(Some(cli.input.split_to(most.min(cli.input.len()))))
+                    CliAnswer::Line(Some(cli.input.split_to(most.min(cli.input.len()))))
                 }
                 // What it reads behind the end is the world's business.
-                Then::Ask(request) => return Step { printed, then: Then::Ask(request) },
+                Then::Ask(request) => return CliStep { printed, then: Then::Ask(request) },
             };
             step = cli.process.resume(now, answer);
         }

@@ -1,7 +1,7 @@
 //! What a program reads: lines as a terminal hands them over, or bytes as they are piped into it.
 
 use super::{ClientProgram, ProgramKind};
-use crate::cli::io::{Answer, Request};
+use crate::cli::io::{CliAnswer, Request};
 
 impl ClientProgram {
     /// The node that a `redis-cli` talks to.
@@ -16,36 +16,36 @@ impl ClientProgram {
         let waits = matches!(self.waiting, Some(Request::ReadLine { .. }));
         waits && self.links.values().any(|link| !link.open)
     }
-    pub(super) fn read_line(&mut self) -> Option<Answer> {
+    pub(super) fn read_line(&mut self) -> Option<CliAnswer> {
         let end = self.stdin.iter().position(|&b| b == b'\n');
         match (end, self.stdin_ended) {
             (Some(end), _) => {
                 let line: Vec<u8> = self.stdin.drain(..end).collect();
                 self.stdin.pop_front();
-                Some(Answer::Line(Some(line.into())))
+                Some(CliAnswer::Line(Some(line.into())))
             }
             (None, false) => None,
-            (None, true) if self.stdin.is_empty() => Some(Answer::Line(None)),
+            (None, true) if self.stdin.is_empty() => Some(CliAnswer::Line(None)),
             (None, true) => {
                 let rest: Vec<u8> = self.stdin.drain(..).collect();
-                Some(Answer::Line(Some(rest.into())))
+                Some(CliAnswer::Line(Some(rest.into())))
             }
         }
     }
 
-    pub(super) fn read_bytes(&mut self, most: usize) -> Option<Answer> {
+    pub(super) fn read_bytes(&mut self, most: usize) -> Option<CliAnswer> {
         match (self.stdin.is_empty(), self.stdin_ended) {
             (true, false) => None,
             (true, true) => {
                 self.read_the_end = true;
-                Some(Answer::Line(None))
+                Some(CliAnswer::Line(None))
             }
             (false, piped) => {
                 // A terminal hands over a line at a time.
                 let line = self.stdin.iter().position(|&b| b == b'\n').filter(|_| !piped);
                 let most = most.min(line.map_or(self.stdin.len(), |end| end + 1));
                 let some: Vec<u8> = self.stdin.drain(..most).collect();
-                Some(Answer::Line(Some(some.into())))
+                Some(CliAnswer::Line(Some(some.into())))
             }
         }
     }
