@@ -7,6 +7,7 @@
 mod imports;
 
 use imports::{circles, each_path};
+use std::collections::BTreeMap;
 use std::fs;
 use std::path::{Path, PathBuf};
 
@@ -46,6 +47,8 @@ const ENGINE: [&str; 6] = ["data", "node", "cli", "manager", "sim", "timeline"];
 
 /// Where the layers are: what needs no learner, and what needs no browser.
 const LAYERED: [&str; 2] = ["engine/src", "src"];
+/// What is shipped.
+const PRODUCT: [&str; 4] = ["engine/src", "src", "ui/src", "serve/src"];
 
 /// All code of ours.
 const CODE: [&str; 11] = [
@@ -87,8 +90,25 @@ fn a_room_knows_neither_the_node_nor_another_room() {
 }
 
 #[test]
-fn files_of_the_engine_import_in_no_circle_but_parent_and_child() {
-    report("give what they share a file of its own", &circles(&files(&["engine/src"])));
+fn files_import_in_no_circle_but_parent_and_child() {
+    let offences = PRODUCT.map(|folder| circles(&files(&[folder]))).concat();
+    report("give what they share a file of its own", &offences);
+}
+
+#[test]
+fn a_name_that_leaves_its_file_is_that_of_one_type() {
+    let (all, mut homes, mut offences) = (files(&PRODUCT), BTreeMap::new(), Vec::new());
+    for file in &all {
+        for line in file.text.lines().filter(|line| line.starts_with("pub")) {
+            let words = line.split(|letter: char| !letter.is_alphanumeric() && letter != '_');
+            let name =
+                words.skip_while(|word| !["struct", "enum", "trait", "type"].contains(word)).nth(1);
+            if let Some(other) = name.and_then(|name| homes.insert(name, &file.path)) {
+                offences.push(format!("{}: {line} (and {other})", file.path));
+            }
+        }
+    }
+    report("whoever reads it has to look at the imports first", &offences);
 }
 
 #[test]
@@ -240,7 +260,11 @@ impl File {
 
     /// The path below the `src/` of its crate.
     fn inside(&self) -> Option<&str> {
-        LAYERED.iter().find_map(|folder| self.path.strip_prefix(folder)?.strip_prefix('/'))
+        LAYERED.iter().find_map(|folder| self.below(folder))
+    }
+
+    fn below(&self, folder: &str) -> Option<&str> {
+        self.path.strip_prefix(folder)?.strip_prefix('/')
     }
 
     /// The folder or file right under src/.
@@ -252,7 +276,11 @@ impl File {
 
     /// `node/gossip` for both node/gossip.rs and node/gossip/mod.rs.
     fn module_path(&self) -> String {
-        let path = self.inside().unwrap_or(&self.path).trim_end_matches(".rs");
+        let path = PRODUCT
+            .iter()
+            .find_map(|folder| self.below(folder))
+            .unwrap_or(&self.path)
+            .trim_end_matches(".rs");
         path.trim_end_matches("/mod").to_owned()
     }
 

@@ -5,15 +5,16 @@
 //! begins with it.
 
 use crate::args::{LabArgs, ServeOptions, Simulated};
+use crate::publish::{ports_to, publish, servers_in};
 use crate::{project, state};
 use slotlab::compose::{self, Remark};
 use slotlab::say::Lang;
 use slotlab::script;
 use slotlab::shapes::Spec;
-use slotlab::shapes::spec::{Namespace, NamespaceIx, Program, Publish, Server};
+use slotlab::shapes::spec::NamespaceIx;
 use slotlab::sim::{Action, Place};
 use slotlab::words::Time;
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeMap;
 use std::net::{Ipv4Addr, SocketAddr, SocketAddrV4};
 use std::time::{SystemTime, UNIX_EPOCH};
 
@@ -118,37 +119,6 @@ fn told(remark: &Remark, lang: Lang) -> String {
     format!("{place}{severity}: {} {}", told.says, told.more.join(" "))
 }
 
-/// Gives a port of the host to each server that publishes none: its own, or the next one that is free.
-pub(crate) fn publish(spec: &mut Spec) {
-    let mut taken: BTreeSet<u16> = spec.namespaces.iter().flat_map(published_ports).collect();
-    let hosts = spec.namespaces.iter().position(|namespace| namespace.owner.is_none());
-    taken.extend(
-        hosts
-            .iter()
-            .flat_map(|&ix| servers_in(spec, NamespaceIx(ix as u16)))
-            .flat_map(|server| [server.config.port, server.config.bus_port()]),
-    );
-    for ix in 0..spec.namespaces.len() {
-        let inside = servers_in(spec, NamespaceIx(ix as u16));
-        let ports: Vec<u16> = inside.map(|server| server.config.port).collect();
-        let namespace = &mut spec.namespaces[ix];
-        for container_port in ports {
-            if namespace.addresses.is_empty() || !ports_to(namespace, container_port).is_empty() {
-                continue;
-            }
-            let free = (container_port..u16::MAX).find(|port| !taken.contains(port));
-            let Some(host_port) = free else { continue };
-            taken.insert(host_port);
-            let host_ip = Ipv4Addr::UNSPECIFIED;
-            namespace.published.push(Publish { host_ip, host_port, container_port });
-        }
-    }
-}
-
-fn published_ports(namespace: &Namespace) -> impl Iterator<Item = u16> {
-    namespace.published.iter().map(|publish| publish.host_port)
-}
-
 /// The ports of the host that lead to a server's client port, with the address that they have there.
 pub(crate) fn ports(spec: &Spec) -> BTreeMap<u16, Ipv4Addr> {
     let mut found = BTreeMap::new();
@@ -161,22 +131,4 @@ pub(crate) fn ports(spec: &Spec) -> BTreeMap<u16, Ipv4Addr> {
         }
     }
     found
-}
-
-fn servers_in(spec: &Spec, ix: NamespaceIx) -> impl Iterator<Item = &Server> {
-    spec.containers.iter().filter(move |container| container.namespace == ix).filter_map(|c| {
-        match &c.program {
-            Program::Server(server) => Some(&**server),
-            Program::Cli { .. } | Program::Shell(_) | Program::Other { .. } => None,
-        }
-    })
-}
-
-/// In the host's own namespace a server's port is the host's.
-fn ports_to(namespace: &Namespace, port: u16) -> Vec<(u16, Ipv4Addr)> {
-    if namespace.owner.is_none() {
-        return vec![(port, Ipv4Addr::LOCALHOST)];
-    }
-    let published = namespace.published.iter().filter(|publish| publish.container_port == port);
-    published.map(|publish| (publish.host_port, Ipv4Addr::LOCALHOST)).collect()
 }

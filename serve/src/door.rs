@@ -5,7 +5,7 @@
 //! connects faster is not accepted.
 
 use crate::boot::PortMap;
-use crate::world::{ReplyChannel, SocketEvent, SocketId};
+use crate::world::{PortChange, ReplyChannel, SocketEvent, SocketId};
 use bytes::Bytes;
 use std::collections::BTreeMap;
 use std::net::{SocketAddr, SocketAddrV4};
@@ -19,9 +19,6 @@ use tokio::net::{TcpListener, TcpStream};
 use tokio::sync::mpsc::{UnboundedReceiver, unbounded_channel};
 use tokio::sync::{Notify, OwnedSemaphorePermit, Semaphore};
 use tokio::task::JoinHandle;
-
-/// What the world wants of a door: which, and whether it is open.
-pub(crate) type Knock = (PortMap, bool);
 
 /// The most connections at all doors together: more than `maxclients`, so that a node gets to say its own no.
 const MOST_SOCKETS: usize = 10_240;
@@ -37,7 +34,7 @@ const TOLD_BUSY: usize = 32 * 1024;
 const TRY_AGAIN: Duration = Duration::from_millis(100);
 
 /// Opens and closes doors until there is nobody left who asks.
-pub(crate) async fn keep(mut knocks: UnboundedReceiver<Knock>, world: Sender<SocketEvent>) {
+pub(crate) async fn keep(mut knocks: UnboundedReceiver<PortChange>, world: Sender<SocketEvent>) {
     let sockets = Arc::new(AtomicU64::new(0));
     let seats = Arc::new(Semaphore::new(MOST_SOCKETS));
     let mut open: BTreeMap<SocketAddr, JoinHandle<()>> = BTreeMap::new();

@@ -9,13 +9,12 @@
 mod args;
 mod boot;
 mod clock;
-mod docker;
 mod door;
 mod grade;
-mod orders;
 mod picture;
 mod programs;
 mod project;
+mod publish;
 mod record;
 mod serve;
 mod split;

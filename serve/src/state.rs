@@ -3,7 +3,7 @@
 //! What was recognised is printed first, and what is otherwise here than in the text. Each server gets a port of this
 //! machine: its own, or the next one that is free.
 
-use crate::boot::publish;
+use crate::publish::publish;
 use slotlab::compose;
 use slotlab::paste::{self, Pasted, Summary, lab};
 use slotlab::say::Lang;

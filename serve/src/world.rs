@@ -6,11 +6,11 @@
 //! Invariant: the world changes by time and by actions, and every action is recorded with its moment until the
 //! recording is full. A machine that is too slow for the speed loses speed, never events.
 
+mod orders;
+
 use crate::args::Prints;
 use crate::boot::{self, PortMap, ServePlan};
 use crate::clock::PacedClock;
-use crate::door::Knock;
-use crate::orders;
 use crate::programs::Programs;
 use crate::record::Record;
 use crate::split::{RequestPiece, Splitter};
@@ -155,7 +155,7 @@ pub(crate) struct Simulation {
     talks: BTreeMap<SocketId, RealConnection>,
     sockets: BTreeMap<ClientId, SocketId>,
     doors: Vec<(PortMap, bool)>,
-    knocks: UnboundedSender<Knock>,
+    knocks: UnboundedSender<PortChange>,
     /// Who waits for which packet, and until when.
     catches: Vec<(ClientId, Catch, Time)>,
 }
@@ -167,7 +167,7 @@ impl Simulation {
         seed: Seed,
         speed: f64,
         prints: Prints,
-        knocks: UnboundedSender<Knock>,
+        knocks: UnboundedSender<PortChange>,
     ) -> Result<Simulation, String> {
         let world = World::new(&plan.spec, seed);
         let mut simulation = Simulation {
@@ -459,3 +459,6 @@ impl Log for Printed<'_> {
         self.ears.entry(entry);
     }
 }
+
+/// What the world wants of a door: which, and whether it is open.
+pub(crate) type PortChange = (PortMap, bool);

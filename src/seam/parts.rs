@@ -20,7 +20,7 @@ macro_rules! with_parts {
             stage: view::stage::Stage,
             caption: view::caption::Caption,
             steps: Option<view::steps::StepsView>,
-            newcomer: Option<view::joining::Newcomer>,
+            newcomer: Option<view::deeds::joining::Newcomer>,
             telling: Option<view::telling::Telling>,
             card: Option<view::story_card::StoryCard>,
             chapters: view::chapters::Chapters,

@@ -6,10 +6,9 @@
 use crate::compose::lab::LAB_FILE;
 use crate::compose::{self, Code, Files, Reading, Remark, Severity};
 use crate::session::class::Progress;
-use crate::session::open::is_compose;
+use crate::session::deed::Deed;
+use crate::session::open::{is_cluster, is_compose};
 use crate::session::page::{Dialog, Panel};
-use crate::session::paste::is_cluster;
-use crate::session::undo::Deed;
 use crate::session::{Msg, Session};
 use crate::teach::Handout;
 use crate::teach::hand_in::HAND_IN;

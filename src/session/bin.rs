@@ -4,8 +4,8 @@
 //! first when the browser has no more room. Absent: the list in which they are shown (`view::shelf`).
 
 use crate::session::Session;
-use crate::session::keeping::{key, numbered};
-use crate::session::shelf::{Lab, LabId};
+use crate::session::kept_lab::Lab;
+use crate::session::spot::{LabId, key, numbered};
 use crate::session::wish::{Kept, Wish};
 use crate::words::order::{Arrange, Gather};
 use std::collections::BTreeMap;

@@ -6,6 +6,7 @@
 use crate::session::index::until;
 use crate::session::page::{ConsoleTab, Panel};
 use crate::session::run::Run;
+use crate::session::shell::silence::asks;
 use crate::session::shell::suggest::{self, Suggestion};
 use crate::session::shell::{
     self, LineEffect, ShellReply, command::is_for_a_shell, complete, silence,
@@ -80,8 +81,7 @@ impl Session {
         let run = self.run.as_ref()?;
         if let Some(node) = self.asked.filter(|ix| run.servers().contains(ix)) {
             // A terminal that followed a redirection is another node's now; one that waits is of no use.
-            let asks =
-                |&client: &_| suggest::asks(run, client) == Some(node) && run.is_at_prompt(client);
+            let asks = |&client: &_| asks(run, client) == Some(node) && run.is_at_prompt(client);
             let own = run.terminal(node, self.follow).filter(asks);
             return Some(own.map_or(Foreground::Fresh(node), Foreground::Cli));
         }
@@ -93,7 +93,7 @@ impl Session {
         let run = self.run.as_ref()?;
         match self.foreground()? {
             Foreground::Fresh(node) => Some(node),
-            Foreground::Cli(client) => suggest::asks(run, client),
+            Foreground::Cli(client) => asks(run, client),
             Foreground::Shell(Place::Container(ix)) => Some(ix),
             Foreground::Shell(Place::Host) => None,
         }
@@ -189,7 +189,7 @@ impl Session {
     fn sound_instead(&self) -> Option<ContainerIx> {
         let run = self.run.as_ref()?;
         let asked = match self.foreground()? {
-            Foreground::Cli(client) => suggest::asks(run, client)?,
+            Foreground::Cli(client) => asks(run, client)?,
             Foreground::Fresh(node) => node,
             Foreground::Shell(_) => return None,
         };

@@ -11,7 +11,8 @@ use crate::session::Session;
 use crate::session::index::until;
 use crate::session::run::Run;
 use crate::session::shell::silence;
-use crate::session::shell::suggest::{self, Suggestion};
+use crate::session::shell::silence::asks;
+use crate::session::shell::suggest::Suggestion;
 use crate::session::terminal::Foreground;
 use crate::session::wish::Wish;
 use crate::shapes::spec::ContainerIx;
@@ -61,7 +62,7 @@ impl Session {
     /// the prompt stays, and in a lesson: what is asked there is about a certain node.
     pub(super) fn heir(&self, run: &Run, front: Foreground) -> Option<ContainerIx> {
         let silent = match front {
-            Foreground::Cli(client) if run.is_at_prompt(client) => suggest::asks(run, client)?,
+            Foreground::Cli(client) if run.is_at_prompt(client) => asks(run, client)?,
             Foreground::Fresh(node) => node,
             Foreground::Cli(_) | Foreground::Shell(_) => return None,
         };

@@ -7,9 +7,12 @@
 use crate::compose::Files;
 use crate::compose::labs::{self, LABS};
 use crate::say::text;
+use crate::session::deed::Deed;
+use crate::session::kept_lab::{KeptRun, Lab};
 use crate::session::run::Run;
-use crate::session::shelf::{KeptRun, Lab, LabId, ShelfMsg, Spot};
-use crate::session::undo::{Deed, Past, Transition};
+use crate::session::shelf::ShelfMsg;
+use crate::session::spot::{LAB, LabId, Spot, key, lab_of};
+use crate::session::undo::{Past, Transition};
 use crate::session::wish::{Kept, Visit, Wish};
 use crate::session::{Notice, Session};
 use serde::{Deserialize, Serialize};
@@ -25,24 +28,6 @@ struct Open {
 
 /// A run with more actions takes too long to be written down again and again.
 const MOST_ACTIONS: usize = 20_000;
-
-/// Stands before the number of a lab in its key.
-const LAB: &str = "lab.";
-
-/// The key of a lab, with what stands before its number.
-pub(super) fn key(kind: &str, lab: LabId) -> String {
-    format!("{kind}{:x}", lab.0)
-}
-
-/// The lab whose key that is, if it is one of this kind.
-pub(super) fn numbered(kind: &str, key: &str) -> Option<LabId> {
-    u64::from_str_radix(key.strip_prefix(kind)?, 16).ok().map(LabId)
-}
-
-/// The lab that is kept under a key.
-pub(super) fn lab_of(key: &str) -> Option<LabId> {
-    numbered(LAB, key)
-}
 
 fn told(run: &Run, nth: u32, date: u64) -> Option<KeptRun> {
     let count = run.timeline().actions().len();

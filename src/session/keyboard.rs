@@ -4,10 +4,11 @@
 //! Absent: what is being typed, which is no part of a run.
 
 use crate::session::run::Run;
+use crate::session::shell::address;
 use crate::session::shell::{self, LineEffect, ShellReply};
-use crate::session::terminal::{self, Foreground, Terminal, command, fresh_prompt};
+use crate::session::terminal::{Foreground, Terminal, command, fresh_prompt};
 use crate::shapes::spec::ContainerIx;
-use crate::sim::{Action, ClientId, Done, Entry, What};
+use crate::sim::{Action, ClientId, Done, Entry, Place, What};
 
 /// What an action means for the keyboard.
 pub(super) enum KeyboardChange {
@@ -68,12 +69,12 @@ impl Run {
                 KeyboardChange::Shell(shell::prompt(self.world().spec(), *at), Box::new(answer))
             }
             Action::OpenClient { at, argv } => KeyboardChange::Opened(
-                terminal::whose(self, *at, argv),
+                whose(self, *at, argv),
                 crate::cli::args::reads_commands(argv),
             ),
             // One that nobody typed is no business of the keyboard.
             Action::RunJob { at, argv, .. } if self.was_typed() => {
-                KeyboardChange::Opened(terminal::whose(self, *at, argv), false)
+                KeyboardChange::Opened(whose(self, *at, argv), false)
             }
             _ => KeyboardChange::None,
         }
@@ -119,4 +120,22 @@ impl Run {
         };
         shown.map(str::to_owned).or_else(fresh).unwrap_or_default()
     }
+}
+
+/// Against which node a `redis-cli` is started with these words, and whether it follows redirections.
+pub(super) fn whose(run: &Run, place: Place, argv: &[String]) -> Option<(ContainerIx, bool)> {
+    let follow = argv.iter().any(|word| word == "-c");
+    let value = |name: &str| {
+        let at = argv.iter().position(|word| word == name)?;
+        argv.get(at + 1).map(String::as_str)
+    };
+    let port = value("-p").map_or(Some(6379), |port| port.parse().ok());
+    let host = value("-h").unwrap_or("127.0.0.1");
+    let spec = run.world().spec();
+    let node = port.and_then(|port| address::server_at(spec, place, host, port));
+    let near = match place {
+        Place::Host => None,
+        Place::Container(ix) => run.servers().contains(&ix).then_some(ix),
+    };
+    Some((node.or(near).or(run.servers().first().copied())?, follow))
 }

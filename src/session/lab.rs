@@ -5,10 +5,9 @@
 use crate::compose::labs::{self, LABS};
 use crate::compose::{self, Files, Reading};
 use crate::say::Lang;
-use crate::session::lesson::with_bus_ports;
+use crate::session::deed::Deed;
 use crate::session::names;
 use crate::session::page::Panel;
-use crate::session::undo::Deed;
 use crate::session::{Msg, Session};
 use crate::shapes::Spec;
 use crate::shapes::spec::ContainerIx;
@@ -248,5 +247,48 @@ impl Session {
         if self.page.has_room_beside() {
             self.page.update(Msg::Show(Panel::Files));
         }
+    }
+}
+
+/// A compose file in which the port of the cluster bus is published beside each client port, and the first
+/// line that is new; None if nothing is missing.
+pub fn with_bus_ports(text: &str) -> Option<(String, u32)> {
+    /// How much higher it is than the client port.
+    const ABOVE: u32 = 10_000;
+    let (mut lines, mut first) = (Vec::new(), None);
+    for line in text.lines() {
+        lines.push(line.to_owned());
+        let item = line.trim_start().strip_prefix("- ").unwrap_or_default();
+        let Some((host, inner)) = item.trim().trim_matches(['"', '\'']).split_once(':') else {
+            continue;
+        };
+        let port = |text: &str| text.parse::<u16>().ok().map(u32::from);
+        let (Some(host), Some(inner)) = (port(host), port(inner)) else { continue };
+        let both = format!("{}:{}", host + ABOVE, inner + ABOVE);
+        let below = host.checked_sub(ABOVE).zip(inner.checked_sub(ABOVE));
+        let is_bus = below.is_some_and(|(host, inner)| text.contains(&format!("{host}:{inner}")));
+        if !is_bus && inner + ABOVE <= u32::from(u16::MAX) && !text.contains(&both) {
+            let indent = &line[..line.len() - line.trim_start().len()];
+            lines.push(format!("{indent}- \"{both}\""));
+            first.get_or_insert(lines.len() as u32);
+        }
+    }
+    Some((lines.join("\n") + "\n", first?))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::with_bus_ports;
+
+    #[test]
+    fn the_bus_port_is_published_beside_the_clients_once() {
+        let text = "services:\n  a:\n    ports:\n      - \"7001:7001\"\n    image: redis\n";
+        let (text, line) = with_bus_ports(text).expect("it was missing");
+        assert_eq!(line, 5);
+        assert_eq!(
+            text,
+            "services:\n  a:\n    ports:\n      - \"7001:7001\"\n      - \"17001:17001\"\n    image: redis\n"
+        );
+        assert_eq!(with_bus_ports(&text), None);
     }
 }

@@ -10,7 +10,7 @@
 //! Invariant: a plan ends when somebody goes back in time or to another lane. Absent: whether a command
 //! worked; the console shows that, and the next one is typed all the same, as in a script.
 
-use crate::session::controls::{address, shell_to};
+use crate::session::reach::{address, shell_to};
 use crate::session::run::Run;
 use crate::session::{handful, keys};
 use crate::shapes::spec::ContainerIx;

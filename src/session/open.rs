@@ -5,14 +5,18 @@
 
 use crate::compose::labs::{self, LABS, ReadyLab};
 use crate::compose::{Files, print};
+use crate::paste;
+use crate::paste::PasteSource;
 use crate::session::card::ToldStory;
+use crate::session::deed::Deed;
+use crate::session::kept_lab::{KeptRun, Lab};
 use crate::session::lab::Workbench;
 use crate::session::lens::Lens;
-use crate::session::paste::is_cluster;
 use crate::session::replay::{self, Replay};
 use crate::session::run::Run;
-use crate::session::shelf::{Away, KeptRun, Lab, Spot};
-use crate::session::undo::{Deed, Transition};
+use crate::session::shelf::Away;
+use crate::session::spot::Spot;
+use crate::session::undo::Transition;
 use crate::session::wish::{Visit, Wish};
 use crate::session::{Notice, Session};
 use crate::shapes::Spec;
@@ -320,4 +324,14 @@ impl Opening {
 /// Whether a text is a compose file: it names services at its left edge.
 pub(super) fn is_compose(text: &str) -> bool {
     text.lines().any(|line| line.trim_end() == "services:" || line.starts_with("services: "))
+}
+
+/// Whether a text that was meant for something else tells of a cluster. Numbers and addresses alone do not: commands
+/// have some, too.
+pub fn is_cluster(text: &str) -> bool {
+    const SHORTEST: usize = 50;
+    SHORTEST < text.len()
+        && paste::read(text).best().is_some_and(|view| {
+            view.source != PasteSource::Slots || text.split('"').any(|word| word.len() == 40)
+        })
 }

@@ -2,13 +2,14 @@
 
 use crate::compose::{self, Files};
 use crate::paste::lab::{self, PastedProject};
-use crate::paste::{self, PasteNote, PasteSource, Pasted, Summary};
+use crate::paste::{self, PasteNote, Pasted, Summary};
 use crate::say::word;
 use crate::session::Session;
+use crate::session::deed::Deed;
 use crate::session::open::{Opening, Whose};
 use crate::session::page::Dialog;
 use crate::session::run::Run;
-use crate::session::undo::{Deed, Transition};
+use crate::session::undo::Transition;
 use crate::session::wish::{Visit, Wish};
 use crate::sim::World;
 use crate::timeline::Recording;
@@ -55,16 +56,6 @@ impl PasteDraft {
             project: lab::project(pasted, session.page.lang),
         }
     }
-}
-
-/// Whether a text that was meant for something else tells of a cluster. Numbers and addresses alone do not: commands
-/// have some, too.
-pub fn is_cluster(text: &str) -> bool {
-    const SHORTEST: usize = 50;
-    SHORTEST < text.len()
-        && paste::read(text).best().is_some_and(|view| {
-            view.source != PasteSource::Slots || text.split('"').any(|word| word.len() == 40)
-        })
 }
 
 impl Session {

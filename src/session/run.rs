@@ -1,10 +1,12 @@
 //! A run of a lab: its history, and what is known of it for as long as it lasts.
 
+pub(super) mod book;
+
+pub(super) mod lanes;
+
 use crate::session::beat::Beat;
-use crate::session::book::{Book, ClientPlaces};
 use crate::session::forecast::{self, FutureRole};
 use crate::session::index::Index;
-use crate::session::lanes::OwedLanes;
 use crate::session::names;
 use crate::session::seats::Seats;
 use crate::session::weight::{Weight, weight};
@@ -14,6 +16,9 @@ use crate::sim::{Action, ClientId, Done, Entry, PacketNote, Place, Refusal, Worl
 use crate::story::Stories;
 use crate::timeline::{LaneId, LaneView, Timeline};
 use crate::words::{Millis, NodeId, Seed, Time};
+use book::Book;
+use book::ClientPlaces;
+use lanes::OwedLanes;
 use std::collections::{BTreeMap, BTreeSet, VecDeque};
 use std::net::SocketAddrV4;
 

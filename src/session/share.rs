@@ -9,36 +9,21 @@ use crate::export;
 use crate::say::Lang;
 use crate::script::fingerprint;
 use crate::session::embedding::Embedding;
+use crate::session::guest::Guest;
 use crate::session::page::{ConsoleTab, Dialog};
 use crate::session::paste::PasteMsg;
 use crate::session::run::Run;
-use crate::session::shelf::{LabId, Spot};
+use crate::session::spot::Spot;
 use crate::session::wish::Wish;
 use crate::session::{Msg, Session};
 use crate::timeline::link::LONGEST_LINK;
 use crate::timeline::{Recording, Setting};
-use crate::words::Time;
 
 /// A moment that can be told to others; made when the dialog opens, for time stands still meanwhile.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct SharedMoment {
     /// From the `#` on.
     pub link: String,
-}
-
-/// What is known of a run that came from elsewhere.
-#[derive(Clone, PartialEq, Eq, Debug)]
-pub struct Guest {
-    /// How many actions it has.
-    pub actions: usize,
-    /// The recorded moment.
-    pub at: Time,
-    /// Whether it came to the same moment here; None if nobody wrote down what that looks like.
-    pub same: Option<bool>,
-    /// What the learner had open before.
-    pub before: Option<LabId>,
-    /// Whether it is still said that this is somebody else's lab: until it was read, or something is done.
-    pub greets: bool,
 }
 
 /// So many actions are told after each of them, for a panic; more take too long.

@@ -5,7 +5,8 @@
 //! and names differ on purpose. Absent: compose files.
 
 use crate::session::Session;
-use crate::session::undo::{Deed, Transition};
+use crate::session::deed::Deed;
+use crate::session::undo::Transition;
 use std::collections::BTreeSet;
 
 /// What the other files would get.

@@ -12,13 +12,15 @@ use crate::session::lab::{self, Workbench};
 use crate::session::lens::Lens;
 use crate::session::page::Page;
 use crate::session::playback::Playback;
-use crate::session::shelf::{LabId, Shelf};
+use crate::session::run::lanes;
+use crate::session::shelf::Shelf;
 use crate::session::speed::Tempo;
+use crate::session::spot::LabId;
 use crate::session::steps::Steps;
 use crate::session::typing::Typing;
 use crate::session::undo::Past;
 use crate::session::wish::{Kept, Visit, Wish};
-use crate::session::{Session, keys, lanes};
+use crate::session::{Session, keys};
 use crate::words::Seed;
 use std::collections::BTreeMap;
 

@@ -5,7 +5,6 @@
 //! run's own log, so that another moment, another lane and a shared link have the right prompt.
 //! Invariant: what was opened after the cursor does not exist at the cursor.
 
-use crate::session::run::Run;
 use crate::session::shell::address;
 use crate::shapes::Spec;
 use crate::shapes::spec::{ContainerIx, Program};
@@ -154,24 +153,6 @@ pub fn command(spec: &Spec, node: ContainerIx, follow: bool) -> (Place, Vec<Stri
     }
     argv.extend(["-p".into(), port.to_string()]);
     (place, argv)
-}
-
-/// Against which node a `redis-cli` is started with these words, and whether it follows redirections.
-pub fn whose(run: &Run, place: Place, argv: &[String]) -> Option<(ContainerIx, bool)> {
-    let follow = argv.iter().any(|word| word == "-c");
-    let value = |name: &str| {
-        let at = argv.iter().position(|word| word == name)?;
-        argv.get(at + 1).map(String::as_str)
-    };
-    let port = value("-p").map_or(Some(6379), |port| port.parse().ok());
-    let host = value("-h").unwrap_or("127.0.0.1");
-    let spec = run.world().spec();
-    let node = port.and_then(|port| address::server_at(spec, place, host, port));
-    let near = match place {
-        Place::Host => None,
-        Place::Container(ix) => run.servers().contains(&ix).then_some(ix),
-    };
-    Some((node.or(near).or(run.servers().first().copied())?, follow))
 }
 
 /// Whether these arguments run a command of `--cluster`.

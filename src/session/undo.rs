@@ -4,57 +4,18 @@
 //! redo are one function. Invariant: nothing is ever removed from a run's history. What was taken back can be
 //! done again; once something else is done, it is a run beside this one.
 
+mod past;
+
+use crate::session::deed::Deed;
 use crate::session::fork::RunMark;
+use crate::session::kept_lab::Lab;
 use crate::session::lab::{BenchSnapshot, Workbench};
 use crate::session::moving::{Arrival, Moving};
-use crate::session::past::acted;
-use crate::session::shelf::{Lab, LabId, Spot};
+use crate::session::spot::{LabId, Spot};
 use crate::session::wish::Wish;
 use crate::session::{Msg, Session};
-use crate::shapes::spec::ContainerIx;
-use crate::sim::Entry;
 use crate::timeline::LaneId;
 use serde::{Deserialize, Serialize};
-
-/// What a person did, to be named.
-#[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
-pub enum Deed {
-    /// Something in the run; its sentence is that of the log.
-    Acted(#[serde(with = "acted")] Box<Entry>),
-    /// Slots go to another master.
-    Slots {
-        /** The first and the last of them. */
-        slots: (u16, u16),
-        /** Who gets them. */
-        to: ContainerIx,
-    },
-    /// The files were booted.
-    Booted,
-    /// Another lab was opened.
-    Opened,
-    /// The learner went to this lane of the run.
-    Switched(LaneId),
-    /// Somebody wrote in this file.
-    Edited(String),
-    /// A file was made.
-    Made(String),
-    /// A file was given another path, which is the second.
-    Moved(String, String),
-    /// A file was deleted.
-    Removed(String),
-    /// So many files joined the project.
-    Joined(usize),
-    /// So many servers' files got the same change.
-    Spread(usize),
-    /// A lab was given this name.
-    Named(String),
-    /// The lab with this name was taken away.
-    Deleted(String),
-    /// The lab with this name was copied.
-    Copied(String),
-    /// The lab with this name was deleted, and is back.
-    Restored(String),
-}
 
 /// From one state of things to another.
 #[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]

@@ -12,6 +12,7 @@ use super::LessonFlaw;
 use super::seen::Seen;
 use super::table::{ANSWERS, DEEDS, ExpressionType, Predicate, TABLE};
 use super::tokens::{ExpressionToken, tokens};
+use crate::teach::evaluated::Evaluated;
 use std::cmp::Ordering;
 
 /// What can be asked of a run.
@@ -33,19 +34,6 @@ pub enum Expression {
     Compare(Box<Expression>, &'static [Ordering], Box<Expression>),
     /// It became true before so many microseconds were over.
     Within(Box<Expression>, u64),
-}
-
-/// What is asked about, and answered.
-#[derive(Clone, PartialEq, PartialOrd, Debug)]
-pub enum Evaluated {
-    /// Yes or no.
-    Truth(bool),
-    /// A number.
-    Number(i64),
-    /// A span of time, in microseconds.
-    Span(u64),
-    /// A name, or what a key holds.
-    Text(String),
 }
 
 impl Expression {

@@ -1,6 +1,5 @@
 //! A run as checks see it: the world at a moment, and what became true since a part of a lesson began.
 
-use super::ask::Evaluated;
 use crate::node::Node;
 use crate::node::keyspace::Value as Stored;
 use crate::shapes::Fact;
@@ -8,6 +7,7 @@ use crate::shapes::fact::ManualMode;
 use crate::shapes::spec::ContainerIx;
 use crate::sim::service::{Service, SlotAnswer, SlotSpan};
 use crate::sim::{Action, Entry, What, Who, World, WriteOutcome};
+use crate::teach::evaluated::Evaluated;
 use crate::words::{Slot, Time};
 
 /// What there is to look at.

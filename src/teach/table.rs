@@ -1,7 +1,7 @@
 //! The table of what checks can ask. `docs/LESSONS.md` shows the same rows, and a test compares them.
 
-use super::ask::Evaluated;
 use super::seen::Seen;
+use crate::teach::evaluated::Evaluated;
 
 /// What a value is.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]

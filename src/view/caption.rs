@@ -7,7 +7,6 @@
 use super::beginning;
 use super::clock::moment;
 use super::sentence;
-use super::telling::{Reach, reach, with_teller};
 use crate::say::word;
 use crate::session::Session;
 use crate::session::card::Beside;
@@ -15,6 +14,8 @@ use crate::session::index::until;
 use crate::session::run::Run;
 use crate::session::weight::{Weight, weight};
 use crate::sim::{Entry, Service, What, WriteOutcome};
+use crate::view::teller::with_teller;
+use crate::view::telling::{Reach, reach};
 use crate::words::order::Arrange;
 use crate::words::{Slot, Time};
 use serde::{Deserialize, Serialize};

@@ -7,10 +7,11 @@
 //! Invariant: a key does what the button with that key does. Absent: faults of the network between nodes,
 //! which are drawn on the stage.
 
-use super::joining;
+pub mod joining;
+
 use super::member::{Member, Members, ProcessState};
 use crate::say::{Arg, Lang, text};
-use crate::session::controls::shell_to;
+use crate::session::reach::shell_to;
 use crate::session::run::Run;
 use crate::session::{Msg, Session};
 use crate::shapes::message::Flags;

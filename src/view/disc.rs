@@ -2,14 +2,13 @@
 
 use super::curve::{self, Point};
 use super::member::{Member, Opinions, ProcessState};
-use super::note::suspected;
 use super::owners::{self, OwnedSlots};
 use super::place::Seat;
-use super::stage::Scene;
 use super::width::{Typeface, width};
 use crate::say::{Arg, text, word};
 use crate::shapes::message::Flags;
 use crate::shapes::spec::ContainerIx;
+use crate::view::scene::Scene;
 use crate::words::order::Arrange;
 use serde::{Deserialize, Serialize};
 
@@ -273,4 +272,20 @@ fn face(name: &str, radius: f64) -> Option<Typeface> {
         let room = (radius - 2.0).powi(2) - half * half;
         0.0 < room && width(name, face) <= 2.0 * room.sqrt() + 1.0
     })
+}
+
+/// Who suspects a node, and what is missing for more.
+pub(super) fn suspected(scene: &Scene<'_>, opinions: &Opinions) -> String {
+    let who = opinions.only.map(|place| scene.members.0[place].name.as_str());
+    let args = [
+        ("who", Arg::from(who.unwrap_or_default())),
+        ("count", Arg::from(u64::from(opinions.masters))),
+        ("needed", u64::from(opinions.needed).into()),
+    ];
+    let id = match who {
+        _ if opinions.needed <= opinions.masters => "tag-pfail-enough",
+        Some(_) => "tag-pfail-only",
+        None => "tag-pfail",
+    };
+    text(scene.lang, id, &args)
 }

@@ -3,12 +3,12 @@
 //! A table and not a question: a browser wants to know at once whether a key is the page's or its own.
 
 use super::class::present;
-use super::lanes;
 use crate::session::page::{Dialog, Panel};
 use crate::session::partition::PartitionMsg;
 use crate::session::shelf::ShelfMsg;
 use crate::session::{Msg, Session, class, handful};
 use crate::teach::Task;
+use crate::view::timeline::lanes;
 use serde::{Deserialize, Serialize};
 
 /// The keys that do something, as browsers name them.

@@ -6,7 +6,6 @@ use super::loupe::{self, Loupe};
 use super::packets::{self, Flight, Glyph, PacketSight, Packets};
 use super::partition::Choice;
 use super::stage::Stage;
-use super::talk::Speech;
 use super::timeline::TimelineView;
 use super::{chapters, transport};
 use crate::say::{Arg, Lang, text, word};
@@ -14,6 +13,7 @@ use crate::session::run::{GHOST_US, LOUD_GHOST_US, Run};
 use crate::session::{Msg, Session};
 use crate::shapes::message::MessageKind;
 use crate::sim::{Action, PacketId, PacketKind, PacketNote, Place};
+use crate::view::packets::talk::Speech;
 use crate::words::{Millis, Time};
 use serde::{Deserialize, Serialize};
 
@@ -81,7 +81,7 @@ fn packets(session: &Session, run: &Run, stage: &Stage) -> Packets {
         let shown = if sight.glyph.loud() { LOUD_GHOST_US } else { GHOST_US };
         // Knocks on a dead node's door come ten a second: seen while they fly, they leave no
         // trace unless they were lost on the way.
-        let stays = (sight.held || sight.glyph != Glyph::Knock) && wall < arrived + shown;
+        let stays = (sight.held || sight.glyph != Glyph::Handshake) && wall < arrived + shown;
         (note.ended_at() <= now && stays).then_some(sight)
     });
     let voice = Voice { lang: session.page.lang, run };
@@ -206,7 +206,7 @@ impl Speech for Voice<'_> {
 fn glyph(kind: PacketKind, inside: bool) -> Glyph {
     match kind {
         PacketKind::Request | PacketKind::Reply if inside => Glyph::Stream,
-        PacketKind::Syn | PacketKind::SynAck | PacketKind::Fin => Glyph::Knock,
+        PacketKind::Syn | PacketKind::SynAck | PacketKind::Fin => Glyph::Handshake,
         PacketKind::Request => Glyph::Request,
         PacketKind::Reply => Glyph::Reply,
         PacketKind::Stream => Glyph::Stream,

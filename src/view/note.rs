@@ -3,18 +3,18 @@
 //! What is out of the ordinary always speaks, if there is room. In a calm cluster one master and its
 //! replica say what they are, and whoever is selected.
 
-use super::disc::Disc;
 use super::labels::{Label, LabelLayout, LabelLine, LabelWords, around};
-use super::member::{Member, Opinions, ProcessState};
+use super::member::{Member, ProcessState};
 use super::owners::OwnedSlots;
 use super::place::{Ring, Seat};
 use super::ring::WORDED;
-use super::stage::Scene;
 use super::wall::Wall;
 use super::width::Typeface;
 use crate::say::{Arg, text, word};
 use crate::session::forecast::FutureRole;
 use crate::sim::service::{Silence, SlotAnswer};
+use crate::view::disc::{Disc, suspected};
+use crate::view::scene::Scene;
 
 /// Rings smaller than this have no room for sentences, in pixels.
 const SPOKEN: f64 = 64.0;
@@ -101,22 +101,6 @@ struct Speaker<'a> {
     runs: &'a [OwnedSlots],
     place: usize,
     member: &'a Member<'a>,
-}
-
-/// Who suspects a node, and what is missing for more.
-pub(super) fn suspected(scene: &Scene<'_>, opinions: &Opinions) -> String {
-    let who = opinions.only.map(|place| scene.members.0[place].name.as_str());
-    let args = [
-        ("who", Arg::from(who.unwrap_or_default())),
-        ("count", Arg::from(u64::from(opinions.masters))),
-        ("needed", u64::from(opinions.needed).into()),
-    ];
-    let id = match who {
-        _ if opinions.needed <= opinions.masters => "tag-pfail-enough",
-        Some(_) => "tag-pfail-only",
-        None => "tag-pfail",
-    };
-    text(scene.lang, id, &args)
 }
 
 impl Speaker<'_> {

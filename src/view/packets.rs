@@ -3,10 +3,11 @@
 //! Invariant: a packet is in flight or a ghost, never both: one moment decides. Places are a function
 //! of virtual time alone, never eased.
 
+pub mod talk;
+
 use super::curve::Point;
 use super::ground::Ground;
 use super::partition::Choice;
-use super::talk::{self, Speech, Utterance};
 use super::way::Way;
 use crate::shapes::spec::ContainerIx;
 use crate::sim::Place;
@@ -14,6 +15,8 @@ use crate::words::order::Arrange;
 use crate::words::token::{self, Token};
 use serde::{Deserialize, Serialize};
 use std::mem::take;
+use talk::Speech;
+use talk::Utterance;
 
 /// The drawing of a packet: its shape says its kind.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize, Deserialize)]
@@ -43,14 +46,14 @@ pub enum Glyph {
     /// A hollow arrowhead: a reply.
     Reply,
     /// A small slash: a connection opens or closes.
-    Knock,
+    Handshake,
 }
 
 impl Glyph {
     /// Whether it is drawn quietly: gossip and housekeeping.
     pub const fn quiet(self) -> bool {
         match self {
-            Glyph::Ping | Glyph::Pong | Glyph::Meet | Glyph::Stream | Glyph::Knock => true,
+            Glyph::Ping | Glyph::Pong | Glyph::Meet | Glyph::Stream | Glyph::Handshake => true,
             Glyph::Fail
             | Glyph::AuthRequest
             | Glyph::AuthAck
@@ -67,7 +70,7 @@ impl Glyph {
     }
     /// Whether its shape points the way it goes.
     const fn points(self) -> bool {
-        matches!(self, Glyph::Request | Glyph::Reply | Glyph::Stream | Glyph::Knock)
+        matches!(self, Glyph::Request | Glyph::Reply | Glyph::Stream | Glyph::Handshake)
     }
     /// The ids of what it says, in the locale files: in flight, and once it has arrived; none for the
     /// quiet ones.
@@ -85,7 +88,7 @@ impl Glyph {
             | Glyph::Stream
             | Glyph::Request
             | Glyph::Reply
-            | Glyph::Knock => None,
+            | Glyph::Handshake => None,
         }
     }
     /// What it is called: the protocol's word, or the id of ours in the locale files.
@@ -98,7 +101,7 @@ impl Glyph {
             Glyph::Stream => Err("packet-stream"),
             Glyph::Request => Err("packet-request"),
             Glyph::Reply => Err("packet-reply"),
-            Glyph::Knock => Err("packet-knock"),
+            Glyph::Handshake => Err("packet-knock"),
             Glyph::Fail => Ok("FAIL"),
             Glyph::AuthRequest => Ok("AUTH_REQUEST"),
             Glyph::AuthAck => Ok("AUTH_ACK"),
@@ -121,7 +124,7 @@ impl Glyph {
             Glyph::Stream => "means-stream",
             Glyph::Request => "means-request",
             Glyph::Reply => "means-reply",
-            Glyph::Knock => "means-knock",
+            Glyph::Handshake => "means-knock",
         }
     }
     /// The lower, the more it matters when there is no room for all.
@@ -132,7 +135,7 @@ impl Glyph {
             Glyph::Request | Glyph::Reply => 2,
             Glyph::Meet | Glyph::Publish => 3,
             Glyph::Ping | Glyph::Pong => 4,
-            Glyph::Stream | Glyph::Knock => 5,
+            Glyph::Stream | Glyph::Handshake => 5,
         }
     }
 }

@@ -7,7 +7,6 @@ use super::member::Members;
 use super::sides::{ClientGets, Speaker};
 use super::stage::Stage;
 use super::transport::is_past;
-use super::wall::Cuts;
 use crate::say::{Arg, Lang, text, word};
 use crate::session::cut::{Cut, CutDirection, Harm, Scope};
 use crate::session::partition::{PartitionDraft, PartitionMsg};
@@ -15,6 +14,7 @@ use crate::session::run::Run;
 use crate::session::{Msg, Session};
 use crate::shapes::spec::ContainerIx;
 use crate::sim::{Action, What};
+use crate::view::cuts::Cuts;
 use serde::{Deserialize, Serialize};
 
 /// The note.

@@ -4,13 +4,13 @@
 //! larger side refuses as well while nobody answers for the slots of those who are gone.
 
 use super::member::{Member, Members, PeerBelief};
-use super::wall::Cuts;
 use crate::say::{Arg, Lang, text, word};
 use crate::session::cut::{Cut, Harm, Scope};
 use crate::session::run::Run;
 use crate::shapes::message::Flags;
 use crate::shapes::spec::ContainerIx;
 use crate::sim::service::{Silence, SlotAnswer};
+use crate::view::cuts::Cuts;
 use serde::{Deserialize, Serialize};
 
 /// What a client is answered.

@@ -1,6 +1,7 @@
 //! The first minute's steps, in words: what is on the screen, what to do next, and the button that does it.
 
-use super::lesson;
+mod lesson;
+
 use super::member::Members;
 use super::rich::{self, Rich};
 use crate::say::{Arg, Lang, text, word};

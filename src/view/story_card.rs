@@ -3,7 +3,6 @@
 
 use super::clock::seconds;
 use super::story::{deletes, known_keys, pinned_keys, writes_since};
-use super::telling::{Help, Reach, help, reach, with_teller};
 use crate::say::{Arg, Lang, text};
 use crate::session::Session;
 use crate::session::beat::view_at;
@@ -11,6 +10,8 @@ use crate::session::card::Beside;
 use crate::session::run::Run;
 use crate::story::tell::{StoryPiece, Teller};
 use crate::story::{Fault, Measure, Number, Story, StoryOutcome};
+use crate::view::teller::with_teller;
+use crate::view::telling::{Help, Reach, help, reach};
 use crate::words::{Slot, Time};
 use serde::{Deserialize, Serialize};
 

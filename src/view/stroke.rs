@@ -1,8 +1,9 @@
 //! A line that was drawn across the stage with a pointer or a finger: whom it puts on its other side.
 
 use super::curve::Point;
-use super::stage::{Seated, Stage};
 use crate::shapes::spec::ContainerIx;
+use crate::view::scene::Seated;
+use crate::view::stage::Stage;
 
 /// Who is behind a line that was drawn across the stage: those within it if it closes, else the fewer of
 /// the two sides.

@@ -10,6 +10,7 @@ use crate::shapes::spec::ContainerIx;
 use crate::sim::{Action, ContainerState};
 use crate::story::tell::Teller;
 use crate::story::{Chapter, ChapterKind, Story, StoryOutcome, ToldElection};
+use crate::view::teller::with_teller;
 use serde::{Deserialize, Serialize};
 
 /// A chapter in words.
@@ -75,17 +76,6 @@ pub enum Vote {
     No,
     /// It cannot.
     Away,
-}
-
-/// Calls `tell` with whoever tells a session's stories, from the moment of its cursor.
-pub(super) fn with_teller<T>(
-    session: &Session,
-    run: &Run,
-    tell: impl FnOnce(&Teller<'_>) -> T,
-) -> T {
-    let name = |ix: ContainerIx| run.name_of(ix);
-    let (lang, zero, now) = (session.page.lang, run.zero(), run.world().now());
-    tell(&Teller { lang, zero, now, name: &name })
 }
 
 /// How far a story has come at the cursor.

@@ -3,15 +3,21 @@
 //!
 //! Invariant: everything on it lies within its width, however wide that was measured.
 
-use super::lanes::{self, LanesLabel, OtherLane};
-use super::marks::{self, TrackMark, Window};
+pub mod lanes;
+pub mod marks;
+pub mod writes;
+
 use super::width::{Typeface, width};
-use super::writes::{self, WritesLane};
 use crate::say::word;
 use crate::session::Session;
 use crate::session::run::Run;
 use crate::words::Time;
+use lanes::LanesLabel;
+use lanes::OtherLane;
+use marks::TrackMark;
+use marks::Window;
 use serde::{Deserialize, Serialize};
+use writes::WritesLane;
 
 /// The track.
 #[derive(Clone, PartialEq, Debug, Default, Serialize, Deserialize)]

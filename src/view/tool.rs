@@ -7,11 +7,11 @@
 
 use super::curve::Point;
 use super::labels::Area;
-use super::stage::Scene;
 use super::width::{Typeface, width};
 use crate::say::word;
 use crate::session::Msg;
 use crate::session::partition::PartitionMsg;
+use crate::view::scene::Scene;
 use serde::{Deserialize, Serialize};
 
 /// A button.

@@ -2,9 +2,10 @@
 
 use super::sentence;
 use crate::say::{Arg, Lang, text, word};
+use crate::session::deed::Deed;
 use crate::session::moving::Arrival;
 use crate::session::run::Run;
-use crate::session::undo::{Deed, UndoToast};
+use crate::session::undo::UndoToast;
 use crate::session::weight::{Weight, weight};
 use crate::session::{Msg, Session};
 use crate::sim::{Action, Entry, What};

@@ -8,45 +8,14 @@ use super::curve::Point;
 use super::fence::Fence;
 use super::labels::{Anchor, Label, LabelLayout, LabelLine, LabelSpot, LabelWords};
 use super::place::Seat;
-use super::stage::Scene;
 use super::width::Typeface;
 use crate::say::{Arg, text, word};
-use crate::session::cut::Cut;
-use crate::session::run::Run;
 use crate::shapes::spec::ContainerIx;
-use crate::sim::{Place, Rule, Verdict};
+use crate::sim::{Place, Rule};
+use crate::view::cuts::{WallKind, harm};
+use crate::view::scene::Scene;
 use crate::words::token::{self, Token};
 use serde::{Deserialize, Serialize};
-
-/// Who cannot reach whom.
-#[derive(Clone, PartialEq, Debug, Default)]
-pub struct Cuts {
-    /// The rules, the one that is asked first before the others.
-    rules: Vec<Rule>,
-    servers: Vec<ContainerIx>,
-}
-
-/// What a rule does to what it matches.
-#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
-pub enum WallKind {
-    /// Nothing gets through.
-    Stops,
-    /// It takes so many more milliseconds.
-    Slows(u64),
-    /// So many in a thousand are lost.
-    Loses(u16),
-}
-
-impl WallKind {
-    /// Milliseconds, or of a hundred.
-    fn much(self) -> u64 {
-        match self {
-            WallKind::Stops => 0,
-            WallKind::Slows(millis) => millis,
-            WallKind::Loses(per_mille) => u64::from(per_mille) / 10,
-        }
-    }
-}
 
 /// A drawn rule.
 #[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
@@ -81,45 +50,6 @@ pub struct Arrow {
     pub head: String,
     /// Whether it gets through.
     pub open: bool,
-}
-
-impl Cuts {
-    /// Those of a run at its cursor.
-    pub fn of(run: &Run) -> Cuts {
-        Cuts::new(run.world().rules().cloned().collect(), run.servers().to_vec())
-    }
-    /// These rules between these servers.
-    pub fn new(rules: Vec<Rule>, servers: Vec<ContainerIx>) -> Cuts {
-        Cuts { rules, servers }
-    }
-    /// The line that can be healed, if one is there.
-    pub fn line(&self) -> Option<Cut> {
-        Cut::latest(self.rules.iter())
-    }
-    /// Whether nothing gets from one server to another.
-    pub fn blocks(&self, from: usize, to: usize) -> bool {
-        if self.rules.is_empty() {
-            return false;
-        }
-        let place = |at: usize| self.servers.get(at).map(|&ix| Place::Container(ix));
-        let (Some(from), Some(to)) = (place(from), place(to)) else { return false };
-        let matches = |rule: &&Rule| {
-            let there = rule.from.has(from) && rule.to.has(to);
-            let back = rule.both_ways && rule.from.has(to) && rule.to.has(from);
-            rule.port.is_none() && (there || back)
-        };
-        let first = self.rules.iter().find(matches);
-        matches!(first.and_then(harm), Some(WallKind::Stops))
-    }
-}
-
-fn harm(rule: &Rule) -> Option<WallKind> {
-    match rule.verdict {
-        Verdict::Drop | Verdict::Reject | Verdict::Reset => Some(WallKind::Stops),
-        Verdict::Slow(micros) => Some(WallKind::Slows(micros / 1000)),
-        Verdict::Lossy(per_mille) => Some(WallKind::Loses(per_mille)),
-        Verdict::Pass => None,
-    }
 }
 
 /// What lies between one side and all others.
@@ -234,16 +164,6 @@ fn names(scene: &Scene<'_>, side: &[usize]) -> String {
     let names: Vec<&str> =
         side.iter().take(4).map(|&place| scene.members.0[place].name.as_str()).collect();
     names.join(", ")
-}
-
-/// By how much it harms, where it does not stop all.
-fn much(scene: &Scene<'_>, harm: WallKind) -> Option<String> {
-    let id = match harm {
-        WallKind::Stops => return None,
-        WallKind::Slows(_) => "wall-slow",
-        WallKind::Loses(_) => "wall-lossy",
-    };
-    Some(text(scene.lang, id, &[("much", harm.much().into())]))
 }
 
 /// `way`: `out`, `in` or `both`, seen from those inside.
@@ -372,4 +292,14 @@ fn beside(at: Point, off: f64) -> Vec<LabelSpot> {
         spot(off, 16.0, Anchor::Start, 0.5),
         spot(-off, 16.0, Anchor::End, 0.5),
     ]
+}
+
+/// By how much it harms, where it does not stop all.
+fn much(scene: &Scene<'_>, harm: WallKind) -> Option<String> {
+    let id = match harm {
+        WallKind::Stops => return None,
+        WallKind::Slows(_) => "wall-slow",
+        WallKind::Loses(_) => "wall-lossy",
+    };
+    Some(text(scene.lang, id, &[("much", harm.much().into())]))
 }

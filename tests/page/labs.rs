@@ -2,7 +2,9 @@
 
 use crate::browser::Browser;
 use slotlab::compose::Files;
-use slotlab::session::shelf::{LabId, ShelfMsg};
+use slotlab::session::kept_lab::Lab;
+use slotlab::session::shelf::ShelfMsg;
+use slotlab::session::spot::{LabId, Spot};
 use slotlab::session::{Msg, Notice, Session};
 use slotlab::shapes::spec::ContainerIx;
 use slotlab::sim::Action;
@@ -175,7 +177,7 @@ fn a_run_that_was_booted_over_is_still_there_after_a_reload() {
     let lab = session.shelf.open().lab;
     let runs = &session.shelf.get(lab).expect("it is on the shelf").runs;
     assert_eq!(runs.iter().map(|run| run.acts).collect::<Vec<_>>(), [1, 0]);
-    let first = slotlab::session::shelf::Spot { lab, run: runs[0].nth };
+    let first = Spot { lab, run: runs[0].nth };
     browser.send(&mut session, Msg::Shelf(ShelfMsg::Run(first)));
     browser.settle(&mut session);
     assert!(!is_up(&session, 0));
@@ -253,7 +255,7 @@ fn when_there_is_no_more_room_the_oldest_runs_go_and_no_files() {
         browser.send(&mut session, Msg::OpenLab("tutorial-6".into()));
     }
     let kept = browser.window().load();
-    let notes = |lab: &slotlab::session::shelf::Lab| lab.files.get("notes.txt").map(str::to_owned);
+    let notes = |lab: &Lab| lab.files.get("notes.txt").map(str::to_owned);
     let mut notes: Vec<String> =
         kept.shelf.used().iter().filter_map(|(_, lab)| notes(lab)).collect();
     notes.sort();

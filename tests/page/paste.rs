@@ -3,8 +3,9 @@
 use slotlab::compose::Files;
 use slotlab::say::Lang;
 use slotlab::session::lab::Change;
+use slotlab::session::open::is_cluster;
 use slotlab::session::page::{Dialog, Page};
-use slotlab::session::paste::{PasteMsg, is_cluster};
+use slotlab::session::paste::PasteMsg;
 use slotlab::session::wish::Kept;
 use slotlab::session::{Msg, Session};
 use slotlab::view;

@@ -8,7 +8,7 @@ use slotlab::session::wish::Wish;
 use slotlab::session::{Msg, Session};
 use slotlab::sim::Action;
 use slotlab::story::ChapterKind;
-use slotlab::view::marks::Lack;
+use slotlab::view::timeline::marks::Lack;
 use slotlab::view::{self, View};
 use slotlab::words::{Millis, Time};
 

@@ -1,10 +1,12 @@
 //! The lesson that one goes through, beside the cluster: what is read, what is asked, the way on.
 
+pub mod present;
+
 use crate::icon::{Icon, IconView};
-use crate::present::CountedView;
 use crate::shared::Shared;
 use crate::telling::TellingView;
 use crate::term::RichText;
+use present::CountedView;
 use slotlab::say::{Lang, word};
 use slotlab::session::Msg;
 use slotlab::session::class::ClassMsg;

@@ -3,7 +3,6 @@
 use crate::choose::ChooseFiles;
 use crate::icon::{Icon, IconView};
 use crate::name_field::NameField;
-use crate::rail::mark;
 use crate::shared::Shared;
 use slotlab::say::{Lang, text, word};
 use slotlab::session::Msg;
@@ -97,5 +96,14 @@ fn tab(file: &FileTab, lang: Lang, on_msg: &Callback<Msg>) -> Html {
                 </span>
             }
         </button>
+    }
+}
+
+/// The shape and the colour of a remark.
+pub(super) fn mark(severity: &str) -> (Icon, &'static str) {
+    match severity {
+        "error" => (Icon::Stop, "bad"),
+        "warning" => (Icon::Warning, "wrn"),
+        _ => (Icon::Info, "mut"),
     }
 }

@@ -34,7 +34,7 @@ pub(super) const fn shape(glyph: Glyph) -> &'static [(&'static str, &'static str
         Glyph::Stream => &[("pk quiet full", BAR)],
         Glyph::Request => &[("pk full", ARROWHEAD)],
         Glyph::Reply => &[("pk", ARROWHEAD)],
-        Glyph::Knock => &[("pk quiet", "M-2.5 3.5 2.5-3.5")],
+        Glyph::Handshake => &[("pk quiet", "M-2.5 3.5 2.5-3.5")],
     }
 }
 

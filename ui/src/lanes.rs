@@ -4,9 +4,9 @@ use crate::shared::Shared;
 use crate::symbol::symbol;
 use crate::writes;
 use slotlab::session::Msg;
-use slotlab::view::lanes::{OtherLane, THIS_RUN};
-use slotlab::view::marks::{Lack, TrackMark, Window};
 use slotlab::view::timeline::TimelineView;
+use slotlab::view::timeline::lanes::{OtherLane, THIS_RUN};
+use slotlab::view::timeline::marks::{Lack, TrackMark, Window};
 use web_sys::PointerEvent;
 use yew::prelude::*;
 

@@ -14,7 +14,7 @@ use slotlab::say::{Lang, word};
 use slotlab::session::Msg;
 use slotlab::view::caption::Caption;
 use slotlab::view::class::ClassView;
-use slotlab::view::joining::Newcomer;
+use slotlab::view::deeds::joining::Newcomer;
 use slotlab::view::partition::PartitionNote;
 use slotlab::view::share::GuestCard;
 use slotlab::view::steps::StepsView;

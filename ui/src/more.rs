@@ -3,7 +3,6 @@
 use crate::dialog::DialogFrame;
 use crate::focus::use_focus;
 use crate::icon::{Icon, IconView};
-use crate::top::Languages;
 use slotlab::say::{Lang, word};
 use slotlab::session::Msg;
 use slotlab::session::page::{ConsoleTab, Dialog, Panel, Theme};
@@ -64,4 +63,25 @@ pub(super) fn theme_switch(now: Theme) -> (Theme, Icon, &'static str) {
         Theme::Dark => (Theme::Light, Icon::Sun, "theme-light"),
         Theme::Light => (Theme::Dark, Icon::Moon, "theme-dark"),
     }
+}
+
+/// The way to the other language, in that language's own words: whoever needs it can read it.
+#[component]
+pub fn Languages(LanguagesProps { lang, on_msg }: &LanguagesProps) -> Html {
+    html! {
+        { for Lang::ALL.into_iter().filter(|one| one != lang).map(|one| html! {
+            <button class="btn bare lang" lang={one.tag()} onclick={on_msg.reform(move |_: MouseEvent| Msg::Lang(one))}>
+                { word(one, "language-name") }
+            </button>
+        }) }
+    }
+}
+
+/// Properties of [`Languages`].
+#[derive(Properties, PartialEq)]
+pub struct LanguagesProps {
+    /// The language now.
+    pub lang: Lang,
+    /// Where it sends what the learner did.
+    pub on_msg: Callback<Msg>,
 }

@@ -3,9 +3,9 @@
 
 use crate::focus::step_among;
 use crate::glyph::{GlyphView, LOST};
+use crate::label::label;
 use crate::pointed::{Pointed, Pointing, TipTrigger};
 use crate::shared::Shared;
-use crate::stage::label;
 use slotlab::view::curve::Point;
 use slotlab::view::packets::{Flight, Ghost, Packets};
 use yew::prelude::*;

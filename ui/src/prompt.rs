@@ -12,8 +12,8 @@ use crate::shared::Shared;
 use slotlab::say::{Lang, word};
 use slotlab::session::Msg;
 use slotlab::session::console::Press;
+use slotlab::session::open::is_cluster;
 use slotlab::session::page::{ConsoleTab, Panel};
-use slotlab::session::paste;
 use slotlab::session::typing::edit;
 use slotlab::view::console::{Console, Entering, WayOn};
 use web_sys::HtmlInputElement;
@@ -110,7 +110,7 @@ fn Field(PromptProps { console, lang, on_msg }: &PromptProps) -> Html {
     let paste = {
         let on_msg = on_msg.clone();
         Callback::from(move |event: Event| {
-            if let Some(text) = carry::pasted(&event).filter(|text| paste::is_cluster(text)) {
+            if let Some(text) = carry::pasted(&event).filter(|text| is_cluster(text)) {
                 event.prevent_default();
                 on_msg.emit(Msg::Paste(text));
             }

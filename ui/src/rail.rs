@@ -1,7 +1,7 @@
 //! The Lab rail: files, editor, remarks, Boot.
 
 use crate::editor::Editor;
-use crate::files::{FileTabs, FileTools};
+use crate::files::{FileTabs, FileTools, mark};
 use crate::focus::use_cover;
 use crate::icon::{Icon, IconView};
 use crate::shared::Shared;
@@ -95,15 +95,6 @@ fn remarks_view(rail: &Rail, lang: Lang, on_msg: &Callback<Msg>) -> Html {
             </summary>
             <ul>{ for rail.remarks.iter().map(|remark| remark_view(remark, on_msg)) }</ul>
         </details>
-    }
-}
-
-/// The shape and the colour of a remark.
-pub(super) fn mark(severity: &str) -> (Icon, &'static str) {
-    match severity {
-        "error" => (Icon::Stop, "bad"),
-        "warning" => (Icon::Warning, "wrn"),
-        _ => (Icon::Info, "mut"),
     }
 }
 

@@ -3,7 +3,7 @@
 use crate::picker::{Picker, PickerItem};
 use slotlab::say::{Lang, text, word};
 use slotlab::session::Msg;
-use slotlab::view::lanes::LanesLabel;
+use slotlab::view::timeline::lanes::LanesLabel;
 use yew::prelude::*;
 
 /// Properties of [`RunMenu`].

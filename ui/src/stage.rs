@@ -2,6 +2,7 @@
 
 use crate::disc::DiscView;
 use crate::hand::{Carried, SlotCard, use_hands};
+use crate::label::label;
 use crate::packet_menu::PacketMenu;
 use crate::packets::{PacketShapes, PacketWays};
 use crate::partition::LineLayer;
@@ -11,12 +12,11 @@ use crate::tools::StageTool;
 use slotlab::say::Lang;
 use slotlab::session::Msg;
 use slotlab::view::client::ClientSign;
-use slotlab::view::hand::Grip;
-use slotlab::view::labels::Label;
 use slotlab::view::packets::Packets;
 use slotlab::view::rails::{ReplicationRail, Stem};
 use slotlab::view::ring::{Arc, ArcService, Curved, KeyTick};
 use slotlab::view::stage::Stage;
+use slotlab::view::stage::hand::Grip;
 use slotlab::view::wall::Wall;
 use yew::prelude::*;
 
@@ -285,27 +285,6 @@ fn curved(label: &Curved) -> Html {
             <text class={label.class}>
                 <textPath href={format!("#{}", label.id)} startOffset="50%">{ &label.text }</textPath>
             </text>
-        </>
-    }
-}
-
-/// Words where the view says.
-pub fn label(label: &Label) -> Html {
-    let area = label.area;
-    html! {
-        <>
-            if let (Some(pill), Some((from, to))) = (label.pill, label.tail) {
-                <path class={format!("tail tag-{pill}")} d={format!("M{:.1} {:.1}L{:.1} {:.1}", from.x, from.y, to.x, to.y)} />
-            }
-            if let Some(pill) = label.pill {
-                <rect class={format!("tag-{pill}")} x={area.x.to_string()} y={area.y.to_string()}
-                    width={area.width.to_string()} height={area.height.to_string()}
-                    rx={(area.height / 2.0).to_string()} />
-            }
-            { for label.lines.iter().map(|line| html! {
-                <text class={classes!(line.face.class(), line.tone, label.anchor.class(), label.pill.is_none().then_some("halo"))}
-                    x={format!("{:.1}", line.at.x)} y={format!("{:.1}", line.at.y)}>{ &line.text }</text>
-            }) }
         </>
     }
 }

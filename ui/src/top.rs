@@ -1,7 +1,7 @@
 //! The top bar: the lab, the state of the cluster, undo, panels, sharing, language, help.
 
 use crate::icon::{Icon, IconView};
-use crate::more::theme_switch;
+use crate::more::{Languages, theme_switch};
 use crate::shared::Shared;
 use crate::shelf::LabButton;
 use crate::toast::UndoButton;
@@ -120,27 +120,6 @@ fn Logo() -> Html {
             <path d="M4.6 17.4A10 10 0 0 1 12.8 4.07" opacity=".34" />
             <circle cx="14" cy="14" r="3" fill="currentColor" stroke="none" />
         </svg>
-    }
-}
-
-/// Properties of [`Languages`].
-#[derive(Properties, PartialEq)]
-pub struct LanguagesProps {
-    /// The language now.
-    pub lang: Lang,
-    /// Where it sends what the learner did.
-    pub on_msg: Callback<Msg>,
-}
-
-/// The way to the other language, in that language's own words: whoever needs it can read it.
-#[component]
-pub fn Languages(LanguagesProps { lang, on_msg }: &LanguagesProps) -> Html {
-    html! {
-        { for Lang::ALL.into_iter().filter(|one| one != lang).map(|one| html! {
-            <button class="btn bare lang" lang={one.tag()} onclick={on_msg.reform(move |_: MouseEvent| Msg::Lang(one))}>
-                { word(one, "language-name") }
-            </button>
-        }) }
     }
 }
 

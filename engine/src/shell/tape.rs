@@ -54,7 +54,7 @@ pub enum Syscall {
     Forever,
 }
 
-/// The answer to an [`Syscall`].
+/// The answer to a [`Syscall`].
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum SyscallResult {
     /// A program ended.

@@ -40,9 +40,9 @@ pub enum What {
     Life(Life),
     /// A terminal or a job printed this.
     Output(Output),
-    /// The reply to a [`Action::Command`].
+    /// The reply to an [`Action::Command`].
     Reply(Reply),
-    /// The reply to a [`Action::Command`] never came: what the system says, as `Connection refused`.
+    /// The reply to an [`Action::Command`] never came: what the system says, as `Connection refused`.
     NoReply(String),
     /// A job ended with this exit code.
     Ended(i32),

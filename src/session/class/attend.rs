@@ -6,7 +6,7 @@ use crate::compose::print;
 use crate::say::Lang;
 use crate::session::replay::Replay;
 use crate::session::run::Run;
-use crate::session::shelf::Spot;
+use crate::session::spot::Spot;
 use crate::session::undo::Past;
 use crate::session::{Session, wish};
 use crate::teach::{Handout, Lesson, OWN, Task, bundle, read};

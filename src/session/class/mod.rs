@@ -25,7 +25,7 @@ use crate::session::Session;
 use crate::session::fork::RunMark;
 use crate::session::page::Dialog;
 use crate::session::run::Run;
-use crate::session::shelf::{LabId, Spot};
+use crate::session::spot::{LabId, Spot};
 use crate::session::wish::Wish;
 use crate::shapes::spec::ContainerIx;
 use crate::teach::{Handout, Lesson, LessonFlaw, LessonLine, OWN, Seen, Task};

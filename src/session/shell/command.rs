@@ -4,8 +4,10 @@
 //! up as the program that is called does it: `docker` knows containers, `docker compose` services.
 //! Absent: a shell's language. Pipes lead to `grep`, `head`, `tail` and `wc`, and that is all.
 
-use super::compose_line;
-use super::docker_line;
+mod compose_line;
+mod docker_line;
+mod options;
+
 use super::filter::Filter;
 use super::template::Template;
 use crate::compose::pipelines;
@@ -297,4 +299,9 @@ fn is_redis(name: &str) -> bool {
     let name = name.to_uppercase();
     let mut known = crate::cli::help::commands();
     known.any(|command| command.name.split(' ').next() == Some(name.as_str()))
+}
+
+/// What the daemon says of a name that no container has.
+pub(super) fn no_such(name: &str) -> String {
+    format!("Error response from daemon: No such container: {name}\n")
 }

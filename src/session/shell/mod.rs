@@ -8,8 +8,6 @@
 pub mod address;
 pub mod command;
 pub mod complete;
-mod compose_line;
-mod docker_line;
 pub mod errand;
 pub mod filter;
 pub mod silence;

@@ -3,10 +3,10 @@
 //! It is the truth about the way there, not what `redis-cli` knows: behind a cut that one just waits.
 //! Absent: a server that answers late (CLIENT PAUSE, DEBUG SLEEP), for waiting is right there.
 
-use super::suggest::asks;
 use crate::node::io::Port;
 use crate::session::index::until;
 use crate::session::run::Run;
+use crate::session::shell::address;
 use crate::session::terminal::command;
 use crate::shapes::spec::ContainerIx;
 use crate::sim::service::{Silence, SlotAnswer};
@@ -55,4 +55,12 @@ pub fn since(run: &Run, at: Place, node: ContainerIx, why: Silence) -> Time {
     };
     let mut last = until(about, log.len()).iter().rev().map(|&place| &log[place]);
     last.find(|entry| is(&entry.what)).map_or(run.start(), |entry| entry.at)
+}
+
+/// The server that a `redis-cli` is connected to, or was.
+pub fn asks(run: &Run, client: ClientId) -> Option<ContainerIx> {
+    let world = run.world();
+    let view = world.clients().find(|view| view.id == client)?;
+    let (host, port) = view.address?;
+    address::server_at(world.spec(), view.place, host, u16::try_from(port).ok()?)
 }

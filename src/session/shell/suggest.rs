@@ -6,6 +6,7 @@ use super::{address, silence};
 use crate::session::forecast::FutureRole;
 use crate::session::index::until;
 use crate::session::run::Run;
+use crate::session::shell::silence::asks;
 use crate::session::terminal::{Foreground, command};
 use crate::shapes::spec::{ContainerIx, Program};
 use crate::sim::service::{Silence, SlotAnswer};
@@ -166,14 +167,6 @@ fn leads_back(run: &Run, line: &str, silent: ContainerIx) -> bool {
     let span = service.of(Slot::of(key.as_bytes()));
     let waits = matches!(span.answer, SlotAnswer::Silent(Silence::Cut | Silence::Paused));
     span.owner == Some(silent) && waits && 0 < service.served()
-}
-
-/// The server that a `redis-cli` is connected to, or was.
-pub fn asks(run: &Run, client: ClientId) -> Option<ContainerIx> {
-    let world = run.world();
-    let view = world.clients().find(|view| view.id == client)?;
-    let (host, port) = view.address?;
-    address::server_at(world.spec(), view.place, host, u16::try_from(port).ok()?)
 }
 
 /// The last line that was typed to a node, and whether nobody could be asked.

@@ -7,7 +7,7 @@ use crate::sim::{Action, What, Who};
 use crate::story::{ChapterKind, StoryOutcome};
 use crate::view::clock::row;
 use crate::view::console::plain;
-use crate::view::telling::with_teller;
+use crate::view::teller::with_teller;
 use crate::words::Time;
 use crate::words::order::Arrange;
 use serde::{Deserialize, Serialize};

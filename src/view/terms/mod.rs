@@ -14,7 +14,7 @@ use crate::session::{Msg, Session};
 use crate::shapes::Fact;
 use crate::sim::Entry;
 use crate::view::clock::seconds;
-use crate::view::telling::with_teller;
+use crate::view::teller::with_teller;
 pub(super) use attempt::Try;
 use seen::{fact, printed};
 use serde::{Deserialize, Serialize};

@@ -2,12 +2,12 @@
 //!
 //! Invariant: where writes lie close the worst is seen. Absent: the application itself (`sim`).
 
-use super::timeline::TimelineView;
 use crate::say::{Arg, Lang, text};
 use crate::session::Session;
 use crate::session::index::until;
 use crate::session::run::Run;
 use crate::sim::{What, Write, WriteOutcome};
+use crate::view::timeline::TimelineView;
 use serde::{Deserialize, Serialize};
 
 /// What came of a write; a later one is worse.

@@ -3,8 +3,8 @@
 //! The words mean what they mean there ([`slotlab::session::shell`]). A program in a container answers when
 //! it has ended, with all that it printed. Absent: tables and logs, which `--logs` and `SLOTLAB NODES` show.
 
-use crate::orders::{OrderReply, error};
 use crate::world::Simulation;
+use crate::world::orders::{OrderReply, error};
 use slotlab::session::shell::command::{ConsoleCommand, of_words};
 use slotlab::session::shell::errand::plan;
 use slotlab::sim::{Action, ClientId, ContainerState, Place};

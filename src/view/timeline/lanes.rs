@@ -4,16 +4,16 @@
 //! ones made are drawn; the others can be gone to one after the other, or chosen from a list. A run keeps
 //! its number, whichever the cursor is on.
 
-use super::clock::seconds;
-use super::marks::{self, TrackMark, Window};
-use super::sentence;
-use super::timeline::TimelineView;
 use crate::say::{Arg, text};
 use crate::session::Session;
 use crate::session::run::Run;
 use crate::session::weight::{Weight, weight};
 use crate::sim::{Entry, What, Who};
 use crate::timeline::{LaneId, LaneView};
+use crate::view::clock::seconds;
+use crate::view::sentence;
+use crate::view::timeline::marks::{TrackMark, Window};
+use crate::view::timeline::{TimelineView, marks};
 use crate::words::order::Arrange;
 use crate::words::token::{self, Token};
 use serde::{Deserialize, Serialize};

@@ -17,14 +17,14 @@ use std::collections::BTreeMap;
 
 /// The book of a lane.
 #[derive(Clone, Debug)]
-pub(super) struct Book {
-    pub(super) terminals: Terminals,
-    pub(super) index: Index,
+pub(in crate::session) struct Book {
+    pub(in crate::session) terminals: Terminals,
+    pub(in crate::session) index: Index,
     /// What happened to its servers,
-    pub(super) stories: Stories,
+    pub(in crate::session) stories: Stories,
     /// in beats.
-    pub(super) beats: Vec<Beat>,
-    pub(super) seats: Seats,
+    pub(in crate::session) beats: Vec<Beat>,
+    pub(in crate::session) seats: Seats,
     /// The prompts at which lines were typed, by the entry of the line.
     prompts: BTreeMap<EntryId, (Option<ClientId>, String)>,
     /// What a shell answered, by the entry of the line: it follows from the line and its moment.
@@ -32,10 +32,10 @@ pub(super) struct Book {
 }
 
 /// Where clients run or ran.
-pub(super) type ClientPlaces = BTreeMap<ClientId, Place>;
+pub(in crate::session) type ClientPlaces = BTreeMap<ClientId, Place>;
 
 impl Book {
-    pub(super) fn new(spec: &Spec, seats: Seats) -> Book {
+    pub(in crate::session) fn new(spec: &Spec, seats: Seats) -> Book {
         Book {
             terminals: Terminals::default(),
             index: Index::new(spec),
@@ -48,7 +48,7 @@ impl Book {
     }
     /// The book of a lane that parts from this one at `entry`, be it that this is done there or that it is
     /// not.
-    pub(super) fn part(&self, spec: &Spec, seats: Seats, entry: EntryId) -> Book {
+    pub(in crate::session) fn part(&self, spec: &Spec, seats: Seats, entry: EntryId) -> Book {
         let mut book = Book {
             terminals: self.terminals.clone(),
             prompts: self.prompts.clone(),
@@ -61,7 +61,7 @@ impl Book {
         book
     }
     /// Reads what the log has more than before.
-    pub(super) fn read(
+    pub(in crate::session) fn read(
         &mut self,
         world: &World,
         log: &[Entry],
@@ -73,22 +73,27 @@ impl Book {
         self.stories.read(world, log, services);
         self.beats = beats(&self.stories);
     }
-    pub(super) fn typed_at(&mut self, line: EntryId, client: Option<ClientId>, prompt: String) {
+    pub(in crate::session) fn typed_at(
+        &mut self,
+        line: EntryId,
+        client: Option<ClientId>,
+        prompt: String,
+    ) {
         self.prompts.insert(line, (client, prompt));
     }
-    pub(super) fn replied(&mut self, line: EntryId, reply: ShellReply) {
+    pub(in crate::session) fn replied(&mut self, line: EntryId, reply: ShellReply) {
         self.replies.insert(line, reply);
     }
     /// The prompt at which a line was typed.
-    pub(super) fn prompt(&self, line: EntryId) -> &str {
+    pub(in crate::session) fn prompt(&self, line: EntryId) -> &str {
         self.prompts.get(&line).map_or("", |(_, prompt)| prompt)
     }
     /// What a shell answered to a line.
-    pub(super) fn reply(&self, line: EntryId) -> Option<&ShellReply> {
+    pub(in crate::session) fn reply(&self, line: EntryId) -> Option<&ShellReply> {
         self.replies.get(&line)
     }
     /// The prompt at which a terminal's last line was typed.
-    pub(super) fn last_prompt(&self, client: ClientId) -> Option<&str> {
+    pub(in crate::session) fn last_prompt(&self, client: ClientId) -> Option<&str> {
         let mut typed = self.prompts.values().rev();
         typed.find(|(of, _)| *of == Some(client)).map(|(_, prompt)| prompt.as_str())
     }

@@ -4,13 +4,13 @@
 //! Invariant: no mark lies on another. Where there is no room the one that tells most stays, and names the
 //! others; they come out as one zooms in.
 
-use super::clock::seconds;
-use super::part::StoryPart;
-use super::timeline::TimelineView;
 use crate::say::{Arg, Lang, text};
 use crate::session::run::Run;
 use crate::sim::Service;
 use crate::story::Stories;
+use crate::view::clock::seconds;
+use crate::view::part::StoryPart;
+use crate::view::timeline::TimelineView;
 use crate::words::order::Arrange;
 use crate::words::{Slot, Time};
 use serde::{Deserialize, Serialize};

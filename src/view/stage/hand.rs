@@ -1,13 +1,14 @@
 //! Slots in hand: where they lie on the ring, what a pointer carries, and the card that asks where they go.
 
-use super::curve::{self, Point};
-use super::home::angle_of;
-use super::menu;
-use super::stage::{Scene, Stage};
 use crate::say::{Arg, text, word};
 use crate::session::Msg;
 use crate::session::handful::{Handful, PIECE, SlotsMsg};
 use crate::shapes::spec::ContainerIx;
+use crate::view::curve::{self, Point};
+use crate::view::home::angle_of;
+use crate::view::menu;
+use crate::view::scene::Scene;
+use crate::view::stage::Stage;
 use serde::{Deserialize, Serialize};
 
 /// Slots in hand.

@@ -4,10 +4,10 @@
 //! then it is known of each where it parted and how far it was seen. Who wants to go to one that is not there
 //! yet goes there when it is, and it is the next that is played.
 
-use crate::session::book::{Book, ClientPlaces};
+use crate::session::kept_lab::KeptRun;
 use crate::session::run::Run;
+use crate::session::run::book::{Book, ClientPlaces};
 use crate::session::seats::Seats;
-use crate::session::shelf::KeptRun;
 use crate::session::undo::Transition;
 use crate::session::{Msg, Session};
 use crate::shapes::spec::ContainerIx;
@@ -17,35 +17,14 @@ use crate::timeline::{Branches, LaneId, LaneView};
 use crate::words::{NodeId, Time};
 use std::collections::BTreeMap;
 
-/// Lanes that are not there yet.
-#[derive(Debug, Default)]
-pub(super) struct OwedLanes {
-    branches: Vec<Branch>,
-    playing: Option<Box<Playing>>,
-    /// The lane that somebody waits for.
-    wanted: Option<LaneId>,
-}
-
-/// A lane that is played, with what is known of it alone.
-#[derive(Debug)]
-struct Playing {
-    apart: Apart,
-    book: Book,
-    places: ClientPlaces,
-    ids: BTreeMap<ContainerIx, NodeId>,
-    actions: Vec<(Time, Action)>,
-    played: usize,
-    end: Time,
-}
-
 /// So many events of other lanes are handled with a frame: a few milliseconds,
-pub(super) const PIECE: u64 = 1500;
+pub(in crate::session) const PIECE: u64 = 1500;
 /// and so many if somebody waits for them.
 const HASTE: u64 = 5000;
 
 impl Run {
     /// Does what was done, from the first that was not `played`; true when all of it is.
-    pub(super) fn repeat_all(
+    pub(in crate::session) fn repeat_all(
         &mut self,
         actions: &[(Time, Action)],
         played: &mut usize,
@@ -65,7 +44,7 @@ impl Run {
     }
 
     /// What was kept of the run beside the lane that was played.
-    pub(super) fn recall_lanes(&mut self, told: &KeptRun) {
+    pub(in crate::session) fn recall_lanes(&mut self, told: &KeptRun) {
         if told.lanes.is_empty() {
             self.life = told.life;
         } else if let Some(branches) = Branches::read(&told.lanes) {
@@ -163,7 +142,7 @@ impl Run {
 
 impl Session {
     /// Plays on what is not there yet of the run, and does what somebody waits for.
-    pub(super) fn catch_up(&mut self, events: u64) {
+    pub(in crate::session) fn catch_up(&mut self, events: u64) {
         if let Some(run) = &mut self.run {
             run.catch_up(events);
         }
@@ -172,7 +151,7 @@ impl Session {
         }
     }
     /// Whether a message leads to a lane that is not there yet: it is done when it is.
-    pub(super) fn must_wait(&mut self, msg: &Msg) -> bool {
+    pub(in crate::session) fn must_wait(&mut self, msg: &Msg) -> bool {
         let lane = match msg {
             Msg::Lane(lane) => Some(*lane),
             Msg::Undo => self.past.way_back().and_then(Transition::lane),
@@ -187,4 +166,25 @@ impl Session {
         }
         waits
     }
+}
+
+/// Lanes that are not there yet.
+#[derive(Debug, Default)]
+pub(in crate::session) struct OwedLanes {
+    branches: Vec<Branch>,
+    playing: Option<Box<Playing>>,
+    /// The lane that somebody waits for.
+    wanted: Option<LaneId>,
+}
+
+/// A lane that is played, with what is known of it alone.
+#[derive(Debug)]
+struct Playing {
+    apart: Apart,
+    book: Book,
+    places: ClientPlaces,
+    ids: BTreeMap<ContainerIx, NodeId>,
+    actions: Vec<(Time, Action)>,
+    played: usize,
+    end: Time,
 }

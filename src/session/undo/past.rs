@@ -5,8 +5,9 @@
 
 use crate::compose::labs::LABS;
 use crate::session::Session;
-use crate::session::shelf::{LabId, Spot};
-use crate::session::undo::{Deed, Past, Transition, UndoStep};
+use crate::session::deed::Deed;
+use crate::session::spot::{LabId, Spot};
+use crate::session::undo::{Past, Transition, UndoStep};
 use crate::timeline::link::{pack, unpack};
 
 /// The most bytes of steps that are kept, before they are packed; the oldest go.
@@ -14,7 +15,7 @@ const MOST_BYTES: usize = 400_000;
 
 impl Past {
     /// As text that is kept; empty if there is nothing.
-    pub(super) fn to_text(&self) -> String {
+    pub(in crate::session) fn to_text(&self) -> String {
         let mut room = MOST_BYTES;
         let mut told = |steps: &[UndoStep]| -> Vec<String> {
             let steps = steps.iter().rev().filter_map(|step| serde_json::to_string(step).ok());
@@ -34,20 +35,20 @@ impl Past {
         }
     }
     /// Reads what was kept. What is damaged, or of another Slotlab, is no past.
-    pub(super) fn read(text: &str) -> Past {
+    pub(in crate::session) fn read(text: &str) -> Past {
         let json = unpack(text).unwrap_or_default();
         let (done, undone) = serde_json::from_slice(&json).unwrap_or_default();
         Past::of(done, undone)
     }
     /// Whether anything was done but opening the lab.
-    pub(super) fn has_work(&self) -> bool {
+    pub(in crate::session) fn has_work(&self) -> bool {
         self.done.iter().chain(&self.undone).any(|step| step.deed != Deed::Opened)
     }
 }
 
 impl Session {
     /// The past of this lab is the one that undo goes back into from now on.
-    pub(super) fn remember(&mut self, lab: LabId) {
+    pub(in crate::session) fn remember(&mut self, lab: LabId) {
         if self.past_of == lab {
             return;
         }
@@ -59,11 +60,11 @@ impl Session {
         self.later = None;
     }
     /// What was done in a lab of this window.
-    pub(super) fn past_in(&self, lab: LabId) -> Option<&Past> {
+    pub(in crate::session) fn past_in(&self, lab: LabId) -> Option<&Past> {
         if self.past_of == lab { Some(&self.past) } else { self.pasts.get(&lab) }
     }
     /// A lab has another number now.
-    pub(super) fn renumber_pasts(&mut self, from: LabId, to: LabId) {
+    pub(in crate::session) fn renumber_pasts(&mut self, from: LabId, to: LabId) {
         if let Some(past) = self.pasts.remove(&from) {
             self.pasts.insert(to, past);
         }
@@ -75,7 +76,7 @@ impl Session {
     }
     /// Another lab was opened. One in which something was done keeps its own steps: the browser's Back and the
     /// list lead to the one before.
-    pub(super) fn came_from(&mut self, before: Spot) {
+    pub(in crate::session) fn came_from(&mut self, before: Spot) {
         if !self.past.has_work() {
             self.past.done.clear();
             self.did(Deed::Opened, Transition::Spot(before));
@@ -83,34 +84,10 @@ impl Session {
     }
     /// Goes back to what was open. Nobody had done anything in a lab that is not there any more: a fresh one is
     /// as good.
-    pub(super) fn go_back_to(&mut self, spot: Spot) {
+    pub(in crate::session) fn go_back_to(&mut self, spot: Spot) {
         match self.shelf.get(spot.lab) {
             Some(_) => self.go_to(spot),
             None => _ = self.begin(&LABS[0]),
         }
-    }
-}
-
-/// What a person did in a run, as it is kept: of the entry what its sentence needs.
-pub(super) mod acted {
-    use crate::sim::{Action, Entry, EntryId, What, Who};
-    use crate::words::Time;
-    use serde::{Deserialize, Deserializer, Serialize, Serializer, ser::Error};
-
-    pub(in crate::session) fn serialize<S: Serializer>(
-        entry: &Entry,
-        to: S,
-    ) -> Result<S::Ok, S::Error> {
-        match &entry.what {
-            What::Action(action) => (entry.id, entry.at, action).serialize(to),
-            _ => Err(S::Error::custom("only actions are deeds")),
-        }
-    }
-    pub(in crate::session) fn deserialize<'de, D: Deserializer<'de>>(
-        from: D,
-    ) -> Result<Box<Entry>, D::Error> {
-        let (id, at, action) = <(EntryId, Time, Action)>::deserialize(from)?;
-        let what = What::Action(action);
-        Ok(Box::new(Entry { id, at, who: Who::Person, what, cause: None }))
     }
 }

@@ -2,9 +2,9 @@
 //!
 //! Names are those of services. Absent: building and pulling.
 
-use super::command::{ConsoleCommand, DockerTool, Errand, Logs, Unknown, Verb};
-use super::docker_line;
-use super::docker_line::{first_name, flags, has, inside, tail};
+use super::options;
+use crate::session::shell::command::options::{first_name, flags, has, inside, tail};
+use crate::session::shell::command::{ConsoleCommand, DockerTool, Errand, Logs, Unknown, Verb};
 use crate::shapes::Spec;
 use crate::shapes::spec::ContainerIx;
 
@@ -70,7 +70,7 @@ fn errand(verb: Verb, words: &[String], spec: &Spec) -> ConsoleCommand {
 fn list(words: &[String], spec: &Spec) -> ConsoleCommand {
     let (flags, names) = flags(words, &["--filter", "--format", "--status"]);
     match of_services(&names, spec) {
-        Ok(of) => docker_line::list(DockerTool::Compose, words, &flags, of),
+        Ok(of) => options::list(DockerTool::Compose, words, &flags, of),
         Err(unknown) => unknown,
     }
 }

@@ -1,16 +1,17 @@
 //! The steps of a ready lab in words: what is on the screen and why, what to do next, and the button that does it.
 
-use super::rich;
-use super::steps::{Step, StepButton, StepStatus, StepsView, WRITE, nth};
 use crate::say::{Arg, Lang, text, word};
 use crate::session::lab::Change;
 use crate::session::lesson::{self, Goal, Tour};
+use crate::session::reach::address;
 use crate::session::run::Run;
 use crate::session::shell::suggest::{self, Suggestion};
-use crate::session::{Msg, Session, controls};
+use crate::session::{Msg, Session};
 use crate::shapes::spec::ContainerIx;
 use crate::sim::Action;
 use crate::sim::service::SlotAnswer;
+use crate::view::rich;
+use crate::view::steps::{Step, StepButton, StepStatus, StepsView, WRITE, nth};
 
 /// The steps of the lab that is open, if it has some of its own.
 pub(super) fn draw(session: &Session) -> Option<StepsView> {
@@ -131,7 +132,7 @@ impl Words<'_> {
             },
             Goal::Write => Some(self.types(WRITE.into())),
             Goal::ServeRest => {
-                let door = controls::address(self.run.world(), self.master()?);
+                let door = address(self.run.world(), self.master()?);
                 let setting = "cluster-require-full-coverage no";
                 let line = format!("redis-cli --cluster call {door} config set {setting}");
                 Some(StepButton { code: format!("config set {setting}"), ..self.types(line) })

@@ -3,11 +3,11 @@
 //! A message has its words once, however many get it, and they stand still while it flies. Invariant: they
 //! cover nothing at all; where there is no such place they are left out, for a packet's tip has them, too.
 
-use super::ground::Ground;
-use super::labels::{Label, LabelLine, LabelWords, around};
-use super::packets::{Glyph, PacketSight, way};
-use super::width::Typeface;
 use crate::sim::Place;
+use crate::view::ground::Ground;
+use crate::view::labels::{Label, LabelLine, LabelWords, around};
+use crate::view::packets::{Glyph, PacketSight, way};
+use crate::view::width::Typeface;
 use serde::{Deserialize, Serialize};
 
 /// What a packet is called and what it says.

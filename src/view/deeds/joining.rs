@@ -4,13 +4,14 @@
 //! A command is offered once it will go through: `rebalance` stops halfway if a node does not know the new
 //! master, and does not begin while a slot is open. In Redis: `clusterManagerCommandRebalance`.
 
-use super::deeds::NodeButton;
-use super::member::{Member, Members, PeerBelief};
 use crate::node::cluster::Cluster;
 use crate::say::{Arg, Lang, text};
+use crate::session::reach::address;
 use crate::session::run::Run;
-use crate::session::{Msg, Session, controls};
+use crate::session::{Msg, Session};
 use crate::shapes::message::Flags;
+use crate::view::deeds::NodeButton;
+use crate::view::member::{Member, Members, PeerBelief};
 use crate::words::Slot;
 use serde::{Deserialize, Serialize};
 
@@ -62,7 +63,7 @@ pub fn newcomer(session: &Session, members: &Members) -> Option<Newcomer> {
 pub fn deeds(lang: Lang, run: &Run, members: &Members, member: &Member) -> Vec<NodeButton> {
     let Some(stand) = stand(run, members, member) else { return Vec::new() };
     let Some(door) = insider(members, member) else { return Vec::new() };
-    let address = |member: &Member| controls::address(run.world(), member.ix);
+    let address = |member: &Member| address(run.world(), member.ix);
     let (mine, theirs) = (address(member), address(door));
     let why_not = match stand {
         Stand::Met => Some("deed-why-not-met"),

@@ -3,8 +3,9 @@
 //! A directive is done at the moment at which it came. Nothing here has a grammar of its own: the words
 //! after `SLOTLAB` are a line of a script, its first word in any case of letters.
 
+mod docker;
+
 use crate::clock::PacedClock;
-use crate::docker;
 use crate::record::{self, PAGE};
 use crate::world::Simulation;
 use slotlab::say::Lang;

@@ -1,0 +1,75 @@
+//! Who cannot reach whom, by the rules of the network. Absent: the drawing (`wall`).
+
+use crate::session::cut::Cut;
+use crate::session::run::Run;
+use crate::shapes::spec::ContainerIx;
+use crate::sim::{Place, Rule, Verdict};
+
+/// Who cannot reach whom.
+#[derive(Clone, PartialEq, Debug, Default)]
+pub struct Cuts {
+    /// The rules, the one that is asked first before the others.
+    pub(super) rules: Vec<Rule>,
+    pub(super) servers: Vec<ContainerIx>,
+}
+
+impl Cuts {
+    /// Those of a run at its cursor.
+    pub fn of(run: &Run) -> Cuts {
+        Cuts::new(run.world().rules().cloned().collect(), run.servers().to_vec())
+    }
+    /// These rules between these servers.
+    pub fn new(rules: Vec<Rule>, servers: Vec<ContainerIx>) -> Cuts {
+        Cuts { rules, servers }
+    }
+    /// The line that can be healed, if one is there.
+    pub fn line(&self) -> Option<Cut> {
+        Cut::latest(self.rules.iter())
+    }
+    /// Whether nothing gets from one server to another.
+    pub fn blocks(&self, from: usize, to: usize) -> bool {
+        if self.rules.is_empty() {
+            return false;
+        }
+        let place = |at: usize| self.servers.get(at).map(|&ix| Place::Container(ix));
+        let (Some(from), Some(to)) = (place(from), place(to)) else { return false };
+        let matches = |rule: &&Rule| {
+            let there = rule.from.has(from) && rule.to.has(to);
+            let back = rule.both_ways && rule.from.has(to) && rule.to.has(from);
+            rule.port.is_none() && (there || back)
+        };
+        let first = self.rules.iter().find(matches);
+        matches!(first.and_then(harm), Some(WallKind::Stops))
+    }
+}
+
+/// What a rule does to what it matches.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
+pub enum WallKind {
+    /// Nothing gets through.
+    Stops,
+    /// It takes so many more milliseconds.
+    Slows(u64),
+    /// So many in a thousand are lost.
+    Loses(u16),
+}
+
+impl WallKind {
+    /// Milliseconds, or of a hundred.
+    pub(super) fn much(self) -> u64 {
+        match self {
+            WallKind::Stops => 0,
+            WallKind::Slows(millis) => millis,
+            WallKind::Loses(per_mille) => u64::from(per_mille) / 10,
+        }
+    }
+}
+
+pub(super) fn harm(rule: &Rule) -> Option<WallKind> {
+    match rule.verdict {
+        Verdict::Drop | Verdict::Reject | Verdict::Reset => Some(WallKind::Stops),
+        Verdict::Slow(micros) => Some(WallKind::Slows(micros / 1000)),
+        Verdict::Lossy(per_mille) => Some(WallKind::Loses(per_mille)),
+        Verdict::Pass => None,
+    }
+}

@@ -1,0 +1,122 @@
+//! All that the stage and each thing on it are drawn from.
+
+use crate::say::Lang;
+use crate::session::forecast::FutureRole;
+use crate::session::handful::Handful;
+use crate::session::partition::PartitionDraft;
+use crate::shapes::message::Flags;
+use crate::shapes::spec::ContainerIx;
+use crate::sim::service::Service;
+use crate::view::client::ClientSign;
+use crate::view::curve::Point;
+use crate::view::cuts::Cuts;
+use crate::view::member::{Member, Members, Opinions};
+use crate::view::owners::Trip;
+use crate::view::place::Layout;
+
+/// What the stage is drawn from.
+#[derive(Clone, Copy, Debug)]
+pub struct Scene<'a> {
+    /// The servers.
+    pub members: &'a Members<'a>,
+    /// What each of them is, by its place.
+    pub parts: &'a [FutureRole],
+    /// Where they stand.
+    pub layout: &'a Layout,
+    /// Each one's shard, which is its hue.
+    pub shards: &'a [Option<usize>],
+    /// What clients get.
+    pub service: &'a Service,
+    /// Who cannot reach whom.
+    pub cuts: &'a Cuts,
+    /// Pixels.
+    pub size: (f64, f64),
+    /// What is marked.
+    pub selected: Option<ContainerIx>,
+    /// The names of keys pinned to the ring, and their slots.
+    pub keys: &'a [(String, u16)],
+    /// Where commands come from.
+    pub client: &'a ClientSign,
+    /// The line between nodes that is being drawn.
+    pub drawing: Option<&'a PartitionDraft>,
+    /// Slots that were taken from the ring.
+    pub hand: Option<&'a Handful>,
+    /// Slots on their way to another master.
+    pub trips: &'a [Trip],
+    /// Whether an application keeps writing.
+    pub writing: bool,
+    /// In which language.
+    pub lang: Lang,
+}
+
+impl Scene<'_> {
+    /// Whether rules of the network part two servers, in one direction at least.
+    pub fn is_cut(&self, one: usize, other: usize) -> bool {
+        self.cuts.blocks(one, other) || self.cuts.blocks(other, one)
+    }
+    /// Whether rules of the network keep a server from most masters.
+    pub fn is_off(&self, place: usize) -> bool {
+        self.service.cut_off.contains(&self.members.0[place].ix)
+    }
+    /// Whether another master holds that a server failed: who was away is the last to hear how the others are.
+    fn is_given_up(&self, member: &Member) -> bool {
+        let masters = self.members.0.iter().enumerate().filter(|(place, other)| {
+            let owns = other.myself().is_some_and(|line| !line.slots.is_empty());
+            other.ix != member.ix && other.answers() && owns && !self.is_off(*place)
+        });
+        let line = |other: &Member| Some(other.line(member.id?)?.flags.has(Flags::FAIL));
+        masters.map(|(_, other)| line(other)).next().flatten().unwrap_or(false)
+    }
+    /// What those who decide think of a server: nobody asks whoever is cut off, and what is thought of a
+    /// server that runs behind a wall is the wall's doing.
+    pub fn opinions(&self, about: usize) -> Opinions {
+        let (mut found, about_ix) = (Opinions::default(), self.members.0[about].ix);
+        // Nearly always there is nobody who has to be asked, one by one.
+        let id = self.members.0[about].id.filter(|id| self.members.is_doubted(*id));
+        let Some(id) = id else { return found };
+        let masters = self.service.owners();
+        let mut suspecting = Vec::new();
+        found.needed = masters.len() as u32 / 2 + 1;
+        if self.is_off(about) && self.members.0[about].answers() {
+            return found;
+        }
+        for (place, observer) in self.members.0.iter().enumerate() {
+            let counts = observer.answers() && !self.is_off(place) && !self.is_given_up(observer);
+            if observer.ix == about_ix || !counts {
+                continue;
+            }
+            if let Some(line) = observer.line(id) {
+                found.of += 1;
+                found.pfail += u32::from(line.flags.has(Flags::PFAIL));
+                found.fail += u32::from(line.flags.has(Flags::FAIL));
+                found.masters = found.masters.max(line.reports);
+                if line.flags.has(Flags::PFAIL) && masters.contains(&observer.ix) {
+                    suspecting.push(place);
+                }
+            }
+        }
+        found.only = match (&suspecting[..], found.masters) {
+            ([only], 1) => Some(*only),
+            _ => None,
+        };
+        // One replica's suspicion of somebody who answers is no news.
+        if found.masters == 0 && self.members.0[about].answers() {
+            found.pfail = 0;
+        }
+        found
+    }
+    /// Where the upper edge of a tip has its middle: below what it speaks of, or above it where there is
+    /// no room below; never over the edge.
+    pub fn tip_at(&self, at: Point, radius: f64) -> (f64, f64) {
+        /// Half of the widest tip, and its height, in pixels.
+        const HALF: f64 = 140.0;
+        const TALL: f64 = 64.0;
+        let (width, height) = self.size;
+        let below = at.y + radius + 12.0;
+        let y = if below + TALL <= height { below } else { at.y - radius - 12.0 - TALL };
+        (at.x.min(width - HALF).max(HALF.min(width / 2.0)), y.max(0.0))
+    }
+}
+
+/// A server, where it stands, and its disc's radius in pixels.
+pub type Seated = (ContainerIx, Point, f64);

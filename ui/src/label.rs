@@ -1,0 +1,25 @@
+//! Words that have a place on the stage.
+
+use slotlab::view::labels::Label;
+use yew::prelude::*;
+
+/// Words where the view says.
+pub fn label(label: &Label) -> Html {
+    let area = label.area;
+    html! {
+        <>
+            if let (Some(pill), Some((from, to))) = (label.pill, label.tail) {
+                <path class={format!("tail tag-{pill}")} d={format!("M{:.1} {:.1}L{:.1} {:.1}", from.x, from.y, to.x, to.y)} />
+            }
+            if let Some(pill) = label.pill {
+                <rect class={format!("tag-{pill}")} x={area.x.to_string()} y={area.y.to_string()}
+                    width={area.width.to_string()} height={area.height.to_string()}
+                    rx={(area.height / 2.0).to_string()} />
+            }
+            { for label.lines.iter().map(|line| html! {
+                <text class={classes!(line.face.class(), line.tone, label.anchor.class(), label.pill.is_none().then_some("halo"))}
+                    x={format!("{:.1}", line.at.x)} y={format!("{:.1}", line.at.y)}>{ &line.text }</text>
+            }) }
+        </>
+    }
+}
