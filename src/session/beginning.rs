@@ -66,6 +66,8 @@ struct Finding {
     made: Time,
     most: (usize, usize),
     start: Time,
+    /// Where some were down before: from when on the others serve.
+    serves: Option<Time>,
     /// When it is looked for no longer.
     end: Time,
 }
@@ -74,7 +76,7 @@ impl Finding {
     fn new(origin: &World) -> Finding {
         let start = origin.now();
         let end = start + World::made_within(origin.spec()) + PATIENCE;
-        Finding { made: start, most: (0, 0), start, end }
+        Finding { made: start, most: (0, 0), start, serves: None, end }
     }
     /// When to look again; None once it is found.
     fn next(&mut self, world: &World, servers: &[ContainerIx]) -> Option<Time> {
@@ -84,8 +86,9 @@ impl Finding {
             let is_down = |ix| world.spec().container(ix).is_some_and(|container| container.down);
             let is_there = |&ix: &ContainerIx| is_down(ix) || world.node(ix).is_some();
             if servers.iter().any(|&ix| is_down(ix)) && servers.iter().all(is_there) {
-                self.made = now + SETTLED;
-                return None;
+                let serves = *self.serves.get_or_insert(now + SETTLED);
+                self.made = now.max(serves);
+                return (now < self.end && is_copying(world)).then_some(now + LOOK);
             }
             // One that waits for ever to be joined is as far as it comes once its slots are handed out.
             let running = servers.iter().filter(|&&ix| world.node(ix).is_some()).count();
@@ -113,5 +116,15 @@ fn is_whole(world: &World, servers: &[ContainerIx]) -> bool {
             };
             node.cluster().state_ok() && has_part
         })
+    })
+}
+
+/// Whether a replica still waits for the keys of a master that runs.
+fn is_copying(world: &World) -> bool {
+    world.nodes().any(|(_, node)| {
+        let cluster = node.cluster();
+        let master =
+            cluster.me().master().and_then(|master| world.had_id(cluster.peer(master).id()));
+        master.is_some_and(|ix| world.node(ix).is_some()) && !node.replication().link_is_up()
     })
 }

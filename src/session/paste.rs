@@ -19,8 +19,9 @@ use std::rc::Rc;
 
 /// So many servers come up while one waits for the next picture.
 const MOST_AT_ONCE: usize = 100;
-/// By then masters that came back serve, and replicas have their data.
-const SETTLED: Millis = Millis(5000);
+/// By then masters that came back serve, and replicas have their data: a second to connect, five of
+/// `repl-diskless-sync-delay`, and one until the master looks at its clock.
+const SETTLED: Millis = Millis(7500);
 
 /// What somebody does in the dialog.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]

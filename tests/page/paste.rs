@@ -8,6 +8,8 @@ use slotlab::session::page::{Dialog, Page};
 use slotlab::session::paste::PasteMsg;
 use slotlab::session::wish::Kept;
 use slotlab::session::{Msg, Session};
+use slotlab::sim::Action;
+use slotlab::story::StoryOutcome;
 use slotlab::view;
 use std::fs;
 
@@ -67,5 +69,51 @@ fn a_cluster_is_offered_wherever_it_is_pasted_or_dropped() {
     ] {
         assert!(!is_cluster(text), "{text}");
         assert_eq!(open(Msg::Paste(text.into())), None);
+    }
+}
+
+/// Replicas stand first, so they start before their masters; one more has failed.
+fn production(masters: usize) -> String {
+    let line =
+        |nth: usize, role: String| format!("{nth:040x} 10.1.0.{}:6379@16379 {role}\n", nth + 4);
+    let share = |nth: usize| 16384 * nth / masters;
+    let replicas = (1..=masters)
+        .map(|nth| line(nth, format!("slave {:040x} 0 0 {nth} connected", masters + nth)));
+    let owners = (1..=masters).map(|nth| {
+        line(
+            masters + nth,
+            format!("master - 0 0 {nth} connected {}-{}", share(nth - 1), share(nth) - 1),
+        )
+    });
+    replicas
+        .chain(owners)
+        .chain([line(2 * masters + 1, "master,fail - 1 1 0 disconnected".into())])
+        .collect()
+}
+
+#[test]
+fn a_master_that_is_killed_at_once_is_replaced_as_it_would_be_in_production() {
+    for (masters, victim) in [(3, 0), (3, 1), (3, 2), (51, 50)] {
+        let mut session = visit(Lang::En);
+        session.update(Msg::Cluster(PasteMsg::Text(production(masters))));
+        session.update(Msg::Cluster(PasteMsg::Open));
+        while session.is_opening() {
+            session.update(Msg::Frame { elapsed: 0 });
+        }
+        let world = session.run.as_ref().expect("it runs").world();
+        let copies = world.nodes().filter(|(_, node)| node.replication().link_is_up()).count();
+        assert_eq!(copies, masters);
+        session.update(Msg::Act(Action::KillProcess(world.service().owners()[victim])));
+        session.update(Msg::Nudge(30_000_000));
+        let story = session
+            .run
+            .as_ref()
+            .and_then(|run| run.stories().all().next_back())
+            .expect("it is told");
+        assert!(
+            matches!(story.outcome, StoryOutcome::TookOver { .. }),
+            "{masters}, {victim}: {:?}",
+            story.outcome
+        );
     }
 }

@@ -4,9 +4,9 @@
 
 use super::turn::{ElectionDelay, Rival};
 use crate::shapes::spec::ContainerIx;
-use crate::sim::EntryId;
+use crate::sim::{EntryId, World};
 use crate::words::order::Arrange;
-use crate::words::{Millis, Time};
+use crate::words::{Millis, NodeId, Time};
 use std::collections::BTreeMap;
 
 /// A server.
@@ -50,6 +50,8 @@ pub(super) struct House {
     suspicions: BTreeMap<ContainerIx, Vec<Suspicion>>,
     /// Whom masters reported as silent: to whom, and who did.
     reports: BTreeMap<ContainerIx, Vec<(ContainerIx, ContainerIx)>>,
+    /// Replicas whose master had not run yet when they first asked for it, with its id.
+    early: BTreeMap<ContainerIx, NodeId>,
     /// Whom the rules of the network keep from most masters.
     pub(super) cut_off: Vec<ContainerIx>,
 }
@@ -60,6 +62,19 @@ impl House {
     }
     pub(super) fn get_mut(&mut self, ix: ContainerIx) -> &mut StoryServer {
         self.servers.entry(ix).or_default()
+    }
+    /// It copies the node with this id from now on, or nobody.
+    pub(super) fn follow(&mut self, world: &World, ix: ContainerIx, master: Option<NodeId>) {
+        let known = master.and_then(|id| world.had_id(id));
+        self.get_mut(ix).follows = known;
+        self.early.remove(&ix);
+        self.early.extend(master.filter(|_| known.is_none()).map(|id| (ix, id)));
+    }
+    /// Something was heard of a server: if it came before its master, that may be there by now.
+    pub(super) fn find_master(&mut self, world: &World, ix: ContainerIx) {
+        if let Some(&master) = self.early.get(&ix) {
+            self.follow(world, ix, Some(master));
+        }
     }
     /// Whether it runs and the others can hear it.
     pub(super) fn takes_part(&self, ix: ContainerIx) -> bool {

@@ -156,8 +156,9 @@ impl Stories {
 
     fn learn(&mut self, world: &World, ix: ContainerIx, fact: &Fact, sign: Sign) {
         let who = |id: &NodeId| world.had_id(*id);
+        self.house.find_master(world, ix);
         match fact {
-            Fact::SyncStarted { master } => self.house.get_mut(ix).follows = who(master),
+            Fact::SyncStarted { master } => self.house.follow(world, ix, Some(*master)),
             Fact::SyncDone { .. } => {
                 let server = self.house.get_mut(ix);
                 (server.copied, server.too_old, server.alone_since) = (true, false, None);
@@ -167,7 +168,8 @@ impl Stories {
             }
             Fact::BecameReplica { master, .. } => {
                 let server = self.house.get_mut(ix);
-                (server.follows, server.copied, server.too_old) = (who(master), false, false);
+                (server.copied, server.too_old) = (false, false);
+                self.house.follow(world, ix, Some(*master));
                 self.steps_back(ix, sign);
             }
             Fact::Pfail { peer } => {
@@ -205,7 +207,7 @@ impl Stories {
                     story.ends(StoryOutcome::TookOver { by: ix, at: sign.at }, sign.at);
                     story.add(ChapterKind::Promoted, ix, sign);
                 }
-                self.house.get_mut(ix).follows = None;
+                self.house.follow(world, ix, None);
             }
             _ => self.vote(world, ix, fact, sign),
         }
