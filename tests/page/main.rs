@@ -23,6 +23,7 @@ mod line;
 mod links;
 mod locales;
 mod operator;
+mod password;
 mod paste;
 mod presented;
 mod seam;

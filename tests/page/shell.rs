@@ -13,7 +13,7 @@ fn tutorial() -> Session {
     at_30_s(Workbench::tutorial())
 }
 
-fn at_30_s(bench: Workbench) -> Session {
+pub(crate) fn at_30_s(bench: Workbench) -> Session {
     let mut session = Session::new(bench, Page::default());
     let start = session.run.as_ref().expect("it runs").start();
     session.playback.playing = false;
@@ -33,13 +33,13 @@ fn three_alone() -> Session {
     at_30_s(Workbench::new(files))
 }
 
-fn shown(session: &Session) -> Vec<String> {
+pub(crate) fn shown(session: &Session) -> Vec<String> {
     let lines = view::of(session).console.lines;
     lines.iter().map(|line| format!("{}{}", line.prompt, line.text())).collect()
 }
 
 /// Types a line; what the console shows more than before.
-fn say(session: &mut Session, line: &str) -> Vec<String> {
+pub(crate) fn say(session: &mut Session, line: &str) -> Vec<String> {
     let before = shown(session).len();
     session.update(Msg::Input(line.to_owned()));
     session.update(Msg::Submit);
@@ -51,7 +51,7 @@ fn prompt(session: &Session) -> String {
     view::of(session).console.entry.prompt
 }
 
-fn pass(session: &mut Session, ms: i64) {
+pub(crate) fn pass(session: &mut Session, ms: i64) {
     session.update(Msg::Nudge(ms * 1000));
 }
 

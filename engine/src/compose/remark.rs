@@ -239,6 +239,8 @@ codes! {
     BusPortClosed = Error "bus-port-closed";
     /// `address`: what clients outside are told.
     AnnounceMissing = Warning "announce-missing";
+    /// `name`: what clients outside are told, and only containers can look up.
+    AnnounceInnerName = Warning "announce-inner-name";
     /// `address`: a loopback, where nobody else finds it.
     AnnounceLoopback = Error "announce-loopback";
     /// `address`: taken for the host's own.

@@ -8,6 +8,7 @@ use crate::cli::args::reads_commands;
 use crate::say::{Lang, word};
 use crate::shapes::spec::{ContainerIx, Program};
 use crate::sim::{Action, Entry, EntryId, Group, Place, Rule, Verdict, What, World};
+use crate::words::quote::for_shell;
 use std::collections::BTreeMap;
 use std::fmt::Write;
 
@@ -57,7 +58,7 @@ pub(super) fn script(world: &World, entries: &[Entry], lang: Lang) -> String {
         "#!/bin/sh\n# {}\n# Containers are called after the project, whatever the folder is called.\n\
          export COMPOSE_PROJECT_NAME={}\n{HELPERS}",
         word(lang, "export-script"),
-        quoted(&world.spec().project)
+        for_shell(&world.spec().project)
     );
     let typed = TypedLines::read(entries);
     let mut terminals: BTreeMap<EntryId, String> = BTreeMap::new();
@@ -104,12 +105,12 @@ enum Line {
 fn said(lines: &[String], program: &str) -> String {
     match lines {
         [] => program.to_owned(),
-        lines => format!("typed {} {program}", quoted(&lines.join("\n"))),
+        lines => format!("typed {} {program}", for_shell(&lines.join("\n"))),
     }
 }
 
 fn lines(world: &World, action: &Action) -> Vec<Line> {
-    let named = |ix: &ContainerIx| quoted(name(world, *ix));
+    let named = |ix: &ContainerIx| for_shell(name(world, *ix));
     let docker =
         |does: &str, ix: &ContainerIx| vec![Line::Do(format!("docker {does} {}", named(ix)))];
     match action {
@@ -117,7 +118,7 @@ fn lines(world: &World, action: &Action) -> Vec<Line> {
         Action::Stop(ix) => docker("stop", ix),
         Action::Start(ix) => {
             let service = world.spec().container(*ix).map_or("", |own| own.service.as_str());
-            vec![Line::Do(format!("start {} {}", named(ix), quoted(service)))]
+            vec![Line::Do(format!("start {} {}", named(ix), for_shell(service)))]
         }
         Action::Restart(ix) => docker("restart", ix),
         Action::Pause(ix) => docker("pause", ix),
@@ -133,7 +134,7 @@ fn lines(world: &World, action: &Action) -> Vec<Line> {
         Action::Remove { node, volumes } => {
             let service = world.spec().container(*node).map_or("", |own| own.service.as_str());
             let volumes = if *volumes { " -v" } else { "" };
-            vec![Line::Do(format!("docker compose rm -s -f{volumes} {}", quoted(service)))]
+            vec![Line::Do(format!("docker compose rm -s -f{volumes} {}", for_shell(service)))]
         }
         Action::LoseDisk(ix) => vec![Line::Do(format!(
             "docker run --rm --volumes-from {} redis:7.0.15 sh -c 'rm -rf /data/*'",
@@ -151,8 +152,8 @@ fn lines(world: &World, action: &Action) -> Vec<Line> {
             match stdin {
                 None => vec![Line::Do(job)],
                 Some(text) => {
-                    let line = format!("printf %s {} | {job}", quoted(text));
-                    vec![Line::Do(format!("sh -c {}", quoted(&line)))]
+                    let line = format!("printf %s {} | {job}", for_shell(text));
+                    vec![Line::Do(format!("sh -c {}", for_shell(&line)))]
                 }
             }
         }
@@ -189,12 +190,12 @@ fn port(world: &World, ix: ContainerIx) -> String {
 
 /// redis-cli with these words, where it runs. A script of the container's own shell is one as well.
 fn cli(world: &World, at: Place, argv: &[String]) -> String {
-    let words: Vec<String> = argv.iter().map(|word| quoted(word)).collect();
+    let words: Vec<String> = argv.iter().map(|word| for_shell(word)).collect();
     let program = if argv.first().is_some_and(|word| word == "sh") { "" } else { "redis-cli " };
     match at {
         Place::Host => format!("cli {}", words.join(" ")),
         Place::Container(ix) => {
-            format!("docker exec -i {} {program}{}", quoted(name(world, ix)), words.join(" "))
+            format!("docker exec -i {} {program}{}", for_shell(name(world, ix)), words.join(" "))
         }
     }
 }
@@ -219,20 +220,11 @@ fn cuts(world: &World, rule: &Rule) -> Vec<Line> {
                 continue;
             }
             let home = |ix| world.spec().container(ix).map(|container| container.namespace);
-            let names = [from, to].map(|ix| quoted(name(world, ix)));
+            let names = [from, to].map(|ix| for_shell(name(world, ix)));
             let cut = format!("cut {} {}{target}", names[0], names[1]);
             // Those who share an address cannot be told apart by it.
             lines.push(if home(from) == home(to) { Line::Says(cut) } else { Line::Do(cut) });
         }
     }
     lines
-}
-
-/// A word for a shell.
-fn quoted(word: &str) -> String {
-    let fine = |letter: char| letter.is_ascii_alphanumeric() || "-_./:,=@%+".contains(letter);
-    if !word.is_empty() && word.chars().all(fine) {
-        return word.to_owned();
-    }
-    format!("'{}'", word.replace('\'', "'\\''"))
 }

@@ -44,6 +44,7 @@ impl Spec {
             program: Program::Server(Box::new(server)),
             inside: None,
             down: false,
+            variables: model.variables,
         });
         Some(ix)
     }

@@ -7,6 +7,7 @@ use crate::shapes::Config;
 use crate::shapes::start::Start;
 use crate::words::{Millis, NodeId, Rng, Time};
 use serde::{Deserialize, Serialize};
+use std::collections::BTreeMap;
 use std::net::{IpAddr, Ipv4Addr};
 use std::sync::Arc;
 
@@ -166,6 +167,9 @@ pub struct Container {
     /// Whether it is only made: it was down before the world began, and stays so until somebody starts it.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub down: bool,
+    /// What its project sets for whatever `docker exec` runs in it.
+    #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
+    pub variables: BTreeMap<String, String>,
 }
 
 /// One entry of `depends_on:`.
@@ -330,6 +334,7 @@ fn loopback_server(common: &Config, ip: Ipv4Addr, port: u16) -> Container {
         program: Program::Server(Box::new(Server { config, disk: name, ..Server::default() })),
         inside: None,
         down: false,
+        variables: BTreeMap::new(),
     }
 }
 

@@ -146,6 +146,15 @@ pub mod serde_bytes {
     }
 }
 
+/// A word for a shell.
+pub fn for_shell(word: &str) -> String {
+    let fine = |letter: char| letter.is_ascii_alphanumeric() || "-_./:,=@%+".contains(letter);
+    if !word.is_empty() && word.chars().all(fine) {
+        return word.to_owned();
+    }
+    format!("'{}'", word.replace('\'', "'\\''"))
+}
+
 #[cfg(test)]
 mod tests {
     use super::{quoted, split};

@@ -11,6 +11,7 @@ use crate::session::terminal::{Foreground, command};
 use crate::shapes::spec::{ContainerIx, Program};
 use crate::sim::service::{Silence, SlotAnswer};
 use crate::sim::{Action, ClientId, Place, What, Who};
+use crate::words::quote::for_shell;
 use crate::words::{Slot, Time};
 
 /// What is suggested while nothing is typed.
@@ -44,6 +45,9 @@ const FEWEST: usize = 3;
 pub fn offer(run: &Run, front: Foreground, follow: bool) -> Option<Suggestion> {
     if let Some(create) = create(run).filter(|_| may_type(run, front)) {
         return Some(Suggestion::Line(create));
+    }
+    if let Some(line) = past_the_door(run, follow).filter(|_| may_type(run, front)) {
+        return Some(Suggestion::Line(line));
     }
     match front {
         Foreground::Cli(client) if may_type(run, front) => {
@@ -149,6 +153,38 @@ pub fn way_in(run: &Run, node: ContainerIx, follow: bool) -> Option<String> {
     let port = address::port(spec, node).filter(|_| shut && answers)?;
     let cluster = if follow { "-c " } else { "" };
     Some(format!("docker exec -it {} redis-cli {cluster}-p {port}", run.container_name(node)))
+}
+
+/// How to ask again after a password was missed, or a redirection named somebody whom only containers know.
+fn past_the_door(run: &Run, follow: bool) -> Option<String> {
+    let (log, spec) = (run.log(), run.world().spec());
+    let &typed = until(run.index().typed(), log.len()).last()?;
+    let &shown = until(run.index().terminals(), log.len()).last().filter(|at| typed < **at)?;
+    let (What::Action(Action::Type { .. }), What::Output(output)) =
+        (&log[typed].what, &log[shown].what)
+    else {
+        return None;
+    };
+    let said = String::from_utf8_lossy(&output.bytes);
+    let is_lost = said.contains("Name or service not known") && !spec.is_plain();
+    if !is_lost && !said.starts_with("(error) NOAUTH") {
+        return None;
+    }
+    let node = home(run)?;
+    let config = run.world().node(node)?.config();
+    let password = config
+        .requirepass
+        .as_ref()
+        .map(|own| format!(" -a {}", for_shell(own)))
+        .unwrap_or_default();
+    Some(match command(spec, node, follow) {
+        (Place::Host, argv) if !is_lost => format!("redis-cli {}{password}", argv.join(" ")),
+        _ => format!(
+            "docker exec -it {} redis-cli -c -p {}{password}",
+            run.container_name(node),
+            config.port
+        ),
+    })
 }
 
 /// Who has the key that was asked for last, if it answers: that is where one expects to be led.

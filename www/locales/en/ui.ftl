@@ -268,7 +268,7 @@ ledger-absent = not simulated
 
 share-open = Share this moment, or open a recording
 share-title = Share this moment
-share-note = The link holds the whole run up to now: what was built, its random seed, and everything that was done. It comes after the # in the address, so nothing is sent to a server.
+share-note = The link holds the whole run up to now: your files and everything that was typed, passwords too. It comes after the # in the address, so nothing is sent to a server.
 share-link = Link to this moment
 share-copy = Copy the link
 share-copied = The link is copied.

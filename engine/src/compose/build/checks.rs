@@ -3,6 +3,7 @@
 use super::namespaces::Spaces;
 use super::{Planned, server::Built};
 use crate::compose::remark::{Code, FilePlace, Remarks};
+use crate::shapes::config::EndpointType;
 use crate::shapes::spec::{Namespace, Restart};
 use crate::words::Millis;
 use std::collections::BTreeMap;
@@ -166,6 +167,18 @@ fn published(server: &Seen, servers: &[Seen], spaces: &Spaces, remarks: &mut Rem
     if port_of(config.bus_port()).is_none() && !remarks.has(Code::BusPortClosed) {
         let args = [("port", config.port.to_string()), ("bus", config.bus_port().to_string())];
         remarks.add_once(at, Code::BusPortNotPublished, args);
+    }
+    if config.preferred_endpoint_type != EndpointType::Ip {
+        // Clients are told no address at all.
+        let told = config
+            .announce_hostname
+            .as_ref()
+            .filter(|_| config.preferred_endpoint_type == EndpointType::Hostname);
+        if let Some(name) = told.filter(|name| namespace.names.contains(name)) {
+            let at = server.built.place("cluster-preferred-endpoint-type");
+            remarks.add_once(at, Code::AnnounceInnerName, [("name", name.clone())]);
+        }
+        return;
     }
     let shared = servers.iter().filter(|other| spaces.of[other.ix] == spaces.of[server.ix]).count();
     let known = config.announce_ip.is_some() || 1 < shared;

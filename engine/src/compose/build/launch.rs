@@ -108,6 +108,21 @@ pub(super) fn command_place(service: &ComposeService) -> &FilePlace {
 const WRAPPERS: [&str; 5] = ["tini", "dumb-init", "exec", "--", "-g"];
 
 impl Recipe {
+    /// The variables for `docker exec`: redis-cli's password, and the first 4 KB of what the project sets. Every link
+    /// carries them, for each container.
+    pub(super) fn for_exec(&self) -> BTreeMap<String, String> {
+        let own = self
+            .variables
+            .iter()
+            .filter(|(name, value)| self.image.variables.get(*name) != Some(value));
+        let all = self.variables.get_key_value("REDISCLI_AUTH").into_iter().chain(own);
+        all.scan(4096usize, |room, (name, value)| {
+            *room = room.checked_sub(name.len() + value.len())?;
+            Some((name.clone(), value.clone()))
+        })
+        .gather()
+    }
+
     /// The program, if it is one that needs no shell to be known.
     pub(super) fn direct(&self) -> Option<Launch> {
         let mut argv = self.argv.as_slice();

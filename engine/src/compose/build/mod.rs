@@ -433,6 +433,7 @@ fn container(ix: usize, planned: &[Planned], spaces: &Spaces, order: &StartOrder
         program,
         inside: it.inside.map(|ix| ContainerIx(ix as u16)),
         down: it.is_down,
+        variables: it.recipe.for_exec(),
     }
 }
 

@@ -122,7 +122,7 @@ impl World {
     ) -> ClientId {
         let env =
             CliEnv { term_xterm: true, stdin_tty: true, stdout_tty: true, ..CliEnv::default() };
-        let run = ProgramKind::RedisCli(Box::new(Process::new(argv, env)));
+        let run = ProgramKind::RedisCli(Box::new(Process::new(&self.words_in(at, argv), env)));
         let command = Command { run, stdin: None, owner: None };
         self.start_program(at, command, because, log)
     }
@@ -143,7 +143,10 @@ impl World {
             ([shell, flag, _, ..], Place::Container(ix)) if shell == "sh" && flag == "-c" => {
                 ProgramKind::Shell(Box::new(Commands::new(self.start_of(ix, argv, stdin))))
             }
-            _ => ProgramKind::RedisCli(Box::new(Process::new(argv, CliEnv::default()))),
+            _ => ProgramKind::RedisCli(Box::new(Process::new(
+                &self.words_in(at, argv),
+                CliEnv::default(),
+            ))),
         };
         self.start_program(at, Command { run, stdin, owner }, because, log)
     }

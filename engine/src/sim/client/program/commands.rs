@@ -176,6 +176,13 @@ impl World {
         self.start_program(Place::Container(ix), command, None, log)
     }
 
+    /// The words of a `redis-cli` that somebody runs there, with the password that it finds.
+    pub(super) fn words_in(&self, at: Place, argv: &[String]) -> Vec<String> {
+        let Place::Container(ix) = at else { return argv.to_vec() };
+        let password = self.spec.container(ix).and_then(|own| own.variables.get("REDISCLI_AUTH"));
+        with_password(argv, password.map(String::as_str))
+    }
+
     /// What a command finds that somebody runs in a container.
     pub(super) fn start_of(&self, ix: ContainerIx, argv: &[String], stdin: Option<&str>) -> Start {
         let beside = self.spec.containers.iter().filter(|own| own.inside == Some(ix));
@@ -184,8 +191,11 @@ impl World {
             Runs::Shell(start) => Some((**start).clone()),
             _ => None,
         });
-        let mut start =
-            start.unwrap_or_else(|| Start { folder: "/data".into(), ..Start::default() });
+        let mut start = start.unwrap_or_else(|| Start {
+            folder: "/data".into(),
+            variables: own.variables,
+            ..Start::default()
+        });
         let namespace = self.spec.namespaces.get(usize::from(own.namespace.0));
         let addresses = namespace.iter().flat_map(|space| &space.addresses);
         start.addresses = addresses.map(|(_, ip)| ip.to_string()).collect();
