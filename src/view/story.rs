@@ -2,13 +2,14 @@
 
 use super::client::{self, ClientSign};
 use super::place::Layout;
+use crate::node::commands::keys_of;
 use crate::say::text;
 use crate::script;
 use crate::session::Session;
 use crate::session::index::until;
 use crate::session::run::Run;
 use crate::sim::{Action, ClientId, Entry, Refusal, What, Who};
-use crate::words::{Slot, Time};
+use crate::words::{Argv, Slot, Time, quote};
 
 /// Where commands come from: what was asked last, and what came of it.
 pub fn client(session: &Session, layout: &Layout) -> ClientSign {
@@ -106,25 +107,24 @@ fn was_taken(run: &Run, place: usize, who: ClientId) -> bool {
     // Where it was sent on, the answer comes after that.
     let after = run.log()[place..].iter().filter_map(|entry| printed(entry, Who::Client(who)));
     let reply = after.into_iter().find(|reply| !reply.starts_with("-> Redirected"));
-    reply.is_some_and(|reply| reply == "OK" || reply.starts_with("(integer)"))
+    reply.is_some_and(|reply| {
+        reply == "OK"
+            || (reply.starts_with("(integer)") && reply != "(integer) 0" && reply != "(integer) -2")
+    })
 }
 
 fn keys(run: &Run, until: Time, is: impl Fn(&str, usize, ClientId) -> bool) -> Vec<(String, u16)> {
-    const WITH_KEY: [&str; 12] = [
-        "get", "set", "del", "incr", "lpush", "rpush", "sadd", "hset", "hget", "zadd", "expire",
-        "append",
-    ];
     let mut keys: Vec<(String, u16)> = Vec::new();
     let before = |(place, ..): &(usize, ClientId, &str)| run.log()[*place].at <= until;
     for (place, who, line) in typed(run).filter(before).take(LAST_COMMANDS) {
-        let mut words = line.split_whitespace();
-        let command = words.next().unwrap_or_default().to_lowercase();
-        let Some(key) = words.next().filter(|_| WITH_KEY.contains(&command.as_str())) else {
+        let Some(words) = quote::split(line.as_bytes()).filter(|words| !words.is_empty()) else {
             continue;
         };
-        let is_new = keys.iter().all(|(known, _)| known != key) && keys.len() < 16;
-        if is_new && is(key, place, who) {
-            keys.push((key.to_owned(), Slot::of(key.as_bytes()).number()));
+        for key in keys_of(&Argv::new(words)).iter().filter_map(|key| str::from_utf8(key).ok()) {
+            let is_new = keys.iter().all(|(known, _)| known != key) && keys.len() < 16;
+            if is_new && is(key, place, who) {
+                keys.push((key.to_owned(), Slot::of(key.as_bytes()).number()));
+            }
         }
     }
     keys

@@ -176,3 +176,15 @@ fn without_replicas_one_master_takes_all_down_unless_it_is_told_otherwise() {
     wait(&mut session, 10);
     assert!(steps(&session).done, "what was seen was seen");
 }
+
+#[test]
+fn every_key_that_a_command_wrote_is_on_the_ring() {
+    let mut session = open("tutorial-6");
+    for line in ["mset {a}1 1 {a}2 2", "setex \"my key\" 99 v", "exists nothing"] {
+        session.update(Msg::Say(line.into()));
+        wait(&mut session, 1);
+    }
+    let names: Vec<String> =
+        view::of(&session).stage.keys.into_iter().map(|key| key.name).collect();
+    assert_eq!(names, ["my key", "{a}1", "{a}2"]);
+}

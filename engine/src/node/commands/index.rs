@@ -90,7 +90,7 @@ fn unknown(argv: &[Bytes]) -> Refused {
 }
 
 /// The keys that a command names.
-pub(in crate::node) fn keys_of(argv: &Argv) -> Vec<Bytes> {
+pub fn keys_of(argv: &Argv) -> Vec<Bytes> {
     let Ok(command) = look_up(argv) else { return Vec::new() };
     let places = command.keys.places(argv);
     places.into_iter().filter_map(|at| argv.get(at).cloned()).collect()

@@ -46,10 +46,9 @@ mod transactions;
 
 pub(super) use acl_log::AclLog;
 pub(in crate::node) use gate::{FEW_REPLICAS, LOADING};
-pub(super) use index::keys_of;
 pub(super) use slowlog::SlowLog;
 
-pub use index::find;
+pub use index::{find, keys_of};
 pub use table::Command;
 
 use crate::data::{Answer, Refused, commands as data};
