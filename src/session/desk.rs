@@ -40,8 +40,8 @@ pub struct Desk {
     pub sorted: (usize, bool),
     /// Whether the last text had nothing in it.
     pub found_none: bool,
-    /// Whether a run is being opened to be watched from its beginning.
-    watches: bool,
+    /// Whose run is being opened to be watched from its beginning, and what they did.
+    watches: Option<(String, Vec<String>)>,
     pile: Pile,
 }
 
@@ -69,7 +69,7 @@ impl Desk {
     }
     fn clear(&mut self) {
         self.pile.clear();
-        (self.marks, self.found_none, self.watches) = (ClassMarks::default(), false, false);
+        (self.marks, self.found_none, self.watches) = (ClassMarks::default(), false, None);
     }
 }
 
@@ -78,6 +78,7 @@ impl Session {
         match step {
             DeskMsg::Take(text) => {
                 self.desk.found_none = !self.put("", &text);
+                self.wish(Wish::See("marks"));
             }
             DeskMsg::Choose(id) => {
                 let lesson = self.class.find(&id).cloned();
@@ -91,7 +92,11 @@ impl Session {
             DeskMsg::Save(text) => self.wish(Wish::Save { name: "slotlab-class.csv".into(), text }),
             DeskMsg::Watch(link) => {
                 self.open_recording(&link);
-                self.desk.watches = true;
+                let mut grades = self.desk.marks.0.iter().filter_map(|own| own.came.as_ref().ok());
+                self.desk.watches = grades.find_map(|grade| {
+                    let task = grade.tasks.iter().find(|task| task.link == link)?;
+                    Some((grade.hand.name.clone(), task.way.clone()))
+                });
             }
             DeskMsg::Clear => self.desk.clear(),
         }
@@ -100,6 +105,7 @@ impl Session {
     pub(super) fn put_files(&mut self, files: &Files) {
         let found = files.iter().filter(|(path, text)| self.put(path, text)).count();
         self.desk.found_none = found == 0;
+        self.wish(Wish::See("marks"));
     }
     /// Opens the desk for hand-ins that came as an address.
     pub(super) fn open_hand_in(&mut self, text: &str) {
@@ -136,9 +142,12 @@ impl Session {
 
     /// A run that was opened to be watched begins.
     pub(super) fn watch_from_start(&mut self) {
-        let (true, Some(run)) = (std::mem::take(&mut self.desk.watches), &mut self.run) else {
+        let (Some(student), Some(run), Some(guest)) =
+            (self.desk.watches.take(), &mut self.run, &mut self.guest)
+        else {
             return;
         };
+        guest.student = Some(student);
         run.seek(run.zero());
         self.playback.director.follow(0, run.beats());
         self.lens.follow(run.world().now());
@@ -151,8 +160,11 @@ impl Session {
             let Some(digest) = self.desk.pile.exercise() else { return };
             self.desk.exercise = self.class.with_digest(digest).cloned();
         }
-        if let Some(exercise) = &self.desk.exercise {
+        if let (true, Some(exercise)) = (self.desk.is_busy(), &self.desk.exercise) {
             self.desk.pile.go_on(exercise, &mut self.desk.marks);
+            if !self.desk.is_busy() {
+                self.wish(Wish::Read("marks"));
+            }
         }
     }
 }

@@ -16,4 +16,6 @@ pub struct Guest {
     pub before: Option<LabId>,
     /// Whether it is still said that this is somebody else's lab: until it was read, or something is done.
     pub greets: bool,
+    /// If a student handed it in: who, and what they did.
+    pub student: Option<(String, Vec<String>)>,
 }

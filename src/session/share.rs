@@ -97,6 +97,9 @@ impl Session {
         self.share = matches!(dialog, Some(Dialog::Share | Dialog::Embed)).then(|| SharedMoment {
             link: self.recording().map(|recording| recording.to_link()).unwrap_or_default(),
         });
+        if dialog == Some(Dialog::Desk) && 0 < self.desk.count() {
+            self.wish(Wish::Read("marks"));
+        }
         self.page.update(Msg::Dialog(dialog));
         self.pasted = None;
         self.shelf.listed &= dialog.is_none();
@@ -133,6 +136,7 @@ impl Session {
             before,
             // The article around it says whose lab it is.
             greets: self.article.is_none(),
+            student: None,
         });
         let typed = run.index().typed().is_empty();
         self.page.console = if typed { ConsoleTab::Log } else { ConsoleTab::Cli };

@@ -48,6 +48,8 @@ pub struct GuestCard {
     pub title: String,
     /// That this is somebody else's lab, beside the stage; until it was read.
     pub greeting: Option<String>,
+    /// Whether it is a student's: one goes back to the class from there.
+    pub is_hand_in: bool,
     /// What it is made of.
     pub what: String,
     /// What became of the learner's own files.
@@ -58,6 +60,8 @@ pub struct GuestCard {
     pub same: Option<(bool, String)>,
 }
 
+/// So much of what a student did is said beside their run.
+const MOST_DEEDS: usize = 4;
 /// What takes no longer than this is not announced, in wall microseconds.
 const SOON_US: u64 = 300_000;
 
@@ -124,9 +128,21 @@ pub fn guest(session: &Session) -> Option<GuestCard> {
     let (guest, run) = (session.guest.as_ref()?, session.run.as_ref()?);
     Some(GuestCard {
         title: word(lang, "guest-title"),
-        greeting: guest.greets.then(|| {
-            word(lang, if guest.before.is_some() { "guest-greeting" } else { "guest-first" })
+        greeting: guest.greets.then(|| match &guest.student {
+            Some((name, way)) => {
+                let more = if MOST_DEEDS < way.len() { " …" } else { "" };
+                let way = if way.is_empty() {
+                    word(lang, "grade-nothing")
+                } else {
+                    way[..way.len().min(MOST_DEEDS)].join(" → ") + more
+                };
+                text(lang, "guest-student", &[("name", name.as_str().into()), ("way", way.into())])
+            }
+            None => {
+                word(lang, if guest.before.is_some() { "guest-greeting" } else { "guest-first" })
+            }
         }),
+        is_hand_in: guest.student.is_some(),
         what: what(lang, guest, run),
         files: word(
             lang,

@@ -268,6 +268,9 @@ fn a_desk_takes_what_it_gets_and_plays_it_while_the_page_goes_on() {
     let guest = session.guest.as_ref().expect("it is somebody's");
     assert!(guest.before.is_some_and(|lab| session.shelf.get(lab).is_some()));
     assert_eq!(view::of(&session).shelf.name, "Ada: Bring it back");
+    let greeting = view::of(&session).guest.and_then(|guest| guest.greeting);
+    assert_eq!(greeting.as_deref(), Some("What Ada handed in: start 7001"));
+    assert!(view::of(&session).steps.is_none(), "the first minute's steps are not hers");
     assert_eq!(view::of(&session).top.state, "Cluster down", "it begins where the exercise did");
     play(&mut browser, &mut session, 30);
     assert_eq!(view::of(&session).top.state, "Cluster ok");

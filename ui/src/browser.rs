@@ -230,10 +230,22 @@ pub(super) fn go_to(wish: &Wish) {
 
 /// Scrolls no farther than it has to, or until it stands at the top.
 fn see(id: &str, at_top: bool) {
-    // The button that brought it is gone.
-    if is_on("body") {
+    scroll_to(id, at_top);
+    // The button that brought it is gone, or out of sight now.
+    if is_on("body") || is_focus_scrolled_away().unwrap_or(false) {
         focus(id);
+        scroll_to(id, at_top);
     }
+}
+
+fn is_focus_scrolled_away() -> Option<bool> {
+    let active = document()?.active_element().filter(|_| !is_typing())?;
+    let room = active.closest(".lead, .desk").ok()??.get_bounding_client_rect();
+    let it = active.get_bounding_client_rect();
+    Some(room.bottom() <= it.top() || it.bottom() <= room.top())
+}
+
+fn scroll_to(id: &str, at_top: bool) {
     if let Some(element) = document().and_then(|document| document.get_element_by_id(id)) {
         // The browser's own way would scroll an article around the page, too.
         let Ok(Some(column)) = element.closest(".framed .lead") else {

@@ -106,9 +106,9 @@ fn body(
         },
         TaskView::Seen { guess, happened, cause, .. } => html! {
             <>
-                <div class="pair" id="happened">
+                <div class="pair" id="happened" tabindex="-1">
                     <div><span>{ say("lesson-guessed") }</span><p><RichText text={guess.clone()} /></p></div>
-                    <div class="was"><span><IconView icon={Icon::Eye} />{ say("lesson-happened") }</span><p><RichText text={happened.clone()} /></p></div>
+                    <div class="was"><span><IconView icon={Icon::Eye} />{ outcome(guess == happened, lang) }</span><p><RichText text={happened.clone()} /></p></div>
                 </div>
                 if !cause.is_empty() { <p class="stuck">{ cause }</p> }
             </>
@@ -280,5 +280,10 @@ fn to_prompt(on_msg: &Callback<Msg>) -> Callback<MouseEvent> {
 
 fn verdict(right: bool, lang: Lang) -> String {
     let id = if right { "lesson-yes" } else { "lesson-no" };
+    word(lang, id)
+}
+
+fn outcome(as_guessed: bool, lang: Lang) -> String {
+    let id = if as_guessed { "lesson-as-guessed" } else { "lesson-happened" };
     word(lang, id)
 }

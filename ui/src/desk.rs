@@ -36,6 +36,7 @@ pub fn DeskDialog(DeskDialogProps { desk, lang, on_msg }: &DeskDialogProps) -> H
         let select = event.target_dyn_into::<HtmlSelectElement>();
         Msg::Desk(DeskMsg::Choose(select.map(|own| own.value()).unwrap_or_default()))
     });
+    let copied = use_state_eq(String::new);
     let none = desk.exercises.iter().all(|(.., chosen)| !chosen);
     html! {
         <DialogFrame name="desk" title={say("desk-title")} lang={*lang} {on_msg}>
@@ -49,7 +50,7 @@ pub fn DeskDialog(DeskDialogProps { desk, lang, on_msg }: &DeskDialogProps) -> H
                         }) }
                     </select>
                     if let Some(link) = &desk.link {
-                        { hand_out(link, desk.code.as_ref(), *lang, on_msg) }
+                        { hand_out(link, desk.code.as_ref(), &copied, *lang, on_msg) }
                         if let Some(says) = &desk.only_here { <p class="sec">{ says }</p> }
                         if let Some(present) = desk.present.clone() {
                             <p class="row-of">
@@ -64,7 +65,7 @@ pub fn DeskDialog(DeskDialogProps { desk, lang, on_msg }: &DeskDialogProps) -> H
                 </section>
                 <Take lang={*lang} {on_msg} />
             </div>
-            <div class="desk-says">
+            <div class="desk-says" id="marks" tabindex="-1">
                 <p role="status"><b>{ &desk.says }</b></p>
                 if let Some((done, of)) = desk.progress {
                     <progress max={of.to_string()} value={done.to_string()} aria-label={progress(*lang, (done, of))} />
@@ -96,16 +97,26 @@ fn send(on_msg: &Callback<Msg>, step: DeskMsg) -> Callback<MouseEvent> {
     on_msg.reform(move |_: MouseEvent| Msg::Desk(step.clone()))
 }
 
-fn hand_out(link: &str, code: Option<&Code>, lang: Lang, on_msg: &Callback<Msg>) -> Html {
+fn hand_out(
+    link: &str,
+    code: Option<&Code>,
+    copied: &UseStateHandle<String>,
+    lang: Lang,
+    on_msg: &Callback<Msg>,
+) -> Html {
+    let says = if **copied == link { "share-code-copied" } else { "share-copy" };
     let copy = {
-        let link = link.to_owned();
-        on_msg.reform(move |_: MouseEvent| Msg::Copy(link.clone()))
+        let (link, copied) = (link.to_owned(), copied.setter());
+        on_msg.reform(move |_: MouseEvent| {
+            copied.set(link.clone());
+            Msg::Copy(link.clone())
+        })
     };
     html! {
         <>
             <p class="row-of snippet">
                 <input class="field mono" readonly=true value={link.to_owned()} aria-label={word(lang, "desk-link")} />
-                <button class="btn" onclick={copy}>{ word(lang, "share-copy") }</button>
+                <button class="btn" onclick={copy}>{ word(lang, says) }</button>
             </p>
             if let Some(Code { side, path }) = code {
                 <details class="qr">

@@ -12,6 +12,7 @@ use crate::story_card::StoryCardView;
 use crate::telling::TellingView;
 use slotlab::say::{Lang, word};
 use slotlab::session::Msg;
+use slotlab::session::page::Dialog;
 use slotlab::view::caption::Caption;
 use slotlab::view::class::ClassView;
 use slotlab::view::deeds::joining::Newcomer;
@@ -128,7 +129,9 @@ fn greeting(guest: &Option<GuestCard>, lang: Lang, on_msg: &Callback<Msg>) -> Ht
     html! {
         <div class="greeting" role="status">
             <p>{ says }</p>
-            if let Some(back) = card.back.clone() {
+            if card.is_hand_in {
+                <button class="btn" onclick={on_msg.reform(|_: MouseEvent| Msg::Dialog(Some(Dialog::Desk)))}>{ word(lang, "guest-to-desk") }</button>
+            } else if let Some(back) = card.back.clone() {
                 <button class="btn" onclick={on_msg.reform(move |_: MouseEvent| back.clone())}>{ word(lang, "guest-back") }</button>
             }
             <button class="ib" aria-label={word(lang, "close")} title={word(lang, "close")}

@@ -32,9 +32,9 @@ pub fn Packed(PackedProps { title, run, lang }: &PackedProps) -> Html {
         <>
             <p class="row-of">
                 <a class="btn" href={carry::SINGLE} download={carry::SINGLE}>{ say("desk-file") }</a>
-                <button class="btn" onclick={pack}>{ say("desk-scorm") }</button>
             </p>
             <p class="sec">{ say("desk-file-says") }</p>
+            <p class="row-of"><button class="btn" onclick={pack}>{ say("desk-scorm") }</button></p>
             <p class="sec">{ say("desk-scorm-says") }</p>
             if *missing { <p role="alert">{ say("desk-scorm-none") }</p> }
         </>

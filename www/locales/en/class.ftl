@@ -15,6 +15,7 @@ lesson-without = Watch without guessing
 lesson-to-end = To the end
 lesson-nobody-wrote = Nobody wrote the answer down: the run will show it. A wrong guess costs nothing, and helps you see what really happens.
 lesson-no-guess = You made no guess
+lesson-as-guessed = What happened, as you guessed
 lesson-guessed = You guessed
 lesson-happened = What happened
 lesson-other = None of these

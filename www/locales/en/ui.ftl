@@ -305,6 +305,8 @@ guest-what = { $servers ->
   }, recorded at { $at } s.
 guest-same = This is the recorded moment, bit for bit.
 guest-differs = It was recorded with another version of Slotlab, and this one arrives at a different moment.
+guest-student = What { $name } handed in: { $way }
+guest-to-desk = Back to the class
 guest-back = Back to your own lab
 flaw-not-a-run = There is no recorded run in this text.
     .mend = A link to a run has #run= in it, and a recording is JSON that begins with a brace. Copy the whole of it.

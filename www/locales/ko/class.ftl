@@ -15,7 +15,8 @@ lesson-without = 예측 없이 보기
 lesson-to-end = 끝으로 건너뛰기
 lesson-nobody-wrote = 정답은 실제 실행 결과로 확인합니다. 틀려도 괜찮습니다. 먼저 예측해 보면 결과가 더 잘 이해됩니다.
 lesson-no-guess = 예측하지 않았습니다
-lesson-guessed = 내 예측
+lesson-as-guessed = 실제로 일어난 일 (예측과 같습니다)
+lesson-guessed = 내가 고른 답
 lesson-happened = 실제로 일어난 일
 lesson-other = 보기에 없는 결과
 lesson-spoken = 내 예측: { $guess }. 실제로 일어난 일: { $happened }.
@@ -53,7 +54,7 @@ map-came = { $count ->
     [0] 이 파일에는 새로운 진도가 없습니다
    *[other] 학습 { $count }개의 진도를 불러왔습니다
 }
-map-done = 학습 { $of }개 중 { $done }개를 마쳤습니다
+map-done = { $of }개 중 { $done }개 완료
 map-begin = 시작하기
 map-go-on = 이어서 하기
 map-new = { $minutes }분

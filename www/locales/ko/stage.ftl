@@ -110,7 +110,7 @@ means-knock = 연결을 열거나 닫는 중입니다.
 
 ## 명령이 나오는 곳
 
-client-says = redis-cli: 명령은 여기에서 나갑니다. 아래 프롬프트는 { JOSA($who, "과", "와") } 대화합니다.
+client-says = redis-cli: 명령을 보내는 클라이언트입니다. 아래 프롬프트는 { $who }에 연결돼 있습니다.
 way-no-port = redis-cli에서 { $who }까지 길이 없습니다. 이 서버가 알리는 주소로는 접속할 수 없습니다.
 way-cut = redis-cli에서 { $who }까지 길이 없습니다. 네트워크 규칙이 막습니다.
 client-asked = redis-cli: 마지막 명령: { $line } → { $reply }

@@ -24,6 +24,6 @@ step-see-reads = { JOSA($successor, "이", "가") } 이어받았습니다. 키�
 step-run = 실행
 step-kill-button = { $master } 강제 종료
 step-done = 완료
-steps-close = 단계 닫기
+steps-close = 안내 닫기
 steps-more = 더 해 볼 것
 steps-lessons = 학습으로 이어 가기
