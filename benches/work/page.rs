@@ -53,11 +53,10 @@ fn nodes(count: usize) -> String {
     let masters = count / 2;
     let share = |nth: usize| 16384 * nth / masters;
     let line = |nth: usize| {
-        let role = match nth < masters {
-            true => {
-                format!("master - 0 0 {} connected {}-{}", nth + 1, share(nth), share(nth + 1) - 1)
-            }
-            false => format!("slave {:040x} 0 0 0 connected", nth - masters + 1),
+        let role = if nth < masters {
+            format!("master - 0 0 {} connected {}-{}", nth + 1, share(nth), share(nth + 1) - 1)
+        } else {
+            format!("slave {:040x} 0 0 0 connected", nth - masters + 1)
         };
         let (id, net, host) = (nth + 1, nth / 200, nth % 200 + 5);
         format!("{id:040x} 10.1.{net}.{host}:6379@16379 {role}\n")

@@ -100,9 +100,12 @@ fn act(lab: &mut Lab, what: &str) {
         let command = command.split("  =  ").next().unwrap_or(command);
         let line: Vec<String> = command
             .split(' ')
-            .map(|word| match lab.members.iter().any(|m| m.name == word) {
-                true => lab.id(word).to_string(),
-                false => word.to_owned(),
+            .map(|word| {
+                if lab.members.iter().any(|m| m.name == word) {
+                    lab.id(word).to_string()
+                } else {
+                    word.to_owned()
+                }
             })
             .collect();
         lab.send(who, &line.join(" "));

@@ -151,9 +151,10 @@ fn likelihood(real: &Sample, ours: &Sample, all: [usize; 2], is_time: bool) -> f
 
 fn same_counts(real: &Sample, ours: &Sample) -> f64 {
     let (real_kinds, our_kinds) = (kinds(real), kinds(ours));
-    match our_kinds.len() <= FEW_KINDS {
-        true => exact::same_kinds(&real_kinds, &our_kinds),
-        false => exact::same_values(&real.0, &ours.0),
+    if our_kinds.len() <= FEW_KINDS {
+        exact::same_kinds(&real_kinds, &our_kinds)
+    } else {
+        exact::same_values(&real.0, &ours.0)
     }
 }
 
@@ -193,10 +194,7 @@ impl Row {
     pub(crate) fn cells(&self, believed: f64) -> String {
         let ratio = self.ratio.map_or("-".to_owned(), |ratio| format!("{ratio:.2}"));
         let overlap = if self.overlap { "yes" } else { "**no**" };
-        let p = match self.p <= believed {
-            true => format!("**{}**", say_p(self.p)),
-            false => say_p(self.p),
-        };
+        let p = if self.p <= believed { format!("**{}**", say_p(self.p)) } else { say_p(self.p) };
         let Row { quantity, real, ours, near, .. } = self;
         format!("| {quantity} | {real} | {ours} | {ratio} | {} | {overlap} | {p} |", near.word())
     }

@@ -294,13 +294,15 @@ pub(crate) fn recorded_outcomes(experiment: &Value, what: &str) -> BTreeMap<Stri
 pub(crate) fn may_be(experiment: &Value, ours: &Outcome) -> bool {
     let winners = recorded_outcomes(experiment, "winner");
     let keys = recorded_outcomes(experiment, "keys_of_A_at_end");
-    let winner_seen = match winners.is_empty() {
-        false => winners.contains_key(&ours.winner),
-        true => ours.winner == "None",
+    let winner_seen = if !winners.is_empty() {
+        winners.contains_key(&ours.winner)
+    } else {
+        ours.winner == "None"
     };
-    let key_seen = match keys.is_empty() {
-        false => keys.contains_key(&ours.key),
-        true => ["gone", "no answer"].contains(&ours.key.as_str()),
+    let key_seen = if !keys.is_empty() {
+        keys.contains_key(&ours.key)
+    } else {
+        ["gone", "no answer"].contains(&ours.key.as_str())
     };
     winner_seen && key_seen
 }

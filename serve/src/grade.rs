@@ -46,10 +46,7 @@ pub(crate) fn grade(order: &GradeOptions) -> Result<String, String> {
         return Err("there is no hand-in there: each begins with handin=".into());
     }
     let marks = play_all(&lesson, &found);
-    Ok(match order.csv {
-        true => csv(order.lang, &lesson, &marks),
-        false => told(order.lang, &lesson, &marks),
-    })
+    Ok(if order.csv { csv(order.lang, &lesson, &marks) } else { told(order.lang, &lesson, &marks) })
 }
 
 /// The exercise in a file, a link, or with this name.
@@ -87,9 +84,10 @@ fn look(what: &str, found: &mut Vec<Found>) -> Result<(), String> {
     }
     let before = found.len();
     found.extend(all(what).map(|text| Found { from: named(text), text: HandIn::read(text) }));
-    match found.len() == before {
-        true => Err(format!("{what}: there is no such file or folder")),
-        false => Ok(()),
+    if found.len() == before {
+        Err(format!("{what}: there is no such file or folder"))
+    } else {
+        Ok(())
     }
 }
 

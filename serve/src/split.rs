@@ -207,9 +207,10 @@ enum Whose {
 /// The start of a line that is not whole yet. What grows too long is none of ours.
 fn if_begins(line: &[u8], expected: &[u8]) -> Whose {
     let common = line.len().min(expected.len());
-    match line[..common] == expected[..common] && line.len() < 8 {
-        true => Whose::Unknown,
-        false => Whose::Others,
+    if line[..common] == expected[..common] && line.len() < 8 {
+        Whose::Unknown
+    } else {
+        Whose::Others
     }
 }
 

@@ -45,9 +45,10 @@ pub struct Door {
 impl Door {
     /// Takes what the article said.
     pub fn hear(&mut self, text: &str, session: &mut Session) {
-        let request = match text.len() <= LONGEST {
-            true => serde_json::from_str::<ApiRequest>(text).map_err(|error| error.to_string()),
-            false => Err(format!("a request has at most {LONGEST} bytes")),
+        let request = if text.len() <= LONGEST {
+            serde_json::from_str::<ApiRequest>(text).map_err(|error| error.to_string())
+        } else {
+            Err(format!("a request has at most {LONGEST} bytes"))
         };
         match request {
             Err(error) => self.answer(id_of(text), ApiOutcome::Error { error }),
@@ -220,9 +221,10 @@ fn obey(order: ApiOrder, session: &mut Session) -> Result<ApiOutcome, String> {
 fn moment(session: &Session, seconds: f64) -> Option<Time> {
     let run = session.run.as_ref()?;
     let millis = Millis((seconds.abs().min(1e9) * 1000.0) as u64);
-    let wanted = match seconds < 0.0 {
-        true => Time(run.zero().0.saturating_sub(millis.0 * 1000)),
-        false => run.zero() + millis,
+    let wanted = if seconds < 0.0 {
+        Time(run.zero().0.saturating_sub(millis.0 * 1000))
+    } else {
+        run.zero() + millis
     };
     Some(wanted.clamp(run.start(), run.world().now() + FARTHEST))
 }

@@ -110,9 +110,10 @@ fn is_whole(world: &World, servers: &[ContainerIx]) -> bool {
     servers.iter().all(|&ix| {
         world.node(ix).is_some_and(|node| {
             let me = node.cluster().me();
-            let has_part = match me.is_replica() {
-                true => node.replication().link_is_up(),
-                false => !me.slots().is_empty(),
+            let has_part = if me.is_replica() {
+                node.replication().link_is_up()
+            } else {
+                !me.slots().is_empty()
             };
             node.cluster().state_ok() && has_part
         })

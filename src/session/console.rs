@@ -145,10 +145,11 @@ impl Session {
             self.obey(line);
             self.await_answer(Unfold::May);
         } else if let Some(Suggestion::Line(line)) = self.offer().filter(|_| self.is_at_command()) {
-            match self.run.as_ref().is_some_and(suggest::found_it_closed) {
+            if self.run.as_ref().is_some_and(suggest::found_it_closed) {
                 // It was typed, and lost with its connection: that is what is meant.
-                true => self.say(&line),
-                false => self.typing.set(line),
+                self.say(&line);
+            } else {
+                self.typing.set(line);
             }
         }
     }

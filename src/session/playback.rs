@@ -221,9 +221,10 @@ impl Session {
         }
         self.playback.playing = false;
         let to = view_of(run.all_beats(), place);
-        match run.world().now() <= to {
-            true => run.advance(to, wall),
-            false => run.seek(to),
+        if run.world().now() <= to {
+            run.advance(to, wall)
+        } else {
+            run.seek(to)
         }
         self.playback.director.cut(run.all_beats(), place + 1);
         self.lens.follow(run.world().now());
@@ -293,9 +294,10 @@ fn direct(run: &mut Run, playback: &mut Playback, elapsed: u64, still: bool) {
     }
     playback.done = done.len();
     let target = director.frame(elapsed, run.world().now(), run.beats(), next, still);
-    match director.is_answering() {
-        true => advance_within(run, target, playback.wall, playback.budget),
-        false => run.advance_to_beat(target, playback.wall, playback.budget),
+    if director.is_answering() {
+        advance_within(run, target, playback.wall, playback.budget)
+    } else {
+        run.advance_to_beat(target, playback.wall, playback.budget)
     }
 }
 

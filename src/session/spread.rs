@@ -105,9 +105,10 @@ impl Change<'_> {
         lines_of(text, &self.name) == self.before
     }
     fn says(&self) -> Vec<String> {
-        match self.after.is_empty() {
-            true => vec![self.name.clone()],
-            false => self.after.iter().map(|line| (*line).to_owned()).collect(),
+        if self.after.is_empty() {
+            vec![self.name.clone()]
+        } else {
+            self.after.iter().map(|line| (*line).to_owned()).collect()
         }
     }
     /// The text with it. A setting that is new stands below the same line as in `model`, if that is there.

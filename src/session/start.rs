@@ -141,9 +141,6 @@ impl Session {
             self.keep_open();
         }
         self.spend(elapsed);
-        match self.is_held() {
-            true => self.playback.wall += elapsed,
-            false => self.frame(elapsed),
-        }
+        if self.is_held() { self.playback.wall += elapsed } else { self.frame(elapsed) }
     }
 }

@@ -97,9 +97,12 @@ impl Terminals {
             Foreground::Shell(Place::Container(ix)) => is_up(world, *ix),
             Foreground::Shell(Place::Host) | Foreground::Fresh(_) => true,
         });
-        let below = reader.map(|own| match left(own.client) {
-            true => Foreground::Shell(Place::Host),
-            false => Foreground::Fresh(own.node),
+        let below = reader.map(|own| {
+            if left(own.client) {
+                Foreground::Shell(Place::Host)
+            } else {
+                Foreground::Fresh(own.node)
+            }
         });
         stack.pop().or(below)
     }

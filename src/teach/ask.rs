@@ -221,11 +221,10 @@ impl Reader {
                 Ok(inner)
             }
             Some(ExpressionToken::Name(name)) if !values.is_empty() => {
-                match values.contains(&&*name) {
-                    true => just(Evaluated::Text(name), ExpressionType::Text),
-                    false => {
-                        Err(LessonFlaw::unknown(self.line, "value", &name, values.iter().copied()))
-                    }
+                if values.contains(&&*name) {
+                    just(Evaluated::Text(name), ExpressionType::Text)
+                } else {
+                    Err(LessonFlaw::unknown(self.line, "value", &name, values.iter().copied()))
                 }
             }
             Some(ExpressionToken::Name(name)) => self.named(&name),

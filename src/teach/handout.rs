@@ -48,9 +48,10 @@ pub fn exercise(text: &str) -> Result<Lesson, LessonFlaw> {
         return Err(LessonFlaw::new(1, "the link lost letters on its way, or has none"));
     }
     let lesson = read(OWN, &plain(text))?;
-    match lesson.is_exercise() {
-        true => Ok(lesson),
-        false => Err(LessonFlaw::new(1, "nothing is to be done in it: a block check says what")),
+    if lesson.is_exercise() {
+        Ok(lesson)
+    } else {
+        Err(LessonFlaw::new(1, "nothing is to be done in it: a block check says what"))
     }
 }
 

@@ -36,9 +36,10 @@ pub fn read(id: &str, text: &str) -> Result<Lesson, LessonFlaw> {
         put(&mut lesson, block)?;
     }
     (lesson.digest, lesson.text) = (digest(head, body), text.to_owned());
-    match lesson.parts.is_empty() {
-        true => Err(LessonFlaw::new(1, "it has no part: a line with ## and a title begins one")),
-        false => Ok(lesson),
+    if lesson.parts.is_empty() {
+        Err(LessonFlaw::new(1, "it has no part: a line with ## and a title begins one"))
+    } else {
+        Ok(lesson)
     }
 }
 
@@ -219,9 +220,10 @@ fn check(line: usize, lines: &Lines<'_>) -> Result<Exercise, LessonFlaw> {
             return Err(LessonFlaw::new(line, why));
         }
     }
-    match exercise.goals.is_empty() {
-        true => Err(LessonFlaw::new(line, "nothing must become true here: a line begins with -")),
-        false => Ok(exercise),
+    if exercise.goals.is_empty() {
+        Err(LessonFlaw::new(line, "nothing must become true here: a line begins with -"))
+    } else {
+        Ok(exercise)
     }
 }
 

@@ -374,9 +374,10 @@ impl Draw<'_> {
             TaskView::Work { goals, .. } => {
                 let reached = goals.iter().filter(|goal| goal.holds);
                 let titles: Vec<String> = reached.map(|goal| goal.text.to_text()).collect();
-                match titles.is_empty() {
-                    true => String::new(),
-                    false => format!("{}: {}", self.say("lesson-reached"), titles.join(", ")),
+                if titles.is_empty() {
+                    String::new()
+                } else {
+                    format!("{}: {}", self.say("lesson-reached"), titles.join(", "))
                 }
             }
             _ => String::new(),

@@ -90,9 +90,10 @@ pub(super) fn smooth(points: &[Point]) -> String {
     for pair in points[1..].windows(2) {
         let _ = write!(path, "Q{} {}", pair[0].svg(), pair[0].toward(pair[1], 0.5).svg());
     }
-    let _ = match closes {
-        true => write!(path, "Q{} {}Z", last.svg(), begin.svg()),
-        false => write!(path, "L{}", last.svg()),
+    let _ = if closes {
+        write!(path, "Q{} {}Z", last.svg(), begin.svg())
+    } else {
+        write!(path, "L{}", last.svg())
     };
     path
 }
@@ -111,10 +112,7 @@ pub(super) fn ironed(points: &[Point], times: usize) -> Vec<Point> {
             points[nth + 1] = three[1].toward(three[0].toward(three[2], 0.5), 0.5);
         }
     }
-    match closes {
-        true => points[times..points.len() - times].to_vec(),
-        false => points,
-    }
+    if closes { points[times..points.len() - times].to_vec() } else { points }
 }
 
 #[cfg(test)]

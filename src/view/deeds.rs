@@ -160,9 +160,10 @@ impl At<'_> {
 
     fn pause(&self) -> NodeButton {
         let paused = self.member.state == ProcessState::Paused;
-        let (label, says, signal, action) = match paused {
-            true => ("act-resume", "deed-resume-says", "CONT", Action::Resume(self.ix())),
-            false => ("act-pause", "deed-pause-says", "STOP", Action::Pause(self.ix())),
+        let (label, says, signal, action) = if paused {
+            ("act-resume", "deed-resume-says", "CONT", Action::Resume(self.ix()))
+        } else {
+            ("act-pause", "deed-pause-says", "STOP", Action::Pause(self.ix()))
         };
         let silent = (!paused && !self.member.answers()).then_some("act-why-not-running");
         let command = format!("pkill -{signal} -f {}", self.process());
@@ -183,9 +184,10 @@ impl At<'_> {
     }
 
     fn isolate(&self) -> NodeButton {
-        let (label, says, flag) = match self.member.isolated {
-            true => ("act-rejoin", "deed-rejoin-says", "-D"),
-            false => ("act-isolate", "deed-isolate-says", "-A"),
+        let (label, says, flag) = if self.member.isolated {
+            ("act-rejoin", "deed-rejoin-says", "-D")
+        } else {
+            ("act-isolate", "deed-isolate-says", "-A")
         };
         let command = format!("iptables {flag} INPUT -j DROP");
         self.deed(Row {
@@ -237,9 +239,10 @@ impl At<'_> {
         let row = Row {
             key: "",
             label: "deed-kill-container",
-            says: match others.is_empty() {
-                true => "deed-kill-container-says",
-                false => "deed-kill-container-others",
+            says: if others.is_empty() {
+                "deed-kill-container-says"
+            } else {
+                "deed-kill-container-others"
             },
             command: format!("docker kill {}", self.container),
             why_not: self.is_off(),
@@ -323,9 +326,10 @@ impl At<'_> {
         let owner = home.and_then(|home| spec.namespaces.get(usize::from(home.0))?.owner);
         let shares = |ix: &ContainerIx| spec.container(*ix).map(|own| own.namespace) == home;
         let servers = self.run.servers().iter().copied();
-        match owner == Some(self.ix()) {
-            true => servers.filter(|ix| shares(ix) && self.is_other_server(*ix)).collect(),
-            false => Vec::new(),
+        if owner == Some(self.ix()) {
+            servers.filter(|ix| shares(ix) && self.is_other_server(*ix)).collect()
+        } else {
+            Vec::new()
         }
     }
     fn is_other_server(&self, ix: ContainerIx) -> bool {

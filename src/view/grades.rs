@@ -128,9 +128,10 @@ fn graded(
         hints: grade.hints(),
         seconds,
         time: format!("{}:{:02}", seconds / 60, seconds % 60),
-        predicted: match grade.guesses.is_empty() {
-            true => String::new(),
-            false => text(lang, "grade-right", &args),
+        predicted: if grade.guesses.is_empty() {
+            String::new()
+        } else {
+            text(lang, "grade-right", &args)
         },
         wrong: grade.wrong().map(|own| wrong(lang, exercise, grade, own)).unwrap_or_default(),
         notes: notes(lang, marks, nth, grade),

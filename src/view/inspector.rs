@@ -241,9 +241,10 @@ fn log(lang: Lang, run: &Run, member: &Member) -> TabView {
     let logged = until(run.index().logged(member.ix), log.len());
     let last = &logged[logged.len().saturating_sub(MOST_LINES / 2)..];
     let shown = |&place: &usize| log[place].logged().map(|line| line.shown(log[place].at) + "\n");
-    match lines.is_empty() {
-        true => TabView::Empty(word(lang, "log-none")),
-        false => TabView::Log { lines, text: last.iter().filter_map(shown).collect() },
+    if lines.is_empty() {
+        TabView::Empty(word(lang, "log-none"))
+    } else {
+        TabView::Log { lines, text: last.iter().filter_map(shown).collect() }
     }
 }
 
@@ -285,10 +286,11 @@ fn ranges(slots: &SlotSet) -> Vec<String> {
     let shown = if all.len() <= MOST_RANGES + 1 { all.len() } else { MOST_RANGES };
     let mut ranges: Vec<String> = all[..shown]
         .iter()
-        .map(|(first, last)| match first == last {
-            true => first.to_string(),
-            false => format!("{first}-{last}"),
-        })
+        .map(
+            |(first, last)| {
+                if first == last { first.to_string() } else { format!("{first}-{last}") }
+            },
+        )
         .collect();
     if shown < all.len() {
         ranges.push(format!("+{}", all.len() - shown));

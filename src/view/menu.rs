@@ -50,10 +50,8 @@ pub fn draw(session: &Session, members: &Members, discs: &[Disc]) -> Option<Menu
 /// The upper left corner of a card of this height beside something round: to its right if there is room.
 pub(super) fn beside((width, height): (f64, f64), at: Point, radius: f64, high: f64) -> (f64, f64) {
     let right = at.x + radius + 2.0 * MARGIN;
-    let x = match right + WIDTH + MARGIN <= width {
-        true => right,
-        false => at.x - radius - 2.0 * MARGIN - WIDTH,
-    };
+    let x =
+        if right + WIDTH + MARGIN <= width { right } else { at.x - radius - 2.0 * MARGIN - WIDTH };
     let within = |at: f64, size: f64, room: f64| at.min(room - size - MARGIN).max(MARGIN);
     (within(x, WIDTH, width), within(at.y - 56.0, high, height))
 }

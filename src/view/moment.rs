@@ -109,9 +109,8 @@ fn offer(lang: Lang, flight: &mut Flight, (width, height): (f64, f64)) {
         act("packet-delay", Action::DelayPacket(id, Millis(1000))),
         act("packet-deliver", Action::DeliverNow(id)),
     ];
-    let beside = |at: f64, size: f64, room: f64| match at + 20.0 + size < room {
-        true => at + 20.0,
-        false => (at - 20.0 - size).max(8.0),
+    let beside = |at: f64, size: f64, room: f64| {
+        if at + 20.0 + size < room { at + 20.0 } else { (at - 20.0 - size).max(8.0) }
     };
     flight.menu_at = (beside(flight.at.x, MENU.0, width), beside(flight.at.y, MENU.1, height));
 }
@@ -177,10 +176,7 @@ impl Speech for Voice<'_> {
     fn title(&self, sight: &PacketSight) -> String {
         let what = sight.glyph.name().map_or_else(|id| word(self.lang, id), str::to_owned);
         let title = format!("{what} {} → {}", self.name(sight.ends.0), self.name(sight.ends.1));
-        match sight.held {
-            true => text(self.lang, "packet-lost", &[("packet", title.into())]),
-            false => title,
-        }
+        if sight.held { text(self.lang, "packet-lost", &[("packet", title.into())]) } else { title }
     }
     fn means(&self, sight: &PacketSight) -> String {
         text(self.lang, sight.glyph.means(), &self.args(sight))

@@ -84,9 +84,10 @@ pub fn of_shards(
     service: &Service,
 ) -> Vec<Option<usize>> {
     let (seats, now) = (run.seats(), run.world().now());
-    match seats.are_settled() {
-        true => (0..members.0.len()).map(|place| seats.shard(place, now)).collect(),
-        false => shards(members, &runs(members, service)),
+    if seats.are_settled() {
+        (0..members.0.len()).map(|place| seats.shard(place, now)).collect()
+    } else {
+        shards(members, &runs(members, service))
     }
 }
 

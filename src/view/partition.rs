@@ -140,9 +140,10 @@ fn drawing(session: &Session, draft: &PartitionDraft, stage: &Stage) -> Partitio
         text: word(lang, if shards { "line-how-shards" } else { "line-how" }),
         keys: word(lang, if shards { "line-keys-shards" } else { "line-keys" }),
         past: if is_past(session) { word(lang, "line-past") } else { String::new() },
-        who: match names.is_empty() {
-            true => word(lang, "line-behind-none"),
-            false => text(lang, "line-behind", &[("who", names.join(", ").into())]),
+        who: if names.is_empty() {
+            word(lang, "line-behind-none")
+        } else {
+            text(lang, "line-behind", &[("who", names.join(", ").into())])
         },
         does: word(lang, "line-does"),
         choices: choices(lang, (Some(draft.harm), draft.way, draft.scope()), pair, true),

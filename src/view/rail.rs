@@ -195,12 +195,12 @@ fn pieces(line: &str, yaml: bool) -> Vec<(&'static str, String)> {
         line.find('#').filter(|&at| line[..at].trim().is_empty() || line[..at].ends_with(' '));
     let (code, comment) = line.split_at(comment.unwrap_or(line.len()));
     let mut pieces = Vec::new();
-    let key = match yaml {
-        true => code
-            .find(": ")
+    let key = if yaml {
+        code.find(": ")
             .map(|at| at + 1)
-            .or_else(|| code.trim_end().strip_suffix(':').map(|k| k.len() + 1)),
-        false => code.find([' ', '=']),
+            .or_else(|| code.trim_end().strip_suffix(':').map(|k| k.len() + 1))
+    } else {
+        code.find([' ', '='])
     };
     let (key, value) = code.split_at(key.unwrap_or(0).min(code.len()));
     for (class, piece) in [("key", key), ("", value), ("cm", comment)] {

@@ -170,9 +170,10 @@ fn says(scene: &Scene<'_>, run: &OwnedSlots, service: ArcService) -> String {
         ("error", error.into()),
     ];
     let says = text(scene.lang, id, &args);
-    match service == ArcService::Served && 1 < scene.members.0.len() {
-        true => format!("{says} {}", word(scene.lang, "hand-grip")),
-        false => says,
+    if service == ArcService::Served && 1 < scene.members.0.len() {
+        format!("{says} {}", word(scene.lang, "hand-grip"))
+    } else {
+        says
     }
 }
 
@@ -281,9 +282,10 @@ fn range(scene: &Scene<'_>, run: &OwnedSlots, desk: &mut LabelLayout) -> Option<
     areas.iter().for_each(|area| desk.keep(*area));
     let (start, end) = (middle - wide / 2.0 - 2.0, middle + wide / 2.0 + 2.0);
     let upper = !(90.0..270.0).contains(&middle.rem_euclid(360.0));
-    let path = match upper {
-        true => curve::arc(ring.center, radius - 4.0, start, end),
-        false => curve::arc_back(ring.center, radius + 4.0, start, end),
+    let path = if upper {
+        curve::arc(ring.center, radius - 4.0, start, end)
+    } else {
+        curve::arc_back(ring.center, radius + 4.0, start, end)
     };
     Some(Curved { id: format!("range-{}", run.first), path, text, class, areas })
 }

@@ -75,18 +75,17 @@ pub fn share(session: &Session) -> Option<Share> {
     }
     let link = format!("{}{}", session.page.address, share.link);
     let args = [("count", link.len().into()), ("most", LONGEST_LINK.into())];
-    Some(match share.link.len() <= LONGEST_LINK {
-        true => Share {
+    Some(if share.link.len() <= LONGEST_LINK {
+        Share {
             says: text(lang, "share-length", &args),
             link: Some(link),
             works: true,
             only_here: article::is_only_here(&session.page.address)
                 .then(|| word(lang, "share-only-here")),
-        },
-        false => {
-            let says = text(lang, "share-too-long", &args);
-            Share { link: None, says, works: true, only_here: None }
         }
+    } else {
+        let says = text(lang, "share-too-long", &args);
+        Share { link: None, says, works: true, only_here: None }
     })
 }
 

@@ -155,9 +155,10 @@ impl<'a> Speaker<'a> {
     /// Why the side that is not behind the line refuses as well, if it does.
     fn other_side(&self, behind: &Voter<'_>) -> Option<String> {
         let other = self.voter(false).filter(|other| other.refuses)?;
-        Some(match other.has_most() {
-            true => text(self.lang, "part-others-wait", &behind.args()),
-            false => text(self.lang, "part-others-few", &other.args()),
+        Some(if other.has_most() {
+            text(self.lang, "part-others-wait", &behind.args())
+        } else {
+            text(self.lang, "part-others-few", &other.args())
         })
     }
 

@@ -93,9 +93,10 @@ pub fn draw(session: &Session) -> TimelineView {
     view.ticks = ticks(&view, run);
     (view.seen, view.until) = (view.x(horizon), horizon);
     // Whoever watches what was played ahead is not told how it ends.
-    let (services, until) = match session.is_foreseen() {
-        true => (run.timeline().services(), run.world().now()),
-        false => (run.timeline().services_of(run.timeline().current_lane()), horizon),
+    let (services, until) = if session.is_foreseen() {
+        (run.timeline().services(), run.world().now())
+    } else {
+        (run.timeline().services_of(run.timeline().current_lane()), horizon)
     };
     view.windows = marks::windows(&view, services, until);
     view.marks = marks::marks(&view, lang, run, run.stories(), run.start());

@@ -63,9 +63,10 @@ pub(super) fn draw(scene: &Scene<'_>) -> Vec<Tool> {
     }
     let (lang, drawing) = (scene.lang, scene.drawing.is_some());
     let heals = !drawing && scene.cuts.line().is_some();
-    let (sign, cut, says) = match heals {
-        true => (ToolSign::Heal, "line-heal", "line-heal"),
-        false => (ToolSign::Cut, "line-name", "line-tool"),
+    let (sign, cut, says) = if heals {
+        (ToolSign::Heal, "line-heal", "line-heal")
+    } else {
+        (ToolSign::Cut, "line-name", "line-tool")
     };
     let tools = [
         (ToolSign::Add, SHORT[0], "lab-add-node", "lab-add-node-says", None, Msg::AddServer),

@@ -159,9 +159,10 @@ fn arrived(session: &Session, Arrival { slots, from, to, keys }: &Arrival) -> To
     let says = text(session.page.lang, "toast-arrived", &args);
     let is_last =
         matches!(session.past.last(), Some(Deed::Slots { slots: own, .. }) if own == slots);
-    match is_last {
-        true => undo(session.page.lang, says),
-        false => Toast { says, button: String::new(), keys: "", msg: Msg::Undo },
+    if is_last {
+        undo(session.page.lang, says)
+    } else {
+        Toast { says, button: String::new(), keys: "", msg: Msg::Undo }
     }
 }
 

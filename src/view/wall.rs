@@ -103,10 +103,8 @@ fn parting(servers: &[ContainerIx], rule: &Rule, harm: WallKind) -> Option<Parti
     }
     let count = |side: &[bool]| side.iter().filter(|is| **is).count();
     let leaves = count(&from) < count(&to) || count(&from) == count(&to) && !from[0];
-    let (inside, out, into) = match leaves {
-        true => (from, true, rule.both_ways),
-        false => (to, rule.both_ways, true),
-    };
+    let (inside, out, into) =
+        if leaves { (from, true, rule.both_ways) } else { (to, rule.both_ways, true) };
     (0 < count(&inside)).then_some(Parting { inside, harm, out, into })
 }
 

@@ -116,10 +116,7 @@ impl Client {
         }
         let is_pick = ["spop", "srandmember", "hrandfield"].contains(&argv.name().as_str());
         let told = |last: &Argv| tells_all(last) && last.get(1) == key;
-        match is_pick && self.queue.last().is_some_and(told) {
-            true => argv.clone(),
-            false => whole(argv),
-        }
+        if is_pick && self.queue.last().is_some_and(told) { argv.clone() } else { whole(argv) }
     }
     /// Whether it waits for a key, or for replicas.
     pub(crate) fn is_waiting(&self) -> bool {

@@ -172,10 +172,7 @@ impl Pair {
             // It deletes the expired keys that it meets by chance: here there are none.
             _ = self.control(node, "SCAN 0 COUNT 100000");
         }
-        let argv = match self.is_news(node, line, argv) {
-            true => Argv::from("PING"),
-            false => argv.clone(),
-        };
+        let argv = if self.is_news(node, line, argv) { Argv::from("PING") } else { argv.clone() };
         let argv = self.clients[line].asks(&argv);
         if may_wait(&argv)
             && self.pauses.is_some_and(|(of, until)| of == node && Instant::now() < until)

@@ -162,11 +162,10 @@ fn docker_compose_accepts_what_leaves() {
     // Somebody's `slotlab serve --nodes`: no file told of its servers.
     projects.push(("no-files", Files::new()));
     for (name, files) in projects {
-        let spec = match files.is_empty() {
-            true => {
-                Spec::loopback(Time::default(), &Config::default(), &[(Ipv4Addr::LOCALHOST, 7001)])
-            }
-            false => compose::read(&files).spec.expect("it runs"),
+        let spec = if files.is_empty() {
+            Spec::loopback(Time::default(), &Config::default(), &[(Ipv4Addr::LOCALHOST, 7001)])
+        } else {
+            compose::read(&files).spec.expect("it runs")
         };
         let folder = PathBuf::from(env!("CARGO_TARGET_TMPDIR")).join("accepted").join(name);
         for (path, text) in export::folder(&files, &World::new(&spec, Seed(1)), &[], Lang::En) {

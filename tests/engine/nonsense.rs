@@ -136,9 +136,10 @@ fn real() -> Vec<Files> {
     fn read(path: &Path, under: &str, files: &mut Files) {
         for entry in fs::read_dir(path).expect("a folder").flatten() {
             let name = format!("{under}{}", entry.file_name().to_string_lossy());
-            match entry.path().is_dir() {
-                true => read(&entry.path(), &format!("{name}/"), files),
-                false => files.insert_bytes(&name, &fs::read(entry.path()).expect("a file")),
+            if entry.path().is_dir() {
+                read(&entry.path(), &format!("{name}/"), files)
+            } else {
+                files.insert_bytes(&name, &fs::read(entry.path()).expect("a file"))
             }
         }
     }

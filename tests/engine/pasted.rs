@@ -245,9 +245,10 @@ fn many(count: usize) -> String {
     let masters = count / 2;
     let share = |nth: usize| 16384 * nth / masters;
     let line = |nth: usize| {
-        let (role, slots) = match nth < masters {
-            true => ("master -".into(), format!("{}-{}", share(nth), share(nth + 1) - 1)),
-            false => (format!("slave {:040x}", nth - masters + 1), String::new()),
+        let (role, slots) = if nth < masters {
+            ("master -".into(), format!("{}-{}", share(nth), share(nth + 1) - 1))
+        } else {
+            (format!("slave {:040x}", nth - masters + 1), String::new())
         };
         let myself = if nth == 0 { "myself," } else { "" };
         let (net, host, epoch) = (nth / 200, nth % 200 + 5, nth % masters + 1);

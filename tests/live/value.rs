@@ -23,9 +23,12 @@ impl Value {
     pub(crate) fn without_summaries(self) -> Value {
         let is_summary =
             |key: Option<&Value>| matches!(key, Some(Value::Text(_, key)) if key == "summary");
-        let rest = |key: Option<&Value>, value: Value| match is_summary(key) {
-            true => Value::Text('$', String::new()),
-            false => value.without_summaries(),
+        let rest = |key: Option<&Value>, value: Value| {
+            if is_summary(key) {
+                Value::Text('$', String::new())
+            } else {
+                value.without_summaries()
+            }
         };
         match self {
             Value::Text(..) => self,

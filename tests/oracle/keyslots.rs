@@ -18,9 +18,10 @@ fn keys_of(name: &str, recording: &Value) -> Vec<Case> {
 fn check(row: &Value) -> Result<(), String> {
     let key = unhex(row["key_hex"].as_str().ok_or("no key_hex")?).ok_or("key_hex is not hex")?;
     let ours = Slot::of(&key).number();
-    match row["slot"].as_u64() == Some(u64::from(ours)) {
-        true => Ok(()),
-        false => Err(format!("the slot is {}, ours {ours}", row["slot"])),
+    if row["slot"].as_u64() == Some(u64::from(ours)) {
+        Ok(())
+    } else {
+        Err(format!("the slot is {}, ours {ours}", row["slot"]))
     }
 }
 

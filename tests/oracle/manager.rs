@@ -118,10 +118,8 @@ fn same_transcript(recording: &Value, ours: &Transcript) -> Result<(), String> {
         let screen = String::from_utf8_lossy(&screen).replace("\r\n", "\n");
         return compare("the screen", &screen, &ours.screen);
     }
-    let steady = |said: &str| match takes_seconds(recording) {
-        true => without_luck(said),
-        false => without_dots(said),
-    };
+    let steady =
+        |said: &str| if takes_seconds(recording) { without_luck(said) } else { without_dots(said) };
     compare("stdout", &steady(text(recording, "stdout")), &steady(&ours.stdout))?;
     compare("stderr", &without_sizes(text(recording, "stderr")), &without_sizes(&ours.stderr))
 }

@@ -41,8 +41,5 @@ pub(crate) fn environment(recording: &Value) -> CliEnv {
 
 /// Whether a field is what it was.
 pub(crate) fn same(what: &str, theirs: &Value, ours: &Value) -> Result<(), String> {
-    match theirs == ours {
-        true => Ok(()),
-        false => Err(format!("{what} is {theirs}, ours {ours}")),
-    }
+    if theirs == ours { Ok(()) } else { Err(format!("{what} is {theirs}, ours {ours}")) }
 }

@@ -41,9 +41,10 @@ fn what_servers_answer_is_what_their_slots_say() {
         let drill = Drill::new(Topic::Route, Seed(seed));
         let (node, owner) = (arg(&drill, "node"), arg(&drill, "owner"));
         let slot = Slot::of(arg(&drill, "key").as_bytes());
-        let said = match node == owner {
-            true => "(nil)".to_owned(),
-            false => format!("(error) MOVED {slot} 127.0.0.1:{owner}"),
+        let said = if node == owner {
+            "(nil)".to_owned()
+        } else {
+            format!("(error) MOVED {slot} 127.0.0.1:{owner}")
         };
         assert_eq!(drill.choices[drill.right], said, "{drill:?}");
         let drill = Drill::new(Topic::Tags, Seed(seed));

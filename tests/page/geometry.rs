@@ -91,12 +91,13 @@ impl Cluster {
         (edge(master), edge(master + 1) - 1)
     }
     fn parts(&self) -> Vec<FutureRole> {
-        let part = |place: usize| match place < self.masters {
-            true => {
+        let part = |place: usize| {
+            if place < self.masters {
                 let (first, last) = self.range(place);
                 FutureRole::Master { first, last }
+            } else {
+                FutureRole::ReplicaOf(place % self.masters)
             }
-            false => FutureRole::ReplicaOf(place % self.masters),
         };
         (0..self.count()).map(part).collect()
     }
@@ -143,9 +144,10 @@ impl Cluster {
             () if has(Trouble::Loading) => ProcessState::Loading,
             () => ProcessState::Up,
         };
-        let name = match self.long_names {
-            true => format!("a-rather-long-name-{}", place + 1),
-            false => (7001 + place).to_string(),
+        let name = if self.long_names {
+            format!("a-rather-long-name-{}", place + 1)
+        } else {
+            (7001 + place).to_string()
         };
         let mut belief = belief.to_vec();
         belief[place].flags.insert(Flags::MYSELF);

@@ -142,10 +142,10 @@ impl Cluster for Engine {
                 let ip = if host == "localhost" { "127.0.0.1" } else { host };
                 CliAnswer::Resolved(Some(ip.to_owned()))
             }
-            Request::WriteFile { path, .. } => match path.starts_with("/nonexistent") {
-                true => CliAnswer::NotWritten("No such file or directory".to_owned()),
-                false => CliAnswer::Done,
-            },
+            Request::WriteFile { path, .. } if path.starts_with("/nonexistent") => {
+                CliAnswer::NotWritten("No such file or directory".to_owned())
+            }
+            Request::WriteFile { .. } => CliAnswer::Done,
             Request::Listen { .. } | Request::ReadLine { .. } | Request::ReadBytes { .. } => {
                 CliAnswer::Interrupted
             }

@@ -39,9 +39,10 @@ pub fn PacketWays(PacketsProps { packets, .. }: &PacketsProps) -> Html {
 /// The shapes: ghosts below, packets in flight above.
 #[component]
 pub fn PacketShapes(PacketsProps { packets, on_point, on_open }: &PacketsProps) -> Html {
-    let flights = packets.flights.iter().enumerate().map(|(nth, packet)| match packets.resting {
-        true => resting(packet, nth == 0, on_point, on_open),
-        false => {
+    let flights = packets.flights.iter().enumerate().map(|(nth, packet)| {
+        if packets.resting {
+            resting(packet, nth == 0, on_point, on_open)
+        } else {
             html! { <g key={packet.id} class="flight" aria-hidden="true">{ flight(packet) }</g> }
         }
     });

@@ -65,13 +65,14 @@ pub fn LineLayer(LineLayerProps { stage, on_msg }: &LineLayerProps) -> Html {
             let drawn = std::mem::take(&mut *drawn.borrow_mut());
             line.set(Vec::new());
             let Some(&first) = drawn.first() else { return };
-            let step = match drawn.iter().any(|at| STILL < at.distance(first)) {
-                true => PartitionMsg::Around(behind(&stage, &drawn)),
-                false => match stage.disc_at(first) {
+            let step = if drawn.iter().any(|at| STILL < at.distance(first)) {
+                PartitionMsg::Around(behind(&stage, &drawn))
+            } else {
+                match stage.disc_at(first) {
                     Some(disc) if disc.count.is_some() => PartitionMsg::Shard(disc.ix),
                     Some(disc) => PartitionMsg::Mark(disc.ix),
                     None => return,
-                },
+                }
             };
             on_msg.emit(Msg::Partition(step));
         })

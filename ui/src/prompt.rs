@@ -36,10 +36,7 @@ pub fn Prompt(PromptProps { console, lang, on_msg }: &PromptProps) -> Html {
     let entry = &console.entry;
     let say = |id: &str| word(*lang, id);
     let shown = console.open && console.tab == ConsoleTab::Cli;
-    let toggle = match shown {
-        true => Msg::Panel(Panel::Console),
-        false => Msg::Console(ConsoleTab::Cli),
-    };
+    let toggle = if shown { Msg::Panel(Panel::Console) } else { Msg::Console(ConsoleTab::Cli) };
     let more = on_msg.reform(|_: MouseEvent| Msg::Console(ConsoleTab::Cli));
     html! {
         <div class="prompt-row">

@@ -68,9 +68,10 @@ pub fn Term(TermProps { id, text }: &TermProps) -> Html {
     let of = Asked { term: id, place };
     let card = card.as_ref().filter(|card| card.of == of);
     let word = Word { of, is_open: card.is_some(), hand, button: button.clone(), on_msg };
-    let name = match text.is_empty() {
-        true => terms::find(id).map(|term| term.name(lang)).unwrap_or_default().into(),
-        false => text.clone(),
+    let name = if text.is_empty() {
+        terms::find(id).map(|term| term.name(lang)).unwrap_or_default().into()
+    } else {
+        text.clone()
     };
     html! {
         <span class="word" onpointerover={word.on(Word::reached)} onpointermove={word.on(Word::pointed)}

@@ -141,11 +141,10 @@ fn use_wheel(track: &NodeRef, timeline: &Shared<TimelineView>, on_msg: &Callback
             let (aside, up) = (event.delta_x(), event.delta_y());
             let Some(x) = place(&at, f64::from(event.client_x())) else { return };
             let pixel = timeline.span as f64 / timeline.width.max(1.0);
-            let zoom = match event.shift_key() || up.abs() < aside.abs() {
-                true => {
-                    Zoom::Pan(((aside + if event.shift_key() { up } else { 0.0 }) * pixel) as i64)
-                }
-                false => Zoom::By((up * 0.002).clamp(-0.5, 0.5).exp(), timeline.time_at(x)),
+            let zoom = if event.shift_key() || up.abs() < aside.abs() {
+                Zoom::Pan(((aside + if event.shift_key() { up } else { 0.0 }) * pixel) as i64)
+            } else {
+                Zoom::By((up * 0.002).clamp(-0.5, 0.5).exp(), timeline.time_at(x))
             };
             on_msg.emit(Msg::Zoom(zoom));
         });

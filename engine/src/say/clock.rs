@@ -17,8 +17,5 @@ pub fn moment(lang: Lang, zero: Time, at: Time) -> String {
 
 /// The sign of a moment on the clock, and how far it is from zero in microseconds.
 pub fn since(zero: Time, at: Time) -> (&'static str, u64) {
-    match at < zero {
-        true => ("−", zero.micros_since(at)),
-        false => ("", at.micros_since(zero)),
-    }
+    if at < zero { ("−", zero.micros_since(at)) } else { ("", at.micros_since(zero)) }
 }

@@ -74,9 +74,10 @@ fn line_of(name: &str, words: &[bytes::Bytes]) -> String {
     for word in words {
         line.push(b' ');
         let plain = |byte: &u8| byte.is_ascii_graphic() && !matches!(byte, b'"' | b'\'' | b'\\');
-        match !word.is_empty() && word.iter().all(plain) {
-            true => line.extend_from_slice(word),
-            false => quote::quoted(word, &mut line),
+        if !word.is_empty() && word.iter().all(plain) {
+            line.extend_from_slice(word)
+        } else {
+            quote::quoted(word, &mut line)
         }
     }
     String::from_utf8_lossy(&line).into_owned()

@@ -85,9 +85,12 @@ pub fn for_a_cluster(spec: &Spec) -> Vec<String> {
     let homes: Vec<NamespaceIx> = homes.collect();
     let shared = homes.windows(2).all(|pair| pair[0] == pair[1]);
     let reached = servers.iter().all(|&ix| published(spec, ix) == port(spec, ix));
-    let address = |&ix: &ContainerIx| match shared && reached && !spec.networks.is_empty() {
-        true => Some(format!("127.0.0.1:{}", port(spec, ix)?)),
-        false => inside(spec, ix).map(|(ip, port)| format!("{ip}:{port}")),
+    let address = |&ix: &ContainerIx| {
+        if shared && reached && !spec.networks.is_empty() {
+            Some(format!("127.0.0.1:{}", port(spec, ix)?))
+        } else {
+            inside(spec, ix).map(|(ip, port)| format!("{ip}:{port}"))
+        }
     };
     servers.iter().filter_map(address).collect()
 }

@@ -19,9 +19,10 @@ pub fn lines(run: &Run, line: &str, redis: bool) -> Vec<String> {
     let whole = |word: String| format!("{before}{word}");
     if redis {
         let names = commands(line);
-        return match names.is_empty() {
-            true => keys(run, stem).into_iter().map(whole).collect(),
-            false => names,
+        return if names.is_empty() {
+            keys(run, stem).into_iter().map(whole).collect()
+        } else {
+            names
         };
     }
     let words: Vec<&str> = before.split_whitespace().collect();

@@ -121,9 +121,10 @@ pub fn answer(run: &Run, line: &str, at: Place) -> LineResult {
             says(ShellReply::Text(daemon_refuses(&why) + "\n"))
         }
         ConsoleCommand::Cli { at, argv, stdin, terminal } => {
-            let action = match terminal {
-                true => Action::OpenClient { at, argv },
-                false => Action::RunJob { at, argv, stdin },
+            let action = if terminal {
+                Action::OpenClient { at, argv }
+            } else {
+                Action::RunJob { at, argv, stdin }
             };
             LineResult { reply: ShellReply::Program(filters), then: LineEffect::Act(vec![action]) }
         }

@@ -55,10 +55,13 @@ pub fn offer(run: &Run, front: Foreground, follow: bool) -> Option<Suggestion> {
             let on = asks(run, client).and_then(|node| gone_on(run, at, node));
             on.or_else(|| next(run).map(Suggestion::Line))
         }
-        Foreground::Cli(client) => match is_asked(run, client) {
-            true => Some(Suggestion::Line("yes".to_owned())),
-            false => gone_on(run, place_of(run, client), silence::awaited(run, client)?),
-        },
+        Foreground::Cli(client) => {
+            if is_asked(run, client) {
+                Some(Suggestion::Line("yes".to_owned()))
+            } else {
+                gone_on(run, place_of(run, client), silence::awaited(run, client)?)
+            }
+        }
         Foreground::Fresh(node) => {
             let at = command(run.world().spec(), node, false).0;
             gone_on(run, at, node).or_else(|| next(run).map(Suggestion::Line))

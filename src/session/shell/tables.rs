@@ -55,12 +55,11 @@ pub fn list(run: &Run, list: &ContainerTable) -> String {
                 .unwrap_or_default()
         })
     });
-    match template.table {
-        true => {
-            let cells = |row: String| row.split('\t').map(str::to_owned).collect();
-            table(&filled.map(cells).collect::<Vec<_>>())
-        }
-        false => filled.skip(1).map(|row| row + "\n").collect(),
+    if template.table {
+        let cells = |row: String| row.split('\t').map(str::to_owned).collect();
+        table(&filled.map(cells).collect::<Vec<_>>())
+    } else {
+        filled.skip(1).map(|row| row + "\n").collect()
     }
 }
 
@@ -148,9 +147,10 @@ fn ports(run: &Run, ix: ContainerIx) -> String {
                 both == (Some(own.host_port), Some(own.container_port))
             })
         };
-        let length = match first.host_port == first.container_port {
-            true => (1..).take_while(same).count() + 1,
-            false => 1,
+        let length = if first.host_port == first.container_port {
+            (1..).take_while(same).count() + 1
+        } else {
+            1
         };
         let range = |port: u16| match length {
             1 => port.to_string(),

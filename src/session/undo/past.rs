@@ -29,9 +29,10 @@ impl Past {
             told
         };
         let (done, undone) = (told(&self.done), told(&self.undone));
-        match done.is_empty() && undone.is_empty() {
-            true => String::new(),
-            false => pack(&format!("[[{}],[{}]]", done.join(","), undone.join(","))),
+        if done.is_empty() && undone.is_empty() {
+            String::new()
+        } else {
+            pack(&format!("[[{}],[{}]]", done.join(","), undone.join(",")))
         }
     }
     /// Reads what was kept. What is damaged, or of another Slotlab, is no past.

@@ -107,9 +107,10 @@ impl Draw<'_> {
             PartPhase::Read | PartPhase::Seen(_) | PartPhase::Solved => {
                 self.reveal(presented).or_else(|| {
                     let why = self.open_why()?;
-                    Some(match presented.asked {
-                        true => button(self.say("present-answer"), ClassMsg::Why(why.right)),
-                        false => button(self.say("present-ask"), ClassMsg::ToWhy),
+                    Some(if presented.asked {
+                        button(self.say("present-answer"), ClassMsg::Why(why.right))
+                    } else {
+                        button(self.say("present-ask"), ClassMsg::ToWhy)
                     })
                 })
             }

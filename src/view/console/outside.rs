@@ -38,9 +38,10 @@ fn typed(words: &[bytes::Bytes]) -> String {
             line.push(b' ');
         }
         let plain = |byte: &u8| byte.is_ascii_graphic() && !matches!(byte, b'"' | b'\'' | b'\\');
-        match !word.is_empty() && word.iter().all(plain) {
-            true => line.extend_from_slice(word),
-            false => quoted(word, &mut line),
+        if !word.is_empty() && word.iter().all(plain) {
+            line.extend_from_slice(word)
+        } else {
+            quoted(word, &mut line)
         }
         if LONGEST < line.len() {
             line.truncate(LONGEST);

@@ -191,10 +191,7 @@ fn node(session: &Session, run: &Run) -> String {
     let port = |ix| address::published(spec, ix).or(address::port(spec, ix));
     let Some(asked) = session.asked() else { return String::new() };
     let mut others = run.servers().iter().filter(|&&ix| ix != asked);
-    match others.any(|&ix| port(ix) == port(asked)) {
-        true => run.name_of(asked),
-        false => String::new(),
-    }
+    if others.any(|&ix| port(ix) == port(asked)) { run.name_of(asked) } else { String::new() }
 }
 
 /// Where the servers are, while there is no cluster that would tell.

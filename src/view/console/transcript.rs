@@ -45,9 +45,10 @@ pub fn transcript(lang: Lang, run: &Run) -> String {
     paper.screen.end_pipe();
     paper.screen.lines.append(&mut paper.notes);
     let title = text(lang, "transcript-title", &[("count", run.servers().len().into())]);
-    let told = match paper.screen.lines.is_empty() {
-        true => word(lang, "transcript-none") + "\n",
-        false => fenced(&paper.screen.lines),
+    let told = if paper.screen.lines.is_empty() {
+        word(lang, "transcript-none") + "\n"
+    } else {
+        fenced(&paper.screen.lines)
     };
     format!("{title}\n\n{told}")
 }

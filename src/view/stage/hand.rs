@@ -167,18 +167,16 @@ fn card(scene: &Scene<'_>, hand: &Handful, at: Point) -> MoveCard {
     MoveCard {
         title: title(scene, hand),
         sub: if hand.owner.is_some() { text(lang, sub, &args) } else { String::new() },
-        says: match hand.takers.is_empty() {
-            true => why_not(scene, hand),
-            false => word(lang, "hand-says"),
-        },
+        says: if hand.takers.is_empty() { why_not(scene, hand) } else { word(lang, "hand-says") },
         takers: hand
             .takers
             .iter()
             .map(|&to| (name(scene, to), Msg::MoveSlots { first, last, to }))
             .collect(),
-        much: match hand.is_part() && !hand.takers.is_empty() {
-            true => vec![much(false, PIECE), much(true, whole)],
-            false => Vec::new(),
+        much: if hand.is_part() && !hand.takers.is_empty() {
+            vec![much(false, PIECE), much(true, whole)]
+        } else {
+            Vec::new()
         },
         at: menu::beside(scene.size, at, scene.layout.ring.band, HEIGHT),
     }

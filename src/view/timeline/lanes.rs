@@ -181,9 +181,10 @@ fn beside(name: String, (from, to): (f64, f64), marks: &[TrackMark], width: f64)
     let place = places.iter().find(|place| wanted <= room(place)).or(widest).unwrap_or(&behind);
     let (name, wide) = fit(name, room(place));
     let reach = (from.min(place.0), to.max(place.0 + wide));
-    match *place == before {
-        true => Beside { name, at: place.1, anchor: "end", reach: (place.1 - wide, to) },
-        false => Beside { name, at: place.0, anchor: "", reach },
+    if *place == before {
+        Beside { name, at: place.1, anchor: "end", reach: (place.1 - wide, to) }
+    } else {
+        Beside { name, at: place.0, anchor: "", reach }
     }
 }
 

@@ -36,13 +36,14 @@ pub(crate) fn check(world: &World, samples: &Samples) -> Result<(), String> {
         SlotAnswer::Refused(text) => Some(text),
         SlotAnswer::Silent(_) | SlotAnswer::Unowned => None,
     };
-    match said == expected {
-        true => Ok(()),
-        false => Err(format!(
+    if said == expected {
+        Ok(())
+    } else {
+        Err(format!(
             "{} should answer {expected:?} ({:?}) for {key}, and says {said:?}",
             world.name(owner),
             span.answer
-        )),
+        ))
     }
 }
 

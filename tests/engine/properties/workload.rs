@@ -70,10 +70,7 @@ impl Run {
         let moves_slots = luck.below(2) == 0;
         for _ in 0..2 + luck.below(4) {
             self.pass(luck.below(600_000))?;
-            match moves_slots {
-                false => self.hand_over(luck)?,
-                true => self.reshard(luck)?,
-            }
+            if !moves_slots { self.hand_over(luck)? } else { self.reshard(luck)? }
         }
         self.check(load)
     }

@@ -5,8 +5,8 @@
 
 use crate::data::arguments::{command, int, is, lower, number_word, text};
 use crate::data::row::{
-    CommandFlags, CommandRow, Executor, READ, READ_FAST, TWO, WRITE, WRITE_FAST, data, group, help,
-    key, keys_from,
+    CommandFlags, CommandRow, Executor, GROW, READ, READ_FAST, TWO, WRITE, WRITE_FAST, data, group,
+    help, key, keys_from,
 };
 use crate::data::{Answer, Db, KeyPlaces, Refused, matches};
 use crate::words::{Argv, Reply, Slot};
@@ -26,13 +26,7 @@ pub(crate) const fn rows<E: Executor>() -> &'static [CommandRow<E>] {
             data("type", 2, READ_FAST, key(1), type_of),
             data("rename", 3, WRITE, TWO, |db, argv| rename(db, argv, false)),
             data("renamenx", 3, WRITE_FAST, TWO, |db, argv| rename(db, argv, true)),
-            data(
-                "copy",
-                -3,
-                WRITE.or(CommandFlags::DENYOOM).or(CommandFlags::COUNTS_LOOKUPS),
-                TWO,
-                copy,
-            ),
+            data("copy", -3, GROW.or(CommandFlags::COUNTS_LOOKUPS), TWO, copy),
             data("move", 3, WRITE_FAST, key(1), move_),
             data("keys", 2, READ, KeyPlaces::None, keys),
             data("scan", -2, READ, KeyPlaces::None, scan),

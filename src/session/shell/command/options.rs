@@ -84,14 +84,13 @@ pub(super) fn flags<'a>(
     let (mut flags, mut names) = (Vec::new(), Vec::new());
     let mut words = words.iter();
     while let Some(word) = words.next() {
-        match word.starts_with('-') {
-            true => {
-                flags.push(word);
-                if with_value.contains(&word.as_str()) {
-                    words.next();
-                }
+        if word.starts_with('-') {
+            flags.push(word);
+            if with_value.contains(&word.as_str()) {
+                words.next();
             }
-            false => names.push(word),
+        } else {
+            names.push(word)
         }
     }
     (flags, names)
