@@ -1,7 +1,7 @@
 //! The ledger: what this project says of Redis, where each claim comes from, and what holds it.
 //!
-//! Nothing is written by hand twice. A transcript's comments are its claims, and its `Source:` lines say
-//! of whom; a recording of the real thing is a claim that ours is the same; a row of the fidelity
+//! Nothing is written by hand twice. A transcript's comments with a `Source:` line are its
+//! claims; a recording of the real thing is a claim that ours is the same; a row of the fidelity
 //! reports is one with a figure; `differs.txt` and `absent.txt` have what is not so.
 
 mod sources;

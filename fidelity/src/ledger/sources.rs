@@ -10,7 +10,7 @@ pub(crate) const TRANSCRIPTS: &str = "tests/testdata";
 const RECORDINGS: &str = "tests/oracle";
 const EXPERIMENTS: &str = "docs/fidelity/failover.md";
 
-/// The comments of the transcripts: a paragraph a claim.
+/// The comments of the transcripts that name their source. The others tell the steps of its story.
 pub(crate) fn transcripts() -> Vec<Claim> {
     let mut claims = Vec::new();
     for path in files(Path::new(TRANSCRIPTS), "txt") {
@@ -30,7 +30,7 @@ pub(crate) fn transcripts() -> Vec<Claim> {
                 claims.push(Claim {
                     area: area.clone(),
                     says: says.trim().to_owned(),
-                    source: source.clone(),
+                    source: std::mem::take(&mut source),
                     test: path.display().to_string(),
                     state: State::Matches,
                 });
