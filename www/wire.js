@@ -84,12 +84,34 @@ export function awaits(anything, act) {
 let seen = true;
 let timer;
 let drawing;
+/** Whether the engine `rests`, `waits` for the screen's next frame, `works` at one, or has `missed` one meanwhile. */
+let pace = 'rests';
 
 /** One frame, in place of any that was asked for: after so many milliseconds, or with the screen's next one. */
 export function askForFrame(after, unseenToo) {
   clearTimeout(timer);
-  if (after) timer = setTimeout(() => (unseenToo || (seen && !document.hidden)) && page.frame(), after);
-  else if (seen) drawing ??= requestAnimationFrame(() => { drawing = null; page.frame(); });
+  if (after || !seen) {
+    pace = 'rests';
+    if (after) timer = setTimeout(() => (unseenToo || (seen && !document.hidden)) && page.frame(), after);
+  } else if (pace === 'missed' && worker) {
+    // To wait for the next one would halve the frames of an engine that is a little late.
+    queueMicrotask(beginFrame);
+  } else {
+    pace = 'waits';
+    drawing ??= requestAnimationFrame(screenDraws);
+  }
+}
+
+function beginFrame() {
+  pace = 'works';
+  drawing ??= requestAnimationFrame(screenDraws);
+  page.frame();
+}
+
+function screenDraws() {
+  drawing = null;
+  if (pace === 'waits') beginFrame();
+  else if (pace === 'works') pace = 'missed';
 }
 
 new IntersectionObserver((changes) => {
