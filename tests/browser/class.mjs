@@ -48,6 +48,15 @@ test('what a student hands in is played again by the teacher', async ({ open }) 
   await teacher.locator('.came', { hasText: 'refused' }).waitFor();
   await row.getByRole('button', { name: /^Watch/ }).click();
   await teacher.locator('.desk').waitFor({ state: 'detached', ...minute });
+
+  // Enough of them for other workers to help; in a low window the marks come into sight.
+  await teacher.setViewportSize({ width: 720, height: 480 });
+  await button(teacher, 'Back to the class').click();
+  const many = Array.from({ length: 16 }, (_, nth) => written({ ...read(hand), name: `Student ${nth}` }));
+  await teacher.getByLabel(/^Hand-ins/).fill(many.join('\n'));
+  await button(teacher, 'Add').click();
+  await teacher.locator('#marks', { hasText: '17 of 19 solved' }).waitFor(minute);
+  await teacher.waitForFunction(() => document.querySelector('.desk tbody tr').getBoundingClientRect().top < innerHeight);
 });
 
 test('a class is led through a question by a remote control, and is told nothing before', async ({ open }) => {

@@ -4,7 +4,7 @@ import { readFileSync } from 'node:fs';
 import { createServer } from 'node:http';
 import { inflateRawSync } from 'node:zlib';
 import { home, listening } from './elsewhere.mjs';
-import { check, test } from './harness.mjs';
+import { check, inFirefox, test } from './harness.mjs';
 
 const minute = { timeout: 120_000 };
 
@@ -18,6 +18,20 @@ function unpacked(zip) {
     at = from + packed;
   }
   return files;
+}
+
+/** The file that a button gives. Of a download in Firefox Playwright hears nothing: there it is taken on its way. */
+async function saved(page, button) {
+  if (!inFirefox) {
+    const [download] = await Promise.all([page.waitForEvent('download', minute), button.click()]);
+    return readFileSync(await download.path());
+  }
+  await page.evaluate(() => {
+    const address = URL.createObjectURL;
+    globalThis.given = new Promise((done) => { URL.createObjectURL = (blob) => { done(blob); return address(blob); }; });
+  });
+  await button.click();
+  return Buffer.from(await page.evaluate(async () => (await (await globalThis.given).bytes()).toBase64()), 'base64');
 }
 
 /** What such a system has in the window around a package: it keeps texts under names. */
@@ -51,9 +65,7 @@ test('a learning system hears that an exercise is solved, and keeps what was don
   const choose = teacher.getByLabel('Choose an exercise');
   await choose.locator('option', { hasText: 'Two masters down at once' }).waitFor({ state: 'attached', ...minute });
   await choose.selectOption({ label: 'Two masters down at once' });
-  const saved = teacher.waitForEvent('download', minute);
-  await teacher.getByRole('button', { name: /SCORM/ }).click();
-  const files = unpacked(readFileSync(await (await saved).path()));
+  const files = unpacked(await saved(teacher, teacher.getByRole('button', { name: /SCORM/ })));
   check(files.get('imsmanifest.xml').includes('<title>Two masters down at once</title>'), 'the manifest has no title');
 
   const page = await open({ path: await system(files) });

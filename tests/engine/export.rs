@@ -141,7 +141,7 @@ fn typed_lines_are_typed_again() {
     );
 }
 
-/// Asked of docker-compose 1.29.2, which needs no daemon for it. Skipped where it is missing, except in CI.
+/// Asked of docker-compose (1.29.2 in CI; 5.5.1 was tried), which needs no daemon for it. Skipped where it is missing, except in CI.
 #[test]
 fn docker_compose_accepts_what_leaves() {
     if !Command::new("docker-compose")
@@ -177,7 +177,9 @@ fn docker_compose_accepts_what_leaves() {
             Command::new("docker-compose").args(["config", "-q"]).current_dir(&folder).output();
         let said = said.expect("it runs");
         let why = String::from_utf8_lossy(&said.stderr);
-        assert!(said.status.success() && why.is_empty(), "{name}: {why}");
+        // The tutorial's file has `version` on purpose: its transcript shows this warning.
+        let is_quiet = why.lines().all(|line| line.contains("`version` is obsolete"));
+        assert!(said.status.success() && is_quiet, "{name}: {why}");
     }
 }
 

@@ -354,8 +354,8 @@ fn a_replay_and_a_lesson_show_their_own_beginning_until_they_are_wanted() {
             .expect(&html)
             .to_owned()
     };
-    assert!(sketch(Pick::Moment).contains("off"));
+    assert!(sketch(Pick::Moment).contains("fail"));
     let replay = sketch(Pick::Beginning);
-    assert!(replay.contains("7001") && !replay.contains("off"), "{replay}");
+    assert!(replay.contains("7001") && !replay.contains("fail"), "{replay}");
     assert_ne!(sketch(Pick::Lesson("docker-ports".into())), replay);
 }

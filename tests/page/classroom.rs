@@ -278,7 +278,9 @@ fn a_desk_takes_what_it_gets_and_plays_it_while_the_page_goes_on() {
 
 #[test]
 fn marks_are_the_same_whoever_helps_and_whatever_is_lost_on_the_way() {
-    let ada = hand_in("Ada", Lang::En, &["start 7001"], 30);
+    let mut ada = hand_in("Ada", Lang::En, &["start 7001"], 30);
+    // Long enough with any luck.
+    ada.works[0].at = 30_000_000;
     let fill = |session: &mut Session, first: u64| {
         let hands = (first..first + 10).map(|seed| HandIn { seed, ..ada.clone() }.to_text() + "\n");
         session.update(Msg::Desk(desk::DeskMsg::Clear));

@@ -110,8 +110,9 @@ async function grading(line) {
   await page.locator('.class').waitFor();
   await page.reload();
   const [, exercise] = (await page.evaluate(() => Object.values(localStorage).join())).match(/"exercise":"(\w+)"/);
+  const guesses = [[0, 2], [2, 0]];
   const works = (nth) => [{ part: 1, acts: [[10e6 + nth, { Start: 0 }]], at: 50e6 }];
-  const [one, ...all] = Array.from({ length: 201 }, (_, seed) => written({ name: `Student ${seed}`, exercise, seed, works: works(seed) }));
+  const [one, ...all] = Array.from({ length: 201 }, (_, seed) => written({ name: `Student ${seed}`, exercise, seed, guesses, works: works(seed) }));
   await page.goto(`${line.address}?teacher#${one}`);
   await page.locator('.came', { hasText: 'solved' }).waitFor();
   await page.getByLabel(/^Hand-ins/).fill(all.join('\n'));
