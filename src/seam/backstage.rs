@@ -3,7 +3,7 @@
 //! A frame makes a new moment (clock, playhead, packets); the rest is made only when something was done or became
 //! true.
 
-use super::{Cadence, Changes, Down, Farewell, Hello, Packed, Up};
+use super::{Cadence, Changes, Down, Farewell, Hello, Packed, Up, pack};
 use crate::api::Door;
 use crate::export;
 use crate::say::Lang;
@@ -42,8 +42,20 @@ pub struct Backstage {
     sent: Changes,
     /// Until when on the session's wall every frame of the screen is wanted.
     lively: u64,
-    /// Whether the page's farewell is out of date, and from when on there is time for a new one.
-    farewell: (bool, u64),
+    /// What the page's farewell does not know yet.
+    behind: Behind,
+    /// From when on there is time for a new one, in wall microseconds: after an act, and for the clock alone.
+    farewell: (u64, u64),
+}
+
+/// What has happened since the last farewell.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
+enum Behind {
+    Nothing,
+    /// Time has passed.
+    Time,
+    /// Somebody did something, or time has stopped.
+    Act,
 }
 
 /// While time runs the view is made anew at least so often, in wall microseconds: offsets and ages
@@ -73,7 +85,8 @@ impl Backstage {
             edited: None,
             sent: Changes::default(),
             lively: 0,
-            farewell: (true, 0),
+            behind: Behind::Act,
+            farewell: (0, 0),
         };
         let up = backstage.answer(true);
         (backstage, up)
@@ -94,6 +107,10 @@ impl Backstage {
         match down {
             Down::Msg(Msg::Frame { elapsed }) => {
                 let anew = self.frame(elapsed);
+                if anew {
+                    self.behind =
+                        self.behind.max(if self.runs() { Behind::Time } else { Behind::Act });
+                }
                 return self.answer(anew);
             }
             Down::Msg(Msg::Shoot { moves }) => {
@@ -121,6 +138,7 @@ impl Backstage {
         if self.runs() {
             self.session.update(Msg::Frame { elapsed: 0 });
         }
+        self.behind = Behind::Act;
         self.answer(true)
     }
 
@@ -202,7 +220,6 @@ impl Backstage {
             self.draw_moment(&mut changes);
         }
         changes.sift(&mut self.sent);
-        self.farewell.0 |= anew;
         Up { changes, wishes, farewell: self.farewell(), told, cadence: self.cadence() }
     }
 
@@ -246,15 +263,23 @@ impl Backstage {
         }
     }
 
-    /// A new one with each new view; in a run so long that this is felt, it gets a tenth of the time at most.
+    /// A new one after each act; in a run so long that this is felt, it gets a tenth of the time at most. The clock
+    /// alone is worth a byte a microsecond: a lab of a hundred nodes has a million.
     fn farewell(&mut self) -> Option<Farewell> {
-        let ((stale, from), began) = (self.farewell, (self.gauges.wall)());
-        if !stale || began < from {
+        let from = match self.behind {
+            Behind::Nothing => return None,
+            Behind::Act => self.farewell.0,
+            Behind::Time => self.farewell.1,
+        };
+        let began = (self.gauges.wall)();
+        if began < from {
             return None;
         }
         let wishes = self.session.last_wishes();
         let took = (self.gauges.wall)().saturating_sub(began);
-        self.farewell = (false, if took < QUICK_US { 0 } else { began + 10 * took });
+        let soonest = began + if took < QUICK_US { 0 } else { 10 * took };
+        self.behind = Behind::Nothing;
+        self.farewell = (soonest, soonest + pack(&wishes).len() as u64);
         Some(Farewell(wishes))
     }
 }

@@ -5,6 +5,7 @@ use slotlab::session::page::{Dialog, Panel};
 use slotlab::session::wish::{Kept, Wish};
 use slotlab::session::{Msg, Notice};
 use slotlab::view;
+use std::sync::atomic::{AtomicU64, Ordering};
 
 const FRAME: Msg = Msg::Frame { elapsed: 50_000 };
 
@@ -113,4 +114,23 @@ fn a_browser_without_room_is_not_asked_for_ever() {
     assert_eq!(engine.session().notice, Some(Notice::NotKept { full: true }));
     tell(&mut engine, &Down::Msg(Msg::Undo));
     assert_eq!(view::of(engine.session()).top.state, "Cluster ok", "undo works for the visit");
+}
+
+#[test]
+fn a_large_farewell_is_written_after_each_act_and_seldom_for_the_clock() {
+    static WALL: AtomicU64 = AtomicU64::new(0);
+    let gauges = Gauges { wall: || WALL.load(Ordering::Relaxed), memory: || 0 };
+    let (mut engine, _) = Backstage::start(Hello::default(), gauges);
+    let in_five_seconds = |engine: &mut Backstage| {
+        let frames = (0..100).map(|_| WALL.fetch_add(50_000, Ordering::Relaxed));
+        frames.filter_map(|_| tell(engine, &Down::Msg(FRAME)).farewell).count()
+    };
+    tell(&mut engine, &Down::Msg(Msg::TogglePlay));
+    assert!(30 < in_five_seconds(&mut engine), "a small one comes with each view");
+    tell(
+        &mut engine,
+        &Down::Msg(Msg::Edit { file: "notes.txt".into(), text: "x".repeat(1_000_000) }),
+    );
+    assert!((3..6).contains(&in_five_seconds(&mut engine)));
+    assert!(tell(&mut engine, &kill("7001")).farewell.is_some());
 }
