@@ -1,4 +1,4 @@
-//! An article around the page: what it asks for, and what its frame leaves alone.
+//! An article around the page: what it asks for. What its frame does with that: `framed`.
 //!
 //! The page stands in a frame between two paragraphs: `?embed&lab=three-hosts#run=1...`. It shows what the
 //! author chose, whatever the reader had open elsewhere. Invariant: it reads nothing that was kept and keeps

@@ -1,7 +1,6 @@
 //! The session in an article's frame: how it begins there, and what it leaves alone. What is asked for: `article`.
 
-use crate::compose::labs;
-use crate::compose::labs::LABS;
+use crate::compose::labs::{self, LABS};
 use crate::session::article::Article;
 use crate::session::page::Page;
 use crate::session::shelf::Shelf;

@@ -2,7 +2,7 @@
 //!
 //! They tick themselves by what the run's own history tells up to the cursor, so that a tick goes when one goes
 //! back before it. Whoever is further has the earlier steps behind them, whichever way they took.
-//! Absent: their words and buttons (`view::lesson`).
+//! Absent: their words and buttons (`view::steps::lesson`).
 
 use crate::compose::Code;
 use crate::session::Session;

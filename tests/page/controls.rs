@@ -1,7 +1,7 @@
 //! What a person can do to nodes, keys and the lab, as the page offers it.
 
 use slotlab::compose::labs;
-use slotlab::session::keys::{KeySpread, KeysMsg as KeyDeed};
+use slotlab::session::keys::{KeySpread, KeysMsg};
 use slotlab::session::lab::Workbench;
 use slotlab::session::page::{InspectorTab, Page};
 use slotlab::session::steps::StepsProgress;
@@ -214,9 +214,9 @@ fn where_a_key_goes_is_said_before_it_is_sent() {
         (form.goes.as_str(), form.send.as_str()),
         ("Slot 5176, so it goes to 7001.", "Run set score 42")
     );
-    session.update(Msg::Keys(KeyDeed::Send));
+    session.update(Msg::Keys(KeysMsg::Send));
     pass(&mut session, 1);
-    session.update(Msg::Keys(KeyDeed::Open(Some("score".into()))));
+    session.update(Msg::Keys(KeysMsg::Open(Some("score".into()))));
     let open = keys(view::of(&session)).open.expect("it is there");
     assert_eq!(open.lines, [(String::new(), "42".to_owned())]);
     assert!(open.facts.starts_with("string"), "{}", open.facts);
@@ -225,14 +225,14 @@ fn where_a_key_goes_is_said_before_it_is_sent() {
         ["7002", "7003"]
     );
 
-    session.update(Msg::Keys(KeyDeed::Name("user".into())));
-    session.update(Msg::Keys(KeyDeed::Spread(KeySpread::Even)));
+    session.update(Msg::Keys(KeysMsg::Name("user".into())));
+    session.update(Msg::Keys(KeysMsg::Spread(KeySpread::Even)));
     let goes = keys(view::of(&session)).form.goes;
     assert!(
         goes.contains("7001: ") && goes.contains("7002: ") && goes.contains("7003: "),
         "{goes}"
     );
-    session.update(Msg::Keys(KeyDeed::Send));
+    session.update(Msg::Keys(KeysMsg::Send));
     pass(&mut session, 2);
     let world = session.run.as_ref().expect("it runs").world();
     let masters = [0, 1, 2].map(|nth| server(&session, nth));
