@@ -57,15 +57,17 @@ impl Expression {
     pub fn holds(&self, seen: &Seen<'_>) -> bool {
         self.value(seen) == Evaluated::Truth(true)
     }
-    /// The first word that is not what it shall be: what it is, and whether that is too much.
-    pub fn miss(&self, seen: &Seen<'_>) -> Option<(&'static Predicate, Evaluated, bool)> {
+    /// The first word that is not what it shall be: what it is, and whether that is more time than may have
+    /// passed, which no waiting wins back.
+    pub fn miss(&self, seen: &Seen<'_>) -> Option<(Evaluated, bool)> {
         match self {
             Expression::Join(a, true, b) => if a.holds(seen) { b } else { a }.miss(seen),
             Expression::Compare(a, _, b) if !self.holds(seen) => {
                 let Expression::Word(word, _) = **a else { return None };
                 let value = a.value(seen);
-                let is_over = b.value(seen) < value;
-                Some((word, value, is_over))
+                let too_long =
+                    word.past && word.gives == ExpressionType::Span && b.value(seen) < value;
+                Some((value, too_long))
             }
             _ => None,
         }

@@ -172,6 +172,13 @@ impl<'a> Seen<'a> {
         let role = match self.node(args) {
             None => "gone",
             Some(node) if node.cluster().is_replica() => "replica",
+            // Else a replaced master would solve "is a master again" in the moment in which it is started.
+            Some(node)
+                if !node.cluster().me().slots().is_empty()
+                    && self.slots(args) == Evaluated::Number(0) =>
+            {
+                "replaced"
+            }
             Some(_) => "master",
         };
         Evaluated::Text(role.into())

@@ -152,8 +152,14 @@ pub const TABLE: &[Predicate] = &[
         |s, _| s.moved_slots(),
     ),
     now(one_of(
-        &["master", "replica", "gone"],
-        word("role", &[Text], Text, "What this server is.", |s, a| s.role(a)),
+        &["master", "replica", "replaced", "gone"],
+        word(
+            "role",
+            &[Text],
+            Text,
+            "What this server is; replaced: a master that has not heard yet of its successor.",
+            |s, a| s.role(a),
+        ),
     )),
     now(word("follows", &[Text], Text, "Whom this replica copies; \"\" if it is none.", |s, a| {
         s.follows(a)

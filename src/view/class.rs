@@ -174,6 +174,10 @@ pub fn draw(session: &Session) -> Option<ClassView> {
     if over && is_alone && at.part + 1 == lesson.parts.len() && !view.asks_why() {
         after.push(PieceView::Text(Rich::marked(&view.say("lesson-end"))));
     }
+    let is_known = session.class.progress.of(&lesson.id).is_some_and(|own| own.done);
+    if is_known && is_alone && at.part == 0 {
+        before.insert(0, PieceView::Text(Rich::marked(&view.say("lesson-known"))));
+    }
     Some(ClassView {
         place: view.place(),
         lesson: lesson.title.clone(),

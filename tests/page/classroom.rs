@@ -415,3 +415,26 @@ fn a_goal_that_was_missed_says_by_how_much() {
     browser.send(&mut session, Msg::Class(ClassMsg::Do(LessonLine::Wait(15_000_000))));
     assert!(misses(&session).contains("s, which is too long"), "{}", misses(&session));
 }
+
+#[test]
+fn a_master_that_only_believes_it_is_one_solves_nothing() {
+    let file = "---\ntitle: Back\n---\n\n```begin\nkill 7001\nwait 15 s\n```\n\n## Back\n\n\
+        ```check\n- It leads => role(\"7001\") == master\n```\n\n```hint\nAsk it.\n```\n";
+    let (mut browser, mut session) = student(file, "Mina", Lang::En);
+    does(&mut browser, &mut session, &["start 7001"]);
+    (0..3000).for_each(|_| session.update(Msg::Nudge(1_000)));
+    assert_eq!(stage(&session), PartPhase::Work);
+
+    session.update(Msg::Class(ClassMsg::Hint));
+    session.update(Msg::Class(ClassMsg::Part(0)));
+    assert_eq!(
+        session.class.at.as_ref().map(|at| at.hints),
+        Some(1),
+        "it is needed for the next try"
+    );
+    for line in ["start 7001", "$ redis-cli -p 7001 cluster failover"] {
+        does(&mut browser, &mut session, &[line]);
+        session.update(Msg::Nudge(15_000_000));
+    }
+    assert_eq!(stage(&session), PartPhase::Solved);
+}

@@ -38,7 +38,7 @@ pub fn ClassPanel(ClassPanelProps { class, telling, lang, on_msg }: &ClassPanelP
         <section class="class" aria-labelledby="lesson-title">
             <p class="place">{ &class.place }</p>
             <ol class="parts" aria-label={say("lesson-parts")}>{ for class.parts.iter().zip(1..).map(|(part, nth)| mark(part, nth, on_msg)) }</ol>
-            <p class="lesson">{ &class.lesson }</p>
+            if class.lesson != class.title { <p class="lesson">{ &class.lesson }</p> }
             <h2 id="lesson-title" tabindex="-1">{ &class.title }</h2>
             { for class.before.iter().map(|piece| piece_view(piece, *lang, on_msg)) }
             { body(&class.body, telling, *lang, on_msg) }

@@ -81,6 +81,7 @@ impl Session {
             stage: PartPhase::Read,
             hints: 0,
             why: None,
+            is_spoilt: false,
             presented: presents.map(|_| Presented::default()),
             looked: (LaneId(0), 0, 0),
         });
@@ -161,7 +162,9 @@ impl Session {
         let Some(at) = &mut self.class.at else { return };
         at.begins.truncate(part);
         at.begins.push(begin);
-        (at.part, at.hints, at.why) = (part, 0, None);
+        // Whoever tries again needs the hints that they had.
+        let hints = if at.part == part && at.presented.is_none() { at.hints } else { 0 };
+        (at.part, at.hints, at.why, at.is_spoilt) = (part, hints, None, false);
         at.looked = (LaneId(0), 0, 0);
         at.stage = match lesson.parts[part].task {
             Task::Read => PartPhase::Read,

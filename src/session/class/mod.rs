@@ -147,6 +147,8 @@ pub struct Attended {
     pub why: Option<usize>,
     /// What a class is shown, if the lesson is on the wall.
     pub presented: Option<Presented>,
+    /// Whether this try has taken too long, and that was shown.
+    is_spoilt: bool,
     /// For which entries and moment it was looked what is reached.
     looked: (LaneId, usize, usize),
 }

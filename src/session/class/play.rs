@@ -123,6 +123,13 @@ impl Session {
         }
     }
 
+    fn took_too_long(&self) -> Option<bool> {
+        let (lesson, at) = self.class.lesson()?;
+        let Task::Exercise(exercise) = &lesson.parts.get(at.part)?.task else { return None };
+        let mut checks = exercise.goals.iter().chain(&exercise.rules);
+        self.with_seen(|seen| checks.any(|(_, ask)| matches!(ask.miss(seen), Some((_, true)))))
+    }
+
     /// What is watched may be over, and what was to be brought about may be there.
     pub(super) fn look_at_stage(&mut self) {
         let (Some(run), Some(at)) = (&self.run, &self.class.at) else { return };
@@ -149,8 +156,11 @@ impl Session {
                 let solved = self
                     .checks()
                     .is_some_and(|(goals, rules)| goals.iter().chain(&rules).all(|holds| *holds));
-                if let Some(at) = &mut self.class.at {
-                    at.looked = now;
+                let is_spoilt = self.took_too_long().unwrap_or(false);
+                let Some(at) = &mut self.class.at else { return };
+                at.looked = now;
+                if !std::mem::replace(&mut at.is_spoilt, is_spoilt) && is_spoilt {
+                    self.wish(Wish::Read("checks"));
                 }
                 if solved {
                     self.note_work(true);

@@ -92,11 +92,8 @@ impl Prose<'_> {
     /// How far a check is from holding, where that is a number; else nothing.
     pub(super) fn miss(&self, ask: &Expression) -> String {
         let (id, value) = match self.session.with_seen(|seen| ask.miss(seen)).flatten() {
-            // Time that has passed is not won back by waiting.
-            Some((word, value @ Evaluated::Span(_), true)) if word.past => {
-                ("lesson-too-long", value)
-            }
-            Some((_, value @ (Evaluated::Span(1..) | Evaluated::Number(1..)), _)) => {
+            Some((value, true)) => ("lesson-too-long", value),
+            Some((value @ (Evaluated::Span(1..) | Evaluated::Number(1..)), _)) => {
                 ("lesson-at-present", value)
             }
             _ => return String::new(),

@@ -30,6 +30,7 @@ lesson-so-far = so far
 lesson-broken = broken
 lesson-at-present = Now: { $value }
 lesson-too-long = It has been { $value }, which is too long. “Do this part again” gives you another try.
+lesson-known = You have finished this lesson before, and that stays so.
 lesson-end = That is the end of this lesson.
 lesson-solved = Solved
 lesson-idea = Idea
