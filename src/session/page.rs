@@ -280,7 +280,7 @@ impl Page {
             Msg::Inspector(tab) => self.inspector = tab,
             Msg::Panel(panel) => self.show(panel, !self.open.has(panel)),
             Msg::Show(panel) => self.show(panel, true),
-            Msg::Dialog(dialog) => self.dialog = dialog,
+            Msg::Dialog(dialog) => (self.dialog, self.asked) = (dialog, None),
             Msg::LedgerWords(words) => self.ledger.words = words,
             Msg::LedgerState(state) => self.ledger.state = state,
             Msg::Explain(asked) => self.asked = Some(asked),

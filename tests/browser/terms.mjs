@@ -87,3 +87,13 @@ test('“See it happen” makes a failure, and afterwards leads to it', async ({
   await page.locator('.help').waitFor({ state: 'detached' });
   await page.getByText(/You killed 7001/).first().waitFor();
 });
+
+test('a word that the focus only passes leaves no card behind', async ({ open }) => {
+  const page = await open();
+  await page.locator('.lead .term').first().waitFor();
+  await page.keyboard.press('Shift+Tab');
+  // Sooner than the engine answers.
+  await page.evaluate(() => ['.lead .term', '#cli'].forEach((one) => document.querySelector(one).focus()));
+  await page.keyboard.press('End');
+  check(await page.locator('.term-card').count() === 0, 'it stays open');
+});

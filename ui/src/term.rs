@@ -139,7 +139,8 @@ impl Word {
     fn left(&self, event: PointerEvent) {
         let word = self.clone();
         let mut hand = self.hand.borrow_mut();
-        let leaves = self.is_open && !hand.kept && event.pointer_type() == "mouse";
+        let is_asked = self.is_open || hand.soon.is_some();
+        let leaves = is_asked && !hand.kept && event.pointer_type() == "mouse";
         hand.soon = leaves.then(|| Timeout::new(WAY_MS, move || word.close()));
     }
     fn pressed(&self, event: MouseEvent) {
@@ -166,7 +167,9 @@ impl Word {
         }
     }
     fn blurred(&self, event: FocusEvent) {
-        if self.is_open && !stays(&event) {
+        // Its card may still be on the way from the engine.
+        let is_asked = self.is_open || self.hand.borrow().kept;
+        if is_asked && !stays(&event) {
             self.hand.borrow_mut().kept = false;
             self.close();
         }
