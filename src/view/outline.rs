@@ -23,6 +23,8 @@ pub struct Outline {
     pub article: Option<Article>,
     /// Whether a lesson stands on the wall.
     pub on_wall: bool,
+    /// Whether an exercise that is being made waits for its author.
+    pub drafting: bool,
 }
 
 pub(super) fn draw(session: &Session) -> Outline {
@@ -34,6 +36,7 @@ pub(super) fn draw(session: &Session) -> Outline {
         dialog: page.dialog,
         ledger: page.ledger.clone(),
         article: session.article.clone(),
+        drafting: session.tries_draft(),
         on_wall: session.class.presented().is_some(),
     }
 }

@@ -12,6 +12,7 @@ use crate::story_card::StoryCardView;
 use crate::telling::TellingView;
 use slotlab::say::{Lang, word};
 use slotlab::session::Msg;
+use slotlab::session::class::author::Draw;
 use slotlab::session::page::Dialog;
 use slotlab::view::caption::Caption;
 use slotlab::view::class::ClassView;
@@ -28,6 +29,9 @@ use yew::prelude::*;
 pub struct LeadProps {
     /// What the article around the page asks of its reader.
     pub task: Option<String>,
+    /// Whether an exercise that is being made waits for its author.
+    #[prop_or_default]
+    pub drafting: bool,
     /// The lesson that one goes through: it has the room of everything else.
     pub class: Shared<Option<ClassView>>,
     /// Whose run is open, if not the learner's own.
@@ -72,6 +76,9 @@ pub fn Lead(props: &LeadProps) -> Html {
                 <p class="task">{ task }</p>
             }
             { greeting(guest, *lang, on_msg) }
+            if props.drafting {
+                <p><button class="btn" onclick={on_msg.reform(|_| Msg::Author(Draw::Open))}>{ word(*lang, "author-back") }</button></p>
+            }
             if let Some(newcomer) = newcomer.as_ref().filter(|_| draws.is_none() && telling.is_none()) {
                 <div class="newcomer" role="status">
                     <p>{ &newcomer.says }</p>

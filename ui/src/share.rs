@@ -6,6 +6,7 @@ use crate::dialog::DialogFrame;
 use crate::focus::use_focus;
 use slotlab::say::{Lang, word};
 use slotlab::session::Msg;
+use slotlab::session::class::author::Draw;
 use slotlab::session::page::Dialog;
 use slotlab::view::share::Share;
 use web_sys::{HtmlInputElement, HtmlTextAreaElement};
@@ -37,6 +38,7 @@ pub fn ShareDialog(ShareDialogProps { share, lang, on_msg }: &ShareDialogProps) 
                 <p class="sec">{ say("share-article-says") }</p>
                 <p class="row-of">
                     <button class="btn" onclick={on_msg.reform(|_| Msg::Dialog(Some(Dialog::Embed)))}>{ say("embed-title") }</button>
+                    <button class="btn" onclick={on_msg.reform(|_| Msg::Author(Draw::Open))}>{ say("author-make") }</button>
                 </p>
             }
             <h2>{ say("record-title") }</h2>

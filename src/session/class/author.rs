@@ -64,6 +64,8 @@ pub struct ExerciseDraft {
     /// and its place in the run that has this number.
     begin: Begin,
     life: u64,
+    /// Whether it is on the desk.
+    is_handed_out: bool,
 }
 
 /// How a check stands.
@@ -87,7 +89,11 @@ impl Session {
             Draw::Open | Draw::Anew => self.show(Some(Dialog::Author)),
             Draw::Title(title) => draft.title = title,
             Draw::Task(task) => draft.task = task,
-            Draw::Add(check) => draft.checks.push(check),
+            Draw::Add(check) => {
+                draft.checks.push(check);
+                // The offer that had the focus is gone.
+                self.wish(Wish::See("author-other"));
+            }
             Draw::Says(nth, says) => {
                 draft.checks.get_mut(nth).into_iter().for_each(|own| own.says.clone_from(&says));
             }
@@ -103,6 +109,7 @@ impl Session {
                 self.wish(Wish::Save { name: "exercise.md".into(), text });
             }
             Draw::HandOut => {
+                draft.is_handed_out = true;
                 let text = draft.text();
                 self.put_exercise(&Handout::File(text));
                 self.show(Some(Dialog::Desk));
@@ -114,9 +121,23 @@ impl Session {
         let begin = Begin { mark: run.mark(), at: run.world().now(), log: run.log().len() };
         let (title, task, checks) = (String::new(), String::new(), Vec::new());
         let world = run.world().clone();
-        Some(ExerciseDraft { title, task, checks, link, world, begin, life: run.life() })
+        Some(ExerciseDraft {
+            title,
+            task,
+            checks,
+            link,
+            world,
+            begin,
+            life: run.life(),
+            is_handed_out: false,
+        })
     }
 
+    /// Whether somebody has begun an exercise in this run and left its dialog, to try it.
+    pub fn tries_draft(&self) -> bool {
+        let (Some(draft), Some(run)) = (&self.draft, &self.run) else { return false };
+        draft.life == run.life() && !draft.checks.is_empty() && !draft.is_handed_out
+    }
     /// How each check of the draft stands.
     pub fn stands(&self) -> Vec<Stand> {
         let Some(draft) = &self.draft else { return Vec::new() };

@@ -82,6 +82,7 @@ desk-proves = A replay proves the run, not who sat at the keyboard.
 
 author-title = Make this moment an exercise
 author-make = Make this moment an exercise
+author-back = Back to your exercise
 author-name = Title
 author-task = What is to be done
 author-checks = Checks

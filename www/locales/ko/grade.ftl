@@ -82,6 +82,7 @@ desk-proves = 다시 실행하면 무엇을 했는지는 확인되지만, 누가
 
 author-title = 이 시점을 과제로 만들기
 author-make = 이 시점을 과제로 만들기
+author-back = 만들던 과제로 돌아가기
 author-name = 제목
 author-task = 학생이 할 일
 author-checks = 확인할 것
