@@ -277,7 +277,10 @@ impl Session {
     /// Starts `redis-cli` against a node; in a container that is down Docker says so.
     fn connect(&mut self, node: ContainerIx) -> Option<ClientId> {
         let run = self.run.as_ref()?;
-        let (at, argv) = command(run.world().spec(), node, self.follow);
+        let (at, mut argv) = command(run.world().spec(), node, self.follow);
+        if let Some(password) = run.given_password(node) {
+            argv.extend(["--no-auth-warning", "-a", password].map(str::to_owned));
+        }
         if at != Place::Host && run.world().node(node).is_none() {
             let name = run.container_name(node);
             let line = format!("docker exec -it {name} redis-cli {}", argv.join(" "));

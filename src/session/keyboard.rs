@@ -60,6 +60,21 @@ impl Run {
         view.and_then(|view| view.prompt).is_some_and(|prompt| prompt.ends_with("> "))
     }
 
+    /// The password of a server, if the learner has said it before: a prompt that the page moves stays logged in.
+    pub(super) fn given_password(&self, node: ContainerIx) -> Option<&str> {
+        let password = self.world().node(node)?.config().requirepass.as_ref()?;
+        let says = |(_, action): &(_, Action)| match action {
+            Action::OpenClient { argv, .. } => argv
+                .windows(2)
+                .any(|two| ["-a", "--pass"].contains(&&*two[0]) && two[1] == *password),
+            Action::Type { line, .. } => {
+                line.to_lowercase().starts_with("auth ") && line.contains(password)
+            }
+            _ => false,
+        };
+        self.timeline().actions_played().iter().any(says).then_some(password)
+    }
+
     /// What an action means for the keyboard, as it is seen before it is done.
     pub(super) fn keys(&self, action: &Action) -> KeyboardChange {
         match action {

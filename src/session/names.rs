@@ -1,6 +1,7 @@
 //! What servers are called on the page: as short as can be, and still different.
 //!
-//! Ports where they tell servers apart. Else the containers' names without what all of them begin and
+//! Ports where they tell servers apart, or the addresses of a pasted cluster.
+//! Else the containers' names without what all of them begin and
 //! end with, in whole words: `three-hosts-host-1a-1` is `host-1a`. A name begins with a letter, for a
 //! number alone reads as a port.
 
@@ -20,8 +21,19 @@ pub(super) fn of(spec: &Spec, servers: &[ContainerIx]) -> Vec<String> {
     if differ(&ports) {
         return ports;
     }
+    let addresses: Option<Vec<String>> =
+        servers.iter().map(|ix| pasted_address(spec, *ix)).collect();
+    if let Some(addresses) = addresses.filter(|all| differ(all)) {
+        return addresses;
+    }
     let name = |ix: &ContainerIx| spec.container(*ix).map(|c| c.name.clone()).unwrap_or_default();
     shortest(&servers.iter().map(name).collect::<Vec<_>>())
+}
+
+/// `10.0.1.5` for the service `redis-10-0-1-5`: as it stood in the text that was pasted.
+fn pasted_address(spec: &Spec, ix: ContainerIx) -> Option<String> {
+    let address = spec.container(ix)?.service.strip_prefix("redis-")?.replace('-', ".");
+    address.parse::<std::net::Ipv4Addr>().is_ok().then_some(address)
 }
 
 fn differ(names: &[String]) -> bool {

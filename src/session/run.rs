@@ -15,6 +15,7 @@ use crate::shapes::spec::ContainerIx;
 use crate::sim::{Action, ClientId, Done, Entry, PacketNote, Place, Refusal, World};
 use crate::story::Stories;
 use crate::timeline::{LaneId, LaneView, Timeline};
+use crate::words::order::Gather;
 use crate::words::{Millis, NodeId, Seed, Time};
 use book::Book;
 use book::ClientPlaces;
@@ -95,6 +96,8 @@ impl Run {
     pub(super) fn unseen(origin: World, parts: Vec<FutureRole>, warnings: Vec<String>) -> Run {
         let spec = origin.spec().clone();
         let servers: Vec<ContainerIx> = spec.servers().map(|(ix, _)| ix).collect();
+        // Servers that had failed before have ids already, and the others speak of them.
+        let ids = servers.iter().filter_map(|&ix| Some((ix, origin.node_id(ix)?))).gather();
         Run {
             look_every: Millis::from_s(3600),
             start: origin.now(),
@@ -106,7 +109,7 @@ impl Run {
             built: spec.clone(),
             warnings,
             servers,
-            ids: BTreeMap::new(),
+            ids,
             places: ClientPlaces::new(),
             dialed: BTreeMap::new(),
             books: vec![Book::new(&spec, Seats::new(parts))],

@@ -117,10 +117,14 @@ impl At<'_> {
     fn is_off(&self) -> Option<&'static str> {
         (self.member.state == ProcessState::Off).then_some("act-why-not-running")
     }
-    /// The process's name in a list of processes: by that one finds it among others.
-    fn process(&self) -> String {
-        let port = self.run.world().server(self.ix()).map_or(6379, |server| server.config.port);
-        format!(":{port}")
+    /// What sends its process a signal: found by its port, unless that would hit others, too.
+    fn signal(&self, signal: &str) -> String {
+        let world = self.run.world();
+        let port = world.server(self.ix()).map_or(6379, |server| server.config.port);
+        match world.spec().servers().filter(|(_, server)| server.config.port == port).count() {
+            1 => format!("pkill -{signal} -f :{port}"),
+            _ => format!("kill -{signal} $PID"),
+        }
     }
 
     fn deed(&self, row: Row<'_>) -> NodeButton {
@@ -151,7 +155,7 @@ impl At<'_> {
             key: "K",
             label: "deed-kill",
             says: "deed-kill-says",
-            command: format!("pkill -9 -f {}", self.process()),
+            command: self.signal("9"),
             why_not: self.is_off(),
             msg: Msg::Act(Action::KillProcess(self.ix())),
         };
@@ -166,7 +170,7 @@ impl At<'_> {
             ("act-pause", "deed-pause-says", "STOP", Action::Pause(self.ix()))
         };
         let silent = (!paused && !self.member.answers()).then_some("act-why-not-running");
-        let command = format!("pkill -{signal} -f {}", self.process());
+        let command = self.signal(signal);
         self.deed(Row { key: "P", label, says, command, why_not: silent, msg: Msg::Act(action) })
     }
 

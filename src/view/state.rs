@@ -82,7 +82,12 @@ fn describe(
 
 /// Whether it ran, and does not any more.
 fn is_down(world: &World, ix: ContainerIx) -> bool {
-    matches!(world.state(ix), ContainerState::Exited(_))
+    match world.state(ix) {
+        ContainerState::Exited(_) => true,
+        // It had failed before it was pasted.
+        ContainerState::Created => world.spec().container(ix).is_some_and(|own| own.down),
+        _ => false,
+    }
 }
 
 /// Whose slots they are, if that can be said shortly.

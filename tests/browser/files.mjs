@@ -41,7 +41,7 @@ test('a lab leaves as a zip, with the run as text and as a picture, and comes ba
   await page.getByRole('button', { name: 'Share', exact: true }).click();
   const [given] = await Promise.all([
     page.waitForEvent('download'),
-    page.getByRole('button', { name: 'Download as a folder (zip)' }).click(),
+    page.getByRole('button', { name: 'Download the project (zip)' }).click(),
   ]);
   const zip = join(mkdtempSync(join(tmpdir(), 'slotlab-')), 'lab.zip');
   await given.saveAs(zip);

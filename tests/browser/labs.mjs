@@ -185,6 +185,6 @@ test('a cluster that is pasted opens as a lab of one\'s own', async ({ open }) =
   await dialog.getByRole('textbox').fill(NODES);
   await dialog.getByText('3 nodes, 2 masters. 1 node has failed. Slot 8191 is being migrated.').waitFor();
   await dialog.getByRole('button', { name: 'Open as a lab' }).click();
-  await page.locator('[data-node="7003"].off').waitFor({ state: 'attached', ...minute });
+  await page.locator('[data-node="7003"].fail').waitFor({ state: 'attached', ...minute });
   check(await lab(page).textContent() === 'Pasted cluster', await lab(page).textContent());
 });

@@ -2,8 +2,8 @@
 
 use crate::shell::{at_30_s, pass, say, shown};
 use slotlab::compose::Files;
-use slotlab::session::Session;
 use slotlab::session::lab::Workbench;
+use slotlab::session::{Msg, Session};
 use slotlab::view;
 
 fn project() -> Session {
@@ -39,4 +39,13 @@ fn docker_exec_has_the_variables_of_its_container() {
         ask(&mut session, "docker compose exec node-1 sh -c 'echo $REDISCLI_AUTH'"),
         "s3cret!"
     );
+}
+
+#[test]
+fn whoever_has_logged_in_stays_so_at_another_node() {
+    let mut session = project();
+    assert_eq!(ask(&mut session, "auth s3cret!"), "OK");
+    let other = session.run.as_ref().expect("it runs").servers()[2];
+    session.update(Msg::OpenTerminal(other));
+    assert_eq!(ask(&mut session, "set foo 1"), "OK");
 }

@@ -33,6 +33,7 @@ fn what_is_pasted_is_recognised_while_it_is_typed_and_opens_as_a_lab_of_ones_own
     assert_eq!(
         says(&session),
         "CLUSTER NODES: 6 nodes, 3 masters. 2 nodes have failed. \
+         1 master has no replica that could take over. \
          5461 slots do not answer, for their master failed. Slot 5460 is being migrated."
     );
     session.update(Msg::Cluster(PasteMsg::Open));
@@ -103,6 +104,13 @@ fn a_master_that_is_killed_at_once_is_replaced_as_it_would_be_in_production() {
         let world = session.run.as_ref().expect("it runs").world();
         let copies = world.nodes().filter(|(_, node)| node.replication().link_is_up()).count();
         assert_eq!(copies, masters);
+        let view = view::of(&session);
+        assert!(format!("{:?}", view.top).contains("1 node down"), "{:?}", view.top);
+        let failed = view.stage.discs.iter().find(|disc| disc.class.contains("fail"));
+        assert_eq!(
+            failed.map(|disc| disc.name.clone()),
+            Some(format!("10.1.0.{}", 2 * masters + 5))
+        );
         session.update(Msg::Act(Action::KillProcess(world.service().owners()[victim])));
         session.update(Msg::Nudge(30_000_000));
         let story = session

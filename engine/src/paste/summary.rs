@@ -28,6 +28,8 @@ pub struct Summary {
     pub lost: u16,
     /// Slots that nobody has.
     pub free: u16,
+    /// Masters that serve without a replica that is well, where others have one.
+    pub alone: usize,
 }
 
 impl Summary {
@@ -41,7 +43,13 @@ impl Summary {
         };
         let open = pasted.views.iter().flat_map(|view| -> Vec<_> { tells(view) });
         let taken = nodes.iter().flat_map(|node| node.slots.ranges()).collect();
+        let is_well = |node: &NodeLine| !node.flags.has(Flags::FAIL.with(Flags::PFAIL));
+        let copied: BTreeSet<_> =
+            nodes.iter().filter(|node| is_well(node)).filter_map(|node| node.master).gather();
+        let is_alone =
+            |node: &NodeLine| is_well(node) && !node.slots.is_empty() && !copied.contains(&node.id);
         Some(Summary {
+            alone: if copied.is_empty() { 0 } else { count(&is_alone) },
             source: best.source,
             views: pasted.views.len(),
             nodes: nodes.len(),
@@ -78,6 +86,7 @@ impl Summary {
             }
         };
         add("paste-failed", self.failed);
+        add("paste-alone", self.alone);
         add("paste-lost", usize::from(self.lost));
         add("paste-free", usize::from(self.free));
         if !self.open.is_empty() {

@@ -29,6 +29,10 @@ paste-failed = { $count ->
     [one] 1 node has failed.
    *[other] { $count } nodes have failed.
 }
+paste-alone = { $count ->
+    [one] 1 master has no replica that could take over.
+   *[other] { $count } masters have no replica that could take over.
+}
 paste-lost = { $count ->
     [one] 1 slot does not answer, for its master failed.
    *[other] { $count } slots do not answer, for their master failed.
@@ -80,7 +84,7 @@ quarrel-slots = { $count ->
 
 ## Out again: a lab as a folder
 
-export-open = Download as a folder (zip)
+export-open = Download the project (zip)
 export-title = { $count ->
     [one] A Redis server from Slotlab
    *[other] { $count } Redis servers from Slotlab

@@ -20,6 +20,7 @@ paste-quarrels = 노드마다 다르게 보는 점
 paste-nothing = 아직 클러스터를 인식하지 못했습니다. 출력 전체를 붙여 넣으세요. 프롬프트나 타임스탬프가 섞여 있어도 됩니다.
 paste-nodes = 노드 { $nodes }개, 마스터 { $masters }개.
 paste-failed = 장애 노드 { $count }개.
+paste-alone = 이어받을 레플리카가 없는 마스터 { $count }개.
 paste-lost = 장애 마스터의 슬롯 { $count }개는 응답하지 않습니다.
 paste-free = 마스터가 없는 슬롯 { $count }개.
 paste-open = 이동 중인 슬롯 { $count }개({ $slots }).
@@ -56,7 +57,7 @@ quarrel-slots = 슬롯 { $slots }의 마스터: { $sides }.
 
 ## Out again: a lab as a folder
 
-export-open = 폴더로 내려받기(zip)
+export-open = 프로젝트 내려받기(zip)
 export-title = Slotlab에서 내보낸 Redis 서버 { $count }대
 export-says = 시뮬레이터에서 실행한 클러스터를 실제 컨테이너로 실행합니다. Docker와 compose 플러그인만 있으면 됩니다. 네트워크를 끊는 단계에는 Linux의 root 권한이 필요합니다.
 export-compose = 서버 구성. 설정 파일이 함께 들어 있습니다.
