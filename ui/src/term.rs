@@ -193,17 +193,27 @@ pub struct RichTextProps {
 /// A sentence with explained words in it.
 #[component]
 pub fn RichText(RichTextProps { text }: &RichTextProps) -> Html {
-    text.0
-        .iter()
-        .map(|piece| match piece {
-            RichPiece::Text(text) => html! { text },
-            RichPiece::Code(text) if text.contains(' ') && text.starts_with(char::is_lowercase) => {
-                html! { <code class="command">{ text }</code> }
+    // A line may break after a button, but a Korean particle belongs to its word.
+    let particle = |nth: usize| match text.0.get(nth..nth + 2) {
+        Some([RichPiece::Term { .. }, RichPiece::Text(after)]) => {
+            after.split(|letter: char| letter.is_ascii()).next().unwrap_or_default()
+        }
+        _ => "",
+    };
+    let piece = |(nth, piece): (usize, &RichPiece)| match piece {
+        RichPiece::Text(text) => html! { &text[nth.checked_sub(1).map_or("", particle).len()..] },
+        RichPiece::Code(text) if text.contains(' ') && text.starts_with(char::is_lowercase) => {
+            html! { <code class="command">{ text }</code> }
+        }
+        RichPiece::Code(text) => html! { <code>{ text }</code> },
+        RichPiece::Term { id, text } => match particle(nth) {
+            "" => html! { <Term {id} text={text.clone()} /> },
+            particle => {
+                html! { <span class="with-particle"><Term {id} text={text.clone()} />{ particle }</span> }
             }
-            RichPiece::Code(text) => html! { <code>{ text }</code> },
-            RichPiece::Term { id, text } => html! { <Term {id} text={text.clone()} /> },
-        })
-        .collect()
+        },
+    };
+    text.0.iter().enumerate().map(piece).collect()
 }
 
 /// Where the pointer was when it last moved.

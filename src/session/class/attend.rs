@@ -173,7 +173,7 @@ impl Session {
         };
         // Whoever reads first finds the cluster as the exercise begins.
         self.waits = at.stage == PartPhase::Work;
-        self.notice = None;
+        (self.notice, self.selected) = (None, None);
         self.past.hush();
         self.wish(wish::Wish::Top);
         self.wish(wish::Wish::Focus("lesson-title"));
