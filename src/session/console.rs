@@ -11,7 +11,7 @@ use crate::session::shell::suggest::{self, Suggestion};
 use crate::session::shell::{
     self, LineEffect, ShellReply, command::is_for_a_shell, complete, silence,
 };
-use crate::session::terminal::{Foreground, command};
+use crate::session::terminal::Foreground;
 use crate::session::wish::Wish;
 use crate::session::{Msg, Session};
 use crate::shapes::spec::ContainerIx;
@@ -277,7 +277,7 @@ impl Session {
     /// Starts `redis-cli` against a node; in a container that is down Docker says so.
     fn connect(&mut self, node: ContainerIx) -> Option<ClientId> {
         let run = self.run.as_ref()?;
-        let (at, mut argv) = command(run.world().spec(), node, self.follow);
+        let (at, mut argv) = run.way_to(node, self.follow);
         if let Some(password) = run.given_password(node) {
             argv.extend(["--no-auth-warning", "-a", password].map(str::to_owned));
         }

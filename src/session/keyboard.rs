@@ -6,7 +6,7 @@
 use crate::session::run::Run;
 use crate::session::shell::address;
 use crate::session::shell::{self, LineEffect, ShellReply};
-use crate::session::terminal::{Foreground, Terminal, command, fresh_prompt};
+use crate::session::terminal::{Foreground, Terminal, command, fresh_prompt, tells_inner_name};
 use crate::shapes::spec::ContainerIx;
 use crate::sim::{Action, ClientId, Done, Entry, Place, What};
 
@@ -60,6 +60,21 @@ impl Run {
         view.and_then(|view| view.prompt).is_some_and(|prompt| prompt.ends_with("> "))
     }
 
+    /// Where a new prompt against a node is opened, and with which words. Whoever went into a container because the
+    /// host does not know the servers' names stays inside.
+    pub fn way_to(&self, node: ContainerIx, follow: bool) -> (Place, Vec<String>) {
+        let spec = self.world().spec();
+        let (at, mut argv) = command(spec, node, follow);
+        let is_inside = |(_, action): &(_, Action)| {
+            matches!(action, Action::OpenClient { at: Place::Container(_), .. })
+        };
+        let stays =
+            tells_inner_name(spec, node) && self.timeline().actions_played().iter().any(is_inside);
+        let Some(port) = address::port(spec, node).filter(|_| stays) else { return (at, argv) };
+        argv.pop();
+        argv.push(port.to_string());
+        (Place::Container(node), argv)
+    }
     /// The password of a server, if the learner has said it before: a prompt that the page moves stays logged in.
     pub(super) fn given_password(&self, node: ContainerIx) -> Option<&str> {
         let password = self.world().node(node)?.config().requirepass.as_ref()?;
@@ -131,7 +146,7 @@ impl Run {
         let shown = shown.and_then(|view| view.prompt).or_else(|| self.book().last_prompt(client));
         let fresh = || {
             let own = self.book().terminals.get(client)?;
-            Some(fresh_prompt(&command(self.world().spec(), own.node, own.follow).1))
+            Some(fresh_prompt(&self.way_to(own.node, own.follow).1))
         };
         shown.map(str::to_owned).or_else(fresh).unwrap_or_default()
     }

@@ -7,7 +7,8 @@
 
 use crate::session::shell::address;
 use crate::shapes::Spec;
-use crate::shapes::spec::{ContainerIx, Program};
+use crate::shapes::config::EndpointType;
+use crate::shapes::spec::{Container, ContainerIx, Program};
 use crate::sim::{ClientId, EntryId, Place, World};
 use std::collections::BTreeMap;
 
@@ -156,6 +157,18 @@ pub fn command(spec: &Spec, node: ContainerIx, follow: bool) -> (Place, Vec<Stri
     }
     argv.extend(["-p".into(), port.to_string()]);
     (place, argv)
+}
+
+/// Whether its redirections name containers, which the host cannot look up.
+pub(super) fn tells_inner_name(spec: &Spec, node: ContainerIx) -> bool {
+    let Some(Container { program: Program::Server(server), namespace, .. }) = spec.container(node)
+    else {
+        return false;
+    };
+    let mut names =
+        spec.namespaces.get(usize::from(namespace.0)).into_iter().flat_map(|own| &own.names);
+    server.config.preferred_endpoint_type == EndpointType::Hostname
+        && names.any(|name| server.config.announce_hostname.as_ref() == Some(name))
 }
 
 /// Whether these arguments run a command of `--cluster`.

@@ -6,8 +6,9 @@ use slotlab::session::lab::Workbench;
 use slotlab::session::{Msg, Session};
 use slotlab::view;
 
-fn project() -> Session {
-    let file = include_str!("../testdata/compose/inner-names/docker-compose.yml");
+const FILE: &str = include_str!("../testdata/compose/inner-names/docker-compose.yml");
+
+fn project(file: &str) -> Session {
     at_30_s(Workbench::new(Files::new().with("docker-compose.yml", file)))
 }
 
@@ -19,21 +20,29 @@ fn ask(session: &mut Session, line: &str) -> String {
 }
 
 #[test]
-fn whoever_takes_what_is_suggested_gets_a_key_written() {
-    let mut session = project();
-    for hindrance in ["NOAUTH", "Name or service not known"] {
-        let answer = ask(&mut session, "set foo 1");
-        assert!(answer.contains(hindrance), "{answer}");
-        let suggested = view::of(&session).console.entry.ghost;
-        assert!(suggested.ends_with("-a 's3cret!'"), "{suggested}");
-        ask(&mut session, &suggested);
-    }
+fn whoever_went_where_the_names_are_known_stays_there_at_another_node() {
+    let mut session = project(FILE);
+    ask(&mut session, "docker compose exec node-1 redis-cli -c");
+    session.update(Msg::OpenTerminal(session.run.as_ref().expect("it runs").servers()[1]));
     assert_eq!(ask(&mut session, "set foo 1"), "OK");
 }
 
 #[test]
+fn whoever_asks_from_the_host_is_suggested_what_works() {
+    for (words, hindrance) in [("", "NOAUTH"), ("-a 's3cret!'", "Name or service not known")] {
+        let mut session = project(FILE);
+        ask(&mut session, &format!("redis-cli -c -p 7001 {words}"));
+        let answer = ask(&mut session, "set foo 1");
+        assert!(answer.contains(hindrance), "{answer}");
+        let suggested = view::of(&session).console.entry.ghost;
+        ask(&mut session, &suggested);
+        assert_eq!(ask(&mut session, "set foo 1"), "OK", "after {suggested}");
+    }
+}
+
+#[test]
 fn docker_exec_has_the_variables_of_its_container() {
-    let mut session = project();
+    let mut session = project(FILE);
     assert_eq!(ask(&mut session, "docker compose exec node-1 redis-cli ping"), "PONG");
     assert_eq!(
         ask(&mut session, "docker compose exec node-1 sh -c 'echo $REDISCLI_AUTH'"),
@@ -43,7 +52,7 @@ fn docker_exec_has_the_variables_of_its_container() {
 
 #[test]
 fn whoever_has_logged_in_stays_so_at_another_node() {
-    let mut session = project();
+    let mut session = project(&FILE.replacen("REDISCLI_AUTH", "UNUSED", 3));
     assert_eq!(ask(&mut session, "auth s3cret!"), "OK");
     let other = session.run.as_ref().expect("it runs").servers()[2];
     session.update(Msg::OpenTerminal(other));

@@ -7,7 +7,7 @@ use crate::session::forecast::FutureRole;
 use crate::session::index::until;
 use crate::session::run::Run;
 use crate::session::shell::silence::asks;
-use crate::session::terminal::{Foreground, command};
+use crate::session::terminal::{Foreground, command, tells_inner_name};
 use crate::shapes::spec::{ContainerIx, Program};
 use crate::sim::service::{Silence, SlotAnswer};
 use crate::sim::{Action, ClientId, Place, What, Who};
@@ -181,7 +181,9 @@ fn past_the_door(run: &Run, follow: bool) -> Option<String> {
         .map(|own| format!(" -a {}", for_shell(own)))
         .unwrap_or_default();
     Some(match command(spec, node, follow) {
-        (Place::Host, argv) if !is_lost => format!("redis-cli {}{password}", argv.join(" ")),
+        (Place::Host, argv) if !is_lost && !tells_inner_name(spec, node) => {
+            format!("redis-cli {}{password}", argv.join(" "))
+        }
         _ => format!(
             "docker exec -it {} redis-cli -c -p {}{password}",
             run.container_name(node),

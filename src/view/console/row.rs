@@ -7,7 +7,7 @@ use crate::session::console::ROOM;
 use crate::session::run::Run;
 use crate::session::shell::suggest::{self, Suggestion, way_in};
 use crate::session::shell::{self, address, silence, usage};
-use crate::session::terminal::{Foreground, command, fresh_prompt};
+use crate::session::terminal::{Foreground, fresh_prompt};
 use crate::shapes::spec::Program;
 use crate::sim::service::Silence;
 use crate::view::transport::is_past;
@@ -180,7 +180,7 @@ fn shown_prompt(session: &Session, run: &Run, front: Foreground) -> Option<Strin
             let view = run.world().clients().find(|view| view.id == client)?;
             view.prompt.map(str::to_owned)
         }
-        Foreground::Fresh(node) => Some(fresh_prompt(&command(spec, node, session.follow).1)),
+        Foreground::Fresh(node) => Some(fresh_prompt(&run.way_to(node, session.follow).1)),
         Foreground::Shell(at) => Some(shell::prompt(spec, at)),
     }
 }
