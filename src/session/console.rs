@@ -70,7 +70,7 @@ const PATIENCE: Millis = Millis(100);
 
 impl Session {
     /// Whether whoever has the keyboard reads nothing now.
-    pub(super) fn is_busy(&self) -> bool {
+    pub fn is_busy(&self) -> bool {
         let (Some(run), Some(Foreground::Cli(client))) = (&self.run, self.foreground()) else {
             return false;
         };

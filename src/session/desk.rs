@@ -152,6 +152,7 @@ impl Session {
         self.playback.director.follow(0, run.beats());
         self.lens.follow(run.world().now());
         self.playback.playing = true;
+        self.wish(Wish::Focus("stage"));
     }
 
     /// Goes on with what lies on the desk. For which exercise that is, the first hand-in says.

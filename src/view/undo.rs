@@ -118,7 +118,9 @@ fn toast(session: &Session, done: Option<&str>, undone: Option<&str>) -> Option<
             let (says, button) = (on("toast-parted"), on("toast-to-run"));
             Some(Toast { says, button, keys: "B", msg: Msg::Lane(lane) })
         }
-        UndoToast::Asked => still.then(|| play(lang, word(lang, "toast-asked-still"))),
+        UndoToast::Asked => {
+            (still && session.is_busy()).then(|| play(lang, word(lang, "toast-asked-still")))
+        }
         // Where something is kept is news, however small the deed.
         UndoToast::Done if parted.is_some() || is_loud(session.past.last()?) => {
             Some(undo(lang, done?.to_owned()))

@@ -78,8 +78,6 @@ built('after one visit the page opens without a network, with lessons and both l
   await ready(page);
   await say(page, 'set score 42', 'OK');
   await press(page, '7001', 'k');
-  // After a reload time stands where it was.
-  await page.locator('.transport .play').click();
   await told(page);
   await page.getByRole('button', { name: '한국어' }).click();
   await page.getByRole('button', { name: '학습', exact: true }).click();

@@ -5,7 +5,7 @@ use crate::browser::Browser;
 use slotlab::compose::Files;
 use slotlab::say::Lang;
 use slotlab::seam;
-use slotlab::session::class::author::Draw;
+use slotlab::session::class::author::{DraftCheck, Draw};
 use slotlab::session::class::grade::{Grade, Grading, Wrong};
 use slotlab::session::class::marks::ClassMarks;
 use slotlab::session::class::pile::LentPaper;
@@ -437,4 +437,38 @@ fn a_master_that_only_believes_it_is_one_solves_nothing() {
         session.update(Msg::Nudge(15_000_000));
     }
     assert_eq!(stage(&session), PartPhase::Solved);
+}
+
+#[test]
+fn a_teacher_who_tries_their_own_link_has_a_prompt_that_answers_and_finds_back() {
+    let mut browser = Browser::new();
+    let mut session = browser.load();
+    let (own, first) =
+        (session.shelf.open().lab, session.run.as_ref().expect("it runs").servers()[0]);
+    let check = DraftCheck {
+        says: "It is back".into(),
+        ask: "role(\"7001\") == replica".into(),
+        stays: false,
+    };
+    let draft =
+        [Draw::Open, Draw::Title("Back".into()), Draw::Add(check), Draw::HandOut].map(Msg::Author);
+    let failure = [
+        Msg::Say("set score 1".into()),
+        Msg::Act(Action::KillProcess(first)),
+        Msg::Nudge(15_000_000),
+    ];
+    failure
+        .into_iter()
+        .chain(draft)
+        .chain([Msg::Leave])
+        .for_each(|msg| browser.send(&mut session, msg));
+
+    let mut other = browser.window();
+    let mut session = other.load_at(view::of(&session).desk.map(|desk| desk.handout));
+    other.send(&mut session, Msg::Class(ClassMsg::Accept("Ann".into())));
+    assert_eq!(stage(&session), PartPhase::Work);
+    assert_ne!(session.asked(), Some(first));
+    other.send(&mut session, Msg::Class(ClassMsg::Leave));
+    other.settle(&mut session);
+    assert_eq!(session.shelf.open().lab, own);
 }

@@ -107,7 +107,7 @@ fn body(
         TaskView::Seen { guess, happened, cause, .. } => html! {
             <>
                 <div class="pair" id="happened" tabindex="-1">
-                    <div><span>{ say("lesson-guessed") }</span><p><RichText text={guess.clone()} /></p></div>
+                    if guess != happened { <div><span>{ say("lesson-guessed") }</span><p><RichText text={guess.clone()} /></p></div> }
                     <div class="was"><span><IconView icon={Icon::Eye} />{ outcome(guess == happened, lang) }</span><p><RichText text={happened.clone()} /></p></div>
                 </div>
                 if !cause.is_empty() { <p class="stuck">{ cause }</p> }

@@ -26,11 +26,11 @@ pub struct DeskDialogProps {
     pub on_msg: Callback<Msg>,
 }
 
-/// The desk. What chooses the exercise takes the focus.
+/// The desk. What chooses the exercise takes the focus, or the marks if there are some.
 #[component]
 pub fn DeskDialog(DeskDialogProps { desk, lang, on_msg }: &DeskDialogProps) -> Html {
-    let first = use_node_ref();
-    use_focus(&first);
+    let (first, marks) = (use_node_ref(), use_node_ref());
+    use_focus(if desk.rows.is_empty() { &first } else { &marks });
     let say = |id: &str| word(*lang, id);
     let choose = on_msg.reform(|event: Event| {
         let select = event.target_dyn_into::<HtmlSelectElement>();
@@ -65,7 +65,7 @@ pub fn DeskDialog(DeskDialogProps { desk, lang, on_msg }: &DeskDialogProps) -> H
                 </section>
                 <Take lang={*lang} {on_msg} />
             </div>
-            <div class="desk-says" id="marks" tabindex="-1">
+            <div class="desk-says" id="marks" ref={marks} tabindex="-1">
                 <p role="status"><b>{ &desk.says }</b></p>
                 if let Some((done, of)) = desk.progress {
                     <progress max={of.to_string()} value={done.to_string()} aria-label={progress(*lang, (done, of))} />

@@ -6,6 +6,7 @@ use crate::compose::print;
 use crate::say::Lang;
 use crate::session::replay::Replay;
 use crate::session::run::Run;
+use crate::session::shell::suggest::Suggestion;
 use crate::session::spot::Spot;
 use crate::session::undo::Past;
 use crate::session::{Session, wish};
@@ -174,6 +175,10 @@ impl Session {
         // Whoever reads first finds the cluster as the exercise begins.
         self.waits = at.stage == PartPhase::Work;
         (self.notice, self.selected) = (None, None);
+        // Its author's prompt had gone on from a dead node, and so shall the student's.
+        if let (Some(_), Some(Suggestion::GoOn { to, .. })) = (&lesson.run, self.offer()) {
+            self.asked = Some(to);
+        }
         self.past.hush();
         self.wish(wish::Wish::Top);
         self.wish(wish::Wish::Focus("lesson-title"));
@@ -189,6 +194,7 @@ impl Session {
             self.see_the_end();
         }
         self.note_progress(next, skipped);
+        self.class.wanted.clear();
         match next < lesson.parts.len() {
             true => self.come_to(&lesson, next),
             false if self.given().is_some() => {
@@ -208,8 +214,13 @@ impl Session {
 
     /// Back to what was open before the lesson, as it was.
     pub(super) fn dismiss(&mut self) {
-        let Some(LessonVisit { back, .. }) = self.visit().cloned() else { return };
+        let Some(LessonVisit { mut back, given, .. }) = self.visit().cloned() else { return };
         self.forget_lesson();
+        // An exercise that came as an address was begun over a lab that nobody has seen.
+        let used = self.shelf.used();
+        if given.is_some() && back.is_none_or(|spot| used.iter().all(|(lab, _)| *lab != spot.lab)) {
+            back = used.iter().find_map(|(lab, _)| self.shelf.last_run(*lab)).or(back);
+        }
         self.show(None);
         match back.filter(|spot| self.shelf.get(spot.lab).is_some()) {
             Some(spot) => {
