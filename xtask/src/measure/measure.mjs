@@ -7,6 +7,7 @@ import { promisify } from 'node:util';
 import { chromium } from 'playwright-core';
 import { desktop, findChromium, flags, phone } from '../../../tests/browser/harness.mjs';
 import { written } from '../../../tests/browser/hand-in.mjs';
+import { speed } from '../../../tests/browser/learner.mjs';
 import { host } from './host.mjs';
 
 const ROUNDS = Number(process.env.ROUNDS ?? 3);
@@ -97,8 +98,12 @@ async function running(line) {
   await page.click('.transport .play');
   await page.waitForTimeout(3000);
   const [drawn, moments] = await frames(page);
+  // In real time a packet is there within a frame, and the engine asks for fewer of them.
+  await speed(page, '0.01×');
+  await page.waitForTimeout(1000);
+  const [, slowed] = await frames(page);
   await page.close();
-  return { waits, idle, drawn, moments };
+  return { waits, idle, drawn, moments, slowed };
 }
 
 /** Seconds for 200 students of "Two masters down at once", each with a luck of their own and 50 s of work. */
@@ -146,6 +151,7 @@ async function round(line) {
     'main thread busy, 6 idle nodes, %': run.idle,
     '100 nodes: frames a second': run.drawn,
     '100 nodes: those with a new moment': run.moments,
+    'the same at 0.01×, where packets fly': run.slowed,
     '200 hand-ins, s': await grading(line),
     ...process.argv.includes('--lighthouse') && {
       'Lighthouse, mobile': await lighthouse(line),
