@@ -7,6 +7,7 @@ use crate::session::Session;
 use crate::session::class::marks::ClassMarks;
 use crate::session::class::pile::{GradedPaper, LentPaper, Pile};
 use crate::session::page::Dialog;
+use crate::session::spot::LabId;
 use crate::session::wish::Wish;
 use crate::teach::hand_in::all;
 use crate::teach::{HandIn, Handout, Lesson};
@@ -42,6 +43,8 @@ pub struct Desk {
     pub found_none: bool,
     /// Whose run is being opened to be watched from its beginning, and what they did.
     watches: Option<(String, Vec<String>)>,
+    /// The lab that the teacher had open before they watched anybody's.
+    own: Option<LabId>,
     pile: Pile,
 }
 
@@ -91,6 +94,15 @@ impl Session {
             }
             DeskMsg::Save(text) => self.wish(Wish::Save { name: "slotlab-class.csv".into(), text }),
             DeskMsg::Watch(link) => {
+                let open = self.shelf.open().lab;
+                let is_own = self.guest.as_ref().is_none_or(|guest| guest.student.is_none());
+                if is_own {
+                    self.desk.own = self
+                        .class
+                        .at
+                        .as_ref()
+                        .map_or(Some(open), |at| at.back.map(|spot| spot.lab));
+                }
                 self.open_recording(&link);
                 let mut grades = self.desk.marks.0.iter().filter_map(|own| own.came.as_ref().ok());
                 self.desk.watches = grades.find_map(|grade| {
@@ -148,6 +160,7 @@ impl Session {
             return;
         };
         guest.student = Some(student);
+        guest.before = self.desk.own.or(guest.before);
         run.seek(run.zero());
         self.playback.director.follow(0, run.beats());
         self.lens.follow(run.world().now());

@@ -261,12 +261,15 @@ fn a_desk_takes_what_it_gets_and_plays_it_while_the_page_goes_on() {
     let names: Vec<&str> = table.rows.iter().map(|row| row.name.as_str()).collect();
     assert_eq!(names, ["Ada", "Grace", "handin=1.lost"], "sorted by name");
     assert_eq!(table.bars[0].choices[1], ("None".into(), 2, 2));
-    // One of them is watched; one's own lab stays.
+    // Both are watched; one's own lab stays.
     let link = table.rows[0].link.clone().expect("it has a run");
-    browser.send(&mut session, Msg::Desk(desk::DeskMsg::Watch(link)));
-    browser.settle(&mut session);
+    let own = session.shelf.open().lab;
+    for link in table.rows[1].link.clone().into_iter().chain([link]) {
+        browser.send(&mut session, Msg::Desk(desk::DeskMsg::Watch(link)));
+        browser.settle(&mut session);
+    }
     let guest = session.guest.as_ref().expect("it is somebody's");
-    assert!(guest.before.is_some_and(|lab| session.shelf.get(lab).is_some()));
+    assert!(guest.before == Some(own) && session.shelf.get(own).is_some());
     assert_eq!(view::of(&session).shelf.name, "Ada: Bring it back");
     let greeting = view::of(&session).guest.and_then(|guest| guest.greeting);
     assert_eq!(greeting.as_deref(), Some("What Ada handed in: start 7001"));

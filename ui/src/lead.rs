@@ -138,7 +138,8 @@ fn greeting(guest: &Option<GuestCard>, lang: Lang, on_msg: &Callback<Msg>) -> Ht
             <p>{ says }</p>
             if card.is_hand_in {
                 <button class="btn" onclick={on_msg.reform(|_: MouseEvent| Msg::Dialog(Some(Dialog::Desk)))}>{ word(lang, "guest-to-desk") }</button>
-            } else if let Some(back) = card.back.clone() {
+            }
+            if let Some(back) = card.back.clone() {
                 <button class="btn" onclick={on_msg.reform(move |_: MouseEvent| back.clone())}>{ word(lang, "guest-back") }</button>
             }
             <button class="ib" aria-label={word(lang, "close")} title={word(lang, "close")}
