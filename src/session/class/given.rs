@@ -191,7 +191,6 @@ impl super::Class {
     /// Reads an exercise that came with its file.
     pub(super) fn take_own(&mut self, handout: &Handout) {
         if let Handout::File(text) = handout {
-            self.own_text.clone_from(text);
             (self.own, self.flaw) = match exercise(text) {
                 Ok(lesson) => (Some(lesson), None),
                 Err(flaw) => (None, Some(flaw)),
@@ -213,7 +212,7 @@ impl super::Class {
     }
     /// The text of the exercise that came with its file.
     pub fn own_text(&self) -> Option<&str> {
-        self.own.as_ref().map(|_| self.own_text.as_str())
+        self.own.as_ref().map(|own| own.text.as_str())
     }
     /// The exercise that a student was given and did not begin yet, once it is here.
     pub fn offer(&self) -> Option<&Lesson> {

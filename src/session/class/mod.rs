@@ -111,7 +111,6 @@ pub struct Class {
     pub trouble: Option<String>,
     /// An exercise that came with its file,
     own: Option<Lesson>,
-    own_text: String,
     /// or what is wrong with that file.
     pub flaw: Option<LessonFlaw>,
     /// Whether nobody looks: a hand-in is played again.
