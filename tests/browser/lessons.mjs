@@ -121,3 +121,15 @@ for (const lesson of everyLesson ? lessons : ['two-masters']) {
     });
   }
 }
+
+test('a command in a sentence is finished at the prompt', async ({ open }) => {
+  const page = await open({ path: '?embed&lesson=how-long&start=now' });
+  await page.getByRole('radio').first().check(minute);
+  for (const label of ['Lock in and run', 'To the end', 'Next: Stay below four seconds']) {
+    await page.getByRole('button', name(label)).click();
+  }
+  await page.locator('.prose .command').click();
+  await page.keyboard.type('1500');
+  const line = await page.inputValue('#cli');
+  check(line.endsWith('cluster-node-timeout 1500'), line);
+});

@@ -272,7 +272,8 @@ fn to_prompt(on_msg: &Callback<Msg>) -> Callback<MouseEvent> {
         let code =
             event.target_dyn_into::<web_sys::Element>().filter(|it| it.class_name() == "command");
         if let Some(line) = code.and_then(|code| code.text_content()) {
-            on_msg.emit(Msg::Input(line));
+            // What is typed next is a word of its own.
+            on_msg.emit(Msg::Input(line + " "));
             on_msg.emit(Msg::Prompt);
         }
     })
