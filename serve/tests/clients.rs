@@ -99,7 +99,11 @@ fn settled(served: &Served) {
     panic!("the simulated cluster does not settle");
 }
 
-/// A failover, a reshard and a partition, with calm phases between.
+/// A failover, a partition and a reshard, with calm phases between.
+///
+/// The reshard is last, since any later failover can lose the slot that moved last. 7.0.15 clears the mark of a slot
+/// that its owner did not claim (`owner_not_claiming_slot`) only when a claim differs from what it knows: to wait
+/// does not help.
 fn story(name: &str, served: &Served, client: &mut Client) {
     let node = |n: u16| (served.port + n).to_string();
     let order = |words: &[&str]| assert_eq!(served.order(served.port, words), "OK\n", "{words:?}");
@@ -110,34 +114,34 @@ fn story(name: &str, served: &Served, client: &mut Client) {
     client.phase(&said("after the failover"), 2, false, || {});
     client.phase(&said("it comes back"), 3, false, || order(&["start", &node(1)]));
     settled(served);
-    client.phase(&said("slots move"), 5, false, || reshard(served, &node(0)));
-    // Until its new owner was heard everywhere, a failover can lose the slot that moved last: 7.0.15 keeps
-    // the mark of an owner that does not claim it (`owner_not_claiming_slot`), and so do we.
-    client.phase(&said("everybody hears of it"), 2, false, || {});
     client.phase(&said("a master is cut off"), 7, true, || {
         order(&["partition", &node(2), "|", "rest"])
     });
     client.phase(&said("the way is open again"), 5, true, || order(&["heal"]));
     settled(served);
+    client.phase(&said("after the partition"), 2, false, || {});
+    client.phase(&said("slots move"), 5, false, || reshard(&node(0)));
+    settled(served);
     client.phase(&said("calm again"), 2, false, || {});
 }
 
-/// 20 slots with their keys go from node 0 to node 2.
-fn reshard(served: &Served, port: &str) {
-    let id = |n: u16| {
-        let port = (served.port + n).to_string();
-        text(&redis_cli(&["-p", &port, "CLUSTER", "MYID"]).stdout).trim().to_owned()
+/// 20 slots with their keys go from the first shard to the last.
+fn reshard(port: &str) {
+    let nodes = text(&redis_cli(&["-p", port, "CLUSTER", "NODES"]).stdout);
+    let owner = |slots: &str| {
+        let line = nodes.lines().find(|line| line.ends_with(slots));
+        line.and_then(|line| line.split(' ').next()).expect("the slots have a master")
     };
     let address = format!("127.0.0.1:{port}");
-    let (from, to) = (id(0), id(2));
+    let (from, to) = (owner(" 0-5460"), owner(" 10923-16383"));
     let run = redis_cli(&[
         "--cluster",
         "reshard",
         &address,
         "--cluster-from",
-        &from,
+        from,
         "--cluster-to",
-        &to,
+        to,
         "--cluster-slots",
         "20",
         "--cluster-yes",
