@@ -33,7 +33,7 @@ pub(super) fn yaml(root: &Path) -> Inputs {
 
 pub(super) fn env(root: &Path) -> Inputs {
     pieces(
-        &[texts(root, "tests/testdata", ".env"), texts(root, "tests/nonsense", "lines.txt")]
+        &[texts(root, "tests/testdata", ".env"), texts(root, "tests/engine/nonsense", "lines.txt")]
             .concat(),
         3,
     )
@@ -49,7 +49,7 @@ pub(super) fn conf(root: &Path) -> Inputs {
 pub(super) fn scripts(root: &Path) -> Inputs {
     let all = texts(root, "tests/testdata/shell", ".txt").concat().replace("\n> ", "\n");
     let scripts = all.split("\n$ ").filter_map(|case| case.split("\n  ").next());
-    [inputs(scripts), pieces(&texts(root, "tests/nonsense", "script.txt"), 1)].concat()
+    [inputs(scripts), pieces(&texts(root, "tests/engine/nonsense", "script.txt"), 1)].concat()
 }
 
 pub(super) fn states(root: &Path) -> Inputs {
@@ -134,7 +134,7 @@ pub(super) fn hand_ins(root: &Path) -> Inputs {
 
 pub(super) fn messages(root: &Path) -> Inputs {
     let lessons = texts(root, "www/lessons/en", ".md").concat();
-    let shell = texts(root, "tests", "page_shell.rs").concat();
+    let shell = texts(root, "tests/page", "shell.rs").concat();
     let lines = lessons.split(['\n', '`']).chain(shell.split('"'));
     let lines = lines.filter(|line| line.starts_with("docker ") || line.starts_with("redis-cli "));
     let runs = lines.map(|line| json!({"id": 1, "do": "run", "line": line}));
@@ -207,11 +207,10 @@ fn inputs(all: impl IntoIterator<Item = impl Into<Vec<u8>>>) -> Inputs {
 }
 
 fn texts(root: &Path, folder: &str, end: &str) -> Vec<String> {
-    under(&root.join(folder))
-        .iter()
-        .filter(|path| has_end(path, end))
-        .map(|path| text(path))
-        .collect()
+    let mut files = under(&root.join(folder));
+    files.retain(|path| has_end(path, end));
+    assert!(!files.is_empty(), "the seeds in {folder}/*{end} have moved");
+    files.iter().map(|path| text(path)).collect()
 }
 
 fn has_end(path: &Path, end: &str) -> bool {
