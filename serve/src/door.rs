@@ -34,11 +34,14 @@ const TOLD_BUSY: usize = 32 * 1024;
 const TRY_AGAIN: Duration = Duration::from_millis(100);
 
 /// Opens and closes doors until there is nobody left who asks.
-pub(crate) async fn keep(mut knocks: UnboundedReceiver<PortChange>, world: Sender<SocketEvent>) {
+pub(crate) async fn keep(
+    mut port_changes: UnboundedReceiver<PortChange>,
+    world: Sender<SocketEvent>,
+) {
     let sockets = Arc::new(AtomicU64::new(0));
     let seats = Arc::new(Semaphore::new(MOST_SOCKETS));
     let mut open: BTreeMap<SocketAddr, JoinHandle<()>> = BTreeMap::new();
-    while let Some((doorway, wanted)) = knocks.recv().await {
+    while let Some((doorway, wanted)) = port_changes.recv().await {
         if let Some(before) = open.remove(&doorway.here) {
             before.abort();
             // The port is free when the task is gone; that it was cancelled is no news.

@@ -149,13 +149,6 @@ fn play_all(lesson: &Lesson, found: &[Found]) -> ClassMarks {
 fn play(lesson: &Lesson, hand: HandIn) -> Result<Grade, Trouble> {
     /// Events between two looks at how many there were.
     const PIECE: u64 = 50_000;
-    let play = || {
-        let mut grading = Grading::new(lesson, hand);
-        loop {
-            if let Some(came) = grading.go_on(PIECE) {
-                return came;
-            }
-        }
-    };
+    let play = || Grading::new(lesson, hand).finish(PIECE);
     catch_unwind(std::panic::AssertUnwindSafe(play)).unwrap_or(Err(Trouble::Impossible))
 }

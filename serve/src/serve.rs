@@ -16,8 +16,9 @@ pub(crate) fn run(options: &ServeOptions) -> Result<(), String> {
         // The world opens the doors; whether they can be is better known now.
         TcpListener::bind(doorway.here).map_err(|error| format!("{}: {error}", doorway.here))?;
     }
-    let (knocks, knocked) = unbounded_channel();
-    let simulation = Simulation::boot(&plan, options.seed, options.speed, options.prints, knocks)?;
+    let (port_changes, knocked) = unbounded_channel();
+    let simulation =
+        Simulation::boot(&plan, options.seed, options.speed, options.prints, port_changes)?;
     tell(&plan, options);
     let (to_world, messages) = mpsc::channel();
     let world = thread::spawn(move || simulation.run(&messages));

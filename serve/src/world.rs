@@ -155,7 +155,7 @@ pub(crate) struct Simulation {
     talks: BTreeMap<SocketId, RealConnection>,
     sockets: BTreeMap<ClientId, SocketId>,
     doors: Vec<(PortMap, bool)>,
-    knocks: UnboundedSender<PortChange>,
+    port_changes: UnboundedSender<PortChange>,
     /// Who waits for which packet, and until when.
     catches: Vec<(ClientId, Catch, Time)>,
 }
@@ -167,7 +167,7 @@ impl Simulation {
         seed: Seed,
         speed: f64,
         prints: Prints,
-        knocks: UnboundedSender<PortChange>,
+        port_changes: UnboundedSender<PortChange>,
     ) -> Result<Simulation, String> {
         let world = World::new(&plan.spec, seed);
         let mut simulation = Simulation {
@@ -180,7 +180,7 @@ impl Simulation {
             talks: BTreeMap::new(),
             sockets: BTreeMap::new(),
             doors: plan.doorways.iter().map(|&doorway| (doorway, false)).collect(),
-            knocks,
+            port_changes,
             catches: Vec::new(),
         };
         if let Some(create) = &plan.create {
@@ -436,7 +436,7 @@ impl Simulation {
             if wanted != *open {
                 *open = wanted;
                 // Without the sockets nothing is left to serve.
-                _ = self.knocks.send((*doorway, wanted));
+                _ = self.port_changes.send((*doorway, wanted));
             }
         }
     }

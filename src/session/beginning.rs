@@ -123,9 +123,7 @@ fn is_whole(world: &World, servers: &[ContainerIx]) -> bool {
 /// Whether a replica still waits for the keys of a master that runs.
 fn is_copying(world: &World) -> bool {
     world.nodes().any(|(_, node)| {
-        let cluster = node.cluster();
-        let master =
-            cluster.me().master().and_then(|master| world.had_id(cluster.peer(master).id()));
+        let master = node.cluster().my_master().and_then(|id| world.had_id(id));
         master.is_some_and(|ix| world.node(ix).is_some()) && !node.replication().link_is_up()
     })
 }

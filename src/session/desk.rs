@@ -93,23 +93,7 @@ impl Session {
                 self.desk.sorted = (column, by == column && !turned);
             }
             DeskMsg::Save(text) => self.wish(Wish::Save { name: "slotlab-class.csv".into(), text }),
-            DeskMsg::Watch(link) => {
-                let open = self.shelf.open().lab;
-                let is_own = self.guest.as_ref().is_none_or(|guest| guest.student.is_none());
-                if is_own {
-                    self.desk.own = self
-                        .class
-                        .at
-                        .as_ref()
-                        .map_or(Some(open), |at| at.back.map(|spot| spot.lab));
-                }
-                self.open_recording(&link);
-                let mut grades = self.desk.marks.0.iter().filter_map(|own| own.came.as_ref().ok());
-                self.desk.watches = grades.find_map(|grade| {
-                    let task = grade.tasks.iter().find(|task| task.link == link)?;
-                    Some((grade.hand.name.clone(), task.way.clone()))
-                });
-            }
+            DeskMsg::Watch(link) => self.watch_hand_in(&link),
             DeskMsg::Clear => self.desk.clear(),
         }
     }
@@ -152,6 +136,24 @@ impl Session {
         self.desk.exercise.is_some()
     }
 
+    /// Whether the run on the page is a student's.
+    pub fn shows_hand_in(&self) -> bool {
+        self.guest.as_ref().is_some_and(|guest| guest.student.is_some())
+    }
+    fn watch_hand_in(&mut self, link: &str) {
+        if !self.shows_hand_in() {
+            self.desk.own = match &self.class.at {
+                Some(lesson) => lesson.back.map(|spot| spot.lab),
+                None => Some(self.shelf.open().lab),
+            };
+        }
+        self.open_recording(link);
+        let mut grades = self.desk.marks.0.iter().filter_map(|own| own.came.as_ref().ok());
+        self.desk.watches = grades.find_map(|grade| {
+            let task = grade.tasks.iter().find(|task| task.link == link)?;
+            Some((grade.hand.name.clone(), task.way.clone()))
+        });
+    }
     /// A run that was opened to be watched begins.
     pub(super) fn watch_from_start(&mut self) {
         let (Some(student), Some(run), Some(guest)) =

@@ -81,9 +81,8 @@ impl Session {
             spot = Some(open).filter(|open| kept.lab.is_none_or(|lab| LabId(lab) == open.lab));
         }
         let of_step = || self.shelf.last_run(LabId(kept.lab?));
-        let latest = || self.shelf.used().iter().find_map(|(lab, _)| self.shelf.last_run(*lab));
         let known = |spot: &Spot| self.shelf.get(spot.lab).is_some();
-        let spot = spot.filter(known).or_else(of_step).or_else(latest)?;
+        let spot = spot.filter(known).or_else(of_step).or_else(|| self.shelf.latest())?;
         if noted("trial") {
             self.notice = Some(Notice::Stopped);
             self.shelf.stop(spot);

@@ -12,9 +12,9 @@ pub fn address(world: &World, node: ContainerIx) -> String {
 /// How a shell on the host talks to a server.
 pub fn shell_to(world: &World, node: ContainerIx) -> String {
     let at: SocketAddrV4 = world.door_from(Place::Host, node);
-    match at.ip().is_loopback() {
-        true => format!("redis-cli -p {}", at.port()),
-        false if at.port() == 6379 => format!("redis-cli -h {}", at.ip()),
-        false => format!("redis-cli -h {} -p {}", at.ip(), at.port()),
+    match (at.ip(), at.port()) {
+        (ip, port) if ip.is_loopback() => format!("redis-cli -p {port}"),
+        (ip, 6379) => format!("redis-cli -h {ip}"),
+        (ip, port) => format!("redis-cli -h {ip} -p {port}"),
     }
 }

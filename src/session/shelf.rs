@@ -103,6 +103,10 @@ impl Shelf {
         used.arrange_by(|(id, lab)| (std::cmp::Reverse(lab.date), *id));
         used
     }
+    /// The last run of the lab in which something was done last.
+    pub(super) fn latest(&self) -> Option<Spot> {
+        self.used().iter().find_map(|(lab, _)| self.last_run(*lab))
+    }
     /// A lab.
     pub fn get(&self, lab: LabId) -> Option<&Lab> {
         self.labs.get(&lab)

@@ -7,7 +7,6 @@
 
 use crate::session::shell::address;
 use crate::shapes::Spec;
-use crate::shapes::config::EndpointType;
 use crate::shapes::spec::{Container, ContainerIx, Program};
 use crate::sim::{ClientId, EntryId, Place, World};
 use std::collections::BTreeMap;
@@ -165,10 +164,9 @@ pub(super) fn tells_inner_name(spec: &Spec, node: ContainerIx) -> bool {
     else {
         return false;
     };
-    let mut names =
-        spec.namespaces.get(usize::from(namespace.0)).into_iter().flat_map(|own| &own.names);
-    server.config.preferred_endpoint_type == EndpointType::Hostname
-        && names.any(|name| server.config.announce_hostname.as_ref() == Some(name))
+    let name = server.config.endpoint_name();
+    name.zip(spec.namespaces.get(usize::from(namespace.0)))
+        .is_some_and(|(name, own)| own.names.contains(name))
 }
 
 /// Whether these arguments run a command of `--cluster`.

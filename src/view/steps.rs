@@ -72,8 +72,7 @@ pub(super) const WRITE: &str = "set score 42";
 /// The steps of a session; None if they were closed, or would not be true.
 pub fn draw(session: &Session, members: &Members) -> Option<StepsView> {
     // Beside a hand-in they would be taken for the student's.
-    let is_own = session.guest.as_ref().is_none_or(|guest| guest.student.is_none());
-    let run = session.run.as_ref().filter(|_| session.steps.shown && is_own)?;
+    let run = session.run.as_ref().filter(|_| session.steps.shown && !session.shows_hand_in())?;
     if let Some(lesson) = lesson::draw(session) {
         return Some(lesson);
     }

@@ -106,12 +106,7 @@ fn grade(hand: HandIn) -> Result<Grade, Trouble> {
 }
 
 fn grade_for(exercise: &Lesson, hand: HandIn) -> Result<Grade, Trouble> {
-    let mut grading = Grading::new(exercise, hand);
-    loop {
-        if let Some(came) = grading.go_on(5_000) {
-            return came;
-        }
-    }
+    Grading::new(exercise, hand).finish(5_000)
 }
 
 #[test]

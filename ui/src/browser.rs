@@ -234,6 +234,7 @@ fn see(id: &str, at_top: bool) {
     // The button that brought it is gone, or out of sight now.
     if is_on("body") || is_focus_scrolled_away().unwrap_or(false) {
         focus(id);
+        // To take the focus may have scrolled.
         scroll_to(id, at_top);
     }
 }

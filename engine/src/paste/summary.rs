@@ -54,7 +54,7 @@ impl Summary {
             views: pasted.views.len(),
             nodes: nodes.len(),
             masters: count(&|node| !node.flags.has(Flags::REPLICA)),
-            failed: count(&|node| node.flags.has(Flags::FAIL.with(Flags::PFAIL))),
+            failed: count(&|node| !is_well(node)),
             open: open
                 .filter(|open| {
                     matches!(open.way, SlotDirection::Migrating | SlotDirection::Importing)

@@ -230,6 +230,12 @@ impl Default for Config {
 }
 
 impl Config {
+    /// Its announced hostname, if that is what redirections name.
+    pub fn endpoint_name(&self) -> Option<&String> {
+        self.announce_hostname
+            .as_ref()
+            .filter(|_| self.preferred_endpoint_type == EndpointType::Hostname)
+    }
     /// The bus port: `cluster-port`, or the client port + 10000.
     pub fn bus_port(&self) -> u16 {
         if self.cluster_port == 0 { self.port.saturating_add(10_000) } else { self.cluster_port }

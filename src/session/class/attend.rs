@@ -217,9 +217,9 @@ impl Session {
         let Some(LessonVisit { mut back, given, .. }) = self.visit().cloned() else { return };
         self.forget_lesson();
         // An exercise that came as an address was begun over a lab that nobody has seen.
-        let used = self.shelf.used();
-        if given.is_some() && back.is_none_or(|spot| used.iter().all(|(lab, _)| *lab != spot.lab)) {
-            back = used.iter().find_map(|(lab, _)| self.shelf.last_run(*lab)).or(back);
+        let is_used = |spot: Spot| self.shelf.get(spot.lab).is_some_and(|lab| lab.is_used());
+        if given.is_some() && !back.is_some_and(is_used) {
+            back = self.shelf.latest().or(back);
         }
         self.show(None);
         match back.filter(|spot| self.shelf.get(spot.lab).is_some()) {

@@ -129,6 +129,15 @@ impl Grading {
         Grading { exercise, session, grade, next: None, playing: None, left: MOST_EVENTS }
     }
 
+    /// Plays it to its end, in pieces of so many events, where nobody waits for a frame.
+    pub fn finish(mut self, piece: u64) -> Result<Grade, Trouble> {
+        loop {
+            if let Some(came) = self.go_on(piece) {
+                return came;
+            }
+        }
+    }
+
     /// Plays on, about so many events; what came of it, once it is known.
     pub fn go_on(&mut self, events: u64) -> Option<Result<Grade, Trouble>> {
         if let Some(playing) = self.playing.take() {

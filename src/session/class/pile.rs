@@ -56,12 +56,7 @@ impl LentPaper {
     /// Plays it to its end.
     pub fn grade(self) -> GradedPaper {
         let exercise = read(OWN, &self.exercise).expect("it was read before it was lent");
-        let mut grading = Grading::new(&exercise, self.hand);
-        loop {
-            if let Some(came) = grading.go_on(PIECE) {
-                return GradedPaper { number: self.number, came };
-            }
-        }
+        GradedPaper { number: self.number, came: Grading::new(&exercise, self.hand).finish(PIECE) }
     }
 }
 

@@ -46,7 +46,7 @@ pub fn offer(run: &Run, front: Foreground, follow: bool) -> Option<Suggestion> {
     if let Some(create) = create(run).filter(|_| may_type(run, front)) {
         return Some(Suggestion::Line(create));
     }
-    if let Some(line) = past_the_door(run, follow).filter(|_| may_type(run, front)) {
+    if let Some(line) = reconnect_line(run, follow).filter(|_| may_type(run, front)) {
         return Some(Suggestion::Line(line));
     }
     match front {
@@ -159,7 +159,7 @@ pub fn way_in(run: &Run, node: ContainerIx, follow: bool) -> Option<String> {
 }
 
 /// How to ask again after a password was missed, or a redirection named somebody whom only containers know.
-fn past_the_door(run: &Run, follow: bool) -> Option<String> {
+fn reconnect_line(run: &Run, follow: bool) -> Option<String> {
     let (log, spec) = (run.log(), run.world().spec());
     let &typed = until(run.index().typed(), log.len()).last()?;
     let &shown = until(run.index().terminals(), log.len()).last().filter(|at| typed < **at)?;

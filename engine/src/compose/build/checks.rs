@@ -170,11 +170,7 @@ fn published(server: &Seen, servers: &[Seen], spaces: &Spaces, remarks: &mut Rem
     }
     if config.preferred_endpoint_type != EndpointType::Ip {
         // Clients are told no address at all.
-        let told = config
-            .announce_hostname
-            .as_ref()
-            .filter(|_| config.preferred_endpoint_type == EndpointType::Hostname);
-        if let Some(name) = told.filter(|name| namespace.names.contains(name)) {
+        if let Some(name) = config.endpoint_name().filter(|name| namespace.names.contains(name)) {
             let at = server.built.place("cluster-preferred-endpoint-type");
             remarks.add_once(at, Code::AnnounceInnerName, [("name", name.clone())]);
         }

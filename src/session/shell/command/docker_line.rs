@@ -6,6 +6,7 @@ use crate::session::shell::command::options::{first_name, flags, has, inside, li
 use crate::session::shell::command::{
     ConsoleCommand, DockerTool, Errand, Logs, Unknown, Verb, compose_line, no_such,
 };
+use crate::session::shell::tables;
 use crate::shapes::Spec;
 use crate::shapes::spec::ContainerIx;
 
@@ -43,11 +44,7 @@ pub(super) fn read(words: &[String], spec: &Spec) -> ConsoleCommand {
 pub(super) fn container(spec: &Spec, name: &str) -> Option<ContainerIx> {
     let all = || (0..).map(ContainerIx).zip(&spec.containers);
     let named = all().find(|(_, own)| own.name == name);
-    let by_id = || {
-        all().find(|(ix, _)| {
-            4 <= name.len() && crate::session::shell::tables::id(spec, *ix).starts_with(name)
-        })
-    };
+    let by_id = || all().find(|(ix, _)| 4 <= name.len() && tables::id(spec, *ix).starts_with(name));
     named.or_else(by_id).map(|(ix, _)| ix)
 }
 
