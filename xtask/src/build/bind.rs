@@ -28,10 +28,15 @@ impl Program {
         page.join("pkg").join(format!("{}{end}", self.name))
     }
 
+    /// Its file as cargo left it in `built`.
+    pub(super) fn linked(&self, built: &Path) -> PathBuf {
+        built.join(self.bin).with_extension("wasm")
+    }
+
     /// Writes it into the page's folder, as a module that a browser loads without a bundler. `built` is where cargo
     /// left it; what has not changed since the last time is only copied.
     pub(super) fn bind(&self, built: &Path, page: &Path) -> Result<()> {
-        let wasm = built.join(self.bin).with_extension("wasm");
+        let wasm = self.linked(built);
         let bound = built.join("bound").join(self.name);
         let changed = |path: &Path| path.metadata().and_then(|file| file.modified()).ok();
         if changed(&self.file(&bound, ".js")) <= changed(&wasm) {

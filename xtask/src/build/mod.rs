@@ -21,7 +21,7 @@ mod visit;
 
 use std::ffi::OsString;
 use std::fs;
-use std::path::Path;
+use std::path::{Path, PathBuf};
 
 use anyhow::{Context, Result};
 use lexopt::prelude::*;
@@ -107,6 +107,7 @@ pub(crate) fn dist(whom: For, home: Option<&str>) -> Result<()> {
     let next = project::target().join("dist-next");
     say::step("Writing its JavaScript with wasm-bindgen", || assemble(profile, &next))?;
     if whom == For::Readers {
+        split::join_data(&next)?;
         shrink::all(&PROGRAMS.map(|program| program.file(&next, bind::WASM)))?;
     }
     texts::join_styles(&next)?;
@@ -116,7 +117,7 @@ pub(crate) fn dist(whom: For, home: Option<&str>) -> Result<()> {
     let single = say::step("Packing the page into one file", || single::of(&next))?;
     first::draw(&next)?;
     if whom == For::Readers {
-        split::page(&next)?;
+        split::page(&next, &built(profile))?;
     }
     first::weigh(&next)?;
     keeper::announce(&next)?;
@@ -143,6 +144,8 @@ fn compile(more: &[&str]) -> std::process::Command {
     if more.contains(&"release") {
         // What only shows the cluster is as small as it can be.
         cargo.args(["--config", "profile.release.opt-level=\"z\""]);
+        let flags = format!("target.wasm32-unknown-unknown.rustflags={:?}", split::RUSTFLAGS);
+        cargo.args(["--config", &flags]);
     }
     for program in &PROGRAMS {
         cargo.args(["--package", program.package, "--bin", program.bin]);
@@ -151,11 +154,15 @@ fn compile(more: &[&str]) -> std::process::Command {
     cargo
 }
 
+/// Where cargo leaves the programs.
+fn built(profile: &str) -> PathBuf {
+    project::target().join("wasm32-unknown-unknown").join(profile)
+}
+
 /// Puts the compiled page and the hand-written files together in `folder`.
 fn assemble(profile: &str, folder: &Path) -> Result<()> {
     files::empty(folder)?;
-    let built = project::target().join("wasm32-unknown-unknown").join(profile);
-    PROGRAMS.iter().try_for_each(|program| program.bind(&built, folder))?;
+    PROGRAMS.iter().try_for_each(|program| program.bind(&built(profile), folder))?;
     fs::copy(project::root().join("index.html"), folder.join("index.html"))
         .context("cannot copy index.html")?;
     files::copy(&project::root().join("www"), &folder.join("www"))?;

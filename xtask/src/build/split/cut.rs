@@ -1,12 +1,13 @@
 //! A wasm program in two, by functions.
 //!
-//! The first part has all of the memory and the tables. Of a function that is not in it there is a stub, which asks the
+//! The first part has the memory and the tables. Of a function that is not in it there is a stub, which asks the
 //! page for the rest (`rest.load`) if that is not there yet, and calls the real one through a table of its own. The
 //! rest imports whatever it needs from the first part (`first`), and fills that table when it begins.
 //!
 //! Both parts begin as copies of the whole program, whose things are then in the same order.
 
 use std::collections::BTreeSet;
+use std::ops::Range;
 
 use anyhow::{Context, Result};
 use walrus::ir::{Const, GlobalSet, UnaryOp, Value, Visitor, dfs_in_order};
@@ -19,7 +20,7 @@ use walrus::{
 /// What the rest calls the first part.
 const FIRST: &str = "first";
 
-fn parse(program: &[u8]) -> Result<Module> {
+pub(super) fn parse(program: &[u8]) -> Result<Module> {
     let mut config = ModuleConfig::new();
     config.generate_producers_section(false).generate_name_section(false);
     config.parse(program)
@@ -48,11 +49,12 @@ pub(super) fn traced(program: &[u8]) -> Result<Vec<u8>> {
 }
 
 /// The part with the functions at these places, and the rest. What they call and has at most `trifle` instructions
-/// stays with them.
+/// stays with them, and those `constants` that they can reach.
 pub(super) fn cut(
     program: &[u8],
     used: &BTreeSet<usize>,
     trifle: u64,
+    constants: Vec<Range<usize>>,
 ) -> Result<(Vec<u8>, Vec<u8>)> {
     let (mut first, mut rest) = (parse(program)?, parse(program)?);
     let all = functions(&first);
@@ -81,6 +83,7 @@ pub(super) fn cut(
         }
     }
     passes::gc::run(&mut first);
+    super::data::share_out(&mut first, &mut rest, constants)?;
     Ok((first.emit_wasm(), rest.emit_wasm()))
 }
 
@@ -235,7 +238,8 @@ mod tests {
 
     #[test]
     fn what_is_not_used_first_goes_and_shares_the_memory() {
-        let (first, rest) = cut(&program(), &BTreeSet::from([0]), 0).expect("it can be cut");
+        let (first, rest) =
+            cut(&program(), &BTreeSet::from([0]), 0, Vec::new()).expect("it can be cut");
         let (imports, exports) = names(&first);
         assert_eq!(imports, ["rest.load"]);
         assert_eq!(exports, ["one", "memory", "rest_there", "rest_table", "2"]);
@@ -244,7 +248,8 @@ mod tests {
 
     #[test]
     fn a_trifle_stays_with_who_calls_it() {
-        let (_, rest) = cut(&program(), &BTreeSet::from([0]), 2).expect("it can be cut");
+        let (_, rest) =
+            cut(&program(), &BTreeSet::from([0]), 2, Vec::new()).expect("it can be cut");
         assert!(functions(&parse(&rest).expect("it is wasm")).is_empty());
     }
 

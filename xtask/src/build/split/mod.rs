@@ -4,9 +4,10 @@
 //! they are is not guessed: a traced copy of the page plays the first minute in a browser (`first-minute.mjs`). The rest
 //! is fetched as soon as the page runs; whatever needs it before waits for it (`rest.js`).
 //!
-//! Absent: how a program is cut (`cut`).
+//! Absent: how a program is cut (`cut`), and its memory (`data`).
 
 mod cut;
+mod data;
 
 use std::collections::BTreeSet;
 use std::fs;
@@ -27,8 +28,29 @@ const TRIFLE: u64 = 60;
 /// What the written JavaScript needs more.
 const LOADER: &str = include_str!("rest.js");
 
+/// What leaves a program such that it can be cut well.
+pub(super) const RUSTFLAGS: [&str; 4] = [
+    // LLVM puts a function that has one caller into that, up to 3,000 instructions, and with it every dialog into the
+    // first view. That bonus has no option; so what is weighed against it counts twenty times.
+    "-Cllvm-args=-inline-instr-cost=100",
+    "-Cllvm-args=-inline-call-penalty=500",
+    "-Cllvm-args=-inlinehint-threshold=3000",
+    // Each constant is a segment of its own, which tells where it ends.
+    "-Clink-arg=--no-merge-data-segments",
+];
+
+/// Joins the segments that [`RUSTFLAGS`] kept apart: each has a header.
+pub(super) fn join_data(folder: &Path) -> Result<()> {
+    for file in PROGRAMS.map(|program| program.file(folder, WASM)) {
+        let mut module = cut::parse(&fs::read(&file)?)?;
+        data::Image::of(&module).fill(&mut module)?;
+        fs::write(&file, module.emit_wasm())?;
+    }
+    Ok(())
+}
+
 /// Cuts the programs of the page in `folder`. Without Node or a browser they stay whole, and the page only opens later.
-pub(super) fn page(folder: &Path) -> Result<()> {
+pub(super) fn page(folder: &Path, built: &Path) -> Result<()> {
     let used = say::step("Playing the first minute, to see what it needs", || used(folder))?;
     let Some(used) = used else {
         say::note(
@@ -40,7 +62,8 @@ pub(super) fn page(folder: &Path) -> Result<()> {
         let used: Result<BTreeSet<usize>, _> = used.split_whitespace().map(str::parse).collect();
         let used = used.context("first-minute.mjs prints numbers")?;
         let (file, script) = (program.file(folder, WASM), program.file(folder, ".js"));
-        let (first, rest) = cut::cut(&fs::read(&file)?, &used, TRIFLE)?;
+        let constants = data::large_constants(&cut::parse(&fs::read(program.linked(built))?)?);
+        let (first, rest) = cut::cut(&fs::read(&file)?, &used, TRIFLE, constants)?;
         fs::write(&script, with_loader(&fs::read_to_string(&script)?, program.name)?)?;
         fs::write(&file, first)?;
         fs::write(program.file(folder, REST), rest)?;
