@@ -15,7 +15,7 @@ use crate::programs::Programs;
 use crate::record::Record;
 use crate::split::{RequestPiece, Splitter};
 use bytes::Bytes;
-use slotlab::script::{Catch, is_settled, line};
+use slotlab::script::{Catch, line};
 use slotlab::sim::service::Samples;
 use slotlab::sim::{Action, ClientId, Done, Entry, Log, OutsideReply, Refusal, What, World};
 use slotlab::story::Stories;
@@ -204,7 +204,7 @@ impl Simulation {
         if code != Some(0) {
             return Err(text.trim_end().to_owned());
         }
-        while !is_settled(&self.world) && self.world.now() < limit {
+        while !self.world.is_settled() && self.world.now() < limit {
             let next = self.world.now() + Millis(50);
             self.world.run_until(next, &mut self.ears);
         }

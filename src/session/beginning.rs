@@ -88,7 +88,7 @@ impl Finding {
             if servers.iter().any(|&ix| is_down(ix)) && servers.iter().all(is_there) {
                 let serves = *self.serves.get_or_insert(now + SETTLED);
                 self.made = now.max(serves);
-                return (now < self.end && is_copying(world)).then_some(now + LOOK);
+                return (now < self.end && world.is_copying()).then_some(now + LOOK);
             }
             // One that waits for ever to be joined is as far as it comes once its slots are handed out.
             let running = servers.iter().filter(|&&ix| world.node(ix).is_some()).count();
@@ -96,34 +96,11 @@ impl Finding {
             if self.most < all {
                 (self.made, self.most) = (now, all);
             }
-            if is_whole(world, servers) {
+            if world.is_whole(servers) {
                 self.made = now;
                 return None;
             }
         }
         (now < self.end).then_some(now + LOOK)
     }
-}
-
-/// Whether every server sees the cluster as ok, and has slots or a copy of its master's keys.
-fn is_whole(world: &World, servers: &[ContainerIx]) -> bool {
-    servers.iter().all(|&ix| {
-        world.node(ix).is_some_and(|node| {
-            let me = node.cluster().me();
-            let has_part = if me.is_replica() {
-                node.replication().link_is_up()
-            } else {
-                !me.slots().is_empty()
-            };
-            node.cluster().state_ok() && has_part
-        })
-    })
-}
-
-/// Whether a replica still waits for the keys of a master that runs.
-fn is_copying(world: &World) -> bool {
-    world.nodes().any(|(_, node)| {
-        let master = node.cluster().my_master().and_then(|id| world.had_id(id));
-        master.is_some_and(|ix| world.node(ix).is_some()) && !node.replication().link_is_up()
-    })
 }

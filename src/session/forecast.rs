@@ -121,22 +121,12 @@ impl Forecast {
                 _ = self.world.apply(&action, &mut ());
                 continue;
             }
-            if self.end <= stop || has_formed(&self.world, &self.servers) {
+            if self.end <= stop || self.world.has_formed(&self.servers) {
                 return Some(parts_now(&self.world, &self.servers));
             }
             self.next_look = stop + LOOK;
         }
     }
-}
-
-/// Whether every server sees the cluster as ok and has a part in it.
-fn has_formed(world: &World, servers: &[ContainerIx]) -> bool {
-    servers.iter().all(|&ix| {
-        world.node(ix).is_some_and(|node| {
-            let me = node.cluster().me();
-            node.cluster().state_ok() && (me.is_replica() || !me.slots().is_empty())
-        })
-    })
 }
 
 /// What each server is now.

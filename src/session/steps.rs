@@ -73,7 +73,7 @@ impl Steps {
     pub fn progress(&self, run: &Run) -> Option<StepsProgress> {
         let service = run.world().service();
         let Some((key, home)) = &self.home else {
-            return is_whole(run, &service).then_some(StepsProgress::Write);
+            return can_fail_over(run, &service).then_some(StepsProgress::Write);
         };
         let (key, home) = (key.clone(), *home);
         let span = service.of(Slot::of(key.as_bytes()));
@@ -88,7 +88,7 @@ impl Steps {
                 Some(StepsProgress::Done { key, successor: owner })
             }
             // Until every master has heard of it, whoever asks one of the others is still refused.
-            SlotAnswer::Served if !all_agree(run, &service) => {
+            SlotAnswer::Served if !run.world().is_ok_for(&service.owners()) => {
                 Some(StepsProgress::Watch { key, master: home })
             }
             SlotAnswer::Served => Some(StepsProgress::Read { key, successor: owner }),
@@ -110,7 +110,8 @@ impl Steps {
         }
         let service = run.world().service();
         let owner = service.of(Slot::of(key.as_bytes())).owner;
-        if let Some(home) = owner.filter(|owner| has(run, *owner, &key) && is_whole(run, &service))
+        if let Some(home) =
+            owner.filter(|owner| has(run, *owner, &key) && can_fail_over(run, &service))
         {
             self.home = Some((key, home));
         }
@@ -118,7 +119,7 @@ impl Steps {
 }
 
 /// Whether all slots are served, and every master has a replica that has copied: what the steps promise.
-fn is_whole(run: &Run, service: &Service) -> bool {
+fn can_fail_over(run: &Run, service: &Service) -> bool {
     let copied = |owner: ContainerIx| {
         let id = run.world().node(owner).map(|node| node.cluster().myself());
         run.world().nodes().any(|(_, node)| {
@@ -129,12 +130,6 @@ fn is_whole(run: &Run, service: &Service) -> bool {
     };
     service.spans.iter().all(|span| span.answer == SlotAnswer::Served)
         && service.owners().into_iter().all(copied)
-}
-
-/// Whether every master sees the cluster as ok.
-fn all_agree(run: &Run, service: &Service) -> bool {
-    let agrees = |ix| run.world().node(ix).is_some_and(|node| node.cluster().state_ok());
-    service.owners().into_iter().all(agrees)
 }
 
 fn has(run: &Run, ix: ContainerIx, key: &str) -> bool {

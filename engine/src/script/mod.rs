@@ -33,7 +33,6 @@ pub use directives::{DIRECTIVES, Directive};
 pub use flaw::{flaw, refusal};
 pub use live::{ScriptRequest, live};
 pub use marks::{fingerprint, line, load_report, sentence, who, write_told};
-pub use moves::is_settled;
 pub use story::told;
 
 use crate::compose::Files;

@@ -3,10 +3,8 @@
 use crate::script::marks::line;
 use crate::script::words::{Words, span_us};
 use crate::script::{Runner, ScriptError};
-use crate::sim::World;
 use crate::timeline::LaneId;
 use crate::words::Millis;
-use crate::words::order::Arrange;
 
 /// How long `until` and `settle` wait, in microseconds.
 const PATIENCE_US: u64 = 120_000_000;
@@ -59,7 +57,7 @@ impl Runner {
         let start = history.now();
         let limit = start.plus_micros(PATIENCE_US);
         while history.now() < limit {
-            if is_settled(history.world()) {
+            if history.world().is_settled() {
                 let took = history.now().since(start);
                 return Ok(format!("all is well after {took}\n"));
             }
@@ -129,23 +127,4 @@ impl Runner {
             Err(format!("there is no lane {lane}"))
         }
     }
-}
-
-/// Whether all nodes that run see the cluster as ok and each other as they are.
-pub fn is_settled(world: &World) -> bool {
-    let mut views = world.nodes().map(|(_, node)| {
-        let cluster = node.cluster();
-        let owners: Vec<_> = cluster
-            .topology()
-            .nodes
-            .iter()
-            .map(|n| (n.id, n.master, n.slots.to_string()))
-            .collect();
-        let mut owners = owners;
-        owners.arrange(Ord::cmp);
-        let synced = !cluster.is_replica() || node.replication().link_is_up();
-        (cluster.state_ok() && synced).then_some(owners)
-    });
-    let Some(Some(first)) = views.next() else { return false };
-    views.all(|view| view.as_ref() == Some(&first))
 }

@@ -20,6 +20,7 @@ mod delivery;
 pub mod docker;
 pub mod entry;
 mod fault;
+mod health;
 mod ids;
 mod inbox;
 mod inside;
