@@ -32,6 +32,8 @@ mod pair;
 mod patterns;
 #[path = "support/ports.rs"]
 mod ports;
+#[path = "support/real.rs"]
+mod real;
 #[path = "differential/real.rs"]
 mod real;
 #[path = "differential/said.rs"]

@@ -8,6 +8,8 @@
 mod facts;
 #[path = "support/ports.rs"]
 mod ports;
+#[path = "support/real.rs"]
+mod real;
 #[path = "live/real.rs"]
 mod real;
 #[path = "live/talk.rs"]

@@ -1,14 +1,12 @@
 //! A connection to a real server: commands out, values back, whether asked for or not.
 
 use super::value::{Value, read};
+use crate::real;
 use slotlab::words::Argv;
 use std::io::{ErrorKind, Read, Write};
 use std::net::TcpStream;
-use std::thread::sleep;
 use std::time::{Duration, Instant};
 
-/// How often a server that does not listen yet is tried again, every 100 ms.
-const PATIENCE: usize = 200;
 /// A read looks up so often whether its patience has ended.
 const GLANCE: Duration = Duration::from_millis(50);
 
@@ -40,25 +38,16 @@ impl std::ops::AddAssign for Traffic {
 impl Socket {
     /// Connects to a port of the loopback, as soon as somebody listens.
     pub(crate) fn open(port: u16) -> Socket {
-        for _ in 0..PATIENCE {
-            if let Ok(stream) = TcpStream::connect(("127.0.0.1", port)) {
-                stream.set_nodelay(true).expect("a TCP option");
-                stream.set_read_timeout(Some(GLANCE)).expect("a TCP option");
-                let traffic = Traffic::default();
-                return Socket { stream, unread: Vec::new(), gone: false, traffic };
-            }
-            sleep(Duration::from_millis(100));
+        Socket {
+            stream: real::connect(port, GLANCE),
+            unread: Vec::new(),
+            gone: false,
+            traffic: Traffic::default(),
         }
-        panic!("redis-server does not listen at {port}");
     }
     /// Sends a command.
     pub(crate) fn send(&mut self, argv: &Argv) {
-        let mut bytes = format!("*{}\r\n", argv.len()).into_bytes();
-        for word in argv.iter() {
-            bytes.extend_from_slice(format!("${}\r\n", word.len()).as_bytes());
-            bytes.extend_from_slice(word);
-            bytes.extend_from_slice(b"\r\n");
-        }
+        let bytes = real::request(argv);
         self.traffic.sent += bytes.len() as u64;
         // If the server closed the connection, reading will tell.
         _ = self.stream.write_all(&bytes);

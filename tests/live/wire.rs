@@ -1,13 +1,10 @@
 //! A connection to a real server: a command out, the bytes of one answer back.
 
+use crate::real;
 use slotlab::words::Argv;
 use std::io::{BufRead, BufReader, Read, Write};
 use std::net::TcpStream;
-use std::thread::sleep;
 use std::time::Duration;
-
-/// How often a server that does not listen yet is tried again, every 100 ms.
-const PATIENCE: usize = 200;
 
 /// A connection.
 pub(crate) struct Wire(BufReader<TcpStream>);
@@ -15,24 +12,11 @@ pub(crate) struct Wire(BufReader<TcpStream>);
 impl Wire {
     /// Connects to a port of the loopback, as soon as somebody listens.
     pub(crate) fn open(port: u16) -> Wire {
-        for _ in 0..PATIENCE {
-            if let Ok(stream) = TcpStream::connect(("127.0.0.1", port)) {
-                stream.set_nodelay(true).expect("a TCP option");
-                stream.set_read_timeout(Some(Duration::from_secs(20))).expect("a TCP option");
-                return Wire(BufReader::new(stream));
-            }
-            sleep(Duration::from_millis(100));
-        }
-        panic!("redis-server does not listen at {port}");
+        Wire(BufReader::new(real::connect(port, Duration::from_secs(20))))
     }
     /// Sends a command and reads the answer.
     pub(crate) fn ask(&mut self, argv: &Argv) -> Vec<u8> {
-        let mut bytes = format!("*{}\r\n", argv.len()).into_bytes();
-        for word in argv.iter() {
-            bytes.extend_from_slice(format!("${}\r\n", word.len()).as_bytes());
-            bytes.extend_from_slice(word);
-            bytes.extend_from_slice(b"\r\n");
-        }
+        let bytes = real::request(argv);
         self.0.get_mut().write_all(&bytes).expect("the server is up");
         self.next()
     }

@@ -211,7 +211,7 @@ fn a_learning_system_hears_how_much_of_an_exercise_is_solved() {
     };
     door.hear(r#"{"id":1,"do":"begin","name":"Kim, Ada"}"#, &mut session);
     assert!(told(&mut door, &mut session).iter().all(|told| told["id"] != 1), "no lessons yet");
-    session.update(Msg::Class(ClassMsg::Book(Lang::En, Some(lessons()))));
+    session.update(Msg::Class(ClassMsg::Book(Lang::En, Some(crate::browser::lessons("en")))));
     let first = told(&mut door, &mut session);
     assert!(first.contains(&json!({ "id": 1 })), "{first:?}");
     let work = first.iter().find(|told| told["event"] == "work").expect("it has begun");
@@ -221,15 +221,6 @@ fn a_learning_system_hears_how_much_of_an_exercise_is_solved() {
 }
 
 /// All English lessons as the page fetches them.
-fn lessons() -> String {
-    let files = std::fs::read_dir("www/lessons/en").expect("lessons").flatten();
-    let text = |path: std::path::PathBuf| {
-        let name = path.file_stem().expect("a name").to_string_lossy().into_owned();
-        format!("=== {name}\n{}\n", std::fs::read_to_string(path).expect("UTF-8").trim_end())
-    };
-    files.map(|file| text(file.path())).collect()
-}
-
 #[test]
 fn the_faults_of_a_code_block_are_no_commands_of_redis() {
     let script = include_str!("../../embed/blocks.js");
@@ -272,7 +263,7 @@ fn an_option_that_does_not_work_is_told_once_with_where_and_why() {
         (("lesson", "two-master"), "two-masters"),
     ] {
         let (mut session, mut door) = (article(&[option], &[]), Door::default());
-        session.update(Msg::Class(ClassMsg::Book(Lang::En, Some(lessons()))));
+        session.update(Msg::Class(ClassMsg::Book(Lang::En, Some(crate::browser::lessons("en")))));
         let told = events(&mut door, &mut session, "error");
         assert!(told.len() == 1 && told[0].to_string().contains(says), "{option:?}: {told:?}");
         assert!(events(&mut door, &mut session, "error").is_empty());
@@ -283,7 +274,11 @@ fn an_option_that_does_not_work_is_told_once_with_where_and_why() {
 fn an_article_hears_what_its_reader_predicted_and_solved() {
     let (mut session, mut door) = (article(&[("lesson", "two-masters")], &[]), Door::default());
     assert!(session.take_wishes().contains(&Wish::Lessons(Lang::En)));
-    for step in [ClassMsg::Book(Lang::En, Some(lessons())), ClassMsg::Guess(0), ClassMsg::Lock] {
+    for step in [
+        ClassMsg::Book(Lang::En, Some(crate::browser::lessons("en"))),
+        ClassMsg::Guess(0),
+        ClassMsg::Lock,
+    ] {
         session.update(Msg::Class(step));
     }
     assert!(events(&mut door, &mut session, "predicted").is_empty(), "not before it was seen");
@@ -331,7 +326,11 @@ fn a_replay_plays_by_itself_and_does_not_give_its_end_away() {
 #[test]
 fn a_part_of_a_lesson_never_begins_in_the_past() {
     let mut session = article(&[("lesson", "moved")], &[]);
-    for step in [ClassMsg::Book(Lang::En, Some(lessons())), ClassMsg::Lock, ClassMsg::End] {
+    for step in [
+        ClassMsg::Book(Lang::En, Some(crate::browser::lessons("en"))),
+        ClassMsg::Lock,
+        ClassMsg::End,
+    ] {
         session.update(Msg::Class(step));
     }
     session.update(Msg::Nudge(50_000));

@@ -180,7 +180,9 @@ fn without_replicas_one_master_takes_all_down_unless_it_is_told_otherwise() {
 #[test]
 fn every_key_that_a_command_wrote_is_on_the_ring() {
     let mut session = open("tutorial-6");
-    for line in ["mset {a}1 1 {a}2 2", "setex \"my key\" 99 v", "exists nothing"] {
+    for line in
+        ["mset {a}1 1 {a}2 2", "setex \"my key\" 99 v", "exists nothing", "msetnx {a}1 1 {a}3 3"]
+    {
         session.update(Msg::Say(line.into()));
         wait(&mut session, 1);
     }

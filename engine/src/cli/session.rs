@@ -9,7 +9,7 @@
 
 use super::args::{Ended, Options, ReplyFormat, atoi};
 use super::connection::{CliConnection, OnFailure};
-use super::io::{CliAnswer, CliEnv, CliStep, Request, Then};
+use super::io::{CliAnswer, CliEnv, CliStep, Request};
 use super::issue::{issue, listen};
 use super::state::{CliPhase, Issue, SessionState, Setup};
 use super::tape::{Flow, Stop, Tape};
@@ -69,8 +69,7 @@ impl CliSession {
             Ok(_) => self.advance(),
             Err(ended) => {
                 self.tape.print(ended.stream, ended.text.clone());
-                let then = Then::Exit(ended.code);
-                CliStep { printed: self.tape.take_output(), then }
+                self.tape.step(Stop::Exit(ended.code))
             }
         }
     }
@@ -95,11 +94,7 @@ impl CliSession {
                 Err(stop) => break stop,
             }
         };
-        let then = match stop {
-            Stop::Ask(request) => Then::Ask(request),
-            Stop::Exit(code) => Then::Exit(code),
-        };
-        CliStep { printed: tape.take_output(), then }
+        tape.step(stop)
     }
 }
 

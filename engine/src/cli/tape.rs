@@ -9,7 +9,7 @@
 //! To keep re-runs short a finished part of a procedure can leave its result in place of what it heard
 //! ([`Tape::finish`]), or a procedure is cut into phases, and each ends with [`Tape::forget`].
 
-use crate::cli::io::{CliAnswer, LinkId, Output, OutputStream, Request};
+use crate::cli::io::{CliAnswer, CliStep, LinkId, Output, OutputStream, Request, Then};
 use crate::words::{Argv, Reply, Time};
 use bytes::Bytes;
 use std::any::Any;
@@ -82,9 +82,13 @@ impl Tape {
         self.delivered = 0;
         self.said = 0;
     }
-    /// Takes what was printed and not taken yet.
-    pub fn take_output(&mut self) -> Vec<Output> {
-        std::mem::take(&mut self.fresh)
+    /// What the world gets when the procedure has stopped: what was printed since the last time, and how it goes on.
+    pub fn step(&mut self, stop: Stop) -> CliStep {
+        let then = match stop {
+            Stop::Ask(request) => Then::Ask(request),
+            Stop::Exit(code) => Then::Exit(code),
+        };
+        CliStep { printed: std::mem::take(&mut self.fresh), then }
     }
     /// The moment of the last answer.
     pub fn now(&self) -> Time {

@@ -46,7 +46,7 @@ pub mod siphash_dict;
 pub use process::Process;
 
 use crate::cli::args::{Ended, Options, parse};
-use crate::cli::io::{CliAnswer, CliEnv, CliStep, Then};
+use crate::cli::io::{CliAnswer, CliEnv, CliStep};
 use crate::cli::tape::{Stop, Tape};
 use crate::words::Time;
 use shell::{Job, ManagerIo};
@@ -97,10 +97,6 @@ impl ManagerProcess {
                 Ok(ended.code)
             }
         };
-        let then = match ended {
-            Ok(code) | Err(Stop::Exit(code)) => Then::Exit(code),
-            Err(Stop::Ask(request)) => Then::Ask(request),
-        };
-        CliStep { printed: tape.take_output(), then }
+        tape.step(ended.map_or_else(|stop| stop, Stop::Exit))
     }
 }

@@ -164,13 +164,16 @@ impl Stream {
         }
         fresh
     }
-    /// Takes a group out, to be put back when it has read.
-    pub fn take_group(&mut self, name: &[u8]) -> Option<Arc<ConsumerGroup>> {
-        self.groups.remove(name)
-    }
-    /// Puts it back.
-    pub fn put_group(&mut self, name: &Bytes, group: Arc<ConsumerGroup>) {
-        self.groups.insert(name.clone(), group);
+    /// Lets a group change while it reads the entries; None if there is no such group.
+    pub fn with_group<T>(
+        &mut self,
+        name: &[u8],
+        read: impl FnOnce(&Stream, &mut ConsumerGroup) -> T,
+    ) -> Option<T> {
+        let (name, mut group) = self.groups.remove_entry(name)?;
+        let result = read(self, Arc::make_mut(&mut group));
+        self.groups.insert(name, group);
+        Some(result)
     }
     /// Takes a group out; whether it was there.
     pub fn remove_group(&mut self, name: &[u8]) -> bool {

@@ -3,12 +3,11 @@
 //! In Redis: `serveClientsBlockedOnStreamKey` (blocked.c), `streamReplyWithRange` (t_stream.c).
 
 use super::{entry_reply, id_reply, propagated};
-use crate::data::stream::{PendingEntry, StreamId};
+use crate::data::stream::{ConsumerGroup, PendingEntry, StreamId};
 use crate::data::wait::{GroupReader, StreamReader};
 use crate::data::{Db, Refused, Stream};
 use crate::words::{Argv, Reply};
 use bytes::Bytes;
-use std::sync::Arc;
 
 const GROUP_IS_GONE: &str =
     "NOGROUP the consumer group this client was blocked on no longer exists";
@@ -68,34 +67,26 @@ impl GroupReader {
         count: usize,
     ) -> Result<Vec<Reply>, Refused> {
         let now_ms = db.now_ms() as i64;
-        let Some(stream) = db.get_mut::<Stream>(key)? else { return Ok(Vec::new()) };
-        let Some(mut shared) = stream.take_group(&self.group) else { return Ok(Vec::new()) };
-        let group = Arc::make_mut(&mut shared);
-        let mut effects = Vec::new();
-        let fresh = group.see(&self.name, now_ms);
-        if fresh && self.no_ack {
-            effects.push(propagated::create_consumer(key, &self.group, &self.name));
-        }
-        let mut rows = Vec::new();
-        let (before, from) = (group.last, group.last.next().unwrap_or(StreamId::MIN));
-        for entry in stream.range(from, StreamId::MAX).take(count) {
-            if group.last < entry.id {
-                stream.marks.read_to(group, entry.id);
+        self.visit(db, key, |stream, group, effects| {
+            let mut rows = Vec::new();
+            let (before, from) = (group.last, group.last.next().unwrap_or(StreamId::MIN));
+            for entry in stream.range(from, StreamId::MAX).take(count) {
+                if group.last < entry.id {
+                    stream.marks.read_to(group, entry.id);
+                }
+                rows.push(entry_reply(entry));
+                if !self.no_ack {
+                    let id = Bytes::from(entry.id.to_string());
+                    let pending = self.pending(now_ms);
+                    effects.push(propagated::claim(key, &self.group, group, id, &pending));
+                    group.give(entry.id, pending);
+                }
             }
-            rows.push(entry_reply(entry));
-            if !self.no_ack {
-                let id = Bytes::from(entry.id.to_string());
-                let pending = self.pending(now_ms);
-                effects.push(propagated::claim(key, &self.group, group, id, &pending));
-                group.give(entry.id, pending);
+            if self.no_ack && group.last != before {
+                effects.push(propagated::set_id(key, &self.group, group));
             }
-        }
-        if self.no_ack && group.last != before {
-            effects.push(propagated::set_id(key, &self.group, group));
-        }
-        stream.put_group(&self.group, shared);
-        propagate(db, key, fresh, effects);
-        Ok(rows)
+            rows
+        })
     }
 
     /// Shows it what it was given before and has not acknowledged.
@@ -107,29 +98,42 @@ impl GroupReader {
         count: usize,
     ) -> Result<Vec<Reply>, Refused> {
         let now_ms = db.now_ms() as i64;
+        self.visit(db, key, |stream, group, _| {
+            let from = after.next().unwrap_or(StreamId::MIN);
+            let mine = group.consumers().get(&self.name);
+            let ids = mine.into_iter().flat_map(|mine| mine.pending.range(from..)).take(count);
+            let ids: Vec<StreamId> = ids.copied().collect();
+            let mut rows = Vec::new();
+            for id in ids {
+                rows.push(match stream.get(id) {
+                    None => Reply::Array(vec![id_reply(id), Reply::NilArray]),
+                    Some(entry) => {
+                        group.show_again(id, now_ms);
+                        entry_reply(entry)
+                    }
+                });
+            }
+            rows
+        })
+    }
+
+    /// What any reading does: the group sees its consumer, and the replicas hear what changed.
+    fn visit(
+        &self,
+        db: &mut Db<'_>,
+        key: &Bytes,
+        read: impl FnOnce(&Stream, &mut ConsumerGroup, &mut Vec<Argv>) -> Vec<Reply>,
+    ) -> Result<Vec<Reply>, Refused> {
+        let (now_ms, mut effects) = (db.now_ms() as i64, Vec::new());
         let Some(stream) = db.get_mut::<Stream>(key)? else { return Ok(Vec::new()) };
-        let Some(mut shared) = stream.take_group(&self.group) else { return Ok(Vec::new()) };
-        let group = Arc::make_mut(&mut shared);
-        let fresh = group.see(&self.name, now_ms);
-        let mut effects = Vec::new();
-        if fresh && self.no_ack {
-            effects.push(propagated::create_consumer(key, &self.group, &self.name));
-        }
-        let from = after.next().unwrap_or(StreamId::MIN);
-        let mine = group.consumers().get(&self.name);
-        let ids = mine.into_iter().flat_map(|mine| mine.pending.range(from..)).take(count);
-        let ids: Vec<StreamId> = ids.copied().collect();
-        let mut rows = Vec::new();
-        for id in ids {
-            rows.push(match stream.get(id) {
-                None => Reply::Array(vec![id_reply(id), Reply::NilArray]),
-                Some(entry) => {
-                    group.show_again(id, now_ms);
-                    entry_reply(entry)
-                }
-            });
-        }
-        stream.put_group(&self.group, shared);
+        let visited = stream.with_group(&self.group, |stream, group| {
+            let fresh = group.see(&self.name, now_ms);
+            if fresh && self.no_ack {
+                effects.push(propagated::create_consumer(key, &self.group, &self.name));
+            }
+            (fresh, read(stream, group, &mut effects))
+        });
+        let Some((fresh, rows)) = visited else { return Ok(Vec::new()) };
         propagate(db, key, fresh, effects);
         Ok(rows)
     }

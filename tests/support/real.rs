@@ -1,0 +1,33 @@
+//! The way to a real server. Requests are written here and not by the engine, which is what is tested.
+
+use slotlab::words::Argv;
+use std::net::TcpStream;
+use std::thread::sleep;
+use std::time::Duration;
+
+/// How often a server that does not listen yet is tried again, every 100 ms.
+const PATIENCE: usize = 200;
+
+/// Connects to a port of the loopback, as soon as somebody listens.
+pub(crate) fn connect(port: u16, read_timeout: Duration) -> TcpStream {
+    for _ in 0..PATIENCE {
+        if let Ok(stream) = TcpStream::connect(("127.0.0.1", port)) {
+            stream.set_nodelay(true).expect("a TCP option");
+            stream.set_read_timeout(Some(read_timeout)).expect("a TCP option");
+            return stream;
+        }
+        sleep(Duration::from_millis(100));
+    }
+    panic!("redis-server does not listen at {port}");
+}
+
+/// A command in RESP.
+pub(crate) fn request(argv: &Argv) -> Vec<u8> {
+    let mut bytes = format!("*{}\r\n", argv.len()).into_bytes();
+    for word in argv.iter() {
+        bytes.extend_from_slice(format!("${}\r\n", word.len()).as_bytes());
+        bytes.extend_from_slice(word);
+        bytes.extend_from_slice(b"\r\n");
+    }
+    bytes
+}
