@@ -87,3 +87,11 @@ test('packets are painted while they move, and are elements when time stands sti
   check(await page.locator('.flight.resting').count() > 0, 'no packet can be reached');
   await painted(false);
 });
+
+test('the first step in Korean waits neither for English nor for the rest of a program', async ({ open }) => {
+  const waited = [];
+  const note = (request) => request.resourceType() === 'xhr' && waited.push(request.url());
+  const page = await open({ locale: 'ko-KR', prepare: (context) => context.on('request', note) });
+  await say(page, 'set score 42', 'OK');
+  check(waited.length === 0, waited.join());
+});

@@ -4,7 +4,7 @@
 //! `notes.ftl`. Invariant: in every language a file has the same lines but for what its comments say.
 
 use super::files::Files;
-use crate::say::{Lang, word};
+use crate::say::{Lang, nearest_first, word};
 
 /// A project in `www/labs`.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -84,7 +84,7 @@ pub fn translated(files: &Files, lang: Lang) -> Option<Files> {
 
 /// The ready lab whose files these are, in any language, if nobody has changed them.
 pub fn ready(files: &Files) -> Option<&'static ReadyLab> {
-    LABS.iter().find(|lab| Lang::ALL.iter().any(|&lang| lab.files_in(lang) == *files))
+    nearest_first().find_map(|lang| LABS.iter().find(|lab| lab.files_in(lang) == *files))
 }
 
 /// The project with this name.

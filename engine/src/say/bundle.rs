@@ -43,13 +43,17 @@ fn source(lang: Lang) -> String {
 
 type Bundle = FluentBundle<FluentResource>;
 
+static BUNDLES: [OnceLock<Bundle>; Lang::ALL.len()] = [const { OnceLock::new() }; Lang::ALL.len()];
+
 pub(super) fn of(lang: Lang) -> &'static Bundle {
-    static EN: OnceLock<Bundle> = OnceLock::new();
-    static KO: OnceLock<Bundle> = OnceLock::new();
-    match lang {
-        Lang::En => EN.get_or_init(|| parse(lang)),
-        Lang::Ko => KO.get_or_init(|| parse(lang)),
-    }
+    BUNDLES[lang as usize].get_or_init(|| parse(lang))
+}
+
+/// All languages, those that were spoken first: who tries one after the other may be spared to fetch the rest.
+pub fn nearest_first() -> impl Iterator<Item = Lang> {
+    let (here, away): (Vec<_>, Vec<_>) =
+        Lang::ALL.into_iter().partition(|lang| BUNDLES[*lang as usize].get().is_some());
+    here.into_iter().chain(away)
 }
 
 /// The ids of a language's sentences, in the order of the files.

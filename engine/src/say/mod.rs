@@ -13,7 +13,7 @@ mod clock;
 mod fact;
 mod particle;
 
-pub use bundle::{built_in, fetch_with, ids};
+pub use bundle::{built_in, fetch_with, ids, nearest_first};
 pub use clock::{moment, seconds, since};
 pub use fact::{fact, why};
 
