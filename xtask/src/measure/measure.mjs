@@ -98,8 +98,9 @@ async function running(line) {
   await page.click('.transport .play');
   await page.waitForTimeout(3000);
   const [drawn, moments] = await frames(page);
-  // In real time a packet is there within a frame, and the engine asks for fewer of them.
-  await speed(page, '0.01×');
+  // In real time a packet is there within a frame, and the engine asks for fewer of them. Any slower, and the
+  // clock, which shows milliseconds, would not tell one frame from the next.
+  await speed(page, '0.1×');
   await page.waitForTimeout(1000);
   const [, slowed] = await frames(page);
   await page.close();
@@ -151,7 +152,7 @@ async function round(line) {
     'main thread busy, 6 idle nodes, %': run.idle,
     '100 nodes: frames a second': run.drawn,
     '100 nodes: those with a new moment': run.moments,
-    'the same at 0.01×, where packets fly': run.slowed,
+    'the same at 0.1×, where packets fly': run.slowed,
     '200 hand-ins, s': await grading(line),
     ...process.argv.includes('--lighthouse') && {
       'Lighthouse, mobile': await lighthouse(line),

@@ -6,29 +6,28 @@ use super::Call;
 use crate::words::Reply;
 use bytes::Bytes;
 
-const TEXTS: [(&str, &str); 16] = [
-    ("acl", include_str!("help/acl.txt")),
-    ("client", include_str!("help/client.txt")),
-    ("cluster", include_str!("help/cluster.txt")),
-    ("command", include_str!("help/command.txt")),
-    ("config", include_str!("help/config.txt")),
-    ("debug", include_str!("help/debug.txt")),
-    ("function", include_str!("help/function.txt")),
-    ("latency", include_str!("help/latency.txt")),
-    ("memory", include_str!("help/memory.txt")),
-    ("module", include_str!("help/module.txt")),
-    ("object", include_str!("help/object.txt")),
-    ("pubsub", include_str!("help/pubsub.txt")),
-    ("script", include_str!("help/script.txt")),
-    ("slowlog", include_str!("help/slowlog.txt")),
-    ("xgroup", include_str!("help/xgroup.txt")),
-    ("xinfo", include_str!("help/xinfo.txt")),
-];
-
 /// The lines about the command that is called.
 pub(super) fn text(call: &Call<'_>) -> Reply {
-    let container = call.command.container();
-    let text = TEXTS.iter().find(|(name, _)| *name == container).map_or("", |(_, text)| text);
+    // No table: what only code names need not be in the first part of a published page.
+    let text = match call.command.container() {
+        "acl" => include_str!("help/acl.txt"),
+        "client" => include_str!("help/client.txt"),
+        "cluster" => include_str!("help/cluster.txt"),
+        "command" => include_str!("help/command.txt"),
+        "config" => include_str!("help/config.txt"),
+        "debug" => include_str!("help/debug.txt"),
+        "function" => include_str!("help/function.txt"),
+        "latency" => include_str!("help/latency.txt"),
+        "memory" => include_str!("help/memory.txt"),
+        "module" => include_str!("help/module.txt"),
+        "object" => include_str!("help/object.txt"),
+        "pubsub" => include_str!("help/pubsub.txt"),
+        "script" => include_str!("help/script.txt"),
+        "slowlog" => include_str!("help/slowlog.txt"),
+        "xgroup" => include_str!("help/xgroup.txt"),
+        "xinfo" => include_str!("help/xinfo.txt"),
+        _ => "",
+    };
     let line = |line: &str| Reply::Simple(Bytes::copy_from_slice(line.as_bytes()));
     Reply::Array(text.lines().map(line).collect())
 }

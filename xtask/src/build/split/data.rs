@@ -44,11 +44,17 @@ impl Image {
         Ok(())
     }
 
-    /// Each word that does not lie in one of these places.
-    fn words_outside(&self, places: &[Range<usize>]) -> BTreeSet<usize> {
-        let words = self.0.as_chunks().0.iter().zip((0..).step_by(4));
-        let outside = words.filter(|(_, at)| !places.iter().any(|place| place.contains(at)));
-        outside.map(|(word, _)| u32::from_le_bytes(*word) as usize).collect()
+    /// Whether anything that lies outside of the places `gone` could point into `place`.
+    fn points_into(&self, place: &Range<usize>, gone: &[Range<usize>]) -> bool {
+        let word = |at: usize| {
+            let bytes = self.0.get(at..).and_then(<[u8]>::first_chunk);
+            bytes.map_or(0, |bytes| u32::from_le_bytes(*bytes) as usize)
+        };
+        // Among so many words some hit a long text by chance. A part of a text is a slice, and its length follows.
+        let is_text = str::from_utf8(&self.0[place.clone()]).is_ok_and(|it| !it.contains('\0'));
+        let fits = |at| !is_text || word(at) == place.start || word(at) + word(at + 4) <= place.end;
+        let stays = |at| !gone.iter().any(|place| place.contains(&at));
+        (0..self.0.len()).step_by(4).any(|at| place.contains(&word(at)) && fits(at) && stays(at))
     }
 }
 
@@ -78,12 +84,8 @@ pub(super) fn share_out(
         |all: &BTreeSet<usize>, place: &Range<usize>| all.range(place.clone()).next().is_some();
     let (mut image, early, late) = (Image::of(first), numbers(first), numbers(rest));
     going.retain(|place| names(&late, place) && !names(&early, place));
-    loop {
-        let (before, words) = (going.len(), image.words_outside(&going));
-        going.retain(|place| !names(&words, place));
-        if going.len() == before {
-            break;
-        }
+    while let Some(nth) = going.iter().position(|place| image.points_into(place, &going)) {
+        going.remove(nth);
     }
     for place in going {
         image.copy(place.clone(), rest)?;
