@@ -8,7 +8,7 @@ use crate::compose::labs;
 use crate::export;
 use crate::say::Lang;
 use crate::script::fingerprint;
-use crate::session::embedding::Embedding;
+use crate::session::embedding::{Embedding, Pick};
 use crate::session::guest::Guest;
 use crate::session::page::{ConsoleTab, Dialog};
 use crate::session::paste::PasteMsg;
@@ -93,6 +93,12 @@ impl Session {
             let untouched = self.run.as_ref().is_some_and(|run| run.deeds() == 0);
             let chosen = self.embedding.get_or_insert(Embedding::new(self.page.lang, untouched));
             chosen.first_sketch.take();
+            // Who asks from within one of the page's lessons means that lesson.
+            let is_ours =
+                |id: &&String| self.class.lessons().iter().any(|lesson| lesson.id == **id);
+            if let Some(id) = self.class.at.as_ref().map(|at| &at.id).filter(is_ours) {
+                chosen.pick(Pick::Lesson(id.clone()));
+            }
         }
         self.share = matches!(dialog, Some(Dialog::Share | Dialog::Embed)).then(|| SharedMoment {
             link: self.recording().map(|recording| recording.to_link()).unwrap_or_default(),

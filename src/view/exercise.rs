@@ -58,9 +58,8 @@ pub fn offer(session: &Session) -> Option<Offer> {
         };
         return Some(none(title, word(lang, says)));
     };
-    let parts: Vec<&str> = lesson.parts.iter().map(|part| part.title.as_str()).collect();
-    let args = [("parts", Arg::from(parts.join(" · ")))];
-    let says = text(lang, "exercise-parts", &args);
+    let parts = lesson.parts.iter().map(|part| part.title.as_str());
+    let says = parts.filter(|title| *title != lesson.title).collect::<Vec<_>>().join(" · ");
     Some(Offer { title: lesson.title.clone(), says, name, works: true })
 }
 

@@ -166,7 +166,7 @@ fn wrong(lang: Lang, exercise: &Lesson, grade: &Grade, wrong: &Wrong) -> String 
         Wrong::Broke(did, nth) => {
             let rule = grade.tasks.iter().find(|task| task.wrong.as_ref() == Some(wrong));
             let rule = rule.and_then(|task| match &exercise.parts.get(task.part)?.task {
-                Task::Exercise(own) => own.rules.get(*nth).map(|(says, _)| says.clone()),
+                Task::Exercise(own) => own.rules.get(*nth).map(|(says, _)| plain(says)),
                 _ => None,
             });
             let args =
@@ -200,10 +200,15 @@ fn checks(exercise: &Lesson, grade: &Grade) -> Vec<(String, bool)> {
         let Some(Task::Exercise(own)) = exercise.parts.get(task.part).map(|part| &part.task) else {
             return Vec::new();
         };
-        let says = own.goals.iter().chain(&own.rules).map(|(says, _)| says.clone());
+        let says = own.goals.iter().chain(&own.rules).map(|(says, _)| plain(says));
         says.zip(task.goals.iter().chain(&task.rules).copied()).collect()
     };
     grade.tasks.iter().flat_map(of_task).collect()
+}
+
+/// A sentence of a lesson without the marks around its code.
+fn plain(says: &str) -> String {
+    says.replace('`', "")
 }
 
 /// Why a text is no hand-in.
@@ -237,10 +242,10 @@ pub fn bars(exercise: &Lesson, marks: &ClassMarks) -> Vec<Bars> {
         let here = || guesses.iter().filter(|guess| guess.part == part);
         let choice = |(nth, (says, _)): (usize, &(String, _))| {
             let guessed = here().filter(|guess| guess.guess == Some(nth)).count();
-            (says.clone(), guessed, here().filter(|guess| guess.happened == Some(nth)).count())
+            (plain(says), guessed, here().filter(|guess| guess.happened == Some(nth)).count())
         };
         let choices = predict.choices.iter().enumerate().map(choice).collect();
-        Some(Bars { question: predict.question.clone(), choices })
+        Some(Bars { question: plain(&predict.question), choices })
     };
     exercise.parts.iter().enumerate().filter_map(ask).collect()
 }

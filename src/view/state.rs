@@ -5,7 +5,7 @@
 
 use crate::say::{Arg, Lang, text, word};
 use crate::session::run::Run;
-use crate::shapes::spec::ContainerIx;
+use crate::shapes::spec::{Container, ContainerIx, Program};
 use crate::sim::service::{Service, SlotAnswer};
 use crate::sim::{ContainerState, World};
 use crate::words::Slot;
@@ -55,7 +55,11 @@ fn describe(
     let unowned = service.count(|answer| answer == SlotAnswer::Unowned);
     let all = u32::from(Slot::COUNT);
     if unowned == all {
-        return state("pill idle", word(lang, "state-no-cluster"), running(lang, world, servers));
+        let detail = match pending_job(world) {
+            Some(job) => text(lang, "state-job-pending", &[("who", world.name(job).into())]),
+            None => running(lang, world, servers),
+        };
+        return state("pill idle", word(lang, "state-no-cluster"), detail);
     }
     if served == 0 {
         return state("pill down", word(lang, "state-down"), word(lang, "state-none-served"));
@@ -78,6 +82,15 @@ fn describe(
         _ => count("state-not-served", all - served),
     };
     state("pill warn", title, who(lang, service, name))
+}
+
+/// A container whose `redis-cli` or script is not through yet: it may be what makes the cluster.
+fn pending_job(world: &World) -> Option<ContainerIx> {
+    let is_job = |own: &Container| matches!(own.program, Program::Cli { .. } | Program::Shell(_));
+    world.container_ixs().find(|&ix| {
+        world.spec().container(ix).is_some_and(is_job)
+            && !matches!(world.state(ix), ContainerState::Absent | ContainerState::Exited(_))
+    })
 }
 
 /// Whether it ran, and does not any more.

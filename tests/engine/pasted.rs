@@ -32,7 +32,7 @@ fn told(pasted: &Pasted) -> String {
 #[test]
 fn what_a_real_server_prints_is_recognised_by_itself() {
     let cluster = "6 nodes, 3 masters.";
-    let lost = "1 master has no replica that could take over. \
+    let lost = "The master 7112 has no replica that could take over. \
         5461 slots do not answer, for their master failed.";
     let open = "Slot 5460 is being migrated.";
     for (file, says) in [

@@ -33,7 +33,7 @@ fn what_is_pasted_is_recognised_while_it_is_typed_and_opens_as_a_lab_of_ones_own
     assert_eq!(
         says(&session),
         "CLUSTER NODES: 6 nodes, 3 masters. 2 nodes have failed. \
-         1 master has no replica that could take over. \
+         The master 7112 has no replica that could take over. \
          5461 slots do not answer, for their master failed. Slot 5460 is being migrated."
     );
     session.update(Msg::Cluster(PasteMsg::Open));

@@ -150,7 +150,8 @@ pub(super) fn has_a_desk() -> bool {
     !framed && prefers("(min-width: 900px) and (min-height: 560px) and (pointer: fine)")
 }
 
-fn prefers(what: &str) -> bool {
+/// Whether a media query holds.
+pub(super) fn prefers(what: &str) -> bool {
     let query = window().and_then(|window| window.match_media(what).ok()?);
     query.is_some_and(|query| query.matches())
 }

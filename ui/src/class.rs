@@ -40,6 +40,9 @@ pub fn ClassPanel(ClassPanelProps { class, telling, lang, on_msg }: &ClassPanelP
             <ol class="parts" aria-label={say("lesson-parts")}>{ for class.parts.iter().zip(1..).map(|(part, nth)| mark(part, nth, on_msg)) }</ol>
             if class.lesson != class.title { <p class="lesson">{ &class.lesson }</p> }
             <h2 id="lesson-title" tabindex="-1">{ &class.title }</h2>
+            if matches!(class.body, TaskView::Work { solved: false, .. }) {
+                <button class="btn to-prompt" onclick={on_msg.reform(|_: MouseEvent| Msg::Prompt)}>{ say("skip-to-prompt") }</button>
+            }
             { for class.before.iter().map(|piece| piece_view(piece, *lang, on_msg)) }
             { body(&class.body, telling, *lang, on_msg) }
             <div class="after" id="after">{ for class.after.iter().map(|piece| piece_view(piece, *lang, on_msg)) }</div>

@@ -10,10 +10,17 @@ use yew::prelude::*;
 /// Takes the focus to `element` for as long as the component is there.
 #[hook]
 pub fn use_focus(element: &NodeRef) {
-    let element = element.clone();
+    use_start(element, element);
+}
+
+/// The same for a field that not everybody needs: under a finger it would bring up a keyboard that covers the rest,
+/// so there `other` takes the focus.
+#[hook]
+pub fn use_start(field: &NodeRef, other: &NodeRef) {
+    let (field, other) = (field.clone(), other.clone());
     use_effect_with((), move |()| {
         let before = active();
-        give(element.cast());
+        give(if browser::prefers("(pointer: coarse)") { other.cast() } else { field.cast() });
         move || give(before)
     });
 }
@@ -103,8 +110,7 @@ pub fn use_page<T: PartialEq + 'static>(panel: &NodeRef, open: bool, page: T) {
 
 /// Whether a panel takes the stage's place (see `narrow.css`).
 fn covers() -> bool {
-    let query = web_sys::window().and_then(|it| it.match_media("(max-width: 899px)").ok()?);
-    query.is_some_and(|query| query.matches())
+    browser::prefers("(max-width: 899px)")
 }
 
 /// For `onfocusout` of `frame`: hears when the focus goes on to something that is not inside of it.

@@ -33,6 +33,8 @@ pub enum Icon {
     Redo,
     Edit,
     Feed,
+    Book,
+    Board,
     Trash,
     Plus,
     Power,
@@ -80,6 +82,10 @@ impl Icon {
             Icon::Redo => "M10 3l3 3-3 3M13 6H6.5a3.5 3.5 0 0 0 0 7H10",
             // One after the other goes into a node.
             Icon::Feed => "M1.5 8h1M4.5 8h4M6.4 5.6 8.8 8l-2.4 2.4M11.8 4.6a3.4 3.4 0 1 1 0 6.8",
+            Icon::Book => {
+                "M8 4.5C6.5 3.2 4.5 3 2 3v9c2.5 0 4.5.2 6 1.5 1.5-1.3 3.5-1.5 6-1.5V3c-2.5 0-4.5.2-6 1.5v9"
+            }
+            Icon::Board => "M2 2.5h12v8H2ZM5 14l1.5-3.5M11 14l-1.5-3.5M5 6.5h6",
             Icon::Edit => "M3 13l.6-2.8L10.8 3 13 5.2l-7.2 7.2ZM9.4 4.4l2.2 2.2",
             Icon::Trash => "M3 4.5h10M6 4.5v-2h4v2M4.3 4.5l.6 9h6.2l.6-9M6.8 7v4M9.2 7v4",
             Icon::Plus => "M8 3v10M3 8h10",

@@ -2,7 +2,7 @@
 
 use crate::choose::ChooseFiles;
 use crate::dialog::DialogFrame;
-use crate::focus::use_focus;
+use crate::focus::use_start;
 use crate::icon::{Icon, IconView};
 use crate::input;
 use slotlab::say::{Lang, word};
@@ -27,13 +27,13 @@ pub struct MapViewProps {
 /// The map. The search takes the focus.
 #[component]
 pub fn MapView(MapViewProps { map, lang, on_msg }: &MapViewProps) -> Html {
-    let search = use_node_ref();
-    use_focus(&search);
+    let (search, close) = (use_node_ref(), use_node_ref());
+    use_start(&search, &close);
     let say = |id: &str| word(*lang, id);
     let oninput =
         on_msg.reform(|event: InputEvent| Msg::Class(ClassMsg::Search(input::value(&event))));
     html! {
-        <DialogFrame name="map" title={say("lesson-title")} lang={*lang} {on_msg}>
+        <DialogFrame name="map" title={say("lesson-title")} lang={*lang} {close} {on_msg}>
             <div class="map-top">
                 <div class="map-search">
                     <label for="map-search">{ say("map-what") }</label>

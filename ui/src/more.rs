@@ -11,6 +11,9 @@ use yew::prelude::*;
 /// Properties of [`More`].
 #[derive(Properties, PartialEq)]
 pub struct MoreProps {
+    /// Whether the page stands in an article.
+    #[prop_or_default]
+    pub framed: bool,
     /// The language.
     pub lang: Lang,
     /// The theme.
@@ -21,7 +24,7 @@ pub struct MoreProps {
 
 /// The dialog. It takes the focus.
 #[component]
-pub fn More(MoreProps { lang, theme, on_msg }: &MoreProps) -> Html {
+pub fn More(MoreProps { framed, lang, theme, on_msg }: &MoreProps) -> Html {
     let close = use_node_ref();
     use_focus(&close);
     let (other, icon, id) = theme_switch(*theme);
@@ -37,7 +40,8 @@ pub fn More(MoreProps { lang, theme, on_msg }: &MoreProps) -> Html {
             { row(Icon::File, "files", Msg::Panel(Panel::Files)) }
             { row(Icon::Layers, "console-log", Msg::Console(ConsoleTab::Log)) }
             { row(Icon::Eye, "sheet-node", Msg::Panel(Panel::Node)) }
-            { row(Icon::Feed, "lesson-title", Msg::Dialog(Some(Dialog::Lessons))) }
+            { row(Icon::Book, "lesson-title", Msg::Dialog(Some(Dialog::Lessons))) }
+            if !*framed { { row(Icon::Board, "desk-open", Msg::Dialog(Some(Dialog::Desk))) } }
             { row(Icon::Share, "share-title", Msg::Dialog(Some(Dialog::Share))) }
             { row(Icon::Help, "help-title", Msg::Dialog(Some(Dialog::Help))) }
             { row(icon, id, Msg::Theme(other)) }

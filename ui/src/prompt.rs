@@ -102,6 +102,16 @@ fn Field(PromptProps { console, lang, on_msg }: &PromptProps) -> Html {
             }
         })
     };
+    let field = use_node_ref();
+    use_effect_with((field.clone(), entry.line.clone()), |(field, line)| {
+        // A browser follows the cursor only while somebody types, not when a line is put there.
+        let Some(field) = field.cast::<HtmlInputElement>().filter(|_| !line.is_empty()) else {
+            return;
+        };
+        if field.selection_start() == Ok(Some(line.encode_utf16().count() as u32)) {
+            field.set_scroll_left(field.scroll_width());
+        }
+    });
     let typed = on_msg.reform(|event: InputEvent| Msg::Input(value(&event)));
     // A field of one line would lose the ends of lines of what CLUSTER NODES printed.
     let paste = {
@@ -121,7 +131,7 @@ fn Field(PromptProps { console, lang, on_msg }: &PromptProps) -> Html {
                 if !entry.hint.is_empty() {
                     <span class="hint" aria-hidden="true"><i>{ &entry.line }</i>{ &entry.hint }</span>
                 }
-                <input id="cli" aria-label={word(*lang, "command-line")} aria-describedby="cli-does" autocomplete="off" autocapitalize="off"
+                <input id="cli" ref={field} aria-label={word(*lang, "command-line")} aria-describedby="cli-does" autocomplete="off" autocapitalize="off"
                     autocorrect="off" spellcheck="false" enterkeyhint="send" disabled={!entry.works}
                     placeholder={entry.empty.clone()} value={entry.line.clone()} oninput={typed} onpaste={paste} onkeydown={press} />
             </span>

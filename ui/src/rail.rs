@@ -11,6 +11,7 @@ use slotlab::session::lab::Change;
 use slotlab::session::page::{Dialog, Panel};
 use slotlab::view::rail::{Rail, RemarkView};
 use slotlab::view::share::GuestCard;
+use std::cell::Cell;
 use yew::prelude::*;
 
 /// Properties of [`RailView`].
@@ -34,6 +35,12 @@ pub fn RailView(RailViewProps { open, rail, guest, lang, on_msg }: &RailViewProp
     let say = |id: &str| word(*lang, id);
     let frame = use_node_ref();
     use_cover(&frame, *open);
+    // A first screen need not wait for an editor; once there, it keeps its cursor and its undo.
+    let was_open = use_memo((), |()| Cell::new(false));
+    was_open.set(was_open.get() || *open || guest.is_some());
+    if !was_open.get() {
+        return html! {};
+    }
     html! {
         <aside class="rail" tabindex="-1" aria-label={say("lab")} ref={frame}>
             <div class="tabs">

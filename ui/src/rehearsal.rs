@@ -1,15 +1,18 @@
 //! While the engine is on its way the page draws, unseen, an answer that was recorded when it was built.
 //!
 //! A browser compiles each function when it is first called, which takes a phone a second for the first screen. That
-//! second is better spent before the engine has come than after.
+//! second is better spent before the engine has come than after, and in pieces, between which a touch is answered.
 
 use crate::parts::Parts;
-use crate::screen::{Screen, ScreenProps};
+use crate::screen::{self, ScreenProps};
 use crate::shared::Shared;
 use crate::wire;
+use gloo_timers::callback::Timeout;
 use slotlab::say::Lang;
 use slotlab::seam::{Up, unpack};
 use slotlab::view::outline::Outline;
+use yew::html::ChildrenProps;
+use yew::prelude::*;
 
 /// None if nothing was recorded.
 pub(super) fn play() -> Option<()> {
@@ -20,8 +23,32 @@ pub(super) fn play() -> Option<()> {
     // No other language than the reader's is here yet.
     let lang = Lang::of_tag(&document.document_element()?.get_attribute("lang")?);
     parts.outline = Shared::new(Outline { lang, ..(*parts.outline).clone() });
-    let (unseen, props) =
-        (document.create_element("div").ok()?, yew::props!(ScreenProps { parts }));
-    yew::Renderer::<Screen>::with_root_and_props(unseen, props).render().destroy();
+    let props = yew::props!(ScreenProps { parts });
+    for component in components(&screen::layout(&props)) {
+        let (unseen, document) = (document.create_element("div").ok()?, document.clone());
+        let piece = ChildrenProps { children: screen::with_terms(&props, component) };
+        let draw = move || {
+            // On a fast line the engine is there first.
+            if let Ok(None) = document.query_selector("#app > *") {
+                yew::Renderer::<Piece>::with_root_and_props(unseen, piece).render().destroy();
+            }
+        };
+        Timeout::new(0, draw).forget();
+    }
     Some(())
+}
+
+/// The outermost ones.
+fn components(html: &Html) -> Vec<Html> {
+    match html {
+        Html::VComp(_) => vec![html.clone()],
+        Html::VTag(tag) => tag.children().map(components).unwrap_or_default(),
+        Html::VList(list) => list.iter().flat_map(components).collect(),
+        _ => Vec::new(),
+    }
+}
+
+#[component]
+fn Piece(ChildrenProps { children }: &ChildrenProps) -> Html {
+    children.clone()
 }

@@ -58,11 +58,20 @@ pub struct ScreenProps {
 
 /// The screen.
 #[component]
-pub fn Screen(ScreenProps { parts, acts, places, on_msg }: &ScreenProps) -> Html {
+pub fn Screen(props: &ScreenProps) -> Html {
+    with_terms(props, layout(props))
+}
+
+/// Within it, terms explain themselves.
+pub(super) fn with_terms(ScreenProps { parts, on_msg, .. }: &ScreenProps, inner: Html) -> Html {
+    let context =
+        Glossary { lang: parts.outline.lang, card: parts.term.clone(), on_msg: on_msg.clone() };
+    html! { <ContextProvider<Glossary> {context}>{ inner }</ContextProvider<Glossary>> }
+}
+
+pub(super) fn layout(ScreenProps { parts, acts, places, on_msg }: &ScreenProps) -> Html {
     let Outline { lang, theme, open, ref article, .. } = *parts.outline;
-    let glossary = Glossary { lang, card: parts.term.clone(), on_msg: on_msg.clone() };
     html! {
-        <ContextProvider<Glossary> context={glossary}>
         <div class={classes(&parts.outline)} onpointermove={Callback::from(term::remember)}>
             // A link: whoever types without looking presses no button with a space.
             <a class="skip to-step" href="#next-step" onclick={to_next_step}>{ word(lang, "shell-to-step") }</a>
@@ -89,7 +98,6 @@ pub fn Screen(ScreenProps { parts, acts, places, on_msg }: &ScreenProps) -> Html
                 <OpeningDialog key={opening.title.clone()} opening={opening.clone()} {lang} {on_msg} />
             }
         </div>
-        </ContextProvider<Glossary>>
     }
 }
 
@@ -99,7 +107,9 @@ fn dialog(parts: &Parts, on_msg: &Callback<Msg>) -> Html {
     match parts.outline.dialog {
         None => html! {},
         Some(Dialog::Help) => html! { <Help {lang} deeds={&parts.deeds} {on_msg} /> },
-        Some(Dialog::More) => html! { <More {lang} {theme} {on_msg} /> },
+        Some(Dialog::More) => {
+            html! { <More framed={parts.outline.article.is_some()} {lang} {theme} {on_msg} /> }
+        }
         Some(Dialog::Share) => match &*parts.share {
             Some(share) => html! { <ShareDialog share={share.clone()} {lang} {on_msg} /> },
             None => html! {},

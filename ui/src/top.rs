@@ -69,8 +69,10 @@ pub fn TopBar(props: &TopBarProps) -> Html {
                 </div>
                 if !*framed {
                     <button class="btn bare wide-only" title={say("lesson-title")} onclick={dialog(Dialog::Lessons)}>
-                        <IconView icon={Icon::Feed} /><span>{ say("lesson-title") }</span>
+                        <IconView icon={Icon::Book} /><span>{ say("lesson-title") }</span>
                     </button>
+                    <button class="ib wide-only" aria-label={say("desk-open")} title={say("desk-open")}
+                        onclick={dialog(Dialog::Desk)}><IconView icon={Icon::Board} /></button>
                 }
                 <button class="btn bare wide-only" title={say("share-open")} onclick={dialog(Dialog::Share)}>
                     <IconView icon={Icon::Share} /><span>{ say("share") }</span>

@@ -28,8 +28,8 @@ pub struct Summary {
     pub lost: u16,
     /// Slots that nobody has.
     pub free: u16,
-    /// Masters that serve without a replica that is well, where others have one.
-    pub alone: usize,
+    /// Masters that serve without a replica that is well, where others have one, by name.
+    pub alone: Vec<String>,
 }
 
 impl Summary {
@@ -48,8 +48,10 @@ impl Summary {
             nodes.iter().filter(|node| is_well(node)).filter_map(|node| node.master).gather();
         let is_alone =
             |node: &NodeLine| is_well(node) && !node.slots.is_empty() && !copied.contains(&node.id);
+        let alone = nodes.iter().filter(|node| !copied.is_empty() && is_alone(node));
+        let mut names = super::homes::names(pasted);
         Some(Summary {
-            alone: if copied.is_empty() { 0 } else { count(&is_alone) },
+            alone: alone.filter_map(|node| names.remove(&node.id)).collect(),
             source: best.source,
             views: pasted.views.len(),
             nodes: nodes.len(),
@@ -80,13 +82,18 @@ impl Summary {
         };
         let count = [("nodes", self.nodes.into()), ("masters", self.masters.into())];
         let mut said = vec![format!("{source}: {}", text(lang, "paste-nodes", &count))];
+        let alone = list(self.alone.iter().cloned());
         let mut add = |id: &str, count: usize| {
             if 0 < count {
-                said.push(text(lang, id, &[("count", count.into())]));
+                said.push(text(
+                    lang,
+                    id,
+                    &[("count", count.into()), ("names", alone.as_str().into())],
+                ));
             }
         };
         add("paste-failed", self.failed);
-        add("paste-alone", self.alone);
+        add("paste-alone", self.alone.len());
         add("paste-lost", usize::from(self.lost));
         add("paste-free", usize::from(self.free));
         if !self.open.is_empty() {

@@ -28,7 +28,6 @@ grade-other-exercise = This is a hand-in for another exercise.
 exercise-title = Exercise
 exercise-wrong = This exercise cannot begin
 exercise-unknown = There is no exercise with this name. Ask for the link once more.
-exercise-parts = { $parts }
 exercise-of = Exercise, run of { $name }
 exercise-name = Your name, as your teacher knows it
 exercise-name-note = Your run depends on it: others see other votes and other times. This browser remembers the name, and sends it nowhere.
@@ -40,6 +39,7 @@ hand-in-link = Link to hand in
 hand-in-code = Copy the code
 
 desk-title = In a class
+desk-open = For teachers
 desk-hand-out = Hand out
 desk-exercise = Choose an exercise
 present-begin = Lead the class through it

@@ -30,8 +30,8 @@ paste-failed = { $count ->
    *[other] { $count } nodes have failed.
 }
 paste-alone = { $count ->
-    [one] 1 master has no replica that could take over.
-   *[other] { $count } masters have no replica that could take over.
+    [one] The master { $names } has no replica that could take over.
+   *[other] { $count } masters have no replica that could take over: { $names }.
 }
 paste-lost = { $count ->
     [one] 1 slot does not answer, for its master failed.
@@ -67,7 +67,7 @@ paste-no-epochs = This output tells no config epochs and no failed replicas; mas
 paste-open-inferred = The node at the other end of an open slot told nothing; it is taken to have the slot open as well.
 paste-down = Failed, so not started: { $names }.
 paste-orphans = The master of { $names } is down. A replica that has just started has no data, so it does not take over by itself; CLUSTER FAILOVER TAKEOVER makes it a master.
-paste-compose = Keys, passwords and settings are not in such an output: every server is Redis 7.0.15 and starts empty, as after a restart.
+paste-compose = Keys, passwords and settings are not in such an output: every server is Redis 7.0.15 and starts empty, as after a restart. The node timeout is Redis’s default of 15 s; redis.conf can change it.
 paste-known = So many nodes share nodes.conf, and Slotlab gives it to each as its own. Real servers need one each, with myself in their line.
 paste-conf = For all nodes. Your own cluster may have another timeout: write it here.
 

@@ -37,6 +37,7 @@ state-unowned =
 state-of-one = master { $who }
 state-of-many = { $count } masters
 state-no-cluster = No cluster yet
+state-job-pending = { $who } has not finished
 state-forming = Cluster is being made
 state-servers =
     { $all ->

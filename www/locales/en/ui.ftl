@@ -5,6 +5,7 @@
 brand = Slotlab
 page-title = Slotlab: a Redis Cluster in your browser
 skip-to-stage = Skip to the cluster
+skip-to-prompt = Skip to the prompt
 baseline-says = Behaves the way Redis 7.0.15 does
 state-nothing = Nothing is running
 virtual-time = virtual time

@@ -28,7 +28,6 @@ grade-other-exercise = 다른 과제의 제출물입니다.
 exercise-title = 과제
 exercise-wrong = 이 과제를 시작할 수 없습니다
 exercise-unknown = 이런 이름의 과제가 없습니다. 링크를 다시 받아 주세요.
-exercise-parts = { $parts }
 exercise-of = 과제 · { $name }의 풀이
 exercise-name = 이름 (선생님이 아는 이름)
 exercise-name-note = 이름마다 난수 시드가 달라서, 걸리는 시간 등이 친구와 조금 다를 수 있습니다. 이름은 이 브라우저에 저장되며 외부로 전송되지 않습니다.
@@ -40,6 +39,7 @@ hand-in-link = 제출 링크
 hand-in-code = 코드 복사
 
 desk-title = 수업에 활용하기
+desk-open = 선생님용 도구
 desk-hand-out = 나눠 주기
 desk-exercise = 과제 선택
 present-begin = 수업에서 함께 진행하기

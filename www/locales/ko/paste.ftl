@@ -20,7 +20,7 @@ paste-quarrels = 노드마다 다르게 보는 점
 paste-nothing = 아직 클러스터를 인식하지 못했습니다. 출력 전체를 붙여 넣으세요. 프롬프트나 타임스탬프가 섞여 있어도 됩니다.
 paste-nodes = 노드 { $nodes }개, 마스터 { $masters }개.
 paste-failed = 장애 노드 { $count }개.
-paste-alone = 이어받을 레플리카가 없는 마스터 { $count }개.
+paste-alone = 이어받을 레플리카가 없는 마스터: { $names }.
 paste-lost = 장애 마스터의 슬롯 { $count }개는 응답하지 않습니다.
 paste-free = 마스터가 없는 슬롯 { $count }개.
 paste-open = 이동 중인 슬롯 { $count }개({ $slots }).
@@ -43,7 +43,7 @@ paste-no-epochs = 이 출력에는 config epoch와 장애 상태인 레플리카
 paste-open-inferred = 이동 중인 슬롯의 상대 노드 출력이 없어, 상대 노드에서도 그 슬롯이 이동 중인 것으로 봅니다.
 paste-down = 장애 상태라서 시작하지 않은 노드: { $names }.
 paste-orphans = { $names }의 마스터가 내려가 있습니다. 막 시작한 레플리카에는 데이터가 없어 스스로 승격하지 않습니다. CLUSTER FAILOVER TAKEOVER를 실행하면 마스터가 됩니다.
-paste-compose = 키, 비밀번호, 설정은 출력에 없습니다. 모든 서버는 Redis 7.0.15이고, 재시작한 직후처럼 빈 상태로 시작합니다.
+paste-compose = 키, 비밀번호, 설정은 출력에 없습니다. 모든 서버는 Redis 7.0.15이고, 재시작한 직후처럼 빈 상태로 시작합니다. 노드 타임아웃은 Redis 기본값인 15초이며 redis.conf에서 바꿀 수 있습니다.
 paste-known = 노드가 많아 nodes.conf 하나를 함께 쓰며, Slotlab이 노드마다 자기 파일로 넣어 줍니다. 실제 서버에는 자기 줄에 myself가 있는 파일이 하나씩 필요합니다.
 paste-conf = 모든 노드에 적용됩니다. 실제 클러스터의 타임아웃이 다르면 여기에 적으세요.
 

@@ -17,6 +17,7 @@ state-unowned = 담당 마스터 없는 슬롯 { $count }개
 state-of-one = 마스터 { $who }
 state-of-many = 마스터 { $count }개
 state-no-cluster = 아직 클러스터 없음
+state-job-pending = { $who } 완료 대기 중
 state-forming = 클러스터 만드는 중
 state-servers = 서버 { $all }개
 state-some-servers = 서버 { $all }개 중 { $up }개 실행

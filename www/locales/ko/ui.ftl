@@ -5,6 +5,7 @@
 brand = Slotlab
 page-title = Slotlab: 브라우저에서 실행하는 Redis Cluster
 skip-to-stage = 클러스터 화면으로 건너뛰기
+skip-to-prompt = 명령 입력란으로 건너뛰기
 baseline-says = Redis 7.0.15와 똑같이 동작합니다
 state-nothing = 실행 중인 노드 없음
 virtual-time = 가상 시간
