@@ -8,6 +8,8 @@
 
 #[path = "differential/clients.rs"]
 mod clients;
+#[path = "support/dial.rs"]
+mod dial;
 #[path = "differential/every.rs"]
 mod every;
 #[path = "differential/fields.rs"]
@@ -32,8 +34,6 @@ mod pair;
 mod patterns;
 #[path = "support/ports.rs"]
 mod ports;
-#[path = "support/real.rs"]
-mod real;
 #[path = "differential/real.rs"]
 mod real;
 #[path = "differential/said.rs"]

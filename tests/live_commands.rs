@@ -4,12 +4,12 @@
 //! compared sorted. `SLOTLAB_COMMANDS=20000 SLOTLAB_SEED=1` plays more, and others.
 //! Skipped with a line on standard error where redis-server is missing, except in CI.
 
+#[path = "support/dial.rs"]
+mod dial;
 #[path = "live/facts.rs"]
 mod facts;
 #[path = "support/ports.rs"]
 mod ports;
-#[path = "support/real.rs"]
-mod real;
 #[path = "live/real.rs"]
 mod real;
 #[path = "live/talk.rs"]

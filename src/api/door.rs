@@ -222,7 +222,7 @@ fn moment(session: &Session, seconds: f64) -> Option<Time> {
     let run = session.run.as_ref()?;
     let millis = Millis((seconds.abs().min(1e9) * 1000.0) as u64);
     let wanted = if seconds < 0.0 {
-        Time(run.zero().0.saturating_sub(millis.0 * 1000))
+        Time(run.zero().0.saturating_sub(millis.micros()))
     } else {
         run.zero() + millis
     };

@@ -39,7 +39,7 @@ impl Run {
         let mut find = Finding::new(run.world());
         while let Some(next) = find.next(run.world(), &servers) {
             // Which look will be the last one is not known; one of the last ten is near enough.
-            match next.micros_since(find.start) % (10 * LOOK.0 * 1000) {
+            match next.micros_since(find.start) % (10 * LOOK.micros()) {
                 0 => run.timeline.anchor(next),
                 _ => run.timeline.seek(next),
             }

@@ -25,7 +25,7 @@ pub(super) fn digest(head: &str, body: &str) -> String {
             BlockKind::Fence("predict" | "check", lines) => {
                 for (_, line) in lines {
                     match line.rsplit_once("=>") {
-                        Some((says, ask)) => add(&format!("{}{ask}", &says[..says.len().min(1)])),
+                        Some((says, ask)) => add(&format!("{says:.1}{ask}")),
                         None if line.starts_with('>') => add(line),
                         None => {}
                     }

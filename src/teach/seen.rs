@@ -240,7 +240,7 @@ impl<'a> Seen<'a> {
     }
     pub(super) fn node_timeout(&self) -> Evaluated {
         let first = self.world.nodes().next();
-        Evaluated::Span(first.map_or(0, |(_, node)| node.config().cluster_node_timeout.0 * 1000))
+        Evaluated::Span(first.map_or(0, |(_, node)| node.config().cluster_node_timeout.micros()))
     }
 
     fn about(

@@ -320,8 +320,7 @@ fn is_isolated(world: &World, ix: ContainerIx) -> bool {
 fn candidate(run: &Run, ix: ContainerIx) -> Option<Candidate> {
     let log = run.log();
     let mine = until(run.index().of(ix), log.len());
-    let timeout = run.world().node(ix)?.config().cluster_node_timeout.0;
-    let patience = (timeout * 2).max(2000) * 1000;
+    let patience = run.world().node(ix)?.config().voting_time().micros();
     let mut heard = None;
     for &place in mine.iter().rev().take(64) {
         match &log[place].what {

@@ -1,7 +1,7 @@
 //! A connection to a real server: commands out, values back, whether asked for or not.
 
 use super::value::{Value, read};
-use crate::real;
+use crate::dial;
 use slotlab::words::Argv;
 use std::io::{ErrorKind, Read, Write};
 use std::net::TcpStream;
@@ -39,7 +39,7 @@ impl Socket {
     /// Connects to a port of the loopback, as soon as somebody listens.
     pub(crate) fn open(port: u16) -> Socket {
         Socket {
-            stream: real::connect(port, GLANCE),
+            stream: dial::connect(port, GLANCE),
             unread: Vec::new(),
             gone: false,
             traffic: Traffic::default(),
@@ -47,7 +47,7 @@ impl Socket {
     }
     /// Sends a command.
     pub(crate) fn send(&mut self, argv: &Argv) {
-        let bytes = real::request(argv);
+        let bytes = dial::request(argv);
         self.traffic.sent += bytes.len() as u64;
         // If the server closed the connection, reading will tell.
         _ = self.stream.write_all(&bytes);

@@ -1,6 +1,6 @@
 //! A connection to a real server: a command out, the bytes of one answer back.
 
-use crate::real;
+use crate::dial;
 use slotlab::words::Argv;
 use std::io::{BufRead, BufReader, Read, Write};
 use std::net::TcpStream;
@@ -12,11 +12,11 @@ pub(crate) struct Wire(BufReader<TcpStream>);
 impl Wire {
     /// Connects to a port of the loopback, as soon as somebody listens.
     pub(crate) fn open(port: u16) -> Wire {
-        Wire(BufReader::new(real::connect(port, Duration::from_secs(20))))
+        Wire(BufReader::new(dial::connect(port, Duration::from_secs(20))))
     }
     /// Sends a command and reads the answer.
     pub(crate) fn ask(&mut self, argv: &Argv) -> Vec<u8> {
-        let bytes = real::request(argv);
+        let bytes = dial::request(argv);
         self.0.get_mut().write_all(&bytes).expect("the server is up");
         self.next()
     }

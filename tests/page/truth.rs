@@ -194,3 +194,45 @@ fn who_was_cut_off_spreads_no_suspicion_when_it_is_back() {
     seek(&mut session, 45);
     assert_eq!(suspected(&session), Vec::<String>::new());
 }
+
+#[test]
+fn a_failure_is_played_and_told_with_any_timer_as_long_as_redis_allows() {
+    let timers = [
+        "cluster-node-timeout",
+        "cluster-replica-validity-factor",
+        "repl-timeout",
+        "repl-ping-replica-period",
+        "repl-backlog-ttl",
+        "repl-diskless-sync-delay",
+        "min-replicas-max-lag",
+        "timeout",
+    ];
+    // Where only the replica has it, the others agree on the failure.
+    for ports in [&["7004"][..], &["7002", "7003", "7004"]] {
+        let mut session = tutorial(20);
+        for port in ports {
+            for (timer, most) in
+                timers.iter().flat_map(|it| [(it, i32::MAX.into()), (it, i64::MAX)])
+            {
+                let argv = ["CONFIG", "SET", timer, &most.to_string()].map(str::to_owned).into();
+                session.update(Msg::Act(Action::Command { node: server(&session, port), argv }));
+            }
+        }
+        seek(&mut session, 21);
+        session.update(Msg::Act(Action::KillProcess(server(&session, "7001"))));
+        seek(&mut session, 50);
+        assert_ne!(view::of(&session).chapters, Default::default(), "{ports:?}");
+    }
+}
+
+#[test]
+fn before_there_is_a_cluster_the_state_names_who_may_still_make_one() {
+    let compose = "services:\n  a: {image: redis, command: redis-server --cluster-enabled yes}\n  \
+        init: {image: redis, container_name: init, command: sh -c 'sleep 9; redis-cli -h a ping'}";
+    let files = Files::new().with("docker-compose.yml", compose);
+    let mut session = Session::new(Workbench::new(files), Page::default());
+    seek(&mut session, 5);
+    assert_eq!(state(&session), "No cluster yet, init has not finished");
+    seek(&mut session, 15);
+    assert_eq!(state(&session), "No cluster yet, 1 server");
+}

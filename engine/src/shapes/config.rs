@@ -230,6 +230,15 @@ impl Default for Config {
 }
 
 impl Config {
+    /// How long a candidate waits for votes. In Redis: `auth_timeout`.
+    pub fn voting_time(&self) -> Millis {
+        Millis(self.cluster_node_timeout.0.saturating_mul(2).max(2000))
+    }
+    /// With older data a replica does not stand for election, unless the validity factor is 0.
+    pub fn oldest_data(&self) -> Millis {
+        let valid = self.cluster_node_timeout.0.saturating_mul(self.replica_validity_factor.into());
+        Millis(valid.saturating_add(self.repl_ping_replica_period * 1000))
+    }
     /// Its announced hostname, if that is what redirections name.
     pub fn endpoint_name(&self) -> Option<&String> {
         self.announce_hostname

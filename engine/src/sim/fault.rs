@@ -185,7 +185,7 @@ impl World {
             Action::Heal => self.network.rules.clear(),
             Action::Latency(latency) => self.network.latency = *latency,
             Action::DropPacket(id) => self.drop_packet(*id),
-            Action::DelayPacket(id, span) => self.delay_packet(*id, span.0 * 1000),
+            Action::DelayPacket(id, span) => self.delay_packet(*id, span.micros()),
             Action::DeliverNow(id) => self.hurry_packet(*id),
             Action::Type { client, line } => self.type_line(*client, line, entry, log),
             Action::Interrupt(client) => self.interrupt(*client, entry, log),

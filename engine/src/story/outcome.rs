@@ -70,7 +70,7 @@ fn unfit(at: Time, ix: ContainerIx, house: &House, world: &World) -> Option<Hind
     let config = config(world, ix)?;
     let (timeout, factor) =
         (config.cluster_node_timeout.0, u64::from(config.replica_validity_factor));
-    let limit = config.repl_ping_replica_period * 1000 + timeout * factor;
+    let limit = config.oldest_data().0;
     let age = server.alone_since.map_or(0, |since| at.micros_since(since) / 1000);
     if config.replica_no_failover {
         Some(Hindrance::Forbidden(ix))
@@ -78,7 +78,7 @@ fn unfit(at: Time, ix: ContainerIx, house: &House, world: &World) -> Option<Hind
         None
     } else if !server.copied {
         Some(Hindrance::NoCopyYet(ix))
-    } else if server.too_old || limit + timeout < age {
+    } else if server.too_old || limit.saturating_add(timeout) < age {
         Some(Hindrance::DataTooOld(ix))
     } else {
         None

@@ -50,7 +50,7 @@ impl Time {
 impl Add<Millis> for Time {
     type Output = Time;
     fn add(self, wait: Millis) -> Time {
-        Time(self.0.saturating_add(wait.0.saturating_mul(1000)))
+        Time(self.0.saturating_add(wait.micros()))
     }
 }
 
@@ -63,7 +63,7 @@ impl AddAssign<Millis> for Time {
 impl Sub<Millis> for Time {
     type Output = Time;
     fn sub(self, wait: Millis) -> Time {
-        Time(self.0.saturating_sub(wait.0.saturating_mul(1000)))
+        Time(self.0.saturating_sub(wait.micros()))
     }
 }
 
@@ -77,6 +77,10 @@ impl Millis {
     /// A span of whole seconds.
     pub const fn from_s(seconds: u64) -> Millis {
         Millis(seconds * 1000)
+    }
+    /// In microseconds, as far as they can be counted: a setting may be any number.
+    pub const fn micros(self) -> u64 {
+        self.0.saturating_mul(1000)
     }
 }
 

@@ -109,7 +109,7 @@ pub(super) fn rehearse(start: Start, resolve: &dyn Fn(&str) -> Option<String>) -
                 found.is_more = true;
                 SyscallResult::Found(resolve(&name))
             }
-            Syscall::Now => SyscallResult::At(Time(slept.0 * 1000)),
+            Syscall::Now => SyscallResult::At(Time(slept.micros())),
             Syscall::Reach(_) | Syscall::Knock { .. } => {
                 (found.is_more, waited) = (true, true);
                 SyscallResult::Done(true)

@@ -280,5 +280,7 @@ fn health(value: &YamlValue, remarks: &mut Remarks) -> Option<Millis> {
         return None;
     }
     let interval = field(check, "interval", remarks);
-    Some(interval.and_then(|text| fields::duration(&text.value)).unwrap_or(HEALTH_INTERVAL))
+    // For Docker, zero means the default. No run lasts a day.
+    let interval = interval.and_then(|text| fields::duration(&text.value)).filter(|it| it.0 != 0);
+    Some(interval.unwrap_or(HEALTH_INTERVAL).min(Millis::from_s(24 * 60 * 60)))
 }

@@ -21,8 +21,6 @@ const FIXED_DELAY: u64 = 500;
 const RANDOM_DELAY: u64 = 500;
 /// The replica with the most data goes first.
 const DELAY_PER_RANK: u64 = 1000;
-/// The shortest time in which votes are awaited.
-const MIN_VOTING_TIME: u64 = 2000;
 /// The same obstacle is not reported again for so long (`CLUSTER_CANT_FAILOVER_RELOG_PERIOD`).
 const RELOG_PERIOD: u64 = 300_000;
 /// Obstacles are not reported until the failure is a node timeout and this old.
@@ -89,12 +87,12 @@ impl Cluster {
     /// In the order of Redis's checks.
     fn next_step(&self, turn: &BusTurn<'_>) -> Step {
         let election = &self.election;
-        let voting_time = (2 * turn.config.cluster_node_timeout.0).max(MIN_VOTING_TIME);
+        let voting_time = turn.config.voting_time().0;
         let now_ms = Stamp::from(turn.now);
         let age = now_ms.since(election.start);
         if self.data_is_too_old(turn) {
             Step::Blocked(CannotWhy::DataTooOld)
-        } else if age > 2 * voting_time {
+        } else if age > voting_time.saturating_mul(2) {
             Step::Schedule
         } else if now_ms < election.start {
             Step::Blocked(CannotWhy::WaitingDelay)
@@ -115,7 +113,7 @@ impl Cluster {
             (turn.config.cluster_node_timeout.0, u64::from(turn.config.replica_validity_factor));
         let age = turn.beside.data_age_ms(turn.now);
         let age = if age > timeout { age - timeout } else { age };
-        let limit = turn.config.repl_ping_replica_period * 1000 + timeout * factor;
+        let limit = turn.config.oldest_data().0;
         factor != 0 && age > limit && !self.manual.can_start()
     }
 

@@ -89,7 +89,7 @@ impl SlowLog {
 }
 
 fn slept_us(effect: &Effect) -> u64 {
-    if let Effect::Sleep(span) = effect { span.0 * 1000 } else { 0 }
+    if let Effect::Sleep(span) = effect { span.micros() } else { 0 }
 }
 
 /// The words of a request, as far as they are kept.
