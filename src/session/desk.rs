@@ -1,16 +1,17 @@
 //! A teacher's desk: hand-ins that were put on it are played again while the page goes on.
 //!
-//! Nothing on it is kept: it holds names of students. Absent: how one is graded (`class::grade`), and every word.
+//! Absent: what is kept of it (`class::drawer`), how one is graded (`class::grade`), and every word.
 
 use crate::compose::Files;
 use crate::session::Session;
+use crate::session::class::drawer::Drawer;
 use crate::session::class::marks::ClassMarks;
 use crate::session::class::pile::{GradedPaper, LentPaper, Pile};
 use crate::session::page::Dialog;
 use crate::session::spot::LabId;
-use crate::session::wish::Wish;
+use crate::session::wish::{Kept, Wish};
 use crate::teach::hand_in::all;
-use crate::teach::{HandIn, Handout, Lesson};
+use crate::teach::{HandIn, Handout, Lesson, OWN, exercise};
 use serde::{Deserialize, Serialize};
 
 /// What the teacher does there.
@@ -18,7 +19,7 @@ use serde::{Deserialize, Serialize};
 pub enum DeskMsg {
     /// Puts a text on it: hand-ins, or an exercise.
     Take(String),
-    /// Hands out this lesson, and grades it.
+    /// Hands out the lesson with this name or the own exercise with this digest, and grades it.
     Choose(String),
     /// Sorts by this column; once more turns it round.
     Sort(usize),
@@ -46,6 +47,8 @@ pub struct Desk {
     /// The lab that the teacher had open before they watched anybody's.
     own: Option<LabId>,
     pile: Pile,
+    /// What outlasts a reload.
+    pub drawer: Drawer,
 }
 
 /// So many letters tell texts apart.
@@ -54,6 +57,14 @@ const FIRST: usize = 20;
 const MOST: usize = 1_000;
 
 impl Desk {
+    /// As it was before a reload; the marks are made anew.
+    pub(super) fn of(kept: &Kept) -> Desk {
+        let mut desk = Desk { drawer: Drawer::of(kept), ..Desk::default() };
+        for (from, text) in &desk.drawer.hand_ins {
+            desk.pile.add(from.clone(), HandIn::read(text));
+        }
+        desk
+    }
     /// Whether something is being played, or can be.
     pub fn is_busy(&self) -> bool {
         self.exercise.is_some() && 0 < self.pile.len()
@@ -72,6 +83,7 @@ impl Desk {
     }
     fn clear(&mut self) {
         self.pile.clear();
+        self.drawer.hand_ins.clear();
         (self.marks, self.found_none, self.watches) = (ClassMarks::default(), false, None);
     }
 }
@@ -84,7 +96,7 @@ impl Session {
                 self.wish(Wish::See("marks"));
             }
             DeskMsg::Choose(id) => {
-                let lesson = self.class.find(&id).cloned();
+                let lesson = self.class.find(&id).cloned().or_else(|| self.own_exercise(&id));
                 self.desk.clear();
                 self.desk.exercise = lesson;
             }
@@ -96,17 +108,29 @@ impl Session {
             DeskMsg::Watch(link) => self.watch_hand_in(&link),
             DeskMsg::Clear => self.desk.clear(),
         }
+        self.wish(self.desk.drawer.note_hand_ins());
+    }
+    /// Takes the one with this digest out of the drawer.
+    fn own_exercise(&self, digest: &str) -> Option<Lesson> {
+        let own = self.desk.drawer.exercises.iter().find(|own| own.digest == digest)?;
+        exercise(&own.text).ok()
     }
     /// Files that are dropped while the desk is open are for it.
     pub(super) fn put_files(&mut self, files: &Files) {
         let found = files.iter().filter(|(path, text)| self.put(path, text)).count();
         self.desk.found_none = found == 0;
+        self.wish(self.desk.drawer.note_hand_ins());
         self.wish(Wish::See("marks"));
     }
     /// Opens the desk for hand-ins that came as an address.
     pub(super) fn open_hand_in(&mut self, text: &str) {
         self.show(Some(Dialog::Desk));
-        self.put("", text);
+        // The address is still there when the page is loaded again.
+        let is_there = |own: &str| self.desk.drawer.hand_ins.iter().any(|(_, known)| known == own);
+        if !all(text).all(is_there) {
+            self.put("", text);
+            self.wish(self.desk.drawer.note_hand_ins());
+        }
     }
 
     /// Whether there was anything in a text.
@@ -123,6 +147,7 @@ impl Session {
         let before = self.desk.count();
         for own in all(text).take(room) {
             self.desk.pile.add(name(own), HandIn::read(own));
+            self.desk.drawer.hand_ins.push((name(own), own.to_owned()));
         }
         before < self.desk.count()
     }
@@ -131,6 +156,11 @@ impl Session {
         let is_other = |own: &Lesson| lesson.as_ref().is_some_and(|new| new.digest != own.digest);
         if self.desk.exercise.as_ref().is_some_and(is_other) {
             self.desk.clear();
+            self.wish(self.desk.drawer.note_hand_ins());
+        }
+        if let Some(own) = lesson.as_ref().filter(|lesson| lesson.id == OWN) {
+            let keep = self.desk.drawer.keep_exercise(own);
+            self.wish(keep);
         }
         self.desk.exercise = lesson.or(self.desk.exercise.take());
         self.desk.exercise.is_some()
@@ -174,7 +204,8 @@ impl Session {
     pub(super) fn grade_on(&mut self) {
         if self.desk.exercise.is_none() {
             let Some(digest) = self.desk.pile.exercise() else { return };
-            self.desk.exercise = self.class.with_digest(digest).cloned();
+            self.desk.exercise =
+                self.class.with_digest(digest).cloned().or_else(|| self.own_exercise(digest));
         }
         if let (true, Some(exercise)) = (self.desk.is_busy(), &self.desk.exercise) {
             self.desk.pile.go_on(exercise, &mut self.desk.marks);

@@ -93,6 +93,7 @@ impl Session {
 
     /// Writes down what is open.
     pub(super) fn write_down(&mut self) {
+        self.set_bookmark();
         let (spot, date) = (self.shelf.open(), self.shelf.date());
         let told = self.run.as_ref().and_then(|run| told(run, spot.run, date));
         let past = self.past_in(spot.lab).map(Past::to_text).unwrap_or_default();

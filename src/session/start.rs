@@ -91,6 +91,7 @@ impl Session {
         }
         let mut session = Session::empty(page, Shelf::new(kept));
         session.bin = Bin::new(kept);
+        session.desk = Desk::of(kept);
         session.class.progress = Progress::kept(kept);
         session.class.recall(kept);
         session.speaks = kept.always.contains_key("lang");

@@ -50,11 +50,16 @@ pub fn draw(session: &Session) -> Option<DeskView> {
     let (lang, desk, class) = (session.page.lang, &session.desk, &session.class);
     let chosen = desk.exercise.as_ref();
     let is_chosen = |digest: &str| chosen.is_some_and(|own| own.digest == digest);
-    let known = class.lessons().iter().filter(|lesson| lesson.is_exercise()).chain(class.find(OWN));
-    let exercises = known.map(|own| (own.id.clone(), own.title.clone(), is_chosen(&own.digest)));
-    let handout = chosen.and_then(|own| match own.id.as_str() {
-        OWN => class.own_text().map(|text| Handout::File(text.to_owned())),
-        id => Some(Handout::Known(id.to_owned())),
+    let lessons = class.lessons().iter().filter(|lesson| lesson.is_exercise());
+    let made = &desk.drawer.exercises;
+    // One that this browser only knows as a student.
+    let given = class.find(OWN).filter(|own| made.iter().all(|it| it.digest != own.digest));
+    let exercises = (lessons.chain(given).map(|own| (&own.id, &own.title, &own.digest)))
+        .chain(made.iter().map(|own| (&own.digest, &own.title, &own.digest)))
+        .map(|(id, title, digest)| (id.clone(), title.clone(), is_chosen(digest)));
+    let handout = chosen.map(|own| match own.id.as_str() {
+        OWN => Handout::File(own.text.clone()),
+        id => Handout::Known(id.to_owned()),
     });
     let handout = handout.map(|handout| handout.to_link());
     let link = handout.as_ref().map(|handout| format!("{}{handout}", session.page.address));

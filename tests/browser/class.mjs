@@ -95,3 +95,15 @@ test('a class is led through a question by a remote control, and is told nothing
   await page.mouse.click(node.x + node.width / 2, node.y + node.height / 2);
   await page.locator('[data-node="7003"][aria-pressed="true"]').waitFor({ state: 'attached', ...minute });
 });
+
+test('who comes by the link of an exercise types their name at once', async ({ open }) => {
+  const file = '---\ntitle: T\nlab: tutorial-6\n---\n\n## T\n\n```check\n- One => promotions == 1\n```\n';
+  const teacher = await open();
+  await button(teacher, 'For teachers').click();
+  await teacher.getByLabel(/^Hand-ins/).fill(file);
+  await button(teacher, 'Add').click();
+  const page = await open({ path: await teacher.getByLabel('Link to hand out').inputValue() });
+  await page.locator('#first').waitFor({ state: 'detached' });
+  await page.keyboard.type('Ada');
+  check(await page.inputValue('#student') === 'Ada', 'the focus is behind the dialog');
+});

@@ -21,7 +21,7 @@ use slotlab::view;
 use slotlab::view::grades::{csv, rows};
 
 /// Two masters are gone, and one of them can be started again.
-const BACK: &str = "---
+pub(crate) const BACK: &str = "---
 title: Bring it back
 lab: tutorial-6
 ---
@@ -59,7 +59,7 @@ fn back() -> Lesson {
 }
 
 /// A page on which somebody opened the exercise and said a name.
-fn student(text: &str, name: &str, lang: Lang) -> (Browser, Session) {
+pub(crate) fn student(text: &str, name: &str, lang: Lang) -> (Browser, Session) {
     let mut browser = Browser::new();
     browser.always.insert("lang".into(), lang.tag().into());
     let mut session = browser.load_at(Some(text.into()));
@@ -69,7 +69,7 @@ fn student(text: &str, name: &str, lang: Lang) -> (Browser, Session) {
     (browser, session)
 }
 
-fn does(browser: &mut Browser, session: &mut Session, lines: &[&str]) {
+pub(crate) fn does(browser: &mut Browser, session: &mut Session, lines: &[&str]) {
     for line in lines {
         let line = match line.strip_prefix("$ ") {
             Some(typed) => LessonLine::Type(typed.into()),
@@ -82,7 +82,7 @@ fn does(browser: &mut Browser, session: &mut Session, lines: &[&str]) {
 }
 
 /// What somebody hands in who guesses, does these lines, and waits.
-fn hand_in(name: &str, lang: Lang, lines: &[&str], seconds: u64) -> HandIn {
+pub(crate) fn hand_in(name: &str, lang: Lang, lines: &[&str], seconds: u64) -> HandIn {
     let (mut browser, mut session) = student(BACK, name, lang);
     browser.send(&mut session, Msg::Class(ClassMsg::Guess(1)));
     browser.send(&mut session, Msg::Class(ClassMsg::Lock));
@@ -97,11 +97,11 @@ fn hand_in(name: &str, lang: Lang, lines: &[&str], seconds: u64) -> HandIn {
     HandIn::read(&text).expect("the page writes what it reads")
 }
 
-fn stage(session: &Session) -> PartPhase {
+pub(crate) fn stage(session: &Session) -> PartPhase {
     session.class.at.as_ref().expect("an exercise is open").stage
 }
 
-fn grade(hand: HandIn) -> Result<Grade, Trouble> {
+pub(crate) fn grade(hand: HandIn) -> Result<Grade, Trouble> {
     grade_for(&back(), hand)
 }
 

@@ -26,6 +26,7 @@ mod operator;
 mod password;
 mod paste;
 mod presented;
+mod reloaded;
 mod seam;
 mod shell;
 mod slots;

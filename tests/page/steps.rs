@@ -188,5 +188,9 @@ fn every_key_that_a_command_wrote_is_on_the_ring() {
     }
     let names: Vec<String> =
         view::of(&session).stage.keys.into_iter().map(|key| key.name).collect();
-    assert_eq!(names, ["my key", "{a}1", "{a}2"]);
+    assert_eq!(
+        names,
+        ["{a}1", "my key", "{a}2"],
+        "the last one that was named is first; MSETNX wrote none"
+    );
 }

@@ -124,7 +124,9 @@ impl App {
         self.carry_out(Wish::Dress);
         events::listen(&link.callback(|input| input), &[&self.places.stage, &self.places.track]);
         self.measure();
-        if browser::has_a_desk() {
+        // An address may have opened a dialog, which has the focus.
+        let is_free = self.parts.iter().all(|it| it.outline.dialog.is_none());
+        if is_free && browser::has_a_desk() {
             browser::focus("cli");
         }
         if self.kept.article.is_some() {

@@ -46,7 +46,7 @@ pub fn AuthorDialog(AuthorDialogProps { author, lang, on_msg }: &AuthorDialogPro
                     <textarea class="field" id="author-task" rows="4" value={author.task.clone()} oninput={task} />
                     <h3>{ say("author-checks") }</h3>
                     <ul class="author-checks">{ for author.checks.iter().enumerate().map(|(nth, own)| check(nth, own, *lang, on_msg)) }</ul>
-                    <button class="btn bare" id="author-other" onclick={draw(on_msg, Draw::Add(DraftCheck::default()))}>{ say("author-other") }</button>
+                    <button class="btn" id="author-other" onclick={draw(on_msg, Draw::Add(DraftCheck::default()))}>{ say("author-other") }</button>
                 </section>
                 <section>
                     <ul class="lights" role="status">{ for author.lights.iter().map(|(good, says)| html! {
@@ -63,7 +63,7 @@ pub fn AuthorDialog(AuthorDialogProps { author, lang, on_msg }: &AuthorDialogPro
             <p class="row-of">
                 <button class="btn pri" disabled={!author.works} onclick={draw(on_msg, Draw::HandOut)}>{ say("desk-hand-out") }</button>
                 <button class="btn" disabled={!author.works} onclick={draw(on_msg, Draw::Save)}>{ say("share-save") }</button>
-                <button class="btn bare" onclick={draw(on_msg, Draw::Anew)}>{ say("author-anew") }</button>
+                <button class="btn" onclick={draw(on_msg, Draw::Anew)}>{ say("author-anew") }</button>
             </p>
         </DialogFrame>
     }

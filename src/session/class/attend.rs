@@ -64,8 +64,14 @@ impl Session {
         let lab = self.shelf.open().lab;
         if let Some(own) = self.shelf.get_mut(lab) {
             let given = given.map(Box::new);
-            own.lesson =
-                Some(LessonVisit { id: id.to_owned(), back, presents, hands: Vec::new(), given });
+            own.lesson = Some(LessonVisit {
+                id: id.to_owned(),
+                back,
+                presents,
+                hands: Vec::new(),
+                given,
+                bookmark: None,
+            });
         }
         let seed = own_seed.or(lesson.seed).map_or(self.seed, Seed);
         let Some(run) = self.first_moment(&lesson, seed) else { return };
@@ -263,7 +269,7 @@ impl Session {
                 if let Some(given) = given.as_ref().filter(|_| id == OWN) {
                     self.class.take_own(&Handout::File(given.text.clone()));
                 }
-                if self.class.find(&id).is_some() {
+                if self.class.find(&id).is_some() && self.open_at_bookmark().is_none() {
                     self.attend_as(&id, given.map(|given| *given), presents);
                     self.note_hands(hands);
                 }

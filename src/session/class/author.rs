@@ -17,7 +17,7 @@ use serde::{Deserialize, Serialize};
 pub enum Draw {
     /// Begins with the moment that is shown; goes on with the one that was begun, unless it is of another run.
     Open,
-    /// Begins anew with the moment that is shown.
+    /// Begins anew with the moment that is shown; words that were not handed out stay.
     Anew,
     /// Another title.
     Title(String),
@@ -115,11 +115,15 @@ impl Session {
                 self.show(Some(Dialog::Desk));
             }
         }
+        let open = self.draft.as_ref().filter(|draft| !draft.is_handed_out);
+        let words = open.map(|it| (it.title.clone(), it.task.clone(), it.checks.clone()));
+        let note = self.desk.drawer.note_draft(words.unwrap_or_default());
+        self.wish(note);
     }
     fn fresh_draft(&self) -> Option<ExerciseDraft> {
         let (run, link) = (self.run.as_ref()?, self.recording()?.to_link());
         let begin = Begin { mark: run.mark(), at: run.world().now(), log: run.log().len() };
-        let (title, task, checks) = (String::new(), String::new(), Vec::new());
+        let (title, task, checks) = self.desk.drawer.draft.clone();
         let world = run.world().clone();
         Some(ExerciseDraft {
             title,

@@ -210,10 +210,6 @@ impl super::Class {
         let known = self.lessons().iter().chain(&self.own);
         known.into_iter().find(|lesson| lesson.digest == digest)
     }
-    /// The text of the exercise that came with its file.
-    pub fn own_text(&self) -> Option<&str> {
-        self.own.as_ref().map(|own| own.text.as_str())
-    }
     /// The exercise that a student was given and did not begin yet, once it is here.
     pub fn offer(&self) -> Option<&Lesson> {
         match self.offered.as_ref()? {

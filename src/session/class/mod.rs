@@ -7,6 +7,8 @@
 
 mod attend;
 pub mod author;
+mod bookmark;
+pub mod drawer;
 mod given;
 pub mod grade;
 pub mod marks;
@@ -124,7 +126,7 @@ pub struct Class {
 }
 
 /// The lesson that one goes through.
-#[derive(Clone, PartialEq, Debug)]
+#[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
 pub struct Attended {
     /// Which.
     pub id: String,
@@ -145,6 +147,7 @@ pub struct Attended {
     /// What was answered to the question about the cause.
     pub why: Option<usize>,
     /// What a class is shown, if the lesson is on the wall.
+    #[serde(skip)]
     pub presented: Option<Presented>,
     /// Whether this try has taken too long, and that was shown.
     is_spoilt: bool,
@@ -153,7 +156,7 @@ pub struct Attended {
 }
 
 /// Where a part begins.
-#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize, Deserialize)]
 pub struct Begin {
     mark: RunMark,
     /// When.
@@ -163,7 +166,7 @@ pub struct Begin {
 }
 
 /// How far one is in a part.
-#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize, Deserialize)]
 pub enum PartPhase {
     /// There is only something to read.
     Read,
@@ -183,7 +186,7 @@ pub enum PartPhase {
 }
 
 /// A prediction, and what came of it.
-#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize, Deserialize)]
 pub struct Seeing {
     /// What was guessed, if anything.
     pub guess: Option<usize>,
@@ -221,6 +224,9 @@ pub struct LessonVisit {
     /// What will be handed in, if it was handed out.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     given: Option<Box<Given>>,
+    /// Where the learner is in the lab's run.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    bookmark: Option<Box<bookmark::Bookmark>>,
 }
 
 impl Class {

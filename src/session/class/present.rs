@@ -7,6 +7,7 @@
 use super::{Class, ClassMsg, PartPhase};
 use crate::session::wish::Wish;
 use crate::session::{Msg, Session};
+use crate::teach::OWN;
 use crate::teach::{LessonLine, Task};
 use crate::words::Time;
 use std::collections::BTreeMap;
@@ -48,6 +49,9 @@ impl Class {
 impl Session {
     /// Puts a lesson on the wall, from its beginning.
     pub(super) fn present(&mut self, id: &str) {
+        if let Some(own) = self.desk.exercise.as_ref().filter(|own| own.id == OWN && id == OWN) {
+            self.class.own = Some(own.clone());
+        }
         self.attend_as(id, None, Some(0));
     }
     /// Another part is on the wall, and is there after a reload too.

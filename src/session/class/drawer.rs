@@ -1,0 +1,67 @@
+//! What the browser keeps for a teacher.
+//!
+//! Exercises of one's own are kept for good: without its exercise no hand-in can be graded. Hand-ins have names in
+//! them and the computer may be a school's, so they last as long as the window does; and so do the words of a draft.
+
+use super::author::DraftCheck;
+use crate::session::wish::{Kept, Wish};
+use crate::teach::Lesson;
+use serde::de::DeserializeOwned;
+use serde::{Deserialize, Serialize};
+
+/// With its digest, the key of an exercise: two windows do not write over each other's.
+const MADE: &str = "made.";
+const HAND_INS: &str = "hand-ins";
+const DRAFT: &str = "draft";
+
+/// What is kept. Each change returns what the browser has to do about it.
+#[derive(Debug, Default)]
+pub struct Drawer {
+    /// The exercises that were made here, or brought here to be graded.
+    pub exercises: Vec<OwnExercise>,
+    /// Where each hand-in on the desk came from, and its letters.
+    pub(in crate::session) hand_ins: Vec<(String, String)>,
+    /// Title, task and checks of an exercise that is not handed out yet.
+    pub(super) draft: (String, String, Vec<DraftCheck>),
+}
+
+/// An exercise that not every page has.
+#[derive(Debug, Serialize, Deserialize)]
+pub struct OwnExercise {
+    /// As hand-ins name it,
+    pub digest: String,
+    /// and as people do.
+    pub title: String,
+    /// Its file.
+    pub text: String,
+}
+
+impl Drawer {
+    pub(in crate::session) fn of(kept: &Kept) -> Drawer {
+        let made = kept.always.iter().filter(|(key, _)| key.starts_with(MADE));
+        Drawer {
+            exercises: made.filter_map(|(_, json)| serde_json::from_str(json).ok()).collect(),
+            hand_ins: noted(kept, HAND_INS),
+            draft: noted(kept, DRAFT),
+        }
+    }
+    pub(in crate::session) fn keep_exercise(&mut self, lesson: &Lesson) -> Wish {
+        let Lesson { digest, title, text, .. } = lesson.clone();
+        let (key, own) = (format!("{MADE}{digest}"), OwnExercise { digest, title, text });
+        let value = serde_json::to_string(&own).unwrap_or_default();
+        self.exercises.retain(|other| other.digest != own.digest);
+        self.exercises.push(own);
+        Wish::Keep { key, value }
+    }
+    pub(in crate::session) fn note_hand_ins(&self) -> Wish {
+        Wish::Note { key: HAND_INS.into(), value: serde_json::to_string(&self.hand_ins).ok() }
+    }
+    pub(super) fn note_draft(&mut self, draft: (String, String, Vec<DraftCheck>)) -> Wish {
+        self.draft = draft;
+        Wish::Note { key: DRAFT.into(), value: serde_json::to_string(&self.draft).ok() }
+    }
+}
+
+fn noted<T: DeserializeOwned + Default>(kept: &Kept, key: &str) -> T {
+    kept.noted.get(key).and_then(|json| serde_json::from_str(json).ok()).unwrap_or_default()
+}

@@ -1,0 +1,92 @@
+//! A reload in a class loses nothing: no learner's work, no teacher's exercise, no marks.
+
+use crate::browser::Browser;
+use crate::classroom::{BACK, does, grade, hand_in, stage, student};
+use slotlab::say::Lang;
+use slotlab::session::class::author::Draw;
+use slotlab::session::class::{ClassMsg, PartPhase};
+use slotlab::session::desk::DeskMsg;
+use slotlab::session::page::Dialog;
+use slotlab::session::{Msg, Session};
+use slotlab::view;
+
+fn reload(browser: &mut Browser, session: Session) -> Session {
+    let mut session = browser.reload(session);
+    browser.settle(&mut session);
+    (0..200).for_each(|_| browser.send(&mut session, Msg::Frame { elapsed: 0 }));
+    session
+}
+
+#[test]
+fn a_lesson_looks_the_same_after_a_reload_at_any_point() {
+    for id in ["create-output", "two-masters", "moved"] {
+        let mut browser = Browser::new();
+        let mut session = browser.load();
+        browser.send(&mut session, Msg::Dialog(Some(Dialog::Lessons)));
+        browser.send(&mut session, Msg::Class(ClassMsg::Enter(id.into())));
+        while session.page.dialog.is_none() {
+            let step = match stage(&session) {
+                PartPhase::Ask { guess: None } => ClassMsg::Guess(1),
+                PartPhase::Ask { .. } => ClassMsg::Lock,
+                PartPhase::Watch(_) => ClassMsg::End,
+                PartPhase::Work => {
+                    does(&mut browser, &mut session, &["$ set name minsu"]);
+                    browser.send(&mut session, Msg::Class(ClassMsg::Hint));
+                    ClassMsg::Next
+                }
+                _ => ClassMsg::Next,
+            };
+            let before = view::of(&session).class;
+            session = reload(&mut browser, session);
+            assert_eq!(view::of(&session).class, before, "{id}");
+            browser.send(&mut session, Msg::Class(step));
+        }
+        browser.send(&mut session, Msg::Class(ClassMsg::Part(0)));
+        assert_eq!(session.class.at.map(|at| at.part), Some(0));
+    }
+}
+
+#[test]
+fn what_was_done_before_a_reload_counts_in_the_hand_in() {
+    let (mut browser, mut session) = student(BACK, "Ada", Lang::En);
+    for step in [ClassMsg::Lock, ClassMsg::End, ClassMsg::Next] {
+        browser.send(&mut session, Msg::Class(step));
+    }
+    does(&mut browser, &mut session, &["start 7001"]);
+    let mut session = reload(&mut browser, session);
+    assert_eq!(stage(&session), PartPhase::Work);
+    browser.send(&mut session, Msg::TogglePlay);
+    browser.wait(&mut session, 60);
+    let graded =
+        grade(session.given().expect("it is open").hand.clone()).expect("it can be played");
+    assert!(graded.is_solved() && graded.tasks[0].same == Some(true), "{graded:?}");
+}
+
+#[test]
+fn a_teacher_has_their_exercise_in_every_window_and_the_marks_in_this_one() {
+    let hand = hand_in("Ada", Lang::En, &["start 7001"], 30).to_text();
+    let mut first = Browser::new();
+    let mut session = first.load();
+    first.send(&mut session, Msg::Desk(DeskMsg::Take(BACK.into())));
+    let mut second = first.window();
+    let session = second.load_at(Some(hand.clone()));
+    let mut session = reload(&mut second, session);
+    assert_eq!((session.desk.marks.solved(), session.desk.count()), (1, 1));
+    assert_eq!(second.window().load().desk.count(), 0);
+    second.send(&mut session, Msg::Paste(hand));
+    assert_eq!(session.desk.count(), 1, "the same address once more is the same hand-in");
+    second.send(&mut session, Msg::Desk(DeskMsg::Clear));
+    assert_eq!(reload(&mut second, session).desk.count(), 0);
+}
+
+#[test]
+fn the_words_of_a_draft_outlast_another_beginning_and_a_reload() {
+    let mut browser = Browser::new();
+    let mut session = browser.load();
+    for draw in [Draw::Open, Draw::Title("Mine".into()), Draw::Anew] {
+        browser.send(&mut session, Msg::Author(draw));
+    }
+    let mut session = reload(&mut browser, session);
+    browser.send(&mut session, Msg::Author(Draw::Open));
+    assert_eq!(view::of(&session).author.expect("it is open").title, "Mine");
+}
