@@ -20,7 +20,7 @@ macro_rules! with_parts {
             stage: view::stage::Stage,
             caption: view::caption::Caption,
             steps: Option<view::steps::StepsView>,
-            newcomer: Option<view::deeds::joining::Newcomer>,
+            advice: Option<view::deeds::Advice>,
             telling: Option<view::telling::Telling>,
             card: Option<view::story_card::StoryCard>,
             chapters: view::chapters::Chapters,

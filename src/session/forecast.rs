@@ -93,7 +93,10 @@ impl Forecast {
         let part = |ix: &ContainerIx| {
             let is_down = self.world.spec().container(*ix).is_none_or(|container| container.down);
             let id = self.world.server(*ix).and_then(|server| server.node_id);
-            let line = nodes.iter().find(|line| Some(line.id) == id).filter(|_| !is_down);
+            let line = nodes
+                .iter()
+                .find(|line| Some(line.id) == id)
+                .filter(|line| !is_down || !line.slots.is_empty());
             match line.map(|line| (line.master, &line.slots)) {
                 Some((Some(master), _)) => {
                     place(master).map_or(FutureRole::Alone, FutureRole::ReplicaOf)
@@ -135,12 +138,18 @@ pub(super) fn parts_now(world: &World, servers: &[ContainerIx]) -> Vec<FutureRol
 }
 
 fn part(world: &World, servers: &[ContainerIx], ix: ContainerIx) -> FutureRole {
-    let Some(node) = world.node(ix) else { return FutureRole::Alone };
+    let Some(node) = world.node(ix) else {
+        // A master that had failed before it was pasted has its slots still.
+        let was_down = world.spec().container(ix).filter(|container| container.down);
+        let line = was_down.and_then(|_| world.last_belief(ix));
+        return line.map_or(FutureRole::Alone, |line| FutureRole::of_slots(&line.slots));
+    };
     let me = node.cluster().me();
     if let Some(master) = me.master() {
         let master = node.cluster().peer(master).id();
         let is_it = |ix: &ContainerIx| {
-            world.node(*ix).is_some_and(|node| node.cluster().myself() == master)
+            world.node_id(*ix) == Some(master)
+                && (world.node(*ix).is_some() || part(world, servers, *ix) != FutureRole::Alone)
         };
         return servers.iter().position(is_it).map_or(FutureRole::Alone, FutureRole::ReplicaOf);
     }

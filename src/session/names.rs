@@ -27,7 +27,11 @@ pub(super) fn of(spec: &Spec, servers: &[ContainerIx]) -> Vec<String> {
         return addresses;
     }
     let name = |ix: &ContainerIx| spec.container(*ix).map(|c| c.name.clone()).unwrap_or_default();
-    shortest(&servers.iter().map(name).collect::<Vec<_>>())
+    let names: Vec<String> = servers.iter().map(name).collect();
+    // A server that a script started is `container:port`, also if it is the only one there.
+    let bare: Vec<String> =
+        names.iter().filter_map(|it| it.split(':').next()).map(str::to_owned).collect();
+    shortest(if differ(&bare) { &bare } else { &names })
 }
 
 /// `10.0.1.5` for the service `redis-10-0-1-5`: as it stood in the text that was pasted.

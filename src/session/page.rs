@@ -255,6 +255,9 @@ const CONSOLE: f64 = 280.0;
 const LEAST_CONSOLE: f64 = 88.0;
 /// What stays of the page above and below the highest panel, in pixels.
 const BARS: f64 = 56.0 + 56.0 + 73.0 + 120.0;
+/// In a window lower than this the bars are flat (`narrow.css`), and take so much.
+const LOW: f64 = 560.0;
+const FLAT_BARS: f64 = 44.0 + 48.0 + 49.0 + 48.0;
 
 impl Page {
     /// Whether a panel leaves text and stage in sight.
@@ -327,7 +330,8 @@ impl Page {
     }
     /// How high the console's panel can be: the bars of the page stay.
     pub fn most_console(&self) -> f64 {
-        (self.window.1 - BARS).max(LEAST_CONSOLE)
+        let bars = if self.window.1 < LOW { FLAT_BARS } else { BARS };
+        (self.window.1 - bars).max(LEAST_CONSOLE)
     }
     fn show(&mut self, panel: Panel, open: bool) {
         if open && self.window.0 < ONE_PANEL {

@@ -7,7 +7,8 @@
 //! Invariant: a key does what the button with that key does. Absent: faults of the network between nodes,
 //! which are drawn on the stage.
 
-pub mod joining;
+mod joining;
+mod repair;
 
 use super::member::{Member, Members, ProcessState};
 use crate::say::{Arg, Lang, text};
@@ -47,6 +48,23 @@ pub struct Deeds {
     pub more: Vec<NodeButton>,
     /// What brings a fresh node into the cluster; empty once it has its part.
     pub join: Vec<NodeButton>,
+}
+
+/// Something that will not come right by itself, and that no story tells.
+#[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
+pub struct Advice {
+    /// How it stands.
+    pub says: String,
+    /// What brings it on.
+    pub deeds: Vec<NodeButton>,
+}
+
+/// The most urgent advice, if there is any.
+pub fn advice(session: &Session, members: &Members) -> Option<Advice> {
+    // What somebody is busy with comes first: a new server, slots that they move, a failure of their own.
+    let run =
+        session.run.as_ref().filter(|_| session.moving.is_none() && session.beside().is_none());
+    joining::newcomer(session, members).or_else(|| repair::advice(session.page.lang, run?, members))
 }
 
 /// How long a clock jumps, in milliseconds: longer than any node timeout here.
@@ -311,12 +329,17 @@ impl At<'_> {
 
     fn failover(&self) -> NodeButton {
         let replica = self.member.myself().is_some_and(|line| line.flags.has(Flags::REPLICA));
-        let command = format!("{} cluster failover", shell_to(self.run.world(), self.ix()));
+        let master = self.members.master_of(self.member).map(|place| &self.members.0[place]);
+        let (label, says, option) = match master {
+            Some(master) if !master.answers() => ("act-force", "act-force-says", " force"),
+            _ => ("act-failover", "act-failover-says", ""),
+        };
+        let command = format!("{} cluster failover{option}", shell_to(self.run.world(), self.ix()));
         self.deed(Row {
             key: "",
-            label: "act-failover",
-            says: "act-failover-says",
-            // It is typed: a master that is down is a reason to refuse, and that is to be read.
+            label,
+            says,
+            // It is typed: a refusal is to be read.
             command: command.clone(),
             why_not: (!replica || !self.member.answers()).then_some("act-why-no-replica"),
             msg: Msg::Say(command),

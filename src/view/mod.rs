@@ -83,8 +83,7 @@ use chapters::Chapters;
 use class::ClassView;
 use console::Console;
 use cuts::Cuts;
-use deeds::joining;
-use deeds::joining::Newcomer;
+use deeds::Advice;
 use desk::DeskView;
 use drill::DrillView;
 use exercise::{HandInView, Offer};
@@ -141,8 +140,8 @@ pub struct View {
     pub desk: Option<DeskView>,
     /// The first minute's steps, unless they were closed.
     pub steps: Option<StepsView>,
-    /// A server that was added and has no place in the cluster yet.
-    pub newcomer: Option<Newcomer>,
+    /// What waits for somebody: a new server, or what was wrong with a pasted cluster.
+    pub advice: Option<Advice>,
     /// The chapter that is told now.
     pub telling: Option<Telling>,
     /// The failure that was told last, until its card is closed.
@@ -206,7 +205,7 @@ pub fn of(session: &Session) -> View {
         desk: desk::draw(session),
         author: author::draw(session),
         steps: steps::draw(session, &members),
-        newcomer: joining::newcomer(session, &members),
+        advice: deeds::advice(session, &members),
         timeline: timeline::draw(session),
         inspector: inspector::draw(session, &members, &stage.discs),
         nodes: inspector::entries(session, &members, &stage.discs),

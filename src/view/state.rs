@@ -28,9 +28,7 @@ pub fn of(lang: Lang, run: &Run) -> PillState {
     let service = run.world().service();
     let served = |service: &Service| 0 < service.served();
     // While it is made its slots have owners already, who wait for each other.
-    let spec = run.world().spec();
-    let is_new = spec.known.is_none() && spec.servers().all(|(_, own)| own.nodes_conf.is_none());
-    if is_new
+    if run.world().spec().is_fresh()
         && !service.owners().is_empty()
         && !run.timeline().services().iter().any(|(_, service)| served(service))
     {

@@ -6,6 +6,7 @@ use super::member::Members;
 use super::rich::{self, Rich};
 use crate::say::{Arg, Lang, text, word};
 use crate::session::run::Run;
+use crate::session::shell::suggest::reconnect_line;
 use crate::session::steps::StepsProgress;
 use crate::session::{Msg, Session};
 use crate::shapes::spec::ContainerIx;
@@ -83,7 +84,12 @@ pub fn draw(session: &Session, members: &Members) -> Option<StepsView> {
     let masters = masters.count();
     let progress = session.steps.progress(run)?;
     let words = Words { lang: session.page.lang, run, members };
-    let steps = vec![words.write(&progress), words.kill(&progress), words.see(&progress)];
+    let mut steps = vec![words.write(&progress), words.kill(&progress), words.see(&progress)];
+    // The same button once more would only be refused once more.
+    if let (StepsProgress::Write, Some(line)) = (&progress, reconnect_line(run, session.follow)) {
+        let button = StepButton { code: "redis-cli …".into(), ..words.types(line) };
+        steps[0] = words.step("step-connect", StepStatus::Current, String::new(), || button);
+    }
     Some(StepsView {
         says: words.headline(&progress, masters),
         news: progress != StepsProgress::Write,

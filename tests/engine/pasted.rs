@@ -32,21 +32,18 @@ fn told(pasted: &Pasted) -> String {
 #[test]
 fn what_a_real_server_prints_is_recognised_by_itself() {
     let cluster = "6 nodes, 3 masters.";
-    let lost = "The master 7112 has no replica that could take over. \
-        5461 slots do not answer, for their master failed.";
+    let lost = "Failed: 7113, 7116. 5461 slots do not answer, for their master failed. \
+         The master 7112 runs, but has no replica that could take over.";
     let open = "Slot 5460 is being migrated.";
     for (file, says) in [
         ("nodes.txt", format!("CLUSTER NODES: {cluster} {open}")),
         ("nodes.conf", format!("CLUSTER NODES: {cluster} {open}")),
-        (
-            "nodes-failed.txt",
-            format!("CLUSTER NODES: {cluster} 2 nodes have failed. {lost} {open}"),
-        ),
+        ("nodes-failed.txt", format!("CLUSTER NODES: {cluster} {lost} {open}")),
         ("shards.txt", format!("CLUSTER SHARDS: {cluster}")),
         ("shards-3.txt", format!("CLUSTER SHARDS: {cluster}")),
         ("shards-raw.txt", format!("CLUSTER SHARDS: {cluster}")),
         ("shards.json", format!("CLUSTER SHARDS: {cluster}")),
-        ("shards-failed.txt", format!("CLUSTER SHARDS: {cluster} 2 nodes have failed. {lost}")),
+        ("shards-failed.txt", format!("CLUSTER SHARDS: {cluster} {lost}")),
         ("slots.txt", "CLUSTER SLOTS: 3 nodes, 3 masters.".into()),
         ("slots-raw.txt", "CLUSTER SLOTS: 3 nodes, 3 masters.".into()),
         ("slots.json", "CLUSTER SLOTS: 3 nodes, 3 masters.".into()),

@@ -99,7 +99,7 @@ fn who_goes_down_as_well_is_said_before() {
 
 /// What the page offers for the server that was added.
 fn offered(session: &Session) -> Vec<NodeButton> {
-    view::of(session).newcomer.map(|newcomer| newcomer.deeds).unwrap_or_default()
+    view::of(session).advice.map(|advice| advice.deeds).unwrap_or_default()
 }
 
 #[test]

@@ -32,9 +32,9 @@ fn what_is_pasted_is_recognised_while_it_is_typed_and_opens_as_a_lab_of_ones_own
     session.update(Msg::Cluster(PasteMsg::Text(recorded("nodes-failed.txt"))));
     assert_eq!(
         says(&session),
-        "CLUSTER NODES: 6 nodes, 3 masters. 2 nodes have failed. \
-         The master 7112 has no replica that could take over. \
-         5461 slots do not answer, for their master failed. Slot 5460 is being migrated."
+        "CLUSTER NODES: 6 nodes, 3 masters. \
+         Failed: 7113, 7116. 5461 slots do not answer, for their master failed. \
+         The master 7112 runs, but has no replica that could take over. Slot 5460 is being migrated."
     );
     session.update(Msg::Cluster(PasteMsg::Open));
     let view = view::of(&session);
@@ -124,4 +124,23 @@ fn a_master_that_is_killed_at_once_is_replaced_as_it_would_be_in_production() {
             story.outcome
         );
     }
+}
+
+#[test]
+fn a_broken_cluster_is_shown_as_it_is_and_mended_by_what_the_page_advises() {
+    let mut session = visit(Lang::En);
+    session.update(Msg::Cluster(PasteMsg::Text(recorded("nodes-failed.txt"))));
+    session.update(Msg::Cluster(PasteMsg::Open));
+    let owners = session.run.as_ref().expect("it runs").world().service().owners();
+    assert_eq!(owners.len(), 3, "the slots of a failed master are not nobody's");
+    for says in
+        ["The master 7113 has failed", "7113 had failed", "7116 had failed", "Slot 5460 is open"]
+    {
+        let advice = view::of(&session).advice.expect(says);
+        assert!(advice.says.starts_with(says), "{advice:?}");
+        session.update(advice.deeds[0].msg.clone().expect("it works"));
+        session.update(Msg::Nudge(20_000_000));
+    }
+    let view = view::of(&session);
+    assert_eq!((view.advice, view.top.detail.as_str()), (None, "all slots served"));
 }

@@ -16,7 +16,7 @@ use slotlab::session::class::author::Draw;
 use slotlab::session::page::Dialog;
 use slotlab::view::caption::Caption;
 use slotlab::view::class::ClassView;
-use slotlab::view::deeds::joining::Newcomer;
+use slotlab::view::deeds::Advice;
 use slotlab::view::partition::PartitionNote;
 use slotlab::view::share::GuestCard;
 use slotlab::view::steps::StepsView;
@@ -36,8 +36,8 @@ pub struct LeadProps {
     pub class: Shared<Option<ClassView>>,
     /// Whose run is open, if not the learner's own.
     pub guest: Shared<Option<GuestCard>>,
-    /// A server that was added and has no place in the cluster yet.
-    pub newcomer: Shared<Option<Newcomer>>,
+    /// What waits for somebody: a new server, or what was wrong with a pasted cluster.
+    pub advice: Shared<Option<Advice>>,
     /// The chapter of a failure that is told now.
     pub telling: Shared<Option<Telling>>,
     /// The failure that was told last.
@@ -57,7 +57,7 @@ pub struct LeadProps {
 /// The text column.
 #[component]
 pub fn Lead(props: &LeadProps) -> Html {
-    let LeadProps { guest, newcomer, telling, card, steps, partition, caption, .. } = props;
+    let LeadProps { guest, advice, telling, card, steps, partition, caption, .. } = props;
     let LeadProps { task, lang, on_msg, .. } = props;
     use_effect_with(subject(props), |_| browser::to_top());
     if let Some(class) = &*props.class {
@@ -79,10 +79,10 @@ pub fn Lead(props: &LeadProps) -> Html {
             if props.drafting {
                 <p><button class="btn" onclick={on_msg.reform(|_| Msg::Author(Draw::Open))}>{ word(*lang, "author-back") }</button></p>
             }
-            if let Some(newcomer) = newcomer.as_ref().filter(|_| draws.is_none() && telling.is_none()) {
-                <div class="newcomer" role="status">
-                    <p>{ &newcomer.says }</p>
-                    <Rows deeds={newcomer.deeds.clone()} {on_msg} />
+            if let Some(advice) = advice.as_ref().filter(|_| draws.is_none() && telling.is_none()) {
+                <div class="advice" role="status">
+                    <p>{ &advice.says }</p>
+                    <Rows deeds={advice.deeds.clone()} {on_msg} />
                 </div>
             }
             if let Some(note) = draws {

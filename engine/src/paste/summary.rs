@@ -20,8 +20,8 @@ pub struct Summary {
     pub nodes: usize,
     /// Masters.
     pub masters: usize,
-    /// Nodes that failed, or are suspected.
-    pub failed: usize,
+    /// Nodes that failed, or are suspected, by name.
+    pub failed: Vec<String>,
     /// Slots that are on the move.
     pub open: BTreeSet<Slot>,
     /// Slots of masters that failed.
@@ -48,15 +48,21 @@ impl Summary {
             nodes.iter().filter(|node| is_well(node)).filter_map(|node| node.master).gather();
         let is_alone =
             |node: &NodeLine| is_well(node) && !node.slots.is_empty() && !copied.contains(&node.id);
-        let alone = nodes.iter().filter(|node| !copied.is_empty() && is_alone(node));
-        let mut names = super::homes::names(pasted);
+        let names = super::homes::names(pasted);
+        let named = |holds: &dyn Fn(&NodeLine) -> bool| {
+            nodes
+                .iter()
+                .filter(|it| holds(it))
+                .filter_map(|it| names.get(&it.id).cloned())
+                .collect()
+        };
         Some(Summary {
-            alone: alone.filter_map(|node| names.remove(&node.id)).collect(),
+            alone: named(&|node| !copied.is_empty() && is_alone(node)),
             source: best.source,
             views: pasted.views.len(),
             nodes: nodes.len(),
             masters: count(&|node| !node.flags.has(Flags::REPLICA)),
-            failed: count(&|node| !is_well(node)),
+            failed: named(&|node| !is_well(node)),
             open: open
                 .filter(|open| {
                     matches!(open.way, SlotDirection::Migrating | SlotDirection::Importing)
@@ -82,20 +88,15 @@ impl Summary {
         };
         let count = [("nodes", self.nodes.into()), ("masters", self.masters.into())];
         let mut said = vec![format!("{source}: {}", text(lang, "paste-nodes", &count))];
-        let alone = list(self.alone.iter().cloned());
-        let mut add = |id: &str, count: usize| {
-            if 0 < count {
-                said.push(text(
-                    lang,
-                    id,
-                    &[("count", count.into()), ("names", alone.as_str().into())],
-                ));
-            }
-        };
-        add("paste-failed", self.failed);
-        add("paste-alone", self.alone.len());
-        add("paste-lost", usize::from(self.lost));
-        add("paste-free", usize::from(self.free));
+        for (id, count, names) in [
+            ("paste-failed", self.failed.len(), &self.failed[..]),
+            ("paste-lost", self.lost.into(), &[]),
+            ("paste-alone", self.alone.len(), &self.alone),
+            ("paste-free", self.free.into(), &[]),
+        ] {
+            let args = [("count", count.into()), ("names", list(names.to_vec()).into())];
+            said.extend((0 < count).then(|| text(lang, id, &args)));
+        }
         if !self.open.is_empty() {
             let slots = list(self.open.iter().map(Slot::to_string));
             let args = [("count", self.open.len().into()), ("slots", slots.into())];

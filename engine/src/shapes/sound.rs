@@ -24,6 +24,11 @@ impl Spec {
         })
     }
 
+    /// Whether no server brings a `nodes.conf` along, as those of a pasted cluster do.
+    pub fn is_fresh(&self) -> bool {
+        self.known.is_none() && self.servers().all(|(_, own)| own.nodes_conf.is_none())
+    }
+
     /// Whether it can be built; the part that does not fit, if not.
     pub fn check(&self) -> Result<(), String> {
         let fits = |holds: bool, part: &str| if holds { Ok(()) } else { Err(part.to_owned()) };

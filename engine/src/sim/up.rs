@@ -7,6 +7,7 @@ use super::World;
 use super::agenda::Event;
 use super::entry::{Life, Log};
 use super::ids::Pid;
+use super::runtime::Face;
 use super::runtime::RuntimeState;
 use crate::shapes::Spec;
 use crate::shapes::spec::{ContainerIx, Dependency, Until};
@@ -70,13 +71,21 @@ impl World {
         }
     }
 
-    /// Servers that are not started have their ids from before: others speak of them.
+    /// Servers that are not started have their ids and slots from before: others speak of them.
     pub(in crate::sim) fn know_who_is_down(&mut self) {
         let spec = self.spec.clone();
         for ix in self.container_ixs().filter(|ix| spec.container(*ix).is_some_and(|it| it.down)) {
             if let Some(line) = self.last_belief(ix) {
                 self.runtime_mut(ix).node_id = Some(line.id);
                 Arc::make_mut(&mut self.ids).insert(line.id, ix);
+                if !line.slots.is_empty() {
+                    let face = Face {
+                        epoch: line.config_epoch,
+                        slots: line.slots.into(),
+                        ..Face::default()
+                    };
+                    Arc::make_mut(&mut self.departed).insert(line.id, (ix, face));
+                }
             }
         }
     }

@@ -159,7 +159,7 @@ pub fn way_in(run: &Run, node: ContainerIx, follow: bool) -> Option<String> {
 }
 
 /// How to ask again after a password was missed, or a redirection named somebody whom only containers know.
-fn reconnect_line(run: &Run, follow: bool) -> Option<String> {
+pub fn reconnect_line(run: &Run, follow: bool) -> Option<String> {
     let (log, spec) = (run.log(), run.world().spec());
     let &typed = until(run.index().typed(), log.len()).last()?;
     let &shown = until(run.index().terminals(), log.len()).last().filter(|at| typed < **at)?;

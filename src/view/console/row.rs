@@ -11,6 +11,7 @@ use crate::session::terminal::{Foreground, fresh_prompt};
 use crate::shapes::spec::Program;
 use crate::sim::service::Silence;
 use crate::view::transport::is_past;
+use crate::words::quote;
 use crate::words::token::{self, Token};
 use serde::{Deserialize, Serialize};
 
@@ -79,6 +80,12 @@ pub(super) fn draw(session: &Session) -> Entering {
         let says = word(session.page.lang, "shell-closed");
         screen.lines.push(super::line(run, last.at, says, "say"));
     }
+    if let Some(last) = screen.lines.last()
+        && let Some(letters) = unescaped(&last.text())
+    {
+        let says = text(session.page.lang, "shell-bytes", &[("text", letters.into())]);
+        screen.lines.push(super::line(run, last.at, says, "say"));
+    }
     let more = ROOM < screen.lines.len();
     let mut answer = screen.lines.split_off(screen.lines.len().saturating_sub(ROOM));
     if answer.is_empty() && run.index().typed().is_empty() {
@@ -102,6 +109,13 @@ pub(super) fn draw(session: &Session) -> Entering {
     };
     let entry = suggested(session, run, entry);
     with_keys(session, Entering { empty: empty(session, run, front, &entry), ..entry })
+}
+
+/// A value that redis-cli printed as bytes, if these are letters: to whoever wrote Hangul it looks broken.
+fn unescaped(line: &str) -> Option<String> {
+    let quoted = Some(line).filter(|line| line.starts_with('"') && line.contains("\\x"))?;
+    let letters = String::from_utf8(quote::split(quoted.as_bytes())?.pop()?).ok()?;
+    (!letters.is_ascii() && !letters.contains(char::is_control)).then_some(letters)
 }
 
 /// What stands where nothing is typed: what is suggested, or for whom one waits.
@@ -207,4 +221,15 @@ fn addresses(session: &Session, run: &Run) -> Option<ConsoleLine> {
     let list = address::for_a_cluster(spec).join("  ");
     let says = text(session.page.lang, "shell-addresses", &[("list", list.into())]);
     Some(super::line(run, run.start(), says, "say"))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::unescaped;
+
+    #[test]
+    fn bytes_are_told_as_letters_only_where_they_are_some() {
+        assert_eq!(unescaped(r#""caf\xc3\xa9""#).as_deref(), Some("café"));
+        assert_eq!([r#""\xff""#, r#""\x00""#, r#""42""#].map(unescaped), [None, None, None]);
+    }
 }

@@ -10,10 +10,9 @@ use crate::session::reach::address;
 use crate::session::run::Run;
 use crate::session::{Msg, Session};
 use crate::shapes::message::Flags;
-use crate::view::deeds::NodeButton;
+use crate::view::deeds::{Advice, NodeButton};
 use crate::view::member::{Member, Members, PeerBelief};
 use crate::words::Slot;
-use serde::{Deserialize, Serialize};
 
 /// Where a server stands on its way into the cluster.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -28,17 +27,8 @@ enum Stand {
     Open,
 }
 
-/// A server that was added to the running lab and is not at its place yet.
-#[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
-pub struct Newcomer {
-    /// Where it stands.
-    pub says: String,
-    /// What brings it on.
-    pub deeds: Vec<NodeButton>,
-}
-
 /// The first server that was added and has no place yet.
-pub fn newcomer(session: &Session, members: &Members) -> Option<Newcomer> {
+pub(super) fn newcomer(session: &Session, members: &Members) -> Option<Advice> {
     let (run, lang) = (session.run.as_ref()?, session.page.lang);
     let added = members.0.iter().filter(|member| run.is_added(member.ix));
     let (member, stand) =
@@ -56,7 +46,7 @@ pub fn newcomer(session: &Session, members: &Members) -> Option<Newcomer> {
         ("due", usize::from(due).into()),
     ];
     let deeds = deeds(lang, run, members, member);
-    Some(Newcomer { says: text(lang, says, &args), deeds })
+    Some(Advice { says: text(lang, says, &args), deeds })
 }
 
 /// What brings a server further on its way into the cluster.

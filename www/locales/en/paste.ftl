@@ -25,13 +25,10 @@ paste-nodes = { $nodes ->
     [one] 1 master
    *[other] { $masters } masters
 }.
-paste-failed = { $count ->
-    [one] 1 node has failed.
-   *[other] { $count } nodes have failed.
-}
+paste-failed = Failed: { $names }.
 paste-alone = { $count ->
-    [one] The master { $names } has no replica that could take over.
-   *[other] { $count } masters have no replica that could take over: { $names }.
+    [one] The master { $names } runs, but has no replica that could take over.
+   *[other] { $count } masters run, but have no replica that could take over: { $names }.
 }
 paste-lost = { $count ->
     [one] 1 slot does not answer, for its master failed.
@@ -66,7 +63,7 @@ paste-ghosts = { $count ->
 paste-no-epochs = This output tells no config epochs and no failed replicas; masters are numbered in their order. CLUSTER NODES tells more.
 paste-open-inferred = The node at the other end of an open slot told nothing; it is taken to have the slot open as well.
 paste-down = Failed, so not started: { $names }.
-paste-orphans = The master of { $names } is down. A replica that has just started has no data, so it does not take over by itself; CLUSTER FAILOVER TAKEOVER makes it a master.
+paste-orphans = The master of { $names } is down. A replica that has just started has no data, so it does not take over by itself; CLUSTER FAILOVER FORCE makes it a master, or TAKEOVER if most masters are down.
 paste-compose = Keys, passwords and settings are not in such an output: every server is Redis 7.0.15 and starts empty, as after a restart. The node timeout is Redis’s default of 15 s; redis.conf can change it.
 paste-known = So many nodes share nodes.conf, and Slotlab gives it to each as its own. Real servers need one each, with myself in their line.
 paste-conf = For all nodes. Your own cluster may have another timeout: write it here.
@@ -89,7 +86,7 @@ export-title = { $count ->
     [one] A Redis server from Slotlab
    *[other] { $count } Redis servers from Slotlab
 }
-export-says = What ran in the simulator, for real containers. Docker and its compose plugin are all it needs; only cutting the network asks for root on Linux.
+export-says = What ran in the simulator, for real containers. Docker and its compose plugin are all it needs; to crash a process or cut the network, lab.sh uses sudo and needs Linux.
 export-compose = The servers, with their configuration beside it.
 export-script = Does what was done in the run, each thing at its moment.
 export-log = What happened in the simulator, to compare with.
@@ -107,3 +104,7 @@ transcript-title = { $count ->
 ## At the beginning
 
 begins-down = { $masters } of { $all } servers run, without keys; the others had failed before
+repair-master = The master { $who } has failed, so its slots are not served. Here its replica { $replica } began without a copy, and does not take over by itself.
+repair-no-heir = The master { $who } has failed, so its slots are not served. No replica of it runs.
+repair-down = { $who } had failed before, and is still down. It serves no slots.
+repair-open = Slot { $slot } is open: its migration was begun and not finished.

@@ -29,5 +29,6 @@ step-run = Run
 step-kill-button = Kill { $master }
 step-done = done
 steps-close = Close these steps
+step-connect = First connect as your servers require
 steps-more = What else to try
 steps-lessons = Go on with a lesson

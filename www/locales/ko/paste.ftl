@@ -19,7 +19,7 @@ paste-quarrels = 노드마다 다르게 보는 점
 
 paste-nothing = 아직 클러스터를 인식하지 못했습니다. 출력 전체를 붙여 넣으세요. 프롬프트나 타임스탬프가 섞여 있어도 됩니다.
 paste-nodes = 노드 { $nodes }개, 마스터 { $masters }개.
-paste-failed = 장애 노드 { $count }개.
+paste-failed = 장애 노드: { $names }.
 paste-alone = 이어받을 레플리카가 없는 마스터: { $names }.
 paste-lost = 장애 마스터의 슬롯 { $count }개는 응답하지 않습니다.
 paste-free = 마스터가 없는 슬롯 { $count }개.
@@ -42,7 +42,7 @@ paste-ghosts = 기록만 남은 노드가 { $count }개 있습니다({ $ids }). 
 paste-no-epochs = 이 출력에는 config epoch와 장애 상태인 레플리카가 없습니다. 마스터에는 순서대로 번호를 매깁니다. CLUSTER NODES에는 더 많은 정보가 있습니다.
 paste-open-inferred = 이동 중인 슬롯의 상대 노드 출력이 없어, 상대 노드에서도 그 슬롯이 이동 중인 것으로 봅니다.
 paste-down = 장애 상태라서 시작하지 않은 노드: { $names }.
-paste-orphans = { $names }의 마스터가 내려가 있습니다. 막 시작한 레플리카에는 데이터가 없어 스스로 승격하지 않습니다. CLUSTER FAILOVER TAKEOVER를 실행하면 마스터가 됩니다.
+paste-orphans = { $names }의 마스터가 내려가 있습니다. 막 시작한 레플리카에는 데이터가 없어 스스로 승격하지 않습니다. CLUSTER FAILOVER FORCE(마스터 과반이 없으면 TAKEOVER)를 실행하면 마스터가 됩니다.
 paste-compose = 키, 비밀번호, 설정은 출력에 없습니다. 모든 서버는 Redis 7.0.15이고, 재시작한 직후처럼 빈 상태로 시작합니다. 노드 타임아웃은 Redis 기본값인 15초이며 redis.conf에서 바꿀 수 있습니다.
 paste-known = 노드가 많아 nodes.conf 하나를 함께 쓰며, Slotlab이 노드마다 자기 파일로 넣어 줍니다. 실제 서버에는 자기 줄에 myself가 있는 파일이 하나씩 필요합니다.
 paste-conf = 모든 노드에 적용됩니다. 실제 클러스터의 타임아웃이 다르면 여기에 적으세요.
@@ -59,7 +59,7 @@ quarrel-slots = 슬롯 { $slots }의 마스터: { $sides }.
 
 export-open = 프로젝트 내려받기(zip)
 export-title = Slotlab에서 내보낸 Redis 서버 { $count }대
-export-says = 시뮬레이터에서 실행한 클러스터를 실제 컨테이너로 실행합니다. Docker와 compose 플러그인만 있으면 됩니다. 네트워크를 끊는 단계에는 Linux의 root 권한이 필요합니다.
+export-says = 시뮬레이터에서 실행한 클러스터를 실제 컨테이너로 실행합니다. Docker와 compose 플러그인만 있으면 됩니다. 프로세스를 강제 종료하거나 네트워크를 끊는 단계에는 Linux의 root 권한이 필요합니다.
 export-compose = 서버 구성. 설정 파일이 함께 들어 있습니다.
 export-script = 실행 중에 한 작업을 같은 시점에 그대로 실행합니다.
 export-log = 시뮬레이터에서 일어난 일. 실제 결과와 비교해 보세요.
@@ -74,3 +74,7 @@ transcript-title = 시뮬레이션한 Redis 7.0.15 서버 { $count }대, 시간 
 ## At the beginning
 
 begins-down = 서버 { $all }대 중 { $masters }대가 키 없이 실행 중입니다. 나머지는 이미 장애 상태였습니다
+repair-master = 마스터 { $who }의 장애로 그 슬롯을 쓸 수 없습니다. 여기서는 레플리카({ $replica })가 복제본 없이 시작했으므로 스스로 승격하지 않습니다.
+repair-no-heir = 마스터 { $who }의 장애로 그 슬롯을 쓸 수 없습니다. 실행 중인 레플리카도 없습니다.
+repair-down = { $who } 노드는 이미 장애 상태였고 아직 꺼져 있습니다. 맡은 슬롯은 없습니다.
+repair-open = { $slot }번 슬롯이 열려 있습니다. 이동을 시작했지만 끝내지 않은 상태입니다.

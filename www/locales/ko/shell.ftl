@@ -23,6 +23,7 @@ shell-no-docker = 이 서버들은 Docker 없이 실행 중입니다. redis-cli�
 shell-is-called = Docker에서 쓰는 이름: { $list }
 shell-addresses = 서버 주소: { $list }
 shell-closed = 연결이 끊겼습니다. Enter를 누르면 다시 실행합니다.
+shell-bytes = “{ $text }”의 UTF-8 바이트입니다.
 shell-search = 검색:
 shell-is-down = { JOSA($node, "이", "가") } { $at }초부터 꺼져 있습니다.
 shell-is-frozen = { JOSA($node, "이", "가") } { $at }초부터 멈춰 있습니다.

@@ -25,5 +25,6 @@ step-run = 실행
 step-kill-button = { $master } 강제 종료
 step-done = 완료
 steps-close = 안내 닫기
+step-connect = 먼저 서버 설정에 맞게 접속하기
 steps-more = 더 해 볼 것
 steps-lessons = 학습으로 이어 가기

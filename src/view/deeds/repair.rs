@@ -1,0 +1,72 @@
+//! What was wrong with a cluster before it was pasted, and what mends it. It did not happen in this run, so no story
+//! tells of it.
+
+use super::{Advice, At, NodeButton};
+use crate::say::{Lang, text, word};
+use crate::session::Msg;
+use crate::session::reach::address;
+use crate::session::run::Run;
+use crate::sim::ContainerState;
+use crate::view::member::{Member, Members};
+
+/// First the slots without service, then who else is down, then slots on their way: `fix` needs all masters.
+pub(super) fn advice(lang: Lang, run: &Run, members: &Members) -> Option<Advice> {
+    if run.world().spec().is_fresh() {
+        return None;
+    }
+    failed(lang, run, members).or_else(|| open_slot(lang, run))
+}
+
+fn failed<'a>(lang: Lang, run: &'a Run, members: &'a Members<'a>) -> Option<Advice> {
+    let world = run.world();
+    let at = |member: &'a Member<'a>| At {
+        lang,
+        run,
+        members,
+        member,
+        container: run.container_name(member.ix),
+    };
+    let down = members.0.iter().enumerate().filter(|(_, member)| {
+        world.state(member.ix) == ContainerState::Created
+            && world.spec().container(member.ix).is_some_and(|it| it.down)
+    });
+    down.clone().next()?;
+    let owners = world.service().owners();
+    let (place, member) = down.min_by_key(|(_, member)| !owners.contains(&member.ix))?;
+    let is_heir = |other: &&Member| other.answers() && members.master_of(other) == Some(place);
+    let (id, heir) = match (owners.contains(&member.ix), members.0.iter().find(is_heir)) {
+        (false, _) => ("repair-down", None),
+        (true, None) => ("repair-no-heir", None),
+        (true, heir) => ("repair-master", heir),
+    };
+    let args =
+        [("who", member.name.as_str().into()), ("replica", heir.map_or("", |it| &it.name).into())];
+    let deeds = heir.map(|heir| at(heir).failover()).into_iter().chain([at(member).restart()]);
+    // Keys act on the node that has the focus, and here none has.
+    let deeds = deeds.map(|deed| NodeButton { key: "", ..deed }).collect();
+    Some(Advice { says: text(lang, id, &args), deeds })
+}
+
+fn open_slot(lang: Lang, run: &Run) -> Option<Advice> {
+    let (ix, (slot, _)) = run
+        .world()
+        .nodes()
+        .find_map(|(ix, node)| {
+            Some((ix, node.cluster().all_migrating().chain(node.cluster().all_importing()).next()?))
+        })
+        .filter(|_| run.busy().is_none())?;
+    let command = format!("redis-cli --cluster fix {}", address(run.world(), ix));
+    let (label, says) = (word(lang, "deed-fix"), word(lang, "deed-fix-says"));
+    let fix = NodeButton {
+        key: "",
+        label,
+        says,
+        msg: Some(Msg::Say(command.clone())),
+        command,
+        danger: false,
+    };
+    Some(Advice {
+        says: text(lang, "repair-open", &[("slot", slot.to_string().into())]),
+        deeds: vec![fix],
+    })
+}
