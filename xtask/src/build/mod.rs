@@ -107,7 +107,7 @@ pub(crate) fn dist(whom: For, home: Option<&str>) -> Result<()> {
     let next = project::target().join("dist-next");
     say::step("Writing its JavaScript with wasm-bindgen", || assemble(profile, &next))?;
     if whom == For::Readers {
-        split::join_data(&next)?;
+        split::tighten(&next)?;
         shrink::all(&PROGRAMS.map(|program| program.file(&next, bind::WASM)))?;
     }
     texts::join_styles(&next)?;

@@ -39,12 +39,22 @@ pub(super) const RUSTFLAGS: [&str; 4] = [
     "-Clink-arg=--no-merge-data-segments",
 ];
 
-/// Joins the segments that [`RUSTFLAGS`] kept apart: each has a header.
-pub(super) fn join_data(folder: &Path) -> Result<()> {
-    for file in PROGRAMS.map(|program| program.file(folder, WASM)) {
-        let mut module = cut::parse(&fs::read(&file)?)?;
+/// Joins the segments that [`RUSTFLAGS`] kept apart, for each has a header; and numbers what a program imports from
+/// its script, for each name has a hash, which no compression shortens.
+pub(super) fn tighten(folder: &Path) -> Result<()> {
+    for program in &PROGRAMS {
+        let (file, script) = (program.file(folder, WASM), program.file(folder, ".js"));
+        let (mut module, mut text) = (cut::parse(&fs::read(&file)?)?, fs::read_to_string(&script)?);
         data::Image::of(&module).fill(&mut module)?;
+        for (nth, import) in module.imports.iter_mut().enumerate() {
+            let key = format!(" {}: ", import.name);
+            if import.name.starts_with("__wbg_") && text.contains(&key) {
+                import.name = format!("_{nth}");
+                text = text.replace(&key, &format!(" {}: ", import.name));
+            }
+        }
         fs::write(&file, module.emit_wasm())?;
+        fs::write(&script, text)?;
     }
     Ok(())
 }
