@@ -184,7 +184,7 @@ test('a cluster that is pasted opens as a lab of one\'s own', async ({ open }) =
   await page.getByRole('button', { name: /^Paste a cluster/ }).click();
   const dialog = page.getByRole('dialog', { name: 'Paste a cluster' });
   await dialog.getByRole('textbox').fill(NODES);
-  await dialog.getByText('3 nodes, 2 masters. 1 node has failed. Slot 8191 is being migrated.').waitFor();
+  await dialog.getByText('3 nodes, 2 masters. Failed: 7003. Slot 8191 is being migrated.').waitFor();
   await dialog.getByRole('button', { name: 'Open as a lab' }).click();
   await page.locator('[data-node="7003"].fail').waitFor({ state: 'attached', ...minute });
   check(await lab(page).textContent() === 'Pasted cluster', await lab(page).textContent());

@@ -236,3 +236,19 @@ fn before_there_is_a_cluster_the_state_names_who_may_still_make_one() {
     seek(&mut session, 15);
     assert_eq!(state(&session), "No cluster yet, 1 server");
 }
+
+#[test]
+fn only_a_failover_that_waits_for_its_master_is_told_to_lose_nothing() {
+    for (words, says) in
+        [("", "nothing is lost"), ("FORCE", "will be lost"), ("TAKEOVER", "will be lost")]
+    {
+        let mut session = tutorial(20);
+        session.update(Msg::Say(format!("redis-cli -p 7004 CLUSTER FAILOVER {words}")));
+        session.playback.playing = true;
+        let told = (0..200).find_map(|_| {
+            session.update(Msg::Frame { elapsed: 20_000 });
+            view::of(&session).telling
+        });
+        assert!(format!("{told:?}").contains(says), "{words}: {told:?}");
+    }
+}

@@ -116,7 +116,7 @@ fn a_pasted_cluster_with_holes_is_checked_and_repaired() {
     let says = view::of(&session).pasted.expect("it is open").says;
     assert_eq!(
         says,
-        "CLUSTER NODES: 5 nodes, 3 masters. 1 node has failed. \
+        "CLUSTER NODES: 5 nodes, 3 masters. Failed: 10.12.4.23. \
          5461 slots do not answer, for their master failed. 1 slot has no master."
     );
     session.update(Msg::Cluster(PasteMsg::Open));

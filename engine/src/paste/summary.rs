@@ -5,7 +5,7 @@ use super::{PasteSource, Pasted, PastedView};
 use crate::say::{Lang, text, word};
 use crate::shapes::message::Flags;
 use crate::shapes::topology::{NodeLine, SlotDirection};
-use crate::words::order::Gather;
+use crate::words::order::{Arrange, Gather};
 use crate::words::{Slot, SlotSet};
 use std::collections::BTreeSet;
 
@@ -50,11 +50,11 @@ impl Summary {
             |node: &NodeLine| is_well(node) && !node.slots.is_empty() && !copied.contains(&node.id);
         let names = super::homes::names(pasted);
         let named = |holds: &dyn Fn(&NodeLine) -> bool| {
-            nodes
-                .iter()
-                .filter(|it| holds(it))
-                .filter_map(|it| names.get(&it.id).cloned())
-                .collect()
+            let those = nodes.iter().filter(|it| holds(it));
+            let mut those: Vec<String> =
+                those.filter_map(|it| names.get(&it.id).cloned()).collect();
+            those.arrange(Ord::cmp);
+            those
         };
         Some(Summary {
             alone: named(&|node| !copied.is_empty() && is_alone(node)),

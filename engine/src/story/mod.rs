@@ -227,6 +227,8 @@ pub struct Story {
     pub down: Option<Outage>,
     /// Whether it does so as soon as a master is FAIL (`cluster-require-full-coverage`).
     pub strict: bool,
+    /// Whether a replica was told not to wait for its master: FORCE or TAKEOVER.
+    pub forced: bool,
     /// How long whoever suspected it first had waited for an answer (`cluster-node-timeout`); 0 before that.
     pub timeout: Millis,
     /// What became of the writes of applications meanwhile.

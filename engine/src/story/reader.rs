@@ -199,7 +199,7 @@ impl Stories {
             Fact::CannotFailOver { why: CannotWhy::DataTooOld } => {
                 self.house.get_mut(ix).too_old = true;
             }
-            Fact::ManualRequested { .. } => self.asked_to_take_over(ix, sign),
+            Fact::ManualRequested { mode } => self.asked_to_take_over(ix, *mode, sign),
             Fact::ManualTimedOut => self.gave_up(ix, sign),
             Fact::WriteLost { key } => self.lost(ix, key, sign.at),
             Fact::Promoted { .. } => {

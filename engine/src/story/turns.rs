@@ -3,6 +3,7 @@
 use super::house::Suspicion;
 use super::reader::{Sign, Stories};
 use super::{Chapter, ChapterKind, Fault, Hindrance, Outage, Story, StoryOutcome, Writes};
+use crate::shapes::fact::ManualMode;
 use crate::shapes::spec::ContainerIx;
 use crate::sim::Service;
 use crate::sim::service::{Silence, SlotAnswer};
@@ -64,6 +65,7 @@ impl Stories {
             outage: None,
             down: None,
             strict: false,
+            forced: false,
             timeout: Millis(0),
             writes: Writes { watched: writes.then_some(sign.at), ..Writes::default() },
             over: false,
@@ -149,14 +151,20 @@ impl Stories {
         }
     }
 
-    pub(super) fn asked_to_take_over(&mut self, ix: ContainerIx, sign: Sign) {
+    pub(super) fn asked_to_take_over(&mut self, ix: ContainerIx, mode: ManualMode, sign: Sign) {
+        let forced = mode != ManualMode::Default;
         let Some(master) = self.house.get(ix).follows else { return };
         if let Some(story) = self.about(master).filter(|story| story.goes_on()) {
+            story.forced = forced;
             return story.add(ChapterKind::Handover, ix, sign);
+        }
+        // Its failure was before this run, and it hands nothing over.
+        if !self.house.get(master).up {
+            return;
         }
         self.begin(master, Fault::Handover, sign);
         if let Some(story) = self.about(master) {
-            story.chapters[0].who = ix;
+            (story.chapters[0].who, story.forced) = (ix, forced);
         }
     }
 

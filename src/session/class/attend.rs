@@ -64,14 +64,8 @@ impl Session {
         let lab = self.shelf.open().lab;
         if let Some(own) = self.shelf.get_mut(lab) {
             let given = given.map(Box::new);
-            own.lesson = Some(LessonVisit {
-                id: id.to_owned(),
-                back,
-                presents,
-                hands: Vec::new(),
-                given,
-                bookmark: None,
-            });
+            let visit = LessonVisit { back, presents, given, ..LessonVisit::default() };
+            own.lesson = Some(LessonVisit { id: id.to_owned(), ..visit });
         }
         let seed = own_seed.or(lesson.seed).map_or(self.seed, Seed);
         let Some(run) = self.first_moment(&lesson, seed) else { return };

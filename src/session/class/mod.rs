@@ -209,7 +209,7 @@ pub enum When {
 }
 
 /// What a lab is that belongs to a lesson.
-#[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
+#[derive(Clone, PartialEq, Eq, Debug, Default, Serialize, Deserialize)]
 pub struct LessonVisit {
     /// Which.
     id: String,

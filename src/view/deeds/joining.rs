@@ -50,7 +50,7 @@ pub(super) fn newcomer(session: &Session, members: &Members) -> Option<Advice> {
 }
 
 /// What brings a server further on its way into the cluster.
-pub fn deeds(lang: Lang, run: &Run, members: &Members, member: &Member) -> Vec<NodeButton> {
+pub(super) fn deeds(lang: Lang, run: &Run, members: &Members, member: &Member) -> Vec<NodeButton> {
     let Some(stand) = stand(run, members, member) else { return Vec::new() };
     let Some(door) = insider(members, member) else { return Vec::new() };
     let address = |member: &Member| address(run.world(), member.ix);
