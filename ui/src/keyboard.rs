@@ -64,13 +64,13 @@ pub(super) fn pressed(event: &KeyboardEvent, keymap: &Keymap) -> Option<Down> {
 pub fn name(event: &KeyboardEvent) -> String {
     match event.key() {
         key if key.is_ascii() => key,
-        _ => event.code().trim_start_matches("Key").to_lowercase(),
+        _ => event.code().trim_start_matches("Key").to_ascii_lowercase(),
     }
 }
 
 /// What a key does together with Ctrl or ⌘: undo and redo.
 pub fn undo(event: &KeyboardEvent) -> Option<Msg> {
-    match (name(event).to_lowercase().as_str(), event.shift_key()) {
+    match (name(event).to_ascii_lowercase().as_str(), event.shift_key()) {
         ("z", false) => Some(Msg::Undo),
         ("z", true) | ("y", false) => Some(Msg::Redo),
         _ => None,

@@ -52,7 +52,11 @@ impl Image {
         };
         // Among so many words some hit a long text by chance. A part of a text is a slice, and its length follows.
         let is_text = str::from_utf8(&self.0[place.clone()]).is_ok_and(|it| !it.contains('\0'));
-        let fits = |at| !is_text || word(at) == place.start || word(at) + word(at + 4) <= place.end;
+        let fits = |at| {
+            !is_text
+                || word(at) == place.start
+                || (1..=place.end - word(at)).contains(&word(at + 4))
+        };
         let stays = |at| !gone.iter().any(|place| place.contains(&at));
         (0..self.0.len()).step_by(4).any(|at| place.contains(&word(at)) && fits(at) && stays(at))
     }
