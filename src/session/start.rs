@@ -4,6 +4,7 @@ use crate::compose::Files;
 use crate::compose::labs::LABS;
 use crate::session::bin::Bin;
 use crate::session::card::ToldStory;
+use crate::session::class::author::ExerciseDraft;
 use crate::session::class::{Class, Progress};
 use crate::session::console::Unfold;
 use crate::session::desk::Desk;
@@ -92,6 +93,7 @@ impl Session {
         let mut session = Session::empty(page, Shelf::new(kept));
         session.bin = Bin::new(kept);
         session.desk = Desk::of(kept);
+        session.draft = ExerciseDraft::of(kept);
         session.class.progress = Progress::kept(kept);
         session.class.recall(kept);
         session.speaks = kept.always.contains_key("lang");

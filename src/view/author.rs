@@ -43,8 +43,12 @@ pub fn draw(session: &Session) -> Option<AuthorView> {
         (_, _, false) => "author-broken-already",
         _ => "author-false-good",
     };
-    let ends = if solved { "author-own-run" } else { "author-solve-it" };
-    let ends_well = solved && open;
+    let ends = match (solved, open && session.only_waited()) {
+        (false, _) => "author-solve-it",
+        (true, true) => "author-by-itself",
+        (true, false) => "author-own-run",
+    };
+    let ends_well = open && ends == "author-own-run";
     let says = |stand: &Stand| match stand {
         Stand::Wrong(flaw) => flaw.why.clone() + &near(lang, flaw.near.as_deref()),
         Stand::Known(true, _) => word(lang, "author-true-now"),

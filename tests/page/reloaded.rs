@@ -3,11 +3,12 @@
 use crate::browser::Browser;
 use crate::classroom::{BACK, does, grade, hand_in, stage, student};
 use slotlab::say::Lang;
-use slotlab::session::class::author::Draw;
+use slotlab::session::class::author::{DraftCheck, Draw};
 use slotlab::session::class::{ClassMsg, PartPhase};
 use slotlab::session::desk::DeskMsg;
 use slotlab::session::page::Dialog;
 use slotlab::session::{Msg, Session};
+use slotlab::sim::Action;
 use slotlab::view;
 
 fn reload(browser: &mut Browser, session: Session) -> Session {
@@ -89,4 +90,34 @@ fn the_words_of_a_draft_outlast_another_beginning_and_a_reload() {
     let mut session = reload(&mut browser, session);
     browser.send(&mut session, Msg::Author(Draw::Open));
     assert_eq!(view::of(&session).author.expect("it is open").title, "Mine");
+}
+
+#[test]
+fn what_an_author_tries_after_a_reload_is_no_part_of_the_exercise() {
+    for (victims, repair, says) in
+        [(2, true, "Your own run"), (1, false, "It became true by itself")]
+    {
+        let mut browser = Browser::new();
+        let mut session = browser.load();
+        let servers = session.run.as_ref().expect("it runs").servers().to_vec();
+        for ix in &servers[..victims] {
+            browser.send(&mut session, Msg::Act(Action::KillProcess(*ix)));
+        }
+        browser.send(&mut session, Msg::Nudge(1_000_000));
+        let check = DraftCheck { says: "Served".into(), ask: "state == ok".into(), stays: false };
+        for draw in [Draw::Open, Draw::Add(check)] {
+            browser.send(&mut session, Msg::Author(draw));
+        }
+        let text = session.draft.as_ref().map(|draft| draft.text());
+        let mut session = reload(&mut browser, session);
+        assert!(session.tries_draft(), "the way back to it is shown");
+        if repair {
+            browser.send(&mut session, Msg::Act(Action::Start(servers[0])));
+        }
+        browser.send(&mut session, Msg::Nudge(40_000_000));
+        browser.send(&mut session, Msg::Author(Draw::Open));
+        assert_eq!(session.draft.as_ref().map(|draft| draft.text()), text);
+        let lights = view::of(&session).author.expect("it is open").lights;
+        assert!(lights[0].0 && lights[1].1.starts_with(says), "{lights:?}");
+    }
 }

@@ -11,7 +11,7 @@ use crate::session::spot::Spot;
 use crate::session::undo::Past;
 use crate::session::{Session, wish};
 use crate::teach::{Handout, Lesson, OWN, Task, bundle, read};
-use crate::timeline::LaneId;
+use crate::timeline::{LaneId, Recording};
 use crate::words::order::Arrange;
 use crate::words::{Millis, Seed};
 
@@ -19,6 +19,12 @@ use crate::words::{Millis, Seed};
 const APART: Millis = Millis(1);
 /// A moment that takes more pieces to come to is no beginning of an exercise.
 const MOST_PIECES: usize = 4_000;
+
+/// The moment with which an exercise begins.
+pub(super) fn played(recording: Recording) -> Option<Run> {
+    let mut replay = Replay::new(recording);
+    Some(*(0..MOST_PIECES).find_map(|_| replay.play().transpose())?.ok()?)
+}
 
 impl Session {
     /// Takes in the lessons of a language. One that is wrong is left out; tests read them all.
@@ -105,9 +111,7 @@ impl Session {
     /// The run in which a lesson begins.
     fn first_moment(&mut self, lesson: &Lesson, seed: Seed) -> Option<Run> {
         if let Some(recording) = &lesson.run {
-            let mut replay = Replay::new((**recording).clone());
-            let run = (0..MOST_PIECES).find_map(|_| replay.play().transpose())?;
-            let mut run = *run.ok()?;
+            let mut run = played((**recording).clone())?;
             run.count_from(run.world().now());
             return Some(run);
         }

@@ -4,13 +4,16 @@
 //! whether what the author did since makes it true, for else it may be impossible. Absent: which checks are offered
 //! (`view::author`).
 
+use super::attend::played;
 use super::{Begin, see};
 use crate::session::Session;
 use crate::session::page::Dialog;
 use crate::session::wish::Wish;
 use crate::sim::World;
 use crate::teach::{Expression, Handout, LessonFlaw, Seen, exercise};
+use crate::timeline::Recording;
 use serde::{Deserialize, Serialize};
+use std::cell::OnceCell;
 
 /// What the author does.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
@@ -49,7 +52,7 @@ pub struct DraftCheck {
 }
 
 /// An exercise that is being made.
-#[derive(Debug)]
+#[derive(Debug, Serialize, Deserialize)]
 pub struct ExerciseDraft {
     /// Its title.
     pub title: String,
@@ -59,8 +62,9 @@ pub struct ExerciseDraft {
     pub checks: Vec<DraftCheck>,
     /// The moment as a link,
     link: String,
-    /// its world,
-    world: World,
+    /// its world, which after a reload is played from that link,
+    #[serde(skip)]
+    world: OnceCell<Option<World>>,
     /// and its place in the run that has this number.
     begin: Begin,
     life: u64,
@@ -79,10 +83,17 @@ pub enum Stand {
 
 impl Session {
     pub(in crate::session) fn draw_up(&mut self, draw: Draw) {
+        self.change_draft(draw);
+        if let Some(note) = self.draft.as_ref().map(ExerciseDraft::note) {
+            self.wish(note);
+        }
+    }
+    fn change_draft(&mut self, draw: Draw) {
         let life = self.run.as_ref().map_or(0, |run| run.life());
         let Some(draft) = self.draft.as_mut().filter(|own| own.life == life && draw != Draw::Anew)
         else {
-            self.draft = self.fresh_draft();
+            let before = self.draft.take().filter(|it| draw == Draw::Anew && !it.is_handed_out);
+            self.draft = self.fresh_draft(before);
             return self.show(Some(Dialog::Author));
         };
         match draw {
@@ -115,16 +126,13 @@ impl Session {
                 self.show(Some(Dialog::Desk));
             }
         }
-        let open = self.draft.as_ref().filter(|draft| !draft.is_handed_out);
-        let words = open.map(|it| (it.title.clone(), it.task.clone(), it.checks.clone()));
-        let note = self.desk.drawer.note_draft(words.unwrap_or_default());
-        self.wish(note);
     }
-    fn fresh_draft(&self) -> Option<ExerciseDraft> {
+    fn fresh_draft(&self, words_of: Option<ExerciseDraft>) -> Option<ExerciseDraft> {
         let (run, link) = (self.run.as_ref()?, self.recording()?.to_link());
         let begin = Begin { mark: run.mark(), at: run.world().now(), log: run.log().len() };
-        let (title, task, checks) = self.desk.drawer.draft.clone();
-        let world = run.world().clone();
+        let (title, task, checks) =
+            words_of.map(|it| (it.title, it.task, it.checks)).unwrap_or_default();
+        let world = Some(run.world().clone()).into();
         Some(ExerciseDraft {
             title,
             task,
@@ -142,6 +150,12 @@ impl Session {
         let (Some(draft), Some(run)) = (&self.draft, &self.run) else { return false };
         draft.life == run.life() && !draft.checks.is_empty() && !draft.is_handed_out
     }
+    /// Whether the author has done nothing since the draft's moment: what is true now came by itself.
+    pub fn only_waited(&self) -> bool {
+        let (Some(draft), Some(run)) = (&self.draft, &self.run) else { return false };
+        let acts = run.acts_since(&draft.begin.mark, draft.begin.at);
+        acts.is_some_and(<[_]>::is_empty)
+    }
     /// How each check of the draft stands.
     pub fn stands(&self) -> Vec<Stand> {
         let Some(draft) = &self.draft else { return Vec::new() };
@@ -153,19 +167,23 @@ impl Session {
             Ok(ask) => ask,
             Err(flaw) => return Stand::Wrong(flaw),
         };
-        let Some(run) = self.run.as_ref().filter(|run| run.life() == draft.life) else {
+        let run = self.run.as_ref().filter(|run| run.life() == draft.life);
+        let Some((run, world)) = run.zip(draft.world()) else {
             return Stand::Known(false, None);
         };
         let (begin, now) = (draft.begin, run.world().now());
-        let then = see(run, begin, |seen| {
-            ask.holds(&Seen { world: &draft.world, log: &[], now: begin.at, ..*seen })
-        });
+        let then =
+            see(run, begin, |seen| ask.holds(&Seen { world, log: &[], now: begin.at, ..*seen }));
         let later = run.acts_since(&begin.mark, begin.at).filter(|_| begin.at < now);
         Stand::Known(then, later.map(|_| see(run, begin, |seen| ask.holds(seen))))
     }
 }
 
 impl ExerciseDraft {
+    fn world(&self) -> Option<&World> {
+        let play = || Some(played(Recording::read(&self.link).ok()?)?.world().clone());
+        self.world.get_or_init(play).as_ref()
+    }
     /// The file.
     pub fn text(&self) -> String {
         let line = |text: &str| text.split_whitespace().collect::<Vec<_>>().join(" ");

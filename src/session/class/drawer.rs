@@ -1,9 +1,9 @@
 //! What the browser keeps for a teacher.
 //!
 //! Exercises of one's own are kept for good: without its exercise no hand-in can be graded. Hand-ins have names in
-//! them and the computer may be a school's, so they last as long as the window does; and so do the words of a draft.
+//! them and the computer may be a school's, so they last as long as the window does; and so does a draft.
 
-use super::author::DraftCheck;
+use super::author::ExerciseDraft;
 use crate::session::wish::{Kept, Wish};
 use crate::teach::Lesson;
 use serde::de::DeserializeOwned;
@@ -21,8 +21,6 @@ pub struct Drawer {
     pub exercises: Vec<OwnExercise>,
     /// Where each hand-in on the desk came from, and its letters.
     pub(in crate::session) hand_ins: Vec<(String, String)>,
-    /// Title, task and checks of an exercise that is not handed out yet.
-    pub(super) draft: (String, String, Vec<DraftCheck>),
 }
 
 /// An exercise that not every page has.
@@ -42,7 +40,6 @@ impl Drawer {
         Drawer {
             exercises: made.filter_map(|(_, json)| serde_json::from_str(json).ok()).collect(),
             hand_ins: noted(kept, HAND_INS),
-            draft: noted(kept, DRAFT),
         }
     }
     pub(in crate::session) fn keep_exercise(&mut self, lesson: &Lesson) -> Wish {
@@ -56,9 +53,14 @@ impl Drawer {
     pub(in crate::session) fn note_hand_ins(&self) -> Wish {
         Wish::Note { key: HAND_INS.into(), value: serde_json::to_string(&self.hand_ins).ok() }
     }
-    pub(super) fn note_draft(&mut self, draft: (String, String, Vec<DraftCheck>)) -> Wish {
-        self.draft = draft;
-        Wish::Note { key: DRAFT.into(), value: serde_json::to_string(&self.draft).ok() }
+}
+
+impl ExerciseDraft {
+    pub(in crate::session) fn of(kept: &Kept) -> Option<ExerciseDraft> {
+        noted(kept, DRAFT)
+    }
+    pub(super) fn note(&self) -> Wish {
+        Wish::Note { key: DRAFT.into(), value: serde_json::to_string(self).ok() }
     }
 }
 
