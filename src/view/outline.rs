@@ -1,5 +1,6 @@
 //! How the page as a whole is laid out and dressed.
 
+use crate::compose::Severity;
 use crate::say::Lang;
 use crate::session::Session;
 use crate::session::article::Article;
@@ -25,11 +26,17 @@ pub struct Outline {
     pub on_wall: bool,
     /// Whether an exercise that is being made waits for its author.
     pub drafting: bool,
+    /// Whether somebody's own files have an error or a warning: the way to them is marked.
+    pub warns: bool,
 }
 
 pub(super) fn draw(session: &Session) -> Outline {
     let page = &session.page;
+    let is_own =
+        session.shelf.get(session.shelf.open().lab).is_some_and(|lab| lab.ready.is_empty());
+    let mut remarks = session.bench.reading().remarks.iter();
     Outline {
+        warns: is_own && remarks.any(|remark| remark.severity() != Severity::Hint),
         lang: page.lang,
         theme: page.theme,
         open: page.open,

@@ -87,8 +87,9 @@ pub fn draw(session: &Session, members: &Members) -> Option<StepsView> {
     let mut steps = vec![words.write(&progress), words.kill(&progress), words.see(&progress)];
     // The same button once more would only be refused once more.
     if let (StepsProgress::Write, Some(line)) = (&progress, reconnect_line(run, session.follow)) {
+        let id = if line.contains(" -a ") { "step-log-in" } else { "step-connect" };
         let button = StepButton { code: "redis-cli …".into(), ..words.types(line) };
-        steps[0] = words.step("step-connect", StepStatus::Current, String::new(), || button);
+        steps[0] = words.step(id, StepStatus::Current, String::new(), || button);
     }
     Some(StepsView {
         says: words.headline(&progress, masters),

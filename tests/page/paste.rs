@@ -138,7 +138,7 @@ fn a_broken_cluster_is_shown_as_it_is_and_mended_by_what_the_page_advises() {
     {
         let advice = view::of(&session).advice.expect(says);
         assert!(advice.says.starts_with(says), "{advice:?}");
-        session.update(advice.deeds[0].msg.clone().expect("it works"));
+        session.update(advice.deeds.last().and_then(|it| it.msg.clone()).expect("it works"));
         session.update(Msg::Nudge(20_000_000));
     }
     let view = view::of(&session);

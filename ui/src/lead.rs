@@ -95,7 +95,7 @@ pub fn Lead(props: &LeadProps) -> Html {
             } else if let Some(note) = &**partition {
                 <PartitionNoteView note={note.clone()} {on_msg} />
                 { next_step(steps, *lang, on_msg) }
-            } else if let Some(steps) = &**steps {
+            } else if let (Some(steps), None) = (&**steps, &**advice) {
                 <StepsList steps={steps.clone()} lang={*lang} {on_msg} />
             }
             <Status {caption} />

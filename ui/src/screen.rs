@@ -173,6 +173,7 @@ fn classes(outline: &Outline) -> Classes {
         article.filter(|article| article.ring_alone).map(|_| "ring-alone"),
         without.map(|control| format!("no-{}", control.name())).collect::<Classes>(),
         outline.on_wall.then_some("on-wall"),
+        outline.warns.then_some("warns"),
         files.then_some("has-files"),
         console.then_some("has-console"),
         node.then_some("has-node")

@@ -10,7 +10,7 @@ use crate::session::shell::silence::asks;
 use crate::session::terminal::{Foreground, command, tells_inner_name};
 use crate::shapes::spec::{ContainerIx, Program};
 use crate::sim::service::{Silence, SlotAnswer};
-use crate::sim::{Action, ClientId, Place, What, Who};
+use crate::sim::{Action, ClientId, ContainerState, Place, What, Who};
 use crate::words::quote::for_shell;
 use crate::words::{Slot, Time};
 
@@ -237,13 +237,15 @@ pub fn found_it_closed(run: &Run) -> bool {
     })
 }
 
-/// What an operator does about slots that nobody has, in a cluster that was made: look, then repair.
+/// What an operator does about slots that nobody has, or whose master had failed before the run: look, then repair.
 pub fn mend(run: &Run) -> Option<String> {
     let world = run.world();
     let entry = home(run)?;
     let (_, service) = run.timeline().services().last()?;
     let lost = service.count(|answer| answer == SlotAnswer::Unowned);
-    if lost == 0 || world.node(entry)?.cluster().size() < 2 {
+    let never_ran = |ix| world.state(ix) == ContainerState::Created;
+    let is_whole = lost == 0 && !service.owners().into_iter().any(never_ran);
+    if is_whole || world.node(entry)?.cluster().size() < 2 {
         return None;
     }
     let place = world.spec().servers().position(|(ix, _)| ix == entry)?;

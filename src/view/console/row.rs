@@ -199,10 +199,10 @@ fn shown_prompt(session: &Session, run: &Run, front: Foreground) -> Option<Strin
     }
 }
 
-/// The node that is asked, where several have the same port.
+/// The node that is asked, where several have the same port: a redirection leads there, whatever is published.
 fn node(session: &Session, run: &Run) -> String {
     let spec = run.world().spec();
-    let port = |ix| address::published(spec, ix).or(address::port(spec, ix));
+    let port = |ix| address::port(spec, ix);
     let Some(asked) = session.asked() else { return String::new() };
     let mut others = run.servers().iter().filter(|&&ix| ix != asked);
     if others.any(|&ix| port(ix) == port(asked)) { run.name_of(asked) } else { String::new() }

@@ -41,7 +41,9 @@ fn failed<'a>(lang: Lang, run: &'a Run, members: &'a Members<'a>) -> Option<Advi
     };
     let args =
         [("who", member.name.as_str().into()), ("replica", heir.map_or("", |it| &it.name).into())];
-    let deeds = heir.map(|heir| at(heir).failover()).into_iter().chain([at(member).restart()]);
+    // What loses nothing comes first.
+    let start = NodeButton { label: text(lang, "repair-start", &args), ..at(member).restart() };
+    let deeds = [start].into_iter().chain(heir.map(|heir| at(heir).failover()));
     // Keys act on the node that has the focus, and here none has.
     let deeds = deeds.map(|deed| NodeButton { key: "", ..deed }).collect();
     Some(Advice { says: text(lang, id, &args), deeds })

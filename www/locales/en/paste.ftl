@@ -107,4 +107,5 @@ begins-down = { $masters } of { $all } servers run, without keys; the others had
 repair-master = The master { $who } has failed, so its slots are not served. Here its replica { $replica } began without a copy, and does not take over by itself.
 repair-no-heir = The master { $who } has failed, so its slots are not served. No replica of it runs.
 repair-down = { $who } had failed before, and is still down. It serves no slots.
+repair-start = Start { $who }
 repair-open = Slot { $slot } is open: its migration was begun and not finished.

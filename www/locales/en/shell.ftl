@@ -26,7 +26,7 @@ shell-is-called = { $count ->
   }: { $list }
 shell-addresses = Servers: { $list }
 shell-closed = The connection was gone. Enter runs it again.
-shell-bytes = The UTF-8 bytes of “{ $text }”.
+shell-bytes = “{ $text }” (as bytes without --raw)
 shell-search = Search:
 shell-is-down = { $node } has been down since { $at } s.
 shell-is-frozen = { $node } has been frozen since { $at } s.

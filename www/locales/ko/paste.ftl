@@ -74,7 +74,8 @@ transcript-title = 시뮬레이션한 Redis 7.0.15 서버 { $count }대, 시간 
 ## At the beginning
 
 begins-down = 서버 { $all }대 중 { $masters }대가 키 없이 실행 중입니다. 나머지는 이미 장애 상태였습니다
-repair-master = 마스터 { $who }의 장애로 그 슬롯을 쓸 수 없습니다. 여기서는 레플리카({ $replica })가 복제본 없이 시작했으므로 스스로 승격하지 않습니다.
+repair-master = 마스터 { $who }의 장애로 그 슬롯을 쓸 수 없습니다. 여기서는 레플리카({ $replica })가 데이터 없이 시작했으므로 스스로 승격하지 않습니다.
 repair-no-heir = 마스터 { $who }의 장애로 그 슬롯을 쓸 수 없습니다. 실행 중인 레플리카도 없습니다.
 repair-down = { $who } 노드는 이미 장애 상태였고 아직 꺼져 있습니다. 맡은 슬롯은 없습니다.
+repair-start = { $who } 시작
 repair-open = { $slot }번 슬롯이 열려 있습니다. 이동을 시작했지만 끝내지 않은 상태입니다.
