@@ -88,10 +88,12 @@ test('packets are painted while they move, and are elements when time stands sti
   await painted(false);
 });
 
-test('the first step in Korean waits neither for English nor for the rest of a program', async ({ open }) => {
-  const waited = [];
-  const note = (request) => request.resourceType() === 'xhr' && waited.push(request.url());
-  const page = await open({ locale: 'ko-KR', prepare: (context) => context.on('request', note) });
-  await say(page, 'set score 42', 'OK');
-  check(waited.length === 0, waited.join());
+test('the first step waits neither for the other language nor for the rest of a program', async ({ open }) => {
+  for (const locale of ['en-US', 'ko-KR']) {
+    const waited = [];
+    const note = (request) => request.resourceType() === 'xhr' && waited.push(request.url());
+    const page = await open({ locale, prepare: (context) => context.on('request', note) });
+    await say(page, 'set score 42', 'OK');
+    check(waited.length === 0, `${locale}: ${waited}`);
+  }
 });

@@ -75,9 +75,16 @@ pub fn Languages(LanguagesProps { lang, on_msg }: &LanguagesProps) -> Html {
     html! {
         { for Lang::ALL.into_iter().filter(|one| one != lang).map(|one| html! {
             <button class="btn bare lang" lang={one.tag()} onclick={on_msg.reform(move |_: MouseEvent| Msg::Lang(one))}>
-                { word(one, "language-name") }
+                { word(*lang, name_of(one)) }
             </button>
         }) }
+    }
+}
+
+fn name_of(lang: Lang) -> &'static str {
+    match lang {
+        Lang::En => "language-en",
+        Lang::Ko => "language-ko",
     }
 }
 

@@ -17,7 +17,9 @@ go-next = Next chapter (.)
 go-now = Back to now
 speed = Speed
 speed-spoken = Speed { $speed }
-language-name = English
+# Each in its own words, in every file: to name a language, a page shall not have to fetch it.
+language-en = English
+language-ko = 한국어
 share = Share
 theme-light = Light theme
 theme-dark = Dark theme

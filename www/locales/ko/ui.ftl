@@ -17,7 +17,9 @@ go-next = 다음 단계 (.)
 go-now = 지금으로
 speed = 속도
 speed-spoken = 속도 { $speed }
-language-name = 한국어
+# Each in its own words, in every file: to name a language, a page shall not have to fetch it.
+language-en = English
+language-ko = 한국어
 share = 공유
 theme-light = 밝은 테마
 theme-dark = 어두운 테마
