@@ -189,6 +189,11 @@ fn notes(lang: Lang, marks: &ClassMarks, nth: usize, grade: &Grade) -> Vec<Strin
     } else if grade.is_borrowed {
         notes.push(word(lang, "grade-borrowed"));
     }
+    let namesakes = |some: &[Marked]| some.iter().filter(|it| it.from == grade.hand.name).count();
+    if let of @ 2.. = namesakes(&marks.0) {
+        let args = [("nth", namesakes(&marks.0[..=nth]).into()), ("of", of.into())];
+        notes.push(text(lang, "grade-again", &args));
+    }
     if grade.tasks.iter().any(|task| task.same == Some(false)) {
         notes.push(word(lang, "grade-differs"));
     }

@@ -7,7 +7,7 @@ speed-auto-says = slow where it matters
 time-waits = starts with you
 time-stands = paused
 time-magnified = { $times }× slower
-notice-nothing-ahead = From here on nothing more happens by itself. Do something to the cluster: kill a master, cut the network, or heal it.
+notice-nothing-ahead = From here on nothing more happens by itself. Do something to the cluster: start or kill a node, cut the network or heal it.
 
 ## Chapters
 

@@ -1,6 +1,6 @@
 ### 수업에서 쓰는 과제: 학생이 제출하는 것과 교사가 보는 것.
 
-grade-headline = { $title }: { $of }명 중 { $solved }명 해결
+grade-headline = { $title }: 제출물 { $of }개 중 { $solved }개 해결
 grade-name = 학생
 grade-result = 결과
 grade-way = 작업 내역
@@ -10,7 +10,8 @@ grade-predicted = 예측
 grade-wrong = 처음 막힌 곳
 grade-notes = 검토 필요
 grade-solved = 해결
-grade-not-yet = 아직
+grade-not-yet = 미완료
+grade-again = 같은 이름의 제출물 { $of }개 중 { $nth }번째입니다.
 grade-refused = 거부됨
 grade-nothing = 작업 없음
 grade-right = { $of }개 중 { $right }개
@@ -101,7 +102,7 @@ author-broken-already = 지켜야 할 조건이 시작할 때부터 어긋나 �
 author-false-good = 시작할 때 거짓입니다. 좋습니다.
 author-own-run = 직접 실행해서 풀 수 있음을 확인했습니다.
 author-by-itself = 아무것도 하지 않아도 달성됩니다. 학생은 기다리기만 하면 됩니다.
-author-solve-it = 풀 수 있는지 아직 모릅니다. 이 창을 닫고 직접 풀어 본 뒤 돌아오세요.
+author-solve-it = 풀 수 있는지, 기다리기만 해도 풀리지는 않는지 아직 모릅니다. 이 창을 닫고 시간을 흘려 본 다음, 직접 풀고 돌아오세요.
 author-all-served = 모든 슬롯이 응답한다
 author-no-open = 옮기는 중인 슬롯이 없다
 author-is-master = { JOSA($who, "이", "가") } 마스터가 된다
