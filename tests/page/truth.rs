@@ -244,7 +244,8 @@ fn only_a_failover_that_waits_for_its_master_is_told_to_lose_nothing() {
     {
         let mut session = tutorial(20);
         session.update(Msg::Say(format!("redis-cli -p 7004 CLUSTER FAILOVER {words}")));
-        session.playback.playing = true;
+        seek(&mut session, 22);
+        session.update(Msg::Watch(0));
         let told = (0..200).find_map(|_| {
             session.update(Msg::Frame { elapsed: 20_000 });
             view::of(&session).telling
