@@ -5,6 +5,7 @@ use crate::say::Lang;
 use crate::session::Session;
 use crate::session::article::Article;
 use crate::session::page::{Dialog, LedgerFilter, Panels, Theme};
+use crate::shapes::Spec;
 use serde::{Deserialize, Serialize};
 
 /// What is around all other parts.
@@ -34,6 +35,8 @@ pub(super) fn draw(session: &Session) -> Outline {
     let page = &session.page;
     let is_own =
         session.shelf.get(session.shelf.open().lab).is_some_and(|lab| lab.ready.is_empty());
+    // The files of a pasted cluster are ours.
+    let is_own = is_own && session.bench.reading().spec.as_ref().is_none_or(Spec::is_fresh);
     let mut remarks = session.bench.reading().remarks.iter();
     Outline {
         warns: is_own && remarks.any(|remark| remark.severity() != Severity::Hint),

@@ -176,6 +176,8 @@ fn one_run_under_two_names_is_told() {
     assert_eq!(rows[2].notes, ["Same run as Ada."]);
     assert!(rows.iter().all(|row| row.link.is_some()), "each can be watched");
     assert!(csv(Lang::Ko, &back(), &marks).contains("\"Ada\",\"해결\",\"start 7001\""));
+    marks.add("Grace".into(), marks.0[1].came.clone());
+    assert!(csv(Lang::En, &back(), &marks).contains("Hand-in 2 of 2 under this name."));
 }
 
 #[test]

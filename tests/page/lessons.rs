@@ -320,3 +320,15 @@ fn show(session: &Session, lang: Lang) {
     }
     pieces(&view.after);
 }
+
+#[test]
+fn a_replica_that_moves_is_one_of_the_moments() {
+    let mut browser = Browser::new();
+    let mut session = browser.load();
+    browser.send(&mut session, Msg::Dialog(Some(slotlab::session::page::Dialog::Lessons)));
+    for step in [ClassMsg::Enter("spare".into()), ClassMsg::Lock, ClassMsg::End] {
+        browser.send(&mut session, Msg::Class(step));
+    }
+    let seen = format!("{:?}", view::of(&session).class.map(|class| class.body));
+    assert!(seen.contains("7004 becomes a replica of 7002"), "{seen}");
+}

@@ -142,5 +142,6 @@ fn a_broken_cluster_is_shown_as_it_is_and_mended_by_what_the_page_advises() {
         session.update(Msg::Nudge(20_000_000));
     }
     let view = view::of(&session);
+    assert!(!view.outline.warns, "nobody is warned of files that the page wrote");
     assert_eq!((view.advice, view.top.detail.as_str()), (None, "all slots served"));
 }
