@@ -1,5 +1,6 @@
 //! The page in an article: what its author chose, and a script that talks with it.
 
+use crate::browser::lessons;
 use serde_json::{Value, json};
 use slotlab::api::Door;
 use slotlab::node::commands;
@@ -211,7 +212,7 @@ fn a_learning_system_hears_how_much_of_an_exercise_is_solved() {
     };
     door.hear(r#"{"id":1,"do":"begin","name":"Kim, Ada"}"#, &mut session);
     assert!(told(&mut door, &mut session).iter().all(|told| told["id"] != 1), "no lessons yet");
-    session.update(Msg::Class(ClassMsg::Book(Lang::En, Some(crate::browser::lessons("en")))));
+    session.update(Msg::Class(ClassMsg::Book(Lang::En, Some(lessons("en")))));
     let first = told(&mut door, &mut session);
     assert!(first.contains(&json!({ "id": 1 })), "{first:?}");
     let work = first.iter().find(|told| told["event"] == "work").expect("it has begun");
@@ -263,7 +264,7 @@ fn an_option_that_does_not_work_is_told_once_with_where_and_why() {
         (("lesson", "two-master"), "two-masters"),
     ] {
         let (mut session, mut door) = (article(&[option], &[]), Door::default());
-        session.update(Msg::Class(ClassMsg::Book(Lang::En, Some(crate::browser::lessons("en")))));
+        session.update(Msg::Class(ClassMsg::Book(Lang::En, Some(lessons("en")))));
         let told = events(&mut door, &mut session, "error");
         assert!(told.len() == 1 && told[0].to_string().contains(says), "{option:?}: {told:?}");
         assert!(events(&mut door, &mut session, "error").is_empty());
@@ -274,11 +275,8 @@ fn an_option_that_does_not_work_is_told_once_with_where_and_why() {
 fn an_article_hears_what_its_reader_predicted_and_solved() {
     let (mut session, mut door) = (article(&[("lesson", "two-masters")], &[]), Door::default());
     assert!(session.take_wishes().contains(&Wish::Lessons(Lang::En)));
-    for step in [
-        ClassMsg::Book(Lang::En, Some(crate::browser::lessons("en"))),
-        ClassMsg::Guess(0),
-        ClassMsg::Lock,
-    ] {
+    for step in [ClassMsg::Book(Lang::En, Some(lessons("en"))), ClassMsg::Guess(0), ClassMsg::Lock]
+    {
         session.update(Msg::Class(step));
     }
     assert!(events(&mut door, &mut session, "predicted").is_empty(), "not before it was seen");
@@ -326,11 +324,7 @@ fn a_replay_plays_by_itself_and_does_not_give_its_end_away() {
 #[test]
 fn a_part_of_a_lesson_never_begins_in_the_past() {
     let mut session = article(&[("lesson", "moved")], &[]);
-    for step in [
-        ClassMsg::Book(Lang::En, Some(crate::browser::lessons("en"))),
-        ClassMsg::Lock,
-        ClassMsg::End,
-    ] {
+    for step in [ClassMsg::Book(Lang::En, Some(lessons("en"))), ClassMsg::Lock, ClassMsg::End] {
         session.update(Msg::Class(step));
     }
     session.update(Msg::Nudge(50_000));
@@ -343,7 +337,7 @@ fn a_part_of_a_lesson_never_begins_in_the_past() {
 fn a_replay_and_a_lesson_show_their_own_beginning_until_they_are_wanted() {
     let mut session = article(&[("script", "wait 9 s; kill 7001; wait 20 s")], &[]);
     session.update(Msg::Dialog(Some(Dialog::Embed)));
-    session.update(Msg::Class(ClassMsg::Book(Lang::En, Some(crate::browser::lessons("en")))));
+    session.update(Msg::Class(ClassMsg::Book(Lang::En, Some(lessons("en")))));
     let mut sketch = |pick| {
         session.update(Msg::Embed(pick));
         let html = view::of(&session).embed.expect("it is open").ways[0].code.clone();

@@ -323,10 +323,8 @@ fn show(session: &Session, lang: Lang) {
 
 #[test]
 fn a_replica_that_moves_is_one_of_the_moments() {
-    let mut browser = Browser::new();
-    let mut session = browser.load();
-    browser.send(&mut session, Msg::Dialog(Some(slotlab::session::page::Dialog::Lessons)));
-    for step in [ClassMsg::Enter("spare".into()), ClassMsg::Lock, ClassMsg::End] {
+    let (mut browser, mut session) = begin(Lang::En, "spare");
+    for step in [ClassMsg::Lock, ClassMsg::End] {
         browser.send(&mut session, Msg::Class(step));
     }
     let seen = format!("{:?}", view::of(&session).class.map(|class| class.body));

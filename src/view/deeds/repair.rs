@@ -30,20 +30,24 @@ fn failed<'a>(lang: Lang, run: &'a Run, members: &'a Members<'a>) -> Option<Advi
         world.state(member.ix) == ContainerState::Created
             && world.spec().container(member.ix).is_some_and(|it| it.down)
     });
+    // Mostly there is nobody, and who owns what need not be worked out for every view.
     down.clone().next()?;
     let owners = world.service().owners();
     let (place, member) = down.min_by_key(|(_, member)| !owners.contains(&member.ix))?;
-    let is_heir = |other: &&Member| other.answers() && members.master_of(other) == Some(place);
-    let (id, heir) = match (owners.contains(&member.ix), members.0.iter().find(is_heir)) {
+    let is_its_replica =
+        |other: &&Member| other.answers() && members.master_of(other) == Some(place);
+    let (id, replica) = match (owners.contains(&member.ix), members.0.iter().find(is_its_replica)) {
         (false, _) => ("repair-down", None),
         (true, None) => ("repair-no-heir", None),
-        (true, heir) => ("repair-master", heir),
+        (true, replica) => ("repair-master", replica),
     };
-    let args =
-        [("who", member.name.as_str().into()), ("replica", heir.map_or("", |it| &it.name).into())];
+    let args = [
+        ("who", member.name.as_str().into()),
+        ("replica", replica.map_or("", |it| &it.name).into()),
+    ];
     // What loses nothing comes first.
     let start = NodeButton { label: text(lang, "repair-start", &args), ..at(member).restart() };
-    let deeds = [start].into_iter().chain(heir.map(|heir| at(heir).failover()));
+    let deeds = [start].into_iter().chain(replica.map(|replica| at(replica).failover()));
     // Keys act on the node that has the focus, and here none has.
     let deeds = deeds.map(|deed| NodeButton { key: "", ..deed }).collect();
     Some(Advice { says: text(lang, id, &args), deeds })
