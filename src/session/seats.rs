@@ -1,8 +1,8 @@
 //! Where the servers of a lane belong on the stage, and of which shard they are.
 //!
 //! Places are settled once: by a look ahead when the lab builds its cluster by itself, else when the
-//! cluster that somebody creates has formed. After that nobody moves, and whoever joins later gets a
-//! place of its own. A shard keeps its number for life: a replica that takes over goes on with that of
+//! cluster that somebody creates has formed. Whoever joins later gets a place of its own, and
+//! nobody moves but who comes to another shard. A shard keeps its number for life: a replica that takes over goes on with that of
 //! its master. Both hold for every moment of the lane, also for those before it was settled.
 //! Absent: pixels and hues.
 
@@ -63,6 +63,19 @@ impl Seats {
     pub fn shard(&self, place: usize, now: Time) -> Option<usize> {
         let since = self.shards.get(place)?;
         since[..since.partition_point(|(at, _)| *at <= now)].last().map(|&(_, shard)| shard)
+    }
+    /// If a server is of another shard than it began in: the one with which that shard began.
+    pub fn moved_to(&self, place: usize, now: Time) -> Option<usize> {
+        let shard = self.shard(place, now)?;
+        if self.shards[place].first() == Some(&(Time::default(), shard)) {
+            return None;
+        }
+        let since = |(other, shards): (usize, &Vec<(Time, usize)>)| {
+            let (at, _) = shards.iter().find(|(_, own)| *own == shard)?;
+            Some((*at, !matches!(self.parts[other], FutureRole::Master { .. }), other))
+        };
+        let (.., first) = self.shards.iter().enumerate().filter_map(since).min()?;
+        (first != place).then_some(first)
     }
     /// Whether a cluster is there by which places were given.
     pub fn are_settled(&self) -> bool {

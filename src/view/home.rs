@@ -66,6 +66,21 @@ pub(super) fn homes(parts: &[FutureRole], own: &dyn Fn(usize) -> bool) -> Vec<Ho
     homes
 }
 
+/// The home nearest to a master's, where replicas stand, that keeps its distance from those that are `taken`.
+pub(super) fn beside(master: Home, taken: &[Home]) -> Option<Home> {
+    let (Home::Ring(angle) | Home::Outside(angle)) = master;
+    let is_free = |at: &f64| {
+        taken.iter().all(|home| match home {
+            Home::Outside(other) => {
+                (STEP - 1.0..=361.0 - STEP).contains(&(at - other).rem_euclid(360.0))
+            }
+            Home::Ring(_) => true,
+        })
+    };
+    let near = offsets(3, 360.0).into_iter().map(|offset| (angle + offset).rem_euclid(360.0));
+    near.into_iter().find(is_free).map(Home::Outside)
+}
+
 /// The masters along the ring, each at the middle of its largest range or as near as others let it.
 fn masters(parts: &[FutureRole]) -> Vec<(f64, usize)> {
     let seat = |(place, part): (usize, &FutureRole)| match *part {

@@ -247,7 +247,10 @@ fn draw_stage(session: &Session, members: &Members) -> Stage {
     };
     let parts = &run.seats().parts()[..members.0.len()];
     let shown = session.unfolded.and_then(|ix| members.0.iter().position(|own| own.ix == ix));
-    let layout = Layout::new(size.0, size.1, parts);
+    let moved = |place| Some((place, run.seats().moved_to(place, run.world().now())?));
+    let moved: Vec<_> =
+        (0..parts.len()).filter_map(moved).filter(|own| own.1 < parts.len()).collect();
+    let layout = Layout::new(size.0, size.1, parts, &moved);
     let layout = match shown {
         Some(place) => layout.unfolded(place),
         None => layout,

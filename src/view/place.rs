@@ -2,7 +2,7 @@
 //!
 //! Angles follow from what the servers are to each other (`session::seats`), pixels from the stage's own
 //! size. Invariants: nobody stands on anybody; who joins later moves nobody; a role that changes changes
-//! the drawing, never the place.
+//! the drawing, never the place. But nearness is read as belonging: who comes to another shard goes there.
 
 use super::curve::Point;
 use super::home::{self, Home};
@@ -128,18 +128,18 @@ pub struct Layout {
 }
 
 impl Layout {
-    /// For servers with these parts on a stage of so many pixels.
-    pub fn new(width: f64, height: f64, parts: &[FutureRole]) -> Layout {
+    /// For servers with these parts on a stage of so many pixels. `moved`: who has come to whose shard.
+    pub fn new(width: f64, height: f64, parts: &[FutureRole], moved: &[(usize, usize)]) -> Layout {
         let each: Vec<usize> = (0..parts.len()).collect();
         if parts.len() <= TOO_MANY {
-            let layout = Layout::with(width, height, parts, each.clone());
+            let layout = Layout::with((width, height), parts, moved, each.clone());
             let smallest = layout.seats.iter().map(|seat| seat.radius).fold(f64::MAX, f64::min);
             if SMALLEST <= smallest {
                 return layout;
             }
         }
         let host = |&place: &usize| parts[place].host(place);
-        Layout::with(width, height, parts, each.iter().map(host).collect())
+        Layout::with((width, height), parts, &[], each.iter().map(host).collect())
     }
 
     /// The same, but where shards are one disc the nodes of this server's shard stand inside the ring, beside
@@ -168,15 +168,27 @@ impl Layout {
         self
     }
 
-    fn with(width: f64, height: f64, parts: &[FutureRole], host: Vec<usize>) -> Layout {
+    fn with(
+        (width, height): (f64, f64),
+        parts: &[FutureRole],
+        moved: &[(usize, usize)],
+        host: Vec<usize>,
+    ) -> Layout {
         let own = |place: usize| host[place] == place;
-        let homes = home::homes(parts, &own);
+        let mut homes = home::homes(parts, &own);
         let count = (0..parts.len()).filter(|&place| own(place)).count();
         // Who joined later takes what room there is: the ring does not shrink for them.
         let founding = |place: &usize| own(*place) && parts[*place] != FutureRole::Joined;
         let founders: Vec<Home> =
             (0..parts.len()).filter(founding).map(|place| homes[place]).collect();
         let ring = Ring::fit(width, height, &founders, founders.len());
+        for &(place, to) in moved {
+            let others = [&homes[..place], &homes[place + 1..]].concat();
+            if let (Home::Outside(_), Some(near)) = (homes[place], home::beside(homes[to], &others))
+            {
+                homes[place] = near;
+            }
+        }
         let seat = |&home: &Home| {
             let (at, radius) = (ring.point(home), ring.disc(home));
             let inside = |at: f64, size: f64| at.min(size - radius - 6.0).max(radius + 6.0);
@@ -225,7 +237,7 @@ mod tests {
 
     #[test]
     fn the_desk_ring_has_the_measures_of_the_design() {
-        let layout = Layout::new(1040.0, 660.0, &three_shards());
+        let layout = Layout::new(1040.0, 660.0, &three_shards(), &[]);
         let ring = layout.ring;
         assert!((222.0..240.0).contains(&ring.radius), "{ring:?}");
         assert_eq!((ring.master, ring.out, ring.band), (32.0, 78.0, 26.0));
@@ -234,9 +246,9 @@ mod tests {
     #[test]
     fn who_joins_later_moves_nobody() {
         let mut parts = three_shards();
-        let before = Layout::new(1040.0, 660.0, &parts);
+        let before = Layout::new(1040.0, 660.0, &parts, &[]);
         parts.extend([FutureRole::Joined, FutureRole::Joined]);
-        let after = Layout::new(1040.0, 660.0, &parts);
+        let after = Layout::new(1040.0, 660.0, &parts, &[]);
         let places = |layout: &Layout| -> Vec<Point> {
             layout.seats[..6].iter().map(|seat| seat.at).collect()
         };

@@ -228,7 +228,7 @@ fn draw_with(
     unfolded: Option<usize>,
 ) -> Stage {
     let (parts, members) = (cluster.parts(), cluster.members());
-    let layout = Layout::new(size.0, size.1, &parts);
+    let layout = Layout::new(size.0, size.1, &parts, &[]);
     let layout = unfolded.map_or(layout.clone(), |place| layout.unfolded(place));
     let shards: Vec<Option<usize>> =
         (0..cluster.count()).map(|place| Some(place % cluster.masters)).collect();

@@ -1,6 +1,7 @@
 //! The stage follows what happens in a run: places, hues, walls, words.
 
 use slotlab::compose::Files;
+use slotlab::session::class::ClassMsg;
 use slotlab::session::cut::{CutDirection, Harm};
 use slotlab::session::keys;
 use slotlab::session::lab::Workbench;
@@ -315,4 +316,26 @@ fn every_slot_is_drawn_as_its_owners_while_some_move() {
         }
     }
     assert!(3 < stage(&session).arcs.len(), "nothing moved");
+}
+
+#[test]
+fn a_replica_that_joins_or_migrates_stands_beside_its_master() {
+    let nearest_master = |session: &Session, name: &str| {
+        let discs = view::of(session).stage.discs;
+        let at = |name: &str| discs.iter().find(|disc| disc.name == name).expect("it is drawn").at;
+        let far = |master: &str| at(master).distance(at(name));
+        ["7001", "7002", "7003"].into_iter().min_by(|a, b| far(a).total_cmp(&far(b)))
+    };
+    let mut browser = crate::browser::Browser::new();
+    let mut session = browser.load();
+    browser.send(&mut session, Msg::Dialog(Some(slotlab::session::page::Dialog::Lessons)));
+    browser.send(&mut session, Msg::Class(ClassMsg::Enter("spare".into())));
+    let spares = |session: &Session| ["7004", "7007"].map(|name| nearest_master(session, name));
+    assert_eq!(spares(&session), [Some("7001"); 2]);
+    for step in [ClassMsg::Lock, ClassMsg::End] {
+        browser.send(&mut session, Msg::Class(step));
+    }
+    let mut after = spares(&session);
+    after.sort();
+    assert_eq!(after, [Some("7001"), Some("7002")]);
 }
