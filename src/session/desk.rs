@@ -29,6 +29,10 @@ pub enum DeskMsg {
     Watch(String),
     /// Takes all hand-ins away.
     Clear,
+    /// Takes the own exercise that is chosen out of this browser, with its hand-ins.
+    Remove,
+    /// Brings back what was cleared or removed last.
+    Restore,
 }
 
 /// The desk.
@@ -47,8 +51,17 @@ pub struct Desk {
     /// The lab that the teacher had open before they watched anybody's.
     own: Option<LabId>,
     pile: Pile,
+    /// What was taken away last.
+    taken: Option<Taken>,
     /// What outlasts a reload.
     pub drawer: Drawer,
+}
+
+/// An exercise, and its hand-ins with where they came from.
+#[derive(Debug)]
+struct Taken {
+    exercise: Option<Lesson>,
+    hand_ins: Vec<(String, String)>,
 }
 
 /// So many letters tell texts apart.
@@ -60,10 +73,23 @@ impl Desk {
     /// As it was before a reload; the marks are made anew.
     pub(super) fn of(kept: &Kept) -> Desk {
         let mut desk = Desk { drawer: Drawer::of(kept), ..Desk::default() };
-        for (from, text) in &desk.drawer.hand_ins {
-            desk.pile.add(from.clone(), HandIn::read(text));
-        }
+        desk.pile_up();
         desk
+    }
+    fn pile_up(&mut self) {
+        for (from, text) in &self.drawer.hand_ins {
+            self.pile.add(from.clone(), HandIn::read(text));
+        }
+    }
+    /// Whether something was taken away that can be brought back.
+    pub fn can_restore(&self) -> bool {
+        self.taken.is_some()
+    }
+    /// The exercise that is chosen, if this browser keeps it.
+    pub fn own_exercise(&self) -> Option<&Lesson> {
+        let is_kept =
+            |own: &&Lesson| self.drawer.exercises.iter().any(|kept| kept.digest == own.digest);
+        self.exercise.as_ref().filter(is_kept)
     }
     /// Whether something is being played, or can be.
     pub fn is_busy(&self) -> bool {
@@ -83,7 +109,10 @@ impl Desk {
     }
     fn clear(&mut self) {
         self.pile.clear();
-        self.drawer.hand_ins.clear();
+        let hand_ins = std::mem::take(&mut self.drawer.hand_ins);
+        if !hand_ins.is_empty() {
+            self.taken = Some(Taken { exercise: self.exercise.clone(), hand_ins });
+        }
         (self.marks, self.found_none, self.watches) = (ClassMarks::default(), false, None);
     }
 }
@@ -107,8 +136,32 @@ impl Session {
             DeskMsg::Save(text) => self.wish(Wish::Save { name: "slotlab-class.csv".into(), text }),
             DeskMsg::Watch(link) => self.watch_hand_in(&link),
             DeskMsg::Clear => self.desk.clear(),
+            DeskMsg::Remove => self.remove_exercise(),
+            DeskMsg::Restore => self.restore_desk(),
         }
         self.wish(self.desk.drawer.note_hand_ins());
+    }
+    fn remove_exercise(&mut self) {
+        let Some(exercise) = self.desk.own_exercise().cloned() else { return };
+        let forget = self.desk.drawer.forget_exercise(&exercise.digest);
+        self.wish(forget);
+        self.class.forget_own(&exercise.digest);
+        self.desk.taken = Some(Taken { exercise: Some(exercise), hand_ins: Vec::new() });
+        self.desk.clear();
+        self.desk.exercise = None;
+        self.wish(Wish::Focus("desk-restore"));
+    }
+    /// Hand-ins that have come since change places with it: nothing is lost either way.
+    fn restore_desk(&mut self) {
+        let Some(Taken { exercise, hand_ins }) = self.desk.taken.take() else { return };
+        self.desk.clear();
+        if let Some(own) = exercise.as_ref().filter(|lesson| lesson.id == OWN) {
+            let keep = self.desk.drawer.keep_exercise(own);
+            self.wish(keep);
+        }
+        (self.desk.exercise, self.desk.drawer.hand_ins) = (exercise, hand_ins);
+        self.desk.pile_up();
+        self.wish(Wish::Focus("marks"));
     }
     /// Takes the one with this digest out of the drawer.
     fn own_exercise(&self, digest: &str) -> Option<Lesson> {
@@ -171,12 +224,11 @@ impl Session {
         self.guest.as_ref().is_some_and(|guest| guest.student.is_some())
     }
     fn watch_hand_in(&mut self, link: &str) {
-        if !self.shows_hand_in() {
-            self.desk.own = match &self.class.at {
-                Some(lesson) => lesson.back.map(|spot| spot.lab),
-                None => Some(self.shelf.open().lab),
-            };
-        }
+        self.desk.own = match (&self.guest, &self.class.at) {
+            (Some(guest), _) if guest.student.is_some() => guest.before,
+            (_, Some(lesson)) => lesson.back.map(|spot| spot.lab),
+            _ => Some(self.shelf.open().lab),
+        };
         self.open_recording(link);
         let mut grades = self.desk.marks.0.iter().filter_map(|own| own.came.as_ref().ok());
         self.desk.watches = grades.find_map(|grade| {

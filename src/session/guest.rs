@@ -2,9 +2,10 @@
 
 use crate::session::spot::LabId;
 use crate::words::Time;
+use serde::{Deserialize, Serialize};
 
 /// What is known of a run that came from elsewhere.
-#[derive(Clone, PartialEq, Eq, Debug)]
+#[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
 pub struct Guest {
     /// How many actions it has.
     pub actions: usize,

@@ -8,6 +8,7 @@ use crate::compose::Files;
 use crate::compose::labs::{self, LABS};
 use crate::say::text;
 use crate::session::deed::Deed;
+use crate::session::guest::Guest;
 use crate::session::kept_lab::{KeptRun, Lab};
 use crate::session::run::Run;
 use crate::session::shelf::ShelfMsg;
@@ -24,6 +25,9 @@ struct Open {
     spot: Spot,
     /// The lab, if it is in no list: nobody did anything in it.
     lab: Option<Lab>,
+    /// Whose run it is, if it came from somebody else.
+    #[serde(default)]
+    guest: Option<Guest>,
 }
 
 /// A run with more actions takes too long to be written down again and again.
@@ -73,7 +77,8 @@ impl Session {
         let open: Option<Open> =
             kept.noted.get("open").and_then(|it| serde_json::from_str(it).ok());
         let mut spot = None;
-        if let Some(Open { spot: open, lab }) = open {
+        if let Some(Open { spot: open, lab, guest }) = open {
+            self.kept_guest = guest.map(|guest| (open, guest));
             if let Some(lab) = lab {
                 self.shelf.put(open.lab, Some(lab));
             }
@@ -113,7 +118,8 @@ impl Session {
         self.write_down();
         self.keep_lab(spot.lab);
         let unused = self.shelf.get(spot.lab).filter(|lab| !lab.is_used()).cloned();
-        let open = serde_json::to_string(&Open { spot, lab: unused }).ok();
+        let guest = self.guest.clone();
+        let open = serde_json::to_string(&Open { spot, lab: unused, guest }).ok();
         self.wish(Wish::Note { key: "open".into(), value: open });
     }
     /// Keeps a lab as it is on the shelf, or forgets it if it is not there.

@@ -177,6 +177,8 @@ pub struct Session {
     pub opening: Option<Opening>,
     /// Whose run this is, if not the learner's own.
     pub guest: Option<Guest>,
+    /// The same of the run that was open before a reload, until that is played again.
+    kept_guest: Option<(spot::Spot, Guest)>,
     /// The article that shows the page, if one does.
     pub article: Option<Article>,
     /// The same, until what it wants to begin with is done.

@@ -289,6 +289,7 @@ impl Session {
                 }
                 // As on a first visit: the first act is seen to have consequences.
                 self.waits = told.acts == 0;
+                self.guest = self.kept_guest.take_if(|(own, _)| *own == spot).map(|own| own.1);
                 self.recall();
             }
             Whose::Theirs { text, setting } => {

@@ -54,6 +54,7 @@ impl Session {
             loose: Files::new(),
             opening: None,
             guest: None,
+            kept_guest: None,
             article: None,
             cue: None,
             embedding: None,

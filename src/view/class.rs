@@ -53,6 +53,8 @@ pub struct PartMark {
     pub title: String,
     /// Whether it is on the screen.
     pub is_current: bool,
+    /// Whether it lies behind with its exercise unsolved.
+    pub is_skipped: bool,
     /// Leads to its beginning, if one was there.
     pub to: Option<Msg>,
 }
@@ -230,10 +232,20 @@ impl Draw<'_> {
     }
     fn parts(&self) -> Vec<PartMark> {
         let all = self.lesson.parts.iter().enumerate();
-        all.map(|(nth, part)| PartMark {
-            title: part.title.clone(),
-            is_current: nth == self.at.part,
-            to: (nth < self.at.part).then_some(Msg::Class(ClassMsg::Part(nth))),
+        all.map(|(nth, part)| {
+            let is_behind = nth < self.at.part;
+            let is_skipped = is_behind && self.session.has_skipped(nth);
+            let title = part.title.as_str();
+            PartMark {
+                title: if is_skipped {
+                    text(self.lang, "lesson-part-skipped", &[("title", title.into())])
+                } else {
+                    title.to_owned()
+                },
+                is_current: nth == self.at.part,
+                is_skipped,
+                to: is_behind.then_some(Msg::Class(ClassMsg::Part(nth))),
+            }
         })
         .collect()
     }
@@ -343,6 +355,7 @@ impl Draw<'_> {
             };
         }
         let is_last = self.at.part + 1 == self.lesson.parts.len();
+        let was_at_end = self.session.given().is_some_and(|given| given.was_at_end);
         let again = button(self.say("lesson-part-again"), ClassMsg::Part(self.at.part));
         match self.at.stage {
             // Nobody shall pass a question that is out of sight.
@@ -362,8 +375,9 @@ impl Draw<'_> {
             PartPhase::Watch(_) => {
                 (Some(button(self.say("lesson-to-end"), ClassMsg::End)), Vec::new())
             }
+            PartPhase::Solved if was_at_end && !is_last => (Some(hand_in()), vec![next]),
             PartPhase::Seen(_) | PartPhase::Solved => (Some(next), vec![again]),
-            PartPhase::Work if given && is_last => (None, vec![again, hand_in()]),
+            PartPhase::Work if was_at_end || (given && is_last) => (None, vec![again, hand_in()]),
             PartPhase::Work => (None, vec![again, button(self.say("lesson-skip"), ClassMsg::Next)]),
         }
     }

@@ -26,6 +26,10 @@ pub struct DeskView {
     pub only_here: Option<String>,
     /// Leads a class through it on the wall.
     pub present: Option<Msg>,
+    /// Whether the one that is chosen is kept by this browser, and can be removed.
+    pub is_own: bool,
+    /// Whether something was taken away that can be brought back.
+    pub can_restore: bool,
     /// The same to scan.
     pub code: Option<Code>,
     /// `25 of 29 solved`, or what to do first.
@@ -86,6 +90,8 @@ pub fn draw(session: &Session) -> Option<DeskView> {
         only_here: article::is_only_here(&session.page.address)
             .then(|| word(lang, "share-only-here")),
         present: chosen.map(|own| Msg::Class(ClassMsg::Present(own.id.clone()))),
+        is_own: desk.own_exercise().is_some(),
+        can_restore: desk.can_restore(),
         code: link.as_deref().and_then(qr::of),
         link,
         says,

@@ -1,10 +1,10 @@
 //! An exercise that was handed out, as a student sees it: the name that is asked for, and what is handed in.
 
 use crate::say::{Arg, text, word};
-use crate::session::Session;
-use crate::session::class::Given;
+use crate::session::class::{ClassMsg, Given};
 use crate::session::page::Dialog;
-use crate::teach::Task;
+use crate::session::{Msg, Session};
+use crate::teach::{Part, Task};
 use serde::{Deserialize, Serialize};
 
 /// What is said before it begins.
@@ -26,11 +26,20 @@ pub struct HandInView {
     /// Whose it is, and for what.
     pub title: String,
     /// What is done, and what is not.
-    pub tasks: Vec<(String, bool)>,
+    pub tasks: Vec<HandedTask>,
     /// The address that carries it,
     pub link: String,
     /// and the letters alone.
     pub code: String,
+}
+
+/// A part that is marked.
+#[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
+pub struct HandedTask {
+    /// The part's title.
+    pub title: String,
+    /// The way back to it; None if it is solved.
+    pub back: Option<Msg>,
 }
 
 /// An exercise that was opened and not begun.
@@ -68,15 +77,20 @@ pub fn hand_in(session: &Session) -> Option<HandInView> {
     if session.page.dialog != Some(Dialog::HandIn) {
         return None;
     }
-    let (given, (lesson, _)) = (session.given()?, session.class.lesson()?);
+    let (given, (lesson, at)) = (session.given()?, session.class.lesson()?);
     let code = given.hand.to_text();
     let args =
         [("name", Arg::from(given.hand.name.as_str())), ("title", lesson.title.as_str().into())];
     let tasks = lesson.parts.iter().enumerate();
     let tasks = tasks.filter(|(_, part)| matches!(part.task, Task::Exercise(_)));
+    let task = |(nth, part): (usize, &Part)| {
+        // The part that is open goes on where it is.
+        let back = if nth == at.part { Msg::Dialog(None) } else { Msg::Class(ClassMsg::Part(nth)) };
+        HandedTask { title: part.title.clone(), back: (!given.has_solved(nth)).then_some(back) }
+    };
     Some(HandInView {
         title: text(session.page.lang, "hand-in-whose", &args),
-        tasks: tasks.map(|(nth, part)| (part.title.clone(), given.has_solved(nth))).collect(),
+        tasks: tasks.map(task).collect(),
         link: format!("{}#{code}", session.page.address),
         code,
     })

@@ -126,7 +126,7 @@ fn card(session: &Session, lesson: &Lesson, is_found: bool) -> LessonCard {
     let known = session.class.progress.of(&lesson.id);
     let stands = match known {
         None => LessonStatus::New,
-        Some(done) if done.done && done.skipped => LessonStatus::Skipped,
+        Some(done) if done.done && !done.unsolved.is_empty() => LessonStatus::Skipped,
         Some(done) if done.done => LessonStatus::Done,
         Some(_) => LessonStatus::Open,
     };

@@ -105,7 +105,7 @@ pub(crate) fn grade(hand: HandIn) -> Result<Grade, Trouble> {
     grade_for(&back(), hand)
 }
 
-fn grade_for(exercise: &Lesson, hand: HandIn) -> Result<Grade, Trouble> {
+pub(crate) fn grade_for(exercise: &Lesson, hand: HandIn) -> Result<Grade, Trouble> {
     Grading::new(exercise, hand).finish(5_000)
 }
 

@@ -131,7 +131,7 @@ fn go_through(lang: Lang, lesson: &Lesson) {
         browser.send(&mut session, Msg::Class(ClassMsg::Next));
     }
     let done = session.class.progress.of(&lesson.id).expect("it was begun");
-    assert!(done.done && !done.skipped, "{}: {done:?}", lesson.id);
+    assert!(done.done && done.unsolved.is_empty(), "{}: {done:?}", lesson.id);
 }
 
 #[test]

@@ -29,6 +29,7 @@ mod presented;
 mod reloaded;
 mod seam;
 mod shell;
+mod skipped;
 mod slots;
 mod stage;
 mod steps;

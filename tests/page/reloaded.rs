@@ -121,3 +121,46 @@ fn what_an_author_tries_after_a_reload_is_no_part_of_the_exercise() {
         assert!(lights[0].0 && lights[1].1.starts_with(says), "{lights:?}");
     }
 }
+
+#[test]
+fn a_students_run_leads_back_to_the_class_and_to_ones_own_lab_after_a_reload() {
+    let hand = hand_in("Ada", Lang::En, &["start 7001"], 30).to_text();
+    let mut browser = Browser::new();
+    let mut session = browser.load();
+    browser.send(&mut session, Msg::Input("set mine 1".into()));
+    browser.send(&mut session, Msg::Submit);
+    let own = session.shelf.open().lab;
+    browser.send(&mut session, Msg::Desk(DeskMsg::Take(BACK.into())));
+    browser.send(&mut session, Msg::Paste(hand));
+    // Each time from the run that was watched before.
+    for _ in 0..2 {
+        session = reload(&mut browser, session);
+        browser.send(&mut session, Msg::Dialog(Some(Dialog::Desk)));
+        let link = view::of(&session).desk.expect("it is open").rows[0].link.clone();
+        browser.send(&mut session, Msg::Desk(DeskMsg::Watch(link.expect("it was played"))));
+        browser.settle(&mut session);
+        let before = view::of(&session).guest.expect("it is Ada's");
+        assert!(before.is_hand_in && before.greeting.is_some());
+        session = reload(&mut browser, session);
+        assert_eq!(view::of(&session).guest, Some(before));
+        assert_eq!(session.guest.as_ref().and_then(|guest| guest.before), Some(own));
+    }
+}
+
+#[test]
+fn what_a_teacher_takes_off_the_desk_can_be_brought_back() {
+    let hand = hand_in("Ada", Lang::En, &["start 7001"], 30).to_text();
+    for away in [DeskMsg::Clear, DeskMsg::Remove, DeskMsg::Choose("moved".into())] {
+        let mut browser = Browser::new();
+        let mut session = browser.load();
+        browser.send(&mut session, Msg::Desk(DeskMsg::Take(BACK.into())));
+        browser.send(&mut session, Msg::Paste(hand.clone()));
+        browser.send(&mut session, Msg::Desk(away.clone()));
+        assert_eq!(session.desk.count(), 0);
+        let kept = browser.window().load().desk.drawer.exercises.len();
+        assert_eq!(kept, usize::from(away != DeskMsg::Remove));
+        assert!(view::of(&session).desk.expect("it is open").can_restore);
+        browser.send(&mut session, Msg::Desk(DeskMsg::Restore));
+        assert_eq!(reload(&mut browser, session).desk.marks.solved(), 1, "{away:?}");
+    }
+}

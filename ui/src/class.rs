@@ -58,13 +58,13 @@ pub fn ClassPanel(ClassPanelProps { class, telling, lang, on_msg }: &ClassPanelP
 }
 
 fn mark(part: &PartMark, nth: usize, on_msg: &Callback<Msg>) -> Html {
-    let class = if part.to.is_some() { "done" } else { "" };
+    let class = classes!(part.to.is_some().then_some("done"), part.is_skipped.then_some("skipped"));
     let current = part.is_current.then_some("step");
     let label = part.title.clone();
     match part.to.clone() {
         Some(msg) => html! {
             <li {class}><button title={label.clone()} aria-label={label} onclick={on_msg.reform(move |_: MouseEvent| msg.clone())}>
-                <IconView icon={Icon::Check} />
+                if part.is_skipped { { nth } } else { <IconView icon={Icon::Check} /> }
             </button></li>
         },
         None => {

@@ -61,7 +61,10 @@ pub fn DeskDialog(DeskDialogProps { desk, lang, on_msg }: &DeskDialogProps) -> H
                         <Packed title={desk.title.clone()} run={desk.handout.clone()} lang={*lang} />
                     }
                     <p class="sec">{ say("desk-own-says") }</p>
-                    <p class="row-of"><button class="btn" onclick={on_msg.reform(|_: MouseEvent| Msg::Author(Draw::Open))}>{ say("author-make") }</button></p>
+                    <p class="row-of">
+                        <button class="btn" onclick={on_msg.reform(|_: MouseEvent| Msg::Author(Draw::Open))}>{ say("author-make") }</button>
+                        if desk.is_own { <button class="btn bare" onclick={send(on_msg, DeskMsg::Remove)}>{ say("desk-remove") }</button> }
+                    </p>
                 </section>
                 <Take lang={*lang} {on_msg} />
             </div>
@@ -74,6 +77,9 @@ pub fn DeskDialog(DeskDialogProps { desk, lang, on_msg }: &DeskDialogProps) -> H
                 if !desk.csv.is_empty() {
                     <button class="btn" onclick={send(on_msg, DeskMsg::Save(desk.csv.clone()))}>{ say("desk-csv") }</button>
                     <button class="btn bare" onclick={send(on_msg, DeskMsg::Clear)}>{ say("desk-clear") }</button>
+                }
+                if desk.can_restore {
+                    <button class="btn" id="desk-restore" onclick={send(on_msg, DeskMsg::Restore)}>{ say("desk-restore") }</button>
                 }
             </div>
             if !desk.rows.is_empty() {

@@ -6,7 +6,7 @@ use crate::icon::{Icon, IconView};
 use slotlab::say::{Lang, word};
 use slotlab::session::Msg;
 use slotlab::session::class::ClassMsg;
-use slotlab::view::exercise::{HandInView, Offer};
+use slotlab::view::exercise::{HandInView, HandedTask, Offer};
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
@@ -81,7 +81,7 @@ pub fn HandInDialog(HandInDialogProps { hand, lang, on_msg }: &HandInDialogProps
     html! {
         <DialogFrame name="hand-in" title={say("hand-in")} lang={*lang} {on_msg}>
             <p>{ &hand.title }</p>
-            <ul class="tasks">{ for hand.tasks.iter().map(|(title, solved)| task(title, *solved, *lang)) }</ul>
+            <ul class="tasks">{ for hand.tasks.iter().map(|own| task(own, *lang, on_msg)) }</ul>
             <p class="sec" role="status">{ say(says) }</p>
             <input class="field mono" readonly=true value={hand.link.clone()} aria-label={say("hand-in-link")} />
             <p class="row-of">
@@ -93,12 +93,17 @@ pub fn HandInDialog(HandInDialogProps { hand, lang, on_msg }: &HandInDialogProps
     }
 }
 
-fn task(title: &str, solved: bool, lang: Lang) -> Html {
+fn task(HandedTask { title, back }: &HandedTask, lang: Lang, on_msg: &Callback<Msg>) -> Html {
+    let solved = back.is_none();
     let stands = if solved { "grade-solved" } else { "grade-not-yet" };
     html! {
         <li class={solved.then_some("holds")}>
             <span class="n">if solved { <IconView icon={Icon::Check} /> }</span>
             <span>{ title }</span><small>{ word(lang, stands) }</small>
+            if let Some(back) = back.clone() {
+                <button class="btn" aria-label={format!("{}: {title}", word(lang, "hand-in-back"))}
+                    onclick={on_msg.reform(move |_: MouseEvent| back.clone())}>{ word(lang, "hand-in-back") }</button>
+            }
         </li>
     }
 }

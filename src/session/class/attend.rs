@@ -105,7 +105,7 @@ impl Session {
             }
         }
         self.come_to(&lesson, next.min(lesson.parts.len() - 1));
-        self.note_progress(next, false);
+        self.note_progress(next);
     }
 
     /// The run in which a lesson begins.
@@ -192,27 +192,27 @@ impl Session {
     pub(super) fn go_on_learning(&mut self) {
         let Some((lesson, at)) = self.class.lesson() else { return };
         let (lesson, next, stage) = (lesson.clone(), at.part + 1, at.stage);
-        let skipped = stage == PartPhase::Work;
         self.note_work(false);
         if let PartPhase::Seen(_) = stage {
             self.see_the_end();
         }
-        self.note_progress(next, skipped);
+        self.note_progress(next);
         self.class.wanted.clear();
         match next < lesson.parts.len() {
             true => self.come_to(&lesson, next),
-            false if self.given().is_some() => {
-                self.show(Some(crate::session::page::Dialog::HandIn))
-            }
+            false if self.given().is_some() => self.show_hand_in(),
             false => self.show(Some(crate::session::page::Dialog::Lessons)),
         }
     }
-    /// To a part that was come to, from its beginning.
+    /// To a part that was come to, from its beginning. Who was at the hand-in has come to all of them.
     pub(super) fn go_to_part(&mut self, part: usize) {
         let Some((lesson, at)) = self.class.lesson() else { return };
-        if part < at.begins.len() {
-            let lesson = lesson.clone();
-            self.come_to(&lesson, part);
+        let (lesson, known) = (lesson.clone(), at.begins.len());
+        let was_at_end = self.given().is_some_and(|given| given.was_at_end);
+        if part < if was_at_end { lesson.parts.len() } else { known } {
+            self.note_work(false);
+            self.show(None);
+            (part.min(known)..=part).for_each(|next| self.come_to(&lesson, next));
         }
     }
 

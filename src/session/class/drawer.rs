@@ -50,6 +50,10 @@ impl Drawer {
         self.exercises.push(own);
         Wish::Keep { key, value }
     }
+    pub(in crate::session) fn forget_exercise(&mut self, digest: &str) -> Wish {
+        self.exercises.retain(|own| own.digest != digest);
+        Wish::Forget(format!("{MADE}{digest}"))
+    }
     pub(in crate::session) fn note_hand_ins(&self) -> Wish {
         Wish::Note { key: HAND_INS.into(), value: serde_json::to_string(&self.hand_ins).ok() }
     }

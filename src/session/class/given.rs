@@ -26,6 +26,9 @@ pub struct Given {
     pub(super) part: usize,
     /// The parts that are solved: what is done in them afterwards is not handed in.
     pub(super) solved: Vec<usize>,
+    /// Whether the hand-in was shown: who goes back from there need not pass all parts again.
+    #[serde(default)]
+    pub was_at_end: bool,
     /// How long it was on the screen, in microseconds.
     pub(super) micros: u64,
 }
@@ -157,6 +160,14 @@ impl Session {
         }
     }
 
+    /// Shows what would be handed in now.
+    pub(super) fn show_hand_in(&mut self) {
+        self.note_work(false);
+        if let Some(given) = self.given_mut() {
+            given.was_at_end = true;
+        }
+        self.show(Some(Dialog::HandIn));
+    }
     /// Gives the student the hand-in as a file.
     pub(super) fn save_hand_in(&mut self) {
         let Some(given) = self.given() else { return };
@@ -196,6 +207,11 @@ impl super::Class {
                 Err(flaw) => (None, Some(flaw)),
             };
         }
+    }
+    /// The exercise with this digest is offered no more, unless somebody is in it.
+    pub(in crate::session) fn forget_own(&mut self, digest: &str) {
+        let is_open = self.at.as_ref().is_some_and(|at| at.id == OWN);
+        self.own.take_if(|own| own.digest == digest && !is_open);
     }
     /// The exercise that a link or a file hands out.
     pub(in crate::session) fn handed(&mut self, handout: &Handout) -> Option<&Lesson> {

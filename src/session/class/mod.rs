@@ -305,10 +305,7 @@ impl Session {
             ClassMsg::Reveal(shown, at, place) => self.reveal(shown, at, place),
             ClassMsg::Answer => self.do_answer(),
             ClassMsg::Accept(name) => self.accept(&name),
-            ClassMsg::HandIn => {
-                self.note_work(false);
-                self.show(Some(Dialog::HandIn));
-            }
+            ClassMsg::HandIn => self.show_hand_in(),
             ClassMsg::SaveHandIn => self.save_hand_in(),
             ClassMsg::SaveProgress => self.save_progress(),
         }

@@ -167,7 +167,7 @@ impl Session {
                     self.set_stage(PartPhase::Solved);
                     self.wish(Wish::Read("checks"));
                     let part = self.class.at.as_ref().map_or(0, |at| at.part);
-                    self.note_progress(part + 1, false);
+                    self.note_progress(part + 1);
                 }
             }
             PartPhase::Read | PartPhase::Ask { .. } | PartPhase::Seen(_) | PartPhase::Solved => {}

@@ -1,16 +1,18 @@
 //! How far the learner is in each lesson. It is kept by the browser, as labs are.
 
+use super::PartPhase;
 use crate::session::Session;
 use crate::session::page::Dialog;
 use crate::session::wish::{Kept, Wish};
+use crate::teach::Task;
 use serde::{Deserialize, Serialize};
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 /// The key under which it is kept.
 const KEY: &str = "lessons";
 
 /// How far one is in a lesson.
-#[derive(Clone, Copy, PartialEq, Eq, Debug, Default, Serialize, Deserialize)]
+#[derive(Clone, PartialEq, Eq, Debug, Default, Serialize, Deserialize)]
 #[serde(default)]
 pub struct LessonProgress {
     /// The part that comes next.
@@ -19,8 +21,8 @@ pub struct LessonProgress {
     pub of: usize,
     /// Whether all of it was gone through.
     pub done: bool,
-    /// Whether an exercise was passed over.
-    pub skipped: bool,
+    /// The parts whose exercise was passed over, and not solved since.
+    pub unsolved: BTreeSet<usize>,
     /// When, in milliseconds since 1970.
     pub date: u64,
 }
@@ -71,8 +73,8 @@ impl Progress {
         text.and_then(|json| serde_json::from_str(json).ok()).unwrap_or_default()
     }
     /// How far one is in a lesson; None if it was not begun.
-    pub fn of(&self, id: &str) -> Option<LessonProgress> {
-        self.0.get(id).copied()
+    pub fn of(&self, id: &str) -> Option<&LessonProgress> {
+        self.0.get(id)
     }
     /// The lesson in which something was done last and that is not over.
     pub fn last(&self) -> Option<&str> {
@@ -104,19 +106,35 @@ impl Session {
         let json = serde_json::to_string(&self.class.progress).unwrap_or_default();
         self.keep(KEY, json);
     }
+    /// Whether a part that lies behind has an exercise which was left unsolved.
+    pub fn has_skipped(&self, part: usize) -> bool {
+        let Some((lesson, at)) = self.class.lesson() else { return false };
+        match self.given() {
+            Some(given) => {
+                matches!(lesson.parts[part].task, Task::Exercise(_)) && !given.has_solved(part)
+            }
+            None if at.presented.is_some() => false,
+            None => self.class.progress.of(&at.id).is_some_and(|own| own.unsolved.contains(&part)),
+        }
+    }
     /// What was handed out is handed in, and what is on the wall is for others: no lessons of one's own.
-    pub(super) fn note_progress(&mut self, part: usize, skipped: bool) {
+    pub(super) fn note_progress(&mut self, part: usize) {
         if self.given().is_some() || self.class.presented().is_some() {
             return;
         }
         let Some((lesson, at)) = self.class.lesson() else { return };
         let (id, of) = (at.id.clone(), lesson.parts.len());
-        let known = self.class.progress.of(&id).unwrap_or_default();
+        let mut known = self.class.progress.of(&id).cloned().unwrap_or_default();
+        match at.stage {
+            PartPhase::Work if at.part < part => _ = known.unsolved.insert(at.part),
+            PartPhase::Solved => _ = known.unsolved.remove(&at.part),
+            _ => {}
+        }
         let done = LessonProgress {
             part: part % of,
             of,
             done: known.done || of <= part,
-            skipped: (known.skipped && 0 < part) || skipped,
+            unsolved: known.unsolved,
             date: self.shelf.date(),
         };
         self.class.progress.0.insert(id, done);

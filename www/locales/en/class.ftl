@@ -8,6 +8,7 @@ lesson-question = Answer the question first
 lesson-next = Next: { $title }
 lesson-over = All lessons
 lesson-again = Start over
+lesson-part-skipped = { $title } (skipped, not solved)
 lesson-part-again = Do this part again
 lesson-skip = Skip for now
 lesson-lock = Lock in and run

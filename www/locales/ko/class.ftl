@@ -8,6 +8,7 @@ lesson-question = 먼저 질문에 답하기
 lesson-next = 다음: { $title }
 lesson-over = 학습 마치기
 lesson-again = 처음부터 다시
+lesson-part-skipped = { $title } (건너뜀, 미완료)
 lesson-part-again = 이 단계 다시 하기
 lesson-skip = 일단 건너뛰기
 lesson-lock = 예측 확정하고 실행

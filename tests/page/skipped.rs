@@ -1,0 +1,85 @@
+//! An exercise that was passed over does not look solved, and there is a way back to it.
+
+use crate::browser::Browser;
+use crate::classroom::{does, stage, student};
+use slotlab::say::Lang;
+use slotlab::session::class::{ClassMsg, PartPhase};
+use slotlab::session::page::Dialog;
+use slotlab::session::{Msg, Session};
+use slotlab::view;
+
+const THREE_KEYS: &str = "---
+title: Three keys
+lab: tutorial-6
+---
+
+## One
+
+```check
+- It is there => value(\"a\") == \"1\"
+```
+
+## Two
+
+```check
+- It is there => value(\"b\") == \"1\"
+```
+
+## Three
+
+```check
+- It is there => value(\"c\") == \"1\"
+```
+";
+
+fn skipped(session: &Session) -> Vec<bool> {
+    let class = view::of(session).class.expect("a lesson is open");
+    class.parts.iter().map(|part| part.is_skipped).collect()
+}
+
+fn ways_back(session: &Session) -> Vec<Option<Msg>> {
+    let hand = view::of(session).hand_in.expect("it is shown");
+    hand.tasks.into_iter().map(|task| task.back).collect()
+}
+
+#[test]
+fn a_student_goes_from_the_hand_in_to_each_unsolved_task_and_straight_back() {
+    let (mut browser, mut session) = student(THREE_KEYS, "Ada", Lang::En);
+    browser.send(&mut session, Msg::Class(ClassMsg::Next));
+    does(&mut browser, &mut session, &["$ set b 1"]);
+    browser.send(&mut session, Msg::Class(ClassMsg::Next));
+    assert_eq!(skipped(&session), [true, false, false]);
+    browser.send(&mut session, Msg::Class(ClassMsg::HandIn));
+    for (task, line) in [(0, "$ set a 1"), (2, "$ set c 1")] {
+        let back = ways_back(&session).swap_remove(task).expect("it is unsolved");
+        browser.send(&mut session, back);
+        assert_eq!((session.page.dialog, stage(&session)), (None, PartPhase::Work));
+        does(&mut browser, &mut session, &[line]);
+        let on = view::of(&session).class.and_then(|class| class.main).expect("it is solved");
+        browser.send(&mut session, on.msg);
+    }
+    assert_eq!(ways_back(&session), [None, None, None]);
+    let exercise = slotlab::teach::exercise(THREE_KEYS).expect("it is one");
+    let hand = session.given().expect("it is open").hand.clone();
+    let grade = crate::classroom::grade_for(&exercise, hand).expect("it can be played");
+    assert!(grade.is_solved(), "{grade:?}");
+}
+
+#[test]
+fn a_learners_skipped_part_has_no_tick_until_it_is_solved() {
+    let mut browser = Browser::new();
+    let mut session = browser.load();
+    browser.send(&mut session, Msg::Dialog(Some(Dialog::Lessons)));
+    browser.send(&mut session, Msg::Class(ClassMsg::Enter("spare".into())));
+    for step in [ClassMsg::Lock, ClassMsg::End, ClassMsg::Next, ClassMsg::Next, ClassMsg::Leave] {
+        browser.send(&mut session, Msg::Class(step));
+    }
+    browser.send(&mut session, Msg::Class(ClassMsg::Enter("spare".into())));
+    assert_eq!(skipped(&session), [false, true, false]);
+    browser.send(&mut session, Msg::Class(ClassMsg::Part(1)));
+    let line = "$ redis-cli --cluster call 127.0.0.1:7001 config set cluster-migration-barrier 1";
+    does(&mut browser, &mut session, &[line]);
+    browser.send(&mut session, Msg::Nudge(20_000_000));
+    browser.send(&mut session, Msg::Class(ClassMsg::Next));
+    assert_eq!(skipped(&session), [false, false, false]);
+}
