@@ -16,8 +16,11 @@ pub use slotlab_engine::{
     words,
 };
 
+// So is all that the page knows of it. Its messages and views are also named where they are handled and made.
+pub use slotlab_seam as seam;
+
 pub mod api;
-pub mod seam;
+pub mod backstage;
 pub mod session;
 pub mod teach;
 pub mod view;

@@ -33,7 +33,7 @@ const LAYERS: &[&[&str]] = &[
     &["session"],
     &["view"],
     &["api"],
-    &["seam"],
+    &["backstage"],
 ];
 
 /// The rooms of a node. The compiler keeps each from the others for as long as it is handed none of them.
@@ -45,14 +45,18 @@ const COMMON: [&str; 5] = ["io", "log", "turn", "dataset", "VERSION"];
 /// The layers that decide what happens; what they say is a fact, never a sentence.
 const ENGINE: [&str; 6] = ["data", "node", "cli", "manager", "sim", "timeline"];
 
-/// Where the layers are: what needs no learner, and what needs no browser.
-const LAYERED: [&str; 2] = ["engine/src", "src"];
+/// Where the layers are: what all speak of, what needs no learner, and what needs no browser.
+const LAYERED: [&str; 3] = ["common/src", "engine/src", "src"];
+/// The same, and what crosses to the page: no browser, no clock, no luck.
+const PURE: [&str; 4] = ["common/src", "engine/src", "src", "seam/src"];
 /// What is shipped.
-const PRODUCT: [&str; 4] = ["engine/src", "src", "ui/src", "serve/src"];
+const PRODUCT: [&str; 6] = ["common/src", "engine/src", "src", "seam/src", "ui/src", "serve/src"];
 
 /// All code of ours.
-const CODE: [&str; 11] = [
+const CODE: [&str; 13] = [
+    "common",
     "engine",
+    "seam",
     "src",
     "ui",
     "worker",
@@ -136,18 +140,22 @@ fn the_engine_has_no_language() {
 fn only_the_page_knows_the_browser() {
     const NAMES: [&str; 6] =
         ["yew::", "web_sys::", "js_sys::", "gloo", "wasm_bindgen::", "#[wasm_bindgen"];
-    let offences = each_line(&LAYERED, |_, line| {
+    let offences = each_line(&PURE, |_, line| {
         NAMES.iter().find(|name| line.contains(**name)).map(|name| (*name).to_owned())
     });
     report("a layer below the page knows the browser", &offences);
 }
 
 #[test]
-fn the_page_has_no_session() {
-    let offences = each_line(&["ui/src"], |_, line| {
-        let names = ["Session", "Backstage", "World"];
-        names.into_iter().find(|name| has_word(line, name)).map(str::to_owned)
-    });
+fn the_page_is_built_without_the_engine() {
+    let mut offences = Vec::new();
+    for package in ["common", "seam", "ui"] {
+        let manifest = File::read(&root().join(package).join("Cargo.toml"));
+        let shipped = manifest.text.split("[dev-dependencies]").next().unwrap_or_default();
+        let ours = shipped.lines().filter(|line| line.starts_with("slotlab"));
+        let is_below = |line: &&str| line.contains("../common") || line.contains("../seam");
+        offences.extend(ours.filter(|line| !is_below(line)).map(|it| format!("{package}: {it}")));
+    }
     report("the page would carry the engine; send it across the seam", &offences);
 }
 
@@ -166,7 +174,7 @@ fn nothing_is_left_to_chance() {
         "std::env::",
         "async fn",
     ];
-    let offences = each_line(&LAYERED, |_, line| {
+    let offences = each_line(&PURE, |_, line| {
         NAMES.iter().find(|name| line.contains(**name)).map(|name| (*name).to_owned())
     });
     report("something the engine must not have: a clock, luck, globals, threads", &offences);
@@ -175,7 +183,7 @@ fn nothing_is_left_to_chance() {
 #[test]
 fn no_result_depends_on_the_order_of_a_hash_table() {
     let mut offences = Vec::new();
-    for file in files(&LAYERED) {
+    for file in files(&PURE) {
         for (start, _) in file.text.match_indices("std::collections") {
             let used = file.text[start..].split(';').next().unwrap_or_default();
             if used.contains("Hash") || used.contains("hash_") {
@@ -223,7 +231,7 @@ fn nothing_is_left_for_later() {
 
 #[test]
 fn korean_lives_in_the_locale_files() {
-    let offences = each_line(&["engine/src", "src", "ui/src"], |file, line| {
+    let offences = each_line(&[&PURE[..], &["ui/src"]].concat(), |file, line| {
         let hangul = line.chars().any(|letter| ('\u{ac00}'..='\u{d7a3}').contains(&letter));
         (hangul && file.layer() != Some("say")).then(|| line.trim().to_owned())
     });

@@ -6,9 +6,7 @@
 //! here. `examples/failover.rs` is the shortest way in.
 
 // What all agree on.
-pub mod say;
-pub mod shapes;
-pub mod words;
+pub use slotlab_common::{say, shapes, words};
 
 // One server, and the programs that talk to it.
 pub mod cli;

@@ -8,13 +8,12 @@
 mod door;
 mod state;
 
+pub use slotlab_seam::article::VERSION;
+
 pub use door::Door;
 pub use state::{ClusterStatus, NodeStatus};
 
 use serde::{Deserialize, Serialize};
-
-/// The version of these messages. It counts up when one of them gets another meaning.
-pub const VERSION: u32 = 1;
 
 /// What an article asks.
 #[derive(Clone, PartialEq, Debug, Deserialize)]

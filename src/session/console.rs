@@ -3,6 +3,8 @@
 //! Who gets the line is [`Foreground`]'s business, what a shell makes of it `shell`'s. While time stands still a
 //! command takes the time that its answer takes. Absent: what it looks like.
 
+pub use slotlab_seam::msg::console::{HEIGHT, Press};
+
 use crate::session::index::until;
 use crate::session::page::{ConsoleTab, Panel};
 use crate::session::run::Run;
@@ -17,39 +19,11 @@ use crate::session::{Msg, Session};
 use crate::shapes::spec::ContainerIx;
 use crate::sim::{Action, ClientId, Place, What};
 use crate::words::Millis;
-use serde::{Deserialize, Serialize};
 
 /// Lines that have room above the prompt, the typed one included.
 pub const ROOM: usize = 3;
-/// The key under which the panel's height is kept.
-pub const HEIGHT: &str = "console";
 /// In lower or narrower windows, in pixels, no panel opens by itself.
 const ROOMY: (f64, f64) = (900.0, 825.0);
-
-/// A key that does more than write a letter.
-#[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize, Deserialize)]
-pub enum Press {
-    /// Takes what the prompt suggests: a line is typed, another node is asked from now on.
-    Offer,
-    /// The line before, from the history.
-    Older,
-    /// The line after.
-    Newer,
-    /// Tab.
-    Complete,
-    /// Ctrl-C.
-    Interrupt,
-    /// Ctrl-D.
-    EndOfInput,
-    /// Ctrl-L.
-    Clear,
-    /// Ctrl-R: looks for an earlier line; again: for the one before.
-    Search,
-    /// The line that was found is typed,
-    Take,
-    /// or it is not.
-    Forget,
-}
 
 /// Whether a long answer opens the panel.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]

@@ -54,7 +54,7 @@ impl Session {
     fn play_script(&mut self, script: &str) -> Result<(), String> {
         let lang = self.page.lang;
         let lines = script.split([';', '\n']).map(str::trim).filter(|line| !line.is_empty());
-        let lines: Vec<LessonLine> = lines.map(LessonLine::loose).collect();
+        let lines: Vec<LessonLine> = lines.map(crate::teach::loose_line).collect();
         let waits =
             lines.iter().map(|line| if let LessonLine::Wait(span) = line { *span } else { 0 });
         if MOST_LINES < lines.len() || LONGEST_US < waits.fold(0, u64::saturating_add) {

@@ -3,68 +3,10 @@
 //! It is a rule of the network and nothing else, so whoever made the rule, it can be read back as a line.
 //! Absent: drawing one (`partition`).
 
+pub use slotlab_seam::msg::partition::{CutDirection, Harm, Scope};
+
 use crate::shapes::spec::ContainerIx;
-use crate::sim::{Group, Place, Rule, Verdict};
-use serde::{Deserialize, Serialize};
-
-/// From whom a line parts those behind it.
-#[derive(Clone, Copy, PartialEq, Eq, Debug, Default, Serialize, Deserialize)]
-pub enum Scope {
-    /// From everybody else.
-    #[default]
-    Others,
-    /// Two servers from each other, and from nobody else.
-    Pair,
-}
-
-/// Which ways a line stops, seen from the nodes behind it; of a pair: from the first to the second is out.
-#[derive(Clone, Copy, PartialEq, Eq, Debug, Default, Serialize, Deserialize)]
-pub enum CutDirection {
-    /// Out and in.
-    #[default]
-    Both,
-    /// Only what they send.
-    Out,
-    /// Only what is sent to them.
-    In,
-}
-
-impl CutDirection {
-    /// The way between two nodes: `7001 → 7004`.
-    pub fn between(self, one: &str, other: &str) -> String {
-        match self {
-            CutDirection::Both => format!("{one} ↔ {other}"),
-            CutDirection::Out => format!("{one} → {other}"),
-            CutDirection::In => format!("{other} → {one}"),
-        }
-    }
-}
-
-/// What a line does to packets.
-#[derive(Clone, Copy, PartialEq, Eq, Debug, Default, Serialize, Deserialize)]
-pub enum Harm {
-    /// Nothing gets through.
-    #[default]
-    Stop,
-    /// Everything is slow.
-    Slow,
-    /// Much is lost, and sent again.
-    Lose,
-}
-
-impl Harm {
-    /// All of them.
-    pub const ALL: [Harm; 3] = [Harm::Stop, Harm::Slow, Harm::Lose];
-
-    /// As a rule of the network has it.
-    pub const fn verdict(self) -> Verdict {
-        match self {
-            Harm::Stop => Verdict::Drop,
-            Harm::Slow => Verdict::Slow(300_000),
-            Harm::Lose => Verdict::Lossy(300),
-        }
-    }
-}
+use crate::sim::{Group, Place, Rule};
 
 /// A line that is there.
 #[derive(Clone, PartialEq, Eq, Debug)]

@@ -2,6 +2,8 @@
 //!
 //! Absent: what is kept of it (`class::drawer`), how one is graded (`class::grade`), and every word.
 
+pub use slotlab_seam::msg::desk::DeskMsg;
+
 use crate::compose::Files;
 use crate::session::Session;
 use crate::session::class::drawer::Drawer;
@@ -12,28 +14,6 @@ use crate::session::spot::LabId;
 use crate::session::wish::{Kept, Wish};
 use crate::teach::hand_in::all;
 use crate::teach::{HandIn, Handout, Lesson, OWN, exercise};
-use serde::{Deserialize, Serialize};
-
-/// What the teacher does there.
-#[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
-pub enum DeskMsg {
-    /// Puts a text on it: hand-ins, or an exercise.
-    Take(String),
-    /// Hands out the lesson with this name or the own exercise with this digest, and grades it.
-    Choose(String),
-    /// Sorts by this column; once more turns it round.
-    Sort(usize),
-    /// Saves this text as a table.
-    Save(String),
-    /// Opens a run, to watch it.
-    Watch(String),
-    /// Takes all hand-ins away.
-    Clear,
-    /// Takes the own exercise that is chosen out of this browser, with its hand-ins.
-    Remove,
-    /// Brings back what was cleared or removed last.
-    Restore,
-}
 
 /// The desk.
 #[derive(Debug, Default)]

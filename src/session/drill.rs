@@ -1,21 +1,11 @@
 //! Drills: one question after the other, as long as somebody likes.
 
+pub use slotlab_seam::msg::drill::DrillMsg;
+
 use crate::session::Session;
 use crate::session::page::Dialog;
 use crate::teach::drill::{Drill, Topic};
 use crate::words::Seed;
-use serde::{Deserialize, Serialize};
-
-/// What somebody does with drills.
-#[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize, Deserialize)]
-pub enum DrillMsg {
-    /// Practises this topic; None: all of them in turn.
-    Begin(Option<Topic>),
-    /// Chooses an answer.
-    Answer(usize),
-    /// On to the next question.
-    Next,
-}
 
 /// A question, and how those before it were answered.
 #[derive(Clone, PartialEq, Debug)]

@@ -1,49 +1,11 @@
 //! What an author chooses for the lab in their article. Absent: the lines that come of it (`view::article`).
 
+pub use slotlab_seam::msg::embedding::{LoadWhen, Pick};
+
 use crate::say::Lang;
-use crate::session::article::{Article, Control};
+use crate::session::article::Article;
 use crate::session::cue::REPLAY;
-use crate::session::page::Theme;
-use serde::{Deserialize, Serialize};
 use std::cell::OnceCell;
-
-/// When a lab in an article fetches its programs.
-#[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize, Deserialize)]
-pub enum LoadWhen {
-    /// When its button is pressed.
-    Click,
-    /// When it comes into sight.
-    Seen,
-    /// At once.
-    Now,
-}
-
-/// One choice.
-#[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
-pub enum Pick {
-    /// This moment.
-    Moment,
-    /// This run, played from before its first failure.
-    Beginning,
-    /// The lesson with this name.
-    Lesson(String),
-    /// When it starts.
-    Launch(LoadWhen),
-    /// A control is left out, or no longer.
-    Control(Control),
-    /// The same for the story beside the ring,
-    Story,
-    /// and for the first steps.
-    Steps,
-    /// What the reader shall do.
-    Task(String),
-    /// In pixels.
-    Height(u32),
-    /// None: the reader's.
-    Lang(Option<Lang>),
-    /// None: the reader's.
-    Theme(Option<Theme>),
-}
 
 /// All choices; they last for the visit.
 #[derive(Clone, PartialEq, Eq, Debug)]

@@ -3,39 +3,19 @@
 //! A pointer carries them there; who has none chooses the master in a card. Time stands still meanwhile.
 //! Absent: the way that they go then (`moving`), and where all that is drawn.
 
+pub use slotlab_seam::msg::handful::SlotsMsg;
+
 use crate::session::run::Run;
 use crate::session::{Msg, Session};
 use crate::shapes::spec::ContainerIx;
 use crate::sim::ContainerState;
 use crate::words::Slot;
-use serde::{Deserialize, Serialize};
 
 /// So many slots are taken out of a longer run: few enough to be there in seconds, and a part of the ring that
 /// one sees.
 pub const PIECE: u16 = 500;
 /// A piece begins at a round number: that is read at a glance.
 const ROUND: u16 = 100;
-
-/// What is done with slots.
-#[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
-#[expect(missing_docs, reason = "fields are named for what they are")]
-pub enum SlotsMsg {
-    /// Takes those around a slot, or the slot of a key alone.
-    Take {
-        at: u16,
-        key: Option<String>,
-        /// Whether a pointer carries them.
-        carried: bool,
-    },
-    /// All slots of their run, or a piece of it.
-    All(bool),
-    /// They are over this server, or over none.
-    Over(Option<ContainerIx>),
-    /// They go to the master that they are over; over none they stay.
-    Drop,
-    /// They stay where they are.
-    Leave,
-}
 
 /// Slots in hand.
 #[derive(Clone, PartialEq, Eq, Debug)]

@@ -2,6 +2,8 @@
 //!
 //! Invariant: whatever is typed is kept; nothing that a file says can lose its text.
 
+pub use slotlab_seam::msg::lab::Change;
+
 use crate::compose::labs::{self, LABS};
 use crate::compose::{self, Files, Reading};
 use crate::say::Lang;
@@ -15,29 +17,6 @@ use serde::{Deserialize, Serialize};
 
 /// The seed of every run; with equal files a run is the same run.
 pub const SEED: u64 = 0x0005_1075;
-
-/// What can be done to a project's files beside writing in them.
-#[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
-pub enum Change {
-    /// An empty file at this path.
-    New(String),
-    /// A file gets another path.
-    Rename {
-        /// Its path.
-        from: String,
-        /// Its new one.
-        to: String,
-    },
-    /// A file goes.
-    Delete(String),
-    /// Files were dropped or pasted: they are a project if there is a compose file among them, else they
-    /// join this one.
-    Take(Files),
-    /// The other servers' files get what was changed in the open one.
-    Spread,
-    /// The compose file publishes the ports of the cluster bus as well.
-    OpenBus,
-}
 
 /// The files, and which of them is open.
 #[derive(Clone, PartialEq, Debug)]

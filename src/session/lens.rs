@@ -2,25 +2,15 @@
 //!
 //! While time runs the stretch follows the playhead, a page at a time. Invariant: it lies within the run.
 
+pub use slotlab_seam::msg::lens::Zoom;
+
 use crate::session::Session;
 use crate::session::run::Run;
 use crate::words::Time;
-use serde::{Deserialize, Serialize};
 
 /// A stretch of the run: from when on, and how long, in virtual microseconds. None: all of it.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
 pub struct Lens(Option<(Time, u64)>);
-
-/// Another stretch.
-#[derive(Clone, Copy, PartialEq, Debug, Serialize, Deserialize)]
-pub enum Zoom {
-    /// So many times as long, around this moment.
-    By(f64, Time),
-    /// So many virtual microseconds on or back.
-    Pan(i64),
-    /// The last failure alone; if a stretch is shown already, all of the run.
-    Toggle,
-}
 
 /// The shortest track that shows all, in virtual microseconds.
 const SHORTEST_RUN: u64 = 20_000_000;

@@ -5,7 +5,6 @@
 //! actions tell any moment again. Absent: how it looks.
 
 pub mod arrival;
-pub mod article;
 pub mod beat;
 pub mod beginning;
 pub mod bin;
@@ -36,10 +35,8 @@ pub mod lab;
 pub mod lens;
 pub mod lesson;
 pub mod moving;
-pub mod msg;
 mod names;
 pub mod open;
-pub mod page;
 pub mod partition;
 pub mod paste;
 mod peek;
@@ -52,7 +49,6 @@ pub mod seats;
 pub mod share;
 pub mod shelf;
 pub mod shell;
-pub mod speed;
 pub mod spot;
 pub mod spread;
 pub mod start;
@@ -64,6 +60,10 @@ pub mod weight;
 pub mod wish;
 
 pub use msg::Msg;
+pub use slotlab_seam::article;
+pub use slotlab_seam::msg;
+pub use slotlab_seam::msg::speed;
+pub use slotlab_seam::page;
 
 use crate::compose::Files;
 use crate::shapes::spec::ContainerIx;
@@ -288,6 +288,7 @@ impl Session {
             Msg::OpenLab(name) => self.open_lab(&name),
             Msg::Open(text) => self.open_recording(&text),
             Msg::Paste(text) => self.paste(&text),
+            Msg::PasteInPrompt { text, before } => self.paste_in_prompt(&text, before),
             Msg::Cluster(step) => self.paste_cluster(step),
             Msg::Fail(flaw) => self.opening = Some(Opening::Failed(flaw)),
             Msg::CloseOpening => self.close_opening(),

@@ -230,6 +230,13 @@ impl Session {
             self.offer_cluster(text);
         }
     }
+    /// A cluster that was pasted into the prompt goes to its dialog; a command stays.
+    pub(super) fn paste_in_prompt(&mut self, text: &str, before: String) {
+        if is_cluster(text) {
+            self.typing.set(before);
+            self.offer_cluster(text);
+        }
+    }
     /// It is opened no further, or what is wrong with it was read.
     pub(super) fn close_opening(&mut self) {
         self.opening = None;
@@ -329,7 +336,7 @@ pub(super) fn is_compose(text: &str) -> bool {
 
 /// Whether a text that was meant for something else tells of a cluster. Numbers and addresses alone do not: commands
 /// have some, too.
-pub fn is_cluster(text: &str) -> bool {
+pub(super) fn is_cluster(text: &str) -> bool {
     const SHORTEST: usize = 50;
     SHORTEST < text.len()
         && paste::read(text).best().is_some_and(|view| {

@@ -3,6 +3,8 @@
 //! While it is drawn, time stands still. What a finished line does is rules of the network and nothing
 //! else, so whoever made them, a line can be changed, moved and healed.
 
+pub use slotlab_seam::msg::partition::PartitionMsg;
+
 use crate::session::cut::{Cut, CutDirection, Harm, Scope};
 use crate::session::run::Run;
 use crate::session::wish::Wish;
@@ -11,37 +13,7 @@ use crate::shapes::spec::ContainerIx;
 use crate::sim::{Action, Rule};
 use crate::words::Slot;
 use crate::words::order::Gather;
-use serde::{Deserialize, Serialize};
 use std::collections::BTreeSet;
-
-/// What the learner does with lines.
-#[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
-pub enum PartitionMsg {
-    /// Begin one, or leave it.
-    Draw,
-    /// The same with a key: whoever draws so goes on from a node.
-    Key,
-    /// Put a node behind it, or take it back.
-    Mark(ContainerIx),
-    /// The same with a whole shard, by one of its nodes.
-    Shard(ContainerIx),
-    /// The same with the master that answers for a slot.
-    Slot(u16),
-    /// These are behind it: it was drawn around them.
-    Around(Vec<ContainerIx>),
-    /// From whom it parts two nodes; of the line that is there, if none is being drawn.
-    Scope(Scope),
-    /// Which ways it stops, likewise.
-    Way(CutDirection),
-    /// What it does, likewise.
-    Harm(Harm),
-    /// It is finished.
-    Cut,
-    /// Take it away.
-    Heal,
-    /// Take it away and draw it anew, with the same nodes behind it.
-    Move,
-}
 
 /// A line that is being drawn.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]

@@ -1,5 +1,7 @@
 //! A cluster that somebody pastes: what is recognised in the text while it is typed, and the lab that it becomes.
 
+pub use slotlab_seam::msg::paste::PasteMsg;
+
 use crate::compose::{self, Files};
 use crate::paste::lab::{self, PastedProject};
 use crate::paste::{self, PasteNote, Pasted, Summary};
@@ -14,7 +16,6 @@ use crate::session::wish::{Visit, Wish};
 use crate::sim::World;
 use crate::timeline::Recording;
 use crate::words::Millis;
-use serde::{Deserialize, Serialize};
 use std::rc::Rc;
 
 /// So many servers come up while one waits for the next picture.
@@ -22,15 +23,6 @@ const MOST_AT_ONCE: usize = 100;
 /// By then masters that came back serve, and replicas have their data: a second to connect, five of
 /// `repl-diskless-sync-delay`, and one until the master looks at its clock.
 const SETTLED: Millis = Millis(7500);
-
-/// What somebody does in the dialog.
-#[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
-pub enum PasteMsg {
-    /// The text is this now.
-    Text(String),
-    /// What was recognised becomes a lab.
-    Open,
-}
 
 /// The text in the dialog, as far as it was understood.
 #[derive(Clone, PartialEq, Debug)]

@@ -4,6 +4,8 @@ pub(super) mod book;
 
 pub(super) mod lanes;
 
+pub use slotlab_seam::view::packets::{GHOST_US, LOUD_GHOST_US};
+
 use crate::session::beat::Beat;
 use crate::session::forecast::{self, FutureRole};
 use crate::session::index::Index;
@@ -66,11 +68,6 @@ pub struct Run {
     /// Lanes that were kept and are not there yet.
     pub(super) owed: OwedLanes,
 }
-
-/// For so long, in wall microseconds, an arrived packet is shown.
-pub const GHOST_US: u64 = 900_000;
-/// For so long one that matters is shown.
-pub const LOUD_GHOST_US: u64 = 2_400_000;
 const MOST_GHOSTS: usize = 512;
 /// A container is not started again sooner: in between, its job can be seen.
 const LOOK_EVERY: Millis = Millis(100);

@@ -4,6 +4,8 @@
 //! to. Invariants: no lab is lost or replaced by opening, booting or reloading anything; two windows never
 //! write the same lab. Absent: where it is kept (`wish`), and going from one to another (`open`).
 
+pub use slotlab_seam::msg::shelf::ShelfMsg;
+
 use crate::compose::Files;
 use crate::session::guest::Guest;
 use crate::session::kept_lab::{KeptRun, Lab};
@@ -14,29 +16,7 @@ use crate::session::undo::Past;
 use crate::session::wish::Kept;
 use crate::shapes::spec::ContainerIx;
 use crate::words::order::{Arrange, Gather};
-use serde::{Deserialize, Serialize};
 use std::collections::BTreeMap;
-
-/// What the learner asks of the shelf.
-#[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
-pub enum ShelfMsg {
-    /// To see the list, or no longer.
-    List(bool),
-    /// To go on with this lab, as it was left.
-    Go(LabId),
-    /// To go on with an earlier run of a lab.
-    Run(Spot),
-    /// The browser's Back or Forward came to this lab.
-    Return(LabId),
-    /// To give it this name.
-    Name(LabId, String),
-    /// To take it away.
-    Delete(LabId),
-    /// To have it back after it was deleted.
-    Restore(LabId),
-    /// To have it twice.
-    Copy(LabId),
-}
 
 /// A run that was left, whole, with all that belongs to it.
 #[derive(Debug)]

@@ -1,23 +1,6 @@
 //! How a lab and a run of it are named: in the session, and in the keys of a browser's storage.
 
-use serde::{Deserialize, Serialize};
-
-/// A lab's number; no other window gives the same one.
-#[derive(
-    Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, Default, Serialize, Deserialize,
-)]
-pub struct LabId(pub u64);
-
-/// A run of a lab.
-#[derive(
-    Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, Default, Serialize, Deserialize,
-)]
-pub struct Spot {
-    /// The lab.
-    pub lab: LabId,
-    /// Which of its runs; they are counted as they are booted.
-    pub run: u32,
-}
+pub use slotlab_seam::msg::shelf::{LabId, Spot};
 
 /// Stands before the number of a lab in its key.
 pub(super) const LAB: &str = "lab.";

@@ -3,6 +3,8 @@
 //! Pure text; it lasts for the visit, whatever runs. Absent: where the cursor stands, which the browser
 //! knows; [`edit`] has the keys of a terminal that a browser's field lacks.
 
+pub use slotlab_seam::msg::console::edit;
+
 /// The line, and the lines before it.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
 pub struct Typing {
@@ -101,28 +103,6 @@ impl Typing {
         let fits = |line: &&String| !self.line.is_empty() && line.contains(&self.line);
         self.history.iter().rev().filter(fits).map(String::as_str)
     }
-}
-
-/// What a terminal's key makes of a line with the cursor behind so many letters; None if it has none.
-pub fn edit(line: &str, cursor: usize, key: char) -> Option<(String, usize)> {
-    let letters: Vec<char> = line.chars().collect();
-    let cursor = cursor.min(letters.len());
-    let (before, after) = letters.split_at(cursor);
-    let text = |letters: &[char]| letters.iter().collect::<String>();
-    Some(match key {
-        'a' => (line.to_owned(), 0),
-        'e' => (line.to_owned(), letters.len()),
-        'u' => (text(after), 0),
-        'k' => (text(before), cursor),
-        'w' => {
-            let end =
-                before.iter().rposition(|letter| !letter.is_whitespace()).map_or(0, |at| at + 1);
-            let start = before[..end].iter().rposition(|letter| letter.is_whitespace());
-            let start = start.map_or(0, |at| at + 1);
-            (text(&before[..start]) + &text(after), start)
-        }
-        _ => return None,
-    })
 }
 
 #[cfg(test)]

@@ -3,6 +3,8 @@
 //! Each begins a small cluster, brings something about in it, and asks a node what the learner is asked. Invariant:
 //! no answer is written down here; one of the choices is what the node said, and no other choice says the same.
 
+pub use slotlab_seam::msg::drill::Topic;
+
 use crate::cli::args::ReplyFormat;
 use crate::cli::format::{as_received, format};
 use crate::shapes::{Config, ContainerIx};
@@ -10,39 +12,6 @@ use crate::sim::{Action, Entry, What, World};
 use crate::words::order::Arrange;
 use crate::words::resp::Protocol;
 use crate::words::{Millis, Reply, Rng, Seed, Slot, Time};
-use serde::{Deserialize, Serialize};
-
-/// What is practised.
-#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, Serialize, Deserialize)]
-pub enum Topic {
-    /// Whom to ask for a key.
-    Route,
-    /// Which keys lie together.
-    Tags,
-    /// What happens to commands with several keys.
-    Together,
-    /// Who answers while a slot is moved.
-    Moving,
-    /// What CLUSTER NODES says.
-    Nodes,
-}
-
-impl Topic {
-    /// All of them, the easiest first.
-    pub const ALL: [Topic; 5] =
-        [Topic::Route, Topic::Tags, Topic::Together, Topic::Moving, Topic::Nodes];
-
-    /// The id of its name, in the locale files.
-    pub const fn id(self) -> &'static str {
-        match self {
-            Topic::Route => "drill-route",
-            Topic::Tags => "drill-tags",
-            Topic::Together => "drill-together",
-            Topic::Moving => "drill-moving",
-            Topic::Nodes => "drill-nodes",
-        }
-    }
-}
 
 /// A question.
 #[derive(Clone, PartialEq, Eq, Debug)]

@@ -3,15 +3,14 @@
 //! `#handin=1.` and then JSON, packed by zlib, in the letters of base64url, as a run travels; zlib's checksum finds a
 //! text that lost or changed a letter. Invariant: reading is total, and what comes of it is bounded.
 
+pub use slotlab_seam::msg::class::HAND_IN;
+
 use crate::shapes::Spec;
 use crate::sim::Action;
 use crate::timeline::link::{pack, unpack};
 use crate::timeline::{self, Recording};
 use crate::words::Seed;
 use serde::{Deserialize, Serialize};
-
-/// What stands before a hand-in, in an address and without one.
-pub const HAND_IN: &str = "handin=";
 /// The longest text of one.
 pub const LONGEST: usize = 200_000;
 /// The most bytes that it unpacks to.

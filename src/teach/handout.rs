@@ -1,10 +1,9 @@
 //! An exercise as a link: the name of a lesson that every page has, or the whole file.
 
+pub use slotlab_seam::msg::class::EXERCISE;
+
 use super::{Lesson, LessonFlaw, read};
 use crate::timeline::link::{pack, unpack};
-
-/// What stands before an exercise in an address.
-pub const EXERCISE: &str = "#exercise=";
 /// What an exercise is called that came with its file.
 pub const OWN: &str = "own";
 /// The longest file.

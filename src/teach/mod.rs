@@ -19,10 +19,11 @@ pub mod hand_in;
 mod handout;
 mod near;
 mod read;
-pub mod scorm;
 mod seen;
 mod table;
 mod tokens;
+
+pub use slotlab_seam::msg::class::LessonLine;
 
 pub use ask::Expression;
 pub use blocks::bundle;
@@ -32,12 +33,11 @@ pub use fill::fill;
 pub use flaw::LessonFlaw;
 pub use hand_in::{HandIn, Work};
 pub use handout::{EXERCISE, Handout, OWN, exercise};
-pub use read::read;
+pub use read::{loose_line, read};
 pub use seen::Seen;
 pub use table::{ANSWERS, DEEDS, ExpressionType, Predicate, TABLE};
 
 use crate::timeline::Recording;
-use serde::{Deserialize, Serialize};
 
 /// The chapters, in their order: what a lesson's file calls them.
 pub const CHAPTERS: [&str; 5] = ["build", "keys", "failures", "data", "operate"];
@@ -159,19 +159,4 @@ pub struct Why {
     pub right: usize,
     /// What to know whichever was chosen.
     pub says: String,
-}
-
-/// Something that a lesson does.
-#[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
-pub enum LessonLine {
-    /// `$ set user:1 ada`: typed into the console.
-    Type(String),
-    /// `kill 7001`: a directive, as in a transcript.
-    Do(String),
-    /// `wait 10 s`: so many virtual microseconds pass.
-    Wait(u64),
-    /// `again`: back to where the lesson began.
-    Again,
-    /// `application`: something writes all the time from now on.
-    Application,
 }

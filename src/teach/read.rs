@@ -278,18 +278,16 @@ fn one(line: usize, text: &str) -> Result<LessonLine, LessonFlaw> {
     }
 }
 
-impl LessonLine {
-    /// As an article writes it, without `$`: what Redis knows is typed, and so is whatever is no directive.
-    pub fn loose(text: &str) -> LessonLine {
-        let name = text.split(' ').next().unwrap_or_default();
-        let for_redis = |line: &LessonLine| {
-            matches!(line, LessonLine::Do(_)) && commands::find(name.as_bytes()).is_some()
-        };
-        one(1, text)
-            .ok()
-            .filter(|line| !for_redis(line))
-            .unwrap_or_else(|| LessonLine::Type(text.to_owned()))
-    }
+/// A line as an article writes it, without `$`: what Redis knows is typed, and so is whatever is no directive.
+pub fn loose_line(text: &str) -> LessonLine {
+    let name = text.split(' ').next().unwrap_or_default();
+    let for_redis = |line: &LessonLine| {
+        matches!(line, LessonLine::Do(_)) && commands::find(name.as_bytes()).is_some()
+    };
+    one(1, text)
+        .ok()
+        .filter(|line| !for_redis(line))
+        .unwrap_or_else(|| LessonLine::Type(text.to_owned()))
 }
 
 #[cfg(test)]

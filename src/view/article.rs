@@ -1,6 +1,8 @@
 //! Ways into an article: what its author pastes, by the place where they write. Each place lets in something else, so
 //! each has its own way, and a sentence that says which.
 
+pub use slotlab_seam::view::article::{First, PICTURE, Snippet};
+
 use super::stage::Stage;
 use super::{reel, sketch};
 use crate::compose::labs;
@@ -8,33 +10,6 @@ use crate::say::word;
 use crate::session::Session;
 use crate::session::article::Control;
 use crate::session::embedding::{Embedding, LoadWhen};
-use crate::words::token::{self, Token};
-use serde::{Deserialize, Serialize};
-
-/// How a moment comes into an article at one place.
-#[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
-pub struct Snippet {
-    /// The place, by its own name.
-    #[serde(with = "token")]
-    pub place: Token,
-    /// What to do there.
-    pub how: String,
-    /// What to paste.
-    pub code: String,
-    /// What is to be made before there is something to paste.
-    pub first: First,
-}
-
-/// What is done before something can be pasted.
-#[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
-pub enum First {
-    /// Nothing.
-    Nothing,
-    /// A pen of CodePen is opened with this in it, in the words of its "define".
-    Pen(String),
-    /// A picture is saved; whether it moves.
-    Picture(bool),
-}
 
 /// What a place lets in.
 #[derive(Clone, Copy, Debug)]
@@ -69,9 +44,6 @@ const PLACES: [(&str, &str, Takes); 11] = [
     ("DEV", "article-dev", Takes::Pen("{% codepen https://codepen.io/YOU/pen/PEN %}")),
     ("GitHub", "article-github", Takes::Picture),
 ];
-
-/// What a saved picture is called, before its extension.
-pub const PICTURE: &str = "redis-cluster";
 
 /// What is embedded, as both an element and an address say it.
 pub(super) struct Embedded<'a> {

@@ -1,28 +1,12 @@
 //! An exercise that is made of a moment: what can be checked there, and two lights that say whether it works.
 
+pub use slotlab_seam::view::author::AuthorView;
+
 use crate::say::{Arg, Lang, text, word};
 use crate::session::Session;
 use crate::session::class::author::{DraftCheck, ExerciseDraft, Stand};
 use crate::session::page::Dialog;
 use crate::session::run::Run;
-use serde::{Deserialize, Serialize};
-
-/// The exercise on its way.
-#[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
-pub struct AuthorView {
-    /// Its title.
-    pub title: String,
-    /// What is to be done.
-    pub task: String,
-    /// Its checks, and how each stands.
-    pub checks: Vec<(DraftCheck, String)>,
-    /// What else can be checked here.
-    pub offers: Vec<DraftCheck>,
-    /// Whether it is false at its beginning, whether the author's own run makes it true, and what that means.
-    pub lights: Vec<(bool, String)>,
-    /// Whether it can be handed out.
-    pub works: bool,
-}
 
 /// The exercise, while somebody makes it.
 pub fn draw(session: &Session) -> Option<AuthorView> {

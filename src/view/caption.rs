@@ -4,6 +4,8 @@
 //! While a failure is told that is its chapter, once each; afterwards the whole story, once. What must not
 //! wait (nobody is served, everybody is served again, an acknowledged write is lost) is said apart.
 
+pub use slotlab_seam::view::caption::Caption;
+
 use super::beginning;
 use super::clock::moment;
 use super::sentence;
@@ -18,18 +20,6 @@ use crate::view::teller::with_teller;
 use crate::view::telling::{Reach, reach};
 use crate::words::order::Arrange;
 use crate::words::{Slot, Time};
-use serde::{Deserialize, Serialize};
-
-/// The caption.
-#[derive(Clone, PartialEq, Eq, Debug, Default, Serialize, Deserialize)]
-pub struct Caption {
-    /// `7.200 s`
-    pub at: String,
-    /// The sentence.
-    pub text: String,
-    /// What interrupts a screen reader.
-    pub urgent: String,
-}
 
 /// For so long, in virtual microseconds, news stand in the caption before what mattered before comes back.
 const NEWS_US: u64 = 400_000;

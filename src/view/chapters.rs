@@ -1,43 +1,16 @@
 //! The chapters row: the failure that is told, part by part. What was seen can be gone to; what usually
 //! follows stands there without a time, for nothing is foretold.
 
+pub use slotlab_seam::view::chapters::{ChapterBox, Chapters};
+
 use super::clock::{self, seconds};
 use super::part::{StoryPart, usual};
 use crate::say::{Arg, text};
 use crate::session::Session;
 use crate::session::card::Beside;
 use crate::story::{ChapterKind, Story, StoryOutcome};
+use crate::view::part;
 use crate::words::Time;
-use serde::{Deserialize, Serialize};
-
-/// The row.
-#[derive(Clone, PartialEq, Eq, Debug, Default, Serialize, Deserialize)]
-pub struct Chapters {
-    /// Its boxes; none before the first failure.
-    pub boxes: Vec<ChapterBox>,
-    /// The name of the part on the screen, for a row that has no room for names.
-    pub current: String,
-    /// How many boxes it has if all goes on as usual; None once it does not. A number that changed under the
-    /// reader's eyes would say nothing.
-    pub usual: Option<usize>,
-}
-
-/// A part of the failure.
-#[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
-pub struct ChapterBox {
-    /// Which.
-    pub part: StoryPart,
-    /// Its word.
-    pub name: String,
-    /// `16.099 s`; empty if it is yet to come.
-    pub time: String,
-    /// Whether it is the one on the screen.
-    pub is_current: bool,
-    /// Its first chapter: the story and the place in it; None if it is yet to come.
-    pub of: Option<(usize, usize)>,
-    /// All of it for a screen reader.
-    pub spoken: String,
-}
 
 /// The row of a session.
 pub fn draw(session: &Session) -> Chapters {
@@ -48,7 +21,7 @@ pub fn draw(session: &Session) -> Chapters {
     let story = known.as_ref().unwrap_or(story);
     let mut boxes: Vec<ChapterBox> = Vec::new();
     for (nth, chapter) in story.chapters.iter().enumerate() {
-        let part = StoryPart::of(chapter.kind, story.fault);
+        let part = part::of(chapter.kind, story.fault);
         if boxes.last().is_none_or(|last| last.part != part) {
             boxes.push(seen(session, part, (place, nth), story));
         }
@@ -132,7 +105,7 @@ fn to_come(session: &Session, story: &Story) -> Vec<ChapterBox> {
     let lang = session.page.lang;
     let happened = |part: StoryPart| {
         let mut kinds = story.chapters.iter().map(|chapter| chapter.kind);
-        kinds.any(|kind| StoryPart::of(kind, story.fault) == part)
+        kinds.any(|kind| part::of(kind, story.fault) == part)
     };
     let served = happened(StoryPart::Served);
     let waits = match story.outcome {

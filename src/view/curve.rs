@@ -3,50 +3,10 @@
 //! Angles are in degrees, 0 at the top, clockwise, as slots run. Coordinates are pixels; the drawing
 //! is never scaled.
 
+pub use slotlab_seam::view::curve::Point;
+
 use crate::words::order::Arrange;
-use serde::{Deserialize, Serialize};
 use std::fmt::Write;
-
-/// A place on the stage, in pixels.
-#[derive(Clone, Copy, PartialEq, Debug, Default, Serialize, Deserialize)]
-pub struct Point {
-    /// To the right.
-    pub x: f64,
-    /// Downwards.
-    pub y: f64,
-}
-
-impl Point {
-    /// The point `distance` from `self` in the direction of `angle`.
-    #[must_use]
-    pub fn polar(self, angle: f64, distance: f64) -> Point {
-        let radians = angle.to_radians();
-        Point { x: self.x + distance * radians.sin(), y: self.y - distance * radians.cos() }
-    }
-    /// The point `share` of the way from `self` to `other`.
-    #[must_use]
-    pub fn toward(self, other: Point, share: f64) -> Point {
-        Point { x: self.x + (other.x - self.x) * share, y: self.y + (other.y - self.y) * share }
-    }
-    /// How far `other` is, in pixels.
-    pub fn distance(self, other: Point) -> f64 {
-        (other.x - self.x).hypot(other.y - self.y)
-    }
-    /// The point `pixels` of the way from `self` to `other`.
-    #[must_use]
-    pub fn step_to(self, other: Point, pixels: f64) -> Point {
-        let distance = self.distance(other);
-        if distance == 0.0 { self } else { self.toward(other, pixels / distance) }
-    }
-    /// `x y`, as paths write it.
-    pub fn svg(self) -> String {
-        format!("{:.1} {:.1}", self.x, self.y)
-    }
-    /// `translate(x y)`.
-    pub fn translate(self) -> String {
-        format!("translate({:.1} {:.1})", self.x, self.y)
-    }
-}
 
 /// An arc around `center` from one angle clockwise to another (a whole circle takes two).
 pub fn arc(center: Point, radius: f64, from: f64, to: f64) -> String {

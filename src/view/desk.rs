@@ -1,50 +1,16 @@
 //! A teacher's desk: what is handed out, the class as a table, and what to talk about.
 
+pub use slotlab_seam::view::desk::{DeskView, progress};
+
 use super::article;
-use super::grades::{Bars, COLUMNS, GradeRow, bars, csv, headline, rows};
-use super::qr::{self, Code};
-use crate::say::{Arg, text, word};
+use super::grades::{COLUMNS, GradeRow, bars, csv, headline, rows};
+use super::qr::{self};
+use crate::say::word;
 use crate::session::class::ClassMsg;
 use crate::session::page::Dialog;
 use crate::session::{Msg, Session};
 use crate::teach::{Handout, OWN};
 use crate::words::order::Arrange;
-use serde::{Deserialize, Serialize};
-
-/// The desk.
-#[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
-pub struct DeskView {
-    /// The exercises that every page has, and one that was put on the desk: name, title, whether it is chosen.
-    pub exercises: Vec<(String, String, bool)>,
-    /// The title of the one that is chosen,
-    pub title: String,
-    /// and what stands from the `#` on in its address.
-    pub handout: String,
-    /// The address to hand out; None while nothing is chosen.
-    pub link: Option<String>,
-    /// Why nobody else can open it, if that is so.
-    pub only_here: Option<String>,
-    /// Leads a class through it on the wall.
-    pub present: Option<Msg>,
-    /// Whether the one that is chosen is kept by this browser, and can be removed.
-    pub is_own: bool,
-    /// Whether something was taken away that can be brought back.
-    pub can_restore: bool,
-    /// The same to scan.
-    pub code: Option<Code>,
-    /// `25 of 29 solved`, or what to do first.
-    pub says: String,
-    /// So many are played, of so many, while they are.
-    pub progress: Option<(usize, usize)>,
-    /// The columns: title, and whether it is sorted by it, and turned.
-    pub columns: Vec<(String, Option<bool>)>,
-    /// The class.
-    pub rows: Vec<GradeRow>,
-    /// What was predicted.
-    pub bars: Vec<Bars>,
-    /// The table for a spreadsheet.
-    pub csv: String,
-}
 
 /// The desk, while it is open.
 pub fn draw(session: &Session) -> Option<DeskView> {
@@ -113,9 +79,4 @@ fn sort(rows: &mut [GradeRow], by: usize) {
         "grade-time" => rows.arrange_by(|row| row.seconds),
         _ => rows.arrange_by(|row| row.cells()[by].to_lowercase()),
     }
-}
-
-/// `3 of 30 played`
-pub fn progress(lang: crate::say::Lang, (done, of): (usize, usize)) -> String {
-    text(lang, "desk-progress", &[("done", Arg::from(done)), ("of", of.into())])
 }

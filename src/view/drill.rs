@@ -1,44 +1,13 @@
 //! A drill on the screen: a question, what can be answered, and why it is so.
 
+pub use slotlab_seam::view::drill::{DrillChoice, DrillView};
+
 use super::rich::{self, Rich};
 use crate::say::{Arg, text, word};
 use crate::session::drill::DrillMsg;
 use crate::session::page::Dialog;
 use crate::session::{Msg, Session};
 use crate::teach::drill::Topic;
-use serde::{Deserialize, Serialize};
-
-/// The question.
-#[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
-pub struct DrillView {
-    /// What can be practised, and whether it is.
-    pub topics: Vec<(String, Msg, bool)>,
-    /// `3 of 4 right`; empty before the first answer.
-    pub score: String,
-    /// The question.
-    pub question: Rich,
-    /// What is to be read first.
-    pub shown: String,
-    /// What can be answered.
-    pub choices: Vec<DrillChoice>,
-    /// Whether the answer was right; empty before it.
-    pub verdict: String,
-    /// Why it is so.
-    pub why: Rich,
-}
-
-/// An answer.
-#[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
-pub struct DrillChoice {
-    /// What it says.
-    pub text: String,
-    /// Whether it is right, once something was answered,
-    pub is_right: Option<bool>,
-    /// and whether it was this.
-    pub is_chosen: bool,
-    /// What choosing it does.
-    pub msg: Msg,
-}
 
 /// The drill, while it is open.
 pub fn draw(session: &Session) -> Option<DrillView> {

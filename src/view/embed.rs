@@ -1,6 +1,8 @@
 //! The dialog in which a moment goes into an article: what can be chosen, how it will look, what to paste.
 
-use super::article::{self, Embedded, Snippet};
+pub use slotlab_seam::view::embed::EmbedView;
+
+use super::article::{self, Embedded};
 use super::partition::Choice;
 use super::reel;
 use super::stage::Stage;
@@ -9,30 +11,6 @@ use crate::session::article::{Article, Control};
 use crate::session::embedding::{Embedding, LoadWhen, Pick};
 use crate::session::page::{Dialog, Theme};
 use crate::session::{Msg, Session};
-use serde::{Deserialize, Serialize};
-
-/// The dialog.
-#[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
-pub struct EmbedView {
-    /// The address of the frame that shows it; None in the page as one file, which can open no frame.
-    pub preview: Option<String>,
-    /// How high that is, in pixels.
-    pub height: u32,
-    /// Rows of which one is chosen, each with its name. The first says what it begins with.
-    pub rows: Vec<(String, Vec<Choice>)>,
-    /// What can be shown or left out.
-    pub shows: Vec<Choice>,
-    /// The lessons to choose from, if it is to be one: name, title, whether it is chosen.
-    pub lessons: Vec<(String, String, bool)>,
-    /// What the reader shall do; None in a lesson, which says so itself.
-    pub task: Option<String>,
-    /// What to paste, by the place where one writes; none if the run is too long for a link.
-    pub ways: Vec<Snippet>,
-    /// Why readers will not see it, if so.
-    pub warning: Option<String>,
-    /// Whether there is a failure for a picture that moves.
-    pub moves: bool,
-}
 
 /// The dialog, if it is open.
 pub fn draw(session: &Session, stage: &Stage) -> Option<EmbedView> {

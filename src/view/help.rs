@@ -1,23 +1,13 @@
 //! What the help offers to do: each with the messages that do it.
 
+pub use slotlab_seam::view::help::HelpButton;
+
 use super::terms::Try;
 use crate::say::word;
 use crate::session::keys;
 use crate::session::page::{Dialog, InspectorTab, Panel};
 use crate::session::partition::PartitionMsg;
 use crate::session::{Msg, Session};
-use serde::{Deserialize, Serialize};
-
-/// Something to do, as a button.
-#[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
-pub struct HelpButton {
-    /// What it is.
-    pub title: String,
-    /// What there is to see.
-    pub says: String,
-    /// What the button does, in this order.
-    pub does: Vec<Msg>,
-}
 
 /// Makes a cluster of the servers of the lab that has none yet.
 const CREATE: &str = "redis-cli --cluster create 127.0.0.1:7001 127.0.0.1:7002 127.0.0.1:7003 \

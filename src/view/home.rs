@@ -2,9 +2,10 @@
 //!
 //! Angles are in degrees, 0 at the top, clockwise, as slots run.
 
+pub use slotlab_seam::view::curve::angle_of;
+
 use super::curve::Point;
 use crate::session::forecast::FutureRole;
-use crate::words::Slot;
 use crate::words::order::Arrange;
 
 /// Where a server is at home.
@@ -14,11 +15,6 @@ pub enum Home {
     Ring(f64),
     /// Outside the ring: a replica a little before its master, so that votes never cross the dead master.
     Outside(f64),
-}
-
-/// A slot's angle: the left edge of its part of the ring.
-pub fn angle_of(slot: u16) -> f64 {
-    f64::from(slot) * 360.0 / f64::from(Slot::COUNT)
 }
 
 /// Masters sit at least so far from each other, if there is room.

@@ -2,6 +2,8 @@
 //!
 //! A table and not a question: a browser wants to know at once whether a key is the page's or its own.
 
+pub use slotlab_seam::view::keymap::Keymap;
+
 use super::class::present;
 use crate::session::page::{Dialog, Panel};
 use crate::session::partition::PartitionMsg;
@@ -9,18 +11,6 @@ use crate::session::shelf::ShelfMsg;
 use crate::session::{Msg, Session, class, handful};
 use crate::teach::Task;
 use crate::view::timeline::lanes;
-use serde::{Deserialize, Serialize};
-
-/// The keys that do something, as browsers name them.
-#[derive(Clone, PartialEq, Debug, Default, Serialize, Deserialize)]
-pub struct Keymap(Vec<(String, Msg)>);
-
-impl Keymap {
-    /// What a key does; None if nothing.
-    pub fn get(&self, key: &str) -> Option<Msg> {
-        self.0.iter().find(|(own, _)| own == key).map(|(_, msg)| msg.clone())
-    }
-}
 
 /// The keys of this moment.
 pub fn draw(session: &Session) -> Keymap {

@@ -1,23 +1,11 @@
 //! The loupe: a fifth of a millisecond beside the track, while packets decide.
 
+pub use slotlab_seam::view::loupe::Loupe;
+
 use super::clock;
 use crate::session::Session;
 use crate::session::beat::Pace;
 use crate::words::Time;
-use serde::{Deserialize, Serialize};
-
-/// The magnified stretch.
-#[derive(Clone, PartialEq, Debug, Default, Serialize, Deserialize)]
-pub struct Loupe {
-    /// `16.7840`: where it begins,
-    pub from: String,
-    /// and where it ends.
-    pub to: String,
-    /// Where the cursor is, of 1.
-    pub head: f64,
-    /// Where chapters began, of 1.
-    pub marks: Vec<f64>,
-}
 
 /// How long it is, in virtual microseconds.
 const SPAN_US: u64 = 200;

@@ -1,29 +1,14 @@
 //! The card of a node, beside it on the stage: what it is, and what can be done to it.
 
+pub use slotlab_seam::view::menu::Menu;
+
 use super::curve::Point;
-use super::deeds::{self, Deeds};
+use super::deeds::{self};
 use super::disc::Disc;
 use super::member::{Member, Members, ProcessState};
 use crate::say::{Arg, Lang, text};
 use crate::session::Session;
 use crate::shapes::message::Flags;
-use crate::shapes::spec::ContainerIx;
-use serde::{Deserialize, Serialize};
-
-/// The card.
-#[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
-pub struct Menu {
-    /// Whose.
-    pub node: ContainerIx,
-    /// Its name on the stage.
-    pub title: String,
-    /// Its role, what it holds, and how it is.
-    pub sub: String,
-    /// What can be done.
-    pub deeds: Deeds,
-    /// Its upper left corner, in pixels of the stage.
-    pub at: (f64, f64),
-}
 
 /// Its width in pixels, as in the style sheet.
 const WIDTH: f64 = 288.0;

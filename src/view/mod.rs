@@ -6,7 +6,6 @@
 pub mod article;
 pub mod author;
 pub mod beginning;
-pub mod beside;
 pub mod caption;
 pub mod chapters;
 pub mod class;
@@ -31,7 +30,6 @@ pub mod inspector;
 pub mod keymap;
 pub mod keys;
 pub mod labels;
-pub mod ledger;
 pub mod loupe;
 pub mod map;
 pub mod member;
@@ -49,7 +47,6 @@ pub mod qr;
 pub mod rail;
 pub mod rails;
 pub mod reel;
-pub mod rich;
 pub mod ring;
 pub mod scene;
 pub mod sentence;
@@ -62,7 +59,6 @@ pub mod state;
 pub mod steps;
 pub mod story;
 pub mod story_card;
-pub mod stroke;
 mod teller;
 pub mod telling;
 pub mod terms;
@@ -74,6 +70,8 @@ pub mod undo;
 pub mod wall;
 pub mod way;
 pub mod width;
+
+pub use slotlab_seam::view::{beside, ledger, rich, stroke};
 
 use crate::say::word;
 use crate::session::{Notice, Session};
@@ -90,6 +88,7 @@ use exercise::{HandInView, Offer};
 use help::HelpButton;
 use inspector::{Inspector, ServerChoice};
 use keymap::Keymap;
+use labels::LabelLayout;
 use map::Map;
 use member::Members;
 use menu::Menu;
@@ -122,6 +121,8 @@ pub struct View {
     pub top: Top,
     /// The ring.
     pub stage: Stage,
+    /// What is taken on it: the words of packets avoid it. This stays with the engine.
+    pub taken: LabelLayout,
     /// What just became true, in a sentence.
     pub caption: Caption,
     /// The lesson that one goes through.
@@ -187,7 +188,7 @@ pub struct View {
 /// What the page shows for `session`.
 pub fn of(session: &Session) -> View {
     let members = session.run.as_ref().map(Members::of).unwrap_or_default();
-    let stage = draw_stage(session, &members);
+    let (stage, taken) = draw_stage(session, &members);
     View {
         outline: outline::draw(session),
         keymap: keymap::draw(session),
@@ -215,6 +216,7 @@ pub fn of(session: &Session) -> View {
         deeds: help::deeds(session),
         embed: embed::draw(session, &stage),
         stage,
+        taken,
         shelf: shelf::draw(session),
         undo: undo::draw(session),
         share: share::share(session),
@@ -240,10 +242,11 @@ pub fn notice(session: &Session) -> Option<String> {
     })
 }
 
-fn draw_stage(session: &Session, members: &Members) -> Stage {
+fn draw_stage(session: &Session, members: &Members) -> (Stage, LabelLayout) {
     let size = session.page.stage;
     let Some(run) = &session.run else {
-        return Stage { width: size.0, height: size.1, ..Stage::default() };
+        let stage = Stage { width: size.0, height: size.1, ..Stage::default() };
+        return (stage, LabelLayout::default());
     };
     let parts = &run.seats().parts()[..members.0.len()];
     let shown = session.unfolded.and_then(|ix| members.0.iter().position(|own| own.ix == ix));

@@ -1,13 +1,14 @@
 //! What changes with every frame: the clock, the playhead, the packets.
 
+pub use slotlab_seam::view::moment::Moment;
+
 use super::curve::Point;
 use super::ground::Ground;
-use super::loupe::{self, Loupe};
+use super::loupe::{self};
 use super::packets::{self, Flight, Glyph, PacketSight, Packets};
 use super::partition::Choice;
 use super::stage::Stage;
-use super::timeline::TimelineView;
-use super::{chapters, transport};
+use super::{View, chapters, transport};
 use crate::say::{Arg, Lang, text, word};
 use crate::session::run::{GHOST_US, LOUD_GHOST_US, Run};
 use crate::session::{Msg, Session};
@@ -15,29 +16,9 @@ use crate::shapes::message::MessageKind;
 use crate::sim::{Action, PacketId, PacketKind, PacketNote, Place};
 use crate::view::packets::talk::Speech;
 use crate::words::{Millis, Time};
-use serde::{Deserialize, Serialize};
-
-/// A frame.
-#[derive(Clone, PartialEq, Debug, Default, Serialize, Deserialize)]
-pub struct Moment {
-    /// The clock.
-    pub clock: String,
-    /// How time passes.
-    pub pace: String,
-    /// Whether somebody stands in the past.
-    pub past: bool,
-    /// How much of the chapter on the screen is over, of 1.
-    pub bar: f64,
-    /// The loupe, while packets decide.
-    pub loupe: Option<Loupe>,
-    /// The playhead, in pixels of the track.
-    pub head: f64,
-    /// The packets.
-    pub packets: Packets,
-}
 
 /// This frame of a session.
-pub fn draw(session: &Session, stage: &Stage, timeline: &TimelineView) -> Moment {
+pub fn draw(session: &Session, view: &View) -> Moment {
     let Some(run) = &session.run else { return Moment::default() };
     let (clock, pace) = transport::clock(session);
     Moment {
@@ -46,8 +27,8 @@ pub fn draw(session: &Session, stage: &Stage, timeline: &TimelineView) -> Moment
         past: transport::is_past(session),
         bar: chapters::bar(session),
         loupe: loupe::draw(session),
-        head: timeline.x(run.world().now()),
-        packets: packets(session, run, stage),
+        head: view.timeline.x(run.world().now()),
+        packets: packets(session, run, view),
     }
 }
 
@@ -70,7 +51,7 @@ impl Map<'_> {
     }
 }
 
-fn packets(session: &Session, run: &Run, stage: &Stage) -> Packets {
+fn packets(session: &Session, run: &Run, View { stage, taken, .. }: &View) -> Packets {
     let map = Map { run, stage };
     let now = run.world().now();
     let wall = session.playback.wall;
@@ -85,7 +66,7 @@ fn packets(session: &Session, run: &Run, stage: &Stage) -> Packets {
         (note.ended_at() <= now && stays).then_some(sight)
     });
     let voice = Voice { lang: session.page.lang, run };
-    let ground = Ground { center: stage.ring.center, walls: &stage.walls, desk: &stage.desk };
+    let ground = Ground { center: stage.ring.center, walls: &stage.walls, desk: taken };
     let drawn = packets::draw(flying, ghosts.collect(), ground, session.page.still, &voice);
     // While a line is drawn across them nothing is done to them.
     let resting = !session.playback.playing && session.drawing.is_none();

@@ -1,35 +1,10 @@
 //! How the page as a whole is laid out and dressed.
 
-use crate::compose::Severity;
-use crate::say::Lang;
-use crate::session::Session;
-use crate::session::article::Article;
-use crate::session::page::{Dialog, LedgerFilter, Panels, Theme};
-use crate::shapes::Spec;
-use serde::{Deserialize, Serialize};
+pub use slotlab_seam::view::outline::Outline;
 
-/// What is around all other parts.
-#[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
-pub struct Outline {
-    /// The language.
-    pub lang: Lang,
-    /// Light or dark.
-    pub theme: Theme,
-    /// The panels that are open.
-    pub open: Panels,
-    /// What lies over the page.
-    pub dialog: Option<Dialog>,
-    /// What the reader of the ledger looks for.
-    pub ledger: LedgerFilter,
-    /// What the article around the page asks for.
-    pub article: Option<Article>,
-    /// Whether a lesson stands on the wall.
-    pub on_wall: bool,
-    /// Whether an exercise that is being made waits for its author.
-    pub drafting: bool,
-    /// Whether somebody's own files have an error or a warning: the way to them is marked.
-    pub warns: bool,
-}
+use crate::compose::Severity;
+use crate::session::Session;
+use crate::shapes::Spec;
 
 pub(super) fn draw(session: &Session) -> Outline {
     let page = &session.page;

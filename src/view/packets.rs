@@ -5,140 +5,15 @@
 
 pub mod talk;
 
+pub use slotlab_seam::view::packets::{Flight, Ghost, Glyph, Packets, Traffic};
+
 use super::curve::Point;
 use super::ground::Ground;
-use super::partition::Choice;
 use super::way::Way;
 use crate::shapes::spec::ContainerIx;
 use crate::sim::Place;
 use crate::words::order::Arrange;
-use crate::words::token::{self, Token};
-use serde::{Deserialize, Serialize};
-use std::mem::take;
 use talk::Speech;
-use talk::Utterance;
-
-/// The drawing of a packet: its shape says its kind.
-#[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize, Deserialize)]
-pub enum Glyph {
-    /// A hollow dot.
-    Ping,
-    /// A filled dot.
-    Pong,
-    /// A dot with a plus.
-    Meet,
-    /// A red octagon with a cross.
-    Fail,
-    /// A diamond with a question mark.
-    AuthRequest,
-    /// A filled square with a tick.
-    AuthAck,
-    /// A triangle with an arrow.
-    Update,
-    /// A square with two bars: pause for a manual failover.
-    MfStart,
-    /// A small square: a message for subscribers.
-    Publish,
-    /// A short bar: the replication stream.
-    Stream,
-    /// An arrowhead: a command.
-    Request,
-    /// A hollow arrowhead: a reply.
-    Reply,
-    /// A small slash: a connection opens or closes.
-    Handshake,
-}
-
-impl Glyph {
-    /// Whether it is drawn quietly: gossip and housekeeping.
-    pub const fn quiet(self) -> bool {
-        match self {
-            Glyph::Ping | Glyph::Pong | Glyph::Meet | Glyph::Stream | Glyph::Handshake => true,
-            Glyph::Fail
-            | Glyph::AuthRequest
-            | Glyph::AuthAck
-            | Glyph::Update
-            | Glyph::MfStart
-            | Glyph::Publish
-            | Glyph::Request
-            | Glyph::Reply => false,
-        }
-    }
-    /// Whether it stays to be seen for longer: what elections and failures are made of.
-    pub const fn loud(self) -> bool {
-        self.rank() < 2
-    }
-    /// Whether its shape points the way it goes.
-    const fn points(self) -> bool {
-        matches!(self, Glyph::Request | Glyph::Reply | Glyph::Stream | Glyph::Handshake)
-    }
-    /// The ids of what it says, in the locale files: in flight, and once it has arrived; none for the
-    /// quiet ones.
-    pub const fn words(self) -> Option<[&'static str; 3]> {
-        match self {
-            Glyph::Fail => Some(["say-fail", "to-everybody", "to-everybody"]),
-            Glyph::AuthRequest => Some(["say-vote-for-me", "to-everybody", "to-everybody"]),
-            Glyph::AuthAck => Some(["say-yes", "not-counted", "counted"]),
-            Glyph::Update => Some(["say-update", "on-its-way", "has-heard"]),
-            Glyph::MfStart => Some(["say-pause", "on-its-way", "has-heard"]),
-            Glyph::Ping
-            | Glyph::Pong
-            | Glyph::Meet
-            | Glyph::Publish
-            | Glyph::Stream
-            | Glyph::Request
-            | Glyph::Reply
-            | Glyph::Handshake => None,
-        }
-    }
-    /// What it is called: the protocol's word, or the id of ours in the locale files.
-    pub const fn name(self) -> Result<&'static str, &'static str> {
-        match self {
-            Glyph::Ping => Ok("PING"),
-            Glyph::Pong => Ok("PONG"),
-            Glyph::Meet => Ok("MEET"),
-            Glyph::Publish => Ok("PUBLISH"),
-            Glyph::Stream => Err("packet-stream"),
-            Glyph::Request => Err("packet-request"),
-            Glyph::Reply => Err("packet-reply"),
-            Glyph::Handshake => Err("packet-knock"),
-            Glyph::Fail => Ok("FAIL"),
-            Glyph::AuthRequest => Ok("AUTH_REQUEST"),
-            Glyph::AuthAck => Ok("AUTH_ACK"),
-            Glyph::Update => Ok("UPDATE"),
-            Glyph::MfStart => Ok("MFSTART"),
-        }
-    }
-    /// The id of what it means, in the locale files.
-    pub const fn means(self) -> &'static str {
-        match self {
-            Glyph::Ping => "means-ping",
-            Glyph::Pong => "means-pong",
-            Glyph::Meet => "means-meet",
-            Glyph::Fail => "means-fail",
-            Glyph::AuthRequest => "means-auth-request",
-            Glyph::AuthAck => "means-auth-ack",
-            Glyph::Update => "means-update",
-            Glyph::MfStart => "means-mfstart",
-            Glyph::Publish => "means-publish",
-            Glyph::Stream => "means-stream",
-            Glyph::Request => "means-request",
-            Glyph::Reply => "means-reply",
-            Glyph::Handshake => "means-knock",
-        }
-    }
-    /// The lower, the more it matters when there is no room for all.
-    const fn rank(self) -> u8 {
-        match self {
-            Glyph::AuthRequest | Glyph::AuthAck | Glyph::Fail => 0,
-            Glyph::Update | Glyph::MfStart => 1,
-            Glyph::Request | Glyph::Reply => 2,
-            Glyph::Meet | Glyph::Publish => 3,
-            Glyph::Ping | Glyph::Pong => 4,
-            Glyph::Stream | Glyph::Handshake => 5,
-        }
-    }
-}
 
 /// What is known of a packet that is to be drawn.
 #[derive(Clone, Copy, PartialEq, Debug)]
@@ -163,84 +38,6 @@ pub struct PacketSight {
     pub held: bool,
     /// When its way ended, or will, in microseconds.
     pub ended: u64,
-}
-
-/// The layer above the ring.
-#[derive(Clone, PartialEq, Debug, Default, Serialize, Deserialize)]
-pub struct Packets {
-    /// In flight.
-    pub flights: Vec<Flight>,
-    /// Arrived a moment ago.
-    pub ghosts: Vec<Ghost>,
-    /// What they say, in words.
-    pub said: Vec<Utterance>,
-    /// Time stands still: what is in flight can be reached by keyboard.
-    pub resting: bool,
-}
-
-/// The packets while time runs: nobody can point at them, so they are painted and no elements.
-#[derive(Clone, PartialEq, Debug, Default, Serialize, Deserialize)]
-pub struct Traffic {
-    /// In flight.
-    pub flights: Vec<Flight>,
-    /// Arrived a moment ago.
-    pub ghosts: Vec<Ghost>,
-}
-
-impl Packets {
-    /// Takes out what moves; the words stay.
-    pub fn take_traffic(&mut self) -> Traffic {
-        Traffic { flights: take(&mut self.flights), ghosts: take(&mut self.ghosts) }
-    }
-}
-
-/// A packet in flight: a solid tail and a dotted path ahead.
-#[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
-pub struct Flight {
-    /// Its number.
-    pub id: u64,
-    /// Its shape.
-    pub glyph: Glyph,
-    /// Where it is.
-    pub at: Point,
-    /// Where its shape points, in degrees clockwise from the right.
-    pub turn: f64,
-    /// The way behind it.
-    pub behind: String,
-    /// The way ahead of it.
-    pub ahead: String,
-    /// Where the point of an arrow is: its place and turn; only where nothing may move.
-    pub tip: Option<String>,
-    /// What it is, from whom and to whom.
-    pub title: String,
-    /// What that means.
-    pub means: String,
-    /// What can be done to it; nothing while it moves.
-    pub acts: Vec<Choice>,
-    /// Where the menu of that has its upper left corner, in pixels of the stage.
-    pub menu_at: (f64, f64),
-}
-
-/// A packet that arrived: dotted, at its target, fading.
-#[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
-pub struct Ghost {
-    /// Its number, and when its way ended, in microseconds: a packet may be lost more than once.
-    pub key: (u64, u64),
-    /// Its shape.
-    pub glyph: Glyph,
-    /// Where it arrived, or died.
-    pub at: Point,
-    /// As of a packet in flight.
-    pub turn: f64,
-    /// The way it came.
-    pub trail: String,
-    /// It died there: a red cross on it.
-    pub held: bool,
-    /// The class of its trail: `trail`, `trail loud`, `trail loud error`.
-    #[serde(with = "token")]
-    pub trail_class: Token,
-    /// What it is, from whom and to whom.
-    pub title: String,
 }
 
 /// At most so many packets in flight: above it a picture is noise.

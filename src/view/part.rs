@@ -1,75 +1,21 @@
 //! The parts of a failure as one sees them at a glance: a symbol and a word each. Votes are one.
 
-use crate::say::{Lang, word};
+pub use slotlab_seam::view::part::StoryPart;
+
 use crate::story::{ChapterKind, Fault, Story};
-use serde::{Deserialize, Serialize};
 
-/// A part; its symbol is that of the state or packet it stands for.
-#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug, Serialize, Deserialize)]
-pub enum StoryPart {
-    /// Nobody answers: filled red circle with a cross.
-    Silence,
-    /// The network keeps it from the others: a cut line.
-    CutOff,
-    /// A replica is asked to take over: two arrows.
-    Handover,
-    /// PFAIL: amber dashed ring.
-    Suspected,
-    /// FAIL: red octagon.
-    Agreed,
-    /// A request for votes, and what the masters say: diamond.
-    Votes,
-    /// A new master: crown.
-    Promoted,
-    /// Clients are answered again: circle with a tick.
-    Served,
-    /// The server is back: circle with an arrow.
-    Returned,
-}
-
-impl StoryPart {
-    /// The part that a chapter belongs to.
-    pub fn of(kind: ChapterKind, fault: Fault) -> StoryPart {
-        match kind {
-            ChapterKind::Silence if fault == Fault::CutOff => StoryPart::CutOff,
-            ChapterKind::Silence => StoryPart::Silence,
-            ChapterKind::Handover => StoryPart::Handover,
-            ChapterKind::Suspected => StoryPart::Suspected,
-            ChapterKind::Agreed => StoryPart::Agreed,
-            ChapterKind::Asks | ChapterKind::Vote | ChapterKind::Refusal(_) => StoryPart::Votes,
-            ChapterKind::Promoted => StoryPart::Promoted,
-            ChapterKind::ServedAgain => StoryPart::Served,
-            ChapterKind::Returned => StoryPart::Returned,
-        }
-    }
-    /// Its word.
-    pub fn name(self, lang: Lang) -> String {
-        word(
-            lang,
-            match self {
-                StoryPart::Silence => "part-silence",
-                StoryPart::CutOff => "part-cut-off",
-                StoryPart::Handover => "part-handover",
-                StoryPart::Suspected => "part-suspected",
-                StoryPart::Agreed => "part-agreed",
-                StoryPart::Votes => "part-votes",
-                StoryPart::Promoted => "part-promoted",
-                StoryPart::Served => "part-served",
-                StoryPart::Returned => "part-returned",
-            },
-        )
-    }
-    /// How much it tells where there is room for one mark only; 0 is the most.
-    pub(super) fn rank(self) -> u8 {
-        match self {
-            StoryPart::Silence | StoryPart::CutOff | StoryPart::Handover => 0,
-            StoryPart::Served => 1,
-            StoryPart::Agreed => 2,
-            StoryPart::Promoted => 3,
-            StoryPart::Returned => 4,
-            StoryPart::Suspected => 5,
-            StoryPart::Votes => 6,
-        }
+/// The part that a chapter belongs to.
+pub fn of(kind: ChapterKind, fault: Fault) -> StoryPart {
+    match kind {
+        ChapterKind::Silence if fault == Fault::CutOff => StoryPart::CutOff,
+        ChapterKind::Silence => StoryPart::Silence,
+        ChapterKind::Handover => StoryPart::Handover,
+        ChapterKind::Suspected => StoryPart::Suspected,
+        ChapterKind::Agreed => StoryPart::Agreed,
+        ChapterKind::Asks | ChapterKind::Vote | ChapterKind::Refusal(_) => StoryPart::Votes,
+        ChapterKind::Promoted => StoryPart::Promoted,
+        ChapterKind::ServedAgain => StoryPart::Served,
+        ChapterKind::Returned => StoryPart::Returned,
     }
 }
 

@@ -1,10 +1,12 @@
 //! What a partition means, beside the ring: who is cut off, what they can still do, and the way back.
 //! While a line is drawn, how to draw it.
 
+pub use slotlab_seam::view::partition::{Choice, PartitionNote};
+
 use super::clock::seconds;
 use super::disc::Disc;
 use super::member::Members;
-use super::sides::{ClientGets, Speaker};
+use super::sides::Speaker;
 use super::stage::Stage;
 use super::transport::is_past;
 use crate::say::{Arg, Lang, text, word};
@@ -15,47 +17,6 @@ use crate::session::{Msg, Session};
 use crate::shapes::spec::ContainerIx;
 use crate::sim::{Action, What};
 use crate::view::cuts::Cuts;
-use serde::{Deserialize, Serialize};
-
-/// The note.
-#[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
-pub struct PartitionNote {
-    /// Whether a line is being drawn: then nothing else is said.
-    pub drawing: bool,
-    /// Since when, or that a line is being drawn.
-    pub since: String,
-    /// What is the matter.
-    pub title: String,
-    /// Why; or, while it is drawn, how.
-    pub text: String,
-    /// How with a keyboard, while it is drawn.
-    pub keys: String,
-    /// That it will be drawn in the past; empty if it will not.
-    pub past: String,
-    /// Who is behind it so far, while it is drawn.
-    pub who: String,
-    /// Above what the line does.
-    pub does: String,
-    /// What it does, which ways, and, around two nodes, from whom it parts them: one of each.
-    pub choices: Vec<Vec<Choice>>,
-    /// What the chosen way is about.
-    pub way_says: String,
-    /// What can be done, the first one first of all.
-    pub acts: Vec<Choice>,
-    /// What a client beside those behind the line gets, and what the learner's own one gets.
-    pub clients: Vec<ClientGets>,
-}
-
-/// One of several.
-#[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
-pub struct Choice {
-    /// Its words.
-    pub label: String,
-    /// What it does; None if it cannot be done now.
-    pub msg: Option<Msg>,
-    /// Whether it is chosen.
-    pub on: bool,
-}
 
 /// The note, if a line is there or is being drawn.
 pub fn draw(session: &Session, members: &Members, stage: &Stage) -> Option<PartitionNote> {

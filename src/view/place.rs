@@ -4,27 +4,11 @@
 //! size. Invariants: nobody stands on anybody; who joins later moves nobody; a role that changes changes
 //! the drawing, never the place. But nearness is read as belonging: who comes to another shard goes there.
 
+pub use slotlab_seam::view::stage::Ring;
+
 use super::curve::Point;
 use super::home::{self, Home};
 use crate::session::forecast::FutureRole;
-use serde::{Deserialize, Serialize};
-
-/// The ring's measures.
-#[derive(Clone, Copy, PartialEq, Debug, Default, Serialize, Deserialize)]
-pub struct Ring {
-    /// Its middle.
-    pub center: Point,
-    /// To the middle of the band, in pixels.
-    pub radius: f64,
-    /// The band's width, in pixels.
-    pub band: f64,
-    /// A master's disc, in pixels.
-    pub master: f64,
-    /// A replica's disc, in pixels.
-    pub replica: f64,
-    /// How far outside the ring replicas stand, in pixels.
-    pub out: f64,
-}
 
 /// The largest ring, in pixels; a larger stage gives it air.
 const LARGEST: f64 = 420.0;
@@ -43,64 +27,66 @@ const PORT: f64 = 17.5;
 /// and so far outside the ring it stands beside its master's, not on it.
 const APART: f64 = 35.0;
 
-impl Ring {
-    /// A ring of this radius at the origin, with all that follows from it.
-    fn of(radius: f64, nodes: usize) -> Ring {
-        let full = if MANY < nodes { 20.0 } else { 32.0 };
-        let master = (12.0 + radius * 0.12).min(radius * 0.27).min(full);
-        let few = nodes <= FEW;
-        let at_least = |size: f64, least: f64| if few { size.max(least) } else { size };
-        let master = at_least(master, PORT);
-        Ring {
-            center: Point::default(),
-            radius,
-            band: (radius * 0.155).clamp(8.0, 26.0),
-            master,
-            replica: at_least(master * 0.85, PORT),
-            out: at_least((radius * 0.585).min(78.0), APART),
-        }
+/// A ring of this radius at the origin, with all that follows from it.
+fn ring_of(radius: f64, nodes: usize) -> Ring {
+    let full = if MANY < nodes { 20.0 } else { 32.0 };
+    let master = (12.0 + radius * 0.12).min(radius * 0.27).min(full);
+    let few = nodes <= FEW;
+    let at_least = |size: f64, least: f64| if few { size.max(least) } else { size };
+    let master = at_least(master, PORT);
+    Ring {
+        center: Point::default(),
+        radius,
+        band: (radius * 0.155).clamp(8.0, 26.0),
+        master,
+        replica: at_least(master * 0.85, PORT),
+        out: at_least((radius * 0.585).min(78.0), APART),
     }
-    /// Where a node with this home stands.
-    fn point(&self, home: Home) -> Point {
-        match home {
-            Home::Ring(angle) => self.center.polar(angle, self.radius),
-            Home::Outside(angle) => self.center.polar(angle, self.radius + self.out),
-        }
+}
+
+/// Where a node with this home stands.
+fn point(ring: &Ring, home: Home) -> Point {
+    match home {
+        Home::Ring(angle) => ring.center.polar(angle, ring.radius),
+        Home::Outside(angle) => ring.center.polar(angle, ring.radius + ring.out),
     }
-    fn disc(&self, home: Home) -> f64 {
-        match home {
-            Home::Ring(_) => self.master,
-            Home::Outside(_) => self.replica,
-        }
+}
+
+fn disc(ring: &Ring, home: Home) -> f64 {
+    match home {
+        Home::Ring(_) => ring.master,
+        Home::Outside(_) => ring.replica,
     }
-    /// How far up, down and aside a cluster with these homes reaches from the ring's middle.
-    fn reach(&self, homes: &[Home]) -> (f64, f64, f64) {
-        let edge = self.radius + self.band / 2.0 + 4.0;
-        let aside = self.radius + self.out + self.replica;
-        homes.iter().fold((edge, edge, aside), |(up, down, aside), &home| {
-            let (at, radius) = (self.point(home), self.disc(home));
-            (up.max(radius - at.y), down.max(at.y + radius), aside)
-        })
+}
+
+/// How far up, down and aside a cluster with these homes reaches from the ring's middle.
+fn reach(ring: &Ring, homes: &[Home]) -> (f64, f64, f64) {
+    let edge = ring.radius + ring.band / 2.0 + 4.0;
+    let aside = ring.radius + ring.out + ring.replica;
+    homes.iter().fold((edge, edge, aside), |(up, down, aside), &home| {
+        let (at, radius) = (point(ring, home), disc(ring, home));
+        (up.max(radius - at.y), down.max(at.y + radius), aside)
+    })
+}
+
+/// The largest ring for which there is room on a stage.
+fn fit(width: f64, height: f64, homes: &[Home], nodes: usize) -> Ring {
+    let pad = ((height - 200.0) * 0.08).clamp(8.0, 60.0);
+    let fits = |radius: f64| {
+        let (up, down, aside) = reach(&ring_of(radius, nodes), homes);
+        up + down + 2.0 * pad <= height && 2.0 * aside + 16.0 <= width
+    };
+    let (mut small, mut large) = (24.0, LARGEST);
+    for _ in 0..16 {
+        let middle = (small + large) / 2.0;
+        if fits(middle) { small = middle } else { large = middle }
     }
-    /// The largest ring for which there is room on a stage.
-    fn fit(width: f64, height: f64, homes: &[Home], nodes: usize) -> Ring {
-        let pad = ((height - 200.0) * 0.08).clamp(8.0, 60.0);
-        let fits = |radius: f64| {
-            let (up, down, aside) = Ring::of(radius, nodes).reach(homes);
-            up + down + 2.0 * pad <= height && 2.0 * aside + 16.0 <= width
-        };
-        let (mut small, mut large) = (24.0, LARGEST);
-        for _ in 0..16 {
-            let middle = (small + large) / 2.0;
-            if fits(middle) { small = middle } else { large = middle }
-        }
-        let ring = Ring::of(small.floor(), nodes);
-        let (up, down, aside) = ring.reach(homes);
-        // A little to the left, for most words stand to the right of what they speak of.
-        let left = ((width - 2.0 * aside) * 0.2).clamp(0.0, 70.0);
-        let center = Point { x: width / 2.0 - left, y: (height + up - down) / 2.0 };
-        Ring { center, ..ring }
-    }
+    let ring = ring_of(small.floor(), nodes);
+    let (up, down, aside) = reach(&ring, homes);
+    // A little to the left, for most words stand to the right of what they speak of.
+    let left = ((width - 2.0 * aside) * 0.2).clamp(0.0, 70.0);
+    let center = Point { x: width / 2.0 - left, y: (height + up - down) / 2.0 };
+    Ring { center, ..ring }
 }
 
 /// Where a node stands.
@@ -181,7 +167,7 @@ impl Layout {
         let founding = |place: &usize| own(*place) && parts[*place] != FutureRole::Joined;
         let founders: Vec<Home> =
             (0..parts.len()).filter(founding).map(|place| homes[place]).collect();
-        let ring = Ring::fit(width, height, &founders, founders.len());
+        let ring = fit(width, height, &founders, founders.len());
         for &(place, to) in moved {
             let others = [&homes[..place], &homes[place + 1..]].concat();
             if let (Home::Outside(_), Some(near)) = (homes[place], home::beside(homes[to], &others))
@@ -190,7 +176,7 @@ impl Layout {
             }
         }
         let seat = |&home: &Home| {
-            let (at, radius) = (ring.point(home), ring.disc(home));
+            let (at, radius) = (point(&ring, home), disc(&ring, home));
             let inside = |at: f64, size: f64| at.min(size - radius - 6.0).max(radius + 6.0);
             let at = Point { x: inside(at.x, width), y: inside(at.y, height) };
             let (angle, on_ring) = match home {

@@ -1,20 +1,12 @@
 //! An address as a QR code: what hangs on the wall is opened by phone.
 
+pub use slotlab_seam::view::qr::Code;
+
 use qrcodegen::{QrCode, QrCodeEcc};
-use serde::{Deserialize, Serialize};
 use std::fmt::Write;
 
 /// Longer addresses make squares that no phone reads from the last row.
 const LONGEST: usize = 900;
-
-/// A code: its side, with the white around it, and its squares as a path.
-#[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
-pub struct Code {
-    /// How many squares it is wide.
-    pub side: i32,
-    /// `M4 4h1v1h-1z`
-    pub path: String,
-}
 
 /// The code of an address; None if it is too long.
 pub fn of(address: &str) -> Option<Code> {

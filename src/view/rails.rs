@@ -1,5 +1,7 @@
 //! Ways between nodes that stay: replication, and from a node outside the ring to the slots it serves.
 
+pub use slotlab_seam::view::rails::{ReplicationRail, Stem};
+
 use super::curve::Point;
 use super::home::angle_of;
 use super::member::{Member, ProcessState};
@@ -9,35 +11,6 @@ use crate::say::{Arg, text};
 use crate::sim::service::{Silence, SlotAnswer};
 use crate::view::scene::Scene;
 use crate::words::order::Arrange;
-use crate::words::token::{self, Token};
-use serde::{Deserialize, Serialize};
-
-/// A replication link: a double rail.
-#[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
-pub struct ReplicationRail {
-    /// The two lines.
-    pub paths: [String; 2],
-    /// Its ends.
-    pub ends: (Point, Point),
-    /// Where the cross of a cut link is.
-    pub cut: Option<Point>,
-    /// What it says of itself.
-    pub says: String,
-    /// Where that stands: the upper middle of its tip.
-    pub tip_at: (f64, f64),
-}
-
-/// From a master outside the ring to its slots.
-#[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
-pub struct Stem {
-    /// `sh-a`, ...
-    #[serde(with = "token")]
-    pub hue: Token,
-    /// Its path.
-    pub path: String,
-    /// Its ends.
-    pub ends: (Point, Point),
-}
 
 /// From each replica to its master.
 pub(super) fn rails(scene: &Scene<'_>) -> Vec<ReplicationRail> {

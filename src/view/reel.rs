@@ -3,53 +3,13 @@
 //! It is played in a session that nobody sees, and the director says how long each chapter stands. Absent: the
 //! drawing (`ui::still`).
 
-use super::packets::Packets;
-use super::stage::Stage;
-use crate::say::Lang;
+pub use slotlab_seam::view::reel::{Look, Reel, STAGE, Shot};
+
 use crate::session::article::Article;
-use crate::session::page::{Page, Theme};
+use crate::session::page::Page;
 use crate::session::wish::Kept;
 use crate::session::{Msg, Session};
 use crate::view;
-use serde::{Deserialize, Serialize};
-
-/// How a run is drawn.
-#[derive(Clone, Copy, PartialEq, Eq, Debug, Default, Serialize, Deserialize)]
-pub struct Look {
-    /// The language of its words.
-    pub lang: Lang,
-    /// Light or dark.
-    pub theme: Theme,
-    /// Whether it moves: the last failure, chapter by chapter.
-    pub moves: bool,
-}
-
-/// All that a picture shows.
-#[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
-pub struct Reel {
-    /// How it is drawn.
-    pub look: Look,
-    /// One at least.
-    pub shots: Vec<Shot>,
-}
-
-/// What is seen for a while.
-#[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
-pub struct Shot {
-    /// The ring.
-    pub stage: Stage,
-    /// The packets on it.
-    pub packets: Packets,
-    /// The headline below it,
-    pub title: String,
-    /// and its sentence.
-    pub says: String,
-    /// In milliseconds.
-    pub lasts: u64,
-}
-
-/// The stage of a picture, in pixels.
-pub const STAGE: (f64, f64) = (720.0, 420.0);
 /// From one frame to the next, in wall microseconds. The session takes a longer frame for a page that hung.
 const STEP: u64 = 100_000;
 /// The last frame is looked at for longer, in milliseconds.
@@ -122,7 +82,7 @@ fn failure(session: &mut Session) -> Result<Vec<Shot>, String> {
 
 fn shot(session: &Session) -> Shot {
     let view = view::of(session);
-    let packets = view::moment::draw(session, &view.stage, &view.timeline).packets;
+    let packets = view::moment::draw(session, &view).packets;
     let (title, says) = match (view.telling, view.card) {
         (Some(telling), _) => (telling.title, telling.says.to_text()),
         (None, Some(card)) => (card.title, card.reason),

@@ -1,5 +1,7 @@
 //! All that the stage and each thing on it are drawn from.
 
+pub use slotlab_seam::view::stage::Seated;
+
 use crate::say::Lang;
 use crate::session::forecast::FutureRole;
 use crate::session::handful::Handful;
@@ -117,6 +119,3 @@ impl Scene<'_> {
         (at.x.min(width - HALF).max(HALF.min(width / 2.0)), y.max(0.0))
     }
 }
-
-/// A server, where it stands, and its disc's radius in pixels.
-pub type Seated = (ContainerIx, Point, f64);

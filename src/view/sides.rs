@@ -3,6 +3,8 @@
 //! Said is what follows from it now: a side without most masters refuses, but only once it has noticed; and the
 //! larger side refuses as well while nobody answers for the slots of those who are gone.
 
+pub use slotlab_seam::view::partition::ClientGets;
+
 use super::member::{Member, Members, PeerBelief};
 use crate::say::{Arg, Lang, text, word};
 use crate::session::cut::{Cut, Harm, Scope};
@@ -11,20 +13,6 @@ use crate::shapes::message::Flags;
 use crate::shapes::spec::ContainerIx;
 use crate::sim::service::{Silence, SlotAnswer};
 use crate::view::cuts::Cuts;
-use serde::{Deserialize, Serialize};
-
-/// What a client is answered.
-#[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
-pub struct ClientGets {
-    /// Which client.
-    pub title: String,
-    /// As `redis-cli` prints it.
-    pub answer: String,
-    /// It is an error.
-    pub bad: bool,
-    /// Why.
-    pub text: String,
-}
 
 /// A master with slots, of how many masters it knows, and how many of them it reaches.
 struct Voter<'a> {

@@ -5,81 +5,22 @@
 
 pub mod hand;
 
-use super::client::ClientSign;
-use super::curve::{self, Point};
+pub use slotlab_seam::view::stage::Stage;
+
+use super::curve::{self};
 use super::disc::{self, Disc};
-use super::labels::{Area, Label, LabelLayout};
+use super::labels::{Area, LabelLayout};
 use super::note;
 use super::owners::{self, OwnedSlots};
-use super::place::Ring;
-use super::rails::{self, ReplicationRail, Stem};
-use super::ring::{self, Arc, Curved, KeyTick, OnTheWay};
-use super::tool::{self, Tool};
+use super::rails::{self};
+use super::ring::{self};
+use super::tool::{self};
 use crate::say::{text, word};
-use crate::view::scene::{Scene, Seated};
+use crate::view::scene::Scene;
 use crate::view::wall;
-use crate::view::wall::Wall;
-use hand::Hand;
-use serde::{Deserialize, Serialize};
 
-/// The drawing.
-#[derive(Clone, PartialEq, Debug, Default, Serialize, Deserialize)]
-pub struct Stage {
-    /// Pixels.
-    pub width: f64,
-    /// Pixels.
-    pub height: f64,
-    /// The ring's measures.
-    pub ring: Ring,
-    /// The whole ring under the arcs.
-    pub band: String,
-    /// The arcs.
-    pub arcs: Vec<Arc>,
-    /// Where arcs meet.
-    pub bounds: Vec<String>,
-    /// The slots of the arcs, along the ring.
-    pub ranges: Vec<Curved>,
-    /// Slots on their way to another master.
-    pub on_the_way: Vec<OnTheWay>,
-    /// Slots in hand.
-    pub hand: Option<Hand>,
-    /// Keys.
-    pub keys: Vec<KeyTick>,
-    /// Replication links.
-    pub rails: Vec<ReplicationRail>,
-    /// From masters outside the ring to their slots.
-    pub stems: Vec<Stem>,
-    /// Between the sides of a partition.
-    pub walls: Vec<Wall>,
-    /// The nodes, along the ring.
-    pub discs: Vec<Disc>,
-    /// Words.
-    pub labels: Vec<Label>,
-    /// Where commands come from.
-    pub client: ClientSign,
-    /// Where each server stands, and its disc's radius.
-    pub seats: Vec<Seated>,
-    /// What is taken: words that come later avoid it.
-    #[serde(skip)]
-    pub desk: LabelLayout,
-    /// What can be done to the lab as a whole.
-    pub tools: Vec<Tool>,
-    /// Whether a line between nodes is being drawn.
-    pub drawing: bool,
-    /// The whole ring in a sentence.
-    pub spoken: String,
-}
-
-impl Stage {
-    /// The node that a press there means.
-    pub fn disc_at(&self, at: Point) -> Option<&Disc> {
-        let near = self.discs.iter().filter(|disc| disc.at.distance(at) < disc.radius + 10.0);
-        near.min_by(|a, b| a.at.distance(at).total_cmp(&b.at.distance(at)))
-    }
-}
-
-/// Draws the stage.
-pub fn draw(scene: &Scene<'_>) -> Stage {
+/// Draws the stage; and what is taken on it, which words that come later avoid.
+pub fn draw(scene: &Scene<'_>) -> (Stage, LabelLayout) {
     let layout = scene.layout;
     let ring = layout.ring;
     let runs = owners::runs(scene.members, scene.service);
@@ -106,7 +47,7 @@ pub fn draw(scene: &Scene<'_>) -> Stage {
     let calm = scene.keys.is_empty() && walls.is_empty() && runs.iter().all(|run| run.served);
     labels.extend(calm.then(|| ring::middle(scene, layout, &mut desk)).flatten());
     let members = scene.members.0.iter().zip(&layout.seats);
-    Stage {
+    let stage = Stage {
         width: scene.size.0,
         height: scene.size.1,
         ring,
@@ -124,11 +65,11 @@ pub fn draw(scene: &Scene<'_>) -> Stage {
         labels,
         client: scene.client.clone(),
         seats: members.map(|(member, seat)| (member.ix, seat.at, seat.radius)).collect(),
-        desk,
         tools,
         drawing: scene.drawing.is_some(),
         spoken: spoken(scene, &runs),
-    }
+    };
+    (stage, desk)
 }
 
 /// The stage before the first word: nodes with all that is drawn around them, and the client.

@@ -2,6 +2,8 @@
 
 mod lesson;
 
+pub use slotlab_seam::view::steps::{Step, StepButton, StepStatus, StepsView};
+
 use super::member::Members;
 use super::rich::{self, Rich};
 use crate::say::{Arg, Lang, text, word};
@@ -11,61 +13,6 @@ use crate::session::steps::StepsProgress;
 use crate::session::{Msg, Session};
 use crate::shapes::spec::ContainerIx;
 use crate::sim::Action;
-use serde::{Deserialize, Serialize};
-
-/// The steps.
-#[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
-pub struct StepsView {
-    /// What is on the screen, or what has just come of a step.
-    pub says: Rich,
-    /// Whether that is news: it is set larger.
-    pub news: bool,
-    /// `Step 2 of 3`, where there is room for one only.
-    pub nth: String,
-    /// The steps, in their order.
-    pub steps: Vec<Step>,
-    /// Whether all are done.
-    pub done: bool,
-    /// Whether the next one is worth a word while the story of a failure has the room of the steps.
-    pub goes_on: bool,
-}
-
-/// A step.
-#[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
-pub struct Step {
-    /// Where it stands.
-    pub stands: StepStatus,
-    /// What to do.
-    pub title: String,
-    /// More about it, while it is the current one.
-    pub says: String,
-    /// What does it for the learner.
-    pub button: Option<StepButton>,
-}
-
-/// Where a step stands.
-#[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize, Deserialize)]
-pub enum StepStatus {
-    /** It has happened. */
-    Done,
-    /** It is next. */
-    Current,
-    /** It comes later. */
-    Later,
-}
-
-/// A button that does a step.
-#[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
-pub struct StepButton {
-    /// `Run`, `Kill 7001`.
-    pub label: String,
-    /// The command that it types, if it types one.
-    pub code: String,
-    /// What it does.
-    pub msg: Msg,
-    /// Whether it breaks something.
-    pub danger: bool,
-}
 
 /// The key and the value that the page proposes. Its slot, 5176, is the first master's in a cluster of three.
 pub(super) const WRITE: &str = "set score 42";

@@ -1,6 +1,8 @@
 //! The card of a failure that was told: who took over and why, or why nobody did, and what it cost. Every
 //! number leads to its moment, and the card stays; its headline is always that of the moment on the screen.
 
+pub use slotlab_seam::view::story_card::{Besides, FigureRow, StoryCard};
+
 use super::clock::seconds;
 use super::story::{deletes, known_keys, pinned_keys, writes_since};
 use crate::say::{Arg, Lang, text};
@@ -8,65 +10,11 @@ use crate::session::Session;
 use crate::session::beat::view_at;
 use crate::session::card::Beside;
 use crate::session::run::Run;
-use crate::story::tell::{StoryPiece, Teller};
+use crate::story::tell::Teller;
 use crate::story::{Fault, Measure, Number, Story, StoryOutcome};
 use crate::view::teller::with_teller;
-use crate::view::telling::{Help, Reach, help, reach};
+use crate::view::telling::{Reach, help, reach};
 use crate::words::{Slot, Time};
-use serde::{Deserialize, Serialize};
-
-/// The card.
-#[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
-pub struct StoryCard {
-    /// Which story of the run.
-    pub story: usize,
-    /// `7004 replaced 7001`; where a number led back to a chapter, that chapter's.
-    pub title: String,
-    /// `7001 died at 8.0 s.`
-    pub began: Vec<StoryPiece>,
-    /// The numbers.
-    pub rows: Vec<FigureRow>,
-    /// Why the one who took over did, and no other replica.
-    pub reason: String,
-    /// That who failed is back, and as what.
-    pub returned: Vec<StoryPiece>,
-    /// Why nobody took over, if nobody did.
-    pub stuck: String,
-    /// What brings back who failed.
-    pub help: Option<Help>,
-    /// What else went wrong meanwhile: each of these stories has a card of its own.
-    pub besides: Vec<Besides>,
-    /// All of it as text, to be copied.
-    pub plain: String,
-    /// A key that was in the slots it is about, to see whether it is still there.
-    pub key: Option<String>,
-}
-
-/// Another failure.
-#[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
-pub struct Besides {
-    /// Which story of the run.
-    pub story: usize,
-    /// `Nobody can replace 7002`
-    pub title: String,
-}
-
-/// A number of the card.
-#[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
-pub struct FigureRow {
-    /// `Noticed by 7002`
-    pub label: String,
-    /// `6.3 s`
-    pub value: String,
-    /// Where it leads,
-    pub at: Option<Time>,
-    /// and that moment on the clock: `14.260`.
-    pub moment: String,
-    /// Whether that moment is on the screen,
-    pub is_here: bool,
-    /// and why it took so long: whoever presses a number wants to know that.
-    pub why: String,
-}
 
 /// The card of a session, if one is open.
 pub fn draw(session: &Session) -> Option<StoryCard> {

@@ -1,5 +1,7 @@
 //! What the director says beside the stage: the chapter on the screen, what it means, and who has voted.
 
+pub use slotlab_seam::view::telling::{Help, Telling, Vote, Voter};
+
 use super::chapters::{self, Chapters};
 use super::rich::Rich;
 use crate::say::{Arg, text};
@@ -11,33 +13,6 @@ use crate::sim::{Action, ContainerState};
 use crate::story::tell::Teller;
 use crate::story::{Chapter, ChapterKind, Story, StoryOutcome, ToldElection};
 use crate::view::teller::with_teller;
-use serde::{Deserialize, Serialize};
-
-/// A chapter in words.
-#[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
-pub struct Telling {
-    /// `Chapter 4 of 6`
-    pub place: String,
-    /// `7004 asks for votes`
-    pub title: String,
-    /// What that means.
-    pub says: Rich,
-    /// Why nobody can take over, if that is known,
-    pub stuck: String,
-    /// and what helps.
-    pub help: Option<Help>,
-    /// Who has a vote, during an election.
-    pub voters: Vec<Voter>,
-}
-
-/// What brings a master back.
-#[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
-pub struct Help {
-    /// `Start 7001 again`
-    pub label: String,
-    /// What does it.
-    pub msg: Msg,
-}
 
 /// What brings back who failed, be it that its place was taken or that nobody can take it.
 pub(super) fn help(session: &Session, run: &Run, story: &Story) -> Option<Help> {
@@ -52,30 +27,6 @@ pub(super) fn help(session: &Session, run: &Run, story: &Story) -> Option<Help> 
     };
     let who = [("who", run.name_of(story.of).into())];
     Some(Help { label: text(session.page.lang, id, &who), msg: Msg::Act(action) })
-}
-
-/// A master, and what it says to the candidate.
-#[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
-pub struct Voter {
-    /// Its name.
-    pub name: String,
-    /// What it says.
-    pub says: String,
-    /// The same as a symbol.
-    pub vote: Vote,
-}
-
-/// What a master says to a candidate.
-#[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize, Deserialize)]
-pub enum Vote {
-    /// The question is on its way.
-    Asked,
-    /// It says yes.
-    Yes,
-    /// It does not vote.
-    No,
-    /// It cannot.
-    Away,
 }
 
 /// How far a story has come at the cursor.

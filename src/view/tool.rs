@@ -5,6 +5,8 @@
 //! shorter one stands below, for a finger knows no tip; what one of them does moves none of them. In a window
 //! that has no room for one it is left out, the cut last: its key and the nodes' cards still do it.
 
+pub use slotlab_seam::view::tool::{Tool, ToolSign};
+
 use super::curve::Point;
 use super::labels::Area;
 use super::width::{Typeface, width};
@@ -12,39 +14,6 @@ use crate::say::word;
 use crate::session::Msg;
 use crate::session::partition::PartitionMsg;
 use crate::view::scene::Scene;
-use serde::{Deserialize, Serialize};
-
-/// A button.
-#[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
-pub struct Tool {
-    /// Its sign.
-    pub sign: ToolSign,
-    /// Its word.
-    pub text: String,
-    /// Whether that stands below its sign.
-    pub below: bool,
-    /// Its name, which has its word in it.
-    pub says: String,
-    /// Whether it is on, if it is a switch.
-    pub on: Option<bool>,
-    /// What it does.
-    pub msg: Msg,
-    /// What it takes, in pixels of the stage.
-    pub area: Area,
-}
-
-/// What a button is for.
-#[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize, Deserialize)]
-pub enum ToolSign {
-    /// A fresh node.
-    Add,
-    /// An application that keeps writing.
-    Write,
-    /// A cut through the network.
-    Cut,
-    /// The way back from one.
-    Heal,
-}
 
 /// As large as a finger, in pixels.
 const SIDE: f64 = 44.0;

@@ -1,25 +1,11 @@
 //! The top bar: the state of the cluster.
 
+pub use slotlab_seam::view::top::Top;
+
 use super::state::{self, PillState};
 use crate::say::word;
 use crate::session::Session;
 use crate::session::page::ConsoleTab;
-use crate::words::token::{self, Token};
-use serde::{Deserialize, Serialize};
-
-/// The top bar.
-#[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
-pub struct Top {
-    /// `pill`, `pill idle`, `pill down`, `pill warn`.
-    #[serde(with = "token")]
-    pub tone: Token,
-    /// `Cluster ok`
-    pub state: String,
-    /// `5461 slots`
-    pub detail: String,
-    /// Whether the log is open.
-    pub log: bool,
-}
 
 /// The top bar of a session.
 pub fn draw(session: &Session) -> Top {

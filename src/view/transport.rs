@@ -1,33 +1,17 @@
 //! The buttons of time, the clock, and what stands below it: how time passes.
 
+pub use slotlab_seam::view::transport::{Transport, speed};
+
 use super::clock;
-use crate::say::{Lang, text, word};
+use crate::say::{text, word};
 use crate::session::Session;
 use crate::session::run::Run;
 use crate::session::speed::{LADDER, Tempo};
 use crate::words::Millis;
-use serde::{Deserialize, Serialize};
-
-/// The buttons and the speed.
-#[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize, Deserialize)]
-pub struct Transport {
-    /// Whether time runs.
-    pub playing: bool,
-    /// How fast.
-    pub tempo: Tempo,
-}
 
 /// What a session has of them.
 pub fn draw(session: &Session) -> Transport {
     Transport { playing: session.playback.playing, tempo: session.playback.tempo }
-}
-
-/// A speed as people write it: `Auto`, `0.001×`.
-pub fn speed(lang: Lang, tempo: Tempo) -> String {
-    match tempo {
-        Tempo::Auto => word(lang, "speed-auto"),
-        Tempo::Fixed(rung) => LADDER[rung].text(),
-    }
 }
 
 /// The clock, and how time passes: `40,000× slower`.

@@ -1,5 +1,7 @@
 //! What can be taken back and done again: the top bar's button, and what is said right after.
 
+pub use slotlab_seam::view::undo::{Toast, Undo};
+
 use super::sentence;
 use crate::say::{Arg, Lang, text, word};
 use crate::session::deed::Deed;
@@ -9,33 +11,6 @@ use crate::session::undo::UndoToast;
 use crate::session::weight::{Weight, weight};
 use crate::session::{Msg, Session};
 use crate::sim::{Action, Entry, What};
-use crate::words::token::{self, Token};
-use serde::{Deserialize, Serialize};
-
-/// Undo and redo.
-#[derive(Clone, PartialEq, Debug, Default, Serialize, Deserialize)]
-pub struct Undo {
-    /// What undo would take back: `You killed 7001.`; None if there is nothing.
-    pub undo: Option<String>,
-    /// What redo would do again.
-    pub redo: Option<String>,
-    /// What is said of the last deed, until the learner does something else.
-    pub toast: Option<Toast>,
-}
-
-/// A sentence with a button.
-#[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
-pub struct Toast {
-    /// `You killed 7001.`
-    pub says: String,
-    /// `Undo`; empty if there is no button.
-    pub button: String,
-    /// `Ctrl Z`
-    #[serde(with = "token")]
-    pub keys: Token,
-    /// What the button does.
-    pub msg: Msg,
-}
 
 /// Undo and redo of a session.
 pub fn draw(session: &Session) -> Undo {

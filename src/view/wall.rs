@@ -3,10 +3,12 @@
 //! Every rule that exists is drawn, whoever made it. A wall runs as far from both sides as it can, so it
 //! crosses no node; it says which way is open.
 
+pub use slotlab_seam::view::wall::{Arrow, Wall};
+
 use super::contour;
 use super::curve::Point;
 use super::fence::Fence;
-use super::labels::{Anchor, Label, LabelLayout, LabelLine, LabelSpot, LabelWords};
+use super::labels::{Anchor, LabelLayout, LabelLine, LabelSpot, LabelWords};
 use super::place::Seat;
 use super::width::Typeface;
 use crate::say::{Arg, text, word};
@@ -14,43 +16,6 @@ use crate::shapes::spec::ContainerIx;
 use crate::sim::{Place, Rule};
 use crate::view::cuts::{WallKind, harm};
 use crate::view::scene::Scene;
-use crate::words::token::{self, Token};
-use serde::{Deserialize, Serialize};
-
-/// A drawn rule.
-#[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
-pub struct Wall {
-    /// The line.
-    pub path: String,
-    /// The same, point by point; none between two nodes, whom nothing parts from the others.
-    pub lines: Vec<Vec<Point>>,
-    /// `wall stops`, `wall slows`
-    #[serde(with = "token")]
-    pub class: Token,
-    /// Crosses between two nodes, and arrows that are stopped.
-    pub crosses: Vec<Point>,
-    /// Arrows: across the wall where a way is open, up to it where none is.
-    pub arrows: Vec<Arrow>,
-    /// The nodes around which it goes closely, and how far from their middles it ends, in pixels.
-    pub rounds: Vec<(Point, f64)>,
-    /// Its words.
-    pub labels: Vec<Label>,
-    /// What it says of itself.
-    pub says: String,
-    /// Where that stands: the upper middle of its tip.
-    pub tip_at: (f64, f64),
-}
-
-/// A way at a wall.
-#[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
-pub struct Arrow {
-    /// Its line.
-    pub path: String,
-    /// Where its head is, and how it is turned.
-    pub head: String,
-    /// Whether it gets through.
-    pub open: bool,
-}
 
 /// What lies between one side and all others.
 struct Parting {

@@ -249,6 +249,7 @@ fn draw_with(
         client: &client::draw(size, &layout, "redis-cli"),
         lang,
     })
+    .0
 }
 
 fn keys() -> Vec<(String, u16)> {
@@ -416,7 +417,7 @@ fn what_packets_say_covers_nothing_in_any_chapter_of_a_failover() {
         for size in SIZES {
             session.page.stage = size;
             let view = view::of(&session);
-            let packets = moment::draw(&session, &view.stage, &view.timeline).packets;
+            let packets = moment::draw(&session, &view).packets;
             let mut stage = view.stage;
             let mut keys = Vec::new();
             for said in packets.said {

@@ -237,8 +237,8 @@ fn packets_cross_the_wall_once_or_not_at_all() {
                 session.update(Msg::Pick(servers[nth]));
             }
             session.update(Msg::Partition(PartitionMsg::Cut));
-            let stage = view::of(&session).stage;
-            let (center, walls, desk) = (stage.ring.center, &stage.walls, &stage.desk);
+            let view::View { stage, taken, .. } = view::of(&session);
+            let (center, walls, desk) = (stage.ring.center, &stage.walls, &taken);
             let ground = Ground { center, walls, desk };
             let pairs = (0..6).flat_map(|one| (0..6).map(move |other| (one, other)));
             for (one, other) in pairs.filter(|(one, other)| one != other) {

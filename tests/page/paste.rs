@@ -3,7 +3,6 @@
 use slotlab::compose::Files;
 use slotlab::say::Lang;
 use slotlab::session::lab::Change;
-use slotlab::session::open::is_cluster;
 use slotlab::session::page::{Dialog, Page};
 use slotlab::session::paste::PasteMsg;
 use slotlab::session::wish::Kept;
@@ -61,6 +60,8 @@ fn a_cluster_is_offered_wherever_it_is_pasted_or_dropped() {
     };
     let says = Some("CLUSTER NODES: 노드 6개, 마스터 3개. 이동 중인 슬롯 1개(5460).".to_owned());
     assert_eq!(open(Msg::Paste(recorded("nodes.txt"))), says);
+    let in_prompt = |text: &str| Msg::PasteInPrompt { text: text.into(), before: String::new() };
+    assert_eq!(open(in_prompt(&recorded("nodes.txt"))), says);
     let file = Files::new().with("nodes.conf", recorded("nodes.conf"));
     assert_eq!(open(Msg::Files(Change::Take(file))), says);
     for text in [
@@ -68,7 +69,7 @@ fn a_cluster_is_offered_wherever_it_is_pasted_or_dropped() {
         "zadd scores 0 10 alice 7001 11 20 bob 7002 21 30 carol 7003 31 40 dave 7004",
         "redis-cli --cluster create 127.0.0.1:7001 127.0.0.1:7002 127.0.0.1:7003 --cluster-replicas 1",
     ] {
-        assert!(!is_cluster(text), "{text}");
+        assert_eq!(open(in_prompt(text)), None);
         assert_eq!(open(Msg::Paste(text.into())), None);
     }
 }

@@ -1,6 +1,7 @@
 //! Page and engine as two programs: everything here crosses as bytes, as it does in a browser.
 
-use slotlab::seam::{Backstage, Cadence, Down, Gauges, Hello, Up, pack, unpack};
+use slotlab::backstage::{Backstage, Gauges};
+use slotlab::seam::{Cadence, Down, Hello, Up, pack, unpack};
 use slotlab::session::page::{Dialog, Panel};
 use slotlab::session::wish::{Kept, Wish};
 use slotlab::session::{Msg, Notice};
@@ -31,7 +32,7 @@ fn the_page_has_the_view_of_the_session_after_every_act() {
             }
         };
     }
-    let follow = slotlab::with_parts!(follow);
+    let follow = slotlab::seam::with_parts!(follow);
     let (mut engine, _) = start(Kept::default());
     let mut seen = view::of(engine.session());
     let first = seen.stage.discs[0].ix;
@@ -49,7 +50,7 @@ fn the_page_has_the_view_of_the_session_after_every_act() {
         follow(&mut seen, tell(&mut engine, &down));
         let truth = view::of(engine.session());
         // What words have to avoid stays with the engine.
-        seen.stage.desk = truth.stage.desk.clone();
+        seen.taken = truth.taken.clone();
         assert_eq!(seen, truth, "after {down:?}");
     }
 }

@@ -117,7 +117,7 @@ fn a_click_on_the_votes_leads_to_where_they_are_seen_on_their_way() {
     let title = view.card.as_ref().expect("it was not closed").title.clone();
     assert!(title.ends_with(" votes for 7004"), "{title}");
     assert!(view.caption.text.ends_with(" votes for 7004"), "{}", view.caption.text);
-    let moment = view::moment::draw(&session, &view.stage, &view.timeline);
+    let moment = view::moment::draw(&session, &view);
     let says = moment.packets.flights.iter().map(|flight| flight.title.as_str());
     let votes = says.filter(|title| title.starts_with("AUTH_ACK")).count();
     assert!(0 < votes, "no vote is in the air");

@@ -7,9 +7,9 @@ use crate::screen::{Screen, ScreenRefs};
 use crate::traffic::Painter;
 use crate::wire::EngineLink;
 use crate::{browser, carry, keyboard};
-use slotlab::seam::{Down, Farewell, Hello, Up};
-use slotlab::session::Msg;
-use slotlab::session::wish::{Kept, Wish};
+use slotlab_seam::msg::Msg;
+use slotlab_seam::wish::{Kept, Wish};
+use slotlab_seam::{Down, Farewell, Hello, Up};
 use yew::prelude::*;
 
 /// The page.

@@ -4,10 +4,10 @@ use crate::dialog::DialogFrame;
 use crate::focus::use_focus;
 use crate::icon::{Icon, IconView};
 use crate::input;
-use slotlab::say::{Lang, word};
-use slotlab::session::Msg;
-use slotlab::session::class::author::{DraftCheck, Draw};
-use slotlab::view::author::AuthorView;
+use slotlab_seam::msg::Msg;
+use slotlab_seam::msg::author::{DraftCheck, Draw};
+use slotlab_seam::say::{Lang, word};
+use slotlab_seam::view::author::AuthorView;
 use web_sys::HtmlTextAreaElement;
 use yew::prelude::*;
 

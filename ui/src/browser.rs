@@ -5,14 +5,14 @@
 
 use crate::carry;
 use js_sys::{Function, Reflect};
-use slotlab::say::{Lang, word};
-use slotlab::session::Msg;
-use slotlab::session::article::Article;
-use slotlab::session::console::HEIGHT;
-use slotlab::session::page::{Page, Theme};
-use slotlab::session::wish::{Kept, Wish};
-use slotlab::view::curve::Point;
-use slotlab::words::order::Gather;
+use slotlab_seam::article::Article;
+use slotlab_seam::msg::Msg;
+use slotlab_seam::msg::console::HEIGHT;
+use slotlab_seam::page::{Page, Theme};
+use slotlab_seam::say::{Lang, word};
+use slotlab_seam::view::curve::Point;
+use slotlab_seam::wish::{Kept, Wish};
+use slotlab_seam::words::order::Gather;
 use std::collections::BTreeMap;
 use wasm_bindgen::JsCast;
 use web_sys::{Document, Element, HtmlElement, Storage, StorageEvent, Window};

@@ -7,14 +7,14 @@ use crate::shared::Shared;
 use crate::telling::TellingView;
 use crate::term::RichText;
 use present::CountedView;
-use slotlab::say::{Lang, word};
-use slotlab::session::Msg;
-use slotlab::session::class::ClassMsg;
-use slotlab::view::class::{
+use slotlab_seam::msg::Msg;
+use slotlab_seam::msg::class::ClassMsg;
+use slotlab_seam::say::{Lang, word};
+use slotlab_seam::view::class::{
     Button, CheckView, ClassView, Hint, MomentLink, PartMark, PieceView, TaskView,
 };
-use slotlab::view::rich::Rich;
-use slotlab::view::telling::Telling;
+use slotlab_seam::view::rich::Rich;
+use slotlab_seam::view::telling::Telling;
 use yew::prelude::*;
 
 /// Properties of [`ClassPanel`].

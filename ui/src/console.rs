@@ -10,11 +10,11 @@ use crate::lines::{Lines, keys, to_last};
 use crate::prompt::Prompt;
 use crate::shared::Shared;
 use crate::splitter::Splitter;
-use slotlab::say::{Lang, word};
-use slotlab::session::Msg;
-use slotlab::session::page::{ConsoleTab, Panel};
-use slotlab::shapes::spec::ContainerIx;
-use slotlab::view::console::Console;
+use slotlab_seam::msg::Msg;
+use slotlab_seam::page::{ConsoleTab, Panel};
+use slotlab_seam::say::{Lang, word};
+use slotlab_seam::shapes::spec::ContainerIx;
+use slotlab_seam::view::console::Console;
 use web_sys::HtmlElement;
 use yew::prelude::*;
 

@@ -2,8 +2,8 @@
 
 use crate::focus::keep_inside;
 use crate::icon::{Icon, IconView};
-use slotlab::say::{Lang, word};
-use slotlab::session::Msg;
+use slotlab_seam::msg::Msg;
+use slotlab_seam::say::{Lang, word};
 use yew::prelude::*;
 
 /// Properties of [`DialogFrame`].

@@ -3,9 +3,9 @@
 use crate::focus::step_among;
 use crate::pointed::{Pointed, Pointing, TipTrigger};
 use crate::term::has_moved;
-use slotlab::session::Msg;
-use slotlab::view::disc::{Disc, DiscMark};
-use slotlab::view::width::{Typeface, width};
+use slotlab_seam::msg::Msg;
+use slotlab_seam::view::disc::{Disc, DiscMark};
+use slotlab_seam::view::width::{Typeface, width};
 use web_sys::{KeyboardEvent, PointerEvent};
 use yew::prelude::*;
 

@@ -2,10 +2,9 @@
 
 use crate::port::ArticlePort;
 use crate::{browser, carry};
-use slotlab::seam::Up;
-use slotlab::session::Msg;
-use slotlab::session::shelf::ShelfMsg;
-use slotlab::session::spot::LabId;
+use slotlab_seam::Up;
+use slotlab_seam::msg::Msg;
+use slotlab_seam::msg::shelf::{LabId, ShelfMsg};
 use wasm_bindgen::JsCast;
 use wasm_bindgen::closure::Closure;
 use web_sys::{DragEvent, Element, Event, KeyboardEvent, ResizeObserver};

@@ -3,10 +3,10 @@
 use crate::dialog::DialogFrame;
 use crate::focus::use_focus;
 use crate::icon::{Icon, IconView};
-use slotlab::say::{Lang, word};
-use slotlab::session::Msg;
-use slotlab::session::class::ClassMsg;
-use slotlab::view::exercise::{HandInView, HandedTask, Offer};
+use slotlab_seam::msg::Msg;
+use slotlab_seam::msg::class::ClassMsg;
+use slotlab_seam::say::{Lang, word};
+use slotlab_seam::view::exercise::{HandInView, HandedTask, Offer};
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 

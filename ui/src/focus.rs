@@ -2,7 +2,7 @@
 //! that closes.
 
 use crate::browser;
-use slotlab::session::wish::Wish;
+use slotlab_seam::wish::Wish;
 use wasm_bindgen::JsCast;
 use web_sys::{Element, FocusEvent, HtmlElement, KeyboardEvent, Node};
 use yew::prelude::*;

@@ -9,11 +9,11 @@ use crate::keyboard::TABLE;
 use crate::legend::Legend;
 use crate::shared::Shared;
 use crate::term::Term;
-use slotlab::say::{Lang, word};
-use slotlab::session::Msg;
-use slotlab::session::page::Dialog;
-use slotlab::view::help::HelpButton;
-use slotlab::view::terms;
+use slotlab_seam::msg::Msg;
+use slotlab_seam::page::Dialog;
+use slotlab_seam::say::{Lang, word};
+use slotlab_seam::view::help::HelpButton;
+use slotlab_seam::view::terms;
 use yew::prelude::*;
 
 /// Properties of [`Help`].

@@ -6,11 +6,11 @@ use crate::icon::{Icon, IconView};
 use crate::keys::KeysTab;
 use crate::shared::Shared;
 use crate::term::RichText;
-use slotlab::say::{Lang, word};
-use slotlab::session::Msg;
-use slotlab::session::page::{InspectorTab, Panel};
-use slotlab::view::disc::Disc;
-use slotlab::view::inspector::{BeliefRow, Inspector, ServerChoice, TabView};
+use slotlab_seam::msg::Msg;
+use slotlab_seam::page::{InspectorTab, Panel};
+use slotlab_seam::say::{Lang, word};
+use slotlab_seam::view::disc::Disc;
+use slotlab_seam::view::inspector::{BeliefRow, Inspector, ServerChoice, TabView};
 use yew::prelude::*;
 
 /// Properties of [`InspectorView`].

@@ -3,9 +3,9 @@
 //! Single letters work only while no text field has the focus. Absent: what a key does now (`view::keymap`).
 
 use crate::browser;
-use slotlab::seam::Down;
-use slotlab::session::Msg;
-use slotlab::view::keymap::Keymap;
+use slotlab_seam::Down;
+use slotlab_seam::msg::Msg;
+use slotlab_seam::view::keymap::Keymap;
 use web_sys::KeyboardEvent;
 
 /// What the help shows: keys, and what they do.

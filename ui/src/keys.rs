@@ -1,10 +1,10 @@
 //! The tab of keys: a form that says where a key goes before it is sent, the list, and a value.
 
 use crate::input::value;
-use slotlab::say::{Lang, word};
-use slotlab::session::Msg;
-use slotlab::session::keys::KeysMsg;
-use slotlab::view::keys::{FormView, KeyRow, KeysListing, ValueView};
+use slotlab_seam::msg::Msg;
+use slotlab_seam::msg::keys::KeysMsg;
+use slotlab_seam::say::{Lang, word};
+use slotlab_seam::view::keys::{FormView, KeyRow, KeysListing, ValueView};
 use yew::prelude::*;
 
 /// Properties of [`KeysTab`].

@@ -3,10 +3,9 @@
 use crate::shared::Shared;
 use crate::symbol::symbol;
 use crate::writes;
-use slotlab::session::Msg;
-use slotlab::view::timeline::TimelineView;
-use slotlab::view::timeline::lanes::{OtherLane, THIS_RUN};
-use slotlab::view::timeline::marks::{Lack, TrackMark, Window};
+use slotlab_seam::msg::Msg;
+use slotlab_seam::view::lanes::{OtherLane, THIS_RUN};
+use slotlab_seam::view::timeline::{Lack, TimelineView, TrackMark, Window};
 use web_sys::PointerEvent;
 use yew::prelude::*;
 

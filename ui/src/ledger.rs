@@ -3,10 +3,11 @@
 use crate::dialog::DialogFrame;
 use crate::focus::use_focus;
 use crate::{input, wire};
-use slotlab::say::{Lang, word};
-use slotlab::session::Msg;
-use slotlab::session::page::LedgerFilter;
-use slotlab::view::ledger::{self, ClaimArea, StateFilter};
+use slotlab_seam::msg::Msg;
+use slotlab_seam::page::LedgerFilter;
+use slotlab_seam::say::{Lang, word};
+use slotlab_seam::view::ledger;
+use slotlab_seam::view::ledger::{ClaimArea, StateFilter};
 use yew::prelude::*;
 
 /// Properties of [`Ledger`].

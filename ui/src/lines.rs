@@ -2,9 +2,9 @@
 
 use crate::shared::Shared;
 use crate::term::RichText;
-use slotlab::session::Msg;
-use slotlab::view::console::{Console, ConsoleLine, InkSpan};
-use slotlab::view::rich::Rich;
+use slotlab_seam::msg::Msg;
+use slotlab_seam::view::console::{Console, ConsoleLine, InkSpan};
+use slotlab_seam::view::rich::Rich;
 use wasm_bindgen::JsCast;
 use web_sys::HtmlElement;
 use yew::prelude::*;

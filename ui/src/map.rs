@@ -5,12 +5,11 @@ use crate::dialog::DialogFrame;
 use crate::focus::use_start;
 use crate::icon::{Icon, IconView};
 use crate::input;
-use slotlab::say::{Lang, word};
-use slotlab::session::Msg;
-use slotlab::session::class::ClassMsg;
-use slotlab::session::drill;
-use slotlab::session::page::Dialog;
-use slotlab::view::map::{LessonCard, LessonStatus, Map, MapChapter};
+use slotlab_seam::msg::class::ClassMsg;
+use slotlab_seam::msg::{Msg, drill};
+use slotlab_seam::page::Dialog;
+use slotlab_seam::say::{Lang, word};
+use slotlab_seam::view::map::{LessonCard, LessonStatus, Map, MapChapter};
 use yew::prelude::*;
 
 /// Properties of [`MapView`].

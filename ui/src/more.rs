@@ -3,9 +3,9 @@
 use crate::dialog::DialogFrame;
 use crate::focus::use_focus;
 use crate::icon::{Icon, IconView};
-use slotlab::say::{Lang, word};
-use slotlab::session::Msg;
-use slotlab::session::page::{ConsoleTab, Dialog, Panel, Theme};
+use slotlab_seam::msg::Msg;
+use slotlab_seam::page::{ConsoleTab, Dialog, Panel, Theme};
+use slotlab_seam::say::{Lang, word};
 use yew::prelude::*;
 
 /// Properties of [`More`].

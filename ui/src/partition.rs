@@ -2,12 +2,12 @@
 
 use crate::browser;
 use crate::shared::Shared;
-use slotlab::session::Msg;
-use slotlab::session::partition::PartitionMsg;
-use slotlab::view::curve::Point;
-use slotlab::view::partition::{Choice, PartitionNote};
-use slotlab::view::stage::Stage;
-use slotlab::view::stroke::behind;
+use slotlab_seam::msg::Msg;
+use slotlab_seam::msg::partition::PartitionMsg;
+use slotlab_seam::view::curve::Point;
+use slotlab_seam::view::partition::{Choice, PartitionNote};
+use slotlab_seam::view::stage::Stage;
+use slotlab_seam::view::stroke::behind;
 use std::fmt::Write;
 use web_sys::{Element, PointerEvent};
 use yew::prelude::*;

@@ -1,8 +1,7 @@
 //! The view in parts, each shared and kept until the engine sends another.
 
 use crate::shared::Shared;
-use slotlab::seam::Changes;
-use slotlab::view;
+use slotlab_seam::{Changes, view};
 
 macro_rules! parts {
     ($($($name:ident: $part:ty),*);*) => {
@@ -25,4 +24,4 @@ macro_rules! parts {
     };
 }
 
-slotlab::with_parts!(parts);
+slotlab_seam::with_parts!(parts);

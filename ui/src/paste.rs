@@ -3,10 +3,10 @@
 use crate::choose::ChooseFiles;
 use crate::dialog::DialogFrame;
 use crate::focus::use_focus;
-use slotlab::say::{Lang, word};
-use slotlab::session::Msg;
-use slotlab::session::paste::PasteMsg;
-use slotlab::view::paste::Paste;
+use slotlab_seam::msg::Msg;
+use slotlab_seam::msg::paste::PasteMsg;
+use slotlab_seam::say::{Lang, word};
+use slotlab_seam::view::paste::Paste;
 use web_sys::HtmlTextAreaElement;
 use yew::prelude::*;
 

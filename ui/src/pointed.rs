@@ -3,9 +3,9 @@
 use crate::focus::step_among;
 use crate::term::has_moved;
 use crate::tip::Tip;
-use slotlab::shapes::spec::ContainerIx;
-use slotlab::view::packets::Packets;
-use slotlab::view::stage::Stage;
+use slotlab_seam::shapes::spec::ContainerIx;
+use slotlab_seam::view::packets::Packets;
+use slotlab_seam::view::stage::Stage;
 use yew::prelude::*;
 
 /// What the pointer or the focus is on; numbers are places in the stage's lists.

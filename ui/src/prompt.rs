@@ -9,13 +9,12 @@ use crate::icon::{Icon, IconView};
 use crate::input::value;
 use crate::lines::text;
 use crate::shared::Shared;
-use slotlab::say::{Lang, word};
-use slotlab::session::Msg;
-use slotlab::session::console::Press;
-use slotlab::session::open::is_cluster;
-use slotlab::session::page::{ConsoleTab, Panel};
-use slotlab::session::typing::edit;
-use slotlab::view::console::{Console, Entering, WayOn};
+use gloo_timers::callback::Timeout;
+use slotlab_seam::msg::Msg;
+use slotlab_seam::msg::console::{Press, edit};
+use slotlab_seam::page::{ConsoleTab, Panel};
+use slotlab_seam::say::{Lang, word};
+use slotlab_seam::view::console::{Console, Entering, WayOn};
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
@@ -113,13 +112,15 @@ fn Field(PromptProps { console, lang, on_msg }: &PromptProps) -> Html {
         }
     });
     let typed = on_msg.reform(|event: InputEvent| Msg::Input(value(&event)));
-    // A field of one line would lose the ends of lines of what CLUSTER NODES printed.
+    // A field of one line loses the ends of lines of what CLUSTER NODES printed. The engine can tell such a text
+    // from a command, and is asked when the field has it.
     let paste = {
         let on_msg = on_msg.clone();
         Callback::from(move |event: Event| {
-            if let Some(text) = carry::pasted(&event).filter(|text| is_cluster(text)) {
-                event.prevent_default();
-                on_msg.emit(Msg::Paste(text));
+            let field = event.target_dyn_into::<HtmlInputElement>();
+            if let Some((text, field)) = carry::pasted(&event).zip(field) {
+                let (on_msg, before) = (on_msg.clone(), field.value());
+                Timeout::new(0, move || on_msg.emit(Msg::PasteInPrompt { text, before })).forget();
             }
         })
     };

@@ -5,12 +5,12 @@ use crate::files::{FileTabs, FileTools, mark};
 use crate::focus::use_cover;
 use crate::icon::{Icon, IconView};
 use crate::shared::Shared;
-use slotlab::say::{Lang, word};
-use slotlab::session::Msg;
-use slotlab::session::lab::Change;
-use slotlab::session::page::{Dialog, Panel};
-use slotlab::view::rail::{Rail, RemarkView};
-use slotlab::view::share::GuestCard;
+use slotlab_seam::msg::Msg;
+use slotlab_seam::msg::lab::Change;
+use slotlab_seam::page::{Dialog, Panel};
+use slotlab_seam::say::{Lang, word};
+use slotlab_seam::view::rail::{Rail, RemarkView};
+use slotlab_seam::view::share::GuestCard;
 use std::cell::Cell;
 use yew::prelude::*;
 

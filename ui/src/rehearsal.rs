@@ -8,9 +8,9 @@ use crate::screen::{self, ScreenProps};
 use crate::shared::Shared;
 use crate::wire;
 use gloo_timers::callback::Timeout;
-use slotlab::say::Lang;
-use slotlab::seam::{Up, unpack};
-use slotlab::view::outline::Outline;
+use slotlab_seam::say::Lang;
+use slotlab_seam::view::outline::Outline;
+use slotlab_seam::{Up, unpack};
 use yew::html::ChildrenProps;
 use yew::prelude::*;
 

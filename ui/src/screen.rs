@@ -26,10 +26,10 @@ use crate::term::{self, Glossary};
 use crate::timeline::TimelineRow;
 use crate::toast::ToastView;
 use crate::top::TopBar;
-use slotlab::say::word;
-use slotlab::session::Msg;
-use slotlab::session::page::{Dialog, Panel, Panels};
-use slotlab::view::outline::Outline;
+use slotlab_seam::msg::Msg;
+use slotlab_seam::page::{Dialog, Panel, Panels};
+use slotlab_seam::say::word;
+use slotlab_seam::view::outline::Outline;
 use yew::prelude::*;
 
 /// The elements that are measured or painted on.

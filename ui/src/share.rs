@@ -4,11 +4,11 @@ use crate::carry;
 use crate::choose::ChooseFiles;
 use crate::dialog::DialogFrame;
 use crate::focus::use_focus;
-use slotlab::say::{Lang, word};
-use slotlab::session::Msg;
-use slotlab::session::class::author::Draw;
-use slotlab::session::page::Dialog;
-use slotlab::view::share::Share;
+use slotlab_seam::msg::Msg;
+use slotlab_seam::msg::author::Draw;
+use slotlab_seam::page::Dialog;
+use slotlab_seam::say::{Lang, word};
+use slotlab_seam::view::share::Share;
 use web_sys::{HtmlInputElement, HtmlTextAreaElement};
 use yew::prelude::*;
 

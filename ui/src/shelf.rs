@@ -9,11 +9,11 @@ use crate::icon::{Icon, IconView};
 use crate::name_field::NameField;
 use crate::shared::Shared;
 use gloo_timers::callback::Timeout;
-use slotlab::say::{Lang, text, word};
-use slotlab::session::Msg;
-use slotlab::session::page::Dialog;
-use slotlab::session::shelf::ShelfMsg;
-use slotlab::view::shelf::{LabListing, Mine, Ready, ShelfMenu};
+use slotlab_seam::msg::Msg;
+use slotlab_seam::msg::shelf::ShelfMsg;
+use slotlab_seam::page::Dialog;
+use slotlab_seam::say::{Lang, text, word};
+use slotlab_seam::view::shelf::{LabListing, Mine, Ready, ShelfMenu};
 use yew::prelude::*;
 
 /// Properties of [`LabButton`].

@@ -1,10 +1,10 @@
 //! The speed, chosen from a list.
 
 use crate::picker::{Picker, PickerItem};
-use slotlab::say::{Lang, text, word};
-use slotlab::session::Msg;
-use slotlab::session::speed::Tempo;
-use slotlab::view::transport;
+use slotlab_seam::msg::Msg;
+use slotlab_seam::msg::speed::Tempo;
+use slotlab_seam::say::{Lang, text, word};
+use slotlab_seam::view::transport;
 use yew::prelude::*;
 
 /// Properties of [`SpeedMenu`].

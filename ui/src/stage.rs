@@ -9,15 +9,15 @@ use crate::partition::LineLayer;
 use crate::pointed::{Explained, Pointed, Pointing, use_tip};
 use crate::shared::Shared;
 use crate::tools::StageTool;
-use slotlab::say::Lang;
-use slotlab::session::Msg;
-use slotlab::view::client::ClientSign;
-use slotlab::view::packets::Packets;
-use slotlab::view::rails::{ReplicationRail, Stem};
-use slotlab::view::ring::{Arc, ArcService, Curved, KeyTick};
-use slotlab::view::stage::Stage;
-use slotlab::view::stage::hand::Grip;
-use slotlab::view::wall::Wall;
+use slotlab_seam::msg::Msg;
+use slotlab_seam::say::Lang;
+use slotlab_seam::view::client::ClientSign;
+use slotlab_seam::view::hand::Grip;
+use slotlab_seam::view::packets::Packets;
+use slotlab_seam::view::rails::{ReplicationRail, Stem};
+use slotlab_seam::view::ring::{Arc, ArcService, Curved, KeyTick};
+use slotlab_seam::view::stage::Stage;
+use slotlab_seam::view::wall::Wall;
 use yew::prelude::*;
 
 /// Properties of [`StageView`].

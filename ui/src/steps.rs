@@ -3,10 +3,10 @@
 use crate::browser;
 use crate::icon::{Icon, IconView};
 use crate::term::RichText;
-use slotlab::say::{Lang, word};
-use slotlab::session::Msg;
-use slotlab::session::page::Dialog;
-use slotlab::view::steps::{Step, StepButton, StepStatus, StepsView};
+use slotlab_seam::msg::Msg;
+use slotlab_seam::page::Dialog;
+use slotlab_seam::say::{Lang, word};
+use slotlab_seam::view::steps::{Step, StepButton, StepStatus, StepsView};
 use yew::prelude::*;
 
 /// Properties of [`StepsList`].

@@ -2,12 +2,11 @@
 
 use crate::icon::{Icon, IconView};
 use crate::shared::Shared;
-use slotlab::say::{Lang, word};
-use slotlab::session::Msg;
-use slotlab::story::tell::StoryPiece;
-use slotlab::view::story_card::{Besides, FigureRow, StoryCard};
-use slotlab::view::telling::Help;
-use slotlab::words::Time;
+use slotlab_seam::msg::Msg;
+use slotlab_seam::say::{Lang, StoryPiece, word};
+use slotlab_seam::view::story_card::{Besides, FigureRow, StoryCard};
+use slotlab_seam::view::telling::Help;
+use slotlab_seam::words::Time;
 use yew::prelude::*;
 
 /// Properties of [`StoryCardView`].

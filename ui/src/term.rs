@@ -8,11 +8,12 @@
 use crate::shared::Shared;
 use crate::term_card::TermCardView;
 use gloo_timers::callback::Timeout;
-use slotlab::say::Lang;
-use slotlab::session::Msg;
-use slotlab::session::page::Asked;
-use slotlab::view::rich::{Rich, RichPiece};
-use slotlab::view::terms::{self, TermCard};
+use slotlab_seam::msg::Msg;
+use slotlab_seam::page::Asked;
+use slotlab_seam::say::Lang;
+use slotlab_seam::view::rich::{Rich, RichPiece};
+use slotlab_seam::view::terms;
+use slotlab_seam::view::terms::TermCard;
 use std::cell::RefCell;
 use std::rc::Rc;
 use std::sync::atomic::{AtomicU32, AtomicU64, Ordering};

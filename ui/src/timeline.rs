@@ -10,13 +10,12 @@ use crate::speed::SpeedMenu;
 use crate::track::Track;
 use crate::transport::{Clock, Transport};
 use crate::writes::WritesLegend;
-use slotlab::say::Lang;
-use slotlab::say::word;
-use slotlab::session::Msg;
-use slotlab::session::lens::Zoom;
-use slotlab::view::moment::Moment;
-use slotlab::view::timeline::TimelineView;
-use slotlab::view::transport;
+use slotlab_seam::msg::Msg;
+use slotlab_seam::msg::lens::Zoom;
+use slotlab_seam::say::{Lang, word};
+use slotlab_seam::view::moment::Moment;
+use slotlab_seam::view::timeline::TimelineView;
+use slotlab_seam::view::transport;
 use yew::prelude::*;
 
 /// Properties of [`TimelineRow`].

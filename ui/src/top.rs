@@ -5,13 +5,13 @@ use crate::more::{Languages, theme_switch};
 use crate::shared::Shared;
 use crate::shelf::LabButton;
 use crate::toast::UndoButton;
-use slotlab::say::{Lang, word};
-use slotlab::session::Msg;
-use slotlab::session::class::ClassMsg;
-use slotlab::session::page::{ConsoleTab, Dialog, Panel, Panels, Theme};
-use slotlab::view::shelf::ShelfMenu;
-use slotlab::view::top::Top;
-use slotlab::view::undo::Undo;
+use slotlab_seam::msg::Msg;
+use slotlab_seam::msg::class::ClassMsg;
+use slotlab_seam::page::{ConsoleTab, Dialog, Panel, Panels, Theme};
+use slotlab_seam::say::{Lang, word};
+use slotlab_seam::view::shelf::ShelfMenu;
+use slotlab_seam::view::top::Top;
+use slotlab_seam::view::undo::Undo;
 use yew::prelude::*;
 
 /// Properties of [`TopBar`].

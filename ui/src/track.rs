@@ -5,11 +5,11 @@
 use crate::input::sometimes;
 use crate::lanes::LaneView;
 use crate::shared::Shared;
-use slotlab::say::{Lang, word};
-use slotlab::session::Msg;
-use slotlab::session::lens::Zoom;
-use slotlab::view::timeline::TimelineView;
-use slotlab::view::timeline::lanes::THIS_RUN;
+use slotlab_seam::msg::Msg;
+use slotlab_seam::msg::lens::Zoom;
+use slotlab_seam::say::{Lang, word};
+use slotlab_seam::view::lanes::THIS_RUN;
+use slotlab_seam::view::timeline::TimelineView;
 use std::collections::BTreeMap;
 use wasm_bindgen::JsCast;
 use wasm_bindgen::closure::Closure;

@@ -4,8 +4,8 @@
 //! answer never puts an older text into a field; keys that follow an act wait for what it brings (`www/ahead.js`).
 
 use crate::browser;
-use slotlab::seam::{Cadence, Down, Hello, Up, pack, unpack};
-use slotlab::session::Msg;
+use slotlab_seam::msg::Msg;
+use slotlab_seam::{Cadence, Down, Hello, Up, pack, unpack};
 use std::collections::VecDeque;
 use wasm_bindgen::prelude::*;
 use yew::Callback;

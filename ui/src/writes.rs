@@ -1,7 +1,7 @@
 //! The application's writes: a lane of small marks below the track, and what they mean beside it.
 
-use slotlab::say::{Lang, word};
-use slotlab::view::timeline::writes::{Fate, WritesLane};
+use slotlab_seam::say::{Lang, word};
+use slotlab_seam::view::writes::{Fate, WritesLane};
 use yew::prelude::*;
 
 /// Where the lane lies, in pixels from the top of the track.

@@ -1,9 +1,10 @@
 //! The page as HTML, without a browser.
 
 use futures::executor::block_on;
+use slotlab::backstage::{Backstage, Gauges};
 use slotlab::compose::Files;
 use slotlab::say::Lang;
-use slotlab::seam::{Backstage, Gauges, Hello};
+use slotlab::seam::Hello;
 use slotlab::session::lab::Workbench;
 use slotlab::session::page::Page;
 use slotlab::session::wish::Kept;
@@ -231,7 +232,7 @@ fn what_the_network_loses_dies_with_a_cross_between_the_two() {
     session.update(Msg::Isolate(ix));
     pass(&mut session, 1);
     let view = view::of(&session);
-    let ghosts = view::moment::draw(&session, &view.stage, &view.timeline).packets.ghosts;
+    let ghosts = view::moment::draw(&session, &view).packets.ghosts;
     let lost: Vec<_> = ghosts.iter().filter(|ghost| ghost.held).collect();
     assert!(!lost.is_empty(), "nothing was lost in a second of isolation");
     let home = view.stage.discs.iter().find(|disc| disc.ix == ix).expect("7001").at;
@@ -263,7 +264,7 @@ fn the_menu_of_a_node_offers_what_can_be_done_and_stops_time_meanwhile() {
 fn a_packet_is_named_with_its_ends() {
     let session = after(10);
     let view = view::of(&session);
-    let packets = view::moment::draw(&session, &view.stage, &view.timeline).packets;
+    let packets = view::moment::draw(&session, &view).packets;
     let mut titles = packets.ghosts.iter().map(|ghost| ghost.title.as_str());
     let gossip = titles.find(|title| title.starts_with("PING ") || title.starts_with("PONG "));
     let ends: Vec<&str> = gossip.expect("they gossip").split(' ').collect();

@@ -1,7 +1,8 @@
 //! The engine as a wasm program of its own: bytes in, bytes out. `www/engine.js` runs it, in a worker where it can.
 
+use slotlab::backstage::{Backstage, Gauges};
 use slotlab::say;
-use slotlab::seam::{Backstage, Gauges, pack, unpack};
+use slotlab::seam::{pack, unpack};
 use slotlab::session::class::pile::LentPaper;
 use wasm_bindgen::prelude::wasm_bindgen;
 

@@ -4,8 +4,8 @@
 //! from; a web page has a caller without anything.
 
 use super::env::Env;
-use super::files::Files;
 use super::remark::{Code, FilePlace, Remarks};
+use crate::shapes::files::Files;
 use std::collections::BTreeMap;
 
 /// What stands around a call of `docker compose`.

@@ -6,9 +6,9 @@
 
 use super::contents::{self, Contents};
 use super::env::{Env, shorten};
-use super::files::{Files, clean};
 use super::model::Build;
 use super::remark::{Code, FilePlace, Remarks};
+use crate::shapes::files::{Files, clean};
 use crate::shapes::start::Start;
 use crate::shell::{Pause, ScriptRun, Syscall, SyscallResult};
 

@@ -3,8 +3,8 @@
 //! Their comments are in the reader's language: a line `#= create` of a file stands for a sentence of
 //! `notes.ftl`. Invariant: in every language a file has the same lines but for what its comments say.
 
-use super::files::Files;
 use crate::say::{Lang, nearest_first, word};
+use crate::shapes::files::Files;
 
 /// A project in `www/labs`.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]

@@ -12,7 +12,6 @@ mod conf;
 mod contents;
 mod dockerfile;
 mod env;
-pub mod files;
 mod image;
 pub mod lab;
 pub mod labs;
@@ -25,8 +24,8 @@ mod split;
 mod told;
 mod yaml;
 
+pub use crate::shapes::files::Files;
 pub use caller::Caller;
-pub use files::Files;
 pub use lab::LabFile;
 pub use remark::{Code, FilePlace, Remark, Severity};
 pub use shell::pipelines;

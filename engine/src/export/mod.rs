@@ -8,12 +8,9 @@ mod log;
 mod plain;
 mod steps;
 mod typed;
-mod unzip;
-mod zip;
 
+pub use crate::shapes::files::{unzip, zip};
 pub use log::cell;
-pub use unzip::unzip;
-pub use zip::zip;
 
 use crate::compose::Files;
 use crate::say::{Lang, text, word};

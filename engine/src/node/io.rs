@@ -4,10 +4,10 @@
 //! arrives, only what it hears itself. Absent: latency, loss, processes: the world's business.
 
 use crate::node::log::{ServerLog, tell};
+pub use crate::shapes::spec::Port;
 use crate::shapes::stream::ClientData;
 use crate::shapes::{Cards, Fact, Message};
 use crate::words::{HostPort, Millis};
-use serde::{Deserialize, Serialize};
 use std::net::SocketAddr;
 use std::sync::Arc;
 
@@ -26,15 +26,6 @@ impl ConnId {
     pub const fn connection(self) -> u32 {
         self.0 >> 1
     }
-}
-
-/// Which of a server's ports a connection came in on, or went out to.
-#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, Serialize, Deserialize)]
-pub enum Port {
-    /// The cluster bus.
-    Bus,
-    /// Clients and replicas.
-    Client,
 }
 
 /// What a process can be told. When all that is ready together has been told, the node does what Redis

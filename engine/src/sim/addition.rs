@@ -4,13 +4,13 @@
 //! lane of history where nobody added it, it does not exist. What it is like is the spec's business
 //! ([`Spec::add_beside`](crate::shapes::Spec::add_beside)).
 
-use super::action::Refusal;
 use super::entry::{Cause, Life, Log};
 use super::ids::EntryId;
 use super::network::{NamespaceState, holders};
 use super::runtime::{Runtime, RuntimeState};
 use super::{LANE_CONTAINERS, World};
 use crate::shapes::Spec;
+use crate::shapes::action::Refusal;
 use crate::shapes::spec::{ContainerIx, Program};
 use crate::words::Rng;
 use std::sync::Arc;

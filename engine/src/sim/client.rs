@@ -7,13 +7,13 @@ mod outside;
 mod program;
 
 use super::World;
-use super::action::Place;
 use super::connection::End;
 use super::entry::{Cause, Log, What, Who};
 use super::ids::{ClientId, EntryId};
 use super::packet::Payload;
 use super::transport::Dial;
 use crate::node::io::{ConnId, Port};
+use crate::shapes::action::Place;
 use crate::shapes::spec::ContainerIx;
 use crate::shapes::stream::ClientData;
 use crate::words::resp::Protocol;

@@ -11,7 +11,7 @@
 //! Absent: machines. Each container has a clock of its own, as with libfaketime; those of one real machine
 //! share theirs, and whoever wants that changes them all.
 
-use super::action::ClockChange;
+use crate::shapes::action::ClockChange;
 use crate::words::Time;
 
 /// A clock: what it was wrong by at a moment, and how it has run since.

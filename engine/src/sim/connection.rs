@@ -4,10 +4,10 @@
 //! arrives earlier. A thousand nodes hold a million connections, so snapshots share them until one
 //! changes: in chapters, of which there are few to count, and those in pages, which are short to copy.
 
-use super::action::Place;
 use super::ids::{ClientId, Pid};
 use super::route::Standpoint;
 use crate::node::io::{ConnId, Port};
+use crate::shapes::action::Place;
 use crate::words::Time;
 use std::net::SocketAddrV4;
 use std::sync::Arc;

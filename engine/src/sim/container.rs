@@ -6,7 +6,6 @@
 //! Absent: images, volumes, health checks; how containers are made (`up`) and removed (`removal`).
 
 use super::World;
-use super::action::Place;
 use super::agenda::Event;
 use super::connection::End;
 use super::entry::{Cause, Life, Log, What, Who};
@@ -14,6 +13,7 @@ use super::ids::{EntryId, Pid};
 use super::reunion::{READING_US, STARTING_US};
 use super::runtime::{Runtime, RuntimeState};
 use crate::node::io::Input;
+use crate::shapes::action::Place;
 use crate::shapes::spec::{ContainerIx, Program, Restart};
 use crate::words::Millis;
 

@@ -8,8 +8,8 @@
 
 use crate::compose::print::{self, RowProgress, UpRow};
 use crate::shapes::Spec;
+use crate::shapes::action::Action;
 use crate::shapes::spec::{Container, ContainerIx, Until};
-use crate::sim::action::Action;
 use crate::sim::entry::{Entry, Life, What, Who};
 use crate::words::Time;
 

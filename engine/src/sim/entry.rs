@@ -3,12 +3,12 @@
 //! Ids count from the start of the run, so a replay gives the same ones. Absent: sentences, which
 //! are in the locale files.
 
-use super::action::{Action, Place};
 use super::ids::{ClientId, EntryId, PacketId};
 use super::workload::{Report, Write};
 use crate::cli::Output;
 use crate::node::io::Port;
 use crate::node::log::Line;
+use crate::shapes::action::{Action, Place};
 use crate::shapes::spec::ContainerIx;
 use crate::shapes::{Fact, Message, message};
 use crate::words::resp::Protocol;

@@ -3,14 +3,15 @@
 //! Invariant: an action that is refused changes nothing, not even the log.
 
 use super::World;
-use super::action::{Action, Done, Place, Refusal};
 use super::agenda::Event;
 use super::connection::side;
 use super::entry::{Cause, Life, Log, What, Who};
+use super::ids::Done;
 use super::ids::{EntryId, PacketId};
 use super::network::{FIRST_RETRANSMISSION_US, FIRST_SYN_AGAIN_US};
 use super::runtime::{Mode, RuntimeState};
 use super::workload::{Application, Load};
+use crate::shapes::action::{Action, Place, Refusal};
 use crate::shapes::spec::ContainerIx;
 use crate::words::order::Arrange;
 

@@ -1,21 +1,12 @@
 //! The numbers by which the world names what comes and goes.
 
 use crate::shapes::ContainerIx;
+pub use crate::shapes::action::{ClientId, PacketId};
 use serde::{Deserialize, Serialize};
 
 /// An entry's number, from 1.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, Serialize, Deserialize)]
 pub struct EntryId(pub u64);
-
-/// A packet's number, from 1.
-#[derive(
-    Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, Default, Serialize, Deserialize,
-)]
-pub struct PacketId(pub u64);
-
-/// A client's or job's number, from 0.
-#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, Serialize, Deserialize)]
-pub struct ClientId(pub u32);
 
 /// One process of a container: what was meant for it does not reach the one that runs there next.
 ///
@@ -25,4 +16,13 @@ pub struct ClientId(pub u32);
 pub(in crate::sim) struct Pid {
     pub ix: ContainerIx,
     pub incarnation: u32,
+}
+
+/// What came of an action at once: the numbers that it was given.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub struct Done {
+    /// Its entry in the log.
+    pub entry: EntryId,
+    /// The client or job that it started, if it started one.
+    pub client: Option<ClientId>,
 }

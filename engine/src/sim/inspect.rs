@@ -1,13 +1,13 @@
 //! The truth, for those who look: containers, packets in flight, clients. Changes nothing.
 
 use super::World;
-use super::action::{Place, Rule};
 use super::client::ClientKind;
 use super::entry::PacketNote;
 use super::ids::ClientId;
 use super::runtime::{Mode, RuntimeState};
 use crate::cli::io::Request;
 use crate::node::Node;
+use crate::shapes::action::{Place, Rule};
 use crate::shapes::spec::ContainerIx;
 use crate::shapes::{Message, NodeLine, Spec};
 use crate::words::order::Arrange;

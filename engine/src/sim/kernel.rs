@@ -13,7 +13,6 @@
 //! grows with what is acknowledged, which is two sizes here; what is asked (and not answered) always fits.
 
 use super::World;
-use super::action::Verdict;
 use super::agenda::Event;
 use super::connection::{Connection, End, Phase, side};
 use super::entry::{Cause, Log};
@@ -21,6 +20,7 @@ use super::ids::Pid;
 use super::packet::Payload;
 use super::runtime::{Mode, RuntimeState};
 use crate::node::io::{ConnId, Input};
+use crate::shapes::action::Verdict;
 use crate::shapes::message::Body;
 use crate::shapes::stream::ClientData;
 use std::collections::BTreeMap;

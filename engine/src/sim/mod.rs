@@ -1,7 +1,7 @@
 //! The world: virtual time, networks, containers, clients, and every fault.
 //!
 //! [`World`] is all that exists in one simulation. It knows the truth; each node knows only what it
-//! heard. [`action::Action`] is the one way in, [`entry::Entry`] the one way out, and a clone is a
+//! heard. [`Action`] is the one way in, [`entry::Entry`] the one way out, and a clone is a
 //! snapshot: what did not change is shared. (Tests have a side door, [`World::open`] and its
 //! siblings: what goes through it is in no recording.)
 //!
@@ -9,7 +9,6 @@
 //! times are handled in the order they were scheduled; a process hears only what the network brings.
 //! Absent: what any of it means (`node`), and history (`timeline`).
 
-pub mod action;
 mod addition;
 mod agenda;
 pub mod client;
@@ -45,12 +44,12 @@ mod up;
 mod why;
 pub mod workload;
 
-pub use action::{Action, ClockChange, Done, Group, Place, Refusal, Rule, Verdict};
+pub use crate::shapes::action::{Action, ClockChange, Group, Place, Refusal, Rule, Verdict};
 pub use client::DialState;
 pub use entry::{
     Cause, Entry, Life, Log, OutsideReply, PacketEvent, PacketKind, PacketNote, What, Who,
 };
-pub use ids::{ClientId, EntryId, PacketId};
+pub use ids::{ClientId, Done, EntryId, PacketId};
 pub use service::Service;
 pub use why::why;
 pub use workload::{Application, Load, Report, Write, WriteOutcome};

@@ -2,12 +2,12 @@
 //!
 //! Absent: the way a packet takes through it (`route`, `transport`).
 
-use super::action::{Place, Rule, Verdict};
 use super::entry::PacketNote;
 use super::ids::{EntryId, PacketId};
 use super::packet::{PacketsInFlight, Payload};
 use crate::node::io::{ConnId, Port};
 use crate::shapes::Spec;
+use crate::shapes::action::{Place, Rule, Verdict};
 use crate::shapes::spec::{ContainerIx, Latency, NamespaceIx, NetworkIx, Program};
 use crate::words::{Rng, Time};
 use std::collections::{BTreeMap, VecDeque};

@@ -9,12 +9,12 @@
 //! written to the disk.
 
 use super::World;
-use super::action::Place;
 use super::connection::{End, side};
 use super::entry::{Cause, Life, Log};
 use super::ids::EntryId;
 use super::runtime::RuntimeState;
 use crate::node::io::ConnId;
+use crate::shapes::action::Place;
 use crate::shapes::spec::ContainerIx;
 
 /// The exit code that Docker finds after such an end.

@@ -4,7 +4,6 @@
 //! In Redis: `aeProcessEvents`, `debugCommand` (SLEEP). What it does once it reads again is `round`.
 
 use super::World;
-use super::action::Place;
 use super::connection::{End, side};
 use super::entry::{Cause, Log};
 use super::ids::{EntryId, Pid};
@@ -14,6 +13,7 @@ use super::packet::Payload;
 use super::runtime::{Mode, RuntimeState, ServerProcess, Within};
 use super::transport::Dial;
 use crate::node::io::{ConnId, Effect, Input, Port};
+use crate::shapes::action::Place;
 use crate::shapes::spec::{ContainerIx, Program, Server};
 use crate::shapes::stream::ClientData;
 use crate::words::{Host, HostPort};

@@ -5,9 +5,9 @@
 //! forwarded and the peer then sees the gateway.
 
 use crate::node::io::Port;
+use crate::shapes::action::Place;
 use crate::shapes::spec::{ContainerIx, Namespace, NamespaceIx, Network, NetworkIx};
 use crate::sim::World;
-use crate::sim::action::Place;
 use std::net::Ipv4Addr;
 use std::net::SocketAddrV4;
 

@@ -1,7 +1,6 @@
 //! A container as it is now, and the server in it: what the rest of the world looks at and changes.
 
 use super::World;
-use super::action::ClockChange;
 use super::clock::Clock;
 use super::ids::{ClientId, EntryId, Pid};
 use super::inbox::Inbox;
@@ -9,6 +8,7 @@ use crate::node::io::Effect;
 use crate::node::log::Line;
 use crate::node::{Node, Stance};
 use crate::shapes::Epoch;
+use crate::shapes::action::ClockChange;
 use crate::shapes::spec::ContainerIx;
 use crate::words::{NodeId, Rng, SlotSet, Time};
 use std::sync::Arc;

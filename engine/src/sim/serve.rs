@@ -3,7 +3,6 @@
 //! In Redis: `clusterLockConfig`, `listenToPort`, `clusterInit`.
 
 use super::World;
-use super::action::Place;
 use super::agenda::Event;
 use super::entry::{Life, Log, What, Who};
 use super::ids::Pid;
@@ -14,6 +13,7 @@ use crate::node::cluster::{FoundConf, read_common};
 use crate::node::io::Port;
 use crate::node::log::{Level, Line, LogFilter, LogWriter, ServerLog};
 use crate::node::persistence::Disk;
+use crate::shapes::action::Place;
 use crate::shapes::spec::{ContainerIx, Program, Server};
 use crate::shapes::topology::as_own;
 use crate::shapes::{Config, Fact};

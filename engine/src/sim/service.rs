@@ -15,13 +15,13 @@
 //! already is sent on with ASK.
 
 use super::World;
-use super::action::{Place, Verdict};
 use super::ids::Pid;
 use super::route::NetworkRoute;
 use super::runtime::{Face, Mode, RuntimeState, ServerProcess, Within};
 use crate::node::io::Port;
 use crate::node::{Node, Stance};
 use crate::shapes::Epoch;
+use crate::shapes::action::{Place, Verdict};
 use crate::shapes::spec::{ContainerIx, Program};
 use crate::words::order::Arrange;
 use crate::words::{Host, NodeId, Slot, SlotSet, Time};

@@ -5,7 +5,6 @@
 //! Absent: bytes and windows (`kernel` counts what stands still). A packet is what one `write` wrote.
 
 use super::World;
-use super::action::{Place, Verdict};
 use super::agenda::Event;
 use super::connection::{Connection, End, Phase, Unanswered, side};
 use super::entry::{Log, PacketEvent, PacketNote};
@@ -17,6 +16,7 @@ use super::packet::{Packet, Payload};
 use super::route::NetworkRoute;
 use crate::node::io::{ConnId, Port};
 use crate::shapes::Message;
+use crate::shapes::action::{Place, Verdict};
 use std::net::{Ipv4Addr, SocketAddrV4};
 
 /// How long until the kernel gives up asking who has an address (three ARP requests).

@@ -68,7 +68,7 @@ fn decided<'a>(
 
 /// What last happened to a process, or to the network.
 fn gone(before: &[Entry], whom: Who) -> Option<&Entry> {
-    use crate::sim::action::Action;
+    use crate::shapes::action::Action;
     before.iter().rev().find(|entry| match &entry.what {
         What::Life(_) => entry.who == whom,
         What::Action(Action::Rule(_)) => true,

@@ -4,20 +4,11 @@
 //! whatever is not known yet at the moment to which a story was cut.
 
 use super::{ChapterKind, Fault, Story, StoryOutcome, count};
+pub use crate::say::StoryPiece;
 use crate::say::{self, Arg, Lang, text};
 use crate::shapes::spec::ContainerIx;
 use crate::words::order::Arrange;
 use crate::words::{Millis, Slot, Time};
-use serde::{Deserialize, Serialize};
-
-/// A piece of a text.
-#[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
-pub struct StoryPiece {
-    /// What it says.
-    pub text: String,
-    /// The moment that it leads to.
-    pub at: Option<Time>,
-}
 
 /// Who tells: in which language, with which names, and from when on clocks count.
 #[derive(Clone, Copy)]

@@ -3,10 +3,10 @@
 //! Limits are named here; [`crate::timeline::link`] has those of the text. What cannot be known
 //! beforehand (an action that the world refuses, memory) comes out when it is played.
 
+use crate::shapes::flaw::Flaw;
 use crate::shapes::spec::Latency;
 use crate::sim::{Action, ClockChange, Verdict};
 use crate::timeline::Recording;
-use crate::timeline::flaw::Flaw;
 use crate::words::Millis;
 
 /// The most containers, as a compose project may have them: a thousand nodes, and the machines they are on.

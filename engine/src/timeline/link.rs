@@ -9,9 +9,10 @@
 //! Absent: the page's own address.
 
 use crate::shapes::Spec;
+use crate::shapes::flaw::Flaw;
+pub use crate::shapes::history::{MARK, MOST_JSON};
 use crate::sim::Action;
 use crate::timeline::check::MOST_ACTIONS;
-use crate::timeline::flaw::Flaw;
 use crate::timeline::{Recording, Setting};
 use crate::words::Seed;
 use base64::Engine;
@@ -21,16 +22,11 @@ use miniz_oxide::inflate::{TINFLStatus, decompress_to_vec_zlib_with_limit};
 use serde::Deserialize;
 use serde::de::{Deserializer, IgnoredAny, SeqAccess, Visitor};
 use std::fmt;
-
-/// What stands before a run in an address.
-pub const MARK: &str = "#run=";
 /// The form of what follows.
 const FORM: &str = "1";
 /// Letters of the longest link that is worth sharing: two fit into an issue of GitHub (65,536) with
 /// words around them, and browsers still show such an address. Longer runs travel as files.
 pub const LONGEST_LINK: usize = 32_000;
-/// The most bytes of JSON that are read.
-pub const MOST_JSON: usize = 32 << 20;
 /// How hard zlib tries, of 10: beyond this it takes longer and saves less than one in a hundred.
 const EFFORT: u8 = 7;
 

@@ -9,15 +9,15 @@
 
 pub mod branches;
 pub mod check;
-pub mod flaw;
 mod heard;
 mod lane;
 pub mod link;
 mod recording;
 pub mod setting;
 
+pub use crate::shapes::flaw::Flaw;
+pub use crate::shapes::history::LaneId;
 pub use branches::Branches;
-pub use flaw::Flaw;
 pub use heard::Answered;
 pub use recording::Recording;
 pub use setting::Setting;
@@ -27,10 +27,6 @@ use crate::words::{Millis, Time};
 use heard::NewEntries;
 use lane::{Lane, LanePoint};
 use serde::{Deserialize, Serialize};
-
-/// A lane's place in [`Timeline::lanes`].
-#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, Serialize, Deserialize)]
-pub struct LaneId(pub usize);
 
 /// One line of history, as one sees it.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]

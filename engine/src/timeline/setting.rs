@@ -4,7 +4,8 @@
 //! and boots those. Invariant: what was read is bounded, and its paths are clean.
 
 use crate::compose::Files;
-use crate::timeline::flaw::Flaw;
+use crate::shapes::flaw::Flaw;
+pub use crate::shapes::history::MOST_FILES;
 use serde::{Deserialize, Serialize};
 
 /// What lay around a run.
@@ -27,9 +28,6 @@ pub struct Setting {
     #[serde(skip_serializing_if = "Vec::is_empty")]
     pub panels: Vec<String>,
 }
-
-/// The most files that travel,
-pub const MOST_FILES: usize = 200;
 /// and the most bytes in them.
 pub const MOST_BYTES: usize = 2 << 20;
 /// No name is longer, in bytes.

@@ -4,6 +4,8 @@
 //! whether what the author did since makes it true, for else it may be impossible. Absent: which checks are offered
 //! (`view::author`).
 
+pub use slotlab_seam::msg::author::{DraftCheck, Draw};
+
 use super::attend::played;
 use super::{Begin, see};
 use crate::session::Session;
@@ -14,42 +16,6 @@ use crate::teach::{Expression, Handout, LessonFlaw, Seen, exercise};
 use crate::timeline::Recording;
 use serde::{Deserialize, Serialize};
 use std::cell::OnceCell;
-
-/// What the author does.
-#[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
-pub enum Draw {
-    /// Begins with the moment that is shown; goes on with the one that was begun, unless it is of another run.
-    Open,
-    /// Begins anew with the moment that is shown; words that were not handed out stay.
-    Anew,
-    /// Another title.
-    Title(String),
-    /// Another task.
-    Task(String),
-    /// One more check.
-    Add(DraftCheck),
-    /// Another sentence for a check.
-    Says(usize, String),
-    /// Another question for it.
-    Asks(usize, String),
-    /// One check less.
-    Drop(usize),
-    /// Gives it to the author as a file.
-    Save,
-    /// Puts it on the desk, to hand it out.
-    HandOut,
-}
-
-/// A check on its way into an exercise.
-#[derive(Clone, PartialEq, Eq, Debug, Default, Serialize, Deserialize)]
-pub struct DraftCheck {
-    /// What the student reads.
-    pub says: String,
-    /// What is asked: words of the table.
-    pub ask: String,
-    /// Whether it must stay true, not become so.
-    pub stays: bool,
-}
 
 /// An exercise that is being made.
 #[derive(Debug, Serialize, Deserialize)]

@@ -18,6 +18,8 @@ mod present;
 mod progress;
 mod way;
 
+pub use slotlab_seam::msg::class::ClassMsg;
+
 pub use given::Given;
 pub use present::Presented;
 pub use progress::{LessonProgress, Progress};
@@ -30,67 +32,10 @@ use crate::session::run::Run;
 use crate::session::spot::{LabId, Spot};
 use crate::session::wish::Wish;
 use crate::shapes::spec::ContainerIx;
-use crate::teach::{Handout, Lesson, LessonFlaw, LessonLine, OWN, Seen, Task};
+use crate::teach::{Handout, Lesson, LessonFlaw, OWN, Seen, Task};
 use crate::timeline::LaneId;
 use crate::words::Time;
-use crate::words::token::{self, Token};
 use serde::{Deserialize, Serialize};
-
-/// What the learner does with lessons, and what the browser fetched for them.
-#[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
-pub enum ClassMsg {
-    /// The lessons in this language are here; None: they could not be fetched.
-    Book(Lang, Option<String>),
-    /// Asks for the lessons once more.
-    Fetch,
-    /// Looks for lessons with these words: an error message, or anything else.
-    Search(String),
-    /// Goes to a lesson, to the part that comes next in it.
-    Enter(String),
-    /// Back to one's own lab.
-    Leave,
-    /// Chooses an answer to a prediction.
-    Guess(usize),
-    /// Shows what happens; with a guess or without.
-    Lock,
-    /// To the end of what happens.
-    End,
-    /// On to the next part, or past this one.
-    Next,
-    /// To this part, from its beginning.
-    Part(usize),
-    /// One more hint.
-    Hint,
-    /// To the question about the cause, which may be out of sight.
-    ToWhy,
-    /// Answers a question about the cause.
-    Why(usize),
-    /// Does what a lesson offers to do.
-    Do(LessonLine),
-    /// Puts this lesson on the wall, to lead a class through it.
-    Present(String),
-    /// So many hands are up for this choice.
-    Hands(usize, u32),
-    /// Shows the class so much of what happened, at this moment, and where on the page that stands.
-    Reveal(usize, Time, #[serde(with = "token")] Token),
-    /// Does the next line of an exercise's answer, in front of the class.
-    Answer,
-    /// Begins the exercise that was handed out, as the student with this name.
-    Accept(String),
-    /// Shows what is handed in.
-    HandIn,
-    /// Gives it to the student as a file.
-    SaveHandIn,
-    /// Gives the learner a file with how far they are in each lesson.
-    SaveProgress,
-}
-
-impl ClassMsg {
-    /// Whether it does something to the run that can be taken back.
-    pub(super) const fn is_deed(&self) -> bool {
-        matches!(self, ClassMsg::Do(_) | ClassMsg::Answer)
-    }
-}
 
 /// All that is known of lessons.
 #[derive(Clone, PartialEq, Debug, Default)]

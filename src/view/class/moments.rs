@@ -1,5 +1,7 @@
 //! How what was predicted came about: its moments, each of which one can go to.
 
+pub use slotlab_seam::view::class::MomentLink;
+
 use crate::session::class::Seeing;
 use crate::session::run::Run;
 use crate::session::{Msg, Session};
@@ -12,24 +14,6 @@ use crate::view::sentence;
 use crate::view::teller::with_teller;
 use crate::words::Time;
 use crate::words::order::Arrange;
-use serde::{Deserialize, Serialize};
-
-/// A moment.
-#[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
-pub struct MomentLink {
-    /// When.
-    pub at: Time,
-    /// `5.204 s`
-    pub time: String,
-    /// What happened.
-    pub text: String,
-    /// Whether somebody typed it, or a program answered so.
-    pub is_code: bool,
-    /// Goes there.
-    pub msg: Msg,
-    /// Whether the cursor is there.
-    pub is_current: bool,
-}
 
 /// More moments are no explanation.
 const MOST: usize = 12;

@@ -1,25 +1,14 @@
 //! A part of a lesson on the wall. One press (also of a presenter's remote control) shows the next thing, and one
 //! takes it back; nothing tells it before.
 
+pub use slotlab_seam::view::class::Counted;
+
 use super::{Button, Draw, MomentLink, TaskView, line, moments};
 use crate::say::{Arg, text};
 use crate::session::class::{ClassMsg, PartPhase, Presented, Seeing};
 use crate::session::{Msg, Session};
 use crate::teach::{Piece, Predict, Task, Why};
-use crate::view::rich::Rich;
 use crate::words::Time;
-use serde::{Deserialize, Serialize};
-
-/// A choice on the wall.
-#[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
-pub struct Counted {
-    /// What it says.
-    pub text: Rich,
-    /// How many hands were up for it.
-    pub hands: u32,
-    /// Whether it is what happened; None while that is not shown.
-    pub happened: Option<bool>,
-}
 
 /// What one press does while a lesson is on the wall: the next thing, or the one before.
 pub fn turn(session: &Session, forward: bool) -> Option<Msg> {

@@ -1,33 +1,14 @@
 //! What is read in a lesson, with values of the run in it.
 
+pub use slotlab_seam::view::class::PieceView;
+
 use crate::say::{Lang, text, word};
 use crate::session::class::{ClassMsg, When};
 use crate::session::{Msg, Session};
 use crate::sim::What;
 use crate::teach::{Evaluated, Expression, LessonLine, Piece, Seen, Why, fill};
 use crate::view::rich::Rich;
-use serde::{Deserialize, Serialize};
 use std::convert::Infallible;
-
-/// A piece of what is read.
-#[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
-pub enum PieceView {
-    /// A paragraph.
-    Text(Rich),
-    /// Lines that can be run, and what one waits for between them.
-    Do(Vec<(String, Option<Msg>)>),
-    /// What programs printed.
-    Output(Vec<String>),
-    /// A question about the cause.
-    Why {
-        /** The question. */
-        question: Rich,
-        /** The answers, and whether one is chosen. */
-        choices: Vec<(Rich, bool)>,
-        /** Whether the chosen one is right, and what to know. */
-        says: Option<(bool, Rich)>,
-    },
-}
 
 /// Sentences about a run at one of its moments.
 pub(super) struct Prose<'a> {

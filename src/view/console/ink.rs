@@ -4,45 +4,7 @@
 //! the next line. Whatever else a terminal is told (to move, to clear) is left out. Absent: how a
 //! colour looks (`www/css`).
 
-use serde::{Deserialize, Serialize};
-
-/// How a part of a line is written.
-#[derive(Clone, Copy, PartialEq, Eq, Debug, Default, Serialize, Deserialize)]
-pub enum Ink {
-    /// As all text.
-    #[default]
-    Plain,
-    /// Bold.
-    Bold,
-    /// Red and bold.
-    Red,
-    /// Green and bold.
-    Green,
-    /// Yellow and bold.
-    Yellow,
-}
-
-impl Ink {
-    /// Its class; none for plain text.
-    pub fn class(self) -> Option<&'static str> {
-        match self {
-            Ink::Plain => None,
-            Ink::Bold => Some("i-bold"),
-            Ink::Red => Some("i-red"),
-            Ink::Green => Some("i-green"),
-            Ink::Yellow => Some("i-yellow"),
-        }
-    }
-}
-
-/// A part of a line.
-#[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
-pub struct InkSpan {
-    /// What it says.
-    pub text: String,
-    /// How it is written.
-    pub ink: Ink,
-}
+pub use slotlab_seam::view::console::{Ink, InkSpan};
 
 /// Adds text to a line; of the colour of what stands before it, it belongs to that.
 pub(super) fn push(spans: &mut Vec<InkSpan>, text: &str, ink: Ink) {

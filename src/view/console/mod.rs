@@ -15,6 +15,8 @@ mod row;
 mod shelled;
 mod transcript;
 
+pub use slotlab_seam::view::console::{Console, ConsoleLine};
+
 pub(super) use ink::plain;
 pub use ink::{Ink, InkSpan};
 pub use row::{Entering, WayOn};
@@ -27,61 +29,6 @@ use crate::session::run::Run;
 use crate::session::shell::suggest::way_in;
 use crate::shapes::spec::ContainerIx;
 use crate::words::Time;
-use crate::words::token::{self, Token};
-use serde::{Deserialize, Serialize};
-
-/// The console.
-#[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
-pub struct Console {
-    /// Whether the panel is open,
-    pub open: bool,
-    /// how high it is, in pixels,
-    pub height: f64,
-    /// and how high it can be.
-    pub most: f64,
-    /// The open tab.
-    pub tab: ConsoleTab,
-    /// Its lines, the newest last.
-    pub lines: Vec<ConsoleLine>,
-    /// The line to type into, and the last answer.
-    pub entry: Entering,
-    /// The servers to choose from: index, name, chosen.
-    pub choices: Vec<(ContainerIx, String, bool)>,
-    /// Commands that lead into servers which nobody outside reaches.
-    pub ways_in: Vec<String>,
-    /// The containers whose lines `docker compose logs` can show: index, service, chosen.
-    pub services: Vec<(ContainerIx, String, bool)>,
-    /// Whether redirections are followed.
-    pub follow: bool,
-}
-
-/// A line.
-#[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
-pub struct ConsoleLine {
-    /// When, in seconds; empty if the line above says it.
-    pub time: String,
-    /// The prompt or the container before it.
-    pub prompt: String,
-    /// The text, in parts of one colour.
-    pub spans: Vec<InkSpan>,
-    /// `cmd`, `out`, `bad`, `say`.
-    #[serde(with = "token")]
-    pub class: Token,
-    /// The moment it leads to.
-    pub at: Time,
-}
-
-impl ConsoleLine {
-    /// The text without its colours.
-    pub fn text(&self) -> String {
-        self.spans.iter().map(|span| span.text.as_str()).collect()
-    }
-    /// Another text of the same moment.
-    fn with(&self, text: String) -> ConsoleLine {
-        let spans = vec![InkSpan { text, ink: Ink::Plain }];
-        ConsoleLine { spans, prompt: String::new(), ..self.clone() }
-    }
-}
 
 /// The last lines only: a console is not an archive.
 const MOST_LINES: usize = 2000;

@@ -1,5 +1,7 @@
 //! The prompt row: the line to type into, what is suggested there, and the last answer above it.
 
+pub use slotlab_seam::view::console::{Entering, WayOn};
+
 use super::{ConsoleLine, cli, seconds};
 use crate::say::{text, word};
 use crate::session::Session;
@@ -12,56 +14,6 @@ use crate::shapes::spec::Program;
 use crate::sim::service::Silence;
 use crate::view::transport::is_past;
 use crate::words::quote;
-use crate::words::token::{self, Token};
-use serde::{Deserialize, Serialize};
-
-/// The line to type into.
-#[derive(Clone, PartialEq, Debug, Default, Serialize, Deserialize)]
-pub struct Entering {
-    /// `127.0.0.1:7001>`, or the question that a program asks.
-    pub prompt: String,
-    /// Whose prompt it is, where all prompts look alike.
-    pub node: String,
-    /// What is typed.
-    pub line: String,
-    /// What may follow.
-    pub hint: String,
-    /// What the typed command does.
-    pub does: String,
-    /// What is suggested while nothing is typed.
-    pub ghost: String,
-    /// Whether there is anybody to talk to.
-    pub works: bool,
-    /// Whether a program has the keyboard and reads nothing: Ctrl-C ends it.
-    pub busy: bool,
-    /// What stands where nothing is typed.
-    pub empty: String,
-    /// Whether one looks for an earlier line.
-    pub searches: bool,
-    /// The last line that was typed, and what came of it: its end.
-    pub answer: Vec<ConsoleLine>,
-    /// Whether there is more of it.
-    pub more: bool,
-    /// A way on that one click takes.
-    pub choice: Option<WayOn>,
-    /// Keys that help while one types, and what they do,
-    #[serde(with = "token")]
-    pub inside: Vec<(Token, String)>,
-    /// and those that help while one does not.
-    #[serde(with = "token")]
-    pub outside: Vec<(Token, String)>,
-}
-
-/// A way on.
-#[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
-pub struct WayOn {
-    /// `7001 has been down since 7.2 s.`
-    pub why: String,
-    /// `Go on with 7002`
-    pub label: String,
-    /// Where only that leads to the node: `From inside`, and the command that does it.
-    pub inside: Option<(String, String)>,
-}
 
 /// The prompt row of a session.
 pub(super) fn draw(session: &Session) -> Entering {

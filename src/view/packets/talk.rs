@@ -3,12 +3,12 @@
 //! A message has its words once, however many get it, and they stand still while it flies. Invariant: they
 //! cover nothing at all; where there is no such place they are left out, for a packet's tip has them, too.
 
-use crate::sim::Place;
+pub use slotlab_seam::view::packets::Utterance;
+
 use crate::view::ground::Ground;
-use crate::view::labels::{Label, LabelLine, LabelWords, around};
-use crate::view::packets::{Glyph, PacketSight, way};
+use crate::view::labels::{LabelLine, LabelWords, around};
+use crate::view::packets::{PacketSight, way};
 use crate::view::width::Typeface;
-use serde::{Deserialize, Serialize};
 
 /// What a packet is called and what it says.
 pub trait Speech {
@@ -18,17 +18,6 @@ pub trait Speech {
     fn means(&self, sight: &PacketSight) -> String;
     /// What it says and what becomes of that; None for the quiet ones.
     fn words(&self, sight: &PacketSight, arrived: bool) -> Option<[String; 2]>;
-}
-
-/// What somebody says.
-#[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
-pub struct Utterance {
-    /// Who says what: the same for as long as it is said.
-    pub key: (Place, Glyph),
-    /// The words.
-    pub label: Label,
-    /// Everybody has heard it: the words fade.
-    pub past: bool,
 }
 
 /// At most so many speak at a time.

@@ -4,74 +4,19 @@
 //! ones made are drawn; the others can be gone to one after the other, or chosen from a list. A run keeps
 //! its number, whichever the cursor is on.
 
+pub use slotlab_seam::view::lanes::{LaneChoice, LanesLabel, OtherLane};
+
 use crate::say::{Arg, text};
 use crate::session::Session;
 use crate::session::run::Run;
 use crate::session::weight::{Weight, weight};
 use crate::sim::{Entry, What, Who};
-use crate::timeline::{LaneId, LaneView};
+use crate::timeline::LaneView;
 use crate::view::clock::seconds;
 use crate::view::sentence;
-use crate::view::timeline::marks::{TrackMark, Window};
+use crate::view::timeline::marks::TrackMark;
 use crate::view::timeline::{TimelineView, marks};
 use crate::words::order::Arrange;
-use crate::words::token::{self, Token};
-use serde::{Deserialize, Serialize};
-
-/// What the page says of lanes beside the track.
-#[derive(Clone, PartialEq, Eq, Debug, Default, Serialize, Deserialize)]
-pub struct LanesLabel {
-    /// `Run 2`; empty if there is one only.
-    pub text: String,
-    /// All runs, by number.
-    pub all: Vec<LaneChoice>,
-    /// The next lane, around; None if there is one only.
-    pub next: Option<LaneId>,
-}
-
-/// A run that can be gone to.
-#[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
-pub struct LaneChoice {
-    /// Its lane.
-    pub lane: LaneId,
-    /// `Run 2: You killed 7001`
-    pub name: String,
-    /// How far it was seen: `12.4 s`.
-    pub until: String,
-    /// Whether the cursor is on it.
-    pub is_here: bool,
-}
-
-/// Another lane.
-#[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
-pub struct OtherLane {
-    /// Which.
-    pub id: LaneId,
-    /// Where its line lies, in pixels from the top of the track.
-    pub y: f64,
-    /// Where it parts and where it ends, in pixels.
-    pub ends: (f64, f64),
-    /// Whether the moment at which it parts is in sight.
-    pub parts: bool,
-    /// When its clients lacked something.
-    pub windows: Vec<Window>,
-    /// What happened in it.
-    pub marks: Vec<TrackMark>,
-    /// From where to where it can be pressed, in pixels.
-    pub reach: (f64, f64),
-    /// `Run 2`, and with what it began, as far as there is room.
-    pub name: String,
-    /// Where the name stands, in pixels.
-    pub name_at: f64,
-    /// Which end of it stands there: empty, or `end`.
-    #[serde(with = "token")]
-    pub anchor: Token,
-    /// The same for a screen reader, with what a press does.
-    pub spoken: String,
-}
-
-/// Where the line of this run lies, in pixels from the top of the track.
-pub const THIS_RUN: f64 = 36.0;
 /// Where the line of the first of the others lies: below that there is room for an application's writes.
 const BELOW: f64 = 84.0;
 /// From one line to the next, in pixels.

@@ -4,53 +4,17 @@
 //! Invariant: no mark lies on another. Where there is no room the one that tells most stays, and names the
 //! others; they come out as one zooms in.
 
+pub use slotlab_seam::view::timeline::{Lack, TrackMark, Window};
+
 use crate::say::{Arg, Lang, text};
 use crate::session::run::Run;
 use crate::sim::Service;
 use crate::story::Stories;
 use crate::view::clock::seconds;
-use crate::view::part::StoryPart;
+use crate::view::part;
 use crate::view::timeline::TimelineView;
 use crate::words::order::Arrange;
 use crate::words::{Slot, Time};
-use serde::{Deserialize, Serialize};
-
-/// A mark: a chapter, or the first of several that belong together.
-#[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
-pub struct TrackMark {
-    /// Pixels.
-    pub x: f64,
-    /// When.
-    pub at: Time,
-    /// What it stands for, which is its symbol.
-    pub part: StoryPart,
-    /// The story and the chapter.
-    pub of: (usize, usize),
-    /// What it says, with those that found no room.
-    pub text: String,
-}
-
-/// What clients lacked.
-#[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize, Deserialize)]
-pub enum Lack {
-    /// Some slots: loose hatch.
-    Some,
-    /// All slots: dense hatch.
-    All,
-    /// Nothing, but servers were cut off: a dotted wall.
-    Wall,
-}
-
-/// A time in which something was lacking.
-#[derive(Clone, Copy, PartialEq, Debug, Serialize, Deserialize)]
-pub struct Window {
-    /// Pixels.
-    pub from: f64,
-    /// Pixels.
-    pub to: f64,
-    /// What.
-    pub lack: Lack,
-}
 
 /// Marks are at least so far apart, in pixels.
 const APART: f64 = 20.0;
@@ -66,7 +30,7 @@ pub(super) fn marks(
     let mut all: Vec<TrackMark> = Vec::new();
     for (story, told) in stories.told() {
         for (place, chapter) in told.chapters.iter().enumerate() {
-            let part = StoryPart::of(chapter.kind, told.fault);
+            let part = part::of(chapter.kind, told.fault);
             let of = (story, place);
             let goes_on = all.last().is_some_and(|last| last.of.0 == story && last.part == part);
             if !goes_on && since <= chapter.at && view.shows(chapter.at) {

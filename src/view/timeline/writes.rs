@@ -2,61 +2,23 @@
 //!
 //! Invariant: where writes lie close the worst is seen. Absent: the application itself (`sim`).
 
+pub use slotlab_seam::view::writes::{Fate, WritesLane};
+
 use crate::say::{Arg, Lang, text};
 use crate::session::Session;
 use crate::session::index::until;
 use crate::session::run::Run;
 use crate::sim::{What, Write, WriteOutcome};
 use crate::view::timeline::TimelineView;
-use serde::{Deserialize, Serialize};
 
-/// What came of a write; a later one is worse.
-#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug, Serialize, Deserialize)]
-pub enum Fate {
-    /// Acknowledged, perhaps after a redirection.
-    Fine,
-    /// Acknowledged by another server than the one that was asked first.
-    Redirected,
-    /// Refused.
-    Refused,
-    /// Without an answer: nobody knows whether it was done.
-    Unanswered,
-    /// Acknowledged, and gone.
-    Lost,
-}
-
-impl Fate {
-    /// All of them, in the order of the legend.
-    pub const ALL: [Fate; 5] =
-        [Fate::Fine, Fate::Redirected, Fate::Refused, Fate::Unanswered, Fate::Lost];
-
-    fn of(write: &Write) -> Fate {
-        match write.came {
-            WriteOutcome::Fine => Fate::Fine,
-            WriteOutcome::Redirected { .. } => Fate::Redirected,
-            WriteOutcome::Refused(_) => Fate::Refused,
-            WriteOutcome::NoAnswer => Fate::Unanswered,
-            WriteOutcome::Lost => Fate::Lost,
-        }
+fn fate_of(write: &Write) -> Fate {
+    match write.came {
+        WriteOutcome::Fine => Fate::Fine,
+        WriteOutcome::Redirected { .. } => Fate::Redirected,
+        WriteOutcome::Refused(_) => Fate::Refused,
+        WriteOutcome::NoAnswer => Fate::Unanswered,
+        WriteOutcome::Lost => Fate::Lost,
     }
-    fn id(self) -> &'static str {
-        match self {
-            Fate::Fine => "writes-fine",
-            Fate::Redirected => "writes-redirected",
-            Fate::Refused => "writes-refused",
-            Fate::Unanswered => "writes-unanswered",
-            Fate::Lost => "writes-lost",
-        }
-    }
-}
-
-/// The lane.
-#[derive(Clone, PartialEq, Debug, Default, Serialize, Deserialize)]
-pub struct WritesLane {
-    /// Where a write stands, in pixels, and what came of it.
-    pub ticks: Vec<(f64, Fate)>,
-    /// `17 fine`, and so on; empty if nothing was written.
-    pub legend: Vec<(Fate, String)>,
 }
 
 /// Writes closer than this are one tick, in pixels.
@@ -74,14 +36,14 @@ pub(super) fn draw(view: &TimelineView, session: &Session, run: &Run) -> WritesL
     };
     for (nth, &place) in places.iter().enumerate() {
         let Some(write) = told(place) else { continue };
-        let fate = Fate::of(write);
+        let fate = fate_of(write);
         counts[fate as usize] += 1;
         if fate == Fate::Lost {
             // Its first entry said that it was acknowledged: it is counted once.
             let first = |other: &&Write| (other.nth, &other.key) == (write.nth, &write.key);
             let before = places[..nth].iter().rev().filter_map(|&place| told(place)).find(first);
             if let Some(before) = before {
-                counts[Fate::of(before) as usize] -= 1;
+                counts[fate_of(before) as usize] -= 1;
             }
         }
         if view.shows(write.sent_at) {

@@ -4,11 +4,11 @@ use crate::class::moment;
 use crate::icon::{Icon, IconView};
 use crate::input;
 use crate::term::RichText;
-use slotlab::say::{Lang, text, word};
-use slotlab::session::Msg;
-use slotlab::session::class::ClassMsg;
-use slotlab::view::class::{Counted, MomentLink};
-use slotlab::view::rich::Rich;
+use slotlab_seam::msg::Msg;
+use slotlab_seam::msg::class::ClassMsg;
+use slotlab_seam::say::{Lang, text, word};
+use slotlab_seam::view::class::{Counted, MomentLink};
+use slotlab_seam::view::rich::Rich;
 use yew::prelude::*;
 
 /// Properties of [`CountedView`].

@@ -140,7 +140,9 @@ fn compile(more: &[&str]) -> std::process::Command {
     let mut cargo = run::cargo(&["build", "--target", "wasm32-unknown-unknown"]);
     // Natively the engine is built for speed. A phone would wait for a tenth more of the page, and its six nodes run a
     // thousand times faster than they need to either way.
-    cargo.args(["--config", "profile.release.package.slotlab-engine.opt-level=\"s\""]);
+    for package in ["slotlab-common", "slotlab-engine"] {
+        cargo.args(["--config", &format!("profile.release.package.{package}.opt-level=\"s\"")]);
+    }
     if more.contains(&"release") {
         // What only shows the cluster is as small as it can be.
         cargo.args(["--config", "profile.release.opt-level=\"z\""]);

@@ -19,12 +19,12 @@ use super::Configs;
 use super::contents::{self, Contents};
 use super::dockerfile;
 use super::env::{Env, shorten};
-use super::files::Files;
 use super::lab::LabFile;
 use super::model::fields::PlacedText;
 use super::model::{ComposeService, Project};
 use super::remark::{Code, Remarks};
 use crate::shapes::Spec;
+use crate::shapes::files::Files;
 use crate::shapes::spec::{
     Container, ContainerIx, Dependency, Latency, Program, Restart, Server, Until, Wait,
 };

@@ -3,9 +3,9 @@
 //! Docker gives each network of a project the next free /16 from 172.18.0.0 on, its gateway the first
 //! address, and containers the following ones as they start.
 
-use crate::compose::files::clean;
 use crate::compose::model::{ComposeService, NetworkDef, Project};
 use crate::compose::remark::{Code, FilePlace, Remarks};
+use crate::shapes::files::clean;
 use crate::shapes::spec::{Network, NetworkIx, Publish};
 use crate::words::order::Gather;
 use std::collections::{BTreeMap, BTreeSet};

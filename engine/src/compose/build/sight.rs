@@ -5,9 +5,9 @@
 use super::paths;
 use super::paths::SeenPath;
 use crate::compose::conf::IncludedFile;
-use crate::compose::files::Files;
 use crate::compose::model::{ComposeService, ConfigDef};
 use crate::data::matches;
+use crate::shapes::files::Files;
 use crate::words::order::Arrange;
 use std::collections::BTreeMap;
 use std::sync::Arc;

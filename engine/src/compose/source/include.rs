@@ -2,9 +2,9 @@
 
 use super::{Loader, Scope, relocate};
 use crate::compose::env::Env;
-use crate::compose::files::clean;
 use crate::compose::remark::FilePlace;
 use crate::compose::yaml::{YamlKind, YamlValue};
+use crate::shapes::files::clean;
 use crate::words::order::Gather;
 use std::collections::BTreeMap;
 

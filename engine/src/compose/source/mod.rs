@@ -16,9 +16,9 @@ mod relocate;
 mod tree;
 
 use super::env::Env;
-use super::files::Files;
 use super::remark::{Code, FilePlace, Remarks};
 use super::yaml::{self, YamlValue};
+use crate::shapes::files::Files;
 use extend::{Bases, ExtendedService};
 use std::collections::BTreeMap;
 use std::sync::Arc;

@@ -12,9 +12,9 @@
 //! Absent: sockets (the `serve` crate); the replication stream, which no program outside gets.
 
 use crate::node::io::{ConnId, Port};
+use crate::shapes::action::Place;
 use crate::shapes::stream::ClientData;
 use crate::sim::World;
-use crate::sim::action::Place;
 use crate::sim::client::{ClientEvent, ClientKind};
 use crate::sim::connection::End;
 use crate::sim::entry::{Cause, Log, OutsideReply};

@@ -13,31 +13,11 @@ use super::guide::{Guide, Tried};
 use super::ledger::{Findings, WriteLedger};
 use crate::cli::io::{CliStep, Request, Then};
 use crate::cli::tape::{Flow, Stop, Tape};
-use crate::words::{Argv, Millis, Reply, Rng, Seed, Slot, Time};
+use crate::shapes::workload::Application;
+use crate::words::{Argv, Millis, Reply, Rng, Slot, Time};
 use bytes::Bytes;
-use serde::{Deserialize, Serialize};
 use std::collections::BTreeMap;
 use std::net::SocketAddrV4;
-
-/// What an application does.
-#[derive(Clone, PartialEq, Eq, Hash, Debug, Serialize, Deserialize)]
-pub struct Application {
-    /// How long it rests after each write.
-    pub every: Millis,
-    /// How many lists it writes to.
-    pub keys: u32,
-    /// How long it waits for a connection, and for an answer.
-    pub patience: Millis,
-    /// With which list it begins.
-    pub seed: Seed,
-}
-
-impl Default for Application {
-    /// Four writes a second to a dozen lists: each shard gets one before a second is over.
-    fn default() -> Application {
-        Application { every: Millis(250), keys: 12, patience: Millis(500), seed: Seed(1) }
-    }
-}
 
 /// A write of an application, and what came of it.
 #[derive(Clone, PartialEq, Eq, Debug)]

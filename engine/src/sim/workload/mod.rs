@@ -13,32 +13,19 @@ mod application;
 mod guide;
 mod ledger;
 
+pub use crate::shapes::workload::{Application, Load};
 pub(in crate::sim) use application::RunningApplication;
-pub use application::{Application, Write, WriteOutcome};
+pub use application::{Write, WriteOutcome};
 pub use guide::Detours;
 pub use ledger::{Findings, Loss};
 
 use crate::cli::io::{CliAnswer, CliStep, Request, Then};
 use crate::cli::tape::{Flow, Stop, Tape};
-use crate::words::{Argv, Millis, Reply, Rng, Seed, Slot, Time};
+use crate::words::{Argv, Reply, Rng, Slot, Time};
 use bytes::Bytes;
 use guide::{Guide, RoutedOutcome};
 use ledger::WriteLedger;
-use serde::{Deserialize, Serialize};
 use std::net::SocketAddrV4;
-
-/// What a workload is to do.
-#[derive(Clone, PartialEq, Eq, Hash, Debug, Serialize, Deserialize)]
-pub struct Load {
-    /// How many values it pushes.
-    pub writes: u32,
-    /// To how many lists, in turn at random.
-    pub keys: u32,
-    /// How long it rests after each.
-    pub every: Millis,
-    /// Which lists, in which order.
-    pub seed: Seed,
-}
 
 /// What a workload has to report.
 #[derive(Clone, PartialEq, Eq, Debug)]

@@ -5,11 +5,11 @@
 
 use crate::cli::io::{CliAnswer, CliEnv, CliStep, LinkId, Output, OutputStream, Request, Then};
 use crate::manager::Process;
+use crate::shapes::action::Place;
 use crate::shapes::spec::{ContainerIx, Program as Runs};
 use crate::shapes::start::Start;
 use crate::shell::{Pause, ScriptRun, Syscall, SyscallResult as Said};
 use crate::sim::World;
-use crate::sim::action::Place;
 use crate::sim::entry::Log;
 use crate::sim::ids::ClientId;
 use crate::words::{Millis, Time};

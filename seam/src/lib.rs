@@ -1,0 +1,91 @@
+//! The seam: all that crosses between the page and the engine, which are two programs.
+//!
+//! [`Down`] goes to the engine; each is answered by exactly one [`Up`], in order. Both cross as one array of
+//! bytes. They come from the same build, so the bytes have no version and are trusted: what comes from outside is a
+//! text within them. The page knows this package and nothing of the engine. Absent: who carries them (`www/wire.js`; in
+//! tests, a call), and who answers (`slotlab::backstage`).
+
+pub mod article;
+mod farewell;
+pub mod msg;
+pub mod page;
+mod parts;
+pub mod scorm;
+pub mod view;
+pub mod wish;
+
+pub use farewell::Farewell;
+pub use parts::{Changes, Packed};
+pub use slotlab_common::{say, shapes, words};
+
+use crate::msg::Msg;
+use crate::page::Page;
+use crate::wish::{Kept, Wish};
+use serde::de::DeserializeOwned;
+use serde::{Deserialize, Serialize};
+
+/// What the page says first.
+#[derive(Clone, PartialEq, Debug, Default, Serialize, Deserialize)]
+pub struct Hello {
+    /// What the browser has kept.
+    pub kept: Kept,
+    /// Language, theme, sizes.
+    pub page: Page,
+}
+
+/// What the page says from then on.
+#[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
+pub enum Down {
+    /// The learner did something, or the browser reports it.
+    Msg(Msg),
+    /// A key was pressed on a node.
+    NodeKey {
+        /// The node's name.
+        node: String,
+        /// As browsers name it.
+        key: String,
+    },
+    /// The article around the page wants to talk.
+    Door,
+    /// It said something.
+    Asked(String),
+}
+
+/// What the engine answers.
+#[derive(Debug, Serialize, Deserialize)]
+pub struct Up {
+    /// What looks different.
+    pub changes: Changes,
+    /// What the browser has to do now.
+    pub wishes: Vec<Wish>,
+    /// What it has to do if the page is left, in place of what was said before.
+    pub farewell: Option<Farewell>,
+    /// What the article is told.
+    pub told: Vec<String>,
+    /// When the engine wants the next frame.
+    pub cadence: Cadence,
+}
+
+/// When the engine wants the next frame.
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Default, Serialize, Deserialize)]
+pub enum Cadence {
+    /// Now and then, while somebody sees the page: time stands still.
+    #[default]
+    Rests,
+    /// With every fourth frame or so: time runs, but nothing moves except the clock.
+    Drifts,
+    /// With each frame of the screen, while somebody sees the page.
+    Plays,
+    /// At once, seen or not: somebody waits for a recording, for marks or for an answer.
+    Works,
+}
+
+/// A value as it crosses.
+pub fn pack(value: &impl Serialize) -> Vec<u8> {
+    postcard::to_allocvec(value).expect("all that crosses has a known length")
+}
+
+/// The value that was [`pack`]ed. Panics on any other bytes.
+pub fn unpack<T: DeserializeOwned>(bytes: &[u8]) -> T {
+    postcard::from_bytes(bytes).expect("page and engine are of one build")
+}

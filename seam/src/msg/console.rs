@@ -1,0 +1,53 @@
+//! Keys of the prompt, and what those of a terminal make of its line.
+
+use serde::{Deserialize, Serialize};
+
+/// The key under which the panel's height is kept.
+pub const HEIGHT: &str = "console";
+
+/// A key that does more than write a letter.
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize, Deserialize)]
+pub enum Press {
+    /// Takes what the prompt suggests: a line is typed, another node is asked from now on.
+    Offer,
+    /// The line before, from the history.
+    Older,
+    /// The line after.
+    Newer,
+    /// Tab.
+    Complete,
+    /// Ctrl-C.
+    Interrupt,
+    /// Ctrl-D.
+    EndOfInput,
+    /// Ctrl-L.
+    Clear,
+    /// Ctrl-R: looks for an earlier line; again: for the one before.
+    Search,
+    /// The line that was found is typed,
+    Take,
+    /// or it is not.
+    Forget,
+}
+
+/// What a terminal's key makes of a line with the cursor behind so many letters; None if it has none.
+pub fn edit(line: &str, cursor: usize, key: char) -> Option<(String, usize)> {
+    let letters: Vec<char> = line.chars().collect();
+    let cursor = cursor.min(letters.len());
+    let (before, after) = letters.split_at(cursor);
+    let text = |letters: &[char]| letters.iter().collect::<String>();
+    Some(match key {
+        'a' => (line.to_owned(), 0),
+        'e' => (line.to_owned(), letters.len()),
+        'u' => (text(after), 0),
+        'k' => (text(before), cursor),
+        'w' => {
+            let end =
+                before.iter().rposition(|letter| !letter.is_whitespace()).map_or(0, |at| at + 1);
+            let start = before[..end].iter().rposition(|letter| letter.is_whitespace());
+            let start = start.map_or(0, |at| at + 1);
+            (text(&before[..start]) + &text(after), start)
+        }
+        _ => return None,
+    })
+}

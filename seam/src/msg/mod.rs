@@ -1,0 +1,254 @@
+//! All that can be told to the session: what the learner did, and what the browser reported.
+
+pub mod author;
+pub mod class;
+pub mod console;
+pub mod desk;
+pub mod drill;
+pub mod embedding;
+pub mod handful;
+pub mod keys;
+pub mod lab;
+pub mod lens;
+pub mod partition;
+pub mod paste;
+pub mod shelf;
+pub mod speed;
+
+use crate::page::{Asked, Claims, ConsoleTab, Dialog, InspectorTab, Panel, Theme};
+use crate::say::Lang;
+use crate::shapes::action::Action;
+use crate::shapes::flaw::Flaw;
+use crate::shapes::history::LaneId;
+use crate::shapes::spec::ContainerIx;
+use crate::wish::Wish;
+use crate::words::Time;
+use class::ClassMsg;
+use console::Press;
+use desk::DeskMsg;
+use drill::DrillMsg;
+use embedding::Pick;
+use handful::SlotsMsg;
+use keys::KeysMsg;
+use lab::Change;
+use lens::Zoom;
+use partition::PartitionMsg;
+use paste::PasteMsg;
+use serde::{Deserialize, Serialize};
+use shelf::ShelfMsg;
+use speed::Tempo;
+
+/// What the learner did, or the browser reported.
+#[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
+#[expect(missing_docs, reason = "fields are named for what they are")]
+pub enum Msg {
+    /// The screen is drawn again; so much wall time passed, in microseconds.
+    Frame {
+        elapsed: u64,
+    },
+    /// Play or pause.
+    TogglePlay,
+    /// To the next chapter of a story.
+    Next,
+    /// To the beginning of this chapter, or to the chapter before.
+    Back,
+    /// To a chapter that was seen: which story, and which of its chapters.
+    Chapter(usize, usize),
+    /// To the next entry of the log, or to the one before.
+    Event(bool),
+    /// Play a story again from its beginning.
+    Watch(usize),
+    /// The card of this story takes the place of the one that is open.
+    Card(usize),
+    /// The card of the last story was read.
+    CloseCard,
+    /// Put a text on the clipboard.
+    Copy(String),
+    /// Something is read that holds time, or is closed again.
+    Hold(bool),
+    /// The track shows another part of the run.
+    Zoom(Zoom),
+    /// To where what was seen ends, and on from there.
+    Now,
+    /// To the first moment.
+    Start,
+    /// To a moment.
+    Seek(Time),
+    /// A look at the moment that a number is about. The next line that is typed is meant for where one was.
+    Peek(Time),
+    /// To another lane of history, at this moment.
+    Lane(LaneId),
+    /// So many virtual microseconds on or back.
+    Nudge(i64),
+    /// Another speed, or Auto.
+    Tempo(Tempo),
+    /// One rung up or down.
+    Faster(bool),
+
+    /// Build what the files say and start it.
+    Boot,
+    /// Show a file in the editor.
+    OpenFile(String),
+    /// Show a line of a file.
+    ShowRemark {
+        file: String,
+        line: u32,
+    },
+    /// A file has another text.
+    Edit {
+        file: String,
+        text: String,
+    },
+    /// Take the files of the ready lab with this name, and boot it.
+    OpenLab(String),
+    /// Do something to the project's files.
+    Files(Change),
+    /// Something about my labs.
+    Shelf(ShelfMsg),
+
+    /// Take back what was done last.
+    Undo,
+    /// Do again what was taken back.
+    Redo,
+    /// The page is left, or nobody sees it: what is not kept yet is kept now.
+    Leave,
+    /// Open this moment in a window of its own.
+    Window,
+    /// Another window kept a text under this key, or forgot it.
+    Elsewhere {
+        key: String,
+        value: Option<String>,
+    },
+    /// The browser did not keep this: it is full, or may not keep anything.
+    NotKept {
+        wish: Wish,
+        full: bool,
+    },
+
+    /// Open a recording: the text of a link or of a file.
+    Open(String),
+    /// A text was pasted onto the page. It is opened if it is a run or a project.
+    Paste(String),
+    /// A text was pasted into the prompt, which had another line `before`. It is taken out again if it is a cluster.
+    PasteInPrompt {
+        text: String,
+        before: String,
+    },
+    /// A cluster is pasted into its dialog, and opened.
+    Cluster(PasteMsg),
+    /// What is being opened cannot be.
+    Fail(Flaw),
+    /// Open it no further; or: what is wrong with it was read.
+    CloseOpening,
+    /// A choice for the lab in one's article.
+    Embed(Pick),
+    /// Draw this moment for a picture; or, if it `moves`, the last failure.
+    Shoot {
+        moves: bool,
+    },
+    /// Keep this moment as a file.
+    Save,
+    /// Keep this lab as a folder for real containers.
+    Export,
+    /// Put the run on the clipboard, as one reads it.
+    Transcript,
+
+    /// Do this to the world.
+    Act(Action),
+    /// A fresh server beside the others.
+    AddServer,
+    /// A server loses its files and starts again with nothing.
+    LoseDisk(ContainerIx),
+    /// Whether an application keeps writing.
+    Application(bool),
+    /// Another master gets these slots, step by step.
+    MoveSlots {
+        first: u16,
+        last: u16,
+        to: ContainerIx,
+    },
+    /// Slots are taken from the ring, and given to another master or left.
+    Slots(SlotsMsg),
+    /// What the learner does with keys.
+    Keys(KeysMsg),
+    /// Cut a container off from everybody, or let it back.
+    Isolate(ContainerIx),
+    /// Look at a server: exactly at this one.
+    Select(ContainerIx),
+    /// A node was clicked, tapped, or chosen with Space: it is selected, and its card opens. While a line is
+    /// drawn it goes behind the line.
+    Pick(ContainerIx),
+    /// Enter on a node: as [`Msg::Pick`], but a line that is drawn is finished.
+    Enter(ContainerIx),
+    /// Enter on a disc that stands for a shard: as [`Msg::Unfold`], but a line that is drawn is finished if the
+    /// shard is behind it.
+    EnterShard(ContainerIx),
+    /// Show the nodes of a shard that is drawn as one disc, or all shards as one again.
+    Unfold(Option<ContainerIx>),
+    /// Look at none.
+    Deselect,
+    /// Open the menu of a server; time stands still meanwhile.
+    Menu(ContainerIx),
+    CloseMenu,
+    /// Talk to a server.
+    OpenTerminal(ContainerIx),
+    /// The cursor goes into the prompt.
+    Prompt,
+    /// The focus goes to a node.
+    Nodes,
+    /// Draw a line between nodes, change it, heal it.
+    Partition(PartitionMsg),
+
+    /// The line in the console.
+    Input(String),
+    /// Enter. On an empty line it does nothing.
+    Submit,
+    /// Types a line into the console and submits it, as a button does for whoever does not.
+    Say(String),
+    /// A key of the prompt.
+    Press(Press),
+    /// Whether the console follows redirections.
+    Follow(bool),
+
+    /// How high the console's panel shall be, in pixels.
+    ConsoleHeight(f64),
+    /// To the first moment, to see how the containers start.
+    WatchBoot,
+    /// Whose lines `docker compose logs` shows.
+    LogsOf(Option<ContainerIx>),
+    Console(ConsoleTab),
+    Inspector(InspectorTab),
+    /// Open a panel, or close it.
+    Panel(Panel),
+    /// Open a panel.
+    Show(Panel),
+    Dialog(Option<Dialog>),
+    /// What the reader of the ledger looks for.
+    LedgerWords(String),
+    LedgerState(Option<Claims>),
+    /// Say what a word means.
+    Explain(Asked),
+    /// That was read: the card of the word at this place closes.
+    CloseTerm(u32),
+    Dismiss,
+    /// It was read that this is somebody else's lab.
+    Greeted,
+    /// Lessons: going to one, through it, and back.
+    Class(ClassMsg),
+    /// What a teacher does with an exercise and its hand-ins.
+    Desk(DeskMsg),
+    /// What somebody does with drills.
+    Drill(DrillMsg),
+    /// Makes a moment an exercise.
+    Author(author::Draw),
+    /// Show the first steps, or close them.
+    Steps(bool),
+    Lang(Lang),
+    Theme(Theme),
+    /// The sizes of the window and the stage, and the timeline's width, in pixels.
+    Resized {
+        window: (f64, f64),
+        stage: (f64, f64),
+        track: f64,
+    },
+}

@@ -1,0 +1,344 @@
+//! What of the page is open, its language, its theme and its size.
+
+use crate::msg::Msg;
+use crate::say::Lang;
+use crate::shapes::spec::ContainerIx;
+use crate::words::token::{self, Token};
+use serde::{Deserialize, Serialize};
+
+/// Light or dark.
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Default, Serialize, Deserialize)]
+#[expect(missing_docs, reason = "named for what they are")]
+pub enum Theme {
+    #[default]
+    Dark,
+    Light,
+}
+
+impl Theme {
+    /// Its name, as the style sheets know it.
+    pub const fn name(self) -> &'static str {
+        match self {
+            Theme::Dark => "dark",
+            Theme::Light => "light",
+        }
+    }
+    /// The theme with this name.
+    pub fn named(name: &str) -> Option<Theme> {
+        [Theme::Dark, Theme::Light].into_iter().find(|theme| theme.name() == name)
+    }
+}
+
+/// A tab of the console.
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Default, Serialize, Deserialize)]
+pub enum ConsoleTab {
+    /// `redis-cli`.
+    Cli,
+    /// The log of facts.
+    #[default]
+    Log,
+    /// What `docker compose` prints.
+    Compose,
+}
+
+/// A tab of the inspector.
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Default, Serialize, Deserialize)]
+pub enum InspectorTab {
+    /// Its own `CLUSTER NODES`.
+    #[default]
+    Nodes,
+    /// Its keys.
+    Keys,
+    /// What became true of it.
+    Log,
+}
+
+/// A panel that opens beside the stage when it is asked for.
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize, Deserialize)]
+pub enum Panel {
+    /// The project's files, with their remarks.
+    Files,
+    /// The console with its log, above the prompt.
+    Console,
+    /// The selected node.
+    Node,
+}
+
+impl Panel {
+    /// All of them.
+    pub const ALL: [Panel; 3] = [Panel::Files, Panel::Console, Panel::Node];
+
+    /// As a link names it.
+    pub const fn name(self) -> &'static str {
+        match self {
+            Panel::Files => "files",
+            Panel::Console => "console",
+            Panel::Node => "node",
+        }
+    }
+}
+
+/// Which panels are open. At first none is: the cluster comes first.
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Default, Serialize, Deserialize)]
+#[expect(missing_docs, reason = "named for the panels")]
+pub struct Panels {
+    pub files: bool,
+    pub console: bool,
+    pub node: bool,
+}
+
+impl Panels {
+    /// Whether this one is open.
+    pub fn has(self, panel: Panel) -> bool {
+        match panel {
+            Panel::Files => self.files,
+            Panel::Console => self.console,
+            Panel::Node => self.node,
+        }
+    }
+    fn set(&mut self, panel: Panel, open: bool) {
+        match panel {
+            Panel::Files => self.files = open,
+            Panel::Console => self.console = open,
+            Panel::Node => self.node = open,
+        }
+    }
+}
+
+/// What lies over the page.
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize, Deserialize)]
+pub enum Dialog {
+    /// The keys.
+    Help,
+    /// The claims about Redis.
+    Ledger,
+    /// This moment as a link, and recordings to open.
+    Share,
+    /// This moment in an article, or as a picture.
+    Embed,
+    /// What a phone's top bar has no room for.
+    More,
+    /// All lessons.
+    Lessons,
+    /// An exercise that was handed out: who comes with it says their name.
+    Exercise,
+    /// What is handed in.
+    HandIn,
+    /// A moment that becomes an exercise.
+    Author,
+    /// A teacher's desk: an exercise to hand out, and the class.
+    Desk,
+    /// A cluster to paste.
+    Paste,
+    /// Questions to practise with.
+    Drill,
+}
+
+/// In which state claims about Redis are.
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize, Deserialize)]
+#[serde(rename_all = "lowercase")]
+pub enum Claims {
+    /// Ours does what Redis does.
+    Matches,
+    /// It does something else on purpose.
+    Differs,
+    /// It does not do it yet.
+    Open,
+    /// It does nothing of the kind.
+    Absent,
+}
+
+impl Claims {
+    /// All states.
+    pub const ALL: [Claims; 4] = [Claims::Matches, Claims::Differs, Claims::Open, Claims::Absent];
+
+    /// The id of its name in the locale files.
+    pub const fn id(self) -> &'static str {
+        match self {
+            Claims::Matches => "ledger-matches",
+            Claims::Differs => "ledger-differs",
+            Claims::Open => "ledger-open-yet",
+            Claims::Absent => "ledger-absent",
+        }
+    }
+    /// Its class in the styles.
+    pub const fn class(self) -> &'static str {
+        match self {
+            Claims::Matches => "matches",
+            Claims::Differs => "differs",
+            Claims::Open => "open",
+            Claims::Absent => "absent",
+        }
+    }
+}
+
+/// What a reader of the ledger looks for.
+#[derive(Clone, PartialEq, Eq, Debug, Default, Serialize, Deserialize)]
+pub struct LedgerFilter {
+    /// Words that a claim must have.
+    pub words: String,
+    /// The state it must be in.
+    pub state: Option<Claims>,
+}
+
+/// A word on the page that was asked what it means.
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize, Deserialize)]
+pub struct Asked {
+    /// The term that explains it.
+    #[serde(with = "token")]
+    pub term: Token,
+    /// Which word on the page it is: a term may stand in several places.
+    pub place: u32,
+}
+
+/// What of the page is open.
+#[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
+#[expect(missing_docs, reason = "fields are named for what they are")]
+pub struct Page {
+    pub lang: Lang,
+    pub theme: Theme,
+    pub console: ConsoleTab,
+    /// Whose lines `docker compose logs` shows; all containers' if none is chosen.
+    pub logs_of: Option<ContainerIx>,
+    /// How high the console's panel shall be, in pixels.
+    pub console_height: f64,
+    pub inspector: InspectorTab,
+    pub open: Panels,
+    pub dialog: Option<Dialog>,
+    pub ledger: LedgerFilter,
+    /// The word whose card is open; time stands still meanwhile.
+    pub asked: Option<Asked>,
+    /// The page's own address, without what stands behind its `#`.
+    pub address: String,
+    /// Whether the learner's machine asks that nothing on the screen moves.
+    pub still: bool,
+    /// The window in pixels.
+    pub window: (f64, f64),
+    /// The stage in pixels.
+    pub stage: (f64, f64),
+    /// The timeline's track in pixels.
+    pub track: f64,
+}
+
+impl Default for Page {
+    /// A desk of 1440 by 900.
+    fn default() -> Page {
+        Page {
+            lang: Lang::En,
+            theme: Theme::Dark,
+            console: ConsoleTab::default(),
+            logs_of: None,
+            console_height: CONSOLE,
+            inspector: InspectorTab::default(),
+            open: Panels::default(),
+            dialog: None,
+            ledger: LedgerFilter::default(),
+            asked: None,
+            address: String::new(),
+            still: false,
+            window: (1440.0, 900.0),
+            stage: (1040.0, 660.0),
+            track: 640.0,
+        }
+    }
+}
+
+/// In windows narrower than this a panel lies over the others: one is open at a time. In pixels, as in
+/// the style sheet.
+const ONE_PANEL: f64 = 900.0;
+/// In a narrower window text and cluster share a column (see `narrow.css`).
+const TIGHT: f64 = 640.0;
+
+/// How high the console's panel is in a window that has room for it, in pixels.
+const CONSOLE: f64 = 280.0;
+/// The console's panel is never lower: its tabs and two lines. In pixels.
+const LEAST_CONSOLE: f64 = 88.0;
+/// What stays of the page above and below the highest panel, in pixels.
+const BARS: f64 = 56.0 + 56.0 + 73.0 + 120.0;
+/// In a window lower than this the bars are flat (`narrow.css`), and take so much.
+const LOW: f64 = 560.0;
+const FLAT_BARS: f64 = 44.0 + 48.0 + 49.0 + 48.0;
+
+impl Page {
+    /// Whether a panel leaves text and stage in sight.
+    pub fn has_room_beside(&self) -> bool {
+        ONE_PANEL <= self.window.0
+    }
+    /// The panel that lies over text and stage, where there is no room beside them.
+    pub fn covering(&self) -> Option<Panel> {
+        let covers = |panel: &Panel| self.open.has(*panel) && *panel != Panel::Console;
+        Panel::ALL.into_iter().find(covers).filter(|_| !self.has_room_beside())
+    }
+    /// Whether text and cluster share a column, as on a phone.
+    pub fn is_tight(&self) -> bool {
+        self.window.0 < TIGHT
+    }
+    /// Does what concerns the page alone; other messages change nothing.
+    pub fn update(&mut self, msg: Msg) {
+        match msg {
+            Msg::LogsOf(of) => self.logs_of = of,
+            Msg::Console(tab) => {
+                self.console = tab;
+                self.show(Panel::Console, true);
+            }
+            Msg::Inspector(tab) => self.inspector = tab,
+            Msg::Panel(panel) => self.show(panel, !self.open.has(panel)),
+            Msg::Show(panel) => self.show(panel, true),
+            Msg::Dialog(dialog) => (self.dialog, self.asked) = (dialog, None),
+            Msg::LedgerWords(words) => self.ledger.words = words,
+            Msg::LedgerState(state) => self.ledger.state = state,
+            Msg::Explain(asked) => self.asked = Some(asked),
+            Msg::CloseTerm(place) => {
+                // Another word may have been asked in the meantime.
+                self.asked = self.asked.filter(|asked| asked.place != place);
+            }
+            Msg::Resized { window, stage, track } => {
+                self.window = window;
+                // A stage that is hidden behind a panel keeps its size.
+                if 0.0 < stage.0 && 40.0 < stage.1 {
+                    self.stage = (stage.0.max(160.0), stage.1.max(120.0));
+                }
+                if 0.0 < track {
+                    self.track = track.max(80.0);
+                }
+            }
+            _ => {}
+        }
+    }
+    /// The panels that are open, by name, as a link tells them.
+    pub fn panels(&self) -> Vec<String> {
+        let open = Panel::ALL.into_iter().filter(|panel| self.open.has(*panel));
+        open.map(|panel| panel.name().to_owned()).collect()
+    }
+    /// Opens the panels that a link names.
+    pub fn show_panels(&mut self, names: &[String]) {
+        self.open = Panels::default();
+        for panel in Panel::ALL {
+            if names.iter().any(|name| name == panel.name()) {
+                self.show(panel, true);
+            }
+        }
+    }
+    /// Gives the console's panel this height in pixels, or the nearest that it can have.
+    pub fn resize_console(&mut self, height: f64) {
+        self.console_height = height.clamp(LEAST_CONSOLE, self.most_console());
+    }
+    /// How high the console's panel is. Until somebody drags its edge the stage has at least as much.
+    pub fn shown_console(&self) -> f64 {
+        let most = self.most_console();
+        let chosen = 0.5 < (self.console_height - CONSOLE).abs();
+        let most = if chosen { most } else { most / 2.0 };
+        self.console_height.min(most).max(LEAST_CONSOLE)
+    }
+    /// How high the console's panel can be: the bars of the page stay.
+    pub fn most_console(&self) -> f64 {
+        let bars = if self.window.1 < LOW { FLAT_BARS } else { BARS };
+        (self.window.1 - bars).max(LEAST_CONSOLE)
+    }
+    fn show(&mut self, panel: Panel, open: bool) {
+        if open && self.window.0 < ONE_PANEL {
+            self.open = Panels::default();
+        }
+        self.open.set(panel, open);
+    }
+}

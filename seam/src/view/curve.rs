@@ -1,0 +1,50 @@
+//! Points of the stage, in pixels; angles are in degrees, 0 at the top and clockwise, as slots run.
+
+use crate::words::Slot;
+use serde::{Deserialize, Serialize};
+
+/// A place on the stage, in pixels.
+#[derive(Clone, Copy, PartialEq, Debug, Default, Serialize, Deserialize)]
+pub struct Point {
+    /// To the right.
+    pub x: f64,
+    /// Downwards.
+    pub y: f64,
+}
+
+impl Point {
+    /// The point `distance` from `self` in the direction of `angle`.
+    #[must_use]
+    pub fn polar(self, angle: f64, distance: f64) -> Point {
+        let radians = angle.to_radians();
+        Point { x: self.x + distance * radians.sin(), y: self.y - distance * radians.cos() }
+    }
+    /// The point `share` of the way from `self` to `other`.
+    #[must_use]
+    pub fn toward(self, other: Point, share: f64) -> Point {
+        Point { x: self.x + (other.x - self.x) * share, y: self.y + (other.y - self.y) * share }
+    }
+    /// How far `other` is, in pixels.
+    pub fn distance(self, other: Point) -> f64 {
+        (other.x - self.x).hypot(other.y - self.y)
+    }
+    /// The point `pixels` of the way from `self` to `other`.
+    #[must_use]
+    pub fn step_to(self, other: Point, pixels: f64) -> Point {
+        let distance = self.distance(other);
+        if distance == 0.0 { self } else { self.toward(other, pixels / distance) }
+    }
+    /// `x y`, as paths write it.
+    pub fn svg(self) -> String {
+        format!("{:.1} {:.1}", self.x, self.y)
+    }
+    /// `translate(x y)`.
+    pub fn translate(self) -> String {
+        format!("translate({:.1} {:.1})", self.x, self.y)
+    }
+}
+
+/// A slot's angle: the left edge of its part of the ring.
+pub fn angle_of(slot: u16) -> f64 {
+    f64::from(slot) * 360.0 / f64::from(Slot::COUNT)
+}

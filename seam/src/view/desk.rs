@@ -1,0 +1,47 @@
+//! A teacher's desk.
+
+use crate::msg::Msg;
+use crate::say::{Arg, Lang, text};
+use crate::view::grades::{Bars, GradeRow};
+use crate::view::qr::Code;
+use serde::{Deserialize, Serialize};
+
+/// The desk.
+#[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
+pub struct DeskView {
+    /// The exercises that every page has, and one that was put on the desk: name, title, whether it is chosen.
+    pub exercises: Vec<(String, String, bool)>,
+    /// The title of the one that is chosen,
+    pub title: String,
+    /// and what stands from the `#` on in its address.
+    pub handout: String,
+    /// The address to hand out; None while nothing is chosen.
+    pub link: Option<String>,
+    /// Why nobody else can open it, if that is so.
+    pub only_here: Option<String>,
+    /// Leads a class through it on the wall.
+    pub present: Option<Msg>,
+    /// Whether the one that is chosen is kept by this browser, and can be removed.
+    pub is_own: bool,
+    /// Whether something was taken away that can be brought back.
+    pub can_restore: bool,
+    /// The same to scan.
+    pub code: Option<Code>,
+    /// `25 of 29 solved`, or what to do first.
+    pub says: String,
+    /// So many are played, of so many, while they are.
+    pub progress: Option<(usize, usize)>,
+    /// The columns: title, and whether it is sorted by it, and turned.
+    pub columns: Vec<(String, Option<bool>)>,
+    /// The class.
+    pub rows: Vec<GradeRow>,
+    /// What was predicted.
+    pub bars: Vec<Bars>,
+    /// The table for a spreadsheet.
+    pub csv: String,
+}
+
+/// `3 of 30 played`
+pub fn progress(lang: Lang, (done, of): (usize, usize)) -> String {
+    text(lang, "desk-progress", &[("done", Arg::from(done)), ("of", of.into())])
+}

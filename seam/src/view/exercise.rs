@@ -1,0 +1,39 @@
+//! An exercise that was handed out, before it begins and when it is handed in.
+
+use crate::msg::Msg;
+use serde::{Deserialize, Serialize};
+
+/// What is said before it begins.
+#[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
+pub struct Offer {
+    /// The exercise's title; what is wrong, if it cannot begin.
+    pub title: String,
+    /// How long it takes, and what its parts are.
+    pub says: String,
+    /// The name that was said last.
+    pub name: String,
+    /// Whether it can begin.
+    pub works: bool,
+}
+
+/// What is handed in.
+#[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
+pub struct HandInView {
+    /// Whose it is, and for what.
+    pub title: String,
+    /// What is done, and what is not.
+    pub tasks: Vec<HandedTask>,
+    /// The address that carries it,
+    pub link: String,
+    /// and the letters alone.
+    pub code: String,
+}
+
+/// A part that is marked.
+#[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
+pub struct HandedTask {
+    /// The part's title.
+    pub title: String,
+    /// The way back to it; None if it is solved.
+    pub back: Option<Msg>,
+}

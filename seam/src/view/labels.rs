@@ -1,0 +1,125 @@
+//! Words on the stage, and the rectangles that they take.
+
+use crate::view::curve::Point;
+use crate::view::width::Typeface;
+use crate::words::token::{self, Token};
+use serde::{Deserialize, Serialize};
+
+/// A rectangle, in pixels.
+#[derive(Clone, Copy, PartialEq, Debug, Default, Serialize, Deserialize)]
+pub struct Area {
+    /// Its left edge.
+    pub x: f64,
+    /// Its upper edge.
+    pub y: f64,
+    /// How wide it is.
+    pub width: f64,
+    /// How high it is.
+    pub height: f64,
+}
+
+impl Area {
+    /// Its middle.
+    pub fn middle(&self) -> Point {
+        Point { x: self.x + self.width / 2.0, y: self.y + self.height / 2.0 }
+    }
+    /// Whether both have a point in common.
+    pub fn meets(&self, other: &Area) -> bool {
+        self.x < other.x + other.width
+            && other.x < self.x + self.width
+            && self.y < other.y + other.height
+            && other.y < self.y + self.height
+    }
+    /// How far the nearest of its points is from `point`.
+    pub fn distance(&self, point: Point) -> f64 {
+        self.nearest(point).distance(point)
+    }
+    /// The nearest of its points to `point`.
+    pub fn nearest(&self, point: Point) -> Point {
+        Point {
+            x: point.x.clamp(self.x, self.x + self.width),
+            y: point.y.clamp(self.y, self.y + self.height),
+        }
+    }
+    /// How far the farthest of its points is from `point`.
+    pub fn reach(&self, point: Point) -> f64 {
+        let middle = self.middle();
+        let far = |at: f64, middle: f64, size: f64| (at - middle).abs() + size / 2.0;
+        far(point.x, middle.x, self.width).hypot(far(point.y, middle.y, self.height))
+    }
+    /// Wider by `by` on all sides.
+    pub fn grown(&self, by: f64) -> Area {
+        Area {
+            x: self.x - by,
+            y: self.y - by,
+            width: self.width + 2.0 * by,
+            height: self.height + 2.0 * by,
+        }
+    }
+    /// Whether the line between two points goes through it.
+    pub fn is_crossed(&self, (a, b): (Point, Point)) -> bool {
+        /// Lines are drawn with some width, in pixels.
+        const HALF: f64 = 5.0;
+        let steps = (a.distance(b) / 6.0).ceil().max(1.0);
+        (0..=steps as u32).any(|n| self.distance(a.toward(b, f64::from(n) / steps)) < HALF)
+    }
+}
+
+/// A line of a label.
+#[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
+pub struct LabelLine {
+    /// The words.
+    pub text: String,
+    /// Its letters.
+    pub face: Typeface,
+    /// `sec`, `bad`, ...: its tone's class.
+    #[serde(with = "token")]
+    pub tone: Token,
+    /// Where it stands: its end, middle or start, as the label says.
+    pub at: Point,
+}
+
+impl LabelLine {
+    /// A line that has no place yet.
+    pub fn new(text: impl Into<String>, face: Typeface, tone: &'static str) -> LabelLine {
+        LabelLine { text: text.into(), face, tone, at: Point::default() }
+    }
+}
+
+/// Which end of its lines a label's place holds.
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize, Deserialize)]
+pub enum Anchor {
+    /// They begin there.
+    Start,
+    /// Their middle is there.
+    Middle,
+    /// They end there.
+    End,
+}
+
+impl Anchor {
+    /// Its class in the style sheet.
+    pub const fn class(self) -> &'static str {
+        match self {
+            Anchor::Start => "start",
+            Anchor::Middle => "mid",
+            Anchor::End => "end",
+        }
+    }
+}
+
+/// Words that have a place.
+#[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
+pub struct Label {
+    /// What they take.
+    pub area: Area,
+    /// One or two lines.
+    pub lines: Vec<LabelLine>,
+    /// Which end of the lines is given.
+    pub anchor: Anchor,
+    /// The class of a pill around them: `fail`, `warn`, `plain`.
+    #[serde(with = "token")]
+    pub pill: Option<Token>,
+    /// A line from a pill to the disc that it speaks of, where they do not nearly touch.
+    pub tail: Option<(Point, Point)>,
+}

@@ -1,0 +1,60 @@
+//! A view as the page gets it: words, geometry, and buttons with their messages.
+//!
+//! Data, and the little that the page has to work out by itself: what lies under a pointer, what a key means. Absent:
+//! how it comes about; the file with the same name in `src/view/` makes it from a session.
+
+pub mod article;
+pub mod author;
+pub mod beside;
+pub mod caption;
+pub mod chapters;
+pub mod class;
+pub mod client;
+pub mod console;
+pub mod curve;
+pub mod deeds;
+pub mod desk;
+pub mod disc;
+pub mod drill;
+pub mod embed;
+pub mod exercise;
+pub mod grades;
+pub mod hand;
+pub mod help;
+pub mod inspector;
+pub mod keymap;
+pub mod keys;
+pub mod labels;
+pub mod lanes;
+pub mod ledger;
+pub mod loupe;
+pub mod map;
+pub mod menu;
+pub mod moment;
+pub mod outline;
+pub mod packets;
+pub mod part;
+pub mod partition;
+pub mod paste;
+pub mod qr;
+pub mod rail;
+pub mod rails;
+pub mod reel;
+pub mod rich;
+pub mod ring;
+pub mod share;
+pub mod shelf;
+pub mod stage;
+pub mod steps;
+pub mod story_card;
+pub mod stroke;
+pub mod telling;
+pub mod terms;
+pub mod timeline;
+pub mod tool;
+pub mod top;
+pub mod transport;
+pub mod undo;
+pub mod wall;
+pub mod width;
+pub mod writes;

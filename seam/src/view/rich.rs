@@ -1,0 +1,204 @@
+//! A sentence with explained words in it, as pieces that one component draws.
+//!
+//! A locale file marks a word as a link is marked in plain text: `Each has a [replica](replica).` What
+//! stands in the brackets is read, what stands in the parentheses is the term of `terms.ftl` that explains
+//! it. `` `set score 42` `` is something to type. What comes into a sentence as an argument is never a mark.
+//! A text that is not ours (an answer of Redis, a line of the log) has no marks: there the words of the
+//! protocol are found as they stand.
+//!
+//! Invariant: the pieces together read as the sentence does.
+
+use crate::say;
+use crate::say::{Arg, Lang};
+use crate::view::terms::{find, of_protocol};
+use crate::words::token::{self, Token};
+use serde::{Deserialize, Serialize};
+
+/// A sentence in pieces.
+#[derive(Clone, PartialEq, Eq, Debug, Default, Serialize, Deserialize)]
+pub struct Rich(pub Vec<RichPiece>);
+
+/// A piece of a sentence.
+#[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
+pub enum RichPiece {
+    /// Plain words.
+    Text(String),
+    /// Something to type, or that a program printed.
+    Code(String),
+    /// A word that explains itself.
+    Term {
+        /// What explains it.
+        #[serde(with = "token")]
+        id: Token,
+        /// The word as the sentence has it.
+        text: String,
+    },
+}
+
+/// Stand in an argument for the letters that would be marks.
+const HIDDEN: [(char, char); 2] = [('[', '\u{E000}'), ('`', '\u{E001}')];
+
+/// The sentence `id` with these arguments, in pieces.
+pub fn text(lang: Lang, id: &str, args: &[(&str, Arg)]) -> Rich {
+    let hide = |arg: &Arg| match arg {
+        Arg::Text(text) => Arg::Text(HIDDEN.iter().fold(text.clone(), |text, &(c, hidden)| {
+            text.replace(c, hidden.encode_utf8(&mut [0; 4]))
+        })),
+        Arg::Count(count) => Arg::Count(*count),
+    };
+    let hidden: Vec<(&str, Arg)> = args.iter().map(|(name, arg)| (*name, hide(arg))).collect();
+    Rich::read(&say::text(lang, id, &hidden))
+}
+
+impl Rich {
+    /// A sentence of a lesson, with the same marks as in a locale file.
+    pub fn marked(text: &str) -> Rich {
+        Rich::read(text)
+    }
+
+    /// Reads a sentence with its marks. A mark whose term does not exist is plain words.
+    fn read(marked: &str) -> Rich {
+        let mut rich = Rich::default();
+        let mut rest = marked;
+        while let Some(at) = rest.find(['[', '`']) {
+            let (before, from) = rest.split_at(at);
+            let Some((piece, after)) = code(from).or_else(|| term(from)) else {
+                let end = at + 1;
+                rich.plain(&rest[..end]);
+                rest = &rest[end..];
+                continue;
+            };
+            rich.plain(before);
+            rich.0.push(piece);
+            rest = after;
+        }
+        rich.plain(rest);
+        rich
+    }
+
+    /// A text of Redis, or a sentence about it: each word of the protocol is explained where it stands
+    /// first.
+    pub fn of(text: &str) -> Rich {
+        let mut rich = Rich::default();
+        let mut rest = text;
+        let mut known: Vec<&str> = Vec::new();
+        let is_letter = |c: char| c.is_ascii_alphanumeric() || c == '_';
+        while let Some(start) = rest.find(is_letter) {
+            let word = &rest[start..];
+            let word = &word[..word.find(|c| !is_letter(c)).unwrap_or(word.len())];
+            let end = start + word.len();
+            match of_protocol(word).filter(|id| !known.contains(id)) {
+                Some(id) => {
+                    known.push(id);
+                    rich.plain(&rest[..start]);
+                    rich.0.push(RichPiece::Term { id, text: word.to_owned() });
+                }
+                None => rich.plain(&rest[..end]),
+            }
+            rest = &rest[end..];
+        }
+        rich.plain(rest);
+        rich
+    }
+
+    /// A sentence of a story: also what a newcomer meets first is explained, where it stands first.
+    pub fn told(lang: Lang, text: &str) -> Rich {
+        ["slot", "epoch"].into_iter().fold(Rich::of(text), |rich, id| rich.explained(lang, id))
+    }
+
+    /// With the first place of a term's name marked, in the plural, too.
+    fn explained(mut self, lang: Lang, id: &'static str) -> Rich {
+        let name = say::word(lang, &format!("term-{id}"));
+        let found = self.0.iter().enumerate().find_map(|(nth, piece)| match piece {
+            RichPiece::Text(text) => text.find(&name).map(|at| (nth, at)),
+            RichPiece::Code(_) | RichPiece::Term { .. } => None,
+        });
+        let Some((nth, at)) = found else { return self };
+        let RichPiece::Text(text) = self.0.remove(nth) else { return self };
+        let (before, rest) = text.split_at(at);
+        let more = rest[name.len()..].find(|c: char| !c.is_ascii_lowercase());
+        let (word, after) = rest.split_at(more.map_or(rest.len(), |more| name.len() + more));
+        let plain =
+            |text: &str| Some(RichPiece::Text(text.to_owned())).filter(|_| !text.is_empty());
+        let term = RichPiece::Term { id, text: word.to_owned() };
+        self.0.splice(nth..nth, [plain(before), Some(term), plain(after)].into_iter().flatten());
+        self
+    }
+
+    /// The sentence as it is read aloud or copied.
+    pub fn to_text(&self) -> String {
+        let text = |piece: &RichPiece| match piece {
+            RichPiece::Text(text) | RichPiece::Code(text) | RichPiece::Term { text, .. } => {
+                text.clone()
+            }
+        };
+        self.0.iter().map(text).collect()
+    }
+
+    fn plain(&mut self, text: &str) {
+        if text.is_empty() {
+            return;
+        }
+        let text = shown(text);
+        match self.0.last_mut() {
+            Some(RichPiece::Text(last)) => last.push_str(&text),
+            _ => self.0.push(RichPiece::Text(text)),
+        }
+    }
+}
+
+/// With the letters that were hidden from the reader of marks.
+fn shown(text: &str) -> String {
+    HIDDEN.iter().fold(text.to_owned(), |text, &(c, hidden)| {
+        text.replace(hidden, c.encode_utf8(&mut [0; 4]))
+    })
+}
+
+fn code(from: &str) -> Option<(RichPiece, &str)> {
+    let (text, after) = from.strip_prefix('`')?.split_once('`')?;
+    Some((RichPiece::Code(shown(text)), after))
+}
+
+fn term(from: &str) -> Option<(RichPiece, &str)> {
+    let (text, after) = from.strip_prefix('[')?.split_once("](")?;
+    let (id, after) = after.split_once(')')?;
+    let id = find(id)?.id;
+    Some((RichPiece::Term { id, text: shown(text) }, after))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    fn words(text: &str) -> RichPiece {
+        RichPiece::Text(text.to_owned())
+    }
+
+    #[test]
+    fn a_marked_word_is_a_term_and_the_rest_is_plain() {
+        let rich = Rich::read("Each has a [copy](replica): type `get score` [or not].");
+        let copy = RichPiece::Term { id: "replica", text: "copy".into() };
+        let typed = RichPiece::Code("get score".into());
+        assert_eq!(
+            rich.0,
+            [words("Each has a "), copy, words(": type "), typed, words(" [or not].")]
+        );
+        assert_eq!(rich.to_text(), "Each has a copy: type get score [or not].");
+    }
+
+    #[test]
+    fn what_somebody_typed_is_never_a_mark() {
+        let args = [("at", Arg::from("[x](slot) `y`"))];
+        let rich = text(Lang::En, "term-go", &args);
+        assert!(rich.to_text().contains("[x](slot) `y`"));
+        assert!(rich.0.iter().all(|piece| matches!(piece, RichPiece::Text(_))));
+    }
+
+    #[test]
+    fn redis_own_words_are_found_where_they_stand_first() {
+        let rich = Rich::of("(error) MOVED 5176 127.0.0.1:7001, MOVED again, MOVEDX");
+        let moved = RichPiece::Term { id: "moved", text: "MOVED".into() };
+        let rest = " 5176 127.0.0.1:7001, MOVED again, MOVEDX";
+        assert_eq!(rich.0, [words("(error) "), moved, words(rest)]);
+    }
+}

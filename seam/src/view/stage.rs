@@ -1,0 +1,86 @@
+//! The stage: everything on it that does not move with every frame.
+
+use crate::shapes::spec::ContainerIx;
+use crate::view::client::ClientSign;
+use crate::view::curve::Point;
+use crate::view::disc::Disc;
+use crate::view::hand::Hand;
+use crate::view::labels::Label;
+use crate::view::rails::{ReplicationRail, Stem};
+use crate::view::ring::{Arc, Curved, KeyTick, OnTheWay};
+use crate::view::tool::Tool;
+use crate::view::wall::Wall;
+use serde::{Deserialize, Serialize};
+
+/// The drawing.
+#[derive(Clone, PartialEq, Debug, Default, Serialize, Deserialize)]
+pub struct Stage {
+    /// Pixels.
+    pub width: f64,
+    /// Pixels.
+    pub height: f64,
+    /// The ring's measures.
+    pub ring: Ring,
+    /// The whole ring under the arcs.
+    pub band: String,
+    /// The arcs.
+    pub arcs: Vec<Arc>,
+    /// Where arcs meet.
+    pub bounds: Vec<String>,
+    /// The slots of the arcs, along the ring.
+    pub ranges: Vec<Curved>,
+    /// Slots on their way to another master.
+    pub on_the_way: Vec<OnTheWay>,
+    /// Slots in hand.
+    pub hand: Option<Hand>,
+    /// Keys.
+    pub keys: Vec<KeyTick>,
+    /// Replication links.
+    pub rails: Vec<ReplicationRail>,
+    /// From masters outside the ring to their slots.
+    pub stems: Vec<Stem>,
+    /// Between the sides of a partition.
+    pub walls: Vec<Wall>,
+    /// The nodes, along the ring.
+    pub discs: Vec<Disc>,
+    /// Words.
+    pub labels: Vec<Label>,
+    /// Where commands come from.
+    pub client: ClientSign,
+    /// Where each server stands, and its disc's radius.
+    pub seats: Vec<Seated>,
+    /// What can be done to the lab as a whole.
+    pub tools: Vec<Tool>,
+    /// Whether a line between nodes is being drawn.
+    pub drawing: bool,
+    /// The whole ring in a sentence.
+    pub spoken: String,
+}
+
+impl Stage {
+    /// The node that a press there means.
+    pub fn disc_at(&self, at: Point) -> Option<&Disc> {
+        let near = self.discs.iter().filter(|disc| disc.at.distance(at) < disc.radius + 10.0);
+        near.min_by(|a, b| a.at.distance(at).total_cmp(&b.at.distance(at)))
+    }
+}
+
+/// The ring's measures.
+#[derive(Clone, Copy, PartialEq, Debug, Default, Serialize, Deserialize)]
+pub struct Ring {
+    /// Its middle.
+    pub center: Point,
+    /// To the middle of the band, in pixels.
+    pub radius: f64,
+    /// The band's width, in pixels.
+    pub band: f64,
+    /// A master's disc, in pixels.
+    pub master: f64,
+    /// A replica's disc, in pixels.
+    pub replica: f64,
+    /// How far outside the ring replicas stand, in pixels.
+    pub out: f64,
+}
+
+/// A server, where it stands, and its disc's radius in pixels.
+pub type Seated = (ContainerIx, Point, f64);

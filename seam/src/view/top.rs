@@ -1,0 +1,18 @@
+//! The bar at the top.
+
+use crate::words::token::{self, Token};
+use serde::{Deserialize, Serialize};
+
+/// The top bar.
+#[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
+pub struct Top {
+    /// `pill`, `pill idle`, `pill down`, `pill warn`.
+    #[serde(with = "token")]
+    pub tone: Token,
+    /// `Cluster ok`
+    pub state: String,
+    /// `5461 slots`
+    pub detail: String,
+    /// Whether the log is open.
+    pub log: bool,
+}

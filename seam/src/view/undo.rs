@@ -1,0 +1,30 @@
+//! What can be taken back, and what was just done.
+
+use crate::msg::Msg;
+use crate::words::token::{self, Token};
+use serde::{Deserialize, Serialize};
+
+/// Undo and redo.
+#[derive(Clone, PartialEq, Debug, Default, Serialize, Deserialize)]
+pub struct Undo {
+    /// What undo would take back: `You killed 7001.`; None if there is nothing.
+    pub undo: Option<String>,
+    /// What redo would do again.
+    pub redo: Option<String>,
+    /// What is said of the last deed, until the learner does something else.
+    pub toast: Option<Toast>,
+}
+
+/// A sentence with a button.
+#[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
+pub struct Toast {
+    /// `You killed 7001.`
+    pub says: String,
+    /// `Undo`; empty if there is no button.
+    pub button: String,
+    /// `Ctrl Z`
+    #[serde(with = "token")]
+    pub keys: Token,
+    /// What the button does.
+    pub msg: Msg,
+}

@@ -1,0 +1,132 @@
+//! What the session wants from the browser, and what the browser has kept for it.
+//!
+//! The session is pure: it cannot keep, copy or focus anything. It leaves a [`Wish`], and whoever shows the
+//! page carries it out; without a browser nobody does, and nothing breaks. An answer comes back as a
+//! message. Absent: how (`ui::browser`).
+
+use crate::article::Article;
+use crate::say::Lang;
+use crate::words::token::{self, Token};
+use serde::{Deserialize, Serialize};
+use std::collections::BTreeMap;
+
+/// Something that only a browser can do.
+#[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
+pub enum Wish {
+    /// Keep a text under a key, for this visit and the next ones.
+    Keep {
+        /// Without `slotlab.`, which stands before all keys of ours.
+        key: String,
+        /// What to keep.
+        value: String,
+    },
+    /// Forget what is kept under this key.
+    Forget(String),
+    /// Keep a text for this window alone, until it is closed: it outlives a reload. None takes it away.
+    Note {
+        /// Without `slotlab.`.
+        key: String,
+        /// What to note.
+        value: Option<String>,
+    },
+    /// Give the learner a file.
+    Save {
+        /// Its name.
+        name: String,
+        /// What is in it.
+        text: String,
+    },
+    /// Give the learner the run as text, to paste it somewhere.
+    Transcript,
+    /// Put a text on the clipboard; where there is none, give it as a file.
+    HandOver {
+        /// The file's name.
+        name: String,
+        /// The text.
+        text: String,
+    },
+    /// Give the learner these files as one, with the run as text and the stage as a picture among them.
+    Pack {
+        /// Its name.
+        name: String,
+        /// Paths and texts.
+        files: Vec<(String, String)>,
+    },
+    /// Put a text on the clipboard.
+    Copy(String),
+    /// Put the focus on the element with this id, once it is there.
+    Focus(#[serde(with = "token")] Token),
+    /// Bring the element with this id into sight, once it is there.
+    See(#[serde(with = "token")] Token),
+    /// Bring it to the top: what follows is what one wants to read.
+    Read(#[serde(with = "token")] Token),
+    /// Put the focus on a node, unless one has it: one behind the line that is drawn, or the selected one.
+    Nodes,
+    /// Show what is told from its beginning, however far somebody has scrolled.
+    Top,
+    /// The lab with this number is open: the browser's Back and Forward lead to it.
+    Address(Visit, u64),
+    /// Give the document the page's language and theme.
+    Dress,
+    /// Open this address in a window of its own.
+    Window(String),
+    /// Fetch the lessons in this language.
+    Lessons(Lang),
+}
+
+impl Wish {
+    /// The key under which it keeps or forgets something.
+    pub fn key(&self) -> Option<&str> {
+        match self {
+            Wish::Keep { key, .. } | Wish::Forget(key) | Wish::Note { key, .. } => Some(key),
+            _ => None,
+        }
+    }
+}
+
+/// What opening a lab is in the browser's history.
+#[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
+pub enum Visit {
+    /// A step of its own: Back leads to the lab before.
+    Step,
+    /// The same step as before; its address is no link to a run any more.
+    Same,
+    /// This text was opened. If it came from the address, that made a step, and the link stays in it;
+    /// otherwise as [`Visit::Step`].
+    Opened(String),
+}
+
+/// What the browser has kept, and what else it alone knows; read once, when the page starts.
+#[derive(Clone, PartialEq, Eq, Debug, Default, Serialize, Deserialize)]
+pub struct Kept {
+    /// By key, without `slotlab.`.
+    pub always: BTreeMap<String, String>,
+    /// Of this window alone.
+    pub noted: BTreeMap<String, String>,
+    /// The number of the lab that this step of the browser's history had open.
+    pub lab: Option<u64>,
+    /// The date, in milliseconds since 1970.
+    pub date: u64,
+    /// A number that no other window has.
+    pub luck: u64,
+    /// The run in the page's address, unless it was opened before a reload.
+    pub link: Option<String>,
+    /// The article that shows the page in a frame, if one does.
+    pub article: Option<Article>,
+}
+
+impl Kept {
+    /// Keeps what a browser would: an engine that is started again goes on from here, also without storage.
+    pub fn follow(&mut self, wish: &Wish) {
+        match wish {
+            Wish::Keep { key, value } => _ = self.always.insert(key.clone(), value.clone()),
+            Wish::Forget(key) => _ = self.always.remove(key),
+            Wish::Note { key, value: Some(value) } => {
+                _ = self.noted.insert(key.clone(), value.clone())
+            }
+            Wish::Note { key, value: None } => _ = self.noted.remove(key),
+            Wish::Address(_, lab) => (self.lab, self.link) = (Some(*lab), None),
+            _ => {}
+        }
+    }
+}

@@ -1,0 +1,296 @@
+//! The engine's side of the seam: it owns the session, and decides how much of the view is made anew.
+//!
+//! A frame makes a new moment (clock, playhead, packets); the rest is made only when something was done or became
+//! true.
+
+use crate::api::Door;
+use crate::export;
+use crate::say::Lang;
+use crate::seam::{Cadence, Changes, Down, Farewell, Hello, Packed, Up, pack};
+use crate::session::desk::Desk;
+use crate::session::wish::Wish;
+use crate::session::{Msg, Session};
+use crate::timeline::Flaw;
+use crate::view::console::transcript;
+use crate::view::packets::Traffic;
+use crate::view::{self, View, deeds, moment, rail, reel};
+use std::mem::take;
+
+/// What only the machine knows. It decides how work is portioned, never what happens in a run.
+#[derive(Clone, Copy, Debug)]
+pub struct Gauges {
+    /// A clock that goes on, in microseconds.
+    pub wall: fn() -> u64,
+    /// The memory that is taken, in bytes.
+    pub memory: fn() -> u64,
+}
+
+/// How many entries the log has, how many chapters were told, and how many kept lanes are not there yet.
+type Heard = (usize, usize, usize);
+
+/// The session, and what the page knows of it.
+#[derive(Debug)]
+pub struct Backstage {
+    session: Session,
+    gauges: Gauges,
+    /// The talk with the article around the page.
+    door: Option<Door>,
+    /// The last view, how much was known then, and when that was on the session's wall.
+    drawn: Option<(View, Heard, u64)>,
+    /// For which state of the files, in which language, the rail was drawn.
+    edited: Option<(u64, Lang)>,
+    sent: Changes,
+    /// Until when on the session's wall every frame of the screen is wanted.
+    lively: u64,
+    /// What the page's farewell does not know yet.
+    behind: Behind,
+    /// From when on there is time for a new one, in wall microseconds: after an act, and for the clock alone.
+    farewell: (u64, u64),
+}
+
+/// What has happened since the last farewell.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
+enum Behind {
+    Nothing,
+    /// Time has passed.
+    Time,
+    /// Somebody did something, or time has stopped.
+    Act,
+}
+
+/// While time runs the view is made anew at least so often, in wall microseconds: offsets and ages
+/// change without a fact.
+const REFRESH_US: u64 = 150_000;
+/// Where nothing on the screen may move, it changes in steps this far apart, in wall microseconds.
+const STEP_US: u64 = 1_000_000;
+/// For so long a frame plays a recording or grades, in wall microseconds: a press waits no longer.
+const WORK_US: u64 = 80_000;
+/// For so long after something moved every frame is wanted, in wall microseconds.
+const LIVELY_US: u64 = 500_000;
+/// The gossip of a small cluster has no more events in a frame.
+const FEW_EVENTS: u64 = 120;
+/// The most memory that this may take, in bytes.
+const MOST_MEMORY: u64 = 1 << 30;
+/// Nobody notices a farewell that is written in this time, in wall microseconds.
+const QUICK_US: u64 = 50_000;
+
+impl Backstage {
+    /// Starts a session; the answer has all parts of its view.
+    pub fn start(Hello { kept, page }: Hello, gauges: Gauges) -> (Backstage, Up) {
+        let mut backstage = Backstage {
+            session: Session::start(&kept, page),
+            gauges,
+            door: None,
+            drawn: None,
+            edited: None,
+            sent: Changes::default(),
+            lively: 0,
+            behind: Behind::Act,
+            farewell: (0, 0),
+        };
+        let up = backstage.answer(true);
+        (backstage, up)
+    }
+
+    /// The session as it is.
+    pub fn session(&self) -> &Session {
+        &self.session
+    }
+
+    /// The teacher's desk, for other threads that help with its hand-ins.
+    pub fn desk(&mut self) -> &mut Desk {
+        &mut self.session.desk
+    }
+
+    /// Does what the page says.
+    pub fn hear(&mut self, down: Down) -> Up {
+        match down {
+            Down::Msg(Msg::Frame { elapsed }) => {
+                let anew = self.frame(elapsed);
+                if anew {
+                    self.behind =
+                        self.behind.max(if self.runs() { Behind::Time } else { Behind::Act });
+                }
+                return self.answer(anew);
+            }
+            Down::Msg(Msg::Shoot { moves }) => {
+                let mut up = self.answer(false);
+                up.changes.reel = Packed::of(&reel::of_session(&self.session, moves));
+                // The next view takes it away.
+                self.sent.reel = Packed::default();
+                return up;
+            }
+            Down::Msg(msg) => self.session.update(msg),
+            Down::NodeKey { node, key } => {
+                if let Some(msg) = deeds::for_key(&self.session, &node, &key) {
+                    self.session.update(msg);
+                }
+            }
+            Down::Door => self.door = Some(Door::default()),
+            Down::Asked(text) => {
+                if let Some(door) = &mut self.door {
+                    door.hear(&text, &mut self.session);
+                }
+            }
+        }
+        self.lively = self.session.playback.wall + LIVELY_US;
+        // What an act begins is told in its answer: the step between would be seen for one frame.
+        if self.runs() {
+            self.session.update(Msg::Frame { elapsed: 0 });
+        }
+        self.behind = Behind::Act;
+        self.answer(true)
+    }
+
+    /// Lets time pass; whether more than the moment may look different.
+    fn frame(&mut self, elapsed: u64) -> bool {
+        // Also the frame in which work ends is drawn; what was watched may be over, however short it was; and a
+        // toast goes also while time stands still.
+        let worked = self.works();
+        let before = (self.session.playback.playing, self.session.past.said());
+        self.pass(elapsed);
+        let until = (self.gauges.wall)() + WORK_US;
+        while self.works() && (self.gauges.wall)() < until {
+            self.session.update(Msg::Frame { elapsed: 0 });
+            if MOST_MEMORY < (self.gauges.memory)() {
+                self.session.update(Msg::Fail(Flaw::TooMuch));
+            }
+        }
+        let Session { playback, past, page, .. } = &self.session;
+        // A table of two hundred rows takes as long to draw as some of them take to play.
+        let grades = self.session.desk.is_busy();
+        let every = if page.still || grades { STEP_US } else { REFRESH_US };
+        let stale = |(_, heard, at): &(View, Heard, u64)| {
+            let goes_on = self.cadence() != Cadence::Rests;
+            *heard != self.heard() || (goes_on && at + every <= playback.wall)
+        };
+        (worked && !grades)
+            || before != (playback.playing, past.said())
+            || self.drawn.as_ref().is_none_or(stale)
+    }
+
+    /// Packets are seen flying where time is slowed; where it is hurried, or much happens, a frame should be short.
+    fn pass(&mut self, elapsed: u64) {
+        let read = |session: &Session| {
+            let world = session.run.as_ref().map(|run| run.world());
+            world.map_or((0, 0), |world| (world.now().0, world.events_handled()))
+        };
+        let (then, handled) = read(&self.session);
+        self.session.update(Msg::Frame { elapsed });
+        let (now, events) = read(&self.session);
+        let plain = (elapsed / 4..=elapsed * 2).contains(&now.saturating_sub(then));
+        if !plain || FEW_EVENTS < events.saturating_sub(handled) {
+            self.lively = self.session.playback.wall + LIVELY_US;
+        }
+    }
+
+    fn works(&self) -> bool {
+        self.session.is_opening() || self.session.desk.is_busy()
+    }
+
+    fn runs(&self) -> bool {
+        self.session.playback.playing && !self.session.is_held()
+    }
+
+    fn cadence(&self) -> Cadence {
+        let (.., owed) = self.heard();
+        if self.works() || 0 < owed || self.door.as_ref().is_some_and(Door::is_busy) {
+            Cadence::Works
+        } else if !self.runs() {
+            Cadence::Rests
+        } else if self.session.playback.wall <= self.lively {
+            Cadence::Plays
+        } else {
+            Cadence::Drifts
+        }
+    }
+
+    fn heard(&self) -> Heard {
+        let run = self.session.run.as_ref();
+        let (entries, owed) = run.map_or((0, 0), |run| (run.log().len(), run.owes()));
+        (entries, self.session.playback.director.told(), owed)
+    }
+
+    fn answer(&mut self, anew: bool) -> Up {
+        let door = self.door.as_mut().filter(|_| anew);
+        let told = door.map(|door| door.tell(&mut self.session)).unwrap_or_default();
+        let wishes = self.session.take_wishes().into_iter().map(|wish| self.fill(wish)).collect();
+        let mut changes = if anew { self.draw() } else { Changes::default() };
+        if anew || !self.session.page.still {
+            self.draw_moment(&mut changes);
+        }
+        changes.sift(&mut self.sent);
+        Up { changes, wishes, farewell: self.farewell(), told, cadence: self.cadence() }
+    }
+
+    fn draw(&mut self) -> Changes {
+        let session = &self.session;
+        let view = view::of(session);
+        let mut changes = parts_of(&view);
+        changes.reel = Packed::of(&None);
+        let edited = (session.bench.revision(), session.page.lang);
+        if self.edited.replace(edited) != Some(edited) {
+            changes.rail = Packed::of(&rail::draw(session));
+        }
+        self.drawn = Some((view, self.heard(), session.playback.wall));
+        changes
+    }
+
+    fn draw_moment(&self, changes: &mut Changes) {
+        let Some((view, ..)) = &self.drawn else { return };
+        let mut moment = moment::draw(&self.session, view);
+        let mut packets = take(&mut moment.packets);
+        let moves = self.runs() && !self.session.page.still;
+        let traffic = if moves { packets.take_traffic() } else { Traffic::default() };
+        changes.moment = Packed::of(&moment);
+        changes.packets = Packed::of(&packets);
+        changes.traffic = Packed::of(&traffic);
+    }
+
+    /// A wish with what only a view can put into it.
+    fn fill(&self, wish: Wish) -> Wish {
+        let text = || {
+            let run = self.session.run.as_ref();
+            run.map(|run| transcript(self.session.page.lang, run)).unwrap_or_default()
+        };
+        match wish {
+            Wish::Transcript => Wish::HandOver { name: export::TRANSCRIPT.into(), text: text() },
+            Wish::Pack { name, mut files } => {
+                files.push((export::TRANSCRIPT.into(), text()));
+                Wish::Pack { name, files }
+            }
+            wish => wish,
+        }
+    }
+
+    /// A new one after each act; in a run so long that this is felt, it gets a tenth of the time at most. The clock
+    /// alone is worth a byte a microsecond: a lab of a hundred nodes has a million.
+    fn farewell(&mut self) -> Option<Farewell> {
+        let from = match self.behind {
+            Behind::Nothing => return None,
+            Behind::Act => self.farewell.0,
+            Behind::Time => self.farewell.1,
+        };
+        let began = (self.gauges.wall)();
+        if began < from {
+            return None;
+        }
+        let wishes = self.session.last_wishes();
+        let took = (self.gauges.wall)().saturating_sub(began);
+        let soonest = began + if took < QUICK_US { 0 } else { 10 * took };
+        self.behind = Behind::Nothing;
+        self.farewell = (soonest, soonest + pack(&wishes).len() as u64);
+        Some(Farewell(wishes))
+    }
+}
+
+macro_rules! parts_of {
+    ($($name:ident: $part:ty),*; $($own:ident: $paced:ty),*) => {
+        /// All that crosses of a view. A part that is missing from the seam's list does not compile.
+        fn parts_of(View { $($name,)* taken: _ }: &View) -> Changes {
+            Changes { $($name: Packed::of($name),)* ..Changes::default() }
+        }
+    };
+}
+
+crate::seam::with_parts!(parts_of);
