@@ -9,8 +9,9 @@
 use crate::session::forecast::{self, FutureRole};
 use crate::shapes::spec::ContainerIx;
 use crate::sim::World;
-use crate::words::order::Arrange;
+use crate::words::order::{Arrange, Gather};
 use crate::words::{Millis, NodeId, SlotSet, Time};
+use std::collections::BTreeMap;
 use std::sync::Arc;
 
 /// A cluster that serves all slots is taken as it is after so long, though a master has none.
@@ -154,12 +155,18 @@ impl Seats {
     fn follow(&mut self, world: &World, servers: &[ContainerIx]) {
         let now = world.now();
         let roles = roles(world, servers);
+        // Nearly always a shard has one master, and nobody needs to be compared with it.
+        let mut masters = vec![0_usize; self.next_shard()];
+        let is_master = |place: &usize| matches!(roles[*place], Role::Master(_));
+        let led = (0..roles.len()).filter(is_master).filter_map(|place| self.shard(place, now));
+        led.for_each(|shard| masters[shard] += 1);
         for (place, role) in roles.iter().enumerate() {
             let known = self.shard(place, now);
             let shard = match role {
                 Role::None => known,
                 Role::ReplicaOf(master) => self.shard(*master, now).or(known),
                 Role::Master(slots) => match known {
+                    Some(shard) if masters[shard] == 1 => known,
                     Some(shard) if !self.is_anothers(shard, place, slots, &roles, now) => known,
                     _ => Some(self.next_shard()),
                 },
@@ -202,14 +209,14 @@ impl Seats {
 }
 
 fn roles(world: &World, servers: &[ContainerIx]) -> Vec<Role> {
-    let ids: Vec<Option<NodeId>> =
-        servers.iter().map(|&ix| Some(world.node(ix)?.cluster().myself())).collect();
+    let id = |(place, &ix)| Some((world.node(ix)?.cluster().myself(), place));
+    let places: BTreeMap<NodeId, usize> = servers.iter().enumerate().rev().filter_map(id).gather();
     let role = |&ix: &ContainerIx| {
         let Some(node) = world.node(ix) else { return Role::None };
         let me = node.cluster().me();
         if let Some(master) = me.master() {
-            let master = Some(node.cluster().peer(master).id());
-            return ids.iter().position(|&id| id == master).map_or(Role::None, Role::ReplicaOf);
+            let place = places.get(&node.cluster().peer(master).id());
+            return place.copied().map_or(Role::None, Role::ReplicaOf);
         }
         if me.slots().is_empty() { Role::None } else { Role::Master(me.slots().clone()) }
     };

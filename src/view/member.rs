@@ -12,7 +12,7 @@ use crate::shapes::{Epoch, Fact};
 use crate::sim::{ContainerState, Group, Place, Verdict, What, World};
 use crate::words::order::Gather;
 use crate::words::{NodeId, SlotSet, Time};
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
 /// One server of the lab.
@@ -170,9 +170,9 @@ fn is_missed(flags: Flags) -> bool {
     flags.has(Flags::PFAIL) || flags.has(Flags::FAIL)
 }
 
-/// All servers of the lab; and whom anybody suspects or holds to have failed.
+/// All servers of the lab; whom anybody suspects or holds to have failed; and the first place of each id.
 #[derive(Clone, Debug, Default)]
-pub struct Members<'a>(pub Vec<Member<'a>>, BTreeSet<NodeId>);
+pub struct Members<'a>(pub Vec<Member<'a>>, BTreeSet<NodeId>, BTreeMap<NodeId, usize>);
 
 /// What the others think of a member.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
@@ -202,7 +202,9 @@ impl<'a> Members<'a> {
     pub fn new(members: Vec<Member<'a>>) -> Members<'a> {
         let doubted = members.iter().flat_map(|member| member.doubts.iter().map(|line| line.id));
         let doubted = doubted.gather();
-        let mut members = Members(members, doubted);
+        let places = members.iter().enumerate().rev();
+        let places = places.filter_map(|(place, member)| Some((member.id?, place))).gather();
+        let mut members = Members(members, doubted, places);
         for place in 0..members.0.len() {
             if !members.0[place].answers() {
                 members.0[place].theirs = members.told_of(place);
@@ -226,7 +228,7 @@ impl<'a> Members<'a> {
     }
     /// The place in the list of the member with this id.
     pub fn place(&self, id: NodeId) -> Option<usize> {
-        self.0.iter().position(|member| member.id == Some(id))
+        self.2.get(&id).copied()
     }
     /// A node's name; the first digits of its id if it is nobody's here.
     pub fn name(&self, id: NodeId) -> String {
@@ -265,7 +267,6 @@ fn member<'a>(run: &Run, world: &'a World, place: usize, ix: ContainerIx) -> Mem
     let container = spec.container(ix).map(|c| c.name.clone()).unwrap_or_default();
     let node = world.node(ix);
     let of = |ix| node.and_then(|node| line(node, world.now(), ix));
-    let peers = node.into_iter().flat_map(|node| node.cluster().peers());
     Member {
         ix,
         container,
@@ -276,10 +277,7 @@ fn member<'a>(run: &Run, world: &'a World, place: usize, ix: ContainerIx) -> Mem
         state: state(world.state(ix)),
         isolated: is_isolated(world, ix),
         me: of(PeerIx::MYSELF),
-        doubts: peers
-            .filter(|(_, peer)| is_missed(peer.flags()))
-            .filter_map(|(ix, _)| of(ix))
-            .collect(),
+        doubts: node.into_iter().flat_map(|node| node.cluster().missed()).filter_map(of).collect(),
         belief: node.map_or(Belief::None, |node| Belief::Of(node, world.now())),
         theirs: None,
         linked: node.is_some_and(|node| node.replication().link_is_up()),

@@ -10,7 +10,7 @@ use crate::node::io::{ConnId, Port};
 use crate::shapes::action::Place;
 use crate::words::Time;
 use std::net::SocketAddrV4;
-use std::sync::Arc;
+use triomphe::Arc;
 
 /// Who holds an end of a connection.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -83,6 +83,9 @@ struct Page {
 impl Page {
     /// Its place among those that are there, and whether it is there itself.
     fn place(&self, slot: usize) -> (usize, bool) {
+        if self.there == u16::MAX {
+            return (slot, true);
+        }
         let before = self.there & ((1 << slot) - 1);
         (before.count_ones() as usize, self.there >> slot & 1 == 1)
     }
@@ -96,7 +99,10 @@ impl Page {
     fn get_mut(&mut self, slot: usize) -> Option<&mut Connection> {
         let (place, there) = self.place(slot);
         let held = self.held.as_mut().filter(|_| there)?;
-        Arc::make_mut(held).get_mut(place)
+        if !held.is_unique() {
+            *held = Arc::from(held.to_vec());
+        }
+        Arc::get_mut(held)?.get_mut(place)
     }
     fn insert(&mut self, slot: usize, connection: Connection) {
         let (place, there) = self.place(slot);
@@ -158,11 +164,27 @@ impl Connections {
     }
     pub(in crate::sim) fn insert(&mut self, conn: ConnId, connection: Connection) {
         let (chapter, page, slot) = locate(conn);
+        self.page_mut(chapter, page).insert(slot, connection);
+    }
+    /// As [`Connections::insert`] for each of these, which are ascending: a page is made once.
+    pub(in crate::sim) fn insert_all(&mut self, all: &[(ConnId, Connection)]) {
+        let page_of = |conn: ConnId| conn.connection() as usize / PAGE;
+        for run in all.chunk_by(|a, b| page_of(a.0) == page_of(b.0)) {
+            let (chapter, page, _) = locate(run[0].0);
+            let page = self.page_mut(chapter, page);
+            if page.there == 0 {
+                page.there = run.iter().fold(0, |there, (conn, _)| there | 1 << locate(*conn).2);
+                page.held = Some(run.iter().map(|(_, connection)| connection.clone()).collect());
+            } else {
+                run.iter().for_each(|(conn, own)| page.insert(locate(*conn).2, own.clone()));
+            }
+        }
+    }
+    fn page_mut(&mut self, chapter: usize, page: usize) -> &mut Page {
         if self.chapters.len() <= chapter {
             self.chapters.resize(chapter + 1, None);
         }
-        let chapter = self.chapters[chapter].get_or_insert_default();
-        Arc::make_mut(chapter).0[page].insert(slot, connection);
+        &mut Arc::make_mut(self.chapters[chapter].get_or_insert_default()).0[page]
     }
     pub(in crate::sim) fn remove(&mut self, conn: ConnId) {
         let (at, page, slot) = locate(conn);

@@ -5,8 +5,8 @@
 //! with a tenth of the cluster: that takes minutes, and teaches nothing. So servers that find a common `nodes.conf`
 //! ([`Spec::known`](crate::shapes::Spec::known)) come up in one moment, and have their links to each other then.
 //!
-//! Each server is an event of its own, which touches only its own tables, and those of servers that came up before it:
-//! a million links are made by the thousand, and whoever plays them in pieces can stop in between.
+//! The first makes the connections of all. Then each is an event of its own, which touches only its own tables, and
+//! those of servers that came up before it: whoever plays them in pieces can stop in between.
 //!
 //! Invariant: a link is there only if it could have been made: it takes the way that a connection attempt takes.
 //! Absent: whoever was down when the text was written, or is restarted later: it connects as always.
@@ -21,7 +21,6 @@ use crate::shapes::spec::ContainerIx;
 use crate::words::NodeId;
 use std::collections::BTreeSet;
 use std::net::SocketAddr;
-use std::sync::Arc;
 
 /// How long Docker takes to start one of these servers, and the server to read its files, in microseconds: as long as
 /// others take on average.
@@ -37,6 +36,12 @@ pub(in crate::sim) struct Reunion {
     count: u32,
     /// Who has all links to those who were up then.
     done: BTreeSet<ContainerIx>,
+}
+
+impl Reunion {
+    fn number(&self, from: ContainerIx, to: ContainerIx) -> ConnId {
+        ConnId((self.first + u32::from(from.0) * self.count + u32::from(to.0)) << 1)
+    }
 }
 
 /// A link of one server and that of another to it.
@@ -70,47 +75,57 @@ impl World {
         if !is_up(&ix) {
             return;
         }
-        let others: Vec<ContainerIx> =
-            self.container_ixs().filter(|other| *other != ix).filter(is_up).collect();
-        let reunion = self.reunion.get_or_insert_with(|| {
-            let (first, count) = (self.connections.next, self.containers.len() as u32);
-            self.connections.next += count * count;
-            Reunion { first, count, done: BTreeSet::new() }
-        });
-        let (first, count, done) = (reunion.first, reunion.count, reunion.done.clone());
-        reunion.done.insert(ix);
-        let number = |from: ContainerIx, to: ContainerIx| {
-            ConnId((first + u32::from(from.0) * count + u32::from(to.0)) << 1)
-        };
-        let mut pairs = Vec::with_capacity(others.len());
-        for other in others {
-            let (out, back) = (number(ix, other), number(other, ix));
+        let up: Vec<ContainerIx> = self.container_ixs().filter(is_up).collect();
+        let mut reunion = self.reunion.take().unwrap_or_else(|| self.connect_all(&up));
+        let mut pairs = Vec::with_capacity(up.len());
+        for other in up.into_iter().filter(|other| *other != ix) {
+            let (out, back) = (reunion.number(ix, other), reunion.number(other, ix));
             let known = self.connections.get(out).is_some() || self.connections.get(back).is_some();
             if !known {
-                self.restore_connection(ix, other, out);
-                self.restore_connection(other, ix, back);
+                for (from, to, conn) in [(ix, other, out), (other, ix, back)] {
+                    if let Some(connection) = self.restored(from, to, conn) {
+                        self.connections.insert(conn, connection);
+                    }
+                }
             }
             pairs.extend(self.pair(other, out, back));
-            if !known && done.contains(&other) {
+            if !known && reunion.done.contains(&other) {
                 let theirs = self.pair(ix, back, out);
                 self.take_links(other, theirs);
             }
         }
         self.take_links(ix, pairs);
+        reunion.done.insert(ix);
+        self.reunion = Some(reunion);
+    }
+
+    /// The connections between all of these, opener by opener: so each one's tables are read once, and each page
+    /// of connections is written once.
+    fn connect_all(&mut self, up: &[ContainerIx]) -> Reunion {
+        let (first, count) = (self.connections.next, self.containers.len() as u32);
+        self.connections.next += count * count;
+        let reunion = Reunion { first, count, done: BTreeSet::new() };
+        for &from in up {
+            let opened = |&to: &ContainerIx| {
+                let conn = reunion.number(from, to);
+                Some((conn, self.restored(from, to, conn)?))
+            };
+            let row: Vec<_> = up.iter().filter(|to| **to != from).filter_map(opened).collect();
+            self.connections.insert_all(&row);
+        }
+        reunion
     }
 
     /// The connection of the bus that one server opened to another, if there is a way.
-    fn restore_connection(&mut self, from: ContainerIx, to: ContainerIx, conn: ConnId) {
+    fn restored(&self, from: ContainerIx, to: ContainerIx, conn: ConnId) -> Option<Connection> {
         let ends = [from, to].map(|ix| End::Process(self.pid(ix)));
         let peer = self.runtime(to).node_id;
         let at = peer.and_then(|peer| self.node(from)?.cluster().bus_address(&peer));
         let first = Pid { ix: from, incarnation: 1 };
         let dial = at.and_then(|at| self.dial_of(first, conn, &at, Port::Bus));
-        let Some((connection, None)) = dial.map(|dial| self.prospect(&dial)) else { return };
-        if self.listener(connection.stands[1], connection.at) == Some((to, Port::Bus)) {
-            let connection = Connection { ends, phase: Phase::Open, ..connection };
-            self.connections.insert(conn, connection);
-        }
+        let Some((connection, None)) = dial.map(|dial| self.prospect(&dial)) else { return None };
+        let listens = self.listener(connection.stands[1], connection.at) == Some((to, Port::Bus));
+        listens.then_some(Connection { ends, phase: Phase::Open, ..connection })
     }
 
     /// What there is between a server and this one: `out` is what it opened, `back` what came from there.
@@ -127,7 +142,7 @@ impl World {
         let (now, pid) = (self.clock(ix), self.pid(ix));
         let mut cards = std::mem::take(&mut self.cards);
         if let Some(process) = self.process_mut(pid) {
-            let node = Arc::make_mut(&mut process.node);
+            let node = process.node_mut();
             for Pair { peer, out, inbound } in pairs {
                 if let Some(conn) = out {
                     node.restore_link(now, &peer, conn, &mut cards);

@@ -21,7 +21,6 @@ use super::runtime::{Mode, Within};
 use crate::node::io::{Effect, Input, Outbox};
 use crate::shapes::spec::ContainerIx;
 use crate::words::{Millis, Time};
-use std::sync::Arc;
 
 /// The period of `serverCron` at hz 10.
 const CRON_PERIOD: Millis = Millis(100);
@@ -61,7 +60,7 @@ impl World {
         let mut out = self.lend_outbox();
         let now = self.clock(pid.ix);
         if let Some(process) = self.process_mut(pid) {
-            let node = Arc::make_mut(&mut process.node);
+            let node = process.node_mut();
             node.read(now, input, &mut out);
             process.goes_on = node.before_sleep(now, &mut out);
         }
@@ -75,14 +74,14 @@ impl World {
         let mut effects = Vec::new();
         for (input, why) in ready {
             if let Some(process) = self.process_mut(pid) {
-                Arc::make_mut(&mut process.node).read(now, input, &mut out);
+                process.node_mut().read(now, input, &mut out);
             }
             cause = why;
             let because = self.note_facts(pid.ix, &mut out, cause, log);
             effects.extend(out.effects.drain(..).map(|effect| (effect, because)));
         }
         if let Some(process) = self.process_mut(pid) {
-            process.goes_on = Arc::make_mut(&mut process.node).before_sleep(now, &mut out);
+            process.goes_on = process.node_mut().before_sleep(now, &mut out);
         }
         let because = self.note_facts(pid.ix, &mut out, cause, log);
         effects.extend(out.effects.drain(..).map(|effect| (effect, because)));

@@ -137,7 +137,7 @@ pub(in crate::sim) enum Within {
 /// A running `redis-server`.
 #[derive(Clone, Debug)]
 pub(in crate::sim) struct ServerProcess {
-    pub(in crate::sim) node: Arc<Node>,
+    pub(in crate::sim) node: triomphe::Arc<Node>,
     pub(in crate::sim) mode: Mode,
     pub(in crate::sim) inbox: Inbox,
     /// What clients get from it, when that was last looked at.
@@ -151,9 +151,14 @@ pub(in crate::sim) struct ServerProcess {
 }
 
 impl ServerProcess {
+    /// Its node, which is copied first if a snapshot has it, too.
+    #[inline]
+    pub(in crate::sim) fn node_mut(&mut self) -> &mut Node {
+        triomphe::Arc::make_mut(&mut self.node)
+    }
     pub(in crate::sim) fn new(node: Node) -> ServerProcess {
         ServerProcess {
-            node: Arc::new(node),
+            node: triomphe::Arc::new(node),
             mode: Mode::Live,
             inbox: Inbox::default(),
             face: Face::default(),
@@ -196,7 +201,7 @@ impl World {
         runtime.clock = runtime.clock.changed(now, change);
         let after = runtime.clock.at(now);
         if let RuntimeState::Serving(process) = &mut runtime.state {
-            Arc::make_mut(&mut process.node).clock_was_set(before, after);
+            process.node_mut().clock_was_set(before, after);
         }
     }
 

@@ -26,6 +26,7 @@ use crate::shapes::spec::{ContainerIx, Program};
 use crate::words::order::Arrange;
 use crate::words::{Host, NodeId, Slot, SlotSet, Time};
 use std::cmp::Reverse;
+use std::collections::{BTreeMap, BTreeSet};
 use std::net::{IpAddr, Ipv4Addr, SocketAddrV4};
 use std::sync::Arc;
 
@@ -117,13 +118,12 @@ impl Service {
     }
     /// Who owns slots, in the order of the first of them.
     pub fn owners(&self) -> Vec<ContainerIx> {
-        let mut owners = Vec::new();
-        for owner in self.spans.iter().filter_map(|span| span.owner) {
-            if !owners.contains(&owner) {
-                owners.push(owner);
-            }
-        }
-        owners
+        let mut seen = BTreeSet::new();
+        self.spans
+            .iter()
+            .filter_map(|span| span.owner)
+            .filter(|owner| seen.insert(*owner))
+            .collect()
     }
 }
 
@@ -175,20 +175,19 @@ impl World {
     /// What clients get now.
     pub fn service(&self) -> Service {
         let owned = owned(&self.claims());
-        let mut known: Vec<(Option<ContainerIx>, SlotAnswer)> = Vec::new();
+        let mut known: BTreeMap<Option<ContainerIx>, SlotAnswer> = BTreeMap::new();
         let mut spans: Vec<SlotSpan> = Vec::with_capacity(owned.len());
         for (first, last, owner) in owned {
             let (owner, answer) = match owner {
                 None => (None, SlotAnswer::Unowned),
                 Some(by) => {
-                    let found = known.iter().find(|(of, _)| *of == by).map(|(_, answer)| *answer);
-                    let answer = found.unwrap_or_else(|| {
-                        let gone = SlotAnswer::Silent(Silence::Gone);
-                        let answer = by.map_or(gone, |ix| self.answer_of(ix));
-                        known.push((by, answer));
-                        answer
-                    });
-                    (by, answer)
+                    let gone = SlotAnswer::Silent(Silence::Gone);
+                    (
+                        by,
+                        *known
+                            .entry(by)
+                            .or_insert_with(|| by.map_or(gone, |ix| self.answer_of(ix))),
+                    )
                 }
             };
             spans.push(SlotSpan { first, last, owner, answer });

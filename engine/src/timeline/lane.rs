@@ -167,7 +167,10 @@ impl Lane {
                     self.remember(fresh);
                     return true;
                 }
-                self.services.look(&moment.world);
+                // Of what changes in one moment nobody sees but the end: a thousand servers may come up in it.
+                if !amid(&moment.world) {
+                    self.services.look(&moment.world);
+                }
             }
             self.keep(moment);
         }

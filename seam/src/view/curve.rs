@@ -26,7 +26,9 @@ impl Point {
     }
     /// How far `other` is, in pixels.
     pub fn distance(self, other: Point) -> f64 {
-        (other.x - self.x).hypot(other.y - self.y)
+        // Not `hypot`, which guards against sizes that no stage has, at twenty times the cost.
+        let (x, y) = (other.x - self.x, other.y - self.y);
+        (x * x + y * y).sqrt()
     }
     /// The point `pixels` of the way from `self` to `other`.
     #[must_use]

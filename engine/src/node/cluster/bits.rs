@@ -32,6 +32,11 @@ impl PeerBits {
     pub(super) const fn new(flags: Flags) -> PeerBits {
         PeerBits(flags.0 as u64 & FLAGS)
     }
+    /// The flags and marks that any of these has.
+    #[inline]
+    pub(super) fn any(all: &[PeerBits]) -> PeerBits {
+        PeerBits(all.iter().fold(0, |any, bits| any | bits.0))
+    }
     #[inline]
     pub(super) const fn flags(self) -> Flags {
         Flags((self.0 & FLAGS) as u16)

@@ -121,6 +121,11 @@ impl Cluster {
         let FoundConf { conf, me } = found;
         let lines = &conf.topology.nodes;
         let mut cluster = Cluster::alone(now, *me, key);
+        let (others, nothing) =
+            (conf.each_once().filter(|card| card.node != *me), &cluster.slots.nothing);
+        let record =
+            |card: &Arc<Card>| PeerRecord::new(card.clone(), Stamp::from(now), nothing.clone());
+        cluster.roster.add_all(others.map(record));
         for (line, card) in lines.iter().zip(&conf.cards) {
             cluster.restore_peer(now, line, card, line.id == *me);
         }
@@ -148,14 +153,7 @@ impl Cluster {
 
     /// `is_me`: in a file that others find, too, nobody is `myself`, and who has failed does not say so of itself.
     fn restore_peer(&mut self, now: Time, line: &NodeLine, card: &Arc<Card>, is_me: bool) {
-        let ix = match self.find(&line.id) {
-            Some(ix) => ix,
-            None => {
-                let nothing = self.slots.nothing.clone();
-                let record = PeerRecord::new(card.clone(), Stamp::from(now), nothing);
-                self.add_peer(Flags::default(), record)
-            }
-        };
+        let ix = self.place_of(now, line.id);
         let stamp = |time: u64| if time == 0 { Stamp::NEVER } else { Stamp::from(now) };
         let failed = Flags::FAIL.with(Flags::PFAIL).with(Flags::NOADDR);
         let flags = if is_me && !line.flags.has(Flags::MYSELF) {

@@ -9,6 +9,7 @@
 //! Absent: other changes without a save of their own, since there are none.
 
 use super::Cluster;
+use super::bits::PeerBits;
 use super::peer_ix::PeerIx;
 use super::roster::Peer;
 use super::stamp::Stamp;
@@ -25,8 +26,10 @@ pub(super) struct File {
     last_vote_epoch: Epoch,
     /// Whether the node knew its own ports: the first save at a first start is too early for that.
     ports_known: bool,
-    /// When each was pinged and answered, by place.
-    times: Arc<[(Stamp, Stamp)]>,
+    /// When each had answered, by place. Bits are one copy: a node saves for the first packet of every replica.
+    bits: Arc<Vec<PeerBits>>,
+    /// When those were pinged who had not, by place.
+    pings: Vec<(PeerIx, Stamp)>,
 }
 
 impl File {
@@ -39,13 +42,17 @@ impl Cluster {
     /// In Redis: `clusterSaveConfigOrDie`.
     pub(super) fn write_conf(&mut self) {
         self.todo.save = false;
-        self.file = File {
-            saves: self.file.saves + 1,
-            current_epoch: self.current_epoch,
-            last_vote_epoch: self.last_vote_epoch,
-            ports_known: self.me().port() != 0,
-            times: self.roster.times().collect(),
-        };
+        let ports_known = self.me().port() != 0;
+        let (file, roster) = (&mut self.file, &self.roster);
+        file.saves += 1;
+        (file.current_epoch, file.last_vote_epoch) = (self.current_epoch, self.last_vote_epoch);
+        file.ports_known = ports_known;
+        match Arc::get_mut(&mut file.bits) {
+            Some(bits) => roster.all_bits().clone_into(bits),
+            None => file.bits = Arc::new(roster.all_bits().to_vec()),
+        }
+        file.pings.clear();
+        file.pings.extend(roster.awaited().map(|ix| (ix, roster.record(ix).ping_sent)));
     }
 
     /// The file as the last save left it.
@@ -64,8 +71,10 @@ impl Cluster {
 
     fn saved_line(&self, ix: PeerIx) -> NodeLine {
         let mut line = self.node_line(ix);
-        if let Some((ping_sent, pong_received)) = self.file.times.get(ix.index()) {
-            (line.ping_sent, line.pong_received) = (ping_sent.ms(), pong_received.ms());
+        if let Some(bits) = self.file.bits.get(ix.index()) {
+            let ping = self.file.pings.binary_search_by_key(&ix, |ping| ping.0);
+            line.ping_sent = ping.map_or(0, |at| self.file.pings[at].1.ms());
+            line.pong_received = bits.pong_received().ms();
         }
         if self.suspected.get(&ix).is_some_and(|&saves| saves >= self.file.saves) {
             line.flags.remove(Flags::PFAIL);

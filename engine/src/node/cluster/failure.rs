@@ -7,6 +7,7 @@
 //! In Redis: `markNodeAsFailingIfNeeded`, `clearNodeFailureIfNeeded`. Spec: failure 1 to 3.
 //! Absent: links. Whether a packet arrives is the world's business; here there is only silence.
 
+use super::bits::PeerBits;
 use super::peer_ix::PeerIx;
 use super::roster::{FailureReport, Peer};
 use super::stamp::Stamp;
@@ -23,6 +24,14 @@ pub(super) const REPORT_VALIDITY: u64 = 2;
 const UNDO_AFTER: u64 = 2;
 
 impl Cluster {
+    /// Whom it suspects or holds to have failed, in hash order.
+    pub fn missed(&self) -> impl Iterator<Item = PeerIx> {
+        let failing = Flags::PFAIL.with(Flags::FAIL);
+        let any = PeerBits::any(self.roster.all_bits()).flags().has(failing);
+        let all = if any { self.roster.order() } else { &[] };
+        all.iter().copied().filter(move |&ix| self.peer(ix).flags().has(failing))
+    }
+
     /// Drops reports that are too old and counts the rest.
     pub(super) fn valid_reports(&mut self, now: Time, node: PeerIx, timeout: Millis) -> usize {
         let now = Stamp::from(now);

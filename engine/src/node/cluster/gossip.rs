@@ -20,9 +20,6 @@ use crate::words::{Millis, Rng, Time};
 const LEAST_WANTED: usize = 3;
 /// Clocks may differ a little: a pong from so far in the future is believed.
 const FUTURE_TOLERANCE: Millis = Millis(500);
-/// So many nodes are drawn before the first of them is looked at, which a branch waits for: looks that
-/// do not wait for one another are answered at once, however far away in memory it is.
-const AT_ONCE: usize = 128;
 /// A packet's header speaks of its sender, and suspects are appended.
 const NEVER_DRAWN: Flags = Flags::MYSELF.with(Flags::PFAIL);
 /// Either kind of failure.
@@ -31,7 +28,11 @@ const FAILING: Flags = Flags::PFAIL.with(Flags::FAIL);
 impl Cluster {
     /// The gossip section of the next packet.
     pub(super) fn build_gossip(&mut self, turn: &mut BusTurn<'_>) -> Vec<Gossip> {
-        self.sample_gossip(turn.rng, &mut turn.out.cards)
+        if self.roster.len() < 200 {
+            self.sample_gossip::<12>(turn.rng, &mut turn.out.cards)
+        } else {
+            self.sample_gossip::<128>(turn.rng, &mut turn.out.cards)
+        }
     }
 
     /// Takes in what a packet says of others. A MEET from a stranger has no `sender`: nothing in it
@@ -84,7 +85,13 @@ impl Cluster {
         }
     }
 
-    fn sample_gossip(&mut self, rng: &mut Rng, cards: &mut Cards) -> Vec<Gossip> {
+    /// `AT_ONCE` nodes are drawn before the first of them is looked at, which a branch waits for: looks that do not
+    /// wait for one another are answered together, however far away in memory it is.
+    fn sample_gossip<const AT_ONCE: usize>(
+        &mut self,
+        rng: &mut Rng,
+        cards: &mut Cards,
+    ) -> Vec<Gossip> {
         let known = self.roster.len();
         self.told.forget_all(self.roster.places());
         let mut fresh = known.saturating_sub(2);
@@ -96,19 +103,18 @@ impl Cluster {
             let drawn = &mut places[..(wanted - section.len()).min(draws).min(AT_ONCE)];
             drawn.fill_with(|| self.roster.draw(rng));
             draws -= drawn.len();
-            let some_are_special = self.any_special(drawn);
-            for &ix in &*drawn {
-                let bits = self.roster.bits(ix);
-                if fresh == 0
-                    || self.told.has(ix)
-                    || (some_are_special && bits.flags().has(NEVER_DRAWN))
-                {
+            let mut rows = [(PeerBits::new(Flags::MYSELF), None); AT_ONCE];
+            for (row, &ix) in rows.iter_mut().zip(&*drawn) {
+                *row = (self.roster.bits(ix), self.roster.known_number(ix));
+            }
+            for (&ix, &(bits, number)) in drawn.iter().zip(&rows) {
+                if fresh == 0 || self.told.has(ix) || bits.flags().has(NEVER_DRAWN) {
                     continue;
                 }
                 fresh -= 1;
                 if is_worth_telling(bits) {
                     self.told.note(ix);
-                    match self.roster.known_number(ix) {
+                    match number {
                         Some(card) if !bits.is_awaited() => {
                             section.push(bits.tell(card, Stamp::NEVER));
                         }
@@ -119,13 +125,6 @@ impl Cluster {
         }
         self.append_suspects(&mut section, cards);
         section
-    }
-
-    /// Whether any of these is the node itself or suspected.
-    #[inline]
-    fn any_special(&self, drawn: &[PeerIx]) -> bool {
-        let all = |flags: Flags, &ix: &PeerIx| flags.with(self.roster.bits(ix).flags());
-        drawn.iter().fold(Flags::default(), all).has(NEVER_DRAWN)
     }
 
     /// Whoever is suspected is in every packet: that is how a majority forms.

@@ -71,12 +71,44 @@ impl HashOrder {
     }
     /// Doubles the table: the buckets are moved in order, each chain from its head.
     pub(super) fn grow(&mut self, id: impl Fn(PeerIx) -> NodeId) {
-        let old = std::mem::take(&mut self.order);
-        self.tags.clear();
+        let all: Vec<_> = self.order.iter().map(|&ix| (ix, self.hash(&id(ix)))).collect();
+        self.fill(self.buckets() * 2, &all);
+    }
+    /// As if each of these was entered in turn, and the table had grown whenever it was full.
+    pub(super) fn enter_all(&mut self, mut new: &[PeerIx], id: impl Fn(PeerIx) -> NodeId) {
+        while !new.is_empty() {
+            if self.is_full() {
+                self.grow(&id);
+            }
+            let fitting;
+            (fitting, new) = new.split_at(new.len().min(self.buckets() - self.order.len()));
+            // Entered from their tails, chains come out as they are.
+            let all = self.order.iter().rev().chain(fitting);
+            let all: Vec<_> = all.map(|&ix| (ix, self.hash(&id(ix)))).collect();
+            self.fill(self.buckets(), &all);
+        }
+    }
+    /// The table of so many buckets into which these places were entered, with these hashes.
+    fn fill(&mut self, buckets: usize, all: &[(PeerIx, u64)]) {
+        self.starts = vec![0; buckets + 1];
+        for &(_, hash) in all {
+            let bucket = self.bucket(hash);
+            self.starts[bucket] += 1;
+        }
         self.chains.clear();
-        self.starts = vec![0; self.buckets() * 2 + 1];
-        for ix in old {
-            self.enter(ix, &id(ix));
+        let mut end = 0;
+        for start in &mut self.starts {
+            self.chains.extend((*start != 0).then_some(Chain { first: end, len: *start }));
+            end += *start;
+            *start = end;
+        }
+        // Each bucket is filled from its end, which so comes to be its start.
+        (self.order, self.tags) = (vec![PeerIx::MYSELF; all.len()], vec![0; all.len()]);
+        for &(ix, hash) in all {
+            let bucket = self.bucket(hash);
+            self.starts[bucket] -= 1;
+            let at = usize::from(self.starts[bucket]);
+            (self.order[at], self.tags[at]) = (ix, tag(hash));
         }
     }
     /// Puts a place at the head of its chain.
@@ -143,4 +175,29 @@ fn tag(hash: u64) -> u8 {
 #[inline]
 fn scale(luck: u32, bound: usize) -> usize {
     ((u64::from(luck) * bound as u64) >> 32) as usize
+}
+
+#[cfg(test)]
+mod check {
+    use super::*;
+    use crate::words::Seed;
+
+    #[test]
+    fn many_at_once_stand_as_one_after_the_other() {
+        let mut rng = Rng::new(Seed(5), 0);
+        let ids: Vec<NodeId> = (0..300).map(|_| NodeId::random(&mut rng)).collect();
+        let places: Vec<PeerIx> = (0..ids.len()).map(PeerIx::from_index).collect();
+        let mut slow = HashOrder::new(7);
+        for (count, &ix) in (1..).zip(&places) {
+            if slow.is_full() {
+                let old = std::mem::replace(&mut slow, HashOrder::new(7));
+                slow.starts = vec![0; old.buckets() * 2 + 1];
+                old.order.iter().for_each(|&ix| slow.enter(ix, &ids[ix.index()]));
+            }
+            slow.enter(ix, &ids[ix.index()]);
+            let mut fast = HashOrder::new(7);
+            fast.enter_all(&places[..count], |ix| ids[ix.index()]);
+            assert_eq!(format!("{fast:?}"), format!("{slow:?}"));
+        }
+    }
 }

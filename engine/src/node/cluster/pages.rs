@@ -4,30 +4,37 @@
 //! heard of next. So a page is copied when the first of its rows changes; a longer page would copy more
 //! than is used, a shorter one would count more references at each snapshot.
 
-use std::sync::Arc;
+use triomphe::Arc;
 
 const PAGE: usize = 8;
 
-/// A list that grows at its end. All pages but the last are full.
+/// A list that grows at its end. The last page is filled up with copies of its first row, which nobody reads.
 #[derive(Clone, Debug)]
-pub(super) struct Pages<T>(Vec<Arc<[T]>>);
+pub(super) struct Pages<T> {
+    pages: Vec<Arc<[T; PAGE]>>,
+    len: usize,
+}
 
 impl<T: Clone> Pages<T> {
     pub(super) fn new() -> Pages<T> {
-        Pages(Vec::new())
+        Pages { pages: Vec::new(), len: 0 }
     }
     #[inline]
     pub(super) fn get(&self, index: usize) -> &T {
-        &self.0[index / PAGE][index % PAGE]
+        debug_assert!(index < self.len);
+        &self.pages[index / PAGE][index % PAGE]
     }
     #[inline]
     pub(super) fn get_mut(&mut self, index: usize) -> &mut T {
-        &mut Arc::make_mut(&mut self.0[index / PAGE])[index % PAGE]
+        debug_assert!(index < self.len);
+        &mut Arc::make_mut(&mut self.pages[index / PAGE])[index % PAGE]
     }
     pub(super) fn push(&mut self, row: T) {
-        match self.0.last_mut().filter(|page| page.len() < PAGE) {
-            Some(page) => *page = page.iter().cloned().chain([row]).collect(),
-            None => self.0.push(Arc::new([row])),
+        self.len += 1;
+        if self.pages.len() * PAGE < self.len {
+            self.pages.push(Arc::new(std::array::from_fn(|_| row.clone())));
+        } else {
+            *self.get_mut(self.len - 1) = row;
         }
     }
 }

@@ -11,6 +11,7 @@ use crate::shapes::message::Flags;
 use crate::shapes::topology::{Address, NodeLine, OpenSlot, SlotDirection, Topology};
 use crate::shapes::{Card, Epoch, Fact};
 use crate::words::{Host, NodeId, Slot, SlotSet, quote};
+use std::collections::BTreeMap;
 use std::sync::Arc;
 
 /// What a file says.
@@ -20,6 +21,10 @@ pub struct LoadedConf {
     /// By line: who and where it is, and what it owns. Shared by all who find the same file.
     pub(super) cards: Vec<Arc<Card>>,
     pub(super) claims: Vec<Arc<SlotSet>>,
+    /// The first line of each id.
+    first_lines: BTreeMap<NodeId, usize>,
+    /// The lines that name an id once more, ascending: only an edited file has any.
+    repeated: Vec<usize>,
     pub(super) current_epoch: Epoch,
     pub(super) last_vote_epoch: Epoch,
     /// Variables that nobody knows.
@@ -94,7 +99,12 @@ pub fn read_common(text: &str) -> Option<LoadedConf> {
 impl LoadedConf {
     /// Whether a node is in it.
     pub fn has(&self, id: &NodeId) -> bool {
-        self.topology.node(*id).is_some()
+        self.first_lines.contains_key(id)
+    }
+    /// The cards of its lines, the first of each id.
+    pub(super) fn each_once(&self) -> impl Iterator<Item = &Arc<Card>> {
+        let all = self.cards.iter().enumerate();
+        all.filter(|(nth, _)| self.repeated.binary_search(nth).is_err()).map(|(_, card)| card)
     }
 }
 
@@ -124,6 +134,11 @@ fn read_lines(text: &str) -> Result<LoadedConf, Unreadable> {
             if usize::from(u16::MAX) <= names {
                 return Err(Corrupted);
             }
+        }
+    }
+    for (nth, card) in loaded.cards.iter().enumerate() {
+        if *loaded.first_lines.entry(card.node).or_insert(nth) != nth {
+            loaded.repeated.push(nth);
         }
     }
     Ok(loaded)

@@ -98,11 +98,17 @@ impl Roster {
     pub(super) fn places(&self) -> usize {
         self.bits.len()
     }
-    /// By place, vacant ones included: when each was pinged and answered.
-    pub(super) fn times(&self) -> impl ExactSizeIterator<Item = (Stamp, Stamp)> {
-        (0..self.places()).map(|index| {
-            let peer = self.get(PeerIx::from_index(index));
-            (peer.ping_sent(), peer.pong_received())
+    /// The bits of all, by place, vacant ones included.
+    pub(super) fn all_bits(&self) -> &[PeerBits] {
+        &self.bits
+    }
+    /// The places whose ping is not answered, ascending.
+    pub(super) fn awaited(&self) -> impl Iterator<Item = PeerIx> {
+        const RUN: usize = 16;
+        let runs = self.bits.chunks(RUN).enumerate();
+        runs.filter(|(_, run)| PeerBits::any(run).is_awaited()).flat_map(|(nth, run)| {
+            let awaited = (nth * RUN..).zip(run).filter(|(_, bits)| bits.is_awaited());
+            awaited.map(|(index, _)| PeerIx::from_index(index))
         })
     }
     /// The place of the node with this id.
@@ -225,6 +231,17 @@ impl Roster {
         }
         order.enter(ix, &id);
         ix
+    }
+    /// Adds nodes without flags whose ids are all different and not known yet, where no place is vacant.
+    pub(super) fn add_all(&mut self, records: impl Iterator<Item = PeerRecord>) {
+        debug_assert!(self.vacant.is_empty());
+        let mut new = Vec::new();
+        for record in records {
+            new.push(PeerIx::from_index(self.places()));
+            self.bits.push(PeerBits::new(Flags::default()));
+            self.records.push(record);
+        }
+        Arc::make_mut(&mut self.order).enter_all(&new, |ix| self.records.get(ix.index()).card.node);
     }
     /// Removes a node; its place is free for another.
     pub(super) fn remove(&mut self, ix: PeerIx) {
