@@ -67,6 +67,13 @@ impl For {
 /// The profile of what is tried in a browser and in Node; both share the compiled engine.
 pub(crate) const TRIED: &str = "fast";
 
+/// Natively the engine is built for speed. A phone would wait for a tenth more of the page, and its six nodes run a
+/// thousand times faster than they need to either way.
+pub(crate) const ENGINE_FOR_SIZE: [&str; 2] = [
+    "--config=profile.release.package.slotlab-common.opt-level=\"s\"",
+    "--config=profile.release.package.slotlab-engine.opt-level=\"s\"",
+];
+
 /// Builds the page for the dev server, into `target/page`.
 pub(crate) fn dev() -> Result<Outcome> {
     // Line tables make the wasm three times as large and wasm-bindgen as slow; backtraces in the
@@ -138,11 +145,7 @@ pub(crate) fn dist(whom: For, home: Option<&str>) -> Result<()> {
 
 fn compile(more: &[&str]) -> std::process::Command {
     let mut cargo = run::cargo(&["build", "--target", "wasm32-unknown-unknown"]);
-    // Natively the engine is built for speed. A phone would wait for a tenth more of the page, and its six nodes run a
-    // thousand times faster than they need to either way.
-    for package in ["slotlab-common", "slotlab-engine"] {
-        cargo.args(["--config", &format!("profile.release.package.{package}.opt-level=\"s\"")]);
-    }
+    cargo.args(ENGINE_FOR_SIZE);
     if more.contains(&"release") {
         // What only shows the cluster is as small as it can be.
         cargo.args(["--config", "profile.release.opt-level=\"z\""]);

@@ -119,7 +119,8 @@ fn wasm() -> Result<Tally> {
     setup::wasm_target()?;
     setup::node()?;
     let target = "--target=wasm32-unknown-unknown";
-    count(&["test", target, "--profile", build::TRIED, "--test", IN_WASM])
+    let line = ["test", target, "--profile", build::TRIED, "--test", IN_WASM];
+    count(&[&line[..], &build::ENGINE_FOR_SIZE].concat())
 }
 
 fn page() -> Result<Tally> {
