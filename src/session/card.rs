@@ -66,10 +66,10 @@ fn name(story: &Story) -> Name {
     (story.of, story.began)
 }
 
-/// Whether a story goes on after a moment. That the old master came back later belongs to it, but its end is when
+/// Whether a story goes on after a moment. That the old master came back later, or a replica moved, belongs to it, but its end is when
 /// clients had again what they asked for.
 pub fn goes_on(story: &Story, now: Time) -> bool {
-    story.chapters.iter().any(|chapter| now < chapter.at && chapter.kind != ChapterKind::Returned)
+    story.chapters.iter().any(|chapter| now < chapter.at && !chapter.kind.is_afterword())
 }
 
 impl Session {
@@ -111,7 +111,7 @@ impl Session {
         let (story, told) = (run.stories().all().nth(place), run.stories().all().nth(told));
         let returned = story.and_then(|story| story.chapters.get(nth));
         let is_stuck = told.and_then(|told| told.until(run.world().now()));
-        returned.is_some_and(|chapter| chapter.kind == ChapterKind::Returned)
+        returned.is_some_and(|chapter| chapter.kind.is_afterword())
             && is_stuck.is_some_and(|told| matches!(told.outcome, StoryOutcome::Stuck { .. }))
             && self.playback.director.has_stood()
     }
@@ -121,7 +121,7 @@ impl Session {
     fn is_return(&self, place: usize, nth: usize) -> bool {
         let story = self.run.as_ref().and_then(|run| run.stories().all().nth(place));
         let chapter = story.and_then(|story| story.chapters.get(nth));
-        chapter.is_some_and(|chapter| chapter.kind == ChapterKind::Returned)
+        chapter.is_some_and(|chapter| chapter.kind.is_afterword())
             && !self.playback.director.has_stood()
     }
 
@@ -131,7 +131,7 @@ impl Session {
         let story = self.run.as_ref().and_then(|run| run.stories().all().nth(beat.of.0));
         let returned = story.is_some_and(|story| {
             let chapter = story.chapters.get(beat.of.1);
-            story.is_told() && chapter.is_some_and(|chapter| chapter.kind == ChapterKind::Returned)
+            story.is_told() && chapter.is_some_and(|chapter| chapter.kind.is_afterword())
         });
         if returned {
             self.card.over = Some(beat.of);
@@ -175,7 +175,7 @@ impl Session {
         // The old master came back while there is another failure to tell of.
         let now = run.world().now();
         let mut later = run.stories().all().skip(beat.of.0 + 1);
-        if last.kind == ChapterKind::Returned && later.any(|other| other.began <= now) {
+        if last.kind.is_afterword() && later.any(|other| other.began <= now) {
             return;
         }
         if ends && director.has_stood() && story.is_told() && !known {

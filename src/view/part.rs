@@ -16,6 +16,7 @@ pub fn of(kind: ChapterKind, fault: Fault) -> StoryPart {
         ChapterKind::Promoted => StoryPart::Promoted,
         ChapterKind::ServedAgain => StoryPart::Served,
         ChapterKind::Returned => StoryPart::Returned,
+        ChapterKind::Migrated(_) => StoryPart::Migrated,
     }
 }
 

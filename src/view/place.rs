@@ -168,8 +168,11 @@ impl Layout {
         let founders: Vec<Home> =
             (0..parts.len()).filter(founding).map(|place| homes[place]).collect();
         let ring = fit(width, height, &founders, founders.len());
+        // A home that was left stays empty: whoever moved up into it would be taken for the one that left.
+        let mut left = Vec::new();
         for &(place, to) in moved {
-            let others = [&homes[..place], &homes[place + 1..]].concat();
+            let others = [&homes[..place], &homes[place + 1..], &left].concat();
+            left.extend((parts[place] != FutureRole::Joined).then_some(homes[place]));
             if let (Home::Outside(_), Some(near)) = (homes[place], home::beside(homes[to], &others))
             {
                 homes[place] = near;

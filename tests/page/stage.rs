@@ -332,10 +332,14 @@ fn a_replica_that_joins_or_migrates_stands_beside_its_master() {
     browser.send(&mut session, Msg::Class(ClassMsg::Enter("spare".into())));
     let spares = |session: &Session| ["7004", "7007"].map(|name| nearest_master(session, name));
     assert_eq!(spares(&session), [Some("7001"); 2]);
+    let stays = |session: &Session| {
+        view::of(session).stage.discs.iter().find(|disc| disc.name == "7007").map(|disc| disc.at)
+    };
+    let before = stays(&session);
     for step in [ClassMsg::Lock, ClassMsg::End] {
         browser.send(&mut session, Msg::Class(step));
     }
-    let mut after = spares(&session);
-    after.sort();
-    assert_eq!(after, [Some("7001"), Some("7002")]);
+    assert_eq!((spares(&session), stays(&session)), ([Some("7002"), Some("7001")], before));
+    let marks = view::of(&session).timeline.marks;
+    assert!(marks.iter().any(|mark| mark.part == view::part::StoryPart::Migrated), "{marks:?}");
 }

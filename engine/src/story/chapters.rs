@@ -45,6 +45,9 @@ impl Teller<'_> {
         if let ChapterKind::Refusal(why) = chapter.kind {
             parts.push(("why", self.denial(&who, why).into()));
         }
+        if let ChapterKind::Migrated(to) = chapter.kind {
+            parts.push(("orphan", (self.name)(to).into()));
+        }
         if let Some(outage) = story.outage {
             let span = outage.to.unwrap_or(self.now).micros_since(outage.from);
             parts.push(("span", self.span(span).into()));
@@ -141,6 +144,7 @@ fn chapter_id(story: &Story, chapter: &Chapter) -> &'static str {
         (ChapterKind::Promoted, _) if story.voters().is_empty() => "chapter-promoted-alone",
         (ChapterKind::Promoted, _) => "chapter-promoted",
         (ChapterKind::ServedAgain, _) => "chapter-served",
+        (ChapterKind::Migrated(_), _) => "chapter-migrated",
         (ChapterKind::Returned, _) if spare => "chapter-back-spare",
         (ChapterKind::Returned, fault) => match (&story.outcome, fault) {
             (StoryOutcome::TookOver { at, .. }, _) if *at <= chapter.at => "chapter-back-replica",

@@ -78,6 +78,15 @@ pub enum ChapterKind {
     ServedAgain,
     /// The server is back: as it was, or as a replica of who took its place.
     Returned,
+    /// A replica that another master could spare has come to this one, which the failure had left without any.
+    Migrated(ContainerIx),
+}
+
+impl ChapterKind {
+    /// Whether it comes, if at all, when clients have long had again what they asked for.
+    pub const fn is_afterword(self) -> bool {
+        matches!(self, ChapterKind::Returned | ChapterKind::Migrated(_))
+    }
 }
 
 /// A chapter.

@@ -6,6 +6,7 @@
 use super::house::{House, Suspicion};
 use super::{ChapterKind, Fault, Story, StoryOutcome};
 use crate::shapes::fact::CannotWhy;
+use crate::shapes::fact::ReplicaWhy;
 use crate::shapes::spec::ContainerIx;
 use crate::shapes::{Config, Fact};
 use crate::sim::{Action, Entry, EntryId, Life, Service, What, Who, World};
@@ -166,11 +167,14 @@ impl Stories {
             Fact::MasterLinkDown { .. } => {
                 self.house.get_mut(ix).alone_since.get_or_insert(sign.at);
             }
-            Fact::BecameReplica { master, .. } => {
+            Fact::BecameReplica { master, why } => {
                 let server = self.house.get_mut(ix);
                 (server.copied, server.too_old) = (false, false);
                 self.house.follow(world, ix, Some(*master));
                 self.steps_back(ix, sign);
+                if let (ReplicaWhy::Migrated, Some(master)) = (why, who(master)) {
+                    self.migrated(ix, master, sign);
+                }
             }
             Fact::Pfail { peer } => {
                 if let Some(peer) = who(peer).filter(|_| self.house.takes_part(ix)) {

@@ -119,6 +119,18 @@ impl Stories {
         }
     }
 
+    /// A replica has gone to a master without any: one whose replica failed, or that was a replica until it took over.
+    pub(super) fn migrated(&mut self, ix: ContainerIx, to: ContainerIx, sign: Sign) {
+        let orphaned = |story: &&mut Arc<Story>| match story.outcome {
+            StoryOutcome::Spare => self.house.get(story.of).follows == Some(to),
+            StoryOutcome::TookOver { by, .. } => by == to,
+            _ => false,
+        };
+        if let Some(story) = self.list.iter_mut().filter(|story| !story.over).rfind(orphaned) {
+            Arc::make_mut(story).add(ChapterKind::Migrated(to), ix, sign);
+        }
+    }
+
     pub(super) fn suspected(&mut self, whom: ContainerIx, suspicion: Suspicion) {
         self.house.suspects(whom, suspicion);
         let Suspicion { by, at, entry, timeout } = suspicion;

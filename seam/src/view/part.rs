@@ -24,6 +24,8 @@ pub enum StoryPart {
     Served,
     /// The server is back: circle with an arrow.
     Returned,
+    /// A replica has come from another master: circle with an arrow to the side.
+    Migrated,
 }
 
 impl StoryPart {
@@ -41,6 +43,7 @@ impl StoryPart {
                 StoryPart::Promoted => "part-promoted",
                 StoryPart::Served => "part-served",
                 StoryPart::Returned => "part-returned",
+                StoryPart::Migrated => "part-migrated",
             },
         )
     }
@@ -51,7 +54,7 @@ impl StoryPart {
             StoryPart::Served => 1,
             StoryPart::Agreed => 2,
             StoryPart::Promoted => 3,
-            StoryPart::Returned => 4,
+            StoryPart::Returned | StoryPart::Migrated => 4,
             StoryPart::Suspected => 5,
             StoryPart::Votes => 6,
         }

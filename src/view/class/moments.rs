@@ -5,12 +5,10 @@ pub use slotlab_seam::view::class::MomentLink;
 use crate::session::class::Seeing;
 use crate::session::run::Run;
 use crate::session::{Msg, Session};
-use crate::shapes::fact::{Fact, ReplicaWhy};
 use crate::sim::{Action, What, Who};
 use crate::story::{ChapterKind, StoryOutcome};
 use crate::view::clock::row;
 use crate::view::console::plain;
-use crate::view::sentence;
 use crate::view::teller::with_teller;
 use crate::words::Time;
 use crate::words::order::Arrange;
@@ -44,15 +42,6 @@ pub(super) fn draw(session: &Session, seeing: &Seeing) -> (Vec<MomentLink>, Stri
             }
         }
     });
-    // A replica that moves is no chapter of a failure, but follows from one.
-    let log = run.timeline().log_of(seeing.lane());
-    for entry in log.iter().filter(|entry| within(entry.at)) {
-        if let Some(Fact::BecameReplica { why: ReplicaWhy::Migrated, .. }) = entry.fact() {
-            found.extend(
-                sentence::of(session.page.lang, run, entry).map(|says| (entry.at, says, false)),
-            );
-        }
-    }
     found.extend(typed(run, seeing, within));
     found.arrange_by(|(at, ..)| *at);
     found.dedup();

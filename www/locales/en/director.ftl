@@ -26,6 +26,7 @@ part-agreed = Agreed
 part-votes = Votes
 part-promoted = Promoted
 part-served = Served again
+part-migrated = Replica moved
 part-returned = Returned
 voters = Who has a vote
 

@@ -25,6 +25,7 @@ part-agreed = 장애 확정
 part-votes = 투표
 part-promoted = 승격
 part-served = 서비스 재개
+part-migrated = 레플리카 이동
 part-returned = 복귀
 voters = 투표권이 있는 마스터
 
