@@ -6,7 +6,7 @@ pub use slotlab_seam::msg::desk::DeskMsg;
 
 use crate::compose::Files;
 use crate::session::Session;
-use crate::session::class::drawer::Drawer;
+use crate::session::class::drawer::{Drawer, TakenAway};
 use crate::session::class::marks::ClassMarks;
 use crate::session::class::pile::{GradedPaper, LentPaper, Pile};
 use crate::session::page::Dialog;
@@ -31,17 +31,8 @@ pub struct Desk {
     /// The lab that the teacher had open before they watched anybody's.
     own: Option<LabId>,
     pile: Pile,
-    /// What was taken away last.
-    taken: Option<Taken>,
     /// What outlasts a reload.
     pub drawer: Drawer,
-}
-
-/// An exercise, and its hand-ins with where they came from.
-#[derive(Debug)]
-struct Taken {
-    exercise: Option<Lesson>,
-    hand_ins: Vec<(String, String)>,
 }
 
 /// So many letters tell texts apart.
@@ -60,10 +51,6 @@ impl Desk {
         for (from, text) in &self.drawer.hand_ins {
             self.pile.add(from.clone(), HandIn::read(text));
         }
-    }
-    /// Whether something was taken away that can be brought back.
-    pub fn can_restore(&self) -> bool {
-        self.taken.is_some()
     }
     /// The exercise that is chosen, if this browser keeps it.
     pub fn own_exercise(&self) -> Option<&Lesson> {
@@ -91,7 +78,7 @@ impl Desk {
         self.pile.clear();
         let hand_ins = std::mem::take(&mut self.drawer.hand_ins);
         if !hand_ins.is_empty() {
-            self.taken = Some(Taken { exercise: self.exercise.clone(), hand_ins });
+            self.drawer.taken = Some(TakenAway::of(self.exercise.as_ref(), hand_ins));
         }
         (self.marks, self.found_none, self.watches) = (ClassMarks::default(), false, None);
     }
@@ -126,16 +113,18 @@ impl Session {
         let forget = self.desk.drawer.forget_exercise(&exercise.digest);
         self.wish(forget);
         self.class.forget_own(&exercise.digest);
-        self.desk.taken = Some(Taken { exercise: Some(exercise), hand_ins: Vec::new() });
+        self.desk.drawer.taken = Some(TakenAway::of(Some(&exercise), Vec::new()));
         self.desk.clear();
         self.desk.exercise = None;
         self.wish(Wish::Focus("desk-restore"));
     }
     /// Hand-ins that have come since change places with it: nothing is lost either way.
     fn restore_desk(&mut self) {
-        let Some(Taken { exercise, hand_ins }) = self.desk.taken.take() else { return };
+        let Some(TakenAway { text, hand_ins, .. }) = self.desk.drawer.taken.take() else { return };
         self.desk.clear();
-        if let Some(own) = exercise.as_ref().filter(|lesson| lesson.id == OWN) {
+        // One that every page has is found by its hand-ins.
+        let exercise = text.and_then(|text| exercise(&text).ok());
+        if let Some(own) = &exercise {
             let keep = self.desk.drawer.keep_exercise(own);
             self.wish(keep);
         }
@@ -228,6 +217,8 @@ impl Session {
         run.seek(run.zero());
         self.playback.director.follow(0, run.beats());
         self.lens.follow(run.world().now());
+        // It is told as it happens: a report would say how it ends.
+        self.card.again();
         self.playback.playing = true;
         self.wish(Wish::Focus("stage"));
     }

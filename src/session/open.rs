@@ -304,8 +304,8 @@ impl Session {
                 self.unpack(setting.as_deref());
                 self.enter(self.shelf.open(), run);
                 self.welcome(playing.replay.fingerprint(), before);
-                self.watch_from_start();
                 self.recall();
+                self.watch_from_start();
                 if let Some(before) = before {
                     self.did(Deed::Opened, Transition::Spot(before));
                 }

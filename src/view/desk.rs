@@ -5,7 +5,7 @@ pub use slotlab_seam::view::desk::{DeskView, progress};
 use super::article;
 use super::grades::{COLUMNS, GradeRow, bars, csv, headline, rows};
 use super::qr::{self};
-use crate::say::word;
+use crate::say::{text, word};
 use crate::session::class::ClassMsg;
 use crate::session::page::Dialog;
 use crate::session::{Msg, Session};
@@ -57,7 +57,10 @@ pub fn draw(session: &Session) -> Option<DeskView> {
             .then(|| word(lang, "share-only-here")),
         present: chosen.map(|own| Msg::Class(ClassMsg::Present(own.id.clone()))),
         is_own: desk.own_exercise().is_some(),
-        can_restore: desk.can_restore(),
+        taken: desk.drawer.taken.as_ref().map(|own| {
+            let args = [("title", own.title.as_str().into()), ("count", own.hand_ins.len().into())];
+            text(lang, "desk-taken", &args)
+        }),
         code: link.as_deref().and_then(qr::of),
         link,
         says,

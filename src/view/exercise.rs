@@ -20,6 +20,7 @@ pub fn offer(session: &Session) -> Option<Offer> {
         title: word(lang, title),
         says,
         name: name.clone(),
+        is_own_run: false,
         works: false,
     };
     if let Some(flaw) = &class.flaw {
@@ -34,8 +35,9 @@ pub fn offer(session: &Session) -> Option<Offer> {
         return Some(none(title, word(lang, says)));
     };
     let parts = lesson.parts.iter().map(|part| part.title.as_str());
-    let says = parts.filter(|title| *title != lesson.title).collect::<Vec<_>>().join(" · ");
-    Some(Offer { title: lesson.title.clone(), says, name, works: true })
+    let says = parts.filter(|title| *title != lesson.title).collect::<Vec<_>>().join(" → ");
+    let is_own_run = lesson.run.is_none() && lesson.seed.is_none();
+    Some(Offer { title: lesson.title.clone(), says, name, is_own_run, works: true })
 }
 
 /// What will be handed in, while it is shown.

@@ -159,7 +159,10 @@ fn what_a_teacher_takes_off_the_desk_can_be_brought_back() {
         assert_eq!(session.desk.count(), 0);
         let kept = browser.window().load().desk.drawer.exercises.len();
         assert_eq!(kept, usize::from(away != DeskMsg::Remove));
-        assert!(view::of(&session).desk.expect("it is open").can_restore);
+        let mut session = reload(&mut browser, session);
+        browser.send(&mut session, Msg::Dialog(Some(Dialog::Desk)));
+        let taken = view::of(&session).desk.and_then(|desk| desk.taken).expect("it says what");
+        assert!(taken.contains("Bring it back (1 hand-in)"), "{taken}");
         browser.send(&mut session, Msg::Desk(DeskMsg::Restore));
         assert_eq!(reload(&mut browser, session).desk.marks.solved(), 1, "{away:?}");
     }

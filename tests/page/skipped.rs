@@ -83,3 +83,11 @@ fn a_learners_skipped_part_has_no_tick_until_it_is_solved() {
     browser.send(&mut session, Msg::Class(ClassMsg::Next));
     assert_eq!(skipped(&session), [false, false, false]);
 }
+
+#[test]
+fn a_line_for_the_shell_is_one_step_of_the_way() {
+    let line = "docker start redis-master-1";
+    let hand = crate::classroom::hand_in("Ada", Lang::En, &[&format!("$ {line}")], 1);
+    let grade = crate::classroom::grade(hand).expect("it can be played");
+    assert_eq!(grade.tasks[0].way, [line]);
+}

@@ -78,10 +78,13 @@ pub fn DeskDialog(DeskDialogProps { desk, lang, on_msg }: &DeskDialogProps) -> H
                     <button class="btn" onclick={send(on_msg, DeskMsg::Save(desk.csv.clone()))}>{ say("desk-csv") }</button>
                     <button class="btn bare" onclick={send(on_msg, DeskMsg::Clear)}>{ say("desk-clear") }</button>
                 }
-                if desk.can_restore {
-                    <button class="btn" id="desk-restore" onclick={send(on_msg, DeskMsg::Restore)}>{ say("desk-restore") }</button>
-                }
             </div>
+            if let Some(taken) = &desk.taken {
+                <p class="row-of taken">
+                    <button class="btn" id="desk-restore" aria-describedby="desk-taken" onclick={send(on_msg, DeskMsg::Restore)}>{ say("desk-restore") }</button>
+                    <span class="sec" id="desk-taken">{ taken }</span>
+                </p>
+            }
             if !desk.rows.is_empty() {
                 <div class="desk-class">
                     { table(desk, *lang, on_msg) }

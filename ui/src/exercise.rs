@@ -44,7 +44,10 @@ pub fn OfferDialog(OfferDialogProps { offer, lang, on_msg }: &OfferDialogProps) 
                     <label for="student">{ say("exercise-name") }</label>
                     <input class="field" id="student" ref={field} value={offer.name.clone()} required=true maxlength="80"
                         autocomplete="name" aria-describedby="student-note" />
-                    <p class="sec" id="student-note">{ say("exercise-name-note") }</p>
+                    <p class="sec" id="student-note">
+                        if offer.is_own_run { { say("exercise-own-run") }{ " " } }
+                        { say("exercise-name-note") }
+                    </p>
                     <p class="row-of"><button class="btn pri">{ say("map-begin") }</button></p>
                 </form>
             }

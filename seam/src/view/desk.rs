@@ -23,8 +23,8 @@ pub struct DeskView {
     pub present: Option<Msg>,
     /// Whether the one that is chosen is kept by this browser, and can be removed.
     pub is_own: bool,
-    /// Whether something was taken away that can be brought back.
-    pub can_restore: bool,
+    /// What was taken away and can be brought back, in a sentence.
+    pub taken: Option<String>,
     /// The same to scan.
     pub code: Option<Code>,
     /// `25 of 29 solved`, or what to do first.

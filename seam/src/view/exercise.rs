@@ -12,6 +12,8 @@ pub struct Offer {
     pub says: String,
     /// The name that was said last.
     pub name: String,
+    /// Whether the run depends on it: not where the author has fixed a moment or a seed.
+    pub is_own_run: bool,
     /// Whether it can begin.
     pub works: bool,
 }

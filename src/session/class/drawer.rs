@@ -5,7 +5,7 @@
 
 use super::author::ExerciseDraft;
 use crate::session::wish::{Kept, Wish};
-use crate::teach::Lesson;
+use crate::teach::{Lesson, OWN};
 use serde::de::DeserializeOwned;
 use serde::{Deserialize, Serialize};
 
@@ -21,6 +21,30 @@ pub struct Drawer {
     pub exercises: Vec<OwnExercise>,
     /// Where each hand-in on the desk came from, and its letters.
     pub(in crate::session) hand_ins: Vec<(String, String)>,
+    /// What was taken off the desk last. It lasts as long as hand-ins do.
+    pub taken: Option<TakenAway>,
+}
+
+/// An exercise with its hand-ins, until somebody wants them back.
+#[derive(Debug, Serialize, Deserialize)]
+pub struct TakenAway {
+    /// The exercise's title; empty if it was not known.
+    pub title: String,
+    /// Its file, unless every page has it.
+    pub(in crate::session) text: Option<String>,
+    /// As in [`Drawer`].
+    pub hand_ins: Vec<(String, String)>,
+}
+
+impl TakenAway {
+    pub(in crate::session) fn of(
+        exercise: Option<&Lesson>,
+        hand_ins: Vec<(String, String)>,
+    ) -> TakenAway {
+        let title = exercise.map(|own| own.title.clone()).unwrap_or_default();
+        let text = exercise.filter(|own| own.id == OWN).map(|own| own.text.clone());
+        TakenAway { title, text, hand_ins }
+    }
 }
 
 /// An exercise that not every page has.
@@ -37,9 +61,11 @@ pub struct OwnExercise {
 impl Drawer {
     pub(in crate::session) fn of(kept: &Kept) -> Drawer {
         let made = kept.always.iter().filter(|(key, _)| key.starts_with(MADE));
+        let (hand_ins, taken) = noted(kept, HAND_INS);
         Drawer {
             exercises: made.filter_map(|(_, json)| serde_json::from_str(json).ok()).collect(),
-            hand_ins: noted(kept, HAND_INS),
+            hand_ins,
+            taken,
         }
     }
     pub(in crate::session) fn keep_exercise(&mut self, lesson: &Lesson) -> Wish {
@@ -55,7 +81,8 @@ impl Drawer {
         Wish::Forget(format!("{MADE}{digest}"))
     }
     pub(in crate::session) fn note_hand_ins(&self) -> Wish {
-        Wish::Note { key: HAND_INS.into(), value: serde_json::to_string(&self.hand_ins).ok() }
+        let value = serde_json::to_string(&(&self.hand_ins, &self.taken)).ok();
+        Wish::Note { key: HAND_INS.into(), value }
     }
 }
 

@@ -3,7 +3,7 @@
 //! Nothing that it says about success is read, for it says nothing of the kind. It is played in pieces, in a session
 //! that nobody sees. Invariant: whatever was handed in, it ends: events are counted. Absent: words (`view::grades`).
 
-use super::way::{deed, refused};
+use super::way::{deed, deeds, refused};
 use super::{Begin, Given, PartPhase, see};
 use crate::script::fingerprint;
 use crate::session::Session;
@@ -259,7 +259,7 @@ fn judge(run: &mut Run, own: Playing, exercise: &Exercise, setting: Box<Setting>
     let log = run.log();
     let refused = refused(run, &log[begin.log.min(log.len())..]);
     let refused = refused.map(|(did, says)| Wrong::Refused(did, says));
-    let way = own.work.acts.iter().filter_map(|(_, action)| deed(run, action)).collect();
+    let way = deeds(run, &own.work.acts);
     Judged {
         part: own.work.part,
         goals,

@@ -6,6 +6,20 @@ use crate::session::run::Run;
 use crate::shapes::spec::ContainerIx;
 use crate::sim::{Action, Entry, Group, Place, What, Who};
 
+/// The deeds among actions, each with its moment. A line for the shell is one, whatever it does in that moment.
+pub(super) fn deeds(run: &Run, acts: &[(u64, Action)]) -> Vec<String> {
+    let mut shelled = None;
+    let own = |(at, action): &&(u64, Action)| match action {
+        Action::Shell { .. } => {
+            shelled = Some(*at);
+            true
+        }
+        Action::Type { .. } => true,
+        _ => shelled != Some(*at),
+    };
+    acts.iter().filter(own).filter_map(|(_, action)| deed(run, action)).collect()
+}
+
 /// `start 7001`, `cluster failover`; None for what changes nothing.
 pub(super) fn deed(run: &Run, action: &Action) -> Option<String> {
     let on = |name: &str, ix: &ContainerIx| Some(format!("{name} {}", run.name_of(*ix)));

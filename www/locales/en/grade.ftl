@@ -19,7 +19,7 @@ grade-broke = { $did }: breaks “{ $rule }”
 grade-same = Same run as { $who }.
 grade-borrowed = This run was not started under this name.
 grade-differs = The run came out differently here: the student's page was probably another version.
-grade-none = There is no hand-in in this text. It begins with handin=.
+grade-none = There is no hand-in in this text. Look for a link or a code that has “handin=” in it.
 grade-damaged = Letters are missing or were changed on the way. Ask for the file, or for the link once more.
 grade-other-form = It was made by a newer version of this page. Reload the page and try again.
 grade-too-much = It holds more than anybody does in an exercise, so it was not played.
@@ -31,7 +31,8 @@ exercise-wrong = This exercise cannot begin
 exercise-unknown = There is no exercise with this name. Ask for the link once more.
 exercise-of = Exercise, run of { $name }
 exercise-name = Your name, as your teacher knows it
-exercise-name-note = Your run depends on it: others see other votes and other times. Only parts with a list of goals are marked; one that you skip is unsolved. Nothing is sent by itself. What you hand in at the end shows your teacher what you did, your predictions, hints and time.
+exercise-own-run = Your run depends on it: others see other times, and perhaps other votes.
+exercise-name-note = Only parts with a list of goals are marked; one that you skip is unsolved. Nothing is sent by itself. What you hand in at the end shows your teacher what you did, your predictions, hints and time.
 hand-in = Hand in
 hand-in-whose = { $name }: { $title }
 hand-in-note = Send the link, the code or the file to your teacher. It holds your name, what you did, your predictions, hints and time. Only the tasks above are marked, and “not yet” counts as unsolved.
@@ -77,7 +78,11 @@ desk-progress = { $done } of { $of } played again
 desk-csv = Save as CSV
 desk-clear = Clear the table
 desk-remove = Remove this exercise
-desk-restore = Bring back what was removed
+desk-restore = Bring it back
+desk-taken = Removed: { $title } { $count ->
+        [one] (1 hand-in).
+       *[other] ({ $count } hand-ins).
+    } It can be brought back until this tab is closed.
 desk-watch = Watch
 desk-predicted = What the class predicted
 desk-happened = happened
