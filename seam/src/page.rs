@@ -1,6 +1,5 @@
 //! What of the page is open, its language, its theme and its size.
 
-use crate::msg::Msg;
 use crate::say::Lang;
 use crate::shapes::spec::ContainerIx;
 use crate::words::token::{self, Token};
@@ -273,38 +272,6 @@ impl Page {
     pub fn is_tight(&self) -> bool {
         self.window.0 < TIGHT
     }
-    /// Does what concerns the page alone; other messages change nothing.
-    pub fn update(&mut self, msg: Msg) {
-        match msg {
-            Msg::LogsOf(of) => self.logs_of = of,
-            Msg::Console(tab) => {
-                self.console = tab;
-                self.show(Panel::Console, true);
-            }
-            Msg::Inspector(tab) => self.inspector = tab,
-            Msg::Panel(panel) => self.show(panel, !self.open.has(panel)),
-            Msg::Show(panel) => self.show(panel, true),
-            Msg::Dialog(dialog) => (self.dialog, self.asked) = (dialog, None),
-            Msg::LedgerWords(words) => self.ledger.words = words,
-            Msg::LedgerState(state) => self.ledger.state = state,
-            Msg::Explain(asked) => self.asked = Some(asked),
-            Msg::CloseTerm(place) => {
-                // Another word may have been asked in the meantime.
-                self.asked = self.asked.filter(|asked| asked.place != place);
-            }
-            Msg::Resized { window, stage, track } => {
-                self.window = window;
-                // A stage that is hidden behind a panel keeps its size.
-                if 0.0 < stage.0 && 40.0 < stage.1 {
-                    self.stage = (stage.0.max(160.0), stage.1.max(120.0));
-                }
-                if 0.0 < track {
-                    self.track = track.max(80.0);
-                }
-            }
-            _ => {}
-        }
-    }
     /// The panels that are open, by name, as a link tells them.
     pub fn panels(&self) -> Vec<String> {
         let open = Panel::ALL.into_iter().filter(|panel| self.open.has(*panel));
@@ -335,7 +302,7 @@ impl Page {
         let bars = if self.window.1 < LOW { FLAT_BARS } else { BARS };
         (self.window.1 - bars).max(LEAST_CONSOLE)
     }
-    fn show(&mut self, panel: Panel, open: bool) {
+    pub(crate) fn show(&mut self, panel: Panel, open: bool) {
         if open && self.window.0 < ONE_PANEL {
             self.open = Panels::default();
         }

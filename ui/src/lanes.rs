@@ -5,7 +5,8 @@ use crate::symbol::symbol;
 use crate::writes;
 use slotlab_seam::msg::Msg;
 use slotlab_seam::view::lanes::{OtherLane, THIS_RUN};
-use slotlab_seam::view::timeline::{Lack, TimelineView, TrackMark, Window};
+use slotlab_seam::view::marks::{Lack, TrackMark, Window};
+use slotlab_seam::view::timeline::TimelineView;
 use web_sys::PointerEvent;
 use yew::prelude::*;
 

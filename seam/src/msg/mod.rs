@@ -10,6 +10,7 @@ pub mod handful;
 pub mod keys;
 pub mod lab;
 pub mod lens;
+mod page;
 pub mod partition;
 pub mod paste;
 pub mod shelf;

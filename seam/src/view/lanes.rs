@@ -1,7 +1,7 @@
 //! Other lanes of history, on the track and beside it.
 
 use crate::shapes::history::LaneId;
-use crate::view::timeline::{TrackMark, Window};
+use crate::view::marks::{TrackMark, Window};
 use crate::words::token::{self, Token};
 use serde::{Deserialize, Serialize};
 

@@ -29,6 +29,7 @@ pub mod lanes;
 pub mod ledger;
 pub mod loupe;
 pub mod map;
+pub mod marks;
 pub mod menu;
 pub mod moment;
 pub mod outline;

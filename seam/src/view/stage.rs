@@ -3,7 +3,9 @@
 use crate::shapes::spec::ContainerIx;
 use crate::view::client::ClientSign;
 use crate::view::curve::Point;
+use crate::view::curve::angle_of;
 use crate::view::disc::Disc;
+use crate::view::hand::Grip;
 use crate::view::hand::Hand;
 use crate::view::labels::Label;
 use crate::view::rails::{ReplicationRail, Stem};
@@ -84,3 +86,36 @@ pub struct Ring {
 
 /// A server, where it stands, and its disc's radius in pixels.
 pub type Seated = (ContainerIx, Point, f64);
+
+impl Stage {
+    /// What can be taken at a point of the ring; nothing from under a node.
+    pub fn grip_at(&self, at: Point) -> Option<Grip> {
+        /// As near to a key, and to the band's edge, a finger means it, in pixels.
+        const NEAR: f64 = 10.0;
+        let ring = &self.ring;
+        let off = at.distance(ring.center) - ring.radius;
+        let covered = self.discs.iter().any(|disc| disc.at.distance(at) < disc.radius + 2.0);
+        if ring.band / 2.0 + NEAR < off.abs() || covered {
+            return None;
+        }
+        let degrees = (at.x - ring.center.x).atan2(ring.center.y - at.y).to_degrees();
+        let away = |slot: u16| {
+            let point = ring.center.polar(angle_of(slot), ring.radius + off);
+            point.distance(at)
+        };
+        let keys = self.keys.iter().filter(|key| away(key.slot) < NEAR);
+        let key = keys.min_by(|a, b| away(a.slot).total_cmp(&away(b.slot)));
+        let slot = (degrees.rem_euclid(360.0) / angle_of(1)) as u16;
+        Some(match key {
+            Some(key) => Grip { slot: key.slot, key: Some(key.name.clone()) },
+            None => Grip { slot, key: None },
+        })
+    }
+    /// The server on which slots would be dropped there: a node, or whoever has the arc.
+    pub fn under(&self, at: Point) -> Option<ContainerIx> {
+        self.disc_at(at).map(|disc| disc.ix).or_else(|| {
+            let slot = self.grip_at(at)?.slot;
+            self.arcs.iter().find(|arc| (arc.first..=arc.last).contains(&slot))?.owner
+        })
+    }
+}

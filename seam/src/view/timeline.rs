@@ -1,7 +1,7 @@
-//! The track of a run, with its marks.
+//! The track of a run.
 
 use crate::view::lanes::{LanesLabel, OtherLane};
-use crate::view::part::StoryPart;
+use crate::view::marks::{TrackMark, Window};
 use crate::view::writes::WritesLane;
 use crate::words::Time;
 use serde::{Deserialize, Serialize};
@@ -59,41 +59,4 @@ impl TimelineView {
     pub fn shows(&self, at: Time) -> bool {
         self.start <= at && at.micros_since(self.start) <= self.span
     }
-}
-
-/// A mark: a chapter, or the first of several that belong together.
-#[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
-pub struct TrackMark {
-    /// Pixels.
-    pub x: f64,
-    /// When.
-    pub at: Time,
-    /// What it stands for, which is its symbol.
-    pub part: StoryPart,
-    /// The story and the chapter.
-    pub of: (usize, usize),
-    /// What it says, with those that found no room.
-    pub text: String,
-}
-
-/// What clients lacked.
-#[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize, Deserialize)]
-pub enum Lack {
-    /// Some slots: loose hatch.
-    Some,
-    /// All slots: dense hatch.
-    All,
-    /// Nothing, but servers were cut off: a dotted wall.
-    Wall,
-}
-
-/// A time in which something was lacking.
-#[derive(Clone, Copy, PartialEq, Debug, Serialize, Deserialize)]
-pub struct Window {
-    /// Pixels.
-    pub from: f64,
-    /// Pixels.
-    pub to: f64,
-    /// What.
-    pub lack: Lack,
 }
