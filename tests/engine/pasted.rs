@@ -323,3 +323,14 @@ fn five_megabytes_do_not_take_long() {
         lab::project(&pasted, Lang::En);
     }
 }
+
+#[test]
+fn a_large_ready_cluster_has_its_links_from_the_start_and_all_files_in_its_spec() {
+    let config = slotlab::shapes::Config { cluster_enabled: true, ..Default::default() };
+    let start = slotlab::words::Time::from_unix_s(1_726_896_968);
+    let origin = World::ready(start, 201, 201, &config, Seed(1));
+    let mut world = World::new(origin.spec(), origin.seed());
+    world.run_until(start + Millis(2500), &mut ());
+    assert_eq!(world.nodes().filter(|(_, node)| node.cluster().state_ok()).count(), 402);
+    assert!(world.packets_sent() < 402 * 401, "nobody greets everybody");
+}

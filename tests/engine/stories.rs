@@ -133,3 +133,24 @@ fn a_master_that_is_started_again_has_a_story_with_an_end() {
     }
     assert_eq!(ends.len(), 2, "some are back in time, some are replaced");
 }
+
+/// The first master has two replicas. The second is left without one: because that dies, or because it takes over.
+#[test]
+fn a_replica_that_migrates_is_told_with_the_failure_that_made_room_for_it() {
+    for (victim, orphan) in [(4, 1), (1, 4)] {
+        let config = Config {
+            cluster_enabled: true,
+            cluster_node_timeout: Millis(2000),
+            ..Config::default()
+        };
+        let mut history = Timeline::new(World::ready(START, 3, 4, &config, Seed(1)));
+        history.seek(START + Millis(10_000));
+        history.act(Action::Kill(ContainerIx(victim))).expect("it runs");
+        history.seek(START + Millis(30_000));
+        let mut stories = Stories::default();
+        stories.read(history.world(), history.log(), history.services());
+        let last = stories.all().next().and_then(|story| story.chapters.last()).expect("one");
+        assert_eq!(last.kind, ChapterKind::Migrated(ContainerIx(orphan)));
+        assert!([3, 6].contains(&last.who.0), "{last:?}");
+    }
+}

@@ -2,7 +2,6 @@
 //!
 //! For tests and benchmarks that are not about joining; a thousand nodes join in minutes.
 
-use crate::node::persistence::Disk;
 use crate::shapes::message::{Epoch, Flags};
 use crate::shapes::spec::Program;
 use crate::shapes::topology::{Address, NodeLine, Topology};
@@ -10,13 +9,12 @@ use crate::shapes::{Config, Spec};
 use crate::sim::World;
 use crate::words::{NodeId, Rng, Seed, Slot, SlotSet, Time};
 use std::net::Ipv4Addr;
-use std::sync::Arc;
 
 /// Ids of a ready cluster are drawn in this lane.
 const LANE_IDS: u64 = 3;
-/// The files of so many servers are in the spec, so that a recording plays the same run. Those of a thousand are
-/// 130 MB, which no recording holds: they are only on the disks, and forgotten when they are read.
-const MOST_TOLD: u16 = 400;
+/// So many servers have a file each, and look for each other. More would take a minute for that, and their files 130 MB
+/// of a recording: they find one file, and have their links (`reunion`).
+const MOST_APART: u16 = 400;
 
 impl World {
     /// Servers 7001, 7002, ... on one machine: first `masters` masters with equal shares of the
@@ -47,23 +45,19 @@ impl World {
         }
         let line = |n| line(&ids, masters, first_port, n);
         let lines: Vec<NodeLine> = (0..count).map(line).collect();
-        let mut disks = Vec::new();
+        let conf =
+            |nodes| format!("{}vars currentEpoch {masters} lastVoteEpoch 0\n", Topology { nodes });
+        if MOST_APART < count {
+            spec.known = Some(conf(lines).into());
+            return World::new(&spec, seed);
+        }
         for (n, container) in spec.containers.iter_mut().enumerate() {
             let Program::Server(server) = &mut container.program else { continue };
-            let mut known = Topology { nodes: lines.clone() };
-            let me = &mut known.nodes[n];
-            me.flags = me.flags.with(Flags::MYSELF);
-            let conf = format!("{known}vars currentEpoch {masters} lastVoteEpoch 0\n");
-            if count <= MOST_TOLD {
-                server.nodes_conf = Some(conf);
-            } else {
-                let nodes_conf = Some(Arc::from(conf));
-                disks.push((server.disk.clone(), Disk { nodes_conf, ..Disk::default() }));
-            }
+            let mut known = lines.clone();
+            known[n].flags = known[n].flags.with(Flags::MYSELF);
+            server.nodes_conf = Some(conf(known));
         }
-        let mut world = World::new(&spec, seed);
-        world.disks.extend(disks);
-        world
+        World::new(&spec, seed)
     }
 }
 
