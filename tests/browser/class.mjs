@@ -107,3 +107,19 @@ test('who comes by the link of an exercise types their name at once', async ({ o
   await page.keyboard.type('Ada');
   check(await page.inputValue('#student') === 'Ada', 'the focus is behind the dialog');
 });
+
+test('a student who skipped the task is led back to it from the hand-in', async ({ open }) => {
+  const page = await open({ viewport: phone, path: '#exercise=spare' });
+  await page.getByLabel('Your name, as your teacher knows it').fill('Ada', minute);
+  await page.keyboard.press('Enter');
+  for (const name of ['Watch without guessing', 'To the end', 'Next: Nobody comes', 'Skip for now']) {
+    await button(page, name).click(minute);
+  }
+  const circle = button(page, 'Nobody comes (skipped, not solved)');
+  check(await circle.textContent() === '2', 'it has its number, and no tick');
+  for (const name of ['Watch without guessing', 'To the end', 'Hand in', 'Go back and solve it: Nobody comes']) {
+    await button(page, name).click(minute);
+  }
+  await page.locator('#lesson-title:focus', { hasText: 'Nobody comes' }).waitFor();
+  await button(page, 'Hand in').waitFor();
+});

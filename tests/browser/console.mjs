@@ -130,3 +130,25 @@ test('on a phone every node is one tap away in the panel of nodes', async ({ ope
   await page.getByRole('button', { name: 'All nodes' }).tap();
   check(await nodes.count() === 6, 'there is no way back to the others');
 });
+
+test('a cluster that is pasted into the prompt opens its dialog, and a command stays', async ({ open }) => {
+  const page = await open();
+  const paste = (text) => page.locator('#cli').evaluate((field, pasted) => {
+    const clipboardData = new DataTransfer();
+    clipboardData.setData('text', pasted);
+    field.dispatchEvent(new ClipboardEvent('paste', { clipboardData, bubbles: true }));
+    document.execCommand('insertText', false, pasted.replaceAll('\n', ' '));
+  }, text);
+  const id = (digit) => digit.repeat(40);
+  const command = `cluster replicate ${id('a')}`;
+  await page.locator('#first').waitFor({ state: 'detached' });
+  await page.focus('#cli');
+  await paste(command);
+  await page.evaluate(() => new Promise((later) => { setTimeout(later); }));
+  await paste([
+    `${id('a')} 10.0.0.2:6379@16379 myself,master - 0 0 1 connected 0-16383`,
+    `${id('b')} 10.0.0.3:6379@16379 slave ${id('a')} 0 0 1 connected`,
+  ].join('\n'));
+  await page.locator('.dialog', { hasText: 'CLUSTER NODES: 2 nodes' }).waitFor();
+  check(await page.inputValue('#cli') === command, await page.inputValue('#cli'));
+});

@@ -156,10 +156,10 @@ fn dialog(parts: &Parts, on_msg: &Callback<Msg>) -> Html {
     }
 }
 
-/// To the button of the first steps that is next. Where there is none, the style sheet hides the link.
+/// To the button of the first steps or of a lesson that is next. Where there is none, the style sheet hides the link.
 fn to_next_step(event: MouseEvent) {
     event.prevent_default();
-    browser::focus_on(".first .cur .btn, .next-step .btn");
+    browser::focus_on(".first .cur .btn, .next-step .btn, .class .on .pri");
 }
 
 fn classes(outline: &Outline) -> Classes {
