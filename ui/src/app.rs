@@ -3,10 +3,11 @@
 use crate::events::{self, PageEvent};
 use crate::parts::Parts;
 use crate::port::{ArticlePort, Bell};
-use crate::screen::{Screen, ScreenRefs};
+use crate::screen::{PIECES, Screen, ScreenRefs};
 use crate::traffic::Painter;
 use crate::wire::EngineLink;
 use crate::{browser, carry, keyboard};
+use gloo_timers::callback::Timeout;
 use slotlab_seam::msg::Msg;
 use slotlab_seam::wish::{Kept, Wish};
 use slotlab_seam::{Down, Farewell, Hello, Up};
@@ -25,6 +26,8 @@ pub(super) struct App {
     on_msg: Callback<Msg>,
     places: ScreenRefs,
     painter: Painter,
+    /// How much of the first view is drawn, behind the first screen; None once all of it is.
+    pieces: Option<usize>,
     /// Whether the browser's events are listened to.
     listens: bool,
     /// What shall have the focus when it is drawn.
@@ -40,8 +43,11 @@ impl Component for App {
 
     fn create(ctx: &Context<Self>) -> App {
         let kept = browser::kept();
+        // Where nobody looks, and in a frame, a browser may be in no hurry with timers.
+        let pieces = (kept.article.is_none() && !browser::is_hidden()).then_some(0);
         App {
             wire: greet(ctx, &kept),
+            pieces,
             parts: None,
             kept,
             farewell: Farewell::default(),
@@ -56,7 +62,10 @@ impl Component for App {
     }
 
     fn rendered(&mut self, ctx: &Context<Self>, _: bool) {
-        if self.parts.is_some() && !std::mem::replace(&mut self.listens, true) {
+        if self.parts.is_none() || self.pieces.is_some() {
+            return;
+        }
+        if !std::mem::replace(&mut self.listens, true) {
             self.begin(ctx);
         }
         if let Some(wish) = self.focus.take() {
@@ -67,12 +76,22 @@ impl Component for App {
     fn update(&mut self, ctx: &Context<Self>, input: PageEvent) -> bool {
         match input {
             PageEvent::Answer(up) => {
+                if self.parts.is_none() && self.pieces.is_some() {
+                    next_piece(ctx);
+                }
                 let (acts, mut differs) = (self.wire.acts, false);
                 for up in self.wire.hear(*up) {
                     differs |= self.show(up) || acts != self.wire.acts;
                 }
                 self.paint();
                 return differs || self.focus.is_some();
+            }
+            PageEvent::Piece => {
+                self.pieces = self.pieces.map(|drawn| drawn + 1).filter(|drawn| *drawn <= PIECES);
+                if self.pieces.is_some() {
+                    next_piece(ctx);
+                }
+                return true;
             }
             PageEvent::Msg(msg) => self.take(msg),
             PageEvent::Frame => self.wire.frame(),
@@ -102,8 +121,13 @@ impl Component for App {
 
     fn view(&self, _: &Context<Self>) -> Html {
         let Some(parts) = self.parts.clone() else { return html! {} };
-        html! { <Screen {parts} acts={self.wire.acts} places={self.places.clone()} on_msg={&self.on_msg} /> }
+        html! { <Screen {parts} acts={self.wire.acts} pieces={self.pieces} places={self.places.clone()} on_msg={&self.on_msg} /> }
     }
+}
+
+fn next_piece(ctx: &Context<App>) {
+    let link = ctx.link().clone();
+    Timeout::new(0, move || link.send_message(PageEvent::Piece)).forget();
 }
 
 fn greet(ctx: &Context<App>, kept: &Kept) -> EngineLink {

@@ -27,6 +27,8 @@ pub(super) enum PageEvent {
     Door(ArticlePort),
     /// It said something.
     Asked(String),
+    /// It is time for one more piece of the first view.
+    Piece,
     /// The engine had stopped, and another one waits.
     NewEngine,
 }

@@ -52,6 +52,7 @@ pub mod parts;
 pub mod paste;
 pub mod picker;
 mod picture;
+mod pieces;
 pub mod place;
 pub mod pointed;
 pub mod port;

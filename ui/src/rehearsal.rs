@@ -4,6 +4,7 @@
 //! second is better spent before the engine has come than after, and in pieces, between which a touch is answered.
 
 use crate::parts::Parts;
+use crate::pieces::take_after;
 use crate::screen::{self, ScreenProps};
 use crate::shared::Shared;
 use crate::wire;
@@ -24,7 +25,7 @@ pub(super) fn play() -> Option<()> {
     let lang = Lang::of_tag(&document.document_element()?.get_attribute("lang")?);
     parts.outline = Shared::new(Outline { lang, ..(*parts.outline).clone() });
     let props = yew::props!(ScreenProps { parts });
-    for component in components(&screen::layout(&props)) {
+    for component in take_after(&mut screen::layout(&props), &mut 0) {
         let (unseen, document) = (document.create_element("div").ok()?, document.clone());
         let piece = ChildrenProps { children: screen::with_terms(&props, component) };
         let draw = move || {
@@ -36,16 +37,6 @@ pub(super) fn play() -> Option<()> {
         Timeout::new(0, draw).forget();
     }
     Some(())
-}
-
-/// The outermost ones.
-fn components(html: &Html) -> Vec<Html> {
-    match html {
-        Html::VComp(_) => vec![html.clone()],
-        Html::VTag(tag) => tag.children().map(components).unwrap_or_default(),
-        Html::VList(list) => list.iter().flat_map(components).collect(),
-        _ => Vec::new(),
-    }
 }
 
 #[component]

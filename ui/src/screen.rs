@@ -18,6 +18,7 @@ use crate::more::More;
 use crate::opening::OpeningDialog;
 use crate::parts::Parts;
 use crate::paste::PasteDialog;
+use crate::pieces::take_after;
 use crate::rail::RailView;
 use crate::share::ShareDialog;
 use crate::stage::StageView;
@@ -48,6 +49,9 @@ pub struct ScreenProps {
     /// How much the learner has done.
     #[prop_or_default]
     pub acts: u64,
+    /// How many of its components are drawn; None for all.
+    #[prop_or_default]
+    pub pieces: Option<usize>,
     /// Where it notes its elements.
     #[prop_or_default]
     pub places: ScreenRefs,
@@ -59,8 +63,15 @@ pub struct ScreenProps {
 /// The screen.
 #[component]
 pub fn Screen(props: &ScreenProps) -> Html {
-    with_terms(props, layout(props))
+    let mut all = layout(props);
+    if let Some(mut kept) = props.pieces {
+        take_after(&mut all, &mut kept);
+    }
+    with_terms(props, all)
 }
+
+/// How many components it has while no dialog is open.
+pub(super) const PIECES: usize = 11;
 
 /// Within it, terms explain themselves.
 pub(super) fn with_terms(ScreenProps { parts, on_msg, .. }: &ScreenProps, inner: Html) -> Html {
@@ -69,7 +80,7 @@ pub(super) fn with_terms(ScreenProps { parts, on_msg, .. }: &ScreenProps, inner:
     html! { <ContextProvider<Glossary> {context}>{ inner }</ContextProvider<Glossary>> }
 }
 
-pub(super) fn layout(ScreenProps { parts, acts, places, on_msg }: &ScreenProps) -> Html {
+pub(super) fn layout(ScreenProps { parts, acts, places, on_msg, .. }: &ScreenProps) -> Html {
     let Outline { lang, theme, open, ref article, .. } = *parts.outline;
     html! {
         <div class={classes(&parts.outline)} onpointermove={Callback::from(term::remember)}>

@@ -47,6 +47,8 @@ pub(super) struct EngineLink {
     cadence: Cadence,
     /// When the last frame was, in wall microseconds.
     framed: Option<u64>,
+    /// Whether the engine was told how large the page is: no view before that fits.
+    is_measured: bool,
     /// How many of the learner's messages were answered.
     pub(super) acts: u64,
 }
@@ -64,11 +66,19 @@ impl EngineLink {
         connect(&answered.into_js_value(), &frame.into_js_value());
         send(pack(hello));
         let sent = [Sent::Routine].into();
-        EngineLink { sent, held: Vec::new(), cadence: Cadence::Rests, framed: None, acts: 0 }
+        EngineLink {
+            sent,
+            held: Vec::new(),
+            cadence: Cadence::Rests,
+            framed: None,
+            is_measured: false,
+            acts: 0,
+        }
     }
 
     /// Tells the engine.
     pub(super) fn say(&mut self, down: &Down) {
+        self.is_measured |= matches!(down, Down::Msg(Msg::Resized { .. }));
         self.sent.push_back(match down {
             Down::Msg(Msg::Frame { .. }) | Down::Door | Down::Asked(_) => Sent::Routine,
             _ if browser::is_input() => Sent::Letter,
@@ -116,6 +126,6 @@ impl EngineLink {
 
     fn report(&self) {
         let act = self.waits_for(&[Sent::Entry, Sent::Act]);
-        awaits(act || self.waits_for(&[Sent::Letter]), act);
+        awaits(act || !self.is_measured || self.waits_for(&[Sent::Letter]), act);
     }
 }

@@ -1,0 +1,23 @@
+//! A screen as its outermost components, which can be drawn one after the other: all at once hold up a phone for a
+//! fifth of a second.
+
+use std::rc::Rc;
+use yew::Html;
+
+/// Takes out those behind the first `kept`, and gives them. The others keep their places, and so their state.
+pub(super) fn take_after(html: &mut Html, kept: &mut usize) -> Vec<Html> {
+    match html {
+        Html::VComp(_) if *kept == 0 => vec![std::mem::take(html)],
+        Html::VComp(_) => {
+            *kept -= 1;
+            Vec::new()
+        }
+        Html::VTag(tag) => {
+            Rc::make_mut(tag).children_mut().map(|all| take_after(all, kept)).unwrap_or_default()
+        }
+        Html::VList(list) => {
+            Rc::make_mut(list).iter_mut().flat_map(|one| take_after(one, kept)).collect()
+        }
+        _ => Vec::new(),
+    }
+}
