@@ -26,7 +26,6 @@ use crate::shapes::spec::{ContainerIx, Program};
 use crate::words::order::Arrange;
 use crate::words::{Host, NodeId, Slot, SlotSet, Time};
 use std::cmp::Reverse;
-use std::collections::{BTreeMap, BTreeSet};
 use std::net::{IpAddr, Ipv4Addr, SocketAddrV4};
 use std::sync::Arc;
 
@@ -118,12 +117,19 @@ impl Service {
     }
     /// Who owns slots, in the order of the first of them.
     pub fn owners(&self) -> Vec<ContainerIx> {
-        let mut seen = BTreeSet::new();
-        self.spans
-            .iter()
-            .filter_map(|span| span.owner)
-            .filter(|owner| seen.insert(*owner))
-            .collect()
+        let mut unseen = self.answers();
+        let owners = self.spans.iter().filter_map(|span| span.owner);
+        owners.filter(|ix| unseen[usize::from(ix.0)].take().is_some()).collect()
+    }
+    /// What each container answers for its slots, by its number, up to the last one that has any.
+    pub fn answers(&self) -> Vec<Option<SlotAnswer>> {
+        let mut answers = Vec::new();
+        for span in &self.spans {
+            let Some(place) = span.owner.map(|ix| usize::from(ix.0)) else { continue };
+            answers.resize(answers.len().max(place + 1), None);
+            answers[place].get_or_insert(span.answer);
+        }
+        answers
     }
 }
 
@@ -175,19 +181,14 @@ impl World {
     /// What clients get now.
     pub fn service(&self) -> Service {
         let owned = owned(&self.claims());
-        let mut known: BTreeMap<Option<ContainerIx>, SlotAnswer> = BTreeMap::new();
+        let mut known = vec![None; self.containers.len()];
         let mut spans: Vec<SlotSpan> = Vec::with_capacity(owned.len());
         for (first, last, owner) in owned {
             let (owner, answer) = match owner {
                 None => (None, SlotAnswer::Unowned),
-                Some(by) => {
-                    let gone = SlotAnswer::Silent(Silence::Gone);
-                    (
-                        by,
-                        *known
-                            .entry(by)
-                            .or_insert_with(|| by.map_or(gone, |ix| self.answer_of(ix))),
-                    )
+                Some(None) => (None, SlotAnswer::Silent(Silence::Gone)),
+                Some(Some(ix)) => {
+                    (Some(ix), *known[usize::from(ix.0)].get_or_insert_with(|| self.answer_of(ix)))
                 }
             };
             spans.push(SlotSpan { first, last, owner, answer });

@@ -8,9 +8,7 @@ use crate::shapes::spec::ContainerIx;
 use crate::sim::Service;
 use crate::sim::service::{Silence, SlotAnswer};
 use crate::words::order::Arrange;
-use crate::words::order::Gather;
 use crate::words::{Millis, Slot, Time};
-use std::collections::BTreeMap;
 use std::sync::Arc;
 
 /// An application that wrote so short a time before a failure writes on during it, in microseconds.
@@ -228,17 +226,18 @@ impl Stories {
         sign: Sign,
     ) {
         let Some((_, before)) = before else { return };
-        let [before, answers] = [before, service].map(answers);
+        let [before, answers] = [before, service].map(Service::answers);
         for of in service.owners() {
-            let now = answers.get(&of).copied();
-            if before.get(&of).copied() == now {
+            let [before, now] =
+                [&before, &answers].map(|all| all.get(usize::from(of.0)).copied().flatten());
+            if before == now {
                 continue;
             }
             match now {
                 // Who takes over out of reach is no news: the slots were without service before. Nor is who gets
                 // its first slots there: no client has ever reached it.
                 Some(SlotAnswer::Silent(Silence::Cut | Silence::NoPort))
-                    if !self.has_taken_over(of) && before.contains_key(&of) =>
+                    if !self.has_taken_over(of) && before.is_some() =>
                 {
                     self.begin(of, Fault::Unreached, sign);
                 }
@@ -253,11 +252,6 @@ impl Stories {
             }
         }
     }
-}
-
-/// What each owner answers: the same for all of its slots.
-fn answers(service: &Service) -> BTreeMap<ContainerIx, SlotAnswer> {
-    service.spans.iter().filter_map(|span| Some((span.owner?, span.answer))).gather()
 }
 
 fn slots_of(service: &Service, of: ContainerIx) -> Vec<(Slot, Slot)> {

@@ -129,6 +129,7 @@ pub(crate) fn dist(whom: For, home: Option<&str>) -> Result<()> {
     first::weigh(&next)?;
     keeper::announce(&next)?;
     names::hash(&next)?;
+    shrink::texts(&next)?;
     keeper::write(&next)?;
     if let Some(home) = home {
         unfurl::write(&next, home)?;

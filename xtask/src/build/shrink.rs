@@ -1,4 +1,4 @@
-//! wasm-opt, from the npm package `binaryen`: smaller and faster wasm, where Node is at hand.
+//! A smaller page, where Node is at hand: wasm-opt from the npm package `binaryen`, and esbuild.
 
 use std::fs;
 use std::path::{Path, PathBuf};
@@ -6,6 +6,7 @@ use std::thread;
 
 use anyhow::Result;
 
+use super::files;
 use crate::{project, run, say, setup};
 
 const WASM_OPT: &str = "node_modules/binaryen/bin/wasm-opt";
@@ -50,4 +51,22 @@ fn wasm(file: &Path) -> Result<()> {
     })?;
     say::note(format_args!("wasm-opt: {before} bytes before, {} after", fs::metadata(file)?.len()));
     Ok(())
+}
+
+/// Takes comments and blanks out of the page's own scripts and styles. Names stay: they are in the report of a panic.
+pub(super) fn texts(page: &Path) -> Result<()> {
+    if !setup::have_node() {
+        return Ok(());
+    }
+    setup::npm_packages()?;
+    let mut esbuild =
+        run::command("npx", &["--no", "--", "esbuild", "--minify-whitespace", "--charset=utf8"]);
+    esbuild.args(["--allow-overwrite", "--log-level=warning"]);
+    esbuild.args(["outbase", "outdir"].map(|option| format!("--{option}={}", page.display())));
+    // What lies at the top is for articles, whose authors may want to read it.
+    let is_own = |path: &PathBuf| {
+        1 < path.iter().count() && path.extension().is_some_and(|it| it == "js" || it == "css")
+    };
+    esbuild.args(files::under(page)?.into_iter().filter(is_own).map(|path| page.join(path)));
+    run::check(esbuild)
 }
