@@ -80,6 +80,8 @@ pub(crate) fn dev() -> Result<Outcome> {
     // browser come from the name section, which stays.
     let mut cargo = compile(&[]);
     cargo.args(["--config", "profile.dev.debug=false"]);
+    // Otherwise every part of a crate that borrows from the changed one is optimised again.
+    cargo.args(["--config", "profile.dev.lto=\"off\""]);
     let (success, said) = run::listen(cargo, Stream::Stderr)?;
     if !success {
         return Ok(Outcome::Refused(said));
