@@ -23,7 +23,10 @@ impl World {
         let is_made =
             |ix: &ContainerIx| spec.container(*ix).is_some_and(|own| own.inside.is_none());
         for ix in self.container_ixs().filter(is_made) {
-            created = created.plus_micros(if plain {
+            created = created.plus_micros(if plain && spec.known.is_some() {
+                // Those that were up before come up in one moment (`reunion`); compose starts them together.
+                0
+            } else if plain {
                 1000 + luck.below(9000)
             } else {
                 20_000 + luck.below(60_000)
