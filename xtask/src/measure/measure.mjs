@@ -74,11 +74,40 @@ const frames = (page) => page.evaluate(async () => {
 /** CLUSTER NODES of so many masters with a replica each. */
 function cluster(masters) {
   const id = (nth) => createHash('sha1').update(String(nth)).digest('hex');
+  const at = (nth) => `${Math.floor(nth / 200)}.${nth % 200 + 2}`;
   const bound = (nth) => Math.floor(nth * 16384 / masters);
   return Array.from({ length: masters }, (_, nth) => [
-    `${id(nth)} 10.0.1.${nth + 2}:6379@16379 ${nth ? '' : 'myself,'}master - 0 0 ${nth + 1} connected ${bound(nth)}-${bound(nth + 1) - 1}`,
-    `${id(nth + masters)} 10.0.2.${nth + 2}:6379@16379 slave ${id(nth)} 0 0 ${nth + 1} connected`,
+    `${id(nth)} 10.1.${at(nth)}:6379@16379 ${nth ? '' : 'myself,'}master - 0 0 ${nth + 1} connected ${bound(nth)}-${bound(nth + 1) - 1}`,
+    `${id(nth + masters)} 10.2.${at(nth)}:6379@16379 slave ${id(nth)} 0 0 ${nth + 1} connected`,
   ]).flat().join('\n');
+}
+
+/** Opens a pasted cluster of so many masters; the seconds from its button until it is there. */
+async function paste(page, masters) {
+  await page.evaluate((text) => {
+    const clipboardData = new DataTransfer();
+    clipboardData.setData('text', text);
+    dispatchEvent(new ClipboardEvent('paste', { clipboardData }));
+  }, cluster(masters));
+  await page.click('.dialog .btn.pri');
+  const began = performance.now();
+  await page.locator('[data-node="7001"]').waitFor({ state: 'detached', timeout: 300_000 });
+  return (performance.now() - began) / 1000;
+}
+
+/** How soon a thousand nodes are there, and how they run at 1×: simulated seconds a second, and frames. */
+async function thousand(line) {
+  const page = await browser.newPage({ viewport: desktop });
+  await page.goto(line.address);
+  await page.locator('#first').waitFor({ state: 'detached' });
+  const ready = await paste(page, 500);
+  await speed(page, '1×');
+  await page.click('.transport .play');
+  await page.waitForTimeout(3000);
+  const read = () => page.evaluate(() => [parseFloat(document.querySelector('.clock b').textContent), performance.now() / 1000]);
+  const [before, [drawn], after] = [await read(), await frames(page), await read()];
+  await page.close();
+  return { ready, pace: (after[0] - before[0]) / (after[1] - before[1]), drawn };
 }
 
 async function running(line) {
@@ -88,13 +117,7 @@ async function running(line) {
   const waits = await busy(page);
   await page.click('.transport .play');
   const idle = await busy(page);
-  await page.evaluate((text) => {
-    const clipboardData = new DataTransfer();
-    clipboardData.setData('text', text);
-    dispatchEvent(new ClipboardEvent('paste', { clipboardData }));
-  }, cluster(50));
-  await page.click('.dialog .btn.pri');
-  await page.locator('[data-node="7001"]').waitFor({ state: 'detached' });
+  await paste(page, 50);
   await page.click('.transport .play');
   await page.waitForTimeout(3000);
   const [drawn, moments] = await frames(page);
@@ -138,7 +161,7 @@ async function lighthouse(line, ...more) {
 }
 
 async function round(line) {
-  const [first, run] = [await load(line, 'br'), await running(line)];
+  const [first, run, large] = [await load(line, 'br'), await running(line), await thousand(line)];
   return {
     'phone: first content, s': first.content / 1000,
     'phone: the true ring, s': first.ring / 1000,
@@ -153,6 +176,9 @@ async function round(line) {
     '100 nodes: frames a second': run.drawn,
     '100 nodes: those with a new moment': run.moments,
     'the same at 0.1×, where packets fly': run.slowed,
+    '1,000 nodes: there after, s': large.ready,
+    '1,000 nodes: simulated seconds a second at 1×': large.pace,
+    '1,000 nodes: frames a second': large.drawn,
     '200 hand-ins, s': await grading(line),
     ...process.argv.includes('--lighthouse') && {
       'Lighthouse, mobile': await lighthouse(line),
