@@ -85,6 +85,7 @@ function cluster(masters) {
 /** Opens a pasted cluster of so many masters; the seconds from its button until it is there. */
 async function paste(page, masters) {
   await page.evaluate((text) => {
+    document.activeElement.blur();
     const clipboardData = new DataTransfer();
     clipboardData.setData('text', text);
     dispatchEvent(new ClipboardEvent('paste', { clipboardData }));
