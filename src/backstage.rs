@@ -25,8 +25,16 @@ pub struct Gauges {
     pub memory: fn() -> u64,
 }
 
-/// How many entries the log has, how many chapters were told, and how many kept lanes are not there yet.
-type Heard = (usize, usize, usize);
+/// What a frame can bring that the whole view has to tell.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+struct Heard {
+    entries: usize,
+    chapters: usize,
+    /// Kept lanes that are not there yet.
+    owed: usize,
+    /// Whether the teacher's desk knows its exercise, and has all marks: a few take less than a frame.
+    graded: bool,
+}
 
 /// The session, and what the page knows of it.
 #[derive(Debug)]
@@ -37,6 +45,8 @@ pub struct Backstage {
     door: Option<Door>,
     /// The last view, how much was known then, and when that was on the session's wall.
     drawn: Option<(View, Heard, u64)>,
+    /// How long it took to make, in wall microseconds.
+    drawing_took: u64,
     /// For which state of the files, in which language, the rail was drawn.
     edited: Option<(u64, Lang)>,
     sent: Changes,
@@ -82,6 +92,7 @@ impl Backstage {
             gauges,
             door: None,
             drawn: None,
+            drawing_took: 0,
             edited: None,
             sent: Changes::default(),
             lively: 0,
@@ -159,7 +170,9 @@ impl Backstage {
         let Session { playback, past, page, .. } = &self.session;
         // A table of two hundred rows takes as long to draw as some of them take to play.
         let grades = self.session.desk.is_busy();
-        let every = if page.still || grades { STEP_US } else { REFRESH_US };
+        // The view of a thousand nodes gets a tenth of the time, or their clock would fall behind.
+        let soonest = (10 * self.drawing_took).clamp(REFRESH_US, STEP_US);
+        let every = if page.still || grades { STEP_US } else { soonest };
         let stale = |(_, heard, at): &(View, Heard, u64)| {
             let goes_on = self.cadence() != Cadence::Rests;
             *heard != self.heard() || (goes_on && at + every <= playback.wall)
@@ -193,8 +206,7 @@ impl Backstage {
     }
 
     fn cadence(&self) -> Cadence {
-        let (.., owed) = self.heard();
-        if self.works() || 0 < owed || self.door.as_ref().is_some_and(Door::is_busy) {
+        if self.works() || 0 < self.heard().owed || self.door.as_ref().is_some_and(Door::is_busy) {
             Cadence::Works
         } else if !self.runs() {
             Cadence::Rests
@@ -208,7 +220,9 @@ impl Backstage {
     fn heard(&self) -> Heard {
         let run = self.session.run.as_ref();
         let (entries, owed) = run.map_or((0, 0), |run| (run.log().len(), run.owes()));
-        (entries, self.session.playback.director.told(), owed)
+        let Session { playback, desk, .. } = &self.session;
+        let graded = desk.exercise.is_some() && !desk.is_busy();
+        Heard { entries, chapters: playback.director.told(), owed, graded }
     }
 
     fn answer(&mut self, anew: bool) -> Up {
@@ -224,7 +238,7 @@ impl Backstage {
     }
 
     fn draw(&mut self) -> Changes {
-        let session = &self.session;
+        let (session, began) = (&self.session, (self.gauges.wall)());
         let view = view::of(session);
         let mut changes = parts_of(&view);
         changes.reel = Packed::of(&None);
@@ -232,6 +246,7 @@ impl Backstage {
         if self.edited.replace(edited) != Some(edited) {
             changes.rail = Packed::of(&rail::draw(session));
         }
+        self.drawing_took = (self.gauges.wall)().saturating_sub(began);
         self.drawn = Some((view, self.heard(), session.playback.wall));
         changes
     }

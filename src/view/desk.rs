@@ -39,6 +39,7 @@ pub fn draw(session: &Session) -> Option<DeskView> {
         Some(_) if of == 0 => word(lang, "desk-empty"),
         Some(own) => headline(lang, own, &desk.marks),
         None if of == 0 => word(lang, "desk-choose"),
+        None if class.lessons().is_empty() && !class.failed => word(lang, "map-loading"),
         None => word(lang, "desk-unknown"),
     };
     let (by, turned) = desk.sorted;

@@ -135,3 +135,15 @@ fn a_large_farewell_is_written_after_each_act_and_seldom_for_the_clock() {
     assert!((3..6).contains(&in_five_seconds(&mut engine)));
     assert!(tell(&mut engine, &kill("7001")).farewell.is_some());
 }
+
+#[test]
+fn marks_that_are_made_within_one_frame_are_shown() {
+    use crate::classroom::{BACK, hand_in};
+    let mut browser = crate::browser::Browser::new();
+    let mut session = browser.load();
+    browser.send(&mut session, Msg::Desk(slotlab::session::desk::DeskMsg::Take(BACK.into())));
+    let link = Some(hand_in("Ada", slotlab::say::Lang::En, &[], 1).to_text());
+    let (mut engine, _) = start(Kept { always: browser.always.clone(), link, ..Kept::default() });
+    let desk = tell(&mut engine, &Down::Msg(FRAME)).changes.desk.open().flatten();
+    assert_eq!(desk.map(|desk| desk.rows.len()), Some(1));
+}
