@@ -178,12 +178,16 @@ impl Director {
     pub(super) fn answer_first(&mut self) {
         self.answer = self.clock + ANSWER_US;
     }
+    /// The line has begun a story: its answer comes when that is told.
+    pub(super) fn answer_in_turn(&mut self) {
+        self.answer = 0;
+    }
     /// Somebody did something to the cluster.
     pub(super) fn begin(&mut self) {
         self.begun = true;
     }
     /// Whether somebody waits for an answer: then time does not stop for a beat.
-    pub(super) fn is_answering(&self) -> bool {
+    fn is_answering(&self) -> bool {
         self.clock < self.answer
     }
 

@@ -2,7 +2,7 @@
 //!
 //! Whoever goes to a moment stays there: time stands still until it is played again.
 
-use crate::session::beat::view_of;
+use crate::session::beat::{Beat, view_of};
 use crate::session::director::Director;
 use crate::session::peek::Peek;
 use crate::session::run::Run;
@@ -293,12 +293,13 @@ fn direct(run: &mut Run, playback: &mut Playback, elapsed: u64, still: bool) {
         None => {}
     }
     playback.done = done.len();
-    let target = director.frame(elapsed, run.world().now(), run.beats(), next, still);
-    if director.is_answering() {
-        advance_within(run, target, playback.wall, playback.budget)
-    } else {
-        run.advance_to_beat(target, playback.wall, playback.budget)
+    // CLUSTER FAILOVER is over sooner than an answer is waited for: the stage would be ahead of what is told.
+    let since = |beat: &&Beat| done.last().is_some_and(|(at, _)| *at < beat.at);
+    if run.beats().iter().rev().take_while(since).any(|beat| beat.begins) {
+        director.answer_in_turn();
     }
+    let target = director.frame(elapsed, run.world().now(), run.beats(), next, still);
+    run.advance_to_beat(target, playback.wall, playback.budget)
 }
 
 /// Whether somebody waits for an answer to it.

@@ -17,16 +17,13 @@ pub fn fine(zero: Time, at: Time) -> String {
 /// The moments of a row, in order, each with its unit. Of those within one millisecond a further digit tells which came
 /// first.
 pub fn row(lang: Lang, zero: Time, all: &[Time]) -> Vec<String> {
-    let near = |at: Time, nth: Option<usize>| {
-        let other = nth.and_then(|nth| all.get(nth)).filter(|other| **other != at);
-        other.is_some_and(|other| seconds(zero, *other) == seconds(zero, at))
-    };
-    let told = |(nth, &at): (usize, &Time)| {
-        let close = near(at, nth.checked_sub(1)) || near(at, Some(nth + 1));
+    let told = |&at: &Time| {
+        let close =
+            all.iter().any(|&other| other != at && seconds(zero, other) == seconds(zero, at));
         let n = if close { fine(zero, at) } else { seconds(zero, at) };
         text(lang, "story-seconds", &[("n", n.into())])
     };
-    all.iter().enumerate().map(told).collect()
+    all.iter().map(told).collect()
 }
 
 #[cfg(test)]
@@ -38,6 +35,7 @@ mod tests {
         let (zero, at) = (Time::from_unix_s(100), Time::from_unix_s(113).plus_micros(950_400));
         let all = [Time::from_unix_s(110), at, at.plus_micros(200), at.plus_micros(43_000)];
         assert_eq!(row(Lang::En, zero, &all), ["10.000 s", "13.9504 s", "13.9506 s", "13.993 s"]);
+        assert_eq!(row(Lang::En, zero, &[at, all[2], all[2]])[2], "13.9506 s");
         assert_eq!(row(Lang::En, zero, &[at, at]), ["13.950 s", "13.950 s"]);
     }
 

@@ -288,3 +288,21 @@ fn when_a_machine_dies_its_master_is_the_story() {
     let told = run.stories().told().map(|(_, story)| story.of).collect::<Vec<_>>();
     assert_eq!(told, [server(&session, 0)]);
 }
+
+#[test]
+fn the_stage_is_not_ahead_of_the_story_of_a_typed_failover() {
+    let mut session = Session::start(&Default::default(), Default::default());
+    session.update(Msg::Say("redis-cli -p 7004 cluster failover".into()));
+    let mut titles: Vec<String> = Vec::new();
+    for _ in 0..700 {
+        session.update(Msg::Frame { elapsed: 20_000 });
+        let Some(telling) = slotlab::view::of(&session).telling else { continue };
+        let world = session.run.as_ref().expect("it runs").world();
+        let mut nodes = world.nodes().map(|(_, node)| node);
+        let leads = nodes.any(|it| it.config().port == 7004 && it.cluster().me().is_master());
+        assert!(!(leads && telling.title.contains("is asked")), "{}", telling.title);
+        titles.push(telling.title);
+    }
+    titles.dedup();
+    assert!(titles[0].contains("is asked") && 3 < titles.len(), "{titles:?}");
+}
