@@ -42,7 +42,8 @@ pub fn draw(session: &Session) -> Option<ClassView> {
     let mut after = if over { after.pieces(&part.after, at.why) } else { Vec::new() };
     let is_alone = session.given().is_none() && at.presented.is_none();
     if over && is_alone && at.part + 1 == lesson.parts.len() && !view.asks_why() {
-        after.push(PieceView::Text(Rich::marked(&view.say("lesson-end"))));
+        let id = if view.skipped().is_some() { "lesson-end-skipped" } else { "lesson-end" };
+        after.push(PieceView::Text(Rich::marked(&view.say(id))));
     }
     let is_known = session.class.progress.of(&lesson.id).is_some_and(|own| own.done);
     if is_known && is_alone && at.part == 0 {
@@ -198,6 +199,10 @@ impl Draw<'_> {
             .collect()
     }
 
+    /// The first part behind this one whose exercise is unsolved.
+    fn skipped(&self) -> Option<usize> {
+        (0..self.at.part).find(|nth| self.session.has_skipped(*nth))
+    }
     /// Whether there is a question about the cause that was not answered.
     fn asks_why(&self) -> bool {
         let mut pieces = self.part.before.iter().chain(&self.part.after);
@@ -225,13 +230,16 @@ impl Draw<'_> {
         let is_last = self.at.part + 1 == self.lesson.parts.len();
         let was_at_end = self.session.given().is_some_and(|given| given.was_at_end);
         let again = button(self.say("lesson-part-again"), ClassMsg::Part(self.at.part));
+        // A student has that way in the hand-in.
+        let back = self.skipped().filter(|_| is_last && !given);
+        let back = back.map(|nth| button(self.say("lesson-to-skipped"), ClassMsg::Part(nth)));
         match self.at.stage {
             // Nobody shall pass a question that is out of sight.
             PartPhase::Read | PartPhase::Seen(_) | PartPhase::Solved if self.asks_why() => {
                 let skip = button(self.say("lesson-skip"), ClassMsg::Next);
                 (Some(button(self.say("lesson-question"), ClassMsg::ToWhy)), vec![skip])
             }
-            PartPhase::Read => (Some(next), Vec::new()),
+            PartPhase::Read => (Some(next), back.into_iter().collect()),
             PartPhase::Ask { guess } => {
                 let lock = Button {
                     works: guess.is_some(),
@@ -244,7 +252,7 @@ impl Draw<'_> {
                 (Some(button(self.say("lesson-to-end"), ClassMsg::End)), Vec::new())
             }
             PartPhase::Solved if was_at_end && !is_last => (Some(hand_in()), vec![next]),
-            PartPhase::Seen(_) | PartPhase::Solved => (Some(next), vec![again]),
+            PartPhase::Seen(_) | PartPhase::Solved => (Some(next), vec![back.unwrap_or(again)]),
             PartPhase::Work if was_at_end || (given && is_last) => (None, vec![again, hand_in()]),
             PartPhase::Work => (None, vec![again, button(self.say("lesson-skip"), ClassMsg::Next)]),
         }

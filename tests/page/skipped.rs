@@ -76,7 +76,12 @@ fn a_learners_skipped_part_has_no_tick_until_it_is_solved() {
     }
     browser.send(&mut session, Msg::Class(ClassMsg::Enter("spare".into())));
     assert_eq!(skipped(&session), [false, true, false]);
-    browser.send(&mut session, Msg::Class(ClassMsg::Part(1)));
+    for step in [ClassMsg::Lock, ClassMsg::End] {
+        browser.send(&mut session, Msg::Class(step));
+    }
+    let back = view::of(&session).class.expect("it is at its end").side.remove(0);
+    assert_eq!(back.label, "Back to the exercise");
+    browser.send(&mut session, back.msg);
     let line = "$ redis-cli --cluster call 127.0.0.1:7001 config set cluster-migration-barrier 1";
     does(&mut browser, &mut session, &[line]);
     browser.send(&mut session, Msg::Nudge(20_000_000));

@@ -336,9 +336,13 @@ fn a_replica_that_joins_or_migrates_stands_beside_its_master() {
         view::of(session).stage.discs.iter().find(|disc| disc.name == "7007").map(|disc| disc.at)
     };
     let before = stays(&session);
-    for step in [ClassMsg::Lock, ClassMsg::End] {
-        browser.send(&mut session, Msg::Class(step));
-    }
+    browser.send(&mut session, Msg::Class(ClassMsg::Lock));
+    let is_told = (0..1000).any(|_| {
+        browser.send(&mut session, Msg::Frame { elapsed: 50_000 });
+        view::of(&session).telling.is_some_and(|told| told.title == "7004 moves to 7002")
+    });
+    assert!(is_told, "while it is watched");
+    browser.send(&mut session, Msg::Class(ClassMsg::End));
     assert_eq!((spares(&session), stays(&session)), ([Some("7002"), Some("7001")], before));
     let marks = view::of(&session).timeline.marks;
     assert!(marks.iter().any(|mark| mark.part == view::part::StoryPart::Migrated), "{marks:?}");
