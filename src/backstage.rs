@@ -45,8 +45,6 @@ pub struct Backstage {
     door: Option<Door>,
     /// The last view, how much was known then, and when that was on the session's wall.
     drawn: Option<(View, Heard, u64)>,
-    /// How long it took to make, in wall microseconds.
-    drawing_took: u64,
     /// For which state of the files, in which language, the rail was drawn.
     edited: Option<(u64, Lang)>,
     sent: Changes,
@@ -92,7 +90,6 @@ impl Backstage {
             gauges,
             door: None,
             drawn: None,
-            drawing_took: 0,
             edited: None,
             sent: Changes::default(),
             lively: 0,
@@ -170,9 +167,7 @@ impl Backstage {
         let Session { playback, past, page, .. } = &self.session;
         // A table of two hundred rows takes as long to draw as some of them take to play.
         let grades = self.session.desk.is_busy();
-        // The view of a thousand nodes gets a tenth of the time, or their clock would fall behind.
-        let soonest = (10 * self.drawing_took).clamp(REFRESH_US, STEP_US);
-        let every = if page.still || grades { STEP_US } else { soonest };
+        let every = if page.still || grades { STEP_US } else { REFRESH_US };
         let stale = |(_, heard, at): &(View, Heard, u64)| {
             let goes_on = self.cadence() != Cadence::Rests;
             *heard != self.heard() || (goes_on && at + every <= playback.wall)
@@ -238,7 +233,7 @@ impl Backstage {
     }
 
     fn draw(&mut self) -> Changes {
-        let (session, began) = (&self.session, (self.gauges.wall)());
+        let session = &self.session;
         let view = view::of(session);
         let mut changes = parts_of(&view);
         changes.reel = Packed::of(&None);
@@ -246,7 +241,6 @@ impl Backstage {
         if self.edited.replace(edited) != Some(edited) {
             changes.rail = Packed::of(&rail::draw(session));
         }
-        self.drawing_took = (self.gauges.wall)().saturating_sub(began);
         self.drawn = Some((view, self.heard(), session.playback.wall));
         changes
     }
