@@ -66,8 +66,8 @@ fn name(story: &Story) -> Name {
     (story.of, story.began)
 }
 
-/// Whether a story goes on after a moment. That the old master came back later, or a replica moved, belongs to it, but its end is when
-/// clients had again what they asked for.
+/// Whether a story goes on after a moment. That the old master came back later, or a replica moved, belongs to it, but
+/// its end is when clients had again what they asked for.
 pub fn goes_on(story: &Story, now: Time) -> bool {
     story.chapters.iter().any(|chapter| now < chapter.at && !chapter.kind.is_afterword())
 }

@@ -28,6 +28,7 @@ const FAILING: Flags = Flags::PFAIL.with(Flags::FAIL);
 impl Cluster {
     /// The gossip section of the next packet.
     pub(super) fn build_gossip(&mut self, turn: &mut BusTurn<'_>) -> Vec<Gossip> {
+        // The draws are the same either way; room for many has to be cleared for every packet.
         if self.roster.len() < 200 {
             self.sample_gossip::<12>(turn.rng, &mut turn.out.cards)
         } else {
