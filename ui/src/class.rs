@@ -48,7 +48,7 @@ pub fn ClassPanel(ClassPanelProps { class, telling, lang, on_msg }: &ClassPanelP
             <div class="after" id="after">{ for class.after.iter().map(|piece| piece_view(piece, *lang, on_msg)) }</div>
             { how(&class.body, *lang, on_msg) }
             <p class="vh" role="status">{ &class.status }</p>
-            <div class="on">
+            <div class="on" id="next-step">
                 if let Some(back) = &class.back { { button(back, "btn", on_msg) } }
                 { for class.side.iter().map(|side| button(side, "btn bare", on_msg)) }
                 if let Some(main) = &class.main { { button(main, "btn pri", on_msg) } }
