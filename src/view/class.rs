@@ -15,6 +15,7 @@ pub use prose::PieceView;
 
 use crate::say::{Arg, Lang, text, word};
 use crate::session::class::{Attended, ClassMsg, PartPhase, When};
+use crate::session::page::Dialog;
 use crate::session::{Msg, Session};
 use crate::teach::{CHAPTERS, Exercise, Lesson, LessonLine, Part, Piece, Task};
 use crate::view::rich::Rich;
@@ -41,7 +42,7 @@ pub fn draw(session: &Session) -> Option<ClassView> {
     }
     let mut after = if over { after.pieces(&part.after, at.why) } else { Vec::new() };
     let is_alone = session.given().is_none() && at.presented.is_none();
-    if over && is_alone && at.part + 1 == lesson.parts.len() && !view.asks_why() {
+    if over && is_alone && view.is_at_end() && !view.asks_why() {
         let id = if view.skipped().is_some() { "lesson-end-skipped" } else { "lesson-end" };
         after.push(PieceView::Text(Rich::marked(&view.say(id))));
     }
@@ -100,9 +101,10 @@ impl Draw<'_> {
         text(self.lang, "lesson-place", &args)
     }
     fn parts(&self) -> Vec<PartMark> {
-        let all = self.lesson.parts.iter().enumerate();
+        let (all, behind) = (self.lesson.parts.iter().enumerate(), self.session.parts_behind());
         all.map(|(nth, part)| {
-            let is_behind = nth < self.at.part;
+            let is_current = nth == self.at.part;
+            let is_behind = nth < behind && !is_current;
             let is_skipped = is_behind && self.session.has_skipped(nth);
             let title = part.title.as_str();
             PartMark {
@@ -111,9 +113,10 @@ impl Draw<'_> {
                 } else {
                     title.to_owned()
                 },
-                is_current: nth == self.at.part,
+                is_current,
+                is_behind,
                 is_skipped,
-                to: is_behind.then_some(Msg::Class(ClassMsg::Part(nth))),
+                to: (nth <= behind && !is_current).then_some(Msg::Class(ClassMsg::Part(nth))),
             }
         })
         .collect()
@@ -199,9 +202,16 @@ impl Draw<'_> {
             .collect()
     }
 
-    /// The first part behind this one whose exercise is unsolved.
+    /// The first other part whose exercise was left unsolved.
     fn skipped(&self) -> Option<usize> {
-        (0..self.at.part).find(|nth| self.session.has_skipped(*nth))
+        let mut behind = (0..self.session.parts_behind()).filter(|nth| *nth != self.at.part);
+        behind.find(|nth| self.session.has_skipped(*nth))
+    }
+    /// Whether nothing new lies ahead: this is the last part, or an exercise that one came back to from there.
+    fn is_at_end(&self) -> bool {
+        let all = self.lesson.parts.len();
+        let is_made_up = self.at.stage == PartPhase::Solved && self.session.parts_behind() == all;
+        self.at.part + 1 == all || is_made_up
     }
     /// Whether there is a question about the cause that was not answered.
     fn asks_why(&self) -> bool {
@@ -231,7 +241,7 @@ impl Draw<'_> {
         let was_at_end = self.session.given().is_some_and(|given| given.was_at_end);
         let again = button(self.say("lesson-part-again"), ClassMsg::Part(self.at.part));
         // A student has that way in the hand-in.
-        let back = self.skipped().filter(|_| is_last && !given);
+        let back = self.skipped().filter(|_| self.is_at_end() && !given);
         let back = back.map(|nth| button(self.say("lesson-to-skipped"), ClassMsg::Part(nth)));
         match self.at.stage {
             // Nobody shall pass a question that is out of sight.
@@ -239,7 +249,10 @@ impl Draw<'_> {
                 let skip = button(self.say("lesson-skip"), ClassMsg::Next);
                 (Some(button(self.say("lesson-question"), ClassMsg::ToWhy)), vec![skip])
             }
-            PartPhase::Read => (Some(next), back.into_iter().collect()),
+            PartPhase::Read | PartPhase::Seen(_) | PartPhase::Solved if back.is_some() => {
+                (back, vec![next])
+            }
+            PartPhase::Read => (Some(next), Vec::new()),
             PartPhase::Ask { guess } => {
                 let lock = Button {
                     works: guess.is_some(),
@@ -252,7 +265,11 @@ impl Draw<'_> {
                 (Some(button(self.say("lesson-to-end"), ClassMsg::End)), Vec::new())
             }
             PartPhase::Solved if was_at_end && !is_last => (Some(hand_in()), vec![next]),
-            PartPhase::Seen(_) | PartPhase::Solved => (Some(next), vec![back.unwrap_or(again)]),
+            PartPhase::Solved if self.is_at_end() && !is_last => {
+                let msg = Msg::Dialog(Some(Dialog::Lessons));
+                (Some(Button { label: self.say("lesson-over"), msg, works: true }), vec![next])
+            }
+            PartPhase::Seen(_) | PartPhase::Solved => (Some(next), vec![again]),
             PartPhase::Work if was_at_end || (given && is_last) => (None, vec![again, hand_in()]),
             PartPhase::Work => (None, vec![again, button(self.say("lesson-skip"), ClassMsg::Next)]),
         }

@@ -79,13 +79,23 @@ fn a_learners_skipped_part_has_no_tick_until_it_is_solved() {
     for step in [ClassMsg::Lock, ClassMsg::End] {
         browser.send(&mut session, Msg::Class(step));
     }
-    let back = view::of(&session).class.expect("it is at its end").side.remove(0);
+    let back = view::of(&session).class.and_then(|class| class.main).expect("it is at its end");
     assert_eq!(back.label, "Back to the exercise");
     browser.send(&mut session, back.msg);
+    let ahead = view::of(&session).class.expect("it is open").parts.remove(2);
+    assert!(ahead.is_behind && ahead.to.is_some(), "what was finished keeps its tick");
     let line = "$ redis-cli --cluster call 127.0.0.1:7001 config set cluster-migration-barrier 1";
     does(&mut browser, &mut session, &[line]);
     browser.send(&mut session, Msg::Nudge(20_000_000));
-    browser.send(&mut session, Msg::Class(ClassMsg::Next));
+    let on = view::of(&session).class.and_then(|class| class.main).expect("it is solved");
+    assert_eq!(on.label, "All lessons", "nothing is gone through twice");
+    // Who looks into it again and passes on has still solved it.
+    for step in
+        [ClassMsg::Part(0), ClassMsg::Part(1), ClassMsg::Next, ClassMsg::Part(0), ClassMsg::Part(2)]
+    {
+        browser.send(&mut session, Msg::Class(step));
+    }
+    assert_eq!(session.class.at.as_ref().map(|at| at.part), Some(2));
     assert_eq!(skipped(&session), [false, false, false]);
 }
 

@@ -64,7 +64,7 @@ fn mark(part: &PartMark, nth: usize, on_msg: &Callback<Msg>) -> Html {
     match part.to.clone() {
         Some(msg) => html! {
             <li {class}><button title={label.clone()} aria-label={label} onclick={on_msg.reform(move |_: MouseEvent| msg.clone())}>
-                if part.is_skipped { { nth } } else { <IconView icon={Icon::Check} /> }
+                if part.is_behind && !part.is_skipped { <IconView icon={Icon::Check} /> } else { { nth } }
             </button></li>
         },
         None => {
@@ -122,7 +122,7 @@ fn body(
         },
         TaskView::Work { goals, rules, hints, solved } => html! {
             <>
-                <div class="checks" id="checks">
+                <div class="checks" id="checks" tabindex="-1">
                     if *solved { <p class="solved"><IconView icon={Icon::Check} />{ say("lesson-solved") }</p> }
                     <h3>{ say("lesson-must") }</h3>
                     <ul>{ for goals.iter().map(|one| check(one, true)) }</ul>

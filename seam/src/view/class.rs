@@ -39,6 +39,8 @@ pub struct PartMark {
     pub title: String,
     /// Whether it is on the screen.
     pub is_current: bool,
+    /// Whether one has been through it.
+    pub is_behind: bool,
     /// Whether it lies behind with its exercise unsolved.
     pub is_skipped: bool,
     /// Leads to its beginning, if one was there.

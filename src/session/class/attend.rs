@@ -84,6 +84,7 @@ impl Session {
             life: self.run.as_ref().map_or(0, Run::life),
             back,
             part: 0,
+            passed: 0,
             begins: Vec::new(),
             stage: PartPhase::Read,
             hints: 0,
@@ -100,8 +101,8 @@ impl Session {
         let next = at_part.or(presents).or_else(known).unwrap_or(0);
         for part in 0..next.min(lesson.parts.len() - 1) {
             self.come_to(&lesson, part);
-            if let (None, Task::Predict(predict)) = (at_part, &lesson.parts[part].task) {
-                self.perform_all(&predict.run);
+            if at_part.is_none() {
+                self.pass_over(&lesson.parts[part].task);
             }
         }
         self.come_to(&lesson, next.min(lesson.parts.len() - 1));
@@ -170,6 +171,7 @@ impl Session {
         // Whoever tries again needs the hints that they had.
         let hints = if at.part == part && at.presented.is_none() { at.hints } else { 0 };
         (at.part, at.hints, at.why, at.is_spoilt) = (part, hints, None, false);
+        at.passed = at.passed.max(part);
         at.looked = (LaneId(0), 0, 0);
         at.stage = match lesson.parts[part].task {
             Task::Read => PartPhase::Read,
@@ -204,15 +206,39 @@ impl Session {
             false => self.show(Some(crate::session::page::Dialog::Lessons)),
         }
     }
-    /// To a part that was come to, from its beginning. Who was at the hand-in has come to all of them.
+    /// To a part that was come to, from its beginning.
     pub(super) fn go_to_part(&mut self, part: usize) {
         let Some((lesson, at)) = self.class.lesson() else { return };
-        let (lesson, known) = (lesson.clone(), at.begins.len());
-        let was_at_end = self.given().is_some_and(|given| given.was_at_end);
-        if part < if was_at_end { lesson.parts.len() } else { known } {
-            self.note_work(false);
-            self.show(None);
-            (part.min(known)..=part).for_each(|next| self.come_to(&lesson, next));
+        let (lesson, from) = (lesson.clone(), at.part);
+        let is_over = matches!(at.stage, PartPhase::Read | PartPhase::Seen(_) | PartPhase::Solved);
+        if self.parts_behind() < part || lesson.parts.len() <= part {
+            return;
+        }
+        self.note_work(false);
+        self.note_progress(from + usize::from(is_over));
+        self.show(None);
+        for next in part.min(from + 1)..=part {
+            if from < next && self.given().is_none() {
+                self.pass_over(&lesson.parts[next - 1].task);
+            }
+            self.come_to(&lesson, next);
+        }
+    }
+    /// What follows a prediction begins where that ends, whether it was watched or not.
+    fn pass_over(&mut self, task: &Task) {
+        match (task, self.class.at.as_ref().map(|at| at.stage)) {
+            (Task::Predict(predict), Some(PartPhase::Ask { .. })) => self.perform_all(&predict.run),
+            (Task::Predict(_), _) => self.see_the_end(),
+            _ => {}
+        }
+    }
+    /// How many parts one has been through. Who was at the hand-in has been through all.
+    pub fn parts_behind(&self) -> usize {
+        let Some((lesson, at)) = self.class.lesson() else { return 0 };
+        match self.given() {
+            Some(given) if given.was_at_end => lesson.parts.len(),
+            _ if at.presented.is_some() => at.part,
+            _ => at.passed.max(at.part),
         }
     }
 

@@ -83,6 +83,9 @@ pub struct Attended {
     pub back: Option<Spot>,
     /// Which part.
     pub part: usize,
+    /// So many parts lie behind, even if one has gone back into them.
+    #[serde(default)]
+    pub passed: usize,
     /// Where each part began that was come to.
     begins: Vec<Begin>,
     /// How far one is in the part.

@@ -117,8 +117,12 @@ impl Session {
             None => self.class.progress.of(&at.id).is_some_and(|own| own.unsolved.contains(&part)),
         }
     }
-    /// What was handed out is handed in, and what is on the wall is for others: no lessons of one's own.
+    /// The parts before `part` lie behind. What was handed out is handed in, and what is on the wall is for others:
+    /// neither is kept as a lesson of one's own.
     pub(super) fn note_progress(&mut self, part: usize) {
+        let Some(at) = &mut self.class.at else { return };
+        let (was_behind, part) = (at.part < at.passed, part.max(at.passed));
+        at.passed = part;
         if self.given().is_some() || self.class.presented().is_some() {
             return;
         }
@@ -126,7 +130,7 @@ impl Session {
         let (id, of) = (at.id.clone(), lesson.parts.len());
         let mut known = self.class.progress.of(&id).cloned().unwrap_or_default();
         match at.stage {
-            PartPhase::Work if at.part < part => _ = known.unsolved.insert(at.part),
+            PartPhase::Work if at.part < part && !was_behind => _ = known.unsolved.insert(at.part),
             PartPhase::Solved => _ = known.unsolved.remove(&at.part),
             _ => {}
         }
