@@ -62,13 +62,18 @@ fn LabList(LabListProps { list, lang, on_msg }: &LabListProps) -> Html {
     let first = use_node_ref();
     use_focus(&first);
     // The list gives the focus back when it closes; only then the dialog can take it.
-    let paste = {
+    let open = |dialog| {
         let on_msg = on_msg.clone();
         Callback::from(move |_: MouseEvent| {
             on_msg.emit(Msg::Shelf(ShelfMsg::List(false)));
             let on_msg = on_msg.clone();
-            Timeout::new(0, move || on_msg.emit(Msg::Dialog(Some(Dialog::Paste)))).forget();
+            Timeout::new(0, move || on_msg.emit(Msg::Dialog(Some(dialog)))).forget();
         })
+    };
+    let door = |dialog, title: &str, says: &str| {
+        html! {
+            <button class="lab" onclick={open(dialog)}><b>{ say(title) }</b><span>{ say(says) }</span></button>
+        }
     };
     let take = {
         let on_msg = on_msg.clone();
@@ -107,10 +112,9 @@ fn LabList(LabListProps { list, lang, on_msg }: &LabListProps) -> Html {
                         <ul>{ for list.gone.iter().map(|lab| gone(lab, *lang, on_msg)) }</ul>
                     </details>
                 }
+                { door(Dialog::Lessons, "lesson-title", "lesson-door-says") }
                 <ChooseFiles class="lab" folder=true label={say("folder-door")} says={say("folder-door-says")} on_msg={take} />
-                <button class="lab" onclick={paste}>
-                    <b>{ say("paste-door") }</b><span>{ say("paste-door-says") }</span>
-                </button>
+                { door(Dialog::Paste, "paste-door", "paste-door-says") }
                 <h2>{ say("labs-ready") }</h2>
                 <ul>{ for list.ready.iter().map(|lab| ready(lab, on_msg)) }</ul>
             </section>
