@@ -48,7 +48,7 @@ impl ClusterStatus {
         Some(ClusterStatus {
             at: seconds(run),
             playing: session.playback.playing && !session.is_held(),
-            cluster: match run.world().service().served() {
+            cluster: match run.world().service().up() {
                 _ if clients.tone == "pill idle" => "none",
                 0 => "down",
                 served if served < u32::from(Slot::COUNT) => "part",

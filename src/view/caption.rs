@@ -73,7 +73,7 @@ fn urgent(session: &Session, run: &Run) -> String {
     let services = run.timeline().services();
     let all = u32::from(Slot::COUNT);
     let was_whole = services.iter().any(|(_, service)| service.served() == all);
-    let id = match services.last().map(|(_, service)| service.served()) {
+    let id = match services.last().map(|(_, service)| service.up()) {
         _ if lost_a_write(run) => "urgent-lost",
         Some(0) if was_whole => "urgent-down",
         Some(now) if now == all && was_down(services) => "urgent-ok",
@@ -85,7 +85,7 @@ fn urgent(session: &Session, run: &Run) -> String {
 /// Whether no slot was served after all had been once.
 fn was_down(services: &[(Time, Service)]) -> bool {
     let mut after = services.iter().skip_while(|(_, s)| s.served() != u32::from(Slot::COUNT));
-    after.any(|(_, service)| service.served() == 0)
+    after.any(|(_, service)| service.served() == 0 && service.up() == 0)
 }
 
 /// Whether the last write that an application told of is lost.

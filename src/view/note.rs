@@ -156,6 +156,13 @@ impl Speaker<'_> {
         if self.scene.is_off(self.place) {
             return Some(self.cut_off());
         }
+        if answer.is_some_and(|run| run.answer == SlotAnswer::HELD) {
+            return Some(self.two("master", "master-holds", &[]));
+        }
+        let claims = member.myself().is_some_and(|line| !line.slots.is_empty());
+        if claims && answer.is_none() {
+            return Some(self.two("old-master", "old-master-says", &[]));
+        }
         let copies = self.master().is_some() && !member.linked;
         if copies && self.scene.members.master_of(member).is_some_and(|at| self.answers(at)) {
             let args = [("master", Arg::from(self.master().unwrap_or("")))];

@@ -17,8 +17,6 @@ pub struct OwnedSlots {
     pub owner: Option<usize>,
     /// What a client is answered.
     pub answer: SlotAnswer,
-    /// Whether that is what it asked for.
-    pub served: bool,
 }
 
 impl OwnedSlots {
@@ -40,7 +38,6 @@ pub fn runs(members: &Members, service: &Service) -> Vec<OwnedSlots> {
         last: span.last.number(),
         owner: span.owner.and_then(place),
         answer: span.answer,
-        served: span.answer == SlotAnswer::Served,
     };
     service.spans.iter().map(run).collect()
 }

@@ -23,6 +23,7 @@ pub(super) fn service(run: &OwnedSlots) -> ArcService {
     match (run.owner, run.answer) {
         (None, _) | (_, SlotAnswer::Unowned) => ArcService::Unowned,
         (_, SlotAnswer::Served) => ArcService::Served,
+        (_, SlotAnswer::HELD) => ArcService::Held,
         (_, SlotAnswer::Silent(_)) => ArcService::Silent,
         (_, SlotAnswer::Refused(_)) => ArcService::Refused,
     }
@@ -38,7 +39,8 @@ pub(super) fn arcs(scene: &Scene<'_>, runs: &[OwnedSlots]) -> Vec<Arc> {
         let edge = |radius: f64| curve::arc(ring.center, radius, from, to);
         let at = ring.center.polar((from + to) / 2.0, ring.radius);
         let service = service(run);
-        let inner = if service == ArcService::Refused { half + 3.0 } else { half };
+        let is_lined = matches!(service, ArcService::Refused | ArcService::Held);
+        let inner = if is_lined { half + 3.0 } else { half };
         Arc {
             first: run.first,
             last: run.last,
@@ -84,6 +86,7 @@ fn spans(runs: &[OwnedSlots]) -> Vec<(f64, f64)> {
 fn says(scene: &Scene<'_>, run: &OwnedSlots, service: ArcService) -> String {
     let id = match service {
         ArcService::Served => "arc-says-served",
+        ArcService::Held => "arc-says-held",
         ArcService::Silent => match run.answer {
             SlotAnswer::Silent(Silence::NoPort) => "arc-says-no-port",
             SlotAnswer::Silent(Silence::Cut) => "arc-says-cut",
@@ -179,6 +182,7 @@ fn range(scene: &Scene<'_>, run: &OwnedSlots, desk: &mut LabelLayout) -> Option<
     let (id, class) = match service(run) {
         ArcService::Unowned => ("arc-unassigned", "t12 mono mut mid"),
         ArcService::Served => ("arc-served", "t12 mono sec mid"),
+        ArcService::Held => ("arc-held", "t12 mono sec mid"),
         ArcService::Refused => ("arc-refused", "t12 mono bad mid"),
         ArcService::Silent => ("arc-silent", "t12 mono bad mid"),
     };
@@ -316,9 +320,11 @@ mod tests {
 
     #[test]
     fn a_single_slot_that_moved_is_wide_enough_to_be_seen() {
-        let run = |first, last, owner| {
-            let answer = SlotAnswer::Served;
-            OwnedSlots { first, last, owner: Some(owner), answer, served: true }
+        let run = |first, last, owner| OwnedSlots {
+            first,
+            last,
+            owner: Some(owner),
+            answer: SlotAnswer::Served,
         };
         let spans = spans(&[run(0, 3632, 0), run(3633, 3633, 2), run(3634, 16383, 1)]);
         let [before, slot, after] = spans[..] else { panic!("three runs") };

@@ -14,7 +14,7 @@ const MOST: usize = 40;
 pub(super) fn of(stage: &Stage) -> String {
     let arcs = stage.arcs.iter().map(|arc| {
         let class = match arc.service {
-            ArcService::Served | ArcService::Refused => "arc",
+            ArcService::Served | ArcService::Held | ArcService::Refused => "arc",
             ArcService::Silent => "arc down",
             ArcService::Unowned => "band",
         };

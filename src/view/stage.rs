@@ -16,6 +16,7 @@ use super::rails::{self};
 use super::ring::{self};
 use super::tool::{self};
 use crate::say::{text, word};
+use crate::sim::service::SlotAnswer;
 use crate::view::scene::Scene;
 use crate::view::wall;
 
@@ -44,7 +45,8 @@ pub fn draw(scene: &Scene<'_>) -> (Stage, LabelLayout) {
     labels.extend(to_whom);
     let ranges = ring::ranges(scene, &runs, &mut desk);
     note::place(&notes, false, &ring, &mut desk, &mut labels);
-    let calm = scene.keys.is_empty() && walls.is_empty() && runs.iter().all(|run| run.served);
+    let whole = runs.iter().all(|run| run.answer == SlotAnswer::Served);
+    let calm = scene.keys.is_empty() && walls.is_empty() && whole;
     labels.extend(calm.then(|| ring::middle(scene, layout, &mut desk)).flatten());
     let members = scene.members.0.iter().zip(&layout.seats);
     let stage = Stage {
@@ -87,8 +89,10 @@ fn desk(scene: &Scene<'_>, discs: &[Disc]) -> LabelLayout {
 }
 
 fn spoken(scene: &Scene<'_>, runs: &[OwnedSlots]) -> String {
-    let lost: u32 = runs.iter().filter(|run| !run.served).map(OwnedSlots::len).sum();
+    let lacks = |run: &&OwnedSlots| !matches!(run.answer, SlotAnswer::Served | SlotAnswer::HELD);
+    let lost: u32 = runs.iter().filter(lacks).map(OwnedSlots::len).sum();
     match lost {
+        0 if runs.iter().any(|run| run.answer == SlotAnswer::HELD) => word(scene.lang, "ring-held"),
         0 => word(scene.lang, "ring-whole"),
         _ => text(scene.lang, "ring-holes", &[("count", u64::from(lost).into())]),
     }

@@ -14,7 +14,8 @@ use crate::words::order::Arrange;
 /// What the pill shows.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct PillState {
-    /// `pill`, `pill weak` (all is served, but not all run), `pill idle`, `pill down`, `pill warn`.
+    /// `pill`, `pill weak` (all is served, but not all run), `pill held` (writes wait), `pill idle`, `pill down`,
+    /// `pill warn`.
     pub tone: &'static str,
     /// `Cluster ok`
     pub title: String,
@@ -47,8 +48,8 @@ fn describe(
 ) -> PillState {
     let state = |tone, title: String, detail: String| PillState { tone, title, detail };
     let count = |id: &str, count: u32| text(lang, id, &[("count", u64::from(count).into())]);
-    let served = service.served();
-    let silent = service.count(|answer| matches!(answer, SlotAnswer::Silent(_)));
+    let (served, held) = (service.up(), service.up() - service.served());
+    let silent = service.count(|answer| matches!(answer, SlotAnswer::Silent(_))) - held;
     let refused = service.count(|answer| matches!(answer, SlotAnswer::Refused(_)));
     let unowned = service.count(|answer| answer == SlotAnswer::Unowned);
     let all = u32::from(Slot::COUNT);
@@ -61,6 +62,10 @@ fn describe(
     }
     if served == 0 {
         return state("pill down", word(lang, "state-down"), word(lang, "state-none-served"));
+    }
+    if served == all && 0 < held {
+        let who = who(lang, service, |answer| answer == SlotAnswer::HELD, name);
+        return state("pill held", word(lang, "state-held"), who);
     }
     if served == all {
         let down = servers.iter().filter(|ix| is_down(world, **ix)).count();
@@ -79,7 +84,8 @@ fn describe(
         // Not one kind of trouble: the number of all says more than that of one.
         _ => count("state-not-served", all - served),
     };
-    state("pill warn", title, who(lang, service, name))
+    let lacks = |answer| !matches!(answer, SlotAnswer::Served | SlotAnswer::HELD);
+    state("pill warn", title, who(lang, service, lacks, name))
 }
 
 /// A container whose `redis-cli` or script is not through yet: it may be what makes the cluster.
@@ -101,9 +107,14 @@ fn is_down(world: &World, ix: ContainerIx) -> bool {
     }
 }
 
-/// Whose slots they are, if that can be said shortly.
-fn who(lang: Lang, service: &Service, name: &dyn Fn(ContainerIx) -> String) -> String {
-    let spans = service.spans.iter().filter(|span| span.answer != SlotAnswer::Served);
+/// Whose slots are answered so, if that can be said shortly.
+fn who(
+    lang: Lang,
+    service: &Service,
+    is: fn(SlotAnswer) -> bool,
+    name: &dyn Fn(ContainerIx) -> String,
+) -> String {
+    let spans = service.spans.iter().filter(|span| is(span.answer));
     let mut owners: Vec<ContainerIx> = spans.filter_map(|span| span.owner).collect();
     owners.arrange(Ord::cmp);
     owners.dedup();

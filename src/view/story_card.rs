@@ -95,6 +95,7 @@ fn row(lang: Lang, run: &Run, teller: &Teller<'_>, story: &Story, number: &Numbe
         Measure::Agreed => ("card-agreed", true),
         Measure::Elected if story.voters().is_empty() => ("card-took-over", true),
         Measure::Elected => ("card-voted", true),
+        Measure::WithoutService if story.is_orderly() => ("card-waited", true),
         Measure::WithoutService => ("card-without-service", true),
         Measure::AllRefused => ("card-all-refused", true),
         Measure::Refused => ("card-refused", false),

@@ -253,3 +253,32 @@ fn only_a_failover_that_waits_for_its_master_is_told_to_lose_nothing() {
         assert!(format!("{told:?}").contains(says), "{words}: {told:?}");
     }
 }
+
+#[test]
+fn writes_that_wait_are_no_outage() {
+    let mut session = tutorial(20);
+    session.update(Msg::Say("redis-cli -p 7001 client pause 4000 write".into()));
+    seek(&mut session, 22);
+    assert_eq!(state(&session), "Writes wait, master 7001");
+    session.update(Msg::Act(Action::KillProcess(server(&session, "7002"))));
+    seek(&mut session, 23);
+    assert_eq!(state(&session), "5462 slots down, master 7002");
+}
+
+#[test]
+fn nothing_is_down_in_any_chapter_of_a_manual_failover() {
+    let mut session = tutorial(20);
+    session.update(Msg::Say("redis-cli -p 7004 cluster failover".into()));
+    seek(&mut session, 22);
+    session.update(Msg::Watch(0));
+    let mut states: Vec<String> = Vec::new();
+    for _ in 0..400 {
+        session.update(Msg::Frame { elapsed: 50_000 });
+        let told = format!("{:?}", view::of(&session).telling);
+        assert!(!told.contains("without service") && !told.contains("is back"), "{told}");
+        states.push(state(&session));
+    }
+    states.dedup();
+    states.retain(|state| state != "Cluster ok, all slots served");
+    assert_eq!(states, ["Writes wait, master 7001"]);
+}

@@ -170,14 +170,15 @@ fn arc_view(arc: &Arc, width: f64) -> Html {
     let width = width.to_string();
     let [inner, outer] = arc.edges.clone();
     let class = classes!("arc", arc.hue);
+    let why = if arc.service == ArcService::Held { "held" } else { "refused" };
     match arc.service {
         ArcService::Served => {
             html! { <path {class} d={arc.path.clone()} stroke-width={width} /> }
         }
-        ArcService::Refused => html! {
+        ArcService::Refused | ArcService::Held => html! {
             <>
                 <path {class} d={arc.path.clone()} stroke-width={width} />
-                <path class="arc-edge refused" d={inner} />
+                <path class={classes!("arc-edge", why)} d={inner} />
             </>
         },
         ArcService::Silent => html! {

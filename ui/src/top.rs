@@ -106,6 +106,7 @@ fn icon(tone: &str) -> Icon {
     match tone {
         "pill down" => Icon::Stop,
         "pill warn" => Icon::Warning,
+        "pill held" => Icon::Pause,
         "pill idle" => Icon::Info,
         _ => Icon::Check,
     }

@@ -42,6 +42,11 @@ pub enum SlotAnswer {
     Unowned,
 }
 
+impl SlotAnswer {
+    /// The owner is well and answers later: a wait, not an outage.
+    pub const HELD: SlotAnswer = SlotAnswer::Silent(Silence::Held);
+}
+
 /// Why a client hears nothing from the owner of its slot.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
 pub enum Silence {
@@ -102,6 +107,10 @@ impl Service {
     /// How many slots are served.
     pub fn served(&self) -> u32 {
         self.served
+    }
+    /// How many slots are served, be it after a wait.
+    pub fn up(&self) -> u32 {
+        self.served + self.count(|answer| answer == SlotAnswer::HELD)
     }
     /// How many slots are answered so.
     pub fn count(&self, is: impl Fn(SlotAnswer) -> bool) -> u32 {

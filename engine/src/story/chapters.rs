@@ -143,10 +143,14 @@ fn chapter_id(story: &Story, chapter: &Chapter) -> &'static str {
         (ChapterKind::Refusal(_), _) => "chapter-refusal",
         (ChapterKind::Promoted, _) if story.voters().is_empty() => "chapter-promoted-alone",
         (ChapterKind::Promoted, _) => "chapter-promoted",
+        (ChapterKind::ServedAgain, _) if story.is_orderly() => "chapter-waited",
         (ChapterKind::ServedAgain, _) => "chapter-served",
         (ChapterKind::Migrated(_), _) => "chapter-migrated",
         (ChapterKind::Returned, _) if spare => "chapter-back-spare",
         (ChapterKind::Returned, fault) => match (&story.outcome, fault) {
+            (StoryOutcome::TookOver { at, .. }, Fault::Handover) if *at <= chapter.at => {
+                "chapter-steps-down"
+            }
             (StoryOutcome::TookOver { at, .. }, _) if *at <= chapter.at => "chapter-back-replica",
             // In Redis: FAIL is taken back from a master with slots only after twice the node timeout.
             (outcome, _)

@@ -280,6 +280,10 @@ impl Story {
         let served = self.outage.is_none_or(|outage| self.began < outage.from);
         self.fault == Fault::Unheard && served
     }
+    /// Whether its master was well and had its clients wait until the replica had caught up.
+    pub fn is_orderly(&self) -> bool {
+        self.fault == Fault::Handover && !self.forced
+    }
     /// Since when somebody answers for its slots again, or it is clear that nobody has to; None as long as that is
     /// open, be it because nobody can take over.
     pub fn settled(&self) -> Option<Time> {

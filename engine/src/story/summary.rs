@@ -93,6 +93,8 @@ impl Teller<'_> {
         if let (Some(number), Some(outage)) = (found(Measure::WithoutService), story.outage) {
             let begins = number.value < JUST_BEGUN_US;
             let id = match (outage.to.is_some(), story.slots.len() <= MOST_RANGES) {
+                (true, _) if story.is_orderly() => "story-waited",
+                (false, _) if story.is_orderly() => "story-waits",
                 (true, true) => "story-outage",
                 (true, false) => "story-outage-many",
                 (false, true) if begins => "story-outage-begins",
@@ -101,6 +103,7 @@ impl Teller<'_> {
                 (false, false) => "story-outage-lasts-many",
             };
             let parts = [
+                ("slots", self.slots(&story.slots).into()),
                 ("count", Arg::from(story.slot_count())),
                 ("list", ranges(&story.slots).into()),
                 ("span", self.span(number.value).into()),

@@ -34,6 +34,8 @@ pub struct Arc {
 pub enum ArcService {
     /// Its answer.
     Served,
+    /// Its answer, but later: the owner has writes wait.
+    Held,
     /// No answer: the owner is gone, silent or out of reach.
     Silent,
     /// An error, though the owner lives.

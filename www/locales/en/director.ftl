@@ -49,6 +49,7 @@ card-agreed = { $agreers } agreed
 card-voted = { $by } got the votes of { $voters }
 card-took-over = { $by } took over
 card-without-service = Without service: { $slots }
+card-waited = Writes waited: { $slots }
 card-all-refused = No slot was served at all
 card-why-noticed = A node is suspected when a PING has had no answer for { $timeout }. Nodes are asked in turn, so it takes up to half as long again.
 card-why-agreed = Masters mention whom they miss in their PINGs, a few nodes at a time. { $needed } of { $masters } have to agree.

@@ -16,6 +16,7 @@ state-nodes-down =
         [one] 1 node down
        *[other] { $count } nodes down
     }
+state-held = Writes wait
 state-down = Cluster down
 state-none-served = no slot served
 state-silent =
@@ -112,6 +113,8 @@ story-elected-at-once = { $agreers } agreed { $agreed } later (FAIL), and { $ele
 story-elected-alone = { $elected } later { $by } was elected by { $voters }.
 story-taken-over = { $by } took over { $elected } later.
 
+story-waits = Writes to { $slots } wait.
+story-waited = Writes to { $slots } waited for { $span }.
 story-outage =
     { $count ->
         [one] Slot { $list } was without service for { $span }.
@@ -299,6 +302,12 @@ chapter-promoted-alone = { $who } is the master now
 chapter-served = Clients are answered again
     .says = { $who } answers for { $slots }. They were without service for { $span }.
     .line = { $who } answers for { $slots } again, after { $span } without service
+chapter-waited = The wait is over
+    .says = { $who } answers for { $slots }. Writes waited for { $span }; none was refused or lost.
+    .line = { $who } answers for { $slots }, after a wait of { $span }
+chapter-steps-down = { $who } is a replica now
+    .says = It has heard that { $by } has its slots, with a newer epoch. It follows { $by }, and sends its clients there.
+    .line = { $who } becomes a replica of { $by }
 chapter-back = { $who } is back
     .says = Nobody has taken over. After a start, a master waits for two seconds before it serves.
     .line = { $who } is back, and nobody has taken over

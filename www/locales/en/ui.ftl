@@ -57,6 +57,7 @@ lab-three-masters = Three masters, no replica
 stage = Cluster
 client = client
 ring-whole = Ring: all slots are served
+ring-held = Ring: all slots have a master that is well, and some writes wait
 ring-holes = Ring: { $count } slots are not served
 spoken-master =
     Master { $name }, { $slots ->

@@ -48,6 +48,7 @@ card-agreed = { JOSA($agreers, "이", "가") } 장애로 판정하기까지
 card-voted = { JOSA($by, "이", "가") } { $voters }의 표를 받기까지
 card-took-over = { JOSA($by, "이", "가") } 이어받기까지
 card-without-service = 서비스 중단: { $slots }
+card-waited = 쓰기 대기: { $slots }
 card-all-refused = 클러스터 전체 중단
 card-why-noticed = PING을 보내고 { $timeout } 동안 응답이 없으면 장애를 의심합니다. 노드를 차례로 확인하기 때문에 타임아웃의 절반까지 더 걸릴 수 있습니다.
 card-why-agreed = 마스터들은 주기적으로 주고받는 메시지에 응답 없는 노드의 정보를 실어 보냅니다. 마스터 { $masters }개 중 { $needed }개가 같은 판단을 할 때까지 걸린 시간입니다.
