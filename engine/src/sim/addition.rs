@@ -4,7 +4,7 @@
 //! lane of history where nobody added it, it does not exist. What it is like is the spec's business
 //! ([`Spec::add_beside`](crate::shapes::Spec::add_beside)).
 
-use super::entry::{Cause, Life, Log};
+use super::entry::{Life, Log, Trace};
 use super::ids::EntryId;
 use super::network::{NamespaceState, holders};
 use super::runtime::{Runtime, RuntimeState};
@@ -43,10 +43,10 @@ impl World {
                 configured.entry(port).or_default().push(ix);
             }
         }
-        let cause = Some(Cause::Entry(because));
+        let trace = &mut Trace::after(because, log);
         if !self.spec.is_plain() {
-            self.life_entry(ix, Life::Created, cause, log);
+            self.life_entry(ix, Life::Created, trace);
         }
-        self.start(ix, cause, log);
+        self.start(ix, trace);
     }
 }

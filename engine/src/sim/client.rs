@@ -8,7 +8,7 @@ mod program;
 
 use super::World;
 use super::connection::End;
-use super::entry::{Cause, Log, What, Who};
+use super::entry::{Log, Trace, What, Who};
 use super::ids::{ClientId, EntryId};
 use super::packet::Payload;
 use super::transport::Dial;
@@ -242,55 +242,45 @@ impl World {
         client: ClientId,
         conn: ConnId,
         heard: ClientEvent<'_>,
-        cause: Option<Cause>,
-        log: &mut dyn Log,
+        trace: &mut Trace<'_>,
     ) {
         match self.clients.all.get(&client).map(|client| &client.kind) {
-            Some(ClientKind::Program(_)) => self.program_hears(client, conn, heard, cause, log),
-            Some(ClientKind::Plain(_)) => self.plain_hears(client, heard, cause, log),
-            Some(ClientKind::Outside(_)) => self.outside_hears(client, heard, cause, log),
-            None => self.close(conn, None, log),
+            Some(ClientKind::Program(_)) => self.program_hears(client, conn, heard, trace),
+            Some(ClientKind::Plain(_)) => self.plain_hears(client, heard, trace),
+            Some(ClientKind::Outside(_)) => self.outside_hears(client, heard, trace),
+            None => self.close(conn, None, trace.log),
         }
     }
 
-    fn plain_hears(
-        &mut self,
-        client: ClientId,
-        heard: ClientEvent<'_>,
-        cause: Option<Cause>,
-        log: &mut dyn Log,
-    ) {
+    fn plain_hears(&mut self, client: ClientId, heard: ClientEvent<'_>, trace: &mut Trace<'_>) {
         let Some(plain) = self.plain_mut(client) else { return };
         match heard {
             ClientEvent::Connected => {
                 plain.line = DialState::Open;
-                let because = cause.and_then(|cause| match cause {
-                    Cause::Packet { because, .. } => because,
-                    Cause::Tick | Cause::Entry(_) => None,
-                });
+                let because = trace.because();
                 for argv in std::mem::take(&mut plain.waiting) {
-                    self.send_plain(client, argv, because, log);
+                    self.send_plain(client, argv, because, trace.log);
                 }
             }
             ClientEvent::Reply(reply, _) if plain.once => {
-                self.note(Who::Client(client), What::Reply(reply), cause, log);
-                self.end_client(client, log);
+                self.note(Who::Client(client), What::Reply(reply), trace);
+                self.end_client(client, trace.log);
             }
             ClientEvent::Reply(reply, protocol) => plain.replies.push_back((reply, protocol)),
             ClientEvent::Stream => {}
-            ClientEvent::Failed(why) => self.plain_ends(client, why, cause, log),
+            ClientEvent::Failed(why) => self.plain_ends(client, why, trace),
             ClientEvent::Closed => {
-                self.plain_ends(client, "Server closed the connection", cause, log);
+                self.plain_ends(client, "Server closed the connection", trace);
             }
         }
     }
 
-    fn plain_ends(&mut self, client: ClientId, why: &str, cause: Option<Cause>, log: &mut dyn Log) {
+    fn plain_ends(&mut self, client: ClientId, why: &str, trace: &mut Trace<'_>) {
         let Some(plain) = self.plain_mut(client) else { return };
         plain.line = DialState::Closed;
         if plain.once {
-            self.note(Who::Client(client), What::NoReply(why.to_string()), cause, log);
-            self.end_client(client, log);
+            self.note(Who::Client(client), What::NoReply(why.to_string()), trace);
+            self.end_client(client, trace.log);
         }
     }
 
@@ -311,7 +301,7 @@ impl World {
         let gone: Vec<ClientId> = there.map(|(id, _)| *id).collect();
         for client in gone {
             if let Some(ClientKind::Program(_)) = self.clients.all.get(&client).map(|c| &c.kind) {
-                self.note(Who::Client(client), What::Ended(137), None, log);
+                self.note(Who::Client(client), What::Ended(137), &mut Trace::of(None, log));
             }
             self.end_client(client, log);
         }

@@ -8,7 +8,7 @@
 use super::World;
 use super::agenda::Event;
 use super::connection::End;
-use super::entry::{Cause, Life, Log, What, Who};
+use super::entry::{Cause, Life, Log, Trace, What, Who};
 use super::ids::{EntryId, Pid};
 use super::reunion::{READING_US, STARTING_US};
 use super::runtime::{Runtime, RuntimeState};
@@ -37,10 +37,9 @@ impl World {
         &mut self,
         ix: ContainerIx,
         life: Life,
-        cause: Option<Cause>,
-        log: &mut dyn Log,
+        trace: &mut Trace<'_>,
     ) -> EntryId {
-        self.note(Who::Container(ix), What::Life(life), cause, log)
+        self.note(Who::Container(ix), What::Life(life), trace)
     }
 
     pub(in crate::sim) fn namespace_owner(&self, ix: ContainerIx) -> Option<ContainerIx> {
@@ -56,16 +55,11 @@ impl World {
             RuntimeState::Created | RuntimeState::Starting | RuntimeState::Exited(_)
         );
         if runtime.incarnation == pid.incarnation && waits {
-            self.start(pid.ix, None, log);
+            self.start(pid.ix, &mut Trace::of(None, log));
         }
     }
 
-    pub(in crate::sim) fn start(
-        &mut self,
-        ix: ContainerIx,
-        cause: Option<Cause>,
-        log: &mut dyn Log,
-    ) {
+    pub(in crate::sim) fn start(&mut self, ix: ContainerIx, trace: &mut Trace<'_>) {
         let plain = self.spec.is_plain();
         self.runtime_mut(ix).incarnation += 1;
         let together = self.was_up_before(ix);
@@ -81,7 +75,7 @@ impl World {
         };
         let pid = runtime.pid(ix);
         if !plain {
-            self.life_entry(ix, Life::Starting, cause, log);
+            self.life_entry(ix, Life::Starting, trace);
         }
         self.agenda.add(self.now.plus_micros(delay), Event::Started(pid));
     }
@@ -94,14 +88,14 @@ impl World {
             return;
         }
         if let Err(refused) = self.join_network(ix) {
-            self.life_entry(ix, refused, None, log);
+            self.life_entry(ix, refused, &mut Trace::of(None, log));
             self.runtime_mut(ix).state = RuntimeState::Exited(128);
             return;
         }
         self.forget_old_connections(ix);
         let now = self.now;
         self.runtime_mut(ix).started_at = now;
-        self.life_entry(ix, Life::Started, None, log);
+        self.life_entry(ix, Life::Started, &mut Trace::of(None, log));
         self.plan_dependents(ix);
         self.plan_health_check(pid);
         match self.spec.containers[usize::from(ix.0)].program.clone() {
@@ -192,7 +186,7 @@ impl World {
             self.leave_claim(ix, process);
         }
         let cause = because.map(Cause::Entry);
-        let exited = self.life_entry(ix, Life::Exited(code), cause, log);
+        let exited = self.life_entry(ix, Life::Exited(code), &mut Trace::of(cause, log));
         self.network.listeners.retain(|_, (listener, _)| *listener != ix);
         for conn in self.connections.ends(|end| end == End::Process(pid)) {
             self.close(conn, Some(exited), log);
@@ -221,7 +215,7 @@ impl World {
             let other = ContainerIx(n as u16);
             let shares = self.spec.containers[n].namespace == namespace && other != ix;
             if shares && self.containers[n].is_up() {
-                self.life_entry(other, Life::LostItsNetwork, Some(Cause::Entry(exited)), log);
+                self.life_entry(other, Life::LostItsNetwork, &mut Trace::after(exited, log));
             }
         }
     }
@@ -234,7 +228,7 @@ impl World {
             return self.removed(ix, volumes, exited, log);
         }
         if std::mem::take(&mut runtime.restarting) {
-            return self.start(ix, Some(Cause::Entry(exited)), log);
+            return self.start(ix, &mut Trace::after(exited, log));
         }
         if runtime.started_at + RAN_WELL <= now {
             runtime.failures = 0;
@@ -251,7 +245,7 @@ impl World {
             runtime.failures += 1;
             runtime.state = RuntimeState::Starting;
             let pid = runtime.pid(ix);
-            self.life_entry(ix, Life::RestartPlanned { in_ms }, Some(Cause::Entry(exited)), log);
+            self.life_entry(ix, Life::RestartPlanned { in_ms }, &mut Trace::after(exited, log));
             self.agenda.add(self.now + Millis(in_ms), Event::Start(pid));
         }
     }
@@ -291,7 +285,7 @@ impl World {
         }
         match &self.runtime(ix).state {
             RuntimeState::Serving(_) => {
-                self.tell(pid, Input::Terminate, Some(Cause::Entry(because)), log);
+                self.tell(pid, Input::Terminate, &mut Trace::after(because, log));
             }
             RuntimeState::Absent | RuntimeState::Created | RuntimeState::Starting => {
                 self.kill(ix, patience, because, log);
@@ -306,7 +300,7 @@ impl World {
     /// `docker restart`.
     pub(in crate::sim) fn restart(&mut self, ix: ContainerIx, because: EntryId, log: &mut dyn Log) {
         if !self.runtime(ix).is_up() {
-            return self.start(ix, Some(Cause::Entry(because)), log);
+            return self.start(ix, &mut Trace::after(because, log));
         }
         self.runtime_mut(ix).restarting = true;
         self.terminate(ix, true, because, log);

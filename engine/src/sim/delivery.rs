@@ -7,7 +7,7 @@ use super::World;
 use super::agenda::Event;
 use super::client::ClientEvent;
 use super::connection::{Connection, End, Phase, side};
-use super::entry::{Cause, Log, PacketEvent};
+use super::entry::{Cause, Log, PacketEvent, Trace};
 use super::ids::EntryId;
 use super::packet::{Packet, Payload};
 use crate::node::io::{ConnId, Input};
@@ -32,7 +32,7 @@ impl World {
         }
         self.answered(packet.to, packet.sent_at, log);
         let (to, cause) = (packet.to, self.cause(&packet));
-        self.arrive(packet, cause, log);
+        self.arrive(packet, &mut Trace::of(cause, log));
         self.may_have_room(to);
     }
 
@@ -44,22 +44,22 @@ impl World {
     }
 
     /// What the receiving kernel does.
-    fn arrive(&mut self, packet: Packet, cause: Option<Cause>, log: &mut dyn Log) {
+    fn arrive(&mut self, packet: Packet, trace: &mut Trace<'_>) {
         let Packet { to, payload, because, .. } = packet;
         match payload {
-            Payload::Syn => self.syn_arrived(to, because, log),
+            Payload::Syn => self.syn_arrived(to, because, trace.log),
             Payload::SynAck => {
                 let Some(connection) = self.connections.get_mut(to) else { return };
                 connection.phase = Phase::Open;
-                self.transmit(to.other(), Payload::Ack, because, log);
-                self.hear(to, Payload::SynAck, cause, log);
+                self.transmit(to.other(), Payload::Ack, because, trace.log);
+                self.hear(to, Payload::SynAck, trace);
             }
             Payload::Reset
                 if self.connections.get(to).is_some_and(|c| c.phase == Phase::Opening) =>
             {
-                self.connect_failed(to, "Connection refused", cause, log);
+                self.connect_failed(to, "Connection refused", trace);
             }
-            payload => self.hear(to, payload, cause, log),
+            payload => self.hear(to, payload, trace),
         }
     }
 
@@ -81,34 +81,25 @@ impl World {
         &mut self,
         conn: ConnId,
         why: &'static str,
-        cause: Option<Cause>,
-        log: &mut dyn Log,
+        trace: &mut Trace<'_>,
     ) {
         let Some(connection) = self.connections.get(conn) else { return };
         let opener = connection.ends[0];
         self.forget_connection(conn);
         match opener {
             End::Nobody => {}
-            End::Client(client) => {
-                self.client_hears(client, conn, ClientEvent::Failed(why), cause, log)
-            }
+            End::Client(client) => self.client_hears(client, conn, ClientEvent::Failed(why), trace),
             End::Process(pid) => {
-                self.tell(pid, Input::ConnectFailed { conn, why }, cause, log);
+                self.tell(pid, Input::ConnectFailed { conn, why }, trace);
             }
         }
     }
 
     /// Whoever holds the end `to` hears of it; if nobody does, the sender learns that.
-    pub(in crate::sim) fn hear(
-        &mut self,
-        to: ConnId,
-        payload: Payload,
-        cause: Option<Cause>,
-        log: &mut dyn Log,
-    ) {
+    pub(in crate::sim) fn hear(&mut self, to: ConnId, payload: Payload, trace: &mut Trace<'_>) {
         let Some(connection) = self.connections.get(to) else { return };
         match connection.ends[side(to)] {
-            End::Nobody => self.nobody_hears(to, &payload, log),
+            End::Nobody => self.nobody_hears(to, &payload, trace.log),
             End::Client(client) => {
                 let heard = match payload {
                     Payload::SynAck => ClientEvent::Connected,
@@ -125,9 +116,9 @@ impl World {
                     | Payload::Syn
                     | Payload::Ack => return,
                 };
-                self.client_hears(client, to, heard, cause, log);
+                self.client_hears(client, to, heard, trace);
             }
-            End::Process(pid) => self.receive(pid, to, payload, cause, log),
+            End::Process(pid) => self.receive(pid, to, payload, trace),
         }
     }
 

@@ -273,6 +273,26 @@ pub trait Log {
     fn packet(&mut self, _at: Time, _event: PacketEvent<'_>) {}
 }
 
+/// What the world is reacting to, and who hears of what follows from it.
+pub(in crate::sim) struct Trace<'a> {
+    pub(in crate::sim) cause: Option<Cause>,
+    pub(in crate::sim) log: &'a mut dyn Log,
+}
+
+impl<'a> Trace<'a> {
+    pub(in crate::sim) fn of(cause: Option<Cause>, log: &'a mut dyn Log) -> Trace<'a> {
+        Trace { cause, log }
+    }
+    /// What follows from an entry.
+    pub(in crate::sim) fn after(entry: EntryId, log: &'a mut dyn Log) -> Trace<'a> {
+        Trace::of(Some(Cause::Entry(entry)), log)
+    }
+    /// The entry that a packet which leaves now goes back to.
+    pub(in crate::sim) fn because(&self) -> Option<EntryId> {
+        self.cause.and_then(Cause::because)
+    }
+}
+
 impl Log for Vec<Entry> {
     fn entry(&mut self, entry: Entry) {
         self.push(entry);

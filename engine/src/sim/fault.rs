@@ -5,7 +5,7 @@
 use super::World;
 use super::agenda::Event;
 use super::connection::side;
-use super::entry::{Cause, Life, Log, What, Who};
+use super::entry::{Life, Log, Trace, What, Who};
 use super::ids::Done;
 use super::ids::{EntryId, PacketId};
 use super::network::{FIRST_RETRANSMISSION_US, FIRST_SYN_AGAIN_US};
@@ -19,7 +19,7 @@ impl World {
     /// Does `action` now; what came of it at once goes to `log`.
     pub fn apply(&mut self, action: &Action, log: &mut dyn Log) -> Result<Done, Refusal> {
         self.check(action)?;
-        let entry = self.note(Who::Person, What::Action(action.clone()), None, log);
+        let entry = self.note(Who::Person, What::Action(action.clone()), &mut Trace::of(None, log));
         let client = match action {
             Action::OpenClient { at, argv } => {
                 Some(self.open_terminal(*at, argv, Some(entry), log))
@@ -162,7 +162,7 @@ impl World {
             Action::Terminate(ix) => self.terminate(*ix, false, entry, log),
             Action::Stop(ix) => self.terminate(*ix, true, entry, log),
             Action::Start(ix) if self.is_to_be_made(*ix) => self.make(*ix),
-            Action::Start(ix) => self.start(*ix, Some(Cause::Entry(entry)), log),
+            Action::Start(ix) => self.start(*ix, &mut Trace::after(entry, log)),
             Action::Remove { node, volumes } => self.remove(*node, *volumes, entry, log),
             Action::Restart(ix) => self.restart(*ix, entry, log),
             Action::Pause(ix) => self.pause(*ix, entry, log),
@@ -173,7 +173,7 @@ impl World {
                 }
                 self.runtime_mut(*ix).lost_its_id = true;
                 let what = What::Life(Life::DiskLost);
-                self.note(Who::Container(*ix), what, Some(Cause::Entry(entry)), log);
+                self.note(Who::Container(*ix), what, &mut Trace::after(entry, log));
             }
             Action::LosePower(all) => self.lose_power(all, entry, log),
             Action::Clock { node, change } => self.change_clock(*node, *change),
@@ -213,12 +213,12 @@ impl World {
             };
         }
         let what = What::Life(Life::Paused);
-        self.note(Who::Container(ix), what, Some(Cause::Entry(entry)), log);
+        self.note(Who::Container(ix), what, &mut Trace::after(entry, log));
     }
 
     fn resume(&mut self, ix: ContainerIx, entry: EntryId, log: &mut dyn Log) {
         let what = What::Life(Life::Resumed);
-        self.note(Who::Container(ix), what, Some(Cause::Entry(entry)), log);
+        self.note(Who::Container(ix), what, &mut Trace::after(entry, log));
         let pid = self.pid(ix);
         let Some(process) = self.process_mut(pid) else { return };
         if let Mode::Frozen { asleep: Some((until, within)) } = process.mode {

@@ -15,7 +15,7 @@
 use super::World;
 use super::agenda::Event;
 use super::connection::{Connection, End, Phase, side};
-use super::entry::{Cause, Log};
+use super::entry::{Cause, Log, Trace};
 use super::ids::Pid;
 use super::packet::Payload;
 use super::runtime::{Mode, RuntimeState};
@@ -215,7 +215,7 @@ impl World {
     fn tell_of_each(&mut self, pid: Pid, log: &mut dyn Log) {
         self.kernels.begun.clear();
         for (to, Refused { payloads, written }) in std::mem::take(&mut self.kernels.refused) {
-            self.tell(pid, came_back(to.other(), payloads, written), None, log);
+            self.tell(pid, came_back(to.other(), payloads, written), &mut Trace::of(None, log));
         }
     }
 
@@ -323,7 +323,7 @@ impl World {
         let Some(connection) = self.connections.get(to) else { return };
         if let End::Process(pid) = connection.ends[1 - side(to)] {
             let writable = Input::Writable { conn: to.other() };
-            self.tell(pid, writable, Some(Cause::Tick), log);
+            self.tell(pid, writable, &mut Trace::of(Some(Cause::Tick), log));
         }
     }
 }

@@ -65,6 +65,7 @@ use crate::words::{NodeId, Rng, Seed, Time};
 use agenda::{Agenda, Event};
 use client::PlacedClients;
 use connection::Connections;
+use entry::Trace;
 use kernel::Kernels;
 use network::NetworkState;
 use reunion::Reunion;
@@ -220,7 +221,7 @@ impl World {
     }
 
     /// Adds an entry to the log and gives its number.
-    fn note(&mut self, who: Who, what: What, cause: Option<Cause>, log: &mut dyn Log) -> EntryId {
+    fn note(&mut self, who: Who, what: What, trace: &mut Trace<'_>) -> EntryId {
         self.entries += 1;
         match &what {
             What::Life(_) | What::Action(_) => self.stirs += 1,
@@ -228,7 +229,7 @@ impl World {
             _ => {}
         }
         let id = EntryId(self.entries);
-        log.entry(Entry { id, at: self.now, who, what, cause });
+        trace.log.entry(Entry { id, at: self.now, who, what, cause: trace.cause });
         id
     }
 }

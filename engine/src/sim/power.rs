@@ -10,7 +10,7 @@
 
 use super::World;
 use super::connection::{End, side};
-use super::entry::{Cause, Life, Log};
+use super::entry::{Life, Log, Trace};
 use super::ids::EntryId;
 use super::runtime::RuntimeState;
 use crate::node::io::ConnId;
@@ -70,7 +70,7 @@ impl World {
             self.leave_claim(ix, process);
         }
         self.network.listeners.retain(|_, (listener, _)| *listener != ix);
-        self.life_entry(ix, Life::Exited(LOST), Some(Cause::Entry(because)), log);
+        self.life_entry(ix, Life::Exited(LOST), &mut Trace::after(because, log));
     }
 
     /// Nobody holds its ends any more; only those on other machines do not know.

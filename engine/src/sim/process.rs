@@ -5,7 +5,7 @@
 
 use super::World;
 use super::connection::{End, side};
-use super::entry::{Cause, Log};
+use super::entry::{Log, Trace};
 use super::ids::{EntryId, Pid};
 use super::inbox::Pending;
 use super::kernel::weight;
@@ -45,33 +45,26 @@ impl World {
         pid: Pid,
         to: ConnId,
         payload: Payload,
-        cause: Option<Cause>,
-        log: &mut dyn Log,
+        trace: &mut Trace<'_>,
     ) {
         if self.reads_later(pid) {
             let Some(process) = self.process_mut(pid) else { return };
             let bytes = weight(&payload);
-            process.inbox.push(Pending::Packet(to, payload, cause));
+            process.inbox.push(Pending::Packet(to, payload, trace.cause));
             return self.kernels.keep(to, bytes);
         }
         if let Some(input) = self.as_input(to, payload, End::Process(pid)) {
-            self.step(pid, input, cause, log);
+            self.step(pid, input, trace);
         }
     }
 
     /// Gives an input to a process, now or when it runs again.
-    pub(in crate::sim) fn tell(
-        &mut self,
-        pid: Pid,
-        input: Input,
-        cause: Option<Cause>,
-        log: &mut dyn Log,
-    ) {
+    pub(in crate::sim) fn tell(&mut self, pid: Pid, input: Input, trace: &mut Trace<'_>) {
         if self.reads_later(pid) {
             let Some(process) = self.process_mut(pid) else { return };
-            return process.inbox.push(Pending::Input(input, cause));
+            return process.inbox.push(Pending::Input(input, trace.cause));
         }
-        self.step(pid, input, cause, log);
+        self.step(pid, input, trace);
     }
 
     /// Whether what comes for a process now has to wait: it does something else, or it has to wake up.

@@ -6,7 +6,7 @@
 
 use super::World;
 use super::agenda::Event;
-use super::entry::{Cause, Life, Log};
+use super::entry::{Life, Log, Trace};
 use super::ids::EntryId;
 use super::runtime::RuntimeState;
 use crate::shapes::spec::ContainerIx;
@@ -50,7 +50,7 @@ impl World {
             self.tear_down_namespace(ix, because, log);
         }
         self.lose_own_files(ix, volumes);
-        self.life_entry(ix, Life::Removed, Some(Cause::Entry(because)), log);
+        self.life_entry(ix, Life::Removed, &mut Trace::after(because, log));
         self.forget_claims();
     }
 

@@ -13,7 +13,7 @@
 use super::World;
 use super::agenda::Event;
 use super::connection::End;
-use super::entry::{Cause, Log, What, Who};
+use super::entry::{Cause, Log, Trace, What, Who};
 use super::ids::{EntryId, Pid};
 use super::inbox::Pending;
 use super::kernel::weight;
@@ -38,7 +38,7 @@ impl World {
             process.cron_overdue = true;
             return;
         }
-        self.step(pid, Input::Cron, Some(Cause::Tick), log);
+        self.step(pid, Input::Cron, &mut Trace::of(Some(Cause::Tick), log));
         self.look_again(pid);
         self.plan_cron(pid);
     }
@@ -50,13 +50,7 @@ impl World {
     }
 
     /// A round of a live process in which one thing is ready.
-    pub(in crate::sim) fn step(
-        &mut self,
-        pid: Pid,
-        input: Input,
-        cause: Option<Cause>,
-        log: &mut dyn Log,
-    ) {
+    pub(in crate::sim) fn step(&mut self, pid: Pid, input: Input, trace: &mut Trace<'_>) {
         let mut out = self.lend_outbox();
         let now = self.clock(pid.ix);
         if let Some(process) = self.process_mut(pid) {
@@ -64,7 +58,7 @@ impl World {
             node.read(now, input, &mut out);
             process.goes_on = node.before_sleep(now, &mut out);
         }
-        self.carry_out(pid, out, cause, log);
+        self.carry_out(pid, out, trace);
     }
 
     /// A round in which several things are ready.
@@ -77,13 +71,13 @@ impl World {
                 process.node_mut().read(now, input, &mut out);
             }
             cause = why;
-            let because = self.note_facts(pid.ix, &mut out, cause, log);
+            let because = self.note_facts(pid.ix, &mut out, &mut Trace::of(cause, log));
             effects.extend(out.effects.drain(..).map(|effect| (effect, because)));
         }
         if let Some(process) = self.process_mut(pid) {
             process.goes_on = process.node_mut().before_sleep(now, &mut out);
         }
-        let because = self.note_facts(pid.ix, &mut out, cause, log);
+        let because = self.note_facts(pid.ix, &mut out, &mut Trace::of(cause, log));
         effects.extend(out.effects.drain(..).map(|effect| (effect, because)));
         let syncs = self.take_back(out);
         self.write(pid, effects.into_iter(), syncs, log);
@@ -112,36 +106,29 @@ impl World {
         &mut self,
         ix: ContainerIx,
         out: &mut Outbox,
-        cause: Option<Cause>,
-        log: &mut dyn Log,
+        trace: &mut Trace<'_>,
     ) -> Option<EntryId> {
-        let mut because = cause.and_then(Cause::because);
+        let mut because = trace.because();
         if std::mem::take(&mut out.stirred) || !(out.facts.is_empty() && out.log.lines.is_empty()) {
             let pid = self.pid(ix);
             self.look_at(pid);
         }
         for fact in out.facts.drain(..) {
-            because = Some(self.note(Who::Container(ix), What::Fact(fact), cause, log));
+            because = Some(self.note(Who::Container(ix), What::Fact(fact), trace));
         }
         for line in out.log.lines.drain(..) {
             let line = self.dated(ix, line);
-            self.note(Who::Container(ix), What::Logged(line), cause, log);
+            self.note(Who::Container(ix), What::Logged(line), trace);
         }
         because
     }
 
     /// Notes the facts of a round and does what it asks for.
-    pub(in crate::sim) fn carry_out(
-        &mut self,
-        pid: Pid,
-        mut out: Outbox,
-        cause: Option<Cause>,
-        log: &mut dyn Log,
-    ) {
-        let because = self.note_facts(pid.ix, &mut out, cause, log);
+    pub(in crate::sim) fn carry_out(&mut self, pid: Pid, mut out: Outbox, trace: &mut Trace<'_>) {
+        let because = self.note_facts(pid.ix, &mut out, trace);
         let mut effects = std::mem::take(&mut out.effects);
         let syncs = self.take_back(out);
-        self.write(pid, effects.drain(..).map(|effect| (effect, because)), syncs, log);
+        self.write(pid, effects.drain(..).map(|effect| (effect, because)), syncs, trace.log);
         self.outbox.effects = effects;
     }
 

@@ -4,7 +4,7 @@
 
 use super::World;
 use super::agenda::Event;
-use super::entry::{Life, Log, What, Who};
+use super::entry::{Life, Log, Trace, What, Who};
 use super::ids::Pid;
 use super::network::Socket;
 use super::runtime::{RuntimeState, ServerProcess};
@@ -38,15 +38,15 @@ impl World {
             ServerLog { filter: LogFilter::new(&server.config), ..ServerLog::default() };
         if let Err(text) = self.begin_to_serve(ix, &server, &mut journal) {
             let fact = What::Fact(Fact::Refused { text });
-            let entry = self.note(Who::Container(ix), fact, None, log);
+            let entry = self.note(Who::Container(ix), fact, &mut Trace::of(None, log));
             for line in journal.lines {
-                self.note(Who::Container(ix), What::Logged(line), None, log);
+                self.note(Who::Container(ix), What::Logged(line), &mut Trace::of(None, log));
             }
             // A server that includes itself without end says nothing: its stack is spent.
             let code = if server.fatal.as_deref() == Some("") { 139 } else { 1 };
             return self.process_ended(pid, code, Some(entry), log);
         }
-        self.life_entry(ix, Life::Ready, None, log);
+        self.life_entry(ix, Life::Ready, &mut Trace::of(None, log));
         for socket in self.sockets(ix, &server) {
             self.network.listeners.insert(socket.0, (ix, socket.1));
         }
@@ -65,7 +65,7 @@ impl World {
         Arc::make_mut(&mut self.ids).insert(node.cluster().myself(), ix);
         self.take_claim_back(node.cluster().myself());
         self.runtime_mut(ix).state = RuntimeState::Serving(Box::new(ServerProcess::new(node)));
-        self.carry_out(pid, out, None, log);
+        self.carry_out(pid, out, &mut Trace::of(None, log));
         self.plan_reunion(ix);
         self.agenda.add(starts_until.max(self.now + Millis(1)), Event::Cron(pid));
     }

@@ -7,7 +7,7 @@
 use super::World;
 use super::agenda::Event;
 use super::connection::{Connection, End, Phase, Unanswered, side};
-use super::entry::{Log, PacketEvent, PacketNote};
+use super::entry::{Log, PacketEvent, PacketNote, Trace};
 use super::ids::EntryId;
 use super::network::{
     FIRST_RETRANSMISSION_US, FIRST_SYN_AGAIN_US, Held, LONGEST_RETRANSMISSION_US,
@@ -107,7 +107,7 @@ impl World {
 
     pub(in crate::sim) fn unreachable(&mut self, conn: ConnId, log: &mut dyn Log) {
         if self.connections.get(conn).is_some_and(|c| c.phase == Phase::Opening) {
-            self.connect_failed(conn, "No route to host", None, log);
+            self.connect_failed(conn, "No route to host", &mut Trace::of(None, log));
         }
     }
 
@@ -385,9 +385,13 @@ impl World {
 
     fn give_up(&mut self, to: ConnId, opens: bool, log: &mut dyn Log) {
         if opens {
-            self.connect_failed(ConnId(to.0 & !1), "Connection timed out", None, log)
+            self.connect_failed(
+                ConnId(to.0 & !1),
+                "Connection timed out",
+                &mut Trace::of(None, log),
+            )
         } else {
-            self.hear(to.other(), Payload::Reset, None, log)
+            self.hear(to.other(), Payload::Reset, &mut Trace::of(None, log))
         }
     }
 

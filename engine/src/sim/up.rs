@@ -5,7 +5,7 @@
 
 use super::World;
 use super::agenda::Event;
-use super::entry::{Life, Log};
+use super::entry::{Life, Log, Trace};
 use super::ids::Pid;
 use super::runtime::Face;
 use super::runtime::RuntimeState;
@@ -57,7 +57,7 @@ impl World {
             }
             return;
         }
-        self.life_entry(ix, Life::Created, None, log);
+        self.life_entry(ix, Life::Created, &mut Trace::of(None, log));
         // One that was removed before is made alone: nobody else plans its start.
         if 0 < self.runtime(ix).incarnation {
             self.agenda.add(self.now.plus_micros(10_000), Event::StartWaiting);
@@ -69,7 +69,7 @@ impl World {
         for ix in self.container_ixs() {
             let runtime = self.runtime(ix);
             if matches!(runtime.state, RuntimeState::Created) && self.may_start(ix) {
-                self.start(ix, None, log);
+                self.start(ix, &mut Trace::of(None, log));
             }
         }
     }

@@ -17,7 +17,7 @@ use crate::shapes::stream::ClientData;
 use crate::sim::World;
 use crate::sim::client::{ClientEvent, ClientKind};
 use crate::sim::connection::End;
-use crate::sim::entry::{Cause, Log, OutsideReply};
+use crate::sim::entry::{Log, OutsideReply, Trace};
 use crate::sim::ids::{ClientId, EntryId};
 use crate::sim::kernel::weight;
 use crate::sim::packet::Payload;
@@ -149,30 +149,33 @@ impl World {
         &mut self,
         client: ClientId,
         heard: ClientEvent<'_>,
-        cause: Option<Cause>,
-        log: &mut dyn Log,
+        trace: &mut Trace<'_>,
     ) {
         match heard {
             ClientEvent::Connected => {
                 let Some(outside) = self.outside_mut(client) else { return };
                 outside.open = true;
-                let because = match cause {
-                    Some(Cause::Packet { because, .. }) => because,
-                    Some(Cause::Tick | Cause::Entry(_)) | None => None,
-                };
+                let because = trace.because();
                 for bytes in std::mem::take(&mut outside.waiting) {
-                    self.outside_says(client, bytes, because, log);
+                    self.outside_says(client, bytes, because, trace.log);
                 }
             }
             ClientEvent::Reply(reply, protocol) => {
                 self.answers += 1;
                 let (nth, at, after) = (self.answers, self.now, EntryId(self.entries));
-                log.answer(OutsideReply { nth, at, after, to: client, reply: &reply, protocol });
+                trace.log.answer(OutsideReply {
+                    nth,
+                    at,
+                    after,
+                    to: client,
+                    reply: &reply,
+                    protocol,
+                });
             }
             ClientEvent::Failed(_) | ClientEvent::Closed | ClientEvent::Stream => {
                 let cut = self.outside_mut(client).is_some_and(|outside| outside.begun);
-                log.hung_up(client, cut);
-                self.end_client(client, log);
+                trace.log.hung_up(client, cut);
+                self.end_client(client, trace.log);
             }
         }
     }

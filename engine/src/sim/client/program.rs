@@ -16,7 +16,7 @@ use crate::shapes::stream::ClientData;
 use crate::sim::World;
 use crate::sim::agenda::Event;
 use crate::sim::connection::End;
-use crate::sim::entry::{Cause, Log, What, Who};
+use crate::sim::entry::{Cause, Log, Trace, What, Who};
 use crate::sim::ids::{ClientId, EntryId};
 use crate::sim::packet::Payload;
 use crate::sim::transport::Dial;
@@ -202,7 +202,7 @@ impl World {
         let now = self.now;
         if let Some(program) = self.program_mut(client) {
             let step = program.run.start(now);
-            self.follow(client, step, because.map(Cause::Entry), log);
+            self.follow(client, step, &mut Trace::of(because.map(Cause::Entry), log));
         }
         client
     }
@@ -215,42 +215,30 @@ impl World {
     }
 
     /// Resumes a program with an answer.
-    fn resume_program(
-        &mut self,
-        client: ClientId,
-        answer: CliAnswer,
-        cause: Option<Cause>,
-        log: &mut dyn Log,
-    ) {
+    fn resume_program(&mut self, client: ClientId, answer: CliAnswer, trace: &mut Trace<'_>) {
         let now = self.now;
         let Some(program) = self.program_mut(client) else { return };
         program.waiting = None;
         program.turn += 1;
         let step = program.run.resume(now, answer);
-        self.follow(client, step, cause, log);
+        self.follow(client, step, trace);
     }
 
     /// Shows what a program printed and carries out what it asks, as long as that takes no time.
-    fn follow(
-        &mut self,
-        client: ClientId,
-        mut step: CliStep,
-        cause: Option<Cause>,
-        log: &mut dyn Log,
-    ) {
+    fn follow(&mut self, client: ClientId, mut step: CliStep, trace: &mut Trace<'_>) {
         loop {
             for output in step.printed {
-                self.note(Who::Client(client), What::Output(output), cause, log);
+                self.note(Who::Client(client), What::Output(output), trace);
             }
             let reports = self.program_mut(client).map(|program| program.run.take_reports());
             for report in reports.unwrap_or_default() {
-                self.note(Who::Client(client), report, cause, log);
+                self.note(Who::Client(client), report, trace);
             }
             let request = match step.then {
-                Then::Exit(code) => return self.program_exits(client, code, cause, log),
+                Then::Exit(code) => return self.program_exits(client, code, trace),
                 Then::Ask(request) => request,
             };
-            let Some(answer) = self.carry_out_request(client, &request, cause, log) else {
+            let Some(answer) = self.carry_out_request(client, &request, trace) else {
                 return self.wait_for(client, request);
             };
             let now = self.now;
@@ -272,19 +260,13 @@ impl World {
         }
     }
 
-    fn program_exits(
-        &mut self,
-        client: ClientId,
-        code: i32,
-        cause: Option<Cause>,
-        log: &mut dyn Log,
-    ) {
-        let entry = self.note(Who::Client(client), What::Ended(code), cause, log);
+    fn program_exits(&mut self, client: ClientId, code: i32, trace: &mut Trace<'_>) {
+        let entry = self.note(Who::Client(client), What::Ended(code), trace);
         let owner = self.program_mut(client).and_then(|program| program.owner);
-        self.end_client(client, log);
+        self.end_client(client, trace.log);
         if let Some(ix) = owner {
             let pid = self.pid(ix);
-            self.process_ended(pid, code, Some(entry), log);
+            self.process_ended(pid, code, Some(entry), trace.log);
         }
     }
 
@@ -293,13 +275,12 @@ impl World {
         &mut self,
         client: ClientId,
         request: &Request,
-        cause: Option<Cause>,
-        log: &mut dyn Log,
+        trace: &mut Trace<'_>,
     ) -> Option<CliAnswer> {
-        let because = cause.and_then(Cause::because);
+        let because = trace.because();
         match request {
             Request::Connect { link, host, port } => {
-                self.connect_link(client, *link, host, *port, because, log)
+                self.connect_link(client, *link, host, *port, because, trace.log)
             }
             Request::Call { link, argv } => {
                 let link = self.program_mut(client)?.links.get(link);
@@ -308,7 +289,7 @@ impl World {
                 };
                 let to = link.conn.other();
                 let payload = Payload::Client(ClientData::Request(argv.clone()));
-                self.transmit(to, payload, because, log);
+                self.transmit(to, payload, because, trace.log);
                 None
             }
             Request::Listen { link } => {
@@ -385,8 +366,7 @@ impl World {
         client: ClientId,
         conn: ConnId,
         heard: ClientEvent<'_>,
-        cause: Option<Cause>,
-        log: &mut dyn Log,
+        trace: &mut Trace<'_>,
     ) {
         let Some(program) = self.program_mut(client) else { return };
         let Some((&id, link)) = program.links.iter_mut().find(|(_, link)| link.conn == conn) else {
@@ -419,7 +399,7 @@ impl World {
             }
             _ => return,
         };
-        self.resume_program(client, answer, cause, log);
+        self.resume_program(client, answer, trace);
     }
 
     pub(in crate::sim) fn program_wakes(&mut self, client: ClientId, turn: u32, log: &mut dyn Log) {
@@ -437,7 +417,7 @@ impl World {
         if let Some(link) = link.and_then(|link| program.links.remove(&link)) {
             self.close(link.conn, None, log);
         }
-        self.resume_program(client, answer, Some(Cause::Tick), log);
+        self.resume_program(client, answer, &mut Trace::of(Some(Cause::Tick), log));
     }
 
     /// Whether a client is an application that keeps writing.
@@ -461,7 +441,7 @@ impl World {
             _ => None,
         };
         if let Some(answer) = answer {
-            self.resume_program(client, answer, Some(Cause::Entry(entry)), log);
+            self.resume_program(client, answer, &mut Trace::after(entry, log));
         }
     }
 
@@ -472,13 +452,13 @@ impl World {
         log: &mut dyn Log,
     ) {
         let Some(program) = self.program_mut(client) else { return };
-        let cause = Some(Cause::Entry(entry));
+        let trace = &mut Trace::after(entry, log);
         if let Some(Request::Listen { .. }) = program.waiting {
-            return self.resume_program(client, CliAnswer::Interrupted, cause, log);
+            return self.resume_program(client, CliAnswer::Interrupted, trace);
         }
         let output = Output { stream: OutputStream::Stdout, bytes: Bytes::from_static(b"^C\n") };
-        self.note(Who::Client(client), What::Output(output), cause, log);
-        self.program_exits(client, 130, cause, log);
+        self.note(Who::Client(client), What::Output(output), trace);
+        self.program_exits(client, 130, trace);
     }
 }
 
