@@ -81,7 +81,8 @@ fn beat(chapter: &Chapter, of: (usize, usize)) -> Beat {
         ChapterKind::Silence | ChapterKind::Handover => (Pace::Waiting, 1_800),
         ChapterKind::Suspected | ChapterKind::ServedAgain => (Pace::Waiting, 1_500),
         // Often the last thing that is told, and the longest to read.
-        ChapterKind::Returned | ChapterKind::Migrated(_) => (Pace::Waiting, 3_000),
+        ChapterKind::Returned => (Pace::Waiting, 3_000),
+        ChapterKind::Migrated(_) => (Pace::Waiting, 4_500),
         ChapterKind::Agreed | ChapterKind::Promoted => (Pace::Packets, 1_500),
         ChapterKind::Asks => (Pace::Packets, 1_600),
         ChapterKind::Vote | ChapterKind::Refusal(_) => (Pace::Packets, 1_200),

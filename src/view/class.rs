@@ -259,7 +259,8 @@ impl Draw<'_> {
                     ..button(self.say("lesson-lock"), ClassMsg::Lock)
                 };
                 let without = button(self.say("lesson-without"), ClassMsg::Lock);
-                (Some(lock), if guess.is_none() { vec![without] } else { Vec::new() })
+                let side = if was_at_end { hand_in() } else { without };
+                (Some(lock), guess.is_none().then_some(side).into_iter().collect())
             }
             PartPhase::Watch(_) => {
                 (Some(button(self.say("lesson-to-end"), ClassMsg::End)), Vec::new())
@@ -267,7 +268,7 @@ impl Draw<'_> {
             PartPhase::Solved if was_at_end && !is_last => (Some(hand_in()), vec![next]),
             PartPhase::Solved if self.is_at_end() && !is_last => {
                 let msg = Msg::Dialog(Some(Dialog::Lessons));
-                (Some(Button { label: self.say("lesson-over"), msg, works: true }), vec![next])
+                (Some(Button { label: self.say("lesson-over"), msg, works: true }), vec![again])
             }
             PartPhase::Seen(_) | PartPhase::Solved => (Some(next), vec![again]),
             PartPhase::Work if was_at_end || (given && is_last) => (None, vec![again, hand_in()]),

@@ -44,6 +44,7 @@ pub fn of(lang: Lang, run: &Run, members: &Members, member: &Member) -> Deeds {
     Deeds {
         first,
         more: vec![
+            at.hand_over().unwrap_or_else(|| at.failover()),
             at.crash(),
             at.stop(),
             at.kill_container(),
@@ -51,7 +52,6 @@ pub fn of(lang: Lang, run: &Run, members: &Members, member: &Member) -> Deeds {
             at.disk(),
             at.clock(JUMP),
             at.clock(-JUMP),
-            at.failover(),
         ],
         join: joining::deeds(lang, run, members, member),
     }
@@ -281,6 +281,18 @@ impl At<'_> {
         };
         let msg = Msg::Act(Action::Clock { node: self.ix(), change });
         self.deed(Row { key: "", label, says, command: command.into(), why_not: None, msg })
+    }
+
+    /// Whoever wants to relieve a master looks for that at the master; the command goes to its replica all the same.
+    fn hand_over(&self) -> Option<NodeButton> {
+        let follows = |other: &&Member| {
+            let master = self.members.master_of(other).map(|place| self.members.0[place].ix);
+            master == Some(self.ix()) && other.answers()
+        };
+        let heir = self.members.0.iter().find(follows).filter(|_| self.member.answers())?.ix;
+        let command = format!("{} cluster failover", shell_to(self.run.world(), heir));
+        let (label, says, msg) = ("act-hand-over", "act-hand-over-says", Msg::Say(command.clone()));
+        Some(self.deed_with(Row { key: "", label, says, command, why_not: None, msg }, &[heir]))
     }
 
     fn failover(&self) -> NodeButton {

@@ -214,6 +214,7 @@ impl Speaker<'_> {
         let mine: Vec<&OwnedSlots> =
             self.runs.iter().filter(|run| run.owner == Some(self.place)).collect();
         let says = match mine.first().map(|run| run.answer) {
+            Some(answer) if answer.is_read_only() => Some("master-read-only"),
             Some(SlotAnswer::Refused(_)) => Some("master-refuses"),
             Some(SlotAnswer::Silent(Silence::Cut)) => Some("master-unreached"),
             _ => None,

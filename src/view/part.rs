@@ -15,6 +15,7 @@ pub fn of(kind: ChapterKind, fault: Fault) -> StoryPart {
         ChapterKind::Asks | ChapterKind::Vote | ChapterKind::Refusal(_) => StoryPart::Votes,
         ChapterKind::Promoted => StoryPart::Promoted,
         ChapterKind::ServedAgain => StoryPart::Served,
+        ChapterKind::Returned if fault == Fault::Handover => StoryPart::SteppedDown,
         ChapterKind::Returned => StoryPart::Returned,
         ChapterKind::Migrated(_) => StoryPart::Migrated,
     }

@@ -183,6 +183,7 @@ fn range(scene: &Scene<'_>, run: &OwnedSlots, desk: &mut LabelLayout) -> Option<
         ArcService::Unowned => ("arc-unassigned", "t12 mono mut mid"),
         ArcService::Served => ("arc-served", "t12 mono sec mid"),
         ArcService::Held => ("arc-held", "t12 mono sec mid"),
+        ArcService::Refused if run.answer.is_read_only() => ("arc-read-only", "t12 mono bad mid"),
         ArcService::Refused => ("arc-refused", "t12 mono bad mid"),
         ArcService::Silent => ("arc-silent", "t12 mono bad mid"),
     };

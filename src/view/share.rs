@@ -89,7 +89,12 @@ pub fn guest(session: &Session) -> Option<GuestCard> {
                 } else {
                     way[..way.len().min(MOST_DEEDS)].join(" → ") + more
                 };
-                text(lang, "guest-student", &[("name", name.as_str().into()), ("way", way.into())])
+                let at = seconds(run.zero(), guest.at);
+                text(
+                    lang,
+                    "guest-student",
+                    &[("name", name.as_str().into()), ("way", way.into()), ("at", at.into())],
+                )
             }
             None => {
                 word(lang, if guest.before.is_some() { "guest-greeting" } else { "guest-first" })

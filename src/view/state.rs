@@ -60,6 +60,14 @@ fn describe(
         };
         return state("pill idle", word(lang, "state-no-cluster"), detail);
     }
+    let lacks = |answer| !matches!(answer, SlotAnswer::Served | SlotAnswer::HELD);
+    if served < all && service.count(SlotAnswer::is_read_only) == all - served {
+        return state(
+            "pill warn",
+            count("state-read-only", refused),
+            who(lang, service, lacks, name),
+        );
+    }
     if served == 0 {
         return state("pill down", word(lang, "state-down"), word(lang, "state-none-served"));
     }
@@ -84,7 +92,6 @@ fn describe(
         // Not one kind of trouble: the number of all says more than that of one.
         _ => count("state-not-served", all - served),
     };
-    let lacks = |answer| !matches!(answer, SlotAnswer::Served | SlotAnswer::HELD);
     state("pill warn", title, who(lang, service, lacks, name))
 }
 

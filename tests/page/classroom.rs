@@ -269,7 +269,11 @@ fn a_desk_takes_what_it_gets_and_plays_it_while_the_page_goes_on() {
     assert!(guest.before == Some(own) && session.shelf.get(own).is_some());
     assert_eq!(view::of(&session).shelf.name, "Ada: Bring it back");
     let greeting = view::of(&session).guest.and_then(|guest| guest.greeting);
-    assert_eq!(greeting.as_deref(), Some("What Ada handed in: start 7001"));
+    let greeting = greeting.unwrap_or_default();
+    assert!(
+        greeting.starts_with("What Ada did, from 0 to ") && greeting.ends_with(" s: start 7001"),
+        "{greeting}"
+    );
     assert!(view::of(&session).steps.is_none(), "the first minute's steps are not hers");
     assert_eq!(view::of(&session).top.state, "Cluster down", "it begins where the exercise did");
     play(&mut browser, &mut session, 30);

@@ -282,3 +282,11 @@ fn nothing_is_down_in_any_chapter_of_a_manual_failover() {
     states.retain(|state| state != "Cluster ok, all slots served");
     assert_eq!(states, ["Writes wait, master 7001"]);
 }
+
+#[test]
+fn a_master_with_too_few_replicas_refuses_only_writes() {
+    let mut session = tutorial(20);
+    session.update(Msg::Say("redis-cli -p 7002 config set min-replicas-to-write 2".into()));
+    seek(&mut session, 22);
+    assert_eq!(state(&session), "5462 slots refuse writes, master 7002");
+}

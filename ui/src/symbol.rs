@@ -36,6 +36,9 @@ pub(super) fn symbol(part: StoryPart) -> Html {
         StoryPart::Migrated => html! {
             <><circle class="m" r="7" /><path class="m bare" d="M-3.4 0H3M.4-2.8 3.2 0 .4 2.8" /></>
         },
+        StoryPart::SteppedDown => html! {
+            <><circle class="m" r="7" /><path class="m bare" d="M0-3.4V3M-2.8.4 0 3.2 2.8.4" /></>
+        },
         StoryPart::Returned => html! {
             <><circle class="m" r="7" /><path class="m bare" d="M0 3.4V-3M-2.8-.4 0-3.2 2.8-.4" /></>
         },

@@ -20,6 +20,15 @@ pub enum Stance {
     Refuses(&'static str),
 }
 
+impl Stance {
+    /// Whether this refusal is one of writes alone.
+    pub(crate) fn allows_reads(self) -> bool {
+        [Some(FEW_REPLICAS), Route::DownForWrites.plain()]
+            .map(|text| text.map(Stance::Refuses))
+            .contains(&Some(self))
+    }
+}
+
 impl Node {
     /// What it does with a write to one of its slots now. In Redis: `processCommand`, in its order.
     pub fn stance(&self, now: Time) -> Stance {

@@ -45,6 +45,12 @@ pub enum SlotAnswer {
 impl SlotAnswer {
     /// The owner is well and answers later: a wait, not an outage.
     pub const HELD: SlotAnswer = SlotAnswer::Silent(Silence::Held);
+
+    /// Whether a write is refused where a read would be answered: for too few replicas, or by
+    /// `cluster-allow-reads-when-down`.
+    pub fn is_read_only(self) -> bool {
+        matches!(self, SlotAnswer::Refused(error) if Stance::Refuses(error).allows_reads())
+    }
 }
 
 /// Why a client hears nothing from the owner of its slot.

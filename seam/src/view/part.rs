@@ -24,6 +24,8 @@ pub enum StoryPart {
     Served,
     /// The server is back: circle with an arrow.
     Returned,
+    /// The master that handed over is a replica: circle with an arrow down.
+    SteppedDown,
     /// A replica has come from another master: circle with an arrow to the side.
     Migrated,
 }
@@ -43,6 +45,7 @@ impl StoryPart {
                 StoryPart::Promoted => "part-promoted",
                 StoryPart::Served => "part-served",
                 StoryPart::Returned => "part-returned",
+                StoryPart::SteppedDown => "part-stepped-down",
                 StoryPart::Migrated => "part-migrated",
             },
         )
@@ -54,7 +57,7 @@ impl StoryPart {
             StoryPart::Served => 1,
             StoryPart::Agreed => 2,
             StoryPart::Promoted => 3,
-            StoryPart::Returned | StoryPart::Migrated => 4,
+            StoryPart::Returned | StoryPart::SteppedDown | StoryPart::Migrated => 4,
             StoryPart::Suspected => 5,
             StoryPart::Votes => 6,
         }

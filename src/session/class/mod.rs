@@ -237,7 +237,7 @@ impl Session {
             }
             ClassMsg::ToWhy => {
                 self.ask_class();
-                self.wish(Wish::Focus("why"));
+                self.wish(Wish::Read("why"));
             }
             ClassMsg::Why(answer) => {
                 self.class.at.iter_mut().for_each(|at| at.why = Some(answer));

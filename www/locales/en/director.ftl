@@ -27,6 +27,7 @@ part-votes = Votes
 part-promoted = Promoted
 part-served = Served again
 part-migrated = Replica moved
+part-stepped-down = Now a replica
 part-returned = Returned
 voters = Who has a vote
 

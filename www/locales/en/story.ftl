@@ -29,6 +29,11 @@ state-refused =
         [one] 1 slot refused
        *[other] { $count } slots refused
     }
+state-read-only =
+    { $count ->
+        [one] 1 slot refuses writes
+       *[other] { $count } slots refuse writes
+    }
 state-not-served = { $count } slots not served
 state-unowned =
     { $count ->

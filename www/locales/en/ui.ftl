@@ -135,6 +135,8 @@ act-restart = Restart
 act-isolate = Isolate
 act-rejoin = Reconnect
 act-terminal = Open a terminal
+act-hand-over = Hand over to { $others }
+act-hand-over-says = CLUSTER FAILOVER is sent to the replica { $others }: the two change places without losing data
 act-failover = CLUSTER FAILOVER
 act-force = CLUSTER FAILOVER FORCE
 act-force-says = Asks for votes without its master: what it has not copied is lost. If most masters are gone, only TAKEOVER helps.
@@ -311,7 +313,7 @@ guest-what = { $servers ->
   }, recorded at { $at } s.
 guest-same = This is the recorded moment, bit for bit.
 guest-differs = It was recorded with another version of Slotlab, and this one arrives at a different moment.
-guest-student = What { $name } handed in: { $way }
+guest-student = What { $name } did, from 0 to { $at } s: { $way }
 guest-to-desk = Back to the class
 guest-back = Back to your own lab
 flaw-not-a-run = There is no recorded run in this text.

@@ -19,13 +19,14 @@ chapter-to-come = { $name }: 아직 아님
 part-of = { $node }: { $name }
 part-silence = 무응답
 part-cut-off = 고립
-part-handover = 교체 요청
+part-handover = 역할 교체
 part-suspected = 장애 의심
 part-agreed = 장애 확정
 part-votes = 투표
 part-promoted = 승격
 part-served = 서비스 재개
 part-migrated = 레플리카 이동
+part-stepped-down = 레플리카로 전환
 part-returned = 복귀
 voters = 투표권이 있는 마스터
 

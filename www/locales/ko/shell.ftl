@@ -34,7 +34,7 @@ shell-go-on = { $node }에 접속
 
 shell-type = 명령어 입력
 shell-type-now = 입력하면 현재로 돌아가 실행
-shell-type-past = 여기서 입력하면 새 기록 시작
+shell-type-past = 입력하면 이 시점부터 새로 진행
 shell-more = 전체 보기
 shell-to-step = 다음 단계로
 shell-open = 콘솔 열기/닫기
