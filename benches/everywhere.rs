@@ -33,21 +33,29 @@ fn memory_mib() -> Option<f64> {
     Some(core::arch::wasm32::memory_size(0) as f64 * 64.0 / 1024.0)
 }
 
-#[cfg(not(target_arch = "wasm32"))]
-fn main() {
-    let wanted: Vec<String> =
-        std::env::args().skip(1).filter(|arg| !arg.starts_with('-')).collect();
+/// Does the work that has one of these words in its name; all of it without any.
+fn measure(arguments: impl Iterator<Item = String>, print: fn(&str)) {
+    let wanted: Vec<String> = arguments.filter(|word| !word.starts_with('-')).collect();
     for (name, work) in work::ALL {
         if wanted.is_empty() || wanted.iter().any(|word| name.contains(word.as_str())) {
-            println!("{name}: {}", work());
+            print(&format!("{name}: {}", work()));
         }
     }
 }
 
+#[cfg(not(target_arch = "wasm32"))]
+fn main() {
+    measure(std::env::args().skip(1), |line| println!("{line}"));
+}
+
 #[cfg(target_arch = "wasm32")]
 fn main() {
-    node::begin();
-    for (name, work) in work::ALL {
-        node::print(&format!("{name}: {}", work()));
+    #[wasm_bindgen::prelude::wasm_bindgen]
+    extern "C" {
+        #[wasm_bindgen(thread_local_v2, js_namespace = process, js_name = argv)]
+        static ARGV: js_sys::Array;
     }
+    node::begin();
+    let arguments = ARGV.with(js_sys::Array::to_vec);
+    measure(arguments.iter().skip(2).filter_map(|word| word.as_string()), node::print);
 }

@@ -18,5 +18,7 @@ pub(crate) fn run(arguments: Vec<OsString>) -> Result<()> {
     // CommonJS, whatever a package.json above it says.
     let script = folder.join("main.cjs");
     fs::rename(folder.join("main.js"), &script)?;
-    run::check(run::command("node", &[&script.to_string_lossy()]))
+    let mut node = run::command("node", &[&script.to_string_lossy()]);
+    node.args(&arguments[1..]);
+    run::check(node)
 }
