@@ -188,8 +188,12 @@ impl Lane {
     fn next_snapshot(&self, moment: &LanePoint) -> u64 {
         let here = moment.world.events_handled();
         let last = self.snapshots.last().map_or(0, |s| s.world.events_handled());
-        let spacing = self.spacing.max(moment.world.weight() / 8);
-        (last + spacing).max(here + 1)
+        (last + self.spacing_in(&moment.world)).max(here + 1)
+    }
+
+    /// After a snapshot a world copies whatever it changes: a large one has to go far to earn that.
+    fn spacing_in(&self, world: &World) -> u64 {
+        self.spacing.max(world.weight() / 8)
     }
 
     fn thin_out(&mut self, world: &World) {
@@ -202,6 +206,6 @@ impl Lane {
             nth += 1;
             nth % 2 == 1
         });
-        self.spacing *= 2;
+        self.spacing = 2 * self.spacing_in(world);
     }
 }
