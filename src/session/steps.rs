@@ -14,6 +14,7 @@ use crate::sim::{Action, What};
 use crate::story::{Story, StoryOutcome};
 use crate::words::quote::split;
 use crate::words::{Slot, Time};
+use std::collections::BTreeSet;
 
 /// The steps.
 #[derive(Clone, PartialEq, Eq, Debug)]
@@ -120,13 +121,12 @@ impl Steps {
 
 /// Whether all slots are served, and every master has a replica that has copied: what the steps promise.
 fn can_fail_over(run: &Run, service: &Service) -> bool {
+    let linked = run.world().nodes().filter(|(_, node)| node.replication().link_is_up());
+    let followed: BTreeSet<_> = linked
+        .filter_map(|(_, node)| Some(node.cluster().peer(node.cluster().me().master()?).id()))
+        .collect();
     let copied = |owner: ContainerIx| {
-        let id = run.world().node(owner).map(|node| node.cluster().myself());
-        run.world().nodes().any(|(_, node)| {
-            let cluster = node.cluster();
-            let master = cluster.me().master().map(|peer| cluster.peer(peer).id());
-            master.is_some() && master == id && node.replication().link_is_up()
-        })
+        run.world().node(owner).is_some_and(|node| followed.contains(&node.cluster().myself()))
     };
     service.spans.iter().all(|span| span.answer == SlotAnswer::Served)
         && service.owners().into_iter().all(copied)

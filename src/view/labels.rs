@@ -64,7 +64,7 @@ impl LabelLayout {
             && air.y + air.height <= self.size.1;
         inside
             && !self.things.iter().any(|thing| match thing {
-                Thing::Disc(at, radius) => area.distance(*at) < radius + AIR,
+                Thing::Disc(at, radius) => area.is_nearer(*at, radius + AIR),
                 Thing::Text(other) => air.meets(other),
             })
     }

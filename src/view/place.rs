@@ -200,10 +200,16 @@ impl Layout {
 
 /// By how much discs must be smaller for none to touch another.
 fn room(seats: &[Seat], own: &dyn Fn(usize) -> bool) -> f64 {
+    /// So much of the way between two middles their discs may take, however short it is.
+    const SHARE: f64 = 0.7;
+    let seats: Vec<Seat> = (0..seats.len()).filter(|at| own(*at)).map(|at| seats[at]).collect();
     let mut scale: f64 = 1.0;
-    for (place, seat) in seats.iter().enumerate().filter(|(place, _)| own(*place)) {
-        for (_, other) in seats[..place].iter().enumerate().filter(|(other, _)| own(*other)) {
-            let room = (seat.at.distance(other.at) - GAP).max(seat.at.distance(other.at) * 0.7);
+    for (place, seat) in seats.iter().enumerate() {
+        for other in &seats[..place] {
+            if (seat.radius + other.radius) * scale < (seat.at.x - other.at.x).abs() * SHARE {
+                continue;
+            }
+            let room = (seat.at.distance(other.at) - GAP).max(seat.at.distance(other.at) * SHARE);
             scale = scale.min(room / (seat.radius + other.radius));
         }
     }

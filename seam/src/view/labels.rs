@@ -34,6 +34,12 @@ impl Area {
     pub fn distance(&self, point: Point) -> f64 {
         self.nearest(point).distance(point)
     }
+    /// Whether its distance from `point` is less than `bound`. Of a thousand discs most are too far aside to measure.
+    #[inline]
+    pub fn is_nearer(&self, point: Point, bound: f64) -> bool {
+        let square = Area { x: point.x, y: point.y, width: 0.0, height: 0.0 }.grown(bound);
+        self.meets(&square) && self.distance(point) < bound
+    }
     /// The nearest of its points to `point`.
     pub fn nearest(&self, point: Point) -> Point {
         Point {
