@@ -45,6 +45,8 @@ pub struct Backstage {
     door: Option<Door>,
     /// The last view, how much was known then, and when that was on the session's wall.
     drawn: Option<(View, Heard, u64)>,
+    /// How long it took to make, in wall microseconds.
+    drawing_took: u64,
     /// For which state of the files, in which language, the rail was drawn.
     edited: Option<(u64, Lang)>,
     sent: Changes,
@@ -66,7 +68,7 @@ enum Behind {
     Act,
 }
 
-/// While time runs the view is made anew at least so often, in wall microseconds: offsets and ages
+/// While time runs a view that is soon made is made anew so often, in wall microseconds: offsets and ages
 /// change without a fact.
 const REFRESH_US: u64 = 150_000;
 /// Where nothing on the screen may move, it changes in steps this far apart, in wall microseconds.
@@ -77,6 +79,10 @@ const WORK_US: u64 = 80_000;
 const LIVELY_US: u64 = 500_000;
 /// The gossip of a small cluster has no more events in a frame.
 const FEW_EVENTS: u64 = 120;
+/// Among more servers there is always gossip on its way.
+const FEW_SERVERS: usize = 40;
+/// What nobody has asked for (a fresher view, a fresher farewell) gets one part in so many of the time.
+const SPARE: u64 = 25;
 /// The most memory that this may take, in bytes.
 const MOST_MEMORY: u64 = 1 << 30;
 /// Nobody notices a farewell that is written in this time, in wall microseconds.
@@ -90,6 +96,7 @@ impl Backstage {
             gauges,
             door: None,
             drawn: None,
+            drawing_took: 0,
             edited: None,
             sent: Changes::default(),
             lively: 0,
@@ -167,7 +174,8 @@ impl Backstage {
         let Session { playback, past, page, .. } = &self.session;
         // A table of two hundred rows takes as long to draw as some of them take to play.
         let grades = self.session.desk.is_busy();
-        let every = if page.still || grades { STEP_US } else { REFRESH_US };
+        let least = if page.still || grades { STEP_US } else { REFRESH_US };
+        let every = (SPARE * self.drawing_took).clamp(least, STEP_US);
         let stale = |(_, heard, at): &(View, Heard, u64)| {
             let goes_on = self.cadence() != Cadence::Rests;
             *heard != self.heard() || (goes_on && at + every <= playback.wall)
@@ -187,7 +195,9 @@ impl Backstage {
         self.session.update(Msg::Frame { elapsed });
         let (now, events) = read(&self.session);
         let plain = (elapsed / 4..=elapsed * 2).contains(&now.saturating_sub(then));
-        if !plain || FEW_EVENTS < events.saturating_sub(handled) {
+        let is_crowd =
+            self.session.run.as_ref().is_some_and(|run| FEW_SERVERS < run.servers().len());
+        if !plain || is_crowd || FEW_EVENTS < events.saturating_sub(handled) {
             self.lively = self.session.playback.wall + LIVELY_US;
         }
     }
@@ -233,10 +243,11 @@ impl Backstage {
     }
 
     fn draw(&mut self) -> Changes {
-        let session = &self.session;
+        let (session, began) = (&self.session, (self.gauges.wall)());
         let view = view::of(session);
         let mut changes = parts_of(&view);
         changes.reel = Packed::of(&None);
+        self.drawing_took = (self.gauges.wall)().saturating_sub(began);
         let edited = (session.bench.revision(), session.page.lang);
         if self.edited.replace(edited) != Some(edited) {
             changes.rail = Packed::of(&rail::draw(session));
@@ -288,7 +299,7 @@ impl Backstage {
         let took = (self.gauges.wall)().saturating_sub(began);
         let soonest = began + if took < QUICK_US { 0 } else { 10 * took };
         self.behind = Behind::Nothing;
-        self.farewell = (soonest, soonest + pack(&wishes).len() as u64);
+        self.farewell = (soonest, soonest + (SPARE * took).max(pack(&wishes).len() as u64));
         Some(Farewell(wishes))
     }
 }

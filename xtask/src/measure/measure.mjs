@@ -106,7 +106,8 @@ async function thousand(line) {
   await page.click('.transport .play');
   await page.waitForTimeout(3000);
   const read = () => page.evaluate(() => [parseFloat(document.querySelector('.clock b').textContent), performance.now() / 1000]);
-  const [before, [drawn], after] = [await read(), await frames(page), await read()];
+  // Nodes that began together ping in waves, one for each half of the node timeout: four of them are timed.
+  const [before, [drawn], , after] = [await read(), await frames(page), await page.waitForTimeout(26_000), await read()];
   await page.close();
   return { ready, pace: (after[0] - before[0]) / (after[1] - before[1]), drawn };
 }
