@@ -67,12 +67,12 @@ impl Extended {
             None => (1, number.strip_prefix('+').unwrap_or(number)),
         };
         let (whole, places) = digits.split_once('.').unwrap_or((digits, ""));
-        let places = &places[..places.len().min(18)];
-        let all = format!("{whole}{places}");
-        if all.is_empty() || !all.bytes().all(|c| c.is_ascii_digit()) {
+        if !whole.bytes().chain(places.bytes()).all(|c| c.is_ascii_digit()) {
             return None;
         }
-        let value = Extended::ratio(all.parse().ok()?, places.len() as i32 - power)?;
+        let places = &places[..places.len().min(18)];
+        let all = format!("{whole}{places}").parse().ok()?;
+        let value = Extended::ratio(all, (places.len() as i32).checked_sub(power)?)?;
         Some(Extended { mantissa: sign * value.mantissa, ..value })
     }
 

@@ -56,6 +56,7 @@ impl Summary {
             those.arrange(Ord::cmp);
             those
         };
+        let failed = nodes.iter().filter(|node| node.flags.has(Flags::FAIL));
         Some(Summary {
             alone: named(&|node| !copied.is_empty() && is_alone(node)),
             source: best.source,
@@ -69,11 +70,8 @@ impl Summary {
                 })
                 .map(|open| open.slot)
                 .gather(),
-            lost: nodes
-                .iter()
-                .filter(|node| node.flags.has(Flags::FAIL))
-                .map(|node| node.slots.len())
-                .sum(),
+            // A text may give the same slots to several.
+            lost: SlotSet::of_ranges(failed.flat_map(|node| node.slots.ranges()).collect()).len(),
             free: Slot::COUNT - SlotSet::of_ranges(taken).len(),
         })
     }

@@ -1,33 +1,97 @@
 //! Patterns of the shell: `*`, `?`, `[a-z]`; a backslash makes a letter mean itself.
 
-use super::budget::LONGEST;
+use super::budget::{LONGEST, MOST};
+use std::cell::Cell;
 
-/// Whether a whole text matches.
-pub(super) fn matches(pattern: &str, text: &str) -> bool {
-    let pattern: Vec<char> = pattern.chars().collect();
-    let text: Vec<char> = text.chars().collect();
-    whole(&pattern, &text)
+/// So many looks at a letter cost a script one step.
+const LOOKS_A_STEP: usize = 512;
+
+/// A pattern, and how much it has looked at. Matching takes up to the product of both lengths, and replacing matches
+/// every part of a text: once that is more than a script could pay for, nothing matches, and its bill ends the script.
+pub(super) struct Glob {
+    signs: Vec<char>,
+    looks: Cell<usize>,
 }
 
-/// With one way back, to the last star: time is bounded by the product of the lengths.
-fn whole(pattern: &[char], text: &[char]) -> bool {
-    let (mut p, mut t) = (0, 0);
-    let mut star = None;
-    while t < text.len() {
-        if pattern.get(p) == Some(&'*') {
-            star = Some((p + 1, t));
-            p += 1;
-        } else if let Some(len) = one(&pattern[p..], text[t]) {
-            p += len;
-            t += 1;
-        } else if let Some((after, from)) = star {
-            star = Some((after, from + 1));
-            (p, t) = (after, from + 1);
-        } else {
-            return false;
+impl Glob {
+    pub(super) fn new(pattern: &str) -> Glob {
+        Glob { signs: pattern.chars().collect(), looks: Cell::new(0) }
+    }
+    /// The steps that its work so far costs.
+    pub(super) fn bill(&self) -> usize {
+        self.looks.get() / LOOKS_A_STEP
+    }
+    /// Counts looks; whether they can be paid for.
+    fn look(&self, looks: usize) -> bool {
+        self.looks.set(self.looks.get().saturating_add(looks));
+        self.bill() < MOST as usize
+    }
+
+    /// Whether a whole text matches. There is one way back, to the last star.
+    pub(super) fn matches(&self, text: &str) -> bool {
+        let (mut signs, mut rest) = (&self.signs[..], text.chars());
+        let mut star = None;
+        while let Some(letter) = rest.clone().next() {
+            // A set may be read to the pattern's end.
+            if !self.look(if signs.first() == Some(&'[') { signs.len() } else { 1 }) {
+                return false;
+            }
+            if let ['*', after @ ..] = signs {
+                (signs, star) = (after, Some((after, rest.clone())));
+            } else if let Some(len) = one(signs, letter) {
+                signs = &signs[len..];
+                rest.next();
+            } else if let Some((after, from)) = &mut star {
+                from.next();
+                (signs, rest) = (after, from.clone());
+            } else {
+                return false;
+            }
+        }
+        let stars = signs.iter().take_while(|sign| **sign == '*').count();
+        self.look(stars) && stars == signs.len()
+    }
+
+    /// What is left of `text` when the part that matches is cut off its beginning or its end.
+    pub(super) fn cut<'a>(&self, text: &'a str, back: bool, long: bool) -> &'a str {
+        let mut places: Vec<usize> =
+            text.char_indices().map(|(at, _)| at).chain([text.len()]).collect();
+        // The shortest part to cut comes first, or the longest.
+        if back != long {
+            places.reverse();
+        }
+        let fits = |at: &&usize| self.matches(if back { &text[**at..] } else { &text[..**at] });
+        match places.iter().find(fits) {
+            Some(&at) if back => &text[..at],
+            Some(&at) => &text[at..],
+            None => text,
         }
     }
-    pattern[p..].iter().all(|sign| *sign == '*')
+
+    /// `text` with the first part that matches replaced, or with all.
+    pub(super) fn replace(&self, text: &str, to: &str, all: bool) -> String {
+        let mut out = String::new();
+        let mut at = 0;
+        let ends: Vec<usize> = text.char_indices().map(|(at, _)| at).chain([text.len()]).collect();
+        while at < text.len() && self.look(ends.len() / 8) {
+            let longest = ends.iter().rev().find(|&&end| at < end && self.matches(&text[at..end]));
+            match longest {
+                Some(&end) => {
+                    out += to;
+                    at = end;
+                    if !all || LONGEST < out.len() {
+                        break;
+                    }
+                }
+                None => {
+                    let letter = text[at..].chars().next().unwrap_or_default();
+                    out.push(letter);
+                    at += letter.len_utf8();
+                }
+            }
+        }
+        out + text.get(at..).unwrap_or_default()
+    }
 }
 
 /// How much of the pattern stands for this letter, if its beginning does.
@@ -97,45 +161,4 @@ pub(super) fn literal(text: &str, into: &mut String) {
         }
         into.push(letter);
     }
-}
-
-/// What is left of `text` when the part that matches is cut off its beginning or its end.
-pub(super) fn cut<'a>(text: &'a str, pattern: &str, back: bool, long: bool) -> &'a str {
-    let mut places: Vec<usize> =
-        text.char_indices().map(|(at, _)| at).chain([text.len()]).collect();
-    // The shortest part to cut comes first, or the longest.
-    if back != long {
-        places.reverse();
-    }
-    let fits = |at: &&usize| matches(pattern, if back { &text[**at..] } else { &text[..**at] });
-    match places.iter().find(fits) {
-        Some(&at) if back => &text[..at],
-        Some(&at) => &text[at..],
-        None => text,
-    }
-}
-
-/// `text` with the first part that matches replaced, or with all.
-pub(super) fn replace(text: &str, pattern: &str, to: &str, all: bool) -> String {
-    let mut out = String::new();
-    let mut at = 0;
-    let ends: Vec<usize> = text.char_indices().map(|(at, _)| at).chain([text.len()]).collect();
-    while at < text.len() {
-        let longest = ends.iter().rev().find(|&&end| at < end && matches(pattern, &text[at..end]));
-        match longest {
-            Some(&end) => {
-                out += to;
-                at = end;
-                if !all || LONGEST < out.len() {
-                    break;
-                }
-            }
-            None => {
-                let letter = text[at..].chars().next().unwrap_or_default();
-                out.push(letter);
-                at += letter.len_utf8();
-            }
-        }
-    }
-    out + text.get(at..).unwrap_or_default()
 }

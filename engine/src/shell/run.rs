@@ -6,13 +6,14 @@
 mod expand;
 
 use super::budget::{MOST, MOST_OPEN};
+use super::number;
+use super::pattern::Glob;
 use super::state::{ShellState, Target, Variable};
 use super::syntax::{
     AndOrList, Assign, AssignedValue, CommandKind, CommandList, Connector, Pipeline, Redirect,
     RedirectKind, ShellCommand,
 };
 use super::tape::{ShellFlow, ShellStop, ShellTape, Syscall, SyscallResult};
-use super::{number, pattern};
 use crate::shapes::start::Start;
 use std::sync::Arc;
 
@@ -40,6 +41,16 @@ impl Shell<'_> {
     pub(super) fn spend(&mut self, steps: usize) -> ShellFlow<()> {
         self.state.steps += steps as u64;
         if self.state.steps < MOST { Ok(()) } else { Err(ShellStop::Spent) }
+    }
+    /// Works with a pattern, and pays for it.
+    pub(super) fn matching<T>(
+        &mut self,
+        pattern: &str,
+        work: impl FnOnce(&mut Self, &Glob) -> ShellFlow<T>,
+    ) -> ShellFlow<T> {
+        let glob = Glob::new(pattern);
+        let done = work(self, &glob)?;
+        self.spend(glob.bill()).map(|()| done)
     }
     /// Does something that may come to itself again.
     pub(super) fn deeper<T>(
@@ -321,7 +332,8 @@ impl Shell<'_> {
                 self.state.status = 0;
                 for (patterns, body) in arms {
                     for wanted in patterns {
-                        if pattern::matches(&self.pattern(wanted)?, &text) {
+                        let wanted = self.pattern(wanted)?;
+                        if self.matching(&wanted, |_, glob| Ok(glob.matches(&text)))? {
                             return self.list(body);
                         }
                     }

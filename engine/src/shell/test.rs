@@ -1,10 +1,10 @@
 //! `test`, `[ ... ]` and `[[ ... ]]`.
 
+use super::number;
 use super::regex::Regex;
 use super::run::Shell;
 use super::syntax::Word;
 use super::tape::{ShellFlow, ShellStop};
-use super::{number, pattern};
 
 impl Shell<'_> {
     /// Whether an expression of `test` is true.
@@ -58,10 +58,12 @@ impl Shell<'_> {
 
     /// `matches`: the right side may be a pattern.
     fn two_words(&mut self, left: &str, sign: &str, right: &str, matches: bool) -> ShellFlow<bool> {
-        let same = || if matches { pattern::matches(right, left) } else { left == right };
         Ok(match sign {
-            "=" | "==" => same(),
-            "!=" => !same(),
+            "=" | "==" | "!=" if matches => {
+                self.matching(right, |_, glob| Ok(glob.matches(left)))? == (sign != "!=")
+            }
+            "=" | "==" => left == right,
+            "!=" => left != right,
             "<" => left < right,
             ">" => right < left,
             "=~" => match Regex::new(right, true, false) {

@@ -84,7 +84,7 @@ impl Shell<'_> {
                 self.spend(fields.iter().map(|field| field.text.len() / 64 + 1).sum())?;
                 for field in fields {
                     let found =
-                        if field.wild { self.files_like(&field.pattern) } else { Vec::new() };
+                        if field.wild { self.files_like(&field.pattern)? } else { Vec::new() };
                     if found.is_empty() { all.push(field.text) } else { all.extend(found) }
                 }
             }
@@ -277,12 +277,15 @@ impl Shell<'_> {
             }
             How::Cut { back, long, pattern } => {
                 let wanted = self.pattern(pattern)?;
-                let cut = |text: &str| pattern::cut(text, &wanted, *back, *long).to_owned();
-                self.each(values, cut)
+                self.matching(&wanted, |shell, glob| {
+                    shell.each(values, |text| glob.cut(text, *back, *long).to_owned())
+                })
             }
             How::Replace { all, from, to } => {
                 let (from, to) = (self.pattern(from)?, self.one(to)?);
-                self.each(values, |text| pattern::replace(text, &from, &to, *all))
+                self.matching(&from, |shell, glob| {
+                    shell.each(values, |text| glob.replace(text, &to, *all))
+                })
             }
             How::Case { upper, all } => self.each(values, |text| {
                 let turned =
@@ -364,13 +367,14 @@ impl Shell<'_> {
     }
 
     /// The files and folders whose path matches, in their order.
-    fn files_like(&self, wanted: &str) -> Vec<String> {
+    fn files_like(&mut self, wanted: &str) -> ShellFlow<Vec<String>> {
         let whole = if wanted.starts_with('/') {
             wanted.to_owned()
         } else {
             format!("{}/{wanted}", self.state.folder.trim_end_matches('/'))
         };
         let whole = whole.replace("/./", "/");
+        let glob = pattern::Glob::new(&whole);
         let levels = whole.matches('/').count();
         let paths = self.state.files.keys().chain(self.state.folders.iter());
         let mut found: Vec<String> = paths
@@ -378,7 +382,7 @@ impl Shell<'_> {
                 let (end, _) = path.match_indices('/').nth(levels).unwrap_or((path.len(), ""));
                 Some(path[..end].to_owned()).filter(|path| path.matches('/').count() == levels)
             })
-            .filter(|path| pattern::matches(&whole, path))
+            .filter(|path| glob.matches(path))
             .filter(|path| !path.rsplit('/').next().is_some_and(|name| name.starts_with('.')))
             .collect();
         found.arrange(Ord::cmp);
@@ -389,7 +393,7 @@ impl Shell<'_> {
                 *path = path.strip_prefix(&inside).unwrap_or(path).to_owned();
             }
         }
-        found
+        self.spend(glob.bill()).map(|()| found)
     }
 }
 
