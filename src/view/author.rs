@@ -7,6 +7,8 @@ use crate::session::Session;
 use crate::session::class::author::{DraftCheck, ExerciseDraft, Stand};
 use crate::session::page::Dialog;
 use crate::session::run::Run;
+use crate::teach::{Predicate, TABLE};
+use crate::words::order::Arrange;
 
 /// The exercise, while somebody makes it.
 pub fn draw(session: &Session) -> Option<AuthorView> {
@@ -21,7 +23,9 @@ pub fn draw(session: &Session) -> Option<AuthorView> {
     let kept = draft.checks.iter().zip(&stands).filter(|(check, _)| check.stays);
     let kept = kept.clone().all(|(_, stand)| matches!(stand, Stand::Known(true, _)));
     let solved = known(|stand| matches!(stand, Stand::Known(_, Some(true))));
+    let is_unread = stands.iter().any(|stand| matches!(stand, Stand::Wrong(_)));
     let begins = match (goals.count(), open, kept) {
+        _ if is_unread => "author-unread",
         (0, ..) => "author-no-goal",
         (_, false, _) => "author-true-already",
         (_, _, false) => "author-broken-already",
@@ -34,7 +38,11 @@ pub fn draw(session: &Session) -> Option<AuthorView> {
     };
     let ends_well = open && ends == "author-own-run";
     let says = |stand: &Stand| match stand {
-        Stand::Wrong(flaw) => flaw.why.clone() + &near(lang, flaw.near.as_deref()),
+        Stand::Wrong(flaw) => {
+            let why = flaw.why.clone() + &near(lang, flaw.near.as_deref());
+            let all: Vec<String> = TABLE.iter().map(Predicate::usage).collect();
+            text(lang, "author-wrong", &[("why", why.into()), ("all", all.join(", ").into())])
+        }
         Stand::Known(true, _) => word(lang, "author-true-now"),
         Stand::Known(false, _) => word(lang, "author-false-now"),
     };
@@ -65,6 +73,7 @@ fn offers(session: &Session, draft: &ExerciseDraft) -> Vec<DraftCheck> {
     for name in names(run, session) {
         let args = [("who", Arg::from(name.as_str()))];
         let mut one = |id: &str, ask: String| all.push(check(lang, id, &ask, &args));
+        one("author-is-back", format!("role(\"{name}\") != gone"));
         one("author-is-master", format!("role(\"{name}\") == master"));
         one("author-is-replica", format!("role(\"{name}\") == replica"));
         one("author-has-replica", format!("replicas(\"{name}\") > 0"));
@@ -79,6 +88,8 @@ fn offers(session: &Session, draft: &ExerciseDraft) -> Vec<DraftCheck> {
     let is_new = |own: &DraftCheck| draft.checks.iter().all(|known| known.ask != own.ask);
     let is_false =
         |own: &DraftCheck| matches!(session.stand(draft, &own.ask), Stand::Known(false, _));
+    // What went wrong is what most exercises are about.
+    all.arrange_by(|own| !own.ask.ends_with("gone"));
     all.into_iter().filter(is_false).chain(rules).filter(is_new).collect()
 }
 

@@ -167,3 +167,19 @@ fn what_a_teacher_takes_off_the_desk_can_be_brought_back() {
         assert_eq!(reload(&mut browser, session).desk.marks.solved(), 1, "{away:?}");
     }
 }
+
+#[test]
+fn an_author_is_offered_the_dead_server_first_and_told_what_can_be_asked() {
+    let mut browser = Browser::new();
+    let mut session = browser.load();
+    let second = session.run.as_ref().expect("it runs").servers()[1];
+    browser.send(&mut session, Msg::Act(slotlab::sim::Action::KillProcess(second)));
+    let check = DraftCheck { ask: "alive(\"7002\")".into(), ..DraftCheck::default() };
+    for draw in [Draw::Open, Draw::Add(check)] {
+        browser.send(&mut session, Msg::Author(draw));
+    }
+    let author = view::of(&session).author.expect("it is open");
+    assert_eq!(author.offers[0].says, "7002 runs again");
+    assert_eq!(author.lights[0], (false, "A check cannot be read yet: see below it.".into()));
+    assert!(author.checks[0].1.contains("role(\"name\")"), "{}", author.checks[0].1);
+}

@@ -104,6 +104,11 @@ author-anew = Move the start to now
 author-true-now = true at the beginning
 author-false-now = false at the beginning
 author-near = . Did you mean { $word }?
+author-unread = A check cannot be read yet: see below it.
+author-wrong =
+    Cannot be read: { $why }
+    A check compares these, and joins them with and, or, not: { $all }
+author-is-back = { $who } runs again
 author-no-goal = Nothing must become true yet: choose a check.
 author-true-already = True at the beginning: there is nothing to do.
 author-broken-already = Something that must stay true is false at the beginning.

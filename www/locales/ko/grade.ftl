@@ -43,7 +43,7 @@ hand-in-code = 코드 복사
 
 desk-title = 수업에 활용하기
 desk-open = 선생님용 도구
-desk-hand-out = 나눠 주기
+desk-hand-out = 과제 배포
 desk-exercise = 과제 선택
 present-begin = 수업에서 함께 진행하기
 present-says = 빔프로젝터로 보기 좋게 글자가 커집니다. 결과와 답은 보여 주기 전까지 숨겨 둡니다. 프레젠터의 다음·이전 버튼(PgDn, PgUp)으로 넘길 수 있습니다.
@@ -101,8 +101,13 @@ author-anew = 시작 시점을 지금으로 바꾸기
 author-true-now = 시작할 때 이미 참
 author-false-now = 시작할 때 거짓
 author-near = . 혹시 { $word }인가요?
+author-unread = 아직 해석할 수 없는 조건이 있습니다. 조건 아래의 설명을 확인하세요.
+author-wrong =
+    해석할 수 없습니다: { $why }
+    다음 값을 비교하고 and, or, not으로 연결할 수 있습니다: { $all }
+author-is-back = { JOSA($who, "이", "가") } 다시 실행 중이다
 author-no-goal = 아직 목표가 없습니다. 조건을 고르세요.
-author-true-already = 시작할 때 이미 참이라 할 일이 없습니다.
+author-true-already = 시작부터 조건이 충족되어 있어 풀 것이 없습니다.
 author-broken-already = 지켜야 할 조건이 시작할 때부터 어긋나 있습니다.
 author-false-good = 좋습니다. 시작 시점에는 아직 달성되지 않은 목표입니다.
 author-own-run = 직접 실행해서 풀 수 있음을 확인했습니다.
