@@ -34,7 +34,7 @@ test('who pastes an error is led to its lesson, guesses by keyboard, and sees wh
   await page.locator('.moments button').first().click();
   const next = page.getByRole('button', name('Next: Bring every slot back'));
   check(await next.count() === 0, 'no question is passed unseen');
-  await page.getByRole('button', name('One more question')).click();
+  await page.getByRole('button', name('Answer one more question')).click();
   await page.locator('.why').getByRole('radio').last().check();
   await page.locator('#why-says').waitFor(minute);
   await next.click();

@@ -120,18 +120,13 @@ fn body(
             <CountedView question={question.clone()} choices={choices.clone()} {counts} {other} moments={moments.clone()}
                 cause={cause.clone()} {lang} {on_msg} />
         },
-        TaskView::Work { goals, rules, hints, solved } => html! {
+        TaskView::Work { solved: true, .. } => html! {
+            <p class="solved" id="checks" tabindex="-1"><IconView icon={Icon::Check} />{ say("lesson-solved") }</p>
+        },
+        TaskView::Work { goals, rules, hints, .. } => html! {
             <>
-                <div class="checks" id="checks" tabindex="-1">
-                    if *solved { <p class="solved"><IconView icon={Icon::Check} />{ say("lesson-solved") }</p> }
-                    <h3>{ say("lesson-must") }</h3>
-                    <ul>{ for goals.iter().map(|one| check(one, true)) }</ul>
-                    if !rules.is_empty() {
-                        <h3>{ say("lesson-stay") }</h3>
-                        <ul>{ for rules.iter().map(|one| check(one, false)) }</ul>
-                    }
-                </div>
-                if !*solved && !hints.is_empty() {
+                { checks(goals, rules, Some("checks"), lang) }
+                if !hints.is_empty() {
                     <ol class="hints" id="hints">{ for hints.iter().zip(1..).map(|(one, nth)| hint(one, nth, hints.get(nth), lang, on_msg)) }</ol>
                     <p class="note">{ say("lesson-hints-says") }</p>
                 }
@@ -140,8 +135,24 @@ fn body(
     }
 }
 
-/// How what happened came about: below the reason, which is what one is after.
+fn checks(goals: &[CheckView], rules: &[CheckView], id: Option<&'static str>, lang: Lang) -> Html {
+    html! {
+        <div class="checks" {id} tabindex={id.map(|_| "-1")}>
+            <h3>{ word(lang, "lesson-must") }</h3>
+            <ul>{ for goals.iter().map(|one| check(one, true)) }</ul>
+            if !rules.is_empty() {
+                <h3>{ word(lang, "lesson-stay") }</h3>
+                <ul>{ for rules.iter().map(|one| check(one, false)) }</ul>
+            }
+        </div>
+    }
+}
+
+/// How what happened came about, or what was reached: below the reason, which is what one is after.
 fn how(body: &TaskView, lang: Lang, on_msg: &Callback<Msg>) -> Html {
+    if let TaskView::Work { goals, rules, solved: true, .. } = body {
+        return checks(goals, rules, None, lang);
+    }
     let TaskView::Seen { moments, .. } = body else { return html! {} };
     if moments.is_empty() {
         return html! {};

@@ -41,7 +41,14 @@ impl Prose<'_> {
         PieceView::Why {
             question: self.rich(&why.question),
             choices: choices.map(|(nth, text)| (self.rich(text), answer == Some(nth))).collect(),
-            says: answer.map(|answer| (answer == why.right, self.rich(&why.says))),
+            says: answer.map(|answer| match why.choices.get(why.right) {
+                Some(right) if answer != why.right => {
+                    let args = [("answer", right.trim_end_matches('.').into())];
+                    let right = crate::say::text(self.session.page.lang, "lesson-right", &args);
+                    (false, self.rich(&format!("{right} {}", why.says)))
+                }
+                _ => (true, self.rich(&why.says)),
+            }),
         }
     }
 

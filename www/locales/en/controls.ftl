@@ -37,7 +37,7 @@ node-is = { $role ->
     [cut-off] {" · cut off, this is its own view"}
    *[off] {" · down"}
 }
-deeds-more = More ways to fail and to repair
+deeds-more = Failover, and more ways to fail
 deeds-back = Back
 deeds-details = Details
 deed-kill = Kill

@@ -1,6 +1,6 @@
 # A lab in an article, and pictures of it.
 
-article-where = 글을 쓰는 곳
+article-where = 게시할 플랫폼
 article-html = 글의 HTML에 이 한 줄을 붙여 넣으세요.
 article-markdown = 본문에 붙여 넣으세요. 일반 iframe이므로 스크립트를 쓸 수 없는 곳에서도 동작합니다.
 article-notion = /임베드(/embed)를 입력하고 이 주소를 붙여 넣으세요.
@@ -46,7 +46,7 @@ embed-steps = 3단계 안내
 embed-task = 과제
 embed-task-like = 독자가 해 볼 일 (선택)
 picture-title = 그림으로 저장
-picture-says = 애니메이션은 마지막 장애를 단계별로 보여 줍니다. GIF는 어디서나 쓸 수 있고, SVG는 더 작고 선명합니다.
+picture-says = 애니메이션은 마지막 장애나 역할 교체를 단계별로 보여 줍니다. GIF는 어디서나 쓸 수 있고, SVG는 더 작고 선명합니다.
 picture-no-failure = 이 순간까지는 장애가 없습니다. 노드를 강제 종료한 뒤에는 장애 과정을 애니메이션으로도 저장할 수 있습니다.
 picture-png = 이 순간 PNG
 picture-svg = 이 순간 SVG

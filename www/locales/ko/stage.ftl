@@ -45,7 +45,7 @@ hand-no-owner = 이 슬롯을 담당하는 노드가 응답하지 않아 옮길 
 
 master = 마스터
 master-says = 슬롯 { $first }–{ $last } 담당
-master-holds = 쓰기를 기다리게 함
+master-holds = 쓰기 일시 중지
 old-master = 교체됨
 old-master-says = 아직 그 사실을 모름
 master-read-only = 쓰기를 거부함

@@ -154,7 +154,7 @@ chapter-spare = { JOSA($all, "이", "가") } 사라졌습니다
     .says = { JOSA($of, "은", "는") } 레플리카여서 이어받을 것은 없지만, 복사본이 하나 줄었습니다.
     .line = 레플리카 { JOSA($of, "이", "가") } 사라져서 복사본이 하나 줄었습니다
 chapter-handover = { JOSA($who, "이", "가") } { $of }의 역할을 이어받으라는 요청을 받았습니다
-    .says = { JOSA($of, "은", "는") } 살아 있습니다. { JOSA($who, "이", "가") } 데이터를 모두 따라잡을 때까지 클라이언트를 잠시 기다리게 하므로 잃는 것이 없습니다.
+    .says = { JOSA($of, "은", "는") } 살아 있습니다. { JOSA($who, "이", "가") } 데이터를 모두 따라잡을 때까지 클라이언트를 잠시 기다리게 하므로 데이터가 유실되지 않습니다.
     .line = { JOSA($who, "이", "가") } 자기 마스터 { $of }의 역할을 이어받으라는 요청을 받았습니다
 chapter-forced = { JOSA($who, "이", "가") } { $of }의 역할을 이어받으라는 요청을 받았습니다
     .says = { $of }의 응답을 기다리지 않습니다. 아직 복제하지 못한 쓰기는 유실됩니다.
@@ -228,7 +228,7 @@ chapter-back-spare = { JOSA($who, "이", "가") } 돌아왔습니다
 
 ## 마스터가 후보에게 하는 말
 
-ballot-asked = 요청을 받는 중
+ballot-asked = 요청 전달 중
 ballot-says-yes = 찬성, 전달 중
 ballot-counted = 찬성
 ballot-refuses = 투표하지 않음: { $why }
