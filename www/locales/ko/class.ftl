@@ -3,7 +3,7 @@
 lesson-title = 학습
 lesson-door-says = 한 번에 한 가지씩 예측하고, 지켜보고, 직접 해 봅니다.
 lesson-back = 내 실습으로 돌아가기
-lesson-place = { $chapter } · 학습 { $of }개 중 { $nth }번 · 약 { $minutes }분
+lesson-place = { $chapter } · 학습 { $of }개 중 { $nth }번째 · 약 { $minutes }분
 lesson-parts = 이 학습의 단계
 lesson-question = 남은 질문에 답하기
 lesson-next = 다음: { $title }
