@@ -172,8 +172,10 @@ impl Node {
         self.clients_before_sleep(now, out);
         self.in_persistence(now, out, Persistence::before_sleep);
         self.replication_before_sleep(now, out);
-        for conn in self.clients.end_round(now) {
-            self.close_at_once(now, conn, out);
+        if self.clients.ends_round_with_work() {
+            for conn in self.clients.end_round(now) {
+                self.close_at_once(now, conn, out);
+            }
         }
         goes_on
     }
@@ -289,7 +291,9 @@ impl Node {
             self.migrations.cron(now, out);
         }
         self.clients_cron(now, out);
-        self.keyspace_cron(now, out);
+        if self.keyspace.first_deadline().is_some() {
+            self.keyspace_cron(now, out);
+        }
         self.persistence_cron(now, out);
         if new_second {
             self.replication_cron(now, out);

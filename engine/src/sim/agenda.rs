@@ -58,7 +58,9 @@ struct Due {
 impl Ord for Due {
     /// The earliest is the greatest: a heap gives the greatest first.
     fn cmp(&self, other: &Due) -> Ordering {
-        (other.at, other.seq).cmp(&(self.at, self.seq))
+        // One number is compared without a branch.
+        let key = |due: &Due| u128::from(due.at.0) << 64 | u128::from(due.seq);
+        key(other).cmp(&key(self))
     }
 }
 

@@ -60,7 +60,7 @@ use crate::node::cluster::LoadedConf;
 use crate::node::io::Outbox;
 use crate::node::persistence::Disk;
 use crate::shapes::spec::ContainerIx;
-use crate::shapes::{Cards, Fact, Spec};
+use crate::shapes::{Fact, Spec};
 use crate::words::{NodeId, Rng, Seed, Time};
 use agenda::{Agenda, Event};
 use client::PlacedClients;
@@ -91,8 +91,6 @@ pub struct World {
     kernels: Kernels,
     connections: Connections,
     clients: PlacedClients,
-    /// What the packets' numbers of cards mean; lent to each step.
-    cards: Cards,
     /// How many entries were noted.
     entries: u64,
     /// How many answers programs outside were given.
@@ -107,7 +105,7 @@ pub struct World {
     stirs: u64,
     /// How many rounds processes have ended: what one sends at the end of one is one `write` a socket.
     rounds: u64,
-    /// Empty between steps; kept for its memory.
+    /// Empty between rounds, but for what the packets' numbers of cards mean.
     outbox: Outbox,
 }
 
@@ -138,7 +136,6 @@ impl World {
             kernels: Kernels::default(),
             connections: Connections::default(),
             clients: PlacedClients::default(),
-            cards: Cards::default(),
             entries: 0,
             answers: 0,
             handled: 0,

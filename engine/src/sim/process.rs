@@ -12,7 +12,7 @@ use super::kernel::weight;
 use super::packet::Payload;
 use super::runtime::{Mode, RuntimeState, ServerProcess, Within};
 use super::transport::Dial;
-use crate::node::io::{ConnId, Effect, Input, Port};
+use crate::node::io::{ConnId, Effect, Input, Outbox, Port};
 use crate::shapes::action::Place;
 use crate::shapes::spec::{ContainerIx, Program, Server};
 use crate::shapes::stream::ClientData;
@@ -22,10 +22,18 @@ use std::net::{IpAddr, Ipv4Addr, SocketAddrV4};
 impl World {
     /// This process, if it is still there.
     pub(in crate::sim) fn process_mut(&mut self, pid: Pid) -> Option<&mut ServerProcess> {
+        self.with_outbox(pid).map(|(process, _)| process)
+    }
+    /// The same, and where it leaves what it wants.
+    #[inline]
+    pub(in crate::sim) fn with_outbox(
+        &mut self,
+        pid: Pid,
+    ) -> Option<(&mut ServerProcess, &mut Outbox)> {
         let runtime = self.containers.get_mut(usize::from(pid.ix.0))?;
         match &mut runtime.state {
             RuntimeState::Serving(process) if runtime.incarnation == pid.incarnation => {
-                Some(process)
+                Some((process, &mut self.outbox))
             }
             _ => None,
         }

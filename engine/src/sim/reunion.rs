@@ -140,18 +140,16 @@ impl World {
 
     fn take_links(&mut self, ix: ContainerIx, pairs: impl IntoIterator<Item = Pair>) {
         let (now, pid) = (self.clock(ix), self.pid(ix));
-        let mut cards = std::mem::take(&mut self.cards);
-        if let Some(process) = self.process_mut(pid) {
+        if let Some((process, outbox)) = self.with_outbox(pid) {
             let node = process.node_mut();
             for Pair { peer, out, inbound } in pairs {
                 if let Some(conn) = out {
-                    node.restore_link(now, &peer, conn, &mut cards);
+                    node.restore_link(now, &peer, conn, &mut outbox.cards);
                 }
                 if let Some((conn, ends)) = inbound {
                     node.restore_inbound(now, &peer, conn, ends);
                 }
             }
         }
-        self.cards = cards;
     }
 }

@@ -18,9 +18,10 @@ use super::ids::{EntryId, Pid};
 use super::inbox::Pending;
 use super::kernel::weight;
 use super::runtime::{Mode, Within};
-use crate::node::io::{Effect, Input, Outbox};
+use crate::node::io::{Effect, Input};
 use crate::shapes::spec::ContainerIx;
 use crate::words::{Millis, Time};
+use std::mem::take;
 
 /// The period of `serverCron` at hz 10.
 const CRON_PERIOD: Millis = Millis(100);
@@ -51,83 +52,82 @@ impl World {
 
     /// A round of a live process in which one thing is ready.
     pub(in crate::sim) fn step(&mut self, pid: Pid, input: Input, trace: &mut Trace<'_>) {
-        let mut out = self.lend_outbox();
-        let now = self.clock(pid.ix);
-        if let Some(process) = self.process_mut(pid) {
+        let now = self.begin_round(pid);
+        if let Some((process, out)) = self.with_outbox(pid) {
             let node = process.node_mut();
-            node.read(now, input, &mut out);
-            process.goes_on = node.before_sleep(now, &mut out);
+            node.read(now, input, out);
+            process.goes_on = node.before_sleep(now, out);
         }
-        self.carry_out(pid, out, trace);
+        self.carry_out(pid, trace);
     }
 
     /// A round in which several things are ready.
     fn read_all(&mut self, pid: Pid, ready: Vec<(Input, Option<Cause>)>, log: &mut dyn Log) {
-        let mut out = self.lend_outbox();
-        let (now, mut cause) = (self.clock(pid.ix), None);
+        let (now, mut trace) = (self.begin_round(pid), Trace::of(None, log));
         let mut effects = Vec::new();
-        for (input, why) in ready {
-            if let Some(process) = self.process_mut(pid) {
-                process.node_mut().read(now, input, &mut out);
+        for (input, cause) in ready {
+            if let Some((process, out)) = self.with_outbox(pid) {
+                process.node_mut().read(now, input, out);
             }
-            cause = why;
-            let because = self.note_facts(pid.ix, &mut out, &mut Trace::of(cause, log));
-            effects.extend(out.effects.drain(..).map(|effect| (effect, because)));
+            trace.cause = cause;
+            let because = self.note_facts(pid.ix, &mut trace);
+            effects.extend(self.outbox.effects.drain(..).map(|effect| (effect, because)));
         }
-        if let Some(process) = self.process_mut(pid) {
-            process.goes_on = process.node_mut().before_sleep(now, &mut out);
+        if let Some((process, out)) = self.with_outbox(pid) {
+            process.goes_on = process.node_mut().before_sleep(now, out);
         }
-        let because = self.note_facts(pid.ix, &mut out, &mut Trace::of(cause, log));
-        effects.extend(out.effects.drain(..).map(|effect| (effect, because)));
-        let syncs = self.take_back(out);
+        let because = self.note_facts(pid.ix, &mut trace);
+        effects.extend(self.outbox.effects.drain(..).map(|effect| (effect, because)));
+        let syncs = self.end_round();
         self.write(pid, effects.into_iter(), syncs, log);
     }
 
+    /// The process may name connections from now on; gives what its clock shows.
     #[inline]
-    fn lend_outbox(&mut self) -> Outbox {
-        let mut out = std::mem::take(&mut self.outbox);
-        out.next_connection = self.connections.next;
-        std::mem::swap(&mut out.cards, &mut self.cards);
-        out
+    fn begin_round(&mut self, pid: Pid) -> Time {
+        self.outbox.next_connection = self.connections.next;
+        self.clock(pid.ix)
     }
 
-    /// Takes back an empty outbox, and says how often the process waits for its disk.
+    /// The world names connections again; says how often the process waits for its disk.
     #[inline]
-    fn take_back(&mut self, mut out: Outbox) -> u32 {
-        self.connections.next = out.next_connection;
-        std::mem::swap(&mut out.cards, &mut self.cards);
-        let syncs = std::mem::take(&mut out.disk_syncs);
-        self.outbox = out;
-        syncs
+    fn end_round(&mut self) -> u32 {
+        self.connections.next = self.outbox.next_connection;
+        take(&mut self.outbox.disk_syncs)
     }
 
     /// Notes what became true and what was logged; what the process does because of that inherits the last of it.
-    fn note_facts(
-        &mut self,
-        ix: ContainerIx,
-        out: &mut Outbox,
-        trace: &mut Trace<'_>,
-    ) -> Option<EntryId> {
+    #[inline]
+    fn note_facts(&mut self, ix: ContainerIx, trace: &mut Trace<'_>) -> Option<EntryId> {
+        let out = &mut self.outbox;
+        let is_news = take(&mut out.stirred) || !(out.facts.is_empty() && out.log.lines.is_empty());
+        if is_news { self.note_news(ix, trace) } else { trace.because() }
+    }
+
+    #[inline(never)]
+    fn note_news(&mut self, ix: ContainerIx, trace: &mut Trace<'_>) -> Option<EntryId> {
         let mut because = trace.because();
-        if std::mem::take(&mut out.stirred) || !(out.facts.is_empty() && out.log.lines.is_empty()) {
-            let pid = self.pid(ix);
-            self.look_at(pid);
-        }
-        for fact in out.facts.drain(..) {
+        self.look_at(self.pid(ix));
+        for fact in take(&mut self.outbox.facts) {
             because = Some(self.note(Who::Container(ix), What::Fact(fact), trace));
         }
-        for line in out.log.lines.drain(..) {
+        for line in take(&mut self.outbox.log.lines) {
             let line = self.dated(ix, line);
             self.note(Who::Container(ix), What::Logged(line), trace);
         }
         because
     }
 
-    /// Notes the facts of a round and does what it asks for.
-    pub(in crate::sim) fn carry_out(&mut self, pid: Pid, mut out: Outbox, trace: &mut Trace<'_>) {
-        let because = self.note_facts(pid.ix, &mut out, trace);
-        let mut effects = std::mem::take(&mut out.effects);
-        let syncs = self.take_back(out);
+    /// Notes the facts of a round and does what it asks for. Most rounds ask for nothing, or for one packet.
+    #[inline]
+    pub(in crate::sim) fn carry_out(&mut self, pid: Pid, trace: &mut Trace<'_>) {
+        let because = self.note_facts(pid.ix, trace);
+        let syncs = self.end_round();
+        if self.outbox.effects.len() <= 1 {
+            let only = self.outbox.effects.pop().map(|effect| (effect, because));
+            return self.write(pid, only.into_iter(), syncs, trace.log);
+        }
+        let mut effects = take(&mut self.outbox.effects);
         self.write(pid, effects.drain(..).map(|effect| (effect, because)), syncs, trace.log);
         self.outbox.effects = effects;
     }
@@ -141,7 +141,7 @@ impl World {
         syncs: u32,
         log: &mut dyn Log,
     ) {
-        let waits = self.wait_for_disk(pid, syncs);
+        let waits = syncs != 0 && self.wait_for_disk(pid, syncs);
         self.rounds += 1;
         while let Some((effect, because)) = if waits { None } else { effects.next() } {
             if let Effect::Sleep(span) = effect {
@@ -154,7 +154,7 @@ impl World {
         let Some(process) = self.process_mut(pid) else { return };
         if process.mode != Mode::Live {
             process.after_sleep.extend(effects);
-        } else if std::mem::take(&mut process.goes_on) {
+        } else if take(&mut process.goes_on) {
             self.read_all(pid, Vec::new(), log);
         }
     }
@@ -162,9 +162,6 @@ impl World {
     /// Whether the round has to wait until its files are on disk: nothing leaves before.
     /// In Redis: `fsync` in `clusterSaveConfig`, before the sockets are written.
     fn wait_for_disk(&mut self, pid: Pid, syncs: u32) -> bool {
-        if syncs == 0 {
-            return false;
-        }
         let disk = self.spec.disk_sync;
         let luck = &mut self.containers[usize::from(pid.ix.0)].luck;
         let spans: Vec<u64> = (0..syncs).filter_map(|_| disk.draw(luck)).collect();
@@ -212,12 +209,12 @@ impl World {
     pub(in crate::sim) fn run_again(&mut self, pid: Pid, timers_first: bool, log: &mut dyn Log) {
         let Some(process) = self.process_mut(pid) else { return };
         process.mode = Mode::Live;
-        let goes_on = std::mem::take(&mut process.goes_on);
-        let effects = std::mem::take(&mut process.after_sleep);
+        let goes_on = take(&mut process.goes_on);
+        let effects = take(&mut process.after_sleep);
         self.write(pid, effects.into_iter(), 0, log);
         if timers_first
             && let Some(process) = self.process_mut(pid)
-            && std::mem::take(&mut process.cron_overdue)
+            && take(&mut process.cron_overdue)
         {
             self.cron_due(pid, log);
         }
@@ -232,7 +229,7 @@ impl World {
         if process.mode != Mode::Live || idle {
             return;
         }
-        let cron = std::mem::take(&mut process.cron_overdue);
+        let cron = take(&mut process.cron_overdue);
         let mut ready = self.take_ready(pid);
         let count = ready.len() as u64;
         if cron {
@@ -248,7 +245,7 @@ impl World {
     /// What is ready in a process's sockets.
     fn take_ready(&mut self, pid: Pid) -> Vec<(Input, Option<Cause>)> {
         let Some(process) = self.process_mut(pid) else { return Vec::new() };
-        let mut inbox = std::mem::take(&mut process.inbox);
+        let mut inbox = take(&mut process.inbox);
         let ready = inbox.take_ready(|conn| self.connections.get(conn).map(|c| c.port));
         if let Some(process) = self.process_mut(pid) {
             process.inbox = inbox;

@@ -52,12 +52,11 @@ impl World {
         }
         let (disk, read) = self.open_disk(&server);
         let luck = Seed(self.runtime_mut(ix).luck.next_u64());
-        let mut out = std::mem::take(&mut self.outbox);
-        out.next_connection = self.connections.next;
-        std::mem::swap(&mut out.cards, &mut self.cards);
-        out.log.lines.extend(journal.lines);
         let clock = self.clock(ix);
-        let node = Node::boot_with(clock, &server, &disk, read, luck, &mut out);
+        let out = &mut self.outbox;
+        out.next_connection = self.connections.next;
+        out.log.lines.extend(journal.lines);
+        let node = Node::boot_with(clock, &server, &disk, read, luck, out);
         let starts_for =
             node.persistence().starts_until().map_or(0, |until| until.micros_since(clock));
         let starts_until = self.now.plus_micros(starts_for);
@@ -65,7 +64,7 @@ impl World {
         Arc::make_mut(&mut self.ids).insert(node.cluster().myself(), ix);
         self.take_claim_back(node.cluster().myself());
         self.runtime_mut(ix).state = RuntimeState::Serving(Box::new(ServerProcess::new(node)));
-        self.carry_out(pid, out, &mut Trace::of(None, log));
+        self.carry_out(pid, &mut Trace::of(None, log));
         self.plan_reunion(ix);
         self.agenda.add(starts_until.max(self.now + Millis(1)), Event::Cron(pid));
     }

@@ -41,6 +41,7 @@ impl Node {
     }
 
     /// Each `serverCron`: what takes time is looked at again, and snapshots that are due are made.
+    #[inline]
     pub(in crate::node) fn persistence_cron(&mut self, now: Time, out: &mut Outbox) {
         self.persistence.end_start(out);
         if self.replication.moves_a_dataset() {

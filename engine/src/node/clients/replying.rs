@@ -95,6 +95,7 @@ impl Clients {
         }
     }
 
+    #[inline]
     fn is_over_limit(&mut self, conn: ConnId, turn: &ClientTurn<'_>) -> bool {
         let of_type = self.type_of(conn, turn.beside);
 
@@ -177,6 +178,11 @@ impl Clients {
             client.output.give();
         }
         std::mem::take(&mut self.doomed)
+    }
+    /// Whether [`Clients::end_round`] would do anything: not in the rounds of the bus, which are nearly all.
+    #[inline]
+    pub(in crate::node) fn ends_round_with_work(&self) -> bool {
+        self.stats.has_unwritten() || !self.told.is_empty() || !self.doomed.is_empty()
     }
 
     /// The kernel did not take so many bytes, which are the end of `unsent`.

@@ -61,6 +61,9 @@ impl Stats {
     pub(in crate::node) fn writes(&mut self) {
         self.net_output += std::mem::take(&mut self.unwritten);
     }
+    pub(in crate::node) fn has_unwritten(&self) -> bool {
+        self.unwritten != 0
+    }
     /// A command looked up keys.
     pub(in crate::node) fn count_lookups(&mut self, lookups: Lookups) {
         self.keyspace_hits += lookups.hits;

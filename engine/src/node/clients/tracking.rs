@@ -204,6 +204,7 @@ impl Clients {
 
     /// Forgets some keys, at random, if there are more than there may be. In Redis:
     /// `trackingLimitUsedSlots`.
+    #[inline]
     pub(in crate::node) fn limit_kept(&mut self, most: u64, rng: &mut Rng) {
         const EFFORT: u64 = 100;
         if most == 0 || self.kept.readers.len() as u64 <= most {

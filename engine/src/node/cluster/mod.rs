@@ -169,9 +169,12 @@ impl Cluster {
     /// packet was sent: its socket is writable.
     ///
     /// In Redis: `clusterBeforeSleep`.
+    #[inline]
     pub(in crate::node) fn before_sleep(&mut self, turn: &mut BusTurn<'_>) -> bool {
-        for slot in std::mem::take(&mut self.slots.lost) {
-            turn.hand_over(Consequence::EndChannels(slot));
+        if !self.slots.lost.is_empty() {
+            for slot in std::mem::take(&mut self.slots.lost) {
+                turn.hand_over(Consequence::EndChannels(slot));
+            }
         }
         let todo = std::mem::take(&mut self.todo);
         if todo != Todo::NOTHING {
@@ -182,6 +185,7 @@ impl Cluster {
         wrote && self.todo != Todo::NOTHING
     }
 
+    #[inline(never)]
     fn do_before_sleep(&mut self, todo: Todo, turn: &mut BusTurn<'_>) {
         turn.out.stirred = true;
         if todo.manual_failover {

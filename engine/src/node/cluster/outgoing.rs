@@ -119,6 +119,9 @@ impl Outgoing {
     /// Frees what is wasted; gives the links whose buffers are over the limit all the same.
     fn trim(&mut self, now: Stamp, limit: u64) -> Vec<(ConnId, u64)> {
         self.ticked = now;
+        if self.buffers.is_empty() {
+            return Vec::new();
+        }
         self.buffers.values_mut().for_each(SendBuffer::trim);
         self.buffers.retain(|_, buffer| buffer.room() != Room::new(0));
         let over = |room: Room| limit != 0 && limit < room.allocated;

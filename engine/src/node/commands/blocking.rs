@@ -31,6 +31,7 @@ impl Node {
         self.process_waiting(now, conn, out);
     }
 
+    #[inline]
     pub(in crate::node) fn clients_cron(&mut self, now: Time, out: &mut Outbox) {
         for _ in 0..self.clients.due_for_cron(&self.config) {
             match self.in_clients(now, out, Clients::tend_next) {
@@ -40,28 +41,32 @@ impl Node {
             }
         }
         self.clients.limit_kept(self.config.tracking_table_max_keys, &mut self.rng);
-        if self.config.cluster_enabled {
+        if self.config.cluster_enabled
+            && self.clients.iter().any(|(_, client)| client.blocked.is_some())
+        {
             self.redirect_blocked(now, out);
         }
     }
 
     pub(in crate::node) fn clients_before_sleep(&mut self, now: Time, out: &mut Outbox) {
-        let paused = self.writes_are_paused(now);
-        let due = |blocked: &Blocked| match blocked {
-            Blocked::Keys { until, .. } | Blocked::Replicas { until, .. } => {
-                until.is_some_and(|until| until <= now)
-            }
-            Blocked::Paused { .. } => !paused,
-            Blocked::Migration => false,
-        };
-        // Nobody is, in most rounds.
         if self.clients.iter().any(|(_, client)| client.blocked.is_some()) {
+            let paused = self.writes_are_paused(now);
+            let due = |blocked: &Blocked| match blocked {
+                Blocked::Keys { until, .. } | Blocked::Replicas { until, .. } => {
+                    until.is_some_and(|until| until <= now)
+                }
+                Blocked::Paused { .. } => !paused,
+                Blocked::Migration => false,
+            };
+            // Nobody is, in most rounds.
             for conn in self.clients.blocked(due) {
                 self.end_of_wait(now, conn, out);
             }
             self.serve_waits(now, out);
         }
-        self.serve_ready_keys(now, out);
+        if !self.clients.ready.is_empty() {
+            self.serve_ready_keys(now, out);
+        }
         if self.clients.kept.may_have_news() {
             self.in_clients(now, out, |clients, turn| {
                 clients.tell_of_changes(turn);
