@@ -57,9 +57,9 @@ impl Expression {
     pub fn holds(&self, seen: &Seen<'_>) -> bool {
         self.value(seen) == Evaluated::Truth(true)
     }
-    /// The first word that is not what it shall be: what it is, and whether that is more time than may have
+    /// The first word that is not what it shall be: its name, what it is, and whether that is more time than may have
     /// passed, which no waiting wins back.
-    pub fn miss(&self, seen: &Seen<'_>) -> Option<(Evaluated, bool)> {
+    pub fn miss(&self, seen: &Seen<'_>) -> Option<(&'static str, Evaluated, bool)> {
         match self {
             Expression::Join(a, true, b) => if a.holds(seen) { b } else { a }.miss(seen),
             Expression::Compare(a, _, b) if !self.holds(seen) => {
@@ -67,7 +67,7 @@ impl Expression {
                 let value = a.value(seen);
                 let too_long =
                     word.past && word.gives == ExpressionType::Span && b.value(seen) < value;
-                Some((value, too_long))
+                Some((word.name, value, too_long))
             }
             _ => None,
         }

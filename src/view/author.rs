@@ -2,6 +2,7 @@
 
 pub use slotlab_seam::view::author::AuthorView;
 
+use super::clock::seconds;
 use crate::say::{Arg, Lang, text, word};
 use crate::session::Session;
 use crate::session::class::author::{DraftCheck, ExerciseDraft, Stand};
@@ -37,11 +38,13 @@ pub fn draw(session: &Session) -> Option<AuthorView> {
         (true, false) => "author-own-run",
     };
     let ends_well = open && ends == "author-own-run";
-    let says = |stand: &Stand| match stand {
+    let says = |check: &DraftCheck, stand: &Stand| match stand {
         Stand::Wrong(flaw) => {
             let why = flaw.why.clone() + &near(lang, flaw.near.as_deref());
             let all: Vec<String> = TABLE.iter().map(Predicate::usage).collect();
-            text(lang, "author-wrong", &[("why", why.into()), ("all", all.join(", ").into())])
+            let help = text(lang, "author-help", &[("all", all.join(", ").into())]);
+            let wrong = text(lang, "author-wrong", &[("why", why.into())]);
+            if check.ask.trim().is_empty() { help } else { format!("{wrong}\n{help}") }
         }
         Stand::Known(true, _) => word(lang, "author-true-now"),
         Stand::Known(false, _) => word(lang, "author-false-now"),
@@ -49,7 +52,13 @@ pub fn draw(session: &Session) -> Option<AuthorView> {
     Some(AuthorView {
         title: draft.title.clone(),
         task: draft.task.clone(),
-        checks: draft.checks.iter().cloned().zip(stands.iter().map(says)).collect(),
+        checks: draft
+            .checks
+            .iter()
+            .zip(&stands)
+            .map(|(own, stand)| (own.clone(), says(own, stand)))
+            .collect(),
+        begins: begin(lang, session, draft),
         offers: offers(session, draft),
         lights: vec![
             (begins == "author-false-good", word(lang, begins)),
@@ -57,6 +66,12 @@ pub fn draw(session: &Session) -> Option<AuthorView> {
         ],
         works: begins == "author-false-good" && draft.flaw().is_none(),
     })
+}
+
+/// Time may have run on between the failure that was meant and the press that made it an exercise.
+fn begin(lang: Lang, session: &Session, draft: &ExerciseDraft) -> String {
+    let Some(run) = &session.run else { return String::new() };
+    text(lang, "author-begins", &[("at", seconds(run.zero(), draft.begins_at()).into())])
 }
 
 fn near(lang: Lang, near: Option<&str>) -> String {

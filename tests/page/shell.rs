@@ -121,7 +121,7 @@ fn a_node_that_is_down_is_followed_by_a_way_on() {
     assert_eq!(said[1..], ["Could not connect to Redis at 127.0.0.1:7001: Connection refused"]);
     let choice = view::of(&session).console.entry.choice.expect("others answer");
     assert!(choice.why.starts_with("7001 has been down since "), "{}", choice.why);
-    assert_eq!(choice.label, "Go on with 7004", "it has the key now");
+    assert_eq!(choice.label, "Connect to 7004", "it has the key now");
     let before = shown(&session);
     session.update(Msg::Press(Press::Offer));
     assert_eq!(shown(&session), before, "nothing is asked again by itself");
@@ -146,7 +146,7 @@ fn the_way_on_leads_to_the_same_node_for_as_long_as_that_one_answers() {
     say(&mut session, "redis-cli -c -p 7002");
     session.update(Msg::Act(Action::KillProcess(servers[1])));
     let first = offered(&session);
-    assert_eq!(first, "Go on with 7003");
+    assert_eq!(first, "Connect to 7003");
     session.update(Msg::Act(Action::Start(servers[0])));
     for _ in 0..40 {
         pass(&mut session, 500);
@@ -184,7 +184,7 @@ fn who_waits_behind_a_cut_is_told_for_whom_and_goes_on_with_another_node() {
     assert_eq!((entry.busy, entry.empty.as_str()), (true, "Waiting for 7001. Ctrl-C ends it."));
     let choice = entry.choice.expect("7002 answers");
     assert!(choice.why.starts_with("7001 has been out of reach since "), "{}", choice.why);
-    assert_eq!(choice.label, "Go on with 7002");
+    assert_eq!(choice.label, "Connect to 7002");
     // Until somebody takes over, the same line would only lead back to 7001.
     session.update(Msg::Press(Press::Offer));
     assert_eq!(prompt(&session), "127.0.0.1:7002> ");

@@ -86,7 +86,7 @@ fn in_an_open_panel_the_connection_dies_as_it_does_in_a_terminal() {
     pass(&mut session, 30);
     let entry = view::of(&session).console.entry;
     assert_eq!(entry.prompt, "127.0.0.1:7001> ");
-    assert_eq!(entry.choice.expect("there is a way on").label, "Go on with 7004");
+    assert_eq!(entry.choice.expect("there is a way on").label, "Connect to 7004");
 }
 
 #[test]

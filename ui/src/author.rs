@@ -60,6 +60,7 @@ pub fn AuthorDialog(AuthorDialogProps { author, lang, on_msg }: &AuthorDialogPro
                     }) }</ul>
                 </section>
             </div>
+            <p class="sec">{ &author.begins }</p>
             <p class="row-of">
                 <button class="btn pri" disabled={!author.works} onclick={draw(on_msg, Draw::HandOut)}>{ say("desk-hand-out") }</button>
                 <button class="btn" disabled={!author.works} onclick={draw(on_msg, Draw::Save)}>{ say("share-save") }</button>

@@ -12,6 +12,8 @@ pub struct AuthorView {
     pub task: String,
     /// Its checks, and how each stands.
     pub checks: Vec<(DraftCheck, String)>,
+    /// At which moment it begins, in a sentence.
+    pub begins: String,
     /// What else can be checked here.
     pub offers: Vec<DraftCheck>,
     /// Whether it is false at its beginning, whether the author's own run makes it true, and what that means.

@@ -150,6 +150,10 @@ impl ExerciseDraft {
         let play = || Some(played(Recording::read(&self.link).ok()?)?.world().clone());
         self.world.get_or_init(play).as_ref()
     }
+    /// The moment of the author's run at which it begins.
+    pub fn begins_at(&self) -> crate::words::Time {
+        self.begin.at
+    }
     /// The file.
     pub fn text(&self) -> String {
         let line = |text: &str| text.split_whitespace().collect::<Vec<_>>().join(" ");

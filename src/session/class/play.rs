@@ -127,7 +127,7 @@ impl Session {
         let (lesson, at) = self.class.lesson()?;
         let Task::Exercise(exercise) = &lesson.parts.get(at.part)?.task else { return None };
         let mut checks = exercise.goals.iter().chain(&exercise.rules);
-        self.with_seen(|seen| checks.any(|(_, ask)| matches!(ask.miss(seen), Some((_, true)))))
+        self.with_seen(|seen| checks.any(|(_, ask)| matches!(ask.miss(seen), Some((.., true)))))
     }
 
     /// What is watched may be over, and what was to be brought about may be there.

@@ -79,15 +79,15 @@ impl Prose<'_> {
     }
     /// How far a check is from holding, where that is a number; else nothing.
     pub(super) fn miss(&self, ask: &Expression) -> String {
-        let (id, value) = match self.session.with_seen(|seen| ask.miss(seen)).flatten() {
-            Some((value, true)) => ("lesson-too-long", value),
-            Some((value @ (Evaluated::Span(1..) | Evaluated::Number(1..)), _)) => {
-                ("lesson-at-present", value)
+        let (id, name, value) = match self.session.with_seen(|seen| ask.miss(seen)).flatten() {
+            Some((name, value, true)) => ("lesson-too-long", name, value),
+            Some((name, value @ (Evaluated::Span(1..) | Evaluated::Number(1..)), _)) => {
+                ("lesson-at-present", name, value)
             }
             _ => return String::new(),
         };
         let lang = self.session.page.lang;
-        text(lang, id, &[("value", shown(lang, &value).into())])
+        text(lang, id, &[("name", name.into()), ("value", shown(lang, &value).into())])
     }
     fn value(&self, ask: &str) -> String {
         let Ok(ask) = Expression::read_value(ask, 0) else { return String::new() };
@@ -101,6 +101,12 @@ fn shown(lang: Lang, value: &Evaluated) -> String {
         Evaluated::Text(text) if text.is_empty() => word(lang, "lesson-nobody"),
         Evaluated::Text(text) => text.clone(),
         Evaluated::Number(number) => number.to_string(),
+        // A handover would take no time at all.
+        Evaluated::Span(micros @ 1..100_000) => text(
+            lang,
+            "story-milliseconds",
+            &[("n", format!("{:.1}", *micros as f64 / 1e3).into())],
+        ),
         Evaluated::Span(micros) => {
             let number = match micros % 1_000_000 {
                 0 => format!("{}", micros / 1_000_000),

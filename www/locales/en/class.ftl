@@ -30,7 +30,7 @@ lesson-reached = reached
 lesson-not-yet = not yet
 lesson-so-far = so far
 lesson-broken = broken
-lesson-at-present = Now: { $value }
+lesson-at-present = Now: { $name } = { $value }
 lesson-too-long = It has been { $value }, which is too long. “Do this part again” gives you another try.
 lesson-known = You have finished this lesson before, and that stays so.
 lesson-end-skipped = That is the end of this lesson. An exercise that you skipped is still open.

@@ -105,9 +105,9 @@ author-true-now = true at the beginning
 author-false-now = false at the beginning
 author-near = . Did you mean { $word }?
 author-unread = A check cannot be read yet: see below it.
-author-wrong =
-    Cannot be read: { $why }
-    A check compares these, and joins them with and, or, not: { $all }
+author-wrong = Cannot be read: { $why }
+author-help = Compare one of these with a number, a time or a "name", and join checks with and, or, not: { $all }
+author-begins = It begins at { $at } s of your run. A student's clock shows 0 there.
 author-is-back = { $who } runs again
 author-no-goal = Nothing must become true yet: choose a check.
 author-true-already = True at the beginning: there is nothing to do.
@@ -115,7 +115,7 @@ author-broken-already = Something that must stay true is false at the beginning.
 author-false-good = False at the beginning: good.
 author-own-run = Your own run makes it true.
 author-by-itself = It became true by itself: a student only has to wait.
-author-solve-it = Not shown yet that it can be done, nor that waiting is not enough: close this, let time run, solve it yourself, and come back.
+author-solve-it = Try it yourself: close this, wait a little to see that it does not solve itself, solve it, and come back.
 author-all-served = All slots are served
 author-no-open = No slot is on its way to another master
 author-is-master = { $who } is a master

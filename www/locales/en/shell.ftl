@@ -33,7 +33,7 @@ shell-is-frozen = { $node } has been frozen since { $at } s.
 shell-is-loading = { $node } is still reading its files.
 shell-is-out-of-reach = { $node } has been out of reach since { $at } s.
 shell-inside = Ask from inside
-shell-go-on = Go on with { $node }
+shell-go-on = Connect to { $node }
 
 shell-type = Type a command
 shell-type-now = A command goes back to now

@@ -102,9 +102,9 @@ author-true-now = 시작할 때 이미 참
 author-false-now = 시작할 때 거짓
 author-near = . 혹시 { $word }인가요?
 author-unread = 아직 해석할 수 없는 조건이 있습니다. 조건 아래의 설명을 확인하세요.
-author-wrong =
-    해석할 수 없습니다: { $why }
-    다음 값을 비교하고 and, or, not으로 연결할 수 있습니다: { $all }
+author-wrong = 해석할 수 없습니다: { $why }
+author-help = 다음 값을 숫자, 시간, "이름"과 비교하고 and, or, not으로 연결할 수 있습니다: { $all }
+author-begins = 과제는 지금 실행의 { $at }초 시점에서 시작합니다. 학생의 시계는 거기서 0초입니다.
 author-is-back = { JOSA($who, "이", "가") } 다시 실행 중이다
 author-no-goal = 아직 목표가 없습니다. 조건을 고르세요.
 author-true-already = 시작부터 조건이 충족되어 있어 풀 것이 없습니다.
