@@ -95,11 +95,13 @@ impl NetworkState {
     }
     /// How long until a packet gets through that is lost with chance `per_mille`, in microseconds.
     pub(in crate::sim) fn draw_losses(&mut self, per_mille: u16) -> u64 {
+        /// Later is as good as never, and a sum of such waits is still a time.
+        const YEAR_US: u64 = 365 * 86_400 * 1_000_000;
         let mut wait = 0;
         let mut timeout = FIRST_RETRANSMISSION_US;
         while self.rng.below(1000) < u64::from(per_mille.min(990)) {
-            wait += timeout;
-            timeout *= 2;
+            wait = (wait + timeout).min(YEAR_US);
+            timeout = (timeout * 2).min(YEAR_US);
         }
         wait
     }
