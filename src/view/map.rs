@@ -124,7 +124,8 @@ fn find<'a>(lang: Lang, lessons: &'a [Lesson], wanted: &str) -> Vec<&'a Lesson> 
         let all: Vec<&str> = own.into_iter().chain(symptoms).chain(parts).collect();
         let (all, prose) = (all.join(" ").to_lowercase(), prose(lesson).to_lowercase());
         let has = |text: &str| words.iter().filter(|word| text.contains(**word)).count();
-        whole + 10 * has(&all) + 3 * has(&prose)
+        let is_named = lesson.title.to_lowercase().contains(&wanted);
+        whole + 20 * usize::from(is_named) + 10 * has(&all) + 3 * has(&prose)
     };
     let mut found: Vec<(usize, &Lesson)> = lessons
         .iter()

@@ -268,6 +268,8 @@ fn who_pastes_an_error_is_led_to_its_lesson() {
         let found: Vec<&str> = map.found.iter().map(|card| card.id.as_str()).collect();
         assert!(found.contains(&lesson.id.as_str()), "{symptom}: {found:?}");
     }
+    browser.send(&mut session, Msg::Class(ClassMsg::Search("old master".into())));
+    assert_eq!(view::of(&session).map.expect("it is open").found[0].id, "no-failback");
     browser.send(&mut session, Msg::Lang(Lang::Ko));
     for word in ["슬롯", "장애"] {
         browser.send(&mut session, Msg::Class(ClassMsg::Search(word.into())));
