@@ -49,6 +49,7 @@ impl Node {
     }
 
     pub(in crate::node) fn clients_before_sleep(&mut self, now: Time, out: &mut Outbox) {
+        // Nobody is blocked, in most rounds.
         if self.clients.iter().any(|(_, client)| client.blocked.is_some()) {
             let paused = self.writes_are_paused(now);
             let due = |blocked: &Blocked| match blocked {
@@ -58,7 +59,6 @@ impl Node {
                 Blocked::Paused { .. } => !paused,
                 Blocked::Migration => false,
             };
-            // Nobody is, in most rounds.
             for conn in self.clients.blocked(due) {
                 self.end_of_wait(now, conn, out);
             }
