@@ -99,14 +99,19 @@ impl Session {
         self.perform_all(&lesson.begin);
         let known = || self.class.progress.of(id).map(|done| done.part);
         let next = at_part.or(presents).or_else(known).unwrap_or(0);
-        for part in 0..next.min(lesson.parts.len() - 1) {
-            self.come_to(&lesson, part);
-            if at_part.is_none() {
-                self.pass_over(&lesson.parts[part].task);
+        self.walk_to(&lesson, next.min(lesson.parts.len() - 1), at_part.is_none());
+        self.note_progress(next);
+    }
+
+    /// Through the parts before this one, to its beginning. `plays`: their predictions are played on the way.
+    fn walk_to(&mut self, lesson: &Lesson, part: usize, plays: bool) {
+        for before in 0..part {
+            self.come_to(lesson, before);
+            if plays {
+                self.pass_over(&lesson.parts[before].task);
             }
         }
-        self.come_to(&lesson, next.min(lesson.parts.len() - 1));
-        self.note_progress(next);
+        self.come_to(lesson, part);
     }
 
     /// The run in which a lesson begins.
