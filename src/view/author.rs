@@ -9,7 +9,6 @@ use crate::session::class::author::{DraftCheck, ExerciseDraft, Stand};
 use crate::session::page::Dialog;
 use crate::session::run::Run;
 use crate::teach::{Predicate, TABLE};
-use crate::words::order::Arrange;
 
 /// The exercise, while somebody makes it.
 pub fn draw(session: &Session) -> Option<AuthorView> {
@@ -85,10 +84,10 @@ fn offers(session: &Session, draft: &ExerciseDraft) -> Vec<DraftCheck> {
         check(lang, "author-all-served", "state == ok", &[]),
         check(lang, "author-no-open", "open_slots == 0", &[]),
     ];
-    for name in names(run, session) {
+    let names = names(run, session);
+    for name in &names {
         let args = [("who", Arg::from(name.as_str()))];
         let mut one = |id: &str, ask: String| all.push(check(lang, id, &ask, &args));
-        one("author-is-back", format!("role(\"{name}\") != gone"));
         one("author-is-master", format!("role(\"{name}\") == master"));
         one("author-is-replica", format!("role(\"{name}\") == replica"));
         one("author-has-replica", format!("replicas(\"{name}\") > 0"));
@@ -103,9 +102,12 @@ fn offers(session: &Session, draft: &ExerciseDraft) -> Vec<DraftCheck> {
     let is_new = |own: &DraftCheck| draft.checks.iter().all(|known| known.ask != own.ask);
     let is_false =
         |own: &DraftCheck| matches!(session.stand(draft, &own.ask), Stand::Known(false, _));
-    // What went wrong is what most exercises are about.
-    all.arrange_by(|own| !own.ask.ends_with("gone"));
-    all.into_iter().filter(is_false).chain(rules).filter(is_new).collect()
+    // First, for what went wrong is what most exercises are about.
+    let back = names.iter().map(|name| {
+        let ask = format!("role(\"{name}\") != gone");
+        check(lang, "author-is-back", &ask, &[("who", name.as_str().into())])
+    });
+    back.chain(all).filter(is_false).chain(rules).filter(is_new).collect()
 }
 
 fn check(lang: Lang, id: &str, ask: &str, args: &[(&'static str, Arg)]) -> DraftCheck {

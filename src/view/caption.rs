@@ -85,7 +85,7 @@ fn urgent(session: &Session, run: &Run) -> String {
 /// Whether no slot was served after all had been once.
 fn was_down(services: &[(Time, Service)]) -> bool {
     let mut after = services.iter().skip_while(|(_, s)| s.served() != u32::from(Slot::COUNT));
-    after.any(|(_, service)| service.served() == 0 && service.up() == 0)
+    after.any(|(_, service)| service.up() == 0)
 }
 
 /// Whether the last write that an application told of is lost.

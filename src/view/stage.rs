@@ -89,8 +89,7 @@ fn desk(scene: &Scene<'_>, discs: &[Disc]) -> LabelLayout {
 }
 
 fn spoken(scene: &Scene<'_>, runs: &[OwnedSlots]) -> String {
-    let lacks = |run: &&OwnedSlots| !matches!(run.answer, SlotAnswer::Served | SlotAnswer::HELD);
-    let lost: u32 = runs.iter().filter(lacks).map(OwnedSlots::len).sum();
+    let lost: u32 = runs.iter().filter(|run| !run.answer.is_up()).map(OwnedSlots::len).sum();
     match lost {
         0 if runs.iter().any(|run| run.answer == SlotAnswer::HELD) => word(scene.lang, "ring-held"),
         0 => word(scene.lang, "ring-whole"),

@@ -60,7 +60,7 @@ fn describe(
         };
         return state("pill idle", word(lang, "state-no-cluster"), detail);
     }
-    let lacks = |answer| !matches!(answer, SlotAnswer::Served | SlotAnswer::HELD);
+    let lacks = |answer: SlotAnswer| !answer.is_up();
     if served < all && service.count(SlotAnswer::is_read_only) == all - served {
         return state(
             "pill warn",

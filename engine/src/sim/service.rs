@@ -46,6 +46,10 @@ impl SlotAnswer {
     /// The owner is well and answers later: a wait, not an outage.
     pub const HELD: SlotAnswer = SlotAnswer::Silent(Silence::Held);
 
+    /// Whether the client gets what it asked for, be it after a wait.
+    pub fn is_up(self) -> bool {
+        matches!(self, SlotAnswer::Served | SlotAnswer::HELD)
+    }
     /// Whether a write is refused where a read would be answered: for too few replicas, or by
     /// `cluster-allow-reads-when-down`.
     pub fn is_read_only(self) -> bool {
@@ -101,14 +105,16 @@ pub struct Service {
     pub cut_off: Vec<ContainerIx>,
     /// How many slots are served. It is asked of every moment of a history, so it is counted once.
     served: u32,
+    /// The same, with those whose writes wait.
+    up: u32,
 }
 
 impl Service {
     /// What `spans` say, all slots in order.
     pub fn new(spans: Vec<SlotSpan>, cut_off: Vec<ContainerIx>) -> Service {
-        let served =
-            spans.iter().filter(|span| span.answer == SlotAnswer::Served).map(SlotSpan::count);
-        Service { served: served.sum(), spans, cut_off }
+        let all = Service { served: 0, up: 0, spans, cut_off };
+        let served = all.count(|answer| answer == SlotAnswer::Served);
+        Service { served, up: all.count(SlotAnswer::is_up), ..all }
     }
     /// How many slots are served.
     pub fn served(&self) -> u32 {
@@ -116,7 +122,7 @@ impl Service {
     }
     /// How many slots are served, be it after a wait.
     pub fn up(&self) -> u32 {
-        self.served + self.count(|answer| answer == SlotAnswer::HELD)
+        self.up
     }
     /// How many slots are answered so.
     pub fn count(&self, is: impl Fn(SlotAnswer) -> bool) -> u32 {

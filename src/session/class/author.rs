@@ -14,6 +14,7 @@ use crate::session::wish::Wish;
 use crate::sim::World;
 use crate::teach::{Expression, Handout, LessonFlaw, Seen, exercise};
 use crate::timeline::Recording;
+use crate::words::Time;
 use serde::{Deserialize, Serialize};
 use std::cell::OnceCell;
 
@@ -151,7 +152,7 @@ impl ExerciseDraft {
         self.world.get_or_init(play).as_ref()
     }
     /// The moment of the author's run at which it begins.
-    pub fn begins_at(&self) -> crate::words::Time {
+    pub fn begins_at(&self) -> Time {
         self.begin.at
     }
     /// The file.

@@ -44,7 +44,7 @@ impl Prose<'_> {
             says: answer.map(|answer| match why.choices.get(why.right) {
                 Some(right) if answer != why.right => {
                     let args = [("answer", right.trim_end_matches('.').into())];
-                    let right = crate::say::text(self.session.page.lang, "lesson-right", &args);
+                    let right = text(self.session.page.lang, "lesson-right", &args);
                     (false, self.rich(&format!("{right} {}", why.says)))
                 }
                 _ => (true, self.rich(&why.says)),
@@ -101,7 +101,7 @@ fn shown(lang: Lang, value: &Evaluated) -> String {
         Evaluated::Text(text) if text.is_empty() => word(lang, "lesson-nobody"),
         Evaluated::Text(text) => text.clone(),
         Evaluated::Number(number) => number.to_string(),
-        // A handover would take no time at all.
+        // In tenths of a second the wait of a handover would read 0.0.
         Evaluated::Span(micros @ 1..100_000) => text(
             lang,
             "story-milliseconds",
