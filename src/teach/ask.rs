@@ -104,11 +104,13 @@ type Read = Result<(Expression, ExpressionType), LessonFlaw>;
 
 impl Reader {
     fn new(text: &str, line: usize) -> Result<Reader, LessonFlaw> {
-        let tokens = tokens(text).map_err(|why| LessonFlaw::new(line, why))?;
-        Ok(Reader { tokens, at: 0, line, past: None })
+        Ok(Reader { tokens: tokens(text, line)?, at: 0, line, past: None })
     }
-    fn flaw(&self, why: impl Into<String>) -> LessonFlaw {
-        LessonFlaw::new(self.line, why)
+    fn flaw(&self, id: &'static str) -> LessonFlaw {
+        LessonFlaw::new(self.line, id)
+    }
+    fn misused(&self, word: &Predicate) -> LessonFlaw {
+        self.flaw("wrong-usage").with("name", word.name).with("usage", word.usage())
     }
     fn next(&mut self) -> Option<ExpressionToken> {
         self.at += 1;
@@ -128,16 +130,16 @@ impl Reader {
             None => Ok(()),
             Some(ExpressionToken::Name(name)) => {
                 let joints = ["and", "or", "within"];
-                Err(LessonFlaw::unknown(self.line, "word between two checks", name, joints))
+                Err(LessonFlaw::unknown(self.line, "wrong-joint", name, joints))
             }
-            Some(more) => Err(self.flaw(format!("{more:?} is too much"))),
+            Some(_) => Err(self.flaw("wrong-more")),
         }
     }
     fn expect(&self, wanted: ExpressionType, found: ExpressionType) -> Result<(), LessonFlaw> {
         if wanted == found {
             return Ok(());
         }
-        Err(self.flaw(format!("{} is wanted here, not {}", wanted.says(), found.says())))
+        Err(self.flaw("wrong-type").with("wanted", wanted.key()).with("found", found.key()))
     }
 
     fn any(&mut self) -> Read {
@@ -175,13 +177,13 @@ impl Reader {
         }
         self.expect(ExpressionType::Truth, kind)?;
         if let Some(word) = now {
-            return Err(self.flaw(format!("{word} can be asked of the present only: no within")));
+            return Err(self.flaw("wrong-within").with("name", word));
         }
         match self.next() {
             Some(ExpressionToken::Span(span)) => {
                 Ok((Expression::Within(ask.into(), span), ExpressionType::Truth))
             }
-            _ => Err(self.flaw("after within comes a span of time, such as 10 s")),
+            _ => Err(self.flaw("wrong-no-span").with("name", "within")),
         }
     }
     fn compared(&mut self) -> Read {
@@ -218,7 +220,7 @@ impl Reader {
             Some(ExpressionToken::Sign("(")) => {
                 let inner = self.any()?;
                 if !self.eat(")") {
-                    return Err(self.flaw("a bracket is open"));
+                    return Err(self.flaw("wrong-open-bracket"));
                 }
                 Ok(inner)
             }
@@ -226,39 +228,45 @@ impl Reader {
                 if values.contains(&&*name) {
                     just(Evaluated::Text(name), ExpressionType::Text)
                 } else {
-                    Err(LessonFlaw::unknown(self.line, "value", &name, values.iter().copied()))
+                    Err(LessonFlaw::unknown(
+                        self.line,
+                        "wrong-value",
+                        &name,
+                        values.iter().copied(),
+                    ))
                 }
             }
             Some(ExpressionToken::Name(name)) => self.named(&name),
-            Some(ExpressionToken::Sign(sign)) => {
-                Err(self.flaw(format!("{sign} cannot stand here")))
-            }
-            None => Err(self.flaw("something is missing at the end")),
+            Some(ExpressionToken::Sign(sign)) => Err(self.flaw("wrong-sign").with("found", sign)),
+            None => Err(self.flaw("wrong-end")),
         }
     }
     fn named(&mut self, name: &str) -> Read {
         match name {
             "never" | "answered" => {
-                let word = self.one_of("answer", &ANSWERS)?;
+                let word = self.one_of("wrong-answer", &ANSWERS)?;
                 let ask = Expression::Answered(word);
                 let ask = if name == "never" { Expression::Not(ask.into()) } else { ask };
                 return Ok((ask, ExpressionType::Truth));
             }
             "used" => {
-                return Ok((Expression::Used(self.one_of("way", &DEEDS)?), ExpressionType::Truth));
+                return Ok((
+                    Expression::Used(self.one_of("wrong-way", &DEEDS)?),
+                    ExpressionType::Truth,
+                ));
             }
             _ => {}
         }
         let Some(word) = TABLE.iter().find(|word| word.name == name) else {
             let known = TABLE.iter().map(|word| word.name).chain(["never", "used", "answered"]);
-            return Err(LessonFlaw::unknown(self.line, "check", name, known));
+            return Err(LessonFlaw::unknown(self.line, "wrong-check", name, known));
         };
         if !word.past {
             self.past = Some(word.name);
         }
         let mut args = Vec::new();
         if !word.args.is_empty() && !self.eat("(") {
-            return Err(self.flaw(format!("{} is asked as {}", word.name, word.usage())));
+            return Err(self.misused(word));
         }
         for (nth, kind) in word.args.iter().enumerate() {
             let comma = nth == 0 || self.eat(",");
@@ -272,21 +280,25 @@ impl Reader {
                     ExpressionType::Number | ExpressionType::Place,
                     Some(ExpressionToken::Number(number)),
                 ) => Evaluated::Number(number),
-                _ => return Err(self.flaw(format!("{} is asked as {}", word.name, word.usage()))),
+                _ => return Err(self.misused(word)),
             });
         }
         if !word.args.is_empty() && !self.eat(")") {
-            return Err(self.flaw(format!("{} is asked as {}", word.name, word.usage())));
+            return Err(self.misused(word));
         }
         Ok((Expression::Word(word, args), word.gives))
     }
-    fn one_of(&mut self, what: &str, known: &[&'static str]) -> Result<String, LessonFlaw> {
+    fn one_of(
+        &mut self,
+        unknown: &'static str,
+        known: &[&'static str],
+    ) -> Result<String, LessonFlaw> {
         match self.next() {
             Some(ExpressionToken::Name(name)) if known.contains(&&*name) => Ok(name),
             Some(ExpressionToken::Name(name)) => {
-                Err(LessonFlaw::unknown(self.line, what, &name, known.iter().copied()))
+                Err(LessonFlaw::unknown(self.line, unknown, &name, known.iter().copied()))
             }
-            _ => Err(self.flaw(format!("here stands an {what}: {}", known.join(", ")))),
+            _ => Err(self.flaw("wrong-one-of").with("known", known.join(", "))),
         }
     }
 }
@@ -294,6 +306,7 @@ impl Reader {
 #[cfg(test)]
 mod tests {
     use super::Expression;
+    use crate::say::Lang;
 
     fn wrong(text: &str) -> String {
         Expression::read(text, 7).expect_err("it is wrong").to_string()
@@ -310,6 +323,14 @@ mod tests {
             r#"outage("user:1") < 2.5 s"#,
         ] {
             Expression::read(text, 1).unwrap_or_else(|flaw| panic!("{text}: {flaw}"));
+        }
+    }
+
+    #[test]
+    fn what_is_wrong_is_said_in_the_language_of_the_page() {
+        for text in ["serve(1)", "promotions", "(masters == 1", "never", "masters == 1 2", "1x"] {
+            let says = Expression::read(text, 7).expect_err("it is wrong").says(Lang::Ko);
+            assert!(says.starts_with('7') && !says.contains(" is "), "{says}");
         }
     }
 

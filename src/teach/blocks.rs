@@ -40,7 +40,7 @@ pub(super) fn blocks(text: &str, first: usize) -> Result<Vec<LessonBlock<'_>>, L
                 Some("") => {
                     found.push(LessonBlock { line: start, kind: BlockKind::Fence(name, lines) })
                 }
-                Some(_) => return Err(LessonFlaw::new(line, "a block begins within another one")),
+                Some(_) => return Err(LessonFlaw::new(line, "wrong-nested")),
                 None => {
                     if !text.trim().is_empty() {
                         lines.push((line, text.trim_end()));
@@ -68,6 +68,6 @@ pub(super) fn blocks(text: &str, first: usize) -> Result<Vec<LessonBlock<'_>>, L
     }
     match fence {
         None => Ok(found),
-        Some((start, ..)) => Err(LessonFlaw::new(start, "a block begins here and does not end")),
+        Some((start, ..)) => Err(LessonFlaw::new(start, "wrong-open-block")),
     }
 }

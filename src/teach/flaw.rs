@@ -1,40 +1,56 @@
-//! What is wrong with a lesson's file.
+//! What is wrong with a lesson's file, or with a check: data, of which the locale files make a sentence.
 
+use crate::say::{Arg, Lang, text};
 use std::fmt;
 
 /// Where, why, and what was probably meant.
-#[derive(Clone, PartialEq, Eq, Debug)]
+#[derive(Clone, PartialEq, Debug)]
 pub struct LessonFlaw {
     /// The line, from 1.
     pub line: usize,
-    /// What is wrong, in a sentence for the author.
-    pub why: String,
+    /// The id of the sentence that says what is wrong.
+    id: &'static str,
+    args: Vec<(&'static str, Arg)>,
     /// The nearest right word, if one is near.
-    pub near: Option<String>,
+    near: Option<String>,
 }
 
 impl LessonFlaw {
-    pub(super) fn new(line: usize, why: impl Into<String>) -> LessonFlaw {
-        LessonFlaw { line, why: why.into(), near: None }
+    pub(super) fn new(line: usize, id: &'static str) -> LessonFlaw {
+        LessonFlaw { line, id, args: Vec::new(), near: None }
+    }
+    /// With one more argument of its sentence.
+    pub(super) fn with(mut self, name: &'static str, value: impl Into<Arg>) -> LessonFlaw {
+        self.args.push((name, value.into()));
+        self
     }
     /// `found` is none of `known`.
     pub(super) fn unknown<'a>(
         line: usize,
-        what: &str,
+        id: &'static str,
         found: &str,
         known: impl IntoIterator<Item = &'a str>,
     ) -> LessonFlaw {
         let near = super::near::nearest(found, known).map(str::to_owned);
-        LessonFlaw { line, why: format!("there is no {what} {found:?}"), near }
+        LessonFlaw { near, ..LessonFlaw::new(line, id).with("found", found) }
+    }
+
+    /// What is wrong and what was probably meant, for somebody who sees where.
+    pub fn why(&self, lang: Lang) -> String {
+        let why = text(lang, self.id, &self.args);
+        match self.near.as_deref() {
+            Some(near) => text(lang, "wrong-near", &[("why", why.into()), ("near", near.into())]),
+            None => why,
+        }
+    }
+    /// The same with its line.
+    pub fn says(&self, lang: Lang) -> String {
+        text(lang, "wrong-at", &[("line", self.line.into()), ("why", self.why(lang).into())])
     }
 }
 
 impl fmt::Display for LessonFlaw {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        write!(f, "line {}: {}", self.line, self.why)?;
-        match &self.near {
-            Some(near) => write!(f, "; did you mean {near}?"),
-            None => Ok(()),
-        }
+        f.write_str(&self.says(Lang::En))
     }
 }

@@ -44,14 +44,10 @@ impl Handout {
 /// An exercise from its file. It must have something to do.
 pub fn exercise(text: &str) -> Result<Lesson, LessonFlaw> {
     if text.is_empty() {
-        return Err(LessonFlaw::new(1, "the link lost letters on its way, or has none"));
+        return Err(LessonFlaw::new(1, "wrong-link"));
     }
     let lesson = read(OWN, &plain(text))?;
-    if lesson.is_exercise() {
-        Ok(lesson)
-    } else {
-        Err(LessonFlaw::new(1, "nothing is to be done in it: a block check says what"))
-    }
+    if lesson.is_exercise() { Ok(lesson) } else { Err(LessonFlaw::new(1, "wrong-no-task")) }
 }
 
 /// Whether a text begins as a lesson does. So may a compose file, but it has no title.

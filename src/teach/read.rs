@@ -23,33 +23,28 @@ const HEAD: [&str; 9] =
 pub fn read(id: &str, text: &str) -> Result<Lesson, LessonFlaw> {
     let mut lesson = Lesson { id: id.to_owned(), lab: LABS[0].name.into(), ..Lesson::default() };
     let inner = text.strip_prefix("---\n").and_then(|rest| rest.split_once("\n---\n"));
-    let (head, body) = inner.ok_or_else(|| {
-        LessonFlaw::new(1, "it begins with a line ---, its title, and a line ---")
-    })?;
+    let (head, body) = inner.ok_or_else(|| LessonFlaw::new(1, "wrong-head"))?;
     for (line, text) in (2..).zip(head.lines()) {
         said(&mut lesson, line, text)?;
     }
     if lesson.title.is_empty() {
-        return Err(LessonFlaw::new(1, "it has no title"));
+        return Err(LessonFlaw::new(1, "wrong-no-title"));
     }
     for block in blocks(body, head.lines().count() + 3)? {
         put(&mut lesson, block)?;
     }
     (lesson.digest, lesson.text) = (digest(head, body), text.to_owned());
-    if lesson.parts.is_empty() {
-        Err(LessonFlaw::new(1, "it has no part: a line with ## and a title begins one"))
-    } else {
-        Ok(lesson)
-    }
+    if lesson.parts.is_empty() { Err(LessonFlaw::new(1, "wrong-no-part")) } else { Ok(lesson) }
 }
 
 /// A line of the head.
 fn said(lesson: &mut Lesson, line: usize, text: &str) -> Result<(), LessonFlaw> {
     let (name, value) =
-        text.split_once(':').ok_or_else(|| LessonFlaw::new(line, "here stands name: value"))?;
+        text.split_once(':').ok_or_else(|| LessonFlaw::new(line, "wrong-head-line"))?;
     let value = value.trim();
     let number = || {
-        let flaw = |_| LessonFlaw::new(line, format!("{name} is a number, not {value:?}"));
+        let flaw =
+            |_| LessonFlaw::new(line, "wrong-number").with("name", name).with("found", value);
         value.parse::<u32>().map_err(flaw)
     };
     match name.trim() {
@@ -57,7 +52,7 @@ fn said(lesson: &mut Lesson, line: usize, text: &str) -> Result<(), LessonFlaw> 
         "chapter" => {
             let place = CHAPTERS.iter().position(|own| *own == value);
             lesson.chapter =
-                place.ok_or_else(|| LessonFlaw::unknown(line, "chapter", value, CHAPTERS))?;
+                place.ok_or_else(|| LessonFlaw::unknown(line, "wrong-chapter", value, CHAPTERS))?;
         }
         "order" => lesson.order = number()?,
         "minutes" => lesson.minutes = number()?,
@@ -66,16 +61,21 @@ fn said(lesson: &mut Lesson, line: usize, text: &str) -> Result<(), LessonFlaw> 
         }
         "lab" if LABS.iter().any(|lab| lab.name == value) => lesson.lab = value.to_owned(),
         "lab" => {
-            return Err(LessonFlaw::unknown(line, "lab", value, LABS.iter().map(|lab| lab.name)));
+            return Err(LessonFlaw::unknown(
+                line,
+                "wrong-lab",
+                value,
+                LABS.iter().map(|lab| lab.name),
+            ));
         }
         "start" if ["boot", "whole"].contains(&value) => lesson.from_boot = value == "boot",
-        "start" => return Err(LessonFlaw::unknown(line, "start", value, ["boot", "whole"])),
+        "start" => return Err(LessonFlaw::unknown(line, "wrong-start", value, ["boot", "whole"])),
         "seed" => lesson.seed = Some(u64::from(number()?)),
         "run" => {
-            let why = |_| LessonFlaw::new(line, "run is a moment as a link: it begins with #run=");
+            let why = |_| LessonFlaw::new(line, "wrong-run");
             lesson.run = Some(Box::new(Recording::read(value).map_err(why)?));
         }
-        other => return Err(LessonFlaw::unknown(line, "name", other, HEAD)),
+        other => return Err(LessonFlaw::unknown(line, "wrong-name", other, HEAD)),
     }
     Ok(())
 }
@@ -90,7 +90,7 @@ fn put(lesson: &mut Lesson, block: LessonBlock<'_>) -> Result<(), LessonFlaw> {
             lesson.begin = script(&lines)?
         }
         _ if lesson.parts.is_empty() => {
-            return Err(LessonFlaw::new(line, "before it stands a title of its part: ## Title"));
+            return Err(LessonFlaw::new(line, "wrong-no-heading"));
         }
         BlockKind::Paragraph(text) => {
             values(&text, line)?;
@@ -137,10 +137,7 @@ fn fence(
     let Some(part) = lesson.parts.last_mut() else { return Ok(()) };
     if let Some(task) = task {
         if part.task != Task::Read {
-            return Err(LessonFlaw::new(
-                line,
-                "a part has one predict or one check: begin another part",
-            ));
+            return Err(LessonFlaw::new(line, "wrong-two-tasks"));
         }
         part.task = task;
         return Ok(());
@@ -151,12 +148,9 @@ fn fence(
         ("solution", Task::Exercise(own)) => own.solution = script(lines)?,
         ("wrong", Task::Exercise(own)) => own.wrong = script(lines)?,
         ("hint" | "solution" | "wrong", _) => {
-            return Err(LessonFlaw::new(
-                line,
-                format!("{name} stands below the check that it is for"),
-            ));
+            return Err(LessonFlaw::new(line, "wrong-before-check").with("name", name));
         }
-        _ => return Err(LessonFlaw::unknown(line, "block", name, FENCES)),
+        _ => return Err(LessonFlaw::unknown(line, "wrong-block", name, FENCES)),
     }
     Ok(())
 }
@@ -171,15 +165,14 @@ fn values(text: &str, line: usize) -> Result<(), LessonFlaw> {
     let read = |ask: &str| Expression::read_value(ask, line).map(|_| String::new());
     match fill(text, read)? {
         Some(_) => Ok(()),
-        None => Err(LessonFlaw::new(line, "a value begins with { and does not end with }")),
+        None => Err(LessonFlaw::new(line, "wrong-open-brace")),
     }
 }
 
 /// `text => check`
 fn asked(line: usize, text: &str) -> Result<(String, Expression), LessonFlaw> {
-    let (says, ask) = text.rsplit_once("=>").ok_or_else(|| {
-        LessonFlaw::new(line, "behind the sentence stands => and what is checked")
-    })?;
+    let (says, ask) =
+        text.rsplit_once("=>").ok_or_else(|| LessonFlaw::new(line, "wrong-no-arrow"))?;
     values(says, line)?;
     Ok((says.trim().to_owned(), Expression::read(ask, line)?))
 }
@@ -194,14 +187,11 @@ fn predict(line: usize, lines: &Lines<'_>) -> Result<Predict, LessonFlaw> {
         } else if predict.choices.is_empty() {
             predict.question = format!("{} {}", predict.question, text.trim()).trim().to_owned();
         } else {
-            return Err(LessonFlaw::new(
-                line,
-                "a line begins with - for a choice, or > for what happens",
-            ));
+            return Err(LessonFlaw::new(line, "wrong-predict-line"));
         }
     }
     if predict.choices.len() < 2 || predict.question.is_empty() || predict.run.is_empty() {
-        let why = "a prediction has a question, two choices (-) at least, and what happens (>)";
+        let why = "wrong-predict";
         return Err(LessonFlaw::new(line, why));
     }
     Ok(predict)
@@ -215,13 +205,12 @@ fn check(line: usize, lines: &Lines<'_>) -> Result<Exercise, LessonFlaw> {
         } else if let Some(rule) = text.strip_prefix("! ") {
             exercise.rules.push(asked(line, rule)?);
         } else {
-            let why =
-                "a line begins with - for what must become true, or ! for what must stay true";
+            let why = "wrong-check-line";
             return Err(LessonFlaw::new(line, why));
         }
     }
     if exercise.goals.is_empty() {
-        Err(LessonFlaw::new(line, "nothing must become true here: a line begins with -"))
+        Err(LessonFlaw::new(line, "wrong-no-goal"))
     } else {
         Ok(exercise)
     }
@@ -242,8 +231,7 @@ fn why(line: usize, lines: &Lines<'_>) -> Result<Why, LessonFlaw> {
             why.question = format!("{} {}", why.question, text.trim()).trim().to_owned();
         }
     }
-    why.right =
-        right.ok_or_else(|| LessonFlaw::new(line, "no answer is right: it begins with *"))?;
+    why.right = right.ok_or_else(|| LessonFlaw::new(line, "wrong-no-right"))?;
     Ok(why)
 }
 
@@ -260,7 +248,7 @@ fn one(line: usize, text: &str) -> Result<LessonLine, LessonFlaw> {
         "again" => Ok(LessonLine::Again),
         "application" => Ok(LessonLine::Application),
         "wait" => {
-            let why = || LessonFlaw::new(line, "after wait comes a span of time, such as 10 s");
+            let why = || LessonFlaw::new(line, "wrong-no-span").with("name", name);
             span(rest).map(LessonLine::Wait).ok_or_else(why)
         }
         _ if DIRECTIVES.iter().any(|own| own.name == name && own.is_live()) => {
@@ -270,7 +258,7 @@ fn one(line: usize, text: &str) -> Result<LessonLine, LessonFlaw> {
             let live = DIRECTIVES.iter().filter(|own| own.is_live()).map(|own| own.name);
             Err(LessonFlaw::unknown(
                 line,
-                "directive",
+                "wrong-directive",
                 name,
                 live.chain(["again", "application", "wait"]),
             ))

@@ -19,14 +19,14 @@ pub enum ExpressionType {
 }
 
 impl ExpressionType {
-    /// As an author reads it.
-    pub const fn says(self) -> &'static str {
+    /// As the locale files know it.
+    pub const fn key(self) -> &'static str {
         match self {
-            ExpressionType::Truth => "yes or no",
-            ExpressionType::Number => "a number",
-            ExpressionType::Span => "a span of time",
-            ExpressionType::Text => "a text",
-            ExpressionType::Place => "a key or a slot",
+            ExpressionType::Truth => "truth",
+            ExpressionType::Number => "number",
+            ExpressionType::Span => "span",
+            ExpressionType::Text => "text",
+            ExpressionType::Place => "place",
         }
     }
 }

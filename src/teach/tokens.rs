@@ -1,5 +1,7 @@
 //! The words of a check: names, texts, numbers, spans of time, signs.
 
+use super::flaw::LessonFlaw;
+
 /// A word of a check.
 #[derive(Clone, PartialEq, Debug)]
 pub(super) enum ExpressionToken {
@@ -21,13 +23,13 @@ const SIGNS: [&str; 9] = ["==", "!=", "<=", ">=", "<", ">", "(", ")", ","];
 /// How many microseconds a unit has.
 const UNITS: [(&str, u64); 4] = [("us", 1), ("ms", 1_000), ("s", 1_000_000), ("min", 60_000_000)];
 
-/// The words of a check, or why they are none.
-pub(super) fn tokens(text: &str) -> Result<Vec<ExpressionToken>, String> {
+/// The words of a check in this line, or why they are none.
+pub(super) fn tokens(text: &str, line: usize) -> Result<Vec<ExpressionToken>, LessonFlaw> {
     let mut found = Vec::new();
     let mut rest = text.trim_start();
     while let Some(first) = rest.chars().next() {
         if MOST_TOKENS <= found.len() {
-            return Err(format!("a check has at most {MOST_TOKENS} words and signs"));
+            return Err(LessonFlaw::new(line, "wrong-long").with("most", MOST_TOKENS));
         }
         let sign = SIGNS.into_iter().find(|sign| rest.starts_with(sign));
         if let Some(sign) = sign {
@@ -35,14 +37,14 @@ pub(super) fn tokens(text: &str) -> Result<Vec<ExpressionToken>, String> {
             found.push(ExpressionToken::Sign(sign));
         } else if first == '"' {
             let (inner, after) =
-                rest[1..].split_once('"').ok_or("a text begins here and does not end")?;
+                rest[1..].split_once('"').ok_or(LessonFlaw::new(line, "wrong-open-text"))?;
             found.push(ExpressionToken::Text(inner.to_owned()));
             rest = after;
         } else {
             let is_part = |c: char| c.is_alphanumeric() || c == '_' || c == '.';
             let end = rest.find(|c| !is_part(c)).unwrap_or(rest.len());
             if end == 0 {
-                return Err(format!("{first:?} means nothing here"));
+                return Err(LessonFlaw::new(line, "wrong-sign").with("found", first.to_string()));
             }
             let (own, after) = rest.split_at(end);
             // `2.5 s` are two words, and one span.
@@ -55,7 +57,7 @@ pub(super) fn tokens(text: &str) -> Result<Vec<ExpressionToken>, String> {
                     rest = &next[unit..];
                 }
                 None => {
-                    found.push(word(own)?);
+                    found.push(word(own, line)?);
                     rest = after;
                 }
             }
@@ -65,14 +67,14 @@ pub(super) fn tokens(text: &str) -> Result<Vec<ExpressionToken>, String> {
     Ok(found)
 }
 
-fn word(text: &str) -> Result<ExpressionToken, String> {
+fn word(text: &str, line: usize) -> Result<ExpressionToken, LessonFlaw> {
     if !text.starts_with(|c: char| c.is_ascii_digit()) {
         return Ok(ExpressionToken::Name(text.to_owned()));
     }
     match (text.parse(), span(text)) {
         (Ok(number), _) => Ok(ExpressionToken::Number(number)),
         (_, Some(span)) => Ok(ExpressionToken::Span(span)),
-        _ => Err(format!("{text:?} is no number and no span such as 10 s or 500 ms")),
+        _ => Err(LessonFlaw::new(line, "wrong-amount").with("found", text)),
     }
 }
 
@@ -95,7 +97,7 @@ mod tests {
 
     #[test]
     fn a_check_is_cut_into_words() {
-        let found = tokens(r#"outage("user:1") <= 10 s"#).expect("it is one");
+        let found = tokens(r#"outage("user:1") <= 10 s"#, 1).expect("it is one");
         let name = ExpressionToken::Name("outage".into());
         let key = ExpressionToken::Text("user:1".into());
         let sign = ExpressionToken::Sign;
@@ -105,6 +107,6 @@ mod tests {
         );
         assert_eq!(span("1.5s"), Some(1_500_000));
         assert_eq!(span("250 ms"), Some(250_000));
-        assert!(tokens("serves(\"user").is_err());
+        assert!(tokens("serves(\"user", 1).is_err());
     }
 }

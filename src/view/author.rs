@@ -39,10 +39,9 @@ pub fn draw(session: &Session) -> Option<AuthorView> {
     let ends_well = open && ends == "author-own-run";
     let says = |check: &DraftCheck, stand: &Stand| match stand {
         Stand::Wrong(flaw) => {
-            let why = flaw.why.clone() + &near(lang, flaw.near.as_deref());
             let all: Vec<String> = TABLE.iter().map(Predicate::usage).collect();
             let help = text(lang, "author-help", &[("all", all.join(", ").into())]);
-            let wrong = text(lang, "author-wrong", &[("why", why.into())]);
+            let wrong = text(lang, "author-wrong", &[("why", flaw.why(lang).into())]);
             if check.ask.trim().is_empty() { help } else { format!("{wrong}\n{help}") }
         }
         Stand::Known(true, _) => word(lang, "author-true-now"),
@@ -71,10 +70,6 @@ pub fn draw(session: &Session) -> Option<AuthorView> {
 fn begin(lang: Lang, session: &Session, draft: &ExerciseDraft) -> String {
     let Some(run) = &session.run else { return String::new() };
     text(lang, "author-begins", &[("at", seconds(run.zero(), draft.begins_at()).into())])
-}
-
-fn near(lang: Lang, near: Option<&str>) -> String {
-    near.map_or(String::new(), |near| text(lang, "author-near", &[("word", near.into())]))
 }
 
 /// Checks that fit the moment: what is false there can be brought about, what is true can be kept.

@@ -24,7 +24,7 @@ pub fn offer(session: &Session) -> Option<Offer> {
         works: false,
     };
     if let Some(flaw) = &class.flaw {
-        return Some(none("exercise-wrong", flaw.to_string()));
+        return Some(none("exercise-wrong", flaw.says(lang)));
     }
     let Some(lesson) = class.offer() else {
         let (title, says) = match (class.lessons().is_empty(), class.failed) {

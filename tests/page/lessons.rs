@@ -281,7 +281,12 @@ fn who_pastes_an_error_is_led_to_its_lesson() {
 fn the_authors_guide_shows_the_whole_table() {
     let guide = std::fs::read_to_string("docs/LESSONS.md").expect("the guide");
     for word in TABLE {
-        let row = format!("| `{}` | {} | {} |", word.usage(), word.gives.says(), word.says);
+        let gives = match word.gives.key() {
+            "truth" => "yes or no".to_owned(),
+            "span" => "a span of time".to_owned(),
+            key => format!("a {key}"),
+        };
+        let row = format!("| `{}` | {gives} | {} |", word.usage(), word.says);
         assert!(guide.contains(&row), "docs/LESSONS.md has no row\n{row}");
     }
 }

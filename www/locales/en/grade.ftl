@@ -103,7 +103,6 @@ author-drop = Remove this check
 author-anew = Move the start to now
 author-true-now = true at the beginning
 author-false-now = false at the beginning
-author-near = . Did you mean { $word }?
 author-unread = A check cannot be read yet: see below it.
 author-wrong = Cannot be read: { $why }
 author-help = Compare one of these with a number, a time or a "name", and join checks with and, or, not: { $all }
@@ -125,3 +124,63 @@ author-no-slots = { $who } has no slots left
 author-no-takeover = Nobody forces it with TAKEOVER
 author-no-loss = No acknowledged write is lost
 author-no-clusterdown = No client is answered CLUSTERDOWN
+
+## What is wrong with the file of a lesson, or with a check
+
+wrong-at = line { $line }: { $why }
+wrong-near = { $why }; did you mean { $near }?
+wrong-head = it begins with a line ---, its title, and a line ---
+wrong-no-title = it has no title
+wrong-no-part = it has no part: a line with ## and a title begins one
+wrong-head-line = here stands name: value
+wrong-number = { $name } is a number, not "{ $found }"
+wrong-chapter = there is no chapter "{ $found }"
+wrong-lab = there is no lab "{ $found }"
+wrong-start = there is no start "{ $found }"
+wrong-name = there is no name "{ $found }"
+wrong-block = there is no block "{ $found }"
+wrong-directive = there is no directive "{ $found }"
+wrong-run = run is a moment as a link: it begins with #run=
+wrong-no-heading = before it stands a title of its part: ## Title
+wrong-two-tasks = a part has one predict or one check: begin another part
+wrong-before-check = { $name } stands below the check that it is for
+wrong-open-brace = a value begins with {"{"} and does not end with {"}"}
+wrong-no-arrow = behind the sentence stands => and what is checked
+wrong-predict-line = a line begins with - for a choice, or > for what happens
+wrong-predict = a prediction has a question, two choices (-) at least, and what happens (>)
+wrong-check-line = a line begins with - for what must become true, or ! for what must stay true
+wrong-no-goal = nothing must become true here: a line begins with -
+wrong-no-right = no answer is right: it begins with *
+wrong-no-span = after { $name } comes a span of time, such as 10 s
+wrong-nested = a block begins within another one
+wrong-open-block = a block begins here and does not end
+wrong-link = the link lost letters on its way, or has none
+wrong-no-task = nothing is to be done in it: a block check says what
+wrong-long = a check has at most { $most } words and signs
+wrong-open-text = a text begins here and does not end
+wrong-sign = { $found } cannot stand here
+wrong-amount = "{ $found }" is no number and no span such as 10 s or 500 ms
+wrong-usage = { $name } is asked as { $usage }
+wrong-joint = two checks are joined by "and" or "or", not by "{ $found }"
+wrong-more = something is left over at the end
+wrong-type = { $wanted ->
+     [truth] yes or no
+     [number] a number
+     [span] a span of time
+     [text] a text
+    *[place] a key or a slot
+    } is wanted here, not { $found ->
+     [truth] yes or no
+     [number] a number
+     [span] a span of time
+     [text] a text
+    *[place] a key or a slot
+    }
+wrong-within = { $name } can be asked of the present only: no within
+wrong-open-bracket = a bracket is open
+wrong-end = something is missing at the end
+wrong-value = there is no value "{ $found }"
+wrong-check = there is no check "{ $found }"
+wrong-answer = there is no answer "{ $found }"
+wrong-way = there is no way "{ $found }"
+wrong-one-of = here stands one of these: { $known }

@@ -100,7 +100,6 @@ author-drop = 이 조건 빼기
 author-anew = 시작 시점을 지금으로 바꾸기
 author-true-now = 시작할 때 이미 참
 author-false-now = 시작할 때 거짓
-author-near = . 혹시 { $word }인가요?
 author-unread = 아직 해석할 수 없는 조건이 있습니다. 조건 아래의 설명을 확인하세요.
 author-wrong = 해석할 수 없습니다: { $why }
 author-help = 다음 값을 숫자, 시간, "이름"과 비교하고 and, or, not으로 연결할 수 있습니다: { $all }
@@ -122,3 +121,63 @@ author-no-slots = { $who }에 남은 슬롯이 없다
 author-no-takeover = TAKEOVER로 강제하지 않는다
 author-no-loss = OK를 받은 쓰기를 잃지 않는다
 author-no-clusterdown = 클라이언트가 CLUSTERDOWN을 받지 않는다
+
+## What is wrong with the file of a lesson, or with a check
+
+wrong-at = { $line }번째 줄: { $why }
+wrong-near = { $why }. 혹시 { $near }인가요?
+wrong-head = 파일은 --- 줄, 제목, --- 줄 순서로 시작해야 합니다
+wrong-no-title = 제목(title)이 없습니다
+wrong-no-part = 파트가 없습니다. ## 뒤에 제목을 쓰면 파트가 시작됩니다
+wrong-head-line = 여기에는 "이름: 값" 형식으로 씁니다
+wrong-number = { $name } 값은 숫자여야 합니다(입력한 값: "{ $found }")
+wrong-chapter = 알 수 없는 챕터입니다: "{ $found }"
+wrong-lab = 알 수 없는 실습 환경(lab)입니다: "{ $found }"
+wrong-start = 알 수 없는 start 값입니다: "{ $found }"
+wrong-name = 알 수 없는 항목입니다: "{ $found }"
+wrong-block = 알 수 없는 블록입니다: "{ $found }"
+wrong-directive = 알 수 없는 지시어입니다: "{ $found }"
+wrong-run = run에는 #run=으로 시작하는 링크를 씁니다
+wrong-no-heading = 이 앞에 파트 제목이 있어야 합니다: ## 제목
+wrong-two-tasks = 파트 하나에는 predict나 check를 하나만 쓸 수 있습니다. 새 파트를 시작하세요
+wrong-before-check = { $name } 블록은 해당 check 아래에 와야 합니다
+wrong-open-brace = {"{"}로 시작한 값이 {"}"}로 닫히지 않았습니다
+wrong-no-arrow = 문장 뒤에 =>와 검사식을 써야 합니다
+wrong-predict-line = 선택지는 -로, 일어나는 일은 >로 시작합니다
+wrong-predict = 예측에는 질문, 선택지(-) 두 개 이상, 일어나는 일(>)이 필요합니다
+wrong-check-line = 달성할 조건은 -로, 지켜야 할 조건은 !로 시작합니다
+wrong-no-goal = 달성할 조건이 없습니다. -로 시작하는 줄을 추가하세요
+wrong-no-right = 정답이 없습니다. 정답은 *로 시작합니다
+wrong-no-span = { $name } 뒤에는 10 s 같은 시간을 씁니다
+wrong-nested = 블록 안에서 다른 블록이 시작됩니다
+wrong-open-block = 여기서 시작한 블록이 닫히지 않았습니다
+wrong-link = 링크가 비어 있거나 전달 중에 잘렸습니다
+wrong-no-task = 풀 과제가 없습니다. check 블록에 목표를 쓰세요
+wrong-long = 검사식에는 단어와 기호를 { $most }개까지 쓸 수 있습니다
+wrong-open-text = 따옴표가 닫히지 않았습니다
+wrong-sign = 여기에는 쓸 수 없는 기호입니다: { $found }
+wrong-amount = 숫자도 아니고 10 s, 500 ms 같은 시간도 아닙니다: "{ $found }"
+wrong-usage = { $name } 사용법: { $usage }
+wrong-joint = 두 조건은 and나 or로 잇습니다(입력한 단어: "{ $found }")
+wrong-more = 끝에 불필요한 내용이 남아 있습니다
+wrong-type = 여기에는 { $found ->
+     [truth] 참/거짓
+     [number] 숫자
+     [span] 시간
+     [text] 문자열
+    *[place] 키 또는 슬롯
+    } 대신 { $wanted ->
+     [truth] 참/거짓
+     [number] 숫자
+     [span] 시간
+     [text] 문자열
+    *[place] 키 또는 슬롯
+    } 값이 와야 합니다
+wrong-within = { $name } 검사는 현재 시점에만 쓸 수 있어 within을 붙일 수 없습니다
+wrong-open-bracket = 괄호가 닫히지 않았습니다
+wrong-end = 식이 중간에 끝났습니다
+wrong-value = 알 수 없는 값입니다: "{ $found }"
+wrong-check = 알 수 없는 검사 항목입니다: "{ $found }"
+wrong-answer = 알 수 없는 응답입니다: "{ $found }"
+wrong-way = 알 수 없는 방법입니다: "{ $found }"
+wrong-one-of = 여기에는 다음 중 하나를 씁니다: { $known }
