@@ -20,6 +20,7 @@ mod detour;
 pub mod director;
 pub mod drill;
 pub mod embedding;
+mod flood;
 pub mod forecast;
 mod fork;
 mod framed;
@@ -109,6 +110,8 @@ pub enum Notice {
     Stopped,
     /// No chapter of a story is in sight to go to.
     NothingAhead,
+    /// A terminal printed without end, and was interrupted.
+    Flood,
     /// The article asks for a lab that there is not.
     NoSuchLab(String),
     /// What it wants played first does not work: why, in a sentence.
@@ -226,6 +229,7 @@ impl Session {
             self.notice = None;
         }
         self.take(msg);
+        self.curb();
         self.unfold();
         self.note(before);
         self.take_cue();

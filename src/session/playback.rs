@@ -263,7 +263,7 @@ impl Session {
         self.playback.playing = false;
         if let Some(run) = &mut self.run {
             let latest = run.world().now().max(run.timeline().horizon());
-            run.seek(to.min(latest + HORIZON));
+            run.seek_before_flood(to.min(latest + HORIZON));
             self.playback.director.follow(0, run.beats());
             self.card.leave();
         }

@@ -330,14 +330,20 @@ impl Run {
     }
     /// Moves the cursor; what was in the air is forgotten, for it is not this moment's.
     pub(super) fn seek(&mut self, to: Time) {
-        while self.timeline.horizon() + self.look_every < to {
-            self.timeline.seek(self.timeline.horizon() + self.look_every);
-            self.look();
-        }
+        while self.look_on(to) {}
         self.timeline.seek(to.max(self.start));
         self.arrived.clear();
         self.seen_until = self.world().now();
         self.look();
+    }
+    /// One step beyond all that was seen, if `to` is farther than that.
+    pub(super) fn look_on(&mut self, to: Time) -> bool {
+        let next = self.timeline.horizon() + self.look_every;
+        if next < to {
+            self.timeline.seek(next);
+            self.look();
+        }
+        next < to
     }
     /// Lets time pass; what arrives is remembered with `wall`.
     pub(super) fn advance(&mut self, to: Time, wall: u64) {

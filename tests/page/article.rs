@@ -16,6 +16,7 @@ use slotlab::session::{Msg, Session};
 use slotlab::teach::HandIn;
 use slotlab::view;
 use slotlab::view::article::{First, Snippet};
+use slotlab::words::Millis;
 use std::collections::BTreeMap;
 
 /// The page as an article shows it whose address has this behind its `?embed`.
@@ -55,6 +56,22 @@ fn ask(door: &mut Door, session: &mut Session, request: &Value) -> Value {
         pass(session, 50);
     }
     panic!("nobody answers {request}")
+}
+
+#[test]
+fn a_command_that_repeats_without_end_is_interrupted_before_the_memory_is_gone() {
+    for line in ["4294967296 ping", "redis-cli -p 7001 -r -1 ping"] {
+        let mut session = article(&[], &[]);
+        session.update(Msg::Say(line.into()));
+        let later = session.run.as_ref().expect("it runs").world().now() + Millis::from_s(120);
+        session.update(Msg::Seek(later));
+        let notice = view::notice(&session).unwrap_or_default();
+        assert!(notice.ends_with("stopped with Ctrl-C."), "{line}: {notice}");
+        session.update(Msg::Seek(later));
+        let run = session.run.as_ref().expect("it runs");
+        assert_eq!(run.world().now(), later, "time goes on");
+        assert!(run.log().len() < 110_000, "{line}: {} entries", run.log().len());
+    }
 }
 
 #[test]
