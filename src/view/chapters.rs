@@ -5,12 +5,12 @@ pub use slotlab_seam::view::chapters::{ChapterBox, Chapters};
 
 use super::clock::{self, seconds};
 use super::part::{StoryPart, usual};
-use crate::say::{Arg, text};
+use crate::say::{Arg, text, word};
 use crate::session::Session;
 use crate::session::card::Beside;
 use crate::story::{ChapterKind, Story, StoryOutcome};
 use crate::view::part;
-use crate::words::Time;
+use crate::words::{Slot, Time};
 
 /// The row of a session.
 pub fn draw(session: &Session) -> Chapters {
@@ -94,10 +94,24 @@ pub(super) fn shown(session: &Session) -> Option<(usize, &Story, Option<usize>)>
 fn seen(session: &Session, part: StoryPart, of: (usize, usize), story: &Story) -> ChapterBox {
     let lang = session.page.lang;
     let zero = session.run.as_ref().map(|run| run.zero()).unwrap_or_default();
-    let (name, at) = (part.name(lang), seconds(zero, story.chapters[of.1].at));
+    let at = story.chapters[of.1].at;
+    let name = if part == StoryPart::Served && others_wait(session, at) {
+        word(lang, "part-served-alone")
+    } else {
+        part.name(lang)
+    };
+    let at = seconds(zero, at);
     let args = [("name", Arg::from(name.as_str())), ("at", at.as_str().into())];
     let spoken = text(lang, "chapter-go", &args);
     ChapterBox { part, name, time: String::new(), is_current: false, of: Some(of), spoken }
+}
+
+/// Whether slots were without service at a moment: then one failure's end is not the end of all.
+fn others_wait(session: &Session, at: Time) -> bool {
+    let Some(run) = &session.run else { return false };
+    let services = run.timeline().services_of(run.timeline().current_lane());
+    let then = services[..services.partition_point(|(since, _)| *since <= at)].last();
+    then.is_some_and(|(_, service)| service.up() < u32::from(Slot::COUNT))
 }
 
 /// What usually follows, as long as nobody knows better.

@@ -243,6 +243,19 @@ fn whoever_goes_on_elsewhere_takes_their_progress_along() {
 }
 
 #[test]
+fn after_a_lesson_that_is_over_the_map_offers_the_one_behind_it() {
+    let mut browser = Browser::new();
+    let done = r#"{"moved":{"done":true,"date":1}}"#;
+    browser.always.insert("lessons".into(), done.into());
+    let mut session = browser.load();
+    browser.send(&mut session, Msg::Dialog(Some(Dialog::Lessons)));
+    let lessons = session.class.lessons();
+    let behind = lessons.iter().skip_while(|lesson| lesson.id != "moved").nth(1);
+    let offered = view::of(&session).map.and_then(|map| map.resume).map(|card| card.id);
+    assert_eq!(offered.as_ref(), behind.map(|lesson| &lesson.id));
+}
+
+#[test]
 fn a_lab_in_which_nothing_was_done_still_waits_for_the_first_act_after_a_reload() {
     let mut browser = Browser::new();
     let session = browser.load();

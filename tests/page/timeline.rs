@@ -268,3 +268,20 @@ fn before_a_deed_nothing_is_said_of_it() {
     session.update(Msg::Seek(start + Millis::from_s(18)));
     assert_eq!(view::of(&session).undo.toast, None);
 }
+
+#[test]
+fn a_shard_that_is_served_again_while_another_is_not_says_so() {
+    let mut session = failure();
+    let servers = session.run.as_ref().expect("it runs").servers().to_vec();
+    session.update(Msg::Seek(now(&session) + Millis(100)));
+    session.update(Msg::Act(Action::KillProcess(servers[1])));
+    session.update(Msg::Seek(now(&session) + Millis::from_s(10)));
+    session.update(Msg::Act(Action::Start(servers[0])));
+    session.update(Msg::Seek(now(&session) + Millis::from_s(20)));
+    let rows = [0, 1].map(|story| {
+        session.update(Msg::Chapter(story, 0));
+        names(&view::of(&session))
+    });
+    assert!(rows[1].iter().any(|name| name == "Served again"), "{rows:?}");
+    assert!(rows[0].iter().any(|name| name == "Only its slots served"), "{rows:?}");
+}

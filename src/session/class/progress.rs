@@ -76,10 +76,9 @@ impl Progress {
     pub fn of(&self, id: &str) -> Option<&LessonProgress> {
         self.0.get(id)
     }
-    /// The lesson in which something was done last and that is not over.
+    /// The lesson in which something was done last: of those that are not over, if there are any.
     pub fn last(&self) -> Option<&str> {
-        let open = self.0.iter().filter(|(_, done)| !done.done);
-        open.max_by_key(|(_, done)| done.date).map(|(id, _)| id.as_str())
+        self.0.iter().max_by_key(|(_, done)| (!done.done, done.date)).map(|(id, _)| id.as_str())
     }
 }
 

@@ -26,6 +26,8 @@ part-agreed = Agreed
 part-votes = Votes
 part-promoted = Promoted
 part-served = Served again
+# While those of another failure are not.
+part-served-alone = Only its slots served
 part-migrated = Replica moved
 part-stepped-down = Now a replica
 part-returned = Returned

@@ -34,7 +34,8 @@ state-read-only =
         [one] 1 slot refuses writes
        *[other] { $count } slots refuse writes
     }
-state-not-served = { $count } slots not served
+# Not "not served": that is how Redis says that nobody owns a slot.
+state-not-served = { $count } slots without service
 state-unowned =
     { $count ->
         [one] 1 slot without owner

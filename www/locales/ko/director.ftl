@@ -25,6 +25,7 @@ part-agreed = 장애 확정
 part-votes = 투표
 part-promoted = 승격
 part-served = 서비스 재개
+part-served-alone = 이 샤드만 복구
 part-migrated = 레플리카 이동
 part-stepped-down = 레플리카로 전환
 part-returned = 복귀
