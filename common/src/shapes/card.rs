@@ -37,6 +37,9 @@ impl Card {
 pub struct CardNo(NonZeroU32);
 
 impl CardNo {
+    /// The lowest.
+    pub const FIRST: CardNo = CardNo(NonZeroU32::MIN);
+
     /// As an index, from 0.
     #[inline]
     pub const fn index(self) -> usize {

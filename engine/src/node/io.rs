@@ -93,6 +93,8 @@ pub struct Outbox {
     pub stirred: bool,
     /// The cards that packets name by number; the world lends them for a step.
     pub cards: Cards,
+    /// Memory for packets, lent likewise.
+    pub scratch: super::cluster::Scratch,
 }
 
 impl Outbox {

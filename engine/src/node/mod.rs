@@ -254,7 +254,8 @@ impl Node {
                 });
             }
             Input::Bus { conn, message } => {
-                self.in_cluster(now, out, |cluster, turn| cluster.receive(conn, &message, turn))
+                self.in_cluster(now, out, |cluster, turn| cluster.receive(conn, &message, turn));
+                out.scratch.take_back(message);
             }
             Input::Unsent { conn, messages, written } => {
                 self.cluster.unsent(conn, messages, written)

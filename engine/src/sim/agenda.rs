@@ -73,7 +73,9 @@ impl PartialOrd for Due {
 /// All that is scheduled.
 #[derive(Clone, Debug, Default)]
 pub(in crate::sim) struct Agenda {
-    heap: BinaryHeap<Due>,
+    /// Packets are most of what happens, and few are in the air at a time; each process has a timer that is far away.
+    packets: BinaryHeap<Due>,
+    others: BinaryHeap<Due>,
     scheduled: u64,
 }
 
@@ -82,18 +84,22 @@ impl Agenda {
     #[inline]
     pub(in crate::sim) fn add(&mut self, at: Time, event: Event) {
         self.scheduled += 1;
-        self.heap.push(Due { at, seq: self.scheduled, event });
+        let is_packet = matches!(event, Event::Deliver { .. });
+        let heap = if is_packet { &mut self.packets } else { &mut self.others };
+        heap.push(Due { at, seq: self.scheduled, event });
     }
     /// When the next event is due.
     pub(in crate::sim) fn next_time(&self) -> Option<Time> {
-        self.heap.peek().map(|due| due.at)
+        self.packets.peek().max(self.others.peek()).map(|due| due.at)
     }
     /// Takes the next event, unless it is due later than `until`.
     #[inline]
     pub(in crate::sim) fn take(&mut self, until: Time) -> Option<(Time, Event)> {
-        if self.heap.peek()?.at > until {
+        let is_packet = self.others.peek() < self.packets.peek();
+        let heap = if is_packet { &mut self.packets } else { &mut self.others };
+        if heap.peek()?.at > until {
             return None;
         }
-        self.heap.pop().map(|due| (due.at, due.event))
+        heap.pop().map(|due| (due.at, due.event))
     }
 }

@@ -100,7 +100,7 @@ impl Page {
         let (place, there) = self.place(slot);
         let held = self.held.as_mut().filter(|_| there)?;
         if !held.is_unique() {
-            *held = Arc::from(held.to_vec());
+            *held = held.iter().cloned().collect();
         }
         Arc::get_mut(held)?.get_mut(place)
     }

@@ -82,6 +82,9 @@ impl World {
 
     /// Something came back to the opener: it acknowledges all that had arrived when it was sent.
     pub(in crate::sim) fn answered(&mut self, at: ConnId, sent_at: Time, log: &mut dyn Log) {
+        if side(at) != 0 {
+            return;
+        }
         let Some(connection) = self.connections.get_mut(at.other()) else { return };
         if !is_nagled(connection, at.other()) {
             return;

@@ -66,9 +66,9 @@ impl PeerBits {
     #[inline]
     pub(super) fn hear_pong(&mut self, seen_s: u32, latest: Stamp) {
         let seen = u64::from(seen_s) * 1000;
-        if self.0 & AWAITED == 0 && seen <= latest.ms() {
-            self.0 = self.0.max(seen << MOMENT | self.0 & ((1 << MOMENT) - 1));
-        }
+        let counts = (self.0 & AWAITED == 0) & (seen <= latest.ms());
+        let seen = std::hint::select_unpredictable(counts, seen, 0);
+        self.0 = self.0.max(seen << MOMENT | self.0 & ((1 << MOMENT) - 1));
     }
 
     /// Whether a ping is not answered.

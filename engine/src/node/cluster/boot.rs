@@ -14,7 +14,7 @@ use super::slots::SlotTable;
 use super::stamp::Stamp;
 use super::state::ClusterState;
 use super::wires::Wires;
-use super::{BusTurn, Cluster, Todo, conf, gossip, recall};
+use super::{BusTurn, Cluster, Todo, conf, recall};
 use crate::node::io::{Effect, Outbox};
 use crate::node::log::Level;
 use crate::shapes::message::Flags;
@@ -87,7 +87,6 @@ impl Cluster {
             blacklist: BTreeMap::new(),
             ticks: 0,
             pfail_count: 0,
-            told: gossip::NamedPeers::default(),
             orphans: None,
             reports: BTreeMap::new(),
             suspected: BTreeMap::new(),

@@ -91,7 +91,7 @@ impl Cluster {
     fn ping_at_random(&mut self, turn: &mut BusTurn<'_>) {
         let mut chosen: Option<PeerIx> = None;
         for _ in 0..SAMPLE {
-            let ix = self.roster.draw(turn.rng);
+            let ix = self.roster.urn().draw(turn.rng);
             let peer = self.peer(ix);
             if !peer.is_linked()
                 || peer.is_awaited()

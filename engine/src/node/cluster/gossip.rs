@@ -9,7 +9,10 @@
 use super::bits::PeerBits;
 use super::peer_ix::PeerIx;
 use super::record::PeerRecord;
+use super::roster::Roster;
+use super::scratch::{Sample, Scratch};
 use super::stamp::Stamp;
+use super::warm::warm;
 use super::{BusTurn, Cluster};
 use crate::node::io::Outbox;
 use crate::shapes::message::{Flags, Gossip};
@@ -28,12 +31,16 @@ const FAILING: Flags = Flags::PFAIL.with(Flags::FAIL);
 impl Cluster {
     /// The gossip section of the next packet.
     pub(super) fn build_gossip(&mut self, turn: &mut BusTurn<'_>) -> Vec<Gossip> {
-        // The draws are the same either way; room for many has to be cleared for every packet.
-        if self.roster.len() < 200 {
-            self.sample_gossip::<12>(turn.rng, &mut turn.out.cards)
-        } else {
-            self.sample_gossip::<128>(turn.rng, &mut turn.out.cards)
+        let Outbox { scratch, cards, .. } = turn.out;
+        let known = self.roster.len();
+        let wanted = (known / 10).max(LEAST_WANTED).min(known.saturating_sub(2));
+        let mut section = scratch.section(wanted + self.pfail_count);
+        let unfinished = draw(&self.roster, wanted, turn.rng, scratch, &mut section);
+        for &(nth, ix) in unfinished {
+            section[usize::from(nth)] = self.entry(ix, cards);
         }
+        self.append_suspects(&mut section, cards);
+        section
     }
 
     /// Takes in what a packet says of others. A MEET from a stranger has no `sender`: nothing in it
@@ -46,19 +53,41 @@ impl Cluster {
     ) {
         let judge = sender.filter(|&ix| self.peer(ix).is_master());
         let latest = Stamp::new(turn.now.unix_ms() + FUTURE_TOLERANCE.0);
-        for said in section {
+        let (places, all_bits) = self.roster.bits_by_card();
+        warm(places);
+        warm(all_bits);
+        let mut rest = section;
+        loop {
+            if self.reports.is_empty() {
+                rest = self.hear_of_the_well(rest, latest);
+            }
+            let Some((said, behind)) = rest.split_first() else { return };
+            rest = behind;
             let roster = &mut self.roster;
             let known = roster.named(said.card);
             let known = known.or_else(|| roster.look_up(said.card, turn.out.cards.get(said.card)));
             match (known, sender) {
-                (Some(node), _) if self.nobody_doubts(node, said) => {
-                    self.roster.bits_mut(node).hear_pong(said.pong_received_s, latest);
-                }
                 (Some(node), _) => self.hear_of(judge, node, said, turn),
                 (None, Some(_)) => self.learn_of(turn.now, said, turn.out),
                 (None, None) => {}
             }
         }
+    }
+
+    /// Of a node that is well in everybody's eyes there are only news of its life to hear, and nearly all are such.
+    /// Gives what is left from the first other one on.
+    fn hear_of_the_well<'a>(&mut self, mut section: &'a [Gossip], latest: Stamp) -> &'a [Gossip] {
+        let (places, all_bits) = self.roster.bits_by_card();
+        while let [said, behind @ ..] = section {
+            let Some(&Some(node)) = places.get(said.card.index()) else { break };
+            let bits = &mut all_bits[node.index()];
+            if bits.flags().with(said.flags).has(FAILING) {
+                break;
+            }
+            bits.hear_pong(said.pong_received_s, latest);
+            section = behind;
+        }
+        section
     }
 
     fn hear_of(
@@ -86,48 +115,6 @@ impl Cluster {
         }
     }
 
-    /// `AT_ONCE` nodes are drawn before the first of them is looked at, which a branch waits for: looks that do not
-    /// wait for one another are answered together, however far away in memory it is.
-    fn sample_gossip<const AT_ONCE: usize>(
-        &mut self,
-        rng: &mut Rng,
-        cards: &mut Cards,
-    ) -> Vec<Gossip> {
-        let known = self.roster.len();
-        self.told.forget_all(self.roster.places());
-        let mut fresh = known.saturating_sub(2);
-        let wanted = (known / 10).max(LEAST_WANTED).min(fresh);
-        let mut section = Vec::with_capacity(wanted + self.pfail_count);
-        let mut draws = wanted * 3;
-        while fresh > 0 && section.len() < wanted && draws > 0 {
-            let mut places = [PeerIx::MYSELF; AT_ONCE];
-            let drawn = &mut places[..(wanted - section.len()).min(draws).min(AT_ONCE)];
-            drawn.fill_with(|| self.roster.draw(rng));
-            draws -= drawn.len();
-            let mut rows = [(PeerBits::new(Flags::MYSELF), None); AT_ONCE];
-            for (row, &ix) in rows.iter_mut().zip(&*drawn) {
-                *row = (self.roster.bits(ix), self.roster.known_number(ix));
-            }
-            for (&ix, &(bits, number)) in drawn.iter().zip(&rows) {
-                if fresh == 0 || self.told.has(ix) || bits.flags().has(NEVER_DRAWN) {
-                    continue;
-                }
-                fresh -= 1;
-                if is_worth_telling(bits) {
-                    self.told.note(ix);
-                    match number {
-                        Some(card) if !bits.is_awaited() => {
-                            section.push(bits.tell(card, Stamp::NEVER));
-                        }
-                        _ => section.push(self.entry(ix, cards)),
-                    }
-                }
-            }
-        }
-        self.append_suspects(&mut section, cards);
-        section
-    }
-
     /// Whoever is suspected is in every packet: that is how a majority forms.
     fn append_suspects(&mut self, section: &mut Vec<Gossip>, cards: &mut Cards) {
         if self.pfail_count == 0 {
@@ -144,12 +131,6 @@ impl Cluster {
     fn entry(&mut self, ix: PeerIx, cards: &mut Cards) -> Gossip {
         let card = self.roster.number(ix, cards);
         self.roster.bits(ix).tell(card, self.peer(ix).ping_sent())
-    }
-
-    /// Whether a node is well in everybody's eyes: then news of its life are all there is to hear.
-    #[inline]
-    fn nobody_doubts(&self, node: PeerIx, said: &Gossip) -> bool {
-        self.reports.is_empty() && !self.roster.bits(node).flags().with(said.flags).has(FAILING)
     }
 
     /// A node that does not answer here, but answers somebody else at another address, has moved.
@@ -183,28 +164,49 @@ impl Cluster {
     }
 }
 
-/// Who is named already in the packet that is being built: a bit for each place.
-#[derive(Clone, Debug, Default)]
-pub(super) struct NamedPeers(Vec<u64>);
-
-impl NamedPeers {
-    fn forget_all(&mut self, places: usize) {
-        self.0.clear();
-        self.0.resize(places.div_ceil(64), 0);
+/// Draws up to `wanted` nodes into a section. It reads their bits and numbers and nothing else, so that no draw waits
+/// for the one before: the entries that need more are returned, by their place in the section.
+fn draw<'a>(
+    roster: &Roster,
+    wanted: usize,
+    rng: &mut Rng,
+    scratch: &'a mut Scratch,
+    section: &mut Vec<Gossip>,
+) -> &'a [(u16, PeerIx)] {
+    let (urn, all_bits, numbers) = (roster.urn(), roster.all_bits(), roster.numbers());
+    urn.warm();
+    warm(all_bits);
+    warm(numbers);
+    let Sample { packet, named, unfinished } = scratch.sample(all_bits.len());
+    let (mut luck, mut entries) = (rng.clone(), std::mem::take(section));
+    let (mut fresh, mut draws) = (roster.len().saturating_sub(2), wanted * 3);
+    while fresh > 0 && entries.len() < wanted && draws > 0 {
+        let missing = (wanted - entries.len()).min(draws);
+        draws -= missing;
+        for _ in 0..missing {
+            let ix = urn.draw(&mut luck);
+            let (bits, named) = (all_bits[ix.index()], &mut named[ix.index()]);
+            if fresh == 0 || *named == packet || bits.flags().has(NEVER_DRAWN) {
+                continue;
+            }
+            fresh -= 1;
+            if is_worth_telling(bits) {
+                *named = packet;
+                let number = numbers.get(ix.index()).copied().flatten();
+                if number.is_none() || bits.is_awaited() {
+                    unfinished.push((entries.len() as u16, ix));
+                }
+                entries.push(bits.tell(number.unwrap_or(CardNo::FIRST), Stamp::NEVER));
+            }
+        }
     }
-    #[inline]
-    fn has(&self, ix: PeerIx) -> bool {
-        self.0[ix.index() / 64] >> (ix.index() % 64) & 1 == 1
-    }
-    #[inline]
-    fn note(&mut self, ix: PeerIx) {
-        self.0[ix.index() / 64] |= 1 << (ix.index() % 64);
-    }
+    (*rng, *section) = (luck, entries);
+    unfinished
 }
 
 impl PeerBits {
     /// What a packet says of it.
-    #[inline]
+    #[inline(always)]
     fn tell(self, card: CardNo, ping_sent: Stamp) -> Gossip {
         Gossip {
             card,
@@ -215,7 +217,7 @@ impl PeerBits {
     }
 }
 
-#[inline]
+#[inline(always)]
 fn is_worth_telling(bits: PeerBits) -> bool {
     let named = !bits.flags().has(Flags::HANDSHAKE.with(Flags::NOADDR));
     named && (bits.is_linked() || bits.owns_slots())

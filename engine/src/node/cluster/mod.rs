@@ -43,6 +43,7 @@ mod report;
 mod reunion;
 mod roster;
 mod rounds;
+mod scratch;
 mod send;
 mod slots;
 mod stamp;
@@ -50,6 +51,7 @@ mod state;
 #[cfg(test)]
 mod tests;
 mod vote;
+mod warm;
 mod wires;
 
 pub(super) use beside::{BusTurn, Consequence, DataSide};
@@ -59,12 +61,12 @@ pub use recall::{FoundConf, LoadedConf, read_common};
 pub use record::BusLink;
 pub use report::LinkRow;
 pub use roster::{FailureReport, Peer};
+pub use scratch::Scratch;
 pub use stamp::Stamp;
 
 use crate::shapes::Epoch;
 use crate::words::{NodeId, Time};
 use election::Election;
-use gossip::NamedPeers;
 use manual::Manual;
 use roster::Roster;
 use rounds::Rounds;
@@ -94,8 +96,6 @@ pub struct Cluster {
     ticks: u64,
     /// How many nodes were PFAIL at the last tick: so many are told of in every packet.
     pfail_count: usize,
-    /// Only while a packet is built; kept for its memory.
-    told: NamedPeers,
     /// What migration needs to know, until something changes it.
     orphans: Option<migration::Orphans>,
     /// Who says that a node failed, for those of whom anybody says so.

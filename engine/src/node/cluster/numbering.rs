@@ -9,8 +9,8 @@ use crate::shapes::CardNo;
 /// named in a packet that goes.
 #[derive(Clone, Debug, Default)]
 pub(super) struct Numbering {
-    places: Vec<Option<PeerIx>>,
-    numbers: Vec<Option<CardNo>>,
+    pub(super) places: Vec<Option<PeerIx>>,
+    pub(super) numbers: Vec<Option<CardNo>>,
 }
 
 impl Numbering {

@@ -14,6 +14,7 @@
 //! Absent: incremental rehashing; a grown table is complete at once.
 
 use super::peer_ix::PeerIx;
+use super::warm::warm;
 use crate::words::{NodeId, Rng};
 
 /// The hash table of the nodes' ids, without the ids.
@@ -31,6 +32,30 @@ pub(super) struct HashOrder {
 struct Chain {
     first: u16,
     len: u16,
+}
+
+/// All of the table that a draw reads.
+#[derive(Clone, Copy)]
+pub(super) struct Urn<'a> {
+    order: &'a [PeerIx],
+    chains: &'a [Chain],
+}
+
+impl Urn<'_> {
+    /// Before many draws.
+    #[inline]
+    pub(super) fn warm(self) {
+        warm(self.chains);
+        warm(self.order);
+    }
+    /// A node at random: a random bucket that is not empty, then any of its chain. So those who
+    /// share a bucket are drawn less often, as in Redis.
+    #[inline(always)]
+    pub(super) fn draw(self, rng: &mut Rng) -> PeerIx {
+        let luck = rng.next_u64();
+        let Chain { first, len } = self.chains[scale(luck as u32, self.chains.len())];
+        self.order[usize::from(first) + scale((luck >> 32) as u32, usize::from(len))]
+    }
 }
 
 /// `DICT_HT_INITIAL_SIZE`.
@@ -56,13 +81,10 @@ impl HashOrder {
             .find(|&at| self.tags[at] == tag(hash) && has(self.order[at]))
             .map(|at| self.order[at])
     }
-    /// A node at random: a random bucket that is not empty, then any of its chain. So those who
-    /// share a bucket are drawn less often, as in Redis.
+    /// What nodes are drawn from.
     #[inline]
-    pub(super) fn draw(&self, rng: &mut Rng) -> PeerIx {
-        let luck = rng.next_u64();
-        let Chain { first, len } = self.chains[scale(luck as u32, self.chains.len())];
-        self.order[usize::from(first) + scale((luck >> 32) as u32, usize::from(len))]
+    pub(super) fn urn(&self) -> Urn<'_> {
+        Urn { order: &self.order, chains: &self.chains }
     }
 
     /// Whether one more makes the table grow.

@@ -15,14 +15,14 @@ pub use peer::{FailureReport, Peer};
 
 use super::bits::PeerBits;
 use super::numbering::Numbering;
-use super::order::HashOrder;
+use super::order::{HashOrder, Urn};
 use super::pages::Pages;
 use super::peer_ix::PeerIx;
 use super::record::{BusLink, PeerRecord};
 use super::stamp::Stamp;
 use crate::shapes::message::Flags;
 use crate::shapes::{Card, CardNo, Cards};
-use crate::words::{NodeId, Rng, SlotSet};
+use crate::words::{NodeId, SlotSet};
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
@@ -116,10 +116,10 @@ impl Roster {
     pub(super) fn find(&self, id: &NodeId) -> Option<PeerIx> {
         self.order.find(id, |ix| self.record(ix).card.node == *id)
     }
-    /// A node at random.
+    /// What nodes are drawn from.
     #[inline]
-    pub(super) fn draw(&self, rng: &mut Rng) -> PeerIx {
-        self.order.draw(rng)
+    pub(super) fn urn(&self) -> Urn<'_> {
+        self.order.urn()
     }
 
     #[inline]
@@ -172,6 +172,16 @@ impl Roster {
     #[inline]
     pub(super) fn named(&self, number: CardNo) -> Option<PeerIx> {
         self.numbering.place(number)
+    }
+    /// The same for all cards, and the bits of all places.
+    #[inline]
+    pub(super) fn bits_by_card(&mut self) -> (&[Option<PeerIx>], &mut [PeerBits]) {
+        (&self.numbering.places, &mut self.bits)
+    }
+    /// The numbers of cards by place, up to the last that a packet ever named.
+    #[inline]
+    pub(super) fn numbers(&self) -> &[Option<CardNo>] {
+        &self.numbering.numbers
     }
     /// The place of the node that a card names, wherever it is said to be.
     pub(super) fn look_up(&mut self, number: CardNo, card: &Arc<Card>) -> Option<PeerIx> {
@@ -287,7 +297,7 @@ impl Roster {
 #[cfg(test)]
 mod check {
     use super::*;
-    use crate::words::{Seed, SlotSet};
+    use crate::words::{Rng, Seed, SlotSet};
 
     fn peer(rng: &mut Rng) -> PeerRecord {
         let card = Arc::new(Card::named(NodeId::random(rng)));
@@ -324,7 +334,7 @@ mod check {
         let roster = roster(20, &mut rng);
         let mut seen = [false; 20];
         for _ in 0..2000 {
-            seen[roster.draw(&mut rng).index()] = true;
+            seen[roster.urn().draw(&mut rng).index()] = true;
         }
         assert_eq!(seen, [true; 20]);
     }

@@ -45,8 +45,9 @@ impl Cluster {
         }
     }
 
-    fn packet(&self, body: Body, turn: &BusTurn<'_>) -> Arc<Message> {
-        Arc::new(Message { header: self.header(turn), body })
+    fn packet(&self, body: Body, turn: &mut BusTurn<'_>) -> Arc<Message> {
+        let header = self.header(turn);
+        turn.out.scratch.packet(header, body)
     }
 
     /// Sends a PING on this node's link; from now on an answer is awaited.
