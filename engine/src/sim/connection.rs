@@ -76,38 +76,44 @@ const PAGE: usize = 16;
 struct Page {
     /// A bit for each that is there.
     there: u16,
+    /// Four bits for each: how many before it are there. Counting bits is slow where no instruction does it.
+    places: u64,
     /// Those, ascending.
     held: Option<Arc<[Connection]>>,
 }
 
 impl Page {
     /// Its place among those that are there, and whether it is there itself.
+    #[inline]
     fn place(&self, slot: usize) -> (usize, bool) {
-        if self.there == u16::MAX {
-            return (slot, true);
-        }
-        let before = self.there & ((1 << slot) - 1);
-        (before.count_ones() as usize, self.there >> slot & 1 == 1)
+        ((self.places >> (4 * slot) & 15) as usize, self.there >> slot & 1 == 1)
+    }
+    fn set_there(&mut self, there: u16) {
+        let before = |slot: usize| u64::from((there & ((1 << slot) - 1)).count_ones());
+        self.places = (0..PAGE).map(|slot| before(slot) << (4 * slot)).sum();
+        self.there = there;
     }
     fn held(&self) -> &[Connection] {
         self.held.as_deref().unwrap_or_default()
     }
+    #[inline]
     fn get(&self, slot: usize) -> Option<&Connection> {
         let (place, there) = self.place(slot);
         if there { self.held().get(place) } else { None }
     }
+    #[inline]
     fn get_mut(&mut self, slot: usize) -> Option<&mut Connection> {
         let (place, there) = self.place(slot);
         let held = self.held.as_mut().filter(|_| there)?;
         if !held.is_unique() {
-            *held = held.iter().cloned().collect();
+            copy(held);
         }
         Arc::get_mut(held)?.get_mut(place)
     }
     fn insert(&mut self, slot: usize, connection: Connection) {
         let (place, there) = self.place(slot);
         assert!(!there, "connection numbers are used once");
-        self.there |= 1 << slot;
+        self.set_there(self.there | 1 << slot);
         let (before, after) = self.held().split_at(place);
         let held: Vec<Connection> =
             before.iter().cloned().chain([connection]).chain(after.iter().cloned()).collect();
@@ -118,7 +124,7 @@ impl Page {
         if !there {
             return;
         }
-        self.there &= !(1 << slot);
+        self.set_there(self.there & !(1 << slot));
         let (before, rest) = self.held().split_at(place);
         let held: Vec<Connection> = before.iter().chain(&rest[1..]).cloned().collect();
         self.held = if held.is_empty() { None } else { Some(held.into()) };
@@ -127,6 +133,12 @@ impl Page {
     fn iter(&self) -> impl Iterator<Item = (usize, &Connection)> {
         (0..PAGE).filter(|slot| self.there >> slot & 1 == 1).zip(self.held())
     }
+}
+
+/// Takes a page away from the snapshots that share it.
+#[cold]
+fn copy(held: &mut Arc<[Connection]>) {
+    *held = held.iter().cloned().collect();
 }
 
 /// So many pages are a chapter.
@@ -173,7 +185,7 @@ impl Connections {
             let (chapter, page, _) = locate(run[0].0);
             let page = self.page_mut(chapter, page);
             if page.there == 0 {
-                page.there = run.iter().fold(0, |there, (conn, _)| there | 1 << locate(*conn).2);
+                page.set_there(run.iter().fold(0, |all, (conn, _)| all | 1 << locate(*conn).2));
                 page.held = Some(run.iter().map(|(_, connection)| connection.clone()).collect());
             } else {
                 run.iter().for_each(|(conn, own)| page.insert(locate(*conn).2, own.clone()));

@@ -8,14 +8,17 @@ use super::agenda::Event;
 use super::client::ClientEvent;
 use super::connection::{Connection, End, Phase, side};
 use super::entry::{Cause, Log, PacketEvent, Trace};
-use super::ids::EntryId;
+use super::ids::{EntryId, Pid};
 use super::packet::{Packet, Payload};
+use super::runtime::Mode;
 use crate::node::io::{ConnId, Input};
+use crate::shapes::spec::Wait;
 use crate::shapes::stream::ClientData;
 use std::net::SocketAddr;
 
 impl World {
     /// A packet's time has come (or was put off).
+    #[inline(never)]
     pub(in crate::sim) fn deliver(&mut self, slot: u32, tag: u32, log: &mut dyn Log) {
         let Some(packet) = self.network.packets.peek(slot, tag) else { return };
         if self.now < packet.arrives_at {
@@ -32,7 +35,13 @@ impl World {
         }
         self.answered(packet.to, packet.sent_at, log);
         let (to, cause) = (packet.to, self.cause(&packet));
-        self.arrive(packet, &mut Trace::of(cause, log));
+        let mut trace = Trace::of(cause, log);
+        match (packet.payload, self.reader(to)) {
+            (Payload::Bus(message), Some(pid)) => {
+                self.step(pid, Input::Bus { conn: to, message }, &mut trace);
+            }
+            (payload, _) => self.arrive(to, payload, packet.because, &mut trace),
+        }
         self.may_have_room(to);
     }
 
@@ -43,9 +52,23 @@ impl World {
         Some(Cause::Packet { packet: packet.id, kind, from, sent_at, because })
     }
 
+    /// The process that holds the end `to`, if it reads at once what comes: its kernel has nothing to do.
+    #[inline]
+    fn reader(&mut self, to: ConnId) -> Option<Pid> {
+        let End::Process(pid) = self.connections.get(to)?.ends[side(to)] else { return None };
+        let is_live = self.process_mut(pid)?.mode == Mode::Live;
+        (is_live && self.spec.wake_up == Wait::none()).then_some(pid)
+    }
+
     /// What the receiving kernel does.
-    fn arrive(&mut self, packet: Packet, trace: &mut Trace<'_>) {
-        let Packet { to, payload, because, .. } = packet;
+    #[inline(never)]
+    fn arrive(
+        &mut self,
+        to: ConnId,
+        payload: Payload,
+        because: Option<EntryId>,
+        trace: &mut Trace<'_>,
+    ) {
         match payload {
             Payload::Syn => self.syn_arrived(to, because, trace.log),
             Payload::SynAck => {

@@ -191,10 +191,15 @@ impl World {
         assert!(self.now <= at, "the agenda never runs backwards");
         self.now = at;
         self.handled += 1;
-        self.handle(event, log);
+        match event {
+            // Nine in ten; what all the others need on the stack would cost them more than the match.
+            Event::Deliver { slot, tag } => self.deliver(slot, tag, log),
+            event => self.handle(event, log),
+        }
         true
     }
 
+    #[inline(never)]
     fn handle(&mut self, event: Event, log: &mut dyn Log) {
         match event {
             Event::Deliver { slot, tag } => self.deliver(slot, tag, log),

@@ -112,6 +112,14 @@ impl World {
     }
 }
 
+impl Connection {
+    /// Whether anything that was sent to the end `to` waits, or could make the next packet wait.
+    #[inline]
+    pub(in crate::sim) fn may_cork(&self, to: ConnId) -> bool {
+        is_nagled(self, to) && (self.unanswered.corked || self.unanswered.arrives_at != NOTHING)
+    }
+}
+
 /// Whether packets to the end `to` are subject to it: those of the opener of a bus connection.
 fn is_nagled(connection: &Connection, to: ConnId) -> bool {
     connection.port == Port::Bus && side(to) == 1

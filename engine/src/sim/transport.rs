@@ -121,7 +121,22 @@ impl World {
     ) {
         let Some(connection) = self.connections.get(to) else { return };
         let held = connection.held[side(to)];
+        let is_clear = !held
+            && self.network.rules.is_empty()
+            && !connection.may_cork(to)
+            && !self.is_unplugged(connection);
         let id = self.network.packets.next_id();
+        if is_clear {
+            self.launch(to, id, payload, because, 0, log);
+        } else {
+            self.transmit_past_obstacles(to, (id, payload, because), held, log);
+        }
+    }
+
+    /// Something may stand in its way: an earlier packet, a rule, a cable that is gone.
+    #[inline(never)]
+    fn transmit_past_obstacles(&mut self, to: ConnId, own: Waiting, held: bool, log: &mut dyn Log) {
+        let (id, payload, because) = own;
         if held && self.wait_in_line(to, id, &payload, because) {
             return;
         }
@@ -232,6 +247,7 @@ impl World {
     }
 
     /// Whether a cable that it runs through is gone.
+    #[inline]
     pub(in crate::sim) fn is_unplugged(&self, connection: &Connection) -> bool {
         connection.wired && !connection.stands.iter().all(|&end| self.is_connected(end))
     }

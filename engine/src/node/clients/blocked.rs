@@ -34,7 +34,18 @@ impl Clients {
     pub(in crate::node) fn block(&mut self, conn: ConnId, blocked: Blocked) {
         if let Some(client) = self.get_mut(conn) {
             client.blocked = Some(blocked);
+            self.may_be_blocked = true;
         }
+    }
+
+    /// Whether any client waits. Every round asks, and mostly nobody has begun to since the answer was no.
+    #[inline]
+    pub(in crate::node) fn has_blocked(&mut self) -> bool {
+        if self.may_be_blocked {
+            let any = self.iter().any(|(_, client)| client.blocked.is_some());
+            self.may_be_blocked = any;
+        }
+        self.may_be_blocked
     }
 
     /// A client waits for keys, behind all who wait already.

@@ -69,6 +69,8 @@ pub struct Clients {
     pub(in crate::node) ready: Vec<Bytes>,
     /// How many blocked so far: the first to come is the first to be served.
     blocked_count: u64,
+    /// False only if no client is blocked.
+    may_be_blocked: bool,
     /// DEBUG SET-ACTIVE-EXPIRE.
     pub(in crate::node) active_expire: bool,
 
@@ -126,6 +128,7 @@ impl Default for Clients {
             execution: None,
             ready: Vec::new(),
             blocked_count: 0,
+            may_be_blocked: false,
             active_expire: true,
 
             kept: TrackedKeys::default(),

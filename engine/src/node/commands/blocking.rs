@@ -41,19 +41,13 @@ impl Node {
             }
         }
         self.clients.limit_kept(self.config.tracking_table_max_keys, &mut self.rng);
-        if self.config.cluster_enabled && self.has_blocked_client() {
+        if self.config.cluster_enabled && self.clients.has_blocked() {
             self.redirect_blocked(now, out);
         }
     }
 
-    /// Most rounds have none, and need not look for whose wait is over.
-    #[inline]
-    fn has_blocked_client(&self) -> bool {
-        self.clients.iter().any(|(_, client)| client.blocked.is_some())
-    }
-
     pub(in crate::node) fn clients_before_sleep(&mut self, now: Time, out: &mut Outbox) {
-        if self.has_blocked_client() {
+        if self.clients.has_blocked() {
             let paused = self.writes_are_paused(now);
             let due = |blocked: &Blocked| match blocked {
                 Blocked::Keys { until, .. } | Blocked::Replicas { until, .. } => {
