@@ -4,6 +4,7 @@
 //! arrives, only what it hears itself. Absent: latency, loss, processes: the world's business.
 
 use crate::node::log::{ServerLog, tell};
+pub use crate::node::scratch::Scratch;
 pub use crate::shapes::spec::Port;
 use crate::shapes::stream::ClientData;
 use crate::shapes::{Cards, Fact, Message};
@@ -94,7 +95,7 @@ pub struct Outbox {
     /// The cards that packets name by number; the world lends them for a step.
     pub cards: Cards,
     /// Memory for packets, lent likewise.
-    pub scratch: super::cluster::Scratch,
+    pub scratch: Scratch,
 }
 
 impl Outbox {

@@ -23,6 +23,7 @@ mod migrate;
 pub mod persistence;
 pub mod replication;
 pub mod route;
+mod scratch;
 mod shutdown;
 mod stance;
 mod turn;

@@ -10,11 +10,11 @@ use super::bits::PeerBits;
 use super::peer_ix::PeerIx;
 use super::record::PeerRecord;
 use super::roster::Roster;
-use super::scratch::{Sample, Scratch};
 use super::stamp::Stamp;
 use super::warm::warm;
 use super::{BusTurn, Cluster};
 use crate::node::io::Outbox;
+use crate::node::scratch::{Sample, Scratch};
 use crate::shapes::message::{Flags, Gossip};
 use crate::shapes::{Card, CardNo, Cards, Fact};
 use crate::words::{Millis, Rng, Time};
@@ -36,8 +36,8 @@ impl Cluster {
         let wanted = (known / 10).max(LEAST_WANTED).min(known.saturating_sub(2));
         let mut section = scratch.section(wanted + self.pfail_count);
         let unfinished = draw(&self.roster, wanted, turn.rng, scratch, &mut section);
-        for &(nth, ix) in unfinished {
-            section[usize::from(nth)] = self.entry(ix, cards);
+        for &(nth, place) in unfinished {
+            section[nth] = self.entry(PeerIx::from_index(place), cards);
         }
         self.append_suspects(&mut section, cards);
         section
@@ -172,7 +172,7 @@ fn draw<'a>(
     rng: &mut Rng,
     scratch: &'a mut Scratch,
     section: &mut Vec<Gossip>,
-) -> &'a [(u16, PeerIx)] {
+) -> &'a [(usize, usize)] {
     let (urn, all_bits, numbers) = (roster.urn(), roster.all_bits(), roster.numbers());
     urn.warm();
     warm(all_bits);
@@ -194,7 +194,7 @@ fn draw<'a>(
                 *named = packet;
                 let number = numbers.get(ix.index()).copied().flatten();
                 if number.is_none() || bits.is_awaited() {
-                    unfinished.push((entries.len() as u16, ix));
+                    unfinished.push((entries.len(), ix.index()));
                 }
                 entries.push(bits.tell(number.unwrap_or(CardNo::FIRST), Stamp::NEVER));
             }

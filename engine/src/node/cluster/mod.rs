@@ -43,7 +43,6 @@ mod report;
 mod reunion;
 mod roster;
 mod rounds;
-mod scratch;
 mod send;
 mod slots;
 mod stamp;
@@ -61,7 +60,6 @@ pub use recall::{FoundConf, LoadedConf, read_common};
 pub use record::BusLink;
 pub use report::LinkRow;
 pub use roster::{FailureReport, Peer};
-pub use scratch::Scratch;
 pub use stamp::Stamp;
 
 use crate::shapes::Epoch;

@@ -3,7 +3,6 @@
 //! All nodes of a world share it, so it is in the fastest cache whoever speaks. Invariant: nothing in it means
 //! anything between two packets; a snapshot begins with none.
 
-use super::peer_ix::PeerIx;
 use crate::shapes::Message;
 use crate::shapes::message::{Body, Gossip, Header};
 use std::sync::Arc;
@@ -17,7 +16,7 @@ pub struct Scratch {
     /// The number of the packet that is built.
     packet: u32,
     named: Vec<u32>,
-    unfinished: Vec<(u16, PeerIx)>,
+    unfinished: Vec<(usize, usize)>,
     /// Packets that were read, and that nobody else has.
     spare: Vec<Arc<Message>>,
     sections: Vec<Vec<Gossip>>,
@@ -28,7 +27,8 @@ pub(super) struct Sample<'a> {
     pub(super) packet: u32,
     /// By place: the packet that named it last.
     pub(super) named: &'a mut [u32],
-    pub(super) unfinished: &'a mut Vec<(u16, PeerIx)>,
+    /// The entries that are not whole yet: their places in the section, and in the roster.
+    pub(super) unfinished: &'a mut Vec<(usize, usize)>,
 }
 
 impl Clone for Scratch {
@@ -66,7 +66,7 @@ impl Scratch {
     }
     /// A packet was read.
     #[inline]
-    pub(in crate::node) fn take_back(&mut self, mut packet: Arc<Message>) {
+    pub(super) fn take_back(&mut self, mut packet: Arc<Message>) {
         if let Some(Message { body: Body::Ping(section) | Body::Pong(section), .. }) =
             Arc::get_mut(&mut packet)
             && self.spare.len() < MOST_SPARE
