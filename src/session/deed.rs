@@ -60,6 +60,6 @@ mod acted {
     pub(super) fn deserialize<'de, D: Deserializer<'de>>(from: D) -> Result<Box<Entry>, D::Error> {
         let (id, at, action) = <(EntryId, Time, Action)>::deserialize(from)?;
         let what = What::Action(action);
-        Ok(Box::new(Entry { id, at, who: Who::Person, what, cause: None }))
+        Ok(Box::new(crate::sim::Noted { id, at, who: Who::Person, what, cause: None }.into()))
     }
 }

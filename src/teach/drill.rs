@@ -97,8 +97,8 @@ impl Scene {
             return String::new();
         }
         loop {
-            let reply = log.drain(..).find_map(|entry| match entry.what {
-                What::Reply(reply) => Some(reply),
+            let reply = log.drain(..).find_map(|entry| match &entry.what {
+                What::Reply(reply) => Some(reply.clone()),
                 _ => None,
             });
             if let Some(reply) = reply {

@@ -27,7 +27,7 @@ struct Printed {
 impl Log for Printed {
     fn entry(&mut self, entry: Entry) {
         let Who::Client(client) = entry.who else { return };
-        match entry.what {
+        match &entry.what {
             What::Output(output) => self.all.push((client, output.bytes.to_vec())),
             What::Ended(_) => self.ended.push(client),
             _ => {}

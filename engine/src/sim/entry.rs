@@ -124,9 +124,13 @@ impl Cause {
     }
 }
 
-/// One line of the log.
-#[derive(Clone, PartialEq, Debug)]
-pub struct Entry {
+/// One line of the log. Every undo makes a lane with the log of its past, so lanes share their lines.
+#[derive(Clone, PartialEq)]
+pub struct Entry(triomphe::Arc<Noted>);
+
+/// What an [`Entry`] says.
+#[derive(PartialEq)]
+pub struct Noted {
     /// Its number.
     pub id: EntryId,
     /// When.
@@ -137,6 +141,32 @@ pub struct Entry {
     pub what: What,
     /// Because of what.
     pub cause: Option<Cause>,
+}
+
+impl From<Noted> for Entry {
+    fn from(noted: Noted) -> Entry {
+        Entry(triomphe::Arc::new(noted))
+    }
+}
+
+impl std::ops::Deref for Entry {
+    type Target = Noted;
+    fn deref(&self) -> &Noted {
+        &self.0
+    }
+}
+
+/// A run's fingerprint is made of this text, and links carry fingerprints.
+impl fmt::Debug for Entry {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        f.debug_struct("Entry")
+            .field("id", &self.id)
+            .field("at", &self.at)
+            .field("who", &self.who)
+            .field("what", &self.what)
+            .field("cause", &self.cause)
+            .finish()
+    }
 }
 
 impl Entry {

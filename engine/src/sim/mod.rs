@@ -47,7 +47,7 @@ pub mod workload;
 pub use crate::shapes::action::{Action, ClockChange, Group, Place, Refusal, Rule, Verdict};
 pub use client::DialState;
 pub use entry::{
-    Cause, Entry, Life, Log, OutsideReply, PacketEvent, PacketKind, PacketNote, What, Who,
+    Cause, Entry, Life, Log, Noted, OutsideReply, PacketEvent, PacketKind, PacketNote, What, Who,
 };
 pub use ids::{ClientId, Done, EntryId, PacketId};
 pub use service::Service;
@@ -231,7 +231,7 @@ impl World {
             _ => {}
         }
         let id = EntryId(self.entries);
-        trace.log.entry(Entry { id, at: self.now, who, what, cause: trace.cause });
+        trace.log.entry(Noted { id, at: self.now, who, what, cause: trace.cause }.into());
         id
     }
 }
