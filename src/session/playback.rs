@@ -15,6 +15,11 @@ use crate::words::{Millis, Time};
 
 /// A frame longer than this (a hidden tab) counts as this, in wall microseconds.
 const LONGEST_FRAME_US: u64 = 100_000;
+/// At 1× so much time that was lost to work is made up for, in microseconds: nodes that began together ping in waves,
+/// and between two of them the engine has time to spare.
+const MOST_BEHIND_US: u64 = 4_000_000;
+/// After a frame this long nobody was looking, and nothing is owed; in wall microseconds.
+const ABSENCE_US: u64 = 1_000_000;
 /// A frame that took longer makes the next one do less; in wall microseconds.
 const SLOW_FRAME_US: u64 = 40_000;
 /// Bounds of the events that one frame may handle. Frames are also slow for reasons that fewer events do not mend (a
@@ -44,6 +49,8 @@ pub struct Playback {
     /// How many actions had been done when the last frame was drawn.
     done: usize,
     carry: u64,
+    /// By how much real time is ahead at 1×, in microseconds.
+    behind: u64,
     budget: u64,
 }
 
@@ -60,6 +67,7 @@ impl Playback {
             scout: None,
             done: 0,
             carry: 0,
+            behind: 0,
             budget: *BUDGET.end(),
         }
     }
@@ -84,9 +92,9 @@ impl Playback {
 
 impl Session {
     /// A frame of the screen: virtual time advances, but never for so long that the page freezes.
-    pub(super) fn frame(&mut self, elapsed: u64) {
+    pub(super) fn frame(&mut self, really: u64) {
         let playback = &mut self.playback;
-        let elapsed = playback.lap(elapsed);
+        let (elapsed, behind) = (playback.lap(really), std::mem::take(&mut playback.behind));
         let Some(run) = &mut self.run else { return };
         run.fade(playback.wall);
         if !playback.playing {
@@ -97,8 +105,14 @@ impl Session {
             Tempo::Fixed(rung) => {
                 let (step, carry) = LADDER[rung].advance(elapsed, playback.carry);
                 playback.carry = carry;
-                let target = run.world().now().plus_micros(step);
+                let from = run.world().now();
+                // Never more than twice as fast.
+                let target = from.plus_micros(step + behind.min(step));
                 advance_within(run, target, playback.wall, playback.budget);
+                if step == elapsed && really < ABSENCE_US {
+                    let done = run.world().now().micros_since(from);
+                    playback.behind = (behind + really).saturating_sub(done).min(MOST_BEHIND_US);
+                }
                 playback.director.follow(elapsed, run.beats());
             }
         }
@@ -150,7 +164,7 @@ impl Session {
 
     /// Another speed; it is there again at the next visit.
     pub(super) fn set_tempo(&mut self, tempo: Tempo) {
-        (self.playback.tempo, self.playback.carry) = (tempo, 0);
+        (self.playback.tempo, self.playback.carry, self.playback.behind) = (tempo, 0, 0);
         self.keep("speed", tempo.kept());
     }
 

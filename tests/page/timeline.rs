@@ -285,3 +285,17 @@ fn a_shard_that_is_served_again_while_another_is_not_says_so() {
     assert!(rows[1].iter().any(|name| name == "Served again"), "{rows:?}");
     assert!(rows[0].iter().any(|name| name == "Only its slots served"), "{rows:?}");
 }
+
+#[test]
+fn at_real_time_what_a_long_frame_has_lost_is_made_up_for_but_not_an_absence() {
+    let mut session = failure();
+    let real = Tempo::of_kept("1/1");
+    session.update(Msg::Tempo(real));
+    for (frame, owed) in [(600_000, 600_000), (60_000_000, 100_000)] {
+        let before = now(&session);
+        session.update(Msg::Frame { elapsed: frame });
+        assert_eq!(now(&session).micros_since(before), 100_000, "nothing jumps");
+        pass(&mut session, 1);
+        assert_eq!(now(&session).micros_since(before), 1_000_000 + owed);
+    }
+}
