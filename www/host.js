@@ -4,6 +4,8 @@
 const ADDRESSES = {
   en: new URL('./texts/en.txt', import.meta.url),
   ko: new URL('./texts/ko.txt', import.meta.url),
+  'en-later': new URL('./texts/en-later.txt', import.meta.url),
+  'ko-later': new URL('./texts/ko-later.txt', import.meta.url),
   rehearsal: new URL('./texts/rehearsal.txt', import.meta.url),
   ledger: new URL('./texts/ledger.txt', import.meta.url),
 };

@@ -39,6 +39,17 @@ for (const [viewport, locale] of [[desktop, 'en-US'], [phone, 'ko-KR']]) {
   });
 }
 
+built('the first screen waits for no text that comes later', async ({ open }) => {
+  for (const [viewport, locale] of [[desktop, 'en-US'], [phone, 'ko-KR']]) {
+    const prepare = (context) => context.route('**/*-later.*', () => {});
+    const page = await open({ viewport, locale, prepare, waitUntil: 'commit' });
+    await page.locator('#app .stage .node').first().waitFor();
+    await page.locator('#first').waitFor({ state: 'detached' });
+    await page.locator('.steps .btn').first().click();
+    await page.locator('.answer', { hasText: 'OK' }).waitFor();
+  }
+});
+
 built('what is pressed or typed before the engine is there is done when it is', async ({ open }) => {
   for (const act of [
     (page) => page.getByRole('button', { name: /^Run set/ }).click(),

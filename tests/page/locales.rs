@@ -137,14 +137,12 @@ fn every_marked_word_leads_to_a_term() {
     for lang in Lang::ALL {
         let folder = format!("www/locales/{}", lang.tag());
         let mut marks = 0;
-        for file in fs::read_dir(folder).expect("its texts") {
-            let text = fs::read_to_string(file.expect("a file").path()).expect("text");
-            let lines = text.lines().filter(|line| !line.starts_with('#'));
-            for rest in lines.flat_map(|line| line.split("](").skip(1)) {
-                let id = rest.split(')').next().unwrap_or_default();
-                marks += 1;
-                assert!(terms::find(id).is_some(), "{}: [...]({id})", lang.tag());
-            }
+        let text = texts(Path::new(&folder), "");
+        let lines = text.lines().filter(|line| !line.starts_with('#'));
+        for rest in lines.flat_map(|line| line.split("](").skip(1)) {
+            let id = rest.split(')').next().unwrap_or_default();
+            marks += 1;
+            assert!(terms::find(id).is_some(), "{}: [...]({id})", lang.tag());
         }
         assert!(10 < marks, "{marks} marks");
     }

@@ -94,7 +94,7 @@ pub fn mount() {
         .and_then(|window| window.document())
         .and_then(|document| document.get_element_by_id("app"))
         .expect("index.html has an element with the id app");
-    slotlab_seam::say::fetch_with(|lang| wire::text(lang.tag()));
+    slotlab_seam::say::fetch_with(wire::text);
     yew::Renderer::<app::App>::with_root(root).render();
     gloo_timers::callback::Timeout::new(0, || _ = rehearsal::play()).forget();
 }

@@ -15,7 +15,7 @@ extern "C" {
 
 fn main() {
     std::panic::set_hook(Box::new(|panic| panicked(&panic.to_string())));
-    say::fetch_with(|lang| text(lang.tag()));
+    say::fetch_with(text);
 }
 
 const GAUGES: Gauges = Gauges { wall: || (now() * 1000.0) as u64, memory };

@@ -1,6 +1,6 @@
 //! The locale files, parsed once for each language.
 //!
-//! Natively they are compiled in. A page fetches the language that is read, and the other one later: in wasm
+//! Natively they are compiled in. A page fetches the language that is read, and of that first what a first minute needs: in wasm
 //! nothing is said before [`fetch_with`] has told from where.
 
 use super::{Lang, particle};
@@ -9,50 +9,64 @@ use fluent_bundle::concurrent::FluentBundle;
 use std::sync::OnceLock;
 
 macro_rules! files {
-    ($tag:literal) => {
-        files!($tag: "facts" "remarks" "ui" "story" "labs" "paste" "director" "stage"
-            "controls" "shell" "terms" "notes" "steps" "lessons" "class" "grade" "embed")
+    ($tag:literal first) => {
+        files!($tag: "facts" "remarks" "ui" "story" "labs" "director" "stage"
+            "controls" "shell" "terms" "notes" "steps" "lessons")
+    };
+    ($tag:literal later) => {
+        files!($tag: "later/class" "later/grade" "later/embed" "later/paste")
     };
     ($tag:literal: $($name:literal)*) => {
         concat!($(include_str!(concat!("../../../www/locales/", $tag, "/", $name, ".ftl"))),*)
     };
 }
 
-/// All files of a language as one text. A program that does not call this does not carry them.
-pub fn built_in(lang: Lang) -> String {
-    match lang {
-        Lang::En => files!("en").to_owned(),
-        Lang::Ko => files!("ko").to_owned(),
+/// What the two texts of each language are called: what comes first, and what is read only behind a door.
+const NAMES: [[&str; 2]; Lang::ALL.len()] = [["en", "en-later"], ["ko", "ko-later"]];
+
+/// The files of the text with this name. A program that does not call this does not carry them.
+pub fn built_in(name: &str) -> String {
+    match name {
+        "en" => files!("en" first),
+        "ko" => files!("ko" first),
+        "en-later" => files!("en" later),
+        "ko-later" => files!("ko" later),
+        _ => "",
     }
+    .to_owned()
 }
 
-static FETCH: OnceLock<fn(Lang) -> String> = OnceLock::new();
+static FETCH: OnceLock<fn(&str) -> String> = OnceLock::new();
 
-/// Says where the text of [`built_in`] comes from when a language is first spoken. The first call counts.
-pub fn fetch_with(fetch: fn(Lang) -> String) {
+/// Says where a text of [`built_in`] comes from when it is first needed. The first call counts.
+pub fn fetch_with(fetch: fn(&str) -> String) {
     FETCH.get_or_init(|| fetch);
 }
 
-fn source(lang: Lang) -> String {
+fn source(name: &str) -> String {
     match FETCH.get() {
-        Some(fetch) => fetch(lang),
+        Some(fetch) => fetch(name),
         None if cfg!(target_arch = "wasm32") => panic!("say::fetch_with comes first"),
-        None => built_in(lang),
+        None => built_in(name),
     }
 }
 
 type Bundle = FluentBundle<FluentResource>;
 
-static BUNDLES: [OnceLock<Bundle>; Lang::ALL.len()] = [const { OnceLock::new() }; Lang::ALL.len()];
+static BUNDLES: [[OnceLock<Bundle>; 2]; Lang::ALL.len()] =
+    [const { [const { OnceLock::new() }; 2] }; Lang::ALL.len()];
 
-pub(super) fn of(lang: Lang) -> &'static Bundle {
-    BUNDLES[lang as usize].get_or_init(|| parse(lang))
+/// The bundle that has this id, if any has.
+pub(super) fn of(lang: Lang, id: &str) -> Option<&'static Bundle> {
+    let texts = BUNDLES[lang as usize].iter().zip(NAMES[lang as usize]);
+    let mut bundles = texts.map(|(bundle, name)| bundle.get_or_init(|| parse(lang, name)));
+    bundles.find(|bundle| bundle.has_message(id))
 }
 
 /// All languages, those that were spoken first: who tries one after the other may be spared to fetch the rest.
 pub fn nearest_first() -> impl Iterator<Item = Lang> {
     let (here, away): (Vec<_>, Vec<_>) =
-        Lang::ALL.into_iter().partition(|lang| BUNDLES[*lang as usize].get().is_some());
+        Lang::ALL.into_iter().partition(|lang| BUNDLES[*lang as usize][0].get().is_some());
     here.into_iter().chain(away)
 }
 
@@ -62,15 +76,15 @@ pub fn ids(lang: Lang) -> Vec<String> {
         let (id, _) = line.split_once(" =")?;
         id.starts_with(|c: char| c.is_ascii_lowercase()).then(|| id.to_owned())
     };
-    source(lang).lines().filter_map(id).collect()
+    NAMES[lang as usize].map(source).concat().lines().filter_map(id).collect()
 }
 
-fn parse(lang: Lang) -> Bundle {
+fn parse(lang: Lang, name: &str) -> Bundle {
     let tag = lang.tag().parse().expect("our tags are language tags");
     let mut bundle = Bundle::new_concurrent(vec![tag]);
     bundle.set_use_isolating(false);
     bundle.add_function("JOSA", particle::josa).expect("added once");
-    let resource = FluentResource::try_new(source(lang)).unwrap_or_else(|(resource, errors)| {
+    let resource = FluentResource::try_new(source(name)).unwrap_or_else(|(resource, errors)| {
         let lines = resource.source().get(errors[0].pos.start..).unwrap_or_default();
         panic!("locales/{}: no Fluent at {:?}", lang.tag(), lines.lines().next())
     });

@@ -108,14 +108,12 @@ pub fn word(lang: Lang, id: &str) -> String {
 /// The sentence `id` with these arguments; the id itself if there is no such sentence. `id.part` is
 /// an attribute of `id`.
 pub fn text(lang: Lang, id: &str, args: &[(&str, Arg)]) -> String {
-    let bundle = bundle::of(lang);
-    let pattern = match id.split_once('.') {
-        None => bundle.get_message(id).and_then(|message| message.value()),
-        Some((id, part)) => bundle
-            .get_message(id)
-            .and_then(|message| message.get_attribute(part))
-            .map(|attribute| attribute.value()),
-    };
+    let (name, part) = id.split_once('.').map_or((id, None), |(name, part)| (name, Some(part)));
+    let Some(bundle) = bundle::of(lang, name) else { return id.to_owned() };
+    let pattern = bundle.get_message(name).and_then(|message| match part {
+        None => message.value(),
+        Some(part) => message.get_attribute(part).map(|attribute| attribute.value()),
+    });
     let Some(pattern) = pattern else { return id.to_owned() };
     let mut fluent = FluentArgs::with_capacity(args.len());
     for (name, arg) in args {

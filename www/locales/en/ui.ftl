@@ -342,3 +342,15 @@ flaw-refused = Action { $nth } of this recording is not possible. { $why }
     .mend = It was changed by hand, or another version of Slotlab made it: open it where it was made.
 flaw-too-much = Playing this recording takes more memory than a page should have.
     .mend = Play it with slotlab replay, or record a shorter run.
+
+## Doors to what is said in the files that come later
+
+lesson-title = Lessons
+lesson-door-says = One idea each: guess, watch, then do it yourself.
+lesson-back = Back to my lab
+desk-open = For teachers
+author-back = Back to your exercise
+folder-door = Open a project folder
+folder-door-says = docker-compose.yml and the files beside it. They stay in your browser.
+paste-door = Paste a cluster
+paste-door-says = CLUSTER NODES of your own cluster becomes a lab: try the next step here first.

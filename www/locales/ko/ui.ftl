@@ -314,3 +314,15 @@ flaw-refused = 이 기록의 { $nth }번째 동작은 할 수 없는 일입니�
     .mend = 누군가 고쳤거나 다른 버전의 Slotlab이 만든 기록입니다. 만든 곳에서 여세요.
 flaw-too-much = 이 기록을 재생하려면 페이지가 쓸 수 있는 것보다 많은 메모리가 필요합니다.
     .mend = slotlab replay로 재생하거나, 더 짧은 실행을 기록하세요.
+
+## Doors to what is said in the files that come later
+
+lesson-title = 학습
+lesson-door-says = 한 번에 한 가지씩 예측하고, 지켜보고, 직접 해 봅니다.
+lesson-back = 내 실습으로 돌아가기
+desk-open = 선생님용 도구
+author-back = 만들던 과제로 돌아가기
+folder-door = 프로젝트 폴더 열기
+folder-door-says = docker-compose.yml과 그 옆의 파일을 엽니다. 파일은 브라우저 밖으로 나가지 않습니다.
+paste-door = 내 클러스터 붙여넣기
+paste-door-says = 운영 중인 클러스터의 CLUSTER NODES 출력을 실습으로 엽니다. 다음 작업을 여기서 먼저 시험해 보세요.

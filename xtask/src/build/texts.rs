@@ -23,11 +23,11 @@ pub(super) fn gather(www: &Path) -> Result<()> {
     Ok(fs::write(texts.join("posters.txt"), "{}")?)
 }
 
-/// Writes `en.txt` and its like: what `piece` makes of the name and text of each file with this extension.
+/// Writes `en.txt`, `en-later.txt` and their like, one for each folder: what `piece` makes of the name and text of each file with this extension.
 fn by_language(from: &Path, kind: &str, to: &Path, piece: fn(&str, &str) -> String) -> Result<()> {
     let mut all: BTreeMap<String, String> = BTreeMap::new();
     for path in files::under(from)?.iter().filter(|path| path.extension() == Some(kind.as_ref())) {
-        let language = path.iter().next().unwrap_or_default().to_string_lossy().into_owned();
+        let language = path.parent().unwrap_or(path).to_string_lossy().replace(['/', '\\'], "-");
         let name = path.file_stem().unwrap_or_default().to_string_lossy();
         *all.entry(language).or_default() += &piece(&name, &fs::read_to_string(from.join(path))?);
     }

@@ -1,8 +1,5 @@
 ### Lessons: the panel beside the cluster, and the map of all of them. What a lesson itself says is in www/lessons.
 
-lesson-title = Lessons
-lesson-door-says = One idea each: guess, watch, then do it yourself.
-lesson-back = Back to my lab
 lesson-place = { $chapter }, lesson { $nth } of { $of }, about { $minutes } minutes
 lesson-parts = Parts of this lesson
 lesson-question = Answer one more question

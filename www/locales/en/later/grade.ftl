@@ -42,7 +42,6 @@ hand-in-link = Link to hand in
 hand-in-code = Copy the code
 
 desk-title = In a class
-desk-open = For teachers
 desk-hand-out = Hand out
 desk-exercise = Choose an exercise
 present-begin = Lead the class through it
@@ -91,7 +90,6 @@ desk-proves = A replay proves the run, not who sat at the keyboard.
 
 author-title = Make this moment an exercise
 author-make = Make this moment an exercise
-author-back = Back to your exercise
 author-name = Title
 author-task = What is to be done
 author-checks = Checks

@@ -1,8 +1,5 @@
 ### 학습: 클러스터 옆의 패널, 그리고 전체 학습 지도. 학습 내용은 www/lessons에 있습니다.
 
-lesson-title = 학습
-lesson-door-says = 한 번에 한 가지씩 예측하고, 지켜보고, 직접 해 봅니다.
-lesson-back = 내 실습으로 돌아가기
 lesson-place = { $chapter } · 학습 { $of }개 중 { $nth }번째 · 약 { $minutes }분
 lesson-parts = 이 학습의 단계
 lesson-question = 남은 질문에 답하기

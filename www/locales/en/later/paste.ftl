@@ -2,10 +2,6 @@
 
 ## The door
 
-folder-door = Open a project folder
-folder-door-says = docker-compose.yml and the files beside it. They stay in your browser.
-paste-door = Paste a cluster
-paste-door-says = CLUSTER NODES of your own cluster becomes a lab: try the next step here first.
 paste-lab = Pasted cluster
 paste-title = Paste a cluster
 paste-note = The output of CLUSTER NODES, CLUSTER SHARDS, CLUSTER SLOTS or redis-cli --cluster check, or a nodes.conf. Several nodes’ outputs together show where they disagree. It stays in your browser.

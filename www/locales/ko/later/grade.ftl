@@ -42,7 +42,6 @@ hand-in-link = 제출 링크
 hand-in-code = 코드 복사
 
 desk-title = 수업에 활용하기
-desk-open = 선생님용 도구
 desk-hand-out = 과제 배포
 desk-exercise = 과제 선택
 present-begin = 수업에서 함께 진행하기
@@ -88,7 +87,6 @@ desk-proves = 다시 실행하면 무엇을 했는지는 확인되지만, 누가
 
 author-title = 이 시점을 과제로 만들기
 author-make = 이 시점을 과제로 만들기
-author-back = 만들던 과제로 돌아가기
 author-name = 제목
 author-task = 학생이 할 일
 author-checks = 채점 조건

@@ -2,10 +2,6 @@
 
 ## The door
 
-folder-door = 프로젝트 폴더 열기
-folder-door-says = docker-compose.yml과 그 옆의 파일을 엽니다. 파일은 브라우저 밖으로 나가지 않습니다.
-paste-door = 내 클러스터 붙여넣기
-paste-door-says = 운영 중인 클러스터의 CLUSTER NODES 출력을 실습으로 엽니다. 다음 작업을 여기서 먼저 시험해 보세요.
 paste-lab = 붙여 넣은 클러스터
 paste-title = 내 클러스터 붙여넣기
 paste-note = CLUSTER NODES, CLUSTER SHARDS, CLUSTER SLOTS, redis-cli --cluster check의 출력이나 nodes.conf 파일을 붙여 넣으세요. 여러 노드의 출력을 함께 넣으면 서로 다르게 보는 부분을 알려 줍니다. 내용은 브라우저 밖으로 나가지 않습니다.
