@@ -9,6 +9,7 @@ use crate::sim::{Action, Entry, World};
 use crate::timeline::LaneId;
 use crate::timeline::heard::{Answered, NewEntries};
 use crate::words::Time;
+use std::sync::Arc;
 
 /// A world, and how many of its lane's actions it has seen.
 #[derive(Clone, Debug)]
@@ -21,8 +22,8 @@ pub(super) struct LanePoint {
 pub(super) struct Lane {
     pub(super) parted: Option<(LaneId, Time)>,
     pub(super) actions: Vec<(Time, Action)>,
-    /// In order of time; the first is the origin.
-    pub(super) snapshots: Vec<LanePoint>,
+    /// In order of time; the first is the origin. Lanes share those of their common past.
+    pub(super) snapshots: Vec<Arc<LanePoint>>,
     /// What became true up to the horizon.
     pub(super) log: Vec<Entry>,
     /// What programs outside were answered last, up to the horizon.
@@ -52,7 +53,7 @@ impl Lane {
         Lane {
             parted: None,
             actions: Vec::new(),
-            snapshots: vec![origin.clone()],
+            snapshots: vec![Arc::new(origin.clone())],
             log: Vec::new(),
             answers: Vec::new(),
             services,
@@ -63,7 +64,7 @@ impl Lane {
 
     /// A lane that shares this one's past up to `now`.
     pub(super) fn part(&self, from: LaneId, now: Time, played: usize) -> Lane {
-        let past = |moment: &&LanePoint| moment.played <= played && moment.world.now() <= now;
+        let past = |moment: &&Arc<LanePoint>| moment.played <= played && moment.world.now() <= now;
         Lane {
             parted: Some((from, now)),
             actions: self.actions[..played].to_vec(),
@@ -121,7 +122,7 @@ impl Lane {
         let nearest = self.snapshots.partition_point(|s| s.world.now() <= to).saturating_sub(1);
         let nearest = &self.snapshots[nearest];
         if to < now || now < nearest.world.now() {
-            *moment = nearest.clone();
+            *moment = LanePoint::clone(nearest);
         }
         while let Some((at, action)) = self.actions.get(moment.played).filter(|(at, _)| *at <= to) {
             let (at, action) = (*at, action.clone());
@@ -179,7 +180,7 @@ impl Lane {
     /// Leaves a snapshot, unless there is one as late.
     pub(super) fn keep(&mut self, moment: &LanePoint) {
         if self.snapshots.last().is_some_and(|s| s.world.now() < moment.world.now()) {
-            self.snapshots.push(moment.clone());
+            self.snapshots.push(Arc::new(moment.clone()));
             self.thin_out(&moment.world);
         }
     }
