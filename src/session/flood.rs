@@ -5,23 +5,32 @@
 
 use super::run::Run;
 use super::{Notice, Session};
-use crate::sim::{Action, ClientId, What, Who};
+use crate::sim::{Action, ClientId, Entry, What, Who};
 use crate::words::Time;
 
-/// So many entries may follow one action while a terminal prints. A reshard of all slots of a master makes fewer.
-const LONGEST_FLOOD: usize = 100_000;
+/// So many entries may follow one action while a terminal repeats itself.
+const LONGEST_FLOOD: usize = 20_000;
+/// It does, if one of so many is another answer that it prints; a long reply is printed at one moment.
+const THINNEST: usize = 4;
 
 impl Run {
-    /// Who prints now, at the end of all that was seen, if too much has been since anybody did anything.
+    /// Who prints now, at the end of all that was seen, and has done little else for too long.
     fn flooder(&self) -> Option<ClientId> {
         let log = self.timeline.whole_log();
-        if log.len() <= LONGEST_FLOOD || self.world().now() < self.timeline.horizon() {
+        let lately = &log[log.len().checked_sub(LONGEST_FLOOD)?..];
+        let acted = self.timeline.actions().last().map_or(self.start(), |(at, _)| *at);
+        if lately[0].at <= acted || self.world().now() < self.timeline.horizon() {
             return None;
         }
-        let since = self.timeline.actions().last().map_or(self.start(), |(at, _)| *at);
-        let last = log.last().filter(|_| since < log[log.len() - LONGEST_FLOOD].at)?;
-        let (Who::Client(client), What::Output(_)) = (last.who, &last.what) else { return None };
-        self.world().clients().any(|own| own.id == client && own.prompt.is_none()).then_some(client)
+        let client = printer(lately.last()?)?;
+        let is_answer = |two: &&[Entry]| two[0].at < two[1].at && printer(&two[1]) == Some(client);
+        // `--cluster` talks to no one node, and comes to its end however much it has to say.
+        let is_busy = self
+            .world()
+            .clients()
+            .any(|own| own.id == client && own.prompt.is_none() && own.address.is_some());
+        let answers = || lately.windows(2).filter(is_answer).count();
+        (is_busy && LONGEST_FLOOD <= THINNEST * answers()).then_some(client)
     }
 
     /// As [`Run::seek`], but no farther than to a flood.
@@ -32,6 +41,13 @@ impl Run {
             }
         }
         self.seek(self.world().now());
+    }
+}
+
+fn printer(entry: &Entry) -> Option<ClientId> {
+    match (entry.who, &entry.what) {
+        (Who::Client(client), What::Output(_)) => Some(client),
+        _ => None,
     }
 }
 

@@ -70,8 +70,22 @@ fn a_command_that_repeats_without_end_is_interrupted_before_the_memory_is_gone()
         session.update(Msg::Seek(later));
         let run = session.run.as_ref().expect("it runs");
         assert_eq!(run.world().now(), later, "time goes on");
-        assert!(run.log().len() < 110_000, "{line}: {} entries", run.log().len());
+        assert!(run.log().len() < 25_000, "{line}: {} entries", run.log().len());
     }
+}
+
+#[test]
+fn a_long_reshard_is_no_flood() {
+    let mut session = article(&[], &[]);
+    let line = "redis-cli --cluster rebalance 127.0.0.1:7001 --verbose --cluster-weight";
+    let run = session.run.as_ref().expect("it runs");
+    let id = run.last_id(run.servers()[0]).expect("it has one");
+    session.update(Msg::Say(format!("{line} {id}=0")));
+    let later = session.run.as_ref().expect("it runs").world().now() + Millis::from_s(120);
+    session.update(Msg::Seek(later));
+    let run = session.run.as_ref().expect("it runs");
+    assert!(20_000 < run.log().len(), "only {} entries", run.log().len());
+    assert_eq!((run.world().now(), view::notice(&session)), (later, None));
 }
 
 #[test]
