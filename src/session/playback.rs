@@ -16,10 +16,8 @@ use crate::words::{Millis, Time};
 /// A frame longer than this (a hidden tab) counts as this, in wall microseconds.
 const LONGEST_FRAME_US: u64 = 100_000;
 /// At 1× so much time that was lost to work is made up for, in microseconds: nodes that began together ping in waves,
-/// and between two of them the engine has time to spare.
+/// and between two of them the engine has time to spare. After a longer frame nobody was looking.
 const MOST_BEHIND_US: u64 = 4_000_000;
-/// After a frame this long nobody was looking, and nothing is owed; in wall microseconds.
-const ABSENCE_US: u64 = 1_000_000;
 /// A frame that took longer makes the next one do less; in wall microseconds.
 const SLOW_FRAME_US: u64 = 40_000;
 /// Bounds of the events that one frame may handle. Frames are also slow for reasons that fewer events do not mend (a
@@ -109,7 +107,7 @@ impl Session {
                 // Never more than twice as fast.
                 let target = from.plus_micros(step + behind.min(step));
                 advance_within(run, target, playback.wall, playback.budget);
-                if step == elapsed && really < ABSENCE_US {
+                if step == elapsed && really < MOST_BEHIND_US {
                     let done = run.world().now().micros_since(from);
                     playback.behind = (behind + really).saturating_sub(done).min(MOST_BEHIND_US);
                 }
