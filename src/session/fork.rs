@@ -91,10 +91,9 @@ impl Run {
         }
         let from = self.timeline.current_lane();
         self.timeline.go_without(mark.place);
-        let spec = self.timeline.world().spec();
         let first = EntryId(mark.last.0 + 1);
         let seats = self.books[mark.place.lane.0].seats.clone();
-        let book = self.books[mark.place.lane.0].part(spec, seats, first);
+        let book = self.books[mark.place.lane.0].part(self.built(), seats, first);
         self.books.push(book);
         self.numbers.push(self.number_of(from));
         self.aside.insert(from);

@@ -310,7 +310,7 @@ impl Run {
         self.done += 1;
         if self.timeline.current_lane() != from {
             let seats = self.books[from.0].seats.part(self.world().now());
-            let book = self.books[from.0].part(self.world().spec(), seats, done.entry);
+            let book = self.books[from.0].part(&self.built, seats, done.entry);
             self.books.push(book);
             self.numbers.push(self.next_number());
         }

@@ -208,3 +208,18 @@ fn a_run_keeps_the_number_that_it_was_told_by() {
     session.update(Msg::Say("set pet cat".into()));
     assert!(lanes(&session)[kept].name.starts_with("Run 1"), "{:?}", lanes(&session));
 }
+
+#[test]
+fn what_was_done_after_a_server_was_added_is_undone_from_before_that() {
+    let (mut session, first) = lab();
+    let before = session.run.as_ref().expect("it runs").world().now();
+    pass(&mut session, 1);
+    session.update(Msg::Act(Action::AddServer { like: first }));
+    pass(&mut session, 5);
+    session.update(Msg::Act(Action::KillProcess(first)));
+    session.update(Msg::Seek(before));
+    session.update(Msg::Undo);
+    session.update(Msg::Now);
+    assert!(is_up(&session, first));
+    assert_eq!(view::of(&session).stage.discs.len(), 7);
+}

@@ -35,6 +35,7 @@ pub(in crate::session) struct Book {
 pub(in crate::session) type ClientPlaces = BTreeMap<ClientId, Place>;
 
 impl Book {
+    /// `spec` is what the run was built from: a server that is added later is none of compose's business.
     pub(in crate::session) fn new(spec: &Spec, seats: Seats) -> Book {
         Book {
             terminals: Terminals::default(),

@@ -69,8 +69,7 @@ impl Run {
     fn owe(&mut self, branches: &Branches) {
         let here = self.books.swap_remove(0);
         self.timeline.lay_out(branches);
-        let spec = self.timeline.world().spec();
-        let blank = |_| Book::new(spec, Seats::new(Vec::new()));
+        let blank = |_| Book::new(self.built(), Seats::new(Vec::new()));
         self.books = self.timeline.lanes().map(blank).collect();
         *self.book_mut() = here;
         self.owed.branches = branches.others().to_vec();
