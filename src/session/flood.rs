@@ -1,41 +1,56 @@
-//! A terminal that prints without end: `4294967296 ping` is a line that redis-cli obeys.
+//! The page keeps all that a run has said, and some runs say without end.
 //!
-//! The page keeps all that a run has printed, so it presses Ctrl-C before its memory is gone. That is an action like
-//! any other: a link plays it again, and undo takes it back.
+//! `4294967296 ping` is a line that redis-cli obeys: the page presses Ctrl-C. That is an action like any other, so a
+//! link plays it again and undo takes it back. Against servers that flap for hours there is no key:
+//! time stops, and all that was stays.
 
 use super::run::Run;
 use super::{Notice, Session};
 use crate::sim::{Action, ClientId, Entry, What, Who};
 use crate::words::Time;
 
-/// So many entries may follow one action while a terminal repeats itself.
+/// So many entries may follow one action while terminals repeat themselves.
 const LONGEST_FLOOD: usize = 20_000;
-/// It does, if one of so many is another answer that it prints; a long reply is printed at one moment.
+/// They do, if one of so many is another answer that they print; a long reply is printed at one moment.
 const THINNEST: usize = 4;
 
+/// So many entries a lane may have: five times all that an application writes,
+const MOST_OF_A_LANE: usize = 250_000;
+/// and so many more for each server, for each tells of all others.
+const MOST_OF_A_SERVER: usize = 750;
+
 impl Run {
-    /// Who prints now, at the end of all that was seen, and has done little else for too long.
-    fn flooder(&self) -> Option<ClientId> {
-        let log = self.timeline.whole_log();
-        let lately = &log[log.len().checked_sub(LONGEST_FLOOD)?..];
-        let acted = self.timeline.actions().last().map_or(self.start(), |(at, _)| *at);
-        if lately[0].at <= acted || self.world().now() < self.timeline.horizon() {
-            return None;
-        }
-        let client = printer(lately.last()?)?;
-        let is_answer = |two: &&[Entry]| two[0].at < two[1].at && printer(&two[1]) == Some(client);
-        // `--cluster` talks to no one node, and comes to its end however much it has to say.
-        let is_busy = self
-            .world()
-            .clients()
-            .any(|own| own.id == client && own.prompt.is_none() && own.address.is_some());
-        let answers = || lately.windows(2).filter(is_answer).count();
-        (is_busy && LONGEST_FLOOD <= THINNEST * answers()).then_some(client)
+    /// Whether the cursor is at the end of a lane that should not grow any more.
+    fn is_full(&self) -> bool {
+        let most = MOST_OF_A_LANE + MOST_OF_A_SERVER * self.servers().len();
+        most < self.timeline.whole_log().len() && self.timeline.horizon() <= self.world().now()
     }
 
-    /// As [`Run::seek`], but no farther than to a flood.
+    /// The terminals that repeat themselves, if at the end of all that was seen little else has happened for too long.
+    fn flooders(&self) -> Vec<ClientId> {
+        let log = self.timeline.whole_log();
+        let lately = &log[log.len().saturating_sub(LONGEST_FLOOD)..];
+        let acted = self.timeline.actions().last().map_or(self.start(), |(at, _)| *at);
+        let is_long = lately.len() == LONGEST_FLOOD && acted < lately[0].at;
+        if !is_long || self.world().now() < self.timeline.horizon() {
+            return Vec::new();
+        }
+        // `--cluster` talks to no one node, and comes to its end however much it has to say.
+        let busy =
+            self.world().clients().filter(|own| own.prompt.is_none() && own.address.is_some());
+        let answers = |client| {
+            let is_answer =
+                |two: &&[Entry]| two[0].at < two[1].at && printer(&two[1]) == Some(client);
+            (client, lately.windows(2).filter(is_answer).count())
+        };
+        let busy: Vec<(ClientId, usize)> = busy.map(|own| answers(own.id)).collect();
+        let is_flood = LONGEST_FLOOD <= THINNEST * busy.iter().map(|own| own.1).sum::<usize>();
+        busy.into_iter().filter(|own| is_flood && 0 < own.1).map(|own| own.0).collect()
+    }
+
+    /// As [`Run::seek`], but no farther than to a flood, or to where the lane is full.
     pub(super) fn seek_before_flood(&mut self, to: Time) {
-        while self.flooder().is_none() {
+        while to <= self.world().now() || (self.flooders().is_empty() && !self.is_full()) {
             if !self.look_on(to) {
                 return self.seek(to);
             }
@@ -52,10 +67,15 @@ fn printer(entry: &Entry) -> Option<ClientId> {
 }
 
 impl Session {
-    /// Ends a flood, and says so.
-    pub(super) fn curb(&mut self) {
-        let Some(client) = self.run.as_ref().and_then(Run::flooder) else { return };
-        if self.act(Action::Interrupt(client)).is_some() {
+    /// Ends a flood or stops time, and says so.
+    pub(super) fn curb(&mut self, sought: bool) {
+        let moved = sought || self.playback.playing;
+        if moved && self.run.as_ref().is_some_and(Run::is_full) {
+            self.playback.playing = false;
+            self.notice = Some(Notice::Full);
+        }
+        for client in self.run.as_ref().map(Run::flooders).unwrap_or_default() {
+            self.act(Action::Interrupt(client));
             self.notice = Some(Notice::Flood);
         }
     }

@@ -112,6 +112,8 @@ pub enum Notice {
     NothingAhead,
     /// A terminal printed without end, and was interrupted.
     Flood,
+    /// The run is as long as the page can keep.
+    Full,
     /// The article asks for a lab that there is not.
     NoSuchLab(String),
     /// What it wants played first does not work: why, in a sentence.
@@ -228,8 +230,9 @@ impl Session {
         if before.is_some() && self.notice == Some(Notice::NothingAhead) {
             self.notice = None;
         }
+        let seeks = matches!(msg, Msg::Seek(_));
         self.take(msg);
-        self.curb();
+        self.curb(seeks);
         self.unfold();
         self.note(before);
         self.take_cue();

@@ -238,6 +238,7 @@ pub fn notice(session: &Session) -> Option<String> {
         Notice::Stopped => word(session.page.lang, "notice-stopped"),
         Notice::NothingAhead => word(session.page.lang, "notice-nothing-ahead"),
         Notice::Flood => word(session.page.lang, "notice-flood"),
+        Notice::Full => word(session.page.lang, "notice-too-long"),
         Notice::Miscued(why) => why.clone(),
         Notice::NoSuchLab(name) => share::no_such_lab(session.page.lang, name),
     })

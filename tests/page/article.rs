@@ -13,6 +13,7 @@ use slotlab::session::embedding::Pick;
 use slotlab::session::page::{Dialog, Page, Panel};
 use slotlab::session::wish::{Kept, Wish};
 use slotlab::session::{Msg, Session};
+use slotlab::sim::{Action, Application, Place};
 use slotlab::teach::HandIn;
 use slotlab::view;
 use slotlab::view::article::{First, Snippet};
@@ -60,9 +61,11 @@ fn ask(door: &mut Door, session: &mut Session, request: &Value) -> Value {
 
 #[test]
 fn a_command_that_repeats_without_end_is_interrupted_before_the_memory_is_gone() {
-    for line in ["4294967296 ping", "redis-cli -p 7001 -r -1 ping"] {
+    let lines =
+        [("4294967296 ping", 1), ("redis-cli -p 7001 -r -1 ping", 1), ("4294967296 ping", 6)];
+    for (line, terminals) in lines {
         let mut session = article(&[], &[]);
-        session.update(Msg::Say(line.into()));
+        (0..terminals).for_each(|_| session.update(Msg::Say(line.into())));
         let later = session.run.as_ref().expect("it runs").world().now() + Millis::from_s(120);
         session.update(Msg::Seek(later));
         let notice = view::notice(&session).unwrap_or_default();
@@ -70,8 +73,28 @@ fn a_command_that_repeats_without_end_is_interrupted_before_the_memory_is_gone()
         session.update(Msg::Seek(later));
         let run = session.run.as_ref().expect("it runs");
         assert_eq!(run.world().now(), later, "time goes on");
-        assert!(run.log().len() < 25_000, "{line}: {} entries", run.log().len());
+        assert!(run.log().len() < 30_000, "{line}: {} entries", run.log().len());
     }
+}
+
+#[test]
+fn a_run_that_never_stops_saying_something_stops_time_before_the_memory_is_gone() {
+    let mut session = article(&[], &[]);
+    let door = session.run.as_ref().expect("it runs").servers()[0];
+    let application = Application { every: Millis(1), ..Application::default() };
+    let start = Action::StartApplication { at: Place::Host, door, application };
+    (0..6).for_each(|_| session.update(Msg::Act(start.clone())));
+    let now = |session: &Session| session.run.as_ref().expect("it runs").world().now();
+    let start = now(&session);
+    for _ in 0..3 {
+        session.update(Msg::Seek(now(&session) + Millis::from_s(120)));
+    }
+    let entries = session.run.as_ref().map_or(0, |run| run.log().len());
+    assert!((250_000..260_000).contains(&entries), "{entries} entries");
+    assert!(view::notice(&session).is_some_and(|it| it.starts_with("This run is as long")));
+    session.update(Msg::Dismiss);
+    session.update(Msg::Seek(start));
+    assert_eq!((now(&session), view::notice(&session)), (start, None), "one can go back");
 }
 
 #[test]

@@ -127,6 +127,7 @@ file-spread = { $count ->
 notice-full = This browser has no more room for your labs. They stay until you close the page; Share saves a run as a file.
 notice-forbidden = This browser keeps nothing for this page. Everything works until you close it; Share saves a run as a file.
 notice-flood = A command printed more than the page can keep, and was stopped with Ctrl-C.
+notice-too-long = This run is as long as the page can keep, so time stops here. You can go back in it and do something else there, or start the lab again.
 notice-stopped = The page stopped in the run that was open. It is in your labs, and was not opened again.
 
 ## A run that came from elsewhere.
