@@ -15,6 +15,7 @@ use crate::words::order::Arrange;
 
 /// More moments are no explanation.
 const MOST: usize = 12;
+const MOST_CAUSES: usize = 3;
 
 /// The moments of what was watched, and why nobody took over, if nobody did.
 pub(super) fn draw(session: &Session, seeing: &Seeing) -> (Vec<MomentLink>, String) {
@@ -25,7 +26,7 @@ pub(super) fn draw(session: &Session, seeing: &Seeing) -> (Vec<MomentLink>, Stri
     };
     let within = |at: Time| begin.at < at && at <= seeing.end;
     let mut found: Vec<(Time, String, bool)> = Vec::new();
-    let mut cause = String::new();
+    let mut causes: Vec<String> = Vec::new();
     with_teller(session, run, |teller| {
         for story in run.stories_of(seeing.lane()).into_iter().flat_map(|all| all.all()) {
             let Some(story) = story.until(seeing.end).filter(|own| within(own.began)) else {
@@ -38,7 +39,7 @@ pub(super) fn draw(session: &Session, seeing: &Seeing) -> (Vec<MomentLink>, Stri
                 }
             }
             if matches!(story.outcome, StoryOutcome::Stuck { .. }) {
-                cause = teller.stuck(&story);
+                causes.push(teller.stuck(&story));
             }
         }
     });
@@ -62,7 +63,9 @@ pub(super) fn draw(session: &Session, seeing: &Seeing) -> (Vec<MomentLink>, Stri
                 is_current: last == Some(nth) && now < seeing.end,
             }
         });
-    (moments.collect(), cause)
+    // One cause for two dead masters makes one wonder what is different about the other.
+    causes.dedup();
+    (moments.collect(), causes[causes.len().saturating_sub(MOST_CAUSES)..].join(" "))
 }
 
 /// What was typed, with what was answered.
