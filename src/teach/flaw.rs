@@ -24,6 +24,9 @@ impl LessonFlaw {
         self.args.push((name, value.into()));
         self
     }
+    pub(super) fn meaning(self, near: Option<&str>) -> LessonFlaw {
+        LessonFlaw { near: near.map(str::to_owned), ..self }
+    }
     /// `found` is none of `known`.
     pub(super) fn unknown<'a>(
         line: usize,
@@ -31,8 +34,7 @@ impl LessonFlaw {
         found: &str,
         known: impl IntoIterator<Item = &'a str>,
     ) -> LessonFlaw {
-        let near = super::near::nearest(found, known).map(str::to_owned);
-        LessonFlaw { near, ..LessonFlaw::new(line, id).with("found", found) }
+        LessonFlaw::new(line, id).with("found", found).meaning(super::near::nearest(found, known))
     }
 
     /// What is wrong and what was probably meant, for somebody who sees where.

@@ -20,6 +20,9 @@ pub(super) enum ExpressionToken {
 /// Each may be a level of the reader's stack.
 const MOST_TOKENS: usize = 200;
 const SIGNS: [&str; 9] = ["==", "!=", "<=", ">=", "<", ">", "(", ")", ","];
+/// What people bring along from other languages, and what that is here.
+const HABITS: [(char, &str); 5] =
+    [('=', "=="), ('&', "and"), ('|', "or"), ('!', "not"), ('\'', "\"")];
 /// How many microseconds a unit has.
 const UNITS: [(&str, u64); 4] = [("us", 1), ("ms", 1_000), ("s", 1_000_000), ("min", 60_000_000)];
 
@@ -44,7 +47,9 @@ pub(super) fn tokens(text: &str, line: usize) -> Result<Vec<ExpressionToken>, Le
             let is_part = |c: char| c.is_alphanumeric() || c == '_' || c == '.';
             let end = rest.find(|c| !is_part(c)).unwrap_or(rest.len());
             if end == 0 {
-                return Err(LessonFlaw::new(line, "wrong-sign").with("found", first.to_string()));
+                let meant = HABITS.into_iter().find(|(sign, _)| *sign == first).map(|own| own.1);
+                let flaw = LessonFlaw::new(line, "wrong-sign").with("found", first.to_string());
+                return Err(flaw.meaning(meant));
             }
             let (own, after) = rest.split_at(end);
             // `2.5 s` are two words, and one span.

@@ -243,6 +243,22 @@ fn whoever_goes_on_elsewhere_takes_their_progress_along() {
 }
 
 #[test]
+fn what_was_tried_after_the_last_prediction_stays_when_the_lesson_is_over() {
+    let mut browser = Browser::new();
+    browser.always.insert("lessons".into(), r#"{"clusterdown":{"part":2}}"#.into());
+    let mut session = browser.load();
+    browser.send(&mut session, Msg::Dialog(Some(Dialog::Lessons)));
+    for step in
+        [ClassMsg::Enter("clusterdown".into()), ClassMsg::Guess(0), ClassMsg::Lock, ClassMsg::End]
+    {
+        browser.send(&mut session, Msg::Class(step));
+    }
+    kill(&mut browser, &mut session, 0, 1);
+    browser.send(&mut session, Msg::Class(ClassMsg::Next));
+    assert!(view::of(&session).map.is_some() && !is_up(&session, 0));
+}
+
+#[test]
 fn after_a_lesson_that_is_over_the_map_offers_the_one_behind_it() {
     let mut browser = Browser::new();
     let done = r#"{"moved":{"done":true,"date":1}}"#;

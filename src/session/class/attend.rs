@@ -200,7 +200,9 @@ impl Session {
         let Some((lesson, at)) = self.class.lesson() else { return };
         let (lesson, next, stage) = (lesson.clone(), at.part + 1, at.stage);
         self.note_work(false);
-        if let PartPhase::Seen(_) = stage {
+        // The next part begins where this one ended; behind the last, what was tried since stays on the stage.
+        let goes_on = next < lesson.parts.len() || self.given().is_some();
+        if goes_on && matches!(stage, PartPhase::Seen(_)) {
             self.see_the_end();
         }
         self.note_progress(next);

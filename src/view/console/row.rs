@@ -79,6 +79,7 @@ fn empty(session: &Session, run: &Run, front: Foreground, entry: &Entering) -> S
     };
     match (entry.busy, awaited) {
         (true, Some(node)) => text(lang, "shell-waits", &[("node", run.name_of(node).into())]),
+        (true, None) if session.is_paused() => word(lang, "shell-busy-paused"),
         (true, None) => word(lang, "shell-busy"),
         (false, _) if session.is_peeking() => word(lang, "shell-type-now"),
         (false, _) if is_past(session) => word(lang, "shell-type-past"),

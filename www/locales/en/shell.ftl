@@ -57,4 +57,5 @@ shell-key-older = Line before
 shell-key-newer = Next line
 shell-key-interrupt = End what runs
 shell-waits = Waiting for { $node }. Ctrl-C ends it.
+shell-busy-paused = Time is paused. Play, or Ctrl-C.
 shell-busy = Something runs here. Ctrl-C ends it.

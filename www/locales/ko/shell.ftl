@@ -54,4 +54,5 @@ shell-key-older = 이전 명령
 shell-key-newer = 다음 명령
 shell-key-interrupt = 실행 중단
 shell-waits = { $node }의 응답을 기다리는 중입니다. Ctrl-C로 중단하세요.
+shell-busy-paused = 시간이 멈춰 있습니다. 재생하거나 Ctrl-C를 누르세요.
 shell-busy = 명령이 실행 중입니다. Ctrl-C로 중단하세요.
