@@ -44,7 +44,7 @@ pub(crate) struct Watch {
 
 impl Log for Watch {
     fn entry(&mut self, entry: Entry) {
-        match (entry.who, entry.what) {
+        match (entry.who, entry.what.clone()) {
             (Who::Container(ix), What::Fact(fact)) => self.facts.push((entry.at, ix, fact)),
             (Who::Container(ix), What::Logged(line)) => self.logged.push((entry.at, ix, line)),
             (_, What::Reply(reply)) => self.replies.push(reply),
