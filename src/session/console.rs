@@ -282,18 +282,22 @@ impl Session {
         let Some(run) = &self.run else { return };
         let question = question.filter(|&client| !run.is_at_command(client));
         if let Some(client) = question.or_else(|| run.busy()) {
-            let before = self.asked();
-            self.act(Action::Interrupt(client));
-            self.wait_for_prompt(client);
-            // redis-cli has ended, and the next one is started where the prompt was: it may have followed a
-            // redirection since it was started, and one that was used before talks to another node.
-            if !matches!(self.foreground(), Some(Foreground::Shell(_))) {
-                self.asked = before;
-            }
+            self.end_with_ctrl_c(client);
         } else if self.is_following() {
             // It also ends `docker compose logs -f`.
             let (at, line) = (Place::Host, shell::INTERRUPT.to_owned());
             self.act(Action::Shell { at, line });
+        }
+    }
+
+    pub(super) fn end_with_ctrl_c(&mut self, client: ClientId) {
+        let before = self.asked();
+        self.act(Action::Interrupt(client));
+        self.wait_for_prompt(client);
+        // redis-cli has ended, and the next one is started where the prompt was: it may have followed a
+        // redirection since it was started, and one that was used before talks to another node.
+        if !matches!(self.foreground(), Some(Foreground::Shell(_))) {
+            self.asked = before;
         }
     }
     fn is_following(&self) -> bool {

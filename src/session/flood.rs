@@ -6,7 +6,7 @@
 
 use super::run::Run;
 use super::{Notice, Session};
-use crate::sim::{Action, ClientId, Entry, What, Who};
+use crate::sim::{ClientId, Entry, What, Who};
 use crate::words::Time;
 
 /// So many entries may follow one action while terminals repeat themselves.
@@ -75,7 +75,7 @@ impl Session {
             self.notice = Some(Notice::Full);
         }
         for client in self.run.as_ref().map(Run::flooders).unwrap_or_default() {
-            self.act(Action::Interrupt(client));
+            self.end_with_ctrl_c(client);
             self.notice = Some(Notice::Flood);
         }
     }

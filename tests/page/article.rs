@@ -78,6 +78,20 @@ fn a_command_that_repeats_without_end_is_interrupted_before_the_memory_is_gone()
 }
 
 #[test]
+fn after_a_flood_the_prompt_is_where_a_redirection_had_led_it() {
+    let mut session = article(&[], &[]);
+    let first = session.asked();
+    session.update(Msg::Say("set foo 1".into()));
+    pass(&mut session, 3000);
+    let led = session.asked();
+    session.update(Msg::Say("4294967296 ping".into()));
+    let later = session.run.as_ref().expect("it runs").world().now() + Millis::from_s(120);
+    session.update(Msg::Seek(later));
+    assert!(view::notice(&session).is_some() && led != first);
+    assert_eq!(session.asked(), led);
+}
+
+#[test]
 fn a_run_that_never_stops_saying_something_stops_time_before_the_memory_is_gone() {
     let mut session = article(&[], &[]);
     let door = session.run.as_ref().expect("it runs").servers()[0];
