@@ -216,6 +216,11 @@ impl Reader {
                 just(Evaluated::Number(number), ExpressionType::Number)
             }
             Some(ExpressionToken::Span(span)) => just(Evaluated::Span(span), ExpressionType::Span),
+            Some(ExpressionToken::Name(name) | ExpressionToken::Text(name))
+                if !values.is_empty() =>
+            {
+                just(self.value(name, values)?, ExpressionType::Text)
+            }
             Some(ExpressionToken::Text(text)) => just(Evaluated::Text(text), ExpressionType::Text),
             Some(ExpressionToken::Sign("(")) => {
                 let inner = self.any()?;
@@ -224,22 +229,18 @@ impl Reader {
                 }
                 Ok(inner)
             }
-            Some(ExpressionToken::Name(name)) if !values.is_empty() => {
-                if values.contains(&&*name) {
-                    just(Evaluated::Text(name), ExpressionType::Text)
-                } else {
-                    Err(LessonFlaw::unknown(
-                        self.line,
-                        "wrong-value",
-                        &name,
-                        values.iter().copied(),
-                    ))
-                }
-            }
             Some(ExpressionToken::Name(name)) => self.named(&name),
             Some(ExpressionToken::Sign(sign)) => Err(self.flaw("wrong-sign").with("found", sign)),
             None => Err(self.flaw("wrong-end")),
         }
+    }
+    /// Quotes make no other value possible: such a check would be false for ever.
+    fn value(&self, name: String, values: &[&str]) -> Result<Evaluated, LessonFlaw> {
+        if values.contains(&&*name) {
+            return Ok(Evaluated::Text(name));
+        }
+        let flaw = LessonFlaw::unknown(self.line, "wrong-value", &name, values.iter().copied());
+        Err(flaw.with("known", values.join(", ")))
     }
     fn named(&mut self, name: &str) -> Read {
         match name {
@@ -340,7 +341,8 @@ mod tests {
             wrong(r#"serve("user:1")"#),
             "line 7: there is no check \"serve\"; did you mean serves?"
         );
-        assert_eq!(wrong("state == okay"), "line 7: there is no value \"okay\"; did you mean ok?");
+        assert!(wrong("state == okay").ends_with("; did you mean ok?"));
+        assert!(wrong("state == \"healthy\"").contains("no value \"healthy\", only: ok, "));
         assert_eq!(
             wrong("never CLUSTER_DOWN"),
             "line 7: there is no answer \"CLUSTER_DOWN\"; did you mean CLUSTERDOWN?"

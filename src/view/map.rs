@@ -38,7 +38,14 @@ pub fn draw(session: &Session) -> Option<Map> {
         _ if found.is_empty() && !class.wanted.trim().is_empty() => "map-none",
         _ => "map-paste",
     };
-    let is_done = |lesson: &&Lesson| class.progress.of(&lesson.id).is_some_and(|own| own.done);
+    // Who has just passed over an exercise is told so: that lesson is not counted.
+    let is_done = |lesson: &&Lesson| {
+        let is_last = class.progress.last() == Some(&lesson.id);
+        class
+            .progress
+            .of(&lesson.id)
+            .is_some_and(|own| own.done && (own.unsolved.is_empty() || !is_last))
+    };
     let last = class.progress.last().and_then(|id| lessons.iter().position(|own| own.id == id));
     // After the last one comes the next that is not done, around.
     let after = lessons.iter().cycle().skip(last.unwrap_or(0)).take(lessons.len());

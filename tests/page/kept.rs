@@ -269,6 +269,11 @@ fn after_a_lesson_that_is_over_the_map_offers_the_one_behind_it() {
     let behind = lessons.iter().skip_while(|lesson| lesson.id != "moved").nth(1);
     let offered = view::of(&session).map.and_then(|map| map.resume).map(|card| card.id);
     assert_eq!(offered.as_ref(), behind.map(|lesson| &lesson.id));
+
+    let value = Some(r#"{"moved":{"done":true,"unsolved":[1],"date":2}}"#.into());
+    browser.send(&mut session, Msg::Elsewhere { key: "lessons".into(), value });
+    let offered = view::of(&session).map.and_then(|map| map.resume).map(|card| card.id);
+    assert_eq!(offered.as_deref(), Some("moved"), "unless an exercise of it was passed over");
 }
 
 #[test]

@@ -47,6 +47,7 @@ pub fn MapView(MapViewProps { map, lang, on_msg }: &MapViewProps) -> Html {
                     <div class="map-on">
                         <p class="sec">{ &map.done }</p>
                         <b>{ &resume.title }</b>
+                        if resume.stands == LessonStatus::Skipped { <p class="sec">{ &resume.says }</p> }
                         <button class="btn pri" onclick={enter(&resume.id, on_msg)}>
                             { say(if resume.stands == LessonStatus::New { "map-begin" } else { "map-go-on" }) }
                         </button>
