@@ -46,7 +46,8 @@ pub fn draw(session: &Session) -> Option<ClassView> {
         let id = if view.skipped().is_some() { "lesson-end-skipped" } else { "lesson-end" };
         after.push(PieceView::Text(Rich::marked(&view.say(id))));
     }
-    let is_known = session.class.progress.of(&lesson.id).is_some_and(|own| own.done);
+    let known = session.class.progress.of(&lesson.id);
+    let is_known = known.is_some_and(|own| own.done && own.unsolved.is_empty());
     if is_known && is_alone && at.part == 0 {
         before.insert(0, PieceView::Text(Rich::marked(&view.say("lesson-known"))));
     }

@@ -274,6 +274,8 @@ fn after_a_lesson_that_is_over_the_map_offers_the_one_behind_it() {
     browser.send(&mut session, Msg::Elsewhere { key: "lessons".into(), value });
     let offered = view::of(&session).map.and_then(|map| map.resume).map(|card| card.id);
     assert_eq!(offered.as_deref(), Some("moved"), "unless an exercise of it was passed over");
+    browser.send(&mut session, Msg::Class(ClassMsg::Enter("moved".into())));
+    assert_eq!(session.class.at.as_ref().map(|at| at.part), Some(1), "and there one goes on");
 }
 
 #[test]

@@ -97,7 +97,7 @@ impl Session {
             self.put_straight();
         }
         self.perform_all(&lesson.begin);
-        let known = || self.class.progress.of(id).map(|done| done.part);
+        let known = || self.class.progress.of(id).map(|done| done.next_part());
         let next = at_part.or(presents).or_else(known).unwrap_or(0);
         self.walk_to(&lesson, next.min(lesson.parts.len() - 1), at_part.is_none());
         self.note_progress(next);

@@ -27,6 +27,14 @@ pub struct LessonProgress {
     pub date: u64,
 }
 
+impl LessonProgress {
+    /// Where one goes on: who has come to the end has only what they passed over left to do.
+    pub(super) fn next_part(&self) -> usize {
+        let left = self.unsolved.first().filter(|_| self.done && self.part == 0);
+        left.copied().unwrap_or(self.part)
+    }
+}
+
 /// Each lesson that was begun, by name.
 #[derive(Clone, PartialEq, Eq, Debug, Default, Serialize, Deserialize)]
 pub struct Progress(pub BTreeMap<String, LessonProgress>);
