@@ -40,7 +40,7 @@ const LAYERS: &[&[&str]] = &[
 const ROOMS: [&str; 5] = ["cluster", "replication", "persistence", "clients", "migrate"];
 
 /// What of a node all rooms may know.
-const COMMON: [&str; 6] = ["scratch", "io", "log", "turn", "dataset", "VERSION"];
+const COMMON: [&str; 7] = ["scratch", "conn_table", "io", "log", "turn", "dataset", "VERSION"];
 
 /// The layers that decide what happens; what they say is a fact, never a sentence.
 const ENGINE: [&str; 6] = ["data", "node", "cli", "manager", "sim", "timeline"];

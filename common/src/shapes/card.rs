@@ -47,6 +47,20 @@ impl CardNo {
     }
 }
 
+impl From<CardNo> for NonZeroU32 {
+    #[inline]
+    fn from(number: CardNo) -> NonZeroU32 {
+        number.0
+    }
+}
+
+impl From<NonZeroU32> for CardNo {
+    #[inline]
+    fn from(number: NonZeroU32) -> CardNo {
+        CardNo(number)
+    }
+}
+
 /// All cards of a world that were ever put into a packet. Snapshots share them.
 #[derive(Clone, PartialEq, Debug, Default)]
 pub struct Cards(Option<Arc<Index>>);

@@ -194,13 +194,42 @@ pub enum Body {
     },
 }
 
+impl Body {
+    /// Its gossip section, which is empty afterwards.
+    #[inline]
+    pub fn take_gossip(&mut self) -> Vec<Gossip> {
+        match self {
+            Body::Ping(gossip) | Body::Pong(gossip) | Body::Meet(gossip) => std::mem::take(gossip),
+            _ => Vec::new(),
+        }
+    }
+}
+
+/// The cards of whom a header speaks. They say nothing that it does not, but are compared at a glance.
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
+pub struct HeaderCards {
+    /// The sender's own, if it has a number, and the address that the header announces, if any.
+    pub sender: Option<CardNo>,
+    /// Its master's, if that has a number.
+    pub master: Option<CardNo>,
+}
+
 /// One packet.
-#[derive(Clone, PartialEq, Debug)]
+#[derive(Clone, PartialEq)]
 pub struct Message {
-    /** Of its sender. */
-    pub header: Header,
+    /** Of its sender, whose packets share it while it is true. */
+    pub header: Arc<Header>,
     /** Of its kind. */
     pub body: Body,
+    /** A short cut for its receiver; none will do. */
+    pub cards: HeaderCards,
+}
+
+/// What is on the wire, and no more: fingerprints are made of this text.
+impl fmt::Debug for Message {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        f.debug_struct("Message").field("header", &self.header).field("body", &self.body).finish()
+    }
 }
 
 /// The kinds of packets, in the order of the counters in `CLUSTER INFO`.
@@ -244,6 +273,7 @@ impl MessageKind {
 
 impl Message {
     /// What it is.
+    #[inline]
     pub fn kind(&self) -> MessageKind {
         match &self.body {
             Body::Ping(_) => MessageKind::Ping,
@@ -259,6 +289,7 @@ impl Message {
         }
     }
     /// Its gossip section, if its kind has one.
+    #[inline]
     pub fn gossip(&self) -> &[Gossip] {
         match &self.body {
             Body::Ping(gossip) | Body::Pong(gossip) | Body::Meet(gossip) => gossip,

@@ -10,7 +10,7 @@ use crate::shapes::stream::ClientData;
 use crate::shapes::{Cards, Fact, Message};
 use crate::words::{HostPort, Millis};
 use std::net::SocketAddr;
-use std::sync::Arc;
+use triomphe::Arc;
 
 /// One end of a connection. The two ends of a connection differ in the lowest bit, so a process that
 /// connects to itself holds two different ends.
@@ -99,6 +99,14 @@ pub struct Outbox {
 }
 
 impl Outbox {
+    /// Whether a round has left nothing but one packet of the bus, or nothing at all: most have.
+    #[inline]
+    pub fn is_routine(&self) -> bool {
+        let is_news = self.stirred | !self.facts.is_empty() | !self.log.lines.is_empty();
+        !is_news
+            && self.disk_syncs == 0
+            && matches!(self.effects[..], [] | [Effect::SendBus { .. }])
+    }
     /// Opens a connection and returns this end of it.
     pub fn connect(&mut self, to: impl Into<HostPort>, port: Port) -> ConnId {
         let conn = ConnId(self.next_connection << 1);
@@ -107,8 +115,10 @@ impl Outbox {
         conn
     }
     /// Puts a packet on a bus connection.
+    #[inline(always)]
     pub fn send_bus(&mut self, conn: ConnId, message: Arc<Message>) {
-        self.effects.push(Effect::SendBus { conn, message });
+        // Once it is known that there is room, it is written in its place, not beside it and then copied.
+        self.effects.extend(std::iter::once_with(|| Effect::SendBus { conn, message }));
     }
     /// Puts data on a client-port connection.
     pub fn send_client(&mut self, conn: ConnId, data: ClientData) {

@@ -15,6 +15,7 @@ pub mod clients;
 mod clock;
 pub mod cluster;
 pub mod commands;
+pub(crate) mod conn_table;
 pub mod dataset;
 pub mod io;
 pub mod keyspace;
@@ -31,7 +32,7 @@ mod turn;
 use crate::data::Keyspace;
 use crate::shapes::spec::Server;
 use crate::shapes::stream::ClientData;
-use crate::shapes::{Config, Fact};
+use crate::shapes::{Config, Fact, Message};
 use crate::words::{Rng, Seed, Time};
 use clients::Clients;
 use cluster::{Cluster, FoundConf};
@@ -43,6 +44,7 @@ use persistence::{Disk, Persistence};
 use replication::Replication;
 use shutdown::Shutdown;
 use std::collections::VecDeque;
+use triomphe::Arc;
 
 pub use stance::Stance;
 
@@ -70,6 +72,9 @@ pub struct Node {
     log_filter: LogFilter,
     /// What waits in its sockets while a command of its own waits for another server.
     unread: VecDeque<Input>,
+    /// Whether no room but the cluster has anything to do at the end of a round, or keeps the process from reading.
+    /// It stays so while only packets of the bus come from which nothing follows for the others.
+    at_rest: bool,
 }
 
 impl Node {
@@ -120,6 +125,7 @@ impl Node {
             shutdown: None,
             log_filter,
             unread: VecDeque::new(),
+            at_rest: false,
         };
         node.load(now, disk, out);
         if exits {
@@ -139,9 +145,19 @@ impl Node {
     /// MIGRATE waits for its target the process does nothing else: it reads no socket, the bus included,
     /// and has no cron. While it reads its files at start it only answers clients, and accepts nobody on
     /// the bus.
+    #[inline(always)]
     pub fn read(&mut self, now: Time, input: Input, out: &mut Outbox) {
         self.speak(out);
+        match input {
+            Input::Bus { conn, message } if self.at_rest => {
+                self.packet_came(now, conn, message, out)
+            }
+            input => self.read_in_turn(now, input, out),
+        }
+    }
 
+    fn read_in_turn(&mut self, now: Time, input: Input, out: &mut Outbox) {
+        self.at_rest = false;
         if self.migrations.is_running() && !self.concerns_migration(&input) {
             self.put_off(now, input, out);
         } else if self.persistence.is_starting(now) && !self.concerns_clients(&input) {
@@ -162,7 +178,17 @@ impl Node {
     /// its socket ready to be written.
     ///
     /// In Redis: `beforeSleep`.
+    #[inline]
     pub fn before_sleep(&mut self, now: Time, out: &mut Outbox) -> bool {
+        debug_assert!(!(self.at_rest && self.has_chores()), "who is at rest has nothing to do");
+        if self.at_rest && self.cluster.sleeps_at_once() {
+            return false;
+        }
+        self.do_chores(now, out)
+    }
+
+    #[inline(never)]
+    fn do_chores(&mut self, now: Time, out: &mut Outbox) -> bool {
         self.speak(out);
         if self.migrations.is_running() {
             return false;
@@ -173,6 +199,7 @@ impl Node {
         self.clients_before_sleep(now, out);
         self.in_persistence(now, out, Persistence::before_sleep);
         self.replication_before_sleep(now, out);
+        self.at_rest = !self.has_chores();
         if self.clients.ends_round_with_work() {
             for conn in self.clients.end_round(now) {
                 self.close_at_once(now, conn, out);
@@ -181,7 +208,22 @@ impl Node {
         goes_on
     }
 
+    /// Whether the end of a round leaves anything for that of the next, or for its beginning.
+    #[inline]
+    fn has_chores(&self) -> bool {
+        self.migrations.is_running()
+            || self.persistence.starts_until().is_some()
+            || !self.unread.is_empty()
+            || self.replication.is_loading()
+            || self.replication.wants_acks()
+            || self.clients.may_have_blocked()
+            || !self.clients.ready.is_empty()
+            || self.clients.kept.may_have_news()
+            || self.clients.ends_round_with_work()
+    }
+
     /// What is logged next is logged by this node, as what it is now.
+    #[inline]
     fn speak(&self, out: &mut Outbox) {
         out.log.filter = self.log_filter.replicating(self.replication.master().is_some());
     }
@@ -254,10 +296,7 @@ impl Node {
                     clients.accepted(conn, [peer, local], others, turn)
                 });
             }
-            Input::Bus { conn, message } => {
-                self.in_cluster(now, out, |cluster, turn| cluster.receive(conn, &message, turn));
-                out.scratch.take_back(message);
-            }
+            Input::Bus { conn, message } => self.packet_came(now, conn, message, out),
             Input::Unsent { conn, messages, written } => {
                 self.cluster.unsent(conn, messages, written)
             }
@@ -280,6 +319,17 @@ impl Node {
             Input::Client { conn, data } => self.master_link_data(now, conn, data, out),
             Input::Terminate => self.shutdown_requested(out),
         }
+    }
+
+    fn packet_came(
+        &mut self,
+        now: Time,
+        conn: io::ConnId,
+        message: Arc<Message>,
+        out: &mut Outbox,
+    ) {
+        self.in_cluster(now, out, |cluster, turn| cluster.receive(conn, &message, turn));
+        out.scratch.take_back(message);
     }
 
     /// In Redis: `serverCron`. `replicationCron` runs every tenth time, before `clusterCron`.

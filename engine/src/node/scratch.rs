@@ -4,36 +4,52 @@
 //! anything between two packets; a snapshot begins with none.
 
 use crate::shapes::Message;
-use crate::shapes::message::{Body, Gossip, Header};
-use std::sync::Arc;
+use crate::shapes::message::{Body, Header, HeaderCards};
+use std::fmt;
+use triomphe::{Arc, UniqueArc};
 
 /// A node pings so many at once only when something has happened.
 const MOST_SPARE: usize = 256;
 
 /// What is kept from packet to packet.
-#[derive(Debug, Default)]
+#[derive(Default)]
 pub struct Scratch {
     /// The number of the packet that is built.
     packet: u32,
     named: Vec<u32>,
-    unfinished: Vec<(usize, usize)>,
     /// Packets that were read, and that nobody else has.
-    spare: Vec<Arc<Message>>,
-    sections: Vec<Vec<Gossip>>,
+    spare: Vec<UniqueArc<Message>>,
 }
 
-/// What the draws for one packet write down.
+/// Whom one packet has named.
 pub(super) struct Sample<'a> {
-    pub(super) packet: u32,
+    packet: u32,
     /// By place: the packet that named it last.
-    pub(super) named: &'a mut [u32],
-    /// The entries that are not whole yet: their places in the section, and in the roster.
-    pub(super) unfinished: &'a mut Vec<(usize, usize)>,
+    named: &'a mut [u32],
+}
+
+impl Sample<'_> {
+    /// The same, for who knows how many places there are.
+    #[inline]
+    pub(super) fn of(&mut self, places: usize) -> Sample<'_> {
+        Sample { packet: self.packet, named: &mut self.named[..places] }
+    }
+    /// Who is at this place is named; false if that is not the first time.
+    #[inline]
+    pub(super) fn names_first(&mut self, place: usize) -> bool {
+        std::mem::replace(&mut self.named[place], self.packet) != self.packet
+    }
 }
 
 impl Clone for Scratch {
     fn clone(&self) -> Scratch {
         Scratch::default()
+    }
+}
+
+impl fmt::Debug for Scratch {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        f.write_str("Scratch")
     }
 }
 
@@ -45,33 +61,27 @@ impl Scratch {
         if self.named.len() < places || self.packet == 0 {
             (self.named, self.packet) = (vec![0; places], 1);
         }
-        self.unfinished.clear();
-        let Scratch { packet, named, unfinished, .. } = self;
-        Sample { packet: *packet, named: &mut named[..places], unfinished }
+        Sample { packet: self.packet, named: &mut self.named }
     }
-    /// An empty section with room for so many.
-    #[inline]
-    pub(super) fn section(&mut self, room: usize) -> Vec<Gossip> {
-        let mut section = self.sections.pop().unwrap_or_default();
-        section.clear();
-        section.reserve(room);
-        section
-    }
-    /// A packet, in the memory of one that was read.
-    #[inline]
-    pub(super) fn packet(&mut self, header: Header, body: Body) -> Arc<Message> {
-        let Some(mut packet) = self.spare.pop() else { return Arc::new(Message { header, body }) };
-        *Arc::make_mut(&mut packet) = Message { header, body };
+    /// A packet with this header, in the memory of one that was read: its body is still that one's.
+    #[inline(always)]
+    pub(super) fn packet(
+        &mut self,
+        (header, cards): (std::sync::Arc<Header>, HeaderCards),
+    ) -> UniqueArc<Message> {
+        let Some(mut packet) = self.spare.pop() else {
+            return UniqueArc::new(Message { header, body: Body::Ping(Vec::new()), cards });
+        };
+        (packet.header, packet.cards) = (header, cards);
         packet
     }
     /// A packet was read.
     #[inline]
-    pub(super) fn take_back(&mut self, mut packet: Arc<Message>) {
-        if let Some(Message { body: Body::Ping(section) | Body::Pong(section), .. }) =
-            Arc::get_mut(&mut packet)
+    pub(super) fn take_back(&mut self, packet: Arc<Message>) {
+        if let Ok(packet) = Arc::try_unique(packet)
+            && matches!(packet.body, Body::Ping(_) | Body::Pong(_))
             && self.spare.len() < MOST_SPARE
         {
-            self.sections.push(std::mem::take(section));
             self.spare.push(packet);
         }
     }

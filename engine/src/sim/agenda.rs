@@ -12,8 +12,6 @@ use std::collections::BinaryHeap;
 /// Something that will happen.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub(in crate::sim) enum Event {
-    /// A packet arrives: its place among those in flight, and the low bits of its id.
-    Deliver { slot: u32, tag: u32 },
     /// A server that was up before the world began has its links again.
     Reunion { ix: ContainerIx },
     /// `serverCron` is due.
@@ -48,19 +46,53 @@ pub(in crate::sim) enum Event {
     ProgramWakes { client: ClientId, turn: u32 },
 }
 
+/// What comes next.
+pub(in crate::sim) enum Next {
+    /// The packet at this place among those in flight arrives, unless it came there after this turn.
+    Arrival {
+        slot: u32,
+        turn: u64,
+    },
+    Event(Event),
+}
+
+/// A time, a turn and a packet's place as one number, which is compared without a branch.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+struct When(u128);
+
+/// Bits of a place. So many packets would not fit into memory, and the 40 bits that are left for turns last for days
+/// of computing.
+const SLOT_BITS: u32 = 24;
+
+impl When {
+    const NEVER: When = When(u128::MAX);
+
+    #[inline]
+    fn new(at: Time, turn: u64, slot: u32) -> When {
+        When(u128::from(at.0) << 64 | u128::from(turn << SLOT_BITS | u64::from(slot)))
+    }
+    #[inline]
+    fn at(self) -> Time {
+        Time((self.0 >> 64) as u64)
+    }
+    #[inline]
+    fn arrival(self) -> Next {
+        let low = self.0 as u64;
+        Next::Arrival { slot: (low % (1 << SLOT_BITS)) as u32, turn: low >> SLOT_BITS }
+    }
+}
+
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 struct Due {
-    at: Time,
-    seq: u64,
-    event: Event,
+    when: When,
+    /// None for a packet.
+    event: Option<Event>,
 }
 
 impl Ord for Due {
     /// The earliest is the greatest: a heap gives the greatest first.
     fn cmp(&self, other: &Due) -> Ordering {
-        // One number is compared without a branch.
-        let key = |due: &Due| u128::from(due.at.0) << 64 | u128::from(due.seq);
-        key(other).cmp(&key(self))
+        other.when.cmp(&self.when)
     }
 }
 
@@ -70,36 +102,134 @@ impl PartialOrd for Due {
     }
 }
 
+/// How many places the ring of [`Arrivals`] has.
+const RING: usize = 64;
+
+/// Arrivals in order, in a ring. A new one is among the latest, so that few make room for it.
+#[derive(Clone, Debug)]
+struct Arrivals {
+    ring: [When; RING],
+    /// Counted on and on; their rests are places.
+    first: usize,
+    end: usize,
+}
+
+impl Default for Arrivals {
+    fn default() -> Arrivals {
+        Arrivals { ring: [When::NEVER; RING], first: 0, end: 0 }
+    }
+}
+
+impl Arrivals {
+    #[inline]
+    fn first(&self) -> When {
+        if self.first == self.end { When::NEVER } else { self.ring[self.first % RING] }
+    }
+    #[inline]
+    fn remove_first(&mut self) {
+        self.first = self.first.wrapping_add(1);
+    }
+    /// False if there is no room.
+    #[inline]
+    fn insert(&mut self, when: When) -> bool {
+        let (first, mut gap) = (self.first, self.end);
+        if gap.wrapping_sub(first) == RING {
+            return false;
+        }
+        self.end = gap.wrapping_add(1);
+        while gap != first && when < self.ring[gap.wrapping_sub(1) % RING] {
+            self.ring[gap % RING] = self.ring[gap.wrapping_sub(1) % RING];
+            gap = gap.wrapping_sub(1);
+        }
+        self.ring[gap % RING] = when;
+        true
+    }
+}
+
 /// All that is scheduled.
 #[derive(Clone, Debug, Default)]
 pub(in crate::sim) struct Agenda {
-    /// Packets are most of what happens, and few are in the air at a time; each process has a timer that is far away.
-    packets: BinaryHeap<Due>,
+    /// Packets are most of what happens, and few are in the air at a time.
+    arrivals: Arrivals,
+    /// All else, and the packets for which there is no room there. Each process has a timer that is far away.
     others: BinaryHeap<Due>,
-    scheduled: u64,
+    /// How many were scheduled: each has its turn among those of the same time.
+    turns: u64,
 }
 
 impl Agenda {
     /// Adds `event` at `at`.
-    #[inline]
     pub(in crate::sim) fn add(&mut self, at: Time, event: Event) {
-        self.scheduled += 1;
-        let is_packet = matches!(event, Event::Deliver { .. });
-        let heap = if is_packet { &mut self.packets } else { &mut self.others };
-        heap.push(Due { at, seq: self.scheduled, event });
+        self.turns += 1;
+        self.others.push(Due { when: When::new(at, self.turns, 0), event: Some(event) });
     }
-    /// When the next event is due.
-    pub(in crate::sim) fn next_time(&self) -> Option<Time> {
-        self.packets.peek().max(self.others.peek()).map(|due| due.at)
-    }
-    /// Takes the next event, unless it is due later than `until`.
-    #[inline]
-    pub(in crate::sim) fn take(&mut self, until: Time) -> Option<(Time, Event)> {
-        let is_packet = self.others.peek() < self.packets.peek();
-        let heap = if is_packet { &mut self.packets } else { &mut self.others };
-        if heap.peek()?.at > until {
-            return None;
+    /// The packet at this place among those in flight arrives at `at`.
+    #[inline(always)]
+    pub(in crate::sim) fn add_arrival(&mut self, at: Time, slot: u32) {
+        assert!(slot >> SLOT_BITS == 0, "fewer than 16 million packets are in flight");
+        self.turns += 1;
+        let when = When::new(at, self.turns, slot);
+        if !self.arrivals.insert(when) {
+            self.others.push(Due { when, event: None });
         }
-        heap.pop().map(|due| (due.at, due.event))
+    }
+    /// The turn of what is added next.
+    #[inline]
+    pub(in crate::sim) fn next_turn(&self) -> u64 {
+        self.turns + 1
+    }
+    /// When the next is due.
+    pub(in crate::sim) fn next_time(&self) -> Option<Time> {
+        let (arrival, event) = self.firsts();
+        Some(arrival.min(event)).filter(|first| *first != When::NEVER).map(When::at)
+    }
+    /// Takes the next, unless it is due later than `until`.
+    #[inline]
+    pub(in crate::sim) fn take(&mut self, until: Time) -> Option<(Time, Next)> {
+        let (arrival, event) = self.firsts();
+        if until < arrival.min(event).at() {
+            None
+        } else if arrival < event {
+            self.arrivals.remove_first();
+            Some((arrival.at(), arrival.arrival()))
+        } else {
+            self.others
+                .pop()
+                .map(|due| (event.at(), due.event.map_or(event.arrival(), Next::Event)))
+        }
+    }
+    #[inline]
+    fn firsts(&self) -> (When, When) {
+        (self.arrivals.first(), self.others.peek().map_or(When::NEVER, |due| due.when))
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::words::{Rng, Seed};
+
+    #[test]
+    fn all_comes_by_time_and_then_by_turn_however_much_is_in_the_air() {
+        let (mut rng, mut agenda, mut now) = (Rng::new(Seed(3), 0), Agenda::default(), Time(0));
+        let mut expected = std::collections::BTreeSet::new();
+        for turn in 1..20_000_u32 {
+            let at = now.plus_micros(rng.below(50));
+            expected.insert((at, turn));
+            match rng.below(5) {
+                0 => agenda.add(at, Event::Room { to: ConnId(turn) }),
+                _ => agenda.add_arrival(at, turn),
+            }
+            while (turn as usize / 500 % 4) * RING / 2 < expected.len() {
+                let (at, next) = agenda.take(Time(u64::MAX)).expect("there are some");
+                let which = match next {
+                    Next::Arrival { slot, .. } => slot,
+                    Next::Event(Event::Room { to }) => to.0,
+                    Next::Event(other) => panic!("nobody planned {other:?}"),
+                };
+                assert_eq!(Some((at, which)), expected.pop_first());
+                now = at;
+            }
+        }
     }
 }

@@ -217,7 +217,7 @@ impl World {
             DialState::Opening => plain.waiting.push(argv),
             DialState::Open => {
                 let to = plain.conn.other();
-                let request = Payload::Client(ClientData::Request(argv));
+                let request = Payload::from(ClientData::Request(argv));
                 self.transmit(to, request, because, log);
             }
             DialState::Closed => {}

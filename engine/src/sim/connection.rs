@@ -8,7 +8,6 @@ use super::ids::{ClientId, Pid};
 use super::route::Standpoint;
 use crate::node::io::{ConnId, Port};
 use crate::shapes::action::Place;
-use crate::words::Time;
 use std::net::SocketAddrV4;
 use triomphe::Arc;
 
@@ -44,9 +43,6 @@ pub(in crate::sim) struct Connection {
     pub(in crate::sim) from_outside: bool,
     /// Whether something waits on the way to an end.
     pub(in crate::sim) held: [bool; 2],
-    /// When the latest packet to an end arrives.
-    pub(in crate::sim) last: [Time; 2],
-    pub(in crate::sim) unanswered: Unanswered,
     /// The opener's own address.
     pub(in crate::sim) local: SocketAddrV4,
     /// The opener's address as the acceptor sees it.
@@ -60,7 +56,7 @@ pub(in crate::sim) struct Connection {
 }
 
 /// Bytes a connection, and a thousand nodes have a million.
-const _: () = assert!(size_of::<Connection>() <= 104);
+const _: () = assert!(size_of::<Connection>() <= 64);
 
 /// Which of the two ends `conn` is.
 pub(in crate::sim) fn side(conn: ConnId) -> usize {
@@ -146,12 +142,16 @@ const PAGES: usize = 32;
 
 /// 512 neighbouring connections: what a snapshot counts a reference to.
 #[derive(Clone, Debug, Default)]
-struct Chapter([Page; PAGES]);
+struct Chapter {
+    pages: Arc<[Page; PAGES]>,
+    /// How often something came back to each opener, as far as it matters (`nagle`). A page is too much to copy for that.
+    answers: Option<Arc<[u8; PAGE * PAGES]>>,
+}
 
 /// All connections, by number.
 #[derive(Clone, Debug, Default)]
 pub(in crate::sim) struct Connections {
-    chapters: Vec<Option<Arc<Chapter>>>,
+    chapters: Vec<Option<Chapter>>,
     /// The number of the next one.
     pub(in crate::sim) next: u32,
 }
@@ -166,13 +166,27 @@ impl Connections {
     #[inline]
     pub(in crate::sim) fn get(&self, conn: ConnId) -> Option<&Connection> {
         let (chapter, page, slot) = locate(conn);
-        self.chapters.get(chapter)?.as_ref()?.0[page].get(slot)
+        self.chapters.get(chapter)?.as_ref()?.pages[page].get(slot)
     }
     #[inline]
     pub(in crate::sim) fn get_mut(&mut self, conn: ConnId) -> Option<&mut Connection> {
         let (chapter, page, slot) = locate(conn);
         let chapter = self.chapters.get_mut(chapter)?.as_mut()?;
-        Arc::make_mut(chapter).0[page].get_mut(slot)
+        Arc::make_mut(&mut chapter.pages)[page].get_mut(slot)
+    }
+    /// How many answers were counted for the opener of a connection.
+    #[inline]
+    pub(in crate::sim) fn answers(&self, conn: ConnId) -> u8 {
+        let (chapter, page, slot) = locate(conn);
+        let answers = self.chapters.get(chapter).and_then(|own| own.as_ref()?.answers.as_ref());
+        answers.map_or(0, |answers| answers[page * PAGE + slot])
+    }
+    pub(in crate::sim) fn count_answer(&mut self, conn: ConnId) {
+        let (chapter, page, slot) = locate(conn);
+        if let Some(Some(chapter)) = self.chapters.get_mut(chapter) {
+            let answers = chapter.answers.get_or_insert_with(|| Arc::new([0; _]));
+            Arc::make_mut(answers)[page * PAGE + slot] += 1;
+        }
     }
     pub(in crate::sim) fn insert(&mut self, conn: ConnId, connection: Connection) {
         let (chapter, page, slot) = locate(conn);
@@ -196,14 +210,14 @@ impl Connections {
         if self.chapters.len() <= chapter {
             self.chapters.resize(chapter + 1, None);
         }
-        &mut Arc::make_mut(self.chapters[chapter].get_or_insert_default()).0[page]
+        &mut Arc::make_mut(&mut self.chapters[chapter].get_or_insert_default().pages)[page]
     }
     pub(in crate::sim) fn remove(&mut self, conn: ConnId) {
         let (at, page, slot) = locate(conn);
         let Some(Some(chapter)) = self.chapters.get_mut(at) else { return };
-        let left = Arc::make_mut(chapter);
-        left.0[page].remove(slot);
-        if left.0.iter().all(|page| page.there == 0) {
+        let left = Arc::make_mut(&mut chapter.pages);
+        left[page].remove(slot);
+        if left.iter().all(|page| page.there == 0) {
             self.chapters[at] = None;
         }
     }
@@ -229,7 +243,7 @@ impl Connections {
         let chapters = self.chapters.iter().enumerate();
         let chapters = chapters.filter_map(|(n, chapter)| Some((n, chapter.as_ref()?)));
         let pages = chapters.flat_map(|(n, chapter)| {
-            chapter.0.iter().enumerate().map(move |(at, page)| (n * PAGES + at, page))
+            chapter.pages.iter().enumerate().map(move |(at, page)| (n * PAGES + at, page))
         });
         pages.flat_map(|(n, page)| {
             page.iter().map(move |(slot, connection)| {
@@ -237,17 +251,4 @@ impl Connections {
             })
         })
     }
-}
-
-/// What the opener of a bus connection knows of what it sent.
-#[derive(Clone, Copy, Debug, Default)]
-pub(in crate::sim) struct Unanswered {
-    /// When the last thing it sent arrives that nothing came back for; the beginning of time if there is none.
-    pub(in crate::sim) arrives_at: Time,
-    /// At the end of which round of a process it was sent.
-    pub(in crate::sim) round: u64,
-    /// How often something came back, as far as it matters.
-    pub(in crate::sim) answers: u8,
-    /// Whether something waits.
-    pub(in crate::sim) corked: bool,
 }

@@ -4,58 +4,93 @@
 //! comes. Invariant: a process hears of a connection's end after everything that came before it.
 
 use super::World;
-use super::agenda::Event;
 use super::client::ClientEvent;
 use super::connection::{Connection, End, Phase, side};
-use super::entry::{Cause, Log, PacketEvent, Trace};
-use super::ids::{EntryId, Pid};
+use super::entry::{Cause, Log, PacketEvent, PacketKind, Trace};
+use super::ids::{EntryId, PacketId, Pid};
 use super::packet::{Packet, Payload};
 use super::runtime::Mode;
 use crate::node::io::{ConnId, Input};
 use crate::shapes::spec::Wait;
 use crate::shapes::stream::ClientData;
+use crate::words::Time;
 use std::net::SocketAddr;
 
 impl World {
     /// A packet's time has come (or was put off).
     #[inline(never)]
-    pub(in crate::sim) fn deliver(&mut self, slot: u32, tag: u32, log: &mut dyn Log) {
-        let Some(packet) = self.network.packets.peek(slot, tag) else { return };
+    pub(in crate::sim) fn deliver(&mut self, slot: u32, turn: u64, log: &mut dyn Log) {
+        let Some(packet) = self.network.packets.meant(slot, turn) else { return };
         if self.now < packet.arrives_at {
-            let at = packet.arrives_at;
-            return self.agenda.add(at, Event::Deliver { slot, tag });
+            return self.agenda.add_arrival(packet.arrives_at, slot);
         }
-        let Some(packet) = self.network.packets.take(slot) else { return };
         if log.wants_packets() || self.network.arrived.is_some() {
-            let note = self.describe(&packet);
-            if log.wants_packets() {
-                log.packet(self.now, PacketEvent::Delivered(&note, packet.payload.message()));
-            }
-            self.network.remember(&note);
+            self.tell_of_arrival(slot, log);
         }
-        self.answered(packet.to, packet.sent_at, log);
-        let (to, cause) = (packet.to, self.cause(&packet));
-        let mut trace = Trace::of(cause, log);
-        match (packet.payload, self.reader(to)) {
-            (Payload::Bus(message), Some(pid)) => {
-                self.step(pid, Input::Bus { conn: to, message }, &mut trace);
+        match self.network.packets.take(slot) {
+            Some(Packet { id, to, sent_at, payload: Payload::Bus(message), because, .. }) => {
+                let kind = PacketKind::Bus(message.kind());
+                let Some((holder, cause)) = self.touch_down(to, (id, kind, sent_at, because), log)
+                else {
+                    return;
+                };
+                let mut trace = Trace::of(Some(cause), log);
+                match self.reader(holder) {
+                    Some(pid) => {
+                        self.step_inline(pid, Input::Bus { conn: to, message }, &mut trace)
+                    }
+                    None => self.hear(to, Payload::Bus(message), &mut trace),
+                }
+                self.may_have_room(to);
             }
-            (payload, _) => self.arrive(to, payload, packet.because, &mut trace),
+            Some(packet) => self.deliver_other(packet, log),
+            None => {}
         }
-        self.may_have_room(to);
     }
 
-    fn cause(&self, packet: &Packet) -> Option<Cause> {
-        let from = self.connections.get(packet.to)?.places[1 - side(packet.to)];
-        let (sent_at, because) = (packet.sent_at, packet.because);
-        let kind = packet.payload.kind();
-        Some(Cause::Packet { packet: packet.id, kind, from, sent_at, because })
+    /// What is no packet of the bus.
+    #[inline(never)]
+    fn deliver_other(&mut self, packet: Packet, log: &mut dyn Log) {
+        let Packet { id, to, sent_at, payload, because, .. } = packet;
+        if let Some((_, cause)) = self.touch_down(to, (id, payload.kind(), sent_at, because), log) {
+            self.arrive(to, payload, because, &mut Trace::of(Some(cause), log));
+            self.may_have_room(to);
+        }
     }
 
-    /// The process that holds the end `to`, if it reads at once what comes: its kernel has nothing to do.
+    /// A packet reaches the end `to`, unless the connection is gone: who holds that, and what follows goes back to.
+    #[inline(always)]
+    fn touch_down(
+        &mut self,
+        to: ConnId,
+        (packet, kind, sent_at, because): (PacketId, PacketKind, Time, Option<EntryId>),
+        log: &mut dyn Log,
+    ) -> Option<(End, Cause)> {
+        let Some(connection) = self.connections.get(to) else {
+            self.may_have_room(to);
+            return None;
+        };
+        let (holder, from) = (connection.ends[side(to)], connection.places[1 - side(to)]);
+        if connection.is_nagled(to.other()) {
+            self.answered(to, sent_at, log);
+        }
+        Some((holder, Cause::Packet { packet, kind, from, sent_at, because }))
+    }
+
+    #[inline(never)]
+    fn tell_of_arrival(&mut self, slot: u32, log: &mut dyn Log) {
+        let Some(packet) = self.network.packets.get(slot) else { return };
+        let note = self.describe(packet);
+        if log.wants_packets() {
+            log.packet(self.now, PacketEvent::Delivered(&note, packet.payload.message()));
+        }
+        self.network.remember(&note);
+    }
+
+    /// The process that holds an end, if it reads at once what comes: its kernel has nothing to do.
     #[inline]
-    fn reader(&mut self, to: ConnId) -> Option<Pid> {
-        let End::Process(pid) = self.connections.get(to)?.ends[side(to)] else { return None };
+    fn reader(&mut self, holder: End) -> Option<Pid> {
+        let End::Process(pid) = holder else { return None };
         let is_live = self.process_mut(pid)?.mode == Mode::Live;
         (is_live && self.spec.wake_up == Wait::none()).then_some(pid)
     }
@@ -126,18 +161,18 @@ impl World {
             End::Client(client) => {
                 let heard = match payload {
                     Payload::SynAck => ClientEvent::Connected,
-                    Payload::Client(ClientData::Reply { reply, protocol }) => {
-                        ClientEvent::Reply(reply, protocol)
-                    }
+                    Payload::Client(data) => match *data {
+                        ClientData::Reply { reply, protocol } => {
+                            ClientEvent::Reply(reply, protocol)
+                        }
+                        ClientData::Stream(_) => ClientEvent::Stream,
+                        ClientData::Request(_) | ClientData::Bytes(_) => return,
+                    },
                     Payload::Fin | Payload::Reset => {
                         self.leave(to);
                         ClientEvent::Closed
                     }
-                    Payload::Client(ClientData::Stream(_)) => ClientEvent::Stream,
-                    Payload::Client(ClientData::Request(_) | ClientData::Bytes(_))
-                    | Payload::Bus(_)
-                    | Payload::Syn
-                    | Payload::Ack => return,
+                    Payload::Bus(_) | Payload::Syn | Payload::Ack => return,
                 };
                 self.client_hears(client, to, heard, trace);
             }
@@ -173,7 +208,7 @@ impl World {
             }
             Payload::Ack => Some(accepted(to, connection)),
             Payload::Bus(message) => Some(Input::Bus { conn: to, message }),
-            Payload::Client(data) => Some(Input::Client { conn: to, data }),
+            Payload::Client(data) => Some(Input::Client { conn: to, data: *data }),
             Payload::Fin | Payload::Reset => {
                 self.leave(to);
                 Some(Input::Closed { conn: to })

@@ -3,8 +3,6 @@
 //! Invariant: an action that is refused changes nothing, not even the log.
 
 use super::World;
-use super::agenda::Event;
-use super::connection::side;
 use super::entry::{Life, Log, Trace, What, Who};
 use super::ids::Done;
 use super::ids::{EntryId, PacketId};
@@ -250,10 +248,7 @@ impl World {
                 packet.arrives_at = packet.arrives_at.max(until);
             }
         }
-        if let Some(connection) = self.connections.get_mut(to) {
-            let last = &mut connection.last[side(to)];
-            *last = (*last).max(until);
-        }
+        self.network.recent.of(to, self.now).in_order(to, until);
     }
 
     fn hurry_packet(&mut self, id: PacketId) {
@@ -268,8 +263,8 @@ impl World {
             }
         }
         hurried.arrange(Ord::cmp);
-        for (id, slot) in hurried {
-            self.agenda.add(now, Event::Deliver { slot, tag: id.0 as u32 });
+        for (_, slot) in hurried {
+            self.agenda.add_arrival(now, slot);
         }
     }
 }

@@ -87,16 +87,17 @@ mod tests {
 
     fn data(conn: u32, text: &'static str) -> Pending {
         let data = ClientData::Bytes(Bytes::from_static(text.as_bytes()));
-        Pending::Packet(ConnId(conn), Payload::Client(data), None)
+        Pending::Packet(ConnId(conn), data.into(), None)
     }
     fn accept(conn: u32) -> Pending {
         Pending::Packet(ConnId(conn), Payload::Ack, None)
     }
     fn texts(ready: &[Pending]) -> Vec<String> {
         let text = |pending: &Pending| match pending {
-            Pending::Packet(_, Payload::Client(ClientData::Bytes(bytes)), _) => {
-                String::from_utf8_lossy(bytes).into_owned()
-            }
+            Pending::Packet(_, Payload::Client(data), _) => match &**data {
+                ClientData::Bytes(bytes) => String::from_utf8_lossy(bytes).into_owned(),
+                other => format!("{other:?}"),
+            },
             Pending::Packet(conn, ..) => format!("accept {}", conn.0),
             Pending::Input(..) => "input".to_owned(),
         };

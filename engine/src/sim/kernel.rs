@@ -20,10 +20,12 @@ use super::ids::Pid;
 use super::packet::Payload;
 use super::runtime::{Mode, RuntimeState};
 use crate::node::io::{ConnId, Input};
+use crate::shapes::Message;
 use crate::shapes::action::Verdict;
 use crate::shapes::message::Body;
 use crate::shapes::stream::ClientData;
 use std::collections::BTreeMap;
+use triomphe::Arc;
 
 /// How much data two kernels hold, in bytes of packets. Seen on a Linux 6.18 with `cubic`, the usual
 /// `tcp_wmem` (4096 16384 4194304) and `tcp_rmem` (4096 131072 6291456), and packets of 4 kB to 12 MB.
@@ -98,13 +100,8 @@ impl Kernels {
 fn is_large(payload: &Payload) -> bool {
     match payload {
         Payload::Bus(message) => matches!(message.body, Body::Publish { .. }),
-        Payload::Client(ClientData::Stream(_)) => true,
-        Payload::Client(_)
-        | Payload::Syn
-        | Payload::SynAck
-        | Payload::Ack
-        | Payload::Fin
-        | Payload::Reset => false,
+        Payload::Client(data) => matches!(**data, ClientData::Stream(_)),
+        Payload::Syn | Payload::SynAck | Payload::Ack | Payload::Fin | Payload::Reset => false,
     }
 }
 
@@ -124,6 +121,14 @@ impl World {
     pub(in crate::sim) fn takes(&mut self, to: ConnId, payload: &Payload) -> bool {
         let idle = self.kernels.are_idle() && self.network.held.is_empty();
         idle && !is_large(payload) || self.fills(to, payload)
+    }
+
+    /// The same for a packet of the bus.
+    #[inline]
+    pub(in crate::sim) fn takes_packet(&mut self, to: ConnId, message: &Arc<Message>) -> bool {
+        let idle = self.kernels.are_idle() && self.network.held.is_empty();
+        idle && !matches!(message.body, Body::Publish { .. })
+            || self.takes(to, &Payload::Bus(message.clone()))
     }
 
     #[cold]
@@ -332,7 +337,7 @@ impl World {
 fn came_back(conn: ConnId, payloads: Vec<Payload>, written: u64) -> Input {
     if let [Payload::Client(_), ..] = &payloads[..] {
         let data = |payload| match payload {
-            Payload::Client(data) => Some(data),
+            Payload::Client(data) => Some(*data),
             _ => None,
         };
         return Input::Undelivered {

@@ -19,6 +19,7 @@ mod delivery;
 pub mod docker;
 pub mod entry;
 mod fault;
+mod flight;
 mod health;
 mod ids;
 mod inbox;
@@ -32,6 +33,7 @@ mod packet;
 mod power;
 mod process;
 mod ready;
+mod recent;
 mod removal;
 mod reunion;
 mod round;
@@ -41,6 +43,7 @@ mod serve;
 pub mod service;
 mod transport;
 mod up;
+mod warm;
 mod why;
 pub mod workload;
 
@@ -62,7 +65,7 @@ use crate::node::persistence::Disk;
 use crate::shapes::spec::ContainerIx;
 use crate::shapes::{Fact, Spec};
 use crate::words::{NodeId, Rng, Seed, Time};
-use agenda::{Agenda, Event};
+use agenda::{Agenda, Event, Next};
 use client::PlacedClients;
 use connection::Connections;
 use entry::Trace;
@@ -187,14 +190,13 @@ impl World {
     }
     /// Runs the next event if it is due by `until`; false if there is none.
     pub fn step_event(&mut self, until: Time, log: &mut dyn Log) -> bool {
-        let Some((at, event)) = self.agenda.take(until) else { return false };
+        let Some((at, next)) = self.agenda.take(until) else { return false };
         assert!(self.now <= at, "the agenda never runs backwards");
         self.now = at;
         self.handled += 1;
-        match event {
-            // Nine in ten; what all the others need on the stack would cost them more than the match.
-            Event::Deliver { slot, tag } => self.deliver(slot, tag, log),
-            event => self.handle(event, log),
+        match next {
+            Next::Arrival { slot, turn } => self.deliver(slot, turn, log),
+            Next::Event(event) => self.handle(event, log),
         }
         true
     }
@@ -202,7 +204,6 @@ impl World {
     #[inline(never)]
     fn handle(&mut self, event: Event, log: &mut dyn Log) {
         match event {
-            Event::Deliver { slot, tag } => self.deliver(slot, tag, log),
             Event::Cron(pid) => self.cron_due(pid, log),
             Event::Wake(pid) => self.sleep_over(pid, log),
             Event::Reunion { ix } => self.reunite(ix),

@@ -14,22 +14,18 @@
 
 use super::World;
 use super::agenda::Event;
-use super::connection::{Connection, Unanswered, side};
+use super::connection::{Connection, side};
 use super::entry::Log;
 use super::ids::{EntryId, PacketId};
 use super::packet::Payload;
+use super::recent::{DELAYED_ACK, Lately};
 use crate::node::io::{ConnId, Port};
-use crate::words::{Millis, Time};
+use crate::words::Time;
 
-/// How long a kernel waits for data to send an acknowledgement with.
-const DELAYED_ACK: Millis = Millis(40);
-/// Its timer is late by up to so much, in microseconds (bound, exclusive).
+/// The timer of a delayed acknowledgement is late by up to so much, in microseconds (bound, exclusive).
 const TIMER_SLACK_US: u64 = 5000;
 /// How many answers make a kernel expect that there will be one.
 const ANSWERS_UNTIL_DELAY: u8 = 3;
-
-/// It sent nothing that is not acknowledged. (Not an `Option`, for there are a million of these.)
-const NOTHING: Time = Time(0);
 
 impl World {
     /// Keeps a packet in the sender's kernel if Nagle's algorithm says so.
@@ -39,73 +35,54 @@ impl World {
         waiting: (PacketId, &Payload, Option<EntryId>),
     ) -> bool {
         let now = self.now;
-        let Some(connection) = self.connections.get(to) else { return false };
-        if !is_nagled(connection, to) {
+        if !self.connections.get(to).is_some_and(|connection| connection.is_nagled(to)) {
             return false;
         }
-        let Unanswered { arrives_at, round, answers, corked } = connection.unanswered;
-        if round == self.rounds && !corked {
+        let lately = self.network.recent.of(to, now);
+        let Lately { unanswered: Some(arrives_at), round, corked, .. } = *lately else {
+            return false;
+        };
+        if !corked && (round == self.rounds || arrives_at + DELAYED_ACK <= now) {
             return false;
         }
-        let acknowledged = |at: Time| at + DELAYED_ACK <= now;
-        if arrives_at == NOTHING || (!corked && acknowledged(arrives_at)) {
+        if self.connections.answers(to) < ANSWERS_UNTIL_DELAY
+            || !matches!(waiting.1, Payload::Bus(_))
+        {
             return false;
         }
-        if answers < ANSWERS_UNTIL_DELAY || !matches!(waiting.1, Payload::Bus(_)) {
-            return false;
-        }
+        lately.corked = true;
         let (id, payload, because) = waiting;
         self.network.corked.entry(to).or_default().push_back((id, payload.clone(), because));
         if !corked {
             let slack = self.network.rng.below(TIMER_SLACK_US);
             let at = (arrives_at + DELAYED_ACK).plus_micros(slack).max(now);
             self.agenda.add(at, Event::Acknowledged { to });
-            if let Some(connection) = self.connections.get_mut(to) {
-                connection.unanswered.corked = true;
-            }
         }
         true
     }
 
-    /// The opener sent something that arrives then.
-    pub(in crate::sim) fn expect_answer(
-        connection: &mut Connection,
-        to: ConnId,
-        arrives_at: Time,
-        round: u64,
-    ) {
-        if is_nagled(connection, to) {
-            connection.unanswered.arrives_at = arrives_at;
-            connection.unanswered.round = round;
-        }
-    }
-
-    /// Something came back to the opener: it acknowledges all that had arrived when it was sent.
+    /// Something came back to the opener of a bus connection: it acknowledges all that had arrived when it was sent.
+    #[inline(always)]
     pub(in crate::sim) fn answered(&mut self, at: ConnId, sent_at: Time, log: &mut dyn Log) {
-        if side(at) != 0 {
-            return;
+        if self.connections.answers(at) < ANSWERS_UNTIL_DELAY {
+            self.connections.count_answer(at);
         }
-        let Some(connection) = self.connections.get_mut(at.other()) else { return };
-        if !is_nagled(connection, at.other()) {
-            return;
-        }
-        let unanswered = &mut connection.unanswered;
-        unanswered.answers = (unanswered.answers + 1).min(ANSWERS_UNTIL_DELAY);
-        if unanswered.arrives_at != NOTHING && unanswered.arrives_at <= sent_at {
-            unanswered.arrives_at = NOTHING;
-            if unanswered.corked {
-                self.uncork(at.other(), log);
-            }
+        let mut uncorks = false;
+        self.network.recent.change(at, self.now, |lately| {
+            let is_acknowledged = lately.unanswered.take_if(|last| *last <= sent_at).is_some();
+            uncorks = is_acknowledged && lately.corked;
+        });
+        if uncorks {
+            self.uncork(at.other(), log);
         }
     }
 
     /// What waits is sent, as one segment.
     pub(in crate::sim) fn uncork(&mut self, to: ConnId, log: &mut dyn Log) {
         let Some(waiting) = self.network.corked.remove(&to) else { return };
-        if let Some(connection) = self.connections.get_mut(to) {
-            connection.unanswered.corked = false;
-            connection.unanswered.arrives_at = NOTHING;
-        }
+        self.network.recent.change(to, self.now, |lately| {
+            (lately.corked, lately.unanswered) = (false, None);
+        });
         for (id, payload, because) in waiting {
             self.route_packet(to, id, payload, because, log);
         }
@@ -113,14 +90,17 @@ impl World {
 }
 
 impl Connection {
-    /// Whether anything that was sent to the end `to` waits, or could make the next packet wait.
+    /// Whether packets to the end `to` are subject to it: those of the opener of a bus connection.
     #[inline]
-    pub(in crate::sim) fn may_cork(&self, to: ConnId) -> bool {
-        is_nagled(self, to) && (self.unanswered.corked || self.unanswered.arrives_at != NOTHING)
+    pub(in crate::sim) fn is_nagled(&self, to: ConnId) -> bool {
+        self.port == Port::Bus && side(to) == 1
     }
 }
 
-/// Whether packets to the end `to` are subject to it: those of the opener of a bus connection.
-fn is_nagled(connection: &Connection, to: ConnId) -> bool {
-    connection.port == Port::Bus && side(to) == 1
+impl Lately {
+    /// Whether anything that the opener sent waits, or could make its next packet wait.
+    #[inline]
+    pub(in crate::sim) fn may_cork(&self) -> bool {
+        self.corked || self.unanswered.is_some()
+    }
 }

@@ -5,6 +5,7 @@
 use super::entry::PacketNote;
 use super::ids::{EntryId, PacketId};
 use super::packet::{PacketsInFlight, Payload};
+use super::recent::Recent;
 use crate::node::io::{ConnId, Port};
 use crate::shapes::Spec;
 use crate::shapes::action::{Place, Rule, Verdict};
@@ -52,6 +53,7 @@ pub(in crate::sim) struct NetworkState {
     pub(in crate::sim) rules: VecDeque<Rule>,
     pub(in crate::sim) latency: Latency,
     pub(in crate::sim) packets: PacketsInFlight,
+    pub(in crate::sim) recent: Recent,
     pub(in crate::sim) held: BTreeMap<ConnId, Held>,
     /// What Nagle's algorithm keeps in senders' kernels.
     pub(in crate::sim) corked: BTreeMap<ConnId, VecDeque<(PacketId, Payload, Option<EntryId>)>>,
@@ -74,6 +76,7 @@ impl NetworkState {
             rules: VecDeque::new(),
             latency: spec.latency,
             packets: PacketsInFlight::default(),
+            recent: Recent::default(),
             held: BTreeMap::new(),
             corked: BTreeMap::new(),
             rng,
@@ -90,8 +93,7 @@ impl NetworkState {
     }
     /// How long a packet takes, in microseconds.
     pub(in crate::sim) fn draw_latency(&mut self) -> u64 {
-        let Latency { base_us, jitter_us } = self.latency;
-        base_us + if jitter_us == 0 { 0 } else { self.rng.below(jitter_us) }
+        draw_latency(self.latency, &mut self.rng)
     }
     /// How long until a packet gets through that is lost with chance `per_mille`, in microseconds.
     pub(in crate::sim) fn draw_losses(&mut self, per_mille: u16) -> u64 {
@@ -115,6 +117,11 @@ impl NetworkState {
             arrived.push_back(note.clone());
         }
     }
+}
+
+#[inline]
+pub(in crate::sim) fn draw_latency(Latency { base_us, jitter_us }: Latency, rng: &mut Rng) -> u64 {
+    base_us + if jitter_us == 0 { 0 } else { rng.below(jitter_us) }
 }
 
 /// By address: in which network, and who.

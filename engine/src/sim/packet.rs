@@ -1,7 +1,7 @@
 //! Packets in flight.
 //!
-//! Each has a place in a slab; an event of the agenda names the place and the low bits of the id,
-//! so that an event of a packet that was hurried or is gone means nothing.
+//! Each has a place in a slab; an event of the agenda names the place. One that was planned before the packet came there was
+//! meant for another, which was hurried, and means nothing.
 
 use super::entry::PacketKind;
 use super::ids::{EntryId, PacketId};
@@ -9,7 +9,7 @@ use crate::node::io::ConnId;
 use crate::shapes::Message;
 use crate::shapes::stream::ClientData;
 use crate::words::Time;
-use std::sync::Arc;
+use triomphe::Arc;
 
 /// What a packet carries.
 #[derive(Clone, PartialEq, Debug)]
@@ -22,24 +22,33 @@ pub(in crate::sim) enum Payload {
     Ack,
     /// A packet of the bus.
     Bus(Arc<Message>),
-    /// Data of a client port.
-    Client(ClientData),
+    /// Data of a client port. Boxed, so that a packet of the bus is moved about in two registers.
+    Client(Box<ClientData>),
     /// No more will come.
     Fin,
     /// There is nobody.
     Reset,
 }
 
+impl From<ClientData> for Payload {
+    fn from(data: ClientData) -> Payload {
+        Payload::Client(Box::new(data))
+    }
+}
+
 impl Payload {
     /// What it is.
+    #[inline]
     pub(in crate::sim) fn kind(&self) -> PacketKind {
         match self {
             Payload::Syn => PacketKind::Syn,
             Payload::SynAck | Payload::Ack => PacketKind::SynAck,
             Payload::Bus(message) => PacketKind::Bus(message.kind()),
-            Payload::Client(ClientData::Request(_) | ClientData::Bytes(_)) => PacketKind::Request,
-            Payload::Client(ClientData::Reply { .. }) => PacketKind::Reply,
-            Payload::Client(ClientData::Stream(_)) => PacketKind::Stream,
+            Payload::Client(data) => match **data {
+                ClientData::Request(_) | ClientData::Bytes(_) => PacketKind::Request,
+                ClientData::Reply { .. } => PacketKind::Reply,
+                ClientData::Stream(_) => PacketKind::Stream,
+            },
             Payload::Fin | Payload::Reset => PacketKind::Fin,
         }
     }
@@ -56,6 +65,9 @@ impl Payload {
     }
 }
 
+/// What a kernel has to send.
+pub(in crate::sim) type Unsent = (PacketId, Payload, Option<EntryId>);
+
 /// A packet on its way to an end.
 #[derive(Clone, Debug)]
 pub(in crate::sim) struct Packet {
@@ -70,7 +82,8 @@ pub(in crate::sim) struct Packet {
 /// All packets in flight.
 #[derive(Clone, Debug, Default)]
 pub(in crate::sim) struct PacketsInFlight {
-    slots: Vec<Option<Packet>>,
+    /// Each with the turn of its first event.
+    slots: Vec<(u64, Option<Packet>)>,
     free: Vec<u32>,
     sent: u64,
 }
@@ -85,37 +98,44 @@ impl PacketsInFlight {
     pub(in crate::sim) fn sent(&self) -> u64 {
         self.sent
     }
-    /// Adds a packet; gives its place.
-    pub(in crate::sim) fn insert(&mut self, packet: Packet) -> u32 {
-        match self.free.pop() {
-            Some(slot) => {
-                self.slots[slot as usize] = Some(packet);
-                slot
-            }
-            None => {
-                self.slots.push(Some(packet));
-                self.slots.len() as u32 - 1
-            }
-        }
+    /// Adds a packet whose first event has this turn; gives its place.
+    #[inline(always)]
+    pub(in crate::sim) fn insert(&mut self, packet: Packet, turn: u64) -> u32 {
+        let slot = self.free.pop().unwrap_or_else(|| self.grow());
+        let (since, place) = &mut self.slots[slot as usize];
+        *since = turn;
+        // There was none; to say so spares every packet the code that would drop it.
+        std::mem::forget(place.replace(packet));
+        slot
     }
-    /// The packet at `slot`, if it is the one meant.
-    pub(in crate::sim) fn peek(&self, slot: u32, tag: u32) -> Option<&Packet> {
-        self.slots.get(slot as usize)?.as_ref().filter(|packet| packet.id.0 as u32 == tag)
+    #[cold]
+    fn grow(&mut self) -> u32 {
+        self.slots.push((0, None));
+        self.slots.len() as u32 - 1
+    }
+    /// The packet at `slot`.
+    pub(in crate::sim) fn get(&self, slot: u32) -> Option<&Packet> {
+        self.slots.get(slot as usize)?.1.as_ref()
+    }
+    /// The same, if it is the one that the event of this turn means.
+    #[inline]
+    pub(in crate::sim) fn meant(&self, slot: u32, turn: u64) -> Option<&Packet> {
+        let (since, packet) = self.slots.get(slot as usize)?;
+        packet.as_ref().filter(|_| *since <= turn)
     }
     /// Takes the packet at `slot`.
+    #[inline(always)]
     pub(in crate::sim) fn take(&mut self, slot: u32) -> Option<Packet> {
-        let packet = self.slots.get_mut(slot as usize)?.take();
-        if packet.is_some() {
-            self.free.push(slot);
-        }
-        packet
+        let packet = self.slots.get_mut(slot as usize)?.1.take()?;
+        self.free.push(slot);
+        Some(packet)
     }
     /// All of them, in no particular order.
     pub(in crate::sim) fn iter(&self) -> impl Iterator<Item = &Packet> {
-        self.slots.iter().flatten()
+        self.slots.iter().filter_map(|(_, packet)| packet.as_ref())
     }
     /// All of them with their places, to be changed.
     pub(in crate::sim) fn iter_mut(&mut self) -> impl Iterator<Item = (u32, &mut Packet)> {
-        self.slots.iter_mut().enumerate().filter_map(|(slot, p)| Some((slot as u32, p.as_mut()?)))
+        (0..).zip(&mut self.slots).filter_map(|(slot, (_, packet))| Some((slot, packet.as_mut()?)))
     }
 }

@@ -5,7 +5,7 @@
 
 use super::World;
 use super::connection::{End, side};
-use super::entry::{Log, Trace};
+use super::entry::{Log, PacketKind, Trace};
 use super::ids::{EntryId, Pid};
 use super::inbox::Pending;
 use super::kernel::weight;
@@ -13,14 +13,16 @@ use super::packet::Payload;
 use super::runtime::{Mode, RuntimeState, ServerProcess, Within};
 use super::transport::Dial;
 use crate::node::io::{ConnId, Effect, Input, Outbox, Port};
+use crate::shapes::Message;
 use crate::shapes::action::Place;
 use crate::shapes::spec::{ContainerIx, Program, Server};
-use crate::shapes::stream::ClientData;
 use crate::words::{Host, HostPort};
 use std::net::{IpAddr, Ipv4Addr, SocketAddrV4};
+use triomphe::Arc;
 
 impl World {
     /// This process, if it is still there.
+    #[inline]
     pub(in crate::sim) fn process_mut(&mut self, pid: Pid) -> Option<&mut ServerProcess> {
         self.with_outbox(pid).map(|(process, _)| process)
     }
@@ -93,14 +95,9 @@ impl World {
         log: &mut dyn Log,
     ) {
         match effect {
-            Effect::SendBus { conn, message } => {
-                let payload = Payload::Bus(message);
-                if self.holds(pid, conn) && self.takes(conn.other(), &payload) {
-                    self.transmit(conn.other(), payload, because, log);
-                }
-            }
+            Effect::SendBus { conn, message } => self.send_bus(pid, conn, message, because, log),
             Effect::SendClient { conn, data } => {
-                let payload = Payload::Client(data);
+                let payload = Payload::from(data);
                 if self.holds(pid, conn) && self.takes_from_client_port(conn.other(), &payload) {
                     self.transmit(conn.other(), payload, because, log);
                 }
@@ -122,6 +119,24 @@ impl World {
             }
             Effect::Sleep(span) => self.sleep_until(pid, self.now + span, Within::Command),
             Effect::Exit { code } => self.process_ended(pid, code, because, log),
+        }
+    }
+
+    /// A process writes a packet to an end that it still holds.
+    #[inline(never)]
+    pub(in crate::sim) fn send_bus(
+        &mut self,
+        pid: Pid,
+        conn: ConnId,
+        message: Arc<Message>,
+        because: Option<EntryId>,
+        log: &mut dyn Log,
+    ) {
+        let held =
+            self.connections.get(conn).filter(|own| own.ends[side(conn)] == End::Process(pid));
+        let Some(way) = held.map(|connection| self.way(connection, conn.other())) else { return };
+        if self.takes_packet(way.to, &message) {
+            self.transmit_by(way, Payload::Bus(message), because, log);
         }
     }
 
@@ -150,8 +165,8 @@ impl World {
 
     /// As [`World::takes`], for what is answered and replicated; what is asked always fits.
     fn takes_from_client_port(&mut self, to: ConnId, payload: &Payload) -> bool {
-        match payload {
-            Payload::Client(ClientData::Reply { .. } | ClientData::Stream(_)) => {
+        match payload.kind() {
+            PacketKind::Reply | PacketKind::Stream => {
                 let outside = self.connections.get(to).is_some_and(|c| c.from_outside);
                 if outside { self.outside_takes(to, payload) } else { self.takes(to, payload) }
             }

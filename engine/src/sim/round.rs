@@ -52,13 +52,28 @@ impl World {
 
     /// A round of a live process in which one thing is ready.
     pub(in crate::sim) fn step(&mut self, pid: Pid, input: Input, trace: &mut Trace<'_>) {
+        self.step_inline(pid, input, trace);
+    }
+
+    /// The same, compiled into a caller who knows what kind of input it is.
+    #[inline(always)]
+    pub(in crate::sim) fn step_inline(&mut self, pid: Pid, input: Input, trace: &mut Trace<'_>) {
         let now = self.begin_round(pid);
+        let mut goes_on = false;
         if let Some((process, out)) = self.with_outbox(pid) {
             let node = process.node_mut();
             node.read(now, input, out);
-            process.goes_on = node.before_sleep(now, out);
+            goes_on = node.before_sleep(now, out);
+            process.goes_on = goes_on;
         }
-        self.carry_out(pid, trace);
+        if goes_on || !self.outbox.is_routine() {
+            return self.carry_out(pid, trace);
+        }
+        self.rounds += 1;
+        if let Some(Effect::SendBus { conn, message }) = self.outbox.effects.pop() {
+            self.send_bus(pid, conn, message, trace.because(), trace.log);
+        }
+        self.tell_of_refusals(pid, trace.log);
     }
 
     /// A round in which several things are ready.
@@ -118,16 +133,13 @@ impl World {
         because
     }
 
-    /// Notes the facts of a round and does what it asks for. Most rounds ask for nothing, or for one packet.
-    #[inline]
+    /// Notes the facts of a round and does what it asks for.
+    #[inline(never)]
     pub(in crate::sim) fn carry_out(&mut self, pid: Pid, trace: &mut Trace<'_>) {
         let because = self.note_facts(pid.ix, trace);
         let syncs = self.end_round();
-        if self.outbox.effects.len() <= 1 {
-            let only = self.outbox.effects.pop().map(|effect| (effect, because));
-            return self.write(pid, only.into_iter(), syncs, trace.log);
-        }
         let mut effects = take(&mut self.outbox.effects);
+        self.warm_the_ways(&effects);
         self.write(pid, effects.drain(..).map(|effect| (effect, because)), syncs, trace.log);
         self.outbox.effects = effects;
     }

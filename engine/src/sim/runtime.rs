@@ -25,7 +25,7 @@ pub(in crate::sim) enum RuntimeState {
     /// A server that reads its files: its ports are closed.
     Loading,
     /// A server that serves.
-    Serving(Box<ServerProcess>),
+    Serving(ServerProcess),
     /// `redis-cli`.
     Job(ClientId),
     /// A program that does nothing here.
@@ -152,9 +152,18 @@ pub(in crate::sim) struct ServerProcess {
 
 impl ServerProcess {
     /// Its node, which is copied first if a snapshot has it, too.
-    #[inline]
+    #[inline(always)]
     pub(in crate::sim) fn node_mut(&mut self) -> &mut Node {
-        triomphe::Arc::make_mut(&mut self.node)
+        if !self.node.is_unique() {
+            self.copy_node();
+        }
+        triomphe::Arc::get_mut(&mut self.node).expect("no snapshot has it now")
+    }
+    /// Apart, or every packet would make room on its stack for a node.
+    #[cold]
+    #[inline(never)]
+    fn copy_node(&mut self) {
+        triomphe::Arc::make_mut(&mut self.node);
     }
     pub(in crate::sim) fn new(node: Node) -> ServerProcess {
         ServerProcess {

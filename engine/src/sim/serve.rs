@@ -63,7 +63,7 @@ impl World {
         self.runtime_mut(ix).node_id = Some(node.cluster().myself());
         Arc::make_mut(&mut self.ids).insert(node.cluster().myself(), ix);
         self.take_claim_back(node.cluster().myself());
-        self.runtime_mut(ix).state = RuntimeState::Serving(Box::new(ServerProcess::new(node)));
+        self.runtime_mut(ix).state = RuntimeState::Serving(ServerProcess::new(node));
         self.carry_out(pid, &mut Trace::of(None, log));
         self.plan_reunion(ix);
         self.agenda.add(starts_until.max(self.now + Millis(1)), Event::Cron(pid));

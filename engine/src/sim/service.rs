@@ -243,7 +243,7 @@ impl World {
             process.face = face;
             self.stirs += 1;
         }
-        if self.had_id(id).is_none() {
+        if self.runtime(pid.ix).node_id != Some(id) && self.had_id(id).is_none() {
             // CLUSTER RESET HARD gave it another one.
             Arc::make_mut(&mut self.ids).insert(id, pid.ix);
         }

@@ -6,13 +6,14 @@
 
 use super::World;
 use super::agenda::Event;
-use super::connection::{Connection, End, Phase, Unanswered, side};
+use super::connection::{Connection, End, Phase, side};
 use super::entry::{Log, PacketEvent, PacketNote, Trace};
+use super::flight::Way;
 use super::ids::EntryId;
 use super::network::{
     FIRST_RETRANSMISSION_US, FIRST_SYN_AGAIN_US, Held, LONGEST_RETRANSMISSION_US,
 };
-use super::packet::{Packet, Payload};
+use super::packet::{Packet, Payload, Unsent};
 use super::route::NetworkRoute;
 use crate::node::io::{ConnId, Port};
 use crate::shapes::Message;
@@ -67,8 +68,6 @@ impl World {
             phase: Phase::Opening,
             from_outside: self.is_outside(dial.end),
             held: [false; 2],
-            last: [self.now; 2],
-            unanswered: Unanswered::default(),
             local: SocketAddrV4::new(Ipv4Addr::UNSPECIFIED, ephemeral),
             seen: SocketAddrV4::new(Ipv4Addr::UNSPECIFIED, ephemeral),
             at: dial.to,
@@ -119,24 +118,33 @@ impl World {
         because: Option<EntryId>,
         log: &mut dyn Log,
     ) {
-        let Some(connection) = self.connections.get(to) else { return };
-        let held = connection.held[side(to)];
-        let is_clear = !held
-            && self.network.rules.is_empty()
-            && !connection.may_cork(to)
-            && !self.is_unplugged(connection);
+        if let Some(connection) = self.connections.get(to) {
+            self.transmit_by(self.way(connection, to), payload, because, log);
+        }
+    }
+
+    /// The same for who has looked at the connection.
+    #[inline(always)]
+    pub(in crate::sim) fn transmit_by(
+        &mut self,
+        way: Way,
+        payload: Payload,
+        because: Option<EntryId>,
+        log: &mut dyn Log,
+    ) {
         let id = self.network.packets.next_id();
-        if is_clear {
-            self.launch(to, id, payload, because, 0, log);
-        } else {
-            self.transmit_past_obstacles(to, (id, payload, because), held, log);
+        let arrives_at = if way.is_clear { self.arrival(way, 0, true) } else { None };
+        match arrives_at {
+            Some(at) => self.fly(way.to, (id, payload, because), at, log),
+            None => self.transmit_past_obstacles(way.to, (id, payload, because), log),
         }
     }
 
     /// Something may stand in its way: an earlier packet, a rule, a cable that is gone.
     #[inline(never)]
-    fn transmit_past_obstacles(&mut self, to: ConnId, own: Waiting, held: bool, log: &mut dyn Log) {
+    fn transmit_past_obstacles(&mut self, to: ConnId, own: Unsent, log: &mut dyn Log) {
         let (id, payload, because) = own;
+        let held = self.connections.get(to).is_some_and(|connection| connection.held[side(to)]);
         if held && self.wait_in_line(to, id, &payload, because) {
             return;
         }
@@ -184,33 +192,6 @@ impl World {
         }
     }
 
-    /// A packet that will arrive.
-    fn launch(
-        &mut self,
-        to: ConnId,
-        id: crate::sim::PacketId,
-        payload: Payload,
-        because: Option<EntryId>,
-        after_us: u64,
-        log: &mut dyn Log,
-    ) {
-        let now = self.now;
-        let Some(connection) = self.connections.get_mut(to) else { return };
-        let travels = if connection.from_outside { 0 } else { self.network.draw_latency() };
-        let soonest = now.plus_micros(travels + after_us);
-        let last = &mut connection.last[side(to)];
-        let arrives_at = soonest.max(*last);
-        *last = arrives_at;
-        World::expect_answer(connection, to, arrives_at, self.rounds);
-        let packet = Packet { id, to, sent_at: now, arrives_at, payload, because };
-        if log.wants_packets() {
-            let note = self.describe(&packet);
-            log.packet(now, PacketEvent::Sent(&note, packet.payload.message()));
-        }
-        let slot = self.network.packets.insert(packet);
-        self.agenda.add(arrives_at, Event::Deliver { slot, tag: id.0 as u32 });
-    }
-
     /// A packet for those who look: what it is and between whom.
     pub(in crate::sim) fn describe(&self, packet: &Packet) -> PacketNote {
         let connection = self.connections.get(packet.to);
@@ -238,7 +219,7 @@ impl World {
     }
 
     /// A packet that is swallowed where it is sent.
-    fn show_swallowed(&mut self, to: ConnId, waiting: &Waiting) {
+    fn show_swallowed(&mut self, to: ConnId, waiting: &Unsent) {
         if self.network.arrived.is_some() {
             let (id, payload, because) = waiting.clone();
             let (sent_at, arrives_at) = (self.now, self.now);
@@ -301,7 +282,7 @@ impl World {
     }
 
     /// The network swallowed a packet: the kernel keeps it and will try again.
-    fn hold(&mut self, to: ConnId, waiting: Waiting, one_way: bool, log: &mut dyn Log) {
+    fn hold(&mut self, to: ConnId, waiting: Unsent, one_way: bool, log: &mut dyn Log) {
         let opens = waiting.1.opens();
         if log.wants_packets() {
             let (id, payload, because) = waiting.clone();
@@ -374,7 +355,7 @@ impl World {
         }
     }
 
-    fn release(&mut self, to: ConnId) -> Vec<Waiting> {
+    fn release(&mut self, to: ConnId) -> Vec<Unsent> {
         if let Some(connection) = self.connections.get_mut(to) {
             connection.held[side(to)] = false;
         }
@@ -442,6 +423,7 @@ impl World {
 
     pub(in crate::sim) fn forget_connection(&mut self, conn: ConnId) {
         self.connections.remove(conn);
+        self.network.recent.forget(conn);
         self.kernels.end(conn);
         self.kernels.end(conn.other());
         self.network.held.remove(&conn);
@@ -450,9 +432,6 @@ impl World {
         self.network.corked.remove(&conn.other());
     }
 }
-
-/// What a kernel keeps to send it again.
-type Waiting = (crate::sim::PacketId, Payload, Option<EntryId>);
 
 /// What the network does with a packet.
 enum Fate {

@@ -100,10 +100,10 @@ impl Node {
         now: Time,
         out: &'a mut Outbox,
     ) -> (&'a mut Cluster, Others<'a>, Turn<'a>) {
-        let Node { cluster, replication, clients, keyspace, config, rng, .. } = self;
+        let Node { cluster, replication, clients, keyspace, config, rng, at_rest, .. } = self;
         (
             cluster,
-            Others { replication, clients, keyspace },
+            Others { replication, clients, keyspace, at_rest },
             Turn { now, config, rng, out, beside: () },
         )
     }

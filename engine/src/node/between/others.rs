@@ -19,6 +19,8 @@ pub(super) struct Others<'a> {
     pub replication: &'a mut Replication,
     pub clients: &'a mut Clients,
     pub keyspace: &'a mut Keyspace,
+    /// Whatever follows for them ends their rest.
+    pub at_rest: &'a mut bool,
 }
 
 impl DataSide for Others<'_> {
@@ -39,6 +41,7 @@ impl DataSide for Others<'_> {
     }
 
     fn draw(&mut self, consequence: Consequence<'_>, turn: &mut Turn<'_>) {
+        *self.at_rest = false;
         match consequence {
             Consequence::Follow { master, at } => self.follow(master, at, turn),
             Consequence::Lead => {

@@ -47,6 +47,10 @@ impl Clients {
         }
         self.may_be_blocked
     }
+    /// The same without a look at them: false is certain.
+    pub(in crate::node) fn may_have_blocked(&self) -> bool {
+        self.may_be_blocked
+    }
 
     /// A client waits for keys, behind all who wait already.
     pub(in crate::node) fn wait_for_keys(

@@ -119,10 +119,10 @@ impl Cluster {
             self.last_vote_epoch = Epoch(0);
             turn.out.log.write(Level::Warning, "configEpoch set to 0 via CLUSTER RESET HARD");
             let id = NodeId::random(turn.rng);
-            self.roster.record_mut(PeerIx::MYSELF).config_epoch = Epoch(0);
+            self.roster.set_config_epoch(PeerIx::MYSELF, Epoch(0));
             self.roster.rename(PeerIx::MYSELF, id);
             turn.out.log.write(Level::Notice, format_args!("Node hard reset, now I'm {id}"));
-            self.rounds.reorder();
+            self.rounds.wake();
         }
         self.save_and_update_state();
     }
@@ -131,7 +131,7 @@ impl Cluster {
     pub(in crate::node) fn set_config_epoch(&mut self, epoch: Epoch, out: &mut Outbox) {
         let text = format_args!("configEpoch set to {epoch} via CLUSTER SET-CONFIG-EPOCH");
         out.log.write(Level::Warning, text);
-        self.roster.record_mut(PeerIx::MYSELF).config_epoch = epoch;
+        self.roster.set_config_epoch(PeerIx::MYSELF, epoch);
         self.current_epoch = self.current_epoch.max(epoch);
         self.save_and_update_state();
     }

@@ -2,15 +2,17 @@
 //!
 //! A packet names a tenth of the cluster, and with a thousand nodes there are a million of these. They lie
 //! side by side, eight in a line of the cache, so that what a node knows of a thousand others fits into
-//! the fastest one; all else that it knows of them is elsewhere (`record`).
+//! the fastest one; all else that it knows of them is elsewhere (`pulse`, `record`).
 //!
-//! Invariant: each mark repeats what the record says.
+//! Invariant: each mark repeats what the record or the pulse says.
 
 use super::stamp::Stamp;
 use crate::shapes::message::Flags;
 use std::fmt;
 
-/// The moment of the last pong in the upper 48 bits, then marks, then the flags of the protocol.
+/// From the top: whether a ping is not answered, the second of the last pong and its millisecond, two marks, the flags
+/// of the protocol. So gossip, which speaks in seconds, needs no division, and the later of two pongs is the greater
+/// number, unless a ping is awaited: then it is that one.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(super) struct PeerBits(u64);
 
@@ -20,13 +22,17 @@ const _: () = assert!(size_of::<PeerBits>() == 8);
 /// How many bits the flags have.
 const FLAGS: u64 = (1 << 10) - 1;
 /// The record has slots.
-const OWNS_SLOTS: u64 = 1 << 13;
-/// The record has a ping that is not answered.
-const AWAITED: u64 = 1 << 14;
+const OWNS_SLOTS: u64 = 1 << 10;
 /// The record has a link.
-const LINKED: u64 = 1 << 15;
-/// Where the moment begins.
-const MOMENT: u32 = 16;
+const LINKED: u64 = 1 << 11;
+/// Where the millisecond begins.
+const MILLISECOND: u32 = 12;
+/// Where the second begins.
+const SECOND: u32 = 22;
+/// The pulse has a ping that is not answered.
+const AWAITED: u64 = 1 << 63;
+/// All below the moment.
+const BELOW: u64 = (1 << MILLISECOND) - 1;
 
 impl PeerBits {
     pub(super) const fn new(flags: Flags) -> PeerBits {
@@ -56,19 +62,33 @@ impl PeerBits {
     /// When it last answered (or was last seen by others to answer).
     #[inline]
     pub(super) const fn pong_received(self) -> Stamp {
-        Stamp::new(self.0 >> MOMENT)
+        let second = (self.0 & !AWAITED) >> SECOND;
+        Stamp::new(second * 1000 + ((self.0 & ((1 << SECOND) - 1)) >> MILLISECOND))
     }
+    /// The same as gossip tells it, in Unix seconds.
+    #[inline]
+    pub(super) const fn pong_received_s(self) -> u32 {
+        (self.0 >> SECOND) as u32
+    }
+    #[inline]
     pub(super) fn set_pong_received(&mut self, at: Stamp) {
-        self.0 = at.ms() << MOMENT | self.0 & ((1 << MOMENT) - 1);
+        self.0 = moment(at) | self.0 & (AWAITED | BELOW);
+    }
+    /// Whether its last pong came at this moment or later, and no other is awaited.
+    #[inline]
+    pub(super) const fn has_answered_since(self, at: Stamp) -> bool {
+        moment(at).cast_signed() <= self.0.cast_signed()
     }
     /// Others saw it answer: that counts as a pong, if none is awaited here. (Without a branch on what is
     /// newer, which nobody can foretell: the next rows are fetched meanwhile.)
     #[inline]
-    pub(super) fn hear_pong(&mut self, seen_s: u32, latest: Stamp) {
-        let seen = u64::from(seen_s) * 1000;
-        let counts = (self.0 & AWAITED == 0) & (seen <= latest.ms());
-        let seen = std::hint::select_unpredictable(counts, seen, 0);
-        self.0 = self.0.max(seen << MOMENT | self.0 & ((1 << MOMENT) - 1));
+    pub(super) fn hear_pong(&mut self, seen_s: u32) {
+        self.0 = self.0.max(u64::from(seen_s) << SECOND | self.0 & BELOW);
+    }
+    /// Whether it has a link, and none of these flags.
+    #[inline]
+    pub(super) const fn is_linked_without(self, flags: Flags) -> bool {
+        self.0 & (LINKED | flags.0 as u64) == LINKED
     }
 
     /// Whether a ping is not answered.
@@ -98,6 +118,12 @@ impl PeerBits {
     fn mark(&mut self, mark: u64, set: bool) {
         self.0 = if set { self.0 | mark } else { self.0 & !mark };
     }
+}
+
+/// A moment where the bits have theirs.
+#[inline]
+const fn moment(at: Stamp) -> u64 {
+    (at.ms() / 1000) << SECOND | (at.ms() % 1000) << MILLISECOND
 }
 
 impl fmt::Debug for PeerBits {

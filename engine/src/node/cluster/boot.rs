@@ -76,7 +76,7 @@ impl Cluster {
             roster: Roster::new(flags, me, key),
             slots: SlotTable::new(nothing),
             wires: Wires::default(),
-            rounds: Rounds::new(Stamp::from(now)),
+            rounds: Rounds::default(),
             current_epoch: Epoch(0),
             last_vote_epoch: Epoch(0),
             state: ClusterState::AT_START,
@@ -95,6 +95,7 @@ impl Cluster {
             file: conf::File::default(),
             todo: Todo::default(),
             settled: 0,
+            shared_header: None,
         }
     }
 
@@ -164,10 +165,9 @@ impl Cluster {
         if let Some(name) = line.address.hostname.as_deref() {
             self.roster.set_hostname(ix, Some(Arc::from(name)));
         }
-        let record = self.roster.record_mut(ix);
-        record.card = card.clone();
+        self.roster.record_mut(ix).card = card.clone();
         let is_replica = flags.has(Flags::REPLICA);
-        record.config_epoch = if is_replica { Epoch(0) } else { line.config_epoch };
+        self.roster.set_config_epoch(ix, if is_replica { Epoch(0) } else { line.config_epoch });
         self.roster.set_ping_sent(ix, stamp(line.ping_sent));
         self.roster.bits_mut(ix).set_pong_received(stamp(line.pong_received));
         if flags.has(Flags::FAIL) {

@@ -10,7 +10,7 @@
 use crate::data::memory::size_class;
 use crate::shapes::Message;
 use std::collections::VecDeque;
-use std::sync::Arc;
+use triomphe::Arc;
 
 /// Beyond this a string grows by this much instead of to the double. In Redis: `SDS_MAX_PREALLOC`.
 const LARGEST_DOUBLING: u64 = 1024 * 1024;

@@ -52,7 +52,7 @@ impl Cluster {
             None => file.bits = Arc::new(roster.all_bits().to_vec()),
         }
         file.pings.clear();
-        file.pings.extend(roster.awaited().map(|ix| (ix, roster.record(ix).ping_sent)));
+        file.pings.extend(roster.awaited().map(|ix| (ix, roster.pulse(ix).ping_sent)));
     }
 
     /// The file as the last save left it.

@@ -5,12 +5,14 @@
 
 use super::peer_ix::PeerIx;
 use super::record::BusLink;
+use super::rounds::Watch;
 use super::stamp::Stamp;
 use super::{BusTurn, Cluster, Consequence, Peer};
 use crate::node::io::Outbox;
 use crate::shapes::Fact;
 use crate::shapes::message::Flags;
 use crate::words::Millis;
+use std::hint::black_box;
 
 /// How many nodes are drawn for the random ping.
 const SAMPLE: usize = 5;
@@ -116,15 +118,11 @@ impl Cluster {
         let timeout = turn.config.cluster_node_timeout.0;
         let waiting = self.manual.waiting_replica().filter(|_| self.me().is_master());
         let mut suspected = false;
-        let known = self.roster.len();
-        self.rounds.begin(stamp, turn.config.cluster_node_timeout, known);
-        if let Some(waiting) = waiting {
-            self.wake(waiting);
-        }
-        let mut next = 0;
-        while let Some(at) = self.rounds.next_due(next, stamp) {
-            next = at + 1;
-            let ix = self.roster.order()[at];
+        let mut soon = self.rounds.begin(stamp, Millis(timeout), &self.roster, waiting);
+        debug_assert!(self.misses_nobody(&soon, stamp, timeout), "whoever is due is listed");
+        self.warm_the_due(&soon, stamp);
+        for watch in soon.iter_mut().filter(|watch| watch.is_due(stamp)) {
+            let ix = watch.ix;
             if self.peer(ix).link_stalls(stamp, timeout) {
                 self.free_link(ix, turn.out);
             }
@@ -136,9 +134,27 @@ impl Cluster {
                     self.suspect(ix, turn.out);
                 }
             }
-            self.rounds.put_off(at, self.roster.get(ix));
+            *watch = Watch::at(ix, self.peer(ix), Millis(timeout));
         }
+        self.rounds.end(soon);
         suspected
+    }
+
+    /// Whether a look at everybody would find no more to do. Of many nodes that takes too long even for tests.
+    fn misses_nobody(&self, soon: &[Watch], now: Stamp, timeout: u64) -> bool {
+        let is_due = |ix| soon.iter().any(|watch| watch.ix == ix && watch.is_due(now));
+        let is_fine = |peer: Peer<'_>| {
+            !peer.link_stalls(now, timeout) && peer.need(now, timeout, false) == Need::Nothing
+        };
+        64 < self.roster.len() || self.roster.iter().all(|(ix, peer)| is_fine(peer) || is_due(ix))
+    }
+
+    /// Asks memory for the rows of all who may be pinged at once, and not for each when it is its turn.
+    #[inline]
+    fn warm_the_due(&self, soon: &[Watch], now: Stamp) {
+        for watch in soon.iter().filter(|watch| watch.is_due(now)) {
+            black_box((self.roster.record(watch.ix).added, self.roster.pulse(watch.ix).offset));
+        }
     }
 
     /// 5: a replica whose replication is off turns it on as soon as its master's address is known.
@@ -151,11 +167,6 @@ impl Cluster {
         if let Some(addr) = master.client_addr().filter(|_| !master.flags().has(Flags::NOADDR)) {
             turn.hand_over(Consequence::Follow { master: master.id(), at: addr });
         }
-    }
-
-    /// The next tick looks at this peer.
-    pub(super) fn wake(&mut self, ix: PeerIx) {
-        self.rounds.wake(self.roster.position(ix));
     }
 
     fn connect(&mut self, now: Stamp, ix: PeerIx, out: &mut Outbox) {
@@ -179,6 +190,7 @@ impl Cluster {
 
 impl Peer<'_> {
     /// Whether its link is up for long enough, and nothing comes through it: a fresh connection may.
+    #[inline]
     fn link_stalls(self, now: Stamp, timeout: u64) -> bool {
         if !self.is_awaited() || self.flags().has(Flags::NOADDR.with(Flags::HANDSHAKE)) {
             return false;
@@ -190,6 +202,7 @@ impl Peer<'_> {
     }
 
     /// What has to be done about it now. `paused_for` it: this master waits for it to catch up.
+    #[inline]
     fn need(self, now: Stamp, timeout: u64, paused_for: bool) -> Need {
         if self.flags().has(Flags::MYSELF.with(Flags::NOADDR).with(Flags::HANDSHAKE)) {
             return Need::Nothing;

@@ -175,9 +175,8 @@ impl Cluster {
     fn win(&mut self, turn: &mut BusTurn<'_>) {
         let epoch = self.election.epoch;
         turn.out.note(Fact::ElectionWon { epoch });
-        let record = self.roster.record_mut(PeerIx::MYSELF);
-        if record.config_epoch < epoch {
-            record.config_epoch = epoch;
+        if self.me().config_epoch() < epoch {
+            self.roster.set_config_epoch(PeerIx::MYSELF, epoch);
             let text = format_args!("configEpoch set to {epoch} after successful failover");
             turn.out.log.write(Level::Warning, text);
         }

@@ -1,67 +1,53 @@
-//! Gossip: what a packet says of third nodes, and what its receiver makes of it.
+//! Gossip: what the receiver of a packet makes of what it says of third nodes.
 //!
-//! A packet names a few nodes drawn at random, and all that its sender suspects. So news reach
+//! A packet names a few nodes drawn at random, and all that its sender suspects (`section`). So news reach
 //! everybody without anybody telling everybody.
 //!
-//! Invariants: no packet names its sender, nor a node in handshake; times travel in whole seconds.
-//! In Redis: `clusterSendPing`, `clusterProcessGossipSection`. Spec: bus 7.
+//! Invariant: times travel in whole seconds. In Redis: `clusterProcessGossipSection`. Spec: bus 7.
 
-use super::bits::PeerBits;
 use super::peer_ix::PeerIx;
 use super::record::PeerRecord;
-use super::roster::Roster;
 use super::stamp::Stamp;
 use super::warm::warm;
 use super::{BusTurn, Cluster};
 use crate::node::io::Outbox;
-use crate::node::scratch::{Sample, Scratch};
 use crate::shapes::message::{Flags, Gossip};
-use crate::shapes::{Card, CardNo, Cards, Fact};
-use crate::words::{Millis, Rng, Time};
+use crate::shapes::{Card, Fact};
+use crate::words::{Millis, Time};
 
-/// However small the cluster, three nodes are named, so that failure reports spread.
-const LEAST_WANTED: usize = 3;
 /// Clocks may differ a little: a pong from so far in the future is believed.
 const FUTURE_TOLERANCE: Millis = Millis(500);
-/// A packet's header speaks of its sender, and suspects are appended.
-const NEVER_DRAWN: Flags = Flags::MYSELF.with(Flags::PFAIL);
 /// Either kind of failure.
 const FAILING: Flags = Flags::PFAIL.with(Flags::FAIL);
 
 impl Cluster {
-    /// The gossip section of the next packet.
-    pub(super) fn build_gossip(&mut self, turn: &mut BusTurn<'_>) -> Vec<Gossip> {
-        let Outbox { scratch, cards, .. } = turn.out;
-        let known = self.roster.len();
-        let wanted = (known / 10).max(LEAST_WANTED).min(known.saturating_sub(2));
-        let mut section = scratch.section(wanted + self.pfail_count);
-        let unfinished = draw(&self.roster, wanted, turn.rng, scratch, &mut section);
-        for &(nth, place) in unfinished {
-            section[nth] = self.entry(PeerIx::from_index(place), cards);
-        }
-        self.append_suspects(&mut section, cards);
-        section
-    }
-
     /// Takes in what a packet says of others. A MEET from a stranger has no `sender`: nothing in it
     /// is trusted, but news of life are taken.
+    #[inline]
     pub(super) fn process_gossip(
         &mut self,
         sender: Option<PeerIx>,
         section: &[Gossip],
         turn: &mut BusTurn<'_>,
     ) {
-        let judge = sender.filter(|&ix| self.peer(ix).is_master());
-        let latest = Stamp::new(turn.now.unix_ms() + FUTURE_TOLERANCE.0);
         let (places, all_bits) = self.roster.bits_by_card();
         warm(places);
         warm(all_bits);
-        let mut rest = section;
-        loop {
-            if self.reports.is_empty() {
-                rest = self.hear_of_the_well(rest, latest);
-            }
-            let Some((said, behind)) = rest.split_first() else { return };
+        let rest = self.hear_of_the_well(section, turn.now);
+        if !rest.is_empty() {
+            self.hear_of_each(sender, rest, turn);
+        }
+    }
+
+    #[inline(never)]
+    fn hear_of_each(
+        &mut self,
+        sender: Option<PeerIx>,
+        mut rest: &[Gossip],
+        turn: &mut BusTurn<'_>,
+    ) {
+        let judge = sender.filter(|&ix| self.peer(ix).is_master());
+        while let [said, behind @ ..] = rest {
             rest = behind;
             let roster = &mut self.roster;
             let known = roster.named(said.card);
@@ -71,23 +57,28 @@ impl Cluster {
                 (None, Some(_)) => self.learn_of(turn.now, said, turn.out),
                 (None, None) => {}
             }
+            rest = self.hear_of_the_well(rest, turn.now);
         }
     }
 
     /// Of a node that is well in everybody's eyes there are only news of its life to hear, and nearly all are such.
     /// Gives what is left from the first other one on.
-    fn hear_of_the_well<'a>(&mut self, mut section: &'a [Gossip], latest: Stamp) -> &'a [Gossip] {
-        let (places, all_bits) = self.roster.bits_by_card();
-        while let [said, behind @ ..] = section {
-            let Some(&Some(node)) = places.get(said.card.index()) else { break };
-            let bits = &mut all_bits[node.index()];
-            if bits.flags().with(said.flags).has(FAILING) {
-                break;
-            }
-            bits.hear_pong(said.pong_received_s, latest);
-            section = behind;
+    fn hear_of_the_well<'a>(&mut self, section: &'a [Gossip], now: Time) -> &'a [Gossip] {
+        if !self.reports.is_empty() {
+            return section;
         }
-        section
+        let latest_s = latest_believed_s(now);
+        let (places, all_bits) = self.roster.bits_by_card();
+        let other = section.iter().position(|said| {
+            let place = places.get(said.card.index()).copied().flatten();
+            let Some(bits) = all_bits.get_mut(PeerIx::index_or_none(place)) else { return true };
+            if bits.flags().with(said.flags).has(FAILING) || latest_s < said.pong_received_s {
+                return true;
+            }
+            bits.hear_pong(said.pong_received_s);
+            false
+        });
+        other.map_or(&[], |at| &section[at..])
     }
 
     fn hear_of(
@@ -107,30 +98,13 @@ impl Cluster {
         }
         if !failing {
             let timeout = turn.config.cluster_node_timeout;
-            if !self.is_reported(node) || self.valid_reports(turn.now, node, timeout) == 0 {
-                let latest = Stamp::new(turn.now.unix_ms() + FUTURE_TOLERANCE.0);
-                self.roster.bits_mut(node).hear_pong(said.pong_received_s, latest);
+            let is_well =
+                !self.is_reported(node) || self.valid_reports(turn.now, node, timeout) == 0;
+            if is_well && said.pong_received_s <= latest_believed_s(turn.now) {
+                self.roster.bits_mut(node).hear_pong(said.pong_received_s);
             }
             self.hear_address(node, said, turn.out);
         }
-    }
-
-    /// Whoever is suspected is in every packet: that is how a majority forms.
-    fn append_suspects(&mut self, section: &mut Vec<Gossip>, cards: &mut Cards) {
-        if self.pfail_count == 0 {
-            return;
-        }
-        let suspects = self.roster.iter().filter(|(_, peer)| {
-            peer.flags().has(Flags::PFAIL)
-                && !peer.flags().has(Flags::HANDSHAKE.with(Flags::NOADDR))
-        });
-        let suspects: Vec<PeerIx> = suspects.map(|(ix, _)| ix).take(self.pfail_count).collect();
-        section.extend(suspects.into_iter().map(|ix| self.entry(ix, cards)));
-    }
-
-    fn entry(&mut self, ix: PeerIx, cards: &mut Cards) -> Gossip {
-        let card = self.roster.number(ix, cards);
-        self.roster.bits(ix).tell(card, self.peer(ix).ping_sent())
     }
 
     /// A node that does not answer here, but answers somebody else at another address, has moved.
@@ -164,61 +138,8 @@ impl Cluster {
     }
 }
 
-/// Draws up to `wanted` nodes into a section. It reads their bits and numbers and nothing else, so that no draw waits
-/// for the one before: the entries that need more are returned, by their place in the section.
-fn draw<'a>(
-    roster: &Roster,
-    wanted: usize,
-    rng: &mut Rng,
-    scratch: &'a mut Scratch,
-    section: &mut Vec<Gossip>,
-) -> &'a [(usize, usize)] {
-    let (urn, all_bits, numbers) = (roster.urn(), roster.all_bits(), roster.numbers());
-    urn.warm();
-    warm(all_bits);
-    warm(numbers);
-    let Sample { packet, named, unfinished } = scratch.sample(all_bits.len());
-    let (mut luck, mut entries) = (rng.clone(), std::mem::take(section));
-    let (mut fresh, mut draws) = (roster.len().saturating_sub(2), wanted * 3);
-    while fresh > 0 && entries.len() < wanted && draws > 0 {
-        let missing = (wanted - entries.len()).min(draws);
-        draws -= missing;
-        for _ in 0..missing {
-            let ix = urn.draw(&mut luck);
-            let (bits, named) = (all_bits[ix.index()], &mut named[ix.index()]);
-            if fresh == 0 || *named == packet || bits.flags().has(NEVER_DRAWN) {
-                continue;
-            }
-            fresh -= 1;
-            if is_worth_telling(bits) {
-                *named = packet;
-                let number = numbers.get(ix.index()).copied().flatten();
-                if number.is_none() || bits.is_awaited() {
-                    unfinished.push((entries.len(), ix.index()));
-                }
-                entries.push(bits.tell(number.unwrap_or(CardNo::FIRST), Stamp::NEVER));
-            }
-        }
-    }
-    (*rng, *section) = (luck, entries);
-    unfinished
-}
-
-impl PeerBits {
-    /// What a packet says of it.
-    #[inline(always)]
-    fn tell(self, card: CardNo, ping_sent: Stamp) -> Gossip {
-        Gossip {
-            card,
-            ping_sent_s: (ping_sent.ms() / 1000) as u32,
-            pong_received_s: (self.pong_received().ms() / 1000) as u32,
-            flags: self.flags(),
-        }
-    }
-}
-
-#[inline(always)]
-fn is_worth_telling(bits: PeerBits) -> bool {
-    let named = !bits.flags().has(Flags::HANDSHAKE.with(Flags::NOADDR));
-    named && (bits.is_linked() || bits.owns_slots())
+/// The latest second in which a pong may be said to have come.
+#[inline]
+fn latest_believed_s(now: Time) -> u32 {
+    u32::try_from((now + FUTURE_TOLERANCE).unix_s()).unwrap_or(u32::MAX)
 }

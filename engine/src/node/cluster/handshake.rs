@@ -75,7 +75,7 @@ impl Cluster {
             self.save();
         }
         if sender.is_none() && kind == MessageKind::Meet {
-            let Some(ip) = header.announced_ip.or(self.wires.remote(conn)) else { return };
+            let Some(ip) = header.announced_ip.or_else(|| self.wires.remote(conn)) else { return };
             self.start_handshake(Flags::HANDSHAKE, ip, header.port, header.bus_port, turn);
             self.save();
         }
@@ -106,7 +106,7 @@ impl Cluster {
         bits.remove(Flags::HANDSHAKE);
         bits.insert(role);
         turn.out.note(Fact::NodeJoined { peer: header.sender });
-        self.rounds.reorder();
+        self.rounds.wake();
         self.save();
         self.orphans = None;
         true
@@ -132,17 +132,18 @@ impl Cluster {
         header: &Header,
         turn: &mut BusTurn<'_>,
     ) {
-        let peer = self.peer(node);
-        let same_ports = (peer.port(), peer.bus_port()) == (header.port, header.bus_port);
-        let as_before = wire.from_known_ip && header.announced_ip.is_none();
-        if wire.outbound || (same_ports && as_before) {
+        if wire.outbound {
             return;
         }
-        let Some(ip) = header.announced_ip.or(self.wires.remote(conn)) else { return };
-        if self.is_at(node, ip, header) {
-            return self.wires.note_known_ip(conn, header.announced_ip.is_none());
+        let Some(ip) = header.announced_ip.or_else(|| self.wires.remote(conn)) else { return };
+        if !self.is_at(node, ip, header) {
+            return self.move_to(node, ip, header, turn);
         }
-        self.move_to(node, ip, header, turn);
+        let record = self.roster.record(node);
+        let is_its_own = record.inbound.is_some_and(|link| link.conn == conn);
+        if is_its_own && header.announced_ip.is_none() && !record.comes_from_its_ip {
+            self.roster.record_mut(node).comes_from_its_ip = true;
+        }
     }
 
     /// Whether a node is known to be there.

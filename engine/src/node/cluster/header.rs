@@ -3,11 +3,75 @@
 //! A replica speaks for its master: it presents the master's slots and config epoch, with its own
 //! flags and offset. In Redis: `clusterBuildMessageHdr`. Spec: bus 3.
 
+use super::peer_ix::PeerIx;
 use super::{BusTurn, Cluster};
-use crate::shapes::message::Header;
+use crate::shapes::message::{Flags, Header, HeaderCards};
 use crate::words::Host;
+use std::sync::Arc;
+
+/// A header that packets share until something in it changes: it is made of five rows in as many tables.
+#[derive(Clone, Debug)]
+pub(super) struct SharedHeader {
+    header: Arc<Header>,
+    cards: HeaderCards,
+    /// Of the roster that it was made from. Whoever changes the configuration touches that, too.
+    edition: u64,
+    knows_own_ip: bool,
+}
 
 impl Cluster {
+    /// The header of the next packet.
+    #[inline]
+    pub(super) fn next_header(&mut self, turn: &BusTurn<'_>) -> (Arc<Header>, HeaderCards) {
+        let me = self.me();
+        let is_true = |SharedHeader { header, .. }: &&SharedHeader| {
+            (header.flags == me.flags())
+                & (header.current_epoch == self.current_epoch)
+                & (header.offset == turn.beside.offset())
+                & (header.state_ok == self.state.ok)
+                & (header.paused == (me.is_master() && self.manual.is_pending()))
+        };
+        match self.shared().filter(is_true) {
+            Some(SharedHeader { header, cards, .. }) => {
+                debug_assert_eq!(**header, self.header(turn), "a header is never out of date");
+                (header.clone(), *cards)
+            }
+            None => self.share_anew(turn),
+        }
+    }
+
+    /// The flags in the header of its last packet.
+    #[inline]
+    pub(super) fn last_header_flags(&self) -> Option<Flags> {
+        self.shared_header.as_ref().map(|shared| shared.header.flags)
+    }
+
+    /// Whether it is certain, without a look at its card, that this node has nothing to learn about its address.
+    #[inline]
+    pub(super) fn surely_knows_own_ip(&self) -> bool {
+        self.shared().is_some_and(|shared| shared.knows_own_ip)
+    }
+
+    #[inline]
+    fn shared(&self) -> Option<&SharedHeader> {
+        self.shared_header.as_ref().filter(|shared| shared.edition == self.roster.edition())
+    }
+
+    #[inline(never)]
+    fn share_anew(&mut self, turn: &BusTurn<'_>) -> (Arc<Header>, HeaderCards) {
+        let header = Arc::new(self.header(turn));
+        let (me, roster) = (self.me(), &self.roster);
+        let is_as_announced = header.announced_ip.is_none_or(|ip| me.ip() == Some(ip));
+        let cards = HeaderCards {
+            sender: roster.known_number(PeerIx::MYSELF).filter(|_| is_as_announced),
+            master: me.master().and_then(|master| roster.known_number(master)),
+        };
+        let (edition, knows_own_ip) = (roster.edition(), me.ip().is_some());
+        self.shared_header =
+            Some(SharedHeader { header: header.clone(), cards, edition, knows_own_ip });
+        (header, cards)
+    }
+
     pub(super) fn header(&self, turn: &BusTurn<'_>) -> Header {
         let me = self.me();
         let master = me.master().filter(|_| me.is_replica()).map(|ix| self.peer(ix));

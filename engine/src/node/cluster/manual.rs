@@ -95,8 +95,7 @@ impl Cluster {
         self.manual.replica = Some(replica);
         self.manual.paused_until = Stamp::from(turn.now + PAUSE);
         turn.out.note(Fact::ManualPaused { replica: self.peer(replica).id() });
-        let section = self.build_gossip(turn);
-        self.answer(conn, Body::Ping(section), turn);
+        self.answer(conn, Body::Ping, turn);
     }
 
     /// On the replica: the first packet of the paused master tells how far its stream goes.

@@ -26,7 +26,7 @@ impl Cluster {
         let record = PeerRecord { added: self.file.saves(), ..record };
         self.orphans = None;
         self.rounds.settled = false;
-        self.rounds.reorder();
+        self.rounds.wake();
         self.roster.add(flags, record)
     }
 
@@ -51,7 +51,7 @@ impl Cluster {
         self.free_link(gone, out);
         self.free_inbound(gone, out);
         self.roster.remove(gone);
-        self.rounds.reorder();
+        self.rounds.wake();
         self.orphans = None;
     }
 

@@ -16,7 +16,6 @@ mod bits;
 mod boot;
 mod buffer;
 mod conf;
-mod conn_table;
 mod counters;
 mod cron;
 mod election;
@@ -36,6 +35,7 @@ mod ownership;
 mod pages;
 mod peer_ix;
 mod promotion;
+mod pulse;
 mod recall;
 mod receive;
 mod record;
@@ -43,6 +43,8 @@ mod report;
 mod reunion;
 mod roster;
 mod rounds;
+mod routine;
+mod section;
 mod send;
 mod slots;
 mod stamp;
@@ -108,6 +110,8 @@ pub struct Cluster {
     todo: Todo,
     /// How many packets had been sent when the process last went to sleep.
     settled: u64,
+    /// What its last packet said of it.
+    shared_header: Option<header::SharedHeader>,
 }
 
 /// What is left to do before the process sleeps. In Redis: `CLUSTER_TODO_*`.
@@ -122,8 +126,10 @@ struct Todo {
 }
 
 impl Todo {
-    const NOTHING: Todo =
-        Todo { manual_failover: false, failover: false, state: false, save: false, sync: false };
+    #[inline]
+    fn is_nothing(self) -> bool {
+        !(self.manual_failover | self.failover | self.state | self.save | self.sync)
+    }
 }
 
 impl Cluster {
@@ -163,6 +169,16 @@ impl Cluster {
         self.orphans = None;
     }
 
+    /// Does what [`Cluster::before_sleep`] does if that concerns nobody else, and says whether it was so.
+    #[inline]
+    pub(in crate::node) fn sleeps_at_once(&mut self) -> bool {
+        let is_idle = self.todo.is_nothing() && self.slots.lost.is_empty();
+        if is_idle {
+            self.settled = self.counters.total_sent();
+        }
+        is_idle
+    }
+
     /// What it leaves to do is done at the end of the next round; true if that comes at once, for a
     /// packet was sent: its socket is writable.
     ///
@@ -175,12 +191,12 @@ impl Cluster {
             }
         }
         let todo = std::mem::take(&mut self.todo);
-        if todo != Todo::NOTHING {
+        if !todo.is_nothing() {
             self.do_before_sleep(todo, turn);
         }
         let sent = self.counters.total_sent();
         let wrote = std::mem::replace(&mut self.settled, sent) != sent;
-        wrote && self.todo != Todo::NOTHING
+        wrote && !self.todo.is_nothing()
     }
 
     #[inline(never)]

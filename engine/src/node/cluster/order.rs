@@ -24,37 +24,40 @@ pub(super) struct HashOrder {
     order: Vec<PeerIx>,
     tags: Vec<u8>,
     starts: Vec<u16>,
-    chains: Vec<Chain>,
-}
-
-/// A bucket that is not empty: where it is in `order`.
-#[derive(Clone, Copy, Debug)]
-struct Chain {
-    first: u16,
-    len: u16,
+    /// Where those begin in `order`, and at last where it ends.
+    chains: Vec<u16>,
 }
 
 /// All of the table that a draw reads.
 #[derive(Clone, Copy)]
 pub(super) struct Urn<'a> {
     order: &'a [PeerIx],
-    chains: &'a [Chain],
+    firsts: &'a [u16],
+    ends: &'a [u16],
 }
 
 impl Urn<'_> {
     /// Before many draws.
     #[inline]
     pub(super) fn warm(self) {
-        warm(self.chains);
+        warm(self.firsts);
         warm(self.order);
+    }
+    /// So many draws. In a loop of their own, all that they need stays in registers.
+    #[inline]
+    pub(super) fn draw_all(self, rng: &mut Rng, drawn: &mut [PeerIx]) {
+        let mut luck = rng.clone();
+        drawn.fill_with(|| self.draw(&mut luck));
+        *rng = luck;
     }
     /// A node at random: a random bucket that is not empty, then any of its chain. So those who
     /// share a bucket are drawn less often, as in Redis.
     #[inline(always)]
     pub(super) fn draw(self, rng: &mut Rng) -> PeerIx {
         let luck = rng.next_u64();
-        let Chain { first, len } = self.chains[scale(luck as u32, self.chains.len())];
-        self.order[usize::from(first) + scale((luck >> 32) as u32, usize::from(len))]
+        let chain = scale(luck as u32, self.firsts.len());
+        let (first, end) = (usize::from(self.firsts[chain]), usize::from(self.ends[chain]));
+        self.order[first + scale((luck >> 32) as u32, end - first)]
     }
 }
 
@@ -64,7 +67,7 @@ const FIRST_BUCKETS: usize = 4;
 impl HashOrder {
     pub(super) fn new(key: u64) -> HashOrder {
         let starts = vec![0; FIRST_BUCKETS + 1];
-        HashOrder { key, order: Vec::new(), tags: Vec::new(), starts, chains: Vec::new() }
+        HashOrder { key, order: Vec::new(), tags: Vec::new(), starts, chains: vec![0] }
     }
 
     /// The places in use, in hash order.
@@ -84,7 +87,8 @@ impl HashOrder {
     /// What nodes are drawn from.
     #[inline]
     pub(super) fn urn(&self) -> Urn<'_> {
-        Urn { order: &self.order, chains: &self.chains }
+        let ends = &self.chains[1..];
+        Urn { order: &self.order, firsts: &self.chains[..ends.len()], ends }
     }
 
     /// Whether one more makes the table grow.
@@ -120,10 +124,11 @@ impl HashOrder {
         self.chains.clear();
         let mut end = 0;
         for start in &mut self.starts {
-            self.chains.extend((*start != 0).then_some(Chain { first: end, len: *start }));
+            self.chains.extend((*start != 0).then_some(end));
             end += *start;
             *start = end;
         }
+        self.chains.push(end);
         // Each bucket is filled from its end, which so comes to be its start.
         (self.order, self.tags) = (vec![PeerIx::MYSELF; all.len()], vec![0; all.len()]);
         for &(ix, hash) in all {
@@ -143,11 +148,9 @@ impl HashOrder {
         self.starts[bucket + 1..].iter_mut().for_each(|start| *start += 1);
         let at = self.chain(first);
         if first == end {
-            self.chains.insert(at, Chain { first: first as u16, len: 1 })
-        } else {
-            self.chains[at].len += 1
+            self.chains.insert(at, first as u16);
         }
-        self.chains[at + 1..].iter_mut().for_each(|chain| chain.first += 1);
+        self.chains[at + 1..].iter_mut().for_each(|first| *first += 1);
     }
     /// Takes the place of the node with this id out.
     pub(super) fn leave(&mut self, ix: PeerIx, id: &NodeId) {
@@ -158,12 +161,14 @@ impl HashOrder {
         self.tags.remove(at);
         self.starts[bucket + 1..].iter_mut().for_each(|start| *start -= 1);
         let at = self.chain(first);
-        self.chains[at + 1..].iter_mut().for_each(|chain| chain.first -= 1);
-        if first + 1 == end { _ = self.chains.remove(at) } else { self.chains[at].len -= 1 }
+        self.chains[at + 1..].iter_mut().for_each(|first| *first -= 1);
+        if first + 1 == end {
+            self.chains.remove(at);
+        }
     }
     /// Which chain begins at `first` in `order`, or would.
     fn chain(&self, first: usize) -> usize {
-        self.chains.partition_point(|chain| usize::from(chain.first) < first)
+        self.chains.partition_point(|&begins| usize::from(begins) < first)
     }
 
     pub(super) fn buckets(&self) -> usize {

@@ -16,7 +16,7 @@ use super::stamp::Stamp;
 use crate::node::io::{ConnId, Outbox};
 use crate::shapes::{Fact, Message};
 use std::collections::BTreeMap;
-use std::sync::Arc;
+use triomphe::Arc;
 
 /// What a link takes beside its send buffer: `clusterLink` itself, and what packets are received into
 /// (`RCVBUF_INIT_LEN`).
@@ -112,8 +112,11 @@ impl Outgoing {
     }
 
     /// What was written before a tick is of no interest after it; `but` for some.
-    pub(super) fn forget_written(&mut self, but: impl Fn(ConnId) -> bool) {
-        self.written.retain(|written| but(written.conn));
+    pub(super) fn forget_written(&mut self, but: Option<impl Fn(ConnId) -> bool>) {
+        match but {
+            Some(but) => self.written.retain(|written| but(written.conn)),
+            None => self.written.clear(),
+        }
     }
 
     /// Frees what is wasted; gives the links whose buffers are over the limit all the same.

@@ -59,7 +59,7 @@ impl Cluster {
         if self.set_as_master(node) {
             turn.out.note(Fact::RoleSeen { peer: self.peer(node).id(), role: Role::Master });
         }
-        self.roster.record_mut(node).config_epoch = epoch;
+        self.roster.set_config_epoch(node, epoch);
         self.save_for_sure();
         self.believe_claim(node, epoch, slots, turn);
     }
@@ -132,7 +132,8 @@ impl Cluster {
     }
 
     fn share_claim(&mut self, owner: PeerIx, claimed: &Arc<SlotSet>) {
-        if self.peer(owner).slots() == claimed {
+        // Its own set is the one that all come to share: a master and its replica would swap theirs for ever.
+        if owner != PeerIx::MYSELF && self.peer(owner).slots() == claimed {
             self.roster.set_slots(owner, claimed.clone());
         }
     }

@@ -1,12 +1,12 @@
 //! Rows in pages that snapshots share.
 //!
-//! A view of a thousand nodes is cloned with every snapshot, and then changes row by row: who is
-//! heard of next. So a page is copied when the first of its rows changes; a longer page would copy more
+//! A view of a thousand nodes is cloned with every snapshot, and then changes in a few rows: who has
+//! failed, who took over. So a page is copied when the first of its rows changes; a longer page would copy more
 //! than is used, a shorter one would count more references at each snapshot.
 
 use triomphe::Arc;
 
-const PAGE: usize = 8;
+const PAGE: usize = 32;
 
 /// A list that grows at its end. The last page is filled up with copies of its first row, which nobody reads.
 #[derive(Clone, Debug)]

@@ -14,6 +14,11 @@ impl PeerIx {
         let place = u16::try_from(index + 1).expect("a roster has fewer than 65,535 places");
         PeerIx(NonZeroU16::new(place).expect("it is one more than an index"))
     }
+    /// The number of a place if there is one; else one beyond every table, so one comparison asks both.
+    #[inline]
+    pub(super) fn index_or_none(place: Option<PeerIx>) -> usize {
+        usize::from(place.map_or(0, |place| place.0.get())).wrapping_sub(1)
+    }
     /// Its number, from 0.
     #[inline]
     pub const fn index(self) -> usize {

@@ -14,18 +14,28 @@ use crate::shapes::{Fact, Message};
 
 impl Cluster {
     /// One packet came in on a connection.
+    #[inline]
     pub(in crate::node) fn receive(
         &mut self,
         conn: ConnId,
         message: &Message,
         turn: &mut BusTurn<'_>,
     ) {
+        match self.routine_sender(conn, message) {
+            Some(sender) => self.receive_routine(conn, sender, message, turn),
+            None => self.receive_news(conn, message, turn),
+        }
+    }
+
+    /// Whatever a packet may say.
+    #[inline(never)]
+    fn receive_news(&mut self, conn: ConnId, message: &Message, turn: &mut BusTurn<'_>) {
         let Some(wire) = self.wires.get(conn) else { return };
         self.counters.count_received(message.kind());
         if self.drops == Some(message.kind().number()) {
             return;
         }
-        let header = &message.header;
+        let header = &*message.header;
         let sender = self.identify(&wire, conn, header, turn.out);
         if let Some(sender) = sender {
             self.note_sender(sender, header, turn);
@@ -66,16 +76,15 @@ impl Cluster {
     }
 
     /// What any packet tells about its sender.
-    fn note_sender(&mut self, sender: PeerIx, header: &Header, turn: &mut BusTurn<'_>) {
-        let in_handshake = self.peer(sender).in_handshake();
-        let record = self.roster.record_mut(sender);
-        record.data_received = Stamp::from(turn.now);
-        if in_handshake {
+    #[inline(always)]
+    pub(super) fn note_sender(&mut self, sender: PeerIx, header: &Header, turn: &mut BusTurn<'_>) {
+        self.roster.set_data_received(sender, Stamp::from(turn.now));
+        if self.peer(sender).in_handshake() {
             return;
         }
-        record.offset = header.offset;
-        if header.config_epoch > record.config_epoch {
-            record.config_epoch = header.config_epoch;
+        self.roster.set_offset(sender, header.offset);
+        if header.config_epoch > self.peer(sender).config_epoch() {
+            self.roster.set_config_epoch(sender, header.config_epoch);
             self.save_for_sure();
         }
         self.current_epoch = self.current_epoch.max(header.current_epoch);
@@ -94,14 +103,13 @@ impl Cluster {
         gossip: &[Gossip],
         turn: &mut BusTurn<'_>,
     ) {
-        let (kind, header) = (message.kind(), &message.header);
+        let (kind, header) = (message.kind(), &*message.header);
         if kind != MessageKind::Pong {
             self.learn_addresses(conn, sender, kind, header, turn);
             if sender.is_none() && kind == MessageKind::Meet {
                 self.process_gossip(None, gossip, turn);
             }
-            let section = self.build_gossip(turn);
-            self.answer(conn, Body::Pong(section), turn);
+            self.answer(conn, Body::Pong, turn);
         }
         if let Some(peer) = wire.peer.filter(|_| wire.outbound)
             && !self.check_identity(peer, sender, header, turn)
@@ -146,7 +154,8 @@ impl Cluster {
         bits.insert(header.flags.only(Flags::NOFAILOVER));
     }
 
-    fn pong_arrived(&mut self, peer: PeerIx, turn: &mut BusTurn<'_>) {
+    #[inline(always)]
+    pub(super) fn pong_arrived(&mut self, peer: PeerIx, turn: &mut BusTurn<'_>) {
         let roster = &mut self.roster;
         roster.bits_mut(peer).set_pong_received(Stamp::from(turn.now));
         roster.set_ping_sent(peer, Stamp::NEVER);

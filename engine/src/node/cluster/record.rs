@@ -1,9 +1,9 @@
-//! What a node knows of another beside its bits: one row for each, read when that node itself speaks.
+//! What a node knows of another beside its bits and its pulse: one row for each, read when that node itself speaks.
 
 use super::peer_ix::PeerIx;
 use super::stamp::Stamp;
 use crate::node::io::ConnId;
-use crate::shapes::{Card, Epoch};
+use crate::shapes::Card;
 use crate::words::SlotSet;
 use std::sync::Arc;
 
@@ -18,26 +18,20 @@ pub struct BusLink {
     pub created: Stamp,
 }
 
-/// What a node knows of another beside its bits.
+/// What a node knows of another beside its bits and its pulse.
 #[derive(Clone, Debug)]
 pub(super) struct PeerRecord {
     pub(super) card: Arc<Card>,
     /// The slots it owns in this node's view.
     pub(super) slots: Arc<SlotSet>,
-    /// The epoch of its claim of slots; 0 for a replica.
-    pub(super) config_epoch: Epoch,
-    /// The replication offset it last told, in bytes.
-    pub(super) offset: u64,
-    /// When the ping was sent that it has not yet answered.
-    pub(super) ping_sent: Stamp,
-    /// When anything last came from it.
-    pub(super) data_received: Stamp,
     /// When it became known.
     pub(super) created: Stamp,
     /// The connection this node opened to it.
     pub(super) link: Option<BusLink>,
     /// The connection it opened to this node.
     pub(super) inbound: Option<BusLink>,
+    /// Whether that is known to come from the address that it has here: then nobody needs to look.
+    pub(super) comes_from_its_ip: bool,
     /// Its master, if it is a replica of a known one.
     pub(super) master: Option<PeerIx>,
     /// The first of its replicas.
@@ -49,20 +43,17 @@ pub(super) struct PeerRecord {
 }
 
 /// Bytes a peer, and there are a million: what few have (hostnames) is elsewhere.
-const _: () = assert!(size_of::<PeerRecord>() <= 88);
+const _: () = assert!(size_of::<PeerRecord>() <= 64);
 
 impl PeerRecord {
     pub(super) fn new(card: Arc<Card>, created: Stamp, nothing: Arc<SlotSet>) -> PeerRecord {
         PeerRecord {
             card,
             slots: nothing,
-            config_epoch: Epoch(0),
-            offset: 0,
-            ping_sent: Stamp::NEVER,
-            data_received: Stamp::NEVER,
             created,
             link: None,
             inbound: None,
+            comes_from_its_ip: false,
             master: None,
             first_replica: None,
             next_replica: None,

@@ -36,7 +36,7 @@ impl Cluster {
         let roster = &mut self.roster;
         roster.set_link(ix, Some(BusLink { conn, up: true, created: heard }));
         roster.bits_mut(ix).set_pong_received(heard);
-        roster.record_mut(ix).data_received = heard;
+        roster.set_data_received(ix, heard);
         // From now on there is one card of it for all, not one for each who knows it.
         roster.number(ix, cards);
         self.wires.opened(conn, ix);

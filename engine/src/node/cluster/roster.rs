@@ -1,8 +1,9 @@
 //! The roster: all nodes that one node knows, itself included.
 //!
 //! With a thousand nodes there are a million rows, so a row is spread over tables: what gossip
-//! touches is eight bytes a peer (`bits`) and the numbers of cards (`numbering`); what a packet tells of
-//! its sender is another table (`record`); what few have is apart. What seldom changes is shared with
+//! touches is eight bytes a peer (`bits`) and the numbers of cards (`numbering`); what each packet
+//! changes of its sender is another table (`pulse`), what it confirms a third (`record`); what few have is apart.
+//! What seldom changes is shared with
 //! snapshots whole, the records page by page.
 //!
 //! Invariants: place 0 is the node itself; the marks in a peer's bits repeat what the record says; a
@@ -14,14 +15,15 @@ mod peer;
 pub use peer::{FailureReport, Peer};
 
 use super::bits::PeerBits;
-use super::numbering::Numbering;
+use super::numbering::{Numbering, ShortNo};
 use super::order::{HashOrder, Urn};
 use super::pages::Pages;
 use super::peer_ix::PeerIx;
+use super::pulse::Pulse;
 use super::record::{BusLink, PeerRecord};
 use super::stamp::Stamp;
 use crate::shapes::message::Flags;
-use crate::shapes::{Card, CardNo, Cards};
+use crate::shapes::{Card, CardNo, Cards, Epoch};
 use crate::words::{NodeId, SlotSet};
 use std::collections::BTreeMap;
 use std::sync::Arc;
@@ -30,12 +32,17 @@ use std::sync::Arc;
 #[derive(Clone, Debug)]
 pub(super) struct Roster {
     bits: Vec<PeerBits>,
+    pulses: Vec<Pulse>,
     order: Arc<HashOrder>,
     numbering: Arc<Numbering>,
     records: Pages<PeerRecord>,
     hostnames: BTreeMap<PeerIx, Arc<str>>,
     fail_times: BTreeMap<PeerIx, Stamp>,
     vacant: Vec<PeerIx>,
+    /// How many pings are not answered.
+    awaited: usize,
+    /// Counts the changes of all that a header is made of, but flags.
+    edition: u64,
 }
 
 impl Roster {
@@ -43,12 +50,15 @@ impl Roster {
     pub(super) fn new(flags: Flags, myself: PeerRecord, key: u64) -> Roster {
         let mut roster = Roster {
             bits: Vec::new(),
+            pulses: Vec::new(),
             order: Arc::new(HashOrder::new(key)),
             numbering: Arc::default(),
             records: Pages::new(),
             hostnames: BTreeMap::new(),
             fail_times: BTreeMap::new(),
             vacant: Vec::new(),
+            awaited: 0,
+            edition: 0,
         };
         roster.add(flags, myself);
         roster
@@ -57,7 +67,7 @@ impl Roster {
     /// Panics unless what is kept twice of a peer agrees.
     pub(super) fn check(&self, ix: PeerIx) {
         let (bits, record) = (self.bits(ix), self.record(ix));
-        assert_eq!(bits.is_awaited(), record.ping_sent.is_set(), "the mark of a ping");
+        assert_eq!(bits.is_awaited(), self.pulse(ix).ping_sent.is_set(), "the mark of a ping");
         assert_eq!(bits.is_linked(), record.link.is_some(), "the mark of a link");
         assert_eq!(bits.owns_slots(), !record.slots.is_empty(), "the mark of slots");
         let follows = |replica| self.record(replica).master == Some(ix);
@@ -80,10 +90,6 @@ impl Roster {
     pub(super) fn order(&self) -> &[PeerIx] {
         self.order.places()
     }
-    /// Which one in hash order a place is.
-    pub(super) fn position(&self, ix: PeerIx) -> Option<usize> {
-        self.order().iter().position(|&other| other == ix)
-    }
     /// All that is known of one.
     #[inline]
     pub(super) fn get(&self, ix: PeerIx) -> Peer<'_> {
@@ -102,14 +108,24 @@ impl Roster {
     pub(super) fn all_bits(&self) -> &[PeerBits] {
         &self.bits
     }
+    /// Likewise.
+    #[inline]
+    pub(super) fn all_pulses(&self) -> &[Pulse] {
+        &self.pulses
+    }
+    /// Whether any ping is not answered.
+    #[inline]
+    pub(super) fn awaits_any(&self) -> bool {
+        self.awaited != 0
+    }
     /// The places whose ping is not answered, ascending.
     pub(super) fn awaited(&self) -> impl Iterator<Item = PeerIx> {
-        const RUN: usize = 16;
+        const RUN: usize = 32;
         let runs = self.bits.chunks(RUN).enumerate();
-        runs.filter(|(_, run)| PeerBits::any(run).is_awaited()).flat_map(|(nth, run)| {
-            let awaited = (nth * RUN..).zip(run).filter(|(_, bits)| bits.is_awaited());
-            awaited.map(|(index, _)| PeerIx::from_index(index))
-        })
+        let awaited = runs
+            .filter(|(_, run)| PeerBits::any(run).is_awaited())
+            .flat_map(|(nth, run)| (nth * RUN..).zip(run).filter(|(_, bits)| bits.is_awaited()));
+        awaited.take(self.awaited).map(|(index, _)| PeerIx::from_index(index))
     }
     /// The place of the node with this id.
     #[inline]
@@ -137,10 +153,37 @@ impl Roster {
     /// For what no mark and no other table repeats.
     #[inline]
     pub(super) fn record_mut(&mut self, ix: PeerIx) -> &mut PeerRecord {
+        self.edition += 1;
         self.records.get_mut(ix.index())
     }
+    /// While it is the same, so are the records, the hostnames, and the config epoch that this node presents.
+    #[inline]
+    pub(super) fn edition(&self) -> u64 {
+        self.edition
+    }
+    #[inline]
+    pub(super) fn pulse(&self, ix: PeerIx) -> &Pulse {
+        &self.pulses[ix.index()]
+    }
+    #[inline]
+    pub(super) fn set_data_received(&mut self, ix: PeerIx, at: Stamp) {
+        self.pulses[ix.index()].data_received = at;
+    }
+    #[inline]
+    pub(super) fn set_offset(&mut self, ix: PeerIx, offset: u64) {
+        self.pulses[ix.index()].offset = offset;
+    }
+    pub(super) fn set_config_epoch(&mut self, ix: PeerIx, epoch: Epoch) {
+        self.pulses[ix.index()].config_epoch = epoch;
+        let is_presented = ix == PeerIx::MYSELF || self.record(PeerIx::MYSELF).master == Some(ix);
+        self.edition += u64::from(is_presented);
+    }
+    #[inline]
     pub(super) fn set_ping_sent(&mut self, ix: PeerIx, at: Stamp) {
-        self.record_mut(ix).ping_sent = at;
+        let pulse = &mut self.pulses[ix.index()];
+        (pulse.ping_sent, pulse.ping_sent_s) = (at, (at.ms() / 1000) as u32);
+        self.awaited =
+            self.awaited + usize::from(at.is_set()) - usize::from(self.bits(ix).is_awaited());
         self.bits_mut(ix).mark_awaited(at.is_set());
     }
     pub(super) fn set_link(&mut self, ix: PeerIx, link: Option<BusLink>) {
@@ -152,10 +195,12 @@ impl Roster {
         self.record_mut(ix).slots = slots;
     }
 
+    #[inline]
     pub(super) fn hostname(&self, ix: PeerIx) -> Option<&Arc<str>> {
-        self.hostnames.get(&ix)
+        if self.hostnames.is_empty() { None } else { self.hostnames.get(&ix) }
     }
     pub(super) fn set_hostname(&mut self, ix: PeerIx, hostname: Option<Arc<str>>) {
+        self.edition += 1;
         match hostname {
             Some(hostname) => self.hostnames.insert(ix, hostname),
             None => self.hostnames.remove(&ix),
@@ -178,9 +223,9 @@ impl Roster {
     pub(super) fn bits_by_card(&mut self) -> (&[Option<PeerIx>], &mut [PeerBits]) {
         (&self.numbering.places, &mut self.bits)
     }
-    /// The numbers of cards by place, up to the last that a packet ever named.
+    /// The numbers of cards by place.
     #[inline]
-    pub(super) fn numbers(&self) -> &[Option<CardNo>] {
+    pub(super) fn numbers(&self) -> &[Option<ShortNo>] {
         &self.numbering.numbers
     }
     /// The place of the node that a card names, wherever it is said to be.
@@ -206,7 +251,8 @@ impl Roster {
     }
     /// A node's card has this number; `card` is the one that everybody shares.
     fn note_number(&mut self, ix: PeerIx, number: CardNo, card: &Arc<Card>) {
-        Arc::make_mut(&mut self.numbering).note(ix, number);
+        let Some(short) = ShortNo::of(number) else { return };
+        Arc::make_mut(&mut self.numbering).note(ix, short);
         self.record_mut(ix).card = card.clone();
     }
     /// A node's card, to be changed: it is another one then.
@@ -226,14 +272,11 @@ impl Roster {
         let ix = match self.vacant.pop() {
             Some(ix) => {
                 *self.bits_mut(ix) = bits;
+                self.pulses[ix.index()] = Pulse::default();
                 *self.record_mut(ix) = record;
                 ix
             }
-            None => {
-                self.bits.push(bits);
-                self.records.push(record);
-                PeerIx::from_index(self.places() - 1)
-            }
+            None => self.push(bits, record),
         };
         let order = Arc::make_mut(&mut self.order);
         if order.is_full() {
@@ -245,19 +288,25 @@ impl Roster {
     /// Adds nodes without flags whose ids are all different and not known yet, where no place is vacant.
     pub(super) fn add_all(&mut self, records: impl Iterator<Item = PeerRecord>) {
         debug_assert!(self.vacant.is_empty());
-        let mut new = Vec::new();
-        for record in records {
-            new.push(PeerIx::from_index(self.places()));
-            self.bits.push(PeerBits::new(Flags::default()));
-            self.records.push(record);
-        }
+        let unknown = PeerBits::new(Flags::default());
+        let new: Vec<PeerIx> = records.map(|record| self.push(unknown, record)).collect();
+        self.pulses.shrink_to_fit();
         Arc::make_mut(&mut self.order).enter_all(&new, |ix| self.records.get(ix.index()).card.node);
+    }
+    /// A new place in all tables.
+    fn push(&mut self, bits: PeerBits, record: PeerRecord) -> PeerIx {
+        self.bits.push(bits);
+        self.pulses.push(Pulse::default());
+        self.records.push(record);
+        Arc::make_mut(&mut self.numbering).add_place();
+        PeerIx::from_index(self.places() - 1)
     }
     /// Removes a node; its place is free for another.
     pub(super) fn remove(&mut self, ix: PeerIx) {
         let id = self.get(ix).id();
         Arc::make_mut(&mut self.order).leave(ix, &id);
         Arc::make_mut(&mut self.numbering).forget(ix);
+        self.set_ping_sent(ix, Stamp::NEVER);
         self.hostnames.remove(&ix);
         self.fail_times.remove(&ix);
         self.vacant.push(ix);

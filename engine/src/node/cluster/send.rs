@@ -5,19 +5,25 @@
 //! In Redis: `clusterSendPing`, `clusterBroadcastPong`, `clusterBroadcastMessage`. Spec: bus 2, 7.
 
 use super::peer_ix::PeerIx;
+use super::record::BusLink;
 use super::roster::Peer;
 use super::stamp::Stamp;
 use super::{BusTurn, Cluster};
 use crate::node::io::{ConnId, Outbox};
 use crate::shapes::Message;
-use crate::shapes::message::{Body, Flags};
+use crate::shapes::message::{Body, Flags, Gossip, Header, HeaderCards};
 use bytes::Bytes;
-use std::sync::Arc;
+use triomphe::Arc;
 
 impl Cluster {
     /// Puts a packet on this node's link to a peer, if it has one.
     pub(super) fn send_to(&mut self, peer: PeerIx, message: Arc<Message>, out: &mut Outbox) {
-        let Some(link) = self.roster.get(peer).link() else { return };
+        self.send_on(self.peer(peer).link(), message, out);
+    }
+
+    #[inline]
+    fn send_on(&mut self, link: Option<BusLink>, message: Arc<Message>, out: &mut Outbox) {
+        let Some(link) = link else { return };
         if link.up {
             self.put(link.conn, message, out)
         } else {
@@ -27,7 +33,7 @@ impl Cluster {
     }
 
     /// Puts a packet on a connection that is made, behind what waits there.
-    #[inline]
+    #[inline(always)]
     fn put(&mut self, conn: ConnId, message: Arc<Message>, out: &mut Outbox) {
         self.counters.count_sent(message.kind());
         if !self.wires.outgoing.keeps(conn, &message, self.settled) {
@@ -45,25 +51,38 @@ impl Cluster {
         }
     }
 
-    fn packet(&self, body: Body, turn: &mut BusTurn<'_>) -> Arc<Message> {
-        let header = self.header(turn);
-        turn.out.scratch.packet(header, body)
+    fn packet(&mut self, body: Body, turn: &BusTurn<'_>) -> Arc<Message> {
+        let (header, cards) = self.next_header(turn);
+        Arc::new(Message { header, body, cards })
+    }
+
+    /// A PING, PONG or MEET.
+    #[inline(always)]
+    fn heartbeat_of(
+        &mut self,
+        body: fn(Vec<Gossip>) -> Body,
+        turn: &mut BusTurn<'_>,
+    ) -> Arc<Message> {
+        let mut packet = turn.out.scratch.packet(self.next_header(turn));
+        let mut section = packet.body.take_gossip();
+        self.build_gossip(&mut section, turn);
+        packet.body = body(section);
+        packet.shareable()
     }
 
     /// Sends a PING on this node's link; from now on an answer is awaited.
     pub(super) fn send_ping(&mut self, to: PeerIx, turn: &mut BusTurn<'_>) {
-        let gossip = self.build_gossip(turn);
+        let link = self.peer(to).link();
+        let message = self.heartbeat_of(Body::Ping, turn);
         self.roster.set_ping_sent(to, Stamp::from(turn.now));
-        let message = self.packet(Body::Ping(gossip), turn);
-        self.send_to(to, message, turn.out);
+        self.send_on(link, message, turn.out);
     }
 
     /// The first packet on a new link: MEET for a node that was introduced by an operator.
     pub(super) fn greet(&mut self, to: PeerIx, turn: &mut BusTurn<'_>) {
         let outstanding = self.peer(to).ping_sent();
         if self.peer(to).flags().has(Flags::MEET) {
-            let gossip = self.build_gossip(turn);
-            let message = self.packet(Body::Meet(gossip), turn);
+            let message = self.heartbeat_of(Body::Meet, turn);
             self.send_to(to, message, turn.out);
         } else {
             self.send_ping(to, turn);
@@ -76,14 +95,19 @@ impl Cluster {
 
     /// Sends a PONG on this node's own link: news, not an answer.
     fn send_pong(&mut self, to: PeerIx, turn: &mut BusTurn<'_>) {
-        let gossip = self.build_gossip(turn);
-        let message = self.packet(Body::Pong(gossip), turn);
+        let message = self.heartbeat_of(Body::Pong, turn);
         self.send_to(to, message, turn.out);
     }
 
-    /// Answers where the question came from.
-    pub(super) fn answer(&mut self, conn: ConnId, body: Body, turn: &mut BusTurn<'_>) {
-        let message = self.packet(body, turn);
+    /// Answers where the question came from, with a PONG or a PING.
+    #[inline(always)]
+    pub(super) fn answer(
+        &mut self,
+        conn: ConnId,
+        body: fn(Vec<Gossip>) -> Body,
+        turn: &mut BusTurn<'_>,
+    ) {
+        let message = self.heartbeat_of(body, turn);
         self.put(conn, message, turn.out);
     }
 
@@ -93,7 +117,7 @@ impl Cluster {
         let body = Body::Update {
             node: owner.id(),
             config_epoch: owner.config_epoch(),
-            slots: Arc::new(owner.slots().without(&self.slots.unclaimed)),
+            slots: owner.slots().without(&self.slots.unclaimed).into(),
         };
         let message = self.packet(body, turn);
         self.send_to(to, message, turn.out);
@@ -107,9 +131,9 @@ impl Cluster {
 
     /// Asks all for their vote.
     pub(super) fn broadcast_auth_request(&mut self, force_ack: bool, turn: &mut BusTurn<'_>) {
-        let mut header = self.header(turn);
-        header.force_ack = force_ack;
-        let message = Arc::new(Message { header, body: Body::AuthRequest });
+        let header = Header { force_ack, ..self.header(turn) }.into();
+        let message =
+            Arc::new(Message { header, body: Body::AuthRequest, cards: HeaderCards::default() });
         self.send_to_all(&message, turn.out);
     }
 

@@ -8,12 +8,12 @@
 //! In Redis: `clusterLink`, `clusterAcceptHandler`, `freeClusterLink`. Spec: bus 2.
 //! Absent: what waits to be sent (`outgoing`).
 
-use super::conn_table::ConnTable;
 use super::outgoing::Outgoing;
 use super::peer_ix::PeerIx;
 use super::record::BusLink;
 use super::stamp::Stamp;
 use super::{BusTurn, Cluster};
+use crate::node::conn_table::ConnTable;
 use crate::node::io::{ConnId, Outbox, Port};
 use crate::words::{Host, HostPort, Time};
 use std::collections::BTreeMap;
@@ -27,8 +27,6 @@ pub(super) struct Wire {
     pub(super) peer: Option<PeerIx>,
     /// Whether this node opened it.
     pub(super) outbound: bool,
-    /// Whether it comes from the address that the peer is known to have: then nobody needs to look.
-    pub(super) from_known_ip: bool,
 }
 
 /// The addresses of a connection that this node accepted, remote and local, and when. (Of those it
@@ -79,7 +77,7 @@ impl Accepted {
 /// All connections of the bus that this node has.
 #[derive(Clone, Debug, Default)]
 pub(super) struct Wires {
-    /// Read for every packet, so it is small; the addresses are apart. Snapshots share both until a
+    /// Read for every packet that is no routine, so it is small; the addresses are apart. Snapshots share both until a
     /// connection comes or goes.
     by_conn: Arc<ConnTable<Wire>>,
     ends: Arc<Accepted>,
@@ -101,7 +99,7 @@ impl Wires {
     pub(super) fn forget_written(&mut self) {
         let Wires { by_conn, outgoing, strangers, .. } = self;
         let is_strangers = |conn| by_conn.get(conn).is_some_and(|wire| wire.peer.is_none());
-        outgoing.forget_written(|conn| *strangers != 0 && is_strangers(conn));
+        outgoing.forget_written((*strangers != 0).then_some(is_strangers));
     }
     /// The address at the other end of an accepted connection.
     pub(super) fn remote(&self, conn: ConnId) -> Option<Host> {
@@ -115,20 +113,14 @@ impl Wires {
     fn accepted_link(&self, conn: ConnId) -> Option<BusLink> {
         self.ends.get(conn).map(|ends| BusLink { conn, up: true, created: ends.since })
     }
-    /// Notes whether its peer is known to be where it comes from.
-    pub(super) fn note_known_ip(&mut self, conn: ConnId, known: bool) {
-        if let Some(wire) = Arc::make_mut(&mut self.by_conn).get_mut(conn) {
-            wire.from_known_ip = known;
-        }
-    }
     pub(super) fn opened(&mut self, conn: ConnId, peer: PeerIx) {
-        let wire = Wire { peer: Some(peer), outbound: true, from_known_ip: false };
+        let wire = Wire { peer: Some(peer), outbound: true };
         Arc::make_mut(&mut self.by_conn).insert(conn, wire);
     }
     /// Somebody connected; `ends` are their address and this node's own.
     pub(super) fn accept(&mut self, now: Time, conn: ConnId, [remote, local]: [SocketAddr; 2]) {
         let ends = Ends { remote: remote.ip(), local: local.ip(), since: Stamp::from(now) };
-        let wire = Wire { peer: None, outbound: false, from_known_ip: false };
+        let wire = Wire { peer: None, outbound: false };
         Arc::make_mut(&mut self.by_conn).insert(conn, wire);
         Arc::make_mut(&mut self.ends).insert(conn, ends);
         self.strangers += 1;
@@ -154,7 +146,7 @@ impl Cluster {
         let conn = out.connect(HostPort::new(ip, self.peer(peer).bus_port()), Port::Bus);
         self.roster.set_link(peer, Some(BusLink { conn, up: false, created: now }));
         self.wires.opened(conn, peer);
-        self.wake(peer);
+        self.rounds.wake();
     }
 
     /// Closes this node's link to a peer, if there is one; it is opened again at the next tick.
@@ -184,7 +176,10 @@ impl Cluster {
     /// As [`Cluster::bind_inbound`], where there is no older one.
     pub(super) fn take_inbound(&mut self, conn: ConnId, peer: PeerIx) {
         let link = self.wires.accepted_link(conn);
-        self.roster.record_mut(peer).inbound = link;
+        let from_its_ip =
+            self.peer(peer).ip().is_some_and(|ip| self.wires.remote(conn) == Some(ip));
+        let record = self.roster.record_mut(peer);
+        (record.inbound, record.comes_from_its_ip) = (link, from_its_ip);
         self.wires.bind(conn, peer);
     }
 
@@ -199,10 +194,8 @@ impl Cluster {
 
     /// A peer is somewhere else than it was (or nobody knows where).
     pub(super) fn address_changed(&mut self, peer: PeerIx) {
-        if let Some(inbound) = self.roster.get(peer).inbound() {
-            self.wires.note_known_ip(inbound.conn, false);
-        }
-        self.wake(peer);
+        self.roster.record_mut(peer).comes_from_its_ip = false;
+        self.rounds.wake();
         self.rounds.settled = false;
     }
 

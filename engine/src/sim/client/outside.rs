@@ -74,7 +74,7 @@ impl World {
             return outside.waiting.push(bytes);
         }
         let to = outside.conn.other();
-        self.transmit(to, Payload::Client(ClientData::Bytes(bytes)), because, log);
+        self.transmit(to, Payload::from(ClientData::Bytes(bytes)), because, log);
     }
 
     /// Whether a server listens at an address, as the host sees it.

@@ -288,7 +288,7 @@ impl World {
                     return Some(CliAnswer::Closed);
                 };
                 let to = link.conn.other();
-                let payload = Payload::Client(ClientData::Request(argv.clone()));
+                let payload = Payload::from(ClientData::Request(argv.clone()));
                 self.transmit(to, payload, because, trace.log);
                 None
             }

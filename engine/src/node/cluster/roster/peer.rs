@@ -1,6 +1,6 @@
 //! What one node remembers of another (and of itself): one row of its view.
 //!
-//! The row is in several tables (`bits`, `record`, and some for what few have); a [`Peer`] reads them
+//! The row is in several tables (`bits`, `pulse`, `record`, and some for what few have); a [`Peer`] reads them
 //! as one.
 //!
 //! Invariants: exactly one of MASTER and REPLICA is set once the handshake is over; PFAIL and FAIL
@@ -48,6 +48,7 @@ impl<'a> Peer<'a> {
     }
 
     /// Who it is and where.
+    #[inline]
     pub(in crate::node::cluster) fn card(self) -> &'a Arc<Card> {
         &self.record().card
     }
@@ -73,6 +74,7 @@ impl<'a> Peer<'a> {
         Some(HostPort::new(self.ip()?, self.port()))
     }
     /// The hostname it announces.
+    #[inline]
     pub fn hostname(self) -> Option<&'a Arc<str>> {
         self.roster.hostname(self.ix)
     }
@@ -111,7 +113,7 @@ impl<'a> Peer<'a> {
     /// When the ping was sent that it has not yet answered.
     #[inline]
     pub fn ping_sent(self) -> Stamp {
-        if self.is_awaited() { self.record().ping_sent } else { Stamp::NEVER }
+        if self.is_awaited() { self.roster.pulse(self.ix).ping_sent } else { Stamp::NEVER }
     }
     /// Whether a ping is not answered.
     #[inline]
@@ -120,7 +122,7 @@ impl<'a> Peer<'a> {
     }
     /// When anything last came from it.
     pub fn data_received(self) -> Stamp {
-        self.record().data_received
+        self.roster.pulse(self.ix).data_received
     }
     /// When it became known.
     pub fn created(self) -> Stamp {
@@ -135,12 +137,13 @@ impl<'a> Peer<'a> {
     }
 
     /// The epoch of its claim of slots; 0 for a replica.
+    #[inline]
     pub fn config_epoch(self) -> Epoch {
-        self.record().config_epoch
+        self.roster.pulse(self.ix).config_epoch
     }
     /// The replication offset it last told, in bytes.
     pub fn offset(self) -> u64 {
-        self.record().offset
+        self.roster.pulse(self.ix).offset
     }
     /// The slots it owns in this node's view.
     #[inline]
@@ -153,6 +156,7 @@ impl<'a> Peer<'a> {
         self.bits().owns_slots()
     }
     /// Its master, if it is a replica of a known one.
+    #[inline]
     pub fn master(self) -> Option<PeerIx> {
         self.record().master
     }

@@ -4,6 +4,7 @@ use super::TestCluster;
 use crate::shapes::Fact;
 use crate::shapes::fact::Denial;
 use crate::shapes::message::Flags;
+use crate::words::Millis;
 
 fn failed_over(ring: &TestCluster) -> bool {
     ring.view(3).me().is_master() && ring.all(super::Cluster::state_ok)
@@ -120,4 +121,23 @@ fn a_voter_refuses_a_second_vote_about_one_master() {
     for (ix, why) in denials {
         assert_eq!(why, Denial::IAmReplica, "node {ix}");
     }
+}
+
+#[test]
+fn a_link_stalls_in_time_though_gossip_told_of_a_pong_in_the_future() {
+    let mut ring = TestCluster::cluster(2, 0, 15, 2000);
+    ring.run(5000);
+    let other = ring.place(0, ring.id(1));
+    ring.freeze(1);
+    ring.tell(0, |node, now, _| {
+        node.cluster.roster.bits_mut(other).set_pong_received((now + Millis(500)).into());
+        node.cluster.rounds.wake();
+    });
+    ring.run(110);
+    ring.tell(0, |node, now, out| {
+        node.in_cluster(now, out, |cluster, turn| cluster.send_ping(other, turn));
+    });
+    let link = ring.view(0).peer(other).link();
+    let took = ring.run_until(|ring| ring.view(0).peer(other).link() != link);
+    assert!((1000..1150).contains(&took), "half a timeout and a tick, not {took} ms");
 }

@@ -301,7 +301,7 @@ impl TestCluster {
             ),
         }
     }
-    fn send_bus(&mut self, from: usize, conn: ConnId, message: std::sync::Arc<Message>) {
+    fn send_bus(&mut self, from: usize, conn: ConnId, message: triomphe::Arc<Message>) {
         self.send(from, conn, Input::Bus { conn: conn.other(), message });
     }
     fn send_client(&mut self, from: usize, conn: ConnId, data: ClientData) {

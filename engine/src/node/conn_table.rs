@@ -1,17 +1,17 @@
-//! What a node keeps by number of connection.
+//! What is kept by number of connection.
 //!
-//! Every packet begins with a look into it, and with a thousand nodes each of a thousand tables is cold
-//! by then. So it is one array of short entries, and who is not at home is next door, nearly always in
+//! A thousand nodes have a table each, which is cold whenever one looks into it.
+//! So it is one array of short entries, and who is not at home is next door, nearly always in
 //! the same line of the cache: a look is one miss. It is filled to three quarters and grows by a quarter.
 //!
 //! Invariant: from a number's home to its place nothing is vacant.
-//! Absent: order; nobody walks over it.
+//! Absent: an order that means anything.
 
 use crate::node::io::ConnId;
 
 /// A hash table with linear probing.
 #[derive(Clone, Debug, Default)]
-pub(super) struct ConnTable<T> {
+pub(crate) struct ConnTable<T> {
     slots: Vec<(ConnId, T)>,
     len: usize,
 }
@@ -21,34 +21,51 @@ const VACANT: ConnId = ConnId(u32::MAX);
 const SMALLEST: usize = 8;
 
 impl<T: Copy + Default> ConnTable<T> {
+    /// One that has so many places, for who wants it emptier than it would be.
+    pub(crate) fn with_places(places: usize) -> ConnTable<T> {
+        ConnTable { slots: vec![(VACANT, T::default()); places], len: 0 }
+    }
     #[inline]
-    pub(super) fn get(&self, conn: ConnId) -> Option<T> {
+    pub(crate) fn get(&self, conn: ConnId) -> Option<T> {
         self.place(conn).ok().map(|at| self.slots[at].1)
     }
-    pub(super) fn len(&self) -> usize {
+    pub(crate) fn len(&self) -> usize {
         self.len
     }
-    pub(super) fn get_mut(&mut self, conn: ConnId) -> Option<&mut T> {
+    pub(crate) fn iter(&self) -> impl Iterator<Item = (ConnId, T)> {
+        self.slots.iter().copied().filter(|(conn, _)| *conn != VACANT)
+    }
+    pub(crate) fn get_mut(&mut self, conn: ConnId) -> Option<&mut T> {
         self.place(conn).ok().map(|at| &mut self.slots[at].1)
     }
-    pub(super) fn insert(&mut self, conn: ConnId, value: T) {
+    /// What is kept of a connection, which is the default from now on if there was nothing.
+    #[inline(always)]
+    pub(crate) fn entry(&mut self, conn: ConnId) -> &mut T {
         if (self.len + 1) * 4 > self.slots.len() * 3 {
             self.grow();
         }
-        let at = match self.place(conn) {
-            Ok(at) => at,
-            Err(vacant) => {
-                self.len += 1;
-                vacant
-            }
-        };
-        self.slots[at] = (conn, value);
+        let at = self.place(conn).unwrap_or_else(|vacant| {
+            self.len += 1;
+            self.slots[vacant] = (conn, T::default());
+            vacant
+        });
+        &mut self.slots[at].1
     }
-    pub(super) fn remove(&mut self, conn: ConnId) {
-        if let Ok(at) = self.place(conn) {
+    pub(crate) fn insert(&mut self, conn: ConnId, value: T) {
+        *self.entry(conn) = value;
+    }
+    /// Changes what is kept of a connection, if anything is; it stays if `change` says so.
+    #[inline(always)]
+    pub(crate) fn keep_if(&mut self, conn: ConnId, change: impl FnOnce(&mut T) -> bool) {
+        if let Ok(at) = self.place(conn)
+            && !change(&mut self.slots[at].1)
+        {
             self.len -= 1;
             self.fill(at);
         }
+    }
+    pub(crate) fn remove(&mut self, conn: ConnId) {
+        self.keep_if(conn, |_| false);
     }
 
     /// Where a number is, or else where it would be.
@@ -77,19 +94,21 @@ impl<T: Copy + Default> ConnTable<T> {
         if at + 1 == self.slots.len() { 0 } else { at + 1 }
     }
     /// Fills a gap with whoever behind it would be nearer home there.
+    #[inline]
     fn fill(&mut self, mut gap: usize) {
         let all = self.slots.len();
         let mut at = self.next(gap);
         while self.slots[at].0 != VACANT {
-            let from_home = (at + all - self.home(self.slots[at].0)) % all;
-            if (at + all - gap) % all <= from_home {
+            let behind = |from: usize| if from <= at { at - from } else { at + all - from };
+            if behind(gap) <= behind(self.home(self.slots[at].0)) {
                 self.slots[gap] = self.slots[at];
                 gap = at;
             }
             at = self.next(at);
         }
-        self.slots[gap] = (VACANT, T::default());
+        self.slots[gap].0 = VACANT;
     }
+    #[cold]
     fn grow(&mut self) {
         let size = (self.slots.len() * 5 / 4).max(SMALLEST);
         let old = std::mem::replace(&mut self.slots, vec![(VACANT, T::default()); size]);

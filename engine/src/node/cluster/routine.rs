@@ -1,0 +1,76 @@
+//! A PING or PONG whose header says what its receiver knows already: nearly all packets.
+//!
+//! `receive` believes a header part by part, and each part looks its sender up anew, since the one before may have
+//! changed it. Here all parts are compared at one look, and what is left to do is done in the same order.
+//!
+//! Invariant: of a packet that is routine here, the steps that are left out would change nothing.
+//! In Redis: nothing; `clusterProcessPacket` has one way.
+
+use super::peer_ix::PeerIx;
+use super::{BusTurn, Cluster};
+use crate::node::io::ConnId;
+use crate::shapes::Message;
+use crate::shapes::message::{Body, Flags, MessageKind};
+use std::sync::Arc;
+
+/// The packet of such a node is news by itself.
+const IN_DOUBT: Flags = Flags::MYSELF.with(Flags::HANDSHAKE).with(Flags::PFAIL).with(Flags::FAIL);
+
+impl Cluster {
+    /// Who sent a packet, if it is routine: the same card is known here, and this is the connection with it.
+    #[inline(always)]
+    pub(super) fn routine_sender(&self, conn: ConnId, message: &Message) -> Option<PeerIx> {
+        let sender = self.roster.named(message.cards.sender?)?;
+        let record = self.roster.record(sender);
+        let is_its_connection = match message.body {
+            Body::Pong(_) => record.link.is_some_and(|link| link.conn == conn),
+            Body::Ping(_) => {
+                record.inbound.is_some_and(|link| link.conn == conn)
+                    && (record.comes_from_its_ip || message.header.announced_ip.is_some())
+                    && self.surely_knows_own_ip()
+            }
+            _ => false,
+        };
+        (is_its_connection && self.drops.is_none() && self.is_what_it_was(sender, message))
+            .then_some(sender)
+    }
+
+    /// Whether its flags, its role, its claim and its hostname are the known ones, and its epoch collides with none.
+    #[inline(always)]
+    fn is_what_it_was(&self, sender: PeerIx, Message { header, cards, .. }: &Message) -> bool {
+        let peer = self.peer(sender);
+        let master = cards.master.and_then(|card| self.roster.named(card));
+        let has_its_role = match header.master {
+            None => {
+                peer.is_master()
+                    && master.is_none()
+                    && header.config_epoch != self.me().config_epoch()
+            }
+            Some(_) => !peer.is_master() && master.is_some() && peer.master() == master,
+        };
+        has_its_role
+            && peer.flags().only(IN_DOUBT.with(Flags::NOFAILOVER))
+                == header.flags.only(Flags::NOFAILOVER)
+            && Arc::ptr_eq(self.peer(master.unwrap_or(sender)).slots(), &header.slots)
+            && peer.hostname() == header.hostname.as_ref()
+    }
+
+    #[inline(always)]
+    pub(super) fn receive_routine(
+        &mut self,
+        conn: ConnId,
+        sender: PeerIx,
+        message: &Message,
+        turn: &mut BusTurn<'_>,
+    ) {
+        self.note_sender(sender, &message.header, turn);
+        if let Body::Ping(_) = message.body {
+            self.counters.count_received(MessageKind::Ping);
+            self.answer(conn, Body::Pong, turn);
+        } else {
+            self.counters.count_received(MessageKind::Pong);
+            self.pong_arrived(sender, turn);
+        }
+        self.process_gossip(Some(sender), message.gossip(), turn);
+    }
+}

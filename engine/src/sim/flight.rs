@@ -1,0 +1,100 @@
+//! A packet that nothing holds up: when it arrives, and that it will.
+//!
+//! Invariant: in each direction of a connection, what is sent later never arrives earlier.
+//! Absent: what may hold it up (`transport`, `nagle`), and its arrival (`delivery`).
+
+use super::World;
+use super::connection::{Connection, side};
+use super::entry::{Log, PacketEvent};
+use super::ids::{EntryId, PacketId};
+use super::network::{NetworkState, draw_latency};
+use super::packet::{Packet, Payload, Unsent};
+use crate::node::io::ConnId;
+use crate::words::Time;
+
+/// What a connection means to a packet for one of its ends.
+#[derive(Clone, Copy)]
+pub(in crate::sim) struct Way {
+    pub(in crate::sim) to: ConnId,
+    /// No earlier packet is held, there is no rule, and no cable is gone.
+    pub(in crate::sim) is_clear: bool,
+    is_nagled: bool,
+    takes_time: bool,
+}
+
+impl World {
+    #[inline(always)]
+    pub(in crate::sim) fn way(&self, connection: &Connection, to: ConnId) -> Way {
+        let is_free = !connection.held[side(to)] && self.network.rules.is_empty();
+        Way {
+            to,
+            is_clear: is_free && !self.is_unplugged(connection),
+            is_nagled: connection.is_nagled(to),
+            takes_time: !connection.from_outside,
+        }
+    }
+
+    /// A packet that will arrive, so much later than usual.
+    pub(in crate::sim) fn launch(
+        &mut self,
+        to: ConnId,
+        id: PacketId,
+        payload: Payload,
+        because: Option<EntryId>,
+        after_us: u64,
+        log: &mut dyn Log,
+    ) {
+        let way = self.connections.get(to).map(|connection| self.way(connection, to));
+        if let Some(at) = way.and_then(|way| self.arrival(way, after_us, false)) {
+            self.fly(to, (id, payload, because), at, log);
+        }
+    }
+
+    /// When a packet that leaves now arrives. None if `may_wait` and Nagle's algorithm has to be asked first.
+    #[inline(always)]
+    pub(in crate::sim) fn arrival(
+        &mut self,
+        way: Way,
+        after_us: u64,
+        may_wait: bool,
+    ) -> Option<Time> {
+        let NetworkState { recent, latency, rng, .. } = &mut self.network;
+        let lately = recent.of(way.to, self.now);
+        if may_wait && way.is_nagled && lately.may_cork() {
+            return None;
+        }
+        let travels = if way.takes_time { draw_latency(*latency, rng) } else { 0 };
+        let arrives_at = lately.in_order(way.to, self.now.plus_micros(travels + after_us));
+        if way.is_nagled {
+            (lately.unanswered, lately.round) = (Some(arrives_at), self.rounds);
+        }
+        Some(arrives_at)
+    }
+
+    #[inline(always)]
+    pub(in crate::sim) fn fly(
+        &mut self,
+        to: ConnId,
+        own: Unsent,
+        arrives_at: Time,
+        log: &mut dyn Log,
+    ) {
+        let ((id, payload, because), sent_at) = (own, self.now);
+        let packet = Packet { id, to, sent_at, arrives_at, payload, because };
+        let slot = self.network.packets.insert(packet, self.agenda.next_turn());
+        self.agenda.add_arrival(arrives_at, slot);
+        if log.wants_packets() {
+            self.tell_of_departure(slot, log);
+        }
+    }
+
+    #[inline(never)]
+    fn tell_of_departure(&self, slot: u32, log: &mut dyn Log) {
+        if let Some(packet) = self.network.packets.get(slot) {
+            log.packet(
+                self.now,
+                PacketEvent::Sent(&self.describe(packet), packet.payload.message()),
+            );
+        }
+    }
+}

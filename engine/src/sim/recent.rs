@@ -1,0 +1,121 @@
+//! What kernels remember of the last packets on a connection, for as long as that can matter.
+//!
+//! It is apart from the connections, of which a thousand nodes have a million: those are only read while all is well,
+//! so snapshots go on sharing them, and the few that are in use at a time are here, in the fastest cache.
+//!
+//! Invariant: what is forgotten would have the same effect as what is found in its place, the default.
+
+use super::connection::side;
+use crate::node::conn_table::ConnTable;
+use crate::node::io::ConnId;
+use crate::words::{Millis, Time};
+
+/// How long a kernel waits for data to send an acknowledgement with.
+pub(in crate::sim) const DELAYED_ACK: Millis = Millis(40);
+/// So many connections are remembered before any is looked at again.
+const FEWEST: usize = 32;
+/// Room that was needed for more is given back after this.
+const SHRINKS_AFTER: Millis = Millis(1000);
+
+/// The last packets of one connection.
+#[derive(Clone, Copy, Debug, Default)]
+pub(in crate::sim) struct Lately {
+    /// When the latest packet to each end arrives.
+    last: [Time; 2],
+    /// When the last thing that the opener of a bus connection sent arrives, if nothing came back for it.
+    pub(in crate::sim) unanswered: Option<Time>,
+    /// At the end of which round of a process it was sent.
+    pub(in crate::sim) round: u64,
+    /// Whether something waits behind it.
+    pub(in crate::sim) corked: bool,
+}
+
+impl Lately {
+    /// When a packet to an end arrives that could do so then: never before an earlier one.
+    #[inline]
+    pub(in crate::sim) fn in_order(&mut self, to: ConnId, soonest: Time) -> Time {
+        let last = &mut self.last[side(to)];
+        *last = soonest.max(*last);
+        *last
+    }
+    #[inline]
+    fn matters(&self, now: Time) -> bool {
+        let is_unacknowledged = self.unanswered.is_some_and(|at| now < at + DELAYED_ACK);
+        now < self.last[0].max(self.last[1]) || is_unacknowledged || self.corked
+    }
+}
+
+/// The last packets of all connections.
+#[derive(Clone, Debug, Default)]
+pub(in crate::sim) struct Recent {
+    by_opener: ConnTable<Lately>,
+    /// What no longer matters is forgotten when there are so many, or at that time.
+    most: usize,
+    until: Time,
+}
+
+impl Recent {
+    /// Those of the connection that has this end.
+    #[inline(always)]
+    pub(in crate::sim) fn of(&mut self, end: ConnId, now: Time) -> &mut Lately {
+        if self.most <= self.by_opener.len() || self.until <= now {
+            self.sweep(now);
+        }
+        self.by_opener.entry(opener(end))
+    }
+    /// Changes those of a connection, if there are any.
+    #[inline]
+    pub(in crate::sim) fn change(
+        &mut self,
+        end: ConnId,
+        now: Time,
+        change: impl FnOnce(&mut Lately),
+    ) {
+        self.by_opener.keep_if(opener(end), |lately| {
+            change(lately);
+            lately.matters(now)
+        });
+    }
+    /// The connection is gone.
+    pub(in crate::sim) fn forget(&mut self, end: ConnId) {
+        self.by_opener.remove(opener(end));
+    }
+
+    #[cold]
+    fn sweep(&mut self, now: Time) {
+        let kept: Vec<_> =
+            self.by_opener.iter().filter(|(_, lately)| lately.matters(now)).collect();
+        self.most = (kept.len() * 2).max(FEWEST);
+        self.until = if self.most == FEWEST { Time(u64::MAX) } else { now + SHRINKS_AFTER };
+        self.by_opener = ConnTable::with_places(self.most * 4);
+        for (conn, lately) in kept {
+            self.by_opener.insert(conn, lately);
+        }
+    }
+}
+
+#[inline]
+fn opener(end: ConnId) -> ConnId {
+    ConnId(end.0 & !1)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn what_is_on_its_way_or_not_acknowledged_outlasts_any_number_of_other_connections() {
+        let (mut recent, now) = (Recent::default(), Time::from_unix_s(1000));
+        let (slow, unanswered, far) = (ConnId(1), ConnId(3), now + Millis(500));
+        recent.of(slow, now).in_order(slow, far);
+        recent.of(unanswered, now).unanswered = Some(now);
+        let later = now + Millis(39);
+        for other in (2..1000).map(|number| ConnId(number << 1)) {
+            recent.of(other, later).in_order(other, later);
+        }
+        assert!(recent.by_opener.len() <= FEWEST, "what has arrived is forgotten");
+        assert_eq!(recent.of(slow, later).in_order(slow, later), far);
+        assert_eq!(recent.of(slow, later).in_order(slow.other(), later), later);
+        assert_eq!(recent.of(unanswered, later).unanswered, Some(now));
+    }
+}
