@@ -51,6 +51,7 @@ impl<T: Copy + Default> ConnTable<T> {
         });
         &mut self.slots[at].1
     }
+    #[inline(never)]
     pub(crate) fn insert(&mut self, conn: ConnId, value: T) {
         *self.entry(conn) = value;
     }
@@ -64,6 +65,7 @@ impl<T: Copy + Default> ConnTable<T> {
             self.fill(at);
         }
     }
+    #[inline(never)]
     pub(crate) fn remove(&mut self, conn: ConnId) {
         self.keep_if(conn, |_| false);
     }

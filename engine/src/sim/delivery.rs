@@ -36,9 +36,7 @@ impl World {
                 };
                 let mut trace = Trace::of(Some(cause), log);
                 match self.reader(holder) {
-                    Some(pid) => {
-                        self.step_inline(pid, Input::Bus { conn: to, message }, &mut trace)
-                    }
+                    Some(pid) => self.step_packet(pid, to, message, &mut trace),
                     None => self.hear(to, Payload::Bus(message), &mut trace),
                 }
                 self.may_have_room(to);

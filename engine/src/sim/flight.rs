@@ -10,14 +10,16 @@ use super::ids::{EntryId, PacketId};
 use super::network::{NetworkState, draw_latency};
 use super::packet::{Packet, Payload, Unsent};
 use crate::node::io::ConnId;
+use crate::shapes::Message;
 use crate::words::Time;
+use triomphe::Arc;
 
 /// What a connection means to a packet for one of its ends.
 #[derive(Clone, Copy)]
 pub(in crate::sim) struct Way {
     pub(in crate::sim) to: ConnId,
     /// No earlier packet is held, there is no rule, and no cable is gone.
-    pub(in crate::sim) is_clear: bool,
+    is_clear: bool,
     is_nagled: bool,
     takes_time: bool,
 }
@@ -32,6 +34,23 @@ impl World {
             is_nagled: connection.is_nagled(to),
             takes_time: !connection.from_outside,
         }
+    }
+
+    /// As [`World::transmit`] for a packet of the bus, of which most have nothing in their way.
+    #[inline(always)]
+    pub(in crate::sim) fn transmit_packet(
+        &mut self,
+        way: Way,
+        message: Arc<Message>,
+        because: Option<EntryId>,
+        log: &mut dyn Log,
+    ) {
+        let arrives_at = if way.is_clear { self.arrival(way, 0, true) } else { None };
+        let Some(at) = arrives_at else {
+            return self.transmit(way.to, Payload::Bus(message), because, log);
+        };
+        let id = self.network.packets.next_id();
+        self.fly(way.to, (id, Payload::Bus(message), because), at, log);
     }
 
     /// A packet that will arrive, so much later than usual.
@@ -52,12 +71,7 @@ impl World {
 
     /// When a packet that leaves now arrives. None if `may_wait` and Nagle's algorithm has to be asked first.
     #[inline(always)]
-    pub(in crate::sim) fn arrival(
-        &mut self,
-        way: Way,
-        after_us: u64,
-        may_wait: bool,
-    ) -> Option<Time> {
+    fn arrival(&mut self, way: Way, after_us: u64, may_wait: bool) -> Option<Time> {
         let NetworkState { recent, latency, rng, .. } = &mut self.network;
         let lately = recent.of(way.to, self.now);
         if may_wait && way.is_nagled && lately.may_cork() {
@@ -72,13 +86,7 @@ impl World {
     }
 
     #[inline(always)]
-    pub(in crate::sim) fn fly(
-        &mut self,
-        to: ConnId,
-        own: Unsent,
-        arrives_at: Time,
-        log: &mut dyn Log,
-    ) {
+    fn fly(&mut self, to: ConnId, own: Unsent, arrives_at: Time, log: &mut dyn Log) {
         let ((id, payload, because), sent_at) = (own, self.now);
         let packet = Packet { id, to, sent_at, arrives_at, payload, because };
         let slot = self.network.packets.insert(packet, self.agenda.next_turn());

@@ -136,7 +136,7 @@ impl World {
             self.connections.get(conn).filter(|own| own.ends[side(conn)] == End::Process(pid));
         let Some(way) = held.map(|connection| self.way(connection, conn.other())) else { return };
         if self.takes_packet(way.to, &message) {
-            self.transmit_by(way, Payload::Bus(message), because, log);
+            self.transmit_packet(way, message, because, log);
         }
     }
 

@@ -64,7 +64,7 @@ impl Recent {
         self.by_opener.entry(opener(end))
     }
     /// Changes those of a connection, if there are any.
-    #[inline]
+    #[inline(always)]
     pub(in crate::sim) fn change(
         &mut self,
         end: ConnId,

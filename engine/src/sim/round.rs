@@ -18,10 +18,12 @@ use super::ids::{EntryId, Pid};
 use super::inbox::Pending;
 use super::kernel::weight;
 use super::runtime::{Mode, Within};
-use crate::node::io::{Effect, Input};
+use crate::node::io::{ConnId, Effect, Input};
+use crate::shapes::Message;
 use crate::shapes::spec::ContainerIx;
 use crate::words::{Millis, Time};
 use std::mem::take;
+use triomphe::Arc;
 
 /// The period of `serverCron` at hz 10.
 const CRON_PERIOD: Millis = Millis(100);
@@ -52,20 +54,31 @@ impl World {
 
     /// A round of a live process in which one thing is ready.
     pub(in crate::sim) fn step(&mut self, pid: Pid, input: Input, trace: &mut Trace<'_>) {
-        self.step_inline(pid, input, trace);
+        self.read_one(pid, input);
+        self.carry_out(pid, trace);
     }
 
-    /// The same, compiled into a caller who knows what kind of input it is.
+    /// Gives whether another round follows at once.
     #[inline(always)]
-    pub(in crate::sim) fn step_inline(&mut self, pid: Pid, input: Input, trace: &mut Trace<'_>) {
+    fn read_one(&mut self, pid: Pid, input: Input) -> bool {
         let now = self.begin_round(pid);
-        let mut goes_on = false;
-        if let Some((process, out)) = self.with_outbox(pid) {
-            let node = process.node_mut();
-            node.read(now, input, out);
-            goes_on = node.before_sleep(now, out);
-            process.goes_on = goes_on;
-        }
+        let Some((process, out)) = self.with_outbox(pid) else { return false };
+        let node = process.node_mut();
+        node.read(now, input, out);
+        process.goes_on = node.before_sleep(now, out);
+        process.goes_on
+    }
+
+    /// As [`World::step`] for a packet of the bus, which mostly leads to one answer or to nothing.
+    #[inline(always)]
+    pub(in crate::sim) fn step_packet(
+        &mut self,
+        pid: Pid,
+        conn: ConnId,
+        message: Arc<Message>,
+        trace: &mut Trace<'_>,
+    ) {
+        let goes_on = self.read_one(pid, Input::Bus { conn, message });
         if goes_on || !self.outbox.is_routine() {
             return self.carry_out(pid, trace);
         }
@@ -138,6 +151,9 @@ impl World {
     pub(in crate::sim) fn carry_out(&mut self, pid: Pid, trace: &mut Trace<'_>) {
         let because = self.note_facts(pid.ix, trace);
         let syncs = self.end_round();
+        if self.outbox.effects.is_empty() {
+            return self.write(pid, std::iter::empty(), syncs, trace.log);
+        }
         let mut effects = take(&mut self.outbox.effects);
         self.warm_the_ways(&effects);
         self.write(pid, effects.drain(..).map(|effect| (effect, because)), syncs, trace.log);

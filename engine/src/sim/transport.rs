@@ -8,7 +8,6 @@ use super::World;
 use super::agenda::Event;
 use super::connection::{Connection, End, Phase, side};
 use super::entry::{Log, PacketEvent, PacketNote, Trace};
-use super::flight::Way;
 use super::ids::EntryId;
 use super::network::{
     FIRST_RETRANSMISSION_US, FIRST_SYN_AGAIN_US, Held, LONGEST_RETRANSMISSION_US,
@@ -118,33 +117,8 @@ impl World {
         because: Option<EntryId>,
         log: &mut dyn Log,
     ) {
-        if let Some(connection) = self.connections.get(to) {
-            self.transmit_by(self.way(connection, to), payload, because, log);
-        }
-    }
-
-    /// The same for who has looked at the connection.
-    #[inline(always)]
-    pub(in crate::sim) fn transmit_by(
-        &mut self,
-        way: Way,
-        payload: Payload,
-        because: Option<EntryId>,
-        log: &mut dyn Log,
-    ) {
-        let id = self.network.packets.next_id();
-        let arrives_at = if way.is_clear { self.arrival(way, 0, true) } else { None };
-        match arrives_at {
-            Some(at) => self.fly(way.to, (id, payload, because), at, log),
-            None => self.transmit_past_obstacles(way.to, (id, payload, because), log),
-        }
-    }
-
-    /// Something may stand in its way: an earlier packet, a rule, a cable that is gone.
-    #[inline(never)]
-    fn transmit_past_obstacles(&mut self, to: ConnId, own: Unsent, log: &mut dyn Log) {
-        let (id, payload, because) = own;
-        let held = self.connections.get(to).is_some_and(|connection| connection.held[side(to)]);
+        let Some(connection) = self.connections.get(to) else { return };
+        let (held, id) = (connection.held[side(to)], self.network.packets.next_id());
         if held && self.wait_in_line(to, id, &payload, because) {
             return;
         }

@@ -13,7 +13,7 @@ use super::{BusTurn, Cluster};
 use crate::node::io::{ConnId, Outbox};
 use crate::shapes::Fact;
 use crate::shapes::fact::ManualMode;
-use crate::shapes::message::{Body, Header};
+use crate::shapes::message::{Body, Header, MessageKind};
 use crate::words::{Millis, Time};
 
 /// Both sides give up after so long (`CLUSTER_MF_TIMEOUT`).
@@ -95,7 +95,7 @@ impl Cluster {
         self.manual.replica = Some(replica);
         self.manual.paused_until = Stamp::from(turn.now + PAUSE);
         turn.out.note(Fact::ManualPaused { replica: self.peer(replica).id() });
-        self.answer(conn, Body::Ping, turn);
+        self.answer(conn, MessageKind::Ping, turn);
     }
 
     /// On the replica: the first packet of the paused master tells how far its stream goes.

@@ -109,7 +109,7 @@ impl Cluster {
             if sender.is_none() && kind == MessageKind::Meet {
                 self.process_gossip(None, gossip, turn);
             }
-            self.answer(conn, Body::Pong, turn);
+            self.answer(conn, MessageKind::Pong, turn);
         }
         if let Some(peer) = wire.peer.filter(|_| wire.outbound)
             && !self.check_identity(peer, sender, header, turn)
@@ -154,7 +154,7 @@ impl Cluster {
         bits.insert(header.flags.only(Flags::NOFAILOVER));
     }
 
-    #[inline(always)]
+    #[inline]
     pub(super) fn pong_arrived(&mut self, peer: PeerIx, turn: &mut BusTurn<'_>) {
         let roster = &mut self.roster;
         roster.bits_mut(peer).set_pong_received(Stamp::from(turn.now));

@@ -66,7 +66,7 @@ impl Cluster {
         self.note_sender(sender, &message.header, turn);
         if let Body::Ping(_) = message.body {
             self.counters.count_received(MessageKind::Ping);
-            self.answer(conn, Body::Pong, turn);
+            self.answer(conn, MessageKind::Pong, turn);
         } else {
             self.counters.count_received(MessageKind::Pong);
             self.pong_arrived(sender, turn);

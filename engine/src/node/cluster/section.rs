@@ -31,7 +31,7 @@ const BLANK: Gossip = PeerBits::new(Flags(0)).tell(CardNo::FIRST, 0);
 
 impl Cluster {
     /// Makes `section` that of the next packet, whatever it held.
-    #[inline]
+    #[inline(always)]
     pub(super) fn build_gossip(&mut self, section: &mut Vec<Gossip>, turn: &mut BusTurn<'_>) {
         let (Outbox { scratch, cards, .. }, roster) = (&mut *turn.out, &mut self.roster);
         // Each who is drawn in vain leaves one fewer to hope for.

@@ -11,7 +11,7 @@ use super::stamp::Stamp;
 use super::{BusTurn, Cluster};
 use crate::node::io::{ConnId, Outbox};
 use crate::shapes::Message;
-use crate::shapes::message::{Body, Flags, Gossip, Header, HeaderCards};
+use crate::shapes::message::{Body, Flags, Header, HeaderCards, MessageKind};
 use bytes::Bytes;
 use triomphe::Arc;
 
@@ -33,7 +33,7 @@ impl Cluster {
     }
 
     /// Puts a packet on a connection that is made, behind what waits there.
-    #[inline(always)]
+    #[inline(never)]
     fn put(&mut self, conn: ConnId, message: Arc<Message>, out: &mut Outbox) {
         self.counters.count_sent(message.kind());
         if !self.wires.outgoing.keeps(conn, &message, self.settled) {
@@ -56,24 +56,24 @@ impl Cluster {
         Arc::new(Message { header, body, cards })
     }
 
-    /// A PING, PONG or MEET.
-    #[inline(always)]
-    fn heartbeat_of(
-        &mut self,
-        body: fn(Vec<Gossip>) -> Body,
-        turn: &mut BusTurn<'_>,
-    ) -> Arc<Message> {
+    /// A MEET, a PONG, or else a PING.
+    #[inline(never)]
+    fn heartbeat_of(&mut self, kind: MessageKind, turn: &mut BusTurn<'_>) -> Arc<Message> {
         let mut packet = turn.out.scratch.packet(self.next_header(turn));
         let mut section = packet.body.take_gossip();
         self.build_gossip(&mut section, turn);
-        packet.body = body(section);
+        packet.body = match kind {
+            MessageKind::Meet => Body::Meet(section),
+            MessageKind::Pong => Body::Pong(section),
+            _ => Body::Ping(section),
+        };
         packet.shareable()
     }
 
     /// Sends a PING on this node's link; from now on an answer is awaited.
     pub(super) fn send_ping(&mut self, to: PeerIx, turn: &mut BusTurn<'_>) {
         let link = self.peer(to).link();
-        let message = self.heartbeat_of(Body::Ping, turn);
+        let message = self.heartbeat_of(MessageKind::Ping, turn);
         self.roster.set_ping_sent(to, Stamp::from(turn.now));
         self.send_on(link, message, turn.out);
     }
@@ -82,7 +82,7 @@ impl Cluster {
     pub(super) fn greet(&mut self, to: PeerIx, turn: &mut BusTurn<'_>) {
         let outstanding = self.peer(to).ping_sent();
         if self.peer(to).flags().has(Flags::MEET) {
-            let message = self.heartbeat_of(Body::Meet, turn);
+            let message = self.heartbeat_of(MessageKind::Meet, turn);
             self.send_to(to, message, turn.out);
         } else {
             self.send_ping(to, turn);
@@ -95,19 +95,13 @@ impl Cluster {
 
     /// Sends a PONG on this node's own link: news, not an answer.
     fn send_pong(&mut self, to: PeerIx, turn: &mut BusTurn<'_>) {
-        let message = self.heartbeat_of(Body::Pong, turn);
+        let message = self.heartbeat_of(MessageKind::Pong, turn);
         self.send_to(to, message, turn.out);
     }
 
     /// Answers where the question came from, with a PONG or a PING.
-    #[inline(always)]
-    pub(super) fn answer(
-        &mut self,
-        conn: ConnId,
-        body: fn(Vec<Gossip>) -> Body,
-        turn: &mut BusTurn<'_>,
-    ) {
-        let message = self.heartbeat_of(body, turn);
+    pub(super) fn answer(&mut self, conn: ConnId, kind: MessageKind, turn: &mut BusTurn<'_>) {
+        let message = self.heartbeat_of(kind, turn);
         self.put(conn, message, turn.out);
     }
 
