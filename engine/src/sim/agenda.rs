@@ -6,7 +6,7 @@ use super::ids::{ClientId, Pid};
 use crate::node::io::ConnId;
 use crate::shapes::spec::ContainerIx;
 use crate::words::Time;
-use std::cmp::Ordering;
+use std::cmp::{Ordering, Reverse};
 use std::collections::BinaryHeap;
 
 /// Something that will happen.
@@ -85,8 +85,7 @@ impl When {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 struct Due {
     when: When,
-    /// None for a packet.
-    event: Option<Event>,
+    event: Event,
 }
 
 impl Ord for Due {
@@ -102,57 +101,12 @@ impl PartialOrd for Due {
     }
 }
 
-/// How many places the ring of [`Arrivals`] has.
-const RING: usize = 64;
-
-/// Arrivals in order, in a ring. A new one is among the latest, so that few make room for it.
-#[derive(Clone, Debug)]
-struct Arrivals {
-    ring: [When; RING],
-    /// Counted on and on; their rests are places.
-    first: usize,
-    end: usize,
-}
-
-impl Default for Arrivals {
-    fn default() -> Arrivals {
-        Arrivals { ring: [When::NEVER; RING], first: 0, end: 0 }
-    }
-}
-
-impl Arrivals {
-    #[inline]
-    fn first(&self) -> When {
-        if self.first == self.end { When::NEVER } else { self.ring[self.first % RING] }
-    }
-    #[inline]
-    fn remove_first(&mut self) {
-        self.first = self.first.wrapping_add(1);
-    }
-    /// False if there is no room.
-    #[inline]
-    fn insert(&mut self, when: When) -> bool {
-        let (first, mut gap) = (self.first, self.end);
-        if gap.wrapping_sub(first) == RING {
-            return false;
-        }
-        self.end = gap.wrapping_add(1);
-        while gap != first && when < self.ring[gap.wrapping_sub(1) % RING] {
-            self.ring[gap % RING] = self.ring[gap.wrapping_sub(1) % RING];
-            gap = gap.wrapping_sub(1);
-        }
-        self.ring[gap % RING] = when;
-        true
-    }
-}
-
 /// All that is scheduled.
 #[derive(Clone, Debug, Default)]
 pub(in crate::sim) struct Agenda {
-    /// Packets are most of what happens, and few are in the air at a time.
-    arrivals: Arrivals,
-    /// All else, and the packets for which there is no room there. Each process has a timer that is far away.
-    others: BinaryHeap<Due>,
+    /// Packets are most of what happens, and few are in the air at a time; each process has a timer that is far away.
+    arrivals: BinaryHeap<Reverse<When>>,
+    events: BinaryHeap<Due>,
     /// How many were scheduled: each has its turn among those of the same time.
     turns: u64,
 }
@@ -161,17 +115,14 @@ impl Agenda {
     /// Adds `event` at `at`.
     pub(in crate::sim) fn add(&mut self, at: Time, event: Event) {
         self.turns += 1;
-        self.others.push(Due { when: When::new(at, self.turns, 0), event: Some(event) });
+        self.events.push(Due { when: When::new(at, self.turns, 0), event });
     }
     /// The packet at this place among those in flight arrives at `at`.
-    #[inline(always)]
+    #[inline]
     pub(in crate::sim) fn add_arrival(&mut self, at: Time, slot: u32) {
         assert!(slot >> SLOT_BITS == 0, "fewer than 16 million packets are in flight");
         self.turns += 1;
-        let when = When::new(at, self.turns, slot);
-        if !self.arrivals.insert(when) {
-            self.others.push(Due { when, event: None });
-        }
+        self.arrivals.push(Reverse(When::new(at, self.turns, slot)));
     }
     /// The turn of what is added next.
     #[inline]
@@ -190,17 +141,16 @@ impl Agenda {
         if until < arrival.min(event).at() {
             None
         } else if arrival < event {
-            self.arrivals.remove_first();
+            self.arrivals.pop();
             Some((arrival.at(), arrival.arrival()))
         } else {
-            self.others
-                .pop()
-                .map(|due| (event.at(), due.event.map_or(event.arrival(), Next::Event)))
+            self.events.pop().map(|due| (event.at(), Next::Event(due.event)))
         }
     }
     #[inline]
     fn firsts(&self) -> (When, When) {
-        (self.arrivals.first(), self.others.peek().map_or(When::NEVER, |due| due.when))
+        let arrival = self.arrivals.peek().map_or(When::NEVER, |first| first.0);
+        (arrival, self.events.peek().map_or(When::NEVER, |due| due.when))
     }
 }
 
@@ -220,7 +170,7 @@ mod tests {
                 0 => agenda.add(at, Event::Room { to: ConnId(turn) }),
                 _ => agenda.add_arrival(at, turn),
             }
-            while (turn as usize / 500 % 4) * RING / 2 < expected.len() {
+            while (turn as usize / 500 % 4) * 32 < expected.len() {
                 let (at, next) = agenda.take(Time(u64::MAX)).expect("there are some");
                 let which = match next {
                     Next::Arrival { slot, .. } => slot,

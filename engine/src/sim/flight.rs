@@ -45,12 +45,13 @@ impl World {
         because: Option<EntryId>,
         log: &mut dyn Log,
     ) {
-        let arrives_at = if way.is_clear { self.arrival(way, 0, true) } else { None };
-        let Some(at) = arrives_at else {
-            return self.transmit(way.to, Payload::Bus(message), because, log);
-        };
-        let id = self.network.packets.next_id();
-        self.fly(way.to, (id, Payload::Bus(message), because), at, log);
+        match if way.is_clear { self.arrival(way, 0, true) } else { None } {
+            Some(at) => {
+                let id = self.network.packets.next_id();
+                self.fly(way.to, (id, Payload::Bus(message), because), at, log);
+            }
+            None => self.transmit(way.to, Payload::Bus(message), because, log),
+        }
     }
 
     /// A packet that will arrive, so much later than usual.

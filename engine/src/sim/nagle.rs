@@ -62,7 +62,7 @@ impl World {
     }
 
     /// Something came back to the opener of a bus connection: it acknowledges all that had arrived when it was sent.
-    #[inline(always)]
+    #[inline(never)]
     pub(in crate::sim) fn answered(&mut self, at: ConnId, sent_at: Time, log: &mut dyn Log) {
         if self.connections.answers(at) < ANSWERS_UNTIL_DELAY {
             self.connections.count_answer(at);
@@ -80,9 +80,8 @@ impl World {
     /// What waits is sent, as one segment.
     pub(in crate::sim) fn uncork(&mut self, to: ConnId, log: &mut dyn Log) {
         let Some(waiting) = self.network.corked.remove(&to) else { return };
-        self.network.recent.change(to, self.now, |lately| {
-            (lately.corked, lately.unanswered) = (false, None);
-        });
+        let lately = self.network.recent.of(to, self.now);
+        (lately.corked, lately.unanswered) = (false, None);
         for (id, payload, because) in waiting {
             self.route_packet(to, id, payload, because, log);
         }

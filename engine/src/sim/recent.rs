@@ -56,7 +56,7 @@ pub(in crate::sim) struct Recent {
 
 impl Recent {
     /// Those of the connection that has this end.
-    #[inline(always)]
+    #[inline(never)]
     pub(in crate::sim) fn of(&mut self, end: ConnId, now: Time) -> &mut Lately {
         if self.most <= self.by_opener.len() || self.until <= now {
             self.sweep(now);

@@ -151,9 +151,6 @@ impl World {
     pub(in crate::sim) fn carry_out(&mut self, pid: Pid, trace: &mut Trace<'_>) {
         let because = self.note_facts(pid.ix, trace);
         let syncs = self.end_round();
-        if self.outbox.effects.is_empty() {
-            return self.write(pid, std::iter::empty(), syncs, trace.log);
-        }
         let mut effects = take(&mut self.outbox.effects);
         self.warm_the_ways(&effects);
         self.write(pid, effects.drain(..).map(|effect| (effect, because)), syncs, trace.log);

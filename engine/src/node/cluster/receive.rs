@@ -76,7 +76,7 @@ impl Cluster {
     }
 
     /// What any packet tells about its sender.
-    #[inline(always)]
+    #[inline]
     pub(super) fn note_sender(&mut self, sender: PeerIx, header: &Header, turn: &mut BusTurn<'_>) {
         self.roster.set_data_received(sender, Stamp::from(turn.now));
         if self.peer(sender).in_handshake() {

@@ -113,11 +113,6 @@ impl Roster {
     pub(super) fn all_pulses(&self) -> &[Pulse] {
         &self.pulses
     }
-    /// Whether any ping is not answered.
-    #[inline]
-    pub(super) fn awaits_any(&self) -> bool {
-        self.awaited != 0
-    }
     /// The places whose ping is not answered, ascending.
     pub(super) fn awaited(&self) -> impl Iterator<Item = PeerIx> {
         const RUN: usize = 32;

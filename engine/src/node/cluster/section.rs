@@ -44,8 +44,6 @@ impl Cluster {
         warm(roster.all_bits());
         warm(roster.numbers());
         let (mut sample, mut drawn) = (scratch.sample(roster.places()), [PeerIx::MYSELF; AT_ONCE]);
-        let name =
-            if roster.awaits_any() { name_the_usual::<true> } else { name_the_usual::<false> };
         let (mut filled, mut draws) = (0, wanted * DRAWS);
         while filled < wanted.min(hoped_for) && draws > 0 {
             let drawn = &mut drawn[..(wanted - filled).min(draws).min(AT_ONCE)];
@@ -54,7 +52,8 @@ impl Cluster {
             let mut rest = &*drawn;
             loop {
                 let room = wanted.min(hoped_for);
-                (filled, rest) = name(roster, rest, &mut sample, &mut section[..room], filled);
+                (filled, rest) =
+                    name_the_usual(roster, rest, &mut sample, &mut section[..room], filled);
                 let Some((&ix, behind)) = rest.split_first().filter(|_| filled < room) else {
                     break;
                 };
@@ -89,7 +88,7 @@ impl Cluster {
 /// nearly all are. Gives how many entries there are then, and who is left. It has no branch on who was named already
 /// or is awaited, which nobody can foretell.
 #[inline(never)]
-fn name_the_usual<'a, const AWAITS_ANY: bool>(
+fn name_the_usual<'a>(
     roster: &Roster,
     mut drawn: &'a [PeerIx],
     sample: &mut Sample<'_>,
@@ -106,11 +105,8 @@ fn name_the_usual<'a, const AWAITS_ANY: bool>(
         let (true, Some(number), Some(entry)) = (is_usual, number, section.get_mut(filled)) else {
             break;
         };
-        let ping_sent_s = select_unpredictable(
-            AWAITS_ANY && bits.is_awaited(),
-            &pulses[ix.index()].ping_sent_s,
-            &0,
-        );
+        let ping_sent_s =
+            select_unpredictable(bits.is_awaited(), &pulses[ix.index()].ping_sent_s, &0);
         *entry = bits.tell(number.long(), *ping_sent_s);
         filled += usize::from(sample.names_first(ix.index()));
         drawn = behind;
