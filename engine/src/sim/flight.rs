@@ -19,7 +19,7 @@ use triomphe::Arc;
 pub(in crate::sim) struct Way {
     pub(in crate::sim) to: ConnId,
     /// No earlier packet is held, there is no rule, and no cable is gone.
-    is_clear: bool,
+    pub(in crate::sim) is_clear: bool,
     is_nagled: bool,
     takes_time: bool,
 }
