@@ -52,6 +52,25 @@ async function load(line, encoding, alone) {
   return seen;
 }
 
+/** The longest task of the first screen as plain HTML, without any script: what the browser alone needs on this machine. */
+async function unscripted(line) {
+  const source = await browser.newPage({ viewport: phone });
+  await source.route(/\/boot\./, (route) => route.abort());
+  await source.goto(line.address);
+  await source.evaluate(() => document.querySelectorAll('script, template, [rel$=preload], [http-equiv]').forEach((part) => part.remove()));
+  const body = await source.content();
+  await source.close();
+  const page = await browser.newPage({ viewport: phone, isMobile: true, hasTouch: true });
+  await (await page.context().newCDPSession(page)).send('Emulation.setCPUThrottlingRate', { rate: 4 });
+  await page.route(line.address, (route) => route.fulfill({ body, contentType: 'text/html' }));
+  await page.addInitScript(watch);
+  await page.goto(line.address);
+  await page.waitForTimeout(1000);
+  const { longest } = await page.evaluate(() => globalThis.seen);
+  await page.close();
+  return longest;
+}
+
 /** The share of some seconds in which the main thread works, and its frames. */
 async function busy(page) {
   const cdp = await page.context().newCDPSession(page);
@@ -173,6 +192,7 @@ async function round(line) {
     'phone: files that have come by then, KB': first.sent / 1000,
     'phone: layout shift': first.shift,
     'phone: longest task, ms': first.longest,
+    'the same of the first screen without any script': await unscripted(line),
     'main thread busy, time stands still, %': run.waits,
     'main thread busy, 6 idle nodes, %': run.idle,
     '100 nodes: frames a second': run.drawn,

@@ -1,5 +1,6 @@
 //! Receiving a packet: the order in which its parts are believed.
 //!
+//! Most packets say nothing new, and take a shorter way to the same end (`routine`).
 //! In Redis: `clusterProcessPacket`, one function of 568 lines. Spec: bus 6.
 //! Absent: broken packets; the world does not bend bytes.
 

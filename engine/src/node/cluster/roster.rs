@@ -3,8 +3,7 @@
 //! With a thousand nodes there are a million rows, so a row is spread over tables: what gossip
 //! touches is eight bytes a peer (`bits`) and the numbers of cards (`numbering`); what each packet
 //! changes of its sender is another table (`pulse`), what it confirms a third (`record`); what few have is apart.
-//! What seldom changes is shared with
-//! snapshots whole, the records page by page.
+//! What seldom changes is shared with snapshots whole, the records page by page.
 //!
 //! Invariants: place 0 is the node itself; the marks in a peer's bits repeat what the record says; a
 //! master's chain of replicas holds exactly those who follow it.
@@ -108,7 +107,7 @@ impl Roster {
     pub(super) fn all_bits(&self) -> &[PeerBits] {
         &self.bits
     }
-    /// Likewise.
+    /// The pulses of all, likewise.
     #[inline]
     pub(super) fn all_pulses(&self) -> &[Pulse] {
         &self.pulses
@@ -370,6 +369,20 @@ mod check {
             assert_eq!(roster.find(&peer.id()), Some(ix));
         }
         assert_eq!(roster.add(Flags::MASTER, peer(&mut rng)), gone, "a free place is used again");
+    }
+
+    #[test]
+    fn a_card_whose_number_is_too_long_to_note_is_still_found() {
+        let (mut rng, mut cards) = (Rng::new(Seed(9), 0), Cards::default());
+        let mut roster = roster(3, &mut rng);
+        for _ in 0..u16::MAX {
+            cards.number(&Arc::new(Card::named(NodeId::random(&mut rng))));
+        }
+        let ix = roster.order()[1];
+        let number = roster.number(ix, &mut cards);
+        assert_eq!((number.index(), roster.named(number)), (65_535, None));
+        assert_eq!(roster.number(ix, &mut cards), number);
+        assert_eq!(roster.look_up(number, cards.get(number)), Some(ix));
     }
 
     #[test]

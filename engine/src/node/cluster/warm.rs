@@ -1,4 +1,4 @@
-//! Reading a table from its first row to its last, only so that it is in the cache.
+//! Reading rows ahead, or a table from its first row to its last, only so that they are in the cache.
 //!
 //! The tables of a thousand nodes are in no cache, and a packet reads a hundred rows of each at random: more than
 //! half of their lines, one miss after the other. In order, all lines come in less time than those. It changes nothing
