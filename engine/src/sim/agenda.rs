@@ -47,7 +47,7 @@ pub(in crate::sim) enum Event {
 }
 
 /// What comes next.
-pub(in crate::sim) enum Next {
+pub(in crate::sim) enum Upcoming {
     /// The packet at this place among those in flight arrives, unless it came there after this turn.
     Arrival {
         slot: u32,
@@ -76,9 +76,9 @@ impl When {
         Time((self.0 >> 64) as u64)
     }
     #[inline]
-    fn arrival(self) -> Next {
+    fn arrival(self) -> Upcoming {
         let low = self.0 as u64;
-        Next::Arrival { slot: (low % (1 << SLOT_BITS)) as u32, turn: low >> SLOT_BITS }
+        Upcoming::Arrival { slot: (low % (1 << SLOT_BITS)) as u32, turn: low >> SLOT_BITS }
     }
 }
 
@@ -136,7 +136,7 @@ impl Agenda {
     }
     /// Takes the next, unless it is due later than `until`.
     #[inline]
-    pub(in crate::sim) fn take(&mut self, until: Time) -> Option<(Time, Next)> {
+    pub(in crate::sim) fn take(&mut self, until: Time) -> Option<(Time, Upcoming)> {
         let (arrival, event) = self.firsts();
         if until < arrival.min(event).at() {
             None
@@ -144,7 +144,7 @@ impl Agenda {
             self.arrivals.pop();
             Some((arrival.at(), arrival.arrival()))
         } else {
-            self.events.pop().map(|due| (event.at(), Next::Event(due.event)))
+            self.events.pop().map(|due| (event.at(), Upcoming::Event(due.event)))
         }
     }
     #[inline]
@@ -173,9 +173,9 @@ mod tests {
             while (turn as usize / 500 % 4) * 32 < expected.len() {
                 let (at, next) = agenda.take(Time(u64::MAX)).expect("there are some");
                 let which = match next {
-                    Next::Arrival { slot, .. } => slot,
-                    Next::Event(Event::Room { to }) => to.0,
-                    Next::Event(other) => panic!("nobody planned {other:?}"),
+                    Upcoming::Arrival { slot, .. } => slot,
+                    Upcoming::Event(Event::Room { to }) => to.0,
+                    Upcoming::Event(other) => panic!("nobody planned {other:?}"),
                 };
                 assert_eq!(Some((at, which)), expected.pop_first());
                 now = at;

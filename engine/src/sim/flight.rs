@@ -16,7 +16,7 @@ use triomphe::Arc;
 
 /// What a connection means to a packet for one of its ends.
 #[derive(Clone, Copy)]
-pub(in crate::sim) struct Way {
+pub(in crate::sim) struct Passage {
     pub(in crate::sim) to: ConnId,
     /// No earlier packet is held, there is no rule, and no cable is gone.
     pub(in crate::sim) is_clear: bool,
@@ -26,9 +26,9 @@ pub(in crate::sim) struct Way {
 
 impl World {
     #[inline(always)]
-    pub(in crate::sim) fn way(&self, connection: &Connection, to: ConnId) -> Way {
+    pub(in crate::sim) fn passage(&self, connection: &Connection, to: ConnId) -> Passage {
         let is_free = !connection.held[side(to)] && self.network.rules.is_empty();
-        Way {
+        Passage {
             to,
             is_clear: is_free && !self.is_unplugged(connection),
             is_nagled: connection.is_nagled(to),
@@ -40,17 +40,17 @@ impl World {
     #[inline(always)]
     pub(in crate::sim) fn transmit_packet(
         &mut self,
-        way: Way,
+        passage: Passage,
         message: Arc<Message>,
         because: Option<EntryId>,
         log: &mut dyn Log,
     ) {
-        match if way.is_clear { self.arrival(way, 0, true) } else { None } {
+        match if passage.is_clear { self.arrival(passage, 0, true) } else { None } {
             Some(at) => {
                 let id = self.network.packets.next_id();
-                self.fly(way.to, (id, Payload::Bus(message), because), at, log);
+                self.fly(passage.to, (id, Payload::Bus(message), because), at, log);
             }
-            None => self.transmit(way.to, Payload::Bus(message), because, log),
+            None => self.transmit(passage.to, Payload::Bus(message), because, log),
         }
     }
 
@@ -64,23 +64,23 @@ impl World {
         after_us: u64,
         log: &mut dyn Log,
     ) {
-        let way = self.connections.get(to).map(|connection| self.way(connection, to));
-        if let Some(at) = way.and_then(|way| self.arrival(way, after_us, false)) {
+        let passage = self.connections.get(to).map(|connection| self.passage(connection, to));
+        if let Some(at) = passage.and_then(|passage| self.arrival(passage, after_us, false)) {
             self.fly(to, (id, payload, because), at, log);
         }
     }
 
     /// When a packet that leaves now arrives. None if `may_wait` and Nagle's algorithm has to be asked first.
     #[inline(always)]
-    fn arrival(&mut self, way: Way, after_us: u64, may_wait: bool) -> Option<Time> {
+    fn arrival(&mut self, passage: Passage, after_us: u64, may_wait: bool) -> Option<Time> {
         let NetworkState { recent, latency, rng, .. } = &mut self.network;
-        let lately = recent.of(way.to, self.now);
-        if may_wait && way.is_nagled && lately.may_cork() {
+        let lately = recent.of(passage.to, self.now);
+        if may_wait && passage.is_nagled && lately.may_cork() {
             return None;
         }
-        let travels = if way.takes_time { draw_latency(*latency, rng) } else { 0 };
-        let arrives_at = lately.in_order(way.to, self.now.plus_micros(travels + after_us));
-        if way.is_nagled {
+        let travels = if passage.takes_time { draw_latency(*latency, rng) } else { 0 };
+        let arrives_at = lately.in_order(passage.to, self.now.plus_micros(travels + after_us));
+        if passage.is_nagled {
             (lately.unanswered, lately.round) = (Some(arrives_at), self.rounds);
         }
         Some(arrives_at)

@@ -65,7 +65,7 @@ use crate::node::persistence::Disk;
 use crate::shapes::spec::ContainerIx;
 use crate::shapes::{Fact, Spec};
 use crate::words::{NodeId, Rng, Seed, Time};
-use agenda::{Agenda, Event, Next};
+use agenda::{Agenda, Event, Upcoming};
 use client::PlacedClients;
 use connection::Connections;
 use entry::Trace;
@@ -195,8 +195,8 @@ impl World {
         self.now = at;
         self.handled += 1;
         match next {
-            Next::Arrival { slot, turn } => self.deliver(slot, turn, log),
-            Next::Event(event) => self.handle(event, log),
+            Upcoming::Arrival { slot, turn } => self.deliver(slot, turn, log),
+            Upcoming::Event(event) => self.handle(event, log),
         }
         true
     }

@@ -134,9 +134,11 @@ impl World {
     ) {
         let held =
             self.connections.get(conn).filter(|own| own.ends[side(conn)] == End::Process(pid));
-        let Some(way) = held.map(|connection| self.way(connection, conn.other())) else { return };
-        if self.takes_packet(way.to, &message) {
-            self.transmit_packet(way, message, because, log);
+        let Some(passage) = held.map(|connection| self.passage(connection, conn.other())) else {
+            return;
+        };
+        if self.takes_packet(passage.to, &message) {
+            self.transmit_packet(passage, message, because, log);
         }
     }
 

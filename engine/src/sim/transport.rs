@@ -119,7 +119,7 @@ impl World {
     ) {
         let Some(connection) = self.connections.get(to) else { return };
         let (held, id) = (connection.held[side(to)], self.network.packets.next_id());
-        if !connection.is_nagled(to) && self.way(connection, to).is_clear {
+        if !connection.is_nagled(to) && self.passage(connection, to).is_clear {
             return self.launch(to, id, payload, because, 0, log);
         }
         if held && self.wait_in_line(to, id, &payload, because) {
