@@ -30,7 +30,7 @@ impl World {
         match self.network.packets.take(slot) {
             Some(Packet { id, to, sent_at, payload: Payload::Bus(message), because, .. }) => {
                 let kind = PacketKind::Bus(message.kind());
-                let Some((holder, cause)) = self.touch_down(to, (id, kind, sent_at, because), log)
+                let Some((holder, cause)) = self.reach_end(to, (id, kind, sent_at, because), log)
                 else {
                     return;
                 };
@@ -50,7 +50,7 @@ impl World {
     #[inline(never)]
     fn deliver_other(&mut self, packet: Packet, log: &mut dyn Log) {
         let Packet { id, to, sent_at, payload, because, .. } = packet;
-        if let Some((_, cause)) = self.touch_down(to, (id, payload.kind(), sent_at, because), log) {
+        if let Some((_, cause)) = self.reach_end(to, (id, payload.kind(), sent_at, because), log) {
             self.arrive(to, payload, because, &mut Trace::of(Some(cause), log));
             self.may_have_room(to);
         }
@@ -58,7 +58,7 @@ impl World {
 
     /// A packet reaches the end `to`, unless the connection is gone: who holds that, and what follows goes back to.
     #[inline(always)]
-    fn touch_down(
+    fn reach_end(
         &mut self,
         to: ConnId,
         (packet, kind, sent_at, because): (PacketId, PacketKind, Time, Option<EntryId>),

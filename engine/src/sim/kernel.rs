@@ -119,16 +119,20 @@ impl World {
     /// after the step.
     #[inline]
     pub(in crate::sim) fn takes(&mut self, to: ConnId, payload: &Payload) -> bool {
-        let idle = self.kernels.are_idle() && self.network.held.is_empty();
-        idle && !is_large(payload) || self.fills(to, payload)
+        self.all_flows() && !is_large(payload) || self.fills(to, payload)
     }
 
     /// The same for a packet of the bus.
     #[inline]
     pub(in crate::sim) fn takes_packet(&mut self, to: ConnId, message: &Arc<Message>) -> bool {
-        let idle = self.kernels.are_idle() && self.network.held.is_empty();
-        idle && !matches!(message.body, Body::Publish { .. })
+        self.all_flows() && !matches!(message.body, Body::Publish { .. })
             || self.takes(to, &Payload::Bus(message.clone()))
+    }
+
+    /// Whether nothing stands still in any kernel or on any way: then whatever is small fits.
+    #[inline]
+    fn all_flows(&self) -> bool {
+        self.kernels.are_idle() && self.network.held.is_empty()
     }
 
     #[cold]

@@ -3,8 +3,7 @@
 //! Absent: the way a packet takes through it (`route`, `transport`).
 
 use super::entry::PacketNote;
-use super::ids::{EntryId, PacketId};
-use super::packet::{PacketsInFlight, Payload};
+use super::packet::{PacketsInFlight, Unsent};
 use super::recent::Recent;
 use crate::node::io::{ConnId, Port};
 use crate::shapes::Spec;
@@ -36,7 +35,7 @@ pub(in crate::sim) struct Held {
     /// Whether the way there is open and only the acknowledgements are lost.
     pub(in crate::sim) one_way: bool,
     /// What waits.
-    pub(in crate::sim) queue: VecDeque<(PacketId, Payload, Option<EntryId>)>,
+    pub(in crate::sim) queue: VecDeque<Unsent>,
 }
 
 #[derive(Clone, Debug)]
@@ -56,7 +55,7 @@ pub(in crate::sim) struct NetworkState {
     pub(in crate::sim) recent: Recent,
     pub(in crate::sim) held: BTreeMap<ConnId, Held>,
     /// What Nagle's algorithm keeps in senders' kernels.
-    pub(in crate::sim) corked: BTreeMap<ConnId, VecDeque<(PacketId, Payload, Option<EntryId>)>>,
+    pub(in crate::sim) corked: BTreeMap<ConnId, VecDeque<Unsent>>,
     pub(in crate::sim) rng: Rng,
     /// The packets that arrived last, if somebody watches.
     pub(in crate::sim) arrived: Option<VecDeque<PacketNote>>,

@@ -4,7 +4,7 @@
 //! In Redis: `aeProcessEvents`, `debugCommand` (SLEEP). What it does once it reads again is `round`.
 
 use super::World;
-use super::connection::{End, side};
+use super::connection::{Connection, End, side};
 use super::entry::{Log, PacketKind, Trace};
 use super::ids::{EntryId, Pid};
 use super::inbox::Pending;
@@ -132,11 +132,8 @@ impl World {
         because: Option<EntryId>,
         log: &mut dyn Log,
     ) {
-        let held =
-            self.connections.get(conn).filter(|own| own.ends[side(conn)] == End::Process(pid));
-        let Some(passage) = held.map(|connection| self.passage(connection, conn.other())) else {
-            return;
-        };
+        let Some(connection) = self.connection_of(pid, conn) else { return };
+        let passage = self.passage(connection, conn.other());
         if self.takes_packet(passage.to, &message) {
             self.transmit_packet(passage, message, because, log);
         }
@@ -177,7 +174,12 @@ impl World {
     }
 
     fn holds(&self, pid: Pid, conn: ConnId) -> bool {
-        let mine = End::Process(pid);
-        self.connections.get(conn).is_some_and(|c| c.ends[side(conn)] == mine)
+        self.connection_of(pid, conn).is_some()
+    }
+
+    /// The connection with this end, if the process still holds it.
+    #[inline(always)]
+    fn connection_of(&self, pid: Pid, conn: ConnId) -> Option<&Connection> {
+        self.connections.get(conn).filter(|own| own.ends[side(conn)] == End::Process(pid))
     }
 }

@@ -152,7 +152,7 @@ impl World {
         let because = self.note_facts(pid.ix, trace);
         let syncs = self.end_round();
         let mut effects = take(&mut self.outbox.effects);
-        self.warm_the_ways(&effects);
+        self.warm_for_packets(&effects);
         self.write(pid, effects.drain(..).map(|effect| (effect, because)), syncs, trace.log);
         self.outbox.effects = effects;
     }

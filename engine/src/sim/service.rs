@@ -243,6 +243,7 @@ impl World {
             process.face = face;
             self.stirs += 1;
         }
+        // The id that it started with is known, and is quicker to compare than to look up.
         if self.runtime(pid.ix).node_id != Some(id) && self.had_id(id).is_none() {
             // CLUSTER RESET HARD gave it another one.
             Arc::make_mut(&mut self.ids).insert(id, pid.ix);

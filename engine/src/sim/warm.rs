@@ -10,7 +10,7 @@ use crate::node::io::{ConnId, Effect};
 use std::hint::black_box;
 
 impl World {
-    pub(in crate::sim) fn warm_the_ways(&self, effects: &[Effect]) {
+    pub(in crate::sim) fn warm_for_packets(&self, effects: &[Effect]) {
         let packets = effects.iter().filter_map(|effect| match effect {
             Effect::SendBus { conn, message } => Some((conn.other(), message)),
             _ => None,

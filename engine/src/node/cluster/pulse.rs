@@ -15,7 +15,7 @@ pub(super) struct Pulse {
     pub(super) offset: u64,
     /// When the ping was sent that it has not yet answered.
     pub(super) ping_sent: Stamp,
-    /// The same as gossip tells it, in Unix seconds.
+    /// The same as gossip tells it, in Unix seconds: kept, so that no entry needs a branch or a division.
     pub(super) ping_sent_s: u32,
     /// When anything last came from it.
     pub(super) data_received: Stamp,
