@@ -194,24 +194,13 @@ pub enum Body {
     },
 }
 
-impl Body {
-    /// Its gossip section, which is empty afterwards.
-    #[inline]
-    pub fn take_gossip(&mut self) -> Vec<Gossip> {
-        match self {
-            Body::Ping(gossip) | Body::Pong(gossip) | Body::Meet(gossip) => std::mem::take(gossip),
-            _ => Vec::new(),
-        }
-    }
-}
-
 /// The cards of whom a header speaks. They say nothing that it does not, but are compared at a glance.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
 pub struct HeaderCards {
     /// The sender's own, if it has a number, and the address that the header announces, if any.
     pub sender: Option<CardNo>,
-    /// Its master's, if that has a number.
-    pub master: Option<CardNo>,
+    /// That of who owns the slots it presents, if that has a number: its master's, or else its own.
+    pub owner: Option<CardNo>,
 }
 
 /// One packet.

@@ -33,7 +33,12 @@ impl Rng {
     #[inline]
     pub fn below(&mut self, bound: u64) -> u64 {
         debug_assert!(bound > 0, "there is no number below 0");
-        ((u128::from(self.0.next_u64()) * u128::from(bound)) >> 64) as u64
+        let luck = self.0.next_u64();
+        if bound >> 32 == 0 {
+            // The same in two halves: wasm has no wider product but through a call.
+            return ((luck >> 32) * bound + (((luck & 0xFFFF_FFFF) * bound) >> 32)) >> 32;
+        }
+        ((u128::from(luck) * u128::from(bound)) >> 64) as u64
     }
     /// 20 random bytes, for ids.
     pub fn bytes20(&mut self) -> [u8; 20] {
@@ -43,5 +48,19 @@ impl Rng {
             chunk.copy_from_slice(&word[..chunk.len()]);
         }
         bytes
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_number_below_a_bound_is_the_top_of_the_wide_product() {
+        let mut rng = Rng::new(Seed(1), 0);
+        for bound in [1, 60, 2000, u64::from(u32::MAX), 1 << 32, u64::MAX].repeat(1000) {
+            let wide = u128::from(rng.clone().next_u64()) * u128::from(bound);
+            assert_eq!(u128::from(rng.below(bound)), wide >> 64);
+        }
     }
 }

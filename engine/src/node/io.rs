@@ -100,12 +100,24 @@ pub struct Outbox {
 
 impl Outbox {
     /// Whether a round has left nothing but one packet of the bus, or nothing at all: most have.
-    #[inline]
+    #[inline(always)]
     pub fn is_routine(&self) -> bool {
         let is_news = self.stirred | !self.facts.is_empty() | !self.log.lines.is_empty();
         !is_news
             && self.disk_syncs == 0
             && matches!(self.effects[..], [] | [Effect::SendBus { .. }])
+    }
+    /// Takes the packet that a round which [was routine](Outbox::is_routine) has left.
+    #[inline(always)]
+    pub(crate) fn take_packet(&mut self) -> Option<(ConnId, Arc<Message>)> {
+        match self.effects.pop()? {
+            Effect::SendBus { conn, message } => Some((conn, message)),
+            other => {
+                // Code that could drop it would have every packet copied to the stack first.
+                std::mem::forget(other);
+                unreachable!("a routine round leaves nothing else")
+            }
+        }
     }
     /// Opens a connection and returns this end of it.
     pub fn connect(&mut self, to: impl Into<HostPort>, port: Port) -> ConnId {

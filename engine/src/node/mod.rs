@@ -178,7 +178,7 @@ impl Node {
     /// its socket ready to be written.
     ///
     /// In Redis: `beforeSleep`.
-    #[inline]
+    #[inline(always)]
     pub fn before_sleep(&mut self, now: Time, out: &mut Outbox) -> bool {
         debug_assert!(!(self.at_rest && self.has_chores()), "who is at rest has nothing to do");
         if self.at_rest && self.cluster.sleeps_at_once() {

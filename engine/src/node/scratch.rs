@@ -4,7 +4,7 @@
 //! anything between two packets; a snapshot begins with none.
 
 use crate::shapes::Message;
-use crate::shapes::message::{Body, Header, HeaderCards};
+use crate::shapes::message::{Body, Header, HeaderCards, MessageKind};
 use std::fmt;
 use triomphe::{Arc, UniqueArc};
 
@@ -17,8 +17,8 @@ pub struct Scratch {
     /// The number of the packet that is built.
     packet: u32,
     named: Vec<u32>,
-    /// Packets that were read, and that nobody else has.
-    spare: Vec<UniqueArc<Message>>,
+    /// PINGs and PONGs that were read, and that nobody else has, by kind.
+    spare: [Vec<UniqueArc<Message>>; 2],
 }
 
 /// Whom one packet has named.
@@ -63,14 +63,15 @@ impl Scratch {
         }
         Sample { packet: self.packet, named: &mut self.named }
     }
-    /// A packet with this header, in the memory of one that was read: its body is still that one's.
+    /// A MEET, a PONG or else a PING with this header, in the memory of one that was read: its gossip is still that one's.
     #[inline(always)]
     pub(super) fn packet(
         &mut self,
+        kind: MessageKind,
         (header, cards): (std::sync::Arc<Header>, HeaderCards),
     ) -> UniqueArc<Message> {
-        let Some(mut packet) = self.spare.pop() else {
-            return UniqueArc::new(Message { header, body: Body::Ping(Vec::new()), cards });
+        let Some(mut packet) = self.spare.get_mut(kind as usize).and_then(Vec::pop) else {
+            return fresh(kind, header, cards);
         };
         (packet.header, packet.cards) = (header, cards);
         packet
@@ -79,10 +80,24 @@ impl Scratch {
     #[inline]
     pub(super) fn take_back(&mut self, packet: Arc<Message>) {
         if let Ok(packet) = Arc::try_unique(packet)
-            && matches!(packet.body, Body::Ping(_) | Body::Pong(_))
-            && self.spare.len() < MOST_SPARE
+            && let Some(spare) = self.spare.get_mut(packet.kind() as usize)
+            && spare.len() < MOST_SPARE
         {
-            self.spare.push(packet);
+            spare.push(packet);
         }
     }
+}
+
+#[cold]
+fn fresh(
+    kind: MessageKind,
+    header: std::sync::Arc<Header>,
+    cards: HeaderCards,
+) -> UniqueArc<Message> {
+    let body = match kind {
+        MessageKind::Meet => Body::Meet(Vec::new()),
+        MessageKind::Pong => Body::Pong(Vec::new()),
+        _ => Body::Ping(Vec::new()),
+    };
+    UniqueArc::new(Message { header, body, cards })
 }

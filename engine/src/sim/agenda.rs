@@ -3,10 +3,11 @@
 //! Invariants: the agenda never runs backwards; equal times come in the order they were scheduled.
 
 use super::ids::{ClientId, Pid};
+use super::wheel::Wheel;
 use crate::node::io::ConnId;
 use crate::shapes::spec::ContainerIx;
 use crate::words::Time;
-use std::cmp::{Ordering, Reverse};
+use std::cmp::Ordering;
 use std::collections::BinaryHeap;
 
 /// Something that will happen.
@@ -47,51 +48,32 @@ pub(in crate::sim) enum Event {
 }
 
 /// What comes next.
+#[derive(Clone, Copy, Debug)]
 pub(in crate::sim) enum Upcoming {
-    /// The packet at this place among those in flight arrives, unless it came there after this turn.
-    Arrival {
-        slot: u32,
-        turn: u64,
-    },
+    /// The packet at this place among those in flight arrives, unless it came there in a later turn.
+    Arrival(u32),
     Event(Event),
 }
 
-/// A time, a turn and a packet's place as one number, which is compared without a branch.
+/// A time, and a turn among all that has that time.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-struct When(u128);
-
-/// Bits of a place. So many packets would not fit into memory, and the 40 bits that are left for turns last for days
-/// of computing.
-const SLOT_BITS: u32 = 24;
-
-impl When {
-    const NEVER: When = When(u128::MAX);
-
-    #[inline]
-    fn new(at: Time, turn: u64, slot: u32) -> When {
-        When(u128::from(at.0) << 64 | u128::from(turn << SLOT_BITS | u64::from(slot)))
-    }
-    #[inline]
-    fn at(self) -> Time {
-        Time((self.0 >> 64) as u64)
-    }
-    #[inline]
-    fn arrival(self) -> Upcoming {
-        let low = self.0 as u64;
-        Upcoming::Arrival { slot: (low % (1 << SLOT_BITS)) as u32, turn: low >> SLOT_BITS }
-    }
+pub(in crate::sim) struct Appointment {
+    pub(in crate::sim) at: Time,
+    pub(in crate::sim) turn: u64,
 }
 
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+/// An event, or an arrival that the wheel does not take.
+#[derive(Clone, Copy, Debug)]
 struct Due {
-    when: When,
-    event: Event,
+    when: Appointment,
+    what: Upcoming,
 }
 
 impl Ord for Due {
-    /// The earliest is the greatest: a heap gives the greatest first.
+    /// The earliest is the greatest: a heap gives the greatest first. As one number, so without a branch.
     fn cmp(&self, other: &Due) -> Ordering {
-        other.when.cmp(&self.when)
+        let number = |Appointment { at, turn }| u128::from(at.0) << 64 | u128::from(turn);
+        number(other.when).cmp(&number(self.when))
     }
 }
 
@@ -101,12 +83,20 @@ impl PartialOrd for Due {
     }
 }
 
+impl PartialEq for Due {
+    fn eq(&self, other: &Due) -> bool {
+        self.when == other.when
+    }
+}
+
+impl Eq for Due {}
+
 /// All that is scheduled.
 #[derive(Clone, Debug, Default)]
 pub(in crate::sim) struct Agenda {
-    /// Packets are most of what happens, and few are in the air at a time; each process has a timer that is far away.
-    arrivals: BinaryHeap<Reverse<When>>,
-    events: BinaryHeap<Due>,
+    /// Packets are most of what happens, and arrive soon; each process has a timer that is far away.
+    wheel: Wheel,
+    others: BinaryHeap<Due>,
     /// How many were scheduled: each has its turn among those of the same time.
     turns: u64,
 }
@@ -115,14 +105,19 @@ impl Agenda {
     /// Adds `event` at `at`.
     pub(in crate::sim) fn add(&mut self, at: Time, event: Event) {
         self.turns += 1;
-        self.events.push(Due { when: When::new(at, self.turns, 0), event });
+        self.add_other(at, Upcoming::Event(event));
     }
     /// The packet at this place among those in flight arrives at `at`.
     #[inline]
     pub(in crate::sim) fn add_arrival(&mut self, at: Time, slot: u32) {
-        assert!(slot >> SLOT_BITS == 0, "fewer than 16 million packets are in flight");
         self.turns += 1;
-        self.arrivals.push(Reverse(When::new(at, self.turns, slot)));
+        if !self.wheel.add(at, self.turns, slot) {
+            self.add_other(at, Upcoming::Arrival(slot));
+        }
+    }
+    #[inline(never)]
+    fn add_other(&mut self, at: Time, what: Upcoming) {
+        self.others.push(Due { when: Appointment { at, turn: self.turns }, what });
     }
     /// The turn of what is added next.
     #[inline]
@@ -131,26 +126,25 @@ impl Agenda {
     }
     /// When the next is due.
     pub(in crate::sim) fn next_time(&self) -> Option<Time> {
-        let (arrival, event) = self.firsts();
-        Some(arrival.min(event)).filter(|first| *first != When::NEVER).map(When::at)
+        let near = self.wheel.first().map(|(at, _)| at);
+        near.into_iter().chain(self.others.peek().map(|due| due.when.at)).min()
     }
     /// Takes the next, unless it is due later than `until`.
     #[inline]
-    pub(in crate::sim) fn take(&mut self, until: Time) -> Option<(Time, Upcoming)> {
-        let (arrival, event) = self.firsts();
-        if until < arrival.min(event).at() {
-            None
-        } else if arrival < event {
-            self.arrivals.pop();
-            Some((arrival.at(), arrival.arrival()))
-        } else {
-            self.events.pop().map(|due| (event.at(), Upcoming::Event(due.event)))
+    pub(in crate::sim) fn take(&mut self, until: Time) -> Option<(Appointment, Upcoming)> {
+        if let Some((at, arrival)) = self.wheel.first()
+            && let when = (Appointment { at, turn: arrival.turn })
+            && self.others.peek().is_none_or(|due| when < due.when)
+        {
+            return (at <= until).then(|| {
+                self.wheel.remove(at, arrival);
+                (when, Upcoming::Arrival(arrival.slot))
+            });
         }
-    }
-    #[inline]
-    fn firsts(&self) -> (When, When) {
-        let arrival = self.arrivals.peek().map_or(When::NEVER, |first| first.0);
-        (arrival, self.events.peek().map_or(When::NEVER, |due| due.when))
+        let Due { when, what } = *self.others.peek().filter(|due| due.when.at <= until)?;
+        self.others.pop();
+        self.wheel.turn_to(when.at);
+        Some((when, what))
     }
 }
 
@@ -164,16 +158,18 @@ mod tests {
         let (mut rng, mut agenda, mut now) = (Rng::new(Seed(3), 0), Agenda::default(), Time(0));
         let mut expected = std::collections::BTreeSet::new();
         for turn in 1..20_000_u32 {
-            let at = now.plus_micros(rng.below(50));
+            let longest_us = if turn / 3000 % 2 == 0 { 50 } else { 300 };
+            let at = now.plus_micros(rng.below(longest_us));
             expected.insert((at, turn));
             match rng.below(5) {
                 0 => agenda.add(at, Event::Room { to: ConnId(turn) }),
                 _ => agenda.add_arrival(at, turn),
             }
-            while (turn as usize / 500 % 4) * 32 < expected.len() {
-                let (at, next) = agenda.take(Time(u64::MAX)).expect("there are some");
+            while (turn as usize / 500 % 4).pow(2) * 8 < expected.len() {
+                let (Appointment { at, .. }, next) =
+                    agenda.take(Time(u64::MAX)).expect("there are some");
                 let which = match next {
-                    Upcoming::Arrival { slot, .. } => slot,
+                    Upcoming::Arrival(slot) => slot,
                     Upcoming::Event(Event::Room { to }) => to.0,
                     Upcoming::Event(other) => panic!("nobody planned {other:?}"),
                 };

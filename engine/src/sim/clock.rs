@@ -27,11 +27,12 @@ impl Clock {
     /// What it shows at a moment.
     #[inline]
     pub(super) fn at(self, now: Time) -> Time {
-        if self == Clock::default() {
+        if self.ahead_us == 0 && self.drift == 0 {
             return now;
         }
         Time(now.0.saturating_add_signed(self.error(now)))
     }
+    #[cold]
     fn error(self, now: Time) -> i64 {
         let run = i128::from(now.micros_since(self.since)) * i128::from(self.drift) / 1_000_000;
         self.ahead_us.saturating_add(i64::try_from(run).unwrap_or(i64::MAX))

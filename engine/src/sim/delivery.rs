@@ -24,31 +24,32 @@ impl World {
         if self.now < packet.arrives_at {
             return self.agenda.add_arrival(packet.arrives_at, slot);
         }
+        let is_of_the_bus = matches!(packet.payload, Payload::Bus(_));
         if log.wants_packets() || self.network.arrived.is_some() {
             self.tell_of_arrival(slot, log);
         }
-        match self.network.packets.take(slot) {
-            Some(Packet { id, to, sent_at, payload: Payload::Bus(message), because, .. }) => {
-                let kind = PacketKind::Bus(message.kind());
-                let Some((holder, cause)) = self.reach_end(to, (id, kind, sent_at, because), log)
-                else {
-                    return;
-                };
-                let mut trace = Trace::of(Some(cause), log);
-                match self.reader(holder) {
-                    Some(pid) => self.step_packet(pid, to, message, &mut trace),
-                    None => self.hear(to, Payload::Bus(message), &mut trace),
-                }
-                self.may_have_room(to);
-            }
-            Some(packet) => self.deliver_other(packet, log),
-            None => {}
+        if !is_of_the_bus {
+            return self.deliver_other(slot, log);
         }
+        let Some(packet) = self.network.packets.take(slot) else { return };
+        let Packet { id, to, sent_at, payload, because, .. } = packet;
+        let Payload::Bus(message) = payload else { unreachable!("it is of the bus") };
+        let kind = PacketKind::Bus(message.kind());
+        let Some((holder, cause)) = self.reach_end(to, (id, kind, sent_at, because), log) else {
+            return;
+        };
+        let mut trace = Trace::of(Some(cause), log);
+        match self.reader(holder) {
+            Some(pid) => self.step_packet(pid, to, message, &mut trace),
+            None => self.hear(to, Payload::Bus(message), &mut trace),
+        }
+        self.may_have_room(to);
     }
 
     /// What is no packet of the bus.
     #[inline(never)]
-    fn deliver_other(&mut self, packet: Packet, log: &mut dyn Log) {
+    fn deliver_other(&mut self, slot: u32, log: &mut dyn Log) {
+        let Some(packet) = self.network.packets.take(slot) else { return };
         let Packet { id, to, sent_at, payload, because, .. } = packet;
         if let Some((_, cause)) = self.reach_end(to, (id, payload.kind(), sent_at, because), log) {
             self.arrive(to, payload, because, &mut Trace::of(Some(cause), log));

@@ -81,7 +81,7 @@ impl World {
         let travels = if passage.takes_time { draw_latency(*latency, rng) } else { 0 };
         let arrives_at = lately.in_order(passage.to, self.now.plus_micros(travels + after_us));
         if passage.is_nagled {
-            (lately.unanswered, lately.round) = (Some(arrives_at), self.rounds);
+            (lately.written, lately.is_unanswered, lately.round) = (arrives_at, true, self.rounds);
         }
         Some(arrives_at)
     }

@@ -44,6 +44,7 @@ pub mod service;
 mod transport;
 mod up;
 mod warm;
+mod wheel;
 mod why;
 pub mod workload;
 
@@ -65,7 +66,7 @@ use crate::node::persistence::Disk;
 use crate::shapes::spec::ContainerIx;
 use crate::shapes::{Fact, Spec};
 use crate::words::{NodeId, Rng, Seed, Time};
-use agenda::{Agenda, Event, Upcoming};
+use agenda::{Agenda, Appointment, Event, Upcoming};
 use client::PlacedClients;
 use connection::Connections;
 use entry::Trace;
@@ -190,12 +191,12 @@ impl World {
     }
     /// Runs the next event if it is due by `until`; false if there is none.
     pub fn step_event(&mut self, until: Time, log: &mut dyn Log) -> bool {
-        let Some((at, next)) = self.agenda.take(until) else { return false };
+        let Some((Appointment { at, turn }, next)) = self.agenda.take(until) else { return false };
         assert!(self.now <= at, "the agenda never runs backwards");
         self.now = at;
         self.handled += 1;
         match next {
-            Upcoming::Arrival { slot, turn } => self.deliver(slot, turn, log),
+            Upcoming::Arrival(slot) => self.deliver(slot, turn, log),
             Upcoming::Event(event) => self.handle(event, log),
         }
         true

@@ -39,9 +39,8 @@ impl World {
             return false;
         }
         let lately = self.network.recent.of(to, now);
-        let Lately { unanswered: Some(arrives_at), round, corked, .. } = *lately else {
-            return false;
-        };
+        let Some(arrives_at) = lately.unanswered() else { return false };
+        let Lately { round, corked, .. } = *lately;
         if !corked && (round == self.rounds || arrives_at + DELAYED_ACK <= now) {
             return false;
         }
@@ -69,7 +68,8 @@ impl World {
         }
         let mut uncorks = false;
         self.network.recent.change(at, self.now, |lately| {
-            let is_acknowledged = lately.unanswered.take_if(|last| *last <= sent_at).is_some();
+            let is_acknowledged = lately.unanswered().is_some_and(|last| last <= sent_at);
+            lately.is_unanswered &= !is_acknowledged;
             uncorks = is_acknowledged && lately.corked;
         });
         if uncorks {
@@ -81,7 +81,7 @@ impl World {
     pub(in crate::sim) fn uncork(&mut self, to: ConnId, log: &mut dyn Log) {
         let Some(waiting) = self.network.corked.remove(&to) else { return };
         let lately = self.network.recent.of(to, self.now);
-        (lately.corked, lately.unanswered) = (false, None);
+        (lately.corked, lately.is_unanswered) = (false, false);
         for (id, payload, because) in waiting {
             self.route_packet(to, id, payload, because, log);
         }
@@ -100,6 +100,6 @@ impl Lately {
     /// Whether anything that the opener sent waits, or could make its next packet wait.
     #[inline]
     pub(in crate::sim) fn may_cork(&self) -> bool {
-        self.corked || self.unanswered.is_some()
+        self.corked || self.is_unanswered
     }
 }

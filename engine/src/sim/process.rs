@@ -27,7 +27,7 @@ impl World {
         self.with_outbox(pid).map(|(process, _)| process)
     }
     /// The same, and where it leaves what it wants.
-    #[inline]
+    #[inline(always)]
     pub(in crate::sim) fn with_outbox(
         &mut self,
         pid: Pid,

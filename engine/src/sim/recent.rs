@@ -17,14 +17,17 @@ const FEWEST: usize = 32;
 /// Room that was needed for more is given back after this.
 const SHRINKS_AFTER: Millis = Millis(1000);
 
-/// The last packets of one connection.
+/// The last packets of one connection. Packed, since a burst of pings has a hundred of them.
 #[derive(Clone, Copy, Debug, Default)]
+#[repr(Rust, packed(4))]
 pub(in crate::sim) struct Lately {
     /// When the latest packet to each end arrives.
     last: [Time; 2],
-    /// When the last thing that the opener of a bus connection sent arrives, if nothing came back for it.
-    pub(in crate::sim) unanswered: Option<Time>,
-    /// At the end of which round of a process it was sent.
+    /// When the last thing that the opener of a bus connection sent was to arrive.
+    pub(in crate::sim) written: Time,
+    /// Whether nothing came back for that.
+    pub(in crate::sim) is_unanswered: bool,
+    /// At the end of which round of a process that was sent.
     pub(in crate::sim) round: u64,
     /// Whether something waits behind it.
     pub(in crate::sim) corked: bool,
@@ -34,14 +37,18 @@ impl Lately {
     /// When a packet to an end arrives that could do so then: never before an earlier one.
     #[inline]
     pub(in crate::sim) fn in_order(&mut self, to: ConnId, soonest: Time) -> Time {
-        let last = &mut self.last[side(to)];
-        *last = soonest.max(*last);
-        *last
+        self.last[side(to)] = soonest.max(self.last[side(to)]);
+        self.last[side(to)]
+    }
+    /// When what nothing came back for was to arrive.
+    #[inline]
+    pub(in crate::sim) fn unanswered(&self) -> Option<Time> {
+        self.is_unanswered.then_some(self.written)
     }
     #[inline]
     fn matters(&self, now: Time) -> bool {
-        let is_unacknowledged = self.unanswered.is_some_and(|at| now < at + DELAYED_ACK);
-        now < self.last[0].max(self.last[1]) || is_unacknowledged || self.corked
+        let is_unacknowledged = self.unanswered().is_some_and(|at| now < at + DELAYED_ACK);
+        now < { self.last[0] }.max(self.last[1]) || is_unacknowledged || self.corked
     }
 }
 
@@ -108,7 +115,8 @@ mod tests {
         let (mut recent, now) = (Recent::default(), Time::from_unix_s(1000));
         let (slow, unanswered, far) = (ConnId(1), ConnId(3), now + Millis(500));
         recent.of(slow, now).in_order(slow, far);
-        recent.of(unanswered, now).unanswered = Some(now);
+        recent.of(unanswered, now).written = now;
+        recent.of(unanswered, now).is_unanswered = true;
         let later = now + Millis(39);
         for other in (2..1000).map(|number| ConnId(number << 1)) {
             recent.of(other, later).in_order(other, later);
@@ -116,6 +124,6 @@ mod tests {
         assert!(recent.by_opener.len() <= FEWEST, "what has arrived is forgotten");
         assert_eq!(recent.of(slow, later).in_order(slow, later), far);
         assert_eq!(recent.of(slow, later).in_order(slow.other(), later), later);
-        assert_eq!(recent.of(unanswered, later).unanswered, Some(now));
+        assert_eq!(recent.of(unanswered, later).unanswered(), Some(now));
     }
 }

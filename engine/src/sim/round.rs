@@ -83,7 +83,7 @@ impl World {
             return self.carry_out(pid, trace);
         }
         self.rounds += 1;
-        if let Some(Effect::SendBus { conn, message }) = self.outbox.effects.pop() {
+        if let Some((conn, message)) = self.outbox.take_packet() {
             self.send_bus(pid, conn, message, trace.because(), trace.log);
         }
         self.tell_of_refusals(pid, trace.log);
@@ -111,7 +111,7 @@ impl World {
     }
 
     /// The process may name connections from now on; gives what its clock shows.
-    #[inline]
+    #[inline(always)]
     fn begin_round(&mut self, pid: Pid) -> Time {
         self.outbox.next_connection = self.connections.next;
         self.clock(pid.ix)

@@ -199,9 +199,12 @@ impl World {
     }
 
     /// What the clock of a container's machine shows.
-    #[inline]
+    #[inline(always)]
     pub(in crate::sim) fn clock(&self, ix: ContainerIx) -> Time {
-        self.containers.get(usize::from(ix.0)).map_or(self.now, |own| own.clock.at(self.now))
+        match self.containers.get(usize::from(ix.0)) {
+            Some(own) => own.clock.at(self.now),
+            None => self.now,
+        }
     }
 
     pub(in crate::sim) fn change_clock(&mut self, ix: ContainerIx, change: ClockChange) {

@@ -6,29 +6,42 @@
 use super::World;
 use super::connection::{End, side};
 use super::runtime::RuntimeState;
-use crate::node::io::{ConnId, Effect};
+use crate::node::io::Effect;
 use std::hint::black_box;
 
+/// So many packets are read ahead for at once.
+const AT_ONCE: usize = 16;
+
 impl World {
+    #[inline]
     pub(in crate::sim) fn warm_for_packets(&self, effects: &[Effect]) {
-        let packets = effects.iter().filter_map(|effect| match effect {
-            Effect::SendBus { conn, message } => Some((conn.other(), message)),
-            _ => None,
-        });
-        let receiver = |to: ConnId| match self.connections.get(to).map(|own| own.ends[side(to)]) {
-            Some(End::Process(pid)) => Some(pid.ix),
-            _ => None,
-        };
-        for (to, _) in packets.clone() {
-            black_box(self.connections.get(to).map(|own| (own.ends, own.wired)));
+        if 1 < effects.len() {
+            effects.chunks(AT_ONCE).for_each(|effects| self.warm_for_some(effects));
         }
-        for (to, message) in packets {
-            if let Some(RuntimeState::Serving(process)) =
-                receiver(to).map(|ix| &self.runtime(ix).state)
-            {
-                black_box((process.mode, process.node.is_unique()));
-                process.node.cluster().warm_for(message);
+    }
+
+    /// First it is found out where a kind of row is for each packet, then all those are read.
+    #[inline(never)]
+    fn warm_for_some(&self, effects: &[Effect]) {
+        let (mut ends, mut rows) = ([None; AT_ONCE], [None; AT_ONCE]);
+        for (effect, end) in effects.iter().zip(&mut ends) {
+            if let Effect::SendBus { conn, .. } = effect {
+                *end = self.connections.get(*conn).map(|own| &own.ends[side(conn.other())]);
             }
+        }
+        for end in ends[..effects.len()].iter().flatten() {
+            black_box(matches!(end, End::Nobody));
+        }
+        for ((effect, end), rows) in effects.iter().zip(ends).zip(&mut rows) {
+            if let (Effect::SendBus { message, .. }, Some(End::Process(pid))) = (effect, end)
+                && let RuntimeState::Serving(process) = &self.runtime(pid.ix).state
+            {
+                black_box(process.node.is_unique());
+                *rows = process.node.cluster().rows_for(message);
+            }
+        }
+        for rows in rows[..effects.len()].iter().flatten() {
+            rows.warm();
         }
     }
 }

@@ -2,9 +2,9 @@
 //!
 //! A packet names a tenth of the cluster, and with a thousand nodes there are a million of these. They lie
 //! side by side, eight in a line of the cache, so that what a node knows of a thousand others fits into
-//! the fastest one; all else that it knows of them is elsewhere (`pulse`, `record`).
+//! the fastest one; all else that it knows of them is elsewhere (`pulse`, `tie`, `record`).
 //!
-//! Invariant: each mark repeats what the record or the pulse says.
+//! Invariant: each mark repeats what the tie or the pulse says.
 
 use super::stamp::Stamp;
 use crate::shapes::message::Flags;
@@ -21,9 +21,9 @@ const _: () = assert!(size_of::<PeerBits>() == 8);
 
 /// How many bits the flags have.
 const FLAGS: u64 = (1 << 10) - 1;
-/// The record has slots.
+/// The tie has slots.
 const OWNS_SLOTS: u64 = 1 << 10;
-/// The record has a link.
+/// The tie has a link.
 const LINKED: u64 = 1 << 11;
 /// Where the millisecond begins.
 const MILLISECOND: u32 = 12;

@@ -71,9 +71,9 @@ impl Cluster {
     fn alone(now: Time, id: NodeId, key: u64) -> Cluster {
         let nothing = Arc::new(SlotSet::EMPTY);
         let flags = Flags::MYSELF.with(Flags::MASTER);
-        let me = PeerRecord::new(Arc::new(Card::named(id)), Stamp::from(now), nothing.clone());
+        let me = PeerRecord::new(Arc::new(Card::named(id)), Stamp::from(now));
         Cluster {
-            roster: Roster::new(flags, me, key),
+            roster: Roster::new(flags, me, nothing.clone(), key),
             slots: SlotTable::new(nothing),
             wires: Wires::default(),
             rounds: Rounds::default(),
@@ -121,10 +121,8 @@ impl Cluster {
         let FoundConf { conf, me } = found;
         let lines = &conf.topology.nodes;
         let mut cluster = Cluster::alone(now, *me, key);
-        let (others, nothing) =
-            (conf.each_once().filter(|card| card.node != *me), &cluster.slots.nothing);
-        let record =
-            |card: &Arc<Card>| PeerRecord::new(card.clone(), Stamp::from(now), nothing.clone());
+        let others = conf.each_once().filter(|card| card.node != *me);
+        let record = |card: &Arc<Card>| PeerRecord::new(card.clone(), Stamp::from(now));
         cluster.roster.add_all(others.map(record));
         for (line, card) in lines.iter().zip(&conf.cards) {
             cluster.restore_peer(now, line, card, line.id == *me);
@@ -185,9 +183,8 @@ impl Cluster {
     /// The place of a node that a file names, known or not.
     fn place_of(&mut self, now: Time, id: NodeId) -> PeerIx {
         self.find(&id).unwrap_or_else(|| {
-            let nothing = self.slots.nothing.clone();
             let card = Arc::new(Card::named(id));
-            self.add_peer(Flags::default(), PeerRecord::new(card, Stamp::from(now), nothing))
+            self.add_peer(Flags::default(), PeerRecord::new(card, Stamp::from(now)))
         })
     }
 

@@ -4,15 +4,15 @@
 //! In Redis: `clusterCron`. Spec: bus 5. The numbers in comments are the steps there.
 
 use super::peer_ix::PeerIx;
+use super::picks::Picks;
 use super::record::BusLink;
-use super::rounds::Watch;
+use super::rounds::{PASSIVE, Watch};
 use super::stamp::Stamp;
 use super::{BusTurn, Cluster, Consequence, Peer};
 use crate::node::io::Outbox;
 use crate::shapes::Fact;
 use crate::shapes::message::Flags;
 use crate::words::Millis;
-use std::hint::black_box;
 
 /// How many nodes are drawn for the random ping.
 const SAMPLE: usize = 5;
@@ -32,6 +32,7 @@ enum Need {
 impl Cluster {
     pub(in crate::node) fn cron(&mut self, turn: &mut BusTurn<'_>) {
         self.ticks += 1;
+        self.roster.complete_directory();
         self.tend_buffers(Stamp::from(turn.now), turn.config.link_sendbuf_limit, turn.out);
         self.reconnect(turn);
         if self.ticks.is_multiple_of(RANDOM_PING_TICKS) {
@@ -93,7 +94,7 @@ impl Cluster {
     fn ping_at_random(&mut self, turn: &mut BusTurn<'_>) {
         let mut chosen: Option<PeerIx> = None;
         for _ in 0..SAMPLE {
-            let ix = self.roster.urn().draw(turn.rng);
+            let ix = self.roster.directory().urn().draw(turn.rng).ix();
             let peer = self.peer(ix);
             if !peer.is_linked()
                 || peer.is_awaited()
@@ -118,23 +119,32 @@ impl Cluster {
         let timeout = turn.config.cluster_node_timeout.0;
         let waiting = self.manual.waiting_replica().filter(|_| self.me().is_master());
         let mut suspected = false;
-        let mut soon = self.rounds.begin(stamp, Millis(timeout), &self.roster, waiting);
-        debug_assert!(self.misses_nobody(&soon, stamp, timeout), "whoever is due is listed");
-        self.warm_the_due(&soon, stamp);
-        for watch in soon.iter_mut().filter(|watch| watch.is_due(stamp)) {
-            let ix = watch.ix;
-            if self.peer(ix).link_stalls(stamp, timeout) {
-                self.free_link(ix, turn.out);
+        let soon = self.rounds.begin(stamp, Millis(timeout), &self.roster, waiting);
+        debug_assert!(
+            self.misses_nobody(soon.as_deref().unwrap_or_default(), stamp, timeout),
+            "whoever is due is listed"
+        );
+        let Some(mut soon) = soon else { return false };
+        for watches in soon.chunks_mut(Picks::MOST) {
+            let due = Picks::of(watches, |watch| watch.is_due(stamp));
+            for at in due.clone() {
+                self.warm_rows_of(watches[at].ix);
             }
-            match self.peer(ix).need(stamp, timeout, waiting == Some(ix)) {
-                Need::Nothing => {}
-                Need::Ping => self.send_ping(ix, turn),
-                Need::Suspect => {
-                    suspected = true;
-                    self.suspect(ix, turn.out);
+            for at in due {
+                let ix = watches[at].ix;
+                if self.peer(ix).link_stalls(stamp, timeout) {
+                    self.free_link(ix, turn.out);
                 }
+                match self.peer(ix).need(stamp, timeout, waiting == Some(ix)) {
+                    Need::Nothing => {}
+                    Need::Ping => self.send_ping(ix, turn),
+                    Need::Suspect => {
+                        suspected = true;
+                        self.suspect(ix, turn.out);
+                    }
+                }
+                watches[at] = Watch::at(ix, self.peer(ix), Millis(timeout));
             }
-            *watch = Watch::at(ix, self.peer(ix), Millis(timeout));
         }
         self.rounds.end(soon);
         suspected
@@ -147,14 +157,6 @@ impl Cluster {
             !peer.link_stalls(now, timeout) && peer.need(now, timeout, false) == Need::Nothing
         };
         64 < self.roster.len() || self.roster.iter().all(|(ix, peer)| is_fine(peer) || is_due(ix))
-    }
-
-    /// Asks memory for the rows of all who may be pinged at once, and not for each when it is its turn.
-    #[inline]
-    fn warm_the_due(&self, soon: &[Watch], now: Stamp) {
-        for watch in soon.iter().filter(|watch| watch.is_due(now)) {
-            black_box((self.roster.record(watch.ix).added, self.roster.pulse(watch.ix).offset));
-        }
     }
 
     /// 5: a replica whose replication is off turns it on as soon as its master's address is known.
@@ -204,7 +206,7 @@ impl Peer<'_> {
     /// What has to be done about it now. `paused_for` it: this master waits for it to catch up.
     #[inline]
     fn need(self, now: Stamp, timeout: u64, paused_for: bool) -> Need {
-        if self.flags().has(Flags::MYSELF.with(Flags::NOADDR).with(Flags::HANDSHAKE)) {
+        if self.flags().has(PASSIVE) {
             return Need::Nothing;
         }
         let silent = !self.is_awaited() && now.since(self.pong_received()) > timeout / 2;

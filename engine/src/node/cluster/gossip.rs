@@ -8,7 +8,6 @@
 use super::peer_ix::PeerIx;
 use super::record::PeerRecord;
 use super::stamp::Stamp;
-use super::warm::warm;
 use super::{BusTurn, Cluster};
 use crate::node::io::Outbox;
 use crate::shapes::message::{Flags, Gossip};
@@ -30,9 +29,8 @@ impl Cluster {
         section: &[Gossip],
         turn: &mut BusTurn<'_>,
     ) {
-        let (places, all_bits) = self.roster.bits_by_card();
-        warm(places);
-        warm(all_bits);
+        // The bits were read for the packet that this one answers, or for the answer to it.
+        self.roster.directory().by_card().warm();
         let rest = self.hear_of_the_well(section, turn.now);
         if !rest.is_empty() {
             self.hear_of_each(sender, rest, turn);
@@ -69,16 +67,17 @@ impl Cluster {
         }
         let latest_s = latest_believed_s(now);
         let (places, all_bits) = self.roster.bits_by_card();
-        let other = section.iter().position(|said| {
-            let place = places.get(said.card.index()).copied().flatten();
-            let Some(bits) = all_bits.get_mut(PeerIx::index_or_none(place)) else { return true };
+        let mut rest = section;
+        while let [said, behind @ ..] = rest {
+            let place = places.place(said.card);
+            let Some(bits) = all_bits.get_mut(PeerIx::index_or_none(place)) else { break };
             if bits.flags().with(said.flags).has(FAILING) || latest_s < said.pong_received_s {
-                return true;
+                break;
             }
             bits.hear_pong(said.pong_received_s);
-            false
-        });
-        other.map_or(&[], |at| &section[at..])
+            rest = behind;
+        }
+        rest
     }
 
     fn hear_of(
@@ -130,10 +129,9 @@ impl Cluster {
         if self.roster.is_full() {
             return;
         }
-        let nothing = self.slots.nothing.clone();
         let card = out.cards.get(said.card).clone();
         let peer = card.node;
-        self.add_peer(said.flags, PeerRecord::new(card, Stamp::from(now), nothing));
+        self.add_peer(said.flags, PeerRecord::new(card, Stamp::from(now)));
         out.note(Fact::NodeJoined { peer });
     }
 }

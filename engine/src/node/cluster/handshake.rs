@@ -48,9 +48,8 @@ impl Cluster {
             return;
         }
         let id = NodeId::random(turn.rng);
-        let nothing = self.slots.nothing.clone();
         let card = Card { node: id, ip: Some(ip), port, bus_port };
-        let record = PeerRecord::new(Arc::new(card), Stamp::from(turn.now), nothing);
+        let record = PeerRecord::new(Arc::new(card), Stamp::from(turn.now));
         self.add_peer(flags, record);
         turn.out.note(Fact::HandshakeStarted { ip, port });
     }
@@ -139,10 +138,10 @@ impl Cluster {
         if !self.is_at(node, ip, header) {
             return self.move_to(node, ip, header, turn);
         }
-        let record = self.roster.record(node);
-        let is_its_own = record.inbound.is_some_and(|link| link.conn == conn);
-        if is_its_own && header.announced_ip.is_none() && !record.comes_from_its_ip {
-            self.roster.record_mut(node).comes_from_its_ip = true;
+        let inbound = self.roster.tie(node).inbound;
+        let is_news = inbound.is_some_and(|own| { own.conn } == conn && !own.comes_from_its_ip);
+        if is_news && header.announced_ip.is_none() {
+            self.roster.set_comes_from_its_ip(node, true);
         }
     }
 

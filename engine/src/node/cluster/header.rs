@@ -5,7 +5,7 @@
 
 use super::peer_ix::PeerIx;
 use super::{BusTurn, Cluster};
-use crate::shapes::message::{Flags, Header, HeaderCards};
+use crate::shapes::message::{Header, HeaderCards};
 use crate::words::Host;
 use std::sync::Arc;
 
@@ -29,7 +29,7 @@ impl Cluster {
                 & (header.current_epoch == self.current_epoch)
                 & (header.offset == turn.beside.offset())
                 & (header.state_ok == self.state.ok)
-                & (header.paused == (me.is_master() && self.manual.is_pending()))
+                & (header.paused == (self.manual.is_pending() && me.is_master()))
         };
         match self.shared().filter(is_true) {
             Some(SharedHeader { header, cards, .. }) => {
@@ -40,10 +40,10 @@ impl Cluster {
         }
     }
 
-    /// The flags in the header of its last packet.
+    /// The port in the header of its last packet, if that is still its own.
     #[inline]
-    pub(super) fn last_header_flags(&self) -> Option<Flags> {
-        self.shared_header.as_ref().map(|shared| shared.header.flags)
+    pub(super) fn last_port(&self) -> Option<u16> {
+        self.shared().map(|shared| shared.header.port)
     }
 
     /// Whether it is certain, without a look at its card, that this node has nothing to learn about its address.
@@ -64,7 +64,7 @@ impl Cluster {
         let is_as_announced = header.announced_ip.is_none_or(|ip| me.ip() == Some(ip));
         let cards = HeaderCards {
             sender: roster.known_number(PeerIx::MYSELF).filter(|_| is_as_announced),
-            master: me.master().and_then(|master| roster.known_number(master)),
+            owner: roster.known_number(self.spoken_for().unwrap_or(PeerIx::MYSELF)),
         };
         let (edition, knows_own_ip) = (roster.edition(), me.ip().is_some());
         self.shared_header =
@@ -72,9 +72,14 @@ impl Cluster {
         (header, cards)
     }
 
+    /// The master whose claim this node presents in place of its own.
+    fn spoken_for(&self) -> Option<PeerIx> {
+        self.me().master().filter(|_| self.me().is_replica())
+    }
+
     pub(super) fn header(&self, turn: &BusTurn<'_>) -> Header {
         let me = self.me();
-        let master = me.master().filter(|_| me.is_replica()).map(|ix| self.peer(ix));
+        let master = self.spoken_for().map(|ix| self.peer(ix));
         let claim = master.unwrap_or(me);
         Header {
             sender: me.id(),

@@ -18,6 +18,7 @@ mod buffer;
 mod conf;
 mod counters;
 mod cron;
+mod directory;
 mod election;
 mod epoch;
 mod failure;
@@ -34,6 +35,7 @@ mod owners;
 mod ownership;
 mod pages;
 mod peer_ix;
+mod picks;
 mod promotion;
 mod pulse;
 mod recall;
@@ -51,6 +53,7 @@ mod stamp;
 mod state;
 #[cfg(test)]
 mod tests;
+mod tie;
 mod vote;
 mod warm;
 mod wires;
@@ -170,7 +173,7 @@ impl Cluster {
     }
 
     /// Does what [`Cluster::before_sleep`] does if that concerns nobody else, and says whether it was so.
-    #[inline]
+    #[inline(always)]
     pub(in crate::node) fn sleeps_at_once(&mut self) -> bool {
         let is_idle = self.todo.is_nothing() && self.slots.lost.is_empty();
         if is_idle {

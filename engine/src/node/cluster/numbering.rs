@@ -15,18 +15,25 @@ impl ShortNo {
     pub(super) fn of(number: CardNo) -> Option<ShortNo> {
         NonZeroU16::try_from(NonZeroU32::from(number)).ok().map(ShortNo)
     }
+    /// As a table of plain numbers keeps it: never 0.
+    pub(super) fn word(self) -> u16 {
+        self.0.get()
+    }
+    #[inline]
+    pub(super) fn from_word(word: u16) -> Option<ShortNo> {
+        NonZeroU16::new(word).map(ShortNo)
+    }
     #[inline]
     pub(super) fn long(self) -> CardNo {
         NonZeroU32::from(self.0).into()
     }
 }
 
-/// Two tables: one is read for every node that is named in a packet that comes, one for those that are
-/// named in a packet that goes.
+/// Places by number, and numbers by place.
 #[derive(Clone, Debug, Default)]
 pub(super) struct Numbering {
-    pub(super) places: Vec<Option<PeerIx>>,
-    pub(super) numbers: Vec<Option<ShortNo>>,
+    places: Vec<Option<PeerIx>>,
+    numbers: Vec<Option<ShortNo>>,
 }
 
 impl Numbering {
@@ -35,10 +42,13 @@ impl Numbering {
     pub(super) fn place(&self, number: CardNo) -> Option<PeerIx> {
         self.places.get(number.index()).copied().flatten()
     }
+    /// The same for all numbers.
+    pub(super) fn places(&self) -> &[Option<PeerIx>] {
+        &self.places
+    }
     /// The number of the card of who is at a place.
-    #[inline]
-    pub(super) fn number(&self, ix: PeerIx) -> Option<CardNo> {
-        self.numbers.get(ix.index()).copied().flatten().map(ShortNo::long)
+    pub(super) fn short(&self, ix: PeerIx) -> Option<ShortNo> {
+        self.numbers.get(ix.index()).copied().flatten()
     }
     pub(super) fn note(&mut self, ix: PeerIx, short: ShortNo) {
         let number = short.long();

@@ -6,16 +6,15 @@
 //! is stable, and it follows from the seed.
 //!
 //! The table is kept flat: `order` lists the places bucket by bucket, `starts` says where each bucket
-//! begins, `tags` holds a part of each node's hash, and `chains` are the buckets that are not empty. So a
-//! walk is a walk over an array, a lookup two short reads, and a draw never draws twice.
+//! begins, and `tags` holds a part of each node's hash. So a walk is a walk over an array, and a lookup two short
+//! reads. Draws are in `directory`.
 //!
 //! Invariants: `order` names every place in use exactly once, and `tags` goes with it.
-//! In Redis: `server.cluster->nodes`, `dictAdd`, `dictGetRandomKey` (dict.c).
+//! In Redis: `server.cluster->nodes`, `dictAdd` (dict.c).
 //! Absent: incremental rehashing; a grown table is complete at once.
 
 use super::peer_ix::PeerIx;
-use super::warm::warm;
-use crate::words::{NodeId, Rng};
+use crate::words::NodeId;
 
 /// The hash table of the nodes' ids, without the ids.
 #[derive(Clone, Debug)]
@@ -24,41 +23,6 @@ pub(super) struct HashOrder {
     order: Vec<PeerIx>,
     tags: Vec<u8>,
     starts: Vec<u16>,
-    /// Where those begin in `order`, and at last where it ends.
-    chains: Vec<u16>,
-}
-
-/// All of the table that a draw reads.
-#[derive(Clone, Copy)]
-pub(super) struct Urn<'a> {
-    order: &'a [PeerIx],
-    firsts: &'a [u16],
-    ends: &'a [u16],
-}
-
-impl Urn<'_> {
-    /// Before many draws.
-    #[inline]
-    pub(super) fn warm(self) {
-        warm(self.firsts);
-        warm(self.order);
-    }
-    /// So many draws. In a loop of their own, all that they need stays in registers.
-    #[inline]
-    pub(super) fn draw_all(self, rng: &mut Rng, drawn: &mut [PeerIx]) {
-        let mut luck = rng.clone();
-        drawn.fill_with(|| self.draw(&mut luck));
-        *rng = luck;
-    }
-    /// A node at random: a random bucket that is not empty, then any of its chain. So those who
-    /// share a bucket are drawn less often, as in Redis.
-    #[inline(always)]
-    pub(super) fn draw(self, rng: &mut Rng) -> PeerIx {
-        let luck = rng.next_u64();
-        let chain = scale(luck as u32, self.firsts.len());
-        let (first, end) = (usize::from(self.firsts[chain]), usize::from(self.ends[chain]));
-        self.order[first + scale((luck >> 32) as u32, end - first)]
-    }
 }
 
 /// `DICT_HT_INITIAL_SIZE`.
@@ -67,7 +31,7 @@ const FIRST_BUCKETS: usize = 4;
 impl HashOrder {
     pub(super) fn new(key: u64) -> HashOrder {
         let starts = vec![0; FIRST_BUCKETS + 1];
-        HashOrder { key, order: Vec::new(), tags: Vec::new(), starts, chains: vec![0] }
+        HashOrder { key, order: Vec::new(), tags: Vec::new(), starts }
     }
 
     /// The places in use, in hash order.
@@ -84,11 +48,9 @@ impl HashOrder {
             .find(|&at| self.tags[at] == tag(hash) && has(self.order[at]))
             .map(|at| self.order[at])
     }
-    /// What nodes are drawn from.
-    #[inline]
-    pub(super) fn urn(&self) -> Urn<'_> {
-        let ends = &self.chains[1..];
-        Urn { order: &self.order, firsts: &self.chains[..ends.len()], ends }
+    /// Where the buckets that are not empty begin in the order, and at last where it ends.
+    pub(super) fn chains(&self) -> impl Iterator<Item = u16> {
+        self.starts.chunk_by(u16::eq).map(|same| same[0])
     }
 
     /// Whether one more makes the table grow.
@@ -121,14 +83,11 @@ impl HashOrder {
             let bucket = self.bucket(hash);
             self.starts[bucket] += 1;
         }
-        self.chains.clear();
         let mut end = 0;
         for start in &mut self.starts {
-            self.chains.extend((*start != 0).then_some(end));
             end += *start;
             *start = end;
         }
-        self.chains.push(end);
         // Each bucket is filled from its end, which so comes to be its start.
         (self.order, self.tags) = (vec![PeerIx::MYSELF; all.len()], vec![0; all.len()]);
         for &(ix, hash) in all {
@@ -142,15 +101,10 @@ impl HashOrder {
     pub(super) fn enter(&mut self, ix: PeerIx, id: &NodeId) {
         let hash = self.hash(id);
         let bucket = self.bucket(hash);
-        let (first, end) = self.bounds(bucket);
+        let (first, _) = self.bounds(bucket);
         self.order.insert(first, ix);
         self.tags.insert(first, tag(hash));
         self.starts[bucket + 1..].iter_mut().for_each(|start| *start += 1);
-        let at = self.chain(first);
-        if first == end {
-            self.chains.insert(at, first as u16);
-        }
-        self.chains[at + 1..].iter_mut().for_each(|first| *first += 1);
     }
     /// Takes the place of the node with this id out.
     pub(super) fn leave(&mut self, ix: PeerIx, id: &NodeId) {
@@ -160,15 +114,6 @@ impl HashOrder {
         self.order.remove(at);
         self.tags.remove(at);
         self.starts[bucket + 1..].iter_mut().for_each(|start| *start -= 1);
-        let at = self.chain(first);
-        self.chains[at + 1..].iter_mut().for_each(|first| *first -= 1);
-        if first + 1 == end {
-            self.chains.remove(at);
-        }
-    }
-    /// Which chain begins at `first` in `order`, or would.
-    fn chain(&self, first: usize) -> usize {
-        self.chains.partition_point(|&begins| usize::from(begins) < first)
     }
 
     pub(super) fn buckets(&self) -> usize {
@@ -198,16 +143,10 @@ fn tag(hash: u64) -> u8 {
     (hash >> 32) as u8
 }
 
-/// A number below `bound` from 32 random bits.
-#[inline]
-fn scale(luck: u32, bound: usize) -> usize {
-    ((u64::from(luck) * bound as u64) >> 32) as usize
-}
-
 #[cfg(test)]
 mod check {
     use super::*;
-    use crate::words::Seed;
+    use crate::words::{Rng, Seed};
 
     #[test]
     fn many_at_once_stand_as_one_after_the_other() {

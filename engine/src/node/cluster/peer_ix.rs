@@ -14,6 +14,15 @@ impl PeerIx {
         let place = u16::try_from(index + 1).expect("a roster has fewer than 65,535 places");
         PeerIx(NonZeroU16::new(place).expect("it is one more than an index"))
     }
+    /// As a table of plain numbers keeps it: never 0.
+    #[inline]
+    pub(super) fn word(self) -> u16 {
+        self.0.get()
+    }
+    #[inline]
+    pub(super) fn from_word(word: u16) -> Option<PeerIx> {
+        NonZeroU16::new(word).map(PeerIx)
+    }
     /// The number of a place if there is one; else one beyond every table, so one comparison asks both.
     #[inline]
     pub(super) fn index_or_none(place: Option<PeerIx>) -> usize {

@@ -1,6 +1,6 @@
 //! What every packet of a peer may change of it.
 //!
-//! It is apart from the `record`, which a steady cluster therefore only reads: snapshots go on sharing the records, and
+//! It is apart from the `tie`, which a steady cluster therefore only reads: snapshots go on sharing the ties, and
 //! copy these rows at one stroke.
 
 use super::stamp::Stamp;

@@ -77,7 +77,7 @@ impl Cluster {
     }
 
     /// What any packet tells about its sender.
-    #[inline]
+    #[inline(always)]
     pub(super) fn note_sender(&mut self, sender: PeerIx, header: &Header, turn: &mut BusTurn<'_>) {
         self.roster.set_data_received(sender, Stamp::from(turn.now));
         if self.peer(sender).in_handshake() {
@@ -155,7 +155,7 @@ impl Cluster {
         bits.insert(header.flags.only(Flags::NOFAILOVER));
     }
 
-    #[inline]
+    #[inline(always)]
     pub(super) fn pong_arrived(&mut self, peer: PeerIx, turn: &mut BusTurn<'_>) {
         let roster = &mut self.roster;
         roster.bits_mut(peer).set_pong_received(Stamp::from(turn.now));

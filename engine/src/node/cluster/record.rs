@@ -1,10 +1,9 @@
-//! What a node knows of another beside its bits and its pulse: one row for each, read when that node itself speaks.
+//! What a node knows of another beside its bits, its pulse and its tie: one row for each, which no steady cluster reads.
 
 use super::peer_ix::PeerIx;
 use super::stamp::Stamp;
 use crate::node::io::ConnId;
 use crate::shapes::Card;
-use crate::words::SlotSet;
 use std::sync::Arc;
 
 /// One end of a connection with a peer.
@@ -18,22 +17,16 @@ pub struct BusLink {
     pub created: Stamp,
 }
 
-/// What a node knows of another beside its bits and its pulse.
+/// What a node knows of another and seldom needs.
 #[derive(Clone, Debug)]
 pub(super) struct PeerRecord {
     pub(super) card: Arc<Card>,
-    /// The slots it owns in this node's view.
-    pub(super) slots: Arc<SlotSet>,
     /// When it became known.
     pub(super) created: Stamp,
-    /// The connection this node opened to it.
-    pub(super) link: Option<BusLink>,
-    /// The connection it opened to this node.
-    pub(super) inbound: Option<BusLink>,
-    /// Whether that is known to come from the address that it has here: then nobody needs to look.
-    pub(super) comes_from_its_ip: bool,
-    /// Its master, if it is a replica of a known one.
-    pub(super) master: Option<PeerIx>,
+    /// When this node last opened a connection to it.
+    pub(super) outbound_created: Stamp,
+    /// When it last opened one to this node.
+    pub(super) inbound_created: Stamp,
     /// The first of its replicas.
     pub(super) first_replica: Option<PeerIx>,
     /// Who became a replica of the same master next.
@@ -43,18 +36,15 @@ pub(super) struct PeerRecord {
 }
 
 /// Bytes a peer, and there are a million: what few have (hostnames) is elsewhere.
-const _: () = assert!(size_of::<PeerRecord>() <= 64);
+const _: () = assert!(size_of::<PeerRecord>() <= 40);
 
 impl PeerRecord {
-    pub(super) fn new(card: Arc<Card>, created: Stamp, nothing: Arc<SlotSet>) -> PeerRecord {
+    pub(super) fn new(card: Arc<Card>, created: Stamp) -> PeerRecord {
         PeerRecord {
             card,
-            slots: nothing,
             created,
-            link: None,
-            inbound: None,
-            comes_from_its_ip: false,
-            master: None,
+            outbound_created: Stamp::NEVER,
+            inbound_created: Stamp::NEVER,
             first_replica: None,
             next_replica: None,
             added: 0,

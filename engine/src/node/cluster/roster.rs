@@ -1,11 +1,12 @@
 //! The roster: all nodes that one node knows, itself included.
 //!
 //! With a thousand nodes there are a million rows, so a row is spread over tables: what gossip
-//! touches is eight bytes a peer (`bits`) and the numbers of cards (`numbering`); what each packet
-//! changes of its sender is another table (`pulse`), what it confirms a third (`record`); what few have is apart.
-//! What seldom changes is shared with snapshots whole, the records page by page.
+//! touches is eight bytes a peer (`bits`) and the `directory`; what each packet
+//! changes of its sender is another table (`pulse`), what it confirms a third (`tie`), the rest a fourth
+//! (`record`); what few have is apart.
+//! What seldom changes is shared with snapshots whole, ties and records page by page.
 //!
-//! Invariants: place 0 is the node itself; the marks in a peer's bits repeat what the record says; a
+//! Invariants: place 0 is the node itself; the marks in a peer's bits repeat what its tie says; a
 //! master's chain of replicas holds exactly those who follow it.
 //! In Redis: `server.cluster->nodes`.
 
@@ -14,13 +15,15 @@ mod peer;
 pub use peer::{FailureReport, Peer};
 
 use super::bits::PeerBits;
+use super::directory::{ByCard, Directory};
 use super::numbering::{Numbering, ShortNo};
-use super::order::{HashOrder, Urn};
+use super::order::HashOrder;
 use super::pages::Pages;
 use super::peer_ix::PeerIx;
 use super::pulse::Pulse;
 use super::record::{BusLink, PeerRecord};
 use super::stamp::Stamp;
+use super::tie::{Inbound, Outbound, Tie};
 use crate::shapes::message::Flags;
 use crate::shapes::{Card, CardNo, Cards, Epoch};
 use crate::words::{NodeId, SlotSet};
@@ -34,7 +37,13 @@ pub(super) struct Roster {
     pulses: Vec<Pulse>,
     order: Arc<HashOrder>,
     numbering: Arc<Numbering>,
+    directory: Directory,
+    /// Whether a number was noted since that was made.
+    directory_lags: bool,
+    ties: Pages<Tie>,
     records: Pages<PeerRecord>,
+    /// The slots of who has none.
+    nothing: Arc<SlotSet>,
     hostnames: BTreeMap<PeerIx, Arc<str>>,
     fail_times: BTreeMap<PeerIx, Stamp>,
     vacant: Vec<PeerIx>,
@@ -46,13 +55,17 @@ pub(super) struct Roster {
 
 impl Roster {
     /// A roster that knows only the node itself.
-    pub(super) fn new(flags: Flags, myself: PeerRecord, key: u64) -> Roster {
+    pub(super) fn new(flags: Flags, myself: PeerRecord, nothing: Arc<SlotSet>, key: u64) -> Roster {
         let mut roster = Roster {
             bits: Vec::new(),
             pulses: Vec::new(),
             order: Arc::new(HashOrder::new(key)),
             numbering: Arc::default(),
+            directory: Directory::default(),
+            directory_lags: false,
+            ties: Pages::new(),
             records: Pages::new(),
+            nothing,
             hostnames: BTreeMap::new(),
             fail_times: BTreeMap::new(),
             vacant: Vec::new(),
@@ -65,20 +78,20 @@ impl Roster {
 
     /// Panics unless what is kept twice of a peer agrees.
     pub(super) fn check(&self, ix: PeerIx) {
-        let (bits, record) = (self.bits(ix), self.record(ix));
+        let (bits, tie) = (self.bits(ix), self.tie(ix));
         assert_eq!(bits.is_awaited(), self.pulse(ix).ping_sent.is_set(), "the mark of a ping");
-        assert_eq!(bits.is_linked(), record.link.is_some(), "the mark of a link");
-        assert_eq!(bits.owns_slots(), !record.slots.is_empty(), "the mark of slots");
-        let follows = |replica| self.record(replica).master == Some(ix);
+        assert_eq!(bits.is_linked(), tie.outbound.is_some(), "the mark of a link");
+        assert_eq!(bits.owns_slots(), !tie.slots.is_empty(), "the mark of slots");
+        let follows = |replica| self.tie(replica).master == Some(ix);
         assert!(self.get(ix).replicas().all(follows), "a master's replicas follow it");
         let has_it = |master| self.get(master).replicas().any(|replica| replica == ix);
-        assert!(record.master.is_none_or(has_it), "a replica is among its master's");
+        assert!(tie.master.is_none_or(has_it), "a replica is among its master's");
     }
 
     /// How many nodes are known, the node itself and handshakes included.
     #[inline]
     pub(super) fn len(&self) -> usize {
-        self.order().len()
+        self.directory.len()
     }
     /// Whether nobody more is met: as many as there are slots, and far fewer than places have numbers.
     pub(super) fn is_full(&self) -> bool {
@@ -112,6 +125,11 @@ impl Roster {
     pub(super) fn all_pulses(&self) -> &[Pulse] {
         &self.pulses
     }
+    /// Whether any ping is not answered.
+    #[inline]
+    pub(super) fn awaits_any(&self) -> bool {
+        self.awaited != 0
+    }
     /// The places whose ping is not answered, ascending.
     pub(super) fn awaited(&self) -> impl Iterator<Item = PeerIx> {
         const RUN: usize = 32;
@@ -126,11 +144,6 @@ impl Roster {
     pub(super) fn find(&self, id: &NodeId) -> Option<PeerIx> {
         self.order.find(id, |ix| self.record(ix).card.node == *id)
     }
-    /// What nodes are drawn from.
-    #[inline]
-    pub(super) fn urn(&self) -> Urn<'_> {
-        self.order.urn()
-    }
 
     #[inline]
     pub(super) fn bits(&self, ix: PeerIx) -> PeerBits {
@@ -141,16 +154,24 @@ impl Roster {
         &mut self.bits[ix.index()]
     }
     #[inline]
+    pub(super) fn tie(&self, ix: PeerIx) -> &Tie {
+        self.ties.get(ix.index())
+    }
+    /// For what no mark and no other table repeats.
+    pub(super) fn tie_mut(&mut self, ix: PeerIx) -> &mut Tie {
+        self.edition += 1;
+        self.ties.get_mut(ix.index())
+    }
+    #[inline]
     pub(super) fn record(&self, ix: PeerIx) -> &PeerRecord {
         self.records.get(ix.index())
     }
-    /// For what no mark and no other table repeats.
-    #[inline]
+    /// Likewise.
     pub(super) fn record_mut(&mut self, ix: PeerIx) -> &mut PeerRecord {
         self.edition += 1;
         self.records.get_mut(ix.index())
     }
-    /// While it is the same, so are the records, the hostnames, and the config epoch that this node presents.
+    /// While it is the same, so are ties, records, the hostnames, and the config epoch that this node presents.
     #[inline]
     pub(super) fn edition(&self) -> u64 {
         self.edition
@@ -169,7 +190,7 @@ impl Roster {
     }
     pub(super) fn set_config_epoch(&mut self, ix: PeerIx, epoch: Epoch) {
         self.pulses[ix.index()].config_epoch = epoch;
-        let is_presented = ix == PeerIx::MYSELF || self.record(PeerIx::MYSELF).master == Some(ix);
+        let is_presented = ix == PeerIx::MYSELF || self.tie(PeerIx::MYSELF).master == Some(ix);
         self.edition += u64::from(is_presented);
     }
     #[inline]
@@ -181,12 +202,25 @@ impl Roster {
         self.bits_mut(ix).mark_awaited(at.is_set());
     }
     pub(super) fn set_link(&mut self, ix: PeerIx, link: Option<BusLink>) {
-        self.record_mut(ix).link = link;
+        self.tie_mut(ix).outbound = link.map(|BusLink { conn, up, .. }| Outbound { conn, up });
+        if let Some(link) = link {
+            self.record_mut(ix).outbound_created = link.created;
+        }
         self.bits_mut(ix).mark_linked(link.is_some());
+    }
+    pub(super) fn set_inbound(&mut self, ix: PeerIx, link: BusLink, comes_from_its_ip: bool) {
+        self.tie_mut(ix).inbound = Some(Inbound { conn: link.conn, comes_from_its_ip });
+        self.record_mut(ix).inbound_created = link.created;
+    }
+    /// Whether the connection that a peer opened, if any, is known to come from the address that it has here.
+    pub(super) fn set_comes_from_its_ip(&mut self, ix: PeerIx, is_known: bool) {
+        if let Some(inbound) = &mut self.tie_mut(ix).inbound {
+            inbound.comes_from_its_ip = is_known;
+        }
     }
     pub(super) fn set_slots(&mut self, ix: PeerIx, slots: Arc<SlotSet>) {
         self.bits_mut(ix).mark_slots(!slots.is_empty());
-        self.record_mut(ix).slots = slots;
+        self.tie_mut(ix).slots = slots;
     }
 
     #[inline]
@@ -212,15 +246,26 @@ impl Roster {
     pub(super) fn named(&self, number: CardNo) -> Option<PeerIx> {
         self.numbering.place(number)
     }
-    /// The same for all cards, and the bits of all places.
+    /// What gossip looks up.
     #[inline]
-    pub(super) fn bits_by_card(&mut self) -> (&[Option<PeerIx>], &mut [PeerBits]) {
-        (&self.numbering.places, &mut self.bits)
+    pub(super) fn directory(&self) -> &Directory {
+        &self.directory
     }
-    /// The numbers of cards by place.
+    /// Whom cards name there, and the bits of all places.
     #[inline]
-    pub(super) fn numbers(&self) -> &[Option<ShortNo>] {
-        &self.numbering.numbers
+    pub(super) fn bits_by_card(&mut self) -> (ByCard<'_>, &mut [PeerBits]) {
+        (self.directory.by_card(), &mut self.bits)
+    }
+    /// A tick: the directory gets the numbers that were noted since the last.
+    #[inline]
+    pub(super) fn complete_directory(&mut self) {
+        if self.directory_lags {
+            self.renew_directory();
+        }
+    }
+    fn renew_directory(&mut self) {
+        (self.directory, self.directory_lags) =
+            (Directory::of(&self.order, &self.numbering), false);
     }
     /// The place of the node that a card names, wherever it is said to be.
     pub(super) fn look_up(&mut self, number: CardNo, card: &Arc<Card>) -> Option<PeerIx> {
@@ -233,7 +278,7 @@ impl Roster {
     /// The number of a node's card, if a packet ever named it.
     #[inline]
     pub(super) fn known_number(&self, ix: PeerIx) -> Option<CardNo> {
-        self.numbering.number(ix)
+        self.numbering.short(ix).map(ShortNo::long)
     }
     /// The number of a node's card.
     pub(super) fn number(&mut self, ix: PeerIx, cards: &mut Cards) -> CardNo {
@@ -247,12 +292,14 @@ impl Roster {
     fn note_number(&mut self, ix: PeerIx, number: CardNo, card: &Arc<Card>) {
         let Some(short) = ShortNo::of(number) else { return };
         Arc::make_mut(&mut self.numbering).note(ix, short);
+        self.directory_lags = true;
         self.record_mut(ix).card = card.clone();
     }
     /// A node's card, to be changed: it is another one then.
     pub(super) fn card_mut(&mut self, ix: PeerIx) -> &mut Card {
         if self.known_number(ix).is_some() {
             Arc::make_mut(&mut self.numbering).forget(ix);
+            self.renew_directory();
         }
         Arc::make_mut(&mut self.record_mut(ix).card)
     }
@@ -261,12 +308,12 @@ impl Roster {
     pub(super) fn add(&mut self, flags: Flags, record: PeerRecord) -> PeerIx {
         let id = record.card.node;
         debug_assert!(self.find(&id).is_none(), "a node has one place");
-        let mut bits = PeerBits::new(flags);
-        bits.mark_slots(!record.slots.is_empty());
+        let bits = PeerBits::new(flags);
         let ix = match self.vacant.pop() {
             Some(ix) => {
                 *self.bits_mut(ix) = bits;
                 self.pulses[ix.index()] = Pulse::default();
+                *self.tie_mut(ix) = Tie::loose(self.nothing.clone());
                 *self.record_mut(ix) = record;
                 ix
             }
@@ -277,6 +324,7 @@ impl Roster {
             order.grow(|ix| self.records.get(ix.index()).card.node);
         }
         order.enter(ix, &id);
+        self.renew_directory();
         ix
     }
     /// Adds nodes without flags whose ids are all different and not known yet, where no place is vacant.
@@ -286,11 +334,13 @@ impl Roster {
         let new: Vec<PeerIx> = records.map(|record| self.push(unknown, record)).collect();
         self.pulses.shrink_to_fit();
         Arc::make_mut(&mut self.order).enter_all(&new, |ix| self.records.get(ix.index()).card.node);
+        self.renew_directory();
     }
     /// A new place in all tables.
     fn push(&mut self, bits: PeerBits, record: PeerRecord) -> PeerIx {
         self.bits.push(bits);
         self.pulses.push(Pulse::default());
+        self.ties.push(Tie::loose(self.nothing.clone()));
         self.records.push(record);
         Arc::make_mut(&mut self.numbering).add_place();
         PeerIx::from_index(self.places() - 1)
@@ -304,6 +354,7 @@ impl Roster {
         self.hostnames.remove(&ix);
         self.fail_times.remove(&ix);
         self.vacant.push(ix);
+        self.renew_directory();
     }
     /// Gives a node another id, and with it another bucket.
     pub(super) fn rename(&mut self, ix: PeerIx, id: NodeId) {
@@ -312,21 +363,22 @@ impl Roster {
         let order = Arc::make_mut(&mut self.order);
         order.leave(ix, &old);
         order.enter(ix, &id);
+        self.renew_directory();
     }
 
     /// `replica` follows `master`, behind those who do already.
     pub(super) fn add_replica(&mut self, master: PeerIx, replica: PeerIx) {
-        debug_assert!(self.record(replica).master.is_none(), "it follows nobody yet");
+        debug_assert!(self.tie(replica).master.is_none(), "it follows nobody yet");
         match self.get(master).replicas().last() {
             Some(last) => self.record_mut(last).next_replica = Some(replica),
             None => self.record_mut(master).first_replica = Some(replica),
         }
-        let record = self.record_mut(replica);
-        (record.master, record.next_replica) = (Some(master), None);
+        self.record_mut(replica).next_replica = None;
+        self.tie_mut(replica).master = Some(master);
     }
     /// `replica` follows nobody; whom it followed is returned.
     pub(super) fn remove_replica(&mut self, replica: PeerIx) -> Option<PeerIx> {
-        let master = self.record_mut(replica).master.take()?;
+        let master = self.tie_mut(replica).master.take()?;
         let next = self.record_mut(replica).next_replica.take();
         let before = self.get(master).replicas().take_while(|&ix| ix != replica).last();
         match before {
@@ -344,11 +396,12 @@ mod check {
 
     fn peer(rng: &mut Rng) -> PeerRecord {
         let card = Arc::new(Card::named(NodeId::random(rng)));
-        PeerRecord::new(card, Stamp::new(1), Arc::new(SlotSet::EMPTY))
+        PeerRecord::new(card, Stamp::new(1))
     }
 
     fn roster(nodes: usize, rng: &mut Rng) -> Roster {
-        let mut roster = Roster::new(Flags::MASTER, peer(rng), rng.next_u64());
+        let mut roster =
+            Roster::new(Flags::MASTER, peer(rng), Arc::new(SlotSet::EMPTY), rng.next_u64());
         for _ in 1..nodes {
             roster.add(Flags::MASTER, peer(rng));
         }
@@ -391,7 +444,7 @@ mod check {
         let roster = roster(20, &mut rng);
         let mut seen = [false; 20];
         for _ in 0..2000 {
-            seen[roster.urn().draw(&mut rng).index()] = true;
+            seen[roster.directory().urn().draw(&mut rng).index()] = true;
         }
         assert_eq!(seen, [true; 20]);
     }

@@ -11,6 +11,7 @@
 //! In Redis: nothing; `clusterCron` looks at everybody.
 
 use super::peer_ix::PeerIx;
+use super::picks::Picks;
 use super::roster::{Peer, Roster};
 use super::stamp::Stamp;
 use super::warm::warm;
@@ -21,6 +22,9 @@ use crate::words::Millis;
 const FEW: usize = 32;
 /// Of more, those who may be due within this part of half a node timeout: gossip tells of most others in time.
 const PART: u64 = 8;
+
+/// Who has one of these is neither pinged nor suspected.
+pub(super) const PASSIVE: Flags = Flags::MYSELF.with(Flags::NOADDR).with(Flags::HANDSHAKE);
 
 /// A peer, and when to look at it.
 #[derive(Clone, Copy, Debug)]
@@ -35,6 +39,8 @@ pub(super) struct Watch {
 pub(super) struct Rounds {
     /// In hash order.
     soon: Vec<Watch>,
+    /// None of them is due before this moment, in Unix milliseconds.
+    earliest: u64,
     /// Nobody else is due before this moment.
     until: Stamp,
     timeout: Millis,
@@ -45,7 +51,8 @@ pub(super) struct Rounds {
 }
 
 impl Rounds {
-    /// A tick begins: who may be due, in hash order. `hurried` is in any case. The list is to be given back.
+    /// A tick begins: who may be due, in hash order, unless nobody is. `hurried` is in any case. The list is to be
+    /// given back.
     #[inline]
     pub(super) fn begin(
         &mut self,
@@ -53,7 +60,7 @@ impl Rounds {
         timeout: Millis,
         roster: &Roster,
         hurried: Option<PeerIx>,
-    ) -> Vec<Watch> {
+    ) -> Option<Vec<Watch>> {
         if self.until <= now
             || now < self.twice_until
             || self.timeout != timeout
@@ -62,11 +69,12 @@ impl Rounds {
             self.timeout = timeout;
             self.list(now, roster, hurried);
         }
-        std::mem::take(&mut self.soon)
+        (self.earliest <= now.ms()).then(|| std::mem::take(&mut self.soon))
     }
     /// The tick is over.
     #[inline]
     pub(super) fn end(&mut self, soon: Vec<Watch>) {
+        self.earliest = soon.iter().map(|watch| watch.due).min().unwrap_or(u64::MAX);
         self.soon = soon;
     }
     /// Something changed: the next tick makes its list anew.
@@ -85,12 +93,16 @@ impl Rounds {
         self.until = Stamp::new(now.ms().saturating_add(ahead));
         let lately = Stamp::new(now.ms().saturating_sub(half - ahead));
         self.soon.clear();
+        self.earliest = 0;
         warm(roster.all_bits());
-        for &ix in roster.order() {
-            if Some(ix) == hurried {
-                self.soon.push(Watch { ix, due: 0 });
-            } else if !roster.bits(ix).has_answered_since(lately) {
-                self.soon.push(Watch::at(ix, roster.get(ix), self.timeout));
+        for places in roster.order().chunks(Picks::MOST) {
+            let is_listed = |&ix: &PeerIx| {
+                !roster.bits(ix).has_answered_since(lately)
+                    | (ix.index() == PeerIx::index_or_none(hurried))
+            };
+            for ix in Picks::of(places, is_listed).map(|at| places[at]) {
+                let watch = Watch::at(ix, roster.get(ix), self.timeout);
+                self.soon.push(if Some(ix) == hurried { Watch { ix, due: 0 } } else { watch });
             }
         }
     }
@@ -100,9 +112,8 @@ impl Watch {
     /// Nothing can be due before a half timeout of silence is over.
     #[inline]
     pub(super) fn at(ix: PeerIx, peer: Peer<'_>, timeout: Millis) -> Watch {
-        let passive = Flags::MYSELF.with(Flags::NOADDR).with(Flags::HANDSHAKE);
         let silent_since = if peer.is_awaited() { peer.ping_sent() } else { peer.pong_received() };
-        let never = peer.flags().has(passive) || !(peer.is_awaited() || peer.is_linked());
+        let never = peer.flags().has(PASSIVE) || !(peer.is_awaited() || peer.is_linked());
         Watch { ix, due: if never { u64::MAX } else { silent_since.ms() + timeout.0 / 2 + 1 } }
     }
     #[inline]

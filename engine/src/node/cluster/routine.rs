@@ -7,10 +7,12 @@
 //! In Redis: nothing; `clusterProcessPacket` has one way.
 
 use super::peer_ix::PeerIx;
+use super::tie::{Inbound, Outbound};
 use super::{BusTurn, Cluster};
 use crate::node::io::ConnId;
 use crate::shapes::Message;
 use crate::shapes::message::{Body, Flags, MessageKind};
+use std::hint::{black_box, select_unpredictable};
 use std::sync::Arc;
 
 /// The packet of such a node is news by itself.
@@ -20,14 +22,14 @@ impl Cluster {
     /// Who sent a packet, if it is routine: the same card is known here, and this is the connection with it.
     #[inline(always)]
     pub(super) fn routine_sender(&self, conn: ConnId, message: &Message) -> Option<PeerIx> {
-        let sender = self.roster.named(message.cards.sender?)?;
-        let record = self.roster.record(sender);
+        let sender = self.roster.directory().by_card().place(message.cards.sender?)?;
+        let tie = self.roster.tie(sender);
         let is_its_connection = match message.body {
-            Body::Pong(_) => record.link.is_some_and(|link| link.conn == conn),
+            Body::Pong(_) => tie.outbound.is_some_and(|Outbound { conn: own, .. }| own == conn),
             Body::Ping(_) => {
-                record.inbound.is_some_and(|link| link.conn == conn)
-                    && (record.comes_from_its_ip || message.header.announced_ip.is_some())
-                    && self.surely_knows_own_ip()
+                tie.inbound.is_some_and(|Inbound { conn: own, comes_from_its_ip }| {
+                    own == conn && (comes_from_its_ip || message.header.announced_ip.is_some())
+                }) && self.surely_knows_own_ip()
             }
             _ => false,
         };
@@ -38,20 +40,21 @@ impl Cluster {
     /// Whether its flags, its role, its claim and its hostname are the known ones, and its epoch collides with none.
     #[inline(always)]
     fn is_what_it_was(&self, sender: PeerIx, Message { header, cards, .. }: &Message) -> bool {
-        let peer = self.peer(sender);
-        let master = cards.master.and_then(|card| self.roster.named(card));
-        let has_its_role = match header.master {
-            None => {
-                peer.is_master()
-                    && master.is_none()
-                    && header.config_epoch != self.me().config_epoch()
-            }
-            Some(_) => !peer.is_master() && master.is_some() && peer.master() == master,
+        let Some(owner) =
+            cards.owner.and_then(|card| self.roster.directory().by_card().place(card))
+        else {
+            return false;
         };
-        has_its_role
+        let (peer, follows) = (self.peer(sender), header.master.is_some());
+        // Without a branch on its role, which nobody can foretell.
+        let has_its_role = (peer.is_master() != follows)
+            & (PeerIx::index_or_none(peer.master())
+                == PeerIx::index_or_none(select_unpredictable(follows, Some(owner), None)))
+            & (follows | (header.config_epoch != self.me().config_epoch()));
+        black_box(has_its_role)
             && peer.flags().only(IN_DOUBT.with(Flags::NOFAILOVER))
                 == header.flags.only(Flags::NOFAILOVER)
-            && Arc::ptr_eq(self.peer(master.unwrap_or(sender)).slots(), &header.slots)
+            && Arc::ptr_eq(self.peer(owner).slots(), &header.slots)
             && peer.hostname() == header.hostname.as_ref()
     }
 

@@ -6,9 +6,10 @@
 //! In Redis: `clusterSendPing`. Spec: bus 7. What is made of it: `gossip`.
 
 use super::bits::PeerBits;
+use super::directory::PeerSeat;
 use super::peer_ix::PeerIx;
 use super::roster::Roster;
-use super::warm::warm;
+use super::warm::{is_far, warm};
 use super::{BusTurn, Cluster};
 use crate::node::io::Outbox;
 use crate::node::scratch::Sample;
@@ -40,23 +41,31 @@ impl Cluster {
         if section.len() != wanted {
             section.resize(wanted, BLANK);
         }
-        roster.urn().warm();
-        warm(roster.all_bits());
-        warm(roster.numbers());
-        let (mut sample, mut drawn) = (scratch.sample(roster.places()), [PeerIx::MYSELF; AT_ONCE]);
+        if is_far(roster.all_bits()) {
+            roster.directory().warm_urn();
+            warm(roster.all_bits());
+        }
+        let (mut sample, mut drawn) =
+            (scratch.sample(roster.places()), [PeerSeat::default(); AT_ONCE]);
         let (mut filled, mut draws) = (0, wanted * DRAWS);
         while filled < wanted.min(hoped_for) && draws > 0 {
             let drawn = &mut drawn[..(wanted - filled).min(draws).min(AT_ONCE)];
             draws -= drawn.len();
-            roster.urn().draw_all(turn.rng, drawn);
+            roster.directory().urn().draw_all(turn.rng, drawn);
             let mut rest = &*drawn;
             loop {
                 let room = wanted.min(hoped_for);
-                (filled, rest) =
-                    name_the_usual(roster, rest, &mut sample, &mut section[..room], filled);
-                let Some((&ix, behind)) = rest.split_first().filter(|_| filled < room) else {
+                let taken;
+                let open = &mut section[..room];
+                (filled, taken) = if roster.awaits_any() {
+                    name_the_usual::<true>(roster, rest, &mut sample, open, filled)
+                } else {
+                    name_the_usual::<false>(roster, rest, &mut sample, open, filled)
+                };
+                let (Some([seat, behind @ ..]), true) = (rest.get(taken..), filled < room) else {
                     break;
                 };
+                let ix = seat.ix();
                 rest = behind;
                 if !is_worth_telling(roster.bits(ix)) {
                     hoped_for -= usize::from(!roster.bits(ix).flags().has(NEVER_DRAWN));
@@ -85,33 +94,34 @@ impl Cluster {
 }
 
 /// Names those who were drawn, behind the `filled` entries of a section, as long as they are linked, well and numbered:
-/// nearly all are. Gives how many entries there are then, and who is left. It has no branch on who was named already
-/// or is awaited, which nobody can foretell.
+/// nearly all are. Gives how many entries there are then, and how many of those drawn it is through with. It has no
+/// branch on who was named already or is awaited, which nobody can foretell. `AWAITS`: whether anybody may be.
 #[inline(never)]
-fn name_the_usual<'a>(
+fn name_the_usual<const AWAITS: bool>(
     roster: &Roster,
-    mut drawn: &'a [PeerIx],
+    drawn: &[PeerSeat],
     sample: &mut Sample<'_>,
     section: &mut [Gossip],
     mut filled: usize,
-) -> (usize, &'a [PeerIx]) {
+) -> (usize, usize) {
     let all_bits = roster.all_bits();
-    let (numbers, pulses) =
-        (&roster.numbers()[..all_bits.len()], &roster.all_pulses()[..all_bits.len()]);
-    let mut sample = sample.of(all_bits.len());
-    while let [ix, behind @ ..] = drawn {
-        let (bits, number) = (all_bits[ix.index()], numbers[ix.index()]);
+    let (pulses, mut sample) = (&roster.all_pulses()[..all_bits.len()], sample.of(all_bits.len()));
+    for (taken, seat) in drawn.iter().enumerate() {
+        let bits = all_bits[seat.index()];
         let is_usual = bits.is_linked_without(NEVER_DRAWN.with(NAMELESS));
-        let (true, Some(number), Some(entry)) = (is_usual, number, section.get_mut(filled)) else {
-            break;
+        let (true, Some(number), Some(entry)) = (is_usual, seat.number(), section.get_mut(filled))
+        else {
+            return (filled, taken);
         };
-        let ping_sent_s =
-            select_unpredictable(bits.is_awaited(), &pulses[ix.index()].ping_sent_s, &0);
-        *entry = bits.tell(number.long(), *ping_sent_s);
-        filled += usize::from(sample.names_first(ix.index()));
-        drawn = behind;
+        let ping_sent_s = select_unpredictable(
+            AWAITS && bits.is_awaited(),
+            &pulses[seat.index()].ping_sent_s,
+            &0,
+        );
+        *entry = bits.tell(number, *ping_sent_s);
+        filled += usize::from(sample.names_first(seat.index()));
     }
-    (filled, drawn)
+    (filled, drawn.len())
 }
 
 #[cold]

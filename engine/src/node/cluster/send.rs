@@ -5,7 +5,6 @@
 //! In Redis: `clusterSendPing`, `clusterBroadcastPong`, `clusterBroadcastMessage`. Spec: bus 2, 7.
 
 use super::peer_ix::PeerIx;
-use super::record::BusLink;
 use super::roster::Peer;
 use super::stamp::Stamp;
 use super::{BusTurn, Cluster};
@@ -17,13 +16,9 @@ use triomphe::Arc;
 
 impl Cluster {
     /// Puts a packet on this node's link to a peer, if it has one.
-    pub(super) fn send_to(&mut self, peer: PeerIx, message: Arc<Message>, out: &mut Outbox) {
-        self.send_on(self.peer(peer).link(), message, out);
-    }
-
     #[inline]
-    fn send_on(&mut self, link: Option<BusLink>, message: Arc<Message>, out: &mut Outbox) {
-        let Some(link) = link else { return };
+    pub(super) fn send_to(&mut self, peer: PeerIx, message: Arc<Message>, out: &mut Outbox) {
+        let Some(link) = self.roster.tie(peer).outbound else { return };
         if link.up {
             self.put(link.conn, message, out)
         } else {
@@ -59,23 +54,18 @@ impl Cluster {
     /// A MEET, a PONG, or else a PING.
     #[inline(never)]
     fn heartbeat_of(&mut self, kind: MessageKind, turn: &mut BusTurn<'_>) -> Arc<Message> {
-        let mut packet = turn.out.scratch.packet(self.next_header(turn));
-        let mut section = packet.body.take_gossip();
-        self.build_gossip(&mut section, turn);
-        packet.body = match kind {
-            MessageKind::Meet => Body::Meet(section),
-            MessageKind::Pong => Body::Pong(section),
-            _ => Body::Ping(section),
-        };
+        let mut packet = turn.out.scratch.packet(kind, self.next_header(turn));
+        if let Body::Ping(section) | Body::Pong(section) | Body::Meet(section) = &mut packet.body {
+            self.build_gossip(section, turn);
+        }
         packet.shareable()
     }
 
     /// Sends a PING on this node's link; from now on an answer is awaited.
     pub(super) fn send_ping(&mut self, to: PeerIx, turn: &mut BusTurn<'_>) {
-        let link = self.peer(to).link();
         let message = self.heartbeat_of(MessageKind::Ping, turn);
         self.roster.set_ping_sent(to, Stamp::from(turn.now));
-        self.send_on(link, message, turn.out);
+        self.send_to(to, message, turn.out);
     }
 
     /// The first packet on a new link: MEET for a node that was introduced by an operator.

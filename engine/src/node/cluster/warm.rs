@@ -5,6 +5,9 @@
 //! but the time: a packet of a thousand nodes takes two thirds of it.
 
 use super::Cluster;
+use super::peer_ix::PeerIx;
+use super::pulse::Pulse;
+use super::tie::Tie;
 use crate::shapes::Message;
 use std::hint::black_box;
 
@@ -13,22 +16,49 @@ const LINE: usize = 64;
 /// Shorter tables are near enough, in rows.
 const SHORT: usize = 200;
 
+/// The rows that a packet will be compared with when it comes.
+#[derive(Clone, Copy)]
+pub(crate) struct SenderRows<'a> {
+    ties: [&'a Tie; 2],
+    pulse: &'a Pulse,
+}
+
 impl Cluster {
-    /// Reads the rows that this packet will be compared with when it comes.
+    /// Reads what a ping to a peer will need.
     #[inline]
-    pub(crate) fn warm_for(&self, Message { cards, .. }: &Message) {
-        let Some(sender) = cards.sender.and_then(|card| self.roster.named(card)) else { return };
-        let owner = cards.master.and_then(|card| self.roster.named(card)).unwrap_or(sender);
-        let (record, pulse) = (self.roster.record(sender), self.roster.pulse(sender));
-        black_box((record.link, record.comes_from_its_ip, pulse.offset));
-        black_box((self.roster.len(), self.last_header_flags(), self.counters.total_sent()));
-        black_box(std::sync::Arc::as_ptr(&self.roster.record(owner).slots));
+    pub(super) fn warm_rows_of(&self, ix: PeerIx) {
+        black_box(self.roster.tie(ix).master);
+        black_box(self.roster.pulse(ix).offset);
     }
+    /// Where they are, if it may be routine.
+    #[inline]
+    pub(crate) fn rows_for(&self, Message { cards, .. }: &Message) -> Option<SenderRows<'_>> {
+        let roster = &self.roster;
+        let by_card = roster.directory().by_card();
+        let (sender, owner) = (by_card.place(cards.sender?)?, by_card.place(cards.owner?)?);
+        let ties = [roster.tie(sender), roster.tie(owner)];
+        Some(SenderRows { ties, pulse: roster.pulse(sender) })
+    }
+}
+
+impl SenderRows<'_> {
+    #[inline]
+    pub(crate) fn warm(&self) {
+        black_box(self.ties[0].master);
+        black_box(self.ties[1].master);
+        black_box(self.pulse.offset);
+    }
+}
+
+/// Whether a table is too long to be in a cache.
+#[inline]
+pub(super) fn is_far<T>(table: &[T]) -> bool {
+    SHORT <= table.len()
 }
 
 #[inline]
 pub(super) fn warm<T: Copy>(table: &[T]) {
-    if SHORT <= table.len() {
+    if is_far(table) {
         read_through(table);
     }
 }

@@ -81,6 +81,8 @@ pub(super) struct Wires {
     /// connection comes or goes.
     by_conn: Arc<ConnTable<Wire>>,
     ends: Arc<Accepted>,
+    /// How many of them are with somebody known.
+    known: usize,
     /// How many of them nobody knows whose they are.
     strangers: usize,
     pub(super) outgoing: Outgoing,
@@ -93,7 +95,8 @@ impl Wires {
     }
     /// How many connections are with somebody known.
     pub(super) fn known(&self) -> usize {
-        self.by_conn.len() - self.strangers
+        debug_assert_eq!(self.known + self.strangers, self.by_conn.len());
+        self.known
     }
     /// A tick has looked at the buffers of all connections but those with strangers.
     pub(super) fn forget_written(&mut self) {
@@ -116,6 +119,7 @@ impl Wires {
     pub(super) fn opened(&mut self, conn: ConnId, peer: PeerIx) {
         let wire = Wire { peer: Some(peer), outbound: true };
         Arc::make_mut(&mut self.by_conn).insert(conn, wire);
+        self.known += 1;
     }
     /// Somebody connected; `ends` are their address and this node's own.
     pub(super) fn accept(&mut self, now: Time, conn: ConnId, [remote, local]: [SocketAddr; 2]) {
@@ -128,12 +132,13 @@ impl Wires {
     fn bind(&mut self, conn: ConnId, peer: PeerIx) {
         if let Some(wire) = Arc::make_mut(&mut self.by_conn).get_mut(conn) {
             wire.peer = Some(peer);
-            self.strangers -= 1;
+            (self.strangers, self.known) = (self.strangers - 1, self.known + 1);
         }
     }
     fn forget(&mut self, conn: ConnId) {
         let was = self.by_conn.get(conn);
         self.strangers -= usize::from(was.is_some_and(|wire| wire.peer.is_none()));
+        self.known -= usize::from(was.is_some_and(|wire| wire.peer.is_some()));
         Arc::make_mut(&mut self.by_conn).remove(conn);
         Arc::make_mut(&mut self.ends).remove(conn);
         self.outgoing.forget(conn);
@@ -161,7 +166,7 @@ impl Cluster {
 
     /// Closes the connection a peer opened, if there is one.
     pub(super) fn free_inbound(&mut self, peer: PeerIx, out: &mut Outbox) {
-        if let Some(link) = self.roster.record_mut(peer).inbound.take() {
+        if let Some(link) = self.roster.tie_mut(peer).inbound.take() {
             self.wires.forget(link.conn);
             out.close(link.conn);
         }
@@ -175,11 +180,12 @@ impl Cluster {
 
     /// As [`Cluster::bind_inbound`], where there is no older one.
     pub(super) fn take_inbound(&mut self, conn: ConnId, peer: PeerIx) {
-        let link = self.wires.accepted_link(conn);
         let from_its_ip =
             self.peer(peer).ip().is_some_and(|ip| self.wires.remote(conn) == Some(ip));
-        let record = self.roster.record_mut(peer);
-        (record.inbound, record.comes_from_its_ip) = (link, from_its_ip);
+        match self.wires.accepted_link(conn) {
+            Some(link) => self.roster.set_inbound(peer, link, from_its_ip),
+            None => self.roster.tie_mut(peer).inbound = None,
+        }
         self.wires.bind(conn, peer);
     }
 
@@ -194,7 +200,7 @@ impl Cluster {
 
     /// A peer is somewhere else than it was (or nobody knows where).
     pub(super) fn address_changed(&mut self, peer: PeerIx) {
-        self.roster.record_mut(peer).comes_from_its_ip = false;
+        self.roster.set_comes_from_its_ip(peer, false);
         self.rounds.wake();
         self.rounds.settled = false;
     }
@@ -207,7 +213,7 @@ impl Cluster {
             if wire.outbound {
                 self.roster.set_link(peer, None)
             } else {
-                self.roster.record_mut(peer).inbound = None
+                self.roster.tie_mut(peer).inbound = None
             }
             self.rounds.settled &= !wire.outbound;
         }

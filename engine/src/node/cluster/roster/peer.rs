@@ -1,6 +1,6 @@
 //! What one node remembers of another (and of itself): one row of its view.
 //!
-//! The row is in several tables (`bits`, `pulse`, `record`, and some for what few have); a [`Peer`] reads them
+//! The row is in several tables (`bits`, `pulse`, `tie`, `record`, and some for what few have); a [`Peer`] reads them
 //! as one.
 //!
 //! Invariants: exactly one of MASTER and REPLICA is set once the handshake is over; PFAIL and FAIL
@@ -12,6 +12,7 @@ use crate::node::cluster::bits::PeerBits;
 use crate::node::cluster::peer_ix::PeerIx;
 use crate::node::cluster::record::{BusLink, PeerRecord};
 use crate::node::cluster::stamp::Stamp;
+use crate::node::cluster::tie::{Inbound, Outbound, Tie};
 use crate::shapes::message::Flags;
 use crate::shapes::{Card, Epoch};
 use crate::words::{Host, HostPort, NodeId, SlotSet};
@@ -41,6 +42,10 @@ impl<'a> Peer<'a> {
     #[inline]
     fn bits(self) -> PeerBits {
         self.roster.bits(self.ix)
+    }
+    #[inline]
+    fn tie(self) -> &'a Tie {
+        self.roster.tie(self.ix)
     }
     #[inline]
     fn record(self) -> &'a PeerRecord {
@@ -148,7 +153,7 @@ impl<'a> Peer<'a> {
     /// The slots it owns in this node's view.
     #[inline]
     pub fn slots(self) -> &'a Arc<SlotSet> {
-        &self.record().slots
+        &self.tie().slots
     }
     /// Whether it owns any.
     #[inline]
@@ -158,7 +163,7 @@ impl<'a> Peer<'a> {
     /// Its master, if it is a replica of a known one.
     #[inline]
     pub fn master(self) -> Option<PeerIx> {
-        self.record().master
+        self.tie().master
     }
     /// Its replicas, in the order in which this node learnt of them.
     pub fn replicas(self) -> impl Iterator<Item = PeerIx> + 'a {
@@ -174,7 +179,8 @@ impl<'a> Peer<'a> {
     /// The connection this node opened to it.
     #[inline]
     pub fn link(self) -> Option<BusLink> {
-        self.record().link
+        let Outbound { conn, up } = self.tie().outbound?;
+        Some(BusLink { conn, up, created: self.record().outbound_created })
     }
     /// Whether this node has a connection to it, be it only half made.
     #[inline]
@@ -183,7 +189,8 @@ impl<'a> Peer<'a> {
     }
     /// The connection it opened to this node.
     pub fn inbound(self) -> Option<BusLink> {
-        self.record().inbound
+        let Inbound { conn, .. } = self.tie().inbound?;
+        Some(BusLink { conn, up: true, created: self.record().inbound_created })
     }
     /// Whether `CLUSTER NODES` says `connected`: a link exists, be it only half made.
     pub fn shown_connected(self) -> bool {
