@@ -21,19 +21,25 @@ const browser = await chromium.launch({ executablePath: findChromium(), args: fl
 
 /** Notes in the page when things first are as a reader wants them, and presses the first step as soon as it lives. */
 function watch() {
-  const seen = { shift: 0, longest: 0 };
+  const seen = { shift: 0, longest: 0, booting: 0 };
   globalThis.seen = seen;
   const observe = (type, note) => new PerformanceObserver((all) => all.getEntries().forEach(note)).observe({ type, buffered: true });
   observe('paint', ({ startTime }) => { seen.content = startTime; });
   observe('layout-shift', ({ value }) => { seen.shift += seen.lives ? 0 : value; });
-  observe('longtask', ({ duration }) => { seen.longest = Math.max(seen.longest, duration); });
+  observe('longtask', ({ startTime, duration }) => {
+    seen.longest = Math.max(seen.longest, duration);
+    if (!(seen.lives < startTime)) seen.booting = Math.max(seen.booting, duration);
+  });
   setInterval(() => {
     if (seen.content && document.querySelector('.stage .node')) seen.ring ??= performance.now();
     if (!seen.lives && document.querySelector('[data-node]') && !document.getElementById('first')) {
-      seen.lives = true;
+      seen.lives = performance.now();
       document.querySelector('.steps .btn').click();
     }
-    if (document.querySelector('.answer')?.textContent.includes('OK')) seen.answers ??= performance.now();
+    if (!seen.answers && document.querySelector('.answer')?.textContent.includes('OK')) {
+      seen.answers = performance.now();
+      console.log('answered');
+    }
   }, 25);
 }
 
@@ -44,8 +50,10 @@ async function load(line, encoding, alone) {
   await (await page.context().newCDPSession(page)).send('Emulation.setCPUThrottlingRate', { rate: 4 });
   await page.addInitScript(watch);
   if (alone) await page.addInitScript(() => delete globalThis.Worker);
+  // Nothing is asked of the page meanwhile: the script that would be put there for it is a long task itself.
+  const answered = page.waitForEvent('console', { predicate: (said) => said.text() === 'answered', timeout: 120_000 });
   await page.goto(line.address, { waitUntil: 'commit' });
-  await page.waitForFunction(() => globalThis.seen?.answers, null, { polling: 100, timeout: 120_000 });
+  await answered;
   const seen = { sent: line.sent, ...await page.evaluate(() => globalThis.seen) };
   await page.close();
   Object.assign(line, { slow: false, encoding: 'br' });
@@ -191,7 +199,8 @@ async function round(line) {
     'the same without a worker, s': (await load(line, 'br', true)).answers / 1000,
     'phone: files that have come by then, KB': first.sent / 1000,
     'phone: layout shift': first.shift,
-    'phone: longest task, ms': first.longest,
+    'phone: longest task while booting, ms (0: none of 50)': first.booting,
+    'the same with the first answer': first.longest,
     'the same of the first screen without any script': await unscripted(line),
     'main thread busy, time stands still, %': run.waits,
     'main thread busy, 6 idle nodes, %': run.idle,
