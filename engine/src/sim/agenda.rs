@@ -165,7 +165,7 @@ mod tests {
                 0 => agenda.add(at, Event::Room { to: ConnId(turn) }),
                 _ => agenda.add_arrival(at, turn),
             }
-            while (turn as usize / 500 % 4).pow(2) * 8 < expected.len() {
+            while (turn as usize / 2500 % 4).pow(2) * 8 < expected.len() {
                 let (Appointment { at, .. }, next) =
                     agenda.take(Time(u64::MAX)).expect("there are some");
                 let which = match next {

@@ -82,6 +82,10 @@ impl Roster {
         assert_eq!(bits.is_awaited(), self.pulse(ix).ping_sent.is_set(), "the mark of a ping");
         assert_eq!(bits.is_linked(), tie.outbound.is_some(), "the mark of a link");
         assert_eq!(bits.owns_slots(), !tie.slots.is_empty(), "the mark of slots");
+        let listed =
+            self.known_number(ix).and_then(|number| self.directory.by_card().place(number));
+        let may_be_missing = self.directory_lags || self.known_number(ix).is_none();
+        assert!(listed.map_or(may_be_missing, |at| at == ix), "the directory has its card");
         let follows = |replica| self.tie(replica).master == Some(ix);
         assert!(self.get(ix).replicas().all(follows), "a master's replicas follow it");
         let has_it = |master| self.get(master).replicas().any(|replica| replica == ix);

@@ -46,7 +46,7 @@ impl Cluster {
             return false;
         };
         let (peer, follows) = (self.peer(sender), header.master.is_some());
-        // Without a branch on its role, which nobody can foretell.
+        // Without a branch on its role, which nobody can foretell; `black_box` keeps the compiler from making one.
         let has_its_role = (peer.is_master() != follows)
             & (PeerIx::index_or_none(peer.master())
                 == PeerIx::index_or_none(select_unpredictable(follows, Some(owner), None)))

@@ -30,7 +30,7 @@ impl Cluster {
         black_box(self.roster.tie(ix).master);
         black_box(self.roster.pulse(ix).offset);
     }
-    /// Where they are, if it may be routine.
+    /// The rows that a packet will be compared with, if it may be routine.
     #[inline]
     pub(crate) fn rows_for(&self, Message { cards, .. }: &Message) -> Option<SenderRows<'_>> {
         let roster = &self.roster;
