@@ -21,7 +21,7 @@ const browser = await chromium.launch({ executablePath: findChromium(), args: fl
 
 /** Notes in the page when things first are as a reader wants them, and presses the first step as soon as it lives. */
 function watch() {
-  const seen = { shift: 0, longest: 0, booting: 0 };
+  const seen = { shift: 0, longest: 0, booting: 0, frame: 0 };
   globalThis.seen = seen;
   const observe = (type, note) => new PerformanceObserver((all) => all.getEntries().forEach(note)).observe({ type, buffered: true });
   observe('paint', ({ startTime }) => { seen.content = startTime; });
@@ -30,6 +30,8 @@ function watch() {
     seen.longest = Math.max(seen.longest, duration);
     if (!(seen.lives < startTime)) seen.booting = Math.max(seen.booting, duration);
   });
+  // A task that only lays out and paints is not always reported as a long one; its frame is.
+  observe('long-animation-frame', ({ duration }) => { seen.frame = Math.max(seen.frame, duration); });
   setInterval(() => {
     if (seen.content && document.querySelector('.stage .node')) seen.ring ??= performance.now();
     if (!seen.lives && document.querySelector('[data-node]') && !document.getElementById('first')) {
@@ -60,7 +62,7 @@ async function load(line, encoding, alone) {
   return seen;
 }
 
-/** The longest task of the first screen as plain HTML, without any script: what the browser alone needs on this machine. */
+/** The longest frame of the first screen as plain HTML, without any script: what the browser alone needs on this machine. */
 async function unscripted(line) {
   const source = await browser.newPage({ viewport: phone });
   await source.route(/\/boot\./, (route) => route.abort());
@@ -74,9 +76,9 @@ async function unscripted(line) {
   await page.addInitScript(watch);
   await page.goto(line.address);
   await page.waitForTimeout(1000);
-  const { longest } = await page.evaluate(() => globalThis.seen);
+  const { frame } = await page.evaluate(() => globalThis.seen);
   await page.close();
-  return longest;
+  return frame;
 }
 
 /** The share of some seconds in which the main thread works, and its frames. */
@@ -201,7 +203,7 @@ async function round(line) {
     'phone: layout shift': first.shift,
     'phone: longest task while booting, ms (0: none of 50)': first.booting,
     'the same with the first answer': first.longest,
-    'the same of the first screen without any script': await unscripted(line),
+    'longest frame of the first screen without any script, ms': await unscripted(line),
     'main thread busy, time stands still, %': run.waits,
     'main thread busy, 6 idle nodes, %': run.idle,
     '100 nodes: frames a second': run.drawn,
