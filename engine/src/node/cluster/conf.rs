@@ -42,7 +42,7 @@ impl Cluster {
     /// In Redis: `clusterSaveConfigOrDie`.
     pub(super) fn write_conf(&mut self) {
         self.todo.save = false;
-        let ports_known = self.last_port().unwrap_or_else(|| self.me().port()) != 0;
+        let ports_known = self.me().port() != 0;
         let (file, roster) = (&mut self.file, &self.roster);
         file.saves += 1;
         (file.current_epoch, file.last_vote_epoch) = (self.current_epoch, self.last_vote_epoch);

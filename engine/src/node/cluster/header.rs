@@ -40,12 +40,6 @@ impl Cluster {
         }
     }
 
-    /// The port in the header of its last packet, if that is still its own.
-    #[inline]
-    pub(super) fn last_port(&self) -> Option<u16> {
-        self.shared().map(|shared| shared.header.port)
-    }
-
     /// Whether it is certain, without a look at its card, that this node has nothing to learn about its address.
     #[inline]
     pub(super) fn surely_knows_own_ip(&self) -> bool {

@@ -81,8 +81,6 @@ pub(super) struct Wires {
     /// connection comes or goes.
     by_conn: Arc<ConnTable<Wire>>,
     ends: Arc<Accepted>,
-    /// How many of them are with somebody known.
-    known: usize,
     /// How many of them nobody knows whose they are.
     strangers: usize,
     pub(super) outgoing: Outgoing,
@@ -95,8 +93,7 @@ impl Wires {
     }
     /// How many connections are with somebody known.
     pub(super) fn known(&self) -> usize {
-        debug_assert_eq!(self.known + self.strangers, self.by_conn.len());
-        self.known
+        self.by_conn.len() - self.strangers
     }
     /// A tick has looked at the buffers of all connections but those with strangers.
     pub(super) fn forget_written(&mut self) {
@@ -119,7 +116,6 @@ impl Wires {
     pub(super) fn opened(&mut self, conn: ConnId, peer: PeerIx) {
         let wire = Wire { peer: Some(peer), outbound: true };
         Arc::make_mut(&mut self.by_conn).insert(conn, wire);
-        self.known += 1;
     }
     /// Somebody connected; `ends` are their address and this node's own.
     pub(super) fn accept(&mut self, now: Time, conn: ConnId, [remote, local]: [SocketAddr; 2]) {
@@ -132,13 +128,12 @@ impl Wires {
     fn bind(&mut self, conn: ConnId, peer: PeerIx) {
         if let Some(wire) = Arc::make_mut(&mut self.by_conn).get_mut(conn) {
             wire.peer = Some(peer);
-            (self.strangers, self.known) = (self.strangers - 1, self.known + 1);
+            self.strangers -= 1;
         }
     }
     fn forget(&mut self, conn: ConnId) {
         let was = self.by_conn.get(conn);
         self.strangers -= usize::from(was.is_some_and(|wire| wire.peer.is_none()));
-        self.known -= usize::from(was.is_some_and(|wire| wire.peer.is_some()));
         Arc::make_mut(&mut self.by_conn).remove(conn);
         Arc::make_mut(&mut self.ends).remove(conn);
         self.outgoing.forget(conn);

@@ -127,7 +127,10 @@ impl Replication {
     /// The offset that bus headers carry, in bytes: what a master produced, what a replica processed
     /// of a history it can still resume.
     pub(in crate::node) fn bus_offset(&self) -> u64 {
-        if self.upstream.as_ref().is_some_and(|up| !up.resumable) { 0 } else { self.history.offset }
+        match &self.upstream {
+            Some(up) if !up.resumable => 0,
+            Some(_) | None => self.history.offset,
+        }
     }
     /// The history it follows or produces.
     pub fn replid(&self) -> ReplId {
