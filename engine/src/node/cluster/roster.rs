@@ -226,6 +226,9 @@ impl Roster {
         self.bits_mut(ix).mark_slots(!slots.is_empty());
         self.tie_mut(ix).slots = slots;
     }
+    pub(super) fn clear_slots(&mut self, ix: PeerIx) {
+        self.set_slots(ix, self.nothing.clone());
+    }
 
     #[inline]
     pub(super) fn hostname(&self, ix: PeerIx) -> Option<&Arc<str>> {

@@ -24,8 +24,6 @@ pub(super) struct SlotTable {
     /// Slots that this node, or its master, has lost since the process last slept: who listens to their
     /// channels is to be told.
     pub(super) lost: Vec<Slot>,
-    /// The empty set, shared by all who own nothing.
-    pub(super) nothing: Arc<SlotSet>,
 }
 
 impl SlotTable {
@@ -33,11 +31,10 @@ impl SlotTable {
         SlotTable {
             owners: Arc::new(Owners::nobody()),
             assigned: 0,
-            unclaimed: nothing.clone(),
+            unclaimed: nothing,
             migrating: BTreeMap::new(),
             importing: BTreeMap::new(),
             lost: Vec::new(),
-            nothing,
         }
     }
     #[inline]
@@ -144,7 +141,7 @@ impl SlotTable {
         let slots = &mut roster.tie_mut(owner).slots;
         Arc::make_mut(slots).remove(slot);
         if slots.is_empty() {
-            roster.set_slots(owner, self.nothing.clone());
+            roster.clear_slots(owner);
         }
     }
 
@@ -155,7 +152,7 @@ impl SlotTable {
         }
         let mine = serves(roster, from);
         let slots = roster.get(from).slots().clone();
-        roster.set_slots(from, self.nothing.clone());
+        roster.clear_slots(from);
         if mine {
             self.lost.extend(slots.iter());
         }
