@@ -1,42 +1,55 @@
-//! The bits of a peer: all that gossip reads and writes of it, in eight bytes.
+//! The bits of a peer: all that gossip reads and writes of it, in four bytes.
 //!
 //! A packet names a tenth of the cluster, and with a thousand nodes there are a million of these. They lie
-//! side by side, eight in a line of the cache, so that what a node knows of a thousand others fits into
-//! the fastest one; all else that it knows of them is elsewhere (`pulse`, `tie`, `record`).
+//! side by side, sixteen in a line of the cache (`bits_table`); all else that a node knows of its peers is elsewhere
+//! (`pulse`, `tie`, `record`).
 //!
 //! Invariant: each mark repeats what the tie or the pulse says.
 
-use super::stamp::Stamp;
 use crate::shapes::message::Flags;
-use std::fmt;
 
 /// From the top: whether a ping is not answered, the second of the last pong and its millisecond, two marks, the flags
 /// of the protocol. So gossip, which speaks in seconds, needs no division, and the later of two pongs is the greater
 /// number, unless a ping is awaited: then it is that one.
-#[derive(Clone, Copy, PartialEq, Eq)]
-pub(super) struct PeerBits(u64);
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub(super) struct PeerBits(u32);
 
-/// Bytes a peer: eight, or a thousand nodes no longer fit.
-const _: () = assert!(size_of::<PeerBits>() == 8);
+/// A moment as bits hold it.
+#[derive(Clone, Copy, Debug)]
+pub(super) struct ShortStamp {
+    /// Counted from where the table says, up to [`ShortStamp::LAST_SECOND`]; 0 stands for all that is earlier than 1.
+    pub(super) second: u32,
+    pub(super) millisecond: u32,
+}
 
 /// How many bits the flags have.
-const FLAGS: u64 = (1 << 10) - 1;
+const FLAGS: u32 = (1 << 10) - 1;
 /// The tie has slots.
-const OWNS_SLOTS: u64 = 1 << 10;
+const OWNS_SLOTS: u32 = 1 << 10;
 /// The tie has a link.
-const LINKED: u64 = 1 << 11;
+const LINKED: u32 = 1 << 11;
 /// Where the millisecond begins.
 const MILLISECOND: u32 = 12;
 /// Where the second begins.
 const SECOND: u32 = 22;
 /// The pulse has a ping that is not answered.
-const AWAITED: u64 = 1 << 63;
+const AWAITED: u32 = 1 << 31;
 /// All below the moment.
-const BELOW: u64 = (1 << MILLISECOND) - 1;
+const BELOW: u32 = (1 << MILLISECOND) - 1;
+
+impl ShortStamp {
+    pub(super) const LAST_SECOND: u32 = (AWAITED >> SECOND) - 1;
+    pub(super) const LONG_AGO: ShortStamp = ShortStamp { second: 0, millisecond: 0 };
+
+    #[inline]
+    const fn bits(self) -> u32 {
+        self.second << SECOND | self.millisecond << MILLISECOND
+    }
+}
 
 impl PeerBits {
     pub(super) const fn new(flags: Flags) -> PeerBits {
-        PeerBits(flags.0 as u64 & FLAGS)
+        PeerBits(flags.0 as u32 & FLAGS)
     }
     /// The flags and marks that any of these has.
     #[inline]
@@ -48,7 +61,7 @@ impl PeerBits {
         Flags((self.0 & FLAGS) as u16)
     }
     pub(super) fn set_flags(&mut self, flags: Flags) {
-        self.0 = self.0 & !FLAGS | u64::from(flags.0) & FLAGS;
+        self.0 = self.0 & !FLAGS | u32::from(flags.0) & FLAGS;
     }
     /// Sets all of `flags`.
     pub(super) fn insert(&mut self, flags: Flags) {
@@ -61,34 +74,29 @@ impl PeerBits {
 
     /// When it last answered (or was last seen by others to answer).
     #[inline]
-    pub(super) const fn pong_received(self) -> Stamp {
-        let second = (self.0 & !AWAITED) >> SECOND;
-        Stamp::new(second * 1000 + ((self.0 & ((1 << SECOND) - 1)) >> MILLISECOND))
-    }
-    /// The same as gossip tells it, in Unix seconds.
-    #[inline]
-    pub(super) const fn pong_received_s(self) -> u32 {
-        (self.0 >> SECOND) as u32
+    pub(super) const fn pong(self) -> ShortStamp {
+        let millisecond = (self.0 & ((1 << SECOND) - 1)) >> MILLISECOND;
+        ShortStamp { second: (self.0 & !AWAITED) >> SECOND, millisecond }
     }
     #[inline]
-    pub(super) fn set_pong_received(&mut self, at: Stamp) {
-        self.0 = moment(at) | self.0 & (AWAITED | BELOW);
+    pub(super) fn set_pong(&mut self, at: ShortStamp) {
+        self.0 = at.bits() | self.0 & (AWAITED | BELOW);
     }
     /// Whether its last pong came at this moment or later, and no other is awaited.
     #[inline]
-    pub(super) const fn has_answered_since(self, at: Stamp) -> bool {
-        moment(at).cast_signed() <= self.0.cast_signed()
+    pub(super) const fn has_answered_since(self, at: ShortStamp) -> bool {
+        at.bits().cast_signed() <= self.0.cast_signed()
     }
-    /// Others saw it answer: that counts as a pong, if none is awaited here. (Without a branch on what is
-    /// newer, which nobody can foretell: the next rows are fetched meanwhile.)
+    /// Others saw it answer in this second: that counts as a pong, if none is awaited here. (Without a branch on what
+    /// is newer, which nobody can foretell: the next rows are fetched meanwhile.)
     #[inline]
-    pub(super) fn hear_pong(&mut self, seen_s: u32) {
-        self.0 = self.0.max(u64::from(seen_s) << SECOND | self.0 & BELOW);
+    pub(super) fn hear_pong(&mut self, second: u32) {
+        self.0 = self.0.max(second << SECOND | self.0 & BELOW);
     }
     /// Whether it has a link, and none of these flags.
     #[inline]
     pub(super) const fn is_linked_without(self, flags: Flags) -> bool {
-        self.0 & (LINKED | flags.0 as u64) == LINKED
+        self.0 & (LINKED | flags.0 as u32) == LINKED
     }
 
     /// Whether a ping is not answered.
@@ -115,19 +123,7 @@ impl PeerBits {
     pub(super) fn mark_slots(&mut self, owns: bool) {
         self.mark(OWNS_SLOTS, owns);
     }
-    fn mark(&mut self, mark: u64, set: bool) {
+    fn mark(&mut self, mark: u32, set: bool) {
         self.0 = if set { self.0 | mark } else { self.0 & !mark };
-    }
-}
-
-/// A moment where the bits have theirs.
-#[inline]
-const fn moment(at: Stamp) -> u64 {
-    (at.ms() / 1000) << SECOND | (at.ms() % 1000) << MILLISECOND
-}
-
-impl fmt::Debug for PeerBits {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        write!(f, "PeerBits({:?}, {:?})", self.flags(), self.pong_received())
     }
 }

@@ -19,7 +19,7 @@ use crate::node::io::{Effect, Outbox};
 use crate::node::log::Level;
 use crate::shapes::message::Flags;
 use crate::shapes::topology::{NodeLine, SlotDirection};
-use crate::shapes::{Card, Config, Epoch, Fact};
+use crate::shapes::{Card, Cards, Config, Epoch, Fact};
 use crate::words::{Host, NodeId, Rng, Slot, SlotSet, Time};
 use std::collections::BTreeMap;
 use std::sync::Arc;
@@ -46,7 +46,7 @@ impl Cluster {
                     let text = format_args!("Skipping unknown cluster config variable '{name}'");
                     out.log.write(Level::Warning, text);
                 }
-                Cluster::restore(now, &found, key)
+                Cluster::restore(now, &found, key, &mut out.cards)
             }
             Some(Err(why)) if config.cluster_enabled => {
                 why.end(out);
@@ -64,6 +64,9 @@ impl Cluster {
             out.log.write(Level::Notice, format_args!("{found}, I'm {}", cluster.myself()));
         }
         cluster.configure(config);
+        if !fresh {
+            cluster.roster.number(PeerIx::MYSELF, &mut out.cards);
+        }
         cluster
     }
 
@@ -117,7 +120,7 @@ impl Cluster {
         }
     }
 
-    fn restore(now: Time, found: &FoundConf, key: u64) -> Cluster {
+    fn restore(now: Time, found: &FoundConf, key: u64, cards: &mut Cards) -> Cluster {
         let FoundConf { conf, me } = found;
         let lines = &conf.topology.nodes;
         let mut cluster = Cluster::alone(now, *me, key);
@@ -126,6 +129,11 @@ impl Cluster {
         cluster.roster.add_all(others.map(record));
         for (line, card) in lines.iter().zip(&conf.cards) {
             cluster.restore_peer(now, line, card, line.id == *me);
+        }
+        // In the order of the file, so that all who have the same need no table of numbers (`directory`).
+        for card in conf.each_once() {
+            let ix = cluster.place_of(now, card.node);
+            cluster.roster.number(ix, cards);
         }
         for line in lines {
             cluster.restore_master(now, line);
@@ -167,7 +175,7 @@ impl Cluster {
         let is_replica = flags.has(Flags::REPLICA);
         self.roster.set_config_epoch(ix, if is_replica { Epoch(0) } else { line.config_epoch });
         self.roster.set_ping_sent(ix, stamp(line.ping_sent));
-        self.roster.bits_mut(ix).set_pong_received(stamp(line.pong_received));
+        self.roster.set_pong_received(ix, stamp(line.pong_received));
         if flags.has(Flags::FAIL) {
             self.roster.set_fail_time(ix, Stamp::from(now));
         }

@@ -9,7 +9,7 @@
 //! Absent: other changes without a save of their own, since there are none.
 
 use super::Cluster;
-use super::bits::PeerBits;
+use super::bits_table::BitsTable;
 use super::peer_ix::PeerIx;
 use super::roster::Peer;
 use super::stamp::Stamp;
@@ -27,7 +27,7 @@ pub(super) struct File {
     /// Whether the node knew its own ports: the first save at a first start is too early for that.
     ports_known: bool,
     /// When each had answered, by place. Bits are one copy: a node saves for the first packet of every replica.
-    bits: Arc<Vec<PeerBits>>,
+    bits: triomphe::Arc<BitsTable>,
     /// When those were pinged who had not, by place.
     pings: Vec<(PeerIx, Stamp)>,
 }
@@ -42,14 +42,14 @@ impl Cluster {
     /// In Redis: `clusterSaveConfigOrDie`.
     pub(super) fn write_conf(&mut self) {
         self.todo.save = false;
-        let ports_known = self.me().port() != 0;
+        let ports_known = self.own_port() != 0;
         let (file, roster) = (&mut self.file, &self.roster);
         file.saves += 1;
         (file.current_epoch, file.last_vote_epoch) = (self.current_epoch, self.last_vote_epoch);
         file.ports_known = ports_known;
-        match Arc::get_mut(&mut file.bits) {
-            Some(bits) => roster.all_bits().clone_into(bits),
-            None => file.bits = Arc::new(roster.all_bits().to_vec()),
+        match triomphe::Arc::get_mut(&mut file.bits) {
+            Some(bits) => bits.copy_from(roster.bits_table()),
+            None => file.bits = roster.bits_table().clone().into(),
         }
         file.pings.clear();
         file.pings.extend(roster.awaited().map(|ix| (ix, roster.pulse(ix).ping_sent)));
@@ -71,10 +71,10 @@ impl Cluster {
 
     fn saved_line(&self, ix: PeerIx) -> NodeLine {
         let mut line = self.node_line(ix);
-        if let Some(bits) = self.file.bits.get(ix.index()) {
+        if ix.index() < self.file.bits.rows().len() {
             let ping = self.file.pings.binary_search_by_key(&ix, |ping| ping.0);
             line.ping_sent = ping.map_or(0, |at| self.file.pings[at].1.ms());
-            line.pong_received = bits.pong_received().ms();
+            line.pong_received = self.file.bits.pong_received(ix).ms();
         }
         if self.suspected.get(&ix).is_some_and(|&saves| saves >= self.file.saves) {
             line.flags.remove(Flags::PFAIL);

@@ -1,7 +1,8 @@
 //! All that gossip looks up in a roster, in one piece of memory: whom a card names, and whom luck draws.
 //!
 //! Each packet is at another node, whose tables are in no near cache, and each table that leads to the next is one more
-//! wait. So this repeats what `order` and `numbering` say.
+//! wait. So this repeats what `order` and `numbering` say. Nodes that have read the same file, as those of every large
+//! cluster have, need nothing of the second: their places and the numbers of the cards are both in its order.
 //!
 //! Invariant: it is never wrong. It may lack the numbers that were noted since the last tick.
 
@@ -11,75 +12,157 @@ use super::peer_ix::PeerIx;
 use super::warm::warm;
 use crate::shapes::CardNo;
 use crate::words::Rng;
+use std::hint::select_unpredictable;
 use std::sync::Arc;
 
-/// Three tables behind each other: places by card, where chains begin among the seats, and the seats.
+/// Four tables behind each other: places by card and cards by place (unless they are as filed), where chains begin
+/// among the seats, and the seats.
 #[derive(Clone, Debug, Default)]
 pub(super) struct Directory {
     words: Arc<[u16]>,
+    as_filed: Option<AsFiled>,
+    numbers_at: usize,
     chains_at: usize,
     seats_at: usize,
 }
 
-/// Who stands somewhere in hash order: its place, and the number of its card or 0.
-#[derive(Clone, Copy, Default)]
-pub(super) struct PeerSeat([u16; 2]);
+/// From the number of a card to a place, and back.
+pub(super) trait CardIndex: Copy {
+    /// The index of the place of whom a card names; one beyond every table if that is nobody.
+    fn index(self, number: CardNo) -> usize;
+    /// The number of the card of who has a seat. Not for the node itself.
+    fn number(self, seat: PeerSeat) -> Option<CardNo>;
+}
 
-/// Whom cards name.
+/// Places are in the order of the numbers, and none is vacant; only the node itself has left its line for the first.
+#[derive(Clone, Copy, Debug)]
+pub(super) struct AsFiled {
+    /// The index of its own number.
+    own: u16,
+}
+
+/// Any other order.
 #[derive(Clone, Copy)]
-pub(super) struct ByCard<'a>(&'a [u16]);
+pub(super) struct AsListed<'a> {
+    places: &'a [u16],
+    numbers: &'a [u16],
+}
+
+/// The place of who stands somewhere in hash order, as a word.
+#[derive(Clone, Copy, Default)]
+pub(super) struct PeerSeat(pub(super) u16);
 
 /// All that a draw reads.
 #[derive(Clone, Copy)]
 pub(super) struct Urn<'a> {
-    seats: &'a [[u16; 2]],
+    seats: &'a [u16],
     firsts: &'a [u16],
     ends: &'a [u16],
 }
 
 impl Directory {
     pub(super) fn of(order: &HashOrder, numbering: &Numbering) -> Directory {
-        let place = |place: &Option<PeerIx>| place.map_or(0, PeerIx::word);
-        let mut words: Vec<u16> = numbering.places().iter().map(place).collect();
+        let (as_filed, mut words, mut numbers_at) = (AsFiled::of(numbering), Vec::new(), 0);
+        if as_filed.is_none() {
+            words.extend(numbering.places().iter().map(|place| place.map_or(0, PeerIx::word)));
+            numbers_at = words.len();
+            words.extend(numbering.numbers().iter().map(|number| number.map_or(0, ShortNo::word)));
+        }
         let chains_at = words.len();
         words.extend(order.chains());
         let seats_at = words.len();
-        for &ix in order.places() {
-            words.extend([ix.word(), numbering.short(ix).map_or(0, ShortNo::word)]);
-        }
-        Directory { words: words.into(), chains_at, seats_at }
+        words.extend(order.places().iter().map(|ix| ix.word()));
+        Directory { words: words.into(), as_filed, numbers_at, chains_at, seats_at }
     }
     /// How many nodes are in it.
     #[inline]
     pub(super) fn len(&self) -> usize {
-        (self.words.len() - self.seats_at) / 2
+        self.words.len() - self.seats_at
+    }
+    /// All of them, in hash order.
+    #[inline]
+    pub(super) fn seats(&self) -> &[u16] {
+        &self.words[self.seats_at..]
     }
     #[inline]
-    pub(super) fn by_card(&self) -> ByCard<'_> {
-        ByCard(&self.words[..self.chains_at])
+    pub(super) fn as_filed(&self) -> Option<AsFiled> {
+        self.as_filed
+    }
+    /// Empty if they are as filed.
+    #[inline]
+    pub(super) fn as_listed(&self) -> AsListed<'_> {
+        let (places, numbers) = self.words[..self.chains_at].split_at(self.numbers_at);
+        AsListed { places, numbers }
+    }
+    /// Whom a card names.
+    #[inline]
+    pub(super) fn place(&self, number: CardNo) -> Option<PeerIx> {
+        match self.as_filed {
+            Some(filed) => {
+                (number.index() < self.len()).then(|| PeerIx::from_index(filed.index(number)))
+            }
+            None => PeerIx::from_word(*self.as_listed().places.get(number.index())?),
+        }
+    }
+    /// The number of the card of somebody else.
+    pub(super) fn number(&self, ix: PeerIx) -> Option<CardNo> {
+        let seat = Some(PeerSeat(ix.word())).filter(|_| ix != PeerIx::MYSELF)?;
+        self.as_filed.map_or_else(|| self.as_listed().number(seat), |filed| filed.number(seat))
     }
     #[inline]
     pub(super) fn urn(&self) -> Urn<'_> {
         let (before, seats) = self.words.split_at(self.seats_at);
         let chains = &before[self.chains_at..];
         let ends = &chains[1..];
-        Urn { seats: seats.as_chunks().0, firsts: &chains[..ends.len()], ends }
+        Urn { seats, firsts: &chains[..ends.len()], ends }
     }
-    /// Before many draws.
+    /// Before many are drawn and named.
     #[inline]
-    pub(super) fn warm_urn(&self) {
-        warm(&self.words[self.chains_at..]);
+    pub(super) fn warm_for_telling(&self) {
+        warm(&self.words[self.numbers_at..]);
     }
 }
 
-impl ByCard<'_> {
-    #[inline]
-    pub(super) fn place(self, number: CardNo) -> Option<PeerIx> {
-        PeerIx::from_word(*self.0.get(number.index())?)
+impl AsFiled {
+    fn of(numbering: &Numbering) -> Option<AsFiled> {
+        let (own, others) = numbering.numbers().split_first()?;
+        let filed = AsFiled { own: own.as_ref()?.word() - 1 };
+        let is_in_line = |(number, word): (&Option<ShortNo>, u16)| {
+            number.is_some_and(|number| Some(number.long()) == filed.number(PeerSeat(word)))
+        };
+        (usize::from(filed.own) <= others.len() && others.iter().zip(2..).all(is_in_line))
+            .then_some(filed)
     }
+}
+
+impl CardIndex for AsFiled {
+    #[inline(always)]
+    fn index(self, number: CardNo) -> usize {
+        let (line, own) = (number.index(), usize::from(self.own));
+        select_unpredictable(line == own, 0, line + usize::from(line < own))
+    }
+    #[inline(always)]
+    fn number(self, seat: PeerSeat) -> Option<CardNo> {
+        ShortNo::from_word(seat.0 - u16::from(seat.index() <= usize::from(self.own)))
+            .map(ShortNo::long)
+    }
+}
+
+impl AsListed<'_> {
     #[inline]
-    pub(super) fn warm(self) {
-        warm(self.0);
+    pub(super) fn warm_for_hearing(self) {
+        warm(self.places);
+    }
+}
+
+impl CardIndex for AsListed<'_> {
+    #[inline(always)]
+    fn index(self, number: CardNo) -> usize {
+        PeerSeat(self.places.get(number.index()).copied().unwrap_or(0)).index()
+    }
+    #[inline(always)]
+    fn number(self, seat: PeerSeat) -> Option<CardNo> {
+        ShortNo::from_word(*self.numbers.get(seat.index())?).map(ShortNo::long)
     }
 }
 
@@ -87,15 +170,11 @@ impl PeerSeat {
     /// The index of its place.
     #[inline]
     pub(super) fn index(self) -> usize {
-        usize::from(self.0[0]).wrapping_sub(1)
+        usize::from(self.0).wrapping_sub(1)
     }
     #[inline]
     pub(super) fn ix(self) -> PeerIx {
-        PeerIx::from_word(self.0[0]).expect("somebody has each seat")
-    }
-    #[inline]
-    pub(super) fn number(self) -> Option<CardNo> {
-        ShortNo::from_word(self.0[1]).map(ShortNo::long)
+        PeerIx::from_word(self.0).expect("somebody has each seat")
     }
 }
 

@@ -5,6 +5,8 @@
 //!
 //! Invariant: times travel in whole seconds. In Redis: `clusterProcessGossipSection`. Spec: bus 7.
 
+use super::bits_table::BitsTable;
+use super::directory::CardIndex;
 use super::peer_ix::PeerIx;
 use super::record::PeerRecord;
 use super::stamp::Stamp;
@@ -29,8 +31,10 @@ impl Cluster {
         section: &[Gossip],
         turn: &mut BusTurn<'_>,
     ) {
-        // The bits were read for the packet that this one answers, or for the answer to it.
-        self.roster.directory().by_card().warm();
+        if self.roster.directory().as_filed().is_none() {
+            // The bits were read for the packet that this one answers, or for the answer to it.
+            self.roster.directory().as_listed().warm_for_hearing();
+        }
         let rest = self.hear_of_the_well(section, turn.now);
         if !rest.is_empty() {
             self.hear_of_each(sender, rest, turn);
@@ -66,18 +70,11 @@ impl Cluster {
             return section;
         }
         let latest_s = latest_believed_s(now);
-        let (places, all_bits) = self.roster.bits_by_card();
-        let mut rest = section;
-        while let [said, behind @ ..] = rest {
-            let place = places.place(said.card);
-            let Some(bits) = all_bits.get_mut(PeerIx::index_or_none(place)) else { break };
-            if bits.flags().with(said.flags).has(FAILING) || latest_s < said.pong_received_s {
-                break;
-            }
-            bits.hear_pong(said.pong_received_s);
-            rest = behind;
+        let (directory, table) = self.roster.for_hearing();
+        match directory.as_filed() {
+            Some(filed) => hear_pongs(section, filed, table, latest_s),
+            None => hear_pongs(section, directory.as_listed(), table, latest_s),
         }
-        rest
     }
 
     fn hear_of(
@@ -100,7 +97,7 @@ impl Cluster {
             let is_well =
                 !self.is_reported(node) || self.valid_reports(turn.now, node, timeout) == 0;
             if is_well && said.pong_received_s <= latest_believed_s(turn.now) {
-                self.roster.bits_mut(node).hear_pong(said.pong_received_s);
+                self.roster.for_hearing().1.hear_pong(node, said.pong_received_s);
             }
             self.hear_address(node, said, turn.out);
         }
@@ -134,6 +131,26 @@ impl Cluster {
         self.add_peer(said.flags, PeerRecord::new(card, Stamp::from(now)));
         out.note(Fact::NodeJoined { peer });
     }
+}
+
+/// Gives what is left from the first entry on that is more than news of life.
+#[inline(always)]
+fn hear_pongs<'a>(
+    mut section: &'a [Gossip],
+    cards: impl CardIndex,
+    table: &mut BitsTable,
+    latest_s: u32,
+) -> &'a [Gossip] {
+    let (usual, rows) = (table.usual_seconds(latest_s), table.rows_mut());
+    while let [said, behind @ ..] = section
+        && let Some(bits) = rows.get_mut(cards.index(said.card))
+        && let Some(second) = usual.short(said.pong_received_s)
+        && !bits.flags().with(said.flags).has(FAILING)
+    {
+        bits.hear_pong(second);
+        section = behind;
+    }
+    section
 }
 
 /// The latest second in which a pong may be said to have come.

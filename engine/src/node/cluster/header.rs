@@ -46,6 +46,11 @@ impl Cluster {
         self.shared().is_some_and(|shared| shared.knows_own_ip)
     }
 
+    /// Its own port, without a look at its card if that can be helped.
+    pub(super) fn own_port(&self) -> u16 {
+        self.shared().map_or_else(|| self.me().port(), |shared| shared.header.port)
+    }
+
     #[inline]
     fn shared(&self) -> Option<&SharedHeader> {
         self.shared_header.as_ref().filter(|shared| shared.edition == self.roster.edition())

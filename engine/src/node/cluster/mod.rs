@@ -13,6 +13,7 @@
 mod admin;
 mod beside;
 mod bits;
+mod bits_table;
 mod boot;
 mod buffer;
 mod conf;

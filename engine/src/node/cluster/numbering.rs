@@ -50,6 +50,10 @@ impl Numbering {
     pub(super) fn short(&self, ix: PeerIx) -> Option<ShortNo> {
         self.numbers.get(ix.index()).copied().flatten()
     }
+    /// The same for all places.
+    pub(super) fn numbers(&self) -> &[Option<ShortNo>] {
+        &self.numbers
+    }
     pub(super) fn note(&mut self, ix: PeerIx, short: ShortNo) {
         let number = short.long();
         if self.places.len() <= number.index() {

@@ -158,7 +158,7 @@ impl Cluster {
     #[inline(always)]
     pub(super) fn pong_arrived(&mut self, peer: PeerIx, turn: &mut BusTurn<'_>) {
         let roster = &mut self.roster;
-        roster.bits_mut(peer).set_pong_received(Stamp::from(turn.now));
+        roster.set_pong_received(peer, Stamp::from(turn.now));
         roster.set_ping_sent(peer, Stamp::NEVER);
         if roster.bits(peer).flags().has(Flags::PFAIL.with(Flags::FAIL)) {
             self.heard_alive(peer, turn);

@@ -35,7 +35,7 @@ impl Cluster {
         let heard = Stamp::new(now.unix_ms().saturating_sub(silent));
         let roster = &mut self.roster;
         roster.set_link(ix, Some(BusLink { conn, up: true, created: heard }));
-        roster.bits_mut(ix).set_pong_received(heard);
+        roster.set_pong_received(ix, heard);
         roster.set_data_received(ix, heard);
         // From now on there is one card of it for all, not one for each who knows it.
         roster.number(ix, cards);

@@ -1,7 +1,7 @@
 //! The roster: all nodes that one node knows, itself included.
 //!
 //! With a thousand nodes there are a million rows, so a row is spread over tables: what gossip
-//! touches is eight bytes a peer (`bits`) and the `directory`; what each packet
+//! touches is four bytes a peer (`bits`) and the `directory`; what each packet
 //! changes of its sender is another table (`pulse`), what it confirms a third (`tie`), the rest a fourth
 //! (`record`); what few have is apart.
 //! What seldom changes is shared with snapshots whole, ties and records page by page.
@@ -15,7 +15,8 @@ mod peer;
 pub use peer::{FailureReport, Peer};
 
 use super::bits::PeerBits;
-use super::directory::{ByCard, Directory};
+use super::bits_table::BitsTable;
+use super::directory::Directory;
 use super::numbering::{Numbering, ShortNo};
 use super::order::HashOrder;
 use super::pages::Pages;
@@ -33,7 +34,7 @@ use std::sync::Arc;
 /// All known nodes.
 #[derive(Clone, Debug)]
 pub(super) struct Roster {
-    bits: Vec<PeerBits>,
+    bits: BitsTable,
     pulses: Vec<Pulse>,
     order: Arc<HashOrder>,
     numbering: Arc<Numbering>,
@@ -57,7 +58,7 @@ impl Roster {
     /// A roster that knows only the node itself.
     pub(super) fn new(flags: Flags, myself: PeerRecord, nothing: Arc<SlotSet>, key: u64) -> Roster {
         let mut roster = Roster {
-            bits: Vec::new(),
+            bits: BitsTable::default(),
             pulses: Vec::new(),
             order: Arc::new(HashOrder::new(key)),
             numbering: Arc::default(),
@@ -82,10 +83,11 @@ impl Roster {
         assert_eq!(bits.is_awaited(), self.pulse(ix).ping_sent.is_set(), "the mark of a ping");
         assert_eq!(bits.is_linked(), tie.outbound.is_some(), "the mark of a link");
         assert_eq!(bits.owns_slots(), !tie.slots.is_empty(), "the mark of slots");
-        let listed =
-            self.known_number(ix).and_then(|number| self.directory.by_card().place(number));
+        let listed = self.known_number(ix).and_then(|number| self.directory.place(number));
         let may_be_missing = self.directory_lags || self.known_number(ix).is_none();
         assert!(listed.map_or(may_be_missing, |at| at == ix), "the directory has its card");
+        let number = self.directory.number(ix);
+        assert!(number.is_none_or(|it| self.known_number(ix) == Some(it)), "and no other");
         let follows = |replica| self.tie(replica).master == Some(ix);
         assert!(self.get(ix).replicas().all(follows), "a master's replicas follow it");
         let has_it = |master| self.get(master).replicas().any(|replica| replica == ix);
@@ -118,11 +120,20 @@ impl Roster {
     /// How many places there are, vacant ones included.
     #[inline]
     pub(super) fn places(&self) -> usize {
-        self.bits.len()
+        self.all_bits().len()
     }
     /// The bits of all, by place, vacant ones included.
     pub(super) fn all_bits(&self) -> &[PeerBits] {
+        self.bits.rows()
+    }
+    /// The same, and when each answered.
+    #[inline]
+    pub(super) fn bits_table(&self) -> &BitsTable {
         &self.bits
+    }
+    #[inline]
+    pub(super) fn set_pong_received(&mut self, ix: PeerIx, at: Stamp) {
+        self.bits.set_pong_received(ix, at);
     }
     /// The pulses of all, likewise.
     #[inline]
@@ -137,7 +148,7 @@ impl Roster {
     /// The places whose ping is not answered, ascending.
     pub(super) fn awaited(&self) -> impl Iterator<Item = PeerIx> {
         const RUN: usize = 32;
-        let runs = self.bits.chunks(RUN).enumerate();
+        let runs = self.all_bits().chunks(RUN).enumerate();
         let awaited = runs
             .filter(|(_, run)| PeerBits::any(run).is_awaited())
             .flat_map(|(nth, run)| (nth * RUN..).zip(run).filter(|(_, bits)| bits.is_awaited()));
@@ -151,11 +162,11 @@ impl Roster {
 
     #[inline]
     pub(super) fn bits(&self, ix: PeerIx) -> PeerBits {
-        self.bits[ix.index()]
+        self.bits.rows()[ix.index()]
     }
     #[inline]
     pub(super) fn bits_mut(&mut self, ix: PeerIx) -> &mut PeerBits {
-        &mut self.bits[ix.index()]
+        &mut self.bits.rows_mut()[ix.index()]
     }
     #[inline]
     pub(super) fn tie(&self, ix: PeerIx) -> &Tie {
@@ -258,10 +269,10 @@ impl Roster {
     pub(super) fn directory(&self) -> &Directory {
         &self.directory
     }
-    /// Whom cards name there, and the bits of all places.
+    /// The same, and what it writes.
     #[inline]
-    pub(super) fn bits_by_card(&mut self) -> (ByCard<'_>, &mut [PeerBits]) {
-        (self.directory.by_card(), &mut self.bits)
+    pub(super) fn for_hearing(&mut self) -> (&Directory, &mut BitsTable) {
+        (&self.directory, &mut self.bits)
     }
     /// A tick: the directory gets the numbers that were noted since the last.
     #[inline]
@@ -315,16 +326,15 @@ impl Roster {
     pub(super) fn add(&mut self, flags: Flags, record: PeerRecord) -> PeerIx {
         let id = record.card.node;
         debug_assert!(self.find(&id).is_none(), "a node has one place");
-        let bits = PeerBits::new(flags);
         let ix = match self.vacant.pop() {
             Some(ix) => {
-                *self.bits_mut(ix) = bits;
+                self.bits.enter(ix, flags);
                 self.pulses[ix.index()] = Pulse::default();
                 *self.tie_mut(ix) = Tie::loose(self.nothing.clone());
                 *self.record_mut(ix) = record;
                 ix
             }
-            None => self.push(bits, record),
+            None => self.push(flags, record),
         };
         let order = Arc::make_mut(&mut self.order);
         if order.is_full() {
@@ -337,20 +347,20 @@ impl Roster {
     /// Adds nodes without flags whose ids are all different and not known yet, where no place is vacant.
     pub(super) fn add_all(&mut self, records: impl Iterator<Item = PeerRecord>) {
         debug_assert!(self.vacant.is_empty());
-        let unknown = PeerBits::new(Flags::default());
-        let new: Vec<PeerIx> = records.map(|record| self.push(unknown, record)).collect();
+        let new: Vec<PeerIx> = records.map(|record| self.push(Flags::default(), record)).collect();
         self.pulses.shrink_to_fit();
         Arc::make_mut(&mut self.order).enter_all(&new, |ix| self.records.get(ix.index()).card.node);
         self.renew_directory();
     }
     /// A new place in all tables.
-    fn push(&mut self, bits: PeerBits, record: PeerRecord) -> PeerIx {
-        self.bits.push(bits);
+    fn push(&mut self, flags: Flags, record: PeerRecord) -> PeerIx {
+        let ix = PeerIx::from_index(self.places());
+        self.bits.enter(ix, flags);
         self.pulses.push(Pulse::default());
         self.ties.push(Tie::loose(self.nothing.clone()));
         self.records.push(record);
         Arc::make_mut(&mut self.numbering).add_place();
-        PeerIx::from_index(self.places() - 1)
+        ix
     }
     /// Removes a node; its place is free for another.
     pub(super) fn remove(&mut self, ix: PeerIx) {

@@ -10,6 +10,7 @@
 //! done at every tick, until it shows again what it showed before.
 //! In Redis: nothing; `clusterCron` looks at everybody.
 
+use super::directory::PeerSeat;
 use super::peer_ix::PeerIx;
 use super::picks::Picks;
 use super::roster::{Peer, Roster};
@@ -92,15 +93,17 @@ impl Rounds {
         let ahead = if roster.len() < FEW { half } else { half / PART };
         self.until = Stamp::new(now.ms().saturating_add(ahead));
         let lately = Stamp::new(now.ms().saturating_sub(half - ahead));
+        let lately = roster.bits_table().surely_since(lately);
         self.soon.clear();
         self.earliest = 0;
         warm(roster.all_bits());
-        for places in roster.order().chunks(Picks::MOST) {
-            let is_listed = |&ix: &PeerIx| {
-                !roster.bits(ix).has_answered_since(lately)
-                    | (ix.index() == PeerIx::index_or_none(hurried))
+        for seats in roster.directory().seats().chunks(Picks::MOST) {
+            let is_listed = |&word: &u16| {
+                let index = PeerSeat(word).index();
+                !roster.all_bits()[index].has_answered_since(lately)
+                    | (index == PeerIx::index_or_none(hurried))
             };
-            for ix in Picks::of(places, is_listed).map(|at| places[at]) {
+            for ix in Picks::of(seats, is_listed).map(|at| PeerSeat(seats[at]).ix()) {
                 let watch = Watch::at(ix, roster.get(ix), self.timeout);
                 self.soon.push(if Some(ix) == hurried { Watch { ix, due: 0 } } else { watch });
             }

@@ -22,7 +22,7 @@ impl Cluster {
     /// Who sent a packet, if it is routine: the same card is known here, and this is the connection with it.
     #[inline(always)]
     pub(super) fn routine_sender(&self, conn: ConnId, message: &Message) -> Option<PeerIx> {
-        let sender = self.roster.directory().by_card().place(message.cards.sender?)?;
+        let sender = self.roster.directory().place(message.cards.sender?)?;
         let tie = self.roster.tie(sender);
         let is_its_connection = match message.body {
             Body::Pong(_) => tie.outbound.is_some_and(|Outbound { conn: own, .. }| own == conn),
@@ -40,9 +40,7 @@ impl Cluster {
     /// Whether its flags, its role, its claim and its hostname are the known ones, and its epoch collides with none.
     #[inline(always)]
     fn is_what_it_was(&self, sender: PeerIx, Message { header, cards, .. }: &Message) -> bool {
-        let Some(owner) =
-            cards.owner.and_then(|card| self.roster.directory().by_card().place(card))
-        else {
+        let Some(owner) = cards.owner.and_then(|card| self.roster.directory().place(card)) else {
             return false;
         };
         let (peer, follows) = (self.peer(sender), header.master.is_some());

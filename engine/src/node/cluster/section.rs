@@ -6,7 +6,7 @@
 //! In Redis: `clusterSendPing`. Spec: bus 7. What is made of it: `gossip`.
 
 use super::bits::PeerBits;
-use super::directory::PeerSeat;
+use super::directory::{CardIndex, PeerSeat};
 use super::peer_ix::PeerIx;
 use super::roster::Roster;
 use super::warm::{is_far, warm};
@@ -28,7 +28,8 @@ const NEVER_DRAWN: Flags = Flags::MYSELF.with(Flags::PFAIL);
 /// Nobody could reach these by what a packet would say.
 const NAMELESS: Flags = Flags::HANDSHAKE.with(Flags::NOADDR);
 /// What stands where nobody is named yet.
-const BLANK: Gossip = PeerBits::new(Flags(0)).tell(CardNo::FIRST, 0);
+const BLANK: Gossip =
+    Gossip { card: CardNo::FIRST, ping_sent_s: 0, pong_received_s: 0, flags: Flags(0) };
 
 impl Cluster {
     /// Makes `section` that of the next packet, whatever it held.
@@ -42,7 +43,7 @@ impl Cluster {
             section.resize(wanted, BLANK);
         }
         if is_far(roster.all_bits()) {
-            roster.directory().warm_urn();
+            roster.directory().warm_for_telling();
             warm(roster.all_bits());
         }
         let (mut sample, mut drawn) =
@@ -57,10 +58,21 @@ impl Cluster {
                 let room = wanted.min(hoped_for);
                 let taken;
                 let open = &mut section[..room];
-                (filled, taken) = if roster.awaits_any() {
-                    name_the_usual::<true>(roster, rest, &mut sample, open, filled)
-                } else {
-                    name_the_usual::<false>(roster, rest, &mut sample, open, filled)
+                (filled, taken) = match roster.directory().as_filed() {
+                    Some(filed) if roster.awaits_any() => {
+                        name_the_usual::<true>(roster, filed, rest, &mut sample, open, filled)
+                    }
+                    Some(filed) => {
+                        name_the_usual::<false>(roster, filed, rest, &mut sample, open, filled)
+                    }
+                    None => name_the_usual::<true>(
+                        roster,
+                        roster.directory().as_listed(),
+                        rest,
+                        &mut sample,
+                        open,
+                        filled,
+                    ),
                 };
                 let (Some([seat, behind @ ..]), true) = (rest.get(taken..), filled < room) else {
                     break;
@@ -93,23 +105,27 @@ impl Cluster {
     }
 }
 
-/// Names those who were drawn, behind the `filled` entries of a section, as long as they are linked, well and numbered:
+/// Names those who were drawn, behind the `filled` entries of a section, as long as they are linked, well, numbered and
+/// not long silent:
 /// nearly all are. Gives how many entries there are then, and how many of those drawn it is through with. It has no
 /// branch on who was named already or is awaited, which nobody can foretell. `AWAITS`: whether anybody may be.
 #[inline(never)]
 fn name_the_usual<const AWAITS: bool>(
     roster: &Roster,
+    cards: impl CardIndex,
     drawn: &[PeerSeat],
     sample: &mut Sample<'_>,
     section: &mut [Gossip],
     mut filled: usize,
 ) -> (usize, usize) {
-    let all_bits = roster.all_bits();
+    let (all_bits, origin_s) = (roster.all_bits(), roster.bits_table().origin_s());
     let (pulses, mut sample) = (&roster.all_pulses()[..all_bits.len()], sample.of(all_bits.len()));
-    for (taken, seat) in drawn.iter().enumerate() {
+    for (taken, &seat) in drawn.iter().enumerate() {
         let bits = all_bits[seat.index()];
-        let is_usual = bits.is_linked_without(NEVER_DRAWN.with(NAMELESS));
-        let (true, Some(number), Some(entry)) = (is_usual, seat.number(), section.get_mut(filled))
+        let second = bits.pong().second;
+        let is_usual = bits.is_linked_without(NEVER_DRAWN.with(NAMELESS)) && second != 0;
+        let (true, Some(card), Some(entry)) =
+            (is_usual, cards.number(seat), section.get_mut(filled))
         else {
             return (filled, taken);
         };
@@ -118,7 +134,8 @@ fn name_the_usual<const AWAITS: bool>(
             &pulses[seat.index()].ping_sent_s,
             &0,
         );
-        *entry = bits.tell(number, *ping_sent_s);
+        let pong_received_s = origin_s.wrapping_add(second);
+        *entry = Gossip { card, ping_sent_s: *ping_sent_s, pong_received_s, flags: bits.flags() };
         filled += usize::from(sample.names_first(seat.index()));
     }
     (filled, drawn.len())
@@ -126,17 +143,14 @@ fn name_the_usual<const AWAITS: bool>(
 
 #[cold]
 fn entry(roster: &mut Roster, ix: PeerIx, cards: &mut Cards) -> Gossip {
-    roster.bits(ix).tell(roster.number(ix, cards), roster.pulse(ix).ping_sent_s)
+    Gossip {
+        card: roster.number(ix, cards),
+        ping_sent_s: roster.pulse(ix).ping_sent_s,
+        pong_received_s: (roster.get(ix).pong_received().ms() / 1000) as u32,
+        flags: roster.bits(ix).flags(),
+    }
 }
 
 fn is_worth_telling(bits: PeerBits) -> bool {
     !bits.flags().has(NEVER_DRAWN.with(NAMELESS)) && (bits.is_linked() || bits.owns_slots())
-}
-
-impl PeerBits {
-    /// What a packet says of it.
-    #[inline(always)]
-    const fn tell(self, card: CardNo, ping_sent_s: u32) -> Gossip {
-        Gossip { card, ping_sent_s, pong_received_s: self.pong_received_s(), flags: self.flags() }
-    }
 }

@@ -34,8 +34,8 @@ impl Cluster {
     #[inline]
     pub(crate) fn rows_for(&self, Message { cards, .. }: &Message) -> Option<SenderRows<'_>> {
         let roster = &self.roster;
-        let by_card = roster.directory().by_card();
-        let (sender, owner) = (by_card.place(cards.sender?)?, by_card.place(cards.owner?)?);
+        let directory = roster.directory();
+        let (sender, owner) = (directory.place(cards.sender?)?, directory.place(cards.owner?)?);
         let ties = [roster.tie(sender), roster.tie(owner)];
         Some(SenderRows { ties, pulse: roster.pulse(sender) })
     }

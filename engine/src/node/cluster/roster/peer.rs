@@ -113,7 +113,7 @@ impl<'a> Peer<'a> {
     /// When it last answered (or was last seen by others to answer).
     #[inline]
     pub fn pong_received(self) -> Stamp {
-        self.bits().pong_received()
+        self.roster.bits_table().pong_received(self.ix)
     }
     /// When the ping was sent that it has not yet answered.
     #[inline]

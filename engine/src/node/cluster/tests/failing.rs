@@ -130,7 +130,7 @@ fn a_link_stalls_in_time_though_gossip_told_of_a_pong_in_the_future() {
     let other = ring.place(0, ring.id(1));
     ring.freeze(1);
     ring.tell(0, |node, now, _| {
-        node.cluster.roster.bits_mut(other).set_pong_received((now + Millis(500)).into());
+        node.cluster.roster.set_pong_received(other, (now + Millis(500)).into());
         node.cluster.rounds.wake();
     });
     ring.run(110);

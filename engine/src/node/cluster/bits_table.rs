@@ -1,0 +1,202 @@
+//! The bits of all peers, and what their seconds mean.
+//!
+//! Bits have room for eight minutes, so they count from a second that the table knows, and that follows the latest pong.
+//! The few pongs from before it are kept apart: those of nodes that are down, mostly.
+//!
+//! Invariant: no pong is later than bits can say. After a clock was set back by minutes all new ones are therefore apart,
+//! until it shows again what it showed before: that is slower, and as exact.
+
+use super::bits::{PeerBits, ShortStamp};
+use super::peer_ix::PeerIx;
+use super::stamp::Stamp;
+use crate::shapes::message::Flags;
+use std::collections::BTreeMap;
+
+/// Which second the latest pong is given when the count begins anew.
+const KEPT_S: u32 = ShortStamp::LAST_SECOND / 4 * 3;
+
+/// By place, vacant ones included.
+#[derive(Clone, Debug, Default)]
+pub(super) struct BitsTable {
+    rows: Vec<PeerBits>,
+    /// The Unix second that bits count from.
+    origin_s: u64,
+    /// The pongs of whose bits say "long ago"; who is missing never answered. Of others it may hold an older one.
+    long_ago: BTreeMap<PeerIx, Stamp>,
+}
+
+/// The Unix seconds that may be heard of without more ado.
+#[derive(Clone, Copy)]
+pub(super) struct UsualSeconds {
+    first_s: u32,
+    count: u32,
+}
+
+impl BitsTable {
+    #[inline]
+    pub(super) fn rows(&self) -> &[PeerBits] {
+        &self.rows
+    }
+    #[inline]
+    pub(super) fn rows_mut(&mut self) -> &mut [PeerBits] {
+        &mut self.rows
+    }
+    /// Somebody who never answered takes a vacant place, or the one behind the last.
+    pub(super) fn enter(&mut self, ix: PeerIx, flags: Flags) {
+        self.long_ago.remove(&ix);
+        match self.rows.get_mut(ix.index()) {
+            Some(row) => *row = PeerBits::new(flags),
+            None => self.rows.push(PeerBits::new(flags)),
+        }
+    }
+    /// Becomes a copy, in the memory that it has.
+    pub(super) fn copy_from(&mut self, other: &BitsTable) {
+        other.rows.clone_into(&mut self.rows);
+        self.origin_s = other.origin_s;
+        if !(self.long_ago.is_empty() && other.long_ago.is_empty()) {
+            self.long_ago = other.long_ago.clone();
+        }
+    }
+
+    /// When a peer last answered (or was last seen by others to answer).
+    #[inline]
+    pub(super) fn pong_received(&self, ix: PeerIx) -> Stamp {
+        match self.rows[ix.index()].pong() {
+            ShortStamp { second: 0, .. } => self.pong_of_long_ago(ix),
+            ShortStamp { second, millisecond } => {
+                Stamp::new((self.origin_s + u64::from(second)) * 1000 + u64::from(millisecond))
+            }
+        }
+    }
+    #[cold]
+    fn pong_of_long_ago(&self, ix: PeerIx) -> Stamp {
+        self.long_ago.get(&ix).copied().unwrap_or(Stamp::NEVER)
+    }
+    /// What is added to the second of some bits to have it as gossip tells it.
+    #[inline]
+    pub(super) fn origin_s(&self) -> u32 {
+        self.origin_s as u32
+    }
+    #[inline]
+    pub(super) fn set_pong_received(&mut self, ix: PeerIx, at: Stamp) {
+        match self.short(at) {
+            Some(short) => self.rows[ix.index()].set_pong(short),
+            None => self.set_unusual_pong(ix, at),
+        }
+    }
+    #[cold]
+    fn set_unusual_pong(&mut self, ix: PeerIx, at: Stamp) {
+        if self.origin_s < at.ms() / 1000 {
+            self.count_from(at.ms() / 1000 - u64::from(KEPT_S));
+        }
+        self.put_pong(ix, at);
+    }
+    /// For a moment that is not later than bits can say.
+    fn put_pong(&mut self, ix: PeerIx, at: Stamp) {
+        let short = self.short(at);
+        self.rows[ix.index()].set_pong(short.unwrap_or(ShortStamp::LONG_AGO));
+        if short.is_none() && at.is_set() {
+            self.long_ago.insert(ix, at);
+        } else {
+            self.long_ago.remove(&ix);
+        }
+    }
+    fn count_from(&mut self, origin_s: u64) {
+        let before = self.clone();
+        self.origin_s = origin_s;
+        for ix in (0..self.rows.len()).map(PeerIx::from_index) {
+            self.put_pong(ix, before.pong_received(ix));
+        }
+    }
+    /// Others saw a peer answer in this Unix second: that counts as a pong, if none is awaited here.
+    pub(super) fn hear_pong(&mut self, ix: PeerIx, seen_s: u32) {
+        let seen = Stamp::new(u64::from(seen_s) * 1000);
+        if !self.rows[ix.index()].is_awaited() && self.pong_received(ix) < seen {
+            self.set_pong_received(ix, seen);
+        }
+    }
+
+    /// A moment as bits hold it, if they can.
+    #[inline]
+    fn short(&self, at: Stamp) -> Option<ShortStamp> {
+        let (second, millisecond) = ((at.ms() / 1000).wrapping_sub(self.origin_s), at.ms() % 1000);
+        let fits = (1..=u64::from(ShortStamp::LAST_SECOND)).contains(&second);
+        fits.then_some(ShortStamp { second: second as u32, millisecond: millisecond as u32 })
+    }
+    /// Whose bits have this moment or a later one has answered since `at`.
+    pub(super) fn surely_since(&self, at: Stamp) -> ShortStamp {
+        self.short(at).unwrap_or(if self.origin_s < at.ms() / 1000 {
+            ShortStamp { second: ShortStamp::LAST_SECOND, millisecond: 1000 }
+        } else {
+            ShortStamp { second: 1, millisecond: 0 }
+        })
+    }
+    /// The seconds that bits can say, up to this one.
+    #[inline]
+    pub(super) fn usual_seconds(&self, latest_s: u32) -> UsualSeconds {
+        let count = u64::from(latest_s).saturating_sub(self.origin_s) as u32;
+        let first_s = self.origin_s().wrapping_add(1);
+        UsualSeconds { first_s, count: count.min(ShortStamp::LAST_SECOND) }
+    }
+}
+
+impl UsualSeconds {
+    /// A Unix second as bits count it, if it is one of them.
+    #[inline]
+    pub(super) fn short(self, unix_s: u32) -> Option<u32> {
+        let nth = unix_s.wrapping_sub(self.first_s);
+        (nth < self.count).then(|| nth + 1)
+    }
+}
+
+#[cfg(test)]
+mod check {
+    use super::*;
+    use crate::words::{Rng, Seed};
+
+    #[test]
+    fn it_keeps_what_a_plain_list_keeps_while_the_clock_runs_and_jumps() {
+        let mut rng = Rng::new(Seed(4), 0);
+        for start_s in [0, 1_726_896_968, u64::from(u32::MAX) - 3000] {
+            let (mut table, mut plain) = (BitsTable::default(), [Stamp::NEVER; 9]);
+            (0..plain.len()).for_each(|at| table.enter(PeerIx::from_index(at), Flags::MASTER));
+            let mut now_ms = start_s * 1000;
+            for _ in 0..20_000 {
+                now_ms = match rng.below(400) {
+                    0 => now_ms.saturating_sub(rng.below(900_000)),
+                    1 => now_ms + rng.below(900_000),
+                    _ => now_ms + rng.below(3000),
+                };
+                let ix = PeerIx::from_index(rng.below(9).pow(2) as usize % plain.len());
+                let earlier = Stamp::new(now_ms.saturating_sub(rng.below(800).pow(2)));
+                let (pong, seen_s) = (&mut plain[ix.index()], (earlier.ms() / 1000) as u32);
+                let latest_s = u32::try_from(now_ms / 1000).unwrap_or(u32::MAX);
+                match rng.below(50) {
+                    0 => {
+                        table.enter(ix, Flags::MASTER);
+                        *pong = Stamp::NEVER;
+                    }
+                    1..20 => {
+                        *pong = Stamp::new(now_ms);
+                        table.set_pong_received(ix, *pong);
+                    }
+                    _ => {
+                        match table.usual_seconds(latest_s).short(seen_s) {
+                            Some(second) => table.rows[ix.index()].hear_pong(second),
+                            None => table.hear_pong(ix, seen_s),
+                        }
+                        *pong = Stamp::new(u64::from(seen_s) * 1000).max(*pong);
+                    }
+                }
+                for (at, &pong) in plain.iter().enumerate() {
+                    assert_eq!(table.pong_received(PeerIx::from_index(at)), pong);
+                    let is_passed = table.rows[at].has_answered_since(table.surely_since(earlier));
+                    assert!(
+                        !is_passed || earlier <= pong,
+                        "a tick passes over nobody who is silent"
+                    );
+                }
+            }
+        }
+    }
+}
