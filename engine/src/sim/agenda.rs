@@ -129,6 +129,14 @@ impl Agenda {
         let near = self.wheel.first().map(|(at, _)| at);
         near.into_iter().chain(self.others.peek().map(|due| due.when.at)).min()
     }
+    /// Whose timer is the next of all that is no arrival, if that is a server's.
+    #[inline]
+    pub(in crate::sim) fn next_to_wake(&self) -> Option<Pid> {
+        match self.others.peek()?.what {
+            Upcoming::Event(Event::Cron(pid) | Event::Wake(pid)) => Some(pid),
+            _ => None,
+        }
+    }
     /// Takes the next, unless it is due later than `until`.
     #[inline]
     pub(in crate::sim) fn take(&mut self, until: Time) -> Option<(Appointment, Upcoming)> {

@@ -204,6 +204,7 @@ impl World {
 
     #[inline(never)]
     fn handle(&mut self, event: Event, log: &mut dyn Log) {
+        self.warm_next_to_wake();
         match event {
             Event::Cron(pid) => self.cron_due(pid, log),
             Event::Wake(pid) => self.sleep_over(pid, log),

@@ -238,7 +238,7 @@ impl World {
         } else {
             Face::default()
         };
-        let id = me.id();
+        let id = process.node.cluster().myself();
         if face != process.face {
             process.face = face;
             self.stirs += 1;

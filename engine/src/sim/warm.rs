@@ -1,4 +1,4 @@
-//! Reading ahead what the packets of one round will need, only so that it is in the cache.
+//! Reading ahead what the packets of one round or the next tick will need, only so that it is in the cache.
 //!
 //! A tick pings many. Each packet needs its connection, and its receiver the rows of its sender: misses of the cache, one
 //! waiting for the other. In a short loop those of all packets are under way at once. It changes nothing but the time.
@@ -6,13 +6,34 @@
 use super::World;
 use super::connection::{End, side};
 use super::runtime::RuntimeState;
+use crate::node::Node;
 use crate::node::io::Effect;
 use std::hint::black_box;
 
 /// So many packets are read ahead for at once.
 const AT_ONCE: usize = 16;
+/// So many nodes do not fit into a near cache.
+const MANY: usize = 200;
+/// Bytes of a line of the cache.
+const LINE: usize = 64;
 
 impl World {
+    /// A tick looks into every room of its node. The processor is asked for the next one, and need not wait for it; wasm
+    /// has no way to ask.
+    #[inline]
+    pub(in crate::sim) fn warm_next_to_wake(&self) {
+        if !cfg!(target_arch = "wasm32")
+            && MANY <= self.containers.len()
+            && let Some(pid) = self.agenda.next_to_wake()
+            && let RuntimeState::Serving(process) = &self.runtime(pid.ix).state
+        {
+            let node = process.node.as_ptr().cast::<u8>();
+            for at in (0..size_of::<Node>()).step_by(LINE) {
+                branches::prefetch_read_data::<u8, 0>(node.wrapping_add(at));
+            }
+        }
+    }
+
     #[inline]
     pub(in crate::sim) fn warm_for_packets(&self, effects: &[Effect]) {
         if 1 < effects.len() {

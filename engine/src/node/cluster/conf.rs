@@ -28,8 +28,10 @@ pub(super) struct File {
     ports_known: bool,
     /// When each had answered, by place. Bits are one copy: a node saves for the first packet of every replica.
     bits: triomphe::Arc<BitsTable>,
-    /// When those were pinged who had not, by place.
+    /// When those were pinged who had not, by place; and perhaps some who had.
     pings: Vec<(PeerIx, Stamp)>,
+    /// What the roster counted when those were listed.
+    pings_sent: u64,
 }
 
 impl File {
@@ -42,7 +44,7 @@ impl Cluster {
     /// In Redis: `clusterSaveConfigOrDie`.
     pub(super) fn write_conf(&mut self) {
         self.todo.save = false;
-        let ports_known = self.own_port() != 0;
+        let ports_known = self.last_header().map_or_else(|| self.me().port(), |it| it.port) != 0;
         let (file, roster) = (&mut self.file, &self.roster);
         file.saves += 1;
         (file.current_epoch, file.last_vote_epoch) = (self.current_epoch, self.last_vote_epoch);
@@ -51,8 +53,10 @@ impl Cluster {
             Some(bits) => bits.copy_from(roster.bits_table()),
             None => file.bits = roster.bits_table().clone().into(),
         }
-        file.pings.clear();
-        file.pings.extend(roster.awaited().map(|ix| (ix, roster.pulse(ix).ping_sent)));
+        if std::mem::replace(&mut file.pings_sent, roster.pings_sent()) != roster.pings_sent() {
+            file.pings.clear();
+            file.pings.extend(roster.awaited().map(|ix| (ix, roster.pulse(ix).ping_sent)));
+        }
     }
 
     /// The file as the last save left it.
@@ -71,8 +75,9 @@ impl Cluster {
 
     fn saved_line(&self, ix: PeerIx) -> NodeLine {
         let mut line = self.node_line(ix);
-        if ix.index() < self.file.bits.rows().len() {
+        if let Some(bits) = self.file.bits.rows().get(ix.index()) {
             let ping = self.file.pings.binary_search_by_key(&ix, |ping| ping.0);
+            let ping = ping.ok().filter(|_| bits.is_awaited());
             line.ping_sent = ping.map_or(0, |at| self.file.pings[at].1.ms());
             line.pong_received = self.file.bits.pong_received(ix).ms();
         }

@@ -46,9 +46,9 @@ impl Cluster {
         self.shared().is_some_and(|shared| shared.knows_own_ip)
     }
 
-    /// Its own port, without a look at its card if that can be helped.
-    pub(super) fn own_port(&self) -> u16 {
-        self.shared().map_or_else(|| self.me().port(), |shared| shared.header.port)
+    /// That of its last packet, while what it says of this node's card is true: it is nearer than the card.
+    pub(super) fn last_header(&self) -> Option<&Header> {
+        self.shared().map(|shared| &*shared.header)
     }
 
     #[inline]

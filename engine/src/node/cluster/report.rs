@@ -25,7 +25,7 @@ pub struct LinkRow {
 impl Cluster {
     /// The node's own id.
     pub fn myself(&self) -> NodeId {
-        self.me().id()
+        self.last_header().map_or_else(|| self.me().id(), |header| header.sender)
     }
     /// What the node knows of itself.
     #[inline]

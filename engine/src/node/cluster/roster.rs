@@ -50,6 +50,7 @@ pub(super) struct Roster {
     vacant: Vec<PeerIx>,
     /// How many pings are not answered.
     awaited: usize,
+    pings_sent: u64,
     /// Counts the changes of all that a header is made of, but flags.
     edition: u64,
 }
@@ -71,6 +72,7 @@ impl Roster {
             fail_times: BTreeMap::new(),
             vacant: Vec::new(),
             awaited: 0,
+            pings_sent: 0,
             edition: 0,
         };
         roster.add(flags, myself);
@@ -145,6 +147,10 @@ impl Roster {
     pub(super) fn awaits_any(&self) -> bool {
         self.awaited != 0
     }
+    /// While it is the same, nobody is awaited who was not, or since another moment.
+    pub(super) fn pings_sent(&self) -> u64 {
+        self.pings_sent
+    }
     /// The places whose ping is not answered, ascending.
     pub(super) fn awaited(&self) -> impl Iterator<Item = PeerIx> {
         const RUN: usize = 32;
@@ -214,6 +220,7 @@ impl Roster {
         (pulse.ping_sent, pulse.ping_sent_s) = (at, (at.ms() / 1000) as u32);
         self.awaited =
             self.awaited + usize::from(at.is_set()) - usize::from(self.bits(ix).is_awaited());
+        self.pings_sent += u64::from(at.is_set());
         self.bits_mut(ix).mark_awaited(at.is_set());
     }
     pub(super) fn set_link(&mut self, ix: PeerIx, link: Option<BusLink>) {
