@@ -17,6 +17,8 @@ pub struct Scratch {
     /// The number of the packet that is built.
     packet: u32,
     named: Vec<u32>,
+    /// Where the table lies that the last packet was built from. It decides what is read ahead, and nothing else.
+    teller: usize,
     /// PINGs and PONGs that were read, and that nobody else has, by kind.
     spare: [Vec<UniqueArc<Message>>; 2],
 }
@@ -62,6 +64,11 @@ impl Scratch {
             (self.named, self.packet) = (vec![0; places], 1);
         }
         Sample { packet: self.packet, named: &mut self.named }
+    }
+    /// Whether the last packet was built from another table than this: a tick builds many from one.
+    #[inline]
+    pub(super) fn is_new_teller<T>(&mut self, table: &[T]) -> bool {
+        std::mem::replace(&mut self.teller, table.as_ptr().addr()) != table.as_ptr().addr()
     }
     /// A MEET, a PONG or else a PING with this header, in the memory of one that was read: its gossip is still that one's.
     #[inline(always)]

@@ -127,3 +127,10 @@ impl PeerBits {
         self.0 = if set { self.0 | mark } else { self.0 & !mark };
     }
 }
+
+impl From<PeerBits> for u32 {
+    #[inline]
+    fn from(bits: PeerBits) -> u32 {
+        bits.0
+    }
+}

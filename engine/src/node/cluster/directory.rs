@@ -13,6 +13,7 @@ use super::warm::warm;
 use crate::shapes::CardNo;
 use crate::words::Rng;
 use std::hint::select_unpredictable;
+use std::num::NonZeroU32;
 use std::sync::Arc;
 
 /// Four tables behind each other: places by card and cards by place (unless they are as filed), where chains begin
@@ -38,7 +39,7 @@ pub(super) trait CardIndex: Copy {
 #[derive(Clone, Copy, Debug)]
 pub(super) struct AsFiled {
     /// The index of its own number.
-    own: u16,
+    own: u32,
 }
 
 /// Any other order.
@@ -56,8 +57,8 @@ pub(super) struct PeerSeat(pub(super) u16);
 #[derive(Clone, Copy)]
 pub(super) struct Urn<'a> {
     seats: &'a [u16],
-    firsts: &'a [u16],
-    ends: &'a [u16],
+    /// Where each chain begins, and where the last one ends.
+    bounds: &'a [u16],
 }
 
 impl Directory {
@@ -112,9 +113,7 @@ impl Directory {
     #[inline]
     pub(super) fn urn(&self) -> Urn<'_> {
         let (before, seats) = self.words.split_at(self.seats_at);
-        let chains = &before[self.chains_at..];
-        let ends = &chains[1..];
-        Urn { seats, firsts: &chains[..ends.len()], ends }
+        Urn { seats, bounds: &before[self.chains_at..] }
     }
     /// Before many are drawn and named.
     #[inline]
@@ -126,11 +125,11 @@ impl Directory {
 impl AsFiled {
     fn of(numbering: &Numbering) -> Option<AsFiled> {
         let (own, others) = numbering.numbers().split_first()?;
-        let filed = AsFiled { own: own.as_ref()?.word() - 1 };
+        let filed = AsFiled { own: u32::from(own.as_ref()?.word() - 1) };
         let is_in_line = |(number, word): (&Option<ShortNo>, u16)| {
             number.is_some_and(|number| Some(number.long()) == filed.number(PeerSeat(word)))
         };
-        (usize::from(filed.own) <= others.len() && others.iter().zip(2..).all(is_in_line))
+        (filed.own as usize <= others.len() && others.iter().zip(2..).all(is_in_line))
             .then_some(filed)
     }
 }
@@ -138,13 +137,13 @@ impl AsFiled {
 impl CardIndex for AsFiled {
     #[inline(always)]
     fn index(self, number: CardNo) -> usize {
-        let (line, own) = (number.index(), usize::from(self.own));
+        let (line, own) = (number.index(), self.own as usize);
         select_unpredictable(line == own, 0, line + usize::from(line < own))
     }
     #[inline(always)]
     fn number(self, seat: PeerSeat) -> Option<CardNo> {
-        ShortNo::from_word(seat.0 - u16::from(seat.index() <= usize::from(self.own)))
-            .map(ShortNo::long)
+        let word = u32::from(seat.0);
+        NonZeroU32::new(word - u32::from(seat.index() as u32 <= self.own)).map(CardNo::from)
     }
 }
 
@@ -180,7 +179,7 @@ impl PeerSeat {
 
 impl Urn<'_> {
     /// So many draws. In a loop of their own, all that they need stays in registers.
-    #[inline]
+    #[cfg_attr(target_arch = "wasm32", inline(never))]
     pub(super) fn draw_all(self, rng: &mut Rng, drawn: &mut [PeerSeat]) {
         let mut luck = rng.clone();
         drawn.fill_with(|| self.draw(&mut luck));
@@ -191,8 +190,10 @@ impl Urn<'_> {
     #[inline(always)]
     pub(super) fn draw(self, rng: &mut Rng) -> PeerSeat {
         let luck = rng.next_u64();
-        let chain = scale(luck as u32, self.firsts.len());
-        let (first, end) = (usize::from(self.firsts[chain]), usize::from(self.ends[chain]));
+        let ends = &self.bounds[1..];
+        let chain = scale(luck as u32, ends.len());
+        let (end, first) =
+            (usize::from(ends[chain]), usize::from(self.bounds[..ends.len()][chain]));
         PeerSeat(self.seats[first + scale((luck >> 32) as u32, end - first)])
     }
 }

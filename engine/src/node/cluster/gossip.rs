@@ -5,7 +5,8 @@
 //!
 //! Invariant: times travel in whole seconds. In Redis: `clusterProcessGossipSection`. Spec: bus 7.
 
-use super::bits_table::BitsTable;
+use super::bits::PeerBits;
+use super::bits_table::UsualSeconds;
 use super::directory::CardIndex;
 use super::peer_ix::PeerIx;
 use super::record::PeerRecord;
@@ -65,16 +66,19 @@ impl Cluster {
 
     /// Of a node that is well in everybody's eyes there are only news of its life to hear, and nearly all are such.
     /// Gives what is left from the first other one on.
+    #[inline(always)]
     fn hear_of_the_well<'a>(&mut self, section: &'a [Gossip], now: Time) -> &'a [Gossip] {
         if !self.reports.is_empty() {
             return section;
         }
         let latest_s = latest_believed_s(now);
         let (directory, table) = self.roster.for_hearing();
-        match directory.as_filed() {
-            Some(filed) => hear_pongs(section, filed, table, latest_s),
-            None => hear_pongs(section, directory.as_listed(), table, latest_s),
-        }
+        let (usual, rows) = (table.usual_seconds(latest_s), table.rows_mut());
+        let left = match directory.as_filed() {
+            Some(filed) => hear_pongs(section, filed, rows, usual),
+            None => hear_pongs(section, directory.as_listed(), rows, usual),
+        };
+        &section[section.len() - left..]
     }
 
     fn hear_of(
@@ -133,24 +137,25 @@ impl Cluster {
     }
 }
 
-/// Gives what is left from the first entry on that is more than news of life.
-#[inline(always)]
-fn hear_pongs<'a>(
-    mut section: &'a [Gossip],
+/// Gives how many entries are left from the first on that is more than news of life. It is called, so that a browser's
+/// compiler has all that it needs in registers and computes none of it again for each entry.
+#[inline(never)]
+fn hear_pongs(
+    section: &[Gossip],
     cards: impl CardIndex,
-    table: &mut BitsTable,
-    latest_s: u32,
-) -> &'a [Gossip] {
-    let (usual, rows) = (table.usual_seconds(latest_s), table.rows_mut());
-    while let [said, behind @ ..] = section
-        && let Some(bits) = rows.get_mut(cards.index(said.card))
-        && let Some(second) = usual.short(said.pong_received_s)
-        && !bits.flags().with(said.flags).has(FAILING)
-    {
-        bits.hear_pong(second);
-        section = behind;
+    rows: &mut [PeerBits],
+    usual: UsualSeconds,
+) -> usize {
+    let mut rest = section.iter();
+    while let Some(said) = rest.next() {
+        match (rows.get_mut(cards.index(said.card)), usual.short(said.pong_received_s)) {
+            (Some(bits), Some(second)) if !bits.flags().with(said.flags).has(FAILING) => {
+                bits.hear_pong(second);
+            }
+            _ => return rest.len() + 1,
+        }
     }
-    section
+    0
 }
 
 /// The latest second in which a pong may be said to have come.

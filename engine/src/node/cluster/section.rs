@@ -42,7 +42,7 @@ impl Cluster {
         if section.len() != wanted {
             section.resize(wanted, BLANK);
         }
-        if is_far(roster.all_bits()) {
+        if is_far(roster.all_bits()) && scratch.is_new_teller(roster.all_bits()) {
             roster.directory().warm_for_telling();
             warm(roster.all_bits());
         }
@@ -56,9 +56,9 @@ impl Cluster {
             let mut rest = &*drawn;
             loop {
                 let room = wanted.min(hoped_for);
-                let taken;
+                let left;
                 let open = &mut section[..room];
-                (filled, taken) = match roster.directory().as_filed() {
+                (filled, left) = match roster.directory().as_filed() {
                     Some(filed) if roster.awaits_any() => {
                         name_the_usual::<true>(roster, filed, rest, &mut sample, open, filled)
                     }
@@ -74,7 +74,8 @@ impl Cluster {
                         filled,
                     ),
                 };
-                let (Some([seat, behind @ ..]), true) = (rest.get(taken..), filled < room) else {
+                let ([seat, behind @ ..], true) = (&rest[rest.len() - left..], filled < room)
+                else {
                     break;
                 };
                 let ix = seat.ix();
@@ -105,9 +106,8 @@ impl Cluster {
     }
 }
 
-/// Names those who were drawn, behind the `filled` entries of a section, as long as they are linked, well, numbered and
-/// not long silent:
-/// nearly all are. Gives how many entries there are then, and how many of those drawn it is through with. It has no
+/// Names those who were drawn, behind the `filled` entries of a section, as long as they are linked, well, numbered and not
+/// long silent: nearly all are. Gives how many entries there are then, and how many of those drawn are left. It has no
 /// branch on who was named already or is awaited, which nobody can foretell. `AWAITS`: whether anybody may be.
 #[inline(never)]
 fn name_the_usual<const AWAITS: bool>(
@@ -120,14 +120,15 @@ fn name_the_usual<const AWAITS: bool>(
 ) -> (usize, usize) {
     let (all_bits, origin_s) = (roster.all_bits(), roster.bits_table().origin_s());
     let (pulses, mut sample) = (&roster.all_pulses()[..all_bits.len()], sample.of(all_bits.len()));
-    for (taken, &seat) in drawn.iter().enumerate() {
+    let mut rest = drawn.iter();
+    while let Some(&seat) = rest.next() {
         let bits = all_bits[seat.index()];
         let second = bits.pong().second;
         let is_usual = bits.is_linked_without(NEVER_DRAWN.with(NAMELESS)) && second != 0;
         let (true, Some(card), Some(entry)) =
             (is_usual, cards.number(seat), section.get_mut(filled))
         else {
-            return (filled, taken);
+            return (filled, rest.len() + 1);
         };
         let ping_sent_s = select_unpredictable(
             AWAITS && bits.is_awaited(),
@@ -138,7 +139,7 @@ fn name_the_usual<const AWAITS: bool>(
         *entry = Gossip { card, ping_sent_s: *ping_sent_s, pong_received_s, flags: bits.flags() };
         filled += usize::from(sample.names_first(seat.index()));
     }
-    (filled, drawn.len())
+    (filled, 0)
 }
 
 #[cold]

@@ -57,15 +57,17 @@ pub(super) fn is_far<T>(table: &[T]) -> bool {
 }
 
 #[inline]
-pub(super) fn warm<T: Copy>(table: &[T]) {
+pub(super) fn warm<T: Copy + Into<u32>>(table: &[T]) {
     if is_far(table) {
         read_through(table);
     }
 }
 
 #[inline(never)]
-fn read_through<T: Copy>(table: &[T]) {
-    for line in table.chunks_exact(LINE / size_of::<T>()) {
-        black_box(line[0]);
-    }
+fn read_through<T: Copy + Into<u32>>(table: &[T]) {
+    let per_line = LINE / size_of::<T>();
+    let fours = table.chunks_exact(4 * per_line);
+    let rest = fours.remainder().iter().step_by(per_line).fold(0, |any, &row| any | row.into());
+    let firsts = |four: &[T]| (0..4).fold(0, |any, line| any | four[line * per_line].into());
+    black_box(fours.fold(rest, |any, four| any | firsts(four)));
 }
