@@ -39,14 +39,14 @@ impl Cluster {
         let key = rng.next_u64();
         let id = preset.unwrap_or_else(|| NodeId::random(rng));
         let text = nodes_conf.filter(|text| !text.is_empty());
-        let fresh = text.is_none();
+        let (fresh, common) = (text.is_none(), read.as_ref().map(|found| found.conf.clone()));
         let mut cluster = match read.map(Ok).or_else(|| text.map(recall::read)) {
             Some(Ok(found)) => {
                 for name in &found.conf.skipped {
                     let text = format_args!("Skipping unknown cluster config variable '{name}'");
                     out.log.write(Level::Warning, text);
                 }
-                Cluster::restore(now, &found, key, &mut out.cards)
+                Cluster::restore(now, &found, key)
             }
             Some(Err(why)) if config.cluster_enabled => {
                 why.end(out);
@@ -64,10 +64,20 @@ impl Cluster {
             out.log.write(Level::Notice, format_args!("{found}, I'm {}", cluster.myself()));
         }
         cluster.configure(config);
-        if !fresh {
-            cluster.roster.number(PeerIx::MYSELF, &mut out.cards);
+        if let Some(common) = common {
+            cluster.number_as_filed(&common, &mut out.cards);
         }
         cluster
+    }
+
+    /// Cards get their numbers in the order of a file that all have, so that nobody needs a table of them (`directory`).
+    /// Others get theirs when a packet first names them, and must: a moment's fingerprint has those numbers.
+    fn number_as_filed(&mut self, conf: &recall::LoadedConf, cards: &mut Cards) {
+        for card in conf.each_once() {
+            if let Some(ix) = self.find(&card.node) {
+                self.roster.number(ix, cards);
+            }
+        }
     }
 
     /// A master that knows nobody and owns nothing.
@@ -120,7 +130,7 @@ impl Cluster {
         }
     }
 
-    fn restore(now: Time, found: &FoundConf, key: u64, cards: &mut Cards) -> Cluster {
+    fn restore(now: Time, found: &FoundConf, key: u64) -> Cluster {
         let FoundConf { conf, me } = found;
         let lines = &conf.topology.nodes;
         let mut cluster = Cluster::alone(now, *me, key);
@@ -129,11 +139,6 @@ impl Cluster {
         cluster.roster.add_all(others.map(record));
         for (line, card) in lines.iter().zip(&conf.cards) {
             cluster.restore_peer(now, line, card, line.id == *me);
-        }
-        // In the order of the file, so that all who have the same need no table of numbers (`directory`).
-        for card in conf.each_once() {
-            let ix = cluster.place_of(now, card.node);
-            cluster.roster.number(ix, cards);
         }
         for line in lines {
             cluster.restore_master(now, line);

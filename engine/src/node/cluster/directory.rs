@@ -1,8 +1,8 @@
 //! All that gossip looks up in a roster, in one piece of memory: whom a card names, and whom luck draws.
 //!
 //! Each packet is at another node, whose tables are in no near cache, and each table that leads to the next is one more
-//! wait. So this repeats what `order` and `numbering` say. Nodes that have read the same file, as those of every large
-//! cluster have, need nothing of the second: their places and the numbers of the cards are both in its order.
+//! wait. So this repeats what `order` and `numbering` say. Nodes that have read one and the same file, as those of
+//! large clusters have, need nothing of the second: their places and the numbers of the cards are both in its order.
 //!
 //! Invariant: it is never wrong. It may lack the numbers that were noted since the last tick.
 

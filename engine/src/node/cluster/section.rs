@@ -59,13 +59,8 @@ impl Cluster {
                 let left;
                 let open = &mut section[..room];
                 (filled, left) = match roster.directory().as_filed() {
-                    Some(filed) if roster.awaits_any() => {
-                        name_the_usual::<true>(roster, filed, rest, &mut sample, open, filled)
-                    }
-                    Some(filed) => {
-                        name_the_usual::<false>(roster, filed, rest, &mut sample, open, filled)
-                    }
-                    None => name_the_usual::<true>(
+                    Some(filed) => name(roster, filed, rest, &mut sample, open, filled),
+                    None => name(
                         roster,
                         roster.directory().as_listed(),
                         rest,
@@ -103,6 +98,22 @@ impl Cluster {
             .filter(|(_, peer)| peer.flags().has(Flags::PFAIL) && !peer.flags().has(NAMELESS));
         let suspects: Vec<PeerIx> = suspects.map(|(ix, _)| ix).take(self.pfail_count).collect();
         section.extend(suspects.into_iter().map(|ix| entry(&mut self.roster, ix, cards)));
+    }
+}
+
+#[inline(always)]
+fn name(
+    roster: &Roster,
+    cards: impl CardIndex,
+    drawn: &[PeerSeat],
+    sample: &mut Sample<'_>,
+    section: &mut [Gossip],
+    filled: usize,
+) -> (usize, usize) {
+    if roster.awaits_any() {
+        name_the_usual::<true>(roster, cards, drawn, sample, section, filled)
+    } else {
+        name_the_usual::<false>(roster, cards, drawn, sample, section, filled)
     }
 }
 
