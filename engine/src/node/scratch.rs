@@ -17,6 +17,8 @@ pub struct Scratch {
     /// The number of the packet that is built.
     packet: u32,
     named: Vec<u32>,
+    /// Room for as many draws.
+    drawn: Vec<u16>,
     /// Where the table lies that the last packet was built from. It decides what is read ahead, and nothing else.
     teller: usize,
     /// PINGs and PONGs that were read, and that nobody else has, by kind.
@@ -56,14 +58,14 @@ impl fmt::Debug for Scratch {
 }
 
 impl Scratch {
-    /// For a new packet of a node whose roster has so many places.
+    /// For a new packet of a node whose roster has so many places: whom it has named, and room for its draws.
     #[inline]
-    pub(super) fn sample(&mut self, places: usize) -> Sample<'_> {
+    pub(super) fn sample(&mut self, places: usize) -> (Sample<'_>, &mut [u16]) {
         self.packet = self.packet.wrapping_add(1);
         if self.named.len() < places || self.packet == 0 {
-            (self.named, self.packet) = (vec![0; places], 1);
+            (self.named, self.drawn, self.packet) = (vec![0; places], vec![0; places], 1);
         }
-        Sample { packet: self.packet, named: &mut self.named }
+        (Sample { packet: self.packet, named: &mut self.named }, &mut self.drawn)
     }
     /// Whether the last packet was built from another table than this: a tick builds many from one.
     #[inline]

@@ -50,7 +50,7 @@ pub(super) struct AsListed<'a> {
 }
 
 /// The place of who stands somewhere in hash order, as a word.
-#[derive(Clone, Copy, Default)]
+#[derive(Clone, Copy)]
 pub(super) struct PeerSeat(pub(super) u16);
 
 /// All that a draw reads.
@@ -98,12 +98,11 @@ impl Directory {
     /// Whom a card names.
     #[inline]
     pub(super) fn place(&self, number: CardNo) -> Option<PeerIx> {
-        match self.as_filed {
-            Some(filed) => {
-                (number.index() < self.len()).then(|| PeerIx::from_index(filed.index(number)))
-            }
-            None => PeerIx::from_word(*self.as_listed().places.get(number.index())?),
+        if let Some(&word) = self.words[..self.numbers_at].get(number.index()) {
+            return PeerIx::from_word(word);
         }
+        let filed = self.as_filed.filter(|_| number.index() < self.len())?;
+        Some(PeerIx::from_index(filed.index(number)))
     }
     /// The number of the card of somebody else.
     pub(super) fn number(&self, ix: PeerIx) -> Option<CardNo> {
@@ -179,10 +178,10 @@ impl PeerSeat {
 
 impl Urn<'_> {
     /// So many draws. In a loop of their own, all that they need stays in registers.
-    #[cfg_attr(target_arch = "wasm32", inline(never))]
-    pub(super) fn draw_all(self, rng: &mut Rng, drawn: &mut [PeerSeat]) {
+    #[inline]
+    pub(super) fn draw_all(self, rng: &mut Rng, drawn: &mut [u16]) {
         let mut luck = rng.clone();
-        drawn.fill_with(|| self.draw(&mut luck));
+        drawn.fill_with(|| self.draw(&mut luck).0);
         *rng = luck;
     }
     /// A node at random: a random bucket that is not empty, then any of its chain. So those who

@@ -7,7 +7,7 @@
 
 use super::bits::PeerBits;
 use super::bits_table::UsualSeconds;
-use super::directory::CardIndex;
+use super::directory::{AsFiled, CardIndex};
 use super::peer_ix::PeerIx;
 use super::record::PeerRecord;
 use super::stamp::Stamp;
@@ -32,10 +32,6 @@ impl Cluster {
         section: &[Gossip],
         turn: &mut BusTurn<'_>,
     ) {
-        if self.roster.directory().as_filed().is_none() {
-            // The bits were read for the packet that this one answers, or for the answer to it.
-            self.roster.directory().as_listed().warm_for_hearing();
-        }
         let rest = self.hear_of_the_well(section, turn.now);
         if !rest.is_empty() {
             self.hear_of_each(sender, rest, turn);
@@ -75,8 +71,12 @@ impl Cluster {
         let (directory, table) = self.roster.for_hearing();
         let (usual, rows) = (table.usual_seconds(latest_s), table.rows_mut());
         let left = match directory.as_filed() {
-            Some(filed) => hear_pongs(section, filed, rows, usual),
-            None => hear_pongs(section, directory.as_listed(), rows, usual),
+            Some(filed) => hear_many_pongs(section, filed, rows, usual),
+            None => {
+                // The bits were read for the packet that this one answers, or for the answer to it.
+                directory.as_listed().warm_for_hearing();
+                hear_pongs(section, directory.as_listed(), rows, usual)
+            }
         };
         &section[section.len() - left..]
     }
@@ -137,9 +137,19 @@ impl Cluster {
     }
 }
 
-/// Gives how many entries are left from the first on that is more than news of life. It is called, so that a browser's
-/// compiler has all that it needs in registers and computes none of it again for each entry.
+/// Called, a browser's compiler has all that it needs in registers and computes none of it again for each entry.
 #[inline(never)]
+fn hear_many_pongs(
+    section: &[Gossip],
+    cards: AsFiled,
+    rows: &mut [PeerBits],
+    usual: UsualSeconds,
+) -> usize {
+    hear_pongs(section, cards, rows, usual)
+}
+
+/// Gives how many entries are left from the first on that is more than news of life.
+#[inline(always)]
 fn hear_pongs(
     section: &[Gossip],
     cards: impl CardIndex,

@@ -21,8 +21,6 @@ use std::hint::select_unpredictable;
 const LEAST_WANTED: usize = 3;
 /// So many are drawn at most for each who is wanted.
 const DRAWS: usize = 3;
-/// So many are drawn before any of them is looked at.
-const AT_ONCE: usize = 64;
 /// A packet's header speaks of its sender, and suspects are appended.
 const NEVER_DRAWN: Flags = Flags::MYSELF.with(Flags::PFAIL);
 /// Nobody could reach these by what a packet would say.
@@ -46,11 +44,10 @@ impl Cluster {
             roster.directory().warm_for_telling();
             warm(roster.all_bits());
         }
-        let (mut sample, mut drawn) =
-            (scratch.sample(roster.places()), [PeerSeat::default(); AT_ONCE]);
+        let (mut sample, drawn) = scratch.sample(roster.places());
         let (mut filled, mut draws) = (0, wanted * DRAWS);
         while filled < wanted.min(hoped_for) && draws > 0 {
-            let drawn = &mut drawn[..(wanted - filled).min(draws).min(AT_ONCE)];
+            let drawn = &mut drawn[..(wanted - filled).min(draws)];
             draws -= drawn.len();
             roster.directory().urn().draw_all(turn.rng, drawn);
             let mut rest = &*drawn;
@@ -73,7 +70,7 @@ impl Cluster {
                 else {
                     break;
                 };
-                let ix = seat.ix();
+                let ix = PeerSeat(*seat).ix();
                 rest = behind;
                 if !is_worth_telling(roster.bits(ix)) {
                     hoped_for -= usize::from(!roster.bits(ix).flags().has(NEVER_DRAWN));
@@ -105,7 +102,7 @@ impl Cluster {
 fn name(
     roster: &Roster,
     cards: impl CardIndex,
-    drawn: &[PeerSeat],
+    drawn: &[u16],
     sample: &mut Sample<'_>,
     section: &mut [Gossip],
     filled: usize,
@@ -124,7 +121,7 @@ fn name(
 fn name_the_usual<const AWAITS: bool>(
     roster: &Roster,
     cards: impl CardIndex,
-    drawn: &[PeerSeat],
+    drawn: &[u16],
     sample: &mut Sample<'_>,
     section: &mut [Gossip],
     mut filled: usize,
@@ -132,7 +129,7 @@ fn name_the_usual<const AWAITS: bool>(
     let (all_bits, origin_s) = (roster.all_bits(), roster.bits_table().origin_s());
     let (pulses, mut sample) = (&roster.all_pulses()[..all_bits.len()], sample.of(all_bits.len()));
     let mut rest = drawn.iter();
-    while let Some(&seat) = rest.next() {
+    while let Some(seat) = rest.next().copied().map(PeerSeat) {
         let bits = all_bits[seat.index()];
         let second = bits.pong().second;
         let is_usual = bits.is_linked_without(NEVER_DRAWN.with(NAMELESS)) && second != 0;
