@@ -46,15 +46,17 @@ const COMMON: [&str; 7] = ["scratch", "conn_table", "io", "log", "turn", "datase
 const ENGINE: [&str; 6] = ["data", "node", "cli", "manager", "sim", "timeline"];
 
 /// Where the layers are: what all speak of, what needs no learner, and what needs no browser.
-const LAYERED: [&str; 3] = ["common/src", "engine/src", "src"];
+const LAYERED: [&str; 4] = ["common/src", "tools/src", "engine/src", "src"];
 /// The same, and what crosses to the page: no browser, no clock, no luck.
-const PURE: [&str; 4] = ["common/src", "engine/src", "src", "seam/src"];
-/// What is shipped.
-const PRODUCT: [&str; 6] = ["common/src", "engine/src", "src", "seam/src", "ui/src", "serve/src"];
+const PURE: [&str; 5] = ["common/src", "tools/src", "engine/src", "src", "seam/src"];
+/// The packages of the page.
+const PAGE: [&str; 6] =
+    ["ui/kit/src", "ui/stage/src", "ui/story/src", "ui/panels/src", "ui/dialogs/src", "ui/src"];
 
 /// All code of ours.
-const CODE: [&str; 13] = [
+const CODE: [&str; 14] = [
     "common",
+    "tools",
     "engine",
     "seam",
     "src",
@@ -95,13 +97,14 @@ fn a_room_knows_neither_the_node_nor_another_room() {
 
 #[test]
 fn files_import_in_no_circle_but_parent_and_child() {
-    let offences = PRODUCT.map(|folder| circles(&files(&[folder]))).concat();
+    let offences =
+        product().into_iter().flat_map(|folder| circles(&files(&[folder]))).collect::<Vec<_>>();
     report("give what they share a file of its own", &offences);
 }
 
 #[test]
 fn a_name_that_leaves_its_file_is_that_of_one_type() {
-    let (all, mut homes, mut offences) = (files(&PRODUCT), BTreeMap::new(), Vec::new());
+    let (all, mut homes, mut offences) = (files(&product()), BTreeMap::new(), Vec::new());
     for file in &all {
         for line in file.text.lines().filter(|line| line.starts_with("pub")) {
             let words = line.split(|letter: char| !letter.is_alphanumeric() && letter != '_');
@@ -149,11 +152,12 @@ fn only_the_page_knows_the_browser() {
 #[test]
 fn the_page_is_built_without_the_engine() {
     let mut offences = Vec::new();
-    for package in ["common", "seam", "ui"] {
-        let manifest = File::read(&root().join(package).join("Cargo.toml"));
+    for package in PAGE.into_iter().chain(["common/src", "seam/src"]) {
+        let manifest = File::read(&root().join(package).with_file_name("Cargo.toml"));
         let shipped = manifest.text.split("[dev-dependencies]").next().unwrap_or_default();
         let ours = shipped.lines().filter(|line| line.starts_with("slotlab"));
-        let is_below = |line: &&str| line.contains("../common") || line.contains("../seam");
+        let is_below =
+            |line: &&str| ["-common ", "-seam ", "-ui-"].iter().any(|it| line.contains(it));
         offences.extend(ours.filter(|line| !is_below(line)).map(|it| format!("{package}: {it}")));
     }
     report("the page would carry the engine; send it across the seam", &offences);
@@ -231,7 +235,7 @@ fn nothing_is_left_for_later() {
 
 #[test]
 fn korean_lives_in_the_locale_files() {
-    let offences = each_line(&[&PURE[..], &["ui/src"]].concat(), |file, line| {
+    let offences = each_line(&[&PURE[..], &PAGE].concat(), |file, line| {
         let hangul = line.chars().any(|letter| ('\u{ac00}'..='\u{d7a3}').contains(&letter));
         (hangul && file.layer() != Some("say")).then(|| line.trim().to_owned())
     });
@@ -242,7 +246,7 @@ fn korean_lives_in_the_locale_files() {
 fn no_component_holds_words_of_its_own() {
     const SPOKEN: [&str; 5] =
         ["aria-label=\"", "title=\"", "placeholder=\"", "alt=\"", "aria-description=\""];
-    let offences = each_line(&["ui/src"], |_, line| {
+    let offences = each_line(&PAGE, |_, line| {
         let literal = line.split("{ \"").skip(1).chain(line.split(">\"").skip(1));
         let attribute = SPOKEN.iter().flat_map(|name| line.split(name).skip(1));
         let is_word = |text: &str| text.chars().take(2).all(char::is_alphabetic);
@@ -284,7 +288,7 @@ impl File {
 
     /// `node/gossip` for both node/gossip.rs and node/gossip/mod.rs.
     fn module_path(&self) -> String {
-        let path = PRODUCT
+        let path = product()
             .iter()
             .find_map(|folder| self.below(folder))
             .unwrap_or(&self.path)
@@ -295,6 +299,11 @@ impl File {
     fn line_at(&self, offset: usize) -> usize {
         self.text[..offset].lines().count()
     }
+}
+
+/// What is shipped.
+fn product() -> Vec<&'static str> {
+    [&PURE[..], &PAGE, &["serve/src"]].concat()
 }
 
 fn rank(layer: &str) -> Option<usize> {

@@ -1,4 +1,4 @@
-// Carries bytes between the page's program (ui/src/wire.rs) and the engine's, and says when it is time for a frame.
+// Carries bytes between the page's program (ui/kit/src/wire.rs) and the engine's, and says when it is time for a frame.
 
 import { holdKeys } from './ahead.js';
 import { engineStopped } from './broken.js';

@@ -8,16 +8,12 @@
 // What all agree on.
 pub use slotlab_common::{say, shapes, words};
 
-// One server, and the programs that talk to it.
-pub mod cli;
-pub mod data;
-pub mod manager;
-pub mod node;
-pub mod shell;
+// The programs that talk to a server, and the way from text to a spec.
+pub use slotlab_tools::{cli, compose, manager, paste, shell};
 
-// From text to a spec.
-pub mod compose;
-pub mod paste;
+// One server.
+pub mod data;
+pub mod node;
 
 // The world, and its history.
 pub mod sim;

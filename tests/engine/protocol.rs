@@ -15,18 +15,25 @@ use std::path::{Path, PathBuf};
 const PROTOCOL: &str = "docs/protocol";
 
 /// Where what servers say is written down, and in what kind of file.
-const SAID: [(&str, &str); 6] = [
+const SAID: [(&str, &str); 8] = [
     ("tests/testdata", "txt"),
     ("tests/oracle", "txt"),
     ("tests/oracle", "gz"),
     ("engine/src", "rs"),
     ("engine/src", "txt"),
-    ("engine/src", "tsv"),
+    ("tools/src", "rs"),
+    ("tools/src", "txt"),
+    ("tools/src", "tsv"),
 ];
 
 /// Where comments say which section they are about.
-const COMMENTED: [(&str, &str); 4] =
-    [("engine/src", "rs"), ("src", "rs"), ("serve", "rs"), ("tests/testdata", "txt")];
+const COMMENTED: [(&str, &str); 5] = [
+    ("engine/src", "rs"),
+    ("tools/src", "rs"),
+    ("src", "rs"),
+    ("serve", "rs"),
+    ("tests/testdata", "txt"),
+];
 
 #[test]
 fn every_link_in_a_document_leads_somewhere() {

@@ -97,7 +97,7 @@ fn every_remark_has_a_sentence_and_none_is_left_over() {
 
 #[test]
 fn every_other_sentence_is_used_by_the_code() {
-    let code: String = ["common/src", "engine/src", "src", "seam/src", "ui/src"]
+    let code: String = ["common/src", "tools/src", "engine/src", "src", "seam/src", "ui"]
         .iter()
         .map(|it| texts(Path::new(it), "rs"))
         .collect();

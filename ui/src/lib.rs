@@ -1,91 +1,26 @@
-//! The page: Yew components that arrange a finished view and send messages. Only this crate knows a browser.
+//! The page: Yew components that arrange a finished view and send messages. Only the packages in `ui/` know a browser.
+//!
+//! Here is what puts them together. `stage`, `story`, `panels` and `dialogs` know `kit` and not each other, so a change in
+//! one has only that and this compiled again: the compiler expands every `html!` of a package each time.
 //!
 //! Absent: meaning. What a thing is called, whether a button works and why not, is decided in `view`.
 
+use slotlab_ui_dialogs::{author, desk, drill, exercise, help, ledger, map, opening, paste, share};
+use slotlab_ui_kit::{browser, carry, keyboard, term, wire};
+pub use slotlab_ui_kit::{parts, shared};
+use slotlab_ui_panels::{console, inspector, more, toast, top};
+pub use slotlab_ui_panels::{indent, rail};
+pub use slotlab_ui_stage::still;
+use slotlab_ui_stage::{embed, menu, stage, traffic};
+use slotlab_ui_story::{chapters, lead, status, timeline};
+
 mod app;
-pub mod author;
-mod browser;
-mod carry;
-pub mod chapters;
-pub mod choose;
-pub mod class;
-pub mod console;
-pub mod deeds;
-pub mod desk;
-mod develop;
-pub mod dialog;
-pub mod disc;
-pub mod drill;
-pub mod editor;
-pub mod embed;
 mod events;
-pub mod exercise;
-pub mod files;
-mod focus;
-pub mod glyph;
-pub mod hand;
-pub mod help;
-pub mod icon;
-pub mod indent;
-mod input;
-pub mod inspector;
-pub mod keyboard;
-pub mod keys;
-pub mod label;
-pub mod lanes;
-pub mod lead;
-pub mod ledger;
-pub mod legend;
-pub mod lines;
-pub mod loupe;
-pub mod map;
-pub mod menu;
-pub mod more;
-pub mod name_field;
-pub mod opening;
-pub mod packed;
-pub mod packet_menu;
-pub mod packets;
 mod panic;
-pub mod partition;
-pub mod parts;
-pub mod paste;
-pub mod picker;
-mod picture;
 mod pieces;
-pub mod place;
-pub mod pointed;
 pub mod port;
-pub mod prompt;
-pub mod rail;
 mod rehearsal;
-pub mod runs;
 pub mod screen;
-pub mod share;
-pub mod shared;
-pub mod shelf;
-pub mod speed;
-pub mod splitter;
-pub mod stage;
-pub mod status;
-pub mod steps;
-pub mod still;
-pub mod story_card;
-pub mod symbol;
-pub mod telling;
-pub mod term;
-mod term_card;
-pub mod timeline;
-pub mod tip;
-pub mod toast;
-pub mod tools;
-pub mod top;
-pub mod track;
-mod traffic;
-pub mod transport;
-pub mod ways;
-mod wire;
-pub mod writes;
 
 /// Shows the page in `<div id="app">` and keeps it alive. The panel of `www/broken.js` lies beside it.
 pub fn mount() {

@@ -3,6 +3,7 @@
 //! Absent: any knowledge of nodes, networks or the page.
 
 pub mod argv;
+pub mod glob;
 pub mod host;
 pub mod id;
 pub mod order;

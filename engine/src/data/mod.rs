@@ -12,7 +12,6 @@ pub mod db;
 mod digest;
 pub mod dump;
 pub mod geohash;
-mod glob;
 mod hll;
 mod key_places;
 mod keyspace;
@@ -25,9 +24,9 @@ pub mod value;
 pub(crate) mod wait;
 mod zset;
 
+pub use crate::words::glob::matches;
 pub use db::Db;
 pub use digest::Digest;
-pub use glob::matches;
 pub use hll::{Hll, NoHll, REGISTERS, estimate};
 pub use key_places::KeyPlaces;
 pub use keyspace::{KeyEntry, Keyspace};

@@ -221,12 +221,12 @@ pub fn RichText(RichTextProps { text }: &RichTextProps) -> Html {
 static WAS_AT: AtomicU64 = AtomicU64::new(0);
 
 /// Whether the pointer itself did, and not what lies below it.
-pub(super) fn has_moved(event: &PointerEvent) -> bool {
+pub fn has_moved(event: &PointerEvent) -> bool {
     WAS_AT.load(Ordering::Relaxed) != place(event)
 }
 
 /// Remembers where the pointer is. The page hears of it after the words on it.
-pub(super) fn remember(event: PointerEvent) {
+pub fn remember(event: PointerEvent) {
     WAS_AT.store(place(&event), Ordering::Relaxed);
 }
 

@@ -17,10 +17,10 @@ const SQUARE: &str = "M-6-10H6q4 0 4 4V6q0 4-4 4H-6q-4 0-4-4V-6q0-4 4-4Z";
 const BAR: &str = "M-2.4-1.6h4.8a1.6 1.6 0 0 1 0 3.2h-4.8a1.6 1.6 0 0 1 0-3.2Z";
 
 /// What lies on a packet that was lost: its class and path.
-pub(super) const LOST: (&str, &str) = ("cross", "M-5-5 5 5M5-5-5 5");
+pub const LOST: (&str, &str) = ("cross", "M-5-5 5 5M5-5-5 5");
 
 /// The classes and paths of a packet's shape, from below to above.
-pub(super) const fn shape(glyph: Glyph) -> &'static [(&'static str, &'static str)] {
+pub const fn shape(glyph: Glyph) -> &'static [(&'static str, &'static str)] {
     match glyph {
         Glyph::Ping => &[("pk quiet", DOT)],
         Glyph::Pong => &[("pk quiet full", DOT)],

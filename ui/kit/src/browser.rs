@@ -40,7 +40,7 @@ fn noted() -> Option<Storage> {
 }
 
 /// Everything of ours that the browser has kept.
-pub(super) fn kept() -> Kept {
+pub fn kept() -> Kept {
     let (lab, article) = (carry::lab(), Article::read(&carry::asked()));
     Kept {
         always: all(always()),
@@ -64,7 +64,7 @@ fn all(storage: Option<Storage>) -> BTreeMap<String, String> {
 }
 
 /// Keeps or forgets something; a message if it could not be done.
-pub(super) fn store(wish: Wish) -> Option<Msg> {
+pub fn store(wish: Wish) -> Option<Msg> {
     let done = match &wish {
         Wish::Keep { key, value } => keep(always(), key, Some(value)),
         Wish::Forget(key) => keep(always(), key, None),
@@ -75,18 +75,18 @@ pub(super) fn store(wish: Wish) -> Option<Msg> {
 }
 
 /// A browser that opens no window says so itself.
-pub(super) fn open_window(address: &str) {
+pub fn open_window(address: &str) {
     _ = window().map(|window| window.open_with_url_and_target(address, "_blank"));
 }
 
 /// Whether what is being handled is that a field has another text.
-pub(super) fn is_input() -> bool {
+pub fn is_input() -> bool {
     let event = window().and_then(|window| window.event().dyn_into::<web_sys::Event>().ok());
     event.is_some_and(|event| event.type_() == "input")
 }
 
 /// The text beside the stage and the node's panel begin at their beginning.
-pub(super) fn to_top() {
+pub fn to_top() {
     let columns = document().and_then(|document| document.query_selector_all(".lead, .insp").ok());
     let Some(columns) = columns else { return };
     let all = (0..columns.length()).filter_map(|nth| columns.item(nth)?.dyn_into::<Element>().ok());
@@ -94,20 +94,20 @@ pub(super) fn to_top() {
 }
 
 /// What another window has kept or forgotten.
-pub(super) fn elsewhere(event: &StorageEvent) -> Option<Msg> {
+pub fn elsewhere(event: &StorageEvent) -> Option<Msg> {
     let key = event.key()?.strip_prefix(OURS)?.to_owned();
     let here = event.storage_area().is_some_and(|area| Some(area) == always());
     here.then(|| Msg::Elsewhere { key, value: event.new_value() })
 }
 
 /// Whether the page is in a frame, and the reader is not: then focus and scrolling are the article's.
-pub(super) fn is_bystander() -> bool {
+pub fn is_bystander() -> bool {
     let framed = window().is_some_and(|window| window.top().ok().flatten() != Some(window));
     framed && document().is_some_and(|document| document.has_focus() == Ok(false))
 }
 
 /// Whether nobody sees the page.
-pub(super) fn is_hidden() -> bool {
+pub fn is_hidden() -> bool {
     document().is_some_and(|document| document.hidden())
 }
 
@@ -123,7 +123,7 @@ fn keep(storage: Option<Storage>, key: &str, value: Option<&str>) -> bool {
 }
 
 /// Language and theme: what was chosen, else what the browser prefers.
-pub(super) fn page(kept: &Kept) -> Page {
+pub fn page(kept: &Kept) -> Page {
     let language = || window().and_then(|window| window.navigator().language());
     let lang = kept.always.get("lang").cloned().or_else(language);
     let lang = lang.map(|tag| Lang::of_tag(&tag)).unwrap_or_default();
@@ -144,20 +144,20 @@ pub(super) fn page(kept: &Kept) -> Page {
 }
 
 /// Whether the page has a desk to itself: no frame of somebody's article, no finger, room for the prompt.
-pub(super) fn has_a_desk() -> bool {
+pub fn has_a_desk() -> bool {
     let Some(window) = window() else { return false };
     let framed = window.top().ok().flatten().is_none_or(|top| top != window);
     !framed && prefers("(min-width: 900px) and (min-height: 560px) and (pointer: fine)")
 }
 
 /// Whether a media query holds.
-pub(super) fn prefers(what: &str) -> bool {
+pub fn prefers(what: &str) -> bool {
     let query = window().and_then(|window| window.match_media(what).ok()?);
     query.is_some_and(|query| query.matches())
 }
 
 /// Tells the document its language, theme and title.
-pub(super) fn dress(lang: Lang, theme: Theme) {
+pub fn dress(lang: Lang, theme: Theme) {
     if let Some(document) = document() {
         document.set_title(&word(lang, "page-title"));
     }
@@ -168,7 +168,7 @@ pub(super) fn dress(lang: Lang, theme: Theme) {
 }
 
 /// The sizes of the window, of the stage and of the timeline's track.
-pub(super) fn sizes(stage: &NodeRef, track: &NodeRef) -> Option<Msg> {
+pub fn sizes(stage: &NodeRef, track: &NodeRef) -> Option<Msg> {
     let side = |value: Result<wasm_bindgen::JsValue, _>| value.ok().and_then(|v| v.as_f64());
     let window = window()?;
     let window = (side(window.inner_width())?, side(window.inner_height())?);
@@ -180,7 +180,7 @@ pub(super) fn sizes(stage: &NodeRef, track: &NodeRef) -> Option<Msg> {
 }
 
 /// Where a pointer is on an element that is `width` of its own pixels wide, however large it is drawn.
-pub(super) fn point_on(element: &NodeRef, width: f64, x: i32, y: i32) -> Point {
+pub fn point_on(element: &NodeRef, width: f64, x: i32, y: i32) -> Point {
     let Some(element) = element.cast::<Element>() else { return Point::default() };
     let frame = element.get_bounding_client_rect();
     let scale = if 0.0 < frame.width() { width / frame.width() } else { 1.0 };
@@ -189,18 +189,18 @@ pub(super) fn point_on(element: &NodeRef, width: f64, x: i32, y: i32) -> Point {
 }
 
 /// The wall clock in microseconds.
-pub(super) fn wall() -> Option<u64> {
+pub fn wall() -> Option<u64> {
     let millis = window()?.performance()?.now();
     Some((millis * 1000.0) as u64)
 }
 
 /// The name of the node that has the focus, if one has.
-pub(super) fn node_in_focus() -> Option<String> {
+pub fn node_in_focus() -> Option<String> {
     document()?.active_element()?.get_attribute("data-node")
 }
 
 /// Gives the focus to the node with this name, unless something else was chosen meanwhile.
-pub(super) fn focus_node(name: &str) {
+pub fn focus_node(name: &str) {
     let Some(document) = document() else { return };
     let active = document.active_element();
     let idle = active.is_none_or(|active| {
@@ -216,7 +216,7 @@ pub(super) fn focus_node(name: &str) {
 }
 
 /// Gives the focus to what the session wants to have it.
-pub(super) fn go_to(wish: &Wish) {
+pub fn go_to(wish: &Wish) {
     match wish {
         _ if is_bystander() => {}
         // Whoever is on a node by keyboard is on the stage, and stays there.
@@ -271,19 +271,19 @@ fn focus_first_node() {
 }
 
 /// Whether the focus is on such an element.
-pub(super) fn is_on(which: &str) -> bool {
+pub fn is_on(which: &str) -> bool {
     let active = document().and_then(|document| document.active_element());
     active.is_some_and(|element| element.matches(which).unwrap_or(false))
 }
 
 /// Whether a click came from a finger.
-pub(super) fn is_touch(event: &web_sys::MouseEvent) -> bool {
+pub fn is_touch(event: &web_sys::MouseEvent) -> bool {
     let pointer = event.dyn_ref::<web_sys::PointerEvent>();
     pointer.is_some_and(|pointer| pointer.pointer_type() == "touch")
 }
 
 /// Takes the cursor out of the field that has it.
-pub(super) fn leave_field() {
+pub fn leave_field() {
     let active = document().and_then(|document| document.active_element());
     if let Some(active) = active.and_then(|active| active.dyn_into::<HtmlElement>().ok()) {
         // What has no focus needs not lose it.
@@ -292,7 +292,7 @@ pub(super) fn leave_field() {
 }
 
 /// Whether a key event belongs to a text field or a button rather than to the page.
-pub(super) fn is_typing() -> bool {
+pub fn is_typing() -> bool {
     let active = document().and_then(|document| document.active_element());
     active.is_some_and(|element| {
         matches!(element.tag_name().as_str(), "INPUT" | "TEXTAREA" | "SELECT")
@@ -300,7 +300,7 @@ pub(super) fn is_typing() -> bool {
 }
 
 /// Whether the focus is in a text field with text in it.
-pub(super) fn is_writing() -> bool {
+pub fn is_writing() -> bool {
     use wasm_bindgen::JsCast;
     let active = document().and_then(|document| document.active_element());
     active.is_some_and(|element| match element.dyn_ref::<web_sys::HtmlTextAreaElement>() {
@@ -312,7 +312,7 @@ pub(super) fn is_writing() -> bool {
 }
 
 /// Whether the focused element answers to Space and Enter itself.
-pub(super) fn on_button() -> bool {
+pub fn on_button() -> bool {
     let active = document().and_then(|document| document.active_element());
     active.is_some_and(|element| {
         element.tag_name() == "BUTTON" || element.get_attribute("role").as_deref() == Some("button")
@@ -320,12 +320,12 @@ pub(super) fn on_button() -> bool {
 }
 
 /// Puts the focus on the element with this id.
-pub(super) fn focus(id: &str) {
+pub fn focus(id: &str) {
     focus_on(&format!("#{id}"));
 }
 
 /// Puts the focus on the first element of these.
-pub(super) fn focus_on(which: &str) {
+pub fn focus_on(which: &str) {
     let element = document().and_then(|document| document.query_selector(which).ok()?);
     if let Some(element) = element.and_then(|element| element.dyn_into::<HtmlElement>().ok()) {
         // One that is hidden takes no focus, and needs none.
@@ -334,7 +334,7 @@ pub(super) fn focus_on(which: &str) {
 }
 
 /// Scrolls to the beginning of a part and goes on from there, with the focus as well.
-pub(super) fn lead_to(part: &NodeRef) {
+pub fn lead_to(part: &NodeRef) {
     if let Some(part) = part.cast::<web_sys::HtmlElement>() {
         part.scroll_into_view();
         // Without the focus it is read all the same.
@@ -344,7 +344,7 @@ pub(super) fn lead_to(part: &NodeRef) {
 
 /// Types a text into the field that has the focus, over what is selected there, so that the browser's own undo
 /// knows of it; false if this browser cannot.
-pub(super) fn type_text(text: &str) -> bool {
+pub fn type_text(text: &str) -> bool {
     let Some(document) = document() else { return false };
     // An old function, and still the only one that undo follows. Nothing is typed by deleting.
     let (name, text) = if text.is_empty() { ("delete", "") } else { ("insertText", text) };
@@ -356,7 +356,7 @@ pub(super) fn type_text(text: &str) -> bool {
 }
 
 /// Whether a click went to nothing that does something of its own, and selected no text.
-pub(super) fn is_bare_click(event: &web_sys::MouseEvent) -> bool {
+pub fn is_bare_click(event: &web_sys::MouseEvent) -> bool {
     use wasm_bindgen::JsCast;
     const ACTIVE: &str = "button, select, input, a, [role=separator]";
     let target = event.target().and_then(|target| target.dyn_into::<Element>().ok());
@@ -366,7 +366,7 @@ pub(super) fn is_bare_click(event: &web_sys::MouseEvent) -> bool {
 }
 
 /// Makes an element so high, in pixels. The policy forbids `style` attributes; a script may set a style.
-pub(super) fn set_height(element: &NodeRef, height: f64) {
+pub fn set_height(element: &NodeRef, height: f64) {
     if let Some(element) = element.cast::<web_sys::HtmlElement>() {
         // A style sheet takes any length.
         let _ = element.style().set_property("height", &format!("{height:.0}px"));

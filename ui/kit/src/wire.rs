@@ -22,7 +22,7 @@ extern "C" {
 #[wasm_bindgen(raw_module = "../www/host.js")]
 extern "C" {
     /// A text that is no part of the program: a language by its tag, `ledger` or `rehearsal`.
-    pub(super) fn text(name: &str) -> String;
+    pub fn text(name: &str) -> String;
 }
 
 /// What waits for its answer.
@@ -40,7 +40,7 @@ enum Sent {
 
 /// The connection with the engine.
 #[derive(Debug)]
-pub(super) struct EngineLink {
+pub struct EngineLink {
     sent: VecDeque<Sent>,
     /// Answers that are older than what a field has.
     held: Vec<Up>,
@@ -50,16 +50,12 @@ pub(super) struct EngineLink {
     /// Whether the engine was told how large the page is: no view before that fits.
     is_measured: bool,
     /// How many of the learner's messages were answered.
-    pub(super) acts: u64,
+    pub acts: u64,
 }
 
 impl EngineLink {
     /// Greets an engine that has just started.
-    pub(super) fn open(
-        hello: &Hello,
-        answered: Callback<Box<Up>>,
-        frame: Callback<()>,
-    ) -> EngineLink {
+    pub fn open(hello: &Hello, answered: Callback<Box<Up>>, frame: Callback<()>) -> EngineLink {
         let answered =
             Closure::<dyn Fn(Vec<u8>)>::new(move |up: Vec<u8>| answered.emit(unpack(&up)));
         let frame = Closure::<dyn Fn()>::new(move || frame.emit(()));
@@ -77,7 +73,7 @@ impl EngineLink {
     }
 
     /// Tells the engine.
-    pub(super) fn say(&mut self, down: &Down) {
+    pub fn say(&mut self, down: &Down) {
         self.is_measured |= matches!(down, Down::Msg(Msg::Resized { .. }));
         self.sent.push_back(match down {
             Down::Msg(Msg::Frame { .. }) | Down::Door | Down::Asked(_) => Sent::Routine,
@@ -90,7 +86,7 @@ impl EngineLink {
     }
 
     /// Tells it how much time has passed, unless it is still busy: it is asked again when it has answered.
-    pub(super) fn frame(&mut self) {
+    pub fn frame(&mut self) {
         if !self.sent.is_empty() {
             return;
         }
@@ -101,7 +97,7 @@ impl EngineLink {
     }
 
     /// Takes an answer; those that are to be shown now, in their order.
-    pub(super) fn hear(&mut self, up: Up) -> Vec<Up> {
+    pub fn hear(&mut self, up: Up) -> Vec<Up> {
         self.acts += u64::from(self.sent.pop_front() != Some(Sent::Routine));
         if self.cadence == Cadence::Rests && up.cadence != Cadence::Rests {
             // The rest before it is no time of the run's.

@@ -29,7 +29,7 @@ pub fn use_start(field: &NodeRef, other: &NodeRef) {
 const REACHABLE: &str = "button:not([disabled]), input, select, textarea, a[href], [tabindex='0']";
 
 /// Leads Tab from the last of a dialog's elements to its first, and back. The handler of the dialog.
-pub(super) fn keep_inside(event: &KeyboardEvent) {
+pub fn keep_inside(event: &KeyboardEvent) {
     if event.key() != "Tab" {
         return;
     }
@@ -114,7 +114,7 @@ fn covers() -> bool {
 }
 
 /// For `onfocusout` of `frame`: hears when the focus goes on to something that is not inside of it.
-pub(super) fn on_left(frame: &NodeRef, left: Callback<()>) -> Callback<FocusEvent> {
+pub fn on_left(frame: &NodeRef, left: Callback<()>) -> Callback<FocusEvent> {
     let frame = frame.clone();
     Callback::from(move |event: FocusEvent| {
         let to = event.related_target().and_then(|to| to.dyn_into::<Node>().ok());
@@ -138,7 +138,7 @@ fn give(element: Option<HtmlElement>) {
 }
 
 /// Gives the focus to the child at this place of an element.
-pub(super) fn focus_child(element: &NodeRef, place: usize) {
+pub fn focus_child(element: &NodeRef, place: usize) {
     let child = element.cast::<Element>().and_then(|e| e.children().item(place as u32));
     give(child.and_then(|child| child.dyn_into().ok()));
 }
@@ -156,7 +156,7 @@ fn arrow(key: &str) -> Option<(i32, (f64, f64))> {
 
 /// Of things of one kind that are drawn side by side Tab reaches the first, and the arrow keys lead on: this is where
 /// they do. `kind` selects them. `near`: to the next one in that direction, if there is one, not in their order.
-pub(super) fn step_among(event: &KeyboardEvent, kind: &str, near: bool) {
+pub fn step_among(event: &KeyboardEvent, kind: &str, near: bool) {
     let Some((by, way)) = arrow(&event.key()) else { return };
     // Yew listens at the root of the page, so that the current target says nothing.
     let target = event.target().and_then(|target| target.dyn_into::<Element>().ok());
@@ -201,7 +201,7 @@ fn beyond<'a>(here: &Element, all: &'a [Element], (x, y): (f64, f64)) -> Option<
 }
 
 /// The place of the child that has the focus; the first if none has.
-pub(super) fn focused_child(element: &NodeRef) -> usize {
+pub fn focused_child(element: &NodeRef) -> usize {
     let Some(children) = element.cast::<Element>().map(|element| element.children()) else {
         return 0;
     };

@@ -29,13 +29,13 @@ fn location() -> Option<Location> {
 }
 
 /// The page's own address, without what stands behind its `?` or `#`.
-pub(super) fn address() -> String {
+pub fn address() -> String {
     let href = location().and_then(|location| location.href().ok()).unwrap_or_default();
     href.split(['?', '#']).next().unwrap_or_default().to_owned()
 }
 
 /// What stands behind the address's `?`, in pairs.
-pub(super) fn asked() -> Vec<(String, String)> {
+pub fn asked() -> Vec<(String, String)> {
     let query = location().and_then(|location| location.search().ok()).unwrap_or_default();
     let Ok(pairs) = UrlSearchParams::new_with_str(&query) else { return Vec::new() };
     let text = |pair: &Array, nth| pair.get(nth).as_string().unwrap_or_default();
@@ -47,7 +47,7 @@ pub(super) fn asked() -> Vec<(String, String)> {
 }
 
 /// The run in the page's address, if there is one.
-pub(super) fn link() -> Option<String> {
+pub fn link() -> Option<String> {
     let ours = [MARK, EXERCISE, HAND_IN];
     let is_ours = |hash: &String| {
         ours.iter().any(|own| hash.trim_start_matches('#').starts_with(own.trim_start_matches('#')))
@@ -56,7 +56,7 @@ pub(super) fn link() -> Option<String> {
 }
 
 /// Writes down in the browser's history which lab is open, so that its Back and Forward come to it.
-pub(super) fn visit(visit: &Visit, lab: u64) {
+pub fn visit(visit: &Visit, lab: u64) {
     let Some(history) = web_sys::window().and_then(|window| window.history().ok()) else { return };
     let lab = JsValue::from_f64(lab as f64);
     // In somebody else's page the steps of its history are not ours to make.
@@ -75,20 +75,20 @@ pub(super) fn visit(visit: &Visit, lab: u64) {
 }
 
 /// The lab that this step of the browser's history has open.
-pub(super) fn lab() -> Option<u64> {
+pub fn lab() -> Option<u64> {
     let state = web_sys::window()?.history().ok()?.state().ok()?;
     state.as_f64().map(|lab| lab as u64)
 }
 
 /// Copies a text. A browser that refuses leaves the clipboard as it is.
-pub(super) fn copy_text(text: &str) {
+pub fn copy_text(text: &str) {
     if let Some(writing) = write_to_clipboard(text) {
         after(writing, |_| ());
     }
 }
 
 /// Copies a text; where that is not possible, the learner gets it as a file.
-pub(super) fn hand_over(name: String, text: String) {
+pub fn hand_over(name: String, text: String) {
     match write_to_clipboard(&text) {
         Some(writing) => after(writing, move |written| {
             if written.is_err() {
@@ -100,7 +100,7 @@ pub(super) fn hand_over(name: String, text: String) {
 }
 
 /// Copies the text of a field; `told` hears whether that was possible. The field is selected in any case.
-pub(super) fn copy(field: &HtmlInputElement, told: Callback<bool>) {
+pub fn copy(field: &HtmlInputElement, told: Callback<bool>) {
     field.select();
     let Some(writing) = write_to_clipboard(&field.value()) else { return told.emit(false) };
     after(writing, move |written| told.emit(written.is_ok()));
@@ -115,7 +115,7 @@ fn write_to_clipboard(text: &str) -> Option<Promise> {
 
 /// Fetches the lessons in a language. Their address stands in the document, where a published page has the one
 /// that goes with it.
-pub(super) fn fetch_lessons(lang: Lang, on_msg: Callback<Msg>) {
+pub fn fetch_lessons(lang: Lang, on_msg: Callback<Msg>) {
     spawn_local(async move {
         let text = text_at(&format!("link[rel=help][hreflang={}]", lang.tag())).await;
         on_msg.emit(Msg::Class(ClassMsg::Book(lang, text)));
@@ -128,10 +128,10 @@ async fn text_at(link: &str) -> Option<String> {
 }
 
 /// The page as one file, which lies beside a published one.
-pub(super) const SINGLE: &str = "slotlab.html";
+pub const SINGLE: &str = "slotlab.html";
 
 /// Gives the teacher an exercise as a package for a learning management system; `told` hears whether that was possible.
-pub(super) fn save_scorm(title: String, run: String, told: Callback<bool>) {
+pub fn save_scorm(title: String, run: String, told: Callback<bool>) {
     spawn_local(async move {
         let page = fetch(SINGLE).await;
         told.emit(page.is_some());
@@ -159,18 +159,18 @@ fn after(promise: Promise, then: impl FnOnce(Result<JsValue, JsValue>) + 'static
 }
 
 /// Gives the learner a file.
-pub(super) fn save(name: &str, text: &str) {
+pub fn save(name: &str, text: &str) {
     // A browser that refuses says so itself.
     let _ = try_save(name, &text.into(), "application/json");
 }
 
 /// The same for a picture of this media type.
-pub(super) fn save_picture(name: &str, bytes: &[u8], is: &str) {
+pub fn save_picture(name: &str, bytes: &[u8], is: &str) {
     let _ = try_save(name, &Uint8Array::from(bytes), is);
 }
 
 /// Gives the learner a lab as one file, with the stage as a picture.
-pub(super) fn save_lab(name: String, files: Vec<(String, String)>) {
+pub fn save_lab(name: String, files: Vec<(String, String)>) {
     spawn_local(async move {
         let mut files: Vec<(String, Vec<u8>)> =
             files.into_iter().map(|(path, text)| (path, text.into_bytes())).collect();
@@ -186,7 +186,7 @@ pub(super) fn save_lab(name: String, files: Vec<(String, String)>) {
 }
 
 /// The same for a file that is no text.
-pub(super) fn save_bytes(name: &str, bytes: &[u8]) {
+pub fn save_bytes(name: &str, bytes: &[u8]) {
     let _ = try_save(name, &Uint8Array::from(bytes), "application/zip");
 }
 
@@ -206,14 +206,14 @@ fn try_save(name: &str, content: &JsValue, is: &str) -> Result<(), JsValue> {
 }
 
 /// The text that is pasted.
-pub(super) fn pasted(event: &Event) -> Option<String> {
+pub fn pasted(event: &Event) -> Option<String> {
     let held =
         Reflect::get(event, &"clipboardData".into()).ok()?.dyn_into::<DataTransfer>().ok()?;
     held.get_data("text").ok()
 }
 
 /// Reads files that were chosen, and hands them over with their paths.
-pub(super) fn take(files: Option<FileList>, on_msg: Callback<Msg>) {
+pub fn take(files: Option<FileList>, on_msg: Callback<Msg>) {
     let Some(files) = files else { return };
     let files: Vec<File> = (0..files.length()).filter_map(|nth| files.item(nth)).collect();
     spawn_local(async move {
@@ -235,7 +235,7 @@ fn path_of(file: &File) -> String {
 }
 
 /// The same for what was dropped: files, and folders with all that is in them.
-pub(super) fn take_dropped(held: &DataTransfer, on_msg: Callback<Msg>) {
+pub fn take_dropped(held: &DataTransfer, on_msg: Callback<Msg>) {
     let items = held.items();
     // The browser forgets them as soon as the event is over.
     let entry = |nth| items.get(nth)?.webkit_get_as_entry().ok()?;

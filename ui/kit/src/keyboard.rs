@@ -36,7 +36,7 @@ pub const TABLE: &[(&[&str], &str)] = &[
 ];
 
 /// What a key tells the engine; a text field keeps its own, and a button its Space and Enter.
-pub(super) fn pressed(event: &KeyboardEvent, keymap: &Keymap) -> Option<Down> {
+pub fn pressed(event: &KeyboardEvent, keymap: &Keymap) -> Option<Down> {
     if event.default_prevented() || event.alt_key() {
         return None;
     }

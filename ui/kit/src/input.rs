@@ -6,7 +6,7 @@ use web_sys::{Event, EventTarget, HtmlInputElement, HtmlSelectElement, HtmlTextA
 use yew::Callback;
 
 /// The text of the field that an event comes from.
-pub(super) fn value(event: &Event) -> String {
+pub fn value(event: &Event) -> String {
     event.target().map(|target| of(&target)).unwrap_or_default()
 }
 
@@ -21,7 +21,7 @@ fn of(target: &EventTarget) -> String {
 }
 
 /// A callback that sends a message for some events and lets the others pass.
-pub(super) fn sometimes<E: 'static>(
+pub fn sometimes<E: 'static>(
     on_msg: &Callback<Msg>,
     message: impl Fn(E) -> Option<Msg> + 'static,
 ) -> Callback<E> {

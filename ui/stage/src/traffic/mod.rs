@@ -27,7 +27,7 @@ type Fit = (f64, f64, f64, Theme);
 
 /// Paints the packets.
 #[derive(Debug, Default)]
-pub(super) struct Painter {
+pub struct Painter {
     easel: Option<Easel>,
     /// What is on the canvas, and since when on the wall.
     painted: Option<(Shared<Traffic>, u64)>,
@@ -52,7 +52,7 @@ struct Easel {
 
 impl Painter {
     /// Brings the canvas up to date. A browser that has none shows packets when time stands still.
-    pub(super) fn paint(&mut self, canvas: &NodeRef, parts: &Parts) -> Option<()> {
+    pub fn paint(&mut self, canvas: &NodeRef, parts: &Parts) -> Option<()> {
         let (traffic, stage, now) = (&parts.traffic, &parts.stage, browser::wall()?);
         if !self.is_due(traffic, now) {
             return None;

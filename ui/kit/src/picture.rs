@@ -6,7 +6,7 @@ use wasm_bindgen_futures::JsFuture;
 use web_sys::{CanvasRenderingContext2d, Element, HtmlCanvasElement, HtmlImageElement};
 
 /// The name of the language of drawings.
-pub(super) const SVG: &str = "http://www.w3.org/2000/svg";
+pub const SVG: &str = "http://www.w3.org/2000/svg";
 
 /// What the page's styles decide.
 const STYLES: [&str; 19] = [
@@ -32,7 +32,7 @@ const STYLES: [&str; 19] = [
 ];
 
 /// The stage as it is drawn now; None if there is none.
-pub(super) fn stage() -> Option<String> {
+pub fn stage() -> Option<String> {
     let document = web_sys::window()?.document()?;
     let drawn = document.query_selector(".stage-svg").ok()??;
     let copy: Element = call(&drawn, "cloneNode", &true.into())?.dyn_into().ok()?;
@@ -72,13 +72,13 @@ async fn painted(svg: &str, sharp: f64) -> Option<CanvasRenderingContext2d> {
 }
 
 /// The pixels of a drawing of this size, four bytes each.
-pub(super) async fn pixels(svg: &str, (width, height): (u16, u16)) -> Option<Vec<u8>> {
+pub async fn pixels(svg: &str, (width, height): (u16, u16)) -> Option<Vec<u8>> {
     let context = painted(svg, 1.0).await?;
     Some(context.get_image_data(0.0, 0.0, width.into(), height.into()).ok()?.data().0)
 }
 
 /// A drawing as PNG, for where SVG is not taken; None if the browser does not do it.
-pub(super) async fn png(svg: &str) -> Option<Vec<u8>> {
+pub async fn png(svg: &str) -> Option<Vec<u8>> {
     let drawn = painted(svg, SHARP).await?.canvas()?.to_data_url().ok()?;
     // The browser's own word for it gives a letter a byte.
     let bytes = call(&web_sys::window()?.into(), "atob", &drawn.split_once(',')?.1.into())?;

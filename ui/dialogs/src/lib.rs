@@ -1,0 +1,20 @@
+//! The dialogs of the page.
+//!
+//! One of the packages of the page; `ui/src/lib.rs` says why there are several.
+
+use slotlab_ui_kit::{
+    browser, carry, choose, dialog, focus, glyph, icon, input, keyboard, shared, term, wire,
+};
+
+pub mod author;
+pub mod desk;
+pub mod drill;
+pub mod exercise;
+pub mod help;
+pub mod ledger;
+pub mod legend;
+pub mod map;
+pub mod opening;
+pub mod packed;
+pub mod paste;
+pub mod share;

@@ -1,0 +1,21 @@
+//! What all parts of the page share: the browser, the wire to the engine, and small components.
+//!
+//! One of the packages of the page; `ui/src/lib.rs` says why there are several.
+
+pub mod browser;
+pub mod carry;
+pub mod choose;
+pub mod deeds;
+pub mod dialog;
+pub mod focus;
+pub mod glyph;
+pub mod icon;
+pub mod input;
+pub mod keyboard;
+pub mod partition;
+pub mod parts;
+pub mod picture;
+pub mod shared;
+pub mod term;
+mod term_card;
+pub mod wire;

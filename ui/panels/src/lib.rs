@@ -1,0 +1,21 @@
+//! The panels around the stage: top bar, files, inspector and console.
+//!
+//! One of the packages of the page; `ui/src/lib.rs` says why there are several.
+
+use slotlab_ui_kit::{browser, carry, choose, deeds, dialog, focus, icon, input, shared, term};
+
+pub mod console;
+pub mod editor;
+pub mod files;
+pub mod indent;
+pub mod inspector;
+pub mod keys;
+pub mod lines;
+pub mod more;
+pub mod name_field;
+pub mod prompt;
+pub mod rail;
+pub mod shelf;
+pub mod splitter;
+pub mod toast;
+pub mod top;

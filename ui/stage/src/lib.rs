@@ -1,0 +1,25 @@
+//! The stage: the ring, its nodes and packets, and pictures of it to keep.
+//!
+//! One of the packages of the page; `ui/src/lib.rs` says why there are several.
+
+use slotlab_ui_kit::{
+    browser, carry, deeds, dialog, focus, glyph, icon, input, partition, parts, picture, shared,
+    term,
+};
+
+mod develop;
+pub mod disc;
+pub mod embed;
+pub mod hand;
+pub mod label;
+pub mod menu;
+pub mod packet_menu;
+pub mod packets;
+pub mod place;
+pub mod pointed;
+pub mod stage;
+pub mod still;
+pub mod tip;
+pub mod tools;
+pub mod traffic;
+pub mod ways;

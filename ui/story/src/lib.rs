@@ -1,0 +1,23 @@
+//! What leads a learner through a run: steps, lessons, chapters and the timeline.
+//!
+//! One of the packages of the page; `ui/src/lib.rs` says why there are several.
+
+use slotlab_ui_kit::{browser, deeds, focus, icon, input, partition, shared, term};
+
+pub mod chapters;
+pub mod class;
+pub mod lanes;
+pub mod lead;
+pub mod loupe;
+pub mod picker;
+pub mod runs;
+pub mod speed;
+pub mod status;
+pub mod steps;
+pub mod story_card;
+pub mod symbol;
+pub mod telling;
+pub mod timeline;
+pub mod track;
+pub mod transport;
+pub mod writes;
