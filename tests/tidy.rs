@@ -17,7 +17,6 @@ const LAYERS: &[&[&str]] = &[
     &["words"],
     &["shapes"],
     &["say"],
-    &["data"],
     &["node"],
     &["cli"],
     &["manager"],
@@ -43,19 +42,20 @@ const ROOMS: [&str; 5] = ["cluster", "replication", "persistence", "clients", "m
 const COMMON: [&str; 7] = ["scratch", "conn_table", "io", "log", "turn", "dataset", "VERSION"];
 
 /// The layers that decide what happens; what they say is a fact, never a sentence.
-const ENGINE: [&str; 6] = ["data", "node", "cli", "manager", "sim", "timeline"];
+const ENGINE: [&str; 5] = ["node", "cli", "manager", "sim", "timeline"];
 
 /// Where the layers are: what all speak of, what needs no learner, and what needs no browser.
 const LAYERED: [&str; 4] = ["common/src", "tools/src", "engine/src", "src"];
 /// The same, and what crosses to the page: no browser, no clock, no luck.
-const PURE: [&str; 5] = ["common/src", "tools/src", "engine/src", "src", "seam/src"];
+const PURE: [&str; 6] = ["common/src", "data/src", "tools/src", "engine/src", "src", "seam/src"];
 /// The packages of the page.
 const PAGE: [&str; 6] =
     ["ui/kit/src", "ui/stage/src", "ui/story/src", "ui/panels/src", "ui/dialogs/src", "ui/src"];
 
 /// All code of ours.
-const CODE: [&str; 14] = [
+const CODE: [&str; 15] = [
     "common",
+    "data",
     "tools",
     "engine",
     "seam",

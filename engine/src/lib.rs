@@ -11,8 +11,10 @@ pub use slotlab_common::{say, shapes, words};
 // The programs that talk to a server, and the way from text to a spec.
 pub use slotlab_tools::{cli, compose, manager, paste, shell};
 
+// What a server stores.
+pub use slotlab_data as data;
+
 // One server.
-pub mod data;
 pub mod node;
 
 // The world, and its history.

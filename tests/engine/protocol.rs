@@ -15,12 +15,13 @@ use std::path::{Path, PathBuf};
 const PROTOCOL: &str = "docs/protocol";
 
 /// Where what servers say is written down, and in what kind of file.
-const SAID: [(&str, &str); 8] = [
+const SAID: [(&str, &str); 9] = [
     ("tests/testdata", "txt"),
     ("tests/oracle", "txt"),
     ("tests/oracle", "gz"),
     ("engine/src", "rs"),
     ("engine/src", "txt"),
+    ("data/src", "rs"),
     ("tools/src", "rs"),
     ("tools/src", "txt"),
     ("tools/src", "tsv"),

@@ -69,8 +69,9 @@ pub(crate) const TRIED: &str = "fast";
 
 /// Natively the engine is built for speed. A phone would wait for a tenth more of the page, and its six nodes run a
 /// thousand times faster than they need to either way.
-pub(crate) const ENGINE_FOR_SIZE: [&str; 2] = [
+pub(crate) const ENGINE_FOR_SIZE: [&str; 3] = [
     "--config=profile.release.package.slotlab-common.opt-level=\"s\"",
+    "--config=profile.release.package.slotlab-data.opt-level=\"s\"",
     "--config=profile.release.package.slotlab-engine.opt-level=\"s\"",
 ];
 

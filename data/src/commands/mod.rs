@@ -1,0 +1,29 @@
+//! The commands that see nothing but data: a file for each family, with its rows and their handlers.
+
+pub mod bitfield;
+pub mod bits;
+pub mod geo;
+pub mod geo_search;
+pub mod hashes;
+pub mod hyperloglog;
+pub mod keys;
+pub mod lists;
+pub mod mpop;
+pub mod picks;
+pub mod restore;
+pub mod sets;
+pub mod sort;
+pub mod streams;
+pub mod strings;
+pub mod zset_algebra;
+pub mod zset_range;
+pub mod zsets;
+
+use super::{Score, number};
+use crate::words::Reply;
+use bytes::Bytes;
+
+/// A score, as answers have it.
+fn shown(score: Score) -> Reply {
+    Reply::Double(Bytes::from(number::show_float(score.get())))
+}

@@ -1,0 +1,173 @@
+//! Popping from the first of several keys that has something: LMPOP and ZMPOP, and those that wait for it.
+//!
+//! What was taken is propagated as the pop of one key that it amounts to. In Redis: `mpopGenericCommand`,
+//! `blockingGenericZpopCommand` (t_list.c, t_zset.c).
+
+use super::lists::ListEnd;
+use super::zsets::{lowest_or_highest, pair, pop_event, take};
+use crate::arguments::{deadline, int, is, number_word};
+use crate::row::{BUT_LAST, CommandFlags, CommandRow, Executor, WRITE, data};
+use crate::wait::KeyWait;
+use crate::words::{Argv, Reply};
+use crate::{Answer, Db, KeyPlaces, List, Refused, Zset};
+use bytes::Bytes;
+
+const POPS: CommandFlags = WRITE.or(CommandFlags::MOVABLE);
+const WAITS: CommandFlags = WRITE.or(CommandFlags::BLOCKING).or(CommandFlags::MOVABLE);
+const WAITS_FAST: CommandFlags =
+    WRITE.or(CommandFlags::NOSCRIPT).or(CommandFlags::BLOCKING).or(CommandFlags::FAST);
+const KEYS: KeyPlaces = KeyPlaces::Counted { count: 1, store: 0 };
+const KEYS_AFTER_TIMEOUT: KeyPlaces = KeyPlaces::Counted { count: 2, store: 0 };
+
+/// The commands of this family.
+pub const fn rows<E: Executor>() -> &'static [CommandRow<E>] {
+    const {
+        &[
+            data("lmpop", -4, POPS, KEYS, |db, argv| {
+                Asked::parse(argv, 1, ListEnd::of_list)?.pop(db)
+            }),
+            data("zmpop", -4, POPS, KEYS, |db, argv| Asked::parse(argv, 1, end_of_zset)?.pop(db)),
+            data("blmpop", -5, WAITS, KEYS_AFTER_TIMEOUT, |db, argv| {
+                wait(db, argv, &Asked::parse(argv, 2, ListEnd::of_list)?, 1)
+            }),
+            data("bzmpop", -5, WAITS, KEYS_AFTER_TIMEOUT, |db, argv| {
+                wait(db, argv, &Asked::parse(argv, 2, end_of_zset)?, 1)
+            }),
+            data("bzpopmin", -3, WAITS_FAST, BUT_LAST, |db, argv| wait_for_one(db, argv, false)),
+            data("bzpopmax", -3, WAITS_FAST, BUT_LAST, |db, argv| wait_for_one(db, argv, true)),
+        ]
+    }
+}
+
+/// What is popped, and from which end.
+#[derive(Clone, Copy)]
+enum From {
+    List(ListEnd),
+    Zset { highest: bool },
+}
+
+impl ListEnd {
+    fn of_list(word: &[u8]) -> Result<From, Refused> {
+        ListEnd::parse(word).map(From::List)
+    }
+}
+
+fn end_of_zset(word: &[u8]) -> Result<From, Refused> {
+    if is(word, "min") {
+        Ok(From::Zset { highest: false })
+    } else if is(word, "max") {
+        Ok(From::Zset { highest: true })
+    } else {
+        Err(Refused::Syntax)
+    }
+}
+
+/// The name of the pop that it amounts to, and what was taken.
+type Popped = (&'static [u8], Vec<Reply>);
+
+/// What is asked for.
+struct Asked {
+    keys: Vec<Bytes>,
+    from: From,
+    /// How many; None: one, without a list around it.
+    count: Option<usize>,
+}
+
+impl Asked {
+    /// `numkeys key... <end> [COUNT n]`, from the word at `at` on.
+    fn parse(
+        argv: &Argv,
+        at: usize,
+        end: fn(&[u8]) -> Result<From, Refused>,
+    ) -> Result<Asked, Refused> {
+        let count = above_zero(&argv[at], "numkeys")?;
+        let rest = &argv[at + 1..];
+        if rest.len() <= count {
+            return Err(Refused::Syntax);
+        }
+        let (keys, rest) = rest.split_at(count);
+        let from = end(&rest[0])?;
+        let count = match &rest[1..] {
+            [] => 1,
+            [word, count] if is(word, "count") => above_zero(count, "count")?,
+            _ => return Err(Refused::Syntax),
+        };
+        Ok(Asked { keys: keys.to_vec(), from, count: Some(count) })
+    }
+
+    fn pop(&self, db: &mut Db<'_>) -> Answer {
+        for key in &self.keys {
+            let count = self.count.unwrap_or(1);
+            let popped = match self.from {
+                From::List(end) => pop_list(db, key, end, count)?,
+                From::Zset { highest } => self.pop_zset(db, key, highest, count)?,
+            };
+            let Some((name, popped)) = popped else { continue };
+            let counted = self.count.map(|_| number_word(popped.len()));
+            let words = [Bytes::from_static(name), key.clone()].into_iter().chain(counted);
+            db.rewrite(Argv::new(words));
+            let rest = match self.count {
+                Some(_) => vec![Reply::Array(popped)],
+                None => popped,
+            };
+            return Ok(Reply::Array([vec![Reply::Bulk(key.clone())], rest].concat()));
+        }
+        Ok(Reply::NilArray)
+    }
+
+    fn pop_zset(
+        &self,
+        db: &mut Db<'_>,
+        key: &Bytes,
+        highest: bool,
+        count: usize,
+    ) -> Result<Option<Popped>, Refused> {
+        let Some(zset) = db.get::<Zset>(key)? else { return Ok(None) };
+        let rows = lowest_or_highest(zset, highest, count);
+        let members: Vec<Bytes> = rows.iter().map(|(_, member)| member.clone()).collect();
+        take(db, key, &members, pop_event(highest))?;
+        let pairs = rows.into_iter().map(pair);
+        let popped = match self.count {
+            Some(_) => pairs.map(|(member, score)| Reply::Array(vec![member, score])).collect(),
+            None => pairs.flat_map(|(member, score)| [member, score]).collect(),
+        };
+        Ok(Some((if highest { b"ZPOPMAX" } else { b"ZPOPMIN" }, popped)))
+    }
+}
+
+fn pop_list(
+    db: &mut Db<'_>,
+    key: &Bytes,
+    end: ListEnd,
+    count: usize,
+) -> Result<Option<Popped>, Refused> {
+    let Some(list) = db.get_mut::<List>(key)? else { return Ok(None) };
+    let count = count.min(list.len());
+    let popped = (0..count).map_while(|_| end.pop(list)).map(Reply::Bulk).collect();
+    db.removed(key, count, end.pop_event());
+    Ok(Some((end.pop_name(), popped)))
+}
+
+fn above_zero(word: &[u8], what: &str) -> Result<usize, Refused> {
+    let number = int(word).ok().and_then(|number| usize::try_from(number).ok());
+    let refused = || Refused::text(format!("ERR {what} should be greater than 0"));
+    number.filter(|&number| 0 < number).ok_or_else(refused)
+}
+
+/// Pops, or waits until there is something; `timeout` is the place of the word that says how long.
+fn wait(db: &mut Db<'_>, argv: &Argv, asked: &Asked, timeout: usize) -> Answer {
+    let until = deadline(db.now, &argv[timeout])?;
+    let reply = asked.pop(db)?;
+    if reply == Reply::NilArray {
+        db.wait = Some(KeyWait::to_pop(argv, &asked.keys, until));
+    }
+    Ok(reply)
+}
+
+/// `BZPOPMIN key... timeout`.
+fn wait_for_one(db: &mut Db<'_>, argv: &Argv, highest: bool) -> Answer {
+    let timeout = argv.len() - 1;
+    let keys = argv[1..timeout].to_vec();
+    let asked = Asked { keys, from: From::Zset { highest }, count: None };
+    wait(db, argv, &asked, timeout)
+}

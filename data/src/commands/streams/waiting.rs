@@ -1,0 +1,153 @@
+//! Readers of streams: what one was told to wait for, and giving entries to the consumers of a group.
+//!
+//! In Redis: `serveClientsBlockedOnStreamKey` (blocked.c), `streamReplyWithRange` (t_stream.c).
+
+use super::{entry_reply, id_reply, propagated};
+use crate::stream::{ConsumerGroup, PendingEntry, StreamId};
+use crate::wait::{GroupReader, StreamReader};
+use crate::words::{Argv, Reply};
+use crate::{Db, Refused, Stream};
+use bytes::Bytes;
+
+const GROUP_IS_GONE: &str =
+    "NOGROUP the consumer group this client was blocked on no longer exists";
+
+impl StreamReader {
+    /// The command that it asked with.
+    pub fn command(&self) -> &'static str {
+        if self.by.is_some() { "xreadgroup" } else { "xread" }
+    }
+    /// What a stream has for it, if anything.
+    pub fn serve(
+        &self,
+        db: &mut Db<'_>,
+        keys: &[Bytes],
+        key: &Bytes,
+    ) -> Result<Option<Reply>, Refused> {
+        let Some(stream) = db.get::<Stream>(key)? else { return Ok(None) };
+        let place = keys.iter().position(|other| other == key).unwrap_or(0);
+        let after = match &self.by {
+            None => self.after.get(place).copied().unwrap_or_default(),
+            Some(consumer) => {
+                let group = stream.group(&consumer.group);
+                group.ok_or_else(|| Refused::text(GROUP_IS_GONE))?.last
+            }
+        };
+        if stream.marks.last <= after {
+            return Ok(None);
+        }
+        let rows = match &self.by {
+            None => read(stream, after, self.count),
+            Some(consumer) => consumer.give(db, key, self.count)?,
+        };
+        Ok(Some(by_stream(vec![(Reply::Bulk(key.clone()), Reply::Array(rows))])))
+    }
+}
+
+/// Entries by stream: pairs in RESP2, a map in RESP3.
+pub(super) fn by_stream(found: Vec<(Reply, Reply)>) -> Reply {
+    let pair = |(key, rows): (Reply, Reply)| Reply::Array(vec![key, rows]);
+    let listed = Reply::Array(found.iter().cloned().map(pair).collect());
+    Reply::ByProtocol(Box::new([listed, Reply::Map(found)]))
+}
+
+/// The entries after an id.
+pub(super) fn read(stream: &Stream, after: StreamId, count: usize) -> Vec<Reply> {
+    // After the greatest id one begins anew.
+    let from = after.next().unwrap_or(StreamId::MIN);
+    stream.range(from, StreamId::MAX).take(count).map(entry_reply).collect()
+}
+
+impl GroupReader {
+    /// Gives it the entries that its group has not read.
+    pub(super) fn give(
+        &self,
+        db: &mut Db<'_>,
+        key: &Bytes,
+        count: usize,
+    ) -> Result<Vec<Reply>, Refused> {
+        let now_ms = db.now_ms() as i64;
+        self.visit(db, key, |stream, group, effects| {
+            let mut rows = Vec::new();
+            let (before, from) = (group.last, group.last.next().unwrap_or(StreamId::MIN));
+            for entry in stream.range(from, StreamId::MAX).take(count) {
+                if group.last < entry.id {
+                    stream.marks.read_to(group, entry.id);
+                }
+                rows.push(entry_reply(entry));
+                if !self.no_ack {
+                    let id = Bytes::from(entry.id.to_string());
+                    let pending = self.pending(now_ms);
+                    effects.push(propagated::claim(key, &self.group, group, id, &pending));
+                    group.give(entry.id, pending);
+                }
+            }
+            if self.no_ack && group.last != before {
+                effects.push(propagated::set_id(key, &self.group, group));
+            }
+            rows
+        })
+    }
+
+    /// Shows it what it was given before and has not acknowledged.
+    pub(super) fn show(
+        &self,
+        db: &mut Db<'_>,
+        key: &Bytes,
+        after: StreamId,
+        count: usize,
+    ) -> Result<Vec<Reply>, Refused> {
+        let now_ms = db.now_ms() as i64;
+        self.visit(db, key, |stream, group, _| {
+            let from = after.next().unwrap_or(StreamId::MIN);
+            let mine = group.consumers().get(&self.name);
+            let ids = mine.into_iter().flat_map(|mine| mine.pending.range(from..)).take(count);
+            let ids: Vec<StreamId> = ids.copied().collect();
+            let mut rows = Vec::new();
+            for id in ids {
+                rows.push(match stream.get(id) {
+                    None => Reply::Array(vec![id_reply(id), Reply::NilArray]),
+                    Some(entry) => {
+                        group.show_again(id, now_ms);
+                        entry_reply(entry)
+                    }
+                });
+            }
+            rows
+        })
+    }
+
+    /// What any reading does: the group sees its consumer, and the replicas hear what changed.
+    fn visit(
+        &self,
+        db: &mut Db<'_>,
+        key: &Bytes,
+        read: impl FnOnce(&Stream, &mut ConsumerGroup, &mut Vec<Argv>) -> Vec<Reply>,
+    ) -> Result<Vec<Reply>, Refused> {
+        let (now_ms, mut effects) = (db.now_ms() as i64, Vec::new());
+        let Some(stream) = db.get_mut::<Stream>(key)? else { return Ok(Vec::new()) };
+        let visited = stream.with_group(&self.group, |stream, group| {
+            let fresh = group.see(&self.name, now_ms);
+            if fresh && self.no_ack {
+                effects.push(propagated::create_consumer(key, &self.group, &self.name));
+            }
+            (fresh, read(stream, group, &mut effects))
+        });
+        let Some((fresh, rows)) = visited else { return Ok(Vec::new()) };
+        propagate(db, key, fresh, effects);
+        Ok(rows)
+    }
+
+    fn pending(&self, now_ms: i64) -> PendingEntry {
+        PendingEntry { consumer: self.name.clone(), delivered_ms: now_ms, deliveries: 1 }
+    }
+}
+
+/// Reading counts as a change, and so does a new consumer.
+fn propagate(db: &mut Db<'_>, key: &Bytes, fresh: bool, effects: Vec<Argv>) {
+    if fresh {
+        db.tell("xgroup-createconsumer", key);
+    }
+    effects.into_iter().for_each(|effect| db.also(effect));
+    (0..1 + u64::from(fresh)).for_each(|_| db.changed_anyway());
+}

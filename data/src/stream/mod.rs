@@ -1,0 +1,182 @@
+//! Streams: entries by id, in nodes; what the stream remembers; groups that read it.
+//!
+//! Clones share nodes and groups until one of them writes. Invariants: `marks.len` counts the entries
+//! that are not deleted; those are in ascending order. In Redis: t_stream.c 7.0, stream.h.
+
+mod group;
+mod id;
+mod marks;
+mod node;
+mod tree;
+mod trim;
+
+pub use group::{Consumer, ConsumerGroup, PendingEntry};
+pub use id::StreamId;
+pub use marks::Marks;
+pub use node::{NODE_ENTRIES, StreamEntry, StreamNode};
+pub(crate) use tree::nodes as tree_nodes;
+pub use trim::{Keep, Trim};
+
+use bytes::Bytes;
+use std::collections::BTreeMap;
+use std::sync::Arc;
+
+/// A stream.
+#[derive(Clone, PartialEq, Debug, Default)]
+pub struct Stream {
+    /// Its numbers.
+    pub marks: Marks,
+    nodes: BTreeMap<StreamId, Arc<StreamNode>>,
+    groups: BTreeMap<Bytes, Arc<ConsumerGroup>>,
+}
+
+impl Stream {
+    /// A stream of these parts.
+    pub fn of(
+        nodes: BTreeMap<StreamId, Arc<StreamNode>>,
+        marks: Marks,
+        groups: BTreeMap<Bytes, Arc<ConsumerGroup>>,
+    ) -> Stream {
+        Stream { marks, nodes, groups }
+    }
+    /// Its nodes by the id of their first entry.
+    pub fn nodes(&self) -> &BTreeMap<StreamId, Arc<StreamNode>> {
+        &self.nodes
+    }
+    /// How many nodes its radix tree has.
+    pub fn tree_nodes(&self) -> usize {
+        tree::nodes(self.nodes.keys().copied())
+    }
+
+    /// Adds an entry whose id is greater than all before.
+    pub fn add(&mut self, id: StreamId, words: Vec<Bytes>) {
+        let room = self.nodes.last_key_value().filter(|(_, node)| !node.is_full_for(&words));
+        let first = room.map_or(id, |(&first, _)| first);
+        let names = || words.iter().step_by(2).cloned().collect();
+        let node = self.nodes.entry(first).or_insert_with(|| Arc::new(StreamNode::new(names())));
+        let node = Arc::make_mut(node);
+        let same_fields = node.has_fields_of(&words);
+        node.push(first, StreamEntry { id, words, same_fields, deleted: false });
+        self.marks.len += 1;
+        self.marks.added = self.marks.added.wrapping_add(1);
+        self.marks.last = id;
+        if self.marks.len == 1 {
+            self.marks.first = id;
+        }
+    }
+    /// Deletes an entry; whether it was there.
+    pub fn delete(&mut self, id: StreamId) -> bool {
+        let Some((first, at)) = self.place(id) else { return false };
+        if self.nodes[&first].live() == 1 {
+            self.nodes.remove(&first);
+        } else if let Some(node) = self.nodes.get_mut(&first) {
+            Arc::make_mut(node).delete(at);
+        }
+        self.marks.len -= 1;
+        true
+    }
+    /// Finds its first entry anew.
+    pub fn note_first(&mut self) {
+        let first = self.range(StreamId::MIN, StreamId::MAX).next();
+        self.marks.first = first.map_or(StreamId::MIN, |entry| entry.id);
+    }
+
+    /// The entries from one id to another.
+    pub fn range(&self, low: StreamId, high: StreamId) -> impl Iterator<Item = &StreamEntry> {
+        let nodes = self.nodes.range(self.node_of(low)..);
+        let entries = nodes.flat_map(|(_, node)| &node.entries);
+        let from = entries.filter(move |entry| low <= entry.id && !entry.deleted);
+        from.take_while(move |entry| entry.id <= high)
+    }
+    /// The entries from one id to another, the last one first.
+    pub fn range_back(&self, low: StreamId, high: StreamId) -> impl Iterator<Item = &StreamEntry> {
+        let nodes = self.nodes.range(..=high).rev();
+        let entries = nodes.flat_map(|(_, node)| node.entries.iter().rev());
+        let until = entries.filter(move |entry| entry.id <= high && !entry.deleted);
+        until.take_while(move |entry| low <= entry.id)
+    }
+    /// An entry.
+    pub fn get(&self, id: StreamId) -> Option<&StreamEntry> {
+        self.range(id, id).next()
+    }
+    /// The last entry.
+    pub fn last_entry(&self) -> Option<&StreamEntry> {
+        self.range_back(StreamId::MIN, StreamId::MAX).next()
+    }
+    /// The first entry or the mark of one.
+    pub fn first_ever(&self) -> Option<StreamId> {
+        self.nodes.values().flat_map(|node| &node.entries).map(|entry| entry.id).next()
+    }
+    /// The node where a search for `id` begins.
+    fn node_of(&self, id: StreamId) -> StreamId {
+        self.nodes.range(..=id).next_back().map_or(StreamId::MIN, |(&first, _)| first)
+    }
+    /// The node of an entry, and its place there.
+    fn place(&self, id: StreamId) -> Option<(StreamId, usize)> {
+        for (&first, node) in self.nodes.range(self.node_of(id)..) {
+            let at = node.entries.iter().position(|entry| id <= entry.id && !entry.deleted);
+            if let Some(at) = at {
+                return (node.entries[at].id == id).then_some((first, at));
+            }
+        }
+        None
+    }
+
+    /// Whether another one has the same entries, and the same pending ones of the same groups. When a
+    /// consumer was seen, and how often it read what it had, only the master knows.
+    pub fn is_copy_of(&self, other: &Stream) -> bool {
+        let entries = |stream: &Stream| {
+            let all = stream.range(StreamId::MIN, StreamId::MAX);
+            all.map(|entry| (entry.id, entry.words.clone())).collect::<Vec<_>>()
+        };
+        let groups = |stream: &Stream| {
+            let owners = |group: &ConsumerGroup| {
+                let pending = group.pending().iter();
+                pending.map(|(&id, pending)| (id, pending.consumer.clone())).collect::<Vec<_>>()
+            };
+            let group = |(name, group): (&Bytes, &Arc<ConsumerGroup>)| {
+                (name.clone(), group.last, owners(group))
+            };
+            stream.groups.iter().map(group).collect::<Vec<_>>()
+        };
+        self.marks.last == other.marks.last
+            && entries(self) == entries(other)
+            && groups(self) == groups(other)
+    }
+
+    /// Its groups, in the order of their names.
+    pub fn groups(&self) -> &BTreeMap<Bytes, Arc<ConsumerGroup>> {
+        &self.groups
+    }
+    /// A group.
+    pub fn group(&self, name: &[u8]) -> Option<&ConsumerGroup> {
+        self.groups.get(name).map(|group| &**group)
+    }
+    /// A group, to be changed.
+    pub fn group_mut(&mut self, name: &[u8]) -> Option<&mut ConsumerGroup> {
+        self.groups.get_mut(name).map(Arc::make_mut)
+    }
+    /// Adds a group; whether there was none of this name.
+    pub fn add_group(&mut self, name: &Bytes, group: ConsumerGroup) -> bool {
+        let fresh = !self.groups.contains_key(name);
+        if fresh {
+            self.groups.insert(name.clone(), Arc::new(group));
+        }
+        fresh
+    }
+    /// Lets a group change while it reads the entries; None if there is no such group.
+    pub fn with_group<T>(
+        &mut self,
+        name: &[u8],
+        read: impl FnOnce(&Stream, &mut ConsumerGroup) -> T,
+    ) -> Option<T> {
+        let (name, mut group) = self.groups.remove_entry(name)?;
+        let result = read(self, Arc::make_mut(&mut group));
+        self.groups.insert(name, group);
+        Some(result)
+    }
+    /// Takes a group out; whether it was there.
+    pub fn remove_group(&mut self, name: &[u8]) -> bool {
+        self.groups.remove(name).is_some()
+    }
+}

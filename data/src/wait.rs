@@ -1,0 +1,64 @@
+//! What a command that found nothing would wait for. Whether its client may wait is the server's to say.
+//!
+//! In Redis: the arguments of `blockForKeys` (blocked.c).
+
+use super::StreamId;
+use crate::words::{Argv, Time};
+use bytes::Bytes;
+
+/// A wait for one of some keys.
+#[derive(Clone, PartialEq, Debug)]
+pub struct KeyWait {
+    /// What it is to get.
+    pub wants: Wants,
+    /// Any of them will do.
+    pub keys: Vec<Bytes>,
+    /// None is for ever.
+    pub until: Option<Time>,
+}
+
+impl KeyWait {
+    /// The wait of a command that is run again when one of the keys has something.
+    pub(super) fn to_pop(argv: &Argv, keys: &[Bytes], until: Option<Time>) -> KeyWait {
+        KeyWait { wants: Wants::Pop(argv.clone()), keys: keys.to_vec(), until }
+    }
+}
+
+/// What a client waits for a key to do with it.
+#[derive(Clone, PartialEq, Debug)]
+pub enum Wants {
+    /// A command that takes something out (BLPOP and its siblings).
+    Pop(Argv),
+    /// XREAD and XREADGROUP.
+    Read(StreamReader),
+}
+
+/// A client that waits for entries.
+#[derive(Clone, PartialEq, Debug)]
+pub struct StreamReader {
+    /// After which id, for each of its keys; of no account for a consumer.
+    pub(super) after: Vec<StreamId>,
+    /// How many entries at most.
+    pub(super) count: usize,
+    /// On whose behalf.
+    pub by: Option<GroupReader>,
+}
+
+/// A consumer of a group.
+#[derive(Clone, PartialEq, Debug)]
+pub struct GroupReader {
+    pub(super) group: Bytes,
+    pub(super) name: Bytes,
+    /// What it is given does not become pending.
+    pub(super) no_ack: bool,
+}
+
+impl Wants {
+    /// Whether being served changes the key: a group remembers what it gave.
+    pub fn writes(&self) -> bool {
+        match self {
+            Wants::Pop(_) => true,
+            Wants::Read(reader) => reader.by.is_some(),
+        }
+    }
+}
