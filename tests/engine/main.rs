@@ -7,6 +7,7 @@ mod cli;
 mod compose;
 mod compose_output;
 mod export;
+mod fingerprints;
 mod manager;
 mod nonsense;
 mod pasted;

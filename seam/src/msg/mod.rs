@@ -24,6 +24,7 @@ use crate::shapes::history::LaneId;
 use crate::shapes::spec::ContainerIx;
 use crate::wish::Wish;
 use crate::words::Time;
+use crate::{pack, unpack};
 use class::ClassMsg;
 use console::Press;
 use desk::DeskMsg;
@@ -40,7 +41,7 @@ use shelf::ShelfMsg;
 use speed::Tempo;
 
 /// What the learner did, or the browser reported.
-#[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
+#[derive(Debug, Serialize, Deserialize)]
 #[expect(missing_docs, reason = "fields are named for what they are")]
 pub enum Msg {
     /// The screen is drawn again; so much wall time passed, in microseconds.
@@ -252,4 +253,20 @@ pub enum Msg {
         stage: (f64, f64),
         track: f64,
     },
+}
+
+/// By its bytes, for which both programs have the code anyway. Derived, this and `eq` are 14 KB in each package that
+/// uses them.
+impl Clone for Msg {
+    #[inline(never)]
+    fn clone(&self) -> Msg {
+        unpack(&pack(self))
+    }
+}
+
+impl PartialEq for Msg {
+    #[inline(never)]
+    fn eq(&self, other: &Msg) -> bool {
+        pack(self) == pack(other)
+    }
 }

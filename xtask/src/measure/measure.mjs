@@ -81,6 +81,20 @@ async function unscripted(line) {
   return frame;
 }
 
+/** The longest task of a page with nothing in it, from the browser's trace: that one comes before any observer. */
+async function empty(line) {
+  const page = await browser.newPage({ viewport: phone, isMobile: true, hasTouch: true });
+  await (await page.context().newCDPSession(page)).send('Emulation.setCPUThrottlingRate', { rate: 4 });
+  await page.route(line.address, (route) => route.fulfill({ body: '<!doctype html>', contentType: 'text/html' }));
+  await browser.startTracing(page, { categories: ['devtools.timeline', 'disabled-by-default-devtools.timeline'] });
+  await page.goto(line.address);
+  const { traceEvents } = JSON.parse(await browser.stopTracing());
+  await page.close();
+  const { pid, tid } = traceEvents.find(({ name }) => name === 'ParseHTML');
+  const tasks = traceEvents.filter((event) => event.name === 'RunTask' && event.pid === pid && event.tid === tid);
+  return Math.max(...tasks.map(({ dur = 0 }) => dur)) / 1000;
+}
+
 /** The share of some seconds in which the main thread works, and its frames. */
 async function busy(page) {
   const cdp = await page.context().newCDPSession(page);
@@ -204,6 +218,7 @@ async function round(line) {
     'phone: longest task while booting, ms (0: none of 50)': first.booting,
     'the same with the first answer': first.longest,
     'longest frame of the first screen without any script, ms': await unscripted(line),
+    'longest task of an empty page, ms': await empty(line),
     'main thread busy, time stands still, %': run.waits,
     'main thread busy, 6 idle nodes, %': run.idle,
     '100 nodes: frames a second': run.drawn,

@@ -202,3 +202,38 @@ impl Urn<'_> {
 fn scale(luck: u32, bound: usize) -> usize {
     ((u64::from(luck) * bound as u64) >> 32) as usize
 }
+
+#[cfg(test)]
+mod check {
+    use super::*;
+
+    /// That of nodes whose cards have these numbers, the node itself first.
+    fn directory(numbers: &[u16]) -> Directory {
+        let (mut order, mut numbering) = (HashOrder::new(1), Numbering::default());
+        let places: Vec<PeerIx> = (0..numbers.len()).map(PeerIx::from_index).collect();
+        order.enter_all(&places, |ix| crate::words::NodeId([ix.word() as u8; 20]));
+        for (&ix, &number) in places.iter().zip(numbers) {
+            numbering.add_place();
+            ShortNo::from_word(number).into_iter().for_each(|short| numbering.note(ix, short));
+        }
+        Directory::of(&order, &numbering)
+    }
+
+    #[test]
+    fn cards_name_their_places_with_tables_and_without() {
+        let filed = [[1, 2, 3, 4], [3, 1, 2, 4], [4, 1, 2, 3]];
+        let listed = [[5, 1, 2, 3], [0, 1, 2, 3], [1, 2, 0, 4], [1, 3, 2, 4], [2, 3, 4, 5]];
+        for numbers in filed.iter().chain(&listed) {
+            let directory = directory(numbers);
+            assert_eq!(directory.as_filed().is_some(), filed.contains(numbers), "{numbers:?}");
+            for word in 1..=6 {
+                let number = ShortNo::from_word(word).expect("it is not 0").long();
+                let place = numbers.iter().position(|own| *own == word).map(PeerIx::from_index);
+                assert_eq!(directory.place(number), place, "{word} of {numbers:?}");
+                if let Some(other) = place.filter(|ix| *ix != PeerIx::MYSELF) {
+                    assert_eq!(directory.number(other), Some(number));
+                }
+            }
+        }
+    }
+}
