@@ -1,5 +1,6 @@
 //! wasm-bindgen, as a library.
 
+use std::fs;
 use std::path::{Path, PathBuf};
 
 use anyhow::Result;
@@ -38,9 +39,12 @@ impl Program {
     pub(super) fn bind(&self, built: &Path, page: &Path) -> Result<()> {
         let wasm = self.linked(built);
         let bound = built.join("bound").join(self.name);
-        let changed = |path: &Path| path.metadata().and_then(|file| file.modified()).ok();
-        if changed(&self.file(&bound, ".js")) <= changed(&wasm) {
+        // Not "is it newer": after a change of options is taken back, cargo puts an older file in its place.
+        let (stamp, linked_at) = (bound.with_extension("from"), wasm.metadata()?.modified()?);
+        let linked_at = format!("{linked_at:?}");
+        if fs::read_to_string(&stamp).ok().as_ref() != Some(&linked_at) {
             generate(&wasm, self.name, &bound.join("pkg"))?;
+            fs::write(stamp, linked_at)?;
         }
         files::copy(&bound, page)
     }
