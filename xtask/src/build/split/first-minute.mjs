@@ -31,8 +31,6 @@ async function play(options) {
   await press('dl .link');
   await press('[data-node]');
   await page.keyboard.press('Escape');
-  await page.keyboard.press('?');
-  await page.keyboard.press('Escape');
   return called(page);
 }
 
