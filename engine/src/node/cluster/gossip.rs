@@ -101,7 +101,7 @@ impl Cluster {
             let is_well =
                 !self.is_reported(node) || self.valid_reports(turn.now, node, timeout) == 0;
             if is_well && said.pong_received_s <= latest_believed_s(turn.now) {
-                self.roster.for_hearing().1.hear_pong(node, said.pong_received_s);
+                self.roster.hear_pong(node, said.pong_received_s);
             }
             self.hear_address(node, said, turn.out);
         }

@@ -137,6 +137,9 @@ impl Roster {
     pub(super) fn set_pong_received(&mut self, ix: PeerIx, at: Stamp) {
         self.bits.set_pong_received(ix, at);
     }
+    pub(super) fn hear_pong(&mut self, ix: PeerIx, seen_s: u32) {
+        self.bits.hear_pong(ix, seen_s);
+    }
     /// The pulses of all, likewise.
     #[inline]
     pub(super) fn all_pulses(&self) -> &[Pulse] {

@@ -55,16 +55,10 @@ impl Cluster {
                 let room = wanted.min(hoped_for);
                 let left;
                 let open = &mut section[..room];
-                (filled, left) = match roster.directory().as_filed() {
+                let directory = roster.directory();
+                (filled, left) = match directory.as_filed() {
                     Some(filed) => name(roster, filed, rest, &mut sample, open, filled),
-                    None => name(
-                        roster,
-                        roster.directory().as_listed(),
-                        rest,
-                        &mut sample,
-                        open,
-                        filled,
-                    ),
+                    None => name(roster, directory.as_listed(), rest, &mut sample, open, filled),
                 };
                 let ([seat, behind @ ..], true) = (&rest[rest.len() - left..], filled < room)
                 else {
