@@ -131,11 +131,15 @@ fn every_module_at_the_top_is_in_a_layer() {
 
 #[test]
 fn the_engine_has_no_language() {
-    let offences = each_path(&LAYERED, |file, path| {
+    let mut offences = each_path(&LAYERED, |file, path| {
         let is_engine = file.layer().is_some_and(|layer| ENGINE.contains(&layer));
         let speaks = path.split('/').next() == Some("say");
         (is_engine && speaks).then(|| "note a Fact; its sentence is made above".to_owned())
     });
+    // A package of one layer: it has only what it takes from `common` by name.
+    offences.extend(each_line(&["data/src"], |_, line| {
+        (line.contains("slotlab_common") && has_word(line, "say")).then(|| line.trim().to_owned())
+    }));
     report("an engine layer makes sentences", &offences);
 }
 
