@@ -21,6 +21,7 @@
     samp:empty{display:none}button{all:unset;box-sizing:border-box;flex:none;min-width:52px;text-align:center;
     padding:2px 8px;border-radius:6px;background:#15171c;color:#fff;font:13px/1.6 system-ui,sans-serif;cursor:pointer}
     button:focus-visible{outline:3px solid #3b66e3;outline-offset:2px}button.done{background:#5a6068}
+    button.busy{opacity:.6;cursor:progress}
     div{border-top:1px solid #8886;margin-top:8px}div:empty{display:none}`;
 
   // The script that knows frames lies beside this one, and is loaded when somebody runs the first line.
@@ -98,7 +99,9 @@
         const answer = printed = make('samp', root);
         answer.setAttribute('role', 'status');
         button.onclick = async () => {
-          answer.textContent = '…';
+          // A fault prints nothing: a line that came and went would pull the next button from under a finger.
+          answer.textContent = FAULT.test(command) ? '' : '…';
+          button.className = 'busy';
           const said = await obey(command).catch((error) => [error.message]);
           answer.textContent = said.join('\n');
           button.className = 'done';

@@ -63,6 +63,19 @@ test('the lines of a block run in one cluster, and a killed master is replaced',
   await screenshot(page, 'article-blocks');
 });
 
+test('a line that prints nothing moves no button, so a press on the next one is not lost', async ({ open }) => {
+  const page = await article(open, `${script}<pre><code class="language-redis-cluster">kill 7001\nping</code></pre>`);
+  const [kill, ping] = ['kill 7001', 'ping'].map((line) => page.getByRole('button', { name: `Run: ${line}` }));
+  const { y } = await ping.boundingBox();
+  const meanwhile = await kill.evaluate((button) => {
+    button.click();
+    return button.getRootNode().querySelectorAll('button')[1].getBoundingClientRect().y;
+  });
+  await kill.and(page.locator('.done')).waitFor();
+  const after = (await ping.boundingBox()).y;
+  check(meanwhile === y && after === y, `the next button went from ${y} to ${meanwhile} and ${after}`);
+});
+
 test('without the script the blocks are text', async ({ open }) => {
   const page = await article(open, SITES['Hugo, Jekyll']);
   check(await page.getByText('set score 42').isVisible(), 'the text is not there');
