@@ -83,6 +83,8 @@ pub(crate) fn dev() -> Result<Outcome> {
     cargo.args(["--config", "profile.dev.debug=false"]);
     // Otherwise every part of a crate that borrows from the changed one is optimised again.
     cargo.args(["--config", "profile.dev.lto=\"off\""]);
+    // A tenth less to link and to bind. Overflows are still checked, and the tests have the assertions.
+    cargo.args(["--config", "profile.dev.debug-assertions=false"]);
     let (success, said) = run::listen(cargo, Stream::Stderr)?;
     if !success {
         return Ok(Outcome::Refused(said));
