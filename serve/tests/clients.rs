@@ -5,13 +5,11 @@
 //! to be expected. In a phase without a fault nothing may go wrong; in one with a fault only what a
 //! client says when a node does not answer.
 
-mod support;
-
+use crate::support::{Real, Served, missing, redis_cli, say, text, there};
 use std::io::{BufRead, BufReader, Write};
 use std::path::{Path, PathBuf};
 use std::process::{Child, ChildStdin, ChildStdout, Command, Stdio};
 use std::time::{Duration, Instant};
-use support::{Real, Served, missing, redis_cli, say, text, there};
 
 /// How long a cluster may need once nothing is broken any more: as long as in tests/properties/chaos.rs, since
 /// a half-open replication link is given up after 60 s only.

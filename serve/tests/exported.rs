@@ -4,13 +4,11 @@
 //! redis-cli finds the servers where they were. Skipped with a line on standard error where it is missing, except
 //! in CI.
 
-mod support;
-
+use crate::support::{PATIENCE, Served, connect, redis_cli, text, there};
 use std::fs;
 use std::path::PathBuf;
 use std::process::{Command, Stdio};
 use std::time::{Duration, Instant};
-use support::{PATIENCE, Served, connect, redis_cli, text, there};
 
 /// Whether all is well at a port, as soon as it is.
 fn is_ok(port: u16) -> bool {

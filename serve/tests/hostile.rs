@@ -1,12 +1,10 @@
 //! Clients that mean no good: the others are served all the same. `OPENINGS=1000000` opens more connections.
 
-mod support;
-
+use crate::support::{PATIENCE, Served, connect, talk, text};
 use slotlab::timeline::Recording;
 use slotlab::words::{Rng, Seed};
 use std::io::{Read, Write};
 use std::net::Shutdown;
-use support::{PATIENCE, Served, connect, talk, text};
 
 fn is_serving(served: &Served) -> bool {
     talk(served.port, b"PING\r\nQUIT\r\n") == b"+PONG\r\n+OK\r\n"

@@ -4,12 +4,10 @@
 //! How much a kernel takes of what nobody reads is the kernel's business, so that is waited for, not
 //! counted. Skipped with a line on standard error where redis-server is missing, except in CI.
 
-mod support;
-
+use crate::support::{PATIENCE, Real, Served, connect, talk, text, there};
 use std::io::{Read, Write};
 use std::net::TcpStream;
 use std::time::{Duration, Instant};
-use support::{PATIENCE, Real, Served, connect, talk, text, there};
 
 /// A real server and ours, each with one node that owns all slots.
 struct Both {

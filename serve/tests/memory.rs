@@ -4,9 +4,7 @@
 //! all of their members looked at. Skipped with a line on standard error where redis-server is missing,
 //! except in CI.
 
-mod support;
-
-use support::{Real, Served, talk, text, there};
+use crate::support::{Real, Served, talk, text, there};
 
 /// A small generator of numbers: the same keys each time.
 struct Luck(u64);

@@ -1,7 +1,6 @@
 //! `SLOTLAB` on a connection, and a record that comes to the same moment again.
 
-mod support;
-
+use crate::support::{PATIENCE, Served, connect, redis_cli, talk, text, there};
 use slotlab::sim::Action;
 use slotlab::timeline::Recording;
 use slotlab::words::{Rng, Seed};
@@ -10,7 +9,6 @@ use std::net::TcpStream;
 use std::process::Command;
 use std::thread::sleep;
 use std::time::{Duration, Instant};
-use support::{PATIENCE, Served, connect, redis_cli, talk, text, there};
 
 /// Waits until `true_now`.
 fn until(what: &str, mut true_now: impl FnMut() -> bool) {

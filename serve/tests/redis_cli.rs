@@ -4,12 +4,8 @@
 //! number. What remains to chance is how long the join takes and in which order a hash table names
 //! nodes: dots are left out and such lines sorted.
 
-mod support;
-#[path = "../../tests/support/transcript.rs"]
-#[allow(dead_code, reason = "it is for other tests, too")]
-mod transcript;
-
-use support::{Real, Served, ports, redis_cli, say, text, there};
+use crate::support::{Real, Served, ports, redis_cli, say, text, there};
+use crate::transcript;
 
 const NODES: u16 = 6;
 

@@ -3,13 +3,11 @@
 //! A story is a list of lines: who says what; after each, everything that anybody heard is compared.
 //! Skipped with a line on standard error where redis-server is missing, except in CI.
 
-mod support;
-
+use crate::support::{Real, Served, connect, there};
 use std::collections::BTreeMap;
 use std::io::{ErrorKind, Read, Write};
 use std::net::TcpStream;
 use std::time::Duration;
-use support::{Real, Served, connect, there};
 
 /// Some connections to one server, by name.
 struct Stage {

@@ -1,7 +1,5 @@
 //! What the tests share: `slotlab serve` and real servers as child processes, and their ports.
 
-#![allow(dead_code, reason = "each test uses a part of it")]
-
 #[path = "../../../tests/support/ports.rs"]
 pub(crate) mod ports;
 

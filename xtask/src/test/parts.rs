@@ -62,6 +62,8 @@ pub(super) const PUBLISHED: Part =
 
 /// The test that reads recordings; a part of its own.
 const ORACLE: &str = "oracle";
+/// The test of the command line; a part of its own.
+const SERVE: &str = "serve";
 /// The test that is compiled to wasm.
 const IN_WASM: &str = "everywhere";
 
@@ -102,7 +104,7 @@ fn serve_part() -> Result<Tally> {
     setup::debian(&[Package::Redis, Package::KoreanFont])?;
     setup::npm_packages()?;
     setup::python_packages()?;
-    tests(&[], &test_targets("serve/tests")?, &["--test-threads=2"])
+    tests(&[], &[SERVE.to_owned()], &["--test-threads=3"])
 }
 
 /// Runs the test targets with these names, whosever they are.
@@ -138,8 +140,8 @@ fn published() -> Result<Tally> {
 fn browser() -> Result<Tally> {
     setup::debian(&[Package::Chromium, Package::KoreanFont, Package::Redis])?;
     setup::npm_packages()?;
-    // What it records opens in the page.
-    if !run::cargo(&["build", ALL[0], ALL[1], "--bin", "slotlab"]).status()?.success() {
+    // What the command line records opens in the page. It comes with its test; alone it has other features.
+    if !run::cargo(&["test", "--no-run", ALL[0], ALL[1], "--test", SERVE]).status()?.success() {
         return Ok(Tally::of_check(false));
     }
     let mut node = run::command("node", &["tests/browser/run.mjs"]);

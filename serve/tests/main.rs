@@ -1,0 +1,20 @@
+//! The command line, as a process of its own: `cargo test --test serve`, or `--test serve limits::` for one file.
+//!
+//! One program, because most of these wait for real clocks, and cargo runs programs one after the other.
+
+mod clients;
+mod exported;
+mod grade;
+mod hostile;
+mod limits;
+mod memory;
+mod orders;
+mod picture;
+mod protocol;
+mod redis_cli;
+mod state;
+mod support;
+mod tracking;
+#[path = "../../tests/support/transcript.rs"]
+#[allow(dead_code, reason = "other tests use the rest")]
+mod transcript;
