@@ -176,7 +176,7 @@ line-since = { $at }초부터{ $others ->
     [0] {""}
    *[other] , 다른 선 { $others }개 더 있음
   }
-line-cut = 연결 끊기
+line-cut = 망 끊기
 line-cancel = 취소
 line-heal = 연결 복구
 line-move = 선 옮기기

@@ -14,7 +14,7 @@ go-start = 처음으로 (Home)
 go-play = 재생 (Space)
 go-pause = 멈춤 (Space)
 go-next = 다음 단계 (.)
-go-now = 지금으로
+go-now = 현재로 이동
 speed = 속도
 speed-spoken = 속도 { $speed }
 # Each in its own words, in every file: to name a language, a page shall not have to fetch it.
