@@ -23,11 +23,17 @@ addEventListener('keydown', (event) => {
   if (!event.isTrusted || !held || !canWait(event)) return;
   event.preventDefault();
   event.stopImmediatePropagation();
-  if (!event.repeat) waiting.push(event);
+  if (!event.repeat) waiting.push(() => press(event));
 }, true);
 
 function release() {
-  while (!held && waiting.length) press(waiting.shift());
+  while (!held && waiting.length) waiting.shift()();
+}
+
+/** Does each of these when all before it is answered, and before any key that is pressed meanwhile. */
+export function inTurn(acts) {
+  waiting.push(...acts);
+  release();
 }
 
 /** Presses a key where the focus is, and does what the browser would if nobody takes it. */

@@ -6,6 +6,8 @@ import { fetchAllTexts, fetchText, file, isKept } from './host.js';
 import { settled, shareTexts, startEngine } from './wire.js';
 
 const bar = document.getElementById('wait-progress');
+/** Whoever comes back, by a link or in an article, needs more than a first minute does. */
+const needsAll = isKept || document.querySelector('#first.other');
 
 /** A program, compiled while it comes. A published page knows how long both are, and its bar moves. */
 async function compiled(address) {
@@ -19,6 +21,8 @@ async function compiled(address) {
 
 async function count(reader) {
   for (let part = await reader.read(); !part.done; part = await reader.read()) bar.value += part.value.length;
+  // The rest of the programs is not counted, and a full bar would say that nothing more is to come.
+  if (needsAll && bar.position === 1) bar.removeAttribute('value');
 }
 
 /** A published page keeps itself for visits without a network; a frame in an article keeps nothing. */
@@ -41,8 +45,7 @@ async function boot() {
   const engine = startEngine(withWords(compiled(new URL('../pkg/engine_bg.wasm', import.meta.url))));
   const module = withWords(compiled(new URL('../pkg/page_bg.wasm', import.meta.url)));
   const page = await import('../pkg/page.js');
-  // Whoever comes back, by a link or in an article, needs more than a first minute does.
-  if (isKept || document.querySelector('#first.other')) await page.compileRest?.();
+  if (needsAll) await page.compileRest?.();
   // The page is the smaller one, and makes ready while the engine is still on its way.
   await Promise.all([page.default({ module_or_path: module }), engine]);
   await settled;

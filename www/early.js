@@ -1,7 +1,7 @@
 // Until the programs are there: what somebody presses or types on the first screen is noted, and done when they are.
 // In an article they are not even fetched before they are wanted.
 
-import { press } from './ahead.js';
+import { inTurn, press } from './ahead.js';
 
 const first = document.getElementById('first');
 const app = document.getElementById('app');
@@ -9,21 +9,23 @@ const asked = new URLSearchParams(location.search);
 const PRESSABLE = 'button, [role=button]';
 
 const field = first.querySelector('input');
+const lines = [];
 let pressed = null;
-let typed = false;
-
-function note(target) {
-  pressed?.classList.remove('noted');
-  pressed = target;
-  pressed.classList.add('noted');
-  first.classList.add('asked');
-}
 
 first.querySelector('.app')?.addEventListener('click', ({ target }) => {
-  if (target.closest(PRESSABLE)) note(target.closest(PRESSABLE));
+  if (!target.closest(PRESSABLE)) return;
+  pressed?.classList.remove('noted');
+  pressed = target.closest(PRESSABLE);
+  pressed.classList.add('noted');
+  first.classList.add('asked');
 });
-field?.addEventListener('focus', () => { typed = true; });
-field?.addEventListener('keydown', ({ key }) => key === 'Enter' && note(field));
+field?.addEventListener('keydown', ({ key, isComposing }) => {
+  if (key !== 'Enter' || isComposing) return;
+  lines.push(field.value);
+  field.value = '';
+  first.querySelector('.coming samp').textContent = lines.join('\n');
+  first.classList.add('asked');
+});
 
 /** The same element of the living page. */
 function twin(of) {
@@ -31,20 +33,28 @@ function twin(of) {
   return [...app.querySelectorAll(PRESSABLE)].find((other) => name(other) === name(of));
 }
 
+function type(line) {
+  const prompt = document.getElementById('cli');
+  prompt.value = line;
+  prompt.focus();
+  prompt.dispatchEvent(new InputEvent('input', { bubbles: true }));
+}
+
+function enter(line) {
+  type(line);
+  press({ key: 'Enter' });
+}
+
 /** The living page takes the place of the first screen. */
 export function handOver() {
   const focused = first.contains(document.activeElement) && document.activeElement;
   first.remove();
-  if (typed || field?.value) {
-    const prompt = document.getElementById('cli');
-    // A desk gives the living prompt the focus a moment before it is seen.
-    prompt.value = field.value + prompt.value;
-    prompt.focus();
-    prompt.dispatchEvent(new InputEvent('input', { bubbles: true }));
-  }
-  if (focused && focused !== field) (twin(focused) ?? document.getElementById('stage')).focus({ preventScroll: true });
-  if (pressed && pressed === field) press({ key: 'Enter' });
-  else if (pressed) twin(pressed)?.dispatchEvent(new PointerEvent('click', { bubbles: true, detail: 1 }));
+  inTurn([...lines.map((line) => () => enter(line)), () => {
+    if (field?.value) type(field.value);
+    else if (focused === field) document.getElementById('cli').focus();
+    if (focused && focused !== field) (twin(focused) ?? document.getElementById('stage')).focus({ preventScroll: true });
+    if (pressed) twin(pressed)?.dispatchEvent(new PointerEvent('click', { bubbles: true, detail: 1 }));
+  }]);
 }
 
 /** Until the lab is wanted: at once, when it is seen, or by its button; the article's script may want it, too. */

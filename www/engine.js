@@ -70,5 +70,7 @@ export function open(tell) {
 if (!globalThis.document) {
   const hear = open((message) => postMessage(message, message.answer ? [message.answer.buffer] : []));
   onmessage = ({ data }) => hear(data);
+  // Said before the worker stands still for a file, so that the page can tell why nothing happens.
+  addEventListener('slotlab:late', () => postMessage({ late: true }));
   postMessage({});
 }

@@ -37,5 +37,7 @@
       const { e, f } = new DOMMatrix(style.transform);
       style.translate = `${shift(e, drawn.dataset.width, width)}px ${shift(f, drawn.dataset.height, height)}px`;
     }
+    // As the living page does (`has_a_desk` in ui/kit/src/browser.rs): one may type at once.
+    if (top === self && matchMedia('(pointer: fine)').matches) first.querySelector('input').focus({ preventScroll: true });
   }
 }

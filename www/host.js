@@ -36,6 +36,7 @@ export const fetchAllTexts = () => Promise.allSettled(Object.keys(ADDRESSES).map
 /** A text, at once: a sentence cannot be said later. Only who needs it in the first seconds waits here. */
 export function text(name) {
   if (!(name in texts)) {
+    dispatchEvent(new Event('slotlab:late'));
     const request = new XMLHttpRequest();
     request.open('GET', ADDRESSES[name], false);
     request.send();

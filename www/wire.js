@@ -40,7 +40,9 @@ async function inPage() {
   return open((message) => queueMicrotask(() => hear(message)));
 }
 
-function hear({ answer, stopped }) {
+function hear({ answer, stopped, late }) {
+  document.querySelector('#late p').hidden = !late;
+  if (late) return;
   if (answer) {
     page.answered(answer);
     return;

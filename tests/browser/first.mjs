@@ -63,9 +63,22 @@ built('what is pressed or typed before the engine is there is done when it is', 
   }
 });
 
+built('with a keyboard one types at once, in every window, and no line or half of one is lost', async ({ open }) => {
+  for (const viewport of [desktop, { width: 720, height: 480 }]) {
+    const [page, arrive] = await waiting(open, { viewport });
+    await page.keyboard.type('set user:1 kirk\nappend user:1 "!"\nget us');
+    await page.locator('.coming', { hasText: 'set user:1 kirk' }).waitFor();
+    await screenshot(page, `first-typed-${viewport.width}`);
+    await arrive();
+    await page.keyboard.type('er:1\n');
+    await page.locator('.answer').getByText('"kirk!"').waitFor();
+  }
+});
+
 built('who comes for another cluster is not shown the first one meanwhile', async ({ open }) => {
   const [page, arrive] = await waiting(open, { path: '#exercise=two-masters' });
   check(await page.getByText('7001').isHidden() && await page.getByRole('progressbar').isVisible(), 'it is');
+  check(await page.getByText('Loading the cluster').isVisible(), 'nothing says what one waits for');
   await arrive();
 });
 

@@ -1,6 +1,6 @@
 // The engine is a program apart: it may be slow, panic, or have no worker, and the page goes on.
 
-import { check, test } from './harness.mjs';
+import { check, inFirefox, screenshot, test } from './harness.mjs';
 import { button, clock, node, nodeIs, press, say, speed } from './learner.mjs';
 
 const withWorker = process.env.SLOTLAB_WORKER === 'no' ? () => {} : test;
@@ -92,8 +92,27 @@ test('the first step waits neither for the other language nor for the rest of a 
   for (const locale of ['en-US', 'ko-KR']) {
     const waited = [];
     const note = (request) => request.resourceType() === 'xhr' && waited.push(request.url());
-    const page = await open({ locale, prepare: (context) => context.on('request', note) });
+    const page = await open({ locale, prepare: (context) => context.on('request', note).route(/_rest\./, () => {}) });
     await say(page, 'set score 42', 'OK');
+    await say(page, 'set cart apples', 'Redirected');
     check(waited.length === 0, `${locale}: ${waited}`);
   }
+});
+
+withWorker('while the engine waits for what is still on its way the page says so', async ({ open }) => {
+  // What a worker asks for can be held back only in Chromium.
+  if (inFirefox) return;
+  let come;
+  const coming = new Promise((resolve) => { come = resolve; });
+  const prepare = (context) => context.route(/engine_rest|-later/, (route) => coming.then(() => route.continue()));
+  const page = await open({ prepare });
+  const notice = page.getByText('Slotlab is still loading');
+  check(await notice.isHidden(), 'nothing waits yet');
+  page.hasty = true;
+  await button(page, 'Lessons').click();
+  await notice.waitFor();
+  await screenshot(page, 'still-loading');
+  come();
+  await page.locator('.lesson-card').first().waitFor();
+  await notice.waitFor({ state: 'hidden' });
 });

@@ -143,11 +143,11 @@ pub fn page(kept: &Kept) -> Page {
     }
 }
 
-/// Whether the page has a desk to itself: no frame of somebody's article, no finger, room for the prompt.
+/// Whether the page has a desk to itself: no frame of somebody's article, and no keyboard that would cover it.
 pub fn has_a_desk() -> bool {
     let Some(window) = window() else { return false };
     let framed = window.top().ok().flatten().is_none_or(|top| top != window);
-    !framed && prefers("(min-width: 900px) and (min-height: 560px) and (pointer: fine)")
+    !framed && prefers("(pointer: fine)")
 }
 
 /// Whether a media query holds.

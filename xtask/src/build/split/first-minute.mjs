@@ -17,9 +17,9 @@ async function play(options) {
     await page.keyboard.press('Enter');
   };
   const press = (which) => page.locator(which).first().click();
-  // By its button, or by hand; a pointer comes across much on its way.
+  // By its button, or by hand: two of three keys are redirected. A pointer comes across much on its way.
   if (options.hasTouch) await page.locator('.steps .btn').tap();
-  else await run('set score 42');
+  else await run('set user:1 alice');
   await page.locator('.steps .btn.danger').waitFor();
   for (const which of ['[data-node]', '.client', '.track', '.lead .term']) {
     for (const x of [8, 10]) await page.locator(which).first().hover({ position: { x, y: 8 }, force: true, timeout: 2000 }).catch(() => {});

@@ -31,6 +31,7 @@ function loadRest() {
 }
 
 function restAtOnce() {
+    dispatchEvent(new Event('slotlab:late'));
     const request = new XMLHttpRequest();
     request.open('GET', restAddress, false);
     // A request that is waited for gives text only; so each byte is a letter.
