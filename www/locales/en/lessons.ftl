@@ -18,7 +18,7 @@ goal-lose-majority = Cut the power of the machine with two masters
 goal-cut-power = Cut the power of { $who }
 
 goal-ask-node = Ask a server whom it knows
-    .says = Type it in the prompt below, or let us.
+    .says = Type it below, or press the button.
     .news = It knows only itself. The others look for it at its client port and at one that is 10000 higher, the [cluster bus](cluster-bus). That second port is not published.
 goal-open-bus = Open the port that is missing
     .says = Publish the bus port of every node. It goes below the client port, under “ports” in docker-compose.yml.

@@ -16,7 +16,7 @@ steps-gone = { $master } is down. { $key } was there.
 steps-back = { $key } is in { $successor } now.
 steps-over = { $key } outlived its master.
 step-write = Write a key
-step-write-says = Type it in the prompt below, or let us.
+step-write-says = Type it below, or press the button.
 step-kill = Kill the master that has it
 step-kill-says = { $replicas ->
     [0] { $master } has no replica. What happens to its keys?

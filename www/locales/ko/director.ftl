@@ -46,7 +46,7 @@ writes-lost = 유실 { $count }
 ## 장애 요약
 
 card-noticed = { JOSA($first, "이", "가") } 장애를 의심하기까지 (노드 타임아웃 { $timeout })
-card-agreed = { JOSA($agreers, "이", "가") } 장애로 판정하기까지
+card-agreed = { JOSA($agreers, "이", "가") } { JOSA($of, "을", "를") } 장애로 판정하기까지
 card-voted = { JOSA($by, "이", "가") } { $voters }의 표를 받기까지
 card-took-over = { JOSA($by, "이", "가") } 이어받기까지
 card-without-service = 서비스 중단: { $slots }
