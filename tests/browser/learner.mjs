@@ -85,3 +85,9 @@ export async function checkPace(page) {
   const all = chapters.at(-1).since - chapters[0].since;
   check(10_000 < all && all < 20_000, `from kill to recovery ${Math.round(all)} ms:\n${told}`);
 }
+
+/** In the page: what a browser tells it when its tab is closed. */
+export function leave() {
+  Object.defineProperty(document, 'hidden', { value: true });
+  for (const name of ['visibilitychange', 'pagehide']) document.dispatchEvent(new Event(name, { bubbles: true }));
+}

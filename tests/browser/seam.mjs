@@ -1,7 +1,7 @@
 // The engine is a program apart: it may be slow, panic, or have no worker, and the page goes on.
 
 import { check, inFirefox, screenshot, test } from './harness.mjs';
-import { button, clock, node, nodeIs, press, say, speed } from './learner.mjs';
+import { button, clock, leave, node, nodeIs, press, say, speed } from './learner.mjs';
 
 const withWorker = process.env.SLOTLAB_WORKER === 'no' ? () => {} : test;
 
@@ -92,9 +92,13 @@ test('the first step waits neither for the other language nor for the rest of a 
   for (const locale of ['en-US', 'ko-KR']) {
     const waited = [];
     const note = (request) => request.resourceType() === 'xhr' && waited.push(request.url());
-    const page = await open({ locale, prepare: (context) => context.on('request', note).route(/_rest\./, () => {}) });
+    // The rest comes only to who stands still for it.
+    const late = (route) => route.request().resourceType() === 'xhr' && route.continue();
+    const page = await open({ locale, prepare: (context) => context.on('request', note).route(/_rest\./, late) });
     await say(page, 'set score 42', 'OK');
-    await say(page, 'set cart apples', 'Redirected');
+    await page.keyboard.type('set cart apples\n', { delay: 100 });
+    await page.locator('.answer').getByText('Redirected').waitFor();
+    await page.evaluate(leave);
     check(waited.length === 0, `${locale}: ${waited}`);
   }
 });

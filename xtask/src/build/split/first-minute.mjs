@@ -2,6 +2,7 @@
 // their numbers: on a phone in Korean and in a window in English, for each needs something of its own.
 
 import { address, desktop, phone } from '../../../../tests/browser/harness.mjs';
+import { leave } from '../../../../tests/browser/learner.mjs';
 import { browser, visit } from '../visit.mjs';
 
 const visits = [
@@ -13,7 +14,11 @@ async function play(options) {
   const page = await visit(options);
   const run = async (line) => {
     await page.click('#cli');
-    await page.keyboard.type(line);
+    // A person sees each letter answered, with its hint; what is typed faster is not drawn.
+    for (const letter of line) {
+      await page.keyboard.type(letter);
+      await page.locator('[data-awaits]').waitFor({ state: 'detached' });
+    }
     await page.keyboard.press('Enter');
   };
   const press = (which) => page.locator(which).first().click();
@@ -21,6 +26,7 @@ async function play(options) {
   if (options.hasTouch) await page.locator('.steps .btn').tap();
   else await run('set user:1 alice');
   await page.locator('.steps .btn.danger').waitFor();
+  if (options.hasTouch) await run('set 이름 철수');
   for (const which of ['[data-node]', '.client', '.track', '.lead .term']) {
     for (const x of [8, 10]) await page.locator(which).first().hover({ position: { x, y: 8 }, force: true, timeout: 2000 }).catch(() => {});
   }
@@ -31,6 +37,8 @@ async function play(options) {
   await press('dl .link');
   await press('[data-node]');
   await page.keyboard.press('Escape');
+  // A page that is being left cannot wait for anything, and has work to keep.
+  await page.evaluate(leave);
   return called(page);
 }
 
