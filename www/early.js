@@ -9,51 +9,63 @@ const asked = new URLSearchParams(location.search);
 const PRESSABLE = 'button, [role=button]';
 
 const field = first.querySelector('input');
-const lines = [];
-let pressed = null;
+const prompt = () => document.getElementById('cli');
+/** What is owed, in its order. */
+const acts = [];
+
+function note(act) {
+  acts.push(act);
+  first.classList.add('asked');
+}
 
 first.querySelector('.app')?.addEventListener('click', ({ target }) => {
-  if (!target.closest(PRESSABLE)) return;
-  pressed?.classList.remove('noted');
-  pressed = target.closest(PRESSABLE);
+  const pressed = target.closest(PRESSABLE);
+  // Who presses again is impatient, and means it once.
+  if (!pressed || pressed.matches('.noted')) return;
   pressed.classList.add('noted');
-  first.classList.add('asked');
+  note(() => {
+    follow(pressed);
+    twin(pressed)?.dispatchEvent(new PointerEvent('click', { bubbles: true, detail: 1 }));
+  });
 });
 field?.addEventListener('keydown', ({ key, isComposing }) => {
   if (key !== 'Enter' || isComposing) return;
-  lines.push(field.value);
+  const line = field.value;
   field.value = '';
-  first.querySelector('.coming samp').textContent = lines.join('\n');
-  first.classList.add('asked');
+  first.querySelector('.coming samp').append(`${line}\n`);
+  note(() => {
+    follow(field);
+    type(line);
+    press({ key: 'Enter' });
+  });
 });
 
-/** The same element of the living page. */
+/** The same element of the living page; none if an act before has taken it away. */
 function twin(of) {
+  if (of === field) return prompt();
   const name = (element) => element.getAttribute('aria-label') ?? element.textContent;
   return [...app.querySelectorAll(PRESSABLE)].find((other) => name(other) === name(of));
 }
 
-function type(line) {
-  const prompt = document.getElementById('cli');
-  prompt.value = line;
-  prompt.focus();
-  prompt.dispatchEvent(new InputEvent('input', { bubbles: true }));
+/** The focus goes where it was on the first screen. */
+function follow(was) {
+  (twin(was) ?? document.getElementById('stage')).focus({ preventScroll: true });
 }
 
-function enter(line) {
-  type(line);
-  press({ key: 'Enter' });
+function type(line) {
+  prompt().value = line;
+  prompt().dispatchEvent(new InputEvent('input', { bubbles: true }));
 }
 
 /** The living page takes the place of the first screen. */
 export function handOver() {
-  const focused = first.contains(document.activeElement) && document.activeElement;
+  const { activeElement } = document;
+  // What was pressed decides for itself where the focus goes.
+  const focused = first.contains(activeElement) && !activeElement.matches('.noted') && activeElement;
   first.remove();
-  inTurn([...lines.map((line) => () => enter(line)), () => {
+  inTurn([...acts, () => {
     if (field?.value) type(field.value);
-    else if (focused === field) document.getElementById('cli').focus();
-    if (focused && focused !== field) (twin(focused) ?? document.getElementById('stage')).focus({ preventScroll: true });
-    if (pressed) twin(pressed)?.dispatchEvent(new PointerEvent('click', { bubbles: true, detail: 1 }));
+    if (focused) follow(focused);
   }]);
 }
 

@@ -57,10 +57,20 @@ built('what is pressed or typed before the engine is there is done when it is', 
   ]) {
     const [page, arrive] = await waiting(open);
     await act(page);
-    await page.getByText('The servers are starting').waitFor();
+    await page.getByText('Slotlab is loading').waitFor();
     await arrive();
     await page.locator('.answer').getByText('OK').waitFor();
   }
+});
+
+built('a second press before the engine is there takes nothing from the first', async ({ open }) => {
+  const [page, arrive] = await waiting(open, { viewport: phone, hasTouch: true });
+  const run = page.getByRole('button', { name: /^Run set/ });
+  for (const pressed of [run, run, page.locator('#first .node').first()]) await pressed.tap();
+  await screenshot(page, 'first-pressed');
+  await arrive();
+  await page.locator('.menu').waitFor();
+  await page.locator('.answer').getByText('OK').waitFor({ state: 'attached' });
 });
 
 built('with a keyboard one types at once, in every window, and no line or half of one is lost', async ({ open }) => {
