@@ -4,7 +4,7 @@ import { cpSync, mkdirSync, mkdtempSync, readFileSync, writeFileSync } from 'nod
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { check, test } from './harness.mjs';
+import { check, needsChromium, test } from './harness.mjs';
 
 const PROJECT = fileURLToPath(new URL('../testdata/projects/nested-confs', import.meta.url));
 const nodes = (page, count) =>
@@ -21,6 +21,7 @@ async function drag(page, files) {
 }
 
 test('a folder that is dropped is a project, whatever else lies in it', async ({ open }) => {
+  needsChromium('a dropped folder');
   const folder = join(mkdtempSync(join(tmpdir(), 'slotlab-')), 'nested');
   cpSync(PROJECT, folder, { recursive: true });
   mkdirSync(join(folder, '.git', 'objects'), { recursive: true });
@@ -36,6 +37,7 @@ test('a folder that is dropped is a project, whatever else lies in it', async ({
 });
 
 test('a lab leaves as a zip, with the run as text and as a picture, and comes back from it', async ({ open }) => {
+  needsChromium('downloads');
   const page = await open();
   await nodes(page, 6);
   await page.getByRole('button', { name: 'Share', exact: true }).click();

@@ -7,7 +7,10 @@ const faults = () => {
   const svg = document.querySelector('.stage-svg');
   const frame = svg.getBoundingClientRect();
   const texts = [...svg.querySelectorAll('text')].map((text) => {
-    const { left, right, top, bottom } = text.getBoundingClientRect();
+    // Not its client rectangle: Firefox counts the halo around the letters as theirs.
+    const { x, y, width, height } = text.getBBox();
+    const [{ x: left, y: top }, { x: right, y: bottom }] = [[x, y], [x + width, y + height]]
+      .map((corner) => new DOMPoint(...corner).matrixTransform(text.getScreenCTM()));
     return { name: text.textContent, node: text.closest('.node'), left, right, top: top + 3, bottom: bottom - 3 };
   });
   const found = [];

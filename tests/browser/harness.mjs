@@ -24,10 +24,17 @@ export const flags = [
 /** A slow machine with a debug build may need so long for one thing. */
 const patience = 1000 * (process.env.SLOTLAB_PATIENCE ?? 60);
 
-/** A page mostly waits until somebody has read it: so many tests run side by side. */
-const atOnce = Number(process.env.SLOTLAB_AT_ONCE ?? 3);
-
 export const inFirefox = Boolean(process.env.SLOTLAB_FIREFOX);
+
+/** A page mostly waits until somebody has read it: so many tests run side by side. Firefox's take each other's focus. */
+const atOnce = Number(process.env.SLOTLAB_AT_ONCE ?? (inFirefox ? 1 : 3));
+
+class Skipped extends Error {}
+
+/** Ends a test in Firefox, where Playwright cannot do this. */
+export function needsChromium(what) {
+  if (inFirefox) throw new Skipped(what);
+}
 
 const tests = [];
 
@@ -62,7 +69,7 @@ export async function screenshot(page, name) {
 export async function runAll(words = []) {
   const browser = await launch();
   const chosen = tests.filter(({ sentence }) => !words.length || words.some((word) => sentence.includes(word)));
-  let failed = 0;
+  let [failed, skipped] = [0, 0];
   console.log(`1..${chosen.length}`);
   const waiting = [...chosen.entries()];
   const work = async () => {
@@ -70,6 +77,11 @@ export async function runAll(words = []) {
       const [index, { sentence, run }] = next;
       const began = Date.now();
       const error = await runOne(browser, sentence, run);
+      if (error instanceof Skipped) {
+        skipped += 1;
+        console.log(`ok ${index + 1} - ${sentence} # SKIP ${error.message}`);
+        continue;
+      }
       failed += error ? 1 : 0;
       const seconds = Math.round((Date.now() - began) / 1000);
       console.log(`${error ? 'not ok' : 'ok'} ${index + 1} - ${sentence} # ${seconds} s`);
@@ -78,7 +90,7 @@ export async function runAll(words = []) {
   };
   await Promise.all(Array.from({ length: atOnce }, work));
   await browser.close();
-  console.log(`# ${chosen.length - failed} passed, ${failed} failed`);
+  console.log(`# ${chosen.length - failed - skipped} passed, ${failed} failed${skipped ? `, ${skipped} skipped` : ''}`);
   process.exit(failed === 0 ? 0 : 1);
 }
 
@@ -86,13 +98,17 @@ export async function runAll(words = []) {
 async function launch() {
   if (!inFirefox) return chromium.launch({ executablePath: findChromium(), args: flags });
   const { firefox } = await import('playwright-for-firefox');
-  return firefox.launch({ channel: 'moz-firefox', executablePath: process.env.SLOTLAB_FIREFOX });
+  // Without a screen it has no mouse, and no window that is in front.
+  const FINE_AND_HOVERS = 6;
+  const firefoxUserPrefs = { 'ui.primaryPointerCapabilities': FINE_AND_HOVERS, 'focusmanager.testmode': true };
+  return firefox.launch({ channel: 'moz-firefox', executablePath: process.env.SLOTLAB_FIREFOX, firefoxUserPrefs });
 }
 
 async function runOne(browser, sentence, run) {
   const contexts = [];
   const complaints = [];
   const open = async ({ init, prepare, path = '', waitUntil = 'load', installs = false, ...options } = {}) => {
+    ['hasTouch', 'reducedMotion'].filter((name) => options[name]).forEach(needsChromium);
     const context = await browser.newContext({ viewport: desktop, locale: 'en-US', ...options });
     contexts.push(context);
     context.setDefaultTimeout(patience);
@@ -113,6 +129,7 @@ async function runOne(browser, sentence, run) {
     check(complaints.length === 0, `the page complained:\n${complaints.join('\n')}`);
     return null;
   } catch (error) {
+    if (error instanceof Skipped) return error;
     await keepEvidence(contexts, sentence);
     error.stack += complaints.length ? `\nthe page said:\n${complaints.join('\n')}` : '';
     return error;

@@ -1,7 +1,7 @@
 // Lessons: found by an error message, gone through by keyboard, and one's own lab is there again afterwards.
 
 import { readdirSync } from 'node:fs';
-import { check, phone, test } from './harness.mjs';
+import { check, needsChromium, phone, test } from './harness.mjs';
 
 const minute = { timeout: 60_000 };
 const name = (text) => ({ name: text, ...minute });
@@ -96,6 +96,7 @@ const lessons = readdirSync(new URL('../../www/lessons/en', import.meta.url)).ma
 for (const lesson of everyLesson ? lessons : ['two-masters']) {
   for (const lang of everyLesson ? ['en', 'ko'] : ['ko']) {
     test(`by Tab alone through every question and hint of ${lesson} in ${lang}`, async ({ open: visit }) => {
+      needsChromium('Tab that comes round again, and does not leave for the address bar');
       const page = await visit({ path: `?embed&lesson=${lesson}&lang=${lang}` });
       await page.locator('.class').waitFor();
       const there = (which) => page.locator(which).count();

@@ -1,6 +1,6 @@
 // The engine is a program apart: it may be slow, panic, or have no worker, and the page goes on.
 
-import { check, inFirefox, screenshot, test } from './harness.mjs';
+import { check, needsChromium, screenshot, test } from './harness.mjs';
 import { button, clock, leave, node, nodeIs, press, say, speed } from './learner.mjs';
 
 const withWorker = process.env.SLOTLAB_WORKER === 'no' ? () => {} : test;
@@ -104,8 +104,7 @@ test('the first step waits neither for the other language nor for the rest of a 
 });
 
 withWorker('while the engine waits for what is still on its way the page says so', async ({ open }) => {
-  // What a worker asks for can be held back only in Chromium.
-  if (inFirefox) return;
+  needsChromium('to hold back what a worker asks for');
   let come;
   const coming = new Promise((resolve) => { come = resolve; });
   const prepare = (context) => context.route(/engine_rest|-later/, (route) => coming.then(() => route.continue()));
