@@ -1,4 +1,4 @@
-// Until the programs are there: what somebody presses or types on the first screen is noted, and done when they are.
+// Until the programs are there: what somebody presses or types on the first screen is done when they are.
 // In an article they are not even fetched before they are wanted.
 
 import { inTurn, press } from './ahead.js';
@@ -10,35 +10,17 @@ const PRESSABLE = 'button, [role=button]';
 
 const field = first.querySelector('input');
 const prompt = () => document.getElementById('cli');
-/** What is owed, in its order. */
-const acts = [];
 
-function note(act) {
-  acts.push(act);
-  first.classList.add('asked');
-}
-
-first.querySelector('.app')?.addEventListener('click', ({ target }) => {
-  const pressed = target.closest(PRESSABLE);
-  // Who presses again is impatient, and means it once.
-  if (!pressed || pressed.matches('.noted')) return;
-  pressed.classList.add('noted');
-  note(() => {
-    follow(pressed);
+/** Does what www/first.js has noted: a line that was entered, or an element that was pressed. */
+function makeUpFor({ line, pressed }) {
+  follow(pressed ?? field);
+  if (pressed) {
     twin(pressed)?.dispatchEvent(new PointerEvent('click', { bubbles: true, detail: 1 }));
-  });
-});
-field?.addEventListener('keydown', ({ key, isComposing }) => {
-  if (key !== 'Enter' || isComposing) return;
-  const line = field.value;
-  field.value = '';
-  first.querySelector('.coming samp').append(`${line}\n`);
-  note(() => {
-    follow(field);
+  } else {
     type(line);
     press({ key: 'Enter' });
-  });
-});
+  }
+}
 
 /** The same element of the living page; none if an act before has taken it away. */
 function twin(of) {
@@ -63,7 +45,7 @@ export function handOver() {
   // What was pressed decides for itself where the focus goes.
   const focused = first.contains(activeElement) && !activeElement.matches('.noted') && activeElement;
   first.remove();
-  inTurn([...acts, () => {
+  inTurn([...first.owed.map((act) => () => makeUpFor(act)), () => {
     if (field?.value) type(field.value);
     if (focused) follow(focused);
   }]);

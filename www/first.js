@@ -21,6 +21,26 @@
   const isNew = !framed && !location.hash && !Object.keys(kept).some((key) => /^slotlab\.(lab\.|open|files)/.test(key));
   const screen = document.getElementById(`screen-${root.lang}`);
   first.classList.toggle('other', !isNew);
+  // Noted here, since modules come later than the screen; www/early.js does them in this order.
+  first.owed = [];
+  const note = (act) => {
+    first.owed.push(act);
+    first.classList.add('asked');
+  };
+  first.addEventListener('click', ({ target }) => {
+    const pressed = target.closest('.app :is(button, [role=button])');
+    // Who presses again is impatient, and means it once.
+    if (!pressed || pressed.matches('.noted')) return;
+    pressed.classList.add('noted');
+    note({ pressed });
+  });
+  first.addEventListener('keydown', ({ target, key, isComposing }) => {
+    if (key !== 'Enter' || isComposing || !target.matches('input')) return;
+    note({ line: target.value });
+    first.querySelector('.coming samp').append(`${target.value}\n`);
+    target.value = '';
+  });
+
   if (isNew && screen) {
     first.querySelector('.wait').replaceWith(screen.content);
     const stage = first.querySelector('.stage');

@@ -8,13 +8,13 @@ const isBuilt = (await (await fetch(address)).text()).includes('id="screen-en"')
 check(isBuilt || !process.env.CI, 'the page has no first screen');
 const built = isBuilt ? test : (sentence) => console.log(`# not on a development page: ${sentence}`);
 
-/** A page whose programs come when `arrive` is called. */
+/** A page whose modules and programs come when `arrive` is called. */
 async function waiting(open, options) {
   let come;
   const coming = new Promise((resolve) => { come = resolve; });
-  const prepare = (context) => context.route('**/*.wasm', (route) => coming.then(() => route.continue()));
+  const prepare = (context) => context.route(/\.wasm$|\/early\./, (route) => coming.then(() => route.continue()));
   const page = await open({ ...options, prepare, waitUntil: 'commit' });
-  await page.waitForLoadState('domcontentloaded');
+  await page.locator('html[data-theme]').waitFor({ state: 'attached' });
   return [page, () => { come(); return page.locator('#first').waitFor({ state: 'detached' }); }];
 }
 
