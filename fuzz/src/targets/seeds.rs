@@ -81,10 +81,9 @@ pub(super) fn talks(root: &Path) -> Inputs {
     let told = inputs(typed(root).iter().flat_map(|lines| {
         lines.chunks(4).map(|some| [&lines[..lines.len().min(4)], some].concat().join("\n") + "\n")
     }));
-    let tests =
-        [texts(root, "tests/live", "talk.rs"), texts(root, "tests/differential", "patterns.rs")]
-            .concat()
-            .concat();
+    let tests = [texts(root, "tests/live", "talk.rs"), texts(root, "tests/live", "patterns.rs")]
+        .concat()
+        .concat();
     let patterns =
         tests.lines().filter_map(|line| line.trim().strip_prefix('"')?.strip_suffix("\","));
     [told, inputs(patterns.map(filled))].concat()

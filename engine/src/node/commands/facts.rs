@@ -2,7 +2,7 @@
 //!
 //! `facts.txt` has a block for each command and subcommand: its name, then a line for each fact, then
 //! its arguments as a tree. It is a recording of a real server (`REWRITE=1 cargo test --test
-//! live_commands facts`), kept as text, for what serves the page compresses it as well as we could. What a
+//! live facts`), kept as text, for what serves the page compresses it as well as we could. What a
 //! command does is said in our own words (`words::summary`).
 //! In Redis: `addReplyCommandDocs`, `addReplyCommandArgList` (server.c), src/commands/*.json.
 

@@ -1,6 +1,6 @@
 //! Every command of the table with too few words, or too many.
 
-use super::talk;
+use crate::talk;
 use slotlab::node::commands::{COMMANDS, Command};
 use slotlab::words::{Argv, Rng};
 

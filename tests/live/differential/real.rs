@@ -27,8 +27,8 @@ pub(crate) struct Real {
 }
 
 impl Real {
-    /// Starts them; None if there is no redis-server. `confs` are their nodes.conf.
-    pub(crate) fn start(first_port: u16, confs: &[String]) -> Option<Real> {
+    /// Starts them. `confs` are their nodes.conf.
+    pub(crate) fn start(first_port: u16, confs: &[String]) -> Real {
         let folder = std::env::temp_dir().join(format!("slotlab-{}-nodes", std::process::id()));
         let mut servers = Vec::new();
         for (port, conf) in (first_port..).zip(confs) {
@@ -42,12 +42,12 @@ impl Real {
                 .current_dir(&folder)
                 .stdout(Stdio::null())
                 .spawn();
-            servers.push(started.ok()?);
+            servers.push(started.expect("redis-server starts"));
         }
         let (control, past) = (open(first_port, 1), Default::default());
         let mut real = Real { servers, folder, first_port, lines: Vec::new(), control, past };
         real.wait_until_whole();
-        Some(real)
+        real
     }
     /// Sends on a connection of the test.
     pub(crate) fn send(&mut self, line: usize, argv: &Argv) {

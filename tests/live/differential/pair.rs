@@ -7,11 +7,11 @@ use super::moments::Moments;
 use super::order;
 use super::ours::Ours;
 use super::owed::Owed;
-use super::ports;
 use super::real::Real;
 use super::said::{may_publish, moves_slots, said_in, says_more, told_apart};
 use super::traffic::{self, Beyond};
 use super::value::Value;
+use crate::support::ports;
 use slotlab::words::{Argv, Millis, NodeId};
 use std::thread::sleep;
 use std::time::{Duration, Instant};
@@ -73,18 +73,18 @@ const BRIEFLY: u64 = 8;
 const CYCLES: u64 = 350;
 
 impl Pair {
-    /// Starts both; None if there is no redis-server.
-    pub(crate) fn start() -> Option<Pair> {
+    /// Starts both.
+    pub(crate) fn start() -> Pair {
         let first_port = ports::free("127.0.0.1", NODES as u16);
         let mut ours = Ours::start(first_port);
         let confs: Vec<String> = (0..NODES).map(|node| ours.conf(node)).collect();
-        let real = Real::start(first_port, &confs)?;
+        let real = Real::start(first_port, &confs);
         let ids = ours.ids();
         let (clients, handles) = (Vec::new(), [Vec::new(), Vec::new()]);
         let (fresh, owed) = (ours.clone(), Owed::read());
         let (behind, migrated, pauses) = (false, Vec::new(), None);
         let (moments, beyond) = (Moments::default(), Beyond::default());
-        Some(Pair {
+        Pair {
             real,
             ours,
             fresh,
@@ -98,7 +98,7 @@ impl Pair {
             owed,
             ids,
             first_port,
-        })
+        }
     }
     /// Plays commands from the beginning, up to the first different answer.
     pub(crate) fn play(&mut self, ops: &[Op]) -> Option<Difference> {

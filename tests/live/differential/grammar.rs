@@ -6,7 +6,7 @@
 
 use super::every;
 use super::patterns::{BURSTS, CLUSTER, DATA, OWNERS};
-use super::talk;
+use crate::talk;
 use bytes::Bytes;
 use slotlab::words::{Argv, NodeId, Rng};
 

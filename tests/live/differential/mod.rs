@@ -2,54 +2,30 @@
 //!
 //! Three masters and a replica with the same ids, two connections to each; open slots, transactions,
 //! redirections and wrong words in any order. `SLOTLAB_COMMANDS=100000 SLOTLAB_SEED=1 cargo test --test
-//! differential` plays more. A difference is shrunk and told as a transcript; with `SLOTLAB_ALL=1` all are
+//! live differential` plays more. A difference is shrunk and told as a transcript; with `SLOTLAB_ALL=1` all are
 //! told as they are, and what follows may follow from them; `SLOTLAB_SKIP=41000` leaves so many out.
-//! Skipped with a line on standard error where redis-server is missing, except in CI.
 
-#[path = "differential/clients.rs"]
 mod clients;
-#[path = "support/dial.rs"]
-mod dial;
-#[path = "differential/every.rs"]
 mod every;
-#[path = "differential/fields.rs"]
 mod fields;
-#[path = "differential/grammar.rs"]
 mod grammar;
-#[path = "differential/luck.rs"]
 mod luck;
-#[path = "differential/mask.rs"]
 mod mask;
-#[path = "differential/moments.rs"]
 mod moments;
-#[path = "differential/order.rs"]
 mod order;
-#[path = "differential/ours.rs"]
 mod ours;
-#[path = "differential/owed.rs"]
 mod owed;
-#[path = "differential/pair.rs"]
 mod pair;
-#[path = "differential/patterns.rs"]
 mod patterns;
-#[path = "support/ports.rs"]
-mod ports;
-#[path = "differential/real.rs"]
 mod real;
-#[path = "differential/said.rs"]
 mod said;
-#[path = "differential/shrink.rs"]
 mod shrink;
-#[path = "differential/socket.rs"]
 mod socket;
-#[path = "live/talk.rs"]
-#[allow(dead_code, reason = "another test uses the rest")]
-mod talk;
-#[path = "differential/traffic.rs"]
 mod traffic;
-#[path = "differential/value.rs"]
 mod value;
 
+use crate::asked::{number, seed};
+use crate::server::both_are_there;
 use grammar::Places;
 use pair::Pair;
 use slotlab::words::{Rng, Seed};
@@ -65,12 +41,11 @@ const RARELY: u64 = 2500;
 
 #[test]
 fn random_clients_of_a_cluster_get_the_answers_of_a_real_one() {
-    let Some(mut pair) = Pair::start() else {
-        assert!(std::env::var("CI").as_deref() != Ok("true"), "CI must have redis-server");
-        eprintln!("differential: skipped, redis-server is not on the PATH");
+    if !both_are_there() {
         return;
-    };
-    let (seed, commands) = (number("SLOTLAB_SEED", 7), number("SLOTLAB_COMMANDS", COMMANDS));
+    }
+    let mut pair = Pair::start();
+    let (seed, commands) = (seed(), number("SLOTLAB_COMMANDS", COMMANDS));
     let mut rng = Rng::new(Seed(seed), 0);
     let everything = std::env::var("SLOTLAB_ALL").is_ok();
     let skipped = number("SLOTLAB_SKIP", 0);
@@ -102,8 +77,4 @@ fn random_clients_of_a_cluster_get_the_answers_of_a_real_one() {
     let paid = pair.owed.paid();
     assert!(paid.is_empty(), "these answers are the same by now; take their rows out: {paid:?}");
     eprintln!("differential: {played} commands, seed {seed}: the same");
-}
-
-fn number(name: &str, otherwise: u64) -> u64 {
-    std::env::var(name).ok().and_then(|text| text.parse().ok()).unwrap_or(otherwise)
 }

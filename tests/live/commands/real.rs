@@ -1,7 +1,7 @@
 //! A real redis-server on loopback that owns all slots, and a connection to it.
 
-use super::ports;
 use super::wire::Wire;
+use crate::support::ports;
 use slotlab::words::Argv;
 use std::path::PathBuf;
 use std::process::{Child, Command, Stdio};
@@ -17,8 +17,8 @@ pub(crate) struct Real {
 }
 
 impl Real {
-    /// Starts it and waits until it serves; None if there is no redis-server.
-    pub(crate) fn start() -> Option<Real> {
+    /// Starts it and waits until it serves.
+    pub(crate) fn start() -> Real {
         let port = ports::free("127.0.0.1", 1);
         let folder = std::env::temp_dir().join(format!("slotlab-{}-{port}", std::process::id()));
         std::fs::create_dir_all(&folder).expect("a folder for the server");
@@ -29,13 +29,13 @@ impl Real {
             .current_dir(&folder)
             .stdout(Stdio::null())
             .spawn()
-            .ok()?;
+            .expect("redis-server starts");
         let mut real = Real { server, folder, port, wire: Wire::open(port) };
         real.ask(&Argv::from("CLUSTER ADDSLOTSRANGE 0 16383"));
         while real.ask(&Argv::from("GET x")) != b"$-1\r\n" {
             sleep(Duration::from_millis(100));
         }
-        Some(real)
+        real
     }
     /// Sends a command and reads the answer.
     pub(crate) fn ask(&mut self, argv: &Argv) -> Vec<u8> {
