@@ -12,7 +12,7 @@ use crate::teach::Task;
 use crate::view::member::Members;
 use crate::view::steps::{self, StepStatus};
 use crate::view::{self, console};
-use crate::words::{Millis, Time};
+use crate::words::{Millis, Time, from_json};
 use serde::Serialize;
 use std::collections::VecDeque;
 
@@ -46,7 +46,7 @@ impl Door {
     /// Takes what the article said.
     pub fn hear(&mut self, text: &str, session: &mut Session) {
         let request = if text.len() <= LONGEST {
-            serde_json::from_str::<ApiRequest>(text).map_err(|error| error.to_string())
+            from_json::<ApiRequest>(text).map_err(|error| error.to_string())
         } else {
             Err(format!("a request has at most {LONGEST} bytes"))
         };
@@ -175,7 +175,7 @@ fn trouble(session: &Session) -> Option<ApiEvent> {
 
 /// The number of a request of which the rest cannot be read.
 fn id_of(text: &str) -> u64 {
-    let value = serde_json::from_str::<serde_json::Value>(text).ok();
+    let value = from_json::<serde_json::Value>(text).ok();
     value.and_then(|value| value.get("id")?.as_u64()).unwrap_or_default()
 }
 

@@ -7,6 +7,7 @@ use crate::session::Session;
 use crate::session::kept_lab::Lab;
 use crate::session::spot::{LabId, key, numbered};
 use crate::session::wish::{Kept, Wish};
+use crate::words::from_json;
 use crate::words::order::{Arrange, Gather};
 use std::collections::BTreeMap;
 
@@ -22,9 +23,8 @@ pub struct Bin(BTreeMap<LabId, Lab>);
 impl Bin {
     /// What the browser has kept of them.
     pub(super) fn new(kept: &Kept) -> Bin {
-        let read = |(key, json): (&String, &String)| {
-            Some((numbered(KEY, key)?, serde_json::from_str(json).ok()?))
-        };
+        let read =
+            |(key, json): (&String, &String)| Some((numbered(KEY, key)?, from_json(json).ok()?));
         Bin(kept.always.iter().filter_map(read).gather())
     }
     /// All of them, the one that was used last first.

@@ -16,6 +16,7 @@ use crate::session::spot::{LAB, LabId, Spot, key, lab_of};
 use crate::session::undo::{Past, Transition};
 use crate::session::wish::{Kept, Visit, Wish};
 use crate::session::{Notice, Session};
+use crate::words::from_json;
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeSet;
 
@@ -58,7 +59,7 @@ impl Session {
     /// The files of an older Slotlab, which kept one project, are a lab.
     pub(super) fn take_over(&mut self, kept: &Kept) {
         let Some(json) = kept.always.get("files") else { return };
-        let files = serde_json::from_str::<Files>(json).unwrap_or_default();
+        let files = from_json::<Files>(json).unwrap_or_default();
         if !files.is_empty() && labs::ready(&files).is_none() {
             let id = self.shelf.number();
             let lab = Lab { files, date: self.shelf.date(), ..Lab::default() };
@@ -74,8 +75,7 @@ impl Session {
         for key in ["trial", "fresh"].into_iter().filter(|key| noted(key)) {
             self.wish(Wish::Note { key: key.into(), value: None });
         }
-        let open: Option<Open> =
-            kept.noted.get("open").and_then(|it| serde_json::from_str(it).ok());
+        let open: Option<Open> = kept.noted.get("open").and_then(|it| from_json(it).ok());
         let mut spot = None;
         if let Some(Open { spot: open, lab, guest }) = open {
             self.kept_guest = guest.map(|guest| (open, guest));
@@ -149,7 +149,7 @@ impl Session {
             self.wish(Wish::Address(Visit::Same, own.0));
         }
         self.pasts.remove(&id);
-        self.shelf.put(id, value.and_then(|json| serde_json::from_str(json).ok()));
+        self.shelf.put(id, value.and_then(|json| from_json(json).ok()));
     }
 
     /// The browser did not keep something: if it is full the oldest runs go; that nothing can be kept is

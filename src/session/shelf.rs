@@ -15,6 +15,7 @@ use crate::session::spot::{LabId, Spot, lab_of};
 use crate::session::undo::Past;
 use crate::session::wish::Kept;
 use crate::shapes::spec::ContainerIx;
+use crate::words::from_json;
 use crate::words::order::{Arrange, Gather};
 use std::collections::BTreeMap;
 
@@ -68,7 +69,7 @@ impl Shelf {
         let labs = kept
             .always
             .iter()
-            .filter_map(|(key, json)| Some((lab_of(key)?, serde_json::from_str(json).ok()?)));
+            .filter_map(|(key, json)| Some((lab_of(key)?, from_json(json).ok()?)));
         Shelf {
             labs: labs.gather(),
             fresh: kept.luck % MOST_LABS,

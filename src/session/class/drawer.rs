@@ -6,6 +6,7 @@
 use super::author::ExerciseDraft;
 use crate::session::wish::{Kept, Wish};
 use crate::teach::{Lesson, OWN};
+use crate::words::from_json;
 use serde::de::DeserializeOwned;
 use serde::{Deserialize, Serialize};
 
@@ -63,7 +64,7 @@ impl Drawer {
         let made = kept.always.iter().filter(|(key, _)| key.starts_with(MADE));
         let (hand_ins, taken) = noted(kept, HAND_INS);
         Drawer {
-            exercises: made.filter_map(|(_, json)| serde_json::from_str(json).ok()).collect(),
+            exercises: made.filter_map(|(_, json)| from_json(json).ok()).collect(),
             hand_ins,
             taken,
         }
@@ -96,5 +97,5 @@ impl ExerciseDraft {
 }
 
 fn noted<T: DeserializeOwned + Default>(kept: &Kept, key: &str) -> T {
-    kept.noted.get(key).and_then(|json| serde_json::from_str(json).ok()).unwrap_or_default()
+    kept.noted.get(key).and_then(|json| from_json(json).ok()).unwrap_or_default()
 }

@@ -13,6 +13,7 @@ use crate::session::wish::{Kept, Wish};
 use crate::teach::{
     HandIn, Handout, Lesson, LessonLine, OWN, Task, Work, exercise, hand_in::name, seed_of,
 };
+use crate::words::from_json;
 use serde::{Deserialize, Serialize};
 
 /// Somebody's run of an exercise that was handed out, as far as it is.
@@ -197,7 +198,7 @@ impl super::Class {
     /// What the browser has kept of a student.
     pub(in crate::session) fn recall(&mut self, kept: &Kept) {
         self.student = kept.always.get("student").cloned().unwrap_or_default();
-        self.left = kept.always.get(LEFT).and_then(|json| serde_json::from_str(json).ok());
+        self.left = kept.always.get(LEFT).and_then(|json| from_json(json).ok());
     }
     /// Reads an exercise that came with its file.
     pub(super) fn take_own(&mut self, handout: &Handout) {

@@ -5,6 +5,7 @@ use crate::session::Session;
 use crate::session::page::Dialog;
 use crate::session::wish::{Kept, Wish};
 use crate::teach::Task;
+use crate::words::from_json;
 use serde::{Deserialize, Serialize};
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -58,7 +59,7 @@ impl Progress {
     }
     /// What is in such a file; None if it is another one.
     pub(in crate::session) fn of_file(text: &str) -> Option<Progress> {
-        let carried: Carried = serde_json::from_str(text).ok()?;
+        let carried: Carried = from_json(text).ok()?;
         (carried.slotlab == PROGRESS).then_some(carried.lessons)
     }
     /// Takes over each lesson in which somebody went on later than here; how many.
@@ -78,7 +79,7 @@ impl Progress {
     }
     /// As it was kept. What cannot be read is no progress.
     fn read(text: Option<&str>) -> Progress {
-        text.and_then(|json| serde_json::from_str(json).ok()).unwrap_or_default()
+        text.and_then(|json| from_json(json).ok()).unwrap_or_default()
     }
     /// How far one is in a lesson; None if it was not begun.
     pub fn of(&self, id: &str) -> Option<&LessonProgress> {

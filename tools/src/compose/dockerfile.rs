@@ -11,6 +11,7 @@ use super::remark::{Code, FilePlace, Remarks};
 use crate::shapes::files::{Files, clean};
 use crate::shapes::start::Start;
 use crate::shell::{Pause, ScriptRun, Syscall, SyscallResult};
+use crate::words::from_json;
 
 /// The most stages, and the most questions of one RUN.
 const MOST: usize = 100;
@@ -175,7 +176,7 @@ impl Builder<'_> {
     fn copy(&mut self, rest: &str, at: &FilePlace) {
         let (line, body) = rest.split_once('\n').unwrap_or((rest, ""));
         let mut words: Vec<String> = if line.trim_start().starts_with('[') {
-            serde_json::from_str(line.trim()).unwrap_or_default()
+            from_json(line.trim()).unwrap_or_default()
         } else {
             super::split::words(line).unwrap_or_default()
         };
@@ -317,11 +318,7 @@ impl Builder<'_> {
 
 /// `["a", "b"]`, or a line for the shell.
 fn words(text: &str) -> Vec<String> {
-    let listed = text
-        .trim_start()
-        .starts_with('[')
-        .then(|| serde_json::from_str(text.trim()).ok())
-        .flatten();
+    let listed = text.trim_start().starts_with('[').then(|| from_json(text.trim()).ok()).flatten();
     listed.unwrap_or_else(|| vec!["/bin/sh".into(), "-c".into(), text.to_owned()])
 }
 

@@ -32,6 +32,7 @@ pub use shell::pipelines;
 
 use crate::shapes::Spec;
 use crate::shapes::spec::ContainerIx;
+use crate::words::from_json;
 use remark::Remarks;
 use std::collections::BTreeMap;
 
@@ -109,7 +110,7 @@ fn lab(files: &Files, caller: &Caller, remarks: &mut Remarks) -> LabFile {
         return folder
             .map_or_else(LabFile::default, |project| LabFile { project, ..LabFile::default() });
     };
-    serde_json::from_str(text).unwrap_or_else(|error| {
+    from_json(text).unwrap_or_else(|error| {
         let at = FilePlace::file(lab::LAB_FILE).line(error.line() as u32);
         remarks.add(&at, Code::YamlBroken, [("text", error.to_string())]);
         LabFile::default()
