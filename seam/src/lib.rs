@@ -6,6 +6,7 @@
 //! tests, a call), and who answers (`slotlab::backstage`).
 
 pub mod article;
+mod crossing;
 mod farewell;
 pub mod msg;
 pub mod page;
@@ -14,6 +15,7 @@ pub mod scorm;
 pub mod view;
 pub mod wish;
 
+pub use crossing::{Crossing, pack, unpack};
 pub use farewell::Farewell;
 pub use parts::{Changes, Packed};
 pub use slotlab_common::{say, shapes, words};
@@ -21,7 +23,6 @@ pub use slotlab_common::{say, shapes, words};
 use crate::msg::Msg;
 use crate::page::Page;
 use crate::wish::{Kept, Wish};
-use serde::de::DeserializeOwned;
 use serde::{Deserialize, Serialize};
 
 /// What the page says first.
@@ -80,12 +81,4 @@ pub enum Cadence {
     Works,
 }
 
-/// A value as it crosses.
-pub fn pack(value: &impl Serialize) -> Vec<u8> {
-    postcard::to_allocvec(value).expect("all that crosses has a known length")
-}
-
-/// The value that was [`pack`]ed. Panics on any other bytes.
-pub fn unpack<T: DeserializeOwned>(bytes: &[u8]) -> T {
-    postcard::from_bytes(bytes).expect("page and engine are of one build")
-}
+crossing::crossing!(Hello, Down, Up);

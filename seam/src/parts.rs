@@ -1,9 +1,8 @@
 //! The view in parts, of which only those cross the seam that differ from what crossed last.
 
-use super::{pack, unpack};
+use super::crossing::{Crossing, crossing};
 use crate::view;
 use bytes::Bytes;
-use serde::de::DeserializeOwned;
 use serde::{Deserialize, Serialize};
 use std::marker::PhantomData;
 
@@ -67,14 +66,14 @@ impl<T> Default for Packed<T> {
     }
 }
 
-impl<T: Serialize + DeserializeOwned> Packed<T> {
+impl<T: Crossing> Packed<T> {
     /// A part that may be new.
     pub fn of(part: &T) -> Packed<T> {
-        Packed(Some(pack(part).into()), PhantomData)
+        Packed(Some(part.to_bytes().into()), PhantomData)
     }
     /// The part, if it is new.
     pub fn open(&self) -> Option<T> {
-        self.0.as_deref().map(unpack)
+        self.0.as_deref().map(T::from_bytes)
     }
 }
 
@@ -93,6 +92,8 @@ macro_rules! changes {
             $(#[doc = "As in `View`."] pub $name: Packed<$part>,)*
             $(#[doc = "Drawn apart from the `View`."] pub $own: Packed<$paced>,)*
         }
+
+        crossing!($($part,)* $($paced),*);
 
         impl Changes {
             /// Leaves out what was `sent` already, and notes the rest there.

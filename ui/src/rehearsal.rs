@@ -11,7 +11,7 @@ use crate::wire;
 use gloo_timers::callback::Timeout;
 use slotlab_seam::say::Lang;
 use slotlab_seam::view::outline::Outline;
-use slotlab_seam::{Up, unpack};
+use slotlab_seam::{Crossing, Up};
 use yew::html::ChildrenProps;
 use yew::prelude::*;
 
@@ -19,7 +19,7 @@ use yew::prelude::*;
 pub(super) fn play() -> Option<()> {
     let recorded = Some(wire::text("rehearsal")).filter(|text| !text.is_empty())?;
     let bytes: Vec<u8> = recorded.chars().map(|letter| letter as u8).collect();
-    let mut parts = Parts::new(&unpack::<Up>(&bytes).changes)?;
+    let mut parts = Parts::new(&Up::from_bytes(&bytes).changes)?;
     let document = web_sys::window()?.document()?;
     // No other language than the reader's is here yet.
     let lang = Lang::of_tag(&document.document_element()?.get_attribute("lang")?);

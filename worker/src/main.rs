@@ -2,7 +2,7 @@
 
 use slotlab::backstage::{Backstage, Gauges};
 use slotlab::say;
-use slotlab::seam::{pack, unpack};
+use slotlab::seam::{Crossing, Down, Hello, pack, unpack};
 use slotlab::session::class::pile::LentPaper;
 use wasm_bindgen::prelude::wasm_bindgen;
 
@@ -43,11 +43,11 @@ impl Engine {
     /// The `Up` that answers a `Hello`, and after that a `Down`.
     pub fn hear(&mut self, said: &[u8]) -> Vec<u8> {
         if let Some(backstage) = &mut self.0 {
-            return pack(&backstage.hear(unpack(said)));
+            return backstage.hear(Down::from_bytes(said)).to_bytes();
         }
-        let (backstage, up) = Backstage::start(unpack(said), GAUGES);
+        let (backstage, up) = Backstage::start(Hello::from_bytes(said), GAUGES);
         self.0 = Some(backstage);
-        pack(&up)
+        up.to_bytes()
     }
 
     /// A hand-in for another worker to [`grade`], if many wait.

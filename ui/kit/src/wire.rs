@@ -5,7 +5,7 @@
 
 use crate::browser;
 use slotlab_seam::msg::Msg;
-use slotlab_seam::{Cadence, Down, Hello, Up, pack, unpack};
+use slotlab_seam::{Cadence, Crossing, Down, Hello, Up};
 use std::collections::VecDeque;
 use wasm_bindgen::prelude::*;
 use yew::Callback;
@@ -56,11 +56,12 @@ pub struct EngineLink {
 impl EngineLink {
     /// Greets an engine that has just started.
     pub fn open(hello: &Hello, answered: Callback<Box<Up>>, frame: Callback<()>) -> EngineLink {
-        let answered =
-            Closure::<dyn Fn(Vec<u8>)>::new(move |up: Vec<u8>| answered.emit(unpack(&up)));
+        let answered = Closure::<dyn Fn(Vec<u8>)>::new(move |up: Vec<u8>| {
+            answered.emit(Box::new(Up::from_bytes(&up)))
+        });
         let frame = Closure::<dyn Fn()>::new(move || frame.emit(()));
         connect(&answered.into_js_value(), &frame.into_js_value());
-        send(pack(hello));
+        send(hello.to_bytes());
         let sent = [Sent::Routine].into();
         EngineLink {
             sent,
@@ -81,7 +82,7 @@ impl EngineLink {
             _ if browser::is_typing() => Sent::Entry,
             _ => Sent::Act,
         });
-        send(pack(down));
+        send(down.to_bytes());
         self.report();
     }
 

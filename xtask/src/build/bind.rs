@@ -2,6 +2,7 @@
 
 use std::fs;
 use std::path::{Path, PathBuf};
+use std::thread;
 
 use anyhow::Result;
 use wasm_bindgen_cli_support::Bindgen;
@@ -58,5 +59,9 @@ fn generate(wasm: &Path, name: &str, folder: &Path) -> Result<()> {
     bindgen.web(true)?;
     // So that starting the page needs no path: the JavaScript finds the wasm beside itself.
     bindgen.omit_default_module_path(false);
-    bindgen.input_path(wasm).out_name(name).typescript(false).generate(folder)
+    let mut output = bindgen.input_path(wasm).out_name(name).typescript(false).generate_output()?;
+    output.emit(folder)?;
+    // Millions of instructions are given back one by one; the page need not wait for that.
+    thread::spawn(move || drop(output));
+    Ok(())
 }
