@@ -27,6 +27,8 @@ pub fn StoryCardView(StoryCardProps { card, lang, on_msg }: &StoryCardProps) -> 
     let (story, plain) = (card.story, card.plain.clone());
     let copy = on_msg.reform(move |_: MouseEvent| Msg::Copy(plain.clone()));
     let again = on_msg.reform(move |_: MouseEvent| Msg::Watch(story));
+    // Where nobody can take over, what helps comes first; else why somebody could, for a phone shows few lines.
+    let is_stuck = !card.stuck.is_empty();
     html! {
         <article class="story-card" aria-label={card.title.clone()}>
             <div class="head">
@@ -37,12 +39,12 @@ pub fn StoryCardView(StoryCardProps { card, lang, on_msg }: &StoryCardProps) -> 
             <p>{ for card.began.iter().map(|piece| part(piece, on_msg)) }</p>
             if !card.reason.is_empty() { <p class="reason">{ &card.reason }</p> }
             if !card.returned.is_empty() { <p>{ for card.returned.iter().map(|piece| part(piece, on_msg)) }</p> }
-            if !card.stuck.is_empty() { <p class="stuck">{ &card.stuck }</p> }
-            { help(card.help.as_ref(), on_msg) }
+            if is_stuck { <p class="stuck">{ &card.stuck }</p>{ help(card.help.as_ref(), on_msg) } }
             if !card.besides.is_empty() {
                 <p class="besides">{ word(*lang, "card-besides") }{ for card.besides.iter().map(|other| besides(other, on_msg)) }</p>
             }
             <dl>{ for card.rows.iter().map(|row| number(row, on_msg)) }</dl>
+            if !is_stuck { { help(card.help.as_ref(), on_msg) } }
             <div class="row-of">
                 <button class="btn" onclick={copy}><IconView icon={Icon::Copy} />{ word(*lang, "card-copy") }</button>
                 <button class="btn" onclick={again}><IconView icon={Icon::Play} />{ word(*lang, "card-again") }</button>
