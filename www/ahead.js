@@ -38,9 +38,11 @@ export function inTurn(acts) {
 
 /** Presses a key where the focus is, and does what the browser would if nobody takes it. */
 export function press({ key, code, shiftKey }) {
-  const target = document.activeElement;
+  const pressed = document.activeElement;
   const event = new KeyboardEvent('keydown', { key, code, shiftKey, bubbles: true, cancelable: true });
-  if (!target.dispatchEvent(event)) return;
+  if (!pressed.dispatchEvent(event)) return;
+  // A letter may have taken the focus to the prompt.
+  const target = /^[a-z]$/i.test(key) ? document.activeElement : pressed;
   if (!target.matches(':read-write')) {
     if (key === 'Enter' || (key === ' ' && !target.matches('a'))) target.click?.();
   } else if (key === 'Backspace') {

@@ -12,14 +12,31 @@ const field = first.querySelector('input');
 const prompt = () => document.getElementById('cli');
 
 /** Does what www/first.js has noted: a line that was entered, or an element that was pressed. */
-function makeUpFor({ line, pressed }) {
-  follow(pressed ?? field);
-  if (pressed) {
-    twin(pressed)?.dispatchEvent(new PointerEvent('click', { bubbles: true, detail: 1 }));
-  } else {
+function makeUpFor({ pressed, line = pressed.querySelector('code')?.textContent }) {
+  const button = pressed && twin(pressed);
+  if (button) {
+    follow(pressed);
+    button.dispatchEvent(new PointerEvent('click', { bubbles: true, detail: 1 }));
+  } else if (line !== undefined) {
+    // Also the command of a step's button that a line before has taken away.
+    follow(field);
     type(line);
     press({ key: 'Enter' });
   }
+}
+
+/** Who presses one spot again and again while waiting does not mean what takes its place: the next step kills a master. */
+function ignoreDrumming() {
+  const [PAUSE_MS, AT_MOST_MS, FINGER_PX] = [1200, 3000, 24];
+  const until = performance.now() + AT_MOST_MS;
+  let last = first.lastClick;
+  addEventListener('click', function hear(click) {
+    if (!click.isTrusted) return;
+    const isSoon = last?.detail && click.timeStamp < Math.min(last.timeStamp + PAUSE_MS, until);
+    if (isSoon && Math.hypot(click.x - last.x, click.y - last.y) < FINGER_PX) click.stopImmediatePropagation();
+    else removeEventListener('click', hear, true);
+    last = click;
+  }, true);
 }
 
 /** The same element of the living page; none if an act before has taken it away. */
@@ -45,6 +62,7 @@ export function handOver() {
   // What was pressed decides for itself where the focus goes.
   const focused = first.contains(activeElement) && !activeElement.matches('.noted') && activeElement;
   first.remove();
+  if (first.owed.length) ignoreDrumming();
   inTurn([...first.owed.map((act) => () => makeUpFor(act)), () => {
     if (field?.value) type(field.value);
     if (focused) follow(focused);

@@ -27,14 +27,17 @@
     first.owed.push(act);
     first.classList.add('asked');
   };
-  first.addEventListener('click', ({ target }) => {
-    const pressed = target.closest('.app :is(button, [role=button])');
+  first.addEventListener('click', (click) => {
+    first.lastClick = click;
+    const pressed = click.target.closest('.app :is(button, [role=button])');
     // Who presses again is impatient, and means it once.
     if (!pressed || pressed.matches('.noted')) return;
     pressed.classList.add('noted');
     note({ pressed });
   });
-  first.addEventListener('keydown', ({ target, key, isComposing }) => {
+  first.addEventListener('keydown', ({ target, key, isComposing, ctrlKey, metaKey }) => {
+    // As on the living page (`begins_a_command` in ui/kit/src/keyboard.rs).
+    if (/^[a-z]$/i.test(key) && !ctrlKey && !metaKey) first.querySelector('input')?.focus();
     if (key !== 'Enter' || isComposing || !target.matches('input')) return;
     note({ line: target.value });
     first.querySelector('.coming samp').append(`${target.value}\n`);

@@ -10,7 +10,7 @@
 mod joining;
 mod repair;
 
-pub use slotlab_seam::view::deeds::{Advice, Deeds, NodeButton, by_key};
+pub use slotlab_seam::view::deeds::{Advice, Deeds, NodeButton, by_key, is_key};
 
 use super::member::{Member, Members, ProcessState};
 use crate::say::{Arg, Lang, text};
@@ -105,6 +105,7 @@ impl At<'_> {
         self.deed_with(row, &[])
     }
     fn deed_with(&self, row: Row<'_>, others: &[ContainerIx]) -> NodeButton {
+        debug_assert!(row.key.is_empty() || is_key(row.key), "the page takes it for typing");
         let names: Vec<String> = others.iter().map(|&ix| self.run.name_of(ix)).collect();
         let args = [
             ("who", Arg::from(self.member.name.as_str())),

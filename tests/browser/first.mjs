@@ -2,7 +2,7 @@
 
 import { mirror } from './elsewhere.mjs';
 import { address, check, desktop, inFirefox, phone, screenshot, test } from './harness.mjs';
-import { press, ready, say, told } from './learner.mjs';
+import { nodeIs, press, ready, say, told } from './learner.mjs';
 
 const isBuilt = (await (await fetch(address)).text()).includes('id="screen-en"');
 check(isBuilt || !process.env.CI, 'the page has no first screen');
@@ -71,6 +71,30 @@ built('a second press before the engine is there takes nothing from the first', 
   await arrive();
   await page.locator('.menu').waitFor();
   await page.locator('.answer').getByText('OK').waitFor({ state: 'attached' });
+});
+
+built('who keeps tapping the first step until it answers kills nothing', async ({ open }) => {
+  const [page, arrive] = await waiting(open, { viewport: phone, hasTouch: true });
+  const { x, y, width, height } = await page.getByRole('button', { name: /^Run set/ }).boundingBox();
+  // All taps are of one moment: a busy machine would leave pauses between them that no finger does.
+  await page.evaluate(() => Object.defineProperty(MouseEvent.prototype, 'timeStamp', { value: 0 }));
+  await page.touchscreen.tap(x + width / 2, y + height / 2);
+  await arrive();
+  const kill = page.getByRole('button', { name: 'Kill 7001' });
+  await kill.waitFor();
+  await page.touchscreen.tap(x + width / 2, y + height / 2);
+  await say(page, 'get score', '"42"');
+  await kill.tap({ position: { x: 20, y: 20 } });
+  await nodeIs(page, '7001', 'off');
+});
+
+built('a line, a step and another line are all done, wherever the focus was', async ({ open }) => {
+  const [page, arrive] = await waiting(open);
+  await page.keyboard.type('set name bob\n');
+  await page.getByRole('button', { name: /^Run set/ }).click();
+  await page.keyboard.type('get score\n');
+  await arrive();
+  await page.locator('.answer').getByText('"42"').waitFor({ state: 'attached' });
 });
 
 built('with a keyboard one types at once, in every window, and no line or half of one is lost', async ({ open }) => {

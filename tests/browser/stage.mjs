@@ -1,7 +1,7 @@
 // What can be done on the stage and on the timeline: nodes, packets, lines through the network, forks.
 
 import { check, phone, screenshot, test } from './harness.mjs';
-import { button, clock, inFocus, node, nodeIs, press, ready, speed, tab } from './learner.mjs';
+import { button, clock, inFocus, node, nodeIs, press, ready, say, speed, tab } from './learner.mjs';
 
 const card = (page) => page.locator('.stage .menu');
 
@@ -34,6 +34,31 @@ test('whoever clicks a master and kills it has killed that master, also after a 
   await card(page).getByRole('button', { name: /^Kill/ }).first().click();
   await nodeIs(page, '7001', 'off');
   check(await page.locator('[data-node].off').count() === 1, 'another one died as well');
+});
+
+test('a kill by the steps closes the card of the node, and time goes on', async ({ open }) => {
+  const page = await open();
+  await ready(page);
+  await say(page, 'set score 42', 'OK');
+  await node(page, '7001').click();
+  await card(page).waitFor();
+  await button(page, 'Kill 7001').click();
+  await card(page).waitFor({ state: 'detached' });
+  await page.locator('.telling').getByText('Chapter 2').waitFor();
+});
+
+test('who types a command after a kill, or with a card open, types it at the prompt', async ({ open }) => {
+  for (const kills of [true, false]) {
+    const page = await open();
+    await ready(page);
+    await node(page, '7002').click();
+    await card(page).waitFor();
+    if (kills) await card(page).getByRole('button', { name: /^Kill/ }).first().click();
+    await page.keyboard.type('echo kirk\n');
+    await page.locator('.answer').getByText('"kirk"').waitFor();
+    await card(page).waitFor({ state: 'detached' });
+    check(await page.locator('[data-node].off').count() === Number(kills), 'a letter was taken for a key of the node');
+  }
 });
 
 test('an isolated node loses packets with a cross, and the page goes on', async ({ open }) => {

@@ -101,6 +101,9 @@ impl Component for App {
                 if let Some(down) = keymap.and_then(|keymap| keyboard::pressed(&event, keymap)) {
                     event.prevent_default();
                     self.wire.say(&down);
+                } else if keyboard::begins_a_command(&event) {
+                    // The browser writes the letter where the focus is by then.
+                    browser::focus("cli");
                 }
             }
             PageEvent::Door(port) => {

@@ -42,6 +42,11 @@ pub struct Advice {
     pub deeds: Vec<NodeButton>,
 }
 
+/// Whether a key is one of those that a node can have.
+pub fn is_key(key: &str) -> bool {
+    ["K", "P", "R", "I"].iter().any(|own| own.eq_ignore_ascii_case(key))
+}
+
 /// What a key does to a node, if it does anything.
 pub fn by_key(deeds: &Deeds, key: &str) -> Option<Msg> {
     let pressed = |deed: &&NodeButton| !deed.key.is_empty() && deed.key.eq_ignore_ascii_case(key);

@@ -5,6 +5,7 @@
 use crate::browser;
 use slotlab_seam::Down;
 use slotlab_seam::msg::Msg;
+use slotlab_seam::view::deeds;
 use slotlab_seam::view::keymap::Keymap;
 use web_sys::KeyboardEvent;
 
@@ -27,6 +28,7 @@ pub const TABLE: &[(&[&str], &str)] = &[
     (&["I"], "key-isolate"),
     (&["[", "]"], "key-panels"),
     (&["`"], "key-console"),
+    (&["A–Z"], "key-command"),
     (&["L"], "key-line"),
     (&["H"], "key-heal"),
     (&["?"], "key-help"),
@@ -55,9 +57,22 @@ pub fn pressed(event: &KeyboardEvent, keymap: &Keymap) -> Option<Down> {
     if key == "`" {
         return Some(Down::Msg(Msg::Prompt));
     }
-    // Any other letter may be a key of the node that has the focus, and acts on no other.
-    let node = browser::node_in_focus().filter(|_| key.len() == 1);
+    // A node's key acts on the one that has the focus, and on no other.
+    let node = browser::node_in_focus().filter(|_| deeds::is_key(&key));
     keymap.get(&key).map(Down::Msg).or_else(|| Some(Down::NodeKey { node: node?, key }))
+}
+
+/// Whether a key that does nothing else is the first letter of a command. Who has just pressed something types without
+/// looking for the prompt, and the rest of the line would pause time, open a card and start what was killed.
+pub fn begins_a_command(event: &KeyboardEvent) -> bool {
+    let key = name(event);
+    let is_letter = matches!(key.as_bytes(), [letter] if letter.is_ascii_alphabetic());
+    let is_plain = !(event.ctrl_key() || event.meta_key() || event.alt_key());
+    let is_taken = event.default_prevented()
+        || browser::is_typing()
+        || browser::is_on("[aria-modal=true], [aria-modal=true] *")
+        || deeds::is_key(&key) && browser::is_on(".menu, .menu *");
+    is_letter && is_plain && !is_taken
 }
 
 /// The key that is meant: where the keyboard writes Hangul, the key's place tells which letter.

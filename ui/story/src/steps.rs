@@ -105,6 +105,8 @@ fn button_view(button: &StepButton, on_msg: &Callback<Msg>) -> Html {
         if event.detail() == 0 {
             browser::focus_on(".lead");
         }
+        // The focus stays, so a node's card does not notice this press; and time would stand still for it.
+        on_msg.emit(Msg::CloseMenu);
         on_msg.emit(msg.clone());
         // A phone's keyboard would stay open over what is to be seen now.
         if browser::is_touch(&event) {

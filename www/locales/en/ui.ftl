@@ -252,6 +252,7 @@ key-restart = start or restart the selected node
 key-isolate = isolate the selected node, or reconnect it
 key-panels = Lab, inspector
 key-console = to the console
+key-command = any other letter begins a command
 key-help = this help
 key-close = close
 

@@ -233,6 +233,7 @@ key-restart = 고른 노드를 시작하거나 재시작
 key-isolate = 고른 노드를 격리하거나 다시 잇기
 key-panels = 실습 패널, 노드 패널
 key-console = 콘솔로
+key-command = 그 밖의 글자는 명령 입력 시작
 key-help = 이 도움말
 key-close = 닫기
 
