@@ -98,6 +98,9 @@ test('on a phone the letters are large enough not to zoom, and keys that are mis
   check(await page.locator(prompt).inputValue() === 'getrange', 'Tab completes nothing');
   check(await focused(page) === 'cli', 'the key took the focus');
   await screenshot(page, 'console-phone');
+  // They cover the button that plays.
+  await page.locator('.touch-keys').getByRole('button', { name: /^Play/ }).tap();
+  await page.locator('.touch-keys').getByRole('button', { name: /^Pause/ }).waitFor();
 });
 
 test('past a node that is down one goes after the prompt, and nothing is asked again by itself', async ({ open }) => {

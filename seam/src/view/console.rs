@@ -132,6 +132,8 @@ pub struct Entering {
     /// and those that help while one does not.
     #[serde(with = "token")]
     pub outside: Vec<(Token, String)>,
+    /// Whether time runs.
+    pub playing: bool,
 }
 
 /// A way on.

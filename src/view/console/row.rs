@@ -97,12 +97,13 @@ fn with_keys(session: &Session, entry: Entering) -> Entering {
         (false, true, false) => ("→", says("shell-key-takes")),
         (false, true, true) => ("Esc", says("shell-key-leaves")),
     };
-    let space = match (session.drawing.is_some(), session.playback.playing) {
+    let playing = session.playback.playing;
+    let space = match (session.drawing.is_some(), playing) {
         (true, _) => "shell-key-marks",
         (false, true) => "shell-key-pauses",
         (false, false) => "shell-key-plays",
     };
-    Entering { inside: vec![inside], outside: vec![("Space", says(space))], ..entry }
+    Entering { inside: vec![inside], outside: vec![("Space", says(space))], playing, ..entry }
 }
 
 /// With what may follow, be it typed or not.

@@ -55,7 +55,7 @@ pub fn Prompt(PromptProps { console, lang, on_msg }: &PromptProps) -> Html {
             </div>
             // It stands above, but comes after the field: whoever types is there first.
             if let Some(choice) = &entry.choice { { way_on(choice, on_msg) } }
-            <TouchKeys lang={*lang} does={entry.does.clone()} on_msg={on_msg.clone()} />
+            <TouchKeys lang={*lang} does={entry.does.clone()} playing={entry.playing} on_msg={on_msg.clone()} />
         </div>
     }
 }
@@ -219,18 +219,20 @@ struct TouchKeysProps {
     lang: Lang,
     /// What the typed command does; the field has no room for it.
     does: String,
+    playing: bool,
     on_msg: Callback<Msg>,
 }
 
 impl PartialEq for TouchKeysProps {
     fn eq(&self, other: &TouchKeysProps) -> bool {
-        (self.lang, &self.does) == (other.lang, &other.does)
+        (self.lang, &self.does, self.playing) == (other.lang, &other.does, other.playing)
     }
 }
 
-/// Keys that a phone's keyboard lacks; there while the field has the focus, which they leave to it.
+/// Keys that a phone's keyboard lacks; there while the field has the focus, which they leave to it. They
+/// cover the button that plays, so they have one: who typed in the past would see nothing that lets time go on.
 #[component]
-fn TouchKeys(TouchKeysProps { lang, does, on_msg }: &TouchKeysProps) -> Html {
+fn TouchKeys(TouchKeysProps { lang, does, playing, on_msg }: &TouchKeysProps) -> Html {
     let key = |label: Html, name: &str, msg: Msg| {
         let hold = Callback::from(|event: PointerEvent| event.prevent_default());
         let press = on_msg.reform(move |_: MouseEvent| msg.clone());
@@ -239,13 +241,15 @@ fn TouchKeys(TouchKeysProps { lang, does, on_msg }: &TouchKeysProps) -> Html {
                 onmousedown={|event: MouseEvent| event.prevent_default()} onclick={press}>{ label }</button>
         }
     };
+    let (icon, play) = if *playing { (Icon::Pause, "go-pause") } else { (Icon::Play, "go-play") };
     html! {
-        <div class="touch-keys">
+        <div class={classes!("touch-keys", (!playing).then_some("stands"))}>
             if !does.is_empty() { <span class="does" aria-hidden="true">{ does }</span> }
             { key(html! { "Tab" }, "shell-key-tab", Msg::Press(Press::Complete)) }
             { key(html! { <IconView icon={Icon::Up} /> }, "shell-key-older", Msg::Press(Press::Older)) }
             { key(html! { <IconView icon={Icon::Down} /> }, "shell-key-newer", Msg::Press(Press::Newer)) }
             { key(html! { "Ctrl C" }, "shell-key-interrupt", Msg::Press(Press::Interrupt)) }
+            { key(html! { <IconView {icon} /> }, play, Msg::TogglePlay) }
         </div>
     }
 }

@@ -37,7 +37,7 @@ shell-go-on = Connect to { $node }
 
 shell-type = Type a command
 shell-type-now = A command goes back to now
-shell-type-past = A command here begins a new run
+shell-type-past = Begins a new run
 shell-more = All lines
 shell-to-step = To the next step
 shell-open = Open or close the console
