@@ -78,6 +78,27 @@ fn the_prompt_goes_on_with_who_took_over() {
 }
 
 #[test]
+fn who_asks_for_a_dead_masters_key_while_time_stands_is_not_sent_in_a_circle() {
+    let button = |session: &Session| view::of(session).console.entry.choice.map(|way| way.label);
+    let mut session = visit();
+    say(&mut session, "set score 42");
+    session.update(Msg::Act(Action::KillProcess(server(&session, "7001"))));
+    pass(&mut session, 1);
+    session.update(Msg::TogglePlay);
+    assert_eq!(button(&session).as_deref(), Some("Connect to 7002"));
+    say(&mut session, "get score");
+    assert_eq!(button(&session).as_deref(), Some("Let time run"));
+    // The key of another master can be had at once.
+    say(&mut session, "get name");
+    assert_eq!(button(&session).as_deref(), Some("Connect to 7002"));
+    say(&mut session, "get score");
+    assert_eq!(button(&session).as_deref(), Some("Let time run"));
+    session.update(Msg::TogglePlay);
+    pass(&mut session, 30);
+    assert_eq!(say(&mut session, "get score").0, "\"42\"");
+}
+
+#[test]
 fn in_an_open_panel_the_connection_dies_as_it_does_in_a_terminal() {
     let mut session = visit();
     session.update(Msg::Panel(Panel::Console));

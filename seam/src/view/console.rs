@@ -143,6 +143,8 @@ pub struct WayOn {
     pub why: String,
     /// `Go on with 7002`
     pub label: String,
+    /// Whether the button lets time go on, in place of leading to another node.
+    pub plays: bool,
     /// Where only that leads to the node: `From inside`, and the command that does it.
     pub inside: Option<(String, String)>,
 }

@@ -201,11 +201,22 @@ pub fn keeper(run: &Run) -> Option<ContainerIx> {
     owner.filter(|ix| run.world().answer_of(*ix) == SlotAnswer::Served)
 }
 
+/// Whether the last line asked in vain for a key that is still `silent`'s: no other node has another answer yet.
+pub fn was_for(run: &Run, silent: ContainerIx) -> bool {
+    let in_vain = last_typed(run).filter(|(_, failed)| *failed || found_it_closed(run));
+    let slot = in_vain.and_then(|(line, _)| slot_of(line));
+    slot.is_some_and(|slot| run.world().service().of(slot).owner == Some(silent))
+}
+
+fn slot_of(line: &str) -> Option<Slot> {
+    line.split_whitespace().nth(1).map(|key| Slot::of(key.as_bytes()))
+}
+
 /// Whether any other node would send this line on to the one that keeps it waiting.
 fn leads_back(run: &Run, line: &str, silent: ContainerIx) -> bool {
-    let Some(key) = line.split_whitespace().nth(1) else { return false };
+    let Some(slot) = slot_of(line) else { return false };
     let service = run.world().service();
-    let span = service.of(Slot::of(key.as_bytes()));
+    let span = service.of(slot);
     let waits = matches!(span.answer, SlotAnswer::Silent(Silence::Cut | Silence::Paused));
     span.owner == Some(silent) && waits && 0 < service.served()
 }

@@ -132,10 +132,14 @@ fn suggested(session: &Session, run: &Run, entry: Entering) -> Entering {
             };
             let at = seconds(run.zero(), since);
             let why = text(lang, id, &[("node", run.name_of(silent).into()), ("at", at.into())]);
-            let label = text(lang, "shell-go-on", &[("node", run.name_of(to).into())]);
+            // Who waits for an answer needs a prompt first; in a lesson time goes on by its own buttons.
+            let is_free = !entry.busy && session.class.lesson().is_none();
+            let plays = is_free && session.is_paused() && suggest::was_for(run, silent);
+            let id = if plays { "shell-let-time-go" } else { "shell-go-on" };
+            let label = text(lang, id, &[("node", run.name_of(to).into())]);
             let inside =
                 way_in(run, silent, session.follow).map(|line| (word(lang, "shell-inside"), line));
-            Entering { choice: Some(WayOn { why, label, inside }), ..entry }
+            Entering { choice: Some(WayOn { why, label, plays, inside }), ..entry }
         }
     }
 }

@@ -62,6 +62,7 @@ pub fn Prompt(PromptProps { console, lang, on_msg }: &PromptProps) -> Html {
 
 /// Past a node that does not answer, or into it.
 fn way_on(choice: &WayOn, on_msg: &Callback<Msg>) -> Html {
+    let msg = if choice.plays { Msg::TogglePlay } else { Msg::Press(Press::Offer) };
     html! {
         <div class="choice">
             <span>{ &choice.why }</span>
@@ -70,7 +71,7 @@ fn way_on(choice: &WayOn, on_msg: &Callback<Msg>) -> Html {
                     { name }
                 </button>
             }
-            <button class="btn pri" onclick={on_msg.reform(|_| Msg::Press(Press::Offer))}>{ &choice.label }</button>
+            <button class="btn pri" onclick={on_msg.reform(move |_| msg.clone())}>{ &choice.label }</button>
         </div>
     }
 }

@@ -33,6 +33,7 @@ shell-is-frozen = { $node } has been frozen since { $at } s.
 shell-is-loading = { $node } is still reading its files.
 shell-is-out-of-reach = { $node } has been out of reach since { $at } s.
 shell-inside = Ask from inside
+shell-let-time-go = Let time run
 shell-go-on = Connect to { $node }
 
 shell-type = Type a command
