@@ -103,6 +103,19 @@ test('on a phone the letters are large enough not to zoom, and keys that are mis
   await page.locator('.touch-keys').getByRole('button', { name: /^Pause/ }).waitFor();
 });
 
+test('who asks for a key while time stands and its master is dead lets time run, and Enter asks again', async ({ open }) => {
+  const page = await open();
+  await say(page, 'set score 42');
+  await page.getByRole('button', { name: 'Kill 7001' }).click();
+  await page.locator('.choice').waitFor();
+  await page.locator('.transport .play').click();
+  await say(page, 'get score');
+  await page.getByRole('button', { name: 'Let time run' }).click();
+  await page.locator('.story-card').waitFor({ timeout: 120_000 });
+  await page.keyboard.press('Enter');
+  await page.locator('.answer').getByText('"42"').waitFor();
+});
+
 test('past a node that is down one goes after the prompt, and nothing is asked again by itself', async ({ open }) => {
   const page = await open();
   await say(page, 'set score 42');

@@ -62,7 +62,7 @@ pub fn Prompt(PromptProps { console, lang, on_msg }: &PromptProps) -> Html {
 
 /// Past a node that does not answer, or into it.
 fn way_on(choice: &WayOn, on_msg: &Callback<Msg>) -> Html {
-    let msg = if choice.plays { Msg::TogglePlay } else { Msg::Press(Press::Offer) };
+    let go = if choice.plays { play(on_msg) } else { on_msg.reform(|_| Msg::Press(Press::Offer)) };
     html! {
         <div class="choice">
             <span>{ &choice.why }</span>
@@ -71,9 +71,20 @@ fn way_on(choice: &WayOn, on_msg: &Callback<Msg>) -> Html {
                     { name }
                 </button>
             }
-            <button class="btn pri" onclick={on_msg.reform(move |_| msg.clone())}>{ &choice.label }</button>
+            <button class="btn pri" onclick={go}>{ &choice.label }</button>
         </div>
     }
+}
+
+/// Enter asks again when somebody has taken over; but a phone's keyboard would cover how that comes about.
+fn play(on_msg: &Callback<Msg>) -> Callback<MouseEvent> {
+    let on_msg = on_msg.clone();
+    Callback::from(move |event| {
+        on_msg.emit(Msg::TogglePlay);
+        if !browser::is_touch(&event) {
+            on_msg.emit(Msg::Prompt);
+        }
+    })
 }
 
 /// Who goes into a container wants to type there.
