@@ -21,8 +21,10 @@ const LAYERS: &[&[&str]] = &[
     &["cli"],
     &["manager"],
     &["shell"],
+    &["workload"],
     &["compose"],
     &["paste"],
+    &["recording"],
     &["sim"],
     &["timeline"],
     &["story"],
@@ -35,27 +37,33 @@ const LAYERS: &[&[&str]] = &[
     &["backstage"],
 ];
 
-/// The rooms of a node. The compiler keeps each from the others for as long as it is handed none of them.
-const ROOMS: [&str; 5] = ["cluster", "replication", "persistence", "clients", "migrate"];
-
-/// What of a node all rooms may know.
-const COMMON: [&str; 7] = ["scratch", "conn_table", "io", "log", "turn", "dataset", "VERSION"];
+/// The rooms of a node, and the hall that they share.
+const ROOMS: [&str; 6] = [
+    "rooms/hall/src",
+    "rooms/clients/src",
+    "rooms/cluster/src",
+    "rooms/migrate/src",
+    "rooms/persistence/src",
+    "rooms/replication/src",
+];
 
 /// The layers that decide what happens; what they say is a fact, never a sentence.
-const ENGINE: [&str; 5] = ["node", "cli", "manager", "sim", "timeline"];
+const ENGINE: [&str; 7] = ["node", "cli", "manager", "workload", "recording", "sim", "timeline"];
 
 /// Where the layers are: what all speak of, what needs no learner, and what needs no browser.
 const LAYERED: [&str; 4] = ["common/src", "tools/src", "engine/src", "src"];
 /// The same, and what crosses to the page: no browser, no clock, no luck.
-const PURE: [&str; 6] = ["common/src", "data/src", "tools/src", "engine/src", "src", "seam/src"];
+const PURE: [&str; 7] =
+    ["common/src", "data/src", "rooms", "tools/src", "engine/src", "src", "seam/src"];
 /// The packages of the page.
 const PAGE: [&str; 6] =
     ["ui/kit/src", "ui/stage/src", "ui/story/src", "ui/panels/src", "ui/dialogs/src", "ui/src"];
 
 /// All code of ours.
-const CODE: [&str; 15] = [
+const CODE: [&str; 16] = [
     "common",
     "data",
+    "rooms",
     "tools",
     "engine",
     "seam",
@@ -83,15 +91,8 @@ fn a_module_uses_only_its_own_and_lower_layers() {
 }
 
 #[test]
-fn a_room_knows_neither_the_node_nor_another_room() {
-    let offences = each_path(&["engine/src/node"], |file, path| {
-        let module = file.module_path();
-        let room =
-            module.split('/').nth(1).filter(|it| ROOMS.contains(it) || COMMON.contains(it))?;
-        let used = path.strip_prefix("node/")?.split('/').next()?;
-        let may = used == room || COMMON.contains(&used) || module.contains("/tests");
-        (!may).then(|| format!("{room} must not know {used}"))
-    });
+fn a_room_is_built_without_the_node_and_the_other_rooms() {
+    let offences = built_on_more_than(&ROOMS, &["-common ", "-data ", "-hall "]);
     report("return a value, and let engine/src/node/between carry it", &offences);
 }
 
@@ -136,8 +137,8 @@ fn the_engine_has_no_language() {
         let speaks = path.split('/').next() == Some("say");
         (is_engine && speaks).then(|| "note a Fact; its sentence is made above".to_owned())
     });
-    // A package of one layer: it has only what it takes from `common` by name.
-    offences.extend(each_line(&["data/src"], |_, line| {
+    // Packages of one layer: they have only what they take from `common` by name.
+    offences.extend(each_line(&["data/src", "rooms"], |_, line| {
         (line.contains("slotlab_common") && has_word(line, "say")).then(|| line.trim().to_owned())
     }));
     report("an engine layer makes sentences", &offences);
@@ -155,15 +156,8 @@ fn only_the_page_knows_the_browser() {
 
 #[test]
 fn the_page_is_built_without_the_engine() {
-    let mut offences = Vec::new();
-    for package in PAGE.into_iter().chain(["common/src", "seam/src"]) {
-        let manifest = File::read(&root().join(package).with_file_name("Cargo.toml"));
-        let shipped = manifest.text.split("[dev-dependencies]").next().unwrap_or_default();
-        let ours = shipped.lines().filter(|line| line.starts_with("slotlab"));
-        let is_below =
-            |line: &&str| ["-common ", "-seam ", "-ui-"].iter().any(|it| line.contains(it));
-        offences.extend(ours.filter(|line| !is_below(line)).map(|it| format!("{package}: {it}")));
-    }
+    let packages = [&PAGE[..], &["common/src", "seam/src"]].concat();
+    let offences = built_on_more_than(&packages, &["-common ", "-seam ", "-ui-"]);
     report("the page would carry the engine; send it across the seam", &offences);
 }
 
@@ -305,9 +299,23 @@ impl File {
     }
 }
 
-/// What is shipped.
+/// What is shipped, package by package.
 fn product() -> Vec<&'static str> {
-    [&PURE[..], &PAGE, &["serve/src"]].concat()
+    let packages = PURE.into_iter().filter(|folder| *folder != "rooms");
+    packages.chain(ROOMS).chain(PAGE).chain(["serve/src"]).collect()
+}
+
+/// Those of our packages that these depend on, and that have none of the allowed parts in their name.
+fn built_on_more_than(packages: &[&str], allowed: &[&str]) -> Vec<String> {
+    let mut offences = Vec::new();
+    for package in packages {
+        let manifest = File::read(&root().join(package).with_file_name("Cargo.toml"));
+        let shipped = manifest.text.split("[dev-dependencies]").next().unwrap_or_default();
+        let ours = shipped.lines().filter(|line| line.starts_with("slotlab"));
+        let others = ours.filter(|line| !allowed.iter().any(|it| line.contains(it)));
+        offences.extend(others.map(|it| format!("{package}: {it}")));
+    }
+    offences
 }
 
 fn rank(layer: &str) -> Option<usize> {

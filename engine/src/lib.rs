@@ -9,6 +9,7 @@
 pub use slotlab_common::{say, shapes, words};
 
 // The programs that talk to a server, and the way from text to a spec.
+use slotlab_tools::recording;
 pub use slotlab_tools::{cli, compose, manager, paste, shell};
 
 // What a server stores.

@@ -15,21 +15,23 @@ use std::path::{Path, PathBuf};
 const PROTOCOL: &str = "docs/protocol";
 
 /// Where what servers say is written down, and in what kind of file.
-const SAID: [(&str, &str); 9] = [
+const SAID: [(&str, &str); 10] = [
     ("tests/testdata", "txt"),
     ("tests/oracle", "txt"),
     ("tests/oracle", "gz"),
     ("engine/src", "rs"),
     ("engine/src", "txt"),
     ("data/src", "rs"),
+    ("rooms", "rs"),
     ("tools/src", "rs"),
     ("tools/src", "txt"),
     ("tools/src", "tsv"),
 ];
 
 /// Where comments say which section they are about.
-const COMMENTED: [(&str, &str); 5] = [
+const COMMENTED: [(&str, &str); 6] = [
     ("engine/src", "rs"),
+    ("rooms", "rs"),
     ("tools/src", "rs"),
     ("src", "rs"),
     ("serve", "rs"),

@@ -1,5 +1,5 @@
-//! What stands around a server and needs none: redis-cli, the shell of a container, Docker Compose, and the reader of
-//! what a cluster says of itself.
+//! What stands around a server and needs none: redis-cli, the shell of a container, applications that write, Docker
+//! Compose, and the readers of what a cluster says of itself and of a run that somebody passed on.
 //!
 //! The engine passes all of it on. It is a package of its own so that none of it can look into a node, and so that a
 //! change in a node does not have it compiled again.
@@ -10,7 +10,9 @@ use slotlab_common::{say, shapes, words};
 pub mod cli;
 pub mod manager;
 pub mod shell;
+pub mod workload;
 
-// From text to a spec.
+// From text to a spec, and to what is done with it.
 pub mod compose;
 pub mod paste;
+pub mod recording;

@@ -1,4 +1,4 @@
-//! What simulated clients are told to write. Absent: how they do it (`sim::workload`).
+//! What simulated clients are told to write. Absent: how they do it (`workload`).
 
 use crate::words::{Millis, Seed};
 use serde::{Deserialize, Serialize};

@@ -11,23 +11,23 @@
 //! In Redis: `aeMain`, `serverCron`, `beforeSleep` (server.c 7.0.15). Spec: bus 10.
 
 mod between;
-pub mod clients;
 mod clock;
-pub mod cluster;
 pub mod commands;
-pub(crate) mod conn_table;
-pub mod dataset;
-pub mod io;
 pub mod keyspace;
-pub mod log;
-mod migrate;
-pub mod persistence;
-pub mod replication;
 pub mod route;
-mod scratch;
 mod shutdown;
 mod stance;
-mod turn;
+#[cfg(test)]
+mod tests;
+
+// The rooms, and what they share.
+pub use slotlab_clients as clients;
+pub use slotlab_cluster as cluster;
+pub use slotlab_hall::{VERSION, dataset, io, log};
+pub(crate) use slotlab_hall::{conn_table, turn};
+use slotlab_migrate as migrate;
+pub use slotlab_persistence as persistence;
+pub use slotlab_replication as replication;
 
 use crate::data::Keyspace;
 use crate::shapes::spec::Server;
@@ -47,9 +47,6 @@ use std::collections::VecDeque;
 use triomphe::Arc;
 
 pub use stance::Stance;
-
-/// The version of Redis that all this is.
-pub const VERSION: &str = "7.0.15";
 
 /// One Redis process.
 #[derive(Clone, Debug)]

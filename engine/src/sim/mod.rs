@@ -46,7 +46,6 @@ mod up;
 mod warm;
 mod wheel;
 mod why;
-pub mod workload;
 
 pub use crate::shapes::action::{Action, ClockChange, Group, Place, Refusal, Rule, Verdict};
 pub use client::DialState;
@@ -55,6 +54,7 @@ pub use entry::{
 };
 pub use ids::{ClientId, Done, EntryId, PacketId};
 pub use service::Service;
+pub use slotlab_tools::workload;
 pub use why::why;
 pub use workload::{Application, Load, Report, Write, WriteOutcome};
 

@@ -8,19 +8,15 @@
 //! Absent: what actions do (`sim`) and how history is shown (`view`).
 
 pub mod branches;
-pub mod check;
 mod heard;
 mod lane;
-pub mod link;
-mod recording;
-pub mod setting;
+mod told;
 
+pub use crate::recording::{Recording, Setting, check, link, setting};
 pub use crate::shapes::flaw::Flaw;
 pub use crate::shapes::history::LaneId;
 pub use branches::Branches;
 pub use heard::Answered;
-pub use recording::Recording;
-pub use setting::Setting;
 
 use crate::sim::{Action, Done, Entry, Refusal, Service, World};
 use crate::words::{Millis, Time};

@@ -67,13 +67,25 @@ impl For {
 /// The profile of what is tried in a browser and in Node; both share the compiled engine.
 pub(crate) const TRIED: &str = "fast";
 
+/// The packages that simulate, without the `slotlab-` that their names begin with.
+const SIMULATING: [&str; 9] = [
+    "common",
+    "data",
+    "hall",
+    "clients",
+    "cluster",
+    "migrate",
+    "persistence",
+    "replication",
+    "engine",
+];
+
 /// Natively the engine is built for speed. A phone would wait for a tenth more of the page, and its six nodes run a
 /// thousand times faster than they need to either way.
-pub(crate) const ENGINE_FOR_SIZE: [&str; 3] = [
-    "--config=profile.release.package.slotlab-common.opt-level=\"s\"",
-    "--config=profile.release.package.slotlab-data.opt-level=\"s\"",
-    "--config=profile.release.package.slotlab-engine.opt-level=\"s\"",
-];
+pub(crate) fn engine_for_size() -> [String; SIMULATING.len()] {
+    SIMULATING
+        .map(|name| format!("--config=profile.release.package.slotlab-{name}.opt-level=\"s\""))
+}
 
 /// Builds the page for the dev server, into `target/page`.
 pub(crate) fn dev() -> Result<Outcome> {
@@ -151,7 +163,7 @@ pub(crate) fn dist(whom: For, home: Option<&str>) -> Result<()> {
 
 fn compile(more: &[&str]) -> std::process::Command {
     let mut cargo = run::cargo(&["build", "--target", "wasm32-unknown-unknown"]);
-    cargo.args(ENGINE_FOR_SIZE);
+    cargo.args(engine_for_size());
     if more.contains(&"release") {
         // What only shows the cluster is as small as it can be.
         cargo.args(["--config", "profile.release.opt-level=\"z\""]);

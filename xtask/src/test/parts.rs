@@ -122,7 +122,8 @@ fn wasm() -> Result<Tally> {
     setup::node()?;
     let target = "--target=wasm32-unknown-unknown";
     let line = ["test", target, "--profile", build::TRIED, "--test", IN_WASM];
-    count(&[&line[..], &build::ENGINE_FOR_SIZE].concat())
+    let for_size = build::engine_for_size();
+    count(&[&line[..], &for_size.each_ref().map(String::as_str)].concat())
 }
 
 fn page() -> Result<Tally> {

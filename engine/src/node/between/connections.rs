@@ -3,9 +3,8 @@
 //! In Redis: `freeClient`, `writeToClient` (networking.c).
 
 use crate::node::Node;
-use crate::node::clients::{Client, ReplicaLinks};
+use crate::node::clients::Client;
 use crate::node::io::{ConnId, Effect, Outbox};
-use crate::node::replication::Replication;
 use crate::shapes::Cards;
 use crate::shapes::stream::ClientData;
 use crate::words::{NodeId, Reply, Time};
@@ -78,15 +77,5 @@ impl Node {
         ends: [SocketAddr; 2],
     ) {
         self.cluster.restore_inbound(now, peer, conn, ends);
-    }
-}
-
-impl ReplicaLinks for Replication {
-    fn has(&self, conn: ConnId) -> bool {
-        self.is_replica_link(conn)
-    }
-
-    fn unsent(&self, conn: ConnId) -> (u64, u64) {
-        self.unsent_blocks(conn)
     }
 }

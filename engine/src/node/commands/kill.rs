@@ -13,19 +13,6 @@ use crate::node::io::ConnId;
 use crate::words::Reply;
 use bytes::Bytes;
 
-impl ClientType {
-    fn named(word: &[u8]) -> Option<ClientType> {
-        const NAMES: [(&str, ClientType); 5] = [
-            ("normal", ClientType::Normal),
-            ("slave", ClientType::Replica),
-            ("replica", ClientType::Replica),
-            ("pubsub", ClientType::Pubsub),
-            ("master", ClientType::Master),
-        ];
-        NAMES.iter().find(|(name, _)| is(word, name)).map(|(_, of_type)| *of_type)
-    }
-}
-
 /// Whom to close; all that is given must fit.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
 struct Filter {

@@ -1,0 +1,84 @@
+//! Who waits for what. Serving them runs commands, and is not done here.
+//!
+//! In Redis: `blockingState` (server.h), `blockClient`, `blockForKeys` (blocked.c).
+
+use super::Clients;
+use crate::data::wait::{KeyWait, Wants};
+use crate::hall::io::ConnId;
+use crate::words::order::Arrange;
+use crate::words::{Argv, Time};
+use bytes::Bytes;
+
+/// What a client waits for.
+#[derive(Clone, PartialEq, Debug)]
+#[expect(missing_docs, reason = "fields are named for what they are")]
+pub enum Blocked {
+    /// One of these keys.
+    Keys { wants: Wants, keys: Vec<Bytes>, until: Option<Time>, place: u64 },
+    /// So many replicas that have the stream up to an offset (WAIT).
+    Replicas { wanted: i64, offset: u64, until: Option<Time> },
+    /// The end of a pause; then the request is looked at anew.
+    Paused { argv: Argv },
+    /// MIGRATE: the other node's answers.
+    Migration,
+}
+
+impl Blocked {
+    /// Whether it is a wait for this key.
+    pub(super) fn is_for(&self, key: &Bytes) -> bool {
+        matches!(self, Blocked::Keys { keys, .. } if keys.contains(key))
+    }
+}
+
+impl Clients {
+    /// Lets a client wait.
+    pub fn block(&mut self, conn: ConnId, blocked: Blocked) {
+        if let Some(client) = self.get_mut(conn) {
+            client.blocked = Some(blocked);
+            self.may_be_blocked = true;
+        }
+    }
+
+    /// Whether any client waits. Every round asks, and mostly nobody has begun to since the answer was no.
+    #[inline]
+    pub fn has_blocked(&mut self) -> bool {
+        if self.may_be_blocked {
+            let any = self.iter().any(|(_, client)| client.blocked.is_some());
+            self.may_be_blocked = any;
+        }
+        self.may_be_blocked
+    }
+    /// The same without a look at them: false is certain.
+    pub fn may_have_blocked(&self) -> bool {
+        self.may_be_blocked
+    }
+
+    /// A client waits for keys, behind all who wait already.
+    pub fn wait_for_keys(&mut self, conn: ConnId, KeyWait { wants, keys, until }: KeyWait) {
+        self.blocked_count += 1;
+        let place = self.blocked_count;
+        self.block(conn, Blocked::Keys { wants, keys, until, place });
+    }
+
+    /// Who waits for a key, the longest wait first.
+    pub fn waiting_for(&self, key: &Bytes) -> Vec<(u64, ConnId)> {
+        let mut waiting = Vec::new();
+        for (conn, client) in self.iter() {
+            if let Some(Blocked::Keys { keys, place, .. }) = &client.blocked
+                && keys.contains(key)
+            {
+                waiting.push((*place, conn));
+            }
+        }
+        waiting.arrange_by(|(place, _)| *place);
+        waiting
+    }
+
+    /// Those whose wait is like that.
+    #[inline]
+    pub fn blocked(&self, like_that: impl Fn(&Blocked) -> bool) -> Vec<ConnId> {
+        let those =
+            self.iter().filter(|(_, client)| client.blocked.as_ref().is_some_and(&like_that));
+        those.map(|(conn, _)| conn).collect()
+    }
+}

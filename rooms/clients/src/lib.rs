@@ -1,0 +1,283 @@
+//! The clients: their connections, what each has said so far, and what each is still to be told.
+//!
+//! Replicas of this node are clients too: they asked PSYNC. In Redis: `client` (server.h),
+//! networking.c. Absent: running what they ask (`commands`).
+
+mod blocked;
+mod client;
+mod line;
+mod output;
+mod replying;
+mod stats;
+mod subscriptions;
+mod tracking;
+mod transaction;
+
+pub use blocked::Blocked;
+pub use client::Client;
+pub use client::Watched;
+pub use line::{ClientType, Occasion};
+pub use replying::Dismissal;
+pub use stats::Ending;
+pub use subscriptions::ChannelKind;
+pub use tracking::{Tracking, TrackingMode};
+pub use transaction::Queued;
+pub use transaction::Transaction;
+
+use slotlab_common::{shapes, words};
+use slotlab_data as data;
+use slotlab_hall as hall;
+
+use crate::data::db::{Effects, KeyEvent};
+use crate::hall::io::ConnId;
+use crate::hall::replica_links::ReplicaLinks;
+use crate::hall::turn::Turn;
+use crate::shapes::stream::ClientData;
+use crate::words::resp::Protocol;
+use crate::words::{Argv, Reply, Time};
+use bytes::Bytes;
+use stats::Stats;
+use std::collections::{BTreeMap, VecDeque};
+use std::net::SocketAddr;
+use subscriptions::Subscriptions;
+use tracking::TrackedKeys;
+use transaction::Execution;
+
+/// The clients' turn.
+pub type ClientTurn<'a> = Turn<'a, &'a dyn ReplicaLinks>;
+
+/// The client connections of a node and their state (MULTI, WATCH, ASKING, READONLY, blocked ...).
+#[derive(Clone, Debug)]
+pub struct Clients {
+    by_conn: BTreeMap<ConnId, Client>,
+    next_id: u64,
+    /// Who listens to which channels.
+    pub subscriptions: Subscriptions,
+    /// Who is shown every command, in order of their MONITOR.
+    pub monitors: Vec<ConnId>,
+    pauses: Vec<ClientPause>,
+
+    /// Effective writes of the command, transaction or script that runs.
+    pub effects: Vec<Argv>,
+    /// What happened to keys since it was last published.
+    pub events: Vec<KeyEvent>,
+    /// The transaction that runs; while MIGRATE waits in it, what is left of it.
+    execution: Option<Execution>,
+    /// Keys that changed since blocked clients were last looked at.
+    pub ready: Vec<Bytes>,
+    /// How many blocked so far: the first to come is the first to be served.
+    blocked_count: u64,
+    /// False only if no client is blocked.
+    may_be_blocked: bool,
+    /// DEBUG SET-ACTIVE-EXPIRE.
+    pub active_expire: bool,
+
+    /// What clients may have kept of what they read.
+    pub kept: TrackedKeys,
+
+    /// What INFO counts.
+    pub stats: Stats,
+
+    /// Who was told something in this round.
+    told: Vec<ConnId>,
+    /// Who is to be closed at its end.
+    doomed: Vec<ConnId>,
+    /// All of them; the cron goes from the end to the beginning.
+    cron_order: VecDeque<ConnId>,
+}
+
+/// Who paused the clients.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum PausePurpose {
+    /// CLIENT PAUSE.
+    Command,
+    /// SHUTDOWN waits for replicas.
+    Shutdown,
+}
+
+/// What is paused.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
+pub enum PauseKind {
+    /// Commands that may write.
+    Writes,
+    /// Every command.
+    Everything,
+}
+
+/// A pause of all clients.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub struct ClientPause {
+    purpose: PausePurpose,
+    kind: PauseKind,
+    until: Time,
+}
+
+impl Default for Clients {
+    fn default() -> Clients {
+        Clients {
+            by_conn: BTreeMap::new(),
+            next_id: 1,
+            subscriptions: Subscriptions::default(),
+            monitors: Vec::new(),
+            pauses: Vec::new(),
+
+            effects: Vec::new(),
+            events: Vec::new(),
+            execution: None,
+            ready: Vec::new(),
+            blocked_count: 0,
+            may_be_blocked: false,
+            active_expire: true,
+
+            kept: TrackedKeys::default(),
+
+            stats: Stats::default(),
+
+            told: Vec::new(),
+            doomed: Vec::new(),
+            cron_order: VecDeque::new(),
+        }
+    }
+}
+
+impl Clients {
+    /// Whether `conn` is a client's (replicas included).
+    pub fn has(&self, conn: ConnId) -> bool {
+        self.by_conn.contains_key(&conn)
+    }
+    /// The client on this connection.
+    pub fn get(&self, conn: ConnId) -> Option<&Client> {
+        self.by_conn.get(&conn)
+    }
+    /// The client on a connection, to be changed.
+    pub fn get_mut(&mut self, conn: ConnId) -> Option<&mut Client> {
+        self.by_conn.get_mut(&conn)
+    }
+    /// The address at the other end of a client's connection.
+    pub fn peer(&self, conn: ConnId) -> Option<SocketAddr> {
+        self.get(conn).map(|client| client.peer)
+    }
+    /// Whether a client listens to any channel.
+    pub fn is_subscriber(&self, conn: ConnId) -> bool {
+        self.subscriptions.count(conn) != 0
+    }
+    /// All clients in order of their connections.
+    pub fn iter(&self) -> impl Iterator<Item = (ConnId, &Client)> {
+        self.by_conn.iter().map(|(&conn, client)| (conn, client))
+    }
+    /// Tells those who watch `key` that it changed, those who may have kept it, and those who are blocked
+    /// on it.
+    pub fn touch(&mut self, key: &Bytes) {
+        self.touch_watchers(key);
+        self.invalidate(key, self.kept.current);
+        self.signal(key);
+    }
+    /// Tells those who watch `key` that it changed.
+    pub fn touch_watchers(&mut self, key: &Bytes) {
+        for client in self.by_conn.values_mut() {
+            client.watch_broken |= client.watched.iter().any(|watched| watched.key == *key);
+        }
+    }
+    /// `key` was removed since it had expired: that is news to those who watched it before.
+    pub fn ended(&mut self, key: &Bytes) {
+        for client in self.by_conn.values_mut() {
+            for watched in client.watched.iter_mut().filter(|watched| watched.key == *key) {
+                client.watch_broken |= !std::mem::take(&mut watched.had_expired);
+            }
+        }
+        // No client changed it.
+        self.invalidate(key, None);
+    }
+    /// Lets those who are blocked on `key` look at it. In Redis: `signalKeyAsReady`.
+    pub fn signal(&mut self, key: &Bytes) {
+        let waits = |client: &Client| client.blocked.as_ref().is_some_and(|b| b.is_for(key));
+        if !self.ready.contains(key) && self.by_conn.values().any(waits) {
+            self.ready.push(key.clone());
+        }
+    }
+    /// Tells all who watch anything, or may have kept it.
+    pub fn touch_all(&mut self) {
+        for client in self.by_conn.values_mut() {
+            client.watch_broken |= !client.watched.is_empty();
+        }
+        self.invalidate_all();
+    }
+    /// Pauses clients until then; a longer pause for the same purpose stays. In Redis: `pauseActions`.
+    pub fn pause(&mut self, purpose: PausePurpose, kind: PauseKind, until: Time) {
+        match self.pauses.iter_mut().find(|pause| pause.purpose == purpose) {
+            Some(pause) => {
+                pause.kind = kind;
+                pause.until = pause.until.max(until);
+            }
+            None => self.pauses.push(ClientPause { purpose, kind, until }),
+        }
+    }
+    /// Ends a pause.
+    pub fn unpause(&mut self, purpose: PausePurpose) {
+        self.pauses.retain(|pause| pause.purpose != purpose);
+    }
+    /// What is paused at `now`, whatever the purpose.
+    pub fn paused(&self, now: Time) -> Option<PauseKind> {
+        self.pauses.iter().filter(|pause| now < pause.until).map(|pause| pause.kind).max()
+    }
+
+    /// Somebody connected. `others`: how many connections count against `maxclients` that are not here.
+    pub fn accepted(
+        &mut self,
+        conn: ConnId,
+        [peer, local]: [SocketAddr; 2],
+        others: usize,
+        turn: &mut ClientTurn<'_>,
+    ) {
+        if turn.config.max_clients as usize <= self.by_conn.len() + others {
+            return self.reject(conn, turn);
+        }
+        self.stats.connections_received += 1;
+        let id = self.next_id;
+        self.next_id += 1;
+        self.by_conn.insert(conn, Client::new(id, peer, local, turn.now));
+        self.cron_order.push_back(conn);
+    }
+
+    /// In Redis: `acceptCommonHandler`.
+    fn reject(&mut self, conn: ConnId, turn: &mut ClientTurn<'_>) {
+        self.stats.connections_rejected += 1;
+        let text = if turn.config.cluster_enabled {
+            "ERR max number of clients + cluster connections reached"
+        } else {
+            "ERR max number of clients reached"
+        };
+        let (reply, protocol) = (Reply::error(text), Protocol::Resp2);
+        turn.out.send_client(conn, ClientData::Reply { reply, protocol });
+        turn.out.close(conn);
+    }
+
+    /// A connection is gone, and with it all that was kept for its client.
+    pub fn closed(&mut self, conn: ConnId) {
+        self.subscriptions.remove_all(conn);
+        self.monitors.retain(|other| *other != conn);
+        self.stop_tracking(conn);
+        self.by_conn.remove(&conn);
+        self.cron_order.retain(|other| *other != conn);
+    }
+
+    /// Keeps what was changed until it is propagated; tells those who watch, or may have kept it. `by`:
+    /// the client that changed it.
+    pub fn note_effects(&mut self, effects: Effects, by: Option<ConnId>) {
+        self.effects.extend(effects.commands);
+        self.events.extend(effects.events);
+
+        self.stats.count_lookups(effects.lookups);
+        effects.ended.iter().for_each(|key| self.ended(key));
+        for key in &effects.touched {
+            self.touch_watchers(key);
+            if !effects.flushed {
+                self.invalidate(key, by);
+            }
+        }
+        if effects.flushed {
+            self.invalidate_all();
+        }
+        effects.ready.iter().for_each(|key| self.signal(key));
+    }
+}

@@ -1,0 +1,152 @@
+//! A client in one line, as CLIENT LIST, ACL LOG and the log show it.
+//!
+//! What of a request has come in part is not shown. In Redis: `catClientInfoString`, `getClientType` (networking.c).
+
+use super::{Client, Clients, Tracking};
+use crate::data::arguments::{is, text};
+use crate::data::memory::size_class;
+use crate::hall::io::ConnId;
+use crate::hall::replica_links::ReplicaLinks;
+use crate::words::resp::Protocol;
+use crate::words::{Argv, Time};
+
+/// What a client is to this node.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum ClientType {
+    /// None of the others.
+    Normal,
+    /// It asked PSYNC.
+    Replica,
+    /// It listens to a channel.
+    Pubsub,
+    /// This node's own link to its master.
+    Master,
+}
+
+impl ClientType {
+    /// What CLIENT KILL and CLIENT LIST mean by a word after TYPE.
+    pub fn named(word: &[u8]) -> Option<ClientType> {
+        const NAMES: [(&str, ClientType); 5] = [
+            ("normal", ClientType::Normal),
+            ("slave", ClientType::Replica),
+            ("replica", ClientType::Replica),
+            ("pubsub", ClientType::Pubsub),
+            ("master", ClientType::Master),
+        ];
+        NAMES.iter().find(|(name, _)| is(word, name)).map(|(_, of_type)| *of_type)
+    }
+}
+
+/// When a line is made, and in which request, if it is made in one.
+#[derive(Clone, Copy)]
+pub struct Occasion<'a> {
+    /// The moment that its age and idle time are counted to.
+    pub now: Time,
+    /// Who asks for the line, and in which words.
+    pub request: Option<(ConnId, &'a Argv)>,
+    /// Which clients are replicas.
+    pub replicas: &'a dyn ReplicaLinks,
+}
+
+impl Clients {
+    /// What a client that came to this node is.
+    pub fn type_of(&self, conn: ConnId, replicas: &dyn ReplicaLinks) -> ClientType {
+        if replicas.has(conn) {
+            ClientType::Replica
+        } else if self.is_subscriber(conn) {
+            ClientType::Pubsub
+        } else {
+            ClientType::Normal
+        }
+    }
+
+    /// The line of a client, without its end.
+    pub fn describe(&self, occasion: Occasion<'_>, conn: ConnId, client: &Client) -> String {
+        let now = occasion.now;
+        let [channels, patterns, shard_channels] = self.subscriptions.counts(conn);
+        let queued = client.transaction.as_ref().map(|queue| queue.commands.len());
+        let queued = queued.or(client.executes).map_or(-1, |count| count as i64);
+        let seconds = |since: Time| now.unix_s().saturating_sub(since.unix_s());
+        format!(
+            "id={} addr={} laddr={} fd={} name={} age={} idle={} flags={} db=0 sub={channels} \
+         psub={patterns} ssub={shard_channels} multi={queued} {} events={} cmd={} user=default \
+         redir={} resp={}",
+            client.id,
+            client.peer,
+            client.local,
+            8 + client.id,
+            text(&client.name),
+            seconds(client.since),
+            seconds(client.asked),
+            self.flags(occasion, conn, client),
+            memory(occasion, conn, client),
+            if client.output.waits() { "rw" } else { "r" },
+            client.last_command,
+            client.tracking.as_ref().map_or(-1, |tracking| tracking.redirect() as i64),
+            if client.protocol == Protocol::Resp3 { 3 } else { 2 },
+        )
+    }
+
+    /// What a client is and does, a letter each.
+    fn flags(&self, occasion: Occasion<'_>, conn: ConnId, client: &Client) -> String {
+        let in_transaction = client.transaction.is_some() || client.executes.is_some();
+        let tracking = client.tracking.iter().flat_map(Tracking::letters);
+        let first = [
+            (self.is_monitor(conn), 'O'),
+            (occasion.replicas.has(conn), 'S'),
+            (self.is_subscriber(conn), 'P'),
+            (in_transaction, 'x'),
+            (client.blocked.is_some(), 'b'),
+        ];
+        let last = [
+            (client.watch_broken, 'd'),
+            (client.close_after_reply, 'c'),
+            (client.output.doomed, 'A'),
+            (client.readonly, 'r'),
+            (client.never_evicted, 'e'),
+        ];
+        let those = |(is_so, letter): (bool, char)| is_so.then_some(letter);
+        let first = first.into_iter().filter_map(those);
+        let all: String = first.chain(tracking).chain(last.into_iter().filter_map(those)).collect();
+        if all.is_empty() { "N".to_owned() } else { all }
+    }
+}
+
+/// What a client takes: the request that runs, if it is its own, and what it still has to be told.
+fn memory(occasion: Occasion<'_>, conn: ConnId, client: &Client) -> String {
+    let own = occasion.request.filter(|(by, _)| *by == conn && client.executes.is_none());
+    let (qbuf, words, pointers) = own.map_or((0, 0, 0), |(_, argv)| {
+        let words = argv.iter().map(|word| word.len() as u64).sum::<u64>();
+        (argv.encoded_len(), words, 8 * argv.len() as u64)
+    });
+    let now = occasion.now;
+    let free = free_to_ask(now, client).saturating_sub(qbuf);
+    let buffer = &client.output.buffer;
+    let (blocks, unsent) = occasion.replicas.unsent(conn);
+    let (list, omem) = (buffer.list_len() as u64 + blocks, buffer.memory() + unsent);
+    let (rbs, rbp, obl) = (buffer.usable, buffer.peak, buffer.filled);
+    let asks = size_class(qbuf + free + SDS_BYTES);
+    let total = CLIENT_BYTES + asks + words + pointers + rbs + omem;
+    format!(
+        "qbuf={qbuf} qbuf-free={free} argv-mem={words} multi-mem=0 rbs={rbs} rbp={rbp} obl={obl} \
+         oll={list} omem={omem} tot-mem={total}"
+    )
+}
+
+/// The client itself, in its size class.
+const CLIENT_BYTES: u64 = 768;
+
+/// What a string takes beside its bytes.
+const SDS_BYTES: u64 = 4;
+
+/// What the buffer for requests holds: one piece of a socket, until the client has been idle for two
+/// seconds. In Redis: `clientsCronResizeQueryBuffer`.
+fn free_to_ask(now: Time, client: &Client) -> u64 {
+    const PIECE: u64 = 20_474;
+    let idle = now.unix_s().saturating_sub(client.asked.unix_s());
+    match client.has_asked {
+        false => 4,
+        true if 2 < idle => 0,
+        true => PIECE,
+    }
+}

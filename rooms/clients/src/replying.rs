@@ -1,0 +1,204 @@
+//! Telling a client something, and finding those that have to go: too much waits for them, or they are idle.
+//!
+//! Who has to go is named, not closed: a client may be a replica, and that is the event loop's to settle.
+//! In Redis: `addReply`, `closeClientOnOutputBufferLimitReached` (networking.c), `clientsCron` (server.c).
+
+use super::{ClientTurn, ClientType, Clients, Occasion};
+use crate::hall::io::{ConnId, Outbox};
+use crate::hall::log::Level::Warning;
+use crate::shapes::config::ClientClass;
+use crate::shapes::stream::ClientData;
+use crate::shapes::{Config, Fact};
+use crate::words::{Reply, Time};
+
+/// How a client is to be closed.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum Dismissal {
+    /// What was said to it still arrives.
+    Orderly(ConnId),
+    /// What its kernel was not given yet is lost.
+    AtOnce(ConnId),
+}
+
+impl Clients {
+    /// Answers a client, in its protocol.
+    pub fn reply(&mut self, conn: ConnId, reply: Reply, turn: &mut ClientTurn<'_>) {
+        let Some(client) = self.by_conn.get(&conn) else { return };
+        self.stats.count_error(&reply);
+        if client.is_told_nothing() && !matches!(reply, Reply::Push(_)) {
+            return;
+        }
+        match &mut self.execution {
+            Some(execution) if client.executes.is_some() => {
+                execution.says(client.protocol, reply);
+            }
+            _ => self.send_reply(conn, reply, turn),
+        }
+    }
+
+    /// Sends what a client is told.
+    pub(super) fn send_reply(&mut self, conn: ConnId, reply: Reply, turn: &mut ClientTurn<'_>) {
+        let Some(client) = self.by_conn.get_mut(&conn) else { return };
+        self.stats.says(reply.encoded_len(client.protocol));
+        let reply = match client.owed.take() {
+            None => reply,
+            Some(owed) => match owed.with(reply) {
+                Ok(whole) => whole,
+                Err(owed) => return client.owed = Some(owed),
+            },
+        };
+        self.say(conn, reply, turn);
+    }
+
+    /// Whether a client is shown what the others ask.
+    pub fn is_monitor(&self, conn: ConnId) -> bool {
+        self.monitors.contains(&conn)
+    }
+
+    /// Shows a line to all who monitor.
+    pub fn show(&mut self, line: Option<Reply>, turn: &mut ClientTurn<'_>) {
+        let Some(line) = line else { return };
+        for conn in self.monitors.clone() {
+            self.reply(conn, line.clone(), turn);
+        }
+    }
+
+    /// Gives an answer to a client's kernel at the end of the round, or lets it wait behind others.
+    fn say(&mut self, conn: ConnId, reply: Reply, turn: &mut ClientTurn<'_>) {
+        let Some(client) = self.by_conn.get_mut(&conn) else { return };
+        if client.output.doomed {
+            return;
+        }
+        let grew = client.output.buffer.add(&reply, client.protocol);
+        let data = ClientData::Reply { reply, protocol: client.protocol };
+        if client.output.waits() {
+            client.output.waiting.push_back(data);
+        } else {
+            if !std::mem::replace(&mut client.output.gives, true) {
+                self.told.push(conn);
+            }
+            turn.out.send_client(conn, data);
+        }
+        if grew {
+            self.check_output(conn, turn);
+        }
+    }
+
+    /// Closes a client soon if too much waits for it.
+    pub fn check_output(&mut self, conn: ConnId, turn: &mut ClientTurn<'_>) {
+        if self.is_over_limit(conn, turn) {
+            self.note_over_limit(conn, "scheduled to be closed ASAP", turn);
+            if let Some(client) = self.get_mut(conn) {
+                client.output.doomed = true;
+            }
+            self.doomed.push(conn);
+        }
+    }
+
+    #[inline]
+    fn is_over_limit(&mut self, conn: ConnId, turn: &ClientTurn<'_>) -> bool {
+        let of_type = self.type_of(conn, turn.beside);
+
+        let class = match of_type {
+            ClientType::Normal | ClientType::Master => ClientClass::Normal,
+            ClientType::Replica => ClientClass::Replica,
+            ClientType::Pubsub => ClientClass::Pubsub,
+        };
+        let (bytes, least_hard) = match class {
+            ClientClass::Replica => (turn.beside.unsent(conn).1, turn.config.repl_backlog_size),
+            ClientClass::Normal | ClientClass::Pubsub => {
+                (self.get(conn).map_or(0, |client| client.output.buffer.memory()), 0)
+            }
+        };
+        let limit = turn.config.client_output_limits.of(class);
+        let Some(client) = self.get_mut(conn) else { return false };
+        let nothing = class != ClientClass::Replica && bytes == 0;
+        !(nothing || client.output.doomed)
+            && client.output.is_over(bytes, limit, least_hard, turn.now)
+    }
+
+    fn note_over_limit(&mut self, conn: ConnId, what: &str, turn: &mut ClientTurn<'_>) {
+        let Some(client) = self.get(conn) else { return };
+        let of_type = self.type_of(conn, turn.beside);
+        let (class, bytes) = match of_type {
+            ClientType::Normal | ClientType::Master => {
+                (ClientClass::Normal, client.output.buffer.memory())
+            }
+            ClientType::Replica => (ClientClass::Replica, turn.beside.unsent(conn).1),
+            ClientType::Pubsub => (ClientClass::Pubsub, client.output.buffer.memory()),
+        };
+        let address = client.peer.to_string();
+        let occasion = Occasion { now: turn.now, request: None, replicas: turn.beside };
+        let line = self.describe(occasion, conn, client);
+        let text = format!("Client {line} {what} for overcoming of output buffer limits.");
+        turn.out.log.write(Warning, text);
+        turn.out.note(Fact::ClientOverLimit { class, address, bytes });
+    }
+
+    /// In Redis: `clientsCronHandleTimeout`.
+    fn is_idle_too_long(&self, conn: ConnId, turn: &ClientTurn<'_>) -> bool {
+        let limit = turn.config.idle_timeout;
+        let Some(client) = self.get(conn).filter(|_| limit != 0) else { return false };
+        let exempt = client.blocked.is_some()
+            || self.is_monitor(conn)
+            || turn.beside.has(conn)
+            || self.is_subscriber(conn);
+        !exempt && limit < turn.now.unix_s().saturating_sub(client.asked.unix_s())
+    }
+
+    /// How many clients a tick looks after, so that each has its turn once a second.
+    pub fn due_for_cron(&self, config: &Config) -> usize {
+        const AT_LEAST: usize = 5;
+        let all = self.cron_order.len();
+        (all / config.hz.max(1) as usize).max(AT_LEAST).min(all)
+    }
+
+    /// Looks after the next of them.
+    pub fn tend_next(&mut self, turn: &mut ClientTurn<'_>) -> Option<Dismissal> {
+        let conn = self.cron_order.pop_back()?;
+        self.cron_order.push_front(conn);
+        if self.is_idle_too_long(conn, turn) {
+            return Some(Dismissal::Orderly(conn));
+        }
+        self.get_mut(conn)?.output.buffer.resize(turn.now);
+        if !self.is_over_limit(conn, turn) {
+            return None;
+        }
+        self.note_over_limit(conn, "closed", turn);
+        Some(Dismissal::AtOnce(conn))
+    }
+
+    /// What clients were told in this round is the kernel's now, unless it comes back. Gives those who are over a limit.
+    #[inline]
+    pub fn end_round(&mut self, now: Time) -> Vec<ConnId> {
+        self.stats.writes();
+        for conn in std::mem::take(&mut self.told) {
+            let Some(client) = self.get_mut(conn) else { continue };
+            client.asked = now;
+            client.output.give();
+        }
+        std::mem::take(&mut self.doomed)
+    }
+    /// Whether [`Clients::end_round`] would do anything: not in the rounds of the bus, which are nearly all.
+    #[inline]
+    pub fn ends_round_with_work(&self) -> bool {
+        self.stats.has_unwritten() || !self.told.is_empty() || !self.doomed.is_empty()
+    }
+
+    /// The kernel did not take so many bytes, which are the end of `unsent`.
+    pub fn keep_unsent(&mut self, conn: ConnId, unsent: Vec<ClientData>, bytes: u64) {
+        if let Some(client) = self.get_mut(conn) {
+            client.output.keep(unsent, bytes);
+        }
+    }
+
+    /// The kernel has room: what waits is written, and what it does not take comes back.
+    pub fn writable(&mut self, now: Time, conn: ConnId, out: &mut Outbox) {
+        let Some(client) = self.get_mut(conn) else { return };
+        client.asked = now;
+        for data in std::mem::take(&mut client.output.waiting) {
+            out.send_client(conn, data);
+        }
+        client.output.give();
+    }
+}

@@ -1,0 +1,234 @@
+//! Who listens to what, and giving them what is published.
+//!
+//! In Redis: pubsub.c, notify.c. Spec: redirections 7. Absent: other nodes; the bus tells them.
+
+use super::{ClientTurn, Clients};
+use crate::data::matches;
+use crate::hall::io::ConnId;
+use crate::words::{Reply, Slot};
+use bytes::Bytes;
+use std::collections::BTreeMap;
+
+/// What is subscribed to.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum ChannelKind {
+    /// SUBSCRIBE: a channel by its name.
+    Channel,
+    /// PSUBSCRIBE: all channels that match.
+    Pattern,
+    /// SSUBSCRIBE: a channel that lives in a slot, as a key does.
+    Shard,
+}
+
+impl ChannelKind {
+    const fn word(self, subscribe: bool) -> &'static str {
+        match (self, subscribe) {
+            (ChannelKind::Channel, true) => "subscribe",
+            (ChannelKind::Channel, false) => "unsubscribe",
+            (ChannelKind::Pattern, true) => "psubscribe",
+            (ChannelKind::Pattern, false) => "punsubscribe",
+            (ChannelKind::Shard, true) => "ssubscribe",
+            (ChannelKind::Shard, false) => "sunsubscribe",
+        }
+    }
+}
+
+type Listeners = BTreeMap<Bytes, Vec<ConnId>>;
+
+/// Who listens to what: names with their listeners in order of subscription.
+#[derive(Clone, Debug, Default)]
+pub struct Subscriptions {
+    channels: Listeners,
+    patterns: Listeners,
+    shard_channels: Listeners,
+}
+
+impl Subscriptions {
+    pub fn of(&self, kind: ChannelKind) -> &Listeners {
+        match kind {
+            ChannelKind::Channel => &self.channels,
+            ChannelKind::Pattern => &self.patterns,
+            ChannelKind::Shard => &self.shard_channels,
+        }
+    }
+    fn of_mut(&mut self, kind: ChannelKind) -> &mut Listeners {
+        match kind {
+            ChannelKind::Channel => &mut self.channels,
+            ChannelKind::Pattern => &mut self.patterns,
+            ChannelKind::Shard => &mut self.shard_channels,
+        }
+    }
+    fn names_of(&self, kind: ChannelKind, conn: ConnId) -> Vec<Bytes> {
+        let heard = self.of(kind).iter().filter(|(_, listeners)| listeners.contains(&conn));
+        heard.map(|(name, _)| name.clone()).collect()
+    }
+    /// How many channels, patterns and channels of shards a client listens to.
+    pub fn counts(&self, conn: ConnId) -> [usize; 3] {
+        [ChannelKind::Channel, ChannelKind::Pattern, ChannelKind::Shard]
+            .map(|kind| self.names_of(kind, conn).len())
+    }
+    /// How many names of all kinds a client listens to.
+    pub fn count(&self, conn: ConnId) -> usize {
+        if self.channels.is_empty() && self.patterns.is_empty() && self.shard_channels.is_empty() {
+            return 0;
+        }
+        self.counts(conn).iter().sum()
+    }
+    /// How many channels, patterns and shard channels there are.
+    pub fn names(&self) -> [usize; 3] {
+        [ChannelKind::Channel, ChannelKind::Pattern, ChannelKind::Shard]
+            .map(|kind| self.of(kind).len())
+    }
+    /// What the answer to a (un)subscription counts: shard channels on their own.
+    fn shown_count(&self, kind: ChannelKind, conn: ConnId) -> i64 {
+        let of = |kind| self.names_of(kind, conn).len() as i64;
+        match kind {
+            ChannelKind::Shard => of(ChannelKind::Shard),
+            ChannelKind::Channel | ChannelKind::Pattern => {
+                of(ChannelKind::Channel) + of(ChannelKind::Pattern)
+            }
+        }
+    }
+    fn add(&mut self, kind: ChannelKind, name: &Bytes, conn: ConnId) {
+        let listeners = self.of_mut(kind).entry(name.clone()).or_default();
+        if !listeners.contains(&conn) {
+            listeners.push(conn);
+        }
+    }
+    fn remove(&mut self, kind: ChannelKind, name: &Bytes, conn: ConnId) {
+        let all = self.of_mut(kind);
+        if let Some(listeners) = all.get_mut(name) {
+            listeners.retain(|&other| other != conn);
+            if listeners.is_empty() {
+                all.remove(name);
+            }
+        }
+    }
+    /// A client is gone.
+    pub fn remove_all(&mut self, conn: ConnId) {
+        for kind in [ChannelKind::Channel, ChannelKind::Pattern, ChannelKind::Shard] {
+            for name in self.names_of(kind, conn) {
+                self.remove(kind, &name, conn);
+            }
+        }
+    }
+}
+
+impl Clients {
+    /// A client listens to these from now on; each is confirmed by itself.
+    pub fn subscribe(
+        &mut self,
+        conn: ConnId,
+        kind: ChannelKind,
+        names: &[Bytes],
+        turn: &mut ClientTurn<'_>,
+    ) {
+        for name in names {
+            self.subscriptions.add(kind, name, conn);
+            self.tell_subscription(conn, kind, true, Reply::Bulk(name.clone()), turn);
+        }
+    }
+
+    /// Without names: from all of this kind.
+    pub fn unsubscribe(
+        &mut self,
+        conn: ConnId,
+        kind: ChannelKind,
+        names: &[Bytes],
+        turn: &mut ClientTurn<'_>,
+    ) {
+        let names =
+            if names.is_empty() { self.subscriptions.names_of(kind, conn) } else { names.to_vec() };
+        if names.is_empty() {
+            self.tell_subscription(conn, kind, false, Reply::Nil, turn);
+        }
+        for name in names {
+            self.subscriptions.remove(kind, &name, conn);
+            self.tell_subscription(conn, kind, false, Reply::Bulk(name), turn);
+        }
+    }
+
+    /// Tells a client of its new count.
+    fn tell_subscription(
+        &mut self,
+        conn: ConnId,
+        kind: ChannelKind,
+        subscribed: bool,
+        name: Reply,
+        turn: &mut ClientTurn<'_>,
+    ) {
+        let count = self.subscriptions.shown_count(kind, conn);
+        let word = Reply::bulk(kind.word(subscribed));
+        self.reply(conn, Reply::Push(vec![word, name, Reply::Int(count)]), turn);
+    }
+
+    /// Gives a message to this node's subscribers; how many there were.
+    pub fn deliver_published(
+        &mut self,
+        channel: &Bytes,
+        message: &Bytes,
+        shard: bool,
+        turn: &mut ClientTurn<'_>,
+    ) -> usize {
+        let subscriptions = &self.subscriptions;
+        let (kind, word) = if shard {
+            (ChannelKind::Shard, "smessage")
+        } else {
+            (ChannelKind::Channel, "message")
+        };
+        let bulk = |bytes: &Bytes| Reply::Bulk(bytes.clone());
+        let mut sends: Vec<(ConnId, Reply)> = Vec::new();
+        for &conn in subscriptions.of(kind).get(channel).into_iter().flatten() {
+            let parts = vec![Reply::bulk(word), bulk(channel), bulk(message)];
+            sends.push((conn, Reply::Push(parts)));
+        }
+        let patterns = subscriptions.patterns.iter().filter(|_| !shard);
+        for (pattern, listeners) in patterns.filter(|(pattern, _)| matches(pattern, channel)) {
+            let parts = vec![Reply::bulk("pmessage"), bulk(pattern), bulk(channel), bulk(message)];
+            sends.extend(listeners.iter().map(|&conn| (conn, Reply::Push(parts.clone()))));
+        }
+        let heard = sends.len();
+        for (conn, push) in sends {
+            self.reply(conn, push, turn);
+        }
+        heard
+    }
+
+    /// Tells this node's own subscribers what happened to its keys; the bus carries none of it. In Redis:
+    /// `notifyKeyspaceEvent`.
+    pub fn publish_events(&mut self, turn: &mut ClientTurn<'_>) {
+        let letters = turn.config.notify_keyspace_events;
+        for (event, key) in std::mem::take(&mut self.events) {
+            let event = Bytes::from_static(event.as_bytes());
+            if letters.has('K') {
+                let channel = [b"__keyspace@0__:", &key[..]].concat().into();
+                self.deliver_published(&channel, &event, false, turn);
+            }
+            if letters.has('E') {
+                let channel = [b"__keyevent@0__:", &event[..]].concat().into();
+                self.deliver_published(&channel, &key, false, turn);
+            }
+        }
+    }
+
+    /// Subscribers of a slot that went to another node are told that they hear nothing any more. In
+    /// Redis: `removeChannelsInSlot`.
+    pub fn end_shard_channels(&mut self, slot: Slot, turn: &mut ClientTurn<'_>) {
+        if self.subscriptions.shard_channels.is_empty() {
+            return;
+        }
+        let names: Vec<Bytes> = self.subscriptions.shard_channels.keys().cloned().collect();
+        for name in names.into_iter().filter(|name| Slot::of(name) == slot) {
+            let listeners = self.subscriptions.shard_channels.remove(&name);
+            for conn in listeners.unwrap_or_default() {
+                self.tell_subscription(
+                    conn,
+                    ChannelKind::Shard,
+                    false,
+                    Reply::Bulk(name.clone()),
+                    turn,
+                );
+            }
+        }
+    }
+}

@@ -1,0 +1,141 @@
+//! A transaction as its client has it: what is queued, and what was said while it ran.
+//!
+//! In Redis: `multiState` (server.h), multi.c.
+
+use super::{ClientTurn, Clients};
+use crate::data::KeyPlaces;
+use crate::data::row::CommandFlags;
+use crate::hall::io::ConnId;
+use crate::words::resp::Protocol;
+use crate::words::{Argv, Reply};
+use std::collections::VecDeque;
+
+/// Commands between MULTI and EXEC.
+#[derive(Clone, Debug, Default)]
+pub struct Transaction {
+    /// In the order in which they came.
+    pub commands: Vec<Queued>,
+    /// A command was refused: EXEC will refuse all.
+    pub broken: bool,
+}
+
+/// A command that waits for EXEC, with what the gate then asks of its row.
+#[derive(Clone, Debug)]
+pub struct Queued {
+    /// Whether it writes, and its like.
+    pub flags: CommandFlags,
+    /// Which of its words are keys.
+    pub keys: KeyPlaces,
+    /// Its words.
+    pub argv: Argv,
+}
+
+/// A transaction that runs.
+#[derive(Clone, Debug, Default)]
+pub(super) struct Execution {
+    /// What is still to be run.
+    commands: VecDeque<Queued>,
+    /// How long the array says it is; None if its client is told nothing.
+    length: Option<usize>,
+    /// What was said, and in which protocol.
+    said: Vec<(Protocol, Reply)>,
+    is_over: bool,
+    /// One of its commands closed its client's connection: nothing more is said.
+    ended: bool,
+}
+
+impl Execution {
+    /// Says something to its client, in its turn.
+    pub(super) fn says(&mut self, protocol: Protocol, reply: Reply) {
+        if !self.ended {
+            self.said.push((protocol, reply));
+        }
+    }
+}
+
+/// An array that is not whole yet.
+#[derive(Clone, PartialEq, Debug)]
+pub(super) struct OwedArray {
+    length: usize,
+    parts: Vec<Reply>,
+}
+
+impl OwedArray {
+    /// With one more element: the array, if that makes it whole.
+    pub(super) fn with(mut self, reply: Reply) -> Result<Reply, OwedArray> {
+        self.parts.push(reply);
+        if self.parts.len() < self.length { Err(self) } else { Ok(Reply::Array(self.parts)) }
+    }
+}
+
+impl Clients {
+    /// EXEC begins.
+    pub fn begin_execution(&mut self, conn: ConnId, transaction: Transaction) {
+        let Some(client) = self.get_mut(conn) else { return };
+        client.executes = Some(transaction.commands.len());
+        let length = (!client.is_told_nothing()).then_some(transaction.commands.len());
+        let commands = transaction.commands.into();
+        self.execution = Some(Execution { commands, length, ..Execution::default() });
+    }
+
+    /// The next command of the transaction that runs; it is over when there is none.
+    pub fn next_queued(&mut self, conn: ConnId) -> Option<Argv> {
+        let next = self.execution.as_mut().and_then(|execution| {
+            let next = execution.commands.pop_front();
+            execution.is_over = next.is_none();
+            next
+        });
+        if next.is_none()
+            && let Some(client) = self.get_mut(conn)
+        {
+            client.executes = None;
+        }
+        next.map(|queued| queued.argv)
+    }
+
+    /// A command of it has run, which may have closed its client.
+    pub fn queued_has_run(&mut self, conn: ConnId) {
+        let closes = self.get(conn).is_some_and(|client| client.close_after_reply);
+        if let Some(execution) = &mut self.execution {
+            execution.ended |= closes;
+        }
+    }
+
+    /// Whether MIGRATE holds up a transaction.
+    pub fn is_in_transaction(&self) -> bool {
+        self.execution.as_ref().is_some_and(|execution| !execution.is_over)
+    }
+
+    /// What was said in a transaction that is over.
+    pub fn answer_exec(&mut self, conn: ConnId, turn: &mut ClientTurn<'_>) {
+        let Some(execution) = self.execution.take() else { return };
+        let Execution { length, said, .. } = execution;
+        let now = self.get(conn).map(|client| client.protocol);
+        let as_said = |(then, reply)| match now {
+            Some(now) if now != then => Reply::Said(then, Box::new(reply)),
+            _ => reply,
+        };
+        let mut said: Vec<Reply> = said.into_iter().map(as_said).collect();
+        let after = match length {
+            None => said,
+            Some(length) if said.len() < length => return self.owe(conn, length, said),
+            Some(length) => {
+                let after = said.split_off(length);
+                self.send_reply(conn, Reply::Array(said), turn);
+                after
+            }
+        };
+        after.into_iter().for_each(|reply| self.send_reply(conn, reply, turn));
+    }
+
+    /// A client has been told the beginning of an array.
+    fn owe(&mut self, conn: ConnId, length: usize, parts: Vec<Reply>) {
+        let Some(client) = self.get_mut(conn) else { return };
+        // The line that says how long it is has the form of a number.
+        let begins = Reply::Int(length as i64);
+        let told = [&begins].into_iter().chain(&parts);
+        let bytes = told.map(|reply| reply.encoded_len(client.protocol)).sum();
+        client.owed = Some(OwedArray { length, parts });
+        self.stats.says(bytes);
+    }
+}

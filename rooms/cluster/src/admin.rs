@@ -1,0 +1,162 @@
+//! What an operator can do to a node: the effects of the `CLUSTER` subcommands.
+//!
+//! The checks, and the texts of their errors, are the commands' own; here everything asked for is
+//! allowed. In Redis: `clusterCommand`, `clusterReset`.
+
+use super::peer_ix::PeerIx;
+use super::{BusTurn, Cluster, Consequence};
+use crate::hall::io::Outbox;
+use crate::hall::log::Level;
+use crate::shapes::fact::ReplicaWhy;
+use crate::shapes::{Epoch, Fact};
+use crate::words::{NodeId, Slot, SlotSet};
+
+impl Cluster {
+    /// ADDSLOTS: these slots, which nobody owns, are this node's.
+    pub fn add_slots(&mut self, slots: &SlotSet) {
+        self.slots.importing.retain(|slot, _| !slots.contains(*slot));
+        self.slots.restore(&mut self.roster, &slots.clone().into(), PeerIx::MYSELF);
+        self.save_and_update_state();
+    }
+
+    /// DELSLOTS: nobody owns these slots, in this node's view.
+    pub fn del_slots(&mut self, slots: &SlotSet) {
+        for slot in slots.iter() {
+            self.slots.importing.remove(&slot);
+            self.slots.unbind(&mut self.roster, slot);
+        }
+        self.save_and_update_state();
+    }
+
+    /// FLUSHSLOTS: this node owns no slots.
+    pub fn flush_slots(&mut self) {
+        self.slots.unbind_all(&mut self.roster, PeerIx::MYSELF);
+        self.save_and_update_state();
+    }
+
+    /// SETSLOT MIGRATING.
+    pub fn set_migrating(&mut self, slot: Slot, to: PeerIx) {
+        self.slots.migrating.insert(slot, to);
+        self.save_and_update_state();
+    }
+
+    /// SETSLOT IMPORTING.
+    pub fn set_importing(&mut self, slot: Slot, from: PeerIx) {
+        self.slots.importing.insert(slot, from);
+        self.save_and_update_state();
+    }
+
+    /// SETSLOT STABLE.
+    pub fn set_stable(&mut self, slot: Slot) {
+        self.slots.migrating.remove(&slot);
+        self.slots.importing.remove(&slot);
+        self.save_and_update_state();
+    }
+
+    /// SETSLOT NODE: `to` owns the slot now. Who finishes an import takes a new epoch, so that the
+    /// others believe the claim, and tells them at once.
+    pub fn set_slot_owner(&mut self, slot: Slot, to: PeerIx, turn: &mut BusTurn<'_>) {
+        if !turn.beside.has_keys_in(slot) {
+            self.slots.migrating.remove(&slot);
+        }
+        let was = self.slots.give(&mut self.roster, slot, to);
+        let mine = was == Some(PeerIx::MYSELF) && to != PeerIx::MYSELF;
+        let emptied = mine && self.me().slots().is_empty();
+        if emptied && turn.config.allow_replica_migration {
+            self.become_replica_of(to, ReplicaWhy::LostItsSlots, turn);
+        }
+        if to == PeerIx::MYSELF && self.importing(slot).is_some() {
+            if self.bump_epoch(turn.out).is_some() {
+                let text = format_args!("configEpoch updated after importing slot {slot}");
+                turn.out.log.write(Level::Warning, text);
+            }
+            self.slots.importing.remove(&slot);
+            self.broadcast_pong(turn);
+        }
+        self.save_and_update_state();
+    }
+
+    /// REPLICATE.
+    pub fn replicate(&mut self, master: PeerIx, turn: &mut BusTurn<'_>) {
+        self.become_replica_of(master, ReplicaWhy::Told, turn);
+        self.save_and_update_state();
+    }
+
+    /// FORGET: the node is unknown, and gossip cannot bring it back for a minute.
+    pub fn forget(&mut self, peer: PeerIx, turn: &mut BusTurn<'_>) {
+        let id = self.peer(peer).id();
+        self.ban(turn.now, id);
+        self.remove_peer(peer, turn.out);
+        turn.out.note(Fact::Forgotten { peer: id });
+        self.save_and_update_state();
+    }
+
+    /// RESET: a master without slots that knows nobody; if `hard`, another node altogether.
+    pub fn reset(&mut self, hard: bool, turn: &mut BusTurn<'_>) {
+        if self.me().is_replica() {
+            self.set_as_master(PeerIx::MYSELF);
+            Consequence::Lead.hand_over(turn);
+            Consequence::Flush.hand_over(turn);
+        }
+        self.slots.close_all();
+        self.manual.reset();
+        for (peer, _) in self.in_order() {
+            self.slots.unbind_all(&mut self.roster, peer);
+        }
+        for (peer, id) in self.in_order() {
+            if peer != PeerIx::MYSELF {
+                self.remove_peer(peer, turn.out);
+                turn.out.note(Fact::Forgotten { peer: id });
+            }
+        }
+        if hard {
+            self.current_epoch = Epoch(0);
+            self.last_vote_epoch = Epoch(0);
+            turn.out.log.write(Level::Warning, "configEpoch set to 0 via CLUSTER RESET HARD");
+            let id = NodeId::random(turn.rng);
+            self.roster.set_config_epoch(PeerIx::MYSELF, Epoch(0));
+            self.roster.rename(PeerIx::MYSELF, id);
+            turn.out.log.write(Level::Notice, format_args!("Node hard reset, now I'm {id}"));
+            self.rounds.wake();
+        }
+        self.save_and_update_state();
+    }
+
+    /// SET-CONFIG-EPOCH.
+    pub fn set_config_epoch(&mut self, epoch: Epoch, out: &mut Outbox) {
+        let text = format_args!("configEpoch set to {epoch} via CLUSTER SET-CONFIG-EPOCH");
+        out.log.write(Level::Warning, text);
+        self.roster.set_config_epoch(PeerIx::MYSELF, epoch);
+        self.current_epoch = self.current_epoch.max(epoch);
+        self.save_and_update_state();
+    }
+
+    /// BUMPEPOCH: the new epoch; None if this node's was the greatest already.
+    pub fn bump_epoch_and_save(&mut self, out: &mut Outbox) -> Option<Epoch> {
+        let bumped = self.bump_epoch(out);
+        if bumped.is_some() {
+            self.save();
+        }
+        bumped
+    }
+
+    /// DEBUG DROP-CLUSTER-PACKET-FILTER: packets of this number are not looked at.
+    pub fn drop_packets(&mut self, number: i64) {
+        self.drops = Some(number);
+    }
+
+    /// DEBUG CLUSTERLINK KILL: closes the link to a node, the one from it, or both.
+    pub fn kill_links(&mut self, peer: PeerIx, to: bool, from: bool, out: &mut Outbox) {
+        if to {
+            self.free_link(peer, out);
+        }
+        if from {
+            self.free_inbound(peer, out);
+        }
+    }
+
+    /// SAVECONFIG.
+    pub fn save_config(&mut self) {
+        self.write_conf();
+    }
+}

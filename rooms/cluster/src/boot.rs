@@ -1,0 +1,224 @@
+//! The start: from `nodes.conf` to a view, or to a node that knows nobody.
+//!
+//! In Redis: `clusterInit`, `clusterLoadConfig`, `verifyClusterConfigWithData`. Spec: bus 9.
+
+use super::counters::Counters;
+use super::election::Election;
+use super::manual::Manual;
+use super::peer_ix::PeerIx;
+use super::recall::FoundConf;
+use super::record::PeerRecord;
+use super::roster::Roster;
+use super::rounds::Rounds;
+use super::slots::SlotTable;
+use super::stamp::Stamp;
+use super::state::ClusterState;
+use super::wires::Wires;
+use super::{BusTurn, Cluster, Todo, conf, recall};
+use crate::hall::io::{Effect, Outbox};
+use crate::hall::log::Level;
+use crate::shapes::message::Flags;
+use crate::shapes::topology::{NodeLine, SlotDirection};
+use crate::shapes::{Card, Cards, Config, Epoch, Fact};
+use crate::words::{Host, NodeId, Rng, Slot, SlotSet, Time};
+use std::collections::BTreeMap;
+use std::sync::Arc;
+
+impl Cluster {
+    /// What `nodes.conf` says (`read`, if somebody has read it already), or a node that is alone: with the id `preset`,
+    /// or a random one.
+    pub fn boot(
+        now: Time,
+        config: &Config,
+        nodes_conf: Option<&str>,
+        read: Option<FoundConf>,
+        preset: Option<NodeId>,
+        rng: &mut Rng,
+        out: &mut Outbox,
+    ) -> Cluster {
+        let key = rng.next_u64();
+        let id = preset.unwrap_or_else(|| NodeId::random(rng));
+        let text = nodes_conf.filter(|text| !text.is_empty());
+        let (fresh, common) = (text.is_none(), read.as_ref().map(|found| found.conf.clone()));
+        let mut cluster = match read.map(Ok).or_else(|| text.map(recall::read)) {
+            Some(Ok(found)) => {
+                for name in &found.conf.skipped {
+                    let text = format_args!("Skipping unknown cluster config variable '{name}'");
+                    out.log.write(Level::Warning, text);
+                }
+                Cluster::restore(now, &found, key)
+            }
+            Some(Err(why)) if config.cluster_enabled => {
+                why.end(out);
+                Cluster::alone(now, id, key)
+            }
+            Some(Err(_)) | None => Cluster::alone(now, id, key),
+        };
+        if fresh && config.cluster_enabled {
+            cluster.write_conf();
+        }
+        let refused = out.effects.iter().any(|effect| matches!(effect, Effect::Exit { .. }));
+        if config.cluster_enabled && !refused {
+            let found =
+                if fresh { "No cluster configuration found" } else { "Node configuration loaded" };
+            out.log.write(Level::Notice, format_args!("{found}, I'm {}", cluster.myself()));
+        }
+        cluster.configure(config);
+        if let Some(common) = common {
+            cluster.number_as_filed(&common, &mut out.cards);
+        }
+        cluster
+    }
+
+    /// Cards get their numbers in the order of a file that all have, so that nobody needs a table of them (`directory`).
+    /// Others get theirs when a packet first names them, and must: a moment's fingerprint has those numbers.
+    fn number_as_filed(&mut self, conf: &recall::LoadedConf, cards: &mut Cards) {
+        for card in conf.each_once() {
+            if let Some(ix) = self.find(&card.node) {
+                self.roster.number(ix, cards);
+            }
+        }
+    }
+
+    /// A master that knows nobody and owns nothing.
+    fn alone(now: Time, id: NodeId, key: u64) -> Cluster {
+        let nothing = Arc::new(SlotSet::EMPTY);
+        let flags = Flags::MYSELF.with(Flags::MASTER);
+        let me = PeerRecord::new(Arc::new(Card::named(id)), Stamp::from(now));
+        Cluster {
+            roster: Roster::new(flags, me, nothing.clone(), key),
+            slots: SlotTable::new(nothing),
+            wires: Wires::default(),
+            rounds: Rounds::default(),
+            current_epoch: Epoch(0),
+            last_vote_epoch: Epoch(0),
+            state: ClusterState::AT_START,
+            election: Election::default(),
+            manual: Manual::default(),
+            counters: Counters::default(),
+            drops: None,
+            blacklist: BTreeMap::new(),
+            ticks: 0,
+            pfail_count: 0,
+            orphans: None,
+            reports: BTreeMap::new(),
+            suspected: BTreeMap::new(),
+            voted: BTreeMap::new(),
+            orphaned: BTreeMap::new(),
+            file: conf::File::default(),
+            todo: Todo::default(),
+            settled: 0,
+            shared_header: None,
+        }
+    }
+
+    /// What its own configuration says about a node.
+    pub fn configure(&mut self, config: &Config) {
+        let announced = |announced: u16, own: u16| if announced == 0 { own } else { announced };
+        let card = self.roster.card_mut(PeerIx::MYSELF);
+        card.port = announced(config.announce_port, config.port);
+        card.bus_port = announced(config.announce_bus_port, config.bus_port());
+        if let Some(ip) = config.announce_ip.as_deref().and_then(Host::read) {
+            card.ip = Some(ip);
+        }
+        let hostname = config.announce_hostname.as_deref().map(Arc::from);
+        self.roster.set_hostname(PeerIx::MYSELF, hostname);
+        let bits = self.roster.bits_mut(PeerIx::MYSELF);
+        bits.remove(Flags::NOFAILOVER);
+        if config.replica_no_failover {
+            bits.insert(Flags::NOFAILOVER);
+        }
+    }
+
+    fn restore(now: Time, found: &FoundConf, key: u64) -> Cluster {
+        let FoundConf { conf, me } = found;
+        let lines = &conf.topology.nodes;
+        let mut cluster = Cluster::alone(now, *me, key);
+        let others = conf.each_once().filter(|card| card.node != *me);
+        let record = |card: &Arc<Card>| PeerRecord::new(card.clone(), Stamp::from(now));
+        cluster.roster.add_all(others.map(record));
+        for (line, card) in lines.iter().zip(&conf.cards) {
+            cluster.restore_peer(now, line, card, line.id == *me);
+        }
+        for line in lines {
+            cluster.restore_master(now, line);
+        }
+        for (line, claim) in lines.iter().zip(&conf.claims) {
+            let owner = cluster.place_of(now, line.id);
+            cluster.slots.restore(&mut cluster.roster, claim, owner);
+        }
+        let open = conf.topology.node(*me).into_iter().flat_map(|line| &line.open);
+        for open in open {
+            let peer = cluster.place_of(now, open.peer);
+            match open.way {
+                SlotDirection::Migrating => cluster.slots.migrating.insert(open.slot, peer),
+                SlotDirection::Importing => cluster.slots.importing.insert(open.slot, peer),
+            };
+        }
+        cluster.last_vote_epoch = conf.last_vote_epoch;
+        let epochs = cluster.peers().map(|(_, peer)| peer.config_epoch());
+        cluster.current_epoch = epochs.fold(conf.current_epoch, Ord::max);
+        cluster.write_conf();
+        cluster
+    }
+
+    /// `is_me`: in a file that others find, too, nobody is `myself`, and who has failed does not say so of itself.
+    fn restore_peer(&mut self, now: Time, line: &NodeLine, card: &Arc<Card>, is_me: bool) {
+        let ix = self.place_of(now, line.id);
+        let stamp = |time: u64| if time == 0 { Stamp::NEVER } else { Stamp::from(now) };
+        let failed = Flags::FAIL.with(Flags::PFAIL).with(Flags::NOADDR);
+        let flags = if is_me && !line.flags.has(Flags::MYSELF) {
+            line.flags.without(failed).with(Flags::MYSELF)
+        } else {
+            line.flags
+        };
+        self.roster.bits_mut(ix).set_flags(flags);
+        if let Some(name) = line.address.hostname.as_deref() {
+            self.roster.set_hostname(ix, Some(Arc::from(name)));
+        }
+        self.roster.record_mut(ix).card = card.clone();
+        let is_replica = flags.has(Flags::REPLICA);
+        self.roster.set_config_epoch(ix, if is_replica { Epoch(0) } else { line.config_epoch });
+        self.roster.set_ping_sent(ix, stamp(line.ping_sent));
+        self.roster.set_pong_received(ix, stamp(line.pong_received));
+        if flags.has(Flags::FAIL) {
+            self.roster.set_fail_time(ix, Stamp::from(now));
+        }
+    }
+
+    fn restore_master(&mut self, now: Time, line: &NodeLine) {
+        if let Some(master) = line.master {
+            let (replica, master) = (self.place_of(now, line.id), self.place_of(now, master));
+            self.follow(replica, master);
+        }
+    }
+
+    /// The place of a node that a file names, known or not.
+    fn place_of(&mut self, now: Time, id: NodeId) -> PeerIx {
+        self.find(&id).unwrap_or_else(|| {
+            let card = Arc::new(Card::named(id));
+            self.add_peer(Flags::default(), PeerRecord::new(card, Stamp::from(now)))
+        })
+    }
+
+    /// A master has loaded its keys: it takes unassigned slots in which there are keys, opens others' as importing.
+    pub fn verify_config_with_data(&mut self, turn: &mut BusTurn<'_>) {
+        for slot in Slot::all() {
+            let known = self.owner(slot) == Some(PeerIx::MYSELF) || self.importing(slot).is_some();
+            if known || !turn.beside.has_keys_in(slot) {
+                continue;
+            }
+            match self.owner(slot) {
+                None => {
+                    turn.out.note(Fact::SlotAdopted { slot });
+                    self.slots.bind(&mut self.roster, slot, PeerIx::MYSELF);
+                }
+                Some(owner) => {
+                    turn.out.note(Fact::SlotHeldForOther { slot, owner: self.peer(owner).id() });
+                    self.slots.importing.insert(slot, owner);
+                }
+            }
+            self.save_and_update_state();
+        }
+    }
+}

@@ -1,0 +1,223 @@
+//! What a node does ten times a second, whatever comes in: connect, ping, suspect, and look after
+//! elections.
+//!
+//! In Redis: `clusterCron`. Spec: bus 5. The numbers in comments are the steps there.
+
+use super::peer_ix::PeerIx;
+use super::picks::Picks;
+use super::record::BusLink;
+use super::rounds::{PASSIVE, Watch};
+use super::stamp::Stamp;
+use super::{BusTurn, Cluster, Consequence, Peer};
+use crate::hall::io::Outbox;
+use crate::shapes::Fact;
+use crate::shapes::message::Flags;
+use crate::words::Millis;
+
+/// How many nodes are drawn for the random ping.
+const SAMPLE: usize = 5;
+/// The random ping is sent at every tenth tick: once a second.
+const RANDOM_PING_TICKS: u64 = 10;
+/// The shortest time that a handshake may take.
+const MIN_HANDSHAKE_TIME: Millis = Millis(1000);
+
+/// What a look at one peer calls for.
+#[derive(PartialEq, Eq)]
+enum Need {
+    Nothing,
+    Ping,
+    Suspect,
+}
+
+impl Cluster {
+    /// One tick.
+    pub fn cron(&mut self, turn: &mut BusTurn<'_>) {
+        self.ticks += 1;
+        self.roster.complete_directory();
+        self.tend_buffers(Stamp::from(turn.now), turn.config.link_sendbuf_limit, turn.out);
+        self.reconnect(turn);
+        if self.ticks.is_multiple_of(RANDOM_PING_TICKS) {
+            self.ping_at_random(turn);
+        }
+        let suspected = self.look_at_peers(turn);
+        self.ensure_replication(turn);
+        self.manual_failover_timeout(turn);
+        if self.me().is_replica() {
+            let counted = match self.orphans {
+                Some(counted) => counted,
+                None => self.count_orphans(),
+            };
+            self.orphans = Some(counted);
+            self.manual_failover_step(turn);
+            self.failover_step(turn);
+            if self.me().is_replica() {
+                self.migration_step(counted, turn);
+            }
+        }
+        if suspected || !self.state.ok {
+            self.update_state(turn);
+        }
+    }
+
+    /// 2: counts the suspects, ends handshakes that took too long, opens links that are missing.
+    fn reconnect(&mut self, turn: &mut BusTurn<'_>) {
+        self.pfail_count = 0;
+        if self.rounds.settled {
+            return;
+        }
+        let now = Stamp::from(turn.now);
+        let patience = turn.config.cluster_node_timeout.max(MIN_HANDSHAKE_TIME);
+        let mut missing = Vec::new();
+        for (ix, peer) in self.roster.iter() {
+            if peer.flags().has(Flags::MYSELF.with(Flags::NOADDR)) {
+                continue;
+            }
+            self.pfail_count += usize::from(peer.flags().has(Flags::PFAIL));
+            if !peer.is_linked() || peer.in_handshake() {
+                missing.push(ix);
+            }
+        }
+        self.rounds.settled = missing.is_empty() && self.pfail_count == 0;
+        for ix in missing {
+            let peer = self.peer(ix);
+            if peer.in_handshake() && now.since(peer.created()) > patience.0 {
+                if let Some(ip) = peer.ip() {
+                    turn.out.note(Fact::HandshakeExpired { ip, port: peer.port() });
+                }
+                self.remove_peer(ix, turn.out);
+            } else if !peer.is_linked() {
+                self.connect(now, ix, turn.out);
+            }
+        }
+    }
+
+    /// 3: of five nodes drawn, the one that has been silent longest is pinged.
+    fn ping_at_random(&mut self, turn: &mut BusTurn<'_>) {
+        let mut chosen: Option<PeerIx> = None;
+        for _ in 0..SAMPLE {
+            let ix = self.roster.directory().urn().draw(turn.rng).ix();
+            let peer = self.peer(ix);
+            if !peer.is_linked()
+                || peer.is_awaited()
+                || peer.flags().has(Flags::MYSELF.with(Flags::HANDSHAKE))
+            {
+                continue;
+            }
+            let silent = |other: PeerIx| self.peer(other).pong_received() > peer.pong_received();
+            if chosen.is_none_or(silent) {
+                chosen = Some(ix);
+            }
+        }
+        if let Some(chosen) = chosen {
+            self.send_ping(chosen, turn);
+        }
+    }
+
+    /// 4: pings who was silent for half the timeout, gives up links that stall, suspects who did not
+    /// answer for the whole timeout. True if somebody is newly suspected.
+    fn look_at_peers(&mut self, turn: &mut BusTurn<'_>) -> bool {
+        let stamp = Stamp::from(turn.now);
+        let timeout = turn.config.cluster_node_timeout.0;
+        let waiting = self.manual.waiting_replica().filter(|_| self.me().is_master());
+        let mut suspected = false;
+        let soon = self.rounds.begin(stamp, Millis(timeout), &self.roster, waiting);
+        debug_assert!(
+            self.misses_nobody(soon.as_deref().unwrap_or_default(), stamp, timeout),
+            "whoever is due is listed"
+        );
+        let Some(mut soon) = soon else { return false };
+        for watches in soon.chunks_mut(Picks::MOST) {
+            let due = Picks::of(watches, |watch| watch.is_due(stamp));
+            for at in due.clone() {
+                self.warm_rows_of(watches[at].ix);
+            }
+            for at in due {
+                let ix = watches[at].ix;
+                if self.peer(ix).link_stalls(stamp, timeout) {
+                    self.free_link(ix, turn.out);
+                }
+                match self.peer(ix).need(stamp, timeout, waiting == Some(ix)) {
+                    Need::Nothing => {}
+                    Need::Ping => self.send_ping(ix, turn),
+                    Need::Suspect => {
+                        suspected = true;
+                        self.suspect(ix, turn.out);
+                    }
+                }
+                watches[at] = Watch::at(ix, self.peer(ix), Millis(timeout));
+            }
+        }
+        self.rounds.end(soon);
+        suspected
+    }
+
+    /// Whether a look at everybody would find no more to do. Of many nodes that takes too long even for tests.
+    fn misses_nobody(&self, soon: &[Watch], now: Stamp, timeout: u64) -> bool {
+        let is_due = |ix| soon.iter().any(|watch| watch.ix == ix && watch.is_due(now));
+        let is_fine = |peer: Peer<'_>| {
+            !peer.link_stalls(now, timeout) && peer.need(now, timeout, false) == Need::Nothing
+        };
+        64 < self.roster.len() || self.roster.iter().all(|(ix, peer)| is_fine(peer) || is_due(ix))
+    }
+
+    /// 5: a replica whose replication is off turns it on as soon as its master's address is known.
+    fn ensure_replication(&mut self, turn: &mut BusTurn<'_>) {
+        let me = self.me();
+        if !me.is_replica() || turn.beside.is_replicating() {
+            return;
+        }
+        let Some(master) = me.master().map(|ix| self.peer(ix)) else { return };
+        if let Some(addr) = master.client_addr().filter(|_| !master.flags().has(Flags::NOADDR)) {
+            Consequence::Follow { master: master.id(), at: addr }.hand_over(turn);
+        }
+    }
+
+    fn connect(&mut self, now: Stamp, ix: PeerIx, out: &mut Outbox) {
+        match self.peer(ix).ip() {
+            Some(ip) => self.open_link(ix, ip, now, out),
+            // There is nowhere to connect to; the failure clock has to start all the same.
+            None if self.peer(ix).is_awaited() => {}
+            None => self.roster.set_ping_sent(ix, now),
+        }
+    }
+
+    fn suspect(&mut self, ix: PeerIx, out: &mut Outbox) {
+        debug_assert!(ix != PeerIx::MYSELF, "a node never suspects itself");
+        let saves = self.file.saves();
+        self.suspected.insert(ix, saves);
+        self.rounds.settled = false;
+        self.roster.bits_mut(ix).insert(Flags::PFAIL);
+        out.note(Fact::Pfail { peer: self.peer(ix).id() });
+    }
+}
+
+impl Peer<'_> {
+    /// Whether its link is up for long enough, and nothing comes through it: a fresh connection may.
+    #[inline]
+    fn link_stalls(self, now: Stamp, timeout: u64) -> bool {
+        if !self.is_awaited() || self.flags().has(Flags::NOADDR.with(Flags::HANDSHAKE)) {
+            return false;
+        }
+        let is_old = |link: BusLink| now.since(link.created) > timeout;
+        now.since(self.ping_sent()) > timeout / 2
+            && now.since(self.data_received()) > timeout / 2
+            && self.link().is_some_and(is_old)
+    }
+
+    /// What has to be done about it now. `paused_for` it: this master waits for it to catch up.
+    #[inline]
+    fn need(self, now: Stamp, timeout: u64, paused_for: bool) -> Need {
+        if self.flags().has(PASSIVE) {
+            return Need::Nothing;
+        }
+        let silent = !self.is_awaited() && now.since(self.pong_received()) > timeout / 2;
+        if self.is_linked() && (silent || paused_for) {
+            return Need::Ping;
+        }
+        if !self.is_awaited() || self.flags().has(Flags::PFAIL.with(Flags::FAIL)) {
+            return Need::Nothing;
+        }
+        let silence = now.since(self.ping_sent()).min(now.since(self.data_received()));
+        if silence > timeout { Need::Suspect } else { Need::Nothing }
+    }
+}

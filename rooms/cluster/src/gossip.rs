@@ -1,0 +1,175 @@
+//! Gossip: what the receiver of a packet makes of what it says of third nodes.
+//!
+//! A packet names a few nodes drawn at random, and all that its sender suspects (`section`). So news reach
+//! everybody without anybody telling everybody.
+//!
+//! Invariant: times travel in whole seconds. In Redis: `clusterProcessGossipSection`. Spec: bus 7.
+
+use super::bits::PeerBits;
+use super::bits_table::UsualSeconds;
+use super::directory::{AsFiled, CardIndex};
+use super::peer_ix::PeerIx;
+use super::record::PeerRecord;
+use super::stamp::Stamp;
+use super::{BusTurn, Cluster};
+use crate::hall::io::Outbox;
+use crate::shapes::message::{Flags, Gossip};
+use crate::shapes::{Card, Fact};
+use crate::words::{Millis, Time};
+
+/// Clocks may differ a little: a pong from so far in the future is believed.
+const FUTURE_TOLERANCE: Millis = Millis(500);
+/// Either kind of failure.
+const FAILING: Flags = Flags::PFAIL.with(Flags::FAIL);
+
+impl Cluster {
+    /// Takes in what a packet says of others. A MEET from a stranger has no `sender`: nothing in it
+    /// is trusted, but news of life are taken.
+    #[inline]
+    pub(super) fn process_gossip(
+        &mut self,
+        sender: Option<PeerIx>,
+        section: &[Gossip],
+        turn: &mut BusTurn<'_>,
+    ) {
+        let rest = self.hear_of_the_well(section, turn.now);
+        if !rest.is_empty() {
+            self.hear_of_each(sender, rest, turn);
+        }
+    }
+
+    #[inline(never)]
+    fn hear_of_each(
+        &mut self,
+        sender: Option<PeerIx>,
+        mut rest: &[Gossip],
+        turn: &mut BusTurn<'_>,
+    ) {
+        let judge = sender.filter(|&ix| self.peer(ix).is_master());
+        while let [said, behind @ ..] = rest {
+            rest = behind;
+            let roster = &mut self.roster;
+            let known = roster.named(said.card);
+            let known = known.or_else(|| roster.look_up(said.card, turn.out.cards.get(said.card)));
+            match (known, sender) {
+                (Some(node), _) => self.hear_of(judge, node, said, turn),
+                (None, Some(_)) => self.learn_of(turn.now, said, turn.out),
+                (None, None) => {}
+            }
+            rest = self.hear_of_the_well(rest, turn.now);
+        }
+    }
+
+    /// Of a node that is well in everybody's eyes there are only news of its life to hear, and nearly all are such.
+    /// Gives what is left from the first other one on.
+    #[inline(always)]
+    fn hear_of_the_well<'a>(&mut self, section: &'a [Gossip], now: Time) -> &'a [Gossip] {
+        if !self.reports.is_empty() {
+            return section;
+        }
+        let latest_s = latest_believed_s(now);
+        let (directory, table) = self.roster.for_hearing();
+        let (usual, rows) = (table.usual_seconds(latest_s), table.rows_mut());
+        let left = match directory.as_filed() {
+            Some(filed) => hear_many_pongs(section, filed, rows, usual),
+            None => {
+                // The bits were read for the packet that this one answers, or for the answer to it.
+                directory.as_listed().warm_for_hearing();
+                hear_pongs(section, directory.as_listed(), rows, usual)
+            }
+        };
+        &section[section.len() - left..]
+    }
+
+    fn hear_of(
+        &mut self,
+        judge: Option<PeerIx>,
+        node: PeerIx,
+        said: &Gossip,
+        turn: &mut BusTurn<'_>,
+    ) {
+        let failing = said.flags.has(FAILING);
+        if let Some(judge) = judge.filter(|_| node != PeerIx::MYSELF) {
+            if failing {
+                self.hear_report(node, judge, turn);
+            } else if self.is_reported(node) {
+                self.drop_report(node, judge, turn);
+            }
+        }
+        if !failing {
+            let timeout = turn.config.cluster_node_timeout;
+            let is_well =
+                !self.is_reported(node) || self.valid_reports(turn.now, node, timeout) == 0;
+            if is_well && said.pong_received_s <= latest_believed_s(turn.now) {
+                self.roster.hear_pong(node, said.pong_received_s);
+            }
+            self.hear_address(node, said, turn.out);
+        }
+    }
+
+    /// A node that does not answer here, but answers somebody else at another address, has moved.
+    #[inline]
+    fn hear_address(&mut self, node: PeerIx, said: &Gossip, out: &mut Outbox) {
+        let peer = self.roster.get(node);
+        if !peer.flags().has(FAILING) || said.flags.has(Flags::NOADDR) {
+            return;
+        }
+        let Card { ip, port, bus_port, .. } = **out.cards.get(said.card);
+        if (peer.ip(), peer.port(), peer.bus_port()) == (ip, port, bus_port) {
+            return;
+        }
+        self.free_link(node, out);
+        self.set_address(node, ip, port, bus_port, out);
+    }
+
+    /// A node that a trusted node knows is trusted: no handshake, its flags as they are told.
+    fn learn_of(&mut self, now: Time, said: &Gossip, out: &mut Outbox) {
+        if said.flags.has(Flags::NOADDR) || self.is_banned(now, &out.cards.get(said.card).node) {
+            return;
+        }
+        if self.roster.is_full() {
+            return;
+        }
+        let card = out.cards.get(said.card).clone();
+        let peer = card.node;
+        self.add_peer(said.flags, PeerRecord::new(card, Stamp::from(now)));
+        out.note(Fact::NodeJoined { peer });
+    }
+}
+
+/// Called, a browser's compiler has all that it needs in registers and computes none of it again for each entry.
+#[inline(never)]
+fn hear_many_pongs(
+    section: &[Gossip],
+    cards: AsFiled,
+    rows: &mut [PeerBits],
+    usual: UsualSeconds,
+) -> usize {
+    hear_pongs(section, cards, rows, usual)
+}
+
+/// Gives how many entries are left from the first on that is more than news of life.
+#[inline(always)]
+fn hear_pongs(
+    section: &[Gossip],
+    cards: impl CardIndex,
+    rows: &mut [PeerBits],
+    usual: UsualSeconds,
+) -> usize {
+    let mut rest = section.iter();
+    while let Some(said) = rest.next() {
+        match (rows.get_mut(cards.index(said.card)), usual.short(said.pong_received_s)) {
+            (Some(bits), Some(second)) if !bits.flags().with(said.flags).has(FAILING) => {
+                bits.hear_pong(second);
+            }
+            _ => return rest.len() + 1,
+        }
+    }
+    0
+}
+
+/// The latest second in which a pong may be said to have come.
+#[inline]
+fn latest_believed_s(now: Time) -> u32 {
+    u32::try_from((now + FUTURE_TOLERANCE).unix_s()).unwrap_or(u32::MAX)
+}

@@ -1,0 +1,158 @@
+//! Joining: MEET, temporary names, and learning addresses.
+//!
+//! A node that an operator introduces is known by a random id until it answers. A node that gossip
+//! introduces is trusted at once. Nobody knows his own address until somebody connects to it.
+//!
+//! In Redis: `clusterStartHandshake`, `nodeUpdateAddressIfNeeded`, parts of `clusterProcessPacket`.
+//! Spec: bus 4.
+
+use super::peer_ix::PeerIx;
+use super::record::PeerRecord;
+use super::roster::Peer;
+use super::stamp::Stamp;
+use super::wires::Wire;
+use super::{BusTurn, Cluster, Consequence};
+use crate::hall::io::{ConnId, Outbox};
+use crate::shapes::message::{Flags, Header, MessageKind};
+use crate::shapes::{Card, Fact};
+use crate::words::{Host, HostPort, NodeId};
+use std::sync::Arc;
+
+impl Cluster {
+    /// CLUSTER MEET: introduces the node at an address, unless that is under way already.
+    pub fn meet(&mut self, ip: Host, port: u16, bus_port: u16, turn: &mut BusTurn<'_>) {
+        let same = |peer: Peer<'_>| {
+            peer.in_handshake() && peer.ip() == Some(ip) && peer.bus_port() == bus_port
+        };
+        if !self.peers().any(|(_, peer)| same(peer)) {
+            let flags = Flags::HANDSHAKE.with(Flags::MEET);
+            self.start_handshake(flags, ip, port, bus_port, turn);
+        }
+    }
+
+    fn start_handshake(
+        &mut self,
+        flags: Flags,
+        ip: Host,
+        port: u16,
+        bus_port: u16,
+        turn: &mut BusTurn<'_>,
+    ) {
+        if self.roster.is_full() {
+            return;
+        }
+        let id = NodeId::random(turn.rng);
+        let card = Card { node: id, ip: Some(ip), port, bus_port };
+        let record = PeerRecord::new(Arc::new(card), Stamp::from(turn.now));
+        self.add_peer(flags, record);
+        turn.out.note(Fact::HandshakeStarted { ip, port });
+    }
+
+    /// What PING and MEET teach about addresses: who is connected to learns its own address, and a
+    /// stranger's MEET makes it known.
+    pub(super) fn learn_addresses(
+        &mut self,
+        conn: ConnId,
+        sender: Option<PeerIx>,
+        kind: MessageKind,
+        header: &Header,
+        turn: &mut BusTurn<'_>,
+    ) {
+        let me = self.me();
+        let may_learn =
+            (kind == MessageKind::Meet || me.ip().is_none()) && turn.config.announce_ip.is_none();
+        let local = if may_learn { self.wires.local(conn) } else { None };
+        if let Some(ip) = local.filter(|&ip| me.ip() != Some(ip)) {
+            self.roster.card_mut(PeerIx::MYSELF).ip = Some(ip);
+            turn.out.note(Fact::OwnAddress { ip });
+            self.save();
+        }
+        if sender.is_none() && kind == MessageKind::Meet {
+            let Some(ip) = header.announced_ip.or_else(|| self.wires.remote(conn)) else { return };
+            self.start_handshake(Flags::HANDSHAKE, ip, header.port, header.bus_port, turn);
+            self.save();
+        }
+    }
+
+    /// The first answer on the link of a node in handshake tells its real id. False if the node was
+    /// known already and the temporary one is gone, link and all.
+    pub(super) fn complete_handshake(
+        &mut self,
+        node: PeerIx,
+        sender: Option<PeerIx>,
+        header: &Header,
+        turn: &mut BusTurn<'_>,
+    ) -> bool {
+        if let Some(known) = sender {
+            // Somebody was introduced who is known, perhaps because he lives elsewhere now.
+            let reached = header.announced_ip.or(self.peer(node).ip());
+            let moved = reached.filter(|_| known != PeerIx::MYSELF);
+            if let Some(ip) = moved.filter(|ip| !self.is_at(known, *ip, header)) {
+                self.move_to(known, ip, header, turn);
+            }
+            self.remove_peer(node, turn.out);
+            return false;
+        }
+        self.roster.rename(node, header.sender);
+        let role = header.flags.only(Flags::MASTER.with(Flags::REPLICA));
+        let bits = self.roster.bits_mut(node);
+        bits.remove(Flags::HANDSHAKE);
+        bits.insert(role);
+        turn.out.note(Fact::NodeJoined { peer: header.sender });
+        self.rounds.wake();
+        self.save();
+        self.orphans = None;
+        true
+    }
+
+    /// Somebody else answers at a node's address: the node's own is unknown from now on.
+    pub(super) fn forget_address(&mut self, node: PeerIx, out: &mut Outbox) {
+        let id = self.peer(node).id();
+        self.roster.bits_mut(node).insert(Flags::NOADDR);
+        *self.roster.card_mut(node) = Card::named(id);
+        out.note(Fact::AddressLost { peer: id });
+        self.address_changed(node);
+        self.free_link(node, out);
+        self.save();
+    }
+
+    /// A known node's PING on the connection it opened shows where it is now.
+    pub(super) fn update_address(
+        &mut self,
+        conn: ConnId,
+        wire: &Wire,
+        node: PeerIx,
+        header: &Header,
+        turn: &mut BusTurn<'_>,
+    ) {
+        if wire.outbound {
+            return;
+        }
+        let Some(ip) = header.announced_ip.or_else(|| self.wires.remote(conn)) else { return };
+        if !self.is_at(node, ip, header) {
+            return self.move_to(node, ip, header, turn);
+        }
+        let inbound = self.roster.tie(node).inbound;
+        let is_news = inbound.is_some_and(|own| { own.conn } == conn && !own.comes_from_its_ip);
+        if is_news && header.announced_ip.is_none() {
+            self.roster.set_comes_from_its_ip(node, true);
+        }
+    }
+
+    /// Whether a node is known to be there.
+    fn is_at(&self, node: PeerIx, ip: Host, header: &Header) -> bool {
+        let peer = self.peer(node);
+        (peer.ip(), peer.port(), peer.bus_port()) == (Some(ip), header.port, header.bus_port)
+    }
+
+    /// A known node is somewhere else now.
+    fn move_to(&mut self, node: PeerIx, ip: Host, header: &Header, turn: &mut BusTurn<'_>) {
+        self.free_link(node, turn.out);
+        self.set_address(node, Some(ip), header.port, header.bus_port, turn.out);
+        if self.me().is_replica() && self.me().master() == Some(node) {
+            let (master, at) = (self.peer(node).id(), HostPort::new(ip, header.port));
+            Consequence::Follow { master, at }.hand_over(turn);
+        }
+        self.save_and_update_state();
+    }
+}

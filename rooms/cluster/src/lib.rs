@@ -1,0 +1,227 @@
+//! The cluster: what this node believes of every node, and the bus on which they talk.
+//!
+//! Nothing here is true of the cluster; it is one node's opinion, formed from the packets it got and
+//! from silence. A [`Peer`] is one row of it, `roster` the table, `slots` the map of owners. The bus comes
+//! in through `wires` (connections) and `receive` (packets); `cron` is what happens ten times a second.
+//! `beside` is all that it knows of the rest of its process. The other modules are one rule of the protocol each.
+//!
+//! Invariants: `current_epoch` never goes back (but by CLUSTER RESET HARD); at most one vote an epoch;
+//! every packet sent and received is counted.
+//! In Redis: `clusterState` (cluster.h), cluster.c 7.0.15. Spec: bus, failure, failover, epochs.
+//! Absent: what clients ask (`commands`), data (`keyspace`), the stream (`replication`).
+
+mod admin;
+mod beside;
+mod bits;
+mod bits_table;
+mod boot;
+mod buffer;
+mod conf;
+mod counters;
+mod cron;
+mod directory;
+mod election;
+mod epoch;
+mod failure;
+mod gossip;
+mod handshake;
+mod header;
+mod manual;
+mod membership;
+mod migration;
+mod numbering;
+mod order;
+mod outgoing;
+mod owners;
+mod ownership;
+mod pages;
+mod peer_ix;
+mod picks;
+mod promotion;
+mod pulse;
+mod recall;
+mod receive;
+mod record;
+mod report;
+mod reunion;
+mod roster;
+mod rounds;
+mod routine;
+mod section;
+mod send;
+mod slots;
+mod stamp;
+mod state;
+mod tie;
+mod vote;
+mod warm;
+mod wires;
+
+pub use beside::{BusTurn, Consequence, DataSide};
+pub use counters::Counters;
+pub use peer_ix::PeerIx;
+pub use recall::{FoundConf, LoadedConf, read_common};
+pub use record::BusLink;
+pub use report::LinkRow;
+pub use roster::{FailureReport, Peer};
+pub use stamp::Stamp;
+
+use slotlab_common::{shapes, words};
+use slotlab_data as data;
+use slotlab_hall as hall;
+
+use crate::shapes::Epoch;
+use crate::words::{NodeId, Time};
+use election::Election;
+use manual::Manual;
+use roster::Roster;
+use rounds::Rounds;
+use slots::SlotTable;
+use state::ClusterState;
+use std::collections::BTreeMap;
+use wires::Wires;
+
+/// All that one node believes of its cluster.
+#[derive(Clone, Debug)]
+pub struct Cluster {
+    roster: Roster,
+    slots: SlotTable,
+    wires: Wires,
+    rounds: Rounds,
+    current_epoch: Epoch,
+    last_vote_epoch: Epoch,
+    state: ClusterState,
+    election: Election,
+    manual: Manual,
+    counters: Counters,
+    /// The number of the packets that are not believed: DEBUG DROP-CLUSTER-PACKET-FILTER.
+    drops: Option<i64>,
+    /// Until when (Unix seconds) an id that was forgotten is not learnt again from gossip.
+    blacklist: BTreeMap<NodeId, u64>,
+    /// How often `clusterCron` has run.
+    ticks: u64,
+    /// How many nodes were PFAIL at the last tick: so many are told of in every packet.
+    pfail_count: usize,
+    /// What migration needs to know, until something changes it.
+    orphans: Option<migration::Orphans>,
+    /// Who says that a node failed, for those of whom anybody says so.
+    reports: BTreeMap<PeerIx, Vec<FailureReport>>,
+    /// How often `nodes.conf` had been written when a node became PFAIL.
+    suspected: BTreeMap<PeerIx, u32>,
+    /// When this node last voted for a replica of a master.
+    voted: BTreeMap<PeerIx, Stamp>,
+    /// Since when a master is seen without working replicas, by a replica that might go there.
+    orphaned: BTreeMap<PeerIx, Stamp>,
+    file: conf::File,
+    todo: Todo,
+    /// How many packets had been sent when the process last went to sleep.
+    settled: u64,
+    /// What its last packet said of it.
+    shared_header: Option<header::SharedHeader>,
+}
+
+/// What is left to do before the process sleeps. In Redis: `CLUSTER_TODO_*`.
+#[derive(Clone, Copy, Default, PartialEq, Eq, Debug)]
+struct Todo {
+    manual_failover: bool,
+    failover: bool,
+    state: bool,
+    save: bool,
+    /// The save has to be on disk before anything is sent.
+    sync: bool,
+}
+
+impl Todo {
+    #[inline]
+    fn is_nothing(self) -> bool {
+        !(self.manual_failover | self.failover | self.state | self.save | self.sync)
+    }
+}
+
+impl Cluster {
+    /// Panics unless the invariants of its tables hold. It reads every row, so it is for tests to call.
+    pub fn check(&self) {
+        for (ix, peer) in self.peers() {
+            self.roster.check(ix);
+            for link in peer.link().into_iter().chain(peer.inbound()) {
+                assert_eq!(
+                    self.wires.get(link.conn).and_then(|wire| wire.peer),
+                    Some(ix),
+                    "a link's wire names its peer"
+                );
+            }
+        }
+        let owned: u16 = self.peers().map(|(_, peer)| peer.slots().len()).sum();
+        assert_eq!(owned, self.assigned(), "an assigned slot has one owner");
+    }
+
+    /// The clock showed `before` and shows `after`: the next ticks look at everybody.
+    pub fn clock_was_set(&mut self, before: Time, after: Time) {
+        self.rounds.clock_was_set(Stamp::from(before.max(after)));
+    }
+    /// The configuration file is to be written before the process sleeps.
+    fn save(&mut self) {
+        self.todo.save = true;
+    }
+    /// As [`Cluster::save`], and the process waits for the disk: what is promised must survive.
+    fn save_for_sure(&mut self) {
+        self.todo.save = true;
+        self.todo.sync = true;
+    }
+    /// As [`Cluster::save`], and the cluster state is to be computed again.
+    fn save_and_update_state(&mut self) {
+        self.todo.save = true;
+        self.todo.state = true;
+        self.orphans = None;
+    }
+
+    /// Does what [`Cluster::before_sleep`] does if that concerns nobody else, and says whether it was so.
+    #[inline(always)]
+    pub fn sleeps_at_once(&mut self) -> bool {
+        let is_idle = self.todo.is_nothing() && self.slots.lost.is_empty();
+        if is_idle {
+            self.settled = self.counters.total_sent();
+        }
+        is_idle
+    }
+
+    /// What it leaves to do is done at the end of the next round; true if that comes at once, for a
+    /// packet was sent: its socket is writable.
+    ///
+    /// In Redis: `clusterBeforeSleep`.
+    #[inline]
+    pub fn before_sleep(&mut self, turn: &mut BusTurn<'_>) -> bool {
+        if !self.slots.lost.is_empty() {
+            for slot in std::mem::take(&mut self.slots.lost) {
+                Consequence::EndChannels(slot).hand_over(turn);
+            }
+        }
+        let todo = std::mem::take(&mut self.todo);
+        if !todo.is_nothing() {
+            self.do_before_sleep(todo, turn);
+        }
+        let sent = self.counters.total_sent();
+        let wrote = std::mem::replace(&mut self.settled, sent) != sent;
+        wrote && !self.todo.is_nothing()
+    }
+
+    #[inline(never)]
+    fn do_before_sleep(&mut self, todo: Todo, turn: &mut BusTurn<'_>) {
+        turn.out.stirred = true;
+        if todo.manual_failover {
+            if self.me().is_replica() {
+                self.manual_failover_step(turn);
+                self.failover_step(turn);
+            }
+        } else if todo.failover {
+            self.failover_step(turn);
+        }
+        if todo.state {
+            self.update_state(turn);
+        }
+        if todo.save {
+            self.write_conf();
+            turn.out.disk_syncs += u32::from(todo.sync);
+        }
+    }
+}

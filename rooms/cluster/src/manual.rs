@@ -1,0 +1,138 @@
+//! Manual failover: an operator asks a replica to take its master's place.
+//!
+//! By default nothing is lost: the master pauses its writers and tells its offset, the replica waits
+//! until it has processed everything up to there, and only then asks for votes. FORCE leaves the
+//! master out of it, TAKEOVER leaves the voters out too.
+//!
+//! Invariant: writers are paused only while a manual failover is pending on this master.
+//! In Redis: `clusterHandleManualFailover`, `manualFailoverCheckTimeout`, MFSTART. Spec: failover 6.
+
+use super::peer_ix::PeerIx;
+use super::stamp::Stamp;
+use super::{BusTurn, Cluster};
+use crate::hall::io::{ConnId, Outbox};
+use crate::shapes::Fact;
+use crate::shapes::fact::ManualMode;
+use crate::shapes::message::{Body, Header, MessageKind};
+use crate::words::{Millis, Time};
+
+/// Both sides give up after so long (`CLUSTER_MF_TIMEOUT`).
+const TIMEOUT: Millis = Millis(5000);
+/// Writers are paused for that many timeouts at most (`CLUSTER_MF_PAUSE_MULT`).
+const PAUSE: Millis = Millis(2 * TIMEOUT.0);
+
+/// A manual failover under way; all of it is unset if there is none.
+#[derive(Clone, Debug, Default)]
+pub(super) struct Manual {
+    /// When it is given up.
+    end: Stamp,
+    /// On the master: the replica that asked.
+    replica: Option<PeerIx>,
+    /// On the master: until when writers wait at the latest.
+    paused_until: Stamp,
+    /// On the replica: the master's offset when it had paused, in bytes.
+    master_offset: Option<u64>,
+    /// On the replica: the election may begin.
+    can_start: bool,
+}
+
+impl Manual {
+    pub(super) fn reset(&mut self) {
+        *self = Manual::default();
+    }
+    /// A replica that is forgotten does not take over.
+    pub(super) fn forget(&mut self, gone: PeerIx) {
+        if self.replica == Some(gone) {
+            self.replica = None;
+        }
+    }
+    pub(super) fn is_pending(&self) -> bool {
+        self.end.is_set()
+    }
+    pub(super) fn can_start(&self) -> bool {
+        self.is_pending() && self.can_start
+    }
+    pub(super) fn writes_paused(&self, now: Time) -> bool {
+        Stamp::from(now) < self.paused_until
+    }
+    /// The replica that this paused master pings at every tick.
+    pub(super) fn waiting_replica(&self) -> Option<PeerIx> {
+        self.replica.filter(|_| self.is_pending())
+    }
+}
+
+impl Cluster {
+    /// CLUSTER FAILOVER, after its checks.
+    pub fn begin_manual_failover(&mut self, mode: ManualMode, turn: &mut BusTurn<'_>) {
+        self.manual.reset();
+        self.manual.end = Stamp::from(turn.now + TIMEOUT);
+        turn.out.note(Fact::ManualRequested { mode });
+        match mode {
+            ManualMode::Default => {
+                if let Some(master) = self.me().master() {
+                    self.send_plain(master, Body::MfStart, turn);
+                }
+            }
+            ManualMode::Force => self.manual.can_start = true,
+            ManualMode::Takeover => {
+                self.bump_epoch(turn.out);
+                self.take_masters_place(turn);
+            }
+        }
+    }
+
+    /// On the master: a replica wants its place.
+    pub(super) fn on_mf_start(&mut self, conn: ConnId, replica: PeerIx, turn: &mut BusTurn<'_>) {
+        if self.peer(replica).master() != Some(PeerIx::MYSELF) {
+            return;
+        }
+        self.manual.reset();
+        self.manual.end = Stamp::from(turn.now + TIMEOUT);
+        self.manual.replica = Some(replica);
+        self.manual.paused_until = Stamp::from(turn.now + PAUSE);
+        turn.out.note(Fact::ManualPaused { replica: self.peer(replica).id() });
+        self.answer(conn, MessageKind::Ping, turn);
+    }
+
+    /// On the replica: the first packet of the paused master tells how far its stream goes.
+    pub(super) fn capture_paused_offset(
+        &mut self,
+        sender: PeerIx,
+        header: &Header,
+        out: &mut Outbox,
+    ) {
+        let me = self.me();
+        let from_master = me.is_replica() && me.master() == Some(sender);
+        let manual = &mut self.manual;
+        if from_master && manual.is_pending() && manual.master_offset.is_none() {
+            manual.master_offset = Some(header.offset);
+            self.todo.manual_failover = true;
+            out.note(Fact::ManualOffset { offset: header.offset });
+        }
+    }
+
+    /// On the replica: begins once all of the master's stream is processed.
+    pub(super) fn manual_failover_step(&mut self, turn: &mut BusTurn<'_>) {
+        let manual = &mut self.manual;
+        let (true, false, Some(offset)) =
+            (manual.is_pending(), manual.can_start, manual.master_offset)
+        else {
+            return;
+        };
+        if turn.beside.offset() == offset {
+            manual.can_start = true;
+            self.todo.failover = true;
+            turn.out.note(Fact::ManualCaughtUp);
+        } else {
+            self.todo.manual_failover = true;
+        }
+    }
+
+    pub(super) fn manual_failover_timeout(&mut self, turn: &mut BusTurn<'_>) {
+        let manual = &mut self.manual;
+        if manual.is_pending() && manual.end < Stamp::from(turn.now) {
+            manual.reset();
+            turn.out.note(Fact::ManualTimedOut);
+        }
+    }
+}

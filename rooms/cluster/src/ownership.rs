@@ -1,0 +1,233 @@
+//! Who owns what: claims of slots, and which of two to believe.
+//!
+//! The greater config epoch wins; equal epochs never steal. Who is imported is not overruled by
+//! claims. A claim that is older than what this node knows is answered with an UPDATE.
+//!
+//! In Redis: `clusterUpdateSlotsConfigWith`, `clusterSendUpdate`. Spec: epochs 4 and 5.
+
+use super::peer_ix::PeerIx;
+use super::{BusTurn, Cluster, Consequence};
+use crate::hall::io::Outbox;
+use crate::shapes::fact::{ReplicaWhy, Role};
+use crate::shapes::message::Header;
+use crate::shapes::{Epoch, Fact};
+use crate::words::{NodeId, Slot, SlotSet};
+use std::sync::Arc;
+
+/// What believing a claim changed.
+struct Rebound {
+    /// Slots that went to the claimant.
+    taken: SlotSet,
+    /// Those of them that were this node's (if a master) or its master's.
+    from_my_master: u16,
+    /// Those of them that were this node's own.
+    mine: SlotSet,
+}
+
+impl Cluster {
+    /// Compares the slots in a packet with those this node knows, and settles the difference.
+    pub(super) fn note_claim(&mut self, sender: PeerIx, header: &Header, turn: &mut BusTurn<'_>) {
+        let peer = self.peer(sender);
+        let Some(owner) = (if peer.is_master() { Some(sender) } else { peer.master() }) else {
+            return;
+        };
+        if !self.differs(owner, &header.slots) {
+            return;
+        }
+        if owner == sender {
+            self.believe_claim(sender, header.config_epoch, &header.slots, turn);
+        }
+        if let Some(newer) = self.stale_in(sender, header) {
+            let (peer, owner) = (header.sender, self.peer(newer).id());
+            turn.out.note(Fact::StaleClaim { peer, owner });
+            self.send_update(sender, newer, turn);
+        }
+    }
+
+    /// UPDATE: a third node tells about a newer claim.
+    pub(super) fn on_update(
+        &mut self,
+        node: &NodeId,
+        epoch: Epoch,
+        slots: &Arc<SlotSet>,
+        turn: &mut BusTurn<'_>,
+    ) {
+        let Some(node) = self.find(node) else { return };
+        if node == PeerIx::MYSELF || self.peer(node).config_epoch() >= epoch {
+            return;
+        }
+        if self.set_as_master(node) {
+            turn.out.note(Fact::RoleSeen { peer: self.peer(node).id(), role: Role::Master });
+        }
+        self.roster.set_config_epoch(node, epoch);
+        self.save_for_sure();
+        self.believe_claim(node, epoch, slots, turn);
+    }
+
+    /// In Redis: `clusterUpdateSlotsConfigWith`.
+    fn believe_claim(
+        &mut self,
+        claimant: PeerIx,
+        epoch: Epoch,
+        slots: &Arc<SlotSet>,
+        turn: &mut BusTurn<'_>,
+    ) {
+        if claimant == PeerIx::MYSELF {
+            return;
+        }
+        let me = self.me();
+        let my_master = if me.is_master() { Some(PeerIx::MYSELF) } else { me.master() };
+        let rebound = self.rebind(claimant, epoch, slots, my_master);
+        self.share_claim(claimant, slots);
+        self.note_moved(claimant, epoch, &rebound, turn.out);
+        if rebound.from_my_master > 0 && self.follows_its_slots(my_master, slots, &rebound, turn) {
+            let why = if my_master == Some(PeerIx::MYSELF) {
+                ReplicaWhy::LostItsSlots
+            } else {
+                ReplicaWhy::MasterLostItsSlots
+            };
+            self.become_replica_of(claimant, why, turn);
+            self.save_for_sure();
+            self.save_and_update_state();
+        } else if let Some(head) = self.grandmaster() {
+            self.become_replica_of(head, ReplicaWhy::MasterIsReplica, turn);
+        } else {
+            Consequence::DropKeys(&rebound.mine).hand_over(turn);
+        }
+    }
+
+    /// Whether this node joins the new owner: its master has no slot left, and that is not just a
+    /// migration that replicas are told to stay out of.
+    fn follows_its_slots(
+        &self,
+        my_master: Option<PeerIx>,
+        claimed: &SlotSet,
+        rebound: &Rebound,
+        turn: &BusTurn<'_>,
+    ) -> bool {
+        my_master.is_some_and(|master| self.peer(master).slots().is_empty())
+            && (turn.config.allow_replica_migration || claimed.len() == rebound.from_my_master)
+    }
+
+    fn note_moved(&mut self, to: PeerIx, epoch: Epoch, rebound: &Rebound, out: &mut Outbox) {
+        let Some(first) = rebound.taken.iter().next() else { return };
+        let (to, count) = (self.peer(to).id(), u32::from(rebound.taken.len()));
+        out.note(Fact::SlotsMoved { to, first, count, epoch });
+        self.save_for_sure();
+        self.save_and_update_state();
+    }
+
+    /// Whether a claim is not what this node knows. Sets that are equal are made the same, so that
+    /// the next look is at a pointer.
+    fn differs(&mut self, owner: PeerIx, claimed: &Arc<SlotSet>) -> bool {
+        let known = self.peer(owner).slots();
+        if Arc::ptr_eq(known, claimed) {
+            return false;
+        }
+        if known != claimed {
+            return true;
+        }
+        self.share_claim(owner, claimed);
+        false
+    }
+
+    fn share_claim(&mut self, owner: PeerIx, claimed: &Arc<SlotSet>) {
+        // Its own set is the one that all come to share: a master and its replica would swap theirs for ever.
+        if owner != PeerIx::MYSELF && self.peer(owner).slots() == claimed {
+            self.roster.set_slots(owner, claimed.clone());
+        }
+    }
+
+    fn rebind(
+        &mut self,
+        claimant: PeerIx,
+        epoch: Epoch,
+        claimed: &SlotSet,
+        my_master: Option<PeerIx>,
+    ) -> Rebound {
+        if let Some(rebound) = self.rebind_whole(claimant, epoch, claimed, my_master) {
+            return rebound;
+        }
+        let mut rebound =
+            Rebound { taken: SlotSet::EMPTY, from_my_master: 0, mine: SlotSet::EMPTY };
+        let held = self.peer(claimant).slots().clone();
+        // Of thousands of slots a claim changes one or two, so only those are gone through.
+        let again: Vec<Slot> = self.slots.unclaimed.iter().filter(|&s| held.contains(s)).collect();
+        for slot in again.into_iter().filter(|&slot| claimed.contains(slot)) {
+            self.slots.set_unclaimed(slot, false);
+        }
+        for slot in held.without(claimed).iter() {
+            self.slots.set_unclaimed(slot, true);
+        }
+        for slot in claimed.without(&held).iter() {
+            let owner = self.owner(slot);
+            if !self.yields(slot, owner, epoch) {
+                continue;
+            }
+            rebound.taken.insert(slot);
+            rebound.from_my_master += u16::from(owner.is_some() && owner == my_master);
+            if owner == Some(PeerIx::MYSELF) {
+                rebound.mine.insert(slot);
+            }
+            self.slots.give(&mut self.roster, slot, claimant);
+            self.slots.set_unclaimed(slot, false);
+        }
+        rebound
+    }
+
+    /// The same at one stroke, where a node without slots claims free ones or all that another had: a cluster that
+    /// forms, and a failover. Slot by slot these two took longer than minutes of gossip.
+    fn rebind_whole(
+        &mut self,
+        claimant: PeerIx,
+        epoch: Epoch,
+        claimed: &SlotSet,
+        my_master: Option<PeerIx>,
+    ) -> Option<Rebound> {
+        let first = claimed.iter().next().filter(|_| !self.peer(claimant).owns_slots())?;
+        let owner = self.owner(first);
+        let all_of = |owner| self.slots.is_settled() && **self.peer(owner).slots() == *claimed;
+        match owner {
+            None if self.slots.are_plainly_free(claimed) => {}
+            Some(old) if all_of(old) && self.yields(first, owner, epoch) => {
+                self.slots.unbind_all(&mut self.roster, old)
+            }
+            None | Some(_) => return None,
+        }
+        self.slots.restore(&mut self.roster, &claimed.clone().into(), claimant);
+        Some(Rebound {
+            taken: claimed.clone(),
+            from_my_master: if owner.is_some() && owner == my_master { claimed.len() } else { 0 },
+            mine: if owner == Some(PeerIx::MYSELF) { claimed.clone() } else { SlotSet::EMPTY },
+        })
+    }
+
+    /// Whether a slot goes to who claims it with this epoch.
+    fn yields(&self, slot: Slot, owner: Option<PeerIx>, epoch: Epoch) -> bool {
+        if self.importing(slot).is_some() {
+            return false;
+        }
+        match owner {
+            None => true,
+            Some(owner) => {
+                self.slots.unclaimed.contains(slot) || self.peer(owner).config_epoch() < epoch
+            }
+        }
+    }
+
+    /// The owner of the first slot in a packet that belongs to somebody else by a newer claim.
+    fn stale_in(&self, sender: PeerIx, header: &Header) -> Option<PeerIx> {
+        header.slots.without(self.peer(sender).slots()).iter().find_map(|slot| {
+            let owner = self.owner(slot)?;
+            let newer = self.peer(owner).config_epoch() > header.config_epoch;
+            (newer && !self.slots.is_unclaimed(slot)).then_some(owner)
+        })
+    }
+
+    /// The master of this node's master, if that is a replica of somebody else.
+    fn grandmaster(&self) -> Option<PeerIx> {
+        let me = self.me();
+        let master = self.peer(me.master().filter(|_| me.is_replica())?);
+        master.master().filter(|&head| master.is_replica() && head != PeerIx::MYSELF)
+    }
+}

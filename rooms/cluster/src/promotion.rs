@@ -1,0 +1,29 @@
+//! Promotion: a replica takes its master's place.
+//!
+//! In Redis: `clusterFailoverReplaceYourMaster`. Spec: failover 4.
+
+use super::peer_ix::PeerIx;
+use super::{BusTurn, Cluster, Consequence};
+use crate::shapes::Fact;
+
+impl Cluster {
+    /// Becomes master, owns the old master's slots, and says so to everybody.
+    pub(super) fn take_masters_place(&mut self, turn: &mut BusTurn<'_>) {
+        let Some(old) = self.me().master().filter(|_| self.me().is_replica()) else {
+            return;
+        };
+        self.set_as_master(PeerIx::MYSELF);
+        Consequence::Lead.hand_over(turn);
+        let slots = self.peer(old).slots().clone();
+        for slot in slots.iter() {
+            self.slots.give(&mut self.roster, slot, PeerIx::MYSELF);
+        }
+        let (epoch, slots) = (self.me().config_epoch(), u32::from(slots.len()));
+        turn.out.note(Fact::Promoted { epoch, slots });
+        self.update_state(turn);
+        self.write_conf();
+        turn.out.disk_syncs += 1;
+        self.broadcast_pong(turn);
+        self.manual.reset();
+    }
+}

@@ -1,0 +1,220 @@
+//! Receiving a packet: the order in which its parts are believed.
+//!
+//! Most packets say nothing new, and take a shorter way to the same end (`routine`).
+//! In Redis: `clusterProcessPacket`, one function of 568 lines. Spec: bus 6.
+//! Absent: broken packets; the world does not bend bytes.
+
+use super::peer_ix::PeerIx;
+use super::stamp::Stamp;
+use super::wires::Wire;
+use super::{BusTurn, Cluster, Consequence};
+use crate::hall::io::{ConnId, Outbox};
+use crate::shapes::fact::Role;
+use crate::shapes::message::{Body, Flags, Gossip, Header, MessageKind};
+use crate::shapes::{Fact, Message};
+
+impl Cluster {
+    /// One packet came in on a connection.
+    #[inline]
+    pub fn receive(&mut self, conn: ConnId, message: &Message, turn: &mut BusTurn<'_>) {
+        match self.routine_sender(conn, message) {
+            Some(sender) => self.receive_routine(conn, sender, message, turn),
+            None => self.receive_news(conn, message, turn),
+        }
+    }
+
+    /// Whatever a packet may say.
+    #[inline(never)]
+    fn receive_news(&mut self, conn: ConnId, message: &Message, turn: &mut BusTurn<'_>) {
+        let Some(wire) = self.wires.get(conn) else { return };
+        self.counters.count_received(message.kind());
+        if self.drops == Some(message.kind().number()) {
+            return;
+        }
+        let header = &*message.header;
+        let sender = self.identify(&wire, conn, header, turn.out);
+        if let Some(sender) = sender {
+            self.note_sender(sender, header, turn);
+        }
+        match &message.body {
+            Body::Ping(gossip) | Body::Pong(gossip) | Body::Meet(gossip) => {
+                self.heartbeat(conn, &wire, sender, message, gossip, turn);
+            }
+            Body::Publish { channel, message, shard } => {
+                if sender.is_some() {
+                    Consequence::Deliver { channel, message, shard: *shard }.hand_over(turn);
+                }
+            }
+            Body::Fail(_)
+            | Body::AuthRequest
+            | Body::AuthAck
+            | Body::Update { .. }
+            | Body::MfStart => {
+                if let Some(sender) = sender {
+                    self.event(conn, sender, message, turn);
+                }
+            }
+        }
+    }
+
+    /// A packet that is sent once and means one thing, from a known node.
+    fn event(&mut self, conn: ConnId, sender: PeerIx, message: &Message, turn: &mut BusTurn<'_>) {
+        match &message.body {
+            Body::Fail(id) => self.hear_fail(sender, *id, turn),
+            Body::AuthRequest => self.on_auth_request(sender, &message.header, turn),
+            Body::AuthAck => self.on_auth_ack(sender, &message.header, turn.out),
+            Body::Update { node, config_epoch, slots } => {
+                self.on_update(node, *config_epoch, slots, turn);
+            }
+            Body::MfStart => self.on_mf_start(conn, sender, turn),
+            Body::Ping(_) | Body::Pong(_) | Body::Meet(_) | Body::Publish { .. } => {}
+        }
+    }
+
+    /// What any packet tells about its sender.
+    #[inline(always)]
+    pub(super) fn note_sender(&mut self, sender: PeerIx, header: &Header, turn: &mut BusTurn<'_>) {
+        self.roster.set_data_received(sender, Stamp::from(turn.now));
+        if self.peer(sender).in_handshake() {
+            return;
+        }
+        self.roster.set_offset(sender, header.offset);
+        if header.config_epoch > self.peer(sender).config_epoch() {
+            self.roster.set_config_epoch(sender, header.config_epoch);
+            self.save_for_sure();
+        }
+        self.current_epoch = self.current_epoch.max(header.current_epoch);
+        if header.paused {
+            self.capture_paused_offset(sender, header, turn.out);
+        }
+    }
+
+    /// PING, PONG and MEET. The answer is built before the packet is believed.
+    fn heartbeat(
+        &mut self,
+        conn: ConnId,
+        wire: &Wire,
+        sender: Option<PeerIx>,
+        message: &Message,
+        gossip: &[Gossip],
+        turn: &mut BusTurn<'_>,
+    ) {
+        let (kind, header) = (message.kind(), &*message.header);
+        if kind != MessageKind::Pong {
+            self.learn_addresses(conn, sender, kind, header, turn);
+            if sender.is_none() && kind == MessageKind::Meet {
+                self.process_gossip(None, gossip, turn);
+            }
+            self.answer(conn, MessageKind::Pong, turn);
+        }
+        if let Some(peer) = wire.peer.filter(|_| wire.outbound)
+            && !self.check_identity(peer, sender, header, turn)
+        {
+            return;
+        }
+        if let Some(sender) = sender {
+            self.note_nofailover(sender, header);
+            if kind == MessageKind::Ping && !self.peer(sender).in_handshake() {
+                self.update_address(conn, wire, sender, header, turn);
+            }
+        }
+        if let (MessageKind::Pong, true, Some(peer)) = (kind, wire.outbound, wire.peer) {
+            self.pong_arrived(peer, turn);
+        }
+        if let Some(sender) = sender {
+            self.believe(sender, header, gossip, turn);
+        }
+    }
+
+    /// Whether whoever answers on this node's link is whom it expects there.
+    fn check_identity(
+        &mut self,
+        peer: PeerIx,
+        sender: Option<PeerIx>,
+        header: &Header,
+        turn: &mut BusTurn<'_>,
+    ) -> bool {
+        if self.peer(peer).in_handshake() {
+            return self.complete_handshake(peer, sender, header, turn);
+        }
+        if self.peer(peer).id() != header.sender {
+            self.forget_address(peer, turn.out);
+            return false;
+        }
+        true
+    }
+
+    fn note_nofailover(&mut self, sender: PeerIx, header: &Header) {
+        let bits = self.roster.bits_mut(sender);
+        bits.remove(Flags::NOFAILOVER);
+        bits.insert(header.flags.only(Flags::NOFAILOVER));
+    }
+
+    #[inline(always)]
+    pub(super) fn pong_arrived(&mut self, peer: PeerIx, turn: &mut BusTurn<'_>) {
+        let roster = &mut self.roster;
+        roster.set_pong_received(peer, Stamp::from(turn.now));
+        roster.set_ping_sent(peer, Stamp::NEVER);
+        if roster.bits(peer).flags().has(Flags::PFAIL.with(Flags::FAIL)) {
+            self.heard_alive(peer, turn);
+        }
+    }
+
+    /// Its role, its slots, its epoch, and what it says of others.
+    fn believe(
+        &mut self,
+        sender: PeerIx,
+        header: &Header,
+        gossip: &[Gossip],
+        turn: &mut BusTurn<'_>,
+    ) {
+        self.note_role(sender, header, turn.out);
+        self.note_claim(sender, header, turn);
+        self.resolve_collision(sender, header, turn.out);
+        self.process_gossip(Some(sender), gossip, turn);
+        if self.peer(sender).hostname() != header.hostname.as_ref() {
+            self.roster.set_hostname(sender, header.hostname.clone());
+            self.save();
+        }
+    }
+
+    /// A header without a master is a master's. A master that became a replica has no slots.
+    fn note_role(&mut self, sender: PeerIx, header: &Header, out: &mut Outbox) {
+        let Some(master) = header.master else {
+            if self.set_as_master(sender) {
+                out.note(Fact::RoleSeen { peer: header.sender, role: Role::Master });
+            }
+            return;
+        };
+        if self.peer(sender).is_master() {
+            self.set_as_replica(sender);
+            out.note(Fact::RoleSeen { peer: header.sender, role: Role::Replica });
+        }
+        let known = self.peer(sender).master();
+        if known.is_some_and(|ix| self.peer(ix).id() == master) {
+            return;
+        }
+        if let Some(master) = self.find(&master) {
+            self.follow(sender, master);
+            self.save();
+        }
+    }
+
+    /// Who sent a packet, if it is somebody known.
+    fn identify(
+        &mut self,
+        wire: &Wire,
+        conn: ConnId,
+        header: &Header,
+        out: &mut Outbox,
+    ) -> Option<PeerIx> {
+        if let Some(peer) = wire.peer.filter(|&peer| !self.peer(peer).in_handshake()) {
+            return Some(peer);
+        }
+        let sender = self.find(&header.sender)?;
+        if wire.peer.is_none() {
+            self.bind_inbound(conn, sender, out);
+        }
+        Some(sender)
+    }
+}

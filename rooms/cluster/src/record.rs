@@ -1,0 +1,53 @@
+//! What a node knows of another beside its bits, its pulse and its tie: one row for each, which no steady cluster reads.
+
+use super::peer_ix::PeerIx;
+use super::stamp::Stamp;
+use crate::hall::io::ConnId;
+use crate::shapes::Card;
+use std::sync::Arc;
+
+/// One end of a connection with a peer.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub struct BusLink {
+    /// This node's end.
+    pub conn: ConnId,
+    /// Whether the connection is established; an outbound link exists while it is being made.
+    pub up: bool,
+    /// When it was created.
+    pub created: Stamp,
+}
+
+/// What a node knows of another and seldom needs.
+#[derive(Clone, Debug)]
+pub(super) struct PeerRecord {
+    pub(super) card: Arc<Card>,
+    /// When it became known.
+    pub(super) created: Stamp,
+    /// When this node last opened a connection to it.
+    pub(super) outbound_created: Stamp,
+    /// When it last opened one to this node.
+    pub(super) inbound_created: Stamp,
+    /// The first of its replicas.
+    pub(super) first_replica: Option<PeerIx>,
+    /// Who became a replica of the same master next.
+    pub(super) next_replica: Option<PeerIx>,
+    /// How often `nodes.conf` had been written when it became known.
+    pub(super) added: u32,
+}
+
+/// Bytes a peer, and there are a million: what few have (hostnames) is elsewhere.
+const _: () = assert!(size_of::<PeerRecord>() <= 40);
+
+impl PeerRecord {
+    pub(super) fn new(card: Arc<Card>, created: Stamp) -> PeerRecord {
+        PeerRecord {
+            card,
+            created,
+            outbound_created: Stamp::NEVER,
+            inbound_created: Stamp::NEVER,
+            first_replica: None,
+            next_replica: None,
+            added: 0,
+        }
+    }
+}

@@ -1,0 +1,77 @@
+//! A PING or PONG whose header says what its receiver knows already: nearly all packets.
+//!
+//! `receive` believes a header part by part, and each part looks its sender up anew, since the one before may have
+//! changed it. Here all parts are compared at one look, and what is left to do is done in the same order.
+//!
+//! Invariant: of a packet that is routine here, the steps that are left out would change nothing.
+//! In Redis: nothing; `clusterProcessPacket` has one way.
+
+use super::peer_ix::PeerIx;
+use super::tie::{Inbound, Outbound};
+use super::{BusTurn, Cluster};
+use crate::hall::io::ConnId;
+use crate::shapes::Message;
+use crate::shapes::message::{Body, Flags, MessageKind};
+use std::hint::{black_box, select_unpredictable};
+use std::sync::Arc;
+
+/// The packet of such a node is news by itself.
+const IN_DOUBT: Flags = Flags::MYSELF.with(Flags::HANDSHAKE).with(Flags::PFAIL).with(Flags::FAIL);
+
+impl Cluster {
+    /// Who sent a packet, if it is routine: the same card is known here, and this is the connection with it.
+    #[inline(always)]
+    pub(super) fn routine_sender(&self, conn: ConnId, message: &Message) -> Option<PeerIx> {
+        let sender = self.roster.directory().place(message.cards.sender?)?;
+        let tie = self.roster.tie(sender);
+        let is_its_connection = match message.body {
+            Body::Pong(_) => tie.outbound.is_some_and(|Outbound { conn: own, .. }| own == conn),
+            Body::Ping(_) => {
+                tie.inbound.is_some_and(|Inbound { conn: own, comes_from_its_ip }| {
+                    own == conn && (comes_from_its_ip || message.header.announced_ip.is_some())
+                }) && self.surely_knows_own_ip()
+            }
+            _ => false,
+        };
+        (is_its_connection && self.drops.is_none() && self.is_what_it_was(sender, message))
+            .then_some(sender)
+    }
+
+    /// Whether its flags, its role, its claim and its hostname are the known ones, and its epoch collides with none.
+    #[inline(always)]
+    fn is_what_it_was(&self, sender: PeerIx, Message { header, cards, .. }: &Message) -> bool {
+        let Some(owner) = cards.owner.and_then(|card| self.roster.directory().place(card)) else {
+            return false;
+        };
+        let (peer, follows) = (self.peer(sender), header.master.is_some());
+        // Without a branch on its role, which nobody can foretell; `black_box` keeps the compiler from making one.
+        let has_its_role = (peer.is_master() != follows)
+            & (PeerIx::index_or_none(peer.master())
+                == PeerIx::index_or_none(select_unpredictable(follows, Some(owner), None)))
+            & (follows | (header.config_epoch != self.me().config_epoch()));
+        black_box(has_its_role)
+            && peer.flags().only(IN_DOUBT.with(Flags::NOFAILOVER))
+                == header.flags.only(Flags::NOFAILOVER)
+            && Arc::ptr_eq(self.peer(owner).slots(), &header.slots)
+            && peer.hostname() == header.hostname.as_ref()
+    }
+
+    #[inline(always)]
+    pub(super) fn receive_routine(
+        &mut self,
+        conn: ConnId,
+        sender: PeerIx,
+        message: &Message,
+        turn: &mut BusTurn<'_>,
+    ) {
+        self.note_sender(sender, &message.header, turn);
+        if let Body::Ping(_) = message.body {
+            self.counters.count_received(MessageKind::Ping);
+            self.answer(conn, MessageKind::Pong, turn);
+        } else {
+            self.counters.count_received(MessageKind::Pong);
+            self.pong_arrived(sender, turn);
+        }
+        self.process_gossip(Some(sender), message.gossip(), turn);
+    }
+}

@@ -1,0 +1,159 @@
+//! The gossip section of a packet: whom it names.
+//!
+//! A tenth of the cluster, drawn at random, and all whom its sender suspects.
+//!
+//! Invariant: no packet names its sender, nor a node in handshake, nor anybody twice.
+//! In Redis: `clusterSendPing`. Spec: bus 7. What is made of it: `gossip`.
+
+use super::bits::PeerBits;
+use super::directory::{CardIndex, PeerSeat};
+use super::peer_ix::PeerIx;
+use super::roster::Roster;
+use super::warm::{is_far, warm};
+use super::{BusTurn, Cluster};
+use crate::hall::io::Outbox;
+use crate::hall::scratch::Sample;
+use crate::shapes::message::{Flags, Gossip};
+use crate::shapes::{CardNo, Cards};
+use std::hint::select_unpredictable;
+
+/// However small the cluster, three nodes are named, so that failure reports spread.
+const LEAST_WANTED: usize = 3;
+/// So many are drawn at most for each who is wanted.
+const DRAWS: usize = 3;
+/// A packet's header speaks of its sender, and suspects are appended.
+const NEVER_DRAWN: Flags = Flags::MYSELF.with(Flags::PFAIL);
+/// Nobody could reach these by what a packet would say.
+const NAMELESS: Flags = Flags::HANDSHAKE.with(Flags::NOADDR);
+/// What stands where nobody is named yet.
+const BLANK: Gossip =
+    Gossip { card: CardNo::FIRST, ping_sent_s: 0, pong_received_s: 0, flags: Flags(0) };
+
+impl Cluster {
+    /// Makes `section` that of the next packet, whatever it held.
+    #[inline(always)]
+    pub(super) fn build_gossip(&mut self, section: &mut Vec<Gossip>, turn: &mut BusTurn<'_>) {
+        let (Outbox { scratch, cards, .. }, roster) = (&mut *turn.out, &mut self.roster);
+        // Each who is drawn in vain leaves one fewer to hope for.
+        let mut hoped_for = roster.len().saturating_sub(2);
+        let wanted = (roster.len() / 10).max(LEAST_WANTED).min(hoped_for);
+        if section.len() != wanted {
+            section.resize(wanted, BLANK);
+        }
+        if is_far(roster.all_bits()) && scratch.is_new_teller(roster.all_bits()) {
+            roster.directory().warm_for_telling();
+            warm(roster.all_bits());
+        }
+        let (mut sample, drawn) = scratch.sample(roster.places());
+        let (mut filled, mut draws) = (0, wanted * DRAWS);
+        while filled < wanted.min(hoped_for) && draws > 0 {
+            let drawn = &mut drawn[..(wanted - filled).min(draws)];
+            draws -= drawn.len();
+            roster.directory().urn().draw_all(turn.rng, drawn);
+            let mut rest = &*drawn;
+            loop {
+                let room = wanted.min(hoped_for);
+                let left;
+                let open = &mut section[..room];
+                let directory = roster.directory();
+                (filled, left) = match directory.as_filed() {
+                    Some(filed) => name(roster, filed, rest, &mut sample, open, filled),
+                    None => name(roster, directory.as_listed(), rest, &mut sample, open, filled),
+                };
+                let ([seat, behind @ ..], true) = (&rest[rest.len() - left..], filled < room)
+                else {
+                    break;
+                };
+                let ix = PeerSeat(*seat).ix();
+                rest = behind;
+                if !is_worth_telling(roster.bits(ix)) {
+                    hoped_for -= usize::from(!roster.bits(ix).flags().has(NEVER_DRAWN));
+                } else if sample.names_first(ix.index()) {
+                    section[filled] = entry(roster, ix, cards);
+                    filled += 1;
+                }
+            }
+        }
+        section.truncate(filled);
+        if self.pfail_count != 0 {
+            self.append_suspects(section, cards);
+        }
+    }
+
+    /// Whoever is suspected is in every packet: that is how a majority forms.
+    #[inline(never)]
+    fn append_suspects(&mut self, section: &mut Vec<Gossip>, cards: &mut Cards) {
+        let suspects = self
+            .roster
+            .iter()
+            .filter(|(_, peer)| peer.flags().has(Flags::PFAIL) && !peer.flags().has(NAMELESS));
+        let suspects: Vec<PeerIx> = suspects.map(|(ix, _)| ix).take(self.pfail_count).collect();
+        section.extend(suspects.into_iter().map(|ix| entry(&mut self.roster, ix, cards)));
+    }
+}
+
+#[inline(always)]
+fn name(
+    roster: &Roster,
+    cards: impl CardIndex,
+    drawn: &[u16],
+    sample: &mut Sample<'_>,
+    section: &mut [Gossip],
+    filled: usize,
+) -> (usize, usize) {
+    if roster.awaits_any() {
+        name_the_usual::<true>(roster, cards, drawn, sample, section, filled)
+    } else {
+        name_the_usual::<false>(roster, cards, drawn, sample, section, filled)
+    }
+}
+
+/// Names those who were drawn, behind the `filled` entries of a section, as long as they are linked, well, numbered and not
+/// long silent: nearly all are. Gives how many entries there are then, and how many of those drawn are left. It has no
+/// branch on who was named already or is awaited, which nobody can foretell. `AWAITS`: whether anybody may be.
+#[inline(never)]
+fn name_the_usual<const AWAITS: bool>(
+    roster: &Roster,
+    cards: impl CardIndex,
+    drawn: &[u16],
+    sample: &mut Sample<'_>,
+    section: &mut [Gossip],
+    mut filled: usize,
+) -> (usize, usize) {
+    let (all_bits, origin_s) = (roster.all_bits(), roster.bits_table().origin_s());
+    let (pulses, mut sample) = (&roster.all_pulses()[..all_bits.len()], sample.of(all_bits.len()));
+    let mut rest = drawn.iter();
+    while let Some(seat) = rest.next().copied().map(PeerSeat) {
+        let bits = all_bits[seat.index()];
+        let second = bits.pong().second;
+        let is_usual = bits.is_linked_without(NEVER_DRAWN.with(NAMELESS)) && second != 0;
+        let (true, Some(card), Some(entry)) =
+            (is_usual, cards.number(seat), section.get_mut(filled))
+        else {
+            return (filled, rest.len() + 1);
+        };
+        let ping_sent_s = select_unpredictable(
+            AWAITS && bits.is_awaited(),
+            &pulses[seat.index()].ping_sent_s,
+            &0,
+        );
+        let pong_received_s = origin_s.wrapping_add(second);
+        *entry = Gossip { card, ping_sent_s: *ping_sent_s, pong_received_s, flags: bits.flags() };
+        filled += usize::from(sample.names_first(seat.index()));
+    }
+    (filled, 0)
+}
+
+#[cold]
+fn entry(roster: &mut Roster, ix: PeerIx, cards: &mut Cards) -> Gossip {
+    Gossip {
+        card: roster.number(ix, cards),
+        ping_sent_s: roster.pulse(ix).ping_sent_s,
+        pong_received_s: (roster.get(ix).pong_received().ms() / 1000) as u32,
+        flags: roster.bits(ix).flags(),
+    }
+}
+
+fn is_worth_telling(bits: PeerBits) -> bool {
+    !bits.flags().has(NEVER_DRAWN.with(NAMELESS)) && (bits.is_linked() || bits.owns_slots())
+}

@@ -1,0 +1,173 @@
+//! Putting packets on links.
+//!
+//! Whatever a node begins goes out on the link it opened; if it has none, the packet is lost without
+//! a word. Only a PONG goes back where the PING came from.
+//! In Redis: `clusterSendPing`, `clusterBroadcastPong`, `clusterBroadcastMessage`. Spec: bus 2, 7.
+
+use super::peer_ix::PeerIx;
+use super::roster::Peer;
+use super::stamp::Stamp;
+use super::{BusTurn, Cluster};
+use crate::hall::io::{ConnId, Outbox};
+use crate::shapes::Message;
+use crate::shapes::message::{Body, Flags, Header, HeaderCards, MessageKind};
+use bytes::Bytes;
+use triomphe::Arc;
+
+impl Cluster {
+    /// Puts a packet on this node's link to a peer, if it has one.
+    #[inline]
+    pub(super) fn send_to(&mut self, peer: PeerIx, message: Arc<Message>, out: &mut Outbox) {
+        let Some(link) = self.roster.tie(peer).outbound else { return };
+        if link.up {
+            self.put(link.conn, message, out)
+        } else {
+            self.counters.count_sent(message.kind());
+            self.wires.outgoing.wait_for_connection(link.conn, message);
+        }
+    }
+
+    /// Puts a packet on a connection that is made, behind what waits there.
+    #[inline(never)]
+    fn put(&mut self, conn: ConnId, message: Arc<Message>, out: &mut Outbox) {
+        self.counters.count_sent(message.kind());
+        if !self.wires.outgoing.keeps(conn, &message, self.settled) {
+            out.send_bus(conn, message);
+        }
+    }
+
+    /// Puts a packet on the links to all nodes, but those whose name is not known yet.
+    fn send_to_all(&mut self, message: &Arc<Message>, out: &mut Outbox) {
+        for at in 0..self.roster.len() {
+            let peer = self.roster.order()[at];
+            if !self.roster.get(peer).flags().has(Flags::MYSELF.with(Flags::HANDSHAKE)) {
+                self.send_to(peer, message.clone(), out);
+            }
+        }
+    }
+
+    fn packet(&mut self, body: Body, turn: &BusTurn<'_>) -> Arc<Message> {
+        let (header, cards) = self.next_header(turn);
+        Arc::new(Message { header, body, cards })
+    }
+
+    /// A MEET, a PONG, or else a PING.
+    #[inline(never)]
+    fn heartbeat_of(&mut self, kind: MessageKind, turn: &mut BusTurn<'_>) -> Arc<Message> {
+        let mut packet = turn.out.scratch.packet(kind, self.next_header(turn));
+        if let Body::Ping(section) | Body::Pong(section) | Body::Meet(section) = &mut packet.body {
+            self.build_gossip(section, turn);
+        }
+        packet.shareable()
+    }
+
+    /// Sends a PING on this node's link; from now on an answer is awaited.
+    pub(super) fn send_ping(&mut self, to: PeerIx, turn: &mut BusTurn<'_>) {
+        let message = self.heartbeat_of(MessageKind::Ping, turn);
+        self.roster.set_ping_sent(to, Stamp::from(turn.now));
+        self.send_to(to, message, turn.out);
+    }
+
+    /// The first packet on a new link: MEET for a node that was introduced by an operator.
+    pub(super) fn greet(&mut self, to: PeerIx, turn: &mut BusTurn<'_>) {
+        let outstanding = self.peer(to).ping_sent();
+        if self.peer(to).flags().has(Flags::MEET) {
+            let message = self.heartbeat_of(MessageKind::Meet, turn);
+            self.send_to(to, message, turn.out);
+        } else {
+            self.send_ping(to, turn);
+        }
+        if outstanding.is_set() {
+            self.roster.set_ping_sent(to, outstanding);
+        }
+        self.roster.bits_mut(to).remove(Flags::MEET);
+    }
+
+    /// Sends a PONG on this node's own link: news, not an answer.
+    fn send_pong(&mut self, to: PeerIx, turn: &mut BusTurn<'_>) {
+        let message = self.heartbeat_of(MessageKind::Pong, turn);
+        self.send_to(to, message, turn.out);
+    }
+
+    /// Answers where the question came from, with a PONG or a PING.
+    pub(super) fn answer(&mut self, conn: ConnId, kind: MessageKind, turn: &mut BusTurn<'_>) {
+        let message = self.heartbeat_of(kind, turn);
+        self.put(conn, message, turn.out);
+    }
+
+    /// Tells a node that somebody owns slots by a newer claim.
+    pub(super) fn send_update(&mut self, to: PeerIx, about: PeerIx, turn: &mut BusTurn<'_>) {
+        let owner = self.peer(about);
+        let body = Body::Update {
+            node: owner.id(),
+            config_epoch: owner.config_epoch(),
+            slots: owner.slots().without(&self.slots.unclaimed).into(),
+        };
+        let message = self.packet(body, turn);
+        self.send_to(to, message, turn.out);
+    }
+
+    /// Sends a packet without gossip to all.
+    pub(super) fn broadcast(&mut self, body: Body, turn: &mut BusTurn<'_>) {
+        let message = self.packet(body, turn);
+        self.send_to_all(&message, turn.out);
+    }
+
+    /// Asks all for their vote.
+    pub(super) fn broadcast_auth_request(&mut self, force_ack: bool, turn: &mut BusTurn<'_>) {
+        let header = Header { force_ack, ..self.header(turn) }.into();
+        let message =
+            Arc::new(Message { header, body: Body::AuthRequest, cards: HeaderCards::default() });
+        self.send_to_all(&message, turn.out);
+    }
+
+    /// Sends one packet to one node.
+    pub(super) fn send_plain(&mut self, to: PeerIx, body: Body, turn: &mut BusTurn<'_>) {
+        let message = self.packet(body, turn);
+        self.send_to(to, message, turn.out);
+    }
+
+    /// Tells all about this node's new claim.
+    pub(super) fn broadcast_pong(&mut self, turn: &mut BusTurn<'_>) {
+        self.pong_all(|_, _| true, turn);
+    }
+
+    /// Tells the replicas of this node's master (and its own) about its offset.
+    pub(super) fn broadcast_pong_to_ring(&mut self, turn: &mut BusTurn<'_>) {
+        self.pong_all(
+            |me, peer| {
+                let follows = |master| peer.is_replica() && peer.master() == Some(master);
+                follows(PeerIx::MYSELF) || me.master().is_some_and(follows)
+            },
+            turn,
+        );
+    }
+
+    fn pong_all(&mut self, wanted: fn(Peer<'_>, Peer<'_>) -> bool, turn: &mut BusTurn<'_>) {
+        for at in 0..self.roster.len() {
+            let ix = self.roster.order()[at];
+            let peer = self.peer(ix);
+            let named = !peer.flags().has(Flags::MYSELF.with(Flags::HANDSHAKE));
+            if named && peer.is_linked() && wanted(self.me(), peer) {
+                self.send_pong(ix, turn);
+            }
+        }
+    }
+
+    /// PUBLISH: to everybody; SPUBLISH: to the nodes of this shard.
+    pub fn publish(&mut self, channel: Bytes, message: Bytes, shard: bool, turn: &mut BusTurn<'_>) {
+        if !shard {
+            return self.broadcast(Body::Publish { channel, message, shard }, turn);
+        }
+        let me = self.me();
+        let head = me.master().unwrap_or(PeerIx::MYSELF);
+        let mut ring = vec![head];
+        ring.extend(self.peer(head).replicas());
+        let packet = self.packet(Body::Publish { channel, message, shard }, turn);
+        for peer in ring {
+            if peer != PeerIx::MYSELF {
+                self.send_to(peer, packet.clone(), turn.out);
+            }
+        }
+    }
+}

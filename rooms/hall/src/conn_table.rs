@@ -1,0 +1,158 @@
+//! What is kept by number of connection.
+//!
+//! A thousand nodes have a table each, which is cold whenever one looks into it.
+//! So it is one array of short entries, and who is not at home is next door, nearly always in
+//! the same line of the cache: a look is one miss. It is filled to three quarters and grows by a quarter.
+//!
+//! Invariant: from a number's home to its place nothing is vacant.
+//! Absent: an order that means anything.
+
+use crate::io::ConnId;
+
+/// A hash table with linear probing.
+#[derive(Clone, Debug, Default)]
+pub struct ConnTable<T> {
+    slots: Vec<(ConnId, T)>,
+    len: usize,
+}
+
+/// No connection has this number.
+const VACANT: ConnId = ConnId(u32::MAX);
+const SMALLEST: usize = 8;
+
+impl<T: Copy + Default> ConnTable<T> {
+    /// One that has so many places, for who wants it emptier than it would be.
+    pub fn with_places(places: usize) -> ConnTable<T> {
+        ConnTable { slots: vec![(VACANT, T::default()); places], len: 0 }
+    }
+    /// What is kept of a connection.
+    #[inline]
+    pub fn get(&self, conn: ConnId) -> Option<T> {
+        self.place(conn).ok().map(|at| self.slots[at].1)
+    }
+    /// Of how many connections something is kept.
+    pub fn len(&self) -> usize {
+        self.len
+    }
+    /// All of them, in an order that depends on their numbers alone.
+    pub fn iter(&self) -> impl Iterator<Item = (ConnId, T)> {
+        self.slots.iter().copied().filter(|(conn, _)| *conn != VACANT)
+    }
+    /// What is kept of a connection, to be changed.
+    pub fn get_mut(&mut self, conn: ConnId) -> Option<&mut T> {
+        self.place(conn).ok().map(|at| &mut self.slots[at].1)
+    }
+    /// What is kept of a connection, which is the default from now on if there was nothing.
+    #[inline(always)]
+    pub fn entry(&mut self, conn: ConnId) -> &mut T {
+        if (self.len + 1) * 4 > self.slots.len() * 3 {
+            self.grow();
+        }
+        let at = self.place(conn).unwrap_or_else(|vacant| {
+            self.len += 1;
+            self.slots[vacant] = (conn, T::default());
+            vacant
+        });
+        &mut self.slots[at].1
+    }
+    /// Keeps this of a connection, in place of what was kept.
+    #[inline(never)]
+    pub fn insert(&mut self, conn: ConnId, value: T) {
+        *self.entry(conn) = value;
+    }
+    /// Changes what is kept of a connection, if anything is; it stays if `change` says so.
+    #[inline(always)]
+    pub fn keep_if(&mut self, conn: ConnId, change: impl FnOnce(&mut T) -> bool) {
+        if let Ok(at) = self.place(conn)
+            && !change(&mut self.slots[at].1)
+        {
+            self.len -= 1;
+            self.fill(at);
+        }
+    }
+    /// Keeps nothing of a connection any more.
+    #[inline(never)]
+    pub fn remove(&mut self, conn: ConnId) {
+        self.keep_if(conn, |_| false);
+    }
+
+    /// Where a number is, or else where it would be.
+    #[inline]
+    fn place(&self, conn: ConnId) -> Result<usize, usize> {
+        if self.slots.is_empty() {
+            return Err(0);
+        }
+        let mut at = self.home(conn);
+        loop {
+            match self.slots[at].0 {
+                VACANT => return Err(at),
+                found if found == conn => return Ok(at),
+                _ => at = self.next(at),
+            }
+        }
+    }
+    /// One multiplication spreads the numbers, which are dense, another brings them into range.
+    #[inline]
+    fn home(&self, conn: ConnId) -> usize {
+        let hash = conn.0.wrapping_mul(0x9E37_79B9);
+        ((u64::from(hash) * self.slots.len() as u64) >> 32) as usize
+    }
+    #[inline]
+    fn next(&self, at: usize) -> usize {
+        if at + 1 == self.slots.len() { 0 } else { at + 1 }
+    }
+    /// Fills a gap with whoever behind it would be nearer home there.
+    #[inline]
+    fn fill(&mut self, mut gap: usize) {
+        let all = self.slots.len();
+        let mut at = self.next(gap);
+        while self.slots[at].0 != VACANT {
+            let behind = |from: usize| if from <= at { at - from } else { at + all - from };
+            if behind(gap) <= behind(self.home(self.slots[at].0)) {
+                self.slots[gap] = self.slots[at];
+                gap = at;
+            }
+            at = self.next(at);
+        }
+        self.slots[gap].0 = VACANT;
+    }
+    #[cold]
+    fn grow(&mut self) {
+        let size = (self.slots.len() * 5 / 4).max(SMALLEST);
+        let old = std::mem::replace(&mut self.slots, vec![(VACANT, T::default()); size]);
+        for (conn, value) in old.into_iter().filter(|(conn, _)| *conn != VACANT) {
+            let at = self.place(conn).expect_err("each number is there once");
+            self.slots[at] = (conn, value);
+        }
+    }
+}
+
+#[cfg(test)]
+mod check {
+    use super::*;
+    use crate::words::{Rng, Seed};
+    use std::collections::BTreeMap;
+
+    #[test]
+    fn a_table_of_connections_holds_what_a_map_holds() {
+        let mut rng = Rng::new(Seed(9), 0);
+        let (mut table, mut map) = (ConnTable::default(), BTreeMap::new());
+        for step in 0..20_000_u32 {
+            let conn = ConnId(rng.below(700) as u32);
+            match rng.below(5) {
+                0 | 1 => {
+                    table.remove(conn);
+                    map.remove(&conn);
+                }
+                _ => {
+                    table.insert(conn, step);
+                    map.insert(conn, step);
+                }
+            }
+            let other = ConnId(rng.below(700) as u32);
+            assert_eq!(table.get(other), map.get(&other).copied());
+        }
+        assert_eq!(table.len, map.len());
+        assert!(map.iter().all(|(&conn, &step)| table.get(conn) == Some(step)));
+    }
+}

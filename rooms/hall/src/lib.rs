@@ -1,0 +1,19 @@
+//! The hall of a node: what all its rooms share, and all that they can touch beside themselves.
+//!
+//! Each room is a package that knows this one and no other room. So the compiler holds the walls between them, and
+//! after a change in one it leaves the others alone. Absent: the node, which gives each room its [`turn`] and carries
+//! what one leaves to the next (`engine/src/node/between/`).
+
+pub mod conn_table;
+pub mod dataset;
+pub mod io;
+pub mod log;
+pub mod replica_links;
+pub mod scratch;
+pub mod turn;
+
+use slotlab_common::{shapes, words};
+use slotlab_data as data;
+
+/// The version of Redis that all this is.
+pub const VERSION: &str = "7.0.15";

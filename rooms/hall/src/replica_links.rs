@@ -1,0 +1,11 @@
+//! A replica is a client whose output replication keeps: the one thing that two rooms have in common.
+
+use crate::io::ConnId;
+
+/// All that the clients' room may ask of replication.
+pub trait ReplicaLinks {
+    /// Whether a connection is a replica's.
+    fn has(&self, conn: ConnId) -> bool;
+    /// How many blocks of the stream wait for it, and what they take, in bytes.
+    fn unsent(&self, conn: ConnId) -> (u64, u64);
+}

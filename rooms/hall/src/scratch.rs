@@ -1,0 +1,112 @@
+//! Memory that is used again and again to build packets.
+//!
+//! All nodes of a world share it, so it is in the fastest cache whoever speaks. Invariant: nothing in it means
+//! anything between two packets; a snapshot begins with none.
+
+use crate::shapes::Message;
+use crate::shapes::message::{Body, Header, HeaderCards, MessageKind};
+use std::fmt;
+use triomphe::{Arc, UniqueArc};
+
+/// A node pings so many at once only when something has happened.
+const MOST_SPARE: usize = 256;
+
+/// What is kept from packet to packet.
+#[derive(Default)]
+pub struct Scratch {
+    /// The number of the packet that is built.
+    packet: u32,
+    named: Vec<u32>,
+    /// Room for as many draws.
+    drawn: Vec<u16>,
+    /// Where the table lies that the last packet was built from. It decides what is read ahead, and nothing else.
+    teller: usize,
+    /// PINGs and PONGs that were read, and that nobody else has, by kind.
+    spare: [Vec<UniqueArc<Message>>; 2],
+}
+
+/// Whom one packet has named.
+pub struct Sample<'a> {
+    packet: u32,
+    /// By place: the packet that named it last.
+    named: &'a mut [u32],
+}
+
+impl Sample<'_> {
+    /// The same, for who knows how many places there are.
+    #[inline]
+    pub fn of(&mut self, places: usize) -> Sample<'_> {
+        Sample { packet: self.packet, named: &mut self.named[..places] }
+    }
+    /// Who is at this place is named; false if that is not the first time.
+    #[inline]
+    pub fn names_first(&mut self, place: usize) -> bool {
+        std::mem::replace(&mut self.named[place], self.packet) != self.packet
+    }
+}
+
+impl Clone for Scratch {
+    fn clone(&self) -> Scratch {
+        Scratch::default()
+    }
+}
+
+impl fmt::Debug for Scratch {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        f.write_str("Scratch")
+    }
+}
+
+impl Scratch {
+    /// For a new packet of a node whose roster has so many places: whom it has named, and room for its draws.
+    #[inline]
+    pub fn sample(&mut self, places: usize) -> (Sample<'_>, &mut [u16]) {
+        self.packet = self.packet.wrapping_add(1);
+        if self.named.len() < places || self.packet == 0 {
+            (self.named, self.drawn, self.packet) = (vec![0; places], vec![0; places], 1);
+        }
+        (Sample { packet: self.packet, named: &mut self.named }, &mut self.drawn)
+    }
+    /// Whether the last packet was built from another table than this: a tick builds many from one.
+    #[inline]
+    pub fn is_new_teller<T>(&mut self, table: &[T]) -> bool {
+        std::mem::replace(&mut self.teller, table.as_ptr().addr()) != table.as_ptr().addr()
+    }
+    /// A MEET, a PONG or else a PING with this header, in the memory of one that was read: its gossip is still that one's.
+    #[inline(always)]
+    pub fn packet(
+        &mut self,
+        kind: MessageKind,
+        (header, cards): (std::sync::Arc<Header>, HeaderCards),
+    ) -> UniqueArc<Message> {
+        let Some(mut packet) = self.spare.get_mut(kind as usize).and_then(Vec::pop) else {
+            return fresh(kind, header, cards);
+        };
+        (packet.header, packet.cards) = (header, cards);
+        packet
+    }
+    /// A packet was read.
+    #[inline]
+    pub fn take_back(&mut self, packet: Arc<Message>) {
+        if let Ok(packet) = Arc::try_unique(packet)
+            && let Some(spare) = self.spare.get_mut(packet.kind() as usize)
+            && spare.len() < MOST_SPARE
+        {
+            spare.push(packet);
+        }
+    }
+}
+
+#[cold]
+fn fresh(
+    kind: MessageKind,
+    header: std::sync::Arc<Header>,
+    cards: HeaderCards,
+) -> UniqueArc<Message> {
+    let body = match kind {
+        MessageKind::Meet => Body::Meet(Vec::new()),
+        MessageKind::Pong => Body::Pong(Vec::new()),
+        _ => Body::Ping(Vec::new()),
+    };
+    UniqueArc::new(Message { header, body, cards })
+}

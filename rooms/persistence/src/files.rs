@@ -1,0 +1,202 @@
+//! The files of persistence as the log names them: children that write, the two parts of the
+//! append-only file, and what is told of both.
+//!
+//! A child's work is done at once here; its end is noticed at the next `serverCron`, as there. The
+//! numbers of children count on from [`FIRST_CHILD`].
+//! In Redis: `rdbSaveBackground`, `rewriteAppendOnlyFileBackground`, `backgroundRewriteDoneHandler`,
+//! `loadAppendOnlyFiles`, `aofOpenIfNeededOnServerStart` (rdb.c, aof.c 7.0.15).
+
+use super::{DiskTurn, Persistence};
+use crate::hall::dataset::{tell_of_cow, tell_of_keys, tell_of_rdb, used_memory};
+use crate::hall::log::Level::Notice;
+use crate::hall::log::LogWriter;
+use crate::words::Time;
+
+/// The number of a process's first child. In the image the script that starts the server and its own
+/// threads have had those before.
+const FIRST_CHILD: u32 = 20;
+/// The file that takes commands while the first rewriting goes on.
+const TEMPORARY: &str = "temp-appendonly.aof.incr";
+
+/// The children of a process.
+#[derive(Clone, Copy, Debug, Default)]
+pub(super) struct Children {
+    born: u32,
+    /// The one whose end was not noticed yet.
+    working: Option<Child>,
+}
+
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+enum Child {
+    Saves,
+    /// `before`: whether there were files before; `restarts`: whether commands go to a temporary file.
+    Rewrites {
+        pid: u32,
+        before: bool,
+        restarts: bool,
+    },
+}
+
+impl Children {
+    /// The number of the next one.
+    pub(super) fn fork(&mut self) -> u32 {
+        self.born += 1;
+        FIRST_CHILD + self.born - 1
+    }
+}
+
+/// The append-only file: a dataset, and the commands since.
+#[derive(Clone, Copy, PartialEq, Debug, Default)]
+pub struct AofFiles {
+    /// How often it began anew; both parts are named after that.
+    generation: u32,
+    /// How many keys the first part holds.
+    base_keys: u64,
+    /// When it was written.
+    made: Time,
+    /// Whether any command came since.
+    grown: bool,
+}
+
+impl AofFiles {
+    fn base(self, name: &str) -> String {
+        format!("{name}.{}.base.rdb", self.generation)
+    }
+    fn incr(self, name: &str) -> String {
+        format!("{name}.{}.incr.aof", self.generation)
+    }
+    /// When its dataset was written.
+    pub(super) fn made(self) -> Time {
+        self.made
+    }
+    /// A command was appended.
+    pub(super) fn grow(&mut self) {
+        self.grown = true;
+    }
+}
+
+impl Persistence {
+    /// What the append-only files are called.
+    fn aof_name(&self, turn: &DiskTurn<'_>) -> String {
+        turn.config.get("appendfilename").unwrap_or_default()
+    }
+
+    /// After loading: the files are opened, or made.
+    pub(super) fn open_aof(&mut self, found: bool, turn: &mut DiskTurn<'_>) {
+        if !turn.config.appendonly {
+            return;
+        }
+        let name = self.aof_name(turn);
+        if found {
+            let incr = self.aof.incr(&name);
+            return turn
+                .out
+                .log
+                .write(Notice, format!("Opening AOF incr file {incr} on server start"));
+        }
+        let files = AofFiles { generation: 1, made: turn.now, ..AofFiles::default() };
+        turn.out
+            .log
+            .write(Notice, format!("Creating AOF base file {} on server start", files.base(&name)));
+        turn.out
+            .log
+            .write(Notice, format!("Creating AOF incr file {} on server start", files.incr(&name)));
+        self.aof = files;
+    }
+
+    /// It reads both parts.
+    pub(super) fn tell_of_aof(&self, turn: &mut DiskTurn<'_>) {
+        let (name, files) = (self.aof_name(turn), self.aof);
+        let log = &mut turn.out.log;
+        log.write(Notice, "Reading RDB base file on AOF loading...");
+        tell_of_rdb(log, turn.now, files.made, used_memory(0));
+        log.write(Notice, "RDB is base AOF");
+        tell_of_keys(log, files.base_keys, 0);
+        log.write(Notice, format!("DB loaded from base file {}: 0.000 seconds", files.base(&name)));
+        if files.grown {
+            let incr = files.incr(&name);
+            log.write(Notice, format!("DB loaded from incr file {incr}: 0.000 seconds"));
+        }
+        log.write(Notice, "DB loaded from append only file: 0.000 seconds");
+    }
+
+    /// A child writes `dump.rdb`.
+    pub fn save_in_background(&mut self, turn: &mut DiskTurn<'_>) {
+        let pid = self.children.fork();
+        turn.out.log.write(Notice, format!("Background saving started by pid {pid}"));
+        turn.out.log.write_as(LogWriter::Child(pid), Notice, "DB saved on disk");
+        tell_of_cow(&mut turn.out.log, pid, "RDB");
+        self.children.working = Some(Child::Saves);
+
+        self.save(turn);
+    }
+
+    /// The process itself writes `dump.rdb`.
+    pub fn save_and_tell(&mut self, turn: &mut DiskTurn<'_>) {
+        self.save(turn);
+        turn.out.log.write(Notice, "DB saved on disk");
+    }
+
+    /// A child writes the append-only file anew; `restarts` if none was written until now.
+    pub fn rewrite_aof(&mut self, restarts: bool, turn: &mut DiskTurn<'_>) {
+        let before = self.aof.generation != 0;
+        let next = AofFiles {
+            generation: self.aof.generation + 1,
+            base_keys: turn.beside.keys.len() as u64,
+            made: turn.now,
+            grown: false,
+        };
+        if restarts {
+            let text = format!("Creating AOF incr file {TEMPORARY} on background rewrite");
+            turn.out.log.write(Notice, text);
+        } else if turn.config.appendonly {
+            let incr = next.incr(&self.aof_name(turn));
+            let text = format!("Creating AOF incr file {incr} on background rewrite");
+            turn.out.log.write(Notice, text);
+        }
+        self.aof = next;
+        let pid = self.children.fork();
+        let text = format!("Background append only file rewriting started by pid {pid}");
+        turn.out.log.write(Notice, text);
+        let file = format!("Successfully created the temporary AOF base file {}", temporary(pid));
+        turn.out.log.write_as(LogWriter::Child(pid), Notice, file);
+        tell_of_cow(&mut turn.out.log, pid, "AOF rewrite");
+        self.children.working = Some(Child::Rewrites { pid, before, restarts });
+    }
+
+    /// Each `serverCron`. In Redis: `checkChildrenDone`.
+    pub(super) fn notice_children(&mut self, turn: &mut DiskTurn<'_>) {
+        match self.children.working.take() {
+            None => {}
+            Some(Child::Saves) => {
+                turn.out.log.write(Notice, "Background saving terminated with success");
+            }
+            Some(Child::Rewrites { pid, before, restarts }) => {
+                self.tell_of_rewriting(pid, before, restarts, turn);
+            }
+        }
+    }
+
+    fn tell_of_rewriting(&self, pid: u32, before: bool, restarts: bool, turn: &mut DiskTurn<'_>) {
+        let (name, files) = (self.aof_name(turn), self.aof);
+        let log = &mut turn.out.log;
+        log.write(Notice, "Background AOF rewrite terminated with success");
+        let (from, to) = (temporary(pid), files.base(&name));
+        let renamed = |kind, from: &str, to: &str| {
+            format!("Successfully renamed the temporary AOF {kind} file {from} into {to}")
+        };
+        log.write(Notice, renamed("base", &from, &to));
+        if restarts {
+            log.write(Notice, renamed("incr", TEMPORARY, &files.incr(&name)));
+        }
+        let old = AofFiles { generation: files.generation - 1, ..files };
+        for file in [old.incr(&name), old.base(&name)].iter().filter(|_| before) {
+            log.write(Notice, format!("Removing the history file {file} in the background"));
+        }
+        log.write(Notice, "Background AOF rewrite finished successfully");
+    }
+}
+
+fn temporary(pid: u32) -> String {
+    format!("temp-rewriteaof-bg-{pid}.aof")
+}

@@ -1,0 +1,197 @@
+//! Persistence: what a disk keeps when the process is gone.
+//!
+//! With `appendonly yes` the append-only file is written before any reply leaves (`write(2)`; a killed
+//! process loses nothing, whatever `appendfsync` says); without it only snapshots (RDB) are kept: at
+//! save points, at FLUSHALL and at an orderly shutdown. `nodes.conf` is independent of both.
+//! A node is asked for its disk when it dies: `Node::disk`.
+//!
+//! Invariant: a disk is a value; two copies of it share what they hold.
+//! In Redis: aof.c, rdb.c, `serverCron`, `loadDataFromDisk`. Spec: replication 9, bus 9.
+//! Absent: power loss, a full disk, how large the append-only file is.
+
+mod files;
+mod load;
+
+use slotlab_common::{shapes, words};
+use slotlab_data as data;
+use slotlab_hall as hall;
+
+use crate::data::Keyspace;
+use crate::hall::dataset::{History, Saved, Snapshot};
+use crate::hall::io::Outbox;
+use crate::hall::log::Level::Notice;
+use crate::hall::turn::Turn;
+use crate::shapes::Config;
+use crate::words::{Argv, Time};
+use files::{AofFiles, Children};
+use std::sync::Arc;
+
+/// It can be used.
+pub const READY: &str = "Ready to accept connections";
+
+/// Persistence's turn.
+pub type DiskTurn<'a> = Turn<'a, InMemory<'a>>;
+
+/// What there is to be saved: all that this room sees of the others.
+#[derive(Clone, Copy)]
+pub struct InMemory<'a> {
+    /// The keys and their values.
+    pub keys: &'a Keyspace,
+    /// Which stream they come from, and how much of it they hold.
+    pub history: &'a History,
+}
+
+impl InMemory<'_> {
+    fn saved(self, made: Time) -> Saved {
+        Saved::new(Snapshot::new(made, self.keys, *self.history))
+    }
+}
+
+/// The files of one data directory.
+#[derive(Clone, Debug, Default, PartialEq)]
+pub struct Disk {
+    /// `cluster-config-file`, as text.
+    pub nodes_conf: Option<Arc<str>>,
+    /// The append-only file.
+    pub aof: Option<Saved>,
+    /// Its parts.
+    pub aof_files: AofFiles,
+    /// `dump.rdb`.
+    pub rdb: Option<Saved>,
+    /// The configuration file, if it was rewritten since somebody wrote it.
+    pub redis_conf: Option<Arc<Config>>,
+}
+
+/// What a process knows of its files.
+#[derive(Clone, Debug)]
+pub struct Persistence {
+    rdb: Option<Saved>,
+    redis_conf: Option<Arc<Config>>,
+    /// What an append-only file holds that this process does not write (`appendonly` was turned off).
+    old_aof: Option<Saved>,
+    /// The parts of the append-only file.
+    aof: AofFiles,
+    children: Children,
+    saved_at: Time,
+    /// Elements that changed since the last snapshot, as each command counts them. In Redis:
+    /// `server.dirty`.
+    changes: u64,
+    /// FLUSHALL writes a snapshot at once.
+    flushed: bool,
+    loading_until: Option<Time>,
+}
+
+impl Persistence {
+    /// Reading files takes as long as it takes, whatever a clock says.
+    pub fn move_work(&mut self, moved: impl Fn(Time) -> Time) {
+        self.loading_until = self.loading_until.map(moved);
+    }
+    /// Of a process that starts on this disk; nothing is loaded yet.
+    pub fn boot(now: Time, disk: &Disk) -> Persistence {
+        Persistence {
+            rdb: disk.rdb.clone(),
+            redis_conf: disk.redis_conf.clone(),
+            old_aof: disk.aof.clone(),
+            aof: disk.aof_files,
+            children: Children::default(),
+            saved_at: now,
+            changes: 0,
+            flushed: false,
+            loading_until: None,
+        }
+    }
+    /// When `dump.rdb` was last written, or the process began.
+    pub fn saved_at(&self) -> Time {
+        self.saved_at
+    }
+    /// How many elements changed since then.
+    pub fn changes(&self) -> u64 {
+        self.changes
+    }
+    /// The file that came from the master is its own now.
+    pub fn received(&mut self, snapshot: &Snapshot) {
+        self.rdb = Some(Saved::new(snapshot.clone()));
+    }
+    /// A command changed so many elements.
+    pub fn changed(&mut self, changes: u64) {
+        self.changes += changes;
+    }
+    /// Does not count what changed since there were so many changes: who waited for a key took it.
+    pub fn forget_changes_since(&mut self, changes: u64) {
+        self.changes = changes;
+    }
+    /// A write goes to the replicas and the append-only file.
+    pub fn propagates(&mut self, command: &Argv) {
+        self.aof.grow();
+        self.flushed |= command.first().is_some_and(|word| word.eq_ignore_ascii_case(b"flushall"));
+    }
+
+    /// Until when it reads its files at start, if that takes time: it has no cron before.
+    pub fn starts_until(&self) -> Option<Time> {
+        self.loading_until
+    }
+    /// Whether it reads its files at start.
+    pub fn is_starting(&self, now: Time) -> bool {
+        self.loading_until.is_some_and(|until| now < until)
+    }
+
+    /// The save point that asks for one.
+    fn snapshot_is_due(&self, turn: &DiskTurn<'_>) -> Option<(u64, u64)> {
+        let age_s = turn.now.unix_s().saturating_sub(self.saved_at.unix_s());
+        let changes = self.changes;
+        let due = |&&(seconds, least): &&(u64, u64)| least <= changes && seconds < age_s;
+        turn.config.save.iter().find(due).copied()
+    }
+
+    /// Writes `dump.rdb`.
+    fn save(&mut self, turn: &DiskTurn<'_>) {
+        self.rdb = Some(turn.beside.saved(turn.now));
+        self.saved_at = turn.now;
+        self.changes = 0;
+    }
+
+    /// What the disk holds at this moment, beside `nodes.conf`.
+    pub fn disk(&self, config: &Config, memory: InMemory<'_>) -> Disk {
+        let aof = if config.appendonly {
+            Some(memory.saved(self.aof.made()))
+        } else {
+            self.old_aof.clone()
+        };
+        let (rdb, redis_conf) = (self.rdb.clone(), self.redis_conf.clone());
+        Disk { nodes_conf: None, aof, aof_files: self.aof, rdb, redis_conf }
+    }
+
+    /// Writes the configuration into its file. In Redis: `rewriteConfig`.
+    pub fn rewrite_config(&mut self, config: &Config) {
+        self.redis_conf = Some(Arc::new(config.clone()));
+    }
+
+    /// The number of a new child that works for somebody else.
+    pub fn fork(&mut self) -> u32 {
+        self.children.fork()
+    }
+
+    /// There is a tick, so the files have been read.
+    pub fn end_start(&mut self, out: &mut Outbox) {
+        if self.loading_until.take().is_some() {
+            out.log.write(Notice, READY);
+        }
+    }
+
+    /// Each `serverCron`. Says whether a snapshot was due, and made.
+    pub fn cron(&mut self, turn: &mut DiskTurn<'_>) -> bool {
+        self.notice_children(turn);
+        let Some((seconds, changes)) = self.snapshot_is_due(turn) else { return false };
+        turn.out.log.write(Notice, format!("{changes} changes in {seconds} seconds. Saving..."));
+        self.save_in_background(turn);
+        true
+    }
+
+    /// After the commands of a round.
+    #[inline]
+    pub fn before_sleep(&mut self, turn: &mut DiskTurn<'_>) {
+        if std::mem::take(&mut self.flushed) && !turn.config.save.is_empty() {
+            self.save_and_tell(turn);
+        }
+    }
+}

@@ -1,0 +1,88 @@
+//! The start of a process: from files to memory.
+//!
+//! In Redis: `loadDataFromDisk`. Spec: replication 9, bus 9.
+
+use super::{Disk, DiskTurn, Persistence};
+use crate::data::Keyspace;
+use crate::hall::dataset::{
+    CACHED_MYSELF, History, Snapshot, tell_of_keys, tell_of_rdb, travel_time, used_memory,
+};
+use crate::hall::io::Outbox;
+use crate::hall::log::Level::Notice;
+use crate::shapes::Fact;
+use crate::shapes::fact::DiskKind;
+use crate::words::{Millis, Time};
+
+/// What a process begins with.
+#[derive(Default)]
+pub struct Restored {
+    pub keyspace: Keyspace,
+    /// Its place in the stream, which only a snapshot tells.
+    pub history: Option<History>,
+}
+
+impl Persistence {
+    /// Reads the dataset at start: the append-only file if it is in use, else the snapshot.
+    pub fn load(&mut self, disk: &Disk, is_replica: bool, turn: &mut DiskTurn<'_>) -> Restored {
+        let (file, from) = if turn.config.appendonly {
+            (&disk.aof, DiskKind::Aof)
+        } else {
+            (&disk.rdb, DiskKind::Rdb)
+        };
+        let restored =
+            file.as_ref().map(|saved| self.read(saved.snapshot(), from, is_replica, turn));
+        // Only somebody who has been here before can have lost something.
+        if file.is_none() && disk.nodes_conf.is_some() {
+            turn.out.note(Fact::StartedEmpty);
+        }
+        self.open_aof(file.is_some(), turn);
+        restored.unwrap_or_default()
+    }
+
+    fn read(
+        &mut self,
+        snapshot: &Snapshot,
+        from: DiskKind,
+        is_replica: bool,
+        turn: &mut DiskTurn<'_>,
+    ) -> Restored {
+        let restored = match from {
+            DiskKind::Aof => {
+                self.tell_of_aof(turn);
+                Restored { keyspace: snapshot.keyspace.clone(), history: None }
+            }
+            DiskKind::Rdb => read_dump(turn.now, snapshot, is_replica, turn.out),
+        };
+        let window = travel_time(&restored.keyspace);
+        if window != Millis(0) {
+            self.loading_until = Some(turn.now + window);
+        }
+        turn.out.note(Fact::Loaded { keys: restored.keyspace.len() as u32, from });
+        restored
+    }
+}
+
+/// A master does not load from a snapshot what has expired since. In Redis: `rdbLoadRioWithLoadingCtx`.
+fn read_dump(now: Time, snapshot: &Snapshot, is_replica: bool, out: &mut Outbox) -> Restored {
+    let mut keyspace = snapshot.keyspace.clone();
+    while !is_replica
+        && let Some((at, key)) = keyspace.first_deadline()
+        && at < now.unix_ms()
+    {
+        let key = key.clone();
+        keyspace.remove(&key);
+    }
+    let (all, kept) = (snapshot.keyspace.len() as u64, keyspace.len() as u64);
+    tell_of_rdb(
+        &mut out.log,
+        now,
+        snapshot.made,
+        used_memory(snapshot.keyspace.approximate_bytes()),
+    );
+    tell_of_keys(&mut out.log, kept, all - kept);
+    out.log.write(Notice, "DB loaded from disk: 0.000 seconds");
+    if is_replica {
+        out.log.write(Notice, CACHED_MYSELF);
+    }
+    Restored { keyspace, history: Some(snapshot.history) }
+}

@@ -1,0 +1,113 @@
+//! What replication does each second.
+//!
+//! In Redis: `replicationCron`. Spec: replication 3.
+
+use super::downstream::{Replica, ReplicaState};
+use super::link::{ConnectWhy, MasterLink};
+use super::{Replication, SyncTurn};
+use crate::hall::io::{ConnId, Outbox};
+use crate::hall::log::Level::{Notice, Warning};
+use crate::shapes::Config;
+use crate::shapes::stream::{ClientData, ReplData};
+use crate::words::Time;
+
+impl Replication {
+    /// Connects to the master if there is no link, or says how far it is.
+    pub fn tend_master(&mut self, turn: &mut SyncTurn<'_>) {
+        if matches!(self.upstream.as_ref().map(|up| &up.link), Some(MasterLink::Waiting)) {
+            // No fact: it may go on for hours.
+            self.open_link(ConnectWhy::First, turn);
+        }
+        self.acknowledge(turn.out);
+    }
+
+    /// The end of a second. Says whether a fork is to begin.
+    pub fn tend_replicas(&mut self, turn: &mut SyncTurn<'_>) -> bool {
+        self.keep_waiting_replicas(turn.out);
+        self.drop_silent_replicas(turn);
+        self.free_unused_backlog(turn);
+        self.count_good_replicas(turn.now, turn.config.min_replicas_max_lag);
+        self.seconds += 1;
+        self.fork_is_due(turn)
+    }
+
+    fn is_too_long(&self, since: Time, turn: &SyncTurn<'_>) -> bool {
+        turn.config.repl_timeout < turn.now.unix_s().saturating_sub(since.unix_s())
+    }
+
+    /// Whether the master was silent for too long, which is logged.
+    pub fn gives_up_on_master(&mut self, turn: &mut SyncTurn<'_>) -> bool {
+        let Some(up) = &self.upstream else { return false };
+        let silent = up.link.heard().is_some_and(|heard| self.is_too_long(heard, turn));
+        if silent {
+            turn.out.log.write(Warning, timeout(&up.link));
+        }
+        silent
+    }
+
+    /// Whether it is time for the stream's heartbeat.
+    pub fn ping_is_due(&self, config: &Config) -> bool {
+        self.seconds.is_multiple_of(config.repl_ping_replica_period.max(1))
+            && !self.replicas.is_empty()
+    }
+
+    fn keep_waiting_replicas(&mut self, out: &mut Outbox) {
+        for replica in &self.replicas {
+            if let ReplicaState::AwaitingFork { .. } = replica.progress {
+                out.send_client(replica.conn, ClientData::Stream(ReplData::Newline));
+            }
+        }
+    }
+
+    fn drop_silent_replicas(&mut self, turn: &mut SyncTurn<'_>) {
+        let silent = |r: &&Replica| r.is_online() && self.is_too_long(r.acked_at, turn);
+        let silent: Vec<(ConnId, String)> =
+            self.replicas.iter().filter(silent).map(|r| (r.conn, r.name())).collect();
+        for (conn, name) in silent {
+            let text = format_args!("Disconnecting timedout replica (streaming sync): {name}");
+            turn.out.log.write(Warning, text);
+            self.drop_replica(conn, turn);
+        }
+    }
+
+    /// After an hour without replicas the backlog goes; who comes later needs everything.
+    fn free_unused_backlog(&mut self, turn: &mut SyncTurn<'_>) {
+        let limit = turn.config.repl_backlog_ttl;
+        let alone = turn.now.unix_s().saturating_sub(self.alone_since.unix_s());
+        let unused = self.upstream.is_none() && self.replicas.is_empty();
+        if limit != 0 && unused && self.backlog.is_some() && limit < alone {
+            self.history.renew(turn.rng);
+            self.backlog = None;
+            let text = format_args!(
+                "Replication backlog freed after {limit} seconds without connected replicas."
+            );
+            turn.out.log.write(Notice, text);
+        }
+    }
+
+    /// Whether the replica that waits longest has waited long enough for others to join it.
+    fn fork_is_due(&self, turn: &SyncTurn<'_>) -> bool {
+        let waiting = self.replicas.iter().filter_map(|replica| match replica.progress {
+            ReplicaState::AwaitingFork { since } => {
+                Some(turn.now.unix_s().saturating_sub(since.unix_s()))
+            }
+            ReplicaState::Receiving | ReplicaState::AwaitingAck | ReplicaState::Streaming => None,
+        });
+        let delay =
+            if turn.config.repl_diskless_sync { turn.config.repl_diskless_sync_delay } else { 0 };
+        self.fork.is_none() && waiting.max().is_some_and(|waited| delay <= waited)
+    }
+}
+
+/// What is said of a master that was silent for too long.
+fn timeout(link: &MasterLink) -> &'static str {
+    match link {
+        MasterLink::Waiting | MasterLink::Connecting { .. } | MasterLink::Handshake { .. } => {
+            "Timeout connecting to the MASTER..."
+        }
+        MasterLink::Transfer { .. } => {
+            "Timeout receiving bulk data from MASTER... If the problem persists try to set the 'repl-timeout' parameter in redis.conf to a larger value."
+        }
+        MasterLink::Connected { .. } => "MASTER timeout: no data nor PING received...",
+    }
+}

@@ -1,0 +1,237 @@
+//! A master's links to its replicas, and the fork that makes a dataset for them.
+//!
+//! Invariants: a replica has been sent the stream up to `sent`; what comes after stays in the backlog.
+//! In Redis: `server.slaves`, `replstate`, `startBgsaveForReplication`, `updateSlavesWaitingBgsave`,
+//! `replicaStartCommandStream`. Spec: replication 3 to 5.
+
+use super::{Replication, SyncTurn};
+use crate::data::Keyspace;
+use crate::hall::dataset::{Snapshot, tell_of_cow, travel_time};
+use crate::hall::io::{ConnId, Outbox};
+use crate::hall::log::Level::{Notice, Warning};
+use crate::hall::log::LogWriter;
+use crate::hall::turn::Turn;
+use crate::shapes::Fact;
+use crate::shapes::stream::{ClientData, ReplData};
+use crate::words::Time;
+
+/// A replica, as its master knows it.
+#[derive(Clone, Debug)]
+pub(super) struct Replica {
+    pub(super) conn: ConnId,
+    /// Where it says that it is, or where it comes from.
+    pub(super) address: String,
+    pub(super) port: u16,
+    pub(super) progress: ReplicaState,
+    /// Offset of the last byte that was put on its connection.
+    pub(super) sent: u64,
+    /// How many of these bytes its kernel has not taken.
+    pub(super) unsent: u64,
+    /// Whether it was so of late: then what it is sent comes in pieces.
+    pub(super) lags: bool,
+    /// Whether it ever held a block of the stream.
+    pub(super) holds: bool,
+    /// Offset of the last byte that it said it has.
+    pub(super) acked: u64,
+    /// When it said so.
+    pub(super) acked_at: Time,
+}
+
+/// How far a replica is on its way to the stream.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub(super) enum ReplicaState {
+    /// Waits for a fork, since then. In Redis: `SLAVE_STATE_WAIT_BGSAVE_START`.
+    AwaitingFork { since: Time },
+    /// A fork writes its dataset. In Redis: `SLAVE_STATE_WAIT_BGSAVE_END`.
+    Receiving,
+    /// The fork is done; the stream begins with its first ACK. In Redis: `repl_start_cmd_stream_on_ack`.
+    AwaitingAck,
+    /// It follows the stream.
+    Streaming,
+}
+
+/// The process that writes a dataset to waiting replicas.
+#[derive(Clone, Copy, Debug)]
+pub(super) struct Fork {
+    pub(super) ends: Time,
+    /// Its number.
+    pub(super) pid: u32,
+    /// Whether it writes to the replicas themselves, not to a file.
+    pub(super) diskless: bool,
+}
+
+impl ReplicaState {
+    /// In Redis: `replstateToString`.
+    pub(super) const fn word(self) -> &'static str {
+        match self {
+            ReplicaState::AwaitingFork { .. } | ReplicaState::Receiving => "wait_bgsave",
+            ReplicaState::AwaitingAck | ReplicaState::Streaming => "online",
+        }
+    }
+}
+
+impl Replica {
+    pub(super) fn is_online(&self) -> bool {
+        matches!(self.progress, ReplicaState::AwaitingAck | ReplicaState::Streaming)
+    }
+    /// Offset of the last byte that its kernel has.
+    pub(super) fn written(&self) -> u64 {
+        self.sent - self.unsent
+    }
+    /// Whether it needs the stream from `sent` on, at once or later.
+    pub(super) fn holds_backlog(&self) -> bool {
+        !matches!(self.progress, ReplicaState::AwaitingFork { .. })
+    }
+    /// `ip:port`, as log lines name it. In Redis: `replicationGetSlaveName`.
+    pub(super) fn name(&self) -> String {
+        let Replica { address, port, .. } = self;
+        match (port, address.contains(':')) {
+            (0, _) => format!("{address}:<unknown-replica-port>"),
+            (_, true) => format!("[{address}]:{port}"),
+            (_, false) => format!("{address}:{port}"),
+        }
+    }
+}
+
+impl Replication {
+    /// The kernel has all that a replica was sent but so many bytes.
+    pub fn keep_unsent(&mut self, conn: ConnId, bytes: u64) {
+        for replica in self.replicas.iter_mut().filter(|replica| replica.conn == conn) {
+            replica.unsent = bytes;
+            replica.lags |= bytes != 0;
+        }
+    }
+
+    /// The blocks of the stream that a replica holds, and what they take, in bytes.
+    pub fn unsent_blocks(&self, conn: ConnId) -> (u64, u64) {
+        let Some(backlog) = &self.backlog else { return (0, 0) };
+        let replica = self.replicas.iter().find(|replica| replica.conn == conn && replica.holds);
+        replica.map_or((0, 0), |replica| backlog.held_from(replica.written()))
+    }
+
+    /// In Redis: `refreshGoodSlavesCount`.
+    pub(super) fn count_good_replicas(&mut self, now: Time, max_lag_s: u64) {
+        let good = |replica: &&Replica| {
+            replica.is_online()
+                && now.unix_s().saturating_sub(replica.acked_at.unix_s()) <= max_lag_s
+        };
+        self.good_replicas = self.replicas.iter().filter(good).count() as u32;
+    }
+
+    /// In Redis: `checkChildrenDone`, for a child that wrote to sockets.
+    pub fn end_fork(&mut self, turn: &mut SyncTurn<'_>) {
+        let Some(fork) = self.fork.filter(|fork| fork.ends <= turn.now) else { return };
+        tell_of_forks_end(fork, &self.replicas, turn.out);
+        self.fork = None;
+        for replica in &mut self.replicas {
+            if replica.progress == ReplicaState::Receiving {
+                replica.progress = ReplicaState::AwaitingAck;
+                replica.acked_at = turn.now;
+            }
+        }
+    }
+
+    /// Snapshots the dataset for all replicas that wait for one. In Redis: `rdbSaveToSlavesSockets`.
+    pub fn begin_fork(&mut self, pid: u32, keyspace: &Keyspace, turn: &mut SyncTurn<'_>) {
+        let diskless = turn.config.repl_diskless_sync;
+
+        tell_of_fork(pid, diskless, turn.out);
+        let snapshot = Snapshot::new(turn.now, keyspace, self.history);
+        let dataset = Snapshot { from_file: !diskless, ..snapshot }.into_dataset();
+        let (replid, offset) = (self.history.id, self.history.offset);
+        for replica in &mut self.replicas {
+            if let ReplicaState::AwaitingFork { .. } = replica.progress {
+                let begin = ReplData::FullResync { replid, offset };
+                turn.out.send_client(replica.conn, ClientData::Stream(begin));
+                let all = ReplData::Dataset(dataset.clone());
+                turn.out.send_client(replica.conn, ClientData::Stream(all));
+                replica.progress = ReplicaState::Receiving;
+                replica.sent = offset;
+            }
+        }
+        self.selected = false;
+        self.fork = Some(Fork { ends: turn.now + travel_time(keyspace), pid, diskless });
+    }
+
+    /// `REPLCONF ACK <offset>` from a replica.
+    pub(super) fn acknowledged(&mut self, conn: ConnId, offset: u64, turn: &mut SyncTurn<'_>) {
+        // The word may come before the child's end was noticed.
+        self.end_fork(turn);
+        let lag = turn.config.min_replicas_max_lag;
+        let Some(replica) = self.replicas.iter_mut().find(|r| r.conn == conn) else {
+            return;
+        };
+        replica.acked = replica.acked.max(offset);
+        replica.acked_at = turn.now;
+        if replica.progress == ReplicaState::AwaitingAck {
+            replica.progress = ReplicaState::Streaming;
+            let text = format!("Synchronization with replica {} succeeded", replica.name());
+            turn.out.log.write(Notice, text);
+            self.count_good_replicas(turn.now, lag);
+        }
+    }
+
+    /// A connection is gone that may have been a replica's.
+    pub fn replica_closed<Beside>(&mut self, conn: ConnId, turn: &mut Turn<'_, Beside>) {
+        self.announced.remove(&conn);
+        let Some(at) = self.replicas.iter().position(|r| r.conn == conn) else { return };
+        let replica = self.replicas.remove(at);
+        if self.replicas.is_empty() {
+            self.alone_since = turn.now;
+        }
+        if !self.replicas.iter().any(|r| r.progress == ReplicaState::Receiving) {
+            self.fork = None;
+        }
+        self.count_good_replicas(turn.now, turn.config.min_replicas_max_lag);
+        turn.out.note(Fact::ReplicaLost { replica: replica.name() });
+    }
+
+    /// Closes the connection of one replica.
+    pub(super) fn drop_replica(&mut self, conn: ConnId, turn: &mut SyncTurn<'_>) {
+        turn.out.close(conn);
+        self.replica_closed(conn, turn);
+        turn.beside.dropped.push(conn);
+    }
+
+    /// In Redis: `disconnectSlaves`.
+    pub(super) fn drop_all_replicas(&mut self, turn: &mut SyncTurn<'_>) {
+        while let Some(conn) = self.replicas.first().map(|replica| replica.conn) {
+            self.drop_replica(conn, turn);
+        }
+    }
+}
+
+/// A fork begins to write a dataset for those who wait.
+fn tell_of_fork(pid: u32, diskless: bool, out: &mut Outbox) {
+    let target = if diskless { "replicas sockets" } else { "disk" };
+    let text = format_args!("Starting BGSAVE for SYNC with target: {target}");
+    out.log.write(Notice, text);
+    let what = if diskless { "RDB transfer" } else { "saving" };
+    out.log.write(Notice, format_args!("Background {what} started by pid {pid}"));
+}
+
+/// It is done, for these replicas.
+fn tell_of_forks_end(fork: Fork, fed: &[Replica], out: &mut Outbox) {
+    let Fork { pid, diskless, .. } = fork;
+    let fed = fed.iter().filter(|replica| replica.progress == ReplicaState::Receiving);
+    let names: Vec<String> = fed.map(Replica::name).collect();
+    if !diskless {
+        let child = LogWriter::Child(pid);
+        out.log.write_as(child, Notice, "DB saved on disk");
+        tell_of_cow(&mut out.log, pid, "RDB");
+        return out.log.write(Notice, "Background saving terminated with success");
+    }
+    tell_of_cow(&mut out.log, pid, "RDB");
+    let up = names.len();
+    out.log.write(
+        Warning,
+        format_args!("Diskless rdb transfer, done reading from pipe, {up} replicas still up."),
+    );
+    out.log.write(Notice, "Background RDB transfer terminated with success");
+    for name in names {
+        out.log.write(
+                Notice,
+                format_args!("Streamed RDB transfer with replica {name} succeeded (socket). Waiting for REPLCONF ACK from slave to enable streaming"),
+            );
+    }
+}

@@ -1,0 +1,302 @@
+//! Replication: the stream a master produces and a replica follows.
+//!
+//! Every effective write of a master is appended to one stream of bytes, counted by an offset; its
+//! replicas get it in order and answer how far they are, once a second. Nothing waits for them.
+//!
+//! Layout: [`backlog`] its last part; `upstream` the
+//! link to a master; `downstream` the links to replicas; `psync` who gets a part and who needs all;
+//! `sync` the transfer of a dataset; `cron` what happens each second; `report` INFO and ROLE.
+//! Invariants: only a top-level master produces stream; a replica passes on, byte for byte, what it
+//! applied. In Redis: replication.c (7.0.15). Spec: replication 1 to 8.
+//! Absent: databases other than 0.
+
+pub mod backlog;
+mod cron;
+mod downstream;
+mod link;
+mod log;
+mod psync;
+mod report;
+mod stream;
+mod sync;
+mod upstream;
+
+pub use psync::Enlisted;
+pub use stream::GETACK;
+pub use upstream::FromMaster;
+
+use slotlab_common::{shapes, words};
+use slotlab_data as data;
+use slotlab_hall as hall;
+
+use crate::hall::dataset::{CACHED_MYSELF, Former, History};
+use crate::hall::io::ConnId;
+use crate::hall::log::Level::Notice;
+use crate::hall::replica_links::ReplicaLinks;
+use crate::hall::turn::Turn;
+use crate::words::{HostPort, NodeId, ReplId, Rng, Time};
+use backlog::Backlog;
+use downstream::{Fork, Replica};
+use link::{ConnectWhy, MasterLink, Transfer, Upstream};
+use log::tell_of_lost_master;
+use std::collections::BTreeMap;
+
+/// Replication's turn.
+pub type SyncTurn<'a> = Turn<'a, Partners>;
+
+/// What replication is told of the other rooms, and what it leaves for them.
+pub struct Partners {
+    /// The node it replicates from, as its cluster knows it: facts name it.
+    pub master: NodeId,
+    /// The replicas whose connections it has closed: they were clients, too.
+    pub dropped: Vec<ConnId>,
+}
+
+/// A node's part in a replication history.
+#[derive(Clone, Debug)]
+pub struct Replication {
+    history: History,
+    backlog: Option<Backlog>,
+    /// By what the backlog was last trimmed: bytes to keep, the first that is needed, the last there is.
+    trimmed: Option<(u64, u64, u64)>,
+    /// Whose replica it is; a master has none.
+    upstream: Option<Upstream>,
+    /// Whether a file told it which history it may resume, though it follows nobody yet.
+    cached: bool,
+    /// In the order in which they came.
+    replicas: Vec<Replica>,
+    fork: Option<Fork>,
+    /// What connections said of themselves that are not replicas yet.
+    announced: BTreeMap<ConnId, Announced>,
+    /// When the last replica left (or the process began).
+    alone_since: Time,
+    /// Whether the stream has said `SELECT 0` since it began anew. In Redis: `slaveseldb`.
+    selected: bool,
+    /// How often its cron has run.
+    seconds: u64,
+    /// A WAIT blocked in this iteration.
+    acks_wanted: bool,
+    /// Replicas that are online and not too late, counted once a second.
+    good_replicas: u32,
+    syncs: Syncs,
+}
+
+/// Where a replica says that it is.
+#[derive(Clone, Debug, Default)]
+struct Announced {
+    /// `REPLCONF listening-port`.
+    port: u16,
+    /// `REPLCONF ip-address`; without one it is where it comes from.
+    address: Option<String>,
+}
+
+/// How often replicas asked to be synchronised, and what they got: counters of INFO.
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
+pub struct Syncs {
+    /// The whole dataset.
+    pub full: u64,
+    /// A part of the stream.
+    pub partial: u64,
+    /// The whole dataset although they asked for a part.
+    pub refused: u64,
+}
+
+impl Replication {
+    /// Of a process that starts: a master with a history of its own, until it is told otherwise.
+    pub fn boot(now: Time, rng: &mut Rng) -> Replication {
+        Replication {
+            history: History::begin(rng),
+            backlog: None,
+            trimmed: None,
+            upstream: None,
+            cached: false,
+            replicas: Vec::new(),
+            fork: None,
+            announced: BTreeMap::new(),
+            alone_since: now,
+            selected: false,
+            seconds: 0,
+            acks_wanted: false,
+            good_replicas: 0,
+            syncs: Syncs::default(),
+        }
+    }
+    /// Whether `conn` is this replica's connection to its master.
+    pub fn is_master_link(&self, conn: ConnId) -> bool {
+        self.master_conn() == Some(conn)
+    }
+    /// Its connection to its master, however far that has come.
+    pub fn master_conn(&self) -> Option<ConnId> {
+        self.upstream.as_ref()?.link.conn()
+    }
+
+    /// The offset that bus headers carry, in bytes: what a master produced, what a replica processed
+    /// of a history it can still resume.
+    pub fn bus_offset(&self) -> u64 {
+        match &self.upstream {
+            Some(up) if !up.resumable => 0,
+            Some(_) | None => self.history.offset,
+        }
+    }
+    /// The history it follows or produces.
+    pub fn replid(&self) -> ReplId {
+        self.history.id
+    }
+    /// The history it follows or produces, with its offset and what came before.
+    pub fn history(&self) -> &History {
+        &self.history
+    }
+    /// Bytes of stream that it produced or processed. In Redis: `master_repl_offset`.
+    pub fn offset(&self) -> u64 {
+        self.history.offset
+    }
+    /// The address it replicates from, unless it is a master.
+    pub fn master(&self) -> Option<HostPort> {
+        self.upstream.as_ref().map(|up| up.master)
+    }
+    /// The followed stream's connection and the address it comes from: a client of this node, as CLIENT
+    /// KILL sees it.
+    pub fn master_link(&self) -> Option<(ConnId, HostPort)> {
+        let up = self.upstream.as_ref()?;
+        match up.link {
+            MasterLink::Connected { conn, .. } => Some((conn, up.master)),
+            MasterLink::Waiting
+            | MasterLink::Connecting { .. }
+            | MasterLink::Handshake { .. }
+            | MasterLink::Transfer { .. } => None,
+        }
+    }
+    /// Whether it is a replica whose link to its master is up.
+    pub fn link_is_up(&self) -> bool {
+        matches!(self.upstream, Some(Upstream { link: MasterLink::Connected { .. }, .. }))
+    }
+    /// Replicas that are online and were heard of within `min-replicas-max-lag`; counted each second.
+    pub fn good_replicas(&self) -> u32 {
+        self.good_replicas
+    }
+    /// How often replicas were synchronised, and how.
+    pub fn syncs(&self) -> Syncs {
+        self.syncs
+    }
+    /// CONFIG RESETSTAT.
+    pub fn forget_syncs(&mut self) {
+        self.syncs = Syncs::default();
+    }
+    /// Whether `conn` is a replica's connection to this node.
+    pub fn is_replica_link(&self, conn: ConnId) -> bool {
+        self.replicas.iter().any(|replica| replica.conn == conn)
+    }
+    /// How many online replicas have acknowledged the stream up to `offset`: what WAIT counts.
+    pub fn acked_count(&self, offset: u64) -> u32 {
+        let acked = |replica: &&Replica| replica.is_online() && offset <= replica.acked;
+        self.replicas.iter().filter(acked).count() as u32
+    }
+    /// Asks all replicas how far they are before the node sleeps (`REPLCONF GETACK *`).
+    pub fn want_acks(&mut self) {
+        self.acks_wanted = true;
+    }
+    /// Whether every replica has acknowledged the whole stream. In Redis: `isReadyToShutdown`.
+    pub fn all_caught_up(&self) -> bool {
+        self.replicas.iter().all(|replica| replica.acked == self.history.offset)
+    }
+    /// Whether a dataset from the master is being read into memory.
+    pub fn is_loading(&self) -> bool {
+        matches!(
+            self.upstream,
+            Some(Upstream {
+                link: MasterLink::Transfer { transfer: Transfer::Loading { .. }, .. },
+                ..
+            })
+        )
+    }
+    /// What an RDB file says of its place in the stream. A replica resumes from there, and has no backlog
+    /// before it follows its master; the replicas of a master can.
+    pub fn restore(&mut self, saved: History, is_replica: bool) {
+        self.history.offset = saved.offset;
+        if is_replica {
+            self.history.id = saved.id;
+            self.cached = true;
+        } else {
+            self.history.former = Some(Former { id: saved.id, until: saved.offset + 1 });
+            self.begin_backlog();
+        }
+    }
+    /// Age of a replica's data in ms, a multiple of 1000 (spec: failover 1, step 2).
+    pub fn data_age_ms(&self, now: Time) -> u64 {
+        let Some(up) = &self.upstream else { return 0 };
+        let since = match up.link {
+            MasterLink::Connected { heard, .. } => heard.unix_s(),
+            _ => up.down_since.map_or(0, Time::unix_s),
+        };
+        now.unix_s().saturating_sub(since) * 1000
+    }
+
+    /// The first half of `replicationSetMaster`: it follows nobody. Clients that wait are sent away before the second.
+    pub fn leave_master(&mut self, turn: &mut SyncTurn<'_>) {
+        turn.out.log.filter = turn.out.log.filter.replicating(false);
+        let Some(up) = &mut self.upstream else { return };
+        if matches!(up.link, MasterLink::Connected { .. }) {
+            up.down_since = Some(turn.now);
+            tell_of_lost_master(turn.out);
+        }
+        if let Some(conn) = std::mem::replace(&mut up.link, MasterLink::Waiting).conn() {
+            turn.out.close(conn);
+        }
+    }
+
+    /// The second half: becomes (or stays) a replica, of the server at `master`.
+    pub fn set_master(&mut self, master: HostPort, turn: &mut SyncTurn<'_>) {
+        turn.out.log.filter = turn.out.log.filter.replicating(true);
+        if let Some(up) = &mut self.upstream {
+            up.master = master;
+        } else {
+            if std::mem::take(&mut self.cached) {
+                turn.out.log.write(Notice, log::DISCARDED);
+            }
+            turn.out.log.write(Notice, CACHED_MYSELF);
+            // A master's own stream may be a prefix of what the new master has.
+            self.upstream = Some(Upstream {
+                master,
+                link: MasterLink::Waiting,
+                resumable: true,
+                down_since: None,
+            });
+        }
+        self.connect_to_master(ConnectWhy::First, turn);
+    }
+
+    /// In Redis: `replicationUnsetMaster`. A replica becomes a master: new replid, old one kept as second.
+    pub fn stop_replicating(&mut self, turn: &mut SyncTurn<'_>) {
+        let Some(up) = self.upstream.take() else { return };
+        turn.out.log.filter = turn.out.log.filter.replicating(false);
+        if matches!(up.link, MasterLink::Connected { .. }) {
+            tell_of_lost_master(turn.out);
+        }
+        if up.resumable {
+            turn.out.log.write(Notice, log::DISCARDED);
+        }
+        if let Some(conn) = up.link.conn() {
+            turn.out.close(conn);
+        }
+        self.history.shift(turn.rng);
+        self.tell_of_shift(turn.out);
+        self.drop_all_replicas(turn);
+        self.selected = false;
+        self.alone_since = turn.now;
+    }
+
+    /// DEBUG CHANGE-REPL-ID.
+    pub fn change_id(&mut self, rng: &mut Rng) {
+        self.history.renew(rng);
+    }
+}
+
+impl ReplicaLinks for Replication {
+    fn has(&self, conn: ConnId) -> bool {
+        self.is_replica_link(conn)
+    }
+
+    fn unsent(&self, conn: ConnId) -> (u64, u64) {
+        self.unsent_blocks(conn)
+    }
+}

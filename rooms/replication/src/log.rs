@@ -1,0 +1,131 @@
+//! What master and replica log of a synchronisation.
+//!
+//! In Redis: the calls of `serverLog` in replication.c, rdb.c and networking.c (7.0.15), in their order.
+
+use super::downstream::{Replica, ReplicaState};
+use super::link::ConnectWhy;
+use super::{Replication, SyncTurn};
+use crate::hall::io::Outbox;
+use crate::hall::log::Level::{Notice, Warning};
+use crate::shapes::fact::FullWhy;
+use crate::words::ReplId;
+
+pub(super) const DISCARDED: &str = "Discarding previously cached master state.";
+pub(super) const CACHED: &str = "Caching the disconnected master state.";
+pub(super) const LOST: &str = "Connection with master lost.";
+
+impl Replication {
+    /// A replica became a master, and its history goes on under a new id.
+    pub(super) fn tell_of_shift(&self, out: &mut Outbox) {
+        let Some(former) = self.history.former else { return };
+        let text = format!(
+            "Setting secondary replication ID to {}, valid up to offset: {}. New replication ID is {}",
+            former.id, former.until, self.history.id
+        );
+        out.log.write(Warning, text);
+    }
+
+    /// A connection to the master is being opened.
+    pub(super) fn tell_of_connecting(&self, how: ConnectWhy, out: &mut Outbox) {
+        let Some(master) = self.master() else { return };
+        let (ip, port) = (master.host(), master.port());
+        let (verb, why) = match how {
+            ConnectWhy::First => ("Connecting", ""),
+            ConnectWhy::Again => ("Reconnecting", ""),
+            ConnectWhy::AfterFailure => ("Reconnecting", " after failure"),
+        };
+        out.log.write(Notice, format_args!("{verb} to MASTER {ip}:{port}{why}"));
+        out.log.write(Notice, "MASTER <-> REPLICA sync started");
+    }
+
+    /// It asks for the stream, from where it was if that is known.
+    pub(super) fn tell_of_psync(&self, out: &mut Outbox) {
+        let history = &self.history;
+        let resumable = self.upstream.as_ref().is_some_and(|up| up.resumable);
+        if resumable {
+            out.log.write(
+                Notice,
+                format_args!(
+                    "Trying a partial resynchronization (request {}:{}).",
+                    history.id,
+                    history.offset + 1
+                ),
+            )
+        } else {
+            out.log.write(Notice, "Partial resynchronization not possible (no cached master)")
+        }
+    }
+
+    /// Why a replica that asked for a part does not get one, or that it did not ask.
+    pub(super) fn tell_of_refusal(
+        &self,
+        name: &str,
+        asked: (&str, u64),
+        why: FullWhy,
+        out: &mut Outbox,
+    ) {
+        let (id, wanted) = asked;
+        let history = &self.history;
+        let (mine, second) = (history.id, history.former.map_or(ReplId::ZERO, |former| former.id));
+        let refused = "Partial resynchronization not accepted:";
+        let own_id = id == mine.to_string();
+        let log = &mut out.log;
+        if id == "?" {
+            log.write(Notice, format_args!("Full resync requested by replica {name}"));
+        } else if own_id || (id == second.to_string() && why == FullWhy::NotInBacklog) {
+            log.write(
+                Notice,
+                format_args!("Unable to partial resync with replica {name} for lack of backlog (Replica request was: {wanted})."),
+            );
+            if history.offset < wanted {
+                log.write(
+                    Warning,
+                    format_args!("Warning: replica {name} tried to PSYNC with an offset that is greater than the master replication offset."),
+                );
+            }
+        } else if let Some(former) = history.former.filter(|_| id == second.to_string()) {
+            log.write(
+                Notice,
+                format_args!("{refused} Requested offset for second ID was {wanted}, but I can reply up to {}", former.until),
+            );
+        } else {
+            log.write(
+                Notice,
+                format_args!("{refused} Replication ID mismatch (Replica asked for '{id}', my replication IDs are '{mine}' and '{second}')"),
+            );
+        }
+    }
+
+    /// Before an orderly end: who is not as far as it.
+    pub fn tell_of_laggards(&self, turn: &mut SyncTurn<'_>) {
+        let replicas = &self.replicas;
+        let offset = self.history.offset;
+        let late = |replica: &&Replica| replica.acked != offset;
+        for replica in replicas.iter().filter(late) {
+            let lag = match replica.progress {
+                ReplicaState::Streaming => {
+                    turn.now.unix_s().saturating_sub(replica.acked_at.unix_s())
+                }
+                _ => 0,
+            };
+            let (name, state) = (replica.name(), replica.progress.word());
+            let behind = offset.saturating_sub(replica.acked);
+            turn.out.log.write(
+                Warning,
+                format_args!("Lagging replica {name} reported offset {behind} behind master, lag={lag}, state={state}."),
+            );
+        }
+        if !replicas.is_empty() {
+            let (all, late) = (replicas.len(), replicas.iter().filter(late).count());
+            let in_sync = all - late;
+            let text = format!("{in_sync} of {all} replicas are in sync when shutting down.");
+            turn.out.log.write(Notice, text);
+        }
+    }
+}
+
+/// The followed connection is gone, and what it carried can be resumed.
+pub(super) fn tell_of_lost_master(out: &mut Outbox) {
+    out.log.write(Warning, LOST);
+    out.log.write(Notice, CACHED);
+}

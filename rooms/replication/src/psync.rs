@@ -1,0 +1,222 @@
+//! PSYNC and REPLCONF: a replica introduces itself, and its master decides what it needs.
+//!
+//! In Redis: `syncCommand`, `masterTryPartialResynchronization`, `replconfCommand`. Spec: replication 4.
+
+use super::backlog::Backlog;
+use super::downstream::{Replica, ReplicaState};
+use super::{Replication, SyncTurn};
+use crate::hall::io::ConnId;
+use crate::hall::log::Level::Notice;
+use crate::shapes::Fact;
+use crate::shapes::fact::FullWhy;
+use crate::shapes::stream::{ClientData, ReplData};
+use crate::words::{Argv, ReplId, Reply, Time};
+use bytes::Bytes;
+use std::net::SocketAddr;
+
+/// The longest name of a host (`NET_HOST_STR_LEN`).
+const LONGEST_HOST: usize = 255;
+
+/// What became of a replica that asked.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum Enlisted {
+    /// It needs no dataset.
+    Follows,
+    /// It waits for others to share a fork with.
+    Waits,
+    /// A fork is to begin at once.
+    NeedsFork,
+}
+
+impl Replication {
+    /// Whether a replica that followed `id` and wants the stream from the byte `wanted` on can have
+    /// just that. Decides; changes nothing.
+    fn judge(&self, id: &[u8], wanted: u64) -> Result<(), FullWhy> {
+        if id == b"?" {
+            return Err(FullWhy::FirstSync);
+        }
+        let id = ReplId::from_hex(id).ok_or(FullWhy::OtherHistory)?;
+        if let Err(why) = self.history.includes(id, wanted) {
+            // A fresh node asks for the first byte of a history of its own.
+            return Err(if wanted == 1 { FullWhy::FirstSync } else { why });
+        }
+        match &self.backlog {
+            Some(backlog) if backlog.holds(wanted) => Ok(()),
+            Some(_) if self.history.offset + 1 < wanted => Err(FullWhy::BeyondMyHistory),
+            Some(_) | None => Err(FullWhy::NotInBacklog),
+        }
+    }
+
+    /// `REPLCONF option value ...`. Some forms have no answer.
+    pub fn replconf(
+        &mut self,
+        conn: ConnId,
+        argv: &Argv,
+        turn: &mut SyncTurn<'_>,
+    ) -> Option<Reply> {
+        if argv.len().is_multiple_of(2) {
+            return Some(Reply::error("ERR syntax error"));
+        }
+        for pair in argv[1..].chunks_exact(2) {
+            match pair[0].to_ascii_lowercase().as_slice() {
+                b"listening-port" => match number(&pair[1]).and_then(|n| u16::try_from(n).ok()) {
+                    Some(port) => {
+                        self.announced.entry(conn).or_default().port = port;
+                    }
+                    None => return Some(not_an_integer()),
+                },
+                b"ack" => {
+                    let offset = number(&pair[1])?;
+                    self.acknowledged(conn, offset, turn);
+                    return None;
+                }
+                b"getack" => {
+                    self.acknowledge(turn.out);
+                    return None;
+                }
+                b"ip-address" => {
+                    if LONGEST_HOST < pair[1].len() {
+                        return Some(Reply::error(format!(
+                            "ERR REPLCONF ip-address provided by replica instance is too long: {} bytes",
+                            pair[1].len()
+                        )));
+                    }
+                    let address = String::from_utf8_lossy(&pair[1]).into_owned();
+                    let announced = self.announced.entry(conn).or_default();
+                    announced.address = Some(address);
+                }
+                b"capa" | b"rdb-only" | b"rdb-filter-only" => {}
+                _ => {
+                    let option = String::from_utf8_lossy(&pair[0]);
+                    return Some(Reply::error(format!(
+                        "ERR Unrecognized REPLCONF option: {option}"
+                    )));
+                }
+            }
+        }
+        Some(Reply::OK)
+    }
+
+    /// `PSYNC <replid> <offset>`. The connection becomes a replica's; the answer is part of the stream.
+    pub fn psync(
+        &mut self,
+        conn: ConnId,
+        peer: Option<SocketAddr>,
+        argv: &Argv,
+        turn: &mut SyncTurn<'_>,
+    ) -> Result<Enlisted, Reply> {
+        if self.is_replica_link(conn) {
+            return Ok(Enlisted::Follows);
+        }
+        if !self.may_be_copied() {
+            let text = "NOMASTERLINK Can't SYNC while not connected with my master";
+            return Err(Reply::error(text));
+        }
+        let (id, wanted) = (&argv[1], &argv[2]);
+        // A first sync asks for -1, which no history holds.
+        let Some(wanted) = number(wanted).or((wanted.as_ref() == b"-1").then_some(0)) else {
+            return Err(not_an_integer());
+        };
+        let replica = self.introduce(turn.now, conn, peer, wanted);
+        let asks_for_a_part = id.as_ref() != b"?";
+        let name = replica.name();
+        turn.out.log.write(Notice, format_args!("Replica {name} asks for synchronization"));
+        match self.judge(id, wanted) {
+            Ok(()) => {
+                self.resume_replica(replica, turn);
+                Ok(Enlisted::Follows)
+            }
+            Err(why) => {
+                let id = String::from_utf8_lossy(id).into_owned();
+                self.tell_of_refusal(&name, (&id, wanted), why, turn.out);
+                self.syncs.refused += u64::from(asks_for_a_part);
+                Ok(self.enlist_replica(replica, why, turn))
+            }
+        }
+    }
+
+    /// Whether its dataset is its own, or its master's as it is now.
+    pub fn may_be_copied(&self) -> bool {
+        self.upstream.is_none() || self.link_is_up()
+    }
+
+    fn introduce(
+        &mut self,
+        now: Time,
+        conn: ConnId,
+        peer: Option<SocketAddr>,
+        wanted: u64,
+    ) -> Replica {
+        let announced = self.announced.remove(&conn).unwrap_or_default();
+        let seen = || peer.map_or_else(String::new, |peer| peer.ip().to_string());
+        Replica {
+            conn,
+            address: announced.address.unwrap_or_else(seen),
+            port: announced.port,
+            progress: ReplicaState::AwaitingFork { since: now },
+            sent: wanted.saturating_sub(1),
+            unsent: 0,
+            lags: false,
+            holds: false,
+            acked: 0,
+            acked_at: now,
+        }
+    }
+
+    /// `+CONTINUE`; the missing bytes follow before the node sleeps.
+    fn resume_replica(&mut self, mut replica: Replica, turn: &mut SyncTurn<'_>) {
+        self.syncs.partial += 1;
+        let replid = self.history.id;
+        turn.out.send_client(replica.conn, ClientData::Stream(ReplData::Continue { replid }));
+        let bytes = self.history.offset - replica.sent;
+        let text = format_args!(
+            "Partial resynchronization request from {} accepted. Sending {bytes} bytes of backlog starting from offset {}.",
+            replica.name(),
+            replica.sent + 1
+        );
+        turn.out.log.write(Notice, text);
+        turn.out.note(Fact::PartialResync { replica: replica.name(), bytes });
+        replica.progress = ReplicaState::Streaming;
+        replica.holds = self.backlog.as_ref().is_some_and(|backlog| !backlog.is_empty());
+        self.replicas.push(replica);
+        self.count_good_replicas(turn.now, turn.config.min_replicas_max_lag);
+    }
+
+    /// It waits for a fork. With a disk between (no diskless sync) that can be at once.
+    fn enlist_replica(
+        &mut self,
+        replica: Replica,
+        why: FullWhy,
+        turn: &mut SyncTurn<'_>,
+    ) -> Enlisted {
+        turn.out.note(Fact::FullResync { replica: replica.name(), why });
+        self.syncs.full += 1;
+        self.replicas.push(replica);
+        if self.backlog.is_none() {
+            // Nobody can have followed what was never kept.
+            self.history.renew(turn.rng);
+            self.backlog = Some(Backlog::begin(self.history.offset));
+            let text = format_args!(
+                "Replication backlog created, my new replication IDs are '{}' and '{}'",
+                self.history.id,
+                ReplId::ZERO
+            );
+            turn.out.log.write(Notice, text);
+        }
+        if !turn.config.repl_diskless_sync && self.fork.is_none() {
+            return Enlisted::NeedsFork;
+        }
+        if turn.config.repl_diskless_sync_delay != 0 {
+            turn.out.note(Fact::SyncDelayed { seconds: turn.config.repl_diskless_sync_delay });
+        }
+        Enlisted::Waits
+    }
+}
+
+fn number(word: &Bytes) -> Option<u64> {
+    std::str::from_utf8(word).ok()?.parse().ok()
+}
+
+fn not_an_integer() -> Reply {
+    Reply::error("ERR value is not an integer or out of range")
+}

@@ -1,0 +1,121 @@
+//! The stream itself: what a master appends, what a replica applies and passes on, what leaves.
+//!
+//! In Redis: `replicationFeedSlaves`, `replicationFeedStreamFromMasterStream`, `beforeSleep`.
+//! Spec: replication 2 and 5.
+
+use super::Replication;
+use super::backlog::Backlog;
+use super::downstream::{Replica, ReplicaState};
+use crate::hall::io::{ConnId, Effect, Outbox};
+use crate::shapes::stream::{ClientData, ReplData};
+use crate::words::Argv;
+
+/// Asks all replicas how far they are.
+pub const GETACK: &str = "REPLCONF GETACK *";
+
+impl Replication {
+    /// Replicas to be can resume from here on.
+    pub fn begin_backlog(&mut self) {
+        let offset = self.history.offset;
+        self.backlog.get_or_insert_with(|| Backlog::begin(offset));
+    }
+
+    /// Appends a command; without anybody who could ever want it, nothing is counted. If that took a new
+    /// block, gives the replicas for which more waits now.
+    pub fn append(&mut self, command: Argv, keep_bytes: u64) -> Vec<ConnId> {
+        let needed = self.first_needed();
+        let Some(backlog) = &mut self.backlog else { return Vec::new() };
+        self.history.offset += command.encoded_len();
+        let grew = backlog.append(command, keep_bytes);
+        if grew {
+            backlog.trim(keep_bytes, needed);
+        }
+        let mut burdened = Vec::new();
+        for replica in self.replicas.iter_mut().filter(|replica| replica.holds_backlog()) {
+            replica.holds = true;
+            burdened.extend(grew.then_some(replica.conn));
+        }
+        burdened
+    }
+
+    /// Whether `SELECT 0` has to come before the next write; it is said once.
+    pub fn selects(&mut self) -> bool {
+        self.backlog.is_some() && !std::mem::replace(&mut self.selected, true)
+    }
+
+    /// Whether a WAIT wants the replicas to be asked.
+    pub fn wants_acks(&self) -> bool {
+        self.acks_wanted
+    }
+
+    /// They are asked now.
+    pub fn acks_are_asked(&mut self) {
+        self.acks_wanted = false;
+    }
+
+    /// Offset of the first byte that some replica's kernel has not taken yet.
+    fn first_needed(&self) -> u64 {
+        let unsent = self.replicas.iter().filter(|r| r.holds_backlog()).map(|r| r.written() + 1);
+        unsent.min().unwrap_or(u64::MAX)
+    }
+
+    /// Where nothing has moved since the last time there is nothing to trim: most rounds are such.
+    fn trim_backlog(&mut self, keep_bytes: u64) {
+        let asked = (keep_bytes, self.first_needed(), self.history.offset);
+        if self.trimmed != Some(asked) {
+            self.trimmed = Some(asked);
+            if let Some(backlog) = &mut self.backlog {
+                backlog.trim(keep_bytes, asked.1);
+            }
+        }
+    }
+
+    /// What was appended in this iteration goes out to the replicas before clients hear of it.
+    pub fn send_stream(&mut self, keep_bytes: u64, out: &mut Outbox) {
+        let Some(backlog) = &self.backlog else { return };
+        let end = self.history.offset;
+        let mut sends = Vec::new();
+        for replica in &mut self.replicas {
+            let takes = replica.progress == ReplicaState::Streaming && replica.unsent == 0;
+            if takes && replica.sent < end {
+                let conn = replica.conn;
+                let data = replica.next_of_stream(backlog, end).map(ClientData::Stream);
+                sends.extend(data.map(|data| Effect::SendClient { conn, data }));
+            }
+        }
+        self.trim_backlog(keep_bytes);
+        if sends.is_empty() {
+            return;
+        }
+        let first_reply = out.effects.iter().position(is_reply).unwrap_or(out.effects.len());
+        out.effects.splice(first_reply..first_reply, sends);
+    }
+}
+
+impl Replica {
+    /// What it is sent now: all at once, or in pieces if it could not take all of late.
+    fn next_of_stream(&mut self, backlog: &Backlog, end: u64) -> impl Iterator<Item = ReplData> {
+        const PIECE: u64 = 64 * 1024;
+        let largest = if std::mem::take(&mut self.lags) { PIECE } else { u64::MAX };
+        let mut pieces = Vec::new();
+        let mut commands = Vec::new();
+        let mut bytes = 0;
+        for command in backlog.after(self.sent) {
+            bytes += command.encoded_len();
+            commands.push(command.clone());
+            if largest <= bytes {
+                pieces.push(ReplData::Commands { commands: std::mem::take(&mut commands), bytes });
+                (self.sent, bytes) = (self.sent + bytes, 0);
+            }
+        }
+        if self.sent < end {
+            pieces.push(ReplData::Commands { commands, bytes: end - self.sent });
+        }
+        self.sent = end;
+        pieces.into_iter()
+    }
+}
+
+fn is_reply(effect: &Effect) -> bool {
+    matches!(effect, Effect::SendClient { data: ClientData::Reply { .. }, .. })
+}

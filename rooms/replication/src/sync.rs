@@ -1,0 +1,191 @@
+//! A full resynchronisation on the replica's side: wait, receive, load.
+//!
+//! How long a dataset travels and loads is not Redis's to say; here both take a millisecond for each
+//! 100 kB, so that the datasets of a classroom arrive at once and large ones show their states.
+//! In Redis: `readSyncBulkPayload`, `replicationAttachToNewMaster`. Spec: replication 4.
+//! Absent: the temporary file (`repl-diskless-load disabled`): the old data stay until all is there,
+//! but a process killed while loading has no partial file; a dataset beside the old one (`swapdb`).
+
+use super::backlog::Backlog;
+use super::link::{HandshakeStep, MasterLink, Transfer, Upstream};
+use super::log::DISCARDED;
+use super::{Replication, SyncTurn};
+use crate::data::Keyspace;
+use crate::hall::dataset::{
+    History, Snapshot, tell_of_keys, tell_of_rdb, travel_time, used_memory,
+};
+use crate::hall::io::{ConnId, Outbox};
+use crate::hall::log::Level::Notice;
+use crate::shapes::Fact;
+use crate::shapes::stream::Dataset;
+use crate::words::order::Gather;
+use crate::words::{Argv, ReplId, Time};
+use bytes::Bytes;
+use std::collections::BTreeSet;
+use std::sync::Arc;
+
+impl Replication {
+    /// Whether one is on its way, from this node or to it. In nearly all ticks none is.
+    pub fn moves_a_dataset(&self) -> bool {
+        self.fork.is_some()
+            || matches!(self.upstream, Some(Upstream { link: MasterLink::Transfer { .. }, .. }))
+    }
+
+    /// A dataset travels and loads as long as it takes, whatever a clock says.
+    pub fn move_work(&mut self, moved: impl Fn(Time) -> Time) {
+        if let Some(Upstream { link: MasterLink::Transfer { transfer, .. }, .. }) =
+            &mut self.upstream
+        {
+            match transfer {
+                Transfer::Receiving { until, .. } | Transfer::Loading { until, .. } => {
+                    *until = moved(*until);
+                }
+                Transfer::Announced { .. } => {}
+            }
+        }
+    }
+
+    /// `+FULLRESYNC`: what this node followed so far cannot be resumed any more.
+    pub(super) fn transfer_announced(
+        &mut self,
+        conn: ConnId,
+        id: ReplId,
+        offset: u64,
+        turn: &mut SyncTurn<'_>,
+    ) {
+        let Some(up) = &mut self.upstream else { return };
+        if let MasterLink::Handshake { asked: HandshakeStep::Psync, .. } = up.link {
+            let cached = std::mem::replace(&mut up.resumable, false);
+            turn.out.log.write(Notice, format_args!("Full resync from master: {id}:{offset}"));
+            let transfer = Transfer::Announced { id, offset, cached };
+            up.link = MasterLink::Transfer { conn, heard: turn.now, transfer };
+        }
+    }
+
+    /// The master's dataset is here, whole. It counts only if it was announced.
+    pub fn dataset_arrived(&mut self, dataset: Dataset, to_memory: bool, turn: &mut SyncTurn<'_>) {
+        let Some(Upstream { link: MasterLink::Transfer { transfer, .. }, .. }) = &mut self.upstream
+        else {
+            return;
+        };
+        if let Transfer::Announced { id, offset, cached } = *transfer {
+            let Some(snapshot) = Snapshot::from_dataset(dataset) else { return };
+            let until = turn.now + travel_time(&snapshot.keyspace);
+            tell_of_receiving(&snapshot, to_memory, cached, turn.out);
+            *transfer = Transfer::Receiving { id, offset, snapshot, until };
+        }
+    }
+
+    /// Goes on when the time has come. Says whether the dataset is loaded by now.
+    pub fn advance_transfer(&mut self, turn: &mut SyncTurn<'_>) -> bool {
+        let Some(Upstream { link: MasterLink::Transfer { transfer, .. }, .. }) = &mut self.upstream
+        else {
+            return false;
+        };
+        match transfer {
+            Transfer::Receiving { id, offset, snapshot, until } if *until <= turn.now => {
+                let (id, offset, snapshot) = (*id, *offset, snapshot.clone());
+                let until = turn.now + travel_time(&snapshot.keyspace);
+                *transfer = Transfer::Loading { id, offset, snapshot: snapshot.clone(), until };
+                // The old dataset goes, and with it the own replicas, who followed it.
+                self.drop_all_replicas(turn);
+                tell_of_loading(turn.now, &snapshot, turn.out);
+                until <= turn.now
+            }
+            Transfer::Loading { until, .. } => *until <= turn.now,
+            Transfer::Announced { .. } | Transfer::Receiving { .. } => false,
+        }
+    }
+
+    /// The dataset that is being loaded, and the history that goes on from it.
+    pub fn loading(&self) -> Option<(Arc<Snapshot>, History)> {
+        let MasterLink::Transfer { transfer, .. } = &self.upstream.as_ref()?.link else {
+            return None;
+        };
+        let Transfer::Loading { id, offset, snapshot, .. } = transfer else { return None };
+        Some((snapshot.clone(), History { id: *id, offset: *offset, former: None }))
+    }
+
+    /// The dataset is the own one now, and the stream is followed from there.
+    pub fn attach(&mut self, snapshot: &Snapshot, history: History, turn: &mut SyncTurn<'_>) {
+        self.history = history;
+        self.backlog = Some(Backlog::begin(history.offset));
+        let Some(up) = &mut self.upstream else { return };
+        let Some(conn) = up.link.conn() else { return };
+        up.link = MasterLink::Connected { conn, heard: turn.now };
+        up.resumable = true;
+        up.down_since = None;
+        tell_of_loaded(snapshot, turn.out);
+    }
+
+    /// Tells the master so, who begins to send its stream.
+    pub fn confirm_sync(&mut self, turn: &mut SyncTurn<'_>) {
+        let History { id, offset, .. } = self.history;
+        self.acknowledge(turn.out);
+        turn.out.note(Fact::SyncDone {
+            master: turn.beside.master,
+            replid: id,
+            offset,
+            full: true,
+        });
+    }
+
+    /// Which acknowledged writes are not in the dataset that replaces this one.
+    ///
+    /// Where the new history grew out of this one, all that came after they parted is lost. If they
+    /// have nothing in common, a key of the own backlog that is not there any more is. A replica that
+    /// was only late loses nothing.
+    pub fn note_lost_writes(
+        &self,
+        keyspace: &Keyspace,
+        snapshot: &Snapshot,
+        keys_of: fn(&Argv) -> Vec<Bytes>,
+        out: &mut Outbox,
+    ) {
+        let Replication { history, backlog: Some(backlog), .. } = self else { return };
+        let parted = match snapshot.history.former {
+            _ if snapshot.history.id == history.id => return,
+            Some(former) if former.id == history.id => Some(former.until),
+            Some(_) | None => None,
+        };
+        let since = parted.map_or(0, |until| until - 1);
+        let keys: BTreeSet<_> = backlog.after(since).flat_map(keys_of).gather();
+        for key in keys {
+            let lost = match parted {
+                Some(_) => !keyspace.same_value(&snapshot.keyspace, &key),
+                None => keyspace.get(&key).is_some() && snapshot.keyspace.get(&key).is_none(),
+            };
+            if lost {
+                out.note(Fact::WriteLost { key });
+            }
+        }
+    }
+}
+
+/// The dataset comes in.
+fn tell_of_receiving(snapshot: &Snapshot, to_memory: bool, cached: bool, out: &mut Outbox) {
+    let form = if snapshot.from_file {
+        format!("{} bytes from master", snapshot.rdb().len())
+    } else {
+        "streamed RDB from master with EOF".into()
+    };
+    let to = if to_memory { "parser" } else { "disk" };
+    out.log.write(Notice, format_args!("MASTER <-> REPLICA sync: receiving {form} to {to}"));
+    if cached {
+        out.log.write(Notice, DISCARDED);
+    }
+}
+
+/// All is there and is read.
+fn tell_of_loading(now: Time, snapshot: &Snapshot, out: &mut Outbox) {
+    out.log.write(Notice, "MASTER <-> REPLICA sync: Flushing old data");
+    out.log.write(Notice, "MASTER <-> REPLICA sync: Loading DB in memory");
+    let used = used_memory(snapshot.keyspace.approximate_bytes());
+    tell_of_rdb(&mut out.log, now, snapshot.made, used);
+}
+
+/// It was read, and the stream is followed.
+fn tell_of_loaded(snapshot: &Snapshot, out: &mut Outbox) {
+    tell_of_keys(&mut out.log, snapshot.keyspace.len() as u64, 0);
+    out.log.write(Notice, "MASTER <-> REPLICA sync: Finished with success");
+}

@@ -1,0 +1,272 @@
+//! A replica's link to its master: from an attempt to connect to a stream that is followed.
+//!
+//! Invariants: at most one connection; what was processed is kept as the place to resume from until
+//! a full transfer begins. In Redis: `connectWithMaster`, `syncWithMaster`, `slaveTryPartialResynchronization`,
+//! `replicationHandleMasterDisconnection`. Spec: replication 4.
+
+use super::link::{ConnectWhy, HandshakeStep, MasterLink};
+use super::log::tell_of_lost_master;
+use super::{Replication, SyncTurn};
+use crate::hall::io::{ConnId, Outbox, Port};
+use crate::hall::log::Level::{Notice, Warning};
+use crate::shapes::Fact;
+use crate::shapes::stream::{ClientData, Dataset, ReplData};
+use crate::words::{Argv, ReplId, Reply, Time};
+use bytes::Bytes;
+
+/// What a master sends that concerns the keys.
+pub enum FromMaster {
+    /// All keys, in a full synchronisation.
+    Dataset(Dataset),
+    /// Writes from the stream, in their order.
+    Commands(Vec<Argv>),
+}
+
+impl Replication {
+    /// Opens the connection, at once, and says so.
+    pub(super) fn connect_to_master(&mut self, how: ConnectWhy, turn: &mut SyncTurn<'_>) {
+        self.open_link(how, turn);
+        turn.out.note(Fact::SyncStarted { master: turn.beside.master });
+    }
+
+    /// Opens the connection. In Redis: `connectWithMaster`.
+    pub(super) fn open_link(&mut self, how: ConnectWhy, turn: &mut SyncTurn<'_>) {
+        self.tell_of_connecting(how, turn.out);
+        let Some(up) = &mut self.upstream else { return };
+        let conn = turn.out.connect(up.master, Port::Client);
+        up.link = MasterLink::Connecting { conn, since: turn.now };
+    }
+
+    /// The connection to the master is up: the handshake begins, with a PING.
+    pub fn link_connected(&mut self, conn: ConnId, turn: &mut SyncTurn<'_>) {
+        turn.out.log.write(Notice, "Non blocking connect for SYNC fired the event.");
+        self.ask(conn, HandshakeStep::Ping, turn);
+    }
+
+    /// The connection did not come to be: the next second's cron tries again.
+    pub fn link_failed(&mut self, why: &str, out: &mut Outbox) {
+        out.log.write(Warning, format_args!("Error condition on socket for SYNC: {why}"));
+        if let Some(up) = &mut self.upstream {
+            up.link = MasterLink::Waiting;
+        }
+    }
+
+    /// The connection is gone.
+    pub fn link_closed(&mut self, turn: &mut SyncTurn<'_>) {
+        let Some(up) = &mut self.upstream else { return };
+        match std::mem::replace(&mut up.link, MasterLink::Waiting) {
+            MasterLink::Waiting | MasterLink::Connecting { .. } => {}
+            MasterLink::Handshake { .. } => {
+                turn.out.log.write(Warning, "Failed to read response from the server: Success");
+                let text = "Master did not respond to command during SYNC handshake";
+                turn.out.log.write(Warning, text);
+            }
+            MasterLink::Transfer { .. } => {
+                turn.out
+                    .log
+                    .write(Warning, "I/O error trying to sync with MASTER: connection lost");
+                self.connect_to_master(ConnectWhy::AfterFailure, turn);
+            }
+            MasterLink::Connected { .. } => {
+                up.down_since = Some(turn.now);
+                turn.out.note(Fact::MasterLinkDown { offset: self.history.offset });
+                tell_of_lost_master(turn.out);
+                self.connect_to_master(ConnectWhy::Again, turn);
+            }
+        }
+    }
+
+    /// Something came on a connection that this node opened.
+    pub fn link_data(
+        &mut self,
+        conn: ConnId,
+        data: ClientData,
+        turn: &mut SyncTurn<'_>,
+    ) -> Option<FromMaster> {
+        let up = self.upstream.as_mut().filter(|up| up.link.conn() == Some(conn))?;
+        match &mut up.link {
+            MasterLink::Handshake { heard, .. }
+            | MasterLink::Transfer { heard, .. }
+            | MasterLink::Connected { heard, .. } => *heard = turn.now,
+            MasterLink::Waiting | MasterLink::Connecting { .. } => {}
+        }
+        match data {
+            ClientData::Reply { reply, .. } => self.handshake_answer(conn, &reply, turn),
+            ClientData::Stream(data) => return self.stream_data(conn, data, turn),
+            ClientData::Request(_) | ClientData::Bytes(_) => {}
+        }
+        None
+    }
+
+    fn stream_data(
+        &mut self,
+        conn: ConnId,
+        data: ReplData,
+        turn: &mut SyncTurn<'_>,
+    ) -> Option<FromMaster> {
+        match data {
+            ReplData::Newline => {}
+            ReplData::FullResync { replid, offset } => {
+                self.transfer_announced(conn, replid, offset, turn);
+            }
+            ReplData::Continue { replid } => self.resume_stream(conn, replid, turn),
+            ReplData::Dataset(dataset) => return Some(FromMaster::Dataset(dataset)),
+            ReplData::Commands { commands, .. } => return Some(FromMaster::Commands(commands)),
+        }
+        None
+    }
+
+    /// In Redis: `syncWithMaster`, one call for each answer.
+    fn handshake_answer(&mut self, conn: ConnId, reply: &Reply, turn: &mut SyncTurn<'_>) {
+        let Some(up) = &self.upstream else { return };
+        let MasterLink::Handshake { asked, .. } = up.link else { return };
+        let refused = reply.as_error();
+        self.tell_of_answer(asked, refused, turn.out);
+        match asked {
+            HandshakeStep::Ping if refused.is_some_and(|text| !is_only_auth(text)) => {
+                self.give_up(turn.out)
+            }
+            HandshakeStep::Ping if turn.config.masterauth.is_some() => {
+                self.ask(conn, HandshakeStep::Auth, turn)
+            }
+            HandshakeStep::Auth | HandshakeStep::Psync if refused.is_some() => {
+                self.give_up(turn.out)
+            }
+            HandshakeStep::Ping | HandshakeStep::Auth => {
+                self.ask(conn, HandshakeStep::ListeningPort, turn)
+            }
+            // Old masters do not know these; their errors are no obstacle.
+            HandshakeStep::ListeningPort if turn.config.replica_announce_ip.is_some() => {
+                self.await_answer(turn.now, conn, HandshakeStep::IpAddress);
+            }
+            HandshakeStep::ListeningPort | HandshakeStep::IpAddress => {
+                self.await_answer(turn.now, conn, HandshakeStep::Capabilities);
+            }
+            HandshakeStep::Capabilities => self.ask(conn, HandshakeStep::Psync, turn),
+            HandshakeStep::Psync => {}
+        }
+    }
+
+    /// Closes; the next second's cron tries again.
+    fn give_up(&mut self, out: &mut Outbox) {
+        let Some(up) = &mut self.upstream else { return };
+        if let Some(conn) = up.link.conn() {
+            out.close(conn);
+        }
+        up.link = MasterLink::Waiting;
+    }
+
+    /// In Redis: the errors of `syncWithMaster`, `slaveTryPartialResynchronization`.
+    fn tell_of_answer(&self, asked: HandshakeStep, refused: Option<&str>, out: &mut Outbox) {
+        let log = &mut out.log;
+        match (asked, refused) {
+            (HandshakeStep::Ping, Some(text)) if !is_only_auth(text) => {
+                log.write(Warning, format_args!("Error reply to PING from master: '-{text}'"));
+            }
+            (HandshakeStep::Ping, _) => {
+                log.write(Notice, "Master replied to PING, replication can continue...");
+            }
+            (HandshakeStep::Auth, Some(text)) => {
+                log.write(Warning, format_args!("Unable to AUTH to MASTER: -{text}"));
+            }
+            (HandshakeStep::Psync, Some(text)) => {
+                let text = format_args!(
+                    "Master is currently unable to PSYNC but should be in the future: -{text}"
+                );
+                log.write(Notice, text);
+            }
+            _ => {}
+        }
+    }
+
+    fn ask(&mut self, conn: ConnId, asked: HandshakeStep, turn: &mut SyncTurn<'_>) {
+        if asked == HandshakeStep::Psync {
+            self.tell_of_psync(turn.out);
+        }
+        for question in self.questions(asked, turn) {
+            turn.out.send_client(conn, ClientData::Request(question));
+        }
+        self.await_answer(turn.now, conn, asked);
+    }
+
+    fn await_answer(&mut self, now: Time, conn: ConnId, asked: HandshakeStep) {
+        if let Some(up) = &mut self.upstream {
+            up.link = MasterLink::Handshake { conn, asked, heard: now };
+        }
+    }
+
+    fn questions(&self, asked: HandshakeStep, turn: &SyncTurn<'_>) -> Vec<Argv> {
+        match asked {
+            HandshakeStep::Ping => vec![Argv::from("PING")],
+            HandshakeStep::Auth => {
+                let password = turn.config.masterauth.clone().unwrap_or_default();
+                vec![Argv::new([Bytes::from("AUTH"), Bytes::from(password)])]
+            }
+            // All go out before the first is answered.
+            HandshakeStep::ListeningPort
+            | HandshakeStep::IpAddress
+            | HandshakeStep::Capabilities => {
+                let port = format!("REPLCONF listening-port {}", self.announced_port(turn));
+                let address = turn.config.replica_announce_ip.as_deref();
+                let words = |address: &str| {
+                    let words = ["REPLCONF", "ip-address", address];
+                    words.map(|word| Bytes::copy_from_slice(word.as_bytes()))
+                };
+                let mut questions = vec![Argv::from(port.as_str())];
+                questions.extend(address.map(|address| Argv::new(words(address))));
+                questions.push(Argv::from("REPLCONF capa eof capa psync2"));
+                questions
+            }
+            HandshakeStep::Psync => vec![self.psync_request()],
+        }
+    }
+
+    fn announced_port(&self, turn: &SyncTurn<'_>) -> u16 {
+        match turn.config.replica_announce_port {
+            0 => turn.config.port,
+            port => port,
+        }
+    }
+
+    fn psync_request(&self) -> Argv {
+        let history = &self.history;
+        match &self.upstream {
+            Some(up) if up.resumable => {
+                Argv::from(format!("PSYNC {} {}", history.id, history.offset + 1).as_str())
+            }
+            Some(_) | None => Argv::from("PSYNC ? -1"),
+        }
+    }
+
+    /// `+CONTINUE`. In Redis: `slaveTryPartialResynchronization`, `replicationResurrectCachedMaster`.
+    fn resume_stream(&mut self, conn: ConnId, replid: ReplId, turn: &mut SyncTurn<'_>) {
+        turn.out.log.write(Notice, "Successful partial resynchronization with master.");
+        if replid != self.history.id {
+            turn.out.log.write(Warning, format_args!("Master replication ID changed to {replid}"));
+            self.history.rename(replid);
+            // They have to learn the new id; they resume at once.
+            self.drop_all_replicas(turn);
+        }
+        let text = "MASTER <-> REPLICA sync: Master accepted a Partial Resynchronization.";
+        turn.out.log.write(Notice, text);
+        self.begin_backlog();
+        let Some(up) = &mut self.upstream else { return };
+        up.link = MasterLink::Connected { conn, heard: turn.now };
+        up.down_since = None;
+        let offset = self.history.offset;
+        turn.out.note(Fact::SyncDone { master: turn.beside.master, replid, offset, full: false });
+    }
+
+    /// `REPLCONF ACK`: how far it is. No reply comes.
+    pub fn acknowledge(&mut self, out: &mut Outbox) {
+        let Some(up) = &self.upstream else { return };
+        if let MasterLink::Connected { conn, .. } = up.link {
+            let ack = format!("REPLCONF ACK {}", self.history.offset);
+            out.send_client(conn, ClientData::Request(Argv::from(ack.as_str())));
+        }
+    }
+}
+
+fn is_only_auth(text: &str) -> bool {
+    ["NOAUTH", "NOPERM", "ERR operation not permitted"].iter().any(|way| text.starts_with(way))
+}
