@@ -11,6 +11,7 @@ mod farewell;
 pub mod msg;
 pub mod page;
 mod parts;
+pub mod request;
 pub mod scorm;
 pub mod view;
 pub mod wish;

@@ -12,12 +12,10 @@ use crate::teach::Task;
 use crate::view::member::Members;
 use crate::view::steps::{self, StepStatus};
 use crate::view::{self, console};
-use crate::words::{Millis, Time, from_json};
+use crate::words::{Millis, Time};
 use serde::Serialize;
 use std::collections::VecDeque;
 
-/// A longer text is no request, in bytes.
-const LONGEST: usize = 64 * 1024;
 /// So many requests wait at most.
 const MOST_WAITING: usize = 100;
 /// A jump into the future goes no farther: all until then is simulated at once.
@@ -45,13 +43,8 @@ pub struct Door {
 impl Door {
     /// Takes what the article said.
     pub fn hear(&mut self, text: &str, session: &mut Session) {
-        let request = if text.len() <= LONGEST {
-            from_json::<ApiRequest>(text).map_err(|error| error.to_string())
-        } else {
-            Err(format!("a request has at most {LONGEST} bytes"))
-        };
-        match request {
-            Err(error) => self.answer(id_of(text), ApiOutcome::Error { error }),
+        match ApiRequest::read(text) {
+            Err((id, error)) => self.answer(id, ApiOutcome::Error { error }),
             Ok(request) if MOST_WAITING <= self.waiting.len() => {
                 let error = format!("{MOST_WAITING} requests wait already");
                 self.answer(request.id, ApiOutcome::Error { error });
@@ -171,12 +164,6 @@ fn trouble(session: &Session) -> Option<ApiEvent> {
     let unopened = view::share::opening(session).filter(|opening| opening.percent.is_none());
     let message = unopened.map(|opening| opening.says).or_else(|| view::notice(session))?;
     Some(ApiEvent::Error { message })
-}
-
-/// The number of a request of which the rest cannot be read.
-fn id_of(text: &str) -> u64 {
-    let value = from_json::<serde_json::Value>(text).ok();
-    value.and_then(|value| value.get("id")?.as_u64()).unwrap_or_default()
 }
 
 /// Whether the exercise in the address is known by name alone: the lessons are on their way.

@@ -9,57 +9,12 @@ mod door;
 mod state;
 
 pub use slotlab_seam::article::VERSION;
+pub use slotlab_seam::request::{ApiOrder, ApiRequest};
 
 pub use door::Door;
 pub use state::{ClusterStatus, NodeStatus};
 
-use serde::{Deserialize, Serialize};
-
-/// What an article asks.
-#[derive(Clone, PartialEq, Debug, Deserialize)]
-pub struct ApiRequest {
-    /// The article's number for it; the answer bears it.
-    pub id: u64,
-    /// What to do.
-    #[serde(flatten)]
-    pub order: ApiOrder,
-}
-
-/// What to do.
-#[derive(Clone, PartialEq, Debug, Deserialize)]
-#[serde(tag = "do", rename_all = "lowercase")]
-pub enum ApiOrder {
-    /// Type a line into the console, and say what came of it.
-    Run {
-        /// `set score 42`, `docker kill redis-master-1`
-        line: String,
-    },
-    /// Do something to nodes or the network, in the words of `SLOTLAB HELP`.
-    Act {
-        /// `kill 7001`, `partition 7001 7004`
-        what: String,
-    },
-    /// Go to a moment and stay there.
-    Seek {
-        /// Seconds since the run's beginning.
-        to: f64,
-    },
-    /// Let time pass.
-    Play,
-    /// Stop it.
-    Pause,
-    /// Take back what was done last.
-    Undo,
-    /// Say how the cluster is.
-    State,
-    /// Say the address under which anybody sees this moment.
-    Share,
-    /// Begin the exercise in the frame's address, once it is here.
-    Begin {
-        /// As the student with this name; without one they are asked.
-        name: String,
-    },
-}
+use serde::Serialize;
 
 /// What came of a request.
 #[derive(Clone, PartialEq, Debug, Serialize)]
