@@ -183,7 +183,7 @@ bbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbb 127.0.0.1:7001@17001 master - 0 0 2 con
 
         let link = cluster.peer(other).link();
         let ticks = (1..20).find(|_| {
-            turn.now = turn.now + Millis(100);
+            turn.now += Millis(100);
             cluster.cron(turn);
             cluster.peer(other).link() != link
         });

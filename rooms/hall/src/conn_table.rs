@@ -34,6 +34,10 @@ impl<T: Copy + Default> ConnTable<T> {
     pub fn len(&self) -> usize {
         self.len
     }
+    /// Whether nothing is kept.
+    pub fn is_empty(&self) -> bool {
+        self.len == 0
+    }
     /// All of them, in an order that depends on their numbers alone.
     pub fn iter(&self) -> impl Iterator<Item = (ConnId, T)> {
         self.slots.iter().copied().filter(|(conn, _)| *conn != VACANT)
