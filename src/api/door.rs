@@ -6,7 +6,7 @@
 use super::{ApiAnswer, ApiEvent, ApiOrder, ApiOutcome, ApiRequest, ClusterStatus, VERSION};
 use crate::script::{self, ScriptRequest};
 use crate::session::class::{ClassMsg, PartPhase};
-use crate::session::{Msg, Session};
+use crate::session::{Msg, Notice, Session};
 use crate::sim::Action;
 use crate::teach::Task;
 use crate::view::member::Members;
@@ -162,7 +162,8 @@ fn learnt(session: &Session) -> Option<ApiEvent> {
 
 fn trouble(session: &Session) -> Option<ApiEvent> {
     let unopened = view::share::opening(session).filter(|opening| opening.percent.is_none());
-    let message = unopened.map(|opening| opening.says).or_else(|| view::notice(session))?;
+    let went_wrong = || view::notice(session).filter(|_| session.notice != Some(Notice::RanNow));
+    let message = unopened.map(|opening| opening.says).or_else(went_wrong)?;
     Some(ApiEvent::Error { message })
 }
 

@@ -15,7 +15,7 @@ use crate::session::shell::{
 };
 use crate::session::terminal::Foreground;
 use crate::session::wish::Wish;
-use crate::session::{Msg, Session};
+use crate::session::{Msg, Notice, Session};
 use crate::shapes::spec::ContainerIx;
 use crate::sim::{Action, ClientId, Place, What};
 use crate::words::Millis;
@@ -115,8 +115,13 @@ impl Session {
         let blank = self.typing.line.trim().is_empty() && !self.typing.searches();
         let line = self.typing.take();
         if !blank {
+            let came_back = self.is_peeking();
             self.end_peek();
             self.obey(line);
+            if came_back {
+                // Or its answer is taken for that of the moment which was on the screen.
+                self.notice.get_or_insert(Notice::RanNow);
+            }
             self.await_answer(Unfold::May);
         } else if let Some(Suggestion::Line(line)) = self.offer().filter(|_| self.is_at_command()) {
             if self.run.as_ref().is_some_and(suggest::found_it_closed) {

@@ -110,6 +110,8 @@ pub enum Notice {
     Stopped,
     /// No chapter of a story is in sight to go to.
     NothingAhead,
+    /// A line was typed during a look at an earlier moment, and ran in the present.
+    RanNow,
     /// A terminal printed without end, and was interrupted.
     Flood,
     /// The run is as long as the page can keep.

@@ -1,9 +1,10 @@
 //! A look back: a number of a report is pressed, and its moment is there to be seen.
 //!
 //! Whoever looks that up has not left: the next line that they type is meant for the cluster as it is. Where they go on
-//! from there by any other way, or stay and act, they are in the past like anybody else.
+//! from there by any other way, or stay and act, they are in the past like anybody else. Some did mean the moment:
+//! they are told where their line ran, and who then presses the same number again stays there.
 
-use super::Session;
+use super::{Notice, Session};
 use crate::timeline::LaneId;
 use crate::words::Time;
 
@@ -19,6 +20,9 @@ pub(super) struct Peek {
 impl Session {
     /// Goes to a moment for a look.
     pub(super) fn peek(&mut self, to: Time) {
+        if self.playback.missed == Some(to) {
+            return self.seek(to);
+        }
         let Some(run) = &self.run else { return };
         let (lane, now) = (run.timeline().current_lane(), run.world().now());
         // From one number to the next, one is still away from the same place.
@@ -35,12 +39,20 @@ impl Session {
         self.playback.peek.is_some_and(|peek| here == Some((peek.lane, peek.at)))
     }
 
-    /// Back to where one was, if one has stayed there since.
+    /// A line is typed: back to where one was, if one has stayed at the moment since.
     pub(super) fn end_peek(&mut self) {
+        self.notice.take_if(|notice| *notice == Notice::RanNow);
         let stays = self.is_peeking();
         if let Some(peek) = self.playback.peek.take().filter(|_| stays) {
             self.seek(peek.from.0);
             self.playback.playing = peek.from.1;
+            self.playback.missed = Some(peek.at);
         }
+    }
+
+    /// One goes somewhere: what was said of the last line is not about the screen any more.
+    pub(super) fn forget_missed(&mut self) {
+        self.playback.missed = None;
+        self.notice.take_if(|notice| *notice == Notice::RanNow);
     }
 }

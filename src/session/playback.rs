@@ -43,6 +43,8 @@ pub struct Playback {
     rests: bool,
     /// The look back that goes on.
     pub(super) peek: Option<Peek>,
+    /// The moment that was looked at when a line was typed, until one goes anywhere.
+    pub(super) missed: Option<Time>,
     scout: Option<Scout>,
     /// How many actions had been done when the last frame was drawn.
     done: usize,
@@ -62,6 +64,7 @@ impl Playback {
             held: false,
             rests: false,
             peek: None,
+            missed: None,
             scout: None,
             done: 0,
             carry: 0,
@@ -272,6 +275,7 @@ impl Session {
 
     /// Goes to a moment, and stays there.
     pub(super) fn seek(&mut self, to: Time) {
+        self.forget_missed();
         self.playback.playing = false;
         if let Some(run) = &mut self.run {
             let latest = run.world().now().max(run.timeline().horizon());

@@ -123,11 +123,29 @@ fn what_is_typed_after_a_look_at_a_number_is_for_the_cluster_as_it_is() {
     assert_eq!(say(&mut session, "get score").0, "\"42\"");
     assert!(before < now(&session));
     assert_eq!(lanes(&session), 1, "the past is as it was");
+    let notice = view::of(&session).notice.expect("or the key seems readable in the outage");
+    assert!(notice.starts_with("That ran now, not at the moment"), "{notice}");
     // Who goes on from there is in the past.
     session.update(Msg::Peek(card.rows[0].at.expect("a number has a moment")));
     session.update(Msg::Nudge(1_000));
     say(&mut session, "ping");
     assert_eq!(lanes(&session), 2);
+    assert_eq!(view::of(&session).notice, None);
+}
+
+#[test]
+fn who_meant_the_moment_presses_its_number_again_and_asks_there() {
+    let mut session = after_a_takeover();
+    let suspected =
+        view::of(&session).card.expect("it is told").rows[0].at.expect("it has a moment");
+    session.update(Msg::Peek(suspected));
+    say(&mut session, "get score");
+    session.update(Msg::Dismiss);
+    session.update(Msg::Peek(suspected));
+    let answer = say(&mut session, "get score").0;
+    assert!(answer.contains("Connection refused") || answer.contains("closed"), "{answer}");
+    assert_eq!(view::of(&session).notice, None);
+    assert_eq!(session.run.as_ref().expect("it runs").lanes().count(), 2);
 }
 
 #[test]

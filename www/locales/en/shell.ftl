@@ -38,7 +38,7 @@ shell-go-on = Connect to { $node }
 
 shell-type = Type a command
 shell-type-now = A command goes back to now
-shell-type-past = Begins a new run
+shell-type-past = New run from this moment
 shell-more = All lines
 shell-to-step = To the next step
 shell-open = Open or close the console
