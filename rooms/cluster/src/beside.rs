@@ -42,7 +42,7 @@ pub enum Consequence<'a> {
 }
 
 impl Consequence<'_> {
-    /// Has it drawn, now.
+    /// Has it drawn before the cluster goes on: what it sends next may depend on it.
     pub(super) fn hand_over(self, turn: &mut BusTurn<'_>) {
         let Turn { now, config, rng, out, beside } = turn;
         beside.draw(self, &mut Turn { now: *now, config, rng, out, beside: () });

@@ -28,7 +28,8 @@ pub struct Setting {
     #[serde(skip_serializing_if = "Vec::is_empty")]
     pub panels: Vec<String>,
 }
-/// and the most bytes in them.
+
+/// The most bytes in all files, with their paths.
 pub const MOST_BYTES: usize = 2 << 20;
 /// No name is longer, in bytes.
 const LONGEST_NAME: usize = 400;
