@@ -24,8 +24,8 @@ function graders(module, hear) {
     worker.postMessage({ module, texts, whole: true });
     return worker;
   }
-  return (engine) => all.forEach((grader) => {
-    for (let lent; grader.owes < AHEAD && (lent = engine.lend()); grader.owes += 1) {
+  return () => all.forEach((grader) => {
+    for (let lent; grader.owes < AHEAD && (lent = program.lend()); grader.owes += 1) {
       (grader.worker ??= start(grader)).postMessage({ lent });
     }
     if (grader.owes) return;
@@ -39,26 +39,26 @@ function graders(module, hear) {
  * each that was said, in order, or `{ stopped }` once. As a grader it answers `{ lent }` with `{ graded }`.
  */
 export function open(tell) {
-  let engine;
-  let lendFrom;
+  let runs = false;
+  let lend;
   let turn = Promise.resolve();
   async function hear(message) {
     Object.assign(texts, message.texts);
     if (message.module) {
       if (message.whole) await program.compileRest?.();
-      await program.default({ module_or_path: message.module });
-      engine = new program.Engine();
-      lendFrom = graders(message.module, inTurn);
+      await program.default(message.module);
+      runs = true;
+      lend = graders(message.module, inTurn);
       program.fetchRest?.();
     }
-    if (!engine) return;
-    if (message.said) tell({ answer: engine.hear(message.said) });
+    if (!runs) return;
+    if (message.said) tell({ answer: program.hear(message.said) });
     if (message.lent) tell({ graded: program.grade(message.lent) });
-    if (message.graded) engine.takeBack(message.graded);
-    lendFrom(engine);
+    if (message.graded) program.takeBack(message.graded);
+    lend();
   }
   function stop(error) {
-    engine = null; // Its state may be half changed.
+    runs = false; // Its state may be half changed.
     tell({ stopped: `${error}\n${error?.stack ?? ''}` });
   }
   function inTurn(message) {

@@ -1,4 +1,4 @@
-//! wasm-bindgen, as a library.
+//! Each program with its script: the page's is written by wasm-bindgen, as a library.
 
 use std::fs;
 use std::path::{Path, PathBuf};
@@ -8,6 +8,7 @@ use anyhow::Result;
 use wasm_bindgen_cli_support::Bindgen;
 
 use super::files;
+use crate::project;
 
 /// A wasm program of the page.
 pub(super) struct Program {
@@ -16,12 +17,27 @@ pub(super) struct Program {
     /// As cargo knows it.
     pub(super) package: &'static str,
     pub(super) bin: &'static str,
+    pub(super) glue: Glue,
+}
+
+/// Where a program's script comes from.
+#[derive(Clone, Copy)]
+pub(super) enum Glue {
+    /// wasm-bindgen writes it, and the program anew to fit it.
+    Generated,
+    /// This file of the project; the program stays as it was linked.
+    Written(&'static str),
 }
 
 /// The components, and the engine behind them.
 pub(super) const PROGRAMS: [Program; 2] = [
-    Program { name: "page", package: "slotlab-ui", bin: "slotlab-page" },
-    Program { name: "engine", package: "slotlab-worker", bin: "slotlab-worker" },
+    Program { name: "page", package: "slotlab-ui", bin: "slotlab-page", glue: Glue::Generated },
+    Program {
+        name: "engine",
+        package: "slotlab-worker",
+        bin: "slotlab-worker",
+        glue: Glue::Written("worker/glue.js"),
+    },
 ];
 
 impl Program {
@@ -36,8 +52,17 @@ impl Program {
     }
 
     /// Writes it into the page's folder, as a module that a browser loads without a bundler. `built` is where cargo
-    /// left it; what has not changed since the last time is only copied.
+    /// left it.
     pub(super) fn bind(&self, built: &Path, page: &Path) -> Result<()> {
+        let Glue::Written(script) = self.glue else { return self.generated(built, page) };
+        fs::create_dir_all(page.join("pkg"))?;
+        fs::copy(project::root().join(script), self.file(page, ".js"))?;
+        fs::copy(self.linked(built), self.file(page, WASM))?;
+        Ok(())
+    }
+
+    /// What has not changed since the last time is only copied.
+    fn generated(&self, built: &Path, page: &Path) -> Result<()> {
         let wasm = self.linked(built);
         let bound = built.join("bound").join(self.name);
         // Not "is it newer": after a change of options is taken back, cargo puts an older file in its place.

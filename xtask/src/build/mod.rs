@@ -1,6 +1,6 @@
 //! From Rust to a folder of static files.
 //!
-//! cargo compiles page and engine to wasm, wasm-bindgen (a library here) writes its JavaScript, and the
+//! cargo compiles page and engine to wasm, wasm-bindgen (a library here) writes the page's JavaScript, and the
 //! hand-written files come along as they are: index.html and www/. A published page goes on: wasm-opt, each
 //! program in two parts, the first screen, what keeps it without a network,
 //! names with a hash, sizes. Every path in the page is relative, so that it works under any address.

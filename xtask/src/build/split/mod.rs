@@ -15,7 +15,7 @@ use std::path::Path;
 
 use anyhow::{Context, Result, ensure};
 
-use super::bind::{PROGRAMS, WASM};
+use super::bind::{Glue, PROGRAMS, Program, WASM};
 use super::{files, visit};
 use crate::{project, say};
 
@@ -25,7 +25,7 @@ const REST: &str = "_rest.wasm";
 /// A function with no more instructions weighs little more than the stub in its place.
 const TRIFLE: u64 = 60;
 
-/// What the written JavaScript needs more.
+/// What a program's script needs more.
 const LOADER: &str = include_str!("rest.js");
 
 /// What leaves a program such that it can be cut well.
@@ -74,7 +74,7 @@ pub(super) fn page(folder: &Path, built: &Path) -> Result<()> {
         let (file, script) = (program.file(folder, WASM), program.file(folder, ".js"));
         let constants = data::large_constants(&cut::parse(&fs::read(program.linked(built))?)?);
         let (first, rest) = cut::cut(&fs::read(&file)?, &used, TRIFLE, constants)?;
-        fs::write(&script, with_loader(&fs::read_to_string(&script)?, program.name)?)?;
+        fs::write(&script, with_loader(&fs::read_to_string(&script)?, program)?)?;
         fs::write(&file, first)?;
         fs::write(program.file(folder, REST), rest)?;
     }
@@ -93,23 +93,27 @@ fn used(page: &Path) -> Result<Option<String>> {
     visit::play("split/first-minute.mjs", &folder)
 }
 
-/// wasm-bindgen's JavaScript, which fetches the rest and hands it what it shares.
-fn with_loader(script: &str, name: &str) -> Result<String> {
-    let imports = format!("        \"./{name}_bg.js\": import0,\n");
-    ensure!(script.contains(&imports), "wasm-bindgen no longer writes {imports:?}");
-    let script =
-        script.replacen(&imports, &format!("{imports}        rest: {{ load: loadRest }},\n"), 1);
+/// The program's script, which fetches the rest and hands it what it shares.
+fn with_loader(script: &str, program: &Program) -> Result<String> {
+    let name = program.name;
+    let imports = match program.glue {
+        Glue::Generated => format!("\"./{name}_bg.js\": import0"),
+        Glue::Written(_) => "instantiate(module, { host".to_owned(),
+    };
+    ensure!(script.contains(&imports), "the script of the {name} no longer has {imports:?}");
+    let script = script.replacen(&imports, &format!("{imports}, rest: {{ load: loadRest }}"), 1);
     Ok(script + "\n" + &LOADER.replace("PROGRAM", name))
 }
 
 #[cfg(test)]
 mod tests {
-    use super::with_loader;
+    use super::{PROGRAMS, with_loader};
 
     #[test]
-    fn a_script_that_wasm_bindgen_writes_otherwise_is_an_error() {
-        let said =
-            with_loader("export default 1;", "page").expect_err("there is no place for the loader");
-        assert!(said.to_string().starts_with("wasm-bindgen no longer writes "), "{said}");
+    fn a_script_that_is_written_otherwise_is_an_error() {
+        for program in &PROGRAMS {
+            let said = with_loader("export default 1;", program).expect_err("there is no place");
+            assert!(said.to_string().contains(" no longer has "), "{said}");
+        }
     }
 }

@@ -1,0 +1,62 @@
+//! What the engine needs from the script around it. Bytes cross on a tray that the script keeps: they are copied to
+//! it and from it, so that no address outlives a call.
+
+#![expect(unsafe_code, reason = "the script reads and writes the program's memory")]
+
+use slotlab::backstage::Gauges;
+use slotlab::say;
+
+/// As `glue.js` has them.
+mod script {
+    #[link(wasm_import_module = "host")]
+    unsafe extern "C" {
+        /// How many bytes are on the tray.
+        pub(super) safe fn waiting() -> usize;
+        /// Writes all of them to `into`, and empties the tray.
+        pub(super) fn take(into: *mut u8);
+        /// Puts a copy on the tray.
+        pub(super) fn give(from: *const u8, length: usize);
+        /// Replaces a text's name on the tray with the text.
+        pub(super) safe fn text();
+        /// Throws what is on the tray.
+        pub(super) safe fn panicked();
+        /// Milliseconds.
+        pub(super) safe fn now() -> f64;
+    }
+}
+
+/// Empties the tray.
+pub(crate) fn take() -> Vec<u8> {
+    let mut bytes = vec![0; script::waiting()];
+    // SAFETY: there is room for what waits, and nothing has run since that was asked but the allocator.
+    unsafe { script::take(bytes.as_mut_ptr()) };
+    bytes
+}
+
+/// Puts bytes on the tray.
+pub(crate) fn give(bytes: &[u8]) {
+    // SAFETY: the script only reads the slice, and only before it returns.
+    unsafe { script::give(bytes.as_ptr(), bytes.len()) };
+}
+
+/// From now on texts come from the script, and a panic is told to it.
+pub(crate) fn connect() {
+    std::panic::set_hook(Box::new(|panic| {
+        give(panic.to_string().as_bytes());
+        script::panicked();
+    }));
+    say::fetch_with(|name| {
+        give(name.as_bytes());
+        script::text();
+        String::from_utf8(take()).expect("a TextEncoder writes UTF-8")
+    });
+}
+
+pub(crate) const GAUGES: Gauges = Gauges { wall: || (script::now() * 1000.0) as u64, memory };
+
+fn memory() -> u64 {
+    #[cfg(target_arch = "wasm32")]
+    return std::arch::wasm32::memory_size(0) as u64 * 65_536;
+    #[cfg(not(target_arch = "wasm32"))]
+    0
+}
