@@ -44,6 +44,7 @@ const fn part(
 pub(super) const PARTS: &[Part] = &[
     part("fmt", "is everything formatted?", When::First, fmt),
     part("clippy", "has clippy something to say?", When::First, clippy),
+    part("compile", "do the tests compile?", When::First, compile),
     part("wasm", "the same transcripts in wasm, in Node", When::First, wasm),
     part("page", "the page, for the browser, and whether it has grown", When::Beside, page),
     part("native", "all tests on this machine", When::Alone, native),
@@ -78,6 +79,11 @@ fn clippy() -> Result<Tally> {
 /// Cargo builds a dependency anew for each set of features, and the sets follow from the packages that are asked
 /// for. All parts ask for the same ones, or the engine would be compiled three times.
 const ALL: [&str; 2] = ["--workspace", "--exclude=xtask"];
+
+/// Apart from running them, which needs the machine: the page's last steps leave a core idle.
+fn compile() -> Result<Tally> {
+    check(&["test", "--no-run", ALL[0], ALL[1], "--tests"])
+}
 
 fn native() -> Result<Tally> {
     // The live tests among them start servers of their own.
@@ -121,7 +127,8 @@ fn wasm() -> Result<Tally> {
     setup::wasm_target()?;
     setup::node()?;
     let target = "--target=wasm32-unknown-unknown";
-    let line = ["test", target, "--profile", build::TRIED, "--test", IN_WASM];
+    // With the other packages beside it, `serve` would add features, and the page's engine be of no use here.
+    let line = ["test", target, "--profile", build::TRIED, "--package=slotlab", "--test", IN_WASM];
     let for_size = build::engine_for_size();
     count(&[&line[..], &for_size.each_ref().map(String::as_str)].concat())
 }
