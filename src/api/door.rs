@@ -163,7 +163,8 @@ fn learnt(session: &Session) -> Option<ApiEvent> {
 fn trouble(session: &Session) -> Option<ApiEvent> {
     let unopened = view::share::opening(session).filter(|opening| opening.percent.is_none());
     // Where a line ran is for the reader to know; to the article's script nothing has failed.
-    let went_wrong = || view::notice(session).filter(|_| session.notice != Some(Notice::RanNow));
+    let ran_now = matches!(session.notice, Some(Notice::RanNow { .. }));
+    let went_wrong = || view::notice(session).filter(|_| !ran_now);
     let message = unopened.map(|opening| opening.says).or_else(went_wrong)?;
     Some(ApiEvent::Error { message })
 }

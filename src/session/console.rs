@@ -98,6 +98,7 @@ impl Session {
     pub(super) fn press(&mut self, press: Press) {
         match press {
             Press::Offer => self.take_offer(),
+            Press::BackThen => self.ask_back_then(),
             Press::Older => self.typing.older(),
             Press::Newer => self.typing.newer(),
             Press::Complete => self.complete(),
@@ -115,14 +116,12 @@ impl Session {
         let blank = self.typing.line.trim().is_empty() && !self.typing.searches();
         let line = self.typing.take();
         if !blank {
-            let came_back = self.is_peeking();
-            self.end_peek();
-            self.obey(line);
-            if came_back {
+            let looked_at = self.end_peek();
+            self.obey_typed(line.clone());
+            if let Some(looked_at) = looked_at {
                 // Or its answer is taken for that of the moment which was on the screen.
-                self.notice.get_or_insert(Notice::RanNow);
+                self.notice.get_or_insert(Notice::RanNow { line, looked_at });
             }
-            self.await_answer(Unfold::May);
         } else if let Some(Suggestion::Line(line)) = self.offer().filter(|_| self.is_at_command()) {
             if self.run.as_ref().is_some_and(suggest::found_it_closed) {
                 // It was typed, and lost with its connection: that is what is meant.
@@ -131,6 +130,11 @@ impl Session {
                 self.typing.set(line);
             }
         }
+    }
+    /// Runs a line of the learner's own, whose answer may open the panel.
+    pub(super) fn obey_typed(&mut self, line: String) {
+        self.obey(line);
+        self.await_answer(Unfold::May);
     }
     /// Whether a new line would be a command, not an answer.
     fn is_at_command(&self) -> bool {

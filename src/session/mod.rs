@@ -70,7 +70,7 @@ use crate::compose::Files;
 use crate::shapes::spec::ContainerIx;
 use crate::sim::{Action, Done, EntryId, Group, Refusal};
 use crate::timeline::LaneId;
-use crate::words::Seed;
+use crate::words::{Seed, Time};
 use article::Article;
 use bin::Bin;
 use card::ToldStory;
@@ -111,7 +111,12 @@ pub enum Notice {
     /// No chapter of a story is in sight to go to.
     NothingAhead,
     /// A line was typed during a look at an earlier moment, and ran in the present.
-    RanNow,
+    RanNow {
+        /// As it was typed.
+        line: String,
+        /// The moment that may have been meant.
+        looked_at: Time,
+    },
     /// A terminal printed without end, and was interrupted.
     Flood,
     /// The run is as long as the page can keep.

@@ -1,9 +1,10 @@
 //! A look back: a number of a report is pressed, and its moment is there to be seen.
 //!
 //! Whoever looks that up has not left: the next line that they type is meant for the cluster as it is. Where they go on
-//! from there by any other way, or stay and act, they are in the past like anybody else. Some did mean the moment:
-//! they are told where their line ran, and who then presses the same number again stays there.
+//! from there by any other way, or stay and act, they are in the past like anybody else. Some do mean the moment: a
+//! button beside the prompt asks there, be it before they have typed or after their line ran in the present.
 
+use super::wish::Wish;
 use super::{Notice, Session};
 use crate::timeline::LaneId;
 use crate::words::Time;
@@ -20,9 +21,6 @@ pub(super) struct Peek {
 impl Session {
     /// Goes to a moment for a look.
     pub(super) fn peek(&mut self, to: Time) {
-        if self.playback.missed == Some(to) {
-            return self.seek(to);
-        }
         let Some(run) = &self.run else { return };
         let (lane, now) = (run.timeline().current_lane(), run.world().now());
         // From one number to the next, one is still away from the same place.
@@ -39,20 +37,31 @@ impl Session {
         self.playback.peek.is_some_and(|peek| here == Some((peek.lane, peek.at)))
     }
 
-    /// A line is typed: back to where one was, if one has stayed at the moment since.
-    pub(super) fn end_peek(&mut self) {
-        self.notice.take_if(|notice| *notice == Notice::RanNow);
+    /// A line is typed: back to where one was, if one has stayed at a moment since. Gives that moment.
+    pub(super) fn end_peek(&mut self) -> Option<Time> {
+        self.forget_missed();
         let stays = self.is_peeking();
-        if let Some(peek) = self.playback.peek.take().filter(|_| stays) {
-            self.seek(peek.from.0);
-            self.playback.playing = peek.from.1;
-            self.playback.missed = Some(peek.at);
+        let peek = self.playback.peek.take().filter(|_| stays)?;
+        self.seek(peek.from.0);
+        self.playback.playing = peek.from.1;
+        Some(peek.at)
+    }
+
+    /// The moment that was looked at is meant: for the line that ran in the present, or else for what is typed.
+    pub(super) fn ask_back_then(&mut self) {
+        self.playback.peek = None;
+        if let Some(Notice::RanNow { line, looked_at }) = self.forget_missed() {
+            self.seek(looked_at);
+            self.obey_typed(line);
+        } else if self.typing.line.trim().is_empty() {
+            self.wish(Wish::Focus("cli"));
+        } else {
+            self.submit();
         }
     }
 
     /// One goes somewhere: what was said of the last line is not about the screen any more.
-    pub(super) fn forget_missed(&mut self) {
-        self.playback.missed = None;
-        self.notice.take_if(|notice| *notice == Notice::RanNow);
+    pub(super) fn forget_missed(&mut self) -> Option<Notice> {
+        self.notice.take_if(|notice| matches!(notice, Notice::RanNow { .. }))
     }
 }

@@ -43,8 +43,6 @@ pub struct Playback {
     rests: bool,
     /// The look back that goes on.
     pub(super) peek: Option<Peek>,
-    /// The moment that was looked at when a line was typed, until one goes anywhere.
-    pub(super) missed: Option<Time>,
     scout: Option<Scout>,
     /// How many actions had been done when the last frame was drawn.
     done: usize,
@@ -64,7 +62,6 @@ impl Playback {
             held: false,
             rests: false,
             peek: None,
-            missed: None,
             scout: None,
             done: 0,
             carry: 0,

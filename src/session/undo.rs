@@ -156,10 +156,11 @@ impl Past {
             _ => false,
         }
     }
-    /// What was said long enough is said no more. `still`: time stands; what waits for it is said until it goes on.
+    /// What was said long enough is said no more. `still`: time stands; what waits for it is said until it goes on,
+    /// and so is the way out of the past for whoever reads an answer there.
     /// `tight`: the window has little room.
     pub(super) fn pass(&mut self, date: u64, still: bool, tight: bool) {
-        if still && self.needs_time() {
+        if still && (self.needs_time() || matches!(self.said(), Some(UndoToast::Parted(_)))) {
             self.said = self.said.map(|(said, _)| (said, date));
         }
         let long = if tight { SAID_SHORT_MS } else { SAID_MS };

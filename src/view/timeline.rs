@@ -5,6 +5,7 @@
 
 pub mod lanes;
 pub mod marks;
+mod names;
 pub mod writes;
 
 pub use slotlab_seam::view::timeline::TimelineView;

@@ -9,6 +9,7 @@ use slotlab::session::{Msg, Session};
 use slotlab::shapes::spec::ContainerIx;
 use slotlab::sim::Action;
 use slotlab::view::{self, rail};
+use slotlab::words::Time;
 
 /// A master without a replica has failed, and one slot was lost.
 const PRODUCTION: &str = "\
@@ -133,19 +134,82 @@ fn what_is_typed_after_a_look_at_a_number_is_for_the_cluster_as_it_is() {
     assert_eq!(view::of(&session).notice, None);
 }
 
-#[test]
-fn who_meant_the_moment_presses_its_number_again_and_asks_there() {
+/// After a takeover, with a look at the moment at which the master was suspected; and that moment.
+fn looking_back() -> (Session, Time) {
     let mut session = after_a_takeover();
-    let suspected =
-        view::of(&session).card.expect("it is told").rows[0].at.expect("it has a moment");
-    session.update(Msg::Peek(suspected));
+    let at = view::of(&session).card.expect("it is told").rows[0].at.expect("it has a moment");
+    session.update(Msg::Peek(at));
+    (session, at)
+}
+
+/// Presses the button beside the prompt, and gives what it said.
+fn take_the_way(session: &mut Session) -> String {
+    let way = view::of(session).console.entry.choice.expect("there is a button");
+    session.update(Msg::Press(way.press.expect("it does not only let time run")));
+    way.label
+}
+
+fn assert_asked_in_the_outage(session: &Session, at: Time) {
+    let (view, run) = (view::of(session), session.run.as_ref().expect("it runs"));
+    let said: String = view.console.entry.answer.iter().map(|line| line.text()).collect();
+    assert!(said.contains("get score"), "{said}");
+    assert!(said.contains("Connection refused") || said.contains("closed"), "{said}");
+    assert!((at..=at.plus_micros(100_000)).contains(&run.world().now()));
+    assert_eq!((run.lanes().count(), view.notice), (2, None));
+}
+
+#[test]
+fn who_means_the_moment_says_so_before_typing_or_before_enter() {
+    let (mut session, at) = looking_back();
+    assert_eq!(take_the_way(&mut session), "Ask at this moment");
+    assert_eq!(view::of(&session).console.entry.empty, "New run from this moment");
     say(&mut session, "get score");
-    session.update(Msg::Dismiss);
-    session.update(Msg::Peek(suspected));
-    let answer = say(&mut session, "get score").0;
-    assert!(answer.contains("Connection refused") || answer.contains("closed"), "{answer}");
-    assert_eq!(view::of(&session).notice, None);
-    assert_eq!(session.run.as_ref().expect("it runs").lanes().count(), 2);
+    assert_asked_in_the_outage(&session, at);
+
+    let (mut session, at) = looking_back();
+    session.update(Msg::Input("get score".into()));
+    assert_eq!(take_the_way(&mut session), "Ask at this moment");
+    assert_asked_in_the_outage(&session, at);
+}
+
+#[test]
+fn who_meant_the_moment_asks_again_there_with_one_press() {
+    let (mut session, at) = looking_back();
+    assert_eq!(say(&mut session, "get score").0, "\"42\"");
+    pass(&mut session, 30);
+    let label = take_the_way(&mut session);
+    assert!(label.starts_with("Ask again at "), "{label}");
+    assert_asked_in_the_outage(&session, at);
+}
+
+#[test]
+fn who_asked_the_same_twice_can_tell_the_runs_apart_and_finds_the_way_back() {
+    let (mut session, _) = looking_back();
+    say(&mut session, "get score");
+    take_the_way(&mut session);
+    pass(&mut session, 30);
+    let view = view::of(&session);
+    assert_eq!(view.undo.toast.expect("there is time to read").button, "To run 1");
+    let [now, then] = &view.timeline.label.all[..] else { panic!("there are two runs") };
+    let moment = |name: &str| -> Option<f64> {
+        let (_, at) = name.strip_suffix(" s): You typed get score")?.split_once('(')?;
+        at.parse().ok()
+    };
+    assert!(
+        moment(&then.name).zip(moment(&now.name)).is_some_and(|(then, now)| then < now),
+        "{now:?} {then:?}"
+    );
+}
+
+#[test]
+fn no_key_is_said_to_type_a_suggestion_that_is_not_shown() {
+    let mut session = visit();
+    say(&mut session, "set score 42");
+    pass(&mut session, 30);
+    assert_eq!(view::of(&session).console.entry.inside[0].0, "→");
+    session.update(Msg::Nudge(-5_000_000));
+    let entry = view::of(&session).console.entry;
+    assert_eq!((entry.empty.as_str(), entry.inside[0].0), ("New run from this moment", "Esc"));
 }
 
 #[test]

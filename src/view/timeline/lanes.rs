@@ -6,14 +6,14 @@
 
 pub use slotlab_seam::view::lanes::{LaneChoice, LanesLabel, OtherLane};
 
+use std::cell::LazyCell;
+
+use super::names::Names;
 use crate::say::{Arg, text};
 use crate::session::Session;
 use crate::session::run::Run;
-use crate::session::weight::{Weight, weight};
-use crate::sim::{Entry, What, Who};
 use crate::timeline::LaneView;
 use crate::view::clock::seconds;
-use crate::view::sentence;
 use crate::view::timeline::marks::TrackMark;
 use crate::view::timeline::{TimelineView, marks};
 use crate::words::order::Arrange;
@@ -42,9 +42,10 @@ pub fn label(session: &Session, run: &Run) -> LanesLabel {
     else {
         return LanesLabel::default();
     };
+    let names = Names::new(session.page.lang, run);
     let choice = |lane: &LaneView| LaneChoice {
         lane: lane.id,
-        name: name(session, run, lane),
+        name: names.of_lane(lane.id),
         until: seconds(run.zero(), lane.horizon),
         is_here: lane.id == current,
     };
@@ -59,8 +60,11 @@ pub fn label(session: &Session, run: &Run) -> LanesLabel {
 
 /// The other lanes on a track.
 pub fn draw(view: &TimelineView, session: &Session, run: &Run) -> Vec<OtherLane> {
+    let names = LazyCell::new(|| Names::new(session.page.lang, run));
     let lanes = drawn(run).into_iter().enumerate();
-    lanes.filter_map(|(row, lane)| other(view, session, run, row, &lane)).collect()
+    lanes
+        .filter_map(|(row, lane)| other(view, session, run, row, &lane, names.of_lane(lane.id)))
+        .collect()
 }
 
 fn other(
@@ -69,6 +73,7 @@ fn other(
     run: &Run,
     row: usize,
     lane: &LaneView,
+    name: String,
 ) -> Option<OtherLane> {
     let parted = run.timeline().parting(run.timeline().current_lane(), lane.id)?;
     let y = BELOW + APART * row as f64;
@@ -80,7 +85,6 @@ fn other(
         window.from = window.from.max(ends.0);
         window.from < window.to
     });
-    let name = name(session, run, lane);
     let args = [("name", Arg::from(name.as_str())), ("at", seconds(run.zero(), parted).into())];
     let spoken = text(session.page.lang, "run-spoken", &args);
     let Beside { name, at: name_at, anchor, reach } = beside(name, ends, &marks, view.width);
@@ -154,33 +158,4 @@ fn fit(text: String, room: f64) -> (String, f64) {
     let cut = format!("{}…", cut.trim_end());
     let wide = width_of(&cut);
     (cut, wide)
-}
-
-/// `Run 2: You killed 7001`: the first deed of its own that changed much, or else the first one. The first run's own
-/// ones begin where another one left it first. It is the same name from wherever one looks.
-fn name(session: &Session, run: &Run, lane: &LaneView) -> String {
-    let (lang, log) = (session.page.lang, run.timeline().log_of(lane.id));
-    let mut place = 0;
-    if let Some((from, at)) = lane.parted {
-        let before = run.timeline().log_of(from);
-        place = log.partition_point(|entry| entry.at < at);
-        while place < log.len() && log.get(place) == before.get(place) {
-            place += 1;
-        }
-    }
-    let leaves = |other: &LaneView| other.parted.filter(|(from, _)| *from == lane.id);
-    if let (None, Some((_, at))) = (lane.parted, run.lanes().find_map(|other| leaves(&other))) {
-        place = log.partition_point(|entry| entry.at < at);
-    }
-    let is_deed =
-        |entry: &&Entry| entry.who == Who::Person && matches!(entry.what, What::Action(_));
-    let own = || log[place..].iter().filter(is_deed);
-    let first = log.iter().filter(is_deed);
-    let loud = own().filter(|entry| Weight::Major <= weight(entry));
-    let mut deeds = loud.chain(own()).chain(first);
-    let nth = Arg::from(run.number_of(lane.id));
-    match deeds.find_map(|entry| sentence::of(lang, run, entry)) {
-        Some(began) => text(lang, "run-began", &[("number", nth), ("text", began.into())]),
-        None => text(lang, "run-number", &[("number", nth)]),
-    }
 }

@@ -81,6 +81,7 @@ run-choose = { $name }: choose a run (B goes to the next one)
 run-until = until { $at } s
 run-number = Run { $number }
 run-began = Run { $number }: { $text }
+run-began-at = Run { $number } ({ $at } s): { $text }
 run-spoken = { $name }. It branches off at { $at } s. Press to switch to it.
 packet-request = Command
 packet-reply = Reply

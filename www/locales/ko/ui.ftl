@@ -72,6 +72,7 @@ run-choose = { $name }: 다른 기록 고르기 (B 키: 다음 기록)
 run-until = { $at }초까지
 run-number = 기록 { $number }
 run-began = 기록 { $number }: { $text }
+run-began-at = 기록 { $number }({ $at }초): { $text }
 run-spoken = { $name }. { $at }초에 갈라져 나온 기록입니다. 누르면 그 기록으로 전환합니다.
 packet-request = 명령
 packet-reply = 응답

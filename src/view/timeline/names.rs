@@ -1,0 +1,62 @@
+//! What the runs of a lab are called: `Run 2: You killed 7001`. It is the same name from wherever one looks.
+
+use std::collections::BTreeMap;
+
+use crate::say::{Arg, Lang, text};
+use crate::session::run::Run;
+use crate::session::weight::{Weight, weight};
+use crate::sim::{Entry, What, Who};
+use crate::timeline::{LaneId, LaneView};
+use crate::view::clock::seconds;
+use crate::view::sentence;
+use crate::words::Time;
+
+/// The names of all runs, since one may depend on the others.
+pub(super) struct Names<'a> {
+    lang: Lang,
+    run: &'a Run,
+    /// What each is named after, and when that was done.
+    deeds: BTreeMap<LaneId, (String, Time)>,
+}
+
+impl<'a> Names<'a> {
+    pub(super) fn new(lang: Lang, run: &'a Run) -> Names<'a> {
+        let deeds = run.lanes().filter_map(|lane| Some((lane.id, deed(lang, run, &lane)?)));
+        Names { lang, run, deeds: deeds.collect() }
+    }
+
+    /// Where the same was done in two runs, the moment tells them apart.
+    pub(super) fn of_lane(&self, lane: LaneId) -> String {
+        let number = ("number", Arg::from(self.run.number_of(lane)));
+        let Some((deed, at)) = self.deeds.get(&lane) else {
+            return text(self.lang, "run-number", &[number]);
+        };
+        let has_twin = self.deeds.values().any(|(other, when)| other == deed && when != at);
+        let id = if has_twin { "run-began-at" } else { "run-began" };
+        let at = ("at", seconds(self.run.zero(), *at).into());
+        text(self.lang, id, &[number, at, ("text", deed.as_str().into())])
+    }
+}
+
+/// The first deed of a lane's own that changed much, or else the first one.
+fn deed(lang: Lang, run: &Run, lane: &LaneView) -> Option<(String, Time)> {
+    let log = run.timeline().log_of(lane.id);
+    let is_deed =
+        |entry: &&Entry| entry.who == Who::Person && matches!(entry.what, What::Action(_));
+    let own = log[shared(run, lane)..].iter().filter(is_deed);
+    let loud = own.clone().filter(|entry| Weight::Major <= weight(entry));
+    let mut deeds = loud.chain(own).chain(log.iter().filter(is_deed));
+    deeds.find_map(|entry| Some((sentence::of(lang, run, entry)?, entry.at)))
+}
+
+/// How many entries of its log are not a lane's own. The first run's own begin where another one left it first.
+fn shared(run: &Run, lane: &LaneView) -> usize {
+    let log = run.timeline().log_of(lane.id);
+    let until = |at| log.partition_point(|entry| entry.at < at);
+    let Some((from, at)) = lane.parted else {
+        let left = run.lanes().find_map(|other| other.parted.filter(|(from, _)| *from == lane.id));
+        return left.map_or(0, |(_, at)| until(at));
+    };
+    let (before, place) = (run.timeline().log_of(from), until(at));
+    place + (place..log.len()).take_while(|&place| log.get(place) == before.get(place)).count()
+}
