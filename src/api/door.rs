@@ -6,7 +6,7 @@
 use super::{ApiAnswer, ApiEvent, ApiOrder, ApiOutcome, ApiRequest, ClusterStatus, VERSION};
 use crate::script::{self, ScriptRequest};
 use crate::session::class::{ClassMsg, PartPhase};
-use crate::session::{Msg, Notice, Session};
+use crate::session::{Msg, Session};
 use crate::sim::Action;
 use crate::teach::Task;
 use crate::view::member::Members;
@@ -162,10 +162,7 @@ fn learnt(session: &Session) -> Option<ApiEvent> {
 
 fn trouble(session: &Session) -> Option<ApiEvent> {
     let unopened = view::share::opening(session).filter(|opening| opening.percent.is_none());
-    // Where a line ran is for the reader to know; to the article's script nothing has failed.
-    let ran_now = matches!(session.notice, Some(Notice::RanNow { .. }));
-    let went_wrong = || view::notice(session).filter(|_| !ran_now);
-    let message = unopened.map(|opening| opening.says).or_else(went_wrong)?;
+    let message = unopened.map(|opening| opening.says).or_else(|| view::notice(session))?;
     Some(ApiEvent::Error { message })
 }
 

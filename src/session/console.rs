@@ -15,7 +15,7 @@ use crate::session::shell::{
 };
 use crate::session::terminal::Foreground;
 use crate::session::wish::Wish;
-use crate::session::{Msg, Notice, Session};
+use crate::session::{Msg, Session};
 use crate::shapes::spec::ContainerIx;
 use crate::sim::{Action, ClientId, Place, What};
 use crate::words::Millis;
@@ -98,7 +98,6 @@ impl Session {
     pub(super) fn press(&mut self, press: Press) {
         match press {
             Press::Offer => self.take_offer(),
-            Press::BackThen => self.ask_back_then(),
             Press::Older => self.typing.older(),
             Press::Newer => self.typing.newer(),
             Press::Complete => self.complete(),
@@ -112,16 +111,14 @@ impl Session {
     }
     /// Enter. An empty line runs nothing: what is suggested there, nobody has typed. But it looks typed to some, so
     /// the first Enter types it, and the second one runs it. To a question nobody says yes by accident.
+    ///
+    /// A line runs at the moment that is on the screen, however one came there.
     pub(super) fn submit(&mut self) {
         let blank = self.typing.line.trim().is_empty() && !self.typing.searches();
         let line = self.typing.take();
         if !blank {
-            let looked_at = self.end_peek();
-            self.obey_typed(line.clone());
-            if let Some(looked_at) = looked_at {
-                // Or its answer is taken for that of the moment which was on the screen.
-                self.notice.get_or_insert(Notice::RanNow { line, looked_at });
-            }
+            self.obey(line);
+            self.await_answer(Unfold::May);
         } else if let Some(Suggestion::Line(line)) = self.offer().filter(|_| self.is_at_command()) {
             if self.run.as_ref().is_some_and(suggest::found_it_closed) {
                 // It was typed, and lost with its connection: that is what is meant.
@@ -130,11 +127,6 @@ impl Session {
                 self.typing.set(line);
             }
         }
-    }
-    /// Runs a line of the learner's own, whose answer may open the panel.
-    pub(super) fn obey_typed(&mut self, line: String) {
-        self.obey(line);
-        self.await_answer(Unfold::May);
     }
     /// Whether a new line would be a command, not an answer.
     fn is_at_command(&self) -> bool {

@@ -40,7 +40,6 @@ mod names;
 pub mod open;
 pub mod partition;
 pub mod paste;
-mod peek;
 pub mod playback;
 pub mod reach;
 pub mod replay;
@@ -70,7 +69,7 @@ use crate::compose::Files;
 use crate::shapes::spec::ContainerIx;
 use crate::sim::{Action, Done, EntryId, Group, Refusal};
 use crate::timeline::LaneId;
-use crate::words::{Seed, Time};
+use crate::words::Seed;
 use article::Article;
 use bin::Bin;
 use card::ToldStory;
@@ -110,13 +109,6 @@ pub enum Notice {
     Stopped,
     /// No chapter of a story is in sight to go to.
     NothingAhead,
-    /// A line was typed during a look at an earlier moment, and ran in the present.
-    RanNow {
-        /// As it was typed.
-        line: String,
-        /// The moment that may have been meant.
-        looked_at: Time,
-    },
     /// A terminal printed without end, and was interrupted.
     Flood,
     /// The run is as long as the page can keep.
@@ -278,7 +270,6 @@ impl Session {
             | Msg::Start
             | Msg::Now
             | Msg::Seek(_)
-            | Msg::Peek(_)
             | Msg::Nudge(_)
             | Msg::Tempo(_)
             | Msg::Faster(_) => self.travel(msg),

@@ -4,7 +4,6 @@
 
 use crate::session::beat::{Beat, view_of};
 use crate::session::director::Director;
-use crate::session::peek::Peek;
 use crate::session::run::Run;
 use crate::session::scout::Scout;
 use crate::session::speed::{LADDER, Tempo};
@@ -41,8 +40,6 @@ pub struct Playback {
     pub(super) held: bool,
     /// Time stood still when the learner left the last moment.
     rests: bool,
-    /// The look back that goes on.
-    pub(super) peek: Option<Peek>,
     scout: Option<Scout>,
     /// How many actions had been done when the last frame was drawn.
     done: usize,
@@ -61,7 +58,6 @@ impl Playback {
             director: Director::default(),
             held: false,
             rests: false,
-            peek: None,
             scout: None,
             done: 0,
             carry: 0,
@@ -146,7 +142,6 @@ impl Session {
             Msg::Zoom(zoom) => self.zoom(zoom),
             Msg::Start => self.back_to_start(),
             Msg::Seek(to) => self.seek(to),
-            Msg::Peek(to) => self.peek(to),
             Msg::Nudge(micros) => self.nudge(micros),
             Msg::Tempo(tempo) => self.set_tempo(tempo),
             Msg::Faster(faster) => self.set_tempo(self.playback.tempo.step(faster)),
@@ -272,7 +267,6 @@ impl Session {
 
     /// Goes to a moment, and stays there.
     pub(super) fn seek(&mut self, to: Time) {
-        self.forget_missed();
         self.playback.playing = false;
         if let Some(run) = &mut self.run {
             let latest = run.world().now().max(run.timeline().horizon());

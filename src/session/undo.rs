@@ -134,6 +134,10 @@ impl Past {
     pub fn said(&self) -> Option<UndoToast> {
         self.said.map(|(said, _)| said)
     }
+    /// Whether the learner has asked in the past, and done nothing else since.
+    pub fn asks_back_then(&self) -> bool {
+        matches!(self.said(), Some(UndoToast::Parted(_)))
+    }
     /// What was done has come to its end.
     pub(super) fn arrived(&mut self, arrival: Arrival, date: u64) {
         self.said = Some((UndoToast::Arrived(arrival), date));
@@ -160,7 +164,7 @@ impl Past {
     /// and so is the way out of the past for whoever reads an answer there.
     /// `tight`: the window has little room.
     pub(super) fn pass(&mut self, date: u64, still: bool, tight: bool) {
-        if still && (self.needs_time() || matches!(self.said(), Some(UndoToast::Parted(_)))) {
+        if still && (self.needs_time() || self.asks_back_then()) {
             self.said = self.said.map(|(said, _)| (said, date));
         }
         let long = if tight { SAID_SHORT_MS } else { SAID_MS };
@@ -205,8 +209,10 @@ impl Session {
             Some(deed) => self.did(deed, way),
             // Who only looked has nothing to take back.
             None => {
-                let said =
-                    parted.map(UndoToast::Parted).or(self.is_busy().then_some(UndoToast::Asked));
+                // Who asks once more in the past still needs the way out of it.
+                let stays = self.past.said().filter(|_| self.past.asks_back_then());
+                let waits = self.is_busy().then_some(UndoToast::Asked);
+                let said = parted.map(UndoToast::Parted).or(stays).or(waits);
                 self.past.said = said.map(|said| (said, self.shelf.date()));
                 self.shelf.touch();
             }

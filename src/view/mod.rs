@@ -237,7 +237,6 @@ pub fn notice(session: &Session) -> Option<String> {
         Notice::NotKept { full: false } => word(session.page.lang, "notice-forbidden"),
         Notice::Stopped => word(session.page.lang, "notice-stopped"),
         Notice::NothingAhead => word(session.page.lang, "notice-nothing-ahead"),
-        Notice::RanNow { .. } => word(session.page.lang, "notice-ran-now"),
         Notice::Flood => word(session.page.lang, "notice-flood"),
         Notice::Full => word(session.page.lang, "notice-too-long"),
         Notice::Miscued(why) => why.clone(),

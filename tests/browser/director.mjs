@@ -1,7 +1,8 @@
 // The card of a failure, the speed, and the track.
 // (That each chapter stands long enough is in walk, that nothing moves meanwhile in windows.)
 
-import { check, phone, test } from './harness.mjs';
+import { check, phone, screenshot, test } from './harness.mjs';
+import { say, told } from './learner.mjs';
 
 const minute = { timeout: 60_000 };
 const node = (page, name) => page.locator(`[data-node="${name}"]`);
@@ -55,4 +56,21 @@ test('after a phone was turned and turned back the playhead is on the track', as
     return { left, right };
   }));
   check(track.left - 2 <= head.left && head.right <= track.right + 2, JSON.stringify({ track, head }));
+});
+
+test('in small windows an answer has its command, and the card stays readable beside the console', async ({ open }) => {
+  const page = await open({ viewport: { width: 720, height: 480 } });
+  await node(page, '7001').waitFor({ state: 'attached', ...minute });
+  await say(page, 'set score 42', 'OK');
+  const [room, command] = await Promise.all(['.answer > div', '.answer p'].map((it) => page.locator(it).first().boundingBox()));
+  check(command && room.y <= command.y, 'the command is out of sight');
+  await screenshot(page, 'low-answer');
+  await kill(page, '7001');
+  await told(page);
+  await page.setViewportSize(phone);
+  await page.locator('.type .ib').click();
+  await page.locator('.panel-con').waitFor();
+  await screenshot(page, 'card-beside-console');
+  const { width } = await page.locator('.story-card dt').first().boundingBox();
+  check(width > 100, `a row has ${width} px for its words`);
 });

@@ -111,94 +111,44 @@ fn in_an_open_panel_the_connection_dies_as_it_does_in_a_terminal() {
     assert_eq!(entry.choice.expect("there is a way on").label, "Connect to 7004");
 }
 
+/// Goes to the moment at which the master was suspected, by its number on the card.
+fn look_back(session: &mut Session) -> Time {
+    let at = view::of(session).card.expect("it is told").rows[0].at.expect("it has a moment");
+    session.update(Msg::Seek(at));
+    at
+}
+
+fn run_names(session: &Session) -> Vec<String> {
+    view::of(session).timeline.label.all.into_iter().map(|run| run.name).collect()
+}
+
 #[test]
-fn what_is_typed_after_a_look_at_a_number_is_for_the_cluster_as_it_is() {
+fn a_line_runs_at_the_moment_on_the_screen_and_the_way_back_waits() {
     let mut session = after_a_takeover();
-    let now = |session: &Session| session.run.as_ref().expect("it runs").world().now();
-    let lanes = |session: &Session| session.run.as_ref().expect("it runs").lanes().count();
-    let (before, card) = (now(&session), view::of(&session).card.expect("it is told"));
-    for row in card.rows.iter().take(2) {
-        session.update(Msg::Peek(row.at.expect("a number has a moment")));
-        assert!(now(&session) < before);
-    }
+    look_back(&mut session);
+    assert_eq!(say(&mut session, "get score").0, "Error: Server closed the connection");
+    assert!(say(&mut session, "get score").0.ends_with("7001: Connection refused"));
+    let way = view::of(&session).console.entry.choice.expect("others can be asked");
+    assert_eq!(way.label, "Connect to 7002");
+    assert_eq!(run_names(&session), ["Run 1: You killed 7001", "Run 2: You typed get score"]);
+    pass(&mut session, 30);
+    let back = view::of(&session).undo.toast.expect("there is time to read");
+    assert_eq!(back.button, "To run 1");
+    session.update(back.msg);
     assert_eq!(say(&mut session, "get score").0, "\"42\"");
-    assert!(before < now(&session));
-    assert_eq!(lanes(&session), 1, "the past is as it was");
-    let notice = view::of(&session).notice.expect("or the key seems readable in the outage");
-    assert!(notice.starts_with("That ran now, not at the moment"), "{notice}");
-    // Who goes on from there is in the past.
-    session.update(Msg::Peek(card.rows[0].at.expect("a number has a moment")));
-    session.update(Msg::Nudge(1_000));
-    say(&mut session, "ping");
-    assert_eq!(lanes(&session), 2);
-    assert_eq!(view::of(&session).notice, None);
+    assert_eq!(run_names(&session).len(), 2, "it leads to the present");
 }
 
-/// After a takeover, with a look at the moment at which the master was suspected; and that moment.
-fn looking_back() -> (Session, Time) {
+#[test]
+fn runs_in_which_the_same_was_typed_are_told_apart_by_the_moment() {
     let mut session = after_a_takeover();
-    let at = view::of(&session).card.expect("it is told").rows[0].at.expect("it has a moment");
-    session.update(Msg::Peek(at));
-    (session, at)
-}
-
-/// Presses the button beside the prompt, and gives what it said.
-fn take_the_way(session: &mut Session) -> String {
-    let way = view::of(session).console.entry.choice.expect("there is a button");
-    session.update(Msg::Press(way.press.expect("it does not only let time run")));
-    way.label
-}
-
-fn assert_asked_in_the_outage(session: &Session, at: Time) {
-    let (view, run) = (view::of(session), session.run.as_ref().expect("it runs"));
-    let said: String = view.console.entry.answer.iter().map(|line| line.text()).collect();
-    assert!(said.contains("get score"), "{said}");
-    assert!(said.contains("Connection refused") || said.contains("closed"), "{said}");
-    assert!((at..=at.plus_micros(100_000)).contains(&run.world().now()));
-    assert_eq!((run.lanes().count(), view.notice), (2, None));
-}
-
-#[test]
-fn who_means_the_moment_says_so_before_typing_or_before_enter() {
-    let (mut session, at) = looking_back();
-    assert_eq!(take_the_way(&mut session), "Ask at this moment");
-    assert_eq!(view::of(&session).console.entry.empty, "New run from this moment");
     say(&mut session, "get score");
-    assert_asked_in_the_outage(&session, at);
-
-    let (mut session, at) = looking_back();
-    session.update(Msg::Input("get score".into()));
-    assert_eq!(take_the_way(&mut session), "Ask at this moment");
-    assert_asked_in_the_outage(&session, at);
-}
-
-#[test]
-fn who_meant_the_moment_asks_again_there_with_one_press() {
-    let (mut session, at) = looking_back();
-    assert_eq!(say(&mut session, "get score").0, "\"42\"");
-    pass(&mut session, 30);
-    let label = take_the_way(&mut session);
-    assert!(label.starts_with("Ask again at "), "{label}");
-    assert_asked_in_the_outage(&session, at);
-}
-
-#[test]
-fn who_asked_the_same_twice_can_tell_the_runs_apart_and_finds_the_way_back() {
-    let (mut session, _) = looking_back();
+    let at = look_back(&mut session);
     say(&mut session, "get score");
-    take_the_way(&mut session);
-    pass(&mut session, 30);
-    let view = view::of(&session);
-    assert_eq!(view.undo.toast.expect("there is time to read").button, "To run 1");
-    let [now, then] = &view.timeline.label.all[..] else { panic!("there are two runs") };
-    let moment = |name: &str| -> Option<f64> {
-        let (_, at) = name.strip_suffix(" s): You typed get score")?.split_once('(')?;
-        at.parse().ok()
-    };
-    assert!(
-        moment(&then.name).zip(moment(&now.name)).is_some_and(|(then, now)| then < now),
-        "{now:?} {then:?}"
-    );
+    let at = view::clock::seconds(session.run.as_ref().expect("it runs").zero(), at);
+    let names = run_names(&session);
+    assert_eq!(names[1], format!("Run 2 ({at} s): You typed get score"));
+    assert!(names[0].starts_with("Run 1 (") && !names[0].contains(&at), "{names:?}");
 }
 
 #[test]

@@ -10,8 +10,6 @@ pub const HEIGHT: &str = "console";
 pub enum Press {
     /// Takes what the prompt suggests: a line is typed, another node is asked from now on.
     Offer,
-    /// Asks at the moment that is looked back at, or was when the last line was typed.
-    BackThen,
     /// The line before, from the history.
     Older,
     /// The line after.

@@ -76,8 +76,6 @@ pub enum Msg {
     Start,
     /// To a moment.
     Seek(Time),
-    /// A look at the moment that a number is about. The next line that is typed is meant for where one was.
-    Peek(Time),
     /// To another lane of history, at this moment.
     Lane(LaneId),
     /// So many virtual microseconds on or back.

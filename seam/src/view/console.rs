@@ -1,6 +1,5 @@
 //! The console: its lines with their colours, and the prompt below them.
 
-use crate::msg::console::Press;
 use crate::page::ConsoleTab;
 use crate::shapes::spec::ContainerIx;
 use crate::words::Time;
@@ -140,12 +139,12 @@ pub struct Entering {
 /// A way on.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
 pub struct WayOn {
-    /// `7001 has been down since 7.2 s.`; empty where the button says it all.
+    /// `7001 has been down since 7.2 s.`
     pub why: String,
     /// `Go on with 7002`
     pub label: String,
-    /// What the button presses; None if it lets time go on.
-    pub press: Option<Press>,
+    /// Whether the button lets time go on, in place of leading to another node.
+    pub plays: bool,
     /// Where only that leads to the node: `From inside`, and the command that does it.
     pub inside: Option<(String, String)>,
 }

@@ -4,12 +4,12 @@ pub use slotlab_seam::view::console::{Entering, WayOn};
 
 use super::{ConsoleLine, cli, seconds};
 use crate::say::{text, word};
-use crate::session::console::{Press, ROOM};
+use crate::session::Session;
+use crate::session::console::ROOM;
 use crate::session::run::Run;
 use crate::session::shell::suggest::{self, Suggestion, way_in};
 use crate::session::shell::{self, address, silence, usage};
 use crate::session::terminal::{Foreground, fresh_prompt};
-use crate::session::{Notice, Session};
 use crate::shapes::spec::Program;
 use crate::sim::service::Silence;
 use crate::view::transport::is_past;
@@ -60,27 +60,12 @@ pub(super) fn draw(session: &Session) -> Entering {
         ..Entering::default()
     };
     let mut entry = suggested(session, run, entry);
-    entry.choice = back_then(session, run).or(entry.choice);
     entry.empty = empty(session, run, front, &entry);
     // No key is said to type what cannot be read.
     if entry.empty != entry.ghost {
         entry.ghost.clear();
     }
     with_keys(session, entry)
-}
-
-/// The way to ask at a moment that is looked back at, or was until a line ran in the present. It comes before any
-/// other: whom one could ask at that moment says nothing about a line that runs now.
-fn back_then(session: &Session, run: &Run) -> Option<WayOn> {
-    let lang = session.page.lang;
-    let label = match &session.notice {
-        Some(Notice::RanNow { looked_at, .. }) => {
-            text(lang, "shell-ask-again-at", &[("at", seconds(run.zero(), *looked_at).into())])
-        }
-        _ if session.is_peeking() => word(lang, "shell-ask-here"),
-        _ => return None,
-    };
-    Some(WayOn { why: String::new(), label, press: Some(Press::BackThen), inside: None })
 }
 
 /// A value that redis-cli printed as bytes, if these are letters: to whoever wrote Hangul it looks broken.
@@ -101,7 +86,6 @@ fn empty(session: &Session, run: &Run, front: Foreground, entry: &Entering) -> S
         (true, Some(node)) => text(lang, "shell-waits", &[("node", run.name_of(node).into())]),
         (true, None) if session.is_paused() => word(lang, "shell-busy-paused"),
         (true, None) => word(lang, "shell-busy"),
-        (false, _) if session.is_peeking() => word(lang, "shell-type-now"),
         (false, _) if is_past(session) => word(lang, "shell-type-past"),
         (false, _) if entry.ghost.is_empty() => word(lang, "shell-type"),
         (false, _) => entry.ghost.clone(),
@@ -154,13 +138,14 @@ fn suggested(session: &Session, run: &Run, entry: Entering) -> Entering {
             let why = text(lang, id, &[("node", run.name_of(silent).into()), ("at", at.into())]);
             // Who waits for an answer needs a prompt first; in a lesson time goes on by its own buttons.
             let is_free = !entry.busy && session.class.lesson().is_none();
-            let plays = is_free && session.is_paused() && suggest::was_for(run, silent);
+            // Who went back to ask wants to know what the others say at that moment, not to get past it.
+            let is_stuck = session.is_paused() && !session.past.asks_back_then();
+            let plays = is_free && is_stuck && suggest::was_for(run, silent);
             let id = if plays { "shell-let-time-go" } else { "shell-go-on" };
             let label = text(lang, id, &[("node", run.name_of(to).into())]);
             let inside =
                 way_in(run, silent, session.follow).map(|line| (word(lang, "shell-inside"), line));
-            let press = (!plays).then_some(Press::Offer);
-            Entering { choice: Some(WayOn { why, label, press, inside }), ..entry }
+            Entering { choice: Some(WayOn { why, label, plays, inside }), ..entry }
         }
     }
 }

@@ -38,14 +38,15 @@ impl<'a> Names<'a> {
     }
 }
 
-/// The first deed of a lane's own that changed much, or else the first one.
+/// The first deed that changed much, or else the first one: of a lane's own, if it has any.
 fn deed(lang: Lang, run: &Run, lane: &LaneView) -> Option<(String, Time)> {
     let log = run.timeline().log_of(lane.id);
     let is_deed =
         |entry: &&Entry| entry.who == Who::Person && matches!(entry.what, What::Action(_));
-    let own = log[shared(run, lane)..].iter().filter(is_deed);
-    let loud = own.clone().filter(|entry| Weight::Major <= weight(entry));
-    let mut deeds = loud.chain(own).chain(log.iter().filter(is_deed));
+    let mut deeds = [&log[shared(run, lane)..], log].into_iter().flat_map(|entries| {
+        let all = entries.iter().filter(is_deed);
+        all.clone().filter(|entry| Weight::Major <= weight(entry)).chain(all)
+    });
     deeds.find_map(|entry| Some((sentence::of(lang, run, entry)?, entry.at)))
 }
 

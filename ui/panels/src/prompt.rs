@@ -60,15 +60,12 @@ pub fn Prompt(PromptProps { console, lang, on_msg }: &PromptProps) -> Html {
     }
 }
 
-/// Past a node that does not answer, or into it; or back to a moment that was looked at.
+/// Past a node that does not answer, or into it.
 fn way_on(choice: &WayOn, on_msg: &Callback<Msg>) -> Html {
-    let go = match choice.press {
-        Some(press) => on_msg.reform(move |_| Msg::Press(press)),
-        None => play(on_msg),
-    };
+    let go = if choice.plays { play(on_msg) } else { on_msg.reform(|_| Msg::Press(Press::Offer)) };
     html! {
         <div class="choice">
-            if !choice.why.is_empty() { <span>{ &choice.why }</span> }
+            <span>{ &choice.why }</span>
             if let Some((name, line)) = choice.inside.clone() {
                 <button class="btn" title={line.clone()} onclick={go_in(on_msg, line)}>
                     { name }

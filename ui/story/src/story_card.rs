@@ -94,7 +94,7 @@ fn part(piece: &StoryPiece, on_msg: &Callback<Msg>) -> Html {
 }
 
 fn to_moment(text: &str, at: Time, on_msg: &Callback<Msg>) -> Html {
-    let onclick = on_msg.reform(move |_: MouseEvent| Msg::Peek(at));
+    let onclick = on_msg.reform(move |_: MouseEvent| Msg::Seek(at));
     html! { <button class="link" {onclick}>{ text.to_owned() }</button> }
 }
 

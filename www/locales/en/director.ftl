@@ -7,7 +7,6 @@ speed-auto-says = slow where it matters
 time-waits = starts with you
 time-stands = paused
 time-magnified = { $times }× slower
-notice-ran-now = That ran now, not at the moment you were looking at.
 notice-nothing-ahead = From here on nothing more happens by itself. Do something to the cluster: start or kill a node, cut the network or heal it.
 
 ## Chapters

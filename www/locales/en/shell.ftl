@@ -35,11 +35,8 @@ shell-is-out-of-reach = { $node } has been out of reach since { $at } s.
 shell-inside = Ask from inside
 shell-let-time-go = Let time run
 shell-go-on = Connect to { $node }
-shell-ask-here = Ask at this moment
-shell-ask-again-at = Ask again at { $at } s
 
 shell-type = Type a command
-shell-type-now = A command goes back to now
 shell-type-past = New run from this moment
 shell-more = All lines
 shell-to-step = To the next step

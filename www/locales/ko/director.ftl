@@ -7,7 +7,6 @@ speed-auto-says = 중요한 순간은 천천히
 time-waits = 조작하면 시작
 time-stands = 멈춤
 time-magnified = { $times }배 느리게
-notice-ran-now = 보던 시점이 아니라 현재 시점에서 실행했습니다.
 notice-nothing-ahead = 지금 상태로는 더 일어날 일이 없습니다. 노드를 시작하거나 종료하거나, 네트워크를 끊거나 복구해 보세요.
 
 ## 단계

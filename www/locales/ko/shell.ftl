@@ -32,11 +32,8 @@ shell-is-out-of-reach = { $at }초부터 { $node }에 연결할 수 없습니다
 shell-inside = 서버 안에서 접속
 shell-let-time-go = 이어서 재생
 shell-go-on = { $node }에 접속
-shell-ask-here = 이 시점에서 실행
-shell-ask-again-at = { $at }초 시점에서 다시 실행
 
 shell-type = 명령어 입력
-shell-type-now = 입력하면 현재로 돌아가 실행
 shell-type-past = 입력하면 이 시점부터 새로 진행
 shell-more = 전체 보기
 shell-to-step = 다음 단계로
