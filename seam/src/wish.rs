@@ -56,6 +56,8 @@ pub enum Wish {
     Copy(String),
     /// Put the focus on the element with this id, once it is there.
     Focus(#[serde(with = "token")] Token),
+    /// The same for a field, with all of its text selected: what is typed takes its place.
+    Select(#[serde(with = "token")] Token),
     /// Bring the element with this id into sight, once it is there.
     See(#[serde(with = "token")] Token),
     /// Bring it to the top: what follows is what one wants to read.

@@ -81,7 +81,8 @@ impl Session {
         self.stop_waiting();
         self.asked = Some(to);
         self.typing.set(line.unwrap_or_default());
-        self.wish(Wish::Focus("cli"));
+        // Some type it anew without a look.
+        self.wish(Wish::Select("cli"));
     }
     /// Ctrl-C for whoever waits in vain: one keyboard is one program's.
     pub(super) fn stop_waiting(&mut self) {

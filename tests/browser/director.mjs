@@ -2,7 +2,7 @@
 // (That each chapter stands long enough is in walk, that nothing moves meanwhile in windows.)
 
 import { check, phone, screenshot, test } from './harness.mjs';
-import { say, told } from './learner.mjs';
+import { button, ready, say, story, told } from './learner.mjs';
 
 const minute = { timeout: 60_000 };
 const node = (page, name) => page.locator(`[data-node="${name}"]`);
@@ -60,7 +60,7 @@ test('after a phone was turned and turned back the playhead is on the track', as
 
 test('in small windows an answer has its command, and the card stays readable beside the console', async ({ open }) => {
   const page = await open({ viewport: { width: 720, height: 480 } });
-  await node(page, '7001').waitFor({ state: 'attached', ...minute });
+  await ready(page);
   await say(page, 'set score 42', 'OK');
   const [room, command] = await Promise.all(['.answer > div', '.answer p'].map((it) => page.locator(it).first().boundingBox()));
   check(command && room.y <= command.y, 'the command is out of sight');
@@ -73,4 +73,20 @@ test('in small windows an answer has its command, and the card stays readable be
   await screenshot(page, 'card-beside-console');
   const { width } = await page.locator('.story-card dt').first().boundingBox();
   check(width > 100, `a row has ${width} px for its words`);
+});
+
+test('a line that is typed again for somebody gives way to what they type themselves', async ({ open }) => {
+  const page = await open();
+  await ready(page);
+  await say(page, 'set score 42', 'OK');
+  await kill(page, '7001');
+  await told(page);
+  await story(page).locator('dd .link').first().click();
+  await button(page, 'Connect to 7002').click();
+  await say(page, 'get score', 'Redirected to 7001');
+  await button(page, 'Connect to 7002').click();
+  await page.waitForFunction(() => document.activeElement.value === 'get score');
+  await page.keyboard.type('ping');
+  await page.keyboard.press('Enter');
+  await page.locator('.answer').getByText('PONG').waitFor();
 });

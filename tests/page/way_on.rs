@@ -1,6 +1,7 @@
 //! What somebody types after a failure reaches who answers, and the cluster as it is.
 
 use slotlab::compose::Files;
+use slotlab::session::console::Press;
 use slotlab::session::lab::{Change, Workbench};
 use slotlab::session::page::{Page, Panel};
 use slotlab::session::paste::PasteMsg;
@@ -137,6 +138,15 @@ fn a_line_runs_at_the_moment_on_the_screen_and_the_way_back_waits() {
     session.update(back.msg);
     assert_eq!(say(&mut session, "get score").0, "\"42\"");
     assert_eq!(run_names(&session).len(), 2, "it leads to the present");
+}
+
+#[test]
+fn the_last_line_says_that_a_living_node_has_sent_one_on_to_the_dead_one() {
+    let mut session = after_a_takeover();
+    look_back(&mut session);
+    session.update(Msg::Press(Press::Offer));
+    let last = say(&mut session, "get score").0;
+    assert_eq!(last, "Redirected to 7001, which refuses the connection.");
 }
 
 #[test]

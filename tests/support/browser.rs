@@ -121,6 +121,7 @@ impl Browser {
             | Wish::Transcript
             | Wish::Copy(_)
             | Wish::Focus(_)
+            | Wish::Select(_)
             | Wish::See(_)
             | Wish::Read(_)
             | Wish::Nodes

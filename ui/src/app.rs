@@ -219,7 +219,9 @@ impl App {
     fn carry_out(&mut self, wish: Wish) {
         self.note(&wish);
         match wish {
-            Wish::Focus(_) | Wish::See(_) | Wish::Read(_) | Wish::Nodes => self.focus = Some(wish),
+            Wish::Focus(_) | Wish::Select(_) | Wish::See(_) | Wish::Read(_) | Wish::Nodes => {
+                self.focus = Some(wish)
+            }
             Wish::Dress => {
                 self.parts.iter().for_each(|it| browser::dress(it.outline.lang, it.outline.theme))
             }

@@ -39,6 +39,7 @@ pub(super) fn draw(session: &Session) -> Entering {
         screen.lines.push(super::line(run, last.at, says, "say"));
     }
     let more = ROOM < screen.lines.len();
+    screen.lines.extend(sent_on(session, run, &screen.lines));
     let mut answer = screen.lines.split_off(screen.lines.len().saturating_sub(ROOM));
     if answer.is_empty() && run.index().typed().is_empty() {
         answer.extend(addresses(session, run));
@@ -66,6 +67,17 @@ pub(super) fn draw(session: &Session) -> Entering {
         entry.ghost.clear();
     }
     with_keys(session, entry)
+}
+
+/// A living node has named a dead one. A small window shows only the refusal, as if the living one had refused.
+fn sent_on(session: &Session, run: &Run, lines: &[ConsoleLine]) -> Option<ConsoleLine> {
+    let [.., before, last] = lines else { return None };
+    if !before.text().starts_with("-> Redirected") || !last.text().ends_with("Connection refused") {
+        return None;
+    }
+    let Suggestion::GoOn { silent, .. } = session.offer()? else { return None };
+    let says = text(session.page.lang, "shell-sent-on", &[("node", run.name_of(silent).into())]);
+    Some(super::line(run, last.at, says, "say"))
 }
 
 /// A value that redis-cli printed as bytes, if these are letters: to whoever wrote Hangul it looks broken.

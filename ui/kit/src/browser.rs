@@ -222,6 +222,7 @@ pub fn go_to(wish: &Wish) {
         // Whoever is on a node by keyboard is on the stage, and stays there.
         Wish::Focus("stage") if node_in_focus().is_some() => {}
         Wish::Focus(id) => focus(id),
+        Wish::Select(id) => select(id),
         Wish::See(id) => see(id, false),
         Wish::Read(id) => see(id, true),
         Wish::Nodes if node_in_focus().is_none() => focus_first_node(),
@@ -322,6 +323,14 @@ pub fn on_button() -> bool {
 /// Puts the focus on the element with this id.
 pub fn focus(id: &str) {
     focus_on(&format!("#{id}"));
+}
+
+fn select(id: &str) {
+    focus(id);
+    let element = document().and_then(|document| document.get_element_by_id(id));
+    if let Some(field) = element.and_then(|it| it.dyn_into::<web_sys::HtmlInputElement>().ok()) {
+        field.select();
+    }
 }
 
 /// Puts the focus on the first element of these.

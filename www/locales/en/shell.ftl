@@ -25,6 +25,7 @@ shell-is-called = { $count ->
    *[other] Their names in Docker
   }: { $list }
 shell-addresses = Servers: { $list }
+shell-sent-on = Redirected to { $node }, which refuses the connection.
 shell-closed = The connection was gone. Enter runs it again.
 shell-bytes = “{ $text }” (as bytes without --raw)
 shell-search = Search:

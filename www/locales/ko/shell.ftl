@@ -22,6 +22,7 @@ shell-not-here = { $line }: 이 실습 환경에서는 지원하지 않습니다
 shell-no-docker = 이 서버들은 Docker 없이 실행 중입니다. redis-cli만 쓸 수 있습니다.
 shell-is-called = Docker에서 쓰는 이름: { $list }
 shell-addresses = 서버 주소: { $list }
+shell-sent-on = { $node }에 리다이렉트됐지만 연결이 거부됐습니다.
 shell-closed = 연결이 끊겼습니다. Enter를 누르면 다시 실행합니다.
 shell-bytes = “{ $text }” (--raw 없이는 바이트로 출력)
 shell-search = 검색:
