@@ -1,4 +1,4 @@
-//! What somebody types after a failure reaches who answers, and the cluster as it is.
+//! What somebody types after a failure reaches who answers, at the moment that is on the screen.
 
 use slotlab::compose::Files;
 use slotlab::session::console::Press;
