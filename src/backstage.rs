@@ -6,7 +6,7 @@
 use crate::api::Door;
 use crate::export;
 use crate::say::Lang;
-use crate::seam::{Cadence, Changes, Down, Farewell, Hello, Packed, Up, pack};
+use crate::seam::{Cadence, Changes, Down, Farewell, Hello, Packed, Parting, Up, pack};
 use crate::session::desk::Desk;
 use crate::session::wish::Wish;
 use crate::session::{Msg, Session};
@@ -239,7 +239,8 @@ impl Backstage {
             self.draw_moment(&mut changes);
         }
         changes.sift(&mut self.sent);
-        Up { changes, wishes, farewell: self.farewell(), told, cadence: self.cadence() }
+        let parting = self.parting(changes.moment.is_new());
+        Up { changes, wishes, parting, told, cadence: self.cadence() }
     }
 
     fn draw(&mut self) -> Changes {
@@ -281,6 +282,15 @@ impl Backstage {
             }
             wish => wish,
         }
+    }
+
+    /// No moment is shown that a reload would not find. A postscript says too little while an act is not written down.
+    fn parting(&mut self, moved: bool) -> Option<Parting> {
+        if let Some(farewell) = self.farewell() {
+            return Some(Parting::Whole(farewell));
+        }
+        let wanted = moved && self.behind < Behind::Act;
+        wanted.then(|| self.session.note_shown()).flatten().map(Parting::Postscript)
     }
 
     /// A new one after each act; in a run so long that this is felt, it gets a tenth of the time at most. The clock

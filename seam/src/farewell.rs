@@ -10,7 +10,26 @@ use serde::{Deserialize, Serialize};
 #[derive(Clone, PartialEq, Debug, Default, Serialize, Deserialize)]
 pub struct Farewell(pub Vec<Wish>);
 
+/// What an answer says about leaving.
+#[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
+pub enum Parting {
+    /// A farewell in the place of the one before.
+    Whole(Farewell),
+    /// Only the clock has moved: one wish, in the place of that with its key.
+    Postscript(Wish),
+}
+
 impl Farewell {
+    /// Takes in what an answer says about leaving.
+    pub fn follow(&mut self, news: Parting) {
+        match news {
+            Parting::Whole(farewell) => *self = farewell,
+            Parting::Postscript(wish) => {
+                self.0.retain(|old| old.key() != wish.key());
+                self.0.push(wish);
+            }
+        }
+    }
     /// Something newer was kept under this key.
     pub fn outdate(&mut self, key: &str) {
         self.0.retain(|wish| wish.key() != Some(key));

@@ -17,7 +17,7 @@ pub mod view;
 pub mod wish;
 
 pub use crossing::{Crossing, pack, unpack};
-pub use farewell::Farewell;
+pub use farewell::{Farewell, Parting};
 pub use parts::{Changes, Packed};
 pub use slotlab_common::{say, shapes, words};
 
@@ -60,8 +60,8 @@ pub struct Up {
     pub changes: Changes,
     /// What the browser has to do now.
     pub wishes: Vec<Wish>,
-    /// What it has to do if the page is left, in place of what was said before.
-    pub farewell: Option<Farewell>,
+    /// What it has to do if the page is left, as far as that has changed.
+    pub parting: Option<Parting>,
     /// What the article is told.
     pub told: Vec<String>,
     /// When the engine wants the next frame.

@@ -71,6 +71,10 @@ impl<T: Crossing> Packed<T> {
     pub fn of(part: &T) -> Packed<T> {
         Packed(Some(part.to_bytes().into()), PhantomData)
     }
+    /// Whether the page does not have it yet.
+    pub fn is_new(&self) -> bool {
+        self.0.is_some()
+    }
     /// The part, if it is new.
     pub fn open(&self) -> Option<T> {
         self.0.as_deref().map(T::from_bytes)

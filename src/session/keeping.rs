@@ -85,6 +85,7 @@ impl Session {
             // A step of the browser's history knows its lab.
             spot = Some(open).filter(|open| kept.lab.is_none_or(|lab| LabId(lab) == open.lab));
         }
+        self.recall_shown(kept);
         let of_step = || self.shelf.last_run(LabId(kept.lab?));
         let known = |spot: &Spot| self.shelf.get(spot.lab).is_some();
         let spot = spot.filter(known).or_else(of_step).or_else(|| self.shelf.latest())?;
@@ -121,6 +122,7 @@ impl Session {
         let guest = self.guest.clone();
         let open = serde_json::to_string(&Open { spot, lab: unused, guest }).ok();
         self.wish(Wish::Note { key: "open".into(), value: open });
+        self.note_shown().into_iter().for_each(|wish| self.wish(wish));
     }
     /// Keeps a lab as it is on the shelf, or forgets it if it is not there.
     pub(super) fn keep_lab(&mut self, id: LabId) {

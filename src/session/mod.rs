@@ -49,6 +49,7 @@ pub mod seats;
 pub mod share;
 pub mod shelf;
 pub mod shell;
+mod shown;
 pub mod spot;
 pub mod spread;
 pub mod start;

@@ -43,7 +43,7 @@ test('a reload comes back to the same moment of the same run', async ({ open }) 
   check(await clock(page) === before, `${await clock(page)} is not ${before}`);
 });
 
-test('who leaves while the page is slow finds the moment that was shown, to half a second', async ({ open }) => {
+test('who leaves while the page is slow loses no moment that was shown', async ({ open }) => {
   needsChromium('a slower processor');
   const page = await open();
   await ready(page);
@@ -57,8 +57,8 @@ test('who leaves while the page is slow finds the moment that was shown, to half
   await slow.send('Emulation.setCPUThrottlingRate', { rate: 1 });
   await ready(page);
   const after = await clock(page);
-  // What is to be kept is told with each view (150 ms of wall time), and the clock moves in between.
-  check(parseFloat(before) - 0.5 <= parseFloat(after), `the clock went back from ${before} to ${after}`);
+  // The clock goes on between the look and the reload.
+  check(parseFloat(before) <= parseFloat(after), `the clock went back from ${before} to ${after}`);
 });
 
 test('a reload keeps the other runs of the timeline, and what can be undone', async ({ open }) => {

@@ -1,7 +1,7 @@
 //! Page and engine as two programs: everything here crosses as bytes, as it does in a browser.
 
 use slotlab::backstage::{Backstage, Gauges};
-use slotlab::seam::{Cadence, Down, Hello, Up, pack, unpack};
+use slotlab::seam::{Cadence, Down, Farewell, Hello, Parting, Up, pack, unpack};
 use slotlab::session::page::{Dialog, Panel};
 use slotlab::session::wish::{Kept, Wish};
 use slotlab::session::{Msg, Notice};
@@ -21,6 +21,13 @@ fn tell(engine: &mut Backstage, down: &Down) -> Up {
 
 fn kill(node: &str) -> Down {
     Down::NodeKey { node: node.into(), key: "k".into() }
+}
+
+fn whole(up: Up) -> Option<Farewell> {
+    match up.parting? {
+        Parting::Whole(farewell) => Some(farewell),
+        Parting::Postscript(_) => None,
+    }
 }
 
 #[test]
@@ -88,7 +95,7 @@ fn idle_gossip_wants_few_frames_and_an_election_all() {
 #[test]
 fn a_page_that_is_left_without_a_word_has_kept_the_last_act() {
     let (mut engine, _) = start(Kept::default());
-    let mut farewell = tell(&mut engine, &kill("7002")).farewell.expect("each act has one");
+    let mut farewell = whole(tell(&mut engine, &kill("7002"))).expect("each act has one");
     let mut kept = Kept::default();
     farewell.clone().take().iter().for_each(|wish| kept.follow(wish));
     let stage = start(kept.clone()).1.changes.stage.open().expect("the first answer has all");
@@ -97,6 +104,30 @@ fn a_page_that_is_left_without_a_word_has_kept_the_last_act() {
     let lab = kept.always.keys().next().expect("a lab is kept");
     farewell.outdate(lab);
     assert!(farewell.take().iter().all(|wish| wish.key() != Some(lab)), "another window wrote it");
+}
+
+/// The wall stands still here, so there is never time for a whole farewell but after an act.
+#[test]
+fn whenever_the_page_is_left_a_reload_shows_the_same_clock() {
+    let (mut engine, _) = start(Kept::default());
+    let (mut kept, mut farewell, mut clock) = (Kept::default(), Farewell::default(), String::new());
+    let frames = || std::iter::repeat_n(Down::Msg(FRAME), 12);
+    let acts = [Msg::TogglePlay, Msg::Back, Msg::TogglePlay].map(Down::Msg);
+    let acts = [kill("7002")].into_iter().chain(acts).chain([kill("7001"), Down::Msg(Msg::Undo)]);
+    for down in acts.flat_map(|act| [act].into_iter().chain(frames())) {
+        let up = tell(&mut engine, &down);
+        for wish in &up.wishes {
+            kept.follow(wish);
+            wish.key().into_iter().for_each(|key| farewell.outdate(key));
+        }
+        up.parting.into_iter().for_each(|parting| farewell.follow(parting));
+        clock = up.changes.moment.open().map_or(clock, |moment| moment.clock);
+
+        let mut left = kept.clone();
+        farewell.0.iter().for_each(|wish| left.follow(wish));
+        let found = start(left).1.changes.moment.open().expect("the first answer has all");
+        assert_eq!(found.clock, clock, "after {down:?}");
+    }
 }
 
 #[test]
@@ -124,7 +155,7 @@ fn a_large_farewell_is_written_after_each_act_and_seldom_for_the_clock() {
     let (mut engine, _) = Backstage::start(Hello::default(), gauges);
     let in_five_seconds = |engine: &mut Backstage| {
         let frames = (0..100).map(|_| WALL.fetch_add(50_000, Ordering::Relaxed));
-        frames.filter_map(|_| tell(engine, &Down::Msg(FRAME)).farewell).count()
+        frames.filter_map(|_| whole(tell(engine, &Down::Msg(FRAME)))).count()
     };
     tell(&mut engine, &Down::Msg(Msg::TogglePlay));
     assert!(30 < in_five_seconds(&mut engine), "a small one comes with each view");
@@ -133,7 +164,7 @@ fn a_large_farewell_is_written_after_each_act_and_seldom_for_the_clock() {
         &Down::Msg(Msg::Edit { file: "notes.txt".into(), text: "x".repeat(1_000_000) }),
     );
     assert!((3..6).contains(&in_five_seconds(&mut engine)));
-    assert!(tell(&mut engine, &kill("7001")).farewell.is_some());
+    assert!(whole(tell(&mut engine, &kill("7001"))).is_some());
 }
 
 #[test]

@@ -192,8 +192,8 @@ impl App {
         let differs = self.parts.as_mut().is_none_or(|parts| parts.renew(&up.changes));
         self.parts = self.parts.take().or_else(|| Parts::new(&up.changes));
         up.wishes.into_iter().for_each(|wish| self.carry_out(wish));
-        if let Some(farewell) = up.farewell {
-            self.farewell = farewell;
+        if let Some(parting) = up.parting {
+            self.farewell.follow(parting);
         }
         if let Some(port) = &self.port {
             up.told.iter().for_each(|text| port.say(text));

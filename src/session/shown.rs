@@ -1,0 +1,42 @@
+//! The moment that a window showed last, for its next load.
+//!
+//! To write down a run takes time, so while only its clock moves that is done seldom. This note is so small that each
+//! frame can have one. Invariant: it counts only for the run and the acts that it was made with, and only forwards;
+//! then the moment follows from what was kept, and from nothing else.
+
+use crate::session::Session;
+use crate::session::spot::Spot;
+use crate::session::wish::{Kept, Wish};
+use crate::words::from_json;
+use serde::{Deserialize, Serialize};
+
+const KEY: &str = "shown";
+
+#[derive(Debug, Serialize, Deserialize)]
+struct ShownMoment {
+    spot: Spot,
+    /// How many things were done in the run.
+    acts: usize,
+    /// Virtual microseconds since its start.
+    at: u64,
+}
+
+impl Session {
+    /// Notes the moment at the cursor; None if nothing runs, and in an article, which keeps nothing.
+    pub fn note_shown(&self) -> Option<Wish> {
+        let run = self.run.as_ref().filter(|_| self.article.is_none())?;
+        let at = run.world().now().micros_since(run.start());
+        let shown = ShownMoment { spot: self.shelf.open(), acts: run.deeds(), at };
+        Some(Wish::Note { key: KEY.into(), value: serde_json::to_string(&shown).ok() })
+    }
+
+    /// The run on the shelf will open at the moment that was noted; None if no note counts.
+    pub(super) fn recall_shown(&mut self, kept: &Kept) -> Option<()> {
+        let ShownMoment { spot, acts, at } = from_json(kept.noted.get(KEY)?).ok()?;
+        let mut runs = self.shelf.get_mut(spot.lab)?.runs.iter_mut();
+        let run = runs.find(|run| (run.nth, run.acts) == (spot.run, acts))?;
+        run.clock = run.clock.checked_add_unsigned(at.checked_sub(run.at)?)?;
+        run.at = at;
+        Some(())
+    }
+}
