@@ -54,8 +54,13 @@ export function check(holds, message) {
   }
 }
 
-/** Keeps a picture of the page under target/screenshots/. */
+/** Keeps a picture of the page for whoever wants to look. In CI nobody does, and without a GPU it takes long. */
 export async function screenshot(page, name) {
+  if (!process.env.CI) await evidence(page, name);
+}
+
+/** Keeps a picture of the page under target/screenshots/, in CI too. */
+export async function evidence(page, name) {
   // There Playwright would put a style into the page, which its policy refuses aloud.
   if (inFirefox) return;
   mkdirSync(screenshots, { recursive: true });
@@ -156,7 +161,7 @@ export function listen(page, complaints) {
 async function keepEvidence(contexts, sentence) {
   const name = sentence.replace(/\W+/g, '-').slice(0, 60);
   for (const [nth, page] of contexts.flatMap((context) => context.pages()).entries()) {
-    await screenshot(page, `failed-${name}-${nth + 1}`).catch(() => {});
+    await evidence(page, `failed-${name}-${nth + 1}`).catch(() => {});
   }
 }
 

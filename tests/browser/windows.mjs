@@ -1,6 +1,6 @@
 // Every window: nothing is covered, cut off or too small to read, and nothing moves by itself.
 
-import { check, desktop, phone, screenshot, test } from './harness.mjs';
+import { check, desktop, evidence, phone, screenshot, test } from './harness.mjs';
 import { node, press, ready, say, told } from './learner.mjs';
 import { faults } from './look.mjs';
 
@@ -28,7 +28,7 @@ async function inEvery(page, language, states) {
       await drawn(page);
       const found = await faults(page);
       wrong.push(...found.map((fault) => `${width}x${height} ${language} ${when}: ${fault}`));
-      await screenshot(page, `window-${width}x${height}-${language}-${when}`);
+      await (found.length ? evidence : screenshot)(page, `window-${width}x${height}-${language}-${when}`);
     });
   }
   check(wrong.length === 0, wrong.join('\n'));
