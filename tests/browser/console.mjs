@@ -1,6 +1,6 @@
 // The console: the cursor is where one types, Ctrl-C ends what runs, and a long answer reads well.
 
-import { check, needsChromium, phone, screenshot, test } from './harness.mjs';
+import { becomes, check, needsChromium, phone, screenshot, test } from './harness.mjs';
 
 const prompt = '#cli';
 const focused = (page) => page.evaluate(() => document.activeElement?.id);
@@ -46,15 +46,11 @@ test('a long answer opens the panel, which can be made as high as one likes', as
   await page.mouse.down();
   await page.mouse.move(420, edge.y - 195, { steps: 5 });
   await page.mouse.up();
-  const becomes = async (holds) => {
-    for (let nth = 0; nth < 40 && !holds(await height()); nth += 1) await page.waitForTimeout(50);
-    return holds(await height());
-  };
-  check(await becomes((now) => Math.abs(now - before - 200) < 4), `dragged by 200: ${before} -> ${await height()}`);
+  check(await becomes(async () => Math.abs(await height() - before - 200) < 4), `dragged by 200: ${before} -> ${await height()}`);
   check(await page.evaluate(() => getSelection().isCollapsed), 'dragging selects text');
   await page.locator('.splitter').focus();
   await page.keyboard.press('End');
-  check(await becomes((now) => now > 580), `the highest is ${await height()}`);
+  check(await becomes(async () => await height() > 580), `the highest is ${await height()}`);
   const bottom = (await page.locator('.prompt-row').boundingBox());
   check(bottom.y + bottom.height <= 900.5, 'the prompt left the window');
 });

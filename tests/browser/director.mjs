@@ -1,7 +1,7 @@
 // The card of a failure, the speed, and the track.
 // (That each chapter stands long enough is in walk, that nothing moves meanwhile in windows.)
 
-import { check, phone, screenshot, test } from './harness.mjs';
+import { becomes, check, phone, screenshot, test } from './harness.mjs';
 import { button, ready, say, story, told } from './learner.mjs';
 
 const minute = { timeout: 60_000 };
@@ -47,15 +47,16 @@ test('the speed is chosen from a menu by keyboard, and time stands still meanwhi
 test('after a phone was turned and turned back the playhead is on the track', async ({ open }) => {
   const page = await open({ viewport: phone, hasTouch: true, isMobile: true });
   await node(page, '7001').waitFor({ state: 'attached', ...minute });
+  const places = () => page.evaluate(() => ['.track', '.head .tl-now'].map((part) => {
+    const { left, right } = document.querySelector(part).getBoundingClientRect();
+    return { left, right };
+  }));
+  const onTrack = ([track, head]) => track.left - 2 <= head.left && head.right <= track.right + 2;
   for (const size of [{ width: 844, height: 390 }, phone]) {
     await page.setViewportSize(size);
     await page.waitForTimeout(300);
   }
-  const [track, head] = await page.evaluate(() => ['.track', '.head .tl-now'].map((part) => {
-    const { left, right } = document.querySelector(part).getBoundingClientRect();
-    return { left, right };
-  }));
-  check(track.left - 2 <= head.left && head.right <= track.right + 2, JSON.stringify({ track, head }));
+  check(await becomes(async () => onTrack(await places())), JSON.stringify(await places()));
 });
 
 test('in small windows an answer has its command, and the card stays readable beside the console', async ({ open }) => {

@@ -54,6 +54,16 @@ export function check(holds, message) {
   }
 }
 
+/** Whether `holds()` is true now or comes true: a slow machine may take its time. */
+export async function becomes(holds) {
+  const end = Date.now() + patience;
+  while (!await holds()) {
+    if (end < Date.now()) return false;
+    await new Promise((later) => { setTimeout(later, 50); });
+  }
+  return true;
+}
+
 /** Keeps a picture of the page for whoever wants to look. In CI nobody does, and without a GPU it takes long. */
 export async function screenshot(page, name) {
   if (!process.env.CI) await evidence(page, name);

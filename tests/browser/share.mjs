@@ -3,7 +3,7 @@
 import { spawn, spawnSync } from 'node:child_process';
 import { existsSync, readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
-import { check, desktop, needsChromium, phone, screenshot, test } from './harness.mjs';
+import { becomes, check, desktop, needsChromium, phone, screenshot, test } from './harness.mjs';
 import { button, clock, inFocus, nodeIs, panel, press, ready, say, tab } from './learner.mjs';
 
 const field = (page) => page.getByLabel('Link to this moment');
@@ -170,9 +170,7 @@ test('a recording of slotlab serve with redis-cli opens in the page', async ({ o
   const serve = spawn(slotlab, ['serve', '--quiet', '--nodes', '6', '--replicas', '1', '--port', String(port)]);
   const cli = (...words) => spawnSync('redis-cli', ['-c', '-p', String(port), ...words], { encoding: 'utf8' }).stdout;
   try {
-    for (let n = 0; n < 100 && cli('ping') !== 'PONG\n'; n += 1) {
-      await new Promise((resolve) => setTimeout(resolve, 100));
-    }
+    check(await becomes(() => cli('ping') === 'PONG\n'), 'it does not answer');
     check(cli('set', '{user}:1', 'Ada Lovelace') === 'OK\n', 'it is not served');
     check(cli('get', '{user}:1') === 'Ada Lovelace\n', 'it is not served');
     cli('slotlab', 'kill', String(port + 1));

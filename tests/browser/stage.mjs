@@ -95,7 +95,7 @@ test('a line drawn around two nodes parts them from the others, and one press he
   for (const name of ['7003', '7006']) await nodeIs(page, name, 'cutoff');
   check(await page.locator('[data-node].cutoff').count() === 2, 'others are cut off as well');
   await screenshot(page, 'stage-parted-1440x900');
-  await button(page, 'Heal').click({ timeout: 5000 });
+  await button(page, 'Heal').click();
   await page.locator('.cutoff').first().waitFor({ state: 'detached' });
 });
 
