@@ -284,7 +284,7 @@ impl Backstage {
         }
     }
 
-    /// No moment is shown that a reload would not find. A postscript says too little while an act is not written down.
+    /// So that a reload finds the moment that is shown. A postscript says too little while an act is not written down.
     fn parting(&mut self, moved: bool) -> Option<Parting> {
         if let Some(farewell) = self.farewell() {
             return Some(Parting::Whole(farewell));
