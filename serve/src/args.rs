@@ -41,6 +41,9 @@ redis-cli or client library can talk to them. SLOTLAB HELP on any connection lis
                       redis-cli --cluster check; - reads a pipe; several files show where nodes disagree
   --port PORT         the first port of --nodes (default 7001)
   --bind ADDRESS      where to listen (default 127.0.0.1)
+  --announced-addresses
+                      tell clients the addresses that the nodes announce, not the ports of this process; a
+                      client that follows them may reach real servers
   --speed X           virtual seconds a second (default 1; 0 stands still)
   --seed S            the luck of the run (default 1)
   --record FILE       write spec, seed and actions there at the end (Ctrl-C), for replay and the page
@@ -85,11 +88,29 @@ pub(crate) enum Subcommand {
 pub(crate) struct ServeOptions {
     pub(crate) what: Simulated,
     pub(crate) bind: IpAddr,
+    /// Whether clients get the nodes' own addresses, untranslated.
+    pub(crate) announced_addresses: bool,
     /// Virtual seconds a second.
     pub(crate) speed: f64,
     pub(crate) seed: Seed,
     pub(crate) record: Option<PathBuf>,
     pub(crate) prints: Prints,
+}
+
+impl ServeOptions {
+    /// Whether the addresses in replies are translated. Those of plain `--nodes` are this process's already.
+    pub(crate) fn translates_addresses(&self) -> bool {
+        let are_local = match &self.what {
+            Simulated::Nodes { conf, .. } => {
+                let announces = |(name, _): &(String, String)| {
+                    name.to_ascii_lowercase().starts_with("cluster-announce-")
+                };
+                self.bind == Ipv4Addr::LOCALHOST && !conf.iter().any(announces)
+            }
+            Simulated::Lab(_) | Simulated::State(_) => false,
+        };
+        !are_local && !self.announced_addresses
+    }
 }
 
 /// What is printed while it runs.
@@ -233,6 +254,7 @@ fn read_serve(words: &mut lexopt::Parser) -> Result<Result<Subcommand, String>, 
     let options = ServeOptions {
         what: Simulated::Lab(LabArgs::default()),
         bind: IpAddr::V4(Ipv4Addr::LOCALHOST),
+        announced_addresses: false,
         speed: 1.0,
         seed: Seed(1),
         record: None,
@@ -258,6 +280,7 @@ fn read_serve(words: &mut lexopt::Parser) -> Result<Result<Subcommand, String>, 
                 flags.conf.push(directive(&words.value()?.string()?));
             }
             Long("bind") => flags.options.bind = words.value()?.parse()?,
+            Long("announced-addresses") => flags.options.announced_addresses = true,
             Long("speed") => flags.options.speed = words.value()?.parse()?,
             Long("seed") => flags.options.seed = Seed(words.value()?.parse()?),
             Long("record") => flags.options.record = Some(words.value()?.into()),

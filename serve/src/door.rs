@@ -96,13 +96,14 @@ async fn converse(
 ) {
     // Only speed is lost if the system does not want to.
     _ = stream.set_nodelay(true);
+    let Ok(local) = stream.local_addr() else { return };
     let (read, mut write) = stream.into_split();
     let (say, mut to_say) = unbounded_channel::<Bytes>();
     let unsent = Arc::new(AtomicUsize::new(0));
     let cut = Arc::new(Notify::new());
     let line = ReplyChannel { say, unsent: unsent.clone(), cut: cut.clone(), _seat: seat.clone() };
     // If the world is gone, so is everything.
-    if world.send(SocketEvent::Opened { socket, to, line }).is_err() {
+    if world.send(SocketEvent::Opened { socket, to, local, line }).is_err() {
         return;
     }
     let reader = tokio::spawn(listen(read, socket, world.clone()));

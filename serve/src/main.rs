@@ -6,6 +6,7 @@
 //!
 //! Invariant: whatever reaches the world is an `Action` at a virtual time, and is recorded.
 
+mod addresses;
 mod args;
 mod boot;
 mod clock;

@@ -1,5 +1,6 @@
 //! `slotlab serve`: puts the threads together, and apart again.
 
+use crate::addresses;
 use crate::args::ServeOptions;
 use crate::boot::{self, PortMap, ServePlan};
 use crate::door;
@@ -17,8 +18,13 @@ pub(crate) fn run(options: &ServeOptions) -> Result<(), String> {
         TcpListener::bind(doorway.here).map_err(|error| format!("{}: {error}", doorway.here))?;
     }
     let (port_changes, knocked) = unbounded_channel();
-    let simulation =
+    let mut simulation =
         Simulation::boot(&plan, options.seed, options.speed, options.prints, port_changes)?;
+    if options.translates_addresses() {
+        let fallback_port = addresses::open_fallback_port(options.bind);
+        let fallback_port = fallback_port.map_err(|error| format!("{}: {error}", options.bind))?;
+        simulation.translate_addresses(fallback_port);
+    }
     tell(&plan, options);
     let (to_world, messages) = mpsc::channel();
     let world = thread::spawn(move || simulation.run(&messages));
@@ -40,11 +46,23 @@ pub(crate) fn run(options: &ServeOptions) -> Result<(), String> {
 }
 
 fn tell(plan: &ServePlan, options: &ServeOptions) {
+    if options.translates_addresses() {
+        eprintln!("slotlab: clients are given these addresses in place of the simulated ones:");
+        for line in addresses::describe(&plan.spec, options.bind) {
+            eprintln!("slotlab:   {line}");
+        }
+    } else if options.announced_addresses {
+        eprintln!(
+            "slotlab: warning: --announced-addresses: a client that follows a redirection leaves the \
+             simulation, and may write to a real server at that address"
+        );
+    }
     let doors: Vec<String> =
         plan.doorways.iter().map(|PortMap { here, .. }| here.to_string()).collect();
     eprintln!("slotlab: serving {} (seed {})", doors.join(" "), options.seed.0);
     if let Some(first) = plan.doorways.first() {
         let (ip, port) = (first.here.ip(), first.here.port());
-        eprintln!("slotlab: try  redis-cli -c -h {ip} -p {port}    Ctrl-C ends it");
+        let follow = if options.announced_addresses { "" } else { " -c" };
+        eprintln!("slotlab: try  redis-cli{follow} -h {ip} -p {port}    Ctrl-C ends it");
     }
 }

@@ -7,7 +7,9 @@
 //! recording is full. A machine that is too slow for the speed loses speed, never events.
 
 mod orders;
+mod translation;
 
+use crate::addresses::has_address;
 use crate::args::Prints;
 use crate::boot::{self, PortMap, ServePlan};
 use crate::clock::PacedClock;
@@ -31,6 +33,7 @@ use std::sync::mpsc::{Receiver, RecvTimeoutError};
 use std::time::{Duration, Instant};
 use tokio::sync::mpsc::UnboundedSender;
 use tokio::sync::{Notify, OwnedSemaphorePermit};
+use translation::PendingReply;
 
 /// A real connection's number.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
@@ -52,7 +55,7 @@ pub(crate) struct ReplyChannel {
 #[derive(Debug)]
 pub(crate) enum SocketEvent {
     /// Somebody connected.
-    Opened { socket: SocketId, to: SocketAddrV4, line: ReplyChannel },
+    Opened { socket: SocketId, to: SocketAddrV4, local: SocketAddr, line: ReplyChannel },
     /// Somebody said something; the permit is given back when it was heard.
     Said { socket: SocketId, bytes: Bytes, permit: OwnedSemaphorePermit },
     /// Somebody's socket took some of what was said to it.
@@ -80,12 +83,19 @@ struct RealConnection {
     client: ClientId,
     line: ReplyChannel,
     splitter: Splitter,
+    /// The address that the client connected to.
+    local: SocketAddr,
+    /// Bytes that address translation removed, and that the world was not told of yet.
+    removed_bytes: usize,
 }
 
 /// What the world says while it runs.
 #[derive(Debug, Default)]
 struct Collector {
     answers: BTreeMap<ClientId, Vec<u8>>,
+    pending: BTreeMap<ClientId, Vec<PendingReply>>,
+    /// The port for nodes that have none; None if addresses are not translated.
+    fallback_port: Option<u16>,
     /// Who was hung up on, and whether in the middle of an answer.
     gone: Vec<(ClientId, bool)>,
     /// What somebody wants to read.
@@ -128,7 +138,13 @@ impl Log for Collector {
         }
     }
     fn answer(&mut self, OutsideReply { to, reply, protocol, .. }: OutsideReply<'_>) {
-        reply.encode_into(protocol, self.answers.entry(to).or_default());
+        let output = self.answers.entry(to).or_default();
+        if self.fallback_port.is_some() && has_address(reply) {
+            let pending = PendingReply { offset: output.len(), reply: reply.clone(), protocol };
+            self.pending.entry(to).or_default().push(pending);
+        } else {
+            reply.encode_into(protocol, output);
+        }
     }
     fn hung_up(&mut self, client: ClientId, cut: bool) {
         self.gone.push((client, cut));
@@ -188,6 +204,11 @@ impl Simulation {
         }
         simulation.clock = PacedClock::start(simulation.world.now(), speed);
         Ok(simulation)
+    }
+
+    /// From now on replies name ports of this process.
+    pub(crate) fn translate_addresses(&mut self, fallback_port: u16) {
+        self.ears.fallback_port = Some(fallback_port);
     }
 
     /// Runs `redis-cli --cluster create` to its end, and until all nodes see the cluster as ok.
@@ -272,12 +293,13 @@ impl Simulation {
 
     fn hear(&mut self, message: SocketEvent) {
         match message {
-            SocketEvent::Opened { socket, to, line } => {
+            SocketEvent::Opened { socket, to, local, line } => {
                 let Ok(Done { client: Some(client), .. }) = self.act(&Action::Dial { to }) else {
                     return;
                 };
-                self.talks
-                    .insert(socket, RealConnection { client, line, splitter: Splitter::default() });
+                let splitter = Splitter::default();
+                let talk = RealConnection { client, line, splitter, local, removed_bytes: 0 };
+                self.talks.insert(socket, talk);
                 self.sockets.insert(client, socket);
             }
             SocketEvent::Said { socket, bytes, permit } => {
@@ -389,6 +411,7 @@ impl Simulation {
 
     /// Tells the sockets what the world said, and opens and closes doors.
     fn speak(&mut self) {
+        self.translate_replies();
         for (from, printed) in self.ears.programs.take_ended() {
             self.ears.tell(from, &Reply::bulk(printed));
         }

@@ -2,6 +2,7 @@
 //!
 //! One program, because most of these wait for real clocks, and cargo runs programs one after the other.
 
+mod addresses;
 mod clients;
 mod exported;
 mod grade;
