@@ -13,6 +13,7 @@ pub mod page;
 mod parts;
 pub mod request;
 pub mod scorm;
+pub mod storage;
 pub mod view;
 pub mod wish;
 

@@ -6,6 +6,7 @@
 
 use crate::article::Article;
 use crate::say::Lang;
+use crate::storage::StorageWrite;
 use crate::words::token::{self, Token};
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeMap;
@@ -74,6 +75,8 @@ pub enum Wish {
     Window(String),
     /// Fetch the lessons in this language.
     Lessons(Lang),
+    /// Save or remove a record.
+    Store(StorageWrite),
 }
 
 impl Wish {
@@ -81,6 +84,7 @@ impl Wish {
     pub fn key(&self) -> Option<&str> {
         match self {
             Wish::Keep { key, .. } | Wish::Forget(key) | Wish::Note { key, .. } => Some(key),
+            Wish::Store(write) => Some(&write.key),
             _ => None,
         }
     }
@@ -127,6 +131,7 @@ impl Kept {
                 _ = self.noted.insert(key.clone(), value.clone())
             }
             Wish::Note { key, value: None } => _ = self.noted.remove(key),
+            Wish::Store(write) => _ = write.apply(&mut self.always),
             Wish::Address(_, lab) => (self.lab, self.link) = (Some(*lab), None),
             _ => {}
         }

@@ -60,7 +60,11 @@ impl Session {
     pub(super) fn leaves_alone(&self, wish: &Wish) -> bool {
         let keeps = matches!(
             wish,
-            Wish::Keep { .. } | Wish::Forget(_) | Wish::Note { .. } | Wish::Address(..)
+            Wish::Keep { .. }
+                | Wish::Forget(_)
+                | Wish::Note { .. }
+                | Wish::Address(..)
+                | Wish::Store(_)
         );
         self.article.is_some() && keeps
     }

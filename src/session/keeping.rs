@@ -139,6 +139,7 @@ impl Session {
     /// Another window wrote a lab, or took it away. If it is the one that is open here, what is here is a
     /// lab of its own from now on.
     pub(super) fn hear_elsewhere(&mut self, changed: &str, value: Option<&str>) {
+        self.hear_storage(changed, value);
         self.hear_progress(changed, value);
         let Some(id) = lab_of(changed) else { return };
         if id == self.shelf.open().lab {

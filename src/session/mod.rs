@@ -44,6 +44,7 @@ pub mod playback;
 pub mod reach;
 pub mod replay;
 pub mod run;
+mod saving;
 mod scout;
 pub mod seats;
 pub mod share;
@@ -54,6 +55,7 @@ pub mod spot;
 pub mod spread;
 pub mod start;
 pub mod steps;
+pub(crate) mod storage;
 pub mod terminal;
 pub mod typing;
 pub mod undo;
@@ -194,6 +196,8 @@ pub struct Session {
     pub shelf: Shelf,
     /// and those that were deleted.
     pub bin: Bin,
+    /// What is saved in the browser.
+    pub(crate) storage: storage::Storage,
     /// The form that writes keys.
     pub keys: keys::KeysForm,
     /// Slots that were taken from the ring.

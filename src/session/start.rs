@@ -18,6 +18,7 @@ use crate::session::shelf::Shelf;
 use crate::session::speed::Tempo;
 use crate::session::spot::LabId;
 use crate::session::steps::Steps;
+use crate::session::storage::Storage;
 use crate::session::typing::Typing;
 use crate::session::undo::Past;
 use crate::session::wish::{Kept, Visit, Wish};
@@ -60,6 +61,7 @@ impl Session {
             embedding: None,
             shelf,
             bin: Bin::default(),
+            storage: Storage::default(),
             keys: keys::KeysForm::default(),
             hand: None,
             moving: None,
@@ -93,7 +95,8 @@ impl Session {
         }
         let mut session = Session::empty(page, Shelf::new(kept));
         session.bin = Bin::new(kept);
-        session.desk = Desk::of(kept);
+        session.storage = Storage::new(&kept.always, kept.luck);
+        session.start_desk(kept);
         session.draft = ExerciseDraft::of(kept);
         session.class.progress = Progress::kept(kept);
         session.class.recall(kept);

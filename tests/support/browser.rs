@@ -2,6 +2,7 @@
 
 #![allow(dead_code, reason = "each test uses a part of it")]
 
+use slotlab::seam::storage::StorageBackend;
 use slotlab::session::class::ClassMsg;
 use slotlab::session::page::Page;
 use slotlab::session::speed::{REAL_TIME, Tempo};
@@ -96,6 +97,12 @@ impl Browser {
                     session.last_wishes();
                 }
             }
+            Wish::Store(ref write) => {
+                if !write.apply(self) {
+                    session.update(Msg::NotKept { wish, full: self.room.is_some() });
+                    session.last_wishes();
+                }
+            }
             Wish::Forget(key) => {
                 self.always.remove(&key);
             }
@@ -130,6 +137,26 @@ impl Browser {
             | Wish::HandOver { .. }
             | Wish::Dress => {}
         }
+    }
+}
+
+impl StorageBackend for Browser {
+    fn get(&self, key: &str) -> Option<String> {
+        self.always.get(key).cloned()
+    }
+    fn set(&mut self, key: &str, value: &str) -> bool {
+        let others = self.always.iter().filter(|(other, _)| *other != key);
+        let size = value.len() + others.map(|(_, value)| value.len()).sum::<usize>();
+        // As in browsers, a write that does not add to the total always succeeds.
+        let shrinks = self.always.get(key).is_some_and(|old| value.len() <= old.len());
+        let fits = self.room.is_some_and(|room| size <= room || shrinks);
+        if fits {
+            self.always.insert(key.into(), value.into());
+        }
+        fits
+    }
+    fn remove(&mut self, key: &str) {
+        self.always.remove(key);
     }
 }
 

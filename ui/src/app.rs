@@ -233,7 +233,7 @@ impl App {
             Wish::HandOver { name, text } => carry::hand_over(name, text),
             Wish::Pack { name, files } => carry::save_lab(name, files),
             Wish::Lessons(lang) => carry::fetch_lessons(lang, self.on_msg.clone()),
-            Wish::Keep { .. } | Wish::Forget(_) | Wish::Note { .. } => {
+            Wish::Keep { .. } | Wish::Forget(_) | Wish::Note { .. } | Wish::Store(_) => {
                 if let Some(refusal) = browser::store(wish) {
                     self.take(refusal);
                 }

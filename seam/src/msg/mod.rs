@@ -15,6 +15,7 @@ pub mod partition;
 pub mod paste;
 pub mod shelf;
 pub mod speed;
+pub mod storage;
 
 use crate::page::{Asked, Claims, ConsoleTab, Dialog, InspectorTab, Panel, Theme};
 use crate::say::Lang;

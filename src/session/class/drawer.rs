@@ -4,6 +4,7 @@
 //! them and the computer may be a school's, so they last as long as the window does; and so does a draft.
 
 use super::author::ExerciseDraft;
+use crate::session::storage::{Record, RecordKind};
 use crate::session::wish::{Kept, Wish};
 use crate::teach::{Lesson, OWN};
 use crate::words::from_json;
@@ -49,7 +50,7 @@ impl TakenAway {
 }
 
 /// An exercise that not every page has.
-#[derive(Debug, Serialize, Deserialize)]
+#[derive(PartialEq, Debug, Serialize, Deserialize)]
 pub struct OwnExercise {
     /// As hand-ins name it,
     pub digest: String,
@@ -57,6 +58,10 @@ pub struct OwnExercise {
     pub title: String,
     /// Its file.
     pub text: String,
+}
+
+impl Record for OwnExercise {
+    const KIND: RecordKind = RecordKind::Exercise;
 }
 
 impl Drawer {

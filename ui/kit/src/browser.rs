@@ -10,6 +10,7 @@ use slotlab_seam::msg::Msg;
 use slotlab_seam::msg::console::HEIGHT;
 use slotlab_seam::page::{Page, Theme};
 use slotlab_seam::say::{Lang, word};
+use slotlab_seam::storage::StorageBackend;
 use slotlab_seam::view::curve::Point;
 use slotlab_seam::wish::{Kept, Wish};
 use slotlab_seam::words::order::Gather;
@@ -63,12 +64,28 @@ fn all(storage: Option<Storage>) -> BTreeMap<String, String> {
     ours.gather()
 }
 
+/// `localStorage`.
+struct Local(Storage);
+
+impl StorageBackend for Local {
+    fn get(&self, key: &str) -> Option<String> {
+        self.0.get_item(&format!("{OURS}{key}")).ok()?
+    }
+    fn set(&mut self, key: &str, value: &str) -> bool {
+        keep(Some(self.0.clone()), key, Some(value))
+    }
+    fn remove(&mut self, key: &str) {
+        keep(Some(self.0.clone()), key, None);
+    }
+}
+
 /// Keeps or forgets something; a message if it could not be done.
 pub fn store(wish: Wish) -> Option<Msg> {
     let done = match &wish {
         Wish::Keep { key, value } => keep(always(), key, Some(value)),
         Wish::Forget(key) => keep(always(), key, None),
         Wish::Note { key, value } => keep(noted(), key, value.as_deref()),
+        Wish::Store(write) => always().is_some_and(|storage| write.apply(&mut Local(storage))),
         _ => true,
     };
     (!done).then(|| Msg::NotKept { wish, full: always().is_some() })

@@ -1,0 +1,17 @@
+//! What the user asks of saved data, and what the browser reports about it.
+
+use serde::{Deserialize, Serialize};
+
+/// A message about saved data.
+#[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
+#[non_exhaustive]
+pub enum StorageMsg {
+    /// A write that asked for confirmation succeeded.
+    Saved(String),
+    /// Whether the browser granted persistent storage.
+    Persistent(bool),
+    /// Downloads everything as one file.
+    Export,
+    /// Downloads the unreadable data under this key.
+    Download(String),
+}

@@ -1,0 +1,161 @@
+//! One key of the browser's storage: which kind of record it holds, in which version, and what it replaces.
+//!
+//! Current keys are `saved.<kind>.<id>.<tab>` and hold `{"version", "date", "replaces", "data"}`. Slotlab 0.1.0 wrote
+//! version 1 without that envelope, under keys of its own. Those are read in place and never written, and 0.1.0 does
+//! not look at `saved.*`, so neither damages the other's data.
+
+use crate::compose::Files;
+use crate::seam::storage::checksum;
+use crate::words::from_json;
+use serde::{Deserialize, Serialize};
+use std::collections::BTreeMap;
+
+const PREFIX: &str = "saved.";
+
+/// A kind of record. Each has its own format version.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub(crate) enum RecordKind {
+    Lab,
+    Progress,
+    Attempt,
+    Exercise,
+    Gradebook,
+}
+
+impl RecordKind {
+    pub(crate) const ALL: [RecordKind; 5] = [
+        RecordKind::Lab,
+        RecordKind::Progress,
+        RecordKind::Attempt,
+        RecordKind::Exercise,
+        RecordKind::Gradebook,
+    ];
+
+    /// The name in a key.
+    pub(crate) fn name(self) -> &'static str {
+        match self {
+            RecordKind::Lab => "lab",
+            RecordKind::Progress => "progress",
+            RecordKind::Attempt => "attempt",
+            RecordKind::Exercise => "exercise",
+            RecordKind::Gradebook => "gradebook",
+        }
+    }
+    /// The version that this build writes. Raise it with every change that an older build would drop or misread,
+    /// also in nested formats such as run links, and read the previous one in `Record::read_older`.
+    pub(crate) fn version(self) -> u32 {
+        match self {
+            RecordKind::Lab | RecordKind::Attempt | RecordKind::Exercise => 2,
+            RecordKind::Progress | RecordKind::Gradebook => 1,
+        }
+    }
+    /// The key under which a tab writes a record.
+    pub(super) fn key(self, id: &str, tab: u64) -> String {
+        format!("{PREFIX}{}.{id}.{tab:x}", self.name())
+    }
+}
+
+/// Why stored data cannot be opened.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub(crate) enum ReadError {
+    /// A newer Slotlab wrote it, in this format version.
+    Newer(u32),
+    /// It is of a kind that this build does not know.
+    UnknownKind,
+    /// It does not parse; the parser's message.
+    Damaged(String),
+}
+
+/// What stands around a record's data.
+#[derive(Clone, Debug, Default, Serialize, Deserialize)]
+pub(super) struct Header {
+    pub(super) version: u32,
+    /// When it was saved, in milliseconds since 1970.
+    #[serde(default)]
+    pub(super) date: u64,
+    /// The copies that it was made from: key and [`Entry::revision`].
+    #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
+    pub(super) replaces: BTreeMap<String, u64>,
+}
+
+impl Header {
+    /// The stored text of a record whose data is this JSON.
+    pub(super) fn wrap(&self, data: &str) -> String {
+        let header = serde_json::to_string(self).unwrap_or_default();
+        format!("{},\"data\":{data}}}", header.strip_suffix('}').unwrap_or_default())
+    }
+}
+
+/// A stored value.
+#[derive(Clone, Debug)]
+pub(super) struct Entry {
+    pub(super) text: String,
+    pub(super) kind: Option<RecordKind>,
+    pub(super) id: String,
+    pub(super) header: Header,
+    /// Changes when the content does.
+    pub(super) revision: u64,
+    /// Whether Slotlab 0.1.0 wrote it.
+    pub(super) is_legacy: bool,
+    pub(super) error: Option<ReadError>,
+}
+
+impl Entry {
+    /// None if the key holds no record: a preference such as `lang`.
+    pub(super) fn new(key: &str, text: String) -> Option<Entry> {
+        let Some(rest) = key.strip_prefix(PREFIX) else { return Entry::legacy(key, text) };
+        let mut parts = rest.split('.');
+        let (name, id) = (parts.next()?, parts.next().unwrap_or_default());
+        let kind = RecordKind::ALL.into_iter().find(|kind| kind.name() == name);
+        let (header, error) = match (kind, from_json::<Header>(&text)) {
+            (None, _) => (Header::default(), Some(ReadError::UnknownKind)),
+            (_, Err(error)) => (Header::default(), Some(ReadError::Damaged(error.to_string()))),
+            (Some(kind), Ok(header)) if kind.version() < header.version => {
+                (Header::default(), Some(ReadError::Newer(header.version)))
+            }
+            (Some(_), Ok(header)) => (header, None),
+        };
+        let revision = checksum(&text);
+        Some(Entry { text, kind, id: id.to_owned(), header, revision, is_legacy: false, error })
+    }
+
+    fn legacy(key: &str, text: String) -> Option<Entry> {
+        let (kind, id) = match key.split_once('.').unwrap_or((key, "")) {
+            ("lab" | "gone", id) => (RecordKind::Lab, id),
+            ("files", "") => (RecordKind::Lab, "f"),
+            ("made", digest) => (RecordKind::Exercise, digest),
+            ("lessons", "") => (RecordKind::Progress, "lessons"),
+            ("exercise", "") => (RecordKind::Attempt, "last"),
+            _ => return None,
+        };
+        let version = from_json::<Header>(&text).map_or(1, |header| header.version);
+        let content = (kind == RecordKind::Lab).then(|| lab_content(&text)).flatten();
+        Some(Entry {
+            kind: Some(kind),
+            id: id.to_owned(),
+            header: Header { version: 1, ..Header::default() },
+            revision: checksum(content.as_ref().unwrap_or(&text)),
+            is_legacy: true,
+            error: (1 < version).then_some(ReadError::Newer(version)),
+            text,
+        })
+    }
+}
+
+/// What a user changed in a version 1 lab. Slotlab 0.1.0 rewrites its dates at each visit, which is no change.
+fn lab_content(text: &str) -> Option<String> {
+    #[derive(Serialize, Deserialize)]
+    struct Content {
+        name: String,
+        files: Files,
+        #[serde(default)]
+        past: String,
+        runs: Vec<RunContent>,
+    }
+    #[derive(Serialize, Deserialize)]
+    struct RunContent {
+        nth: u32,
+        acts: usize,
+    }
+    serde_json::to_string(&from_json::<Content>(text).ok()?).ok()
+}

@@ -1,0 +1,252 @@
+//! Saved data: a copy in memory of the records in the browser's storage, and the writes that change them.
+//!
+//! Invariants: a tab writes only its own keys (see `seam::storage`), so a record can have several copies, which its
+//! feature merges or lists side by side. Newer or unreadable data is never replaced or removed. A record that the
+//! browser refused stays here, marked as unsaved, and is part of an export.
+
+mod entry;
+
+pub(crate) use entry::{ReadError, RecordKind};
+
+use crate::seam::storage::{StorageWrite, checksum};
+use crate::words::from_json;
+use crate::words::order::{Arrange, Gather};
+use entry::{Entry, Header};
+use serde::de::{DeserializeOwned, Error};
+use serde::{Deserialize, Serialize};
+use std::collections::{BTreeMap, BTreeSet};
+
+/// A value that is saved in the browser.
+pub(crate) trait Record: Serialize + DeserializeOwned + PartialEq {
+    const KIND: RecordKind;
+
+    /// Reads a value that Slotlab 0.1.0 stored under `key`.
+    fn read_legacy(_key: &str, text: &str) -> serde_json::Result<Self> {
+        from_json(text)
+    }
+    /// Reads the text of a record with an older version than [`RecordKind::version`]; [`data`] unwraps it.
+    fn read_older(version: u32, _text: &str) -> serde_json::Result<Self> {
+        Err(serde_json::Error::custom(format_args!("no Slotlab wrote version {version}")))
+    }
+    /// Whether an import of `other` would add nothing to this.
+    fn contains(&self, other: &Self) -> bool {
+        self == other
+    }
+}
+
+/// The data in the stored text of a record.
+pub(crate) fn data<T: DeserializeOwned>(text: &str) -> serde_json::Result<T> {
+    #[derive(Deserialize)]
+    struct Envelope<T> {
+        data: T,
+    }
+    from_json::<Envelope<T>>(text).map(|envelope| envelope.data)
+}
+
+/// One stored copy of a record.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub(crate) struct RecordCopy {
+    pub(crate) key: String,
+    pub(crate) id: String,
+    /// Changes when the content does.
+    pub(crate) revision: u64,
+    /// When it was saved, in milliseconds since 1970.
+    date: u64,
+}
+
+/// The records of this browser, as far as this tab knows.
+#[derive(Debug, Default)]
+pub(crate) struct Storage {
+    /// Ends every key that this tab writes.
+    tab: u64,
+    entries: BTreeMap<String, Entry>,
+    /// Keys whose last write the browser refused.
+    unsaved: BTreeSet<String>,
+    /// While set, writes are computed but not remembered: the page applies them only if it is closed.
+    pub(super) is_preview: bool,
+    /// Whether the browser refuses all writes, as opposed to being full.
+    pub(crate) is_forbidden: bool,
+    /// Whether the browser promised not to evict this site's data.
+    pub(crate) is_persistent: bool,
+}
+
+impl Storage {
+    pub(super) fn new(stored: &BTreeMap<String, String>, tab: u64) -> Storage {
+        let entry =
+            |(key, text): (&String, &String)| Some((key.clone(), Entry::new(key, text.clone())?));
+        Storage { tab, entries: stored.iter().filter_map(entry).gather(), ..Storage::default() }
+    }
+
+    /// The readable copies of a kind that no other copy replaces: the oldest first, this tab's own last.
+    pub(crate) fn copies(&self, kind: RecordKind) -> Vec<RecordCopy> {
+        let replaced = self.replaced();
+        let is_current = |(key, entry): &(&String, &Entry)| {
+            entry.kind == Some(kind) && entry.error.is_none() && !replaced.contains(key.as_str())
+        };
+        let mut current: Vec<(&String, &Entry)> = self.entries.iter().filter(is_current).collect();
+        current.arrange_by(|(key, entry)| (self.is_own(key), entry.header.date));
+        let copy = |(key, entry): (&String, &Entry)| RecordCopy {
+            key: key.clone(),
+            id: entry.id.clone(),
+            revision: entry.revision,
+            date: entry.header.date,
+        };
+        current.into_iter().map(copy).collect()
+    }
+    /// Every copy of a kind with its id, in the order of [`Storage::copies`]. An id can occur more than once.
+    pub(crate) fn load<T: Record>(&mut self) -> Vec<(String, T)> {
+        let copies = self.copies(T::KIND).into_iter();
+        copies.filter_map(|copy| Some((copy.id, self.read(&copy.key)?))).collect()
+    }
+    /// The record under a key. One that does not parse is listed as unreadable from now on.
+    pub(crate) fn read<T: Record>(&mut self, key: &str) -> Option<T> {
+        let entry = self.entries.get_mut(key)?;
+        let read = match entry.header.version {
+            _ if entry.is_legacy => T::read_legacy(key, &entry.text),
+            version if version < T::KIND.version() => T::read_older(version, &entry.text),
+            _ => data(&entry.text),
+        };
+        entry.error = read.as_ref().err().map(|error| ReadError::Damaged(error.to_string()));
+        read.ok()
+    }
+    /// The keys that cannot be opened, with their kind and the reason.
+    pub(crate) fn unreadable(&self) -> Vec<(&str, Option<RecordKind>, &ReadError)> {
+        let entries = self.entries.iter();
+        entries.filter_map(|(key, it)| Some((key.as_str(), it.kind, it.error.as_ref()?))).collect()
+    }
+    /// The stored text under a key.
+    pub(crate) fn text(&self, key: &str) -> Option<&str> {
+        self.entries.get(key).map(|entry| entry.text.as_str())
+    }
+    /// Whether the browser refused a record and has not taken it since.
+    pub(crate) fn has_unsaved(&self) -> bool {
+        !self.unsaved.is_empty()
+    }
+
+    /// Saves `json` as this tab's copy of a record, in the place of the copies under `replaced`.
+    pub(super) fn write(
+        &mut self,
+        (kind, id): (RecordKind, &str),
+        json: &str,
+        replaced: &[String],
+        date: u64,
+    ) -> StorageWrite {
+        let key = kind.key(id, self.tab);
+        let mut replaces = self.with_ancestors(replaced.iter().chain([&key]));
+        replaces.remove(&key);
+        let text = Header { version: kind.version(), date, replaces }.wrap(json);
+        self.add(key, text)
+    }
+    /// Adds a copy from a backup beside those that are here. Its key ends with its checksum, so it overwrites nothing.
+    pub(super) fn import(
+        &mut self,
+        kind: RecordKind,
+        copy: &RecordCopy,
+        json: &str,
+    ) -> StorageWrite {
+        let text =
+            Header { version: kind.version(), date: copy.date, ..Header::default() }.wrap(json);
+        self.add(kind.key(&copy.id, checksum(&text)), text)
+    }
+    fn add(&mut self, key: String, text: String) -> StorageWrite {
+        let entry = Entry::new(&key, text).expect("the key is a record's");
+        let write = self.write_of(&key, &entry);
+        if !self.is_preview {
+            self.entries.insert(key, entry);
+        }
+        write
+    }
+    /// Removes these copies for good, with the older ones that they replace.
+    pub(super) fn delete(&mut self, keys: &[String]) -> StorageWrite {
+        let keys = self.with_ancestors(keys.iter());
+        let remove = keys.keys().filter_map(|key| self.removal(key)).collect();
+        for key in keys.keys() {
+            self.entries.remove(key);
+            self.unsaved.remove(key);
+        }
+        StorageWrite { remove, ..StorageWrite::default() }
+    }
+    /// Removes one version 1 value that a newer copy replaces, to free space.
+    pub(super) fn delete_migrated(&mut self) -> Option<StorageWrite> {
+        let is_saved = |(key, _): &(&String, &Entry)| !self.unsaved.contains(*key);
+        let mut replaced =
+            self.entries.iter().filter(is_saved).flat_map(|(_, it)| self.ancestors(it));
+        let key = replaced.find(|key| self.entries[*key].is_legacy)?.to_owned();
+        drop(replaced);
+        Some(self.delete(&[key]))
+    }
+    /// Takes in what another tab wrote or removed; the kind that it changes, if it is a record.
+    pub(super) fn hear(&mut self, key: &str, text: Option<&str>) -> Option<RecordKind> {
+        let Some(text) = text else {
+            // This tab may have written its key again since. A copy that replaces it has removed it here already.
+            return if self.is_own(key) { None } else { self.entries.remove(key)?.kind };
+        };
+        let entry = Entry::new(key, text.to_owned())?;
+        let removed = self.ancestors(&entry).filter(|key| !self.entries[*key].is_legacy);
+        for key in removed.map(str::to_owned).collect::<Vec<_>>() {
+            self.entries.remove(&key);
+        }
+        let kind = entry.kind;
+        self.entries.insert(key.to_owned(), entry);
+        kind
+    }
+
+    /// The browser refused or took the last write of a key.
+    pub(super) fn set_saved(&mut self, key: &str, is_saved: bool) {
+        if is_saved {
+            self.unsaved.remove(key);
+        } else if self.entries.contains_key(key) {
+            self.unsaved.insert(key.to_owned());
+        }
+    }
+    /// The refused writes once more.
+    pub(super) fn retry(&self) -> Vec<StorageWrite> {
+        let write = |key: &String| Some(self.write_of(key, self.entries.get(key)?));
+        self.unsaved.iter().filter_map(write).collect()
+    }
+
+    fn write_of(&self, key: &str, entry: &Entry) -> StorageWrite {
+        // Version 1 values stay, for Slotlab 0.1.0 on the same origin.
+        let replaced = self.ancestors(entry).filter(|key| !self.entries[*key].is_legacy);
+        StorageWrite {
+            key: key.to_owned(),
+            value: Some(entry.text.clone()),
+            remove: replaced.filter_map(|key| self.removal(key)).collect(),
+            confirm: self.unsaved.contains(key),
+        }
+    }
+    fn removal(&self, key: &str) -> Option<(String, Option<u64>)> {
+        let text = &self.entries.get(key)?.text;
+        Some((key.to_owned(), (!self.is_own(key)).then(|| checksum(text))))
+    }
+    fn is_own(&self, key: &str) -> bool {
+        key.rsplit_once('.').is_some_and(|(_, tab)| u64::from_str_radix(tab, 16) == Ok(self.tab))
+    }
+    /// The keys that still hold exactly what `entry` replaces.
+    fn ancestors<'a>(&'a self, entry: &'a Entry) -> impl Iterator<Item = &'a str> {
+        let is_unchanged = |(key, revision): &(&String, &u64)| {
+            self.entries.get(*key).is_some_and(|it| it.revision == **revision && it.error.is_none())
+        };
+        entry.header.replaces.iter().filter(is_unchanged).map(|(key, _)| key.as_str())
+    }
+    /// The readable ones among these keys and what they replace, each with its revision.
+    fn with_ancestors<'a>(&self, keys: impl Iterator<Item = &'a String>) -> BTreeMap<String, u64> {
+        let mut found = BTreeMap::new();
+        for key in keys {
+            let Some(entry) = self.entries.get(key).filter(|it| it.error.is_none()) else {
+                continue;
+            };
+            for key in self.ancestors(entry).chain([key.as_str()]) {
+                found.insert(key.to_owned(), self.entries[key].revision);
+            }
+        }
+        found
+    }
+    /// A copy that turned out to be damaged replaces nothing.
+    fn replaced(&self) -> BTreeSet<&str> {
+        let readable = self.entries.values().filter(|entry| entry.error.is_none());
+        let mut replaced = BTreeSet::new();
+        readable.flat_map(|entry| self.ancestors(entry)).for_each(|key| _ = replaced.insert(key));
+        replaced
+    }
+}

@@ -1,0 +1,1 @@
+### Saved data: export, import, and what cannot be opened.
