@@ -5,6 +5,7 @@
 
 use crate::compose::lab::LAB_FILE;
 use crate::compose::{self, Code, Files, Reading, Remark, Severity};
+use crate::session::backup::is_backup;
 use crate::session::class::Progress;
 use crate::session::deed::Deed;
 use crate::session::open::{is_cluster, is_compose};
@@ -80,6 +81,11 @@ impl Session {
         let home = files.home().map(str::to_owned);
         let files = files.without_common_folder();
         let all: Vec<(&str, &str)> = files.iter().collect();
+        if let [(_, text)] = all[..]
+            && is_backup(text)
+        {
+            return self.import_backup(text);
+        }
         // What nodes tell of their cluster is no part of a project. Several of them are read as one text.
         let is_asked = self.page.dialog == Some(Dialog::Paste);
         let tells = |(_, text): &(&str, &str)| (is_asked && !is_compose(text)) || is_cluster(text);

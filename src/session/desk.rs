@@ -6,12 +6,11 @@ pub use slotlab_seam::msg::desk::DeskMsg;
 
 use crate::compose::Files;
 use crate::session::Session;
-use crate::session::class::drawer::{Drawer, OwnExercise, TakenAway};
+use crate::session::class::drawer::{Drawer, TakenAway};
 use crate::session::class::marks::ClassMarks;
 use crate::session::class::pile::{GradedPaper, LentPaper, Pile};
 use crate::session::page::Dialog;
 use crate::session::spot::LabId;
-use crate::session::storage::Storage;
 use crate::session::wish::{Kept, Wish};
 use crate::teach::hand_in::all;
 use crate::teach::{HandIn, Handout, Lesson, OWN, exercise};
@@ -86,22 +85,6 @@ impl Desk {
 }
 
 impl Session {
-    /// The desk as the browser has saved it.
-    pub(super) fn start_desk(&mut self, kept: &Kept) {
-        self.desk = Desk::of(kept);
-        self.load_desk();
-    }
-    /// Reads the saved exercises: at the start, after an import, and when another tab changed them.
-    pub(super) fn load_desk(&mut self) {
-        let saved = self.storage.load::<OwnExercise>();
-        self.desk.drawer.exercises = saved.into_iter().map(|(_, exercise)| exercise).collect();
-    }
-    /// Adds the exercises of a backup; how many were new.
-    pub(super) fn import_desk(&mut self, backup: &mut Storage) -> usize {
-        let added = self.import_records::<OwnExercise>(backup);
-        self.load_desk();
-        added
-    }
     pub(super) fn at_desk(&mut self, step: DeskMsg) {
         match step {
             DeskMsg::Take(text) => {
@@ -122,18 +105,12 @@ impl Session {
             DeskMsg::Clear => self.desk.clear(),
             DeskMsg::Remove => self.remove_exercise(),
             DeskMsg::Restore => self.restore_desk(),
-            DeskMsg::Files(uploads) => {
-                for upload in uploads {
-                    self.put(&upload.path, &upload.text.unwrap_or_default());
-                }
-            }
         }
         self.wish(self.desk.drawer.note_hand_ins());
     }
     fn remove_exercise(&mut self) {
         let Some(exercise) = self.desk.own_exercise().cloned() else { return };
-        let forget = self.desk.drawer.forget_exercise(&exercise.digest);
-        self.wish(forget);
+        self.forget_exercise(&exercise.digest);
         self.class.forget_own(&exercise.digest);
         self.desk.drawer.taken = Some(TakenAway::of(Some(&exercise), Vec::new()));
         self.desk.clear();
@@ -147,8 +124,7 @@ impl Session {
         // One that every page has is found by its hand-ins.
         let exercise = text.and_then(|text| exercise(&text).ok());
         if let Some(own) = &exercise {
-            let keep = self.desk.drawer.keep_exercise(own);
-            self.wish(keep);
+            self.keep_exercise(own);
         }
         (self.desk.exercise, self.desk.drawer.hand_ins) = (exercise, hand_ins);
         self.desk.pile_up();
@@ -203,8 +179,7 @@ impl Session {
             self.wish(self.desk.drawer.note_hand_ins());
         }
         if let Some(own) = lesson.as_ref().filter(|lesson| lesson.id == OWN) {
-            let keep = self.desk.drawer.keep_exercise(own);
-            self.wish(keep);
+            self.keep_exercise(own);
         }
         self.desk.exercise = lesson.or(self.desk.exercise.take());
         self.desk.exercise.is_some()

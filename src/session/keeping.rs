@@ -1,18 +1,16 @@
 //! Keeping: what is open is written on the shelf, and the shelf into the browser.
 //!
 //! A deed is kept with the next frame, or a second after the last one; the moment that is shown, when the page
-//! is left. Invariants: nothing that another window has written is written over; when there is no more room the
-//! oldest runs go, never files.
+//! is left. Absent: the stored form (`saved_labs`), and a full browser (`saving`).
 
-use crate::compose::Files;
-use crate::compose::labs::{self, LABS};
+use crate::compose::labs::LABS;
 use crate::say::text;
 use crate::session::deed::Deed;
 use crate::session::guest::Guest;
 use crate::session::kept_lab::{KeptRun, Lab};
 use crate::session::run::Run;
 use crate::session::shelf::ShelfMsg;
-use crate::session::spot::{LAB, LabId, Spot, key, lab_of};
+use crate::session::spot::{LabId, Spot};
 use crate::session::undo::{Past, Transition};
 use crate::session::wish::{Kept, Visit, Wish};
 use crate::session::{Notice, Session};
@@ -56,18 +54,6 @@ fn told(run: &Run, nth: u32, date: u64) -> Option<KeptRun> {
 }
 
 impl Session {
-    /// The files of an older Slotlab, which kept one project, are a lab.
-    pub(super) fn take_over(&mut self, kept: &Kept) {
-        let Some(json) = kept.always.get("files") else { return };
-        let files = from_json::<Files>(json).unwrap_or_default();
-        if !files.is_empty() && labs::ready(&files).is_none() {
-            let id = self.shelf.number();
-            let lab = Lab { files, date: self.shelf.date(), ..Lab::default() };
-            self.shelf.put(id, Some(lab));
-            self.keep_lab(id);
-        }
-        self.wish(Wish::Forget("files".into()));
-    }
     /// What this window had open; else the lab that was open last, anywhere. A run in which the page stopped
     /// is not opened by itself again.
     pub(super) fn last_open(&mut self, kept: &Kept) -> Option<Spot> {
@@ -124,66 +110,11 @@ impl Session {
         self.wish(Wish::Note { key: "open".into(), value: open });
         self.note_shown().into_iter().for_each(|wish| self.wish(wish));
     }
-    /// Keeps a lab as it is on the shelf, or forgets it if it is not there.
-    pub(super) fn keep_lab(&mut self, id: LabId) {
-        match self.shelf.get(id) {
-            Some(lab) if lab.is_used() => {
-                let json = serde_json::to_string(lab).unwrap_or_default();
-                self.keep(&key(LAB, id), json);
-            }
-            Some(_) => {}
-            None => self.wish(Wish::Forget(key(LAB, id))),
-        }
-    }
-
-    /// Another window wrote a lab, or took it away. If it is the one that is open here, what is here is a
-    /// lab of its own from now on.
-    pub(super) fn hear_elsewhere(&mut self, changed: &str, value: Option<&str>) {
-        self.hear_storage(changed, value);
-        self.hear_progress(changed, value);
-        let Some(id) = lab_of(changed) else { return };
-        if id == self.shelf.open().lab {
-            self.write_down();
-            let own = self.shelf.number();
-            let mine = self.shelf.get(id).cloned();
-            self.shelf.put(own, mine);
-            self.shelf.renumber(id, own);
-            self.renumber_pasts(id, own);
-            self.wish(Wish::Address(Visit::Same, own.0));
-        }
-        self.pasts.remove(&id);
-        self.shelf.put(id, value.and_then(|json| from_json(json).ok()));
-    }
-
-    /// The browser did not keep something: if it is full the oldest runs go; that nothing can be kept is
-    /// said once.
-    pub(super) fn not_kept(&mut self, wish: &Wish, full: bool) {
-        let Wish::Keep { key: wanted, .. } = wish else { return };
-        // What was deleted goes first, and is not worth a word if it cannot be kept.
-        if full && self.empty_bin() {
-            if self.bin.wants(wanted) {
-                self.wish(wish.clone());
-            }
-            return;
-        }
-        if full && let Some(smaller) = self.shelf.make_room() {
-            self.keep_lab(smaller);
-            match lab_of(wanted) {
-                Some(lab) if lab != smaller => self.keep_lab(lab),
-                Some(_) => {}
-                None => self.wish(wish.clone()),
-            }
-            return;
-        }
-        if !std::mem::replace(&mut self.shelf.told, true) {
-            self.notice = Some(Notice::NotKept { full });
-        }
-    }
 
     /// What the learner asks of the shelf.
     pub(super) fn ask(&mut self, ask: ShelfMsg) {
         match ask {
-            ShelfMsg::List(listed) => self.shelf.listed = listed,
+            ShelfMsg::List(listed) => (self.shelf.listed, self.storage.imported) = (listed, None),
             ShelfMsg::Go(lab) => self.go_to_lab(lab, Visit::Step),
             ShelfMsg::Return(lab) if self.shelf.get(lab).is_none() => {
                 // Nobody had done anything in it, or it was deleted: a fresh one is as good.
@@ -249,17 +180,18 @@ impl Session {
     fn shelve(&mut self, id: LabId, lab: Option<Lab>) -> Option<Lab> {
         let comes_back = lab.is_some();
         if comes_back {
-            self.take_out(id);
+            self.bin.remove(id);
         }
         let before = self.shelf.put(id, lab);
-        self.keep_lab(id);
         if let Some(gone) = before.as_ref().filter(|_| !comes_back) {
             self.throw_away(id, gone);
         }
+        self.keep_lab(id);
+        self.retry_unsaved();
         before
     }
     fn restore_lab(&mut self, id: LabId) {
-        let Some(lab) = self.take_out(id) else { return };
+        let Some(lab) = self.bin.remove(id) else { return };
         let name = lab.title(self.page.lang);
         self.shelve(id, Some(lab));
         self.did(Deed::Restored(name), Transition::Lab { id, lab: None, open: self.shelf.open() });
@@ -284,6 +216,8 @@ impl Session {
         if lab.is_none() && open != self.shelf.open() {
             self.go_to(open);
         }
+        // Another tab may have restored and changed it since.
+        let lab = lab.map(|lab| self.shelf.get(id).cloned().unwrap_or(lab));
         let comes_back = lab.is_some();
         let before = self.shelve(id, lab);
         if comes_back && open != self.shelf.open() {

@@ -5,6 +5,7 @@
 //! actions tell any moment again. Absent: how it looks.
 
 pub mod arrival;
+mod backup;
 pub mod beat;
 pub mod beginning;
 pub mod bin;
@@ -44,6 +45,7 @@ pub mod playback;
 pub mod reach;
 pub mod replay;
 pub mod run;
+mod saved_labs;
 mod saving;
 mod scout;
 pub mod seats;
@@ -291,6 +293,7 @@ impl Session {
             Msg::Leave => self.keep_open(),
             Msg::Window => self.open_whole(),
             Msg::Elsewhere { key, value } => self.hear_elsewhere(&key, value.as_deref()),
+            Msg::Storage(msg) => self.on_storage(msg),
             Msg::NotKept { wish, full } => self.not_kept(&wish, full),
             Msg::OpenFile(file) => self.bench.open(&file),
             Msg::ShowRemark { file, line } => self.bench.show(&file, line),

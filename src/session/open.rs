@@ -143,6 +143,7 @@ impl Session {
 
     /// What is open is written down, and kept whole for a while.
     pub(super) fn leave(&mut self) -> Option<Spot> {
+        self.keep_given();
         self.write_down();
         let spot = self.shelf.open();
         self.keep_lab(spot.lab);
@@ -265,6 +266,11 @@ impl Session {
     /// Whether something is being played.
     pub fn is_opening(&self) -> bool {
         matches!(self.opening, Some(Opening::Playing(_)))
+    }
+    /// The saved run that is being played, if one is.
+    pub(super) fn opening_spot(&self) -> Option<Spot> {
+        let Some(Opening::Playing(playing)) = &self.opening else { return None };
+        if let Whose::Mine { spot, .. } = playing.whose { Some(spot) } else { None }
     }
     /// Plays a run that is short before anybody sees the page.
     pub(super) fn play_at_once(&mut self) {

@@ -1,12 +1,18 @@
-//! How features save records, and how they learn of another tab's changes.
+//! How features save records, and what happens when another tab writes one or the browser refuses one.
+//!
+//! When storage is full, space is freed in this order: version 1 values that have a newer copy, the trash, and the
+//! undo history of the lab being saved. Saved labs and runs are never removed; the new work is marked as not saved.
 
-use crate::session::Session;
-use crate::session::storage::{Record, RecordKind, Storage};
+use crate::seam::msg::storage::StorageMsg;
+use crate::session::class::Given;
+use crate::session::saved_labs::LabCopies;
+use crate::session::storage::{Record, RecordKind};
 use crate::session::wish::Wish;
+use crate::session::{Notice, Session};
 
 impl Session {
     /// Saves a record in the place of all its known copies, which the caller has merged into `value`. An id is made
-    /// of letters, digits and hyphens.
+    /// of letters and digits.
     pub(super) fn save_record<T: Record>(&mut self, id: &str, value: &T) {
         let replaced = self.keys_of(T::KIND, id);
         self.save_copy(id, value, &replaced);
@@ -22,30 +28,82 @@ impl Session {
         let write = self.storage.delete(&self.keys_of(kind, id));
         self.wish(Wish::Store(write));
     }
-    /// Adds the records of a backup that are not here yet, each as one more copy; how many.
-    pub(super) fn import_records<T: Record>(&mut self, backup: &mut Storage) -> usize {
-        let present = self.storage.load::<T>();
-        let mut added = 0;
-        for copy in backup.copies(T::KIND) {
-            let Some(value) = backup.read::<T>(&copy.key) else { continue };
-            if !present.iter().any(|(_, own)| own.contains(&value)) {
-                let json = serde_json::to_string(&value).unwrap_or_default();
-                let write = self.storage.import(T::KIND, &copy, &json);
-                self.wish(Wish::Store(write));
-                added += 1;
-            }
-        }
-        added
-    }
     fn keys_of(&self, kind: RecordKind, id: &str) -> Vec<String> {
         let copies = self.storage.copies(kind).into_iter();
         copies.filter(|copy| copy.id == id).map(|copy| copy.key).collect()
     }
 
+    /// Reads all records. Of the labs, only those that changed since `before`.
+    pub(super) fn load_records(&mut self, before: &LabCopies) {
+        self.load_labs(before);
+        self.load_progress();
+        self.load_exercises();
+        // Attempts are opened on demand; reading them here lists the damaged ones.
+        self.storage.load::<Given>();
+    }
     /// Another tab wrote or removed a key.
-    pub(super) fn hear_storage(&mut self, key: &str, value: Option<&str>) {
-        if let Some(RecordKind::Exercise | RecordKind::Gradebook) = self.storage.hear(key, value) {
-            self.load_desk();
+    pub(super) fn hear_elsewhere(&mut self, key: &str, value: Option<&str>) {
+        let before = self.lab_copies();
+        if self.storage.hear(key, value).is_some() {
+            self.load_records(&before);
         }
+        if value.is_none() {
+            self.retry_unsaved();
+        }
+    }
+
+    pub(super) fn on_storage(&mut self, msg: StorageMsg) {
+        match msg {
+            StorageMsg::Saved(key) => {
+                self.storage.set_saved(&key, true);
+                // The next refusal is news again.
+                self.shelf.told &= self.storage.has_unsaved();
+            }
+            StorageMsg::Persistent(granted) => self.storage.is_persistent = granted,
+            StorageMsg::Export => self.export_everything(),
+            StorageMsg::Download(key) => {
+                if let Some(text) = self.storage.text(&key).map(str::to_owned) {
+                    self.wish(Wish::Save { name: format!("slotlab.{key}.json"), text });
+                }
+            }
+            _ => {}
+        }
+    }
+
+    /// The browser refused a write: it is full, or storage is forbidden.
+    pub(super) fn not_kept(&mut self, wish: &Wish, full: bool) {
+        match wish {
+            Wish::Store(write) => {
+                self.storage.set_saved(&write.key, false);
+                self.storage.is_forbidden = !full;
+                if full && self.free_space(&write.key) {
+                    return self.retry_unsaved();
+                }
+            }
+            Wish::Keep { .. } => {}
+            _ => return,
+        }
+        if !std::mem::replace(&mut self.shelf.told, true) {
+            self.notice = Some(Notice::NotKept { full });
+        }
+    }
+    pub(super) fn retry_unsaved(&mut self) {
+        for write in self.storage.retry() {
+            self.wish(Wish::Store(write));
+        }
+    }
+    /// Frees some space for the record under `key`; whether anything was left to free.
+    fn free_space(&mut self, key: &str) -> bool {
+        if let Some(write) = self.storage.delete_migrated() {
+            self.wish(Wish::Store(write));
+            return true;
+        }
+        if self.empty_bin() {
+            return true;
+        }
+        let lab = self.lab_copies().into_iter().find(|(_, copy)| copy.key == key);
+        let Some((id, _)) = lab.filter(|(id, _)| self.shelf.drop_past(*id)) else { return false };
+        self.keep_lab(id);
+        true
     }
 }

@@ -11,12 +11,11 @@ use crate::session::guest::Guest;
 use crate::session::kept_lab::{KeptRun, Lab};
 use crate::session::lab::Workbench;
 use crate::session::run::Run;
-use crate::session::spot::{LabId, Spot, lab_of};
+use crate::session::spot::{LabId, Spot};
 use crate::session::undo::Past;
 use crate::session::wish::Kept;
 use crate::shapes::spec::ContainerIx;
-use crate::words::from_json;
-use crate::words::order::{Arrange, Gather};
+use crate::words::order::Arrange;
 use std::collections::BTreeMap;
 
 /// A run that was left, whole, with all that belongs to it.
@@ -64,18 +63,9 @@ const REST_MS: u64 = 1000;
 const MOST_LABS: u64 = 1 << 53;
 
 impl Shelf {
-    /// What the browser has kept. What cannot be read is left alone.
+    /// Without labs; `saved_labs` reads them.
     pub(super) fn new(kept: &Kept) -> Shelf {
-        let labs = kept
-            .always
-            .iter()
-            .filter_map(|(key, json)| Some((lab_of(key)?, from_json(json).ok()?)));
-        Shelf {
-            labs: labs.gather(),
-            fresh: kept.luck % MOST_LABS,
-            date: (kept.date, 0),
-            ..Shelf::default()
-        }
+        Shelf { fresh: kept.luck % MOST_LABS, date: (kept.date, 0), ..Shelf::default() }
     }
     /// The labs in which somebody did something, the last one first.
     pub fn used(&self) -> Vec<(LabId, &Lab)> {
@@ -107,7 +97,8 @@ impl Shelf {
     /// A number for a new lab.
     pub(super) fn number(&mut self) -> LabId {
         self.fresh = (self.fresh + 1) % MOST_LABS;
-        LabId(self.fresh)
+        // An engine that is restarted in the same tab counts from the same number.
+        if self.labs.contains_key(&LabId(self.fresh)) { self.number() } else { LabId(self.fresh) }
     }
     /// The place of a new run of the lab that is open.
     pub(super) fn next_run(&self) -> Spot {
@@ -220,32 +211,16 @@ impl Shelf {
             run.stopped = true;
         }
     }
-    /// Takes away the oldest run that is not open, to make room, or else what only undo needs; the lab that had
-    /// it.
-    pub(super) fn make_room(&mut self) -> Option<LabId> {
-        self.drop_run().or_else(|| self.drop_past())
-    }
-    /// The open lab's goes last.
-    fn drop_past(&mut self) -> Option<LabId> {
-        let open = self.spot.lab;
-        let heavy =
-            |lab: &Lab| !lab.past.is_empty() || lab.runs.iter().any(|run| !run.lanes.is_empty());
-        let heavy = self.labs.iter_mut().filter(|(_, lab)| heavy(lab));
-        let (id, lab) = heavy.min_by_key(|(id, lab)| (**id == open, lab.date))?;
+    /// Leaves out what only undo needs of a lab, to free space; whether there was any.
+    pub(super) fn drop_past(&mut self, id: LabId) -> bool {
+        let has_history = |lab: &&mut Lab| {
+            !lab.past.is_empty() || lab.runs.iter().any(|run| !run.lanes.is_empty())
+        };
+        let Some(lab) = self.labs.get_mut(&id).filter(has_history) else { return false };
         lab.forget_past();
-        if *id == open {
-            self.cramped = Some(open);
+        if id == self.spot.lab {
+            self.cramped = Some(id);
         }
-        Some(*id)
-    }
-    fn drop_run(&mut self) -> Option<LabId> {
-        let spot = self.spot;
-        let runs = self.labs.iter().flat_map(|(&lab, kept)| {
-            kept.runs.iter().map(move |run| (run.date, Spot { lab, run: run.nth }))
-        });
-        let (_, oldest) = runs.filter(|(_, run)| *run != spot).min()?;
-        let lab = self.labs.get_mut(&oldest.lab)?;
-        lab.runs.retain(|run| run.nth != oldest.run);
-        Some(oldest.lab)
+        true
     }
 }

@@ -4,8 +4,8 @@ use crate::compose::Files;
 use crate::compose::labs::LABS;
 use crate::session::bin::Bin;
 use crate::session::card::ToldStory;
+use crate::session::class::Class;
 use crate::session::class::author::ExerciseDraft;
-use crate::session::class::{Class, Progress};
 use crate::session::console::Unfold;
 use crate::session::desk::Desk;
 use crate::session::detour::Detour;
@@ -94,16 +94,14 @@ impl Session {
             return Session::in_article(article, kept, page);
         }
         let mut session = Session::empty(page, Shelf::new(kept));
-        session.bin = Bin::new(kept);
         session.storage = Storage::new(&kept.always, kept.luck);
-        session.start_desk(kept);
+        session.desk = Desk::of(kept);
         session.draft = ExerciseDraft::of(kept);
-        session.class.progress = Progress::kept(kept);
+        session.load_records(&BTreeMap::new());
         session.class.recall(kept);
         session.speaks = kept.always.contains_key("lang");
         let tempo = kept.always.get("speed").map(|kept| Tempo::of_kept(kept));
         session.playback.tempo = tempo.unwrap_or_default();
-        session.take_over(kept);
         let last = session.last_open(kept);
         match (&kept.link, last) {
             (Some(link), _) => session.open_recording(link),

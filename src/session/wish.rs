@@ -9,7 +9,9 @@ impl Session {
     pub fn last_wishes(&mut self) -> Vec<Wish> {
         let before = self.wishes.len();
         if self.article.is_none() {
+            self.storage.is_preview = true;
             self.keep_open();
+            self.storage.is_preview = false;
         }
         self.wishes.split_off(before)
     }

@@ -9,7 +9,6 @@
 //! (`session`), and how it looks (`view`).
 
 pub mod ask;
-pub mod assignment;
 mod blocks;
 mod digest;
 pub mod drill;
@@ -21,14 +20,12 @@ mod handout;
 mod near;
 mod read;
 mod seen;
-mod submission;
 mod table;
 mod tokens;
 
 pub use slotlab_seam::msg::class::LessonLine;
 
 pub use ask::Expression;
-pub use assignment::Assignment;
 pub use blocks::bundle;
 pub use digest::seed_of;
 pub use evaluated::Evaluated;
@@ -38,7 +35,6 @@ pub use hand_in::{HandIn, Work};
 pub use handout::{EXERCISE, Handout, OWN, exercise};
 pub use read::{loose_line, read};
 pub use seen::Seen;
-pub use submission::Submission;
 pub use table::{ANSWERS, DEEDS, ExpressionType, Predicate, TABLE};
 
 use crate::timeline::Recording;

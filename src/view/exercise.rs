@@ -22,6 +22,7 @@ pub fn offer(session: &Session) -> Option<Offer> {
         name: name.clone(),
         is_own_run: false,
         works: false,
+        continues: false,
     };
     if let Some(flaw) = &class.flaw {
         return Some(none("exercise-wrong", flaw.says(lang)));
@@ -37,7 +38,8 @@ pub fn offer(session: &Session) -> Option<Offer> {
     let parts = lesson.parts.iter().map(|part| part.title.as_str());
     let says = parts.filter(|title| *title != lesson.title).collect::<Vec<_>>().join(" → ");
     let is_own_run = lesson.run.is_none() && lesson.seed.is_none();
-    Some(Offer { title: lesson.title.clone(), says, name, is_own_run, works: true })
+    let continues = session.has_attempt(&name, &lesson.digest);
+    Some(Offer { title: lesson.title.clone(), says, name, is_own_run, works: true, continues })
 }
 
 /// What will be handed in, while it is shown.

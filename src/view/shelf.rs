@@ -8,18 +8,45 @@ use crate::say::{Lang, text, word};
 use crate::session::Session;
 use crate::session::kept_lab::{KeptRun, Lab};
 use crate::session::spot::{LabId, Spot};
+use crate::session::storage::{ReadError, Storage};
 use crate::words::Time;
 
 /// The labs of a session.
 pub fn draw(session: &Session) -> ShelfMenu {
     let (lang, open) = (session.page.lang, session.shelf.open());
     let name = session.shelf.get(open.lab).map(|lab| lab.title(lang)).unwrap_or_default();
+    let unreadable = |(key, error): (&str, &ReadError)| {
+        (key.to_owned(), reason(lang, error, ["storage-newer", "storage-damaged"]))
+    };
     let list = session.shelf.listed.then(|| LabListing {
         ready: LABS.iter().map(|project| ready(lang, project)).collect(),
         mine: session.shelf.used().iter().map(|(id, lab)| mine(session, *id, lab)).collect(),
         gone: session.bin.labs().iter().map(|(id, lab)| mine(session, *id, lab)).collect(),
+        storage: storage_status(lang, &session.storage),
+        unreadable: session.storage.unreadable().into_iter().map(unreadable).collect(),
     });
-    ShelfMenu { name, list }
+    ShelfMenu { name, list, unsaved: session.storage.has_unsaved() }
+}
+
+fn storage_status(lang: Lang, storage: &Storage) -> String {
+    let imported = storage.imported.as_ref().map(|result| match result {
+        Ok(count) => text(lang, "storage-imported", &[("count", (*count).into())]),
+        Err(error) => reason(lang, error, ["storage-import-newer", "storage-import-damaged"]),
+    });
+    let state = match (storage.has_unsaved(), storage.is_forbidden) {
+        (true, true) => Some("notice-forbidden"),
+        (true, false) => Some("notice-full"),
+        (false, _) => (!storage.is_persistent).then_some("storage-evictable"),
+    };
+    imported.into_iter().chain(state.map(|id| word(lang, id))).collect::<Vec<_>>().join(" ")
+}
+
+fn reason(lang: Lang, error: &ReadError, [newer, damaged]: [&str; 2]) -> String {
+    match error {
+        ReadError::Newer(version) => text(lang, newer, &[("version", version.to_string().into())]),
+        ReadError::Damaged(cause) => text(lang, damaged, &[("reason", cause.as_str().into())]),
+        ReadError::UnknownKind => word(lang, "storage-unknown"),
+    }
 }
 
 fn ready(lang: Lang, project: &ReadyLab) -> Ready {

@@ -139,7 +139,14 @@ fn an_article_shows_its_own_lab_and_keeps_nothing() {
     pass(&mut session, 3000);
     session.update(Msg::Leave);
     let keeps = |wish: &Wish| {
-        matches!(wish, Wish::Keep { .. } | Wish::Forget(_) | Wish::Note { .. } | Wish::Address(..))
+        matches!(
+            wish,
+            Wish::Keep { .. }
+                | Wish::Forget(_)
+                | Wish::Note { .. }
+                | Wish::Address(..)
+                | Wish::Store(_)
+        )
     };
     assert_eq!(session.take_wishes().iter().find(|wish| keeps(wish)), None);
 }

@@ -243,29 +243,6 @@ fn a_deleted_lab_can_be_brought_back_after_the_page_was_closed() {
 }
 
 #[test]
-fn when_there_is_no_more_room_the_oldest_runs_go_and_no_files() {
-    let mut browser = Browser { room: Some(40_000), ..Browser::new() };
-    let mut session = browser.load();
-    for round in 0..8 {
-        let file = "notes.txt".to_owned();
-        browser.send(&mut session, Msg::Edit { file, text: format!("round {round}") });
-        let kill = kill(&session, 0);
-        browser.send(&mut session, kill);
-        browser.wait(&mut session, 2);
-        browser.send(&mut session, Msg::OpenLab("tutorial-6".into()));
-    }
-    let kept = browser.window().load();
-    let notes = |lab: &Lab| lab.files.get("notes.txt").map(str::to_owned);
-    let mut notes: Vec<String> =
-        kept.shelf.used().iter().filter_map(|(_, lab)| notes(lab)).collect();
-    notes.sort();
-    let told = browser.always.len();
-    assert!(3 <= notes.len(), "{notes:?} of {told}");
-    let runs = kept.shelf.used().iter().map(|(_, lab)| lab.runs.len()).sum::<usize>();
-    assert!(runs < 8, "{runs} runs are kept");
-}
-
-#[test]
 fn a_browser_that_keeps_nothing_is_told_of_once_and_all_works() {
     let mut browser = Browser { room: None, ..Browser::new() };
     let mut session = browser.load();
@@ -298,10 +275,10 @@ fn two_windows_do_not_write_over_each_other() {
     let write = |text: &str| Msg::Edit { file: "notes.txt".into(), text: text.into() };
     one.send(&mut session, write("one"));
     one.wait(&mut session, 2);
-    let key = format!("lab.{:x}", lab.0);
-    let value = one.always.get(&key).cloned();
-    two.always.insert(key.clone(), value.clone().expect("it is kept"));
-    two.send(&mut other, Msg::Elsewhere { key, value });
+    two.always.clone_from(&one.always);
+    for (key, value) in one.always.clone() {
+        two.send(&mut other, Msg::Elsewhere { key, value: Some(value) });
+    }
     two.send(&mut other, write("two"));
     two.wait(&mut other, 2);
     let mut notes: Vec<String> = two
@@ -341,6 +318,7 @@ fn the_files_of_an_older_slotlab_are_a_lab() {
     let session = browser.load();
     assert_eq!(*session.bench.files(), own());
     assert_eq!(titles(&session), ["My lab"]);
-    assert!(!browser.always.contains_key("files"));
-    assert_eq!(*browser.reload(session).bench.files(), own());
+    let session = browser.reload(session);
+    assert_eq!(*session.bench.files(), own());
+    assert_eq!(titles(&session), ["My lab"], "and only one");
 }

@@ -137,7 +137,7 @@ fn a_browser_without_room_is_not_asked_for_ever() {
     wishes.extend((0..40).flat_map(|_| tell(&mut engine, &Down::Msg(FRAME)).wishes));
     let mut refusals = 0;
     while let Some(wish) = wishes.pop() {
-        if matches!(wish, Wish::Keep { .. }) {
+        if matches!(wish, Wish::Store(_)) {
             wishes.extend(tell(&mut engine, &Down::Msg(Msg::NotKept { wish, full: true })).wishes);
             refusals += 1;
         }

@@ -2,6 +2,7 @@
 
 #![allow(dead_code, reason = "each test uses a part of it")]
 
+use slotlab::seam::msg::storage::StorageMsg;
 use slotlab::seam::storage::StorageBackend;
 use slotlab::session::class::ClassMsg;
 use slotlab::session::page::Page;
@@ -101,6 +102,8 @@ impl Browser {
                 if !write.apply(self) {
                     session.update(Msg::NotKept { wish, full: self.room.is_some() });
                     session.last_wishes();
+                } else if write.confirm {
+                    session.update(Msg::Storage(StorageMsg::Saved(write.key.clone())));
                 }
             }
             Wish::Forget(key) => {

@@ -35,6 +35,8 @@ pub(super) struct App {
     /// The channel to the article around the page, and what waits for it.
     port: Option<ArticlePort>,
     bell: Option<Bell>,
+    /// Whether a record was written since the page was loaded.
+    has_saved: bool,
 }
 
 impl Component for App {
@@ -58,6 +60,7 @@ impl Component for App {
             focus: None,
             port: None,
             bell: None,
+            has_saved: false,
         }
     }
 
@@ -234,8 +237,12 @@ impl App {
             Wish::Pack { name, files } => carry::save_lab(name, files),
             Wish::Lessons(lang) => carry::fetch_lessons(lang, self.on_msg.clone()),
             Wish::Keep { .. } | Wish::Forget(_) | Wish::Note { .. } | Wish::Store(_) => {
-                if let Some(refusal) = browser::store(wish) {
-                    self.take(refusal);
+                // Firefox asks the user, so the request waits until there is something to lose.
+                if matches!(wish, Wish::Store(_)) && !std::mem::replace(&mut self.has_saved, true) {
+                    slotlab_ui_kit::storage::request_persistence(self.on_msg.clone());
+                }
+                if let Some(answer) = browser::store(wish) {
+                    self.take(answer);
                 }
             }
             // It crosses the seam with its text, as `HandOver`.

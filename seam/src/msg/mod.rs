@@ -120,6 +120,8 @@ pub enum Msg {
         key: String,
         value: Option<String>,
     },
+    /// Something about saved data.
+    Storage(storage::StorageMsg),
     /// The browser did not keep this: it is full, or may not keep anything.
     NotKept {
         wish: Wish,

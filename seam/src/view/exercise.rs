@@ -16,6 +16,8 @@ pub struct Offer {
     pub is_own_run: bool,
     /// Whether it can begin.
     pub works: bool,
+    /// Whether the student with that name has saved work on it.
+    pub continues: bool,
 }
 
 /// What is handed in.

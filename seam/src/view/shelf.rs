@@ -11,6 +11,8 @@ pub struct ShelfMenu {
     pub name: String,
     /// The list, if it is open.
     pub list: Option<LabListing>,
+    /// Whether the browser has refused to save something.
+    pub unsaved: bool,
 }
 
 /// All labs.
@@ -22,6 +24,10 @@ pub struct LabListing {
     pub mine: Vec<Mine>,
     /// Those that were deleted, in the same order.
     pub gone: Vec<Mine>,
+    /// The state of the browser's storage, or the result of an import; may be empty.
+    pub storage: String,
+    /// Saved data that cannot be opened: its key, and the reason.
+    pub unreadable: Vec<(String, String)>,
 }
 
 /// A ready lab.

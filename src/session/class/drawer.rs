@@ -4,6 +4,7 @@
 //! them and the computer may be a school's, so they last as long as the window does; and so does a draft.
 
 use super::author::ExerciseDraft;
+use crate::session::Session;
 use crate::session::storage::{Record, RecordKind};
 use crate::session::wish::{Kept, Wish};
 use crate::teach::{Lesson, OWN};
@@ -11,12 +12,10 @@ use crate::words::from_json;
 use serde::de::DeserializeOwned;
 use serde::{Deserialize, Serialize};
 
-/// With its digest, the key of an exercise: two windows do not write over each other's.
-const MADE: &str = "made.";
 const HAND_INS: &str = "hand-ins";
 const DRAFT: &str = "draft";
 
-/// What is kept. Each change returns what the browser has to do about it.
+/// What is kept.
 #[derive(Debug, Default)]
 pub struct Drawer {
     /// The exercises that were made here, or brought here to be graded.
@@ -66,29 +65,33 @@ impl Record for OwnExercise {
 
 impl Drawer {
     pub(in crate::session) fn of(kept: &Kept) -> Drawer {
-        let made = kept.always.iter().filter(|(key, _)| key.starts_with(MADE));
         let (hand_ins, taken) = noted(kept, HAND_INS);
-        Drawer {
-            exercises: made.filter_map(|(_, json)| from_json(json).ok()).collect(),
-            hand_ins,
-            taken,
-        }
-    }
-    pub(in crate::session) fn keep_exercise(&mut self, lesson: &Lesson) -> Wish {
-        let Lesson { digest, title, text, .. } = lesson.clone();
-        let (key, own) = (format!("{MADE}{digest}"), OwnExercise { digest, title, text });
-        let value = serde_json::to_string(&own).unwrap_or_default();
-        self.exercises.retain(|other| other.digest != own.digest);
-        self.exercises.push(own);
-        Wish::Keep { key, value }
-    }
-    pub(in crate::session) fn forget_exercise(&mut self, digest: &str) -> Wish {
-        self.exercises.retain(|own| own.digest != digest);
-        Wish::Forget(format!("{MADE}{digest}"))
+        Drawer { exercises: Vec::new(), hand_ins, taken }
     }
     pub(in crate::session) fn note_hand_ins(&self) -> Wish {
         let value = serde_json::to_string(&(&self.hand_ins, &self.taken)).ok();
         Wish::Note { key: HAND_INS.into(), value }
+    }
+}
+
+impl Session {
+    /// Reads the saved exercises. Of two copies with one digest, which differ only in wording, the later counts.
+    pub(in crate::session) fn load_exercises(&mut self) {
+        let mut exercises: Vec<OwnExercise> = Vec::new();
+        for saved in self.storage.load::<OwnExercise>() {
+            exercises.retain(|other| other.digest != saved.digest);
+            exercises.push(saved);
+        }
+        self.desk.drawer.exercises = exercises;
+    }
+    pub(in crate::session) fn keep_exercise(&mut self, lesson: &Lesson) {
+        let Lesson { digest, title, text, .. } = lesson.clone();
+        self.save_record(&lesson.digest, &OwnExercise { digest, title, text });
+        self.load_exercises();
+    }
+    pub(in crate::session) fn forget_exercise(&mut self, digest: &str) {
+        self.delete_record(RecordKind::Exercise, digest);
+        self.load_exercises();
     }
 }
 

@@ -13,7 +13,6 @@ use crate::session::wish::{Kept, Wish};
 use crate::teach::{
     HandIn, Handout, Lesson, LessonLine, OWN, Task, Work, exercise, hand_in::name, seed_of,
 };
-use crate::words::from_json;
 use serde::{Deserialize, Serialize};
 
 /// Somebody's run of an exercise that was handed out, as far as it is.
@@ -34,8 +33,6 @@ pub struct Given {
     pub(super) micros: u64,
 }
 
-/// The key under which what was left is kept.
-const LEFT: &str = "exercise";
 /// Longer frames are pauses: the page was not seen.
 const LONGEST_FRAME: u64 = 1_000_000;
 
@@ -65,21 +62,15 @@ impl Session {
         };
         self.keep("student", own_name.clone());
         self.class.student.clone_from(&own_name);
+        // The exercise that is open may be this one.
+        self.keep_given();
+        let saved = self.saved_attempt(&own_name, &digest);
         let hand = HandIn { name: own_name, exercise: digest, seed, ..HandIn::default() };
-        let is_same =
-            |left: &Given| (&left.hand.name, &left.hand.exercise) == (&hand.name, &hand.exercise);
-        // Whoever left it goes on.
-        let left = self.class.left.take().filter(is_same);
-        let given = left.unwrap_or_else(|| Given { text, hand, ..Given::default() });
+        let given = Given { text, ..saved.unwrap_or(Given { hand, ..Given::default() }) };
+        let work = given.hand.works.iter().find(|work| work.part == given.part).cloned();
         self.attend_as(&id, Some(given), None);
-    }
-
-    /// What was left is kept, for the link may be opened again.
-    pub(in crate::session) fn keep_given(&mut self) {
-        self.note_work(false);
-        if let Some(given) = self.given().cloned() {
-            self.keep(LEFT, serde_json::to_string(&given).unwrap_or_default());
-            self.class.left = Some(given);
+        if let Some(work) = work {
+            self.resume_part(&work);
         }
     }
 
@@ -198,7 +189,6 @@ impl super::Class {
     /// What the browser has kept of a student.
     pub(in crate::session) fn recall(&mut self, kept: &Kept) {
         self.student = kept.always.get("student").cloned().unwrap_or_default();
-        self.left = kept.always.get(LEFT).and_then(|json| from_json(json).ok());
     }
     /// Reads an exercise that came with its file.
     pub(super) fn take_own(&mut self, handout: &Handout) {

@@ -5,6 +5,7 @@
 //! beginning. Invariants: what counts is the run, at its cursor; what was reached stays reached.
 //! Absent: what lessons say (`teach`), their words on the screen (`view::class`).
 
+mod attempts;
 mod attend;
 pub mod author;
 mod bookmark;
@@ -64,10 +65,8 @@ pub struct Class {
     unseen: bool,
     /// What was handed out and is not begun yet.
     pub offered: Option<Handout>,
-    /// The name that a student said last,
+    /// The name that a student said last.
     pub student: String,
-    /// and the exercise that they left last.
-    left: Option<Given>,
 }
 
 /// The lesson that one goes through.

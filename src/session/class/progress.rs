@@ -3,14 +3,15 @@
 use super::PartPhase;
 use crate::session::Session;
 use crate::session::page::Dialog;
-use crate::session::wish::{Kept, Wish};
+use crate::session::storage::{Record, RecordKind};
+use crate::session::wish::Wish;
 use crate::teach::Task;
 use crate::words::from_json;
 use serde::{Deserialize, Serialize};
 use std::collections::{BTreeMap, BTreeSet};
 
-/// The key under which it is kept.
-const KEY: &str = "lessons";
+/// The id of the one record.
+const ID: &str = "lessons";
 
 /// How far one is in a lesson.
 #[derive(Clone, PartialEq, Eq, Debug, Default, Serialize, Deserialize)]
@@ -74,13 +75,6 @@ impl Progress {
         }
         newer
     }
-    pub(in crate::session) fn kept(kept: &Kept) -> Progress {
-        Progress::read(kept.always.get(KEY).map(String::as_str))
-    }
-    /// As it was kept. What cannot be read is no progress.
-    fn read(text: Option<&str>) -> Progress {
-        text.and_then(|json| from_json(json).ok()).unwrap_or_default()
-    }
     /// How far one is in a lesson; None if it was not begun.
     pub fn of(&self, id: &str) -> Option<&LessonProgress> {
         self.0.get(id)
@@ -91,13 +85,16 @@ impl Progress {
     }
 }
 
+impl Record for Progress {
+    const KIND: RecordKind = RecordKind::Progress;
+}
+
 impl Session {
-    /// Another window went on in its lesson: whoever is further is right.
-    pub(in crate::session) fn hear_progress(&mut self, key: &str, value: Option<&str>) {
-        if key != KEY {
-            return;
+    /// Merges the saved copies: for each lesson the latest counts.
+    pub(in crate::session) fn load_progress(&mut self) {
+        for saved in self.storage.load::<Progress>().into_iter().rev() {
+            self.class.progress.join(saved);
         }
-        self.class.progress.join(Progress::read(value));
     }
     /// The learner goes on in another browser: here is how far they are.
     pub(super) fn save_progress(&mut self) {
@@ -111,8 +108,7 @@ impl Session {
         self.show(Some(Dialog::Lessons));
     }
     fn keep_progress(&mut self) {
-        let json = serde_json::to_string(&self.class.progress).unwrap_or_default();
-        self.keep(KEY, json);
+        self.save_record(ID, &self.class.progress.clone());
     }
     /// Whether a part that lies behind has an exercise which was left unsolved.
     pub fn has_skipped(&self, part: usize) -> bool {

@@ -10,7 +10,7 @@ use crate::words::from_json;
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeMap;
 
-const PREFIX: &str = "saved.";
+pub(super) const PREFIX: &str = "saved.";
 
 /// A kind of record. Each has its own format version.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -19,17 +19,11 @@ pub(crate) enum RecordKind {
     Progress,
     Attempt,
     Exercise,
-    Gradebook,
 }
 
 impl RecordKind {
-    pub(crate) const ALL: [RecordKind; 5] = [
-        RecordKind::Lab,
-        RecordKind::Progress,
-        RecordKind::Attempt,
-        RecordKind::Exercise,
-        RecordKind::Gradebook,
-    ];
+    const ALL: [RecordKind; 4] =
+        [RecordKind::Lab, RecordKind::Progress, RecordKind::Attempt, RecordKind::Exercise];
 
     /// The name in a key.
     pub(crate) fn name(self) -> &'static str {
@@ -38,15 +32,14 @@ impl RecordKind {
             RecordKind::Progress => "progress",
             RecordKind::Attempt => "attempt",
             RecordKind::Exercise => "exercise",
-            RecordKind::Gradebook => "gradebook",
         }
     }
     /// The version that this build writes. Raise it with every change that an older build would drop or misread,
     /// also in nested formats such as run links, and read the previous one in `Record::read_older`.
     pub(crate) fn version(self) -> u32 {
         match self {
-            RecordKind::Lab | RecordKind::Attempt | RecordKind::Exercise => 2,
-            RecordKind::Progress | RecordKind::Gradebook => 1,
+            RecordKind::Lab => 2,
+            RecordKind::Progress | RecordKind::Attempt | RecordKind::Exercise => 1,
         }
     }
     /// The key under which a tab writes a record.

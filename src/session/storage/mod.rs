@@ -11,7 +11,7 @@ pub(crate) use entry::{ReadError, RecordKind};
 use crate::seam::storage::{StorageWrite, checksum};
 use crate::words::from_json;
 use crate::words::order::{Arrange, Gather};
-use entry::{Entry, Header};
+use entry::{Entry, Header, PREFIX};
 use serde::de::{DeserializeOwned, Error};
 use serde::{Deserialize, Serialize};
 use std::collections::{BTreeMap, BTreeSet};
@@ -68,6 +68,8 @@ pub(crate) struct Storage {
     pub(crate) is_forbidden: bool,
     /// Whether the browser promised not to evict this site's data.
     pub(crate) is_persistent: bool,
+    /// How many records the last import added, until the list of labs is closed.
+    pub(crate) imported: Option<Result<usize, ReadError>>,
 }
 
 impl Storage {
@@ -93,10 +95,15 @@ impl Storage {
         };
         current.into_iter().map(copy).collect()
     }
-    /// Every copy of a kind with its id, in the order of [`Storage::copies`]. An id can occur more than once.
-    pub(crate) fn load<T: Record>(&mut self) -> Vec<(String, T)> {
-        let copies = self.copies(T::KIND).into_iter();
-        copies.filter_map(|copy| Some((copy.id, self.read(&copy.key)?))).collect()
+    /// Every copy of a kind, in the order of [`Storage::copies`].
+    pub(crate) fn load<T: Record>(&mut self) -> Vec<T> {
+        loop {
+            // A copy that turns out to be damaged no longer hides the one that it replaces.
+            let copies = self.copies(T::KIND);
+            if let Some(all) = copies.iter().map(|copy| self.read(&copy.key)).collect() {
+                return all;
+            }
+        }
     }
     /// The record under a key. One that does not parse is listed as unreadable from now on.
     pub(crate) fn read<T: Record>(&mut self, key: &str) -> Option<T> {
@@ -109,10 +116,16 @@ impl Storage {
         entry.error = read.as_ref().err().map(|error| ReadError::Damaged(error.to_string()));
         read.ok()
     }
-    /// The keys that cannot be opened, with their kind and the reason.
-    pub(crate) fn unreadable(&self) -> Vec<(&str, Option<RecordKind>, &ReadError)> {
+    /// The keys that cannot be opened, with the reason.
+    pub(crate) fn unreadable(&self) -> Vec<(&str, &ReadError)> {
         let entries = self.entries.iter();
-        entries.filter_map(|(key, it)| Some((key.as_str(), it.kind, it.error.as_ref()?))).collect()
+        entries.filter_map(|(key, it)| Some((key.as_str(), it.error.as_ref()?))).collect()
+    }
+    /// Every key and value that no other copy replaces.
+    pub(super) fn export(&self) -> BTreeMap<String, String> {
+        let replaced = self.replaced();
+        let entries = self.entries.iter().filter(|(key, _)| !replaced.contains(key.as_str()));
+        entries.map(|(key, entry)| (key.clone(), entry.text.clone())).gather()
     }
     /// The stored text under a key.
     pub(crate) fn text(&self, key: &str) -> Option<&str> {
@@ -147,6 +160,15 @@ impl Storage {
         let text =
             Header { version: kind.version(), date: copy.date, ..Header::default() }.wrap(json);
         self.add(kind.key(&copy.id, checksum(&text)), text)
+    }
+    /// Adds a value from a backup that this build cannot read, unless it is here. A newer build finds it by its kind.
+    pub(super) fn import_unreadable(&mut self, key: &str, text: &str) -> Option<StorageWrite> {
+        if self.entries.values().any(|entry| entry.text == text) {
+            return None;
+        }
+        let record = key.strip_prefix(PREFIX).and_then(|rest| rest.rsplit_once('.'));
+        let record = record.map_or_else(|| format!("unknown.{key}"), |(record, _)| record.into());
+        Some(self.add(format!("{PREFIX}{record}.{:x}", checksum(text)), text.to_owned()))
     }
     fn add(&mut self, key: String, text: String) -> StorageWrite {
         let entry = Entry::new(&key, text).expect("the key is a record's");
@@ -185,6 +207,7 @@ impl Storage {
         let removed = self.ancestors(&entry).filter(|key| !self.entries[*key].is_legacy);
         for key in removed.map(str::to_owned).collect::<Vec<_>>() {
             self.entries.remove(&key);
+            self.unsaved.remove(&key);
         }
         let kind = entry.kind;
         self.entries.insert(key.to_owned(), entry);
@@ -219,8 +242,10 @@ impl Storage {
         let text = &self.entries.get(key)?.text;
         Some((key.to_owned(), (!self.is_own(key)).then(|| checksum(text))))
     }
-    fn is_own(&self, key: &str) -> bool {
-        key.rsplit_once('.').is_some_and(|(_, tab)| u64::from_str_radix(tab, 16) == Ok(self.tab))
+    /// Whether this tab writes that key.
+    pub(super) fn is_own(&self, key: &str) -> bool {
+        let parts = key.strip_prefix(PREFIX).and_then(|rest| rest.rsplit_once('.'));
+        parts.is_some_and(|(_, tab)| u64::from_str_radix(tab, 16) == Ok(self.tab))
     }
     /// The keys that still hold exactly what `entry` replaces.
     fn ancestors<'a>(&'a self, entry: &'a Entry) -> impl Iterator<Item = &'a str> {

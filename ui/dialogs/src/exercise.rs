@@ -48,7 +48,7 @@ pub fn OfferDialog(OfferDialogProps { offer, lang, on_msg }: &OfferDialogProps) 
                         if offer.is_own_run { { say("exercise-own-run") }{ " " } }
                         { say("exercise-name-note") }
                     </p>
-                    <p class="row-of"><button class="btn pri">{ say("map-begin") }</button></p>
+                    <p class="row-of"><button class="btn pri">{ say(if offer.continues { "exercise-continue" } else { "map-begin" }) }</button></p>
                 </form>
             }
         </DialogFrame>

@@ -8,6 +8,7 @@ use js_sys::{Function, Reflect};
 use slotlab_seam::article::Article;
 use slotlab_seam::msg::Msg;
 use slotlab_seam::msg::console::HEIGHT;
+use slotlab_seam::msg::storage::StorageMsg;
 use slotlab_seam::page::{Page, Theme};
 use slotlab_seam::say::{Lang, word};
 use slotlab_seam::storage::StorageBackend;
@@ -79,7 +80,7 @@ impl StorageBackend for Local {
     }
 }
 
-/// Keeps or forgets something; a message if it could not be done.
+/// Keeps or forgets something; a message if that failed, or if the session wants a confirmation.
 pub fn store(wish: Wish) -> Option<Msg> {
     let done = match &wish {
         Wish::Keep { key, value } => keep(always(), key, Some(value)),
@@ -88,7 +89,12 @@ pub fn store(wish: Wish) -> Option<Msg> {
         Wish::Store(write) => always().is_some_and(|storage| write.apply(&mut Local(storage))),
         _ => true,
     };
-    (!done).then(|| Msg::NotKept { wish, full: always().is_some() })
+    match wish {
+        Wish::Store(write) if done => {
+            write.confirm.then_some(Msg::Storage(StorageMsg::Saved(write.key)))
+        }
+        wish => (!done).then(|| Msg::NotKept { wish, full: always().is_some() }),
+    }
 }
 
 /// A browser that opens no window says so itself.

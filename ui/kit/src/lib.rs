@@ -16,6 +16,7 @@ pub mod partition;
 pub mod parts;
 pub mod picture;
 pub mod shared;
+pub mod storage;
 pub mod term;
 mod term_card;
 pub mod wire;

@@ -11,6 +11,7 @@ use crate::shared::Shared;
 use gloo_timers::callback::Timeout;
 use slotlab_seam::msg::Msg;
 use slotlab_seam::msg::shelf::ShelfMsg;
+use slotlab_seam::msg::storage::StorageMsg;
 use slotlab_seam::page::Dialog;
 use slotlab_seam::say::{Lang, text, word};
 use slotlab_seam::view::shelf::{LabListing, Mine, Ready, ShelfMenu};
@@ -35,12 +36,16 @@ fn ask(on_msg: &Callback<Msg>, ask: ShelfMsg) -> Callback<MouseEvent> {
 #[component]
 pub fn LabButton(LabButtonProps { shelf, lang, on_msg }: &LabButtonProps) -> Html {
     let label = text(*lang, "lab-open", &[("name", shelf.name.as_str().into())]);
+    let unsaved = shelf.unsaved.then(|| word(*lang, "storage-unsaved"));
+    let label = unsaved.iter().fold(label, |label, unsaved| format!("{label}. {unsaved}"));
     let open = shelf.list.is_some();
     html! {
         <div class="labs">
             <button class="labs-open" id="labs" aria-haspopup="dialog" aria-expanded={open.to_string()} aria-label={label}
                 onclick={ask(on_msg, ShelfMsg::List(!open))}>
-                <span>{ &shelf.name }</span><IconView icon={Icon::Down} />
+                <span>{ &shelf.name }</span>
+                if let Some(unsaved) = unsaved { <b class="unsaved">{ unsaved }</b> }
+                <IconView icon={Icon::Down} />
             </button>
             if let Some(list) = &shelf.list {
                 <LabList list={list.clone()} lang={*lang} {on_msg} />
@@ -102,6 +107,7 @@ fn LabList(LabListProps { list, lang, on_msg }: &LabListProps) -> Html {
                         <IconView icon={Icon::Cross} />
                     </button>
                 </div>
+                <ul>{ for list.unreadable.iter().map(|item| unreadable(item, *lang, on_msg)) }</ul>
                 if list.mine.is_empty() { <p class="mut">{ say("labs-none") }</p> }
                 <ul>{ for list.mine.iter().map(|lab| html! {
                     <MineView key={lab.id.0.to_string()} lab={lab.clone()} lang={*lang} {on_msg} />
@@ -117,9 +123,32 @@ fn LabList(LabListProps { list, lang, on_msg }: &LabListProps) -> Html {
                 { door(Dialog::Paste, "paste-door", "paste-door-says") }
                 <h2>{ say("labs-ready") }</h2>
                 <ul>{ for list.ready.iter().map(|lab| ready(lab, on_msg)) }</ul>
+                { saved_data(*lang, on_msg) }
+                <p class="mut" id="storage-status" role="status">{ &list.storage }</p>
             </section>
         </>
     }
+}
+
+fn saved_data(lang: Lang, on_msg: &Callback<Msg>) -> Html {
+    let say = |id: &str| word(lang, id);
+    let export = on_msg.reform(|_: MouseEvent| Msg::Storage(StorageMsg::Export));
+    html! {
+        <>
+            <h2>{ say("storage-title") }</h2>
+            <button class="lab" onclick={export}><b>{ say("storage-export") }</b><span>{ say("storage-export-says") }</span></button>
+            <ChooseFiles class="lab" accept=".json" label={say("storage-import")} says={say("storage-import-says")} {on_msg} />
+        </>
+    }
+}
+
+/// Saved data that cannot be opened; a press downloads it.
+fn unreadable((key, reason): &(String, String), lang: Lang, on_msg: &Callback<Msg>) -> Html {
+    let label = text(lang, "storage-download", &[("key", key.as_str().into())]);
+    let key = key.clone();
+    let onclick =
+        on_msg.reform(move |_: MouseEvent| Msg::Storage(StorageMsg::Download(key.clone())));
+    html! { <li><button class="lab unreadable" {onclick}><b>{ label }</b><span>{ reason }</span></button></li> }
 }
 
 /// A deleted lab; a press brings it back.

@@ -124,8 +124,27 @@ file-spread = { $count ->
 
 ## What is kept.
 
-notice-full = This browser has no more room for your labs. They stay until you close the page; Share saves a run as a file.
-notice-forbidden = This browser keeps nothing for this page. Everything works until you close it; Share saves a run as a file.
+notice-full = This browser's storage is full, so new work is not saved. Delete labs that you do not need, or use Export everything under Labs.
+notice-forbidden = This browser saves nothing for this page. Everything works until you close it; Export everything under Labs gives you a file.
+storage-unsaved = Not saved
+storage-title = Saved data
+storage-export = Export everything
+storage-export-says = Labs, lesson progress, exercises and your work on them, as one file
+storage-import = Import
+storage-import-says = Adds the contents of an exported file. Nothing here is replaced
+storage-imported = { $count ->
+        [0] Nothing was imported: everything in that file is already here.
+        [one] Imported 1 item.
+       *[other] Imported { $count } items.
+    }
+storage-import-newer = That file was exported by a newer Slotlab (format { $version }). Import it there.
+storage-import-damaged = That export is damaged, and nothing was imported: { $reason }
+storage-evictable = The browser may delete saved data, Safari after seven days without a visit. Export what you want to keep.
+storage-download = Cannot be opened: download { $key }
+storage-newer = A newer Slotlab saved it (format { $version }). It is left as it is.
+storage-unknown = This Slotlab does not know this kind of data. It is left as it is.
+storage-damaged = It is damaged ({ $reason }). It is left as it is.
+exercise-continue = Continue
 notice-flood = A command printed more than the page can keep, and was stopped with Ctrl-C.
 notice-too-long = This run is as long as the page can keep, so time stops here. You can go back in it and do something else there, or start the lab again.
 notice-stopped = The page stopped in the run that was open. It is in your labs, and was not opened again.

@@ -94,8 +94,26 @@ file-spread = 다른 파일 { $count }개도 똑같이 수정
 
 ## What is kept.
 
-notice-full = 브라우저에 실습을 더 저장할 공간이 없습니다. 페이지를 닫기 전까지는 그대로 쓸 수 있고, 공유에서 실행을 파일로 저장할 수 있습니다.
-notice-forbidden = 이 브라우저는 이 페이지의 내용을 저장하지 않습니다. 페이지를 닫기 전까지는 모두 작동하며, 공유에서 실행을 파일로 저장할 수 있습니다.
+notice-full = 브라우저 저장 공간이 가득 차서 새 작업이 저장되지 않습니다. 필요 없는 실습을 삭제하거나 실습 목록에서 ‘모두 내보내기’를 누르세요.
+notice-forbidden = 이 브라우저는 이 페이지의 데이터를 저장하지 않습니다. 닫기 전까지는 모두 동작하며, 실습 목록의 ‘모두 내보내기’로 파일에 저장할 수 있습니다.
+storage-unsaved = 저장 안 됨
+storage-title = 저장된 데이터
+storage-export = 모두 내보내기
+storage-export-says = 실습, 학습 진도, 과제와 풀이를 파일 하나로 저장합니다
+storage-import = 가져오기
+storage-import-says = 내보낸 파일의 내용을 추가합니다. 기존 데이터는 그대로 둡니다
+storage-imported = { $count ->
+        [0] 파일의 내용이 이미 모두 있어 가져온 항목이 없습니다.
+       *[other] 항목 { $count }개를 가져왔습니다.
+    }
+storage-import-newer = 더 새로운 Slotlab에서 내보낸 파일입니다(형식 { $version }). 그 버전에서 가져오세요.
+storage-import-damaged = 파일이 손상되어 아무것도 가져오지 못했습니다: { $reason }
+storage-evictable = 브라우저가 저장된 데이터를 지울 수 있습니다(Safari는 7일 동안 방문하지 않을 때). 보관할 작업은 내보내 두세요.
+storage-download = 열 수 없음: { $key } 내려받기
+storage-newer = 더 새로운 Slotlab에서 저장한 데이터입니다(형식 { $version }). 그대로 보관됩니다.
+storage-unknown = 이 Slotlab이 모르는 종류의 데이터입니다. 그대로 보관됩니다.
+storage-damaged = 손상된 데이터입니다({ $reason }). 그대로 보관됩니다.
+exercise-continue = 이어서 하기
 notice-flood = 명령의 출력이 페이지가 보관할 수 있는 양을 넘어 Ctrl-C로 중단했습니다.
 notice-too-long = 실행 기록이 페이지가 보관할 수 있는 한도에 도달해 시간을 멈췄습니다. 이전 시점으로 돌아가 다른 작업을 하거나 실습을 다시 시작하세요.
 notice-stopped = 페이지가 멈춰서 새로 열었습니다. 하던 작업은 내 실습에 그대로 있습니다.

@@ -1,0 +1,95 @@
+//! Export everything and Import: all saved records as one file, unsaved and unreadable ones included.
+//!
+//! An import only adds. What differs from a record that is here becomes one more copy of it.
+
+use crate::session::Session;
+use crate::session::class::drawer::OwnExercise;
+use crate::session::class::{Given, Progress};
+use crate::session::saved_labs::SavedLab;
+use crate::session::storage::{ReadError, Record, Storage};
+use crate::session::wish::Wish;
+use crate::words::from_json;
+use serde::{Deserialize, Serialize};
+use std::collections::BTreeMap;
+
+/// How the file begins, so that a truncated one is recognised too.
+const START: &str = r#"{"slotlab":"backup""#;
+const VERSION: u32 = 1;
+
+#[derive(Serialize, Deserialize)]
+struct Backup {
+    slotlab: String,
+    version: u32,
+    /// Storage keys and their values.
+    entries: BTreeMap<String, String>,
+}
+
+/// Whether a text is an export, also after an editor has reformatted it.
+pub(super) fn is_backup(text: &str) -> bool {
+    let compact = text.chars().filter(|c| !c.is_whitespace() && *c != '\u{feff}');
+    compact.take(START.len()).eq(START.chars())
+}
+
+fn read(text: &str) -> Result<Backup, ReadError> {
+    #[derive(Deserialize)]
+    struct Versioned {
+        version: u32,
+    }
+    let text = text.trim_start_matches('\u{feff}');
+    let damaged = |error: serde_json::Error| ReadError::Damaged(error.to_string());
+    match from_json::<Versioned>(text).map_err(damaged)?.version {
+        ..=VERSION => from_json(text).map_err(damaged),
+        newer => Err(ReadError::Newer(newer)),
+    }
+}
+
+impl Session {
+    pub(super) fn export_everything(&mut self) {
+        self.keep_open();
+        let entries = self.storage.export();
+        let backup = Backup { slotlab: "backup".into(), version: VERSION, entries };
+        let text = serde_json::to_string(&backup).unwrap_or_default();
+        self.wish(Wish::Save { name: "slotlab-backup.json".into(), text });
+    }
+
+    /// Imports an export; the list of labs says what came of it.
+    pub(super) fn import_backup(&mut self, text: &str) {
+        let result = read(text).map(|backup| self.import_all(Storage::new(&backup.entries, 0)));
+        self.show(None);
+        (self.storage.imported, self.shelf.listed) = (Some(result), true);
+        self.wish(Wish::See("storage-status"));
+    }
+
+    fn import_all(&mut self, mut backup: Storage) -> usize {
+        let before = self.lab_copies();
+        let mut added = self.import_records::<SavedLab>(&mut backup)
+            + self.import_records::<Progress>(&mut backup)
+            + self.import_records::<Given>(&mut backup)
+            + self.import_records::<OwnExercise>(&mut backup);
+        for (key, _) in backup.unreadable() {
+            let text = backup.text(key).unwrap_or_default();
+            if let Some(write) = self.storage.import_unreadable(key, text) {
+                self.wish(Wish::Store(write));
+                added += 1;
+            }
+        }
+        self.load_records(&before);
+        added
+    }
+
+    /// Adds the records of one kind that are not here yet; how many.
+    fn import_records<T: Record>(&mut self, backup: &mut Storage) -> usize {
+        let present = self.storage.load::<T>();
+        let mut added = 0;
+        for copy in backup.copies(T::KIND) {
+            let Some(value) = backup.read::<T>(&copy.key) else { continue };
+            if !present.iter().any(|own| own.contains(&value)) {
+                let json = serde_json::to_string(&value).unwrap_or_default();
+                let write = self.storage.import(T::KIND, &copy, &json);
+                self.wish(Wish::Store(write));
+                added += 1;
+            }
+        }
+        added
+    }
+}

@@ -1,0 +1,106 @@
+//! A student's saved work on an exercise: one record for each exercise and name.
+//!
+//! Copies from other tabs are merged, so a solved part stays solved and the first prediction counts.
+
+use super::Given;
+use crate::seam::storage::checksum;
+use crate::session::Session;
+use crate::session::storage::{Record, RecordKind};
+use crate::teach::Work;
+
+impl Record for Given {
+    const KIND: RecordKind = RecordKind::Attempt;
+}
+
+fn attempt_id(name: &str, exercise: &str) -> String {
+    format!("{:x}", checksum(&format!("{exercise}\n{}", name.to_lowercase())))
+}
+
+impl Given {
+    fn id(&self) -> String {
+        attempt_id(&self.hand.name, &self.hand.exercise)
+    }
+    /// Adds another copy's work. Where both have different unsolved work on a part, this copy's stays.
+    fn merge(&mut self, other: Given) {
+        for theirs in &other.hand.works {
+            let solved = (self.has_solved(theirs.part), other.has_solved(theirs.part));
+            let mine = self.hand.work_mut(theirs.part);
+            let hints = mine.hints.max(theirs.hints);
+            let is_further =
+                mine.acts.len() < theirs.acts.len() && theirs.acts.starts_with(&mine.acts);
+            if !solved.0 && (solved.1 || is_further) {
+                mine.clone_from(theirs);
+                self.solved.extend(solved.1.then_some(theirs.part));
+            }
+            mine.hints = hints;
+        }
+        // The other copy was saved first, so its predictions were made first.
+        let later = std::mem::replace(&mut self.hand.guesses, other.hand.guesses);
+        later.into_iter().for_each(|(part, choice)| self.hand.guess(part, choice));
+        self.part = self.part.max(other.part);
+        self.was_at_end |= other.was_at_end;
+        self.micros = self.micros.max(other.micros);
+        self.hand.seconds = self.hand.seconds.max(other.hand.seconds);
+    }
+}
+
+impl Session {
+    /// Whether this student has saved work on the exercise with this digest.
+    pub(crate) fn has_attempt(&self, name: &str, exercise: &str) -> bool {
+        let id = attempt_id(name, exercise);
+        self.storage.copies(RecordKind::Attempt).iter().any(|copy| copy.id == id)
+    }
+    /// The saved work of this student on the exercise with this digest.
+    pub(super) fn saved_attempt(&mut self, name: &str, exercise: &str) -> Option<Given> {
+        let copies = self.attempt_copies(&attempt_id(name, exercise)).into_iter().rev();
+        copies.map(|(_, given)| given).reduce(|mut newer, older| {
+            newer.merge(older);
+            newer
+        })
+    }
+    /// Saves the work on the open exercise, merged with what other tabs have saved.
+    pub(in crate::session) fn keep_given(&mut self) {
+        self.note_work(false);
+        let Some(mut given) = self.given().cloned() else { return };
+        let (id, mut replaced) = (given.id(), Vec::new());
+        for (key, other) in self.attempt_copies(&id) {
+            if !self.storage.is_own(&key) {
+                given.merge(other);
+            }
+            replaced.push(key);
+        }
+        self.save_copy(&id, &given, &replaced);
+        if let Some(open) = self.given_mut() {
+            *open = Given { part: open.part, ..given };
+        }
+    }
+    /// Slotlab 0.1.0 saved one attempt under the id `last`, so the content says whose a copy is.
+    fn attempt_copies(&mut self, id: &str) -> Vec<(String, Given)> {
+        let copies = self.storage.copies(RecordKind::Attempt).into_iter();
+        let copies = copies.filter(|copy| copy.id == id || copy.id == "last");
+        let read =
+            copies.filter_map(|copy| Some((copy.key.clone(), self.storage.read(&copy.key)?)));
+        read.filter(|(_, given): &(String, Given)| given.id() == id).collect()
+    }
+
+    /// Replays saved work in the part that has just begun.
+    pub(super) fn resume_part(&mut self, work: &Work) -> Option<()> {
+        let at = self.class.at.as_mut().filter(|at| at.part == work.part)?;
+        at.hints = work.hints;
+        let (begin, run) = (at.begin()?, self.run.as_mut()?);
+        if work.acts.is_empty() || work.check(run.world().spec()).is_err() {
+            return None;
+        }
+        for (at, action) in &work.acts {
+            run.seek(begin.at.plus_micros(*at));
+            if run.repeat(action).is_err() {
+                break;
+            }
+        }
+        run.seek(begin.at.plus_micros(work.at));
+        run.repeated();
+        self.playback.director.follow(0, run.beats());
+        self.lens.follow(run.world().now());
+        Some(())
+    }
+}

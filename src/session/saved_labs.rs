@@ -1,0 +1,152 @@
+//! Labs as records: which stored copy is which lab, and what follows when another tab changes one.
+//!
+//! If two tabs changed a lab independently, both copies stay and are listed as two labs.
+
+use crate::compose::{Files, labs};
+use crate::seam::storage::checksum;
+use crate::session::Session;
+use crate::session::kept_lab::{KeptRun, Lab};
+use crate::session::spot::LabId;
+use crate::session::storage::{Record, RecordCopy, RecordKind};
+use crate::session::wish::{Visit, Wish};
+use crate::timeline::Recording;
+use crate::words::from_json;
+use serde::de::Error;
+use serde::{Deserialize, Serialize};
+use std::collections::BTreeMap;
+
+/// The stored copy of each lab.
+pub(super) type LabCopies = BTreeMap<LabId, RecordCopy>;
+
+/// A lab in the list or in the trash. One record serves both, so that a move between them is one write.
+#[derive(PartialEq, Debug, Serialize, Deserialize)]
+pub(super) struct SavedLab {
+    lab: Lab,
+    /// When it was deleted, in milliseconds since 1970.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    deleted: Option<u64>,
+}
+
+impl Record for SavedLab {
+    const KIND: RecordKind = RecordKind::Lab;
+
+    fn read_legacy(key: &str, text: &str) -> serde_json::Result<SavedLab> {
+        if key == "files" {
+            // The first build saved one project and no runs. No files stood for the ready lab.
+            let files: Files = from_json(text)?;
+            let files = if files.is_empty() { labs::LABS[0].files() } else { files };
+            return Ok(SavedLab { lab: Lab { files, ..Lab::default() }, deleted: None });
+        }
+        let lab: Lab = from_json(text)?;
+        if lab == Lab::default() {
+            return Err(serde_json::Error::missing_field("files"));
+        }
+        Ok(SavedLab { deleted: key.starts_with("gone.").then_some(lab.date), lab })
+    }
+    fn contains(&self, other: &SavedLab) -> bool {
+        (self.deleted.is_none() || other.deleted.is_some()) && has_same_work(&self.lab, &other.lab)
+    }
+}
+
+/// Whether two labs differ at most in dates and in the moment that is shown.
+fn has_same_work(one: &Lab, other: &Lab) -> bool {
+    let actions = |run: &KeptRun| Recording::read(&run.link).ok().map(|it| (it.seed, it.actions));
+    let is_same_run = |(a, b): (&KeptRun, &KeptRun)| {
+        a.lanes == b.lanes
+            && (a.link == b.link || actions(a).is_some_and(|own| Some(own) == actions(b)))
+    };
+    (&one.name, &one.files, one.runs.len()) == (&other.name, &other.files, other.runs.len())
+        && one.runs.iter().zip(&other.runs).all(is_same_run)
+}
+
+impl Session {
+    /// Of several copies with one id, this tab's or else the newest keeps it; the others get one from their key.
+    pub(super) fn lab_copies(&self) -> LabCopies {
+        let mut copies = LabCopies::new();
+        for copy in self.storage.copies(RecordKind::Lab).into_iter().rev() {
+            let id = u64::from_str_radix(&copy.id, 16).ok().map(LabId);
+            let id = id.filter(|id| !copies.contains_key(id));
+            copies.insert(id.unwrap_or_else(|| LabId(checksum(&copy.key))), copy);
+        }
+        copies
+    }
+
+    /// Saves a lab as it is in the list or in the trash; removes it if it is in neither.
+    pub(super) fn keep_lab(&mut self, id: LabId) {
+        let saved = match (self.shelf.get(id), self.bin.get(id)) {
+            (Some(lab), _) if !lab.is_used() => return,
+            (Some(lab), _) => Some(SavedLab { lab: lab.clone(), deleted: None }),
+            (None, trashed) => {
+                trashed.map(|(date, lab)| SavedLab { lab: lab.clone(), deleted: Some(*date) })
+            }
+        };
+        let before = self.lab_copies();
+        let replaced: Vec<String> = before.get(&id).map(|it| it.key.clone()).into_iter().collect();
+        match saved {
+            Some(saved) => self.save_copy(&format!("{:x}", id.0), &saved, &replaced),
+            None if replaced.is_empty() => {}
+            None => {
+                let write = self.storage.delete(&replaced);
+                self.wish(Wish::Store(write));
+                // Another copy may have taken over the id.
+                self.load_labs(&before);
+            }
+        }
+    }
+
+    /// Brings the list and the trash up to date with the copies that changed since `before`.
+    pub(super) fn load_labs(&mut self, before: &LabCopies) {
+        let changed = loop {
+            let now = self.lab_copies();
+            let mut changed: Vec<(LabId, Option<SavedLab>)> = Vec::new();
+            for (id, copy) in now.iter().filter(|(id, copy)| before.get(id) != Some(copy)) {
+                changed.push((*id, self.storage.read(&copy.key)));
+            }
+            // A copy that turns out to be damaged gives up its id, so the ids are assigned again.
+            if changed.iter().all(|(_, saved)| saved.is_some()) {
+                let removed = before.keys().filter(|id| !now.contains_key(id));
+                changed.extend(removed.map(|id| (*id, None)));
+                break changed;
+            }
+        };
+        for (id, saved) in changed {
+            self.load_lab(id, saved);
+        }
+    }
+
+    fn load_lab(&mut self, id: LabId, saved: Option<SavedLab>) {
+        if id == self.shelf.open().lab && self.shelf.get(id).is_some() {
+            self.write_down();
+            let theirs = saved.as_ref().filter(|saved| saved.deleted.is_none());
+            let pair = theirs.zip(self.shelf.get(id));
+            if pair.is_some_and(|(theirs, mine)| has_same_work(&theirs.lab, mine)) {
+                return;
+            }
+            self.fork_open_lab();
+        }
+        // Runs and undo steps in memory belong to the previous copy, and would overwrite this one.
+        self.pasts.remove(&id);
+        self.shelf.away.retain(|away| away.spot.lab != id);
+        self.shelf.put(id, None);
+        self.bin.remove(id);
+        match saved {
+            Some(SavedLab { lab, deleted: Some(date) }) => self.bin.insert(id, date, lab),
+            Some(SavedLab { lab, deleted: None }) => _ = self.shelf.put(id, Some(lab)),
+            None => {}
+        }
+        if let Some(spot) = self.opening_spot().filter(|spot| spot.lab == id) {
+            self.close_opening();
+            self.go_to(spot);
+        }
+    }
+
+    /// Another tab changed the lab that is open here, which goes on under a new id.
+    fn fork_open_lab(&mut self) {
+        let (id, own) = (self.shelf.open().lab, self.shelf.number());
+        let mine = self.shelf.get(id).cloned();
+        self.shelf.put(own, mine);
+        self.shelf.renumber(id, own);
+        self.renumber_pasts(id, own);
+        self.wish(Wish::Address(Visit::Same, own.0));
+    }
+}

@@ -1,0 +1,24 @@
+//! Asks the browser not to evict this site's saved data.
+
+use js_sys::{Function, Promise, Reflect};
+use slotlab_seam::msg::Msg;
+use slotlab_seam::msg::storage::StorageMsg;
+use wasm_bindgen::JsCast;
+use wasm_bindgen_futures::{JsFuture, spawn_local};
+use yew::Callback;
+
+/// Requests persistent storage, and reports whether it was granted.
+pub fn request_persistence(on_msg: Callback<Msg>) {
+    let Some(request) = persist() else { return };
+    spawn_local(async move {
+        let granted = JsFuture::from(request).await.is_ok_and(|answer| answer.is_truthy());
+        on_msg.emit(Msg::Storage(StorageMsg::Persistent(granted)));
+    });
+}
+
+/// None where there is no `navigator.storage`, as on a page without TLS.
+fn persist() -> Option<Promise> {
+    let manager = Reflect::get(&web_sys::window()?.navigator(), &"storage".into()).ok()?;
+    let persist: Function = Reflect::get(&manager, &"persist".into()).ok()?.dyn_into().ok()?;
+    persist.call0(&manager).ok()?.dyn_into().ok()
+}

@@ -1,1 +1,0 @@
-### An assignment as a student sees it.

@@ -1,1 +1,0 @@
-### Files that users bring, and why one cannot be read.

@@ -1,1 +1,0 @@
-### Links, recordings and exercise files: versions and limits.

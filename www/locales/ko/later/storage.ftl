@@ -1,1 +1,0 @@
-### Saved data: export, import, and what cannot be opened.
