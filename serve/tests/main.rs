@@ -13,6 +13,7 @@ mod orders;
 mod picture;
 mod protocol;
 mod redis_cli;
+mod released;
 mod state;
 mod support;
 mod tracking;

@@ -6,7 +6,7 @@ use crate::session::Session;
 use crate::session::class::drawer::OwnExercise;
 use crate::session::class::{Given, Progress};
 use crate::session::saved_labs::SavedLab;
-use crate::session::storage::{ReadError, Record, Storage};
+use crate::session::storage::{ReadError, SavedRecord, Storage};
 use crate::session::wish::Wish;
 use crate::words::from_json;
 use serde::{Deserialize, Serialize};
@@ -78,7 +78,7 @@ impl Session {
     }
 
     /// Adds the records of one kind that are not here yet; how many.
-    fn import_records<T: Record>(&mut self, backup: &mut Storage) -> usize {
+    fn import_records<T: SavedRecord>(&mut self, backup: &mut Storage) -> usize {
         let present = self.storage.load::<T>();
         let mut added = 0;
         for copy in backup.copies(T::KIND) {

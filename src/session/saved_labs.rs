@@ -7,7 +7,7 @@ use crate::seam::storage::checksum;
 use crate::session::Session;
 use crate::session::kept_lab::{KeptRun, Lab};
 use crate::session::spot::LabId;
-use crate::session::storage::{Record, RecordCopy, RecordKind};
+use crate::session::storage::{RecordCopy, RecordKind, SavedRecord};
 use crate::session::wish::{Visit, Wish};
 use crate::timeline::Recording;
 use crate::words::from_json;
@@ -27,7 +27,7 @@ pub(super) struct SavedLab {
     deleted: Option<u64>,
 }
 
-impl Record for SavedLab {
+impl SavedRecord for SavedLab {
     const KIND: RecordKind = RecordKind::Lab;
 
     fn read_legacy(key: &str, text: &str) -> serde_json::Result<SavedLab> {

@@ -6,19 +6,19 @@
 use crate::seam::msg::storage::StorageMsg;
 use crate::session::class::Given;
 use crate::session::saved_labs::LabCopies;
-use crate::session::storage::{Record, RecordKind};
+use crate::session::storage::{RecordKind, SavedRecord};
 use crate::session::wish::Wish;
 use crate::session::{Notice, Session};
 
 impl Session {
     /// Saves a record in the place of all its known copies, which the caller has merged into `value`. An id is made
     /// of letters and digits.
-    pub(super) fn save_record<T: Record>(&mut self, id: &str, value: &T) {
+    pub(super) fn save_record<T: SavedRecord>(&mut self, id: &str, value: &T) {
         let replaced = self.keys_of(T::KIND, id);
         self.save_copy(id, value, &replaced);
     }
     /// Saves a record in the place of the copies under these keys.
-    pub(super) fn save_copy<T: Record>(&mut self, id: &str, value: &T, replaced: &[String]) {
+    pub(super) fn save_copy<T: SavedRecord>(&mut self, id: &str, value: &T, replaced: &[String]) {
         let json = serde_json::to_string(value).unwrap_or_default();
         let write = self.storage.write((T::KIND, id), &json, replaced, self.shelf.date());
         self.wish(Wish::Store(write));

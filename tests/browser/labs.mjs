@@ -147,7 +147,7 @@ for (const [name, forbid] of Object.entries({
     const page = await open({ init: forbid });
     await ready(page);
     await kill(page);
-    const told = page.locator('[role=alert]', { hasText: 'until you close' });
+    const told = page.locator('[role=alert]', { hasText: 'Export everything' });
     await told.waitFor(minute);
     await told.getByRole('button').click();
     await page.keyboard.press('Control+z');

@@ -183,7 +183,9 @@ fn what_an_older_slotlab_kept_still_opens() {
     let (Spot { lab: LabId(lab), .. }, moment) = (session.shelf.open(), now(&session));
     browser.reload(session);
     let key = format!("lab.{lab:x}");
-    let mut kept: Value = serde_json::from_str(&browser.always[&key]).expect("JSON");
+    let saved = browser.always.keys().find(|key| key.starts_with("saved.lab.")).cloned();
+    let saved = saved.and_then(|key| browser.always.remove(&key)).expect("it is saved");
+    let mut kept = serde_json::from_str::<Value>(&saved).expect("JSON")["data"]["lab"].take();
     kept.as_object_mut().expect("a lab").remove("past").expect("it has one");
     for run in kept["runs"].as_array_mut().expect("it has runs") {
         let run = run.as_object_mut().expect("a run");

@@ -2,7 +2,6 @@
 
 use crate::browser::Browser;
 use slotlab::compose::Files;
-use slotlab::session::kept_lab::Lab;
 use slotlab::session::shelf::ShelfMsg;
 use slotlab::session::spot::{LabId, Spot};
 use slotlab::session::{Msg, Notice, Session};

@@ -8,6 +8,7 @@ mod browser;
 mod side;
 
 mod article;
+mod attempts;
 mod classroom;
 mod controls;
 mod director;
@@ -33,6 +34,7 @@ mod skipped;
 mod slots;
 mod stage;
 mod steps;
+mod storage;
 mod story;
 mod timeline;
 mod transcript;

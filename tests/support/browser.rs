@@ -85,7 +85,7 @@ impl Browser {
         }
         panic!("the session never stops wishing");
     }
-    fn carry_out(&mut self, session: &mut Session, wish: Wish) {
+    pub(crate) fn carry_out(&mut self, session: &mut Session, wish: Wish) {
         match wish {
             Wish::Keep { ref key, ref value } => {
                 let others = self.always.iter().filter(|(other, _)| *other != key);

@@ -5,10 +5,10 @@
 use super::Given;
 use crate::seam::storage::checksum;
 use crate::session::Session;
-use crate::session::storage::{Record, RecordKind};
+use crate::session::storage::{RecordKind, SavedRecord};
 use crate::teach::Work;
 
-impl Record for Given {
+impl SavedRecord for Given {
     const KIND: RecordKind = RecordKind::Attempt;
 }
 

@@ -5,7 +5,7 @@
 
 use super::author::ExerciseDraft;
 use crate::session::Session;
-use crate::session::storage::{Record, RecordKind};
+use crate::session::storage::{RecordKind, SavedRecord};
 use crate::session::wish::{Kept, Wish};
 use crate::teach::{Lesson, OWN};
 use crate::words::from_json;
@@ -59,7 +59,7 @@ pub struct OwnExercise {
     pub text: String,
 }
 
-impl Record for OwnExercise {
+impl SavedRecord for OwnExercise {
     const KIND: RecordKind = RecordKind::Exercise;
 }
 

@@ -3,7 +3,7 @@
 use super::PartPhase;
 use crate::session::Session;
 use crate::session::page::Dialog;
-use crate::session::storage::{Record, RecordKind};
+use crate::session::storage::{RecordKind, SavedRecord};
 use crate::session::wish::Wish;
 use crate::teach::Task;
 use crate::words::from_json;
@@ -85,7 +85,7 @@ impl Progress {
     }
 }
 
-impl Record for Progress {
+impl SavedRecord for Progress {
     const KIND: RecordKind = RecordKind::Progress;
 }
 

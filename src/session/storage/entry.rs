@@ -35,7 +35,7 @@ impl RecordKind {
         }
     }
     /// The version that this build writes. Raise it with every change that an older build would drop or misread,
-    /// also in nested formats such as run links, and read the previous one in `Record::read_older`.
+    /// also in nested formats such as run links, and read the previous one in `SavedRecord::read_older`.
     pub(crate) fn version(self) -> u32 {
         match self {
             RecordKind::Lab => 2,
@@ -61,17 +61,17 @@ pub(crate) enum ReadError {
 
 /// What stands around a record's data.
 #[derive(Clone, Debug, Default, Serialize, Deserialize)]
-pub(super) struct Header {
+pub(super) struct RecordHeader {
     pub(super) version: u32,
     /// When it was saved, in milliseconds since 1970.
     #[serde(default)]
     pub(super) date: u64,
-    /// The copies that it was made from: key and [`Entry::revision`].
+    /// The copies that it was made from: key and [`StoredValue::revision`].
     #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
     pub(super) replaces: BTreeMap<String, u64>,
 }
 
-impl Header {
+impl RecordHeader {
     /// The stored text of a record whose data is this JSON.
     pub(super) fn wrap(&self, data: &str) -> String {
         let header = serde_json::to_string(self).unwrap_or_default();
@@ -81,11 +81,11 @@ impl Header {
 
 /// A stored value.
 #[derive(Clone, Debug)]
-pub(super) struct Entry {
+pub(super) struct StoredValue {
     pub(super) text: String,
     pub(super) kind: Option<RecordKind>,
     pub(super) id: String,
-    pub(super) header: Header,
+    pub(super) header: RecordHeader,
     /// Changes when the content does.
     pub(super) revision: u64,
     /// Whether Slotlab 0.1.0 wrote it.
@@ -93,26 +93,36 @@ pub(super) struct Entry {
     pub(super) error: Option<ReadError>,
 }
 
-impl Entry {
+impl StoredValue {
     /// None if the key holds no record: a preference such as `lang`.
-    pub(super) fn new(key: &str, text: String) -> Option<Entry> {
-        let Some(rest) = key.strip_prefix(PREFIX) else { return Entry::legacy(key, text) };
+    pub(super) fn new(key: &str, text: String) -> Option<StoredValue> {
+        let Some(rest) = key.strip_prefix(PREFIX) else { return StoredValue::legacy(key, text) };
         let mut parts = rest.split('.');
         let (name, id) = (parts.next()?, parts.next().unwrap_or_default());
         let kind = RecordKind::ALL.into_iter().find(|kind| kind.name() == name);
-        let (header, error) = match (kind, from_json::<Header>(&text)) {
-            (None, _) => (Header::default(), Some(ReadError::UnknownKind)),
-            (_, Err(error)) => (Header::default(), Some(ReadError::Damaged(error.to_string()))),
+        let (header, error) = match (kind, from_json::<RecordHeader>(&text)) {
+            (None, _) => (RecordHeader::default(), Some(ReadError::UnknownKind)),
+            (_, Err(error)) => {
+                (RecordHeader::default(), Some(ReadError::Damaged(error.to_string())))
+            }
             (Some(kind), Ok(header)) if kind.version() < header.version => {
-                (Header::default(), Some(ReadError::Newer(header.version)))
+                (RecordHeader::default(), Some(ReadError::Newer(header.version)))
             }
             (Some(_), Ok(header)) => (header, None),
         };
         let revision = checksum(&text);
-        Some(Entry { text, kind, id: id.to_owned(), header, revision, is_legacy: false, error })
+        Some(StoredValue {
+            text,
+            kind,
+            id: id.to_owned(),
+            header,
+            revision,
+            is_legacy: false,
+            error,
+        })
     }
 
-    fn legacy(key: &str, text: String) -> Option<Entry> {
+    fn legacy(key: &str, text: String) -> Option<StoredValue> {
         let (kind, id) = match key.split_once('.').unwrap_or((key, "")) {
             ("lab" | "gone", id) => (RecordKind::Lab, id),
             ("files", "") => (RecordKind::Lab, "f"),
@@ -121,12 +131,12 @@ impl Entry {
             ("exercise", "") => (RecordKind::Attempt, "last"),
             _ => return None,
         };
-        let version = from_json::<Header>(&text).map_or(1, |header| header.version);
+        let version = from_json::<RecordHeader>(&text).map_or(1, |header| header.version);
         let content = (kind == RecordKind::Lab).then(|| lab_content(&text)).flatten();
-        Some(Entry {
+        Some(StoredValue {
             kind: Some(kind),
             id: id.to_owned(),
-            header: Header { version: 1, ..Header::default() },
+            header: RecordHeader { version: 1, ..RecordHeader::default() },
             revision: checksum(content.as_ref().unwrap_or(&text)),
             is_legacy: true,
             error: (1 < version).then_some(ReadError::Newer(version)),

@@ -11,13 +11,13 @@ pub(crate) use entry::{ReadError, RecordKind};
 use crate::seam::storage::{StorageWrite, checksum};
 use crate::words::from_json;
 use crate::words::order::{Arrange, Gather};
-use entry::{Entry, Header, PREFIX};
+use entry::{PREFIX, RecordHeader, StoredValue};
 use serde::de::{DeserializeOwned, Error};
 use serde::{Deserialize, Serialize};
 use std::collections::{BTreeMap, BTreeSet};
 
 /// A value that is saved in the browser.
-pub(crate) trait Record: Serialize + DeserializeOwned + PartialEq {
+pub(crate) trait SavedRecord: Serialize + DeserializeOwned + PartialEq {
     const KIND: RecordKind;
 
     /// Reads a value that Slotlab 0.1.0 stored under `key`.
@@ -59,7 +59,7 @@ pub(crate) struct RecordCopy {
 pub(crate) struct Storage {
     /// Ends every key that this tab writes.
     tab: u64,
-    entries: BTreeMap<String, Entry>,
+    entries: BTreeMap<String, StoredValue>,
     /// Keys whose last write the browser refused.
     unsaved: BTreeSet<String>,
     /// While set, writes are computed but not remembered: the page applies them only if it is closed.
@@ -74,20 +74,22 @@ pub(crate) struct Storage {
 
 impl Storage {
     pub(super) fn new(stored: &BTreeMap<String, String>, tab: u64) -> Storage {
-        let entry =
-            |(key, text): (&String, &String)| Some((key.clone(), Entry::new(key, text.clone())?));
+        let entry = |(key, text): (&String, &String)| {
+            Some((key.clone(), StoredValue::new(key, text.clone())?))
+        };
         Storage { tab, entries: stored.iter().filter_map(entry).gather(), ..Storage::default() }
     }
 
     /// The readable copies of a kind that no other copy replaces: the oldest first, this tab's own last.
     pub(crate) fn copies(&self, kind: RecordKind) -> Vec<RecordCopy> {
         let replaced = self.replaced();
-        let is_current = |(key, entry): &(&String, &Entry)| {
+        let is_current = |(key, entry): &(&String, &StoredValue)| {
             entry.kind == Some(kind) && entry.error.is_none() && !replaced.contains(key.as_str())
         };
-        let mut current: Vec<(&String, &Entry)> = self.entries.iter().filter(is_current).collect();
+        let mut current: Vec<(&String, &StoredValue)> =
+            self.entries.iter().filter(is_current).collect();
         current.arrange_by(|(key, entry)| (self.is_own(key), entry.header.date));
-        let copy = |(key, entry): (&String, &Entry)| RecordCopy {
+        let copy = |(key, entry): (&String, &StoredValue)| RecordCopy {
             key: key.clone(),
             id: entry.id.clone(),
             revision: entry.revision,
@@ -96,7 +98,7 @@ impl Storage {
         current.into_iter().map(copy).collect()
     }
     /// Every copy of a kind, in the order of [`Storage::copies`].
-    pub(crate) fn load<T: Record>(&mut self) -> Vec<T> {
+    pub(crate) fn load<T: SavedRecord>(&mut self) -> Vec<T> {
         loop {
             // A copy that turns out to be damaged no longer hides the one that it replaces.
             let copies = self.copies(T::KIND);
@@ -106,7 +108,7 @@ impl Storage {
         }
     }
     /// The record under a key. One that does not parse is listed as unreadable from now on.
-    pub(crate) fn read<T: Record>(&mut self, key: &str) -> Option<T> {
+    pub(crate) fn read<T: SavedRecord>(&mut self, key: &str) -> Option<T> {
         let entry = self.entries.get_mut(key)?;
         let read = match entry.header.version {
             _ if entry.is_legacy => T::read_legacy(key, &entry.text),
@@ -147,7 +149,7 @@ impl Storage {
         let key = kind.key(id, self.tab);
         let mut replaces = self.with_ancestors(replaced.iter().chain([&key]));
         replaces.remove(&key);
-        let text = Header { version: kind.version(), date, replaces }.wrap(json);
+        let text = RecordHeader { version: kind.version(), date, replaces }.wrap(json);
         self.add(key, text)
     }
     /// Adds a copy from a backup beside those that are here. Its key ends with its checksum, so it overwrites nothing.
@@ -158,20 +160,20 @@ impl Storage {
         json: &str,
     ) -> StorageWrite {
         let text =
-            Header { version: kind.version(), date: copy.date, ..Header::default() }.wrap(json);
+            RecordHeader { version: kind.version(), date: copy.date, ..RecordHeader::default() }
+                .wrap(json);
         self.add(kind.key(&copy.id, checksum(&text)), text)
     }
     /// Adds a value from a backup that this build cannot read, unless it is here. A newer build finds it by its kind.
     pub(super) fn import_unreadable(&mut self, key: &str, text: &str) -> Option<StorageWrite> {
-        if self.entries.values().any(|entry| entry.text == text) {
-            return None;
-        }
         let record = key.strip_prefix(PREFIX).and_then(|rest| rest.rsplit_once('.'));
         let record = record.map_or_else(|| format!("unknown.{key}"), |(record, _)| record.into());
-        Some(self.add(format!("{PREFIX}{record}.{:x}", checksum(text)), text.to_owned()))
+        let copy = format!("{PREFIX}{record}.{:x}", checksum(text));
+        let is_here = [key, &copy].iter().any(|key| self.text(key) == Some(text));
+        (!is_here).then(|| self.add(copy, text.to_owned()))
     }
     fn add(&mut self, key: String, text: String) -> StorageWrite {
-        let entry = Entry::new(&key, text).expect("the key is a record's");
+        let entry = StoredValue::new(&key, text).expect("the key is a record's");
         let write = self.write_of(&key, &entry);
         if !self.is_preview {
             self.entries.insert(key, entry);
@@ -190,7 +192,7 @@ impl Storage {
     }
     /// Removes one version 1 value that a newer copy replaces, to free space.
     pub(super) fn delete_migrated(&mut self) -> Option<StorageWrite> {
-        let is_saved = |(key, _): &(&String, &Entry)| !self.unsaved.contains(*key);
+        let is_saved = |(key, _): &(&String, &StoredValue)| !self.unsaved.contains(*key);
         let mut replaced =
             self.entries.iter().filter(is_saved).flat_map(|(_, it)| self.ancestors(it));
         let key = replaced.find(|key| self.entries[*key].is_legacy)?.to_owned();
@@ -203,7 +205,7 @@ impl Storage {
             // This tab may have written its key again since. A copy that replaces it has removed it here already.
             return if self.is_own(key) { None } else { self.entries.remove(key)?.kind };
         };
-        let entry = Entry::new(key, text.to_owned())?;
+        let entry = StoredValue::new(key, text.to_owned())?;
         let removed = self.ancestors(&entry).filter(|key| !self.entries[*key].is_legacy);
         for key in removed.map(str::to_owned).collect::<Vec<_>>() {
             self.entries.remove(&key);
@@ -228,7 +230,7 @@ impl Storage {
         self.unsaved.iter().filter_map(write).collect()
     }
 
-    fn write_of(&self, key: &str, entry: &Entry) -> StorageWrite {
+    fn write_of(&self, key: &str, entry: &StoredValue) -> StorageWrite {
         // Version 1 values stay, for Slotlab 0.1.0 on the same origin.
         let replaced = self.ancestors(entry).filter(|key| !self.entries[*key].is_legacy);
         StorageWrite {
@@ -248,7 +250,7 @@ impl Storage {
         parts.is_some_and(|(_, tab)| u64::from_str_radix(tab, 16) == Ok(self.tab))
     }
     /// The keys that still hold exactly what `entry` replaces.
-    fn ancestors<'a>(&'a self, entry: &'a Entry) -> impl Iterator<Item = &'a str> {
+    fn ancestors<'a>(&'a self, entry: &'a StoredValue) -> impl Iterator<Item = &'a str> {
         let is_unchanged = |(key, revision): &(&String, &u64)| {
             self.entries.get(*key).is_some_and(|it| it.revision == **revision && it.error.is_none())
         };

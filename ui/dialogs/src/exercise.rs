@@ -27,6 +27,7 @@ pub fn OfferDialog(OfferDialogProps { offer, lang, on_msg }: &OfferDialogProps) 
     let field = use_node_ref();
     use_focus(&field);
     let say = |id: &str| word(*lang, id);
+    let begin = if offer.continues { "exercise-continue" } else { "map-begin" };
     let onsubmit = {
         let (field, on_msg) = (field.clone(), on_msg.clone());
         Callback::from(move |event: SubmitEvent| {
@@ -48,7 +49,7 @@ pub fn OfferDialog(OfferDialogProps { offer, lang, on_msg }: &OfferDialogProps) 
                         if offer.is_own_run { { say("exercise-own-run") }{ " " } }
                         { say("exercise-name-note") }
                     </p>
-                    <p class="row-of"><button class="btn pri">{ say(if offer.continues { "exercise-continue" } else { "map-begin" }) }</button></p>
+                    <p class="row-of"><button class="btn pri">{ say(begin) }</button></p>
                 </form>
             }
         </DialogFrame>

@@ -1,0 +1,50 @@
+//! Runs and hand-ins that released builds wrote give the results that those builds gave.
+
+use std::fs;
+use std::path::Path;
+use std::process::Command;
+
+const ROOT: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/..");
+
+fn slotlab(arguments: &[&str]) -> String {
+    let mut command = Command::new(env!("CARGO_BIN_EXE_slotlab"));
+    let output = command.args(arguments).current_dir(ROOT).output().expect("it starts");
+    assert!(output.status.success(), "{}", String::from_utf8_lossy(&output.stderr));
+    String::from_utf8(output.stdout).expect("UTF-8")
+}
+
+fn read(path: &str) -> String {
+    fs::read_to_string(Path::new(ROOT).join(path)).expect("a sample")
+}
+
+#[test]
+fn released_runs_keep_their_fingerprints() {
+    let first = read("tests/released/1f724b2/run-1.expected");
+    for (file, fingerprint) in [
+        ("1f724b2/run-1.json", first.trim()),
+        ("1f724b2/run-1.link", first.trim()),
+        ("741d0831/run-processes.txt", "a0d9270f4db10a0c"),
+        ("741d0831/run-network.txt", "cc063ac4be92d197"),
+        ("741d0831/run-page.txt", "e79ace6e1c47fa39"),
+        ("741d0831/run-compose.txt", "e5a3e8d2db499219"),
+        ("741d0831/recording-page.json", "f53b8a55a4a72d2f"),
+        ("741d0831/recording-serve.json", "7ee1b1b7ec0b6de3"),
+    ] {
+        let printed = slotlab(&["replay", &format!("tests/released/{file}")]);
+        assert!(printed.trim_end().ends_with(fingerprint), "{file}: {printed}");
+    }
+}
+
+#[test]
+fn released_hand_ins_keep_their_grades() {
+    for (name, exercise) in [
+        ("two-masters-korean", "two-masters"),
+        ("two-masters-unsolved", "two-masters"),
+        ("crossslot", "crossslot"),
+        ("own", "tests/released/741d0831/own-exercise.md"),
+    ] {
+        let path = format!("tests/released/741d0831/handin-{name}");
+        let table = slotlab(&["grade", &format!("{path}.txt"), "--exercise", exercise, "--csv"]);
+        assert_eq!(table, read(&format!("{path}.csv")), "{name}");
+    }
+}

@@ -1,0 +1,42 @@
+// Saved data in a real browser: what the released page stored, export and import, and data that cannot be opened.
+
+import { readFileSync } from 'node:fs';
+import { check, needsChromium, phone, test } from './harness.mjs';
+
+const released = JSON.parse(readFileSync(new URL('../released/741d0831/storage.json', import.meta.url), 'utf8'));
+const stored = { ...released.localStorage, 'slotlab.lang': 'en', 'slotlab.saved.lab.7.1': '{"version":9,"data":{}}' };
+
+async function openLabs(page) {
+  await page.locator('#first').waitFor({ state: 'detached' });
+  await page.locator('[data-node]').first().waitFor({ state: 'attached' });
+  await page.locator('#labs').click();
+  await page.locator('.labs-list').waitFor();
+}
+
+async function showsEverything(page) {
+  for (const title of ['Shop cluster', '수업 준비']) {
+    await page.locator('.lab-row', { hasText: title }).waitFor();
+  }
+  await page.locator('.lab.unreadable', { hasText: 'format 9' }).waitFor();
+}
+
+test('released storage opens, and an export brings it to a phone', async ({ open }) => {
+  needsChromium('a download');
+  const page = await open({ init: `for (const [key, value] of Object.entries(${JSON.stringify(stored)})) localStorage.setItem(key, value)` });
+  await openLabs(page);
+  await showsEverything(page);
+  const [download] = await Promise.all([
+    page.waitForEvent('download'),
+    page.getByRole('button', { name: 'Export everything' }).click(),
+  ]);
+  const changed = await page.evaluate((before) => Object.keys(before).filter((key) => localStorage.getItem(key) !== before[key]), stored);
+  check(changed.length === 0, `these were rewritten: ${changed}`);
+
+  const other = await open({ viewport: phone });
+  await openLabs(other);
+  await other.locator('.labs-list input[accept=".json"]').setInputFiles(await download.path());
+  await other.locator('#storage-status', { hasText: 'Imported 7 items' }).waitFor();
+  await other.reload();
+  await openLabs(other);
+  await showsEverything(other);
+});
