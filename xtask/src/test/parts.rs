@@ -50,6 +50,8 @@ pub(super) const PARTS: &[Part] = &[
     part("native", "all tests on this machine", When::Alone, native),
     part("oracle", "recordings of the real Redis, and the real one live", When::Alone, oracle),
     part("serve", "redis-cli and other people's clients on real sockets", When::Alone, serve_part),
+    // Alone, because it may install the npm packages that the page's build uses.
+    part("eslint", "has ESLint something to say?", When::Alone, eslint),
     Part {
         needs: Some("page"),
         ..part("browser", "a real browser drives the published page", When::Alone, browser)
@@ -74,6 +76,13 @@ fn fmt() -> Result<Tally> {
 
 fn clippy() -> Result<Tally> {
     check(&["clippy", "--quiet", "--workspace", "--all-targets", "--", "-D", "warnings"])
+}
+
+fn eslint() -> Result<Tally> {
+    setup::npm_packages()?;
+    let mut eslint =
+        run::command("node", &["node_modules/eslint/bin/eslint.js", "--max-warnings=0"]);
+    Ok(Tally::of_check(eslint.status()?.success()))
 }
 
 /// Cargo builds a dependency anew for each set of features, and the sets follow from the packages that are asked

@@ -1,0 +1,32 @@
+// ESLint's recommended rules for all JavaScript but the files that are older than this check.
+
+import js from '@eslint/js';
+import globals from 'globals';
+
+/** @type {Record<string, string[]>} The exempt files by folder. This list does not grow. */
+const exempt = {
+  'embed': ['blocks.js', 'embed.js', 'embed.mjs'],
+  'embed/scorm': ['scorm.js'],
+  'serve/tests/clients': ['ioredis.mjs', 'node_redis.mjs', 'phases.mjs'],
+  'tests/browser': ['access.mjs', 'article.mjs', 'blocks.mjs', 'class.mjs', 'console.mjs', 'director.mjs',
+    'elsewhere.mjs', 'embed.mjs', 'files.mjs', 'first.mjs', 'geometry.mjs', 'hand-in.mjs', 'hand.mjs', 'harness.mjs',
+    'labs.mjs', 'learner.mjs', 'lessons.mjs', 'look.mjs', 'patient.mjs', 'run.mjs', 'scorm.mjs', 'seam.mjs',
+    'share.mjs', 'single.mjs', 'slots.mjs', 'smoke.mjs', 'stage.mjs', 'terms.mjs', 'tutorial.mjs', 'walk.mjs',
+    'windows.mjs'],
+  'worker': ['glue.js'],
+  'www': ['ahead.js', 'boot.js', 'broken.js', 'early.js', 'engine.js', 'first.js', 'host.js', 'poster.js', 'wire.js'],
+  'xtask/src/build': ['brotli.mjs', 'visit.mjs'],
+  'xtask/src/build/first': ['draw.mjs'],
+  'xtask/src/build/keeper': ['keeper.js'],
+  'xtask/src/build/single': ['start.js'],
+  'xtask/src/build/split': ['first-minute.mjs', 'rest.js'],
+  'xtask/src/measure': ['host.mjs', 'measure.mjs'],
+  'xtask/src/serve': ['reload.js'],
+};
+
+export default [
+  { ignores: ['target/', 'dist/', ...Object.entries(exempt).flatMap(([folder, names]) => names.map((name) => `${folder}/${name}`))] },
+  js.configs.recommended,
+  // Browser tests run in Node and pass functions to the page.
+  { languageOptions: { globals: { ...globals.browser, ...globals.node } } },
+];
