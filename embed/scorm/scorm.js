@@ -13,7 +13,8 @@
   };
   const api = find(window);
   const get = (name) => api?.LMSGetValue(`cmi.core.${name}`) ?? '';
-  const set = (name, value) => api?.LMSSetValue(`cmi.${name}`, String(value));
+  const isReadOnly = () => ['review', 'browse'].includes(get('lesson_mode'));
+  const set = (name, value) => isReadOnly() || api?.LMSSetValue(`cmi.${name}`, String(value));
   const began = Date.now();
   /** The most letters that such a system keeps. */
   const ROOM = 4096;
@@ -26,9 +27,12 @@
   const lab = slotlab.embed(document.body, { home: new URL('slotlab.html', location.href).href, run });
   lab.begin(get('student_name'));
   lab.on('work', ({ solved, of, handIn }) => {
+    const score = Math.round((100 * solved) / of);
+    // Every visit begins with nothing solved. The best score stays, with the hand-in that earned it.
+    if (isReadOnly() || score <= Number(get('score.raw'))) return;
     set('core.score.min', 0);
     set('core.score.max', 100);
-    set('core.score.raw', Math.round((100 * solved) / of));
+    set('core.score.raw', score);
     if (solved === of) set('core.lesson_status', 'passed');
     if (handIn.length <= ROOM) set('suspend_data', handIn);
     api?.LMSCommit('');
