@@ -32,7 +32,7 @@ impl SavedRecord for SavedLab {
 
     fn read_legacy(key: &str, text: &str) -> serde_json::Result<SavedLab> {
         if key == "files" {
-            // The first build saved one project and no runs. No files stood for the ready lab.
+            // This key holds one project and no runs; an empty one means the ready lab.
             let files: Files = from_json(text)?;
             let files = if files.is_empty() { labs::LABS[0].files() } else { files };
             return Ok(SavedLab { lab: Lab { files, ..Lab::default() }, deleted: None });

@@ -1,6 +1,6 @@
 //! How features save records, and what happens when another tab writes one or the browser refuses one.
 //!
-//! When storage is full, space is freed in this order: version 1 values that have a newer copy, the trash, and the
+//! When storage is full, space is freed in this order: legacy values that have a newer copy, the trash, and the
 //! undo history of the lab being saved. Saved labs and runs are never removed; the new work is marked as not saved.
 
 use crate::seam::msg::storage::StorageMsg;
@@ -44,7 +44,7 @@ impl Session {
     /// Another tab wrote or removed a key.
     pub(super) fn hear_elsewhere(&mut self, key: &str, value: Option<&str>) {
         let before = self.lab_copies();
-        if self.storage.hear(key, value).is_some() {
+        if self.storage.apply_external(key, value).is_some() {
             self.load_records(&before);
         }
         if value.is_none() {
@@ -56,7 +56,7 @@ impl Session {
         match msg {
             StorageMsg::Saved(key) => {
                 self.storage.set_saved(&key, true);
-                // The next refusal is news again.
+                // Once everything is saved, a later failure must show the notice again.
                 self.shelf.told &= self.storage.has_unsaved();
             }
             StorageMsg::Persistent(granted) => self.storage.is_persistent = granted,

@@ -88,11 +88,7 @@ impl Browser {
     pub(crate) fn carry_out(&mut self, session: &mut Session, wish: Wish) {
         match wish {
             Wish::Keep { ref key, ref value } => {
-                let others = self.always.iter().filter(|(other, _)| *other != key);
-                let size = value.len() + others.map(|(_, value)| value.len()).sum::<usize>();
-                if self.room.is_some_and(|room| size <= room) {
-                    self.always.insert(key.clone(), value.clone());
-                } else {
+                if !self.set(key, value) {
                     session.update(Msg::NotKept { wish, full: self.room.is_some() });
                     // As the seam asks after every answer.
                     session.last_wishes();

@@ -1,8 +1,8 @@
 //! One key of the browser's storage: which kind of record it holds, in which version, and what it replaces.
 //!
-//! Current keys are `saved.<kind>.<id>.<tab>` and hold `{"version", "date", "replaces", "data"}`. Slotlab 0.1.0 wrote
-//! version 1 without that envelope, under keys of its own. Those are read in place and never written, and 0.1.0 does
-//! not look at `saved.*`, so neither damages the other's data.
+//! Current keys are `saved.<kind>.<id>.<tab>` and hold `{"version", "date", "replaces", "data"}`. Legacy keys, those
+//! of Slotlab 0.1.0, hold version 1 without that envelope. They are read in place and never written; one is removed
+//! only with its record, or to free space once it has a newer copy. Slotlab 0.1.0 ignores `saved.*`.
 
 use crate::compose::Files;
 use crate::seam::storage::checksum;
@@ -26,7 +26,7 @@ impl RecordKind {
         [RecordKind::Lab, RecordKind::Progress, RecordKind::Attempt, RecordKind::Exercise];
 
     /// The name in a key.
-    pub(crate) fn name(self) -> &'static str {
+    fn name(self) -> &'static str {
         match self {
             RecordKind::Lab => "lab",
             RecordKind::Progress => "progress",

@@ -35,7 +35,7 @@ pub(crate) trait SavedRecord: Serialize + DeserializeOwned + PartialEq {
 }
 
 /// The data in the stored text of a record.
-pub(crate) fn data<T: DeserializeOwned>(text: &str) -> serde_json::Result<T> {
+pub(super) fn data<T: DeserializeOwned>(text: &str) -> serde_json::Result<T> {
     #[derive(Deserialize)]
     struct Envelope<T> {
         data: T,
@@ -190,17 +190,18 @@ impl Storage {
         }
         StorageWrite { remove, ..StorageWrite::default() }
     }
-    /// Removes one version 1 value that a newer copy replaces, to free space.
+    /// Removes one legacy value that a newer copy replaces, to free space.
     pub(super) fn delete_migrated(&mut self) -> Option<StorageWrite> {
         let is_saved = |(key, _): &(&String, &StoredValue)| !self.unsaved.contains(*key);
-        let mut replaced =
-            self.entries.iter().filter(is_saved).flat_map(|(_, it)| self.ancestors(it));
-        let key = replaced.find(|key| self.entries[*key].is_legacy)?.to_owned();
-        drop(replaced);
+        let saved = self.entries.iter().filter(is_saved);
+        let key = saved
+            .flat_map(|(_, it)| self.ancestors(it))
+            .find(|key| self.entries[*key].is_legacy)?
+            .to_owned();
         Some(self.delete(&[key]))
     }
     /// Takes in what another tab wrote or removed; the kind that it changes, if it is a record.
-    pub(super) fn hear(&mut self, key: &str, text: Option<&str>) -> Option<RecordKind> {
+    pub(super) fn apply_external(&mut self, key: &str, text: Option<&str>) -> Option<RecordKind> {
         let Some(text) = text else {
             // This tab may have written its key again since. A copy that replaces it has removed it here already.
             return if self.is_own(key) { None } else { self.entries.remove(key)?.kind };
@@ -231,7 +232,7 @@ impl Storage {
     }
 
     fn write_of(&self, key: &str, entry: &StoredValue) -> StorageWrite {
-        // Version 1 values stay, for Slotlab 0.1.0 on the same origin.
+        // Legacy values stay, for Slotlab 0.1.0 on the same origin.
         let replaced = self.ancestors(entry).filter(|key| !self.entries[*key].is_legacy);
         StorageWrite {
             key: key.to_owned(),
