@@ -105,6 +105,11 @@ impl Session {
             DeskMsg::Clear => self.desk.clear(),
             DeskMsg::Remove => self.remove_exercise(),
             DeskMsg::Restore => self.restore_desk(),
+            DeskMsg::Files(uploads) => {
+                for upload in uploads {
+                    self.put(&upload.path, &upload.text.unwrap_or_default());
+                }
+            }
         }
         self.wish(self.desk.drawer.note_hand_ins());
     }

@@ -7,10 +7,13 @@ pub use slotlab_seam::msg::class::HAND_IN;
 
 use crate::shapes::Spec;
 use crate::sim::Action;
-use crate::timeline::link::{pack, unpack};
+use crate::timeline::link::{pack_version, unpack_version};
 use crate::timeline::{self, Recording};
 use crate::words::Seed;
 use serde::{Deserialize, Serialize};
+
+/// The version of a hand-in for one exercise.
+const VERSION: u32 = 1;
 /// The longest text of one.
 pub const LONGEST: usize = 200_000;
 /// The most bytes that it unpacks to.
@@ -23,6 +26,9 @@ const MOST_ACTS: usize = 2_000;
 const MOST_PARTS: usize = 40;
 /// The longest that somebody's part takes, in virtual microseconds: an hour.
 pub const LONGEST_PART: u64 = 3_600_000_000;
+
+/// The most events that grading simulates in one part.
+pub(crate) const MAX_PART_EVENTS: u64 = 6_000_000;
 
 /// A hand-in.
 #[derive(Clone, PartialEq, Eq, Debug, Default, Serialize, Deserialize)]
@@ -81,33 +87,27 @@ pub enum Trouble {
 impl HandIn {
     /// Letters that can be copied; behind the `#` of the page's address they are a link.
     pub fn to_text(&self) -> String {
-        format!("{HAND_IN}{}", pack(&serde_json::to_string(self).unwrap_or_default()))
+        format!(
+            "{HAND_IN}{}",
+            pack_version(VERSION, &serde_json::to_string(self).unwrap_or_default())
+        )
     }
 
     /// Reads a link, or the letters alone. Words around them do no harm.
     pub fn read(text: &str) -> Result<HandIn, Trouble> {
-        let at = text.find(HAND_IN).ok_or(Trouble::None)?;
-        let text = &text[at + HAND_IN.len()..];
-        if LONGEST < text.len() {
-            return Err(Trouble::TooMuch);
-        }
-        let json = unpack(text).map_err(|flaw| match flaw {
-            timeline::Flaw::OtherForm { .. } => Trouble::OtherForm,
-            timeline::Flaw::TooLarge { .. } => Trouble::TooMuch,
-            _ => Trouble::Damaged,
-        })?;
-        if MOST_JSON < json.len() {
-            return Err(Trouble::TooMuch);
-        }
-        let mut own: HandIn = serde_json::from_slice(&json).map_err(|_| Trouble::Impossible)?;
+        let (_, json) = unpack_json(text, VERSION)?;
+        serde_json::from_slice::<HandIn>(&json).map_err(|_| Trouble::Impossible)?.checked()
+    }
+
+    /// The same with a clean name, if it is within the limits.
+    pub(super) fn checked(self) -> Result<HandIn, Trouble> {
+        let mut own = self;
         own.name = name(&own.name);
         let acts = own.works.iter().map(|work| work.acts.len()).sum::<usize>();
         if MOST_ACTS < acts || MOST_PARTS < own.works.len().max(own.guesses.len()) {
             return Err(Trouble::TooMuch);
         }
-        let mut all = own.works.iter().flat_map(|work| &work.acts);
-        if all.any(|(_, act)| is_heavy(act)) || own.works.iter().any(|work| LONGEST_PART < work.at)
-        {
+        if own.works.iter().any(|work| work.exceeds_limits(0)) {
             return Err(Trouble::TooMuch);
         }
         if own.name.is_empty() {
@@ -132,7 +132,29 @@ impl HandIn {
     }
 }
 
+/// The version and the JSON of the first hand-in link in a text.
+pub(super) fn unpack_json(text: &str, newest: u32) -> Result<(u32, Vec<u8>), Trouble> {
+    let (_, text) = text.split_once(HAND_IN).ok_or(Trouble::None)?;
+    if LONGEST < text.len() {
+        return Err(Trouble::TooMuch);
+    }
+    match unpack_version(text, newest) {
+        Ok((_, json)) if MOST_JSON < json.len() => Err(Trouble::TooMuch),
+        Ok(read) => Ok(read),
+        Err(timeline::Flaw::OtherForm { .. }) => Err(Trouble::OtherForm),
+        Err(timeline::Flaw::TooLarge { .. }) => Err(Trouble::TooMuch),
+        Err(_) => Err(Trouble::Damaged),
+    }
+}
+
 impl Work {
+    /// Whether grading refuses this part, whose run handled `events` events. The student's page asks this too.
+    pub(crate) fn exceeds_limits(&self, events: u64) -> bool {
+        MAX_PART_EVENTS < events
+            || LONGEST_PART < self.at
+            || MOST_ACTS < self.acts.len()
+            || self.acts.iter().any(|(_, act)| is_heavy(act))
+    }
     /// Whether it can be played on these servers, as far as can be seen without playing it.
     pub fn check(&self, spec: &Spec) -> Result<(), Trouble> {
         let recording = Recording {

@@ -9,6 +9,7 @@
 //! (`session`), and how it looks (`view`).
 
 pub mod ask;
+pub mod assignment;
 mod blocks;
 mod digest;
 pub mod drill;
@@ -20,12 +21,14 @@ mod handout;
 mod near;
 mod read;
 mod seen;
+mod submission;
 mod table;
 mod tokens;
 
 pub use slotlab_seam::msg::class::LessonLine;
 
 pub use ask::Expression;
+pub use assignment::Assignment;
 pub use blocks::bundle;
 pub use digest::seed_of;
 pub use evaluated::Evaluated;
@@ -35,6 +38,7 @@ pub use hand_in::{HandIn, Work};
 pub use handout::{EXERCISE, Handout, OWN, exercise};
 pub use read::{loose_line, read};
 pub use seen::Seen;
+pub use submission::Submission;
 pub use table::{ANSWERS, DEEDS, ExpressionType, Predicate, TABLE};
 
 use crate::timeline::Recording;

@@ -14,7 +14,8 @@ macro_rules! files {
             "controls" "shell" "terms" "notes" "steps" "lessons")
     };
     ($tag:literal later) => {
-        files!($tag: "later/class" "later/grade" "later/embed" "later/paste")
+        files!($tag: "later/class" "later/grade" "later/embed" "later/paste"
+            "later/assignment" "later/formats" "later/uploads")
     };
     ($tag:literal: $($name:literal)*) => {
         concat!($(include_str!(concat!("../../../www/locales/", $tag, "/", $name, ".ftl"))),*)

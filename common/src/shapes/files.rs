@@ -1,9 +1,11 @@
 //! The files of a project, by name, as an editor holds them.
 
 mod unzip;
+mod upload;
 mod zip;
 
 pub use unzip::unzip;
+pub use upload::{Upload, UploadError, decode_text};
 pub use zip::zip;
 
 use crate::words::order::Gather;

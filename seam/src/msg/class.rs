@@ -67,6 +67,9 @@ pub const HAND_IN: &str = "handin=";
 /// What stands before an exercise in an address.
 pub const EXERCISE: &str = "#exercise=";
 
+/// What stands before an assignment in an address.
+pub const ASSIGNMENT: &str = "#assignment=";
+
 /// Something that a lesson does.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
 pub enum LessonLine {

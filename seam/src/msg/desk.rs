@@ -1,5 +1,6 @@
 //! What a teacher does with an exercise and its hand-ins.
 
+use crate::shapes::files::Upload;
 use serde::{Deserialize, Serialize};
 
 /// What the teacher does there.
@@ -21,4 +22,6 @@ pub enum DeskMsg {
     Remove,
     /// Brings back what was cleared or removed last.
     Restore,
+    /// Files that were chosen or dropped while the desk is open, readable or not.
+    Files(Vec<Upload>),
 }

@@ -22,8 +22,7 @@ use miniz_oxide::inflate::{TINFLStatus, decompress_to_vec_zlib_with_limit};
 use serde::Deserialize;
 use serde::de::{Deserializer, IgnoredAny, SeqAccess, Visitor};
 use std::fmt;
-/// The form of what follows.
-const FORM: &str = "1";
+
 /// Letters of the longest link that is worth sharing: two fit into an issue of GitHub (65,536) with
 /// words around them, and browsers still show such an address. Longer runs travel as files.
 pub const LONGEST_LINK: usize = 32_000;
@@ -56,19 +55,35 @@ impl Recording {
     }
 }
 
-/// JSON as letters, with the number of their form before them.
+/// JSON as letters, in version 1 of whichever format it is.
 pub fn pack(json: &str) -> String {
-    let packed = compress_to_vec_zlib(json.as_bytes(), EFFORT);
-    format!("{FORM}.{}", BASE64_URL_SAFE_NO_PAD.encode(packed))
+    pack_version(1, json)
 }
 
-/// The JSON in a link, after its mark. Words may follow, or mail has broken it into lines.
+/// The JSON in a link of version 1, after its mark.
 pub fn unpack(text: &str) -> Result<Vec<u8>, Flaw> {
+    unpack_version(text, 1).map(|(_, json)| json)
+}
+
+/// JSON as letters, with the version of its format before them.
+pub fn pack_version(version: u32, json: &str) -> String {
+    let packed = compress_to_vec_zlib(json.as_bytes(), EFFORT);
+    format!("{version}.{}", BASE64_URL_SAFE_NO_PAD.encode(packed))
+}
+
+/// The version and the JSON in a link, after its mark, if the version is from 1 to `newest`.
+pub fn unpack_version(text: &str, newest: u32) -> Result<(u32, Vec<u8>), Flaw> {
     let (form, packed) = text.split_once('.').ok_or(Flaw::Damaged)?;
-    if form != FORM {
-        let counted = (1..6).contains(&form.len()) && form.bytes().all(|b| b.is_ascii_digit());
-        return Err(if counted { Flaw::OtherForm { form: form.into() } } else { Flaw::Damaged });
+    let is_number = (1..6).contains(&form.len()) && form.bytes().all(|b| b.is_ascii_digit());
+    match form.parse().ok().filter(|_| is_number) {
+        Some(version) if (1..=newest).contains(&version) => Ok((version, unpack_lines(packed)?)),
+        Some(_) => Err(Flaw::OtherForm { form: form.into() }),
+        None => Err(Flaw::Damaged),
     }
+}
+
+/// Words may follow, or mail has broken it into lines.
+fn unpack_lines(packed: &str) -> Result<Vec<u8>, Flaw> {
     let first = packed.split_whitespace().next().unwrap_or_default();
     match unpacked_letters(first) {
         Err(Flaw::Damaged) => unpacked_letters(&packed.split_whitespace().collect::<String>()),

@@ -1,0 +1,110 @@
+//! An assignment: several exercises behind one link.
+//!
+//! `#assignment=1.` and then JSON, packed like a run link. Each exercise is a built-in lesson's name or a whole file.
+
+pub use slotlab_seam::msg::class::ASSIGNMENT;
+
+use super::Handout;
+use crate::timeline::Flaw;
+use crate::timeline::link::{pack_version, unpack_version};
+use serde::{Deserialize, Serialize};
+
+const VERSION: u32 = 1;
+/// The most exercises in one assignment.
+pub const MAX_EXERCISES: usize = 20;
+
+/// Exercises that are handed out and handed in together.
+#[derive(Clone, PartialEq, Eq, Debug, Default)]
+#[non_exhaustive]
+pub struct Assignment {
+    /// What the teacher calls it; may be empty.
+    pub title: String,
+    /// Its exercises, in order.
+    pub exercises: Vec<Handout>,
+}
+
+/// Why an assignment link cannot be opened.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+#[non_exhaustive]
+pub enum AssignmentError {
+    /// Characters are missing or were changed.
+    Damaged,
+    /// A newer Slotlab made it.
+    Newer,
+    /// It has more than [`MAX_EXERCISES`] exercises.
+    TooLarge,
+}
+
+/// The stored form. Its names are part of the format.
+#[derive(Serialize, Deserialize)]
+struct Packed {
+    title: String,
+    exercises: Vec<PackedExercise>,
+}
+
+#[derive(Serialize, Deserialize)]
+#[serde(rename_all = "lowercase")]
+enum PackedExercise {
+    Lesson(String),
+    File(String),
+}
+
+impl Assignment {
+    /// An assignment with this title and these exercises.
+    pub fn new(title: impl Into<String>, exercises: Vec<Handout>) -> Assignment {
+        Assignment { title: title.into(), exercises }
+    }
+    /// The end of an address, from the `#` on.
+    pub fn to_link(&self) -> String {
+        let pack = |handout: &Handout| match handout {
+            Handout::Known(id) => PackedExercise::Lesson(id.clone()),
+            Handout::File(text) => PackedExercise::File(text.clone()),
+        };
+        let exercises = self.exercises.iter().map(pack).collect();
+        let json = serde_json::to_string(&Packed { title: self.title.clone(), exercises });
+        format!("{ASSIGNMENT}{}", pack_version(VERSION, &json.unwrap_or_default()))
+    }
+    /// Reads the assignment link in a text; None if there is none.
+    pub fn read(text: &str) -> Option<Result<Assignment, AssignmentError>> {
+        text.split_once(ASSIGNMENT).map(|(_, packed)| Assignment::unpack(packed))
+    }
+
+    fn unpack(text: &str) -> Result<Assignment, AssignmentError> {
+        let (_, json) = unpack_version(text, VERSION).map_err(|flaw| match flaw {
+            Flaw::OtherForm { .. } => AssignmentError::Newer,
+            Flaw::TooLarge { .. } => AssignmentError::TooLarge,
+            _ => AssignmentError::Damaged,
+        })?;
+        let packed: Packed = serde_json::from_slice(&json).map_err(|_| AssignmentError::Damaged)?;
+        let unpack = |exercise| match exercise {
+            PackedExercise::Lesson(id) => Handout::Known(id),
+            PackedExercise::File(text) => Handout::File(text),
+        };
+        match packed.exercises.len() {
+            0 => Err(AssignmentError::Damaged),
+            1..=MAX_EXERCISES => Ok(Assignment::new(
+                packed.title,
+                packed.exercises.into_iter().map(unpack).collect(),
+            )),
+            _ => Err(AssignmentError::TooLarge),
+        }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::{Assignment, AssignmentError, Handout};
+
+    #[test]
+    fn a_link_carries_lessons_and_files_and_damage_is_reported() {
+        let exercises = vec![Handout::Known("moved".into()), Handout::File("---\n".into())];
+        let assignment = Assignment::new("Week 1", exercises);
+        let link = assignment.to_link();
+        let read = |text: &str| Assignment::read(text).expect("a link");
+        assert_eq!(read(&format!("See https://x.org/{link}. Thanks")), Ok(assignment));
+        assert_eq!(read(&link[..link.len() - 4]), Err(AssignmentError::Damaged));
+        assert_eq!(read("#assignment=9.abc"), Err(AssignmentError::Newer));
+        let many = Assignment::new("", vec![Handout::Known("moved".into()); 21]);
+        assert_eq!(read(&many.to_link()), Err(AssignmentError::TooLarge));
+    }
+}

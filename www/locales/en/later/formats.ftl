@@ -1,0 +1,1 @@
+### Links, recordings and exercise files: versions and limits.

@@ -1,0 +1,1 @@
+### Files that users bring, and why one cannot be read.
