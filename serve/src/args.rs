@@ -20,7 +20,7 @@ usage: slotlab serve --nodes N [--replicas R] [--empty] [options]
        slotlab serve --state FILE [--state FILE ...] [options]
        slotlab replay FILE-OR-LINK
        slotlab link FILE [--page ADDRESS]
-       slotlab grade WHAT... --exercise FILE [--csv] [--korean]
+       slotlab grade WHAT... [--exercise WHICH ...] [--roster FILE] [--gradebook] [--csv] [--korean]
        slotlab export FILE-OR-LINK FOLDER
        slotlab picture FILE-OR-LINK [--moves | --png | --gif] [--light] [--korean]
        slotlab help | version
@@ -55,9 +55,14 @@ replay: plays a recorded run again and prints its log, the story of each failure
 link: prints the address that opens a recorded run in the page, where it stands at its last moment.
   --page ADDRESS      where the page is (default http://127.0.0.1:8080/, as cargo xtask serve has it)
 
-grade: plays the hand-ins of a class again and says what came of each. WHAT is a folder, a file (also one with
-many links in it), or a link. What a hand-in says of itself counts for nothing.
-  --exercise FILE     the exercise: its Markdown file, its link, or the name of a lesson
+grade: replays the hand-ins of a class and prints a gradebook: a row for each student, a score from 0 to 100 for each
+exercise. WHAT is a folder with its subfolders, a zip, a file (also a chat or mails with many links), a link, or - for
+a pipe. Every input is accounted for below the table, or on stderr with --csv. Lessons are built in, and exercise
+files among WHAT are used too.
+  --exercise WHICH    grades only this: a lesson's name, a Markdown file, or the link of an exercise or an assignment;
+                      may be repeated. For one exercise the table shows what each student did
+  --roster FILE       the expected students, one a line, to see who is missing
+  --gradebook         the gradebook also for one exercise
   --csv               a table for a spreadsheet
   --korean            in Korean
 
@@ -201,15 +206,17 @@ fn read_grade(words: &mut lexopt::Parser) -> Result<Subcommand, lexopt::Error> {
     let mut order = GradeOptions::default();
     while let Some(word) = words.next()? {
         match word {
-            Long("exercise") => order.exercise = words.value()?.string()?,
+            Long("exercise") => order.exercises.push(words.value()?.string()?),
+            Long("roster") => order.roster = Some(words.value()?.into()),
+            Long("gradebook") => order.gradebook = true,
             Long("csv") => order.csv = true,
             Long("korean") => order.lang = Lang::Ko,
-            Value(what) => order.what.push(what.string()?),
+            Value(what) => order.what.push(what),
             other => return Err(other.unexpected()),
         }
     }
-    if order.what.is_empty() || order.exercise.is_empty() {
-        return Err("grade needs hand-ins and --exercise".into());
+    if order.what.is_empty() {
+        return Err("grade needs hand-ins: a folder, a file or a link".into());
     }
     Ok(Subcommand::Grade(order))
 }

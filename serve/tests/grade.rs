@@ -1,10 +1,11 @@
 //! `slotlab grade`: a folder of hand-ins, a list of them, and what is none.
 
+use slotlab::shapes::files::zip;
 use slotlab::shapes::spec::ContainerIx;
 use slotlab::sim::Action;
-use slotlab::teach::{HandIn, Work, exercise, seed_of};
+use slotlab::teach::{Assignment, HandIn, Handout, Submission, Work, exercise, seed_of};
 use std::fs;
-use std::path::Path;
+use std::path::{Path, PathBuf};
 use std::process::Command;
 
 fn lesson() -> String {
@@ -58,8 +59,98 @@ fn a_folder_of_hand_ins_becomes_a_table() {
 fn a_wrong_order_is_told_in_a_sentence() {
     assert_eq!(
         grade(&[]),
-        ("slotlab: grade needs hand-ins and --exercise (slotlab help)\n".into(), false)
+        (
+            "slotlab: grade needs hand-ins: a folder, a file or a link (slotlab help)\n".into(),
+            false
+        )
     );
     let nowhere = "slotlab: /nowhere: there is no such file or folder\n";
     assert_eq!(grade(&["/nowhere"]), (nowhere.into(), false));
+}
+
+/// Runs `slotlab grade` in a folder outside the repository that holds these files; stdout and stderr.
+fn grade_in(test: &str, files: &[(&str, Vec<u8>)], words: &[&str]) -> (String, String) {
+    let folder: PathBuf =
+        std::env::temp_dir().join(format!("slotlab-{test}-{}", std::process::id()));
+    for (path, bytes) in files {
+        let path = folder.join(path);
+        fs::create_dir_all(path.parent().expect("a folder")).expect("it is made");
+        fs::write(path, bytes).expect("it is written");
+    }
+    let mut command = Command::new(env!("CARGO_BIN_EXE_slotlab"));
+    let run = command.arg("grade").args(words).current_dir(&folder).output().expect("it runs");
+    fs::remove_dir_all(&folder).expect("it was made");
+    let [out, err] = [run.stdout, run.stderr].map(|it| String::from_utf8(it).expect("UTF-8"));
+    assert!(run.status.success(), "{err}");
+    (out, err)
+}
+
+const OWN: &str = "---\ntitle: Restart\n---\n```begin\nkill 7001\n```\n## Restart\n\
+    ```check\n- It runs => role(\"7001\") != gone\n```\n";
+
+/// A hand-in for `two-masters` and [`OWN`], with each solved or not.
+fn set(name: &str, solves: [bool; 2]) -> String {
+    let start = |solves: bool| solves.then_some(Action::Start(ContainerIx(0)));
+    let mut first = HandIn::read(&hand_in(name, start(solves[0]))).expect("it is one");
+    // Nobody else acts at the same microsecond.
+    let at = 10_000_000 + first.seed % 100_000;
+    first.works[0].acts.iter_mut().for_each(|act| act.0 = at);
+    let exercise = exercise(OWN).expect("it is one").digest;
+    let acts = start(solves[1]).into_iter().map(|act| (at, act)).collect();
+    let works = vec![Work { acts, at: 12_000_000, ..Work::default() }];
+    let second = HandIn { seed: seed_of(name, &exercise), exercise, works, ..first.clone() };
+    Submission::new("Week 1", vec![first, second]).to_text()
+}
+
+fn utf16(text: &str) -> Vec<u8> {
+    format!("\u{feff}{text}").encode_utf16().flat_map(u16::to_le_bytes).collect()
+}
+
+#[test]
+fn an_assignment_from_folders_zips_and_mail_becomes_one_gradebook_anywhere() {
+    let (ada, cy) = (set("Ada", [true, true]), set("Cy", [false, true]));
+    let quoted: Vec<_> = cy.as_bytes().chunks(72).map(String::from_utf8_lossy).collect();
+    let zipped = zip(&[("Bob/hand-in.txt".to_owned(), utf16(&set("Bob", [true, false])))]);
+    let files = [
+        ("in/Ada/hand-in.txt", ada.clone().into_bytes()),
+        ("in/again.txt", ada.replace('=', "%3D").into_bytes()),
+        ("in/lms.zip", zipped),
+        ("in/mail.txt", format!("> {}\r\n> Cy\r\n", quoted.join("\r\n> ")).into_bytes()),
+        ("in/photo.png", b"\x89PNG\r\n\x1a\n\0\0\0\rIHDR\0\0\0\x01".to_vec()),
+        ("roster.txt", utf16("Name\r\nAda\r\nBob\r\nCy\r\nDee\r\n")),
+    ];
+    let handouts = vec![Handout::Known("two-masters".into()), Handout::File(OWN.into())];
+    let link = Assignment::new("Week 1", handouts).to_link();
+    let words = ["in", "--exercise", &link, "--roster", "roster.txt", "--csv"];
+    let (csv, account) = grade_in("set", &files, &words);
+    assert_eq!(
+        csv.replace('"', "").lines().collect::<Vec<_>>(),
+        [
+            "\u{feff}Student,Two masters down at once,Restart,Total,For you to judge",
+            "Ada,100,100,100,",
+            "Bob,100,0,50,",
+            "Cy,0,100,50,",
+            "Dee,,,0,Nothing handed in.",
+        ]
+    );
+    assert!(account.starts_with("5 files: 3 graded, 1 duplicate, 1 unreadable\n"), "{account}");
+    assert!(account.contains("again.txt: ") && account.contains("photo.png: "), "{account}");
+}
+
+#[test]
+fn hand_ins_name_their_exercises_and_a_missing_one_is_reported() {
+    let ada = ("ada.txt", set("Ada", [true, false]).into_bytes());
+    let (table, _) = grade_in("unknown", std::slice::from_ref(&ada), &["."]);
+    assert!(table.contains("1 file: 1 with an unknown exercise"), "{table}");
+    let (csv, _) = grade_in("known", &[ada, ("own.md", utf16(OWN))], &[".", "--csv"]);
+    assert!(csv.contains(r#""Ada","100","0","50""#), "{csv}");
+}
+
+#[test]
+fn one_exercise_keeps_its_columns_and_gains_a_score() {
+    let files = [("ada.txt", set("Ada", [true, false]).into_bytes())];
+    let (csv, _) = grade_in("one", &files, &[".", "--exercise", "two-masters", "--csv"]);
+    let lines: Vec<&str> = csv.lines().collect();
+    assert!(lines[0].ends_with(r#""For you to judge","Exercise","Score""#), "{csv}");
+    assert!(lines[1].contains(r#","0:00:00","#) && lines[1].ends_with(r#","100""#), "{csv}");
 }

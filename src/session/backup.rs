@@ -5,6 +5,7 @@
 use crate::session::Session;
 use crate::session::class::drawer::OwnExercise;
 use crate::session::class::{Given, Progress};
+use crate::session::gradebook::Gradebook;
 use crate::session::saved_labs::SavedLab;
 use crate::session::storage::{ReadError, SavedRecord, Storage};
 use crate::session::wish::Wish;
@@ -65,7 +66,8 @@ impl Session {
         let mut added = self.import_records::<SavedLab>(&mut backup)
             + self.import_records::<Progress>(&mut backup)
             + self.import_records::<Given>(&mut backup)
-            + self.import_records::<OwnExercise>(&mut backup);
+            + self.import_records::<OwnExercise>(&mut backup)
+            + self.import_records::<Gradebook>(&mut backup);
         for (key, _) in backup.unreadable() {
             let text = backup.text(key).unwrap_or_default();
             if let Some(write) = self.storage.import_unreadable(key, text) {

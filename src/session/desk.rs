@@ -1,56 +1,89 @@
-//! A teacher's desk: hand-ins that were put on it are played again while the page goes on.
+//! The teacher's dialog: what is handed out, and the gradebook that hand-ins go into.
 //!
-//! Absent: what is kept of it (`class::drawer`), how one is graded (`class::grade`), and every word.
+//! Hand-ins are replayed in pieces while the page goes on, and only in a tab that has opened the dialog.
+//! Absent: grading (`gradebook`) and text (`view::desk`).
 
-pub use slotlab_seam::msg::desk::DeskMsg;
+mod assignments;
+mod books;
+mod exercises;
+mod removal;
+mod watch;
+
+pub use slotlab_seam::msg::desk::{DeskMsg, ExerciseEditorMsg, GradebookMsg, HandOutMsg};
+
+pub(crate) use exercises::ExerciseNotice;
 
 use crate::compose::Files;
+use crate::say::Lang;
 use crate::session::Session;
-use crate::session::class::drawer::{Drawer, TakenAway};
+use crate::session::backup::is_backup;
+use crate::session::class::drawer::{Drawer, noted};
 use crate::session::class::marks::ClassMarks;
-use crate::session::class::pile::{GradedPaper, LentPaper, Pile};
+use crate::session::class::pile::{GradedPaper, LentPaper};
+use crate::session::gradebook::{Catalog, DetailRows, Gradebook, Grader, InputOutcome};
 use crate::session::page::Dialog;
 use crate::session::spot::LabId;
+use crate::session::storage::RecordCopy;
 use crate::session::wish::{Kept, Wish};
-use crate::teach::hand_in::all;
-use crate::teach::{HandIn, Handout, Lesson, OWN, exercise};
+use crate::shapes::files::Upload;
+use crate::teach::{Lesson, OWN, exercise};
+use serde::{Deserialize, Serialize};
+
+const STATE_KEY: &str = "desk";
 
 /// The desk.
 #[derive(Debug, Default)]
 pub struct Desk {
-    /// What is graded.
+    /// The exercise that is chosen: it is handed out, and its details are shown.
     pub exercise: Option<Lesson>,
-    /// What was played.
+    /// The hand-ins for it that were replayed.
     pub marks: ClassMarks,
-    /// By which column it is sorted, and whether from its end.
+    /// By which column they are sorted, and whether from its end.
     pub sorted: (usize, bool),
     /// Whether the last text had nothing in it.
     pub found_none: bool,
+    /// Own exercises, and what was removed last.
+    pub drawer: Drawer,
+    /// The open gradebook.
+    pub(crate) grader: Grader,
+    /// The saved gradebooks, the oldest first: id and title.
+    pub(crate) books: Vec<(u64, String)>,
+    pub(crate) state: DeskState,
+    pub(crate) exercise_notice: Option<ExerciseNotice>,
+    /// The stored copies that `books` was read from.
+    book_copies: Vec<RecordCopy>,
+    /// What the catalog was built from: the language of the lessons, and the digest of a student's exercise. None if
+    /// it has to be built again.
+    pub(super) catalog_source: Option<(Option<Lang>, Option<String>)>,
+    details: DetailRows,
     /// Whose run is being opened to be watched from its beginning, and what they did.
     watches: Option<(String, Vec<String>)>,
     /// The lab that the teacher had open before they watched anybody's.
     own: Option<LabId>,
-    pile: Pile,
-    /// What outlasts a reload.
-    pub drawer: Drawer,
 }
 
-/// So many letters tell texts apart.
-const FIRST: usize = 20;
-/// More hand-ins are no class.
-const MOST: usize = 1_000;
+/// What a tab remembers across a reload.
+#[derive(Debug, Default, Serialize, Deserialize)]
+#[serde(default)]
+pub(crate) struct DeskState {
+    /// Whether this tab has used the desk.
+    is_active: bool,
+    /// The open gradebook.
+    book: Option<u64>,
+    /// The name or digest of the chosen exercise.
+    chosen: String,
+    /// The index of the assignment that is handed out.
+    pub(crate) assignment: Option<usize>,
+    /// The digest of the exercise that is being edited, and the unsaved text.
+    pub(crate) editor: Option<(String, String)>,
+    /// The gradebook that was deleted last.
+    pub(crate) deleted: Option<Gradebook>,
+}
 
 impl Desk {
-    /// As it was before a reload; the marks are made anew.
+    /// As it was before a reload.
     pub(super) fn of(kept: &Kept) -> Desk {
-        let mut desk = Desk { drawer: Drawer::of(kept), ..Desk::default() };
-        desk.pile_up();
-        desk
-    }
-    fn pile_up(&mut self) {
-        for (from, text) in &self.drawer.hand_ins {
-            self.pile.add(from.clone(), HandIn::read(text));
-        }
+        Desk { drawer: Drawer::of(kept), state: noted(kept, STATE_KEY), ..Desk::default() }
     }
     /// The exercise that is chosen, if this browser keeps it.
     pub fn own_exercise(&self) -> Option<&Lesson> {
@@ -58,43 +91,56 @@ impl Desk {
             |own: &&Lesson| self.drawer.exercises.iter().any(|kept| kept.digest == own.digest);
         self.exercise.as_ref().filter(is_kept)
     }
-    /// Whether something is being played, or can be.
+    /// Whether hand-ins are being replayed, or their results are not yet shown and saved.
     pub fn is_busy(&self) -> bool {
-        self.exercise.is_some() && 0 < self.pile.len()
+        self.grader.progress().is_some()
+            || self.grader.has_new_scores
+            || self.marks.0.len() < self.details.len()
     }
-    /// How many hand-ins there are, played or not.
+    /// How many hand-ins there are for the chosen exercise, replayed or not; without one, how many there are at all.
     pub fn count(&self) -> usize {
-        self.marks.0.len() + self.pile.len()
+        match self.exercise {
+            Some(_) => self.details.len(),
+            None if self.state.is_active => self.grader.book.entries.len(),
+            None => 0,
+        }
+    }
+    pub(super) fn has_hand_ins(&self) -> bool {
+        !self.grader.book.entries.is_empty()
     }
     /// A copy of a hand-in for another thread, if so many wait that this pays.
     pub fn lend(&mut self) -> Option<LentPaper> {
-        self.pile.lend(self.exercise.as_ref()?)
+        self.grader.lend()
     }
     /// What came of such a copy; it is among the marks when its turn has come.
     pub fn take_back(&mut self, graded: GradedPaper) {
-        self.pile.take_back(graded);
+        self.grader.take_back(graded);
     }
-    fn clear(&mut self) {
-        self.pile.clear();
-        let hand_ins = std::mem::take(&mut self.drawer.hand_ins);
-        if !hand_ins.is_empty() {
-            self.drawer.taken = Some(TakenAway::of(self.exercise.as_ref(), hand_ins));
-        }
-        (self.marks, self.found_none, self.watches) = (ClassMarks::default(), false, None);
+
+    /// Looks up the chosen exercise and queues what has to be replayed. Call it after every change to the entries,
+    /// the catalog or the choice.
+    fn refresh(&mut self) {
+        let Desk { grader, state, .. } = self;
+        let mut entries = grader.book.entries.iter().rev();
+        let latest = || entries.find_map(|entry| grader.catalog.find(&entry.exercise));
+        self.exercise = grader.catalog.find(&state.chosen).or_else(latest).cloned();
+        grader.schedule(self.exercise.as_ref().map(|exercise| exercise.digest.as_str()));
+        self.details = self.exercise.as_ref().map(|it| grader.details(it)).unwrap_or_default();
+        self.marks = ClassMarks::default();
+        self.details.fill(grader, &mut self.marks);
     }
 }
 
 impl Session {
     pub(super) fn at_desk(&mut self, step: DeskMsg) {
+        self.desk.state.is_active = true;
+        self.sync_desk();
         match step {
-            DeskMsg::Take(text) => {
-                self.desk.found_none = !self.put("", &text);
-                self.wish(Wish::See("marks"));
-            }
-            DeskMsg::Choose(id) => {
-                let lesson = self.class.find(&id).cloned().or_else(|| self.own_exercise(&id));
-                self.desk.clear();
-                self.desk.exercise = lesson;
+            DeskMsg::Take(text) => self.collect(&[Upload { path: String::new(), text: Ok(text) }]),
+            DeskMsg::Files(uploads) => self.collect(&uploads),
+            DeskMsg::Choose(key) => {
+                (self.desk.found_none, self.desk.exercise_notice) = (false, None);
+                self.choose_exercise(key);
             }
             DeskMsg::Sort(column) => {
                 let (by, turned) = self.desk.sorted;
@@ -102,141 +148,110 @@ impl Session {
             }
             DeskMsg::Save(text) => self.wish(Wish::Save { name: "slotlab-class.csv".into(), text }),
             DeskMsg::Watch(link) => self.watch_hand_in(&link),
-            DeskMsg::Clear => self.desk.clear(),
+            DeskMsg::Clear => self.clear_exercise(),
             DeskMsg::Remove => self.remove_exercise(),
-            DeskMsg::Restore => self.restore_desk(),
-            DeskMsg::Files(uploads) => {
-                for upload in uploads {
-                    self.put(&upload.path, &upload.text.unwrap_or_default());
-                }
-            }
+            DeskMsg::Restore => self.restore_removed(),
+            DeskMsg::Gradebook(msg) => self.on_gradebook(msg),
+            DeskMsg::HandOut(msg) => self.on_hand_out(msg),
+            DeskMsg::Editor(msg) => self.on_exercise_editor(msg),
         }
+        self.note_desk();
+    }
+    fn note_desk(&mut self) {
+        let value = serde_json::to_string(&self.desk.state).ok();
+        self.wish(Wish::Note { key: STATE_KEY.into(), value });
         self.wish(self.desk.drawer.note_hand_ins());
     }
-    fn remove_exercise(&mut self) {
-        let Some(exercise) = self.desk.own_exercise().cloned() else { return };
-        self.forget_exercise(&exercise.digest);
-        self.class.forget_own(&exercise.digest);
-        self.desk.drawer.taken = Some(TakenAway::of(Some(&exercise), Vec::new()));
-        self.desk.clear();
-        self.desk.exercise = None;
-        self.wish(Wish::Focus("desk-restore"));
+    fn choose_exercise(&mut self, key: String) {
+        self.desk.state.chosen = key;
+        self.desk.refresh();
     }
-    /// Hand-ins that have come since change places with it: nothing is lost either way.
-    fn restore_desk(&mut self) {
-        let Some(TakenAway { text, hand_ins, .. }) = self.desk.drawer.taken.take() else { return };
-        self.desk.clear();
-        // One that every page has is found by its hand-ins.
-        let exercise = text.and_then(|text| exercise(&text).ok());
-        if let Some(own) = &exercise {
-            self.keep_exercise(own);
+
+    /// At the start: hand-ins that Slotlab 0.1.0 kept for this tab move into the gradebook.
+    pub(super) fn resume_desk(&mut self) {
+        let hand_ins = std::mem::take(&mut self.desk.drawer.hand_ins);
+        if !hand_ins.is_empty() {
+            let upload = |(path, text)| Upload { path, text: Ok(text) };
+            self.at_desk(DeskMsg::Files(hand_ins.into_iter().map(upload).collect()));
         }
-        (self.desk.exercise, self.desk.drawer.hand_ins) = (exercise, hand_ins);
-        self.desk.pile_up();
-        self.wish(Wish::Focus("marks"));
+        self.sync_desk();
     }
-    /// Takes the one with this digest out of the drawer.
-    fn own_exercise(&self, digest: &str) -> Option<Lesson> {
-        let own = self.desk.drawer.exercises.iter().find(|own| own.digest == digest)?;
-        exercise(&own.text).ok()
+    /// After every message: lessons may have arrived, or another tab may have saved something.
+    pub(super) fn sync_desk(&mut self) {
+        self.desk.state.is_active |= self.page.dialog == Some(Dialog::Desk);
+        if self.desk.state.is_active {
+            self.update_catalog();
+        }
     }
+    #[inline(never)]
+    fn update_catalog(&mut self) {
+        let given = self.class.find(OWN);
+        let lang = self.class.book.as_ref().map(|(lang, _)| *lang);
+        let source = Some((lang, given.map(|exercise| exercise.digest.clone())));
+        if self.desk.catalog_source != source {
+            let own = self.desk.drawer.exercises.iter().filter_map(|it| exercise(&it.text).ok());
+            let all = given.into_iter().chain(self.class.lessons()).cloned().chain(own);
+            self.desk.grader.catalog = Catalog::new(all.collect());
+            self.desk.catalog_source = source;
+            self.desk.refresh();
+        }
+    }
+
     /// Files that are dropped while the desk is open are for it.
     pub(super) fn put_files(&mut self, files: &Files) {
-        let found = files.iter().filter(|(path, text)| self.put(path, text)).count();
-        self.desk.found_none = found == 0;
-        self.wish(self.desk.drawer.note_hand_ins());
-        self.wish(Wish::See("marks"));
+        let upload =
+            |(path, text): (&str, &str)| Upload { path: path.into(), text: Ok(text.into()) };
+        self.at_desk(DeskMsg::Files(files.iter().map(upload).collect()));
     }
     /// Opens the desk for hand-ins that came as an address.
     pub(super) fn open_hand_in(&mut self, text: &str) {
         self.show(Some(Dialog::Desk));
-        // The address is still there when the page is loaded again.
-        let is_there = |own: &str| self.desk.drawer.hand_ins.iter().any(|(_, known)| known == own);
-        if !all(text).all(is_there) {
-            self.put("", text);
-            self.wish(self.desk.drawer.note_hand_ins());
-        }
+        self.at_desk(DeskMsg::Take(text.into()));
     }
 
-    /// Whether there was anything in a text.
-    fn put(&mut self, path: &str, text: &str) -> bool {
-        if let Some(handout) = Handout::read(text) {
-            return self.put_exercise(&handout);
+    /// Adds hand-ins and exercises to the open gradebook.
+    fn collect(&mut self, uploads: &[Upload]) {
+        if let [Upload { text: Ok(text), .. }] = uploads
+            && is_backup(text)
+        {
+            return self.import_backup(text);
         }
-        let room = MOST.saturating_sub(self.desk.count());
-        // One that cannot be read is known by its file, or by its first letters.
-        let name = |own: &str| match path {
-            "" => own.chars().take(FIRST).collect(),
-            path => path.to_owned(),
-        };
-        let before = self.desk.count();
-        for own in all(text).take(room) {
-            self.desk.pile.add(name(own), HandIn::read(own));
-            self.desk.drawer.hand_ins.push((name(own), own.to_owned()));
+        self.desk.exercise_notice = None;
+        self.desk.grader.add(uploads);
+        let report = &mut self.desk.grader.report;
+        self.desk.found_none = report.items.is_empty();
+        let has_hand_ins = report.items.iter().any(|it| matches!(it.1, InputOutcome::Added(..)));
+        let last_exercise = report.last_exercise.take();
+        for (exercise, is_file) in std::mem::take(&mut report.exercises) {
+            let earlier = self.earlier_version(&exercise).filter(|_| is_file);
+            self.save_exercise(&exercise, earlier.as_ref());
         }
-        before < self.desk.count()
-    }
-    pub(super) fn put_exercise(&mut self, handout: &Handout) -> bool {
-        let lesson = self.class.handed(handout).cloned();
-        let is_other = |own: &Lesson| lesson.as_ref().is_some_and(|new| new.digest != own.digest);
-        if self.desk.exercise.as_ref().is_some_and(is_other) {
-            self.desk.clear();
-            self.wish(self.desk.drawer.note_hand_ins());
+        self.save_gradebook();
+        if let Some(key) = last_exercise {
+            self.desk.state.chosen = key;
         }
-        if let Some(own) = lesson.as_ref().filter(|lesson| lesson.id == OWN) {
-            self.keep_exercise(own);
+        self.desk.refresh();
+        if has_hand_ins && self.desk.count() == 0 {
+            // The exercise that is being handed out has no hand-ins yet: show one that has.
+            self.choose_exercise(String::new());
         }
-        self.desk.exercise = lesson.or(self.desk.exercise.take());
-        self.desk.exercise.is_some()
+        self.wish(Wish::See("marks"));
     }
 
-    /// Whether the run on the page is a student's.
-    pub fn shows_hand_in(&self) -> bool {
-        self.guest.as_ref().is_some_and(|guest| guest.student.is_some())
-    }
-    fn watch_hand_in(&mut self, link: &str) {
-        self.desk.own = match (&self.guest, &self.class.at) {
-            (Some(guest), _) if guest.student.is_some() => guest.before,
-            (_, Some(lesson)) => lesson.back.map(|spot| spot.lab),
-            _ => Some(self.shelf.open().lab),
-        };
-        self.open_recording(link);
-        let mut grades = self.desk.marks.0.iter().filter_map(|own| own.came.as_ref().ok());
-        self.desk.watches = grades.find_map(|grade| {
-            let task = grade.tasks.iter().find(|task| task.link == link)?;
-            Some((grade.hand.name.clone(), task.way.clone()))
-        });
-    }
-    /// A run that was opened to be watched begins.
-    pub(super) fn watch_from_start(&mut self) {
-        let (Some(student), Some(run), Some(guest)) =
-            (self.desk.watches.take(), &mut self.run, &mut self.guest)
-        else {
-            return;
-        };
-        guest.student = Some(student);
-        guest.before = self.desk.own.or(guest.before);
-        run.seek(run.zero());
-        self.playback.director.follow(0, run.beats());
-        self.lens.follow(run.world().now());
-        // It is told as it happens: a report would say how it ends.
-        self.card.again();
-        self.playback.playing = true;
-        self.wish(Wish::Focus("stage"));
-    }
-
-    /// Goes on with what lies on the desk. For which exercise that is, the first hand-in says.
+    /// Replays a piece of what waits, and saves the scores once all are there.
     pub(super) fn grade_on(&mut self) {
-        if self.desk.exercise.is_none() {
-            let Some(digest) = self.desk.pile.exercise() else { return };
-            self.desk.exercise =
-                self.class.with_digest(digest).cloned().or_else(|| self.own_exercise(digest));
+        if self.desk.is_busy() {
+            self.grade_piece();
         }
-        if let (true, Some(exercise)) = (self.desk.is_busy(), &self.desk.exercise) {
-            self.desk.pile.go_on(exercise, &mut self.desk.marks);
-            if !self.desk.is_busy() {
-                self.wish(Wish::Read("marks"));
-            }
+    }
+    #[inline(never)]
+    fn grade_piece(&mut self) {
+        let Desk { grader, details, marks, .. } = &mut self.desk;
+        grader.step();
+        details.fill(grader, marks);
+        if grader.progress().is_none() && grader.has_new_scores {
+            self.save_gradebook();
+            self.wish(Wish::See("marks"));
         }
     }
 }

@@ -201,6 +201,7 @@ impl Session {
         let Some(mut lab) = self.shelf.get(id).cloned() else { return };
         let name = lab.title(self.page.lang);
         lab.name = text(self.page.lang, "lab-copy-of", &[("name", name.as_str().into())]);
+        lab.is_hand_in = false;
         let copy = self.shelf.number();
         lab.nth = self.shelf.namesakes(copy, &lab);
         let mut past = Past::read(&lab.past);

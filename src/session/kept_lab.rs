@@ -31,6 +31,9 @@ pub struct Lab {
     /// The lesson that it belongs to: then it is in no list.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub lesson: Option<LessonVisit>,
+    /// Whether it is a student's run that a teacher watches: then it is in no list either, and is not saved.
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    pub is_hand_in: bool,
 }
 
 impl Lab {
@@ -62,6 +65,7 @@ impl Lab {
     /// Whether somebody did anything in it. Another one is as good as a fresh one: it is not listed.
     pub fn is_used(&self) -> bool {
         self.lesson.is_none()
+            && !self.is_hand_in
             && (!self.name.is_empty()
                 || self.runs.iter().any(|run| 0 < run.acts)
                 || labs::ready(&self.files).is_none())

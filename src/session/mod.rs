@@ -25,6 +25,7 @@ mod flood;
 pub mod forecast;
 mod fork;
 mod framed;
+pub mod gradebook;
 pub mod guest;
 pub mod handful;
 mod impact;
@@ -247,6 +248,7 @@ impl Session {
         }
         self.steps.look(self.run.as_ref());
         self.look_at_class();
+        self.sync_desk();
         self.keep_detour(is_frame);
     }
 

@@ -38,6 +38,7 @@ impl Session {
         self.load_labs(before);
         self.load_progress();
         self.load_exercises();
+        self.load_gradebooks();
         // Attempts are opened on demand; reading them here lists the damaged ones.
         self.storage.load::<Given>();
     }

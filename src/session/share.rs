@@ -103,7 +103,7 @@ impl Session {
         self.share = matches!(dialog, Some(Dialog::Share | Dialog::Embed)).then(|| SharedMoment {
             link: self.recording().map(|recording| recording.to_link()).unwrap_or_default(),
         });
-        if dialog == Some(Dialog::Desk) && 0 < self.desk.count() {
+        if dialog == Some(Dialog::Desk) && self.desk.has_hand_ins() {
             self.wish(Wish::Read("marks"));
         }
         self.page.update(Msg::Dialog(dialog));

@@ -98,6 +98,7 @@ impl Session {
         session.desk = Desk::of(kept);
         session.draft = ExerciseDraft::of(kept);
         session.load_records(&BTreeMap::new());
+        session.resume_desk();
         session.class.recall(kept);
         session.speaks = kept.always.contains_key("lang");
         let tempo = kept.always.get("speed").map(|kept| Tempo::of_kept(kept));

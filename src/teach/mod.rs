@@ -20,6 +20,8 @@ pub mod hand_in;
 mod handout;
 mod near;
 mod read;
+mod revision;
+pub(crate) mod scan;
 mod seen;
 mod submission;
 mod table;

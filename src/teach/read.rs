@@ -16,8 +16,8 @@ use crate::timeline::Recording;
 const FENCES: [&str; 9] =
     ["begin", "do", "output", "predict", "check", "hint", "solution", "wrong", "why"];
 /// What the lines at the top say.
-const HEAD: [&str; 9] =
-    ["title", "chapter", "order", "minutes", "symptoms", "lab", "start", "seed", "run"];
+const HEAD: [&str; 10] =
+    ["title", "chapter", "order", "minutes", "symptoms", "lab", "start", "seed", "run", "replaces"];
 
 /// Reads the lesson `id`.
 pub fn read(id: &str, text: &str) -> Result<Lesson, LessonFlaw> {
@@ -75,6 +75,8 @@ fn said(lesson: &mut Lesson, line: usize, text: &str) -> Result<(), LessonFlaw> 
             let why = |_| LessonFlaw::new(line, "wrong-run");
             lesson.run = Some(Box::new(Recording::read(value).map_err(why)?));
         }
+        // Read from the text when it is needed: see `revision`.
+        "replaces" => {}
         other => return Err(LessonFlaw::unknown(line, "wrong-name", other, HEAD)),
     }
     Ok(())

@@ -1,15 +1,17 @@
-//! A teacher's desk: what is handed out, the class as a table, and what to talk about.
+//! The teacher's dialog: what is handed out, the gradebook, and the details of one exercise.
 
-pub use slotlab_seam::view::desk::{DeskView, progress};
+pub use slotlab_seam::view::desk::{AssignmentForm, DeskView, progress};
 
-use super::article;
 use super::grades::{COLUMNS, GradeRow, bars, csv, headline, rows};
-use super::qr::{self};
-use crate::say::{text, word};
+use super::{article, gradebook, qr};
+use crate::say::{Lang, text, word};
 use crate::session::class::ClassMsg;
+use crate::session::desk::{Desk, ExerciseNotice};
+use crate::session::gradebook::{Catalog, SavedAssignment, exercise_key};
 use crate::session::page::Dialog;
 use crate::session::{Msg, Session};
-use crate::teach::{Handout, OWN};
+use crate::teach::assignment::MAX_EXERCISES;
+use crate::teach::{Assignment, Handout, Lesson, OWN, exercise};
 use crate::words::order::Arrange;
 
 /// The desk, while it is open.
@@ -17,31 +19,11 @@ pub fn draw(session: &Session) -> Option<DeskView> {
     if session.page.dialog != Some(Dialog::Desk) {
         return None;
     }
-    let (lang, desk, class) = (session.page.lang, &session.desk, &session.class);
+    let (lang, desk) = (session.page.lang, &session.desk);
     let chosen = desk.exercise.as_ref();
-    let is_chosen = |digest: &str| chosen.is_some_and(|own| own.digest == digest);
-    let lessons = class.lessons().iter().filter(|lesson| lesson.is_exercise());
-    let made = &desk.drawer.exercises;
-    // One that this browser only knows as a student.
-    let given = class.find(OWN).filter(|own| made.iter().all(|it| it.digest != own.digest));
-    let exercises = (lessons.chain(given).map(|own| (&own.id, &own.title, &own.digest)))
-        .chain(made.iter().map(|own| (&own.digest, &own.title, &own.digest)))
-        .map(|(id, title, digest)| (id.clone(), title.clone(), is_chosen(digest)));
-    let handout = chosen.map(|own| match own.id.as_str() {
-        OWN => Handout::File(own.text.clone()),
-        id => Handout::Known(id.to_owned()),
-    });
-    let handout = handout.map(|handout| handout.to_link());
+    let handout = handout_link(desk);
     let link = handout.as_ref().map(|handout| format!("{}{handout}", session.page.address));
     let (done, of) = (desk.marks.0.len(), desk.count());
-    let says = match chosen {
-        _ if desk.found_none => word(lang, "grade-none"),
-        Some(_) if of == 0 => word(lang, "desk-empty"),
-        Some(own) => headline(lang, own, &desk.marks),
-        None if of == 0 => word(lang, "desk-choose"),
-        None if class.lessons().is_empty() && !class.failed => word(lang, "map-loading"),
-        None => word(lang, "desk-unknown"),
-    };
     let (by, turned) = desk.sorted;
     let columns = COLUMNS.iter().enumerate();
     let columns = columns.map(|(nth, id)| (word(lang, id), (nth == by).then_some(turned)));
@@ -50,8 +32,9 @@ pub fn draw(session: &Session) -> Option<DeskView> {
     if turned {
         rows.reverse();
     }
+    let editor = desk.state.editor.as_ref().map(|(_, text)| text);
     Some(DeskView {
-        exercises: exercises.collect(),
+        exercises: exercises(&desk.grader.catalog, chosen.as_slice()),
         title: chosen.map(|own| own.title.clone()).unwrap_or_default(),
         handout: handout.unwrap_or_default(),
         only_here: article::is_only_here(&session.page.address)
@@ -63,9 +46,10 @@ pub fn draw(session: &Session) -> Option<DeskView> {
             text(lang, "desk-taken", &args)
         }),
         code: link.as_deref().and_then(qr::of),
+        link_note: None,
         link,
-        says,
-        progress: (done < of && chosen.is_some()).then_some((done, of)),
+        says: status(session),
+        progress: desk.grader.progress(),
         columns: columns.collect(),
         rows,
         bars: chosen.filter(|_| done != 0).map(|own| bars(own, &desk.marks)).unwrap_or_default(),
@@ -73,7 +57,84 @@ pub fn draw(session: &Session) -> Option<DeskView> {
             Some(own) => csv(lang, own, &desk.marks),
             None => String::new(),
         },
+        assignment: desk.state.assignment.map(|index| assignment_form(lang, desk, index)),
+        last_assignment: desk.grader.book.assignments.len().saturating_sub(1),
+        editor: editor.map(|text| (text.clone(), exercise(text).err().map(|why| why.says(lang)))),
+        exercise_notice: desk.exercise_notice.map(|notice| match notice {
+            ExerciseNotice::Reworded => word(lang, "editor-reworded"),
+            ExerciseNotice::Regraded => word(lang, "editor-regraded"),
+            ExerciseNotice::SavedAsNew => word(lang, "editor-saved-as-new"),
+        }),
+        gradebook: gradebook::draw(session),
     })
+}
+
+fn status(session: &Session) -> String {
+    let (lang, desk, class) = (session.page.lang, &session.desk, &session.class);
+    match &desk.exercise {
+        _ if desk.found_none => word(lang, "grade-none"),
+        Some(_) if desk.count() == 0 => word(lang, "desk-empty"),
+        Some(own) => headline(lang, own, &desk.marks),
+        None if desk.count() == 0 => word(lang, "desk-choose"),
+        None if class.lessons().is_empty() && !class.failed => word(lang, "map-loading"),
+        None => word(lang, "desk-unknown"),
+    }
+}
+
+/// Every exercise, the teacher's own first: its key, its title, and whether it is among `chosen`.
+fn exercises(catalog: &Catalog, chosen: &[&Lesson]) -> Vec<(String, String, bool)> {
+    let mut all: Vec<&Lesson> = catalog.all().collect();
+    all.arrange_by(|exercise| exercise.id != OWN);
+    let titles = gradebook::numbered(all.iter().map(|exercise| exercise.title.clone()));
+    let item = |(exercise, title): (&Lesson, String)| {
+        let is_chosen = chosen.iter().any(|it| it.digest == exercise.digest);
+        (exercise_key(exercise).to_owned(), title, is_chosen)
+    };
+    all.into_iter().zip(titles).map(item).collect()
+}
+
+fn handout(exercise: &Lesson) -> Handout {
+    match exercise.id.as_str() {
+        OWN => Handout::File(exercise.text.clone()),
+        id => Handout::Known(id.to_owned()),
+    }
+}
+
+/// The link of the assignment or the exercise that is handed out, from the `#` on.
+fn handout_link(desk: &Desk) -> Option<String> {
+    let Some(index) = desk.state.assignment else {
+        return desk.exercise.as_ref().map(|exercise| handout(exercise).to_link());
+    };
+    let saved = desk.grader.book.assignments.get(index)?;
+    let handouts: Vec<Handout> = assigned(desk, saved).into_iter().map(handout).collect();
+    (!handouts.is_empty()).then(|| Assignment::new(saved.title.trim(), handouts).to_link())
+}
+
+fn assigned<'a>(desk: &'a Desk, assignment: &SavedAssignment) -> Vec<&'a Lesson> {
+    assignment.exercises.iter().filter_map(|key| desk.grader.catalog.find(key)).collect()
+}
+
+fn assignment_form(lang: Lang, desk: &Desk, index: usize) -> AssignmentForm {
+    let all = &desk.grader.book.assignments;
+    let open = all.get(index).cloned().unwrap_or_default();
+    let assigned = assigned(desk, &open);
+    let name = |(nth, saved): (usize, &SavedAssignment)| match saved.title.trim() {
+        "" => text(lang, "hand-out-untitled", &[("nth", (nth + 1).into())]),
+        title => title.to_owned(),
+    };
+    let order =
+        assigned.iter().zip(1..).map(|(exercise, nth)| format!("{nth}. {}", exercise.title));
+    AssignmentForm {
+        saved: all.iter().enumerate().map(name).collect(),
+        index: index.min(all.len()),
+        exercises: exercises(&desk.grader.catalog, &assigned),
+        is_full: MAX_EXERCISES <= open.exercises.len(),
+        summary: match assigned.len() {
+            0 => text(lang, "hand-out-choose", &[("most", MAX_EXERCISES.into())]),
+            _ => order.collect::<Vec<_>>().join(" · "),
+        },
+        title: open.title,
+    }
 }
 
 fn sort(rows: &mut [GradeRow], by: usize) {

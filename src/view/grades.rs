@@ -8,9 +8,10 @@ use crate::export::cell;
 use crate::say::{Arg, Lang, text, word};
 use crate::session::class::grade::{Grade, Guess, Wrong};
 use crate::session::class::marks::{ClassMarks, Marked};
+use crate::session::gradebook::percent;
 use crate::teach::hand_in::Trouble;
 use crate::teach::{Lesson, Task};
-use std::fmt::Write;
+use std::collections::BTreeMap;
 
 /// The columns, in their order.
 pub const COLUMNS: [&str; 8] = [
@@ -26,13 +27,33 @@ pub const COLUMNS: [&str; 8] = [
 
 /// A row for each hand-in.
 pub fn rows(lang: Lang, exercise: &Lesson, marks: &ClassMarks) -> Vec<GradeRow> {
-    (0..marks.0.len()).map(|nth| row(lang, exercise, marks, nth)).collect()
+    let related = RelatedRows::new(marks);
+    (0..marks.0.len()).map(|nth| row(lang, exercise, &related, nth)).collect()
 }
 
-fn row(lang: Lang, exercise: &Lesson, marks: &ClassMarks, nth: usize) -> GradeRow {
-    let Marked { from, came, .. } = &marks.0[nth];
+/// For each row, the others with the same run or the same name, found in one pass.
+struct RelatedRows<'a> {
+    marks: &'a ClassMarks,
+    same_run: Vec<Vec<usize>>,
+    by_name: BTreeMap<&'a str, Vec<usize>>,
+}
+
+impl RelatedRows<'_> {
+    fn new(marks: &ClassMarks) -> RelatedRows<'_> {
+        let mut same_run: Vec<Vec<usize>> = marks.0.iter().map(|own| own.like.clone()).collect();
+        let mut by_name: BTreeMap<&str, Vec<usize>> = BTreeMap::new();
+        for (nth, own) in marks.0.iter().enumerate() {
+            own.like.iter().for_each(|earlier| same_run[*earlier].push(nth));
+            by_name.entry(&own.from).or_default().push(nth);
+        }
+        RelatedRows { marks, same_run, by_name }
+    }
+}
+
+fn row(lang: Lang, exercise: &Lesson, related: &RelatedRows<'_>, nth: usize) -> GradeRow {
+    let Marked { from, came, .. } = &related.marks.0[nth];
     match came {
-        Ok(grade) => graded(lang, exercise, marks, nth, grade),
+        Ok(grade) => graded(lang, exercise, related, nth, grade),
         Err(trouble) => GradeRow {
             nth,
             name: from.clone(),
@@ -54,7 +75,7 @@ fn row(lang: Lang, exercise: &Lesson, marks: &ClassMarks, nth: usize) -> GradeRo
 fn graded(
     lang: Lang,
     exercise: &Lesson,
-    marks: &ClassMarks,
+    related: &RelatedRows<'_>,
     nth: usize,
     grade: &Grade,
 ) -> GradeRow {
@@ -82,7 +103,7 @@ fn graded(
             text(lang, "grade-right", &args)
         },
         wrong: grade.wrong().map(|own| wrong(lang, exercise, grade, own)).unwrap_or_default(),
-        notes: notes(lang, marks, nth, grade),
+        notes: notes(lang, related, nth, grade),
         link: grade.tasks.iter().rev().find(|task| !task.link.is_empty()).map(|t| t.link.clone()),
         checks: checks(exercise, grade),
     }
@@ -124,22 +145,26 @@ fn wrong(lang: Lang, exercise: &Lesson, grade: &Grade, wrong: &Wrong) -> String 
     }
 }
 
-fn notes(lang: Lang, marks: &ClassMarks, nth: usize, grade: &Grade) -> Vec<String> {
+/// The first few of `count` names: a run that went through the whole class needs no list of it in every row.
+pub(super) fn names<'a>(names: impl Iterator<Item = &'a str>, count: usize) -> String {
+    const NAMED: usize = 5;
+    let mut names: Vec<String> = names.take(NAMED).map(str::to_owned).collect();
+    names.extend((NAMED < count).then(|| format!("+{}", count - NAMED)));
+    names.join(", ")
+}
+
+fn notes(lang: Lang, related: &RelatedRows<'_>, nth: usize, grade: &Grade) -> Vec<String> {
     let mut notes = Vec::new();
-    let like = marks.like(nth);
+    let like = &related.same_run[nth];
     if !like.is_empty() {
-        /// A run that went through the whole class needs no list of it in every row.
-        const NAMED: usize = 5;
-        let mut names: Vec<String> =
-            like.iter().take(NAMED).map(|&other| marks.0[other].from.clone()).collect();
-        names.extend((NAMED < like.len()).then(|| format!("+{}", like.len() - NAMED)));
-        notes.push(text(lang, "grade-same", &[("who", names.join(", ").into())]));
+        let others = like.iter().map(|&other| related.marks.0[other].from.as_str());
+        notes.push(text(lang, "grade-same", &[("who", names(others, like.len()).into())]));
     } else if grade.is_borrowed {
         notes.push(word(lang, "grade-borrowed"));
     }
-    let namesakes = |some: &[Marked]| some.iter().filter(|it| it.from == grade.hand.name).count();
-    if let of @ 2.. = namesakes(&marks.0) {
-        let args = [("nth", namesakes(&marks.0[..=nth]).into()), ("of", of.into())];
+    if let Some(namesakes) = related.by_name.get(&*grade.hand.name).filter(|it| 1 < it.len()) {
+        let place = namesakes.partition_point(|other| *other <= nth);
+        let args = [("nth", place.into()), ("of", namesakes.len().into())];
         notes.push(text(lang, "grade-again", &args));
     }
     if grade.tasks.iter().any(|task| task.same == Some(false)) {
@@ -207,35 +232,49 @@ pub fn headline(lang: Lang, exercise: &Lesson, marks: &ClassMarks) -> String {
 /// The table as a terminal shows it.
 pub fn told(lang: Lang, exercise: &Lesson, marks: &ClassMarks) -> String {
     let head = COLUMNS.map(|id| word(lang, id));
-    let rows: Vec<[String; 8]> = rows(lang, exercise, marks).iter().map(GradeRow::cells).collect();
-    let width = |nth: usize| {
-        let cells = rows.iter().map(|row| &row[nth]).chain([&head[nth]]);
-        cells.map(|cell| cell.chars().count()).max().unwrap_or(0)
-    };
-    let widths: [usize; 8] = std::array::from_fn(width);
-    let mut said = headline(lang, exercise, marks) + "\n\n";
-    for row in [&head].into_iter().chain(&rows) {
-        let mut line = String::new();
-        for (cell, width) in row.iter().zip(widths).filter(|(_, width)| *width != 0) {
-            // Writing to a string cannot fail.
-            _ = write!(line, "{cell:width$}  ");
-        }
-        said += line.trim_end();
-        said.push('\n');
-    }
-    said
+    let rows = rows(lang, exercise, marks);
+    let lines = [head].into_iter().chain(rows.iter().map(GradeRow::cells));
+    let lines: Vec<Vec<String>> = lines.map(Vec::from).collect();
+    format!("{}\n\n{}", headline(lang, exercise, marks), aligned(&lines))
 }
 
-/// The table for a spreadsheet: a byte order mark, or else Excel reads Korean wrongly.
+/// Lines of equally many cells, in columns.
+pub(super) fn aligned(lines: &[Vec<String>]) -> String {
+    // Hangul and Chinese characters take two cells of a terminal.
+    let is_wide = |c: &char| matches!(c, '\u{2e80}'..='\u{d7a3}');
+    let width = |cell: &str| cell.chars().count() + cell.chars().filter(is_wide).count();
+    let widest = |nth: usize| lines.iter().map(|line| width(&line[nth])).max().unwrap_or(0);
+    let widths: Vec<usize> = (0..lines.first().map_or(0, Vec::len)).map(widest).collect();
+    let line = |cells: &Vec<String>| {
+        let pad = |(cell, to): (&String, &usize)| cell.clone() + &" ".repeat(to - width(cell) + 2);
+        cells.iter().zip(&widths).map(pad).collect::<String>().trim_end().to_owned() + "\n"
+    };
+    lines.iter().map(line).collect()
+}
+
+/// The table for a spreadsheet: [`COLUMNS`], then the exercise and the score.
 pub fn csv(lang: Lang, exercise: &Lesson, marks: &ClassMarks) -> String {
-    let mut said = String::from("\u{feff}");
-    let head = COLUMNS.map(|id| word(lang, id));
-    let rows = rows(lang, exercise, marks);
-    for row in [head].into_iter().chain(rows.iter().map(GradeRow::cells)) {
-        said += &row.map(|own| cell(&own)).join(",");
-        said += "\r\n";
-    }
-    said
+    let head = COLUMNS.iter().chain(&["grade-exercise", "grade-score"]).map(|id| word(lang, id));
+    let line = |mut row: GradeRow| {
+        let grade = marks.0[row.nth].came.as_ref().ok();
+        if grade.is_some() {
+            // A spreadsheet reads 0:30 as thirty minutes.
+            let seconds = row.seconds;
+            row.time = format!("{}:{:02}:{:02}", seconds / 3600, seconds / 60 % 60, seconds % 60);
+        }
+        let score = grade.map(|grade| percent(grade.solved_parts()).to_string());
+        row.cells().into_iter().chain([exercise.title.clone(), score.unwrap_or_default()]).collect()
+    };
+    let rows = rows(lang, exercise, marks).into_iter().map(line);
+    csv_of(&[head.collect()].into_iter().chain(rows).collect::<Vec<_>>())
+}
+
+/// With a byte order mark, or else Excel reads Korean wrongly.
+pub(super) fn csv_of(lines: &[Vec<String>]) -> String {
+    let line = |cells: &Vec<String>| {
+        cells.iter().map(|text| cell(text)).collect::<Vec<_>>().join(",") + "\r\n"
+    };
+    format!("\u{feff}{}", lines.iter().map(line).collect::<String>())
 }
 
 #[cfg(test)]

@@ -22,6 +22,7 @@ pub mod drill;
 pub mod embed;
 pub mod exercise;
 mod fence;
+pub mod gradebook;
 pub mod grades;
 pub mod ground;
 pub mod help;

@@ -39,13 +39,13 @@ test('what a student hands in is played again by the teacher', async ({ open }) 
 
   await teacher.getByLabel(/^Hand-ins/).fill(`Ada: ${hand}`);
   await button(teacher, 'Add').click();
-  const row = teacher.locator('.desk tbody tr', { hasText: 'Ada' });
+  const row = teacher.locator('.desk-class tbody tr', { hasText: 'Ada' });
   await row.locator('.came', { hasText: 'solved' }).waitFor(minute);
   check((await row.textContent()).includes('start 7001'), await row.textContent());
   const forged = { ...read(hand), name: '<img src=x>', solved: true, works: [] };
   await teacher.getByLabel(/^Hand-ins/).fill(`${written(forged)}\n${hand.slice(0, -9)}`);
   await button(teacher, 'Add').click();
-  await teacher.locator('.desk tbody tr', { hasText: '<img src=x>' }).locator('.came', { hasText: 'not yet' }).waitFor();
+  await teacher.locator('.desk-class tbody tr', { hasText: '<img src=x>' }).locator('.came', { hasText: 'not yet' }).waitFor();
   await teacher.locator('.came', { hasText: 'refused' }).waitFor();
   await row.getByRole('button', { name: /^Watch/ }).click();
   await teacher.locator('.desk').waitFor({ state: 'detached', ...minute });
@@ -56,8 +56,8 @@ test('what a student hands in is played again by the teacher', async ({ open }) 
   const many = Array.from({ length: 16 }, (_, nth) => written({ ...read(hand), name: `Student ${nth}` }));
   await teacher.getByLabel(/^Hand-ins/).fill(many.join('\n'));
   await button(teacher, 'Add').click();
-  await teacher.locator('#marks', { hasText: '17 of 19 solved' }).waitFor(minute);
-  await teacher.waitForFunction(() => document.querySelector('.desk tbody tr').getBoundingClientRect().top < innerHeight);
+  await teacher.locator('.desk-says', { hasText: '17 of 19 solved' }).waitFor(minute);
+  await teacher.waitForFunction(() => document.querySelector('.scores tbody tr').getBoundingClientRect().top < innerHeight);
 });
 
 test('a class is led through a question by a remote control, and is told nothing before', async ({ open }) => {

@@ -247,7 +247,7 @@ fn a_desk_takes_what_it_gets_and_plays_it_while_the_page_goes_on() {
     assert!(says(&session).starts_with("There is no hand-in"), "{}", says(&session));
     let chat = format!("Ada\n{}\nGrace\n{} thanks\n handin=1.lost", hands[0], hands[1]);
     browser.send(&mut session, Msg::Desk(desk::DeskMsg::Take(chat)));
-    assert!(says(&session).starts_with("These hand-ins are for an exercise"), "{}", says(&session));
+    assert!(says(&session).starts_with("Some hand-ins are for an exercise"), "{}", says(&session));
     let file = Files::new().with("back.md", BACK);
     browser.send(&mut session, Msg::Files(Change::Take(file)));
     while session.desk.is_busy() {

@@ -16,6 +16,7 @@ mod docker;
 mod drills;
 mod files;
 mod geometry;
+mod gradebook;
 mod kept;
 mod labs;
 mod lanes;

@@ -64,7 +64,7 @@ fn what_was_done_before_a_reload_counts_in_the_hand_in() {
 }
 
 #[test]
-fn a_teacher_has_their_exercise_in_every_window_and_the_marks_in_this_one() {
+fn a_teacher_has_their_exercise_in_every_window_and_replays_only_where_the_desk_was_opened() {
     let hand = hand_in("Ada", Lang::En, &["start 7001"], 30).to_text();
     let mut first = Browser::new();
     let mut session = first.load();
@@ -150,7 +150,7 @@ fn a_students_run_leads_back_to_the_class_and_to_ones_own_lab_after_a_reload() {
 #[test]
 fn what_a_teacher_takes_off_the_desk_can_be_brought_back() {
     let hand = hand_in("Ada", Lang::En, &["start 7001"], 30).to_text();
-    for away in [DeskMsg::Clear, DeskMsg::Remove, DeskMsg::Choose("moved".into())] {
+    for away in [DeskMsg::Clear, DeskMsg::Remove] {
         let mut browser = Browser::new();
         let mut session = browser.load();
         browser.send(&mut session, Msg::Desk(DeskMsg::Take(BACK.into())));

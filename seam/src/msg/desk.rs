@@ -16,7 +16,7 @@ pub enum DeskMsg {
     Save(String),
     /// Opens a run, to watch it.
     Watch(String),
-    /// Takes all hand-ins away.
+    /// Takes the hand-ins for the chosen exercise away.
     Clear,
     /// Takes the own exercise that is chosen out of this browser, with its hand-ins.
     Remove,
@@ -24,4 +24,64 @@ pub enum DeskMsg {
     Restore,
     /// Files that were chosen or dropped while the desk is open, readable or not.
     Files(Vec<Upload>),
+    /// Changes the gradebook, or opens another.
+    Gradebook(GradebookMsg),
+    /// Changes the assignment that is handed out.
+    HandOut(HandOutMsg),
+    /// Works on the file of the chosen exercise.
+    Editor(ExerciseEditorMsg),
+}
+
+/// What a teacher does with gradebooks.
+#[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
+#[non_exhaustive]
+pub enum GradebookMsg {
+    /// Starts an empty one.
+    New,
+    /// Opens the one with this id.
+    Open(u64),
+    /// Gives the open one a title.
+    Rename(String),
+    /// Sets its roster.
+    Roster(String),
+    /// Removes all hand-ins under these names.
+    RemoveStudent(Vec<String>),
+    /// Forgets the inputs that could not be read.
+    DismissProblems,
+    /// Downloads this CSV.
+    Download(String),
+    /// Deletes it.
+    Delete,
+    /// Restores the one that was deleted last.
+    Restore,
+}
+
+/// What a teacher does with assignments.
+#[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
+#[non_exhaustive]
+pub enum HandOutMsg {
+    /// Hands out one exercise.
+    Single,
+    /// Hands out the assignment with this index; one past the last starts a new one.
+    Assignment(usize),
+    /// Gives it a title.
+    Title(String),
+    /// Adds the exercise with this name or digest, or takes it out.
+    Toggle(String),
+}
+
+/// What a teacher does with the file of their own exercise.
+#[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
+#[non_exhaustive]
+pub enum ExerciseEditorMsg {
+    /// Opens the editor.
+    Open,
+    /// The text in it.
+    Text(String),
+    /// Saves the text and grades the hand-ins again.
+    Save,
+    /// Closes the editor without saving.
+    Cancel,
+    /// Downloads the file.
+    Download,
 }

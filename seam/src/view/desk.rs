@@ -2,6 +2,7 @@
 
 use crate::msg::Msg;
 use crate::say::{Arg, Lang, text};
+use crate::view::gradebook::GradebookView;
 use crate::view::grades::{Bars, GradeRow};
 use crate::view::qr::Code;
 use serde::{Deserialize, Serialize};
@@ -39,6 +40,35 @@ pub struct DeskView {
     pub bars: Vec<Bars>,
     /// The table for a spreadsheet.
     pub csv: String,
+    /// Why the link has no QR code or may not fit into a chat, if that is so.
+    pub link_note: Option<String>,
+    /// The assignment that is handed out; None while it is a single exercise. `link` and `code` are then its own.
+    pub assignment: Option<AssignmentForm>,
+    /// The index of the assignment that "several exercises" opens.
+    pub last_assignment: usize,
+    /// The text of the exercise that is being edited, and what is wrong with it.
+    pub editor: Option<(String, Option<String>)>,
+    /// What saving an exercise did.
+    pub exercise_notice: Option<String>,
+    /// All students and all exercises.
+    pub gradebook: GradebookView,
+}
+
+/// An assignment as the teacher puts it together.
+#[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
+pub struct AssignmentForm {
+    /// The titles of the gradebook's assignments.
+    pub saved: Vec<String>,
+    /// Which one this is; `saved.len()` if it is new.
+    pub index: usize,
+    /// Its title.
+    pub title: String,
+    /// Each exercise's name or digest, its title, and whether it is in the assignment.
+    pub exercises: Vec<(String, String, bool)>,
+    /// Whether no more exercises can be added.
+    pub is_full: bool,
+    /// Its exercises in order, or what to do first.
+    pub summary: String,
 }
 
 /// `3 of 30 played`

@@ -18,6 +18,7 @@ pub mod disc;
 pub mod drill;
 pub mod embed;
 pub mod exercise;
+pub mod gradebook;
 pub mod grades;
 pub mod hand;
 pub mod help;

@@ -12,7 +12,7 @@ use crate::session::Session;
 use crate::session::page::Dialog;
 use crate::session::wish::Wish;
 use crate::sim::World;
-use crate::teach::{Expression, Handout, LessonFlaw, Seen, exercise};
+use crate::teach::{Expression, LessonFlaw, Seen, exercise};
 use crate::timeline::Recording;
 use crate::words::Time;
 use serde::{Deserialize, Serialize};
@@ -89,7 +89,7 @@ impl Session {
             Draw::HandOut => {
                 draft.is_handed_out = true;
                 let text = draft.text();
-                self.put_exercise(&Handout::File(text));
+                self.hand_out_draft(&text);
                 self.show(Some(Dialog::Desk));
             }
         }

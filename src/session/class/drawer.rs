@@ -1,7 +1,7 @@
-//! What the browser keeps for a teacher.
+//! What the browser keeps for a teacher, besides gradebooks.
 //!
-//! Exercises of one's own are kept for good: without its exercise no hand-in can be graded. Hand-ins have names in
-//! them and the computer may be a school's, so they last as long as the window does; and so does a draft.
+//! Own exercises are saved for good: without its exercise no hand-in can be graded. A draft, and hand-ins that were
+//! removed, last as long as the tab does.
 
 use super::author::ExerciseDraft;
 use crate::session::Session;
@@ -20,7 +20,7 @@ const DRAFT: &str = "draft";
 pub struct Drawer {
     /// The exercises that were made here, or brought here to be graded.
     pub exercises: Vec<OwnExercise>,
-    /// Where each hand-in on the desk came from, and its letters.
+    /// Hand-ins that Slotlab 0.1.0 kept for this tab, until they are moved into a gradebook.
     pub(in crate::session) hand_ins: Vec<(String, String)>,
     /// What was taken off the desk last. It lasts as long as hand-ins do.
     pub taken: Option<TakenAway>,
@@ -33,7 +33,7 @@ pub struct TakenAway {
     pub title: String,
     /// Its file, unless every page has it.
     pub(in crate::session) text: Option<String>,
-    /// As in [`Drawer`].
+    /// Whose each is, and its text.
     pub hand_ins: Vec<(String, String)>,
 }
 
@@ -82,11 +82,18 @@ impl Session {
             exercises.retain(|other| other.digest != saved.digest);
             exercises.push(saved);
         }
-        self.desk.drawer.exercises = exercises;
+        if self.desk.drawer.exercises != exercises {
+            self.desk.drawer.exercises = exercises;
+            self.desk.catalog_source = None;
+        }
     }
-    pub(in crate::session) fn keep_exercise(&mut self, lesson: &Lesson) {
+    /// Saves an exercise, in one write with the removal of the version with the digest `earlier`.
+    pub(in crate::session) fn keep_exercise(&mut self, lesson: &Lesson, earlier: Option<&str>) {
         let Lesson { digest, title, text, .. } = lesson.clone();
-        self.save_record(&lesson.digest, &OwnExercise { digest, title, text });
+        let copies = self.storage.copies(RecordKind::Exercise).into_iter();
+        let replaced = copies.filter(|copy| copy.id == digest || Some(&*copy.id) == earlier);
+        let replaced: Vec<String> = replaced.map(|copy| copy.key).collect();
+        self.save_copy(&lesson.digest, &OwnExercise { digest, title, text }, &replaced);
         self.load_exercises();
     }
     pub(in crate::session) fn forget_exercise(&mut self, digest: &str) {
@@ -104,6 +111,7 @@ impl ExerciseDraft {
     }
 }
 
-fn noted<T: DeserializeOwned + Default>(kept: &Kept, key: &str) -> T {
+/// What this tab noted under a key.
+pub(in crate::session) fn noted<T: DeserializeOwned + Default>(kept: &Kept, key: &str) -> T {
     kept.noted.get(key).and_then(|json| from_json(json).ok()).unwrap_or_default()
 }

@@ -204,19 +204,6 @@ impl super::Class {
         let is_open = self.at.as_ref().is_some_and(|at| at.id == OWN);
         self.own.take_if(|own| own.digest == digest && !is_open);
     }
-    /// The exercise that a link or a file hands out.
-    pub(in crate::session) fn handed(&mut self, handout: &Handout) -> Option<&Lesson> {
-        self.take_own(handout);
-        match handout {
-            Handout::Known(id) => self.find(id),
-            Handout::File(_) => self.own.as_ref(),
-        }
-    }
-    /// The exercise that hand-ins name so.
-    pub(in crate::session) fn with_digest(&self, digest: &str) -> Option<&Lesson> {
-        let known = self.lessons().iter().chain(&self.own);
-        known.into_iter().find(|lesson| lesson.digest == digest)
-    }
     /// The exercise that a student was given and did not begin yet, once it is here.
     pub fn offer(&self) -> Option<&Lesson> {
         match self.offered.as_ref()? {

@@ -3,8 +3,11 @@
 //! "The same" is a reason to ask, not a verdict: it is said with its reason, and the teacher judges.
 
 use super::grade::Grade;
+use crate::seam::storage::checksum;
 use crate::teach::HandIn;
 use crate::teach::hand_in::Trouble;
+use crate::words::order::Gather;
+use std::collections::{BTreeMap, BTreeSet};
 
 /// A hand-in and what came of it.
 #[derive(Clone, PartialEq, Debug)]
@@ -52,12 +55,72 @@ fn is_same(mine: &Grade, theirs: &Grade) -> bool {
 
 /// What is done while time stands still is done at the same moment by everybody, and says nothing by itself.
 fn did_the_same(mine: &HandIn, theirs: &HandIn) -> bool {
-    /// Where a part stands still until somebody does something, in microseconds.
-    const STILL: u64 = 1_000;
     let acts = |hand: &HandIn| hand.works.iter().any(|work| !work.acts.is_empty());
     let works = mine.works.iter().zip(&theirs.works);
     let same = mine.works.len() == theirs.works.len()
         && works.clone().all(|(a, b)| (a.part, &a.acts) == (b.part, &b.acts));
-    let moved = mine.works.iter().flat_map(|work| &work.acts).any(|(at, _)| STILL < *at);
-    same && acts(mine) && (moved || works.clone().all(|(a, b)| a.at == b.at))
+    same && acts(mine) && (is_timed(mine) || works.clone().all(|(a, b)| a.at == b.at))
+}
+
+/// Whether something was done while the clock ran.
+fn is_timed(hand: &HandIn) -> bool {
+    /// Where a part stands still until somebody does something, in microseconds.
+    const STILL: u64 = 1_000;
+    hand.works.iter().flat_map(|work| &work.acts).any(|(at, _)| STILL < *at)
+}
+
+/// Equal for hand-ins of which [`did_the_same`] holds; None if nothing was done.
+fn run_checksum(hand: &HandIn) -> Option<u64> {
+    let is_timed = is_timed(hand);
+    let works = hand.works.iter().map(|it| (it.part, &it.acts, if is_timed { 0 } else { it.at }));
+    let json = serde_json::to_string(&works.collect::<Vec<_>>()).ok()?;
+    hand.works.iter().any(|work| !work.acts.is_empty()).then(|| checksum(&json))
+}
+
+/// The checksum of a run whose timing no two students share by chance.
+pub(in crate::session) fn timed_run(hand: &HandIn) -> Option<u64> {
+    run_checksum(hand).filter(|_| is_timed(hand))
+}
+
+/// An index of a [`ClassMarks`], so that a new hand-in is compared only with those that can be the same run.
+#[derive(Debug, Default)]
+pub(in crate::session) struct SameRuns {
+    by_run: BTreeMap<u64, Vec<usize>>,
+    /// By seed and by whether the seed is borrowed.
+    by_seed: BTreeMap<(u64, bool), Vec<usize>>,
+}
+
+impl SameRuns {
+    /// [`ClassMarks::add`] in constant time, apart from the copies that it finds.
+    pub(in crate::session) fn add(
+        &mut self,
+        marks: &mut ClassMarks,
+        from: String,
+        came: Result<Grade, Trouble>,
+    ) {
+        let like = came.as_ref().map(|grade| self.insert(marks, grade)).unwrap_or_default();
+        marks.0.push(Marked { from, came, like });
+    }
+    fn insert(&mut self, marks: &ClassMarks, grade: &Grade) -> Vec<usize> {
+        let (run, seed) = (run_checksum(&grade.hand), grade.hand.seed);
+        let lists = [
+            run.and_then(|run| self.by_run.get(&run)),
+            self.by_seed.get(&(seed, true)),
+            self.by_seed.get(&(seed, false)).filter(|_| grade.is_borrowed),
+        ];
+        let candidates: BTreeSet<usize> = lists.into_iter().flatten().flatten().copied().gather();
+        if let Some(run) = run {
+            self.by_run.entry(run).or_default().push(marks.0.len());
+        }
+        self.by_seed.entry((seed, grade.is_borrowed)).or_default().push(marks.0.len());
+        let is_like = |nth: &usize| marks.0[*nth].came.as_ref().is_ok_and(|it| is_same(grade, it));
+        candidates.into_iter().filter(is_like).collect()
+    }
+}
+
+impl Grade {
+    /// How many parts are solved, of how many.
+    pub(crate) fn solved_parts(&self) -> (usize, usize) {
+        (self.tasks.iter().filter(|task| task.is_solved()).count(), self.tasks.len())
+    }
 }

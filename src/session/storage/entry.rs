@@ -19,11 +19,17 @@ pub(crate) enum RecordKind {
     Progress,
     Attempt,
     Exercise,
+    Gradebook,
 }
 
 impl RecordKind {
-    const ALL: [RecordKind; 4] =
-        [RecordKind::Lab, RecordKind::Progress, RecordKind::Attempt, RecordKind::Exercise];
+    const ALL: [RecordKind; 5] = [
+        RecordKind::Lab,
+        RecordKind::Progress,
+        RecordKind::Attempt,
+        RecordKind::Exercise,
+        RecordKind::Gradebook,
+    ];
 
     /// The name in a key.
     fn name(self) -> &'static str {
@@ -32,6 +38,7 @@ impl RecordKind {
             RecordKind::Progress => "progress",
             RecordKind::Attempt => "attempt",
             RecordKind::Exercise => "exercise",
+            RecordKind::Gradebook => "gradebook",
         }
     }
     /// The version that this build writes. Raise it with every change that an older build would drop or misread,
@@ -40,6 +47,7 @@ impl RecordKind {
         match self {
             RecordKind::Lab => 2,
             RecordKind::Progress | RecordKind::Attempt | RecordKind::Exercise => 1,
+            RecordKind::Gradebook => 1,
         }
     }
     /// The key under which a tab writes a record.

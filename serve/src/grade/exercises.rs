@@ -1,0 +1,50 @@
+//! The exercises that `slotlab grade` knows: the built-in lessons, and what `--exercise` names.
+
+use super::inputs::text_of;
+use include_dir::{Dir, File, include_dir};
+use slotlab::say::Lang;
+use slotlab::teach::assignment::AssignmentError;
+use slotlab::teach::{Assignment, Handout, Lesson, exercise, read};
+use std::path::Path;
+
+static LESSONS: Dir<'_> = include_dir!("$CARGO_MANIFEST_DIR/../www/lessons");
+
+/// The lessons that have something to solve.
+pub(super) fn built_in(lang: Lang) -> Vec<Lesson> {
+    let lesson =
+        |file: &File<'_>| read(file.path().file_stem()?.to_str()?, file.contents_utf8()?).ok();
+    let files = LESSONS.get_dir(lang.tag()).into_iter().flat_map(Dir::files);
+    files.filter_map(lesson).filter(Lesson::is_exercise).collect()
+}
+
+/// The exercises in a file or a link, or the lesson with this name.
+pub(super) fn find(which: &str, built_in: &[Lesson]) -> Result<Vec<Lesson>, String> {
+    let is_file = Path::new(which).is_file();
+    let text = if is_file { text_of(Path::new(which))? } else { which.to_owned() };
+    let place: String = which.chars().take(if is_file { usize::MAX } else { 60 }).collect();
+    let handouts = match Assignment::read(&text) {
+        Some(Ok(assignment)) => assignment.exercises,
+        Some(Err(AssignmentError::Newer)) => {
+            return Err(format!("{place}: a newer Slotlab made this assignment"));
+        }
+        Some(Err(_)) => return Err(format!("{place}: the assignment's link is damaged")),
+        None => vec![match Handout::read(&text) {
+            Some(handout) => handout,
+            None if is_file => Handout::File(text),
+            None => Handout::Known(text),
+        }],
+    };
+    let lesson = |handout| match handout {
+        Handout::File(text) => exercise(&text).map_err(|error| format!("{place}: {error}")),
+        Handout::Known(name) => {
+            built_in.iter().find(|it| it.id == name).cloned().ok_or_else(|| {
+                let names: Vec<&str> = built_in.iter().map(|lesson| lesson.id.as_str()).collect();
+                format!(
+                    "there is no exercise {name:?}: name its file, or one of {}",
+                    names.join(", ")
+                )
+            })
+        }
+    };
+    handouts.into_iter().map(lesson).collect()
+}

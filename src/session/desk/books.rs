@@ -1,0 +1,119 @@
+//! Gradebooks as saved records: which one is open, and what another tab's changes do to it.
+
+use super::GradebookMsg;
+use crate::session::Session;
+use crate::session::gradebook::{Gradebook, InputReport};
+use crate::session::storage::RecordKind;
+use crate::session::wish::Wish;
+use crate::words::order::Arrange;
+
+fn record_id(book: &Gradebook) -> String {
+    format!("{:x}", book.id)
+}
+
+impl Session {
+    pub(super) fn on_gradebook(&mut self, msg: GradebookMsg) {
+        let book = &mut self.desk.grader.book;
+        match msg {
+            GradebookMsg::New => {
+                self.open_gradebook(Gradebook::default());
+                self.wish(Wish::Focus("gradebook-title"));
+            }
+            GradebookMsg::Open(id) => {
+                let found = self.saved_gradebooks().into_iter().find(|book| book.id == id);
+                return found.into_iter().for_each(|book| self.open_gradebook(book));
+            }
+            GradebookMsg::Rename(title) => book.title = title,
+            GradebookMsg::Roster(roster) => book.roster = roster,
+            GradebookMsg::RemoveStudent(names) => return self.remove_student(&names),
+            GradebookMsg::DismissProblems => {
+                book.unreadable.clear();
+                self.desk.grader.report = InputReport::default();
+                self.desk.refresh();
+                self.wish(Wish::Read("marks"));
+            }
+            GradebookMsg::Download(text) => {
+                return self.wish(Wish::Save { name: "slotlab-gradebook.csv".into(), text });
+            }
+            GradebookMsg::Delete => return self.delete_gradebook(),
+            GradebookMsg::Restore => {
+                let Some(deleted) = self.desk.state.deleted.take() else { return };
+                self.open_gradebook(deleted);
+                self.wish(Wish::Read("marks"));
+            }
+            _ => return,
+        }
+        self.save_gradebook();
+    }
+
+    /// Saves the open gradebook; a new one gets its id here.
+    pub(super) fn save_gradebook(&mut self) {
+        let mut book = std::mem::take(&mut self.desk.grader.book);
+        if book.id == 0 {
+            (book.id, book.created) = (self.shelf.number().0, self.shelf.date());
+        }
+        self.save_record(&record_id(&book), &book);
+        match self.desk.books.iter_mut().find(|(id, _)| *id == book.id) {
+            Some((_, title)) => title.clone_from(&book.title),
+            None => self.desk.books.push((book.id, book.title.clone())),
+        }
+        self.desk.book_copies = self.storage.copies(RecordKind::Gradebook);
+        self.desk.state.book = Some(book.id);
+        (self.desk.grader.book, self.desk.grader.has_new_scores) = (book, false);
+    }
+
+    /// Reads the gradebooks if their stored copies changed. The open one stays open; else the one that was changed
+    /// last is opened.
+    pub(in crate::session) fn load_gradebooks(&mut self) {
+        if self.storage.copies(RecordKind::Gradebook) != self.desk.book_copies {
+            self.reload_gradebooks();
+        }
+    }
+    #[inline(never)]
+    fn reload_gradebooks(&mut self) {
+        let mut books = self.saved_gradebooks();
+        self.desk.book_copies = self.storage.copies(RecordKind::Gradebook);
+        let open = books.iter().find(|book| Some(book.id) == self.desk.state.book).cloned();
+        let latest = books.first().cloned();
+        books.arrange_by(|book| (book.created, book.id));
+        self.desk.books = books.into_iter().map(|book| (book.id, book.title)).collect();
+        match open {
+            Some(book) => self.set_gradebook(book),
+            None => self.open_gradebook(latest.unwrap_or_default()),
+        }
+    }
+    /// The one that was changed last comes first. Copies of one gradebook are merged.
+    fn saved_gradebooks(&mut self) -> Vec<Gradebook> {
+        let mut books: Vec<Gradebook> = Vec::new();
+        for copy in self.storage.load::<Gradebook>().into_iter().rev() {
+            match books.iter_mut().find(|book| book.id == copy.id) {
+                Some(book) => book.merge(&copy),
+                None => books.push(copy),
+            }
+        }
+        books
+    }
+
+    fn open_gradebook(&mut self, book: Gradebook) {
+        let desk = &mut self.desk;
+        (desk.grader.report, desk.found_none) = (InputReport::default(), false);
+        desk.state.assignment = desk.state.assignment.map(|_| book.assignments.len());
+        desk.state.book = Some(book.id);
+        self.set_gradebook(book);
+    }
+    fn set_gradebook(&mut self, book: Gradebook) {
+        (self.desk.grader.book, self.desk.grader.has_new_scores) = (book, false);
+        if self.desk.state.is_active {
+            self.desk.refresh();
+        }
+    }
+
+    fn delete_gradebook(&mut self) {
+        let book = std::mem::take(&mut self.desk.grader.book);
+        self.delete_record(RecordKind::Gradebook, &record_id(&book));
+        self.desk.state.deleted = Some(book);
+        self.reload_gradebooks();
+        self.retry_unsaved();
+        self.wish(Wish::Focus("gradebook-restore"));
+    }
+}

@@ -1,0 +1,52 @@
+//! The exercises that hand-ins can be graded with.
+
+use crate::teach::{Lesson, OWN};
+use std::collections::BTreeMap;
+
+/// What saved data calls an exercise: a built-in lesson by its name, a teacher's own by its digest.
+pub(crate) fn exercise_key(exercise: &Lesson) -> &str {
+    if exercise.id == OWN { &exercise.digest } else { &exercise.id }
+}
+
+#[derive(Debug, Default)]
+pub(crate) struct Catalog {
+    exercises: Vec<Lesson>,
+    /// Names and digests.
+    by_key: BTreeMap<String, usize>,
+    /// The digests of earlier versions.
+    by_replaced: BTreeMap<String, usize>,
+}
+
+impl Catalog {
+    pub(crate) fn new(exercises: Vec<Lesson>) -> Catalog {
+        let mut catalog = Catalog::default();
+        exercises.into_iter().filter(Lesson::is_exercise).for_each(|it| catalog.insert(it));
+        catalog
+    }
+    /// Adds an exercise; it takes precedence over one with the same digest.
+    pub(crate) fn insert(&mut self, exercise: Lesson) {
+        let index = self.exercises.len();
+        // A correction that was reverted: the two versions name each other, and the later one counts.
+        let successor = self.find(&exercise.digest).map(|it| it.digest.as_str());
+        if exercise.replaces().any(|digest| Some(digest) == successor) {
+            self.by_replaced.remove(&exercise.digest);
+        }
+        self.by_replaced.extend(exercise.replaces().map(|digest| (digest.to_owned(), index)));
+        for key in [exercise_key(&exercise), &exercise.digest] {
+            self.by_key.insert(key.to_owned(), index);
+        }
+        self.exercises.push(exercise);
+    }
+    /// The current version of the exercise with this name or digest.
+    pub(crate) fn find(&self, key: &str) -> Option<&Lesson> {
+        let found = &self.exercises[*self.by_key.get(key).or_else(|| self.by_replaced.get(key))?];
+        Some(self.by_replaced.get(&found.digest).map_or(found, |index| &self.exercises[*index]))
+    }
+    /// All exercises, in the order in which they were added.
+    pub(crate) fn all(&self) -> impl Iterator<Item = &Lesson> {
+        let is_current = |it: &&Lesson| {
+            self.find(exercise_key(it)).is_some_and(|found| std::ptr::eq(found, *it))
+        };
+        self.exercises.iter().filter(is_current)
+    }
+}

@@ -1,0 +1,196 @@
+//! A gradebook and its grading, shared by the page and `slotlab grade`.
+//!
+//! Every hand-in is kept with its score, so a saved gradebook opens without replaying anything. A hand-in is replayed
+//! when it has no score for the current version of its exercise, or when its details are shown. Time and memory are
+//! linear in the number of hand-ins. Absent: saving (`desk`) and text (`view::gradebook`).
+
+mod catalog;
+mod input;
+mod queue;
+mod record;
+mod roster;
+mod table;
+
+pub(crate) use catalog::{Catalog, exercise_key};
+pub(crate) use input::{InputOutcome, InputReport, InputStatus};
+pub(crate) use record::{
+    Gradebook, GradebookEntry, InputError, MAX_ENTRIES, SavedAssignment, SavedScore,
+};
+pub(crate) use roster::Roster;
+pub(crate) use table::{ScoreTable, StudentScores, percent, student_key};
+
+use crate::session::class::grade::Grade;
+use crate::session::class::marks::{ClassMarks, SameRuns};
+use crate::session::class::pile::{GradedPaper, LentPaper};
+use crate::teach::hand_in::Trouble;
+use crate::teach::{HandIn, Lesson};
+use queue::{GradingQueue, job_key};
+use std::collections::BTreeMap;
+
+/// Collects hand-ins and grades them.
+#[derive(Debug, Default)]
+pub struct Grader {
+    pub(crate) book: Gradebook,
+    pub(crate) catalog: Catalog,
+    /// What became of the last input.
+    pub(crate) report: InputReport,
+    /// The digests of the only exercises that are graded; empty for all.
+    only: Vec<String>,
+    /// Replayed hand-ins, by [`job_key`].
+    grades: BTreeMap<u64, Result<Grade, Trouble>>,
+    queue: GradingQueue,
+    /// Whether a score changed since the gradebook was saved.
+    pub(super) has_new_scores: bool,
+}
+
+impl Grader {
+    /// An empty gradebook that knows these exercises.
+    pub fn new(exercises: Vec<Lesson>) -> Grader {
+        Grader { catalog: Catalog::new(exercises), ..Grader::default() }
+    }
+    /// Grades only the exercises that are selected this way, in this order.
+    pub fn select(&mut self, exercise: Lesson) {
+        if !self.only.contains(&exercise.digest) {
+            self.only.push(exercise.digest.clone());
+        }
+        self.catalog.insert(exercise);
+    }
+    /// Sets the list of expected students, one a line.
+    pub fn set_roster(&mut self, roster: String) {
+        self.book.roster = roster;
+    }
+    /// Whether any hand-in was added, readable or not.
+    pub fn has_hand_ins(&self) -> bool {
+        let is_hand_in = |(_, error): &(String, InputError)| matches!(error, InputError::HandIn(_));
+        !self.book.entries.is_empty() || self.book.unreadable.iter().any(is_hand_in)
+    }
+    /// A hand-in to grade on any thread. Each is handed out once.
+    pub fn next_paper(&mut self) -> Option<LentPaper> {
+        let key = self.queue.next_waiting()?;
+        self.paper(key)
+    }
+    /// Takes the result of a paper.
+    pub fn take_back(&mut self, GradedPaper { number, came }: GradedPaper) {
+        let Some(index) = self.queue.finish(number) else { return };
+        self.set_score(index, &came);
+        self.grades.insert(number, came);
+    }
+    /// How many hand-ins are replayed, of how many; None when all are.
+    pub fn progress(&self) -> Option<(usize, usize)> {
+        self.queue.progress()
+    }
+    /// The replayed hand-ins for one exercise.
+    pub fn marks(&self, exercise: &Lesson) -> ClassMarks {
+        let mut marks = ClassMarks::default();
+        self.details(exercise).fill(self, &mut marks);
+        marks
+    }
+
+    /// The exercise with which hand-ins for this digest are graded, if it is known and selected.
+    pub(crate) fn exercise(&self, digest: &str) -> Option<&Lesson> {
+        let is_selected = |it: &&Lesson| self.only.is_empty() || self.only.contains(&it.digest);
+        self.catalog.find(digest).filter(is_selected)
+    }
+    /// The digest of the column in which a hand-in for this digest stands.
+    pub(crate) fn column<'a>(&'a self, digest: &'a str) -> &'a str {
+        self.catalog.find(digest).map_or(digest, |exercise| &exercise.digest)
+    }
+    /// An entry's score, unless its exercise was corrected since.
+    pub(crate) fn score<'a>(&self, entry: &'a GradebookEntry) -> Option<&'a SavedScore> {
+        let exercise = self.catalog.find(&entry.exercise);
+        entry.score.as_ref().filter(|score| exercise.is_none_or(|it| it.digest == score.exercise))
+    }
+
+    /// Queues the hand-ins without a score, then the others for the exercise whose details are shown. Call it after
+    /// every change to the entries or the catalog.
+    pub(super) fn schedule(&mut self, detailed: Option<&str>) {
+        let mut known = std::mem::take(&mut self.grades);
+        let (mut unscored, mut scored) = (Vec::new(), Vec::new());
+        for index in 0..self.book.entries.len() {
+            let entry = &self.book.entries[index];
+            let Some(exercise) = self.exercise(&entry.exercise) else { continue };
+            let key = job_key(entry.id, &exercise.digest);
+            if let Some(grade) = known.remove(&key) {
+                self.set_score(index, &grade);
+                self.grades.insert(key, grade);
+            } else if self.score(entry).is_none() {
+                unscored.push((key, index));
+            } else if detailed == Some(&exercise.digest) {
+                scored.push((key, index));
+            }
+        }
+        unscored.extend(scored);
+        self.queue.replace(&unscored);
+    }
+    /// A paper for another worker, if so many wait that starting one pays.
+    pub(super) fn lend(&mut self) -> Option<LentPaper> {
+        self.queue.has_many_waiting().then(|| self.next_paper())?
+    }
+    /// Replays a piece of the next hand-in on this thread.
+    pub(super) fn step(&mut self) {
+        if self.queue.is_playing() {
+            if let Some(graded) = self.queue.play() {
+                self.take_back(graded);
+            }
+        } else if let Some(key) = self.queue.next_waiting().or_else(|| self.queue.first_open())
+            && let Some(paper) = self.paper(key)
+        {
+            self.queue.start(key, paper.begin());
+        }
+    }
+
+    fn paper(&self, key: u64) -> Option<LentPaper> {
+        let entry = &self.book.entries[self.queue.index(key)?];
+        let exercise = self.exercise(&entry.exercise)?.text.clone();
+        Some(LentPaper { number: key, exercise, hand: HandIn::read(&entry.text) })
+    }
+    fn set_score(&mut self, index: usize, grade: &Result<Grade, Trouble>) {
+        let entry = &mut self.book.entries[index];
+        let Some(exercise) = self.catalog.find(&entry.exercise) else { return };
+        let score = Some(SavedScore::new(&exercise.digest, grade));
+        if entry.score != score {
+            entry.score = score;
+            self.book.titles.insert(entry.exercise.clone(), exercise.title.clone());
+            self.has_new_scores = true;
+        }
+    }
+
+    /// The rows of an exercise's detailed table.
+    pub(super) fn details(&self, exercise: &Lesson) -> DetailRows {
+        let is_for_it = |entry: &&GradebookEntry| self.column(&entry.exercise) == exercise.digest;
+        let row = |it: &GradebookEntry| (it.name.clone(), Ok(job_key(it.id, &exercise.digest)));
+        let mut rows: Vec<_> = self.book.entries.iter().filter(is_for_it).map(row).collect();
+        // Where there is one exercise, a damaged hand-in can only be for that.
+        if self.only.len() == 1 || (!rows.is_empty() && rows.len() == self.book.entries.len()) {
+            rows.extend(self.book.unreadable.iter().filter_map(|(source, error)| match error {
+                InputError::HandIn(trouble) => Some((source.clone(), Err(trouble.clone()))),
+                _ => None,
+            }));
+        }
+        DetailRows { rows, same_runs: SameRuns::default() }
+    }
+}
+
+/// The hand-ins of one exercise in their order: whose each is, and its [`job_key`] or why it cannot be read.
+#[derive(Debug, Default)]
+pub(super) struct DetailRows {
+    rows: Vec<(String, Result<u64, Trouble>)>,
+    same_runs: SameRuns,
+}
+
+impl DetailRows {
+    pub(super) fn len(&self) -> usize {
+        self.rows.len()
+    }
+    /// Appends the rows that were replayed since the last call, up to the first that is not.
+    pub(super) fn fill(&mut self, grader: &Grader, marks: &mut ClassMarks) {
+        while let Some((name, key)) = self.rows.get(marks.0.len()) {
+            let grade = match key {
+                Ok(key) => grader.grades.get(key).cloned(),
+                Err(trouble) => Some(Err(trouble.clone())),
+            };
+            let Some(grade) = grade else { return };
+            self.same_runs.add(marks, name.clone(), grade);
+        }
+    }
+}

@@ -1,0 +1,80 @@
+//! The hand-ins that wait to be replayed.
+//!
+//! Invariant: nothing waits for another worker. When no job is left to hand out, open ones are replayed here too.
+
+use crate::seam::storage::checksum;
+use crate::session::class::grade::Grading;
+use crate::session::class::pile::{GradedPaper, PIECE};
+use crate::teach::hand_in::Trouble;
+use crate::words::order::Gather;
+use std::collections::{BTreeMap, BTreeSet, VecDeque};
+
+/// So many are graded before another worker has started.
+const FEW: usize = 6;
+
+/// Identifies a hand-in together with the version of the exercise that grades it.
+pub(super) fn job_key(entry: u64, exercise: &str) -> u64 {
+    entry ^ checksum(exercise)
+}
+
+#[derive(Debug, Default)]
+pub(super) struct GradingQueue {
+    /// Jobs without a result: their key, and the index of their entry.
+    open: BTreeMap<u64, usize>,
+    /// Those that nobody has begun.
+    waiting: VecDeque<u64>,
+    /// The one that is replayed on this thread.
+    playing: Option<(u64, Result<Box<Grading>, Trouble>)>,
+    /// How many were finished since the queue was last empty.
+    done: usize,
+}
+
+impl GradingQueue {
+    /// From now on these jobs are wanted. Those that are under way go on.
+    pub(super) fn replace(&mut self, jobs: &[(u64, usize)]) {
+        let waiting: BTreeSet<u64> = self.waiting.iter().copied().gather();
+        let is_begun = |key: &u64| self.open.contains_key(key) && !waiting.contains(key);
+        self.waiting = jobs.iter().map(|(key, _)| *key).filter(|key| !is_begun(key)).collect();
+        if self.open.is_empty() {
+            self.done = 0;
+        }
+        self.open = jobs.iter().copied().gather();
+        self.playing.take_if(|(key, _)| !self.open.contains_key(key));
+    }
+    pub(super) fn progress(&self) -> Option<(usize, usize)> {
+        (!self.open.is_empty()).then(|| (self.done, self.done + self.open.len()))
+    }
+    pub(super) fn has_many_waiting(&self) -> bool {
+        FEW < self.waiting.len()
+    }
+    pub(super) fn next_waiting(&mut self) -> Option<u64> {
+        std::iter::from_fn(|| self.waiting.pop_front()).find(|key| self.open.contains_key(key))
+    }
+    pub(super) fn first_open(&self) -> Option<u64> {
+        self.open.keys().next().copied()
+    }
+    pub(super) fn index(&self, key: u64) -> Option<usize> {
+        self.open.get(&key).copied()
+    }
+    /// Closes a job; the index of its entry, unless the job is no longer wanted.
+    pub(super) fn finish(&mut self, key: u64) -> Option<usize> {
+        self.playing.take_if(|(own, _)| *own == key);
+        self.open.remove(&key).inspect(|_| self.done += 1)
+    }
+
+    pub(super) fn is_playing(&self) -> bool {
+        self.playing.is_some()
+    }
+    pub(super) fn start(&mut self, key: u64, grading: Result<Grading, Trouble>) {
+        self.playing = Some((key, grading.map(Box::new)));
+    }
+    /// Replays a piece of this thread's job; its result once there is one.
+    pub(super) fn play(&mut self) -> Option<GradedPaper> {
+        let (number, grading) = self.playing.as_mut()?;
+        let came = match grading {
+            Ok(grading) => grading.go_on(PIECE)?,
+            Err(trouble) => Err(trouble.clone()),
+        };
+        Some(GradedPaper { number: *number, came })
+    }
+}

@@ -1,0 +1,144 @@
+//! A gradebook as it is saved. Field and variant names are part of the format.
+
+use crate::seam::storage::checksum;
+use crate::session::class::grade::Grade;
+use crate::session::class::marks::timed_run;
+use crate::session::storage::{RecordKind, SavedRecord};
+use crate::shapes::files::UploadError;
+use crate::teach::HandIn;
+use crate::teach::hand_in::Trouble;
+use crate::words::order::Gather;
+use serde::{Deserialize, Serialize};
+use std::collections::{BTreeMap, BTreeSet};
+
+/// The most hand-ins in one gradebook, counted per exercise.
+pub(crate) const MAX_ENTRIES: usize = 20_000;
+
+/// The assignments, students and hand-ins of one class.
+#[derive(Clone, PartialEq, Debug, Default, Serialize, Deserialize)]
+pub(crate) struct Gradebook {
+    pub(crate) id: u64,
+    /// In milliseconds since 1970.
+    pub(crate) created: u64,
+    pub(crate) title: String,
+    /// As the teacher pasted it.
+    pub(crate) roster: String,
+    pub(crate) assignments: Vec<SavedAssignment>,
+    pub(crate) entries: Vec<GradebookEntry>,
+    /// Inputs that gave no hand-in, by their source, until the teacher dismisses them.
+    pub(crate) unreadable: Vec<(String, InputError)>,
+    /// The titles of graded exercises by digest, for when an exercise is no longer there.
+    pub(crate) titles: BTreeMap<String, String>,
+}
+
+#[derive(Clone, PartialEq, Eq, Debug, Default, Serialize, Deserialize)]
+pub(crate) struct SavedAssignment {
+    pub(crate) title: String,
+    /// See `exercise_key`.
+    pub(crate) exercises: Vec<String>,
+}
+
+/// One student's hand-in for one exercise.
+#[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
+pub(crate) struct GradebookEntry {
+    /// The checksum of `text`.
+    pub(crate) id: u64,
+    pub(crate) name: String,
+    /// The digest that the hand-in names.
+    pub(crate) exercise: String,
+    /// The hand-in, from `handin=` on.
+    pub(crate) text: String,
+    /// Equal for hand-ins with the same actions at the same microseconds.
+    pub(crate) run: Option<u64>,
+    pub(crate) score: Option<SavedScore>,
+}
+
+#[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
+pub(crate) struct SavedScore {
+    /// The digest of the version that graded it.
+    pub(crate) exercise: String,
+    /// How many parts are solved, of how many.
+    pub(crate) parts: Result<(usize, usize), Trouble>,
+    /// Whether the run was started under another name.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub(crate) is_borrowed: bool,
+}
+
+/// Why an input gave no hand-in.
+#[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
+pub(crate) enum InputError {
+    File(UploadError),
+    NoHandIn,
+    HandIn(Trouble),
+    /// The gradebook has [`MAX_ENTRIES`].
+    Full,
+}
+
+impl GradebookEntry {
+    pub(crate) fn new(hand: &HandIn) -> GradebookEntry {
+        let text = hand.to_text();
+        let (name, exercise) = (hand.name.clone(), hand.exercise.clone());
+        GradebookEntry {
+            id: checksum(&text),
+            name,
+            exercise,
+            text,
+            run: timed_run(hand),
+            score: None,
+        }
+    }
+}
+
+impl SavedScore {
+    pub(super) fn new(exercise: &str, grade: &Result<Grade, Trouble>) -> SavedScore {
+        SavedScore {
+            exercise: exercise.to_owned(),
+            parts: grade.as_ref().map(Grade::solved_parts).map_err(Trouble::clone),
+            is_borrowed: grade.as_ref().is_ok_and(|grade| grade.is_borrowed),
+        }
+    }
+}
+
+impl Gradebook {
+    /// Adds what another copy has: two tabs wrote at once, or a backup was imported. Nothing of either is lost but
+    /// an older title.
+    pub(crate) fn merge(&mut self, other: &Gradebook) {
+        let ids: BTreeSet<u64> = self.entries.iter().map(|entry| entry.id).gather();
+        self.entries.extend(other.entries.iter().filter(|it| !ids.contains(&it.id)).cloned());
+        add_missing(&mut self.assignments, &other.assignments);
+        add_missing(&mut self.unreadable, &other.unreadable);
+        let lines: BTreeSet<String> = self.roster.lines().map(str::to_owned).gather();
+        for line in other.roster.lines().filter(|line| !lines.contains(*line)) {
+            if !self.roster.is_empty() && !self.roster.ends_with('\n') {
+                self.roster.push('\n');
+            }
+            self.roster += line;
+        }
+        for (digest, title) in &other.titles {
+            self.titles.entry(digest.clone()).or_insert_with(|| title.clone());
+        }
+        if self.title.is_empty() {
+            self.title.clone_from(&other.title);
+        }
+    }
+}
+
+fn add_missing<T: Clone + PartialEq>(list: &mut Vec<T>, more: &[T]) {
+    for item in more {
+        if !list.contains(item) {
+            list.push(item.clone());
+        }
+    }
+}
+
+impl SavedRecord for Gradebook {
+    const KIND: RecordKind = RecordKind::Gradebook;
+
+    fn contains(&self, other: &Gradebook) -> bool {
+        self.id == other.id && {
+            let mut merged = self.clone();
+            merged.merge(other);
+            merged == *self
+        }
+    }
+}

@@ -1,0 +1,58 @@
+//! Corrected exercises. `replaces:` in the front matter lists the digests of earlier versions, and hand-ins for those
+//! are graded with this version's checks.
+
+use super::{Lesson, Part, Task};
+
+const KEY: &str = "replaces:";
+
+impl Lesson {
+    /// The digests of the earlier versions.
+    pub(crate) fn replaces(&self) -> impl Iterator<Item = &str> {
+        let front_matter = self.text.lines().skip(1).take_while(|line| line.trim() != "---");
+        let lists = front_matter.filter_map(|line| line.trim_start().strip_prefix(KEY));
+        lists.flat_map(|list| list.split([' ', ',']).filter(|digest| !digest.is_empty()))
+    }
+
+    /// Whether what a student did in `other` replays the same way here: only checks and wording differ.
+    pub(crate) fn starts_like(&self, other: &Lesson) -> bool {
+        let is_same = |(a, b): (&Part, &Part)| {
+            a.begin == b.begin
+                && match (&a.task, &b.task) {
+                    (Task::Predict(a), Task::Predict(b)) => a.run == b.run,
+                    (a, b) => std::mem::discriminant(a) == std::mem::discriminant(b),
+                }
+        };
+        (&self.lab, self.from_boot, self.seed) == (&other.lab, other.from_boot, other.seed)
+            && (&self.begin, &self.run) == (&other.begin, &other.run)
+            && self.parts.len() == other.parts.len()
+            && self.parts.iter().zip(&other.parts).all(is_same)
+    }
+
+    /// This exercise's file, marked as the successor of `earlier` and of all that it replaces.
+    pub(crate) fn text_replacing(&self, earlier: &Lesson) -> String {
+        let mut digests: Vec<&str> = Vec::new();
+        for digest in earlier.replaces().chain([earlier.digest.as_str()]).chain(self.replaces()) {
+            if digest != self.digest && !digests.contains(&digest) {
+                digests.push(digest);
+            }
+        }
+        self.text_with_replaces(&digests)
+    }
+
+    /// This exercise's file with exactly these earlier versions.
+    pub(crate) fn text_with_replaces(&self, digests: &[&str]) -> String {
+        let (mut text, mut rules) = (String::new(), 0);
+        for line in self.text.lines() {
+            let is_rule = line.trim() == "---";
+            rules += usize::from(is_rule);
+            if is_rule && rules == 2 && !digests.is_empty() {
+                text += &format!("{KEY} {}\n", digests.join(" "));
+            }
+            if rules != 1 || !line.trim_start().starts_with(KEY) {
+                text += line;
+                text.push('\n');
+            }
+        }
+        text
+    }
+}

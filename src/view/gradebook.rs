@@ -1,0 +1,213 @@
+//! A gradebook in words: for the page, for a terminal, and for a spreadsheet.
+
+mod account;
+
+pub use account::account;
+pub use slotlab_seam::view::gradebook::{GradebookView, ScoreColumn, StudentRow};
+
+use super::grades::{aligned, csv_of, names, trouble};
+use crate::say::{Arg, Lang, text, word};
+use crate::session::Session;
+use crate::session::gradebook::{
+    GradebookEntry, Grader, ScoreTable, StudentScores, exercise_key, student_key,
+};
+use crate::words::order::Gather;
+use std::collections::{BTreeMap, BTreeSet};
+
+/// The students who handed in each run, by column and checksum.
+type RunOwners<'a> = BTreeMap<(usize, u64), Vec<&'a str>>;
+
+/// The open gradebook.
+pub(super) fn draw(session: &Session) -> GradebookView {
+    let (lang, desk) = (session.page.lang, &session.desk);
+    let (grader, book) = (&desk.grader, &desk.grader.book);
+    let table = grader.table();
+    let titles = titles(lang, grader, &table);
+    let rows = rows(lang, grader, &table, &titles);
+    let chosen = desk.exercise.as_ref().map(|exercise| exercise.digest.as_str());
+    let columns =
+        table.columns.iter().zip(&titles).map(|((digest, exercise), title)| ScoreColumn {
+            title: title.clone(),
+            key: exercise.map(|exercise| exercise_key(exercise).to_owned()),
+            is_chosen: chosen == Some(digest),
+        });
+    let name = |nth: usize, title: &str| match title.trim() {
+        "" => text(lang, "gradebook-untitled", &[("nth", (nth + 1).into())]),
+        title => title.to_owned(),
+    };
+    let books = desk.books.iter().enumerate();
+    let is_loading = session.class.lessons().is_empty() && !session.class.failed;
+    let is_complete = !is_loading && !rows.is_empty() && rows.iter().all(|it| it.total.is_some());
+    let is_unknown = table.columns.iter().any(|(_, exercise)| exercise.is_none()) && !is_loading;
+    let warnings =
+        [("gradebook-not-saved", session.storage.has_unsaved()), ("desk-unknown", is_unknown)];
+    GradebookView {
+        books: books.map(|(nth, (id, title))| (*id, name(nth, title), *id == book.id)).collect(),
+        title: book.title.clone(),
+        roster: book.roster.clone(),
+        summary: if desk.found_none { word(lang, "grade-none") } else { summary(lang, &table) },
+        warnings: warnings.iter().filter(|it| it.1).map(|(id, _)| word(lang, id)).collect(),
+        account: account::headline(lang, grader),
+        problems: if is_loading { Vec::new() } else { account::problems(lang, grader) },
+        columns: columns.collect(),
+        csv: if is_complete { csv_of(&cells(lang, &titles, &rows, false)) } else { String::new() },
+        rows,
+        deleted: desk
+            .state
+            .deleted
+            .as_ref()
+            .map(|book| text(lang, "gradebook-deleted", &[("count", book.entries.len().into())])),
+    }
+}
+
+/// The gradebook for a spreadsheet. The cell of an exercise that was not handed in is empty.
+pub fn csv(lang: Lang, grader: &Grader) -> String {
+    let table = grader.table();
+    let titles = titles(lang, grader, &table);
+    csv_of(&cells(lang, &titles, &rows(lang, grader, &table, &titles), false))
+}
+
+/// The gradebook as a terminal shows it.
+pub fn plain_text(lang: Lang, grader: &Grader) -> String {
+    let table = grader.table();
+    let titles = titles(lang, grader, &table);
+    let cells = cells(lang, &titles, &rows(lang, grader, &table, &titles), true);
+    format!("{}\n\n{}", summary(lang, &table), aligned(&cells))
+}
+
+fn cells(lang: Lang, titles: &[String], rows: &[StudentRow], in_words: bool) -> Vec<Vec<String>> {
+    let line = |name: &str, middle: Vec<String>, total: String, notes: &str| {
+        [vec![name.to_owned()], middle, vec![total, notes.to_owned()]].concat()
+    };
+    let [name, total, notes] =
+        ["grade-name", "gradebook-total", "grade-notes"].map(|id| word(lang, id));
+    let score = |score: &Result<usize, String>| match score {
+        Ok(score) => score.to_string(),
+        Err(reason) if in_words => reason.clone(),
+        Err(_) => String::new(),
+    };
+    let row = |row: &StudentRow| {
+        let total = row.total.map(|total| total.to_string()).unwrap_or_default();
+        line(&row.name, row.scores.iter().map(score).collect(), total, &row.notes)
+    };
+    [line(&name, titles.to_vec(), total, &notes)].into_iter().chain(rows.iter().map(row)).collect()
+}
+
+fn summary(lang: Lang, table: &ScoreTable<'_>) -> String {
+    let count =
+        |which: fn(&&StudentScores<'_>) -> bool| table.students.iter().filter(which).count();
+    let args = [
+        ("students", Arg::from(table.students.len())),
+        ("roster", count(|it| it.is_on_roster).into()),
+        ("missing", count(|it| it.entries.iter().all(Vec::is_empty)).into()),
+        ("others", count(|it| !it.is_on_roster).into()),
+    ];
+    match table.students.len() {
+        0 => word(lang, "desk-empty"),
+        _ if table.has_roster => text(lang, "gradebook-summary-roster", &args),
+        _ => text(lang, "gradebook-summary", &args),
+    }
+}
+
+/// The title of the exercise that hand-ins with this digest are for.
+fn title(lang: Lang, grader: &Grader, digest: &str) -> String {
+    let known = grader.catalog.find(digest).map(|it| &it.title).or(grader.book.titles.get(digest));
+    known.cloned().unwrap_or_else(|| {
+        let digest: String = digest.chars().filter(char::is_ascii_alphanumeric).take(8).collect();
+        text(lang, "gradebook-unknown-exercise", &[("digest", digest.into())])
+    })
+}
+
+fn titles(lang: Lang, grader: &Grader, table: &ScoreTable<'_>) -> Vec<String> {
+    numbered(table.columns.iter().map(|(digest, _)| title(lang, grader, digest)))
+}
+
+/// The same titles; the second and later ones of a name have their number.
+pub(super) fn numbered(titles: impl Iterator<Item = String>) -> Vec<String> {
+    let mut counts: BTreeMap<String, usize> = BTreeMap::new();
+    let number = |title: String| {
+        let count = counts.entry(title.clone()).or_default();
+        *count += 1;
+        if *count == 1 { title } else { format!("{title} ({count})") }
+    };
+    titles.map(number).collect()
+}
+
+fn rows(lang: Lang, grader: &Grader, table: &ScoreTable<'_>, titles: &[String]) -> Vec<StudentRow> {
+    let mut owners = RunOwners::new();
+    for student in &table.students {
+        for (column, entries) in student.entries.iter().enumerate() {
+            for run in entries.iter().filter_map(|it| it.run).gather::<BTreeSet<u64>>() {
+                owners.entry((column, run)).or_default().push(&student.name);
+            }
+        }
+    }
+    let row = |student: &StudentScores<'_>| {
+        let score = |(score, entries): (&Option<usize>, &Vec<&GradebookEntry>)| {
+            let id = match entries.first().map(|entry| grader.exercise(&entry.exercise)) {
+                None => "gradebook-missing",
+                Some(Some(_)) => "gradebook-pending",
+                Some(None) => "gradebook-not-graded",
+            };
+            score.ok_or_else(|| word(lang, id))
+        };
+        let handed_in_as: BTreeSet<String> =
+            student.entries.iter().flatten().map(|entry| entry.name.clone()).gather();
+        let mut notes = roster_notes(lang, student, &handed_in_as, table);
+        for (column, title) in titles.iter().enumerate() {
+            let own = exercise_notes(lang, grader, student, column, &owners);
+            notes.extend((!own.is_empty()).then(|| format!("{title}: {}", own.join(" "))));
+        }
+        StudentRow {
+            name: student.name.clone(),
+            handed_in_as: handed_in_as.into_iter().collect(),
+            scores: student.scores.iter().zip(&student.entries).map(score).collect(),
+            total: student.total,
+            notes: notes.join(" "),
+        }
+    };
+    table.students.iter().map(row).collect()
+}
+
+fn roster_notes(
+    lang: Lang,
+    student: &StudentScores<'_>,
+    handed_in_as: &BTreeSet<String>,
+    table: &ScoreTable<'_>,
+) -> Vec<String> {
+    let is_other = |name: &&String| student_key(name) != student_key(&student.name);
+    let others: Vec<&str> = handed_in_as.iter().filter(is_other).map(String::as_str).collect();
+    let note = if handed_in_as.is_empty() {
+        Some(word(lang, "gradebook-nothing"))
+    } else if table.has_roster && !student.is_on_roster {
+        Some(word(lang, "gradebook-not-on-roster"))
+    } else {
+        (!others.is_empty())
+            .then(|| text(lang, "gradebook-as", &[("who", others.join(", ").into())]))
+    };
+    note.into_iter().collect()
+}
+
+fn exercise_notes(
+    lang: Lang,
+    grader: &Grader,
+    student: &StudentScores<'_>,
+    column: usize,
+    owners: &RunOwners<'_>,
+) -> Vec<String> {
+    let entries = &student.entries[column];
+    let scores = || entries.iter().filter_map(|entry| grader.score(entry));
+    let mut notes = Vec::new();
+    if 1 < entries.len() {
+        notes.push(text(lang, "gradebook-best", &[("count", entries.len().into())]));
+    }
+    let mut groups = entries.iter().filter_map(|entry| owners.get(&(column, entry.run?)));
+    if let Some(group) = groups.find(|group| 1 < group.len()) {
+        let others = group.iter().copied().filter(|name| *name != student.name);
+        notes.push(text(lang, "grade-same", &[("who", names(others, group.len() - 1).into())]));
+    } else if scores().any(|score| score.is_borrowed) {
+        notes.push(word(lang, "grade-borrowed"));
+    }
+    notes.extend(scores().find_map(|it| it.parts.as_ref().err()).map(|why| trouble(lang, why)));
+    notes
+}

@@ -1,0 +1,102 @@
+//! The account of an input: how many files and links there were, and why each one that was not graded was not.
+
+use super::title;
+use crate::say::{Arg, Lang, text, word};
+use crate::session::gradebook::{
+    GradebookEntry, Grader, InputError, InputOutcome, InputStatus, MAX_ENTRIES,
+};
+use crate::shapes::files::UploadError;
+use crate::teach::assignment::AssignmentError;
+use crate::teach::hand_in::Trouble;
+use crate::view::grades::trouble;
+use crate::words::order::Gather;
+use std::collections::{BTreeMap, BTreeSet};
+
+/// `31 files: 29 graded, 1 duplicate, 1 unreadable`, then a line for each input that was not graded.
+pub fn account(lang: Lang, grader: &Grader) -> String {
+    let lines = problems(lang, grader).into_iter().map(|line| format!("  {line}\n"));
+    format!("{}\n{}", headline(lang, grader), lines.collect::<String>())
+}
+
+pub(super) fn headline(lang: Lang, grader: &Grader) -> String {
+    let (files, items) = (grader.report.files, grader.report.items.len());
+    let mut counts: BTreeMap<InputStatus, usize> = BTreeMap::new();
+    for (status, _) in grader.statuses() {
+        *counts.entry(status).or_default() += 1;
+    }
+    let count = |(status, count): (InputStatus, usize)| {
+        let id = match status {
+            InputStatus::Graded => "account-graded",
+            InputStatus::Pending => "account-pending",
+            InputStatus::Duplicate => "account-duplicate",
+            InputStatus::Handout => "account-handout",
+            InputStatus::OtherExercise => "account-other",
+            InputStatus::UnknownExercise => "account-unknown",
+            InputStatus::Refused => "account-refused",
+            InputStatus::Unreadable => "account-unreadable",
+        };
+        text(lang, id, &[("count", count.into())])
+    };
+    let counts = counts.into_iter().map(count).collect::<Vec<_>>().join(", ");
+    let args = [("files", Arg::from(files)), ("items", items.into()), ("counts", counts.into())];
+    match files {
+        _ if items == 0 => String::new(),
+        0 => text(lang, "account-text", &args),
+        _ if files == items => text(lang, "account-files", &args),
+        _ => text(lang, "account-files-items", &args),
+    }
+}
+
+/// Those of the last input, then earlier unreadable ones that the teacher has not dismissed.
+pub(super) fn problems(lang: Lang, grader: &Grader) -> Vec<String> {
+    let items = grader.report.items.iter().zip(grader.statuses());
+    let line = |((source, outcome), (status, entry)): (&(String, InputOutcome), _)| {
+        Some(format!("{source}: {}", reason(lang, grader, outcome, status, entry)?))
+    };
+    let unreadable =
+        grader.report.items.iter().filter(|it| matches!(it.1, InputOutcome::Unreadable(_)));
+    let listed: BTreeSet<&String> = unreadable.map(|(source, _)| source).gather();
+    let earlier = grader.book.unreadable.iter().filter(|(source, _)| !listed.contains(source));
+    let earlier = earlier.map(|(source, error)| format!("{source}: {}", input_error(lang, error)));
+    items.filter_map(line).chain(earlier).collect()
+}
+
+fn reason(
+    lang: Lang,
+    grader: &Grader,
+    outcome: &InputOutcome,
+    status: InputStatus,
+    entry: Option<&GradebookEntry>,
+) -> Option<String> {
+    Some(match outcome {
+        InputOutcome::Handout => return None,
+        InputOutcome::Duplicate(name) => {
+            text(lang, "account-why-duplicate", &[("name", name.as_str().into())])
+        }
+        InputOutcome::Unreadable(error) => input_error(lang, error),
+        InputOutcome::BadExercise(error) => {
+            text(lang, "account-why-exercise", &[("why", error.says(lang).into())])
+        }
+        InputOutcome::BadAssignment(AssignmentError::Newer) => trouble(lang, &Trouble::OtherForm),
+        InputOutcome::BadAssignment(_) => trouble(lang, &Trouble::Damaged),
+        InputOutcome::Added(name, _) => {
+            let entry = entry?;
+            let why = match status {
+                InputStatus::OtherExercise => word(lang, "grade-other-exercise"),
+                InputStatus::UnknownExercise => word(lang, "account-why-unknown"),
+                _ => trouble(lang, grader.score(entry)?.parts.as_ref().err()?),
+            };
+            format!("{name}, {}. {why}", title(lang, grader, &entry.exercise))
+        }
+    })
+}
+
+fn input_error(lang: Lang, error: &InputError) -> String {
+    match error {
+        InputError::File(UploadError::NotText) => word(lang, "account-why-not-text"),
+        InputError::File(_) => word(lang, "account-why-not-text"),
+        InputError::NoHandIn => word(lang, "account-why-none"),
+        InputError::HandIn(why) => trouble(lang, why),
+        InputError::Full => text(lang, "account-why-full", &[("most", MAX_ENTRIES.into())]),
+    }
+}

@@ -1,0 +1,124 @@
+//! The hand-ins for one exercise: what each student did, and what the class predicted.
+
+use super::send;
+use crate::icon::{Icon, IconView};
+use crate::input;
+use slotlab_seam::msg::Msg;
+use slotlab_seam::msg::desk::DeskMsg;
+use slotlab_seam::say::{Lang, word};
+use slotlab_seam::view::desk::DeskView;
+use slotlab_seam::view::gradebook::ScoreColumn;
+use slotlab_seam::view::grades::{Bars, GradeOutcome, GradeRow};
+use yew::prelude::*;
+
+/// The section, for a gradebook that has columns.
+pub(super) fn section(desk: &DeskView, lang: Lang, on_msg: &Callback<Msg>) -> Html {
+    let say = |id: &str| word(lang, id);
+    let choose = on_msg.reform(|event: Event| Msg::Desk(DeskMsg::Choose(input::value(&event))));
+    let columns = &desk.gradebook.columns;
+    let option = |it: &ScoreColumn| Some(super::option(it.key.as_ref()?, &it.title, it.is_chosen));
+    let other =
+        columns.iter().all(|it| !it.is_chosen).then(|| super::option("", &desk.title, true));
+    html! {
+        <>
+            <div class="desk-says">
+                <h3 id="desk-details">{ say("gradebook-details") }</h3>
+                <select class="field" onchange={choose} aria-labelledby="desk-details">{ for other.into_iter().chain(columns.iter().filter_map(option)) }</select>
+                <p>{ &desk.says }</p>
+                if !desk.csv.is_empty() {
+                    <button class="btn" onclick={send(on_msg, DeskMsg::Save(desk.csv.clone()))}>{ say("desk-csv") }</button>
+                    <button class="btn bare" onclick={send(on_msg, DeskMsg::Clear)}>{ say("desk-clear") }</button>
+                }
+            </div>
+            if !desk.rows.is_empty() {
+                <div class="desk-class">
+                    { table(desk, lang, on_msg) }
+                    <aside>
+                        if !desk.bars.is_empty() {
+                            <h3>{ say("desk-predicted") }</h3>
+                            { for desk.bars.iter().map(|own| bars(own, lang)) }
+                            <p class="sec">{ say("desk-never-marked") }</p>
+                        }
+                        <p class="sec">{ say("desk-proves") }</p>
+                    </aside>
+                </div>
+            }
+        </>
+    }
+}
+
+fn table(desk: &DeskView, lang: Lang, on_msg: &Callback<Msg>) -> Html {
+    let head = |(nth, (title, sorted)): (usize, &(String, Option<bool>))| {
+        let order = sorted.map(|turned| if turned { "descending" } else { "ascending" });
+        html! {
+            <th scope="col" aria-sort={order}><button onclick={send(on_msg, DeskMsg::Sort(nth))}>
+                { title }if let Some(turned) = sorted { <IconView icon={if *turned { Icon::Up } else { Icon::Down }} /> }
+            </button></th>
+        }
+    };
+    html! {
+        <table>
+            <thead><tr>{ for desk.columns.iter().enumerate().map(head) }<td /></tr></thead>
+            <tbody>{ for desk.rows.iter().map(|row| row_view(row, &desk.columns, lang, on_msg)) }</tbody>
+        </table>
+    }
+}
+
+fn row_view(
+    row: &GradeRow,
+    columns: &[(String, Option<bool>)],
+    lang: Lang,
+    on_msg: &Callback<Msg>,
+) -> Html {
+    let (class, icon) = match row.came {
+        GradeOutcome::Solved => ("is-solved", Icon::Check),
+        GradeOutcome::NotYet => ("not-yet", Icon::Part),
+        GradeOutcome::Refused => ("refused", Icon::Stop),
+    };
+    let class = classes!(class, (!row.notes.is_empty()).then_some("noted"));
+    let checks = row.checks.iter().map(|(says, holds)| {
+        let mark = if *holds { "✓" } else { "–" };
+        format!("{mark} {says}")
+    });
+    let checks = checks.collect::<Vec<_>>().join("\n");
+    let cells = row.cells();
+    let cell = |(nth, text): (usize, &String)| {
+        // Where a student is a card, each line has its column's name; a refusal speaks for itself.
+        let titled = columns.get(nth).filter(|_| row.came != GradeOutcome::Refused);
+        let title = titled.map(|(title, _)| title.clone());
+        match nth {
+            0 => html! { <th scope="row">{ text }</th> },
+            1 => html! {
+                <td class="came" data-title={title} title={checks.clone()}><span class="n"><IconView {icon} /></span>{ text }</td>
+            },
+            _ => {
+                html! { <td data-title={title} class={(text.is_empty()).then_some("none")}>{ text }</td> }
+            }
+        }
+    };
+    html! {
+        <tr key={row.nth} {class}>
+            { for cells.iter().enumerate().map(cell) }
+            <td>if let Some(link) = &row.link {
+                <button class="btn bare" aria-label={format!("{}: {}", word(lang, "desk-watch"), row.name)}
+                    onclick={send(on_msg, DeskMsg::Watch(link.clone()))}>{ word(lang, "desk-watch") }</button>
+            }</td>
+        </tr>
+    }
+}
+
+/// What happened is solid, what did not is hatched; both carry their number.
+fn bars(own: &Bars, lang: Lang) -> Html {
+    let most = own.choices.iter().map(|(_, count, _)| *count).max().unwrap_or(0).max(1);
+    html! {
+        <div class="bars">
+            <b>{ &own.question }</b>
+            <ul>{ for own.choices.iter().map(|(says, count, happened)| html! {
+                <li class={(*happened != 0).then_some("was")}>
+                    <span>{ says }if *happened != 0 { <small>{ " " }<IconView icon={Icon::Check} />{ word(lang, "desk-happened") }</small> }</span>
+                    <meter max={most.to_string()} value={count.to_string()} aria-hidden="true" /><b>{ count }</b>
+                </li>
+            }) }</ul>
+        </div>
+    }
+}

@@ -1,0 +1,145 @@
+//! The gradebook: its scores, the account of what was added, its roster, and what can be restored.
+
+use super::send;
+use crate::icon::{Icon, IconView};
+use crate::input;
+use slotlab_seam::msg::Msg;
+use slotlab_seam::msg::desk::{DeskMsg, GradebookMsg};
+use slotlab_seam::say::{Lang, word};
+use slotlab_seam::view::desk::{DeskView, progress};
+use slotlab_seam::view::gradebook::{GradebookView, StudentRow};
+use yew::prelude::*;
+
+fn change(msg: GradebookMsg) -> Msg {
+    Msg::Desk(DeskMsg::Gradebook(msg))
+}
+
+fn click(on_msg: &Callback<Msg>, msg: GradebookMsg) -> Callback<MouseEvent> {
+    send(on_msg, DeskMsg::Gradebook(msg))
+}
+
+/// The section.
+pub(super) fn section(desk: &DeskView, lang: Lang, on_msg: &Callback<Msg>) -> Html {
+    let (book, say) = (&desk.gradebook, |id: &str| word(lang, id));
+    let open = on_msg.reform(|event: Event| {
+        change(GradebookMsg::Open(input::value(&event).parse().unwrap_or_default()))
+    });
+    let books =
+        book.books.iter().map(|(id, name, is_open)| super::option(&id.to_string(), name, *is_open));
+    html! {
+        <>
+            <div class="desk-says">
+                <h3 id="gradebook">{ say("gradebook") }</h3>
+                if !book.books.is_empty() {
+                    <select class="field" onchange={open} aria-labelledby="gradebook">{ for books }</select>
+                }
+                <p role="status"><b>{ &book.summary }</b></p>
+                if let Some((done, of)) = desk.progress {
+                    <progress max={of.to_string()} value={done.to_string()} aria-label={progress(lang, (done, of))} />
+                    <span class="sec">{ progress(lang, (done, of)) }</span>
+                }
+                if !book.csv.is_empty() {
+                    <button class="btn" onclick={click(on_msg, GradebookMsg::Download(book.csv.clone()))}>{ say("gradebook-csv") }</button>
+                }
+            </div>
+            <div class="gradebook">
+                <div role="alert">{ for book.warnings.iter().map(|says| html! { <p class="desk-warning">{ says }</p> }) }</div>
+                <p role="status" class="account" aria-busy={desk.progress.is_some().to_string()}>{ &book.account }</p>
+                if !book.problems.is_empty() { { problems(&book.problems, lang, on_msg) } }
+                if let Some(says) = &desk.taken { { restore("desk-restore", says, send(on_msg, DeskMsg::Restore), lang) } }
+                if let Some(says) = &book.deleted { { restore("gradebook-restore", says, click(on_msg, GradebookMsg::Restore), lang) } }
+                { settings(book, lang, on_msg) }
+                if !book.rows.is_empty() {
+                    { table(book, lang, on_msg) }
+                    <p class="sec">{ say("gradebook-scale") }</p>
+                }
+            </div>
+        </>
+    }
+}
+
+/// `id` is both the button's and that of its label.
+fn restore(id: &'static str, says: &str, onclick: Callback<MouseEvent>, lang: Lang) -> Html {
+    let described = format!("{id}-says");
+    html! {
+        <p class="row-of taken">
+            <button class="btn" {id} aria-describedby={described.clone()} {onclick}>{ word(lang, id) }</button>
+            <span class="sec" id={described}>{ says }</span>
+        </p>
+    }
+}
+
+fn problems(lines: &[String], lang: Lang, on_msg: &Callback<Msg>) -> Html {
+    html! {
+        <div class="problems">
+            <ul tabindex="0" aria-label={word(lang, "account-problems")}>{ for lines.iter().map(|line| html! { <li>{ line }</li> }) }</ul>
+            <button class="btn bare" onclick={click(on_msg, GradebookMsg::DismissProblems)}>{ word(lang, "account-dismiss") }</button>
+        </div>
+    }
+}
+
+fn settings(book: &GradebookView, lang: Lang, on_msg: &Callback<Msg>) -> Html {
+    let say = |id: &str| word(lang, id);
+    let typed = |make: fn(String) -> GradebookMsg| {
+        on_msg.reform(move |event: InputEvent| change(make(input::value(&event))))
+    };
+    html! {
+        <details class="desk-more">
+            <summary>{ say("gradebook-settings") }</summary>
+            <div>
+                <label for="gradebook-title">{ say("gradebook-title") }</label>
+                <input class="field" id="gradebook-title" value={book.title.clone()} oninput={typed(GradebookMsg::Rename)} maxlength="80" autocomplete="off" />
+                <label for="gradebook-roster">{ say("gradebook-roster") }</label>
+                <textarea class="field" id="gradebook-roster" rows="5" value={book.roster.clone()} oninput={typed(GradebookMsg::Roster)}
+                    spellcheck="false" aria-describedby="roster-help" />
+                <p class="sec" id="roster-help">{ say("gradebook-roster-help") }</p>
+                if !book.books.is_empty() {
+                    <p class="row-of">
+                        <button class="btn" onclick={click(on_msg, GradebookMsg::New)}>{ say("gradebook-new") }</button>
+                        <button class="btn bare" onclick={click(on_msg, GradebookMsg::Delete)}>{ say("gradebook-delete") }</button>
+                    </p>
+                }
+            </div>
+        </details>
+    }
+}
+
+fn table(book: &GradebookView, lang: Lang, on_msg: &Callback<Msg>) -> Html {
+    let say = |id: &str| word(lang, id);
+    let remove = say("gradebook-remove");
+    html! {
+        <div class="scores" role="region" tabindex="0" aria-labelledby="gradebook">
+            <table>
+                <thead><tr>
+                    <th scope="col">{ say("grade-name") }</th>
+                    { for book.columns.iter().map(|column| html! { <th scope="col" class="score">{ &column.title }</th> }) }
+                    <th scope="col" class="score">{ say("gradebook-total") }</th>
+                    <th scope="col">{ say("grade-notes") }</th>
+                    <td />
+                </tr></thead>
+                <tbody>{ for book.rows.iter().map(|student| row(student, &remove, on_msg)) }</tbody>
+            </table>
+        </div>
+    }
+}
+
+fn row(student: &StudentRow, remove: &str, on_msg: &Callback<Msg>) -> Html {
+    let score = |score: &Result<usize, String>| match score {
+        Ok(score) => html! { <td class="score">{ score }</td> },
+        Err(reason) => html! { <td class="score sec">{ reason }</td> },
+    };
+    let label = format!("{remove}: {}", student.name);
+    html! {
+        <tr>
+            <th scope="row">{ &student.name }</th>
+            { for student.scores.iter().map(score) }
+            <td class="score"><b>{ student.total.map(|total| total.to_string()).unwrap_or_default() }</b></td>
+            <td class="notes">{ &student.notes }</td>
+            <td>if !student.handed_in_as.is_empty() {
+                <button class="ib" title={label.clone()} aria-label={label} onclick={click(on_msg, GradebookMsg::RemoveStudent(student.handed_in_as.clone()))}>
+                    <IconView icon={Icon::Trash} />
+                </button>
+            }</td>
+        </tr>
+    }
+}

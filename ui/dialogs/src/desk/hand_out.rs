@@ -1,0 +1,170 @@
+//! What a teacher hands out: one exercise or an assignment, its link, and the editor of an own exercise.
+
+use super::send;
+use crate::input;
+use crate::packed::Packed;
+use slotlab_seam::msg::Msg;
+use slotlab_seam::msg::author::Draw;
+use slotlab_seam::msg::desk::{DeskMsg, ExerciseEditorMsg, HandOutMsg};
+use slotlab_seam::say::{Lang, word};
+use slotlab_seam::view::desk::{AssignmentForm, DeskView};
+use slotlab_seam::view::qr::Code;
+use yew::prelude::*;
+
+/// The section. `first` is the control that takes the focus; `copied` is the link that was copied last.
+pub(super) fn section(
+    desk: &DeskView,
+    (first, copied): (&NodeRef, &UseStateHandle<String>),
+    lang: Lang,
+    on_msg: &Callback<Msg>,
+) -> Html {
+    let say = |id: &str| word(lang, id);
+    let mode = |msg: HandOutMsg| send(on_msg, DeskMsg::HandOut(msg));
+    let is_set = desk.assignment.is_some();
+    let several = desk.assignment.as_ref().map_or(desk.last_assignment, |form| form.index);
+    html! {
+        <section>
+            <h3>{ say("desk-hand-out") }</h3>
+            <div class="seg" role="group" aria-label={say("hand-out-kind")}>
+                <button aria-pressed={(!is_set).to_string()} onclick={mode(HandOutMsg::Single)}>{ say("hand-out-single") }</button>
+                <button aria-pressed={is_set.to_string()} onclick={mode(HandOutMsg::Assignment(several))}>{ say("hand-out-several") }</button>
+            </div>
+            if let Some(form) = &desk.assignment {
+                { assignment(form, first, lang, on_msg) }
+            } else {
+                { choice(desk, first, lang, on_msg) }
+            }
+            if let Some(address) = &desk.link {
+                { link(address, desk.code.as_ref(), copied, lang, on_msg) }
+                { for desk.link_note.iter().chain(&desk.only_here).map(|says| html! { <p class="sec">{ says }</p> }) }
+                if let Some(present) = desk.present.clone().filter(|_| !is_set) {
+                    <p class="row-of">
+                        <button class="btn" onclick={on_msg.reform(move |_: MouseEvent| present.clone())}>{ say("present-begin") }</button>
+                    </p>
+                    <p class="sec">{ say("present-says") }</p>
+                    <Packed title={desk.title.clone()} run={desk.handout.clone()} {lang} />
+                }
+            }
+            <p class="row-of">
+                <button class="btn" onclick={on_msg.reform(|_: MouseEvent| Msg::Author(Draw::Open))}>{ say("author-make") }</button>
+            </p>
+            <p class="sec">{ say("desk-own-says") }</p>
+        </section>
+    }
+}
+
+fn choice(desk: &DeskView, first: &NodeRef, lang: Lang, on_msg: &Callback<Msg>) -> Html {
+    let say = |id: &str| word(lang, id);
+    let choose = on_msg.reform(|event: Event| Msg::Desk(DeskMsg::Choose(input::value(&event))));
+    let edit = |msg: ExerciseEditorMsg| send(on_msg, DeskMsg::Editor(msg));
+    let none = desk.exercises.iter().all(|(.., chosen)| !chosen);
+    let options =
+        desk.exercises.iter().map(|(key, title, chosen)| super::option(key, title, *chosen));
+    html! {
+        <>
+            <select class="field" ref={first} onchange={choose} aria-label={say("desk-exercise")}>
+                <option value="" selected={none} disabled=true>{ say("desk-exercise") }</option>
+                { for options }
+            </select>
+            if let Some((text, error)) = &desk.editor {
+                { editor(text, error.as_deref(), lang, on_msg) }
+            } else if desk.is_own {
+                <p class="row-of">
+                    <button class="btn" id="exercise-edit" onclick={edit(ExerciseEditorMsg::Open)}>{ say("editor-open") }</button>
+                    <button class="btn" onclick={edit(ExerciseEditorMsg::Download)}>{ say("editor-download") }</button>
+                    <button class="btn bare" onclick={send(on_msg, DeskMsg::Remove)}>{ say("desk-remove") }</button>
+                </p>
+            }
+        </>
+    }
+}
+
+fn editor(text: &str, error: Option<&str>, lang: Lang, on_msg: &Callback<Msg>) -> Html {
+    let say = |id: &str| word(lang, id);
+    let edit = |msg: ExerciseEditorMsg| send(on_msg, DeskMsg::Editor(msg));
+    let typed = on_msg.reform(|event: InputEvent| {
+        Msg::Desk(DeskMsg::Editor(ExerciseEditorMsg::Text(input::value(&event))))
+    });
+    html! {
+        <>
+            <textarea class="field mono" id="exercise-text" rows="14" value={text.to_owned()} oninput={typed} spellcheck="false"
+                autocapitalize="off" aria-label={say("editor-text")} aria-describedby="exercise-help" aria-invalid={error.is_some().to_string()} />
+            <p id="exercise-help" class={if error.is_some() { "desk-warning" } else { "sec" }} role="status">
+                { error.map_or_else(|| say("editor-help"), str::to_owned) }
+            </p>
+            <p class="row-of">
+                <button class="btn pri" disabled={error.is_some()} onclick={edit(ExerciseEditorMsg::Save)}>{ say("editor-save") }</button>
+                <button class="btn" onclick={edit(ExerciseEditorMsg::Cancel)}>{ say("editor-cancel") }</button>
+            </p>
+        </>
+    }
+}
+
+fn assignment(form: &AssignmentForm, first: &NodeRef, lang: Lang, on_msg: &Callback<Msg>) -> Html {
+    let say = |id: &str| word(lang, id);
+    let change = |msg: HandOutMsg| Msg::Desk(DeskMsg::HandOut(msg));
+    let open = on_msg.reform(move |event: Event| {
+        change(HandOutMsg::Assignment(input::value(&event).parse().unwrap_or(usize::MAX)))
+    });
+    let title =
+        on_msg.reform(move |event: InputEvent| change(HandOutMsg::Title(input::value(&event))));
+    let is_new = form.index == form.saved.len();
+    let saved = form.saved.iter().enumerate();
+    let saved = saved.map(|(nth, title)| super::option(&nth.to_string(), title, nth == form.index));
+    let exercise = |(key, title, is_in): &(String, String, bool)| {
+        let toggle = change(HandOutMsg::Toggle(key.clone()));
+        html! {
+            <label key={key.clone()}>
+                <input type="checkbox" checked={*is_in} disabled={form.is_full && !is_in} onchange={on_msg.reform(move |_: Event| toggle.clone())} />
+                { title }
+            </label>
+        }
+    };
+    html! {
+        <>
+            <p class="row-of snippet" hidden={form.saved.is_empty()}>
+                <select class="field" onchange={open} aria-label={say("hand-out-which")}>
+                    { for saved.chain(is_new.then(|| super::option("", &say("hand-out-new"), true))) }
+                </select>
+                <button class="btn" onclick={send(on_msg, DeskMsg::HandOut(HandOutMsg::Assignment(form.saved.len())))}>{ say("hand-out-new") }</button>
+            </p>
+            <input class="field" ref={first} value={form.title.clone()} oninput={title} maxlength="80" autocomplete="off"
+                aria-label={say("hand-out-title")} placeholder={say("hand-out-title")} />
+            <div class="desk-ticks" role="group" aria-label={say("hand-out-exercises")}>{ for form.exercises.iter().map(exercise) }</div>
+            <p role="status">{ &form.summary }</p>
+        </>
+    }
+}
+
+fn link(
+    link: &str,
+    code: Option<&Code>,
+    copied: &UseStateHandle<String>,
+    lang: Lang,
+    on_msg: &Callback<Msg>,
+) -> Html {
+    let says = if **copied == link { "share-code-copied" } else { "share-copy" };
+    let copy = {
+        let (link, copied) = (link.to_owned(), copied.setter());
+        on_msg.reform(move |_: MouseEvent| {
+            copied.set(link.clone());
+            Msg::Copy(link.clone())
+        })
+    };
+    html! {
+        <>
+            <p class="row-of snippet">
+                <input class="field mono" readonly=true value={link.to_owned()} aria-label={word(lang, "desk-link")} />
+                <button class="btn" onclick={copy}>{ word(lang, says) }</button>
+            </p>
+            if let Some(Code { side, path }) = code {
+                <details class="qr">
+                    <summary>{ word(lang, "desk-code") }</summary>
+                    <svg viewBox={format!("0 0 {side} {side}")} role="img" aria-label={word(lang, "desk-code-says")} shape-rendering="crispEdges">
+                        <path class="paper" d={format!("M0 0h{side}v{side}h-{side}z")} /><path d={path.clone()} />
+                    </svg>
+                </details>
+            }
+        </>
+    }
+}

@@ -1,0 +1,96 @@
+### The teacher's side of a course: assignments, the exercise editor, the gradebook, and the account of an input.
+
+hand-out-kind = What to hand out
+hand-out-single = One exercise
+hand-out-several = Several exercises
+hand-out-which = Assignment
+hand-out-new = New assignment
+hand-out-untitled = Assignment { $nth }
+hand-out-title = Title of the assignment, such as “Week 1”
+hand-out-exercises = Exercises in the assignment
+hand-out-choose = Tick up to { $most } exercises, in the order that students should see them. You get one link, and each student hands in once.
+
+editor-open = Edit
+editor-download = Download
+editor-text = The exercise as Markdown
+editor-help = Change the wording or the checks. Hand-ins that you have collected are graded again with the new checks.
+editor-save = Save and regrade
+editor-cancel = Cancel
+editor-reworded = Saved. The checks are the same, so no score changes. Hand out the new link for the new wording.
+editor-regraded = Saved as the corrected version. Hand-ins for the earlier version, also those still to come, are graded with the new checks. The link has changed.
+editor-saved-as-new = Saved as a new exercise, because its start or its parts differ. The earlier one keeps its hand-ins.
+
+gradebook = Gradebook
+gradebook-untitled = Gradebook { $nth }
+gradebook-new = New gradebook
+gradebook-settings = Roster and gradebook settings
+gradebook-title = Name of the class
+gradebook-roster = Roster
+gradebook-roster-help = Optional. Paste one student per line, for example from a spreadsheet, to see who is missing. If a student typed another name, add it to their line after a comma.
+# Cells by which the first line of a roster is known to be a header. Those of both languages apply.
+roster-headers = name, names, student, students, student name, full name, first name, last name, surname, id, student id, email
+gradebook-delete = Delete this gradebook
+gradebook-deleted = The gradebook was deleted { $count ->
+        [one] (1 hand-in).
+       *[other] ({ $count } hand-ins).
+    } It can be restored until this tab is closed.
+gradebook-restore = Restore the gradebook
+gradebook-csv = Save gradebook as CSV
+gradebook-not-saved = Not saved: this browser’s storage is full or blocked. Save the gradebook as CSV, or use Labs, Export everything, before you close this tab.
+gradebook-summary = { $students ->
+        [one] 1 student
+       *[other] { $students } students
+    }
+gradebook-summary-roster = { $roster } on the roster, { $missing } with nothing handed in{ $others ->
+        [0] {""}
+       *[other] , { $others } more not on the roster
+    }
+gradebook-scale = A score is the percentage of an exercise’s tasks that are solved. The total is their mean; a missing exercise counts as 0.
+gradebook-total = Total
+gradebook-missing = missing
+gradebook-pending = grading…
+gradebook-not-graded = not graded
+gradebook-unknown-exercise = Unknown exercise { $digest }
+gradebook-nothing = Nothing handed in.
+gradebook-not-on-roster = Not on the roster.
+gradebook-as = Handed in as { $who }.
+gradebook-best = { $count } hand-ins; the best counts.
+gradebook-remove = Remove hand-ins
+gradebook-details = What each student did
+grade-exercise = Exercise
+grade-score = Score
+
+account-files = { $files ->
+        [one] 1 file
+       *[other] { $files } files
+    }: { $counts }
+account-files-items = { $files ->
+        [one] 1 file
+       *[other] { $files } files
+    } with { $items } entries: { $counts }
+account-text = { $items ->
+        [one] 1 link
+       *[other] { $items } links
+    }: { $counts }
+account-graded = { $count } graded
+account-pending = { $count } being graded
+account-duplicate = { $count ->
+        [one] 1 duplicate
+       *[other] { $count } duplicates
+    }
+account-handout = { $count ->
+        [one] 1 exercise or assignment
+       *[other] { $count } exercises or assignments
+    }
+account-other = { $count } for another exercise
+account-unknown = { $count } with an unknown exercise
+account-refused = { $count } refused
+account-unreadable = { $count } unreadable
+account-problems = Not graded
+account-dismiss = Dismiss this list
+account-why-duplicate = The same hand-in from { $name } is already counted.
+account-why-unknown = Add the exercise’s file or link to grade it.
+account-why-exercise = This exercise cannot be read: { $why }
+account-why-none = There is no hand-in in this file.
+account-why-not-text = This is not a text file.
+account-why-full = The gradebook is full ({ $most } hand-ins). Start a new one.

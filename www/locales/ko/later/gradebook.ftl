@@ -1,0 +1,75 @@
+### The teacher's side of a course: assignments, the exercise editor, the gradebook, and the account of an input.
+
+hand-out-kind = 배포할 내용
+hand-out-single = 과제 하나
+hand-out-several = 과제 여러 개
+hand-out-which = 과제 묶음
+hand-out-new = 새 과제 묶음
+hand-out-untitled = 과제 묶음 { $nth }
+hand-out-title = 과제 묶음 제목(예: 1주 차)
+hand-out-exercises = 묶음에 넣을 과제
+hand-out-choose = 학생에게 보여 줄 순서대로 과제를 { $most }개까지 고르세요. 링크는 하나이고, 학생도 한 번만 제출합니다.
+
+editor-open = 수정
+editor-download = 내려받기
+editor-text = 과제의 Markdown
+editor-help = 문구나 채점 조건을 고칠 수 있습니다. 이미 받은 제출물은 새 조건으로 다시 채점합니다.
+editor-save = 저장하고 다시 채점
+editor-cancel = 취소
+editor-reworded = 저장했습니다. 채점 조건이 같아 점수는 그대로입니다. 바뀐 문구를 보여 주려면 새 링크를 나눠 주세요.
+editor-regraded = 수정본으로 저장했습니다. 이전 버전의 제출물은 앞으로 받을 것까지 새 조건으로 채점합니다. 링크가 바뀌었습니다.
+editor-saved-as-new = 시작 상태나 단계 구성이 달라 새 과제로 저장했습니다. 이전 과제와 그 제출물은 그대로 남습니다.
+
+gradebook = 성적부
+gradebook-untitled = 성적부 { $nth }
+gradebook-new = 새 성적부
+gradebook-settings = 명단과 성적부 설정
+gradebook-title = 수업 이름
+gradebook-roster = 명단
+gradebook-roster-help = 선택 사항입니다. 스프레드시트 등에서 한 줄에 한 명씩 붙여 넣으면 미제출자를 볼 수 있습니다. 학생이 이름을 다르게 썼다면 그 학생의 줄에 쉼표를 찍고 덧붙이세요.
+# Cells by which the first line of a roster is known to be a header. Those of both languages apply.
+roster-headers = 이름, 성명, 학생, 학생명, 학번, 번호, 이메일
+gradebook-delete = 이 성적부 삭제
+gradebook-deleted = 성적부를 삭제했습니다(제출물 { $count }개). 이 탭을 닫기 전까지 되살릴 수 있습니다.
+gradebook-restore = 성적부 되살리기
+gradebook-csv = 성적부를 CSV로 저장
+gradebook-not-saved = 저장되지 않음: 브라우저 저장 공간이 가득 찼거나 차단되어 있습니다. 이 탭을 닫기 전에 성적부를 CSV로 저장하거나 실습 목록에서 모두 내보내세요.
+gradebook-summary = 학생 { $students }명
+gradebook-summary-roster = 명단 { $roster }명 중 미제출 { $missing }명{ $others ->
+        [0] {""}
+       *[other] , 명단에 없는 학생 { $others }명
+    }
+gradebook-scale = 점수는 과제에서 해결한 문제의 비율(100점 만점)입니다. 종합 점수는 그 평균이며, 미제출은 0점으로 계산합니다.
+gradebook-total = 종합
+gradebook-missing = 미제출
+gradebook-pending = 채점 중…
+gradebook-not-graded = 채점 안 됨
+gradebook-unknown-exercise = 알 수 없는 과제 { $digest }
+gradebook-nothing = 제출한 것이 없습니다.
+gradebook-not-on-roster = 명단에 없습니다.
+gradebook-as = 제출할 때 쓴 이름: { $who }.
+gradebook-best = 제출물 { $count }개 중 최고 점수입니다.
+gradebook-remove = 제출물 삭제
+gradebook-details = 학생별 풀이
+grade-exercise = 과제
+grade-score = 점수
+
+account-files = 파일 { $files }개: { $counts }
+account-files-items = 파일 { $files }개, 항목 { $items }개: { $counts }
+account-text = 링크 { $items }개: { $counts }
+account-graded = 채점 완료 { $count }개
+account-pending = 채점 중 { $count }개
+account-duplicate = 중복 { $count }개
+account-handout = 과제 또는 과제 묶음 { $count }개
+account-other = 다른 과제의 제출물 { $count }개
+account-unknown = 과제를 알 수 없음 { $count }개
+account-refused = 거부됨 { $count }개
+account-unreadable = 읽을 수 없음 { $count }개
+account-problems = 채점하지 않은 항목
+account-dismiss = 이 목록 지우기
+account-why-duplicate = { $name } 학생의 같은 제출물이 이미 반영되어 있습니다.
+account-why-unknown = 채점하려면 과제 파일이나 링크를 추가하세요.
+account-why-exercise = 과제를 읽을 수 없습니다: { $why }
+account-why-none = 이 파일에는 제출물이 없습니다.
+account-why-not-text = 텍스트 파일이 아닙니다.
+account-why-full = 성적부가 가득 찼습니다(제출물 { $most }개). 새 성적부를 만드세요.
