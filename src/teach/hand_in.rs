@@ -20,15 +20,8 @@ pub const LONGEST: usize = 200_000;
 const MOST_JSON: usize = 2 << 20;
 /// The longest name.
 pub const LONGEST_NAME: usize = 80;
-/// The most things that somebody does in a part.
-const MOST_ACTS: usize = 2_000;
-/// The most parts.
-const MOST_PARTS: usize = 40;
-/// The longest that somebody's part takes, in virtual microseconds: an hour.
-pub const LONGEST_PART: u64 = 3_600_000_000;
-
-/// The most events that grading simulates in one part.
-pub(crate) const MAX_PART_EVENTS: u64 = 6_000_000;
+/// The longest that a part may take, in simulated microseconds: six hours.
+pub const LONGEST_PART: u64 = 6 * 3_600_000_000;
 
 /// A hand-in.
 #[derive(Clone, PartialEq, Eq, Debug, Default, Serialize, Deserialize)]
@@ -99,17 +92,10 @@ impl HandIn {
         serde_json::from_slice::<HandIn>(&json).map_err(|_| Trouble::Impossible)?.checked()
     }
 
-    /// The same with a clean name, if it is within the limits.
+    /// The same with a clean name. Grading checks the limits of each part (`limits`).
     pub(super) fn checked(self) -> Result<HandIn, Trouble> {
         let mut own = self;
         own.name = name(&own.name);
-        let acts = own.works.iter().map(|work| work.acts.len()).sum::<usize>();
-        if MOST_ACTS < acts || MOST_PARTS < own.works.len().max(own.guesses.len()) {
-            return Err(Trouble::TooMuch);
-        }
-        if own.works.iter().any(|work| work.exceeds_limits(0)) {
-            return Err(Trouble::TooMuch);
-        }
         if own.name.is_empty() {
             return Err(Trouble::Impossible);
         }
@@ -148,13 +134,6 @@ pub(super) fn unpack_json(text: &str, newest: u32) -> Result<(u32, Vec<u8>), Tro
 }
 
 impl Work {
-    /// Whether grading refuses this part, whose run handled `events` events. The student's page asks this too.
-    pub(crate) fn exceeds_limits(&self, events: u64) -> bool {
-        MAX_PART_EVENTS < events
-            || LONGEST_PART < self.at
-            || MOST_ACTS < self.acts.len()
-            || self.acts.iter().any(|(_, act)| is_heavy(act))
-    }
     /// Whether it can be played on these servers, as far as can be seen without playing it.
     pub fn check(&self, spec: &Spec) -> Result<(), Trouble> {
         let recording = Recording {
@@ -164,17 +143,6 @@ impl Work {
         };
         recording.check().map_err(|_| Trouble::Impossible)
     }
-}
-
-/// Whether it is one command that fills the memory of whoever plays it. What takes long in many steps is counted then.
-fn is_heavy(act: &Action) -> bool {
-    /// Commands whose number says how much they make, and letters that were written as numbers to hide one.
-    const MAKERS: [&str; 5] = ["populate", "setrange", "setbit", "bitfield", "\\x"];
-    const MOST: u64 = 200_000;
-    let text = serde_json::to_string(act).unwrap_or_default().to_lowercase();
-    let mut numbers = text.split(|c: char| !c.is_ascii_digit()).filter(|number| !number.is_empty());
-    MAKERS.iter().any(|own| text.contains(own))
-        && numbers.any(|number| number.parse().map_or(true, |number: u64| MOST < number))
 }
 
 /// A name as it is shown: in one line, and not too long.
@@ -193,8 +161,7 @@ pub fn all(text: &str) -> impl Iterator<Item = &str> {
 
 #[cfg(test)]
 mod tests {
-    use super::{HandIn, Trouble, Work, all, name};
-    use crate::sim::{Action, Place};
+    use super::{HandIn, Trouble, all, name};
 
     fn ada() -> HandIn {
         HandIn { name: "Ada".into(), exercise: "aa".into(), ..HandIn::default() }
@@ -215,18 +182,6 @@ mod tests {
     fn one_text_can_hold_a_whole_class() {
         let two = format!("Ada: {}\nGrace: {}", ada().to_text(), ada().to_text());
         assert_eq!(all(&two).map(HandIn::read).filter(Result::is_ok).count(), 2);
-    }
-
-    #[test]
-    fn one_line_that_fills_a_memory_is_refused_before_it_is_played() {
-        let with = |line: &str| {
-            let act = Action::Shell { at: Place::Host, line: line.into() };
-            let work = Work { acts: vec![(0, act)], ..Work::default() };
-            HandIn::read(&HandIn { works: vec![work], ..ada() }.to_text()).map(|_| ())
-        };
-        assert_eq!(with("redis-cli -p 7001 DEBUG POPULATE 900000000"), Err(Trouble::TooMuch));
-        assert_eq!(with("redis-cli setrange a 99999999999999999999999 x"), Err(Trouble::TooMuch));
-        assert_eq!(with("redis-cli debug populate 1000"), Ok(()));
     }
 
     #[test]

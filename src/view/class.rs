@@ -63,6 +63,7 @@ pub fn draw(session: &Session) -> Option<ClassView> {
         main,
         side,
         back,
+        warnings: super::warnings::for_exercise(session),
     })
 }
 

@@ -2,11 +2,12 @@
 
 pub use slotlab_seam::view::exercise::{HandInView, HandedTask, Offer};
 
+use super::warnings;
 use crate::say::{Arg, text, word};
 use crate::session::class::{ClassMsg, Given};
 use crate::session::page::Dialog;
 use crate::session::{Msg, Session};
-use crate::teach::{Part, Task};
+use crate::teach::{Part, Submission, Task};
 
 /// An exercise that was opened and not begun.
 pub fn offer(session: &Session) -> Option<Offer> {
@@ -49,6 +50,7 @@ pub fn hand_in(session: &Session) -> Option<HandInView> {
     }
     let (given, (lesson, at)) = (session.given()?, session.class.lesson()?);
     let code = given.hand.to_text();
+    let fits = Submission::read(&code).is_ok();
     let args =
         [("name", Arg::from(given.hand.name.as_str())), ("title", lesson.title.as_str().into())];
     let tasks = lesson.parts.iter().enumerate();
@@ -56,13 +58,17 @@ pub fn hand_in(session: &Session) -> Option<HandInView> {
     let task = |(nth, part): (usize, &Part)| {
         // The part that is open goes on where it is.
         let back = if nth == at.part { Msg::Dialog(None) } else { Msg::Class(ClassMsg::Part(nth)) };
-        HandedTask { title: part.title.clone(), back: (!given.has_solved(nth)).then_some(back) }
+        let is_solved = fits && given.has_solved(nth);
+        HandedTask { title: part.title.clone(), back: (!is_solved).then_some(back) }
     };
+    let mut warnings = warnings::for_exercise(session);
+    warnings.extend((!fits).then(|| word(session.page.lang, "hand-in-too-large")));
     Some(HandInView {
         title: text(session.page.lang, "hand-in-whose", &args),
         tasks: tasks.map(task).collect(),
         link: format!("{}#{code}", session.page.address),
         code,
+        warnings,
     })
 }
 

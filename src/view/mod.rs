@@ -68,6 +68,7 @@ pub mod top;
 pub mod transport;
 pub mod undo;
 pub mod wall;
+pub mod warnings;
 pub mod way;
 pub mod width;
 

@@ -15,7 +15,7 @@ use slotlab::session::page::Dialog;
 use slotlab::session::{Msg, Session, desk};
 use slotlab::sim::Action;
 use slotlab::teach::hand_in::Trouble;
-use slotlab::teach::{HandIn, Handout, Lesson, LessonLine, Task, exercise};
+use slotlab::teach::{HandIn, Handout, Lesson, LessonLine, PartError, Task, exercise};
 use slotlab::timeline::link::{pack, unpack};
 use slotlab::view;
 use slotlab::view::grades::{csv, rows};
@@ -191,12 +191,14 @@ fn what_is_damaged_or_hostile_is_refused_in_a_sentence() {
     assert_eq!(HandIn::read(&changed), Err(Trouble::Damaged));
     let json = unpack(&text["handin=".len()..]).expect("it is one");
     let json = String::from_utf8(json).expect("JSON");
-    let later = json.replace("\"at\":", "\"at\":9999");
-    assert_eq!(HandIn::read(&format!("handin={}", pack(&later))), Err(Trouble::TooMuch));
+    let later = json.replace("\"at\":", "\"at\":999999");
+    let refusal = |hand| grade(hand).map(|grade| grade.tasks[0].refusal());
+    let later = HandIn::read(&format!("handin={}", pack(&later))).expect("it can be read");
+    assert_eq!(refusal(later), Ok(Some(PartError::TooLong)));
     hand.works[0].acts.reverse();
     let (_, last) = hand.works[0].acts[0].clone();
     hand.works[0].acts.insert(0, (3_000_000_000, last));
-    assert_eq!(grade(hand.clone()), Err(Trouble::Impossible));
+    assert_eq!(refusal(hand.clone()), Ok(Some(PartError::Impossible)));
     hand.exercise = "00000000".into();
     assert_eq!(grade(hand), Err(Trouble::OtherExercise));
 }

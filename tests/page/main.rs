@@ -16,6 +16,7 @@ mod docker;
 mod drills;
 mod files;
 mod geometry;
+mod gradable;
 mod kept;
 mod labs;
 mod lanes;

@@ -8,7 +8,7 @@ use slotlab::session::page::Dialog;
 use slotlab::session::{Msg, Session};
 use slotlab::view;
 
-const THREE_KEYS: &str = "---
+pub(crate) const THREE_KEYS: &str = "---
 title: Three keys
 lab: tutorial-6
 ---

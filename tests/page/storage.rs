@@ -157,14 +157,17 @@ fn a_full_trash_drops_the_lab_that_was_deleted_first() {
 }
 
 /// A tab with its own session storage and history, and the storage events that it has not seen yet.
-struct Tab {
-    browser: Browser,
-    session: Session,
-    events: Vec<Msg>,
+pub(crate) struct Tab {
+    pub(crate) browser: Browser,
+    pub(crate) session: Session,
+    pub(crate) events: Vec<Msg>,
 }
 
 /// The events for a change of storage, writes before removals as a save causes them.
-fn events(before: &BTreeMap<String, String>, after: &BTreeMap<String, String>) -> Vec<Msg> {
+pub(crate) fn events(
+    before: &BTreeMap<String, String>,
+    after: &BTreeMap<String, String>,
+) -> Vec<Msg> {
     let written = after.keys().filter(|key| before.get(*key) != after.get(*key));
     let removed = before.keys().filter(|key| !after.contains_key(*key));
     let event = |key: &String| Msg::Elsewhere { key: key.clone(), value: after.get(key).cloned() };

@@ -30,6 +30,8 @@ pub struct ClassView {
     pub back: Option<Button>,
     /// What has just come of it, for a screen reader.
     pub status: String,
+    /// That the student's work cannot be graded, or is not being saved.
+    pub warnings: Vec<String>,
 }
 
 /// A part in the row of all parts.

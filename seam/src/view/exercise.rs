@@ -31,6 +31,8 @@ pub struct HandInView {
     pub link: String,
     /// and the letters alone.
     pub code: String,
+    /// That the work cannot be graded, or is not being saved.
+    pub warnings: Vec<String>,
 }
 
 /// A part that is marked.

@@ -8,6 +8,9 @@ use crate::session::Session;
 use crate::session::storage::{RecordKind, SavedRecord};
 use crate::teach::Work;
 
+/// The id under which Slotlab 0.1.0 saved its one attempt.
+const LEGACY_ID: &str = "last";
+
 impl SavedRecord for Given {
     const KIND: RecordKind = RecordKind::Attempt;
 }
@@ -19,6 +22,11 @@ fn attempt_id(name: &str, exercise: &str) -> String {
 impl Given {
     fn id(&self) -> String {
         attempt_id(&self.hand.name, &self.hand.exercise)
+    }
+    /// Slotlab 0.1.0 called parts solved that exceed the grader's limits. They have to be done again.
+    fn unsolve_ungradable(&mut self) {
+        let refused = self.hand.works.iter().filter(|work| work.check_limits(0).is_err());
+        refused.for_each(|work| self.solved.retain(|part| *part != work.part));
     }
     /// Adds another copy's work. Where both have different unsolved work on a part, this copy's stays.
     fn merge(&mut self, other: Given) {
@@ -48,7 +56,15 @@ impl Session {
     /// Whether this student has saved work on the exercise with this digest.
     pub(crate) fn has_attempt(&self, name: &str, exercise: &str) -> bool {
         let id = attempt_id(name, exercise);
-        self.storage.copies(RecordKind::Attempt).iter().any(|copy| copy.id == id)
+        self.class.legacy_attempts.contains(&id)
+            || self.storage.copies(RecordKind::Attempt).iter().any(|copy| copy.id == id)
+    }
+    /// Reads whose the attempts of Slotlab 0.1.0 are, for [`Session::has_attempt`].
+    pub(super) fn find_legacy_attempts(&mut self) {
+        let copies = self.storage.copies(RecordKind::Attempt).into_iter();
+        let legacy = copies.filter(|copy| copy.id == LEGACY_ID);
+        let read = legacy.filter_map(|copy| self.storage.read::<Given>(&copy.key));
+        self.class.legacy_attempts = read.map(|given| given.id()).collect();
     }
     /// The saved work of this student on the exercise with this digest.
     pub(super) fn saved_attempt(&mut self, name: &str, exercise: &str) -> Option<Given> {
@@ -62,8 +78,10 @@ impl Session {
     pub(in crate::session) fn keep_given(&mut self) {
         self.note_work(false);
         let Some(mut given) = self.given().cloned() else { return };
+        given.unsolve_ungradable();
         let (id, mut replaced) = (given.id(), Vec::new());
-        for (key, other) in self.attempt_copies(&id) {
+        // The oldest is merged last, so that its predictions count.
+        for (key, other) in self.attempt_copies(&id).into_iter().rev() {
             if !self.storage.is_own(&key) {
                 given.merge(other);
             }
@@ -77,10 +95,13 @@ impl Session {
     /// Slotlab 0.1.0 saved one attempt under the id `last`, so the content says whose a copy is.
     fn attempt_copies(&mut self, id: &str) -> Vec<(String, Given)> {
         let copies = self.storage.copies(RecordKind::Attempt).into_iter();
-        let copies = copies.filter(|copy| copy.id == id || copy.id == "last");
-        let read =
-            copies.filter_map(|copy| Some((copy.key.clone(), self.storage.read(&copy.key)?)));
-        read.filter(|(_, given): &(String, Given)| given.id() == id).collect()
+        let copies = copies.filter(|copy| copy.id == id || copy.id == LEGACY_ID);
+        let read = copies.filter_map(|copy| {
+            let mut given: Given = self.storage.read(&copy.key)?;
+            given.unsolve_ungradable();
+            Some((copy.key, given))
+        });
+        read.filter(|(_, given)| given.id() == id).collect()
     }
 
     /// Replays saved work in the part that has just begun.
@@ -88,7 +109,7 @@ impl Session {
         let at = self.class.at.as_mut().filter(|at| at.part == work.part)?;
         at.hints = work.hints;
         let (begin, run) = (at.begin()?, self.run.as_mut()?);
-        if work.acts.is_empty() || work.check(run.world().spec()).is_err() {
+        if work.acts.is_empty() || work.validate(run.world().spec(), 0).is_err() {
             return None;
         }
         for (at, action) in &work.acts {

@@ -90,6 +90,9 @@ impl Session {
             hints: 0,
             why: None,
             is_spoilt: false,
+            events_before: 0,
+            is_rebooted: false,
+            error: None,
             presented: presents.map(|_| Presented::default()),
             looked: (LaneId(0), 0, 0),
         });
@@ -141,6 +144,11 @@ impl Session {
     }
     /// Brings the run to the beginning of a part, and the part onto the screen.
     fn come_to(&mut self, lesson: &Lesson, part: usize) {
+        let is_rebooted = self.class.at.as_ref().is_some_and(|at| at.is_rebooted);
+        if let Some(given) = self.given().filter(|_| is_rebooted) {
+            // The grader starts from the exercise's own files, and so must the student.
+            return self.attend_as(&lesson.id, Some(Given { part, ..given.clone() }), None);
+        }
         let known = self.class.at.as_ref().and_then(|at| at.begins.get(part).copied());
         self.playback.playing = false;
         self.past = Past::default();
@@ -164,6 +172,7 @@ impl Session {
         let Some(run) = &mut self.run else { return };
         // In a lane of its own it begins anew.
         let begin = Begin { mark: run.mark(), at: run.world().now(), log: run.log().len() };
+        let events_before = run.world().events_handled();
         if !self.class.unseen {
             run.seek(begin.at + APART);
         }
@@ -177,6 +186,7 @@ impl Session {
         let hints = if at.part == part && at.presented.is_none() { at.hints } else { 0 };
         (at.part, at.hints, at.why, at.is_spoilt) = (part, hints, None, false);
         at.passed = at.passed.max(part);
+        (at.events_before, at.error) = (events_before, None);
         at.looked = (LaneId(0), 0, 0);
         at.stage = match lesson.parts[part].task {
             Task::Read => PartPhase::Read,
@@ -306,7 +316,7 @@ impl Session {
                 }
             }
             (Some(at), Some(run)) if at.life != life => {
-                at.life = life;
+                (at.life, at.is_rebooted) = (life, true);
                 let begin = Begin { mark: run.mark(), at: run.start(), log: 0 };
                 at.begins = vec![begin; at.part + 1];
             }

@@ -4,11 +4,10 @@
 //! there, whatever was done in the parts before: nobody brings a better beginning along. Absent: how it is read again
 //! (`grade`), and what it says (`teach::hand_in`).
 
-use super::{Begin, PartPhase};
+use super::PartPhase;
 use crate::script::fingerprint;
 use crate::session::Session;
 use crate::session::page::Dialog;
-use crate::session::run::Run;
 use crate::session::wish::{Kept, Wish};
 use crate::teach::{
     HandIn, Handout, Lesson, LessonLine, OWN, Task, Work, exercise, hand_in::name, seed_of,
@@ -47,6 +46,7 @@ impl Session {
     /// Opens what a link or a file hands out: who comes with it says their name first.
     pub(in crate::session) fn open_handout(&mut self, handout: Handout) {
         self.class.take_own(&handout);
+        self.find_legacy_attempts();
         self.class.offered = Some(handout);
         self.show(Some(Dialog::Exercise));
     }
@@ -127,13 +127,18 @@ impl Session {
         matches!(at.stage, PartPhase::Watch(_)).then_some(at.part + 1)
     }
 
-    /// Notes what was done in this part: when it is solved, and when it is handed in as it is.
+    /// Notes what was done in this part: when it is solved, and when it is handed in as it is. Work that cannot be
+    /// graded is not noted, so the hand-in keeps the last state that can.
     pub(super) fn note_work(&mut self, solved: bool) {
         let Some(at) = self.class.at.as_ref().filter(|at| at.stage == PartPhase::Work) else {
             return;
         };
-        let (part, hints, begin) = (at.part, at.hints, at.begin());
-        let work = self.run.as_ref().zip(begin).and_then(|(run, begin)| work(run, &begin));
+        let (part, hints) = (at.part, at.hints);
+        let seen = |work| Work {
+            seen: self.run.as_ref().map(|run| fingerprint(run.world(), &[])),
+            ..work
+        };
+        let work = self.current_work().and_then(Result::ok).map(seen);
         if let Some(given) = self.given_mut().filter(|given| !given.solved.contains(&part)) {
             given.solved.extend(solved.then_some(part));
             let known = given.hand.work_mut(part);
@@ -154,10 +159,10 @@ impl Session {
 
     /// Shows what would be handed in now.
     pub(super) fn show_hand_in(&mut self) {
-        self.note_work(false);
         if let Some(given) = self.given_mut() {
             given.was_at_end = true;
         }
+        self.keep_given();
         self.show(Some(Dialog::HandIn));
     }
     /// Gives the student the hand-in as a file.
@@ -168,21 +173,6 @@ impl Session {
         let text = given.hand.to_text() + "\n";
         self.wish(Wish::Save { name: format!("{name}.handin.txt"), text });
     }
-}
-
-/// What was done since a part began; None if one went back to before it and did something else there.
-fn work(run: &Run, begin: &Begin) -> Option<Work> {
-    let acts = run.acts_since(&begin.mark, begin.at)?;
-    let since = |(at, action): &(_, crate::sim::Action)| {
-        let at: crate::words::Time = *at;
-        (at.micros_since(begin.at), action.clone())
-    };
-    Some(Work {
-        acts: acts.iter().map(since).collect(),
-        at: run.world().now().micros_since(begin.at),
-        seen: Some(fingerprint(run.world(), &[])),
-        ..Work::default()
-    })
 }
 
 impl super::Class {

@@ -1,7 +1,8 @@
 //! Grading: a hand-in is played again in the engine, from the exercise's own beginning, and looked at there.
 //!
 //! Nothing that it says about success is read, for it says nothing of the kind. It is played in pieces, in a session
-//! that nobody sees. Invariant: whatever was handed in, it ends: events are counted. Absent: words (`view::grades`).
+//! that nobody sees. Invariants: whatever was handed in, it ends, for each part has an event budget; a part that is
+//! refused does not affect the others. Absent: words (`view::grades`).
 
 use super::way::{deed, deeds, refused};
 use super::{Begin, Given, PartPhase, see};
@@ -11,7 +12,10 @@ use crate::session::page::Page;
 use crate::session::run::Run;
 use crate::session::shelf::Shelf;
 use crate::teach::hand_in::Trouble;
-use crate::teach::{Exercise, Expression, HandIn, Lesson, OWN, Seen, Task, Work, seed_of};
+use crate::teach::limits::MAX_PART_EVENTS;
+use crate::teach::{
+    Exercise, Expression, HandIn, Lesson, OWN, PartError, Seen, Task, Work, seed_of,
+};
 use crate::timeline::{Recording, Setting};
 use crate::words::Time;
 use serde::{Deserialize, Serialize};
@@ -48,6 +52,9 @@ pub struct Judged {
     pub same: Option<bool>,
     /// The run as a link, to watch it.
     pub link: String,
+    /// Why the part was refused, if it was. Then no goal is reached, and there is no way and no link.
+    #[serde(default)]
+    pub error: Option<PartError>,
 }
 
 /// A wrong turn.
@@ -75,6 +82,15 @@ impl Judged {
     pub fn is_solved(&self) -> bool {
         !self.goals.is_empty() && self.goals.iter().chain(&self.rules).all(|holds| *holds)
     }
+    /// Why this part could not be graded. A refused part is not solved.
+    pub fn refusal(&self) -> Option<PartError> {
+        self.error
+    }
+    /// A part that was not replayed: nothing was done in it, or it was refused.
+    fn unplayed(part: usize, exercise: &Exercise, error: Option<PartError>) -> Judged {
+        let (goals, rules) = (vec![false; exercise.goals.len()], vec![true; exercise.rules.len()]);
+        Judged { part, goals, rules, error, ..Judged::default() }
+    }
 }
 
 impl Grade {
@@ -84,16 +100,13 @@ impl Grade {
     }
     /// How many hints were opened.
     pub fn hints(&self) -> usize {
-        self.hand.works.iter().map(|work| work.hints).sum()
+        self.hand.works.iter().map(|work| work.hints).fold(0, usize::saturating_add)
     }
     /// The first wrong turn of all.
     pub fn wrong(&self) -> Option<&Wrong> {
         self.tasks.iter().find_map(|task| task.wrong.as_ref())
     }
 }
-
-/// More events are no student's run: about an hour of six servers.
-const MOST_EVENTS: u64 = 6_000_000;
 
 /// A hand-in that is played again.
 #[derive(Debug)]
@@ -104,7 +117,6 @@ pub struct Grading {
     /// Which part comes next; None before the beginning.
     next: Option<usize>,
     playing: Option<Playing>,
-    left: u64,
 }
 
 /// A part that is played again.
@@ -112,6 +124,8 @@ pub struct Grading {
 struct Playing {
     work: Work,
     begin: Begin,
+    /// The world's count of handled events at which the part's budget ends.
+    last_event: u64,
     played: usize,
     last: Option<String>,
     wrong: Option<Wrong>,
@@ -126,7 +140,7 @@ impl Grading {
         let own = exercise.seed.unwrap_or_else(|| seed_of(&hand.name, &exercise.digest));
         let is_borrowed = own != hand.seed;
         let grade = Grade { hand, is_borrowed, ..Grade::default() };
-        Grading { exercise, session, grade, next: None, playing: None, left: MOST_EVENTS }
+        Grading { exercise, session, grade, next: None, playing: None }
     }
 
     /// Plays it to its end, in pieces of so many events, where nobody waits for a frame.
@@ -141,7 +155,11 @@ impl Grading {
     /// Plays on, about so many events; what came of it, once it is known.
     pub fn go_on(&mut self, events: u64) -> Option<Result<Grade, Trouble>> {
         if let Some(playing) = self.playing.take() {
-            return self.play(playing, events).err().map(Err);
+            let part = playing.work.part;
+            if let Err(error) = self.play(playing, events) {
+                self.refuse(part, error);
+            }
+            return None;
         }
         let Some(part) = self.next else {
             if self.grade.hand.exercise != self.exercise.digest {
@@ -170,43 +188,58 @@ impl Grading {
                 let guess = guess.map(|(_, choice)| *choice);
                 self.grade.guesses.push(Guess { part, guess, happened });
             }
-            Task::Exercise(exercise) => return self.begin(part, exercise).err().map(Err),
+            Task::Exercise(exercise) => {
+                if let Err(error) = self.begin(part, exercise) {
+                    self.refuse(part, error);
+                }
+            }
         }
         None
     }
 
-    fn begin(&mut self, part: usize, exercise: &Exercise) -> Result<(), Trouble> {
+    fn refuse(&mut self, part: usize, error: PartError) {
+        if let Task::Exercise(exercise) = &self.exercise.parts[part].task {
+            self.grade.tasks.push(Judged::unplayed(part, exercise, Some(error)));
+        }
+    }
+
+    fn begin(&mut self, part: usize, exercise: &Exercise) -> Result<(), PartError> {
         let Some(work) = self.grade.hand.works.iter().find(|work| work.part == part).cloned()
         else {
-            let (goals, rules) =
-                (vec![false; exercise.goals.len()], vec![true; exercise.rules.len()]);
-            self.grade.tasks.push(Judged { part, goals, rules, ..Judged::default() });
+            self.grade.tasks.push(Judged::unplayed(part, exercise, None));
             return Ok(());
         };
         self.session.come_on(&self.exercise, part);
         let begin = self.session.class.at.as_ref().and_then(|at| at.begin());
         let (Some(begin), Some(run)) = (begin, &mut self.session.run) else {
-            return Err(Trouble::Impossible);
+            return Err(PartError::Impossible);
         };
-        work.check(run.world().spec())?;
+        work.validate(run.world().spec(), 0)?;
         run.again(&begin.mark);
-        self.playing = Some(Playing { work, begin, played: 0, last: None, wrong: None });
+        let last_event = run.world().events_handled() + MAX_PART_EVENTS;
+        self.playing =
+            Some(Playing { work, begin, last_event, played: 0, last: None, wrong: None });
         Ok(())
     }
 
     /// Plays a piece of what was done.
-    fn play(&mut self, mut own: Playing, mut events: u64) -> Result<(), Trouble> {
+    fn play(&mut self, mut own: Playing, mut events: u64) -> Result<(), PartError> {
         let Some(Task::Exercise(exercise)) =
             self.exercise.parts.get(own.work.part).map(|part| &part.task)
         else {
-            return Err(Trouble::Impossible);
+            return Err(PartError::Impossible);
         };
-        let Some(run) = &mut self.session.run else { return Err(Trouble::Impossible) };
-        self.left = self.left.checked_sub(events).ok_or(Trouble::TooMuch)?;
+        let Some(run) = &mut self.session.run else { return Err(PartError::Impossible) };
+        // A caller's piece may be larger than the whole budget.
+        events = events.min(MAX_PART_EVENTS);
         while events != 0 {
             let next = own.work.acts.get(own.played);
             let at = own.begin.at.plus_micros(next.map_or(own.work.at, |(at, _)| *at));
-            if !run.approach(at, &mut events) {
+            let has_arrived = run.approach(at, &mut events);
+            if own.last_event < run.world().events_handled() {
+                return Err(PartError::TooManyEvents);
+            }
+            if !has_arrived {
                 break;
             }
             run.look();
@@ -230,7 +263,7 @@ impl Grading {
                 return Ok(());
             };
             let did = deed(run, action);
-            run.repeat(action).map_err(|_| Trouble::Impossible)?;
+            run.repeat(action).map_err(|_| PartError::Impossible)?;
             own.last = did.or(own.last);
             own.played += 1;
             events = events.saturating_sub(10);
@@ -269,6 +302,7 @@ fn judge(run: &mut Run, own: Playing, exercise: &Exercise, setting: Box<Setting>
         took: own.work.at,
         same: own.work.seen.map(|seen| seen == fingerprint(run.world(), &[])),
         link: link(run, begin.at, setting),
+        error: None,
     }
 }
 

@@ -11,6 +11,7 @@ pub mod author;
 mod bookmark;
 pub mod drawer;
 mod given;
+mod gradable;
 pub mod grade;
 pub mod marks;
 pub mod pile;
@@ -33,7 +34,7 @@ use crate::session::run::Run;
 use crate::session::spot::{LabId, Spot};
 use crate::session::wish::Wish;
 use crate::shapes::spec::ContainerIx;
-use crate::teach::{Handout, Lesson, LessonFlaw, OWN, Seen, Task};
+use crate::teach::{Handout, Lesson, LessonFlaw, OWN, PartError, Seen, Task};
 use crate::timeline::LaneId;
 use crate::words::Time;
 use serde::{Deserialize, Serialize};
@@ -67,6 +68,8 @@ pub struct Class {
     pub offered: Option<Handout>,
     /// The name that a student said last.
     pub student: String,
+    /// The record ids of the attempts that Slotlab 0.1.0 saved under the id `last`.
+    legacy_attempts: Vec<String>,
 }
 
 /// The lesson that one goes through.
@@ -98,6 +101,15 @@ pub struct Attended {
     pub presented: Option<Presented>,
     /// Whether this try has taken too long, and that was shown.
     is_spoilt: bool,
+    /// How many events the world had handled when this part began.
+    #[serde(default)]
+    events_before: u64,
+    /// Whether the lab was booted again, so that its run no longer starts where the lesson does.
+    #[serde(default)]
+    is_rebooted: bool,
+    /// Why the student's work in this part cannot be graded at the cursor.
+    #[serde(skip)]
+    pub(crate) error: Option<PartError>,
     /// For which entries and moment it was looked what is reached.
     looked: (LaneId, usize, usize),
 }

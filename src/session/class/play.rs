@@ -77,6 +77,7 @@ impl Session {
         if let Some(given) = self.given_mut() {
             guess.iter().for_each(|guess| given.hand.guess(part, *guess));
             self.put_straight();
+            self.shelf.touch();
         }
         if let Some(run) = &mut self.run {
             run.again(&begin.mark);
@@ -132,6 +133,7 @@ impl Session {
 
     /// What is watched may be over, and what was to be brought about may be there.
     pub(super) fn look_at_stage(&mut self) {
+        self.check_gradable();
         let (Some(run), Some(at)) = (&self.run, &self.class.at) else { return };
         match at.stage {
             PartPhase::Watch(seeing) => {
@@ -144,6 +146,8 @@ impl Session {
                     self.see_the_end();
                 }
             }
+            // What the grader would refuse is not solved, whatever its checks say.
+            PartPhase::Work if at.error.is_some() => {}
             PartPhase::Work => {
                 let now = (
                     run.timeline().current_lane(),
@@ -168,6 +172,7 @@ impl Session {
                     self.wish(Wish::Read("checks"));
                     let part = self.class.at.as_ref().map_or(0, |at| at.part);
                     self.note_progress(part + 1);
+                    self.keep_given();
                 }
             }
             PartPhase::Read | PartPhase::Ask { .. } | PartPhase::Seen(_) | PartPhase::Solved => {}

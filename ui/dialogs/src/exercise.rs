@@ -86,6 +86,7 @@ pub fn HandInDialog(HandInDialogProps { hand, lang, on_msg }: &HandInDialogProps
         <DialogFrame name="hand-in" title={say("hand-in")} lang={*lang} {on_msg}>
             <p>{ &hand.title }</p>
             <ul class="tasks">{ for hand.tasks.iter().map(|own| task(own, *lang, on_msg)) }</ul>
+            { warnings(&hand.warnings) }
             <p class="sec" role="status">{ say(says) }</p>
             <input class="field mono" readonly=true value={hand.link.clone()} aria-label={say("hand-in-link")} />
             <p class="row-of">
@@ -94,6 +95,14 @@ pub fn HandInDialog(HandInDialogProps { hand, lang, on_msg }: &HandInDialogProps
                 <button class="btn" onclick={on_msg.reform(|_: MouseEvent| Msg::Class(ClassMsg::SaveHandIn))}>{ say("share-save") }</button>
             </p>
         </DialogFrame>
+    }
+}
+
+pub(crate) fn warnings(all: &[String]) -> Html {
+    html! {
+        if !all.is_empty() {
+            <div class="work-warnings" role="alert">{ for all.iter().map(|text| html! { <p>{ text }</p> }) }</div>
+        }
     }
 }
 

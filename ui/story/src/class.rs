@@ -44,6 +44,9 @@ pub fn ClassPanel(ClassPanelProps { class, telling, lang, on_msg }: &ClassPanelP
                 <button class="btn to-prompt" onclick={on_msg.reform(|_: MouseEvent| Msg::Prompt)}>{ say("skip-to-prompt") }</button>
             }
             { for class.before.iter().map(|piece| piece_view(piece, *lang, on_msg)) }
+            if !class.warnings.is_empty() {
+                <div class="work-warnings" id="work-warnings" role="alert">{ for class.warnings.iter().map(|text| html! { <p>{ text }</p> }) }</div>
+            }
             { body(&class.body, telling, *lang, on_msg) }
             <div class="after" id="after">{ for class.after.iter().map(|piece| piece_view(piece, *lang, on_msg)) }</div>
             { how(&class.body, *lang, on_msg) }

@@ -1,0 +1,40 @@
+//! Whether the student's work in the open part could be graded, by the grader's own limits (`teach::limits`).
+
+use super::{Attended, PartPhase};
+use crate::session::Session;
+use crate::session::run::Run;
+use crate::session::wish::Wish;
+use crate::teach::{PartError, Work};
+use crate::timeline::LaneId;
+
+impl Session {
+    /// What was done in the open part up to the cursor; None unless it is an unsolved task that was handed out.
+    pub(super) fn current_work(&self) -> Option<Result<Work, PartError>> {
+        let at = self.class.at.as_ref().filter(|at| at.stage == PartPhase::Work)?;
+        self.given().filter(|given| !given.has_solved(at.part))?;
+        Some(work(self.run.as_ref()?, at))
+    }
+
+    /// Updates [`Attended::error`], and scrolls to the warning when one appears.
+    pub(super) fn check_gradable(&mut self) {
+        let error = self.current_work().and_then(Result::err);
+        let Some(at) = self.class.at.as_mut().filter(|at| at.error != error) else { return };
+        // The checks may hold at a moment that has just become gradable.
+        (at.error, at.looked) = (error, (LaneId(0), 0, 0));
+        if error.is_some() {
+            self.wish(Wish::See("work-warnings"));
+        }
+    }
+}
+
+fn work(run: &Run, at: &Attended) -> Result<Work, PartError> {
+    let now = run.world().now();
+    let begin = at.begin().filter(|begin| !at.is_rebooted && begin.at <= now);
+    let begin = begin.ok_or(PartError::Impossible)?;
+    let acts = run.acts_since(&begin.mark, begin.at).ok_or(PartError::Impossible)?;
+    let acts = acts.iter().map(|(time, action)| (time.micros_since(begin.at), action.clone()));
+    let work = Work { acts: acts.collect(), at: now.micros_since(begin.at), ..Work::default() };
+    let events = run.world().events_handled().saturating_sub(at.events_before);
+    work.validate(run.world().spec(), events)?;
+    Ok(work)
+}

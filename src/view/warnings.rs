@@ -1,0 +1,53 @@
+//! Warnings about a student's work: it cannot be graded, or it is not being saved.
+
+use crate::say::{Arg, Lang, text, word};
+use crate::session::Session;
+use crate::teach::PartError;
+use crate::teach::hand_in::LONGEST_PART;
+use crate::teach::limits::{MAX_PART_ACTIONS, MAX_PART_DATA, MAX_PART_EVENTS, MAX_PART_TEXT};
+
+/// Why a part cannot be graded, in a sentence for the student or the teacher.
+pub fn part_error(lang: Lang, error: PartError) -> String {
+    const HOUR_US: u64 = 3_600_000_000;
+    let id = match error {
+        PartError::TooLong => "part-too-long",
+        PartError::TooManyEvents => "part-too-many-events",
+        PartError::TooLarge => "part-too-large",
+        PartError::TooMuchData => "part-too-much-data",
+        PartError::Impossible => "part-impossible",
+    };
+    let limits = [
+        ("hours", Arg::from(LONGEST_PART / HOUR_US)),
+        ("millions", (MAX_PART_EVENTS / 1_000_000).into()),
+        ("actions", MAX_PART_ACTIONS.into()),
+        ("kilobytes", (MAX_PART_TEXT / 1_000).into()),
+        ("megabytes", (MAX_PART_DATA / 1_000_000).into()),
+    ];
+    text(lang, id, &limits)
+}
+
+/// The warnings for the exercise that a student has open.
+pub(super) fn for_exercise(session: &Session) -> Vec<String> {
+    if session.given().is_none() {
+        return Vec::new();
+    }
+    ungradable(session).into_iter().chain(unsaved(session)).collect()
+}
+
+/// That the browser refuses to save, if it does.
+pub(super) fn unsaved(session: &Session) -> Option<String> {
+    let storage = &session.storage;
+    let id = if storage.is_forbidden { "work-unsaved-forbidden" } else { "work-unsaved-full" };
+    storage.has_unsaved().then(|| word(session.page.lang, id))
+}
+
+/// Why the open part cannot be graded, and how to fix that.
+fn ungradable(session: &Session) -> Option<String> {
+    let (lang, error) = (session.page.lang, session.class.at.as_ref()?.error?);
+    let fix = match error {
+        PartError::TooLong | PartError::TooManyEvents => "part-fix-rewind",
+        PartError::TooLarge | PartError::TooMuchData => "part-fix-undo",
+        PartError::Impossible => "part-fix-restart",
+    };
+    Some(format!("{} {}", part_error(lang, error), word(lang, fix)))
+}
