@@ -12,6 +12,7 @@ use crate::session::open::{is_cluster, is_compose};
 use crate::session::page::{Dialog, Panel};
 use crate::session::{Msg, Session};
 use crate::teach::Handout;
+use crate::teach::assignment::ASSIGNMENT;
 use crate::teach::hand_in::HAND_IN;
 
 /// The file that a remark misses.
@@ -101,7 +102,9 @@ impl Session {
         if let [(path, text)] = all[..] {
             let is_recording = path.ends_with(".json") && path != LAB_FILE;
             // A compose file may have any name on its way here.
-            let is_exercise = text.contains(HAND_IN) || Handout::read(text).is_some();
+            let is_exercise = text.contains(HAND_IN)
+                || text.contains(ASSIGNMENT)
+                || Handout::read(text).is_some();
             if is_recording || is_exercise || (files.compose_file().is_none() && is_compose(text)) {
                 return self.open_recording(text);
             }

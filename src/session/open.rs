@@ -20,8 +20,9 @@ use crate::session::undo::Transition;
 use crate::session::wish::{Visit, Wish};
 use crate::session::{Notice, Session};
 use crate::shapes::Spec;
+use crate::teach::assignment::ASSIGNMENT;
 use crate::teach::hand_in::HAND_IN;
-use crate::teach::{EXERCISE, Handout};
+use crate::teach::{Assignment, EXERCISE, Handout};
 use crate::timeline::link::MARK;
 use crate::timeline::{Flaw, Recording, Setting};
 
@@ -205,6 +206,9 @@ impl Session {
         if !text.starts_with('{') && text.contains(HAND_IN) {
             return self.open_hand_in(text);
         }
+        if let Some(read) = Assignment::read(text).filter(|_| !text.starts_with('{')) {
+            return self.open_assignment(read);
+        }
         if let Some(handout) = Handout::read(text) {
             return self.open_handout(handout);
         }
@@ -223,6 +227,7 @@ impl Session {
     pub(super) fn paste(&mut self, text: &str) {
         if text.contains(MARK)
             || text.contains(EXERCISE)
+            || text.contains(ASSIGNMENT)
             || text.contains(HAND_IN)
             || is_compose(text)
         {

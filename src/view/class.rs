@@ -63,6 +63,7 @@ pub fn draw(session: &Session) -> Option<ClassView> {
         main,
         side,
         back,
+        assignment: super::assignment::nav(session),
         warnings: super::warnings::for_exercise(session),
     })
 }
@@ -220,17 +221,22 @@ impl Draw<'_> {
         let mut pieces = self.part.before.iter().chain(&self.part.after);
         self.at.why.is_none() && pieces.any(|piece| matches!(piece, Piece::Why(_)))
     }
+    /// What follows an exercise that was handed out: the next one of its assignment, or the hand-in.
+    fn after_exercise(&self, is_main: bool) -> Button {
+        let (label, msg) = (self.say("hand-in"), Msg::Class(ClassMsg::HandIn));
+        super::assignment::next(self.session, is_main).unwrap_or(Button { label, msg, works: true })
+    }
     fn buttons(&self) -> (Option<Button>, Vec<Button>) {
         let button =
             |label: String, step: ClassMsg| Button { label, msg: Msg::Class(step), works: true };
         let given = self.session.given().is_some();
-        let hand_in = || button(self.say("hand-in"), ClassMsg::HandIn);
+        let hand_in = |is_main: bool| self.after_exercise(is_main);
         let next = match self.lesson.parts.get(self.at.part + 1) {
             Some(part) => {
                 let args = [("title", part.title.as_str().into())];
                 button(text(self.lang, "lesson-next", &args), ClassMsg::Next)
             }
-            None if given => hand_in(),
+            None if given => hand_in(true),
             None => button(self.say("lesson-over"), ClassMsg::Next),
         };
         if let Some(presented) = &self.at.presented {
@@ -261,19 +267,21 @@ impl Draw<'_> {
                     ..button(self.say("lesson-lock"), ClassMsg::Lock)
                 };
                 let without = button(self.say("lesson-without"), ClassMsg::Lock);
-                let side = if was_at_end { hand_in() } else { without };
+                let side = if was_at_end { hand_in(false) } else { without };
                 (Some(lock), guess.is_none().then_some(side).into_iter().collect())
             }
             PartPhase::Watch(_) => {
                 (Some(button(self.say("lesson-to-end"), ClassMsg::End)), Vec::new())
             }
-            PartPhase::Solved if was_at_end && !is_last => (Some(hand_in()), vec![next]),
+            PartPhase::Solved if was_at_end && !is_last => (Some(hand_in(true)), vec![next]),
             PartPhase::Solved if self.is_at_end() && !is_last => {
                 let msg = Msg::Dialog(Some(Dialog::Lessons));
                 (Some(Button { label: self.say("lesson-over"), msg, works: true }), vec![again])
             }
             PartPhase::Seen(_) | PartPhase::Solved => (Some(next), vec![again]),
-            PartPhase::Work if was_at_end || (given && is_last) => (None, vec![again, hand_in()]),
+            PartPhase::Work if was_at_end || (given && is_last) => {
+                (None, vec![again, hand_in(false)])
+            }
             PartPhase::Work => (None, vec![again, button(self.say("lesson-skip"), ClassMsg::Next)]),
         }
     }

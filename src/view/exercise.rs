@@ -1,8 +1,8 @@
 //! An exercise that was handed out, as a student sees it: the name that is asked for, and what is handed in.
 
-pub use slotlab_seam::view::exercise::{HandInView, HandedTask, Offer};
+pub use slotlab_seam::view::exercise::{ExerciseList, ExerciseRow, HandInView, HandedTask, Offer};
 
-use super::warnings;
+use super::{assignment, warnings};
 use crate::say::{Arg, text, word};
 use crate::session::class::{ClassMsg, Given};
 use crate::session::page::Dialog;
@@ -14,6 +14,10 @@ pub fn offer(session: &Session) -> Option<Offer> {
     if session.page.dialog != Some(Dialog::Exercise) {
         return None;
     }
+    assignment::offer(session).or_else(|| single_offer(session))
+}
+
+fn single_offer(session: &Session) -> Option<Offer> {
     let lang = session.page.lang;
     let class = &session.class;
     let name = class.student.clone();
@@ -21,9 +25,7 @@ pub fn offer(session: &Session) -> Option<Offer> {
         title: word(lang, title),
         says,
         name: name.clone(),
-        is_own_run: false,
-        works: false,
-        continues: false,
+        ..Offer::default()
     };
     if let Some(flaw) = &class.flaw {
         return Some(none("exercise-wrong", flaw.says(lang)));
@@ -34,13 +36,15 @@ pub fn offer(session: &Session) -> Option<Offer> {
             (true, true) => ("exercise-wrong", "map-failed"),
             (false, _) => ("exercise-wrong", "exercise-unknown"),
         };
-        return Some(none(title, word(lang, says)));
+        let can_retry = class.lessons().is_empty() && class.failed;
+        return Some(Offer { can_retry, ..none(title, word(lang, says)) });
     };
     let parts = lesson.parts.iter().map(|part| part.title.as_str());
     let says = parts.filter(|title| *title != lesson.title).collect::<Vec<_>>().join(" → ");
     let is_own_run = lesson.run.is_none() && lesson.seed.is_none();
     let continues = session.has_attempt(&name, &lesson.digest);
-    Some(Offer { title: lesson.title.clone(), says, name, is_own_run, works: true, continues })
+    let title = lesson.title.clone();
+    Some(Offer { title, says, name, is_own_run, works: true, continues, ..Offer::default() })
 }
 
 /// What will be handed in, while it is shown.
@@ -48,6 +52,10 @@ pub fn hand_in(session: &Session) -> Option<HandInView> {
     if session.page.dialog != Some(Dialog::HandIn) {
         return None;
     }
+    assignment::hand_in(session).or_else(|| single_hand_in(session))
+}
+
+fn single_hand_in(session: &Session) -> Option<HandInView> {
     let (given, (lesson, at)) = (session.given()?, session.class.lesson()?);
     let code = given.hand.to_text();
     let fits = Submission::read(&code).is_ok();
@@ -66,6 +74,8 @@ pub fn hand_in(session: &Session) -> Option<HandInView> {
     Some(HandInView {
         title: text(session.page.lang, "hand-in-whose", &args),
         tasks: tasks.map(task).collect(),
+        exercises: Vec::new(),
+        summary: String::new(),
         link: format!("{}#{code}", session.page.address),
         code,
         warnings,

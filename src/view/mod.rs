@@ -4,6 +4,7 @@
 //! decision about the cluster.
 
 pub mod article;
+mod assignment;
 pub mod author;
 pub mod beginning;
 pub mod caption;

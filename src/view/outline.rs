@@ -22,6 +22,7 @@ pub(super) fn draw(session: &Session) -> Outline {
         ledger: page.ledger.clone(),
         article: session.article.clone(),
         drafting: session.tries_draft(),
+        has_assignment: session.class.assignment.is_some(),
         on_wall: session.class.presented().is_some(),
     }
 }

@@ -7,7 +7,7 @@ import { runAll } from './harness.mjs';
 const files = [
   'smoke', 'walk', 'tutorial', 'stage', 'geometry', 'share', 'labs', 'files', 'console', 'director', 'terms', 'windows',
   'slots', 'article', 'blocks', 'single', 'access', 'lessons', 'class', 'scorm', 'first', 'seam', 'embed', 'storage',
-  'scorm-score',
+  'scorm-score', 'assignment',
 ];
 
 const wanted = process.argv.slice(2);

@@ -8,6 +8,7 @@ mod browser;
 mod side;
 
 mod article;
+mod assignment;
 mod attempts;
 mod classroom;
 mod controls;

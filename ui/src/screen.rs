@@ -87,10 +87,11 @@ pub(super) fn layout(ScreenProps { parts, acts, places, on_msg, .. }: &ScreenPro
             // A link: whoever types without looking presses no button with a space.
             <a class="skip to-step" href="#next-step" onclick={to_next_step}>{ word(lang, "shell-to-step") }</a>
             <a class="skip" href="#stage">{ word(lang, "skip-to-stage") }</a>
-            <TopBar top={&parts.top} shelf={&parts.shelf} undo={&parts.undo} {open} framed={article.is_some()} learns={parts.class.is_some()} {lang} {theme} {on_msg} />
+            <TopBar top={&parts.top} shelf={&parts.shelf} undo={&parts.undo} {open} framed={article.is_some()} learns={parts.class.is_some()}
+                in_assignment={parts.class.iter().any(|class| class.assignment.is_some())} {lang} {theme} {on_msg} />
             <RailView open={open.has(Panel::Files)} rail={&parts.rail} guest={&parts.guest} {lang} {on_msg} />
             <div class="scene"><div class="set">
-                <Lead drafting={parts.outline.drafting} class={&parts.class} task={article.as_ref().map(|article| article.task.clone())} guest={&parts.guest} advice={&parts.advice} telling={&parts.telling} card={&parts.card} steps={&parts.steps} partition={&parts.partition} caption={&parts.caption} {lang} {on_msg} />
+                <Lead drafting={parts.outline.drafting} has_assignment={parts.outline.has_assignment} class={&parts.class} task={article.as_ref().map(|article| article.task.clone())} guest={&parts.guest} advice={&parts.advice} telling={&parts.telling} card={&parts.card} steps={&parts.steps} partition={&parts.partition} caption={&parts.caption} {lang} {on_msg} />
                 <ToastView undo={&parts.undo} {on_msg} />
                 <main class="stage" id="stage" tabindex="-1" ref={places.stage.clone()} aria-label={word(lang, "stage")}>
                     <StageView stage={&parts.stage} packets={&parts.packets} {acts} {lang} {on_msg} />

@@ -52,6 +52,24 @@ pub enum ClassMsg {
     SaveHandIn,
     /// Gives the learner a file with how far they are in each lesson.
     SaveProgress,
+    /// Something in the assignment that is open.
+    Assignment(AssignmentMsg),
+}
+
+/// What a student does in an assignment.
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize, Deserialize)]
+#[non_exhaustive]
+pub enum AssignmentMsg {
+    /// Shows the list of exercises, after asking for the name if it is not known.
+    List,
+    /// Begins or continues the exercise with this index.
+    Begin(usize),
+    /// Shows the hand-in for all exercises.
+    HandIn,
+    /// Asks for the name again.
+    ChangeName,
+    /// Closes the assignment. The work stays saved.
+    Leave,
 }
 
 impl ClassMsg {

@@ -32,6 +32,19 @@ pub struct ClassView {
     pub status: String,
     /// That the student's work cannot be graded, or is not being saved.
     pub warnings: Vec<String>,
+    /// The way to the other exercises, if this one belongs to an assignment.
+    pub assignment: Option<AssignmentNav>,
+}
+
+/// Where an exercise stands in its assignment.
+#[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
+pub struct AssignmentNav {
+    /// `Exercise 2 of 3`
+    pub position: String,
+    /// Opens the list of exercises.
+    pub list: Button,
+    /// Opens the next unfinished exercise; the hand-in if there is none.
+    pub next: Button,
 }
 
 /// A part in the row of all parts.

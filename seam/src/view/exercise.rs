@@ -1,10 +1,11 @@
 //! An exercise that was handed out, before it begins and when it is handed in.
 
 use crate::msg::Msg;
+use crate::view::class::Button;
 use serde::{Deserialize, Serialize};
 
 /// What is said before it begins.
-#[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
+#[derive(Clone, PartialEq, Debug, Default, Serialize, Deserialize)]
 pub struct Offer {
     /// The exercise's title; what is wrong, if it cannot begin.
     pub title: String,
@@ -18,6 +19,36 @@ pub struct Offer {
     pub works: bool,
     /// Whether the student with that name has saved work on it.
     pub continues: bool,
+    /// Whether the lessons could not be fetched, so that another try may help.
+    pub can_retry: bool,
+    /// The exercises of an assignment, shown instead of the name form once the name is known.
+    pub list: Option<ExerciseList>,
+}
+
+/// The exercises of an assignment, for one student.
+#[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
+pub struct ExerciseList {
+    /// `Student: Ada`
+    pub student: String,
+    /// The exercises, in the teacher's order.
+    pub exercises: Vec<ExerciseRow>,
+    /// Whether any of them was begun.
+    pub can_hand_in: bool,
+    /// That the work is not being saved.
+    pub warnings: Vec<String>,
+}
+
+/// One exercise of an assignment.
+#[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
+pub struct ExerciseRow {
+    /// The exercise's title.
+    pub title: String,
+    /// `not begun`, `1 of 3 parts solved`, `solved`, or why it cannot be begun.
+    pub state: String,
+    /// Whether nothing is left to do in it.
+    pub is_solved: bool,
+    /// The button that opens it.
+    pub open: Option<Button>,
 }
 
 /// What is handed in.
@@ -27,6 +58,10 @@ pub struct HandInView {
     pub title: String,
     /// What is done, and what is not.
     pub tasks: Vec<HandedTask>,
+    /// For an assignment, its exercises instead of `tasks`.
+    pub exercises: Vec<ExerciseRow>,
+    /// For an assignment, how many exercises are unsolved or not begun.
+    pub summary: String,
     /// The address that carries it,
     pub link: String,
     /// and the letters alone.

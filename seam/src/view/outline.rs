@@ -26,4 +26,6 @@ pub struct Outline {
     pub drafting: bool,
     /// Whether somebody's own files have an error or a warning: the way to them is marked.
     pub warns: bool,
+    /// Whether there is an assignment to go back to.
+    pub has_assignment: bool,
 }

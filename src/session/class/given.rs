@@ -8,7 +8,7 @@ use super::PartPhase;
 use crate::script::fingerprint;
 use crate::session::Session;
 use crate::session::page::Dialog;
-use crate::session::wish::{Kept, Wish};
+use crate::session::wish::Wish;
 use crate::teach::{
     HandIn, Handout, Lesson, LessonLine, OWN, Task, Work, exercise, hand_in::name, seed_of,
 };
@@ -40,28 +40,47 @@ impl Given {
     pub fn has_solved(&self, part: usize) -> bool {
         self.solved.contains(&part)
     }
+    /// Whether it is the work of the student with this name, in upper or lower case.
+    pub(super) fn is_by(&self, name: &str) -> bool {
+        self.hand.name.to_lowercase() == name.to_lowercase()
+    }
 }
 
 impl Session {
     /// Opens what a link or a file hands out: who comes with it says their name first.
     pub(in crate::session) fn open_handout(&mut self, handout: Handout) {
+        let open = self.class.own.clone().filter(|_| self.class.is_own_open());
+        self.class.flaw = None;
         self.class.take_own(&handout);
+        self.class.offered_file = self.class.own.clone();
+        self.class.own = open.or(self.class.own.take());
         self.find_legacy_attempts();
         self.class.offered = Some(handout);
         self.show(Some(Dialog::Exercise));
     }
-    /// Begins it as a student with this name.
+    /// Begins what is offered, an exercise or an assignment, as a student with this name.
     pub(super) fn accept(&mut self, own_name: &str) {
         let own_name = name(own_name);
-        let Some(lesson) = self.class.offer().filter(|_| !own_name.is_empty()) else { return };
-        let (id, digest) = (lesson.id.clone(), lesson.digest.clone());
-        let seed = lesson.seed.unwrap_or_else(|| seed_of(&own_name, &digest));
-        let text = match self.class.offered.take() {
-            Some(Handout::File(text)) => text,
-            _ => String::new(),
-        };
+        let lesson = self.class.offer().cloned();
+        let is_assignment = self.class.offered.is_none() && self.class.assignment.is_some();
+        if own_name.is_empty() || (lesson.is_none() && !is_assignment) {
+            return;
+        }
         self.keep("student", own_name.clone());
         self.class.student.clone_from(&own_name);
+        match lesson.zip(self.class.offered.take()) {
+            Some((lesson, handout)) => self.begin_attempt(lesson, &handout, own_name),
+            None => self.set_assignment_student(own_name),
+        }
+    }
+    /// Begins an exercise, or continues this student's saved work on it.
+    pub(super) fn begin_attempt(&mut self, lesson: Lesson, handout: &Handout, own_name: String) {
+        let (id, digest) = (lesson.id.clone(), lesson.digest.clone());
+        let seed = lesson.seed.unwrap_or_else(|| seed_of(&own_name, &digest));
+        let mut text = String::new();
+        if let Handout::File(file) = handout {
+            (text, self.class.own) = (file.clone(), Some(lesson));
+        }
         // The exercise that is open may be this one.
         self.keep_given();
         let saved = self.saved_attempt(&own_name, &digest);
@@ -162,24 +181,21 @@ impl Session {
         if let Some(given) = self.given_mut() {
             given.was_at_end = true;
         }
-        self.keep_given();
-        self.show(Some(Dialog::HandIn));
+        self.show_hand_in_of(self.assigned_position().is_some());
     }
     /// Gives the student the hand-in as a file.
     pub(super) fn save_hand_in(&mut self) {
-        let Some(given) = self.given() else { return };
+        let set = self.submission().map(|set| (set.hand_ins[0].name.clone(), set.to_text()));
+        let single = || self.given().map(|given| (given.hand.name.clone(), given.hand.to_text()));
+        let Some((name, code)) = set.or_else(single) else { return };
         let letter = |c: char| if c.is_alphanumeric() { c } else { '-' };
-        let name: String = given.hand.name.chars().map(letter).collect();
-        let text = given.hand.to_text() + "\n";
+        let name: String = name.chars().map(letter).collect();
+        let text = code + "\n";
         self.wish(Wish::Save { name: format!("{name}.handin.txt"), text });
     }
 }
 
 impl super::Class {
-    /// What the browser has kept of a student.
-    pub(in crate::session) fn recall(&mut self, kept: &Kept) {
-        self.student = kept.always.get("student").cloned().unwrap_or_default();
-    }
     /// Reads an exercise that came with its file.
     pub(super) fn take_own(&mut self, handout: &Handout) {
         if let Handout::File(text) = handout {
@@ -191,8 +207,11 @@ impl super::Class {
     }
     /// The exercise with this digest is offered no more, unless somebody is in it.
     pub(in crate::session) fn forget_own(&mut self, digest: &str) {
-        let is_open = self.at.as_ref().is_some_and(|at| at.id == OWN);
+        let is_open = self.is_own_open();
         self.own.take_if(|own| own.digest == digest && !is_open);
+    }
+    fn is_own_open(&self) -> bool {
+        self.at.as_ref().is_some_and(|at| at.id == OWN)
     }
     /// The exercise that a link or a file hands out.
     pub(in crate::session) fn handed(&mut self, handout: &Handout) -> Option<&Lesson> {
@@ -211,7 +230,7 @@ impl super::Class {
     pub fn offer(&self) -> Option<&Lesson> {
         match self.offered.as_ref()? {
             Handout::Known(id) => self.find(id),
-            Handout::File(_) => self.find(OWN),
+            Handout::File(_) => self.offered_file.as_ref(),
         }
     }
 }

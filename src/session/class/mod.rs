@@ -5,6 +5,7 @@
 //! beginning. Invariants: what counts is the run, at its cursor; what was reached stays reached.
 //! Absent: what lessons say (`teach`), their words on the screen (`view::class`).
 
+pub(crate) mod assignment;
 mod attempts;
 mod attend;
 pub mod author;
@@ -32,8 +33,9 @@ use crate::session::fork::RunMark;
 use crate::session::page::Dialog;
 use crate::session::run::Run;
 use crate::session::spot::{LabId, Spot};
-use crate::session::wish::Wish;
+use crate::session::wish::{Kept, Wish};
 use crate::shapes::spec::ContainerIx;
+use crate::teach::assignment::AssignmentError;
 use crate::teach::{Handout, Lesson, LessonFlaw, OWN, PartError, Seen, Task};
 use crate::timeline::LaneId;
 use crate::words::Time;
@@ -66,6 +68,12 @@ pub struct Class {
     unseen: bool,
     /// What was handed out and is not begun yet.
     pub offered: Option<Handout>,
+    /// What its file says, if it came with one. `own` may be the exercise that is still open.
+    offered_file: Option<Lesson>,
+    /// The assignment that was opened last.
+    pub(crate) assignment: Option<assignment::OpenAssignment>,
+    /// Why the assignment link that was just opened cannot be read.
+    pub(crate) assignment_error: Option<AssignmentError>,
     /// The name that a student said last.
     pub student: String,
     /// The record ids of the attempts that Slotlab 0.1.0 saved under the id `last`.
@@ -189,6 +197,11 @@ pub struct LessonVisit {
 }
 
 impl Class {
+    /// What the browser has kept of a student.
+    pub(super) fn recall(&mut self, kept: &Kept) {
+        self.student = kept.always.get("student").cloned().unwrap_or_default();
+        self.assignment = assignment::OpenAssignment::restore(kept);
+    }
     /// The lessons, in their order; none while they are not here.
     pub fn lessons(&self) -> &[Lesson] {
         self.book.as_ref().map_or(&[], |(_, lessons)| lessons)
@@ -267,6 +280,7 @@ impl Session {
             ClassMsg::HandIn => self.show_hand_in(),
             ClassMsg::SaveHandIn => self.save_hand_in(),
             ClassMsg::SaveProgress => self.save_progress(),
+            ClassMsg::Assignment(msg) => self.on_assignment(msg),
         }
     }
 
@@ -286,6 +300,9 @@ impl Session {
         }
         self.look_where_one_is();
         self.look_at_stage();
+        if self.class.assignment.is_some() {
+            self.refresh_assignment();
+        }
     }
 
     /// Whether one watches what was played ahead: nothing may tell how it ends.

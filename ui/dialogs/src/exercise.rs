@@ -1,10 +1,11 @@
 //! An exercise that was handed out: the name that is asked for first, and the dialog with what is handed in.
 
+use crate::assignment::{AssignmentDialog, exercises, send, warnings};
 use crate::dialog::DialogFrame;
 use crate::focus::use_focus;
 use crate::icon::{Icon, IconView};
 use slotlab_seam::msg::Msg;
-use slotlab_seam::msg::class::ClassMsg;
+use slotlab_seam::msg::class::{AssignmentMsg, ClassMsg};
 use slotlab_seam::say::{Lang, word};
 use slotlab_seam::view::exercise::{HandInView, HandedTask, Offer};
 use web_sys::HtmlInputElement;
@@ -21,11 +22,25 @@ pub struct OfferDialogProps {
     pub on_msg: Callback<Msg>,
 }
 
-/// Asks for the name, on which the run depends. The field takes the focus.
+/// Asks for the name; for an assignment, lists its exercises once the name is known.
 #[component]
 pub fn OfferDialog(OfferDialogProps { offer, lang, on_msg }: &OfferDialogProps) -> Html {
-    let field = use_node_ref();
-    use_focus(&field);
+    match offer.list.clone() {
+        Some(list) => {
+            html! { <AssignmentDialog title={offer.title.clone()} {list} lang={*lang} {on_msg} /> }
+        }
+        // The key gives the field the focus when it appears.
+        None => {
+            html! { <NameDialog key={u8::from(offer.works)} offer={offer.clone()} lang={*lang} {on_msg} /> }
+        }
+    }
+}
+
+/// Asks for the name, on which the run depends, or says why nothing can begin. The field takes the focus.
+#[component]
+fn NameDialog(OfferDialogProps { offer, lang, on_msg }: &OfferDialogProps) -> Html {
+    let (field, close) = (use_node_ref(), use_node_ref());
+    use_focus(if offer.works { &field } else { &close });
     let say = |id: &str| word(*lang, id);
     let begin = if offer.continues { "exercise-continue" } else { "map-begin" };
     let onsubmit = {
@@ -38,8 +53,11 @@ pub fn OfferDialog(OfferDialogProps { offer, lang, on_msg }: &OfferDialogProps) 
         })
     };
     html! {
-        <DialogFrame name="offer" title={offer.title.clone()} lang={*lang} {on_msg}>
-            <p class="sec">{ &offer.says }</p>
+        <DialogFrame name="offer" title={offer.title.clone()} lang={*lang} {close} {on_msg}>
+            <p class="sec" role={(!offer.works).then_some("alert")}>{ &offer.says }</p>
+            if offer.can_retry {
+                <p class="row-of"><button class="btn" onclick={on_msg.reform(|_: MouseEvent| Msg::Class(ClassMsg::Fetch))}>{ say("map-again") }</button></p>
+            }
             if offer.works {
                 <form {onsubmit}>
                     <label for="student">{ say("exercise-name") }</label>
@@ -82,27 +100,26 @@ pub fn HandInDialog(HandInDialogProps { hand, lang, on_msg }: &HandInDialogProps
         })
     };
     let says = if *copied { "hand-in-copied" } else { "hand-in-note" };
+    let is_set = !hand.exercises.is_empty();
     html! {
         <DialogFrame name="hand-in" title={say("hand-in")} lang={*lang} {on_msg}>
             <p>{ &hand.title }</p>
-            <ul class="tasks">{ for hand.tasks.iter().map(|own| task(own, *lang, on_msg)) }</ul>
+            if is_set {
+                { exercises(&hand.exercises, None, on_msg) }
+                <p id="hand-in-summary"><b>{ &hand.summary }</b></p>
+            } else {
+                <ul class="tasks">{ for hand.tasks.iter().map(|own| task(own, *lang, on_msg)) }</ul>
+            }
             { warnings(&hand.warnings) }
             <p class="sec" role="status">{ say(says) }</p>
             <input class="field mono" readonly=true value={hand.link.clone()} aria-label={say("hand-in-link")} />
             <p class="row-of">
-                <button class="btn pri" ref={button} onclick={copy(&hand.link)}>{ say("share-copy") }</button>
+                <button class="btn pri" ref={button} aria-describedby={is_set.then_some("hand-in-summary")} onclick={copy(&hand.link)}>{ say("share-copy") }</button>
                 <button class="btn" onclick={copy(&hand.code)}>{ say("hand-in-code") }</button>
                 <button class="btn" onclick={on_msg.reform(|_: MouseEvent| Msg::Class(ClassMsg::SaveHandIn))}>{ say("share-save") }</button>
+                if is_set { <button class="btn bare" onclick={send(AssignmentMsg::List, on_msg)}>{ say("assignment-list") }</button> }
             </p>
         </DialogFrame>
-    }
-}
-
-pub(crate) fn warnings(all: &[String]) -> Html {
-    html! {
-        if !all.is_empty() {
-            <div class="work-warnings" role="alert">{ for all.iter().map(|text| html! { <p>{ text }</p> }) }</div>
-        }
     }
 }
 

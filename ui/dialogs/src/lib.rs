@@ -6,6 +6,7 @@ use slotlab_ui_kit::{
     browser, carry, choose, dialog, focus, glyph, icon, input, keyboard, shared, term, wire,
 };
 
+mod assignment;
 pub mod author;
 pub mod desk;
 pub mod drill;

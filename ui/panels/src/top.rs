@@ -6,7 +6,7 @@ use crate::shared::Shared;
 use crate::shelf::LabButton;
 use crate::toast::UndoButton;
 use slotlab_seam::msg::Msg;
-use slotlab_seam::msg::class::ClassMsg;
+use slotlab_seam::msg::class::{AssignmentMsg, ClassMsg};
 use slotlab_seam::page::{ConsoleTab, Dialog, Panel, Panels, Theme};
 use slotlab_seam::say::{Lang, word};
 use slotlab_seam::view::shelf::ShelfMenu;
@@ -29,6 +29,9 @@ pub struct TopBarProps {
     pub framed: bool,
     /// Whether a lesson is on the screen.
     pub learns: bool,
+    /// Whether that lesson is an exercise of an assignment.
+    #[prop_or_default]
+    pub in_assignment: bool,
     /// The language.
     pub lang: Lang,
     /// The theme.
@@ -40,7 +43,7 @@ pub struct TopBarProps {
 /// The top bar. What has no room in a narrow window is in the menu at its end.
 #[component]
 pub fn TopBar(props: &TopBarProps) -> Html {
-    let TopBarProps { top, shelf, undo, open, framed, learns, lang, theme, on_msg } = props;
+    let TopBarProps { top, shelf, undo, open, framed, learns, lang, theme, on_msg, .. } = props;
     let say = |id: &str| word(*lang, id);
     // Its panel has other tabs, too: one of them may be open.
     let log = if top.log { Msg::Panel(Panel::Console) } else { Msg::Console(ConsoleTab::Log) };
@@ -50,9 +53,7 @@ pub fn TopBar(props: &TopBarProps) -> Html {
             <div class="brand" title={say("baseline-says")}>
                 <Logo /><h1 class="name">{ say("brand") }</h1>
                 if *learns {
-                    <button class="btn back" onclick={on_msg.reform(|_: MouseEvent| Msg::Class(ClassMsg::Leave))}>
-                        <IconView icon={Icon::Left} /><span>{ say("lesson-back") }</span>
-                    </button>
+                    { back(props.in_assignment, *lang, on_msg) }
                 } else {
                     <LabButton shelf={shelf.clone()} lang={*lang} {on_msg} />
                 }
@@ -89,6 +90,21 @@ pub fn TopBar(props: &TopBarProps) -> Html {
                     onclick={dialog(Dialog::More)}><IconView icon={Icon::Menu} /></button>
             </nav>
         </header>
+    }
+}
+
+/// The way out of a lesson: to its assignment, or to one's own lab.
+#[inline(never)]
+fn back(in_assignment: bool, lang: Lang, on_msg: &Callback<Msg>) -> Html {
+    let (label, msg) = if in_assignment {
+        ("assignment-back", ClassMsg::Assignment(AssignmentMsg::List))
+    } else {
+        ("lesson-back", ClassMsg::Leave)
+    };
+    html! {
+        <button class="btn back" onclick={on_msg.reform(move |_: MouseEvent| Msg::Class(msg.clone()))}>
+            <IconView icon={Icon::Left} /><span>{ word(lang, label) }</span>
+        </button>
     }
 }
 

@@ -36,6 +36,11 @@ pub fn ClassPanel(ClassPanelProps { class, telling, lang, on_msg }: &ClassPanelP
     let say = |id: &str| word(*lang, id);
     html! {
         <section class="class" aria-labelledby="lesson-title">
+            if let Some(nav) = &class.assignment {
+                <nav class="assignment-nav" aria-label={say("assignment-title")}>
+                    <b>{ &nav.position }</b>{ button(&nav.list, "btn bare", on_msg) }{ button(&nav.next, "btn bare", on_msg) }
+                </nav>
+            }
             <p class="place">{ &class.place }</p>
             <ol class="parts" aria-label={say("lesson-parts")}>{ for class.parts.iter().zip(1..).map(|(part, nth)| mark(part, nth, on_msg)) }</ol>
             if class.lesson != class.title { <p class="lesson">{ &class.lesson }</p> }

@@ -12,6 +12,7 @@ use crate::story_card::StoryCardView;
 use crate::telling::TellingView;
 use slotlab_seam::msg::Msg;
 use slotlab_seam::msg::author::Draw;
+use slotlab_seam::msg::class::{AssignmentMsg, ClassMsg};
 use slotlab_seam::page::Dialog;
 use slotlab_seam::say::{Lang, word};
 use slotlab_seam::view::caption::Caption;
@@ -32,6 +33,9 @@ pub struct LeadProps {
     /// Whether an exercise that is being made waits for its author.
     #[prop_or_default]
     pub drafting: bool,
+    /// Whether there is an assignment to go back to.
+    #[prop_or_default]
+    pub has_assignment: bool,
     /// The lesson that one goes through: it has the room of everything else.
     pub class: Shared<Option<ClassView>>,
     /// Whose run is open, if not the learner's own.
@@ -76,6 +80,7 @@ pub fn Lead(props: &LeadProps) -> Html {
                 <p class="task">{ task }</p>
             }
             { greeting(guest, *lang, on_msg) }
+            if props.has_assignment { { back_to_assignment(*lang, on_msg) } }
             if props.drafting {
                 <p><button class="btn" onclick={on_msg.reform(|_| Msg::Author(Draw::Open))}>{ word(*lang, "author-back") }</button></p>
             }
@@ -101,6 +106,13 @@ pub fn Lead(props: &LeadProps) -> Html {
             <Status {caption} />
         </section>
     }
+}
+
+/// Not inlined, so that it stays out of the code that the first screen needs.
+#[inline(never)]
+fn back_to_assignment(lang: Lang, on_msg: &Callback<Msg>) -> Html {
+    let onclick = on_msg.reform(|_| Msg::Class(ClassMsg::Assignment(AssignmentMsg::List)));
+    html! { <p class="to-assignment"><button class="btn" {onclick}>{ word(lang, "assignment-back") }</button></p> }
 }
 
 /// Whoever goes through steps goes on, whatever else is told.

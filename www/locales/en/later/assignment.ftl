@@ -13,3 +13,35 @@ part-fix-restart = It cannot be graded like this. If you went back to before the
 hand-in-too-large = This hand-in is too large to be graded. Tell your teacher.
 work-unsaved-full = Your work is not being saved: this browser's storage is full. Hand in before you close this tab.
 work-unsaved-forbidden = Your work is not being saved: this browser blocks storage for this page. Hand in before you close this tab.
+
+## The list of exercises
+
+assignment-title = Assignment
+assignment-error = This assignment cannot be opened
+assignment-damaged = The link is incomplete or was changed on the way. Copy all of it, or ask your teacher for it again.
+assignment-newer = A newer version of Slotlab made this link. Reload the page and try again.
+assignment-too-large = This link is too large: an assignment has at most { $max } exercises. Ask your teacher to split it.
+assignment-intro = { $count ->
+    [one] This assignment has 1 exercise.
+   *[other] This assignment has { $count } exercises. Do them in any order, and hand them in together.
+}
+assignment-student = Student: { $name }
+assignment-change-name = Change name
+assignment-not-begun = not begun
+assignment-parts-solved = { $solved } of { $of ->
+    [one] 1 part
+   *[other] { $of } parts
+} solved
+assignment-review = Review
+assignment-unknown-lesson = This page has no lesson named “{ $id }”. Reload the page; if that does not help, tell your teacher.
+assignment-bad-file = This exercise cannot be read ({ $reason }). Tell your teacher.
+assignment-exercise = Exercise { $nth }
+assignment-position = Exercise { $nth } of { $of }
+assignment-list = All exercises
+assignment-next = Next exercise
+assignment-next-titled = Next exercise: { $title }
+assignment-back = Back to the assignment
+assignment-close = Leave the assignment
+assignment-note = Nothing is sent until you hand in. To come back after leaving, open the link again in this browser.
+assignment-all-solved = All exercises are solved.
+assignment-unfinished = Not finished: { $unsolved } unsolved, { $unbegun } not begun. You can hand in now, or finish first.

@@ -13,3 +13,32 @@ part-fix-restart = 이대로는 채점할 수 없습니다. 시작 전 시점을
 hand-in-too-large = 제출물이 너무 커서 채점할 수 없습니다. 선생님께 알려 주세요.
 work-unsaved-full = 브라우저 저장 공간이 가득 차서 풀이가 저장되지 않고 있습니다. 이 탭을 닫기 전에 제출하세요.
 work-unsaved-forbidden = 브라우저가 이 페이지의 저장을 막고 있어 풀이가 저장되지 않습니다. 이 탭을 닫기 전에 제출하세요.
+
+## The list of exercises
+
+assignment-title = 과제 모음
+assignment-error = 이 과제 모음을 열 수 없습니다
+assignment-damaged = 링크가 잘렸거나 전달되는 동안 바뀌었습니다. 링크 전체를 복사하거나 선생님께 다시 받아 주세요.
+assignment-newer = 더 새로운 버전의 Slotlab에서 만든 링크입니다. 페이지를 새로고침한 뒤 다시 시도해 주세요.
+assignment-too-large = 링크가 너무 큽니다. 과제 모음에는 과제를 { $max }개까지 넣을 수 있습니다. 선생님께 나눠 달라고 요청하세요.
+assignment-intro = { $count ->
+    [1] 과제 1개가 들어 있습니다.
+   *[other] 과제 { $count }개가 들어 있습니다. 원하는 순서로 풀고 한 번에 제출하세요.
+}
+assignment-student = 학생: { $name }
+assignment-change-name = 이름 바꾸기
+assignment-not-begun = 시작 전
+assignment-parts-solved = { $of }단계 중 { $solved }단계 해결
+assignment-review = 다시 보기
+assignment-unknown-lesson = 이 페이지에는 “{ $id }” 학습이 없습니다. 새로고침해도 그대로라면 선생님께 알려 주세요.
+assignment-bad-file = 이 과제를 읽을 수 없습니다({ $reason }). 선생님께 알려 주세요.
+assignment-exercise = 과제 { $nth }
+assignment-position = 과제 { $of }개 중 { $nth }번째
+assignment-list = 과제 목록
+assignment-next = 다음 과제
+assignment-next-titled = 다음 과제: { $title }
+assignment-back = 과제 목록으로 돌아가기
+assignment-close = 과제 모음 나가기
+assignment-note = 제출하기 전에는 아무것도 전송되지 않습니다. 나간 뒤에 이어서 하려면 이 브라우저에서 링크를 다시 여세요.
+assignment-all-solved = 모든 과제를 해결했습니다.
+assignment-unfinished = 아직 끝나지 않았습니다. 미완료 { $unsolved }개, 시작 전 { $unbegun }개입니다. 지금 제출해도 되고 마저 풀어도 됩니다.

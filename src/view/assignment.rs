@@ -1,0 +1,157 @@
+//! An assignment as a student sees it: the name form, the list of exercises, the way between them, and the hand-in.
+
+use super::warnings;
+use crate::say::{Arg, Lang, text, word};
+use crate::seam::msg::class::AssignmentMsg;
+use crate::session::class::ClassMsg;
+use crate::session::class::assignment::{AssignedExercise, OpenAssignment, UnavailableExercise};
+use crate::session::{Msg, Session};
+use crate::teach::Submission;
+use crate::teach::assignment::{AssignmentError, MAX_EXERCISES};
+use slotlab_seam::view::class::{AssignmentNav, Button};
+use slotlab_seam::view::exercise::{ExerciseList, ExerciseRow, HandInView, Offer};
+
+/// The dialog of an assignment; None if it is about a single exercise.
+pub(super) fn offer(session: &Session) -> Option<Offer> {
+    let (class, lang) = (&session.class, session.page.lang);
+    let message = |title: &str, says| Offer { title: word(lang, title), says, ..Offer::default() };
+    if class.offered.is_some() {
+        return None;
+    }
+    if let Some(error) = class.assignment_error {
+        return Some(message("assignment-error", link_error(lang, error)));
+    }
+    let assignment = class.assignment.as_ref()?;
+    if class.assignment_lacks_lessons() && class.failed {
+        let failed = message("assignment-error", word(lang, "map-failed"));
+        return Some(Offer { can_retry: true, ..failed });
+    }
+    if class.assignment_lacks_lessons() {
+        return Some(message("assignment-title", word(lang, "map-loading")));
+    }
+    let name = assignment.student.as_ref().unwrap_or(&class.student);
+    let lessons = || assignment.exercises.iter().filter_map(|it| it.lesson(class).ok());
+    Some(Offer {
+        title: title(lang, assignment),
+        says: text(lang, "assignment-intro", &[("count", assignment.exercises.len().into())]),
+        name: name.clone(),
+        is_own_run: lessons().any(|lesson| lesson.run.is_none() && lesson.seed.is_none()),
+        works: true,
+        continues: lessons().any(|lesson| session.has_attempt(name, &lesson.digest)),
+        can_retry: false,
+        list: (!assignment.asks_name).then(|| ExerciseList {
+            student: text(lang, "assignment-student", &[("name", name.as_str().into())]),
+            exercises: rows(session, assignment),
+            can_hand_in: assignment.exercises.iter().any(|it| it.attempt.is_some()),
+            warnings: warnings::unsaved(session).into_iter().collect(),
+        }),
+    })
+}
+
+fn link_error(lang: Lang, error: AssignmentError) -> String {
+    let id = match error {
+        AssignmentError::Damaged => "assignment-damaged",
+        AssignmentError::Newer => "assignment-newer",
+        AssignmentError::TooLarge => "assignment-too-large",
+    };
+    text(lang, id, &[("max", MAX_EXERCISES.into())])
+}
+
+fn title(lang: Lang, assignment: &OpenAssignment) -> String {
+    match assignment.title.trim() {
+        "" => word(lang, "assignment-title"),
+        title => title.to_owned(),
+    }
+}
+
+fn button(label: String, msg: AssignmentMsg) -> Button {
+    Button { label, msg: Msg::Class(ClassMsg::Assignment(msg)), works: true }
+}
+
+fn rows(session: &Session, assignment: &OpenAssignment) -> Vec<ExerciseRow> {
+    let exercises = assignment.exercises.iter().enumerate();
+    exercises.map(|(nth, assigned)| row(session, nth, assigned)).collect()
+}
+
+fn row(session: &Session, nth: usize, assigned: &AssignedExercise) -> ExerciseRow {
+    let lang = session.page.lang;
+    let lesson = match assigned.lesson(&session.class) {
+        Ok(lesson) => lesson,
+        Err(reason) => return unavailable(lang, nth, &reason),
+    };
+    let is_solved = assigned.is_finished(lesson);
+    let (state, action) = match (&assigned.attempt, assigned.score(lesson)) {
+        (None, _) => (word(lang, "assignment-not-begun"), "map-begin"),
+        _ if is_solved => (word(lang, "grade-solved"), "assignment-review"),
+        (_, (solved, of)) => {
+            let args = [("solved", Arg::from(solved)), ("of", of.into())];
+            (text(lang, "assignment-parts-solved", &args), "exercise-continue")
+        }
+    };
+    let open = Some(button(word(lang, action), AssignmentMsg::Begin(nth)));
+    ExerciseRow { title: lesson.title.clone(), state, is_solved, open }
+}
+
+fn unavailable(lang: Lang, nth: usize, reason: &UnavailableExercise<'_>) -> ExerciseRow {
+    let state = match reason {
+        UnavailableExercise::UnknownLesson(id) => {
+            text(lang, "assignment-unknown-lesson", &[("id", (*id).into())])
+        }
+        UnavailableExercise::BadFile(flaw) => {
+            text(lang, "assignment-bad-file", &[("reason", flaw.says(lang).into())])
+        }
+    };
+    let title = text(lang, "assignment-exercise", &[("nth", (nth + 1).into())]);
+    ExerciseRow { title, state, is_solved: false, open: None }
+}
+
+/// Where the open exercise stands in its assignment, if it belongs to one.
+pub(super) fn nav(session: &Session) -> Option<AssignmentNav> {
+    let (lang, nth) = (session.page.lang, session.assigned_position()?);
+    let of = session.class.assignment.as_ref()?.exercises.len();
+    let args = [("nth", Arg::from(nth + 1)), ("of", of.into())];
+    let next = next(session, false);
+    Some(AssignmentNav {
+        position: text(lang, "assignment-position", &args),
+        list: button(word(lang, "assignment-list"), AssignmentMsg::List),
+        next: next.unwrap_or_else(|| button(word(lang, "hand-in"), AssignmentMsg::HandIn)),
+    })
+}
+
+/// The way to the next unfinished exercise, if there is one. `titled`: the button has room for its title.
+pub(super) fn next(session: &Session, titled: bool) -> Option<Button> {
+    let (nth, lesson) = session.next_assigned()?;
+    let id = if titled { "assignment-next-titled" } else { "assignment-next" };
+    let label = text(session.page.lang, id, &[("title", lesson.title.as_str().into())]);
+    Some(button(label, AssignmentMsg::Begin(nth)))
+}
+
+/// The hand-in for the whole assignment; None if the dialog is about a single exercise.
+pub(super) fn hand_in(session: &Session) -> Option<HandInView> {
+    let (lang, code) = (session.page.lang, session.submission()?.to_text());
+    let assignment = session.class.assignment.as_ref()?;
+    let mut exercises = rows(session, assignment);
+    let mut warnings: Vec<String> = warnings::unsaved(session).into_iter().collect();
+    if Submission::read(&code).is_err() {
+        warnings.push(word(lang, "hand-in-too-large"));
+        for row in exercises.iter_mut().filter(|row| row.is_solved) {
+            (row.is_solved, row.state) = (false, word(lang, "grade-refused"));
+        }
+    }
+    exercises.iter_mut().filter(|row| row.is_solved).for_each(|row| row.open = None);
+    let unbegun = assignment.exercises.iter().filter(|it| it.attempt.is_none()).count();
+    let unfinished = exercises.iter().filter(|row| !row.is_solved).count();
+    let counts = [("unsolved", Arg::from(unfinished - unbegun)), ("unbegun", unbegun.into())];
+    let summary = if unfinished == 0 { "assignment-all-solved" } else { "assignment-unfinished" };
+    let name = assignment.student.as_deref()?;
+    let whose = [("name", Arg::from(name)), ("title", title(lang, assignment).into())];
+    Some(HandInView {
+        title: text(lang, "hand-in-whose", &whose),
+        tasks: Vec::new(),
+        exercises,
+        summary: text(lang, summary, &counts),
+        link: format!("{}#{code}", session.page.address),
+        code,
+        warnings,
+    })
+}

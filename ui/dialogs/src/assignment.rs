@@ -1,0 +1,86 @@
+//! The exercises of an assignment, each with its state and the way into it.
+
+use crate::dialog::DialogFrame;
+use crate::focus::use_focus;
+use crate::icon::{Icon, IconView};
+use slotlab_seam::msg::Msg;
+use slotlab_seam::msg::class::{AssignmentMsg, ClassMsg};
+use slotlab_seam::say::{Lang, word};
+use slotlab_seam::view::exercise::{ExerciseList, ExerciseRow};
+use yew::prelude::*;
+
+/// Properties of [`AssignmentDialog`].
+#[derive(Properties, PartialEq)]
+pub(crate) struct AssignmentDialogProps {
+    pub(crate) title: String,
+    pub(crate) list: ExerciseList,
+    pub(crate) lang: Lang,
+    pub(crate) on_msg: Callback<Msg>,
+}
+
+/// The list. The first unfinished exercise takes the focus; without one, the hand-in does.
+#[component]
+pub(crate) fn AssignmentDialog(props: &AssignmentDialogProps) -> Html {
+    let AssignmentDialogProps { title, list, lang, on_msg } = props;
+    let (next, hand_in, close) = (use_node_ref(), use_node_ref(), use_node_ref());
+    let first = list.exercises.iter().position(|row| !row.is_solved && row.open.is_some());
+    let otherwise = if list.can_hand_in { &hand_in } else { &close };
+    use_focus(if first.is_some() { &next } else { otherwise });
+    let say = |id: &str| word(*lang, id);
+    html! {
+        <DialogFrame name="offer" title={title.clone()} lang={*lang} {close} {on_msg}>
+            <div class="assignment">
+                <p class="student">
+                    <span>{ &list.student }</span>
+                    <button class="btn bare" onclick={send(AssignmentMsg::ChangeName, on_msg)}>{ say("assignment-change-name") }</button>
+                </p>
+                { exercises(&list.exercises, first.map(|nth| (nth, &next)), on_msg) }
+                { warnings(&list.warnings) }
+                <p class="sec">{ say("assignment-note") }</p>
+                <p class="row-of">
+                    if list.can_hand_in {
+                        <button class={classes!("btn", first.is_none().then_some("pri"))} ref={hand_in}
+                            onclick={send(AssignmentMsg::HandIn, on_msg)}>{ say("hand-in") }</button>
+                    }
+                    <button class="btn bare" onclick={send(AssignmentMsg::Leave, on_msg)}>{ say("assignment-close") }</button>
+                </p>
+            </div>
+        </DialogFrame>
+    }
+}
+
+pub(crate) fn send(msg: AssignmentMsg, on_msg: &Callback<Msg>) -> Callback<MouseEvent> {
+    on_msg.reform(move |_| Msg::Class(ClassMsg::Assignment(msg)))
+}
+
+/// The rows. `main`: the one whose button stands out, and the reference to that button.
+pub(crate) fn exercises(
+    rows: &[ExerciseRow],
+    main: Option<(usize, &NodeRef)>,
+    on_msg: &Callback<Msg>,
+) -> Html {
+    let row = |(nth, row): (usize, &ExerciseRow)| {
+        let node = main.filter(|(main, _)| *main == nth).map(|(_, node)| node.clone());
+        let state_id = format!("exercise-state-{nth}");
+        html! {
+            <li class={row.is_solved.then_some("holds")}>
+                <span class="n" aria-hidden="true">if row.is_solved { <IconView icon={Icon::Check} /> } else { { nth + 1 } }</span>
+                <span>{ &row.title }<small id={state_id.clone()}>{ &row.state }</small></span>
+                if let Some(open) = row.open.clone() {
+                    <button class={classes!("btn", node.is_some().then_some("pri"))} ref={node.clone().unwrap_or_default()}
+                        aria-label={format!("{}: {}", open.label, row.title)} aria-describedby={state_id}
+                        onclick={on_msg.reform(move |_: MouseEvent| open.msg.clone())}>{ open.label.clone() }</button>
+                }
+            </li>
+        }
+    };
+    html! { <ol class="tasks exercises">{ for rows.iter().enumerate().map(row) }</ol> }
+}
+
+pub(crate) fn warnings(all: &[String]) -> Html {
+    html! {
+        if !all.is_empty() {
+            <div class="work-warnings" role="alert">{ for all.iter().map(|text| html! { <p>{ text }</p> }) }</div>
+        }
+    }
+}
