@@ -371,13 +371,13 @@ fn a_hand_in_that_is_too_large_to_be_read_shows_nothing_as_solved() {
 
 #[test]
 fn the_samples_of_both_formats_keep_opening() {
-    let link = include_str!("../samples/assignment-1.txt");
+    let link = include_str!("samples/assignment-1.txt");
     let mut ada = Student::open(Browser::new(), Some(link.trim().into()));
     assert_eq!(ada.offer().title, "Week 1");
     ada.class(ClassMsg::Accept("Ada".into()));
     assert_eq!(ada.states(), ["not begun [Begin]"; 3]);
 
-    let code = include_str!("../samples/handin-2.txt");
+    let code = include_str!("samples/handin-2.txt");
     let submission = Submission::read(code).expect("it can be read");
     assert_eq!((&*submission.assignment, &*submission.hand_ins[0].name), ("Week 1", "Ada"));
     let expected = [
