@@ -4,6 +4,7 @@
 //! decision about the cluster.
 
 pub mod article;
+mod assignment;
 pub mod author;
 pub mod beginning;
 pub mod caption;
@@ -69,6 +70,7 @@ pub mod top;
 pub mod transport;
 pub mod undo;
 pub mod wall;
+pub mod warnings;
 pub mod way;
 pub mod width;
 

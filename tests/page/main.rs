@@ -8,6 +8,7 @@ mod browser;
 mod side;
 
 mod article;
+mod assignment;
 mod attempts;
 mod classroom;
 mod controls;
@@ -17,6 +18,7 @@ mod drills;
 mod files;
 mod geometry;
 mod gradebook;
+mod gradable;
 mod kept;
 mod labs;
 mod lanes;

@@ -36,6 +36,11 @@ pub fn ClassPanel(ClassPanelProps { class, telling, lang, on_msg }: &ClassPanelP
     let say = |id: &str| word(*lang, id);
     html! {
         <section class="class" aria-labelledby="lesson-title">
+            if let Some(nav) = &class.assignment {
+                <nav class="assignment-nav" aria-label={say("assignment-title")}>
+                    <b>{ &nav.position }</b>{ button(&nav.list, "btn bare", on_msg) }{ button(&nav.next, "btn bare", on_msg) }
+                </nav>
+            }
             <p class="place">{ &class.place }</p>
             <ol class="parts" aria-label={say("lesson-parts")}>{ for class.parts.iter().zip(1..).map(|(part, nth)| mark(part, nth, on_msg)) }</ol>
             if class.lesson != class.title { <p class="lesson">{ &class.lesson }</p> }
@@ -44,6 +49,9 @@ pub fn ClassPanel(ClassPanelProps { class, telling, lang, on_msg }: &ClassPanelP
                 <button class="btn to-prompt" onclick={on_msg.reform(|_: MouseEvent| Msg::Prompt)}>{ say("skip-to-prompt") }</button>
             }
             { for class.before.iter().map(|piece| piece_view(piece, *lang, on_msg)) }
+            if !class.warnings.is_empty() {
+                <div class="work-warnings" id="work-warnings" role="alert">{ for class.warnings.iter().map(|text| html! { <p>{ text }</p> }) }</div>
+            }
             { body(&class.body, telling, *lang, on_msg) }
             <div class="after" id="after">{ for class.after.iter().map(|piece| piece_view(piece, *lang, on_msg)) }</div>
             { how(&class.body, *lang, on_msg) }
