@@ -214,7 +214,7 @@ pub struct Message {
     pub cards: HeaderCards,
 }
 
-/// What is on the wire, and no more: fingerprints are made of this text.
+/// What is on the wire, and no more.
 impl fmt::Debug for Message {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         f.debug_struct("Message").field("header", &self.header).field("body", &self.body).finish()

@@ -1,9 +1,8 @@
-//! Lines of the log, and fingerprints that tell two runs apart.
+//! Lines of the log.
 
 use crate::cli::io::Output;
 use crate::say::{self, Arg, Lang};
 use crate::sim::{Entry, Life, Report, What, Who, World, Write as Told, WriteOutcome};
-use std::fmt::{self, Write};
 
 /// An entry as one line of English (or more: what was printed is shown as it is).
 pub fn line(world: &World, entry: &Entry) -> String {
@@ -124,35 +123,4 @@ pub fn load_report(lang: Lang, report: &Report) -> String {
             say::text(lang, "load-checked", &args)
         }
     }
-}
-
-/// FNV-1a over text, without making the text.
-struct Fnv(u64);
-
-impl Write for Fnv {
-    fn write_str(&mut self, text: &str) -> fmt::Result {
-        for byte in text.bytes() {
-            self.0 = (self.0 ^ u64::from(byte)).wrapping_mul(0x0100_0000_01b3);
-        }
-        Ok(())
-    }
-}
-
-/// A fingerprint of the log, of every node's view, and of the packets in flight.
-pub fn fingerprint(world: &World, log: &[Entry]) -> u64 {
-    let mut hash = Fnv(0xcbf2_9ce4_8422_2325);
-    for entry in log {
-        hash.write_fmt(format_args!("{entry:?}\n")).expect("hashing cannot fail");
-    }
-    for (ix, node) in world.nodes() {
-        let view = node.cluster().topology();
-        hash.write_fmt(format_args!("{} {view}\n", ix.0)).expect("hashing cannot fail");
-        hash.write_fmt(format_args!("{:?}\n", node.disk())).expect("hashing cannot fail");
-    }
-    for (note, message) in world.packets() {
-        hash.write_fmt(format_args!("{note:?} {message:?}\n")).expect("hashing cannot fail");
-    }
-    let (now, sent) = (world.now().0, world.packets_sent());
-    hash.write_fmt(format_args!("{now} {sent}\n")).expect("hashing cannot fail");
-    hash.0
 }

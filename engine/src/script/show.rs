@@ -1,6 +1,7 @@
 //! Directives that show something and change nothing.
 
-use crate::script::marks::{fingerprint, line};
+use crate::script::fingerprint::fingerprint;
+use crate::script::marks::line;
 use crate::script::words::Words;
 use crate::script::{Runner, ScriptError};
 use crate::sim::{ContainerState, Entry, PacketNote, Place, What, Who, World, why};

@@ -156,7 +156,7 @@ impl std::ops::Deref for Entry {
     }
 }
 
-/// A run's fingerprint is made of this text, and links carry fingerprints.
+/// The `hash` directive in transcripts hashes this text.
 impl fmt::Debug for Entry {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         f.debug_struct("Entry")
@@ -210,7 +210,7 @@ pub enum PacketKind {
 }
 
 /// A packet in flight, or one that arrived or was lost a moment ago.
-#[derive(Clone, PartialEq)]
+#[derive(Clone, PartialEq, Debug)]
 pub struct PacketNote {
     /** Its number. */
     pub id: PacketId,
@@ -232,23 +232,6 @@ pub struct PacketNote {
     pub about: Option<NodeId>,
     /** When the network lost it; its sender's kernel will send it again. */
     pub lost_at: Option<Time>,
-}
-
-/// Without whom it is about: the fingerprints in recordings are made of this, and those are older.
-impl fmt::Debug for PacketNote {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        f.debug_struct("PacketNote")
-            .field("id", &self.id)
-            .field("kind", &self.kind)
-            .field("port", &self.port)
-            .field("from", &self.from)
-            .field("to", &self.to)
-            .field("sent_at", &self.sent_at)
-            .field("arrives_at", &self.arrives_at)
-            .field("mentions", &self.mentions)
-            .field("lost_at", &self.lost_at)
-            .finish()
-    }
 }
 
 impl PacketNote {

@@ -47,15 +47,16 @@ impl Children {
 
 /// The append-only file: a dataset, and the commands since.
 #[derive(Clone, Copy, PartialEq, Debug, Default)]
+#[non_exhaustive]
 pub struct AofFiles {
     /// How often it began anew; both parts are named after that.
-    generation: u32,
+    pub generation: u32,
     /// How many keys the first part holds.
-    base_keys: u64,
+    pub base_keys: u64,
     /// When it was written.
-    made: Time,
+    pub made: Time,
     /// Whether any command came since.
-    grown: bool,
+    pub grown: bool,
 }
 
 impl AofFiles {

@@ -23,7 +23,8 @@ use crate::hall::log::Level::Notice;
 use crate::hall::turn::Turn;
 use crate::shapes::Config;
 use crate::words::{Argv, Time};
-use files::{AofFiles, Children};
+pub use files::AofFiles;
+use files::Children;
 use std::sync::Arc;
 
 /// It can be used.

@@ -69,6 +69,10 @@ impl Events {
             |letter| LETTERS.find(letter).map(|place| 1 << place).ok_or(Complaint::EventClass);
         all.chars().try_fold(0, |bits, letter| Ok(bits | bit(letter)?)).map(Events)
     }
+    /// One bit for each letter. Fingerprints contain it, so a letter keeps its bit.
+    pub const fn bits(self) -> u16 {
+        self.0
+    }
     /// Whether it has this letter.
     pub fn has(self, letter: char) -> bool {
         LETTERS.find(letter).is_some_and(|place| self.0 & 1 << place != 0)

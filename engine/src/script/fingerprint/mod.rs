@@ -1,0 +1,33 @@
+//! Fingerprints: a hash that tells whether two runs reached the same state.
+//!
+//! Links, recordings and hand-ins store it, so the hashed text is a stored format. This is version 1. Its names are
+//! spelled out in `disk` and `packets`: renaming or adding a Rust field does not change a fingerprint.
+//! Absent: the values of keys, of which only the number in each saved file counts.
+
+mod disk;
+mod encoder;
+mod packets;
+
+use crate::sim::{Entry, World};
+use encoder::Encoder;
+
+/// A fingerprint of the log, of every node's view and disk, and of the packets in flight.
+///
+/// Only fingerprints with an empty `log` are stable across releases, and only those are stored. Log entries are
+/// hashed as they print, for tests that compare two runs of one build.
+pub fn fingerprint(world: &World, log: &[Entry]) -> u64 {
+    let mut out = Encoder::new();
+    for entry in log {
+        out.display(&format_args!("{entry:?}\n"));
+    }
+    for (ix, node) in world.nodes() {
+        // The topology is the text of CLUSTER NODES, which Redis defines.
+        out.display(&format_args!("{} {}\n", ix.0, node.cluster().topology()));
+        out.line(&[&node.disk()]);
+    }
+    for (note, message) in world.packets() {
+        out.line(&[&note, &message]);
+    }
+    out.line(&[&world.now().0, &world.packets_sent()]);
+    out.finish()
+}
