@@ -8,9 +8,14 @@ function takeRest() {
 
 let restModule;
 
+const refused = (status) => new WebAssembly.RuntimeError(`The rest of Slotlab could not be fetched: HTTP ${status}. Reload the page.`);
+
 /** Also before the first part runs, for whoever will need the rest at once. */
 export async function compileRest() {
-    restModule ??= await WebAssembly.compile(await (await fetch(restAddress)).arrayBuffer());
+    if (restModule) return;
+    const response = await fetch(restAddress);
+    if (!response.ok) throw refused(response.status);
+    restModule = await WebAssembly.compile(await response.arrayBuffer());
 }
 
 export async function fetchRest() {
@@ -41,5 +46,6 @@ function restAtOnce() {
     } catch {
         throw new WebAssembly.RuntimeError('The rest of Slotlab could not be fetched: is there a network?');
     }
+    if (request.status !== 200) throw refused(request.status);
     return Uint8Array.from(request.responseText, (letter) => letter.charCodeAt(0) & 255);
 }
