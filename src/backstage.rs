@@ -91,8 +91,13 @@ const QUICK_US: u64 = 50_000;
 impl Backstage {
     /// Starts a session; the answer has all parts of its view.
     pub fn start(Hello { kept, page }: Hello, gauges: Gauges) -> (Backstage, Up) {
+        Backstage::with_session(Session::start(&kept, page), gauges)
+    }
+
+    /// Like [`Backstage::start`], for a session that the caller has started and configured.
+    pub fn with_session(session: Session, gauges: Gauges) -> (Backstage, Up) {
         let mut backstage = Backstage {
-            session: Session::start(&kept, page),
+            session,
             gauges,
             door: None,
             drawn: None,

@@ -75,7 +75,7 @@ pub enum Wish {
     Window(String),
     /// Fetch the lessons in this language.
     Lessons(Lang),
-    /// Save or remove a record.
+    /// Save or remove a record. Only for drivers that called `Session::enable_atomic_writes`.
     Store(StorageWrite),
 }
 

@@ -51,6 +51,7 @@ redis-cli or client library can talk to them. SLOTLAB HELP on any connection lis
   --quiet             print neither
 
 replay: plays a recorded run again and prints its log, the story of each failure, and its fingerprint.
+  It fails if the recording has a different fingerprint.
 
 link: prints the address that opens a recorded run in the page, where it stands at its last moment.
   --page ADDRESS      where the page is (default http://127.0.0.1:8080/, as cargo xtask serve has it)

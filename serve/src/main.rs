@@ -39,7 +39,7 @@ fn main() -> ExitCode {
         Subcommand::Grade(order) => grade::grade(&order).and_then(|said| print(&said)),
         Subcommand::Export { path, folder } => record::export(&path, &folder),
         Subcommand::Picture { path, look, format } => picture::write(&path, look, format),
-        Subcommand::Replay(path) => record::replay(&path).and_then(|said| print(&said)),
+        Subcommand::Replay(path) => record::replay(&path, print),
     });
     match outcome {
         Ok(()) => ExitCode::SUCCESS,

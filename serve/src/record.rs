@@ -13,6 +13,7 @@ use slotlab::timeline::check::MOST_ACTIONS;
 use slotlab::timeline::link::{LONGEST_LINK, MARK, MOST_JSON};
 use slotlab::timeline::{Flaw, Recording};
 use slotlab::view::console::transcript;
+use slotlab::view::share::length_warning;
 use slotlab::words::{Seed, Time};
 use std::fmt::Write;
 use std::fs;
@@ -101,11 +102,11 @@ pub(crate) const PAGE: &str = "http://127.0.0.1:8080/";
 
 /// The address that opens a recording in a page. An error is a sentence.
 pub(crate) fn link(recording: &Recording, page: &str) -> Result<String, String> {
-    let link = recording.to_link();
+    let link = recording.to_short_link();
     if LONGEST_LINK < link.len() {
         return Err(format!(
-            "the link would have {} characters, and mail and chats cut off what is longer than \
-             {LONGEST_LINK}; the page opens the recording as a file, too: drop it there",
+            "the link would have {} characters, and the limit is {LONGEST_LINK}; \
+             the page opens the recording as a file, too: drop it there",
             link.len()
         ));
     }
@@ -119,7 +120,11 @@ pub(crate) fn link_to(path: &Path, page: &str) -> Result<String, String> {
     let named = |why: String| format!("{}: {why}", path.display());
     let text = fs::read_to_string(path).map_err(|error| named(error.to_string()))?;
     let recording = Recording::read(&text).map_err(|why| named(told(&why)))?;
-    Ok(link(&recording, page).map_err(named)? + "\n")
+    let address = link(&recording, page).map_err(named)?;
+    if let Some(warning) = length_warning(Lang::En, &address) {
+        eprintln!("slotlab: {warning}");
+    }
+    Ok(address + "\n")
 }
 
 fn told(why: &Flaw) -> String {
@@ -128,8 +133,8 @@ fn told(why: &Flaw) -> String {
 }
 
 /// Plays a recorded file or a link again: its log, the stories of its failures, and the fingerprint of its
-/// last moment.
-pub(crate) fn replay(path: &Path) -> Result<String, String> {
+/// last moment. After printing those, it fails if the recording has another fingerprint.
+pub(crate) fn replay(path: &Path, print: fn(&str) -> Result<(), String>) -> Result<(), String> {
     let named = |why: String| format!("{}: {why}", path.display());
     let recording = read(path).map_err(named)?;
     let Played { world, log, services } = play(&recording).map_err(|why| named(why.to_string()))?;
@@ -142,7 +147,14 @@ pub(crate) fn replay(path: &Path) -> Result<String, String> {
     stories.read(&world, &log, &services.list);
     said += &stories_told(&world, &stories, Lang::En, false);
     _ = writeln!(said, "{}", mark(&world));
-    Ok(said)
+    print(&said)?;
+    match (recording.fingerprint, fingerprint(&world, &[])) {
+        (Some(recorded), reached) if recorded != reached => Err(named(format!(
+            "the replay reached fingerprint {reached:016x}, but {recorded:016x} was recorded: \
+             the recording was edited, or another version of Slotlab made it"
+        ))),
+        _ => Ok(()),
+    }
 }
 
 /// `slotlab export`: writes a recorded run as a folder for real containers. What is there already stays, but for files

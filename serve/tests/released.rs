@@ -1,5 +1,6 @@
 //! Runs and hand-ins that released builds wrote give the results that those builds gave.
 
+use slotlab::timeline::link::pack;
 use std::fs;
 use std::path::Path;
 use std::process::Command;
@@ -23,6 +24,7 @@ fn released_runs_keep_their_fingerprints() {
     for (file, fingerprint) in [
         ("1f724b2/run-1.json", first.trim()),
         ("1f724b2/run-1.link", first.trim()),
+        ("../samples/run-2.txt", "7432491437f0755b"),
         ("741d0831/run-processes.txt", "a0d9270f4db10a0c"),
         ("741d0831/run-network.txt", "cc063ac4be92d197"),
         ("741d0831/run-page.txt", "e79ace6e1c47fa39"),
@@ -47,4 +49,15 @@ fn released_hand_ins_keep_their_grades() {
         let table = slotlab(&["grade", &format!("{path}.txt"), "--exercise", exercise, "--csv"]);
         assert_eq!(table, read(&format!("{path}.csv")), "{name}");
     }
+}
+
+#[test]
+fn a_replay_that_reaches_another_fingerprint_fails_and_names_both() {
+    let json = read("tests/released/741d0831/recording-page.json");
+    let link = format!("#run={}", pack(&json.replace("17670869663357545775", "255")));
+    let mut command = Command::new(env!("CARGO_BIN_EXE_slotlab"));
+    let output = command.args(["replay", &link]).output().expect("it starts");
+    let error = String::from_utf8_lossy(&output.stderr);
+    assert!(!output.status.success() && output.stdout.ends_with(b"f53b8a55a4a72d2f\n"));
+    assert!(error.contains("f53b8a55a4a72d2f, but 00000000000000ff was recorded"), "{error}");
 }

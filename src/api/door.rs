@@ -197,7 +197,7 @@ fn obey(order: ApiOrder, session: &mut Session) -> Result<ApiOutcome, String> {
         }
         ApiOrder::Share => {
             let recording = session.recording().ok_or_else(nothing)?;
-            let link = format!("{}{}", session.page.address, recording.to_link());
+            let link = format!("{}{}", session.page.address, recording.to_short_link());
             return Ok(ApiOutcome::Link { link });
         }
     }

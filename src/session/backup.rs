@@ -55,6 +55,10 @@ impl Session {
     /// Imports an export; the list of labs says what came of it.
     pub(super) fn import_backup(&mut self, text: &str) {
         let result = read(text).map(|backup| self.import_all(Storage::new(&backup.entries, 0)));
+        self.show_import_result(result);
+    }
+    /// Opens the list of labs, which says how many records a file added or why it cannot be read.
+    pub(super) fn show_import_result(&mut self, result: Result<usize, ReadError>) {
         self.show(None);
         (self.storage.imported, self.shelf.listed) = (Some(result), true);
         self.wish(Wish::See("storage-status"));

@@ -71,7 +71,7 @@ impl Session {
 
     /// This moment in a window of its own, where it is kept.
     pub(super) fn open_whole(&mut self) {
-        let link = self.recording().map(|recording| recording.to_link()).unwrap_or_default();
+        let link = self.recording().map(|recording| recording.to_short_link()).unwrap_or_default();
         self.wish(Wish::Window(format!("{}{link}", self.page.address)));
     }
 }

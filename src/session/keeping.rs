@@ -30,7 +30,7 @@ struct Open {
 }
 
 /// A run with more actions takes too long to be written down again and again.
-const MOST_ACTIONS: usize = 20_000;
+pub(crate) const MOST_ACTIONS: usize = 20_000;
 
 fn told(run: &Run, nth: u32, date: u64) -> Option<KeptRun> {
     let count = run.timeline().actions().len();
@@ -83,11 +83,23 @@ impl Session {
         (!noted("trial") && !noted("fresh")).then_some(spot)
     }
 
+    /// Whether a run of this visit, with its branches, has too many actions to be saved.
+    pub(crate) fn has_unsaved_run(&self) -> bool {
+        let is_own_lab =
+            |spot: &Spot| self.shelf.get(spot.lab).is_some_and(|lab| lab.lesson.is_none());
+        self.storage.long_runs.iter().any(is_own_lab)
+    }
     /// Writes down what is open.
     pub(super) fn write_down(&mut self) {
         self.set_bookmark();
         let (spot, date) = (self.shelf.open(), self.shelf.date());
         let told = self.run.as_ref().and_then(|run| told(run, spot.run, date));
+        if let Some(run) = &self.run {
+            let lost_lanes =
+                |told: &KeptRun| told.lanes.is_empty() && 1 < run.timeline().lanes().count();
+            self.storage.long_runs.retain(|other| *other != spot);
+            self.storage.long_runs.extend(told.as_ref().is_none_or(lost_lanes).then_some(spot));
+        }
         let past = self.past_in(spot.lab).map(Past::to_text).unwrap_or_default();
         self.shelf.write(spot.lab, self.bench.files(), past, told);
     }

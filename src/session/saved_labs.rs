@@ -8,8 +8,10 @@ use crate::session::Session;
 use crate::session::kept_lab::{KeptRun, Lab};
 use crate::session::spot::LabId;
 use crate::session::storage::{RecordCopy, RecordKind, SavedRecord};
+use crate::session::undo::Past;
 use crate::session::wish::{Visit, Wish};
-use crate::timeline::Recording;
+use crate::timeline::link::{LINK_VERSION, MARK, split_version};
+use crate::timeline::{Branches, Recording};
 use crate::words::from_json;
 use serde::de::Error;
 use serde::{Deserialize, Serialize};
@@ -42,6 +44,16 @@ impl SavedRecord for SavedLab {
             return Err(serde_json::Error::missing_field("files"));
         }
         Ok(SavedLab { deleted: key.starts_with("gone.").then_some(lab.date), lab })
+    }
+    fn newer_part(&self) -> Option<u32> {
+        let newer = |text: &str, newest: u32| {
+            split_version(text).map(|(version, _)| version).filter(|version| newest < *version)
+        };
+        let in_run = |run: &KeptRun| {
+            let link = run.link.strip_prefix(MARK).unwrap_or_default();
+            newer(link, LINK_VERSION).or(newer(&run.lanes, Branches::VERSION))
+        };
+        newer(&self.lab.past, Past::VERSION).or(self.lab.runs.iter().find_map(in_run))
     }
     fn contains(&self, other: &SavedLab) -> bool {
         (self.deleted.is_none() || other.deleted.is_some()) && has_same_work(&self.lab, &other.lab)

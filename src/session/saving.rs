@@ -4,6 +4,7 @@
 //! undo history of the lab being saved. Saved labs and runs are never removed; the new work is marked as not saved.
 
 use crate::seam::msg::storage::StorageMsg;
+use crate::seam::storage::StorageWrite;
 use crate::session::class::Given;
 use crate::session::saved_labs::LabCopies;
 use crate::session::storage::{RecordKind, SavedRecord};
@@ -72,16 +73,14 @@ impl Session {
 
     /// The browser refused a write: it is full, or storage is forbidden.
     pub(super) fn not_kept(&mut self, wish: &Wish, full: bool) {
-        match wish {
-            Wish::Store(write) => {
-                self.storage.set_saved(&write.key, false);
-                self.storage.is_forbidden = !full;
-                if full && self.free_space(&write.key) {
-                    return self.retry_unsaved();
-                }
+        let (Wish::Store(StorageWrite { key, .. }) | Wish::Keep { key, .. }) = wish else { return };
+        // A preference is no record, and no reason to free space.
+        if self.storage.text(key).is_some() {
+            self.storage.set_saved(key, false);
+            self.storage.is_forbidden = !full;
+            if full && self.free_space(key) {
+                return self.retry_unsaved();
             }
-            Wish::Keep { .. } => {}
-            _ => return,
         }
         if !std::mem::replace(&mut self.shelf.told, true) {
             self.notice = Some(Notice::NotKept { full });

@@ -101,7 +101,7 @@ impl Session {
             }
         }
         self.share = matches!(dialog, Some(Dialog::Share | Dialog::Embed)).then(|| SharedMoment {
-            link: self.recording().map(|recording| recording.to_link()).unwrap_or_default(),
+            link: self.recording().map(|recording| recording.to_short_link()).unwrap_or_default(),
         });
         if dialog == Some(Dialog::Desk) && 0 < self.desk.count() {
             self.wish(Wish::Read("marks"));

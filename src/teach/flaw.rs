@@ -19,6 +19,10 @@ impl LessonFlaw {
     pub(super) fn new(line: usize, id: &'static str) -> LessonFlaw {
         LessonFlaw { line, id, args: Vec::new(), near: None }
     }
+    /// A newer Slotlab made it, in this format.
+    pub(super) fn newer(line: usize, format: String) -> LessonFlaw {
+        LessonFlaw::new(line, "wrong-newer").with("form", format)
+    }
     /// With one more argument of its sentence.
     pub(super) fn with(mut self, name: &'static str, value: impl Into<Arg>) -> LessonFlaw {
         self.args.push((name, value.into()));

@@ -2,8 +2,13 @@
 
 pub use slotlab_seam::msg::class::EXERCISE;
 
+use super::whitespace::{trimmed, with_plain_spaces};
 use super::{Lesson, LessonFlaw, read};
-use crate::timeline::link::{pack, unpack};
+use crate::timeline::Flaw;
+use crate::timeline::link::{pack_version, split_version, unpack_version};
+
+/// The version of packed exercise links. The file inside, and its run, have versions of their own.
+const VERSION: u32 = 1;
 /// What an exercise is called that came with its file.
 pub const OWN: &str = "own";
 /// The longest file.
@@ -14,7 +19,7 @@ const LONGEST: usize = 400_000;
 pub enum Handout {
     /// A lesson, by its name.
     Known(String),
-    /// The text of a file.
+    /// The text of a file. [`exercise`] reads it, or says why the link that it came from cannot be opened.
     File(String),
 }
 
@@ -23,43 +28,60 @@ impl Handout {
     pub fn to_link(&self) -> String {
         match self {
             Handout::Known(id) => format!("{EXERCISE}{id}"),
-            Handout::File(text) => format!("{EXERCISE}{}", pack(text)),
+            Handout::File(text) => format!("{EXERCISE}{}", pack_version(VERSION, text)),
         }
     }
     /// Reads a link, or a file; None if it is neither.
     pub fn read(text: &str) -> Option<Handout> {
-        let Some((_, rest)) = text.split_once(EXERCISE) else {
-            return is_file(text).then(|| Handout::File(plain(text)));
-        };
-        let is_part = |c: char| c.is_ascii_alphanumeric() || c == '-';
-        let end = rest.find(|c| !is_part(c)).unwrap_or(rest.len());
-        if !rest[end..].starts_with('.') {
+        // A file may mention other exercises' links.
+        if is_file(text) {
+            return Some(Handout::File(trimmed(text)));
+        }
+        let (_, rest) = text.split_once(EXERCISE)?;
+        if split_version(rest).is_none() {
+            let is_part = |c: char| c.is_ascii_alphanumeric() || c == '-';
+            let end = rest.find(|c| !is_part(c)).unwrap_or(rest.len());
             return Some(Handout::Known(rest[..end].to_owned()));
         }
-        let text = unpack(rest).ok().filter(|text| text.len() <= LONGEST);
-        Some(Handout::File(text.and_then(|text| String::from_utf8(text).ok()).unwrap_or_default()))
+        Some(Handout::File(match unpack_file(rest) {
+            Ok(file) => file,
+            Err(Flaw::Damaged) => String::new(),
+            Err(_) => format!("{EXERCISE}{rest}"),
+        }))
     }
 }
 
-/// An exercise from its file. It must have something to do.
+/// An exercise from its file or its packed link. It must have something to do.
 pub fn exercise(text: &str) -> Result<Lesson, LessonFlaw> {
-    if text.is_empty() {
-        return Err(LessonFlaw::new(1, "wrong-link"));
-    }
-    let lesson = read(OWN, &plain(text))?;
+    let lesson = match text.strip_prefix(EXERCISE) {
+        Some(packed) => read(OWN, &unpack_file(packed).map_err(link_error)?)?,
+        None if text.is_empty() => return Err(link_error(Flaw::Damaged)),
+        None => read(OWN, text)?,
+    };
     if lesson.is_exercise() { Ok(lesson) } else { Err(LessonFlaw::new(1, "wrong-no-task")) }
+}
+
+fn unpack_file(packed: &str) -> Result<String, Flaw> {
+    let (_, file) = unpack_version(packed, VERSION)?;
+    if LONGEST < file.len() {
+        return Err(Flaw::TooLarge { most: LONGEST });
+    }
+    String::from_utf8(file).map_err(|_| Flaw::Damaged)
+}
+
+fn link_error(flaw: Flaw) -> LessonFlaw {
+    match flaw {
+        Flaw::OtherForm { form } => LessonFlaw::newer(1, form),
+        Flaw::TooLarge { .. } => LessonFlaw::new(1, "wrong-too-large").with("most", LONGEST / 1000),
+        _ => LessonFlaw::new(1, "wrong-link"),
+    }
 }
 
 /// Whether a text begins as a lesson does. So may a compose file, but it has no title.
 fn is_file(text: &str) -> bool {
-    let mut lines = text.trim_start_matches('\u{feff}').lines();
-    lines.next() == Some("---")
-        && lines.take_while(|line| *line != "---").any(|line| line.starts_with("title:"))
-}
-
-/// As an editor on any machine writes it.
-fn plain(text: &str) -> String {
-    text.trim_start_matches('\u{feff}').replace("\r\n", "\n")
+    let mut lines = text.lines().map(with_plain_spaces);
+    lines.next().is_some_and(|line| line == "---")
+        && lines.take_while(|line| line != "---").any(|line| line.starts_with("title:"))
 }
 
 #[cfg(test)]

@@ -24,6 +24,7 @@ mod seen;
 mod submission;
 mod table;
 mod tokens;
+mod whitespace;
 
 pub use slotlab_seam::msg::class::LessonLine;
 

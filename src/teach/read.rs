@@ -6,24 +6,32 @@ use super::digest::digest;
 use super::fill::fill;
 use super::flaw::LessonFlaw;
 use super::tokens::span;
+use super::whitespace::{trimmed, with_plain_spaces};
 use super::{CHAPTERS, Exercise, Lesson, LessonLine, Part, Piece, Predict, Task, Why};
 use crate::compose::labs::LABS;
 use crate::node::commands;
 use crate::script::DIRECTIVES;
-use crate::timeline::Recording;
+use crate::timeline::{Flaw, Recording};
 
 /// What stands between two fences, by name.
 const FENCES: [&str; 9] =
     ["begin", "do", "output", "predict", "check", "hint", "solution", "wrong", "why"];
 /// What the lines at the top say.
-const HEAD: [&str; 9] =
-    ["title", "chapter", "order", "minutes", "symptoms", "lab", "start", "seed", "run"];
+const HEAD: [&str; 10] =
+    ["version", "title", "chapter", "order", "minutes", "symptoms", "lab", "start", "seed", "run"];
+/// The newest version of lesson files that this build reads. A file without a `version` line has version 1.
+const VERSION: u32 = 1;
 
-/// Reads the lesson `id`.
+/// Reads the lesson `id`. Line ends, trailing spaces and non-breaking spaces do no harm.
 pub fn read(id: &str, text: &str) -> Result<Lesson, LessonFlaw> {
+    parse(id, &trimmed(text)).or_else(|_| parse(id, &with_plain_spaces(text)))
+}
+
+fn parse(id: &str, text: &str) -> Result<Lesson, LessonFlaw> {
     let mut lesson = Lesson { id: id.to_owned(), lab: LABS[0].name.into(), ..Lesson::default() };
     let inner = text.strip_prefix("---\n").and_then(|rest| rest.split_once("\n---\n"));
     let (head, body) = inner.ok_or_else(|| LessonFlaw::new(1, "wrong-head"))?;
+    check_version(head)?;
     for (line, text) in (2..).zip(head.lines()) {
         said(&mut lesson, line, text)?;
     }
@@ -37,6 +45,20 @@ pub fn read(id: &str, text: &str) -> Result<Lesson, LessonFlaw> {
     if lesson.parts.is_empty() { Err(LessonFlaw::new(1, "wrong-no-part")) } else { Ok(lesson) }
 }
 
+/// Comes before all other lines, which a newer file may use in ways that are errors here.
+fn check_version(head: &str) -> Result<(), LessonFlaw> {
+    for (line, text) in (2..).zip(head.lines()) {
+        if let Some((name, value)) = text.split_once(':')
+            && name.trim() == "version"
+            && let Ok(version) = value.trim().parse::<u32>()
+            && VERSION < version
+        {
+            return Err(LessonFlaw::newer(line, version.to_string()));
+        }
+    }
+    Ok(())
+}
+
 /// A line of the head.
 fn said(lesson: &mut Lesson, line: usize, text: &str) -> Result<(), LessonFlaw> {
     let (name, value) =
@@ -48,6 +70,7 @@ fn said(lesson: &mut Lesson, line: usize, text: &str) -> Result<(), LessonFlaw> 
         value.parse::<u32>().map_err(flaw)
     };
     match name.trim() {
+        "version" => _ = number()?,
         "title" => lesson.title = value.to_owned(),
         "chapter" => {
             let place = CHAPTERS.iter().position(|own| *own == value);
@@ -72,7 +95,11 @@ fn said(lesson: &mut Lesson, line: usize, text: &str) -> Result<(), LessonFlaw> 
         "start" => return Err(LessonFlaw::unknown(line, "wrong-start", value, ["boot", "whole"])),
         "seed" => lesson.seed = Some(u64::from(number()?)),
         "run" => {
-            let why = |_| LessonFlaw::new(line, "wrong-run");
+            let why = |flaw| match flaw {
+                Flaw::OtherForm { form } => LessonFlaw::newer(line, form),
+                Flaw::Damaged => LessonFlaw::new(line, "wrong-link"),
+                _ => LessonFlaw::new(line, "wrong-run"),
+            };
             lesson.run = Some(Box::new(Recording::read(value).map_err(why)?));
         }
         other => return Err(LessonFlaw::unknown(line, "wrong-name", other, HEAD)),

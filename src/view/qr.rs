@@ -2,6 +2,7 @@
 
 pub use slotlab_seam::view::qr::Code;
 
+use crate::say::{Lang, text};
 use qrcodegen::{QrCode, QrCodeEcc};
 use std::fmt::Write;
 
@@ -29,9 +30,25 @@ pub fn of(address: &str) -> Option<Code> {
     Some(Code { side: code.size() + 2 * QUIET, path })
 }
 
+/// Why an address has no code, to show in its place; None if it has one.
+pub fn why_missing(lang: Lang, address: &str) -> Option<String> {
+    let args = [("count", address.len().into()), ("most", LONGEST.into())];
+    (LONGEST < address.len()).then(|| text(lang, "qr-too-long", &args))
+}
+
 #[cfg(test)]
 mod tests {
-    use super::of;
+    use super::{LONGEST, Lang, of, why_missing};
+
+    #[test]
+    fn an_address_has_either_a_code_or_a_reason() {
+        let (longest, longer) = ("a".repeat(LONGEST), "a".repeat(LONGEST + 1));
+        assert!(of(&longest).is_some() && of(&longer).is_none());
+        for lang in Lang::ALL {
+            assert_eq!(why_missing(lang, &longest), None);
+            assert!(why_missing(lang, &longer).is_some_and(|why| why.contains("901")));
+        }
+    }
 
     #[test]
     fn a_short_address_has_a_code_and_a_long_one_has_none() {

@@ -12,7 +12,7 @@ use crate::session::open::Opening;
 use crate::session::run::Run;
 use crate::session::shelf::ShelfMsg;
 use crate::session::{Msg, Session};
-use crate::timeline::link::LONGEST_LINK;
+use crate::timeline::link::{LONGEST_LINK, MAX_CHAT_LINK};
 
 /// So much of what a student did is said beside their run.
 const MOST_DEEDS: usize = 4;
@@ -31,7 +31,7 @@ pub fn share(session: &Session) -> Option<Share> {
     let args = [("count", link.len().into()), ("most", LONGEST_LINK.into())];
     Some(if share.link.len() <= LONGEST_LINK {
         Share {
-            says: text(lang, "share-length", &args),
+            says: length_warning(lang, &link).unwrap_or_else(|| text(lang, "share-length", &args)),
             link: Some(link),
             works: true,
             only_here: article::is_only_here(&session.page.address)
@@ -41,6 +41,12 @@ pub fn share(session: &Session) -> Option<Share> {
         let says = text(lang, "share-too-long", &args);
         Share { link: None, says, works: true, only_here: None }
     })
+}
+
+/// A warning if an address is too long for some chats.
+pub fn length_warning(lang: Lang, address: &str) -> Option<String> {
+    let args = [("count", address.len().into()), ("most", MAX_CHAT_LINK.into())];
+    (MAX_CHAT_LINK < address.len()).then(|| text(lang, "link-long", &args))
 }
 
 /// What is said of a lab that an article asks for in vain.

@@ -6,9 +6,10 @@ use super::clock::seconds;
 use crate::compose::labs::{LABS, ReadyLab};
 use crate::say::{Lang, text, word};
 use crate::session::Session;
+use crate::session::keeping::MOST_ACTIONS;
 use crate::session::kept_lab::{KeptRun, Lab};
 use crate::session::spot::{LabId, Spot};
-use crate::session::storage::{ReadError, Storage};
+use crate::session::storage::ReadError;
 use crate::words::Time;
 
 /// The labs of a session.
@@ -22,13 +23,14 @@ pub fn draw(session: &Session) -> ShelfMenu {
         ready: LABS.iter().map(|project| ready(lang, project)).collect(),
         mine: session.shelf.used().iter().map(|(id, lab)| mine(session, *id, lab)).collect(),
         gone: session.bin.labs().iter().map(|(id, lab)| mine(session, *id, lab)).collect(),
-        storage: storage_status(lang, &session.storage),
+        storage: storage_status(lang, session),
         unreadable: session.storage.unreadable().into_iter().map(unreadable).collect(),
     });
-    ShelfMenu { name, list, unsaved: session.storage.has_unsaved() }
+    ShelfMenu { name, list, unsaved: session.storage.has_unsaved() || session.has_unsaved_run() }
 }
 
-fn storage_status(lang: Lang, storage: &Storage) -> String {
+fn storage_status(lang: Lang, session: &Session) -> String {
+    let storage = &session.storage;
     let imported = storage.imported.as_ref().map(|result| match result {
         Ok(count) => text(lang, "storage-imported", &[("count", (*count).into())]),
         Err(error) => reason(lang, error, ["storage-import-newer", "storage-import-damaged"]),
@@ -38,7 +40,14 @@ fn storage_status(lang: Lang, storage: &Storage) -> String {
         (true, false) => Some("notice-full"),
         (false, _) => (!storage.is_persistent).then_some("storage-evictable"),
     };
-    imported.into_iter().chain(state.map(|id| word(lang, id))).collect::<Vec<_>>().join(" ")
+    let args = [("most", MOST_ACTIONS.into())];
+    let too_long = session.has_unsaved_run().then(|| text(lang, "storage-run-too-long", &args));
+    imported
+        .into_iter()
+        .chain(too_long)
+        .chain(state.map(|id| word(lang, id)))
+        .collect::<Vec<_>>()
+        .join(" ")
 }
 
 fn reason(lang: Lang, error: &ReadError, [newer, damaged]: [&str; 2]) -> String {

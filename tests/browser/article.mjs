@@ -116,7 +116,7 @@ test('a script of the article types, kills and hears who took over', async ({ op
       await lab.seek(20);
       tell((await lab.run('get score')).join());
       await lab.act('kill nobody').catch((error) => tell('refused: ' + error.message));
-      tell((await lab.share()).includes('#run=1.') ? 'shared' : 'no link');
+      tell((await lab.share()).includes('#run=2.') ? 'shared' : 'no link');
       lab.destroy();
       tell(document.querySelectorAll('iframe').length + ' frames');
     };

@@ -37,7 +37,7 @@ test('a moment after a kill is the same moment for whoever opens its link', asyn
   await screenshot(page, 'share-dialog-1440x900');
   await page.keyboard.press('Escape');
   const known = await facts(page);
-  check(run.startsWith('#run=1.') && run.length < 8000, `the link has ${run.length} characters`);
+  check(run.startsWith('#run=2.') && run.length < 600, `the link has ${run.length} characters`);
 
   const other = await open({ path: run });
   await nodeIs(other, '7002', 'off');

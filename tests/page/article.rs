@@ -182,7 +182,7 @@ fn a_script_types_kills_watches_and_shares() {
     assert_eq!((&state["state"]["cluster"], &state["state"]["at"]), (&json!("ok"), &json!(20.0)));
     let link = talk(json!({ "id": 6, "do": "share" }));
     assert!(
-        link["link"].as_str().is_some_and(|link| link.starts_with("https://here/#run=1.")),
+        link["link"].as_str().is_some_and(|link| link.starts_with("https://here/#run=2.")),
         "{link}"
     );
 }
@@ -245,18 +245,18 @@ fn every_place_where_people_write_gets_what_it_lets_in() {
         "https://here/lab/?embed&lab=tutorial-6&lang=en&start=click"
     );
     let touched = ways();
-    assert!(touched["HTML"].code.contains("run=\"#run=1."), "{}", touched["HTML"].code);
+    assert!(touched["HTML"].code.contains("run=\"#run=2."), "{}", touched["HTML"].code);
     let frame = &touched["Jekyll"].code;
     assert!(
-        frame.contains("/?embed&amp;lang=en&amp;sketch=arc+") && frame.contains("click#run=1."),
+        frame.contains("/?embed&amp;lang=en&amp;sketch=arc+") && frame.contains("click#run=2."),
         "{frame}"
     );
     let First::Pen(pen) = &touched["Velog"].first else { panic!("Velog takes frames of CodePen") };
     let pen: Value = serde_json::from_str(pen).expect("JSON");
-    assert!(pen["html"].as_str().is_some_and(|html| html.contains("#run=1.")), "{pen}");
+    assert!(pen["html"].as_str().is_some_and(|html| html.contains("#run=2.")), "{pen}");
     let picture = &touched["GitHub"].code;
     assert!(
-        picture.starts_with("[![") && picture.contains("(https://here/lab/#run=1."),
+        picture.starts_with("[![") && picture.contains("(https://here/lab/#run=2."),
         "{picture}"
     );
 }

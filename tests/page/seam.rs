@@ -4,15 +4,17 @@ use slotlab::backstage::{Backstage, Gauges};
 use slotlab::seam::{Cadence, Down, Farewell, Hello, Parting, Up, pack, unpack};
 use slotlab::session::page::{Dialog, Panel};
 use slotlab::session::wish::{Kept, Wish};
-use slotlab::session::{Msg, Notice};
+use slotlab::session::{Msg, Notice, Session};
 use slotlab::view;
 use std::sync::atomic::{AtomicU64, Ordering};
 
 const FRAME: Msg = Msg::Frame { elapsed: 50_000 };
 
 fn start(kept: Kept) -> (Backstage, Up) {
-    let hello = unpack(&pack(&Hello { kept, ..Hello::default() }));
-    Backstage::start(hello, Gauges { wall: || 0, memory: || 0 })
+    let Hello { kept, page } = unpack(&pack(&Hello { kept, ..Hello::default() }));
+    let mut session = Session::start(&kept, page);
+    session.enable_atomic_writes();
+    Backstage::with_session(session, Gauges { wall: || 0, memory: || 0 })
 }
 
 fn tell(engine: &mut Backstage, down: &Down) -> Up {

@@ -52,6 +52,7 @@ impl Browser {
             article: None,
         };
         let mut session = Session::start(&kept, Page::default());
+        session.enable_atomic_writes();
         self.serve(&mut session);
         session
     }

@@ -41,7 +41,7 @@ fn time_stands_still_while_a_moment_is_shared() {
     assert_eq!(now(&session), before);
     let share = view::of(&session).share.expect("it is open");
     let link = share.link.expect("it is short");
-    assert!(link.starts_with("https://here/#run=1."), "{link}");
+    assert!(link.starts_with("https://here/#run=2."), "{link}");
     assert_eq!(share.says, format!("{} characters", link.len()));
     session.update(keymap::message(&session, "Escape").expect("it closes"));
     session.update(Msg::Frame { elapsed: 50_000 });

@@ -6,6 +6,7 @@ use std::cell::RefCell;
 
 use slotlab::backstage::Backstage;
 use slotlab::seam::{Crossing, Down, Hello, pack, unpack};
+use slotlab::session::Session;
 use slotlab::session::class::pile::LentPaper;
 
 use crate::host::{GAUGES, give, take};
@@ -22,7 +23,10 @@ extern "C" fn hear() {
     let up = BACKSTAGE.with_borrow_mut(|backstage| match backstage {
         Some(backstage) => backstage.hear(Down::from_bytes(&said)),
         None => {
-            let (started, up) = Backstage::start(Hello::from_bytes(&said), GAUGES);
+            let Hello { kept, page } = Hello::from_bytes(&said);
+            let mut session = Session::start(&kept, page);
+            session.enable_atomic_writes();
+            let (started, up) = Backstage::with_session(session, GAUGES);
             *backstage = Some(started);
             up
         }

@@ -12,9 +12,9 @@ pub enum Flaw {
     NotARun,
     /// Characters of the link are missing or were changed.
     Damaged,
-    /// The link was made by another Slotlab, in a form that this one does not read.
+    /// A newer Slotlab made it.
     OtherForm {
-        /// The mark of that form.
+        /// What this one does not know: a format version, or a built-in lab as `name@revision`.
         form: String,
     },
     /// It is larger than is read, in bytes of JSON.

@@ -8,7 +8,7 @@
 use crate::sim::service::Samples;
 use crate::sim::{Action, Entry, EntryId};
 use crate::timeline::lane::{Lane, LanePoint};
-use crate::timeline::link::{pack, unpack};
+use crate::timeline::link::{pack_version, unpack_version};
 use crate::timeline::{LaneId, Timeline};
 use crate::words::Time;
 use serde::{Deserialize, Serialize};
@@ -50,13 +50,17 @@ pub struct Apart {
 }
 
 impl Branches {
+    /// The newest version of its text that this build reads.
+    pub const VERSION: u32 = 1;
+
     /// As text that is kept.
     pub fn to_text(&self) -> String {
-        pack(&serde_json::to_string(self).unwrap_or_default())
+        pack_version(Branches::VERSION, &serde_json::to_string(self).unwrap_or_default())
     }
     /// Reads what was kept; None if it is damaged, or of another Slotlab.
     pub fn read(text: &str) -> Option<Branches> {
-        let read: Branches = serde_json::from_slice(&unpack(text).ok()?).ok()?;
+        let (_, json) = unpack_version(text, Branches::VERSION).ok()?;
+        let read: Branches = serde_json::from_slice(&json).ok()?;
         read.is_whole().then_some(read)
     }
     /// How many actions it has beside those of the recording.

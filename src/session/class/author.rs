@@ -95,7 +95,7 @@ impl Session {
         }
     }
     fn fresh_draft(&self, words_of: Option<ExerciseDraft>) -> Option<ExerciseDraft> {
-        let (run, link) = (self.run.as_ref()?, self.recording()?.to_link());
+        let (run, link) = (self.run.as_ref()?, self.recording()?.to_short_link());
         let begin = Begin { mark: run.mark(), at: run.world().now(), log: run.log().len() };
         let (title, task, checks) =
             words_of.map(|it| (it.title, it.task, it.checks)).unwrap_or_default();

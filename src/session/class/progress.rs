@@ -3,10 +3,11 @@
 use super::PartPhase;
 use crate::session::Session;
 use crate::session::page::Dialog;
-use crate::session::storage::{RecordKind, SavedRecord};
+use crate::session::storage::{ReadError, RecordKind, SavedRecord};
 use crate::session::wish::Wish;
 use crate::teach::Task;
 use crate::words::from_json;
+use serde::de::IgnoredAny;
 use serde::{Deserialize, Serialize};
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -43,25 +44,36 @@ pub struct Progress(pub BTreeMap<String, LessonProgress>);
 
 /// Progress on its way to another browser.
 #[derive(Serialize, Deserialize)]
-struct Carried {
+struct Carried<T> {
     /// What kind of file it is: [`PROGRESS`].
     slotlab: String,
-    lessons: Progress,
+    /// Absent in files of Slotlab 0.1.0, which have version 1.
+    version: Option<u32>,
+    lessons: T,
 }
 
 /// The kind that such a file calls itself.
 const PROGRESS: &str = "progress";
+/// The newest version of that file that this build reads.
+const FILE_VERSION: u32 = 1;
 
 impl Progress {
     /// As a file, which any page of ours takes.
     fn to_file(&self) -> String {
-        let carried = Carried { slotlab: PROGRESS.into(), lessons: self.clone() };
+        let carried =
+            Carried { slotlab: PROGRESS.into(), version: Some(FILE_VERSION), lessons: self };
         serde_json::to_string_pretty(&carried).unwrap_or_default() + "\n"
     }
     /// What is in such a file; None if it is another one.
-    pub(in crate::session) fn of_file(text: &str) -> Option<Progress> {
-        let carried: Carried = from_json(text).ok()?;
-        (carried.slotlab == PROGRESS).then_some(carried.lessons)
+    pub(in crate::session) fn of_file(text: &str) -> Option<Result<Progress, ReadError>> {
+        let text = text.trim_start_matches('\u{feff}');
+        let header: Carried<Option<IgnoredAny>> = from_json(text).ok()?;
+        (header.slotlab == PROGRESS).then(|| match header.version {
+            Some(version) if FILE_VERSION < version => Err(ReadError::Newer(version)),
+            _ => from_json::<Carried<Progress>>(text)
+                .map(|file| file.lessons)
+                .map_err(|error| ReadError::Damaged(error.to_string())),
+        })
     }
     /// Takes over each lesson in which somebody went on later than here; how many.
     fn join(&mut self, other: Progress) -> usize {
@@ -102,7 +114,11 @@ impl Session {
         self.wish(Wish::Save { name, text });
     }
     /// Progress from another browser; whoever went on later is right. The map says what came of it.
-    pub(in crate::session) fn join_progress(&mut self, theirs: Progress) {
+    pub(in crate::session) fn join_progress(&mut self, theirs: Result<Progress, ReadError>) {
+        let theirs = match theirs {
+            Ok(theirs) => theirs,
+            Err(error) => return self.show_import_result(Err(error)),
+        };
         self.class.came = Some(self.class.progress.join(theirs));
         self.keep_progress();
         self.show(Some(Dialog::Lessons));

@@ -5,10 +5,12 @@
 //! browser refused stays here, marked as unsaved, and is part of an export.
 
 mod entry;
+mod single_keys;
 
 pub(crate) use entry::{ReadError, RecordKind};
 
 use crate::seam::storage::{StorageWrite, checksum};
+use crate::session::spot::Spot;
 use crate::words::from_json;
 use crate::words::order::{Arrange, Gather};
 use entry::{PREFIX, RecordHeader, StoredValue};
@@ -27,6 +29,10 @@ pub(crate) trait SavedRecord: Serialize + DeserializeOwned + PartialEq {
     /// Reads the text of a record with an older version than [`RecordKind::version`]; [`data`] unwraps it.
     fn read_older(version: u32, _text: &str) -> serde_json::Result<Self> {
         Err(serde_json::Error::custom(format_args!("no Slotlab wrote version {version}")))
+    }
+    /// The version of a nested format, such as an undo history, if it is newer than this build reads.
+    fn newer_part(&self) -> Option<u32> {
+        None
     }
     /// Whether an import of `other` would add nothing to this.
     fn contains(&self, other: &Self) -> bool {
@@ -62,6 +68,10 @@ pub(crate) struct Storage {
     entries: BTreeMap<String, StoredValue>,
     /// Keys whose last write the browser refused.
     unsaved: BTreeSet<String>,
+    /// Runs that have too many actions to be saved.
+    pub(super) long_runs: Vec<Spot>,
+    /// Whether the driver applies a [`StorageWrite`] itself; if not, it gets single keys (`single_keys`).
+    pub(super) has_atomic_writes: bool,
     /// While set, writes are computed but not remembered: the page applies them only if it is closed.
     pub(super) is_preview: bool,
     /// Whether the browser refuses all writes, as opposed to being full.
@@ -107,7 +117,7 @@ impl Storage {
             }
         }
     }
-    /// The record under a key. One that does not parse is listed as unreadable from now on.
+    /// The record under a key. One that does not parse, or has a newer part, is listed as unreadable from now on.
     pub(crate) fn read<T: SavedRecord>(&mut self, key: &str) -> Option<T> {
         let entry = self.entries.get_mut(key)?;
         let read = match entry.header.version {
@@ -115,8 +125,11 @@ impl Storage {
             version if version < T::KIND.version() => T::read_older(version, &entry.text),
             _ => data(&entry.text),
         };
-        entry.error = read.as_ref().err().map(|error| ReadError::Damaged(error.to_string()));
-        read.ok()
+        entry.error = match &read {
+            Ok(record) => record.newer_part().map(ReadError::Newer),
+            Err(error) => Some(ReadError::Damaged(error.to_string())),
+        };
+        read.ok().filter(|_| entry.error.is_none())
     }
     /// The keys that cannot be opened, with the reason.
     pub(crate) fn unreadable(&self) -> Vec<(&str, &ReadError)> {
@@ -196,6 +209,7 @@ impl Storage {
         let saved = self.entries.iter().filter(is_saved);
         let key = saved
             .flat_map(|(_, it)| self.ancestors(it))
+            .filter(|key| self.has_atomic_writes || self.has_stored_replacement(key))
             .find(|key| self.entries[*key].is_legacy)?
             .to_owned();
         Some(self.delete(&[key]))
@@ -207,7 +221,8 @@ impl Storage {
             return if self.is_own(key) { None } else { self.entries.remove(key)?.kind };
         };
         let entry = StoredValue::new(key, text.to_owned())?;
-        let removed = self.ancestors(&entry).filter(|key| !self.entries[*key].is_legacy);
+        let is_removed = |key: &&str| self.has_atomic_writes && !self.entries[*key].is_legacy;
+        let removed = self.ancestors(&entry).filter(is_removed);
         for key in removed.map(str::to_owned).collect::<Vec<_>>() {
             self.entries.remove(&key);
             self.unsaved.remove(&key);

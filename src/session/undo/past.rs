@@ -8,12 +8,15 @@ use crate::session::Session;
 use crate::session::deed::Deed;
 use crate::session::spot::{LabId, Spot};
 use crate::session::undo::{Past, Transition, UndoStep};
-use crate::timeline::link::{pack, unpack};
+use crate::timeline::link::{pack_version, unpack_version};
 
 /// The most bytes of steps that are kept, before they are packed; the oldest go.
 const MOST_BYTES: usize = 400_000;
 
 impl Past {
+    /// The newest version of its text that this build reads.
+    pub(in crate::session) const VERSION: u32 = 1;
+
     /// As text that is kept; empty if there is nothing.
     pub(in crate::session) fn to_text(&self) -> String {
         let mut room = MOST_BYTES;
@@ -32,12 +35,12 @@ impl Past {
         if done.is_empty() && undone.is_empty() {
             String::new()
         } else {
-            pack(&format!("[[{}],[{}]]", done.join(","), undone.join(",")))
+            pack_version(Past::VERSION, &format!("[[{}],[{}]]", done.join(","), undone.join(",")))
         }
     }
-    /// Reads what was kept. What is damaged, or of another Slotlab, is no past.
+    /// Reads what was kept. A damaged history is empty; a lab with a newer one is not opened (`saved_labs`).
     pub(in crate::session) fn read(text: &str) -> Past {
-        let json = unpack(text).unwrap_or_default();
+        let (_, json) = unpack_version(text, Past::VERSION).unwrap_or_default();
         let (done, undone) = serde_json::from_slice(&json).unwrap_or_default();
         Past::of(done, undone)
     }

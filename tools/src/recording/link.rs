@@ -2,14 +2,15 @@
 //!
 //! `#run=1.` and then the JSON, packed by zlib, in the letters of base64url. What stands behind the `#`
 //! is never sent to a server, and zlib's checksum finds a link that lost or changed a letter. The number
-//! is the form's: a Slotlab that changes the meaning of a recording counts it up.
+//! is the link's version. In version 2, `"lab": [name, revision]` stands for the spec of a built-in lab.
+//! The JSON has a version of its own, `"version"`, which is 1 when absent.
 //!
 //! Invariant: reading is total. Whatever the text, the answer is a recording that has passed
 //! [`Recording::check`], or a [`Flaw`]; what it takes is bounded by [`MOST_JSON`] and [`MOST_ACTIONS`].
 //! Absent: the page's own address.
 
 use crate::recording::check::MOST_ACTIONS;
-use crate::recording::{Recording, Setting};
+use crate::recording::{Recording, Setting, revisions};
 use crate::shapes::Spec;
 use crate::shapes::action::Action;
 use crate::shapes::flaw::Flaw;
@@ -26,6 +27,12 @@ use std::fmt;
 /// Letters of the longest link that is worth sharing: two fit into an issue of GitHub (65,536) with
 /// words around them, and browsers still show such an address. Longer runs travel as files.
 pub const LONGEST_LINK: usize = 32_000;
+/// Some chats refuse longer messages: Discord's limit, in characters.
+pub const MAX_CHAT_LINK: usize = 2_000;
+/// The newest version of run links that this build reads.
+pub const LINK_VERSION: u32 = 2;
+/// The newest version of a recording's JSON that this build reads.
+const JSON_VERSION: u32 = 1;
 /// How hard zlib tries, of 10: beyond this it takes longer and saves less than one in a hundred.
 const EFFORT: u8 = 7;
 
@@ -34,9 +41,18 @@ impl Recording {
     pub fn to_json(&self) -> String {
         serde_json::to_string(self).unwrap_or_default()
     }
-    /// The end of an address: what follows the page's own, from the `#` on.
+    /// The end of an address: what follows the page's own, from the `#` on. Version 1, with the whole spec.
     pub fn to_link(&self) -> String {
         format!("{MARK}{}", pack(&self.to_json()))
+    }
+    /// The link to pass on: version 2 if the spec is that of a built-in lab, else [`Recording::to_link`].
+    pub fn to_short_link(&self) -> String {
+        let short = revisions::identify(&self.spec).and_then(|(name, revision)| {
+            let start = format!(r#"{{"spec":{}"#, serde_json::to_string(&self.spec).ok()?);
+            let json = self.to_json();
+            Some(format!(r#"{{"lab":["{name}",{revision}]{}"#, json.strip_prefix(&start)?))
+        });
+        short.map_or_else(|| self.to_link(), |json| format!("{MARK}{}", pack_version(2, &json)))
     }
 
     /// Reads a link (the address, or its end from `#run=` on) or a file, and checks what it says.
@@ -47,7 +63,7 @@ impl Recording {
         let text = text.trim_start_matches('\u{feff}').trim();
         let recording = match text.find(MARK) {
             _ if text.starts_with('{') => from_json(text.as_bytes())?,
-            Some(at) => from_json(&unpack(&text[at + MARK.len()..])?)?,
+            Some(at) => from_json(&unpack_version(&text[at + MARK.len()..], LINK_VERSION)?.1)?,
             None => return Err(Flaw::NotARun),
         };
         recording.check()?;
@@ -73,13 +89,18 @@ pub fn pack_version(version: u32, json: &str) -> String {
 
 /// The version and the JSON in a link, after its mark, if the version is from 1 to `newest`.
 pub fn unpack_version(text: &str, newest: u32) -> Result<(u32, Vec<u8>), Flaw> {
-    let (form, packed) = text.split_once('.').ok_or(Flaw::Damaged)?;
-    let is_number = (1..6).contains(&form.len()) && form.bytes().all(|b| b.is_ascii_digit());
-    match form.parse().ok().filter(|_| is_number) {
-        Some(version) if (1..=newest).contains(&version) => Ok((version, unpack_lines(packed)?)),
-        Some(_) => Err(Flaw::OtherForm { form: form.into() }),
-        None => Err(Flaw::Damaged),
+    let (version, packed) = split_version(text).ok_or(Flaw::Damaged)?;
+    if newest < version {
+        return Err(Flaw::OtherForm { form: version.to_string() });
     }
+    Ok((version, unpack_lines(packed)?))
+}
+
+/// The version before a packed text, and what follows it; None if the text does not begin with one.
+pub fn split_version(text: &str) -> Option<(u32, &str)> {
+    let (digits, packed) = text.split_once('.')?;
+    let is_number = (1..6).contains(&digits.len()) && digits.bytes().all(|b| b.is_ascii_digit());
+    Some((digits.parse().ok().filter(|version| is_number && 0 < *version)?, packed))
 }
 
 /// Words may follow, or mail has broken it into lines.
@@ -104,7 +125,9 @@ fn unpacked_letters(text: &str) -> Result<Vec<u8>, Flaw> {
 /// A recording whose actions are counted while they are read: a short text can hold many.
 #[derive(Deserialize)]
 struct Counted {
-    spec: Spec,
+    version: Option<u32>,
+    spec: Option<Spec>,
+    lab: Option<(String, u32)>,
     seed: Seed,
     #[serde(deserialize_with = "few")]
     actions: Vec<(u64, Action)>,
@@ -118,10 +141,33 @@ struct Counted {
 }
 
 fn from_json(json: &[u8]) -> Result<Recording, Flaw> {
-    let read: Counted =
-        serde_json::from_slice(json).map_err(|why| Flaw::NotARecording(why.to_string()))?;
-    let Counted { spec, seed, actions, at, fingerprint, zero, setting } = read;
+    let read: Counted = serde_json::from_slice(json).map_err(|why| unreadable(json, &why))?;
+    let Counted { version, spec, lab, seed, actions, at, fingerprint, zero, setting } = read;
+    check_version(version)?;
+    let spec = match (spec, lab) {
+        (Some(spec), _) => spec,
+        (None, Some((name, revision))) => revisions::spec(&name, revision)?,
+        (None, None) => return Err(Flaw::NotARecording("missing field `spec`".into())),
+    };
     Ok(Recording { spec, seed, actions, at, fingerprint, zero, setting })
+}
+
+/// JSON that does not parse as a recording may be one of a newer version.
+fn unreadable(json: &[u8], why: &serde_json::Error) -> Flaw {
+    #[derive(Deserialize)]
+    struct Tagged {
+        version: Option<u32>,
+        /// Tells a recording from other JSON that has a version.
+        #[expect(dead_code, reason = "only its presence counts")]
+        seed: IgnoredAny,
+    }
+    let version = serde_json::from_slice::<Tagged>(json).ok().and_then(|tagged| tagged.version);
+    check_version(version).err().unwrap_or_else(|| Flaw::NotARecording(why.to_string()))
+}
+
+fn check_version(version: Option<u32>) -> Result<(), Flaw> {
+    let newer = version.filter(|version| JSON_VERSION < *version);
+    newer.map_or(Ok(()), |version| Err(Flaw::OtherForm { form: version.to_string() }))
 }
 
 /// One action more than are played shows that there are too many; what follows is not kept.

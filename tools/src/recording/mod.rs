@@ -5,6 +5,7 @@
 
 pub mod check;
 pub mod link;
+mod revisions;
 pub mod setting;
 
 pub use setting::Setting;

@@ -1,0 +1,24 @@
+//! Invisible differences that editors, mail and word processors add to a lesson file.
+
+/// The text without a byte order mark, carriage returns at line ends and trailing spaces. No digest depends on these.
+pub(super) fn trimmed(text: &str) -> String {
+    fn trim(line: &str) -> &str {
+        match line.trim_end() {
+            // The space makes it a heading, with an empty title.
+            "##" => line.trim_end_matches('\r'),
+            trimmed => trimmed,
+        }
+    }
+    text.trim_start_matches('\u{feff}').split('\n').map(trim).collect::<Vec<_>>().join("\n")
+}
+
+/// Like [`trimmed`], with a plain space for each non-breaking or other Unicode space, and no zero-width spaces.
+/// This can change a digest or a command's argument, so it is only for files that do not parse otherwise.
+pub(super) fn with_plain_spaces(text: &str) -> String {
+    let plain = |letter: char| match letter {
+        '\u{200b}' | '\u{feff}' => None,
+        _ if letter.is_whitespace() && !letter.is_ascii() => Some(' '),
+        _ => Some(letter),
+    };
+    trimmed(&text.chars().filter_map(plain).collect::<String>())
+}

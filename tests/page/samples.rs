@@ -1,0 +1,106 @@
+//! Committed samples of the stored formats keep opening. `serve/tests/released.rs` checks their grades.
+
+use crate::browser::Browser;
+use slotlab::compose::Files;
+use slotlab::session::Msg;
+use slotlab::session::lab::Change;
+use slotlab::session::shelf::ShelfMsg;
+use slotlab::sim::Action;
+use slotlab::teach::{Assignment, HandIn, Handout, exercise};
+use slotlab::timeline::Recording;
+use slotlab::timeline::link::unpack;
+use slotlab::view;
+use std::fs;
+use std::path::PathBuf;
+
+fn files_in(folder: impl Into<PathBuf>) -> Vec<PathBuf> {
+    let entries = fs::read_dir(folder.into()).expect("a folder");
+    let paths = entries.map(|entry| entry.expect("an entry").path());
+    paths.flat_map(|path| if path.is_dir() { files_in(path) } else { vec![path] }).collect()
+}
+
+fn digest(handout: Option<Handout>) -> String {
+    let Some(Handout::File(text)) = handout else { panic!("it carries no file") };
+    exercise(&text).expect("it opens").digest
+}
+
+fn check_run(name: &str, text: &str) {
+    let has_fingerprint = Recording::read(text).expect(name).fingerprint.is_some();
+    let mut browser = Browser::new();
+    let mut session = browser.load_at(Some(text.into()));
+    browser.settle(&mut session);
+    assert_eq!(session.guest.expect(name).same, has_fingerprint.then_some(true), "{name}");
+}
+
+/// Whether it is within the limits of grading is another question.
+fn check_hand_in(name: &str, text: &str) {
+    let (_, packed) = text.split_once("handin=").expect(name);
+    let hand: HandIn = serde_json::from_slice(&unpack(packed).expect(name)).expect(name);
+    assert!(!hand.name.is_empty() && !hand.works.is_empty(), "{name}");
+}
+
+fn check_progress(text: &str) {
+    let mut browser = Browser::new();
+    let mut session = browser.load();
+    browser.send(&mut session, Msg::Files(Change::Take(Files::new().with("p.json", text))));
+    let progress = browser.reload(session).class.progress;
+    assert!(progress.of("crossslot").is_some_and(|lesson| lesson.done));
+    assert_eq!(progress.of("moved").map(|lesson| (lesson.part, lesson.of)), Some((1, 3)));
+}
+
+/// Every saved run plays, and its undo history and branches are read.
+fn check_storage() {
+    let mut browser = crate::storage::released();
+    let mut session = browser.load();
+    let labs: Vec<_> = session.shelf.used().iter().map(|(id, _)| *id).collect();
+    assert_eq!(labs.len(), 2);
+    for lab in labs {
+        browser.send(&mut session, Msg::Shelf(ShelfMsg::Go(lab)));
+        browser.settle(&mut session);
+        assert!(session.opening.is_none() && session.shelf.open().lab == lab);
+        assert!(view::of(&session).undo.undo.is_some(), "it has its undo history");
+    }
+}
+
+#[test]
+fn every_sample_opens() {
+    for path in ["tests/released", "tests/samples"].into_iter().flat_map(files_in) {
+        let name = &*path.file_name().expect("a name").to_string_lossy();
+        let text = &fs::read_to_string(&path).expect(name);
+        match (name.split(['-', '.']).next(), name.rsplit('.').next()) {
+            // Descriptions, expected results, and what the next test reads.
+            (Some("README" | "actions"), _) | (_, Some("csv" | "expected")) => {}
+            (Some("run" | "recording"), _) => check_run(name, text),
+            (Some("handin"), _) => check_hand_in(name, text),
+            (Some("own"), _) => assert_eq!(digest(Handout::read(text)), "0f13d5ed", "{name}"),
+            (Some("exercise"), _) => {
+                assert_eq!(digest(Handout::read(text)), "a65ba01f", "{name}")
+            }
+            (Some("assignment"), _) => {
+                let mut set = Assignment::read(text).expect(name).expect(name);
+                assert_eq!(digest(set.exercises.pop()), "a65ba01f");
+            }
+            (Some("progress"), _) => check_progress(text),
+            (Some("storage"), _) => check_storage(),
+            _ => panic!("no test opens {}", path.display()),
+        }
+    }
+}
+
+#[test]
+fn every_action_keeps_its_stored_form() {
+    let text = include_str!("../samples/actions.json");
+    let actions: Vec<Action> = serde_json::from_str(text).expect("no name has changed");
+    let stored: serde_json::Value = serde_json::from_str(text).expect("JSON");
+    assert_eq!(serde_json::to_value(&actions).expect("JSON"), stored);
+
+    // Serde's error lists all variants, so a new one needs a sample too.
+    let error = serde_json::from_str::<Action>(r#""?""#).expect_err("no action").to_string();
+    let variants: Vec<&str> = error.split('`').skip(3).step_by(2).collect();
+    assert!(33 <= variants.len(), "{error}");
+    for variant in variants {
+        let has_sample =
+            |action: &Action| format!("{action:?}").split(['(', ' ']).next() == Some(variant);
+        assert!(actions.iter().any(has_sample), "tests/samples/actions.json has no {variant}");
+    }
+}
