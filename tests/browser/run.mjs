@@ -5,6 +5,7 @@
 import { runAll } from './harness.mjs';
 
 const files = [
+  'released', 'rest',
   'smoke', 'walk', 'tutorial', 'stage', 'geometry', 'share', 'labs', 'files', 'console', 'director', 'terms', 'windows',
   'slots', 'article', 'blocks', 'single', 'access', 'lessons', 'class', 'scorm', 'first', 'seam', 'embed', 'storage',
   'scorm-score',

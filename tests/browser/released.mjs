@@ -1,0 +1,124 @@
+// Every link and file in tests/released and tests/samples opens in the page. storage.mjs opens storage.json.
+
+import { readdirSync, readFileSync } from 'node:fs';
+import { fileURLToPath } from 'node:url';
+import { check, needsChromium, test } from './harness.mjs';
+import { button, panel, ready } from './learner.mjs';
+
+/** @typedef {import('playwright-core').Page} Page */
+
+/** @type {(path: string) => string} */
+const file = (path) => fileURLToPath(new URL(`../${path}`, import.meta.url));
+/** @type {(path: string) => string} */
+const text = (path) => readFileSync(file(path), 'utf8').trim();
+
+const samples = ['released/1f724b2', 'released/741d0831', 'samples']
+  .flatMap((folder) => readdirSync(file(folder)).map((name) => `${folder}/${name}`));
+/** @type {(pattern: RegExp) => string[]} */
+const named = (pattern) => {
+  const found = samples.filter((path) => pattern.test(path));
+  check(found.length > 0, `no sample matches ${pattern}`);
+  return found;
+};
+
+/** @type {Record<string, string>} The student of each hand-in. */
+const students = {
+  'handin-two-masters-korean.txt': '학생 나',
+  'handin-two-masters-unsolved.txt': '=1+1',
+  'handin-crossslot.txt': 'Student A',
+  'handin-crossslot-long.txt': '<b>Kim</b>',
+  'handin-own.txt': 'Student C',
+};
+
+/**
+ * Waits until the page has started and shows its first lab.
+ * @param {Page} page
+ */
+async function started(page) {
+  await page.locator('#first').waitFor({ state: 'detached' });
+  await ready(page);
+}
+
+/**
+ * Gives the page a file through the Share dialog.
+ * @param {Page} page
+ * @param {string} path
+ */
+async function choose(page, path) {
+  await started(page);
+  await page.locator('.top').getByRole('button', { name: /Share/ }).click();
+  await page.locator('.share input[type=file]').setInputFiles(file(path));
+}
+
+/**
+ * Waits until a run is open at the moment that it recorded.
+ * @param {Page} page
+ */
+async function reachesRecordedMoment(page) {
+  await page.locator('#first').waitFor({ state: 'detached' });
+  await page.locator('.greeting').waitFor({ state: 'attached' });
+  await panel(page, 'Files');
+  await page.getByText('This is the recorded moment, bit for bit.').waitFor({ state: 'attached' });
+}
+
+/**
+ * Begins the exercise that the page offers.
+ * @param {Page} page
+ */
+async function beginsExercise(page) {
+  await page.locator('#student').fill('Ada');
+  await page.keyboard.press('Enter');
+  await page.getByText('7001 runs again').first().waitFor();
+}
+
+for (const path of named(/\/run-.*\.(txt|link)$/)) {
+  test(`the link in ${path} opens at its recorded moment`, async ({ open }) => {
+    await reachesRecordedMoment(await open({ path: text(path) }));
+  });
+}
+
+for (const path of named(/\/(run|recording)-.*\.json$/)) {
+  test(`the recording ${path} opens at its recorded moment`, async ({ open }) => {
+    const page = await open();
+    await choose(page, path);
+    await reachesRecordedMoment(page);
+  });
+}
+
+for (const path of named(/exercise.*\.txt$/)) {
+  test(`the exercise link in ${path} opens`, async ({ open }) => {
+    await beginsExercise(await open({ path: text(path) }));
+  });
+}
+
+test('a released exercise file opens', async ({ open }) => {
+  const page = await open();
+  await choose(page, 'released/741d0831/own-exercise.md');
+  await beginsExercise(page);
+});
+
+for (const path of named(/\/handin-.*\.txt$/)) {
+  test(`the hand-in ${path} is listed with its student`, async ({ open }) => {
+    needsChromium('to fill in a long text at once');
+    const student = students[path.slice(path.lastIndexOf('/') + 1)];
+    check(student, `${path} has no student in this test`);
+    const page = await open();
+    await started(page);
+    await button(page, 'For teachers').click();
+    const exercise = path.includes('-own') ? [text('released/741d0831/own-exercise.txt')] : [];
+    for (const pasted of [...exercise, text(path)]) {
+      await page.getByLabel(/^Hand-ins/).fill(pasted);
+      await button(page, 'Add').click();
+    }
+    await page.locator('.desk tbody tr', { hasText: student }).first().waitFor();
+  });
+}
+
+test('a released progress file is loaded', async ({ open }) => {
+  const page = await open();
+  await started(page);
+  await button(page, 'Lessons').click();
+  await page.locator('label', { hasText: 'Load progress' }).locator('input').setInputFiles(file('released/741d0831/progress.json'));
+  await page.getByText(/^1 of \d+ lessons done$/).waitFor();
+  await page.getByText(/part 2 of 3/).first().waitFor();
+});
