@@ -20,6 +20,7 @@ mod record;
 mod serve;
 mod split;
 mod state;
+mod text_file;
 mod world;
 
 use args::{HELP, Subcommand};

@@ -1,11 +1,11 @@
 //! `slotlab picture`: a recorded run as SVG, PNG or GIF.
 
+use crate::record::read_text;
 use resvg::tiny_skia::{Pixmap, Transform};
 use resvg::usvg::{Options, Tree, fontdb};
 use slotlab::timeline::link::MARK;
 use slotlab::view::reel::{self, Look};
 use slotlab_ui::still::{self, PictureFormat, SIZE};
-use std::fs;
 use std::io::{IsTerminal, Write, stdout};
 use std::path::Path;
 
@@ -16,7 +16,7 @@ pub(crate) fn write(path: &Path, look: Look, format: PictureFormat) -> Result<()
     }
     let text = match path.to_str().filter(|text| text.contains(MARK)) {
         Some(link) => link.to_owned(),
-        None => fs::read_to_string(path).map_err(|error| format!("{}: {error}", path.display()))?,
+        None => read_text(path).map_err(|error| format!("{}: {error}", path.display()))?,
     };
     let print = still::print(&reel::of(&text, look)?);
     let bytes = match format {

@@ -5,6 +5,7 @@
 //! Invariant: no more than [`MOST`] files, and none that is no text, however large the folder is.
 
 use crate::args::LabArgs;
+use crate::text_file;
 use slotlab::compose::{Caller, Files, labs};
 use std::collections::{BTreeSet, VecDeque};
 use std::path::{Component, Path, PathBuf};
@@ -50,19 +51,25 @@ fn on_disk(lab: &LabArgs, caller: Caller) -> Result<(Files, Caller), String> {
     let first = named.first().and_then(|file| file.parent()).map(Path::to_owned);
     let folder = first.or(folder).ok_or("there is no compose file")?;
     let mut found = Found::default();
+    let compose_files = if named.is_empty() { usual(&folder) } else { named.clone() };
+    // These come first, so that a large folder cannot crowd them out.
+    compose_files.iter().chain(&env_files).for_each(|file| found.add(file));
+    if let Some((path, reason)) = found.skipped.first() {
+        return Err(format!("{}: {reason}", path.display()));
+    }
     found.walk(&folder);
-    named.iter().chain(&env_files).for_each(|file| found.add(file));
     found.follow();
+    found.warn(&folder);
     let root = found.root(&folder);
     let inside = |path: &PathBuf| {
         path.strip_prefix(&root).unwrap_or(path).to_string_lossy().replace('\\', "/")
     };
     let mut files = Files::new();
-    for (path, bytes) in &found.texts {
-        files.insert_bytes(&inside(path), bytes);
+    for (path, text) in &found.texts {
+        files.insert(&inside(path), text);
     }
     if named.is_empty() && root != folder {
-        named = usual(&folder);
+        named = compose_files;
     }
     let caller = Caller {
         files: named.iter().map(inside).collect(),
@@ -98,7 +105,9 @@ fn no_such(what: &str) -> String {
 /// What was read.
 #[derive(Default)]
 struct Found {
-    texts: Vec<(PathBuf, Vec<u8>)>,
+    texts: Vec<(PathBuf, String)>,
+    /// The files that have no text, with the reason.
+    skipped: Vec<(PathBuf, String)>,
     seen: BTreeSet<PathBuf>,
 }
 
@@ -127,24 +136,36 @@ impl Found {
 
     /// A file, if it is a text.
     fn add(&mut self, path: &Path) {
-        let small = fs::metadata(path).is_ok_and(|data| data.is_file() && data.len() <= LARGEST);
-        if !small || MOST <= self.seen.len() || !self.seen.insert(path.to_owned()) {
+        if !path.is_file() || MOST <= self.seen.len() || !self.seen.insert(path.to_owned()) {
             return;
         }
-        match fs::read(path) {
-            Ok(bytes) if !bytes.contains(&0) => self.texts.push((path.to_owned(), bytes)),
-            Ok(_) | Err(_) => {}
+        match text_file::read(path, LARGEST) {
+            Ok(text) => self.texts.push((path.to_owned(), text)),
+            Err(reason) => self.skipped.push((path.to_owned(), reason)),
+        }
+    }
+
+    /// Names the skipped files that the project may need. The folder's other pictures and data are no part of it.
+    fn warn(&self, folder: &Path) {
+        for (path, reason) in &self.skipped {
+            let name = path.file_name().unwrap_or_default().to_string_lossy();
+            let mentions =
+                |(path, text): &(PathBuf, String)| is_yaml(path) && text.contains(&*name);
+            if name == ".env" || is_yaml(path) || self.texts.iter().any(mentions) {
+                eprintln!("slotlab: skipped {}: {reason}", path.display());
+            }
+        }
+        if MOST <= self.seen.len() {
+            eprintln!("slotlab: {}: only the first {MOST} files were read", folder.display());
         }
     }
 
     /// Whatever YAML files name that lies above their own folder.
     fn follow(&mut self) {
         let mut at = 0;
-        while let Some((path, bytes)) = self.texts.get(at) {
+        while let Some((path, text)) = self.texts.get(at) {
             at += 1;
-            let is_yaml = path.extension().is_some_and(|ext| ext == "yml" || ext == "yaml");
-            let Some(folder) = path.parent().filter(|_| is_yaml) else { continue };
-            let text = String::from_utf8_lossy(bytes).into_owned();
+            let Some(folder) = path.parent().filter(|_| is_yaml(path)) else { continue };
             let between = |letter: char| letter.is_whitespace() || "\"':,[]{}=".contains(letter);
             let above = text.split(between).filter(|word| word.starts_with(".."));
             let above: Vec<PathBuf> = above.map(|word| joined(folder, word)).collect();
@@ -160,6 +181,10 @@ impl Found {
         while !self.texts.iter().all(|(path, _)| path.starts_with(&root)) && root.pop() {}
         root
     }
+}
+
+fn is_yaml(path: &Path) -> bool {
+    path.extension().is_some_and(|ext| ext == "yml" || ext == "yaml")
 }
 
 /// `path` from a folder, without its `..`.

@@ -117,7 +117,7 @@ pub(crate) fn link(recording: &Recording, page: &str) -> Result<String, String> 
 /// `slotlab link`: the link to a recorded file, on a line.
 pub(crate) fn link_to(path: &Path, page: &str) -> Result<String, String> {
     let named = |why: String| format!("{}: {why}", path.display());
-    let text = fs::read_to_string(path).map_err(|error| named(error.to_string()))?;
+    let text = read_text(path).map_err(named)?;
     let recording = Recording::read(&text).map_err(|why| named(told(&why)))?;
     Ok(link(&recording, page).map_err(named)? + "\n")
 }
@@ -176,8 +176,13 @@ fn read(path: &Path) -> Result<Recording, String> {
     if let Some(link) = link {
         return Recording::read(link).map_err(|why| told(&why));
     }
-    let text = fs::read_to_string(path).map_err(|error| error.to_string())?;
+    let text = read_text(path)?;
     Recording::read(&text).map_err(|why| told(&why))
+}
+
+/// The text of a recording's file, which is twice as large in UTF-16.
+pub(crate) fn read_text(path: &Path) -> Result<String, String> {
+    crate::text_file::read(path, 2 * MOST_JSON as u64)
 }
 
 /// Tells whether a replay came to the same moment.

@@ -8,6 +8,7 @@ use slotlab::compose;
 use slotlab::paste::{self, Pasted, Summary, lab};
 use slotlab::say::Lang;
 use slotlab::shapes::Spec;
+use slotlab::shapes::files::decode_text;
 use std::fs;
 use std::io::{self, Read};
 
@@ -31,12 +32,13 @@ pub(crate) fn spec(paths: &[String], lang: Lang) -> Result<Spec, String> {
 
 fn text(path: &str) -> Result<String, String> {
     let mut bytes = Vec::new();
-    // One byte more than is read tells that there was more.
-    let most = paste::LARGEST as u64 + 1;
+    // One character more than is parsed tells that there was more. UTF-16 has two bytes for each, and for its mark.
+    let most = 2 * (paste::LARGEST as u64 + 2);
     let read = match path {
         "-" => io::stdin().take(most).read_to_end(&mut bytes),
         path => fs::File::open(path).and_then(|file| file.take(most).read_to_end(&mut bytes)),
     };
     read.map_err(|error| format!("{path}: {error}"))?;
-    Ok(String::from_utf8_lossy(&bytes).into_owned())
+    // A terminal's log may hold binary data between the lines that matter.
+    Ok(decode_text(&bytes).unwrap_or_else(|_| String::from_utf8_lossy(&bytes).into_owned()))
 }

@@ -4,6 +4,7 @@
 
 mod addresses;
 mod clients;
+mod encodings;
 mod exported;
 mod grade;
 mod hostile;

@@ -61,6 +61,8 @@ pub(crate) mod storage;
 pub mod terminal;
 pub mod typing;
 pub mod undo;
+mod uploads;
+pub(crate) mod warnings;
 pub mod weight;
 pub mod wish;
 
@@ -182,6 +184,8 @@ pub struct Session {
     pub pasted: Option<paste::PasteDraft>,
     /// Files that came by their names alone: their compose file may follow.
     loose: Files,
+    /// Warnings that stay until they are dismissed.
+    pub(crate) warnings: warnings::Warnings,
     /// The recording that is being opened.
     pub opening: Option<Opening>,
     /// Whose run this is, if not the learner's own.
@@ -353,7 +357,8 @@ impl Session {
             Msg::Follow(follow) => {
                 (self.asked, self.follow) = (self.asked(), follow);
             }
-            Msg::Dismiss => self.notice = None,
+            Msg::Dismiss => self.dismiss_warnings(),
+            Msg::Uploads(uploads) => self.take_uploads(uploads),
             Msg::Greeted => self.guest.iter_mut().for_each(|guest| guest.greets = false),
             Msg::Lang(lang) => {
                 self.speaks = true;

@@ -53,6 +53,7 @@ impl Session {
             share: None,
             pasted: None,
             loose: Files::new(),
+            warnings: Default::default(),
             opening: None,
             guest: None,
             kept_guest: None,

@@ -60,7 +60,7 @@ pub fn message(session: &Session, key: &str) -> Option<Msg> {
         "?" => Msg::Dialog(Some(Dialog::Help)),
         "Escape" if session.hand.is_some() => Msg::Slots(handful::SlotsMsg::Leave),
         "Escape" if session.drawing.is_some() => Msg::Partition(PartitionMsg::Key),
-        "Escape" if session.notice.is_some() => Msg::Dismiss,
+        "Escape" if session.has_warning() => Msg::Dismiss,
         "Escape" => match session.page.covering() {
             Some(panel) => Msg::Panel(panel),
             None if session.unfolded.is_some() => Msg::Unfold(None),

@@ -3,6 +3,7 @@
 //! Total and pure: any session has a view, and nothing here changes anything. Absent: HTML, and every
 //! decision about the cluster.
 
+mod alerts;
 pub mod article;
 pub mod author;
 pub mod beginning;
@@ -224,7 +225,7 @@ pub fn of(session: &Session) -> View {
         opening: share::opening(session),
         guest: share::guest(session),
         console: console::draw(session),
-        notice: notice(session),
+        notice: alerts::after(notice(session), session),
     }
 }
 

@@ -58,3 +58,43 @@ test('a lab leaves as a zip, with the run as text and as a picture, and comes ba
   await page.getByRole('button', { name: 'Files', exact: true }).click();
   await page.locator('.files [role=tab]', { hasText: 'transcript.md' }).waitFor();
 });
+
+test('a file from Korean Windows is read, and one that is no text is named', async ({ open }) => {
+  needsChromium('a dropped folder');
+  const folder = mkdtempSync(join(tmpdir(), 'slotlab-'));
+  const compose = '\ufeffservices:\r\n  one:\r\n    image: redis:7.0\r\n    command: redis-server --port 7555\r\n';
+  writeFileSync(join(folder, 'compose.yaml'), compose, 'utf16le');
+  // "# 김똠" in CP949; EUC-KR lacks the second syllable.
+  writeFileSync(join(folder, 'notes.conf'), Buffer.from('2320b1e88c63', 'hex'));
+  writeFileSync(join(folder, 'dump.rdb'), Buffer.from([0x52, 0, 1, 2]));
+  const page = await open();
+  await nodes(page, 6);
+  await drag(page, [folder]);
+  await page.getByRole('alert').filter({ hasText: /1 file was skipped: .*dump\.rdb \(not a text file\)/ }).waitFor();
+  await nodes(page, 1);
+  await page.getByRole('button', { name: 'Files', exact: true }).click();
+  await page.locator('.files [role=tab]', { hasText: 'notes.conf' }).click();
+  await page.waitForFunction(() => document.querySelector('.ed textarea').value === '# 김똠');
+});
+
+test('all of a thousand chosen files are read, and a download has its own media type', async ({ open }) => {
+  const page = await open();
+  await nodes(page, 6);
+  await page.getByRole('button', { name: 'Files', exact: true }).click();
+  const file = (_, nth) => ({ name: `${nth}.bin`, mimeType: 'application/octet-stream', buffer: Buffer.from([0, 1, 2]) });
+  await page.locator('input[type=file][multiple]').setInputFiles(Array.from({ length: 1000 }, file));
+  await page.getByRole('alert').filter({ hasText: '1000 files were skipped' }).waitFor();
+
+  const student = await open({ path: '#exercise=two-masters' });
+  await student.evaluate(() => {
+    const address = URL.createObjectURL;
+    globalThis.saved = new Promise((done) => { URL.createObjectURL = (blob) => { done(blob.type); return address(blob); }; });
+  });
+  await student.getByRole('dialog').getByRole('textbox').fill('Ada');
+  await student.keyboard.press('Enter');
+  await student.getByRole('radio').first().check();
+  for (const name of ['Lock in and run', 'To the end', 'Skip for now', /^Hand in/]) await student.getByRole('button', { name }).click();
+  await student.getByRole('dialog').getByRole('button', { name: /file/i }).click();
+  const type = await student.evaluate(() => globalThis.saved);
+  check(type === 'text/plain;charset=utf-8', `a hand-in is ${type}`);
+});

@@ -40,4 +40,5 @@ mod timeline;
 mod transcript;
 mod truth;
 mod undo;
+mod uploads;
 mod way_on;

@@ -12,10 +12,12 @@ mod bundle;
 mod clock;
 mod fact;
 mod particle;
+mod upload;
 
 pub use bundle::{built_in, fetch_with, ids, nearest_first};
 pub use clock::{moment, seconds, since};
 pub use fact::{fact, why};
+pub use upload::upload_error;
 
 use crate::words::{Time, summary};
 use fluent_bundle::{FluentArgs, FluentValue};

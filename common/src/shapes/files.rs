@@ -1,11 +1,16 @@
 //! The files of a project, by name, as an editor holds them.
 
+mod archive;
+mod encoding;
+mod error;
 mod unzip;
-mod upload;
+pub(crate) mod upload;
 mod zip;
 
+pub use encoding::{decode_text, set_cp949_decoder};
+pub use error::UploadError;
 pub use unzip::unzip;
-pub use upload::{Upload, UploadError, decode_text};
+pub use upload::{Upload, UploadBatch};
 pub use zip::zip;
 
 use crate::words::order::Gather;
@@ -109,8 +114,17 @@ impl Files {
 /// Whether a file lies in many folders and belongs to no project: what version control, package managers and file
 /// managers leave.
 pub fn is_noise(path: &str) -> bool {
-    const NOISE: [&str; 5] = [".git", "node_modules", "__pycache__", "__MACOSX", ".DS_Store"];
-    path.split('/').any(|name| NOISE.contains(&name))
+    const NOISE: [&str; 7] = [
+        ".git",
+        "node_modules",
+        "__pycache__",
+        "__MACOSX",
+        ".DS_Store",
+        "Thumbs.db",
+        "desktop.ini",
+    ];
+    // On a USB stick macOS keeps a file's attributes in `._name`.
+    path.split('/').any(|name| NOISE.contains(&name) || name.starts_with("._"))
 }
 
 /// `path` without `.` and `..`; none if it leaves the project (`../x`, `/x`, `~/x`, `C:\x`).

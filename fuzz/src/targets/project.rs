@@ -70,6 +70,7 @@ pub(super) fn pasted(input: &[u8]) {
 
 pub(super) fn zip(input: &[u8]) {
     _ = export::unzip(input).map(Files::without_common_folder);
+    _ = slotlab::shapes::files::decode_text(input);
 }
 
 fn read(mut files: Files, name: &str, input: &[u8]) -> Option<Spec> {

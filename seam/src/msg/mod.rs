@@ -20,6 +20,7 @@ pub mod storage;
 use crate::page::{Asked, Claims, ConsoleTab, Dialog, InspectorTab, Panel, Theme};
 use crate::say::Lang;
 use crate::shapes::action::Action;
+use crate::shapes::files::Upload;
 use crate::shapes::flaw::Flaw;
 use crate::shapes::history::LaneId;
 use crate::shapes::spec::ContainerIx;
@@ -254,6 +255,8 @@ pub enum Msg {
         stage: (f64, f64),
         track: f64,
     },
+    /// Files were chosen or dropped, readable or not.
+    Uploads(Vec<Upload>),
 }
 
 /// By its bytes, for which both programs have the code anyway. Derived, this and `eq` are 14 KB in each package that

@@ -34,8 +34,10 @@ pub struct ChooseFilesProps {
 pub fn ChooseFiles(props: &ChooseFilesProps) -> Html {
     let on_msg = props.on_msg.clone();
     let choose = move |event: Event| {
-        let input = event.target_dyn_into::<HtmlInputElement>();
-        carry::take(input.and_then(|input| input.files()), on_msg.clone());
+        let Some(input) = event.target_dyn_into::<HtmlInputElement>() else { return };
+        carry::take(input.files(), on_msg.clone());
+        // Otherwise choosing the same file again, after correcting it, fires no event.
+        input.set_value("");
     };
     let accept = Some(props.accept).filter(|accept| !accept.is_empty());
     html! {

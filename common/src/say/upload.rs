@@ -1,0 +1,28 @@
+//! Why a file that a user brought could not be read, in words.
+
+use super::{Lang, text};
+use crate::shapes::files::UploadError;
+use crate::shapes::files::upload::{MAX_FILE_BYTES, MAX_FILES, MAX_ZIP_BYTES, MAX_ZIP_DEPTH};
+
+/// The reason as a phrase that follows the file's name: `photo.png (not a text file)`.
+pub fn upload_error(lang: Lang, error: &UploadError) -> String {
+    let id = match error {
+        UploadError::NotText => "upload-not-text",
+        UploadError::TooLarge => "upload-too-large",
+        UploadError::Unreadable => "upload-unreadable",
+        UploadError::Encrypted => "upload-encrypted",
+        UploadError::UnsupportedCompression => "upload-unsupported",
+        UploadError::Damaged => "upload-damaged",
+        UploadError::EmptyArchive => "upload-empty-archive",
+        UploadError::TooDeep => "upload-too-deep",
+        UploadError::BatchTooLarge => "upload-batch-too-large",
+        UploadError::TooManyFiles => "upload-too-many",
+    };
+    let limits = [
+        ("file", (MAX_FILE_BYTES >> 20).into()),
+        ("zip", (MAX_ZIP_BYTES >> 20).into()),
+        ("depth", MAX_ZIP_DEPTH.into()),
+        ("files", MAX_FILES.into()),
+    ];
+    text(lang, id, &limits)
+}

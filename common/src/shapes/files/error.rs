@@ -1,0 +1,29 @@
+//! Why a file that a user brought has no text. The sentences are in `say::upload_error`.
+
+use serde::{Deserialize, Serialize};
+
+/// Why a file has no text.
+#[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
+#[non_exhaustive]
+pub enum UploadError {
+    /// It is binary: a picture, a PDF, an office document.
+    NotText,
+    /// It is over the size limit for one file.
+    TooLarge,
+    /// The browser or the operating system could not read it.
+    Unreadable,
+    /// It is a zip entry that needs a password.
+    Encrypted,
+    /// It is compressed with something other than zip's Deflate.
+    UnsupportedCompression,
+    /// It is a zip, or a zip entry, that is truncated or corrupt.
+    Damaged,
+    /// It is a zip without files.
+    EmptyArchive,
+    /// It is a zip inside too many other zips.
+    TooDeep,
+    /// The files before it have used up the size limit for one batch.
+    BatchTooLarge,
+    /// The batch has too many files: this one and all later ones were not read.
+    TooManyFiles,
+}

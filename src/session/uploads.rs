@@ -1,0 +1,56 @@
+//! Files that were chosen or dropped: they go to the teacher's desk if it is open, and are opened otherwise.
+
+use super::Session;
+use super::desk::DeskMsg;
+use super::page::Dialog;
+use super::warnings::SkipReason;
+use crate::shapes::files::{Files, Upload, clean};
+use crate::shapes::history::MOST_FILES;
+use crate::words::order::Arrange;
+
+impl Session {
+    pub(super) fn take_uploads(&mut self, uploads: Vec<Upload>) {
+        if self.page.dialog == Some(Dialog::Desk) {
+            return self.at_desk(DeskMsg::Files(uploads));
+        }
+        let (files, skipped) = project_files(uploads);
+        if files.is_empty() {
+            // A dialog would cover the warning.
+            self.show(None);
+            self.shelf.listed = false;
+            self.warnings.skipped = Some(skipped);
+        } else {
+            self.warnings.skipped = Some(skipped).filter(|skipped| !skipped.is_empty());
+            self.take_files(files);
+        }
+    }
+}
+
+/// The uploads that fit into one project, and the paths of the others.
+fn project_files(mut uploads: Vec<Upload>) -> (Files, Vec<(String, SkipReason)>) {
+    // If a folder has too many files, the compose file is among those at its top.
+    uploads.arrange_by(|upload| upload.path.matches('/').count());
+    let (mut files, mut skipped, mut loose) = (Files::new(), Vec::new(), 0);
+    for Upload { path, text } in uploads {
+        let entry = path_in_zip(&path);
+        let reason = match (text, clean(entry.unwrap_or(&path))) {
+            (Err(error), _) => SkipReason::Unreadable(error),
+            (_, None) => SkipReason::OutsideProject,
+            (_, Some(inside)) if files.get(&inside).is_some() => SkipReason::Duplicate,
+            _ if entry.is_none() && loose == MOST_FILES => SkipReason::ProjectFull,
+            (Ok(text), Some(inside)) => {
+                loose += usize::from(entry.is_none());
+                files.insert(&inside, text);
+                continue;
+            }
+        };
+        skipped.push((path, reason));
+    }
+    (files, skipped)
+}
+
+/// The entries of a chosen zip are unpacked beside the files that were chosen with it.
+fn path_in_zip(path: &str) -> Option<&str> {
+    let (first, rest) = path.split_once('/')?;
+    first.to_ascii_lowercase().ends_with(".zip").then_some(rest)
+}
