@@ -34,6 +34,12 @@
     document.head.append(script);
   }));
 
+  /** This script's folder, if `slotlab.home` came from a script and not from the author: it may be another version's. */
+  function home() {
+    const folder = (address) => address && new URL('.', address).href;
+    return [...document.scripts].some((one) => folder(one.src) === globalThis.slotlab.home) ? folder(src) : undefined;
+  }
+
   /** The block's text: some sites end a line by an element alone, some number them. */
   function textOf(code) {
     const copy = code.cloneNode(true);
@@ -75,7 +81,7 @@
       await embed();
       if (!lab) {
         place.style.height = `${parseInt(options.height, 10)}px`;
-        lab = globalThis.slotlab.embed(place, options);
+        lab = globalThis.slotlab.embed(place, { home: home(), ...options });
         host.lab = lab;
       }
       return FAULT.test(line) ? lab.act(line) : lab.run(line);

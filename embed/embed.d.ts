@@ -69,6 +69,8 @@ export interface Events {
   error: { message: string };
   /** An exercise was begun, or a part of it is solved. `handIn` is what was done; "In a class" plays it again. */
   work: { solved: number; of: number; handIn: string };
+  /** The same after each prediction, hint and action. Store `handIn`, and pass it to `resume` on the next visit. */
+  save: { solved: number; of: number; handIn: string };
 }
 
 /** A lab in a page. What is asked before it is there is done when it is. */
@@ -88,6 +90,11 @@ export interface Lab {
   share(): Promise<string>;
   /** Begins the exercise that `run` hands out (`#exercise=two-masters`), as the student with this name. */
   begin(name: string): Promise<void>;
+  /**
+   * Instead of `begin`, for a page that stores the work: goes on from the `handIn` of the last `save` event, or begins
+   * without one. Rejects, and begins nothing, if the hand-in is damaged or for another exercise.
+   */
+  resume(name: string, handIn?: string | null): Promise<void>;
   /** Calls `hearer` each time; what it returns ends that. */
   on<Name extends keyof Events>(event: Name, hearer: (detail: Events[Name]) => void): () => void;
   destroy(): void;

@@ -5,7 +5,7 @@
   const VERSION = 1;
   const here = document.currentScript?.src;
   const OPTIONS = 'lab lesson script at view panels controls task steps lang theme start sketch'.split(' ');
-  const EVENTS = 'ready step change predicted passed work error'.split(' ');
+  const EVENTS = 'ready step change predicted passed work save error'.split(' ');
 
   /** The frame's address. What is not set is left to the page. */
   function address({ home, run = '', ...options }) {
@@ -88,6 +88,7 @@
       state: () => ask('state').then(({ state }) => state),
       share: () => ask('share').then(({ link }) => link),
       begin: (name) => ask('begin', { name }).then(() => {}),
+      resume: (name, handIn) => ask('resume', { name, handIn: handIn ?? '' }).then(() => {}),
       on(event, hearer) {
         hearers.set(event, [...(hearers.get(event) ?? []), hearer]);
         return () => hearers.set(event, hearers.get(event).filter((one) => one !== hearer));
@@ -101,6 +102,13 @@
     };
   }
 
+  /** The folder of the script right before an element, since snippets of several versions share `slotlab.home`. */
+  function snippetHome({ previousElementSibling: script }) {
+    const folder = ({ src }) => src && new URL('.', src).href;
+    const isSetByAuthor = ![...document.scripts].some((one) => folder(one) === slotlab.home);
+    return !isSetByAuthor && script?.matches('script[src$="embed.js"]') ? folder(script) : undefined;
+  }
+
   class SlotlabLab extends HTMLElement {
     connectedCallback() {
       if (this.lab) return;
@@ -112,7 +120,7 @@
       root.adoptedStyleSheets = [style];
       // What has no picture before the engine has drawn one does not wait for a click.
       const start = !options.sketch && (options.run || options.script || options.lesson || options.at) ? 'seen' : 'click';
-      this.lab = embed(root, { lang: this.closest('[lang]')?.lang, start, ...options });
+      this.lab = embed(root, { lang: this.closest('[lang]')?.lang, home: snippetHome(this), start, ...options });
       for (const event of EVENTS) {
         this.lab.on(event, (detail) => this.dispatchEvent(new CustomEvent(event, { detail })));
       }

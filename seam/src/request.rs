@@ -52,6 +52,14 @@ pub enum ApiOrder {
         /// As the student with this name; without one they are asked.
         name: String,
     },
+    /// As [`ApiOrder::Begin`], for a page that stores the hand-in of each `save` event.
+    Resume {
+        /// The student's name, unless the hand-in has one.
+        name: String,
+        /// The hand-in to go on from; empty on the first visit.
+        #[serde(default, rename = "handIn")]
+        hand_in: String,
+    },
 }
 
 impl ApiRequest {

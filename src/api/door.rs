@@ -5,10 +5,12 @@
 
 use super::{ApiAnswer, ApiEvent, ApiOrder, ApiOutcome, ApiRequest, ClusterStatus, VERSION};
 use crate::script::{self, ScriptRequest};
+use crate::session::class::resume::WorkRevision;
 use crate::session::class::{ClassMsg, PartPhase};
 use crate::session::{Msg, Session};
 use crate::sim::Action;
 use crate::teach::Task;
+use crate::teach::hand_in::Trouble;
 use crate::view::member::Members;
 use crate::view::steps::{self, StepStatus};
 use crate::view::{self, console};
@@ -22,6 +24,7 @@ const MOST_WAITING: usize = 100;
 const FARTHEST: Millis = Millis::from_s(600);
 /// What has printed for so long is answered with what there is, in wall microseconds.
 const PATIENCE_US: u64 = 10_000_000;
+const NO_EXERCISE: &str = "there is no exercise in the frame's address";
 
 /// The page's side of the talk with an article.
 #[derive(Debug, Default)]
@@ -35,6 +38,8 @@ pub struct Door {
     steps: usize,
     /// and how much of an exercise.
     work: Option<(usize, usize)>,
+    /// The state of the work that the last `save` event reported.
+    saved: Option<WorkRevision>,
     /// What it was told of the lesson and of trouble, for as long as that holds.
     news: Vec<ApiEvent>,
     out: Vec<String>,
@@ -62,6 +67,7 @@ impl Door {
     /// What is to be told now.
     pub fn tell(&mut self, session: &mut Session) -> Vec<String> {
         self.work(session);
+        self.note_work(session);
         self.note(session);
         std::mem::take(&mut self.out)
     }
@@ -80,8 +86,8 @@ impl Door {
             }
             let Some(ApiRequest { id, order }) = self.waiting.pop_front() else { return };
             match order {
-                ApiOrder::Begin { name } if is_coming(session) => {
-                    self.waiting.push_front(ApiRequest { id, order: ApiOrder::Begin { name } });
+                ApiOrder::Begin { .. } | ApiOrder::Resume { .. } if is_coming(session) => {
+                    self.waiting.push_front(ApiRequest { id, order });
                     return;
                 }
                 ApiOrder::Run { line } => {
@@ -103,7 +109,6 @@ impl Door {
 
     /// Tells what is different since it was told last.
     fn note(&mut self, session: &Session) {
-        self.note_work(session);
         let news: Vec<ApiEvent> =
             [learnt(session), trouble(session)].into_iter().flatten().collect();
         let known = std::mem::replace(&mut self.news, news.clone());
@@ -125,7 +130,13 @@ impl Door {
         self.steps = done;
     }
 
-    fn note_work(&mut self, session: &Session) {
+    fn note_work(&mut self, session: &mut Session) {
+        let revision = session.work_revision();
+        if self.saved == revision {
+            return;
+        }
+        self.saved = revision;
+        session.update_hand_in();
         let (Some(given), Some((lesson, _))) = (session.given(), session.class.lesson()) else {
             return;
         };
@@ -133,9 +144,11 @@ impl Door {
         let tasks = tasks.filter(|(_, part)| matches!(part.task, Task::Exercise(_)));
         let solved: Vec<bool> = tasks.map(|(nth, _)| given.has_solved(nth)).collect();
         let (of, solved) = (solved.len(), solved.iter().filter(|solved| **solved).count());
+        let hand_in = given.hand.to_text();
         if self.work.replace((solved, of)) != Some((solved, of)) {
-            self.say(&ApiEvent::Work { solved, of, hand_in: given.hand.to_text() });
+            self.say(&ApiEvent::Work { solved, of, hand_in: hand_in.clone() });
         }
+        self.say(&ApiEvent::Save { solved, of, hand_in });
     }
 
     fn say(&mut self, what: &impl Serialize) {
@@ -188,8 +201,17 @@ fn obey(order: ApiOrder, session: &mut Session) -> Result<ApiOutcome, String> {
         }
         ApiOrder::Undo => session.update(Msg::Undo),
         ApiOrder::Begin { name } => {
-            session.class.offer().ok_or("there is no exercise in the frame's address")?;
+            session.class.offer().ok_or(NO_EXERCISE)?;
             session.update(Msg::Class(ClassMsg::Accept(name)));
+        }
+        ApiOrder::Resume { name, hand_in } => {
+            let exercise = session.class.offer().ok_or(NO_EXERCISE)?.clone();
+            if hand_in.trim().is_empty() {
+                session.update(Msg::Class(ClassMsg::Accept(name)));
+            } else {
+                session.resume_hand_in(&exercise, &hand_in).map_err(resume_error)?;
+            }
+            session.warnings.hides_unsaved = true;
         }
         ApiOrder::State => {
             let state = ClusterStatus::of(session).ok_or_else(nothing)?;
@@ -202,6 +224,17 @@ fn obey(order: ApiOrder, session: &mut Session) -> Result<ApiOutcome, String> {
         }
     }
     Ok(ApiOutcome::Done {})
+}
+
+fn resume_error(trouble: Trouble) -> &'static str {
+    match trouble {
+        Trouble::None => "the text holds no hand-in",
+        Trouble::Damaged => "the hand-in is damaged or incomplete",
+        Trouble::OtherForm => "the hand-in is from a newer version of Slotlab",
+        Trouble::TooMuch => "the hand-in is too long to replay",
+        Trouble::Impossible => "the hand-in cannot be replayed",
+        Trouble::OtherExercise => "the hand-in is for another exercise",
+    }
 }
 
 /// So many seconds after the run's beginning; not before its first moment, and not long after what was seen.

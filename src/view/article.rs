@@ -140,7 +140,7 @@ impl<'a> Embedded<'a> {
             options.map(|(name, value)| format!(" {name}=\"{}\"", in_html(value))).collect();
         format!(
             "<script src=\"{home}/embed.js\" async></script>\
-             <slotlab-lab height=\"{height}\" start=\"{start}\"{options}></slotlab-lab>"
+             <slotlab-lab home=\"{home}/\" height=\"{height}\" start=\"{start}\"{options}></slotlab-lab>"
         )
     }
 }

@@ -127,3 +127,20 @@ test('a script of the article types, kills and hears who took over', async ({ op
     check(told.includes(part), `${part} is missing: ${told}`);
   }
 });
+
+test('snippets of two versions on one page each load their own', async ({ open }) => {
+  const [older, newer] = ['v0.1/', 'v0.2/'].map((version) => `${home}${version}`);
+  const prepare = (context) => context.route(/\/v0\.\d\//, async (route) => {
+    const name = new URL(route.request().url()).pathname.split('/').pop();
+    await route.fulfill(name ? { response: await route.fetch({ url: `${home}${name}` }) } : { contentType: 'text/html', body: '' });
+  });
+  const snippet = (folder) => `<script src="${folder}embed.js"></script><slotlab-lab start="now"></slotlab-lab>`;
+  // A site that draws its elements late, after both scripts have run.
+  const page = await article(open, `<script src="${older}blocks.js"></script>${snippet(older)}${snippet(newer)}
+    <slotlab-lab home="${older}" start="now"></slotlab-lab><pre class="redis-cluster">get a</pre>`, `
+    for (const lab of document.querySelectorAll('slotlab-lab')) lab.replaceWith(lab.cloneNode());`, { prepare });
+  await page.getByRole('button', { name: 'Run: get a' }).click();
+  await page.locator('iframe').nth(3).waitFor({ state: 'attached' });
+  const homes = await page.locator('iframe').evaluateAll((frames) => frames.map(({ src }) => src.split('?')[0]));
+  check(homes.join() === [older, newer, older, older].join(), homes.join());
+});

@@ -1,4 +1,4 @@
-// An exercise as a SCORM 1.2 package, in a small stand-in for a learning management system.
+// An exercise as a SCORM 1.2 package, in a course page with the scorm-again runtime.
 
 import { readFileSync } from 'node:fs';
 import { createServer } from 'node:http';
@@ -34,27 +34,26 @@ async function saved(page, button) {
   return Buffer.from(await page.evaluate(async () => (await (await globalThis.given).bytes()).toBase64()), 'base64');
 }
 
-/** What such a system has in the window around a package: it keeps texts under names. */
-const SYSTEM = `<!doctype html><html lang="en"><title>Course</title><link rel="icon" href="data:,"><script>
-  const kept = { 'cmi.core.student_name': 'Lovelace, Ada', 'cmi.core.lesson_status': 'not attempted' };
-  window.API = {
-    LMSInitialize: () => 'true', LMSCommit: () => 'true', LMSFinish: () => 'true',
-    LMSGetValue: (name) => kept[name] ?? '',
-    LMSSetValue: (name, value) => { kept[name] = value; return 'true'; },
-  };</script><iframe src="/package/index.html" width="1200" height="800"></iframe></html>`;
+const RUNTIME = readFileSync(new URL('../../node_modules/scorm-again/dist/scorm12.js', import.meta.url), 'utf8');
 
-async function system(files) {
+/** A course page with the scorm-again runtime, on a stored attempt. */
+const course = (stored) => `<!doctype html><html lang="en"><title>Course</title><link rel="icon" href="data:,"><script>${RUNTIME}
+  window.API = new Scorm12API({ logLevel: 5 });
+  API.loadFromJSON({ cmi: ${JSON.stringify(stored)} });
+  </script><iframe src="/package/index.html" width="1200" height="800"></iframe></html>`;
+
+async function system(files, front) {
   const types = { html: 'text/html; charset=utf-8', js: 'text/javascript', xml: 'text/xml' };
   const server = createServer((request, response) => {
     const name = new URL(request.url, 'http://x').pathname.slice(1);
     const file = files.get(name.replace('package/', ''));
     response.writeHead(name && !file ? 404 : 200, { 'content-type': types[name.split('.').pop()] ?? types.html });
-    response.end(name ? file : SYSTEM);
+    response.end(name ? file : front);
   });
   return listening(server);
 }
 
-test('a learning system hears that an exercise is solved, and keeps what was done', async ({ open }) => {
+test('a learning system keeps each step, resumes it in a new browser, and hears that the exercise is solved', async ({ open }) => {
   if (!process.env.CI && !(await fetch(new URL('slotlab.html', home))).ok) {
     console.log('# this server has no slotlab.html: cargo xtask serve');
     return;
@@ -68,20 +67,44 @@ test('a learning system hears that an exercise is solved, and keeps what was don
   const files = unpacked(await saved(teacher, teacher.getByRole('button', { name: /SCORM/ })));
   check(files.get('imsmanifest.xml').includes('<title>Two masters down at once</title>'), 'the manifest has no title');
 
-  const page = await open({ path: await system(files) });
-  const kept = (name) => page.evaluate((name) => kept[`cmi.${name}`], name);
-  const lab = page.frameLocator('iframe').frameLocator('iframe');
+  let page, lab;
+  const kept = (name) => page.evaluate((name) => API.LMSGetValue(`cmi.${name}`), name);
+  /** Opens the attempt as it is stored now, in a browser that has never seen it. */
+  const reopen = async () => {
+    const [suspend_data, lesson_status, raw] = page ? await Promise.all(['suspend_data', 'core.lesson_status', 'core.score.raw'].map(kept)) : [];
+    await page?.close();
+    const stored = { suspend_data, core: { student_name: 'Lovelace, Ada', lesson_status, score: { raw } } };
+    page = await open({ path: await system(files, course(stored)) });
+    lab = page.frameLocator('iframe').frameLocator('iframe');
+  };
+  /** Does a step, and waits until it is saved. */
+  const step = async (button) => {
+    await button.waitFor(minute);
+    const before = await kept('suspend_data');
+    await button.click();
+    await page.waitForFunction((before) => API.cmi.suspend_data !== before, before, minute);
+  };
+  await reopen();
   // The system knows the student's name, so nobody is asked.
   await lab.getByRole('radio').nth(2).check(minute);
   check(await kept('core.lesson_status') === 'incomplete', await kept('core.lesson_status'));
-  await lab.getByRole('button', { name: 'Lock in and run' }).click();
-  await lab.getByRole('button', { name: 'To the end' }).click(minute);
-  await lab.getByRole('button', { name: 'Skip for now' }).click(minute);
-  for (const hint of ['Idea', 'Way', 'Answer']) await lab.locator('.hints button', { hasText: hint }).click();
-  await lab.locator('.hints .do button', { hasText: 'start 7001' }).click();
+  check(await lab.getByText('not saved').count() === 0, 'it says that work is not saved');
+  await step(lab.getByRole('button', { name: 'Lock in and run' }));
+  await reopen();
+  for (const hint of ['Idea', 'Way', 'Answer']) await step(lab.locator('.hints button', { hasText: hint }));
+  await reopen();
+  await lab.locator('.hints .do button', { hasText: 'start 7001' }).click(minute);
   await lab.locator('.solved').waitFor(minute);
-  await page.waitForFunction(() => kept['cmi.core.lesson_status'] === 'passed', null, minute);
+  await page.waitForFunction(() => API.cmi.core.lesson_status === 'passed', null, minute);
+  await reopen();
+  await lab.locator('.solved').waitFor(minute);
   check(await kept('core.score.raw') === '100', await kept('core.score.raw'));
+
+  // Under a page of another origin there is no system; the exercise still runs.
+  const frame = `<iframe src="${await system(files)}package/index.html" width="1200" height="800"></iframe>`;
+  const alone = (await open({ path: await system(files, `<!doctype html><link rel="icon" href="data:,">${frame}`) })).frameLocator('iframe');
+  await alone.getByRole('alert').filter({ hasText: 'No learning management system was found' }).waitFor();
+  await alone.frameLocator('iframe').getByRole('dialog').getByRole('textbox').waitFor(minute);
 
   // The mark could have been forged. What was done is played again.
   await teacher.getByLabel(/^Hand-ins/).fill(await kept('suspend_data'));

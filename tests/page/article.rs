@@ -239,6 +239,7 @@ fn every_place_where_people_write_gets_what_it_lets_in() {
     let html = &untouched["HTML"].code;
     assert!(html.contains("src=\"https://here/lab/embed.js\""), "{html}");
     assert!(html.contains("lab=\"tutorial-6\""), "{html}");
+    assert!(html.contains("home=\"https://here/lab/\""), "each snippet names its version: {html}");
     assert!(!html.contains("module"), "a module does not know where it came from");
     assert_eq!(
         untouched["Notion"].code,

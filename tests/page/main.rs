@@ -28,6 +28,7 @@ mod password;
 mod paste;
 mod presented;
 mod reloaded;
+mod resume;
 mod seam;
 mod shell;
 mod skipped;

@@ -138,7 +138,7 @@ pub(super) fn messages(root: &Path) -> Inputs {
     let lines = lines.filter(|line| line.starts_with("docker ") || line.starts_with("redis-cli "));
     let runs = lines.map(|line| json!({"id": 1, "do": "run", "line": line}));
     let acts = directives(root).into_iter().map(|what| json!({"id": 1, "do": "act", "what": what}));
-    let others = ["seek", "play", "pause", "undo", "state", "share", "begin"]
+    let others = ["seek", "play", "pause", "undo", "state", "share", "begin", "resume"]
         .map(|order| json!({"id": 1, "do": order, "to": 1.5, "name": "a"}));
     inputs(runs.chain(acts).chain(others).map(|message| message.to_string()))
 }

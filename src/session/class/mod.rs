@@ -17,6 +17,7 @@ pub mod pile;
 mod play;
 mod present;
 mod progress;
+pub(crate) mod resume;
 mod way;
 
 pub use slotlab_seam::msg::class::ClassMsg;
