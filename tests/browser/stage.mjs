@@ -228,3 +228,22 @@ test('on a phone everything is reachable: speed, start, files with Boot, labs, s
   await page.locator('#labs').tap();
   await page.getByRole('button', { name: /Three machines/ }).tap({ trial: true });
 });
+
+test('a long press opens the card of a node without a contextmenu event, and its click is dropped', async ({ open }) => {
+  const page = await open({ viewport: phone, hasTouch: true, isMobile: true });
+  await ready(page);
+  // Events as Safari on iOS sends them: a real touch would make Chromium fire `contextmenu`.
+  const finger = (name, type, clientX = 0) => node(page, name).dispatchEvent(type, { pointerType: 'touch', isPrimary: true, clientX });
+  await finger('7002', 'pointerdown');
+  await finger('7002', 'pointermove', 3);
+  await card(page).filter({ hasText: '7002' }).waitFor();
+  const isDropped = await node(page, '7002').evaluate((node) => {
+    node.dispatchEvent(new PointerEvent('pointerup', { bubbles: true }));
+    return !node.dispatchEvent(new MouseEvent('click', { bubbles: true, cancelable: true }));
+  });
+  check(isDropped, 'the release counts as a tap');
+  await page.keyboard.press('Escape');
+  await card(page).waitFor({ state: 'detached' });
+  await node(page, '7001').tap();
+  await card(page).filter({ hasText: '7001' }).waitFor();
+});

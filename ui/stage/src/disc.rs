@@ -1,6 +1,7 @@
 //! A node on the stage: a button with a drawing.
 
 use crate::focus::step_among;
+use crate::long_press;
 use crate::pointed::{Pointed, Pointing, TipTrigger};
 use crate::term::has_moved;
 use slotlab_seam::msg::Msg;
@@ -36,6 +37,10 @@ pub fn DiscView(DiscViewProps { disc, on_msg, on_point }: &DiscViewProps) -> Htm
         event.prevent_default();
         Msg::Menu(ix)
     });
+    let hold = {
+        let on_msg = on_msg.clone();
+        move |event: PointerEvent| long_press::watch(&event, on_msg.reform(move |()| Msg::Menu(ix)))
+    };
     let point = |by: TipTrigger| on_point.reform(move |()| Some((Pointed::Node(ix), by)));
     let off = on_point.reform(|()| None);
     let (over, focus) = (point(TipTrigger::Pointer), point(TipTrigger::Focus));
@@ -60,7 +65,7 @@ pub fn DiscView(DiscViewProps { disc, on_msg, on_point }: &DiscViewProps) -> Htm
     html! {
         <g class={disc.class.clone()} transform={disc.at.translate()} role="button" tabindex="0"
             aria-label={disc.spoken.clone()} aria-pressed={disc.pressed.to_string()}
-            data-node={disc.name.clone()} onclick={select} ondblclick={open} onkeydown={press}
+            data-node={disc.name.clone()} onclick={select} ondblclick={open} onkeydown={press} onpointerdown={hold}
             oncontextmenu={menu} onpointermove={move |event: PointerEvent| if has_moved(&event) { over.emit(()) }} onpointerleave={move |_| out.emit(())}
             onfocus={move |_| focus.emit(())} onblur={move |_| blur.emit(())}>
             <circle class="hit" r={(disc.radius + 8.0).to_string()} />

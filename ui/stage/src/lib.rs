@@ -12,6 +12,7 @@ pub mod disc;
 pub mod embed;
 pub mod hand;
 pub mod label;
+mod long_press;
 pub mod menu;
 pub mod packet_menu;
 pub mod packets;
