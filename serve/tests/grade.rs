@@ -3,7 +3,7 @@
 use slotlab::shapes::files::zip;
 use slotlab::shapes::spec::ContainerIx;
 use slotlab::sim::Action;
-use slotlab::teach::{Assignment, HandIn, Handout, Submission, Work, exercise, seed_of};
+use slotlab::teach::{HandIn, Handout, Homework, Submission, Work, exercise, seed_of};
 use std::fs;
 use std::path::{Path, PathBuf};
 use std::process::Command;
@@ -120,7 +120,7 @@ fn an_assignment_from_folders_zips_and_mail_becomes_one_gradebook_anywhere() {
         ("roster.txt", utf16("Name\r\nAda\r\nBob\r\nCy\r\nDee\r\n")),
     ];
     let handouts = vec![Handout::Known("two-masters".into()), Handout::File(OWN.into())];
-    let link = Assignment::new("Week 1", handouts).to_link();
+    let link = Homework::new("Week 1", handouts).to_link();
     let words = ["in", "--exercise", &link, "--roster", "roster.txt", "--csv"];
     let (csv, account) = grade_in("set", &files, &words);
     assert_eq!(

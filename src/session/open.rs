@@ -22,7 +22,7 @@ use crate::session::{Notice, Session};
 use crate::shapes::Spec;
 use crate::teach::assignment::ASSIGNMENT;
 use crate::teach::hand_in::HAND_IN;
-use crate::teach::{Assignment, EXERCISE, Handout};
+use crate::teach::{EXERCISE, Handout, Homework};
 use crate::timeline::link::MARK;
 use crate::timeline::{Flaw, Recording, Setting};
 
@@ -206,7 +206,7 @@ impl Session {
         if !text.starts_with('{') && text.contains(HAND_IN) {
             return self.open_hand_in(text);
         }
-        if let Some(read) = Assignment::read(text).filter(|_| !text.starts_with('{')) {
+        if let Some(read) = Homework::read(text).filter(|_| !text.starts_with('{')) {
             return self.open_assignment(read);
         }
         if let Some(handout) = Handout::read(text) {

@@ -16,7 +16,7 @@ pub const MAX_EXERCISES: usize = 20;
 /// Exercises that are handed out and handed in together.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
 #[non_exhaustive]
-pub struct Assignment {
+pub struct Homework {
     /// What the teacher calls it; may be empty.
     pub title: String,
     /// Its exercises, in order.
@@ -49,10 +49,10 @@ enum PackedExercise {
     File(String),
 }
 
-impl Assignment {
+impl Homework {
     /// An assignment with this title and these exercises.
-    pub fn new(title: impl Into<String>, exercises: Vec<Handout>) -> Assignment {
-        Assignment { title: title.into(), exercises }
+    pub fn new(title: impl Into<String>, exercises: Vec<Handout>) -> Homework {
+        Homework { title: title.into(), exercises }
     }
     /// The end of an address, from the `#` on.
     pub fn to_link(&self) -> String {
@@ -65,11 +65,11 @@ impl Assignment {
         format!("{ASSIGNMENT}{}", pack_version(VERSION, &json.unwrap_or_default()))
     }
     /// Reads the assignment link in a text; None if there is none.
-    pub fn read(text: &str) -> Option<Result<Assignment, AssignmentError>> {
-        text.split_once(ASSIGNMENT).map(|(_, packed)| Assignment::unpack(packed))
+    pub fn read(text: &str) -> Option<Result<Homework, AssignmentError>> {
+        text.split_once(ASSIGNMENT).map(|(_, packed)| Homework::unpack(packed))
     }
 
-    fn unpack(text: &str) -> Result<Assignment, AssignmentError> {
+    fn unpack(text: &str) -> Result<Homework, AssignmentError> {
         let (_, json) = unpack_version(text, VERSION).map_err(|flaw| match flaw {
             Flaw::OtherForm { .. } => AssignmentError::Newer,
             Flaw::TooLarge { .. } => AssignmentError::TooLarge,
@@ -82,10 +82,9 @@ impl Assignment {
         };
         match packed.exercises.len() {
             0 => Err(AssignmentError::Damaged),
-            1..=MAX_EXERCISES => Ok(Assignment::new(
-                packed.title,
-                packed.exercises.into_iter().map(unpack).collect(),
-            )),
+            1..=MAX_EXERCISES => {
+                Ok(Homework::new(packed.title, packed.exercises.into_iter().map(unpack).collect()))
+            }
             _ => Err(AssignmentError::TooLarge),
         }
     }
@@ -93,18 +92,18 @@ impl Assignment {
 
 #[cfg(test)]
 mod tests {
-    use super::{Assignment, AssignmentError, Handout};
+    use super::{AssignmentError, Handout, Homework};
 
     #[test]
     fn a_link_carries_lessons_and_files_and_damage_is_reported() {
         let exercises = vec![Handout::Known("moved".into()), Handout::File("---\n".into())];
-        let assignment = Assignment::new("Week 1", exercises);
+        let assignment = Homework::new("Week 1", exercises);
         let link = assignment.to_link();
-        let read = |text: &str| Assignment::read(text).expect("a link");
+        let read = |text: &str| Homework::read(text).expect("a link");
         assert_eq!(read(&format!("See https://x.org/{link}. Thanks")), Ok(assignment));
         assert_eq!(read(&link[..link.len() - 4]), Err(AssignmentError::Damaged));
         assert_eq!(read("#assignment=9.abc"), Err(AssignmentError::Newer));
-        let many = Assignment::new("", vec![Handout::Known("moved".into()); 21]);
+        let many = Homework::new("", vec![Handout::Known("moved".into()); 21]);
         assert_eq!(read(&many.to_link()), Err(AssignmentError::TooLarge));
     }
 }

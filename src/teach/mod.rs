@@ -32,7 +32,7 @@ mod whitespace;
 pub use slotlab_seam::msg::class::LessonLine;
 
 pub use ask::Expression;
-pub use assignment::Assignment;
+pub use assignment::Homework;
 pub use blocks::bundle;
 pub use digest::seed_of;
 pub use evaluated::Evaluated;

@@ -17,8 +17,10 @@ use crate::timeline::{Flaw, Recording};
 const FENCES: [&str; 9] =
     ["begin", "do", "output", "predict", "check", "hint", "solution", "wrong", "why"];
 /// What the lines at the top say.
-const HEAD: [&str; 11] =
-    ["version", "title", "chapter", "order", "minutes", "symptoms", "lab", "start", "seed", "run", "replaces"];
+const HEAD: [&str; 11] = [
+    "version", "title", "chapter", "order", "minutes", "symptoms", "lab", "start", "seed", "run",
+    "replaces",
+];
 /// The newest version of lesson files that this build reads. A file without a `version` line has version 1.
 const VERSION: u32 = 1;
 

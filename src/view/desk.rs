@@ -3,7 +3,7 @@
 pub use slotlab_seam::view::desk::{AssignmentForm, DeskView, progress};
 
 use super::grades::{COLUMNS, GradeRow, bars, csv, headline, rows};
-use super::{article, gradebook, qr};
+use super::{article, gradebook, qr, share};
 use crate::say::{Lang, text, word};
 use crate::session::class::ClassMsg;
 use crate::session::desk::{Desk, ExerciseNotice};
@@ -11,7 +11,7 @@ use crate::session::gradebook::{Catalog, SavedAssignment, exercise_key};
 use crate::session::page::Dialog;
 use crate::session::{Msg, Session};
 use crate::teach::assignment::MAX_EXERCISES;
-use crate::teach::{Assignment, Handout, Lesson, OWN, exercise};
+use crate::teach::{Handout, Homework, Lesson, OWN, exercise};
 use crate::words::order::Arrange;
 
 /// The desk, while it is open.
@@ -46,7 +46,10 @@ pub fn draw(session: &Session) -> Option<DeskView> {
             text(lang, "desk-taken", &args)
         }),
         code: link.as_deref().and_then(qr::of),
-        link_note: None,
+        link_note: link.as_deref().and_then(|link| {
+            let notes = [qr::why_missing(lang, link), share::length_warning(lang, link)];
+            notes.into_iter().flatten().reduce(|one, other| format!("{one} {other}"))
+        }),
         link,
         says: status(session),
         progress: desk.grader.progress(),
@@ -107,7 +110,7 @@ fn handout_link(desk: &Desk) -> Option<String> {
     };
     let saved = desk.grader.book.assignments.get(index)?;
     let handouts: Vec<Handout> = assigned(desk, saved).into_iter().map(handout).collect();
-    (!handouts.is_empty()).then(|| Assignment::new(saved.title.trim(), handouts).to_link())
+    (!handouts.is_empty()).then(|| Homework::new(saved.title.trim(), handouts).to_link())
 }
 
 fn assigned<'a>(desk: &'a Desk, assignment: &SavedAssignment) -> Vec<&'a Lesson> {

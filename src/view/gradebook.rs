@@ -208,6 +208,9 @@ fn exercise_notes(
     } else if scores().any(|score| score.is_borrowed) {
         notes.push(word(lang, "grade-borrowed"));
     }
+    if scores().any(|score| score.has_refused_part) {
+        notes.push(word(lang, "gradebook-part-refused"));
+    }
     notes.extend(scores().find_map(|it| it.parts.as_ref().err()).map(|why| trouble(lang, why)));
     notes
 }

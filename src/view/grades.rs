@@ -10,7 +10,7 @@ use crate::session::class::grade::{Grade, Guess, Wrong};
 use crate::session::class::marks::{ClassMarks, Marked};
 use crate::session::gradebook::percent;
 use crate::teach::hand_in::Trouble;
-use crate::teach::{Lesson, Task};
+use crate::teach::{Lesson, PartError, Task};
 use std::collections::BTreeMap;
 
 /// The columns, in their order.
@@ -167,10 +167,18 @@ fn notes(lang: Lang, related: &RelatedRows<'_>, nth: usize, grade: &Grade) -> Ve
         let args = [("nth", place.into()), ("of", namesakes.len().into())];
         notes.push(text(lang, "grade-again", &args));
     }
+    for task in &grade.tasks {
+        notes.extend(task.refusal().map(|why| part_refused(lang, task.part, why)));
+    }
     if grade.tasks.iter().any(|task| task.same == Some(false)) {
         notes.push(word(lang, "grade-differs"));
     }
     notes
+}
+
+fn part_refused(lang: Lang, part: usize, why: PartError) -> String {
+    let why = super::warnings::part_error(lang, why);
+    text(lang, "grade-part-refused", &[("part", (part + 1).into()), ("why", why.into())])
 }
 
 fn checks(exercise: &Lesson, grade: &Grade) -> Vec<(String, bool)> {

@@ -12,7 +12,7 @@ use slotlab::session::lab::Change;
 use slotlab::session::page::Page;
 use slotlab::session::wish::Kept;
 use slotlab::session::{Msg, Session};
-use slotlab::teach::{Assignment, Handout, Submission, exercise};
+use slotlab::teach::{Handout, Homework, Submission, exercise};
 use slotlab::view::{self, exercise::Offer};
 
 const ONE_KEY: &str = "---
@@ -27,10 +27,10 @@ lab: tutorial-6
 ```
 ";
 
-fn week_one() -> Assignment {
+fn week_one() -> Homework {
     let file = |text: &str| Handout::File(text.into());
     let exercises = vec![file(THREE_KEYS), Handout::Known("crossslot".into()), file(ONE_KEY)];
-    Assignment::new("Week 1", exercises)
+    Homework::new("Week 1", exercises)
 }
 
 /// A tab and the page in it.
@@ -282,7 +282,7 @@ fn the_language_can_change_in_the_middle() {
 #[test]
 fn a_bad_link_says_why_and_leaves_the_open_assignment_alone() {
     let link = week_one().to_link();
-    let too_many = Assignment::new("", vec![Handout::Known("moved".into()); 21]).to_link();
+    let too_many = Homework::new("", vec![Handout::Known("moved".into()); 21]).to_link();
     let mut ada = Student::new("Ada");
     for (text, reason) in [
         (&link[..link.len() - 9], "incomplete"),
@@ -305,7 +305,7 @@ fn an_exercise_that_cannot_begin_says_why_and_the_others_work() {
         Handout::File(ONE_KEY.into()),
     ];
     let mut ada =
-        Student::open(Browser::new(), Some(Assignment::new("", exercises.into()).to_link()));
+        Student::open(Browser::new(), Some(Homework::new("", exercises.into()).to_link()));
     assert_eq!(ada.offer().title, "Assignment");
     ada.class(ClassMsg::Accept("Ada".into()));
     let states = ada.states();

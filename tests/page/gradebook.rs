@@ -8,7 +8,7 @@ use slotlab::session::{Msg, Session};
 use slotlab::shapes::files::{Upload, UploadError};
 use slotlab::shapes::spec::ContainerIx;
 use slotlab::sim::Action;
-use slotlab::teach::{Assignment, HandIn, Handout, Submission, Work, exercise, seed_of};
+use slotlab::teach::{HandIn, Handout, Homework, Submission, Work, exercise, seed_of};
 use slotlab::view;
 use slotlab::view::desk::DeskView;
 
@@ -97,7 +97,7 @@ fn an_assignment_is_one_link_and_is_there_in_the_next_tab() {
     let link = teacher.view().link.expect("it has exercises");
     let known = |name: &str| Handout::Known(name.into());
     let exercises = vec![known("moved"), Handout::File(file(2)), known("crossslot")];
-    assert_eq!(Assignment::read(&link), Some(Ok(Assignment::new("Week 1", exercises))));
+    assert_eq!(Homework::read(&link), Some(Ok(Homework::new("Week 1", exercises))));
     assert!(teacher.view().code.is_some());
 
     let mut later = Teacher::of(teacher.0.window());

@@ -6,7 +6,7 @@ use slotlab::session::Msg;
 use slotlab::session::lab::Change;
 use slotlab::session::shelf::ShelfMsg;
 use slotlab::sim::Action;
-use slotlab::teach::{Assignment, HandIn, Handout, exercise};
+use slotlab::teach::{HandIn, Handout, Homework, exercise};
 use slotlab::timeline::Recording;
 use slotlab::timeline::link::unpack;
 use slotlab::view;
@@ -77,7 +77,7 @@ fn every_sample_opens() {
                 assert_eq!(digest(Handout::read(text)), "a65ba01f", "{name}")
             }
             (Some("assignment"), _) => {
-                let mut set = Assignment::read(text).expect(name).expect(name);
+                let mut set = Homework::read(text).expect(name).expect(name);
                 assert_eq!(digest(set.exercises.pop()), "a65ba01f");
             }
             (Some("progress"), _) => check_progress(text),

@@ -10,7 +10,7 @@ use slotlab::session::page::Dialog;
 use slotlab::session::{Msg, Session};
 use slotlab::shapes::Spec;
 use slotlab::sim::Action;
-use slotlab::teach::{Assignment, Handout, exercise};
+use slotlab::teach::{Handout, Homework, exercise};
 use slotlab::timeline::link::{MARK, pack_version};
 use slotlab::timeline::{Flaw, Recording};
 use slotlab::view::{self, qr};
@@ -125,8 +125,8 @@ fn a_small_own_exercise_has_a_short_link_and_a_qr_code() {
     let digest = exercise(&text).expect("it is right").digest;
     let handout = Handout::File(text);
     let alone = format!("{PAGE}{}", handout.to_link());
-    let in_set = format!("{PAGE}{}", Assignment::new("Week 1", vec![handout]).to_link());
-    let set = Assignment::read(&in_set).expect("a link").expect("it is right");
+    let in_set = format!("{PAGE}{}", Homework::new("Week 1", vec![handout]).to_link());
+    let set = Homework::read(&in_set).expect("a link").expect("it is right");
     for (link, read) in [(&alone, Handout::read(&alone)), (&in_set, set.exercises.first().cloned())]
     {
         assert!(link.len() - PAGE.len() < MAX_LENGTH && qr::of(link).is_some(), "{}", link.len());

@@ -4,7 +4,7 @@ use super::inputs::text_of;
 use include_dir::{Dir, File, include_dir};
 use slotlab::say::Lang;
 use slotlab::teach::assignment::AssignmentError;
-use slotlab::teach::{Assignment, Handout, Lesson, exercise, read};
+use slotlab::teach::{Handout, Homework, Lesson, exercise, read};
 use std::path::Path;
 
 static LESSONS: Dir<'_> = include_dir!("$CARGO_MANIFEST_DIR/../www/lessons");
@@ -22,7 +22,7 @@ pub(super) fn find(which: &str, built_in: &[Lesson]) -> Result<Vec<Lesson>, Stri
     let is_file = Path::new(which).is_file();
     let text = if is_file { text_of(Path::new(which))? } else { which.to_owned() };
     let place: String = which.chars().take(if is_file { usize::MAX } else { 60 }).collect();
-    let handouts = match Assignment::read(&text) {
+    let handouts = match Homework::read(&text) {
         Some(Ok(assignment)) => assignment.exercises,
         Some(Err(AssignmentError::Newer)) => {
             return Err(format!("{place}: a newer Slotlab made this assignment"));

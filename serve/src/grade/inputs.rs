@@ -1,35 +1,34 @@
 //! The files that `slotlab grade` is given. One that cannot be read is an upload with the reason, so that it is
 //! accounted for and the others are graded.
 
-use slotlab::shapes::files::{Upload, UploadError, decode_text, is_noise};
+use slotlab::shapes::files::{Upload, UploadBatch, UploadError, decode_text, is_noise};
 use std::collections::BTreeSet;
 use std::ffi::{OsStr, OsString};
 use std::fs::{self, File};
 use std::io::{Read, stdin};
 use std::path::{Path, PathBuf};
 
-/// The largest file, in bytes.
-const MAX_BYTES: u64 = 80_000_000;
+/// More than a batch accepts, so that an endless pipe is refused as too large.
+const MAX_READ_BYTES: u64 = 257 << 20;
 
-/// Everything in these folders, files and links, in their order; folders by name.
+/// Everything in these folders and files, folders by name, and then the links.
 pub(super) fn read(arguments: &[OsString]) -> Result<Vec<Upload>, String> {
-    let (mut uploads, mut visited) = (Vec::new(), BTreeSet::new());
+    let (mut batch, mut visited, mut links) = (UploadBatch::default(), BTreeSet::new(), Vec::new());
     for argument in arguments {
         let (path, text) = (Path::new(argument), argument.to_string_lossy());
         if path.is_dir() {
-            read_folder(path, "", &mut visited, &mut uploads);
+            read_folder(path, "", &mut visited, &mut batch);
         } else if path.exists() {
-            uploads
-                .extend(read_from(&name(path.file_name().unwrap_or(argument)), File::open(path)));
+            read_file(path, &name(path.file_name().unwrap_or(argument)), &mut batch);
         } else if text == "-" {
-            uploads.extend(read_from("stdin", Ok(stdin())));
+            read_from(Ok(stdin()), "stdin", &mut batch);
         } else if text.contains("handin=") || text.contains("handin%") {
-            uploads.push(Upload { path: String::new(), text: Ok(text.into_owned()) });
+            links.push(Upload { path: String::new(), text: Ok(text.into_owned()) });
         } else {
             return Err(format!("{text}: there is no such file or folder"));
         }
     }
-    Ok(uploads)
+    Ok(batch.finish().into_iter().chain(links).collect())
 }
 
 /// The text of one file.
@@ -43,40 +42,43 @@ fn read_folder(
     folder: &Path,
     prefix: &str,
     visited: &mut BTreeSet<PathBuf>,
-    uploads: &mut Vec<Upload>,
+    batch: &mut UploadBatch,
 ) {
     if !visited.insert(folder.canonicalize().unwrap_or_else(|_| folder.to_owned())) {
         return;
     }
     let entries = fs::read_dir(folder).and_then(Iterator::collect::<Result<Vec<_>, _>>);
     let Ok(mut entries) = entries else {
-        let path = folder.display().to_string();
-        return uploads.push(Upload { path, text: Err(UploadError::Unreadable) });
+        return batch.reject(&folder.display().to_string(), UploadError::Unreadable);
     };
     entries.sort_by_key(fs::DirEntry::file_name);
     for entry in entries {
         let (path, shown) = (entry.path(), format!("{prefix}{}", name(&entry.file_name())));
-        if is_noise(&shown) {
+        if is_noise(&shown) || batch.is_full() {
             continue;
         }
         if path.is_dir() {
-            read_folder(&path, &format!("{shown}/"), visited, uploads);
+            read_folder(&path, &format!("{shown}/"), visited, batch);
         } else if path.is_file() {
-            uploads.extend(read_from(&shown, File::open(&path)));
+            read_file(&path, &shown, batch);
         } else {
-            uploads.push(Upload { path: shown, text: Err(UploadError::Unreadable) });
+            batch.reject(&shown, UploadError::Unreadable);
         }
     }
 }
 
-fn read_from(path: &str, source: std::io::Result<impl Read>) -> Vec<Upload> {
+fn read_file(path: &Path, shown: &str, batch: &mut UploadBatch) {
+    if batch.admit(shown, fs::metadata(path).map_or(0, |about| about.len())) {
+        read_from(File::open(path), shown, batch);
+    }
+}
+
+fn read_from(source: std::io::Result<impl Read>, shown: &str, batch: &mut UploadBatch) {
     let mut bytes = Vec::new();
-    let error = match source.and_then(|source| source.take(MAX_BYTES + 1).read_to_end(&mut bytes)) {
-        Ok(length) if length as u64 <= MAX_BYTES => return Upload::read(path, &bytes),
-        Ok(_) => UploadError::TooLarge,
-        Err(_) => UploadError::Unreadable,
-    };
-    vec![Upload { path: path.to_owned(), text: Err(error) }]
+    match source.and_then(|source| source.take(MAX_READ_BYTES).read_to_end(&mut bytes)) {
+        Ok(_) => batch.add(shown, &bytes),
+        Err(_) => batch.reject(shown, UploadError::Unreadable),
+    }
 }
 
 /// Unpacking a Korean Windows zip on another system leaves names in CP949.

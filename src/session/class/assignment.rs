@@ -10,7 +10,7 @@ use crate::session::Session;
 use crate::session::page::Dialog;
 use crate::session::wish::{Kept, Visit, Wish};
 use crate::teach::assignment::AssignmentError;
-use crate::teach::{Assignment, HandIn, Handout, Lesson, LessonFlaw, Submission, Task, exercise};
+use crate::teach::{HandIn, Handout, Homework, Lesson, LessonFlaw, Submission, Task, exercise};
 
 /// The key of the link, in `localStorage` and `sessionStorage`.
 const LINK_KEY: &str = "assignment";
@@ -53,7 +53,7 @@ pub(crate) enum UnavailableExercise<'a> {
 }
 
 impl OpenAssignment {
-    fn new(assignment: Assignment) -> OpenAssignment {
+    fn new(assignment: Homework) -> OpenAssignment {
         let link = assignment.to_link();
         let title = assignment.title.chars().take(MAX_TITLE).collect();
         let exercises = assignment.exercises.into_iter().map(AssignedExercise::new).collect();
@@ -67,7 +67,7 @@ impl OpenAssignment {
     /// Apart from `restore`, which runs at every start and must stay small.
     #[inline(never)]
     fn read(link: &str, student: Option<&String>) -> Option<OpenAssignment> {
-        let assignment = OpenAssignment::new(Assignment::read(link)?.ok()?);
+        let assignment = OpenAssignment::new(Homework::read(link)?.ok()?);
         Some(OpenAssignment { student: student.cloned(), ..assignment })
     }
 }
@@ -118,10 +118,7 @@ impl Class {
 
 impl Session {
     /// Opens an assignment link. It always asks for the name: somebody else may sit here now.
-    pub(in crate::session) fn open_assignment(
-        &mut self,
-        read: Result<Assignment, AssignmentError>,
-    ) {
+    pub(in crate::session) fn open_assignment(&mut self, read: Result<Homework, AssignmentError>) {
         self.show_assignment();
         self.find_legacy_attempts();
         match read.map(OpenAssignment::new) {

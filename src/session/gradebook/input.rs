@@ -7,7 +7,7 @@ use crate::shapes::files::Upload;
 use crate::teach::assignment::{ASSIGNMENT, AssignmentError};
 use crate::teach::hand_in::Trouble;
 use crate::teach::scan::{FoundLink, find_links};
-use crate::teach::{Assignment, EXERCISE, Handout, Lesson, LessonFlaw, Submission, exercise};
+use crate::teach::{EXERCISE, Handout, Homework, Lesson, LessonFlaw, Submission, exercise};
 use crate::words::order::Gather;
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -132,7 +132,7 @@ impl Grader {
             _ => path.to_owned(),
         };
         for link in links(ASSIGNMENT) {
-            let outcome = match Assignment::read(link) {
+            let outcome = match Homework::read(link) {
                 Some(Ok(assignment)) => self.add_assignment(assignment),
                 Some(Err(error)) => InputOutcome::BadAssignment(error),
                 None => continue,
@@ -152,7 +152,7 @@ impl Grader {
             self.note(&source(text), outcome);
         }
     }
-    fn add_assignment(&mut self, Assignment { title, exercises, .. }: Assignment) -> InputOutcome {
+    fn add_assignment(&mut self, Homework { title, exercises, .. }: Homework) -> InputOutcome {
         let keys = exercises.into_iter().map(|handout| self.add_exercise(handout, false));
         let exercises: Vec<String> = match keys.collect() {
             Ok(keys) => keys,

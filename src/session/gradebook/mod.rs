@@ -16,7 +16,7 @@ pub(crate) use input::{InputOutcome, InputReport, InputStatus};
 pub(crate) use record::{
     Gradebook, GradebookEntry, InputError, MAX_ENTRIES, SavedAssignment, SavedScore,
 };
-pub(crate) use roster::Roster;
+pub(crate) use roster::ClassRoster;
 pub(crate) use table::{ScoreTable, StudentScores, percent, student_key};
 
 use crate::session::class::grade::Grade;

@@ -62,6 +62,9 @@ pub(crate) struct SavedScore {
     /// Whether the run was started under another name.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub(crate) is_borrowed: bool,
+    /// Whether a part could not be replayed.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub(crate) has_refused_part: bool,
 }
 
 /// Why an input gave no hand-in.
@@ -95,6 +98,10 @@ impl SavedScore {
             exercise: exercise.to_owned(),
             parts: grade.as_ref().map(Grade::solved_parts).map_err(Trouble::clone),
             is_borrowed: grade.as_ref().is_ok_and(|grade| grade.is_borrowed),
+            has_refused_part: grade
+                .iter()
+                .flat_map(|it| &it.tasks)
+                .any(|it| it.refusal().is_some()),
         }
     }
 }

@@ -9,15 +9,15 @@ use crate::words::order::Arrange;
 use std::collections::BTreeMap;
 
 #[derive(Debug, Default)]
-pub(crate) struct Roster {
+pub(crate) struct ClassRoster {
     /// One for each line, as it is shown.
     pub(crate) students: Vec<String>,
     /// For whole lines, then for parts of lines: the student with that spelling, or None if there are several.
     spellings: [BTreeMap<String, Option<usize>>; 2],
 }
 
-impl Roster {
-    pub(crate) fn new(text: &str) -> Roster {
+impl ClassRoster {
+    pub(crate) fn new(text: &str) -> ClassRoster {
         let text = text.trim_start_matches('\u{feff}');
         let mut lines: Vec<&str> =
             text.split(['\n', '\r']).filter(|line| !cells(line).is_empty()).collect();
@@ -26,7 +26,7 @@ impl Roster {
             [first, ..] if is_header(first) => _ = lines.remove(0),
             _ => {}
         }
-        let mut roster = Roster::default();
+        let mut roster = ClassRoster::default();
         lines.into_iter().for_each(|line| roster.add(line));
         roster
     }
@@ -79,7 +79,7 @@ fn spellings(name: &str) -> Vec<String> {
 
 #[cfg(test)]
 mod tests {
-    use super::Roster;
+    use super::ClassRoster;
 
     #[test]
     fn a_name_is_found_however_the_spreadsheet_has_it() {
@@ -92,7 +92,7 @@ mod tests {
             "1. Grace Hopper\n2. Ada Lovelace ada@example.org",
             "Grace Hopper\nA. King; Ada Lovelace",
         ] {
-            let roster = Roster::new(text);
+            let roster = ClassRoster::new(text);
             assert_eq!(
                 (roster.students.len(), roster.find("ada lovelace")),
                 (2, Some(1)),
@@ -104,7 +104,7 @@ mod tests {
 
     #[test]
     fn a_name_that_two_students_have_matches_neither() {
-        let roster = Roster::new("2001\tMin Kim\n2002\tMin Kim");
+        let roster = ClassRoster::new("2001\tMin Kim\n2002\tMin Kim");
         assert_eq!([roster.find("Min Kim"), roster.find("Min Kim 2002")], [None, Some(1)]);
     }
 }

@@ -3,7 +3,7 @@
 //! A score is the percentage of an exercise's parts that are solved. Of several hand-ins the best counts. The total
 //! is the mean of the columns; an exercise that was not handed in counts as 0.
 
-use super::{GradebookEntry, Grader, Roster};
+use super::{ClassRoster, GradebookEntry, Grader};
 use crate::teach::Lesson;
 use crate::words::order::{Arrange, Gather};
 use std::collections::{BTreeMap, BTreeSet};
@@ -42,7 +42,7 @@ pub(crate) fn student_key(name: &str) -> String {
 impl Grader {
     pub(crate) fn table(&self) -> ScoreTable<'_> {
         let columns = self.columns();
-        let roster = Roster::new(&self.book.roster);
+        let roster = ClassRoster::new(&self.book.roster);
         let row = |name: &str, is_on_roster| StudentScores {
             name: name.to_owned(),
             is_on_roster,

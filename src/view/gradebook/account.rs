@@ -1,11 +1,10 @@
 //! The account of an input: how many files and links there were, and why each one that was not graded was not.
 
 use super::title;
-use crate::say::{Arg, Lang, text, word};
+use crate::say::{Arg, Lang, text, upload_error, word};
 use crate::session::gradebook::{
     GradebookEntry, Grader, InputError, InputOutcome, InputStatus, MAX_ENTRIES,
 };
-use crate::shapes::files::UploadError;
 use crate::teach::assignment::AssignmentError;
 use crate::teach::hand_in::Trouble;
 use crate::view::grades::trouble;
@@ -93,8 +92,7 @@ fn reason(
 
 fn input_error(lang: Lang, error: &InputError) -> String {
     match error {
-        InputError::File(UploadError::NotText) => word(lang, "account-why-not-text"),
-        InputError::File(_) => word(lang, "account-why-not-text"),
+        InputError::File(why) => upload_error(lang, why),
         InputError::NoHandIn => word(lang, "account-why-none"),
         InputError::HandIn(why) => trouble(lang, why),
         InputError::Full => text(lang, "account-why-full", &[("most", MAX_ENTRIES.into())]),

@@ -89,7 +89,7 @@ fn editor(text: &str, error: Option<&str>, lang: Lang, on_msg: &Callback<Msg>) -
         <>
             <textarea class="field mono" id="exercise-text" rows="14" value={text.to_owned()} oninput={typed} spellcheck="false"
                 autocapitalize="off" aria-label={say("editor-text")} aria-describedby="exercise-help" aria-invalid={error.is_some().to_string()} />
-            <p id="exercise-help" class={if error.is_some() { "desk-warning" } else { "sec" }} role="status">
+            <p id="exercise-help" class={classes!("sec", error.map(|_| "desk-warning"))} role="status">
                 { error.map_or_else(|| say("editor-help"), str::to_owned) }
             </p>
             <p class="row-of">

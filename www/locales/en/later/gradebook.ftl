@@ -57,6 +57,8 @@ gradebook-as = Handed in as { $who }.
 gradebook-best = { $count } hand-ins; the best counts.
 gradebook-remove = Remove hand-ins
 gradebook-details = What each student did
+gradebook-part-refused = A part was not graded; the details say why.
+grade-part-refused = Part { $part } was not graded. { $why }
 grade-exercise = Exercise
 grade-score = Score
 
@@ -92,5 +94,4 @@ account-why-duplicate = The same hand-in from { $name } is already counted.
 account-why-unknown = Add the exercise’s file or link to grade it.
 account-why-exercise = This exercise cannot be read: { $why }
 account-why-none = There is no hand-in in this file.
-account-why-not-text = This is not a text file.
 account-why-full = The gradebook is full ({ $most } hand-ins). Start a new one.

@@ -51,6 +51,8 @@ gradebook-as = 제출할 때 쓴 이름: { $who }.
 gradebook-best = 제출물 { $count }개 중 최고 점수입니다.
 gradebook-remove = 제출물 삭제
 gradebook-details = 학생별 풀이
+gradebook-part-refused = 채점하지 못한 단계가 있습니다. 학생별 풀이에서 이유를 확인하세요.
+grade-part-refused = { $part }단계는 채점하지 않았습니다. { $why }
 grade-exercise = 과제
 grade-score = 점수
 
@@ -71,5 +73,4 @@ account-why-duplicate = { $name } 학생의 같은 제출물이 이미 반영되
 account-why-unknown = 채점하려면 과제 파일이나 링크를 추가하세요.
 account-why-exercise = 과제를 읽을 수 없습니다: { $why }
 account-why-none = 이 파일에는 제출물이 없습니다.
-account-why-not-text = 텍스트 파일이 아닙니다.
 account-why-full = 성적부가 가득 찼습니다(제출물 { $most }개). 새 성적부를 만드세요.
