@@ -8,7 +8,7 @@ const files = [
   'released', 'rest',
   'smoke', 'walk', 'tutorial', 'stage', 'geometry', 'share', 'labs', 'files', 'console', 'director', 'terms', 'windows',
   'slots', 'article', 'blocks', 'single', 'access', 'lessons', 'class', 'scorm', 'first', 'seam', 'embed', 'storage',
-  'scorm-score', 'assignment',
+  'scorm-score', 'assignment', 'course',
 ];
 
 const wanted = process.argv.slice(2);

@@ -288,3 +288,17 @@ fn hand_ins_that_the_released_page_kept_for_its_tab_move_into_the_gradebook() {
     teacher.desk(DeskMsg::Sort(0));
     assert_eq!(teacher.rows(), ["Ada,100,100,"]);
 }
+
+#[test]
+fn a_version_1_gradebook_keeps_its_scores_even_without_its_exercise() {
+    let mut browser = Browser::new();
+    let stored = include_str!("samples/gradebook-1.json");
+    browser.always.insert("saved.gradebook.7.1".into(), stored.into());
+    let mut teacher = Teacher::of(browser);
+    let book = teacher.view().gradebook;
+    assert_eq!((&*book.title, &*book.columns[0].title), ("Class A", "Bring 7001 back"));
+    assert_eq!(book.problems.len(), 4);
+    assert_eq!(teacher.rows(), ["Student C,100,100,", "Dee,,0,Nothing handed in."]);
+    teacher.paste(include_str!("../released/741d0831/own-exercise.md"));
+    assert_eq!(teacher.view().rows[0].result, "solved");
+}

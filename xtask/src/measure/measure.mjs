@@ -2,11 +2,11 @@
 
 import { execFile } from 'node:child_process';
 import { createHash } from 'node:crypto';
-import { existsSync } from 'node:fs';
+import { existsSync, readFileSync } from 'node:fs';
 import { promisify } from 'node:util';
 import { chromium } from 'playwright-core';
 import { desktop, findChromium, flags, phone } from '../../../tests/browser/harness.mjs';
-import { written } from '../../../tests/browser/hand-in.mjs';
+import { read, written } from '../../../tests/browser/hand-in.mjs';
 import { speed } from '../../../tests/browser/learner.mjs';
 import { host } from './host.mjs';
 
@@ -175,24 +175,19 @@ async function running(line) {
   return { waits, idle, drawn, moments, slowed };
 }
 
-/** Seconds for 200 students of "Two masters down at once", each with a luck of their own and 50 s of work. */
+/** Seconds for 300 students with three exercises: released hand-ins, each under another name and seed. */
 async function grading(line) {
+  const sample = (name) => readFileSync(`tests/released/741d0831/${name}`, 'utf8');
+  const hands = ['two-masters-korean', 'crossslot', 'own'].map((name) => read(sample(`handin-${name}.txt`).trim()));
+  const all = Array.from({ length: 300 }, (_, seed) => hands.map((hand) => written({ ...hand, name: `Student ${seed}`, seed, works: hand.works.map((work) => ({ ...work, acts: work.acts.map(([at, act]) => [at + seed, act]), at: work.at + seed })) })));
   const page = await browser.newPage({ viewport: desktop });
-  await page.goto(`${line.address}#exercise=two-masters`);
-  await page.fill('#student', 'Ada');
-  await page.keyboard.press('Enter');
-  await page.locator('.class').waitFor();
-  await page.reload();
-  const [, exercise] = (await page.evaluate(() => Object.values(localStorage).join())).match(/"exercise":"(\w+)"/);
-  const guesses = [[0, 2], [2, 0]];
-  const works = (nth) => [{ part: 1, acts: [[10e6 + nth, { Start: 0 }]], at: 50e6 }];
-  const [one, ...all] = Array.from({ length: 201 }, (_, seed) => written({ name: `Student ${seed}`, exercise, seed, guesses, works: works(seed) }));
-  await page.goto(`${line.address}?teacher#${one}`);
-  await page.locator('.came', { hasText: 'solved' }).waitFor();
-  await page.getByLabel(/^Hand-ins/).fill(all.join('\n'));
+  await page.goto(line.address);
+  await page.getByRole('button', { name: 'For teachers' }).click();
+  await page.locator('option', { hasText: 'Two masters down at once' }).waitFor({ state: 'attached' });
+  await page.getByLabel(/^Hand-ins/).fill([sample('own-exercise.txt'), ...all.flat()].join('\n'));
   const began = performance.now();
   await page.getByRole('button', { name: 'Add', exact: true }).click();
-  await page.waitForFunction(() => document.querySelectorAll('tbody .came').length > 200, null, { polling: 100, timeout: 600_000 });
+  await page.locator('.account', { hasText: '900 graded' }).waitFor({ timeout: 600_000 });
   const took = (performance.now() - began) / 1000;
   await page.close();
   return took;
@@ -227,7 +222,7 @@ async function round(line) {
     '1,000 nodes: there after, s': large.ready,
     '1,000 nodes: simulated seconds a second at 1×': large.pace,
     '1,000 nodes: frames a second': large.drawn,
-    '200 hand-ins, s': await grading(line),
+    '300 students with 3 exercises, s': await grading(line),
     ...process.argv.includes('--lighthouse') && {
       'Lighthouse, mobile': await lighthouse(line),
       'Lighthouse, desktop': await lighthouse(line, '--preset=desktop'),
