@@ -175,7 +175,8 @@ fn roster_notes(
     handed_in_as: &BTreeSet<String>,
     table: &ScoreTable<'_>,
 ) -> Vec<String> {
-    let is_other = |name: &&String| student_key(name) != student_key(&student.name);
+    // A roster line may hold more than the name, such as a student number.
+    let is_other = |name: &&String| !student_key(&student.name).contains(&student_key(name));
     let others: Vec<&str> = handed_in_as.iter().filter(is_other).map(String::as_str).collect();
     let note = if handed_in_as.is_empty() {
         Some(word(lang, "gradebook-nothing"))

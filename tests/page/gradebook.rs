@@ -1,7 +1,9 @@
 //! The teacher's side of a course: assignments go out, hand-ins come back, and one gradebook keeps them.
 
 use crate::browser::Browser;
+use slotlab::say::Lang;
 use slotlab::seam::msg::storage::StorageMsg;
+use slotlab::session::class::ClassMsg;
 use slotlab::session::desk::{DeskMsg, ExerciseEditorMsg, GradebookMsg, HandOutMsg};
 use slotlab::session::page::Dialog;
 use slotlab::session::{Msg, Session};
@@ -111,7 +113,9 @@ fn an_assignment_is_one_link_and_is_there_in_the_next_tab() {
 #[test]
 fn chat_mail_and_files_come_together_and_every_input_is_accounted_for() {
     let mut teacher = Teacher::new();
-    teacher.desk(DeskMsg::Gradebook(GradebookMsg::Roster("Ada\nBob Lee\n김하늘\nDee".into())));
+    teacher.desk(DeskMsg::Gradebook(GradebookMsg::Roster(
+        "Ada\t2026001\nBob Lee\n김하늘\nDee".into(),
+    )));
     let ada = set("Ada", &[true, true, true]);
     teacher.paste(&format!("[Ada] {ada}\n[Eve] {}", &ada[..60]));
     assert_eq!(teacher.view().gradebook.account, "2 links: 1 graded, 1 unreadable");
@@ -133,7 +137,7 @@ fn chat_mail_and_files_come_together_and_every_input_is_accounted_for() {
     assert_eq!(
         teacher.rows(),
         [
-            "Ada,100,100,100,100,",
+            "Ada 2026001,100,100,100,100,",
             "Bob Lee,100,0,,33,Handed in as lee bob.",
             "김하늘,0,0,100,33,",
             "Dee,,,,0,Nothing handed in.",
@@ -300,5 +304,17 @@ fn a_version_1_gradebook_keeps_its_scores_even_without_its_exercise() {
     assert_eq!(book.problems.len(), 4);
     assert_eq!(teacher.rows(), ["Student C,100,100,", "Dee,,0,Nothing handed in."]);
     teacher.paste(include_str!("../released/741d0831/own-exercise.md"));
-    assert_eq!(teacher.view().rows[0].result, "solved");
+    assert!(teacher.view().rows.iter().any(|it| it.name == "Student C" && it.result == "solved"));
+}
+
+#[test]
+fn an_exercise_made_on_an_english_page_leaves_a_korean_page_korean() {
+    let mut browser = Browser::new();
+    let mut session =
+        browser.load_at(Some(include_str!("../released/741d0831/own-exercise.txt").into()));
+    // As the browser's language sets it: the student chose none.
+    session.page.lang = Lang::Ko;
+    browser.send(&mut session, Msg::Class(ClassMsg::Accept("Mina".into())));
+    assert!(session.given().is_some());
+    assert_eq!(session.page.lang, Lang::Ko);
 }

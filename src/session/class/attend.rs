@@ -64,7 +64,12 @@ impl Session {
         let (own_seed, at_part) =
             (given.as_ref().map(|own| own.hand.seed), given.as_ref().map(|own| own.part));
         match lesson.run.as_ref().and_then(|run| run.setting.as_deref()) {
-            Some(setting) => self.unpack(Some(setting)),
+            Some(setting) => {
+                // The page stays in the student's language, whichever the teacher's had.
+                let mut setting = setting.clone();
+                setting.lang.clear();
+                self.unpack(Some(&setting));
+            }
             None => self.new_lab(project.files_in(self.page.lang)),
         }
         let lab = self.shelf.open().lab;

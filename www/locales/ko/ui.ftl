@@ -288,7 +288,7 @@ guest-what = 서버 { $servers }대, 동작 { $actions }개, { $at }초에 기�
 guest-same = 기록된 순간과 비트 단위까지 같습니다.
 guest-differs = 다른 버전의 Slotlab으로 기록한 실행이라, 이 버전에서는 결과가 달라졌습니다.
 guest-student = { $name } 학생의 풀이(0초부터 { $at }초까지): { $way }
-guest-to-desk = 채점표로 돌아가기
+guest-to-desk = 성적부로 돌아가기
 guest-back = 내 실습으로 돌아가기
 flaw-not-a-run = 이 글에는 실행 기록이 없습니다.
     .mend = 실행 링크에는 #run=이 들어 있고, 기록 파일은 중괄호로 시작하는 JSON입니다. 빠짐없이 복사하세요.

@@ -45,9 +45,13 @@ fn utf16_without_bom(bytes: &[u8]) -> Option<String> {
     let ascii = |unit| utf16(sample, unit).bytes().filter(u8::is_ascii).count();
     let (little, big) = (ascii(u16::from_le_bytes), ascii(u16::from_be_bytes));
     let unit = if little < big { u16::from_be_bytes } else { u16::from_le_bytes };
+    let start = utf16(sample, unit);
+    // A few binary bytes can pass every other test.
+    let has_words = start.is_ascii() || start.contains([' ', '\t', '\n']);
     let is_text = bytes.len().is_multiple_of(2)
+        && has_words
         && sample.len() / 2 <= 10 * little.max(big)
-        && !utf16(sample, unit).bytes().any(is_binary);
+        && !start.bytes().any(is_binary);
     is_text.then(|| utf16(bytes, unit))
 }
 

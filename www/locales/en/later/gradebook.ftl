@@ -17,7 +17,7 @@ editor-help = Change the wording or the checks. Hand-ins that you have collected
 editor-save = Save and regrade
 editor-cancel = Cancel
 editor-reworded = Saved. The checks are the same, so no score changes. Hand out the new link for the new wording.
-editor-regraded = Saved as the corrected version. Hand-ins for the earlier version, also those still to come, are graded with the new checks. The link has changed.
+editor-regraded = Saved as the corrected version. Hand-ins for the earlier version, also those still to come, are graded with the new checks. Students should keep their old link: with the new one they would start this exercise again.
 editor-saved-as-new = Saved as a new exercise, because its start or its parts differ. The earlier one keeps its hand-ins.
 
 gradebook = Gradebook

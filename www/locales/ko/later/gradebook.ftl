@@ -3,11 +3,11 @@
 hand-out-kind = 배포할 내용
 hand-out-single = 과제 하나
 hand-out-several = 과제 여러 개
-hand-out-which = 과제 묶음
-hand-out-new = 새 과제 묶음
-hand-out-untitled = 과제 묶음 { $nth }
-hand-out-title = 과제 묶음 제목(예: 1주 차)
-hand-out-exercises = 묶음에 넣을 과제
+hand-out-which = 과제 모음
+hand-out-new = 새 과제 모음
+hand-out-untitled = 과제 모음 { $nth }
+hand-out-title = 과제 모음 제목(예: 1주 차)
+hand-out-exercises = 모음에 넣을 과제
 hand-out-choose = 학생에게 보여 줄 순서대로 과제를 { $most }개까지 고르세요. 링크는 하나이고, 학생도 한 번만 제출합니다.
 
 editor-open = 수정
@@ -17,7 +17,7 @@ editor-help = 문구나 채점 조건을 고칠 수 있습니다. 이미 받은 
 editor-save = 저장하고 다시 채점
 editor-cancel = 취소
 editor-reworded = 저장했습니다. 채점 조건이 같아 점수는 그대로입니다. 바뀐 문구를 보여 주려면 새 링크를 나눠 주세요.
-editor-regraded = 수정본으로 저장했습니다. 이전 버전의 제출물은 앞으로 받을 것까지 새 조건으로 채점합니다. 링크가 바뀌었습니다.
+editor-regraded = 수정본으로 저장했습니다. 이전 버전의 제출물은 앞으로 받을 것까지 새 조건으로 채점합니다. 학생은 기존 링크를 그대로 쓰면 됩니다. 새 링크로 열면 이 과제를 처음부터 다시 풀게 됩니다.
 editor-saved-as-new = 시작 상태나 단계 구성이 달라 새 과제로 저장했습니다. 이전 과제와 그 제출물은 그대로 남습니다.
 
 gradebook = 성적부
@@ -35,12 +35,12 @@ gradebook-restore = 성적부 되살리기
 gradebook-csv = 성적부를 CSV로 저장
 gradebook-not-saved = 저장되지 않음: 브라우저 저장 공간이 가득 찼거나 차단되어 있습니다. 이 탭을 닫기 전에 성적부를 CSV로 저장하거나 실습 목록에서 모두 내보내세요.
 gradebook-summary = 학생 { $students }명
-gradebook-summary-roster = 명단 { $roster }명 중 미제출 { $missing }명{ $others ->
+gradebook-summary-roster = 명단 { $roster }명 중 하나도 제출하지 않은 학생 { $missing }명{ $others ->
         [0] {""}
        *[other] , 명단에 없는 학생 { $others }명
     }
-gradebook-scale = 점수는 과제에서 해결한 문제의 비율(100점 만점)입니다. 종합 점수는 그 평균이며, 미제출은 0점으로 계산합니다.
-gradebook-total = 종합
+gradebook-scale = 점수는 과제에서 해결한 문제의 비율(100점 만점)입니다. 평균을 낼 때 미제출은 0점으로 계산합니다.
+gradebook-total = 평균
 gradebook-missing = 미제출
 gradebook-pending = 채점 중…
 gradebook-not-graded = 채점 안 됨
@@ -62,7 +62,7 @@ account-text = 링크 { $items }개: { $counts }
 account-graded = 채점 완료 { $count }개
 account-pending = 채점 중 { $count }개
 account-duplicate = 중복 { $count }개
-account-handout = 과제 또는 과제 묶음 { $count }개
+account-handout = 과제 또는 과제 모음 { $count }개
 account-other = 다른 과제의 제출물 { $count }개
 account-unknown = 과제를 알 수 없음 { $count }개
 account-refused = 거부됨 { $count }개
