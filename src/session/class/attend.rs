@@ -11,7 +11,7 @@ use crate::session::spot::Spot;
 use crate::session::undo::Past;
 use crate::session::{Session, wish};
 use crate::teach::{Handout, Lesson, OWN, Task, bundle, read};
-use crate::timeline::{LaneId, Recording};
+use crate::timeline::{LaneId, Recording, Setting};
 use crate::words::order::Arrange;
 use crate::words::{Millis, Seed};
 
@@ -64,12 +64,8 @@ impl Session {
         let (own_seed, at_part) =
             (given.as_ref().map(|own| own.hand.seed), given.as_ref().map(|own| own.part));
         match lesson.run.as_ref().and_then(|run| run.setting.as_deref()) {
-            Some(setting) => {
-                // The page stays in the student's language, whichever the teacher's had.
-                let mut setting = setting.clone();
-                setting.lang.clear();
-                self.unpack(Some(&setting));
-            }
+            // The page stays in the student's language, whichever the teacher's had.
+            Some(own) => self.unpack(Some(&Setting { lang: String::new(), ..own.clone() })),
             None => self.new_lab(project.files_in(self.page.lang)),
         }
         let lab = self.shelf.open().lab;
