@@ -67,17 +67,17 @@ pub(crate) fn grade(options: &GradeOptions) -> Result<String, String> {
 }
 
 fn replay_all(grader: &mut Grader) {
-    let papers: Vec<_> = std::iter::from_fn(|| grader.next_paper()).collect();
-    let papers = Mutex::new(papers.into_iter());
-    let next = || papers.lock().unwrap_or_else(PoisonError::into_inner).next();
+    let jobs: Vec<_> = std::iter::from_fn(|| grader.next_job()).collect();
+    let jobs = Mutex::new(jobs.into_iter());
+    let next = || jobs.lock().unwrap_or_else(PoisonError::into_inner).next();
     let (sender, results) = mpsc::channel();
     thread::scope(|scope| {
         for _ in 0..thread::available_parallelism().map_or(1, usize::from) {
             let (sender, next) = (sender.clone(), &next);
             scope.spawn(move || {
-                while let Some(paper) = next() {
-                    let refusal = paper.refusal();
-                    let graded = catch_unwind(AssertUnwindSafe(|| paper.grade()));
+                while let Some(job) = next() {
+                    let refusal = job.refusal();
+                    let graded = catch_unwind(AssertUnwindSafe(|| job.grade()));
                     sender
                         .send(graded.unwrap_or(refusal))
                         .expect("the receiver outlives the scope");

@@ -50,7 +50,7 @@ fn released_hand_ins_keep_their_grades() {
         let released = read(&format!("{path}.csv"));
         assert_eq!(table.lines().count(), released.lines().count(), "{name}");
         for (line, released) in table.lines().zip(released.lines()) {
-            // Times have gained their hours, and new columns follow the released ones.
+            // The samples write times as m:ss, and end before the Exercise and Score columns.
             let line = line.replace("\"0:00:", "\"0:").replace("\"0:01:", "\"1:");
             assert!(line.starts_with(&format!("{released},")), "{line}\n{released}");
         }

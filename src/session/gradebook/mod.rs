@@ -65,11 +65,11 @@ impl Grader {
         !self.book.entries.is_empty() || self.book.unreadable.iter().any(is_hand_in)
     }
     /// A hand-in to grade on any thread. Each is handed out once.
-    pub fn next_paper(&mut self) -> Option<LentPaper> {
+    pub fn next_job(&mut self) -> Option<LentPaper> {
         let key = self.queue.next_waiting()?;
-        self.paper(key)
+        self.job(key)
     }
-    /// Takes the result of a paper.
+    /// Takes the result of a job.
     pub fn take_back(&mut self, GradedPaper { number, came }: GradedPaper) {
         let Some(index) = self.queue.finish(number) else { return };
         self.set_score(index, &came);
@@ -122,9 +122,9 @@ impl Grader {
         unscored.extend(scored);
         self.queue.replace(&unscored);
     }
-    /// A paper for another worker, if so many wait that starting one pays.
+    /// A job for another worker, if so many wait that starting one pays.
     pub(super) fn lend(&mut self) -> Option<LentPaper> {
-        self.queue.has_many_waiting().then(|| self.next_paper())?
+        self.queue.has_many_waiting().then(|| self.next_job())?
     }
     /// Replays a piece of the next hand-in on this thread.
     pub(super) fn step(&mut self) {
@@ -133,13 +133,13 @@ impl Grader {
                 self.take_back(graded);
             }
         } else if let Some(key) = self.queue.next_waiting().or_else(|| self.queue.first_open())
-            && let Some(paper) = self.paper(key)
+            && let Some(job) = self.job(key)
         {
-            self.queue.start(key, paper.begin());
+            self.queue.start(key, job.begin());
         }
     }
 
-    fn paper(&self, key: u64) -> Option<LentPaper> {
+    fn job(&self, key: u64) -> Option<LentPaper> {
         let entry = &self.book.entries[self.queue.index(key)?];
         let exercise = self.exercise(&entry.exercise)?.text.clone();
         Some(LentPaper { number: key, exercise, hand: HandIn::read(&entry.text) })

@@ -71,7 +71,7 @@ impl Recording {
     }
 }
 
-/// JSON as letters, in version 1 of whichever format it is.
+/// JSON as compressed base64url, in version 1 of whichever format it is.
 pub fn pack(json: &str) -> String {
     pack_version(1, json)
 }
@@ -81,7 +81,7 @@ pub fn unpack(text: &str) -> Result<Vec<u8>, Flaw> {
     unpack_version(text, 1).map(|(_, json)| json)
 }
 
-/// JSON as letters, with the version of its format before them.
+/// JSON as compressed base64url, after the version of its format.
 pub fn pack_version(version: u32, json: &str) -> String {
     let packed = compress_to_vec_zlib(json.as_bytes(), EFFORT);
     format!("{version}.{}", BASE64_URL_SAFE_NO_PAD.encode(packed))
