@@ -79,7 +79,7 @@ fn link_error(flaw: Flaw) -> LessonFlaw {
 
 /// Whether a text begins as a lesson does. So may a compose file, but it has no title.
 fn is_file(text: &str) -> bool {
-    let mut lines = text.lines().map(with_plain_spaces);
+    let mut lines = text.split(['\n', '\r']).map(with_plain_spaces);
     lines.next().is_some_and(|line| line == "---")
         && lines.take_while(|line| line != "---").any(|line| line.starts_with("title:"))
 }
@@ -105,5 +105,7 @@ mod tests {
         assert_eq!(exercise(text).map(|lesson| lesson.title), Ok("One".into()));
         assert!(exercise("---\ntitle: One\n---\n## Part\nRead.\n").is_err());
         assert!(exercise("").is_err());
+        let old_mac = Handout::read(&text.replace("\r\n", "\r"));
+        assert_eq!(old_mac, Handout::read(text));
     }
 }

@@ -13,6 +13,11 @@ impl Lesson {
         lists.flat_map(|list| list.split([' ', ',']).filter(|digest| !digest.is_empty()))
     }
 
+    /// The digests of this version and of the earlier ones.
+    pub(crate) fn versions(&self) -> impl Iterator<Item = &str> {
+        std::iter::once(self.digest.as_str()).chain(self.replaces())
+    }
+
     /// Whether what a student did in `other` replays the same way here: only checks and wording differ.
     pub(crate) fn starts_like(&self, other: &Lesson) -> bool {
         let is_same = |(a, b): (&Part, &Part)| {

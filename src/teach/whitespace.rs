@@ -9,7 +9,8 @@ pub(super) fn trimmed(text: &str) -> String {
             trimmed => trimmed,
         }
     }
-    text.trim_start_matches('\u{feff}').split('\n').map(trim).collect::<Vec<_>>().join("\n")
+    let line_end = if text.contains('\n') { '\n' } else { '\r' };
+    text.trim_start_matches('\u{feff}').split(line_end).map(trim).collect::<Vec<_>>().join("\n")
 }
 
 /// Like [`trimmed`], with a plain space for each non-breaking or other Unicode space, and no zero-width spaces.

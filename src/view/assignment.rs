@@ -37,7 +37,7 @@ pub(super) fn offer(session: &Session) -> Option<Offer> {
         name: name.clone(),
         is_own_run: lessons().any(|lesson| lesson.run.is_none() && lesson.seed.is_none()),
         works: true,
-        continues: lessons().any(|lesson| session.has_attempt(name, &lesson.digest)),
+        continues: lessons().any(|lesson| session.has_attempt(name, lesson)),
         can_retry: false,
         list: (!assignment.asks_name).then(|| ExerciseList {
             student: text(lang, "assignment-student", &[("name", name.as_str().into())]),
@@ -132,6 +132,7 @@ pub(super) fn hand_in(session: &Session) -> Option<HandInView> {
     let assignment = session.class.assignment.as_ref()?;
     let mut exercises = rows(session, assignment);
     let mut warnings: Vec<String> = warnings::unsaved(session).into_iter().collect();
+    warnings.extend(session.assigned_position().and_then(|_| warnings::unsettled(session)));
     if Submission::read(&code).is_err() {
         warnings.push(word(lang, "hand-in-too-large"));
         for row in exercises.iter_mut().filter(|row| row.is_solved) {

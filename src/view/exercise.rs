@@ -42,7 +42,7 @@ fn single_offer(session: &Session) -> Option<Offer> {
     let parts = lesson.parts.iter().map(|part| part.title.as_str());
     let says = parts.filter(|title| *title != lesson.title).collect::<Vec<_>>().join(" → ");
     let is_own_run = lesson.run.is_none() && lesson.seed.is_none();
-    let continues = session.has_attempt(&name, &lesson.digest);
+    let continues = session.has_attempt(&name, lesson);
     let title = lesson.title.clone();
     Some(Offer { title, says, name, is_own_run, works: true, continues, ..Offer::default() })
 }
@@ -70,6 +70,7 @@ fn single_hand_in(session: &Session) -> Option<HandInView> {
         HandedTask { title: part.title.clone(), back: (!is_solved).then_some(back) }
     };
     let mut warnings = warnings::for_exercise(session);
+    warnings.extend(warnings::unsettled(session));
     warnings.extend((!fits).then(|| word(session.page.lang, "hand-in-too-large")));
     Some(HandInView {
         title: text(session.page.lang, "hand-in-whose", &args),

@@ -76,11 +76,13 @@ pub fn plain_text(lang: Lang, grader: &Grader) -> String {
 }
 
 fn cells(lang: Lang, titles: &[String], rows: &[StudentRow], in_words: bool) -> Vec<Vec<String>> {
-    let line = |name: &str, middle: Vec<String>, total: String, notes: &str| {
-        [vec![name.to_owned()], middle, vec![total, notes.to_owned()]].concat()
+    let has_ids = rows.iter().any(|row| !row.id.is_empty());
+    let line = |name: &str, id: &str, middle: Vec<String>, total: String, notes: &str| {
+        let who = std::iter::once(name).chain(has_ids.then_some(id)).map(str::to_owned);
+        who.chain(middle).chain([total, notes.to_owned()]).collect()
     };
-    let [name, total, notes] =
-        ["grade-name", "gradebook-total", "grade-notes"].map(|id| word(lang, id));
+    let [name, id, total, notes] =
+        ["grade-name", "gradebook-id", "gradebook-total", "grade-notes"].map(|id| word(lang, id));
     let score = |score: &Result<usize, String>| match score {
         Ok(score) => score.to_string(),
         Err(reason) if in_words => reason.clone(),
@@ -88,9 +90,12 @@ fn cells(lang: Lang, titles: &[String], rows: &[StudentRow], in_words: bool) -> 
     };
     let row = |row: &StudentRow| {
         let total = row.total.map(|total| total.to_string()).unwrap_or_default();
-        line(&row.name, row.scores.iter().map(score).collect(), total, &row.notes)
+        line(&row.name, &row.id, row.scores.iter().map(score).collect(), total, &row.notes)
     };
-    [line(&name, titles.to_vec(), total, &notes)].into_iter().chain(rows.iter().map(row)).collect()
+    [line(&name, &id, titles.to_vec(), total, &notes)]
+        .into_iter()
+        .chain(rows.iter().map(row))
+        .collect()
 }
 
 fn summary(lang: Lang, table: &ScoreTable<'_>) -> String {
@@ -160,6 +165,7 @@ fn rows(lang: Lang, grader: &Grader, table: &ScoreTable<'_>, titles: &[String]) 
         }
         StudentRow {
             name: student.name.clone(),
+            id: student.id.clone(),
             handed_in_as: handed_in_as.into_iter().collect(),
             scores: student.scores.iter().zip(&student.entries).map(score).collect(),
             total: student.total,
@@ -175,8 +181,9 @@ fn roster_notes(
     handed_in_as: &BTreeSet<String>,
     table: &ScoreTable<'_>,
 ) -> Vec<String> {
-    // A roster line may hold more than the name, such as a student number.
-    let is_other = |name: &&String| !student_key(&student.name).contains(&student_key(name));
+    // A roster line may hold more than the name, and a student may add their number to it.
+    let line = student_key(&[&student.id, &student.name, &student.id].map(String::as_str).concat());
+    let is_other = |name: &&String| !line.contains(&student_key(name));
     let others: Vec<&str> = handed_in_as.iter().filter(is_other).map(String::as_str).collect();
     let note = if handed_in_as.is_empty() {
         Some(word(lang, "gradebook-nothing"))
@@ -204,7 +211,8 @@ fn exercise_notes(
     }
     let mut groups = entries.iter().filter_map(|entry| owners.get(&(column, entry.run?)));
     if let Some(group) = groups.find(|group| 1 < group.len()) {
-        let others = group.iter().copied().filter(|name| *name != student.name);
+        // By identity: two students on the roster may have one name.
+        let others = group.iter().copied().filter(|name| !std::ptr::eq(*name, &*student.name));
         notes.push(text(lang, "grade-same", &[("who", names(others, group.len() - 1).into())]));
     } else if scores().any(|score| score.is_borrowed) {
         notes.push(word(lang, "grade-borrowed"));

@@ -34,6 +34,15 @@ pub(super) fn for_exercise(session: &Session) -> Vec<String> {
     ungradable(session).into_iter().chain(unsaved(session)).collect()
 }
 
+/// Advice to wait, if the open part is unsolved and its last action is recent.
+pub(super) fn unsettled(session: &Session) -> Option<String> {
+    /// Longer than a failover with Redis's default node timeout.
+    const SETTLING_US: u64 = 20_000_000;
+    let work = session.current_work()?.ok()?;
+    let (last, _) = work.acts.last()?;
+    (work.at < last + SETTLING_US).then(|| word(session.page.lang, "hand-in-unsettled"))
+}
+
 /// That the browser refuses to save, if it does.
 pub(super) fn unsaved(session: &Session) -> Option<String> {
     let storage = &session.storage;

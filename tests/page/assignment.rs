@@ -386,3 +386,41 @@ fn the_samples_of_both_formats_keep_opening() {
     ];
     assert_eq!(graded(code), expected);
 }
+
+#[test]
+fn work_follows_a_corrected_exercise_and_is_checked_again() {
+    let correct = |value: &str| {
+        let replaces = format!("replaces: {}\nlab:", exercise(ONE_KEY).expect("it is one").digest);
+        let check = format!("== \"{value}\" and masters == 3");
+        ONE_KEY.replace("lab:", &replaces).replace("== \"1\"", &check)
+    };
+    for (value, is_solved) in [("1", true), ("2", false)] {
+        let mut ada = Student::new("Ada");
+        ada.press(AssignmentMsg::Begin(2));
+        ada.say("set z 1");
+        let file = correct(value);
+        let link = Homework::new("Week 1", vec![Handout::File(file.clone())]).to_link();
+        let mut ada = ada.reopen(Some(link));
+        assert!(ada.offer().continues);
+        ada.class(ClassMsg::Accept("Ada".into()));
+        let view = ada.hand_in();
+        assert_eq!(view.exercises[0].is_solved, is_solved);
+        let hand = Submission::read(&view.code).expect("it can be read").hand_ins.remove(0);
+        assert!(!hand.works[0].acts.is_empty());
+        let grade = grade_for(&exercise(&file).expect("it is one"), hand).expect("it plays");
+        assert_eq!((grade.is_solved(), grade.is_borrowed), (is_solved, false));
+    }
+}
+
+#[test]
+fn a_hand_in_right_after_a_step_advises_to_let_time_run() {
+    let mut ada = Student::new("Ada");
+    ada.press(AssignmentMsg::Begin(2));
+    assert_eq!(ada.hand_in().warnings, [""; 0]);
+    ada.send(Msg::Dialog(None));
+    ada.say("set y 1");
+    assert!(ada.hand_in().warnings[0].contains("let time run"));
+    ada.send(Msg::Dialog(None));
+    ada.say("set z 1");
+    assert_eq!(ada.hand_in().warnings, [""; 0]);
+}

@@ -478,3 +478,14 @@ fn a_teacher_who_tries_their_own_link_has_a_prompt_that_answers_and_finds_back()
     other.settle(&mut session);
     assert_eq!(session.shelf.open().lab, own);
 }
+
+#[test]
+fn the_same_step_while_time_stands_still_is_no_copy() {
+    let mut marks = ClassMarks::default();
+    for name in ["Ada", "Grace"] {
+        let mut hand = hand_in(name, Lang::En, &["start 7001"], 30);
+        (hand.works[0].acts[0].0, hand.works[0].at) = (0, 1_000_000);
+        marks.add(name.into(), grade(hand));
+    }
+    assert_eq!(marks.like(0), [0; 0]);
+}

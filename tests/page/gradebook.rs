@@ -137,11 +137,11 @@ fn chat_mail_and_files_come_together_and_every_input_is_accounted_for() {
     assert_eq!(
         teacher.rows(),
         [
-            "Ada 2026001,100,100,100,100,",
-            "Bob Lee,100,0,,33,Handed in as lee bob.",
-            "김하늘,0,0,100,33,",
-            "Dee,,,,0,Nothing handed in.",
-            "'=1+1,100,,,33,Not on the roster.",
+            "Ada,2026001,100,100,100,100,",
+            "Bob Lee,,100,0,,33,Handed in as lee bob.",
+            "김하늘,,0,0,100,33,",
+            "Dee,,,,,0,Nothing handed in.",
+            "'=1+1,,100,,,33,Not on the roster.",
         ]
     );
 }
@@ -317,4 +317,16 @@ fn an_exercise_made_on_an_english_page_leaves_a_korean_page_korean() {
     browser.send(&mut session, Msg::Class(ClassMsg::Accept("Mina".into())));
     assert!(session.given().is_some());
     assert_eq!(session.page.lang, Lang::Ko);
+}
+
+#[test]
+fn student_numbers_get_a_column_and_the_file_is_named_after_the_class() {
+    let mut teacher = Teacher::new();
+    teacher.paste(&set("Ada", &[true]));
+    let roster = "sep=,\nDatabases, autumn\nNo,Name,Student ID\n1,Ada,2026001\n2,Bob,\n";
+    teacher.desk(DeskMsg::Gradebook(GradebookMsg::Roster(roster.into())));
+    assert_eq!(teacher.rows(), ["Ada,2026001,100,100,", "Bob,,,0,Nothing handed in."]);
+    teacher.desk(DeskMsg::Gradebook(GradebookMsg::Rename("DB 1/A".into())));
+    teacher.send(Msg::Desk(DeskMsg::Gradebook(GradebookMsg::Download(String::new()))));
+    assert!(teacher.0.files.contains_key("slotlab-gradebook-DB-1-A.csv"));
 }

@@ -45,6 +45,8 @@ pub struct ScoreColumn {
 pub struct StudentRow {
     /// As the roster has it, or else their first hand-in.
     pub name: String,
+    /// Their student number on the roster, or empty.
+    pub id: String,
     /// The names on their hand-ins; none if they handed in nothing.
     pub handed_in_as: Vec<String>,
     /// For each column: a score from 0 to 100, or why there is none.

@@ -22,6 +22,9 @@ pub(super) fn find(which: &str, built_in: &[Lesson]) -> Result<Vec<Lesson>, Stri
     let is_file = Path::new(which).is_file();
     let text = if is_file { text_of(Path::new(which))? } else { which.to_owned() };
     let place: String = which.chars().take(if is_file { usize::MAX } else { 60 }).collect();
+    if is_file && text.trim().is_empty() {
+        return Err(format!("{place}: the file is empty"));
+    }
     let handouts = match Homework::read(&text) {
         Some(Ok(assignment)) => assignment.exercises,
         Some(Err(AssignmentError::Newer)) => {

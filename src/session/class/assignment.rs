@@ -235,10 +235,10 @@ impl Session {
         let assignment =
             self.class.assignment.as_ref().filter(|it| is_shown || !it.has_attempts)?;
         let name = assignment.student.clone().filter(|_| !self.class.assignment_lacks_lessons())?;
-        let digest = |it: &AssignedExercise| Some(it.lesson(&self.class).ok()?.digest.clone());
-        let digests: Vec<Option<String>> = assignment.exercises.iter().map(digest).collect();
-        for (nth, digest) in digests.into_iter().enumerate() {
-            let attempt = digest.and_then(|digest| self.saved_attempt(&name, &digest));
+        let lesson = |it: &AssignedExercise| it.lesson(&self.class).ok().cloned();
+        let lessons: Vec<Option<Lesson>> = assignment.exercises.iter().map(lesson).collect();
+        for (nth, lesson) in lessons.into_iter().enumerate() {
+            let attempt = lesson.and_then(|lesson| self.saved_attempt(&name, &lesson));
             self.class.assignment.as_mut()?.exercises[nth].attempt = attempt;
         }
         self.class.assignment.as_mut()?.has_attempts = true;

@@ -3,10 +3,11 @@
 //! Copies from other tabs are merged, so a solved part stays solved and the first prediction counts.
 
 use super::Given;
+use super::resume::solved_parts;
 use crate::seam::storage::checksum;
 use crate::session::Session;
 use crate::session::storage::{RecordKind, SavedRecord};
-use crate::teach::Work;
+use crate::teach::{HandIn, Lesson, Work};
 
 /// The id under which Slotlab 0.1.0 saved its one attempt.
 const LEGACY_ID: &str = "last";
@@ -53,11 +54,12 @@ impl Given {
 }
 
 impl Session {
-    /// Whether this student has saved work on the exercise with this digest.
-    pub(crate) fn has_attempt(&self, name: &str, exercise: &str) -> bool {
-        let id = attempt_id(name, exercise);
-        self.class.legacy_attempts.contains(&id)
-            || self.storage.copies(RecordKind::Attempt).iter().any(|copy| copy.id == id)
+    /// Whether this student has saved work on any version of the exercise.
+    pub(crate) fn has_attempt(&self, name: &str, exercise: &Lesson) -> bool {
+        let copies = self.storage.copies(RecordKind::Attempt);
+        exercise.versions().map(|digest| attempt_id(name, digest)).any(|id| {
+            self.class.legacy_attempts.contains(&id) || copies.iter().any(|copy| copy.id == id)
+        })
     }
     /// Reads whose the attempts of Slotlab 0.1.0 are, for [`Session::has_attempt`].
     pub(super) fn find_legacy_attempts(&mut self) {
@@ -66,9 +68,23 @@ impl Session {
         let read = legacy.filter_map(|copy| self.storage.read::<Given>(&copy.key));
         self.class.legacy_attempts = read.map(|given| given.id()).collect();
     }
-    /// The saved work of this student on the exercise with this digest.
-    pub(super) fn saved_attempt(&mut self, name: &str, exercise: &str) -> Option<Given> {
-        let copies = self.attempt_copies(&attempt_id(name, exercise)).into_iter().rev();
+    /// The saved work of this student on an exercise.
+    pub(super) fn saved_attempt(&mut self, name: &str, exercise: &Lesson) -> Option<Given> {
+        self.merged_attempt(name, &exercise.digest).or_else(|| self.migrate_attempt(name, exercise))
+    }
+    /// Copies the work on the latest earlier version of a corrected exercise. The new checks decide what is solved.
+    fn migrate_attempt(&mut self, name: &str, exercise: &Lesson) -> Option<Given> {
+        let versions: Vec<&str> = exercise.replaces().collect();
+        let earlier = versions.into_iter().rev().find_map(|it| self.merged_attempt(name, it))?;
+        let hand = HandIn { exercise: exercise.digest.clone(), ..earlier.hand };
+        let solved = solved_parts(exercise, &hand).ok()?;
+        let part = earlier.part.min(exercise.parts.len() - 1);
+        let given = Given { text: exercise.text.clone(), hand, part, solved, ..earlier };
+        self.save_copy(&given.id(), &given, &[]);
+        Some(given)
+    }
+    fn merged_attempt(&mut self, name: &str, digest: &str) -> Option<Given> {
+        let copies = self.attempt_copies(&attempt_id(name, digest)).into_iter().rev();
         copies.map(|(_, given)| given).reduce(|mut newer, older| {
             newer.merge(older);
             newer

@@ -77,13 +77,13 @@ impl Session {
     pub(super) fn begin_attempt(&mut self, lesson: Lesson, handout: &Handout, own_name: String) {
         let (id, digest) = (lesson.id.clone(), lesson.digest.clone());
         let seed = lesson.seed.unwrap_or_else(|| seed_of(&own_name, &digest));
+        // The exercise that is open may be this one.
+        self.keep_given();
+        let saved = self.saved_attempt(&own_name, &lesson);
         let mut text = String::new();
         if let Handout::File(file) = handout {
             (text, self.class.own) = (file.clone(), Some(lesson));
         }
-        // The exercise that is open may be this one.
-        self.keep_given();
-        let saved = self.saved_attempt(&own_name, &digest);
         let hand = HandIn { name: own_name, exercise: digest, seed, ..HandIn::default() };
         let given = Given { text, ..saved.unwrap_or(Given { hand, ..Given::default() }) };
         let work = given.hand.works.iter().find(|work| work.part == given.part).cloned();

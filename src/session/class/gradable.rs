@@ -9,7 +9,7 @@ use crate::timeline::LaneId;
 
 impl Session {
     /// What was done in the open part up to the cursor; None unless it is an unsolved task that was handed out.
-    pub(super) fn current_work(&self) -> Option<Result<Work, PartError>> {
+    pub(crate) fn current_work(&self) -> Option<Result<Work, PartError>> {
         let at = self.class.at.as_ref().filter(|at| at.stage == PartPhase::Work)?;
         self.given().filter(|given| !given.has_solved(at.part))?;
         Some(work(self.run.as_ref()?, at))

@@ -137,8 +137,9 @@ impl Grading {
         let mut session = Session::empty(Page::default(), Shelf::default());
         let exercise = Lesson { id: OWN.into(), ..exercise.clone() };
         (session.class.own, session.class.unseen) = (Some(exercise.clone()), true);
-        let own = exercise.seed.unwrap_or_else(|| seed_of(&hand.name, &exercise.digest));
-        let is_borrowed = own != hand.seed;
+        // Work that began in an earlier version keeps that version's seed.
+        let seed = |digest| exercise.seed.unwrap_or_else(|| seed_of(&hand.name, digest));
+        let is_borrowed = exercise.versions().all(|digest| seed(digest) != hand.seed);
         let grade = Grade { hand, is_borrowed, ..Grade::default() };
         Grading { exercise, session, grade, next: None, playing: None }
     }

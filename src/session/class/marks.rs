@@ -55,11 +55,10 @@ fn is_same(mine: &Grade, theirs: &Grade) -> bool {
 
 /// What is done while time stands still is done at the same moment by everybody, and says nothing by itself.
 fn did_the_same(mine: &HandIn, theirs: &HandIn) -> bool {
-    let acts = |hand: &HandIn| hand.works.iter().any(|work| !work.acts.is_empty());
-    let works = mine.works.iter().zip(&theirs.works);
-    let same = mine.works.len() == theirs.works.len()
-        && works.clone().all(|(a, b)| (a.part, &a.acts) == (b.part, &b.acts));
-    same && acts(mine) && (is_timed(mine) || works.clone().all(|(a, b)| a.at == b.at))
+    let mut works = mine.works.iter().zip(&theirs.works);
+    is_timed(mine)
+        && mine.works.len() == theirs.works.len()
+        && works.all(|(a, b)| (a.part, &a.acts) == (b.part, &b.acts))
 }
 
 /// Whether something was done while the clock ran.
@@ -69,17 +68,11 @@ fn is_timed(hand: &HandIn) -> bool {
     hand.works.iter().flat_map(|work| &work.acts).any(|(at, _)| STILL < *at)
 }
 
-/// Equal for hand-ins of which [`did_the_same`] holds; None if nothing was done.
-fn run_checksum(hand: &HandIn) -> Option<u64> {
-    let is_timed = is_timed(hand);
-    let works = hand.works.iter().map(|it| (it.part, &it.acts, if is_timed { 0 } else { it.at }));
-    let json = serde_json::to_string(&works.collect::<Vec<_>>()).ok()?;
-    hand.works.iter().any(|work| !work.acts.is_empty()).then(|| checksum(&json))
-}
-
-/// The checksum of a run whose timing no two students share by chance.
+/// Equal for hand-ins of which [`did_the_same`] holds; None if nothing was done while the clock ran.
 pub(in crate::session) fn timed_run(hand: &HandIn) -> Option<u64> {
-    run_checksum(hand).filter(|_| is_timed(hand))
+    // Saved gradebooks hold this checksum, so the shape of its input stays.
+    let works: Vec<_> = hand.works.iter().map(|it| (it.part, &it.acts, 0)).collect();
+    is_timed(hand).then(|| serde_json::to_string(&works).ok().map(|json| checksum(&json)))?
 }
 
 /// An index of a [`ClassMarks`], so that a new hand-in is compared only with those that can be the same run.
@@ -102,7 +95,7 @@ impl SameRuns {
         marks.0.push(Marked { from, came, like });
     }
     fn insert(&mut self, marks: &ClassMarks, grade: &Grade) -> Vec<usize> {
-        let (run, seed) = (run_checksum(&grade.hand), grade.hand.seed);
+        let (run, seed) = (timed_run(&grade.hand), grade.hand.seed);
         let lists = [
             run.and_then(|run| self.by_run.get(&run)),
             self.by_seed.get(&(seed, true)),

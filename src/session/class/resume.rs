@@ -24,6 +24,12 @@ pub(crate) struct WorkRevision {
     actions: (LaneId, usize),
 }
 
+/// The parts that a hand-in solves.
+pub(super) fn solved_parts(exercise: &Lesson, hand: &HandIn) -> Result<Vec<usize>, Trouble> {
+    let grade = Grading::new(exercise, hand.clone()).finish(GRADING_EVENTS)?;
+    Ok(grade.tasks.iter().filter(|task| task.is_solved()).map(|task| task.part).collect())
+}
+
 impl Session {
     /// The revision of the work on the open exercise, if there is one.
     pub(crate) fn work_revision(&self) -> Option<WorkRevision> {
@@ -47,8 +53,7 @@ impl Session {
     /// Begins the offered `exercise` where the hand-in in `text` stopped. An error leaves the session unchanged.
     pub(crate) fn resume_hand_in(&mut self, exercise: &Lesson, text: &str) -> Result<(), Trouble> {
         let hand = HandIn::read(text)?;
-        let grade = Grading::new(exercise, hand.clone()).finish(GRADING_EVENTS)?;
-        let solved = grade.tasks.iter().filter(|task| task.is_solved()).map(|task| task.part);
+        let solved = solved_parts(exercise, &hand)?;
         let worked = hand.works.iter().map(|work| work.part);
         let predicted = hand.guesses.iter().map(|(part, _)| part.saturating_add(1));
         let part = worked.chain(predicted).max().unwrap_or(0).min(exercise.parts.len() - 1);
@@ -57,7 +62,7 @@ impl Session {
         self.update(Msg::Class(ClassMsg::Accept(hand.name.clone())));
         let begun = self.given().cloned().ok_or(Trouble::Impossible)?;
         let micros = hand.seconds.saturating_mul(1_000_000).min(u64::MAX / 2);
-        let given = Given { hand, part, solved: solved.collect(), micros, ..begun };
+        let given = Given { hand, part, solved, micros, ..begun };
         self.attend_as(&exercise.id, Some(given), None);
         if let Some(work) = work {
             self.resume_part(&work);

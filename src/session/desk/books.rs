@@ -33,7 +33,11 @@ impl Session {
                 self.wish(Wish::Read("marks"));
             }
             GradebookMsg::Download(text) => {
-                return self.wish(Wish::Save { name: "slotlab-gradebook.csv".into(), text });
+                let title = self.desk.grader.book.title.split(|c: char| !c.is_alphanumeric());
+                let words =
+                    ["slotlab-gradebook"].into_iter().chain(title.filter(|it| !it.is_empty()));
+                let name = words.collect::<Vec<_>>().join("-") + ".csv";
+                return self.wish(Wish::Save { name, text });
             }
             GradebookMsg::Delete => return self.delete_gradebook(),
             GradebookMsg::Restore => {

@@ -8,12 +8,38 @@ use crate::say::{Lang, word};
 use crate::words::order::Arrange;
 use std::collections::BTreeMap;
 
+/// A header is among the first lines; the lines above it are titles.
+const MAX_HEADER_LINES: usize = 6;
+
 #[derive(Debug, Default)]
 pub(crate) struct ClassRoster {
-    /// One for each line, as it is shown.
-    pub(crate) students: Vec<String>,
+    pub(crate) students: Vec<RosterLine>,
     /// For whole lines, then for parts of lines: the student with that spelling, or None if there are several.
     spellings: [BTreeMap<String, Option<usize>>; 2],
+}
+
+#[derive(Debug)]
+pub(crate) struct RosterLine {
+    /// The line without its student number, row number and mail address.
+    pub(crate) name: String,
+    /// The student number; empty if the line has none.
+    pub(crate) id: String,
+}
+
+impl RosterLine {
+    fn new(cells: &[String], separator: &str) -> RosterLine {
+        const MIN_ID_DIGITS: usize = 3;
+        let digits = |word: &str| word.chars().filter(char::is_ascii_digit).count();
+        let words = cells.iter().flat_map(|cell| cell.split(' '));
+        let ids = words.filter(|word| MIN_ID_DIGITS <= digits(word) && !word.contains('@'));
+        let id = ids.rev().max_by_key(|word| digits(word)).unwrap_or_default();
+        let is_name = |word: &&str| *word != id && !word.contains('@');
+        let names =
+            cells.iter().map(|cell| cell.split(' ').filter(is_name).collect::<Vec<_>>().join(" "));
+        let names: Vec<String> = names.filter(|it| it.contains(char::is_alphabetic)).collect();
+        let name = if names.is_empty() { cells } else { &names }.join(separator);
+        RosterLine { name, id: id.to_owned() }
+    }
 }
 
 impl ClassRoster {
@@ -21,10 +47,17 @@ impl ClassRoster {
         let text = text.trim_start_matches('\u{feff}');
         let mut lines: Vec<&str> =
             text.split(['\n', '\r']).filter(|line| !cells(line).is_empty()).collect();
-        match lines[..] {
-            [list] if !list.contains('\t') => lines = list.split([',', ';']).collect(),
-            [first, ..] if is_header(first) => _ = lines.remove(0),
-            _ => {}
+        // Excel's hint about the separator.
+        lines.retain(|line| !line.trim_start_matches('"').starts_with("sep="));
+        let top = lines.iter().copied().take(MAX_HEADER_LINES);
+        let headers: Vec<&str> = top.filter(|line| is_header(line, &lines)).collect();
+        match (headers.first(), &lines[..]) {
+            (Some(first), _) => {
+                let below_titles = lines.iter().copied().skip_while(|line| line != first);
+                lines = below_titles.filter(|line| !headers.contains(line)).collect();
+            }
+            (None, [list]) if !list.contains('\t') => lines = list.split([',', ';']).collect(),
+            (None, _) => {}
         }
         let mut roster = ClassRoster::default();
         lines.into_iter().for_each(|line| roster.add(line));
@@ -47,7 +80,7 @@ impl ClassRoster {
                 student.take_if(|other| *other != index);
             }
         }
-        self.students.push(cells.join(if line.contains('\t') { " " } else { ", " }));
+        self.students.push(RosterLine::new(&cells, if line.contains('\t') { " " } else { ", " }));
     }
     /// The index of the student with this name.
     pub(crate) fn find(&self, name: &str) -> Option<usize> {
@@ -61,11 +94,14 @@ fn cells(line: &str) -> Vec<String> {
     line.split(['\t', ',', ';']).map(clean).filter(|cell| !cell.is_empty()).collect()
 }
 
-fn is_header(line: &str) -> bool {
+/// A word like "Student" that also stands in other rows is a value, such as a role.
+fn is_header(line: &str, lines: &[&str]) -> bool {
     let headers = [Lang::En, Lang::Ko].map(|lang| word(lang, "roster-headers")).join(",");
     let is_known =
         |cell: &String| headers.split(',').any(|it| it.trim().eq_ignore_ascii_case(cell));
-    cells(line).iter().any(is_known)
+    let others = || lines.iter().filter(|other| **other != line).take(MAX_HEADER_LINES);
+    let is_value = |cell: &String| others().any(|other| cells(other).contains(cell));
+    cells(line).iter().any(|cell| is_known(cell) && !is_value(cell))
 }
 
 /// A name without case, spaces and punctuation: with its words as they are, and sorted.
@@ -90,6 +126,8 @@ mod tests {
             "\"Hopper, Grace\"\n\"Lovelace, Ada\"",
             "ID\tFirst name\tLast name\tGroup\n1\tGrace\tHopper\tA\n2\tAda\tLovelace\tA",
             "1. Grace Hopper\n2. Ada Lovelace ada@example.org",
+            "sep=;\nClass list\nAutumn 2026\n\nName;ID\nGrace Hopper;1\nName;ID\nAda Lovelace;2",
+            "Grace Hopper\tStudent\nAda Lovelace\tStudent",
             "Grace Hopper\nA. King; Ada Lovelace",
         ] {
             let roster = ClassRoster::new(text);
@@ -100,6 +138,11 @@ mod tests {
             );
             assert_eq!(roster.find("Alan Turing"), None);
         }
+    }
+
+    #[test]
+    fn a_header_alone_is_no_student() {
+        assert!(ClassRoster::new("Name,Student ID").students.is_empty());
     }
 
     #[test]

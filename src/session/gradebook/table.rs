@@ -20,6 +20,8 @@ pub(crate) struct ScoreTable<'a> {
 #[derive(Debug)]
 pub(crate) struct StudentScores<'a> {
     pub(crate) name: String,
+    /// Their student number on the roster, or empty.
+    pub(crate) id: String,
     pub(crate) is_on_roster: bool,
     /// For each column, the hand-ins.
     pub(crate) entries: Vec<Vec<&'a GradebookEntry>>,
@@ -43,21 +45,23 @@ impl Grader {
     pub(crate) fn table(&self) -> ScoreTable<'_> {
         let columns = self.columns();
         let roster = ClassRoster::new(&self.book.roster);
-        let row = |name: &str, is_on_roster| StudentScores {
+        let row = |name: &str, id: &str, is_on_roster| StudentScores {
             name: name.to_owned(),
+            id: id.to_owned(),
             is_on_roster,
             entries: vec![Vec::new(); columns.len()],
             scores: Vec::new(),
             total: None,
         };
-        let mut students: Vec<_> = roster.students.iter().map(|name| row(name, true)).collect();
+        let mut students: Vec<_> =
+            roster.students.iter().map(|it| row(&it.name, &it.id, true)).collect();
         let mut rows: BTreeMap<String, usize> = BTreeMap::new();
         for entry in &self.book.entries {
             let digest = self.column(&entry.exercise);
             let Some(column) = columns.iter().position(|it| *it == digest) else { continue };
             let index = *rows.entry(student_key(&entry.name)).or_insert_with(|| {
                 roster.find(&entry.name).unwrap_or_else(|| {
-                    students.push(row(&entry.name, false));
+                    students.push(row(&entry.name, "", false));
                     students.len() - 1
                 })
             });

@@ -128,10 +128,13 @@ fn row(student: &StudentRow, remove: &str, on_msg: &Callback<Msg>) -> Html {
         Ok(score) => html! { <td class="score">{ score }</td> },
         Err(reason) => html! { <td class="score sec">{ reason }</td> },
     };
-    let label = format!("{remove}: {}", student.name);
+    let label = format!("{remove}: {} {}", student.name, student.id).trim_end().to_owned();
     html! {
         <tr>
-            <th scope="row">{ &student.name }</th>
+            <th scope="row">
+                { &student.name }
+                if !student.id.is_empty() { { " " }<small class="id">{ &student.id }</small> }
+            </th>
             { for student.scores.iter().map(score) }
             <td class="score"><b>{ student.total.map(|total| total.to_string()).unwrap_or_default() }</b></td>
             <td class="notes">{ &student.notes }</td>

@@ -11,6 +11,7 @@ part-fix-rewind = It cannot be graded like this. Go back on the timeline, or cho
 part-fix-undo = It cannot be graded like this. Undo your last steps, or choose “Do this part again”.
 part-fix-restart = It cannot be graded like this. If you went back to before the start, go forward again. Otherwise choose “Do this part again”.
 hand-in-too-large = This hand-in is too large to be graded. Tell your teacher.
+hand-in-unsettled = Your last step may not have taken effect yet: a failover needs some seconds. If you expect the part to be solved, close this and let time run before you hand in.
 work-unsaved-full = Your work is not being saved: this browser's storage is full. Hand in before you close this tab.
 work-unsaved-forbidden = Your work is not being saved: this browser blocks storage for this page. Hand in before you close this tab.
 
@@ -44,4 +45,10 @@ assignment-back = Back to the assignment
 assignment-close = Leave the assignment
 assignment-note = Nothing is sent until you hand in. To come back after leaving, open the link again in this browser.
 assignment-all-solved = All exercises are solved.
-assignment-unfinished = Not finished: { $unsolved } unsolved, { $unbegun } not begun. You can hand in now, or finish first.
+assignment-unfinished = Not finished: { $unsolved ->
+        [0] { $unbegun } not begun
+       *[other] { $unsolved } unsolved{ $unbegun ->
+            [0] {""}
+           *[other] , { $unbegun } not begun
+        }
+    }. You can hand in now, or finish first.

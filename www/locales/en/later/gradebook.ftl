@@ -13,11 +13,11 @@ hand-out-choose = Tick up to { $most } exercises, in the order that students sho
 editor-open = Edit
 editor-download = Download
 editor-text = The exercise as Markdown
-editor-help = Change the wording or the checks. Hand-ins that you have collected are graded again with the new checks.
+editor-help = Change the wording or the checks. Hand-ins that you have collected are graded again with the new checks. In a check block, “- text => condition” is a goal, and “! text => condition” must hold the whole time.
 editor-save = Save and regrade
 editor-cancel = Cancel
 editor-reworded = Saved. The checks are the same, so no score changes. Hand out the new link for the new wording.
-editor-regraded = Saved as the corrected version. Hand-ins for the earlier version, also those still to come, are graded with the new checks. Students should keep their old link: with the new one they would start this exercise again.
+editor-regraded = Saved as the corrected version. Hand-ins for the earlier version, also those still to come, are graded with the new checks. Students may use either link: the new one continues their work.
 editor-saved-as-new = Saved as a new exercise, because its start or its parts differ. The earlier one keeps its hand-ins.
 
 gradebook = Gradebook
@@ -46,6 +46,7 @@ gradebook-summary-roster = { $roster } on the roster, { $missing } with nothing 
        *[other] , { $others } more not on the roster
     }
 gradebook-scale = A score is the percentage of an exercise’s tasks that are solved. The total is their mean; a missing exercise counts as 0.
+gradebook-id = Student ID
 gradebook-total = Total
 gradebook-missing = missing
 gradebook-pending = grading…

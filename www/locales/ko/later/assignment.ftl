@@ -11,6 +11,7 @@ part-fix-rewind = 이대로는 채점할 수 없습니다. 타임라인에서 �
 part-fix-undo = 이대로는 채점할 수 없습니다. 마지막 작업을 실행 취소하거나 ‘이 단계 다시 하기’를 누르세요.
 part-fix-restart = 이대로는 채점할 수 없습니다. 시작 전 시점을 보고 있다면 시작 이후로 돌아오세요. 그렇지 않으면 ‘이 단계 다시 하기’를 누르세요.
 hand-in-too-large = 제출물이 너무 커서 채점할 수 없습니다. 선생님께 알려 주세요.
+hand-in-unsettled = 마지막 조작이 아직 반영되지 않았을 수 있습니다. 페일오버에는 몇 초가 걸립니다. 맞게 풀었다고 생각되면 이 창을 닫고 시간을 조금 흘려보낸 뒤 제출하세요.
 work-unsaved-full = 브라우저 저장 공간이 가득 차서 풀이가 저장되지 않고 있습니다. 이 탭을 닫기 전에 제출하세요.
 work-unsaved-forbidden = 브라우저가 이 페이지의 저장을 막고 있어 풀이가 저장되지 않습니다. 이 탭을 닫기 전에 제출하세요.
 
@@ -33,7 +34,7 @@ assignment-review = 다시 보기
 assignment-unknown-lesson = 이 페이지에는 “{ $id }” 학습이 없습니다. 새로고침해도 그대로라면 선생님께 알려 주세요.
 assignment-bad-file = 이 과제를 읽을 수 없습니다({ $reason }). 선생님께 알려 주세요.
 assignment-exercise = 과제 { $nth }
-assignment-position = 과제 { $of }개 중 { $nth }번째
+assignment-position = 과제 { $nth }/{ $of }
 assignment-list = 과제 목록
 assignment-next = 다음 과제
 assignment-next-titled = 다음 과제: { $title }
@@ -41,4 +42,10 @@ assignment-back = 과제 목록으로 돌아가기
 assignment-close = 과제 모음에서 나가기
 assignment-note = 제출하기 전에는 아무것도 전송되지 않습니다. 나간 뒤에 이어서 하려면 이 브라우저에서 링크를 다시 여세요.
 assignment-all-solved = 모든 과제를 해결했습니다.
-assignment-unfinished = 아직 끝나지 않았습니다. 미완료 { $unsolved }개, 시작 전 { $unbegun }개입니다. 지금 제출해도 되고 마저 풀어도 됩니다.
+assignment-unfinished = { $unsolved ->
+        [0] 시작하지 않은 과제가 { $unbegun }개
+       *[other] 풀지 못한 과제가 { $unsolved }개{ $unbegun ->
+            [0] {""}
+           *[other] , 시작하지 않은 과제가 { $unbegun }개
+        }
+    } 있습니다. 지금 제출해도 되고 마저 풀어도 됩니다.

@@ -13,11 +13,11 @@ hand-out-choose = 학생에게 보여 줄 순서대로 과제를 { $most }개까
 editor-open = 수정
 editor-download = 내려받기
 editor-text = 과제의 Markdown
-editor-help = 문구나 채점 조건을 고칠 수 있습니다. 이미 받은 제출물은 새 조건으로 다시 채점합니다.
+editor-help = 문구나 채점 조건을 고칠 수 있습니다. 이미 받은 제출물은 새 조건으로 다시 채점합니다. check 블록에서 “- 설명 => 조건”은 달성할 목표이고, “! 설명 => 조건”은 처음부터 끝까지 지켜야 하는 조건입니다.
 editor-save = 저장하고 다시 채점
 editor-cancel = 취소
 editor-reworded = 저장했습니다. 채점 조건이 같아 점수는 그대로입니다. 바뀐 문구를 보여 주려면 새 링크를 나눠 주세요.
-editor-regraded = 수정본으로 저장했습니다. 이전 버전의 제출물은 앞으로 받을 것까지 새 조건으로 채점합니다. 학생은 기존 링크를 그대로 쓰면 됩니다. 새 링크로 열면 이 과제를 처음부터 다시 풀게 됩니다.
+editor-regraded = 수정본으로 저장했습니다. 이전 버전의 제출물은 앞으로 받을 것까지 새 조건으로 채점합니다. 학생은 어느 링크를 써도 됩니다. 새 링크로 열면 하던 풀이가 이어집니다.
 editor-saved-as-new = 시작 상태나 단계 구성이 달라 새 과제로 저장했습니다. 이전 과제와 그 제출물은 그대로 남습니다.
 
 gradebook = 성적부
@@ -40,6 +40,7 @@ gradebook-summary-roster = 명단 { $roster }명 중 하나도 제출하지 않�
        *[other] , 명단에 없는 학생 { $others }명
     }
 gradebook-scale = 점수는 과제에서 해결한 문제의 비율(100점 만점)입니다. 평균을 낼 때 미제출은 0점으로 계산합니다.
+gradebook-id = 학번
 gradebook-total = 평균
 gradebook-missing = 미제출
 gradebook-pending = 채점 중…
