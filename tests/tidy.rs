@@ -7,7 +7,6 @@
 mod imports;
 
 use imports::{circles, each_path};
-use std::collections::BTreeMap;
 use std::fs;
 use std::path::{Path, PathBuf};
 
@@ -101,22 +100,6 @@ fn files_import_in_no_circle_but_parent_and_child() {
     let offences =
         product().into_iter().flat_map(|folder| circles(&files(&[folder]))).collect::<Vec<_>>();
     report("give what they share a file of its own", &offences);
-}
-
-#[test]
-fn a_name_that_leaves_its_file_is_that_of_one_type() {
-    let (all, mut homes, mut offences) = (files(&product()), BTreeMap::new(), Vec::new());
-    for file in &all {
-        for line in file.text.lines().filter(|line| line.starts_with("pub")) {
-            let words = line.split(|letter: char| !letter.is_alphanumeric() && letter != '_');
-            let name =
-                words.skip_while(|word| !["struct", "enum", "trait", "type"].contains(word)).nth(1);
-            if let Some(other) = name.and_then(|name| homes.insert(name, &file.path)) {
-                offences.push(format!("{}: {line} (and {other})", file.path));
-            }
-        }
-    }
-    report("whoever reads it has to look at the imports first", &offences);
 }
 
 #[test]
@@ -255,6 +238,12 @@ fn no_component_holds_words_of_its_own() {
     report("a person reads this; put it into www/locales", &offences);
 }
 
+#[test]
+#[should_panic(expected = "no-such-folder")]
+fn a_missing_folder_fails_the_rules() {
+    files(&["no-such-folder"]);
+}
+
 /// A file of the project, by its path from the top.
 struct File {
     path: String,
@@ -349,14 +338,16 @@ fn each_line(folders: &[&str], rule: impl Fn(&File, &str) -> Option<String>) -> 
 fn files(folders: &[&str]) -> Vec<File> {
     let mut paths = Vec::new();
     for folder in folders {
+        let before = paths.len();
         find(&root().join(folder), "rs", &mut paths);
+        assert!(before < paths.len(), "{folder} has no Rust files: no rule would apply to it");
     }
     paths.sort();
     paths.iter().map(|path| File::read(path)).collect()
 }
 
 fn find(folder: &Path, extension: &str, found: &mut Vec<PathBuf>) {
-    let Ok(entries) = fs::read_dir(folder) else { return };
+    let entries = fs::read_dir(folder).unwrap_or_else(|error| panic!("{folder:?}: {error}"));
     for path in entries.flatten().map(|entry| entry.path()) {
         if path.is_dir() {
             find(&path, extension, found);

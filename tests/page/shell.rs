@@ -299,10 +299,8 @@ fn containers_are_listed_as_docker_lists_them() {
         ]
     );
     assert_eq!(say(&mut session, "docker ps -a | grep cluster_entry | wc -l")[1..], ["1"]);
-    assert_eq!(
-        say(&mut session, "redis-cli -p 7001 cluster nodes | grep -c master | head -1").len(),
-        2
-    );
+    let masters = "redis-cli -p 7001 cluster nodes | grep master | head -2 | wc -l";
+    assert_eq!(say(&mut session, masters)[1..], ["2"]);
 }
 
 #[test]
