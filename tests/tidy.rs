@@ -38,45 +38,42 @@ const LAYERS: &[&[&str]] = &[
 
 /// The rooms of a node, and the hall that they share.
 const ROOMS: [&str; 6] = [
-    "rooms/hall/src",
-    "rooms/clients/src",
-    "rooms/cluster/src",
-    "rooms/migrate/src",
-    "rooms/persistence/src",
-    "rooms/replication/src",
+    "crates/server/context/src",
+    "crates/server/clients/src",
+    "crates/server/cluster/src",
+    "crates/server/migrate/src",
+    "crates/server/persistence/src",
+    "crates/server/replication/src",
 ];
 
 /// The layers that decide what happens; what they say is a fact, never a sentence.
 const ENGINE: [&str; 7] = ["node", "cli", "manager", "workload", "recording", "sim", "timeline"];
 
 /// Where the layers are: what all speak of, what needs no learner, and what needs no browser.
-const LAYERED: [&str; 4] = ["common/src", "tools/src", "engine/src", "src"];
+const LAYERED: [&str; 4] =
+    ["crates/common/src", "crates/client-tools/src", "crates/engine/src", "src"];
 /// The same, and what crosses to the page: no browser, no clock, no luck.
-const PURE: [&str; 7] =
-    ["common/src", "data/src", "rooms", "tools/src", "engine/src", "src", "seam/src"];
+const PURE: [&str; 7] = [
+    "crates/common/src",
+    "crates/keyspace/src",
+    "crates/server",
+    "crates/client-tools/src",
+    "crates/engine/src",
+    "src",
+    "crates/ui-protocol/src",
+];
 /// The packages of the page.
-const PAGE: [&str; 6] =
-    ["ui/kit/src", "ui/stage/src", "ui/story/src", "ui/panels/src", "ui/dialogs/src", "ui/src"];
+const PAGE: [&str; 6] = [
+    "crates/ui/kit/src",
+    "crates/ui/stage/src",
+    "crates/ui/story/src",
+    "crates/ui/panels/src",
+    "crates/ui/dialogs/src",
+    "crates/ui/src",
+];
 
 /// All code of ours.
-const CODE: [&str; 16] = [
-    "common",
-    "data",
-    "rooms",
-    "tools",
-    "engine",
-    "seam",
-    "src",
-    "ui",
-    "worker",
-    "tests",
-    "benches",
-    "examples",
-    "fidelity/src",
-    "serve",
-    "xtask/src",
-    "fuzz/src",
-];
+const CODE: [&str; 7] = ["crates", "src", "tests", "benches", "examples", "xtask/src", "fuzz/src"];
 
 const LONGEST_FILE: usize = 500;
 
@@ -92,7 +89,7 @@ fn a_module_uses_only_its_own_and_lower_layers() {
 #[test]
 fn a_room_is_built_without_the_node_and_the_other_rooms() {
     let offences = built_on_more_than(&ROOMS, &["-common ", "-data ", "-hall "]);
-    report("return a value, and let engine/src/node/between carry it", &offences);
+    report("return a value, and let crates/engine/src/node/between carry it", &offences);
 }
 
 #[test]
@@ -121,7 +118,7 @@ fn the_engine_has_no_language() {
         (is_engine && speaks).then(|| "note a Fact; its sentence is made above".to_owned())
     });
     // Packages of one layer: they have only what they take from `common` by name.
-    offences.extend(each_line(&["data/src", "rooms"], |_, line| {
+    offences.extend(each_line(&["crates/keyspace/src", "crates/server"], |_, line| {
         (line.contains("slotlab_common") && has_word(line, "say")).then(|| line.trim().to_owned())
     }));
     report("an engine layer makes sentences", &offences);
@@ -139,7 +136,7 @@ fn only_the_page_knows_the_browser() {
 
 #[test]
 fn the_page_is_built_without_the_engine() {
-    let packages = [&PAGE[..], &["common/src", "seam/src"]].concat();
+    let packages = [&PAGE[..], &["crates/common/src", "crates/ui-protocol/src"]].concat();
     let offences = built_on_more_than(&packages, &["-common ", "-seam ", "-ui-"]);
     report("the page would carry the engine; send it across the seam", &offences);
 }
@@ -290,8 +287,8 @@ impl File {
 
 /// What is shipped, package by package.
 fn product() -> Vec<&'static str> {
-    let packages = PURE.into_iter().filter(|folder| *folder != "rooms");
-    packages.chain(ROOMS).chain(PAGE).chain(["serve/src"]).collect()
+    let packages = PURE.into_iter().filter(|folder| *folder != "crates/server");
+    packages.chain(ROOMS).chain(PAGE).chain(["crates/cli/src"]).collect()
 }
 
 /// Those of our packages that these depend on, and that have none of the allowed parts in their name.

@@ -19,22 +19,22 @@ const SAID: [(&str, &str); 10] = [
     ("tests/testdata", "txt"),
     ("tests/oracle", "txt"),
     ("tests/oracle", "gz"),
-    ("engine/src", "rs"),
-    ("engine/src", "txt"),
-    ("data/src", "rs"),
-    ("rooms", "rs"),
-    ("tools/src", "rs"),
-    ("tools/src", "txt"),
-    ("tools/src", "tsv"),
+    ("crates/engine/src", "rs"),
+    ("crates/engine/src", "txt"),
+    ("crates/keyspace/src", "rs"),
+    ("crates/server", "rs"),
+    ("crates/client-tools/src", "rs"),
+    ("crates/client-tools/src", "txt"),
+    ("crates/client-tools/src", "tsv"),
 ];
 
 /// Where comments say which section they are about.
 const COMMENTED: [(&str, &str); 6] = [
-    ("engine/src", "rs"),
-    ("rooms", "rs"),
-    ("tools/src", "rs"),
+    ("crates/engine/src", "rs"),
+    ("crates/server", "rs"),
+    ("crates/client-tools/src", "rs"),
     ("src", "rs"),
-    ("serve", "rs"),
+    ("crates/cli", "rs"),
     ("tests/testdata", "txt"),
 ];
 

@@ -97,10 +97,17 @@ fn every_remark_has_a_sentence_and_none_is_left_over() {
 
 #[test]
 fn every_other_sentence_is_used_by_the_code() {
-    let code: String = ["common/src", "tools/src", "engine/src", "src", "seam/src", "ui"]
-        .iter()
-        .map(|it| texts(Path::new(it), "rs"))
-        .collect();
+    let code: String = [
+        "crates/common/src",
+        "crates/client-tools/src",
+        "crates/engine/src",
+        "src",
+        "crates/ui-protocol/src",
+        "crates/ui",
+    ]
+    .iter()
+    .map(|it| texts(Path::new(it), "rs"))
+    .collect();
     let notes = texts(Path::new("www/labs"), "");
     let made = |id: &String| {
         let is_term = id.strip_prefix("term-").is_some_and(|id| terms::find(id).is_some());
@@ -163,7 +170,7 @@ fn a_sentence_names_nodes_as_people_do() {
 /// The variants of an enum of `shapes::fact` or of a field's, read from its source: there is no list to
 /// forget.
 fn variants(name: &str) -> Vec<String> {
-    let source = ["common/src/shapes/fact.rs", "common/src/shapes/config/limits.rs"]
+    let source = ["crates/common/src/shapes/fact.rs", "crates/common/src/shapes/config/limits.rs"]
         .map(|path| fs::read_to_string(path).expect("the facts"))
         .concat();
     let (_, rest) = source.split_once(&format!("pub enum {name} {{")).expect("the enum");

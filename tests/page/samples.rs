@@ -1,4 +1,4 @@
-//! Committed samples of the stored formats keep opening. `serve/tests/released.rs` checks their grades.
+//! Committed samples of the stored formats keep opening. `crates/cli/tests/released.rs` checks their grades.
 
 use crate::browser::Browser;
 use slotlab::compose::Files;

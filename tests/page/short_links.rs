@@ -17,7 +17,7 @@ use slotlab::view::{self, qr};
 use slotlab::words::Seed;
 use std::fs;
 
-const FOLDER: &str = "tools/src/recording/revisions";
+const FOLDER: &str = "crates/client-tools/src/recording/revisions";
 const PAGE: &str = "https://example.github.io/slotlab/v0.2/";
 /// Of a link without the page's address.
 const MAX_LENGTH: usize = 600;

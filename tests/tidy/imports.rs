@@ -101,7 +101,7 @@ fn read_tree<'a>(text: &'a str, mut path: Vec<&'a str>, leaf: &mut dyn FnMut(Str
 }
 
 fn file(module: &str, text: &str) -> File {
-    File { path: format!("engine/src/{module}.rs"), text: text.to_owned() }
+    File { path: format!("crates/engine/src/{module}.rs"), text: text.to_owned() }
 }
 
 #[test]

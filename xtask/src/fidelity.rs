@@ -6,7 +6,7 @@ use anyhow::Result;
 
 use crate::{run, say};
 
-/// Runs `fidelity/`, quick to build and optimised; the arguments are passed on.
+/// Runs `crates/fidelity/`, quick to build and optimised; the arguments are passed on.
 pub(crate) fn run(arguments: Vec<OsString>) -> Result<()> {
     say::note("The fidelity report simulates hundreds of runs; it takes minutes.");
     let cargo = ["run", "--profile", "fast", "--bin", "fidelity", "--"];

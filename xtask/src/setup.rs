@@ -71,13 +71,13 @@ pub(crate) fn npm_packages() -> Result<()> {
 /// The Python packages of the client tests, in target/python.
 pub(crate) fn python_packages() -> Result<()> {
     debian(&[Package::Pip])?;
-    let wanted = project::root().join("serve/tests/clients/requirements.txt");
+    let wanted = project::root().join("crates/cli/tests/clients/requirements.txt");
     let folder = project::target().join("python");
     let stamp = folder.join(".slotlab-lock");
     if fs::read(&stamp).is_ok_and(|installed| fs::read(&wanted).is_ok_and(|now| now == installed)) {
         return Ok(());
     }
-    say::step("Installing the Python packages of serve/tests/clients/requirements.txt", || {
+    say::step("Installing the Python packages of crates/cli/tests/clients/requirements.txt", || {
         let mut pip = run::command("python3", &["-m", "pip", "install", "--quiet", "--upgrade"]);
         pip.args(["--disable-pip-version-check", "--root-user-action=ignore", "--target"]);
         pip.arg(&folder).arg("--requirement").arg(&wanted);

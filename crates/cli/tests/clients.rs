@@ -152,7 +152,7 @@ fn cluster() -> Served {
 }
 
 fn top() -> PathBuf {
-    Path::new(env!("CARGO_MANIFEST_DIR")).parent().expect("it is in the project").to_owned()
+    Path::new(env!("CARGO_MANIFEST_DIR")).join("../..")
 }
 
 fn redis_py(protocol: &str) {
@@ -162,7 +162,7 @@ fn redis_py(protocol: &str) {
         return;
     }
     let served = cluster();
-    let script = top().join("serve/tests/clients/redis_py.py");
+    let script = top().join("crates/cli/tests/clients/redis_py.py");
     let mut command = Command::new("python3");
     command.arg(script).args([&served.port.to_string(), protocol]).env("PYTHONPATH", packages);
     let mut client = Client::start(&mut command);
@@ -186,7 +186,7 @@ fn for_node(name: &str, package: &str, script: &str) {
         return;
     }
     let served = cluster();
-    let script = top().join("serve/tests/clients").join(script);
+    let script = top().join("crates/cli/tests/clients").join(script);
     let mut client = Client::start(Command::new("node").arg(script).arg(served.port.to_string()));
     story(name, &served, &mut client);
 }

@@ -18,6 +18,6 @@ mod released;
 mod state;
 mod support;
 mod tracking;
-#[path = "../../tests/support/transcript.rs"]
+#[path = "../../../tests/support/transcript.rs"]
 #[allow(dead_code, reason = "other tests use the rest")]
 mod transcript;

@@ -21,7 +21,7 @@ impl Drop for Ended {
 #[test]
 fn a_pipe_from_cluster_nodes_becomes_servers_that_know_what_was_printed() {
     // In UTF-16, as PowerShell's `>` saves it.
-    let printed = format!("\u{feff}{}", include_str!("../../tests/pasted/nodes.txt"));
+    let printed = format!("\u{feff}{}", include_str!("../../../tests/pasted/nodes.txt"));
     let printed: &Vec<u8> = &printed.encode_utf16().flat_map(u16::to_le_bytes).collect();
     let mut process = Command::new(env!("CARGO_BIN_EXE_slotlab"))
         .args(["serve", "--quiet", "--speed", "20", "--bind", HERE, "--state", "-"])

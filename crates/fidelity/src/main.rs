@@ -45,6 +45,6 @@ fn main() -> std::io::Result<()> {
 
 /// Paths are those that the ledger shows: from the repository's root.
 fn go_to_root() {
-    std::env::set_current_dir(concat!(env!("CARGO_MANIFEST_DIR"), "/.."))
+    std::env::set_current_dir(concat!(env!("CARGO_MANIFEST_DIR"), "/../.."))
         .expect("it was built there");
 }

@@ -20,7 +20,7 @@ pub(crate) struct Member {
 }
 
 fn text(path: &str) -> String {
-    let path = PathBuf::from(env!("CARGO_MANIFEST_DIR")).join("../tests/oracle").join(path);
+    let path = PathBuf::from(env!("CARGO_MANIFEST_DIR")).join("../../tests/oracle").join(path);
     std::fs::read_to_string(&path).expect("the recording is in the repository")
 }
 

@@ -1,4 +1,4 @@
-//! The page: Yew components that arrange a finished view and send messages. Only the packages in `ui/` know a browser.
+//! The page: Yew components that arrange a finished view and send messages. Only the packages in `crates/ui/` know a browser.
 //!
 //! Here is what puts them together. `stage`, `story`, `panels` and `dialogs` know `kit` and not each other, so a change in
 //! one has only that and this compiled again: the compiler expands every `html!` of a package each time.

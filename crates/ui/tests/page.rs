@@ -65,7 +65,7 @@ fn the_first_screen_is_alive_without_a_click() {
 
 #[test]
 fn whoever_waits_for_the_program_reads_what_it_will_say() {
-    let index = std::fs::read_to_string(concat!(env!("CARGO_MANIFEST_DIR"), "/../index.html"))
+    let index = std::fs::read_to_string(concat!(env!("CARGO_MANIFEST_DIR"), "/../../index.html"))
         .expect("UTF-8");
     for lang in Lang::ALL {
         let session = Session::start(&Kept::default(), Page { lang, ..Page::default() });

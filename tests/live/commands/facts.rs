@@ -1,4 +1,4 @@
-//! What a real server tells of its commands, as `engine/src/node/commands/facts.txt` keeps it.
+//! What a real server tells of its commands, as `crates/engine/src/node/commands/facts.txt` keeps it.
 
 use super::real::Real;
 use super::value::Value;

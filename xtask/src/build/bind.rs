@@ -36,7 +36,7 @@ pub(super) const PROGRAMS: [Program; 2] = [
         name: "engine",
         package: "slotlab-worker",
         bin: "slotlab-worker",
-        glue: Glue::Written("worker/glue.js"),
+        glue: Glue::Written("crates/worker/glue.js"),
     },
 ];
 

@@ -10,8 +10,7 @@ use std::time::{Duration, SystemTime};
 
 use crate::{build, project};
 
-const WATCHED_FOLDERS: [&str; 11] =
-    ["common", "data", "embed", "engine", "rooms", "seam", "src", "tools", "ui", "worker", "www"];
+const WATCHED_FOLDERS: [&str; 4] = ["crates", "embed", "src", "www"];
 const WATCHED_FILES: [&str; 3] = ["index.html", "Cargo.toml", "Cargo.lock"];
 const LOOK_EVERY: Duration = Duration::from_millis(250);
 

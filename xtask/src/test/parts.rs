@@ -98,7 +98,7 @@ fn native() -> Result<Tally> {
     // The live tests among them start servers of their own.
     setup::debian(&[Package::Redis])?;
     let mut names = test_targets("tests")?;
-    names.extend(test_targets("ui/tests")?);
+    names.extend(test_targets("crates/ui/tests")?);
     names.retain(|name| name != ORACLE && name != IN_WASM);
     Ok([
         tests(&["--lib", "--bins"], &names, &[])?,

@@ -1,6 +1,6 @@
 //! What the tests share: `slotlab serve` and real servers as child processes, and their ports.
 
-#[path = "../../../tests/support/ports.rs"]
+#[path = "../../../../tests/support/ports.rs"]
 pub(crate) mod ports;
 
 use std::io::{self, BufRead, BufReader, Read, Write};

@@ -36,7 +36,7 @@ macro_rules! project {
             title: $title,
             files: &[$((
                 $file,
-                include_str!(concat!("../../../www/labs/", $name, "/", $file)),
+                include_str!(concat!("../../../../www/labs/", $name, "/", $file)),
             )),+],
         }
     };

@@ -61,8 +61,8 @@ fn all() -> Vec<Claim> {
     let mut claims = sources::transcripts();
     claims.extend(sources::recordings());
     claims.extend(sources::experiments());
-    claims.extend(sources::listed("fidelity/src/ledger/differs.txt", State::Differs));
-    claims.extend(sources::listed("fidelity/src/ledger/absent.txt", State::Absent));
+    claims.extend(sources::listed("crates/fidelity/src/ledger/differs.txt", State::Differs));
+    claims.extend(sources::listed("crates/fidelity/src/ledger/absent.txt", State::Absent));
     claims.sort_by(|one, other| one.area.cmp(&other.area).then(one.state.cmp(&other.state)));
     claims
 }

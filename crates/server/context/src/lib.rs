@@ -2,7 +2,7 @@
 //!
 //! Each room is a package that knows this one and no other room. So the compiler holds the walls between them, and
 //! after a change in one it leaves the others alone. Absent: the node, which gives each room its [`turn`] and carries
-//! what one leaves to the next (`engine/src/node/between/`).
+//! what one leaves to the next (`crates/engine/src/node/between/`).
 
 pub mod conn_table;
 pub mod dataset;

@@ -1,6 +1,6 @@
 //! The dialogs of the page.
 //!
-//! One of the packages of the page; `ui/src/lib.rs` says why there are several.
+//! One of the packages of the page; `crates/ui/src/lib.rs` says why there are several.
 
 use slotlab_ui_kit::{
     browser, carry, choose, dialog, focus, glyph, icon, input, keyboard, shared, term, wire,

@@ -1,6 +1,6 @@
 //! What all parts of the page share: the browser, the wire to the engine, and small components.
 //!
-//! One of the packages of the page; `ui/src/lib.rs` says why there are several.
+//! One of the packages of the page; `crates/ui/src/lib.rs` says why there are several.
 
 pub mod browser;
 pub mod carry;

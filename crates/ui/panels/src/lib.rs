@@ -1,6 +1,6 @@
 //! The panels around the stage: top bar, files, inspector and console.
 //!
-//! One of the packages of the page; `ui/src/lib.rs` says why there are several.
+//! One of the packages of the page; `crates/ui/src/lib.rs` says why there are several.
 
 use slotlab_ui_kit::{browser, carry, choose, deeds, dialog, focus, icon, input, shared, term};
 

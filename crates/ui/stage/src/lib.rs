@@ -1,6 +1,6 @@
 //! The stage: the ring, its nodes and packets, and pictures of it to keep.
 //!
-//! One of the packages of the page; `ui/src/lib.rs` says why there are several.
+//! One of the packages of the page; `crates/ui/src/lib.rs` says why there are several.
 
 use slotlab_ui_kit::{
     browser, carry, deeds, dialog, focus, glyph, icon, input, partition, parts, picture, shared,

@@ -1,6 +1,6 @@
 //! What leads a learner through a run: steps, lessons, chapters and the timeline.
 //!
-//! One of the packages of the page; `ui/src/lib.rs` says why there are several.
+//! One of the packages of the page; `crates/ui/src/lib.rs` says why there are several.
 
 use slotlab_ui_kit::{browser, deeds, focus, icon, input, partition, shared, term};
 
