@@ -158,7 +158,10 @@ fn notes(lang: Lang, related: &RelatedRows<'_>, nth: usize, grade: &Grade) -> Ve
     let like = &related.same_run[nth];
     if !like.is_empty() {
         let others = like.iter().map(|&other| related.marks.0[other].from.as_str());
-        notes.push(text(lang, "grade-same", &[("who", names(others, like.len()).into())]));
+        let mut others: Vec<&str> = others.collect();
+        others.dedup();
+        let who = names(others.iter().copied(), others.len());
+        notes.push(text(lang, "grade-same", &[("who", who.into())]));
     } else if grade.is_borrowed {
         notes.push(word(lang, "grade-borrowed"));
     }

@@ -158,7 +158,7 @@ fn exercises_are_done_in_any_order_and_handed_in_together() {
     assert_eq!(next.label, "Next exercise: Three keys");
     ada.send(next.msg);
     ada.say("set a 1");
-    let states = ["1 of 3 parts solved [Continue]", "not begun [Begin]", "solved [Review]"];
+    let states = ["1 of 3 tasks solved [Continue]", "not begun [Begin]", "solved [Review]"];
     assert_eq!(ada.states(), states);
     let early = ada.hand_in();
     assert!(early.summary.starts_with("Not finished: 1 unsolved, 1 not begun."), "{early:?}");
@@ -206,7 +206,7 @@ fn a_reload_a_closed_tab_and_the_bare_page_lose_nothing() {
     ada.solve_crossslot();
     ada.press(AssignmentMsg::Begin(0));
     ada.say("set a 1");
-    let states = ["1 of 3 parts solved [Continue]", "solved [Review]", "not begun [Begin]"];
+    let states = ["1 of 3 tasks solved [Continue]", "solved [Review]", "not begun [Begin]"];
 
     let mut ada = ada.reload();
     let next = ada.panel().assignment.expect("it is still assigned").next;

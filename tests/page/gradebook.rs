@@ -330,3 +330,18 @@ fn student_numbers_get_a_column_and_the_file_is_named_after_the_class() {
     teacher.send(Msg::Desk(DeskMsg::Gradebook(GradebookMsg::Download(String::new()))));
     assert!(teacher.0.files.contains_key("slotlab-gradebook-DB-1-A.csv"));
 }
+
+#[test]
+fn a_later_assignment_lowers_no_average_before_it_is_handed_in() {
+    let mut teacher = Teacher::new();
+    for (index, exercises) in [[1, 2], [1, 3]].into_iter().enumerate() {
+        teacher.desk(DeskMsg::HandOut(HandOutMsg::Assignment(index)));
+        for n in exercises {
+            teacher.desk(DeskMsg::HandOut(HandOutMsg::Toggle(digest(&file(n)))));
+        }
+    }
+    teacher.paste(&set("Ada", &[true]));
+    assert_eq!(teacher.rows(), ["Ada,100,,50,"]);
+    teacher.paste(&hand("Ada", 3, true).to_text());
+    assert_eq!(teacher.rows(), ["Ada,100,,100,67,"]);
+}

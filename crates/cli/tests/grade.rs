@@ -126,7 +126,7 @@ fn an_assignment_from_folders_zips_and_mail_becomes_one_gradebook_anywhere() {
     assert_eq!(
         csv.replace('"', "").lines().collect::<Vec<_>>(),
         [
-            "\u{feff}Student,Two masters down at once,Restart,Total,For you to judge",
+            "\u{feff}Student,Two masters down at once,Restart,Average,For you to judge",
             "Ada,100,100,100,",
             "Bob,100,0,50,",
             "Cy,0,100,50,",

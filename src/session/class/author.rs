@@ -68,9 +68,14 @@ impl Session {
             Draw::Title(title) => draft.title = title,
             Draw::Task(task) => draft.task = task,
             Draw::Add(check) => {
+                // An offer that had the focus is gone; an empty check has to be written.
+                let is_empty = check.ask.is_empty();
                 draft.checks.push(check);
-                // The offer that had the focus is gone.
-                self.wish(Wish::See("author-other"));
+                self.wish(if is_empty {
+                    Wish::Focus("last-check")
+                } else {
+                    Wish::See("author-other")
+                });
             }
             Draw::Says(nth, says) => {
                 draft.checks.get_mut(nth).into_iter().for_each(|own| own.says.clone_from(&says));

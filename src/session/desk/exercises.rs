@@ -3,7 +3,7 @@
 //! A version with other checks replaces the earlier one, whose hand-ins are graded again. A version that starts
 //! differently cannot replay them, so it is saved beside the earlier one.
 
-use super::ExerciseEditorMsg;
+use super::{ExerciseEditorMsg, HandOutMsg};
 use crate::session::Session;
 use crate::session::wish::Wish;
 use crate::teach::{Lesson, exercise};
@@ -50,14 +50,16 @@ impl Session {
         self.choose_exercise(edited.digest);
         self.wish(Wish::Focus("exercise-edit"));
     }
-    /// Saves what was made from a moment, and hands it out.
+    /// Saves what was made from a moment, and hands it out: alone, or in the assignment that is open.
     pub(in crate::session) fn hand_out_draft(&mut self, text: &str) {
         let Ok(draft) = exercise(text) else { return };
         (self.desk.state.is_active, self.desk.exercise_notice) = (true, None);
         self.sync_desk();
         let earlier = self.earlier_version(&draft);
         self.save_exercise(&draft, earlier.as_ref());
-        self.desk.state.assignment = None;
+        if self.desk.state.assignment.is_some() && earlier.is_none() {
+            self.on_hand_out(HandOutMsg::Toggle(draft.digest.clone()));
+        }
         self.choose_exercise(draft.digest);
         self.note_desk();
     }

@@ -80,7 +80,8 @@ impl ClassRoster {
                 student.take_if(|other| *other != index);
             }
         }
-        self.students.push(RosterLine::new(&cells, if line.contains('\t') { " " } else { ", " }));
+        self.students
+            .push(RosterLine::new(&cells, if line.contains([',', ';']) { ", " } else { " " }));
     }
     /// The index of the student with this name.
     pub(crate) fn find(&self, name: &str) -> Option<usize> {
@@ -104,13 +105,27 @@ fn is_header(line: &str, lines: &[&str]) -> bool {
     cells(line).iter().any(|cell| is_known(cell) && !is_value(cell))
 }
 
-/// A name without case, spaces and punctuation: with its words as they are, and sorted.
+/// A name without case, spaces and punctuation: with its words as they are, and sorted; then both without accents.
 fn spellings(name: &str) -> Vec<String> {
     let name = name.to_lowercase();
-    let mut words: Vec<&str> = name.split(|c: char| !c.is_alphanumeric()).collect();
-    let as_written = words.concat();
-    words.arrange_by(|word| *word);
-    [as_written, words.concat()].into_iter().filter(|it| !it.is_empty()).collect()
+    let plain: String = name.chars().filter_map(without_accent).collect();
+    let both_orders = |name: String| {
+        let mut words: Vec<&str> = name.split(|c: char| !c.is_alphanumeric()).collect();
+        let as_written = words.concat();
+        words.arrange_by(|word| *word);
+        [as_written, words.concat()]
+    };
+    [name, plain].into_iter().flat_map(both_orders).filter(|it| !it.is_empty()).collect()
+}
+
+/// The base of a lowercase Latin-1 letter; None for a combining accent.
+fn without_accent(letter: char) -> Option<char> {
+    const BASES: &str = "aaaaaaæceeeeiiiiðnooooo÷ouuuuyþy";
+    match letter {
+        'à'..='ÿ' => BASES.chars().nth(letter as usize - 'à' as usize),
+        '\u{300}'..='\u{36f}' => None,
+        _ => Some(letter),
+    }
 }
 
 #[cfg(test)]
@@ -138,6 +153,13 @@ mod tests {
             );
             assert_eq!(roster.find("Alan Turing"), None);
         }
+    }
+
+    #[test]
+    fn accents_matter_only_between_two_students() {
+        let roster = ClassRoster::new("Chloe Müller\nRene Roy\nRené Roy");
+        let found = ["Chloé Muller", "Rene Roy", "René Roy"].map(|name| roster.find(name));
+        assert_eq!(found, [Some(0), None, Some(2)]);
     }
 
     #[test]

@@ -73,17 +73,19 @@ impl Grader {
         ScoreTable { columns, students, has_roster: !roster.students.is_empty() }
     }
 
-    /// The exercises of the assignments for which something was handed in, then the others with hand-ins.
+    /// The exercises of the assignments for which something was handed in, then the others with hand-ins. A hand-in
+    /// belongs to the first assignment with its exercise, so that drafting the next one lowers no average.
     fn columns(&self) -> Vec<&str> {
         if !self.only.is_empty() {
             return self.only.iter().map(String::as_str).collect();
         }
         let handed_in = || self.book.entries.iter().map(|entry| self.column(&entry.exercise));
-        let used: BTreeSet<&str> = handed_in().gather();
+        let mut used: BTreeSet<&str> = handed_in().gather();
         let assigned = self.book.assignments.iter().flat_map(|assignment| {
             let known = assignment.exercises.iter().filter_map(|key| self.catalog.find(key));
             let digests: Vec<&str> = known.map(|exercise| exercise.digest.as_str()).collect();
-            if digests.iter().any(|digest| used.contains(digest)) { digests } else { Vec::new() }
+            let with_hand_ins = digests.iter().filter(|digest| used.remove(**digest)).count();
+            if 0 < with_hand_ins { digests } else { Vec::new() }
         });
         let mut seen = BTreeSet::new();
         assigned.chain(handed_in()).filter(|digest| seen.insert(*digest)).collect()

@@ -45,7 +45,7 @@ pub fn AuthorDialog(AuthorDialogProps { author, lang, on_msg }: &AuthorDialogPro
                     <label for="author-task">{ say("author-task") }</label>
                     <textarea class="field" id="author-task" rows="4" value={author.task.clone()} oninput={task} />
                     <h3>{ say("author-checks") }</h3>
-                    <ul class="author-checks">{ for author.checks.iter().enumerate().map(|(nth, own)| check(nth, own, *lang, on_msg)) }</ul>
+                    <ul class="author-checks">{ for author.checks.iter().enumerate().map(|(nth, own)| check(nth, nth + 1 == author.checks.len(), own, *lang, on_msg)) }</ul>
                     <button class="btn" id="author-other" onclick={draw(on_msg, Draw::Add(DraftCheck::default()))}>{ say("author-other") }</button>
                 </section>
                 <section>
@@ -76,6 +76,7 @@ fn draw(on_msg: &Callback<Msg>, draw: Draw) -> Callback<MouseEvent> {
 
 fn check(
     nth: usize,
+    is_last: bool,
     (own, says): &(DraftCheck, String),
     lang: Lang,
     on_msg: &Callback<Msg>,
@@ -88,7 +89,7 @@ fn check(
     html! {
         <li key={nth}>
             <small>{ word(kind) }</small>
-            <input class="field" value={own.says.clone()} oninput={change(Draw::Says)} aria-label={word("author-says")} placeholder={word("author-says")} />
+            <input class="field" id={is_last.then_some("last-check")} value={own.says.clone()} oninput={change(Draw::Says)} aria-label={word("author-says")} placeholder={word("author-says")} />
             <input class="field mono" value={own.ask.clone()} oninput={change(Draw::Asks)} aria-label={word("author-asks")} placeholder={EXAMPLE}
                 spellcheck="false" autocapitalize="off" autocomplete="off" />
             <small role="status">{ says }</small>

@@ -30,8 +30,8 @@ assignment-student = Student: { $name }
 assignment-change-name = Change name
 assignment-not-begun = not begun
 assignment-parts-solved = { $solved } of { $of ->
-    [one] 1 part
-   *[other] { $of } parts
+    [one] 1 task
+   *[other] { $of } tasks
 } solved
 assignment-review = Review
 assignment-unknown-lesson = This page has no lesson named “{ $id }”. Reload the page; if that does not help, tell your teacher.
@@ -43,7 +43,7 @@ assignment-next = Next exercise
 assignment-next-titled = Next exercise: { $title }
 assignment-back = Back to the assignment
 assignment-close = Leave the assignment
-assignment-note = Nothing is sent until you hand in. To come back after leaving, open the link again in this browser.
+assignment-note = Nothing is sent automatically: “Hand in” gives you a link to send to your teacher. To come back after leaving, open the link again in this browser.
 assignment-all-solved = All exercises are solved.
 assignment-unfinished = Not finished: { $unsolved ->
         [0] { $unbegun } not begun

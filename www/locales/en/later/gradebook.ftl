@@ -45,9 +45,9 @@ gradebook-summary-roster = { $roster } on the roster, { $missing } with nothing 
         [0] {""}
        *[other] , { $others } more not on the roster
     }
-gradebook-scale = A score is the percentage of an exercise’s tasks that are solved. The total is their mean; a missing exercise counts as 0.
+gradebook-scale = A score is the percentage of an exercise’s tasks that are solved. In the average, a missing exercise counts as 0. An assignment counts from its first hand-in.
 gradebook-id = Student ID
-gradebook-total = Total
+gradebook-total = Average
 gradebook-missing = missing
 gradebook-pending = grading…
 gradebook-not-graded = not graded

@@ -29,7 +29,7 @@ assignment-intro = { $count ->
 assignment-student = 학생: { $name }
 assignment-change-name = 이름 바꾸기
 assignment-not-begun = 시작 전
-assignment-parts-solved = { $of }단계 중 { $solved }단계 해결
+assignment-parts-solved = { $of }문제 중 { $solved }문제 해결
 assignment-review = 다시 보기
 assignment-unknown-lesson = 이 페이지에는 “{ $id }” 학습이 없습니다. 새로고침해도 그대로라면 선생님께 알려 주세요.
 assignment-bad-file = 이 과제를 읽을 수 없습니다({ $reason }). 선생님께 알려 주세요.
@@ -40,7 +40,7 @@ assignment-next = 다음 과제
 assignment-next-titled = 다음 과제: { $title }
 assignment-back = 과제 목록으로 돌아가기
 assignment-close = 과제 모음에서 나가기
-assignment-note = 제출하기 전에는 아무것도 전송되지 않습니다. 나간 뒤에 이어서 하려면 이 브라우저에서 링크를 다시 여세요.
+assignment-note = 자동으로 전송되는 것은 없습니다. 제출 화면에 나오는 링크를 선생님께 보내세요. 나간 뒤에 이어서 하려면 이 브라우저에서 링크를 다시 여세요.
 assignment-all-solved = 모든 과제를 해결했습니다.
 assignment-unfinished = { $unsolved ->
         [0] 시작하지 않은 과제가 { $unbegun }개

@@ -2,7 +2,7 @@
 
 hand-out-kind = 배포할 내용
 hand-out-single = 과제 하나
-hand-out-several = 과제 여러 개
+hand-out-several = 과제 모음
 hand-out-which = 과제 모음
 hand-out-new = 새 과제 모음
 hand-out-untitled = 과제 모음 { $nth }
@@ -39,7 +39,7 @@ gradebook-summary-roster = 명단 { $roster }명 중 하나도 제출하지 않�
         [0] {""}
        *[other] , 명단에 없는 학생 { $others }명
     }
-gradebook-scale = 점수는 과제에서 해결한 문제의 비율(100점 만점)입니다. 평균을 낼 때 미제출은 0점으로 계산합니다.
+gradebook-scale = 점수는 과제에서 해결한 문제의 비율(100점 만점)입니다. 평균을 낼 때 미제출은 0점으로 계산합니다. 과제 모음은 첫 제출물이 들어온 뒤부터 반영됩니다.
 gradebook-id = 학번
 gradebook-total = 평균
 gradebook-missing = 미제출
@@ -65,7 +65,7 @@ account-pending = 채점 중 { $count }개
 account-duplicate = 중복 { $count }개
 account-handout = 과제 또는 과제 모음 { $count }개
 account-other = 다른 과제의 제출물 { $count }개
-account-unknown = 과제를 알 수 없음 { $count }개
+account-unknown = 모르는 과제가 포함된 제출물 { $count }개
 account-refused = 거부됨 { $count }개
 account-unreadable = 읽을 수 없음 { $count }개
 account-problems = 채점하지 않은 항목

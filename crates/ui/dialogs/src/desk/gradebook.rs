@@ -113,7 +113,7 @@ fn table(book: &GradebookView, lang: Lang, on_msg: &Callback<Msg>) -> Html {
                 <thead><tr>
                     <th scope="col">{ say("grade-name") }</th>
                     { for book.columns.iter().map(|column| html! { <th scope="col" class="score">{ &column.title }</th> }) }
-                    <th scope="col" class="score">{ say("gradebook-total") }</th>
+                    <th scope="col" class="score average">{ say("gradebook-total") }</th>
                     <th scope="col">{ say("grade-notes") }</th>
                     <td />
                 </tr></thead>
@@ -136,7 +136,7 @@ fn row(student: &StudentRow, remove: &str, on_msg: &Callback<Msg>) -> Html {
                 if !student.id.is_empty() { { " " }<small class="id">{ &student.id }</small> }
             </th>
             { for student.scores.iter().map(score) }
-            <td class="score"><b>{ student.total.map(|total| total.to_string()).unwrap_or_default() }</b></td>
+            <td class="score average"><b>{ student.total.map(|total| total.to_string()).unwrap_or_default() }</b></td>
             <td class="notes">{ &student.notes }</td>
             <td>if !student.handed_in_as.is_empty() {
                 <button class="ib" title={label.clone()} aria-label={label} onclick={click(on_msg, GradebookMsg::RemoveStudent(student.handed_in_as.clone()))}>
