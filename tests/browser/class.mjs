@@ -27,7 +27,7 @@ test('what a student hands in is played again by the teacher', async ({ open }) 
   await button(student, 'Lock in and run').click();
   await button(student, 'To the end').click(minute);
   await button(student, 'Skip for now').click(minute);
-  for (const hint of ['Idea', 'Way', 'Answer']) await student.locator('.hints button', { hasText: hint }).click();
+  for (const hint of ['Idea', 'Approach', 'Answer']) await student.locator('.hints button', { hasText: hint }).click();
   await student.locator('.hints .do button', { hasText: 'start 7001' }).click();
   await student.locator('.solved').waitFor(minute);
   await button(student, 'Next: What if there are some seconds between them?').click();
