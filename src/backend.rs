@@ -4,16 +4,21 @@
 //! true.
 
 use crate::api::Door;
+use crate::app::classroom::Desk;
+use crate::app::console::view::transcript;
+use crate::app::controls::view::node_actions;
+use crate::app::effects::Wish;
+use crate::app::labs::view::sidebar;
+use crate::app::playback::view::frame;
+use crate::app::sharing::view::animation;
+use crate::app::stage::view::packets::Traffic;
+use crate::app::view::View;
+use crate::app::{Session, view};
 use crate::export;
 use crate::say::Lang;
+use crate::seam::msg::Msg;
 use crate::seam::{Cadence, Changes, Down, Farewell, Hello, Packed, Parting, Up, pack};
-use crate::session::desk::Desk;
-use crate::session::wish::Wish;
-use crate::session::{Msg, Session};
 use crate::timeline::Flaw;
-use crate::view::console::transcript;
-use crate::view::packets::Traffic;
-use crate::view::{self, View, deeds, moment, rail, reel};
 use std::mem::take;
 
 /// What only the machine knows. It decides how work is portioned, never what happens in a run.
@@ -135,14 +140,14 @@ impl Backstage {
             }
             Down::Msg(Msg::Shoot { moves }) => {
                 let mut up = self.answer(false);
-                up.changes.reel = Packed::of(&reel::of_session(&self.session, moves));
+                up.changes.reel = Packed::of(&animation::of_session(&self.session, moves));
                 // The next view takes it away.
                 self.sent.reel = Packed::default();
                 return up;
             }
             Down::Msg(msg) => self.session.update(msg),
             Down::NodeKey { node, key } => {
-                if let Some(msg) = deeds::for_key(&self.session, &node, &key) {
+                if let Some(msg) = node_actions::for_key(&self.session, &node, &key) {
                     self.session.update(msg);
                 }
             }
@@ -256,7 +261,7 @@ impl Backstage {
         self.drawing_took = (self.gauges.wall)().saturating_sub(began);
         let edited = (session.bench.revision(), session.page.lang);
         if self.edited.replace(edited) != Some(edited) {
-            changes.rail = Packed::of(&rail::draw(session));
+            changes.rail = Packed::of(&sidebar::draw(session));
         }
         self.drawn = Some((view, self.heard(), session.playback.wall));
         changes
@@ -264,7 +269,7 @@ impl Backstage {
 
     fn draw_moment(&self, changes: &mut Changes) {
         let Some((view, ..)) = &self.drawn else { return };
-        let mut moment = moment::draw(&self.session, view);
+        let mut moment = frame::draw(&self.session, view);
         let mut packets = take(&mut moment.packets);
         let moves = self.runs() && !self.session.page.still;
         let traffic = if moves { packets.take_traffic() } else { Traffic::default() };

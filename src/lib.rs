@@ -20,7 +20,9 @@ pub use slotlab_engine::{
 pub use slotlab_seam as seam;
 
 pub mod api;
-pub mod backstage;
-pub mod session;
+mod app;
+mod backend;
+mod compat;
 pub mod teach;
-pub mod view;
+
+pub use compat::{backstage, session, view};

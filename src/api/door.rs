@@ -4,16 +4,18 @@
 //! waits its turn, so that an article's lines are typed in their order.
 
 use super::{ApiAnswer, ApiEvent, ApiOrder, ApiOutcome, ApiRequest, ClusterStatus, VERSION};
+use crate::app::lessons::resume::WorkRevision;
+use crate::app::lessons::view::first_steps;
+use crate::app::lessons::view::first_steps::StepStatus;
+use crate::app::lessons::{ClassMsg, PartPhase};
+use crate::app::run::view::server_state::Members;
+use crate::app::sharing::view::share_dialog;
+use crate::app::{Session, console, view};
 use crate::script::{self, ScriptRequest};
-use crate::session::class::resume::WorkRevision;
-use crate::session::class::{ClassMsg, PartPhase};
-use crate::session::{Msg, Session};
+use crate::seam::msg::Msg;
 use crate::sim::Action;
 use crate::teach::Task;
 use crate::teach::hand_in::Trouble;
-use crate::view::member::Members;
-use crate::view::steps::{self, StepStatus};
-use crate::view::{self, console};
 use crate::words::{Millis, Time};
 use serde::Serialize;
 use std::collections::VecDeque;
@@ -75,12 +77,12 @@ impl Door {
     fn work(&mut self, session: &mut Session) {
         while !session.is_cued() {
             if let Some((id, since)) = self.typed {
-                let printed = console::printed(session);
+                let printed = console::view::printed(session);
                 let open = printed.is_none();
                 if open && session.playback.wall < since + PATIENCE_US {
                     return;
                 }
-                let lines = printed.unwrap_or_else(|| console::so_far(session));
+                let lines = printed.unwrap_or_else(|| console::view::so_far(session));
                 self.typed = None;
                 self.answer(id, ApiOutcome::Printed { lines, open });
             }
@@ -121,8 +123,9 @@ impl Door {
         }
         self.known = Some(state);
         let Some(run) = &session.run else { return };
-        let steps =
-            steps::draw(session, &Members::of(run)).map(|view| view.steps).unwrap_or_default();
+        let steps = first_steps::draw(session, &Members::of(run))
+            .map(|view| view.steps)
+            .unwrap_or_default();
         let done = steps.iter().take_while(|step| step.stands == StepStatus::Done).count();
         for (nth, step) in steps.iter().enumerate().take(done).skip(self.steps) {
             self.say(&ApiEvent::Step { nth: nth + 1, title: step.title.clone() });
@@ -174,7 +177,7 @@ fn learnt(session: &Session) -> Option<ApiEvent> {
 }
 
 fn trouble(session: &Session) -> Option<ApiEvent> {
-    let unopened = view::share::opening(session).filter(|opening| opening.percent.is_none());
+    let unopened = share_dialog::opening(session).filter(|opening| opening.percent.is_none());
     let message = unopened.map(|opening| opening.says).or_else(|| view::notice(session))?;
     Some(ApiEvent::Error { message })
 }

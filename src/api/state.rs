@@ -1,10 +1,10 @@
 //! How the cluster is, in the field's words, for a script.
 
-use crate::session::Session;
-use crate::session::run::Run;
+use crate::app::Session;
+use crate::app::run::Run;
+use crate::app::run::view::cluster_status;
+use crate::app::run::view::server_state::{Member, Members};
 use crate::shapes::message::Flags;
-use crate::view::member::{Member, Members};
-use crate::view::state;
 use crate::words::Slot;
 use serde::Serialize;
 
@@ -43,7 +43,7 @@ impl ClusterStatus {
     pub fn of(session: &Session) -> Option<ClusterStatus> {
         let run = session.run.as_ref()?;
         let members = Members::of(run);
-        let clients = state::of(session.page.lang, run);
+        let clients = cluster_status::of(session.page.lang, run);
         let says = [clients.title, clients.detail].join(", ");
         Some(ClusterStatus {
             at: seconds(run),

@@ -2,7 +2,7 @@
 
 pub use slotlab_seam::wish::{Kept, Visit, Wish};
 
-use crate::session::Session;
+use crate::app::Session;
 
 impl Session {
     /// Asks for records as [`Wish::Store`], which the driver applies with `StorageWrite::apply` and confirms with
@@ -11,7 +11,7 @@ impl Session {
     pub fn enable_atomic_writes(&mut self) {
         self.storage.has_atomic_writes = true;
     }
-    /// What [`Msg::Leave`](crate::session::Msg::Leave) would wish now.
+    /// What [`Msg::Leave`](crate::seam::msg::Msg::Leave) would wish now.
     pub fn last_wishes(&mut self) -> Vec<Wish> {
         let before = self.wishes.len();
         self.storage.is_preview = true;
@@ -26,13 +26,13 @@ impl Session {
     pub fn take_wishes(&mut self) -> Vec<Wish> {
         self.storage.for_driver(std::mem::take(&mut self.wishes))
     }
-    pub(super) fn wish(&mut self, wish: Wish) {
+    pub(crate) fn wish(&mut self, wish: Wish) {
         if !self.leaves_alone(&wish) {
             self.wishes.push(wish);
         }
     }
     /// Keeps a choice of the learner's.
-    pub(super) fn keep(&mut self, key: &str, value: impl Into<String>) {
+    pub(crate) fn keep(&mut self, key: &str, value: impl Into<String>) {
         self.wish(Wish::Keep { key: key.into(), value: value.into() });
     }
 }

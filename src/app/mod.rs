@@ -4,102 +4,56 @@
 //! Whatever is done to the cluster is an [`Action`] in the run's history, so that spec, seed and
 //! actions tell any moment again. Absent: how it looks.
 
-pub mod arrival;
-mod backup;
-pub mod beat;
-pub mod beginning;
-pub mod bin;
-pub mod card;
-pub mod class;
-pub mod console;
-pub mod controls;
-mod cue;
-pub mod cut;
-pub mod deed;
-pub mod desk;
-mod detour;
-pub mod director;
-pub mod drill;
-pub mod embedding;
-mod flood;
-pub mod forecast;
-mod fork;
-mod framed;
-pub mod gradebook;
-pub mod guest;
-pub mod handful;
-mod impact;
-pub mod index;
-pub mod keeping;
-pub mod kept_lab;
-mod keyboard;
-pub mod keys;
-pub mod lab;
-pub mod lens;
-pub mod lesson;
-pub mod moving;
-mod names;
-pub mod open;
-pub mod partition;
-pub mod paste;
-pub mod playback;
-pub mod reach;
-pub mod replay;
-pub mod run;
-mod saved_labs;
-mod saving;
-mod scout;
-pub mod seats;
-pub mod share;
-pub mod shelf;
-pub mod shell;
-mod shown;
-pub mod spot;
-pub mod spread;
-pub mod start;
-pub mod steps;
+pub(crate) mod classroom;
+pub(crate) mod console;
+pub(crate) mod controls;
+pub mod effects;
+pub(crate) mod labs;
+pub(crate) mod lessons;
+pub(crate) mod narration;
+pub(crate) mod playback;
+pub(crate) mod run;
+pub(crate) mod session;
+pub(crate) mod sharing;
+pub(crate) mod stage;
 pub(crate) mod storage;
-pub mod terminal;
-pub mod typing;
-pub mod undo;
-mod uploads;
+pub(crate) mod undo;
+pub(crate) mod view;
 pub(crate) mod warnings;
-pub mod weight;
-pub mod wish;
-
-pub use msg::Msg;
-pub use slotlab_seam::article;
-pub use slotlab_seam::msg;
-pub use slotlab_seam::msg::speed;
-pub use slotlab_seam::page;
 
 use crate::compose::Files;
+use crate::seam::article::Article;
+use crate::seam::msg::Msg;
+use crate::seam::page;
+use crate::seam::page::{Dialog, Page, Panel};
 use crate::shapes::spec::ContainerIx;
 use crate::sim::{Action, Done, EntryId, Group, Refusal};
 use crate::timeline::LaneId;
 use crate::words::Seed;
-use article::Article;
-use bin::Bin;
-use card::ToldStory;
-use class::Class;
-use class::author::ExerciseDraft;
-use console::Unfold;
-use desk::Desk;
-use guest::Guest;
-use lab::{Change, Workbench};
-use lens::Lens;
-use open::Opening;
-use page::{Dialog, Page, Panel};
-use playback::Playback;
+use classroom::Desk;
+use classroom::draft::ExerciseDraft;
+use console::input::Unfold;
+use console::line_editor::Typing;
+use console::{fallback_node, input};
+use controls::{key_form, partition_draft, slot_migration, slot_selection};
+use effects::Wish;
+use labs::editor::{Change, Workbench};
+use labs::ids::LabId;
+use labs::opening::Opening;
+use labs::store::Shelf;
+use labs::trash::Bin;
+use labs::{ids, pasted_cluster};
+use lessons::first_steps::Steps;
+use lessons::{Class, drill};
+use narration::current_story::ToldStory;
+use playback::state::Playback;
+use playback::zoom::Lens;
 use run::Run;
-use share::SharedMoment;
-use shelf::Shelf;
-use spot::LabId;
+use sharing::embed_options;
+use sharing::guest::Guest;
+use sharing::recording::SharedMoment;
 use std::collections::BTreeMap;
-use steps::Steps;
-use typing::Typing;
-use undo::Past;
-use wish::Wish;
+use undo::history::Past;
 
 /// Why something did not work; shown until it is dismissed.
 #[derive(Clone, PartialEq, Eq, Debug)]
@@ -156,7 +110,7 @@ pub struct Session {
     /// Whether the console follows redirections.
     pub follow: bool,
     /// Whom the console offers instead of a node that does not answer.
-    detour: detour::Detour,
+    detour: fallback_node::Detour,
     /// What is typed into the console.
     pub typing: Typing,
     /// Whether a long answer opens the console's panel.
@@ -176,13 +130,13 @@ pub struct Session {
     /// The menu that is open.
     pub menu: Option<OpenMenu>,
     /// The line between nodes that is being drawn.
-    pub drawing: Option<partition::PartitionDraft>,
+    pub drawing: Option<partition_draft::PartitionDraft>,
     /// What did not work.
     pub notice: Option<Notice>,
     /// The moment that is shared.
     pub share: Option<SharedMoment>,
     /// The cluster that is being pasted.
-    pub pasted: Option<paste::PasteDraft>,
+    pub pasted: Option<pasted_cluster::PasteDraft>,
     /// Files that came by their names alone: their compose file may follow.
     loose: Files,
     /// Warnings that stay until they are dismissed.
@@ -192,13 +146,13 @@ pub struct Session {
     /// Whose run this is, if not the learner's own.
     pub guest: Option<Guest>,
     /// The same of the run that was open before a reload, until that is played again.
-    kept_guest: Option<(spot::Spot, Guest)>,
+    kept_guest: Option<(ids::Spot, Guest)>,
     /// The article that shows the page, if one does.
     pub article: Option<Article>,
     /// The same, until what it wants to begin with is done.
     cue: Option<Article>,
     /// What was chosen for an article of one's own.
-    pub embedding: Option<embedding::Embedding>,
+    pub embedding: Option<embed_options::Embedding>,
     /// My labs,
     pub shelf: Shelf,
     /// and those that were deleted.
@@ -206,11 +160,11 @@ pub struct Session {
     /// What is saved in the browser.
     pub(crate) storage: storage::Storage,
     /// The form that writes keys.
-    pub keys: keys::KeysForm,
+    pub keys: key_form::KeysForm,
     /// Slots that were taken from the ring.
-    pub hand: Option<handful::Handful>,
+    pub hand: Option<slot_selection::Handful>,
     /// Slots on their way to another master.
-    pub moving: Option<moving::Moving>,
+    pub moving: Option<slot_migration::Moving>,
     /// The shard whose nodes are shown where each shard is one disc.
     pub unfolded: Option<ContainerIx>,
     /// What was done in the lab that is open, and can be taken back,
@@ -377,7 +331,7 @@ impl Session {
             Msg::Panel(Panel::Console) => self.fold(),
             Msg::ConsoleHeight(height) => {
                 self.page.resize_console(height);
-                self.keep(console::HEIGHT, format!("{:.0}", self.page.console_height));
+                self.keep(input::HEIGHT, format!("{:.0}", self.page.console_height));
             }
             Msg::Console(tab) => self.show_tab(tab),
             Msg::LogsOf(_)

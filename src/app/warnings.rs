@@ -20,7 +20,7 @@ pub(crate) enum SkipReason {
     ProjectFull,
 }
 
-impl super::Session {
+impl crate::app::Session {
     /// Whether the student is to be told that the exercise in this frame is not saved.
     pub(crate) fn warns_unsaved(&self) -> bool {
         self.article.is_some() && self.given().is_some() && !self.warnings.hides_unsaved
@@ -30,7 +30,7 @@ impl super::Session {
         self.notice.is_some() || self.warnings.skipped.is_some() || self.warns_unsaved()
     }
     /// Dismisses the notice and the warnings that are shown with it.
-    pub(super) fn dismiss_warnings(&mut self) {
+    pub(crate) fn dismiss_warnings(&mut self) {
         self.warnings.hides_unsaved |= self.warns_unsaved();
         (self.notice, self.warnings.skipped) = (None, None);
     }

@@ -1,13 +1,12 @@
 //! What somebody did in a part, in a few words that every language writes alike: lines as they were typed, and faults
 //! as a lesson's file names them.
 
-use crate::session::impact;
-use crate::session::run::Run;
+use crate::app::run::{Run, action_impact};
 use crate::shapes::spec::ContainerIx;
 use crate::sim::{Action, Entry, Group, Place, What, Who};
 
 /// The deeds among actions, each with its moment. A line for the shell is one, whatever it does in that moment.
-pub(super) fn deeds(run: &Run, acts: &[(u64, Action)]) -> Vec<String> {
+pub(crate) fn deeds(run: &Run, acts: &[(u64, Action)]) -> Vec<String> {
     let mut shelled = None;
     let own = |(at, action): &&(u64, Action)| match action {
         Action::Shell { .. } => {
@@ -21,11 +20,11 @@ pub(super) fn deeds(run: &Run, acts: &[(u64, Action)]) -> Vec<String> {
 }
 
 /// `start 7001`, `cluster failover`; None for what changes nothing.
-pub(super) fn deed(run: &Run, action: &Action) -> Option<String> {
+pub(crate) fn deed(run: &Run, action: &Action) -> Option<String> {
     let on = |name: &str, ix: &ContainerIx| Some(format!("{name} {}", run.name_of(*ix)));
     match action {
         Action::Shell { line, .. } => Some(line.clone()),
-        _ if !impact::changes(action) => None,
+        _ if !action_impact::changes(action) => None,
         Action::Type { line, .. } => Some(line.clone()),
         Action::Command { argv, .. } => Some(argv.join(" ")),
         Action::OpenClient { argv, .. } | Action::RunJob { argv, .. } => {
@@ -66,7 +65,7 @@ fn group(run: &Run, group: &Group) -> String {
 }
 
 /// The first thing that was refused, and the words of the refusal.
-pub(super) fn refused(run: &Run, log: &[Entry]) -> Option<(String, String)> {
+pub(crate) fn refused(run: &Run, log: &[Entry]) -> Option<(String, String)> {
     let mut last = None;
     for entry in log {
         match &entry.what {

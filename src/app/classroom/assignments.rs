@@ -1,12 +1,12 @@
 //! Putting an assignment together. It is saved in the gradebook with every change.
 
 use super::HandOutMsg;
-use crate::session::Session;
-use crate::session::gradebook::SavedAssignment;
+use super::gradebook::SavedAssignment;
+use crate::app::Session;
 use crate::teach::assignment::MAX_EXERCISES;
 
 impl Session {
-    pub(super) fn on_hand_out(&mut self, msg: HandOutMsg) {
+    pub(crate) fn on_hand_out(&mut self, msg: HandOutMsg) {
         let grader = &mut self.desk.grader;
         let count = grader.book.assignments.len();
         let index = self.desk.state.assignment.unwrap_or(count).min(count);

@@ -6,11 +6,11 @@
 
 pub use slotlab_seam::msg::author::{DraftCheck, Draw};
 
-use super::attend::played;
-use super::{Begin, see};
-use crate::session::Session;
-use crate::session::page::Dialog;
-use crate::session::wish::Wish;
+use crate::app::Session;
+use crate::app::effects::Wish;
+use crate::app::lessons::{Begin, see};
+use crate::app::session::lessons::played;
+use crate::seam::page::Dialog;
 use crate::sim::World;
 use crate::teach::{Expression, LessonFlaw, Seen, exercise};
 use crate::timeline::Recording;
@@ -49,7 +49,7 @@ pub enum Stand {
 }
 
 impl Session {
-    pub(in crate::session) fn draw_up(&mut self, draw: Draw) {
+    pub(crate) fn draw_up(&mut self, draw: Draw) {
         self.change_draft(draw);
         if let Some(note) = self.draft.as_ref().map(ExerciseDraft::note) {
             self.wish(note);

@@ -4,13 +4,13 @@
 //! that nobody sees. Invariants: whatever was handed in, it ends, for each part has an event budget; a part that is
 //! refused does not affect the others. Absent: words (`view::grades`).
 
-use super::way::{deed, deeds, refused};
-use super::{Begin, Given, PartPhase, see};
+use super::action_summary::{deed, deeds, refused};
+use crate::app::Session;
+use crate::app::labs::store::Shelf;
+use crate::app::lessons::{Begin, Given, PartPhase, see};
+use crate::app::run::Run;
 use crate::script::fingerprint;
-use crate::session::Session;
-use crate::session::page::Page;
-use crate::session::run::Run;
-use crate::session::shelf::Shelf;
+use crate::seam::page::Page;
 use crate::teach::hand_in::Trouble;
 use crate::teach::limits::MAX_PART_EVENTS;
 use crate::teach::{

@@ -1,6 +1,6 @@
 //! A hand-in on its way to the thread or worker that grades it, and its result on the way back.
 
-use super::grade::{Grade, Grading};
+use super::grading::{Grade, Grading};
 use crate::teach::hand_in::Trouble;
 use crate::teach::{HandIn, Lesson, OWN, read};
 use serde::{Deserialize, Serialize};
@@ -8,21 +8,21 @@ use serde::{Deserialize, Serialize};
 /// All that another thread needs to grade a hand-in.
 #[derive(Debug, Serialize, Deserialize)]
 pub struct LentPaper {
-    pub(in crate::session) number: u64,
+    pub(crate) number: u64,
     /// The exercise's file.
-    pub(in crate::session) exercise: String,
-    pub(in crate::session) hand: Result<HandIn, Trouble>,
+    pub(crate) exercise: String,
+    pub(crate) hand: Result<HandIn, Trouble>,
 }
 
 /// What came of it there.
 #[derive(Debug, Serialize, Deserialize)]
 pub struct GradedPaper {
-    pub(in crate::session) number: u64,
-    pub(in crate::session) came: Result<Grade, Trouble>,
+    pub(crate) number: u64,
+    pub(crate) came: Result<Grade, Trouble>,
 }
 
 /// Events that are played before somebody looks at the clock again.
-pub(in crate::session) const PIECE: u64 = 1_500;
+pub(crate) const PIECE: u64 = 1_500;
 
 impl LentPaper {
     /// Plays it to its end.
@@ -34,7 +34,7 @@ impl LentPaper {
     pub fn refusal(&self) -> GradedPaper {
         GradedPaper { number: self.number, came: Err(Trouble::Impossible) }
     }
-    pub(in crate::session) fn begin(self) -> Result<Grading, Trouble> {
+    pub(crate) fn begin(self) -> Result<Grading, Trouble> {
         let hand = self.hand?;
         let exercise = read(OWN, &self.exercise).expect("it was read before it was lent");
         // The hand-in may be for an earlier version, whose digest also gave the student their seed.

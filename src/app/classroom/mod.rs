@@ -3,31 +3,39 @@
 //! Hand-ins are replayed in pieces while the page goes on, and only in a tab that has opened the dialog.
 //! Absent: grading (`gradebook`) and text (`view::desk`).
 
-mod assignments;
-mod books;
-mod exercises;
-mod removal;
-mod watch;
+pub(crate) mod action_summary;
+pub(crate) mod assignments;
+pub mod draft;
+pub mod gradebook;
+pub mod grading;
+pub mod grading_job;
+pub(crate) mod own_exercises;
+pub(crate) mod removal;
+pub mod results;
+pub(crate) mod saved_gradebooks;
+pub mod teacher_storage;
+pub(crate) mod view;
+pub(crate) mod watch;
 
 pub use slotlab_seam::msg::desk::{DeskMsg, ExerciseEditorMsg, GradebookMsg, HandOutMsg};
 
-pub(crate) use exercises::ExerciseNotice;
+pub(crate) use own_exercises::ExerciseNotice;
 
+use crate::app::Session;
+use crate::app::effects::{Kept, Wish};
+use crate::app::labs::ids::LabId;
+use crate::app::storage::RecordCopy;
+use crate::app::storage::backup::is_backup;
 use crate::compose::Files;
 use crate::say::Lang;
-use crate::session::Session;
-use crate::session::backup::is_backup;
-use crate::session::class::drawer::{Drawer, noted};
-use crate::session::class::marks::ClassMarks;
-use crate::session::class::pile::{GradedPaper, LentPaper};
-use crate::session::gradebook::{Catalog, DetailRows, Gradebook, Grader, InputOutcome};
-use crate::session::page::Dialog;
-use crate::session::spot::LabId;
-use crate::session::storage::RecordCopy;
-use crate::session::wish::{Kept, Wish};
+use crate::seam::page::Dialog;
 use crate::shapes::files::Upload;
 use crate::teach::{Lesson, OWN, exercise};
+use gradebook::{Catalog, DetailRows, Gradebook, Grader, InputOutcome};
+use grading_job::{GradedPaper, LentPaper};
+use results::ClassMarks;
 use serde::{Deserialize, Serialize};
+use teacher_storage::{Drawer, noted};
 
 const STATE_KEY: &str = "desk";
 
@@ -54,7 +62,7 @@ pub struct Desk {
     book_copies: Vec<RecordCopy>,
     /// What the catalog was built from: the language of the lessons, and the digest of a student's exercise. None if
     /// it has to be built again.
-    pub(super) catalog_source: Option<(Option<Lang>, Option<String>)>,
+    pub(crate) catalog_source: Option<(Option<Lang>, Option<String>)>,
     details: DetailRows,
     /// Whose run is being opened to be watched from its beginning, and what they did.
     watches: Option<(String, Vec<String>)>,
@@ -82,7 +90,7 @@ pub(crate) struct DeskState {
 
 impl Desk {
     /// As it was before a reload.
-    pub(super) fn of(kept: &Kept) -> Desk {
+    pub(crate) fn of(kept: &Kept) -> Desk {
         Desk { drawer: Drawer::of(kept), state: noted(kept, STATE_KEY), ..Desk::default() }
     }
     /// The exercise that is chosen, if this browser keeps it.
@@ -105,7 +113,7 @@ impl Desk {
             None => 0,
         }
     }
-    pub(super) fn has_hand_ins(&self) -> bool {
+    pub(crate) fn has_hand_ins(&self) -> bool {
         !self.grader.book.entries.is_empty()
     }
     /// A copy of a hand-in for another thread, if so many wait that this pays.
@@ -132,7 +140,7 @@ impl Desk {
 }
 
 impl Session {
-    pub(super) fn at_desk(&mut self, step: DeskMsg) {
+    pub(crate) fn at_desk(&mut self, step: DeskMsg) {
         self.desk.state.is_active = true;
         self.sync_desk();
         match step {
@@ -168,7 +176,7 @@ impl Session {
     }
 
     /// At the start: hand-ins that Slotlab 0.1.0 kept for this tab move into the gradebook.
-    pub(super) fn resume_desk(&mut self) {
+    pub(crate) fn resume_desk(&mut self) {
         let hand_ins = std::mem::take(&mut self.desk.drawer.hand_ins);
         if !hand_ins.is_empty() {
             let upload = |(path, text)| Upload { path, text: Ok(text) };
@@ -177,7 +185,7 @@ impl Session {
         self.sync_desk();
     }
     /// After every message: lessons may have arrived, or another tab may have saved something.
-    pub(super) fn sync_desk(&mut self) {
+    pub(crate) fn sync_desk(&mut self) {
         self.desk.state.is_active |= self.page.dialog == Some(Dialog::Desk);
         if self.desk.state.is_active {
             self.update_catalog();
@@ -198,13 +206,13 @@ impl Session {
     }
 
     /// Files that are dropped while the desk is open are for it.
-    pub(super) fn put_files(&mut self, files: &Files) {
+    pub(crate) fn put_files(&mut self, files: &Files) {
         let upload =
             |(path, text): (&str, &str)| Upload { path: path.into(), text: Ok(text.into()) };
         self.at_desk(DeskMsg::Files(files.iter().map(upload).collect()));
     }
     /// Opens the desk for hand-ins that came as an address.
-    pub(super) fn open_hand_in(&mut self, text: &str) {
+    pub(crate) fn open_hand_in(&mut self, text: &str) {
         self.show(Some(Dialog::Desk));
         self.at_desk(DeskMsg::Take(text.into()));
     }
@@ -239,7 +247,7 @@ impl Session {
     }
 
     /// Replays a piece of what waits, and saves the scores once all are there.
-    pub(super) fn grade_on(&mut self) {
+    pub(crate) fn grade_on(&mut self) {
         if self.desk.is_busy() {
             self.grade_piece();
         }

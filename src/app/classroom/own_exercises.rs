@@ -4,8 +4,8 @@
 //! differently cannot replay them, so it is saved beside the earlier one.
 
 use super::{ExerciseEditorMsg, HandOutMsg};
-use crate::session::Session;
-use crate::session::wish::Wish;
+use crate::app::Session;
+use crate::app::effects::Wish;
 use crate::teach::{Lesson, exercise};
 
 /// What saving another version of an exercise did.
@@ -17,7 +17,7 @@ pub(crate) enum ExerciseNotice {
 }
 
 impl Session {
-    pub(super) fn on_exercise_editor(&mut self, msg: ExerciseEditorMsg) {
+    pub(crate) fn on_exercise_editor(&mut self, msg: ExerciseEditorMsg) {
         let chosen = self.desk.exercise.as_ref().map(|it| (it.digest.clone(), it.text.clone()));
         match (msg, chosen) {
             (ExerciseEditorMsg::Open, chosen) => {
@@ -51,7 +51,7 @@ impl Session {
         self.wish(Wish::Focus("exercise-edit"));
     }
     /// Saves what was made from a moment, and hands it out: alone, or in the assignment that is open.
-    pub(in crate::session) fn hand_out_draft(&mut self, text: &str) {
+    pub(crate) fn hand_out_draft(&mut self, text: &str) {
         let Ok(draft) = exercise(text) else { return };
         (self.desk.state.is_active, self.desk.exercise_notice) = (true, None);
         self.sync_desk();
@@ -65,14 +65,14 @@ impl Session {
     }
 
     /// The saved exercise of which this is another version: it has the same digest, or the same title and start.
-    pub(super) fn earlier_version(&self, new: &Lesson) -> Option<Lesson> {
+    pub(crate) fn earlier_version(&self, new: &Lesson) -> Option<Lesson> {
         let saved = self.desk.drawer.exercises.iter().filter_map(|it| exercise(&it.text).ok());
         let is_version = |old: &Lesson| {
             old.digest == new.digest || (old.title == new.title && old.starts_like(new))
         };
         saved.filter(is_version).max_by_key(|old| old.digest == new.digest)
     }
-    pub(super) fn save_exercise(&mut self, new: &Lesson, earlier: Option<&Lesson>) {
+    pub(crate) fn save_exercise(&mut self, new: &Lesson, earlier: Option<&Lesson>) {
         let (text, notice) = match earlier {
             None => (new.text.clone(), None),
             Some(old) if old.digest == new.digest => {

@@ -1,15 +1,15 @@
 //! Taking hand-ins and exercises out of the gradebook. The last removal can be undone until the tab is closed.
 
-use crate::session::Session;
-use crate::session::class::drawer::TakenAway;
-use crate::session::gradebook::{GradebookEntry, Grader, InputReport};
-use crate::session::wish::Wish;
+use super::gradebook::{GradebookEntry, Grader, InputReport};
+use super::teacher_storage::TakenAway;
+use crate::app::Session;
+use crate::app::effects::Wish;
 use crate::shapes::files::Upload;
 use crate::teach::exercise;
 
 impl Session {
     /// Removes the hand-ins for the chosen exercise.
-    pub(super) fn clear_exercise(&mut self) {
+    pub(crate) fn clear_exercise(&mut self) {
         let chosen = self.desk.exercise.clone();
         let hand_ins = self.remove_entries(&|grader, entry| match &chosen {
             Some(chosen) => grader.column(&entry.exercise) == chosen.digest,
@@ -20,13 +20,13 @@ impl Session {
             self.wish(Wish::Focus("desk-restore"));
         }
     }
-    pub(super) fn remove_student(&mut self, names: &[String]) {
+    pub(crate) fn remove_student(&mut self, names: &[String]) {
         let hand_ins = self.remove_entries(&|_, entry| names.contains(&entry.name));
         self.desk.drawer.taken = Some(TakenAway { title: names.join(", "), text: None, hand_ins });
         self.wish(Wish::Focus("desk-restore"));
     }
     /// Removes the chosen own exercise, and its hand-ins in this gradebook.
-    pub(super) fn remove_exercise(&mut self) {
+    pub(crate) fn remove_exercise(&mut self) {
         let Some(exercise) = self.desk.own_exercise().cloned() else { return };
         let hand_ins =
             self.remove_entries(&|grader, entry| grader.column(&entry.exercise) == exercise.digest);
@@ -55,7 +55,7 @@ impl Session {
         removed.into_iter().map(|entry| (entry.name, entry.text)).collect()
     }
 
-    pub(super) fn restore_removed(&mut self) {
+    pub(crate) fn restore_removed(&mut self) {
         let Some(TakenAway { text, hand_ins, .. }) = self.desk.drawer.taken.take() else { return };
         if let Some(own) = text.and_then(|text| exercise(&text).ok()) {
             if self.desk.grader.catalog.find(&own.digest).is_none() {

@@ -2,7 +2,7 @@
 //!
 //! "The same" is a reason to ask, not a verdict: it is said with its reason, and the teacher judges.
 
-use super::grade::Grade;
+use super::grading::Grade;
 use crate::seam::storage::checksum;
 use crate::teach::HandIn;
 use crate::teach::hand_in::Trouble;
@@ -69,7 +69,7 @@ fn is_timed(hand: &HandIn) -> bool {
 }
 
 /// Equal for hand-ins of which [`did_the_same`] holds; None if nothing was done while the clock ran.
-pub(in crate::session) fn timed_run(hand: &HandIn) -> Option<u64> {
+pub(crate) fn timed_run(hand: &HandIn) -> Option<u64> {
     // Saved gradebooks hold this checksum, so the shape of its input stays.
     let works: Vec<_> = hand.works.iter().map(|it| (it.part, &it.acts, 0)).collect();
     is_timed(hand).then(|| serde_json::to_string(&works).ok().map(|json| checksum(&json)))?
@@ -77,7 +77,7 @@ pub(in crate::session) fn timed_run(hand: &HandIn) -> Option<u64> {
 
 /// An index of a [`ClassMarks`], so that a new hand-in is compared only with those that can be the same run.
 #[derive(Debug, Default)]
-pub(in crate::session) struct SameRuns {
+pub(crate) struct SameRuns {
     by_run: BTreeMap<u64, Vec<usize>>,
     /// By seed and by whether the seed is borrowed.
     by_seed: BTreeMap<(u64, bool), Vec<usize>>,
@@ -85,7 +85,7 @@ pub(in crate::session) struct SameRuns {
 
 impl SameRuns {
     /// [`ClassMarks::add`] in constant time, apart from the copies that it finds.
-    pub(in crate::session) fn add(
+    pub(crate) fn add(
         &mut self,
         marks: &mut ClassMarks,
         from: String,

@@ -1,10 +1,10 @@
 //! Gradebooks as saved records: which one is open, and what another tab's changes do to it.
 
 use super::GradebookMsg;
-use crate::session::Session;
-use crate::session::gradebook::{Gradebook, InputReport};
-use crate::session::storage::RecordKind;
-use crate::session::wish::Wish;
+use super::gradebook::{Gradebook, InputReport};
+use crate::app::Session;
+use crate::app::effects::Wish;
+use crate::app::storage::RecordKind;
 use crate::words::order::Arrange;
 
 fn record_id(book: &Gradebook) -> String {
@@ -12,7 +12,7 @@ fn record_id(book: &Gradebook) -> String {
 }
 
 impl Session {
-    pub(super) fn on_gradebook(&mut self, msg: GradebookMsg) {
+    pub(crate) fn on_gradebook(&mut self, msg: GradebookMsg) {
         let book = &mut self.desk.grader.book;
         match msg {
             GradebookMsg::New => {
@@ -51,7 +51,7 @@ impl Session {
     }
 
     /// Saves the open gradebook; a new one gets its id here.
-    pub(super) fn save_gradebook(&mut self) {
+    pub(crate) fn save_gradebook(&mut self) {
         let mut book = std::mem::take(&mut self.desk.grader.book);
         if book.id == 0 {
             (book.id, book.created) = (self.shelf.number().0, self.shelf.date());
@@ -68,7 +68,7 @@ impl Session {
 
     /// Reads the gradebooks if their stored copies changed. The open one stays open; else the one that was changed
     /// last is opened.
-    pub(in crate::session) fn load_gradebooks(&mut self) {
+    pub(crate) fn load_gradebooks(&mut self) {
         if self.storage.copies(RecordKind::Gradebook) != self.desk.book_copies {
             self.reload_gradebooks();
         }

@@ -3,10 +3,10 @@
 //! Own exercises are saved for good: without its exercise no hand-in can be graded. A draft, and hand-ins that were
 //! removed, last as long as the tab does.
 
-use super::author::ExerciseDraft;
-use crate::session::Session;
-use crate::session::storage::{RecordKind, SavedRecord};
-use crate::session::wish::{Kept, Wish};
+use super::draft::ExerciseDraft;
+use crate::app::Session;
+use crate::app::effects::{Kept, Wish};
+use crate::app::storage::{RecordKind, SavedRecord};
 use crate::teach::{Lesson, OWN};
 use crate::words::from_json;
 use serde::de::DeserializeOwned;
@@ -21,7 +21,7 @@ pub struct Drawer {
     /// The exercises that were made here, or brought here to be graded.
     pub exercises: Vec<OwnExercise>,
     /// Hand-ins that Slotlab 0.1.0 kept for this tab, until they are moved into a gradebook.
-    pub(in crate::session) hand_ins: Vec<(String, String)>,
+    pub(crate) hand_ins: Vec<(String, String)>,
     /// What was taken off the desk last. It lasts as long as hand-ins do.
     pub taken: Option<TakenAway>,
 }
@@ -32,16 +32,13 @@ pub struct TakenAway {
     /// The exercise's title; empty if it was not known.
     pub title: String,
     /// Its file, unless every page has it.
-    pub(in crate::session) text: Option<String>,
+    pub(crate) text: Option<String>,
     /// Whose each is, and its text.
     pub hand_ins: Vec<(String, String)>,
 }
 
 impl TakenAway {
-    pub(in crate::session) fn of(
-        exercise: Option<&Lesson>,
-        hand_ins: Vec<(String, String)>,
-    ) -> TakenAway {
+    pub(crate) fn of(exercise: Option<&Lesson>, hand_ins: Vec<(String, String)>) -> TakenAway {
         let title = exercise.map(|own| own.title.clone()).unwrap_or_default();
         let text = exercise.filter(|own| own.id == OWN).map(|own| own.text.clone());
         TakenAway { title, text, hand_ins }
@@ -64,11 +61,11 @@ impl SavedRecord for OwnExercise {
 }
 
 impl Drawer {
-    pub(in crate::session) fn of(kept: &Kept) -> Drawer {
+    pub(crate) fn of(kept: &Kept) -> Drawer {
         let (hand_ins, taken) = noted(kept, HAND_INS);
         Drawer { exercises: Vec::new(), hand_ins, taken }
     }
-    pub(in crate::session) fn note_hand_ins(&self) -> Wish {
+    pub(crate) fn note_hand_ins(&self) -> Wish {
         let value = serde_json::to_string(&(&self.hand_ins, &self.taken)).ok();
         Wish::Note { key: HAND_INS.into(), value }
     }
@@ -76,7 +73,7 @@ impl Drawer {
 
 impl Session {
     /// Reads the saved exercises. Of two copies with one digest, which differ only in wording, the later counts.
-    pub(in crate::session) fn load_exercises(&mut self) {
+    pub(crate) fn load_exercises(&mut self) {
         let mut exercises: Vec<OwnExercise> = Vec::new();
         for saved in self.storage.load::<OwnExercise>() {
             exercises.retain(|other| other.digest != saved.digest);
@@ -88,7 +85,7 @@ impl Session {
         }
     }
     /// Saves an exercise, in one write with the removal of the version with the digest `earlier`.
-    pub(in crate::session) fn keep_exercise(&mut self, lesson: &Lesson, earlier: Option<&str>) {
+    pub(crate) fn keep_exercise(&mut self, lesson: &Lesson, earlier: Option<&str>) {
         let Lesson { digest, title, text, .. } = lesson.clone();
         let copies = self.storage.copies(RecordKind::Exercise).into_iter();
         let replaced = copies.filter(|copy| copy.id == digest || Some(&*copy.id) == earlier);
@@ -96,22 +93,22 @@ impl Session {
         self.save_copy(&lesson.digest, &OwnExercise { digest, title, text }, &replaced);
         self.load_exercises();
     }
-    pub(in crate::session) fn forget_exercise(&mut self, digest: &str) {
+    pub(crate) fn forget_exercise(&mut self, digest: &str) {
         self.delete_record(RecordKind::Exercise, digest);
         self.load_exercises();
     }
 }
 
 impl ExerciseDraft {
-    pub(in crate::session) fn of(kept: &Kept) -> Option<ExerciseDraft> {
+    pub(crate) fn of(kept: &Kept) -> Option<ExerciseDraft> {
         noted(kept, DRAFT)
     }
-    pub(super) fn note(&self) -> Wish {
+    pub(crate) fn note(&self) -> Wish {
         Wish::Note { key: DRAFT.into(), value: serde_json::to_string(self).ok() }
     }
 }
 
 /// What this tab noted under a key.
-pub(in crate::session) fn noted<T: DeserializeOwned + Default>(kept: &Kept, key: &str) -> T {
+pub(crate) fn noted<T: DeserializeOwned + Default>(kept: &Kept, key: &str) -> T {
     kept.noted.get(key).and_then(|json| from_json(json).ok()).unwrap_or_default()
 }

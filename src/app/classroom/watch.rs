@@ -1,14 +1,14 @@
 //! Watching a student's run. It opens as a lab that is neither listed nor saved.
 
-use crate::session::Session;
-use crate::session::wish::Wish;
+use crate::app::Session;
+use crate::app::effects::Wish;
 
 impl Session {
     /// Whether the run on the page is a student's.
     pub fn shows_hand_in(&self) -> bool {
         self.guest.as_ref().is_some_and(|guest| guest.student.is_some())
     }
-    pub(super) fn watch_hand_in(&mut self, link: &str) {
+    pub(crate) fn watch_hand_in(&mut self, link: &str) {
         self.desk.own = match (&self.guest, &self.class.at) {
             (Some(guest), _) if guest.student.is_some() => guest.before,
             (_, Some(lesson)) => lesson.back.map(|spot| spot.lab),
@@ -22,7 +22,7 @@ impl Session {
         });
     }
     /// A run that was opened to be watched begins.
-    pub(in crate::session) fn watch_from_start(&mut self) {
+    pub(crate) fn watch_from_start(&mut self) {
         let (Some(student), Some(run), Some(guest)) =
             (self.desk.watches.take(), &mut self.run, &mut self.guest)
         else {

@@ -7,14 +7,14 @@
 //! Where no panel shows the dead connection, the prompt goes on by itself to who took over, as a client of a cluster
 //! does: all who tried the page typed their next line there, and took the error for the loss of their key.
 
-use crate::session::Session;
-use crate::session::index::until;
-use crate::session::run::Run;
-use crate::session::shell::silence;
-use crate::session::shell::silence::asks;
-use crate::session::shell::suggest::Suggestion;
-use crate::session::terminal::Foreground;
-use crate::session::wish::Wish;
+use super::shell::availability;
+use super::shell::availability::asks;
+use super::shell::suggest::Suggestion;
+use super::terminal::Foreground;
+use crate::app::Session;
+use crate::app::effects::Wish;
+use crate::app::run::Run;
+use crate::app::run::log_index::until;
 use crate::shapes::spec::ContainerIx;
 use crate::sim::Action;
 use crate::story::StoryOutcome;
@@ -22,7 +22,7 @@ use crate::words::Time;
 
 /// The way on that was offered last.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
-pub(super) struct Detour {
+pub(crate) struct Detour {
     /// Around whom, and to whom.
     way: Option<(ContainerIx, ContainerIx)>,
     /// How long the log was when it was looked for,
@@ -33,16 +33,16 @@ pub(super) struct Detour {
 
 impl Detour {
     /// Whom the learner was offered instead of a silent node, if that one still answers.
-    pub(super) fn around(self, run: &Run, silent: ContainerIx) -> Option<ContainerIx> {
+    pub(crate) fn around(self, run: &Run, silent: ContainerIx) -> Option<ContainerIx> {
         let (_, to) = self.way.filter(|(from, _)| *from == silent)?;
-        let answers = run.servers().contains(&to) && silence::why_fresh(run, to).is_none();
+        let answers = run.servers().contains(&to) && availability::why_fresh(run, to).is_none();
         answers.then_some(to)
     }
 }
 
 impl Session {
     /// Remembers what is offered now. Between two entries of the log nobody falls silent.
-    pub(super) fn keep_detour(&mut self, is_frame: bool) {
+    pub(crate) fn keep_detour(&mut self, is_frame: bool) {
         let heard = self.run.as_ref().map_or(0, |run| run.log().len());
         if is_frame && heard == self.detour.heard {
             return;
@@ -60,7 +60,7 @@ impl Session {
     }
     /// Who took over from the node behind a prompt since somebody typed there. Where the panel shows the dead connection
     /// the prompt stays, and in a lesson: what is asked there is about a certain node.
-    pub(super) fn heir(&self, run: &Run, front: Foreground) -> Option<ContainerIx> {
+    pub(crate) fn heir(&self, run: &Run, front: Foreground) -> Option<ContainerIx> {
         let silent = match front {
             Foreground::Cli(client) if run.is_at_prompt(client) => asks(run, client)?,
             Foreground::Fresh(node) => node,
@@ -74,10 +74,10 @@ impl Session {
         let log = run.log();
         let typed = until(run.index().typed(), log.len()).last().map(|&place| log[place].at);
         let is_new = at <= run.world().now() && typed.is_none_or(|typed| typed < at);
-        (is_new && silence::why_fresh(run, by).is_none()).then_some(by)
+        (is_new && availability::why_fresh(run, by).is_none()).then_some(by)
     }
     /// Takes the way.
-    pub(super) fn go_on(&mut self, to: ContainerIx, line: Option<String>) {
+    pub(crate) fn go_on(&mut self, to: ContainerIx, line: Option<String>) {
         self.stop_waiting();
         self.asked = Some(to);
         self.typing.set(line.unwrap_or_default());
@@ -85,7 +85,7 @@ impl Session {
         self.wish(Wish::Select("cli"));
     }
     /// Ctrl-C for whoever waits in vain: one keyboard is one program's.
-    pub(super) fn stop_waiting(&mut self) {
+    pub(crate) fn stop_waiting(&mut self) {
         if let (Some(Foreground::Cli(client)), true) = (self.foreground(), self.is_busy()) {
             self.act(Action::Interrupt(client));
         }

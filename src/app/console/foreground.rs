@@ -3,15 +3,15 @@
 //! All of it follows from the actions and their moments, so that a run that is repeated has the same.
 //! Absent: what is being typed, which is no part of a run.
 
-use crate::session::run::Run;
-use crate::session::shell::address;
-use crate::session::shell::{self, LineEffect, ShellReply};
-use crate::session::terminal::{Foreground, Terminal, command, fresh_prompt, tells_inner_name};
+use super::shell;
+use super::shell::{LineEffect, ShellReply, address};
+use super::terminal::{Foreground, Terminal, command, fresh_prompt, tells_inner_name};
+use crate::app::run::Run;
 use crate::shapes::spec::ContainerIx;
 use crate::sim::{Action, ClientId, Done, Entry, Place, What};
 
 /// What an action means for the keyboard.
-pub(super) enum KeyboardChange {
+pub(crate) enum KeyboardChange {
     None,
     Typed(ClientId, String),
     Shell(String, Box<shell::LineResult>),
@@ -76,7 +76,7 @@ impl Run {
         (Place::Container(node), argv)
     }
     /// The password of a server, if the learner has said it before: a prompt that the page moves stays logged in.
-    pub(super) fn given_password(&self, node: ContainerIx) -> Option<&str> {
+    pub(crate) fn given_password(&self, node: ContainerIx) -> Option<&str> {
         let password = self.world().node(node)?.config().requirepass.as_ref()?;
         let says = |(_, action): &(_, Action)| match action {
             Action::OpenClient { argv, .. } => argv
@@ -91,7 +91,7 @@ impl Run {
     }
 
     /// What an action means for the keyboard, as it is seen before it is done.
-    pub(super) fn keys(&self, action: &Action) -> KeyboardChange {
+    pub(crate) fn keys(&self, action: &Action) -> KeyboardChange {
         match action {
             Action::Type { client, .. } => KeyboardChange::Typed(*client, self.prompt_of(*client)),
             Action::Shell { at, line } => {
@@ -114,7 +114,7 @@ impl Run {
         let last = self.log().last().map(|entry| &entry.what);
         matches!(last, Some(What::Action(Action::Shell { .. })))
     }
-    pub(super) fn note_keys(&mut self, keys: KeyboardChange, done: Done) {
+    pub(crate) fn note_keys(&mut self, keys: KeyboardChange, done: Done) {
         let book = self.book_mut();
         match keys {
             KeyboardChange::None | KeyboardChange::Opened(None, _) => {}
@@ -153,7 +153,7 @@ impl Run {
 }
 
 /// Against which node a `redis-cli` is started with these words, and whether it follows redirections.
-pub(super) fn whose(run: &Run, place: Place, argv: &[String]) -> Option<(ContainerIx, bool)> {
+pub(crate) fn whose(run: &Run, place: Place, argv: &[String]) -> Option<(ContainerIx, bool)> {
     let follow = argv.iter().any(|word| word == "-c");
     let value = |name: &str| {
         let at = argv.iter().position(|word| word == name)?;

@@ -5,17 +5,18 @@
 
 pub use slotlab_seam::msg::console::{HEIGHT, Press};
 
-use crate::session::index::until;
-use crate::session::page::{ConsoleTab, Panel};
-use crate::session::run::Run;
-use crate::session::shell::silence::asks;
-use crate::session::shell::suggest::{self, Suggestion};
-use crate::session::shell::{
-    self, LineEffect, ShellReply, command::is_for_a_shell, complete, silence,
-};
-use crate::session::terminal::Foreground;
-use crate::session::wish::Wish;
-use crate::session::{Msg, Session};
+use super::shell;
+use super::shell::availability::asks;
+use super::shell::command::is_for_a_shell;
+use super::shell::suggest::Suggestion;
+use super::shell::{LineEffect, ShellReply, availability, complete, suggest};
+use super::terminal::Foreground;
+use crate::app::Session;
+use crate::app::effects::Wish;
+use crate::app::run::Run;
+use crate::app::run::log_index::until;
+use crate::seam::msg::Msg;
+use crate::seam::page::{ConsoleTab, Panel};
 use crate::shapes::spec::ContainerIx;
 use crate::sim::{Action, ClientId, Place, What};
 use crate::words::Millis;
@@ -95,7 +96,7 @@ impl Session {
         !shell && !is_for_a_shell(&self.typing.line)
     }
 
-    pub(super) fn press(&mut self, press: Press) {
+    pub(crate) fn press(&mut self, press: Press) {
         match press {
             Press::Offer => self.take_offer(),
             Press::Older => self.typing.older(),
@@ -113,7 +114,7 @@ impl Session {
     /// the first Enter types it, and the second one runs it. To a question nobody says yes by accident.
     ///
     /// A line runs at the moment that is on the screen, however one came there.
-    pub(super) fn submit(&mut self) {
+    pub(crate) fn submit(&mut self) {
         let blank = self.typing.line.trim().is_empty() && !self.typing.searches();
         let line = self.typing.take();
         if !blank {
@@ -145,7 +146,7 @@ impl Session {
     }
     /// Types a line and submits it, for whoever pressed a button instead. Where the node of the prompt is
     /// down, one that answers is asked.
-    pub(super) fn say(&mut self, line: &str) {
+    pub(crate) fn say(&mut self, line: &str) {
         if let Some(Suggestion::GoOn { to, .. }) = self.offer() {
             self.stop_waiting();
             self.asked = Some(to);
@@ -173,7 +174,8 @@ impl Session {
             let node = run.world().node(*ix);
             node.is_some_and(|node| node.cluster().state_ok())
         };
-        let answers = |ix: &&ContainerIx| is_sound(ix) && silence::why_fresh(run, **ix).is_none();
+        let answers =
+            |ix: &&ContainerIx| is_sound(ix) && availability::why_fresh(run, **ix).is_none();
         if is_sound(&asked) {
             return None;
         }
@@ -224,7 +226,7 @@ impl Session {
     }
 
     /// Opens the panel for an answer that has no room above the prompt.
-    pub(super) fn unfold(&mut self) {
+    pub(crate) fn unfold(&mut self) {
         let window = self.page.window;
         let roomy = ROOMY.0 <= window.0 && ROOMY.1 <= window.1;
         let Some(run) = self.run.as_ref().filter(|_| roomy && !self.page.open.console) else {
@@ -242,7 +244,7 @@ impl Session {
         }
     }
     /// The learner opens or closes the panel.
-    pub(super) fn fold(&mut self) {
+    pub(crate) fn fold(&mut self) {
         if self.page.open.console && self.unfold == Unfold::Did {
             self.unfold = Unfold::Never;
         }
@@ -291,7 +293,7 @@ impl Session {
         }
     }
 
-    pub(super) fn end_with_ctrl_c(&mut self, client: ClientId) {
+    pub(crate) fn end_with_ctrl_c(&mut self, client: ClientId) {
         let before = self.asked();
         self.act(Action::Interrupt(client));
         self.wait_for_prompt(client);
@@ -332,7 +334,7 @@ impl Session {
         self.wiped = self.run.as_ref().and_then(|run| run.log().last()).map(|entry| entry.id);
     }
     /// To the first moment, and on from there.
-    pub(super) fn watch_boot(&mut self) {
+    pub(crate) fn watch_boot(&mut self) {
         self.page.update(Msg::Console(ConsoleTab::Compose));
         if let Some(run) = &mut self.run {
             run.seek(run.start());
@@ -341,14 +343,14 @@ impl Session {
     }
     /// Opens a tab of the panel; in the console's own one types, unless that would bring up a phone's
     /// keyboard over it.
-    pub(super) fn show_tab(&mut self, tab: ConsoleTab) {
+    pub(crate) fn show_tab(&mut self, tab: ConsoleTab) {
         self.page.update(Msg::Console(tab));
         if tab == ConsoleTab::Cli && ROOMY.0 <= self.page.window.0 {
             self.wish(Wish::Focus("cli"));
         }
     }
     /// Somebody wants to talk to a node.
-    pub(super) fn talk_to(&mut self, node: ContainerIx) {
+    pub(crate) fn talk_to(&mut self, node: ContainerIx) {
         self.close_menu();
         self.asked = Some(node);
         self.wish(Wish::Focus("cli"));

@@ -24,13 +24,13 @@ pub struct Typing {
 const MOST_LINES: usize = 1000;
 
 impl Typing {
-    pub(super) fn set(&mut self, line: String) {
+    pub(crate) fn set(&mut self, line: String) {
         self.line = line;
         self.back = 0;
         self.tab = None;
         self.search = self.search.map(|_| 0);
     }
-    pub(super) fn take(&mut self) -> String {
+    pub(crate) fn take(&mut self) -> String {
         let line = self.found().map(str::to_owned).unwrap_or_else(|| self.line.clone());
         self.remember(&line);
         self.set(String::new());
@@ -38,14 +38,14 @@ impl Typing {
         line
     }
     /// Keeps a line for the arrow keys.
-    pub(super) fn remember(&mut self, line: &str) {
+    pub(crate) fn remember(&mut self, line: &str) {
         if !line.trim().is_empty() && self.history.last().is_none_or(|last| last != line) {
             self.history.push(line.to_owned());
             let extra = self.history.len().saturating_sub(MOST_LINES);
             self.history.drain(..extra);
         }
     }
-    pub(super) fn older(&mut self) {
+    pub(crate) fn older(&mut self) {
         if self.back == 0 {
             self.draft = self.line.clone();
         }
@@ -55,7 +55,7 @@ impl Typing {
         }
         self.tab = None;
     }
-    pub(super) fn newer(&mut self) {
+    pub(crate) fn newer(&mut self) {
         self.back = self.back.saturating_sub(1);
         self.line = match self.back {
             0 => self.draft.clone(),
@@ -64,7 +64,7 @@ impl Typing {
         self.tab = None;
     }
     /// Completes the line; the next way with every further call. `ways`: what a line may become.
-    pub(super) fn complete(&mut self, ways: impl Fn(&str) -> Vec<String>) {
+    pub(crate) fn complete(&mut self, ways: impl Fn(&str) -> Vec<String>) {
         let (stem, nth) = match self.tab.take() {
             Some((stem, nth)) => (stem, nth + 1),
             None => (self.line.clone(), 0),
@@ -78,7 +78,7 @@ impl Typing {
     }
 
     /// Begins to look for an earlier line; again: for one before the one that was found.
-    pub(super) fn search(&mut self) {
+    pub(crate) fn search(&mut self) {
         self.search = Some(match self.search {
             None => 0,
             Some(nth) if nth + 1 < self.fitting().count() => nth + 1,
@@ -86,7 +86,7 @@ impl Typing {
         });
     }
     /// Ends the search; `take`: the line that was found is the line now.
-    pub(super) fn end_search(&mut self, take: bool) {
+    pub(crate) fn end_search(&mut self, take: bool) {
         let found = self.found().filter(|_| take).map(str::to_owned);
         self.set(found.unwrap_or_default());
         self.search = None;

@@ -5,7 +5,7 @@
 //! run's own log, so that another moment, another lane and a shared link have the right prompt.
 //! Invariant: what was opened after the cursor does not exist at the cursor.
 
-use crate::session::shell::address;
+use super::shell::address;
 use crate::shapes::Spec;
 use crate::shapes::spec::{Container, ContainerIx, Program};
 use crate::sim::{ClientId, EntryId, Place, World};
@@ -113,19 +113,19 @@ impl Terminals {
             Turn::Typed(_) | Turn::Entered(_) | Turn::Left => None,
         })
     }
-    pub(super) fn open(&mut self, at: EntryId, terminal: Terminal) {
+    pub(crate) fn open(&mut self, at: EntryId, terminal: Terminal) {
         self.0.insert(at, Turn::Opened(terminal));
     }
-    pub(super) fn typed(&mut self, at: EntryId, client: ClientId) {
+    pub(crate) fn typed(&mut self, at: EntryId, client: ClientId) {
         self.0.insert(at, Turn::Typed(client));
     }
-    pub(super) fn enter(&mut self, at: EntryId, ix: ContainerIx) {
+    pub(crate) fn enter(&mut self, at: EntryId, ix: ContainerIx) {
         self.0.insert(at, Turn::Entered(ix));
     }
-    pub(super) fn leave(&mut self, at: EntryId) {
+    pub(crate) fn leave(&mut self, at: EntryId) {
         self.0.insert(at, Turn::Left);
     }
-    pub(super) fn forget_from(&mut self, entry: EntryId) {
+    pub(crate) fn forget_from(&mut self, entry: EntryId) {
         self.0.split_off(&entry);
     }
 }
@@ -159,7 +159,7 @@ pub fn command(spec: &Spec, node: ContainerIx, follow: bool) -> (Place, Vec<Stri
 }
 
 /// Whether its redirections name containers, which the host cannot look up.
-pub(super) fn tells_inner_name(spec: &Spec, node: ContainerIx) -> bool {
+pub(crate) fn tells_inner_name(spec: &Spec, node: ContainerIx) -> bool {
     let Some(Container { program: Program::Server(server), namespace, .. }) = spec.container(node)
     else {
         return false;

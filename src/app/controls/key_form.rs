@@ -59,7 +59,7 @@ impl KeysForm {
     fn count(&self) -> u32 {
         self.count.clamp(1, MOST)
     }
-    pub(super) fn fill(&mut self, deed: &KeysMsg) {
+    pub(crate) fn fill(&mut self, deed: &KeysMsg) {
         match deed {
             KeysMsg::Name(name) => self.name.clone_from(name),
             KeysMsg::Value(value) => self.value.clone_from(value),

@@ -4,17 +4,19 @@
 //! Commands are typed into the console, one after the other, so that whoever watches learns them.
 //! Absent: the table of what can be done to a node (`view::deeds`), and rules of the network.
 
+use super::key_form;
+use super::key_form::KeysMsg;
+use super::slot_migration::{MoveStep, Moving};
+use crate::app::Session;
+use crate::app::effects::Wish;
 use crate::node::Node;
-use crate::session::keys::{self, KeysMsg};
-use crate::session::moving::{MoveStep, Moving};
-use crate::session::page::InspectorTab;
-use crate::session::wish::Wish;
-use crate::session::{Msg, Session};
+use crate::seam::msg::Msg;
+use crate::seam::page::InspectorTab;
 use crate::shapes::spec::ContainerIx;
 use crate::sim::{Action, Application, ClientId, Place};
 
 impl Session {
-    pub(super) fn control(&mut self, msg: Msg) {
+    pub(crate) fn control(&mut self, msg: Msg) {
         match msg {
             Msg::AddServer => self.add_server(),
             Msg::LoseDisk(ix) => self.lose_disk(ix),
@@ -80,7 +82,7 @@ impl Session {
     }
 
     /// Does the next step of a move once its moment has come.
-    pub(super) fn go_on_moving(&mut self) {
+    pub(crate) fn go_on_moving(&mut self) {
         let Some(run) = &self.run else { return };
         // A move of one step is there until somebody has noted what it was.
         self.moving = self.moving.take().filter(|moving| !moving.is_over());
@@ -116,11 +118,11 @@ impl Session {
     }
 
     /// One command is typed into the console; many are piped into `redis-cli -c`, as from a file.
-    pub(super) fn keys_deed(&mut self, deed: KeysMsg) {
+    pub(crate) fn keys_deed(&mut self, deed: KeysMsg) {
         self.keys.fill(&deed);
         match deed {
             KeysMsg::Send => self.write_keys(),
-            KeysMsg::Delete(key) => self.take(Msg::Say(format!("del {}", keys::word(&key)))),
+            KeysMsg::Delete(key) => self.take(Msg::Say(format!("del {}", key_form::word(&key)))),
             KeysMsg::Open(Some(key)) => self.look_for(&key),
             KeysMsg::Name(_)
             | KeysMsg::Value(_)

@@ -5,10 +5,12 @@
 
 pub use slotlab_seam::msg::partition::PartitionMsg;
 
-use crate::session::cut::{Cut, CutDirection, Harm, Scope};
-use crate::session::run::Run;
-use crate::session::wish::Wish;
-use crate::session::{Msg, Session, handful};
+use super::partition::{Cut, CutDirection, Harm, Scope};
+use super::slot_selection;
+use crate::app::Session;
+use crate::app::effects::Wish;
+use crate::app::run::Run;
+use crate::seam::msg::Msg;
 use crate::shapes::spec::ContainerIx;
 use crate::sim::{Action, Rule};
 use crate::words::Slot;
@@ -66,18 +68,18 @@ impl Session {
     }
     /// While a line is drawn, whatever is done on the stage is about the line. Decided here and not where the
     /// key was pressed: what is on the screen may be a moment older.
-    pub(super) fn on_the_line(&self, msg: &Msg) -> Option<PartitionMsg> {
+    pub(crate) fn on_the_line(&self, msg: &Msg) -> Option<PartitionMsg> {
         let draft = self.drawing.as_ref()?;
         Some(match msg {
             Msg::Pick(ix) | Msg::Menu(ix) => PartitionMsg::Mark(*ix),
             Msg::Unfold(Some(ix)) => PartitionMsg::Shard(*ix),
             Msg::EnterShard(ix) if !draft.marked.contains(ix) => PartitionMsg::Shard(*ix),
             Msg::Enter(_) | Msg::EnterShard(_) => PartitionMsg::Cut,
-            Msg::Slots(handful::SlotsMsg::Take { at, .. }) => PartitionMsg::Slot(*at),
+            Msg::Slots(slot_selection::SlotsMsg::Take { at, .. }) => PartitionMsg::Slot(*at),
             _ => return None,
         })
     }
-    pub(super) fn partition(&mut self, step: PartitionMsg) {
+    pub(crate) fn partition(&mut self, step: PartitionMsg) {
         match (step, &mut self.drawing) {
             (PartitionMsg::Draw, None) => self.draw(PartitionDraft::default()),
             (PartitionMsg::Draw, Some(_)) => self.stop_drawing(),
@@ -92,7 +94,7 @@ impl Session {
                 draft.mark(&self.run.as_ref().map(|run| shard(run, ix)).unwrap_or_default());
             }
             (PartitionMsg::Slot(slot), Some(draft)) => {
-                let owner = |run| handful::owner(run, Slot::new(slot)?);
+                let owner = |run| slot_selection::owner(run, Slot::new(slot)?);
                 draft.mark(self.run.as_ref().and_then(owner).as_slice());
             }
             (PartitionMsg::Around(nodes), Some(draft)) => draft.marked = nodes.into_iter().gather(),
@@ -139,7 +141,7 @@ impl Session {
         self.drawing = Some(PartitionDraft { played: self.playback.playing, ..draft });
         self.playback.playing = false;
     }
-    pub(super) fn stop_drawing(&mut self) {
+    pub(crate) fn stop_drawing(&mut self) {
         if let Some(draft) = self.drawing.take() {
             self.playback.playing |= draft.played;
         }

@@ -10,9 +10,9 @@
 //! Invariant: a plan ends when somebody goes back in time or to another lane. Absent: whether a command
 //! worked; the console shows that, and the next one is typed all the same, as in a script.
 
-use crate::session::reach::{address, shell_to};
-use crate::session::run::Run;
-use crate::session::{handful, keys};
+use super::{key_form, slot_selection};
+use crate::app::run::Run;
+use crate::app::run::host_access::{address, shell_to};
 use crate::shapes::spec::ContainerIx;
 use crate::timeline::LaneId;
 use crate::words::{Millis, NodeId, Slot, Time};
@@ -87,7 +87,7 @@ pub struct Moving {
 
 impl Moving {
     /// Its first command was given.
-    pub(super) fn is_under_way(&mut self, run: &Run) {
+    pub(crate) fn is_under_way(&mut self, run: &Run) {
         self.lane.get_or_insert(run.timeline().current_lane());
     }
 
@@ -95,7 +95,7 @@ impl Moving {
     pub fn plan(run: &Run, first: u16, last: u16, to: ContainerIx) -> Option<Moving> {
         let world = run.world();
         let (first, last) = (Slot::new(first.min(last))?, Slot::new(last.max(first))?);
-        let from = handful::owner(run, first).filter(|from| *from != to)?;
+        let from = slot_selection::owner(run, first).filter(|from| *from != to)?;
         let node = world.node(from)?;
         let all = node.cluster().me().slots();
         let slots: Vec<Slot> = all.iter().filter(|slot| first <= *slot && *slot <= last).collect();
@@ -128,7 +128,7 @@ impl Moving {
     }
 
     /// Which slots go where, the first time that somebody asks: its first command says less.
-    pub(super) fn begun(&mut self) -> Option<((u16, u16), ContainerIx)> {
+    pub(crate) fn begun(&mut self) -> Option<((u16, u16), ContainerIx)> {
         std::mem::take(&mut self.is_new).then_some((self.slots, self.to))
     }
 
@@ -191,7 +191,7 @@ impl Moving {
             let all: Vec<String> = keyspace.slot_keys(slot).map(named).collect();
             self.gone = self.gone.take().or(all.first().cloned());
             for some in all.chunks(KEYS_AT_ONCE) {
-                let some = some.iter().map(|key| keys::word(key)).collect::<Vec<_>>().join(" ");
+                let some = some.iter().map(|key| key_form::word(key)).collect::<Vec<_>>().join(" ");
                 lines.push(format!("migrate {ip} {} \"\" 0 5000 keys {some}", to.port()));
             }
         }

@@ -5,8 +5,9 @@
 
 pub use slotlab_seam::msg::handful::SlotsMsg;
 
-use crate::session::run::Run;
-use crate::session::{Msg, Session};
+use crate::app::Session;
+use crate::app::run::Run;
+use crate::seam::msg::Msg;
 use crate::shapes::spec::ContainerIx;
 use crate::sim::ContainerState;
 use crate::words::Slot;
@@ -107,7 +108,7 @@ pub fn takers(run: &Run, from: ContainerIx) -> Vec<ContainerIx> {
 }
 
 impl Session {
-    pub(super) fn handle_slots(&mut self, step: SlotsMsg) {
+    pub(crate) fn handle_slots(&mut self, step: SlotsMsg) {
         match step {
             SlotsMsg::Take { at, key, carried } => {
                 self.close_menu();
@@ -137,7 +138,7 @@ impl Session {
         }
     }
     /// Time goes on as it did.
-    pub(super) fn put_down(&mut self) -> Option<Handful> {
+    pub(crate) fn put_down(&mut self) -> Option<Handful> {
         let hand = self.hand.take()?;
         self.playback.playing |= hand.played;
         Some(hand)

@@ -4,9 +4,9 @@
 //! What was changed is told by the settings, not by lines, and goes only where a file said the same before: ports
 //! and names differ on purpose. Absent: compose files.
 
-use crate::session::Session;
-use crate::session::deed::Deed;
-use crate::session::undo::Transition;
+use crate::app::Session;
+use crate::app::undo::history::Transition;
+use crate::app::undo::user_action::Deed;
 use std::collections::BTreeSet;
 
 /// What the other files would get.
@@ -67,7 +67,7 @@ impl Session {
         })
     }
     /// Does it.
-    pub(super) fn spread_change(&mut self) {
+    pub(crate) fn spread_change(&mut self) {
         let Some(EditSpread { files, .. }) = self.spread() else { return };
         let before = self.bench.clone();
         self.bench.rewrite(&files);

@@ -4,13 +4,14 @@
 
 pub use slotlab_seam::msg::lab::Change;
 
+use crate::app::Session;
+use crate::app::run::server_names;
+use crate::app::undo::user_action::Deed;
 use crate::compose::labs::{self, LABS};
 use crate::compose::{self, Files, Reading};
 use crate::say::Lang;
-use crate::session::deed::Deed;
-use crate::session::names;
-use crate::session::page::Panel;
-use crate::session::{Msg, Session};
+use crate::seam::msg::Msg;
+use crate::seam::page::Panel;
 use crate::shapes::Spec;
 use crate::shapes::spec::ContainerIx;
 use serde::{Deserialize, Serialize};
@@ -32,22 +33,22 @@ pub struct Workbench {
 
 /// A workbench as undo remembers it.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
-pub(super) struct BenchSnapshot {
+pub(crate) struct BenchSnapshot {
     files: Files,
     open: String,
 }
 
 impl BenchSnapshot {
-    pub(super) fn text(&self, file: &str) -> Option<&str> {
+    pub(crate) fn text(&self, file: &str) -> Option<&str> {
         self.files.get(file)
     }
 }
 
 impl Workbench {
-    pub(super) fn of(desk: BenchSnapshot) -> Workbench {
+    pub(crate) fn of(desk: BenchSnapshot) -> Workbench {
         Workbench { open: desk.open, ..Workbench::new(desk.files) }
     }
-    pub(super) fn desk(&self) -> BenchSnapshot {
+    pub(crate) fn desk(&self) -> BenchSnapshot {
         BenchSnapshot { files: self.files.clone(), open: self.open.clone() }
     }
     /// These files.
@@ -80,7 +81,7 @@ impl Workbench {
     pub fn readers(&self) -> (Vec<String>, Vec<String>) {
         let Some(spec) = &self.reading.spec else { return Default::default() };
         let servers: Vec<ContainerIx> = spec.servers().map(|(ix, _)| ix).collect();
-        let named = servers.iter().zip(names::of(spec, &servers));
+        let named = servers.iter().zip(server_names::of(spec, &servers));
         let reads =
             |ix: &ContainerIx| self.reading.configs.get(ix).is_some_and(|it| *it == self.open);
         let (mine, others): (Vec<_>, Vec<_>) = named.partition(|(ix, _)| reads(ix));
@@ -94,11 +95,11 @@ impl Workbench {
     }
 
     /// `other`, as a change of this one.
-    pub(super) fn replaced_by(&self, other: Workbench) -> Workbench {
+    pub(crate) fn replaced_by(&self, other: Workbench) -> Workbench {
         Workbench { revision: self.revision + 1, ..other }
     }
     /// Has the comments of a ready lab in this language. Files that somebody changed stay as they are.
-    pub(super) fn speak(&mut self, lang: Lang) {
+    pub(crate) fn speak(&mut self, lang: Lang) {
         let translated = labs::translated(&self.files, lang);
         if let Some(files) = translated.filter(|files| *files != self.files) {
             self.reading = compose::read(&files);
@@ -106,22 +107,22 @@ impl Workbench {
             self.revision += 1;
         }
     }
-    pub(super) fn open(&mut self, file: &str) {
+    pub(crate) fn open(&mut self, file: &str) {
         self.show(file, 0);
     }
-    pub(super) fn show(&mut self, file: &str, line: u32) {
+    pub(crate) fn show(&mut self, file: &str, line: u32) {
         if self.files.get(file).is_some() {
             self.open = file.to_owned();
             self.line = line;
             self.revision += 1;
         }
     }
-    pub(super) fn edit(&mut self, file: &str, text: String) {
+    pub(crate) fn edit(&mut self, file: &str, text: String) {
         self.files.insert(file, text);
         self.read();
     }
     /// Makes a file, unless there is one, and opens it.
-    pub(super) fn make(&mut self, file: &str) -> bool {
+    pub(crate) fn make(&mut self, file: &str) -> bool {
         let is_new = self.files.get(file).is_none();
         if is_new {
             self.files.insert(file, "");
@@ -131,7 +132,7 @@ impl Workbench {
         is_new
     }
     /// Gives a file another path, unless there is a file already.
-    pub(super) fn rename(&mut self, from: &str, to: &str) -> bool {
+    pub(crate) fn rename(&mut self, from: &str, to: &str) -> bool {
         let may = !to.trim().is_empty() && self.files.get(to).is_none();
         let Some(text) = self.files.get(from).filter(|_| may).map(str::to_owned) else {
             return false;
@@ -148,7 +149,7 @@ impl Workbench {
         true
     }
     /// Deletes a file; another one is open then.
-    pub(super) fn delete(&mut self, file: &str) -> bool {
+    pub(crate) fn delete(&mut self, file: &str) -> bool {
         let gone = self.files.remove(file).is_some();
         if gone {
             self.read();
@@ -160,7 +161,7 @@ impl Workbench {
         gone
     }
     /// Takes in more files; the first of them is open then.
-    pub(super) fn join(&mut self, files: &Files) {
+    pub(crate) fn join(&mut self, files: &Files) {
         for (path, text) in files.iter() {
             self.files.insert(path, text);
         }
@@ -170,7 +171,7 @@ impl Workbench {
         }
     }
     /// Gives files new texts.
-    pub(super) fn rewrite(&mut self, files: &[(String, String)]) {
+    pub(crate) fn rewrite(&mut self, files: &[(String, String)]) {
         for (path, text) in files {
             self.files.insert(path, text);
         }
@@ -181,7 +182,7 @@ impl Workbench {
         self.revision += 1;
     }
     /// What is to be booted.
-    pub(super) fn spec(&mut self) -> Option<Spec> {
+    pub(crate) fn spec(&mut self) -> Option<Spec> {
         // What the button offers next is another thing.
         self.revision += 1;
         self.reading.spec.clone()
@@ -196,13 +197,13 @@ impl Session {
             && !self.bench.files().is_empty()
     }
     /// Writes into a file.
-    pub(super) fn write(&mut self, file: &str, text: String) {
+    pub(crate) fn write(&mut self, file: &str, text: String) {
         let before = self.bench.clone();
         self.bench.edit(file, text);
         self.changed_files(Deed::Edited(file.to_owned()), before);
     }
     /// Does something to the project's files.
-    pub(super) fn change(&mut self, change: Change) {
+    pub(crate) fn change(&mut self, change: Change) {
         let before = self.bench.clone();
         let (done, deed) = match change {
             Change::New(path) => (self.bench.make(&path), Deed::Made(path)),

@@ -3,14 +3,15 @@
 //! Whoever drops files one by one drops them by their names alone. Each goes to where the project misses one of that
 //! name, and those that came before their compose file go with it.
 
+use super::opening::{is_cluster, is_compose};
+use crate::app::Session;
+use crate::app::lessons::Progress;
+use crate::app::storage::backup::is_backup;
+use crate::app::undo::user_action::Deed;
 use crate::compose::lab::LAB_FILE;
 use crate::compose::{self, Code, Files, Reading, Remark, Severity};
-use crate::session::backup::is_backup;
-use crate::session::class::Progress;
-use crate::session::deed::Deed;
-use crate::session::open::{is_cluster, is_compose};
-use crate::session::page::{Dialog, Panel};
-use crate::session::{Msg, Session};
+use crate::seam::msg::Msg;
+use crate::seam::page::{Dialog, Panel};
 use crate::teach::Handout;
 use crate::teach::assignment::ASSIGNMENT;
 use crate::teach::hand_in::HAND_IN;
@@ -51,7 +52,7 @@ fn in_place(files: &Files, missed: &[String]) -> Files {
 
 impl Session {
     /// A project, with the files of its own that came before it.
-    pub(super) fn with_loose(&mut self, mut files: Files) -> Files {
+    pub(crate) fn with_loose(&mut self, mut files: Files) -> Files {
         let loose = std::mem::take(&mut self.loose);
         if !loose.is_empty() {
             let missed = misses(&compose::read(&files));
@@ -78,7 +79,7 @@ impl Session {
     }
 
     /// Files that were dropped or pasted: a recording, a project of their own, or more files for this one.
-    pub(super) fn take_files(&mut self, files: Files) {
+    pub(crate) fn take_files(&mut self, files: Files) {
         let home = files.home().map(str::to_owned);
         let files = files.without_common_folder();
         let all: Vec<(&str, &str)> = files.iter().collect();

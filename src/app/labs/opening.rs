@@ -3,22 +3,22 @@
 //! A run that is not there whole is played again, in pieces, while the one before stays on the page; that
 //! one is still there if it cannot be played. What is come back to stands still.
 
+use super::editor::Workbench;
+use super::ids::Spot;
+use super::store::Away;
+use crate::app::effects::{Visit, Wish};
+use crate::app::narration::current_story::ToldStory;
+use crate::app::playback::zoom::Lens;
+use crate::app::run::replay::Replay;
+use crate::app::run::{Run, replay};
+use crate::app::storage::lab_format::{KeptRun, Lab};
+use crate::app::undo::history::Transition;
+use crate::app::undo::user_action::Deed;
+use crate::app::{Notice, Session};
 use crate::compose::labs::{self, LABS, ReadyLab};
 use crate::compose::{Files, print};
 use crate::paste;
 use crate::paste::PasteSource;
-use crate::session::card::ToldStory;
-use crate::session::deed::Deed;
-use crate::session::kept_lab::{KeptRun, Lab};
-use crate::session::lab::Workbench;
-use crate::session::lens::Lens;
-use crate::session::replay::{self, Replay};
-use crate::session::run::Run;
-use crate::session::shelf::Away;
-use crate::session::spot::Spot;
-use crate::session::undo::Transition;
-use crate::session::wish::{Visit, Wish};
-use crate::session::{Notice, Session};
 use crate::shapes::Spec;
 use crate::teach::assignment::ASSIGNMENT;
 use crate::teach::hand_in::HAND_IN;
@@ -46,7 +46,7 @@ pub struct Playing {
 }
 
 #[derive(Debug)]
-pub(super) enum Whose {
+pub(crate) enum Whose {
     /// Somebody's who told it, in this text.
     Theirs { text: String, setting: Option<Box<Setting>> },
     /// The learner's own, which begins: a cluster that was pasted, with its files.
@@ -61,7 +61,7 @@ const AT_ONCE: usize = 120;
 impl Session {
     /// Builds what the files say and starts it; the run before is kept. Without files the run that is open
     /// begins anew.
-    pub(super) fn boot(&mut self) {
+    pub(crate) fn boot(&mut self) {
         let (spec, warnings) = match self.bench.spec() {
             Some(spec) => (Some(spec.clone()), print::warnings(self.bench.reading(), &spec)),
             None if self.bench.files().is_empty() => (self.own_spec(), Vec::new()),
@@ -86,7 +86,7 @@ impl Session {
     }
 
     /// A ready lab, as a new one of the learner's.
-    pub(super) fn open_lab(&mut self, name: &str) {
+    pub(crate) fn open_lab(&mut self, name: &str) {
         let Some(project) = labs::find(name) else { return };
         self.wish(Wish::Focus("stage"));
         let before = self.begin(project);
@@ -94,7 +94,7 @@ impl Session {
     }
 
     /// Files from elsewhere, as a new lab that is booted.
-    pub(super) fn open_files(&mut self, files: Files) {
+    pub(crate) fn open_files(&mut self, files: Files) {
         let files = self.with_loose(files);
         let before = self.leave();
         self.new_lab(files);
@@ -103,7 +103,7 @@ impl Session {
     }
 
     /// Begins a ready lab where a visit begins: its cluster is whole, and time waits for the learner.
-    pub(super) fn begin(&mut self, project: &ReadyLab) -> Option<Spot> {
+    pub(crate) fn begin(&mut self, project: &ReadyLab) -> Option<Spot> {
         let before = self.leave();
         self.new_lab(project.files_in(self.page.lang));
         self.start_whole(self.shelf.open());
@@ -111,7 +111,7 @@ impl Session {
     }
 
     /// A new lab has these files, and its place on the shelf.
-    pub(super) fn new_lab(&mut self, files: Files) {
+    pub(crate) fn new_lab(&mut self, files: Files) {
         let ready = labs::ready(&files).map(|ready| ready.name.to_owned()).unwrap_or_default();
         let mut lab = Lab { ready, files: files.clone(), ..Lab::default() };
         let id = self.shelf.number();
@@ -123,7 +123,7 @@ impl Session {
     }
 
     /// Starts what the files say, at the moment at which its cluster is whole.
-    pub(super) fn start_whole(&mut self, spot: Spot) {
+    pub(crate) fn start_whole(&mut self, spot: Spot) {
         self.shelf.spot = spot;
         let Some(spec) = self.bench.spec() else {
             self.notice = Some(Notice::NothingToRun);
@@ -143,7 +143,7 @@ impl Session {
     }
 
     /// What is open is written down, and kept whole for a while.
-    pub(super) fn leave(&mut self) -> Option<Spot> {
+    pub(crate) fn leave(&mut self) -> Option<Spot> {
         self.keep_given();
         self.write_down();
         let spot = self.shelf.open();
@@ -155,7 +155,7 @@ impl Session {
     }
 
     /// A run takes its place on the page, and stands still.
-    pub(super) fn enter(&mut self, spot: Spot, mut run: Run) {
+    pub(crate) fn enter(&mut self, spot: Spot, mut run: Run) {
         run.begin_life(|| self.shelf.number().0);
         self.shelf.spot = spot;
         self.shelf.listed = false;
@@ -170,7 +170,7 @@ impl Session {
     }
 
     /// Goes to a run of a lab, as it was left.
-    pub(super) fn go_to(&mut self, spot: Spot) {
+    pub(crate) fn go_to(&mut self, spot: Spot) {
         if self.shelf.get(spot.lab).is_none() {
             return;
         }
@@ -200,7 +200,7 @@ impl Session {
     }
 
     /// Begins to open what a link or a file says. A compose file is no recording, but a project.
-    pub(super) fn open_recording(&mut self, text: &str) {
+    pub(crate) fn open_recording(&mut self, text: &str) {
         self.show(None);
         self.close_menu();
         if !text.starts_with('{') && text.contains(HAND_IN) {
@@ -224,7 +224,7 @@ impl Session {
         });
     }
     /// Opens a pasted text if it is anything that can be opened; others were not meant for the page.
-    pub(super) fn paste(&mut self, text: &str) {
+    pub(crate) fn paste(&mut self, text: &str) {
         if text.contains(MARK)
             || text.contains(EXERCISE)
             || text.contains(ASSIGNMENT)
@@ -237,14 +237,14 @@ impl Session {
         }
     }
     /// A cluster that was pasted into the prompt goes to its dialog; a command stays.
-    pub(super) fn paste_in_prompt(&mut self, text: &str, before: String) {
+    pub(crate) fn paste_in_prompt(&mut self, text: &str, before: String) {
         if is_cluster(text) {
             self.typing.set(before);
             self.offer_cluster(text);
         }
     }
     /// It is opened no further, or what is wrong with it was read.
-    pub(super) fn close_opening(&mut self) {
+    pub(crate) fn close_opening(&mut self) {
         self.opening = None;
         self.wish(Wish::Note { key: "trial".into(), value: None });
         self.remember(self.shelf.open().lab);
@@ -255,7 +255,7 @@ impl Session {
     }
 
     /// Plays a piece of what is being opened.
-    pub(super) fn play_on(&mut self, elapsed: u64) {
+    pub(crate) fn play_on(&mut self, elapsed: u64) {
         let Some(Opening::Playing(playing)) = &mut self.opening else { return };
         playing.waited += elapsed;
         match playing.replay.play() {
@@ -273,12 +273,12 @@ impl Session {
         matches!(self.opening, Some(Opening::Playing(_)))
     }
     /// The saved run that is being played, if one is.
-    pub(super) fn opening_spot(&self) -> Option<Spot> {
+    pub(crate) fn opening_spot(&self) -> Option<Spot> {
         let Some(Opening::Playing(playing)) = &self.opening else { return None };
         if let Whose::Mine { spot, .. } = playing.whose { Some(spot) } else { None }
     }
     /// Plays a run that is short before anybody sees the page.
-    pub(super) fn play_at_once(&mut self) {
+    pub(crate) fn play_at_once(&mut self) {
         for _ in 0..AT_ONCE {
             match self.opening {
                 Some(_) => self.play_on(0),
@@ -334,20 +334,20 @@ impl Playing {
 }
 
 impl Opening {
-    pub(super) fn playing(recording: Recording, whose: Whose) -> Opening {
+    pub(crate) fn playing(recording: Recording, whose: Whose) -> Opening {
         let replay = Replay::new(recording);
         Opening::Playing(Box::new(Playing { replay, waited: 0, whose }))
     }
 }
 
 /// Whether a text is a compose file: it names services at its left edge.
-pub(super) fn is_compose(text: &str) -> bool {
+pub(crate) fn is_compose(text: &str) -> bool {
     text.lines().any(|line| line.trim_end() == "services:" || line.starts_with("services: "))
 }
 
 /// Whether a text that was meant for something else tells of a cluster. Numbers and addresses alone do not: commands
 /// have some, too.
-pub(super) fn is_cluster(text: &str) -> bool {
+pub(crate) fn is_cluster(text: &str) -> bool {
     const SHORTEST: usize = 50;
     SHORTEST < text.len()
         && paste::read(text).best().is_some_and(|view| {

@@ -2,17 +2,17 @@
 
 pub use slotlab_seam::msg::paste::PasteMsg;
 
+use super::opening::{Opening, Whose};
+use crate::app::Session;
+use crate::app::effects::{Visit, Wish};
+use crate::app::run::Run;
+use crate::app::undo::history::Transition;
+use crate::app::undo::user_action::Deed;
 use crate::compose::{self, Files};
 use crate::paste::lab::{self, PastedProject};
 use crate::paste::{self, PasteNote, Pasted, Summary};
 use crate::say::word;
-use crate::session::Session;
-use crate::session::deed::Deed;
-use crate::session::open::{Opening, Whose};
-use crate::session::page::Dialog;
-use crate::session::run::Run;
-use crate::session::undo::Transition;
-use crate::session::wish::{Visit, Wish};
+use crate::seam::page::Dialog;
 use crate::sim::World;
 use crate::timeline::Recording;
 use crate::words::Millis;
@@ -53,12 +53,12 @@ impl PasteDraft {
 
 impl Session {
     /// Opens the dialog with a text in it.
-    pub(super) fn offer_cluster(&mut self, text: &str) {
+    pub(crate) fn offer_cluster(&mut self, text: &str) {
         self.show(Some(Dialog::Paste));
         self.pasted = Some(PasteDraft::new(text, &paste::read(text), self));
     }
 
-    pub(super) fn paste_cluster(&mut self, step: PasteMsg) {
+    pub(crate) fn paste_cluster(&mut self, step: PasteMsg) {
         match step {
             PasteMsg::Text(text) => {
                 let given = self.pasted.as_ref().map(|draft| draft.given.clone());
@@ -86,7 +86,7 @@ impl Session {
     }
 
     /// Time waits where its servers have come up.
-    pub(super) fn have_cluster(&mut self, files: Files, run: Option<Run>) {
+    pub(crate) fn have_cluster(&mut self, files: Files, run: Option<Run>) {
         let before = self.leave();
         self.new_lab(files);
         let spot = self.shelf.open();

@@ -6,26 +6,26 @@
 
 pub use slotlab_seam::msg::shelf::ShelfMsg;
 
+use super::editor::Workbench;
+use super::ids::{LabId, Spot};
+use crate::app::effects::Kept;
+use crate::app::run::Run;
+use crate::app::sharing::guest::Guest;
+use crate::app::storage::lab_format::{KeptRun, Lab};
+use crate::app::undo::history::Past;
 use crate::compose::Files;
-use crate::session::guest::Guest;
-use crate::session::kept_lab::{KeptRun, Lab};
-use crate::session::lab::Workbench;
-use crate::session::run::Run;
-use crate::session::spot::{LabId, Spot};
-use crate::session::undo::Past;
-use crate::session::wish::Kept;
 use crate::shapes::spec::ContainerIx;
 use crate::words::order::Arrange;
 use std::collections::BTreeMap;
 
 /// A run that was left, whole, with all that belongs to it.
 #[derive(Debug)]
-pub(super) struct Away {
-    pub(super) spot: Spot,
-    pub(super) bench: Workbench,
-    pub(super) run: Run,
-    pub(super) guest: Option<Guest>,
-    pub(super) asked: Option<ContainerIx>,
+pub(crate) struct Away {
+    pub(crate) spot: Spot,
+    pub(crate) bench: Workbench,
+    pub(crate) run: Run,
+    pub(crate) guest: Option<Guest>,
+    pub(crate) asked: Option<ContainerIx>,
 }
 
 /// So many runs are kept whole; older ones are played again.
@@ -38,16 +38,16 @@ const MOST_RUNS: usize = 6;
 pub struct Shelf {
     labs: BTreeMap<LabId, Lab>,
     /// What is open.
-    pub(super) spot: Spot,
+    pub(crate) spot: Spot,
     /// Whether the list is shown.
     pub listed: bool,
-    pub(super) away: Vec<Away>,
+    pub(crate) away: Vec<Away>,
     /// The next new lab's number.
     fresh: u64,
     /// The date, in milliseconds since 1970, and what is left of a millisecond.
     date: (u64, u64),
     /// Whether the browser's refusal to keep anything was told.
-    pub(super) told: bool,
+    pub(crate) told: bool,
     /// The lab that was open when the browser had no room for what undo needs. That is not written down again until a
     /// lab goes: it would be refused, taken away and written without end.
     cramped: Option<LabId>,
@@ -64,7 +64,7 @@ const MOST_LABS: u64 = 1 << 53;
 
 impl Shelf {
     /// Without labs; `saved_labs` reads them.
-    pub(super) fn new(kept: &Kept) -> Shelf {
+    pub(crate) fn new(kept: &Kept) -> Shelf {
         Shelf { fresh: kept.luck % MOST_LABS, date: (kept.date, 0), ..Shelf::default() }
     }
     /// The labs in which somebody did something, the last one first.
@@ -75,7 +75,7 @@ impl Shelf {
         used
     }
     /// The last run of the lab in which something was done last.
-    pub(super) fn latest(&self) -> Option<Spot> {
+    pub(crate) fn latest(&self) -> Option<Spot> {
         self.used().iter().find_map(|(lab, _)| self.last_run(*lab))
     }
     /// A lab.
@@ -90,18 +90,18 @@ impl Shelf {
     pub fn date(&self) -> u64 {
         self.date.0
     }
-    pub(super) fn pass(&mut self, micros: u64) {
+    pub(crate) fn pass(&mut self, micros: u64) {
         let rest = self.date.1 + micros;
         self.date = (self.date.0 + rest / 1000, rest % 1000);
     }
     /// A number for a new lab.
-    pub(super) fn number(&mut self) -> LabId {
+    pub(crate) fn number(&mut self) -> LabId {
         self.fresh = (self.fresh + 1) % MOST_LABS;
         // An engine that is restarted in the same tab counts from the same number.
         if self.labs.contains_key(&LabId(self.fresh)) { self.number() } else { LabId(self.fresh) }
     }
     /// The place of a new run of the lab that is open.
-    pub(super) fn next_run(&self) -> Spot {
+    pub(crate) fn next_run(&self) -> Spot {
         let lab = self.spot.lab;
         let kept = self.get(lab).into_iter().flat_map(|lab| lab.runs.iter().map(|run| run.nth));
         let away = self.away.iter().map(|away| away.spot).filter(|spot| spot.lab == lab);
@@ -110,11 +110,11 @@ impl Shelf {
     }
     /// Something was done: it is kept with the next frame, unless something was kept just now. A browser that
     /// crashes tells nobody before.
-    pub(super) fn touch(&mut self) {
+    pub(crate) fn touch(&mut self) {
         self.due.get_or_insert(self.date.0.max(self.kept + REST_MS));
     }
     /// Whether what was done shall be kept now; told once.
-    pub(super) fn is_due(&mut self) -> bool {
+    pub(crate) fn is_due(&mut self) -> bool {
         let now = self.date.0;
         let is_due = self.due.take_if(|due| *due <= now).is_some();
         if is_due {
@@ -123,14 +123,14 @@ impl Shelf {
         is_due
     }
     /// A lab of this window has another number now.
-    pub(super) fn renumber(&mut self, from: LabId, to: LabId) {
+    pub(crate) fn renumber(&mut self, from: LabId, to: LabId) {
         let away = self.away.iter_mut().map(|away| &mut away.spot);
         for spot in away.chain([&mut self.spot]).filter(|spot| spot.lab == from) {
             spot.lab = to;
         }
     }
     /// Gives a lab a name; the one it had, if there is such a lab.
-    pub(super) fn christen(&mut self, id: LabId, name: String) -> Option<String> {
+    pub(crate) fn christen(&mut self, id: LabId, name: String) -> Option<String> {
         let lab = Lab { name, ..self.labs.get(&id)?.clone() };
         let nth = self.namesakes(id, &lab);
         let own = self.labs.get_mut(&id)?;
@@ -138,7 +138,7 @@ impl Shelf {
         Some(std::mem::replace(&mut own.name, lab.name))
     }
     /// How many labs of one's own there were under the name of this one before it.
-    pub(super) fn namesakes(&self, id: LabId, lab: &Lab) -> u32 {
+    pub(crate) fn namesakes(&self, id: LabId, lab: &Lab) -> u32 {
         let same = |other: &Lab| {
             other.name == lab.name && (!lab.name.is_empty() || other.ready == lab.ready)
         };
@@ -146,18 +146,18 @@ impl Shelf {
         others.filter(|(_, other)| same(other)).map(|(_, other)| other.nth + 1).max().unwrap_or(0)
     }
     /// Puts a lab on the shelf, or takes it away; what was there.
-    pub(super) fn put(&mut self, id: LabId, lab: Option<Lab>) -> Option<Lab> {
+    pub(crate) fn put(&mut self, id: LabId, lab: Option<Lab>) -> Option<Lab> {
         match lab {
             Some(lab) => self.labs.insert(id, lab),
             None => self.labs.remove(&id).inspect(|_| self.cramped = None),
         }
     }
-    pub(super) fn get_mut(&mut self, lab: LabId) -> Option<&mut Lab> {
+    pub(crate) fn get_mut(&mut self, lab: LabId) -> Option<&mut Lab> {
         self.labs.get_mut(&lab)
     }
     /// Writes down the files, what was done, and a run of a lab, if it is still there. Of runs in which nothing
     /// was done only the last one stays, and of the others the last ones.
-    pub(super) fn write(&mut self, id: LabId, files: &Files, past: String, run: Option<KeptRun>) {
+    pub(crate) fn write(&mut self, id: LabId, files: &Files, past: String, run: Option<KeptRun>) {
         let date = self.date();
         let Some(lab) = self.labs.get_mut(&id) else { return };
         (lab.files, lab.date, lab.past) = (files.clone(), date, past);
@@ -173,7 +173,7 @@ impl Shelf {
     }
     /// Takes away a lab that is the same as the open one, to the letter, and in which nobody did anything: a link
     /// was opened again.
-    pub(super) fn drop_twin(&mut self) -> Option<LabId> {
+    pub(crate) fn drop_twin(&mut self) -> Option<LabId> {
         let open = self.get(self.spot.lab)?;
         let told =
             |lab: &Lab| -> Vec<String> { lab.runs.iter().map(|run| run.link.clone()).collect() };
@@ -188,31 +188,31 @@ impl Shelf {
         Some(twin)
     }
     /// Keeps a run whole for a while.
-    pub(super) fn leave(&mut self, away: Away) {
+    pub(crate) fn leave(&mut self, away: Away) {
         self.away.push(away);
         let extra = self.away.len().saturating_sub(MOST_AWAY);
         self.away.drain(..extra);
     }
     /// Takes back a run that was kept whole.
-    pub(super) fn fetch(&mut self, spot: Spot) -> Option<Away> {
+    pub(crate) fn fetch(&mut self, spot: Spot) -> Option<Away> {
         let at = self.away.iter().position(|away| away.spot == spot)?;
         Some(self.away.remove(at))
     }
     /// The last run of a lab, unless the page stopped in it.
-    pub(super) fn last_run(&self, lab: LabId) -> Option<Spot> {
+    pub(crate) fn last_run(&self, lab: LabId) -> Option<Spot> {
         let run = self.get(lab)?.runs.last();
         let stopped = run.is_some_and(|run| run.stopped);
         (!stopped).then(|| Spot { lab, run: run.map_or(0, |run| run.nth) })
     }
     /// The page stopped in this run.
-    pub(super) fn stop(&mut self, spot: Spot) {
+    pub(crate) fn stop(&mut self, spot: Spot) {
         let runs = self.labs.get_mut(&spot.lab).map(|lab| &mut lab.runs);
         for run in runs.into_iter().flatten().filter(|run| run.nth == spot.run) {
             run.stopped = true;
         }
     }
     /// Leaves out what only undo needs of a lab, to free space; whether there was any.
-    pub(super) fn drop_past(&mut self, id: LabId) -> bool {
+    pub(crate) fn drop_past(&mut self, id: LabId) -> bool {
         let has_history = |lab: &&mut Lab| {
             !lab.past.is_empty() || lab.runs.iter().any(|run| !run.lanes.is_empty())
         };

@@ -3,9 +3,9 @@
 //! Undo restores a deleted lab while its step is known; the trash outlives that. It holds a limited number, and is
 //! emptied before work is refused for lack of space. Absent: the list in which they are shown (`view::shelf`).
 
-use crate::session::Session;
-use crate::session::kept_lab::Lab;
-use crate::session::spot::LabId;
+use super::ids::LabId;
+use crate::app::Session;
+use crate::app::storage::lab_format::Lab;
 use crate::words::order::Arrange;
 use std::collections::BTreeMap;
 
@@ -22,20 +22,20 @@ impl Bin {
         labs.arrange_by(|(id, _)| (std::cmp::Reverse(self.0[id].0), *id));
         labs
     }
-    pub(super) fn get(&self, id: LabId) -> Option<&(u64, Lab)> {
+    pub(crate) fn get(&self, id: LabId) -> Option<&(u64, Lab)> {
         self.0.get(&id)
     }
-    pub(super) fn insert(&mut self, id: LabId, deleted: u64, lab: Lab) {
+    pub(crate) fn insert(&mut self, id: LabId, deleted: u64, lab: Lab) {
         self.0.insert(id, (deleted, lab));
     }
-    pub(super) fn remove(&mut self, id: LabId) -> Option<Lab> {
+    pub(crate) fn remove(&mut self, id: LabId) -> Option<Lab> {
         self.0.remove(&id).map(|(_, lab)| lab)
     }
 }
 
 impl Session {
     /// A lab was deleted; one in which nobody did anything leaves nothing behind.
-    pub(super) fn throw_away(&mut self, id: LabId, lab: &Lab) {
+    pub(crate) fn throw_away(&mut self, id: LabId, lab: &Lab) {
         if !lab.is_used() {
             return;
         }
@@ -47,7 +47,7 @@ impl Session {
         }
     }
     /// Removes the lab that was deleted longest ago; whether there was one.
-    pub(super) fn empty_bin(&mut self) -> bool {
+    pub(crate) fn empty_bin(&mut self) -> bool {
         let Some(oldest) = self.bin.labs().last().map(|(id, _)| *id) else { return false };
         self.bin.remove(oldest);
         self.keep_lab(oldest);

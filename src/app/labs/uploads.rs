@@ -1,15 +1,15 @@
 //! Files that were chosen or dropped: they go to the teacher's desk if it is open, and are opened otherwise.
 
-use super::Session;
-use super::desk::DeskMsg;
-use super::page::Dialog;
-use super::warnings::SkipReason;
+use crate::app::Session;
+use crate::app::classroom::DeskMsg;
+use crate::app::warnings::SkipReason;
+use crate::seam::page::Dialog;
 use crate::shapes::files::{Files, Upload, clean};
 use crate::shapes::history::MOST_FILES;
 use crate::words::order::Arrange;
 
 impl Session {
-    pub(super) fn take_uploads(&mut self, uploads: Vec<Upload>) {
+    pub(crate) fn take_uploads(&mut self, uploads: Vec<Upload>) {
         if self.page.dialog == Some(Dialog::Desk) {
             return self.at_desk(DeskMsg::Files(uploads));
         }

@@ -5,10 +5,10 @@
 //! because the next visitor may be another student.
 
 use super::{Class, Given, PartPhase};
+use crate::app::Session;
+use crate::app::effects::{Kept, Visit, Wish};
 use crate::seam::msg::class::AssignmentMsg;
-use crate::session::Session;
-use crate::session::page::Dialog;
-use crate::session::wish::{Kept, Visit, Wish};
+use crate::seam::page::Dialog;
 use crate::teach::assignment::AssignmentError;
 use crate::teach::{HandIn, Handout, Homework, Lesson, LessonFlaw, Submission, Task, exercise};
 
@@ -60,7 +60,7 @@ impl OpenAssignment {
         OpenAssignment { title, exercises, link, ..OpenAssignment::default() }
     }
     /// The assignment of this tab before a reload; else the last one of this browser.
-    pub(super) fn restore(kept: &Kept) -> Option<OpenAssignment> {
+    pub(crate) fn restore(kept: &Kept) -> Option<OpenAssignment> {
         let link = kept.noted.get(LINK_KEY).or(kept.always.get(LINK_KEY))?;
         OpenAssignment::read(link, kept.noted.get(STUDENT_KEY))
     }
@@ -118,7 +118,7 @@ impl Class {
 
 impl Session {
     /// Opens an assignment link. It always asks for the name: somebody else may sit here now.
-    pub(in crate::session) fn open_assignment(&mut self, read: Result<Homework, AssignmentError>) {
+    pub(crate) fn open_assignment(&mut self, read: Result<Homework, AssignmentError>) {
         self.show_assignment();
         self.find_legacy_attempts();
         match read.map(OpenAssignment::new) {
@@ -131,7 +131,7 @@ impl Session {
         }
     }
 
-    pub(super) fn on_assignment(&mut self, msg: AssignmentMsg) {
+    pub(crate) fn on_assignment(&mut self, msg: AssignmentMsg) {
         if self.class.assignment.is_none() {
             return;
         }
@@ -157,7 +157,7 @@ impl Session {
     }
 
     /// Shows the hand-in for the whole assignment, or for the open exercise alone.
-    pub(super) fn show_hand_in_of(&mut self, assignment: bool) {
+    pub(crate) fn show_hand_in_of(&mut self, assignment: bool) {
         // A hand-in without the built-in lessons would leave out work; the list says what is missing.
         if assignment && self.class.assignment_lacks_lessons() {
             return self.show_assignment();
@@ -168,7 +168,7 @@ impl Session {
     }
 
     /// Continues as this student. An exercise that another student has open is saved and closed.
-    pub(super) fn set_assignment_student(&mut self, name: String) {
+    pub(crate) fn set_assignment_student(&mut self, name: String) {
         if self.given().is_some_and(|given| !given.is_by(&name)) {
             self.dismiss();
         }
@@ -230,7 +230,7 @@ impl Session {
     }
 
     /// Reads the student's attempts when they are missing, and while a dialog shows them: another tab may add work.
-    pub(super) fn refresh_assignment(&mut self) -> Option<()> {
+    pub(crate) fn refresh_assignment(&mut self) -> Option<()> {
         let is_shown = matches!(self.page.dialog, Some(Dialog::Exercise | Dialog::HandIn));
         let assignment =
             self.class.assignment.as_ref().filter(|it| is_shown || !it.has_attempts)?;

@@ -5,31 +5,30 @@
 //! (`grade`), and what it says (`teach::hand_in`).
 
 use super::PartPhase;
+use crate::app::Session;
+use crate::app::effects::Wish;
 use crate::script::fingerprint;
-use crate::session::Session;
-use crate::session::page::Dialog;
-use crate::session::wish::Wish;
-use crate::teach::{
-    HandIn, Handout, Lesson, LessonLine, OWN, Task, Work, exercise, hand_in::name, seed_of,
-};
+use crate::seam::page::Dialog;
+use crate::teach::hand_in::name;
+use crate::teach::{HandIn, Handout, Lesson, LessonLine, OWN, Task, Work, exercise, seed_of};
 use serde::{Deserialize, Serialize};
 
 /// Somebody's run of an exercise that was handed out, as far as it is.
 #[derive(Clone, PartialEq, Eq, Debug, Default, Serialize, Deserialize)]
 pub struct Given {
     /// The file that it came with; empty if it is a lesson that every page has.
-    pub(super) text: String,
+    pub(crate) text: String,
     /// What will be handed in.
     pub hand: HandIn,
     /// The part that one is in.
-    pub(super) part: usize,
+    pub(crate) part: usize,
     /// The parts that are solved: what is done in them afterwards is not handed in.
-    pub(super) solved: Vec<usize>,
+    pub(crate) solved: Vec<usize>,
     /// Whether the hand-in was shown: who goes back from there need not pass all parts again.
     #[serde(default)]
     pub was_at_end: bool,
     /// How long it was on the screen, in microseconds.
-    pub(super) micros: u64,
+    pub(crate) micros: u64,
 }
 
 /// Longer frames are pauses: the page was not seen.
@@ -41,14 +40,14 @@ impl Given {
         self.solved.contains(&part)
     }
     /// Whether it is the work of the student with this name, in upper or lower case.
-    pub(super) fn is_by(&self, name: &str) -> bool {
+    pub(crate) fn is_by(&self, name: &str) -> bool {
         self.hand.name.to_lowercase() == name.to_lowercase()
     }
 }
 
 impl Session {
     /// Opens what a link or a file hands out: who comes with it says their name first.
-    pub(in crate::session) fn open_handout(&mut self, handout: Handout) {
+    pub(crate) fn open_handout(&mut self, handout: Handout) {
         let open = self.class.own.clone().filter(|_| self.class.is_own_open());
         self.class.flaw = None;
         self.class.take_own(&handout);
@@ -59,7 +58,7 @@ impl Session {
         self.show(Some(Dialog::Exercise));
     }
     /// Begins what is offered, an exercise or an assignment, as a student with this name.
-    pub(super) fn accept(&mut self, own_name: &str) {
+    pub(crate) fn accept(&mut self, own_name: &str) {
         let own_name = name(own_name);
         let lesson = self.class.offer().cloned();
         let is_assignment = self.class.offered.is_none() && self.class.assignment.is_some();
@@ -74,7 +73,7 @@ impl Session {
         }
     }
     /// Begins an exercise, or continues this student's saved work on it.
-    pub(super) fn begin_attempt(&mut self, lesson: Lesson, handout: &Handout, own_name: String) {
+    pub(crate) fn begin_attempt(&mut self, lesson: Lesson, handout: &Handout, own_name: String) {
         let (id, digest) = (lesson.id.clone(), lesson.digest.clone());
         let seed = lesson.seed.unwrap_or_else(|| seed_of(&own_name, &digest));
         // The exercise that is open may be this one.
@@ -97,12 +96,12 @@ impl Session {
     pub fn given(&self) -> Option<&Given> {
         self.visit()?.given.as_deref()
     }
-    pub(super) fn given_mut(&mut self) -> Option<&mut Given> {
+    pub(crate) fn given_mut(&mut self) -> Option<&mut Given> {
         let lab = self.shelf.open().lab;
         self.shelf.get_mut(lab)?.lesson.as_mut()?.given.as_deref_mut()
     }
     /// The exercise stays on the screen for so many microseconds.
-    pub(in crate::session) fn spend(&mut self, micros: u64) {
+    pub(crate) fn spend(&mut self, micros: u64) {
         if let Some(given) = self.given_mut() {
             given.micros += micros.min(LONGEST_FRAME);
             given.hand.seconds = given.micros / 1_000_000;
@@ -110,13 +109,13 @@ impl Session {
     }
 
     /// What the console and the stage remember of the learner does nothing to what a lesson does by itself.
-    pub(super) fn put_straight(&mut self) {
+    pub(crate) fn put_straight(&mut self) {
         (self.asked, self.selected, self.follow) = (None, None, true);
-        self.detour = crate::session::detour::Detour::default();
+        self.detour = crate::app::console::fallback_node::Detour::default();
         self.playback.playing = false;
     }
     /// Brings the run to the beginning of a part as everybody's comes to it.
-    pub(super) fn come_anew(&mut self, lesson: &Lesson, part: usize) {
+    pub(crate) fn come_anew(&mut self, lesson: &Lesson, part: usize) {
         self.put_straight();
         // What was before `again` is forgotten by it.
         let is_fresh = |nth: &usize| lesson.parts[*nth].begin.contains(&LessonLine::Again);
@@ -148,7 +147,7 @@ impl Session {
 
     /// Notes what was done in this part: when it is solved, and when it is handed in as it is. Work that cannot be
     /// graded is not noted, so the hand-in keeps the last state that can.
-    pub(super) fn note_work(&mut self, solved: bool) {
+    pub(crate) fn note_work(&mut self, solved: bool) {
         let Some(at) = self.class.at.as_ref().filter(|at| at.stage == PartPhase::Work) else {
             return;
         };
@@ -166,7 +165,7 @@ impl Session {
         }
     }
     /// A hint that was opened stays so, however often one begins anew.
-    pub(super) fn note_hint(&mut self) {
+    pub(crate) fn note_hint(&mut self) {
         let Some((part, hints)) = self.class.at.as_ref().map(|at| (at.part, at.hints)) else {
             return;
         };
@@ -177,14 +176,14 @@ impl Session {
     }
 
     /// Shows what would be handed in now.
-    pub(super) fn show_hand_in(&mut self) {
+    pub(crate) fn show_hand_in(&mut self) {
         if let Some(given) = self.given_mut() {
             given.was_at_end = true;
         }
         self.show_hand_in_of(self.assigned_position().is_some());
     }
     /// Gives the student the hand-in as a file.
-    pub(super) fn save_hand_in(&mut self) {
+    pub(crate) fn save_hand_in(&mut self) {
         let set = self.submission().map(|set| (set.hand_ins[0].name.clone(), set.to_text()));
         let single = || self.given().map(|given| (given.hand.name.clone(), given.hand.to_text()));
         let Some((name, code)) = set.or_else(single) else { return };
@@ -197,7 +196,7 @@ impl Session {
 
 impl super::Class {
     /// Reads an exercise that came with its file.
-    pub(super) fn take_own(&mut self, handout: &Handout) {
+    pub(crate) fn take_own(&mut self, handout: &Handout) {
         if let Handout::File(text) = handout {
             (self.own, self.flaw) = match exercise(text) {
                 Ok(lesson) => (Some(lesson), None),
@@ -206,7 +205,7 @@ impl super::Class {
         }
     }
     /// The exercise with this digest is offered no more, unless somebody is in it.
-    pub(in crate::session) fn forget_own(&mut self, digest: &str) {
+    pub(crate) fn forget_own(&mut self, digest: &str) {
         let is_open = self.is_own_open();
         self.own.take_if(|own| own.digest == digest && !is_open);
     }

@@ -4,12 +4,12 @@
 //! Otherwise the part begins anew (`attend`). So does one on the wall, where nobody's work is at stake.
 
 use super::{Attended, PartPhase};
-use crate::session::Session;
+use crate::app::Session;
 use crate::shapes::spec::ContainerIx;
 use serde::{Deserialize, Serialize};
 
 #[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
-pub(super) struct Bookmark {
+pub(crate) struct Bookmark {
     /// Of the lesson: the page may have a newer one by now.
     digest: String,
     at: Attended,
@@ -18,7 +18,7 @@ pub(super) struct Bookmark {
 }
 
 impl Session {
-    pub(in crate::session) fn set_bookmark(&mut self) {
+    pub(crate) fn set_bookmark(&mut self) {
         let Some((lesson, at)) = self.class.lesson().filter(|(_, at)| at.presented.is_none())
         else {
             return;
@@ -33,7 +33,7 @@ impl Session {
     }
 
     /// Goes on there; None if there is none that counts.
-    pub(super) fn open_at_bookmark(&mut self) -> Option<()> {
+    pub(crate) fn open_at_bookmark(&mut self) -> Option<()> {
         let Bookmark { digest, at, asked } = *self.visit()?.bookmark.clone()?;
         let run = self.run.as_ref().filter(|run| run.life() == at.life)?;
         self.class.find(&at.id).filter(|lesson| lesson.digest == digest)?;

@@ -2,8 +2,8 @@
 
 pub use slotlab_seam::msg::drill::DrillMsg;
 
-use crate::session::Session;
-use crate::session::page::Dialog;
+use crate::app::Session;
+use crate::seam::page::Dialog;
 use crate::teach::drill::{Drill, Topic};
 use crate::words::Seed;
 
@@ -23,7 +23,7 @@ pub struct Practice {
 }
 
 impl Session {
-    pub(super) fn practise(&mut self, step: DrillMsg) {
+    pub(crate) fn practise(&mut self, step: DrillMsg) {
         match (step, &mut self.practice) {
             (DrillMsg::Begin(topic), before) => {
                 // Another topic goes on with the count: it is one sitting.

@@ -5,8 +5,8 @@
 //! Remembered is one thing only: which master had the key when it was first seen there.
 //! Absent: their words (`view::steps`).
 
-use crate::session::index::until;
-use crate::session::run::Run;
+use crate::app::run::Run;
+use crate::app::run::log_index::until;
 use crate::shapes::Fact;
 use crate::shapes::spec::ContainerIx;
 use crate::sim::service::{Service, SlotAnswer};
@@ -101,7 +101,7 @@ impl Steps {
     }
 
     /// Looks for the learner's key in what is true now.
-    pub(super) fn look(&mut self, run: Option<&Run>) {
+    pub(crate) fn look(&mut self, run: Option<&Run>) {
         let Some((run, key)) = run.and_then(|run| Some((run, written(run)?))) else {
             self.home = None;
             return;
@@ -155,7 +155,7 @@ fn outcomes(run: &Run, master: ContainerIx) -> impl Iterator<Item = StoryOutcome
 }
 
 /// The key that was written last by hand and is there, or has been before its master went.
-pub(super) fn written(run: &Run) -> Option<String> {
+pub(crate) fn written(run: &Run) -> Option<String> {
     let typed = until(run.index().typed(), run.log().len());
     let mut lines = typed.iter().rev().take(LAST_LINES).map(|&place| &run.log()[place].what);
     lines.find_map(|what| {

@@ -1,9 +1,9 @@
 //! Whether the student's work in the open part could be graded, by the grader's own limits (`teach::limits`).
 
 use super::{Attended, PartPhase};
-use crate::session::Session;
-use crate::session::run::Run;
-use crate::session::wish::Wish;
+use crate::app::Session;
+use crate::app::effects::Wish;
+use crate::app::run::Run;
 use crate::teach::{PartError, Work};
 use crate::timeline::LaneId;
 
@@ -16,7 +16,7 @@ impl Session {
     }
 
     /// Updates [`Attended::error`], and scrolls to the warning when one appears.
-    pub(super) fn check_gradable(&mut self) {
+    pub(crate) fn check_gradable(&mut self) {
         let error = self.current_work().and_then(Result::err);
         let Some(at) = self.class.at.as_mut().filter(|at| at.error != error) else { return };
         // The checks may hold at a moment that has just become gradable.

@@ -4,12 +4,12 @@
 //! back before it. Whoever is further has the earlier steps behind them, whichever way they took.
 //! Absent: their words and buttons (`view::steps::lesson`).
 
+use super::first_steps::written;
+use crate::app::Session;
+use crate::app::labs::editor::Workbench;
+use crate::app::run::Run;
+use crate::app::run::log_index::until;
 use crate::compose::Code;
-use crate::session::Session;
-use crate::session::index::until;
-use crate::session::lab::Workbench;
-use crate::session::run::Run;
-use crate::session::steps::written;
 use crate::shapes::spec::ContainerIx;
 use crate::sim::service::{Service, SlotAnswer};
 use crate::sim::{Action, What};

@@ -6,35 +6,32 @@
 //! Absent: what lessons say (`teach`), their words on the screen (`view::class`).
 
 pub(crate) mod assignment;
-mod attempts;
-mod attend;
-pub mod author;
-mod bookmark;
-pub mod drawer;
-mod given;
-mod gradable;
-pub mod grade;
-pub mod marks;
-pub mod pile;
-mod play;
-mod present;
-mod progress;
+pub(crate) mod attempt;
+pub(crate) mod bookmark;
+pub mod drill;
+pub mod first_steps;
+pub(crate) mod gradable;
+pub mod lab_tours;
+pub(crate) mod presentation;
+pub(crate) mod progress;
 pub(crate) mod resume;
-mod way;
+pub(crate) mod saved_attempts;
+pub(crate) mod script;
+pub(crate) mod view;
 
 pub use slotlab_seam::msg::class::ClassMsg;
 
-pub use given::Given;
-pub use present::Presented;
+pub use attempt::Given;
+pub use presentation::Presented;
 pub use progress::{LessonProgress, Progress};
 
+use crate::app::Session;
+use crate::app::effects::{Kept, Wish};
+use crate::app::labs::ids::{LabId, Spot};
+use crate::app::run::Run;
+use crate::app::run::branch_switch::RunMark;
 use crate::say::Lang;
-use crate::session::Session;
-use crate::session::fork::RunMark;
-use crate::session::page::Dialog;
-use crate::session::run::Run;
-use crate::session::spot::{LabId, Spot};
-use crate::session::wish::{Kept, Wish};
+use crate::seam::page::Dialog;
 use crate::shapes::spec::ContainerIx;
 use crate::teach::assignment::AssignmentError;
 use crate::teach::{Handout, Lesson, LessonFlaw, OWN, PartError, Seen, Task};
@@ -46,9 +43,9 @@ use serde::{Deserialize, Serialize};
 #[derive(Clone, PartialEq, Debug, Default)]
 pub struct Class {
     /// The lessons, in their order, and their language.
-    pub(super) book: Option<(Lang, Vec<Lesson>)>,
+    pub(crate) book: Option<(Lang, Vec<Lesson>)>,
     /// The language that was asked for and is not here yet.
-    asked: Option<Lang>,
+    pub(crate) asked: Option<Lang>,
     /// Whether that did not work.
     pub failed: bool,
     /// What is looked for.
@@ -62,11 +59,11 @@ pub struct Class {
     /// What a lesson did that did not work: a mistake of its author.
     pub trouble: Option<String>,
     /// An exercise that came with its file,
-    own: Option<Lesson>,
+    pub(crate) own: Option<Lesson>,
     /// or what is wrong with that file.
     pub flaw: Option<LessonFlaw>,
     /// Whether nobody looks: a hand-in is played again.
-    unseen: bool,
+    pub(crate) unseen: bool,
     /// What was handed out and is not begun yet.
     pub offered: Option<Handout>,
     /// What its file says, if it came with one. `own` may be the exercise that is still open.
@@ -87,9 +84,9 @@ pub struct Attended {
     /// Which.
     pub id: String,
     /// Its lab.
-    lab: LabId,
+    pub(crate) lab: LabId,
     /// The run of that lab.
-    life: u64,
+    pub(crate) life: u64,
     /// What was open before.
     pub back: Option<Spot>,
     /// Which part.
@@ -98,7 +95,7 @@ pub struct Attended {
     #[serde(default)]
     pub passed: usize,
     /// Where each part began that was come to.
-    begins: Vec<Begin>,
+    pub(crate) begins: Vec<Begin>,
     /// How far one is in the part.
     pub stage: PartPhase,
     /// So many hints were opened.
@@ -109,28 +106,28 @@ pub struct Attended {
     #[serde(skip)]
     pub presented: Option<Presented>,
     /// Whether this try has taken too long, and that was shown.
-    is_spoilt: bool,
+    pub(crate) is_spoilt: bool,
     /// How many events the world had handled when this part began.
     #[serde(default)]
-    events_before: u64,
+    pub(crate) events_before: u64,
     /// Whether the lab was booted again, so that its run no longer starts where the lesson does.
     #[serde(default)]
-    is_rebooted: bool,
+    pub(crate) is_rebooted: bool,
     /// Why the student's work in this part cannot be graded at the cursor.
     #[serde(skip)]
     pub(crate) error: Option<PartError>,
     /// For which entries and moment it was looked what is reached.
-    looked: (LaneId, usize, usize),
+    pub(crate) looked: (LaneId, usize, usize),
 }
 
 /// Where a part begins.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize, Deserialize)]
 pub struct Begin {
-    mark: RunMark,
+    pub(crate) mark: RunMark,
     /// When.
     pub at: Time,
     /// So many entries the log had then.
-    log: usize,
+    pub(crate) log: usize,
 }
 
 /// How far one is in a part.
@@ -180,26 +177,26 @@ pub enum When {
 #[derive(Clone, PartialEq, Eq, Debug, Default, Serialize, Deserialize)]
 pub struct LessonVisit {
     /// Which.
-    id: String,
+    pub(crate) id: String,
     /// What was open before.
-    back: Option<Spot>,
+    pub(crate) back: Option<Spot>,
     /// The part that is on the wall, if a class is led through it.
     #[serde(default, skip_serializing_if = "Option::is_none")]
-    presents: Option<usize>,
+    pub(crate) presents: Option<usize>,
     /// The hands that were counted there: part and choice, and how many.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
-    hands: Vec<((usize, usize), u32)>,
+    pub(crate) hands: Vec<((usize, usize), u32)>,
     /// What will be handed in, if it was handed out.
     #[serde(default, skip_serializing_if = "Option::is_none")]
-    given: Option<Box<Given>>,
+    pub(crate) given: Option<Box<Given>>,
     /// Where the learner is in the lab's run.
     #[serde(default, skip_serializing_if = "Option::is_none")]
-    bookmark: Option<Box<bookmark::Bookmark>>,
+    pub(crate) bookmark: Option<Box<bookmark::Bookmark>>,
 }
 
 impl Class {
     /// What the browser has kept of a student.
-    pub(super) fn recall(&mut self, kept: &Kept) {
+    pub(crate) fn recall(&mut self, kept: &Kept) {
         self.student = kept.always.get("student").cloned().unwrap_or_default();
         self.assignment = assignment::OpenAssignment::restore(kept);
     }
@@ -236,7 +233,7 @@ impl Attended {
 }
 
 impl Session {
-    pub(super) fn learn(&mut self, step: ClassMsg) {
+    pub(crate) fn learn(&mut self, step: ClassMsg) {
         match step {
             ClassMsg::Book(lang, text) => self.open_book(lang, text.as_deref()),
             ClassMsg::Fetch => (self.class.asked, self.class.failed) = (None, false),
@@ -286,7 +283,7 @@ impl Session {
     }
 
     /// After every message: lessons that are wanted are fetched, and what is reached is noted.
-    pub(super) fn look_at_class(&mut self) {
+    pub(crate) fn look_at_class(&mut self) {
         let lang = self.page.lang;
         let looks = matches!(
             self.page.dialog,
@@ -312,7 +309,7 @@ impl Session {
     }
 
     /// Whether the open lab is a lesson's, and which.
-    fn visit(&self) -> Option<&LessonVisit> {
+    pub(crate) fn visit(&self) -> Option<&LessonVisit> {
         self.shelf.get(self.shelf.open().lab)?.lesson.as_ref()
     }
 
@@ -355,7 +352,7 @@ impl Session {
     }
 }
 
-fn see<T>(run: &Run, begin: Begin, look: impl FnOnce(&Seen<'_>) -> T) -> T {
+pub(crate) fn see<T>(run: &Run, begin: Begin, look: impl FnOnce(&Seen<'_>) -> T) -> T {
     let name = |ix: ContainerIx| run.name_of(ix);
     let log = run.log();
     look(&Seen {

@@ -5,10 +5,10 @@
 //! for whoever goes back. Absent: what the next press shows (`view::class::present`).
 
 use super::{Class, ClassMsg, PartPhase};
-use crate::session::wish::Wish;
-use crate::session::{Msg, Session};
-use crate::teach::OWN;
-use crate::teach::{LessonLine, Task};
+use crate::app::Session;
+use crate::app::effects::Wish;
+use crate::seam::msg::Msg;
+use crate::teach::{LessonLine, OWN, Task};
 use crate::words::Time;
 use std::collections::BTreeMap;
 
@@ -48,14 +48,14 @@ impl Class {
 
 impl Session {
     /// Puts a lesson on the wall, from its beginning.
-    pub(super) fn present(&mut self, id: &str) {
+    pub(crate) fn present(&mut self, id: &str) {
         if let Some(own) = self.desk.exercise.as_ref().filter(|own| own.id == OWN && id == OWN) {
             self.class.own = Some(own.clone());
         }
         self.attend_as(id, None, Some(0));
     }
     /// Another part is on the wall, and is there after a reload too.
-    pub(super) fn note_presented(&mut self, part: usize) {
+    pub(crate) fn note_presented(&mut self, part: usize) {
         let Some(presented) = self.class.presented_mut() else { return };
         *presented =
             Presented { hands: std::mem::take(&mut presented.hands), ..Presented::default() };
@@ -64,7 +64,7 @@ impl Session {
             visit.presents = Some(part);
         }
     }
-    pub(super) fn count_hands(&mut self, choice: usize, hands: u32) {
+    pub(crate) fn count_hands(&mut self, choice: usize, hands: u32) {
         if let Some(at) =
             self.class.at.as_ref().filter(|at| matches!(at.stage, PartPhase::Ask { .. }))
         {
@@ -72,7 +72,7 @@ impl Session {
         }
     }
     /// These were counted, and are there after a reload too.
-    pub(super) fn note_hands(&mut self, counted: Vec<((usize, usize), u32)>) {
+    pub(crate) fn note_hands(&mut self, counted: Vec<((usize, usize), u32)>) {
         let Some(presented) = self.class.presented_mut() else { return };
         presented.hands.extend(counted);
         let hands = presented.hands.clone().into_iter().collect();
@@ -82,14 +82,14 @@ impl Session {
         }
     }
     /// Shows so much of what happened, at the moment that it speaks of.
-    pub(super) fn reveal(&mut self, shown: usize, at: Time, place: &'static str) {
+    pub(crate) fn reveal(&mut self, shown: usize, at: Time, place: &'static str) {
         let Some(presented) = self.class.presented_mut() else { return };
         (presented.shown, presented.asked) = (shown, false);
         self.take(Msg::Seek(at));
         self.wish(Wish::See(place));
     }
     /// Puts the question about the cause to the class, also once more.
-    pub(super) fn ask_class(&mut self) {
+    pub(crate) fn ask_class(&mut self) {
         if let Some(at) = &mut self.class.at
             && let Some(presented) = &mut at.presented
         {
@@ -97,7 +97,7 @@ impl Session {
         }
     }
     /// Does the next line of an exercise's answer.
-    pub(super) fn do_answer(&mut self) {
+    pub(crate) fn do_answer(&mut self) {
         let Some(line) = self.next_of_answer().cloned() else { return };
         self.class.presented_mut().iter_mut().for_each(|own| own.lines += 1);
         self.learn(ClassMsg::Do(line));

@@ -1,10 +1,10 @@
 //! How far the learner is in each lesson. It is kept by the browser, as labs are.
 
 use super::PartPhase;
-use crate::session::Session;
-use crate::session::page::Dialog;
-use crate::session::storage::{ReadError, RecordKind, SavedRecord};
-use crate::session::wish::Wish;
+use crate::app::Session;
+use crate::app::effects::Wish;
+use crate::app::storage::{ReadError, RecordKind, SavedRecord};
+use crate::seam::page::Dialog;
 use crate::teach::Task;
 use crate::words::from_json;
 use serde::de::IgnoredAny;
@@ -32,7 +32,7 @@ pub struct LessonProgress {
 
 impl LessonProgress {
     /// Where one goes on: who has come to the end has only what they passed over left to do.
-    pub(super) fn next_part(&self) -> usize {
+    pub(crate) fn next_part(&self) -> usize {
         let left = self.unsolved.first().filter(|_| self.done && self.part == 0);
         left.copied().unwrap_or(self.part)
     }
@@ -65,7 +65,7 @@ impl Progress {
         serde_json::to_string_pretty(&carried).unwrap_or_default() + "\n"
     }
     /// What is in such a file; None if it is another one.
-    pub(in crate::session) fn of_file(text: &str) -> Option<Result<Progress, ReadError>> {
+    pub(crate) fn of_file(text: &str) -> Option<Result<Progress, ReadError>> {
         let text = text.trim_start_matches('\u{feff}');
         let header: Carried<Option<IgnoredAny>> = from_json(text).ok()?;
         (header.slotlab == PROGRESS).then(|| match header.version {
@@ -103,18 +103,18 @@ impl SavedRecord for Progress {
 
 impl Session {
     /// Merges the saved copies: for each lesson the latest counts.
-    pub(in crate::session) fn load_progress(&mut self) {
+    pub(crate) fn load_progress(&mut self) {
         for saved in self.storage.load::<Progress>().into_iter().rev() {
             self.class.progress.join(saved);
         }
     }
     /// The learner goes on in another browser: here is how far they are.
-    pub(super) fn save_progress(&mut self) {
+    pub(crate) fn save_progress(&mut self) {
         let (name, text) = ("slotlab-progress.json".into(), self.class.progress.to_file());
         self.wish(Wish::Save { name, text });
     }
     /// Progress from another browser; whoever went on later is right. The map says what came of it.
-    pub(in crate::session) fn join_progress(&mut self, theirs: Result<Progress, ReadError>) {
+    pub(crate) fn join_progress(&mut self, theirs: Result<Progress, ReadError>) {
         let theirs = match theirs {
             Ok(theirs) => theirs,
             Err(error) => return self.show_import_result(Err(error)),
@@ -139,7 +139,7 @@ impl Session {
     }
     /// The parts before `part` lie behind. What was handed out is handed in, and what is on the wall is for others:
     /// neither is kept as a lesson of one's own.
-    pub(super) fn note_progress(&mut self, part: usize) {
+    pub(crate) fn note_progress(&mut self, part: usize) {
         let Some(at) = &mut self.class.at else { return };
         let (was_behind, part) = (at.part < at.passed, part.max(at.passed));
         at.passed = part;

@@ -3,9 +3,10 @@
 //! A hand-in holds no results, so it is graded to find the solved parts. The student goes on in the furthest part that
 //! has work, or after the last prediction.
 
-use super::grade::Grading;
 use super::{ClassMsg, Given};
-use crate::session::{Msg, Session};
+use crate::app::Session;
+use crate::app::classroom::grading::Grading;
+use crate::seam::msg::Msg;
 use crate::teach::hand_in::Trouble;
 use crate::teach::{HandIn, Lesson};
 use crate::timeline::LaneId;
@@ -25,7 +26,7 @@ pub(crate) struct WorkRevision {
 }
 
 /// The parts that a hand-in solves.
-pub(super) fn solved_parts(exercise: &Lesson, hand: &HandIn) -> Result<Vec<usize>, Trouble> {
+pub(crate) fn solved_parts(exercise: &Lesson, hand: &HandIn) -> Result<Vec<usize>, Trouble> {
     let grade = Grading::new(exercise, hand.clone()).finish(GRADING_EVENTS)?;
     Ok(grade.tasks.iter().filter(|task| task.is_solved()).map(|task| task.part).collect())
 }

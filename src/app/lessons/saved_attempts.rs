@@ -4,9 +4,9 @@
 
 use super::Given;
 use super::resume::solved_parts;
+use crate::app::Session;
+use crate::app::storage::{RecordKind, SavedRecord};
 use crate::seam::storage::checksum;
-use crate::session::Session;
-use crate::session::storage::{RecordKind, SavedRecord};
 use crate::teach::{HandIn, Lesson, Work};
 
 /// The id under which Slotlab 0.1.0 saved its one attempt.
@@ -62,14 +62,14 @@ impl Session {
         })
     }
     /// Reads whose the attempts of Slotlab 0.1.0 are, for [`Session::has_attempt`].
-    pub(super) fn find_legacy_attempts(&mut self) {
+    pub(crate) fn find_legacy_attempts(&mut self) {
         let copies = self.storage.copies(RecordKind::Attempt).into_iter();
         let legacy = copies.filter(|copy| copy.id == LEGACY_ID);
         let read = legacy.filter_map(|copy| self.storage.read::<Given>(&copy.key));
         self.class.legacy_attempts = read.map(|given| given.id()).collect();
     }
     /// The saved work of this student on an exercise.
-    pub(super) fn saved_attempt(&mut self, name: &str, exercise: &Lesson) -> Option<Given> {
+    pub(crate) fn saved_attempt(&mut self, name: &str, exercise: &Lesson) -> Option<Given> {
         self.merged_attempt(name, &exercise.digest).or_else(|| self.migrate_attempt(name, exercise))
     }
     /// Copies the work on the latest earlier version of a corrected exercise. The new checks decide what is solved.
@@ -91,7 +91,7 @@ impl Session {
         })
     }
     /// Saves the work on the open exercise, merged with what other tabs have saved.
-    pub(in crate::session) fn keep_given(&mut self) {
+    pub(crate) fn keep_given(&mut self) {
         self.note_work(false);
         let Some(mut given) = self.given().cloned() else { return };
         given.unsolve_ungradable();
@@ -121,7 +121,7 @@ impl Session {
     }
 
     /// Replays saved work in the part that has just begun.
-    pub(super) fn resume_part(&mut self, work: &Work) -> Option<()> {
+    pub(crate) fn resume_part(&mut self, work: &Work) -> Option<()> {
         let at = self.class.at.as_mut().filter(|at| at.part == work.part)?;
         at.hints = work.hints;
         let (begin, run) = (at.begin()?, self.run.as_mut()?);

@@ -1,10 +1,11 @@
 //! What a lesson does by itself: bringing a lab to a beginning, and playing a prediction ahead.
 
 use super::{PartPhase, Seeing, see};
+use crate::app::effects::Wish;
+use crate::app::{Notice, Session};
 use crate::script::{ScriptRequest, live};
-use crate::session::speed::Tempo;
-use crate::session::wish::Wish;
-use crate::session::{Msg, Notice, Session};
+use crate::seam::msg::Msg;
+use crate::seam::msg::speed::Tempo;
 use crate::sim::Action;
 use crate::teach::{LessonLine, Seen, Task};
 use crate::words::Millis;
@@ -16,7 +17,7 @@ const REST_US: u64 = 2_500_000;
 
 impl Session {
     /// Does a line; why it did not work, if it did not.
-    pub(in crate::session) fn perform(&mut self, line: &LessonLine) -> Option<String> {
+    pub(crate) fn perform(&mut self, line: &LessonLine) -> Option<String> {
         self.notice = None;
         match line {
             LessonLine::Type(line) => self.say(line),
@@ -51,7 +52,7 @@ impl Session {
         }
     }
     /// Does all of it, while time stands still but for what it says.
-    pub(super) fn perform_all(&mut self, lines: &[LessonLine]) {
+    pub(crate) fn perform_all(&mut self, lines: &[LessonLine]) {
         self.playback.playing = false;
         for line in lines {
             if let Some(trouble) = self.perform(line) {
@@ -61,13 +62,13 @@ impl Session {
     }
 
     /// Lets a short time pass before something happens.
-    pub(super) fn wait_calm(&mut self) {
+    pub(crate) fn wait_calm(&mut self) {
         if let Some(run) = &mut self.run {
             run.seek(run.world().now() + CALM);
         }
     }
     /// Plays a prediction to its end, so that it is known; then it is watched from its beginning.
-    pub(super) fn foresee(&mut self) {
+    pub(crate) fn foresee(&mut self) {
         let Some((lesson, at)) = self.class.lesson() else { return };
         let (PartPhase::Ask { guess }, Some(begin)) = (at.stage, at.begin()) else { return };
         let Some(Task::Predict(predict)) = lesson.parts.get(at.part).map(|part| &part.task) else {
@@ -101,7 +102,7 @@ impl Session {
         self.set_stage(PartPhase::Watch(seeing));
     }
     /// To the moment at which a prediction is over, wherever one went since.
-    pub(super) fn see_the_end(&mut self) {
+    pub(crate) fn see_the_end(&mut self) {
         let Some(PartPhase::Watch(seeing) | PartPhase::Seen(seeing)) =
             self.class.at.as_ref().map(|at| at.stage)
         else {
@@ -118,7 +119,7 @@ impl Session {
         self.set_stage(PartPhase::Seen(seeing));
         self.wish(Wish::Read("happened"));
     }
-    pub(super) fn set_stage(&mut self, stage: PartPhase) {
+    pub(crate) fn set_stage(&mut self, stage: PartPhase) {
         if let Some(at) = &mut self.class.at {
             at.stage = stage;
         }
@@ -132,7 +133,7 @@ impl Session {
     }
 
     /// What is watched may be over, and what was to be brought about may be there.
-    pub(super) fn look_at_stage(&mut self) {
+    pub(crate) fn look_at_stage(&mut self) {
         self.check_gradable();
         let (Some(run), Some(at)) = (&self.run, &self.class.at) else { return };
         match at.stage {

@@ -3,8 +3,8 @@
 //! The card comes when the last chapter has stood its time, and stays until it is closed, wherever its
 //! numbers lead. Who goes to a chapter reads that one. Absent: the words (`view`).
 
-use crate::session::Session;
-use crate::session::speed::Tempo;
+use crate::app::Session;
+use crate::seam::msg::speed::Tempo;
 use crate::shapes::spec::ContainerIx;
 use crate::story::{ChapterKind, Story, StoryOutcome};
 use crate::words::Time;
@@ -42,19 +42,19 @@ impl ToldStory {
     pub fn is_chosen(&self) -> bool {
         self.over.is_some()
     }
-    pub(super) fn close(&mut self) {
+    pub(crate) fn close(&mut self) {
         (self.open, self.returned) = (false, false);
     }
     /// The learner went to a chapter.
-    pub(super) fn read(&mut self) {
+    pub(crate) fn read(&mut self) {
         self.reads = true;
     }
     /// The learner went to some moment.
-    pub(super) fn leave(&mut self) {
+    pub(crate) fn leave(&mut self) {
         (self.reads, self.returned, self.sought) = (false, true, true);
     }
     /// A story is told again from its beginning.
-    pub(super) fn again(&mut self) {
+    pub(crate) fn again(&mut self) {
         *self = ToldStory::default();
     }
     fn tell(&mut self, name: Name) {
@@ -126,7 +126,7 @@ impl Session {
     }
 
     /// Something was taken back: that an old master had returned before that is no news.
-    pub(super) fn pass_over_return(&mut self) {
+    pub(crate) fn pass_over_return(&mut self) {
         let Some(beat) = self.playback.director.beat() else { return };
         let story = self.run.as_ref().and_then(|run| run.stories().all().nth(beat.of.0));
         let returned = story.is_some_and(|story| {
@@ -139,7 +139,7 @@ impl Session {
     }
 
     /// A run is on the page again, at the moment at which it was left: so is the story that was told there.
-    pub(super) fn recall(&mut self) {
+    pub(crate) fn recall(&mut self) {
         let Some(run) = &self.run else { return };
         self.playback.director.follow(0, run.beats());
         let beat = self.playback.director.beat();
@@ -150,7 +150,7 @@ impl Session {
     }
 
     /// Another failure's card takes the place of the one that is open.
-    pub(super) fn open_card(&mut self, story: usize) {
+    pub(crate) fn open_card(&mut self, story: usize) {
         let story = self.run.as_ref().and_then(|run| run.stories().all().nth(story));
         if let Some(name) = story.map(name) {
             self.card.tell(name);
@@ -159,7 +159,7 @@ impl Session {
     }
 
     /// Whether the story on the screen has been told by now; then its card comes.
-    pub(super) fn look_at_card(&mut self) {
+    pub(crate) fn look_at_card(&mut self) {
         self.card.sought &= !self.playback.playing;
         let (Some(run), Some(beat)) = (&self.run, self.playback.director.beat()) else { return };
         let Some(story) = run.stories().all().nth(beat.of.0) else { return };

@@ -10,7 +10,7 @@
 //! wall clock alone, not on the length of frames.
 //! Absent: what a beat is (`beat`), how the next one is known (`scout`), and every word.
 
-use crate::session::beat::{Beat, Pace};
+use crate::app::run::story_steps::{Beat, Pace};
 use crate::words::Time;
 
 /// What is known of the next beat.
@@ -150,14 +150,14 @@ impl Director {
     }
 
     /// The cursor was put somewhere: so many of `beats` are told, the last of them is on the screen.
-    pub(super) fn cut(&mut self, beats: &[Beat], told: usize) {
+    pub(crate) fn cut(&mut self, beats: &[Beat], told: usize) {
         self.told = told.min(beats.len());
         self.beat = self.told.checked_sub(1).map(|place| beats[place]);
         self.since = self.clock;
         self.leg = None;
     }
     /// Somebody took something back, or went to another run: what is on the screen may never have happened.
-    pub(super) fn check(&mut self, beats: &[Beat]) {
+    pub(crate) fn check(&mut self, beats: &[Beat]) {
         let here = self.told.checked_sub(1).and_then(|place| beats.get(place));
         if here != self.beat.as_ref() {
             let known = beats.iter().position(|beat| Some(beat) == self.beat.as_ref());
@@ -168,22 +168,22 @@ impl Director {
         }
     }
     /// Time passes without a director, or was put somewhere: all beats up to now are told.
-    pub(super) fn follow(&mut self, elapsed: u64, beats: &[Beat]) {
+    pub(crate) fn follow(&mut self, elapsed: u64, beats: &[Beat]) {
         self.clock += elapsed;
         if self.told != beats.len() || self.beat != beats.last().copied() {
             self.cut(beats, beats.len());
         }
     }
     /// Somebody typed a line and waits for the answer.
-    pub(super) fn answer_first(&mut self) {
+    pub(crate) fn answer_first(&mut self) {
         self.answer = self.clock + ANSWER_US;
     }
     /// The line has begun a story: its answer comes when that is told.
-    pub(super) fn answer_in_turn(&mut self) {
+    pub(crate) fn answer_in_turn(&mut self) {
         self.answer = 0;
     }
     /// Somebody did something to the cluster.
-    pub(super) fn begin(&mut self) {
+    pub(crate) fn begin(&mut self) {
         self.begun = true;
     }
     /// Whether somebody waits for an answer: then time does not stop for a beat.
@@ -192,7 +192,7 @@ impl Director {
     }
 
     /// Where time shall be after a frame that took `elapsed`. `beats` are those up to `now`.
-    pub(super) fn frame(
+    pub(crate) fn frame(
         &mut self,
         elapsed: u64,
         now: Time,

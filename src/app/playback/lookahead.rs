@@ -5,9 +5,9 @@
 //! sees is shown to nobody; when somebody acts it starts anew. Absent: worlds too large to be copied in
 //! passing.
 
-use crate::session::beat::{Beat, beats};
-use crate::session::director::Next;
-use crate::session::run::Run;
+use super::auto_speed::Next;
+use crate::app::run::Run;
+use crate::app::run::story_steps::{Beat, beats};
 use crate::sim::{Entry, World};
 use crate::story::{Stories, Story, StoryOutcome};
 use crate::timeline::LaneId;
@@ -26,7 +26,7 @@ const TIMEOUTS: u64 = 4;
 
 /// A copy that is ahead.
 #[derive(Debug)]
-pub(super) struct Scout {
+pub(crate) struct Scout {
     world: World,
     stories: Stories,
     /// Up to which of the world's stirs the stories know what clients get.
@@ -39,7 +39,7 @@ pub(super) struct Scout {
 
 impl Scout {
     /// The next beat of a run, as far as is known. `scout` is the one of the frame before.
-    pub(super) fn ask(scout: &mut Option<Scout>, run: &Run) -> Next {
+    pub(crate) fn ask(scout: &mut Option<Scout>, run: &Run) -> Next {
         let now = run.world().now();
         if let Some(at) = after(run.all_beats(), now) {
             return Next::At(at);
@@ -64,7 +64,7 @@ impl Scout {
     }
 
     /// The next beat, however long the look takes; None if none is in sight.
-    pub(super) fn search(run: &Run) -> Option<Time> {
+    pub(crate) fn search(run: &Run) -> Option<Time> {
         let now = run.world().now();
         if let Some(at) = after(run.all_beats(), now) {
             return Some(at);

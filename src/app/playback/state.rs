@@ -2,13 +2,14 @@
 //!
 //! Whoever goes to a moment stays there: time stands still until it is played again.
 
-use crate::session::beat::{Beat, view_of};
-use crate::session::director::Director;
-use crate::session::run::Run;
-use crate::session::scout::Scout;
-use crate::session::speed::{LADDER, Tempo};
-use crate::session::weight::Weight;
-use crate::session::{Msg, Notice, Session};
+use super::auto_speed::Director;
+use super::lookahead::Scout;
+use crate::app::run::Run;
+use crate::app::run::log_importance::Weight;
+use crate::app::run::story_steps::{Beat, view_of};
+use crate::app::{Notice, Session};
+use crate::seam::msg::Msg;
+use crate::seam::msg::speed::{LADDER, Tempo};
 use crate::sim::Action;
 use crate::words::{Millis, Time};
 
@@ -37,7 +38,7 @@ pub struct Playback {
     /// Who decides while the speed is Auto.
     pub director: Director,
     /// Something is being read that holds time: an explained word, the menu of speeds.
-    pub(super) held: bool,
+    pub(crate) held: bool,
     /// Time stood still when the learner left the last moment.
     rests: bool,
     scout: Option<Scout>,
@@ -50,7 +51,7 @@ pub struct Playback {
 }
 
 impl Playback {
-    pub(super) fn new(tempo: Tempo) -> Playback {
+    pub(crate) fn new(tempo: Tempo) -> Playback {
         Playback {
             playing: true,
             tempo,
@@ -66,7 +67,7 @@ impl Playback {
         }
     }
     /// Another run is on the page, and stands still; the wall's clock goes on.
-    pub(super) fn renew(&mut self) {
+    pub(crate) fn renew(&mut self) {
         *self = Playback { playing: false, wall: self.wall, ..Playback::new(self.tempo) };
     }
     /// Takes in how long the last frame was.
@@ -86,7 +87,7 @@ impl Playback {
 
 impl Session {
     /// A frame of the screen: virtual time advances, but never for so long that the page freezes.
-    pub(super) fn frame(&mut self, really: u64) {
+    pub(crate) fn frame(&mut self, really: u64) {
         let playback = &mut self.playback;
         let (elapsed, behind) = (playback.lap(really), std::mem::take(&mut playback.behind));
         let Some(run) = &mut self.run else { return };
@@ -115,7 +116,7 @@ impl Session {
     }
 
     /// A message about time: where to, and how fast.
-    pub(super) fn travel(&mut self, msg: Msg) {
+    pub(crate) fn travel(&mut self, msg: Msg) {
         self.past.travelled();
         let now = |session: &Session| session.run.as_ref().map(|run| run.world().now());
         let before = now(self);
@@ -156,13 +157,13 @@ impl Session {
     }
 
     /// Another speed; it is there again at the next visit.
-    pub(super) fn set_tempo(&mut self, tempo: Tempo) {
+    pub(crate) fn set_tempo(&mut self, tempo: Tempo) {
         (self.playback.tempo, self.playback.carry, self.playback.behind) = (tempo, 0, 0);
         self.keep("speed", tempo.kept());
     }
 
     /// To the next chapter. If none is in sight, time stays where it is and the page says so.
-    pub(super) fn next_chapter(&mut self) {
+    pub(crate) fn next_chapter(&mut self) {
         self.playback.playing = false;
         let wall = self.playback.wall;
         let Some(run) = &mut self.run else { return };
@@ -195,7 +196,7 @@ impl Session {
     }
 
     /// To the beginning of this chapter; from there to the one before; at last to the start.
-    pub(super) fn last_chapter(&mut self) {
+    pub(crate) fn last_chapter(&mut self) {
         self.playback.playing = false;
         let Some(run) = &mut self.run else { return };
         let (beats, now) = (run.all_beats(), run.world().now());
@@ -212,7 +213,7 @@ impl Session {
     }
 
     /// To a chapter of a story, if it was seen.
-    pub(super) fn go_to_chapter(&mut self, story: usize, chapter: usize) {
+    pub(crate) fn go_to_chapter(&mut self, story: usize, chapter: usize) {
         let Some(run) = &self.run else { return };
         let place = run.all_beats().iter().rposition(|b| b.of.0 == story && b.of.1 <= chapter);
         if let Some(place) = place {
@@ -239,7 +240,7 @@ impl Session {
     }
 
     /// Plays the whole of a story again, at Auto.
-    pub(super) fn watch(&mut self, story: usize) {
+    pub(crate) fn watch(&mut self, story: usize) {
         self.go_to_chapter(story, 0);
         self.card.again();
         self.playback.tempo = Tempo::Auto;
@@ -247,7 +248,7 @@ impl Session {
     }
 
     /// To the next entry of the log.
-    pub(super) fn next_event(&mut self) {
+    pub(crate) fn next_event(&mut self) {
         self.playback.playing = false;
         let wall = self.playback.wall;
         if let Some(run) = &mut self.run {
@@ -257,7 +258,7 @@ impl Session {
     }
 
     /// To the entry before this moment; to the start if there is none.
-    pub(super) fn last_event(&mut self) {
+    pub(crate) fn last_event(&mut self) {
         self.playback.playing = false;
         if let Some(run) = &mut self.run {
             run.previous_event(Weight::Plain);
@@ -266,7 +267,7 @@ impl Session {
     }
 
     /// Goes to a moment, and stays there.
-    pub(super) fn seek(&mut self, to: Time) {
+    pub(crate) fn seek(&mut self, to: Time) {
         self.playback.playing = false;
         if let Some(run) = &mut self.run {
             let latest = run.world().now().max(run.timeline().horizon());
@@ -276,7 +277,7 @@ impl Session {
         }
     }
 
-    pub(super) fn nudge(&mut self, micros: i64) {
+    pub(crate) fn nudge(&mut self, micros: i64) {
         self.playback.playing = false;
         let wall = self.playback.wall;
         let Some(run) = &mut self.run else { return };

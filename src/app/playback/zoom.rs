@@ -4,8 +4,8 @@
 
 pub use slotlab_seam::msg::lens::Zoom;
 
-use crate::session::Session;
-use crate::session::run::Run;
+use crate::app::Session;
+use crate::app::run::Run;
 use crate::words::Time;
 
 /// A stretch of the run: from when on, and how long, in virtual microseconds. None: all of it.
@@ -27,7 +27,7 @@ impl Lens {
         self.0.unwrap_or_else(|| whole(run))
     }
     /// Turns the page when the playhead has left it.
-    pub(super) fn follow(&mut self, now: Time) {
+    pub(crate) fn follow(&mut self, now: Time) {
         if let Some((from, span)) = &mut self.0
             && (now < *from || *span * 19 / 20 < now.micros_since(*from))
         {
@@ -48,7 +48,7 @@ fn whole(run: &Run) -> (Time, u64) {
 }
 
 impl Session {
-    pub(super) fn zoom(&mut self, zoom: Zoom) {
+    pub(crate) fn zoom(&mut self, zoom: Zoom) {
         let Some(run) = &self.run else { return };
         let (first, all) = whole(run);
         let (from, span) = self.lens.window(run);

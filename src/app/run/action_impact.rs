@@ -3,9 +3,10 @@
 //! Only that is a deed for undo. Who reads, lists, or opens a terminal has changed nothing. What is not
 //! known to be harmless counts as a change. Absent: whether a command worked.
 
+use super::log_importance::{Weight, weight};
 use crate::cli::args;
-use crate::node::commands::{find, table::CommandFlags};
-use crate::session::weight::{Weight, weight};
+use crate::node::commands::find;
+use crate::node::commands::table::CommandFlags;
 use crate::sim::{Action, Entry, What};
 
 /// Commands that neither read nor write keys, and change nothing that another client sees.
@@ -78,7 +79,7 @@ const HARMFUL: [&str; 22] = [
 const LOOKS: [&str; 4] = ["backup", "check", "help", "info"];
 
 /// Whether an action changes anything.
-pub(super) fn changes(action: &Action) -> bool {
+pub(crate) fn changes(action: &Action) -> bool {
     match action {
         // What a shell's line does are actions of their own.
         Action::Shell { .. }
@@ -125,7 +126,7 @@ fn writes(words: &[String]) -> bool {
 }
 
 /// The one of several actions that says best what was done.
-pub(super) fn main_one<'a>(acts: &[&'a Entry]) -> Option<&'a Entry> {
+pub(crate) fn main_one<'a>(acts: &[&'a Entry]) -> Option<&'a Entry> {
     let is = |wanted: fn(&Action) -> bool| {
         let mut acts = acts.iter();
         acts.find(|entry| matches!(&entry.what, What::Action(action) if wanted(action))).copied()

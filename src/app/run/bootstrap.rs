@@ -4,8 +4,8 @@
 //! clock's zero is when every server sees the cluster as ok and every replica follows its master. What was
 //! before can be looked at. Absent: waiting for the learner, which is the session's business.
 
-use crate::session::forecast::FutureRole;
-use crate::session::run::Run;
+use super::Run;
+use super::forecast::FutureRole;
 use crate::shapes::Spec;
 use crate::shapes::spec::ContainerIx;
 use crate::sim::World;
@@ -31,7 +31,7 @@ impl Run {
         run
     }
     /// The same moment for a run that nobody looks at: where its servers would be drawn is not worth a look ahead.
-    pub(super) fn whole_unseen(spec: &Spec, seed: Seed) -> Run {
+    pub(crate) fn whole_unseen(spec: &Spec, seed: Seed) -> Run {
         let origin = World::new(spec, seed);
         let parts = vec![FutureRole::Alone; spec.servers().count()];
         let mut run = Run::unseen(origin, parts, Vec::new());

@@ -4,11 +4,11 @@
 //! Lanes part where the learner acts in the past. The new one keeps what was before; its log is read
 //! anew, since another future may follow there.
 
-use crate::session::beat::{Beat, beats};
-use crate::session::index::{Index, KnownClients};
-use crate::session::seats::Seats;
-use crate::session::shell::ShellReply;
-use crate::session::terminal::Terminals;
+use super::log_index::{Index, KnownClients};
+use super::placement::Seats;
+use super::story_steps::{Beat, beats};
+use crate::app::console::shell::ShellReply;
+use crate::app::console::terminal::Terminals;
 use crate::shapes::Spec;
 use crate::sim::{ClientId, Entry, EntryId, Place, Service, World};
 use crate::story::Stories;
@@ -17,14 +17,14 @@ use std::collections::BTreeMap;
 
 /// The book of a lane.
 #[derive(Clone, Debug)]
-pub(in crate::session) struct Book {
-    pub(in crate::session) terminals: Terminals,
-    pub(in crate::session) index: Index,
+pub(crate) struct Book {
+    pub(crate) terminals: Terminals,
+    pub(crate) index: Index,
     /// What happened to its servers,
-    pub(in crate::session) stories: Stories,
+    pub(crate) stories: Stories,
     /// in beats.
-    pub(in crate::session) beats: Vec<Beat>,
-    pub(in crate::session) seats: Seats,
+    pub(crate) beats: Vec<Beat>,
+    pub(crate) seats: Seats,
     /// The prompts at which lines were typed, by the entry of the line.
     prompts: BTreeMap<EntryId, (Option<ClientId>, String)>,
     /// What a shell answered, by the entry of the line: it follows from the line and its moment.
@@ -32,11 +32,11 @@ pub(in crate::session) struct Book {
 }
 
 /// Where clients run or ran.
-pub(in crate::session) type ClientPlaces = BTreeMap<ClientId, Place>;
+pub(crate) type ClientPlaces = BTreeMap<ClientId, Place>;
 
 impl Book {
     /// `spec` is what the run was built from: a server that is added later is none of compose's business.
-    pub(in crate::session) fn new(spec: &Spec, seats: Seats) -> Book {
+    pub(crate) fn new(spec: &Spec, seats: Seats) -> Book {
         Book {
             terminals: Terminals::default(),
             index: Index::new(spec),
@@ -49,7 +49,7 @@ impl Book {
     }
     /// The book of a lane that parts from this one at `entry`, be it that this is done there or that it is
     /// not.
-    pub(in crate::session) fn part(&self, spec: &Spec, seats: Seats, entry: EntryId) -> Book {
+    pub(crate) fn part(&self, spec: &Spec, seats: Seats, entry: EntryId) -> Book {
         let mut book = Book {
             terminals: self.terminals.clone(),
             prompts: self.prompts.clone(),
@@ -62,7 +62,7 @@ impl Book {
         book
     }
     /// Reads what the log has more than before.
-    pub(in crate::session) fn read(
+    pub(crate) fn read(
         &mut self,
         world: &World,
         log: &[Entry],
@@ -74,27 +74,22 @@ impl Book {
         self.stories.read(world, log, services);
         self.beats = beats(&self.stories);
     }
-    pub(in crate::session) fn typed_at(
-        &mut self,
-        line: EntryId,
-        client: Option<ClientId>,
-        prompt: String,
-    ) {
+    pub(crate) fn typed_at(&mut self, line: EntryId, client: Option<ClientId>, prompt: String) {
         self.prompts.insert(line, (client, prompt));
     }
-    pub(in crate::session) fn replied(&mut self, line: EntryId, reply: ShellReply) {
+    pub(crate) fn replied(&mut self, line: EntryId, reply: ShellReply) {
         self.replies.insert(line, reply);
     }
     /// The prompt at which a line was typed.
-    pub(in crate::session) fn prompt(&self, line: EntryId) -> &str {
+    pub(crate) fn prompt(&self, line: EntryId) -> &str {
         self.prompts.get(&line).map_or("", |(_, prompt)| prompt)
     }
     /// What a shell answered to a line.
-    pub(in crate::session) fn reply(&self, line: EntryId) -> Option<&ShellReply> {
+    pub(crate) fn reply(&self, line: EntryId) -> Option<&ShellReply> {
         self.replies.get(&line)
     }
     /// The prompt at which a terminal's last line was typed.
-    pub(in crate::session) fn last_prompt(&self, client: ClientId) -> Option<&str> {
+    pub(crate) fn last_prompt(&self, client: ClientId) -> Option<&str> {
         let mut typed = self.prompts.values().rev();
         typed.find(|(of, _)| *of == Some(client)).map(|(_, prompt)| prompt.as_str())
     }

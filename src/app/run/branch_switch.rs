@@ -9,8 +9,7 @@
 //! Once something else is done they are two: the one that goes on keeps the number, and what was undone gets the next
 //! one.
 
-use crate::session::impact;
-use crate::session::run::Run;
+use super::{Run, action_impact};
 use crate::sim::{Action, Entry, EntryId, What, Who};
 use crate::timeline::{self, LaneId};
 use crate::words::Time;
@@ -18,7 +17,7 @@ use serde::{Deserialize, Serialize};
 
 /// A place in a run at which something is about to be done.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize, Deserialize)]
-pub(super) struct RunMark {
+pub(crate) struct RunMark {
     place: timeline::HistoryMark,
     /// The last entry before it.
     last: EntryId,
@@ -29,10 +28,10 @@ pub(super) struct RunMark {
 }
 
 impl RunMark {
-    pub(super) fn life(&self) -> u64 {
+    pub(crate) fn life(&self) -> u64 {
         self.life
     }
-    pub(super) fn lane(&self) -> LaneId {
+    pub(crate) fn lane(&self) -> LaneId {
         self.place.lane
     }
 }
@@ -41,7 +40,7 @@ impl RunMark {
 const MOST_EVENTS: u64 = 150_000;
 
 impl Run {
-    pub(super) fn mark(&self) -> RunMark {
+    pub(crate) fn mark(&self) -> RunMark {
         RunMark {
             place: self.timeline.mark(),
             last: self.log().last().map_or(EntryId(0), |entry| entry.id),
@@ -50,14 +49,14 @@ impl Run {
         }
     }
     /// What was done after `mark`, which was at this moment; None if the cursor's lane does not come from there.
-    pub(super) fn acts_since(&self, mark: &RunMark, at: Time) -> Option<&[(Time, Action)]> {
+    pub(crate) fn acts_since(&self, mark: &RunMark, at: Time) -> Option<&[(Time, Action)]> {
         let parted = self.timeline.parting(mark.lane(), self.timeline.current_lane());
         let acts = self.timeline.actions_played().get(mark.place.played..)?;
         parted.is_none_or(|parted| at <= parted).then_some(acts)
     }
     /// What a person changed since `mark`, if anything, and the lane that this parted from. None if nothing
     /// was done.
-    pub(super) fn done_since(&self, mark: &RunMark) -> Option<(Option<&Entry>, Option<LaneId>)> {
+    pub(crate) fn done_since(&self, mark: &RunMark) -> Option<(Option<&Entry>, Option<LaneId>)> {
         if self.done == mark.done || self.life() != mark.life {
             return None;
         }
@@ -68,23 +67,23 @@ impl Run {
             .filter(|entry| entry.who == Who::Person && matches!(entry.what, What::Action(_)))
             .collect();
         let changes = |entry: &&Entry| match &entry.what {
-            What::Action(action) => impact::changes(action),
+            What::Action(action) => action_impact::changes(action),
             _ => false,
         };
-        let deed = if acts.iter().any(changes) { impact::main_one(&acts) } else { None };
+        let deed = if acts.iter().any(changes) { action_impact::main_one(&acts) } else { None };
         let here = self.timeline.current_lane();
         let parted = (here != mark.place.lane).then_some(mark.place.lane);
         Some((deed, parted))
     }
     /// Goes on as if nothing had been done since `mark`; false if it stays there, for playing on to the
     /// moment that is shown would take long.
-    pub(super) fn without(&mut self, mark: &RunMark) -> bool {
+    pub(crate) fn without(&mut self, mark: &RunMark) -> bool {
         let now = self.world().now();
         self.again(mark);
         self.arrive(now)
     }
     /// Back to `mark`, in a lane of its own: what was done there and later is put aside.
-    pub(super) fn again(&mut self, mark: &RunMark) {
+    pub(crate) fn again(&mut self, mark: &RunMark) {
         let end = (self.timeline.horizon(), self.timeline.actions().len());
         if mark.place == self.timeline.mark() && (mark.place.at, mark.place.played) == end {
             return;
@@ -99,7 +98,7 @@ impl Run {
         self.aside.insert(from);
     }
     /// The number of the next run.
-    pub(super) fn next_number(&self) -> usize {
+    pub(crate) fn next_number(&self) -> usize {
         self.numbers.iter().max().map_or(1, |last| last + 1)
     }
     /// A lane is a run again: another one that has its number gets the next.
@@ -116,7 +115,7 @@ impl Run {
     }
     /// Goes over to another lane, at this moment. `aside`: nobody wants the lane that is left. As
     /// [`Run::without`], and whether the other one had been put aside.
-    pub(super) fn cross(&mut self, to: LaneId, aside: bool) -> (bool, bool) {
+    pub(crate) fn cross(&mut self, to: LaneId, aside: bool) -> (bool, bool) {
         let (now, from) = (self.world().now(), self.timeline.current_lane());
         let was_aside = self.aside.remove(&to);
         if aside {
@@ -128,7 +127,7 @@ impl Run {
     }
     /// A lane that was put aside is one of the run's again; false if it was not. Whoever has its number keeps that:
     /// they may have been told of by it.
-    pub(super) fn show(&mut self, lane: LaneId) -> bool {
+    pub(crate) fn show(&mut self, lane: LaneId) -> bool {
         let was_aside = self.aside.remove(&lane);
         if was_aside && self.namesake(lane).is_some() {
             self.numbers[lane.0] = self.next_number();

@@ -133,7 +133,7 @@ impl Forecast {
 }
 
 /// What each server is now.
-pub(super) fn parts_now(world: &World, servers: &[ContainerIx]) -> Vec<FutureRole> {
+pub(crate) fn parts_now(world: &World, servers: &[ContainerIx]) -> Vec<FutureRole> {
     servers.iter().map(|&ix| part(world, servers, ix)).collect()
 }
 

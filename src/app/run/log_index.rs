@@ -5,8 +5,8 @@
 //! log anew.
 //! Absent: the entries themselves, and every word about them.
 
-use crate::session::terminal::is_manager;
-use crate::session::weight::{Weight, weight};
+use super::log_importance::{Weight, weight};
+use crate::app::console::terminal::is_manager;
 use crate::shapes::Spec;
 use crate::shapes::spec::ContainerIx;
 use crate::sim::docker::{ComposeUp, refusal};
@@ -37,7 +37,7 @@ pub enum Says {
 }
 
 /// Who a client is, as the log does not say.
-pub(super) trait KnownClients {
+pub(crate) trait KnownClients {
     /// Whether it is one of the learner's terminals.
     fn is_terminal(&self, client: ClientId) -> bool;
     /// Where it runs or ran.
@@ -70,7 +70,7 @@ pub fn until(places: &[usize], end: usize) -> &[usize] {
 }
 
 impl Index {
-    pub(super) fn new(spec: &Spec) -> Index {
+    pub(crate) fn new(spec: &Spec) -> Index {
         Index {
             read: 0,
             by_weight: [Vec::new(), Vec::new()],
@@ -127,7 +127,7 @@ impl Index {
     }
 
     /// Reads what the log has more than before.
-    pub(super) fn read(&mut self, log: &[Entry], spec: &Spec, clients: &impl KnownClients) {
+    pub(crate) fn read(&mut self, log: &[Entry], spec: &Spec, clients: &impl KnownClients) {
         for (place, entry) in log.iter().enumerate().skip(self.read) {
             self.hear(place, entry, log, spec, clients);
         }

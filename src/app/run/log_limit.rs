@@ -4,8 +4,8 @@
 //! link plays it again and undo takes it back. Against servers that flap for hours there is no key:
 //! time stops, and all that was stays.
 
-use super::run::Run;
-use super::{Notice, Session};
+use super::Run;
+use crate::app::{Notice, Session};
 use crate::sim::{ClientId, Entry, What, Who};
 use crate::words::Time;
 
@@ -49,7 +49,7 @@ impl Run {
     }
 
     /// As [`Run::seek`], but no farther than to a flood, or to where the lane is full.
-    pub(super) fn seek_before_flood(&mut self, to: Time) {
+    pub(crate) fn seek_before_flood(&mut self, to: Time) {
         while to <= self.world().now() || (self.flooders().is_empty() && !self.is_full()) {
             if !self.look_on(to) {
                 return self.seek(to);
@@ -68,7 +68,7 @@ fn printer(entry: &Entry) -> Option<ClientId> {
 
 impl Session {
     /// Ends a flood or stops time, and says so.
-    pub(super) fn curb(&mut self, sought: bool) {
+    pub(crate) fn curb(&mut self, sought: bool) {
         let moved = sought || self.playback.playing;
         if moved && self.run.as_ref().is_some_and(Run::is_full) {
             self.playback.playing = false;

@@ -1,17 +1,23 @@
 //! A run of a lab: its history, and what is known of it for as long as it lasts.
 
-pub(super) mod book;
-
-pub(super) mod lanes;
+pub(crate) mod action_impact;
+pub mod bootstrap;
+pub(crate) mod branch_state;
+pub(crate) mod branch_switch;
+pub mod forecast;
+pub mod host_access;
+pub mod log_importance;
+pub mod log_index;
+pub(crate) mod log_limit;
+pub(crate) mod pending_branches;
+pub mod placement;
+pub mod replay;
+pub(crate) mod server_names;
+pub mod story_steps;
+pub(crate) mod view;
 
 pub use slotlab_seam::view::packets::{GHOST_US, LOUD_GHOST_US};
 
-use crate::session::beat::Beat;
-use crate::session::forecast::{self, FutureRole};
-use crate::session::index::Index;
-use crate::session::names;
-use crate::session::seats::Seats;
-use crate::session::weight::{Weight, weight};
 use crate::shapes::Spec;
 use crate::shapes::spec::ContainerIx;
 use crate::sim::{Action, ClientId, Done, Entry, PacketNote, Place, Refusal, World};
@@ -19,18 +25,22 @@ use crate::story::Stories;
 use crate::timeline::{LaneId, LaneView, Timeline};
 use crate::words::order::Gather;
 use crate::words::{Millis, NodeId, Seed, Time};
-use book::Book;
-use book::ClientPlaces;
-use lanes::OwedLanes;
+use branch_state::{Book, ClientPlaces};
+use forecast::FutureRole;
+use log_importance::{Weight, weight};
+use log_index::Index;
+use pending_branches::OwedLanes;
+use placement::Seats;
 use std::collections::{BTreeMap, BTreeSet, VecDeque};
 use std::net::SocketAddrV4;
+use story_steps::Beat;
 
 /// A run.
 #[derive(Debug)]
 pub struct Run {
     /// How often it is looked at on the way to a moment that nobody has seen.
     look_every: Millis,
-    pub(super) timeline: Timeline,
+    pub(crate) timeline: Timeline,
     start: Time,
     /// What it was built from; servers can be added later.
     built: Spec,
@@ -45,28 +55,28 @@ pub struct Run {
     /// In which lane, and with how many containers, the servers were last looked up.
     looked_up: (LaneId, usize),
     /// The ids that servers had when they were last seen running.
-    pub(super) ids: BTreeMap<ContainerIx, NodeId>,
-    pub(super) places: ClientPlaces,
+    pub(crate) ids: BTreeMap<ContainerIx, NodeId>,
+    pub(crate) places: ClientPlaces,
     /// Where programs outside connected to.
     dialed: BTreeMap<ClientId, SocketAddrV4>,
     /// One for each lane.
-    pub(super) books: Vec<Book>,
+    pub(crate) books: Vec<Book>,
     /// Packets that arrived a moment ago, and when that was on the wall.
     arrived: VecDeque<(u64, PacketNote)>,
     /// The last packet that was taken from the world.
     seen_until: Time,
     /// Lanes that were undone: they are there for redo, and no run that somebody wanted.
-    pub(super) aside: BTreeSet<LaneId>,
+    pub(crate) aside: BTreeSet<LaneId>,
     /// Where somebody was in a lane when they went to another one.
     left: BTreeMap<LaneId, Time>,
     /// What each lane is called, from 1: a run keeps its number for life.
-    pub(super) numbers: Vec<usize>,
+    pub(crate) numbers: Vec<usize>,
     /// How many actions a person did in it.
-    pub(super) done: usize,
+    pub(crate) done: usize,
     /// Its number, which no other run has; 0 until it is on the page.
-    pub(super) life: u64,
+    pub(crate) life: u64,
     /// Lanes that were kept and are not there yet.
-    pub(super) owed: OwedLanes,
+    pub(crate) owed: OwedLanes,
 }
 const MOST_GHOSTS: usize = 512;
 /// A container is not started again sooner: in between, its job can be seen.
@@ -81,7 +91,7 @@ impl Run {
         Run::with_parts(origin, parts, warnings)
     }
     /// A run from `origin` on, whose servers will be `parts` of a cluster.
-    pub(super) fn with_parts(
+    pub(crate) fn with_parts(
         mut origin: World,
         parts: Vec<FutureRole>,
         warnings: Vec<String>,
@@ -90,7 +100,7 @@ impl Run {
         Run { look_every: LOOK_EVERY, ..Run::unseen(origin, parts, warnings) }
     }
     /// The same for nobody's eyes: no packet is noted, and nothing is looked at on the way to a moment.
-    pub(super) fn unseen(origin: World, parts: Vec<FutureRole>, warnings: Vec<String>) -> Run {
+    pub(crate) fn unseen(origin: World, parts: Vec<FutureRole>, warnings: Vec<String>) -> Run {
         let spec = origin.spec().clone();
         let servers: Vec<ContainerIx> = spec.servers().map(|(ix, _)| ix).collect();
         // Servers that had failed before have ids already, and the others speak of them.
@@ -99,7 +109,7 @@ impl Run {
             look_every: Millis::from_s(3600),
             start: origin.now(),
             zero: origin.now(),
-            names: names::of(&spec, &servers),
+            names: server_names::of(&spec, &servers),
             given: spec.containers.len(),
             looked_up: (LaneId(0), spec.containers.len()),
             timeline: Timeline::new(origin),
@@ -150,7 +160,7 @@ impl Run {
     pub fn zero(&self) -> Time {
         self.zero
     }
-    pub(super) fn count_from(&mut self, zero: Time) {
+    pub(crate) fn count_from(&mut self, zero: Time) {
         self.zero = zero;
     }
     /// How many things a person did in it.
@@ -158,10 +168,10 @@ impl Run {
         self.done
     }
     /// Its number: marks of one run mean nothing in another.
-    pub(super) fn life(&self) -> u64 {
+    pub(crate) fn life(&self) -> u64 {
         self.life
     }
-    pub(super) fn begin_life(&mut self, life: impl FnOnce() -> u64) {
+    pub(crate) fn begin_life(&mut self, life: impl FnOnce() -> u64) {
         if self.life == 0 {
             self.life = life();
         }
@@ -256,20 +266,20 @@ impl Run {
         self.arrived.iter()
     }
 
-    pub(super) fn book(&self) -> &Book {
+    pub(crate) fn book(&self) -> &Book {
         &self.books[self.timeline.current_lane().0]
     }
-    pub(super) fn book_mut(&mut self) -> &mut Book {
+    pub(crate) fn book_mut(&mut self) -> &mut Book {
         &mut self.books[self.timeline.current_lane().0]
     }
 
-    pub(super) fn act(&mut self, action: Action) -> Result<Done, Refusal> {
+    pub(crate) fn act(&mut self, action: Action) -> Result<Done, Refusal> {
         let done = self.do_it(action)?;
         self.look();
         Ok(done)
     }
     /// Goes on towards `to`, handling at most so many events; true when it is there.
-    pub(super) fn approach(&mut self, to: Time, events: &mut u64) -> bool {
+    pub(crate) fn approach(&mut self, to: Time, events: &mut u64) -> bool {
         while self.timeline.horizon() + self.look_every < to {
             let next = self.timeline.horizon() + self.look_every;
             if !self.timeline.approach(next, events) {
@@ -280,7 +290,7 @@ impl Run {
         self.timeline.approach(to, events)
     }
     /// Does what somebody did, at the cursor.
-    pub(super) fn repeat(&mut self, action: &Action) -> Result<(), Refusal> {
+    pub(crate) fn repeat(&mut self, action: &Action) -> Result<(), Refusal> {
         let done = self.do_it(action.clone())?;
         let place = match action {
             Action::OpenClient { at, .. }
@@ -297,7 +307,7 @@ impl Run {
         Ok(())
     }
     /// What was repeated is known now.
-    pub(super) fn repeated(&mut self) {
+    pub(crate) fn repeated(&mut self) {
         self.seen_until = self.world().now();
         self.arrived.clear();
         self.look();
@@ -318,7 +328,7 @@ impl Run {
         Ok(done)
     }
     /// Goes over to another lane, to where one was there last, or to its end; false if that is not possible.
-    pub(super) fn switch(&mut self, to: LaneId) -> bool {
+    pub(crate) fn switch(&mut self, to: LaneId) -> bool {
         let (from, now) = (self.timeline.current_lane(), self.world().now());
         let goes = self.timeline.switch(to);
         if goes {
@@ -329,7 +339,7 @@ impl Run {
         goes
     }
     /// Moves the cursor; what was in the air is forgotten, for it is not this moment's.
-    pub(super) fn seek(&mut self, to: Time) {
+    pub(crate) fn seek(&mut self, to: Time) {
         while self.look_on(to) {}
         self.timeline.seek(to.max(self.start));
         self.arrived.clear();
@@ -337,7 +347,7 @@ impl Run {
         self.look();
     }
     /// One step beyond all that was seen, if `to` is farther than that.
-    pub(super) fn look_on(&mut self, to: Time) -> bool {
+    pub(crate) fn look_on(&mut self, to: Time) -> bool {
         let next = self.timeline.horizon() + self.look_every;
         if next < to {
             self.timeline.seek(next);
@@ -346,12 +356,12 @@ impl Run {
         next < to
     }
     /// Lets time pass; what arrives is remembered with `wall`.
-    pub(super) fn advance(&mut self, to: Time, wall: u64) {
+    pub(crate) fn advance(&mut self, to: Time, wall: u64) {
         self.timeline.seek(to);
         self.remember_arrived(wall);
     }
     /// Lets time pass to `to`, to the moment of the next beat, or until so many events were handled.
-    pub(super) fn advance_to_beat(&mut self, to: Time, wall: u64, events: u64) {
+    pub(crate) fn advance_to_beat(&mut self, to: Time, wall: u64, events: u64) {
         let told = self.beats().len();
         let stop = self.world().events_handled() + events;
         while self.world().now() < to && self.world().events_handled() < stop {
@@ -368,12 +378,12 @@ impl Run {
         self.remember_arrived(wall);
     }
     /// To the next entry of at least this weight.
-    pub(super) fn next_event(&mut self, wall: u64, least: Weight) {
+    pub(crate) fn next_event(&mut self, wall: u64, least: Weight) {
         self.timeline.next_event(|entry| least <= weight(entry));
         self.remember_arrived(wall);
     }
     /// To the entry of at least this weight before the cursor; to the start if there is none.
-    pub(super) fn previous_event(&mut self, least: Weight) {
+    pub(crate) fn previous_event(&mut self, least: Weight) {
         if !self.timeline.previous_event(|entry| least <= weight(entry)) {
             self.timeline.seek(self.start);
         }
@@ -395,7 +405,7 @@ impl Run {
         self.look();
     }
     /// Forgets packets that arrived too long ago to be shown.
-    pub(super) fn fade(&mut self, wall: u64) {
+    pub(crate) fn fade(&mut self, wall: u64) {
         self.arrived.retain(|(at, _)| wall < at + LOUD_GHOST_US);
     }
     /// Within a lane the number of containers says which ones there are.
@@ -406,7 +416,7 @@ impl Run {
             return;
         }
         self.servers = spec.servers().map(|(ix, _)| ix).collect();
-        self.names = names::of(spec, &self.servers);
+        self.names = server_names::of(spec, &self.servers);
         self.looked_up = here;
     }
     /// How much is known of this lane.
@@ -415,7 +425,7 @@ impl Run {
         (self.timeline.whole_log().len(), services.len())
     }
     /// Reads what is new in the lane of the cursor.
-    pub(super) fn look(&mut self) {
+    pub(crate) fn look(&mut self) {
         self.look_up_servers();
         for &ix in &self.servers {
             if let Some(node) = self.timeline.world().node(ix) {

@@ -4,12 +4,13 @@
 //! then it is known of each where it parted and how far it was seen. Who wants to go to one that is not there
 //! yet goes there when it is, and it is the next that is played.
 
-use crate::session::kept_lab::KeptRun;
-use crate::session::run::Run;
-use crate::session::run::book::{Book, ClientPlaces};
-use crate::session::seats::Seats;
-use crate::session::undo::Transition;
-use crate::session::{Msg, Session};
+use super::Run;
+use super::branch_state::{Book, ClientPlaces};
+use super::placement::Seats;
+use crate::app::Session;
+use crate::app::storage::lab_format::KeptRun;
+use crate::app::undo::history::Transition;
+use crate::seam::msg::Msg;
 use crate::shapes::spec::ContainerIx;
 use crate::sim::{Action, Refusal};
 use crate::timeline::branches::{Apart, Branch};
@@ -18,13 +19,13 @@ use crate::words::{NodeId, Time};
 use std::collections::BTreeMap;
 
 /// So many events of other lanes are handled with a frame: a few milliseconds,
-pub(in crate::session) const PIECE: u64 = 1500;
+pub(crate) const PIECE: u64 = 1500;
 /// and so many if somebody waits for them.
 const HASTE: u64 = 5000;
 
 impl Run {
     /// Does what was done, from the first that was not `played`; true when all of it is.
-    pub(in crate::session) fn repeat_all(
+    pub(crate) fn repeat_all(
         &mut self,
         actions: &[(Time, Action)],
         played: &mut usize,
@@ -44,7 +45,7 @@ impl Run {
     }
 
     /// What was kept of the run beside the lane that was played.
-    pub(in crate::session) fn recall_lanes(&mut self, told: &KeptRun) {
+    pub(crate) fn recall_lanes(&mut self, told: &KeptRun) {
         if told.lanes.is_empty() {
             self.life = told.life;
         } else if let Some(branches) = Branches::read(&told.lanes) {
@@ -141,7 +142,7 @@ impl Run {
 
 impl Session {
     /// Plays on what is not there yet of the run, and does what somebody waits for.
-    pub(in crate::session) fn catch_up(&mut self, events: u64) {
+    pub(crate) fn catch_up(&mut self, events: u64) {
         if let Some(run) = &mut self.run {
             run.catch_up(events);
         }
@@ -150,7 +151,7 @@ impl Session {
         }
     }
     /// Whether a message leads to a lane that is not there yet: it is done when it is.
-    pub(in crate::session) fn must_wait(&mut self, msg: &Msg) -> bool {
+    pub(crate) fn must_wait(&mut self, msg: &Msg) -> bool {
         let lane = match msg {
             Msg::Lane(lane) => Some(*lane),
             Msg::Undo => self.past.way_back().and_then(Transition::lane),
@@ -169,7 +170,7 @@ impl Session {
 
 /// Lanes that are not there yet.
 #[derive(Debug, Default)]
-pub(in crate::session) struct OwedLanes {
+pub(crate) struct OwedLanes {
     branches: Vec<Branch>,
     playing: Option<Box<Playing>>,
     /// The lane that somebody waits for.

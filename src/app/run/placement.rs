@@ -6,7 +6,8 @@
 //! its master. Both hold for every moment of the lane, also for those before it was settled.
 //! Absent: pixels and hues.
 
-use crate::session::forecast::{self, FutureRole};
+use super::forecast;
+use super::forecast::FutureRole;
 use crate::shapes::spec::ContainerIx;
 use crate::sim::World;
 use crate::words::order::{Arrange, Gather};
@@ -49,7 +50,7 @@ enum Role {
 
 impl Seats {
     /// Seats for servers that will be `parts` of a cluster.
-    pub(super) fn new(parts: Vec<FutureRole>) -> Seats {
+    pub(crate) fn new(parts: Vec<FutureRole>) -> Seats {
         let known = parts.iter().any(|part| matches!(part, FutureRole::Master { .. }));
         let settled = if known { Settled::Always } else { Settled::No { served_since: None } };
         let mut seats = Seats { shards: vec![Vec::new(); parts.len()], parts, settled };
@@ -84,7 +85,7 @@ impl Seats {
     }
 
     /// The seats of a lane that parts from this one at `now`.
-    pub(super) fn part(&self, now: Time) -> Seats {
+    pub(crate) fn part(&self, now: Time) -> Seats {
         if let Settled::At(at) = self.settled
             && now < at
         {
@@ -97,7 +98,7 @@ impl Seats {
         seats
     }
     /// Looks at the world: who is new, whether the cluster has formed, who took over from whom.
-    pub(super) fn look(&mut self, world: &World, servers: &[ContainerIx]) {
+    pub(crate) fn look(&mut self, world: &World, servers: &[ContainerIx]) {
         // Before the moment at which a server came there are fewer: its place waits for it.
         let count = self.parts.len().max(servers.len());
         self.parts.resize(count, FutureRole::Joined);

@@ -3,15 +3,15 @@
 //! First it is looked what the servers will be, then the run is repeated, action by action. Absent: how
 //! many pieces fit into a frame; whoever plays them has a clock.
 
-use crate::session::forecast::Forecast;
-use crate::session::run::Run;
+use super::Run;
+use super::forecast::Forecast;
 use crate::shapes::spec::ContainerIx;
 use crate::sim::{Action, World};
 use crate::timeline::{Flaw, Recording};
 use crate::words::Time;
 
 /// Events that one piece handles.
-pub(super) const PIECE: u64 = 500;
+pub(crate) const PIECE: u64 = 500;
 /// The most entries that the log of a played run may have, for the page keeps them all.
 pub const MOST_ENTRIES: usize = 1_000_000;
 

@@ -10,7 +10,7 @@ use crate::shapes::spec::{ContainerIx, Program};
 use crate::words::order::Arrange;
 
 /// A name for each server, in the order of the list.
-pub(super) fn of(spec: &Spec, servers: &[ContainerIx]) -> Vec<String> {
+pub(crate) fn of(spec: &Spec, servers: &[ContainerIx]) -> Vec<String> {
     let port = |ix: &ContainerIx| match spec.container(*ix).map(|c| &c.program) {
         Some(Program::Server(server)) => server.config.port.to_string(),
         Some(Program::Cli { .. } | Program::Shell(_) | Program::Other { .. }) | None => {

@@ -36,7 +36,7 @@ pub struct Beat {
 const ANSWERS: usize = 3;
 
 /// The beats of all stories.
-pub(super) fn beats(stories: &Stories) -> Vec<Beat> {
+pub(crate) fn beats(stories: &Stories) -> Vec<Beat> {
     let mut beats: Vec<Beat> = Vec::new();
     let mut told: Vec<(usize, &Story)> = stories.told().collect();
     // Of what begins in one moment the fault comes last, which is what a person did: that others are out

@@ -1,15 +1,15 @@
 //! Coming to a lesson, going through its parts, and going back to one's own lab.
 
-use super::{Attended, Begin, Given, LessonVisit, PartPhase, Presented};
+use crate::app::console::shell::suggest::Suggestion;
+use crate::app::labs::ids::Spot;
+use crate::app::lessons::{Attended, Begin, Given, LessonVisit, PartPhase, Presented};
+use crate::app::run::Run;
+use crate::app::run::replay::Replay;
+use crate::app::undo::history::Past;
+use crate::app::{Session, effects};
 use crate::compose::labs::{self, LABS};
 use crate::compose::print;
 use crate::say::Lang;
-use crate::session::replay::Replay;
-use crate::session::run::Run;
-use crate::session::shell::suggest::Suggestion;
-use crate::session::spot::Spot;
-use crate::session::undo::Past;
-use crate::session::{Session, wish};
 use crate::teach::{Handout, Lesson, OWN, Task, bundle, read};
 use crate::timeline::{LaneId, Recording, Setting};
 use crate::words::order::Arrange;
@@ -21,14 +21,14 @@ const APART: Millis = Millis(1);
 const MOST_PIECES: usize = 4_000;
 
 /// The moment with which an exercise begins.
-pub(super) fn played(recording: Recording) -> Option<Run> {
+pub(crate) fn played(recording: Recording) -> Option<Run> {
     let mut replay = Replay::new(recording);
     Some(*(0..MOST_PIECES).find_map(|_| replay.play().transpose())?.ok()?)
 }
 
 impl Session {
     /// Takes in the lessons of a language. One that is wrong is left out; tests read them all.
-    pub(super) fn open_book(&mut self, lang: Lang, text: Option<&str>) {
+    pub(crate) fn open_book(&mut self, lang: Lang, text: Option<&str>) {
         self.class.asked = None;
         self.class.failed = text.is_none();
         let Some(text) = text else {
@@ -44,7 +44,7 @@ impl Session {
 
     /// Begins a lesson where the learner was in it. The lab that is open stays as it is. `given`: it is an exercise
     /// that was handed out. `presents`: it is put on the wall, at this part.
-    pub(super) fn attend_as(&mut self, id: &str, given: Option<Given>, presents: Option<usize>) {
+    pub(crate) fn attend_as(&mut self, id: &str, given: Option<Given>, presents: Option<usize>) {
         let Some(lesson) = self.class.find(id).cloned() else { return };
         let Some(project) = labs::find(&lesson.lab) else { return };
         let back = match self.visit().cloned() {
@@ -77,7 +77,7 @@ impl Session {
         let seed = own_seed.or(lesson.seed).map_or(self.seed, Seed);
         let Some(run) = self.first_moment(&lesson, seed) else { return };
         self.enter(Spot { lab, run: 0 }, run);
-        self.wish(wish::Wish::Address(wish::Visit::Step, lab.0));
+        self.wish(effects::Wish::Address(effects::Visit::Step, lab.0));
         self.class.trouble = None;
         self.class.at = Some(Attended {
             id: id.to_owned(),
@@ -135,7 +135,7 @@ impl Session {
     }
 
     /// To a part of an exercise that is played again.
-    pub(super) fn come_on(&mut self, lesson: &Lesson, part: usize) {
+    pub(crate) fn come_on(&mut self, lesson: &Lesson, part: usize) {
         let Some(at) = self.class.at.as_mut().filter(|at| at.part != part) else { return };
         // Parts in which there is only to read were passed over.
         if let Some(first) = at.begins.first().copied() {
@@ -202,12 +202,12 @@ impl Session {
             self.asked = Some(to);
         }
         self.past.hush();
-        self.wish(wish::Wish::Top);
-        self.wish(wish::Wish::Focus("lesson-title"));
+        self.wish(effects::Wish::Top);
+        self.wish(effects::Wish::Focus("lesson-title"));
     }
 
     /// On to the next part. After the last one the map shows what else there is.
-    pub(super) fn go_on_learning(&mut self) {
+    pub(crate) fn go_on_learning(&mut self) {
         let Some((lesson, at)) = self.class.lesson() else { return };
         let (lesson, next, stage) = (lesson.clone(), at.part + 1, at.stage);
         self.note_work(false);
@@ -221,11 +221,11 @@ impl Session {
         match next < lesson.parts.len() {
             true => self.come_to(&lesson, next),
             false if self.given().is_some() => self.show_hand_in(),
-            false => self.show(Some(crate::session::page::Dialog::Lessons)),
+            false => self.show(Some(crate::seam::page::Dialog::Lessons)),
         }
     }
     /// To a part that was come to, from its beginning.
-    pub(super) fn go_to_part(&mut self, part: usize) {
+    pub(crate) fn go_to_part(&mut self, part: usize) {
         let Some((lesson, at)) = self.class.lesson() else { return };
         let (lesson, from) = (lesson.clone(), at.part);
         let is_over = matches!(at.stage, PartPhase::Read | PartPhase::Seen(_) | PartPhase::Solved);
@@ -261,7 +261,7 @@ impl Session {
     }
 
     /// Back to what was open before the lesson, as it was.
-    pub(super) fn dismiss(&mut self) {
+    pub(crate) fn dismiss(&mut self) {
         let Some(LessonVisit { mut back, given, .. }) = self.visit().cloned() else { return };
         self.forget_lesson();
         // An exercise that came as an address was begun over a lab that nobody has seen.
@@ -281,8 +281,8 @@ impl Session {
             }
         }
         let open = back.map_or(self.shelf.open().lab, |spot| spot.lab);
-        self.wish(wish::Wish::Address(wish::Visit::Same, open.0));
-        self.wish(wish::Wish::Focus("stage"));
+        self.wish(effects::Wish::Address(effects::Visit::Same, open.0));
+        self.wish(effects::Wish::Focus("stage"));
     }
     /// A lesson's lab is in no list: nothing of it is left.
     fn forget_lesson(&mut self) {
@@ -293,7 +293,7 @@ impl Session {
     }
 
     /// Somebody may have gone to another lab, come back to a lesson's, or booted its files anew.
-    pub(super) fn look_where_one_is(&mut self) {
+    pub(crate) fn look_where_one_is(&mut self) {
         let lab = self.shelf.open().lab;
         if self.opening.is_some() {
             return;

@@ -1,34 +1,36 @@
 //! What the page starts with, and how time passes on the wall.
 
+use crate::app::Session;
+use crate::app::classroom::Desk;
+use crate::app::classroom::draft::ExerciseDraft;
+use crate::app::console::fallback_node::Detour;
+use crate::app::console::input::Unfold;
+use crate::app::console::line_editor::Typing;
+use crate::app::controls::key_form;
+use crate::app::effects::{Kept, Visit, Wish};
+use crate::app::labs::editor;
+use crate::app::labs::editor::Workbench;
+use crate::app::labs::ids::LabId;
+use crate::app::labs::store::Shelf;
+use crate::app::labs::trash::Bin;
+use crate::app::lessons::Class;
+use crate::app::lessons::first_steps::Steps;
+use crate::app::narration::current_story::ToldStory;
+use crate::app::playback::state::Playback;
+use crate::app::playback::zoom::Lens;
+use crate::app::run::pending_branches;
+use crate::app::storage::Storage;
+use crate::app::undo::history::Past;
 use crate::compose::Files;
 use crate::compose::labs::LABS;
-use crate::session::bin::Bin;
-use crate::session::card::ToldStory;
-use crate::session::class::Class;
-use crate::session::class::author::ExerciseDraft;
-use crate::session::console::Unfold;
-use crate::session::desk::Desk;
-use crate::session::detour::Detour;
-use crate::session::lab::{self, Workbench};
-use crate::session::lens::Lens;
-use crate::session::page::Page;
-use crate::session::playback::Playback;
-use crate::session::run::lanes;
-use crate::session::shelf::Shelf;
-use crate::session::speed::Tempo;
-use crate::session::spot::LabId;
-use crate::session::steps::Steps;
-use crate::session::storage::Storage;
-use crate::session::typing::Typing;
-use crate::session::undo::Past;
-use crate::session::wish::{Kept, Visit, Wish};
-use crate::session::{Session, keys};
+use crate::seam::msg::speed::Tempo;
+use crate::seam::page::Page;
 use crate::words::Seed;
 use std::collections::BTreeMap;
 
 impl Session {
     /// A page with nothing on it.
-    pub(super) fn empty(page: Page, shelf: Shelf) -> Session {
+    pub(crate) fn empty(page: Page, shelf: Shelf) -> Session {
         Session {
             bench: Workbench::new(Files::new()),
             run: None,
@@ -63,7 +65,7 @@ impl Session {
             shelf,
             bin: Bin::default(),
             storage: Storage::default(),
-            keys: keys::KeysForm::default(),
+            keys: key_form::KeysForm::default(),
             hand: None,
             moving: None,
             unfolded: None,
@@ -76,7 +78,7 @@ impl Session {
             waits: false,
             speaks: false,
             wishes: Vec::new(),
-            seed: Seed(lab::SEED),
+            seed: Seed(editor::SEED),
         }
     }
 
@@ -136,13 +138,13 @@ impl Session {
     }
 
     /// Time passes on the wall. While a recording is opened only that goes on.
-    pub(super) fn pass(&mut self, elapsed: u64) {
+    pub(crate) fn pass(&mut self, elapsed: u64) {
         self.shelf.pass(elapsed);
         self.past.pass(self.shelf.date(), self.is_paused(), self.page.is_tight());
         if self.opening.is_some() {
             return self.play_on(elapsed);
         }
-        self.catch_up(lanes::PIECE);
+        self.catch_up(pending_branches::PIECE);
         self.grade_on();
         if self.shelf.is_due() {
             self.keep_open();

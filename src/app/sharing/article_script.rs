@@ -2,10 +2,10 @@
 //!
 //! It is done once, as soon as the run is there. What does not work is said on the page, where its author sees it.
 
+use crate::app::lessons::ClassMsg;
+use crate::app::{Notice, Session};
 use crate::say::text;
-use crate::session::article::Article;
-use crate::session::class::ClassMsg;
-use crate::session::{Notice, Session};
+use crate::seam::article::Article;
 use crate::teach::LessonLine;
 use crate::words::Time;
 
@@ -18,7 +18,7 @@ const ANSWER_US: u64 = 20_000;
 /// So long before a failure its replay begins, in virtual microseconds.
 const CALM_US: u64 = 2_000_000;
 /// What `at` says instead of a moment.
-pub(super) const REPLAY: &str = "replay";
+pub(crate) const REPLAY: &str = "replay";
 
 impl Session {
     /// Whether the article's lab is still on its way.
@@ -26,7 +26,7 @@ impl Session {
         self.cue.is_some() && (self.is_opening() || self.opening.is_none())
     }
 
-    pub(super) fn take_cue(&mut self) {
+    pub(crate) fn take_cue(&mut self) {
         let has_book = !self.class.lessons().is_empty() || self.class.failed;
         let can = |cue: &mut Article| self.opening.is_none() && (cue.lesson.is_empty() || has_book);
         let Some(cue) = self.cue.take_if(can) else { return };

@@ -2,9 +2,9 @@
 
 pub use slotlab_seam::msg::embedding::{LoadWhen, Pick};
 
+use super::article_script::REPLAY;
 use crate::say::Lang;
-use crate::session::article::Article;
-use crate::session::cue::REPLAY;
+use crate::seam::article::Article;
 use std::cell::OnceCell;
 
 /// All choices; they last for the visit.
@@ -22,12 +22,12 @@ pub struct Embedding {
 
 impl Embedding {
     /// The first minute's `steps` would lead away from anything that the author did.
-    pub(super) fn new(lang: Lang, steps: bool) -> Embedding {
+    pub(crate) fn new(lang: Lang, steps: bool) -> Embedding {
         let article = Article { lang: Some(lang), steps, ..Article::default() };
         Embedding { article, launch: None, height: 480, first_sketch: OnceCell::new() }
     }
 
-    pub(super) fn pick(&mut self, pick: Pick) {
+    pub(crate) fn pick(&mut self, pick: Pick) {
         if matches!(pick, Pick::Beginning | Pick::Lesson(_)) {
             self.first_sketch.take();
         }

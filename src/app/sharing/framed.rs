@@ -1,15 +1,16 @@
 //! The session in an article's frame: how it begins there, and what it leaves alone. What is asked for: `article`.
 
+use crate::app::effects::{Kept, Wish};
+use crate::app::labs::store::Shelf;
+use crate::app::{Notice, Session};
 use crate::compose::labs::{self, LABS};
-use crate::session::article::Article;
-use crate::session::page::Page;
-use crate::session::shelf::Shelf;
-use crate::session::wish::{Kept, Wish};
-use crate::session::{Msg, Notice, Session};
+use crate::seam::article::Article;
+use crate::seam::msg::Msg;
+use crate::seam::page::Page;
 
 impl Session {
     /// The page in an article: a cluster that is whole and waits, or the moment in the address.
-    pub(super) fn in_article(article: &Article, kept: &Kept, page: Page) -> Session {
+    pub(crate) fn in_article(article: &Article, kept: &Kept, page: Page) -> Session {
         let nothing = Kept { date: kept.date, luck: kept.luck, ..Kept::default() };
         let mut session = Session::empty(page, Shelf::new(&nothing));
         session.speaks = article.lang.is_some();
@@ -57,7 +58,7 @@ impl Session {
     }
 
     /// Whether a wish is the business of whoever has the page for himself.
-    pub(super) fn leaves_alone(&self, wish: &Wish) -> bool {
+    pub(crate) fn leaves_alone(&self, wish: &Wish) -> bool {
         let keeps = matches!(
             wish,
             Wish::Keep { .. }
@@ -70,7 +71,7 @@ impl Session {
     }
 
     /// This moment in a window of its own, where it is kept.
-    pub(super) fn open_whole(&mut self) {
+    pub(crate) fn open_whole(&mut self) {
         let link = self.recording().map(|recording| recording.to_short_link()).unwrap_or_default();
         self.wish(Wish::Window(format!("{}{link}", self.page.address)));
     }

@@ -1,6 +1,6 @@
 //! A run that came from somebody else.
 
-use crate::session::spot::LabId;
+use crate::app::labs::ids::LabId;
 use crate::words::Time;
 use serde::{Deserialize, Serialize};
 

@@ -3,19 +3,19 @@
 //! With the run go the files it was built from and the panels that are open, so that whoever opens it sees
 //! what its sender saw, and boots the same. Absent: the clipboard, files, and the page's address (`ui`).
 
-use crate::compose::Files;
-use crate::compose::labs;
+use super::embed_options::{Embedding, Pick};
+use super::guest::Guest;
+use crate::app::Session;
+use crate::app::effects::Wish;
+use crate::app::labs::ids::Spot;
+use crate::app::labs::pasted_cluster::PasteMsg;
+use crate::app::run::Run;
+use crate::compose::{Files, labs};
 use crate::export;
 use crate::say::Lang;
 use crate::script::fingerprint;
-use crate::session::embedding::{Embedding, Pick};
-use crate::session::guest::Guest;
-use crate::session::page::{ConsoleTab, Dialog};
-use crate::session::paste::PasteMsg;
-use crate::session::run::Run;
-use crate::session::spot::Spot;
-use crate::session::wish::Wish;
-use crate::session::{Msg, Session};
+use crate::seam::msg::Msg;
+use crate::seam::page::{ConsoleTab, Dialog};
 use crate::timeline::link::LONGEST_LINK;
 use crate::timeline::{Recording, Setting};
 
@@ -31,7 +31,7 @@ const MOST_REPORTED: usize = 2_000;
 
 impl Run {
     /// The run up to where it was seen.
-    pub(super) fn whole_recording(&self) -> Recording {
+    pub(crate) fn whole_recording(&self) -> Recording {
         self.with_zero(self.timeline().whole_recording())
     }
     fn with_zero(&self, recording: Recording) -> Recording {
@@ -73,14 +73,14 @@ impl Session {
     }
 
     /// Gives the learner this moment as a file.
-    pub(super) fn save(&mut self) {
+    pub(crate) fn save(&mut self) {
         if let Some(recording) = self.recording() {
             self.wish(Wish::Save { name: "slotlab-run.json".into(), text: recording.to_json() });
         }
     }
 
     /// Gives the learner this run as a folder that works without this page.
-    pub(super) fn export(&mut self) {
+    pub(crate) fn export(&mut self) {
         let Some(run) = &self.run else { return };
         let lang = self.page.lang;
         let files = export::folder(self.bench.files(), run.world(), run.log(), lang);
@@ -88,7 +88,7 @@ impl Session {
     }
 
     /// Opens a dialog, or none.
-    pub(super) fn show(&mut self, dialog: Option<Dialog>) {
+    pub(crate) fn show(&mut self, dialog: Option<Dialog>) {
         if dialog == Some(Dialog::Embed) {
             let untouched = self.run.as_ref().is_some_and(|run| run.deeds() == 0);
             let chosen = self.embedding.get_or_insert(Embedding::new(self.page.lang, untouched));
@@ -115,7 +115,7 @@ impl Session {
     }
 
     /// The files that came with a run are a lab of their own; without any it has none.
-    pub(super) fn unpack(&mut self, setting: Option<&Setting>) {
+    pub(crate) fn unpack(&mut self, setting: Option<&Setting>) {
         let ready = setting.and_then(|setting| labs::find(&setting.ready));
         let own = || setting.map(|setting| setting.files.clone()).unwrap_or_default();
         let files = ready.map_or_else(own, |ready| ready.files_in(self.page.lang));
@@ -131,7 +131,7 @@ impl Session {
     }
 
     /// Says whose run this is, once it is on the page.
-    pub(super) fn welcome(&mut self, recorded: Option<u64>, before: Option<Spot>) {
+    pub(crate) fn welcome(&mut self, recorded: Option<u64>, before: Option<Spot>) {
         let last = || self.shelf.used().into_iter().map(|(id, _)| id).next();
         let before = before.map(|spot| spot.lab).or_else(last);
         let Some(run) = &self.run else { return };

@@ -2,13 +2,13 @@
 //!
 //! An import only adds. What differs from a record that is here becomes one more copy of it.
 
-use crate::session::Session;
-use crate::session::class::drawer::OwnExercise;
-use crate::session::class::{Given, Progress};
-use crate::session::gradebook::Gradebook;
-use crate::session::saved_labs::SavedLab;
-use crate::session::storage::{ReadError, SavedRecord, Storage};
-use crate::session::wish::Wish;
+use super::lab_records::SavedLab;
+use super::{ReadError, SavedRecord, Storage};
+use crate::app::Session;
+use crate::app::classroom::gradebook::Gradebook;
+use crate::app::classroom::teacher_storage::OwnExercise;
+use crate::app::effects::Wish;
+use crate::app::lessons::{Given, Progress};
 use crate::words::from_json;
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeMap;
@@ -26,7 +26,7 @@ struct Backup {
 }
 
 /// Whether a text is an export, also after an editor has reformatted it.
-pub(super) fn is_backup(text: &str) -> bool {
+pub(crate) fn is_backup(text: &str) -> bool {
     let compact = text.chars().filter(|c| !c.is_whitespace() && *c != '\u{feff}');
     compact.take(START.len()).eq(START.chars())
 }
@@ -45,7 +45,7 @@ fn read(text: &str) -> Result<Backup, ReadError> {
 }
 
 impl Session {
-    pub(super) fn export_everything(&mut self) {
+    pub(crate) fn export_everything(&mut self) {
         self.keep_open();
         let entries = self.storage.export();
         let backup = Backup { slotlab: "backup".into(), version: VERSION, entries };
@@ -54,12 +54,12 @@ impl Session {
     }
 
     /// Imports an export; the list of labs says what came of it.
-    pub(super) fn import_backup(&mut self, text: &str) {
+    pub(crate) fn import_backup(&mut self, text: &str) {
         let result = read(text).map(|backup| self.import_all(Storage::new(&backup.entries, 0)));
         self.show_import_result(result);
     }
     /// Opens the list of labs, which says how many records a file added or why it cannot be read.
-    pub(super) fn show_import_result(&mut self, result: Result<usize, ReadError>) {
+    pub(crate) fn show_import_result(&mut self, result: Result<usize, ReadError>) {
         self.show(None);
         (self.storage.imported, self.shelf.listed) = (Some(result), true);
         self.wish(Wish::See("storage-status"));

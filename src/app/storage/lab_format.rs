@@ -1,9 +1,9 @@
 //! A lab and its runs as a browser keeps them. What an older Slotlab wrote stays readable.
 
+use crate::app::lessons::LessonVisit;
 use crate::compose::labs::ReadyLab;
 use crate::compose::{Files, labs};
 use crate::say::{Lang, word};
-use crate::session::class::LessonVisit;
 use crate::timeline::LaneId;
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeSet;
@@ -38,7 +38,7 @@ pub struct Lab {
 
 impl Lab {
     /// Leaves out what only undo needs.
-    pub(super) fn forget_past(&mut self) {
+    pub(crate) fn forget_past(&mut self) {
         self.past.clear();
         for run in &mut self.runs {
             run.lanes.clear();

@@ -2,14 +2,14 @@
 //!
 //! If two tabs changed a lab independently, both copies stay and are listed as two labs.
 
+use super::lab_format::{KeptRun, Lab};
+use super::{RecordCopy, RecordKind, SavedRecord};
+use crate::app::Session;
+use crate::app::effects::{Visit, Wish};
+use crate::app::labs::ids::LabId;
+use crate::app::undo::history::Past;
 use crate::compose::{Files, labs};
 use crate::seam::storage::checksum;
-use crate::session::Session;
-use crate::session::kept_lab::{KeptRun, Lab};
-use crate::session::spot::LabId;
-use crate::session::storage::{RecordCopy, RecordKind, SavedRecord};
-use crate::session::undo::Past;
-use crate::session::wish::{Visit, Wish};
 use crate::timeline::link::{LINK_VERSION, MARK, split_version};
 use crate::timeline::{Branches, Recording};
 use crate::words::from_json;
@@ -18,11 +18,11 @@ use serde::{Deserialize, Serialize};
 use std::collections::BTreeMap;
 
 /// The stored copy of each lab.
-pub(super) type LabCopies = BTreeMap<LabId, RecordCopy>;
+pub(crate) type LabCopies = BTreeMap<LabId, RecordCopy>;
 
 /// A lab in the list or in the trash. One record serves both, so that a move between them is one write.
 #[derive(PartialEq, Debug, Serialize, Deserialize)]
-pub(super) struct SavedLab {
+pub(crate) struct SavedLab {
     lab: Lab,
     /// When it was deleted, in milliseconds since 1970.
     #[serde(default, skip_serializing_if = "Option::is_none")]
@@ -73,7 +73,7 @@ fn has_same_work(one: &Lab, other: &Lab) -> bool {
 
 impl Session {
     /// Of several copies with one id, this tab's or else the newest keeps it; the others get one from their key.
-    pub(super) fn lab_copies(&self) -> LabCopies {
+    pub(crate) fn lab_copies(&self) -> LabCopies {
         let mut copies = LabCopies::new();
         for copy in self.storage.copies(RecordKind::Lab).into_iter().rev() {
             let id = u64::from_str_radix(&copy.id, 16).ok().map(LabId);
@@ -84,7 +84,7 @@ impl Session {
     }
 
     /// Saves a lab as it is in the list or in the trash; removes it if it is in neither.
-    pub(super) fn keep_lab(&mut self, id: LabId) {
+    pub(crate) fn keep_lab(&mut self, id: LabId) {
         let saved = match (self.shelf.get(id), self.bin.get(id)) {
             (Some(lab), _) if !lab.is_used() => return,
             (Some(lab), _) => Some(SavedLab { lab: lab.clone(), deleted: None }),
@@ -107,7 +107,7 @@ impl Session {
     }
 
     /// Brings the list and the trash up to date with the copies that changed since `before`.
-    pub(super) fn load_labs(&mut self, before: &LabCopies) {
+    pub(crate) fn load_labs(&mut self, before: &LabCopies) {
         let changed = loop {
             let now = self.lab_copies();
             let mut changed: Vec<(LabId, Option<SavedLab>)> = Vec::new();

@@ -4,9 +4,9 @@
 //! frame can have one. Invariant: it counts only for the run and the acts that it was made with, and only forwards;
 //! then the moment follows from what was kept, and from nothing else.
 
-use crate::session::Session;
-use crate::session::spot::Spot;
-use crate::session::wish::{Kept, Wish};
+use crate::app::Session;
+use crate::app::effects::{Kept, Wish};
+use crate::app::labs::ids::Spot;
 use crate::words::from_json;
 use serde::{Deserialize, Serialize};
 
@@ -31,7 +31,7 @@ impl Session {
     }
 
     /// The run on the shelf will open at the moment that was noted; None if no note counts.
-    pub(super) fn recall_shown(&mut self, kept: &Kept) -> Option<()> {
+    pub(crate) fn recall_shown(&mut self, kept: &Kept) -> Option<()> {
         let ShownMoment { spot, acts, at } = from_json(kept.noted.get(KEY)?).ok()?;
         let mut runs = self.shelf.get_mut(spot.lab)?.runs.iter_mut();
         let run = runs.find(|run| (run.nth, run.acts) == (spot.run, acts))?;

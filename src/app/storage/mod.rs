@@ -4,13 +4,19 @@
 //! feature merges or lists side by side. Newer or unreadable data is never replaced or removed. A record that the
 //! browser refused stays here, marked as unsaved, and is part of an export.
 
+pub(crate) mod backup;
 mod entry;
+pub mod lab_format;
+pub(crate) mod lab_records;
+pub(crate) mod last_moment;
+pub mod open_lab;
+pub(crate) mod records;
 mod single_keys;
 
 pub(crate) use entry::{ReadError, RecordKind};
 
+use crate::app::labs::ids::Spot;
 use crate::seam::storage::{StorageWrite, checksum};
-use crate::session::spot::Spot;
 use crate::words::from_json;
 use crate::words::order::{Arrange, Gather};
 use entry::{PREFIX, RecordHeader, StoredValue};
@@ -41,7 +47,7 @@ pub(crate) trait SavedRecord: Serialize + DeserializeOwned + PartialEq {
 }
 
 /// The data in the stored text of a record.
-pub(super) fn data<T: DeserializeOwned>(text: &str) -> serde_json::Result<T> {
+pub(crate) fn data<T: DeserializeOwned>(text: &str) -> serde_json::Result<T> {
     #[derive(Deserialize)]
     struct Envelope<T> {
         data: T,
@@ -69,11 +75,11 @@ pub(crate) struct Storage {
     /// Keys whose last write the browser refused.
     unsaved: BTreeSet<String>,
     /// Runs that have too many actions to be saved.
-    pub(super) long_runs: Vec<Spot>,
+    pub(crate) long_runs: Vec<Spot>,
     /// Whether the driver applies a [`StorageWrite`] itself; if not, it gets single keys (`single_keys`).
-    pub(super) has_atomic_writes: bool,
+    pub(crate) has_atomic_writes: bool,
     /// While set, writes are computed but not remembered: the page applies them only if it is closed.
-    pub(super) is_preview: bool,
+    pub(crate) is_preview: bool,
     /// Whether the browser refuses all writes, as opposed to being full.
     pub(crate) is_forbidden: bool,
     /// Whether the browser promised not to evict this site's data.
@@ -83,7 +89,7 @@ pub(crate) struct Storage {
 }
 
 impl Storage {
-    pub(super) fn new(stored: &BTreeMap<String, String>, tab: u64) -> Storage {
+    pub(crate) fn new(stored: &BTreeMap<String, String>, tab: u64) -> Storage {
         let entry = |(key, text): (&String, &String)| {
             Some((key.clone(), StoredValue::new(key, text.clone())?))
         };
@@ -137,7 +143,7 @@ impl Storage {
         entries.filter_map(|(key, it)| Some((key.as_str(), it.error.as_ref()?))).collect()
     }
     /// Every key and value that no other copy replaces.
-    pub(super) fn export(&self) -> BTreeMap<String, String> {
+    pub(crate) fn export(&self) -> BTreeMap<String, String> {
         let replaced = self.replaced();
         let entries = self.entries.iter().filter(|(key, _)| !replaced.contains(key.as_str()));
         entries.map(|(key, entry)| (key.clone(), entry.text.clone())).gather()
@@ -152,7 +158,7 @@ impl Storage {
     }
 
     /// Saves `json` as this tab's copy of a record, in the place of the copies under `replaced`.
-    pub(super) fn write(
+    pub(crate) fn write(
         &mut self,
         (kind, id): (RecordKind, &str),
         json: &str,
@@ -166,7 +172,7 @@ impl Storage {
         self.add(key, text)
     }
     /// Adds a copy from a backup beside those that are here. Its key ends with its checksum, so it overwrites nothing.
-    pub(super) fn import(
+    pub(crate) fn import(
         &mut self,
         kind: RecordKind,
         copy: &RecordCopy,
@@ -178,7 +184,7 @@ impl Storage {
         self.add(kind.key(&copy.id, checksum(&text)), text)
     }
     /// Adds a value from a backup that this build cannot read, unless it is here. A newer build finds it by its kind.
-    pub(super) fn import_unreadable(&mut self, key: &str, text: &str) -> Option<StorageWrite> {
+    pub(crate) fn import_unreadable(&mut self, key: &str, text: &str) -> Option<StorageWrite> {
         let record = key.strip_prefix(PREFIX).and_then(|rest| rest.rsplit_once('.'));
         let record = record.map_or_else(|| format!("unknown.{key}"), |(record, _)| record.into());
         let copy = format!("{PREFIX}{record}.{:x}", checksum(text));
@@ -194,7 +200,7 @@ impl Storage {
         write
     }
     /// Removes these copies for good, with the older ones that they replace.
-    pub(super) fn delete(&mut self, keys: &[String]) -> StorageWrite {
+    pub(crate) fn delete(&mut self, keys: &[String]) -> StorageWrite {
         let keys = self.with_ancestors(keys.iter());
         let remove = keys.keys().filter_map(|key| self.removal(key)).collect();
         for key in keys.keys() {
@@ -204,7 +210,7 @@ impl Storage {
         StorageWrite { remove, ..StorageWrite::default() }
     }
     /// Removes one legacy value that a newer copy replaces, to free space.
-    pub(super) fn delete_migrated(&mut self) -> Option<StorageWrite> {
+    pub(crate) fn delete_migrated(&mut self) -> Option<StorageWrite> {
         let is_saved = |(key, _): &(&String, &StoredValue)| !self.unsaved.contains(*key);
         let saved = self.entries.iter().filter(is_saved);
         let key = saved
@@ -215,7 +221,7 @@ impl Storage {
         Some(self.delete(&[key]))
     }
     /// Takes in what another tab wrote or removed; the kind that it changes, if it is a record.
-    pub(super) fn apply_external(&mut self, key: &str, text: Option<&str>) -> Option<RecordKind> {
+    pub(crate) fn apply_external(&mut self, key: &str, text: Option<&str>) -> Option<RecordKind> {
         let Some(text) = text else {
             // This tab may have written its key again since. A copy that replaces it has removed it here already.
             return if self.is_own(key) { None } else { self.entries.remove(key)?.kind };
@@ -233,7 +239,7 @@ impl Storage {
     }
 
     /// The browser refused or took the last write of a key.
-    pub(super) fn set_saved(&mut self, key: &str, is_saved: bool) {
+    pub(crate) fn set_saved(&mut self, key: &str, is_saved: bool) {
         if is_saved {
             self.unsaved.remove(key);
         } else if self.entries.contains_key(key) {
@@ -241,7 +247,7 @@ impl Storage {
         }
     }
     /// The refused writes once more.
-    pub(super) fn retry(&self) -> Vec<StorageWrite> {
+    pub(crate) fn retry(&self) -> Vec<StorageWrite> {
         let write = |key: &String| Some(self.write_of(key, self.entries.get(key)?));
         self.unsaved.iter().filter_map(write).collect()
     }
@@ -261,7 +267,7 @@ impl Storage {
         Some((key.to_owned(), (!self.is_own(key)).then(|| checksum(text))))
     }
     /// Whether this tab writes that key.
-    pub(super) fn is_own(&self, key: &str) -> bool {
+    pub(crate) fn is_own(&self, key: &str) -> bool {
         let parts = key.strip_prefix(PREFIX).and_then(|rest| rest.rsplit_once('.'));
         parts.is_some_and(|(_, tab)| u64::from_str_radix(tab, 16) == Ok(self.tab))
     }

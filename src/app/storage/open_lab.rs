@@ -3,17 +3,17 @@
 //! A deed is kept with the next frame, or a second after the last one; the moment that is shown, when the page
 //! is left. Absent: the stored form (`saved_labs`), and a full browser (`saving`).
 
+use super::lab_format::{KeptRun, Lab};
+use crate::app::effects::{Kept, Visit, Wish};
+use crate::app::labs::ids::{LabId, Spot};
+use crate::app::labs::store::ShelfMsg;
+use crate::app::run::Run;
+use crate::app::sharing::guest::Guest;
+use crate::app::undo::history::{Past, Transition};
+use crate::app::undo::user_action::Deed;
+use crate::app::{Notice, Session};
 use crate::compose::labs::LABS;
 use crate::say::text;
-use crate::session::deed::Deed;
-use crate::session::guest::Guest;
-use crate::session::kept_lab::{KeptRun, Lab};
-use crate::session::run::Run;
-use crate::session::shelf::ShelfMsg;
-use crate::session::spot::{LabId, Spot};
-use crate::session::undo::{Past, Transition};
-use crate::session::wish::{Kept, Visit, Wish};
-use crate::session::{Notice, Session};
 use crate::words::from_json;
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeSet;
@@ -56,7 +56,7 @@ fn told(run: &Run, nth: u32, date: u64) -> Option<KeptRun> {
 impl Session {
     /// What this window had open; else the lab that was open last, anywhere. A run in which the page stopped
     /// is not opened by itself again.
-    pub(super) fn last_open(&mut self, kept: &Kept) -> Option<Spot> {
+    pub(crate) fn last_open(&mut self, kept: &Kept) -> Option<Spot> {
         let noted = |key: &str| kept.noted.contains_key(key);
         for key in ["trial", "fresh"].into_iter().filter(|key| noted(key)) {
             self.wish(Wish::Note { key: key.into(), value: None });
@@ -90,7 +90,7 @@ impl Session {
         self.storage.long_runs.iter().any(is_own_lab)
     }
     /// Writes down what is open.
-    pub(super) fn write_down(&mut self) {
+    pub(crate) fn write_down(&mut self) {
         self.set_bookmark();
         let (spot, date) = (self.shelf.open(), self.shelf.date());
         let told = self.run.as_ref().and_then(|run| told(run, spot.run, date));
@@ -104,7 +104,7 @@ impl Session {
         self.shelf.write(spot.lab, self.bench.files(), past, told);
     }
     /// Keeps what is open, for good if somebody did anything in it.
-    pub(super) fn keep_open(&mut self) {
+    pub(crate) fn keep_open(&mut self) {
         let spot = self.shelf.open();
         if self.is_opening() {
             // Whoever leaves now was not stopped by what is being opened.
@@ -124,7 +124,7 @@ impl Session {
     }
 
     /// What the learner asks of the shelf.
-    pub(super) fn ask(&mut self, ask: ShelfMsg) {
+    pub(crate) fn ask(&mut self, ask: ShelfMsg) {
         match ask {
             ShelfMsg::List(listed) => (self.shelf.listed, self.storage.imported) = (listed, None),
             ShelfMsg::Go(lab) => self.go_to_lab(lab, Visit::Step),
@@ -172,7 +172,7 @@ impl Session {
     }
 
     /// Gives a lab a name; the one it had, if that was another.
-    pub(super) fn rename_lab(&mut self, id: LabId, name: String) -> Option<String> {
+    pub(crate) fn rename_lab(&mut self, id: LabId, name: String) -> Option<String> {
         self.shelf.get(id).filter(|lab| lab.name != name)?;
         let before = self.shelf.christen(id, name);
         self.keep_lab(id);
@@ -225,7 +225,7 @@ impl Session {
         self.did(Deed::Copied(name), Transition::Lab { id: copy, lab: None, open });
     }
     /// Puts a lab on the shelf, or takes it away, with what was open then; what was there before.
-    pub(super) fn replace_lab(&mut self, id: LabId, lab: Option<Lab>, open: Spot) -> Option<Lab> {
+    pub(crate) fn replace_lab(&mut self, id: LabId, lab: Option<Lab>, open: Spot) -> Option<Lab> {
         if lab.is_none() && open != self.shelf.open() {
             self.go_to(open);
         }

@@ -3,29 +3,29 @@
 //! When storage is full, space is freed in this order: legacy values that have a newer copy, the trash, and the
 //! undo history of the lab being saved. Saved labs and runs are never removed; the new work is marked as not saved.
 
+use super::lab_records::LabCopies;
+use super::{RecordKind, SavedRecord};
+use crate::app::effects::Wish;
+use crate::app::lessons::Given;
+use crate::app::{Notice, Session};
 use crate::seam::msg::storage::StorageMsg;
 use crate::seam::storage::StorageWrite;
-use crate::session::class::Given;
-use crate::session::saved_labs::LabCopies;
-use crate::session::storage::{RecordKind, SavedRecord};
-use crate::session::wish::Wish;
-use crate::session::{Notice, Session};
 
 impl Session {
     /// Saves a record in the place of all its known copies, which the caller has merged into `value`. An id is made
     /// of letters and digits.
-    pub(super) fn save_record<T: SavedRecord>(&mut self, id: &str, value: &T) {
+    pub(crate) fn save_record<T: SavedRecord>(&mut self, id: &str, value: &T) {
         let replaced = self.keys_of(T::KIND, id);
         self.save_copy(id, value, &replaced);
     }
     /// Saves a record in the place of the copies under these keys.
-    pub(super) fn save_copy<T: SavedRecord>(&mut self, id: &str, value: &T, replaced: &[String]) {
+    pub(crate) fn save_copy<T: SavedRecord>(&mut self, id: &str, value: &T, replaced: &[String]) {
         let json = serde_json::to_string(value).unwrap_or_default();
         let write = self.storage.write((T::KIND, id), &json, replaced, self.shelf.date());
         self.wish(Wish::Store(write));
     }
     /// Removes all known copies of a record.
-    pub(super) fn delete_record(&mut self, kind: RecordKind, id: &str) {
+    pub(crate) fn delete_record(&mut self, kind: RecordKind, id: &str) {
         let write = self.storage.delete(&self.keys_of(kind, id));
         self.wish(Wish::Store(write));
     }
@@ -35,7 +35,7 @@ impl Session {
     }
 
     /// Reads all records. Of the labs, only those that changed since `before`.
-    pub(super) fn load_records(&mut self, before: &LabCopies) {
+    pub(crate) fn load_records(&mut self, before: &LabCopies) {
         self.load_labs(before);
         self.load_progress();
         self.load_exercises();
@@ -44,7 +44,7 @@ impl Session {
         self.storage.load::<Given>();
     }
     /// Another tab wrote or removed a key.
-    pub(super) fn hear_elsewhere(&mut self, key: &str, value: Option<&str>) {
+    pub(crate) fn hear_elsewhere(&mut self, key: &str, value: Option<&str>) {
         let before = self.lab_copies();
         if self.storage.apply_external(key, value).is_some() {
             self.load_records(&before);
@@ -54,7 +54,7 @@ impl Session {
         }
     }
 
-    pub(super) fn on_storage(&mut self, msg: StorageMsg) {
+    pub(crate) fn on_storage(&mut self, msg: StorageMsg) {
         match msg {
             StorageMsg::Saved(key) => {
                 self.storage.set_saved(&key, true);
@@ -73,7 +73,7 @@ impl Session {
     }
 
     /// The browser refused a write: it is full, or storage is forbidden.
-    pub(super) fn not_kept(&mut self, wish: &Wish, full: bool) {
+    pub(crate) fn not_kept(&mut self, wish: &Wish, full: bool) {
         let (Wish::Store(StorageWrite { key, .. }) | Wish::Keep { key, .. }) = wish else { return };
         // A preference is no record, and no reason to free space.
         if self.storage.text(key).is_some() {
@@ -87,7 +87,7 @@ impl Session {
             self.notice = Some(Notice::NotKept { full });
         }
     }
-    pub(super) fn retry_unsaved(&mut self) {
+    pub(crate) fn retry_unsaved(&mut self) {
         for write in self.storage.retry() {
             self.wish(Wish::Store(write));
         }

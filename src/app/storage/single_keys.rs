@@ -5,11 +5,11 @@
 //! the record is saved again in a later visit, the previous copy stays behind the current one.
 
 use super::Storage;
-use crate::session::wish::Wish;
+use crate::app::effects::Wish;
 
 impl Storage {
     /// The same wishes without [`Wish::Store`], unless the driver asked for it.
-    pub(in crate::session) fn for_driver(&mut self, wishes: Vec<Wish>) -> Vec<Wish> {
+    pub(crate) fn for_driver(&mut self, wishes: Vec<Wish>) -> Vec<Wish> {
         if self.has_atomic_writes { wishes } else { self.split_writes(wishes) }
     }
 

@@ -49,15 +49,16 @@ pub enum Deed {
 mod acted {
     use crate::sim::{Action, Entry, EntryId, What, Who};
     use crate::words::Time;
-    use serde::{Deserialize, Deserializer, Serialize, Serializer, ser::Error};
+    use serde::ser::Error;
+    use serde::{Deserialize, Deserializer, Serialize, Serializer};
 
-    pub(super) fn serialize<S: Serializer>(entry: &Entry, to: S) -> Result<S::Ok, S::Error> {
+    pub(crate) fn serialize<S: Serializer>(entry: &Entry, to: S) -> Result<S::Ok, S::Error> {
         match &entry.what {
             What::Action(action) => (entry.id, entry.at, action).serialize(to),
             _ => Err(S::Error::custom("only actions are deeds")),
         }
     }
-    pub(super) fn deserialize<'de, D: Deserializer<'de>>(from: D) -> Result<Box<Entry>, D::Error> {
+    pub(crate) fn deserialize<'de, D: Deserializer<'de>>(from: D) -> Result<Box<Entry>, D::Error> {
         let (id, at, action) = <(EntryId, Time, Action)>::deserialize(from)?;
         let what = What::Action(action);
         Ok(Box::new(crate::sim::Noted { id, at, who: Who::Person, what, cause: None }.into()))

@@ -2,14 +2,15 @@
 
 pub use slotlab_seam::view::undo::{Toast, Undo};
 
-use super::sentence;
+use super::history::UndoToast;
+use super::user_action::Deed;
+use crate::app::Session;
+use crate::app::controls::slot_migration::Arrival;
+use crate::app::narration::view::log_sentence;
+use crate::app::run::Run;
+use crate::app::run::log_importance::{Weight, weight};
 use crate::say::{Arg, Lang, text, word};
-use crate::session::deed::Deed;
-use crate::session::moving::Arrival;
-use crate::session::run::Run;
-use crate::session::undo::UndoToast;
-use crate::session::weight::{Weight, weight};
-use crate::session::{Msg, Session};
+use crate::seam::msg::Msg;
 use crate::sim::{Action, Entry, What};
 
 /// Undo and redo of a session.
@@ -70,7 +71,7 @@ fn acted(lang: Lang, run: &Run, entry: &Entry) -> Option<String> {
         What::Action(Action::OpenClient { argv, .. }) => {
             Some(text(lang, "did-run-job", &[("line", argv.join(" ").into())]))
         }
-        _ => sentence::of(lang, run, entry),
+        _ => log_sentence::of(lang, run, entry),
     }
 }
 

@@ -1,15 +1,15 @@
 //! The session's warnings in words: files that were skipped, and an exercise that is not saved.
 
+use crate::app::Session;
+use crate::app::warnings::SkipReason;
 use crate::say::{Lang, text, upload_error, word};
-use crate::session::Session;
-use crate::session::warnings::SkipReason;
 use crate::shapes::history::MOST_FILES;
 
 /// So many files are named for each reason; the others are counted.
 const MAX_NAMES: usize = 5;
 
 /// `notice`, followed by the warnings.
-pub(super) fn after(notice: Option<String>, session: &Session) -> Option<String> {
+pub(crate) fn after(notice: Option<String>, session: &Session) -> Option<String> {
     let lang = session.page.lang;
     let skipped = session.warnings.skipped.as_ref().map(|files| skipped(lang, files));
     let unsaved = session.warns_unsaved().then(|| word(lang, "frame-not-saved"));

@@ -2,12 +2,13 @@
 
 pub use slotlab_seam::view::help::HelpButton;
 
-use super::terms::Try;
+use crate::app::Session;
+use crate::app::controls::key_form;
+use crate::app::controls::partition_draft::PartitionMsg;
+use crate::app::lessons::view::glossary::Try;
 use crate::say::word;
-use crate::session::keys;
-use crate::session::page::{Dialog, InspectorTab, Panel};
-use crate::session::partition::PartitionMsg;
-use crate::session::{Msg, Session};
+use crate::seam::msg::Msg;
+use crate::seam::page::{Dialog, InspectorTab, Panel};
 
 /// Makes a cluster of the servers of the lab that has none yet.
 const CREATE: &str = "redis-cli --cluster create 127.0.0.1:7001 127.0.0.1:7002 127.0.0.1:7003 \
@@ -16,7 +17,7 @@ const CREATE: &str = "redis-cli --cluster create 127.0.0.1:7001 127.0.0.1:7002 1
 /// The form that writes many keys at once.
 fn many_keys() -> Vec<Msg> {
     vec![
-        Msg::Keys(keys::KeysMsg::Spread(keys::KeySpread::Even)),
+        Msg::Keys(key_form::KeysMsg::Spread(key_form::KeySpread::Even)),
         Msg::Inspector(InspectorTab::Keys),
         Msg::Show(Panel::Node),
     ]

@@ -4,13 +4,15 @@
 
 pub use slotlab_seam::view::keymap::Keymap;
 
-use super::class::present;
-use crate::session::page::{Dialog, Panel};
-use crate::session::partition::PartitionMsg;
-use crate::session::shelf::ShelfMsg;
-use crate::session::{Msg, Session, class, handful};
+use crate::app::controls::partition_draft::PartitionMsg;
+use crate::app::controls::slot_selection;
+use crate::app::labs::store::ShelfMsg;
+use crate::app::lessons::view::lesson_panel::presentation;
+use crate::app::playback::view::timeline::branches;
+use crate::app::{Session, lessons};
+use crate::seam::msg::Msg;
+use crate::seam::page::{Dialog, Panel};
 use crate::teach::Task;
-use crate::view::timeline::lanes;
 
 /// The keys of this moment.
 pub fn draw(session: &Session) -> Keymap {
@@ -58,7 +60,7 @@ pub fn message(session: &Session, key: &str) -> Option<Msg> {
         "l" | "L" => Msg::Partition(PartitionMsg::Key),
         "h" | "H" => return session.cut().map(|_| Msg::Partition(PartitionMsg::Heal)),
         "?" => Msg::Dialog(Some(Dialog::Help)),
-        "Escape" if session.hand.is_some() => Msg::Slots(handful::SlotsMsg::Leave),
+        "Escape" if session.hand.is_some() => Msg::Slots(slot_selection::SlotsMsg::Leave),
         "Escape" if session.drawing.is_some() => Msg::Partition(PartitionMsg::Key),
         "Escape" if session.has_warning() => Msg::Dismiss,
         "Escape" => match session.page.covering() {
@@ -82,7 +84,7 @@ fn turn(session: &Session, key: &str) -> Option<Msg> {
         _ => return None,
     };
     let covered = session.page.dialog.is_some() || session.opening.is_some();
-    if covered { None } else { present::turn(session, forward) }
+    if covered { None } else { presentation::turn(session, forward) }
 }
 
 /// The number of an answer chooses it, from wherever the question is read.
@@ -90,11 +92,11 @@ fn guess(session: &Session, key: &str) -> Option<Msg> {
     let nth = key.parse::<usize>().ok()?.checked_sub(1)?;
     let (lesson, at) = session.class.lesson()?;
     let Task::Predict(predict) = &lesson.parts.get(at.part)?.task else { return None };
-    let asks = matches!(at.stage, class::PartPhase::Ask { .. }) && at.presented.is_none();
-    (asks && nth < predict.choices.len()).then_some(Msg::Class(class::ClassMsg::Guess(nth)))
+    let asks = matches!(at.stage, lessons::PartPhase::Ask { .. }) && at.presented.is_none();
+    (asks && nth < predict.choices.len()).then_some(Msg::Class(lessons::ClassMsg::Guess(nth)))
 }
 
 fn next_lane(session: &Session) -> Option<Msg> {
     let run = session.run.as_ref()?;
-    lanes::label(session, run).next.map(Msg::Lane)
+    branches::label(session, run).next.map(Msg::Lane)
 }

@@ -3,115 +3,57 @@
 //! Total and pure: any session has a view, and nothing here changes anything. Absent: HTML, and every
 //! decision about the cluster.
 
-mod alerts;
-pub mod article;
-mod assignment;
-pub mod author;
-pub mod beginning;
-pub mod caption;
-pub mod chapters;
-pub mod class;
-pub mod client;
-pub mod clock;
-pub mod console;
-mod contour;
-pub mod curve;
-pub mod cuts;
-pub mod deeds;
-pub mod desk;
-pub mod disc;
-pub mod drill;
-pub mod embed;
-pub mod exercise;
-mod fence;
-pub mod gradebook;
-pub mod grades;
-pub mod ground;
+pub(crate) mod alerts;
 pub mod help;
-pub mod home;
-pub mod inspector;
 pub mod keymap;
-pub mod keys;
-pub mod labels;
-pub mod loupe;
-pub mod map;
-pub mod member;
-pub mod menu;
-pub mod moment;
-mod note;
-pub mod outline;
-pub mod owners;
-pub mod packets;
-pub mod part;
-pub mod partition;
-pub mod paste;
-pub mod place;
-pub mod qr;
-pub mod rail;
-pub mod rails;
-pub mod reel;
-pub mod ring;
-pub mod scene;
-pub mod sentence;
-pub mod share;
-pub mod shelf;
-pub mod sides;
-mod sketch;
-pub mod stage;
-pub mod state;
-pub mod steps;
-pub mod story;
-pub mod story_card;
-mod teller;
-pub mod telling;
-pub mod terms;
-pub mod timeline;
-pub mod tool;
-pub mod top;
-pub mod transport;
-pub mod undo;
-pub mod wall;
-pub mod warnings;
-pub mod way;
-pub mod width;
+pub mod page_layout;
+pub mod text_width;
+pub mod top_bar;
 
-pub use slotlab_seam::view::{beside, ledger, rich, stroke};
-
+use crate::app::classroom::view::draft::AuthorView;
+use crate::app::classroom::view::teacher_dialog::DeskView;
+use crate::app::classroom::view::{draft, teacher_dialog};
+use crate::app::console::view::Console;
+use crate::app::controls::view::inspector::{Inspector, ServerChoice};
+use crate::app::controls::view::node_actions::Advice;
+use crate::app::controls::view::node_menu::Menu;
+use crate::app::controls::view::partition_card::PartitionNote;
+use crate::app::controls::view::{inspector, node_actions, node_menu, partition_card};
+use crate::app::labs::view::lab_list::ShelfMenu;
+use crate::app::labs::view::paste_dialog::Paste;
+use crate::app::labs::view::{lab_list, paste_dialog};
+use crate::app::lessons::view::drill::DrillView;
+use crate::app::lessons::view::first_steps::StepsView;
+use crate::app::lessons::view::glossary::TermCard;
+use crate::app::lessons::view::hand_in::{HandInView, Offer};
+use crate::app::lessons::view::lesson_list::Map;
+use crate::app::lessons::view::lesson_panel::ClassView;
+use crate::app::lessons::view::{drill, first_steps, glossary, hand_in, lesson_list, lesson_panel};
+use crate::app::narration::view::caption::Caption;
+use crate::app::narration::view::chapter_row::Chapters;
+use crate::app::narration::view::chapter_text::Telling;
+use crate::app::narration::view::summary_card::StoryCard;
+use crate::app::narration::view::{caption, chapter_row, chapter_text, last_command, summary_card};
+use crate::app::playback::view::buttons::Transport;
+use crate::app::playback::view::timeline::TimelineView;
+use crate::app::playback::view::{buttons, timeline};
+use crate::app::run::view::blocked_links::Cuts;
+use crate::app::run::view::server_state::Members;
+use crate::app::run::view::slot_owners;
+use crate::app::sharing::view::share_dialog::{GuestCard, OpeningView, Share};
+use crate::app::sharing::view::{embed_dialog, share_dialog};
+use crate::app::stage::view::drawing;
+use crate::app::stage::view::drawing::Stage;
+use crate::app::stage::view::label_layout::LabelLayout;
+use crate::app::stage::view::layout::Layout;
+use crate::app::stage::view::scene::Scene;
+use crate::app::undo::view::Undo;
+use crate::app::{Notice, Session, console, undo};
 use crate::say::word;
-use crate::session::{Notice, Session};
-use author::AuthorView;
-use caption::Caption;
-use chapters::Chapters;
-use class::ClassView;
-use console::Console;
-use cuts::Cuts;
-use deeds::Advice;
-use desk::DeskView;
-use drill::DrillView;
-use exercise::{HandInView, Offer};
 use help::HelpButton;
-use inspector::{Inspector, ServerChoice};
 use keymap::Keymap;
-use labels::LabelLayout;
-use map::Map;
-use member::Members;
-use menu::Menu;
-use outline::Outline;
-use partition::PartitionNote;
-use paste::Paste;
-use place::Layout;
-use scene::Scene;
-use share::{GuestCard, OpeningView, Share};
-use shelf::ShelfMenu;
-use stage::Stage;
-use steps::StepsView;
-use story_card::StoryCard;
-use telling::Telling;
-use terms::TermCard;
-use timeline::TimelineView;
-use top::Top;
-use transport::Transport;
-use undo::Undo;
+use page_layout::Outline;
+use top_bar::Top;
 
 /// The page, but for what changes with every frame ([`moment::Moment`]) and what changes only when the
 /// learner edits ([`rail::Rail`]).
@@ -180,7 +122,7 @@ pub struct View {
     /// The moment that is shared.
     pub share: Option<Share>,
     /// The same on its way into an article.
-    pub embed: Option<embed::EmbedView>,
+    pub embed: Option<embed_dialog::EmbedView>,
     /// The cluster that is being pasted.
     pub pasted: Option<Paste>,
     /// The recording that is being opened.
@@ -194,40 +136,40 @@ pub fn of(session: &Session) -> View {
     let members = session.run.as_ref().map(Members::of).unwrap_or_default();
     let (stage, taken) = draw_stage(session, &members);
     View {
-        outline: outline::draw(session),
+        outline: page_layout::draw(session),
         keymap: keymap::draw(session),
-        top: top::draw(session),
+        top: top_bar::draw(session),
         caption: caption::draw(session),
-        telling: telling::draw(session),
-        card: story_card::draw(session),
-        chapters: chapters::draw(session),
-        transport: transport::draw(session),
-        class: class::draw(session),
-        map: map::draw(session),
+        telling: chapter_text::draw(session),
+        card: summary_card::draw(session),
+        chapters: chapter_row::draw(session),
+        transport: buttons::draw(session),
+        class: lesson_panel::draw(session),
+        map: lesson_list::draw(session),
         drill: drill::draw(session),
-        offer: exercise::offer(session),
-        hand_in: exercise::hand_in(session),
-        desk: desk::draw(session),
-        author: author::draw(session),
-        steps: steps::draw(session, &members),
-        advice: deeds::advice(session, &members),
+        offer: hand_in::offer(session),
+        hand_in: hand_in::hand_in(session),
+        desk: teacher_dialog::draw(session),
+        author: draft::draw(session),
+        steps: first_steps::draw(session, &members),
+        advice: node_actions::advice(session, &members),
         timeline: timeline::draw(session),
         inspector: inspector::draw(session, &members, &stage.discs),
         nodes: inspector::entries(session, &members, &stage.discs),
-        menu: menu::draw(session, &members, &stage.discs),
-        term: terms::card(session),
-        partition: partition::draw(session, &members, &stage),
+        menu: node_menu::draw(session, &members, &stage.discs),
+        term: glossary::card(session),
+        partition: partition_card::draw(session, &members, &stage),
         deeds: help::deeds(session),
-        embed: embed::draw(session, &stage),
+        embed: embed_dialog::draw(session, &stage),
         stage,
         taken,
-        shelf: shelf::draw(session),
-        undo: undo::draw(session),
-        share: share::share(session),
-        pasted: paste::draw(session),
-        opening: share::opening(session),
-        guest: share::guest(session),
-        console: console::draw(session),
+        shelf: lab_list::draw(session),
+        undo: undo::view::draw(session),
+        share: share_dialog::share(session),
+        pasted: paste_dialog::draw(session),
+        opening: share_dialog::opening(session),
+        guest: share_dialog::guest(session),
+        console: console::view::draw(session),
         notice: alerts::after(notice(session), session),
     }
 }
@@ -235,7 +177,7 @@ pub fn of(session: &Session) -> View {
 /// What did not work, in a sentence.
 pub fn notice(session: &Session) -> Option<String> {
     session.notice.as_ref().map(|notice| match notice {
-        Notice::Refused(refusal) => story::refusal(session, refusal),
+        Notice::Refused(refusal) => last_command::refusal(session, refusal),
         Notice::NothingToRun => word(session.page.lang, "notice-nothing-to-run"),
         Notice::NotKept { full: true } => word(session.page.lang, "notice-full"),
         Notice::NotKept { full: false } => word(session.page.lang, "notice-forbidden"),
@@ -244,7 +186,7 @@ pub fn notice(session: &Session) -> Option<String> {
         Notice::Flood => word(session.page.lang, "notice-flood"),
         Notice::Full => word(session.page.lang, "notice-too-long"),
         Notice::Miscued(why) => why.clone(),
-        Notice::NoSuchLab(name) => share::no_such_lab(session.page.lang, name),
+        Notice::NoSuchLab(name) => share_dialog::no_such_lab(session.page.lang, name),
     })
 }
 
@@ -265,20 +207,20 @@ fn draw_stage(session: &Session, members: &Members) -> (Stage, LabelLayout) {
         None => layout,
     };
     let service = run.world().service();
-    stage::draw(&Scene {
+    drawing::draw(&Scene {
         members,
         parts,
         layout: &layout,
-        shards: &owners::of_shards(run, members, &service),
+        shards: &slot_owners::of_shards(run, members, &service),
         service: &service,
         cuts: &Cuts::of(run),
         size,
         selected: session.selected,
-        keys: &story::pinned_keys(run, run.world().now()),
-        client: &story::client(session, &layout),
+        keys: &last_command::pinned_keys(run, run.world().now()),
+        client: &last_command::client(session, &layout),
         drawing: session.drawing.as_ref(),
         hand: session.hand.as_ref(),
-        trips: &owners::trips(run, members),
+        trips: &slot_owners::trips(run, members),
         writing: session.is_writing(),
         lang: session.page.lang,
     })

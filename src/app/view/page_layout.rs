@@ -2,11 +2,11 @@
 
 pub use slotlab_seam::view::outline::Outline;
 
+use crate::app::Session;
 use crate::compose::Severity;
-use crate::session::Session;
 use crate::shapes::Spec;
 
-pub(super) fn draw(session: &Session) -> Outline {
+pub(crate) fn draw(session: &Session) -> Outline {
     let page = &session.page;
     let is_own =
         session.shelf.get(session.shelf.open().lab).is_some_and(|lab| lab.ready.is_empty());

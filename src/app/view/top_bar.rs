@@ -2,10 +2,11 @@
 
 pub use slotlab_seam::view::top::Top;
 
-use super::state::{self, PillState};
+use crate::app::Session;
+use crate::app::run::view::cluster_status;
+use crate::app::run::view::cluster_status::PillState;
 use crate::say::word;
-use crate::session::Session;
-use crate::session::page::ConsoleTab;
+use crate::seam::page::ConsoleTab;
 
 /// The top bar of a session.
 pub fn draw(session: &Session) -> Top {
@@ -15,7 +16,7 @@ pub fn draw(session: &Session) -> Top {
             let title = word(lang, "state-nothing");
             PillState { tone: "pill idle", title, detail: String::new() }
         }
-        Some(run) => state::of(lang, run),
+        Some(run) => cluster_status::of(lang, run),
     };
     let page = &session.page;
     let log = page.open.console && page.console == ConsoleTab::Log;

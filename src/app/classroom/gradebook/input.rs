@@ -19,9 +19,9 @@ pub(crate) struct InputReport {
     /// Each with its source: a file, or a place in a text.
     pub(crate) items: Vec<(String, InputOutcome)>,
     /// The teacher's own exercises that came with it, for the page to save, and whether each was a file.
-    pub(in crate::session) exercises: Vec<(Lesson, bool)>,
+    pub(crate) exercises: Vec<(Lesson, bool)>,
     /// The last exercise that came with it; see [`exercise_key`].
-    pub(in crate::session) last_exercise: Option<String>,
+    pub(crate) last_exercise: Option<String>,
 }
 
 #[derive(Debug)]

@@ -19,9 +19,9 @@ pub(crate) use record::{
 pub(crate) use roster::ClassRoster;
 pub(crate) use table::{ScoreTable, StudentScores, percent, student_key};
 
-use crate::session::class::grade::Grade;
-use crate::session::class::marks::{ClassMarks, SameRuns};
-use crate::session::class::pile::{GradedPaper, LentPaper};
+use super::grading::Grade;
+use super::grading_job::{GradedPaper, LentPaper};
+use super::results::{ClassMarks, SameRuns};
 use crate::teach::hand_in::Trouble;
 use crate::teach::{HandIn, Lesson};
 use queue::{GradingQueue, job_key};
@@ -40,7 +40,7 @@ pub struct Grader {
     grades: BTreeMap<u64, Result<Grade, Trouble>>,
     queue: GradingQueue,
     /// Whether a score changed since the gradebook was saved.
-    pub(super) has_new_scores: bool,
+    pub(crate) has_new_scores: bool,
 }
 
 impl Grader {
@@ -103,7 +103,7 @@ impl Grader {
 
     /// Queues the hand-ins without a score, then the others for the exercise whose details are shown. Call it after
     /// every change to the entries or the catalog.
-    pub(super) fn schedule(&mut self, detailed: Option<&str>) {
+    pub(crate) fn schedule(&mut self, detailed: Option<&str>) {
         let mut known = std::mem::take(&mut self.grades);
         let (mut unscored, mut scored) = (Vec::new(), Vec::new());
         for index in 0..self.book.entries.len() {
@@ -123,11 +123,11 @@ impl Grader {
         self.queue.replace(&unscored);
     }
     /// A job for another worker, if so many wait that starting one pays.
-    pub(super) fn lend(&mut self) -> Option<LentPaper> {
+    pub(crate) fn lend(&mut self) -> Option<LentPaper> {
         self.queue.has_many_waiting().then(|| self.next_job())?
     }
     /// Replays a piece of the next hand-in on this thread.
-    pub(super) fn step(&mut self) {
+    pub(crate) fn step(&mut self) {
         if self.queue.is_playing() {
             if let Some(graded) = self.queue.play() {
                 self.take_back(graded);
@@ -156,7 +156,7 @@ impl Grader {
     }
 
     /// The rows of an exercise's detailed table.
-    pub(super) fn details(&self, exercise: &Lesson) -> DetailRows {
+    pub(crate) fn details(&self, exercise: &Lesson) -> DetailRows {
         let is_for_it = |entry: &&GradebookEntry| self.column(&entry.exercise) == exercise.digest;
         let row = |it: &GradebookEntry| (it.name.clone(), Ok(job_key(it.id, &exercise.digest)));
         let mut rows: Vec<_> = self.book.entries.iter().filter(is_for_it).map(row).collect();
@@ -173,17 +173,17 @@ impl Grader {
 
 /// The hand-ins of one exercise in their order: whose each is, and its [`job_key`] or why it cannot be read.
 #[derive(Debug, Default)]
-pub(super) struct DetailRows {
+pub(crate) struct DetailRows {
     rows: Vec<(String, Result<u64, Trouble>)>,
     same_runs: SameRuns,
 }
 
 impl DetailRows {
-    pub(super) fn len(&self) -> usize {
+    pub(crate) fn len(&self) -> usize {
         self.rows.len()
     }
     /// Appends the rows that were replayed since the last call, up to the first that is not.
-    pub(super) fn fill(&mut self, grader: &Grader, marks: &mut ClassMarks) {
+    pub(crate) fn fill(&mut self, grader: &Grader, marks: &mut ClassMarks) {
         while let Some((name, key)) = self.rows.get(marks.0.len()) {
             let grade = match key {
                 Ok(key) => grader.grades.get(key).cloned(),

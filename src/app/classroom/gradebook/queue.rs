@@ -2,9 +2,9 @@
 //!
 //! Invariant: nothing waits for another worker. When no job is left to hand out, open ones are replayed here too.
 
+use crate::app::classroom::grading::Grading;
+use crate::app::classroom::grading_job::{GradedPaper, PIECE};
 use crate::seam::storage::checksum;
-use crate::session::class::grade::Grading;
-use crate::session::class::pile::{GradedPaper, PIECE};
 use crate::teach::hand_in::Trouble;
 use crate::words::order::Gather;
 use std::collections::{BTreeMap, BTreeSet, VecDeque};

@@ -1,9 +1,9 @@
 //! A gradebook as it is saved. Field and variant names are part of the format.
 
+use crate::app::classroom::grading::Grade;
+use crate::app::classroom::results::timed_run;
+use crate::app::storage::{RecordKind, SavedRecord};
 use crate::seam::storage::checksum;
-use crate::session::class::grade::Grade;
-use crate::session::class::marks::timed_run;
-use crate::session::storage::{RecordKind, SavedRecord};
 use crate::shapes::files::UploadError;
 use crate::teach::HandIn;
 use crate::teach::hand_in::Trouble;

@@ -2,12 +2,12 @@
 
 pub use slotlab_seam::view::author::AuthorView;
 
-use super::clock::seconds;
+use crate::app::Session;
+use crate::app::classroom::draft::{DraftCheck, ExerciseDraft, Stand};
+use crate::app::playback::view::time_format::seconds;
+use crate::app::run::Run;
 use crate::say::{Arg, Lang, text, word};
-use crate::session::Session;
-use crate::session::class::author::{DraftCheck, ExerciseDraft, Stand};
-use crate::session::page::Dialog;
-use crate::session::run::Run;
+use crate::seam::page::Dialog;
 use crate::teach::{Predicate, TABLE};
 
 /// The exercise, while somebody makes it.

@@ -4,11 +4,11 @@
 
 pub use slotlab_seam::view::grades::{Bars, GradeOutcome, GradeRow};
 
+use crate::app::classroom::gradebook::percent;
+use crate::app::classroom::grading::{Grade, Guess, Wrong};
+use crate::app::classroom::results::{ClassMarks, Marked};
 use crate::export::cell;
 use crate::say::{Arg, Lang, text, word};
-use crate::session::class::grade::{Grade, Guess, Wrong};
-use crate::session::class::marks::{ClassMarks, Marked};
-use crate::session::gradebook::percent;
 use crate::teach::hand_in::Trouble;
 use crate::teach::{Lesson, PartError, Task};
 use std::collections::BTreeMap;
@@ -146,7 +146,7 @@ fn wrong(lang: Lang, exercise: &Lesson, grade: &Grade, wrong: &Wrong) -> String 
 }
 
 /// The first few of `count` names: a run that went through the whole class needs no list of it in every row.
-pub(super) fn names<'a>(names: impl Iterator<Item = &'a str>, count: usize) -> String {
+pub(crate) fn names<'a>(names: impl Iterator<Item = &'a str>, count: usize) -> String {
     const NAMED: usize = 5;
     let mut names: Vec<String> = names.take(NAMED).map(str::to_owned).collect();
     names.extend((NAMED < count).then(|| format!("+{}", count - NAMED)));
@@ -180,12 +180,12 @@ fn notes(lang: Lang, related: &RelatedRows<'_>, nth: usize, grade: &Grade) -> Ve
 }
 
 fn part_refused(lang: Lang, part: usize, why: PartError) -> String {
-    let why = super::warnings::part_error(lang, why);
+    let why = crate::app::lessons::view::attempt_warnings::part_error(lang, why);
     text(lang, "grade-part-refused", &[("part", (part + 1).into()), ("why", why.into())])
 }
 
 fn checks(exercise: &Lesson, grade: &Grade) -> Vec<(String, bool)> {
-    let of_task = |task: &crate::session::class::grade::Judged| {
+    let of_task = |task: &crate::app::classroom::grading::Judged| {
         let Some(Task::Exercise(own)) = exercise.parts.get(task.part).map(|part| &part.task) else {
             return Vec::new();
         };
@@ -250,7 +250,7 @@ pub fn told(lang: Lang, exercise: &Lesson, marks: &ClassMarks) -> String {
 }
 
 /// Lines of equally many cells, in columns.
-pub(super) fn aligned(lines: &[Vec<String>]) -> String {
+pub(crate) fn aligned(lines: &[Vec<String>]) -> String {
     // Hangul and Chinese characters take two cells of a terminal.
     let is_wide = |c: &char| matches!(c, '\u{2e80}'..='\u{d7a3}');
     let width = |cell: &str| cell.chars().count() + cell.chars().filter(is_wide).count();
@@ -281,7 +281,7 @@ pub fn csv(lang: Lang, exercise: &Lesson, marks: &ClassMarks) -> String {
 }
 
 /// With a byte order mark, or else Excel reads Korean wrongly.
-pub(super) fn csv_of(lines: &[Vec<String>]) -> String {
+pub(crate) fn csv_of(lines: &[Vec<String>]) -> String {
     let line = |cells: &Vec<String>| {
         cells.iter().map(|text| cell(text)).collect::<Vec<_>>().join(",") + "\r\n"
     };

@@ -2,14 +2,16 @@
 
 pub use slotlab_seam::view::desk::{AssignmentForm, DeskView, progress};
 
-use super::grades::{COLUMNS, GradeRow, bars, csv, headline, rows};
-use super::{article, gradebook, qr, share};
+use super::gradebook;
+use super::results::{COLUMNS, GradeRow, bars, csv, headline, rows};
+use crate::app::Session;
+use crate::app::classroom::gradebook::{Catalog, SavedAssignment, exercise_key};
+use crate::app::classroom::{Desk, ExerciseNotice};
+use crate::app::lessons::ClassMsg;
+use crate::app::sharing::view::{embed_snippets, qr, share_dialog};
 use crate::say::{Lang, text, word};
-use crate::session::class::ClassMsg;
-use crate::session::desk::{Desk, ExerciseNotice};
-use crate::session::gradebook::{Catalog, SavedAssignment, exercise_key};
-use crate::session::page::Dialog;
-use crate::session::{Msg, Session};
+use crate::seam::msg::Msg;
+use crate::seam::page::Dialog;
 use crate::teach::assignment::MAX_EXERCISES;
 use crate::teach::{Handout, Homework, Lesson, OWN, exercise};
 use crate::words::order::Arrange;
@@ -37,7 +39,7 @@ pub fn draw(session: &Session) -> Option<DeskView> {
         exercises: exercises(&desk.grader.catalog, chosen.as_slice()),
         title: chosen.map(|own| own.title.clone()).unwrap_or_default(),
         handout: handout.unwrap_or_default(),
-        only_here: article::is_only_here(&session.page.address)
+        only_here: embed_snippets::is_only_here(&session.page.address)
             .then(|| word(lang, "share-only-here")),
         present: chosen.map(|own| Msg::Class(ClassMsg::Present(own.id.clone()))),
         is_own: desk.own_exercise().is_some(),
@@ -47,7 +49,7 @@ pub fn draw(session: &Session) -> Option<DeskView> {
         }),
         code: link.as_deref().and_then(qr::of),
         link_note: link.as_deref().and_then(|link| {
-            let notes = [qr::why_missing(lang, link), share::length_warning(lang, link)];
+            let notes = [qr::why_missing(lang, link), share_dialog::length_warning(lang, link)];
             notes.into_iter().flatten().reduce(|one, other| format!("{one} {other}"))
         }),
         link,

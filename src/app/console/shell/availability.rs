@@ -3,11 +3,11 @@
 //! It is the truth about the way there, not what `redis-cli` knows: behind a cut that one just waits.
 //! Absent: a server that answers late (CLIENT PAUSE, DEBUG SLEEP), for waiting is right there.
 
+use super::address;
+use crate::app::console::terminal::command;
+use crate::app::run::Run;
+use crate::app::run::log_index::until;
 use crate::node::io::Port;
-use crate::session::index::until;
-use crate::session::run::Run;
-use crate::session::shell::address;
-use crate::session::terminal::command;
 use crate::shapes::spec::ContainerIx;
 use crate::sim::service::{Silence, SlotAnswer};
 use crate::sim::{Action, ClientId, Life, Place, Verdict, What};
@@ -51,7 +51,7 @@ pub fn since(run: &Run, at: Place, node: ContainerIx, why: Silence) -> Time {
     };
     let about = match why {
         Silence::Gone | Silence::Loading | Silence::Paused => run.index().of(node),
-        _ => run.index().at_least(crate::session::weight::Weight::Major),
+        _ => run.index().at_least(crate::app::run::log_importance::Weight::Major),
     };
     let mut last = until(about, log.len()).iter().rev().map(|&place| &log[place]);
     last.find(|entry| is(&entry.what)).map_or(run.start(), |entry| entry.at)

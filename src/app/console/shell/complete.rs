@@ -4,8 +4,8 @@
 
 use super::address;
 use super::usage::TABLE;
+use crate::app::run::Run;
 use crate::cli::help;
-use crate::session::run::Run;
 use crate::shapes::Spec;
 use crate::shapes::spec::Container;
 use crate::words::order::Gather;

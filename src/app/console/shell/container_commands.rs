@@ -3,9 +3,9 @@
 //! An [`ErrandPlan`] is made from the world as it is when the line is typed; how far it is follows later from the
 //! log. Absent: the order of `depends_on`, which only `up` of a new project keeps.
 
+use super::command::{DockerTool, Errand, Verb, no_such};
 use super::tables::id;
 use crate::compose::print::daemon_refuses;
-use crate::session::shell::command::{DockerTool, Errand, Verb, no_such};
 use crate::shapes::spec::ContainerIx;
 use crate::sim::{Action, ContainerState, World};
 use std::collections::BTreeSet;

@@ -6,26 +6,26 @@
 //! Absent: words of ours; a [`ShellReply`] says which ones are needed.
 
 pub mod address;
+pub mod availability;
 pub mod command;
 pub mod complete;
-pub mod errand;
-pub mod filter;
-pub mod silence;
+pub mod container_commands;
+pub mod pipe_filters;
 pub mod suggest;
 pub mod tables;
 pub mod template;
 pub mod usage;
 
+use super::terminal::{Foreground, command as start};
+use crate::app::run::Run;
+use crate::app::run::log_index::until;
 use crate::compose::print::daemon_refuses;
-use crate::session::index::until;
-use crate::session::run::Run;
-use crate::session::terminal::{Foreground, command as start};
 use crate::shapes::Spec;
 use crate::shapes::spec::ContainerIx;
 use crate::sim::{Action, Place};
 use command::{ConsoleCommand, Logs, PipedCommand, Unknown};
-use errand::ErrandPlan;
-use filter::Filter;
+use container_commands::ErrandPlan;
+use pipe_filters::Filter;
 
 /// What comes of a line.
 #[derive(Clone, PartialEq, Debug)]
@@ -129,7 +129,7 @@ pub fn answer(run: &Run, line: &str, at: Place) -> LineResult {
             LineResult { reply: ShellReply::Program(filters), then: LineEffect::Act(vec![action]) }
         }
         ConsoleCommand::Errand(errand) => {
-            let (plan, actions) = errand::plan(run.world(), &errand);
+            let (plan, actions) = container_commands::plan(run.world(), &errand);
             LineResult { reply: ShellReply::Plan(plan), then: LineEffect::Act(actions) }
         }
         ConsoleCommand::List(list) => {

@@ -2,12 +2,12 @@
 //!
 //! Pure: it follows from what was typed, and from who runs. Absent: doing it, which is the learner's business.
 
-use super::{address, silence};
-use crate::session::forecast::FutureRole;
-use crate::session::index::until;
-use crate::session::run::Run;
-use crate::session::shell::silence::asks;
-use crate::session::terminal::{Foreground, command, tells_inner_name};
+use super::availability::asks;
+use super::{address, availability};
+use crate::app::console::terminal::{Foreground, command, tells_inner_name};
+use crate::app::run::Run;
+use crate::app::run::forecast::FutureRole;
+use crate::app::run::log_index::until;
 use crate::shapes::spec::{ContainerIx, Program};
 use crate::sim::service::{Silence, SlotAnswer};
 use crate::sim::{Action, ClientId, ContainerState, Place, What, Who};
@@ -59,7 +59,7 @@ pub fn offer(run: &Run, front: Foreground, follow: bool) -> Option<Suggestion> {
             if is_asked(run, client) {
                 Some(Suggestion::Line("yes".to_owned()))
             } else {
-                gone_on(run, place_of(run, client), silence::awaited(run, client)?)
+                gone_on(run, place_of(run, client), availability::awaited(run, client)?)
             }
         }
         Foreground::Fresh(node) => {
@@ -101,7 +101,7 @@ fn is_asked(run: &Run, client: ClientId) -> bool {
 
 /// The server that is asked unless somebody chose one: the first that answers.
 pub fn home(run: &Run) -> Option<ContainerIx> {
-    let answers = |ix: &&ContainerIx| silence::why_fresh(run, **ix).is_none();
+    let answers = |ix: &&ContainerIx| availability::why_fresh(run, **ix).is_none();
     run.servers().iter().find(answers).or(run.servers().first()).copied()
 }
 
@@ -132,13 +132,13 @@ fn place_of(run: &Run, client: ClientId) -> Place {
 
 /// The node behind a prompt in `at` does not answer, but another does.
 fn gone_on(run: &Run, at: Place, silent: ContainerIx) -> Option<Suggestion> {
-    let why = silence::why(run, at, silent)?;
+    let why = availability::why(run, at, silent)?;
     let served = |ix: &&ContainerIx| run.world().answer_of(**ix) == SlotAnswer::Served;
     let to = run.servers().iter().find(served).copied().or_else(|| home(run))?;
-    let since = silence::since(run, at, silent, why);
+    let since = availability::since(run, at, silent, why);
     let line = last_typed(run).filter(|(line, failed)| *failed && !leads_back(run, line, silent));
     let line = line.map(|(line, _)| line.to_owned());
-    silence::why_fresh(run, to).is_none().then_some(Suggestion::GoOn {
+    availability::why_fresh(run, to).is_none().then_some(Suggestion::GoOn {
         silent,
         why,
         since,
@@ -150,7 +150,7 @@ fn gone_on(run: &Run, at: Place, silent: ContainerIx) -> Option<Suggestion> {
 /// How to get into a server that nobody outside reaches, though it answers whoever is in its container.
 pub fn way_in(run: &Run, node: ContainerIx, follow: bool) -> Option<String> {
     let (world, spec) = (run.world(), run.world().spec());
-    let outside = silence::why(run, command(spec, node, follow).0, node);
+    let outside = availability::why(run, command(spec, node, follow).0, node);
     let shut = matches!(outside, Some(Silence::Cut | Silence::NoPort)) && !spec.is_plain();
     let answers = !matches!(world.answer_beside(node), SlotAnswer::Silent(_));
     let port = address::port(spec, node).filter(|_| shut && answers)?;
@@ -293,7 +293,7 @@ fn next(run: &Run) -> Option<String> {
     let mut words = line.split_whitespace();
     let (name, key) = (words.next()?.to_lowercase(), words.next()?);
     // A key that was read is worth another look once something has happened.
-    let since = run.index().at_least(crate::session::weight::Weight::Major);
+    let since = run.index().at_least(crate::app::run::log_importance::Weight::Major);
     let stirred = until(since, log.len()).last().is_some_and(|&last| place < last);
     (name == "set" || (name == "get" && stirred)).then(|| format!("get {key}"))
 }

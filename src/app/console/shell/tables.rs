@@ -4,8 +4,8 @@
 //! interface, and not translated. Absent: images' real names; every server is a Redis 7.0.15 here.
 
 use super::command::{ContainerTable, DockerTool};
-use crate::session::index::until;
-use crate::session::run::Run;
+use crate::app::run::Run;
+use crate::app::run::log_index::until;
 use crate::shapes::Spec;
 use crate::shapes::spec::{ContainerIx, Program};
 use crate::sim::{ContainerState, Life, What};

@@ -49,7 +49,7 @@ impl Pen {
 }
 
 /// What a terminal prints, without its colours.
-pub(in crate::view) fn plain(text: &str) -> String {
+pub(crate) fn plain(text: &str) -> String {
     Pen::default().read(text).into_iter().map(|span| span.text).collect()
 }
 

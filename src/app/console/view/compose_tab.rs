@@ -3,12 +3,12 @@
 //! A terminal in which both were typed: the second as soon as the first has ended. What was done is
 //! decided by [`ComposeUp`] and the index; the words are those of [`print`] and of the servers' own logs.
 
-use super::ink::plain;
+use super::ansi_colors::plain;
 use super::{ConsoleLine, MOST_LINES, line};
+use crate::app::Session;
+use crate::app::run::Run;
+use crate::app::run::log_index::{Printed, Says, until};
 use crate::compose::print::{self, COLUMNS, RowProgress};
-use crate::session::Session;
-use crate::session::index::{Printed, Says, until};
-use crate::session::run::Run;
 use crate::shapes::Spec;
 use crate::shapes::spec::ContainerIx;
 use crate::sim::docker::ComposeUp;

@@ -1,8 +1,8 @@
 //! What Docker calls a server that it did not find: the stage shows ports, Docker knows names.
 
 use super::ConsoleLine;
+use crate::app::run::Run;
 use crate::say::{Lang, text};
-use crate::session::run::Run;
 
 /// A remark behind `No such container: 7001`, if the stage has a 7001.
 pub(super) fn names(lang: Lang, run: &Run, said: &[ConsoleLine]) -> Option<String> {

@@ -2,13 +2,13 @@
 //!
 //! What was planned is known; whether it is done, the log says.
 
-use super::compose::columns;
+use super::compose_tab::columns;
 use super::{ConsoleLine, line};
+use crate::app::console::shell::command::DockerTool;
+use crate::app::console::shell::container_commands::{ErrandPlan, ErrandStep, ErrandTime};
+use crate::app::run::Run;
 use crate::compose::print::{self, RowProgress, UpRow};
-use crate::session::page::Page;
-use crate::session::run::Run;
-use crate::session::shell::command::DockerTool;
-use crate::session::shell::errand::{ErrandPlan, ErrandStep, ErrandTime};
+use crate::seam::page::Page;
 use crate::sim::{Life, What};
 use crate::words::Time;
 

@@ -4,29 +4,29 @@
 //! Each tab shows its last lines; the index of the run knows where they stand in the log. What is above
 //! stays where it is while lines are added: the oldest go many at a time.
 
-mod called;
-mod cli;
-mod compose;
-mod errand;
-mod ink;
-mod log;
-mod outside;
-mod row;
-mod shelled;
+mod ansi_colors;
+mod compose_tab;
+mod container_names;
+mod container_progress;
+mod external_clients;
+mod log_tab;
+mod prompt_row;
+mod shell_output;
+mod terminal_tab;
 mod transcript;
 
 pub use slotlab_seam::view::console::{Console, ConsoleLine};
 
-pub(super) use ink::plain;
-pub use ink::{Ink, InkSpan};
-pub use row::{Entering, WayOn};
+pub(crate) use ansi_colors::plain;
+pub use ansi_colors::{Ink, InkSpan};
+pub use prompt_row::{Entering, WayOn};
 pub use transcript::transcript;
 
-use super::clock::seconds;
-use crate::session::Session;
-use crate::session::page::ConsoleTab;
-use crate::session::run::Run;
-use crate::session::shell::suggest::way_in;
+use super::shell::suggest::way_in;
+use crate::app::Session;
+use crate::app::playback::view::time_format::seconds;
+use crate::app::run::Run;
+use crate::seam::page::ConsoleTab;
 use crate::shapes::spec::ContainerIx;
 use crate::words::Time;
 
@@ -44,9 +44,9 @@ fn first_of_last(all: usize, most: usize) -> usize {
 pub fn draw(session: &Session) -> Console {
     let run = session.run.as_ref();
     let lines = run.map(|run| match session.page.console {
-        ConsoleTab::Cli => cli::lines(session, run),
-        ConsoleTab::Log => log::lines(session.page.lang, run),
-        ConsoleTab::Compose => compose::lines(session, run),
+        ConsoleTab::Cli => terminal_tab::lines(session, run),
+        ConsoleTab::Log => log_tab::lines(session.page.lang, run),
+        ConsoleTab::Compose => compose_tab::lines(session, run),
     });
     let asked = session.asked();
     let choice = |(place, &ix): (usize, &ContainerIx)| {
@@ -60,10 +60,10 @@ pub fn draw(session: &Session) -> Console {
         most: page.most_console(),
         tab: session.page.console,
         lines: last(lines.unwrap_or_default()),
-        entry: row::draw(session),
+        entry: prompt_row::draw(session),
         ways_in: run.map(|run| ways_in(session, run)).unwrap_or_default(),
         choices: servers.iter().enumerate().map(choice).collect(),
-        services: run.map(|run| compose::services(session, run)).unwrap_or_default(),
+        services: run.map(|run| compose_tab::services(session, run)).unwrap_or_default(),
         follow: session.follow,
     }
 }
@@ -74,14 +74,14 @@ fn ways_in(session: &Session, run: &Run) -> Vec<String> {
 
 /// What the last typed line has printed; None until its prompt is back.
 pub fn printed(session: &Session) -> Option<Vec<String>> {
-    (!row::draw(session).busy).then(|| so_far(session))
+    (!prompt_row::draw(session).busy).then(|| so_far(session))
 }
 
 /// What the last typed line has printed up to now.
 pub fn so_far(session: &Session) -> Vec<String> {
     let Some(run) = &session.run else { return Vec::new() };
     // The first is the typed line itself.
-    cli::last(session, run).lines.iter().skip(1).map(ConsoleLine::text).collect()
+    terminal_tab::last(session, run).lines.iter().skip(1).map(ConsoleLine::text).collect()
 }
 
 /// A line that nothing stands before.

@@ -2,17 +2,18 @@
 
 pub use slotlab_seam::view::console::{Entering, WayOn};
 
-use super::{ConsoleLine, cli, seconds};
+use super::{ConsoleLine, seconds, terminal_tab};
+use crate::app::Session;
+use crate::app::console::input::ROOM;
+use crate::app::console::shell;
+use crate::app::console::shell::suggest::{Suggestion, way_in};
+use crate::app::console::shell::{address, availability, suggest, usage};
+use crate::app::console::terminal::{Foreground, fresh_prompt};
+use crate::app::playback::view::buttons::is_past;
+use crate::app::run::Run;
 use crate::say::{text, word};
-use crate::session::Session;
-use crate::session::console::ROOM;
-use crate::session::run::Run;
-use crate::session::shell::suggest::{self, Suggestion, way_in};
-use crate::session::shell::{self, address, silence, usage};
-use crate::session::terminal::{Foreground, fresh_prompt};
 use crate::shapes::spec::Program;
 use crate::sim::service::Silence;
-use crate::view::transport::is_past;
 use crate::words::quote;
 
 /// The prompt row of a session.
@@ -21,7 +22,7 @@ pub(super) fn draw(session: &Session) -> Entering {
     let (Some(run), Some(front)) = (&session.run, session.foreground()) else {
         return Entering { line, ..Entering::default() };
     };
-    let mut screen = cli::last(session, run);
+    let mut screen = terminal_tab::last(session, run);
     // A question stands at the prompt, not above it.
     let question = screen.lines.pop_if(|_| screen.open).map(|line| line.text());
     // A node that is still away is told of beside the prompt.
@@ -91,7 +92,7 @@ fn unescaped(line: &str) -> Option<String> {
 fn empty(session: &Session, run: &Run, front: Foreground, entry: &Entering) -> String {
     let lang = session.page.lang;
     let awaited = match front {
-        Foreground::Cli(client) => silence::awaited(run, client),
+        Foreground::Cli(client) => availability::awaited(run, client),
         Foreground::Fresh(_) | Foreground::Shell(_) => None,
     };
     match (entry.busy, awaited) {

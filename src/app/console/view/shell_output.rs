@@ -1,17 +1,16 @@
 //! What the shell says itself: the logs of containers, the help, and what there is instead.
 
-use super::ink::plain;
+use super::ansi_colors::plain;
 use super::{ConsoleLine, MOST_LINES, line};
+use crate::app::console::shell::command::{DockerTool, Logs, Unknown};
+use crate::app::console::shell::pipe_filters::Filter;
+use crate::app::console::shell::usage::TABLE;
+use crate::app::console::shell::{ShellReply, suggest};
+use crate::app::console::terminal::command as start;
+use crate::app::run::Run;
+use crate::app::run::log_index::{Says, until};
 use crate::compose::print;
 use crate::say::{Lang, text, word};
-use crate::session::index::{Says, until};
-use crate::session::run::Run;
-use crate::session::shell::ShellReply;
-use crate::session::shell::command::{DockerTool, Logs, Unknown};
-use crate::session::shell::filter::Filter;
-use crate::session::shell::suggest;
-use crate::session::shell::usage::TABLE;
-use crate::session::terminal::command as start;
 
 /// What containers had printed when the line at `place` was typed; if it follows them, also what they
 /// print until the next line is typed.

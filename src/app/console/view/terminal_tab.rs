@@ -1,16 +1,18 @@
 //! The console's own tab: what was typed, at the prompt that stood there, and what came of it.
 
-use super::ink::{Ink, Pen, push};
-use super::outside::OutsideRequests;
-use super::{ConsoleLine, MOST_LINES, called, errand, first_of_last, line, shelled};
+use super::ansi_colors::{Ink, Pen, push};
+use super::external_clients::OutsideRequests;
+use super::{
+    ConsoleLine, MOST_LINES, container_names, container_progress, first_of_last, line, shell_output,
+};
+use crate::app::Session;
+use crate::app::console::shell::ShellReply;
+use crate::app::console::shell::pipe_filters::Filter;
+use crate::app::run::Run;
+use crate::app::run::log_index::until;
 use crate::cli::args::ReplyFormat;
 use crate::cli::format::{as_received, format};
-use crate::session::Session;
-use crate::session::index::until;
-use crate::session::page::Page;
-use crate::session::run::Run;
-use crate::session::shell::ShellReply;
-use crate::session::shell::filter::Filter;
+use crate::seam::page::Page;
 use crate::sim::{Action, ClientId, Entry, EntryId, What, Who};
 use crate::timeline::Answered;
 
@@ -155,17 +157,17 @@ impl Screen {
             Some(ShellReply::Clear) if self.keeps => {}
             Some(ShellReply::Clear) => self.lines.clear(),
             Some(ShellReply::Plan(plan)) => {
-                self.lines.extend(errand::lines(page, run, place, plan))
+                self.lines.extend(container_progress::lines(page, run, place, plan))
             }
             Some(ShellReply::Logs(logs, filters)) => {
-                self.lines.extend(shelled::logs(run, place, logs, filters));
+                self.lines.extend(shell_output::logs(run, place, logs, filters));
             }
             Some(reply @ (ShellReply::Help | ShellReply::Unknown(_) | ShellReply::NoDocker)) => {
-                let says = shelled::own_words(lang, run, reply).into_iter();
+                let says = shell_output::own_words(lang, run, reply).into_iter();
                 self.lines.extend(says.map(|text| line(run, entry.at, text, "out")));
             }
         }
-        let called = called::names(lang, run, self.lines.get(from..).unwrap_or_default());
+        let called = container_names::names(lang, run, self.lines.get(from..).unwrap_or_default());
         self.lines.extend(called.map(|text| line(run, entry.at, text, "say")));
     }
 

@@ -3,17 +3,17 @@
 //! It reads like the console and the log in one, from the first moment to the cursor, and nothing is wiped off. It
 //! stands between fences, so that what shows Markdown leaves it as it is.
 
-use super::cli::Screen;
+use super::terminal_tab::Screen;
 use super::{ConsoleLine, line};
+use crate::app::narration::view::log_sentence;
+use crate::app::run::Run;
+use crate::app::run::log_importance::{Weight, weight};
+use crate::app::run::log_index::until;
 use crate::cli::args::ReplyFormat;
 use crate::cli::format::format;
 use crate::say::{Lang, text, word};
-use crate::session::index::until;
-use crate::session::page::Page;
-use crate::session::run::Run;
-use crate::session::weight::{Weight, weight};
+use crate::seam::page::Page;
 use crate::sim::{Action, ClientId, Entry, What, Who};
-use crate::view::sentence;
 use crate::words::{Reply, Time};
 use std::collections::BTreeSet;
 use std::fmt::Write;
@@ -116,7 +116,7 @@ impl Paper {
             _ => false,
         };
         let matters = Weight::Major <= weight(entry) && !follows;
-        if let Some(says) = matters.then(|| sentence::of(lang, run, entry)).flatten() {
+        if let Some(says) = matters.then(|| log_sentence::of(lang, run, entry)).flatten() {
             self.notes
                 .push(ConsoleLine { prompt: OURS.into(), ..line(run, entry.at, says, "say") });
         }

@@ -2,19 +2,19 @@
 
 pub use slotlab_seam::view::inspector::{BeliefRow, Inspector, ServerChoice, TabView};
 
-use super::clock::seconds;
-use super::deeds::{self};
-use super::disc::Disc;
-use super::keys::{self};
-use super::member::{Member, Members, ProcessState};
-use super::menu::what_it_is;
-use super::rich::{self, Rich};
-use super::sentence;
+use super::node_menu::what_it_is;
+use super::{keys, node_actions};
+use crate::app::Session;
+use crate::app::narration::view::log_sentence;
+use crate::app::playback::view::time_format::seconds;
+use crate::app::run::Run;
+use crate::app::run::log_index::until;
+use crate::app::run::view::server_state::{Member, Members, ProcessState};
+use crate::app::stage::view::node::Disc;
 use crate::say::{Arg, Lang, text, word};
-use crate::session::Session;
-use crate::session::index::until;
-use crate::session::page::InspectorTab;
-use crate::session::run::Run;
+use crate::seam::page::InspectorTab;
+use crate::seam::view::rich;
+use crate::seam::view::rich::Rich;
 use crate::shapes::message::Flags;
 use crate::words::SlotSet;
 use crate::words::order::Arrange;
@@ -49,7 +49,7 @@ pub fn draw(session: &Session, members: &Members, discs: &[Disc]) -> Option<Insp
         tab: session.page.inspector,
         key_count: key_count(run, member),
         body: body(session, run, members, member),
-        deeds: deeds::of(lang, run, members, member),
+        deeds: node_actions::of(lang, run, members, member),
     })
 }
 
@@ -154,7 +154,7 @@ fn log(lang: Lang, run: &Run, member: &Member) -> TabView {
     let of = until(run.index().of(member.ix), log.len()).iter().rev();
     let mut lines: Vec<(String, String)> = of
         .map(|&place| &log[place])
-        .filter_map(|e| Some((seconds(run.zero(), e.at), sentence::of(lang, run, e)?)))
+        .filter_map(|e| Some((seconds(run.zero(), e.at), log_sentence::of(lang, run, e)?)))
         .take(MOST_LINES)
         .collect();
     lines.reverse();

@@ -5,13 +5,14 @@
 
 pub use slotlab_seam::view::keys::{FormView, KeyRow, KeysListing, ValueView};
 
-use super::member::{Member, Members, ProcessState};
+use crate::app::Session;
+use crate::app::controls::key_form::{KeySpread, KeysForm};
+use crate::app::run::Run;
+use crate::app::run::view::server_state::{Member, Members, ProcessState};
 use crate::node::Node;
 use crate::node::keyspace::Value;
 use crate::say::{Arg, Lang, text, word};
-use crate::session::keys::{KeySpread, KeysForm};
-use crate::session::run::Run;
-use crate::session::{Msg, Session};
+use crate::seam::msg::Msg;
 use crate::shapes::message::Flags;
 use crate::words::Slot;
 use std::collections::BTreeMap;

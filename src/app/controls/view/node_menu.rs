@@ -2,12 +2,12 @@
 
 pub use slotlab_seam::view::menu::Menu;
 
-use super::curve::Point;
-use super::deeds::{self};
-use super::disc::Disc;
-use super::member::{Member, Members, ProcessState};
+use super::node_actions;
+use crate::app::Session;
+use crate::app::run::view::server_state::{Member, Members, ProcessState};
+use crate::app::stage::view::geometry::Point;
+use crate::app::stage::view::node::Disc;
 use crate::say::{Arg, Lang, text};
-use crate::session::Session;
 use crate::shapes::message::Flags;
 
 /// Its width in pixels, as in the style sheet.
@@ -27,13 +27,13 @@ pub fn draw(session: &Session, members: &Members, discs: &[Disc]) -> Option<Menu
         node: ix,
         title: member.name.clone(),
         sub: what_it_is(lang, members, member, run.world().service().is_off(Some(ix))),
-        deeds: deeds::of(lang, run, members, member),
+        deeds: node_actions::of(lang, run, members, member),
         at: beside(session.page.stage, disc.at, disc.radius, HEIGHT),
     })
 }
 
 /// The upper left corner of a card of this height beside something round: to its right if there is room.
-pub(super) fn beside((width, height): (f64, f64), at: Point, radius: f64, high: f64) -> (f64, f64) {
+pub(crate) fn beside((width, height): (f64, f64), at: Point, radius: f64, high: f64) -> (f64, f64) {
     let right = at.x + radius + 2.0 * MARGIN;
     let x =
         if right + WIDTH + MARGIN <= width { right } else { at.x - radius - 2.0 * MARGIN - WIDTH };
@@ -42,7 +42,7 @@ pub(super) fn beside((width, height): (f64, f64), at: Point, radius: f64, high: 
 }
 
 /// `master, slots 0-5460`, `replica of 7001`; and how it is, if it does not run or is cut off from the others.
-pub(super) fn what_it_is(lang: Lang, members: &Members, member: &Member, is_off: bool) -> String {
+pub(crate) fn what_it_is(lang: Lang, members: &Members, member: &Member, is_off: bool) -> String {
     let state = match member.state {
         ProcessState::Up if is_off => "cut-off",
         ProcessState::Up => "up",

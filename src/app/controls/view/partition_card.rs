@@ -3,20 +3,21 @@
 
 pub use slotlab_seam::view::partition::{Choice, PartitionNote};
 
-use super::clock::seconds;
-use super::disc::Disc;
-use super::member::Members;
-use super::sides::Speaker;
-use super::stage::Stage;
-use super::transport::is_past;
+use super::partition_effects::Speaker;
+use crate::app::Session;
+use crate::app::controls::partition::{Cut, CutDirection, Harm, Scope};
+use crate::app::controls::partition_draft::{PartitionDraft, PartitionMsg};
+use crate::app::playback::view::buttons::is_past;
+use crate::app::playback::view::time_format::seconds;
+use crate::app::run::Run;
+use crate::app::run::view::blocked_links::Cuts;
+use crate::app::run::view::server_state::Members;
+use crate::app::stage::view::drawing::Stage;
+use crate::app::stage::view::node::Disc;
 use crate::say::{Arg, Lang, text, word};
-use crate::session::cut::{Cut, CutDirection, Harm, Scope};
-use crate::session::partition::{PartitionDraft, PartitionMsg};
-use crate::session::run::Run;
-use crate::session::{Msg, Session};
+use crate::seam::msg::Msg;
 use crate::shapes::spec::ContainerIx;
 use crate::sim::{Action, What};
-use crate::view::cuts::Cuts;
 
 /// The note, if a line is there or is being drawn.
 pub fn draw(session: &Session, members: &Members, stage: &Stage) -> Option<PartitionNote> {

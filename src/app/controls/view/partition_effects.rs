@@ -5,14 +5,14 @@
 
 pub use slotlab_seam::view::partition::ClientGets;
 
-use super::member::{Member, Members, PeerBelief};
+use crate::app::controls::partition::{Cut, Harm, Scope};
+use crate::app::run::Run;
+use crate::app::run::view::blocked_links::Cuts;
+use crate::app::run::view::server_state::{Member, Members, PeerBelief};
 use crate::say::{Arg, Lang, text, word};
-use crate::session::cut::{Cut, Harm, Scope};
-use crate::session::run::Run;
 use crate::shapes::message::Flags;
 use crate::shapes::spec::ContainerIx;
 use crate::sim::service::{Silence, SlotAnswer};
-use crate::view::cuts::Cuts;
 
 /// A master with slots, of how many masters it knows, and how many of them it reaches.
 struct Voter<'a> {
@@ -40,12 +40,12 @@ impl Voter<'_> {
 }
 
 /// Whoever speaks of a line: the nodes as they are, who reaches whom, and what clients get.
-pub(super) struct Speaker<'a> {
-    pub(super) lang: Lang,
-    pub(super) run: &'a Run,
-    pub(super) members: &'a Members<'a>,
-    pub(super) cut: &'a Cut,
-    pub(super) cuts: Cuts,
+pub(crate) struct Speaker<'a> {
+    pub(crate) lang: Lang,
+    pub(crate) run: &'a Run,
+    pub(crate) members: &'a Members<'a>,
+    pub(crate) cut: &'a Cut,
+    pub(crate) cuts: Cuts,
 }
 
 impl<'a> Speaker<'a> {
@@ -91,7 +91,7 @@ impl<'a> Speaker<'a> {
     }
 
     /// What is the matter, and why.
-    pub(super) fn meaning(&self) -> (String, String) {
+    pub(crate) fn meaning(&self) -> (String, String) {
         if self.cut.scope == Scope::Pair {
             return self.of_pair();
         }
@@ -206,7 +206,7 @@ impl<'a> Speaker<'a> {
 
     /// What clients get beside the master behind the line, at the learner's own prompt, and beside a master of the
     /// other side if that refuses.
-    pub(super) fn clients(&self) -> Vec<ClientGets> {
+    pub(crate) fn clients(&self) -> Vec<ClientGets> {
         // Behind a slow line clients get the same as everywhere, only later; and a pair has no sides.
         if matches!(self.cut.harm, Some(Harm::Slow | Harm::Lose)) || self.cut.scope == Scope::Pair {
             return Vec::new();

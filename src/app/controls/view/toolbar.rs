@@ -7,13 +7,13 @@
 
 pub use slotlab_seam::view::tool::{Tool, ToolSign};
 
-use super::curve::Point;
-use super::labels::Area;
-use super::width::{Typeface, width};
+use crate::app::controls::partition_draft::PartitionMsg;
+use crate::app::stage::view::geometry::Point;
+use crate::app::stage::view::label_layout::Area;
+use crate::app::stage::view::scene::Scene;
+use crate::app::view::text_width::{Typeface, width};
 use crate::say::word;
-use crate::session::Msg;
-use crate::session::partition::PartitionMsg;
-use crate::view::scene::Scene;
+use crate::seam::msg::Msg;
 
 /// As large as a finger, in pixels.
 const SIDE: f64 = 44.0;
@@ -26,7 +26,7 @@ const AIR: f64 = 26.0;
 const ICON: f64 = 24.0;
 
 /// The buttons, from left to right.
-pub(super) fn draw(scene: &Scene<'_>) -> Vec<Tool> {
+pub(crate) fn draw(scene: &Scene<'_>) -> Vec<Tool> {
     if scene.members.0.is_empty() {
         return Vec::new();
     }

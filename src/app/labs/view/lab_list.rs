@@ -2,14 +2,14 @@
 
 pub use slotlab_seam::view::shelf::{LabListing, Mine, Ready, ShelfMenu};
 
-use super::clock::seconds;
+use crate::app::Session;
+use crate::app::labs::ids::{LabId, Spot};
+use crate::app::playback::view::time_format::seconds;
+use crate::app::storage::ReadError;
+use crate::app::storage::lab_format::{KeptRun, Lab};
+use crate::app::storage::open_lab::MOST_ACTIONS;
 use crate::compose::labs::{LABS, ReadyLab};
 use crate::say::{Lang, text, word};
-use crate::session::Session;
-use crate::session::keeping::MOST_ACTIONS;
-use crate::session::kept_lab::{KeptRun, Lab};
-use crate::session::spot::{LabId, Spot};
-use crate::session::storage::ReadError;
 use crate::words::Time;
 
 /// The labs of a session.

@@ -2,9 +2,9 @@
 
 pub use slotlab_seam::view::paste::Paste;
 
+use crate::app::Session;
 use crate::paste::{PasteNote, Summary};
 use crate::say::word;
-use crate::session::Session;
 
 /// What is shown of the text.
 pub fn draw(session: &Session) -> Option<Paste> {

@@ -2,10 +2,10 @@
 
 pub use slotlab_seam::view::rail::{FileTab, Rail, RemarkView, SourceLine, SpreadView};
 
+use crate::app::Session;
+use crate::app::labs::incoming_files::missing;
 use crate::compose::{Remark, Severity};
 use crate::say::{Arg, Lang, text, word};
-use crate::session::Session;
-use crate::session::arrival::missing;
 
 /// So many servers are named.
 const MOST_NAMES: usize = 8;

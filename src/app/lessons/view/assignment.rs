@@ -1,18 +1,19 @@
 //! An assignment as a student sees it: the name form, the list of exercises, the way between them, and the hand-in.
 
-use super::warnings;
+use super::attempt_warnings;
+use crate::app::Session;
+use crate::app::lessons::ClassMsg;
+use crate::app::lessons::assignment::{AssignedExercise, OpenAssignment, UnavailableExercise};
 use crate::say::{Arg, Lang, text, word};
+use crate::seam::msg::Msg;
 use crate::seam::msg::class::AssignmentMsg;
-use crate::session::class::ClassMsg;
-use crate::session::class::assignment::{AssignedExercise, OpenAssignment, UnavailableExercise};
-use crate::session::{Msg, Session};
 use crate::teach::Submission;
 use crate::teach::assignment::{AssignmentError, MAX_EXERCISES};
 use slotlab_seam::view::class::{AssignmentNav, Button};
 use slotlab_seam::view::exercise::{ExerciseList, ExerciseRow, HandInView, Offer};
 
 /// The dialog of an assignment; None if it is about a single exercise.
-pub(super) fn offer(session: &Session) -> Option<Offer> {
+pub(crate) fn offer(session: &Session) -> Option<Offer> {
     let (class, lang) = (&session.class, session.page.lang);
     let message = |title: &str, says| Offer { title: word(lang, title), says, ..Offer::default() };
     if class.offered.is_some() {
@@ -43,7 +44,7 @@ pub(super) fn offer(session: &Session) -> Option<Offer> {
             student: text(lang, "assignment-student", &[("name", name.as_str().into())]),
             exercises: rows(session, assignment),
             can_hand_in: assignment.exercises.iter().any(|it| it.attempt.is_some()),
-            warnings: warnings::unsaved(session).into_iter().collect(),
+            warnings: attempt_warnings::unsaved(session).into_iter().collect(),
         }),
     })
 }
@@ -106,7 +107,7 @@ fn unavailable(lang: Lang, nth: usize, reason: &UnavailableExercise<'_>) -> Exer
 }
 
 /// Where the open exercise stands in its assignment, if it belongs to one.
-pub(super) fn nav(session: &Session) -> Option<AssignmentNav> {
+pub(crate) fn nav(session: &Session) -> Option<AssignmentNav> {
     let (lang, nth) = (session.page.lang, session.assigned_position()?);
     let of = session.class.assignment.as_ref()?.exercises.len();
     let args = [("nth", Arg::from(nth + 1)), ("of", of.into())];
@@ -119,7 +120,7 @@ pub(super) fn nav(session: &Session) -> Option<AssignmentNav> {
 }
 
 /// The way to the next unfinished exercise, if there is one. `titled`: the button has room for its title.
-pub(super) fn next(session: &Session, titled: bool) -> Option<Button> {
+pub(crate) fn next(session: &Session, titled: bool) -> Option<Button> {
     let (nth, lesson) = session.next_assigned()?;
     let id = if titled { "assignment-next-titled" } else { "assignment-next" };
     let label = text(session.page.lang, id, &[("title", lesson.title.as_str().into())]);
@@ -127,12 +128,12 @@ pub(super) fn next(session: &Session, titled: bool) -> Option<Button> {
 }
 
 /// The hand-in for the whole assignment; None if the dialog is about a single exercise.
-pub(super) fn hand_in(session: &Session) -> Option<HandInView> {
+pub(crate) fn hand_in(session: &Session) -> Option<HandInView> {
     let (lang, code) = (session.page.lang, session.submission()?.to_text());
     let assignment = session.class.assignment.as_ref()?;
     let mut exercises = rows(session, assignment);
-    let mut warnings: Vec<String> = warnings::unsaved(session).into_iter().collect();
-    warnings.extend(session.assigned_position().and_then(|_| warnings::unsettled(session)));
+    let mut warnings: Vec<String> = attempt_warnings::unsaved(session).into_iter().collect();
+    warnings.extend(session.assigned_position().and_then(|_| attempt_warnings::unsettled(session)));
     if Submission::read(&code).is_err() {
         warnings.push(word(lang, "hand-in-too-large"));
         for row in exercises.iter_mut().filter(|row| row.is_solved) {

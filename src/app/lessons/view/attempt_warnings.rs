@@ -1,7 +1,7 @@
 //! Warnings about a student's work: it cannot be graded, or it is not being saved.
 
+use crate::app::Session;
 use crate::say::{Arg, Lang, text, word};
-use crate::session::Session;
 use crate::teach::PartError;
 use crate::teach::hand_in::LONGEST_PART;
 use crate::teach::limits::{MAX_PART_ACTIONS, MAX_PART_DATA, MAX_PART_EVENTS, MAX_PART_TEXT};
@@ -27,7 +27,7 @@ pub fn part_error(lang: Lang, error: PartError) -> String {
 }
 
 /// The warnings for the exercise that a student has open.
-pub(super) fn for_exercise(session: &Session) -> Vec<String> {
+pub(crate) fn for_exercise(session: &Session) -> Vec<String> {
     if session.given().is_none() {
         return Vec::new();
     }
@@ -35,7 +35,7 @@ pub(super) fn for_exercise(session: &Session) -> Vec<String> {
 }
 
 /// Advice to wait, if the open part is unsolved and its last action is recent.
-pub(super) fn unsettled(session: &Session) -> Option<String> {
+pub(crate) fn unsettled(session: &Session) -> Option<String> {
     /// Longer than a failover with Redis's default node timeout.
     const SETTLING_US: u64 = 20_000_000;
     let work = session.current_work()?.ok()?;
@@ -44,7 +44,7 @@ pub(super) fn unsettled(session: &Session) -> Option<String> {
 }
 
 /// That the browser refuses to save, if it does.
-pub(super) fn unsaved(session: &Session) -> Option<String> {
+pub(crate) fn unsaved(session: &Session) -> Option<String> {
     let storage = &session.storage;
     let id = if storage.is_forbidden { "work-unsaved-forbidden" } else { "work-unsaved-full" };
     storage.has_unsaved().then(|| word(session.page.lang, id))

@@ -2,11 +2,13 @@
 
 pub use slotlab_seam::view::drill::{DrillChoice, DrillView};
 
-use super::rich::{self, Rich};
+use crate::app::Session;
+use crate::app::lessons::drill::DrillMsg;
 use crate::say::{Arg, text, word};
-use crate::session::drill::DrillMsg;
-use crate::session::page::Dialog;
-use crate::session::{Msg, Session};
+use crate::seam::msg::Msg;
+use crate::seam::page::Dialog;
+use crate::seam::view::rich;
+use crate::seam::view::rich::Rich;
 use crate::teach::drill::Topic;
 
 /// The drill, while it is open.

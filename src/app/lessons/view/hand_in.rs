@@ -2,11 +2,12 @@
 
 pub use slotlab_seam::view::exercise::{ExerciseList, ExerciseRow, HandInView, HandedTask, Offer};
 
-use super::{assignment, warnings};
+use super::{assignment, attempt_warnings};
+use crate::app::Session;
+use crate::app::lessons::{ClassMsg, Given};
 use crate::say::{Arg, text, word};
-use crate::session::class::{ClassMsg, Given};
-use crate::session::page::Dialog;
-use crate::session::{Msg, Session};
+use crate::seam::msg::Msg;
+use crate::seam::page::Dialog;
 use crate::teach::{Part, Submission, Task};
 
 /// An exercise that was opened and not begun.
@@ -69,8 +70,8 @@ fn single_hand_in(session: &Session) -> Option<HandInView> {
         let is_solved = fits && given.has_solved(nth);
         HandedTask { title: part.title.clone(), back: (!is_solved).then_some(back) }
     };
-    let mut warnings = warnings::for_exercise(session);
-    warnings.extend(warnings::unsettled(session));
+    let mut warnings = attempt_warnings::for_exercise(session);
+    warnings.extend(attempt_warnings::unsettled(session));
     warnings.extend((!fits).then(|| word(session.page.lang, "hand-in-too-large")));
     Some(HandInView {
         title: text(session.page.lang, "hand-in-whose", &args),
@@ -84,7 +85,7 @@ fn single_hand_in(session: &Session) -> Option<HandInView> {
 }
 
 /// What stands above a part: whose run it is.
-pub(super) fn place(session: &Session, given: &Given) -> String {
+pub(crate) fn place(session: &Session, given: &Given) -> String {
     let args = [("name", given.hand.name.as_str().into())];
     text(session.page.lang, "exercise-of", &args)
 }

@@ -2,10 +2,10 @@
 
 pub use slotlab_seam::view::map::{LessonCard, LessonStatus, Map, MapChapter};
 
-use super::class::{chapter, chapter_id};
+use super::lesson_panel::{chapter, chapter_id};
+use crate::app::Session;
 use crate::say::{Arg, Lang, text, word};
-use crate::session::Session;
-use crate::session::page::Dialog;
+use crate::seam::page::Dialog;
 use crate::teach::{CHAPTERS, Lesson, Part, Piece};
 use crate::words::order::Arrange;
 

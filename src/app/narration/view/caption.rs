@@ -6,18 +6,17 @@
 
 pub use slotlab_seam::view::caption::Caption;
 
-use super::beginning;
-use super::clock::moment;
-use super::sentence;
+use super::chapter_text::{Reach, reach};
+use super::narrator::with_teller;
+use super::{initial_caption, log_sentence};
+use crate::app::Session;
+use crate::app::narration::current_story::Beside;
+use crate::app::playback::view::time_format::moment;
+use crate::app::run::Run;
+use crate::app::run::log_importance::{Weight, weight};
+use crate::app::run::log_index::until;
 use crate::say::word;
-use crate::session::Session;
-use crate::session::card::Beside;
-use crate::session::index::until;
-use crate::session::run::Run;
-use crate::session::weight::{Weight, weight};
 use crate::sim::{Entry, Service, What, WriteOutcome};
-use crate::view::teller::with_teller;
-use crate::view::telling::{Reach, reach};
 use crate::words::order::Arrange;
 use crate::words::{Slot, Time};
 
@@ -27,7 +26,7 @@ const NEWS_US: u64 = 400_000;
 /// The caption of a session.
 pub fn draw(session: &Session) -> Caption {
     let Some(run) = &session.run else { return Caption::default() };
-    let told = beginning::says(session).map(|text| (run.zero(), text));
+    let told = initial_caption::says(session).map(|text| (run.zero(), text));
     let said = told.or_else(|| of_story(session, run)).or_else(|| of_log(session, run));
     let begins = || (run.start(), word(session.page.lang, "caption-beginning"));
     let urgent = urgent(session, run);
@@ -61,7 +60,7 @@ fn of_log(session: &Session, run: &Run) -> Option<(Time, String)> {
         places.map(|&place| &log[place])
     };
     let is_news = |entry: &&Entry| run.zero() <= entry.at || now < run.zero();
-    let said = |entry: &Entry| Some((entry.at, sentence::of(session.page.lang, run, entry)?));
+    let said = |entry: &Entry| Some((entry.at, log_sentence::of(session.page.lang, run, entry)?));
     let mut news: Vec<&Entry> =
         last(Weight::Plain).take_while(|entry| now.micros_since(entry.at) < NEWS_US).collect();
     news.arrange_by(|entry| std::cmp::Reverse(weight(entry)));

@@ -3,13 +3,14 @@
 
 pub use slotlab_seam::view::chapters::{ChapterBox, Chapters};
 
-use super::clock::{self, seconds};
-use super::part::{StoryPart, usual};
+use super::chapter_symbols;
+use super::chapter_symbols::{StoryPart, usual};
+use crate::app::Session;
+use crate::app::narration::current_story::Beside;
+use crate::app::playback::view::time_format;
+use crate::app::playback::view::time_format::seconds;
 use crate::say::{Arg, text, word};
-use crate::session::Session;
-use crate::session::card::Beside;
 use crate::story::{ChapterKind, Story, StoryOutcome};
-use crate::view::part;
 use crate::words::{Slot, Time};
 
 /// The row of a session.
@@ -21,7 +22,7 @@ pub fn draw(session: &Session) -> Chapters {
     let story = known.as_ref().unwrap_or(story);
     let mut boxes: Vec<ChapterBox> = Vec::new();
     for (nth, chapter) in story.chapters.iter().enumerate() {
-        let part = part::of(chapter.kind, story.fault);
+        let part = chapter_symbols::of(chapter.kind, story.fault);
         if boxes.last().is_none_or(|last| last.part != part) {
             boxes.push(seen(session, part, (place, nth), story));
         }
@@ -34,7 +35,7 @@ pub fn draw(session: &Session) -> Chapters {
     let zero = session.run.as_ref().map(|run| run.zero()).unwrap_or_default();
     let begins: Vec<Time> =
         boxes.iter().filter_map(|one| Some(story.chapters[one.of?.1].at)).collect();
-    for (one, time) in boxes.iter_mut().zip(clock::row(session.page.lang, zero, &begins)) {
+    for (one, time) in boxes.iter_mut().zip(time_format::row(session.page.lang, zero, &begins)) {
         one.time = time;
     }
     // After a second failure one asks whose votes these are.
@@ -74,7 +75,7 @@ fn is_vote(kind: ChapterKind) -> bool {
 
 /// The story that is on the screen, its place, and the place of the chapter at the cursor: none once the story
 /// was told and time goes on.
-pub(super) fn shown(session: &Session) -> Option<(usize, &Story, Option<usize>)> {
+pub(crate) fn shown(session: &Session) -> Option<(usize, &Story, Option<usize>)> {
     let run = session.run.as_ref()?;
     let beat = session.playback.director.beat().filter(|beat| beat.at <= run.world().now());
     // The row is about the same failure as the card.
@@ -119,7 +120,7 @@ fn to_come(session: &Session, story: &Story) -> Vec<ChapterBox> {
     let lang = session.page.lang;
     let happened = |part: StoryPart| {
         let mut kinds = story.chapters.iter().map(|chapter| chapter.kind);
-        kinds.any(|kind| part::of(kind, story.fault) == part)
+        kinds.any(|kind| chapter_symbols::of(kind, story.fault) == part)
     };
     let served = happened(StoryPart::Served);
     let waits = match story.outcome {

@@ -22,7 +22,7 @@ pub fn of(kind: ChapterKind, fault: Fault) -> StoryPart {
 }
 
 /// The parts that a failure has if all goes well, in order.
-pub(super) fn usual(story: &Story) -> &'static [StoryPart] {
+pub(crate) fn usual(story: &Story) -> &'static [StoryPart] {
     const MASTER: [StoryPart; 6] = [
         StoryPart::Silence,
         StoryPart::Suspected,

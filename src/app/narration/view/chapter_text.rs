@@ -2,20 +2,22 @@
 
 pub use slotlab_seam::view::telling::{Help, Telling, Vote, Voter};
 
-use super::chapters::{self, Chapters};
-use super::rich::Rich;
+use super::chapter_row;
+use super::chapter_row::Chapters;
+use super::narrator::with_teller;
+use crate::app::Session;
+use crate::app::narration::current_story::{Beside, goes_on};
+use crate::app::run::Run;
 use crate::say::{Arg, text};
-use crate::session::card::{Beside, goes_on};
-use crate::session::run::Run;
-use crate::session::{Msg, Session};
+use crate::seam::msg::Msg;
+use crate::seam::view::rich::Rich;
 use crate::shapes::spec::ContainerIx;
 use crate::sim::{Action, ContainerState};
 use crate::story::tell::Teller;
 use crate::story::{Chapter, ChapterKind, Story, StoryOutcome, ToldElection};
-use crate::view::teller::with_teller;
 
 /// What brings back who failed, be it that its place was taken or that nobody can take it.
-pub(super) fn help(session: &Session, run: &Run, story: &Story) -> Option<Help> {
+pub(crate) fn help(session: &Session, run: &Run, story: &Story) -> Option<Help> {
     if !matches!(story.outcome, StoryOutcome::Stuck { .. } | StoryOutcome::TookOver { .. }) {
         return None;
     }
@@ -30,7 +32,7 @@ pub(super) fn help(session: &Session, run: &Run, story: &Story) -> Option<Help> 
 }
 
 /// How far a story has come at the cursor.
-pub(super) enum Reach {
+pub(crate) enum Reach {
     /// To this chapter, and so much is known of it.
     Chapter(Story, Chapter),
     /// To its end.
@@ -38,7 +40,7 @@ pub(super) enum Reach {
 }
 
 /// How far a story has come at the cursor; None before anything was known of it.
-pub(super) fn reach(run: &Run, place: usize) -> Option<Reach> {
+pub(crate) fn reach(run: &Run, place: usize) -> Option<Reach> {
     let (now, story) = (run.world().now(), run.stories().all().nth(place)?);
     let known = story.until(now)?;
     match known.chapters.last() {
@@ -60,7 +62,7 @@ pub fn draw(session: &Session) -> Option<Telling> {
         let election =
             story.elections.last().filter(|_| votes || chapter.kind == ChapterKind::Promoted);
         Some(Telling {
-            place: place_of(session, &chapters::draw(session)),
+            place: place_of(session, &chapter_row::draw(session)),
             title: told.title,
             says: Rich::told(session.page.lang, &told.says),
             stuck: teller.stuck(&story),

@@ -1,8 +1,8 @@
 //! What is there when nothing has been done yet, in one sentence.
 
+use crate::app::Session;
+use crate::app::run::Run;
 use crate::say::{Arg, Lang, text};
-use crate::session::Session;
-use crate::session::run::Run;
 
 /// The sentence at the run's zero, where time waits for the learner: what runs, and whether it is a cluster.
 pub fn says(session: &Session) -> Option<String> {

@@ -1,13 +1,14 @@
 //! What the learner asked last, and what came of it; a refusal.
 
-use super::client::{self, ClientSign};
-use super::place::Layout;
+use crate::app::Session;
+use crate::app::run::Run;
+use crate::app::run::log_index::until;
+use crate::app::stage::view::client_sign;
+use crate::app::stage::view::client_sign::ClientSign;
+use crate::app::stage::view::layout::Layout;
 use crate::node::commands::keys_of;
 use crate::say::text;
 use crate::script;
-use crate::session::Session;
-use crate::session::index::until;
-use crate::session::run::Run;
 use crate::sim::{Action, ClientId, Entry, Refusal, What, Who};
 use crate::words::{Argv, Slot, Time, quote};
 
@@ -15,7 +16,7 @@ use crate::words::{Argv, Slot, Time, quote};
 pub fn client(session: &Session, layout: &Layout) -> ClientSign {
     let Some(run) = session.run.as_ref() else { return ClientSign::default() };
     let lang = session.page.lang;
-    let client = client::draw(session.page.stage, layout, "redis-cli");
+    let client = client_sign::draw(session.page.stage, layout, "redis-cli");
     let log = run.log();
     let Some((place, who, line)) = typed(run).next() else {
         let whom = session.asked().map(|ix| run.name_of(ix)).unwrap_or_default();

@@ -1,9 +1,9 @@
 //! An entry of the log in one plain sentence: the log line, the caption, the timeline's mark.
 
+use crate::app::controls::partition::{Cut, CutDirection, Harm, Scope};
+use crate::app::run::Run;
 use crate::say::{self, Arg, Lang, text, word};
 use crate::script::{load_report, write_told};
-use crate::session::cut::{Cut, CutDirection, Harm, Scope};
-use crate::session::run::Run;
 use crate::shapes::spec::ContainerIx;
 use crate::sim::{Action, ClockChange, Entry, Life, Place, Rule, What, Who};
 

@@ -1,12 +1,12 @@
 //! Who puts a session's stories into words.
 
-use crate::session::Session;
-use crate::session::run::Run;
+use crate::app::Session;
+use crate::app::run::Run;
 use crate::shapes::spec::ContainerIx;
 use crate::story::tell::Teller;
 
 /// Calls `tell` with whoever tells a session's stories, from the moment of its cursor.
-pub(super) fn with_teller<T>(
+pub(crate) fn with_teller<T>(
     session: &Session,
     run: &Run,
     tell: impl FnOnce(&Teller<'_>) -> T,

@@ -3,17 +3,17 @@
 
 pub use slotlab_seam::view::story_card::{Besides, FigureRow, StoryCard};
 
-use super::clock::seconds;
-use super::story::{deletes, known_keys, pinned_keys, writes_since};
+use super::chapter_text::{Reach, help, reach};
+use super::last_command::{deletes, known_keys, pinned_keys, writes_since};
+use super::narrator::with_teller;
+use crate::app::Session;
+use crate::app::narration::current_story::Beside;
+use crate::app::playback::view::time_format::seconds;
+use crate::app::run::Run;
+use crate::app::run::story_steps::view_at;
 use crate::say::{Arg, Lang, text};
-use crate::session::Session;
-use crate::session::beat::view_at;
-use crate::session::card::Beside;
-use crate::session::run::Run;
 use crate::story::tell::Teller;
 use crate::story::{Fault, Measure, Number, Story, StoryOutcome};
-use crate::view::teller::with_teller;
-use crate::view::telling::{Reach, help, reach};
 use crate::words::{Slot, Time};
 
 /// The card of a session, if one is open.

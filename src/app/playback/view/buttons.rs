@@ -2,11 +2,11 @@
 
 pub use slotlab_seam::view::transport::{Transport, speed};
 
-use super::clock;
+use super::time_format;
+use crate::app::Session;
+use crate::app::run::Run;
 use crate::say::{text, word};
-use crate::session::Session;
-use crate::session::run::Run;
-use crate::session::speed::{LADDER, Tempo};
+use crate::seam::msg::speed::{LADDER, Tempo};
 use crate::words::Millis;
 
 /// What a session has of them.
@@ -28,7 +28,7 @@ pub fn clock(session: &Session) -> (String, String) {
         None if !session.playback.playing => word(lang, "time-stands"),
         None => word(lang, "virtual-time"),
     };
-    (clock::moment(lang, run.zero(), now), below)
+    (time_format::moment(lang, run.zero(), now), below)
 }
 
 /// Whether more was seen after this moment.

@@ -2,31 +2,34 @@
 
 pub use slotlab_seam::view::moment::Moment;
 
-use super::curve::Point;
-use super::ground::Ground;
-use super::loupe::{self};
-use super::packets::{self, Flight, Glyph, PacketSight, Packets};
-use super::partition::Choice;
-use super::stage::Stage;
-use super::{View, chapters, transport};
+use super::{buttons, magnifier};
+use crate::app::Session;
+use crate::app::controls::view::partition_card::Choice;
+use crate::app::narration::view::chapter_row;
+use crate::app::run::{GHOST_US, LOUD_GHOST_US, Run};
+use crate::app::stage::view::drawing::Stage;
+use crate::app::stage::view::geometry::Point;
+use crate::app::stage::view::packet_routes::Ground;
+use crate::app::stage::view::packets;
+use crate::app::stage::view::packets::captions::Speech;
+use crate::app::stage::view::packets::{Flight, Glyph, PacketSight, Packets};
+use crate::app::view::View;
 use crate::say::{Arg, Lang, text, word};
-use crate::session::run::{GHOST_US, LOUD_GHOST_US, Run};
-use crate::session::{Msg, Session};
+use crate::seam::msg::Msg;
 use crate::shapes::message::MessageKind;
 use crate::sim::{Action, PacketId, PacketKind, PacketNote, Place};
-use crate::view::packets::talk::Speech;
 use crate::words::{Millis, Time};
 
 /// This frame of a session.
 pub fn draw(session: &Session, view: &View) -> Moment {
     let Some(run) = &session.run else { return Moment::default() };
-    let (clock, pace) = transport::clock(session);
+    let (clock, pace) = buttons::clock(session);
     Moment {
         clock,
         pace,
-        past: transport::is_past(session),
-        bar: chapters::bar(session),
-        loupe: loupe::draw(session),
+        past: buttons::is_past(session),
+        bar: chapter_row::bar(session),
+        loupe: magnifier::draw(session),
         head: view.timeline.x(run.world().now()),
         packets: packets(session, run, view),
     }

@@ -2,9 +2,9 @@
 
 pub use slotlab_seam::view::loupe::Loupe;
 
-use super::clock;
-use crate::session::Session;
-use crate::session::beat::Pace;
+use super::time_format;
+use crate::app::Session;
+use crate::app::run::story_steps::Pace;
 use crate::words::Time;
 
 /// How long it is, in virtual microseconds.
@@ -25,8 +25,8 @@ pub fn draw(session: &Session) -> Option<Loupe> {
     let share = |at: Time| at.micros_since(from) as f64 / SPAN_US as f64;
     let seen = run.beats().iter().rev().take_while(|beat| from <= beat.at);
     Some(Loupe {
-        from: clock::fine(run.zero(), from),
-        to: clock::fine(run.zero(), from.plus_micros(SPAN_US)),
+        from: time_format::fine(run.zero(), from),
+        to: time_format::fine(run.zero(), from.plus_micros(SPAN_US)),
         head: share(now),
         marks: seen.map(|beat| share(beat.at)).collect(),
     })

@@ -1,6 +1,6 @@
 //! Times as the page writes them: fixed decimals, so that nothing jumps.
 //!
-//! They count from the run's zero ([`Run::zero`](crate::session::run::Run::zero)); what was before it has a
+//! They count from the run's zero ([`Run::zero`](crate::app::run::Run::zero)); what was before it has a
 //! minus.
 
 use crate::say::{Lang, since, text};

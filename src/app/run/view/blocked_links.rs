@@ -1,7 +1,7 @@
 //! Who cannot reach whom, by the rules of the network. Absent: the drawing (`wall`).
 
-use crate::session::cut::Cut;
-use crate::session::run::Run;
+use crate::app::controls::partition::Cut;
+use crate::app::run::Run;
 use crate::shapes::spec::ContainerIx;
 use crate::sim::{Place, Rule, Verdict};
 
@@ -9,8 +9,8 @@ use crate::sim::{Place, Rule, Verdict};
 #[derive(Clone, PartialEq, Debug, Default)]
 pub struct Cuts {
     /// The rules, the one that is asked first before the others.
-    pub(super) rules: Vec<Rule>,
-    pub(super) servers: Vec<ContainerIx>,
+    pub(crate) rules: Vec<Rule>,
+    pub(crate) servers: Vec<ContainerIx>,
 }
 
 impl Cuts {
@@ -56,7 +56,7 @@ pub enum WallKind {
 
 impl WallKind {
     /// Milliseconds, or of a hundred.
-    pub(super) fn much(self) -> u64 {
+    pub(crate) fn much(self) -> u64 {
         match self {
             WallKind::Stops => 0,
             WallKind::Slows(millis) => millis,
@@ -65,7 +65,7 @@ impl WallKind {
     }
 }
 
-pub(super) fn harm(rule: &Rule) -> Option<WallKind> {
+pub(crate) fn harm(rule: &Rule) -> Option<WallKind> {
     match rule.verdict {
         Verdict::Drop | Verdict::Reject | Verdict::Reset => Some(WallKind::Stops),
         Verdict::Slow(micros) => Some(WallKind::Slows(micros / 1000)),

@@ -3,8 +3,8 @@
 //! `Cluster ok, all slots served`; `5461 slots silent, 7001 does not answer`; `Cluster down, no slot served`.
 //! What a node believes of its cluster does not matter here: an isolated replica may say that all is lost.
 
+use crate::app::run::Run;
 use crate::say::{Arg, Lang, text, word};
-use crate::session::run::Run;
 use crate::shapes::spec::{Container, ContainerIx, Program};
 use crate::sim::service::{Service, SlotAnswer};
 use crate::sim::{ContainerState, World};

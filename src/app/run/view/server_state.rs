@@ -2,10 +2,10 @@
 //!
 //! The two never mix: `state` is truth, `belief` is belief.
 
+use crate::app::run::Run;
+use crate::app::run::log_index::until;
 use crate::node::Node;
 use crate::node::cluster::PeerIx;
-use crate::session::index::until;
-use crate::session::run::Run;
 use crate::shapes::message::Flags;
 use crate::shapes::spec::ContainerIx;
 use crate::shapes::{Epoch, Fact};

@@ -1,8 +1,8 @@
 //! What clients get for each slot, as runs of the ring, and of which shard each server is.
 
-use super::member::Members;
+use super::server_state::Members;
+use crate::app;
 use crate::node::Node;
-use crate::session;
 use crate::sim::service::{Service, SlotAnswer};
 use crate::words::order::Arrange;
 
@@ -56,7 +56,7 @@ pub struct Trip {
 }
 
 /// All slots on their way, slots side by side together.
-pub fn trips(run: &session::run::Run, members: &Members) -> Vec<Trip> {
+pub fn trips(run: &app::run::Run, members: &Members) -> Vec<Trip> {
     let mut trips: Vec<Trip> = Vec::new();
     for (from, member) in members.0.iter().enumerate() {
         let Some(cluster) = run.world().node(member.ix).map(Node::cluster) else { continue };
@@ -75,11 +75,7 @@ pub fn trips(run: &session::run::Run, members: &Members) -> Vec<Trip> {
 }
 
 /// Each member's shard: for life once there is a cluster, before that as things are.
-pub fn of_shards(
-    run: &session::run::Run,
-    members: &Members,
-    service: &Service,
-) -> Vec<Option<usize>> {
+pub fn of_shards(run: &app::run::Run, members: &Members, service: &Service) -> Vec<Option<usize>> {
     let (seats, now) = (run.seats(), run.world().now());
     if seats.are_settled() {
         (0..members.0.len()).map(|place| seats.shard(place, now)).collect()

@@ -5,11 +5,11 @@
 
 pub use slotlab_seam::view::reel::{Look, Reel, STAGE, Shot};
 
-use crate::session::article::Article;
-use crate::session::page::Page;
-use crate::session::wish::Kept;
-use crate::session::{Msg, Session};
-use crate::view;
+use crate::app::effects::Kept;
+use crate::app::{Session, view};
+use crate::seam::article::Article;
+use crate::seam::msg::Msg;
+use crate::seam::page::Page;
 /// From one frame to the next, in wall microseconds. The session takes a longer frame for a page that hung.
 const STEP: u64 = 100_000;
 /// The last frame is looked at for longer, in milliseconds.
@@ -31,7 +31,7 @@ pub fn of_session(session: &Session, moves: bool) -> Option<Reel> {
 }
 
 /// Whether something has failed by this moment.
-pub(super) fn can_move(session: &Session) -> bool {
+pub(crate) fn can_move(session: &Session) -> bool {
     session.run.as_ref().is_some_and(|run| !run.beats().is_empty())
 }
 
@@ -82,7 +82,7 @@ fn failure(session: &mut Session) -> Result<Vec<Shot>, String> {
 
 fn shot(session: &Session) -> Shot {
     let view = view::of(session);
-    let packets = view::moment::draw(session, &view).packets;
+    let packets = crate::app::playback::view::frame::draw(session, &view).packets;
     let (title, says) = match (view.telling, view.card) {
         (Some(telling), _) => (telling.title, telling.says.to_text()),
         (None, Some(card)) => (card.title, card.reason),

@@ -2,15 +2,16 @@
 
 pub use slotlab_seam::view::embed::EmbedView;
 
-use super::article::{self, Embedded};
-use super::partition::Choice;
-use super::reel;
-use super::stage::Stage;
+use super::embed_snippets::Embedded;
+use super::{animation, embed_snippets};
+use crate::app::Session;
+use crate::app::controls::view::partition_card::Choice;
+use crate::app::sharing::embed_options::{Embedding, LoadWhen, Pick};
+use crate::app::stage::view::drawing::Stage;
 use crate::say::{Lang, word};
-use crate::session::article::{Article, Control};
-use crate::session::embedding::{Embedding, LoadWhen, Pick};
-use crate::session::page::{Dialog, Theme};
-use crate::session::{Msg, Session};
+use crate::seam::article::{Article, Control};
+use crate::seam::msg::Msg;
+use crate::seam::page::{Dialog, Theme};
 
 /// The dialog, if it is open.
 pub fn draw(session: &Session, stage: &Stage) -> Option<EmbedView> {
@@ -23,7 +24,7 @@ pub fn draw(session: &Session, stage: &Stage) -> Option<EmbedView> {
     let fits = session.fits() || !free;
     let lessons = session.class.lessons().iter().filter(|_| !free);
     let one_file = address.starts_with("file:") || address.ends_with("slotlab.html");
-    let only_here = article::is_only_here(address).then_some("embed-only-here");
+    let only_here = embed_snippets::is_only_here(address).then_some("embed-only-here");
     Some(EmbedView {
         preview: (fits && !one_file).then(|| embedded.preview()),
         height: chosen.height,
@@ -33,9 +34,9 @@ pub fn draw(session: &Session, stage: &Stage) -> Option<EmbedView> {
             .map(|own| (own.id.clone(), own.title.clone(), own.id == wanted.lesson))
             .collect(),
         task: free.then(|| wanted.task.clone()),
-        ways: if fits { article::ways(session, &embedded, link) } else { Vec::new() },
+        ways: if fits { embed_snippets::ways(session, &embedded, link) } else { Vec::new() },
         warning: if fits { only_here } else { Some("embed-too-long") }.map(|id| word(lang, id)),
-        moves: reel::can_move(session),
+        moves: animation::can_move(session),
     })
 }
 

@@ -3,13 +3,13 @@
 
 pub use slotlab_seam::view::article::{First, PICTURE, Snippet};
 
-use super::stage::Stage;
-use super::{reel, sketch};
+use super::{animation, poster};
+use crate::app::Session;
+use crate::app::sharing::embed_options::{Embedding, LoadWhen};
+use crate::app::stage::view::drawing::Stage;
 use crate::compose::labs;
 use crate::say::word;
-use crate::session::Session;
-use crate::session::article::Control;
-use crate::session::embedding::{Embedding, LoadWhen};
+use crate::seam::article::Control;
 
 /// What a place lets in.
 #[derive(Clone, Copy, Debug)]
@@ -46,19 +46,19 @@ const PLACES: [(&str, &str, Takes); 11] = [
 ];
 
 /// What is embedded, as both an element and an address say it.
-pub(super) struct Embedded<'a> {
+pub(crate) struct Embedded<'a> {
     /// Where Slotlab is, without a slash at its end.
     home: &'a str,
     /// The run from the `#` on, unless a name says as much.
     run: &'a str,
     options: Vec<(&'static str, String)>,
-    pub(super) launch: LoadWhen,
+    pub(crate) launch: LoadWhen,
     height: u32,
 }
 
 impl<'a> Embedded<'a> {
     /// The moment with this link. A lab in which nothing was done is named; anything else is in its link.
-    pub(super) fn new(
+    pub(crate) fn new(
         session: &'a Session,
         chosen: &Embedding,
         link: &'a str,
@@ -73,12 +73,14 @@ impl<'a> Embedded<'a> {
         let shown = shown.map(Control::name).collect::<Vec<_>>().join(",");
         let controls = if shown.is_empty() { "none" } else { &shown };
         let first = || {
-            let reader = session.for_reader(article, free.then_some(link), reel::STAGE);
-            reader.map(|reader| sketch::of(&super::of(&reader).stage)).unwrap_or_default()
+            let reader = session.for_reader(article, free.then_some(link), animation::STAGE);
+            reader
+                .map(|reader| poster::of(&crate::app::view::of(&reader).stage))
+                .unwrap_or_default()
         };
         let sketch = match ready {
             Some(_) => String::new(),
-            None if free && article.at.is_empty() => sketch::of(stage),
+            None if free && article.at.is_empty() => poster::of(stage),
             None => chosen.first_sketch.get_or_init(first).clone(),
         };
         let has_picture = ready.is_some() || !sketch.is_empty();
@@ -119,7 +121,7 @@ impl<'a> Embedded<'a> {
     }
 
     /// The address of a frame that shows it at once.
-    pub(super) fn preview(&self) -> String {
+    pub(crate) fn preview(&self) -> String {
         // A sketch follows the size of the window, and a preview shall not start anew for that.
         let options = self.options.iter().filter(|(name, _)| *name != "sketch").cloned().collect();
         Embedded { options, ..*self }.address("now")
@@ -159,7 +161,7 @@ fn in_html(text: &str) -> String {
 }
 
 /// All ways for it; a picture leads to `link`.
-pub(super) fn ways(session: &Session, embedded: &Embedded<'_>, link: &str) -> Vec<Snippet> {
+pub(crate) fn ways(session: &Session, embedded: &Embedded<'_>, link: &str) -> Vec<Snippet> {
     let (home, framed) = (embedded.home, embedded.address(embedded.start()));
     let frame = |height: &str| {
         let address = in_html(&framed);
@@ -175,7 +177,7 @@ pub(super) fn ways(session: &Session, embedded: &Embedded<'_>, link: &str) -> Ve
             Takes::Pen(code) => (code.to_owned(), First::Pen(pen(&frame("100%")))),
             Takes::Picture => {
                 let code = format!("[![Redis Cluster]({PICTURE}.svg)]({home}/{link})");
-                (code, First::Picture(reel::can_move(session)))
+                (code, First::Picture(animation::can_move(session)))
             }
         };
         Snippet { place, how: word(session.page.lang, how), code, first }
@@ -191,7 +193,7 @@ fn pen(frame: &str) -> String {
 }
 
 /// Whether nobody else can open the page's address.
-pub(super) fn is_only_here(address: &str) -> bool {
+pub(crate) fn is_only_here(address: &str) -> bool {
     let rest = address.split_once("://").map_or("", |(_, rest)| rest);
     let host = rest.split('/').next().unwrap_or_default();
     let host = host.rsplit_once(':').map_or(host, |(host, _)| host);

@@ -4,14 +4,14 @@
 //! Things stand between `_`, their fields between `,`: an arc is its classes, width and path; a node is its classes,
 //! radius, place and name.
 
-use super::ring::ArcService;
-use super::stage::Stage;
+use crate::app::stage::view::drawing::Stage;
+use crate::app::stage::view::ring::ArcService;
 
 /// More things make an address too long.
 const MOST: usize = 40;
 
 /// The sketch of a stage; empty if it has too much on it.
-pub(super) fn of(stage: &Stage) -> String {
+pub(crate) fn of(stage: &Stage) -> String {
     let arcs = stage.arcs.iter().map(|arc| {
         let class = match arc.service {
             ArcService::Served | ArcService::Held | ArcService::Refused => "arc",

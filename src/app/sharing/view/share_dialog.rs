@@ -2,16 +2,17 @@
 
 pub use slotlab_seam::view::share::{GuestCard, OpeningView, Share};
 
-use super::article;
-use super::clock::seconds;
+use super::embed_snippets;
+use crate::app::Session;
+use crate::app::labs::opening::Opening;
+use crate::app::labs::store::ShelfMsg;
+use crate::app::playback::view::time_format::seconds;
+use crate::app::run::Run;
+use crate::app::sharing::guest::Guest;
 use crate::compose::labs::LABS;
 use crate::say::{Lang, text, word};
 use crate::script;
-use crate::session::guest::Guest;
-use crate::session::open::Opening;
-use crate::session::run::Run;
-use crate::session::shelf::ShelfMsg;
-use crate::session::{Msg, Session};
+use crate::seam::msg::Msg;
 use crate::timeline::link::{LONGEST_LINK, MAX_CHAT_LINK};
 
 /// So much of what a student did is said beside their run.
@@ -34,7 +35,7 @@ pub fn share(session: &Session) -> Option<Share> {
             says: length_warning(lang, &link).unwrap_or_else(|| text(lang, "share-length", &args)),
             link: Some(link),
             works: true,
-            only_here: article::is_only_here(&session.page.address)
+            only_here: embed_snippets::is_only_here(&session.page.address)
                 .then(|| word(lang, "share-only-here")),
         }
     } else {
@@ -50,7 +51,7 @@ pub fn length_warning(lang: Lang, address: &str) -> Option<String> {
 }
 
 /// What is said of a lab that an article asks for in vain.
-pub(super) fn no_such_lab(lang: Lang, name: &str) -> String {
+pub(crate) fn no_such_lab(lang: Lang, name: &str) -> String {
     let labs: Vec<&str> = LABS.iter().map(|lab| lab.name).collect();
     text(lang, "notice-no-such-lab", &[("name", name.into()), ("labs", labs.join(", ").into())])
 }

@@ -2,9 +2,9 @@
 
 pub use slotlab_seam::view::client::ClientSign;
 
-use super::curve::Point;
-use super::place::Layout;
-use super::width::{Typeface, width};
+use super::geometry::Point;
+use super::layout::Layout;
+use crate::app::view::text_width::{Typeface, width};
 
 /// The sign's height, in pixels.
 const HIGH: f64 = 24.0;

@@ -3,7 +3,7 @@
 //! The field is looked at on a grid; where two neighbours differ, the line goes through between them.
 //! Absent: who stands where.
 
-use super::curve::Point;
+use super::geometry::Point;
 use std::collections::BTreeMap;
 use std::fmt::Write;
 
@@ -12,7 +12,7 @@ type Edge = (i32, i32, bool);
 
 /// Where lines are looked for.
 #[derive(Clone, Copy, Debug)]
-pub(super) struct Grid {
+pub(crate) struct Grid {
     /// Pixels from the origin, to the right and down.
     pub size: (f64, f64),
     /// So far beyond all four edges, too, in pixels.
@@ -22,7 +22,7 @@ pub(super) struct Grid {
 }
 
 /// Lines along which `field` is zero.
-pub(super) fn lines(grid: Grid, field: &dyn Fn(Point) -> Option<f64>) -> Vec<Vec<Point>> {
+pub(crate) fn lines(grid: Grid, field: &dyn Fn(Point) -> Option<f64>) -> Vec<Vec<Point>> {
     let Grid { size, beyond, square } = grid;
     let count = |size: f64| ((size + 2.0 * beyond) / square).ceil() as i32;
     let (columns, rows) = (count(size.0), count(size.1));
@@ -82,7 +82,7 @@ fn trace(mut next: BTreeMap<Edge, Vec<Edge>>) -> Vec<Vec<Edge>> {
 }
 
 /// A path through the points with its corners rounded; one that closes has no end.
-pub(super) fn smooth(points: &[Point]) -> String {
+pub(crate) fn smooth(points: &[Point]) -> String {
     let [first, second, .., last] = points else { return String::new() };
     let closes = first == last;
     let begin = if closes { first.toward(*second, 0.5) } else { *first };
@@ -99,7 +99,7 @@ pub(super) fn smooth(points: &[Point]) -> String {
 }
 
 /// The points, each moved towards its neighbours' middle, so often.
-pub(super) fn ironed(points: &[Point], times: usize) -> Vec<Point> {
+pub(crate) fn ironed(points: &[Point], times: usize) -> Vec<Point> {
     let mut points = points.to_vec();
     // What closes goes on over its end, so that no corner stays there.
     let closes = points.first() == points.last() && 2 * times + 1 < points.len();

@@ -7,8 +7,8 @@
 
 pub use slotlab_seam::view::labels::{Anchor, Area, Label, LabelLine};
 
-use super::curve::Point;
-use super::width::{Typeface, width};
+use super::geometry::Point;
+use crate::app::view::text_width::{Typeface, width};
 
 /// What must not be covered.
 #[derive(Clone, Copy, PartialEq, Debug)]

@@ -6,9 +6,10 @@
 
 pub use slotlab_seam::view::stage::Ring;
 
-use super::curve::Point;
-use super::home::{self, Home};
-use crate::session::forecast::FutureRole;
+use super::geometry::Point;
+use super::node_angles;
+use super::node_angles::Home;
+use crate::app::run::forecast::FutureRole;
 
 /// The largest ring, in pixels; a larger stage gives it air.
 const LARGEST: f64 = 420.0;
@@ -161,7 +162,7 @@ impl Layout {
         host: Vec<usize>,
     ) -> Layout {
         let own = |place: usize| host[place] == place;
-        let mut homes = home::homes(parts, &own);
+        let mut homes = node_angles::homes(parts, &own);
         let count = (0..parts.len()).filter(|&place| own(place)).count();
         // Who joined later takes what room there is: the ring does not shrink for them.
         let founding = |place: &usize| own(*place) && parts[*place] != FutureRole::Joined;
@@ -173,7 +174,8 @@ impl Layout {
         for &(place, to) in moved {
             let others = [&homes[..place], &homes[place + 1..], &left].concat();
             left.extend((parts[place] != FutureRole::Joined).then_some(homes[place]));
-            if let (Home::Outside(_), Some(near)) = (homes[place], home::beside(homes[to], &others))
+            if let (Home::Outside(_), Some(near)) =
+                (homes[place], node_angles::beside(homes[to], &others))
             {
                 homes[place] = near;
             }

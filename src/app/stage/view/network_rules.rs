@@ -6,16 +6,16 @@
 pub use slotlab_seam::view::wall::{Arrow, Wall};
 
 use super::contour;
-use super::curve::Point;
-use super::fence::Fence;
-use super::labels::{Anchor, LabelLayout, LabelLine, LabelSpot, LabelWords};
-use super::place::Seat;
-use super::width::Typeface;
+use super::geometry::Point;
+use super::label_layout::{Anchor, LabelLayout, LabelLine, LabelSpot, LabelWords};
+use super::layout::Seat;
+use super::partition_line::Fence;
+use super::scene::Scene;
+use crate::app::run::view::blocked_links::{WallKind, harm};
+use crate::app::view::text_width::Typeface;
 use crate::say::{Arg, text, word};
 use crate::shapes::spec::ContainerIx;
 use crate::sim::{Place, Rule};
-use crate::view::cuts::{WallKind, harm};
-use crate::view::scene::Scene;
 
 /// What lies between one side and all others.
 struct Parting {
@@ -28,7 +28,7 @@ struct Parting {
 }
 
 /// Walls for all rules, with their words.
-pub(super) fn draw(scene: &Scene<'_>, desk: &mut LabelLayout) -> Vec<Wall> {
+pub(crate) fn draw(scene: &Scene<'_>, desk: &mut LabelLayout) -> Vec<Wall> {
     let mut partings: Vec<Parting> = Vec::new();
     let mut walls = Vec::new();
     for rule in &scene.cuts.rules {

@@ -2,14 +2,16 @@
 
 pub use slotlab_seam::view::disc::{Disc, DiscMark};
 
-use super::curve::{self, Point};
-use super::member::{Member, Opinions, ProcessState};
-use super::owners::{self, OwnedSlots};
-use super::place::Seat;
-use super::width::{Typeface, width};
+use super::geometry;
+use super::geometry::Point;
+use super::layout::Seat;
+use super::scene::Scene;
+use crate::app::run::view::server_state::{Member, Opinions, ProcessState};
+use crate::app::run::view::slot_owners;
+use crate::app::run::view::slot_owners::OwnedSlots;
+use crate::app::view::text_width::{Typeface, width};
 use crate::say::{Arg, text, word};
 use crate::shapes::message::Flags;
-use crate::view::scene::Scene;
 use crate::words::order::Arrange;
 
 /// All nodes, in the order of their homes along the ring.
@@ -114,7 +116,7 @@ impl<'a> Subject<'a> {
             }
             (_, ProcessState::Up | ProcessState::Loading) => "",
         };
-        format!("node {role} {}{state}", owners::hue(self.shard))
+        format!("node {role} {}{state}", slot_owners::hue(self.shard))
     }
 
     /// Whether it is behind the line that is drawn.
@@ -131,8 +133,9 @@ impl<'a> Subject<'a> {
     fn marks(&self, radius: f64) -> Vec<DiscMark> {
         let mut marks = Vec::new();
         if self.failed {
-            marks
-                .push(DiscMark::Fail { hatch: format!("url(#hatch-{})", owners::hue(self.shard)) });
+            marks.push(DiscMark::Fail {
+                hatch: format!("url(#hatch-{})", slot_owners::hue(self.shard)),
+            });
         }
         if !self.failed && self.opinions.pfail > 0 {
             marks.push(DiscMark::Pfail);
@@ -141,7 +144,7 @@ impl<'a> Subject<'a> {
             marks.push(DiscMark::Bars);
         }
         if self.member.state == ProcessState::Loading || self.copies() {
-            marks.push(DiscMark::Part(curve::arc(Point::default(), radius + 6.0, 0.0, 250.0)));
+            marks.push(DiscMark::Part(geometry::arc(Point::default(), radius + 6.0, 0.0, 250.0)));
         }
         if self.shard.is_some_and(|shard| shard >= 8) {
             marks.push(DiscMark::Second);
@@ -157,7 +160,7 @@ impl<'a> Subject<'a> {
             let each = 360.0 / f64::from(needed);
             for vote in 0..needed {
                 let from = -90.0 + f64::from(vote) * each + 4.0;
-                let path = curve::arc(Point::default(), radius + 8.0, from, from + each - 8.0);
+                let path = geometry::arc(Point::default(), radius + 8.0, from, from + each - 8.0);
                 marks.push(DiscMark::Vote(path, vote < candidate.votes));
             }
         }
@@ -209,7 +212,7 @@ fn face(name: &str, radius: f64) -> Option<Typeface> {
 }
 
 /// Who suspects a node, and what is missing for more.
-pub(super) fn suspected(scene: &Scene<'_>, opinions: &Opinions) -> String {
+pub(crate) fn suspected(scene: &Scene<'_>, opinions: &Opinions) -> String {
     let who = opinions.only.map(|place| scene.members.0[place].name.as_str());
     let args = [
         ("who", Arg::from(who.unwrap_or_default())),

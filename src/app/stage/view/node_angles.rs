@@ -4,8 +4,8 @@
 
 pub use slotlab_seam::view::curve::angle_of;
 
-use super::curve::Point;
-use crate::session::forecast::FutureRole;
+use super::geometry::Point;
+use crate::app::run::forecast::FutureRole;
 use crate::words::order::Arrange;
 
 /// Where a server is at home.
@@ -23,7 +23,7 @@ const APART: f64 = 34.0;
 const STEP: f64 = 24.0;
 
 /// A home for each server, in the order of the list; those that are not their `own` host need no room.
-pub(super) fn homes(parts: &[FutureRole], own: &dyn Fn(usize) -> bool) -> Vec<Home> {
+pub(crate) fn homes(parts: &[FutureRole], own: &dyn Fn(usize) -> bool) -> Vec<Home> {
     let mut homes = vec![Home::Ring(0.0); parts.len()];
     let masters = masters(parts);
     for &(angle, place) in &masters {
@@ -63,7 +63,7 @@ pub(super) fn homes(parts: &[FutureRole], own: &dyn Fn(usize) -> bool) -> Vec<Ho
 }
 
 /// The home nearest to a master's, where replicas stand, that keeps its distance from those that are `taken`.
-pub(super) fn beside(master: Home, taken: &[Home]) -> Option<Home> {
+pub(crate) fn beside(master: Home, taken: &[Home]) -> Option<Home> {
     let (Home::Ring(angle) | Home::Outside(angle)) = master;
     let is_free = |at: &f64| {
         taken.iter().all(|home| match home {

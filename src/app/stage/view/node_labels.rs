@@ -3,25 +3,25 @@
 //! What is out of the ordinary always speaks, if there is room. In a calm cluster one master and its
 //! replica say what they are, and whoever is selected.
 
-use super::labels::{Label, LabelLayout, LabelLine, LabelWords, around};
-use super::member::{Member, ProcessState};
-use super::owners::OwnedSlots;
-use super::place::{Ring, Seat};
+use super::label_layout::{Label, LabelLayout, LabelLine, LabelWords, around};
+use super::layout::{Ring, Seat};
+use super::network_rules::Wall;
+use super::node::{Disc, suspected};
 use super::ring::WORDED;
-use super::wall::Wall;
-use super::width::Typeface;
+use super::scene::Scene;
+use crate::app::run::forecast::FutureRole;
+use crate::app::run::view::server_state::{Member, ProcessState};
+use crate::app::run::view::slot_owners::OwnedSlots;
+use crate::app::view::text_width::Typeface;
 use crate::say::{Arg, text, word};
-use crate::session::forecast::FutureRole;
 use crate::sim::service::{Silence, SlotAnswer};
-use crate::view::disc::{Disc, suspected};
-use crate::view::scene::Scene;
 
 /// Rings smaller than this have no room for sentences, in pixels.
 const SPOKEN: f64 = 64.0;
 
 /// What is said beside a node.
 #[derive(Clone, PartialEq, Debug)]
-pub(super) struct Note {
+pub(crate) struct Note {
     seat: Seat,
     /// With all that is drawn around the disc, in pixels.
     reach: f64,
@@ -31,7 +31,7 @@ pub(super) struct Note {
 }
 
 /// The names that have no room in their discs.
-pub(super) fn names(discs: &[Disc], ring: &Ring, desk: &mut LabelLayout) -> Vec<Label> {
+pub(crate) fn names(discs: &[Disc], ring: &Ring, desk: &mut LabelLayout) -> Vec<Label> {
     let outside = discs.iter().filter(|disc| disc.face.is_none());
     let label = |disc: &Disc| {
         let line = LabelLine::new(disc.name.clone(), Typeface::MonoSmall, "");
@@ -44,7 +44,7 @@ pub(super) fn names(discs: &[Disc], ring: &Ring, desk: &mut LabelLayout) -> Vec<
 }
 
 /// Places the loud or the quiet ones; where two lines have no room, one may.
-pub(super) fn place(
+pub(crate) fn place(
     notes: &[Note],
     loud: bool,
     ring: &Ring,
@@ -62,7 +62,7 @@ pub(super) fn place(
 }
 
 /// What is to be said beside each node.
-pub(super) fn all(
+pub(crate) fn all(
     scene: &Scene<'_>,
     runs: &[OwnedSlots],
     discs: &[Disc],

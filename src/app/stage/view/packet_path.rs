@@ -1,7 +1,7 @@
 //! What packets travel along: a bent line, or a trail of many points where something is in the way.
 
 use super::contour::smooth;
-use super::curve::{Chord, Point};
+use super::geometry::{Chord, Point};
 
 /// From one node to another.
 #[derive(Clone, PartialEq, Debug)]

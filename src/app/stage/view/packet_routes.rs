@@ -4,10 +4,10 @@
 //! once, and whoever is on the same side never does. A way depends on its ends alone, so that a packet stays on it.
 
 use super::contour;
-use super::curve::{Chord, Point};
-use super::labels::LabelLayout;
-use super::wall::Wall;
-use super::way::{Trail, Way};
+use super::geometry::{Chord, Point};
+use super::label_layout::LabelLayout;
+use super::network_rules::Wall;
+use super::packet_path::{Trail, Way};
 use crate::words::order::Arrange;
 
 /// What lies between the nodes.

@@ -4,18 +4,19 @@
 //! those who are cut off) it goes closely around them and along ways between them, so that a group is seen as
 //! one; unless no way is free. Absent: what the fence stops, and its words.
 
-use super::contour::{self, Grid};
-use super::curve::Point;
-use super::place::{Layout, Ring, Seat};
+use super::contour;
+use super::contour::Grid;
+use super::geometry::Point;
+use super::layout::{Layout, Ring, Seat};
 use crate::words::order::Arrange;
 
 /// A fence around some of the seats.
-pub(super) struct Fence<'a> {
+pub(crate) struct Fence<'a> {
     layout: &'a Layout,
     /// Whether each seat is inside.
     inside: &'a [bool],
     /// Its lines, the longest first.
-    pub(super) lines: Vec<Vec<Point>>,
+    pub(crate) lines: Vec<Vec<Point>>,
     /// How it goes around them closely, if it does.
     close: Option<Close>,
 }
@@ -38,7 +39,7 @@ const ROUND: f64 = 14.0;
 
 impl<'a> Fence<'a> {
     /// The fence on a stage of so many pixels.
-    pub(super) fn new(layout: &'a Layout, inside: &'a [bool], size: (f64, f64)) -> Fence<'a> {
+    pub(crate) fn new(layout: &'a Layout, inside: &'a [bool], size: (f64, f64)) -> Fence<'a> {
         let far = Fence { layout, inside, lines: Vec::new(), close: None }.drawn(size);
         if far.lines.len() < 2 {
             return far;
@@ -62,16 +63,16 @@ impl<'a> Fence<'a> {
     }
 
     /// Whether a place is on the side of those inside.
-    pub(super) fn holds(&self, at: Point) -> bool {
+    pub(crate) fn holds(&self, at: Point) -> bool {
         self.value(at).is_some_and(|value| value < 0.0)
     }
     /// How far a sign at the fence may reach to both sides, in pixels.
-    pub(super) fn room(&self) -> f64 {
+    pub(crate) fn room(&self) -> f64 {
         self.close.as_ref().map_or(44.0, |close| close.off * 0.9)
     }
 
     /// The nodes around which it goes closely: their middles, and from there to beyond the fence, in pixels.
-    pub(super) fn rounds(&self) -> Vec<(Point, f64)> {
+    pub(crate) fn rounds(&self) -> Vec<(Point, f64)> {
         let Some(close) = &self.close else { return Vec::new() };
         let inside = self.layout.seats.iter().zip(self.inside).filter(|(_, inside)| **inside);
         inside.map(|(seat, _)| (seat.at, seat.radius + close.off + 6.0)).collect()

@@ -2,18 +2,18 @@
 
 pub use slotlab_seam::view::rails::{ReplicationRail, Stem};
 
-use super::curve::Point;
-use super::home::angle_of;
-use super::member::{Member, ProcessState};
-use super::owners::OwnedSlots;
-use super::place::Seat;
+use super::geometry::Point;
+use super::layout::Seat;
+use super::node_angles::angle_of;
+use super::scene::Scene;
+use crate::app::run::view::server_state::{Member, ProcessState};
+use crate::app::run::view::slot_owners::OwnedSlots;
 use crate::say::{Arg, text};
 use crate::sim::service::{Silence, SlotAnswer};
-use crate::view::scene::Scene;
 use crate::words::order::Arrange;
 
 /// From each replica to its master.
-pub(super) fn rails(scene: &Scene<'_>) -> Vec<ReplicationRail> {
+pub(crate) fn rails(scene: &Scene<'_>) -> Vec<ReplicationRail> {
     let members = &scene.members.0;
     let rail = |(place, member): (usize, &Member)| {
         let master = scene.members.master_of(member)?;
@@ -49,7 +49,7 @@ pub(super) fn rails(scene: &Scene<'_>) -> Vec<ReplicationRail> {
 }
 
 /// From where commands come to each master that runs, but that they cannot reach.
-pub(super) fn lost_ways(scene: &Scene<'_>, runs: &[OwnedSlots]) -> Vec<ReplicationRail> {
+pub(crate) fn lost_ways(scene: &Scene<'_>, runs: &[OwnedSlots]) -> Vec<ReplicationRail> {
     let lost = |run: &OwnedSlots| match run.answer {
         SlotAnswer::Silent(Silence::NoPort) => Some((run.owner?, "way-no-port")),
         SlotAnswer::Silent(Silence::Cut) => Some((run.owner?, "way-cut")),
@@ -86,7 +86,7 @@ fn beside(a: Point, b: Point, by: f64) -> String {
 }
 
 /// From masters that do not sit on their slots to the nearest of them.
-pub(super) fn stems(scene: &Scene<'_>, runs: &[OwnedSlots]) -> Vec<Stem> {
+pub(crate) fn stems(scene: &Scene<'_>, runs: &[OwnedSlots]) -> Vec<Stem> {
     let ring = &scene.layout.ring;
     let stem = |(place, seat): (usize, &Seat)| {
         let mine = || runs.iter().filter(|run| run.owner == Some(place));
@@ -115,7 +115,7 @@ pub(super) fn stems(scene: &Scene<'_>, runs: &[OwnedSlots]) -> Vec<Stem> {
                 })
         });
         (!far && !crossed).then(|| Stem {
-            hue: super::owners::hue(scene.shards[place]),
+            hue: crate::app::run::view::slot_owners::hue(scene.shards[place]),
             path: format!("M{}L{}", start.svg(), foot.svg()),
             ends: (start, foot),
         })

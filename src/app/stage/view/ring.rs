@@ -2,16 +2,18 @@
 
 pub use slotlab_seam::view::ring::{Arc, ArcService, Curved, KeyTick, OnTheWay};
 
-use super::curve::{self, Point};
-use super::home::angle_of;
-use super::labels::{Anchor, Area, Label, LabelLayout, LabelLine, LabelSpot, LabelWords};
-use super::owners::{self, OwnedSlots, Trip};
-use super::place::{Layout, Ring};
-use super::width::{Typeface, fit, width};
+use super::geometry;
+use super::geometry::Point;
+use super::label_layout::{Anchor, Area, Label, LabelLayout, LabelLine, LabelSpot, LabelWords};
+use super::layout::{Layout, Ring};
+use super::node_angles::angle_of;
+use super::scene::Scene;
+use crate::app::run::forecast::FutureRole;
+use crate::app::run::view::slot_owners;
+use crate::app::run::view::slot_owners::{OwnedSlots, Trip};
+use crate::app::view::text_width::{Typeface, fit, width};
 use crate::say::{Arg, text, word};
-use crate::session::forecast::FutureRole;
 use crate::sim::service::{Silence, SlotAnswer};
-use crate::view::scene::Scene;
 use crate::words::order::Arrange;
 
 /// A hair of stage between two arcs, in degrees.
@@ -19,7 +21,7 @@ const GAP: f64 = 0.35;
 /// The most ticks between arcs: of a shredded ring only the long ones have some.
 const BOUNDS: usize = 16;
 
-pub(super) fn service(run: &OwnedSlots) -> ArcService {
+pub(crate) fn service(run: &OwnedSlots) -> ArcService {
     match (run.owner, run.answer) {
         (None, _) | (_, SlotAnswer::Unowned) => ArcService::Unowned,
         (_, SlotAnswer::Served) => ArcService::Served,
@@ -30,13 +32,13 @@ pub(super) fn service(run: &OwnedSlots) -> ArcService {
 }
 
 /// The arcs, from slot 0 on.
-pub(super) fn arcs(scene: &Scene<'_>, runs: &[OwnedSlots]) -> Vec<Arc> {
+pub(crate) fn arcs(scene: &Scene<'_>, runs: &[OwnedSlots]) -> Vec<Arc> {
     let ring = &scene.layout.ring;
     let arc = |(run, (from, to)): (&OwnedSlots, (f64, f64))| {
         let from = from + GAP;
         let to = (to - GAP).max(from + 0.2);
         let half = ring.band / 2.0;
-        let edge = |radius: f64| curve::arc(ring.center, radius, from, to);
+        let edge = |radius: f64| geometry::arc(ring.center, radius, from, to);
         let at = ring.center.polar((from + to) / 2.0, ring.radius);
         let service = service(run);
         let is_lined = matches!(service, ArcService::Refused | ArcService::Held);
@@ -45,7 +47,7 @@ pub(super) fn arcs(scene: &Scene<'_>, runs: &[OwnedSlots]) -> Vec<Arc> {
             first: run.first,
             last: run.last,
             owner: run.owner.map(|place| scene.members.0[place].ix),
-            hue: owners::hue(run.owner.and_then(|place| scene.shards[place])),
+            hue: slot_owners::hue(run.owner.and_then(|place| scene.shards[place])),
             service,
             path: edge(ring.radius),
             edges: [edge(ring.radius - inner), edge(ring.radius + half)],
@@ -112,7 +114,7 @@ fn says(scene: &Scene<'_>, run: &OwnedSlots, service: ArcService) -> String {
 }
 
 /// What is on its way, and to whom, in words where there is room.
-pub(super) fn on_the_way(scene: &Scene<'_>, desk: &mut LabelLayout) -> (Vec<OnTheWay>, Vec<Label>) {
+pub(crate) fn on_the_way(scene: &Scene<'_>, desk: &mut LabelLayout) -> (Vec<OnTheWay>, Vec<Label>) {
     let ring = &scene.layout.ring;
     let mut labels = Vec::new();
     let mut way = |trip: &Trip| {
@@ -130,8 +132,8 @@ pub(super) fn on_the_way(scene: &Scene<'_>, desk: &mut LabelLayout) -> (Vec<OnTh
         labels.extend(desk.place(&LabelWords::new(vec![line]), &beside_key(ring, middle)));
         let (from, to) = (from.min(middle - 0.5), to.max(middle + 0.5));
         OnTheWay {
-            hue: owners::hue(scene.shards[trip.to]),
-            path: curve::arc(ring.center, ring.radius + ring.band / 2.0 + 3.0, from, to),
+            hue: slot_owners::hue(scene.shards[trip.to]),
+            path: geometry::arc(ring.center, ring.radius + ring.band / 2.0 + 3.0, from, to),
             says: text(scene.lang, "way-to-says", &args),
             tip_at: scene.tip_at(ring.center.polar(middle, ring.radius), ring.band / 2.0),
         }
@@ -141,7 +143,7 @@ pub(super) fn on_the_way(scene: &Scene<'_>, desk: &mut LabelLayout) -> (Vec<OnTh
 }
 
 /// Where arcs meet: ticks across the band.
-pub(super) fn bounds(ring: &Ring, runs: &[OwnedSlots]) -> Vec<String> {
+pub(crate) fn bounds(ring: &Ring, runs: &[OwnedSlots]) -> Vec<String> {
     let half = ring.band / 2.0 + 3.0;
     let many = BOUNDS < runs.len();
     let long = runs.iter().zip(spans(runs)).filter(|(run, _)| !many || 500 < run.len());
@@ -155,14 +157,14 @@ fn across(ring: &Ring, angle: f64, inner: f64, outer: f64) -> String {
 }
 
 /// Rings smaller than this have no words along them, in pixels.
-pub(super) const WORDED: f64 = 150.0;
+pub(crate) const WORDED: f64 = 150.0;
 /// From the band to the words along it, in pixels.
 const OFF: f64 = 7.0;
 /// Of all runs only the largest so many have their slots beside them.
 const LABELLED: usize = 8;
 
 /// The slots of each run, along the ring, where there is room.
-pub(super) fn ranges(
+pub(crate) fn ranges(
     scene: &Scene<'_>,
     runs: &[OwnedSlots],
     desk: &mut LabelLayout,
@@ -205,9 +207,9 @@ fn range(scene: &Scene<'_>, run: &OwnedSlots, desk: &mut LabelLayout) -> Option<
     let (start, end) = (middle - wide / 2.0 - 2.0, middle + wide / 2.0 + 2.0);
     let upper = !(90.0..270.0).contains(&middle.rem_euclid(360.0));
     let path = if upper {
-        curve::arc(ring.center, radius - 4.0, start, end)
+        geometry::arc(ring.center, radius - 4.0, start, end)
     } else {
-        curve::arc_back(ring.center, radius + 4.0, start, end)
+        geometry::arc_back(ring.center, radius + 4.0, start, end)
     };
     Some(Curved { id: format!("range-{}", run.first), path, text, class, areas })
 }
@@ -224,7 +226,7 @@ fn pieces(center: Point, radius: f64, middle: f64, wide: f64) -> Vec<Area> {
 }
 
 /// The keys' ticks, and their names inside or outside the ring.
-pub(super) fn keys(
+pub(crate) fn keys(
     scene: &Scene<'_>,
     runs: &[OwnedSlots],
     desk: &mut LabelLayout,
@@ -304,7 +306,7 @@ fn beside_key(ring: &Ring, angle: f64) -> Vec<LabelSpot> {
 }
 
 /// What the ring is, in its middle, while nothing else is there.
-pub(super) fn middle(scene: &Scene<'_>, layout: &Layout, desk: &mut LabelLayout) -> Option<Label> {
+pub(crate) fn middle(scene: &Scene<'_>, layout: &Layout, desk: &mut LabelLayout) -> Option<Label> {
     let line = |id, face, tone| LabelLine::new(word(scene.lang, id), face, tone);
     let title = line("ring-title", Typeface::Title, "");
     let words = LabelWords::new(vec![title, line("ring-says", Typeface::Bold, "sec light")]);

@@ -2,19 +2,19 @@
 
 pub use slotlab_seam::view::stage::Seated;
 
+use super::client_sign::ClientSign;
+use super::geometry::Point;
+use super::layout::Layout;
+use crate::app::controls::partition_draft::PartitionDraft;
+use crate::app::controls::slot_selection::Handful;
+use crate::app::run::forecast::FutureRole;
+use crate::app::run::view::blocked_links::Cuts;
+use crate::app::run::view::server_state::{Member, Members, Opinions};
+use crate::app::run::view::slot_owners::Trip;
 use crate::say::Lang;
-use crate::session::forecast::FutureRole;
-use crate::session::handful::Handful;
-use crate::session::partition::PartitionDraft;
 use crate::shapes::message::Flags;
 use crate::shapes::spec::ContainerIx;
 use crate::sim::service::Service;
-use crate::view::client::ClientSign;
-use crate::view::curve::Point;
-use crate::view::cuts::Cuts;
-use crate::view::member::{Member, Members, Opinions};
-use crate::view::owners::Trip;
-use crate::view::place::Layout;
 
 /// What the stage is drawn from.
 #[derive(Clone, Copy, Debug)]

@@ -4,22 +4,23 @@
 //! redo are one function. Invariant: nothing is ever removed from a run's history. What was taken back can be
 //! done again; once something else is done, it is a run beside this one.
 
-mod past;
+mod saved;
 
-use crate::session::deed::Deed;
-use crate::session::fork::RunMark;
-use crate::session::kept_lab::Lab;
-use crate::session::lab::{BenchSnapshot, Workbench};
-use crate::session::moving::{Arrival, Moving};
-use crate::session::spot::{LabId, Spot};
-use crate::session::wish::Wish;
-use crate::session::{Msg, Session};
+use super::user_action::Deed;
+use crate::app::Session;
+use crate::app::controls::slot_migration::{Arrival, Moving};
+use crate::app::effects::Wish;
+use crate::app::labs::editor::{BenchSnapshot, Workbench};
+use crate::app::labs::ids::{LabId, Spot};
+use crate::app::run::branch_switch::RunMark;
+use crate::app::storage::lab_format::Lab;
+use crate::seam::msg::Msg;
 use crate::timeline::LaneId;
 use serde::{Deserialize, Serialize};
 
 /// From one state of things to another.
 #[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
-pub(super) enum Transition {
+pub(crate) enum Transition {
     /// The run as if nothing had been done since.
     Without(RunMark),
     /// Another lane of a run.
@@ -42,7 +43,7 @@ pub(super) enum Transition {
 
 impl Transition {
     /// The lane of the run that it needs.
-    pub(super) fn lane(&self) -> Option<LaneId> {
+    pub(crate) fn lane(&self) -> Option<LaneId> {
         match self {
             Transition::Without(mark) => Some(mark.lane()),
             Transition::Lane { to, .. } => Some(*to),
@@ -56,9 +57,9 @@ impl Transition {
 
 /// Something that was done, or taken back.
 #[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
-pub(super) struct UndoStep {
-    pub(super) deed: Deed,
-    pub(super) way: Transition,
+pub(crate) struct UndoStep {
+    pub(crate) deed: Deed,
+    pub(crate) way: Transition,
 }
 
 /// What the page says of the last step.
@@ -84,8 +85,8 @@ pub enum UndoToast {
 /// What was done in a lab, and what was taken back.
 #[derive(Clone, PartialEq, Debug, Default)]
 pub struct Past {
-    pub(super) done: Vec<UndoStep>,
-    pub(super) undone: Vec<UndoStep>,
+    pub(crate) done: Vec<UndoStep>,
+    pub(crate) undone: Vec<UndoStep>,
     /// What is said of it, since when, in milliseconds on the wall.
     said: Option<(UndoToast, u64)>,
     /// Where that is kept which was undone when the last deed was done.
@@ -100,7 +101,7 @@ const SAID_SHORT_MS: u64 = 5_000;
 const MOST_STEPS: usize = 200;
 
 impl Past {
-    pub(super) fn of(done: Vec<UndoStep>, undone: Vec<UndoStep>) -> Past {
+    pub(crate) fn of(done: Vec<UndoStep>, undone: Vec<UndoStep>) -> Past {
         Past { done, undone, ..Past::default() }
     }
     /// What undo would take back.
@@ -124,10 +125,10 @@ impl Past {
     pub fn kept(&self) -> Option<LaneId> {
         self.kept.filter(|_| self.said() == Some(UndoToast::Done))
     }
-    pub(super) fn way_back(&self) -> Option<&Transition> {
+    pub(crate) fn way_back(&self) -> Option<&Transition> {
         self.done.last().map(|step| &step.way)
     }
-    pub(super) fn way_forth(&self) -> Option<&Transition> {
+    pub(crate) fn way_forth(&self) -> Option<&Transition> {
         self.undone.last().map(|step| &step.way)
     }
     /// What is said of the last step, for a while or until the learner does something else.
@@ -139,15 +140,15 @@ impl Past {
         matches!(self.said(), Some(UndoToast::Parted(_)))
     }
     /// What was done has come to its end.
-    pub(super) fn arrived(&mut self, arrival: Arrival, date: u64) {
+    pub(crate) fn arrived(&mut self, arrival: Arrival, date: u64) {
         self.said = Some((UndoToast::Arrived(arrival), date));
     }
     /// The learner looks at another moment: what was asked now is not missed there.
-    pub(super) fn travelled(&mut self) {
+    pub(crate) fn travelled(&mut self) {
         self.said = self.said.filter(|(said, _)| *said != UndoToast::Asked);
     }
     /// Nothing is said any more.
-    pub(super) fn hush(&mut self) {
+    pub(crate) fn hush(&mut self) {
         self.said = None;
     }
     /// Whether something was done or asked of which nothing comes until time goes on.
@@ -163,7 +164,7 @@ impl Past {
     /// What was said long enough is said no more. `still`: time stands; what waits for it is said until it goes on,
     /// and so is the way out of the past for whoever reads an answer there.
     /// `tight`: the window has little room.
-    pub(super) fn pass(&mut self, date: u64, still: bool, tight: bool) {
+    pub(crate) fn pass(&mut self, date: u64, still: bool, tight: bool) {
         if still && (self.needs_time() || self.asks_back_then()) {
             self.said = self.said.map(|(said, _)| (said, date));
         }
@@ -171,7 +172,7 @@ impl Past {
         self.said = self.said.filter(|(_, since)| date < since + long);
     }
     /// A lab has another number now.
-    pub(super) fn renumber(&mut self, from: LabId, to: LabId) {
+    pub(crate) fn renumber(&mut self, from: LabId, to: LabId) {
         for step in self.done.iter_mut().chain(&mut self.undone) {
             match &mut step.way {
                 Transition::Spot(spot) | Transition::Lab { open: spot, .. } if spot.lab == from => {
@@ -191,13 +192,13 @@ impl Past {
 
 impl Session {
     /// What runs, before a message; frames are no deed.
-    pub(super) fn mark(&self, msg: &Msg) -> Option<RunMark> {
+    pub(crate) fn mark(&self, msg: &Msg) -> Option<RunMark> {
         let may = !matches!(msg, Msg::Frame { .. } | Msg::Resized { .. } | Msg::Undo | Msg::Redo);
         let may = may && !matches!(msg, Msg::Class(step) if !step.is_deed());
         self.run.as_ref().filter(|_| may).map(|run| run.mark())
     }
     /// Notes what a message did to the run, so that it can be taken back.
-    pub(super) fn note(&mut self, before: Option<RunMark>) {
+    pub(crate) fn note(&mut self, before: Option<RunMark>) {
         let (Some(mark), Some(run)) = (before, &self.run) else { return };
         let Some((entry, parted)) = run.done_since(&mark) else { return };
         let life = run.life();
@@ -224,7 +225,7 @@ impl Session {
         self.wish(Wish::Note { key: "report".into(), value });
     }
     /// Notes a deed, and the way back.
-    pub(super) fn did(&mut self, deed: Deed, way: Transition) {
+    pub(crate) fn did(&mut self, deed: Deed, way: Transition) {
         self.later = None;
         if let Some(guest) = self.guest.as_mut().filter(|_| deed != Deed::Opened) {
             guest.greets = false;
@@ -239,7 +240,7 @@ impl Session {
     }
     /// Notes that the learner went over from one lane to another. It is a step like others, or undo would take
     /// back what was done in a run that is not on the screen. Who looks at one run after the other takes one step.
-    pub(super) fn switched(&mut self, to: LaneId, from: LaneId, life: u64) {
+    pub(crate) fn switched(&mut self, to: LaneId, from: LaneId, life: u64) {
         let before = match self.past.done.last() {
             Some(UndoStep { deed: Deed::Switched(_), way: Transition::Lane { to, .. } })
                 if self.past.undone.is_empty() =>
@@ -269,7 +270,7 @@ impl Session {
         })
     }
     /// Notes that the files are no longer `before`. What is written into one file in one go is one deed.
-    pub(super) fn changed_files(&mut self, deed: Deed, before: Workbench) {
+    pub(crate) fn changed_files(&mut self, deed: Deed, before: Workbench) {
         let goes_on = matches!(deed, Deed::Edited(_)) && self.past.last() == Some(&deed);
         if goes_on && self.past.undone.is_empty() {
             return self.shelf.touch();
@@ -277,7 +278,7 @@ impl Session {
         self.did(deed, Transition::Files(Box::new(before.desk())));
     }
 
-    pub(super) fn undo(&mut self) {
+    pub(crate) fn undo(&mut self) {
         let Some(UndoStep { deed, way }) = self.past.done.pop() else { return };
         let ran = self.playback.playing;
         let Some((way, stays)) = self.go(way) else { return self.past.done.clear() };
@@ -286,7 +287,7 @@ impl Session {
         self.past.said = Some((UndoToast::Undone { stays }, self.shelf.date()));
         self.look_around();
     }
-    pub(super) fn redo(&mut self) {
+    pub(crate) fn redo(&mut self) {
         let Some(UndoStep { deed, way }) = self.past.undone.pop() else { return };
         let ran = self.playback.playing;
         let Some((way, _)) = self.go(way) else { return self.past.undone.clear() };
@@ -296,7 +297,7 @@ impl Session {
         self.look_around();
     }
     /// The run goes on from another past: what is told of it begins there.
-    pub(super) fn look_around(&mut self) {
+    pub(crate) fn look_around(&mut self) {
         if let Some(run) = &self.run {
             self.playback.director.follow(0, run.beats());
             self.lens.follow(run.world().now());

@@ -3,11 +3,11 @@
 //! What was done in a lab is taken back in that lab. Only its first step may lead out of it, to where it was
 //! opened from. Absent: what a step is, and taking it back (`undo`).
 
+use super::{Past, Transition, UndoStep};
+use crate::app::Session;
+use crate::app::labs::ids::{LabId, Spot};
+use crate::app::undo::user_action::Deed;
 use crate::compose::labs::LABS;
-use crate::session::Session;
-use crate::session::deed::Deed;
-use crate::session::spot::{LabId, Spot};
-use crate::session::undo::{Past, Transition, UndoStep};
 use crate::timeline::link::{pack_version, unpack_version};
 
 /// The most bytes of steps that are kept, before they are packed; the oldest go.
@@ -15,10 +15,10 @@ const MOST_BYTES: usize = 400_000;
 
 impl Past {
     /// The newest version of its text that this build reads.
-    pub(in crate::session) const VERSION: u32 = 1;
+    pub(crate) const VERSION: u32 = 1;
 
     /// As text that is kept; empty if there is nothing.
-    pub(in crate::session) fn to_text(&self) -> String {
+    pub(crate) fn to_text(&self) -> String {
         let mut room = MOST_BYTES;
         let mut told = |steps: &[UndoStep]| -> Vec<String> {
             let steps = steps.iter().rev().filter_map(|step| serde_json::to_string(step).ok());
@@ -39,20 +39,20 @@ impl Past {
         }
     }
     /// Reads what was kept. A damaged history is empty; a lab with a newer one is not opened (`saved_labs`).
-    pub(in crate::session) fn read(text: &str) -> Past {
+    pub(crate) fn read(text: &str) -> Past {
         let (_, json) = unpack_version(text, Past::VERSION).unwrap_or_default();
         let (done, undone) = serde_json::from_slice(&json).unwrap_or_default();
         Past::of(done, undone)
     }
     /// Whether anything was done but opening the lab.
-    pub(in crate::session) fn has_work(&self) -> bool {
+    pub(crate) fn has_work(&self) -> bool {
         self.done.iter().chain(&self.undone).any(|step| step.deed != Deed::Opened)
     }
 }
 
 impl Session {
     /// The past of this lab is the one that undo goes back into from now on.
-    pub(in crate::session) fn remember(&mut self, lab: LabId) {
+    pub(crate) fn remember(&mut self, lab: LabId) {
         if self.past_of == lab {
             return;
         }
@@ -64,11 +64,11 @@ impl Session {
         self.later = None;
     }
     /// What was done in a lab of this window.
-    pub(in crate::session) fn past_in(&self, lab: LabId) -> Option<&Past> {
+    pub(crate) fn past_in(&self, lab: LabId) -> Option<&Past> {
         if self.past_of == lab { Some(&self.past) } else { self.pasts.get(&lab) }
     }
     /// A lab has another number now.
-    pub(in crate::session) fn renumber_pasts(&mut self, from: LabId, to: LabId) {
+    pub(crate) fn renumber_pasts(&mut self, from: LabId, to: LabId) {
         if let Some(past) = self.pasts.remove(&from) {
             self.pasts.insert(to, past);
         }
@@ -80,7 +80,7 @@ impl Session {
     }
     /// Another lab was opened. One in which something was done keeps its own steps: the browser's Back and the
     /// list lead to the one before.
-    pub(in crate::session) fn came_from(&mut self, before: Spot) {
+    pub(crate) fn came_from(&mut self, before: Spot) {
         if !self.past.has_work() {
             self.past.done.clear();
             self.did(Deed::Opened, Transition::Spot(before));
@@ -88,7 +88,7 @@ impl Session {
     }
     /// Goes back to what was open. Nobody had done anything in a lab that is not there any more: a fresh one is
     /// as good.
-    pub(in crate::session) fn go_back_to(&mut self, spot: Spot) {
+    pub(crate) fn go_back_to(&mut self, spot: Spot) {
         match self.shelf.get(spot.lab) {
             Some(_) => self.go_to(spot),
             None => _ = self.begin(&LABS[0]),

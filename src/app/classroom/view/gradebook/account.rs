@@ -1,13 +1,13 @@
 //! The account of an input: how many files and links there were, and why each one that was not graded was not.
 
 use super::title;
-use crate::say::{Arg, Lang, text, upload_error, word};
-use crate::session::gradebook::{
+use crate::app::classroom::gradebook::{
     GradebookEntry, Grader, InputError, InputOutcome, InputStatus, MAX_ENTRIES,
 };
+use crate::app::classroom::view::results::trouble;
+use crate::say::{Arg, Lang, text, upload_error, word};
 use crate::teach::assignment::AssignmentError;
 use crate::teach::hand_in::Trouble;
-use crate::view::grades::trouble;
 use crate::words::order::Gather;
 use std::collections::{BTreeMap, BTreeSet};
 

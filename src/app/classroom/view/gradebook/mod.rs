@@ -5,12 +5,12 @@ mod account;
 pub use account::account;
 pub use slotlab_seam::view::gradebook::{GradebookView, ScoreColumn, StudentRow};
 
-use super::grades::{aligned, csv_of, names, trouble};
-use crate::say::{Arg, Lang, text, word};
-use crate::session::Session;
-use crate::session::gradebook::{
+use super::results::{aligned, csv_of, names, trouble};
+use crate::app::Session;
+use crate::app::classroom::gradebook::{
     GradebookEntry, Grader, ScoreTable, StudentScores, exercise_key, student_key,
 };
+use crate::say::{Arg, Lang, text, word};
 use crate::words::order::Gather;
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -18,7 +18,7 @@ use std::collections::{BTreeMap, BTreeSet};
 type RunOwners<'a> = BTreeMap<(usize, u64), Vec<&'a str>>;
 
 /// The open gradebook.
-pub(super) fn draw(session: &Session) -> GradebookView {
+pub(crate) fn draw(session: &Session) -> GradebookView {
     let (lang, desk) = (session.page.lang, &session.desk);
     let (grader, book) = (&desk.grader, &desk.grader.book);
     let table = grader.table();
@@ -128,7 +128,7 @@ fn titles(lang: Lang, grader: &Grader, table: &ScoreTable<'_>) -> Vec<String> {
 }
 
 /// The same titles; the second and later ones of a name have their number.
-pub(super) fn numbered(titles: impl Iterator<Item = String>) -> Vec<String> {
+pub(crate) fn numbered(titles: impl Iterator<Item = String>) -> Vec<String> {
     let mut counts: BTreeMap<String, usize> = BTreeMap::new();
     let number = |title: String| {
         let count = counts.entry(title.clone()).or_default();

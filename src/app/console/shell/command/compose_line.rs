@@ -2,9 +2,8 @@
 //!
 //! Names are those of services. Absent: building and pulling.
 
-use super::options;
-use crate::session::shell::command::options::{first_name, flags, has, inside, tail};
-use crate::session::shell::command::{ConsoleCommand, DockerTool, Errand, Logs, Unknown, Verb};
+use super::options::{first_name, flags, has, inside, tail};
+use super::{ConsoleCommand, DockerTool, Errand, Logs, Unknown, Verb, options};
 use crate::shapes::Spec;
 use crate::shapes::spec::ContainerIx;
 

@@ -2,11 +2,9 @@
 //!
 //! Names are those of containers. Absent: images, volumes, networks: they are as the files say.
 
-use crate::session::shell::command::options::{first_name, flags, has, inside, list, tail};
-use crate::session::shell::command::{
-    ConsoleCommand, DockerTool, Errand, Logs, Unknown, Verb, compose_line, no_such,
-};
-use crate::session::shell::tables;
+use super::options::{first_name, flags, has, inside, list, tail};
+use super::{ConsoleCommand, DockerTool, Errand, Logs, Unknown, Verb, compose_line, no_such};
+use crate::app::console::shell::tables;
 use crate::shapes::Spec;
 use crate::shapes::spec::ContainerIx;
 

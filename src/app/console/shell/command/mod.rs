@@ -8,7 +8,7 @@ mod compose_line;
 mod docker_line;
 mod options;
 
-use super::filter::Filter;
+use super::pipe_filters::Filter;
 use super::template::Template;
 use crate::compose::pipelines;
 use crate::shapes::Spec;

@@ -1,10 +1,8 @@
 //! What `docker` and `docker compose` read alike: flags, names, and a command for a container.
 
-use crate::session::shell::command::{
-    ConsoleCommand, ContainerTable, DockerTool, Unknown, of_words,
-};
-use crate::session::shell::tables;
-use crate::session::shell::template::Template;
+use super::{ConsoleCommand, ContainerTable, DockerTool, Unknown, of_words};
+use crate::app::console::shell::tables;
+use crate::app::console::shell::template::Template;
 use crate::shapes::Spec;
 use crate::shapes::spec::ContainerIx;
 use crate::sim::Place;

@@ -4,14 +4,15 @@
 //! A command is offered once it will go through: `rebalance` stops halfway if a node does not know the new
 //! master, and does not begin while a slot is open. In Redis: `clusterManagerCommandRebalance`.
 
+use super::{Advice, NodeButton};
+use crate::app::Session;
+use crate::app::run::Run;
+use crate::app::run::host_access::address;
+use crate::app::run::view::server_state::{Member, Members, PeerBelief};
 use crate::node::cluster::Cluster;
 use crate::say::{Arg, Lang, text};
-use crate::session::reach::address;
-use crate::session::run::Run;
-use crate::session::{Msg, Session};
+use crate::seam::msg::Msg;
 use crate::shapes::message::Flags;
-use crate::view::deeds::{Advice, NodeButton};
-use crate::view::member::{Member, Members, PeerBelief};
 use crate::words::Slot;
 
 /// Where a server stands on its way into the cluster.

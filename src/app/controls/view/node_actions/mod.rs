@@ -12,11 +12,12 @@ mod repair;
 
 pub use slotlab_seam::view::deeds::{Advice, Deeds, NodeButton, by_key, is_key};
 
-use super::member::{Member, Members, ProcessState};
+use crate::app::Session;
+use crate::app::run::Run;
+use crate::app::run::host_access::shell_to;
+use crate::app::run::view::server_state::{Member, Members, ProcessState};
 use crate::say::{Arg, Lang, text};
-use crate::session::reach::shell_to;
-use crate::session::run::Run;
-use crate::session::{Msg, Session};
+use crate::seam::msg::Msg;
 use crate::shapes::message::Flags;
 use crate::shapes::spec::{ContainerIx, Restart};
 use crate::sim::{Action, ClockChange};

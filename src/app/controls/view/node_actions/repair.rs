@@ -2,12 +2,12 @@
 //! tells of it.
 
 use super::{Advice, At, NodeButton};
+use crate::app::run::Run;
+use crate::app::run::host_access::address;
+use crate::app::run::view::server_state::{Member, Members};
 use crate::say::{Lang, text, word};
-use crate::session::Msg;
-use crate::session::reach::address;
-use crate::session::run::Run;
+use crate::seam::msg::Msg;
 use crate::sim::ContainerState;
-use crate::view::member::{Member, Members};
 
 /// First the slots without service, then who else is down, then slots on their way: `fix` needs all masters.
 pub(super) fn advice(lang: Lang, run: &Run, members: &Members) -> Option<Advice> {

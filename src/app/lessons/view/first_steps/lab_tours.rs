@@ -1,17 +1,20 @@
 //! The steps of a ready lab in words: what is on the screen and why, what to do next, and the button that does it.
 
+use super::{Step, StepButton, StepStatus, StepsView, WRITE, nth};
+use crate::app::Session;
+use crate::app::console::shell::suggest;
+use crate::app::console::shell::suggest::Suggestion;
+use crate::app::labs::editor::Change;
+use crate::app::lessons::lab_tours;
+use crate::app::lessons::lab_tours::{Goal, Tour};
+use crate::app::run::Run;
+use crate::app::run::host_access::address;
 use crate::say::{Arg, Lang, text, word};
-use crate::session::lab::Change;
-use crate::session::lesson::{self, Goal, Tour};
-use crate::session::reach::address;
-use crate::session::run::Run;
-use crate::session::shell::suggest::{self, Suggestion};
-use crate::session::{Msg, Session};
+use crate::seam::msg::Msg;
+use crate::seam::view::rich;
 use crate::shapes::spec::ContainerIx;
 use crate::sim::Action;
 use crate::sim::service::SlotAnswer;
-use crate::view::rich;
-use crate::view::steps::{Step, StepButton, StepStatus, StepsView, WRITE, nth};
 
 /// The steps of the lab that is open, if it has some of its own.
 pub(super) fn draw(session: &Session) -> Option<StepsView> {
@@ -89,7 +92,7 @@ impl Words<'_> {
 
     /// What the sentences speak of, as it is now.
     fn args(&self) -> [(&'static str, Arg); 3] {
-        let (key, home) = lesson::key(self.run).unwrap_or_default();
+        let (key, home) = lab_tours::key(self.run).unwrap_or_default();
         let name = |ix| self.run.name_of(ix);
         let machine: Vec<String> = self.machine().into_iter().map(name).collect();
         [

@@ -1,27 +1,29 @@
 //! The first minute's steps, in words: what is on the screen, what to do next, and the button that does it.
 
-mod lesson;
+mod lab_tours;
 
 pub use slotlab_seam::view::steps::{Step, StepButton, StepStatus, StepsView};
 
-use super::member::Members;
-use super::rich::{self, Rich};
+use crate::app::Session;
+use crate::app::console::shell::suggest::reconnect_line;
+use crate::app::lessons::first_steps::StepsProgress;
+use crate::app::run::Run;
+use crate::app::run::view::server_state::Members;
 use crate::say::{Arg, Lang, text, word};
-use crate::session::run::Run;
-use crate::session::shell::suggest::reconnect_line;
-use crate::session::steps::StepsProgress;
-use crate::session::{Msg, Session};
+use crate::seam::msg::Msg;
+use crate::seam::view::rich;
+use crate::seam::view::rich::Rich;
 use crate::shapes::spec::ContainerIx;
 use crate::sim::Action;
 
 /// The key and the value that the page proposes. Its slot, 5176, is the first master's in a cluster of three.
-pub(super) const WRITE: &str = "set score 42";
+pub(crate) const WRITE: &str = "set score 42";
 
 /// The steps of a session; None if they were closed, or would not be true.
 pub fn draw(session: &Session, members: &Members) -> Option<StepsView> {
     // Beside a hand-in they would be taken for the student's.
     let run = session.run.as_ref().filter(|_| session.steps.shown && !session.shows_hand_in())?;
-    if let Some(lesson) = lesson::draw(session) {
+    if let Some(lesson) = lab_tours::draw(session) {
         return Some(lesson);
     }
     let masters = members
@@ -50,7 +52,7 @@ pub fn draw(session: &Session, members: &Members) -> Option<StepsView> {
 }
 
 /// `Step 2 of 3`
-pub(super) fn nth(lang: Lang, steps: &[Step]) -> String {
+pub(crate) fn nth(lang: Lang, steps: &[Step]) -> String {
     let done = steps.iter().filter(|step| step.stands == StepStatus::Done).count();
     let nth = (done + 1).min(steps.len());
     text(lang, "steps-nth", &[("nth", nth.into()), ("of", steps.len().into())])

@@ -2,18 +2,18 @@
 //!
 //! What takes several commands is offered one at a time: the state of the cluster tells which is next.
 
+use crate::app::console::terminal::command;
+use crate::app::run::Run;
 use crate::node::Node;
 use crate::say::{Arg, Lang, text, word};
-use crate::session::Msg;
-use crate::session::run::Run;
-use crate::session::terminal::command;
+use crate::seam::msg::Msg;
 use crate::shapes::spec::ContainerIx;
 use crate::sim::{Action, ContainerState, Place};
 use crate::words::Slot;
 
 /// What makes a term happen.
 #[derive(Clone, Copy, Debug)]
-pub(in crate::view) enum Try {
+pub(crate) enum Try {
     /// Type this.
     Type(&'static str),
     /// Kill a master whose replica can take over.
@@ -40,7 +40,7 @@ const ABSENT: &str = "{score}:old";
 
 impl Try {
     /// What the button says and does; None if this cluster has nothing for it.
-    pub(in crate::view) fn offer(self, lang: Lang, run: &Run) -> Option<(String, Msg)> {
+    pub(crate) fn offer(self, lang: Lang, run: &Run) -> Option<(String, Msg)> {
         let act = |id: &str, ix: ContainerIx, action: Action| {
             Some((text(lang, id, &[("who", Arg::from(run.name_of(ix)))]), Msg::Act(action)))
         };

@@ -3,19 +3,20 @@
 //! What shows a term is either a moment of this run or something to do ([`Try`]), so that a card never ends in a text.
 //! Absent: where the card lies; that is known to the page alone.
 
-mod attempt;
-mod seen;
+mod demonstration;
+mod occurrences;
 
 pub use slotlab_seam::view::terms::{TERMS, Term, TermCard, find, found, search};
 
+use crate::app::Session;
+use crate::app::narration::view::narrator::with_teller;
+use crate::app::playback::view::time_format::seconds;
 use crate::say::{text, word};
-use crate::session::{Msg, Session};
+use crate::seam::msg::Msg;
 use crate::shapes::Fact;
 use crate::sim::Entry;
-use crate::view::clock::seconds;
-use crate::view::teller::with_teller;
-pub(super) use attempt::Try;
-use seen::{fact, printed};
+pub(crate) use demonstration::Try;
+use occurrences::{fact, printed};
 
 /// Where a term is seen.
 struct TermSight {
@@ -104,7 +105,7 @@ const SIGHTS: &[TermSight] = &[
         |e| fact(e, |f| matches!(f, Fact::StateFail { .. })),
         Try::Type("config get cluster-require-full-coverage"),
     ),
-    shown("partition", seen::is_cut, Try::Cut),
+    shown("partition", occurrences::is_cut, Try::Cut),
     // -- slots on their way
     shown("migrating", |e| fact(e, |f| matches!(f, Fact::SlotsMoved { .. })), Try::Reshard),
     shown("importing", |e| fact(e, |f| matches!(f, Fact::SlotHeldForOther { .. })), Try::Reshard),
@@ -139,7 +140,7 @@ const SIGHTS: &[TermSight] = &[
     shown("node-id", never, Try::Type("cluster myid")),
     shown("nodes-conf", never, Try::Type("cluster nodes")),
     shown("published-port", never, Try::Type("docker compose ps")),
-    shown("restart-policy", seen::is_restart, Try::Crash),
+    shown("restart-policy", occurrences::is_restart, Try::Crash),
 ];
 
 /// No entry of a log is about it.

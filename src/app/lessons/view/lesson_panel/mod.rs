@@ -4,21 +4,22 @@
 //! counts as right (`session::class`).
 
 mod moments;
-pub mod present;
+pub mod presentation;
 mod prose;
 
 pub use slotlab_seam::view::class::{Button, CheckView, ClassView, Hint, PartMark, TaskView};
 
 pub use moments::MomentLink;
-pub use present::Counted;
+pub use presentation::Counted;
 pub use prose::PieceView;
 
+use crate::app::Session;
+use crate::app::lessons::{Attended, ClassMsg, PartPhase, When};
 use crate::say::{Arg, Lang, text, word};
-use crate::session::class::{Attended, ClassMsg, PartPhase, When};
-use crate::session::page::Dialog;
-use crate::session::{Msg, Session};
+use crate::seam::msg::Msg;
+use crate::seam::page::Dialog;
+use crate::seam::view::rich::Rich;
 use crate::teach::{CHAPTERS, Exercise, Lesson, LessonLine, Part, Piece, Task};
-use crate::view::rich::Rich;
 use prose::Prose;
 
 /// The part of a lesson that is on the screen, if one is.
@@ -64,7 +65,7 @@ pub fn draw(session: &Session) -> Option<ClassView> {
         side,
         back,
         assignment: super::assignment::nav(session),
-        warnings: super::warnings::for_exercise(session),
+        warnings: super::attempt_warnings::for_exercise(session),
     })
 }
 
@@ -90,7 +91,7 @@ impl Draw<'_> {
 
     fn place(&self) -> String {
         if let Some(given) = self.session.given() {
-            return super::exercise::place(self.session, given);
+            return super::hand_in::place(self.session, given);
         }
         let lessons = self.session.class.lessons();
         let nth = lessons.iter().position(|own| own.id == self.lesson.id).unwrap_or(0);
@@ -308,12 +309,12 @@ impl Draw<'_> {
 }
 
 /// The name of a chapter.
-pub(super) fn chapter(lang: Lang, place: usize) -> String {
+pub(crate) fn chapter(lang: Lang, place: usize) -> String {
     word(lang, chapter_id(place))
 }
 
 /// Under which id its name stands, and what it is about.
-pub(super) fn chapter_id(place: usize) -> &'static str {
+pub(crate) fn chapter_id(place: usize) -> &'static str {
     match CHAPTERS.get(place) {
         Some(&"build") => "map-build",
         Some(&"keys") => "map-keys",
@@ -324,7 +325,7 @@ pub(super) fn chapter_id(place: usize) -> &'static str {
 }
 
 /// What a line of a lesson says to whoever may press it; None if there is nothing to press.
-pub(super) fn line(lang: Lang, line: &LessonLine) -> (String, bool) {
+pub(crate) fn line(lang: Lang, line: &LessonLine) -> (String, bool) {
     match line {
         LessonLine::Type(line) | LessonLine::Do(line) => (line.clone(), true),
         LessonLine::Wait(span) => {

@@ -2,14 +2,15 @@
 
 pub use slotlab_seam::view::class::MomentLink;
 
-use crate::session::class::Seeing;
-use crate::session::run::Run;
-use crate::session::{Msg, Session};
+use crate::app::Session;
+use crate::app::console::view::plain;
+use crate::app::lessons::Seeing;
+use crate::app::narration::view::narrator::with_teller;
+use crate::app::playback::view::time_format::row;
+use crate::app::run::Run;
+use crate::seam::msg::Msg;
 use crate::sim::{Action, What, Who};
 use crate::story::{ChapterKind, StoryOutcome};
-use crate::view::clock::row;
-use crate::view::console::plain;
-use crate::view::teller::with_teller;
 use crate::words::Time;
 use crate::words::order::Arrange;
 

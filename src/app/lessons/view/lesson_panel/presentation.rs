@@ -4,9 +4,10 @@
 pub use slotlab_seam::view::class::Counted;
 
 use super::{Button, Draw, MomentLink, TaskView, line, moments};
+use crate::app::Session;
+use crate::app::lessons::{ClassMsg, PartPhase, Presented, Seeing};
 use crate::say::{Arg, text};
-use crate::session::class::{ClassMsg, PartPhase, Presented, Seeing};
-use crate::session::{Msg, Session};
+use crate::seam::msg::Msg;
 use crate::teach::{Piece, Predict, Task, Why};
 use crate::words::Time;
 

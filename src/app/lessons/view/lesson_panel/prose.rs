@@ -2,12 +2,13 @@
 
 pub use slotlab_seam::view::class::PieceView;
 
+use crate::app::Session;
+use crate::app::lessons::{ClassMsg, When};
 use crate::say::{Lang, text, word};
-use crate::session::class::{ClassMsg, When};
-use crate::session::{Msg, Session};
+use crate::seam::msg::Msg;
+use crate::seam::view::rich::Rich;
 use crate::sim::What;
 use crate::teach::{Evaluated, Expression, LessonLine, Piece, Seen, Why, fill};
-use crate::view::rich::Rich;
 use std::convert::Infallible;
 
 /// Sentences about a run at one of its moments.

@@ -8,14 +8,14 @@ pub use slotlab_seam::view::lanes::{LaneChoice, LanesLabel, OtherLane};
 
 use std::cell::LazyCell;
 
-use super::names::Names;
+use super::marks::TrackMark;
+use super::run_names::Names;
+use super::{TimelineView, marks};
+use crate::app::Session;
+use crate::app::playback::view::time_format::seconds;
+use crate::app::run::Run;
 use crate::say::{Arg, text};
-use crate::session::Session;
-use crate::session::run::Run;
 use crate::timeline::LaneView;
-use crate::view::clock::seconds;
-use crate::view::timeline::marks::TrackMark;
-use crate::view::timeline::{TimelineView, marks};
 use crate::words::order::Arrange;
 /// Where the line of the first of the others lies: below that there is room for an application's writes.
 const BELOW: f64 = 84.0;

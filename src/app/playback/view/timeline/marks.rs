@@ -6,13 +6,13 @@
 
 pub use slotlab_seam::view::marks::{Lack, TrackMark, Window};
 
+use super::TimelineView;
+use crate::app::narration::view::chapter_symbols;
+use crate::app::playback::view::time_format::seconds;
+use crate::app::run::Run;
 use crate::say::{Arg, Lang, text};
-use crate::session::run::Run;
 use crate::sim::Service;
 use crate::story::Stories;
-use crate::view::clock::seconds;
-use crate::view::part;
-use crate::view::timeline::TimelineView;
 use crate::words::order::Arrange;
 use crate::words::{Slot, Time};
 
@@ -30,7 +30,7 @@ pub(super) fn marks(
     let mut all: Vec<TrackMark> = Vec::new();
     for (story, told) in stories.told() {
         for (place, chapter) in told.chapters.iter().enumerate() {
-            let part = part::of(chapter.kind, told.fault);
+            let part = chapter_symbols::of(chapter.kind, told.fault);
             let of = (story, place);
             let goes_on = all.last().is_some_and(|last| last.of.0 == story && last.part == part);
             if !goes_on && since <= chapter.at && view.shows(chapter.at) {

@@ -3,17 +3,17 @@
 //!
 //! Invariant: everything on it lies within its width, however wide that was measured.
 
-pub mod lanes;
+pub mod branches;
 pub mod marks;
-mod names;
+mod run_names;
 pub mod writes;
 
 pub use slotlab_seam::view::timeline::TimelineView;
 
-use super::width::{Typeface, width};
+use crate::app::Session;
+use crate::app::run::Run;
+use crate::app::view::text_width::{Typeface, width};
 use crate::say::word;
-use crate::session::Session;
-use crate::session::run::Run;
 use crate::words::Time;
 
 /// The timeline of a session.
@@ -26,7 +26,7 @@ pub fn draw(session: &Session) -> TimelineView {
         width: session.page.track,
         start,
         span,
-        label: lanes::label(session, run),
+        label: branches::label(session, run),
         is_near,
         lens: word(lang, if is_near { "lens-all" } else { "lens-near" }),
         ..TimelineView::default()
@@ -44,7 +44,7 @@ pub fn draw(session: &Session) -> TimelineView {
     view.marks = marks::marks(&view, lang, run, run.stories(), run.start());
     view.marks.retain(|mark| mark.at <= until);
     view.writes = writes::draw(&view, session, run);
-    view.lanes = lanes::draw(&view, session, run);
+    view.lanes = branches::draw(&view, session, run);
     let quiet = view.marks.is_empty() && view.writes.ticks.is_empty() && !is_near;
     if quiet && is_clear(&view, run, &word(lang, "timeline-empty")) {
         view.empty = word(lang, "timeline-empty");

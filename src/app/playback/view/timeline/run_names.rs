@@ -2,13 +2,13 @@
 
 use std::collections::BTreeMap;
 
+use crate::app::narration::view::log_sentence;
+use crate::app::playback::view::time_format::seconds;
+use crate::app::run::Run;
+use crate::app::run::log_importance::{Weight, weight};
 use crate::say::{Arg, Lang, text};
-use crate::session::run::Run;
-use crate::session::weight::{Weight, weight};
 use crate::sim::{Entry, What, Who};
 use crate::timeline::{LaneId, LaneView};
-use crate::view::clock::seconds;
-use crate::view::sentence;
 use crate::words::Time;
 
 /// The names of all runs, since one may depend on the others.
@@ -47,7 +47,7 @@ fn deed(lang: Lang, run: &Run, lane: &LaneView) -> Option<(String, Time)> {
         let all = entries.iter().filter(is_deed);
         all.clone().filter(|entry| Weight::Major <= weight(entry)).chain(all)
     });
-    deeds.find_map(|entry| Some((sentence::of(lang, run, entry)?, entry.at)))
+    deeds.find_map(|entry| Some((log_sentence::of(lang, run, entry)?, entry.at)))
 }
 
 /// How many entries of its log are not a lane's own. The first run's own begin where another one left it first.

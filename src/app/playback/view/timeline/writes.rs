@@ -4,12 +4,12 @@
 
 pub use slotlab_seam::view::writes::{Fate, WritesLane};
 
+use super::TimelineView;
+use crate::app::Session;
+use crate::app::run::Run;
+use crate::app::run::log_index::until;
 use crate::say::{Arg, Lang, text};
-use crate::session::Session;
-use crate::session::index::until;
-use crate::session::run::Run;
 use crate::sim::{What, Write, WriteOutcome};
-use crate::view::timeline::TimelineView;
 
 fn fate_of(write: &Write) -> Fate {
     match write.came {

@@ -3,48 +3,46 @@
 //! Things get their places first, then words, the most important first (`labels`). The drawing is made
 //! for the stage's own box and never scaled.
 
-pub mod hand;
+pub mod slot_selection;
 
 pub use slotlab_seam::view::stage::Stage;
 
-use super::curve::{self};
-use super::disc::{self, Disc};
-use super::labels::{Area, LabelLayout};
-use super::note;
-use super::owners::{self, OwnedSlots};
-use super::rails::{self};
-use super::ring::{self};
-use super::tool::{self};
+use super::label_layout::{Area, LabelLayout};
+use super::node::Disc;
+use super::scene::Scene;
+use super::{geometry, network_rules, node, node_labels, replication_links, ring};
+use crate::app::controls::view::toolbar;
+use crate::app::run::view::slot_owners;
+use crate::app::run::view::slot_owners::OwnedSlots;
 use crate::say::{text, word};
 use crate::sim::service::SlotAnswer;
-use crate::view::scene::Scene;
-use crate::view::wall;
 
 /// Draws the stage; and what is taken on it, which words that come later avoid.
 pub fn draw(scene: &Scene<'_>) -> (Stage, LabelLayout) {
     let layout = scene.layout;
     let ring = layout.ring;
-    let runs = owners::runs(scene.members, scene.service);
-    let discs = disc::draw(scene, &runs);
-    let (mut rails, stems) = (rails::rails(scene), rails::stems(scene, &runs));
-    rails.extend(rails::lost_ways(scene, &runs));
-    let tools = tool::draw(scene);
+    let runs = slot_owners::runs(scene.members, scene.service);
+    let discs = node::draw(scene, &runs);
+    let (mut rails, stems) =
+        (replication_links::rails(scene), replication_links::stems(scene, &runs));
+    rails.extend(replication_links::lost_ways(scene, &runs));
+    let tools = toolbar::draw(scene);
     let mut desk = desk(scene, &discs);
     tools.iter().for_each(|tool| desk.keep(tool.area));
     rails.iter().for_each(|rail| desk.avoid(rail.ends.0, rail.ends.1));
     stems.iter().for_each(|stem| desk.avoid(stem.ends.0, stem.ends.1));
-    let walls = wall::draw(scene, &mut desk);
-    let notes = note::all(scene, &runs, &discs, &walls);
-    let mut labels = note::names(&discs, &ring, &mut desk);
+    let walls = network_rules::draw(scene, &mut desk);
+    let notes = node_labels::all(scene, &runs, &discs, &walls);
+    let mut labels = node_labels::names(&discs, &ring, &mut desk);
     labels.extend(walls.iter().flat_map(|wall| wall.labels.clone()));
     // What somebody wrote is looked for again after each failure: it yields to nothing but names.
     let (keys, names) = ring::keys(scene, &runs, &mut desk);
-    note::place(&notes, true, &ring, &mut desk, &mut labels);
+    node_labels::place(&notes, true, &ring, &mut desk, &mut labels);
     labels.extend(names);
     let (on_the_way, to_whom) = ring::on_the_way(scene, &mut desk);
     labels.extend(to_whom);
     let ranges = ring::ranges(scene, &runs, &mut desk);
-    note::place(&notes, false, &ring, &mut desk, &mut labels);
+    node_labels::place(&notes, false, &ring, &mut desk, &mut labels);
     let whole = runs.iter().all(|run| run.answer == SlotAnswer::Served);
     let calm = scene.keys.is_empty() && walls.is_empty() && whole;
     labels.extend(calm.then(|| ring::middle(scene, layout, &mut desk)).flatten());
@@ -53,12 +51,12 @@ pub fn draw(scene: &Scene<'_>) -> (Stage, LabelLayout) {
         width: scene.size.0,
         height: scene.size.1,
         ring,
-        band: curve::arc(ring.center, ring.radius, 0.0, 360.0),
+        band: geometry::arc(ring.center, ring.radius, 0.0, 360.0),
         arcs: ring::arcs(scene, &runs),
         bounds: ring::bounds(&ring, &runs),
         ranges,
         on_the_way,
-        hand: hand::draw(scene),
+        hand: slot_selection::draw(scene),
         keys,
         rails,
         stems,

@@ -2,14 +2,15 @@
 
 pub use slotlab_seam::view::hand::{Hand, MoveCard};
 
+use crate::app::controls::slot_selection::{Handful, PIECE, SlotsMsg};
+use crate::app::controls::view::node_menu;
+use crate::app::stage::view::geometry;
+use crate::app::stage::view::geometry::Point;
+use crate::app::stage::view::node_angles::angle_of;
+use crate::app::stage::view::scene::Scene;
 use crate::say::{Arg, text, word};
-use crate::session::Msg;
-use crate::session::handful::{Handful, PIECE, SlotsMsg};
+use crate::seam::msg::Msg;
 use crate::shapes::spec::ContainerIx;
-use crate::view::curve::{self, Point};
-use crate::view::home::angle_of;
-use crate::view::menu;
-use crate::view::scene::Scene;
 
 /// The height of a card with some masters, in pixels; with many it scrolls.
 const HEIGHT: f64 = 260.0;
@@ -34,8 +35,8 @@ pub(super) fn draw(scene: &Scene<'_>) -> Option<Hand> {
 
 /// The outline of a part of the band.
 fn piece_path(center: Point, radius: f64, half: f64, (from, to): (f64, f64)) -> String {
-    let outer = curve::arc(center, radius + half, from, to);
-    let inner = curve::arc_back(center, radius - half, from, to);
+    let outer = geometry::arc(center, radius + half, from, to);
+    let inner = geometry::arc_back(center, radius - half, from, to);
     format!("{outer}L{}Z", &inner[1..])
 }
 
@@ -101,6 +102,6 @@ fn card(scene: &Scene<'_>, hand: &Handful, at: Point) -> MoveCard {
         } else {
             Vec::new()
         },
-        at: menu::beside(scene.size, at, scene.layout.ring.band, HEIGHT),
+        at: node_menu::beside(scene.size, at, scene.layout.ring.band, HEIGHT),
     }
 }

@@ -5,10 +5,10 @@
 
 pub use slotlab_seam::view::packets::Utterance;
 
-use crate::view::ground::Ground;
-use crate::view::labels::{LabelLine, LabelWords, around};
-use crate::view::packets::{PacketSight, way};
-use crate::view::width::Typeface;
+use super::{PacketSight, way};
+use crate::app::stage::view::label_layout::{LabelLine, LabelWords, around};
+use crate::app::stage::view::packet_routes::Ground;
+use crate::app::view::text_width::Typeface;
 
 /// What a packet is called and what it says.
 pub trait Speech {

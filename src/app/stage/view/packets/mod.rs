@@ -3,17 +3,17 @@
 //! Invariant: a packet is in flight or a ghost, never both: one moment decides. Places are a function
 //! of virtual time alone, never eased.
 
-pub mod talk;
+pub mod captions;
 
 pub use slotlab_seam::view::packets::{Flight, Ghost, Glyph, Packets, Traffic};
 
-use super::curve::Point;
-use super::ground::Ground;
-use super::way::Way;
+use super::geometry::Point;
+use super::packet_path::Way;
+use super::packet_routes::Ground;
 use crate::shapes::spec::ContainerIx;
 use crate::sim::Place;
 use crate::words::order::Arrange;
-use talk::Speech;
+use captions::Speech;
 
 /// What is known of a packet that is to be drawn.
 #[derive(Clone, Copy, PartialEq, Debug)]
@@ -70,12 +70,12 @@ pub fn draw(
     for (ghost, sight) in ghosts.iter_mut().zip(&arrived) {
         ghost.title = speech.title(sight);
     }
-    let said = talk::said((&flying, &arrived), ground, speech);
+    let said = captions::said((&flying, &arrived), ground, speech);
     Packets { flights, ghosts, said, resting: false }
 }
 
 /// The way of a packet, from disc to disc.
-pub(super) fn way(sight: &PacketSight, ground: Ground<'_>) -> Way {
+pub(crate) fn way(sight: &PacketSight, ground: Ground<'_>) -> Way {
     let clear = if sight.glyph.quiet() { 5.0 } else { 12.0 };
     ground.way(sight.from.0, sight.to.0).trimmed(sight.from.1 + clear, sight.to.1 + clear)
 }
@@ -146,7 +146,7 @@ fn ghost(sight: &PacketSight, ground: Ground<'_>) -> Ghost {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::view::labels::LabelLayout;
+    use crate::app::stage::view::label_layout::LabelLayout;
 
     const HERE: (Place, Place) = (Place::Host, Place::Host);
 

@@ -1,0 +1,9 @@
+//! The console: the prompt, the shell behind it, and the panel with its output.
+
+pub(crate) mod fallback_node;
+pub(crate) mod foreground;
+pub mod input;
+pub mod line_editor;
+pub(crate) mod shell;
+pub mod terminal;
+pub mod view;

@@ -1,0 +1,9 @@
+//! The controls on the stage: selecting nodes, moving slots, partitioning the network and writing keys.
+
+pub mod key_form;
+pub mod operations;
+pub mod partition;
+pub mod partition_draft;
+pub mod slot_migration;
+pub mod slot_selection;
+pub(crate) mod view;

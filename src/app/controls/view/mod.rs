@@ -1,0 +1,9 @@
+//! View data for the controls: menus, cards and the node inspector.
+
+pub mod inspector;
+pub mod keys;
+pub mod node_actions;
+pub mod node_menu;
+pub mod partition_card;
+pub mod partition_effects;
+pub mod toolbar;

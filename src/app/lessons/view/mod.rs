@@ -1,0 +1,10 @@
+//! View data for lessons, exercises, tours and the glossary.
+
+pub(crate) mod assignment;
+pub mod attempt_warnings;
+pub mod drill;
+pub mod first_steps;
+pub mod glossary;
+pub mod hand_in;
+pub mod lesson_list;
+pub(crate) mod lesson_panel;

@@ -1,0 +1,4 @@
+//! Narration: the chapters of a failure, its summary card, and log entries as sentences.
+
+pub mod current_story;
+pub(crate) mod view;

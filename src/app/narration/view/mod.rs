@@ -1,0 +1,11 @@
+//! View data for narration.
+
+pub mod caption;
+pub mod chapter_row;
+pub mod chapter_symbols;
+pub mod chapter_text;
+pub mod initial_caption;
+pub mod last_command;
+pub mod log_sentence;
+pub(crate) mod narrator;
+pub mod summary_card;

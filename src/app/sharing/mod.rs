@@ -1,0 +1,8 @@
+//! Sharing: run links, recordings, embedding in an article, and pictures.
+
+pub(crate) mod article_script;
+pub mod embed_options;
+pub(crate) mod framed;
+pub mod guest;
+pub mod recording;
+pub(crate) mod view;

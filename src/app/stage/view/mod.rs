@@ -1,0 +1,19 @@
+//! View data for the stage: geometry, labels and packets.
+
+pub mod client_sign;
+pub(crate) mod contour;
+pub(crate) mod drawing;
+pub mod geometry;
+pub mod label_layout;
+pub mod layout;
+pub mod network_rules;
+pub mod node;
+pub mod node_angles;
+pub(crate) mod node_labels;
+pub mod packet_path;
+pub mod packet_routes;
+pub(crate) mod packets;
+pub(crate) mod partition_line;
+pub mod replication_links;
+pub mod ring;
+pub mod scene;
