@@ -1,38 +1,35 @@
-//! How the session leaves a [`Wish`] for the browser, and how it is taken.
+//! Effects: what the browser is asked to do, as data ([`Wish`]).
 
 pub use slotlab_seam::wish::{Kept, Visit, Wish};
 
-use crate::app::Session;
+/// The effects that the browser has not taken yet, in order.
+#[derive(Debug, Default)]
+pub(crate) struct Effects(pub(crate) Vec<Wish>);
 
-impl Session {
-    /// Asks for records as [`Wish::Store`], which the driver applies with `StorageWrite::apply` and confirms with
-    /// `StorageMsg::Saved`. Without this they come as [`Wish::Keep`] and [`Wish::Forget`], and take up to twice
-    /// the space. Call it before taking the first wishes.
-    pub fn enable_atomic_writes(&mut self) {
-        self.storage.has_atomic_writes = true;
+impl Effects {
+    pub(crate) fn push(&mut self, effect: Wish) {
+        self.0.push(effect);
     }
-    /// What [`Msg::Leave`](crate::seam::msg::Msg::Leave) would wish now.
-    pub fn last_wishes(&mut self) -> Vec<Wish> {
-        let before = self.wishes.len();
-        self.storage.is_preview = true;
-        if self.article.is_none() {
-            self.keep_open();
-        }
-        let wishes = self.storage.for_driver(self.wishes.split_off(before));
-        self.storage.is_preview = false;
-        wishes
+
+    /// Stores a preference in the browser.
+    pub(crate) fn persist(&mut self, key: &str, value: impl Into<String>) {
+        self.push(Wish::Keep { key: key.into(), value: value.into() });
     }
-    /// What the browser has to do now, in this order. Whoever takes it does it.
-    pub fn take_wishes(&mut self) -> Vec<Wish> {
-        self.storage.for_driver(std::mem::take(&mut self.wishes))
-    }
-    pub(crate) fn wish(&mut self, wish: Wish) {
-        if !self.leaves_alone(&wish) {
-            self.wishes.push(wish);
-        }
-    }
-    /// Keeps a choice of the learner's.
-    pub(crate) fn keep(&mut self, key: &str, value: impl Into<String>) {
-        self.wish(Wish::Keep { key: key.into(), value: value.into() });
+
+    /// Takes the effects from this index on. An embedded page stores nothing and leaves the address alone.
+    pub(crate) fn take_from(&mut self, index: usize, is_embedded: bool) -> Vec<Wish> {
+        let is_lasting = |effect: &Wish| {
+            matches!(
+                effect,
+                Wish::Keep { .. }
+                    | Wish::Forget(_)
+                    | Wish::Note { .. }
+                    | Wish::Address(..)
+                    | Wish::Store(_)
+            )
+        };
+        let mut taken = self.0.split_off(index);
+        taken.retain(|effect| !(is_embedded && is_lasting(effect)));
+        taken
     }
 }

@@ -19,19 +19,3 @@ pub(crate) enum SkipReason {
     OutsideProject,
     ProjectFull,
 }
-
-impl crate::app::Session {
-    /// Whether the student is to be told that the exercise in this frame is not saved.
-    pub(crate) fn warns_unsaved(&self) -> bool {
-        self.article.is_some() && self.given().is_some() && !self.warnings.hides_unsaved
-    }
-    /// Whether there is a notice or a warning to dismiss.
-    pub(crate) fn has_warning(&self) -> bool {
-        self.notice.is_some() || self.warnings.skipped.is_some() || self.warns_unsaved()
-    }
-    /// Dismisses the notice and the warnings that are shown with it.
-    pub(crate) fn dismiss_warnings(&mut self) {
-        self.warnings.hides_unsaved |= self.warns_unsaved();
-        (self.notice, self.warnings.skipped) = (None, None);
-    }
-}

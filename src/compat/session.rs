@@ -1,6 +1,7 @@
 //! The state of the page, and the messages that change it.
 
-pub use crate::app::{Notice, OpenMenu, Session};
+pub use crate::app::controls::handler::OpenMenu;
+pub use crate::app::{Notice, Session};
 pub use slotlab_seam::msg::{self, Msg, speed};
 pub use slotlab_seam::{article, page};
 

@@ -2,11 +2,11 @@
 
 use super::HandOutMsg;
 use super::gradebook::SavedAssignment;
-use crate::app::Session;
+use crate::app::classroom::handler::ClassroomHandler;
 use crate::teach::assignment::MAX_EXERCISES;
 
-impl Session {
-    pub(crate) fn on_hand_out(&mut self, msg: HandOutMsg) {
+impl ClassroomHandler<'_> {
+    pub(super) fn on_hand_out(&mut self, msg: HandOutMsg) {
         let grader = &mut self.desk.grader;
         let count = grader.book.assignments.len();
         let index = self.desk.state.assignment.unwrap_or(count).min(count);

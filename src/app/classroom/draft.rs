@@ -6,11 +6,10 @@
 
 pub use slotlab_seam::msg::author::{DraftCheck, Draw};
 
-use crate::app::Session;
-use crate::app::effects::Wish;
+use crate::app::effects::{Effects, Wish};
 use crate::app::lessons::{Begin, see};
-use crate::app::session::lessons::played;
-use crate::seam::page::Dialog;
+use crate::app::run::Run;
+use crate::app::run::replay::played;
 use crate::sim::World;
 use crate::teach::{Expression, LessonFlaw, Seen, exercise};
 use crate::timeline::Recording;
@@ -34,9 +33,9 @@ pub struct ExerciseDraft {
     world: OnceCell<Option<World>>,
     /// and its place in the run that has this number.
     begin: Begin,
-    life: u64,
+    pub(crate) life: u64,
     /// Whether it is on the desk.
-    is_handed_out: bool,
+    pub(crate) is_handed_out: bool,
 }
 
 /// How a check stands.
@@ -48,64 +47,14 @@ pub enum Stand {
     Known(bool, Option<bool>),
 }
 
-impl Session {
-    pub(crate) fn draw_up(&mut self, draw: Draw) {
-        self.change_draft(draw);
-        if let Some(note) = self.draft.as_ref().map(ExerciseDraft::note) {
-            self.wish(note);
-        }
-    }
-    fn change_draft(&mut self, draw: Draw) {
-        let life = self.run.as_ref().map_or(0, |run| run.life());
-        let Some(draft) = self.draft.as_mut().filter(|own| own.life == life && draw != Draw::Anew)
-        else {
-            let before = self.draft.take().filter(|it| draw == Draw::Anew && !it.is_handed_out);
-            self.draft = self.fresh_draft(before);
-            return self.show(Some(Dialog::Author));
-        };
-        match draw {
-            Draw::Open | Draw::Anew => self.show(Some(Dialog::Author)),
-            Draw::Title(title) => draft.title = title,
-            Draw::Task(task) => draft.task = task,
-            Draw::Add(check) => {
-                // An offer that had the focus is gone; an empty check has to be written.
-                let is_empty = check.ask.is_empty();
-                draft.checks.push(check);
-                self.wish(if is_empty {
-                    Wish::Focus("last-check")
-                } else {
-                    Wish::See("author-other")
-                });
-            }
-            Draw::Says(nth, says) => {
-                draft.checks.get_mut(nth).into_iter().for_each(|own| own.says.clone_from(&says));
-            }
-            Draw::Asks(nth, ask) => {
-                draft.checks.get_mut(nth).into_iter().for_each(|own| own.ask.clone_from(&ask));
-            }
-            Draw::Drop(nth) if nth < draft.checks.len() => {
-                draft.checks.remove(nth);
-            }
-            Draw::Drop(_) => {}
-            Draw::Save => {
-                let text = draft.text();
-                self.wish(Wish::Save { name: "exercise.md".into(), text });
-            }
-            Draw::HandOut => {
-                draft.is_handed_out = true;
-                let text = draft.text();
-                self.hand_out_draft(&text);
-                self.show(Some(Dialog::Desk));
-            }
-        }
-    }
-    fn fresh_draft(&self, words_of: Option<ExerciseDraft>) -> Option<ExerciseDraft> {
-        let (run, link) = (self.run.as_ref()?, self.recording()?.to_short_link());
+impl ExerciseDraft {
+    /// A draft that begins at the cursor, with the words and checks of an earlier one. `link` is that moment.
+    pub(crate) fn new(run: &Run, link: String, words_of: Option<ExerciseDraft>) -> ExerciseDraft {
         let begin = Begin { mark: run.mark(), at: run.world().now(), log: run.log().len() };
         let (title, task, checks) =
             words_of.map(|it| (it.title, it.task, it.checks)).unwrap_or_default();
         let world = Some(run.world().clone()).into();
-        Some(ExerciseDraft {
+        ExerciseDraft {
             title,
             task,
             checks,
@@ -114,36 +63,65 @@ impl Session {
             begin,
             life: run.life(),
             is_handed_out: false,
-        })
+        }
+    }
+
+    /// Changes or downloads the draft.
+    pub(crate) fn edit(&mut self, draw: Draw, effects: &mut Effects) {
+        match draw {
+            Draw::Title(title) => self.title = title,
+            Draw::Task(task) => self.task = task,
+            Draw::Add(check) => {
+                // An offer that had the focus is gone; an empty check has to be written.
+                let is_empty = check.ask.is_empty();
+                self.checks.push(check);
+                effects.push(if is_empty {
+                    Wish::Focus("last-check")
+                } else {
+                    Wish::See("author-other")
+                });
+            }
+            Draw::Says(nth, says) => {
+                self.checks.get_mut(nth).into_iter().for_each(|own| own.says.clone_from(&says));
+            }
+            Draw::Asks(nth, ask) => {
+                self.checks.get_mut(nth).into_iter().for_each(|own| own.ask.clone_from(&ask));
+            }
+            Draw::Drop(nth) if nth < self.checks.len() => {
+                self.checks.remove(nth);
+            }
+            Draw::Drop(_) => {}
+            Draw::Save => {
+                let text = self.text();
+                effects.push(Wish::Save { name: "exercise.md".into(), text });
+            }
+            Draw::HandOut => self.is_handed_out = true,
+            Draw::Open | Draw::Anew => {}
+        }
     }
 
     /// Whether somebody has begun an exercise in this run and left its dialog, to try it.
-    pub fn tries_draft(&self) -> bool {
-        let (Some(draft), Some(run)) = (&self.draft, &self.run) else { return false };
-        draft.life == run.life() && !draft.checks.is_empty() && !draft.is_handed_out
+    pub(crate) fn is_tried(&self, run: &Run) -> bool {
+        self.life == run.life() && !self.checks.is_empty() && !self.is_handed_out
     }
+
     /// Whether the author has done nothing since the draft's moment: what is true now came by itself.
-    pub fn only_waited(&self) -> bool {
-        let (Some(draft), Some(run)) = (&self.draft, &self.run) else { return false };
-        let acts = run.acts_since(&draft.begin.mark, draft.begin.at);
+    pub(crate) fn only_waited(&self, run: &Run) -> bool {
+        let acts = run.acts_since(&self.begin.mark, self.begin.at);
         acts.is_some_and(<[_]>::is_empty)
     }
-    /// How each check of the draft stands.
-    pub fn stands(&self) -> Vec<Stand> {
-        let Some(draft) = &self.draft else { return Vec::new() };
-        draft.checks.iter().map(|check| self.stand(draft, &check.ask)).collect()
-    }
+
     /// How a question stands.
-    pub fn stand(&self, draft: &ExerciseDraft, ask: &str) -> Stand {
+    pub(crate) fn stand(&self, run: Option<&Run>, ask: &str) -> Stand {
         let ask = match Expression::read(ask, 1) {
             Ok(ask) => ask,
             Err(flaw) => return Stand::Wrong(flaw),
         };
-        let run = self.run.as_ref().filter(|run| run.life() == draft.life);
-        let Some((run, world)) = run.zip(draft.world()) else {
+        let run = run.filter(|run| run.life() == self.life);
+        let Some((run, world)) = run.zip(self.world()) else {
             return Stand::Known(false, None);
         };
-        let (begin, now) = (draft.begin, run.world().now());
+        let (begin, now) = (self.begin, run.world().now());
         let then =
             see(run, begin, |seen| ask.holds(&Seen { world, log: &[], now: begin.at, ..*seen }));
         let later = run.acts_since(&begin.mark, begin.at).filter(|_| begin.at < now);

@@ -314,3 +314,12 @@ fn link(run: &Run, zero: Time, setting: Box<Setting>) -> String {
     let setting = Some(setting);
     Recording { zero, setting, ..recording }.to_link()
 }
+
+/// Grading does not pause for frames here, so the size of its pieces only bounds the overshoot of its limit.
+const GRADING_EVENTS: u64 = 5_000;
+
+/// The parts that a hand-in solves.
+pub(crate) fn solved_parts(exercise: &Lesson, hand: &HandIn) -> Result<Vec<usize>, Trouble> {
+    let grade = Grading::new(exercise, hand.clone()).finish(GRADING_EVENTS)?;
+    Ok(grade.tasks.iter().filter(|task| task.is_solved()).map(|task| task.part).collect())
+}

@@ -9,29 +9,24 @@ pub mod draft;
 pub mod gradebook;
 pub mod grading;
 pub mod grading_job;
+pub(crate) mod handler;
 pub(crate) mod own_exercises;
 pub(crate) mod removal;
 pub mod results;
 pub(crate) mod saved_gradebooks;
 pub mod teacher_storage;
 pub(crate) mod view;
-pub(crate) mod watch;
 
 pub use slotlab_seam::msg::desk::{DeskMsg, ExerciseEditorMsg, GradebookMsg, HandOutMsg};
 
 pub(crate) use own_exercises::ExerciseNotice;
 
-use crate::app::Session;
-use crate::app::effects::{Kept, Wish};
+use crate::app::effects::Kept;
 use crate::app::labs::ids::LabId;
 use crate::app::storage::RecordCopy;
-use crate::app::storage::backup::is_backup;
-use crate::compose::Files;
 use crate::say::Lang;
-use crate::seam::page::Dialog;
-use crate::shapes::files::Upload;
-use crate::teach::{Lesson, OWN, exercise};
-use gradebook::{Catalog, DetailRows, Gradebook, Grader, InputOutcome};
+use crate::teach::Lesson;
+use gradebook::{DetailRows, Gradebook, Grader};
 use grading_job::{GradedPaper, LentPaper};
 use results::ClassMarks;
 use serde::{Deserialize, Serialize};
@@ -65,9 +60,9 @@ pub struct Desk {
     pub(crate) catalog_source: Option<(Option<Lang>, Option<String>)>,
     details: DetailRows,
     /// Whose run is being opened to be watched from its beginning, and what they did.
-    watches: Option<(String, Vec<String>)>,
+    pub(crate) watches: Option<(String, Vec<String>)>,
     /// The lab that the teacher had open before they watched anybody's.
-    own: Option<LabId>,
+    pub(crate) own: Option<LabId>,
 }
 
 /// What a tab remembers across a reload.
@@ -75,7 +70,7 @@ pub struct Desk {
 #[serde(default)]
 pub(crate) struct DeskState {
     /// Whether this tab has used the desk.
-    is_active: bool,
+    pub(crate) is_active: bool,
     /// The open gradebook.
     book: Option<u64>,
     /// The name or digest of the chosen exercise.
@@ -136,130 +131,5 @@ impl Desk {
         self.details = self.exercise.as_ref().map(|it| grader.details(it)).unwrap_or_default();
         self.marks = ClassMarks::default();
         self.details.fill(grader, &mut self.marks);
-    }
-}
-
-impl Session {
-    pub(crate) fn at_desk(&mut self, step: DeskMsg) {
-        self.desk.state.is_active = true;
-        self.sync_desk();
-        match step {
-            DeskMsg::Take(text) => self.collect(&[Upload { path: String::new(), text: Ok(text) }]),
-            DeskMsg::Files(uploads) => self.collect(&uploads),
-            DeskMsg::Choose(key) => {
-                (self.desk.found_none, self.desk.exercise_notice) = (false, None);
-                self.choose_exercise(key);
-            }
-            DeskMsg::Sort(column) => {
-                let (by, turned) = self.desk.sorted;
-                self.desk.sorted = (column, by == column && !turned);
-            }
-            DeskMsg::Save(text) => self.wish(Wish::Save { name: "slotlab-class.csv".into(), text }),
-            DeskMsg::Watch(link) => self.watch_hand_in(&link),
-            DeskMsg::Clear => self.clear_exercise(),
-            DeskMsg::Remove => self.remove_exercise(),
-            DeskMsg::Restore => self.restore_removed(),
-            DeskMsg::Gradebook(msg) => self.on_gradebook(msg),
-            DeskMsg::HandOut(msg) => self.on_hand_out(msg),
-            DeskMsg::Editor(msg) => self.on_exercise_editor(msg),
-        }
-        self.note_desk();
-    }
-    fn note_desk(&mut self) {
-        let value = serde_json::to_string(&self.desk.state).ok();
-        self.wish(Wish::Note { key: STATE_KEY.into(), value });
-        self.wish(self.desk.drawer.note_hand_ins());
-    }
-    fn choose_exercise(&mut self, key: String) {
-        self.desk.state.chosen = key;
-        self.desk.refresh();
-    }
-
-    /// At the start: hand-ins that Slotlab 0.1.0 kept for this tab move into the gradebook.
-    pub(crate) fn resume_desk(&mut self) {
-        let hand_ins = std::mem::take(&mut self.desk.drawer.hand_ins);
-        if !hand_ins.is_empty() {
-            let upload = |(path, text)| Upload { path, text: Ok(text) };
-            self.at_desk(DeskMsg::Files(hand_ins.into_iter().map(upload).collect()));
-        }
-        self.sync_desk();
-    }
-    /// After every message: lessons may have arrived, or another tab may have saved something.
-    pub(crate) fn sync_desk(&mut self) {
-        self.desk.state.is_active |= self.page.dialog == Some(Dialog::Desk);
-        if self.desk.state.is_active {
-            self.update_catalog();
-        }
-    }
-    #[inline(never)]
-    fn update_catalog(&mut self) {
-        let given = self.class.find(OWN);
-        let lang = self.class.book.as_ref().map(|(lang, _)| *lang);
-        let source = Some((lang, given.map(|exercise| exercise.digest.clone())));
-        if self.desk.catalog_source != source {
-            let own = self.desk.drawer.exercises.iter().filter_map(|it| exercise(&it.text).ok());
-            let all = given.into_iter().chain(self.class.lessons()).cloned().chain(own);
-            self.desk.grader.catalog = Catalog::new(all.collect());
-            self.desk.catalog_source = source;
-            self.desk.refresh();
-        }
-    }
-
-    /// Files that are dropped while the desk is open are for it.
-    pub(crate) fn put_files(&mut self, files: &Files) {
-        let upload =
-            |(path, text): (&str, &str)| Upload { path: path.into(), text: Ok(text.into()) };
-        self.at_desk(DeskMsg::Files(files.iter().map(upload).collect()));
-    }
-    /// Opens the desk for hand-ins that came as an address.
-    pub(crate) fn open_hand_in(&mut self, text: &str) {
-        self.show(Some(Dialog::Desk));
-        self.at_desk(DeskMsg::Take(text.into()));
-    }
-
-    /// Adds hand-ins and exercises to the open gradebook.
-    fn collect(&mut self, uploads: &[Upload]) {
-        if let [Upload { text: Ok(text), .. }] = uploads
-            && is_backup(text)
-        {
-            return self.import_backup(text);
-        }
-        self.desk.exercise_notice = None;
-        self.desk.grader.add(uploads);
-        let report = &mut self.desk.grader.report;
-        self.desk.found_none = report.items.is_empty();
-        let has_hand_ins = report.items.iter().any(|it| matches!(it.1, InputOutcome::Added(..)));
-        let last_exercise = report.last_exercise.take();
-        for (exercise, is_file) in std::mem::take(&mut report.exercises) {
-            let earlier = self.earlier_version(&exercise).filter(|_| is_file);
-            self.save_exercise(&exercise, earlier.as_ref());
-        }
-        self.save_gradebook();
-        if let Some(key) = last_exercise {
-            self.desk.state.chosen = key;
-        }
-        self.desk.refresh();
-        if has_hand_ins && self.desk.count() == 0 {
-            // The exercise that is being handed out has no hand-ins yet: show one that has.
-            self.choose_exercise(String::new());
-        }
-        self.wish(Wish::See("marks"));
-    }
-
-    /// Replays a piece of what waits, and saves the scores once all are there.
-    pub(crate) fn grade_on(&mut self) {
-        if self.desk.is_busy() {
-            self.grade_piece();
-        }
-    }
-    #[inline(never)]
-    fn grade_piece(&mut self) {
-        let Desk { grader, details, marks, .. } = &mut self.desk;
-        grader.step();
-        details.fill(grader, marks);
-        if grader.progress().is_none() && grader.has_new_scores {
-            self.save_gradebook();
-            self.wish(Wish::See("marks"));
-        }
     }
 }

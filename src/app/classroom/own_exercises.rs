@@ -4,7 +4,7 @@
 //! differently cannot replay them, so it is saved beside the earlier one.
 
 use super::{ExerciseEditorMsg, HandOutMsg};
-use crate::app::Session;
+use crate::app::classroom::handler::ClassroomHandler;
 use crate::app::effects::Wish;
 use crate::teach::{Lesson, exercise};
 
@@ -16,13 +16,13 @@ pub(crate) enum ExerciseNotice {
     SavedAsNew,
 }
 
-impl Session {
-    pub(crate) fn on_exercise_editor(&mut self, msg: ExerciseEditorMsg) {
+impl ClassroomHandler<'_> {
+    pub(super) fn on_exercise_editor(&mut self, msg: ExerciseEditorMsg) {
         let chosen = self.desk.exercise.as_ref().map(|it| (it.digest.clone(), it.text.clone()));
         match (msg, chosen) {
             (ExerciseEditorMsg::Open, chosen) => {
                 (self.desk.state.editor, self.desk.exercise_notice) = (chosen, None);
-                self.wish(Wish::Focus("exercise-text"));
+                self.cx.effects.push(Wish::Focus("exercise-text"));
             }
             (ExerciseEditorMsg::Text(text), _) => {
                 if let Some((_, draft)) = &mut self.desk.state.editor {
@@ -32,14 +32,15 @@ impl Session {
             (ExerciseEditorMsg::Save, _) => self.save_edited_exercise(),
             (ExerciseEditorMsg::Cancel, _) => {
                 self.desk.state.editor = None;
-                self.wish(Wish::Focus("exercise-edit"));
+                self.cx.effects.push(Wish::Focus("exercise-edit"));
             }
             (ExerciseEditorMsg::Download, Some((digest, text))) => {
-                self.wish(Wish::Save { name: format!("exercise-{digest}.md"), text });
+                self.cx.effects.push(Wish::Save { name: format!("exercise-{digest}.md"), text });
             }
             _ => {}
         }
     }
+
     fn save_edited_exercise(&mut self) {
         let Some((digest, text)) = &self.desk.state.editor else { return };
         // The editor shows what is wrong with the text.
@@ -48,8 +49,9 @@ impl Session {
         self.desk.state.editor = None;
         self.save_exercise(&edited, earlier.as_ref());
         self.choose_exercise(edited.digest);
-        self.wish(Wish::Focus("exercise-edit"));
+        self.cx.effects.push(Wish::Focus("exercise-edit"));
     }
+
     /// Saves what was made from a moment, and hands it out: alone, or in the assignment that is open.
     pub(crate) fn hand_out_draft(&mut self, text: &str) {
         let Ok(draft) = exercise(text) else { return };
@@ -65,14 +67,15 @@ impl Session {
     }
 
     /// The saved exercise of which this is another version: it has the same digest, or the same title and start.
-    pub(crate) fn earlier_version(&self, new: &Lesson) -> Option<Lesson> {
+    pub(super) fn earlier_version(&self, new: &Lesson) -> Option<Lesson> {
         let saved = self.desk.drawer.exercises.iter().filter_map(|it| exercise(&it.text).ok());
         let is_version = |old: &Lesson| {
             old.digest == new.digest || (old.title == new.title && old.starts_like(new))
         };
         saved.filter(is_version).max_by_key(|old| old.digest == new.digest)
     }
-    pub(crate) fn save_exercise(&mut self, new: &Lesson, earlier: Option<&Lesson>) {
+
+    pub(super) fn save_exercise(&mut self, new: &Lesson, earlier: Option<&Lesson>) {
         let (text, notice) = match earlier {
             None => (new.text.clone(), None),
             Some(old) if old.digest == new.digest => {

@@ -2,14 +2,14 @@
 
 use super::gradebook::{GradebookEntry, Grader, InputReport};
 use super::teacher_storage::TakenAway;
-use crate::app::Session;
+use crate::app::classroom::handler::ClassroomHandler;
 use crate::app::effects::Wish;
 use crate::shapes::files::Upload;
 use crate::teach::exercise;
 
-impl Session {
+impl ClassroomHandler<'_> {
     /// Removes the hand-ins for the chosen exercise.
-    pub(crate) fn clear_exercise(&mut self) {
+    pub(super) fn clear_exercise(&mut self) {
         let chosen = self.desk.exercise.clone();
         let hand_ins = self.remove_entries(&|grader, entry| match &chosen {
             Some(chosen) => grader.column(&entry.exercise) == chosen.digest,
@@ -17,16 +17,18 @@ impl Session {
         });
         if !hand_ins.is_empty() {
             self.desk.drawer.taken = Some(TakenAway::of(chosen.as_ref(), hand_ins));
-            self.wish(Wish::Focus("desk-restore"));
+            self.cx.effects.push(Wish::Focus("desk-restore"));
         }
     }
-    pub(crate) fn remove_student(&mut self, names: &[String]) {
+
+    pub(super) fn remove_student(&mut self, names: &[String]) {
         let hand_ins = self.remove_entries(&|_, entry| names.contains(&entry.name));
         self.desk.drawer.taken = Some(TakenAway { title: names.join(", "), text: None, hand_ins });
-        self.wish(Wish::Focus("desk-restore"));
+        self.cx.effects.push(Wish::Focus("desk-restore"));
     }
+
     /// Removes the chosen own exercise, and its hand-ins in this gradebook.
-    pub(crate) fn remove_exercise(&mut self) {
+    pub(super) fn remove_exercise(&mut self) {
         let Some(exercise) = self.desk.own_exercise().cloned() else { return };
         let hand_ins =
             self.remove_entries(&|grader, entry| grader.column(&entry.exercise) == exercise.digest);
@@ -34,8 +36,9 @@ impl Session {
         self.desk.state.editor = None;
         self.forget_exercise(&exercise.digest);
         self.class.forget_own(&exercise.digest);
-        self.wish(Wish::Focus("desk-restore"));
+        self.cx.effects.push(Wish::Focus("desk-restore"));
     }
+
     /// The name and the text of each entry that is removed.
     fn remove_entries(
         &mut self,
@@ -55,7 +58,7 @@ impl Session {
         removed.into_iter().map(|entry| (entry.name, entry.text)).collect()
     }
 
-    pub(crate) fn restore_removed(&mut self) {
+    pub(super) fn restore_removed(&mut self) {
         let Some(TakenAway { text, hand_ins, .. }) = self.desk.drawer.taken.take() else { return };
         if let Some(own) = text.and_then(|text| exercise(&text).ok()) {
             if self.desk.grader.catalog.find(&own.digest).is_none() {
@@ -66,6 +69,6 @@ impl Session {
         let texts: Vec<String> = hand_ins.into_iter().map(|(_, text)| text).collect();
         self.collect(&[Upload { path: String::new(), text: Ok(texts.join("\n")) }]);
         self.desk.found_none = false;
-        self.wish(Wish::Focus("marks"));
+        self.cx.effects.push(Wish::Focus("marks"));
     }
 }

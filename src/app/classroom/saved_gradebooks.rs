@@ -2,7 +2,7 @@
 
 use super::GradebookMsg;
 use super::gradebook::{Gradebook, InputReport};
-use crate::app::Session;
+use crate::app::classroom::handler::ClassroomHandler;
 use crate::app::effects::Wish;
 use crate::app::storage::RecordKind;
 use crate::words::order::Arrange;
@@ -11,13 +11,13 @@ fn record_id(book: &Gradebook) -> String {
     format!("{:x}", book.id)
 }
 
-impl Session {
-    pub(crate) fn on_gradebook(&mut self, msg: GradebookMsg) {
+impl ClassroomHandler<'_> {
+    pub(super) fn on_gradebook(&mut self, msg: GradebookMsg) {
         let book = &mut self.desk.grader.book;
         match msg {
             GradebookMsg::New => {
                 self.open_gradebook(Gradebook::default());
-                self.wish(Wish::Focus("gradebook-title"));
+                self.cx.effects.push(Wish::Focus("gradebook-title"));
             }
             GradebookMsg::Open(id) => {
                 let found = self.saved_gradebooks().into_iter().find(|book| book.id == id);
@@ -30,20 +30,20 @@ impl Session {
                 book.unreadable.clear();
                 self.desk.grader.report = InputReport::default();
                 self.desk.refresh();
-                self.wish(Wish::Read("marks"));
+                self.cx.effects.push(Wish::Read("marks"));
             }
             GradebookMsg::Download(text) => {
                 let title = self.desk.grader.book.title.split(|c: char| !c.is_alphanumeric());
                 let words =
                     ["slotlab-gradebook"].into_iter().chain(title.filter(|it| !it.is_empty()));
                 let name = words.collect::<Vec<_>>().join("-") + ".csv";
-                return self.wish(Wish::Save { name, text });
+                return self.cx.effects.push(Wish::Save { name, text });
             }
             GradebookMsg::Delete => return self.delete_gradebook(),
             GradebookMsg::Restore => {
                 let Some(deleted) = self.desk.state.deleted.take() else { return };
                 self.open_gradebook(deleted);
-                self.wish(Wish::Read("marks"));
+                self.cx.effects.push(Wish::Read("marks"));
             }
             _ => return,
         }
@@ -51,12 +51,12 @@ impl Session {
     }
 
     /// Saves the open gradebook; a new one gets its id here.
-    pub(crate) fn save_gradebook(&mut self) {
+    pub(super) fn save_gradebook(&mut self) {
         let mut book = std::mem::take(&mut self.desk.grader.book);
         if book.id == 0 {
             (book.id, book.created) = (self.shelf.number().0, self.shelf.date());
         }
-        self.save_record(&record_id(&book), &book);
+        self.records().save_record(&record_id(&book), &book);
         match self.desk.books.iter_mut().find(|(id, _)| *id == book.id) {
             Some((_, title)) => title.clone_from(&book.title),
             None => self.desk.books.push((book.id, book.title.clone())),
@@ -73,6 +73,7 @@ impl Session {
             self.reload_gradebooks();
         }
     }
+
     #[inline(never)]
     fn reload_gradebooks(&mut self) {
         let mut books = self.saved_gradebooks();
@@ -86,6 +87,7 @@ impl Session {
             None => self.open_gradebook(latest.unwrap_or_default()),
         }
     }
+
     /// The one that was changed last comes first. Copies of one gradebook are merged.
     fn saved_gradebooks(&mut self) -> Vec<Gradebook> {
         let mut books: Vec<Gradebook> = Vec::new();
@@ -105,6 +107,7 @@ impl Session {
         desk.state.book = Some(book.id);
         self.set_gradebook(book);
     }
+
     fn set_gradebook(&mut self, book: Gradebook) {
         (self.desk.grader.book, self.desk.grader.has_new_scores) = (book, false);
         if self.desk.state.is_active {
@@ -114,10 +117,10 @@ impl Session {
 
     fn delete_gradebook(&mut self) {
         let book = std::mem::take(&mut self.desk.grader.book);
-        self.delete_record(RecordKind::Gradebook, &record_id(&book));
+        self.records().delete_record(RecordKind::Gradebook, &record_id(&book));
         self.desk.state.deleted = Some(book);
         self.reload_gradebooks();
-        self.retry_unsaved();
-        self.wish(Wish::Focus("gradebook-restore"));
+        self.records().retry_unsaved();
+        self.cx.effects.push(Wish::Focus("gradebook-restore"));
     }
 }

@@ -4,7 +4,7 @@
 //! removed, last as long as the tab does.
 
 use super::draft::ExerciseDraft;
-use crate::app::Session;
+use crate::app::classroom::handler::ClassroomHandler;
 use crate::app::effects::{Kept, Wish};
 use crate::app::storage::{RecordKind, SavedRecord};
 use crate::teach::{Lesson, OWN};
@@ -71,7 +71,7 @@ impl Drawer {
     }
 }
 
-impl Session {
+impl ClassroomHandler<'_> {
     /// Reads the saved exercises. Of two copies with one digest, which differ only in wording, the later counts.
     pub(crate) fn load_exercises(&mut self) {
         let mut exercises: Vec<OwnExercise> = Vec::new();
@@ -84,17 +84,19 @@ impl Session {
             self.desk.catalog_source = None;
         }
     }
+
     /// Saves an exercise, in one write with the removal of the version with the digest `earlier`.
-    pub(crate) fn keep_exercise(&mut self, lesson: &Lesson, earlier: Option<&str>) {
+    pub(super) fn keep_exercise(&mut self, lesson: &Lesson, earlier: Option<&str>) {
         let Lesson { digest, title, text, .. } = lesson.clone();
         let copies = self.storage.copies(RecordKind::Exercise).into_iter();
         let replaced = copies.filter(|copy| copy.id == digest || Some(&*copy.id) == earlier);
         let replaced: Vec<String> = replaced.map(|copy| copy.key).collect();
-        self.save_copy(&lesson.digest, &OwnExercise { digest, title, text }, &replaced);
+        self.records().save_copy(&lesson.digest, &OwnExercise { digest, title, text }, &replaced);
         self.load_exercises();
     }
-    pub(crate) fn forget_exercise(&mut self, digest: &str) {
-        self.delete_record(RecordKind::Exercise, digest);
+
+    pub(super) fn forget_exercise(&mut self, digest: &str) {
+        self.records().delete_record(RecordKind::Exercise, digest);
         self.load_exercises();
     }
 }

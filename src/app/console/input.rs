@@ -6,20 +6,23 @@
 pub use slotlab_seam::msg::console::{HEIGHT, Press};
 
 use super::shell;
-use super::shell::availability::asks;
 use super::shell::command::is_for_a_shell;
 use super::shell::suggest::Suggestion;
-use super::shell::{LineEffect, ShellReply, availability, complete, suggest};
+use super::shell::{LineEffect, ShellReply, complete, suggest};
 use super::terminal::Foreground;
-use crate::app::Session;
+use crate::app::Notice;
+use crate::app::console::fallback_node::Detour;
+use crate::app::console::line_editor::Typing;
+use crate::app::console::prompt::Prompt;
+use crate::app::context::Context;
 use crate::app::effects::Wish;
 use crate::app::run::Run;
 use crate::app::run::log_index::until;
 use crate::seam::msg::Msg;
 use crate::seam::page::{ConsoleTab, Panel};
 use crate::shapes::spec::ContainerIx;
-use crate::sim::{Action, ClientId, Place, What};
-use crate::words::Millis;
+use crate::sim::{Action, ClientId, EntryId, Place, What};
+use crate::words::{Millis, Time};
 
 /// Lines that have room above the prompt, the typed one included.
 pub const ROOM: usize = 3;
@@ -43,57 +46,29 @@ pub enum Unfold {
 /// For so long a command may move a clock that stands still.
 const PATIENCE: Millis = Millis(100);
 
-impl Session {
-    /// Whether whoever has the keyboard reads nothing now.
-    pub fn is_busy(&self) -> bool {
-        let (Some(run), Some(Foreground::Cli(client))) = (&self.run, self.foreground()) else {
-            return false;
-        };
-        !run.is_at_prompt(client)
-    }
-    /// Who has the keyboard: the server that was chosen last, or whoever had it in the run.
-    pub fn foreground(&self) -> Option<Foreground> {
-        let run = self.run.as_ref()?;
-        if let Some(node) = self.asked.filter(|ix| run.servers().contains(ix)) {
-            // A terminal that followed a redirection is another node's now; one that waits is of no use.
-            let asks = |&client: &_| asks(run, client) == Some(node) && run.is_at_prompt(client);
-            let own = run.terminal(node, self.follow).filter(asks);
-            return Some(own.map_or(Foreground::Fresh(node), Foreground::Cli));
+/// Handles what is typed and pressed in the console.
+pub(crate) struct ConsoleHandler<'a> {
+    pub(crate) asked: &'a mut Option<ContainerIx>,
+    pub(crate) follow: bool,
+    pub(crate) detour: &'a mut Detour,
+    pub(crate) typing: &'a mut Typing,
+    pub(crate) unfold: &'a mut Unfold,
+    pub(crate) wiped: &'a mut Option<EntryId>,
+    pub(crate) in_lesson: bool,
+    pub(crate) cx: Context<'a>,
+}
+
+impl ConsoleHandler<'_> {
+    fn prompt(&self) -> Prompt<'_> {
+        Prompt {
+            run: self.cx.run,
+            page: self.cx.page,
+            asked: *self.asked,
+            follow: self.follow,
+            detour: *self.detour,
+            typing: self.typing,
+            in_lesson: self.in_lesson,
         }
-        let front = run.foreground().or_else(|| suggest::home(run).map(Foreground::Fresh))?;
-        Some(self.heir(run, front).map_or(front, Foreground::Fresh))
-    }
-    /// The node that the prompt leads to.
-    pub fn asked(&self) -> Option<ContainerIx> {
-        let run = self.run.as_ref()?;
-        match self.foreground()? {
-            Foreground::Fresh(node) => Some(node),
-            Foreground::Cli(client) => asks(run, client),
-            Foreground::Shell(Place::Container(ix)) => Some(ix),
-            Foreground::Shell(Place::Host) => None,
-        }
-    }
-    /// What the prompt suggests while nothing is typed.
-    pub fn offer(&self) -> Option<Suggestion> {
-        let run = self.run.as_ref()?;
-        match suggest::offer(run, self.foreground()?, self.follow) {
-            Some(Suggestion::GoOn { silent, why, since, to, line }) => {
-                let known = suggest::keeper(run).or_else(|| self.detour.around(run, silent));
-                let to = known.unwrap_or(to);
-                Some(Suggestion::GoOn { silent, why, since, to, line })
-            }
-            line => {
-                // In a lesson it would be the answer.
-                let may = self.class.at.is_none() && self.is_at_command();
-                let mend = if may { suggest::mend(run) } else { None };
-                mend.map(Suggestion::Line).or(line)
-            }
-        }
-    }
-    /// Whether what is typed is for the node, not for a shell.
-    pub fn types_to_redis(&self) -> bool {
-        let shell = matches!(self.foreground(), Some(Foreground::Shell(_)));
-        !shell && !is_for_a_shell(&self.typing.line)
     }
 
     pub(crate) fn press(&mut self, press: Press) {
@@ -110,6 +85,7 @@ impl Session {
             Press::Forget => self.typing.end_search(false),
         }
     }
+
     /// Enter. An empty line runs nothing: what is suggested there, nobody has typed. But it looks typed to some, so
     /// the first Enter types it, and the second one runs it. To a question nobody says yes by accident.
     ///
@@ -120,8 +96,10 @@ impl Session {
         if !blank {
             self.obey(line);
             self.await_answer(Unfold::May);
-        } else if let Some(Suggestion::Line(line)) = self.offer().filter(|_| self.is_at_command()) {
-            if self.run.as_ref().is_some_and(suggest::found_it_closed) {
+        } else if let Some(Suggestion::Line(line)) =
+            self.prompt().offer().filter(|_| self.prompt().is_at_command())
+        {
+            if self.cx.run.as_ref().is_some_and(suggest::found_it_closed) {
                 // It was typed, and lost with its connection: that is what is meant.
                 self.say(&line);
             } else {
@@ -129,32 +107,27 @@ impl Session {
             }
         }
     }
-    /// Whether a new line would be a command, not an answer.
-    fn is_at_command(&self) -> bool {
-        match (&self.run, self.foreground()) {
-            (Some(run), Some(Foreground::Cli(client))) => run.is_at_command(client),
-            (_, front) => front.is_some(),
-        }
-    }
+
     /// A suggested line is typed, and waits for Enter; a way on is taken.
     fn take_offer(&mut self) {
-        match self.offer() {
+        match self.prompt().offer() {
             Some(Suggestion::Line(line)) => self.typing.set(line),
             Some(Suggestion::GoOn { to, line, .. }) => self.go_on(to, line),
             None => {}
         }
     }
+
     /// Types a line and submits it, for whoever pressed a button instead. Where the node of the prompt is
     /// down, one that answers is asked.
     pub(crate) fn say(&mut self, line: &str) {
-        if let Some(Suggestion::GoOn { to, .. }) = self.offer() {
+        if let Some(Suggestion::GoOn { to, .. }) = self.prompt().offer() {
             self.stop_waiting();
-            self.asked = Some(to);
-        } else if self.is_busy() {
+            *self.asked = Some(to);
+        } else if self.prompt().is_busy() {
             // What runs goes on; another redis-cli is asked.
-            self.asked = self.run.as_ref().and_then(suggest::home);
-        } else if let Some(sound) = self.sound_instead() {
-            self.asked = Some(sound);
+            *self.asked = self.cx.run.as_ref().and_then(suggest::home);
+        } else if let Some(sound) = self.prompt().sound_instead() {
+            *self.asked = Some(sound);
         }
         self.typing.set(String::new());
         self.typing.remember(line);
@@ -162,28 +135,8 @@ impl Session {
         self.await_answer(Unfold::Rests);
     }
 
-    /// Whom to ask instead of a server that refuses because it is cut off, while others serve.
-    fn sound_instead(&self) -> Option<ContainerIx> {
-        let run = self.run.as_ref()?;
-        let asked = match self.foreground()? {
-            Foreground::Cli(client) => asks(run, client)?,
-            Foreground::Fresh(node) => node,
-            Foreground::Shell(_) => return None,
-        };
-        let is_sound = |ix: &ContainerIx| {
-            let node = run.world().node(*ix);
-            node.is_some_and(|node| node.cluster().state_ok())
-        };
-        let answers =
-            |ix: &&ContainerIx| is_sound(ix) && availability::why_fresh(run, **ix).is_none();
-        if is_sound(&asked) {
-            return None;
-        }
-        run.servers().iter().find(answers).copied()
-    }
-
     fn obey(&mut self, line: String) {
-        let Some(front) = self.foreground() else { return };
+        let Some(front) = self.prompt().foreground() else { return };
         let client = match front {
             _ if is_for_a_shell(&line) => return self.tell_shell(front, line),
             Foreground::Shell(_) => return self.tell_shell(front, line),
@@ -191,69 +144,71 @@ impl Session {
             Foreground::Fresh(node) => self.connect(node),
         };
         let Some(client) = client else { return };
-        self.asked = None;
-        self.act(Action::Type { client, line });
+        *self.asked = None;
+        self.cx.act(Action::Type { client, line });
         self.wait_for_prompt(client);
     }
 
     /// A line for a shell: it is written down, and then done.
     fn tell_shell(&mut self, front: Foreground, line: String) {
-        let Some(run) = &self.run else { return };
+        let Some(run) = &self.cx.run else { return };
         let at = shell::place(run, front, &line);
         let then = shell::answer(run, &line, at).then;
-        self.asked = None;
-        self.act(Action::Shell { at, line });
+        *self.asked = None;
+        self.cx.act(Action::Shell { at, line });
         let LineEffect::Act(actions) = then else { return };
         for action in actions {
-            if let Some(client) = self.act(action).and_then(|done| done.client) {
+            if let Some(client) = self.cx.act(action).and_then(|done| done.client) {
                 self.wait_for_prompt(client);
             }
         }
     }
 
     fn wait_for_prompt(&mut self, client: ClientId) {
-        if self.playback.playing {
+        if self.cx.playback.playing {
             return;
         }
-        let wall = self.playback.wall;
-        let Some(run) = &mut self.run else { return };
+        let wall = self.cx.playback.wall;
+        let Some(run) = &mut self.cx.run else { return };
         let end = run.world().now() + PATIENCE;
         while run.world().now() < end && !run.is_at_prompt(client) {
             run.advance(run.world().now().plus_micros(100), wall);
         }
         // In so short a time a vote can be over: what is told is what is there.
-        self.playback.director.follow(0, run.beats());
+        self.cx.playback.director.follow(0, run.beats());
     }
 
     /// Opens the panel for an answer that has no room above the prompt.
     pub(crate) fn unfold(&mut self) {
-        let window = self.page.window;
+        let window = self.cx.page.window;
         let roomy = ROOMY.0 <= window.0 && ROOMY.1 <= window.1;
-        let Some(run) = self.run.as_ref().filter(|_| roomy && !self.page.open.console) else {
+        let Some(run) = self.cx.run.as_ref().filter(|_| roomy && !self.cx.page.open.console) else {
             return;
         };
         // In a lesson it would lie over what is read and asked.
-        if self.unfold == Unfold::May && self.class.at.is_none() && has_long_answer(run) {
-            self.unfold = Unfold::Did;
-            self.page.update(Msg::Console(ConsoleTab::Cli));
+        if *self.unfold == Unfold::May && !self.in_lesson && has_long_answer(run) {
+            *self.unfold = Unfold::Did;
+            self.cx.page.update(Msg::Console(ConsoleTab::Cli));
         }
     }
+
     fn await_answer(&mut self, unfold: Unfold) {
-        if self.unfold != Unfold::Never {
-            self.unfold = unfold;
+        if *self.unfold != Unfold::Never {
+            *self.unfold = unfold;
         }
     }
+
     /// The learner opens or closes the panel.
     pub(crate) fn fold(&mut self) {
-        if self.page.open.console && self.unfold == Unfold::Did {
-            self.unfold = Unfold::Never;
+        if self.cx.page.open.console && *self.unfold == Unfold::Did {
+            *self.unfold = Unfold::Never;
         }
-        self.page.update(Msg::Panel(Panel::Console));
+        self.cx.page.update(Msg::Panel(Panel::Console));
     }
 
     /// Starts `redis-cli` against a node; in a container that is down Docker says so.
     fn connect(&mut self, node: ContainerIx) -> Option<ClientId> {
-        let run = self.run.as_ref()?;
+        let run = self.cx.run.as_ref()?;
         let (at, mut argv) = run.way_to(node, self.follow);
         if let Some(password) = run.given_password(node) {
             argv.extend(["--no-auth-warning", "-a", password].map(str::to_owned));
@@ -264,11 +219,12 @@ impl Session {
             self.tell_shell(Foreground::Shell(Place::Host), line);
             return None;
         }
-        self.act(Action::OpenClient { at, argv })?.client
+        self.cx.act(Action::OpenClient { at, argv })?.client
     }
-    fn open(&mut self, node: ContainerIx) {
+
+    pub(crate) fn open(&mut self, node: ContainerIx) {
         if let Some(client) = self.connect(node) {
-            self.asked = None;
+            *self.asked = None;
             self.wait_for_prompt(client);
         }
     }
@@ -278,37 +234,39 @@ impl Session {
         if !self.typing.line.is_empty() || self.typing.searches() {
             return self.typing.end_search(false);
         }
-        let question = match self.foreground() {
+        let question = match self.prompt().foreground() {
             Some(Foreground::Cli(client)) => Some(client),
             Some(Foreground::Fresh(_) | Foreground::Shell(_)) | None => None,
         };
-        let Some(run) = &self.run else { return };
+        let Some(run) = &self.cx.run else { return };
         let question = question.filter(|&client| !run.is_at_command(client));
         if let Some(client) = question.or_else(|| run.busy()) {
             self.end_with_ctrl_c(client);
         } else if self.is_following() {
             // It also ends `docker compose logs -f`.
             let (at, line) = (Place::Host, shell::INTERRUPT.to_owned());
-            self.act(Action::Shell { at, line });
+            self.cx.act(Action::Shell { at, line });
         }
     }
 
-    pub(crate) fn end_with_ctrl_c(&mut self, client: ClientId) {
-        let before = self.asked();
-        self.act(Action::Interrupt(client));
+    fn end_with_ctrl_c(&mut self, client: ClientId) {
+        let before = self.prompt().asked();
+        self.cx.act(Action::Interrupt(client));
         self.wait_for_prompt(client);
         // redis-cli has ended, and the next one is started where the prompt was: it may have followed a
         // redirection since it was started, and one that was used before talks to another node.
-        if !matches!(self.foreground(), Some(Foreground::Shell(_))) {
-            self.asked = before;
+        if !matches!(self.prompt().foreground(), Some(Foreground::Shell(_))) {
+            *self.asked = before;
         }
     }
+
     fn is_following(&self) -> bool {
-        self.run.as_ref().is_some_and(shell::is_following)
+        self.cx.run.as_ref().is_some_and(shell::is_following)
     }
+
     /// Ctrl-D on an empty line: the program ends, and what is below it has the keyboard.
     fn end_of_input(&mut self) {
-        match self.foreground().filter(|_| self.typing.line.is_empty()) {
+        match self.prompt().foreground().filter(|_| self.typing.line.is_empty()) {
             Some(Foreground::Cli(_) | Foreground::Shell(Place::Container(_))) => {
                 self.obey("exit".into())
             }
@@ -320,40 +278,95 @@ impl Session {
             Some(Foreground::Shell(Place::Host)) | None => {}
         }
     }
+
     /// The Tab key.
     fn complete(&mut self) {
-        if let (true, Some(Suggestion::Line(line))) = (self.typing.line.is_empty(), self.offer()) {
+        if let (true, Some(Suggestion::Line(line))) =
+            (self.typing.line.is_empty(), self.prompt().offer())
+        {
             return self.typing.set(line);
         }
-        let redis = self.types_to_redis();
-        let Some(run) = &self.run else { return };
+        let redis = self.prompt().types_to_redis();
+        let Some(run) = &self.cx.run else { return };
         self.typing.complete(|line| complete::lines(run, line, redis));
     }
+
     /// Ctrl-L: the screen begins anew.
     fn clear_screen(&mut self) {
-        self.wiped = self.run.as_ref().and_then(|run| run.log().last()).map(|entry| entry.id);
+        *self.wiped = self.cx.run.as_ref().and_then(|run| run.log().last()).map(|entry| entry.id);
     }
+
     /// To the first moment, and on from there.
     pub(crate) fn watch_boot(&mut self) {
-        self.page.update(Msg::Console(ConsoleTab::Compose));
-        if let Some(run) = &mut self.run {
+        self.cx.page.update(Msg::Console(ConsoleTab::Compose));
+        if let Some(run) = &mut self.cx.run {
             run.seek(run.start());
-            self.playback.playing = true;
+            self.cx.playback.play();
         }
     }
+
     /// Opens a tab of the panel; in the console's own one types, unless that would bring up a phone's
     /// keyboard over it.
     pub(crate) fn show_tab(&mut self, tab: ConsoleTab) {
-        self.page.update(Msg::Console(tab));
-        if tab == ConsoleTab::Cli && ROOMY.0 <= self.page.window.0 {
-            self.wish(Wish::Focus("cli"));
+        self.cx.page.update(Msg::Console(tab));
+        if tab == ConsoleTab::Cli && ROOMY.0 <= self.cx.page.window.0 {
+            self.cx.effects.push(Wish::Focus("cli"));
         }
     }
+
     /// Somebody wants to talk to a node.
     pub(crate) fn talk_to(&mut self, node: ContainerIx) {
-        self.close_menu();
-        self.asked = Some(node);
-        self.wish(Wish::Focus("cli"));
+        *self.asked = Some(node);
+        self.cx.effects.push(Wish::Focus("cli"));
+    }
+
+    /// Remembers what is offered now. Between two entries of the log nobody falls silent.
+    pub(crate) fn keep_detour(&mut self, is_frame: bool) {
+        let heard = self.cx.run.as_ref().map_or(0, |run| run.log().len());
+        if is_frame && heard == self.detour.heard {
+            return;
+        }
+        // In the past others had the slots.
+        let at = self.cx.run.as_ref().map_or(Time::default(), |run| run.world().now());
+        if at < self.detour.at {
+            *self.detour = Detour::default();
+        }
+        let way = match self.prompt().offer() {
+            Some(Suggestion::GoOn { silent, to, .. }) => Some((silent, to)),
+            Some(Suggestion::Line(_)) | None => None,
+        };
+        *self.detour = Detour { way, heard, at };
+    }
+
+    /// Takes the way.
+    fn go_on(&mut self, to: ContainerIx, line: Option<String>) {
+        self.stop_waiting();
+        *self.asked = Some(to);
+        self.typing.set(line.unwrap_or_default());
+        // Some type it anew without a look.
+        self.cx.effects.push(Wish::Select("cli"));
+    }
+
+    /// Ctrl-C for whoever waits in vain: one keyboard is one program's.
+    fn stop_waiting(&mut self) {
+        if let (Some(Foreground::Cli(client)), true) =
+            (self.prompt().foreground(), self.prompt().is_busy())
+        {
+            self.cx.act(Action::Interrupt(client));
+        }
+    }
+
+    /// Ends a flood or stops time, and says so.
+    pub(crate) fn curb(&mut self, sought: bool) {
+        let moved = sought || self.cx.playback.playing;
+        if moved && self.cx.run.as_ref().is_some_and(Run::is_full) {
+            self.cx.playback.pause();
+            *self.cx.notice = Some(Notice::Full);
+        }
+        for client in self.cx.run.as_ref().map(Run::flooders).unwrap_or_default() {
+            self.end_with_ctrl_c(client);
+            *self.cx.notice = Some(Notice::Flood);
+        }
     }
 }
 

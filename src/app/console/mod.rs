@@ -4,6 +4,7 @@ pub(crate) mod fallback_node;
 pub(crate) mod foreground;
 pub mod input;
 pub mod line_editor;
+pub(crate) mod prompt;
 pub(crate) mod shell;
 pub mod terminal;
 pub mod view;

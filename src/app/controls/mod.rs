@@ -1,5 +1,6 @@
 //! The controls on the stage: selecting nodes, moving slots, partitioning the network and writing keys.
 
+pub(crate) mod handler;
 pub mod key_form;
 pub mod operations;
 pub mod partition;

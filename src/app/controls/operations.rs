@@ -7,122 +7,115 @@
 use super::key_form;
 use super::key_form::KeysMsg;
 use super::slot_migration::{MoveStep, Moving};
-use crate::app::Session;
+use crate::app::controls::handler::{ControlsHandler, ControlsRequest};
 use crate::app::effects::Wish;
+use crate::app::run::Run;
 use crate::node::Node;
 use crate::seam::msg::Msg;
 use crate::seam::page::InspectorTab;
 use crate::shapes::spec::ContainerIx;
 use crate::sim::{Action, Application, ClientId, Place};
 
-impl Session {
-    pub(crate) fn control(&mut self, msg: Msg) {
+/// The applications that write now.
+pub(crate) fn applications(run: &Run) -> Vec<ClientId> {
+    run.world().clients().filter(|client| client.writes).map(|client| client.id).collect()
+}
+
+impl ControlsHandler<'_> {
+    pub(crate) fn control(&mut self, msg: Msg) -> Option<ControlsRequest> {
         match msg {
             Msg::AddServer => self.add_server(),
             Msg::LoseDisk(ix) => self.lose_disk(ix),
             Msg::Application(on) => self.run_application(on),
             Msg::MoveSlots { first, last, to } => {
-                let moving = self.run.as_ref().and_then(|run| Moving::plan(run, first, last, to));
-                self.moving = moving;
-                self.go_on_moving();
+                *self.moving =
+                    self.cx.run.as_ref().and_then(|run| Moving::plan(run, first, last, to));
             }
-            Msg::Keys(deed) => self.keys_deed(deed),
+            Msg::Keys(deed) => return self.keys_deed(deed).map(ControlsRequest::Type),
             _ => {}
         }
+        None
     }
 
     /// Beside the server that is looked at, or the first. The prompt stays where it is: the newcomer could
     /// answer nothing yet, and what brings it into the cluster is offered beside the stage.
     fn add_server(&mut self) {
-        let Some(run) = &self.run else { return };
+        let Some(run) = &self.cx.run else { return };
         let like = self.selected.or(run.servers().first().copied());
         let Some(like) = like else { return };
-        if self.act(Action::AddServer { like }).is_some() {
+        if self.cx.act(Action::AddServer { like }).is_some() {
             // What to do with it stands above all else.
-            self.wish(Wish::Top);
-            self.selected = self.run.as_ref().and_then(|run| run.servers().last().copied());
+            self.cx.effects.push(Wish::Top);
+            *self.selected = self.cx.run.as_ref().and_then(|run| run.servers().last().copied());
         }
     }
 
     /// It dies, its files are deleted, and it starts again with nothing.
     fn lose_disk(&mut self, ix: ContainerIx) {
-        let Some(run) = &self.run else { return };
+        let Some(run) = &self.cx.run else { return };
         let runs = run.world().is_up(ix);
-        if runs && self.act(Action::KillProcess(ix)).is_none() {
+        if runs && self.cx.act(Action::KillProcess(ix)).is_none() {
             return;
         }
-        if self.act(Action::LoseDisk(ix)).is_some() && runs {
-            self.act(Action::Start(ix));
+        if self.cx.act(Action::LoseDisk(ix)).is_some() && runs {
+            self.cx.act(Action::Start(ix));
         }
-    }
-
-    /// The applications that write now.
-    fn applications(&self) -> Vec<ClientId> {
-        let Some(run) = &self.run else { return Vec::new() };
-        run.world().clients().filter(|client| client.writes).map(|client| client.id).collect()
-    }
-    /// Whether an application keeps writing.
-    pub fn is_writing(&self) -> bool {
-        !self.applications().is_empty()
     }
 
     fn run_application(&mut self, on: bool) {
-        let running = self.applications();
+        let running = self.cx.run.as_ref().map(applications).unwrap_or_default();
         if on != running.is_empty() {
             return;
         }
         for client in running {
-            self.act(Action::CloseClient(client));
+            self.cx.act(Action::CloseClient(client));
         }
-        let Some(run) = self.run.as_ref().filter(|_| on) else { return };
+        let Some(run) = self.cx.run.as_ref().filter(|_| on) else { return };
         let door = run.world().nodes().next().map(|(ix, _)| ix).or(run.servers().first().copied());
         let Some(door) = door else { return };
         let application = Application::default();
-        self.act(Action::StartApplication { at: Place::Host, door, application });
+        self.cx.act(Action::StartApplication { at: Place::Host, door, application });
     }
 
-    /// Does the next step of a move once its moment has come.
-    pub(crate) fn go_on_moving(&mut self) {
-        let Some(run) = &self.run else { return };
+    /// Does the next step of a slot migration once its moment has come.
+    pub(crate) fn go_on_moving(&mut self) -> Option<ControlsRequest> {
+        let run = self.cx.run.as_ref()?;
         // A move of one step is there until somebody has noted what it was.
-        self.moving = self.moving.take().filter(|moving| !moving.is_over());
-        let Some(moving) = &mut self.moving else { return };
-        match moving.next(run) {
-            Some(MoveStep::Type(line)) => self.take(Msg::Say(line)),
-            Some(MoveStep::Pipe(node, lines)) => self.pipe(node, lines),
-            Some(MoveStep::AskFor(node, key)) => self.ask_for(node, key),
-            Some(MoveStep::Arrived(arrival)) => self.past.arrived(arrival, self.shelf.date()),
-            Some(MoveStep::Keys(_) | MoveStep::Ask | MoveStep::Wait) | None => {}
+        *self.moving = self.moving.take().filter(|moving| !moving.is_over());
+        match self.moving.as_mut()?.next(run)? {
+            MoveStep::Type(line) => return Some(ControlsRequest::Type(line)),
+            MoveStep::Arrived(arrival) => return Some(ControlsRequest::Arrived(arrival)),
+            MoveStep::Pipe(node, lines) => self.pipe(node, lines),
+            MoveStep::AskFor(node, key) => self.ask_for(node, key),
+            MoveStep::Keys(_) | MoveStep::Ask | MoveStep::Wait => {}
         }
-        if let (Some(moving), Some(run)) = (&mut self.moving, &self.run) {
-            moving.is_under_way(run);
-        }
+        None
     }
 
     /// Asks one server for a key, as a client that knows no other; nobody typed that.
     fn ask_for(&mut self, node: ContainerIx, key: String) {
-        let Some(run) = &self.run else { return };
+        let Some(run) = &self.cx.run else { return };
         let at = run.world().door_from(Place::Host, node);
         let argv = ["-h", &at.ip().to_string(), "-p", &at.port().to_string(), "get", &key];
         let argv = argv.map(str::to_owned).into();
-        self.act(Action::RunJob { at: Place::Host, argv, stdin: None });
+        self.cx.act(Action::RunJob { at: Place::Host, argv, stdin: None });
     }
 
     /// `redis-cli -c ... < lines`, on the host.
     fn pipe(&mut self, node: ContainerIx, lines: String) {
-        let Some(run) = &self.run else { return };
+        let Some(run) = &self.cx.run else { return };
         let at = run.world().door_from(Place::Host, node);
         let argv = ["-c", "-h", &at.ip().to_string(), "-p", &at.port().to_string()];
         let argv = argv.map(str::to_owned).into();
-        self.act(Action::RunJob { at: Place::Host, argv, stdin: Some(lines) });
+        self.cx.act(Action::RunJob { at: Place::Host, argv, stdin: Some(lines) });
     }
 
-    /// One command is typed into the console; many are piped into `redis-cli -c`, as from a file.
-    pub(crate) fn keys_deed(&mut self, deed: KeysMsg) {
+    /// One command is returned, to be typed into the console; many are piped into `redis-cli -c`, as from a file.
+    fn keys_deed(&mut self, deed: KeysMsg) -> Option<String> {
         self.keys.fill(&deed);
         match deed {
-            KeysMsg::Send => self.write_keys(),
-            KeysMsg::Delete(key) => self.take(Msg::Say(format!("del {}", key_form::word(&key)))),
+            KeysMsg::Send => return self.write_keys(),
+            KeysMsg::Delete(key) => return Some(format!("del {}", key_form::word(&key))),
             KeysMsg::Open(Some(key)) => self.look_for(&key),
             KeysMsg::Name(_)
             | KeysMsg::Value(_)
@@ -130,24 +123,22 @@ impl Session {
             | KeysMsg::Spread(_)
             | KeysMsg::Open(None) => {}
         }
+        None
     }
 
-    fn write_keys(&mut self) {
+    fn write_keys(&mut self) -> Option<String> {
         let mut commands = self.keys.commands();
         if commands.len() <= 1 {
-            if let Some(command) = commands.pop() {
-                self.take(Msg::Say(command));
-            }
-            return;
+            return commands.pop();
         }
-        let Some(run) = &self.run else { return };
-        let Some(door) = run.world().nodes().next().map(|(ix, _)| ix) else { return };
+        let (door, _) = self.cx.run.as_ref()?.world().nodes().next()?;
         self.pipe(door, commands.join("\n") + "\n");
+        None
     }
 
     /// Whoever has the key is looked at.
     fn look_for(&mut self, key: &str) {
-        let Some(run) = &self.run else { return };
+        let Some(run) = &self.cx.run else { return };
         let has = |(ix, node): (ContainerIx, &Node)| {
             let there = node.keyspace().get(key.as_bytes()).is_some();
             (there && node.cluster().me().is_master()).then_some(ix)
@@ -155,8 +146,8 @@ impl Session {
         let holder = run.world().nodes().find_map(has);
         let looks_at_it = self.selected.and_then(|ix| run.world().node(ix));
         if looks_at_it.is_none_or(|node| node.keyspace().get(key.as_bytes()).is_none()) {
-            self.selected = holder.or(self.selected);
+            *self.selected = holder.or(*self.selected);
         }
-        self.page.inspector = InspectorTab::Keys;
+        self.cx.page.inspector = InspectorTab::Keys;
     }
 }

@@ -5,9 +5,7 @@
 
 pub use slotlab_seam::msg::handful::SlotsMsg;
 
-use crate::app::Session;
 use crate::app::run::Run;
-use crate::seam::msg::Msg;
 use crate::shapes::spec::ContainerIx;
 use crate::sim::ContainerState;
 use crate::words::Slot;
@@ -36,13 +34,11 @@ pub struct Handful {
     /// Whether a pointer carries them.
     pub carried: bool,
     /// Where they were taken.
-    at: u16,
-    /// Whether time ran before.
-    played: bool,
+    pub(super) at: u16,
 }
 
 impl Handful {
-    fn take(run: &Run, at: u16, key: Option<String>) -> Handful {
+    pub(super) fn take(run: &Run, at: u16, key: Option<String>) -> Handful {
         let at = at.min(Slot::COUNT - 1);
         let owner = Slot::new(at).and_then(|slot| owner(run, slot));
         let ranges = owner.and_then(|ix| run.world().node(ix)).map(|node| {
@@ -61,7 +57,6 @@ impl Handful {
             over: None,
             carried: false,
             at,
-            played: false,
         }
     }
     /// Whether there are more slots beside them that could go with them.
@@ -71,7 +66,7 @@ impl Handful {
 }
 
 /// Some of a run of slots, around one of them.
-fn piece((first, last): (u16, u16), at: u16) -> (u16, u16) {
+pub(super) fn piece((first, last): (u16, u16), at: u16) -> (u16, u16) {
     let count = last - first + 1;
     // What would be left is no more than a splinter.
     if count <= PIECE + PIECE / 2 {
@@ -105,44 +100,6 @@ pub fn takers(run: &Run, from: ContainerIx) -> Vec<ContainerIx> {
     };
     let all = run.servers().iter().copied();
     all.filter(|ix| takes(ix) && runs(from)).collect()
-}
-
-impl Session {
-    pub(crate) fn handle_slots(&mut self, step: SlotsMsg) {
-        match step {
-            SlotsMsg::Take { at, key, carried } => {
-                self.close_menu();
-                self.put_down();
-                let Some(run) = &self.run else { return };
-                let played = std::mem::take(&mut self.playback.playing);
-                self.hand = Some(Handful { carried, played, ..Handful::take(run, at, key) });
-            }
-            SlotsMsg::All(all) => {
-                if let Some(hand) = &mut self.hand {
-                    hand.slots = if all { hand.run } else { piece(hand.run, hand.at) };
-                }
-            }
-            SlotsMsg::Over(over) => {
-                if let Some(hand) = &mut self.hand {
-                    hand.over = over.filter(|ix| hand.takers.contains(ix));
-                }
-            }
-            SlotsMsg::Drop => {
-                let Some(Handful { slots: (first, last), over: Some(to), .. }) = self.put_down()
-                else {
-                    return;
-                };
-                self.control(Msg::MoveSlots { first, last, to });
-            }
-            SlotsMsg::Leave => _ = self.put_down(),
-        }
-    }
-    /// Time goes on as it did.
-    pub(crate) fn put_down(&mut self) -> Option<Handful> {
-        let hand = self.hand.take()?;
-        self.playback.playing |= hand.played;
-        Some(hand)
-    }
 }
 
 #[cfg(test)]

@@ -4,8 +4,8 @@
 //! What was changed is told by the settings, not by lines, and goes only where a file said the same before: ports
 //! and names differ on purpose. Absent: compose files.
 
-use crate::app::Session;
-use crate::app::undo::history::Transition;
+use crate::app::labs::editor::Workbench;
+use crate::app::undo::history::{Past, Transition};
 use crate::app::undo::user_action::Deed;
 use std::collections::BTreeSet;
 
@@ -28,51 +28,41 @@ struct Change<'a> {
     after: Vec<&'a str>,
 }
 
-impl Session {
-    /// What was changed in the open file and can be changed in the other servers' files, too.
-    pub fn spread(&self) -> Option<EditSpread> {
-        let (bench, open) = (&self.bench, self.bench.open_file());
-        let configs: BTreeSet<&str> =
-            bench.reading().configs.values().map(String::as_str).collect();
-        let others: Vec<&str> = configs.iter().copied().filter(|path| *path != open).collect();
-        if others.len() == configs.len() {
-            return None;
-        }
-        let now = bench.files().get(open)?;
-        let changes = changes(self.before(open)?, now);
-        let (mut files, mut agree, mut settings) = (Vec::new(), 0, Vec::new());
-        for path in &others {
-            let Some(text) = bench.files().get(path) else { continue };
-            let applied: Vec<&Change<'_>> =
-                changes.iter().filter(|change| change.fits(text)).collect();
-            let new = applied.iter().fold(text.to_owned(), |text, change| change.apply(&text, now));
-            for said in applied.iter().flat_map(|change| change.says()) {
-                if !settings.contains(&said) {
-                    settings.push(said);
-                }
-            }
-            agree += usize::from(changes.iter().all(|change| change.is_in(&new)));
-            if !applied.is_empty() {
-                files.push(((*path).to_owned(), new));
+/// What was changed in the open file and can be changed in the other servers' files, too.
+pub(crate) fn spread(bench: &Workbench, past: &Past) -> Option<EditSpread> {
+    let open = bench.open_file();
+    let configs: BTreeSet<&str> = bench.reading().configs.values().map(String::as_str).collect();
+    let others: Vec<&str> = configs.iter().copied().filter(|path| *path != open).collect();
+    if others.len() == configs.len() {
+        return None;
+    }
+    let now = bench.files().get(open)?;
+    let changes = changes(before(past, open)?, now);
+    let (mut files, mut agree, mut settings) = (Vec::new(), 0, Vec::new());
+    for path in &others {
+        let Some(text) = bench.files().get(path) else { continue };
+        let applied: Vec<&Change<'_>> = changes.iter().filter(|change| change.fits(text)).collect();
+        let new = applied.iter().fold(text.to_owned(), |text, change| change.apply(&text, now));
+        for said in applied.iter().flat_map(|change| change.says()) {
+            if !settings.contains(&said) {
+                settings.push(said);
             }
         }
-        let all = (agree == others.len()).then_some(configs.len());
-        (!files.is_empty()).then_some(EditSpread { files, all, settings })
+        agree += usize::from(changes.iter().all(|change| change.is_in(&new)));
+        if !applied.is_empty() {
+            files.push(((*path).to_owned(), new));
+        }
     }
-    /// What a file said before the learner wrote in it, as far as undo remembers.
-    fn before(&self, file: &str) -> Option<&str> {
-        self.past.done.iter().find_map(|step| match (&step.deed, &step.way) {
-            (Deed::Edited(edited), Transition::Files(desk)) if edited == file => desk.text(file),
-            _ => None,
-        })
-    }
-    /// Does it.
-    pub(crate) fn spread_change(&mut self) {
-        let Some(EditSpread { files, .. }) = self.spread() else { return };
-        let before = self.bench.clone();
-        self.bench.rewrite(&files);
-        self.changed_files(Deed::Spread(files.len() + 1), before);
-    }
+    let all = (agree == others.len()).then_some(configs.len());
+    (!files.is_empty()).then_some(EditSpread { files, all, settings })
+}
+
+/// What a file said before the learner wrote in it, as far as undo remembers.
+fn before<'a>(past: &'a Past, file: &str) -> Option<&'a str> {
+    past.done.iter().find_map(|step| match (&step.deed, &step.way) {
+        (Deed::Edited(edited), Transition::Files(desk)) if edited == file => desk.text(file),
+        _ => None,
+    })
 }
 
 /// The name of the setting in a line of a redis.conf; None if there is none.

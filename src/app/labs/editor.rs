@@ -4,14 +4,10 @@
 
 pub use slotlab_seam::msg::lab::Change;
 
-use crate::app::Session;
 use crate::app::run::server_names;
-use crate::app::undo::user_action::Deed;
 use crate::compose::labs::{self, LABS};
 use crate::compose::{self, Files, Reading};
 use crate::say::Lang;
-use crate::seam::msg::Msg;
-use crate::seam::page::Panel;
 use crate::shapes::Spec;
 use crate::shapes::spec::ContainerIx;
 use serde::{Deserialize, Serialize};
@@ -186,47 +182,6 @@ impl Workbench {
         // What the button offers next is another thing.
         self.revision += 1;
         self.reading.spec.clone()
-    }
-}
-
-impl Session {
-    /// Whether the files say something else than what runs. A comment says nothing.
-    pub fn is_changed(&self) -> bool {
-        let built = self.run.as_ref().map(|run| run.built());
-        built.is_some_and(|built| Some(built) != self.bench.reading().spec.as_ref())
-            && !self.bench.files().is_empty()
-    }
-    /// Writes into a file.
-    pub(crate) fn write(&mut self, file: &str, text: String) {
-        let before = self.bench.clone();
-        self.bench.edit(file, text);
-        self.changed_files(Deed::Edited(file.to_owned()), before);
-    }
-    /// Does something to the project's files.
-    pub(crate) fn change(&mut self, change: Change) {
-        let before = self.bench.clone();
-        let (done, deed) = match change {
-            Change::New(path) => (self.bench.make(&path), Deed::Made(path)),
-            Change::Rename { from, to } => (self.bench.rename(&from, &to), Deed::Moved(from, to)),
-            Change::Delete(path) => (self.bench.delete(&path), Deed::Removed(path)),
-            Change::Take(files) => return self.take_files(files),
-            Change::Spread => return self.spread_change(),
-            Change::OpenBus => return self.open_bus(),
-        };
-        if done {
-            self.changed_files(deed, before);
-        }
-    }
-    /// The learner sees what was written for them, if there is room beside the stage.
-    fn open_bus(&mut self) {
-        let Some((path, text)) = self.bench.files().compose_file() else { return };
-        let Some((text, line)) = with_bus_ports(text) else { return };
-        let path = path.to_owned();
-        self.write(&path, text);
-        self.bench.show(&path, line);
-        if self.page.has_room_beside() {
-            self.page.update(Msg::Show(Panel::Files));
-        }
     }
 }
 

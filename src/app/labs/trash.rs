@@ -4,7 +4,6 @@
 //! emptied before work is refused for lack of space. Absent: the list in which they are shown (`view::shelf`).
 
 use super::ids::LabId;
-use crate::app::Session;
 use crate::app::storage::lab_format::Lab;
 use crate::words::order::Arrange;
 use std::collections::BTreeMap;
@@ -33,24 +32,15 @@ impl Bin {
     }
 }
 
-impl Session {
-    /// A lab was deleted; one in which nobody did anything leaves nothing behind.
-    pub(crate) fn throw_away(&mut self, id: LabId, lab: &Lab) {
+impl Bin {
+    /// Adds a deleted lab, unless nobody did anything in it; whether the trash now holds too many.
+    pub(crate) fn add(&mut self, id: LabId, lab: &Lab, date: u64) -> bool {
         if !lab.is_used() {
-            return;
+            return false;
         }
         // Later than all others, whatever the clocks of other tabs said.
-        let after = self.bin.0.values().map(|(date, _)| date.saturating_add(1)).max();
-        self.bin.insert(id, self.shelf.date().max(after.unwrap_or(0)), lab.clone());
-        if MAX_LABS < self.bin.0.len() {
-            self.empty_bin();
-        }
-    }
-    /// Removes the lab that was deleted longest ago; whether there was one.
-    pub(crate) fn empty_bin(&mut self) -> bool {
-        let Some(oldest) = self.bin.labs().last().map(|(id, _)| *id) else { return false };
-        self.bin.remove(oldest);
-        self.keep_lab(oldest);
-        true
+        let after = self.0.values().map(|(date, _)| date.saturating_add(1)).max();
+        self.insert(id, date.max(after.unwrap_or(0)), lab.clone());
+        MAX_LABS < self.0.len()
     }
 }

@@ -1,33 +1,12 @@
-//! Files that were chosen or dropped: they go to the teacher's desk if it is open, and are opened otherwise.
+//! Files that were chosen or dropped: which of them fit into one project.
 
-use crate::app::Session;
-use crate::app::classroom::DeskMsg;
 use crate::app::warnings::SkipReason;
-use crate::seam::page::Dialog;
 use crate::shapes::files::{Files, Upload, clean};
 use crate::shapes::history::MOST_FILES;
 use crate::words::order::Arrange;
 
-impl Session {
-    pub(crate) fn take_uploads(&mut self, uploads: Vec<Upload>) {
-        if self.page.dialog == Some(Dialog::Desk) {
-            return self.at_desk(DeskMsg::Files(uploads));
-        }
-        let (files, skipped) = project_files(uploads);
-        if files.is_empty() {
-            // A dialog would cover the warning.
-            self.show(None);
-            self.shelf.listed = false;
-            self.warnings.skipped = Some(skipped);
-        } else {
-            self.warnings.skipped = Some(skipped).filter(|skipped| !skipped.is_empty());
-            self.take_files(files);
-        }
-    }
-}
-
 /// The uploads that fit into one project, and the paths of the others.
-fn project_files(mut uploads: Vec<Upload>) -> (Files, Vec<(String, SkipReason)>) {
+pub(crate) fn project_files(mut uploads: Vec<Upload>) -> (Files, Vec<(String, SkipReason)>) {
     // If a folder has too many files, the compose file is among those at its top.
     uploads.arrange_by(|upload| upload.path.matches('/').count());
     let (mut files, mut skipped, mut loose) = (Files::new(), Vec::new(), 0);

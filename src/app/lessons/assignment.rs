@@ -5,17 +5,15 @@
 //! because the next visitor may be another student.
 
 use super::{Class, Given, PartPhase};
-use crate::app::Session;
-use crate::app::effects::{Kept, Visit, Wish};
-use crate::seam::msg::class::AssignmentMsg;
-use crate::seam::page::Dialog;
-use crate::teach::assignment::AssignmentError;
+use crate::app::effects::Kept;
+use crate::app::lessons::handler::LessonHandler;
+use crate::app::lessons::query::LessonState;
 use crate::teach::{HandIn, Handout, Homework, Lesson, LessonFlaw, Submission, Task, exercise};
 
 /// The key of the link, in `localStorage` and `sessionStorage`.
-const LINK_KEY: &str = "assignment";
+pub(crate) const LINK_KEY: &str = "assignment";
 /// The key of the student's name, in `sessionStorage`.
-const STUDENT_KEY: &str = "assignment-student";
+pub(crate) const STUDENT_KEY: &str = "assignment-student";
 /// The longest title, in characters.
 const MAX_TITLE: usize = 200;
 
@@ -28,17 +26,17 @@ pub(crate) struct OpenAssignment {
     pub(crate) student: Option<String>,
     /// Whether the dialog asks for the name instead of listing the exercises.
     pub(crate) asks_name: bool,
-    link: String,
+    pub(crate) link: String,
     /// Whether the hand-in dialog is for this assignment, not for a single exercise that is open beside it.
-    is_handing_in: bool,
+    pub(crate) is_handing_in: bool,
     /// Whether [`AssignedExercise::attempt`] was read for this student.
-    has_attempts: bool,
+    pub(crate) has_attempts: bool,
 }
 
 /// One exercise of it.
 #[derive(Clone, PartialEq, Debug)]
 pub(crate) struct AssignedExercise {
-    handout: Handout,
+    pub(crate) handout: Handout,
     /// What its file says; None for a built-in lesson.
     file: Option<Result<Lesson, LessonFlaw>>,
     /// The student's saved work, as it was when the list or the hand-in was last shown.
@@ -53,7 +51,7 @@ pub(crate) enum UnavailableExercise<'a> {
 }
 
 impl OpenAssignment {
-    fn new(assignment: Homework) -> OpenAssignment {
+    pub(crate) fn new(assignment: Homework) -> OpenAssignment {
         let link = assignment.to_link();
         let title = assignment.title.chars().take(MAX_TITLE).collect();
         let exercises = assignment.exercises.into_iter().map(AssignedExercise::new).collect();
@@ -104,7 +102,7 @@ impl AssignedExercise {
 }
 
 /// The parts of a lesson that are graded.
-fn tasks(lesson: &Lesson) -> impl Iterator<Item = usize> {
+pub(crate) fn tasks(lesson: &Lesson) -> impl Iterator<Item = usize> {
     (0..lesson.parts.len()).filter(|part| matches!(lesson.parts[*part].task, Task::Exercise(_)))
 }
 
@@ -116,137 +114,9 @@ impl Class {
     }
 }
 
-impl Session {
-    /// Opens an assignment link. It always asks for the name: somebody else may sit here now.
-    pub(crate) fn open_assignment(&mut self, read: Result<Homework, AssignmentError>) {
-        self.show_assignment();
-        self.find_legacy_attempts();
-        match read.map(OpenAssignment::new) {
-            Ok(opened) => {
-                let same = self.class.assignment.take().filter(|open| open.link == opened.link);
-                let assignment = same.unwrap_or(opened);
-                self.class.assignment = Some(OpenAssignment { asks_name: true, ..assignment });
-            }
-            Err(error) => self.class.assignment_error = Some(error),
-        }
-    }
-
-    pub(crate) fn on_assignment(&mut self, msg: AssignmentMsg) {
-        if self.class.assignment.is_none() {
-            return;
-        }
-        self.note_end_reached();
-        match msg {
-            AssignmentMsg::List => self.show_assignment(),
-            AssignmentMsg::ChangeName => {
-                self.show_assignment();
-                self.class.assignment.iter_mut().for_each(|it| it.asks_name = true);
-            }
-            AssignmentMsg::Begin(nth) => _ = self.begin_assigned(nth),
-            AssignmentMsg::HandIn => self.show_hand_in_of(true),
-            AssignmentMsg::Leave => self.leave_assignment(),
-            _ => {}
-        }
-    }
-
-    fn show_assignment(&mut self) {
-        self.keep_given();
-        (self.class.offered, self.class.flaw, self.class.assignment_error) = (None, None, None);
-        self.class.assignment.iter_mut().for_each(|it| it.asks_name = it.student.is_none());
-        self.show(Some(Dialog::Exercise));
-    }
-
-    /// Shows the hand-in for the whole assignment, or for the open exercise alone.
-    pub(crate) fn show_hand_in_of(&mut self, assignment: bool) {
-        // A hand-in without the built-in lessons would leave out work; the list says what is missing.
-        if assignment && self.class.assignment_lacks_lessons() {
-            return self.show_assignment();
-        }
-        self.keep_given();
-        self.class.assignment.iter_mut().for_each(|it| it.is_handing_in = assignment);
-        self.show(Some(Dialog::HandIn));
-    }
-
-    /// Continues as this student. An exercise that another student has open is saved and closed.
-    pub(crate) fn set_assignment_student(&mut self, name: String) {
-        if self.given().is_some_and(|given| !given.is_by(&name)) {
-            self.dismiss();
-        }
-        let Some(assignment) = &mut self.class.assignment else { return };
-        (assignment.student, assignment.has_attempts) = (Some(name.clone()), false);
-        let link = assignment.link.clone();
-        self.keep(LINK_KEY, link.clone());
-        self.wish(Wish::Note { key: LINK_KEY.into(), value: Some(link) });
-        self.wish(Wish::Note { key: STUDENT_KEY.into(), value: Some(name) });
-        // Takes the link out of the address, so that a reload does not ask for the name again.
-        self.wish(Wish::Address(Visit::Same, self.shelf.open().lab.0));
-        self.show_assignment();
-    }
-
-    fn leave_assignment(&mut self) {
-        if self.assigned_position().is_some() {
-            self.dismiss();
-        }
-        self.class.assignment = None;
-        self.wish(Wish::Forget(LINK_KEY.into()));
-        for key in [LINK_KEY, STUDENT_KEY] {
-            self.wish(Wish::Note { key: key.into(), value: None });
-        }
-        self.show(None);
-    }
-
-    fn begin_assigned(&mut self, nth: usize) -> Option<()> {
-        let assignment = self.class.assignment.as_ref()?;
-        let (assigned, name) = (assignment.exercises.get(nth)?, assignment.student.clone()?);
-        let (lesson, handout) =
-            (assigned.lesson(&self.class).ok()?.clone(), assigned.handout.clone());
-        if self.given().is_some_and(|it| it.is_by(&name) && it.hand.exercise == lesson.digest) {
-            self.show(None);
-        } else {
-            self.begin_attempt(lesson.clone(), &handout, name);
-        }
-        self.class.assignment.as_mut()?.has_attempts = false;
-        self.resume_skipped_task(&lesson)
-    }
-
-    /// A student who was at the end continues at the first unsolved task, unless the open part is one.
-    fn resume_skipped_task(&mut self, lesson: &Lesson) -> Option<()> {
-        let given = self.given().filter(|given| given.was_at_end)?;
-        let unsolved: Vec<usize> = tasks(lesson).filter(|part| !given.has_solved(*part)).collect();
-        let part = *unsolved.first().filter(|_| !unsolved.contains(&given.part))?;
-        let work = given.hand.works.iter().find(|work| work.part == part).cloned();
-        self.go_to_part(part);
-        self.resume_part(&work?)
-    }
-
-    /// Leaving an exercise from its last part counts as having been through it, unless a prediction waits there.
-    fn note_end_reached(&mut self) {
-        let is_at_end = self.class.lesson().is_some_and(|(lesson, at)| {
-            at.part + 1 == lesson.parts.len() && !matches!(at.stage, PartPhase::Ask { .. })
-        });
-        if let Some(given) = self.given_mut() {
-            given.was_at_end |= is_at_end;
-        }
-    }
-
-    /// Reads the student's attempts when they are missing, and while a dialog shows them: another tab may add work.
-    pub(crate) fn refresh_assignment(&mut self) -> Option<()> {
-        let is_shown = matches!(self.page.dialog, Some(Dialog::Exercise | Dialog::HandIn));
-        let assignment =
-            self.class.assignment.as_ref().filter(|it| is_shown || !it.has_attempts)?;
-        let name = assignment.student.clone().filter(|_| !self.class.assignment_lacks_lessons())?;
-        let lesson = |it: &AssignedExercise| it.lesson(&self.class).ok().cloned();
-        let lessons: Vec<Option<Lesson>> = assignment.exercises.iter().map(lesson).collect();
-        for (nth, lesson) in lessons.into_iter().enumerate() {
-            let attempt = lesson.and_then(|lesson| self.saved_attempt(&name, &lesson));
-            self.class.assignment.as_mut()?.exercises[nth].attempt = attempt;
-        }
-        self.class.assignment.as_mut()?.has_attempts = true;
-        Some(())
-    }
-
+impl<'a> LessonState<'a> {
     /// Which exercise of the assignment its student has open.
-    pub(crate) fn assigned_position(&self) -> Option<usize> {
+    pub(crate) fn assigned_position(self) -> Option<usize> {
         let assignment = self.class.assignment.as_ref()?;
         let student = assignment.student.as_ref()?;
         let given = self.given().filter(|given| given.is_by(student))?;
@@ -256,7 +126,7 @@ impl Session {
     }
 
     /// The first unfinished exercise after the open one, wrapping around.
-    pub(crate) fn next_assigned(&self) -> Option<(usize, &Lesson)> {
+    pub(crate) fn next_assigned(self) -> Option<(usize, &'a Lesson)> {
         let (open, given) = (self.assigned_position()?, self.given()?);
         let exercises = &self.class.assignment.as_ref()?.exercises;
         (open + 1..exercises.len()).chain(0..open).find_map(|nth| {
@@ -267,7 +137,7 @@ impl Session {
     }
 
     /// The hand-in for the assignment, if that is what the hand-in dialog is for and any exercise was begun.
-    pub(crate) fn submission(&self) -> Option<Submission> {
+    pub(crate) fn submission(self) -> Option<Submission> {
         let assignment = self.class.assignment.as_ref().filter(|it| it.is_handing_in)?;
         let name = assignment.student.as_ref()?;
         let mut hand_ins: Vec<HandIn> = Vec::new();
@@ -278,5 +148,17 @@ impl Session {
             }
         }
         (!hand_ins.is_empty()).then(|| Submission::new(&assignment.title, hand_ins))
+    }
+}
+
+impl LessonHandler<'_> {
+    /// Leaving an exercise from its last part counts as having been through it, unless a prediction waits there.
+    pub(crate) fn note_end_reached(&mut self) {
+        let is_at_end = self.class.lesson().is_some_and(|(lesson, at)| {
+            at.part + 1 == lesson.parts.len() && !matches!(at.stage, PartPhase::Ask { .. })
+        });
+        if let Some(given) = self.given_mut() {
+            given.was_at_end |= is_at_end;
+        }
     }
 }

@@ -2,8 +2,6 @@
 
 pub use slotlab_seam::msg::drill::DrillMsg;
 
-use crate::app::Session;
-use crate::seam::page::Dialog;
 use crate::teach::drill::{Drill, Topic};
 use crate::words::Seed;
 
@@ -22,15 +20,23 @@ pub struct Practice {
     pub right: u32,
 }
 
-impl Session {
+/// Handles the messages of a drill.
+pub(crate) struct DrillHandler<'a> {
+    pub(crate) practice: &'a mut Option<Practice>,
+    /// How many questions this visit has asked.
+    pub(crate) drilled: &'a mut u64,
+    /// Milliseconds since 1970.
+    pub(crate) date: u64,
+}
+
+impl DrillHandler<'_> {
     pub(crate) fn practise(&mut self, step: DrillMsg) {
-        match (step, &mut self.practice) {
+        match (step, &mut *self.practice) {
             (DrillMsg::Begin(topic), before) => {
                 // Another topic goes on with the count: it is one sitting.
                 let (answered, right) =
                     before.as_ref().map_or((0, 0), |before| (before.answered, before.right));
                 self.next_drill(topic, answered, right);
-                self.show(Some(Dialog::Drill));
             }
             (DrillMsg::Answer(answer), Some(practice)) if practice.answer.is_none() => {
                 practice.answer = Some(answer);
@@ -46,11 +52,11 @@ impl Session {
     }
 
     fn next_drill(&mut self, topic: Option<Topic>, answered: u32, right: u32) {
-        self.drilled += 1;
+        *self.drilled += 1;
         let of = topic.unwrap_or(Topic::ALL[answered as usize % Topic::ALL.len()]);
         // Another visit has another date, and with it other questions.
-        let seed = Seed(self.shelf.date().wrapping_mul(1000).wrapping_add(self.drilled));
+        let seed = Seed(self.date.wrapping_mul(1000).wrapping_add(*self.drilled));
         let drill = Drill::new(of, seed);
-        self.practice = Some(Practice { topic, drill, answer: None, answered, right });
+        *self.practice = Some(Practice { topic, drill, answer: None, answered, right });
     }
 }

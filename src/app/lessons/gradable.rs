@@ -1,28 +1,31 @@
 //! Whether the student's work in the open part could be graded, by the grader's own limits (`teach::limits`).
 
 use super::{Attended, PartPhase};
-use crate::app::Session;
 use crate::app::effects::Wish;
+use crate::app::lessons::handler::LessonHandler;
+use crate::app::lessons::query::LessonState;
 use crate::app::run::Run;
 use crate::teach::{PartError, Work};
 use crate::timeline::LaneId;
 
-impl Session {
+impl LessonState<'_> {
     /// What was done in the open part up to the cursor; None unless it is an unsolved task that was handed out.
-    pub(crate) fn current_work(&self) -> Option<Result<Work, PartError>> {
+    pub(crate) fn current_work(self) -> Option<Result<Work, PartError>> {
         let at = self.class.at.as_ref().filter(|at| at.stage == PartPhase::Work)?;
         self.given().filter(|given| !given.has_solved(at.part))?;
         Some(work(self.run.as_ref()?, at))
     }
+}
 
+impl LessonHandler<'_> {
     /// Updates [`Attended::error`], and scrolls to the warning when one appears.
     pub(crate) fn check_gradable(&mut self) {
-        let error = self.current_work().and_then(Result::err);
+        let error = self.lesson_state().current_work().and_then(Result::err);
         let Some(at) = self.class.at.as_mut().filter(|at| at.error != error) else { return };
         // The checks may hold at a moment that has just become gradable.
         (at.error, at.looked) = (error, (LaneId(0), 0, 0));
         if error.is_some() {
-            self.wish(Wish::See("work-warnings"));
+            self.cx.effects.push(Wish::See("work-warnings"));
         }
     }
 }

@@ -5,7 +5,6 @@
 //! Absent: their words and buttons (`view::steps::lesson`).
 
 use super::first_steps::written;
-use crate::app::Session;
 use crate::app::labs::editor::Workbench;
 use crate::app::run::Run;
 use crate::app::run::log_index::until;
@@ -64,16 +63,12 @@ pub struct Tour {
     pub done: usize,
 }
 
-impl Session {
-    /// The steps of the lab that is open, if it has some of its own.
-    pub fn lesson(&self) -> Option<Tour> {
-        let run = self.run.as_ref()?;
-        let ready = &self.shelf.get(self.shelf.open().lab)?.ready;
-        let &(lab, goals) = LESSONS.iter().find(|(lab, _)| lab == ready)?;
-        let known = Known::of(run);
-        let done = goals.iter().rposition(|goal| goal.is_reached(&known, &self.bench));
-        Some(Tour { lab, goals, done: done.map_or(0, |last| last + 1) })
-    }
+/// The steps of the lab that is open, if it has some of its own.
+pub(crate) fn of(run: &Run, ready: &str, bench: &Workbench) -> Option<Tour> {
+    let &(lab, goals) = LESSONS.iter().find(|(lab, _)| *lab == ready)?;
+    let known = Known::of(run);
+    let done = goals.iter().rposition(|goal| goal.is_reached(&known, bench));
+    Some(Tour { lab, goals, done: done.map_or(0, |last| last + 1) })
 }
 
 /// A run, and what is known of its failures at the cursor.

@@ -11,12 +11,13 @@ pub(crate) mod bookmark;
 pub mod drill;
 pub mod first_steps;
 pub(crate) mod gradable;
+pub(crate) mod handler;
 pub mod lab_tours;
 pub(crate) mod presentation;
 pub(crate) mod progress;
+pub(crate) mod query;
 pub(crate) mod resume;
 pub(crate) mod saved_attempts;
-pub(crate) mod script;
 pub(crate) mod view;
 
 pub use slotlab_seam::msg::class::ClassMsg;
@@ -25,16 +26,14 @@ pub use attempt::Given;
 pub use presentation::Presented;
 pub use progress::{LessonProgress, Progress};
 
-use crate::app::Session;
-use crate::app::effects::{Kept, Wish};
+use crate::app::effects::Kept;
 use crate::app::labs::ids::{LabId, Spot};
 use crate::app::run::Run;
 use crate::app::run::branch_switch::RunMark;
 use crate::say::Lang;
-use crate::seam::page::Dialog;
 use crate::shapes::spec::ContainerIx;
 use crate::teach::assignment::AssignmentError;
-use crate::teach::{Handout, Lesson, LessonFlaw, OWN, PartError, Seen, Task};
+use crate::teach::{Handout, Lesson, LessonFlaw, OWN, PartError, Seen};
 use crate::timeline::LaneId;
 use crate::words::Time;
 use serde::{Deserialize, Serialize};
@@ -67,7 +66,7 @@ pub struct Class {
     /// What was handed out and is not begun yet.
     pub offered: Option<Handout>,
     /// What its file says, if it came with one. `own` may be the exercise that is still open.
-    offered_file: Option<Lesson>,
+    pub(crate) offered_file: Option<Lesson>,
     /// The assignment that was opened last.
     pub(crate) assignment: Option<assignment::OpenAssignment>,
     /// Why the assignment link that was just opened cannot be read.
@@ -157,7 +156,7 @@ pub struct Seeing {
     pub guess: Option<usize>,
     /// Which choice was right.
     pub happened: Option<usize>,
-    lane: LaneId,
+    pub(crate) lane: LaneId,
     /// When it is over.
     pub end: Time,
 }
@@ -232,123 +231,33 @@ impl Attended {
     }
 }
 
-impl Session {
-    pub(crate) fn learn(&mut self, step: ClassMsg) {
-        match step {
-            ClassMsg::Book(lang, text) => self.open_book(lang, text.as_deref()),
-            ClassMsg::Fetch => (self.class.asked, self.class.failed) = (None, false),
-            ClassMsg::Search(words) => (self.class.wanted, self.class.came) = (words, None),
-            ClassMsg::Enter(id) => self.attend_as(&id, None, None),
-            ClassMsg::Leave => self.dismiss(),
-            ClassMsg::Guess(choice) => {
-                if let Some(PartPhase::Ask { guess }) =
-                    self.class.at.as_mut().map(|at| &mut at.stage)
-                {
-                    *guess = Some(choice);
-                }
-            }
-            ClassMsg::Lock => self.foresee(),
-            ClassMsg::End => self.see_the_end(),
-            ClassMsg::Next => self.go_on_learning(),
-            ClassMsg::Part(part) => self.go_to_part(part),
-            ClassMsg::Hint => {
-                self.class.at.iter_mut().for_each(|at| at.hints += 1);
-                self.note_hint();
-                let on_wall = self.class.presented().is_some();
-                self.wish(if on_wall { Wish::See("hints") } else { Wish::Read("last-hint") });
-            }
-            ClassMsg::ToWhy => {
-                self.ask_class();
-                self.wish(Wish::Read("why"));
-            }
-            ClassMsg::Why(answer) => {
-                self.class.at.iter_mut().for_each(|at| at.why = Some(answer));
-                self.wish(Wish::See("why-says"));
-            }
-            ClassMsg::Do(line) => {
-                let trouble = self.perform(&line);
-                self.class.trouble = trouble;
-                self.playback.playing = true;
-            }
-            ClassMsg::Present(id) => self.present(&id),
-            ClassMsg::Hands(choice, hands) => self.count_hands(choice, hands),
-            ClassMsg::Reveal(shown, at, place) => self.reveal(shown, at, place),
-            ClassMsg::Answer => self.do_answer(),
-            ClassMsg::Accept(name) => self.accept(&name),
-            ClassMsg::HandIn => self.show_hand_in(),
-            ClassMsg::SaveHandIn => self.save_hand_in(),
-            ClassMsg::SaveProgress => self.save_progress(),
-            ClassMsg::Assignment(msg) => self.on_assignment(msg),
+impl Attended {
+    /// The first part of a lesson, in the run `life` of this lab.
+    pub(crate) fn new(
+        id: &str,
+        lab: LabId,
+        life: u64,
+        back: Option<Spot>,
+        is_presented: bool,
+    ) -> Attended {
+        Attended {
+            id: id.to_owned(),
+            lab,
+            life,
+            back,
+            part: 0,
+            passed: 0,
+            begins: Vec::new(),
+            stage: PartPhase::Read,
+            hints: 0,
+            why: None,
+            is_spoilt: false,
+            events_before: 0,
+            is_rebooted: false,
+            error: None,
+            presented: is_presented.then(Presented::default),
+            looked: (LaneId(0), 0, 0),
         }
-    }
-
-    /// After every message: lessons that are wanted are fetched, and what is reached is noted.
-    pub(crate) fn look_at_class(&mut self) {
-        let lang = self.page.lang;
-        let looks = matches!(
-            self.page.dialog,
-            Some(Dialog::Lessons | Dialog::Exercise | Dialog::Desk | Dialog::Embed)
-        );
-        let cued = self.cue.as_ref().is_some_and(|cue| !cue.lesson.is_empty());
-        let wanted = looks || cued || self.visit().is_some();
-        let known = self.class.book.as_ref().map(|(lang, _)| *lang);
-        if wanted && known != Some(lang) && self.class.asked != Some(lang) {
-            self.class.asked = Some(lang);
-            self.wish(Wish::Lessons(lang));
-        }
-        self.look_where_one_is();
-        self.look_at_stage();
-        if self.class.assignment.is_some() {
-            self.refresh_assignment();
-        }
-    }
-
-    /// Whether one watches what was played ahead: nothing may tell how it ends.
-    pub fn is_foreseen(&self) -> bool {
-        self.class.at.as_ref().is_some_and(|at| matches!(at.stage, PartPhase::Watch(_)))
-    }
-
-    /// Whether the open lab is a lesson's, and which.
-    pub(crate) fn visit(&self) -> Option<&LessonVisit> {
-        self.shelf.get(self.shelf.open().lab)?.lesson.as_ref()
-    }
-
-    /// The run as the checks of this part see it.
-    pub fn with_seen<T>(&self, look: impl FnOnce(&Seen<'_>) -> T) -> Option<T> {
-        let (run, at) = (self.run.as_ref()?, self.class.at.as_ref()?);
-        Some(see(run, at.begin()?, look))
-    }
-
-    /// The same, or as it was at another moment, wherever the cursor is by now.
-    pub fn with_seen_at<T>(&self, when: When, look: impl FnOnce(&Seen<'_>) -> T) -> Option<T> {
-        let seeing = match when {
-            When::Now => return self.with_seen(look),
-            When::Begin => {
-                return self.with_seen(|seen| look(&Seen { now: seen.since, log: &[], ..*seen }));
-            }
-            When::End(seeing) => seeing,
-        };
-        let run = self.run.as_ref()?;
-        let (log, services) =
-            (run.timeline().log_of(seeing.lane), run.timeline().services_of(seeing.lane));
-        let end = log.partition_point(|entry| entry.at <= seeing.end);
-        self.with_seen(|seen| {
-            let begin = (run.log().len() - seen.log.len()).min(end);
-            let log = &log[begin..end];
-            look(&Seen { log, services, now: seeing.end, ..*seen })
-        })
-    }
-
-    /// What must become true and what must stay true in this part, as it is at the cursor.
-    pub fn checks(&self) -> Option<(Vec<bool>, Vec<bool>)> {
-        let (lesson, at) = self.class.lesson()?;
-        let Task::Exercise(exercise) = &lesson.parts.get(at.part)?.task else { return None };
-        self.with_seen(|seen| {
-            let all = |list: &[(String, crate::teach::Expression)]| {
-                list.iter().map(|(_, ask)| ask.holds(seen)).collect()
-            };
-            (all(&exercise.goals), all(&exercise.rules))
-        })
     }
 }
 

@@ -1,10 +1,10 @@
 //! How far the learner is in each lesson. It is kept by the browser, as labs are.
 
 use super::PartPhase;
-use crate::app::Session;
 use crate::app::effects::Wish;
+use crate::app::lessons::handler::LessonHandler;
+use crate::app::lessons::query::LessonState;
 use crate::app::storage::{ReadError, RecordKind, SavedRecord};
-use crate::seam::page::Dialog;
 use crate::teach::Task;
 use crate::words::from_json;
 use serde::de::IgnoredAny;
@@ -76,7 +76,7 @@ impl Progress {
         })
     }
     /// Takes over each lesson in which somebody went on later than here; how many.
-    fn join(&mut self, other: Progress) -> usize {
+    pub(crate) fn join(&mut self, other: Progress) -> usize {
         let mut newer = 0;
         for (id, theirs) in other.0 {
             let mine = self.0.get(&id);
@@ -101,33 +101,9 @@ impl SavedRecord for Progress {
     const KIND: RecordKind = RecordKind::Progress;
 }
 
-impl Session {
-    /// Merges the saved copies: for each lesson the latest counts.
-    pub(crate) fn load_progress(&mut self) {
-        for saved in self.storage.load::<Progress>().into_iter().rev() {
-            self.class.progress.join(saved);
-        }
-    }
-    /// The learner goes on in another browser: here is how far they are.
-    pub(crate) fn save_progress(&mut self) {
-        let (name, text) = ("slotlab-progress.json".into(), self.class.progress.to_file());
-        self.wish(Wish::Save { name, text });
-    }
-    /// Progress from another browser; whoever went on later is right. The map says what came of it.
-    pub(crate) fn join_progress(&mut self, theirs: Result<Progress, ReadError>) {
-        let theirs = match theirs {
-            Ok(theirs) => theirs,
-            Err(error) => return self.show_import_result(Err(error)),
-        };
-        self.class.came = Some(self.class.progress.join(theirs));
-        self.keep_progress();
-        self.show(Some(Dialog::Lessons));
-    }
-    fn keep_progress(&mut self) {
-        self.save_record(ID, &self.class.progress.clone());
-    }
+impl LessonState<'_> {
     /// Whether a part that lies behind has an exercise which was left unsolved.
-    pub fn has_skipped(&self, part: usize) -> bool {
+    pub(crate) fn has_skipped(self, part: usize) -> bool {
         let Some((lesson, at)) = self.class.lesson() else { return false };
         match self.given() {
             Some(given) => {
@@ -137,13 +113,34 @@ impl Session {
             None => self.class.progress.of(&at.id).is_some_and(|own| own.unsolved.contains(&part)),
         }
     }
+}
+
+impl LessonHandler<'_> {
+    /// Merges the saved copies: for each lesson the latest counts.
+    pub(crate) fn load_progress(&mut self) {
+        for saved in self.storage.load::<Progress>().into_iter().rev() {
+            self.class.progress.join(saved);
+        }
+    }
+
+    /// The learner goes on in another browser: here is how far they are.
+    pub(crate) fn save_progress(&mut self) {
+        let (name, text) = ("slotlab-progress.json".into(), self.class.progress.to_file());
+        self.cx.effects.push(Wish::Save { name, text });
+    }
+
+    pub(crate) fn keep_progress(&mut self) {
+        let progress = self.class.progress.clone();
+        self.records().save_record(ID, &progress);
+    }
+
     /// The parts before `part` lie behind. What was handed out is handed in, and what is on the wall is for others:
     /// neither is kept as a lesson of one's own.
     pub(crate) fn note_progress(&mut self, part: usize) {
         let Some(at) = &mut self.class.at else { return };
         let (was_behind, part) = (at.part < at.passed, part.max(at.passed));
         at.passed = part;
-        if self.given().is_some() || self.class.presented().is_some() {
+        if self.lesson_state().given().is_some() || self.class.presented().is_some() {
             return;
         }
         let Some((lesson, at)) = self.class.lesson() else { return };
@@ -159,7 +156,7 @@ impl Session {
             of,
             done: known.done || of <= part,
             unsolved: known.unsolved,
-            date: self.shelf.date(),
+            date: self.date,
         };
         self.class.progress.0.insert(id, done);
         self.keep_progress();

@@ -3,11 +3,11 @@
 //! Copies from other tabs are merged, so a solved part stays solved and the first prediction counts.
 
 use super::Given;
-use super::resume::solved_parts;
-use crate::app::Session;
+use crate::app::lessons::handler::LessonHandler;
+use crate::app::lessons::query::LessonState;
 use crate::app::storage::{RecordKind, SavedRecord};
 use crate::seam::storage::checksum;
-use crate::teach::{HandIn, Lesson, Work};
+use crate::teach::Lesson;
 
 /// The id under which Slotlab 0.1.0 saved its one attempt.
 const LEGACY_ID: &str = "last";
@@ -21,7 +21,7 @@ fn attempt_id(name: &str, exercise: &str) -> String {
 }
 
 impl Given {
-    fn id(&self) -> String {
+    pub(crate) fn id(&self) -> String {
         attempt_id(&self.hand.name, &self.hand.exercise)
     }
     /// Slotlab 0.1.0 called parts solved that exceed the grader's limits. They have to be done again.
@@ -53,14 +53,17 @@ impl Given {
     }
 }
 
-impl Session {
+impl LessonState<'_> {
     /// Whether this student has saved work on any version of the exercise.
-    pub(crate) fn has_attempt(&self, name: &str, exercise: &Lesson) -> bool {
+    pub(crate) fn has_attempt(self, name: &str, exercise: &Lesson) -> bool {
         let copies = self.storage.copies(RecordKind::Attempt);
         exercise.versions().map(|digest| attempt_id(name, digest)).any(|id| {
             self.class.legacy_attempts.contains(&id) || copies.iter().any(|copy| copy.id == id)
         })
     }
+}
+
+impl LessonHandler<'_> {
     /// Reads whose the attempts of Slotlab 0.1.0 are, for [`Session::has_attempt`].
     pub(crate) fn find_legacy_attempts(&mut self) {
         let copies = self.storage.copies(RecordKind::Attempt).into_iter();
@@ -68,32 +71,19 @@ impl Session {
         let read = legacy.filter_map(|copy| self.storage.read::<Given>(&copy.key));
         self.class.legacy_attempts = read.map(|given| given.id()).collect();
     }
-    /// The saved work of this student on an exercise.
-    pub(crate) fn saved_attempt(&mut self, name: &str, exercise: &Lesson) -> Option<Given> {
-        self.merged_attempt(name, &exercise.digest).or_else(|| self.migrate_attempt(name, exercise))
-    }
-    /// Copies the work on the latest earlier version of a corrected exercise. The new checks decide what is solved.
-    fn migrate_attempt(&mut self, name: &str, exercise: &Lesson) -> Option<Given> {
-        let versions: Vec<&str> = exercise.replaces().collect();
-        let earlier = versions.into_iter().rev().find_map(|it| self.merged_attempt(name, it))?;
-        let hand = HandIn { exercise: exercise.digest.clone(), ..earlier.hand };
-        let solved = solved_parts(exercise, &hand).ok()?;
-        let part = earlier.part.min(exercise.parts.len() - 1);
-        let given = Given { text: exercise.text.clone(), hand, part, solved, ..earlier };
-        self.save_copy(&given.id(), &given, &[]);
-        Some(given)
-    }
-    fn merged_attempt(&mut self, name: &str, digest: &str) -> Option<Given> {
+
+    pub(crate) fn merged_attempt(&mut self, name: &str, digest: &str) -> Option<Given> {
         let copies = self.attempt_copies(&attempt_id(name, digest)).into_iter().rev();
         copies.map(|(_, given)| given).reduce(|mut newer, older| {
             newer.merge(older);
             newer
         })
     }
+
     /// Saves the work on the open exercise, merged with what other tabs have saved.
     pub(crate) fn keep_given(&mut self) {
         self.note_work(false);
-        let Some(mut given) = self.given().cloned() else { return };
+        let Some(mut given) = self.lesson_state().given().cloned() else { return };
         given.unsolve_ungradable();
         let (id, mut replaced) = (given.id(), Vec::new());
         // The oldest is merged last, so that its predictions count.
@@ -103,11 +93,12 @@ impl Session {
             }
             replaced.push(key);
         }
-        self.save_copy(&id, &given, &replaced);
+        self.records().save_copy(&id, &given, &replaced);
         if let Some(open) = self.given_mut() {
             *open = Given { part: open.part, ..given };
         }
     }
+
     /// Slotlab 0.1.0 saved one attempt under the id `last`, so the content says whose a copy is.
     fn attempt_copies(&mut self, id: &str) -> Vec<(String, Given)> {
         let copies = self.storage.copies(RecordKind::Attempt).into_iter();
@@ -118,26 +109,5 @@ impl Session {
             Some((copy.key, given))
         });
         read.filter(|(_, given)| given.id() == id).collect()
-    }
-
-    /// Replays saved work in the part that has just begun.
-    pub(crate) fn resume_part(&mut self, work: &Work) -> Option<()> {
-        let at = self.class.at.as_mut().filter(|at| at.part == work.part)?;
-        at.hints = work.hints;
-        let (begin, run) = (at.begin()?, self.run.as_mut()?);
-        if work.acts.is_empty() || work.validate(run.world().spec(), 0).is_err() {
-            return None;
-        }
-        for (at, action) in &work.acts {
-            run.seek(begin.at.plus_micros(*at));
-            if run.repeat(action).is_err() {
-                break;
-            }
-        }
-        run.seek(begin.at.plus_micros(work.at));
-        run.repeated();
-        self.playback.director.follow(0, run.beats());
-        self.lens.follow(run.world().now());
-        Some(())
     }
 }

@@ -3,7 +3,8 @@
 //! The card comes when the last chapter has stood its time, and stays until it is closed, wherever its
 //! numbers lead. Who goes to a chapter reads that one. Absent: the words (`view`).
 
-use crate::app::Session;
+use crate::app::playback::state::Playback;
+use crate::app::run::Run;
 use crate::seam::msg::speed::Tempo;
 use crate::shapes::spec::ContainerIx;
 use crate::story::{ChapterKind, Story, StoryOutcome};
@@ -72,31 +73,29 @@ pub fn goes_on(story: &Story, now: Time) -> bool {
     story.chapters.iter().any(|chapter| now < chapter.at && !chapter.kind.is_afterword())
 }
 
-impl Session {
+impl ToldStory {
     /// What stands beside the stage, if a failure has anything to say.
-    pub fn beside(&self) -> Option<Beside> {
-        let run = self.run.as_ref()?;
+    pub(crate) fn beside(&self, run: &Run, playback: &Playback) -> Option<Beside> {
         let stories = run.stories();
         let now = run.world().now();
         // Who went back to before it was known reads of what was before.
-        let is_told =
-            |story: &Story| Some(name(story)) == self.card.told && story.until(now).is_some();
+        let is_told = |story: &Story| Some(name(story)) == self.told && story.until(now).is_some();
         let told = stories.all().position(is_told);
-        let card = told.filter(|_| self.card.open).map(Beside::Card);
-        let beat = self.playback.director.beat().filter(|beat| beat.at <= now);
+        let card = told.filter(|_| self.open).map(Beside::Card);
+        let beat = playback.director.beat().filter(|beat| beat.at <= now);
         let chapter = beat.map(|beat| Beside::Chapter(beat.of.0, beat.of.1));
-        if self.card.reads {
+        if self.reads {
             return chapter.or(card);
         }
         let is_news = |place: usize, nth| {
-            let is_new = Some(place) != told && !self.gives_way(place, nth, told);
-            let is_new = is_new || self.is_return(place, nth);
-            is_new && self.card.over != Some((place, nth))
+            let is_new = Some(place) != told && !gives_way(run, playback, place, nth, told);
+            let is_new = is_new || is_return(run, playback, place, nth);
+            is_new && self.over != Some((place, nth))
         };
         match beat.is_some_and(|beat| is_news(beat.of.0, beat.of.1)) {
-            true if self.playback.playing || !self.card.sought || card.is_none() => chapter,
+            true if playback.playing || !self.sought || card.is_none() => chapter,
             // Who goes back into a story whose card was closed reads its chapters again.
-            _ if card.is_none() && self.card.returned => {
+            _ if card.is_none() && self.returned => {
                 let story = beat.and_then(|beat| stories.all().nth(beat.of.0));
                 chapter.filter(|_| story.is_some_and(|story| goes_on(story, now)))
             }
@@ -104,74 +103,51 @@ impl Session {
         }
     }
 
-    /// Whether this chapter only tells that an old master is back, and has stood its time, while nobody can take over
-    /// from the master whose story was told last: that matters more.
-    fn gives_way(&self, place: usize, nth: usize, told: Option<usize>) -> bool {
-        let (Some(run), Some(told)) = (&self.run, told) else { return false };
-        let (story, told) = (run.stories().all().nth(place), run.stories().all().nth(told));
-        let returned = story.and_then(|story| story.chapters.get(nth));
-        let is_stuck = told.and_then(|told| told.until(run.world().now()));
-        returned.is_some_and(|chapter| chapter.kind.is_afterword())
-            && is_stuck.is_some_and(|told| matches!(told.outcome, StoryOutcome::Stuck { .. }))
-            && self.playback.director.has_stood()
-    }
-
-    /// Whether this chapter tells that the old master is back, and has not stood its time: a story was told before
-    /// that, and what comes after it is read all the same.
-    fn is_return(&self, place: usize, nth: usize) -> bool {
-        let story = self.run.as_ref().and_then(|run| run.stories().all().nth(place));
-        let chapter = story.and_then(|story| story.chapters.get(nth));
-        chapter.is_some_and(|chapter| chapter.kind.is_afterword())
-            && !self.playback.director.has_stood()
-    }
-
     /// Something was taken back: that an old master had returned before that is no news.
-    pub(crate) fn pass_over_return(&mut self) {
-        let Some(beat) = self.playback.director.beat() else { return };
-        let story = self.run.as_ref().and_then(|run| run.stories().all().nth(beat.of.0));
+    pub(crate) fn pass_over_return(&mut self, run: &Run, playback: &Playback) {
+        let Some(beat) = playback.director.beat() else { return };
+        let story = run.stories().all().nth(beat.of.0);
         let returned = story.is_some_and(|story| {
             let chapter = story.chapters.get(beat.of.1);
             story.is_told() && chapter.is_some_and(|chapter| chapter.kind.is_afterword())
         });
         if returned {
-            self.card.over = Some(beat.of);
+            self.over = Some(beat.of);
         }
     }
 
     /// A run is on the page again, at the moment at which it was left: so is the story that was told there.
-    pub(crate) fn recall(&mut self) {
-        let Some(run) = &self.run else { return };
-        self.playback.director.follow(0, run.beats());
-        let beat = self.playback.director.beat();
+    pub(crate) fn recall(&mut self, run: &Run, playback: &mut Playback) {
+        playback.director.follow(0, run.beats());
+        let beat = playback.director.beat();
         let story = beat.and_then(|beat| run.stories().all().nth(beat.of.0));
         if let Some(story) = story.filter(|story| story.is_told()) {
-            self.card.tell(name(story));
+            self.tell(name(story));
         }
     }
 
     /// Another failure's card takes the place of the one that is open.
-    pub(crate) fn open_card(&mut self, story: usize) {
-        let story = self.run.as_ref().and_then(|run| run.stories().all().nth(story));
+    pub(crate) fn open_card(&mut self, run: &Run, playback: &Playback, story: usize) {
+        let story = run.stories().all().nth(story);
         if let Some(name) = story.map(name) {
-            self.card.tell(name);
-            self.card.over = self.playback.director.beat().map(|beat| beat.of);
+            self.tell(name);
+            self.over = playback.director.beat().map(|beat| beat.of);
         }
     }
 
     /// Whether the story on the screen has been told by now; then its card comes.
-    pub(crate) fn look_at_card(&mut self) {
-        self.card.sought &= !self.playback.playing;
-        let (Some(run), Some(beat)) = (&self.run, self.playback.director.beat()) else { return };
+    pub(crate) fn update(&mut self, run: &Run, playback: &Playback) {
+        self.sought &= !playback.playing;
+        let Some(beat) = playback.director.beat() else { return };
         let Some(story) = run.stories().all().nth(beat.of.0) else { return };
         let Some(last) = story.chapters.get(beat.of.1) else { return };
-        let director = &self.playback.director;
-        let ends = match self.playback.tempo {
+        let director = &playback.director;
+        let ends = match playback.tempo {
             _ if last.kind == ChapterKind::ServedAgain => true,
             Tempo::Auto => director.is_done(),
             Tempo::Fixed(_) => story.chapters.len() == beat.of.1 + 1,
         };
-        let known = self.card.told == Some(name(story)) && !self.card.reads
-            || self.card.over == Some(beat.of);
+        let known = self.told == Some(name(story)) && !self.reads || self.over == Some(beat.of);
         // The old master came back while there is another failure to tell of.
         let now = run.world().now();
         let mut later = run.stories().all().skip(beat.of.0 + 1);
@@ -179,7 +155,33 @@ impl Session {
             return;
         }
         if ends && director.has_stood() && story.is_told() && !known {
-            self.card.tell(name(story));
+            self.tell(name(story));
         }
     }
+}
+
+/// Whether this chapter only tells that an old master is back, and has stood its time, while nobody can take over
+/// from the master whose story was told last: that matters more.
+fn gives_way(
+    run: &Run,
+    playback: &Playback,
+    place: usize,
+    nth: usize,
+    told: Option<usize>,
+) -> bool {
+    let Some(told) = told else { return false };
+    let (story, told) = (run.stories().all().nth(place), run.stories().all().nth(told));
+    let returned = story.and_then(|story| story.chapters.get(nth));
+    let is_stuck = told.and_then(|told| told.until(run.world().now()));
+    returned.is_some_and(|chapter| chapter.kind.is_afterword())
+        && is_stuck.is_some_and(|told| matches!(told.outcome, StoryOutcome::Stuck { .. }))
+        && playback.director.has_stood()
+}
+
+/// Whether this chapter tells that the old master is back, and has not stood its time: a story was told before
+/// that, and what comes after it is read all the same.
+fn is_return(run: &Run, playback: &Playback, place: usize, nth: usize) -> bool {
+    let story = run.stories().all().nth(place);
+    let chapter = story.and_then(|story| story.chapters.get(nth));
+    chapter.is_some_and(|chapter| chapter.kind.is_afterword()) && !playback.director.has_stood()
 }

@@ -1,6 +1,7 @@
 //! Playback: whether and how fast simulated time runs, and moving along the timeline.
 
 pub mod auto_speed;
+pub(crate) mod handler;
 pub(crate) mod lookahead;
 pub mod state;
 pub(crate) mod view;

@@ -4,7 +4,6 @@
 
 pub use slotlab_seam::msg::lens::Zoom;
 
-use crate::app::Session;
 use crate::app::run::Run;
 use crate::words::Time;
 
@@ -47,11 +46,10 @@ fn whole(run: &Run) -> (Time, u64) {
     (from, span)
 }
 
-impl Session {
-    pub(crate) fn zoom(&mut self, zoom: Zoom) {
-        let Some(run) = &self.run else { return };
+impl Lens {
+    pub(super) fn zoom(&mut self, run: &Run, zoom: Zoom) {
         let (first, all) = whole(run);
-        let (from, span) = self.lens.window(run);
+        let (from, span) = self.window(run);
         let (from, span) = match zoom {
             Zoom::By(factor, around) => {
                 let near = (span as f64 * factor).clamp(SHORTEST as f64, all as f64) as u64;
@@ -59,11 +57,11 @@ impl Session {
                 (Time(around.0.saturating_sub(before as u64)), near)
             }
             Zoom::Pan(micros) => (Time(from.0.saturating_add_signed(micros)), span),
-            Zoom::Toggle if self.lens.is_near() => (first, all),
+            Zoom::Toggle if self.is_near() => (first, all),
             Zoom::Toggle => failure(run),
         };
         let from = from.clamp(first, first.plus_micros(all - span.min(all)));
-        self.lens = Lens((span < all).then_some((from, span)));
+        *self = Lens((span < all).then_some((from, span)));
     }
 }
 

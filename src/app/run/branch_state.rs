@@ -7,7 +7,7 @@
 use super::log_index::{Index, KnownClients};
 use super::placement::Seats;
 use super::story_steps::{Beat, beats};
-use crate::app::console::shell::ShellReply;
+use crate::app::console::shell::reply::ShellReply;
 use crate::app::console::terminal::Terminals;
 use crate::shapes::Spec;
 use crate::sim::{ClientId, Entry, EntryId, Place, Service, World};

@@ -5,7 +5,6 @@
 //! time stops, and all that was stays.
 
 use super::Run;
-use crate::app::{Notice, Session};
 use crate::sim::{ClientId, Entry, What, Who};
 use crate::words::Time;
 
@@ -21,13 +20,13 @@ const MOST_OF_A_SERVER: usize = 750;
 
 impl Run {
     /// Whether the cursor is at the end of a lane that should not grow any more.
-    fn is_full(&self) -> bool {
+    pub(crate) fn is_full(&self) -> bool {
         let most = MOST_OF_A_LANE + MOST_OF_A_SERVER * self.servers().len();
         most < self.timeline.whole_log().len() && self.timeline.horizon() <= self.world().now()
     }
 
     /// The terminals that repeat themselves, if at the end of all that was seen little else has happened for too long.
-    fn flooders(&self) -> Vec<ClientId> {
+    pub(crate) fn flooders(&self) -> Vec<ClientId> {
         let log = self.timeline.whole_log();
         let lately = &log[log.len().saturating_sub(LONGEST_FLOOD)..];
         let acted = self.timeline.actions().last().map_or(self.start(), |(at, _)| *at);
@@ -63,20 +62,5 @@ fn printer(entry: &Entry) -> Option<ClientId> {
     match (entry.who, &entry.what) {
         (Who::Client(client), What::Output(_)) => Some(client),
         _ => None,
-    }
-}
-
-impl Session {
-    /// Ends a flood or stops time, and says so.
-    pub(crate) fn curb(&mut self, sought: bool) {
-        let moved = sought || self.playback.playing;
-        if moved && self.run.as_ref().is_some_and(Run::is_full) {
-            self.playback.playing = false;
-            self.notice = Some(Notice::Full);
-        }
-        for client in self.run.as_ref().map(Run::flooders).unwrap_or_default() {
-            self.end_with_ctrl_c(client);
-            self.notice = Some(Notice::Flood);
-        }
     }
 }

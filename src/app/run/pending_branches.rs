@@ -7,10 +7,6 @@
 use super::Run;
 use super::branch_state::{Book, ClientPlaces};
 use super::placement::Seats;
-use crate::app::Session;
-use crate::app::storage::lab_format::KeptRun;
-use crate::app::undo::history::Transition;
-use crate::seam::msg::Msg;
 use crate::shapes::spec::ContainerIx;
 use crate::sim::{Action, Refusal};
 use crate::timeline::branches::{Apart, Branch};
@@ -44,18 +40,8 @@ impl Run {
         Ok(true)
     }
 
-    /// What was kept of the run beside the lane that was played.
-    pub(crate) fn recall_lanes(&mut self, told: &KeptRun) {
-        if told.lanes.is_empty() {
-            self.life = told.life;
-        } else if let Some(branches) = Branches::read(&told.lanes) {
-            self.owe(&branches);
-            (self.aside, self.life) = (told.aside.clone(), told.life);
-            self.numbers = self.recall_numbers(&told.numbers);
-        }
-    }
     /// An older Slotlab counted the runs that one could go to.
-    fn recall_numbers(&self, told: &[usize]) -> Vec<usize> {
+    pub(crate) fn recall_numbers(&self, told: &[usize]) -> Vec<usize> {
         if told.len() == self.books.len() {
             return told.to_vec();
         }
@@ -67,7 +53,7 @@ impl Run {
         };
         self.timeline.lanes().map(&mut count).collect()
     }
-    fn owe(&mut self, branches: &Branches) {
+    pub(crate) fn owe(&mut self, branches: &Branches) {
         let here = self.books.swap_remove(0);
         self.timeline.lay_out(branches);
         let blank = |_| Book::new(self.built(), Seats::new(Vec::new()));
@@ -80,12 +66,15 @@ impl Run {
     pub fn owes(&self) -> usize {
         self.owed.branches.len()
     }
-    fn is_owed(&self, lane: LaneId) -> bool {
-        self.owed.branches.iter().any(|branch| branch.lane() == lane)
+    /// Plays this lane next; whether it is not there yet.
+    pub(crate) fn request_lane(&mut self, lane: Option<LaneId>) -> bool {
+        let is_owed = |lane: &LaneId| self.owed.branches.iter().any(|it| it.lane() == *lane);
+        self.owed.wanted = lane.filter(is_owed);
+        self.owed.wanted.is_some()
     }
 
     /// Plays so many events of a lane that is not there yet.
-    fn catch_up(&mut self, events: u64) {
+    pub(crate) fn catch_up(&mut self, events: u64) {
         let Some(mut playing) = self.owed.playing.take().or_else(|| self.begin_next()) else {
             return;
         };
@@ -137,34 +126,6 @@ impl Run {
         std::mem::swap(&mut self.books[playing.apart.lane().0], &mut playing.book);
         std::mem::swap(&mut self.places, &mut playing.places);
         std::mem::swap(&mut self.ids, &mut playing.ids);
-    }
-}
-
-impl Session {
-    /// Plays on what is not there yet of the run, and does what somebody waits for.
-    pub(crate) fn catch_up(&mut self, events: u64) {
-        if let Some(run) = &mut self.run {
-            run.catch_up(events);
-        }
-        if let Some(msg) = self.later.take() {
-            self.update(msg);
-        }
-    }
-    /// Whether a message leads to a lane that is not there yet: it is done when it is.
-    pub(crate) fn must_wait(&mut self, msg: &Msg) -> bool {
-        let lane = match msg {
-            Msg::Lane(lane) => Some(*lane),
-            Msg::Undo => self.past.way_back().and_then(Transition::lane),
-            Msg::Redo => self.past.way_forth().and_then(Transition::lane),
-            _ => return false,
-        };
-        let Some(run) = &mut self.run else { return false };
-        run.owed.wanted = lane.filter(|lane| run.is_owed(*lane));
-        let waits = run.owed.wanted.is_some();
-        if waits {
-            self.later = Some(msg.clone());
-        }
-        waits
     }
 }
 

@@ -79,3 +79,12 @@ impl Replay {
         Ok(self.run.take())
     }
 }
+
+/// A moment that takes more pieces to come to is no beginning of an exercise.
+const MOST_PIECES: usize = 4_000;
+
+/// The moment with which an exercise begins.
+pub(crate) fn played(recording: Recording) -> Option<Run> {
+    let mut replay = Replay::new(recording);
+    Some(*(0..MOST_PIECES).find_map(|_| replay.play().transpose())?.ok()?)
+}

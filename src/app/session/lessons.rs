@@ -1,45 +1,102 @@
-//! Coming to a lesson, going through its parts, and going back to one's own lab.
+//! Opening a lesson, going through its parts and leaving it. A lesson's lines act through the console and the controls.
 
 use crate::app::console::shell::suggest::Suggestion;
+use crate::app::effects::Wish;
 use crate::app::labs::ids::Spot;
-use crate::app::lessons::{Attended, Begin, Given, LessonVisit, PartPhase, Presented};
+use crate::app::lessons::bookmark::Bookmark;
+use crate::app::lessons::{Attended, Begin, Given, LessonVisit, PartPhase, Seeing, see};
 use crate::app::run::Run;
-use crate::app::run::replay::Replay;
+use crate::app::run::replay::played;
 use crate::app::undo::history::Past;
-use crate::app::{Session, effects};
+use crate::app::{Notice, Session, effects};
 use crate::compose::labs::{self, LABS};
 use crate::compose::print;
-use crate::say::Lang;
-use crate::teach::{Handout, Lesson, OWN, Task, bundle, read};
-use crate::timeline::{LaneId, Recording, Setting};
-use crate::words::order::Arrange;
-use crate::words::{Millis, Seed};
+use crate::script::{ScriptRequest, live};
+use crate::seam::msg::Msg;
+use crate::seam::msg::speed::Tempo;
+use crate::seam::page::Dialog;
+use crate::sim::Action;
+use crate::teach::{Handout, Lesson, LessonLine, OWN, Seen, Task};
+use crate::timeline::Setting;
+use crate::words::{Seed, Time};
+use slotlab_seam::msg::class::ClassMsg;
 
-/// What is done in a part is done after the moment at which it begins, so that one can go back before it.
-const APART: Millis = Millis(1);
-/// A moment that takes more pieces to come to is no beginning of an exercise.
-const MOST_PIECES: usize = 4_000;
-
-/// The moment with which an exercise begins.
-pub(crate) fn played(recording: Recording) -> Option<Run> {
-    let mut replay = Replay::new(recording);
-    Some(*(0..MOST_PIECES).find_map(|_| replay.play().transpose())?.ok()?)
-}
+/// So long after the last thing that is told the rest passes at once, in wall microseconds.
+const REST_US: u64 = 2_500_000;
 
 impl Session {
-    /// Takes in the lessons of a language. One that is wrong is left out; tests read them all.
-    pub(crate) fn open_book(&mut self, lang: Lang, text: Option<&str>) {
-        self.class.asked = None;
-        self.class.failed = text.is_none();
-        let Some(text) = text else {
-            // It is asked for again when somebody wants it again.
+    pub(super) fn learn(&mut self, step: ClassMsg) {
+        match step {
+            ClassMsg::Book(lang, text) => self.lessons().open_book(lang, text.as_deref()),
+            ClassMsg::Fetch => (self.class.asked, self.class.failed) = (None, false),
+            ClassMsg::Search(words) => (self.class.wanted, self.class.came) = (words, None),
+            ClassMsg::Enter(id) => self.attend_as(&id, None, None),
+            ClassMsg::Leave => self.dismiss(),
+            ClassMsg::Guess(choice) => {
+                if let Some(PartPhase::Ask { guess }) =
+                    self.class.at.as_mut().map(|at| &mut at.stage)
+                {
+                    *guess = Some(choice);
+                }
+            }
+            ClassMsg::Lock => self.foresee(),
+            ClassMsg::End => self.see_the_end(),
+            ClassMsg::Next => self.go_on_learning(),
+            ClassMsg::Part(part) => self.go_to_part(part),
+            ClassMsg::Hint => {
+                self.class.at.iter_mut().for_each(|at| at.hints += 1);
+                self.lessons().note_hint();
+                let on_wall = self.class.presented().is_some();
+                self.effects.push(if on_wall {
+                    Wish::See("hints")
+                } else {
+                    Wish::Read("last-hint")
+                });
+            }
+            ClassMsg::ToWhy => {
+                self.lessons().ask_class();
+                self.effects.push(Wish::Read("why"));
+            }
+            ClassMsg::Why(answer) => {
+                self.class.at.iter_mut().for_each(|at| at.why = Some(answer));
+                self.effects.push(Wish::See("why-says"));
+            }
+            ClassMsg::Do(line) => {
+                let trouble = self.perform(&line);
+                self.class.trouble = trouble;
+                self.playback.play();
+            }
+            ClassMsg::Present(id) => self.present(&id),
+            ClassMsg::Hands(choice, hands) => self.lessons().count_hands(choice, hands),
+            ClassMsg::Reveal(shown, at, place) => self.reveal(shown, at, place),
+            ClassMsg::Answer => self.do_answer(),
+            ClassMsg::Accept(name) => self.accept(&name),
+            ClassMsg::HandIn => self.show_hand_in(),
+            ClassMsg::SaveHandIn => self.lessons().save_hand_in(),
+            ClassMsg::SaveProgress => self.lessons().save_progress(),
+            ClassMsg::Assignment(msg) => self.on_assignment(msg),
+        }
+    }
+
+    /// After every message: lessons that are wanted are fetched, and what is reached is noted.
+    pub(super) fn look_at_class(&mut self) {
+        let lang = self.page.lang;
+        let looks = matches!(
+            self.page.dialog,
+            Some(Dialog::Lessons | Dialog::Exercise | Dialog::Desk | Dialog::Embed)
+        );
+        let cued = self.cue.as_ref().is_some_and(|cue| !cue.lesson.is_empty());
+        let wanted = looks || cued || self.visit().is_some();
+        let known = self.class.book.as_ref().map(|(lang, _)| *lang);
+        if wanted && known != Some(lang) && self.class.asked != Some(lang) {
             self.class.asked = Some(lang);
-            return;
-        };
-        let mut lessons: Vec<Lesson> =
-            bundle(text).filter_map(|(id, text)| read(id, text).ok()).collect();
-        lessons.arrange_by(|lesson| (lesson.chapter, lesson.order));
-        self.class.book = Some((lang, lessons));
+            self.effects.push(Wish::Lessons(lang));
+        }
+        self.look_where_one_is();
+        self.look_at_stage();
+        if self.class.assignment.is_some() {
+            self.refresh_assignment();
+        }
     }
 
     /// Begins a lesson where the learner was in it. The lab that is open stays as it is. `given`: it is an exercise
@@ -77,26 +134,10 @@ impl Session {
         let seed = own_seed.or(lesson.seed).map_or(self.seed, Seed);
         let Some(run) = self.first_moment(&lesson, seed) else { return };
         self.enter(Spot { lab, run: 0 }, run);
-        self.wish(effects::Wish::Address(effects::Visit::Step, lab.0));
+        self.effects.push(effects::Wish::Address(effects::Visit::Step, lab.0));
         self.class.trouble = None;
-        self.class.at = Some(Attended {
-            id: id.to_owned(),
-            lab,
-            life: self.run.as_ref().map_or(0, Run::life),
-            back,
-            part: 0,
-            passed: 0,
-            begins: Vec::new(),
-            stage: PartPhase::Read,
-            hints: 0,
-            why: None,
-            is_spoilt: false,
-            events_before: 0,
-            is_rebooted: false,
-            error: None,
-            presented: presents.map(|_| Presented::default()),
-            looked: (LaneId(0), 0, 0),
-        });
+        let life = self.run.as_ref().map_or(0, Run::life);
+        self.class.at = Some(Attended::new(id, lab, life, back, presents.is_some()));
         if own_seed.is_some() {
             self.put_straight();
         }
@@ -104,7 +145,7 @@ impl Session {
         let known = || self.class.progress.of(id).map(|done| done.next_part());
         let next = at_part.or(presents).or_else(known).unwrap_or(0);
         self.walk_to(&lesson, next.min(lesson.parts.len() - 1), at_part.is_none());
-        self.note_progress(next);
+        self.lessons().note_progress(next);
     }
 
     /// Through the parts before this one, to its beginning. `plays`: their predictions are played on the way.
@@ -134,24 +175,15 @@ impl Session {
         })
     }
 
-    /// To a part of an exercise that is played again.
-    pub(crate) fn come_on(&mut self, lesson: &Lesson, part: usize) {
-        let Some(at) = self.class.at.as_mut().filter(|at| at.part != part) else { return };
-        // Parts in which there is only to read were passed over.
-        if let Some(first) = at.begins.first().copied() {
-            at.begins.resize(part, first);
-        }
-        self.come_to(lesson, part);
-    }
     /// Brings the run to the beginning of a part, and the part onto the screen.
-    fn come_to(&mut self, lesson: &Lesson, part: usize) {
+    pub(super) fn come_to(&mut self, lesson: &Lesson, part: usize) {
         let is_rebooted = self.class.at.as_ref().is_some_and(|at| at.is_rebooted);
         if let Some(given) = self.given().filter(|_| is_rebooted) {
             // The grader starts from the exercise's own files, and so must the student.
             return self.attend_as(&lesson.id, Some(Given { part, ..given.clone() }), None);
         }
         let known = self.class.at.as_ref().and_then(|at| at.begins.get(part).copied());
-        self.playback.playing = false;
+        self.playback.pause();
         self.past = Past::default();
         if let (Some(begin), Some(run)) = (known, &mut self.run) {
             run.again(&begin.mark);
@@ -166,57 +198,32 @@ impl Session {
             }
             self.perform_all(&lesson.parts[part].begin);
         }
-        if let Some(given) = self.given_mut() {
-            given.part = part;
-        }
-        self.note_presented(part);
-        let Some(run) = &mut self.run else { return };
-        // In a lane of its own it begins anew.
-        let begin = Begin { mark: run.mark(), at: run.world().now(), log: run.log().len() };
-        let events_before = run.world().events_handled();
-        if !self.class.unseen {
-            run.seek(begin.at + APART);
-        }
-        self.playback.director.follow(0, run.beats());
-        self.lens.follow(run.world().now());
+        let Some(stage) = self.lessons().begin_part(lesson, part) else { return };
+        self.transport().follow_cursor();
         self.card.leave();
-        let Some(at) = &mut self.class.at else { return };
-        at.begins.truncate(part);
-        at.begins.push(begin);
-        // Whoever tries again needs the hints that they had.
-        let hints = if at.part == part && at.presented.is_none() { at.hints } else { 0 };
-        (at.part, at.hints, at.why, at.is_spoilt) = (part, hints, None, false);
-        at.passed = at.passed.max(part);
-        (at.events_before, at.error) = (events_before, None);
-        at.looked = (LaneId(0), 0, 0);
-        at.stage = match lesson.parts[part].task {
-            Task::Read => PartPhase::Read,
-            Task::Predict(_) => PartPhase::Ask { guess: None },
-            Task::Exercise(_) => PartPhase::Work,
-        };
         // Whoever reads first finds the cluster as the exercise begins.
-        self.waits = at.stage == PartPhase::Work;
+        self.waits = stage == PartPhase::Work;
         (self.notice, self.selected) = (None, None);
         // Its author's prompt had gone on from a dead node, and so shall the student's.
         if let (Some(_), Some(Suggestion::GoOn { to, .. })) = (&lesson.run, self.offer()) {
             self.asked = Some(to);
         }
         self.past.hush();
-        self.wish(effects::Wish::Top);
-        self.wish(effects::Wish::Focus("lesson-title"));
+        self.effects.push(effects::Wish::Top);
+        self.effects.push(effects::Wish::Focus("lesson-title"));
     }
 
     /// On to the next part. After the last one the map shows what else there is.
-    pub(crate) fn go_on_learning(&mut self) {
+    fn go_on_learning(&mut self) {
         let Some((lesson, at)) = self.class.lesson() else { return };
         let (lesson, next, stage) = (lesson.clone(), at.part + 1, at.stage);
-        self.note_work(false);
+        self.lessons().note_work(false);
         // The next part begins where this one ended; behind the last, what was tried since stays on the stage.
         let goes_on = next < lesson.parts.len() || self.given().is_some();
         if goes_on && matches!(stage, PartPhase::Seen(_)) {
             self.see_the_end();
         }
-        self.note_progress(next);
+        self.lessons().note_progress(next);
         self.class.wanted.clear();
         match next < lesson.parts.len() {
             true => self.come_to(&lesson, next),
@@ -224,16 +231,17 @@ impl Session {
             false => self.show(Some(crate::seam::page::Dialog::Lessons)),
         }
     }
+
     /// To a part that was come to, from its beginning.
-    pub(crate) fn go_to_part(&mut self, part: usize) {
+    pub(super) fn go_to_part(&mut self, part: usize) {
         let Some((lesson, at)) = self.class.lesson() else { return };
         let (lesson, from) = (lesson.clone(), at.part);
         let is_over = matches!(at.stage, PartPhase::Read | PartPhase::Seen(_) | PartPhase::Solved);
         if self.parts_behind() < part || lesson.parts.len() <= part {
             return;
         }
-        self.note_work(false);
-        self.note_progress(from + usize::from(is_over));
+        self.lessons().note_work(false);
+        self.lessons().note_progress(from + usize::from(is_over));
         self.show(None);
         for next in part.min(from + 1)..=part {
             if from < next && self.given().is_none() {
@@ -242,6 +250,7 @@ impl Session {
             self.come_to(&lesson, next);
         }
     }
+
     /// What follows a prediction begins where that ends, whether it was watched or not.
     fn pass_over(&mut self, task: &Task) {
         match (task, self.class.at.as_ref().map(|at| at.stage)) {
@@ -250,18 +259,9 @@ impl Session {
             _ => {}
         }
     }
-    /// How many parts one has been through. Who was at the hand-in has been through all.
-    pub fn parts_behind(&self) -> usize {
-        let Some((lesson, at)) = self.class.lesson() else { return 0 };
-        match self.given() {
-            Some(given) if given.was_at_end => lesson.parts.len(),
-            _ if at.presented.is_some() => at.part,
-            _ => at.passed.max(at.part),
-        }
-    }
 
     /// Back to what was open before the lesson, as it was.
-    pub(crate) fn dismiss(&mut self) {
+    pub(super) fn dismiss(&mut self) {
         let Some(LessonVisit { mut back, given, .. }) = self.visit().cloned() else { return };
         self.forget_lesson();
         // An exercise that came as an address was begun over a lab that nobody has seen.
@@ -281,19 +281,20 @@ impl Session {
             }
         }
         let open = back.map_or(self.shelf.open().lab, |spot| spot.lab);
-        self.wish(effects::Wish::Address(effects::Visit::Same, open.0));
-        self.wish(effects::Wish::Focus("stage"));
+        self.effects.push(effects::Wish::Address(effects::Visit::Same, open.0));
+        self.effects.push(effects::Wish::Focus("stage"));
     }
+
     /// A lesson's lab is in no list: nothing of it is left.
     fn forget_lesson(&mut self) {
-        self.keep_given();
+        self.lessons().keep_given();
         let lab = self.shelf.open().lab;
         (self.run, self.class.at) = (None, None);
         self.shelf.put(lab, None);
     }
 
     /// Somebody may have gone to another lab, come back to a lesson's, or booted its files anew.
-    pub(crate) fn look_where_one_is(&mut self) {
+    fn look_where_one_is(&mut self) {
         let lab = self.shelf.open().lab;
         if self.opening.is_some() {
             return;
@@ -313,7 +314,7 @@ impl Session {
                 }
                 if self.class.find(&id).is_some() && self.open_at_bookmark().is_none() {
                     self.attend_as(&id, given.map(|given| *given), presents);
-                    self.note_hands(hands);
+                    self.lessons().note_hands(hands);
                 }
             }
             (Some(at), Some(run)) if at.life != life => {
@@ -323,5 +324,165 @@ impl Session {
             }
             _ => {}
         }
+    }
+
+    /// Goes on there; None if there is none that counts.
+    fn open_at_bookmark(&mut self) -> Option<()> {
+        let Bookmark { digest, at, asked } = *self.visit()?.bookmark.clone()?;
+        let run = self.run.as_ref().filter(|run| run.life() == at.life)?;
+        self.class.find(&at.id).filter(|lesson| lesson.digest == digest)?;
+        // Earlier parts began in other lanes: it is looked again when they are there.
+        if run.owes() == 0 {
+            self.playback.set_playing(matches!(at.stage, PartPhase::Watch(_)));
+            self.waits = matches!(at.stage, PartPhase::Work | PartPhase::Solved);
+            self.asked = asked;
+            self.class.at = Some(Attended { lab: self.shelf.open().lab, ..at });
+        }
+        Some(())
+    }
+
+    /// Does a line; why it did not work, if it did not.
+    pub(super) fn perform(&mut self, line: &LessonLine) -> Option<String> {
+        self.notice = None;
+        match line {
+            LessonLine::Type(line) => self.console().say(line),
+            LessonLine::Wait(span) => {
+                let run = self.run.as_mut()?;
+                run.seek(run.world().now().plus_micros(*span));
+            }
+            LessonLine::Again => {
+                let begin = *self.class.at.as_ref()?.begins.first()?;
+                let run = self.run.as_mut()?;
+                run.again(&begin.mark);
+                run.look();
+            }
+            LessonLine::Application => self.take(Msg::Application(true)),
+            LessonLine::Do(directive) => match live(self.run.as_ref()?.world(), directive) {
+                Ok(ScriptRequest::Act(actions)) => {
+                    for action in actions {
+                        self.context().act(match action {
+                            // As the page's button does: the container stays, and its network.
+                            Action::Kill(ix) => Action::KillProcess(ix),
+                            other => other,
+                        });
+                    }
+                }
+                Ok(ScriptRequest::Catch(_) | ScriptRequest::Said(_)) => {}
+                Err(trouble) => return Some(format!("{directive}: {trouble}")),
+            },
+        }
+        match &self.notice {
+            Some(Notice::Refused(refusal)) => Some(format!("{line:?}: {refusal}")),
+            _ => None,
+        }
+    }
+
+    /// Does all of it, while time stands still but for what it says.
+    pub(super) fn perform_all(&mut self, lines: &[LessonLine]) {
+        self.playback.pause();
+        for line in lines {
+            if let Some(trouble) = self.perform(line) {
+                self.class.trouble = Some(trouble);
+            }
+        }
+    }
+
+    /// Plays a prediction to its end, so that it is known; then it is watched from its beginning.
+    pub(crate) fn foresee(&mut self) {
+        let Some((lesson, at)) = self.class.lesson() else { return };
+        let (PartPhase::Ask { guess }, Some(begin)) = (at.stage, at.begin()) else { return };
+        let Some(Task::Predict(predict)) = lesson.parts.get(at.part).map(|part| &part.task) else {
+            return;
+        };
+        let (predict, part) = (predict.clone(), at.part);
+        if let Some(given) = self.lessons().given_mut() {
+            guess.iter().for_each(|guess| given.hand.guess(part, *guess));
+            self.put_straight();
+            self.shelf.touch();
+        }
+        if let Some(run) = &mut self.run {
+            run.again(&begin.mark);
+        }
+        self.lessons().wait_calm();
+        self.perform_all(&predict.run);
+        let Some(run) = &mut self.run else { return };
+        let right = |seen: &Seen<'_>| predict.choices.iter().position(|(_, ask)| ask.holds(seen));
+        let happened = see(run, begin, right);
+        let seeing =
+            Seeing { guess, happened, lane: run.timeline().current_lane(), end: run.world().now() };
+        if self.class.unseen {
+            return self.lessons().set_stage(PartPhase::Watch(seeing));
+        }
+        run.seek(begin.at);
+        // Whoever watches has a calm moment first, however long they thought about the question.
+        self.playback.director.cut(run.beats(), run.beats().len());
+        self.card.again();
+        self.playback.tempo = Tempo::Auto;
+        self.playback.play();
+        self.lessons().set_stage(PartPhase::Watch(seeing));
+    }
+
+    /// To the moment at which a prediction is over, wherever one went since.
+    fn see_the_end(&mut self) {
+        let Some(PartPhase::Watch(seeing) | PartPhase::Seen(seeing)) =
+            self.class.at.as_ref().map(|at| at.stage)
+        else {
+            return;
+        };
+        self.playback.pause();
+        if let Some(run) = &mut self.run {
+            run.switch(seeing.lane);
+            run.seek(seeing.end);
+            self.transport().follow_cursor();
+        }
+        self.card.leave();
+        self.lessons().set_stage(PartPhase::Seen(seeing));
+        self.effects.push(Wish::Read("happened"));
+    }
+
+    /// What is watched may be over, and what was to be brought about may be there.
+    fn look_at_stage(&mut self) {
+        self.lessons().check_gradable();
+        let (Some(run), Some(at)) = (&self.run, &self.class.at) else { return };
+        match at.stage {
+            PartPhase::Watch(seeing) => {
+                let now = run.world().now();
+                let told =
+                    run.all_beats().iter().all(|beat| beat.at <= now || seeing.end < beat.at);
+                let acted = run.timeline().actions().iter().all(|(when, _)| *when <= now);
+                let rests = self.playback.director.rests_since(REST_US);
+                if seeing.end <= now || (self.playback.playing && told && acted && rests) {
+                    self.see_the_end();
+                }
+            }
+            // What the grader would refuse is not solved, whatever its checks say.
+            PartPhase::Work if at.error.is_some() => {}
+            PartPhase::Work => self.lessons().check_work(),
+            PartPhase::Read | PartPhase::Ask { .. } | PartPhase::Seen(_) | PartPhase::Solved => {}
+        }
+    }
+
+    /// Puts a lesson on the wall, from its beginning.
+    fn present(&mut self, id: &str) {
+        if let Some(own) = self.desk.exercise.as_ref().filter(|own| own.id == OWN && id == OWN) {
+            self.class.own = Some(own.clone());
+        }
+        self.attend_as(id, None, Some(0));
+    }
+
+    /// Shows so much of what happened, at the moment that it speaks of.
+    fn reveal(&mut self, shown: usize, at: Time, place: &'static str) {
+        let Some(presented) = self.class.presented_mut() else { return };
+        (presented.shown, presented.asked) = (shown, false);
+        self.take(Msg::Seek(at));
+        self.effects.push(Wish::See(place));
+    }
+
+    /// Does the next line of an exercise's answer.
+    fn do_answer(&mut self) {
+        let Some(line) = self.next_of_answer().cloned() else { return };
+        self.class.presented_mut().iter_mut().for_each(|own| own.lines += 1);
+        self.learn(ClassMsg::Do(line));
+        self.effects.push(Wish::See("checks"));
     }
 }

@@ -1,4 +1,12 @@
 //! The methods of [`Session`](super::Session): routing, and the operations that involve several features.
 
-pub(crate) mod lessons;
+mod course;
+mod features;
+mod files;
+mod lessons;
+mod opening;
+mod queries;
+mod routing;
+mod saving;
 pub mod start;
+mod undo;

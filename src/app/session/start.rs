@@ -1,31 +1,38 @@
-//! What the page starts with, and how time passes on the wall.
+//! What the page starts with: a first visit, the last lab, a link, or what an article asks for.
 
-use crate::app::Session;
 use crate::app::classroom::Desk;
 use crate::app::classroom::draft::ExerciseDraft;
 use crate::app::console::fallback_node::Detour;
 use crate::app::console::input::Unfold;
 use crate::app::console::line_editor::Typing;
 use crate::app::controls::key_form;
-use crate::app::effects::{Kept, Visit, Wish};
+use crate::app::effects::{Effects, Kept, Visit, Wish};
 use crate::app::labs::editor;
 use crate::app::labs::editor::Workbench;
-use crate::app::labs::ids::LabId;
+use crate::app::labs::ids::{LabId, Spot};
 use crate::app::labs::store::Shelf;
 use crate::app::labs::trash::Bin;
-use crate::app::lessons::Class;
 use crate::app::lessons::first_steps::Steps;
+use crate::app::lessons::{Class, ClassMsg};
 use crate::app::narration::current_story::ToldStory;
 use crate::app::playback::state::Playback;
 use crate::app::playback::zoom::Lens;
-use crate::app::run::pending_branches;
-use crate::app::storage::Storage;
+use crate::app::sharing::article_script;
+use crate::app::sharing::article_script::{ANSWER_US, CALM_US, REPLAY};
+use crate::app::storage::open_lab::Open;
+use crate::app::storage::{Storage, last_moment};
 use crate::app::undo::history::Past;
-use crate::compose::Files;
+use crate::app::undo::history::saved::Histories;
+use crate::app::{Notice, Session};
 use crate::compose::labs::LABS;
+use crate::compose::{Files, labs};
+use crate::say::text;
+use crate::seam::article::Article;
+use crate::seam::msg::Msg;
 use crate::seam::msg::speed::Tempo;
 use crate::seam::page::Page;
-use crate::words::Seed;
+use crate::teach::LessonLine;
+use crate::words::{Seed, Time, from_json};
 use std::collections::BTreeMap;
 
 impl Session {
@@ -70,14 +77,13 @@ impl Session {
             moving: None,
             unfolded: None,
             past: Past::default(),
-            past_of: LabId::default(),
-            pasts: BTreeMap::new(),
+            histories: Histories::default(),
             practice: None,
             drilled: 0,
             later: None,
             waits: false,
             speaks: false,
-            wishes: Vec::new(),
+            effects: Effects::default(),
             seed: Seed(editor::SEED),
         }
     }
@@ -120,36 +126,165 @@ impl Session {
         }
         let open = last.filter(|_| session.is_opening()).unwrap_or(session.shelf.open());
         if kept.link.is_none() && kept.lab != Some(open.lab.0) {
-            session.wish(Wish::Address(Visit::Same, open.lab.0));
+            session.effects.push(Wish::Address(Visit::Same, open.lab.0));
         }
         session
     }
 
-    /// Whether time stands still, though nobody paused it: something is open that one reads or answers first.
-    pub fn is_held(&self) -> bool {
-        self.menu.is_some() || self.page.dialog.is_some() || self.shelf.listed || self.playback.held
+    /// What this window had open; else the lab that was open last, anywhere. A run in which the page stopped
+    /// is not opened by itself again.
+    fn last_open(&mut self, kept: &Kept) -> Option<Spot> {
+        let noted = |key: &str| kept.noted.contains_key(key);
+        for key in ["trial", "fresh"].into_iter().filter(|key| noted(key)) {
+            self.effects.push(Wish::Note { key: key.into(), value: None });
+        }
+        let open: Option<Open> = kept.noted.get("open").and_then(|it| from_json(it).ok());
+        let mut spot = None;
+        if let Some(Open { spot: open, lab, guest }) = open {
+            self.kept_guest = guest.map(|guest| (open, guest));
+            if let Some(lab) = lab {
+                self.shelf.put(open.lab, Some(lab));
+            }
+            // A step of the browser's history knows its lab.
+            spot = Some(open).filter(|open| kept.lab.is_none_or(|lab| LabId(lab) == open.lab));
+        }
+        last_moment::restore(&mut self.shelf, kept);
+        let of_step = || self.shelf.last_run(LabId(kept.lab?));
+        let known = |spot: &Spot| self.shelf.get(spot.lab).is_some();
+        let spot = spot.filter(known).or_else(of_step).or_else(|| self.shelf.latest())?;
+        if noted("trial") {
+            self.notice = Some(Notice::Stopped);
+            self.shelf.stop(spot);
+            self.keep_lab(spot.lab);
+        }
+        (!noted("trial") && !noted("fresh")).then_some(spot)
     }
 
-    /// Whether time stands still because somebody paused it, and goes on only when they play it.
-    pub fn is_paused(&self) -> bool {
-        let waits =
-            self.waits || self.menu.is_some() || self.drawing.is_some() || self.hand.is_some();
-        !self.playback.playing && !waits
+    /// The page in an article: a cluster that is whole and waits, or the moment in the address.
+    fn in_article(article: &Article, kept: &Kept, page: Page) -> Session {
+        let nothing = Kept { date: kept.date, luck: kept.luck, ..Kept::default() };
+        let mut session = Session::empty(page, Shelf::new(&nothing));
+        session.speaks = article.lang.is_some();
+        session.article = Some(article.clone());
+        session.steps.shown = article.steps;
+        if let Some(link) = &kept.link {
+            session.open_recording(link);
+            session.play_at_once();
+        }
+        if session.run.is_none() && session.opening.is_none() {
+            let project = labs::find(&article.lab);
+            session.begin(project.unwrap_or(&LABS[0]));
+            if project.is_none() && !article.lab.is_empty() {
+                session.notice = Some(Notice::NoSuchLab(article.lab.clone()));
+            }
+        }
+        session.cue = Some(article.clone());
+        session.take_cue();
+        session.look_at_class();
+        session
     }
 
-    /// Time passes on the wall. While a recording is opened only that goes on.
-    pub(crate) fn pass(&mut self, elapsed: u64) {
-        self.shelf.pass(elapsed);
-        self.past.pass(self.shelf.date(), self.is_paused(), self.page.is_tight());
-        if self.opening.is_some() {
-            return self.play_on(elapsed);
+    /// What the reader of `article` comes to, with the run of `link` if it has one; None if that takes long to play.
+    pub fn for_reader(
+        &self,
+        article: &Article,
+        link: Option<&str>,
+        stage: (f64, f64),
+    ) -> Option<Session> {
+        const MOST_PIECES: usize = 200;
+        let kept = Kept { link: link.map(str::to_owned), ..Kept::default() };
+        let mut session = Session::in_article(
+            article,
+            &kept,
+            Page { stage, lang: self.page.lang, ..Page::default() },
+        );
+        session.class.book.clone_from(&self.class.book);
+        for _ in 0..MOST_PIECES {
+            if session.cue.is_none() {
+                return Some(session);
+            }
+            session.update(Msg::Frame { elapsed: 0 });
         }
-        self.catch_up(pending_branches::PIECE);
-        self.grade_on();
-        if self.shelf.is_due() {
-            self.keep_open();
+        None
+    }
+
+    pub(super) fn take_cue(&mut self) {
+        let has_book = !self.class.lessons().is_empty() || self.class.failed;
+        let can = |cue: &mut Article| self.opening.is_none() && (cue.lesson.is_empty() || has_book);
+        let Some(cue) = self.cue.take_if(can) else { return };
+        let done = match cue.lesson.as_str() {
+            "" => self.play_script(&cue.script).and_then(|()| self.stand_at(&cue.at)),
+            lesson => self.open_lesson(lesson),
+        };
+        self.page.show_panels(&cue.panels);
+        self.steps.look(self.run.as_ref());
+        if let Err(why) = done {
+            self.notice = Some(Notice::Miscued(why));
         }
-        self.spend(elapsed);
-        if self.is_held() { self.playback.wall += elapsed } else { self.frame(elapsed) }
+    }
+
+    fn open_lesson(&mut self, name: &str) -> Result<(), String> {
+        if self.class.find(name).is_none() {
+            let all: Vec<&str> = self.class.lessons().iter().map(|own| own.id.as_str()).collect();
+            let args = [("name", name.into()), ("all", all.join(", ").into())];
+            return Err(text(self.page.lang, "cue-no-lesson", &args));
+        }
+        self.learn(ClassMsg::Enter(name.to_owned()));
+        Ok(())
+    }
+
+    fn play_script(&mut self, script: &str) -> Result<(), String> {
+        let lang = self.page.lang;
+        let lines = article_script::lines(script, lang)?;
+        for (line, nth) in lines.iter().zip(1usize..) {
+            if let Some(why) = self.perform(line) {
+                return Err(text(lang, "cue-line", &[("nth", nth.into()), ("why", why.into())]));
+            }
+            if matches!(line, LessonLine::Type(_)) {
+                self.perform(&LessonLine::Wait(ANSWER_US));
+            }
+        }
+        if let Some(now) =
+            self.run.as_ref().filter(|_| !lines.is_empty()).map(|run| run.world().now())
+        {
+            // What the last line began is what the reader came to see.
+            self.transport().seek(now);
+            self.playback.play();
+            self.waits = false;
+        }
+        Ok(())
+    }
+
+    /// Plays the run from a moment before its first failure, as if for the first time, and without the idle time
+    /// at its end.
+    pub(super) fn replay(&mut self) {
+        let Some(run) = &mut self.run else { return };
+        let (beats, acts) = (run.all_beats(), run.timeline().actions());
+        let first =
+            beats.first().map_or(run.zero(), |beat| Time(beat.at.0.saturating_sub(CALM_US)));
+        let last = beats.last().map(|beat| beat.at).max(acts.last().map(|(at, _)| *at));
+        run.seek(last.unwrap_or(first).plus_micros(ANSWER_US));
+        run.again(&run.mark());
+        run.look();
+        let first = first.max(run.zero());
+        self.transport().seek(first);
+        self.card.again();
+        self.playback.play();
+        (self.waits, self.steps.shown) = (false, false);
+    }
+
+    fn stand_at(&mut self, at: &str) -> Result<(), String> {
+        if at == REPLAY {
+            self.replay();
+            return Ok(());
+        }
+        let Some(run) = self.run.as_mut().filter(|_| !at.is_empty()) else { return Ok(()) };
+        let moment = run.zero().plus_micros(article_script::moment(at, self.page.lang)?);
+        run.seek(moment);
+        self.transport().seek(moment);
+        // How it ends is not told before it is seen.
+        self.card.again();
+        self.waits = true;
+        Ok(())
     }
 }

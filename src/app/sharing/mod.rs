@@ -2,7 +2,6 @@
 
 pub(crate) mod article_script;
 pub mod embed_options;
-pub(crate) mod framed;
 pub mod guest;
 pub mod recording;
 pub(crate) mod view;

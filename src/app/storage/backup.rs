@@ -4,11 +4,11 @@
 
 use super::lab_records::SavedLab;
 use super::{ReadError, SavedRecord, Storage};
-use crate::app::Session;
 use crate::app::classroom::gradebook::Gradebook;
 use crate::app::classroom::teacher_storage::OwnExercise;
 use crate::app::effects::Wish;
 use crate::app::lessons::{Given, Progress};
+use crate::app::storage::records::Records;
 use crate::words::from_json;
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeMap;
@@ -31,7 +31,8 @@ pub(crate) fn is_backup(text: &str) -> bool {
     compact.take(START.len()).eq(START.chars())
 }
 
-fn read(text: &str) -> Result<Backup, ReadError> {
+/// The records in an export.
+pub(crate) fn read(text: &str) -> Result<Storage, ReadError> {
     #[derive(Deserialize)]
     struct Versioned {
         version: u32,
@@ -39,34 +40,20 @@ fn read(text: &str) -> Result<Backup, ReadError> {
     let text = text.trim_start_matches('\u{feff}');
     let damaged = |error: serde_json::Error| ReadError::Damaged(error.to_string());
     match from_json::<Versioned>(text).map_err(damaged)?.version {
-        ..=VERSION => from_json(text).map_err(damaged),
+        ..=VERSION => Ok(Storage::new(&from_json::<Backup>(text).map_err(damaged)?.entries, 0)),
         newer => Err(ReadError::Newer(newer)),
     }
 }
 
-impl Session {
-    pub(crate) fn export_everything(&mut self) {
-        self.keep_open();
+impl Records<'_> {
+    pub(crate) fn export_records(&mut self) {
         let entries = self.storage.export();
         let backup = Backup { slotlab: "backup".into(), version: VERSION, entries };
         let text = serde_json::to_string(&backup).unwrap_or_default();
-        self.wish(Wish::Save { name: "slotlab-backup.json".into(), text });
+        self.effects.push(Wish::Save { name: "slotlab-backup.json".into(), text });
     }
 
-    /// Imports an export; the list of labs says what came of it.
-    pub(crate) fn import_backup(&mut self, text: &str) {
-        let result = read(text).map(|backup| self.import_all(Storage::new(&backup.entries, 0)));
-        self.show_import_result(result);
-    }
-    /// Opens the list of labs, which says how many records a file added or why it cannot be read.
-    pub(crate) fn show_import_result(&mut self, result: Result<usize, ReadError>) {
-        self.show(None);
-        (self.storage.imported, self.shelf.listed) = (Some(result), true);
-        self.wish(Wish::See("storage-status"));
-    }
-
-    fn import_all(&mut self, mut backup: Storage) -> usize {
-        let before = self.lab_copies();
+    pub(crate) fn import_all(&mut self, mut backup: Storage) -> usize {
         let mut added = self.import_records::<SavedLab>(&mut backup)
             + self.import_records::<Progress>(&mut backup)
             + self.import_records::<Given>(&mut backup)
@@ -75,11 +62,10 @@ impl Session {
         for (key, _) in backup.unreadable() {
             let text = backup.text(key).unwrap_or_default();
             if let Some(write) = self.storage.import_unreadable(key, text) {
-                self.wish(Wish::Store(write));
+                self.effects.push(Wish::Store(write));
                 added += 1;
             }
         }
-        self.load_records(&before);
         added
     }
 
@@ -92,7 +78,7 @@ impl Session {
             if !present.iter().any(|own| own.contains(&value)) {
                 let json = serde_json::to_string(&value).unwrap_or_default();
                 let write = self.storage.import(T::KIND, &copy, &json);
-                self.wish(Wish::Store(write));
+                self.effects.push(Wish::Store(write));
                 added += 1;
             }
         }

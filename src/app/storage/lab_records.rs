@@ -4,9 +4,12 @@
 
 use super::lab_format::{KeptRun, Lab};
 use super::{RecordCopy, RecordKind, SavedRecord};
-use crate::app::Session;
-use crate::app::effects::{Visit, Wish};
+use crate::app::effects::Wish;
 use crate::app::labs::ids::LabId;
+use crate::app::labs::store::Shelf;
+use crate::app::labs::trash::Bin;
+use crate::app::storage::Storage;
+use crate::app::storage::records::Records;
 use crate::app::undo::history::Past;
 use crate::compose::{Files, labs};
 use crate::seam::storage::checksum;
@@ -23,10 +26,10 @@ pub(crate) type LabCopies = BTreeMap<LabId, RecordCopy>;
 /// A lab in the list or in the trash. One record serves both, so that a move between them is one write.
 #[derive(PartialEq, Debug, Serialize, Deserialize)]
 pub(crate) struct SavedLab {
-    lab: Lab,
+    pub(crate) lab: Lab,
     /// When it was deleted, in milliseconds since 1970.
     #[serde(default, skip_serializing_if = "Option::is_none")]
-    deleted: Option<u64>,
+    pub(crate) deleted: Option<u64>,
 }
 
 impl SavedRecord for SavedLab {
@@ -61,7 +64,7 @@ impl SavedRecord for SavedLab {
 }
 
 /// Whether two labs differ at most in dates and in the moment that is shown.
-fn has_same_work(one: &Lab, other: &Lab) -> bool {
+pub(crate) fn has_same_work(one: &Lab, other: &Lab) -> bool {
     let actions = |run: &KeptRun| Recording::read(&run.link).ok().map(|it| (it.seed, it.actions));
     let is_same_run = |(a, b): (&KeptRun, &KeptRun)| {
         a.lanes == b.lanes
@@ -71,11 +74,11 @@ fn has_same_work(one: &Lab, other: &Lab) -> bool {
         && one.runs.iter().zip(&other.runs).all(is_same_run)
 }
 
-impl Session {
+impl Storage {
     /// Of several copies with one id, this tab's or else the newest keeps it; the others get one from their key.
     pub(crate) fn lab_copies(&self) -> LabCopies {
         let mut copies = LabCopies::new();
-        for copy in self.storage.copies(RecordKind::Lab).into_iter().rev() {
+        for copy in self.copies(RecordKind::Lab).into_iter().rev() {
             let id = u64::from_str_radix(&copy.id, 16).ok().map(LabId);
             let id = id.filter(|id| !copies.contains_key(id));
             copies.insert(id.unwrap_or_else(|| LabId(checksum(&copy.key))), copy);
@@ -83,36 +86,13 @@ impl Session {
         copies
     }
 
-    /// Saves a lab as it is in the list or in the trash; removes it if it is in neither.
-    pub(crate) fn keep_lab(&mut self, id: LabId) {
-        let saved = match (self.shelf.get(id), self.bin.get(id)) {
-            (Some(lab), _) if !lab.is_used() => return,
-            (Some(lab), _) => Some(SavedLab { lab: lab.clone(), deleted: None }),
-            (None, trashed) => {
-                trashed.map(|(date, lab)| SavedLab { lab: lab.clone(), deleted: Some(*date) })
-            }
-        };
-        let before = self.lab_copies();
-        let replaced: Vec<String> = before.get(&id).map(|it| it.key.clone()).into_iter().collect();
-        match saved {
-            Some(saved) => self.save_copy(&format!("{:x}", id.0), &saved, &replaced),
-            None if replaced.is_empty() => {}
-            None => {
-                let write = self.storage.delete(&replaced);
-                self.wish(Wish::Store(write));
-                // Another copy may have taken over the id.
-                self.load_labs(&before);
-            }
-        }
-    }
-
-    /// Brings the list and the trash up to date with the copies that changed since `before`.
-    pub(crate) fn load_labs(&mut self, before: &LabCopies) {
-        let changed = loop {
+    /// The labs whose copies changed since `before`; None for one that was removed.
+    pub(crate) fn changed_labs(&mut self, before: &LabCopies) -> Vec<(LabId, Option<SavedLab>)> {
+        loop {
             let now = self.lab_copies();
             let mut changed: Vec<(LabId, Option<SavedLab>)> = Vec::new();
             for (id, copy) in now.iter().filter(|(id, copy)| before.get(id) != Some(copy)) {
-                changed.push((*id, self.storage.read(&copy.key)));
+                changed.push((*id, self.read(&copy.key)));
             }
             // A copy that turns out to be damaged gives up its id, so the ids are assigned again.
             if changed.iter().all(|(_, saved)| saved.is_some()) {
@@ -120,45 +100,32 @@ impl Session {
                 changed.extend(removed.map(|id| (*id, None)));
                 break changed;
             }
-        };
-        for (id, saved) in changed {
-            self.load_lab(id, saved);
         }
     }
+}
 
-    fn load_lab(&mut self, id: LabId, saved: Option<SavedLab>) {
-        if id == self.shelf.open().lab && self.shelf.get(id).is_some() {
-            self.write_down();
-            let theirs = saved.as_ref().filter(|saved| saved.deleted.is_none());
-            let pair = theirs.zip(self.shelf.get(id));
-            if pair.is_some_and(|(theirs, mine)| has_same_work(&theirs.lab, mine)) {
-                return;
+impl Records<'_> {
+    /// Saves a lab as it is in the list or in the trash; removes it if it is in neither, and then returns the
+    /// copies as they were before.
+    pub(crate) fn save_lab(&mut self, id: LabId, shelf: &Shelf, bin: &Bin) -> Option<LabCopies> {
+        let saved = match (shelf.get(id), bin.get(id)) {
+            (Some(lab), _) if !lab.is_used() => return None,
+            (Some(lab), _) => Some(SavedLab { lab: lab.clone(), deleted: None }),
+            (None, trashed) => {
+                trashed.map(|(date, lab)| SavedLab { lab: lab.clone(), deleted: Some(*date) })
             }
-            self.fork_open_lab();
-        }
-        // Runs and undo steps in memory belong to the previous copy, and would overwrite this one.
-        self.pasts.remove(&id);
-        self.shelf.away.retain(|away| away.spot.lab != id);
-        self.shelf.put(id, None);
-        self.bin.remove(id);
+        };
+        let before = self.storage.lab_copies();
+        let replaced: Vec<String> = before.get(&id).map(|it| it.key.clone()).into_iter().collect();
         match saved {
-            Some(SavedLab { lab, deleted: Some(date) }) => self.bin.insert(id, date, lab),
-            Some(SavedLab { lab, deleted: None }) => _ = self.shelf.put(id, Some(lab)),
-            None => {}
+            Some(saved) => self.save_copy(&format!("{:x}", id.0), &saved, &replaced),
+            None if replaced.is_empty() => {}
+            None => {
+                let write = self.storage.delete(&replaced);
+                self.effects.push(Wish::Store(write));
+                return Some(before);
+            }
         }
-        if let Some(spot) = self.opening_spot().filter(|spot| spot.lab == id) {
-            self.close_opening();
-            self.go_to(spot);
-        }
-    }
-
-    /// Another tab changed the lab that is open here, which goes on under a new id.
-    fn fork_open_lab(&mut self) {
-        let (id, own) = (self.shelf.open().lab, self.shelf.number());
-        let mine = self.shelf.get(id).cloned();
-        self.shelf.put(own, mine);
-        self.shelf.renumber(id, own);
-        self.renumber_pasts(id, own);
-        self.wish(Wish::Address(Visit::Same, own.0));
+        None
     }
 }

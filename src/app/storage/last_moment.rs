@@ -4,9 +4,10 @@
 //! frame can have one. Invariant: it counts only for the run and the acts that it was made with, and only forwards;
 //! then the moment follows from what was kept, and from nothing else.
 
-use crate::app::Session;
 use crate::app::effects::{Kept, Wish};
 use crate::app::labs::ids::Spot;
+use crate::app::labs::store::Shelf;
+use crate::app::run::Run;
 use crate::words::from_json;
 use serde::{Deserialize, Serialize};
 
@@ -21,22 +22,19 @@ struct ShownMoment {
     at: u64,
 }
 
-impl Session {
-    /// Notes the moment at the cursor; None if nothing runs, and in an article, which keeps nothing.
-    pub fn note_shown(&self) -> Option<Wish> {
-        let run = self.run.as_ref().filter(|_| self.article.is_none())?;
-        let at = run.world().now().micros_since(run.start());
-        let shown = ShownMoment { spot: self.shelf.open(), acts: run.deeds(), at };
-        Some(Wish::Note { key: KEY.into(), value: serde_json::to_string(&shown).ok() })
-    }
+/// Notes the moment at the run's cursor.
+pub(crate) fn note(run: &Run, spot: Spot) -> Wish {
+    let at = run.world().now().micros_since(run.start());
+    let shown = ShownMoment { spot, acts: run.deeds(), at };
+    Wish::Note { key: KEY.into(), value: serde_json::to_string(&shown).ok() }
+}
 
-    /// The run on the shelf will open at the moment that was noted; None if no note counts.
-    pub(crate) fn recall_shown(&mut self, kept: &Kept) -> Option<()> {
-        let ShownMoment { spot, acts, at } = from_json(kept.noted.get(KEY)?).ok()?;
-        let mut runs = self.shelf.get_mut(spot.lab)?.runs.iter_mut();
-        let run = runs.find(|run| (run.nth, run.acts) == (spot.run, acts))?;
-        run.clock = run.clock.checked_add_unsigned(at.checked_sub(run.at)?)?;
-        run.at = at;
-        Some(())
-    }
+/// The run on the shelf will open at the moment that was noted; None if no note counts.
+pub(crate) fn restore(shelf: &mut Shelf, kept: &Kept) -> Option<()> {
+    let ShownMoment { spot, acts, at } = from_json(kept.noted.get(KEY)?).ok()?;
+    let mut runs = shelf.get_mut(spot.lab)?.runs.iter_mut();
+    let run = runs.find(|run| (run.nth, run.acts) == (spot.run, acts))?;
+    run.clock = run.clock.checked_add_unsigned(at.checked_sub(run.at)?)?;
+    run.at = at;
+    Some(())
 }

@@ -4,7 +4,7 @@
 //! log. Absent: the order of `depends_on`, which only `up` of a new project keeps.
 
 use super::command::{DockerTool, Errand, Verb, no_such};
-use super::tables::id;
+use super::container_id::id;
 use crate::compose::print::daemon_refuses;
 use crate::shapes::spec::ContainerIx;
 use crate::sim::{Action, ContainerState, World};

@@ -10,11 +10,15 @@ pub mod availability;
 pub mod command;
 pub mod complete;
 pub mod container_commands;
+mod container_id;
 pub mod pipe_filters;
+pub(crate) mod reply;
 pub mod suggest;
 pub mod tables;
 pub mod template;
 pub mod usage;
+
+pub use reply::ShellReply;
 
 use super::terminal::{Foreground, command as start};
 use crate::app::run::Run;
@@ -23,8 +27,7 @@ use crate::compose::print::daemon_refuses;
 use crate::shapes::Spec;
 use crate::shapes::spec::ContainerIx;
 use crate::sim::{Action, Place};
-use command::{ConsoleCommand, Logs, PipedCommand, Unknown};
-use container_commands::ErrandPlan;
+use command::{ConsoleCommand, PipedCommand};
 use pipe_filters::Filter;
 
 /// What comes of a line.
@@ -47,27 +50,6 @@ pub enum LineEffect {
     Enter(ContainerIx),
     /// The shell ends.
     Leave,
-}
-
-/// What a shell prints.
-#[derive(Clone, PartialEq, Debug)]
-pub enum ShellReply {
-    /// Nothing of its own: a program prints, through these.
-    Program(Vec<Filter>),
-    /// This text.
-    Text(String),
-    /// How far Docker is with something, and what it complains of at once.
-    Plan(ErrandPlan),
-    /// What containers printed before, or go on printing.
-    Logs(Logs, Vec<Filter>),
-    /// Nothing is left of what stood there.
-    Clear,
-    /// What there is.
-    Help,
-    /// Why it is not understood, and what there is.
-    Unknown(Unknown),
-    /// There is no Docker: the servers are processes of one machine.
-    NoDocker,
 }
 
 /// Ctrl-C, as a terminal sends it.

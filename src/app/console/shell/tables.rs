@@ -3,22 +3,15 @@
 //! Columns are as wide as their longest cell and three spaces, and never less than ten. Texts are
 //! interface, and not translated. Absent: images' real names; every server is a Redis 7.0.15 here.
 
+pub use super::container_id::id;
+
 use super::command::{ContainerTable, DockerTool};
 use crate::app::run::Run;
 use crate::app::run::log_index::until;
-use crate::shapes::Spec;
 use crate::shapes::spec::{ContainerIx, Program};
 use crate::sim::{ContainerState, Life, What};
 use crate::words::Time;
 use crate::words::order::Arrange;
-use sha1::{Digest, Sha1};
-
-/// A container's id, of which Docker shows twelve digits.
-pub fn id(spec: &Spec, ix: ContainerIx) -> String {
-    let name = spec.container(ix).map(|own| own.name.as_str()).unwrap_or_default();
-    let digest = Sha1::digest(format!("{}/{name}", spec.project));
-    digest.iter().take(6).map(|byte| format!("{byte:02x}")).collect()
-}
 
 /// The table.
 pub fn list(run: &Run, list: &ContainerTable) -> String {

@@ -3,12 +3,11 @@
 //! What was done in a lab is taken back in that lab. Only its first step may lead out of it, to where it was
 //! opened from. Absent: what a step is, and taking it back (`undo`).
 
-use super::{Past, Transition, UndoStep};
-use crate::app::Session;
-use crate::app::labs::ids::{LabId, Spot};
+use super::{Past, UndoStep};
+use crate::app::labs::ids::LabId;
 use crate::app::undo::user_action::Deed;
-use crate::compose::labs::LABS;
 use crate::timeline::link::{pack_version, unpack_version};
+use std::collections::BTreeMap;
 
 /// The most bytes of steps that are kept, before they are packed; the oldest go.
 const MOST_BYTES: usize = 400_000;
@@ -50,48 +49,44 @@ impl Past {
     }
 }
 
-impl Session {
-    /// The past of this lab is the one that undo goes back into from now on.
-    pub(crate) fn remember(&mut self, lab: LabId) {
-        if self.past_of == lab {
-            return;
+/// The undo histories of the labs that are not open.
+#[derive(Debug, Default)]
+pub(crate) struct Histories {
+    /// The lab to which the current history belongs.
+    open: LabId,
+    others: BTreeMap<LabId, Past>,
+}
+
+impl Histories {
+    /// Makes `current` the history of this lab, read from `saved` if need be; whether that is another lab.
+    pub(crate) fn switch(&mut self, current: &mut Past, lab: LabId, saved: &str) -> bool {
+        if self.open == lab {
+            return false;
         }
-        let kept = || self.shelf.get(lab).map(|lab| Past::read(&lab.past)).unwrap_or_default();
-        let next = self.pasts.remove(&lab).unwrap_or_else(kept);
-        let mut before = std::mem::replace(&mut self.past, next);
+        let next = self.others.remove(&lab).unwrap_or_else(|| Past::read(saved));
+        let mut before = std::mem::replace(current, next);
         before.hush();
-        self.pasts.insert(std::mem::replace(&mut self.past_of, lab), before);
-        self.later = None;
+        self.others.insert(std::mem::replace(&mut self.open, lab), before);
+        true
     }
-    /// What was done in a lab of this window.
-    pub(crate) fn past_in(&self, lab: LabId) -> Option<&Past> {
-        if self.past_of == lab { Some(&self.past) } else { self.pasts.get(&lab) }
+
+    /// The history of a lab, if this window has had it open.
+    pub(crate) fn get<'a>(&'a self, current: &'a Past, lab: LabId) -> Option<&'a Past> {
+        if self.open == lab { Some(current) } else { self.others.get(&lab) }
     }
-    /// A lab has another number now.
-    pub(crate) fn renumber_pasts(&mut self, from: LabId, to: LabId) {
-        if let Some(past) = self.pasts.remove(&from) {
-            self.pasts.insert(to, past);
-        }
-        if self.past_of == from {
-            self.past_of = to;
-        }
-        let pasts = self.pasts.values_mut().chain([&mut self.past]);
-        pasts.for_each(|past| past.renumber(from, to));
+
+    pub(crate) fn remove(&mut self, lab: LabId) {
+        self.others.remove(&lab);
     }
-    /// Another lab was opened. One in which something was done keeps its own steps: the browser's Back and the
-    /// list lead to the one before.
-    pub(crate) fn came_from(&mut self, before: Spot) {
-        if !self.past.has_work() {
-            self.past.done.clear();
-            self.did(Deed::Opened, Transition::Spot(before));
+
+    /// A lab has another id now.
+    pub(crate) fn renumber(&mut self, current: &mut Past, from: LabId, to: LabId) {
+        if let Some(past) = self.others.remove(&from) {
+            self.others.insert(to, past);
         }
-    }
-    /// Goes back to what was open. Nobody had done anything in a lab that is not there any more: a fresh one is
-    /// as good.
-    pub(crate) fn go_back_to(&mut self, spot: Spot) {
-        match self.shelf.get(spot.lab) {
-            Some(_) => self.go_to(spot),
-            None => _ = self.begin(&LABS[0]),
+        if self.open == from {
+            self.open = to;
         }
+        self.others.values_mut().chain([current]).for_each(|past| past.renumber(from, to));
     }
 }

@@ -4,7 +4,7 @@
 
 use super::options::{first_name, flags, has, inside, list, tail};
 use super::{ConsoleCommand, DockerTool, Errand, Logs, Unknown, Verb, compose_line, no_such};
-use crate::app::console::shell::tables;
+use crate::app::console::shell::container_id;
 use crate::shapes::Spec;
 use crate::shapes::spec::ContainerIx;
 
@@ -42,7 +42,8 @@ pub(super) fn read(words: &[String], spec: &Spec) -> ConsoleCommand {
 pub(super) fn container(spec: &Spec, name: &str) -> Option<ContainerIx> {
     let all = || (0..).map(ContainerIx).zip(&spec.containers);
     let named = all().find(|(_, own)| own.name == name);
-    let by_id = || all().find(|(ix, _)| 4 <= name.len() && tables::id(spec, *ix).starts_with(name));
+    let by_id =
+        || all().find(|(ix, _)| 4 <= name.len() && container_id::id(spec, *ix).starts_with(name));
     named.or_else(by_id).map(|(ix, _)| ix)
 }
 

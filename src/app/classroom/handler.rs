@@ -1,0 +1,132 @@
+//! Handling of the teacher's dialog: choosing an exercise, collecting hand-ins and grading them in pieces.
+
+use crate::app::classroom::gradebook::{Catalog, InputOutcome};
+use crate::app::classroom::{Desk, STATE_KEY};
+use crate::app::context::Context;
+use crate::app::effects::Wish;
+use crate::app::labs::store::Shelf;
+use crate::app::lessons::Class;
+use crate::app::storage::Storage;
+use crate::app::storage::records::Records;
+use crate::seam::page::Dialog;
+use crate::shapes::files::Upload;
+use crate::teach::{OWN, exercise};
+use slotlab_seam::msg::desk::DeskMsg;
+
+/// Handles the teacher's messages. Its methods for one part of the dialog are in that part's file.
+pub(crate) struct ClassroomHandler<'a> {
+    pub(crate) desk: &'a mut Desk,
+    /// Has the built-in exercises.
+    pub(crate) class: &'a mut Class,
+    /// Has the date, and hands out ids.
+    pub(crate) shelf: &'a mut Shelf,
+    pub(crate) storage: &'a mut Storage,
+    pub(crate) cx: Context<'a>,
+}
+
+impl ClassroomHandler<'_> {
+    pub(super) fn records(&mut self) -> Records<'_> {
+        Records { storage: self.storage, effects: self.cx.effects, date: self.shelf.date() }
+    }
+
+    pub(crate) fn on_desk(&mut self, step: DeskMsg) {
+        match step {
+            DeskMsg::Take(text) => self.collect(&[Upload { path: String::new(), text: Ok(text) }]),
+            DeskMsg::Files(uploads) => self.collect(&uploads),
+            DeskMsg::Choose(key) => {
+                (self.desk.found_none, self.desk.exercise_notice) = (false, None);
+                self.choose_exercise(key);
+            }
+            DeskMsg::Sort(column) => {
+                let (by, turned) = self.desk.sorted;
+                self.desk.sorted = (column, by == column && !turned);
+            }
+            DeskMsg::Save(text) => {
+                self.cx.effects.push(Wish::Save { name: "slotlab-class.csv".into(), text })
+            }
+            // It opens another lab, which is for the session to do.
+            DeskMsg::Watch(_) => {}
+            DeskMsg::Clear => self.clear_exercise(),
+            DeskMsg::Remove => self.remove_exercise(),
+            DeskMsg::Restore => self.restore_removed(),
+            DeskMsg::Gradebook(msg) => self.on_gradebook(msg),
+            DeskMsg::HandOut(msg) => self.on_hand_out(msg),
+            DeskMsg::Editor(msg) => self.on_exercise_editor(msg),
+        }
+    }
+
+    pub(crate) fn note_desk(&mut self) {
+        let value = serde_json::to_string(&self.desk.state).ok();
+        self.cx.effects.push(Wish::Note { key: STATE_KEY.into(), value });
+        self.cx.effects.push(self.desk.drawer.note_hand_ins());
+    }
+
+    pub(super) fn choose_exercise(&mut self, key: String) {
+        self.desk.state.chosen = key;
+        self.desk.refresh();
+    }
+
+    /// After every message: lessons may have arrived, or another tab may have saved something.
+    pub(crate) fn sync_desk(&mut self) {
+        self.desk.state.is_active |= self.cx.page.dialog == Some(Dialog::Desk);
+        if self.desk.state.is_active {
+            self.update_catalog();
+        }
+    }
+
+    #[inline(never)]
+    fn update_catalog(&mut self) {
+        let given = self.class.find(OWN);
+        let lang = self.class.book.as_ref().map(|(lang, _)| *lang);
+        let source = Some((lang, given.map(|exercise| exercise.digest.clone())));
+        if self.desk.catalog_source != source {
+            let own = self.desk.drawer.exercises.iter().filter_map(|it| exercise(&it.text).ok());
+            let all = given.into_iter().chain(self.class.lessons()).cloned().chain(own);
+            self.desk.grader.catalog = Catalog::new(all.collect());
+            self.desk.catalog_source = source;
+            self.desk.refresh();
+        }
+    }
+
+    /// Adds hand-ins and exercises to the open gradebook.
+    pub(crate) fn collect(&mut self, uploads: &[Upload]) {
+        self.desk.exercise_notice = None;
+        self.desk.grader.add(uploads);
+        let report = &mut self.desk.grader.report;
+        self.desk.found_none = report.items.is_empty();
+        let has_hand_ins = report.items.iter().any(|it| matches!(it.1, InputOutcome::Added(..)));
+        let last_exercise = report.last_exercise.take();
+        for (exercise, is_file) in std::mem::take(&mut report.exercises) {
+            let earlier = self.earlier_version(&exercise).filter(|_| is_file);
+            self.save_exercise(&exercise, earlier.as_ref());
+        }
+        self.save_gradebook();
+        if let Some(key) = last_exercise {
+            self.desk.state.chosen = key;
+        }
+        self.desk.refresh();
+        if has_hand_ins && self.desk.count() == 0 {
+            // The exercise that is being handed out has no hand-ins yet: show one that has.
+            self.choose_exercise(String::new());
+        }
+        self.cx.effects.push(Wish::See("marks"));
+    }
+
+    /// Replays a piece of what waits, and saves the scores once all are there.
+    pub(crate) fn grade_on(&mut self) {
+        if self.desk.is_busy() {
+            self.grade_piece();
+        }
+    }
+
+    #[inline(never)]
+    fn grade_piece(&mut self) {
+        let Desk { grader, details, marks, .. } = &mut self.desk;
+        grader.step();
+        details.fill(grader, marks);
+        if grader.progress().is_none() && grader.has_new_scores {
+            self.save_gradebook();
+            self.cx.effects.push(Wish::See("marks"));
+        }
+    }
+}

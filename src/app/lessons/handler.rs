@@ -1,0 +1,129 @@
+//! Changes to the state of lessons that involve no other feature.
+
+use crate::app::context::Context;
+use crate::app::effects::Wish;
+use crate::app::lessons::query::LessonState;
+use crate::app::lessons::{Begin, Class, LessonVisit, PartPhase};
+use crate::app::storage::Storage;
+use crate::app::storage::records::Records;
+use crate::say::Lang;
+use crate::teach::{Lesson, Task, bundle, read};
+use crate::timeline::LaneId;
+use crate::words::Millis;
+use crate::words::order::Arrange;
+
+/// The state of lessons, for changing. `progress`, `presentation`, `attempt` and `saved_attempts` have further methods.
+pub(crate) struct LessonHandler<'a> {
+    pub(crate) class: &'a mut Class,
+    /// Present if the open lab belongs to a lesson.
+    pub(crate) visit: Option<&'a mut LessonVisit>,
+    pub(crate) storage: &'a mut Storage,
+    /// Milliseconds since 1970.
+    pub(crate) date: u64,
+    pub(crate) cx: Context<'a>,
+}
+
+/// What is done in a part is done after the moment at which it begins, so that one can go back before it.
+const APART: Millis = Millis(1);
+/// One sees that all is calm before something happens.
+const CALM: Millis = Millis(300);
+
+impl LessonHandler<'_> {
+    pub(super) fn lesson_state(&self) -> LessonState<'_> {
+        LessonState {
+            class: self.class,
+            visit: self.visit.as_deref(),
+            run: self.cx.run,
+            storage: self.storage,
+        }
+    }
+
+    pub(super) fn records(&mut self) -> Records<'_> {
+        Records { storage: self.storage, effects: self.cx.effects, date: self.date }
+    }
+
+    /// Takes in the lessons of a language. One that is wrong is left out; tests read them all.
+    pub(crate) fn open_book(&mut self, lang: Lang, text: Option<&str>) {
+        self.class.asked = None;
+        self.class.failed = text.is_none();
+        let Some(text) = text else {
+            // It is asked for again when somebody wants it again.
+            self.class.asked = Some(lang);
+            return;
+        };
+        let mut lessons: Vec<Lesson> =
+            bundle(text).filter_map(|(id, text)| read(id, text).ok()).collect();
+        lessons.arrange_by(|lesson| (lesson.chapter, lesson.order));
+        self.class.book = Some((lang, lessons));
+    }
+
+    pub(crate) fn set_stage(&mut self, stage: PartPhase) {
+        if let Some(at) = &mut self.class.at {
+            at.stage = stage;
+        }
+    }
+
+    /// Makes the moment at the cursor the beginning of a part.
+    pub(crate) fn begin_part(&mut self, lesson: &Lesson, part: usize) -> Option<PartPhase> {
+        if let Some(given) = self.given_mut() {
+            given.part = part;
+        }
+        self.note_presented(part);
+        let run = self.cx.run.as_mut()?;
+        // In a lane of its own it begins anew.
+        let begin = Begin { mark: run.mark(), at: run.world().now(), log: run.log().len() };
+        let events_before = run.world().events_handled();
+        if !self.class.unseen {
+            run.seek(begin.at + APART);
+        }
+        let at = self.class.at.as_mut()?;
+        at.begins.truncate(part);
+        at.begins.push(begin);
+        // Whoever tries again needs the hints that they had.
+        let hints = if at.part == part && at.presented.is_none() { at.hints } else { 0 };
+        (at.part, at.hints, at.why, at.is_spoilt) = (part, hints, None, false);
+        at.passed = at.passed.max(part);
+        (at.events_before, at.error) = (events_before, None);
+        at.looked = (LaneId(0), 0, 0);
+        at.stage = match lesson.parts[part].task {
+            Task::Read => PartPhase::Read,
+            Task::Predict(_) => PartPhase::Ask { guess: None },
+            Task::Exercise(_) => PartPhase::Work,
+        };
+        Some(at.stage)
+    }
+
+    /// Evaluates the part's checks if the run has changed, and records a solution.
+    pub(crate) fn check_work(&mut self) {
+        let (Some(run), Some(at)) = (&self.cx.run, &self.class.at) else { return };
+        let now = (run.timeline().current_lane(), run.log().len(), run.timeline().services().len());
+        if at.looked == now {
+            return;
+        }
+        let solved = self
+            .lesson_state()
+            .checks()
+            .is_some_and(|(goals, rules)| goals.iter().chain(&rules).all(|holds| *holds));
+        let is_spoilt = self.lesson_state().took_too_long().unwrap_or(false);
+        let Some(at) = &mut self.class.at else { return };
+        at.looked = now;
+        if !std::mem::replace(&mut at.is_spoilt, is_spoilt) && is_spoilt {
+            self.cx.effects.push(Wish::Read("checks"));
+        }
+        if solved {
+            self.note_work(true);
+            self.set_stage(PartPhase::Solved);
+            self.cx.effects.push(Wish::Read("checks"));
+            let part = self.class.at.as_ref().map_or(0, |at| at.part);
+            self.note_progress(part + 1);
+            self.keep_given();
+        }
+    }
+
+    /// Lets a short time pass before something happens.
+    pub(crate) fn wait_calm(&mut self) {
+        if let Some(run) = &mut self.cx.run {
+            run.seek(run.world().now() + CALM);
+        }
+    }
+}

@@ -1,0 +1,283 @@
+//! Advancing the run with each frame, and going to chapters and moments.
+//!
+//! Whoever goes to a moment stays there: time stands still until it is played again.
+
+use crate::app::Notice;
+use crate::app::context::Context;
+use crate::app::narration::current_story::ToldStory;
+use crate::app::playback::lookahead::Scout;
+use crate::app::playback::state::Playback;
+use crate::app::playback::zoom::Lens;
+use crate::app::run::Run;
+use crate::app::run::log_importance::Weight;
+use crate::app::run::story_steps::{Beat, view_of};
+use crate::seam::msg::Msg;
+use crate::seam::msg::speed::{LADDER, Tempo};
+use crate::sim::Action;
+use crate::words::{Millis, Time};
+
+/// A seek goes so far beyond what was seen and no farther.
+const HORIZON: Millis = Millis::from_s(120);
+
+/// At 1× so much time that was lost to work is made up for, in microseconds: nodes that began together ping in waves,
+/// and between two of them the engine has time to spare. After a longer frame nobody was looking.
+const MOST_BEHIND_US: u64 = 4_000_000;
+
+/// Handles the messages about time.
+pub(crate) struct PlaybackHandler<'a> {
+    pub(crate) lens: &'a mut Lens,
+    pub(crate) card: &'a mut ToldStory,
+    pub(crate) cx: Context<'a>,
+}
+
+impl PlaybackHandler<'_> {
+    /// A frame of the screen: virtual time advances, but never for so long that the page freezes.
+    pub(crate) fn frame(&mut self, really: u64) {
+        let playback = &mut *self.cx.playback;
+        let (elapsed, behind) = (playback.lap(really), std::mem::take(&mut playback.behind));
+        let Some(run) = &mut self.cx.run else { return };
+        run.fade(playback.wall);
+        if !playback.playing {
+            return;
+        }
+        match playback.tempo {
+            Tempo::Auto => direct(run, playback, elapsed, self.cx.page.still),
+            Tempo::Fixed(rung) => {
+                let (step, carry) = LADDER[rung].advance(elapsed, playback.carry);
+                playback.carry = carry;
+                let from = run.world().now();
+                // Never more than twice as fast.
+                let target = from.plus_micros(step + behind.min(step));
+                advance_within(run, target, playback.wall, playback.budget);
+                if step == elapsed && really < MOST_BEHIND_US {
+                    let done = run.world().now().micros_since(from);
+                    playback.behind = (behind + really).saturating_sub(done).min(MOST_BEHIND_US);
+                }
+                playback.director.follow(elapsed, run.beats());
+            }
+        }
+        self.lens.follow(run.world().now());
+        self.card.update(run, playback);
+    }
+
+    pub(crate) fn turn_to(&mut self, msg: Msg) {
+        if self.cx.run.as_ref().is_none_or(|run| run.world().now() == run.timeline().horizon()) {
+            self.cx.playback.rests = !self.cx.playback.playing;
+        }
+        match msg {
+            Msg::Next => self.next_chapter(),
+            Msg::Back => self.last_chapter(),
+            Msg::Chapter(story, chapter) => self.go_to_chapter(story, chapter),
+            Msg::Now => self.go_to_now(),
+            Msg::Event(true) => self.next_event(),
+            Msg::Event(false) => self.last_event(),
+            Msg::Watch(story) => self.watch(story),
+            Msg::Hold(held) => self.cx.playback.held = held,
+            Msg::Zoom(zoom) => self.cx.run.iter().for_each(|run| self.lens.zoom(run, zoom)),
+            Msg::Start => self.back_to_start(),
+            Msg::Seek(to) => self.seek(to),
+            Msg::Nudge(micros) => self.nudge(micros),
+            Msg::Tempo(tempo) => self.set_tempo(tempo),
+            Msg::Faster(faster) => self.set_tempo(self.cx.playback.tempo.step(faster)),
+            _ => {}
+        }
+    }
+
+    fn back_to_start(&mut self) {
+        if let Some(run) = &self.cx.run {
+            self.seek(run.zero());
+        }
+    }
+
+    /// Another speed; it is there again at the next visit.
+    fn set_tempo(&mut self, tempo: Tempo) {
+        (self.cx.playback.tempo, self.cx.playback.carry, self.cx.playback.behind) = (tempo, 0, 0);
+        self.cx.effects.persist("speed", tempo.kept());
+    }
+
+    /// To the next chapter. If none is in sight, time stays where it is and the page says so.
+    fn next_chapter(&mut self) {
+        self.cx.playback.pause();
+        let wall = self.cx.playback.wall;
+        let Some(run) = &mut self.cx.run else { return };
+        let place = self.cx.playback.director.told().min(run.beats().len());
+        if run.all_beats().len() <= place {
+            // Nothing comes in what was seen: first to where that ends, and only from there into the new.
+            let horizon = run.timeline().horizon();
+            if run.world().now() < horizon {
+                return self.seek(horizon);
+            }
+            match Scout::search(run) {
+                Some(at) => run.advance(at, wall),
+                None => {
+                    *self.cx.notice = Some(Notice::NothingAhead);
+                    return;
+                }
+            }
+        }
+        self.go_to_beat(place);
+    }
+
+    /// To where what was seen ends, and on from there.
+    /// Time goes on there, unless the learner had stopped it before they looked back.
+    fn go_to_now(&mut self) {
+        let horizon = self.cx.run.as_ref().map(|run| run.timeline().horizon());
+        if let Some(horizon) = horizon {
+            self.seek(horizon);
+            self.cx.playback.set_playing(!self.cx.playback.rests);
+        }
+    }
+
+    /// To the beginning of this chapter; from there to the one before; at last to the start.
+    fn last_chapter(&mut self) {
+        self.cx.playback.pause();
+        let Some(run) = &mut self.cx.run else { return };
+        let (beats, now) = (run.all_beats(), run.world().now());
+        let told = self.cx.playback.director.told().min(run.beats().len());
+        let place = match told.checked_sub(1) {
+            Some(current) if view_of(beats, current) < now => Some(current),
+            Some(current) => current.checked_sub(1),
+            None => None,
+        };
+        match place {
+            Some(place) => self.go_to_beat(place),
+            None => self.seek(self.cx.run.as_ref().map(Run::zero).unwrap_or_default()),
+        }
+    }
+
+    /// To a chapter of a story, if it was seen.
+    fn go_to_chapter(&mut self, story: usize, chapter: usize) {
+        let Some(run) = &self.cx.run else { return };
+        let place = run.all_beats().iter().rposition(|b| b.of.0 == story && b.of.1 <= chapter);
+        if let Some(place) = place {
+            self.go_to_beat(place);
+        }
+    }
+
+    fn go_to_beat(&mut self, place: usize) {
+        let wall = self.cx.playback.wall;
+        let Some(run) = &mut self.cx.run else { return };
+        if run.all_beats().len() <= place {
+            return;
+        }
+        self.cx.playback.pause();
+        let to = view_of(run.all_beats(), place);
+        if run.world().now() <= to {
+            run.advance(to, wall)
+        } else {
+            run.seek(to)
+        }
+        self.cx.playback.director.cut(run.all_beats(), place + 1);
+        self.lens.follow(run.world().now());
+        self.card.read();
+    }
+
+    /// Plays the whole of a story again, at Auto.
+    fn watch(&mut self, story: usize) {
+        self.go_to_chapter(story, 0);
+        self.card.again();
+        self.cx.playback.tempo = Tempo::Auto;
+        self.cx.playback.play();
+    }
+
+    /// To the next entry of the log.
+    fn next_event(&mut self) {
+        self.cx.playback.pause();
+        let wall = self.cx.playback.wall;
+        if let Some(run) = &mut self.cx.run {
+            run.next_event(wall, Weight::Plain);
+            self.cx.playback.director.follow(0, run.beats());
+        }
+    }
+
+    /// To the entry before this moment; to the start if there is none.
+    fn last_event(&mut self) {
+        self.cx.playback.pause();
+        if let Some(run) = &mut self.cx.run {
+            run.previous_event(Weight::Plain);
+            self.cx.playback.director.follow(0, run.beats());
+        }
+    }
+
+    /// Goes to a moment, and stays there.
+    pub(crate) fn seek(&mut self, to: Time) {
+        self.cx.playback.pause();
+        if let Some(run) = &mut self.cx.run {
+            let latest = run.world().now().max(run.timeline().horizon());
+            run.seek_before_flood(to.min(latest + HORIZON));
+            self.cx.playback.director.follow(0, run.beats());
+            self.card.leave();
+        }
+    }
+
+    fn nudge(&mut self, micros: i64) {
+        self.cx.playback.pause();
+        let wall = self.cx.playback.wall;
+        let Some(run) = &mut self.cx.run else { return };
+        let now = run.world().now();
+        match u64::try_from(micros) {
+            Ok(forward) => run.advance(now.plus_micros(forward), wall),
+            Err(_) => run.seek(Time(now.0.saturating_sub(micros.unsigned_abs()))),
+        }
+        self.cx.playback.director.follow(0, run.beats());
+    }
+
+    /// Brings the narration and the timeline's zoom to the cursor, after a jump.
+    pub(crate) fn follow_cursor(&mut self) {
+        if let Some(run) = &self.cx.run {
+            self.cx.playback.director.follow(0, run.beats());
+            self.lens.follow(run.world().now());
+        }
+    }
+
+    /// A run is on the page again, at the moment at which it was left: so is the story that was told there.
+    pub(crate) fn recall(&mut self) {
+        self.cx.run.iter().for_each(|run| self.card.recall(run, self.cx.playback));
+    }
+
+    pub(crate) fn open_card(&mut self, story: usize) {
+        self.cx.run.iter().for_each(|run| self.card.open_card(run, self.cx.playback, story));
+    }
+}
+
+/// A frame as the director wants it: on to the next beat at most, and exactly to that.
+fn direct(run: &mut Run, playback: &mut Playback, elapsed: u64, still: bool) {
+    let next = Scout::ask(&mut playback.scout, run);
+    let director = &mut playback.director;
+    let done = run.timeline().actions_played();
+    match done.last().filter(|_| playback.done < done.len()) {
+        Some((_, action)) if is_asked(action) => director.answer_first(),
+        Some(_) => director.begin(),
+        None => {}
+    }
+    playback.done = done.len();
+    // CLUSTER FAILOVER is over sooner than an answer is waited for: the stage would be ahead of what is told.
+    let since = |beat: &&Beat| done.last().is_some_and(|(at, _)| *at < beat.at);
+    if run.beats().iter().rev().take_while(since).any(|beat| beat.begins) {
+        director.answer_in_turn();
+    }
+    let target = director.frame(elapsed, run.world().now(), run.beats(), next, still);
+    run.advance_to_beat(target, playback.wall, playback.budget)
+}
+
+/// Whether somebody waits for an answer to it.
+fn is_asked(action: &Action) -> bool {
+    matches!(
+        action,
+        Action::Type { .. }
+            | Action::Command { .. }
+            | Action::OpenClient { .. }
+            | Action::RunJob { .. }
+            | Action::Shell { .. }
+    )
+}
+
+/// Runs towards `target` in slices until it is reached or so many events were handled.
+fn advance_within(run: &mut Run, target: Time, wall: u64, budget: u64) {
+    const SLICE_US: u64 = 20_000;
+    let handled = run.world().events_handled();
+    while run.world().now() < target && run.world().events_handled() < handled + budget {
+        let stop = run.world().now().plus_micros(SLICE_US).min(target);
+        run.advance(stop, wall);
+    }
+}

@@ -1,0 +1,391 @@
+//! Exercises and assignments: a student opens, resumes and hands in; a teacher drafts, collects and watches.
+
+use crate::app::Session;
+use crate::app::classroom::draft::ExerciseDraft;
+use crate::app::classroom::grading::solved_parts;
+use crate::app::effects::{Visit, Wish};
+use crate::app::lessons::ClassMsg;
+use crate::app::lessons::assignment::{
+    AssignedExercise, LINK_KEY, OpenAssignment, STUDENT_KEY, tasks,
+};
+use crate::app::lessons::attempt::Given;
+use crate::app::storage::backup::is_backup;
+use crate::compose::Files;
+use crate::seam::msg::Msg;
+use crate::seam::msg::class::AssignmentMsg;
+use crate::seam::page::Dialog;
+use crate::shapes::files::Upload;
+use crate::teach::assignment::AssignmentError;
+use crate::teach::hand_in::{Trouble, name};
+use crate::teach::{HandIn, Handout, Homework, Lesson, LessonLine, Task, Work, seed_of};
+use slotlab_seam::msg::author::Draw;
+use slotlab_seam::msg::desk::DeskMsg;
+
+impl Session {
+    /// Opens what a link or a file hands out: who comes with it says their name first.
+    pub(super) fn open_handout(&mut self, handout: Handout) {
+        let open = self.class.own.clone().filter(|_| self.class.is_own_open());
+        self.class.flaw = None;
+        self.class.take_own(&handout);
+        self.class.offered_file = self.class.own.clone();
+        self.class.own = open.or(self.class.own.take());
+        self.lessons().find_legacy_attempts();
+        self.class.offered = Some(handout);
+        self.show(Some(Dialog::Exercise));
+    }
+
+    /// Begins what is offered, an exercise or an assignment, as a student with this name.
+    pub(super) fn accept(&mut self, own_name: &str) {
+        let own_name = name(own_name);
+        let lesson = self.class.offer().cloned();
+        let is_assignment = self.class.offered.is_none() && self.class.assignment.is_some();
+        if own_name.is_empty() || (lesson.is_none() && !is_assignment) {
+            return;
+        }
+        self.effects.persist("student", own_name.clone());
+        self.class.student.clone_from(&own_name);
+        match lesson.zip(self.class.offered.take()) {
+            Some((lesson, handout)) => self.begin_attempt(lesson, &handout, own_name),
+            None => self.set_assignment_student(own_name),
+        }
+    }
+
+    /// Begins an exercise, or continues this student's saved work on it.
+    fn begin_attempt(&mut self, lesson: Lesson, handout: &Handout, own_name: String) {
+        let (id, digest) = (lesson.id.clone(), lesson.digest.clone());
+        let seed = lesson.seed.unwrap_or_else(|| seed_of(&own_name, &digest));
+        // The exercise that is open may be this one.
+        self.lessons().keep_given();
+        let saved = self.saved_attempt(&own_name, &lesson);
+        let mut text = String::new();
+        if let Handout::File(file) = handout {
+            (text, self.class.own) = (file.clone(), Some(lesson));
+        }
+        let hand = HandIn { name: own_name, exercise: digest, seed, ..HandIn::default() };
+        let given = Given { text, ..saved.unwrap_or(Given { hand, ..Given::default() }) };
+        let work = given.hand.works.iter().find(|work| work.part == given.part).cloned();
+        self.attend_as(&id, Some(given), None);
+        if let Some(work) = work {
+            self.resume_part(&work);
+        }
+    }
+
+    /// The saved work of this student on an exercise.
+    fn saved_attempt(&mut self, name: &str, exercise: &Lesson) -> Option<Given> {
+        self.lessons()
+            .merged_attempt(name, &exercise.digest)
+            .or_else(|| self.migrate_attempt(name, exercise))
+    }
+
+    /// Copies the work on the latest earlier version of a corrected exercise. The new checks decide what is solved.
+    fn migrate_attempt(&mut self, name: &str, exercise: &Lesson) -> Option<Given> {
+        let versions: Vec<&str> = exercise.replaces().collect();
+        let earlier =
+            versions.into_iter().rev().find_map(|it| self.lessons().merged_attempt(name, it))?;
+        let hand = HandIn { exercise: exercise.digest.clone(), ..earlier.hand };
+        let solved = solved_parts(exercise, &hand).ok()?;
+        let part = earlier.part.min(exercise.parts.len() - 1);
+        let given = Given { text: exercise.text.clone(), hand, part, solved, ..earlier };
+        self.records().save_copy(&given.id(), &given, &[]);
+        Some(given)
+    }
+
+    /// Replays saved work in the part that has just begun.
+    fn resume_part(&mut self, work: &Work) -> Option<()> {
+        let at = self.class.at.as_mut().filter(|at| at.part == work.part)?;
+        at.hints = work.hints;
+        let (begin, run) = (at.begin()?, self.run.as_mut()?);
+        if work.acts.is_empty() || work.validate(run.world().spec(), 0).is_err() {
+            return None;
+        }
+        for (at, action) in &work.acts {
+            run.seek(begin.at.plus_micros(*at));
+            if run.repeat(action).is_err() {
+                break;
+            }
+        }
+        run.seek(begin.at.plus_micros(work.at));
+        run.repeated();
+        self.transport().follow_cursor();
+        Some(())
+    }
+
+    /// A hand-in holds no results, so it is graded to find the solved parts. The student goes on in the furthest part
+    /// that has work, or after the last prediction.
+    ///
+    /// Begins the offered `exercise` where the hand-in in `text` stopped. An error leaves the session unchanged.
+    pub(crate) fn resume_hand_in(&mut self, exercise: &Lesson, text: &str) -> Result<(), Trouble> {
+        let hand = HandIn::read(text)?;
+        let solved = solved_parts(exercise, &hand)?;
+        let worked = hand.works.iter().map(|work| work.part);
+        let predicted = hand.guesses.iter().map(|(part, _)| part.saturating_add(1));
+        let part = worked.chain(predicted).max().unwrap_or(0).min(exercise.parts.len() - 1);
+        let work = hand.works.iter().find(|work| work.part == part).cloned();
+
+        self.update(Msg::Class(ClassMsg::Accept(hand.name.clone())));
+        let begun = self.given().cloned().ok_or(Trouble::Impossible)?;
+        let micros = hand.seconds.saturating_mul(1_000_000).min(u64::MAX / 2);
+        let given = Given { hand, part, solved, micros, ..begun };
+        self.attend_as(&exercise.id, Some(given), None);
+        if let Some(work) = work {
+            self.resume_part(&work);
+        }
+        self.look_at_class();
+        Ok(())
+    }
+
+    /// Adds the unfinished work in the open part to the hand-in.
+    pub(crate) fn update_hand_in(&mut self) {
+        self.lessons().note_work(false);
+    }
+
+    /// What the console and the stage remember of the learner does nothing to what a lesson does by itself.
+    pub(super) fn put_straight(&mut self) {
+        (self.asked, self.selected, self.follow) = (None, None, true);
+        self.detour = crate::app::console::fallback_node::Detour::default();
+        self.playback.pause();
+    }
+
+    /// Brings the run to the beginning of a part as everybody's comes to it.
+    pub(super) fn come_anew(&mut self, lesson: &Lesson, part: usize) {
+        self.put_straight();
+        // What was before `again` is forgotten by it.
+        let is_fresh = |nth: &usize| lesson.parts[*nth].begin.contains(&LessonLine::Again);
+        let first = (1..=part).rev().find(is_fresh).unwrap_or(0);
+        if let Some(next) =
+            self.lesson_state().foreseen().filter(|next| first < *next && *next <= part)
+        {
+            for own in &lesson.parts[next..=part] {
+                self.perform_all(&own.begin);
+            }
+            return;
+        }
+        self.perform_all(&[LessonLine::Again]);
+        for (nth, own) in lesson.parts.iter().enumerate().take(part + 1).skip(first) {
+            if nth != 0 {
+                self.perform_all(&own.begin);
+            }
+            if let (true, Task::Predict(predict)) = (nth < part, &own.task) {
+                self.lessons().wait_calm();
+                self.perform_all(&predict.run);
+            }
+        }
+    }
+
+    /// To a part of an exercise that is played again.
+    pub(crate) fn come_on(&mut self, lesson: &Lesson, part: usize) {
+        let Some(at) = self.class.at.as_mut().filter(|at| at.part != part) else { return };
+        // Parts in which there is only to read were passed over.
+        if let Some(first) = at.begins.first().copied() {
+            at.begins.resize(part, first);
+        }
+        self.come_to(lesson, part);
+    }
+
+    /// Shows what would be handed in now.
+    pub(super) fn show_hand_in(&mut self) {
+        if let Some(given) = self.lessons().given_mut() {
+            given.was_at_end = true;
+        }
+        self.show_hand_in_of(self.assigned_position().is_some());
+    }
+
+    /// Opens an assignment link. It always asks for the name: somebody else may sit here now.
+    pub(super) fn open_assignment(&mut self, read: Result<Homework, AssignmentError>) {
+        self.show_assignment();
+        self.lessons().find_legacy_attempts();
+        match read.map(OpenAssignment::new) {
+            Ok(opened) => {
+                let same = self.class.assignment.take().filter(|open| open.link == opened.link);
+                let assignment = same.unwrap_or(opened);
+                self.class.assignment = Some(OpenAssignment { asks_name: true, ..assignment });
+            }
+            Err(error) => self.class.assignment_error = Some(error),
+        }
+    }
+
+    pub(super) fn on_assignment(&mut self, msg: AssignmentMsg) {
+        if self.class.assignment.is_none() {
+            return;
+        }
+        self.lessons().note_end_reached();
+        match msg {
+            AssignmentMsg::List => self.show_assignment(),
+            AssignmentMsg::ChangeName => {
+                self.show_assignment();
+                self.class.assignment.iter_mut().for_each(|it| it.asks_name = true);
+            }
+            AssignmentMsg::Begin(nth) => _ = self.begin_assigned(nth),
+            AssignmentMsg::HandIn => self.show_hand_in_of(true),
+            AssignmentMsg::Leave => self.leave_assignment(),
+            _ => {}
+        }
+    }
+
+    fn show_assignment(&mut self) {
+        self.lessons().keep_given();
+        (self.class.offered, self.class.flaw, self.class.assignment_error) = (None, None, None);
+        self.class.assignment.iter_mut().for_each(|it| it.asks_name = it.student.is_none());
+        self.show(Some(Dialog::Exercise));
+    }
+
+    /// Shows the hand-in for the whole assignment, or for the open exercise alone.
+    fn show_hand_in_of(&mut self, assignment: bool) {
+        // A hand-in without the built-in lessons would leave out work; the list says what is missing.
+        if assignment && self.class.assignment_lacks_lessons() {
+            return self.show_assignment();
+        }
+        self.lessons().keep_given();
+        self.class.assignment.iter_mut().for_each(|it| it.is_handing_in = assignment);
+        self.show(Some(Dialog::HandIn));
+    }
+
+    /// Continues as this student. An exercise that another student has open is saved and closed.
+    fn set_assignment_student(&mut self, name: String) {
+        if self.given().is_some_and(|given| !given.is_by(&name)) {
+            self.dismiss();
+        }
+        let Some(assignment) = &mut self.class.assignment else { return };
+        (assignment.student, assignment.has_attempts) = (Some(name.clone()), false);
+        let link = assignment.link.clone();
+        self.effects.persist(LINK_KEY, link.clone());
+        self.effects.push(Wish::Note { key: LINK_KEY.into(), value: Some(link) });
+        self.effects.push(Wish::Note { key: STUDENT_KEY.into(), value: Some(name) });
+        // Takes the link out of the address, so that a reload does not ask for the name again.
+        self.effects.push(Wish::Address(Visit::Same, self.shelf.open().lab.0));
+        self.show_assignment();
+    }
+
+    fn leave_assignment(&mut self) {
+        if self.assigned_position().is_some() {
+            self.dismiss();
+        }
+        self.class.assignment = None;
+        self.effects.push(Wish::Forget(LINK_KEY.into()));
+        for key in [LINK_KEY, STUDENT_KEY] {
+            self.effects.push(Wish::Note { key: key.into(), value: None });
+        }
+        self.show(None);
+    }
+
+    fn begin_assigned(&mut self, nth: usize) -> Option<()> {
+        let assignment = self.class.assignment.as_ref()?;
+        let (assigned, name) = (assignment.exercises.get(nth)?, assignment.student.clone()?);
+        let (lesson, handout) =
+            (assigned.lesson(&self.class).ok()?.clone(), assigned.handout.clone());
+        if self.given().is_some_and(|it| it.is_by(&name) && it.hand.exercise == lesson.digest) {
+            self.show(None);
+        } else {
+            self.begin_attempt(lesson.clone(), &handout, name);
+        }
+        self.class.assignment.as_mut()?.has_attempts = false;
+        self.resume_skipped_task(&lesson)
+    }
+
+    /// A student who was at the end continues at the first unsolved task, unless the open part is one.
+    fn resume_skipped_task(&mut self, lesson: &Lesson) -> Option<()> {
+        let given = self.given().filter(|given| given.was_at_end)?;
+        let unsolved: Vec<usize> = tasks(lesson).filter(|part| !given.has_solved(*part)).collect();
+        let part = *unsolved.first().filter(|_| !unsolved.contains(&given.part))?;
+        let work = given.hand.works.iter().find(|work| work.part == part).cloned();
+        self.go_to_part(part);
+        self.resume_part(&work?)
+    }
+
+    /// Reads the student's attempts when they are missing, and while a dialog shows them: another tab may add work.
+    pub(super) fn refresh_assignment(&mut self) -> Option<()> {
+        let is_shown = matches!(self.page.dialog, Some(Dialog::Exercise | Dialog::HandIn));
+        let assignment =
+            self.class.assignment.as_ref().filter(|it| is_shown || !it.has_attempts)?;
+        let name = assignment.student.clone().filter(|_| !self.class.assignment_lacks_lessons())?;
+        let lesson = |it: &AssignedExercise| it.lesson(&self.class).ok().cloned();
+        let lessons: Vec<Option<Lesson>> = assignment.exercises.iter().map(lesson).collect();
+        for (nth, lesson) in lessons.into_iter().enumerate() {
+            let attempt = lesson.and_then(|lesson| self.saved_attempt(&name, &lesson));
+            self.class.assignment.as_mut()?.exercises[nth].attempt = attempt;
+        }
+        self.class.assignment.as_mut()?.has_attempts = true;
+        Some(())
+    }
+
+    pub(super) fn at_desk(&mut self, step: DeskMsg) {
+        self.desk.state.is_active = true;
+        self.classroom().sync_desk();
+        let text = match &step {
+            DeskMsg::Take(text) => Some(text),
+            DeskMsg::Files(uploads) if uploads.len() == 1 => uploads[0].text.as_ref().ok(),
+            _ => None,
+        };
+        match (text.filter(|text| is_backup(text)), &step) {
+            (Some(backup), _) => self.import_backup(backup),
+            (None, DeskMsg::Watch(link)) => self.watch_hand_in(link),
+            (None, _) => self.classroom().on_desk(step),
+        }
+        self.classroom().note_desk();
+    }
+
+    /// At the start: hand-ins that Slotlab 0.1.0 kept for this tab move into the gradebook.
+    pub(super) fn resume_desk(&mut self) {
+        let hand_ins = std::mem::take(&mut self.desk.drawer.hand_ins);
+        if !hand_ins.is_empty() {
+            let upload = |(path, text)| Upload { path, text: Ok(text) };
+            self.at_desk(DeskMsg::Files(hand_ins.into_iter().map(upload).collect()));
+        }
+        self.classroom().sync_desk();
+    }
+
+    /// Files that are dropped while the desk is open are for it.
+    pub(super) fn put_files(&mut self, files: &Files) {
+        let upload =
+            |(path, text): (&str, &str)| Upload { path: path.into(), text: Ok(text.into()) };
+        self.at_desk(DeskMsg::Files(files.iter().map(upload).collect()));
+    }
+
+    /// Opens the desk for hand-ins that came as an address.
+    pub(super) fn open_hand_in(&mut self, text: &str) {
+        self.show(Some(Dialog::Desk));
+        self.at_desk(DeskMsg::Take(text.into()));
+    }
+
+    fn watch_hand_in(&mut self, link: &str) {
+        self.desk.own = match (&self.guest, &self.class.at) {
+            (Some(guest), _) if guest.student.is_some() => guest.before,
+            (_, Some(lesson)) => lesson.back.map(|spot| spot.lab),
+            _ => Some(self.shelf.open().lab),
+        };
+        self.open_recording(link);
+        let mut grades = self.desk.marks.0.iter().filter_map(|own| own.came.as_ref().ok());
+        self.desk.watches = grades.find_map(|grade| {
+            let task = grade.tasks.iter().find(|task| task.link == link)?;
+            Some((grade.hand.name.clone(), task.way.clone()))
+        });
+    }
+
+    pub(super) fn draw_up(&mut self, draw: Draw) {
+        self.change_draft(draw);
+        if let Some(note) = self.draft.as_ref().map(ExerciseDraft::note) {
+            self.effects.push(note);
+        }
+    }
+
+    fn change_draft(&mut self, draw: Draw) {
+        let life = self.run.as_ref().map_or(0, |run| run.life());
+        let Some(draft) = self.draft.as_mut().filter(|own| own.life == life && draw != Draw::Anew)
+        else {
+            let before = self.draft.take().filter(|it| draw == Draw::Anew && !it.is_handed_out);
+            let moment = self.run.as_ref().zip(self.recording());
+            self.draft =
+                moment.map(|(run, it)| ExerciseDraft::new(run, it.to_short_link(), before));
+            return self.show(Some(Dialog::Author));
+        };
+        let (opens, hands_out) = (draw == Draw::Open, draw == Draw::HandOut);
+        draft.edit(draw, &mut self.effects);
+        if hands_out {
+            let text = draft.text();
+            self.classroom().hand_out_draft(&text);
+            self.show(Some(Dialog::Desk));
+        } else if opens {
+            self.show(Some(Dialog::Author));
+        }
+    }
+}

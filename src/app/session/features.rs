@@ -1,0 +1,108 @@
+//! Lends each feature its own state and the shared context.
+
+use crate::app::Session;
+use crate::app::classroom::handler::ClassroomHandler;
+use crate::app::console::input::ConsoleHandler;
+use crate::app::console::prompt::Prompt;
+use crate::app::context::Context;
+use crate::app::controls::handler::ControlsHandler;
+use crate::app::lessons::handler::LessonHandler;
+use crate::app::lessons::query::LessonState;
+use crate::app::playback::handler::PlaybackHandler;
+use crate::app::storage::records::Records;
+
+/// A macro, because a method would borrow all of the session.
+macro_rules! context {
+    ($session:ident) => {
+        Context {
+            run: &mut $session.run,
+            playback: &mut $session.playback,
+            page: &mut $session.page,
+            notice: &mut $session.notice,
+            effects: &mut $session.effects,
+        }
+    };
+}
+
+impl Session {
+    pub(super) fn context(&mut self) -> Context<'_> {
+        context!(self)
+    }
+
+    pub(super) fn transport(&mut self) -> PlaybackHandler<'_> {
+        PlaybackHandler { lens: &mut self.lens, card: &mut self.card, cx: context!(self) }
+    }
+
+    pub(super) fn prompt(&self) -> Prompt<'_> {
+        Prompt {
+            run: &self.run,
+            page: &self.page,
+            asked: self.asked,
+            follow: self.follow,
+            detour: self.detour,
+            typing: &self.typing,
+            in_lesson: self.class.at.is_some(),
+        }
+    }
+
+    pub(super) fn console(&mut self) -> ConsoleHandler<'_> {
+        ConsoleHandler {
+            asked: &mut self.asked,
+            follow: self.follow,
+            detour: &mut self.detour,
+            typing: &mut self.typing,
+            unfold: &mut self.unfold,
+            wiped: &mut self.wiped,
+            in_lesson: self.class.at.is_some(),
+            cx: context!(self),
+        }
+    }
+
+    pub(super) fn controls(&mut self) -> ControlsHandler<'_> {
+        ControlsHandler {
+            selected: &mut self.selected,
+            menu: &mut self.menu,
+            drawing: &mut self.drawing,
+            hand: &mut self.hand,
+            moving: &mut self.moving,
+            unfolded: &mut self.unfolded,
+            keys: &mut self.keys,
+            cx: context!(self),
+        }
+    }
+
+    pub(super) fn records(&mut self) -> Records<'_> {
+        Records { storage: &mut self.storage, effects: &mut self.effects, date: self.shelf.date() }
+    }
+
+    pub(super) fn lesson_state(&self) -> LessonState<'_> {
+        LessonState {
+            class: &self.class,
+            visit: self.visit(),
+            run: &self.run,
+            storage: &self.storage,
+        }
+    }
+
+    pub(super) fn lessons(&mut self) -> LessonHandler<'_> {
+        let (lab, date) = (self.shelf.open().lab, self.shelf.date());
+        let visit = self.shelf.get_mut(lab).and_then(|lab| lab.lesson.as_mut());
+        LessonHandler {
+            class: &mut self.class,
+            visit,
+            storage: &mut self.storage,
+            date,
+            cx: context!(self),
+        }
+    }
+
+    pub(super) fn classroom(&mut self) -> ClassroomHandler<'_> {
+        ClassroomHandler {
+            desk: &mut self.desk,
+            class: &mut self.class,
+            shelf: &mut self.shelf,
+            storage: &mut self.storage,
+            cx: context!(self),
+        }
+    }
+}

@@ -1,0 +1,282 @@
+//! Files and text: editing the lab, opening what is dropped or pasted, and downloads.
+
+use crate::app::Session;
+use crate::app::classroom::DeskMsg;
+use crate::app::effects::Wish;
+use crate::app::labs::config_sync::EditSpread;
+use crate::app::labs::editor::with_bus_ports;
+use crate::app::labs::incoming_files;
+use crate::app::labs::opening::{Opening, Whose, is_cluster, is_compose};
+use crate::app::labs::pasted_cluster::PasteDraft;
+use crate::app::labs::uploads::project_files;
+use crate::app::lessons::Progress;
+use crate::app::storage::backup::is_backup;
+use crate::app::storage::{ReadError, backup};
+use crate::app::undo::user_action::Deed;
+use crate::compose::lab::LAB_FILE;
+use crate::compose::{Files, Severity};
+use crate::seam::msg::Msg;
+use crate::seam::page::{Dialog, Panel};
+use crate::shapes::files::Upload;
+use crate::sim::World;
+use crate::teach::assignment::ASSIGNMENT;
+use crate::teach::hand_in::HAND_IN;
+use crate::teach::{EXERCISE, Handout, Homework};
+use crate::timeline::Recording;
+use crate::timeline::link::MARK;
+use crate::words::Millis;
+use crate::{compose, export, paste};
+use slotlab_seam::msg::lab::Change;
+use slotlab_seam::msg::paste::PasteMsg;
+
+/// So many servers come up while one waits for the next picture.
+const MOST_AT_ONCE: usize = 100;
+/// By then masters that came back serve, and replicas have their data: a second to connect, five of
+/// `repl-diskless-sync-delay`, and one until the master looks at its clock.
+const SETTLED: Millis = Millis(7500);
+
+impl Session {
+    /// Writes into a file.
+    pub(crate) fn write(&mut self, file: &str, text: String) {
+        let before = self.bench.clone();
+        self.bench.edit(file, text);
+        self.changed_files(Deed::Edited(file.to_owned()), before);
+    }
+
+    /// Does something to the project's files.
+    pub(super) fn change(&mut self, change: Change) {
+        let before = self.bench.clone();
+        let (done, deed) = match change {
+            Change::New(path) => (self.bench.make(&path), Deed::Made(path)),
+            Change::Rename { from, to } => (self.bench.rename(&from, &to), Deed::Moved(from, to)),
+            Change::Delete(path) => (self.bench.delete(&path), Deed::Removed(path)),
+            Change::Take(files) => return self.take_files(files),
+            Change::Spread => return self.spread_change(),
+            Change::OpenBus => return self.open_bus(),
+        };
+        if done {
+            self.changed_files(deed, before);
+        }
+    }
+
+    /// The learner sees what was written for them, if there is room beside the stage.
+    fn open_bus(&mut self) {
+        let Some((path, text)) = self.bench.files().compose_file() else { return };
+        let Some((text, line)) = with_bus_ports(text) else { return };
+        let path = path.to_owned();
+        self.write(&path, text);
+        self.bench.show(&path, line);
+        if self.page.has_room_beside() {
+            self.page.update(Msg::Show(Panel::Files));
+        }
+    }
+
+    /// Does it.
+    fn spread_change(&mut self) {
+        let Some(EditSpread { files, .. }) = self.spread() else { return };
+        let before = self.bench.clone();
+        self.bench.rewrite(&files);
+        self.changed_files(Deed::Spread(files.len() + 1), before);
+    }
+
+    pub(super) fn take_uploads(&mut self, uploads: Vec<Upload>) {
+        if self.page.dialog == Some(Dialog::Desk) {
+            return self.at_desk(DeskMsg::Files(uploads));
+        }
+        let (files, skipped) = project_files(uploads);
+        if files.is_empty() {
+            // A dialog would cover the warning.
+            self.show(None);
+            self.shelf.listed = false;
+            self.warnings.skipped = Some(skipped);
+        } else {
+            self.warnings.skipped = Some(skipped).filter(|skipped| !skipped.is_empty());
+            self.take_files(files);
+        }
+    }
+
+    /// Files that were dropped or pasted: a recording, a project of their own, or more files for this one.
+    fn take_files(&mut self, files: Files) {
+        let home = files.home().map(str::to_owned);
+        let files = files.without_common_folder();
+        let all: Vec<(&str, &str)> = files.iter().collect();
+        if let [(_, text)] = all[..]
+            && is_backup(text)
+        {
+            return self.import_backup(text);
+        }
+        // What nodes tell of their cluster is no part of a project. Several of them are read as one text.
+        let is_asked = self.page.dialog == Some(Dialog::Paste);
+        let tells = |(_, text): &(&str, &str)| (is_asked && !is_compose(text)) || is_cluster(text);
+        if !all.is_empty() && files.compose_file().is_none() && all.iter().all(tells) {
+            let texts: Vec<&str> = all.iter().map(|(_, text)| *text).collect();
+            return self.offer_cluster(&texts.join("\n"));
+        }
+        if let [(_, text)] = all[..]
+            && let Some(progress) = Progress::of_file(text)
+        {
+            return self.join_progress(progress);
+        }
+        if let [(path, text)] = all[..] {
+            let is_recording = path.ends_with(".json") && path != LAB_FILE;
+            // A compose file may have any name on its way here.
+            let is_exercise = text.contains(HAND_IN)
+                || text.contains(ASSIGNMENT)
+                || Handout::read(text).is_some();
+            if is_recording || is_exercise || (files.compose_file().is_none() && is_compose(text)) {
+                return self.open_recording(text);
+            }
+        }
+        if files.compose_file().is_some() {
+            return self.open_project(files, home);
+        }
+        let before = self.bench.clone();
+        files.iter().for_each(|(path, text)| self.loose.insert(path, text));
+        let files = incoming_files::placed(&files, &self.bench);
+        self.bench.join(&files);
+        self.changed_files(Deed::Joined(files.iter().count()), before);
+    }
+
+    /// Somebody's own project, called after its folder. What is wrong with its files is told beside them.
+    fn open_project(&mut self, files: Files, name: Option<String>) {
+        self.open_files(files);
+        if let Some(name) = name {
+            self.rename_lab(self.shelf.open().lab, name);
+        }
+        let mut remarks = self.bench.reading().remarks.iter();
+        let fails = remarks.any(|remark| remark.code.severity() == Severity::Error);
+        if fails && self.page.has_room_beside() {
+            self.page.update(Msg::Show(Panel::Files));
+        }
+    }
+
+    /// Begins to open what a link or a file says. A compose file is no recording, but a project.
+    pub(super) fn open_recording(&mut self, text: &str) {
+        self.show(None);
+        self.controls().close_menu();
+        if !text.starts_with('{') && text.contains(HAND_IN) {
+            return self.open_hand_in(text);
+        }
+        if let Some(read) = Homework::read(text).filter(|_| !text.starts_with('{')) {
+            return self.open_assignment(read);
+        }
+        if let Some(handout) = Handout::read(text) {
+            return self.open_handout(handout);
+        }
+        self.opening = Some(match Recording::read(text) {
+            Ok(mut recording) => {
+                let setting = recording.setting.take();
+                Opening::playing(recording, Whose::Theirs { text: text.into(), setting })
+            }
+            Err(_) if is_compose(text) => {
+                return self.open_files(Files::new().with("docker-compose.yml", text));
+            }
+            Err(flaw) => Opening::Failed(flaw),
+        });
+    }
+
+    /// Opens a pasted text if it is anything that can be opened; others were not meant for the page.
+    pub(super) fn paste(&mut self, text: &str) {
+        if text.contains(MARK)
+            || text.contains(EXERCISE)
+            || text.contains(ASSIGNMENT)
+            || text.contains(HAND_IN)
+            || is_compose(text)
+        {
+            self.open_recording(text);
+        } else if is_cluster(text) {
+            self.offer_cluster(text);
+        }
+    }
+
+    /// A cluster that was pasted into the prompt goes to its dialog; a command stays.
+    pub(super) fn paste_in_prompt(&mut self, text: &str, before: String) {
+        if is_cluster(text) {
+            self.typing.set(before);
+            self.offer_cluster(text);
+        }
+    }
+
+    /// Opens the dialog with a text in it.
+    fn offer_cluster(&mut self, text: &str) {
+        self.show(Some(Dialog::Paste));
+        self.pasted = Some(PasteDraft::new(text, &paste::read(text), self.page.lang));
+    }
+
+    pub(super) fn paste_cluster(&mut self, step: PasteMsg) {
+        match step {
+            PasteMsg::Text(text) => {
+                let given = self.pasted.as_ref().map(|draft| draft.given.clone());
+                let draft = PasteDraft::new("", &paste::read(&text), self.page.lang);
+                self.pasted = Some(PasteDraft { given: given.unwrap_or_default(), ..draft });
+            }
+            PasteMsg::Open => self.open_cluster(),
+        }
+    }
+
+    /// The cluster as a new lab of the learner's. Many servers take a while to come up: they are played in pieces, as a
+    /// recording is, while what is open stays on the page.
+    fn open_cluster(&mut self) {
+        let Some(files) = self.pasted.take().and_then(|draft| draft.project.files) else { return };
+        self.show(None);
+        let spec = compose::read(&files).spec;
+        match spec.filter(|spec| MOST_AT_ONCE < spec.servers().count()) {
+            Some(spec) => {
+                let at = (World::made_within(&spec).0 + SETTLED.0) * 1000;
+                let recording = Recording { at, zero: at, ..Recording::new(spec, self.seed) };
+                self.opening = Some(Opening::playing(recording, Whose::Pasted(files)));
+            }
+            None => self.have_cluster(files, None),
+        }
+    }
+
+    /// Imports an export; the list of labs says what came of it.
+    pub(super) fn import_backup(&mut self, text: &str) {
+        let before = self.storage.lab_copies();
+        let result = backup::read(text).map(|backup| self.records().import_all(backup));
+        if result.is_ok() {
+            self.load_records(&before);
+        }
+        self.show_import_result(result);
+    }
+
+    /// Opens the list of labs, which says how many records a file added or why it cannot be read.
+    fn show_import_result(&mut self, result: Result<usize, ReadError>) {
+        self.show(None);
+        (self.storage.imported, self.shelf.listed) = (Some(result), true);
+        self.effects.push(Wish::See("storage-status"));
+    }
+
+    /// Progress from another browser; whoever went on later is right. The map says what came of it.
+    fn join_progress(&mut self, theirs: Result<Progress, ReadError>) {
+        let theirs = match theirs {
+            Ok(theirs) => theirs,
+            Err(error) => return self.show_import_result(Err(error)),
+        };
+        self.class.came = Some(self.class.progress.join(theirs));
+        self.lessons().keep_progress();
+        self.show(Some(Dialog::Lessons));
+    }
+
+    /// Gives the learner this moment as a file.
+    pub(super) fn save(&mut self) {
+        if let Some(recording) = self.recording() {
+            self.effects
+                .push(Wish::Save { name: "slotlab-run.json".into(), text: recording.to_json() });
+        }
+    }
+
+    /// Gives the learner this run as a folder that works without this page.
+    pub(crate) fn export(&mut self) {
+        let Some(run) = &self.run else { return };
+        let lang = self.page.lang;
+        let files = export::folder(self.bench.files(), run.world(), run.log(), lang);
+        self.effects.push(Wish::Pack { name: "slotlab-lab.zip".into(), files });
+    }
+
+    /// This moment in a window of its own, where it is kept.
+    pub(super) fn open_whole(&mut self) {
+        let link = self.recording().map(|recording| recording.to_short_link()).unwrap_or_default();
+        self.effects.push(Wish::Window(format!("{}{link}", self.page.address)));
+    }
+}

@@ -1,0 +1,324 @@
+//! Opening: a lab, a run of it, a recording from elsewhere. What was open before gives way, and is kept.
+//!
+//! A run that is not there whole is played again, in pieces, while the one before stays on the page; that
+//! one is still there if it cannot be played. What is come back to stands still.
+
+use crate::app::effects::{Visit, Wish};
+use crate::app::labs::editor::Workbench;
+use crate::app::labs::ids::Spot;
+use crate::app::labs::incoming_files;
+use crate::app::labs::opening::{Opening, Playing, Whose};
+use crate::app::labs::store::Away;
+use crate::app::narration::current_story::ToldStory;
+use crate::app::playback::zoom::Lens;
+use crate::app::run::{Run, replay};
+use crate::app::sharing::guest::Guest;
+use crate::app::storage::lab_format::Lab;
+use crate::app::undo::history::Transition;
+use crate::app::undo::user_action::Deed;
+use crate::app::{Notice, Session};
+use crate::compose::labs::{LABS, ReadyLab};
+use crate::compose::{Files, labs, print};
+use crate::say::{Lang, word};
+use crate::script::fingerprint;
+use crate::seam::page::ConsoleTab;
+use crate::shapes::Spec;
+use crate::timeline::{Recording, Setting};
+
+/// Pieces of a run that are played before the page is drawn for the first time.
+const AT_ONCE: usize = 120;
+
+impl Session {
+    /// Builds what the files say and starts it; the run before is kept. Without files the run that is open
+    /// begins anew.
+    pub(super) fn boot(&mut self) {
+        let (spec, warnings) = match self.bench.spec() {
+            Some(spec) => (Some(spec.clone()), print::warnings(self.bench.reading(), &spec)),
+            None if self.bench.files().is_empty() => (self.own_spec(), Vec::new()),
+            None => (None, Vec::new()),
+        };
+        let Some(spec) = spec else {
+            (self.menu, self.notice) = (None, Some(Notice::NothingToRun));
+            return;
+        };
+        let spot = self.shelf.next_run();
+        let before = self.leave();
+        self.enter(spot, Run::new(&spec, self.seed, warnings));
+        self.playback.play();
+        if let Some(before) = before {
+            self.did(Deed::Booted, Transition::Spot(before));
+        }
+        self.effects.push(Wish::Address(Visit::Same, spot.lab.0));
+    }
+
+    fn own_spec(&self) -> Option<Spec> {
+        self.run.as_ref().map(|run| run.world().spec().clone())
+    }
+
+    /// A ready lab, as a new one of the learner's.
+    pub(super) fn open_lab(&mut self, name: &str) {
+        let Some(project) = labs::find(name) else { return };
+        self.effects.push(Wish::Focus("stage"));
+        let before = self.begin(project);
+        self.opened(before);
+    }
+
+    /// Files from elsewhere, as a new lab that is booted.
+    pub(super) fn open_files(&mut self, files: Files) {
+        let files = incoming_files::with_loose(files, &std::mem::take(&mut self.loose));
+        let before = self.leave();
+        self.new_lab(files);
+        self.boot();
+        self.opened(before);
+    }
+
+    /// Begins a ready lab where a visit begins: its cluster is whole, and time waits for the learner.
+    pub(crate) fn begin(&mut self, project: &ReadyLab) -> Option<Spot> {
+        let before = self.leave();
+        self.new_lab(project.files_in(self.page.lang));
+        self.start_whole(self.shelf.open());
+        before
+    }
+
+    /// A new lab has these files, and its place on the shelf.
+    pub(super) fn new_lab(&mut self, files: Files) {
+        let ready = labs::ready(&files).map(|ready| ready.name.to_owned()).unwrap_or_default();
+        let mut lab = Lab { ready, files: files.clone(), ..Lab::default() };
+        let id = self.shelf.number();
+        lab.nth = self.shelf.namesakes(id, &lab);
+        self.shelf.put(id, Some(lab));
+        self.shelf.spot = Spot { lab: id, run: 0 };
+        self.remember(id);
+        self.bench = self.bench.replaced_by(Workbench::new(files));
+    }
+
+    /// Starts what the files say, at the moment at which its cluster is whole.
+    fn start_whole(&mut self, spot: Spot) {
+        self.shelf.spot = spot;
+        let Some(spec) = self.bench.spec() else {
+            self.notice = Some(Notice::NothingToRun);
+            return;
+        };
+        let warnings = print::warnings(self.bench.reading(), &spec);
+        self.enter(spot, Run::whole(&spec, self.seed, warnings));
+        self.waits = true;
+    }
+
+    /// Another lab is open: the browser's Back leads to the one before, and so does undo.
+    fn opened(&mut self, before: Option<Spot>) {
+        if let Some(before) = before {
+            self.did(Deed::Opened, Transition::Spot(before));
+        }
+        self.effects.push(Wish::Address(Visit::Step, self.shelf.open().lab.0));
+    }
+
+    /// What is open is written down, and kept whole for a while.
+    pub(crate) fn leave(&mut self) -> Option<Spot> {
+        self.lessons().keep_given();
+        self.write_down();
+        let spot = self.shelf.open();
+        self.keep_lab(spot.lab);
+        let run = self.run.take()?;
+        let (bench, guest, asked) = (self.bench.clone(), self.guest.take(), self.asked.take());
+        self.shelf.leave(Away { spot, bench, run, guest, asked });
+        Some(spot)
+    }
+
+    /// A run takes its place on the page, and stands still.
+    pub(super) fn enter(&mut self, spot: Spot, mut run: Run) {
+        run.begin_life(|| self.shelf.number().0);
+        self.shelf.spot = spot;
+        self.shelf.listed = false;
+        self.controls().reset_controls();
+        (self.notice, self.asked) = (None, None);
+        (self.guest, self.waits, self.page.logs_of, self.wiped) = (None, false, None, None);
+        (self.card, self.lens) = (ToldStory::default(), Lens::default());
+        self.playback.renew();
+        self.run = Some(run);
+        self.shelf.touch();
+    }
+
+    /// Goes to a run of a lab, as it was left.
+    pub(super) fn go_to(&mut self, spot: Spot) {
+        if self.shelf.get(spot.lab).is_none() {
+            return;
+        }
+        self.remember(spot.lab);
+        if let Some(away) = self.shelf.fetch(spot) {
+            let Away { spot, bench, run, guest, asked } = away;
+            self.leave();
+            self.bench = self.bench.replaced_by(bench);
+            self.enter(spot, run);
+            (self.guest, self.asked) = (guest, asked);
+            self.transport().recall();
+            return;
+        }
+        let Some(lab) = self.shelf.get(spot.lab) else { return };
+        let told = lab.runs.iter().find(|run| run.nth == spot.run).or(lab.runs.last());
+        let Some(told) = told else {
+            let files = lab.files.clone();
+            self.leave();
+            self.bench = self.bench.replaced_by(Workbench::new(files));
+            return self.start_whole(spot);
+        };
+        let (spot, told) = (Spot { run: told.nth, ..spot }, Box::new(told.clone()));
+        self.opening = Some(match Recording::read(&told.link) {
+            Ok(recording) => Opening::playing(recording, Whose::Mine { spot, told }),
+            Err(flaw) => Opening::Failed(flaw),
+        });
+    }
+
+    /// It is opened no further, or what is wrong with it was read.
+    pub(super) fn close_opening(&mut self) {
+        self.opening = None;
+        self.effects.push(Wish::Note { key: "trial".into(), value: None });
+        self.remember(self.shelf.open().lab);
+        if self.run.is_none() {
+            self.begin(&LABS[0]);
+        }
+        self.effects.push(Wish::Address(Visit::Same, self.shelf.open().lab.0));
+    }
+
+    /// Plays a piece of what is being opened.
+    pub(super) fn play_on(&mut self, elapsed: u64) {
+        let Some(Opening::Playing(playing)) = &mut self.opening else { return };
+        playing.waited += elapsed;
+        match playing.replay.play() {
+            Ok(None) => {}
+            Ok(Some(run)) => {
+                if let Some(Opening::Playing(playing)) = self.opening.take() {
+                    self.take_in(*run, *playing);
+                }
+            }
+            Err(flaw) => self.opening = Some(Opening::Failed(flaw)),
+        }
+    }
+
+    /// Plays a run that is short before anybody sees the page.
+    pub(super) fn play_at_once(&mut self) {
+        for _ in 0..AT_ONCE {
+            match self.opening {
+                Some(_) => self.play_on(0),
+                None => self.catch_up(replay::PIECE),
+            }
+        }
+        if self.is_opening() {
+            // If the page stops meanwhile, this run is not opened by itself again.
+            self.effects.push(Wish::Note { key: "trial".into(), value: Some(String::new()) });
+        }
+    }
+
+    /// What was played takes the place of what is open.
+    fn take_in(&mut self, mut run: Run, playing: Playing) {
+        self.effects.push(Wish::Note { key: "trial".into(), value: None });
+        match playing.whose {
+            Whose::Pasted(files) => self.have_cluster(files, Some(run)),
+            Whose::Mine { spot, told } => {
+                self.leave();
+                run.recall_lanes(&told);
+                let files = self.shelf.get(spot.lab).map(|lab| lab.files.clone());
+                self.bench = self.bench.replaced_by(Workbench::new(files.unwrap_or_default()));
+                self.enter(spot, run);
+                if let Some(run) = &mut self.run {
+                    run.seek(run.start().plus_micros(told.at));
+                }
+                // As on a first visit: the first act is seen to have consequences.
+                self.waits = told.acts == 0;
+                self.guest = self.kept_guest.take_if(|(own, _)| *own == spot).map(|own| own.1);
+                self.transport().recall();
+            }
+            Whose::Theirs { text, setting } => {
+                let before = self.leave();
+                self.unpack(setting.as_deref());
+                self.enter(self.shelf.open(), run);
+                self.welcome(playing.replay.fingerprint(), before);
+                self.transport().recall();
+                self.watch_from_start();
+                if let Some(before) = before {
+                    self.did(Deed::Opened, Transition::Spot(before));
+                }
+                self.effects.push(Wish::Address(Visit::Opened(text), self.shelf.open().lab.0));
+            }
+        }
+    }
+
+    /// The files that came with a run are a lab of their own; without any it has none.
+    pub(super) fn unpack(&mut self, setting: Option<&Setting>) {
+        let ready = setting.and_then(|setting| labs::find(&setting.ready));
+        let own = || setting.map(|setting| setting.files.clone()).unwrap_or_default();
+        let files = ready.map_or_else(own, |ready| ready.files_in(self.page.lang));
+        self.new_lab(files);
+        let Some(setting) = setting else { return };
+        let open = self.shelf.open().lab;
+        self.shelf.christen(open, setting.name.clone());
+        self.page.show_panels(&setting.panels);
+        if !self.speaks && !setting.lang.is_empty() {
+            self.page.lang = Lang::of_tag(&setting.lang);
+            self.effects.push(Wish::Dress);
+        }
+    }
+
+    /// Says whose run this is, once it is on the page.
+    fn welcome(&mut self, recorded: Option<u64>, before: Option<Spot>) {
+        let last = || self.shelf.used().into_iter().map(|(id, _)| id).next();
+        let before = before.map(|spot| spot.lab).or_else(last);
+        let Some(run) = &self.run else { return };
+        self.guest = Some(Guest {
+            actions: run.timeline().actions_played().len(),
+            at: run.world().now(),
+            same: recorded.map(|recorded| recorded == fingerprint(run.world(), &[])),
+            before,
+            // The article around it says whose lab it is.
+            greets: self.article.is_none(),
+            student: None,
+        });
+        let typed = run.index().typed().is_empty();
+        self.page.console = if typed { ConsoleTab::Log } else { ConsoleTab::Cli };
+        self.write_down();
+        if let Some(twin) = self.shelf.drop_twin() {
+            self.keep_lab(twin);
+            let open = self.shelf.open().lab;
+            let name = self.shelf.get(open).map(|lab| lab.name.clone()).unwrap_or_default();
+            self.shelf.christen(open, name);
+        }
+    }
+
+    /// Time waits where its servers have come up.
+    pub(super) fn have_cluster(&mut self, files: Files, run: Option<Run>) {
+        let before = self.leave();
+        self.new_lab(files);
+        let spot = self.shelf.open();
+        self.shelf.christen(spot.lab, word(self.page.lang, "paste-lab"));
+        match run {
+            Some(run) => {
+                self.enter(spot, run);
+                self.waits = true;
+            }
+            None => self.start_whole(spot),
+        }
+        if let Some(before) = before {
+            self.did(Deed::Opened, Transition::Spot(before));
+        }
+        self.effects.push(Wish::Address(Visit::Step, spot.lab.0));
+    }
+
+    /// A run that was opened to be watched begins.
+    fn watch_from_start(&mut self) {
+        let (Some(student), Some(run), Some(guest)) =
+            (self.desk.watches.take(), &mut self.run, &mut self.guest)
+        else {
+            return;
+        };
+        if let Some(lab) = self.shelf.get_mut(self.shelf.open().lab) {
+            lab.is_hand_in = true;
+        }
+        guest.student = Some(student);
+        guest.before = self.desk.own.or(guest.before);
+        run.seek(run.zero());
+        self.transport().follow_cursor();
+        // It is told as it happens: a report would say how it ends.
+        self.card.again();
+        self.playback.play();
+        self.effects.push(Wish::Focus("stage"));
+    }
+}

@@ -1,0 +1,224 @@
+//! What views and users of the library can ask of a session. Most answers come from one feature.
+
+use crate::app::Session;
+use crate::app::classroom::draft::{ExerciseDraft, Stand};
+use crate::app::console::shell::suggest::Suggestion;
+use crate::app::console::terminal::Foreground;
+use crate::app::controls::operations;
+use crate::app::controls::partition::Cut;
+use crate::app::effects::Wish;
+use crate::app::labs::config_sync;
+use crate::app::labs::config_sync::EditSpread;
+use crate::app::labs::ids::Spot;
+use crate::app::labs::opening::{Opening, Whose};
+use crate::app::lessons::attempt::Given;
+use crate::app::lessons::lab_tours::Tour;
+use crate::app::lessons::resume::WorkRevision;
+use crate::app::lessons::{LessonVisit, When, lab_tours};
+use crate::app::narration::current_story::Beside;
+use crate::app::sharing::recording;
+use crate::app::storage::last_moment;
+use crate::shapes::spec::ContainerIx;
+use crate::teach::{Lesson, LessonLine, PartError, Seen, Submission, Work};
+use crate::timeline::Recording;
+use crate::timeline::link::LONGEST_LINK;
+
+impl Session {
+    /// What stands beside the stage, if a failure has anything to say.
+    pub fn beside(&self) -> Option<Beside> {
+        self.card.beside(self.run.as_ref()?, &self.playback)
+    }
+    /// The line that is there, the latest if there are several.
+    pub fn cut(&self) -> Option<Cut> {
+        Cut::latest(self.run.as_ref()?.world().rules())
+    }
+    /// Whether an application keeps writing.
+    pub fn is_writing(&self) -> bool {
+        self.run.as_ref().is_some_and(|run| !operations::applications(run).is_empty())
+    }
+    /// Notes the moment at the cursor; None if nothing runs, and in an article, which keeps nothing.
+    pub fn note_shown(&self) -> Option<Wish> {
+        let run = self.run.as_ref().filter(|_| self.article.is_none())?;
+        Some(last_moment::note(run, self.shelf.open()))
+    }
+    /// Whether the files say something else than what runs. A comment says nothing.
+    pub fn is_changed(&self) -> bool {
+        let built = self.run.as_ref().map(|run| run.built());
+        built.is_some_and(|built| Some(built) != self.bench.reading().spec.as_ref())
+            && !self.bench.files().is_empty()
+    }
+    /// What was changed in the open file and can be changed in the other servers' files, too.
+    pub fn spread(&self) -> Option<EditSpread> {
+        config_sync::spread(&self.bench, &self.past)
+    }
+    /// This moment, as it can be told to others.
+    pub fn recording(&self) -> Option<Recording> {
+        let name = self.shelf.get(self.shelf.open().lab).map_or("", |lab| &lab.name);
+        Some(recording::of(self.run.as_ref()?, name, self.bench.files(), &self.page))
+    }
+    /// This moment as a link, for a report; None if nothing runs, or too much was done.
+    pub fn report(&self) -> Option<String> {
+        recording::report(self.run.as_ref()?)
+    }
+    /// The steps of the lab that is open, if it has some of its own.
+    pub fn lesson(&self) -> Option<Tour> {
+        let ready = &self.shelf.get(self.shelf.open().lab)?.ready;
+        lab_tours::of(self.run.as_ref()?, ready, &self.bench)
+    }
+    /// Whether somebody has begun an exercise in this run and left its dialog, to try it.
+    pub fn tries_draft(&self) -> bool {
+        self.draft.as_ref().zip(self.run.as_ref()).is_some_and(|(draft, run)| draft.is_tried(run))
+    }
+    /// Whether the author has done nothing since the draft's moment: what is true now came by itself.
+    pub fn only_waited(&self) -> bool {
+        self.draft
+            .as_ref()
+            .zip(self.run.as_ref())
+            .is_some_and(|(draft, run)| draft.only_waited(run))
+    }
+    /// How a question stands.
+    pub fn stand(&self, draft: &ExerciseDraft, ask: &str) -> Stand {
+        draft.stand(self.run.as_ref(), ask)
+    }
+    /// What will be handed in, if this is an exercise that was handed out.
+    pub fn given(&self) -> Option<&Given> {
+        self.lesson_state().given()
+    }
+    /// What was done in the open part up to the cursor; None unless it is an unsolved task that was handed out.
+    pub(crate) fn current_work(&self) -> Option<Result<Work, PartError>> {
+        self.lesson_state().current_work()
+    }
+    /// Whether a part that lies behind has an exercise which was left unsolved.
+    pub fn has_skipped(&self, part: usize) -> bool {
+        self.lesson_state().has_skipped(part)
+    }
+    /// The revision of the work on the open exercise, if there is one.
+    pub(crate) fn work_revision(&self) -> Option<WorkRevision> {
+        self.lesson_state().work_revision()
+    }
+    /// Whether one watches what was played ahead: nothing may tell how it ends.
+    pub fn is_foreseen(&self) -> bool {
+        self.lesson_state().is_foreseen()
+    }
+    /// The run as the checks of this part see it.
+    pub fn with_seen<T>(&self, look: impl FnOnce(&Seen<'_>) -> T) -> Option<T> {
+        self.lesson_state().with_seen(look)
+    }
+    /// The same, or as it was at another moment, wherever the cursor is by now.
+    pub fn with_seen_at<T>(&self, when: When, look: impl FnOnce(&Seen<'_>) -> T) -> Option<T> {
+        self.lesson_state().with_seen_at(when, look)
+    }
+    /// What must become true and what must stay true in this part, as it is at the cursor.
+    pub fn checks(&self) -> Option<(Vec<bool>, Vec<bool>)> {
+        self.lesson_state().checks()
+    }
+    /// Whether this student has saved work on any version of the exercise.
+    pub(crate) fn has_attempt(&self, name: &str, exercise: &Lesson) -> bool {
+        self.lesson_state().has_attempt(name, exercise)
+    }
+    /// Which exercise of the assignment its student has open.
+    pub(crate) fn assigned_position(&self) -> Option<usize> {
+        self.lesson_state().assigned_position()
+    }
+    /// The first unfinished exercise after the open one, wrapping around.
+    pub(crate) fn next_assigned(&self) -> Option<(usize, &Lesson)> {
+        self.lesson_state().next_assigned()
+    }
+    /// The hand-in for the assignment, if that is what the hand-in dialog is for and any exercise was begun.
+    pub(crate) fn submission(&self) -> Option<Submission> {
+        self.lesson_state().submission()
+    }
+    /// The line of the answer that nobody did yet.
+    pub fn next_of_answer(&self) -> Option<&LessonLine> {
+        self.lesson_state().next_of_answer()
+    }
+    /// How many parts one has been through. Who was at the hand-in has been through all.
+    pub fn parts_behind(&self) -> usize {
+        self.lesson_state().parts_behind()
+    }
+    /// Whether whoever has the keyboard reads nothing now.
+    pub fn is_busy(&self) -> bool {
+        self.prompt().is_busy()
+    }
+    /// Who has the keyboard: the server that was chosen last, or whoever had it in the run.
+    pub fn foreground(&self) -> Option<Foreground> {
+        self.prompt().foreground()
+    }
+    /// The node that the prompt leads to.
+    pub fn asked(&self) -> Option<ContainerIx> {
+        self.prompt().asked()
+    }
+    /// What the prompt suggests while nothing is typed.
+    pub fn offer(&self) -> Option<Suggestion> {
+        self.prompt().offer()
+    }
+    /// Whether what is typed is for the node, not for a shell.
+    pub fn types_to_redis(&self) -> bool {
+        self.prompt().types_to_redis()
+    }
+    /// How each check of the draft stands.
+    pub fn stands(&self) -> Vec<Stand> {
+        let Some(draft) = &self.draft else { return Vec::new() };
+        draft.checks.iter().map(|check| self.stand(draft, &check.ask)).collect()
+    }
+
+    /// Whether the moment fits into a link.
+    pub fn fits(&self) -> bool {
+        self.share.as_ref().is_some_and(|share| share.link.len() <= LONGEST_LINK)
+    }
+
+    /// Whether time stands still, though nobody paused it: something is open that one reads or answers first.
+    pub fn is_held(&self) -> bool {
+        self.menu.is_some() || self.page.dialog.is_some() || self.shelf.listed || self.playback.held
+    }
+
+    /// Whether time stands still because somebody paused it, and goes on only when they play it.
+    pub fn is_paused(&self) -> bool {
+        let waits =
+            self.waits || self.menu.is_some() || self.drawing.is_some() || self.hand.is_some();
+        !self.playback.playing && !waits
+    }
+
+    /// Whether something is being played.
+    pub fn is_opening(&self) -> bool {
+        matches!(self.opening, Some(Opening::Playing(_)))
+    }
+
+    /// The saved run that is being played, if one is.
+    pub(super) fn opening_spot(&self) -> Option<Spot> {
+        let Some(Opening::Playing(playing)) = &self.opening else { return None };
+        if let Whose::Mine { spot, .. } = playing.whose { Some(spot) } else { None }
+    }
+
+    /// Whether the article's lab is still on its way.
+    pub fn is_cued(&self) -> bool {
+        self.cue.is_some() && (self.is_opening() || self.opening.is_none())
+    }
+
+    /// Whether the run on the page is a student's.
+    pub fn shows_hand_in(&self) -> bool {
+        self.guest.as_ref().is_some_and(|guest| guest.student.is_some())
+    }
+
+    /// Whether a run of this visit, with its branches, has too many actions to be saved.
+    pub(crate) fn has_unsaved_run(&self) -> bool {
+        let is_own_lab =
+            |spot: &Spot| self.shelf.get(spot.lab).is_some_and(|lab| lab.lesson.is_none());
+        self.storage.long_runs.iter().any(is_own_lab)
+    }
+
+    /// Whether the student is to be told that the exercise in this frame is not saved.
+    pub(crate) fn warns_unsaved(&self) -> bool {
+        self.article.is_some() && self.given().is_some() && !self.warnings.hides_unsaved
+    }
+
+    /// Whether there is a notice or a warning to dismiss.
+    pub(crate) fn has_warning(&self) -> bool {
+        self.notice.is_some() || self.warnings.skipped.is_some() || self.warns_unsaved()
+    }
+
+    /// Whether the open lab is a lesson's, and which.
+    pub(super) fn visit(&self) -> Option<&LessonVisit> {
+        self.shelf.get(self.shelf.open().lab)?.lesson.as_ref()
+    }
+}

@@ -1,0 +1,299 @@
+//! Sends each message to the feature that handles it, and hands the effects to the browser.
+
+use crate::app::console::input;
+use crate::app::controls::handler::ControlsRequest;
+use crate::app::effects::Wish;
+use crate::app::labs::editor::Change;
+use crate::app::labs::opening::Opening;
+use crate::app::labs::pasted_cluster::PasteMsg;
+use crate::app::lessons::drill::{DrillHandler, DrillMsg};
+use crate::app::run::pending_branches;
+use crate::app::sharing::embed_options::{Embedding, Pick};
+use crate::app::sharing::recording::SharedMoment;
+use crate::app::{Notice, Session};
+use crate::seam::msg::Msg;
+use crate::seam::page;
+use crate::seam::page::{Dialog, Panel};
+
+impl Session {
+    /// The next state.
+    pub fn update(&mut self, msg: Msg) {
+        let (before, is_frame) = (self.mark(&msg), matches!(msg, Msg::Frame { .. }));
+        // It was an answer to the last press; the next one is about something else.
+        if before.is_some() && self.notice == Some(Notice::NothingAhead) {
+            self.notice = None;
+        }
+        let seeks = matches!(msg, Msg::Seek(_));
+        self.take(msg);
+        self.console().curb(seeks);
+        self.console().unfold();
+        self.note(before);
+        self.take_cue();
+        if let Some(run) = &self.run {
+            self.playback.director.check(run.beats());
+        }
+        self.steps.look(self.run.as_ref());
+        self.look_at_class();
+        self.classroom().sync_desk();
+        self.console().keep_detour(is_frame);
+    }
+
+    #[expect(clippy::too_many_lines, reason = "a table: one line says what a message does")]
+    pub(super) fn take(&mut self, msg: Msg) {
+        if self.must_wait(&msg) {
+            return;
+        }
+        if let Some(step) = self.drawing.as_ref().and_then(|draft| draft.intercept(&msg)) {
+            return self.controls().partition(step);
+        }
+        match msg {
+            Msg::Frame { elapsed } => {
+                self.pass(elapsed);
+                self.advance_migration();
+            }
+            Msg::TogglePlay => {
+                self.waits = false;
+                self.playback.set_playing(!self.playback.playing);
+            }
+            Msg::Next
+            | Msg::Back
+            | Msg::Chapter(..)
+            | Msg::Event(_)
+            | Msg::Watch(_)
+            | Msg::Hold(_)
+            | Msg::Zoom(_)
+            | Msg::Start
+            | Msg::Now
+            | Msg::Seek(_)
+            | Msg::Nudge(_)
+            | Msg::Tempo(_)
+            | Msg::Faster(_) => self.travel(msg),
+            Msg::CloseCard => self.card.close(),
+            Msg::Card(story) => self.transport().open_card(story),
+            Msg::Copy(text) => self.effects.push(Wish::Copy(text)),
+            Msg::Lane(lane) => self.switch(lane),
+            Msg::Boot => self.boot(),
+            Msg::Files(Change::Take(files)) if self.page.dialog == Some(Dialog::Desk) => {
+                self.put_files(&files);
+            }
+            Msg::Files(change) => self.change(change),
+            Msg::Shelf(ask) => self.ask(ask),
+            Msg::Leave => self.keep_open(),
+            Msg::Window => self.open_whole(),
+            Msg::Elsewhere { key, value } => self.hear_elsewhere(&key, value.as_deref()),
+            Msg::Storage(msg) => self.on_storage(msg),
+            Msg::NotKept { wish, full } => self.not_kept(&wish, full),
+            Msg::OpenFile(file) => self.bench.open(&file),
+            Msg::ShowRemark { file, line } => self.bench.show(&file, line),
+            Msg::Edit { file, text } => self.write(&file, text),
+            Msg::OpenLab(name) => self.open_lab(&name),
+            Msg::Open(text) => self.open_recording(&text),
+            Msg::Paste(text) => self.paste(&text),
+            Msg::PasteInPrompt { text, before } => self.paste_in_prompt(&text, before),
+            Msg::Cluster(step) => self.paste_cluster(step),
+            Msg::Fail(flaw) => self.opening = Some(Opening::Failed(flaw)),
+            Msg::CloseOpening => self.close_opening(),
+            Msg::Dialog(dialog) => self.show(dialog),
+            Msg::Embed(pick) => self.embedding.iter_mut().for_each(|own| own.pick(pick.clone())),
+            // It changes nothing here: another session plays it (`view::reel`).
+            Msg::Shoot { .. } => {}
+            Msg::Save => self.save(),
+            Msg::Export => self.export(),
+            Msg::Transcript => self.effects.push(Wish::Transcript),
+            Msg::Undo => self.undo(),
+            Msg::Redo => self.redo(),
+            Msg::Act(action) => {
+                self.context().act(action);
+            }
+            Msg::AddServer | Msg::LoseDisk(_) | Msg::Application(_) | Msg::Keys(_) => {
+                let request = self.controls().control(msg);
+                self.on_controls(request);
+            }
+            Msg::MoveSlots { .. } => {
+                self.controls().control(msg);
+                self.advance_migration();
+            }
+            Msg::Slots(step) => {
+                if let Some(migration) = self.controls().handle_slots(step) {
+                    self.take(migration);
+                }
+            }
+            Msg::Isolate(ix) => self.controls().isolate(ix),
+            Msg::Select(ix) => self.selected = Some(ix),
+            Msg::Enter(ix) => self.take(Msg::Pick(ix)),
+            Msg::EnterShard(ix) => self.take(Msg::Unfold(Some(ix))),
+            // Who has the Node panel open has all that the card offers there.
+            Msg::Pick(ix) if self.page.open.has(page::Panel::Node) => self.selected = Some(ix),
+            Msg::Pick(ix) => self.controls().open_menu(ix),
+            Msg::Unfold(shard) => {
+                (self.unfolded, self.selected) = (shard, shard.or(self.selected));
+            }
+            Msg::Deselect => self.selected = None,
+            Msg::Menu(ix) => self.controls().open_menu(ix),
+            Msg::CloseMenu => self.controls().close_menu(),
+            Msg::OpenTerminal(ix) => {
+                self.controls().close_menu();
+                self.console().talk_to(ix);
+            }
+            Msg::Prompt => self.effects.push(Wish::Focus("cli")),
+            Msg::Nodes => self.effects.push(Wish::Nodes),
+            Msg::Partition(step) => self.controls().partition(step),
+            Msg::Input(line) => self.typing.set(line),
+            Msg::Submit => self.console().submit(),
+            Msg::Steps(shown) => self.steps.shown = shown,
+            Msg::Class(step) => self.learn(step),
+            Msg::Desk(step) => self.at_desk(step),
+            Msg::Drill(step) => self.practise(step),
+            Msg::Author(draw) => self.draw_up(draw),
+            Msg::Say(line) => self.console().say(&line),
+            Msg::Press(press) => self.console().press(press),
+            Msg::WatchBoot => self.console().watch_boot(),
+            Msg::Follow(follow) => {
+                (self.asked, self.follow) = (self.asked(), follow);
+            }
+            Msg::Dismiss => self.dismiss_warnings(),
+            Msg::Uploads(uploads) => self.take_uploads(uploads),
+            Msg::Greeted => self.guest.iter_mut().for_each(|guest| guest.greets = false),
+            Msg::Lang(lang) => {
+                self.speaks = true;
+                self.page.lang = lang;
+                self.bench.speak(lang);
+                self.effects.persist("lang", lang.tag());
+                self.effects.push(Wish::Dress);
+            }
+            Msg::Theme(theme) => {
+                self.page.theme = theme;
+                self.effects.persist("theme", theme.name());
+                self.effects.push(Wish::Dress);
+            }
+            Msg::Panel(Panel::Console) => self.console().fold(),
+            Msg::ConsoleHeight(height) => {
+                self.page.resize_console(height);
+                self.effects.persist(input::HEIGHT, format!("{:.0}", self.page.console_height));
+            }
+            Msg::Console(tab) => self.console().show_tab(tab),
+            Msg::LogsOf(_)
+            | Msg::Inspector(_)
+            | Msg::Panel(_)
+            | Msg::Show(_)
+            | Msg::LedgerWords(_)
+            | Msg::LedgerState(_)
+            | Msg::Explain(_)
+            | Msg::CloseTerm(_)
+            | Msg::Resized { .. } => self.page.update(msg),
+        }
+    }
+
+    /// Time passes on the wall. While a recording is opened only that goes on.
+    fn pass(&mut self, elapsed: u64) {
+        self.shelf.pass(elapsed);
+        self.past.pass(self.shelf.date(), self.is_paused(), self.page.is_tight());
+        if self.opening.is_some() {
+            return self.play_on(elapsed);
+        }
+        self.catch_up(pending_branches::PIECE);
+        self.classroom().grade_on();
+        if self.shelf.is_due() {
+            self.keep_open();
+        }
+        self.lessons().spend(elapsed);
+        if self.is_held() { self.playback.wall += elapsed } else { self.transport().frame(elapsed) }
+    }
+
+    /// A message about time: where to, and how fast.
+    fn travel(&mut self, msg: Msg) {
+        self.past.travelled();
+        let now = |session: &Session| session.run.as_ref().map(|run| run.world().now());
+        let before = now(self);
+        self.transport().turn_to(msg);
+        // What was done later has not happened there.
+        if now(self) < before {
+            self.past.hush();
+        }
+    }
+
+    fn on_controls(&mut self, request: Option<ControlsRequest>) {
+        match request {
+            Some(ControlsRequest::Type(line)) => self.console().say(&line),
+            Some(ControlsRequest::Arrived(arrival)) => {
+                self.past.arrived(arrival, self.shelf.date())
+            }
+            None => {}
+        }
+    }
+
+    fn advance_migration(&mut self) {
+        let request = self.controls().go_on_moving();
+        self.on_controls(request);
+        if let (Some(moving), Some(run)) = (&mut self.moving, &self.run) {
+            moving.is_under_way(run);
+        }
+    }
+
+    fn practise(&mut self, step: DrillMsg) {
+        let begins = matches!(step, DrillMsg::Begin(_));
+        let (practice, drilled) = (&mut self.practice, &mut self.drilled);
+        DrillHandler { practice, drilled, date: self.shelf.date() }.practise(step);
+        if begins {
+            self.show(Some(Dialog::Drill));
+        }
+    }
+
+    /// Opens a dialog, or none.
+    pub(super) fn show(&mut self, dialog: Option<Dialog>) {
+        if dialog == Some(Dialog::Embed) {
+            let untouched = self.run.as_ref().is_some_and(|run| run.deeds() == 0);
+            let chosen = self.embedding.get_or_insert(Embedding::new(self.page.lang, untouched));
+            chosen.first_sketch.take();
+            // Who asks from within one of the page's lessons means that lesson.
+            let is_ours =
+                |id: &&String| self.class.lessons().iter().any(|lesson| lesson.id == **id);
+            if let Some(id) = self.class.at.as_ref().map(|at| &at.id).filter(is_ours) {
+                chosen.pick(Pick::Lesson(id.clone()));
+            }
+        }
+        self.share = matches!(dialog, Some(Dialog::Share | Dialog::Embed)).then(|| SharedMoment {
+            link: self.recording().map(|recording| recording.to_short_link()).unwrap_or_default(),
+        });
+        if dialog == Some(Dialog::Desk) && self.desk.has_hand_ins() {
+            self.effects.push(Wish::Read("marks"));
+        }
+        self.page.update(Msg::Dialog(dialog));
+        self.pasted = None;
+        self.shelf.listed &= dialog.is_none();
+        if dialog == Some(Dialog::Paste) {
+            self.paste_cluster(PasteMsg::Text(String::new()));
+        }
+    }
+
+    /// Dismisses the notice and the warnings that are shown with it.
+    fn dismiss_warnings(&mut self) {
+        self.warnings.hides_unsaved |= self.warns_unsaved();
+        (self.notice, self.warnings.skipped) = (None, None);
+    }
+
+    /// Asks for records as [`Wish::Store`], which the driver applies with `StorageWrite::apply` and confirms with
+    /// `StorageMsg::Saved`. Without this they come as [`Wish::Keep`] and [`Wish::Forget`], and take up to twice
+    /// the space. Call it before taking the first wishes.
+    pub fn enable_atomic_writes(&mut self) {
+        self.storage.has_atomic_writes = true;
+    }
+
+    /// What [`Msg::Leave`](crate::seam::msg::Msg::Leave) would wish now.
+    pub fn last_wishes(&mut self) -> Vec<Wish> {
+        let before = self.effects.0.len();
+        self.storage.is_preview = true;
+        if self.article.is_none() {
+            self.keep_open();
+        }
+        let wishes =
+            self.storage.for_driver(self.effects.take_from(before, self.article.is_some()));
+        self.storage.is_preview = false;
+        wishes
+    }
+
+    /// What the browser has to do now, in this order. Whoever takes it does it.
+    pub fn take_wishes(&mut self) -> Vec<Wish> {
+        self.storage.for_driver(self.effects.take_from(0, self.article.is_some()))
+    }
+}

@@ -1,0 +1,333 @@
+//! Saving the open lab, the list of labs, and reacting to other tabs and a full storage.
+//!
+//! A change is saved with the next frame, or a second after the last one; the moment that is shown, when the page is
+//! left. When storage is full, space is freed in this order: legacy values that have a newer copy, the trash, and the
+//! undo history of the lab being saved. Saved labs and runs are never removed; the new work is marked as not saved.
+
+use crate::app::effects::{Visit, Wish};
+use crate::app::labs::ids::{LabId, Spot};
+use crate::app::labs::store::ShelfMsg;
+use crate::app::lessons::Given;
+use crate::app::lessons::bookmark::Bookmark;
+use crate::app::storage::lab_format::{KeptRun, Lab};
+use crate::app::storage::lab_records::{LabCopies, SavedLab, has_same_work};
+use crate::app::storage::open_lab::{Open, told};
+use crate::app::storage::records::Records;
+use crate::app::undo::history::{Past, Transition};
+use crate::app::undo::user_action::Deed;
+use crate::app::{Notice, Session};
+use crate::compose::labs::LABS;
+use crate::say::text;
+use crate::seam::msg::storage::StorageMsg;
+use crate::seam::storage::StorageWrite;
+
+impl Session {
+    /// Writes down what is open.
+    pub(super) fn write_down(&mut self) {
+        self.set_bookmark();
+        let (spot, date) = (self.shelf.open(), self.shelf.date());
+        let told = self.run.as_ref().and_then(|run| told(run, spot.run, date));
+        if let Some(run) = &self.run {
+            let lost_lanes =
+                |told: &KeptRun| told.lanes.is_empty() && 1 < run.timeline().lanes().count();
+            self.storage.long_runs.retain(|other| *other != spot);
+            self.storage.long_runs.extend(told.as_ref().is_none_or(lost_lanes).then_some(spot));
+        }
+        let past = self.histories.get(&self.past, spot.lab).map(Past::to_text).unwrap_or_default();
+        self.shelf.write(spot.lab, self.bench.files(), past, told);
+    }
+
+    fn set_bookmark(&mut self) {
+        let Some((lesson, at)) = self.class.lesson().filter(|(_, at)| at.presented.is_none())
+        else {
+            return;
+        };
+        if let Some(visit) = self.shelf.get_mut(at.lab).and_then(|lab| lab.lesson.as_mut()) {
+            visit.bookmark = Some(Box::new(Bookmark {
+                digest: lesson.digest.clone(),
+                at: at.clone(),
+                asked: self.asked,
+            }));
+        }
+    }
+
+    /// Keeps what is open, for good if somebody did anything in it.
+    pub(super) fn keep_open(&mut self) {
+        let spot = self.shelf.open();
+        if self.is_opening() {
+            // Whoever leaves now was not stopped by what is being opened.
+            self.effects.push(Wish::Note { key: "trial".into(), value: None });
+        }
+        if self.shelf.get(spot.lab).is_none() {
+            return;
+        }
+        self.lessons().keep_given();
+        self.write_down();
+        self.keep_lab(spot.lab);
+        let unused = self.shelf.get(spot.lab).filter(|lab| !lab.is_used()).cloned();
+        let guest = self.guest.clone();
+        let open = serde_json::to_string(&Open { spot, lab: unused, guest }).ok();
+        self.effects.push(Wish::Note { key: "open".into(), value: open });
+        self.note_shown().into_iter().for_each(|wish| self.effects.push(wish));
+    }
+
+    pub(super) fn keep_lab(&mut self, id: LabId) {
+        let mut records = Records {
+            storage: &mut self.storage,
+            effects: &mut self.effects,
+            date: self.shelf.date(),
+        };
+        if let Some(before) = records.save_lab(id, &self.shelf, &self.bin) {
+            // Another copy may have taken over the id.
+            self.load_labs(&before);
+        }
+    }
+
+    /// Reads all records. Of the labs, only those that changed since `before`.
+    pub(super) fn load_records(&mut self, before: &LabCopies) {
+        self.load_labs(before);
+        self.lessons().load_progress();
+        self.classroom().load_exercises();
+        self.classroom().load_gradebooks();
+        // Attempts are opened on demand; reading them here lists the damaged ones.
+        self.storage.load::<Given>();
+    }
+
+    /// Another tab wrote or removed a key.
+    pub(super) fn hear_elsewhere(&mut self, key: &str, value: Option<&str>) {
+        let before = self.storage.lab_copies();
+        if self.storage.apply_external(key, value).is_some() {
+            self.load_records(&before);
+        }
+        if value.is_none() {
+            self.records().retry_unsaved();
+        }
+    }
+
+    /// Brings the list and the trash up to date with the copies that changed since `before`.
+    fn load_labs(&mut self, before: &LabCopies) {
+        for (id, saved) in self.storage.changed_labs(before) {
+            self.load_lab(id, saved);
+        }
+    }
+
+    fn load_lab(&mut self, id: LabId, saved: Option<SavedLab>) {
+        if id == self.shelf.open().lab && self.shelf.get(id).is_some() {
+            self.write_down();
+            let theirs = saved.as_ref().filter(|saved| saved.deleted.is_none());
+            let pair = theirs.zip(self.shelf.get(id));
+            if pair.is_some_and(|(theirs, mine)| has_same_work(&theirs.lab, mine)) {
+                return;
+            }
+            self.fork_open_lab();
+        }
+        // Runs and undo steps in memory belong to the previous copy, and would overwrite this one.
+        self.histories.remove(id);
+        self.shelf.away.retain(|away| away.spot.lab != id);
+        self.shelf.put(id, None);
+        self.bin.remove(id);
+        match saved {
+            Some(SavedLab { lab, deleted: Some(date) }) => self.bin.insert(id, date, lab),
+            Some(SavedLab { lab, deleted: None }) => _ = self.shelf.put(id, Some(lab)),
+            None => {}
+        }
+        if let Some(spot) = self.opening_spot().filter(|spot| spot.lab == id) {
+            self.close_opening();
+            self.go_to(spot);
+        }
+    }
+
+    /// Another tab changed the lab that is open here, which goes on under a new id.
+    fn fork_open_lab(&mut self) {
+        let (id, own) = (self.shelf.open().lab, self.shelf.number());
+        let mine = self.shelf.get(id).cloned();
+        self.shelf.put(own, mine);
+        self.shelf.renumber(id, own);
+        self.histories.renumber(&mut self.past, id, own);
+        self.effects.push(Wish::Address(Visit::Same, own.0));
+    }
+
+    pub(super) fn on_storage(&mut self, msg: StorageMsg) {
+        match msg {
+            StorageMsg::Saved(key) => {
+                self.storage.set_saved(&key, true);
+                // Once everything is saved, a later failure must show the notice again.
+                self.shelf.told &= self.storage.has_unsaved();
+            }
+            StorageMsg::Persistent(granted) => self.storage.is_persistent = granted,
+            StorageMsg::Export => {
+                self.keep_open();
+                self.records().export_records();
+            }
+            StorageMsg::Download(key) => {
+                if let Some(text) = self.storage.text(&key).map(str::to_owned) {
+                    self.effects.push(Wish::Save { name: format!("slotlab.{key}.json"), text });
+                }
+            }
+            _ => {}
+        }
+    }
+
+    /// The browser refused a write: it is full, or storage is forbidden.
+    pub(super) fn not_kept(&mut self, wish: &Wish, full: bool) {
+        let (Wish::Store(StorageWrite { key, .. }) | Wish::Keep { key, .. }) = wish else { return };
+        // A preference is no record, and no reason to free space.
+        if self.storage.text(key).is_some() {
+            self.storage.set_saved(key, false);
+            self.storage.is_forbidden = !full;
+            if full && self.free_space(key) {
+                return self.records().retry_unsaved();
+            }
+        }
+        if !std::mem::replace(&mut self.shelf.told, true) {
+            self.notice = Some(Notice::NotKept { full });
+        }
+    }
+
+    /// Frees some space for the record under `key`; whether anything was left to free.
+    fn free_space(&mut self, key: &str) -> bool {
+        if let Some(write) = self.storage.delete_migrated() {
+            self.effects.push(Wish::Store(write));
+            return true;
+        }
+        if self.empty_bin() {
+            return true;
+        }
+        let lab = self.storage.lab_copies().into_iter().find(|(_, copy)| copy.key == key);
+        let Some((id, _)) = lab.filter(|(id, _)| self.shelf.drop_past(*id)) else { return false };
+        self.keep_lab(id);
+        true
+    }
+
+    /// Removes the lab that was deleted longest ago; whether there was one.
+    fn empty_bin(&mut self) -> bool {
+        let Some(oldest) = self.bin.labs().last().map(|(id, _)| *id) else { return false };
+        self.bin.remove(oldest);
+        self.keep_lab(oldest);
+        true
+    }
+
+    /// What the learner asks of the shelf.
+    pub(super) fn ask(&mut self, ask: ShelfMsg) {
+        match ask {
+            ShelfMsg::List(listed) => (self.shelf.listed, self.storage.imported) = (listed, None),
+            ShelfMsg::Go(lab) => self.go_to_lab(lab, Visit::Step),
+            ShelfMsg::Return(lab) if self.shelf.get(lab).is_none() => {
+                // Nobody had done anything in it, or it was deleted: a fresh one is as good.
+                self.begin(&LABS[0]);
+                self.effects.push(Wish::Address(Visit::Same, self.shelf.open().lab.0));
+            }
+            ShelfMsg::Return(lab) => self.go_to_lab(lab, Visit::Same),
+            ShelfMsg::Run(spot) => self.go_from(spot, Visit::Step),
+            ShelfMsg::Name(id, name) => {
+                let name = name.trim().to_owned();
+                if let Some(before) = self.rename_lab(id, name.clone()) {
+                    self.did(Deed::Named(name), Transition::Name(id, before));
+                }
+            }
+            ShelfMsg::Delete(id) => self.delete_lab(id),
+            ShelfMsg::Restore(id) => self.restore_lab(id),
+            ShelfMsg::Copy(id) => self.copy_lab(id),
+        }
+    }
+
+    fn go_to_lab(&mut self, lab: LabId, visit: Visit) {
+        let away = self.shelf.away.iter().rev().find(|away| away.spot.lab == lab);
+        let last = self.shelf.get(lab).and_then(|lab| lab.runs.last());
+        let run = away.map(|away| away.spot.run).or(last.map(|run| run.nth)).unwrap_or(0);
+        self.go_from(Spot { lab, run }, visit);
+    }
+
+    fn go_from(&mut self, spot: Spot, visit: Visit) {
+        self.shelf.listed = false;
+        let before = self.shelf.open();
+        if spot == before || self.shelf.get(spot.lab).is_none() {
+            return;
+        }
+        self.go_to(spot);
+        self.effects.push(Wish::Focus("stage"));
+        if spot.lab == before.lab {
+            self.did(Deed::Opened, Transition::Spot(before));
+        } else {
+            self.came_from(before);
+        }
+        if visit == Visit::Step {
+            self.effects.push(Wish::Address(visit, spot.lab.0));
+        }
+    }
+
+    /// Gives a lab a name; the one it had, if that was another.
+    pub(super) fn rename_lab(&mut self, id: LabId, name: String) -> Option<String> {
+        self.shelf.get(id).filter(|lab| lab.name != name)?;
+        let before = self.shelf.christen(id, name);
+        self.keep_lab(id);
+        before
+    }
+
+    fn delete_lab(&mut self, id: LabId) {
+        let open = self.shelf.open();
+        let Some(lab) = self.shelf.get(id) else { return };
+        let name = lab.title(self.page.lang);
+        if open.lab == id {
+            self.begin(&LABS[0]);
+        }
+        let lab = self.shelve(id, None);
+        self.did(Deed::Deleted(name), Transition::Lab { id, lab: lab.map(Box::new), open });
+    }
+
+    /// A lab is on the shelf or in the bin, never in both; what was on the shelf.
+    fn shelve(&mut self, id: LabId, lab: Option<Lab>) -> Option<Lab> {
+        let comes_back = lab.is_some();
+        if comes_back {
+            self.bin.remove(id);
+        }
+        let before = self.shelf.put(id, lab);
+        if let Some(gone) = before.as_ref().filter(|_| !comes_back)
+            && self.bin.add(id, gone, self.shelf.date())
+        {
+            self.empty_bin();
+        }
+        self.keep_lab(id);
+        self.records().retry_unsaved();
+        before
+    }
+
+    fn restore_lab(&mut self, id: LabId) {
+        let Some(lab) = self.bin.remove(id) else { return };
+        let name = lab.title(self.page.lang);
+        self.shelve(id, Some(lab));
+        self.did(Deed::Restored(name), Transition::Lab { id, lab: None, open: self.shelf.open() });
+    }
+
+    fn copy_lab(&mut self, id: LabId) {
+        self.write_down();
+        let Some(mut lab) = self.shelf.get(id).cloned() else { return };
+        let name = lab.title(self.page.lang);
+        lab.name = text(self.page.lang, "lab-copy-of", &[("name", name.as_str().into())]);
+        lab.is_hand_in = false;
+        let copy = self.shelf.number();
+        lab.nth = self.shelf.namesakes(copy, &lab);
+        let mut past = Past::read(&lab.past);
+        past.renumber(id, copy);
+        lab.past = past.to_text();
+        self.shelf.put(copy, Some(lab));
+        self.keep_lab(copy);
+        let open = self.shelf.open();
+        self.did(Deed::Copied(name), Transition::Lab { id: copy, lab: None, open });
+    }
+
+    /// Puts a lab on the shelf, or takes it away, with what was open then; what was there before.
+    pub(super) fn replace_lab(&mut self, id: LabId, lab: Option<Lab>, open: Spot) -> Option<Lab> {
+        if lab.is_none() && open != self.shelf.open() {
+            self.go_to(open);
+        }
+        // Another tab may have restored and changed it since.
+        let lab = lab.map(|lab| self.shelf.get(id).cloned().unwrap_or(lab));
+        let comes_back = lab.is_some();
+        let before = self.shelve(id, lab);
+        if comes_back && open != self.shelf.open() {
+            self.go_to(open);
+        }
+        before
+    }
+}
