@@ -3,6 +3,8 @@
 //! They read the source as text: a rule that needs more than that belongs into clippy or a type. Every
 //! failure lists all offences at once, as `file:line: what is wrong`.
 
+#[path = "tidy/app.rs"]
+mod app;
 #[path = "tidy/imports.rs"]
 mod imports;
 
@@ -30,10 +32,10 @@ const LAYERS: &[&[&str]] = &[
     &["script"],
     &["export"],
     &["teach"],
-    &["session"],
-    &["view"],
+    &["app"],
     &["api"],
-    &["backstage"],
+    &["backend"],
+    &["compat"],
 ];
 
 /// The rooms of a node, and the hall that they share.

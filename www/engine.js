@@ -8,7 +8,7 @@ const AHEAD = 5;
 
 /**
  * The other cores grade hand-ins, too. What this returns gives them what the engine lends; they last while there is
- * any. One that fails is not missed: the engine grades whatever does not come back (src/session/class/pile.rs).
+ * any. One that fails is not missed: the engine grades whatever does not come back (src/app/classroom/grading_job.rs).
  */
 function graders(module, hear) {
   const most = globalThis.document || !globalThis.Worker ? 0 : Math.min(3, (navigator.hardwareConcurrency ?? 1) - 1);

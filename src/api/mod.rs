@@ -1,9 +1,9 @@
-//! Layer 11, beside the page: how an article talks with the page in its frame.
+//! How an article talks with the page in its frame.
 //!
 //! The article's script (`embed/embed.js`) and the page hold the two ends of a channel. What is asked and told
 //! is JSON: [`ApiRequest`] comes in, [`ApiAnswer`] and [`ApiEvent`] go out. Invariants: a text from outside is read,
 //! never run; what cannot be understood or done is answered with why; how much waits is bounded. Absent: what a
-//! frame may keep (`session::article`).
+//! frame may keep (`app::article`).
 
 mod door;
 mod state;

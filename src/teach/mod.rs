@@ -6,7 +6,7 @@
 //!
 //! Invariants: a check asks what is true of the cluster and what happened, never what was typed ([`ask`]);
 //! nobody writes the answer to a prediction down: it is looked up in the run. Absent: running anything
-//! (`session`), and how it looks (`view`).
+//! (`app::lessons`), and how it looks (`app::lessons::view`).
 
 pub mod ask;
 pub mod assignment;

@@ -38,11 +38,11 @@ pub(super) fn circles(files: &[File]) -> Vec<String> {
         .collect()
 }
 
-fn is_within(path: &str, module: &str) -> bool {
+pub(super) fn is_within(path: &str, module: &str) -> bool {
     path.strip_prefix(module).is_some_and(|rest| rest.is_empty() || rest.starts_with('/'))
 }
 
-fn leads(imports: &BTreeMap<String, BTreeSet<&str>>, from: &str, to: &str) -> bool {
+pub(super) fn leads(imports: &BTreeMap<String, BTreeSet<&str>>, from: &str, to: &str) -> bool {
     let (mut seen, mut open) = (BTreeSet::new(), vec![from]);
     while let Some(module) = open.pop() {
         open.extend(imports[module].iter().filter(|next| seen.insert(**next)));
@@ -51,7 +51,7 @@ fn leads(imports: &BTreeMap<String, BTreeSet<&str>>, from: &str, to: &str) -> bo
 }
 
 /// All paths that begin with `crate` or `super`, from the crate's root on, each with its line.
-fn paths(file: &File) -> Vec<(usize, String)> {
+pub(super) fn paths(file: &File) -> Vec<(usize, String)> {
     let lines =
         file.text.lines().map(|line| if line.trim_start().starts_with("//") { "" } else { line });
     let code = lines.collect::<Vec<_>>().join("\n");

@@ -2,7 +2,7 @@
 //!
 //! Two things are looked at all the time: whether it is false at its beginning, for else there is nothing to do, and
 //! whether what the author did since makes it true, for else it may be impossible. Absent: which checks are offered
-//! (`view::author`).
+//! (`classroom::view::draft`).
 
 pub use slotlab_seam::msg::author::{DraftCheck, Draw};
 

@@ -2,7 +2,7 @@
 //!
 //! Nothing that it says about success is read, for it says nothing of the kind. It is played in pieces, in a session
 //! that nobody sees. Invariants: whatever was handed in, it ends, for each part has an event budget; a part that is
-//! refused does not affect the others. Absent: words (`view::grades`).
+//! refused does not affect the others. Absent: words (`classroom::view::results`).
 
 use super::action_summary::{deed, deeds, refused};
 use crate::app::Session;

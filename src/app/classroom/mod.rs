@@ -1,7 +1,7 @@
 //! The teacher's dialog: what is handed out, and the gradebook that hand-ins go into.
 //!
 //! Hand-ins are replayed in pieces while the page goes on, and only in a tab that has opened the dialog.
-//! Absent: grading (`gradebook`) and text (`view::desk`).
+//! Absent: grading (`gradebook`) and text (`classroom::view::teacher_dialog`).
 
 pub(crate) mod action_summary;
 pub(crate) mod assignments;

@@ -2,7 +2,7 @@
 //! is lost, an application that keeps writing, slots that move.
 //!
 //! Commands are typed into the console, one after the other, so that whoever watches learns them.
-//! Absent: the table of what can be done to a node (`view::deeds`), and rules of the network.
+//! Absent: the table of what can be done to a node (`controls::view::node_actions`), and rules of the network.
 
 use super::key_form;
 use super::key_form::KeysMsg;

@@ -1,7 +1,7 @@
 //! A line through the network: whom it parts from whom, which ways it stops, and what it does to packets.
 //!
 //! It is a rule of the network and nothing else, so whoever made the rule, it can be read back as a line.
-//! Absent: drawing one (`partition`).
+//! Absent: drawing one (`partition_draft`).
 
 pub use slotlab_seam::msg::partition::{CutDirection, Harm, Scope};
 

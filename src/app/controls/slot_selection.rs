@@ -1,7 +1,7 @@
 //! Slots that a person has in hand: taken from the ring, to be given to another master.
 //!
 //! A pointer carries them there; who has none chooses the master in a card. Time stands still meanwhile.
-//! Absent: the way that they go then (`moving`), and where all that is drawn.
+//! Absent: the way that they go then (`slot_migration`), and where all that is drawn.
 
 pub use slotlab_seam::msg::handful::SlotsMsg;
 

@@ -2,7 +2,7 @@
 //!
 //! What is open is written here when it changed, and whole runs that were just left wait here to be gone back
 //! to. Invariants: no lab is lost or replaced by opening, booting or reloading anything; two windows never
-//! write the same lab. Absent: where it is kept (`wish`), and going from one to another (`open`).
+//! write the same lab. Absent: where it is kept (`storage`), and going from one to another (`session::opening`).
 
 pub use slotlab_seam::msg::shelf::ShelfMsg;
 
@@ -63,7 +63,7 @@ const REST_MS: u64 = 1000;
 const MOST_LABS: u64 = 1 << 53;
 
 impl Shelf {
-    /// Without labs; `saved_labs` reads them.
+    /// Without labs; `storage::lab_records` reads them.
     pub(crate) fn new(kept: &Kept) -> Shelf {
         Shelf { fresh: kept.luck % MOST_LABS, date: (kept.date, 0), ..Shelf::default() }
     }

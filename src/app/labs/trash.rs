@@ -1,7 +1,7 @@
 //! The trash: deleted labs, for whoever wants one back after the page was closed.
 //!
 //! Undo restores a deleted lab while its step is known; the trash outlives that. It holds a limited number, and is
-//! emptied before work is refused for lack of space. Absent: the list in which they are shown (`view::shelf`).
+//! emptied before work is refused for lack of space. Absent: the list in which they are shown (`labs::view::lab_list`).
 
 use super::ids::LabId;
 use crate::app::storage::lab_format::Lab;

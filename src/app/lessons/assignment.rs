@@ -1,6 +1,6 @@
 //! An assignment on the student's page: its exercises, whose it is, and one hand-in for all of them.
 //!
-//! Only the link and the name are stored here. The work is in the attempts (`attempts`), one for each exercise and name.
+//! Only the link and the name are stored here. The work is in the attempts (`saved_attempts`), one for each exercise and name.
 //! The browser remembers the link until the student leaves the assignment; the name is remembered only for the tab,
 //! because the next visitor may be another student.
 

@@ -2,7 +2,7 @@
 //!
 //! Whoever grades it plays it again from the file, the name and what was done. So each part begins here as it will
 //! there, whatever was done in the parts before: nobody brings a better beginning along. Absent: how it is read again
-//! (`grade`), and what it says (`teach::hand_in`).
+//! (`classroom::grading`), and what it says (`teach::hand_in`).
 
 use super::PartPhase;
 use crate::app::effects::Wish;

@@ -3,7 +3,7 @@
 //! They tick themselves by what is true of the run at the cursor, so that going back in time takes a tick
 //! back. Where they would not be true (no replica has copied, slots are not served) there are none.
 //! Remembered is one thing only: which master had the key when it was first seen there.
-//! Absent: their words (`view::steps`).
+//! Absent: their words (`lessons::view::first_steps`).
 
 use crate::app::run::Run;
 use crate::app::run::log_index::until;

@@ -12,7 +12,7 @@ use crate::timeline::LaneId;
 use crate::words::Millis;
 use crate::words::order::Arrange;
 
-/// The state of lessons, for changing. `progress`, `presentation`, `attempt` and `saved_attempts` have further methods.
+/// The state of lessons, for changing. Methods about progress, presenting and attempts are in their files.
 pub(crate) struct LessonHandler<'a> {
     pub(crate) class: &'a mut Class,
     /// Present if the open lab belongs to a lesson.

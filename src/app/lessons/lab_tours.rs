@@ -2,7 +2,7 @@
 //!
 //! They tick themselves by what the run's own history tells up to the cursor, so that a tick goes when one goes
 //! back before it. Whoever is further has the earlier steps behind them, whichever way they took.
-//! Absent: their words and buttons (`view::steps::lesson`).
+//! Absent: their words and buttons (`lessons::view::first_steps::lab_tours`).
 
 use super::first_steps::written;
 use crate::app::labs::editor::Workbench;

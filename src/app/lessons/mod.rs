@@ -3,7 +3,7 @@
 //! A lesson has a lab of its own, in no list; the learner's own is left as it was, and is come back to. A
 //! prediction is played ahead to its end at once, so that what happened is known, and is then watched from its
 //! beginning. Invariants: what counts is the run, at its cursor; what was reached stays reached.
-//! Absent: what lessons say (`teach`), their words on the screen (`view::class`).
+//! Absent: what lessons say (`teach`), their words on the screen (`lessons::view::lesson_panel`).
 
 pub(crate) mod assignment;
 pub(crate) mod attempt;

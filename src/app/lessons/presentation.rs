@@ -2,7 +2,7 @@
 //! about and the answers stay hidden until whoever leads shows them.
 //!
 //! Invariants: what a class did is no progress of the learner whose page it is; hands that were counted stay, also
-//! for whoever goes back. Absent: what the next press shows (`view::class::present`).
+//! for whoever goes back. Absent: what the next press shows (`lessons::view::lesson_panel::presentation`).
 
 use super::{Class, PartPhase};
 use crate::app::lessons::handler::LessonHandler;

@@ -64,7 +64,7 @@ impl LessonState<'_> {
 }
 
 impl LessonHandler<'_> {
-    /// Reads whose the attempts of Slotlab 0.1.0 are, for [`Session::has_attempt`].
+    /// Reads whose the attempts of Slotlab 0.1.0 are, for [`LessonState::has_attempt`].
     pub(crate) fn find_legacy_attempts(&mut self) {
         let copies = self.storage.copies(RecordKind::Attempt).into_iter();
         let legacy = copies.filter(|copy| copy.id == LEGACY_ID);

@@ -8,7 +8,7 @@
 //! Invariants: no beat is left out, and none makes room for the next before it stood its time, unless a
 //! person begins something new; time never runs backwards; how it moves within a beat depends on the
 //! wall clock alone, not on the length of frames.
-//! Absent: what a beat is (`beat`), how the next one is known (`scout`), and every word.
+//! Absent: what a beat is (`run::story_steps`), how the next one is known (`lookahead`), and every word.
 
 use crate::app::run::story_steps::{Beat, Pace};
 use crate::words::Time;

@@ -2,7 +2,7 @@
 //!
 //! A beat is a chapter of a story. Where many masters vote the first answers have a beat each and the
 //! others share one, so that an election lasts no longer than one can watch. Invariant: beats are in
-//! the order of time. Absent: when they come on the screen (`director`).
+//! the order of time. Absent: when they come on the screen (`playback::auto_speed`).
 
 use crate::story::{Chapter, ChapterKind, Fault, Stories, Story};
 use crate::words::Time;

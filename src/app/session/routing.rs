@@ -95,7 +95,7 @@ impl Session {
             Msg::CloseOpening => self.close_opening(),
             Msg::Dialog(dialog) => self.show(dialog),
             Msg::Embed(pick) => self.embedding.iter_mut().for_each(|own| own.pick(pick.clone())),
-            // It changes nothing here: another session plays it (`view::reel`).
+            // It changes nothing here: another session plays it (`sharing::view::animation`).
             Msg::Shoot { .. } => {}
             Msg::Save => self.save(),
             Msg::Export => self.export(),

@@ -1,4 +1,4 @@
-//! What an author chooses for the lab in their article. Absent: the lines that come of it (`view::article`).
+//! What an author chooses for the lab in their article. Absent: the lines that come of it (`sharing::view::embed_snippets`).
 
 pub use slotlab_seam::msg::embedding::{LoadWhen, Pick};
 

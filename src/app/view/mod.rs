@@ -1,4 +1,4 @@
-//! Layer 10, the view: finished data for the screen, in the screen's words.
+//! The view of the whole page, put together from each feature's `view`.
 //!
 //! Total and pure: any session has a view, and nothing here changes anything. Absent: HTML, and every
 //! decision about the cluster.

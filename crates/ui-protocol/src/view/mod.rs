@@ -1,7 +1,7 @@
 //! A view as the page gets it: words, geometry, and buttons with their messages.
 //!
 //! Data, and the little that the page has to work out by itself: what lies under a pointer, what a key means. Absent:
-//! how it comes about; the file with the same name in `src/view/` makes it from a session.
+//! how it comes about; each feature's `view` in `src/app/` makes it from a session.
 
 pub mod article;
 pub mod author;

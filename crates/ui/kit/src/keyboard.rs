@@ -1,6 +1,6 @@
 //! Keys that work everywhere on the page.
 //!
-//! Single letters work only while no text field has the focus. Absent: what a key does now (`view::keymap`).
+//! Single letters work only while no text field has the focus. Absent: what a key does now (`app::view::keymap`).
 
 use crate::browser;
 use slotlab_seam::Down;

@@ -1,7 +1,7 @@
 //! The prompt row: the line to type into, with the last answer above it.
 //!
 //! Keys that are typed here never reach the page, but for those with which one leaves. What a terminal's keys
-//! do to the line is decided in `session::typing`; only a browser's field knows where its cursor is.
+//! do to the line is decided in `app::console::line_editor`; only a browser's field knows where its cursor is.
 
 use crate::browser;
 use crate::carry;

@@ -2,7 +2,7 @@
 //!
 //! Every hand-in is kept with its score, so a saved gradebook opens without replaying anything. A hand-in is replayed
 //! when it has no score for the current version of its exercise, or when its details are shown. Time and memory are
-//! linear in the number of hand-ins. Absent: saving (`desk`) and text (`view::gradebook`).
+//! linear in the number of hand-ins. Absent: saving (`saved_gradebooks`) and text (`classroom::view::gradebook`).
 
 mod catalog;
 mod input;

@@ -1,6 +1,6 @@
 //! The hand-ins of a class in words: a table for the page, for a terminal, and for a spreadsheet.
 //!
-//! Absent: what counts as solved (`session::class::grade`).
+//! Absent: what counts as solved (`classroom::grading`).
 
 pub use slotlab_seam::view::grades::{Bars, GradeOutcome, GradeRow};
 

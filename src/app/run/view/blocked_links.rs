@@ -1,4 +1,4 @@
-//! Who cannot reach whom, by the rules of the network. Absent: the drawing (`wall`).
+//! Who cannot reach whom, by the rules of the network. Absent: the drawing (`stage::view::network_rules`).
 
 use crate::app::controls::partition::Cut;
 use crate::app::run::Run;

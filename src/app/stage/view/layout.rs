@@ -1,6 +1,6 @@
 //! Where things stand on the stage.
 //!
-//! Angles follow from what the servers are to each other (`session::seats`), pixels from the stage's own
+//! Angles follow from what the servers are to each other (`run::placement`), pixels from the stage's own
 //! size. Invariants: nobody stands on anybody; who joins later moves nobody; a role that changes changes
 //! the drawing, never the place. But nearness is read as belonging: who comes to another shard goes there.
 

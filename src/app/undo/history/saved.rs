@@ -1,7 +1,7 @@
 //! Each lab has a past of its own, and keeps it: undo and redo are there whenever one comes back to it.
 //!
 //! What was done in a lab is taken back in that lab. Only its first step may lead out of it, to where it was
-//! opened from. Absent: what a step is, and taking it back (`undo`).
+//! opened from. Absent: what a step is, and taking it back (`history`).
 
 use super::{Past, UndoStep};
 use crate::app::labs::ids::LabId;
@@ -37,7 +37,7 @@ impl Past {
             pack_version(Past::VERSION, &format!("[[{}],[{}]]", done.join(","), undone.join(",")))
         }
     }
-    /// Reads what was kept. A damaged history is empty; a lab with a newer one is not opened (`saved_labs`).
+    /// Reads what was kept. A damaged history is empty; a lab with a newer one is not opened (`storage::lab_records`).
     pub(crate) fn read(text: &str) -> Past {
         let (_, json) = unpack_version(text, Past::VERSION).unwrap_or_default();
         let (done, undone) = serde_json::from_slice(&json).unwrap_or_default();

@@ -1,7 +1,7 @@
 //! The lesson that one goes through: what is read, what is asked, what came of it.
 //!
 //! Values in its sentences are looked up in the run, so that no file says a number that is not so. Absent: what
-//! counts as right (`session::class`).
+//! counts as right (`lessons`).
 
 mod moments;
 pub mod presentation;

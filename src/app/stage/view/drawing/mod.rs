@@ -1,6 +1,6 @@
 //! The stage: everything on it that does not move with every frame.
 //!
-//! Things get their places first, then words, the most important first (`labels`). The drawing is made
+//! Things get their places first, then words, the most important first (`label_layout`). The drawing is made
 //! for the stage's own box and never scaled.
 
 pub mod slot_selection;

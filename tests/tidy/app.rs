@@ -1,0 +1,97 @@
+//! The rules of `src/app`: features that own their state, and a `Session` that only connects them.
+
+use super::imports::{each_path, is_within, leads, paths};
+use super::{File, each_line, files, has_word, report};
+use std::collections::{BTreeMap, BTreeSet};
+
+const APP: [&str; 1] = ["src/app"];
+const MAX_SESSION_FILES: usize = 10;
+
+fn is_view(module: &str) -> bool {
+    module.split('/').any(|name| name == "view")
+}
+
+#[test]
+fn state_never_imports_a_view() {
+    let offences = each_path(&APP, |file, path| {
+        (is_within(path, "app") && is_view(path) && !is_view(&file.module_path()))
+            .then(|| path.to_owned())
+    });
+    report("a view is computed from the state, not the other way", &offences);
+}
+
+#[test]
+fn session_has_its_methods_in_a_few_files() {
+    let mut found = files(&["src"]);
+    found.retain(|file| {
+        file.text.lines().any(|line| line.starts_with("impl") && line.ends_with("Session {"))
+    });
+    let names: Vec<String> = found.into_iter().map(|file| file.path).collect();
+    assert!((1..=MAX_SESSION_FILES).contains(&names.len()), "{names:#?}");
+    assert!(names.iter().all(|name| name.starts_with("src/app/session/")), "{names:#?}");
+}
+
+#[test]
+fn the_logic_of_a_feature_does_not_see_the_session() {
+    // Grading replays a hand-in in a session of its own.
+    const EXEMPT: [&str; 2] = ["app", "app/classroom/grading"];
+    let offences = each_line(&APP, |file, line| {
+        let module = file.module_path();
+        let may =
+            is_view(&module) || is_within(&module, "app/session") || EXEMPT.contains(&&*module);
+        (!may && has_word(line, "Session")).then(|| line.trim().to_owned())
+    });
+    report("take the feature's own state and a Context", &offences);
+}
+
+#[test]
+fn only_playback_starts_and_stops_time() {
+    let offences = each_line(&["src"], |_, line| {
+        let writes = ["playback.playing = ", "playback.playing |= ", "playback.playing &= "];
+        let in_tuple =
+            line.split_once(") = ").is_some_and(|(left, _)| left.contains("playback.playing"));
+        (in_tuple || writes.iter().any(|it| line.contains(it))).then(|| line.trim().to_owned())
+    });
+    report("call a method of Playback", &offences);
+}
+
+#[test]
+fn no_import_cycle_passes_through_two_features() {
+    report("give what they share a file of its own", &cycles_between_features(&files(&APP)));
+}
+
+#[test]
+fn a_cycle_through_a_child_is_found() {
+    let file =
+        |path: &str, text: &str| File { path: format!("src/app/{path}.rs"), text: text.into() };
+    let all = [
+        file("a/mod", "use child::Child;"),
+        file("a/child", "use crate::app::b::B;"),
+        file("b", "use crate::app::a::A;"),
+    ];
+    assert_eq!(cycles_between_features(&all), ["app/a/child -> app/b", "app/b -> app/a"]);
+}
+
+/// Unlike the rule for all packages, this one follows imports between parent and child.
+fn cycles_between_features(files: &[File]) -> Vec<String> {
+    // `Session` and `View` contain every feature, and every view reads them.
+    const ROOTS: [&str; 2] = ["app", "app/view"];
+    let modules: BTreeSet<String> = files.iter().map(File::module_path).collect();
+    let mut imports: BTreeMap<String, BTreeSet<&str>> = BTreeMap::new();
+    for file in files {
+        let own = file.module_path();
+        let children = file.text.lines().filter_map(|line| {
+            let (child, _) = line.split_once("use ")?.1.split_once("::")?;
+            Some(format!("{own}/{child}"))
+        });
+        let used = paths(file).into_iter().map(|(_, path)| path).chain(children);
+        let used = used.filter_map(|path| modules.iter().rfind(|it| is_within(&path, it)));
+        let used = used.map(String::as_str).filter(|it| !ROOTS.contains(it)).collect();
+        imports.insert(own, used);
+    }
+    let feature = |module: &str| module.split('/').nth(1).map(str::to_owned);
+    let all = imports.iter().flat_map(|(from, used)| used.iter().map(move |to| (from, to)));
+    all.filter(|(from, to)| feature(from) != feature(to) && leads(&imports, to, from))
+        .map(|(from, to)| format!("{from} -> {to}"))
+        .collect()
+}
