@@ -3,10 +3,11 @@
 //! It holds the whole page, so that it needs no other server. The mark that it reports comes from the student's browser,
 //! where it can be forged; the hand-in goes along, and playing that again cannot be fooled.
 
-const MANIFEST: &str = include_str!("../../../embed/scorm/imsmanifest.xml");
-const INDEX: &str = include_str!("../../../embed/scorm/index.html");
-const SCRIPT: &str = include_str!("../../../embed/scorm/scorm.js");
-const EMBED: &str = include_str!("../../../embed/embed.js");
+const MANIFEST: &str =
+    include_str!(concat!("../", env!("SLOTLAB_ASSETS"), "/embed/scorm/imsmanifest.xml"));
+const INDEX: &str = include_str!(concat!("../", env!("SLOTLAB_ASSETS"), "/embed/scorm/index.html"));
+const SCRIPT: &str = include_str!(concat!("../", env!("SLOTLAB_ASSETS"), "/embed/scorm/scorm.js"));
+const EMBED: &str = include_str!(concat!("../", env!("SLOTLAB_ASSETS"), "/embed/embed.js"));
 
 /// The package's files. `run` is what stands from the `#` on in the exercise's link, `page` the text of
 /// `slotlab.html`.

@@ -7,7 +7,7 @@ use slotlab::teach::assignment::AssignmentError;
 use slotlab::teach::{Handout, Homework, Lesson, exercise, read};
 use std::path::Path;
 
-static LESSONS: Dir<'_> = include_dir!("$CARGO_MANIFEST_DIR/../../www/lessons");
+static LESSONS: Dir<'_> = include_dir!("$CARGO_MANIFEST_DIR/$SLOTLAB_ASSETS/www/lessons");
 
 /// The lessons that have something to solve.
 pub(super) fn built_in(lang: Lang) -> Vec<Lesson> {

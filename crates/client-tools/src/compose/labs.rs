@@ -36,7 +36,9 @@ macro_rules! project {
             title: $title,
             files: &[$((
                 $file,
-                include_str!(concat!("../../../../www/labs/", $name, "/", $file)),
+                include_str!(concat!(
+                    "../../", env!("SLOTLAB_ASSETS"), "/www/labs/", $name, "/", $file
+                )),
             )),+],
         }
     };

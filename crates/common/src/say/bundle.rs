@@ -18,7 +18,9 @@ macro_rules! files {
             "later/assignment" "later/gradebook" "later/formats" "later/uploads")
     };
     ($tag:literal: $($name:literal)*) => {
-        concat!($(include_str!(concat!("../../../../www/locales/", $tag, "/", $name, ".ftl"))),*)
+        concat!($(include_str!(concat!(
+            "../../", env!("SLOTLAB_ASSETS"), "/www/locales/", $tag, "/", $name, ".ftl"
+        ))),*)
     };
 }
 

@@ -95,7 +95,8 @@ pub struct StoryPiece {
 
 /// What a command of Redis does, in a sentence; empty if there is no such command.
 pub fn does(lang: Lang, command: &str) -> &'static str {
-    const KOREAN: &str = include_str!("../../../../www/locales/ko/commands.txt");
+    const KOREAN: &str =
+        include_str!(concat!("../../", env!("SLOTLAB_ASSETS"), "/www/locales/ko/commands.txt"));
     match lang {
         Lang::En => summary::of(command),
         Lang::Ko => summary::find(KOREAN, command).unwrap_or_default(),

@@ -4,7 +4,8 @@
 //! stand where HELP and COMMAND DOCS have theirs. Invariant: every command has one (`commands::facts`).
 
 /// The English ones; other languages have a file of the same form.
-const ENGLISH: &str = include_str!("../../../../www/locales/en/commands.txt");
+const ENGLISH: &str =
+    include_str!(concat!("../../", env!("SLOTLAB_ASSETS"), "/www/locales/en/commands.txt"));
 
 /// The English sentence about a command: `cluster setslot`, `CLUSTER SETSLOT` or `cluster|setslot`.
 pub fn of(name: &str) -> &'static str {

@@ -96,7 +96,7 @@ fn is_wanted(claim: &Claim, filter: &LedgerFilter) -> bool {
 mod tests {
     use super::*;
 
-    const DATA: &str = include_str!("../../../../www/ledger.json");
+    const DATA: &str = include_str!(concat!("../../", env!("SLOTLAB_ASSETS"), "/www/ledger.json"));
 
     #[test]
     fn the_ledger_can_be_read_and_searched() {

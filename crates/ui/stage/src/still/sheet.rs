@@ -3,8 +3,8 @@
 use slotlab_seam::page::Theme;
 use std::collections::BTreeSet;
 
-const TOKENS: &str = include_str!("../../../../../www/css/tokens.css");
-const STAGE: &str = include_str!("../../../../../www/css/stage.css");
+const TOKENS: &str = include_str!(concat!("../../", env!("SLOTLAB_ASSETS"), "/www/css/tokens.css"));
+const STAGE: &str = include_str!(concat!("../../", env!("SLOTLAB_ASSETS"), "/www/css/stage.css"));
 
 /// The rules for a drawing with these classes, that of its paper first. Variables are written out, for only
 /// browsers know them.
