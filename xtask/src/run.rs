@@ -15,10 +15,19 @@ pub(crate) fn command(program: &str, arguments: &[&str]) -> Command {
     command
 }
 
-/// Cargo, the same one that started us.
+/// Cargo, the same one that started us, with the dependency versions of Cargo.lock. The first argument is the
+/// subcommand.
 pub(crate) fn cargo(arguments: &[&str]) -> Command {
     let program = std::env::var("CARGO").unwrap_or_else(|_| "cargo".to_owned());
-    command(&program, arguments)
+    command(&program, &locked(arguments))
+}
+
+/// `--locked` goes right after the subcommand, ahead of any `--`. `cargo fmt` does not accept it.
+fn locked<'a>(arguments: &[&'a str]) -> Vec<&'a str> {
+    match arguments {
+        [] | ["fmt", ..] => arguments.to_vec(),
+        [subcommand, rest @ ..] => [&[*subcommand, "--locked"], rest].concat(),
+    }
 }
 
 /// Runs it with its output on the terminal; an error unless it succeeds.
@@ -117,6 +126,12 @@ fn words(command: &Command) -> String {
 
 #[cfg(test)]
 mod tests {
+    #[test]
+    fn every_cargo_command_but_fmt_is_locked() {
+        assert_eq!(super::locked(&["clippy", "--", "-D"]), ["clippy", "--locked", "--", "-D"]);
+        assert_eq!(super::locked(&["fmt", "--check"]), ["fmt", "--check"]);
+    }
+
     #[test]
     fn colours_and_overwritten_progress_do_not_reach_the_page() {
         let shown = "Building [=>  ]\r\x1b[K\x1b[1;31merror\x1b[0m: no\n";
