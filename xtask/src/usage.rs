@@ -21,7 +21,8 @@ const COMMANDS: [Usage; 5] = [
         name: "build",
         arguments: "[--home <url>]",
         says: "Make the release page in dist/: static files for any web server and any path",
-        details: "  --home <url>  Where it will be: chats then show a picture of a link, and editors a frame",
+        details: "  --home <url>  Where it will be: chats then show a picture of a link, and editors a frame\n                \
+                  (default: the environment variable SLOTLAB_HOME)",
     },
     Usage {
         name: "test",

@@ -121,8 +121,10 @@ pub(crate) fn run(arguments: Vec<OsString>) -> Result<()> {
 }
 
 /// Builds the page into `dist/`. Where its address is known, chats and editors that look at a link are told what is
-/// behind it.
+/// behind it. Without `home` the address is `SLOTLAB_HOME`, so that a release tests the files that it deploys.
 pub(crate) fn dist(whom: For, home: Option<&str>) -> Result<()> {
+    let from_environment = std::env::var("SLOTLAB_HOME").ok().filter(|url| !url.is_empty());
+    let home = home.or(from_environment.as_deref());
     setup::wasm_target()?;
     let profile = whom.profile();
     say::step("Compiling the page (the slow part: minutes on a cold machine)", || {

@@ -16,7 +16,7 @@ use crate::{project, say};
 
 const FILE: &str = "docs/page-size.txt";
 
-/// Compares a page with the file.
+/// Compares a page with the file. With `SLOTLAB_SIZE_CHECK=warn`, growth is reported but is no error.
 pub(super) fn check(whom: For, sizes: &[(PathBuf, Size)], single: usize) -> Result<()> {
     let text = fs::read_to_string(project::root().join(FILE)).context(FILE)?;
     let measured = match whom {
@@ -25,14 +25,18 @@ pub(super) fn check(whom: For, sizes: &[(PathBuf, Size)], single: usize) -> Resu
     };
     measured.iter().for_each(|(what, bytes)| say::note(format_args!("{what} {bytes}")));
     let grown = grown(&text, &measured)?;
-    if !grown.is_empty() {
-        bail!(
-            "the page has grown by more than 1 %:\n  {}\n\
-             Make it smaller, or write the new figure into {FILE} and say in the commit what it buys.",
-            grown.join("\n  ")
-        );
+    if grown.is_empty() {
+        return Ok(());
     }
-    Ok(())
+    let message = format!("the page has grown by more than 1 %:\n  {}", grown.join("\n  "));
+    if std::env::var("SLOTLAB_SIZE_CHECK").is_ok_and(|mode| mode == "warn") {
+        say::note(format_args!("warning: {message}"));
+        return Ok(());
+    }
+    bail!(
+        "{message}\n\
+         Make it smaller, or write the new figure into {FILE} and say in the commit what it buys."
+    )
 }
 
 /// What the file has lines for, in the order in which a first visit loads it: what is read and pressed, what
