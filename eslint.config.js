@@ -10,7 +10,7 @@ const exempt = {
   'crates/cli/tests/clients': ['ioredis.mjs', 'node_redis.mjs', 'phases.mjs'],
   'tests/browser': ['access.mjs', 'article.mjs', 'blocks.mjs', 'class.mjs', 'console.mjs', 'director.mjs',
     'elsewhere.mjs', 'embed.mjs', 'files.mjs', 'first.mjs', 'geometry.mjs', 'hand-in.mjs', 'hand.mjs', 'harness.mjs',
-    'labs.mjs', 'learner.mjs', 'lessons.mjs', 'look.mjs', 'patient.mjs', 'run.mjs', 'scorm.mjs', 'seam.mjs',
+    'labs.mjs', 'learner.mjs', 'lessons.mjs', 'look.mjs', 'patient.mjs', 'scorm.mjs', 'seam.mjs',
     'share.mjs', 'single.mjs', 'slots.mjs', 'smoke.mjs', 'stage.mjs', 'terms.mjs', 'tutorial.mjs', 'walk.mjs',
     'windows.mjs'],
   'crates/worker': ['glue.js'],

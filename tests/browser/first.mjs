@@ -4,9 +4,11 @@ import { mirror } from './elsewhere.mjs';
 import { address, check, desktop, inFirefox, phone, screenshot, test } from './harness.mjs';
 import { nodeIs, press, ready, say, told } from './learner.mjs';
 
-const isBuilt = (await (await fetch(address)).text()).includes('id="screen-en"');
-check(isBuilt || !process.env.CI, 'the page has no first screen');
-const built = isBuilt ? test : (sentence) => console.log(`# not on a development page: ${sentence}`);
+test.beforeAll(async () => {
+  const isBuilt = (await (await fetch(address)).text()).includes('id="screen-en"');
+  check(isBuilt || !process.env.CI, 'the page has no first screen');
+  test.skip(!isBuilt, 'the development server has no prerendered first screen');
+});
 
 /** A page whose modules and programs come when `arrive` is called. */
 async function waiting(open, options) {
@@ -27,7 +29,7 @@ const looks = (page) => page.evaluate(() => [
 ].flat());
 
 for (const [viewport, locale] of [[desktop, 'en-US'], [phone, 'ko-KR']]) {
-  built(`before any program the first screen is what it will be, in ${locale}`, async ({ open }) => {
+  test(`before any program the first screen is what it will be, in ${locale}`, async ({ open }) => {
     const [page, arrive] = await waiting(open, { viewport, locale });
     check(await page.locator('#first .node').count() === 6, 'no six nodes');
     const before = await looks(page);
@@ -39,7 +41,7 @@ for (const [viewport, locale] of [[desktop, 'en-US'], [phone, 'ko-KR']]) {
   });
 }
 
-built('the first screen waits for no text that comes later', async ({ open }) => {
+test('the first screen waits for no text that comes later', async ({ open }) => {
   for (const [viewport, locale] of [[desktop, 'en-US'], [phone, 'ko-KR']]) {
     const prepare = (context) => context.route('**/*-later.*', () => {});
     const page = await open({ viewport, locale, prepare, waitUntil: 'commit' });
@@ -50,7 +52,7 @@ built('the first screen waits for no text that comes later', async ({ open }) =>
   }
 });
 
-built('what is pressed or typed before the engine is there is done when it is', async ({ open }) => {
+test('what is pressed or typed before the engine is there is done when it is', async ({ open }) => {
   for (const act of [
     (page) => page.getByRole('button', { name: /^Run set/ }).click(),
     (page) => page.getByRole('textbox').pressSequentially('set score 42\n'),
@@ -63,7 +65,7 @@ built('what is pressed or typed before the engine is there is done when it is', 
   }
 });
 
-built('a second press before the engine is there takes nothing from the first', async ({ open }) => {
+test('a second press before the engine is there takes nothing from the first', async ({ open }) => {
   const [page, arrive] = await waiting(open, { viewport: phone, hasTouch: true });
   const run = page.getByRole('button', { name: /^Run set/ });
   for (const pressed of [run, run, page.locator('#first .node').first()]) await pressed.tap();
@@ -73,7 +75,7 @@ built('a second press before the engine is there takes nothing from the first', 
   await page.locator('.answer').getByText('OK').waitFor({ state: 'attached' });
 });
 
-built('who keeps tapping the first step until it answers kills nothing', async ({ open }) => {
+test('who keeps tapping the first step until it answers kills nothing', async ({ open }) => {
   const [page, arrive] = await waiting(open, { viewport: phone, hasTouch: true });
   const { x, y, width, height } = await page.getByRole('button', { name: /^Run set/ }).boundingBox();
   // All taps are of one moment: a busy machine would leave pauses between them that no finger does.
@@ -88,7 +90,7 @@ built('who keeps tapping the first step until it answers kills nothing', async (
   await nodeIs(page, '7001', 'off');
 });
 
-built('a line, a step and another line are all done, wherever the focus was', async ({ open }) => {
+test('a line, a step and another line are all done, wherever the focus was', async ({ open }) => {
   const [page, arrive] = await waiting(open);
   await page.keyboard.type('set name bob\n');
   await page.getByRole('button', { name: /^Run set/ }).click();
@@ -97,7 +99,7 @@ built('a line, a step and another line are all done, wherever the focus was', as
   await page.locator('.answer').getByText('"42"').waitFor({ state: 'attached' });
 });
 
-built('with a keyboard one types at once, in every window, and no line or half of one is lost', async ({ open }) => {
+test('with a keyboard one types at once, in every window, and no line or half of one is lost', async ({ open }) => {
   for (const viewport of [desktop, { width: 720, height: 480 }]) {
     const [page, arrive] = await waiting(open, { viewport });
     await page.keyboard.type('set user:1 kirk\nappend user:1 "!"\nget us');
@@ -109,21 +111,21 @@ built('with a keyboard one types at once, in every window, and no line or half o
   }
 });
 
-built('who comes for another cluster is not shown the first one meanwhile', async ({ open }) => {
+test('who comes for another cluster is not shown the first one meanwhile', async ({ open }) => {
   const [page, arrive] = await waiting(open, { path: '#exercise=two-masters' });
   check(await page.getByText('7001').isHidden() && await page.getByRole('progressbar').isVisible(), 'it is');
   check(await page.getByText('Loading the cluster').isVisible(), 'nothing says what one waits for');
   await arrive();
 });
 
-built('a frame shows the true picture of its lab before it is wanted', async ({ open }) => {
+test('a frame shows the true picture of its lab before it is wanted', async ({ open }) => {
   const page = await open({ path: '?embed&lab=three-masters&start=click', viewport: { width: 480, height: 360 }, waitUntil: 'commit' });
   await page.locator('#first .stage-svg').waitFor();
   check(await page.locator('#first .node').count() === 3, 'it is another lab');
   await screenshot(page, 'first-poster');
 });
 
-built('after one visit the page opens without a network, with lessons and both languages', async ({ open }) => {
+test('after one visit the page opens without a network, with lessons and both languages', async ({ open }) => {
   const { path, leave } = await mirror();
   const page = await open({ path, installs: true });
   await page.waitForFunction(() => navigator.serviceWorker.controller);

@@ -1,4 +1,4 @@
-// A browser, a page and a tally for the tests in this folder.
+// The fixtures and helpers of the tests in this folder. The runner is configured in playwright.config.js.
 //
 // Chromium is the one of the machine (SLOTLAB_CHROMIUM, /usr/bin/chromium, ...); nothing is downloaded.
 // The page under test is at SLOTLAB_URL, by default the dev server of `cargo xtask serve`.
@@ -6,7 +6,7 @@
 
 import { existsSync, mkdirSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
-import { chromium } from 'playwright-core';
+import { test as base } from '@playwright/test';
 import { bePatient } from './patient.mjs';
 
 export const desktop = { width: 1440, height: 900 };
@@ -22,30 +22,24 @@ export const flags = [
 ];
 
 /** A slow machine with a debug build may need so long for one thing. */
-const patience = 1000 * (process.env.SLOTLAB_PATIENCE ?? 60);
+export const patience = 1000 * (process.env.SLOTLAB_PATIENCE ?? 60);
 
 export const inFirefox = Boolean(process.env.SLOTLAB_FIREFOX);
 
-/** A page mostly waits until somebody has read it: so many tests run side by side. Firefox's take each other's focus. */
-const atOnce = Number(process.env.SLOTLAB_AT_ONCE ?? (inFirefox ? 1 : 3));
-
-class Skipped extends Error {}
-
 /** Ends a test in Firefox, where Playwright cannot do this. */
 export function needsChromium(what) {
-  if (inFirefox) throw new Skipped(what);
+  test.skip(inFirefox, `needs Chromium: ${what}`);
 }
 
-const tests = [];
-
 /**
- * Declares a test: a sentence, and `async ({ open }) => {}`. `open(options)` gives a new page in a context of
+ * Playwright's `test` with the fixture `open`. `open(options)` gives a new page in a context of
  * its own: `path` after the address, `init` to run in the page first, `prepare(context)`, `waitUntil`, whether it `installs`, and
  * what Playwright's newContext takes.
  */
-export function test(sentence, run) {
-  tests.push({ sentence, run });
-}
+export const test = base.extend({
+  open: openFixture,
+  ...inFirefox && { browser: [firefoxFixture, { scope: 'worker' }] },
+});
 
 /** Fails unless it is true. */
 export function check(holds, message) {
@@ -77,56 +71,26 @@ export async function evidence(page, name) {
   await page.screenshot({ path: `${screenshots}${name}.png` });
 }
 
-/**
- * Runs the declared tests, or those whose sentence has one of `words`; prints TAP lines and
- * `# N passed, N failed`, and ends the process.
- */
-export async function runAll(words = []) {
-  const browser = await launch();
-  const chosen = tests.filter(({ sentence }) => !words.length || words.some((word) => sentence.includes(word)));
-  let [failed, skipped] = [0, 0];
-  console.log(`1..${chosen.length}`);
-  const waiting = [...chosen.entries()];
-  const work = async () => {
-    for (let next = waiting.shift(); next; next = waiting.shift()) {
-      const [index, { sentence, run }] = next;
-      const began = Date.now();
-      const error = await runOne(browser, sentence, run);
-      if (error instanceof Skipped) {
-        skipped += 1;
-        console.log(`ok ${index + 1} - ${sentence} # SKIP ${error.message}`);
-        continue;
-      }
-      failed += error ? 1 : 0;
-      const seconds = Math.round((Date.now() - began) / 1000);
-      console.log(`${error ? 'not ok' : 'ok'} ${index + 1} - ${sentence} # ${seconds} s`);
-      if (error) console.log(indent(error.stack ?? String(error)));
-    }
-  };
-  await Promise.all(Array.from({ length: atOnce }, work));
-  await browser.close();
-  console.log(`# ${chosen.length - failed - skipped} passed, ${failed} failed${skipped ? `, ${skipped} skipped` : ''}`);
-  process.exit(failed === 0 ? 0 : 1);
-}
-
 /** The machine's own Firefox, if SLOTLAB_FIREFOX names it. Newer Playwrights ask it for what no ESR knows yet. */
-async function launch() {
-  if (!inFirefox) return chromium.launch({ executablePath: findChromium(), args: flags });
+async function firefoxFixture({}, use) {
   const { firefox } = await import('playwright-for-firefox');
   // Without a screen it has no mouse, and no window that is in front.
   const FINE_AND_HOVERS = 6;
   const firefoxUserPrefs = { 'ui.primaryPointerCapabilities': FINE_AND_HOVERS, 'focusmanager.testmode': true };
-  return firefox.launch({ channel: 'moz-firefox', executablePath: process.env.SLOTLAB_FIREFOX, firefoxUserPrefs });
+  const browser = await firefox.launch({ channel: 'moz-firefox', executablePath: process.env.SLOTLAB_FIREFOX, firefoxUserPrefs });
+  await use(browser);
+  await browser.close();
 }
 
-async function runOne(browser, sentence, run) {
+async function openFixture({ browser, actionTimeout }, use, testInfo) {
   const contexts = [];
   const complaints = [];
   const open = async ({ init, prepare, path = '', waitUntil = 'load', installs = false, ...options } = {}) => {
     ['hasTouch', 'reducedMotion'].filter((name) => options[name]).forEach(needsChromium);
     const context = await browser.newContext({ viewport: desktop, locale: 'en-US', ...options });
     contexts.push(context);
-    context.setDefaultTimeout(patience);
+    // The older Playwright that drives Firefox does not read the configuration.
+    context.setDefaultTimeout(actionTimeout);
     if (!installs) await context.addInitScript(() => delete Navigator.prototype.serviceWorker);
     if (process.env.SLOTLAB_WORKER === 'no') await context.addInitScript(() => delete globalThis.Worker);
     if (init) {
@@ -139,18 +103,12 @@ async function runOne(browser, sentence, run) {
     await page.goto(new URL(path, address).href, { waitUntil });
     return page;
   };
-  try {
-    await run({ open });
-    check(complaints.length === 0, `the page complained:\n${complaints.join('\n')}`);
-    return null;
-  } catch (error) {
-    if (error instanceof Skipped) return error;
-    await keepEvidence(contexts, sentence);
-    error.stack += complaints.length ? `\nthe page said:\n${complaints.join('\n')}` : '';
-    return error;
-  } finally {
-    await Promise.all(contexts.map((context) => context.close()));
-  }
+  await use(open);
+  // Closing a page can fail its pending requests, which says nothing about the test.
+  const logged = testInfo.status === 'skipped' ? [] : [...complaints];
+  if (logged.length || testInfo.status !== testInfo.expectedStatus) await keepEvidence(contexts, testInfo.title);
+  await Promise.all(contexts.map((context) => context.close()));
+  check(logged.length === 0, `the page complained:\n${logged.join('\n')}`);
 }
 
 export function listen(page, complaints) {
@@ -186,5 +144,3 @@ export function findChromium() {
   }
   return found;
 }
-
-const indent = (text) => text.split('\n').map((line) => `  ${line}`).join('\n');

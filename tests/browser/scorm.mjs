@@ -54,10 +54,7 @@ async function system(files, front) {
 }
 
 test('a learning system keeps each step, resumes it in a new browser, and hears that the exercise is solved', async ({ open }) => {
-  if (!process.env.CI && !(await fetch(new URL('slotlab.html', home))).ok) {
-    console.log('# this server has no slotlab.html: cargo xtask serve');
-    return;
-  }
+  test.skip(!process.env.CI && !(await fetch(new URL('slotlab.html', home))).ok, 'this server has no slotlab.html');
   const teacher = await open();
   await teacher.getByRole('button', { name: 'Lessons' }).click();
   await teacher.getByRole('button', { name: 'In a class' }).click();

@@ -3,7 +3,8 @@
 import { check, needsChromium, screenshot, test } from './harness.mjs';
 import { button, clock, leave, node, nodeIs, press, say, speed } from './learner.mjs';
 
-const withWorker = process.env.SLOTLAB_WORKER === 'no' ? () => {} : test;
+const skipWithoutWorker = (title, body) => test.skip(title, { annotation: { type: 'skip', description: 'SLOTLAB_WORKER=no' } }, body);
+const withWorker = process.env.SLOTLAB_WORKER === 'no' ? skipWithoutWorker : test;
 
 /** Lets a test come between page and worker: `lag` in milliseconds, and `garble` for the next message. */
 function tap() {

@@ -163,8 +163,7 @@ test('a recording of slotlab serve with redis-cli opens in the page', async ({ o
   const missing = [slotlab, '/usr/bin/redis-cli'].filter((program) => !existsSync(program));
   if (missing.length) {
     check(process.env.CI !== 'true', `CI must have ${missing}`);
-    console.log(`# skipped: ${missing} is missing`);
-    return;
+    test.skip(true, `${missing} is missing`);
   }
   const port = 20_000 + (process.pid % 20_000);
   const serve = spawn(slotlab, ['serve', '--quiet', '--nodes', '6', '--replicas', '1', '--port', String(port)]);

@@ -10,10 +10,7 @@ import { node, press, ready, say, story, told } from './learner.mjs';
 
 test('one file from a disk: a key, a dead master, its successor, a lesson', async ({ open }) => {
   const answer = await fetch(new URL('slotlab.html', home));
-  if (!answer.ok && !process.env.CI) {
-    console.log('# this server has no slotlab.html: cargo xtask serve');
-    return;
-  }
+  test.skip(!answer.ok && !process.env.CI, 'this server has no slotlab.html');
   check(answer.ok, 'the published page has no slotlab.html');
   const file = join(mkdtempSync(join(tmpdir(), 'slotlab-')), 'slotlab.html');
   writeFileSync(file, Buffer.from(await answer.arrayBuffer()));

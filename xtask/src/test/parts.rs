@@ -161,7 +161,7 @@ fn browser() -> Result<Tally> {
     if !run::cargo(&["test", "--no-run", ALL[0], ALL[1], "--test", SERVE]).status()?.success() {
         return Ok(Tally::of_check(false));
     }
-    let mut node = run::command("node", &["tests/browser/run.mjs"]);
+    let mut node = run::command("node", &["node_modules/@playwright/test/cli.js", "test"]);
     node.env("SLOTLAB_URL", serve::folder(project::dist())?);
     let (succeeded, output) = run::listen(node, Stream::Stdout)?;
     Ok(Tally::of_program(succeeded, &output))

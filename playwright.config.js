@@ -1,0 +1,28 @@
+// The configuration of the browser tests; tests/browser/README.md says how to run them.
+
+import { defineConfig } from '@playwright/test';
+import { findChromium, flags, inFirefox, patience } from './tests/browser/harness.mjs';
+
+/** The modules of tests/browser that are not test files. */
+const helpers = ['elsewhere', 'hand', 'hand-in', 'harness', 'learner', 'look', 'patient', 'summary-reporter'];
+
+export default defineConfig({
+  testDir: 'tests/browser',
+  testMatch: '*.mjs',
+  testIgnore: helpers.map((name) => `${name}.mjs`),
+  outputDir: 'target/playwright',
+  reporter: [['list'], ['./tests/browser/summary-reporter.mjs']],
+  forbidOnly: Boolean(process.env.CI),
+  // A retry would hide a race in the page.
+  retries: 0,
+  fullyParallel: true,
+  // Tests mostly wait for animations, so three fit on two cores. Firefox windows take each other's focus.
+  workers: Number(process.env.SLOTLAB_AT_ONCE ?? (inFirefox ? 1 : 3)),
+  // Only ends a test that hangs outside any action: each action has its own timeout.
+  timeout: 10 * patience,
+  use: {
+    actionTimeout: patience,
+    navigationTimeout: patience,
+    launchOptions: inFirefox ? {} : { executablePath: findChromium(), args: flags },
+  },
+});
