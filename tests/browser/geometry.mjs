@@ -1,6 +1,7 @@
 // Words on the stage as the browser draws them: view/width.rs guesses how wide they are before.
 
 import { check, desktop, phone, screenshot, test } from './harness.mjs';
+import { inMatrix } from './matrix.mjs';
 
 /** Every pair of words that touch, every word on a node, and every word that is cut, as they are drawn. */
 const faults = () => {
@@ -39,7 +40,7 @@ const faults = () => {
 
 for (const [name, viewport] of Object.entries({
   desk: desktop, phone, low: { width: 720, height: 480 }, tiny: { width: 480, height: 360 }, wide: { width: 2560, height: 1440 },
-})) {
+}).filter(([, size]) => inMatrix(size))) {
   for (const locale of ['en-US', 'ko-KR']) {
     test(`words on the stage cover nothing: ${name}, ${locale}`, async ({ open }) => {
       const page = await open({ viewport, locale });

@@ -3,11 +3,12 @@
 import { check, desktop, evidence, phone, screenshot, test } from './harness.mjs';
 import { node, press, ready, say, told } from './learner.mjs';
 import { faults } from './look.mjs';
+import { inMatrix } from './matrix.mjs';
 
 const windows = [
   [360, 400], [390, 844], [844, 390], [480, 360], [720, 480], [768, 1024], [900, 600], [1280, 720], [1440, 900],
   [2560, 1440], [720, 450], // the last is a desk at 200 % zoom
-];
+].filter(([width, height]) => inMatrix({ width, height }));
 
 /** The drawing has the size of its stage. */
 const drawn = (page) => page.waitForFunction(() => {
