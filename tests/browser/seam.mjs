@@ -1,6 +1,6 @@
 // The engine is a program apart: it may be slow, panic, or have no worker, and the page goes on.
 
-import { check, needsChromium, screenshot, test } from './harness.mjs';
+import { address, becomes, check, needsChromium, screenshot, test } from './harness.mjs';
 import { button, clock, leave, node, nodeIs, press, say, speed } from './learner.mjs';
 
 const skipWithoutWorker = (title, body) => test.skip(title, { annotation: { type: 'skip', description: 'SLOTLAB_WORKER=no' } }, body);
@@ -89,18 +89,46 @@ test('packets are painted while they move, and are elements when time stands sti
   await painted(false);
 });
 
-test('the first step waits neither for the other language nor for the rest of a program', async ({ open }) => {
+/** Runs the first commands and leaves the page, which then saves its state. */
+async function firstStep(page) {
+  await say(page, 'set score 42', 'OK');
+  await page.keyboard.type('set cart apples\n', { delay: 100 });
+  await page.locator('.answer').getByText('Redirected').waitFor();
+  await page.evaluate(leave);
+}
+
+test('the first step does not wait for the other language', async ({ open }) => {
   for (const locale of ['en-US', 'ko-KR']) {
     const waited = [];
     const note = (request) => request.resourceType() === 'xhr' && waited.push(request.url());
-    // The rest comes only to who stands still for it.
-    const late = (route) => route.request().resourceType() === 'xhr' && route.continue();
-    const page = await open({ locale, prepare: (context) => context.on('request', note).route(/_rest\./, late) });
-    await say(page, 'set score 42', 'OK');
-    await page.keyboard.type('set cart apples\n', { delay: 100 });
-    await page.locator('.answer').getByText('Redirected').waitFor();
-    await page.evaluate(leave);
+    await firstStep(await open({ locale, prepare: (context) => context.on('request', note) }));
     check(waited.length === 0, `${locale}: ${waited}`);
+  }
+});
+
+test('the first step does not wait for the rest of a program', async ({ open }) => {
+  needsChromium('to hold back what a worker asks for');
+  // The service worker lists every file of a build.
+  const isSplit = (await (await fetch(new URL('keeper.js', address))).text()).includes('_rest.');
+  check(isSplit || !process.env.SLOTLAB_PUBLISHED, 'the published build has no _rest files');
+  test.skip(!isSplit, 'only the published build has _rest files: cargo xtask test --published');
+  for (const locale of ['en-US', 'ko-KR']) {
+    const [held, waited] = [[], []];
+    // The background fetch is never answered, so code that needs the rest has to load it with a synchronous request.
+    const holdBack = (route) => {
+      const isSynchronous = route.request().resourceType() === 'xhr';
+      (isSynchronous ? waited : held).push(route.request().url());
+      return isSynchronous && route.continue();
+    };
+    const page = await open({ locale, prepare: (context) => context.route(/_rest\./, holdBack) });
+    const forBoth = (urls) => ['page_rest.', 'engine_rest.'].every((name) => urls.some((url) => url.includes(name)));
+    check(await becomes(() => forBoth(held)), `${locale}: held back only ${held}`);
+    await firstStep(page);
+    check(waited.length === 0, `${locale}: ${waited}`);
+
+    // Lessons are in the rest of both programs: this shows that the check above would have seen a request.
+    await button(page, locale === 'ko-KR' ? '학습' : 'Lessons').click();
+    check(await becomes(() => forBoth(waited)), `${locale}: the lessons loaded only ${waited}`);
   }
 });
 

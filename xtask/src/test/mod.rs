@@ -70,8 +70,11 @@ fn parse(arguments: Vec<OsString>) -> Result<Vec<&'static Part>> {
     if chosen.is_empty() {
         chosen.extend(PARTS);
     }
-    let page = chosen.iter_mut().filter(|part| published && part.name == PUBLISHED.name);
-    page.for_each(|part| *part = &PUBLISHED);
+    if published {
+        for part in &mut chosen {
+            *part = PUBLISHED.iter().find(|other| other.name == part.name).unwrap_or(part);
+        }
+    }
     Ok(chosen)
 }
 

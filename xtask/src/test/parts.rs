@@ -54,14 +54,21 @@ pub(super) const PARTS: &[Part] = &[
     part("eslint", "has ESLint something to say?", When::Alone, eslint),
     Part {
         needs: Some("page"),
-        ..part("browser", "a real browser drives the published page", When::Alone, browser)
+        ..part("browser", "a real browser drives the page", When::Alone, || browser(For::Tests))
     },
 ];
 
-/// With `--published` in the place of `page`: the browser drives what readers get, which takes the compiler longer
-/// than all tests together.
-pub(super) const PUBLISHED: Part =
-    part("page", "the page as it is published, and its size", When::Beside, published);
+/// With `--published`, these replace the parts of the same names: the browser drives what readers get, which takes
+/// the compiler longer than all tests together.
+pub(super) const PUBLISHED: &[Part] = &[
+    part("page", "the page as it is published, and its size", When::Beside, published),
+    Part {
+        needs: Some("page"),
+        ..part("browser", "a real browser drives the published page", When::Alone, || {
+            browser(For::Readers)
+        })
+    },
+];
 
 /// The test that reads recordings; a part of its own.
 const ORACLE: &str = "oracle";
@@ -154,7 +161,7 @@ fn published() -> Result<Tally> {
     Ok(Tally::of_check(true))
 }
 
-fn browser() -> Result<Tally> {
+fn browser(build: For) -> Result<Tally> {
     setup::debian(&[Package::Chromium, Package::KoreanFont, Package::Redis])?;
     setup::npm_packages()?;
     // What the command line records opens in the page. It comes with its test; alone it has other features.
@@ -163,6 +170,10 @@ fn browser() -> Result<Tally> {
     }
     let mut node = run::command("node", &["node_modules/@playwright/test/cli.js", "test"]);
     node.env("SLOTLAB_URL", serve::folder(project::dist())?);
+    if build == For::Readers {
+        // Tests of the published build then fail instead of skipping themselves if it lacks something.
+        node.env("SLOTLAB_PUBLISHED", "1");
+    }
     let (succeeded, output) = run::listen(node, Stream::Stdout)?;
     Ok(Tally::of_program(succeeded, &output))
 }
