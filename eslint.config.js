@@ -1,4 +1,5 @@
 // ESLint's recommended rules for all JavaScript but the files that are older than this check.
+// The type check (xtask/src/test/typecheck.mjs) exempts the same files.
 
 import js from '@eslint/js';
 import globals from 'globals';
@@ -24,8 +25,13 @@ const exempt = {
   'xtask/src/serve': ['reload.js'],
 };
 
+export const exemptFiles = Object.entries(exempt).flatMap(([folder, names]) => names.map((name) => `${folder}/${name}`));
+
+/** Build output, and the symbolic links through which the crates package files of embed/ and www/. */
+export const ignoredFolders = ['target', 'fuzz/target', 'dist', 'crates/**/assets/embed', 'crates/**/assets/www'];
+
 export default [
-  { ignores: ['target/', 'dist/', ...Object.entries(exempt).flatMap(([folder, names]) => names.map((name) => `${folder}/${name}`))] },
+  { ignores: [...ignoredFolders, ...exemptFiles] },
   js.configs.recommended,
   // Browser tests run in Node and pass functions to the page.
   { languageOptions: { globals: { ...globals.browser, ...globals.node } } },

@@ -50,8 +50,9 @@ pub(super) const PARTS: &[Part] = &[
     part("native", "all tests on this machine", When::Alone, native),
     part("oracle", "recordings of the real Redis, and the real one live", When::Alone, oracle),
     part("serve", "redis-cli and other people's clients on real sockets", When::Alone, serve_part),
-    // Alone, because it may install the npm packages that the page's build uses.
+    // Alone, because they may install the npm packages that the page's build uses.
     part("eslint", "has ESLint something to say?", When::Alone, eslint),
+    part("tsc", "does new JavaScript source pass the type check?", When::Alone, tsc),
     Part {
         needs: Some("page"),
         ..part("browser", "a real browser drives the page", When::Alone, || browser(For::Tests))
@@ -90,6 +91,12 @@ fn eslint() -> Result<Tally> {
     let mut eslint =
         run::command("node", &["node_modules/eslint/bin/eslint.js", "--max-warnings=0"]);
     Ok(Tally::of_check(eslint.status()?.success()))
+}
+
+fn tsc() -> Result<Tally> {
+    setup::npm_packages()?;
+    let mut tsc = run::command("node", &["xtask/src/test/typecheck.mjs"]);
+    Ok(Tally::of_check(tsc.status()?.success()))
 }
 
 /// Cargo builds a dependency anew for each set of features, and the sets follow from the packages that are asked
