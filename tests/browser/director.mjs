@@ -54,7 +54,7 @@ test('after a phone was turned and turned back the playhead is on the track', as
   const onTrack = ([track, head]) => track.left - 2 <= head.left && head.right <= track.right + 2;
   for (const size of [{ width: 844, height: 390 }, phone]) {
     await page.setViewportSize(size);
-    await page.waitForTimeout(300);
+    await page.waitForFunction(() => document.querySelector('.stage-svg').clientWidth === document.querySelector('.stage').clientWidth);
   }
   check(await becomes(async () => onTrack(await places())), JSON.stringify(await places()));
 });
