@@ -50,18 +50,26 @@ pub(super) const PARTS: &[Part] = &[
     part("native", "all tests on this machine", When::Alone, native),
     part("oracle", "recordings of the real Redis, and the real one live", When::Alone, oracle),
     part("serve", "redis-cli and other people's clients on real sockets", When::Alone, serve_part),
-    // Alone, because it may install the npm packages that the page's build uses.
+    // Alone, because they may install the npm packages that the page's build uses.
     part("eslint", "has ESLint something to say?", When::Alone, eslint),
+    part("tsc", "does new JavaScript source pass the type check?", When::Alone, tsc),
     Part {
         needs: Some("page"),
-        ..part("browser", "a real browser drives the published page", When::Alone, browser)
+        ..part("browser", "a real browser drives the page", When::Alone, || browser(For::Tests))
     },
 ];
 
-/// With `--published` in the place of `page`: the browser drives what readers get, which takes the compiler longer
-/// than all tests together.
-pub(super) const PUBLISHED: Part =
-    part("page", "the page as it is published, and its size", When::Beside, published);
+/// With `--published`, these replace the parts of the same names: the browser drives what readers get, which takes
+/// the compiler longer than all tests together.
+pub(super) const PUBLISHED: &[Part] = &[
+    part("page", "the page as it is published, and its size", When::Beside, published),
+    Part {
+        needs: Some("page"),
+        ..part("browser", "a real browser drives the published page", When::Alone, || {
+            browser(For::Readers)
+        })
+    },
+];
 
 /// The test that reads recordings; a part of its own.
 const ORACLE: &str = "oracle";
@@ -83,6 +91,12 @@ fn eslint() -> Result<Tally> {
     let mut eslint =
         run::command("node", &["node_modules/eslint/bin/eslint.js", "--max-warnings=0"]);
     Ok(Tally::of_check(eslint.status()?.success()))
+}
+
+fn tsc() -> Result<Tally> {
+    setup::npm_packages()?;
+    let mut tsc = run::command("node", &["xtask/src/test/typecheck.mjs"]);
+    Ok(Tally::of_check(tsc.status()?.success()))
 }
 
 /// Cargo builds a dependency anew for each set of features, and the sets follow from the packages that are asked
@@ -154,15 +168,19 @@ fn published() -> Result<Tally> {
     Ok(Tally::of_check(true))
 }
 
-fn browser() -> Result<Tally> {
+fn browser(build: For) -> Result<Tally> {
     setup::debian(&[Package::Chromium, Package::KoreanFont, Package::Redis])?;
     setup::npm_packages()?;
     // What the command line records opens in the page. It comes with its test; alone it has other features.
     if !run::cargo(&["test", "--no-run", ALL[0], ALL[1], "--test", SERVE]).status()?.success() {
         return Ok(Tally::of_check(false));
     }
-    let mut node = run::command("node", &["tests/browser/run.mjs"]);
+    let mut node = run::command("node", &["node_modules/@playwright/test/cli.js", "test"]);
     node.env("SLOTLAB_URL", serve::folder(project::dist())?);
+    if build == For::Readers {
+        // Tests of the published build then fail instead of skipping themselves if it lacks something.
+        node.env("SLOTLAB_PUBLISHED", "1");
+    }
     let (succeeded, output) = run::listen(node, Stream::Stdout)?;
     Ok(Tally::of_program(succeeded, &output))
 }
