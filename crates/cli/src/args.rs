@@ -13,7 +13,7 @@ use std::path::PathBuf;
 
 /// `slotlab help`.
 pub(crate) const HELP: &str = "\
-Slotlab: a Redis Cluster that is simulated, right to the byte and the millisecond of Redis 7.0.15.
+Slotlab: a Redis Cluster simulator, tested against Redis 7.0.15.
 
 usage: slotlab serve --nodes N [--replicas R] [--empty] [options]
        slotlab serve (--lab WHAT | -f FILE) [--profile NAME] [--env-file FILE] [--publish] [options]
