@@ -27,7 +27,7 @@ const COMMANDS: [Usage; 5] = [
     Usage {
         name: "test",
         arguments: "[--published] [--only <part>]..",
-        says: "Run everything; the parts are fmt clippy compile wasm page native oracle serve eslint browser",
+        says: "Run everything; the parts are fmt clippy compile wasm page native oracle serve eslint tsc browser",
         details: "  --published      Drive the page that readers get, and weigh it: its build takes long\n  \
                   --only <part>..  Run these parts only: cargo xtask test --only fmt clippy native\n\n\
                   The last line is `N passed, N failed`; the exit code is 0 if nothing failed.",
