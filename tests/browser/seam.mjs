@@ -106,7 +106,8 @@ test('the first step does not wait for the other language', async ({ open }) => 
   }
 });
 
-test('the first step does not wait for the rest of a program', async ({ open }) => {
+// The build chooses what goes into the rest by tracing a visit with a worker.
+withWorker('the first step does not wait for the rest of a program', async ({ open }) => {
   needsChromium('to hold back what a worker asks for');
   // The service worker lists every file of a build.
   const isSplit = (await (await fetch(new URL('keeper.js', address))).text()).includes('_rest.');
