@@ -1,0 +1,316 @@
+//! Grading: a hand-in is played again in the engine, from the exercise's own beginning, and looked at there.
+//!
+//! Nothing that it says about success is read, for it says nothing of the kind. It is played in pieces, in a session
+//! that nobody sees. Invariants: whatever was handed in, it ends, for each part has an event budget; a part that is
+//! refused does not affect the others. Absent: words (`view::grades`).
+
+use super::action_summary::{deed, deeds, refused};
+use crate::app::Session;
+use crate::app::labs::store::Shelf;
+use crate::app::lessons::{Begin, Given, PartPhase, see};
+use crate::app::run::Run;
+use crate::script::fingerprint;
+use crate::seam::page::Page;
+use crate::teach::hand_in::Trouble;
+use crate::teach::limits::MAX_PART_EVENTS;
+use crate::teach::{
+    Exercise, Expression, HandIn, Lesson, OWN, PartError, Seen, Task, Work, seed_of,
+};
+use crate::timeline::{Recording, Setting};
+use crate::words::Time;
+use serde::{Deserialize, Serialize};
+
+/// What came of a hand-in.
+#[derive(Clone, PartialEq, Debug, Default, Serialize, Deserialize)]
+pub struct Grade {
+    /// What was handed in.
+    pub hand: HandIn,
+    /// Each part with something to bring about.
+    pub tasks: Vec<Judged>,
+    /// Each question that the run answers.
+    pub guesses: Vec<Guess>,
+    /// Whether the luck of the run is that of somebody with another name.
+    pub is_borrowed: bool,
+}
+
+/// A part, played again.
+#[derive(Clone, PartialEq, Debug, Default, Serialize, Deserialize)]
+pub struct Judged {
+    /// Which.
+    pub part: usize,
+    /// Which of the things that must become true are.
+    pub goals: Vec<bool>,
+    /// Which of the things that must stay true are.
+    pub rules: Vec<bool>,
+    /// What was done.
+    pub way: Vec<String>,
+    /// The first thing that did not work, or broke a rule.
+    pub wrong: Option<Wrong>,
+    /// How long it took in the run, in microseconds.
+    pub took: u64,
+    /// Whether the run came to the moment that the student saw; None if that is not known.
+    pub same: Option<bool>,
+    /// The run as a link, to watch it.
+    pub link: String,
+    /// Why the part was refused, if it was. Then no goal is reached, and there is no way and no link.
+    #[serde(default)]
+    pub error: Option<PartError>,
+}
+
+/// A wrong turn.
+#[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
+pub enum Wrong {
+    /// Something that was refused, and in which words.
+    Refused(String, String),
+    /// Something that broke the rule with this place.
+    Broke(String, usize),
+}
+
+/// A prediction.
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize, Deserialize)]
+pub struct Guess {
+    /// In which part.
+    pub part: usize,
+    /// What was guessed, if anything.
+    pub guess: Option<usize>,
+    /// What happened in this run.
+    pub happened: Option<usize>,
+}
+
+impl Judged {
+    /// Whether all is as it must be.
+    pub fn is_solved(&self) -> bool {
+        !self.goals.is_empty() && self.goals.iter().chain(&self.rules).all(|holds| *holds)
+    }
+    /// Why this part could not be graded. A refused part is not solved.
+    pub fn refusal(&self) -> Option<PartError> {
+        self.error
+    }
+    /// A part that was not replayed: nothing was done in it, or it was refused.
+    fn unplayed(part: usize, exercise: &Exercise, error: Option<PartError>) -> Judged {
+        let (goals, rules) = (vec![false; exercise.goals.len()], vec![true; exercise.rules.len()]);
+        Judged { part, goals, rules, error, ..Judged::default() }
+    }
+}
+
+impl Grade {
+    /// Whether every part is solved.
+    pub fn is_solved(&self) -> bool {
+        !self.tasks.is_empty() && self.tasks.iter().all(Judged::is_solved)
+    }
+    /// How many hints were opened.
+    pub fn hints(&self) -> usize {
+        self.hand.works.iter().map(|work| work.hints).fold(0, usize::saturating_add)
+    }
+    /// The first wrong turn of all.
+    pub fn wrong(&self) -> Option<&Wrong> {
+        self.tasks.iter().find_map(|task| task.wrong.as_ref())
+    }
+}
+
+/// A hand-in that is played again.
+#[derive(Debug)]
+pub struct Grading {
+    exercise: Lesson,
+    session: Session,
+    grade: Grade,
+    /// Which part comes next; None before the beginning.
+    next: Option<usize>,
+    playing: Option<Playing>,
+}
+
+/// A part that is played again.
+#[derive(Debug)]
+struct Playing {
+    work: Work,
+    begin: Begin,
+    /// The world's count of handled events at which the part's budget ends.
+    last_event: u64,
+    played: usize,
+    last: Option<String>,
+    wrong: Option<Wrong>,
+}
+
+impl Grading {
+    /// Begins with a hand-in for this exercise.
+    pub fn new(exercise: &Lesson, hand: HandIn) -> Grading {
+        let mut session = Session::empty(Page::default(), Shelf::default());
+        let exercise = Lesson { id: OWN.into(), ..exercise.clone() };
+        (session.class.own, session.class.unseen) = (Some(exercise.clone()), true);
+        // Work that began in an earlier version keeps that version's seed.
+        let seed = |digest| exercise.seed.unwrap_or_else(|| seed_of(&hand.name, digest));
+        let is_borrowed = exercise.versions().all(|digest| seed(digest) != hand.seed);
+        let grade = Grade { hand, is_borrowed, ..Grade::default() };
+        Grading { exercise, session, grade, next: None, playing: None }
+    }
+
+    /// Plays it to its end, in pieces of so many events, where nobody waits for a frame.
+    pub fn finish(mut self, piece: u64) -> Result<Grade, Trouble> {
+        loop {
+            if let Some(came) = self.go_on(piece) {
+                return came;
+            }
+        }
+    }
+
+    /// Plays on, about so many events; what came of it, once it is known.
+    pub fn go_on(&mut self, events: u64) -> Option<Result<Grade, Trouble>> {
+        if let Some(playing) = self.playing.take() {
+            let part = playing.work.part;
+            if let Err(error) = self.play(playing, events) {
+                self.refuse(part, error);
+            }
+            return None;
+        }
+        let Some(part) = self.next else {
+            if self.grade.hand.exercise != self.exercise.digest {
+                return Some(Err(Trouble::OtherExercise));
+            }
+            let hand = HandIn { seed: self.grade.hand.seed, ..HandIn::default() };
+            self.session.attend_as(OWN, Some(Given { hand, ..Given::default() }), None);
+            self.next = Some(0);
+            // An exercise that cannot begin is its author's mistake.
+            return self.session.class.at.is_none().then_some(Err(Trouble::Impossible));
+        };
+        let Some(own) = self.exercise.parts.get(part).cloned() else {
+            return Some(Ok(std::mem::take(&mut self.grade)));
+        };
+        self.next = Some(part + 1);
+        match &own.task {
+            Task::Read => {}
+            Task::Predict(_) => {
+                self.session.come_on(&self.exercise, part);
+                self.session.foresee();
+                let happened = match self.session.class.at.as_ref().map(|at| at.stage) {
+                    Some(PartPhase::Watch(seeing)) => seeing.happened,
+                    _ => None,
+                };
+                let guess = self.grade.hand.guesses.iter().find(|(own, _)| *own == part);
+                let guess = guess.map(|(_, choice)| *choice);
+                self.grade.guesses.push(Guess { part, guess, happened });
+            }
+            Task::Exercise(exercise) => {
+                if let Err(error) = self.begin(part, exercise) {
+                    self.refuse(part, error);
+                }
+            }
+        }
+        None
+    }
+
+    fn refuse(&mut self, part: usize, error: PartError) {
+        if let Task::Exercise(exercise) = &self.exercise.parts[part].task {
+            self.grade.tasks.push(Judged::unplayed(part, exercise, Some(error)));
+        }
+    }
+
+    fn begin(&mut self, part: usize, exercise: &Exercise) -> Result<(), PartError> {
+        let Some(work) = self.grade.hand.works.iter().find(|work| work.part == part).cloned()
+        else {
+            self.grade.tasks.push(Judged::unplayed(part, exercise, None));
+            return Ok(());
+        };
+        self.session.come_on(&self.exercise, part);
+        let begin = self.session.class.at.as_ref().and_then(|at| at.begin());
+        let (Some(begin), Some(run)) = (begin, &mut self.session.run) else {
+            return Err(PartError::Impossible);
+        };
+        work.validate(run.world().spec(), 0)?;
+        run.again(&begin.mark);
+        let last_event = run.world().events_handled() + MAX_PART_EVENTS;
+        self.playing =
+            Some(Playing { work, begin, last_event, played: 0, last: None, wrong: None });
+        Ok(())
+    }
+
+    /// Plays a piece of what was done.
+    fn play(&mut self, mut own: Playing, mut events: u64) -> Result<(), PartError> {
+        let Some(Task::Exercise(exercise)) =
+            self.exercise.parts.get(own.work.part).map(|part| &part.task)
+        else {
+            return Err(PartError::Impossible);
+        };
+        let Some(run) = &mut self.session.run else { return Err(PartError::Impossible) };
+        // A caller's piece may be larger than the whole budget.
+        events = events.min(MAX_PART_EVENTS);
+        while events != 0 {
+            let next = own.work.acts.get(own.played);
+            let at = own.begin.at.plus_micros(next.map_or(own.work.at, |(at, _)| *at));
+            let has_arrived = run.approach(at, &mut events);
+            if own.last_event < run.world().events_handled() {
+                return Err(PartError::TooManyEvents);
+            }
+            if !has_arrived {
+                break;
+            }
+            run.look();
+            if own.wrong.is_none() {
+                own.wrong = broken(run, own.begin, exercise, own.last.as_ref());
+            }
+            let Some((_, action)) = next else {
+                let mut setting =
+                    match self.exercise.run.as_ref().and_then(|run| run.setting.clone()) {
+                        Some(setting) => setting,
+                        None => Box::new(Setting {
+                            ready: self.exercise.lab.clone(),
+                            ..Setting::default()
+                        }),
+                    };
+                // Whoever watches it sees whose it is.
+                setting.name = format!("{}: {}", self.grade.hand.name, self.exercise.title);
+                (setting.lang, setting.panels) = (String::new(), Vec::new());
+                let judged = judge(run, own, exercise, setting);
+                self.grade.tasks.push(judged);
+                return Ok(());
+            };
+            let did = deed(run, action);
+            run.repeat(action).map_err(|_| PartError::Impossible)?;
+            own.last = did.or(own.last);
+            own.played += 1;
+            events = events.saturating_sub(10);
+        }
+        self.playing = Some(own);
+        Ok(())
+    }
+}
+
+fn all(seen: &Seen<'_>, list: &[(String, Expression)]) -> Vec<bool> {
+    list.iter().map(|(_, ask)| ask.holds(seen)).collect()
+}
+
+/// The rule that the last deed broke.
+fn broken(run: &Run, begin: Begin, exercise: &Exercise, last: Option<&String>) -> Option<Wrong> {
+    let rules = see(run, begin, |seen| all(seen, &exercise.rules));
+    let broken = rules.iter().position(|holds| !holds)?;
+    Some(Wrong::Broke(last?.clone(), broken))
+}
+
+fn judge(run: &mut Run, own: Playing, exercise: &Exercise, setting: Box<Setting>) -> Judged {
+    run.repeated();
+    let begin = own.begin;
+    let (goals, rules) =
+        see(run, begin, |seen| (all(seen, &exercise.goals), all(seen, &exercise.rules)));
+    let log = run.log();
+    let refused = refused(run, &log[begin.log.min(log.len())..]);
+    let refused = refused.map(|(did, says)| Wrong::Refused(did, says));
+    let way = deeds(run, &own.work.acts);
+    Judged {
+        part: own.work.part,
+        goals,
+        rules,
+        way,
+        wrong: refused.or(own.wrong),
+        took: own.work.at,
+        same: own.work.seen.map(|seen| seen == fingerprint(run.world(), &[])),
+        link: link(run, begin.at, setting),
+        error: None,
+    }
+}
+
+/// The run as whoever watches it opens it: its clock begins where the part does.
+fn link(run: &Run, zero: Time, setting: Box<Setting>) -> String {
+    let recording = run.timeline().recording();
+    let zero = zero.micros_since(run.start());
+    let setting = Some(setting);
+    Recording { zero, setting, ..recording }.to_link()
+}

@@ -1,0 +1,43 @@
+//! A hand-in on its way to the thread or worker that grades it, and its result on the way back.
+
+use super::grading::{Grade, Grading};
+use crate::teach::hand_in::Trouble;
+use crate::teach::{HandIn, Lesson, OWN, read};
+use serde::{Deserialize, Serialize};
+
+/// All that another thread needs to grade a hand-in.
+#[derive(Debug, Serialize, Deserialize)]
+pub struct LentPaper {
+    pub(crate) number: u64,
+    /// The exercise's file.
+    pub(crate) exercise: String,
+    pub(crate) hand: Result<HandIn, Trouble>,
+}
+
+/// What came of it there.
+#[derive(Debug, Serialize, Deserialize)]
+pub struct GradedPaper {
+    pub(crate) number: u64,
+    pub(crate) came: Result<Grade, Trouble>,
+}
+
+/// Events that are played before somebody looks at the clock again.
+pub(crate) const PIECE: u64 = 1_500;
+
+impl LentPaper {
+    /// Plays it to its end.
+    pub fn grade(self) -> GradedPaper {
+        let number = self.number;
+        GradedPaper { number, came: self.begin().and_then(|grading| grading.finish(PIECE)) }
+    }
+    /// The result to report if grading it panics.
+    pub fn refusal(&self) -> GradedPaper {
+        GradedPaper { number: self.number, came: Err(Trouble::Impossible) }
+    }
+    pub(crate) fn begin(self) -> Result<Grading, Trouble> {
+        let hand = self.hand?;
+        let exercise = read(OWN, &self.exercise).expect("it was read before it was lent");
+        // The hand-in may be for an earlier version, whose digest also gave the student their seed.
+        Ok(Grading::new(&Lesson { digest: hand.exercise.clone(), ..exercise }, hand))
+    }
+}

@@ -1,0 +1,119 @@
+//! The hand-ins of a class, each as it came out, and whose runs are the same.
+//!
+//! "The same" is a reason to ask, not a verdict: it is said with its reason, and the teacher judges.
+
+use super::grading::Grade;
+use crate::seam::storage::checksum;
+use crate::teach::HandIn;
+use crate::teach::hand_in::Trouble;
+use crate::words::order::Gather;
+use std::collections::{BTreeMap, BTreeSet};
+
+/// A hand-in and what came of it.
+#[derive(Clone, PartialEq, Debug)]
+pub struct Marked {
+    /// Whose it says it is; a file's name or a line's number if it cannot be read.
+    pub from: String,
+    /// What came of it.
+    pub came: Result<Grade, Trouble>,
+    /// Those before it that are the same run under another name.
+    pub like: Vec<usize>,
+}
+
+/// All of them, in the order in which they came.
+#[derive(Clone, PartialEq, Debug, Default)]
+pub struct ClassMarks(pub Vec<Marked>);
+
+impl ClassMarks {
+    /// Adds one.
+    pub fn add(&mut self, from: String, came: Result<Grade, Trouble>) {
+        let grades = self.0.iter().enumerate();
+        let like = grades.filter(|(_, other)| match (&came, &other.came) {
+            (Ok(mine), Ok(theirs)) => is_same(mine, theirs),
+            _ => false,
+        });
+        let like = like.map(|(nth, _)| nth).collect();
+        self.0.push(Marked { from, came, like });
+    }
+    /// All whose run is the same as this one's, those after it, too.
+    pub fn like(&self, nth: usize) -> Vec<usize> {
+        let later = self.0.iter().enumerate().filter(|(_, own)| own.like.contains(&nth));
+        self.0[nth].like.iter().copied().chain(later.map(|(other, _)| other)).collect()
+    }
+    /// How many are solved.
+    pub fn solved(&self) -> usize {
+        self.0.iter().filter(|own| own.came.as_ref().is_ok_and(Grade::is_solved)).count()
+    }
+}
+
+/// Whether two people handed in one run: with the luck that belongs to one of them, or with every act at the same
+/// moment to the microsecond.
+fn is_same(mine: &Grade, theirs: &Grade) -> bool {
+    let borrowed = (mine.is_borrowed || theirs.is_borrowed) && mine.hand.seed == theirs.hand.seed;
+    mine.hand.name != theirs.hand.name && (borrowed || did_the_same(&mine.hand, &theirs.hand))
+}
+
+/// What is done while time stands still is done at the same moment by everybody, and says nothing by itself.
+fn did_the_same(mine: &HandIn, theirs: &HandIn) -> bool {
+    let mut works = mine.works.iter().zip(&theirs.works);
+    is_timed(mine)
+        && mine.works.len() == theirs.works.len()
+        && works.all(|(a, b)| (a.part, &a.acts) == (b.part, &b.acts))
+}
+
+/// Whether something was done while the clock ran.
+fn is_timed(hand: &HandIn) -> bool {
+    /// Where a part stands still until somebody does something, in microseconds.
+    const STILL: u64 = 1_000;
+    hand.works.iter().flat_map(|work| &work.acts).any(|(at, _)| STILL < *at)
+}
+
+/// Equal for hand-ins of which [`did_the_same`] holds; None if nothing was done while the clock ran.
+pub(crate) fn timed_run(hand: &HandIn) -> Option<u64> {
+    // Saved gradebooks hold this checksum, so the shape of its input stays.
+    let works: Vec<_> = hand.works.iter().map(|it| (it.part, &it.acts, 0)).collect();
+    is_timed(hand).then(|| serde_json::to_string(&works).ok().map(|json| checksum(&json)))?
+}
+
+/// An index of a [`ClassMarks`], so that a new hand-in is compared only with those that can be the same run.
+#[derive(Debug, Default)]
+pub(crate) struct SameRuns {
+    by_run: BTreeMap<u64, Vec<usize>>,
+    /// By seed and by whether the seed is borrowed.
+    by_seed: BTreeMap<(u64, bool), Vec<usize>>,
+}
+
+impl SameRuns {
+    /// [`ClassMarks::add`] in constant time, apart from the copies that it finds.
+    pub(crate) fn add(
+        &mut self,
+        marks: &mut ClassMarks,
+        from: String,
+        came: Result<Grade, Trouble>,
+    ) {
+        let like = came.as_ref().map(|grade| self.insert(marks, grade)).unwrap_or_default();
+        marks.0.push(Marked { from, came, like });
+    }
+    fn insert(&mut self, marks: &ClassMarks, grade: &Grade) -> Vec<usize> {
+        let (run, seed) = (timed_run(&grade.hand), grade.hand.seed);
+        let lists = [
+            run.and_then(|run| self.by_run.get(&run)),
+            self.by_seed.get(&(seed, true)),
+            self.by_seed.get(&(seed, false)).filter(|_| grade.is_borrowed),
+        ];
+        let candidates: BTreeSet<usize> = lists.into_iter().flatten().flatten().copied().gather();
+        if let Some(run) = run {
+            self.by_run.entry(run).or_default().push(marks.0.len());
+        }
+        self.by_seed.entry((seed, grade.is_borrowed)).or_default().push(marks.0.len());
+        let is_like = |nth: &usize| marks.0[*nth].came.as_ref().is_ok_and(|it| is_same(grade, it));
+        candidates.into_iter().filter(is_like).collect()
+    }
+}
+
+impl Grade {
+    /// How many parts are solved, of how many.
+    pub(crate) fn solved_parts(&self) -> (usize, usize) {
+        (self.tasks.iter().filter(|task| task.is_solved()).count(), self.tasks.len())
+    }
+}

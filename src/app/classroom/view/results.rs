@@ -1,0 +1,305 @@
+//! The hand-ins of a class in words: a table for the page, for a terminal, and for a spreadsheet.
+//!
+//! Absent: what counts as solved (`session::class::grade`).
+
+pub use slotlab_seam::view::grades::{Bars, GradeOutcome, GradeRow};
+
+use crate::app::classroom::gradebook::percent;
+use crate::app::classroom::grading::{Grade, Guess, Wrong};
+use crate::app::classroom::results::{ClassMarks, Marked};
+use crate::export::cell;
+use crate::say::{Arg, Lang, text, word};
+use crate::teach::hand_in::Trouble;
+use crate::teach::{Lesson, PartError, Task};
+use std::collections::BTreeMap;
+
+/// The columns, in their order.
+pub const COLUMNS: [&str; 8] = [
+    "grade-name",
+    "grade-result",
+    "grade-way",
+    "grade-hints",
+    "grade-time",
+    "grade-predicted",
+    "grade-wrong",
+    "grade-notes",
+];
+
+/// A row for each hand-in.
+pub fn rows(lang: Lang, exercise: &Lesson, marks: &ClassMarks) -> Vec<GradeRow> {
+    let related = RelatedRows::new(marks);
+    (0..marks.0.len()).map(|nth| row(lang, exercise, &related, nth)).collect()
+}
+
+/// For each row, the others with the same run or the same name, found in one pass.
+struct RelatedRows<'a> {
+    marks: &'a ClassMarks,
+    same_run: Vec<Vec<usize>>,
+    by_name: BTreeMap<&'a str, Vec<usize>>,
+}
+
+impl RelatedRows<'_> {
+    fn new(marks: &ClassMarks) -> RelatedRows<'_> {
+        let mut same_run: Vec<Vec<usize>> = marks.0.iter().map(|own| own.like.clone()).collect();
+        let mut by_name: BTreeMap<&str, Vec<usize>> = BTreeMap::new();
+        for (nth, own) in marks.0.iter().enumerate() {
+            own.like.iter().for_each(|earlier| same_run[*earlier].push(nth));
+            by_name.entry(&own.from).or_default().push(nth);
+        }
+        RelatedRows { marks, same_run, by_name }
+    }
+}
+
+fn row(lang: Lang, exercise: &Lesson, related: &RelatedRows<'_>, nth: usize) -> GradeRow {
+    let Marked { from, came, .. } = &related.marks.0[nth];
+    match came {
+        Ok(grade) => graded(lang, exercise, related, nth, grade),
+        Err(trouble) => GradeRow {
+            nth,
+            name: from.clone(),
+            came: GradeOutcome::Refused,
+            result: word(lang, "grade-refused"),
+            way: self::trouble(lang, trouble),
+            hints: 0,
+            seconds: 0,
+            time: String::new(),
+            predicted: String::new(),
+            wrong: String::new(),
+            notes: Vec::new(),
+            link: None,
+            checks: Vec::new(),
+        },
+    }
+}
+
+fn graded(
+    lang: Lang,
+    exercise: &Lesson,
+    related: &RelatedRows<'_>,
+    nth: usize,
+    grade: &Grade,
+) -> GradeRow {
+    let came = if grade.is_solved() { GradeOutcome::Solved } else { GradeOutcome::NotYet };
+    let ways: Vec<&str> =
+        grade.tasks.iter().flat_map(|task| &task.way).map(String::as_str).collect();
+    let right = grade.guesses.iter().filter(|own| own.guess.is_some() && own.guess == own.happened);
+    let args = [("right", Arg::from(right.count())), ("of", grade.guesses.len().into())];
+    let seconds = grade.hand.seconds;
+    GradeRow {
+        nth,
+        name: grade.hand.name.clone(),
+        came,
+        result: word(
+            lang,
+            if came == GradeOutcome::Solved { "grade-solved" } else { "grade-not-yet" },
+        ),
+        way: if ways.is_empty() { word(lang, "grade-nothing") } else { few(&ways) },
+        hints: grade.hints(),
+        seconds,
+        time: format!("{}:{:02}", seconds / 60, seconds % 60),
+        predicted: if grade.guesses.is_empty() {
+            String::new()
+        } else {
+            text(lang, "grade-right", &args)
+        },
+        wrong: grade.wrong().map(|own| wrong(lang, exercise, grade, own)).unwrap_or_default(),
+        notes: notes(lang, related, nth, grade),
+        link: grade.tasks.iter().rev().find(|task| !task.link.is_empty()).map(|t| t.link.clone()),
+        checks: checks(exercise, grade),
+    }
+}
+
+/// What was done, with what was done again counted.
+fn few(ways: &[&str]) -> String {
+    /// More say no more.
+    const MOST: usize = 6;
+    let mut said: Vec<(&str, usize)> = Vec::new();
+    for way in ways {
+        match said.last_mut() {
+            Some((last, count)) if last == way => *count += 1,
+            _ => said.push((way, 1)),
+        }
+    }
+    let more = MOST < said.len();
+    let one = |(way, count): &(&str, usize)| match count {
+        1 => (*way).to_owned(),
+        _ => format!("{way} (×{count})"),
+    };
+    let said: Vec<String> = said.iter().take(MOST).map(one).collect();
+    format!("{}{}", said.join(", "), if more { ", …" } else { "" })
+}
+
+fn wrong(lang: Lang, exercise: &Lesson, grade: &Grade, wrong: &Wrong) -> String {
+    match wrong {
+        Wrong::Refused(did, says) => format!("{did}: {says}"),
+        Wrong::Broke(did, nth) => {
+            let rule = grade.tasks.iter().find(|task| task.wrong.as_ref() == Some(wrong));
+            let rule = rule.and_then(|task| match &exercise.parts.get(task.part)?.task {
+                Task::Exercise(own) => own.rules.get(*nth).map(|(says, _)| plain(says)),
+                _ => None,
+            });
+            let args =
+                [("did", Arg::from(did.as_str())), ("rule", rule.unwrap_or_default().into())];
+            text(lang, "grade-broke", &args)
+        }
+    }
+}
+
+/// The first few of `count` names: a run that went through the whole class needs no list of it in every row.
+pub(crate) fn names<'a>(names: impl Iterator<Item = &'a str>, count: usize) -> String {
+    const NAMED: usize = 5;
+    let mut names: Vec<String> = names.take(NAMED).map(str::to_owned).collect();
+    names.extend((NAMED < count).then(|| format!("+{}", count - NAMED)));
+    names.join(", ")
+}
+
+fn notes(lang: Lang, related: &RelatedRows<'_>, nth: usize, grade: &Grade) -> Vec<String> {
+    let mut notes = Vec::new();
+    let like = &related.same_run[nth];
+    if !like.is_empty() {
+        let others = like.iter().map(|&other| related.marks.0[other].from.as_str());
+        let mut others: Vec<&str> = others.collect();
+        others.dedup();
+        let who = names(others.iter().copied(), others.len());
+        notes.push(text(lang, "grade-same", &[("who", who.into())]));
+    } else if grade.is_borrowed {
+        notes.push(word(lang, "grade-borrowed"));
+    }
+    if let Some(namesakes) = related.by_name.get(&*grade.hand.name).filter(|it| 1 < it.len()) {
+        let place = namesakes.partition_point(|other| *other <= nth);
+        let args = [("nth", place.into()), ("of", namesakes.len().into())];
+        notes.push(text(lang, "grade-again", &args));
+    }
+    for task in &grade.tasks {
+        notes.extend(task.refusal().map(|why| part_refused(lang, task.part, why)));
+    }
+    if grade.tasks.iter().any(|task| task.same == Some(false)) {
+        notes.push(word(lang, "grade-differs"));
+    }
+    notes
+}
+
+fn part_refused(lang: Lang, part: usize, why: PartError) -> String {
+    let why = crate::app::lessons::view::attempt_warnings::part_error(lang, why);
+    text(lang, "grade-part-refused", &[("part", (part + 1).into()), ("why", why.into())])
+}
+
+fn checks(exercise: &Lesson, grade: &Grade) -> Vec<(String, bool)> {
+    let of_task = |task: &crate::app::classroom::grading::Judged| {
+        let Some(Task::Exercise(own)) = exercise.parts.get(task.part).map(|part| &part.task) else {
+            return Vec::new();
+        };
+        let says = own.goals.iter().chain(&own.rules).map(|(says, _)| plain(says));
+        says.zip(task.goals.iter().chain(&task.rules).copied()).collect()
+    };
+    grade.tasks.iter().flat_map(of_task).collect()
+}
+
+/// A sentence of a lesson without the marks around its code.
+fn plain(says: &str) -> String {
+    says.replace('`', "")
+}
+
+/// Why a text is no hand-in.
+pub fn trouble(lang: Lang, trouble: &Trouble) -> String {
+    let id = match trouble {
+        Trouble::None => "grade-none",
+        Trouble::Damaged => "grade-damaged",
+        Trouble::OtherForm => "grade-other-form",
+        Trouble::TooMuch => "grade-too-much",
+        Trouble::Impossible => "grade-impossible",
+        Trouble::OtherExercise => "grade-other-exercise",
+    };
+    word(lang, id)
+}
+
+/// The predictions of the class.
+pub fn bars(exercise: &Lesson, marks: &ClassMarks) -> Vec<Bars> {
+    let guesses: Vec<&Guess> =
+        marks.0.iter().filter_map(|own| own.came.as_ref().ok()).flat_map(|g| &g.guesses).collect();
+    let ask = |(part, own): (usize, &crate::teach::Part)| {
+        let Task::Predict(predict) = &own.task else { return None };
+        let here = || guesses.iter().filter(|guess| guess.part == part);
+        let choice = |(nth, (says, _)): (usize, &(String, _))| {
+            let guessed = here().filter(|guess| guess.guess == Some(nth)).count();
+            (plain(says), guessed, here().filter(|guess| guess.happened == Some(nth)).count())
+        };
+        let choices = predict.choices.iter().enumerate().map(choice).collect();
+        Some(Bars { question: plain(&predict.question), choices })
+    };
+    exercise.parts.iter().enumerate().filter_map(ask).collect()
+}
+
+/// `Two masters down at once: 25 of 29 solved`
+pub fn headline(lang: Lang, exercise: &Lesson, marks: &ClassMarks) -> String {
+    let args = [
+        ("title", Arg::from(exercise.title.as_str())),
+        ("solved", marks.solved().into()),
+        ("of", marks.0.len().into()),
+    ];
+    text(lang, "grade-headline", &args)
+}
+
+/// The table as a terminal shows it.
+pub fn told(lang: Lang, exercise: &Lesson, marks: &ClassMarks) -> String {
+    let head = COLUMNS.map(|id| word(lang, id));
+    let rows = rows(lang, exercise, marks);
+    let lines = [head].into_iter().chain(rows.iter().map(GradeRow::cells));
+    let lines: Vec<Vec<String>> = lines.map(Vec::from).collect();
+    format!("{}\n\n{}", headline(lang, exercise, marks), aligned(&lines))
+}
+
+/// Lines of equally many cells, in columns.
+pub(crate) fn aligned(lines: &[Vec<String>]) -> String {
+    // Hangul and Chinese characters take two cells of a terminal.
+    let is_wide = |c: &char| matches!(c, '\u{2e80}'..='\u{d7a3}');
+    let width = |cell: &str| cell.chars().count() + cell.chars().filter(is_wide).count();
+    let widest = |nth: usize| lines.iter().map(|line| width(&line[nth])).max().unwrap_or(0);
+    let widths: Vec<usize> = (0..lines.first().map_or(0, Vec::len)).map(widest).collect();
+    let line = |cells: &Vec<String>| {
+        let pad = |(cell, to): (&String, &usize)| cell.clone() + &" ".repeat(to - width(cell) + 2);
+        cells.iter().zip(&widths).map(pad).collect::<String>().trim_end().to_owned() + "\n"
+    };
+    lines.iter().map(line).collect()
+}
+
+/// The table for a spreadsheet: [`COLUMNS`], then the exercise and the score.
+pub fn csv(lang: Lang, exercise: &Lesson, marks: &ClassMarks) -> String {
+    let head = COLUMNS.iter().chain(&["grade-exercise", "grade-score"]).map(|id| word(lang, id));
+    let line = |mut row: GradeRow| {
+        let grade = marks.0[row.nth].came.as_ref().ok();
+        if grade.is_some() {
+            // A spreadsheet reads 0:30 as thirty minutes.
+            let seconds = row.seconds;
+            row.time = format!("{}:{:02}:{:02}", seconds / 3600, seconds / 60 % 60, seconds % 60);
+        }
+        let score = grade.map(|grade| percent(grade.solved_parts()).to_string());
+        row.cells().into_iter().chain([exercise.title.clone(), score.unwrap_or_default()]).collect()
+    };
+    let rows = rows(lang, exercise, marks).into_iter().map(line);
+    csv_of(&[head.collect()].into_iter().chain(rows).collect::<Vec<_>>())
+}
+
+/// With a byte order mark, or else Excel reads Korean wrongly.
+pub(crate) fn csv_of(lines: &[Vec<String>]) -> String {
+    let line = |cells: &Vec<String>| {
+        cells.iter().map(|text| cell(text)).collect::<Vec<_>>().join(",") + "\r\n"
+    };
+    format!("\u{feff}{}", lines.iter().map(line).collect::<String>())
+}
+
+#[cfg(test)]
+mod tests {
+    use super::{cell, few};
+
+    #[test]
+    fn what_was_done_again_is_counted() {
+        assert_eq!(few(&["start 7001", "get a", "get a"]), "start 7001, get a (×2)");
+    }
+
+    #[test]
+    fn a_name_is_no_formula() {
+        assert_eq!(cell("=1+1"), "\"'=1+1\"");
+        assert_eq!(cell("Ada \"the first\""), "\"Ada \"\"the first\"\"\"");
+    }
+}

@@ -1,0 +1,152 @@
+//! The teacher's dialog: what is handed out, the gradebook, and the details of one exercise.
+
+pub use slotlab_seam::view::desk::{AssignmentForm, DeskView, progress};
+
+use super::gradebook;
+use super::results::{COLUMNS, GradeRow, bars, csv, headline, rows};
+use crate::app::Session;
+use crate::app::classroom::gradebook::{Catalog, SavedAssignment, exercise_key};
+use crate::app::classroom::{Desk, ExerciseNotice};
+use crate::app::lessons::ClassMsg;
+use crate::app::sharing::view::{embed_snippets, qr, share_dialog};
+use crate::say::{Lang, text, word};
+use crate::seam::msg::Msg;
+use crate::seam::page::Dialog;
+use crate::teach::assignment::MAX_EXERCISES;
+use crate::teach::{Handout, Homework, Lesson, OWN, exercise};
+use crate::words::order::Arrange;
+
+/// The desk, while it is open.
+pub fn draw(session: &Session) -> Option<DeskView> {
+    if session.page.dialog != Some(Dialog::Desk) {
+        return None;
+    }
+    let (lang, desk) = (session.page.lang, &session.desk);
+    let chosen = desk.exercise.as_ref();
+    let handout = handout_link(desk);
+    let link = handout.as_ref().map(|handout| format!("{}{handout}", session.page.address));
+    let (done, of) = (desk.marks.0.len(), desk.count());
+    let (by, turned) = desk.sorted;
+    let columns = COLUMNS.iter().enumerate();
+    let columns = columns.map(|(nth, id)| (word(lang, id), (nth == by).then_some(turned)));
+    let mut rows = chosen.map(|own| rows(lang, own, &desk.marks)).unwrap_or_default();
+    sort(&mut rows, by);
+    if turned {
+        rows.reverse();
+    }
+    let editor = desk.state.editor.as_ref().map(|(_, text)| text);
+    Some(DeskView {
+        exercises: exercises(&desk.grader.catalog, chosen.as_slice()),
+        title: chosen.map(|own| own.title.clone()).unwrap_or_default(),
+        handout: handout.unwrap_or_default(),
+        only_here: embed_snippets::is_only_here(&session.page.address)
+            .then(|| word(lang, "share-only-here")),
+        present: chosen.map(|own| Msg::Class(ClassMsg::Present(own.id.clone()))),
+        is_own: desk.own_exercise().is_some(),
+        taken: desk.drawer.taken.as_ref().map(|own| {
+            let args = [("title", own.title.as_str().into()), ("count", own.hand_ins.len().into())];
+            text(lang, "desk-taken", &args)
+        }),
+        code: link.as_deref().and_then(qr::of),
+        link_note: link.as_deref().and_then(|link| {
+            let notes = [qr::why_missing(lang, link), share_dialog::length_warning(lang, link)];
+            notes.into_iter().flatten().reduce(|one, other| format!("{one} {other}"))
+        }),
+        link,
+        says: status(session),
+        progress: desk.grader.progress(),
+        columns: columns.collect(),
+        rows,
+        bars: chosen.filter(|_| done != 0).map(|own| bars(own, &desk.marks)).unwrap_or_default(),
+        csv: match chosen.filter(|_| done != 0 && done == of) {
+            Some(own) => csv(lang, own, &desk.marks),
+            None => String::new(),
+        },
+        assignment: desk.state.assignment.map(|index| assignment_form(lang, desk, index)),
+        last_assignment: desk.grader.book.assignments.len().saturating_sub(1),
+        editor: editor.map(|text| (text.clone(), exercise(text).err().map(|why| why.says(lang)))),
+        exercise_notice: desk.exercise_notice.map(|notice| match notice {
+            ExerciseNotice::Reworded => word(lang, "editor-reworded"),
+            ExerciseNotice::Regraded => word(lang, "editor-regraded"),
+            ExerciseNotice::SavedAsNew => word(lang, "editor-saved-as-new"),
+        }),
+        gradebook: gradebook::draw(session),
+    })
+}
+
+fn status(session: &Session) -> String {
+    let (lang, desk, class) = (session.page.lang, &session.desk, &session.class);
+    match &desk.exercise {
+        _ if desk.found_none => word(lang, "grade-none"),
+        Some(_) if desk.count() == 0 => word(lang, "desk-empty"),
+        Some(own) => headline(lang, own, &desk.marks),
+        None if desk.count() == 0 => word(lang, "desk-choose"),
+        None if class.lessons().is_empty() && !class.failed => word(lang, "map-loading"),
+        None => word(lang, "desk-unknown"),
+    }
+}
+
+/// Every exercise, the teacher's own first: its key, its title, and whether it is among `chosen`.
+fn exercises(catalog: &Catalog, chosen: &[&Lesson]) -> Vec<(String, String, bool)> {
+    let mut all: Vec<&Lesson> = catalog.all().collect();
+    all.arrange_by(|exercise| exercise.id != OWN);
+    let titles = gradebook::numbered(all.iter().map(|exercise| exercise.title.clone()));
+    let item = |(exercise, title): (&Lesson, String)| {
+        let is_chosen = chosen.iter().any(|it| it.digest == exercise.digest);
+        (exercise_key(exercise).to_owned(), title, is_chosen)
+    };
+    all.into_iter().zip(titles).map(item).collect()
+}
+
+fn handout(exercise: &Lesson) -> Handout {
+    match exercise.id.as_str() {
+        OWN => Handout::File(exercise.text.clone()),
+        id => Handout::Known(id.to_owned()),
+    }
+}
+
+/// The link of the assignment or the exercise that is handed out, from the `#` on.
+fn handout_link(desk: &Desk) -> Option<String> {
+    let Some(index) = desk.state.assignment else {
+        return desk.exercise.as_ref().map(|exercise| handout(exercise).to_link());
+    };
+    let saved = desk.grader.book.assignments.get(index)?;
+    let handouts: Vec<Handout> = assigned(desk, saved).into_iter().map(handout).collect();
+    (!handouts.is_empty()).then(|| Homework::new(saved.title.trim(), handouts).to_link())
+}
+
+fn assigned<'a>(desk: &'a Desk, assignment: &SavedAssignment) -> Vec<&'a Lesson> {
+    assignment.exercises.iter().filter_map(|key| desk.grader.catalog.find(key)).collect()
+}
+
+fn assignment_form(lang: Lang, desk: &Desk, index: usize) -> AssignmentForm {
+    let all = &desk.grader.book.assignments;
+    let open = all.get(index).cloned().unwrap_or_default();
+    let assigned = assigned(desk, &open);
+    let name = |(nth, saved): (usize, &SavedAssignment)| match saved.title.trim() {
+        "" => text(lang, "hand-out-untitled", &[("nth", (nth + 1).into())]),
+        title => title.to_owned(),
+    };
+    let order =
+        assigned.iter().zip(1..).map(|(exercise, nth)| format!("{nth}. {}", exercise.title));
+    AssignmentForm {
+        saved: all.iter().enumerate().map(name).collect(),
+        index: index.min(all.len()),
+        exercises: exercises(&desk.grader.catalog, &assigned),
+        is_full: MAX_EXERCISES <= open.exercises.len(),
+        summary: match assigned.len() {
+            0 => text(lang, "hand-out-choose", &[("most", MAX_EXERCISES.into())]),
+            _ => order.collect::<Vec<_>>().join(" · "),
+        },
+        title: open.title,
+    }
+}
+
+fn sort(rows: &mut [GradeRow], by: usize) {
+    match COLUMNS[by.min(COLUMNS.len() - 1)] {
+        "grade-result" => rows.arrange_by(|row| row.came),
+        "grade-hints" => rows.arrange_by(|row| row.hints),
+        "grade-time" => rows.arrange_by(|row| row.seconds),
+        _ => rows.arrange_by(|row| row.cells()[by].to_lowercase()),
+    }
+}

@@ -1,0 +1,307 @@
+//! What a line means that is typed into a shell beside the containers, or into one inside of them.
+//!
+//! Pure: a line and the project it is typed in give a [`ConsoleCommand`]; nothing is done here. Names are looked
+//! up as the program that is called does it: `docker` knows containers, `docker compose` services.
+//! Absent: a shell's language. Pipes lead to `grep`, `head`, `tail` and `wc`, and that is all.
+
+mod compose_line;
+mod docker_line;
+mod options;
+
+use super::pipe_filters::Filter;
+use super::template::Template;
+use crate::compose::pipelines;
+use crate::shapes::Spec;
+use crate::shapes::spec::{ContainerIx, Program};
+use crate::shell::is_program;
+use crate::sim::Place;
+
+/// A command, and what its output goes through.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub struct PipedCommand {
+    /// What runs.
+    pub command: ConsoleCommand,
+    /// `| grep master | wc -l`
+    pub filters: Vec<Filter>,
+}
+
+/// What a command is.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub enum ConsoleCommand {
+    /// `redis-cli` with these words after its name.
+    Cli {
+        /// Where it runs.
+        at: Place,
+        /// Its arguments.
+        argv: Vec<String>,
+        /// What is piped into it.
+        stdin: Option<String>,
+        /// Whether it has a terminal: without one it is answered in raw text and asks nothing.
+        terminal: bool,
+    },
+    /// Something is done to containers.
+    Errand(Errand),
+    /// `docker ps`, `docker compose ps`
+    List(ContainerTable),
+    /// `docker logs`, `docker compose logs`
+    Logs(Logs),
+    /// `docker exec -it NODE sh`: the shell inside begins.
+    Enter(ContainerIx),
+    /// `exit`: the shell ends, if it is one inside a container.
+    Leave,
+    /// `clear`
+    Clear,
+    /// `help`
+    Help,
+    /// `cat nodes.conf`, as it is in the server's folder.
+    NodesConf(ContainerIx),
+    /// The answer is known at once, and is a program's own.
+    Says(String),
+    /// There is no such program here, or none that does that.
+    Unknown(Unknown),
+}
+
+/// Why a line is not understood.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub enum Unknown {
+    /// A program that is not there.
+    Program(String),
+    /// A command for Redis, typed into a shell.
+    Redis(String),
+    /// A command of Docker that does nothing here, as `docker compose build`.
+    Docker(String),
+}
+
+/// Whose words are used.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum DockerTool {
+    /// `docker`
+    Docker,
+    /// `docker compose`
+    Compose,
+}
+
+/// What is done to containers.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+#[expect(missing_docs, reason = "named as Docker names them")]
+pub enum Verb {
+    Up,
+    Start,
+    Stop,
+    Restart,
+    Kill,
+    Pause,
+    Unpause,
+    /// With its volumes, if that is true.
+    Down(bool),
+}
+
+/// Something that is done to containers, one after the other.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub struct Errand {
+    /// What.
+    pub verb: Verb,
+    /// Whose words are used.
+    pub by: DockerTool,
+    /// To whom.
+    pub to: Vec<ContainerIx>,
+    /// Whether that is the whole project: its network comes and goes with it.
+    pub whole: bool,
+    /// Names that nobody has: Docker says so, and does the rest.
+    pub unknown: Vec<String>,
+}
+
+/// A table of containers.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub struct ContainerTable {
+    /// Whose words are used.
+    pub by: DockerTool,
+    /// Those that do not run as well.
+    pub all: bool,
+    /// Only their ids (`-q`).
+    pub quiet: bool,
+    /// Only these.
+    pub of: Vec<ContainerIx>,
+    /// What is printed of each, if it is not the usual table.
+    pub format: Option<Template>,
+}
+
+/// What containers have printed.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub struct Logs {
+    /// Whose words are used.
+    pub by: DockerTool,
+    /// Whose lines.
+    pub of: Vec<ContainerIx>,
+    /// Whether what comes is shown as well.
+    pub follow: bool,
+    /// Only so many lines of each.
+    pub tail: Option<usize>,
+}
+
+/// Programs that a line may begin with also at the prompt of `redis-cli`, where anything else is for the
+/// node. (`echo` and `ping` are commands of Redis.)
+const PROGRAMS: [&str; 6] =
+    ["redis-cli", "docker", "docker-compose", "sudo", "redis-server", "valkey-cli"];
+
+/// Whether a line is a shell's, whoever it is typed to.
+pub fn is_for_a_shell(line: &str) -> bool {
+    let line = line.trim_start().trim_start_matches("$ ");
+    let first = line.split_whitespace().next().unwrap_or_default();
+    PROGRAMS.contains(&first)
+}
+
+/// What a line means, typed at a shell in `at`. Of several commands (`a && b`) the first.
+pub fn read(line: &str, spec: &Spec, at: Place) -> Option<PipedCommand> {
+    let stages = pipelines(line).into_iter().next()?;
+    let mut stdin = None;
+    let mut stages = stages.as_slice();
+    if let [first, rest @ ..] = stages
+        && !rest.is_empty()
+        && let Some(said) = echoed(first)
+    {
+        (stdin, stages) = (Some(said), rest);
+    }
+    let [words, filters @ ..] = stages else { return None };
+    let filters: Vec<Filter> = filters.iter().filter_map(|words| Filter::read(words)).collect();
+    let command = of_words(words, spec, at);
+    Some(PipedCommand { command: piped(command, stdin, !filters.is_empty()), filters })
+}
+
+/// What a command is when others stand before or behind it.
+fn piped(command: ConsoleCommand, input: Option<String>, output: bool) -> ConsoleCommand {
+    match command {
+        ConsoleCommand::Cli { at, argv, stdin, terminal } => {
+            let terminal = terminal && input.is_none() && !output;
+            ConsoleCommand::Cli { at, argv, stdin: input.or(stdin), terminal }
+        }
+        other => other,
+    }
+}
+
+/// What `echo yes` hands on.
+fn echoed(words: &[String]) -> Option<String> {
+    let (name, words) = words.split_first()?;
+    let words = words.strip_prefix(&["-e".to_owned()]).unwrap_or(words);
+    match name.as_str() {
+        "echo" => Some(words.join(" ") + "\n"),
+        "printf" => Some(words.concat().replace("\\n", "\n")),
+        "yes" => Some("yes\n".repeat(16)),
+        _ => None,
+    }
+}
+
+/// What a program does that is called with these words.
+pub fn of_words(words: &[String], spec: &Spec, at: Place) -> ConsoleCommand {
+    let words = match words {
+        [first, rest @ ..] if ["sudo", "$", "#", "exec", "winpty"].contains(&first.as_str()) => {
+            rest
+        }
+        _ => words,
+    };
+    let Some((name, rest)) = words.split_first() else {
+        return ConsoleCommand::Says(String::new());
+    };
+    let inside = matches!(at, Place::Container(_));
+    match name.rsplit('/').next().unwrap_or(name) {
+        "redis-cli" | "valkey-cli" => {
+            ConsoleCommand::Cli { at, argv: rest.to_vec(), stdin: None, terminal: true }
+        }
+        "docker" if !inside => docker_line::read(rest, spec),
+        "docker-compose" if !inside => compose_line::read(rest, spec),
+        "exit" | "logout" => ConsoleCommand::Leave,
+        "clear" | "reset" => ConsoleCommand::Clear,
+        "help" | "man" | "?" => ConsoleCommand::Help,
+        "redis-server" => redis_server(rest),
+        "cat" => cat(rest, at),
+        "ls" => ls(at, spec),
+        "hostname" => hostname(at, spec),
+        "echo" => ConsoleCommand::Says(rest.join(" ") + "\n"),
+        "pwd" => ConsoleCommand::Says(if inside { "/data\n" } else { "/home/slotlab\n" }.into()),
+        "sh" | "bash" => script(rest, spec, at),
+        // Programs of the image run there as in a script.
+        own if inside && is_program(own) => {
+            let quoted = words.iter().map(|word| format!("'{}'", word.replace('\'', r"'\''")));
+            let line: Vec<String> = quoted.collect();
+            let argv = vec!["sh".to_owned(), "-c".to_owned(), line.join(" ")];
+            ConsoleCommand::Cli { at, argv, stdin: None, terminal: false }
+        }
+        _ if is_redis(name) => ConsoleCommand::Unknown(Unknown::Redis(words.join(" "))),
+        _ => ConsoleCommand::Unknown(Unknown::Program(name.clone())),
+    }
+}
+
+/// Letters that make a line more than one program with its words.
+const SCRIPTED: [char; 8] = ['|', ';', '&', '$', '`', '\n', '<', '>'];
+
+/// `sh -c "redis-cli ..."`, or a shell in a container.
+fn script(words: &[String], spec: &Spec, at: Place) -> ConsoleCommand {
+    match (words, at) {
+        // More than one program is a script, which runs in the container as any other.
+        ([flag, script, ..], Place::Container(_))
+            if flag.starts_with('-') && flag.ends_with('c') && script.contains(SCRIPTED) =>
+        {
+            let argv = ["sh", "-c", script].map(str::to_owned).into();
+            ConsoleCommand::Cli { at, argv, stdin: None, terminal: false }
+        }
+        ([flag, script, ..], _) if flag.starts_with('-') && flag.ends_with('c') => {
+            read(script, spec, at).map_or(ConsoleCommand::Says(String::new()), |line| line.command)
+        }
+        (_, Place::Container(ix)) => ConsoleCommand::Enter(ix),
+        (_, Place::Host) => ConsoleCommand::Says(String::new()),
+    }
+}
+
+fn redis_server(words: &[String]) -> ConsoleCommand {
+    match words {
+        [flag, ..] if ["-v", "--version"].contains(&flag.as_str()) => ConsoleCommand::Says(
+            "Redis server v=7.0.15 sha=00000000:0 malloc=jemalloc-5.2.1 bits=64 build=0\n".into(),
+        ),
+        _ => ConsoleCommand::Unknown(Unknown::Docker("redis-server".into())),
+    }
+}
+
+fn cat(words: &[String], at: Place) -> ConsoleCommand {
+    let path = words.first().map(String::as_str).unwrap_or_default();
+    match at {
+        Place::Container(ix) if path.rsplit('/').next() == Some("nodes.conf") => {
+            ConsoleCommand::NodesConf(ix)
+        }
+        _ => ConsoleCommand::Says(format!("cat: {path}: No such file or directory\n")),
+    }
+}
+
+/// What lies in a server's folder; on the host, the project.
+fn ls(at: Place, spec: &Spec) -> ConsoleCommand {
+    let Place::Container(ix) = at else {
+        return ConsoleCommand::Says("docker-compose.yml\n".into());
+    };
+    let mut files = String::new();
+    if let Some(Program::Server(server)) = spec.container(ix).map(|own| &own.program) {
+        files += if server.config.appendonly { "appendonlydir  " } else { "" };
+        files += "dump.rdb  ";
+        files += if server.config.cluster_enabled { "nodes.conf" } else { "" };
+    }
+    ConsoleCommand::Says(files.trim_end().to_owned() + "\n")
+}
+
+/// `hostname -i`: the shortest way to an address.
+fn hostname(at: Place, spec: &Spec) -> ConsoleCommand {
+    let address = match at {
+        Place::Host => None,
+        Place::Container(ix) => super::address::inside(spec, ix).map(|(ip, _)| ip),
+    };
+    ConsoleCommand::Says(address.map_or("localhost\n".into(), |ip| format!("{ip}\n")))
+}
+
+/// Whether Redis has a command of this name.
+fn is_redis(name: &str) -> bool {
+    let name = name.to_uppercase();
+    let mut known = crate::cli::help::commands();
+    known.any(|command| command.name.split(' ').next() == Some(name.as_str()))
+}
+
+/// What the daemon says of a name that no container has.
+pub(super) fn no_such(name: &str) -> String {
+    format!("Error response from daemon: No such container: {name}\n")
+}

@@ -1,0 +1,181 @@
+//! Who has the keyboard: a `redis-cli` that runs, one that the next line starts, or a shell.
+//!
+//! The console is one screen. Programs lie on each other as in a terminal: whoever was started or typed to
+//! last is on top, and when it ends, the one below has the keyboard again. All of it follows from the
+//! run's own log, so that another moment, another lane and a shared link have the right prompt.
+//! Invariant: what was opened after the cursor does not exist at the cursor.
+
+use super::shell::address;
+use crate::shapes::Spec;
+use crate::shapes::spec::{Container, ContainerIx, Program};
+use crate::sim::{ClientId, EntryId, Place, World};
+use std::collections::BTreeMap;
+
+/// A `redis-cli` that the learner started.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub struct Terminal {
+    /// Its client.
+    pub client: ClientId,
+    /// Against which node.
+    pub node: ContainerIx,
+    /// Whether it follows redirections.
+    pub follow: bool,
+    /// Whether it reads commands, rather than carrying out one.
+    pub reads: bool,
+}
+
+/// Who has the keyboard.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum Foreground {
+    /// This program.
+    Cli(ClientId),
+    /// A `redis-cli` against this server, which the first line starts.
+    Fresh(ContainerIx),
+    /// A shell, on the host or in a container.
+    Shell(Place),
+}
+
+/// What happened at the keyboard.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+enum Turn {
+    Opened(Terminal),
+    Typed(ClientId),
+    /// `docker exec -it NODE sh`
+    Entered(ContainerIx),
+    /// `exit` in that shell.
+    Left,
+}
+
+/// All that happened at the keyboard of a lane, by the entry that tells of it.
+#[derive(Clone, PartialEq, Eq, Debug, Default)]
+pub struct Terminals(BTreeMap<EntryId, Turn>);
+
+impl Terminals {
+    /// The last terminal against `node` that exists at the cursor. One whose server was gone meanwhile would answer
+    /// the next line with that news: whoever turns to a node gets a fresh one.
+    pub fn find(&self, world: &World, node: ContainerIx, follow: bool) -> Option<&Terminal> {
+        let is_sound = |client| world.clients().any(|view| view.id == client && !view.cut);
+        self.opened().rev().find(|own| {
+            own.node == node && own.follow == follow && own.reads && is_sound(own.client)
+        })
+    }
+    /// The terminal with this client.
+    pub fn get(&self, client: ClientId) -> Option<&Terminal> {
+        self.opened().rev().find(|terminal| terminal.client == client)
+    }
+    /// Who has the keyboard after the entry `last`; None if nobody had it yet. `left`: whether a program
+    /// ended because somebody wanted it to.
+    pub fn foreground(
+        &self,
+        world: &World,
+        last: EntryId,
+        left: impl Fn(ClientId) -> bool,
+    ) -> Option<Foreground> {
+        let mut stack: Vec<Foreground> = Vec::new();
+        let mut reader = None;
+        for turn in self.0.range(..=last).map(|(_, turn)| turn) {
+            match *turn {
+                Turn::Opened(terminal) => {
+                    reader = Some(terminal).filter(|own| own.reads).or(reader);
+                    stack.push(Foreground::Cli(terminal.client));
+                }
+                Turn::Typed(client) => {
+                    stack.retain(|who| *who != Foreground::Cli(client));
+                    stack.push(Foreground::Cli(client));
+                }
+                Turn::Entered(ix) => stack.push(Foreground::Shell(Place::Container(ix))),
+                Turn::Left => {
+                    let shell = |who: &Foreground| matches!(who, Foreground::Shell(_));
+                    if let Some(at) = stack.iter().rposition(shell) {
+                        stack.remove(at);
+                    }
+                }
+            }
+        }
+        stack.retain(|who| match who {
+            Foreground::Cli(client) => is_open(world, *client),
+            Foreground::Shell(Place::Container(ix)) => is_up(world, *ix),
+            Foreground::Shell(Place::Host) | Foreground::Fresh(_) => true,
+        });
+        let below = reader.map(|own| {
+            if left(own.client) {
+                Foreground::Shell(Place::Host)
+            } else {
+                Foreground::Fresh(own.node)
+            }
+        });
+        stack.pop().or(below)
+    }
+
+    fn opened(&self) -> impl DoubleEndedIterator<Item = &Terminal> {
+        self.0.values().filter_map(|turn| match turn {
+            Turn::Opened(terminal) => Some(terminal),
+            Turn::Typed(_) | Turn::Entered(_) | Turn::Left => None,
+        })
+    }
+    pub(crate) fn open(&mut self, at: EntryId, terminal: Terminal) {
+        self.0.insert(at, Turn::Opened(terminal));
+    }
+    pub(crate) fn typed(&mut self, at: EntryId, client: ClientId) {
+        self.0.insert(at, Turn::Typed(client));
+    }
+    pub(crate) fn enter(&mut self, at: EntryId, ix: ContainerIx) {
+        self.0.insert(at, Turn::Entered(ix));
+    }
+    pub(crate) fn leave(&mut self, at: EntryId) {
+        self.0.insert(at, Turn::Left);
+    }
+    pub(crate) fn forget_from(&mut self, entry: EntryId) {
+        self.0.split_off(&entry);
+    }
+}
+
+fn is_open(world: &World, client: ClientId) -> bool {
+    world.clients().any(|view| view.id == client)
+}
+
+fn is_up(world: &World, ix: ContainerIx) -> bool {
+    use crate::sim::ContainerState as S;
+    !matches!(world.state(ix), S::Absent | S::Created | S::Starting | S::Exited(_))
+}
+
+/// How `redis-cli` is started against a node: from the host through a published port if there is one,
+/// otherwise in the node's container.
+pub fn command(spec: &Spec, node: ContainerIx, follow: bool) -> (Place, Vec<String>) {
+    let port = match spec.container(node).map(|own| &own.program) {
+        Some(Program::Server(server)) => server.config.port,
+        Some(Program::Cli { .. } | Program::Shell(_) | Program::Other { .. }) | None => 6379,
+    };
+    let (place, port) = match address::published(spec, node) {
+        Some(port) => (Place::Host, port),
+        None => (Place::Container(node), port),
+    };
+    let mut argv: Vec<String> = Vec::new();
+    if follow {
+        argv.push("-c".into());
+    }
+    argv.extend(["-p".into(), port.to_string()]);
+    (place, argv)
+}
+
+/// Whether its redirections name containers, which the host cannot look up.
+pub(crate) fn tells_inner_name(spec: &Spec, node: ContainerIx) -> bool {
+    let Some(Container { program: Program::Server(server), namespace, .. }) = spec.container(node)
+    else {
+        return false;
+    };
+    let name = server.config.endpoint_name();
+    name.zip(spec.namespaces.get(usize::from(namespace.0)))
+        .is_some_and(|(name, own)| own.names.contains(name))
+}
+
+/// Whether these arguments run a command of `--cluster`.
+pub fn is_manager(argv: &[String]) -> bool {
+    argv.iter().any(|word| word == "--cluster")
+}
+
+/// What a terminal that is yet to be opened will show.
+pub fn fresh_prompt(argv: &[String]) -> String {
+    let port = argv.last().map(String::as_str).unwrap_or("6379");
+    format!("127.0.0.1:{port}> ")
+}

@@ -1,0 +1,212 @@
+//! The prompt row: the line to type into, what is suggested there, and the last answer above it.
+
+pub use slotlab_seam::view::console::{Entering, WayOn};
+
+use super::{ConsoleLine, seconds, terminal_tab};
+use crate::app::Session;
+use crate::app::console::input::ROOM;
+use crate::app::console::shell;
+use crate::app::console::shell::suggest::{Suggestion, way_in};
+use crate::app::console::shell::{address, availability, suggest, usage};
+use crate::app::console::terminal::{Foreground, fresh_prompt};
+use crate::app::playback::view::buttons::is_past;
+use crate::app::run::Run;
+use crate::say::{text, word};
+use crate::shapes::spec::Program;
+use crate::sim::service::Silence;
+use crate::words::quote;
+
+/// The prompt row of a session.
+pub(super) fn draw(session: &Session) -> Entering {
+    let line = session.typing.line.clone();
+    let (Some(run), Some(front)) = (&session.run, session.foreground()) else {
+        return Entering { line, ..Entering::default() };
+    };
+    let mut screen = terminal_tab::last(session, run);
+    // A question stands at the prompt, not above it.
+    let question = screen.lines.pop_if(|_| screen.open).map(|line| line.text());
+    // A node that is still away is told of beside the prompt.
+    if suggest::found_it_closed(run)
+        && matches!(session.offer(), Some(Suggestion::Line(_)))
+        && let Some(last) = screen.lines.last()
+    {
+        let says = word(session.page.lang, "shell-closed");
+        screen.lines.push(super::line(run, last.at, says, "say"));
+    }
+    if let Some(last) = screen.lines.last()
+        && let Some(letters) = unescaped(&last.text())
+    {
+        let says = text(session.page.lang, "shell-bytes", &[("text", letters.into())]);
+        screen.lines.push(super::line(run, last.at, says, "say"));
+    }
+    let more = ROOM < screen.lines.len();
+    screen.lines.extend(sent_on(session, run, &screen.lines));
+    let mut answer = screen.lines.split_off(screen.lines.len().saturating_sub(ROOM));
+    if answer.is_empty() && run.index().typed().is_empty() {
+        answer.extend(addresses(session, run));
+    }
+    let shown = shown_prompt(session, run, front);
+    let busy = shown.is_none() || shell::is_following(run);
+    let prompt = match question {
+        Some(question) if shown.as_deref() == Some("") => question,
+        _ => shown.unwrap_or_default(),
+    };
+    let entry = Entering {
+        prompt,
+        node: node(session, run),
+        line,
+        works: true,
+        busy,
+        answer,
+        more,
+        ..Entering::default()
+    };
+    let mut entry = suggested(session, run, entry);
+    entry.empty = empty(session, run, front, &entry);
+    // No key is said to type what cannot be read.
+    if entry.empty != entry.ghost {
+        entry.ghost.clear();
+    }
+    with_keys(session, entry)
+}
+
+/// A living node has named a dead one. A small window shows only the refusal, as if the living one had refused.
+fn sent_on(session: &Session, run: &Run, lines: &[ConsoleLine]) -> Option<ConsoleLine> {
+    let [.., before, last] = lines else { return None };
+    if !before.text().starts_with("-> Redirected") || !last.text().ends_with("Connection refused") {
+        return None;
+    }
+    let Suggestion::GoOn { silent, .. } = session.offer()? else { return None };
+    let says = text(session.page.lang, "shell-sent-on", &[("node", run.name_of(silent).into())]);
+    Some(super::line(run, last.at, says, "say"))
+}
+
+/// A value that redis-cli printed as bytes, if these are letters: to whoever wrote Hangul it looks broken.
+fn unescaped(line: &str) -> Option<String> {
+    let quoted = Some(line).filter(|line| line.starts_with('"') && line.contains("\\x"))?;
+    let letters = String::from_utf8(quote::split(quoted.as_bytes())?.pop()?).ok()?;
+    (!letters.is_ascii() && !letters.contains(char::is_control)).then_some(letters)
+}
+
+/// What stands where nothing is typed: what is suggested, or for whom one waits.
+fn empty(session: &Session, run: &Run, front: Foreground, entry: &Entering) -> String {
+    let lang = session.page.lang;
+    let awaited = match front {
+        Foreground::Cli(client) => availability::awaited(run, client),
+        Foreground::Fresh(_) | Foreground::Shell(_) => None,
+    };
+    match (entry.busy, awaited) {
+        (true, Some(node)) => text(lang, "shell-waits", &[("node", run.name_of(node).into())]),
+        (true, None) if session.is_paused() => word(lang, "shell-busy-paused"),
+        (true, None) => word(lang, "shell-busy"),
+        (false, _) if is_past(session) => word(lang, "shell-type-past"),
+        (false, _) if entry.ghost.is_empty() => word(lang, "shell-type"),
+        (false, _) => entry.ghost.clone(),
+    }
+}
+
+/// With the keys that matter now.
+fn with_keys(session: &Session, entry: Entering) -> Entering {
+    let says = |id: &str| word(session.page.lang, id);
+    let inside = match (entry.busy, entry.line.is_empty(), entry.ghost.is_empty()) {
+        (true, ..) => ("Ctrl C", says("shell-key-ends")),
+        (false, false, _) => ("Enter", says("shell-key-runs")),
+        (false, true, false) => ("→", says("shell-key-takes")),
+        (false, true, true) => ("Esc", says("shell-key-leaves")),
+    };
+    let playing = session.playback.playing;
+    let space = match (session.drawing.is_some(), playing) {
+        (true, _) => "shell-key-marks",
+        (false, true) => "shell-key-pauses",
+        (false, false) => "shell-key-plays",
+    };
+    Entering { inside: vec![inside], outside: vec![("Space", says(space))], playing, ..entry }
+}
+
+/// With what may follow, be it typed or not.
+fn suggested(session: &Session, run: &Run, entry: Entering) -> Entering {
+    if session.typing.searches() {
+        let hint = session.typing.found().map(|found| format!("   {found}")).unwrap_or_default();
+        let prompt = word(session.page.lang, "shell-search") + " ";
+        return Entering { prompt, hint, searches: true, ..entry };
+    }
+    if !entry.line.is_empty() {
+        let redis = session.types_to_redis();
+        let hint = usage::hint(&entry.line, redis).unwrap_or_default();
+        let does = usage::does(session.page.lang, &entry.line, redis);
+        return Entering { hint, does, ..entry };
+    }
+    match session.offer() {
+        None => entry,
+        Some(Suggestion::Line(ghost)) => Entering { ghost, ..entry },
+        Some(Suggestion::GoOn { silent, why, since, to, .. }) => {
+            let lang = session.page.lang;
+            let id = match why {
+                Silence::Paused => "shell-is-frozen",
+                Silence::Loading => "shell-is-loading",
+                Silence::Cut | Silence::NoPort => "shell-is-out-of-reach",
+                Silence::Gone | Silence::Busy | Silence::Held => "shell-is-down",
+            };
+            let at = seconds(run.zero(), since);
+            let why = text(lang, id, &[("node", run.name_of(silent).into()), ("at", at.into())]);
+            // Who waits for an answer needs a prompt first; in a lesson time goes on by its own buttons.
+            let is_free = !entry.busy && session.class.lesson().is_none();
+            // Who went back to ask wants to know what the others say at that moment, not to get past it.
+            let is_stuck = session.is_paused() && !session.past.asks_back_then();
+            let plays = is_free && is_stuck && suggest::was_for(run, silent);
+            let id = if plays { "shell-let-time-go" } else { "shell-go-on" };
+            let label = text(lang, id, &[("node", run.name_of(to).into())]);
+            let inside =
+                way_in(run, silent, session.follow).map(|line| (word(lang, "shell-inside"), line));
+            Entering { choice: Some(WayOn { why, label, plays, inside }), ..entry }
+        }
+    }
+}
+
+/// What stands before the cursor; None between a line and its answer.
+fn shown_prompt(session: &Session, run: &Run, front: Foreground) -> Option<String> {
+    let spec = run.world().spec();
+    match front {
+        Foreground::Cli(client) => {
+            let view = run.world().clients().find(|view| view.id == client)?;
+            view.prompt.map(str::to_owned)
+        }
+        Foreground::Fresh(node) => Some(fresh_prompt(&run.way_to(node, session.follow).1)),
+        Foreground::Shell(at) => Some(shell::prompt(spec, at)),
+    }
+}
+
+/// The node that is asked, where several have the same port: a redirection leads there, whatever is published.
+fn node(session: &Session, run: &Run) -> String {
+    let spec = run.world().spec();
+    let port = |ix| address::port(spec, ix);
+    let Some(asked) = session.asked() else { return String::new() };
+    let mut others = run.servers().iter().filter(|&&ix| ix != asked);
+    if others.any(|&ix| port(ix) == port(asked)) { run.name_of(asked) } else { String::new() }
+}
+
+/// Where the servers are, while there is no cluster that would tell.
+fn addresses(session: &Session, run: &Run) -> Option<ConsoleLine> {
+    let spec = run.world().spec();
+    let made = |ix: &_| run.world().node(*ix).is_some_and(|node| 0 < node.cluster().assigned());
+    let clustered = spec.containers.iter().any(
+        |own| matches!(&own.program, Program::Server(server) if server.config.cluster_enabled),
+    );
+    if !clustered || run.servers().iter().any(made) {
+        return None;
+    }
+    let list = address::for_a_cluster(spec).join("  ");
+    let says = text(session.page.lang, "shell-addresses", &[("list", list.into())]);
+    Some(super::line(run, run.start(), says, "say"))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::unescaped;
+
+    #[test]
+    fn bytes_are_told_as_letters_only_where_they_are_some() {
+        assert_eq!(unescaped(r#""caf\xc3\xa9""#).as_deref(), Some("café"));
+        assert_eq!([r#""\xff""#, r#""\x00""#, r#""42""#].map(unescaped), [None, None, None]);
+    }
+}

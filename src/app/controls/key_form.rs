@@ -1,0 +1,114 @@
+//! The form with which one writes keys: one, or many that are spread as one likes.
+//!
+//! What would be written is known before it is sent, so that the page can show where each key goes. Absent:
+//! the sending, which is `redis-cli`'s business: one command is typed, many are piped into it.
+
+pub use slotlab_seam::msg::keys::{KeySpread, KeysMsg};
+
+/// What was filled in, and which key is looked at.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub struct KeysForm {
+    /// The key, or what many begin with.
+    pub name: String,
+    /// The value of a single key.
+    pub value: String,
+    /// How many are written.
+    pub count: u32,
+    /// How they are spread.
+    pub spread: KeySpread,
+    /// The key whose value is shown.
+    pub open: Option<String>,
+}
+
+impl Default for KeysForm {
+    fn default() -> KeysForm {
+        let (name, value) = ("score".into(), "42".into());
+        KeysForm { name, value, count: 100, spread: KeySpread::One, open: None }
+    }
+}
+
+/// Never more at once: they are all in the log.
+pub const MOST: u32 = 1000;
+
+impl KeysForm {
+    /// The names that would be written to, each once, in order.
+    pub fn names(&self) -> Vec<String> {
+        let name = self.name.trim();
+        if name.is_empty() {
+            return Vec::new();
+        }
+        match self.spread {
+            KeySpread::One | KeySpread::Hot => vec![name.to_owned()],
+            KeySpread::Even => (1..=self.count()).map(|nth| format!("{name}:{nth}")).collect(),
+            KeySpread::Tag => (1..=self.count()).map(|nth| format!("{{{name}}}:{nth}")).collect(),
+        }
+    }
+    /// The commands that would be sent.
+    pub fn commands(&self) -> Vec<String> {
+        match self.spread {
+            KeySpread::One => self.names().iter().map(|key| set(key, &self.value)).collect(),
+            KeySpread::Hot => {
+                let key = word(self.name.trim());
+                vec![format!("incr {key}"); self.count() as usize]
+            }
+            KeySpread::Even | KeySpread::Tag => {
+                self.names().iter().zip(1..).map(|(key, nth)| set(key, &nth.to_string())).collect()
+            }
+        }
+    }
+    fn count(&self) -> u32 {
+        self.count.clamp(1, MOST)
+    }
+    pub(crate) fn fill(&mut self, deed: &KeysMsg) {
+        match deed {
+            KeysMsg::Name(name) => self.name.clone_from(name),
+            KeysMsg::Value(value) => self.value.clone_from(value),
+            KeysMsg::Count(count) => self.count = (*count).clamp(1, MOST),
+            KeysMsg::Spread(spread) => self.spread = *spread,
+            KeysMsg::Open(open) => self.open.clone_from(open),
+            KeysMsg::Delete(key) if self.open.as_ref() == Some(key) => self.open = None,
+            KeysMsg::Delete(_) | KeysMsg::Send => {}
+        }
+    }
+}
+
+fn set(key: &str, value: &str) -> String {
+    format!("set {} {}", word(key), word(value))
+}
+
+/// A word as `redis-cli` reads it: quoted if it has spaces or quotes, or is empty.
+pub fn word(text: &str) -> String {
+    let plain = |byte: u8| byte.is_ascii_graphic() && !matches!(byte, b'"' | b'\'' | b'\\');
+    if !text.is_empty() && (text.bytes().all(plain) || text.chars().all(char::is_alphanumeric)) {
+        return text.to_owned();
+    }
+    let escaped = text.replace('\\', "\\\\").replace('"', "\\\"").replace('\n', "\\n");
+    format!("\"{escaped}\"")
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::words::Slot;
+    use std::collections::BTreeSet;
+
+    fn slots(spread: KeySpread) -> usize {
+        let form = KeysForm { name: "cart".into(), spread, ..KeysForm::default() };
+        let slots: BTreeSet<Slot> =
+            form.names().iter().map(|name| Slot::of(name.as_bytes())).collect();
+        slots.len()
+    }
+
+    #[test]
+    fn many_names_spread_over_the_slots_and_a_hash_tag_keeps_them_in_one() {
+        assert!(90 < slots(KeySpread::Even));
+        assert_eq!(slots(KeySpread::Tag), 1);
+        assert_eq!(slots(KeySpread::Hot), 1);
+    }
+
+    #[test]
+    fn what_has_spaces_or_quotes_is_quoted() {
+        let form = KeysForm { value: "hello \"world\"".into(), ..KeysForm::default() };
+        assert_eq!(form.commands(), ["set score \"hello \\\"world\\\"\""]);
+    }
+}

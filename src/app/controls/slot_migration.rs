@@ -1,0 +1,251 @@
+//! Slots on their way to another master, in the steps of `redis-cli --cluster`, slowly enough to watch.
+//!
+//! A few slots go step by step: the new owner expects them (IMPORTING), the old one lets go of them
+//! (MIGRATING), their keys move (MIGRATE), both learn the new owner. In between the old one is asked for a key
+//! that went, and answers ASK; at the end it is asked again, and answers MOVED. Nobody typed these questions, so they
+//! do not come from the console: they are seen on the stage, and what they show is said once all has arrived.
+//! Many slots go in the same steps, piped into `redis-cli`; all that a master has in one go, as an operator moves
+//! them: by `reshard`.
+//!
+//! Invariant: a plan ends when somebody goes back in time or to another lane. Absent: whether a command
+//! worked; the console shows that, and the next one is typed all the same, as in a script.
+
+use super::{key_form, slot_selection};
+use crate::app::run::Run;
+use crate::app::run::host_access::{address, shell_to};
+use crate::shapes::spec::ContainerIx;
+use crate::timeline::LaneId;
+use crate::words::{Millis, NodeId, Slot, Time};
+use std::collections::VecDeque;
+
+/// More slots than this are not typed one by one.
+const BY_HAND: usize = 4;
+/// Between two commands of one step,
+const BREATH: Millis = Millis(150);
+/// and between two steps, in virtual time.
+const PAUSE: Millis = Millis(2000);
+/// More slots than this go by `reshard`, if it would take the same ones.
+const PIPED: usize = 1000;
+/// Whoever moves slots may take so long, in virtual time, before nobody waits for it any more.
+const PATIENCE: Millis = Millis(120_000);
+/// As many keys as `redis-cli` moves at once.
+const KEYS_AT_ONCE: usize = 10;
+
+/// The last step of every move.
+const END: (Millis, MoveStep) = (BREATH, MoveStep::Wait);
+
+/// What is to be done next.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub enum MoveStep {
+    /// This line is typed into the console.
+    Type(String),
+    /// These lines are piped into `redis-cli` of a server.
+    Pipe(ContainerIx, String),
+    /// MIGRATE, if there are keys in these slots by then.
+    Keys(Vec<Slot>),
+    /// The old owner is asked for one of the keys that went,
+    Ask,
+    /// which is this one.
+    AskFor(ContainerIx, String),
+    /// It is waited until all has arrived,
+    Wait,
+    /// and it has.
+    Arrived(Arrival),
+}
+
+/// What came of a move.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub struct Arrival {
+    /// The first and the last slot.
+    pub slots: (u16, u16),
+    /// Whose they were,
+    pub from: ContainerIx,
+    /// and whose they are.
+    pub to: ContainerIx,
+    /// How many keys are in them.
+    pub keys: usize,
+}
+
+/// A move that is under way.
+#[derive(Clone, PartialEq, Debug)]
+pub struct Moving {
+    /// The first and the last slot.
+    slots: (u16, u16),
+    from: ContainerIx,
+    to: ContainerIx,
+    steps: VecDeque<(Millis, MoveStep)>,
+    due: Time,
+    /// Since when.
+    began: Time,
+    /// The lane that its first command led to: one that is given in the past parts a new one.
+    lane: Option<LaneId>,
+    /// One of the keys that went.
+    gone: Option<String>,
+    /// Whether nobody has noted yet that it began.
+    is_new: bool,
+}
+
+impl Moving {
+    /// Its first command was given.
+    pub(crate) fn is_under_way(&mut self, run: &Run) {
+        self.lane.get_or_insert(run.timeline().current_lane());
+    }
+
+    /// The steps that bring these slots to another master; None if nobody has them, or it has them already.
+    pub fn plan(run: &Run, first: u16, last: u16, to: ContainerIx) -> Option<Moving> {
+        let world = run.world();
+        let (first, last) = (Slot::new(first.min(last))?, Slot::new(last.max(first))?);
+        let from = slot_selection::owner(run, first).filter(|from| *from != to)?;
+        let node = world.node(from)?;
+        let all = node.cluster().me().slots();
+        let slots: Vec<Slot> = all.iter().filter(|slot| first <= *slot && *slot <= last).collect();
+        let ids = (node.cluster().myself(), world.node(to)?.cluster().myself());
+        let steps = match slots.len() {
+            ..=BY_HAND => slots.iter().flat_map(|&slot| typed(run, slot, from, to, ids)).collect(),
+            count if PIPED < count && all.iter().take(count).eq(slots.iter().copied()) => {
+                let line = format!(
+                    "redis-cli --cluster reshard {} --cluster-from {} --cluster-to {} \
+                     --cluster-slots {count} --cluster-yes",
+                    address(world, from),
+                    ids.0,
+                    ids.1,
+                );
+                [(Millis(0), MoveStep::Type(line)), END].into()
+            }
+            _ => piped(&slots, from, to, ids).into(),
+        };
+        Some(Moving {
+            slots: (first.number(), last.number()),
+            from,
+            to,
+            steps,
+            due: world.now(),
+            began: world.now(),
+            lane: None,
+            gone: None,
+            is_new: true,
+        })
+    }
+
+    /// Which slots go where, the first time that somebody asks: its first command says less.
+    pub(crate) fn begun(&mut self) -> Option<((u16, u16), ContainerIx)> {
+        std::mem::take(&mut self.is_new).then_some((self.slots, self.to))
+    }
+
+    /// Whether all was done.
+    pub fn is_over(&self) -> bool {
+        self.steps.is_empty()
+    }
+
+    /// What is to be done now, if its moment has come.
+    pub fn next(&mut self, run: &Run) -> Option<MoveStep> {
+        let now = run.world().now();
+        let elsewhere = self.lane.is_some_and(|lane| lane != run.timeline().current_lane());
+        if elsewhere || now + PAUSE < self.due {
+            self.steps.clear();
+        }
+        while self.due <= now {
+            let (_, step) = self.steps.pop_front()?;
+            self.due = now + self.steps.front().map_or(Millis(0), |(wait, _)| *wait);
+            let step = match step {
+                MoveStep::Keys(slots) => self.migrate(run, &slots),
+                MoveStep::Ask => self.gone.clone().map(|key| MoveStep::AskFor(self.from, key)),
+                MoveStep::Wait => self.arrive(run),
+                step => Some(step),
+            };
+            if step.is_some() {
+                return step;
+            }
+        }
+        None
+    }
+
+    /// Whether all slots have arrived; until then it is looked at again and again.
+    fn arrive(&mut self, run: &Run) -> Option<MoveStep> {
+        let own = |ix| Some(run.world().node(ix)?.cluster().me().slots());
+        let within = || (self.slots.0..=self.slots.1).filter_map(Slot::new);
+        let has_some = |ix| own(ix).is_some_and(|own| within().any(|slot| own.contains(slot)));
+        if has_some(self.from) || !has_some(self.to) {
+            let now = run.world().now();
+            if now < self.began + PATIENCE {
+                self.steps.push_back(END);
+                self.due = now + BREATH;
+            }
+            return None;
+        }
+        let keyspace = run.world().node(self.to)?.keyspace();
+        let keys = within().map(|slot| keyspace.slot_keys(slot).count()).sum();
+        let (slots, from, to) = (self.slots, self.from, self.to);
+        Some(MoveStep::Arrived(Arrival { slots, from, to, keys }))
+    }
+
+    /// The keys of the slots that still have some.
+    fn migrate(&mut self, run: &Run, slots: &[Slot]) -> Option<MoveStep> {
+        let world = run.world();
+        let keyspace = world.node(self.from)?.keyspace();
+        let to = world.node(self.to)?.cluster().me();
+        let ip = to.ip().map_or_else(|| "127.0.0.1".to_owned(), |ip| ip.to_string());
+        let mut lines = Vec::new();
+        for &slot in slots {
+            let named = |key: &bytes::Bytes| String::from_utf8_lossy(key).into_owned();
+            let all: Vec<String> = keyspace.slot_keys(slot).map(named).collect();
+            self.gone = self.gone.take().or(all.first().cloned());
+            for some in all.chunks(KEYS_AT_ONCE) {
+                let some = some.iter().map(|key| key_form::word(key)).collect::<Vec<_>>().join(" ");
+                lines.push(format!("migrate {ip} {} \"\" 0 5000 keys {some}", to.port()));
+            }
+        }
+        match &lines[..] {
+            [] => None,
+            [line] => Some(MoveStep::Type(format!("{} {line}", shell_to(world, self.from)))),
+            _ => Some(MoveStep::Pipe(self.from, lines.join("\n") + "\n")),
+        }
+    }
+}
+
+/// One slot, from its owner to another master, typed line by line.
+fn typed(
+    run: &Run,
+    slot: Slot,
+    from: ContainerIx,
+    to: ContainerIx,
+    (theirs, ours): (NodeId, NodeId),
+) -> [(Millis, MoveStep); 8] {
+    let set = |node: ContainerIx, what: &str, id: NodeId| {
+        let shell = shell_to(run.world(), node);
+        MoveStep::Type(format!("{shell} cluster setslot {slot} {what} {id}"))
+    };
+    [
+        (BREATH, set(to, "importing", theirs)),
+        (BREATH, set(from, "migrating", ours)),
+        (PAUSE, MoveStep::Keys(vec![slot])),
+        (BREATH, MoveStep::Ask),
+        (PAUSE, set(to, "node", ours)),
+        (BREATH, set(from, "node", ours)),
+        (BREATH, MoveStep::Ask),
+        END,
+    ]
+}
+
+/// Many slots at once, in the same steps.
+fn piped(
+    slots: &[Slot],
+    from: ContainerIx,
+    to: ContainerIx,
+    (theirs, ours): (NodeId, NodeId),
+) -> [(Millis, MoveStep); 8] {
+    let set = |node: ContainerIx, what: &str, id: NodeId| {
+        let line = |slot: &Slot| format!("cluster setslot {slot} {what} {id}\n");
+        MoveStep::Pipe(node, slots.iter().map(line).collect())
+    };
+    [
+        (BREATH, set(to, "importing", theirs)),
+        (BREATH, set(from, "migrating", ours)),
+        (PAUSE, MoveStep::Keys(slots.to_vec())),
+        (BREATH, MoveStep::Ask),
+        (PAUSE, set(to, "node", ours)),
+        (BREATH, set(from, "node", ours)),
+        (BREATH, MoveStep::Ask),
+        END,
+    ]
+}

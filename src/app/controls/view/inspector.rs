@@ -1,0 +1,219 @@
+//! The Node panel: the truth about one server, what it believes, its keys, and what can be done to it.
+
+pub use slotlab_seam::view::inspector::{BeliefRow, Inspector, ServerChoice, TabView};
+
+use super::node_menu::what_it_is;
+use super::{keys, node_actions};
+use crate::app::Session;
+use crate::app::narration::view::log_sentence;
+use crate::app::playback::view::time_format::seconds;
+use crate::app::run::Run;
+use crate::app::run::log_index::until;
+use crate::app::run::view::server_state::{Member, Members, ProcessState};
+use crate::app::stage::view::node::Disc;
+use crate::say::{Arg, Lang, text, word};
+use crate::seam::page::InspectorTab;
+use crate::seam::view::rich;
+use crate::seam::view::rich::Rich;
+use crate::shapes::message::Flags;
+use crate::words::SlotSet;
+use crate::words::order::Arrange;
+
+/// All servers, while the panel is open and none is chosen.
+pub fn entries(session: &Session, members: &Members, discs: &[Disc]) -> Vec<ServerChoice> {
+    if !session.page.open.node || session.selected.is_some() {
+        return Vec::new();
+    }
+    let entry = |member: &Member| ServerChoice {
+        node: member.ix,
+        name: member.name.clone(),
+        says: what_it_is(session.page.lang, members, member, false),
+        disc: discs.iter().find(|disc| disc.ix == member.ix).cloned(),
+    };
+    members.0.iter().map(entry).collect()
+}
+
+/// The inspector of a session; None if nothing is selected.
+pub fn draw(session: &Session, members: &Members, discs: &[Disc]) -> Option<Inspector> {
+    let run = session.run.as_ref()?;
+    let member = members.get(session.selected?)?;
+    let lang = session.page.lang;
+    let disc = discs.iter().find(|disc| disc.ix == member.ix).cloned();
+    Some(Inspector {
+        name: member.name.clone(),
+        title: title(run, member),
+        sub: sub(lang, members, member),
+        disc,
+        whose: whose(lang, run, member),
+        values: values(lang, run, members, member),
+        tab: session.page.inspector,
+        key_count: key_count(run, member),
+        body: body(session, run, members, member),
+        deeds: node_actions::of(lang, run, members, member),
+    })
+}
+
+fn title(run: &Run, member: &Member) -> String {
+    let node = run.world().node(member.ix);
+    match node.and_then(|node| node.cluster().me().ip()) {
+        Some(ip) => format!("{ip}:{}", member.port),
+        None => member.name.clone(),
+    }
+}
+
+fn sub(lang: Lang, members: &Members, member: &Member) -> String {
+    let of = members.master_of(member).map(|place| members.0[place].name.clone());
+    let args = [
+        ("container", Arg::from(member.container.as_str())),
+        ("of", of.clone().unwrap_or_default().into()),
+    ];
+    text(lang, if of.is_some() { "inspector-replica" } else { "inspector-master" }, &args)
+}
+
+/// A server that is cut off goes on believing what it heard last.
+fn whose(lang: Lang, run: &Run, member: &Member) -> String {
+    let id = match run.world().service().cut_off.contains(&member.ix) {
+        _ if !member.answers() => return String::new(),
+        true => "inspector-sees-alone",
+        false => "inspector-sees",
+    };
+    text(lang, id, &[("who", member.name.as_str().into())])
+}
+
+fn values(lang: Lang, run: &Run, members: &Members, member: &Member) -> Vec<(Rich, String)> {
+    let dash = || "–".to_owned();
+    let name = |id: &str| rich::text(lang, id, &[]);
+    let node = run.world().node(member.ix);
+    let role = match (member.candidate, members.line(member)) {
+        (Some(_), _) => word(lang, "candidate"),
+        (None, Some(line)) if line.flags.has(Flags::REPLICA) => word(lang, "role-replica"),
+        (None, Some(_)) => word(lang, "role-master"),
+        (None, None) => dash(),
+    };
+    let state = match member.state {
+        // Who does not run sees nothing.
+        ProcessState::Off | ProcessState::Loading => dash(),
+        ProcessState::Paused => word(lang, "tag-paused"),
+        ProcessState::Up => match member.cluster_ok {
+            Some(true) => "ok".into(),
+            Some(false) => "fail".into(),
+            None => dash(),
+        },
+    };
+    let number = |value: Option<u64>| value.map_or_else(dash, |n| n.to_string());
+    vec![
+        (name("value-role"), role),
+        (name("value-current-epoch"), number(node.map(|n| n.cluster().current_epoch().0))),
+        (name("value-config-epoch"), number(members.line(member).map(|l| l.config_epoch.0))),
+        (name("value-state"), state),
+        (name("value-offset"), number(node.map(|n| n.replication().offset()))),
+        (name("value-link"), link(lang, run, member).unwrap_or_else(dash)),
+    ]
+}
+
+/// A replica's link to its master, or how many replicas a master has.
+fn link(lang: Lang, run: &Run, member: &Member) -> Option<String> {
+    let replication = run.world().node(member.ix)?.replication();
+    Some(match replication.master() {
+        Some(_) if replication.link_is_up() => word(lang, "link-up"),
+        Some(_) => word(lang, "link-down"),
+        None => {
+            text(lang, "link-replicas", &[("count", u64::from(replication.good_replicas()).into())])
+        }
+    })
+}
+
+fn key_count(run: &Run, member: &Member) -> String {
+    run.world().node(member.ix).map(|node| node.keyspace().len().to_string()).unwrap_or_default()
+}
+
+/// At most so many lines of a body: the rest is a command away.
+const MOST_LINES: usize = 200;
+
+fn body(session: &Session, run: &Run, members: &Members, member: &Member) -> TabView {
+    let lang = session.page.lang;
+    match session.page.inspector {
+        InspectorTab::Nodes if member.me.is_none() => {
+            TabView::Empty(text(lang, "nodes-none", &[("who", member.name.as_str().into())]))
+        }
+        InspectorTab::Nodes => {
+            TabView::Nodes { rows: rows(members, member), text: raw(run, member) }
+        }
+        InspectorTab::Keys => match keys::draw(session, run, members, member) {
+            Some(keys) => TabView::Keys(Box::new(keys)),
+            None => {
+                TabView::Empty(text(lang, "nodes-none", &[("who", member.name.as_str().into())]))
+            }
+        },
+        InspectorTab::Log => log(lang, run, member),
+    }
+}
+
+fn log(lang: Lang, run: &Run, member: &Member) -> TabView {
+    let log = run.log();
+    let of = until(run.index().of(member.ix), log.len()).iter().rev();
+    let mut lines: Vec<(String, String)> = of
+        .map(|&place| &log[place])
+        .filter_map(|e| Some((seconds(run.zero(), e.at), log_sentence::of(lang, run, e)?)))
+        .take(MOST_LINES)
+        .collect();
+    lines.reverse();
+    let logged = until(run.index().logged(member.ix), log.len());
+    let last = &logged[logged.len().saturating_sub(MOST_LINES / 2)..];
+    let shown = |&place: &usize| log[place].logged().map(|line| line.shown(log[place].at) + "\n");
+    if lines.is_empty() {
+        TabView::Empty(word(lang, "log-none"))
+    } else {
+        TabView::Log { lines, text: last.iter().filter_map(shown).collect() }
+    }
+}
+
+/// What `CLUSTER NODES` answers there.
+fn raw(run: &Run, member: &Member) -> String {
+    run.world()
+        .node(member.ix)
+        .map(|node| node.cluster().topology().to_string())
+        .unwrap_or_default()
+}
+
+/// So many ranges of slots are listed of each node: after a few moves there are many.
+const MOST_RANGES: usize = 4;
+
+fn rows(members: &Members, member: &Member) -> Vec<BeliefRow> {
+    let mut rows: Vec<BeliefRow> = member
+        .lines()
+        .iter()
+        .map(|line| BeliefRow {
+            name: members.name(line.id),
+            flags: line.flags.to_string().split(',').map(str::to_owned).collect(),
+            of: line.master.map_or_else(|| "–".into(), |master| members.name(master)),
+            epoch: line.config_epoch.to_string(),
+            slots: ranges(&line.slots),
+            class: match line.flags {
+                flags if flags.has(Flags::MYSELF) => "me",
+                flags if flags.has(Flags::FAIL) => "fail",
+                flags if flags.has(Flags::PFAIL) => "pfail",
+                _ => "",
+            },
+        })
+        .collect();
+    rows.arrange(|a, b| a.name.cmp(&b.name));
+    rows
+}
+
+fn ranges(slots: &SlotSet) -> Vec<String> {
+    let all = slots.ranges();
+    let shown = if all.len() <= MOST_RANGES + 1 { all.len() } else { MOST_RANGES };
+    let mut ranges: Vec<String> = all[..shown]
+        .iter()
+        .map(
+            |(first, last)| {
+                if first == last { first.to_string() } else { format!("{first}-{last}") }
+            },
+        )
+        .collect();
+    if shown < all.len() {
+        ranges.push(format!("+{}", all.len() - shown));
+    }
+    if ranges.is_empty() { vec!["–".into()] } else { ranges }
+}

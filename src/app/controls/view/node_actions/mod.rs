@@ -1,0 +1,336 @@
+//! What can be done to a node: one table, which the menu, the Node panel and the keyboard read.
+//!
+//! Each row has the field's word for it, the command that does the same to a real server, and a sentence
+//! on what will come of it here, with the names of all that go down with it. One that cannot be done now
+//! says why instead.
+//!
+//! Invariant: a key does what the button with that key does. Absent: faults of the network between nodes,
+//! which are drawn on the stage.
+
+mod joining;
+mod repair;
+
+pub use slotlab_seam::view::deeds::{Advice, Deeds, NodeButton, by_key, is_key};
+
+use crate::app::Session;
+use crate::app::run::Run;
+use crate::app::run::host_access::shell_to;
+use crate::app::run::view::server_state::{Member, Members, ProcessState};
+use crate::say::{Arg, Lang, text};
+use crate::seam::msg::Msg;
+use crate::shapes::message::Flags;
+use crate::shapes::spec::{ContainerIx, Restart};
+use crate::sim::{Action, ClockChange};
+
+/// The most urgent advice, if there is any.
+pub fn advice(session: &Session, members: &Members) -> Option<Advice> {
+    // What somebody is busy with comes first: a new server, slots that they move, a failure of their own.
+    let run =
+        session.run.as_ref().filter(|_| session.moving.is_none() && session.beside().is_none());
+    joining::newcomer(session, members).or_else(|| repair::advice(session.page.lang, run?, members))
+}
+
+/// How long a clock jumps, in milliseconds: longer than any node timeout here.
+const JUMP: i64 = 60_000;
+
+/// What can be done to a node now.
+pub fn of(lang: Lang, run: &Run, members: &Members, member: &Member) -> Deeds {
+    let at = At { lang, run, members, member, container: run.container_name(member.ix) };
+    let first = match member.state {
+        ProcessState::Off => vec![at.restart(), at.isolate(), at.kill(), at.pause()],
+        ProcessState::Up | ProcessState::Paused | ProcessState::Loading => {
+            vec![at.kill(), at.pause(), at.restart(), at.isolate()]
+        }
+    };
+    Deeds {
+        first,
+        more: vec![
+            at.hand_over().unwrap_or_else(|| at.failover()),
+            at.crash(),
+            at.stop(),
+            at.kill_container(),
+            at.power(),
+            at.disk(),
+            at.clock(JUMP),
+            at.clock(-JUMP),
+        ],
+        join: joining::deeds(lang, run, members, member),
+    }
+}
+
+/// What a key does to the node with this name, if it does anything.
+pub fn for_key(session: &Session, name: &str, key: &str) -> Option<Msg> {
+    let run = session.run.as_ref()?;
+    let members = Members::of(run);
+    let member = members.0.iter().find(|member| member.name == name)?;
+    by_key(&of(session.page.lang, run, &members, member), key)
+}
+
+/// Of whom the table speaks.
+struct At<'a> {
+    lang: Lang,
+    run: &'a Run,
+    members: &'a Members<'a>,
+    member: &'a Member<'a>,
+    container: &'a str,
+}
+
+/// A row before it is put into words: ids of its label and of what comes of it, and the rest.
+struct Row<'a> {
+    key: &'static str,
+    label: &'a str,
+    says: &'a str,
+    command: String,
+    why_not: Option<&'a str>,
+    msg: Msg,
+}
+
+impl At<'_> {
+    fn ix(&self) -> ContainerIx {
+        self.member.ix
+    }
+    fn is_off(&self) -> Option<&'static str> {
+        (self.member.state == ProcessState::Off).then_some("act-why-not-running")
+    }
+    /// What sends its process a signal: found by its port, unless that would hit others, too.
+    fn signal(&self, signal: &str) -> String {
+        let world = self.run.world();
+        let port = world.server(self.ix()).map_or(6379, |server| server.config.port);
+        match world.spec().servers().filter(|(_, server)| server.config.port == port).count() {
+            1 => format!("pkill -{signal} -f :{port}"),
+            _ => format!("kill -{signal} $PID"),
+        }
+    }
+
+    fn deed(&self, row: Row<'_>) -> NodeButton {
+        self.deed_with(row, &[])
+    }
+    fn deed_with(&self, row: Row<'_>, others: &[ContainerIx]) -> NodeButton {
+        debug_assert!(row.key.is_empty() || is_key(row.key), "the page takes it for typing");
+        let names: Vec<String> = others.iter().map(|&ix| self.run.name_of(ix)).collect();
+        let args = [
+            ("who", Arg::from(self.member.name.as_str())),
+            ("others", names.join(", ").into()),
+            ("count", names.len().into()),
+        ];
+        NodeButton {
+            key: row.key,
+            label: text(self.lang, row.label, &args),
+            command: row.command,
+            says: text(self.lang, row.why_not.unwrap_or(row.says), &args),
+            msg: row.why_not.is_none().then_some(row.msg),
+            danger: false,
+        }
+    }
+    fn danger(&self, row: Row<'_>, others: &[ContainerIx]) -> NodeButton {
+        NodeButton { danger: true, ..self.deed_with(row, others) }
+    }
+
+    fn kill(&self) -> NodeButton {
+        let row = Row {
+            key: "K",
+            label: "deed-kill",
+            says: "deed-kill-says",
+            command: self.signal("9"),
+            why_not: self.is_off(),
+            msg: Msg::Act(Action::KillProcess(self.ix())),
+        };
+        self.danger(row, &[])
+    }
+
+    fn pause(&self) -> NodeButton {
+        let paused = self.member.state == ProcessState::Paused;
+        let (label, says, signal, action) = if paused {
+            ("act-resume", "deed-resume-says", "CONT", Action::Resume(self.ix()))
+        } else {
+            ("act-pause", "deed-pause-says", "STOP", Action::Pause(self.ix()))
+        };
+        let silent = (!paused && !self.member.answers()).then_some("act-why-not-running");
+        let command = self.signal(signal);
+        self.deed(Row { key: "P", label, says, command, why_not: silent, msg: Msg::Act(action) })
+    }
+
+    fn restart(&self) -> NodeButton {
+        let (label, says, verb, action) = match self.member.state {
+            ProcessState::Off => {
+                ("act-start", "deed-start-says", "start", Action::Start(self.ix()))
+            }
+            ProcessState::Paused | ProcessState::Loading | ProcessState::Up => {
+                ("act-restart", "deed-restart-says", "restart", Action::Restart(self.ix()))
+            }
+        };
+        let command = format!("docker {verb} {}", self.container);
+        self.deed(Row { key: "R", label, says, command, why_not: None, msg: Msg::Act(action) })
+    }
+
+    fn isolate(&self) -> NodeButton {
+        let (label, says, flag) = if self.member.isolated {
+            ("act-rejoin", "deed-rejoin-says", "-D")
+        } else {
+            ("act-isolate", "deed-isolate-says", "-A")
+        };
+        let command = format!("iptables {flag} INPUT -j DROP");
+        self.deed(Row {
+            key: "I",
+            label,
+            says,
+            command,
+            why_not: None,
+            msg: Msg::Isolate(self.ix()),
+        })
+    }
+
+    /// What Docker does about a process that dies is what the file says.
+    fn crash(&self) -> NodeButton {
+        let spec = self.run.world().spec();
+        let policy = spec.container(self.ix()).map(|own| own.restart).unwrap_or_default();
+        let says = match policy {
+            Restart::No => "deed-crash-stays",
+            Restart::Always => "deed-crash-always",
+            Restart::UnlessStopped => "deed-crash-unless-stopped",
+            Restart::OnFailure(_) => "deed-crash-on-failure",
+        };
+        let row = Row {
+            key: "",
+            label: "deed-crash",
+            says,
+            command: "kill -9 1".into(),
+            why_not: self.is_off(),
+            msg: Msg::Act(Action::Crash(self.ix())),
+        };
+        self.danger(row, &self.sharers())
+    }
+
+    fn stop(&self) -> NodeButton {
+        let others = self.sharers();
+        let row = Row {
+            key: "",
+            label: "deed-stop",
+            says: if others.is_empty() { "deed-stop-says" } else { "deed-stop-others" },
+            command: format!("docker stop {}", self.container),
+            why_not: self.is_off(),
+            msg: Msg::Act(Action::Stop(self.ix())),
+        };
+        self.danger(row, &others)
+    }
+
+    fn kill_container(&self) -> NodeButton {
+        let others = self.sharers();
+        let row = Row {
+            key: "",
+            label: "deed-kill-container",
+            says: if others.is_empty() {
+                "deed-kill-container-says"
+            } else {
+                "deed-kill-container-others"
+            },
+            command: format!("docker kill {}", self.container),
+            why_not: self.is_off(),
+            msg: Msg::Act(Action::Kill(self.ix())),
+        };
+        self.danger(row, &others)
+    }
+
+    fn power(&self) -> NodeButton {
+        let machine = self.run.world().spec().machine_of(self.ix());
+        let others: Vec<ContainerIx> =
+            machine.iter().copied().filter(|ix| self.is_other_server(*ix)).collect();
+        let row = Row {
+            key: "",
+            label: "deed-power",
+            says: if others.is_empty() { "deed-power-says" } else { "deed-power-others" },
+            command: "poweroff -f".into(),
+            why_not: self.is_off(),
+            msg: Msg::Act(Action::LosePower(machine)),
+        };
+        self.danger(row, &others)
+    }
+
+    fn disk(&self) -> NodeButton {
+        let row = Row {
+            key: "",
+            label: "deed-disk",
+            says: "deed-disk-says",
+            command: "rm -rf /data/*".into(),
+            why_not: None,
+            msg: Msg::LoseDisk(self.ix()),
+        };
+        self.danger(row, &[])
+    }
+
+    /// A clock that is wrong already can be set right.
+    fn clock(&self, by: i64) -> NodeButton {
+        let wrong = self.run.world().clock_error(self.ix()) != 0;
+        let (label, says, command, change) = match (wrong, 0 < by) {
+            (true, true) => (
+                "deed-clock-right",
+                "deed-clock-right-says",
+                "chronyc makestep",
+                ClockChange::Right,
+            ),
+            (_, true) => (
+                "deed-clock-ahead",
+                "deed-clock-ahead-says",
+                "date -s '+1 minute'",
+                ClockChange::Jump(by),
+            ),
+            (_, false) => (
+                "deed-clock-back",
+                "deed-clock-back-says",
+                "date -s '-1 minute'",
+                ClockChange::Jump(by),
+            ),
+        };
+        let msg = Msg::Act(Action::Clock { node: self.ix(), change });
+        self.deed(Row { key: "", label, says, command: command.into(), why_not: None, msg })
+    }
+
+    /// Whoever wants to relieve a master looks for that at the master; the command goes to its replica all the same.
+    fn hand_over(&self) -> Option<NodeButton> {
+        let follows = |other: &&Member| {
+            let master = self.members.master_of(other).map(|place| self.members.0[place].ix);
+            master == Some(self.ix()) && other.answers()
+        };
+        let heir = self.members.0.iter().find(follows).filter(|_| self.member.answers())?.ix;
+        let command = format!("{} cluster failover", shell_to(self.run.world(), heir));
+        let (label, says, msg) = ("act-hand-over", "act-hand-over-says", Msg::Say(command.clone()));
+        Some(self.deed_with(Row { key: "", label, says, command, why_not: None, msg }, &[heir]))
+    }
+
+    fn failover(&self) -> NodeButton {
+        let replica = self.member.myself().is_some_and(|line| line.flags.has(Flags::REPLICA));
+        let master = self.members.master_of(self.member).map(|place| &self.members.0[place]);
+        let (label, says, option) = match master {
+            Some(master) if !master.answers() => ("act-force", "act-force-says", " force"),
+            _ => ("act-failover", "act-failover-says", ""),
+        };
+        let command = format!("{} cluster failover{option}", shell_to(self.run.world(), self.ix()));
+        self.deed(Row {
+            key: "",
+            label,
+            says,
+            // It is typed: a refusal is to be read.
+            command: command.clone(),
+            why_not: (!replica || !self.member.answers()).then_some("act-why-no-replica"),
+            msg: Msg::Say(command),
+        })
+    }
+
+    /// Servers that lose their network with this container.
+    fn sharers(&self) -> Vec<ContainerIx> {
+        let spec = self.run.world().spec();
+        let home = spec.container(self.ix()).map(|own| own.namespace);
+        let owner = home.and_then(|home| spec.namespaces.get(usize::from(home.0))?.owner);
+        let shares = |ix: &ContainerIx| spec.container(*ix).map(|own| own.namespace) == home;
+        let servers = self.run.servers().iter().copied();
+        if owner == Some(self.ix()) {
+            servers.filter(|ix| shares(ix) && self.is_other_server(*ix)).collect()
+        } else {
+            Vec::new()
+        }
+    }
+    fn is_other_server(&self, ix: ContainerIx) -> bool {
+        ix != self.ix()
+            && self.members.get(ix).is_some_and(|other| other.state != ProcessState::Off)
+    }
+}

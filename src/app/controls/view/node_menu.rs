@@ -1,0 +1,70 @@
+//! The card of a node, beside it on the stage: what it is, and what can be done to it.
+
+pub use slotlab_seam::view::menu::Menu;
+
+use super::node_actions;
+use crate::app::Session;
+use crate::app::run::view::server_state::{Member, Members, ProcessState};
+use crate::app::stage::view::geometry::Point;
+use crate::app::stage::view::node::Disc;
+use crate::say::{Arg, Lang, text};
+use crate::shapes::message::Flags;
+
+/// Its width in pixels, as in the style sheet.
+const WIDTH: f64 = 288.0;
+/// Its height in pixels, with the first things that can be done; with more it scrolls.
+const HEIGHT: f64 = 440.0;
+/// What stays free around it, in pixels.
+const MARGIN: f64 = 8.0;
+
+/// The card that is open, if one is.
+pub fn draw(session: &Session, members: &Members, discs: &[Disc]) -> Option<Menu> {
+    let run = session.run.as_ref()?;
+    let ix = session.menu.as_ref()?.node;
+    let (member, disc) = (members.get(ix)?, discs.iter().find(|disc| disc.ix == ix)?);
+    let lang = session.page.lang;
+    Some(Menu {
+        node: ix,
+        title: member.name.clone(),
+        sub: what_it_is(lang, members, member, run.world().service().is_off(Some(ix))),
+        deeds: node_actions::of(lang, run, members, member),
+        at: beside(session.page.stage, disc.at, disc.radius, HEIGHT),
+    })
+}
+
+/// The upper left corner of a card of this height beside something round: to its right if there is room.
+pub(crate) fn beside((width, height): (f64, f64), at: Point, radius: f64, high: f64) -> (f64, f64) {
+    let right = at.x + radius + 2.0 * MARGIN;
+    let x =
+        if right + WIDTH + MARGIN <= width { right } else { at.x - radius - 2.0 * MARGIN - WIDTH };
+    let within = |at: f64, size: f64, room: f64| at.min(room - size - MARGIN).max(MARGIN);
+    (within(x, WIDTH, width), within(at.y - 56.0, high, height))
+}
+
+/// `master, slots 0-5460`, `replica of 7001`; and how it is, if it does not run or is cut off from the others.
+pub(crate) fn what_it_is(lang: Lang, members: &Members, member: &Member, is_off: bool) -> String {
+    let state = match member.state {
+        ProcessState::Up if is_off => "cut-off",
+        ProcessState::Up => "up",
+        ProcessState::Off => "off",
+        ProcessState::Loading => "loading",
+        ProcessState::Paused => "paused",
+    };
+    let line = members.line(member);
+    let replica = line.is_some_and(|line| line.flags.has(Flags::REPLICA));
+    let slots = line.map(|line| line.slots.to_string()).unwrap_or_default();
+    let of = members.master_of(member).map(|place| members.0[place].name.clone());
+    let role = match (replica, slots.is_empty()) {
+        (true, _) => "replica",
+        (false, true) if member.is_alone() => "alone",
+        (false, true) => "empty",
+        (false, false) => "master",
+    };
+    let args = [
+        ("role", Arg::from(role)),
+        ("of", of.unwrap_or_default().into()),
+        ("slots", slots.replace(' ', ", ").into()),
+        ("state", state.into()),
+    ];
+    text(lang, "node-is", &args)
+}

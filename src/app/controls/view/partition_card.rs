@@ -1,0 +1,162 @@
+//! What a partition means, beside the ring: who is cut off, what they can still do, and the way back.
+//! While a line is drawn, how to draw it.
+
+pub use slotlab_seam::view::partition::{Choice, PartitionNote};
+
+use super::partition_effects::Speaker;
+use crate::app::Session;
+use crate::app::controls::partition::{Cut, CutDirection, Harm, Scope};
+use crate::app::controls::partition_draft::{PartitionDraft, PartitionMsg};
+use crate::app::playback::view::buttons::is_past;
+use crate::app::playback::view::time_format::seconds;
+use crate::app::run::Run;
+use crate::app::run::view::blocked_links::Cuts;
+use crate::app::run::view::server_state::Members;
+use crate::app::stage::view::drawing::Stage;
+use crate::app::stage::view::node::Disc;
+use crate::say::{Arg, Lang, text, word};
+use crate::seam::msg::Msg;
+use crate::shapes::spec::ContainerIx;
+use crate::sim::{Action, What};
+
+/// The note, if a line is there or is being drawn.
+pub fn draw(session: &Session, members: &Members, stage: &Stage) -> Option<PartitionNote> {
+    match &session.drawing {
+        Some(draft) => Some(drawing(session, draft, stage)),
+        None => Some(there(session, session.run.as_ref()?, members, &session.cut()?)),
+    }
+}
+
+fn step(step: PartitionMsg) -> Option<Msg> {
+    Some(Msg::Partition(step))
+}
+
+/// All that can be chosen of a line; `pair` are the names of two nodes that it may part from each other alone.
+/// While it is drawn that can be seen before there are two.
+fn choices(
+    lang: Lang,
+    (harm, way, scope): (Option<Harm>, CutDirection, Scope),
+    pair: Option<(String, String)>,
+    drawing: bool,
+) -> Vec<Vec<Choice>> {
+    let choice =
+        |label, step: PartitionMsg, on| Choice { label, msg: Some(Msg::Partition(step)), on };
+    let named = |id, step, on| choice(word(lang, id), step, on);
+    let harms = [(Harm::Stop, "harm-stop"), (Harm::Slow, "harm-slow"), (Harm::Lose, "harm-lose")];
+    let harms = harms.map(|(own, id)| named(id, PartitionMsg::Harm(own), Some(own) == harm));
+    let ways = match &pair {
+        Some((one, other)) if scope == Scope::Pair => {
+            let ways = [CutDirection::Both, CutDirection::Out, CutDirection::In];
+            ways.map(|own| choice(own.between(one, other), PartitionMsg::Way(own), own == way))
+        }
+        _ => [
+            (CutDirection::Both, "way-both"),
+            (CutDirection::Out, "way-out"),
+            (CutDirection::In, "way-in"),
+        ]
+        .map(|(own, id)| named(id, PartitionMsg::Way(own), own == way)),
+    };
+    let mut all = vec![harms.to_vec(), ways.to_vec()];
+    if drawing || pair.is_some() {
+        let scopes = [(Scope::Others, "scope-others"), (Scope::Pair, "scope-pair")];
+        let mut scopes = scopes.map(|(own, id)| named(id, PartitionMsg::Scope(own), own == scope));
+        scopes[1].msg = scopes[1].msg.take().filter(|_| pair.is_some());
+        all.push(scopes.to_vec());
+    }
+    all
+}
+
+fn way_says(lang: Lang, way: CutDirection, harm: Option<Harm>) -> String {
+    match (way, harm) {
+        (_, Some(Harm::Slow)) => word(lang, "harm-slow-says"),
+        (_, Some(Harm::Lose)) => word(lang, "harm-lose-says"),
+        (CutDirection::Both, _) => word(lang, "way-both-says"),
+        (CutDirection::Out | CutDirection::In, _) => word(lang, "way-one-says"),
+    }
+}
+
+fn drawing(session: &Session, draft: &PartitionDraft, stage: &Stage) -> PartitionNote {
+    let lang = session.page.lang;
+    // A disc that stands for a shard is behind it with all its nodes.
+    let name = |disc: &Disc| match disc.count {
+        Some(count) => {
+            let args = [("name", Arg::from(disc.name.as_str())), ("count", (count - 1).into())];
+            text(lang, "line-shard", &args)
+        }
+        None => disc.name.clone(),
+    };
+    let marked = stage.discs.iter().filter(|disc| draft.marked.contains(&disc.ix));
+    let names: Vec<String> = marked.map(name).collect();
+    let shards = stage.discs.iter().any(|disc| disc.count.is_some());
+    let marked: Vec<ContainerIx> = draft.marked.iter().copied().collect();
+    let pair = session.run.as_ref().and_then(|run| pair(run, &marked));
+    let act = |id, done: PartitionMsg, may: bool| Choice {
+        label: word(lang, id),
+        msg: step(done).filter(|_| may),
+        on: false,
+    };
+    PartitionNote {
+        drawing: true,
+        since: word(lang, "line-name"),
+        title: word(lang, "line-title"),
+        text: word(lang, if shards { "line-how-shards" } else { "line-how" }),
+        keys: word(lang, if shards { "line-keys-shards" } else { "line-keys" }),
+        past: if is_past(session) { word(lang, "line-past") } else { String::new() },
+        who: if names.is_empty() {
+            word(lang, "line-behind-none")
+        } else {
+            text(lang, "line-behind", &[("who", names.join(", ").into())])
+        },
+        does: word(lang, "line-does"),
+        choices: choices(lang, (Some(draft.harm), draft.way, draft.scope()), pair, true),
+        way_says: way_says(lang, draft.way, Some(draft.harm)),
+        acts: vec![
+            act("line-cut", PartitionMsg::Cut, !names.is_empty()),
+            act("line-cancel", PartitionMsg::Draw, true),
+        ],
+        clients: Vec::new(),
+    }
+}
+
+fn there(session: &Session, run: &Run, members: &Members, cut: &Cut) -> PartitionNote {
+    let lang = session.page.lang;
+    let act = |id, done| Choice { label: word(lang, id), msg: step(done), on: false };
+    let pair = pair(run, &cut.behind);
+    let speaker = Speaker { lang, run, members, cut, cuts: Cuts::of(run) };
+    let (title, text) = speaker.meaning();
+    PartitionNote {
+        drawing: false,
+        since: since(session, cut),
+        title,
+        text,
+        keys: String::new(),
+        past: String::new(),
+        who: String::new(),
+        does: word(lang, "line-does"),
+        choices: choices(lang, (cut.harm, cut.way, cut.scope), pair, false),
+        way_says: way_says(lang, cut.way, cut.harm),
+        acts: vec![
+            act("line-heal", PartitionMsg::Heal),
+            act("line-move", PartitionMsg::Move),
+            act("line-another", PartitionMsg::Draw),
+        ],
+        clients: speaker.clients(),
+    }
+}
+
+/// The names of two nodes.
+fn pair(run: &Run, nodes: &[ContainerIx]) -> Option<(String, String)> {
+    let &[one, other] = nodes else { return None };
+    Some((run.name_of(one), run.name_of(other)))
+}
+
+fn since(session: &Session, cut: &Cut) -> String {
+    let Some(run) = &session.run else { return String::new() };
+    let made = run.log().iter().rev().find(|entry| match &entry.what {
+        What::Action(Action::Rule(rule)) => Cut::of(rule).as_ref() == Some(cut),
+        _ => false,
+    });
+    let at = made.map(|entry| seconds(run.zero(), entry.at)).unwrap_or_default();
+    let others = run.world().rules().filter(|rule| Cut::of(rule).is_some()).count() - 1;
+    text(session.page.lang, "line-since", &[("at", at.into()), ("others", others.into())])
+}

@@ -1,0 +1,274 @@
+//! The workbench: the project's files as the editor holds them, and the remarks about them.
+//!
+//! Invariant: whatever is typed is kept; nothing that a file says can lose its text.
+
+pub use slotlab_seam::msg::lab::Change;
+
+use crate::app::Session;
+use crate::app::run::server_names;
+use crate::app::undo::user_action::Deed;
+use crate::compose::labs::{self, LABS};
+use crate::compose::{self, Files, Reading};
+use crate::say::Lang;
+use crate::seam::msg::Msg;
+use crate::seam::page::Panel;
+use crate::shapes::Spec;
+use crate::shapes::spec::ContainerIx;
+use serde::{Deserialize, Serialize};
+
+/// The seed of every run; with equal files a run is the same run.
+pub const SEED: u64 = 0x0005_1075;
+
+/// The files, and which of them is open.
+#[derive(Clone, PartialEq, Debug)]
+pub struct Workbench {
+    files: Files,
+    open: String,
+    /// The line that was asked for, from 1.
+    line: u32,
+    reading: Reading,
+    /// Counts changes of what the rail shows.
+    revision: u64,
+}
+
+/// A workbench as undo remembers it.
+#[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
+pub(crate) struct BenchSnapshot {
+    files: Files,
+    open: String,
+}
+
+impl BenchSnapshot {
+    pub(crate) fn text(&self, file: &str) -> Option<&str> {
+        self.files.get(file)
+    }
+}
+
+impl Workbench {
+    pub(crate) fn of(desk: BenchSnapshot) -> Workbench {
+        Workbench { open: desk.open, ..Workbench::new(desk.files) }
+    }
+    pub(crate) fn desk(&self) -> BenchSnapshot {
+        BenchSnapshot { files: self.files.clone(), open: self.open.clone() }
+    }
+    /// These files.
+    pub fn new(files: Files) -> Workbench {
+        let open = files.compose_file().map(|(path, _)| path.to_owned()).unwrap_or_default();
+        let reading = compose::read(&files);
+        Workbench { files, open, line: 0, reading, revision: 0 }
+    }
+    /// The files of the tutorial that Slotlab grew from.
+    pub fn tutorial() -> Workbench {
+        Workbench::new(LABS[0].files())
+    }
+    /// The files.
+    pub fn files(&self) -> &Files {
+        &self.files
+    }
+    /// The path of the open file.
+    pub fn open_file(&self) -> &str {
+        &self.open
+    }
+    /// The line that was asked for, from 1; 0 if none was.
+    pub fn line(&self) -> u32 {
+        self.line
+    }
+    /// What is said of the files.
+    pub fn reading(&self) -> &Reading {
+        &self.reading
+    }
+    /// The servers that read the open file when they start, and those that do not, by name.
+    pub fn readers(&self) -> (Vec<String>, Vec<String>) {
+        let Some(spec) = &self.reading.spec else { return Default::default() };
+        let servers: Vec<ContainerIx> = spec.servers().map(|(ix, _)| ix).collect();
+        let named = servers.iter().zip(server_names::of(spec, &servers));
+        let reads =
+            |ix: &ContainerIx| self.reading.configs.get(ix).is_some_and(|it| *it == self.open);
+        let (mine, others): (Vec<_>, Vec<_>) = named.partition(|(ix, _)| reads(ix));
+        let names =
+            |list: Vec<(&ContainerIx, String)>| list.into_iter().map(|(_, name)| name).collect();
+        (names(mine), names(others))
+    }
+    /// Counts what happened to files, open file and line.
+    pub fn revision(&self) -> u64 {
+        self.revision
+    }
+
+    /// `other`, as a change of this one.
+    pub(crate) fn replaced_by(&self, other: Workbench) -> Workbench {
+        Workbench { revision: self.revision + 1, ..other }
+    }
+    /// Has the comments of a ready lab in this language. Files that somebody changed stay as they are.
+    pub(crate) fn speak(&mut self, lang: Lang) {
+        let translated = labs::translated(&self.files, lang);
+        if let Some(files) = translated.filter(|files| *files != self.files) {
+            self.reading = compose::read(&files);
+            self.files = files;
+            self.revision += 1;
+        }
+    }
+    pub(crate) fn open(&mut self, file: &str) {
+        self.show(file, 0);
+    }
+    pub(crate) fn show(&mut self, file: &str, line: u32) {
+        if self.files.get(file).is_some() {
+            self.open = file.to_owned();
+            self.line = line;
+            self.revision += 1;
+        }
+    }
+    pub(crate) fn edit(&mut self, file: &str, text: String) {
+        self.files.insert(file, text);
+        self.read();
+    }
+    /// Makes a file, unless there is one, and opens it.
+    pub(crate) fn make(&mut self, file: &str) -> bool {
+        let is_new = self.files.get(file).is_none();
+        if is_new {
+            self.files.insert(file, "");
+            self.read();
+        }
+        self.open(file);
+        is_new
+    }
+    /// Gives a file another path, unless there is a file already.
+    pub(crate) fn rename(&mut self, from: &str, to: &str) -> bool {
+        let may = !to.trim().is_empty() && self.files.get(to).is_none();
+        let Some(text) = self.files.get(from).filter(|_| may).map(str::to_owned) else {
+            return false;
+        };
+        let files = self.files.clone().with(to, text);
+        if files.get(to).is_none() {
+            // The path leads out of the project.
+            return false;
+        }
+        self.files = files;
+        self.files.remove(from);
+        self.read();
+        self.open(to);
+        true
+    }
+    /// Deletes a file; another one is open then.
+    pub(crate) fn delete(&mut self, file: &str) -> bool {
+        let gone = self.files.remove(file).is_some();
+        if gone {
+            self.read();
+        }
+        if gone && self.open == file {
+            let next = self.files.compose_file().or(self.files.iter().next());
+            self.open = next.map(|(path, _)| path.to_owned()).unwrap_or_default();
+        }
+        gone
+    }
+    /// Takes in more files; the first of them is open then.
+    pub(crate) fn join(&mut self, files: &Files) {
+        for (path, text) in files.iter() {
+            self.files.insert(path, text);
+        }
+        self.read();
+        if let Some((path, _)) = files.iter().next() {
+            self.open(path);
+        }
+    }
+    /// Gives files new texts.
+    pub(crate) fn rewrite(&mut self, files: &[(String, String)]) {
+        for (path, text) in files {
+            self.files.insert(path, text);
+        }
+        self.read();
+    }
+    fn read(&mut self) {
+        self.reading = compose::read(&self.files);
+        self.revision += 1;
+    }
+    /// What is to be booted.
+    pub(crate) fn spec(&mut self) -> Option<Spec> {
+        // What the button offers next is another thing.
+        self.revision += 1;
+        self.reading.spec.clone()
+    }
+}
+
+impl Session {
+    /// Whether the files say something else than what runs. A comment says nothing.
+    pub fn is_changed(&self) -> bool {
+        let built = self.run.as_ref().map(|run| run.built());
+        built.is_some_and(|built| Some(built) != self.bench.reading().spec.as_ref())
+            && !self.bench.files().is_empty()
+    }
+    /// Writes into a file.
+    pub(crate) fn write(&mut self, file: &str, text: String) {
+        let before = self.bench.clone();
+        self.bench.edit(file, text);
+        self.changed_files(Deed::Edited(file.to_owned()), before);
+    }
+    /// Does something to the project's files.
+    pub(crate) fn change(&mut self, change: Change) {
+        let before = self.bench.clone();
+        let (done, deed) = match change {
+            Change::New(path) => (self.bench.make(&path), Deed::Made(path)),
+            Change::Rename { from, to } => (self.bench.rename(&from, &to), Deed::Moved(from, to)),
+            Change::Delete(path) => (self.bench.delete(&path), Deed::Removed(path)),
+            Change::Take(files) => return self.take_files(files),
+            Change::Spread => return self.spread_change(),
+            Change::OpenBus => return self.open_bus(),
+        };
+        if done {
+            self.changed_files(deed, before);
+        }
+    }
+    /// The learner sees what was written for them, if there is room beside the stage.
+    fn open_bus(&mut self) {
+        let Some((path, text)) = self.bench.files().compose_file() else { return };
+        let Some((text, line)) = with_bus_ports(text) else { return };
+        let path = path.to_owned();
+        self.write(&path, text);
+        self.bench.show(&path, line);
+        if self.page.has_room_beside() {
+            self.page.update(Msg::Show(Panel::Files));
+        }
+    }
+}
+
+/// A compose file in which the port of the cluster bus is published beside each client port, and the first
+/// line that is new; None if nothing is missing.
+pub fn with_bus_ports(text: &str) -> Option<(String, u32)> {
+    /// How much higher it is than the client port.
+    const ABOVE: u32 = 10_000;
+    let (mut lines, mut first) = (Vec::new(), None);
+    for line in text.lines() {
+        lines.push(line.to_owned());
+        let item = line.trim_start().strip_prefix("- ").unwrap_or_default();
+        let Some((host, inner)) = item.trim().trim_matches(['"', '\'']).split_once(':') else {
+            continue;
+        };
+        let port = |text: &str| text.parse::<u16>().ok().map(u32::from);
+        let (Some(host), Some(inner)) = (port(host), port(inner)) else { continue };
+        let both = format!("{}:{}", host + ABOVE, inner + ABOVE);
+        let below = host.checked_sub(ABOVE).zip(inner.checked_sub(ABOVE));
+        let is_bus = below.is_some_and(|(host, inner)| text.contains(&format!("{host}:{inner}")));
+        if !is_bus && inner + ABOVE <= u32::from(u16::MAX) && !text.contains(&both) {
+            let indent = &line[..line.len() - line.trim_start().len()];
+            lines.push(format!("{indent}- \"{both}\""));
+            first.get_or_insert(lines.len() as u32);
+        }
+    }
+    Some((lines.join("\n") + "\n", first?))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::with_bus_ports;
+
+    #[test]
+    fn the_bus_port_is_published_beside_the_clients_once() {
+        let text = "services:\n  a:\n    ports:\n      - \"7001:7001\"\n    image: redis\n";
+        let (text, line) = with_bus_ports(text).expect("it was missing");
+        assert_eq!(line, 5);
+        assert_eq!(
+            text,
+            "services:\n  a:\n    ports:\n      - \"7001:7001\"\n      - \"17001:17001\"\n    image: redis\n"
+        );
+        assert_eq!(with_bus_ports(&text), None);
+    }
+}

@@ -1,0 +1,56 @@
+//! The trash: deleted labs, for whoever wants one back after the page was closed.
+//!
+//! Undo restores a deleted lab while its step is known; the trash outlives that. It holds a limited number, and is
+//! emptied before work is refused for lack of space. Absent: the list in which they are shown (`view::shelf`).
+
+use super::ids::LabId;
+use crate::app::Session;
+use crate::app::storage::lab_format::Lab;
+use crate::words::order::Arrange;
+use std::collections::BTreeMap;
+
+const MAX_LABS: usize = 10;
+
+/// Deleted labs, each with the date of its deletion.
+#[derive(Debug, Default)]
+pub struct Bin(BTreeMap<LabId, (u64, Lab)>);
+
+impl Bin {
+    /// All of them, the one that was deleted last first.
+    pub fn labs(&self) -> Vec<(LabId, &Lab)> {
+        let mut labs: Vec<(LabId, &Lab)> = self.0.iter().map(|(id, (_, lab))| (*id, lab)).collect();
+        labs.arrange_by(|(id, _)| (std::cmp::Reverse(self.0[id].0), *id));
+        labs
+    }
+    pub(crate) fn get(&self, id: LabId) -> Option<&(u64, Lab)> {
+        self.0.get(&id)
+    }
+    pub(crate) fn insert(&mut self, id: LabId, deleted: u64, lab: Lab) {
+        self.0.insert(id, (deleted, lab));
+    }
+    pub(crate) fn remove(&mut self, id: LabId) -> Option<Lab> {
+        self.0.remove(&id).map(|(_, lab)| lab)
+    }
+}
+
+impl Session {
+    /// A lab was deleted; one in which nobody did anything leaves nothing behind.
+    pub(crate) fn throw_away(&mut self, id: LabId, lab: &Lab) {
+        if !lab.is_used() {
+            return;
+        }
+        // Later than all others, whatever the clocks of other tabs said.
+        let after = self.bin.0.values().map(|(date, _)| date.saturating_add(1)).max();
+        self.bin.insert(id, self.shelf.date().max(after.unwrap_or(0)), lab.clone());
+        if MAX_LABS < self.bin.0.len() {
+            self.empty_bin();
+        }
+    }
+    /// Removes the lab that was deleted longest ago; whether there was one.
+    pub(crate) fn empty_bin(&mut self) -> bool {
+        let Some(oldest) = self.bin.labs().last().map(|(id, _)| *id) else { return false };
+        self.bin.remove(oldest);
+        self.keep_lab(oldest);
+        true
+    }
+}

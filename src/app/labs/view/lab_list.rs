@@ -1,0 +1,112 @@
+//! The lab that is open, and the list of all labs: ready ones and one's own.
+
+pub use slotlab_seam::view::shelf::{LabListing, Mine, Ready, ShelfMenu};
+
+use crate::app::Session;
+use crate::app::labs::ids::{LabId, Spot};
+use crate::app::playback::view::time_format::seconds;
+use crate::app::storage::ReadError;
+use crate::app::storage::lab_format::{KeptRun, Lab};
+use crate::app::storage::open_lab::MOST_ACTIONS;
+use crate::compose::labs::{LABS, ReadyLab};
+use crate::say::{Lang, text, word};
+use crate::words::Time;
+
+/// The labs of a session.
+pub fn draw(session: &Session) -> ShelfMenu {
+    let (lang, open) = (session.page.lang, session.shelf.open());
+    let name = session.shelf.get(open.lab).map(|lab| lab.title(lang)).unwrap_or_default();
+    let unreadable = |(key, error): (&str, &ReadError)| {
+        (key.to_owned(), reason(lang, error, ["storage-newer", "storage-damaged"]))
+    };
+    let list = session.shelf.listed.then(|| LabListing {
+        ready: LABS.iter().map(|project| ready(lang, project)).collect(),
+        mine: session.shelf.used().iter().map(|(id, lab)| mine(session, *id, lab)).collect(),
+        gone: session.bin.labs().iter().map(|(id, lab)| mine(session, *id, lab)).collect(),
+        storage: storage_status(lang, session),
+        unreadable: session.storage.unreadable().into_iter().map(unreadable).collect(),
+    });
+    ShelfMenu { name, list, unsaved: session.storage.has_unsaved() || session.has_unsaved_run() }
+}
+
+fn storage_status(lang: Lang, session: &Session) -> String {
+    let storage = &session.storage;
+    let imported = storage.imported.as_ref().map(|result| match result {
+        Ok(count) => text(lang, "storage-imported", &[("count", (*count).into())]),
+        Err(error) => reason(lang, error, ["storage-import-newer", "storage-import-damaged"]),
+    });
+    let state = match (storage.has_unsaved(), storage.is_forbidden) {
+        (true, true) => Some("notice-forbidden"),
+        (true, false) => Some("notice-full"),
+        (false, _) => (!storage.is_persistent).then_some("storage-evictable"),
+    };
+    let args = [("most", MOST_ACTIONS.into())];
+    let too_long = session.has_unsaved_run().then(|| text(lang, "storage-run-too-long", &args));
+    imported
+        .into_iter()
+        .chain(too_long)
+        .chain(state.map(|id| word(lang, id)))
+        .collect::<Vec<_>>()
+        .join(" ")
+}
+
+fn reason(lang: Lang, error: &ReadError, [newer, damaged]: [&str; 2]) -> String {
+    match error {
+        ReadError::Newer(version) => text(lang, newer, &[("version", version.to_string().into())]),
+        ReadError::Damaged(cause) => text(lang, damaged, &[("reason", cause.as_str().into())]),
+        ReadError::UnknownKind => word(lang, "storage-unknown"),
+    }
+}
+
+fn ready(lang: Lang, project: &ReadyLab) -> Ready {
+    let learn = match project.name {
+        "tutorial-6" => "learn-tutorial-6",
+        "three-hosts" => "learn-three-hosts",
+        "bus-port-forgotten" => "learn-bus-port-forgotten",
+        "by-hand" => "learn-by-hand",
+        "three-masters" => "learn-three-masters",
+        _ => "learn-other",
+    };
+    Ready { name: project.name, title: word(lang, project.title), learn: word(lang, learn) }
+}
+
+fn mine(session: &Session, id: LabId, lab: &Lab) -> Mine {
+    let lang = session.page.lang;
+    let told = |run: &KeptRun| run_says(lang, run, session.shelf.date());
+    let mut runs = lab.runs.iter().rev();
+    let last = runs.next();
+    let says = last.map_or_else(|| ago(lang, lab.date, session.shelf.date()), told);
+    let spot = |run: &KeptRun| Spot { lab: id, run: run.nth };
+    Mine {
+        id,
+        title: lab.title(lang),
+        says,
+        open: session.shelf.open().lab == id,
+        earlier: runs.map(|run| (spot(run), told(run))).collect(),
+    }
+}
+
+fn run_says(lang: Lang, run: &KeptRun, now: u64) -> String {
+    // The clock as the page shows it: before its zero it has a minus.
+    let zero = Time(u64::MAX / 2);
+    let clock = seconds(zero, Time(zero.0.saturating_add_signed(run.clock)));
+    let id = if run.stopped { "lab-run-stopped" } else { "lab-run" };
+    let args = [
+        ("ago", ago(lang, run.date, now).into()),
+        ("at", clock.into()),
+        ("count", run.acts.into()),
+    ];
+    text(lang, id, &args)
+}
+
+/// How long ago a date was.
+fn ago(lang: Lang, date: u64, now: u64) -> String {
+    let minutes = now.saturating_sub(date) / 60_000;
+    let (id, count) = match minutes {
+        0 => ("ago-now", 0),
+        1..60 => ("ago-minutes", minutes),
+        60..1440 => ("ago-hours", minutes / 60),
+        _ => ("ago-days", minutes / 1440),
+    };
+    text(lang, id, &[("count", count.into())])
+}

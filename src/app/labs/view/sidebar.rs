@@ -1,0 +1,153 @@
+//! The Lab rail: files, the open file with its remarks at their lines, and Boot.
+
+pub use slotlab_seam::view::rail::{FileTab, Rail, RemarkView, SourceLine, SpreadView};
+
+use crate::app::Session;
+use crate::app::labs::incoming_files::missing;
+use crate::compose::{Remark, Severity};
+use crate::say::{Arg, Lang, text, word};
+
+/// So many servers are named.
+const MOST_NAMES: usize = 8;
+/// Longer files are shown without colours: a drawing of 10 MB helps nobody.
+const COLOURED: usize = 200_000;
+
+/// The rail of a session.
+pub fn draw(session: &Session) -> Rail {
+    let bench = &session.bench;
+    let remarks = &bench.reading().remarks;
+    let open = bench.open_file().to_owned();
+    let source = bench.files().get(&open).unwrap_or_default().to_owned();
+    let (boot, boot_says) = match (&session.run, session.is_changed()) {
+        (None, _) => ("boot", "boot-says"),
+        (Some(_), true) => ("boot-changed", "boot-keeps"),
+        (Some(_), false) => ("boot-anew", "boot-keeps"),
+    };
+    Rail {
+        files: bench.files().iter().map(|(path, _)| file_tab(path, &open, remarks)).collect(),
+        lines: lines(&open, &source, remarks),
+        text: source,
+        open,
+        readers: readers(session),
+        gravest: (0..remarks.len()).min_by_key(|&nth| remarks[nth].severity()),
+        remarks: remarks.iter().map(|remark| remark_view(session.page.lang, remark)).collect(),
+        line: bench.line(),
+        spread: spread(session),
+        boot: word(session.page.lang, boot),
+        boot_says: word(session.page.lang, boot_says),
+    }
+}
+
+/// So many settings are named.
+const MOST_SETTINGS: usize = 2;
+
+fn spread(session: &Session) -> Option<SpreadView> {
+    let spread = session.spread()?;
+    let count = spread.all.unwrap_or(spread.files.len());
+    let id = if spread.all.is_some() { "file-spread-all" } else { "file-spread" };
+    let mut settings = spread.settings;
+    if MOST_SETTINGS < settings.len() {
+        settings.truncate(MOST_SETTINGS);
+        settings.push("…".into());
+    }
+    let label = text(session.page.lang, id, &[("count", count.into())]);
+    Some(SpreadView { label, settings: settings.join(", ") })
+}
+
+/// A cluster's servers often look alike and have a file each: who changes one has changed one server.
+fn readers(session: &Session) -> String {
+    let lang = session.page.lang;
+    let (mine, others) = session.bench.readers();
+    let count = mine.len() + others.len();
+    let list = |names: &[String]| match names.len() {
+        0..=MOST_NAMES => names.join(", "),
+        _ => format!("{}, …", names[..MOST_NAMES].join(", ")),
+    };
+    let args = [
+        ("count", Arg::from(count)),
+        ("readers", mine.len().into()),
+        ("names", list(&mine).into()),
+        ("others", list(&others).into()),
+    ];
+    match (mine.is_empty(), others.is_empty()) {
+        (true, _) => String::new(),
+        (false, true) => text(lang, "file-read-by-all", &args),
+        (false, false) => text(lang, "file-read-by", &args),
+    }
+}
+
+fn class(severity: Severity) -> &'static str {
+    match severity {
+        Severity::Error => "error",
+        Severity::Warning => "warning",
+        Severity::Hint => "hint",
+    }
+}
+
+fn file_tab(path: &str, open: &str, remarks: &[Remark]) -> FileTab {
+    let mine: Vec<Severity> =
+        remarks.iter().filter(|r| &*r.at.file == path).map(Remark::severity).collect();
+    FileTab {
+        path: path.to_owned(),
+        open: path == open,
+        remarks: mine.iter().min().map(|&gravest| (mine.len(), class(gravest))),
+    }
+}
+
+fn lines(path: &str, source: &str, remarks: &[Remark]) -> Vec<SourceLine> {
+    if COLOURED < source.len() {
+        return Vec::new();
+    }
+    let yaml = path.ends_with(".yml") || path.ends_with(".yaml");
+    let at = |line: u32| {
+        let here = remarks.iter().filter(|r| &*r.at.file == path && r.at.line == line);
+        here.map(Remark::severity).min().map_or("", class)
+    };
+    source
+        .split('\n')
+        .zip(1..)
+        .map(|(line, number)| SourceLine { pieces: pieces(line, yaml), remark: at(number) })
+        .collect()
+}
+
+/// Key, value, comment: enough colour to read by.
+fn pieces(line: &str, yaml: bool) -> Vec<(&'static str, String)> {
+    let comment =
+        line.find('#').filter(|&at| line[..at].trim().is_empty() || line[..at].ends_with(' '));
+    let (code, comment) = line.split_at(comment.unwrap_or(line.len()));
+    let mut pieces = Vec::new();
+    let key = if yaml {
+        code.find(": ")
+            .map(|at| at + 1)
+            .or_else(|| code.trim_end().strip_suffix(':').map(|k| k.len() + 1))
+    } else {
+        code.find([' ', '='])
+    };
+    let (key, value) = code.split_at(key.unwrap_or(0).min(code.len()));
+    for (class, piece) in [("key", key), ("", value), ("cm", comment)] {
+        if !piece.is_empty() {
+            pieces.push((class, piece.to_owned()));
+        }
+    }
+    pieces
+}
+
+fn remark_view(lang: Lang, remark: &Remark) -> RemarkView {
+    let told = remark.told(lang);
+    let file = remark.at.file.to_string();
+    RemarkView {
+        severity: class(remark.severity()),
+        says: told.says,
+        more: told.more.join(" "),
+        make: missing(remark).map(|file| {
+            let make = text(lang, "file-make", &[("name", file.as_str().into())]);
+            (file, make)
+        }),
+        place: match remark.at.line {
+            0 => file.clone(),
+            line => format!("{file}:{line}"),
+        },
+        file,
+        line: remark.at.line,
+    }
+}

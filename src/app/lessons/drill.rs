@@ -1,0 +1,56 @@
+//! Drills: one question after the other, as long as somebody likes.
+
+pub use slotlab_seam::msg::drill::DrillMsg;
+
+use crate::app::Session;
+use crate::seam::page::Dialog;
+use crate::teach::drill::{Drill, Topic};
+use crate::words::Seed;
+
+/// A question, and how those before it were answered.
+#[derive(Clone, PartialEq, Debug)]
+pub struct Practice {
+    /// The topic that was chosen.
+    pub topic: Option<Topic>,
+    /// The question.
+    pub drill: Drill,
+    /// What was answered.
+    pub answer: Option<usize>,
+    /// So many were answered,
+    pub answered: u32,
+    /// and so many of them right.
+    pub right: u32,
+}
+
+impl Session {
+    pub(crate) fn practise(&mut self, step: DrillMsg) {
+        match (step, &mut self.practice) {
+            (DrillMsg::Begin(topic), before) => {
+                // Another topic goes on with the count: it is one sitting.
+                let (answered, right) =
+                    before.as_ref().map_or((0, 0), |before| (before.answered, before.right));
+                self.next_drill(topic, answered, right);
+                self.show(Some(Dialog::Drill));
+            }
+            (DrillMsg::Answer(answer), Some(practice)) if practice.answer.is_none() => {
+                practice.answer = Some(answer);
+                practice.answered += 1;
+                practice.right += u32::from(answer == practice.drill.right);
+            }
+            (DrillMsg::Next, Some(practice)) => {
+                let (topic, answered, right) = (practice.topic, practice.answered, practice.right);
+                self.next_drill(topic, answered, right);
+            }
+            (DrillMsg::Answer(_) | DrillMsg::Next, _) => {}
+        }
+    }
+
+    fn next_drill(&mut self, topic: Option<Topic>, answered: u32, right: u32) {
+        self.drilled += 1;
+        let of = topic.unwrap_or(Topic::ALL[answered as usize % Topic::ALL.len()]);
+        // Another visit has another date, and with it other questions.
+        let seed = Seed(self.shelf.date().wrapping_mul(1000).wrapping_add(self.drilled));
+        let drill = Drill::new(of, seed);
+        self.practice = Some(Practice { topic, drill, answer: None, answered, right });
+    }
+}

@@ -1,0 +1,366 @@
+//! Lessons as somebody goes through them: which one, which part, what was guessed, what is reached.
+//!
+//! A lesson has a lab of its own, in no list; the learner's own is left as it was, and is come back to. A
+//! prediction is played ahead to its end at once, so that what happened is known, and is then watched from its
+//! beginning. Invariants: what counts is the run, at its cursor; what was reached stays reached.
+//! Absent: what lessons say (`teach`), their words on the screen (`view::class`).
+
+pub(crate) mod assignment;
+pub(crate) mod attempt;
+pub(crate) mod bookmark;
+pub mod drill;
+pub mod first_steps;
+pub(crate) mod gradable;
+pub mod lab_tours;
+pub(crate) mod presentation;
+pub(crate) mod progress;
+pub(crate) mod resume;
+pub(crate) mod saved_attempts;
+pub(crate) mod script;
+pub(crate) mod view;
+
+pub use slotlab_seam::msg::class::ClassMsg;
+
+pub use attempt::Given;
+pub use presentation::Presented;
+pub use progress::{LessonProgress, Progress};
+
+use crate::app::Session;
+use crate::app::effects::{Kept, Wish};
+use crate::app::labs::ids::{LabId, Spot};
+use crate::app::run::Run;
+use crate::app::run::branch_switch::RunMark;
+use crate::say::Lang;
+use crate::seam::page::Dialog;
+use crate::shapes::spec::ContainerIx;
+use crate::teach::assignment::AssignmentError;
+use crate::teach::{Handout, Lesson, LessonFlaw, OWN, PartError, Seen, Task};
+use crate::timeline::LaneId;
+use crate::words::Time;
+use serde::{Deserialize, Serialize};
+
+/// All that is known of lessons.
+#[derive(Clone, PartialEq, Debug, Default)]
+pub struct Class {
+    /// The lessons, in their order, and their language.
+    pub(crate) book: Option<(Lang, Vec<Lesson>)>,
+    /// The language that was asked for and is not here yet.
+    pub(crate) asked: Option<Lang>,
+    /// Whether that did not work.
+    pub failed: bool,
+    /// What is looked for.
+    pub wanted: String,
+    /// How far the learner is in each.
+    pub progress: Progress,
+    /// In how many lessons a file that was taken had more, until something else is looked for.
+    pub came: Option<usize>,
+    /// Where the learner is now.
+    pub at: Option<Attended>,
+    /// What a lesson did that did not work: a mistake of its author.
+    pub trouble: Option<String>,
+    /// An exercise that came with its file,
+    pub(crate) own: Option<Lesson>,
+    /// or what is wrong with that file.
+    pub flaw: Option<LessonFlaw>,
+    /// Whether nobody looks: a hand-in is played again.
+    pub(crate) unseen: bool,
+    /// What was handed out and is not begun yet.
+    pub offered: Option<Handout>,
+    /// What its file says, if it came with one. `own` may be the exercise that is still open.
+    offered_file: Option<Lesson>,
+    /// The assignment that was opened last.
+    pub(crate) assignment: Option<assignment::OpenAssignment>,
+    /// Why the assignment link that was just opened cannot be read.
+    pub(crate) assignment_error: Option<AssignmentError>,
+    /// The name that a student said last.
+    pub student: String,
+    /// The record ids of the attempts that Slotlab 0.1.0 saved under the id `last`.
+    legacy_attempts: Vec<String>,
+}
+
+/// The lesson that one goes through.
+#[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
+pub struct Attended {
+    /// Which.
+    pub id: String,
+    /// Its lab.
+    pub(crate) lab: LabId,
+    /// The run of that lab.
+    pub(crate) life: u64,
+    /// What was open before.
+    pub back: Option<Spot>,
+    /// Which part.
+    pub part: usize,
+    /// So many parts lie behind, even if one has gone back into them.
+    #[serde(default)]
+    pub passed: usize,
+    /// Where each part began that was come to.
+    pub(crate) begins: Vec<Begin>,
+    /// How far one is in the part.
+    pub stage: PartPhase,
+    /// So many hints were opened.
+    pub hints: usize,
+    /// What was answered to the question about the cause.
+    pub why: Option<usize>,
+    /// What a class is shown, if the lesson is on the wall.
+    #[serde(skip)]
+    pub presented: Option<Presented>,
+    /// Whether this try has taken too long, and that was shown.
+    pub(crate) is_spoilt: bool,
+    /// How many events the world had handled when this part began.
+    #[serde(default)]
+    pub(crate) events_before: u64,
+    /// Whether the lab was booted again, so that its run no longer starts where the lesson does.
+    #[serde(default)]
+    pub(crate) is_rebooted: bool,
+    /// Why the student's work in this part cannot be graded at the cursor.
+    #[serde(skip)]
+    pub(crate) error: Option<PartError>,
+    /// For which entries and moment it was looked what is reached.
+    pub(crate) looked: (LaneId, usize, usize),
+}
+
+/// Where a part begins.
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize, Deserialize)]
+pub struct Begin {
+    pub(crate) mark: RunMark,
+    /// When.
+    pub at: Time,
+    /// So many entries the log had then.
+    pub(crate) log: usize,
+}
+
+/// How far one is in a part.
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize, Deserialize)]
+pub enum PartPhase {
+    /// There is only something to read.
+    Read,
+    /// A guess is wanted.
+    Ask {
+        /** The choice. */
+        guess: Option<usize>,
+    },
+    /// One sees what happens,
+    Watch(Seeing),
+    /// or has seen it.
+    Seen(Seeing),
+    /// There is something to bring about,
+    Work,
+    /// and it was.
+    Solved,
+}
+
+/// A prediction, and what came of it.
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize, Deserialize)]
+pub struct Seeing {
+    /// What was guessed, if anything.
+    pub guess: Option<usize>,
+    /// Which choice was right.
+    pub happened: Option<usize>,
+    lane: LaneId,
+    /// When it is over.
+    pub end: Time,
+}
+
+/// At which moment a sentence speaks of the run.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum When {
+    /// When the part began: what is read first stays as it was.
+    Begin,
+    /// At the cursor.
+    Now,
+    /// When what was watched was over.
+    End(Seeing),
+}
+
+/// What a lab is that belongs to a lesson.
+#[derive(Clone, PartialEq, Eq, Debug, Default, Serialize, Deserialize)]
+pub struct LessonVisit {
+    /// Which.
+    pub(crate) id: String,
+    /// What was open before.
+    pub(crate) back: Option<Spot>,
+    /// The part that is on the wall, if a class is led through it.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub(crate) presents: Option<usize>,
+    /// The hands that were counted there: part and choice, and how many.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub(crate) hands: Vec<((usize, usize), u32)>,
+    /// What will be handed in, if it was handed out.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub(crate) given: Option<Box<Given>>,
+    /// Where the learner is in the lab's run.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub(crate) bookmark: Option<Box<bookmark::Bookmark>>,
+}
+
+impl Class {
+    /// What the browser has kept of a student.
+    pub(crate) fn recall(&mut self, kept: &Kept) {
+        self.student = kept.always.get("student").cloned().unwrap_or_default();
+        self.assignment = assignment::OpenAssignment::restore(kept);
+    }
+    /// The lessons, in their order; none while they are not here.
+    pub fn lessons(&self) -> &[Lesson] {
+        self.book.as_ref().map_or(&[], |(_, lessons)| lessons)
+    }
+    /// The lesson with this name.
+    pub fn find(&self, id: &str) -> Option<&Lesson> {
+        if id == OWN {
+            return self.own.as_ref();
+        }
+        self.lessons().iter().find(|lesson| lesson.id == id)
+    }
+    /// The lesson that one goes through.
+    pub fn lesson(&self) -> Option<(&Lesson, &Attended)> {
+        let at = self.at.as_ref()?;
+        Some((self.find(&at.id)?, at))
+    }
+}
+
+impl Seeing {
+    /// The line of history in which it happened.
+    pub fn lane(&self) -> LaneId {
+        self.lane
+    }
+}
+
+impl Attended {
+    /// Where the part begins that is on the screen.
+    pub fn begin(&self) -> Option<Begin> {
+        self.begins.get(self.part).copied()
+    }
+}
+
+impl Session {
+    pub(crate) fn learn(&mut self, step: ClassMsg) {
+        match step {
+            ClassMsg::Book(lang, text) => self.open_book(lang, text.as_deref()),
+            ClassMsg::Fetch => (self.class.asked, self.class.failed) = (None, false),
+            ClassMsg::Search(words) => (self.class.wanted, self.class.came) = (words, None),
+            ClassMsg::Enter(id) => self.attend_as(&id, None, None),
+            ClassMsg::Leave => self.dismiss(),
+            ClassMsg::Guess(choice) => {
+                if let Some(PartPhase::Ask { guess }) =
+                    self.class.at.as_mut().map(|at| &mut at.stage)
+                {
+                    *guess = Some(choice);
+                }
+            }
+            ClassMsg::Lock => self.foresee(),
+            ClassMsg::End => self.see_the_end(),
+            ClassMsg::Next => self.go_on_learning(),
+            ClassMsg::Part(part) => self.go_to_part(part),
+            ClassMsg::Hint => {
+                self.class.at.iter_mut().for_each(|at| at.hints += 1);
+                self.note_hint();
+                let on_wall = self.class.presented().is_some();
+                self.wish(if on_wall { Wish::See("hints") } else { Wish::Read("last-hint") });
+            }
+            ClassMsg::ToWhy => {
+                self.ask_class();
+                self.wish(Wish::Read("why"));
+            }
+            ClassMsg::Why(answer) => {
+                self.class.at.iter_mut().for_each(|at| at.why = Some(answer));
+                self.wish(Wish::See("why-says"));
+            }
+            ClassMsg::Do(line) => {
+                let trouble = self.perform(&line);
+                self.class.trouble = trouble;
+                self.playback.playing = true;
+            }
+            ClassMsg::Present(id) => self.present(&id),
+            ClassMsg::Hands(choice, hands) => self.count_hands(choice, hands),
+            ClassMsg::Reveal(shown, at, place) => self.reveal(shown, at, place),
+            ClassMsg::Answer => self.do_answer(),
+            ClassMsg::Accept(name) => self.accept(&name),
+            ClassMsg::HandIn => self.show_hand_in(),
+            ClassMsg::SaveHandIn => self.save_hand_in(),
+            ClassMsg::SaveProgress => self.save_progress(),
+            ClassMsg::Assignment(msg) => self.on_assignment(msg),
+        }
+    }
+
+    /// After every message: lessons that are wanted are fetched, and what is reached is noted.
+    pub(crate) fn look_at_class(&mut self) {
+        let lang = self.page.lang;
+        let looks = matches!(
+            self.page.dialog,
+            Some(Dialog::Lessons | Dialog::Exercise | Dialog::Desk | Dialog::Embed)
+        );
+        let cued = self.cue.as_ref().is_some_and(|cue| !cue.lesson.is_empty());
+        let wanted = looks || cued || self.visit().is_some();
+        let known = self.class.book.as_ref().map(|(lang, _)| *lang);
+        if wanted && known != Some(lang) && self.class.asked != Some(lang) {
+            self.class.asked = Some(lang);
+            self.wish(Wish::Lessons(lang));
+        }
+        self.look_where_one_is();
+        self.look_at_stage();
+        if self.class.assignment.is_some() {
+            self.refresh_assignment();
+        }
+    }
+
+    /// Whether one watches what was played ahead: nothing may tell how it ends.
+    pub fn is_foreseen(&self) -> bool {
+        self.class.at.as_ref().is_some_and(|at| matches!(at.stage, PartPhase::Watch(_)))
+    }
+
+    /// Whether the open lab is a lesson's, and which.
+    pub(crate) fn visit(&self) -> Option<&LessonVisit> {
+        self.shelf.get(self.shelf.open().lab)?.lesson.as_ref()
+    }
+
+    /// The run as the checks of this part see it.
+    pub fn with_seen<T>(&self, look: impl FnOnce(&Seen<'_>) -> T) -> Option<T> {
+        let (run, at) = (self.run.as_ref()?, self.class.at.as_ref()?);
+        Some(see(run, at.begin()?, look))
+    }
+
+    /// The same, or as it was at another moment, wherever the cursor is by now.
+    pub fn with_seen_at<T>(&self, when: When, look: impl FnOnce(&Seen<'_>) -> T) -> Option<T> {
+        let seeing = match when {
+            When::Now => return self.with_seen(look),
+            When::Begin => {
+                return self.with_seen(|seen| look(&Seen { now: seen.since, log: &[], ..*seen }));
+            }
+            When::End(seeing) => seeing,
+        };
+        let run = self.run.as_ref()?;
+        let (log, services) =
+            (run.timeline().log_of(seeing.lane), run.timeline().services_of(seeing.lane));
+        let end = log.partition_point(|entry| entry.at <= seeing.end);
+        self.with_seen(|seen| {
+            let begin = (run.log().len() - seen.log.len()).min(end);
+            let log = &log[begin..end];
+            look(&Seen { log, services, now: seeing.end, ..*seen })
+        })
+    }
+
+    /// What must become true and what must stay true in this part, as it is at the cursor.
+    pub fn checks(&self) -> Option<(Vec<bool>, Vec<bool>)> {
+        let (lesson, at) = self.class.lesson()?;
+        let Task::Exercise(exercise) = &lesson.parts.get(at.part)?.task else { return None };
+        self.with_seen(|seen| {
+            let all = |list: &[(String, crate::teach::Expression)]| {
+                list.iter().map(|(_, ask)| ask.holds(seen)).collect()
+            };
+            (all(&exercise.goals), all(&exercise.rules))
+        })
+    }
+}
+
+pub(crate) fn see<T>(run: &Run, begin: Begin, look: impl FnOnce(&Seen<'_>) -> T) -> T {
+    let name = |ix: ContainerIx| run.name_of(ix);
+    let log = run.log();
+    look(&Seen {
+        world: run.world(),
+        log: &log[begin.log.min(log.len())..],
+        services: run.timeline().services(),
+        since: begin.at,
+        now: run.world().now(),
+        name: &name,
+    })
+}

@@ -1,0 +1,167 @@
+//! How far the learner is in each lesson. It is kept by the browser, as labs are.
+
+use super::PartPhase;
+use crate::app::Session;
+use crate::app::effects::Wish;
+use crate::app::storage::{ReadError, RecordKind, SavedRecord};
+use crate::seam::page::Dialog;
+use crate::teach::Task;
+use crate::words::from_json;
+use serde::de::IgnoredAny;
+use serde::{Deserialize, Serialize};
+use std::collections::{BTreeMap, BTreeSet};
+
+/// The id of the one record.
+const ID: &str = "lessons";
+
+/// How far one is in a lesson.
+#[derive(Clone, PartialEq, Eq, Debug, Default, Serialize, Deserialize)]
+#[serde(default)]
+pub struct LessonProgress {
+    /// The part that comes next.
+    pub part: usize,
+    /// Of how many.
+    pub of: usize,
+    /// Whether all of it was gone through.
+    pub done: bool,
+    /// The parts whose exercise was passed over, and not solved since.
+    pub unsolved: BTreeSet<usize>,
+    /// When, in milliseconds since 1970.
+    pub date: u64,
+}
+
+impl LessonProgress {
+    /// Where one goes on: who has come to the end has only what they passed over left to do.
+    pub(crate) fn next_part(&self) -> usize {
+        let left = self.unsolved.first().filter(|_| self.done && self.part == 0);
+        left.copied().unwrap_or(self.part)
+    }
+}
+
+/// Each lesson that was begun, by name.
+#[derive(Clone, PartialEq, Eq, Debug, Default, Serialize, Deserialize)]
+pub struct Progress(pub BTreeMap<String, LessonProgress>);
+
+/// Progress on its way to another browser.
+#[derive(Serialize, Deserialize)]
+struct Carried<T> {
+    /// What kind of file it is: [`PROGRESS`].
+    slotlab: String,
+    /// Absent in files of Slotlab 0.1.0, which have version 1.
+    version: Option<u32>,
+    lessons: T,
+}
+
+/// The kind that such a file calls itself.
+const PROGRESS: &str = "progress";
+/// The newest version of that file that this build reads.
+const FILE_VERSION: u32 = 1;
+
+impl Progress {
+    /// As a file, which any page of ours takes.
+    fn to_file(&self) -> String {
+        let carried =
+            Carried { slotlab: PROGRESS.into(), version: Some(FILE_VERSION), lessons: self };
+        serde_json::to_string_pretty(&carried).unwrap_or_default() + "\n"
+    }
+    /// What is in such a file; None if it is another one.
+    pub(crate) fn of_file(text: &str) -> Option<Result<Progress, ReadError>> {
+        let text = text.trim_start_matches('\u{feff}');
+        let header: Carried<Option<IgnoredAny>> = from_json(text).ok()?;
+        (header.slotlab == PROGRESS).then(|| match header.version {
+            Some(version) if FILE_VERSION < version => Err(ReadError::Newer(version)),
+            _ => from_json::<Carried<Progress>>(text)
+                .map(|file| file.lessons)
+                .map_err(|error| ReadError::Damaged(error.to_string())),
+        })
+    }
+    /// Takes over each lesson in which somebody went on later than here; how many.
+    fn join(&mut self, other: Progress) -> usize {
+        let mut newer = 0;
+        for (id, theirs) in other.0 {
+            let mine = self.0.get(&id);
+            if mine.is_none_or(|mine| mine.date < theirs.date) {
+                self.0.insert(id, theirs);
+                newer += 1;
+            }
+        }
+        newer
+    }
+    /// How far one is in a lesson; None if it was not begun.
+    pub fn of(&self, id: &str) -> Option<&LessonProgress> {
+        self.0.get(id)
+    }
+    /// The lesson in which something was done last: of those that are not over, if there are any.
+    pub fn last(&self) -> Option<&str> {
+        self.0.iter().max_by_key(|(_, done)| (!done.done, done.date)).map(|(id, _)| id.as_str())
+    }
+}
+
+impl SavedRecord for Progress {
+    const KIND: RecordKind = RecordKind::Progress;
+}
+
+impl Session {
+    /// Merges the saved copies: for each lesson the latest counts.
+    pub(crate) fn load_progress(&mut self) {
+        for saved in self.storage.load::<Progress>().into_iter().rev() {
+            self.class.progress.join(saved);
+        }
+    }
+    /// The learner goes on in another browser: here is how far they are.
+    pub(crate) fn save_progress(&mut self) {
+        let (name, text) = ("slotlab-progress.json".into(), self.class.progress.to_file());
+        self.wish(Wish::Save { name, text });
+    }
+    /// Progress from another browser; whoever went on later is right. The map says what came of it.
+    pub(crate) fn join_progress(&mut self, theirs: Result<Progress, ReadError>) {
+        let theirs = match theirs {
+            Ok(theirs) => theirs,
+            Err(error) => return self.show_import_result(Err(error)),
+        };
+        self.class.came = Some(self.class.progress.join(theirs));
+        self.keep_progress();
+        self.show(Some(Dialog::Lessons));
+    }
+    fn keep_progress(&mut self) {
+        self.save_record(ID, &self.class.progress.clone());
+    }
+    /// Whether a part that lies behind has an exercise which was left unsolved.
+    pub fn has_skipped(&self, part: usize) -> bool {
+        let Some((lesson, at)) = self.class.lesson() else { return false };
+        match self.given() {
+            Some(given) => {
+                matches!(lesson.parts[part].task, Task::Exercise(_)) && !given.has_solved(part)
+            }
+            None if at.presented.is_some() => false,
+            None => self.class.progress.of(&at.id).is_some_and(|own| own.unsolved.contains(&part)),
+        }
+    }
+    /// The parts before `part` lie behind. What was handed out is handed in, and what is on the wall is for others:
+    /// neither is kept as a lesson of one's own.
+    pub(crate) fn note_progress(&mut self, part: usize) {
+        let Some(at) = &mut self.class.at else { return };
+        let (was_behind, part) = (at.part < at.passed, part.max(at.passed));
+        at.passed = part;
+        if self.given().is_some() || self.class.presented().is_some() {
+            return;
+        }
+        let Some((lesson, at)) = self.class.lesson() else { return };
+        let (id, of) = (at.id.clone(), lesson.parts.len());
+        let mut known = self.class.progress.of(&id).cloned().unwrap_or_default();
+        match at.stage {
+            PartPhase::Work if at.part < part && !was_behind => _ = known.unsolved.insert(at.part),
+            PartPhase::Solved => _ = known.unsolved.remove(&at.part),
+            _ => {}
+        }
+        let done = LessonProgress {
+            part: part % of,
+            of,
+            done: known.done || of <= part,
+            unsolved: known.unsolved,
+            date: self.shelf.date(),
+        };
+        self.class.progress.0.insert(id, done);
+        self.keep_progress();
+    }
+}

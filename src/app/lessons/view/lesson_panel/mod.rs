@@ -1,0 +1,338 @@
+//! The lesson that one goes through: what is read, what is asked, what came of it.
+//!
+//! Values in its sentences are looked up in the run, so that no file says a number that is not so. Absent: what
+//! counts as right (`session::class`).
+
+mod moments;
+pub mod presentation;
+mod prose;
+
+pub use slotlab_seam::view::class::{Button, CheckView, ClassView, Hint, PartMark, TaskView};
+
+pub use moments::MomentLink;
+pub use presentation::Counted;
+pub use prose::PieceView;
+
+use crate::app::Session;
+use crate::app::lessons::{Attended, ClassMsg, PartPhase, When};
+use crate::say::{Arg, Lang, text, word};
+use crate::seam::msg::Msg;
+use crate::seam::page::Dialog;
+use crate::seam::view::rich::Rich;
+use crate::teach::{CHAPTERS, Exercise, Lesson, LessonLine, Part, Piece, Task};
+use prose::Prose;
+
+/// The part of a lesson that is on the screen, if one is.
+pub fn draw(session: &Session) -> Option<ClassView> {
+    let (lesson, at) = session.class.lesson()?;
+    let part = lesson.parts.get(at.part)?;
+    let lang = session.page.lang;
+    let view = Draw { session, lang, lesson, at, part };
+    let (main, side) = view.buttons();
+    let back = at.presented.as_ref().and_then(|presented| view.back_on_wall(presented));
+    let over = matches!(at.stage, PartPhase::Seen(_) | PartPhase::Solved | PartPhase::Read)
+        && !view.hides();
+    let after = view.prose(match at.stage {
+        PartPhase::Seen(seeing) => When::End(seeing),
+        _ => When::Now,
+    });
+    let body = view.body();
+    let mut before = view.prose(When::Begin).pieces(&part.before, at.why);
+    if part.begin.contains(&LessonLine::Again) {
+        before.insert(0, PieceView::Text(Rich::marked(&view.say("lesson-anew"))));
+    }
+    let mut after = if over { after.pieces(&part.after, at.why) } else { Vec::new() };
+    let is_alone = session.given().is_none() && at.presented.is_none();
+    if over && is_alone && view.is_at_end() && !view.asks_why() {
+        let id = if view.skipped().is_some() { "lesson-end-skipped" } else { "lesson-end" };
+        after.push(PieceView::Text(Rich::marked(&view.say(id))));
+    }
+    let known = session.class.progress.of(&lesson.id);
+    let is_known = known.is_some_and(|own| own.done && own.unsolved.is_empty());
+    if is_known && is_alone && at.part == 0 {
+        before.insert(0, PieceView::Text(Rich::marked(&view.say("lesson-known"))));
+    }
+    Some(ClassView {
+        place: view.place(),
+        lesson: lesson.title.clone(),
+        title: part.title.clone(),
+        parts: view.parts(),
+        before,
+        after,
+        status: view.status(&body),
+        body,
+        main,
+        side,
+        back,
+        assignment: super::assignment::nav(session),
+        warnings: super::attempt_warnings::for_exercise(session),
+    })
+}
+
+struct Draw<'a> {
+    session: &'a Session,
+    lang: Lang,
+    lesson: &'a Lesson,
+    at: &'a Attended,
+    part: &'a Part,
+}
+
+impl Draw<'_> {
+    fn say(&self, id: &str) -> String {
+        word(self.lang, id)
+    }
+    /// Sentences with the values of this moment.
+    fn prose(&self, when: When) -> Prose<'_> {
+        Prose { session: self.session, when }
+    }
+    fn rich(&self, text: &str) -> Rich {
+        self.prose(When::Begin).rich(text)
+    }
+
+    fn place(&self) -> String {
+        if let Some(given) = self.session.given() {
+            return super::hand_in::place(self.session, given);
+        }
+        let lessons = self.session.class.lessons();
+        let nth = lessons.iter().position(|own| own.id == self.lesson.id).unwrap_or(0);
+        let chapter = chapter(self.lang, self.lesson.chapter);
+        let args = [
+            ("chapter", Arg::from(chapter)),
+            ("nth", (nth + 1).into()),
+            ("of", lessons.len().into()),
+            ("minutes", u64::from(self.lesson.minutes).into()),
+        ];
+        text(self.lang, "lesson-place", &args)
+    }
+    fn parts(&self) -> Vec<PartMark> {
+        let (all, behind) = (self.lesson.parts.iter().enumerate(), self.session.parts_behind());
+        all.map(|(nth, part)| {
+            let is_current = nth == self.at.part;
+            let is_behind = nth < behind && !is_current;
+            let is_skipped = is_behind && self.session.has_skipped(nth);
+            let title = part.title.as_str();
+            PartMark {
+                title: if is_skipped {
+                    text(self.lang, "lesson-part-skipped", &[("title", title.into())])
+                } else {
+                    title.to_owned()
+                },
+                is_current,
+                is_behind,
+                is_skipped,
+                to: (nth <= behind && !is_current).then_some(Msg::Class(ClassMsg::Part(nth))),
+            }
+        })
+        .collect()
+    }
+
+    fn choice(&self, choice: Option<usize>, none: &str) -> Rich {
+        let Task::Predict(predict) = &self.part.task else { return Rich::default() };
+        match choice.and_then(|nth| predict.choices.get(nth)) {
+            Some((text, _)) => self.rich(text),
+            None => Rich::marked(&self.say(none)),
+        }
+    }
+    fn body(&self) -> TaskView {
+        if let (Task::Predict(predict), Some(presented)) = (&self.part.task, &self.at.presented) {
+            return self.counted(presented, predict);
+        }
+        match (&self.part.task, self.at.stage) {
+            (Task::Predict(predict), PartPhase::Ask { guess }) => {
+                let choices = predict.choices.iter().enumerate();
+                TaskView::Ask {
+                    question: self.rich(&predict.question),
+                    choices: choices
+                        .map(|(nth, (text, _))| (self.rich(text), guess == Some(nth)))
+                        .collect(),
+                }
+            }
+            (Task::Predict(predict), PartPhase::Watch(seeing)) => TaskView::Watch {
+                question: self.rich(&predict.question),
+                guess: self.choice(seeing.guess, "lesson-no-guess"),
+            },
+            (Task::Predict(_), PartPhase::Seen(seeing)) => {
+                let (moments, cause) = moments::draw(self.session, &seeing);
+                TaskView::Seen {
+                    guess: self.choice(seeing.guess, "lesson-no-guess"),
+                    happened: self.choice(seeing.happened, "lesson-other"),
+                    moments,
+                    cause,
+                }
+            }
+            (Task::Exercise(exercise), stage) => self.work(exercise, stage == PartPhase::Solved),
+            _ => TaskView::Read,
+        }
+    }
+    fn work(&self, exercise: &Exercise, solved: bool) -> TaskView {
+        let (goals, rules) = self.session.checks().unwrap_or_default();
+        let check = |yes: &'static str, no: &'static str| {
+            move |((text, ask), holds): (&(String, crate::teach::Expression), bool)| CheckView {
+                text: self.rich(text),
+                holds,
+                says: self.say(if holds { yes } else { no }),
+                miss: if solved { String::new() } else { self.prose(When::Now).miss(ask) },
+            }
+        };
+        // What was reached stays reached, wherever one goes afterwards.
+        let goals = exercise.goals.iter().zip(goals.into_iter().map(|holds| holds || solved));
+        let rules = exercise.rules.iter().zip(rules);
+        TaskView::Work {
+            goals: goals.map(check("lesson-reached", "lesson-not-yet")).collect(),
+            rules: rules.map(check("lesson-so-far", "lesson-broken")).collect(),
+            hints: self.hints(exercise),
+            solved,
+        }
+    }
+    /// The idea, the way, the answer: one after the other.
+    fn hints(&self, exercise: &Exercise) -> Vec<Hint> {
+        let names = ["lesson-idea", "lesson-way"];
+        let mut hints: Vec<(&str, Vec<PieceView>)> = Vec::new();
+        for (name, says) in names.iter().zip(&exercise.hints) {
+            hints.push((name, vec![PieceView::Text(self.rich(says))]));
+        }
+        if !exercise.solution.is_empty() {
+            hints.push(("lesson-answer", vec![self.prose(When::Now).lines(&exercise.solution)]));
+        }
+        let open = self.at.hints;
+        hints
+            .into_iter()
+            .enumerate()
+            .map(|(nth, (name, says))| Hint {
+                title: self.say(name),
+                says: (nth < open).then_some(says),
+                is_next: nth == open,
+            })
+            .collect()
+    }
+
+    /// The first other part whose exercise was left unsolved.
+    fn skipped(&self) -> Option<usize> {
+        let mut behind = (0..self.session.parts_behind()).filter(|nth| *nth != self.at.part);
+        behind.find(|nth| self.session.has_skipped(*nth))
+    }
+    /// Whether nothing new lies ahead: this is the last part, or an exercise that one came back to from there.
+    fn is_at_end(&self) -> bool {
+        let all = self.lesson.parts.len();
+        let is_made_up = self.at.stage == PartPhase::Solved && self.session.parts_behind() == all;
+        self.at.part + 1 == all || is_made_up
+    }
+    /// Whether there is a question about the cause that was not answered.
+    fn asks_why(&self) -> bool {
+        let mut pieces = self.part.before.iter().chain(&self.part.after);
+        self.at.why.is_none() && pieces.any(|piece| matches!(piece, Piece::Why(_)))
+    }
+    /// What follows an exercise that was handed out: the next one of its assignment, or the hand-in.
+    fn after_exercise(&self, is_main: bool) -> Button {
+        let (label, msg) = (self.say("hand-in"), Msg::Class(ClassMsg::HandIn));
+        super::assignment::next(self.session, is_main).unwrap_or(Button { label, msg, works: true })
+    }
+    fn buttons(&self) -> (Option<Button>, Vec<Button>) {
+        let button =
+            |label: String, step: ClassMsg| Button { label, msg: Msg::Class(step), works: true };
+        let given = self.session.given().is_some();
+        let hand_in = |is_main: bool| self.after_exercise(is_main);
+        let next = match self.lesson.parts.get(self.at.part + 1) {
+            Some(part) => {
+                let args = [("title", part.title.as_str().into())];
+                button(text(self.lang, "lesson-next", &args), ClassMsg::Next)
+            }
+            None if given => hand_in(true),
+            None => button(self.say("lesson-over"), ClassMsg::Next),
+        };
+        if let Some(presented) = &self.at.presented {
+            return match self.next_on_wall(presented) {
+                Some(shows) => (Some(shows), vec![next]),
+                None => (Some(next), Vec::new()),
+            };
+        }
+        let is_last = self.at.part + 1 == self.lesson.parts.len();
+        let was_at_end = self.session.given().is_some_and(|given| given.was_at_end);
+        let again = button(self.say("lesson-part-again"), ClassMsg::Part(self.at.part));
+        // A student has that way in the hand-in.
+        let back = self.skipped().filter(|_| self.is_at_end() && !given);
+        let back = back.map(|nth| button(self.say("lesson-to-skipped"), ClassMsg::Part(nth)));
+        match self.at.stage {
+            // Nobody shall pass a question that is out of sight.
+            PartPhase::Read | PartPhase::Seen(_) | PartPhase::Solved if self.asks_why() => {
+                let skip = button(self.say("lesson-skip"), ClassMsg::Next);
+                (Some(button(self.say("lesson-question"), ClassMsg::ToWhy)), vec![skip])
+            }
+            PartPhase::Read | PartPhase::Seen(_) | PartPhase::Solved if back.is_some() => {
+                (back, vec![next])
+            }
+            PartPhase::Read => (Some(next), Vec::new()),
+            PartPhase::Ask { guess } => {
+                let lock = Button {
+                    works: guess.is_some(),
+                    ..button(self.say("lesson-lock"), ClassMsg::Lock)
+                };
+                let without = button(self.say("lesson-without"), ClassMsg::Lock);
+                let side = if was_at_end { hand_in(false) } else { without };
+                (Some(lock), guess.is_none().then_some(side).into_iter().collect())
+            }
+            PartPhase::Watch(_) => {
+                (Some(button(self.say("lesson-to-end"), ClassMsg::End)), Vec::new())
+            }
+            PartPhase::Solved if was_at_end && !is_last => (Some(hand_in(true)), vec![next]),
+            PartPhase::Solved if self.is_at_end() && !is_last => {
+                let msg = Msg::Dialog(Some(Dialog::Lessons));
+                (Some(Button { label: self.say("lesson-over"), msg, works: true }), vec![again])
+            }
+            PartPhase::Seen(_) | PartPhase::Solved => (Some(next), vec![again]),
+            PartPhase::Work if was_at_end || (given && is_last) => {
+                (None, vec![again, hand_in(false)])
+            }
+            PartPhase::Work => (None, vec![again, button(self.say("lesson-skip"), ClassMsg::Next)]),
+        }
+    }
+    fn status(&self, body: &TaskView) -> String {
+        match body {
+            TaskView::Seen { guess, happened, .. } => {
+                let args =
+                    [("guess", guess.to_text().into()), ("happened", happened.to_text().into())];
+                text(self.lang, "lesson-spoken", &args)
+            }
+            TaskView::Work { solved: true, .. } => self.say("lesson-solved"),
+            TaskView::Work { goals, .. } => {
+                let reached = goals.iter().filter(|goal| goal.holds);
+                let titles: Vec<String> = reached.map(|goal| goal.text.to_text()).collect();
+                if titles.is_empty() {
+                    String::new()
+                } else {
+                    format!("{}: {}", self.say("lesson-reached"), titles.join(", "))
+                }
+            }
+            _ => String::new(),
+        }
+    }
+}
+
+/// The name of a chapter.
+pub(crate) fn chapter(lang: Lang, place: usize) -> String {
+    word(lang, chapter_id(place))
+}
+
+/// Under which id its name stands, and what it is about.
+pub(crate) fn chapter_id(place: usize) -> &'static str {
+    match CHAPTERS.get(place) {
+        Some(&"build") => "map-build",
+        Some(&"keys") => "map-keys",
+        Some(&"failures") => "map-failures",
+        Some(&"data") => "map-data",
+        _ => "map-operate",
+    }
+}
+
+/// What a line of a lesson says to whoever may press it; None if there is nothing to press.
+pub(crate) fn line(lang: Lang, line: &LessonLine) -> (String, bool) {
+    match line {
+        LessonLine::Type(line) | LessonLine::Do(line) => (line.clone(), true),
+        LessonLine::Wait(span) => {
+            let seconds = format!("{}", span.div_ceil(1_000_000));
+            (text(lang, "lesson-wait", &[("n", seconds.into())]), false)
+        }
+        LessonLine::Again => (word(lang, "lesson-again"), true),
+        LessonLine::Application => ("application".into(), true),
+    }
+}

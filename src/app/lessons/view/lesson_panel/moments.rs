@@ -1,0 +1,98 @@
+//! How what was predicted came about: its moments, each of which one can go to.
+
+pub use slotlab_seam::view::class::MomentLink;
+
+use crate::app::Session;
+use crate::app::console::view::plain;
+use crate::app::lessons::Seeing;
+use crate::app::narration::view::narrator::with_teller;
+use crate::app::playback::view::time_format::row;
+use crate::app::run::Run;
+use crate::seam::msg::Msg;
+use crate::sim::{Action, What, Who};
+use crate::story::{ChapterKind, StoryOutcome};
+use crate::words::Time;
+use crate::words::order::Arrange;
+
+/// More moments are no explanation.
+const MOST: usize = 12;
+const MOST_CAUSES: usize = 3;
+
+/// The moments of what was watched, and why nobody took over, if nobody did.
+pub(super) fn draw(session: &Session, seeing: &Seeing) -> (Vec<MomentLink>, String) {
+    let (Some(run), Some(begin)) =
+        (&session.run, session.class.at.as_ref().and_then(|at| at.begin()))
+    else {
+        return Default::default();
+    };
+    let within = |at: Time| begin.at < at && at <= seeing.end;
+    let mut found: Vec<(Time, String, bool)> = Vec::new();
+    let mut causes: Vec<String> = Vec::new();
+    with_teller(session, run, |teller| {
+        for story in run.stories_of(seeing.lane()).into_iter().flat_map(|all| all.all()) {
+            let Some(story) = story.until(seeing.end).filter(|own| within(own.began)) else {
+                continue;
+            };
+            for chapter in &story.chapters {
+                let is_vote = matches!(chapter.kind, ChapterKind::Vote | ChapterKind::Refusal(_));
+                if !is_vote && within(chapter.at) {
+                    found.push((chapter.at, teller.chapter(&story, chapter).title, false));
+                }
+            }
+            if matches!(story.outcome, StoryOutcome::Stuck { .. }) {
+                causes.push(teller.stuck(&story));
+            }
+        }
+    });
+    found.extend(typed(run, seeing, within));
+    found.arrange_by(|(at, ..)| *at);
+    found.dedup();
+    let extra = found.len().saturating_sub(MOST);
+    found.drain(..extra);
+    let now = run.world().now();
+    let last = found.iter().rposition(|(at, ..)| *at <= now);
+    let times: Vec<Time> = found.iter().map(|(at, ..)| *at).collect();
+    let times = row(session.page.lang, run.zero(), &times);
+    let moments =
+        found.into_iter().zip(times).enumerate().map(|(nth, ((at, text, is_code), time))| {
+            MomentLink {
+                at,
+                time,
+                text,
+                is_code,
+                msg: Msg::Seek(at),
+                is_current: last == Some(nth) && now < seeing.end,
+            }
+        });
+    // One cause for two dead masters makes one wonder what is different about the other.
+    causes.dedup();
+    (moments.collect(), causes[causes.len().saturating_sub(MOST_CAUSES)..].join(" "))
+}
+
+/// What was typed, with what was answered.
+fn typed(run: &Run, seeing: &Seeing, within: impl Fn(Time) -> bool) -> Vec<(Time, String, bool)> {
+    let log = run.timeline().log_of(seeing.lane());
+    let mut found: Vec<(Time, String, bool)> = Vec::new();
+    let mut waits = false;
+    for entry in log.iter().filter(|entry| within(entry.at)) {
+        match (&entry.what, entry.who) {
+            (What::Action(Action::Type { line, .. } | Action::Shell { line, .. }), _) => {
+                waits = true;
+                found.push((entry.at, line.clone(), true));
+            }
+            (What::Output(output), Who::Client(_)) if waits => {
+                let text = String::from_utf8_lossy(&output.bytes);
+                // The prompt comes by itself, and says nothing.
+                let says = |line: &&str| !line.trim().is_empty() && !line.ends_with("> ");
+                if let (Some(line), Some((_, said, _))) =
+                    (text.lines().find(says), found.last_mut())
+                {
+                    *said = format!("{said}\n{}", plain(line));
+                    waits = false;
+                }
+            }
+            _ => {}
+        }
+    }
+    found
+}

@@ -1,0 +1,135 @@
+//! What is read in a lesson, with values of the run in it.
+
+pub use slotlab_seam::view::class::PieceView;
+
+use crate::app::Session;
+use crate::app::lessons::{ClassMsg, When};
+use crate::say::{Lang, text, word};
+use crate::seam::msg::Msg;
+use crate::seam::view::rich::Rich;
+use crate::sim::What;
+use crate::teach::{Evaluated, Expression, LessonLine, Piece, Seen, Why, fill};
+use std::convert::Infallible;
+
+/// Sentences about a run at one of its moments.
+pub(super) struct Prose<'a> {
+    pub(super) session: &'a Session,
+    pub(super) when: When,
+}
+
+/// More lines of a program are no example.
+const MOST_LINES: usize = 14;
+
+impl Prose<'_> {
+    pub(super) fn pieces(&self, pieces: &[Piece], answer: Option<usize>) -> Vec<PieceView> {
+        let piece = |piece: &Piece| match piece {
+            Piece::Text(text) => PieceView::Text(self.rich(text)),
+            Piece::Do(lines) => self.lines(lines),
+            Piece::Output(words) => PieceView::Output(self.output(words)),
+            Piece::Why(why) => self.why(why, answer),
+        };
+        pieces.iter().map(piece).collect()
+    }
+    pub(super) fn lines(&self, lines: &[LessonLine]) -> PieceView {
+        let line = |line: &LessonLine| {
+            let (says, works) = super::line(self.session.page.lang, line);
+            (says, works.then(|| Msg::Class(ClassMsg::Do(line.clone()))))
+        };
+        PieceView::Do(lines.iter().map(line).collect())
+    }
+    fn why(&self, why: &Why, answer: Option<usize>) -> PieceView {
+        let choices = why.choices.iter().enumerate();
+        PieceView::Why {
+            question: self.rich(&why.question),
+            choices: choices.map(|(nth, text)| (self.rich(text), answer == Some(nth))).collect(),
+            says: answer.map(|answer| match why.choices.get(why.right) {
+                Some(right) if answer != why.right => {
+                    let args = [("answer", right.trim_end_matches('.').into())];
+                    let right = text(self.session.page.lang, "lesson-right", &args);
+                    (false, self.rich(&format!("{right} {}", why.says)))
+                }
+                _ => (true, self.rich(&why.says)),
+            }),
+        }
+    }
+
+    /// What programs printed so far, of these lines.
+    fn output(&self, words: &[String]) -> Vec<String> {
+        let Some(run) = &self.session.run else { return Vec::new() };
+        let mut text = String::new();
+        for entry in run.log() {
+            if let What::Output(output) = &entry.what {
+                text += &String::from_utf8_lossy(&output.bytes);
+            }
+        }
+        let is_meant = |line: &&str| words.iter().any(|word| line.contains(word.as_str()));
+        let mut lines: Vec<String> = Vec::new();
+        for line in text.lines().filter(is_meant).map(plain) {
+            if !lines.contains(&line) {
+                lines.push(line);
+            }
+        }
+        lines.truncate(MOST_LINES);
+        lines
+    }
+
+    /// A sentence with its marks, and with values of the run where it has braces.
+    pub(super) fn rich(&self, text: &str) -> Rich {
+        let said = fill(text, |ask| Ok::<_, Infallible>(self.value(ask)));
+        Rich::marked(said.ok().flatten().as_deref().unwrap_or(text))
+    }
+    /// How far a check is from holding, where that is a number; else nothing.
+    pub(super) fn miss(&self, ask: &Expression) -> String {
+        let (id, name, value) = match self.session.with_seen(|seen| ask.miss(seen)).flatten() {
+            Some((name, value, true)) => ("lesson-too-long", name, value),
+            Some((name, value @ (Evaluated::Span(1..) | Evaluated::Number(1..)), _)) => {
+                ("lesson-at-present", name, value)
+            }
+            _ => return String::new(),
+        };
+        let lang = self.session.page.lang;
+        text(lang, id, &[("name", name.into()), ("value", shown(lang, &value).into())])
+    }
+    fn value(&self, ask: &str) -> String {
+        let Ok(ask) = Expression::read_value(ask, 0) else { return String::new() };
+        let value = self.session.with_seen_at(self.when, |seen: &Seen<'_>| ask.value(seen));
+        value.map(|value| shown(self.session.page.lang, &value)).unwrap_or_default()
+    }
+}
+
+fn shown(lang: Lang, value: &Evaluated) -> String {
+    match value {
+        Evaluated::Text(text) if text.is_empty() => word(lang, "lesson-nobody"),
+        Evaluated::Text(text) => text.clone(),
+        Evaluated::Number(number) => number.to_string(),
+        // In tenths of a second the wait of a handover would read 0.0.
+        Evaluated::Span(micros @ 1..100_000) => text(
+            lang,
+            "story-milliseconds",
+            &[("n", format!("{:.1}", *micros as f64 / 1e3).into())],
+        ),
+        Evaluated::Span(micros) => {
+            let number = match micros % 1_000_000 {
+                0 => format!("{}", micros / 1_000_000),
+                _ => format!("{:.1}", *micros as f64 / 1e6),
+            };
+            text(lang, "story-seconds", &[("n", number.into())])
+        }
+        Evaluated::Truth(_) => String::new(),
+    }
+}
+
+/// Without the colours that a terminal shows.
+fn plain(line: &str) -> String {
+    let mut said = String::new();
+    let mut inside = false;
+    for letter in line.chars() {
+        match letter {
+            '\u{1b}' => inside = true,
+            'm' if inside => inside = false,
+            _ if inside => {}
+            _ => said.push(letter),
+        }
+    }
+    said
+}

@@ -1,0 +1,185 @@
+//! What stands beside the stage: the chapter that is told now, or the card of a story that was told.
+//!
+//! The card comes when the last chapter has stood its time, and stays until it is closed, wherever its
+//! numbers lead. Who goes to a chapter reads that one. Absent: the words (`view`).
+
+use crate::app::Session;
+use crate::seam::msg::speed::Tempo;
+use crate::shapes::spec::ContainerIx;
+use crate::story::{ChapterKind, Story, StoryOutcome};
+use crate::words::Time;
+
+/// A story, however many others there are in a lane: of whom, and when it began.
+type Name = (ContainerIx, Time);
+
+/// Which story was told.
+#[derive(Clone, PartialEq, Eq, Debug, Default)]
+pub struct ToldStory {
+    told: Option<Name>,
+    /// Whether its card was not closed yet.
+    open: bool,
+    /// The learner went to a chapter, to read it.
+    reads: bool,
+    /// The learner went to some moment after they had closed it.
+    returned: bool,
+    /// The moment on the screen is one that they went to, not one that came.
+    sought: bool,
+    /// The chapter that was on the screen when the learner chose this card: it is no news to them.
+    over: Option<(usize, usize)>,
+}
+
+/// What stands beside the stage; stories and chapters by their places in the run.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum Beside {
+    /// This chapter of this story.
+    Chapter(usize, usize),
+    /// The card of this story.
+    Card(usize),
+}
+
+impl ToldStory {
+    /// Whether the learner went to it from another card.
+    pub fn is_chosen(&self) -> bool {
+        self.over.is_some()
+    }
+    pub(crate) fn close(&mut self) {
+        (self.open, self.returned) = (false, false);
+    }
+    /// The learner went to a chapter.
+    pub(crate) fn read(&mut self) {
+        self.reads = true;
+    }
+    /// The learner went to some moment.
+    pub(crate) fn leave(&mut self) {
+        (self.reads, self.returned, self.sought) = (false, true, true);
+    }
+    /// A story is told again from its beginning.
+    pub(crate) fn again(&mut self) {
+        *self = ToldStory::default();
+    }
+    fn tell(&mut self, name: Name) {
+        *self = ToldStory { told: Some(name), open: true, ..ToldStory::default() };
+    }
+}
+
+fn name(story: &Story) -> Name {
+    (story.of, story.began)
+}
+
+/// Whether a story goes on after a moment. That the old master came back later, or a replica moved, belongs to it, but
+/// its end is when clients had again what they asked for.
+pub fn goes_on(story: &Story, now: Time) -> bool {
+    story.chapters.iter().any(|chapter| now < chapter.at && !chapter.kind.is_afterword())
+}
+
+impl Session {
+    /// What stands beside the stage, if a failure has anything to say.
+    pub fn beside(&self) -> Option<Beside> {
+        let run = self.run.as_ref()?;
+        let stories = run.stories();
+        let now = run.world().now();
+        // Who went back to before it was known reads of what was before.
+        let is_told =
+            |story: &Story| Some(name(story)) == self.card.told && story.until(now).is_some();
+        let told = stories.all().position(is_told);
+        let card = told.filter(|_| self.card.open).map(Beside::Card);
+        let beat = self.playback.director.beat().filter(|beat| beat.at <= now);
+        let chapter = beat.map(|beat| Beside::Chapter(beat.of.0, beat.of.1));
+        if self.card.reads {
+            return chapter.or(card);
+        }
+        let is_news = |place: usize, nth| {
+            let is_new = Some(place) != told && !self.gives_way(place, nth, told);
+            let is_new = is_new || self.is_return(place, nth);
+            is_new && self.card.over != Some((place, nth))
+        };
+        match beat.is_some_and(|beat| is_news(beat.of.0, beat.of.1)) {
+            true if self.playback.playing || !self.card.sought || card.is_none() => chapter,
+            // Who goes back into a story whose card was closed reads its chapters again.
+            _ if card.is_none() && self.card.returned => {
+                let story = beat.and_then(|beat| stories.all().nth(beat.of.0));
+                chapter.filter(|_| story.is_some_and(|story| goes_on(story, now)))
+            }
+            _ => card,
+        }
+    }
+
+    /// Whether this chapter only tells that an old master is back, and has stood its time, while nobody can take over
+    /// from the master whose story was told last: that matters more.
+    fn gives_way(&self, place: usize, nth: usize, told: Option<usize>) -> bool {
+        let (Some(run), Some(told)) = (&self.run, told) else { return false };
+        let (story, told) = (run.stories().all().nth(place), run.stories().all().nth(told));
+        let returned = story.and_then(|story| story.chapters.get(nth));
+        let is_stuck = told.and_then(|told| told.until(run.world().now()));
+        returned.is_some_and(|chapter| chapter.kind.is_afterword())
+            && is_stuck.is_some_and(|told| matches!(told.outcome, StoryOutcome::Stuck { .. }))
+            && self.playback.director.has_stood()
+    }
+
+    /// Whether this chapter tells that the old master is back, and has not stood its time: a story was told before
+    /// that, and what comes after it is read all the same.
+    fn is_return(&self, place: usize, nth: usize) -> bool {
+        let story = self.run.as_ref().and_then(|run| run.stories().all().nth(place));
+        let chapter = story.and_then(|story| story.chapters.get(nth));
+        chapter.is_some_and(|chapter| chapter.kind.is_afterword())
+            && !self.playback.director.has_stood()
+    }
+
+    /// Something was taken back: that an old master had returned before that is no news.
+    pub(crate) fn pass_over_return(&mut self) {
+        let Some(beat) = self.playback.director.beat() else { return };
+        let story = self.run.as_ref().and_then(|run| run.stories().all().nth(beat.of.0));
+        let returned = story.is_some_and(|story| {
+            let chapter = story.chapters.get(beat.of.1);
+            story.is_told() && chapter.is_some_and(|chapter| chapter.kind.is_afterword())
+        });
+        if returned {
+            self.card.over = Some(beat.of);
+        }
+    }
+
+    /// A run is on the page again, at the moment at which it was left: so is the story that was told there.
+    pub(crate) fn recall(&mut self) {
+        let Some(run) = &self.run else { return };
+        self.playback.director.follow(0, run.beats());
+        let beat = self.playback.director.beat();
+        let story = beat.and_then(|beat| run.stories().all().nth(beat.of.0));
+        if let Some(story) = story.filter(|story| story.is_told()) {
+            self.card.tell(name(story));
+        }
+    }
+
+    /// Another failure's card takes the place of the one that is open.
+    pub(crate) fn open_card(&mut self, story: usize) {
+        let story = self.run.as_ref().and_then(|run| run.stories().all().nth(story));
+        if let Some(name) = story.map(name) {
+            self.card.tell(name);
+            self.card.over = self.playback.director.beat().map(|beat| beat.of);
+        }
+    }
+
+    /// Whether the story on the screen has been told by now; then its card comes.
+    pub(crate) fn look_at_card(&mut self) {
+        self.card.sought &= !self.playback.playing;
+        let (Some(run), Some(beat)) = (&self.run, self.playback.director.beat()) else { return };
+        let Some(story) = run.stories().all().nth(beat.of.0) else { return };
+        let Some(last) = story.chapters.get(beat.of.1) else { return };
+        let director = &self.playback.director;
+        let ends = match self.playback.tempo {
+            _ if last.kind == ChapterKind::ServedAgain => true,
+            Tempo::Auto => director.is_done(),
+            Tempo::Fixed(_) => story.chapters.len() == beat.of.1 + 1,
+        };
+        let known = self.card.told == Some(name(story)) && !self.card.reads
+            || self.card.over == Some(beat.of);
+        // The old master came back while there is another failure to tell of.
+        let now = run.world().now();
+        let mut later = run.stories().all().skip(beat.of.0 + 1);
+        if last.kind.is_afterword() && later.any(|other| other.began <= now) {
+            return;
+        }
+        if ends && director.has_stood() && story.is_told() && !known {
+            self.card.tell(name(story));
+        }
+    }
+}

@@ -1,0 +1,99 @@
+//! What the director says beside the stage: the chapter on the screen, what it means, and who has voted.
+
+pub use slotlab_seam::view::telling::{Help, Telling, Vote, Voter};
+
+use super::chapter_row;
+use super::chapter_row::Chapters;
+use super::narrator::with_teller;
+use crate::app::Session;
+use crate::app::narration::current_story::{Beside, goes_on};
+use crate::app::run::Run;
+use crate::say::{Arg, text};
+use crate::seam::msg::Msg;
+use crate::seam::view::rich::Rich;
+use crate::shapes::spec::ContainerIx;
+use crate::sim::{Action, ContainerState};
+use crate::story::tell::Teller;
+use crate::story::{Chapter, ChapterKind, Story, StoryOutcome, ToldElection};
+
+/// What brings back who failed, be it that its place was taken or that nobody can take it.
+pub(crate) fn help(session: &Session, run: &Run, story: &Story) -> Option<Help> {
+    if !matches!(story.outcome, StoryOutcome::Stuck { .. } | StoryOutcome::TookOver { .. }) {
+        return None;
+    }
+    let (id, action) = match run.world().state(story.of) {
+        ContainerState::Exited(_) => ("card-start", Action::Start(story.of)),
+        ContainerState::Paused => ("card-resume", Action::Resume(story.of)),
+        // What is cut off is healed on the stage.
+        _ => return None,
+    };
+    let who = [("who", run.name_of(story.of).into())];
+    Some(Help { label: text(session.page.lang, id, &who), msg: Msg::Act(action) })
+}
+
+/// How far a story has come at the cursor.
+pub(crate) enum Reach {
+    /// To this chapter, and so much is known of it.
+    Chapter(Story, Chapter),
+    /// To its end.
+    Whole(Story),
+}
+
+/// How far a story has come at the cursor; None before anything was known of it.
+pub(crate) fn reach(run: &Run, place: usize) -> Option<Reach> {
+    let (now, story) = (run.world().now(), run.stories().all().nth(place)?);
+    let known = story.until(now)?;
+    match known.chapters.last() {
+        Some(&last) if goes_on(story, now) => Some(Reach::Chapter(known, last)),
+        _ => Some(Reach::Whole(known)),
+    }
+}
+
+/// What is told of a session now, if a chapter is on the screen.
+pub fn draw(session: &Session) -> Option<Telling> {
+    let Beside::Chapter(place, nth) = session.beside()? else { return None };
+    let run = session.run.as_ref()?;
+    let story = run.stories().all().nth(place)?.until(run.world().now())?;
+    let chapter = *story.chapters.get(nth)?;
+    with_teller(session, run, |teller| {
+        let told = teller.chapter(&story, &chapter);
+        let votes =
+            matches!(chapter.kind, ChapterKind::Asks | ChapterKind::Vote | ChapterKind::Refusal(_));
+        let election =
+            story.elections.last().filter(|_| votes || chapter.kind == ChapterKind::Promoted);
+        Some(Telling {
+            place: place_of(session, &chapter_row::draw(session)),
+            title: told.title,
+            says: Rich::told(session.page.lang, &told.says),
+            stuck: teller.stuck(&story),
+            help: help(session, run, &story),
+            voters: election.map(|election| voters(teller, election)).unwrap_or_default(),
+        })
+    })
+}
+
+fn place_of(session: &Session, chapters: &Chapters) -> String {
+    let Some(here) = chapters.boxes.iter().position(|one| one.is_current) else {
+        return String::new();
+    };
+    let nth = ("nth", Arg::from(here + 1));
+    match chapters.usual {
+        Some(of) if here < of => text(session.page.lang, "chapter-of", &[nth, ("of", of.into())]),
+        _ => text(session.page.lang, "chapter-nth", &[nth]),
+    }
+}
+
+fn voters(teller: &Teller<'_>, election: &ToldElection) -> Vec<Voter> {
+    let said = teller.ballots(election).into_iter().zip(&election.masters);
+    said.map(|((name, says), ix)| Voter { name, says, vote: vote(election, *ix) }).collect()
+}
+
+fn vote(election: &ToldElection, master: ContainerIx) -> Vote {
+    let ballot = election.ballots.iter().rev().find(|ballot| ballot.by == master);
+    match ballot {
+        _ if election.away.contains(&master) => Vote::Away,
+        None => Vote::Asked,
+        Some(ballot) if ballot.denial.is_some() => Vote::No,
+        Some(_) => Vote::Yes,
+    }
+}

@@ -1,0 +1,171 @@
+//! An entry of the log in one plain sentence: the log line, the caption, the timeline's mark.
+
+use crate::app::controls::partition::{Cut, CutDirection, Harm, Scope};
+use crate::app::run::Run;
+use crate::say::{self, Arg, Lang, text, word};
+use crate::script::{load_report, write_told};
+use crate::shapes::spec::ContainerIx;
+use crate::sim::{Action, ClockChange, Entry, Life, Place, Rule, What, Who};
+
+/// The sentence of an entry; None for what a terminal or a server prints, which is not ours to say.
+pub fn of(lang: Lang, run: &Run, entry: &Entry) -> Option<String> {
+    let who = match entry.who {
+        Who::Container(ix) => run.name_of(ix),
+        Who::Person | Who::Client(_) => String::new(),
+    };
+    match &entry.what {
+        What::Fact(fact) => Some(say::fact(lang, &who, fact, &|id| run.node_name(id))),
+        What::Life(life) => Some(of_life(lang, &who, *life)),
+        What::Action(action) => of_action(lang, run, action),
+        What::Load(report) => Some(load_report(lang, report)),
+        What::Write(write) => Some(write_told(lang, write)),
+        What::Logged(_) | What::Output(_) | What::Reply(_) | What::NoReply(_) | What::Ended(_) => {
+            None
+        }
+    }
+}
+
+fn of_life(lang: Lang, who: &str, life: Life) -> String {
+    let (id, count) = match life {
+        Life::Created => ("life-created", 0),
+        Life::Starting => ("life-starting", 0),
+        Life::Started => ("life-started", 0),
+        Life::Ready => ("life-ready", 0),
+        Life::Exited(137) => ("life-killed", 137),
+        Life::Exited(255) => ("life-lost-power", 255),
+        Life::Exited(code) => ("life-exited", u64::from(code.unsigned_abs())),
+        Life::RestartPlanned { in_ms } => ("life-restart-planned", in_ms),
+        Life::NoNetworkToJoin => ("life-no-network", 0),
+        Life::AddressInUse => ("life-address-in-use", 0),
+        Life::PortAllocated { port } => ("life-port-allocated", u64::from(port)),
+        Life::LostItsNetwork => ("life-lost-network", 0),
+        Life::Paused => ("life-paused", 0),
+        Life::Resumed => ("life-resumed", 0),
+        Life::Removed => ("life-removed", 0),
+        Life::DiskLost => ("life-disk-lost", 0),
+    };
+    text(lang, id, &[("who", who.into()), ("count", count.into())])
+}
+
+fn of_action(lang: Lang, run: &Run, action: &Action) -> Option<String> {
+    let on = |id: &str, ix: ContainerIx| {
+        let container = run.world().spec().container(ix).map(|c| c.name.as_str()).unwrap_or("");
+        let args = [("who", Arg::from(run.name_of(ix))), ("container", container.into())];
+        Some(text(lang, id, &args))
+    };
+    match action {
+        Action::Kill(ix) => on("did-kill-container", *ix),
+        Action::KillProcess(ix) => on("did-kill-process", *ix),
+        Action::Crash(ix) => on("did-crash", *ix),
+        Action::Terminate(ix) => on("did-terminate", *ix),
+        Action::Stop(ix) => on("did-stop", *ix),
+        Action::Start(ix) => on("did-start", *ix),
+        Action::Restart(ix) => on("did-restart", *ix),
+        Action::Remove { node, .. } => on("did-remove", *node),
+        Action::Pause(ix) => on("did-pause", *ix),
+        Action::Resume(ix) => on("did-resume", *ix),
+        Action::LoseDisk(ix) => on("did-lose-disk", *ix),
+        Action::LosePower(all) => {
+            let names: Vec<String> =
+                run.world().all_on(all).into_iter().map(|ix| run.name_of(ix)).collect();
+            Some(text(lang, "did-lose-power", &[("who", names.join(", ").into())]))
+        }
+        Action::Clock { node, change } => Some(of_clock(lang, &run.name_of(*node), *change)),
+        Action::AddServer { .. } => Some(word(lang, "did-add-server")),
+        Action::Lift(rule) => Some(of_lift(lang, run, rule)),
+        Action::StartApplication { .. } => Some(word(lang, "did-start-application")),
+        Action::Rule(rule) => Some(of_rule(lang, run, rule)),
+        Action::Heal => Some(word(lang, "did-heal")),
+        Action::Latency(_) => Some(word(lang, "did-latency")),
+        Action::DropPacket(_) => Some(word(lang, "did-drop-packet")),
+        Action::DelayPacket(..) => Some(word(lang, "did-delay-packet")),
+        Action::DeliverNow(_) => Some(word(lang, "did-deliver-now")),
+        Action::Shell { line, .. } | Action::Type { line, .. } => {
+            Some(text(lang, "did-type", &[("line", line.as_str().into())]))
+        }
+        Action::Command { node, argv } => {
+            let args = [("who", Arg::from(run.name_of(*node))), ("line", argv.join(" ").into())];
+            Some(text(lang, "did-command", &args))
+        }
+        Action::RunJob { argv, .. } => {
+            Some(text(lang, "did-run-job", &[("line", argv.join(" ").into())]))
+        }
+        Action::StartLoad { load, .. } => {
+            let args =
+                [("writes", u64::from(load.writes).into()), ("keys", u64::from(load.keys).into())];
+            Some(text(lang, "did-start-load", &args))
+        }
+        Action::OpenClient { .. }
+        | Action::Interrupt(_)
+        | Action::CloseClient(_)
+        | Action::Dial { .. }
+        | Action::Bytes { .. }
+        | Action::Took { .. } => None,
+    }
+}
+
+fn of_lift(lang: Lang, run: &Run, rule: &Rule) -> String {
+    match Cut::latest(std::iter::once(rule)).and_then(|cut| cut.harm) {
+        Some(Harm::Slow | Harm::Lose) => {
+            text(lang, "did-lift-harm", &[("who", behind(run, rule).into())])
+        }
+        Some(Harm::Stop) | None => word(lang, "did-lift"),
+    }
+}
+
+fn of_clock(lang: Lang, who: &str, change: ClockChange) -> String {
+    let (id, by) = match change {
+        ClockChange::Jump(ms) if ms < 0 => ("did-clock-back", ms.unsigned_abs() / 1000),
+        ClockChange::Jump(ms) => ("did-clock-ahead", ms.unsigned_abs() / 1000),
+        ClockChange::Drift(drift) if drift < 0 => {
+            ("did-clock-slow", u64::from(drift.unsigned_abs()) / 10_000)
+        }
+        ClockChange::Drift(drift) => ("did-clock-fast", u64::from(drift.unsigned_abs()) / 10_000),
+        ClockChange::Right => ("did-clock-right", 0),
+    };
+    text(lang, id, &[("who", who.into()), ("by", by.into())])
+}
+
+fn of_rule(lang: Lang, run: &Run, rule: &Rule) -> String {
+    if let Some(cut) = Cut::latest(std::iter::once(rule)).filter(|cut| !cut.behind.is_empty()) {
+        if let (Scope::Pair, [one, other]) = (cut.scope, &cut.behind[..]) {
+            let harm = match cut.harm {
+                Some(Harm::Slow) => "slow",
+                Some(Harm::Lose) => "lossy",
+                Some(Harm::Stop) | None => "stop",
+            };
+            let link = cut.way.between(&run.name_of(*one), &run.name_of(*other));
+            return text(lang, "did-link", &[("harm", harm.into()), ("link", link.into())]);
+        }
+        let id = match cut.harm {
+            Some(Harm::Slow) => "did-slow-line",
+            Some(Harm::Lose) => "did-lossy-line",
+            Some(Harm::Stop) | None => "did-cut-off",
+        };
+        let way = match cut.way {
+            CutDirection::Both => "both",
+            CutDirection::Out => "out",
+            CutDirection::In => "in",
+        };
+        return text(lang, id, &[("who", behind(run, rule).into()), ("way", way.into())]);
+    }
+    match &rule.from {
+        crate::sim::Group::These(places) => {
+            let name = |place: &Place| match place {
+                Place::Host => word(lang, "client"),
+                Place::Container(ix) => run.name_of(*ix),
+            };
+            let names: Vec<String> = places.iter().map(name).collect();
+            text(lang, "did-cut-off", &[("who", names.join(", ").into()), ("way", "both".into())])
+        }
+        crate::sim::Group::Everyone | crate::sim::Group::AllBut(_) => word(lang, "did-rule"),
+    }
+}
+
+/// Who is behind the line that a rule is.
+fn behind(run: &Run, rule: &Rule) -> String {
+    let cut = Cut::latest(std::iter::once(rule));
+    let behind = cut.map(|cut| cut.behind).unwrap_or_default();
+    let names: Vec<String> = behind.into_iter().map(|ix| run.name_of(ix)).collect();
+    names.join(", ")
+}

@@ -1,0 +1,182 @@
+//! The card of a failure that was told: who took over and why, or why nobody did, and what it cost. Every
+//! number leads to its moment, and the card stays; its headline is always that of the moment on the screen.
+
+pub use slotlab_seam::view::story_card::{Besides, FigureRow, StoryCard};
+
+use super::chapter_text::{Reach, help, reach};
+use super::last_command::{deletes, known_keys, pinned_keys, writes_since};
+use super::narrator::with_teller;
+use crate::app::Session;
+use crate::app::narration::current_story::Beside;
+use crate::app::playback::view::time_format::seconds;
+use crate::app::run::Run;
+use crate::app::run::story_steps::view_at;
+use crate::say::{Arg, Lang, text};
+use crate::story::tell::Teller;
+use crate::story::{Fault, Measure, Number, Story, StoryOutcome};
+use crate::words::{Slot, Time};
+
+/// The card of a session, if one is open.
+pub fn draw(session: &Session) -> Option<StoryCard> {
+    let Beside::Card(place) = session.beside()? else { return None };
+    let run = session.run.as_ref()?;
+    let reach = reach(run, place)?;
+    with_teller(session, run, |teller| {
+        // The numbers stay where they led the cursor back: they are the way on, too.
+        let (title, story) = match &reach {
+            Reach::Chapter(known, chapter) => {
+                (teller.chapter(known, chapter).title, run.stories().all().nth(place)?)
+            }
+            Reach::Whole(known) => (teller.title(known), known),
+        };
+        // What still lasts there is counted on to where this run was seen, like all the rest.
+        let until = match &reach {
+            Reach::Chapter(..) => run.timeline().horizon(),
+            Reach::Whole(_) => teller.now,
+        };
+        let mut numbers = story.numbers(until);
+        // Where the first suspicion is the beginning it took no time.
+        numbers.retain(|number| number.measure != Measure::Noticed || 0 < number.value);
+        let mut rows: Vec<FigureRow> = numbers
+            .iter()
+            .map(|number| row(session.page.lang, run, teller, story, number))
+            .collect();
+        add_up(&mut rows, &numbers);
+        rows.extend(keys_kept(session.page.lang, run, story, teller.now));
+        Some(StoryCard {
+            story: place,
+            title,
+            began: teller.began(story),
+            rows,
+            reason: teller.reason(story),
+            returned: teller.returned(story),
+            stuck: teller.stuck(story),
+            help: help(session, run, story),
+            besides: besides(run, teller, place),
+            plain: teller.plain(story),
+            key: key_in(run, story),
+        })
+    })
+}
+
+/// The other failures that lasted while this one did, as they stand at the cursor.
+fn besides(run: &Run, teller: &Teller<'_>, place: usize) -> Vec<Besides> {
+    // Who fell in the same moment is named in the first sentence; that nobody has to replace them says nothing new.
+    let own = run.stories().all().nth(place).and_then(|story| story.until(teller.now));
+    let Some(own) = own else { return Vec::new() };
+    let named =
+        |other: &Story| other.outcome == StoryOutcome::Spare && own.with.contains(&other.of);
+    let lasted = |story: &Story| (story.began, story.settled().unwrap_or(teller.now));
+    let (from, to) = lasted(&own);
+    let others = run.stories().all().enumerate().filter(|(nth, _)| *nth != place);
+    let known = others.filter_map(|(nth, story)| Some((nth, story.until(teller.now)?)));
+    let meanwhile = known.filter(|(_, other)| {
+        let (began, settled) = lasted(other);
+        began <= to && from <= settled && !named(other)
+    });
+    let own = teller.title(&own);
+    // Who fell together has one headline until more is known: a link to that would seem to lead nowhere.
+    let title = |other: &Story| match teller.title(other) {
+        same if same == own => {
+            text(teller.lang, "card-besides-of", &[("of", run.name_of(other.of).into())])
+        }
+        title => title,
+    };
+    let mut all: Vec<Besides> =
+        meanwhile.map(|(story, other)| Besides { story, title: title(&other) }).collect();
+    // Others who fell together are told of once.
+    all.dedup_by(|next, first| next.title == first.title);
+    all
+}
+
+fn row(lang: Lang, run: &Run, teller: &Teller<'_>, story: &Story, number: &Number) -> FigureRow {
+    let (id, is_time) = match number.measure {
+        Measure::Noticed => ("card-noticed", true),
+        Measure::Agreed => ("card-agreed", true),
+        Measure::Elected if story.voters().is_empty() => ("card-took-over", true),
+        Measure::Elected => ("card-voted", true),
+        Measure::WithoutService if story.is_orderly() => ("card-waited", true),
+        Measure::WithoutService => ("card-without-service", true),
+        Measure::AllRefused => ("card-all-refused", true),
+        Measure::Refused => ("card-refused", false),
+        Measure::Unanswered => ("card-unanswered", false),
+        Measure::Lost => ("card-lost", false),
+    };
+    let value = if is_time { teller.span(number.value) } else { number.value.to_string() };
+    let args = teller.parts(story);
+    let shown = matches!(number.measure, Measure::Noticed | Measure::Agreed | Measure::Elected);
+    let moment = number.at.filter(|_| shown).map(|at| seconds(run.zero(), at));
+    let at = number.at.filter(|_| 0 < number.value).map(|at| view_at(run.all_beats(), at));
+    let is_here = at == Some(teller.now);
+    let why = why(story, number.measure).filter(|_| is_here);
+    FigureRow {
+        label: text(lang, id, &args),
+        value,
+        at,
+        moment: moment.unwrap_or_default(),
+        is_here,
+        why: why.map(|id| text(lang, id, &args)).unwrap_or_default(),
+    }
+}
+
+/// Which sentence says why something takes its time. In Redis: `clusterCron` (a PING at the latest when nothing was
+/// heard for half the node timeout) and `clusterHandleSlaveFailover` (the delay before votes are asked for).
+fn why(story: &Story, measure: Measure) -> Option<&'static str> {
+    match measure {
+        _ if story.fault == Fault::Handover => None,
+        Measure::Noticed => Some("card-why-noticed"),
+        Measure::Agreed => Some("card-why-agreed"),
+        Measure::Elected if !story.voters().is_empty() => Some("card-why-voted"),
+        Measure::WithoutService if matches!(story.outcome, StoryOutcome::Stuck { .. }) => {
+            Some("card-why-outage-stuck")
+        }
+        Measure::WithoutService => Some("card-why-outage"),
+        Measure::AllRefused if story.strict => Some("card-why-all"),
+        _ => None,
+    }
+}
+
+/// Steps after the first are told as what they add.
+fn add_up(rows: &mut [FigureRow], numbers: &[Number]) {
+    let steps = [Measure::Agreed, Measure::Elected];
+    for (row, number) in rows.iter_mut().zip(numbers) {
+        if steps.contains(&number.measure) {
+            row.value.insert(0, '+');
+        }
+    }
+}
+
+/// Whether the learner's keys are still there, once somebody answers for their slots again.
+fn keys_kept(lang: Lang, run: &Run, story: &Story, now: Time) -> Option<FigureRow> {
+    let is_served = story.outage.is_none_or(|outage| outage.to.is_some_and(|to| to <= now));
+    let known: Vec<String> = keys_in(known_keys(run, story.began), story).collect();
+    let all = known.len();
+    if !is_served || all == 0 || deletes(run) || writes_since(run, story.began, &known) {
+        return None;
+    }
+    let found = keys_in(pinned_keys(run, story.began), story).count();
+    let args = [("found", Arg::from(found as u64)), ("all", (all as u64).into())];
+    let [label, value] = ["card-keys", "card-keys-found"].map(|id| text(lang, id, &args));
+    Some(FigureRow {
+        label,
+        value,
+        at: None,
+        moment: String::new(),
+        is_here: false,
+        why: String::new(),
+    })
+}
+
+/// The last key of the learner's that was in the story's slots.
+fn key_in(run: &Run, story: &Story) -> Option<String> {
+    keys_in(known_keys(run, story.began), story).next()
+}
+
+fn keys_in(keys: Vec<(String, u16)>, story: &Story) -> impl Iterator<Item = String> {
+    let mine = |slot: u16| {
+        let slot = Slot::new(slot);
+        let within = |(first, last): &(Slot, Slot)| slot.is_some_and(|s| *first <= s && s <= *last);
+        story.slots.iter().any(within)
+    };
+    keys.into_iter().filter(move |(_, slot)| mine(*slot)).map(|(key, _)| key)
+}

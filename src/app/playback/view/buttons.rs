@@ -1,0 +1,52 @@
+//! The buttons of time, the clock, and what stands below it: how time passes.
+
+pub use slotlab_seam::view::transport::{Transport, speed};
+
+use super::time_format;
+use crate::app::Session;
+use crate::app::run::Run;
+use crate::say::{text, word};
+use crate::seam::msg::speed::{LADDER, Tempo};
+use crate::words::Millis;
+
+/// What a session has of them.
+pub fn draw(session: &Session) -> Transport {
+    Transport { playing: session.playback.playing, tempo: session.playback.tempo }
+}
+
+/// The clock, and how time passes: `40,000× slower`.
+pub fn clock(session: &Session) -> (String, String) {
+    let Some(run) = &session.run else { return (String::new(), String::new()) };
+    let (lang, now) = (session.page.lang, run.world().now());
+    let untouched = !session.playback.playing && now == run.zero();
+    let below = match magnified(session) {
+        _ if untouched => word(lang, "time-waits"),
+        // A millisecond that lasts so many seconds.
+        Some(seconds) => {
+            text(lang, "time-magnified", &[("times", format!("{seconds},000").into())])
+        }
+        None if !session.playback.playing => word(lang, "time-stands"),
+        None => word(lang, "virtual-time"),
+    };
+    (time_format::moment(lang, run.zero(), now), below)
+}
+
+/// Whether more was seen after this moment.
+pub fn is_past(session: &Session) -> bool {
+    /// Who steps back a little looks at the same moment.
+    const NEAR: Millis = Millis(100);
+    let is_behind = |run: &Run| run.world().now() + NEAR < run.timeline().horizon();
+    session.run.as_ref().is_some_and(is_behind)
+}
+
+/// How many wall seconds a virtual millisecond lasts, if it lasts a second or longer.
+fn magnified(session: &Session) -> Option<u64> {
+    let seconds = match session.playback.tempo {
+        _ if !session.playback.playing => return None,
+        Tempo::Auto => session.playback.director.magnified()? / 1000,
+        Tempo::Fixed(rung) => {
+            u64::from(LADDER[rung].wall_part / LADDER[rung].virtual_part.max(1)) / 1000
+        }
+    };
+    (0 < seconds).then_some(seconds)
+}

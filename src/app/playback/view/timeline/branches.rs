@@ -1,0 +1,161 @@
+//! Other lanes of history: what would have been, or was, beside this run.
+//!
+//! Each is a thin line that grows out of this run where the two part, with marks of its own. The last
+//! ones made are drawn; the others can be gone to one after the other, or chosen from a list. A run keeps
+//! its number, whichever the cursor is on.
+
+pub use slotlab_seam::view::lanes::{LaneChoice, LanesLabel, OtherLane};
+
+use std::cell::LazyCell;
+
+use super::marks::TrackMark;
+use super::run_names::Names;
+use super::{TimelineView, marks};
+use crate::app::Session;
+use crate::app::playback::view::time_format::seconds;
+use crate::app::run::Run;
+use crate::say::{Arg, text};
+use crate::timeline::LaneView;
+use crate::words::order::Arrange;
+/// Where the line of the first of the others lies: below that there is room for an application's writes.
+const BELOW: f64 = 84.0;
+/// From one line to the next, in pixels.
+const APART: f64 = 26.0;
+/// At most so many are drawn.
+pub const MOST: usize = 3;
+/// A lane that has just parted is so long, in pixels.
+const TURN: f64 = 12.0;
+
+/// The other lanes that are drawn: the last ones made, in the order they were made.
+pub fn drawn(run: &Run) -> Vec<LaneView> {
+    let here = run.timeline().current_lane();
+    let mut others: Vec<LaneView> = run.lanes().filter(|lane| lane.id != here).collect();
+    others.drain(..others.len().saturating_sub(MOST));
+    others
+}
+
+/// What stands beside the track.
+pub fn label(session: &Session, run: &Run) -> LanesLabel {
+    let lanes: Vec<LaneView> = run.lanes().collect();
+    let current = run.timeline().current_lane();
+    let Some(here) = lanes.iter().position(|lane| lane.id == current).filter(|_| 1 < lanes.len())
+    else {
+        return LanesLabel::default();
+    };
+    let names = Names::new(session.page.lang, run);
+    let choice = |lane: &LaneView| LaneChoice {
+        lane: lane.id,
+        name: names.of_lane(lane.id),
+        until: seconds(run.zero(), lane.horizon),
+        is_here: lane.id == current,
+    };
+    let mut all: Vec<LaneChoice> = lanes.iter().map(choice).collect();
+    all.arrange_by(|choice| run.number_of(choice.lane));
+    LanesLabel {
+        text: text(session.page.lang, "run-number", &[("number", run.number_of(current).into())]),
+        all,
+        next: Some(lanes[(here + 1) % lanes.len()].id),
+    }
+}
+
+/// The other lanes on a track.
+pub fn draw(view: &TimelineView, session: &Session, run: &Run) -> Vec<OtherLane> {
+    let names = LazyCell::new(|| Names::new(session.page.lang, run));
+    let lanes = drawn(run).into_iter().enumerate();
+    lanes
+        .filter_map(|(row, lane)| other(view, session, run, row, &lane, names.of_lane(lane.id)))
+        .collect()
+}
+
+fn other(
+    view: &TimelineView,
+    session: &Session,
+    run: &Run,
+    row: usize,
+    lane: &LaneView,
+    name: String,
+) -> Option<OtherLane> {
+    let parted = run.timeline().parting(run.timeline().current_lane(), lane.id)?;
+    let y = BELOW + APART * row as f64;
+    let ends = (view.x(parted), view.x(lane.horizon).max(view.x(parted) + TURN));
+    let marks = marks::marks(view, session.page.lang, run, run.stories_of(lane.id)?, parted);
+    let services = run.timeline().services_of(lane.id);
+    let mut windows = marks::windows(view, services, lane.horizon);
+    windows.retain_mut(|window| {
+        window.from = window.from.max(ends.0);
+        window.from < window.to
+    });
+    let args = [("name", Arg::from(name.as_str())), ("at", seconds(run.zero(), parted).into())];
+    let spoken = text(session.page.lang, "run-spoken", &args);
+    let Beside { name, at: name_at, anchor, reach } = beside(name, ends, &marks, view.width);
+    let parts = view.shows(parted);
+    Some(OtherLane {
+        id: lane.id,
+        y,
+        ends,
+        parts,
+        windows,
+        marks,
+        reach,
+        name,
+        name_at,
+        anchor,
+        spoken,
+    })
+}
+
+/// A lane's name on the track.
+struct Beside {
+    name: String,
+    at: f64,
+    anchor: &'static str,
+    reach: (f64, f64),
+}
+
+/// What stays free around a name and around a mark, in pixels.
+const GAP: f64 = 12.0;
+
+/// The name stands behind the lane's end, before its beginning, or on it between two marks: in the first
+/// of these places that holds it, or in the widest. What does not fit is cut.
+fn beside(name: String, (from, to): (f64, f64), marks: &[TrackMark], width: f64) -> Beside {
+    let behind = (to + GAP, width - GAP);
+    let before = (GAP, from - GAP);
+    let edges: Vec<f64> =
+        [from + TURN].into_iter().chain(marks.iter().map(|m| m.x)).chain([to]).collect();
+    let between = edges.windows(2).map(|pair| (pair[0] + GAP, pair[1] - GAP));
+    let places: Vec<(f64, f64)> = [behind, before].into_iter().chain(between).collect();
+    let room = |place: &(f64, f64)| place.1 - place.0;
+    let wanted = width_of(&name);
+    let widest = places.iter().max_by(|a, b| room(a).total_cmp(&room(b)));
+    let place = places.iter().find(|place| wanted <= room(place)).or(widest).unwrap_or(&behind);
+    let (name, wide) = fit(name, room(place));
+    let reach = (from.min(place.0), to.max(place.0 + wide));
+    if *place == before {
+        Beside { name, at: place.1, anchor: "end", reach: (place.1 - wide, to) }
+    } else {
+        Beside { name, at: place.0, anchor: "", reach }
+    }
+}
+
+/// How wide a text is, in pixels, at the size of the stage's labels.
+fn width_of(text: &str) -> f64 {
+    text.chars().map(|c| if c.is_ascii() { 6.6 } else { 12.0 }).sum()
+}
+
+/// As much of `text` as fits, and how wide that is, in pixels.
+fn fit(text: String, room: f64) -> (String, f64) {
+    let wide = width_of(&text);
+    if wide <= room {
+        return (text, wide);
+    }
+    let mut cut = String::new();
+    for c in text.chars() {
+        if room < width_of(&cut) + 24.0 {
+            break;
+        }
+        cut.push(c);
+    }
+    let cut = format!("{}…", cut.trim_end());
+    let wide = width_of(&cut);
+    (cut, wide)
+}

@@ -1,0 +1,86 @@
+//! What lies on a line of the timeline: the chapters of failures as marks, and the times in which clients
+//! did not get what they asked for.
+//!
+//! Invariant: no mark lies on another. Where there is no room the one that tells most stays, and names the
+//! others; they come out as one zooms in.
+
+pub use slotlab_seam::view::marks::{Lack, TrackMark, Window};
+
+use super::TimelineView;
+use crate::app::narration::view::chapter_symbols;
+use crate::app::playback::view::time_format::seconds;
+use crate::app::run::Run;
+use crate::say::{Arg, Lang, text};
+use crate::sim::Service;
+use crate::story::Stories;
+use crate::words::order::Arrange;
+use crate::words::{Slot, Time};
+
+/// Marks are at least so far apart, in pixels.
+const APART: f64 = 20.0;
+
+/// The marks of a lane's stories from `since` on, as far as they are in sight.
+pub(super) fn marks(
+    view: &TimelineView,
+    lang: Lang,
+    run: &Run,
+    stories: &Stories,
+    since: Time,
+) -> Vec<TrackMark> {
+    let mut all: Vec<TrackMark> = Vec::new();
+    for (story, told) in stories.told() {
+        for (place, chapter) in told.chapters.iter().enumerate() {
+            let part = chapter_symbols::of(chapter.kind, told.fault);
+            let of = (story, place);
+            let goes_on = all.last().is_some_and(|last| last.of.0 == story && last.part == part);
+            if !goes_on && since <= chapter.at && view.shows(chapter.at) {
+                let name = part.name(lang);
+                let args =
+                    [("name", Arg::from(name)), ("at", seconds(run.zero(), chapter.at).into())];
+                let text = text(lang, "chapter-go", &args);
+                all.push(TrackMark { x: view.x(chapter.at), at: chapter.at, part, of, text });
+            }
+        }
+    }
+    all.arrange_by(|mark| (mark.part.rank(), mark.at));
+    let mut kept: Vec<TrackMark> = Vec::new();
+    for mark in all {
+        match kept.iter_mut().find(|other| (other.x - mark.x).abs() < APART) {
+            Some(other) => other.text = format!("{}. {}", other.text, mark.text),
+            None => kept.push(mark),
+        }
+    }
+    // In order of time, for whoever goes from one to the next by keyboard.
+    kept.arrange_by(|mark| mark.at);
+    kept
+}
+
+/// When clients lacked something, after they had it all once; `until` is how far the lane was seen.
+pub(super) fn windows(
+    view: &TimelineView,
+    services: &[(Time, Service)],
+    until: Time,
+) -> Vec<Window> {
+    let whole = services.iter().position(|(_, service)| service.served() == u32::from(Slot::COUNT));
+    let samples = &services[whole.unwrap_or(services.len())..];
+    let ends = samples.iter().skip(1).map(|(at, _)| *at).chain([until]);
+    let mut windows: Vec<Window> = Vec::new();
+    for ((from, service), to) in samples.iter().zip(ends) {
+        let Some(lack) = lack(service) else { continue };
+        let (from, to) = (view.x(*from), view.x(to));
+        match windows.last_mut() {
+            Some(last) if last.lack == lack && from - last.to < 1.0 => last.to = to,
+            _ if from < to => windows.push(Window { from, to, lack }),
+            _ => {}
+        }
+    }
+    windows
+}
+
+fn lack(service: &Service) -> Option<Lack> {
+    match service.served() {
+        0 => Some(Lack::All),
+        all if all == u32::from(Slot::COUNT) => (!service.cut_off.is_empty()).then_some(Lack::Wall),
+        _ => Some(Lack::Some),
+    }
+}

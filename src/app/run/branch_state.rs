@@ -1,0 +1,110 @@
+//! What is known of a lane beside its history: what happened at the keyboard in it, what its shells said,
+//! and an index of its log.
+//!
+//! Lanes part where the learner acts in the past. The new one keeps what was before; its log is read
+//! anew, since another future may follow there.
+
+use super::log_index::{Index, KnownClients};
+use super::placement::Seats;
+use super::story_steps::{Beat, beats};
+use crate::app::console::shell::ShellReply;
+use crate::app::console::terminal::Terminals;
+use crate::shapes::Spec;
+use crate::sim::{ClientId, Entry, EntryId, Place, Service, World};
+use crate::story::Stories;
+use crate::words::Time;
+use std::collections::BTreeMap;
+
+/// The book of a lane.
+#[derive(Clone, Debug)]
+pub(crate) struct Book {
+    pub(crate) terminals: Terminals,
+    pub(crate) index: Index,
+    /// What happened to its servers,
+    pub(crate) stories: Stories,
+    /// in beats.
+    pub(crate) beats: Vec<Beat>,
+    pub(crate) seats: Seats,
+    /// The prompts at which lines were typed, by the entry of the line.
+    prompts: BTreeMap<EntryId, (Option<ClientId>, String)>,
+    /// What a shell answered, by the entry of the line: it follows from the line and its moment.
+    replies: BTreeMap<EntryId, ShellReply>,
+}
+
+/// Where clients run or ran.
+pub(crate) type ClientPlaces = BTreeMap<ClientId, Place>;
+
+impl Book {
+    /// `spec` is what the run was built from: a server that is added later is none of compose's business.
+    pub(crate) fn new(spec: &Spec, seats: Seats) -> Book {
+        Book {
+            terminals: Terminals::default(),
+            index: Index::new(spec),
+            seats,
+            stories: Stories::default(),
+            beats: Vec::new(),
+            prompts: BTreeMap::new(),
+            replies: BTreeMap::new(),
+        }
+    }
+    /// The book of a lane that parts from this one at `entry`, be it that this is done there or that it is
+    /// not.
+    pub(crate) fn part(&self, spec: &Spec, seats: Seats, entry: EntryId) -> Book {
+        let mut book = Book {
+            terminals: self.terminals.clone(),
+            prompts: self.prompts.clone(),
+            replies: self.replies.clone(),
+            ..Book::new(spec, seats)
+        };
+        book.terminals.forget_from(entry);
+        book.prompts.split_off(&entry);
+        book.replies.split_off(&entry);
+        book
+    }
+    /// Reads what the log has more than before.
+    pub(crate) fn read(
+        &mut self,
+        world: &World,
+        log: &[Entry],
+        services: &[(Time, Service)],
+        places: &ClientPlaces,
+    ) {
+        let known = Known { terminals: &self.terminals, places };
+        self.index.read(log, world.spec(), &known);
+        self.stories.read(world, log, services);
+        self.beats = beats(&self.stories);
+    }
+    pub(crate) fn typed_at(&mut self, line: EntryId, client: Option<ClientId>, prompt: String) {
+        self.prompts.insert(line, (client, prompt));
+    }
+    pub(crate) fn replied(&mut self, line: EntryId, reply: ShellReply) {
+        self.replies.insert(line, reply);
+    }
+    /// The prompt at which a line was typed.
+    pub(crate) fn prompt(&self, line: EntryId) -> &str {
+        self.prompts.get(&line).map_or("", |(_, prompt)| prompt)
+    }
+    /// What a shell answered to a line.
+    pub(crate) fn reply(&self, line: EntryId) -> Option<&ShellReply> {
+        self.replies.get(&line)
+    }
+    /// The prompt at which a terminal's last line was typed.
+    pub(crate) fn last_prompt(&self, client: ClientId) -> Option<&str> {
+        let mut typed = self.prompts.values().rev();
+        typed.find(|(of, _)| *of == Some(client)).map(|(_, prompt)| prompt.as_str())
+    }
+}
+
+struct Known<'a> {
+    terminals: &'a Terminals,
+    places: &'a ClientPlaces,
+}
+
+impl KnownClients for Known<'_> {
+    fn is_terminal(&self, client: ClientId) -> bool {
+        self.terminals.get(client).is_some()
+    }
+    fn place(&self, client: ClientId) -> Option<Place> {
+        self.places.get(&client).copied()
+    }
+}

@@ -1,0 +1,58 @@
+//! What an author chooses for the lab in their article. Absent: the lines that come of it (`view::article`).
+
+pub use slotlab_seam::msg::embedding::{LoadWhen, Pick};
+
+use super::article_script::REPLAY;
+use crate::say::Lang;
+use crate::seam::article::Article;
+use std::cell::OnceCell;
+
+/// All choices; they last for the visit.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub struct Embedding {
+    /// What the frame will be asked for.
+    pub article: Article,
+    /// When it starts; None until somebody says.
+    pub launch: Option<LoadWhen>,
+    /// In pixels.
+    pub height: u32,
+    /// How a lesson or a replay looks at first, once a view has asked: it has to be played for that.
+    pub first_sketch: OnceCell<String>,
+}
+
+impl Embedding {
+    /// The first minute's `steps` would lead away from anything that the author did.
+    pub(crate) fn new(lang: Lang, steps: bool) -> Embedding {
+        let article = Article { lang: Some(lang), steps, ..Article::default() };
+        Embedding { article, launch: None, height: 480, first_sketch: OnceCell::new() }
+    }
+
+    pub(crate) fn pick(&mut self, pick: Pick) {
+        if matches!(pick, Pick::Beginning | Pick::Lesson(_)) {
+            self.first_sketch.take();
+        }
+        let article = &mut self.article;
+        match pick {
+            Pick::Moment => (article.at, article.lesson) = (String::new(), String::new()),
+            Pick::Beginning => (article.at, article.lesson) = (REPLAY.into(), String::new()),
+            Pick::Lesson(name) => {
+                // A lesson has much to read.
+                if article.lesson.is_empty() {
+                    self.height = 600;
+                }
+                (article.at, article.lesson) = (String::new(), name);
+            }
+            Pick::Launch(launch) => self.launch = Some(launch),
+            Pick::Control(control) if article.without.contains(&control) => {
+                article.without.retain(|other| *other != control);
+            }
+            Pick::Control(control) => article.without.push(control),
+            Pick::Story => article.ring_alone ^= true,
+            Pick::Steps => article.steps ^= true,
+            Pick::Task(task) => article.task = task,
+            Pick::Height(height) => self.height = height,
+            Pick::Lang(lang) => article.lang = lang,
+            Pick::Theme(theme) => article.theme = theme,
+        }
+    }
+}

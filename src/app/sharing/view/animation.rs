@@ -1,0 +1,92 @@
+//! A recorded run for a picture: its last moment, or its last failure from beginning to end.
+//!
+//! It is played in a session that nobody sees, and the director says how long each chapter stands. Absent: the
+//! drawing (`ui::still`).
+
+pub use slotlab_seam::view::reel::{Look, Reel, STAGE, Shot};
+
+use crate::app::effects::Kept;
+use crate::app::{Session, view};
+use crate::seam::article::Article;
+use crate::seam::msg::Msg;
+use crate::seam::page::Page;
+/// From one frame to the next, in wall microseconds. The session takes a longer frame for a page that hung.
+const STEP: u64 = 100_000;
+/// The last frame is looked at for longer, in milliseconds.
+const REST: u64 = 3_000;
+/// No failure is told for longer than this, in frames.
+const MOST: usize = 300;
+
+/// Plays a recording: a link, or the text of a file. An error is a sentence.
+pub fn of(recording: &str, look: Look) -> Result<Reel, String> {
+    let mut session = open(recording, look)?;
+    let shots = if look.moves { failure(&mut session)? } else { vec![shot(&session)] };
+    Ok(Reel { look, shots })
+}
+
+/// The same for the moment on the page, in the language and theme that were chosen for an article.
+pub fn of_session(session: &Session, moves: bool) -> Option<Reel> {
+    let page = session.embedding.as_ref()?.article.dress(session.page.clone());
+    of(&session.recording()?.to_json(), Look { lang: page.lang, theme: page.theme, moves }).ok()
+}
+
+/// Whether something has failed by this moment.
+pub(crate) fn can_move(session: &Session) -> bool {
+    session.run.as_ref().is_some_and(|run| !run.beats().is_empty())
+}
+
+/// The run at its last moment, as an article shows it: nothing is kept, and nobody is greeted.
+fn open(recording: &str, look: Look) -> Result<Session, String> {
+    let article = Article { lang: Some(look.lang), theme: Some(look.theme), ..Article::default() };
+    let page = Page { stage: STAGE, ..article.dress(Page::default()) };
+    let kept = Kept { link: Some(recording.to_owned()), article: Some(article), ..Kept::default() };
+    let mut session = Session::start(&kept, page);
+    while session.is_opening() {
+        session.update(Msg::Frame { elapsed: 0 });
+    }
+    if let Some(trouble) = view::of(&session).opening {
+        return Err(format!("{} {}", trouble.says, trouble.mend));
+    }
+    if let Some(at) = session.guest.as_ref().map(|guest| guest.at) {
+        session.update(Msg::Seek(at));
+    }
+    Ok(session)
+}
+
+/// The last failure, as the director tells it.
+fn failure(session: &mut Session) -> Result<Vec<Shot>, String> {
+    let first = view::of(session).chapters.boxes.first().and_then(|chapter| chapter.of);
+    let (story, chapter) =
+        first.ok_or("nothing failed in this run, so there is nothing that moves")?;
+    session.update(Msg::Chapter(story, chapter));
+    // First what there is to lose.
+    session.update(Msg::Nudge(-1_000));
+    let title = view::of(session).top.state;
+    let mut frames = vec![Shot { title, says: String::new(), lasts: REST / 2, ..shot(session) }];
+    session.update(Msg::Chapter(story, chapter));
+    if !session.playback.playing {
+        session.update(Msg::TogglePlay);
+    }
+    while frames.len() < MOST {
+        frames.push(shot(session));
+        if session.playback.director.is_done() {
+            break;
+        }
+        session.update(Msg::Frame { elapsed: STEP });
+    }
+    if let Some(last) = frames.last_mut() {
+        last.lasts = REST;
+    }
+    Ok(frames)
+}
+
+fn shot(session: &Session) -> Shot {
+    let view = view::of(session);
+    let packets = crate::app::playback::view::frame::draw(session, &view).packets;
+    let (title, says) = match (view.telling, view.card) {
+        (Some(telling), _) => (telling.title, telling.says.to_text()),
+        (None, Some(card)) => (card.title, card.reason),
+        (None, None) => (view.top.state, view.caption.text),
+    };
+    Shot { stage: view.stage, packets, title, says, lasts: STEP / 1000 }
+}

@@ -1,0 +1,110 @@
+//! The dialog in which a moment goes into an article: what can be chosen, how it will look, what to paste.
+
+pub use slotlab_seam::view::embed::EmbedView;
+
+use super::embed_snippets::Embedded;
+use super::{animation, embed_snippets};
+use crate::app::Session;
+use crate::app::controls::view::partition_card::Choice;
+use crate::app::sharing::embed_options::{Embedding, LoadWhen, Pick};
+use crate::app::stage::view::drawing::Stage;
+use crate::say::{Lang, word};
+use crate::seam::article::{Article, Control};
+use crate::seam::msg::Msg;
+use crate::seam::page::{Dialog, Theme};
+
+/// The dialog, if it is open.
+pub fn draw(session: &Session, stage: &Stage) -> Option<EmbedView> {
+    let (lang, address) = (session.page.lang, &session.page.address);
+    let chosen =
+        session.embedding.as_ref().filter(|_| session.page.dialog == Some(Dialog::Embed))?;
+    let (link, wanted) = (&session.share.as_ref()?.link, &chosen.article);
+    let embedded = Embedded::new(session, chosen, link, stage);
+    let free = wanted.lesson.is_empty();
+    let fits = session.fits() || !free;
+    let lessons = session.class.lessons().iter().filter(|_| !free);
+    let one_file = address.starts_with("file:") || address.ends_with("slotlab.html");
+    let only_here = embed_snippets::is_only_here(address).then_some("embed-only-here");
+    Some(EmbedView {
+        preview: (fits && !one_file).then(|| embedded.preview()),
+        height: chosen.height,
+        rows: rows(session, chosen, embedded.launch),
+        shows: shows(lang, wanted),
+        lessons: lessons
+            .map(|own| (own.id.clone(), own.title.clone(), own.id == wanted.lesson))
+            .collect(),
+        task: free.then(|| wanted.task.clone()),
+        ways: if fits { embed_snippets::ways(session, &embedded, link) } else { Vec::new() },
+        warning: if fits { only_here } else { Some("embed-too-long") }.map(|id| word(lang, id)),
+        moves: animation::can_move(session),
+    })
+}
+
+fn choice(label: String, pick: Pick, on: bool) -> Choice {
+    Choice { label, msg: Some(Msg::Embed(pick)), on }
+}
+
+fn rows(session: &Session, chosen: &Embedding, launch: LoadWhen) -> Vec<(String, Vec<Choice>)> {
+    let say = |id: &str| word(session.page.lang, id);
+    let Article { at, lesson, lang, theme, .. } = &chosen.article;
+    let class = &session.class;
+    let offered = class.lesson().map(|(own, _)| own).filter(|own| class.lessons().contains(own));
+    let offered = class.find(lesson).or(offered).or(class.lessons().first());
+    let mut begins = vec![
+        choice(say("embed-moment"), Pick::Moment, at.is_empty() && lesson.is_empty()),
+        choice(say("embed-beginning"), Pick::Beginning, !at.is_empty()),
+    ];
+    begins.extend(
+        offered.map(|own| {
+            choice(say("embed-lesson"), Pick::Lesson(own.id.clone()), !lesson.is_empty())
+        }),
+    );
+    let launches = [
+        ("embed-click", LoadWhen::Click),
+        ("embed-seen", LoadWhen::Seen),
+        ("embed-now", LoadWhen::Now),
+    ]
+    .map(|(id, own)| choice(say(id), Pick::Launch(own), own == launch));
+    let heights = [300, 360, 420, 480, 600]
+        .map(|own: u32| choice(own.to_string(), Pick::Height(own), own == chosen.height));
+    let langs = [
+        ("embed-readers", None),
+        ("embed-english", Some(Lang::En)),
+        ("embed-korean", Some(Lang::Ko)),
+    ]
+    .map(|(id, own)| choice(say(id), Pick::Lang(own), own == *lang));
+    let themes = [
+        ("embed-readers", None),
+        ("embed-light", Some(Theme::Light)),
+        ("embed-dark", Some(Theme::Dark)),
+    ]
+    .map(|(id, own)| choice(say(id), Pick::Theme(own), own == *theme));
+    vec![
+        (say("embed-begins"), begins),
+        (say("embed-starts"), launches.into()),
+        (say("embed-height"), heights.into()),
+        (say("embed-language"), langs.into()),
+        (say("embed-theme"), themes.into()),
+    ]
+}
+
+fn shows(lang: Lang, wanted: &Article) -> Vec<Choice> {
+    let control = |control| {
+        let id = match control {
+            Control::Bar => "embed-bar",
+            Control::Tools => "embed-tools",
+            Control::Time => "embed-time",
+            Control::Prompt => "embed-prompt",
+        };
+        choice(word(lang, id), Pick::Control(control), !wanted.without.contains(&control))
+    };
+    let mut all: Vec<Choice> = Control::ALL.map(control).into();
+    if wanted.lesson.is_empty() {
+        all.push(choice(word(lang, "embed-story"), Pick::Story, !wanted.ring_alone));
+        all.extend(
+            (!wanted.ring_alone && wanted.at.is_empty())
+                .then(|| choice(word(lang, "embed-steps"), Pick::Steps, wanted.steps)),
+        );
+    }
+    all
+}

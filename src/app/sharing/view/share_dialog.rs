@@ -1,0 +1,135 @@
+//! Sharing a moment, opening a recording, and how far that is.
+
+pub use slotlab_seam::view::share::{GuestCard, OpeningView, Share};
+
+use super::embed_snippets;
+use crate::app::Session;
+use crate::app::labs::opening::Opening;
+use crate::app::labs::store::ShelfMsg;
+use crate::app::playback::view::time_format::seconds;
+use crate::app::run::Run;
+use crate::app::sharing::guest::Guest;
+use crate::compose::labs::LABS;
+use crate::say::{Lang, text, word};
+use crate::script;
+use crate::seam::msg::Msg;
+use crate::timeline::link::{LONGEST_LINK, MAX_CHAT_LINK};
+
+/// So much of what a student did is said beside their run.
+const MOST_DEEDS: usize = 4;
+/// What takes no longer than this is not announced, in wall microseconds.
+const SOON_US: u64 = 300_000;
+
+/// The dialog, if it is open.
+pub fn share(session: &Session) -> Option<Share> {
+    let lang = session.page.lang;
+    let share = session.share.as_ref()?;
+    if share.link.is_empty() {
+        let says = word(lang, "share-nothing");
+        return Some(Share { link: None, says, works: false, only_here: None });
+    }
+    let link = format!("{}{}", session.page.address, share.link);
+    let args = [("count", link.len().into()), ("most", LONGEST_LINK.into())];
+    Some(if share.link.len() <= LONGEST_LINK {
+        Share {
+            says: length_warning(lang, &link).unwrap_or_else(|| text(lang, "share-length", &args)),
+            link: Some(link),
+            works: true,
+            only_here: embed_snippets::is_only_here(&session.page.address)
+                .then(|| word(lang, "share-only-here")),
+        }
+    } else {
+        let says = text(lang, "share-too-long", &args);
+        Share { link: None, says, works: true, only_here: None }
+    })
+}
+
+/// A warning if an address is too long for some chats.
+pub fn length_warning(lang: Lang, address: &str) -> Option<String> {
+    let args = [("count", address.len().into()), ("most", MAX_CHAT_LINK.into())];
+    (MAX_CHAT_LINK < address.len()).then(|| text(lang, "link-long", &args))
+}
+
+/// What is said of a lab that an article asks for in vain.
+pub(crate) fn no_such_lab(lang: Lang, name: &str) -> String {
+    let labs: Vec<&str> = LABS.iter().map(|lab| lab.name).collect();
+    text(lang, "notice-no-such-lab", &[("name", name.into()), ("labs", labs.join(", ").into())])
+}
+
+/// What is being opened, if anything is.
+pub fn opening(session: &Session) -> Option<OpeningView> {
+    let lang = session.page.lang;
+    Some(match session.opening.as_ref()? {
+        // What is there at once needs no words.
+        Opening::Playing(playing) if playing.waited < SOON_US => return None,
+        Opening::Playing(playing) => {
+            let (done, of) = playing.replay.progress();
+            let seconds = |micros: u64| format!("{}.{}", micros / 1_000_000, micros / 100_000 % 10);
+            let args = [("done", seconds(done).into()), ("of", seconds(of).into())];
+            OpeningView {
+                title: word(lang, if playing.begins() { "opening-start" } else { "opening-title" }),
+                says: text(lang, "opening-says", &args),
+                mend: String::new(),
+                percent: Some(done * 100 / of.max(1)),
+                close: word(lang, "opening-cancel"),
+            }
+        }
+        Opening::Failed(flaw) => {
+            let (says, mend) = script::flaw(lang, flaw);
+            let (title, close) = (word(lang, "opening-failed"), word(lang, "close"));
+            OpeningView { title, says, mend, percent: None, close }
+        }
+    })
+}
+
+/// What the rail says of whose run this is.
+pub fn guest(session: &Session) -> Option<GuestCard> {
+    let lang = session.page.lang;
+    let (guest, run) = (session.guest.as_ref()?, session.run.as_ref()?);
+    Some(GuestCard {
+        title: word(lang, "guest-title"),
+        greeting: guest.greets.then(|| match &guest.student {
+            Some((name, way)) => {
+                let more = if MOST_DEEDS < way.len() { " …" } else { "" };
+                let way = if way.is_empty() {
+                    word(lang, "grade-nothing")
+                } else {
+                    way[..way.len().min(MOST_DEEDS)].join(" → ") + more
+                };
+                let at = seconds(run.zero(), guest.at);
+                text(
+                    lang,
+                    "guest-student",
+                    &[("name", name.as_str().into()), ("way", way.into()), ("at", at.into())],
+                )
+            }
+            None => {
+                word(lang, if guest.before.is_some() { "guest-greeting" } else { "guest-first" })
+            }
+        }),
+        is_hand_in: guest.student.is_some(),
+        what: what(lang, guest, run),
+        files: word(
+            lang,
+            if session.bench.files().is_empty() {
+                "guest-no-files"
+            } else {
+                "guest-came-with-files"
+            },
+        ),
+        back: guest.before.map(|lab| Msg::Shelf(ShelfMsg::Go(lab))),
+        same: guest
+            .same
+            .map(|same| (same, word(lang, if same { "guest-same" } else { "guest-differs" }))),
+    })
+}
+
+fn what(lang: Lang, guest: &Guest, run: &Run) -> String {
+    let at = seconds(run.zero(), guest.at);
+    let args = [
+        ("servers", run.servers().len().into()),
+        ("actions", guest.actions.into()),
+        ("at", at.into()),
+    ];
+    text(lang, "guest-what", &args)
+}

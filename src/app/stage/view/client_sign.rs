@@ -1,0 +1,49 @@
+//! Where commands come from: a small sign at the lower edge, above the prompt.
+
+pub use slotlab_seam::view::client::ClientSign;
+
+use super::geometry::Point;
+use super::layout::Layout;
+use crate::app::view::text_width::{Typeface, width};
+
+/// The sign's height, in pixels.
+const HIGH: f64 = 24.0;
+/// A stage that is narrower has a button in its lower left corner, which takes so much, in pixels.
+const SMALL: f64 = 600.0;
+const CORNER: f64 = 60.0;
+/// Beside its name, in pixels: a prompt's sign and air.
+const SIDE: f64 = 34.0;
+
+/// The sign on a stage of this size: at its lower edge, as near to the ring's middle as nodes let it.
+pub fn draw(size: (f64, f64), layout: &Layout, name: &str) -> ClientSign {
+    let wide = width(name, Typeface::Mono) + SIDE;
+    let y = size.1 - HIGH - 4.0;
+    let middle = layout.ring.center.x - wide / 2.0;
+    // On a small stage a button stands in the corner.
+    let from = if size.0 < SMALL { CORNER } else { 4.0 };
+    let free = |x: &f64| {
+        let inside = from <= *x && x + wide + 4.0 <= size.0;
+        inside
+            && layout.seats.iter().all(|seat| {
+                let near =
+                    Point { x: seat.at.x.clamp(*x, x + wide), y: seat.at.y.clamp(y, y + HIGH) };
+                seat.radius + 6.0 < near.distance(seat.at)
+            })
+    };
+    let steps = (0..80).map(|n| f64::from(n) * 8.0);
+    let spots = steps.flat_map(|step| [middle - step, middle + step]);
+    let Some(x) = spots.into_iter().find(free) else {
+        // No room for a sign: commands come from below all the same.
+        return ClientSign {
+            at: Point { x: layout.ring.center.x, y: size.1 },
+            ..ClientSign::default()
+        };
+    };
+    ClientSign {
+        frame: [x, y, wide, HIGH],
+        at: Point { x: x + wide / 2.0, y },
+        name: name.to_owned(),
+        tip_at: ((x + wide / 2.0).clamp(140.0, (size.0 - 140.0).max(140.0)), (y - 72.0).max(0.0)),
+        ..ClientSign::default()
+    }
+}

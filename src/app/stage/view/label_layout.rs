@@ -1,0 +1,298 @@
+//! Labels that avoid things: the one place where it is decided where words stand on the stage.
+//!
+//! Words are placed one after the other, the most important first. Each has some places where it could
+//! stand, the best first, and takes the one that covers the least. Invariants: no text covers a node or
+//! another text, and none is cut by the stage's edge; what has no such place is left out, for its words
+//! are in a tip and spoken, too.
+
+pub use slotlab_seam::view::labels::{Anchor, Area, Label, LabelLine};
+
+use super::geometry::Point;
+use crate::app::view::text_width::{Typeface, width};
+
+/// What must not be covered.
+#[derive(Clone, Copy, PartialEq, Debug)]
+enum Thing {
+    Disc(Point, f64),
+    Text(Area),
+}
+
+/// The stage while words get their places.
+#[derive(Clone, PartialEq, Debug, Default)]
+pub struct LabelLayout {
+    size: (f64, f64),
+    things: Vec<Thing>,
+    lines: Vec<(Point, Point)>,
+    /// The ring: its middle, its inner and outer edge.
+    ring: (Point, f64, f64),
+}
+
+/// What it costs to cover the ring, in lines.
+const ON_RING: u32 = 3;
+/// What stays free around words, in pixels.
+const AIR: f64 = 3.0;
+/// What a pill has around its words, in pixels.
+const PILL: (f64, f64) = (10.0, 4.0);
+
+impl LabelLayout {
+    /// A stage of this size.
+    pub fn new(width: f64, height: f64) -> LabelLayout {
+        LabelLayout { size: (width, height), ..LabelLayout::default() }
+    }
+    /// A disc that no words may cover.
+    pub fn keep_disc(&mut self, at: Point, radius: f64) {
+        self.things.push(Thing::Disc(at, radius));
+    }
+    /// An area that no words may cover.
+    pub fn keep(&mut self, area: Area) {
+        self.things.push(Thing::Text(area));
+    }
+    /// A line that words cover only where nothing else is free.
+    pub fn avoid(&mut self, from: Point, to: Point) {
+        self.lines.push((from, to));
+    }
+    /// A ring that words cover only where nothing else is free.
+    pub fn avoid_ring(&mut self, center: Point, inner: f64, outer: f64) {
+        self.ring = (center, inner, outer);
+    }
+    /// Whether words there cover no node and no other words, and are not cut.
+    pub fn is_free(&self, area: &Area) -> bool {
+        let air = area.grown(AIR);
+        let inside = 0.0 <= air.x
+            && 0.0 <= air.y
+            && air.x + air.width <= self.size.0
+            && air.y + air.height <= self.size.1;
+        inside
+            && !self.things.iter().any(|thing| match thing {
+                Thing::Disc(at, radius) => area.is_nearer(*at, radius + AIR),
+                Thing::Text(other) => air.meets(other),
+            })
+    }
+    /// Whether words there are nearer to the disc with this middle than to any other: their nearest point, and their
+    /// middle, too, for long ones reach from one disc to the next.
+    fn is_beside(&self, area: &Area, own: Point) -> bool {
+        /// So much nearer another disc may be to their middle, in pixels.
+        const SLACK: f64 = 12.0;
+        let away = |thing: &Thing| match thing {
+            Thing::Disc(at, radius) => {
+                Some((*at, [area.distance(*at) - radius, area.middle().distance(*at) - radius]))
+            }
+            Thing::Text(_) => None,
+        };
+        let discs = || self.things.iter().filter_map(away);
+        let Some((_, mine)) = discs().find(|(at, _)| at.distance(own) < 1.0) else { return true };
+        let nearer = |other: [f64; 2]| mine[0] < other[0] && mine[1] < other[1] + SLACK;
+        discs().all(|(at, other)| at.distance(own) < 1.0 || nearer(other))
+    }
+    /// The way from words to the disc with this middle, if it is long enough to be seen.
+    fn tail(&self, area: &Area, own: Point) -> Option<(Point, Point)> {
+        /// In pixels.
+        const SEEN: f64 = 7.0;
+        let radius = self.things.iter().find_map(|thing| match thing {
+            Thing::Disc(at, radius) if at.distance(own) < 1.0 => Some(*radius),
+            _ => None,
+        })?;
+        let near = area.nearest(own);
+        let away = near.distance(own);
+        (radius + SEEN < away).then(|| (near, own.toward(near, radius / away)))
+    }
+    /// Whether nothing at all lies there.
+    pub fn is_clear(&self, area: &Area) -> bool {
+        self.is_free(area) && self.cost(area) == 0
+    }
+    /// How much that may be covered is.
+    fn cost(&self, area: &Area) -> u32 {
+        let (center, inner, outer) = self.ring;
+        let on_ring = area.distance(center) < outer && inner < area.reach(center);
+        let crossed = self.lines.iter().filter(|line| area.is_crossed(**line)).count() as u32;
+        crossed + if on_ring { ON_RING } else { 0 }
+    }
+    /// Gives `words` the best of these places; None if none is free.
+    pub fn place(&mut self, words: &LabelWords, spots: &[LabelSpot]) -> Option<Label> {
+        let areas = spots.iter().map(|spot| (spot, words.area(spot)));
+        let free = areas.filter(|(_, area)| {
+            self.is_free(area) && words.of.is_none_or(|own| self.is_beside(area, own))
+        });
+        let cheapest = free.map(|(spot, area)| (self.cost(&area), spot, area));
+        let (cost, spot, area) = cheapest.min_by_key(|(cost, ..)| *cost)?;
+        if words.most < cost {
+            return None;
+        }
+        let tail = words.of.filter(|_| words.is_pill()).and_then(|own| self.tail(&area, own));
+        self.keep(area);
+        Some(Label { tail, ..words.at(area, spot.anchor) })
+    }
+}
+
+/// Where words could stand.
+#[derive(Clone, Copy, PartialEq, Debug)]
+pub struct LabelSpot {
+    /// A point of their area,
+    pub at: Point,
+    /// and which: start, middle or end of the lines,
+    pub anchor: Anchor,
+    /// 0: the upper edge, 0.5: the middle, 1: the lower edge.
+    pub down: f64,
+}
+
+/// The eight places around a disc, first to the side that looks away from `center`.
+pub fn around(disc: Point, radius: f64, center: Point) -> Vec<LabelSpot> {
+    let (right, below) = (center.x <= disc.x + 1.0, center.y <= disc.y);
+    let side = |right: bool, rise: f64| {
+        let (way, anchor) = if right { (1.0, Anchor::Start) } else { (-1.0, Anchor::End) };
+        let (x, y) = (radius * (1.0 - rise.abs() * 0.3) + 9.0, rise * radius);
+        LabelSpot {
+            at: Point { x: disc.x + way * x, y: disc.y + y },
+            anchor,
+            down: 0.5 - rise * 0.5,
+        }
+    };
+    let over = |below: bool| {
+        let (way, down) = if below { (1.0, 0.0) } else { (-1.0, 1.0) };
+        let at = Point { x: disc.x, y: disc.y + way * (radius + 5.0) };
+        LabelSpot { at, anchor: Anchor::Middle, down }
+    };
+    let away = if below { 1.0 } else { -1.0 };
+    vec![
+        side(right, 0.0),
+        over(below),
+        side(right, away),
+        side(!right, 0.0),
+        side(right, -away),
+        over(!below),
+        side(!right, away),
+        side(!right, -away),
+    ]
+}
+
+/// Words that look for a place.
+#[derive(Clone, PartialEq, Debug)]
+pub struct LabelWords {
+    lines: Vec<LabelLine>,
+    pill: Option<&'static str>,
+    /// What they may cover at most: words that matter may lie on a rail, others are left out.
+    most: u32,
+    /// The middle of the disc that they speak of: nobody may think that they speak of another.
+    of: Option<Point>,
+    /// What is left of a line that has no room.
+    brief: Option<&'static str>,
+}
+
+impl LabelWords {
+    /// These lines; they may lie on rails and on the ring if there is no other room.
+    pub fn new(lines: Vec<LabelLine>) -> LabelWords {
+        LabelWords { lines, pill: None, most: u32::MAX, of: None, brief: None }
+    }
+    /// A word in a pill.
+    pub fn pill(text: String, class: &'static str, tone: &'static str) -> LabelWords {
+        LabelWords {
+            pill: Some(class),
+            ..LabelWords::new(vec![LabelLine::new(text, Typeface::SmallBold, tone)])
+        }
+    }
+    /// Whether it is a word in a pill.
+    pub fn is_pill(&self) -> bool {
+        self.pill.is_some()
+    }
+    /// Rather left out than on a rail or on the ring.
+    #[must_use]
+    pub fn only_where_nothing_is(self) -> LabelWords {
+        LabelWords { most: 0, ..self }
+    }
+    /// Not on the ring.
+    #[must_use]
+    pub fn off_ring(&self) -> LabelWords {
+        LabelWords { most: self.most.min(ON_RING - 1), ..self.clone() }
+    }
+    /// They speak of the disc with this middle.
+    #[must_use]
+    pub fn beside(self, disc: Point) -> LabelWords {
+        LabelWords { of: Some(disc), ..self }
+    }
+    /// Where there is no room for them, this word.
+    #[must_use]
+    pub fn or_only(self, word: &'static str) -> LabelWords {
+        LabelWords { brief: Some(word), ..self }
+    }
+    /// Without the last line, if there are two; the one word that may stand for them.
+    pub fn shorter(&self) -> Option<LabelWords> {
+        if let (Some(word), Some(line)) = (self.brief, self.lines.first()) {
+            let line = LabelLine { text: word.to_owned(), ..line.clone() };
+            return Some(LabelWords { lines: vec![line], brief: None, ..self.clone() });
+        }
+        let (_, rest) = self.lines.split_last()?;
+        (!rest.is_empty()).then(|| LabelWords { lines: rest.to_vec(), ..self.clone() })
+    }
+
+    fn around(&self) -> (f64, f64) {
+        if self.pill.is_some() { PILL } else { (0.0, 0.0) }
+    }
+    fn area(&self, spot: &LabelSpot) -> Area {
+        let (side, top) = self.around();
+        let wide = self.lines.iter().map(|line| width(&line.text, line.face)).fold(0.0, f64::max);
+        let (wide, high) = (
+            wide + 2.0 * side,
+            self.lines.iter().map(|line| line.face.height()).sum::<f64>() + 2.0 * top,
+        );
+        let x = match spot.anchor {
+            Anchor::Start => spot.at.x,
+            Anchor::Middle => spot.at.x - wide / 2.0,
+            Anchor::End => spot.at.x - wide,
+        };
+        Area { x, y: spot.at.y - high * spot.down, width: wide, height: high }
+    }
+    fn at(&self, area: Area, anchor: Anchor) -> Label {
+        let (side, top) = self.around();
+        // What stands in a pill stands in its middle.
+        let anchor = if self.pill.is_some() { Anchor::Middle } else { anchor };
+        let x = match anchor {
+            Anchor::Start => area.x + side,
+            Anchor::Middle => area.x + area.width / 2.0,
+            Anchor::End => area.x + area.width - side,
+        };
+        let mut y = area.y + top;
+        let mut lines = self.lines.clone();
+        for line in &mut lines {
+            line.at = Point { x, y: y + line.face.ascent() };
+            y += line.face.height();
+        }
+        Label { area, lines, anchor, pill: self.pill, tail: None }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    fn words(text: &str) -> LabelWords {
+        LabelWords::new(vec![LabelLine::new(text, Typeface::Small, "sec")])
+    }
+
+    #[test]
+    fn words_go_to_the_next_place_when_the_best_is_taken() {
+        let (disc, center) = (Point { x: 100.0, y: 100.0 }, Point { x: 0.0, y: 100.0 });
+        let mut desk = LabelLayout::new(300.0, 200.0);
+        desk.keep_disc(disc, 20.0);
+        let spots = around(disc, 20.0, center);
+        let first = desk.place(&words("first"), &spots).expect("there is room");
+        let second = desk.place(&words("second"), &spots).expect("there is more room");
+        assert!(!first.area.meets(&second.area), "{first:?} {second:?}");
+        assert!(disc.x < first.area.x, "the best place looks away from the middle");
+    }
+
+    #[test]
+    fn words_without_a_free_place_are_left_out() {
+        let mut desk = LabelLayout::new(60.0, 20.0);
+        let spots = around(Point { x: 30.0, y: 10.0 }, 8.0, Point::default());
+        assert_eq!(desk.place(&words("far too long for this"), &spots), None);
+    }
+
+    #[test]
+    fn words_lie_on_a_rail_only_if_nothing_else_is_free() {
+        let (disc, center) = (Point { x: 100.0, y: 100.0 }, Point { x: 0.0, y: 100.0 });
+        let mut desk = LabelLayout::new(300.0, 200.0);
+        desk.avoid(Point { x: 120.0, y: 100.0 }, Point { x: 300.0, y: 100.0 });
+        let label = desk.place(&words("beside"), &around(disc, 20.0, center)).expect("room");
+        assert!(label.area.distance(Point { x: 150.0, y: 100.0 }) > 0.0, "{label:?}");
+    }
+}

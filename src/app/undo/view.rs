@@ -1,0 +1,176 @@
+//! What can be taken back and done again: the top bar's button, and what is said right after.
+
+pub use slotlab_seam::view::undo::{Toast, Undo};
+
+use super::history::UndoToast;
+use super::user_action::Deed;
+use crate::app::Session;
+use crate::app::controls::slot_migration::Arrival;
+use crate::app::narration::view::log_sentence;
+use crate::app::run::Run;
+use crate::app::run::log_importance::{Weight, weight};
+use crate::say::{Arg, Lang, text, word};
+use crate::seam::msg::Msg;
+use crate::sim::{Action, Entry, What};
+
+/// Undo and redo of a session.
+pub fn draw(session: &Session) -> Undo {
+    let said = |deed: Option<&Deed>| deed.map(|deed| deed_said(session, deed));
+    let (undo, redo) = (said(session.past.last()), said(session.past.next()));
+    let toast = toast(session, undo.as_deref(), redo.as_deref());
+    Undo { undo, redo, toast }
+}
+
+/// What was done, in a sentence.
+fn deed_said(session: &Session, deed: &Deed) -> String {
+    let lang = session.page.lang;
+    let on = |id: &str, name: &str| text(lang, id, &[("name", name.into())]);
+    match deed {
+        Deed::Acted(entry) => {
+            let run = session.run.as_ref();
+            run.and_then(|run| acted(lang, run, entry)).unwrap_or_else(|| word(lang, "deed-before"))
+        }
+        Deed::Slots { slots: (first, last), to } => {
+            let who = session.run.as_ref().map(|run| run.name_of(*to)).unwrap_or_default();
+            let args = [
+                ("first", u64::from(*first).into()),
+                ("last", u64::from(*last).into()),
+                ("count", u64::from(last - first + 1).into()),
+                ("who", who.into()),
+            ];
+            text(lang, "deed-slots", &args)
+        }
+        Deed::Booted => word(lang, "deed-booted"),
+        Deed::Opened => word(lang, "deed-opened"),
+        Deed::Switched(lane) => {
+            let number = session.run.as_ref().map_or(0, |run| run.number_of(*lane));
+            text(lang, "deed-switched", &[("number", number.into())])
+        }
+        Deed::Edited(file) => on("deed-edited", file),
+        Deed::Made(file) => on("deed-made", file),
+        Deed::Moved(from, to) => {
+            text(lang, "deed-moved", &[("from", from.as_str().into()), ("to", to.as_str().into())])
+        }
+        Deed::Removed(file) => on("deed-removed", file),
+        Deed::Joined(count) => text(lang, "deed-joined", &[("count", (*count).into())]),
+        Deed::Spread(count) => text(lang, "deed-spread", &[("count", (*count).into())]),
+        Deed::Named(name) => on("deed-named", name),
+        Deed::Deleted(name) => on("deed-deleted", name),
+        Deed::Copied(name) => on("deed-copied", name),
+        Deed::Restored(name) => on("deed-restored", name),
+    }
+}
+
+/// The log tells of an application when it ends, not when it is told to; and a `redis-cli` by what it prints.
+fn acted(lang: Lang, run: &Run, entry: &Entry) -> Option<String> {
+    match &entry.what {
+        What::Action(Action::CloseClient(_)) => Some(word(lang, "deed-application-stopped")),
+        What::Action(Action::RunJob { stdin: Some(lines), .. }) => {
+            Some(text(lang, "deed-piped", &[("count", lines.lines().count().into())]))
+        }
+        What::Action(Action::OpenClient { argv, .. }) => {
+            Some(text(lang, "did-run-job", &[("line", argv.join(" ").into())]))
+        }
+        _ => log_sentence::of(lang, run, entry),
+    }
+}
+
+fn toast(session: &Session, done: Option<&str>, undone: Option<&str>) -> Option<Toast> {
+    let lang = session.page.lang;
+    let parted = done.and_then(|done| parted(session, done));
+    let done = parted.as_deref().or(done);
+    // Whoever is greeted hears that another lab is open, and has the way back.
+    if session.guest.as_ref().is_some_and(|guest| guest.greets) {
+        return None;
+    }
+    let still = session.is_paused();
+    match session.past.said()? {
+        UndoToast::Done if still && session.past.needs_time() => {
+            Some(play(lang, text(lang, "toast-still", &[("deed", done?.into())])))
+        }
+        UndoToast::Parted(lane) => {
+            let number = session.run.as_ref()?.number_of(lane);
+            let on = |id| text(lang, id, &[("number", number.into())]);
+            let (says, button) = (on("toast-parted"), on("toast-to-run"));
+            Some(Toast { says, button, keys: "B", msg: Msg::Lane(lane) })
+        }
+        UndoToast::Asked => {
+            (still && session.is_busy()).then(|| play(lang, word(lang, "toast-asked-still")))
+        }
+        // Where something is kept is news, however small the deed.
+        UndoToast::Done if parted.is_some() || is_loud(session.past.last()?) => {
+            Some(undo(lang, done?.to_owned()))
+        }
+        UndoToast::Done => None,
+        UndoToast::Undone { stays } => {
+            let id = if stays { "toast-undone-stays" } else { "toast-undone" };
+            let says = text(lang, id, &[("deed", undone?.into())]);
+            Some(Toast { says, button: word(lang, "redo"), keys: "Ctrl Y", msg: Msg::Redo })
+        }
+        UndoToast::Arrived(arrival) => Some(arrived(session, &arrival)),
+        UndoToast::Redone => {
+            Some(undo(lang, text(lang, "toast-redone", &[("deed", done?.into())])))
+        }
+    }
+}
+
+/// What was done, and where that is which had come after it or had been taken back before.
+fn parted(session: &Session, done: &str) -> Option<String> {
+    let (past, run) = (&session.past, session.run.as_ref()?);
+    let after = past.parted().map(|lane| ("deed-parted", lane));
+    let (id, lane) = after.or_else(|| Some(("deed-kept", past.kept()?)))?;
+    let number = run.number_of(lane);
+    Some(text(session.page.lang, id, &[("deed", done.into()), ("number", number.into())]))
+}
+
+/// Where slots are that were moved; the way back, unless something else was done since.
+fn arrived(session: &Session, Arrival { slots, from, to, keys }: &Arrival) -> Toast {
+    let name = |ix| session.run.as_ref().map(|run| run.name_of(ix)).unwrap_or_default();
+    let args = [
+        ("count", Arg::from(u64::from(slots.1 - slots.0) + 1)),
+        ("first", u64::from(slots.0).into()),
+        ("last", u64::from(slots.1).into()),
+        ("from", name(*from).into()),
+        ("to", name(*to).into()),
+        ("keys", (*keys).into()),
+    ];
+    let says = text(session.page.lang, "toast-arrived", &args);
+    let is_last =
+        matches!(session.past.last(), Some(Deed::Slots { slots: own, .. }) if own == slots);
+    if is_last {
+        undo(session.page.lang, says)
+    } else {
+        Toast { says, button: String::new(), keys: "", msg: Msg::Undo }
+    }
+}
+
+fn undo(lang: Lang, says: String) -> Toast {
+    Toast { says, button: word(lang, "undo"), keys: "Ctrl Z", msg: Msg::Undo }
+}
+
+/// Nothing comes of what was done until time goes on.
+fn play(lang: Lang, says: String) -> Toast {
+    Toast { says, button: word(lang, "toast-play"), keys: "Space", msg: Msg::TogglePlay }
+}
+
+/// Whether it is worth a word of its own: a command is answered in the console.
+fn is_loud(deed: &Deed) -> bool {
+    match deed {
+        Deed::Acted(entry) => {
+            // What is piped leaves no line in the console.
+            let piped = matches!(entry.what, What::Action(Action::RunJob { stdin: Some(_), .. }));
+            piped || Weight::Major <= weight(entry)
+        }
+        Deed::Edited(_) | Deed::Made(_) | Deed::Named(_) | Deed::Switched(_) => false,
+        Deed::Slots { .. }
+        | Deed::Booted
+        | Deed::Opened
+        | Deed::Moved(..)
+        | Deed::Removed(_)
+        | Deed::Joined(_)
+        | Deed::Spread(_)
+        | Deed::Deleted(_)
+        | Deed::Copied(_)
+        | Deed::Restored(_) => true,
+    }
+}

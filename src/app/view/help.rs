@@ -1,0 +1,53 @@
+//! What the help offers to do: each with the messages that do it.
+
+pub use slotlab_seam::view::help::HelpButton;
+
+use crate::app::Session;
+use crate::app::controls::key_form;
+use crate::app::controls::partition_draft::PartitionMsg;
+use crate::app::lessons::view::glossary::Try;
+use crate::say::word;
+use crate::seam::msg::Msg;
+use crate::seam::page::{Dialog, InspectorTab, Panel};
+
+/// Makes a cluster of the servers of the lab that has none yet.
+const CREATE: &str = "redis-cli --cluster create 127.0.0.1:7001 127.0.0.1:7002 127.0.0.1:7003 \
+    127.0.0.1:7004 127.0.0.1:7005 127.0.0.1:7006 --cluster-replicas 1";
+
+/// The form that writes many keys at once.
+fn many_keys() -> Vec<Msg> {
+    vec![
+        Msg::Keys(key_form::KeysMsg::Spread(key_form::KeySpread::Even)),
+        Msg::Inspector(InspectorTab::Keys),
+        Msg::Show(Panel::Node),
+    ]
+}
+
+/// What can be done here; nothing while the help is closed.
+pub fn deeds(session: &Session) -> Vec<HelpButton> {
+    if session.page.dialog != Some(Dialog::Help) {
+        return Vec::new();
+    }
+    let lang = session.page.lang;
+    let deed = |id: &str, does: Vec<Msg>| HelpButton {
+        title: word(lang, id),
+        says: word(lang, &format!("{id}.says")),
+        does,
+    };
+    let offered = |id: &str, attempt: Try| {
+        let (title, msg) = attempt.offer(lang, session.run.as_ref()?)?;
+        Some(HelpButton { title, says: word(lang, id), does: vec![msg] })
+    };
+    [
+        Some(deed("help-steps", vec![Msg::Steps(true)])),
+        offered("help-kill", Try::Kill),
+        Some(deed("help-many", many_keys())),
+        Some(deed("help-line", vec![Msg::Partition(PartitionMsg::Key)])),
+        offered("help-move", Try::Reshard),
+        Some(deed("help-by-hand", vec![Msg::OpenLab("by-hand".into()), Msg::Input(CREATE.into())])),
+        Some(deed("help-own-files", vec![Msg::Show(Panel::Files)])),
+    ]
+    .into_iter()
+    .flatten()
+    .collect()
+}

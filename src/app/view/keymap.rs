@@ -1,0 +1,102 @@
+//! What the keys that work everywhere do now.
+//!
+//! A table and not a question: a browser wants to know at once whether a key is the page's or its own.
+
+pub use slotlab_seam::view::keymap::Keymap;
+
+use crate::app::controls::partition_draft::PartitionMsg;
+use crate::app::controls::slot_selection;
+use crate::app::labs::store::ShelfMsg;
+use crate::app::lessons::view::lesson_panel::presentation;
+use crate::app::playback::view::timeline::branches;
+use crate::app::{Session, lessons};
+use crate::seam::msg::Msg;
+use crate::seam::page::{Dialog, Panel};
+use crate::teach::Task;
+
+/// The keys of this moment.
+pub fn draw(session: &Session) -> Keymap {
+    let named = ["Enter", "Escape", "Home", "End", "PageDown", "PageUp"].map(String::from);
+    let keys = (' '..='~').map(String::from).chain(named);
+    let bound = |key: String| {
+        let msg = turn(session, &key).or_else(|| message(session, &key))?;
+        Some((key, msg))
+    };
+    Keymap(keys.filter_map(bound).collect())
+}
+
+/// What a key does; None if nothing.
+pub fn message(session: &Session, key: &str) -> Option<Msg> {
+    if session.opening.is_some() {
+        return (key == "Escape").then_some(Msg::CloseOpening);
+    }
+    if let Some(asked) = session.page.asked
+        && key == "Escape"
+    {
+        return Some(Msg::CloseTerm(asked.place));
+    }
+    if session.shelf.listed {
+        return (key == "Escape").then_some(Msg::Shelf(ShelfMsg::List(false)));
+    }
+    if session.page.dialog.is_some() {
+        return (key == "Escape").then_some(Msg::Dialog(None));
+    }
+    Some(match key {
+        // Time stands still while a line is drawn: these two go on with the line.
+        " " if session.drawing.is_some() => Msg::Nodes,
+        "Enter" if session.drawing.is_some() => Msg::Partition(PartitionMsg::Cut),
+        " " => Msg::TogglePlay,
+        "," => Msg::Back,
+        "." => Msg::Next,
+        "<" => Msg::Event(false),
+        ">" => Msg::Event(true),
+        "Home" => Msg::Start,
+        "End" => Msg::Now,
+        "b" | "B" => return next_lane(session),
+        "-" => Msg::Faster(false),
+        "=" | "+" => Msg::Faster(true),
+        "[" => Msg::Panel(Panel::Files),
+        "]" => Msg::Panel(Panel::Node),
+        "l" | "L" => Msg::Partition(PartitionMsg::Key),
+        "h" | "H" => return session.cut().map(|_| Msg::Partition(PartitionMsg::Heal)),
+        "?" => Msg::Dialog(Some(Dialog::Help)),
+        "Escape" if session.hand.is_some() => Msg::Slots(slot_selection::SlotsMsg::Leave),
+        "Escape" if session.drawing.is_some() => Msg::Partition(PartitionMsg::Key),
+        "Escape" if session.has_warning() => Msg::Dismiss,
+        "Escape" => match session.page.covering() {
+            Some(panel) => Msg::Panel(panel),
+            None if session.unfolded.is_some() => Msg::Unfold(None),
+            // First whom it is about, then the panel.
+            None if session.selected.is_none() && session.page.open.has(Panel::Node) => {
+                Msg::Panel(Panel::Node)
+            }
+            None => Msg::Deselect,
+        },
+        _ => return guess(session, key),
+    })
+}
+
+/// What a presenter's remote control does while a lesson is on the wall, wherever the focus is.
+fn turn(session: &Session, key: &str) -> Option<Msg> {
+    let forward = match key {
+        "PageDown" => true,
+        "PageUp" => false,
+        _ => return None,
+    };
+    let covered = session.page.dialog.is_some() || session.opening.is_some();
+    if covered { None } else { presentation::turn(session, forward) }
+}
+
+/// The number of an answer chooses it, from wherever the question is read.
+fn guess(session: &Session, key: &str) -> Option<Msg> {
+    let nth = key.parse::<usize>().ok()?.checked_sub(1)?;
+    let (lesson, at) = session.class.lesson()?;
+    let Task::Predict(predict) = &lesson.parts.get(at.part)?.task else { return None };
+    let asks = matches!(at.stage, lessons::PartPhase::Ask { .. }) && at.presented.is_none();
+    (asks && nth < predict.choices.len()).then_some(Msg::Class(lessons::ClassMsg::Guess(nth)))
+}
+
+fn next_lane(session: &Session) -> Option<Msg> {
+    let run = session.run.as_ref()?;
+    branches::label(session, run).next.map(Msg::Lane)
+}

@@ -1,0 +1,28 @@
+//! How the page as a whole is laid out and dressed.
+
+pub use slotlab_seam::view::outline::Outline;
+
+use crate::app::Session;
+use crate::compose::Severity;
+use crate::shapes::Spec;
+
+pub(crate) fn draw(session: &Session) -> Outline {
+    let page = &session.page;
+    let is_own =
+        session.shelf.get(session.shelf.open().lab).is_some_and(|lab| lab.ready.is_empty());
+    // The files of a pasted cluster are ours.
+    let is_own = is_own && session.bench.reading().spec.as_ref().is_none_or(Spec::is_fresh);
+    let mut remarks = session.bench.reading().remarks.iter();
+    Outline {
+        warns: is_own && remarks.any(|remark| remark.severity() != Severity::Hint),
+        lang: page.lang,
+        theme: page.theme,
+        open: page.open,
+        dialog: page.dialog,
+        ledger: page.ledger.clone(),
+        article: session.article.clone(),
+        drafting: session.tries_draft(),
+        has_assignment: session.class.assignment.is_some(),
+        on_wall: session.class.presented().is_some(),
+    }
+}

@@ -1,0 +1,24 @@
+//! The top bar: the state of the cluster.
+
+pub use slotlab_seam::view::top::Top;
+
+use crate::app::Session;
+use crate::app::run::view::cluster_status;
+use crate::app::run::view::cluster_status::PillState;
+use crate::say::word;
+use crate::seam::page::ConsoleTab;
+
+/// The top bar of a session.
+pub fn draw(session: &Session) -> Top {
+    let lang = session.page.lang;
+    let PillState { tone, title, detail } = match &session.run {
+        None => {
+            let title = word(lang, "state-nothing");
+            PillState { tone: "pill idle", title, detail: String::new() }
+        }
+        Some(run) => cluster_status::of(lang, run),
+    };
+    let page = &session.page;
+    let log = page.open.console && page.console == ConsoleTab::Log;
+    Top { tone, state: title, detail, log }
+}
