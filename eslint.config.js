@@ -1,4 +1,5 @@
 // ESLint's recommended rules for all JavaScript but the files that are older than this check.
+// The type check (xtask/src/test/typecheck.mjs) exempts the same files.
 
 import js from '@eslint/js';
 import globals from 'globals';
@@ -10,7 +11,7 @@ const exempt = {
   'crates/cli/tests/clients': ['ioredis.mjs', 'node_redis.mjs', 'phases.mjs'],
   'tests/browser': ['access.mjs', 'article.mjs', 'blocks.mjs', 'class.mjs', 'console.mjs', 'director.mjs',
     'elsewhere.mjs', 'embed.mjs', 'files.mjs', 'first.mjs', 'geometry.mjs', 'hand-in.mjs', 'hand.mjs', 'harness.mjs',
-    'labs.mjs', 'learner.mjs', 'lessons.mjs', 'look.mjs', 'patient.mjs', 'run.mjs', 'scorm.mjs', 'seam.mjs',
+    'labs.mjs', 'learner.mjs', 'lessons.mjs', 'look.mjs', 'patient.mjs', 'scorm.mjs', 'seam.mjs',
     'share.mjs', 'single.mjs', 'slots.mjs', 'smoke.mjs', 'stage.mjs', 'terms.mjs', 'tutorial.mjs', 'walk.mjs',
     'windows.mjs'],
   'crates/worker': ['glue.js'],
@@ -24,8 +25,13 @@ const exempt = {
   'xtask/src/serve': ['reload.js'],
 };
 
+export const exemptFiles = Object.entries(exempt).flatMap(([folder, names]) => names.map((name) => `${folder}/${name}`));
+
+/** Build output, and the symbolic links through which the crates package files of embed/ and www/. */
+export const ignoredFolders = ['target', 'fuzz/target', 'dist', 'crates/**/assets/embed', 'crates/**/assets/www'];
+
 export default [
-  { ignores: ['target/', 'dist/', ...Object.entries(exempt).flatMap(([folder, names]) => names.map((name) => `${folder}/${name}`))] },
+  { ignores: [...ignoredFolders, ...exemptFiles] },
   js.configs.recommended,
   // Browser tests run in Node and pass functions to the page.
   { languageOptions: { globals: { ...globals.browser, ...globals.node } } },

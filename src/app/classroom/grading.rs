@@ -2,7 +2,7 @@
 //!
 //! Nothing that it says about success is read, for it says nothing of the kind. It is played in pieces, in a session
 //! that nobody sees. Invariants: whatever was handed in, it ends, for each part has an event budget; a part that is
-//! refused does not affect the others. Absent: words (`view::grades`).
+//! refused does not affect the others. Absent: words (`classroom::view::results`).
 
 use super::action_summary::{deed, deeds, refused};
 use crate::app::Session;
@@ -313,4 +313,13 @@ fn link(run: &Run, zero: Time, setting: Box<Setting>) -> String {
     let zero = zero.micros_since(run.start());
     let setting = Some(setting);
     Recording { zero, setting, ..recording }.to_link()
+}
+
+/// Grading does not pause for frames here, so the size of its pieces only bounds the overshoot of its limit.
+const GRADING_EVENTS: u64 = 5_000;
+
+/// The parts that a hand-in solves.
+pub(crate) fn solved_parts(exercise: &Lesson, hand: &HandIn) -> Result<Vec<usize>, Trouble> {
+    let grade = Grading::new(exercise, hand.clone()).finish(GRADING_EVENTS)?;
+    Ok(grade.tasks.iter().filter(|task| task.is_solved()).map(|task| task.part).collect())
 }
