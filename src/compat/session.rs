@@ -8,19 +8,18 @@ pub use slotlab_seam::{article, page};
 #[doc(hidden)]
 pub use crate::app::{
     classroom::gradebook, console::input as console, console::line_editor as typing,
-    console::terminal, controls::key_form as keys, controls::operations as controls,
-    controls::partition as cut, controls::partition_draft as partition,
-    controls::slot_migration as moving, controls::slot_selection as handful, effects as wish,
-    labs::config_sync as spread, labs::editor as lab, labs::ids as spot,
-    labs::incoming_files as arrival, labs::opening as open, labs::pasted_cluster as paste,
-    labs::store as shelf, labs::trash as bin, lessons::drill, lessons::first_steps as steps,
-    lessons::lab_tours as lesson, narration::current_story as card,
+    controls::key_form as keys, controls::operations as controls, controls::partition as cut,
+    controls::partition_draft as partition, controls::slot_migration as moving,
+    controls::slot_selection as handful, effects as wish, labs::config_sync as spread,
+    labs::editor as lab, labs::ids as spot, labs::incoming_files as arrival, labs::opening as open,
+    labs::pasted_cluster as paste, labs::store as shelf, labs::trash as bin, lessons::drill,
+    lessons::first_steps as steps, lessons::lab_tours as lesson, narration::current_story as card,
     playback::auto_speed as director, playback::state as playback, playback::zoom as lens,
-    run::bootstrap as beginning, run::forecast, run::host_access as reach,
-    run::log_importance as weight, run::log_index as index, run::placement as seats, run::replay,
-    run::story_steps as beat, session::start, sharing::embed_options as embedding, sharing::guest,
-    sharing::recording as share, storage::lab_format as kept_lab, storage::open_lab as keeping,
-    undo::history as undo, undo::user_action as deed,
+    run::bootstrap as beginning, run::host_access as reach, run::log_importance as weight,
+    run::log_index as index, run::placement as seats, run::replay, run::story_steps as beat,
+    session::start, sharing::embed_options as embedding, sharing::guest,
+    storage::lab_format as kept_lab, storage::open_lab as keeping, undo::history as undo,
+    undo::user_action as deed,
 };
 
 #[doc(hidden)]
@@ -53,3 +52,31 @@ pub mod shell {
         pipe_filters as filter, place, prompt, suggest, tables, template, usage,
     };
 }
+
+// The rest adds names from the first release; `tests/api/aliases.rs` checks them.
+#[doc(hidden)]
+pub use self::OpenMenu as Menu;
+
+#[doc(hidden)]
+pub mod forecast {
+    pub use self::FutureRole as Part;
+    pub use crate::app::run::forecast::*;
+}
+
+#[doc(hidden)]
+pub mod share {
+    pub use self::SharedMoment as Share;
+    pub use super::guest::Guest;
+    pub use super::open::Opening;
+    pub use crate::app::sharing::recording::*;
+}
+
+#[doc(hidden)]
+pub mod terminal {
+    pub use super::typing::Typing;
+    pub use crate::app::console::terminal::*;
+}
+
+// Exports the modules wrapped above without a name, so that they do not trip `unreachable_pub`.
+#[allow(unused_imports)]
+pub use crate::app::{console::terminal as _, run::forecast as _, sharing::recording as _};

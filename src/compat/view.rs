@@ -3,14 +3,13 @@
 pub use crate::app::view::{View, notice, of};
 
 #[doc(hidden)]
-pub use slotlab_seam::view::{beside, ledger, rich, stroke};
+pub use slotlab_seam::view::{beside, rich, stroke};
 
 #[doc(hidden)]
 pub use crate::app::{
     classroom::view::draft as author, classroom::view::gradebook,
     classroom::view::results as grades, classroom::view::teacher_dialog as desk,
-    console::view as console, controls::view::inspector, controls::view::keys,
-    controls::view::node_actions as deeds, controls::view::node_menu as menu,
+    controls::view::keys, controls::view::node_actions as deeds, controls::view::node_menu as menu,
     controls::view::partition_card as partition, controls::view::partition_effects as sides,
     controls::view::toolbar as tool, labs::view::lab_list as shelf,
     labs::view::paste_dialog as paste, labs::view::sidebar as rail,
@@ -19,21 +18,19 @@ pub use crate::app::{
     lessons::view::hand_in as exercise, lessons::view::lesson_list as map,
     narration::view::caption, narration::view::chapter_row as chapters,
     narration::view::chapter_symbols as part, narration::view::chapter_text as telling,
-    narration::view::initial_caption as beginning, narration::view::last_command as story,
-    narration::view::log_sentence as sentence, narration::view::summary_card as story_card,
-    playback::view::buttons as transport, playback::view::frame as moment,
-    playback::view::magnifier as loupe, playback::view::time_format as clock,
-    run::view::blocked_links as cuts, run::view::cluster_status as state,
-    run::view::server_state as member, run::view::slot_owners as owners,
-    sharing::view::animation as reel, sharing::view::embed_dialog as embed,
-    sharing::view::embed_snippets as article, sharing::view::qr,
-    sharing::view::share_dialog as share, stage::view::client_sign as client,
+    narration::view::initial_caption as beginning, narration::view::log_sentence as sentence,
+    narration::view::summary_card as story_card, playback::view::buttons as transport,
+    playback::view::frame as moment, playback::view::magnifier as loupe,
+    playback::view::time_format as clock, run::view::blocked_links as cuts,
+    run::view::cluster_status as state, sharing::view::animation as reel,
+    sharing::view::embed_dialog as embed, sharing::view::embed_snippets as article,
+    sharing::view::qr, sharing::view::share_dialog as share, stage::view::client_sign as client,
     stage::view::geometry as curve, stage::view::label_layout as labels,
-    stage::view::layout as place, stage::view::network_rules as wall, stage::view::node as disc,
-    stage::view::node_angles as home, stage::view::packet_path as way,
-    stage::view::packet_routes as ground, stage::view::replication_links as rails,
-    stage::view::ring, stage::view::scene, undo::view as undo, view::help, view::keymap,
-    view::page_layout as outline, view::text_width as width, view::top_bar as top,
+    stage::view::network_rules as wall, stage::view::node_angles as home,
+    stage::view::packet_path as way, stage::view::packet_routes as ground,
+    stage::view::replication_links as rails, stage::view::ring, stage::view::scene,
+    undo::view as undo, view::help, view::keymap, view::page_layout as outline,
+    view::text_width as width, view::top_bar as top,
 };
 
 #[doc(hidden)]
@@ -46,6 +43,7 @@ pub mod class {
 
 #[doc(hidden)]
 pub mod packets {
+    pub use self::PacketSight as Sight;
     pub use crate::app::stage::view::packets::{
         Flight, Ghost, Glyph, PacketSight, Packets, Traffic, captions as talk, draw,
     };
@@ -53,12 +51,79 @@ pub mod packets {
 
 #[doc(hidden)]
 pub mod stage {
+    pub use super::rails::ReplicationRail as Rail;
+    pub use super::ring::{Arc, Curved, KeyTick};
+    pub use super::scene::Scene;
     pub use crate::app::stage::view::drawing::{Stage, draw, slot_selection as hand};
 }
 
 #[doc(hidden)]
 pub mod timeline {
+    pub use self::marks::{TrackMark as Mark, Window};
     pub use crate::app::playback::view::timeline::{
         TimelineView, branches as lanes, draw, marks, writes,
     };
 }
+
+// The rest adds names from the first release; `tests/api/aliases.rs` checks them.
+#[doc(hidden)]
+pub mod console {
+    pub use self::{ConsoleLine as Line, InkSpan as Span};
+    pub use crate::app::console::view::*;
+}
+
+#[doc(hidden)]
+pub mod disc {
+    pub use self::DiscMark as Mark;
+    pub use crate::app::stage::view::node::*;
+}
+
+#[doc(hidden)]
+pub mod inspector {
+    pub use self::{BeliefRow as Row, TabView as Body};
+    pub use crate::app::controls::view::inspector::*;
+}
+
+#[doc(hidden)]
+pub mod lanes {
+    pub use super::timeline::lanes::{LanesLabel as Label, MOST, OtherLane, draw, drawn, label};
+    pub use slotlab_seam::view::lanes::THIS_RUN;
+}
+
+#[doc(hidden)]
+pub mod ledger {
+    pub use self::{ClaimArea as Area, ClaimRow as Row, StateFilter as Choice};
+    pub use slotlab_seam::view::ledger::*;
+}
+
+#[doc(hidden)]
+pub mod member {
+    pub use self::{PeerBelief as Line, ProcessState as State};
+    pub use crate::app::run::view::server_state::*;
+}
+
+#[doc(hidden)]
+pub mod owners {
+    pub use self::OwnedSlots as Run;
+    pub use crate::app::run::view::slot_owners::*;
+}
+
+#[doc(hidden)]
+pub mod place {
+    pub use super::home::angle_of;
+    pub use crate::app::stage::view::layout::*;
+}
+
+#[doc(hidden)]
+pub mod story {
+    pub use super::caption::Caption;
+    pub use crate::app::narration::view::last_command::*;
+}
+
+// Exports the modules wrapped above without a name, so that they do not trip `unreachable_pub`.
+#[allow(unused_imports)]
+pub use crate::app::{
+    console::view as _, controls::view::inspector as _, narration::view::last_command as _,
+    run::view::server_state as _, run::view::slot_owners as _, stage::view::layout as _,
+    stage::view::node as _,
+};

@@ -17,6 +17,7 @@
 #[macro_use]
 mod macros;
 
+mod aliases;
 mod client_tools;
 mod common;
 mod engine;

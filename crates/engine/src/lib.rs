@@ -9,8 +9,10 @@
 pub use slotlab_common::{say, shapes, words};
 
 // The programs that talk to a server, and the way from text to a spec.
+mod compat;
+pub use compat::{cli, compose, manager};
 use slotlab_tools::recording;
-pub use slotlab_tools::{cli, compose, manager, paste, shell};
+pub use slotlab_tools::{paste, shell};
 
 // What a server stores.
 pub use slotlab_data as data;

@@ -343,3 +343,7 @@ impl Config {
 pub fn directive(name: &str) -> Option<&'static ConfigDirective> {
     DIRECTIVES.iter().find(|directive| directive.is_called(name))
 }
+
+// Names from the first release; `tests/api/aliases.rs` checks them.
+#[doc(hidden)]
+pub use self::{ConfigDirective as Directive, Mutability as When};

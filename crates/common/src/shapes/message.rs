@@ -313,3 +313,7 @@ impl Message {
 fn ext_len(hostname: &str) -> usize {
     8 + (hostname.len() + 1).next_multiple_of(8)
 }
+
+// Names from the first release; `tests/api/aliases.rs` checks them.
+#[doc(hidden)]
+pub use self::MessageKind as Kind;

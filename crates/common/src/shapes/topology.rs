@@ -265,3 +265,7 @@ impl FromStr for OpenSlot {
         Ok(OpenSlot { slot, way, peer: field("open slot's node", peer)? })
     }
 }
+
+// Names from the first release; `tests/api/aliases.rs` checks them.
+#[doc(hidden)]
+pub use self::SlotDirection as Way;

@@ -190,6 +190,10 @@ fn aggregate(out: &mut Vec<u8>, mark: u8, items: &[Reply], protocol: Protocol) {
     }
 }
 
+// Names from the first release; `tests/api/aliases.rs` checks them.
+#[doc(hidden)]
+pub use self::RespChunk as Piece;
+
 #[cfg(test)]
 mod tests {
     use super::{Protocol, Reply};

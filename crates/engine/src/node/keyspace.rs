@@ -4,7 +4,8 @@
 //! here every key that is due goes, up to a limit a tick, the earliest deadline first. A replica
 //! waits for its master's DEL, and so does everybody while clients are paused.
 
-use crate::data::Db;
+mod compat;
+
 use crate::data::db::Expired;
 use crate::node::Node;
 use crate::node::clients::Clients;
@@ -12,6 +13,8 @@ use crate::node::io::Outbox;
 use crate::words::Time;
 
 pub use crate::data::{Keyspace, StreamId, Value};
+#[doc(hidden)]
+pub use compat::*;
 
 /// Most keys that one tick deletes.
 const KEYS_A_TICK: usize = 1000;

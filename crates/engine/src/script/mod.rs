@@ -154,3 +154,7 @@ pub fn refused(world: &World, refusal: &Refusal) -> ScriptError {
         | R::NoRoom => refusal.to_string(),
     }
 }
+
+// Names from the first release; `tests/api/aliases.rs` checks them.
+#[doc(hidden)]
+pub use self::{ScriptError as Trouble, ScriptRequest as Deed};

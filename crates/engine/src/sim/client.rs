@@ -307,3 +307,7 @@ impl World {
         }
     }
 }
+
+// Names from the first release; `tests/api/aliases.rs` checks them.
+#[doc(hidden)]
+pub use self::DialState as Line;

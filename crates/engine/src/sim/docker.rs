@@ -254,3 +254,7 @@ fn row(container: &Container, task: &Task, now: Time) -> Option<UpRow> {
         ms,
     })
 }
+
+// Names from the first release; `tests/api/aliases.rs` checks them.
+#[doc(hidden)]
+pub use self::ComposeUp as Up;

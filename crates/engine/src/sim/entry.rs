@@ -3,7 +3,6 @@
 //! Ids count from the start of the run, so a replay gives the same ones. Absent: sentences, which
 //! are in the locale files.
 
-use super::ids::{ClientId, EntryId, PacketId};
 use super::workload::{Report, Write};
 use crate::cli::Output;
 use crate::node::io::Port;
@@ -316,3 +315,9 @@ impl Log for Vec<Entry> {
 impl Log for () {
     fn entry(&mut self, _: Entry) {}
 }
+
+// Names from the first release; `tests/api/aliases.rs` checks them.
+#[doc(hidden)]
+pub use self::OutsideReply as Answer;
+#[doc(hidden)]
+pub use super::ids::{ClientId, EntryId, PacketId};

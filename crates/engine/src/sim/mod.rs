@@ -238,3 +238,12 @@ impl World {
         id
     }
 }
+
+// Names from the first release; `tests/api/aliases.rs` checks them.
+#[doc(hidden)]
+pub use self::{DialState as Line, OutsideReply as Answer};
+
+#[doc(hidden)]
+pub mod action {
+    pub use super::{Action, Done, Group, Place, Refusal, Rule, Verdict};
+}

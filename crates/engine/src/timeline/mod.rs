@@ -247,3 +247,9 @@ impl Timeline {
         &self.lanes[self.current.0]
     }
 }
+
+// Names from the first release; `tests/api/aliases.rs` checks them.
+#[doc(hidden)]
+pub mod flaw {
+    pub use super::Flaw;
+}

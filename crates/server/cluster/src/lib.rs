@@ -225,3 +225,7 @@ impl Cluster {
         }
     }
 }
+
+// Names from the first release; `tests/api/aliases.rs` checks them.
+#[doc(hidden)]
+pub use self::{BusLink as Link, FailureReport as Report};

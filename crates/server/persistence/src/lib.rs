@@ -17,7 +17,7 @@ use slotlab_data as data;
 use slotlab_hall as hall;
 
 use crate::data::Keyspace;
-use crate::hall::dataset::{History, Saved, Snapshot};
+use crate::hall::dataset::History;
 use crate::hall::io::Outbox;
 use crate::hall::log::Level::Notice;
 use crate::hall::turn::Turn;
@@ -196,3 +196,7 @@ impl Persistence {
         }
     }
 }
+
+// Names from the first release; `tests/api/aliases.rs` checks them.
+#[doc(hidden)]
+pub use crate::hall::dataset::{Saved, Snapshot};

@@ -300,3 +300,9 @@ impl ReplicaLinks for Replication {
         self.unsent_blocks(conn)
     }
 }
+
+// Names from the first release; `tests/api/aliases.rs` checks them.
+#[doc(hidden)]
+pub mod history {
+    pub use crate::hall::dataset::{Former, History};
+}

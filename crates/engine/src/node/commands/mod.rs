@@ -51,7 +51,7 @@ pub(super) use slowlog::SlowLog;
 pub use index::{find, keys_of};
 pub use table::Command;
 
-use crate::data::{Answer, Refused, commands as data};
+use crate::data::commands as data;
 use crate::node::clients::Ending;
 use crate::node::io::{ConnId, Outbox};
 use crate::words::{Argv, Reply, Time};
@@ -146,3 +146,9 @@ pub static COMMANDS: &[&[Command]] = &[
     monitor::COMMANDS,
     data::picks::rows(),
 ];
+
+// Names from the first release; `tests/api/aliases.rs` checks them.
+#[doc(hidden)]
+pub use crate::data::{Answer, Refused};
+#[doc(hidden)]
+pub use crate::node::clients::{Client, Clients, PauseKind, PausePurpose};

@@ -32,3 +32,9 @@ pub(super) const fn node(
         subcommands: &[],
     }
 }
+
+// Names from the first release; `tests/api/aliases.rs` checks them.
+#[doc(hidden)]
+pub use self::CommandFlags as Flags;
+#[doc(hidden)]
+pub use crate::data::KeyPlaces as Keys;

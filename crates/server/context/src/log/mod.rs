@@ -173,3 +173,7 @@ impl ServerLog {
         }
     }
 }
+
+// Names from the first release; `tests/api/aliases.rs` checks them.
+#[doc(hidden)]
+pub use self::{LogFilter as Voice, LogWriter as Writer, ServerLog as Journal};
