@@ -46,6 +46,9 @@ impl LessonFlaw {
         let why = text(lang, self.id, &self.args);
         match self.near.as_deref() {
             Some(near) => text(lang, "wrong-near", &[("why", why.into()), ("near", near.into())]),
+            None if self.id == "wrong-check" => {
+                text(lang, "wrong-unquoted", &[("why", why.into())])
+            }
             None => why,
         }
     }

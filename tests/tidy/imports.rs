@@ -28,14 +28,19 @@ pub(super) fn circles(files: &[File]) -> Vec<String> {
         // A child sorts after its parent, so the last one that fits is the file.
         let home = |(_, path): (usize, String)| modules.iter().rfind(|it| is_within(&path, it));
         let used = paths(file).into_iter().filter_map(home).map(String::as_str);
-        let used =
-            used.filter(|other| !is_within(other, &own) && !is_within(&own, other)).collect();
+        let used = used.filter(|other| !is_part_of(other, &own) && !is_part_of(&own, other));
+        let used = used.collect();
         imports.insert(own, used);
     }
     let all = imports.iter().flat_map(|(from, used)| used.iter().map(move |to| (from, to)));
     all.filter(|(from, to)| leads(&imports, to, from))
         .map(|(from, to)| format!("{from} -> {to}"))
         .collect()
+}
+
+/// The view of the whole page is the parent of each feature's view.
+fn is_part_of(child: &str, parent: &str) -> bool {
+    is_within(child, parent) || (parent == "app/view" && child.split('/').any(|it| it == "view"))
 }
 
 pub(super) fn is_within(path: &str, module: &str) -> bool {

@@ -1,7 +1,6 @@
 //! Questions about the open lesson: its checks, its parts and its exercise.
 
-use crate::app::lessons::attempt::Given;
-use crate::app::lessons::{Class, LessonVisit, PartPhase, When, see};
+use crate::app::lessons::{Class, Given, LessonVisit, PartPhase, When, see};
 use crate::app::run::Run;
 use crate::app::storage::Storage;
 use crate::teach::{Seen, Task};
