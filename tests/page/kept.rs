@@ -1,13 +1,14 @@
 //! A lab that was kept is as it was left: its other runs, and what can be undone and done again.
 
 use crate::browser::Browser;
+use crate::storage::released;
 use serde_json::Value;
 use slotlab::compose::Files;
 use slotlab::session::class::ClassMsg;
 use slotlab::session::lab::Change;
 use slotlab::session::page::Dialog;
 use slotlab::session::shelf::ShelfMsg;
-use slotlab::session::spot::{LabId, Spot};
+use slotlab::session::spot::LabId;
 use slotlab::session::{Msg, Session};
 use slotlab::sim::Action;
 use slotlab::timeline::LaneId;
@@ -176,31 +177,45 @@ fn undo_right_after_a_reload_waits_for_the_run_it_needs() {
     assert!(is_up(&session, 1) && !is_up(&session, 0));
 }
 
+/// The last lab that was used in `tests/released/741d0831/storage.json`.
+const RELEASED_LAB: &str = "lab.14c44c4c77c8eb";
+
+/// Opens that lab. Each field is compared, because one that was renamed would read as its default.
+fn open_released_lab(browser: &mut Browser) -> Session {
+    let mut session = browser.load();
+    let lab = session.shelf.get(LabId(0x14_c44c_4c77_c8eb)).expect("it is readable");
+    assert_eq!((lab.name.as_str(), lab.ready.as_str()), ("수업 준비", "tutorial-6"));
+    assert_eq!(lab.date, 1_798_374_446_009);
+    assert!(lab.files.get("redis-master-1.conf").is_some_and(|it| it.starts_with("port 7001\n")));
+    let [run] = &lab.runs[..] else { panic!("{} runs", lab.runs.len()) };
+    assert_eq!((run.at, run.clock, run.acts), (8_955_800, 1_755_800, 2));
+    settle(browser, &mut session);
+    assert_eq!(now(&session), 8_955_800);
+    session
+}
+
 #[test]
 fn what_an_older_slotlab_kept_still_opens() {
-    let mut browser = Browser::new();
-    let session = three_runs(&mut browser);
-    let (Spot { lab: LabId(lab), .. }, moment) = (session.shelf.open(), now(&session));
-    browser.reload(session);
-    let key = format!("lab.{lab:x}");
-    let saved = browser.always.keys().find(|key| key.starts_with("saved.lab.")).cloned();
-    let saved = saved.and_then(|key| browser.always.remove(&key)).expect("it is saved");
-    let mut kept = serde_json::from_str::<Value>(&saved).expect("JSON")["data"]["lab"].take();
-    kept.as_object_mut().expect("a lab").remove("past").expect("it has one");
-    for run in kept["runs"].as_array_mut().expect("it has runs") {
-        let run = run.as_object_mut().expect("a run");
-        assert!(["lanes", "life"].iter().all(|new| run.remove(*new).is_some()));
-        run.remove("aside");
-    }
-    browser.always.insert(key, kept.to_string());
-    let mut window = browser.window();
-    let mut session = window.load();
-    settle(&mut window, &mut session);
-    assert!(now(&session) == moment && !is_up(&session, 0));
+    // Builds before 741d0831 stored the same lab without the fields that undo needs.
+    let mut browser = released();
+    let mut lab: Value = serde_json::from_str(&browser.always[RELEASED_LAB]).expect("JSON");
+    lab.as_object_mut().expect("a lab").remove("past").expect("it has an undo history");
+    let run = lab["runs"][0].as_object_mut().expect("a run");
+    assert!(["numbers", "life"].iter().all(|field| run.remove(*field).is_some()));
+    browser.always.insert(RELEASED_LAB.into(), lab.to_string());
+
+    let mut session = open_released_lab(&mut browser);
     assert_eq!(view::of(&session).undo.undo, None);
-    kill(&mut window, &mut session, 1, 1);
-    window.send(&mut session, Msg::Undo);
+    kill(&mut browser, &mut session, 1, 1);
+    assert!(!is_up(&session, 1));
+    browser.send(&mut session, Msg::Undo);
     assert!(is_up(&session, 1));
+}
+
+#[test]
+fn a_released_lab_opens_with_its_undo_history() {
+    let session = open_released_lab(&mut released());
+    assert!(view::of(&session).undo.undo.is_some());
 }
 
 #[test]
