@@ -121,7 +121,7 @@ impl<'a> LessonState<'a> {
         let student = assignment.student.as_ref()?;
         let given = self.given().filter(|given| given.is_by(student))?;
         assignment.exercises.iter().position(|assigned| {
-            assigned.lesson(&self.class).is_ok_and(|lesson| lesson.digest == given.hand.exercise)
+            assigned.lesson(self.class).is_ok_and(|lesson| lesson.digest == given.hand.exercise)
         })
     }
 
@@ -130,7 +130,7 @@ impl<'a> LessonState<'a> {
         let (open, given) = (self.assigned_position()?, self.given()?);
         let exercises = &self.class.assignment.as_ref()?.exercises;
         (open + 1..exercises.len()).chain(0..open).find_map(|nth| {
-            let lesson = exercises[nth].lesson(&self.class).ok()?;
+            let lesson = exercises[nth].lesson(self.class).ok()?;
             let is_other = lesson.digest != given.hand.exercise;
             (is_other && !exercises[nth].is_finished(lesson)).then_some((nth, lesson))
         })
