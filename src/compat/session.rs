@@ -76,7 +76,3 @@ pub mod terminal {
     pub use super::typing::Typing;
     pub use crate::app::console::terminal::*;
 }
-
-// Exports the modules wrapped above without a name, so that they do not trip `unreachable_pub`.
-#[allow(unused_imports)]
-pub use crate::app::{console::terminal as _, run::forecast as _, sharing::recording as _};

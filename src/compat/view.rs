@@ -119,11 +119,3 @@ pub mod story {
     pub use super::caption::Caption;
     pub use crate::app::narration::view::last_command::*;
 }
-
-// Exports the modules wrapped above without a name, so that they do not trip `unreachable_pub`.
-#[allow(unused_imports)]
-pub use crate::app::{
-    console::view as _, controls::view::inspector as _, narration::view::last_command as _,
-    run::view::server_state as _, run::view::slot_owners as _, stage::view::layout as _,
-    stage::view::node as _,
-};

@@ -6,5 +6,5 @@ pub mod input;
 pub mod line_editor;
 pub(crate) mod prompt;
 pub(crate) mod shell;
-pub mod terminal;
-pub mod view;
+pub(crate) mod terminal;
+pub(crate) mod view;

@@ -4,7 +4,7 @@ pub(crate) mod action_impact;
 pub mod bootstrap;
 pub(crate) mod branch_state;
 pub(crate) mod branch_switch;
-pub mod forecast;
+pub(crate) mod forecast;
 pub mod host_access;
 pub mod log_importance;
 pub mod log_index;

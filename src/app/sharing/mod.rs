@@ -3,5 +3,5 @@
 pub(crate) mod article_script;
 pub mod embed_options;
 pub mod guest;
-pub mod recording;
+pub(crate) mod recording;
 pub(crate) mod view;

@@ -1,6 +1,6 @@
 //! View data for the controls: menus, cards and the node inspector.
 
-pub mod inspector;
+pub(crate) mod inspector;
 pub mod keys;
 pub mod node_actions;
 pub mod node_menu;

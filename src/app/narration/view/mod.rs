@@ -5,7 +5,7 @@ pub mod chapter_row;
 pub mod chapter_symbols;
 pub mod chapter_text;
 pub mod initial_caption;
-pub mod last_command;
+pub(crate) mod last_command;
 pub mod log_sentence;
 pub(crate) mod narrator;
 pub mod summary_card;

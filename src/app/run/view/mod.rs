@@ -2,5 +2,5 @@
 
 pub mod blocked_links;
 pub mod cluster_status;
-pub mod server_state;
-pub mod slot_owners;
+pub(crate) mod server_state;
+pub(crate) mod slot_owners;
