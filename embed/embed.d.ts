@@ -14,6 +14,10 @@ export interface Options {
   at?: number | 'replay';
   /** `ring` leaves out the explanations beside it. */
   view?: 'story' | 'ring';
+  /** `hash` shows how a key becomes a slot, in place of the story. */
+  topic?: 'hash';
+  /** The key that `topic: 'hash'` begins with. */
+  key?: string;
   /** The controls that are shown, with commas: `bar,tools,time,prompt`; or `none`. */
   controls?: string;
   /** When the programs are fetched; `now` unless it is said. Any request starts the lab, too. */

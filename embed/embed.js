@@ -4,7 +4,7 @@
 (() => {
   const VERSION = 1;
   const here = document.currentScript?.src;
-  const OPTIONS = 'lab lesson script at view panels controls task steps lang theme start sketch'.split(' ');
+  const OPTIONS = 'lab lesson script at view panels controls task steps lang theme start sketch topic key'.split(' ');
   const EVENTS = 'ready step change predicted passed work save error'.split(' ');
 
   /** The frame's address. What is not set is left to the page. */

@@ -5,7 +5,8 @@ use crate::app::effects::Effects;
 use crate::app::playback::state::Playback;
 use crate::app::run::Run;
 use crate::seam::page::Page;
-use crate::sim::{Action, Done};
+use crate::shapes::spec::ContainerIx;
+use crate::sim::{Action, Done, Place};
 
 /// The open run, playback, the page's layout, and the ways to report something.
 pub(crate) struct Context<'a> {
@@ -22,5 +23,14 @@ impl Context<'_> {
         let done = self.run.as_mut()?.act(action);
         *self.notice = done.as_ref().err().cloned().map(Notice::Refused);
         done.ok()
+    }
+
+    /// `redis-cli -c ... < lines`, on the host.
+    pub(crate) fn pipe(&mut self, node: ContainerIx, lines: String) {
+        let Some(run) = &self.run else { return };
+        let at = run.world().door_from(Place::Host, node);
+        let argv = ["-c", "-h", &at.ip().to_string(), "-p", &at.port().to_string()];
+        let argv = argv.map(str::to_owned).into();
+        self.act(Action::RunJob { at: Place::Host, argv, stdin: Some(lines) });
     }
 }

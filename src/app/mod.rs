@@ -10,6 +10,7 @@ pub(crate) mod console;
 mod context;
 pub(crate) mod controls;
 pub mod effects;
+pub(crate) mod hashing;
 pub(crate) mod labs;
 pub(crate) mod lessons;
 pub(crate) mod narration;
@@ -29,7 +30,7 @@ use crate::app::undo::history::saved::Histories;
 use crate::compose::Files;
 use crate::seam::article::Article;
 use crate::seam::msg::Msg;
-use crate::seam::page::Page;
+use crate::seam::page::{Page, Topic};
 use crate::shapes::spec::ContainerIx;
 use crate::sim::{EntryId, Refusal};
 use crate::words::Seed;
@@ -110,6 +111,9 @@ pub struct Session {
     pub wiped: Option<EntryId>,
     /// What of the page is open, its language and theme.
     pub page: Page,
+    /// What the text beside the stage is about.
+    topic: Topic,
+    hashing: hashing::Hashing,
     /// Lessons.
     pub class: Class,
     /// The hand-ins of a class.

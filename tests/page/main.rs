@@ -20,6 +20,7 @@ mod formats;
 mod geometry;
 mod gradable;
 mod gradebook;
+mod hashing;
 mod kept;
 mod labs;
 mod lanes;

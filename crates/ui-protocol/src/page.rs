@@ -28,6 +28,17 @@ impl Theme {
     }
 }
 
+/// What the text beside the stage is about.
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Default, Serialize, Deserialize)]
+#[non_exhaustive]
+pub enum Topic {
+    /// How a key becomes a slot.
+    Hash,
+    /// Failures, and the steps of the open lab.
+    #[default]
+    Failover,
+}
+
 /// A tab of the console.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default, Serialize, Deserialize)]
 pub enum ConsoleTab {

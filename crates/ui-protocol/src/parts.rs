@@ -40,6 +40,8 @@ macro_rules! with_parts {
             undo: view::undo::Undo,
             term: Option<view::terms::TermCard>,
             deeds: Vec<view::help::HelpButton>,
+            hashing: Option<view::hashing::HashView>,
+            key_list: Option<view::hashing::KeyListView>,
             notice: Option<String>,
             share: Option<view::share::Share>,
             embed: Option<view::embed::EmbedView>,

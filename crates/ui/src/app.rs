@@ -9,6 +9,8 @@ use crate::wire::EngineLink;
 use crate::{browser, carry, keyboard};
 use gloo_timers::callback::Timeout;
 use slotlab_seam::msg::Msg;
+use slotlab_seam::msg::hashing::HashMsg;
+use slotlab_seam::page::Topic;
 use slotlab_seam::wish::{Kept, Wish};
 use slotlab_seam::{Down, Farewell, Hello, Up};
 use yew::prelude::*;
@@ -37,6 +39,8 @@ pub(super) struct App {
     bell: Option<Bell>,
     /// Whether a record was written since the page was loaded.
     has_saved: bool,
+    /// The key that was last put into the address.
+    hashed_key: Option<String>,
 }
 
 impl Component for App {
@@ -61,6 +65,7 @@ impl Component for App {
             port: None,
             bell: None,
             has_saved: false,
+            hashed_key: None,
         }
     }
 
@@ -154,6 +159,9 @@ impl App {
         self.carry_out(Wish::Dress);
         events::listen(&link.callback(|input| input), &[&self.places.stage, &self.places.track]);
         self.measure();
+        if let Some(key) = carry::hashed_key() {
+            self.take(key.map_or(Msg::Topic(Topic::Hash), |key| Msg::Hash(HashMsg::Show(key))));
+        }
         // An address may have opened a dialog, which has the focus.
         let is_free = self.parts.iter().all(|it| it.outline.dialog.is_none());
         // Who is busy on the first screen stays there until it is handed over (www/early.js).
@@ -195,6 +203,7 @@ impl App {
         let differs = self.parts.as_mut().is_none_or(|parts| parts.renew(&up.changes));
         self.parts = self.parts.take().or_else(|| Parts::new(&up.changes));
         up.wishes.into_iter().for_each(|wish| self.carry_out(wish));
+        self.update_address();
         if let Some(parting) = up.parting {
             self.farewell.follow(parting);
         }
@@ -202,6 +211,16 @@ impl App {
             up.told.iter().for_each(|text| port.say(text));
         }
         differs
+    }
+
+    /// The address names the topic and the key, so that it can be reloaded and shared.
+    fn update_address(&mut self) {
+        let view = self.parts.as_ref().and_then(|parts| parts.hashing.as_ref());
+        let key = view.map(|view| &view.keys[view.selected].0);
+        if key != self.hashed_key.as_ref() && self.kept.article.is_none() {
+            self.hashed_key = key.cloned();
+            carry::show_hashed_key(self.hashed_key.as_deref());
+        }
     }
 
     fn paint(&mut self) {

@@ -8,10 +8,10 @@
 use slotlab_ui_dialogs::{author, desk, drill, exercise, help, ledger, map, opening, paste, share};
 use slotlab_ui_kit::{browser, carry, keyboard, term, wire};
 pub use slotlab_ui_kit::{parts, shared};
-use slotlab_ui_panels::{console, inspector, more, toast, top};
+use slotlab_ui_panels::{console, inspector, key_list, more, toast, top};
 pub use slotlab_ui_panels::{indent, rail};
 pub use slotlab_ui_stage::still;
-use slotlab_ui_stage::{embed, menu, stage, traffic};
+use slotlab_ui_stage::{embed, key_marks, menu, stage, traffic};
 use slotlab_ui_story::{chapters, lead, status, timeline};
 
 mod app;

@@ -10,6 +10,8 @@ use crate::embed::EmbedDialog;
 use crate::exercise::{HandInDialog, OfferDialog};
 use crate::help::Help;
 use crate::inspector::InspectorView;
+use crate::key_list::KeyListPanel;
+use crate::key_marks;
 use crate::lead::Lead;
 use crate::ledger::Ledger;
 use crate::map::MapView;
@@ -91,15 +93,17 @@ pub(super) fn layout(ScreenProps { parts, acts, places, on_msg, .. }: &ScreenPro
                 in_assignment={parts.class.iter().any(|class| class.assignment.is_some())} {lang} {theme} {on_msg} />
             <RailView open={open.has(Panel::Files)} rail={&parts.rail} guest={&parts.guest} {lang} {on_msg} />
             <div class="scene"><div class="set">
-                <Lead drafting={parts.outline.drafting} has_assignment={parts.outline.has_assignment} class={&parts.class} task={article.as_ref().map(|article| article.task.clone())} guest={&parts.guest} advice={&parts.advice} telling={&parts.telling} card={&parts.card} steps={&parts.steps} partition={&parts.partition} caption={&parts.caption} {lang} {on_msg} />
+                <Lead drafting={parts.outline.drafting} has_assignment={parts.outline.has_assignment} class={&parts.class} hashing={parts.hashing.clone()} task={article.as_ref().map(|article| article.task.clone())} guest={&parts.guest} advice={&parts.advice} telling={&parts.telling} card={&parts.card} steps={&parts.steps} partition={&parts.partition} caption={&parts.caption} {lang} {on_msg} />
                 <ToastView undo={&parts.undo} {on_msg} />
                 <main class="stage" id="stage" tabindex="-1" ref={places.stage.clone()} aria-label={word(lang, "stage")}>
                     <StageView stage={&parts.stage} packets={&parts.packets} {acts} {lang} {on_msg} />
                     <canvas class="traffic" ref={places.canvas.clone()} aria-hidden="true" />
+                    { for parts.hashing.iter().map(|it| key_marks::layer(&it.marks)) }
                     <NodeMenu menu={&parts.menu} {lang} {on_msg} />
                 </main>
             </div></div>
             <InspectorView open={open.has(Panel::Node)} inspector={&parts.inspector} nodes={&parts.nodes} {lang} {on_msg} />
+            if let Some(list) = &*parts.key_list { <KeyListPanel list={list.clone()} {lang} {on_msg} /> }
             <ChapterRow chapters={&parts.chapters} bar={parts.moment.bar} {lang} {on_msg} />
             <TimelineRow timeline={&parts.timeline} transport={*parts.transport} moment={&parts.moment} {lang}
                 track={places.track.clone()} {on_msg} />

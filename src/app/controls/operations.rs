@@ -85,7 +85,7 @@ impl ControlsHandler<'_> {
         match self.moving.as_mut()?.next(run)? {
             MoveStep::Type(line) => return Some(ControlsRequest::Type(line)),
             MoveStep::Arrived(arrival) => return Some(ControlsRequest::Arrived(arrival)),
-            MoveStep::Pipe(node, lines) => self.pipe(node, lines),
+            MoveStep::Pipe(node, lines) => self.cx.pipe(node, lines),
             MoveStep::AskFor(node, key) => self.ask_for(node, key),
             MoveStep::Keys(_) | MoveStep::Ask | MoveStep::Wait => {}
         }
@@ -99,15 +99,6 @@ impl ControlsHandler<'_> {
         let argv = ["-h", &at.ip().to_string(), "-p", &at.port().to_string(), "get", &key];
         let argv = argv.map(str::to_owned).into();
         self.cx.act(Action::RunJob { at: Place::Host, argv, stdin: None });
-    }
-
-    /// `redis-cli -c ... < lines`, on the host.
-    fn pipe(&mut self, node: ContainerIx, lines: String) {
-        let Some(run) = &self.cx.run else { return };
-        let at = run.world().door_from(Place::Host, node);
-        let argv = ["-c", "-h", &at.ip().to_string(), "-p", &at.port().to_string()];
-        let argv = argv.map(str::to_owned).into();
-        self.cx.act(Action::RunJob { at: Place::Host, argv, stdin: Some(lines) });
     }
 
     /// One command is returned, to be typed into the console; many are piped into `redis-cli -c`, as from a file.
@@ -132,7 +123,7 @@ impl ControlsHandler<'_> {
             return commands.pop();
         }
         let (door, _) = self.cx.run.as_ref()?.world().nodes().next()?;
-        self.pipe(door, commands.join("\n") + "\n");
+        self.cx.pipe(door, commands.join("\n") + "\n");
         None
     }
 

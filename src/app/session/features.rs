@@ -6,6 +6,7 @@ use crate::app::console::input::ConsoleHandler;
 use crate::app::console::prompt::Prompt;
 use crate::app::context::Context;
 use crate::app::controls::handler::ControlsHandler;
+use crate::app::hashing::Hashing;
 use crate::app::lessons::handler::LessonHandler;
 use crate::app::lessons::query::LessonState;
 use crate::app::playback::handler::PlaybackHandler;
@@ -27,6 +28,10 @@ macro_rules! context {
 impl Session {
     pub(super) fn context(&mut self) -> Context<'_> {
         context!(self)
+    }
+
+    pub(super) fn hashing(&mut self) -> (&mut Hashing, Context<'_>) {
+        (&mut self.hashing, context!(self))
     }
 
     pub(super) fn transport(&mut self) -> PlaybackHandler<'_> {

@@ -83,6 +83,12 @@ impl Session {
         if self.page.dialog == Some(Dialog::Desk) {
             return self.at_desk(DeskMsg::Files(uploads));
         }
+        if self.shows_key_list() {
+            let (hashing, mut cx) = self.hashing();
+            let skipped = hashing.take_uploads(uploads, &mut cx);
+            self.warnings.skipped = Some(skipped).filter(|skipped| !skipped.is_empty());
+            return;
+        }
         let (files, skipped) = project_files(uploads);
         if files.is_empty() {
             // A dialog would cover the warning.

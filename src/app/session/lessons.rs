@@ -14,7 +14,7 @@ use crate::compose::print;
 use crate::script::{ScriptRequest, live};
 use crate::seam::msg::Msg;
 use crate::seam::msg::speed::Tempo;
-use crate::seam::page::Dialog;
+use crate::seam::page::{Dialog, Topic};
 use crate::sim::Action;
 use crate::teach::{Handout, Lesson, LessonLine, OWN, Seen, Task};
 use crate::timeline::Setting;
@@ -135,7 +135,7 @@ impl Session {
         let Some(run) = self.first_moment(&lesson, seed) else { return };
         self.enter(Spot { lab, run: 0 }, run);
         self.effects.push(effects::Wish::Address(effects::Visit::Step, lab.0));
-        self.class.trouble = None;
+        (self.class.trouble, self.topic) = (None, Topic::Failover);
         let life = self.run.as_ref().map_or(0, Run::life);
         self.class.at = Some(Attended::new(id, lab, life, back, presents.is_some()));
         if own_seed.is_some() {

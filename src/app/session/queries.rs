@@ -18,6 +18,7 @@ use crate::app::lessons::{LessonVisit, When, lab_tours};
 use crate::app::narration::current_story::Beside;
 use crate::app::sharing::recording;
 use crate::app::storage::last_moment;
+use crate::seam::page::Topic;
 use crate::shapes::spec::ContainerIx;
 use crate::teach::{Lesson, LessonLine, PartError, Seen, Submission, Work};
 use crate::timeline::Recording;
@@ -160,6 +161,11 @@ impl Session {
     pub fn stands(&self) -> Vec<Stand> {
         let Some(draft) = &self.draft else { return Vec::new() };
         draft.checks.iter().map(|check| self.stand(draft, &check.ask)).collect()
+    }
+
+    /// Whether the key list's panel is on the page. It gives way to the Node panel.
+    pub(crate) fn shows_key_list(&self) -> bool {
+        self.topic == Topic::Hash && self.hashing.is_list_open && !self.page.open.node
     }
 
     /// Whether the moment fits into a link.

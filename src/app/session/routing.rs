@@ -12,8 +12,9 @@ use crate::app::sharing::embed_options::{Embedding, Pick};
 use crate::app::sharing::recording::SharedMoment;
 use crate::app::{Notice, Session};
 use crate::seam::msg::Msg;
+use crate::seam::msg::hashing::HashMsg;
 use crate::seam::page;
-use crate::seam::page::{Dialog, Panel};
+use crate::seam::page::{Dialog, Panel, Topic};
 
 impl Session {
     /// The next state.
@@ -140,7 +141,9 @@ impl Session {
             Msg::Partition(step) => self.controls().partition(step),
             Msg::Input(line) => self.typing.set(line),
             Msg::Submit => self.console().submit(),
-            Msg::Steps(shown) => self.steps.shown = shown,
+            Msg::Steps(shown) => (self.steps.shown, self.topic) = (shown, Topic::Failover),
+            Msg::Topic(topic) => self.topic = topic,
+            Msg::Hash(msg) => self.on_hash(msg),
             Msg::Class(step) => self.learn(step),
             Msg::Desk(step) => self.at_desk(step),
             Msg::Drill(step) => self.practise(step),
@@ -228,6 +231,12 @@ impl Session {
         if let (Some(moving), Some(run)) = (&mut self.moving, &self.run) {
             moving.is_under_way(run);
         }
+    }
+
+    fn on_hash(&mut self, msg: HashMsg) {
+        self.topic = Topic::Hash;
+        let (hashing, mut cx) = self.hashing();
+        hashing.update(msg, &mut cx);
     }
 
     fn practise(&mut self, step: DrillMsg) {

@@ -7,6 +7,7 @@ use crate::app::console::input::Unfold;
 use crate::app::console::line_editor::Typing;
 use crate::app::controls::key_form;
 use crate::app::effects::{Effects, Kept, Visit, Wish};
+use crate::app::hashing::Hashing;
 use crate::app::labs::editor;
 use crate::app::labs::editor::Workbench;
 use crate::app::labs::ids::{LabId, Spot};
@@ -30,7 +31,7 @@ use crate::say::text;
 use crate::seam::article::Article;
 use crate::seam::msg::Msg;
 use crate::seam::msg::speed::Tempo;
-use crate::seam::page::Page;
+use crate::seam::page::{Page, Topic};
 use crate::teach::LessonLine;
 use crate::words::{Seed, Time, from_json};
 use std::collections::BTreeMap;
@@ -52,6 +53,8 @@ impl Session {
             unfold: Unfold::default(),
             wiped: None,
             page,
+            topic: Topic::default(),
+            hashing: Hashing::default(),
             class: Class::default(),
             desk: Desk::default(),
             draft: None,
@@ -104,6 +107,7 @@ impl Session {
         }
         let mut session = Session::empty(page, Shelf::new(kept));
         session.storage = Storage::new(&kept.always, kept.luck);
+        session.hashing = Hashing::restore(kept);
         session.desk = Desk::of(kept);
         session.draft = ExerciseDraft::of(kept);
         session.load_records(&BTreeMap::new());

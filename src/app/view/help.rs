@@ -15,12 +15,17 @@ const CREATE: &str = "redis-cli --cluster create 127.0.0.1:7001 127.0.0.1:7002 1
     127.0.0.1:7004 127.0.0.1:7005 127.0.0.1:7006 --cluster-replicas 1";
 
 /// The form that writes many keys at once.
-fn many_keys() -> Vec<Msg> {
-    vec![
+fn many_keys(session: &Session) -> Vec<Msg> {
+    // The form is a tab of a running node.
+    let world = session.run.as_ref().map(|run| run.world());
+    let selected = session.selected.filter(|ix| world.is_some_and(|world| world.is_up(*ix)));
+    let node = selected.or_else(|| Some(world?.nodes().next()?.0));
+    let show = [
         Msg::Keys(key_form::KeysMsg::Spread(key_form::KeySpread::Even)),
         Msg::Inspector(InspectorTab::Keys),
         Msg::Show(Panel::Node),
-    ]
+    ];
+    node.map(Msg::Select).into_iter().chain(show).collect()
 }
 
 /// What can be done here; nothing while the help is closed.
@@ -41,7 +46,7 @@ pub fn deeds(session: &Session) -> Vec<HelpButton> {
     [
         Some(deed("help-steps", vec![Msg::Steps(true)])),
         offered("help-kill", Try::Kill),
-        Some(deed("help-many", many_keys())),
+        Some(deed("help-many", many_keys(session))),
         Some(deed("help-line", vec![Msg::Partition(PartitionMsg::Key)])),
         offered("help-move", Try::Reshard),
         Some(deed("help-by-hand", vec![Msg::OpenLab("by-hand".into()), Msg::Input(CREATE.into())])),

@@ -11,6 +11,7 @@ use crate::app::lessons::view::lesson_panel::presentation;
 use crate::app::playback::view::timeline::branches;
 use crate::app::{Session, lessons};
 use crate::seam::msg::Msg;
+use crate::seam::msg::hashing::HashMsg;
 use crate::seam::page::{Dialog, Panel};
 use crate::teach::Task;
 
@@ -63,6 +64,7 @@ pub fn message(session: &Session, key: &str) -> Option<Msg> {
         "Escape" if session.hand.is_some() => Msg::Slots(slot_selection::SlotsMsg::Leave),
         "Escape" if session.drawing.is_some() => Msg::Partition(PartitionMsg::Key),
         "Escape" if session.has_warning() => Msg::Dismiss,
+        "Escape" if session.shows_key_list() => Msg::Hash(HashMsg::OpenList(false)),
         "Escape" => match session.page.covering() {
             Some(panel) => Msg::Panel(panel),
             None if session.unfolded.is_some() => Msg::Unfold(None),

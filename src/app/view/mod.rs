@@ -19,6 +19,7 @@ use crate::app::controls::view::node_actions::Advice;
 use crate::app::controls::view::node_menu::Menu;
 use crate::app::controls::view::partition_card::PartitionNote;
 use crate::app::controls::view::{inspector, node_actions, node_menu, partition_card};
+use crate::app::hashing;
 use crate::app::labs::view::lab_list::ShelfMenu;
 use crate::app::labs::view::paste_dialog::Paste;
 use crate::app::labs::view::{lab_list, paste_dialog};
@@ -50,6 +51,7 @@ use crate::app::stage::view::scene::Scene;
 use crate::app::undo::view::Undo;
 use crate::app::{Notice, Session, console, undo};
 use crate::say::word;
+use crate::seam::view::hashing::{HashView, KeyListView};
 use help::HelpButton;
 use keymap::Keymap;
 use page_layout::Outline;
@@ -117,6 +119,10 @@ pub struct View {
     pub partition: Option<PartitionNote>,
     /// What the help offers to do, while it is open.
     pub deeds: Vec<HelpButton>,
+    /// The topic "Hash a key", while it is open.
+    pub hashing: Option<HashView>,
+    /// Its key list, while that is open.
+    pub key_list: Option<KeyListView>,
     /// What did not work.
     pub notice: Option<String>,
     /// The moment that is shared.
@@ -135,7 +141,10 @@ pub struct View {
 pub fn of(session: &Session) -> View {
     let members = session.run.as_ref().map(Members::of).unwrap_or_default();
     let (stage, taken) = draw_stage(session, &members);
+    let (hashing, key_list) = hashing::view::draw(session, &members, &stage.ring);
     View {
+        hashing,
+        key_list,
         outline: page_layout::draw(session),
         keymap: keymap::draw(session),
         top: top_bar::draw(session),
@@ -216,7 +225,8 @@ fn draw_stage(session: &Session, members: &Members) -> (Stage, LabelLayout) {
         cuts: &Cuts::of(run),
         size,
         selected: session.selected,
-        keys: &last_command::pinned_keys(run, run.world().now()),
+        keys: &hashing::view::ring_keys(session)
+            .unwrap_or_else(|| last_command::pinned_keys(run, run.world().now())),
         client: &last_command::client(session, &layout),
         drawing: session.drawing.as_ref(),
         hand: session.hand.as_ref(),

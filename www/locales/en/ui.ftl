@@ -356,3 +356,11 @@ folder-door = Open a project folder
 folder-door-says = docker-compose.yml and the files beside it. They stay in your browser.
 paste-door = Paste a cluster
 paste-door-says = CLUSTER NODES of your own cluster becomes a lab: try the next step here first.
+
+## Topics
+
+topics = Topics
+topic-hash = Hash a key
+topic-failover = Fail over
+topic-lesson = Back to the lesson
+hash-this-key = Show how it is hashed

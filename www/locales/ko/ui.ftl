@@ -328,3 +328,11 @@ folder-door = 프로젝트 폴더 열기
 folder-door-says = docker-compose.yml과 그 옆의 파일을 엽니다. 파일은 브라우저 밖으로 나가지 않습니다.
 paste-door = 내 클러스터 붙여넣기
 paste-door-says = 운영 중인 클러스터의 CLUSTER NODES 출력을 실습으로 엽니다. 다음 작업을 여기서 먼저 시험해 보세요.
+
+## Topics
+
+topics = 주제
+topic-hash = 키 해싱
+topic-failover = 페일오버
+topic-lesson = 학습으로 돌아가기
+hash-this-key = 해싱 과정 보기

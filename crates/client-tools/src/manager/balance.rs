@@ -56,6 +56,22 @@ pub fn close(shares: &mut [SlotShare]) {
     }
 }
 
+/// The moves that even out balances in ascending order: giver, taker and how many slots. The master that gives
+/// most gives to the one that takes most, until all are even.
+pub fn transfers(mut shares: Vec<SlotShare>) -> impl Iterator<Item = (usize, usize, i32)> {
+    let (mut first, mut last) = (0, shares.len().saturating_sub(1));
+    let next = move || {
+        let (taker, giver) = (first < last).then(|| (shares[first], shares[last]))?;
+        let count = taker.balance.wrapping_abs().min(giver.balance.wrapping_abs());
+        shares[first].balance = taker.balance.wrapping_add(count);
+        shares[last].balance = giver.balance.wrapping_sub(count);
+        first += usize::from(shares[first].balance == 0);
+        last -= usize::from(shares[last].balance == 0);
+        Some((giver.node, taker.node, count))
+    };
+    std::iter::from_fn(next).filter(|(.., count)| 0 < *count)
+}
+
 #[cfg(test)]
 mod tests {
     use super::{SlotShare, close, weigh};

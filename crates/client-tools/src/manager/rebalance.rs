@@ -2,7 +2,7 @@
 //!
 //! In Redis: `clusterManagerCommandRebalance`.
 
-use super::balance::{SlotShare, close, weigh};
+use super::balance::{SlotShare, close, transfers, weigh};
 use super::check::{Blocks, check};
 use super::cluster::{ManagedCluster, Move};
 use super::load::load_cluster;
@@ -72,26 +72,17 @@ fn involved(shell: &mut ManagerIo, cluster: &ManagedCluster) -> Flow<Vec<SlotSha
     Ok(cluster.masters().map(share).filter(takes_part).collect())
 }
 
-/// Lets the one that gives most give to the one that takes most, until all are even.
+/// Carries out the transfers.
 fn pair_up(
     shell: &mut ManagerIo,
     cluster: &mut ManagedCluster,
-    mut shares: Vec<SlotShare>,
+    shares: Vec<SlotShare>,
 ) -> Flow<()> {
-    let (mut first, mut last) = (0, shares.len().saturating_sub(1));
-    while first < last {
-        let (taker, giver) = (shares[first], shares[last]);
-        let count = taker.balance.wrapping_abs().min(giver.balance.wrapping_abs());
-        if count > 0 {
-            let moves = shell.once(|shell| give(shell, cluster, giver.node, taker.node, count))?;
-            if !shell.job.options.cluster_options.simulate {
-                moves.iter().for_each(|&what| cluster.moved(what));
-            }
+    for (giver, taker, count) in transfers(shares) {
+        let moves = shell.once(|shell| give(shell, cluster, giver, taker, count))?;
+        if !shell.job.options.cluster_options.simulate {
+            moves.iter().for_each(|&what| cluster.moved(what));
         }
-        shares[first].balance = taker.balance.wrapping_add(count);
-        shares[last].balance = giver.balance.wrapping_sub(count);
-        first += usize::from(shares[first].balance == 0);
-        last -= usize::from(shares[last].balance == 0);
     }
     Ok(())
 }

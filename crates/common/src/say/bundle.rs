@@ -15,7 +15,7 @@ macro_rules! files {
     };
     ($tag:literal later) => {
         files!($tag: "later/class" "later/grade" "later/embed" "later/paste"
-            "later/assignment" "later/gradebook" "later/formats" "later/uploads")
+            "later/assignment" "later/gradebook" "later/formats" "later/uploads" "later/hashing")
     };
     ($tag:literal: $($name:literal)*) => {
         concat!($(include_str!(concat!(

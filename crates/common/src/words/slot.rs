@@ -22,7 +22,11 @@ impl Slot {
     }
     /// The slot that `key` lives in: CRC16 (XMODEM) of its hash tag, or of the whole key.
     pub fn of(key: &[u8]) -> Slot {
-        Slot(crc16::State::<crc16::XMODEM>::calculate(hash_tag(key)) % Slot::COUNT)
+        Slot::of_checksum(checksum(hash_tag(key)))
+    }
+    /// The slot of a key whose hashed part has this [`checksum`].
+    pub const fn of_checksum(checksum: u16) -> Slot {
+        Slot(checksum % Slot::COUNT)
     }
     /// Its number.
     pub const fn number(self) -> u16 {
@@ -42,6 +46,11 @@ impl fmt::Display for Slot {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         self.0.fmt(f)
     }
+}
+
+/// The CRC16 (XMODEM) of some bytes.
+pub fn checksum(bytes: &[u8]) -> u16 {
+    crc16::State::<crc16::XMODEM>::calculate(bytes)
 }
 
 /// The part of `key` that is hashed: from the first `{` to the first `}` after it, unless that is

@@ -7,6 +7,7 @@ pub mod desk;
 pub mod drill;
 pub mod embedding;
 pub mod handful;
+pub mod hashing;
 pub mod keys;
 pub mod lab;
 pub mod lens;
@@ -17,7 +18,7 @@ pub mod shelf;
 pub mod speed;
 pub mod storage;
 
-use crate::page::{Asked, Claims, ConsoleTab, Dialog, InspectorTab, Panel, Theme};
+use crate::page::{Asked, Claims, ConsoleTab, Dialog, InspectorTab, Panel, Theme, Topic};
 use crate::say::Lang;
 use crate::shapes::action::Action;
 use crate::shapes::files::Upload;
@@ -33,6 +34,7 @@ use desk::DeskMsg;
 use drill::DrillMsg;
 use embedding::Pick;
 use handful::SlotsMsg;
+use hashing::HashMsg;
 use keys::KeysMsg;
 use lab::Change;
 use lens::Zoom;
@@ -175,6 +177,10 @@ pub enum Msg {
     Slots(SlotsMsg),
     /// What the learner does with keys.
     Keys(KeysMsg),
+    /// Switches the topic; the cluster, the time and the selection stay.
+    Topic(Topic),
+    /// Something in the topic "Hash a key".
+    Hash(HashMsg),
     /// Cut a container off from everybody, or let it back.
     Isolate(ContainerIx),
     /// Look at a server: exactly at this one.

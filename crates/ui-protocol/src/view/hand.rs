@@ -20,6 +20,8 @@ pub struct Hand {
 pub struct MoveCard {
     /// `Slots 2400–2899`, or a key.
     pub title: String,
+    /// The key by which the slot was taken, if any.
+    pub key: Option<String>,
     /// Whose they are.
     pub sub: String,
     /// What comes of it, or why they cannot go.

@@ -21,6 +21,7 @@ pub mod exercise;
 pub mod gradebook;
 pub mod grades;
 pub mod hand;
+pub mod hashing;
 pub mod help;
 pub mod inspector;
 pub mod keymap;

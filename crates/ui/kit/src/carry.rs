@@ -9,7 +9,7 @@ mod download;
 mod fetch;
 mod upload;
 
-pub use address::{address, asked, lab, link, visit};
+pub use address::{address, asked, hashed_key, lab, link, show_hashed_key, visit};
 pub use clipboard::{copy, copy_text, hand_over, pasted};
 pub use download::{SINGLE, save, save_bytes, save_lab, save_picture, save_scorm};
 pub use fetch::fetch_lessons;

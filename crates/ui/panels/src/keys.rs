@@ -2,6 +2,7 @@
 
 use crate::input::value;
 use slotlab_seam::msg::Msg;
+use slotlab_seam::msg::hashing::HashMsg;
 use slotlab_seam::msg::keys::KeysMsg;
 use slotlab_seam::say::{Lang, word};
 use slotlab_seam::view::keys::{FormView, KeyRow, KeysListing, ValueView};
@@ -87,6 +88,8 @@ fn key_row(row: &KeyRow, on_msg: &Callback<Msg>) -> Html {
 
 fn value_view(open: &ValueView, lang: Lang, on_msg: &Callback<Msg>) -> Html {
     let say = |id: &str| word(lang, id);
+    let hash = Msg::Hash(HashMsg::Show(open.key.clone()));
+    let hash = on_msg.reform(move |_: MouseEvent| hash.clone());
     let key = open.key.clone();
     let delete = on_msg.reform(move |_: MouseEvent| Msg::Keys(KeysMsg::Delete(key.clone())));
     html! {
@@ -105,6 +108,7 @@ fn value_view(open: &ValueView, lang: Lang, on_msg: &Callback<Msg>) -> Html {
                     let msg = msg.clone();
                     html! { <button class="btn" onclick={on_msg.reform(move |_: MouseEvent| msg.clone())}>{ name }</button> }
                 }) }
+                <button class="btn" onclick={hash}>{ say("hash-this-key") }</button>
                 <button class="btn danger" onclick={delete}>{ say("keys-delete") }</button>
                 <button class="btn" onclick={on_msg.reform(|_: MouseEvent| Msg::Keys(KeysMsg::Open(None)))}>{ say("close") }</button>
             </div>

@@ -9,6 +9,7 @@ pub mod editor;
 pub mod files;
 pub mod indent;
 pub mod inspector;
+pub mod key_list;
 pub mod keys;
 pub mod lines;
 pub mod more;

@@ -4,7 +4,7 @@ use crate::dialog::DialogFrame;
 use crate::focus::use_focus;
 use crate::icon::{Icon, IconView};
 use slotlab_seam::msg::Msg;
-use slotlab_seam::page::{ConsoleTab, Dialog, Panel, Theme};
+use slotlab_seam::page::{ConsoleTab, Dialog, Panel, Theme, Topic};
 use slotlab_seam::say::{Lang, word};
 use yew::prelude::*;
 
@@ -37,6 +37,7 @@ pub fn More(MoreProps { framed, lang, theme, on_msg }: &MoreProps) -> Html {
     };
     html! {
         <DialogFrame name="more" title={word(*lang, "more-title")} lang={*lang} {close} {on_msg}>
+            if !*framed { { row(Icon::Lens, "topic-hash", Msg::Topic(Topic::Hash)) } }
             { row(Icon::File, "files", Msg::Panel(Panel::Files)) }
             { row(Icon::Layers, "console-log", Msg::Console(ConsoleTab::Log)) }
             { row(Icon::Eye, "sheet-node", Msg::Panel(Panel::Node)) }

@@ -8,6 +8,7 @@ use crate::place::use_place;
 use crate::shared::Shared;
 use slotlab_seam::msg::Msg;
 use slotlab_seam::msg::handful::SlotsMsg;
+use slotlab_seam::msg::hashing::HashMsg;
 use slotlab_seam::say::{Lang, text, word};
 use slotlab_seam::shapes::spec::ContainerIx;
 use slotlab_seam::view::curve::Point;
@@ -180,6 +181,9 @@ pub fn SlotCard(SlotCardProps { card, lang, on_msg }: &SlotCardProps) -> Html {
                         html! { <button aria-pressed={on.to_string()} onclick={on_msg.reform(move |_: MouseEvent| msg.clone())}>{ label }</button> }
                     }) }
                 </div>
+            }
+            if let Some(key) = card.key.clone() {
+                <button class="btn" onclick={give(&Msg::Hash(HashMsg::Show(key)))}>{ word(*lang, "hash-this-key") }</button>
             }
             <p>{ &card.says }</p>
             if !card.takers.is_empty() {

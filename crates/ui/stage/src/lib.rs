@@ -11,6 +11,7 @@ mod develop;
 pub mod disc;
 pub mod embed;
 pub mod hand;
+pub mod key_marks;
 pub mod label;
 mod long_press;
 pub mod menu;

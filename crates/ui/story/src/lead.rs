@@ -3,6 +3,7 @@
 use crate::browser;
 use crate::class::ClassPanel;
 use crate::deeds::Rows;
+use crate::hashing::HashSteps;
 use crate::icon::{Icon, IconView};
 use crate::partition::PartitionNoteView;
 use crate::shared::Shared;
@@ -10,14 +11,16 @@ use crate::status::Status;
 use crate::steps::{NextStep, StepsList};
 use crate::story_card::StoryCardView;
 use crate::telling::TellingView;
+use crate::topics;
 use slotlab_seam::msg::Msg;
 use slotlab_seam::msg::author::Draw;
 use slotlab_seam::msg::class::{AssignmentMsg, ClassMsg};
-use slotlab_seam::page::Dialog;
+use slotlab_seam::page::{Dialog, Topic};
 use slotlab_seam::say::{Lang, word};
 use slotlab_seam::view::caption::Caption;
 use slotlab_seam::view::class::ClassView;
 use slotlab_seam::view::deeds::Advice;
+use slotlab_seam::view::hashing::HashView;
 use slotlab_seam::view::partition::PartitionNote;
 use slotlab_seam::view::share::GuestCard;
 use slotlab_seam::view::steps::StepsView;
@@ -38,6 +41,9 @@ pub struct LeadProps {
     pub has_assignment: bool,
     /// The lesson that one goes through: it has the room of everything else.
     pub class: Shared<Option<ClassView>>,
+    /// The topic "Hash a key", while it is open.
+    #[prop_or_default]
+    pub hashing: Option<Shared<Option<HashView>>>,
     /// Whose run is open, if not the learner's own.
     pub guest: Shared<Option<GuestCard>>,
     /// What waits for somebody: a new server, or what was wrong with a pasted cluster.
@@ -64,7 +70,8 @@ pub fn Lead(props: &LeadProps) -> Html {
     let LeadProps { guest, advice, telling, card, steps, partition, caption, .. } = props;
     let LeadProps { task, lang, on_msg, .. } = props;
     use_effect_with(subject(props), |_| browser::to_top());
-    if let Some(class) = &*props.class {
+    let hashing = props.hashing.as_deref().and_then(Option::as_ref);
+    if let (Some(class), None) = (&*props.class, hashing) {
         let telling = telling.clone();
         return html! {
             <section class="lead" aria-label={word(*lang, "lead")}>
@@ -73,9 +80,12 @@ pub fn Lead(props: &LeadProps) -> Html {
         };
     }
     let draws = (**partition).as_ref().filter(|note| note.drawing);
-    let told = draws.is_some() || telling.is_some() || card.is_some();
+    let told = draws.is_some() || hashing.is_none() && (telling.is_some() || card.is_some());
+    let topic = if hashing.is_some() { Topic::Hash } else { Topic::Failover };
     html! {
         <section class={classes!("lead", told.then_some("told"))} tabindex="-1" aria-label={word(*lang, "lead")}>
+            // An article chooses the topic.
+            if task.is_none() || props.class.is_some() { { topics::tabs(topic, props.class.is_some(), *lang, on_msg) } }
             if let Some(task) = task.as_ref().filter(|task| !task.is_empty()) {
                 <p class="task">{ task }</p>
             }
@@ -92,6 +102,8 @@ pub fn Lead(props: &LeadProps) -> Html {
             }
             if let Some(note) = draws {
                 <PartitionNoteView note={note.clone()} {on_msg} />
+            } else if let Some(view) = hashing {
+                <HashSteps view={view.clone()} lang={*lang} {on_msg} />
             } else if telling.is_some() {
                 <TellingView {telling} lang={*lang} on_msg={on_msg.clone()} />
             } else if card.is_some() {
@@ -124,7 +136,12 @@ fn next_step(steps: &Option<StepsView>, lang: Lang, on_msg: &Callback<Msg>) -> H
 }
 
 /// What the text is about: another subject is read from its beginning.
-fn subject(LeadProps { class, telling, card, steps, partition, .. }: &LeadProps) -> String {
+fn subject(
+    LeadProps { class, telling, card, steps, partition, hashing, .. }: &LeadProps,
+) -> String {
+    if hashing.as_deref().is_some_and(Option::is_some) {
+        return "hashing".into();
+    }
     if let Some(class) = &**class {
         // Whoever goes to a moment of what happened reads on where they were.
         let way = class.main.as_ref().map(|main| main.label.as_str());

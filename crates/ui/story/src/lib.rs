@@ -6,6 +6,7 @@ use slotlab_ui_kit::{browser, deeds, focus, icon, input, partition, shared, term
 
 pub mod chapters;
 pub mod class;
+mod hashing;
 pub mod lanes;
 pub mod lead;
 pub mod loupe;
@@ -18,6 +19,7 @@ pub mod story_card;
 pub mod symbol;
 pub mod telling;
 pub mod timeline;
+mod topics;
 pub mod track;
 pub mod transport;
 pub mod writes;

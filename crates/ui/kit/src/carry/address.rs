@@ -45,6 +45,7 @@ pub fn visit(visit: &Visit, lab: u64) {
     // In somebody else's page the steps of its history are not ours to make.
     let framed =
         web_sys::window().is_some_and(|window| window.parent().ok().flatten() != Some(window));
+    let address = || address() + &query(hashed_key().map(Option::unwrap_or_default).as_deref());
     // An address that stays opens the run again with the next load, no more.
     let _ = match visit {
         Visit::Opened(text) if link().as_ref() == Some(text) => history.replace_state(&lab, ""),
@@ -55,6 +56,26 @@ pub fn visit(visit: &Visit, lab: u64) {
             history.replace_state_with_url(&lab, "", Some(&address()))
         }
     };
+}
+
+/// None unless the address has `topic=hash`; then its `key`, if it has one.
+pub fn hashed_key() -> Option<Option<String>> {
+    let pairs = asked();
+    let value = |name: &str| pairs.iter().find(|(own, _)| own == name).map(|(_, it)| it.clone());
+    (value("topic")? == "hash").then(|| value("key"))
+}
+
+/// Puts the hashed key into the address, or takes the topic out of it.
+pub fn show_hashed_key(key: Option<&str>) -> Option<()> {
+    let history = web_sys::window()?.history().ok()?;
+    let url = address() + &query(key) + &location()?.hash().ok()?;
+    history.replace_state_with_url(&history.state().ok()?, "", Some(&url)).ok()
+}
+
+fn query(hashed_key: Option<&str>) -> String {
+    let with_key =
+        |key| format!("?topic=hash&key={}", String::from(js_sys::encode_uri_component(key)));
+    hashed_key.map(with_key).unwrap_or_default()
 }
 
 /// The lab that this step of the browser's history has open.

@@ -90,6 +90,7 @@ fn card(scene: &Scene<'_>, hand: &Handful, at: Point) -> MoveCard {
     let whole = hand.run.1 - hand.run.0 + 1;
     MoveCard {
         title: title(scene, hand),
+        key: hand.key.clone(),
         sub: if hand.owner.is_some() { text(lang, sub, &args) } else { String::new() },
         says: if hand.takers.is_empty() { why_not(scene, hand) } else { word(lang, "hand-says") },
         takers: hand

@@ -1,0 +1,136 @@
+//! The steps from a key to its master.
+
+use crate::icon::{Icon, IconView};
+use crate::input::value;
+use slotlab_seam::msg::Msg;
+use slotlab_seam::msg::hashing::HashMsg;
+use slotlab_seam::say::{Lang, text, word};
+use slotlab_seam::view::hashing::{HashView, HashedByte};
+use slotlab_seam::words::Slot;
+use yew::prelude::*;
+
+const SLOT_BITS: u32 = Slot::COUNT.ilog2();
+
+#[derive(Properties, PartialEq)]
+pub(crate) struct HashStepsProps {
+    pub(crate) view: HashView,
+    pub(crate) lang: Lang,
+    pub(crate) on_msg: Callback<Msg>,
+}
+
+#[component]
+pub(crate) fn HashSteps(HashStepsProps { view, lang, on_msg }: &HashStepsProps) -> Html {
+    let say = |id: &str| word(*lang, id);
+    let send = |msg: HashMsg| on_msg.reform(move |_: MouseEvent| Msg::Hash(msg.clone()));
+    let example = |key: &str| {
+        html! { <button class="link mono" onclick={send(HashMsg::Key(view.selected, key.into()))}>{ key }</button> }
+    };
+    html! {
+        <div class="hashing">
+            <h2 id="hash-title">{ say("hash-title") }</h2>
+            { for (0..view.keys.len()).map(|index| field(view, index, *lang, on_msg)) }
+            if let Some((is_allowed, why)) = &view.together {
+                <p class={classes!("together", (!is_allowed).then_some("bad"))} role="status">{ why }</p>
+            }
+            <p class="vh" role="status">{ &view.spoken }</p>
+            { steps(view, *lang) }
+            <p class="examples"><span>{ say("hash-try") }</span>{ for say("hash-examples").split(' ').map(example) }</p>
+            <p class="row-of">
+                if view.can_add {
+                    <button class="btn" onclick={send(HashMsg::Add)}><IconView icon={Icon::Plus} />{ say("hash-add") }</button>
+                }
+                <button class="btn" id="key-list-open" onclick={send(HashMsg::OpenList(true))}>{ &view.list_button }</button>
+            </p>
+        </div>
+    }
+}
+
+fn field(view: &HashView, index: usize, lang: Lang, on_msg: &Callback<Msg>) -> Html {
+    let ((key, slot), is_selected) = (&view.keys[index], index == view.selected);
+    let label = text(lang, "hash-key", &[("nth", (index + 1).into())]);
+    let oninput =
+        on_msg.reform(move |event: InputEvent| Msg::Hash(HashMsg::Key(index, value(&event))));
+    let onfocus = on_msg.reform(move |_: FocusEvent| Msg::Hash(HashMsg::Select(index)));
+    let remove = on_msg.reform(move |_: MouseEvent| Msg::Hash(HashMsg::Remove(index)));
+    html! {
+        <p class={classes!("hash-field", is_selected.then_some("selected"))}>
+            <input id={is_selected.then_some("hash-key")} value={key.clone()} aria-label={label} {oninput} {onfocus}
+                maxlength="1000" autocomplete="off" autocapitalize="off" spellcheck="false" />
+            if 1 < view.keys.len() {
+                <code>{ text(lang, "hash-slot-number", &[("slot", usize::from(*slot).into())]) }</code>
+                <button class="ib" aria-label={text(lang, "hash-remove", &[("nth", (index + 1).into())])} onclick={remove}>
+                    <IconView icon={Icon::Cross} />
+                </button>
+            }
+        </p>
+    }
+}
+
+fn steps(view: &HashView, lang: Lang) -> Html {
+    let say = |id: &str| word(lang, id);
+    let step = |id: &str, note: String, body: Html| html! { <li><b>{ say(id) }</b><small>{ note }</small><div>{ body }</div></li> };
+    let [before, hashed, after] = &view.parts;
+    let (checksum, slot) = (view.checksum, view.slot);
+    let master = html! {
+        <p class="master">
+            if let Some(master) = &view.master { <b class={classes!("tag", master.hue)}>{ &master.name }</b> }
+            { " " }{ &view.master_note }
+        </p>
+    };
+    html! {
+        <ol class="hash-steps">
+            { step("hash-step-tag", view.tag_note.clone(), html! { <code>{ before }<mark>{ hashed }</mark>{ after }</code> }) }
+            { step("hash-step-bytes", say("hash-step-bytes-note"), html! { <Bytes bytes={view.bytes.clone()} note={view.bytes_note.clone()} {lang} /> }) }
+            { step("hash-step-checksum", say("hash-step-checksum-note"), html! {
+                <>{ bits(checksum, u16::BITS) }<code>{ format!("0x{checksum:04X} = ") }<b>{ checksum }</b></code></>
+            }) }
+            { step("hash-step-modulo", say("hash-step-modulo-note"), html! {
+                <>{ bits(checksum, SLOT_BITS) }<code>{ format!("{checksum} mod {} = {slot}", Slot::COUNT) }</code></>
+            }) }
+            { step("hash-step-slot", say("hash-step-slot-note"), html! { <code><b id="hash-slot">{ slot }</b></code> }) }
+            { step("hash-step-master", say("hash-step-master-note"), master) }
+        </ol>
+    }
+}
+
+/// The bits of a number; all but the lowest `kept` are struck out. The formula below says the same.
+fn bits(number: u16, kept: u32) -> Html {
+    let bit = |place: u32| html! { <i class={(kept <= place).then_some("dropped")}>{ number >> place & 1 }</i> };
+    html! { <span class="bits" aria-hidden="true">{ for (0..u16::BITS).rev().map(bit) }</span> }
+}
+
+#[derive(Properties, PartialEq)]
+struct BytesProps {
+    bytes: Vec<HashedByte>,
+    note: String,
+    lang: Lang,
+}
+
+/// Selecting a byte shows the checksum up to it.
+#[component]
+fn Bytes(BytesProps { bytes, note, lang }: &BytesProps) -> Html {
+    let selected = use_state_eq(|| None::<usize>);
+    let byte = |(index, byte): (usize, &HashedByte)| {
+        let (setter, is_selected) = (selected.setter(), *selected == Some(index));
+        let onclick = move |_: MouseEvent| setter.set((!is_selected).then_some(index));
+        html! {
+            <button aria-pressed={is_selected.to_string()} {onclick}>
+                <span>{ byte.character.map(String::from).unwrap_or_default() }</span>{ " " }<b>{ format!("{:02X}", byte.value) }</b>
+            </button>
+        }
+    };
+    let so_far = selected.and_then(|index| {
+        let checksum = format!("0x{:04X}", bytes.get(index)?.checksum);
+        Some(text(
+            *lang,
+            "hash-so-far",
+            &[("count", (index + 1).into()), ("checksum", checksum.into())],
+        ))
+    });
+    html! {
+        <>
+            <span class="bytes">{ for bytes.iter().enumerate().map(byte) }</span>
+            <small role="status">{ so_far.unwrap_or_else(|| note.clone()) }</small>
+        </>
+    }
+}

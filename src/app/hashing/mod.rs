@@ -1,0 +1,130 @@
+//! The topic "Hash a key": the keys whose steps are shown, and a list of keys.
+
+mod growth;
+mod key_list;
+pub(crate) mod view;
+
+use crate::app::context::Context;
+use crate::app::effects::{Kept, Wish};
+use crate::app::warnings::SkipReason;
+use crate::seam::msg::hashing::HashMsg;
+use crate::shapes::files::Upload;
+use key_list::KeyList;
+
+const MAX_FIELDS: usize = 5;
+/// The longest key in a field, in characters.
+const MAX_KEY_CHARS: usize = 1_000;
+/// A longer list is neither editable nor saved, so that it leaves the browser's storage to the labs. In bytes.
+const MAX_SAVED_LIST: usize = 100_000;
+/// Each written key adds to the run's log, which has a limit (`run::log_limit`).
+const MAX_WRITTEN: usize = 5_000;
+const STORAGE_KEY: &str = "key-list";
+
+#[derive(Debug)]
+pub(crate) struct Hashing {
+    /// Never empty.
+    keys: Vec<String>,
+    selected: usize,
+    pub(crate) is_list_open: bool,
+    /// The list's text; None if it is longer than [`MAX_SAVED_LIST`].
+    text: Option<String>,
+    /// Parsed on first use, so that a saved list does not delay the first lab.
+    list: std::cell::OnceCell<KeyList>,
+}
+
+impl Default for Hashing {
+    fn default() -> Hashing {
+        Hashing {
+            keys: vec!["{user42}:cart".into()],
+            selected: 0,
+            is_list_open: false,
+            text: Some(String::new()),
+            list: Default::default(),
+        }
+    }
+}
+
+impl Hashing {
+    /// With the list that this browser has saved.
+    pub(crate) fn restore(kept: &Kept) -> Hashing {
+        let text = kept.always.get(STORAGE_KEY).cloned().unwrap_or_default();
+        Hashing { text: Some(text), ..Hashing::default() }
+    }
+
+    pub(crate) fn update(&mut self, msg: HashMsg, cx: &mut Context<'_>) {
+        let clipped = |key: String| key.chars().take(MAX_KEY_CHARS).collect::<String>();
+        match msg {
+            HashMsg::Show(key) => {
+                (self.keys, self.selected) = (vec![clipped(key)], 0);
+                // In a narrow window a panel would cover the steps.
+                self.is_list_open &= cx.page.has_room_beside();
+                cx.page.open.node &= cx.page.has_room_beside();
+                cx.effects.push(Wish::Top);
+            }
+            HashMsg::Key(index, key) if index < self.keys.len() => {
+                (self.keys[index], self.selected) = (clipped(key), index);
+            }
+            HashMsg::Select(index) if index < self.keys.len() => self.selected = index,
+            HashMsg::Add if self.keys.len() < MAX_FIELDS => {
+                self.selected = self.keys.len();
+                self.keys.push(String::new());
+                cx.effects.push(Wish::Focus("hash-key"));
+            }
+            HashMsg::Remove(index) if index < self.keys.len() && 1 < self.keys.len() => {
+                self.keys.remove(index);
+                self.selected = index.saturating_sub(1);
+                cx.effects.push(Wish::Focus("hash-key"));
+            }
+            HashMsg::OpenList(is_open) => {
+                self.is_list_open = is_open;
+                // The list takes the place of the Node panel.
+                cx.page.open.node &= !is_open;
+                cx.effects.push(Wish::Focus(if is_open { "key-list" } else { "key-list-open" }));
+            }
+            HashMsg::List(text) => self.set_list(text, cx),
+            HashMsg::Sample => self.set_list(key_list::sample(), cx),
+            HashMsg::Write => self.write(cx),
+            _ => {}
+        }
+    }
+
+    /// Makes the files the list, if any is readable. Returns the others.
+    pub(crate) fn take_uploads(
+        &mut self,
+        uploads: Vec<Upload>,
+        cx: &mut Context<'_>,
+    ) -> Vec<(String, SkipReason)> {
+        let (mut texts, mut skipped) = (Vec::new(), Vec::new());
+        for Upload { path, text } in uploads {
+            match text {
+                Ok(text) => texts.push(text),
+                Err(error) => skipped.push((path, SkipReason::Unreadable(error))),
+            }
+        }
+        if !texts.is_empty() {
+            self.set_list(texts.join("\n"), cx);
+        }
+        skipped
+    }
+
+    fn list(&self) -> &KeyList {
+        self.list.get_or_init(|| KeyList::parse(self.text.as_deref().unwrap_or_default()))
+    }
+
+    fn set_list(&mut self, text: String, cx: &mut Context<'_>) {
+        self.list = KeyList::parse(&text).into();
+        self.text = Some(text).filter(|text| text.len() <= MAX_SAVED_LIST);
+        match self.text.as_deref() {
+            None | Some("") => cx.effects.push(Wish::Forget(STORAGE_KEY.into())),
+            Some(text) => cx.effects.persist(STORAGE_KEY, text),
+        }
+    }
+
+    /// Pipes one `SET key 1 NX` for each key into `redis-cli -c`, which leaves existing keys alone.
+    fn write(&self, cx: &mut Context<'_>) {
+        let node = cx.run.as_ref().and_then(|run| run.world().nodes().next().map(|(ix, _)| ix));
+        if let Some(node) = node.filter(|_| 0 < self.list().len()) {
+            cx.pipe(node, self.list().set_commands(MAX_WRITTEN));
+        }
+    }
+}

@@ -1,0 +1,49 @@
+//! The hashed keys and the key list on the ring.
+
+use super::Owners;
+use crate::app::hashing::Hashing;
+use crate::app::stage::view::node_angles::angle_of;
+use crate::say::Lang;
+use crate::seam::view::hashing::RingMarks;
+use crate::seam::view::stage::Ring;
+use crate::words::Slot;
+
+/// So many neighbouring slots share one mark, which is about a pixel wide.
+const SLOTS_PER_MARK: usize = 16;
+/// The length of a mark with few keys, in pixels.
+const SHORTEST_MARK: f64 = 5.0;
+
+pub(super) fn draw(
+    lang: Lang,
+    state: &Hashing,
+    owners: &Owners,
+    ring: &Ring,
+    label: String,
+) -> RingMarks {
+    let line = |slot: Slot, from: f64, to: f64| {
+        let end = |radius| ring.center.polar(angle_of(slot.number()), radius).svg();
+        format!("M{}L{}", end(from), end(to))
+    };
+    let reach = ring.band / 2.0 + 8.0;
+    let pointer =
+        |key: &String| line(Slot::of(key.as_bytes()), ring.radius - reach, ring.radius + reach);
+
+    let counts = state.list().per_slot.chunks(SLOTS_PER_MARK).map(|slots| slots.iter().sum());
+    let counts: Vec<usize> = counts.collect();
+    let most = counts.iter().copied().max().unwrap_or(0);
+    // Without a hot slot all marks stay short.
+    let scale = 0.3 * ring.radius / most.max(state.list().len() / 20).max(20) as f64;
+    let outer = ring.radius - ring.master - 4.0;
+    let mut paths = vec![String::new(); owners.masters.len() + 1];
+    for (slot, count) in Slot::all().step_by(SLOTS_PER_MARK).zip(counts).filter(|it| 0 < it.1) {
+        let master = owners.find(slot).map_or(0, |(_, master)| master + 1);
+        paths[master] += &line(slot, outer, outer - SHORTEST_MARK - count as f64 * scale);
+    }
+    let ticks = paths.into_iter().enumerate().filter(|(_, path)| !path.is_empty());
+    RingMarks {
+        pointers: state.keys.iter().map(pointer).collect(),
+        center: ring.center,
+        label,
+        ticks: ticks.map(|(index, path)| (owners.tag(lang, index.checked_sub(1)), path)).collect(),
+    }
+}
