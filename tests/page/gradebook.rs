@@ -4,6 +4,7 @@ use crate::browser::Browser;
 use slotlab::say::Lang;
 use slotlab::seam::msg::storage::StorageMsg;
 use slotlab::session::class::ClassMsg;
+use slotlab::session::class::author::{DraftCheck, Draw};
 use slotlab::session::desk::{DeskMsg, ExerciseEditorMsg, GradebookMsg, HandOutMsg};
 use slotlab::session::page::Dialog;
 use slotlab::session::{Msg, Session};
@@ -344,4 +345,29 @@ fn a_later_assignment_lowers_no_average_before_it_is_handed_in() {
     assert_eq!(teacher.rows(), ["Ada,100,,50,"]);
     teacher.paste(&hand("Ada", 3, true).to_text());
     assert_eq!(teacher.rows(), ["Ada,100,,100,67,"]);
+}
+
+#[test]
+fn a_new_exercise_joins_the_open_assignment_only_until_that_has_hand_ins() {
+    for has_hand_ins in [false, true] {
+        let mut teacher = Teacher::new();
+        teacher.desk(DeskMsg::HandOut(HandOutMsg::Assignment(0)));
+        teacher.desk(DeskMsg::HandOut(HandOutMsg::Toggle(digest(&file(1)))));
+        if has_hand_ins {
+            teacher.paste(&set("Ada", &[true]));
+        }
+        let check = DraftCheck { says: "Four".into(), ask: "masters == 4".into(), stays: false };
+        for step in [Draw::Open, Draw::Title("Grow".into()), Draw::Add(check), Draw::HandOut] {
+            teacher.send(Msg::Author(step));
+        }
+        let link = teacher.view().handout;
+        if has_hand_ins {
+            assert_eq!(teacher.rows(), ["Ada,100,100,"]);
+            assert!(link.contains("#exercise="), "{link}");
+        } else {
+            assert!(link.contains("#assignment="), "{link}");
+            let listed = teacher.view().assignment.expect("it is open").exercises;
+            assert_eq!(listed.iter().filter(|(.., is_chosen)| *is_chosen).count(), 2);
+        }
+    }
 }

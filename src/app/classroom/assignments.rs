@@ -34,4 +34,22 @@ impl ClassroomHandler<'_> {
         self.desk.state.assignment = Some(if is_removed { assignments.len() } else { index });
         self.save_gradebook();
     }
+
+    /// If the assignment is full, or students have handed it in already, the exercise is handed out alone instead.
+    pub(super) fn add_to_open_assignment(&mut self, key: &str) {
+        let Some(index) = self.desk.state.assignment else { return };
+        let grader = &self.desk.grader;
+        let listed = grader.book.assignments.get(index).map_or(&[][..], |it| &it.exercises);
+        let is_listed = |key: &str| listed.iter().any(|it| grader.column(it) == grader.column(key));
+        if is_listed(key) {
+            return;
+        }
+        let has_hand_ins = grader.book.entries.iter().any(|entry| is_listed(&entry.exercise));
+        let is_closed = has_hand_ins || MAX_EXERCISES <= listed.len();
+        self.on_hand_out(if is_closed {
+            HandOutMsg::Single
+        } else {
+            HandOutMsg::Toggle(key.into())
+        });
+    }
 }

@@ -3,7 +3,7 @@
 //! A version with other checks replaces the earlier one, whose hand-ins are graded again. A version that starts
 //! differently cannot replay them, so it is saved beside the earlier one.
 
-use super::{ExerciseEditorMsg, HandOutMsg};
+use super::ExerciseEditorMsg;
 use crate::app::classroom::handler::ClassroomHandler;
 use crate::app::effects::Wish;
 use crate::teach::{Lesson, exercise};
@@ -59,9 +59,7 @@ impl ClassroomHandler<'_> {
         self.sync_desk();
         let earlier = self.earlier_version(&draft);
         self.save_exercise(&draft, earlier.as_ref());
-        if self.desk.state.assignment.is_some() && earlier.is_none() {
-            self.on_hand_out(HandOutMsg::Toggle(draft.digest.clone()));
-        }
+        self.add_to_open_assignment(&draft.digest);
         self.choose_exercise(draft.digest);
         self.note_desk();
     }

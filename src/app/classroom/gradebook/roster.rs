@@ -14,8 +14,9 @@ const MAX_HEADER_LINES: usize = 6;
 #[derive(Debug, Default)]
 pub(crate) struct ClassRoster {
     pub(crate) students: Vec<RosterLine>,
-    /// For whole lines, then for parts of lines: the student with that spelling, or None if there are several.
-    spellings: [BTreeMap<String, Option<usize>>; 2],
+    /// With accents and without; in each, for whole lines and for parts of lines: the student with that spelling, or
+    /// None if there are several.
+    spellings: [[BTreeMap<String, Option<usize>>; 2]; 2],
 }
 
 #[derive(Debug)]
@@ -74,10 +75,13 @@ impl ClassRoster {
         let mut parts: Vec<String> = cells.windows(2).map(|two| two.join(" ")).collect();
         parts.push(words.collect::<Vec<_>>().join(" "));
         parts.extend(cells.iter().cloned());
-        for (known, names) in self.spellings.iter_mut().zip([vec![whole], parts]) {
-            for spelling in names.iter().flat_map(|name| spellings(name)) {
-                let student = known.entry(spelling).or_insert(Some(index));
-                student.take_if(|other| *other != index);
+        let names = [vec![whole], parts];
+        for (maps, has_accents) in self.spellings.iter_mut().zip([true, false]) {
+            for (known, names) in maps.iter_mut().zip(&names) {
+                for spelling in names.iter().flat_map(|name| spellings(name, has_accents)) {
+                    let student = known.entry(spelling).or_insert(Some(index));
+                    student.take_if(|other| *other != index);
+                }
             }
         }
         self.students
@@ -85,8 +89,10 @@ impl ClassRoster {
     }
     /// The index of the student with this name.
     pub(crate) fn find(&self, name: &str) -> Option<usize> {
-        let spellings = spellings(name);
-        *self.spellings.iter().find_map(|known| spellings.iter().find_map(|it| known.get(it)))?
+        self.spellings.iter().zip([true, false]).find_map(|(maps, has_accents)| {
+            let spellings = spellings(name, has_accents);
+            maps.iter().find_map(|known| spellings.iter().find_map(|it| known.get(it).copied()))
+        })?
     }
 }
 
@@ -105,17 +111,18 @@ fn is_header(line: &str, lines: &[&str]) -> bool {
     cells(line).iter().any(|cell| is_known(cell) && !is_value(cell))
 }
 
-/// A name without case, spaces and punctuation: with its words as they are, and sorted; then both without accents.
-fn spellings(name: &str) -> Vec<String> {
-    let name = name.to_lowercase();
-    let plain: String = name.chars().filter_map(without_accent).collect();
-    let both_orders = |name: String| {
-        let mut words: Vec<&str> = name.split(|c: char| !c.is_alphanumeric()).collect();
-        let as_written = words.concat();
-        words.arrange_by(|word| *word);
-        [as_written, words.concat()]
-    };
-    [name, plain].into_iter().flat_map(both_orders).filter(|it| !it.is_empty()).collect()
+/// A name without case, spaces and punctuation: with its words as they are, and sorted.
+fn spellings(name: &str, has_accents: bool) -> Vec<String> {
+    let mut name = name.to_lowercase();
+    if !has_accents {
+        name = name.chars().filter_map(without_accent).collect();
+    }
+    // A combining accent is part of its word.
+    let is_separator = |c: char| !c.is_alphanumeric() && without_accent(c).is_some();
+    let mut words: Vec<&str> = name.split(is_separator).collect();
+    let as_written = words.concat();
+    words.arrange_by(|word| *word);
+    [as_written, words.concat()].into_iter().filter(|it| !it.is_empty()).collect()
 }
 
 /// The base of a lowercase Latin-1 letter; None for a combining accent.
@@ -159,7 +166,8 @@ mod tests {
     fn accents_matter_only_between_two_students() {
         let roster = ClassRoster::new("Chloe Müller\nRene Roy\nRené Roy");
         let found = ["Chloé Muller", "Rene Roy", "René Roy"].map(|name| roster.find(name));
-        assert_eq!(found, [Some(0), None, Some(2)]);
+        assert_eq!(found, [Some(0), Some(1), Some(2)]);
+        assert_eq!(roster.find("Renè Roy"), None);
     }
 
     #[test]
