@@ -4,6 +4,7 @@
 //! true.
 
 use crate::api::Door;
+use crate::app::builder::steps::Step;
 use crate::app::classroom::Desk;
 use crate::app::console::view::transcript;
 use crate::app::controls::view::node_actions;
@@ -39,6 +40,8 @@ struct Heard {
     owed: usize,
     /// Whether the teacher's desk knows its exercise, and has all marks: a few take less than a frame.
     graded: bool,
+    /// The step of `--cluster create` on the screen, which may be playing.
+    create_step: Option<Step>,
 }
 
 /// The session, and what the page knows of it.
@@ -237,7 +240,8 @@ impl Backstage {
         let (entries, owed) = run.map_or((0, 0), |run| (run.log().len(), run.owes()));
         let Session { playback, desk, .. } = &self.session;
         let graded = desk.exercise.is_some() && !desk.is_busy();
-        Heard { entries, chapters: playback.director.told(), owed, graded }
+        let create_step = self.session.builder.steps().map(|steps| steps.step);
+        Heard { entries, chapters: playback.director.told(), owed, graded, create_step }
     }
 
     fn answer(&mut self, anew: bool) -> Up {
@@ -286,7 +290,8 @@ impl Backstage {
         };
         match wish {
             Wish::Transcript => Wish::HandOver { name: export::TRANSCRIPT.into(), text: text() },
-            Wish::Pack { name, mut files } => {
+            // The builder's project has not run.
+            Wish::Pack { name, mut files } if name != crate::app::builder::ARCHIVE => {
                 files.push((export::TRANSCRIPT.into(), text()));
                 Wish::Pack { name, files }
             }

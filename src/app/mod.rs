@@ -5,15 +5,19 @@
 //! holds the operations that involve several. There is no clock and no browser here: a frame message brings the
 //! elapsed time, and whatever the browser has to do is returned as an effect.
 
+pub(crate) mod builder;
 pub(crate) mod classroom;
 pub(crate) mod console;
 mod context;
 pub(crate) mod controls;
+pub(crate) mod diagrams;
 pub mod effects;
+pub(crate) mod explanation;
 pub(crate) mod hashing;
 pub(crate) mod labs;
 pub(crate) mod lessons;
 pub(crate) mod narration;
+pub(crate) mod navigation;
 pub(crate) mod playback;
 pub(crate) mod run;
 pub(crate) mod session;
@@ -30,7 +34,8 @@ use crate::app::undo::history::saved::Histories;
 use crate::compose::Files;
 use crate::seam::article::Article;
 use crate::seam::msg::Msg;
-use crate::seam::page::{Page, Topic};
+use crate::seam::msg::why::Question;
+use crate::seam::page::Page;
 use crate::shapes::spec::ContainerIx;
 use crate::sim::{EntryId, Refusal};
 use crate::words::Seed;
@@ -111,9 +116,13 @@ pub struct Session {
     pub wiped: Option<EntryId>,
     /// What of the page is open, its language and theme.
     pub page: Page,
-    /// What the text beside the stage is about.
-    topic: Topic,
+    navigation: navigation::Navigation,
     hashing: hashing::Hashing,
+    pub(crate) builder: builder::Builder,
+    /// The "Why?" that is open.
+    question: Option<Question>,
+    /// The node that is being drained.
+    drain: Option<controls::drain::Drain>,
     /// Lessons.
     pub class: Class,
     /// The hand-ins of a class.

@@ -67,7 +67,8 @@ impl Scene {
             repl_diskless_sync_delay: 0,
             ..Config::default()
         };
-        let world = World::ready(START, MASTERS, MASTERS, &config, seed);
+        let ranges = crate::manager::allocate::slot_ranges(MASTERS.into());
+        let world = World::ready_with(7001, START, &ranges, MASTERS, &config, seed);
         let mut scene = Scene { world, luck: Rng::new(seed, LANE) };
         scene.pass(Millis(4000));
         scene

@@ -46,6 +46,7 @@ pub use seen::Seen;
 pub use submission::Submission;
 pub use table::{ANSWERS, DEEDS, ExpressionType, Predicate, TABLE};
 
+use crate::seam::page::StageKind;
 use crate::timeline::Recording;
 
 /// The chapters, in their order: what a lesson's file calls them.
@@ -85,6 +86,12 @@ pub struct Lesson {
 }
 
 impl Lesson {
+    /// The view that it opens in.
+    pub(crate) fn view(&self) -> StageKind {
+        let mut front_matter = self.text.lines().skip(1).take_while(|line| line.trim() != "---");
+        let name = front_matter.find_map(|line| line.trim_start().strip_prefix("view:"));
+        name.and_then(|name| StageKind::named(name.trim())).unwrap_or_default()
+    }
     /// Whether there is something to bring about in it.
     pub fn is_exercise(&self) -> bool {
         self.parts.iter().any(|part| matches!(part.task, Task::Exercise(_)))

@@ -11,15 +11,16 @@ use super::{CHAPTERS, Exercise, Lesson, LessonLine, Part, Piece, Predict, Task, 
 use crate::compose::labs::LABS;
 use crate::node::commands;
 use crate::script::DIRECTIVES;
+use crate::seam::page::StageKind;
 use crate::timeline::{Flaw, Recording};
 
 /// What stands between two fences, by name.
 const FENCES: [&str; 9] =
     ["begin", "do", "output", "predict", "check", "hint", "solution", "wrong", "why"];
 /// What the lines at the top say.
-const HEAD: [&str; 11] = [
+const HEAD: [&str; 12] = [
     "version", "title", "chapter", "order", "minutes", "symptoms", "lab", "start", "seed", "run",
-    "replaces",
+    "replaces", "view",
 ];
 /// The newest version of lesson files that this build reads. A file without a `version` line has version 1.
 const VERSION: u32 = 1;
@@ -106,6 +107,11 @@ fn said(lesson: &mut Lesson, line: usize, text: &str) -> Result<(), LessonFlaw> 
         }
         // Read from the text when it is needed: see `revision`.
         "replaces" => {}
+        "view" if StageKind::named(value).is_some() => {}
+        "view" => {
+            let names = StageKind::ALL.iter().map(|kind| kind.name());
+            return Err(LessonFlaw::unknown(line, "wrong-view", value, names));
+        }
         other => return Err(LessonFlaw::unknown(line, "wrong-name", other, HEAD)),
     }
     Ok(())

@@ -233,7 +233,7 @@ impl<'a> Seen<'a> {
     pub(super) fn masters_together(&self) -> Evaluated {
         let owners = self.service_at(self.now).map(Service::owners).unwrap_or_default();
         let beside = |ix: &ContainerIx| {
-            let machine = self.world.spec().machine_of(*ix);
+            let machine = self.world.servers_beside(*ix);
             owners.iter().filter(|own| machine.contains(own)).count()
         };
         number(owners.iter().map(beside).max().unwrap_or(0))

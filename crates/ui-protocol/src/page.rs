@@ -34,9 +34,118 @@ impl Theme {
 pub enum Topic {
     /// How a key becomes a slot.
     Hash,
+    /// Choosing a layout, and how `--cluster create` assigns slots and replicas.
+    Build,
     /// Failures, and the steps of the open lab.
     #[default]
     Failover,
+}
+
+impl Topic {
+    /// In the order of their tabs.
+    pub const ALL: &[Topic] = &[Topic::Hash, Topic::Build, Topic::Failover];
+
+    /// As the page's address names it.
+    pub const fn name(self) -> &'static str {
+        match self {
+            Topic::Hash => "hash",
+            Topic::Build => "build",
+            Topic::Failover => "failover",
+        }
+    }
+    /// The id of its label in the locale files.
+    pub const fn label(self) -> &'static str {
+        match self {
+            Topic::Hash => "topic-hash",
+            Topic::Build => "topic-build",
+            Topic::Failover => "topic-failover",
+        }
+    }
+}
+
+/// How the stage shows the cluster.
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Default, Serialize, Deserialize)]
+#[non_exhaustive]
+pub enum StageKind {
+    /// The slots as a ring, with the nodes around it.
+    #[default]
+    Ring,
+    /// A column for each host, a row for each shard.
+    Hosts,
+    /// A cell for each slot.
+    Slots,
+    /// What each node thinks of each other node.
+    Beliefs,
+    /// Messages between the nodes.
+    Sequence,
+}
+
+impl StageKind {
+    /// In the order of their buttons and number keys.
+    pub const ALL: &[StageKind] = &[
+        StageKind::Ring,
+        StageKind::Hosts,
+        StageKind::Slots,
+        StageKind::Beliefs,
+        StageKind::Sequence,
+    ];
+
+    /// As the page's address and lesson files name it.
+    pub const fn name(self) -> &'static str {
+        match self {
+            StageKind::Ring => "ring",
+            StageKind::Hosts => "hosts",
+            StageKind::Slots => "slots",
+            StageKind::Beliefs => "beliefs",
+            StageKind::Sequence => "sequence",
+        }
+    }
+    /// The view with this name.
+    pub fn named(name: &str) -> Option<StageKind> {
+        StageKind::ALL.iter().copied().find(|kind| kind.name() == name)
+    }
+    /// The id of its label in the locale files.
+    pub const fn label(self) -> &'static str {
+        match self {
+            StageKind::Ring => "view-ring",
+            StageKind::Hosts => "view-hosts",
+            StageKind::Slots => "view-slots",
+            StageKind::Beliefs => "view-beliefs",
+            StageKind::Sequence => "view-sequence",
+        }
+    }
+}
+
+/// How long the chapters of a failure stay on the screen at the speed Auto.
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Default, Serialize, Deserialize)]
+#[non_exhaustive]
+pub enum NarrationPace {
+    /// Until Next is pressed.
+    Step,
+    /// Long enough to read the text.
+    Read,
+    /// Long enough to follow the picture.
+    #[default]
+    Quick,
+}
+
+impl NarrationPace {
+    /// The key under which the browser stores it.
+    pub const STORAGE_KEY: &str = "pace";
+
+    /// As it is stored.
+    pub const fn name(self) -> &'static str {
+        match self {
+            NarrationPace::Step => "step",
+            NarrationPace::Read => "read",
+            NarrationPace::Quick => "quick",
+        }
+    }
+    /// The stored pace; a first visit has none and goes step by step.
+    pub fn stored(name: Option<&str>) -> NarrationPace {
+        let later = [NarrationPace::Read, NarrationPace::Quick];
+        later.into_iter().find(|pace| Some(pace.name()) == name).unwrap_or(NarrationPace::Step)
+    }
 }
 
 /// A tab of the console.
@@ -253,28 +362,30 @@ impl Default for Page {
     }
 }
 
-/// In windows narrower than this a panel lies over the others: one is open at a time. In pixels, as in
-/// the style sheet.
+/// In windows narrower than this, one panel is open at a time. In pixels, as in the style sheet.
 const ONE_PANEL: f64 = 900.0;
 /// In a narrower window text and cluster share a column (see `narrow.css`).
 const TIGHT: f64 = 640.0;
 
 /// How high the console's panel is in a window that has room for it, in pixels.
-const CONSOLE: f64 = 280.0;
+const CONSOLE: f64 = 240.0;
 /// The console's panel is never lower: its tabs and two lines. In pixels.
 const LEAST_CONSOLE: f64 = 88.0;
-/// What stays of the page above and below the highest panel, in pixels.
-const BARS: f64 = 56.0 + 56.0 + 73.0 + 120.0;
+/// The top bar, topics, chapters, timeline and prompt while the panel is open, in pixels.
+const BARS: f64 = 56.0 + 44.0 + 56.0 + 72.0 + 81.0;
 /// In a window lower than this the bars are flat (`narrow.css`), and take so much.
 const LOW: f64 = 560.0;
-const FLAT_BARS: f64 = 44.0 + 48.0 + 49.0 + 48.0;
+const FLAT_BARS: f64 = 44.0 + 48.0 + 49.0;
+/// The height that the console leaves to the stage, and to the slot bar in a short window. In pixels.
+const MIN_STAGE: f64 = 320.0;
+const SLOT_BAR: f64 = 96.0;
 
 impl Page {
     /// Whether a panel leaves text and stage in sight.
     pub fn has_room_beside(&self) -> bool {
         ONE_PANEL <= self.window.0
     }
-    /// The panel that lies over text and stage, where there is no room beside them.
+    /// The panel that takes the place of the text, where there is no room beside it.
     pub fn covering(&self) -> Option<Panel> {
         let covers = |panel: &Panel| self.open.has(*panel) && *panel != Panel::Console;
         Panel::ALL.into_iter().find(covers).filter(|_| !self.has_room_beside())
@@ -301,17 +412,22 @@ impl Page {
     pub fn resize_console(&mut self, height: f64) {
         self.console_height = height.clamp(LEAST_CONSOLE, self.most_console());
     }
-    /// How high the console's panel is. Until somebody drags its edge the stage has at least as much.
+    /// How high the console's panel is. In a short window it takes at most half, until its edge is dragged.
     pub fn shown_console(&self) -> f64 {
+        let is_chosen = 0.5 < (self.console_height - CONSOLE).abs();
         let most = self.most_console();
-        let chosen = 0.5 < (self.console_height - CONSOLE).abs();
-        let most = if chosen { most } else { most / 2.0 };
+        let most = if is_chosen { most } else { most.min(self.free_height() / 2.0) };
         self.console_height.min(most).max(LEAST_CONSOLE)
     }
-    /// How high the console's panel can be: the bars of the page stay.
+    /// How high the console's panel can be: the bars and the stage stay.
     pub fn most_console(&self) -> f64 {
-        let bars = if self.window.1 < LOW { FLAT_BARS } else { BARS };
-        (self.window.1 - bars).max(LEAST_CONSOLE)
+        let free = self.free_height();
+        let stage = if MIN_STAGE + LEAST_CONSOLE <= free { MIN_STAGE } else { SLOT_BAR };
+        (free - stage).max(LEAST_CONSOLE)
+    }
+    /// What the stage and the console's panel share.
+    fn free_height(&self) -> f64 {
+        self.window.1 - if self.window.1 < LOW { FLAT_BARS } else { BARS }
     }
     pub(crate) fn show(&mut self, panel: Panel, open: bool) {
         if open && self.window.0 < ONE_PANEL {

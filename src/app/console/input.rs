@@ -164,6 +164,13 @@ impl ConsoleHandler<'_> {
         }
     }
 
+    /// Lets a `redis-cli` that was just started connect.
+    pub(crate) fn await_prompt(&mut self) {
+        if let Some(Foreground::Cli(client)) = self.prompt().foreground() {
+            self.wait_for_prompt(client);
+        }
+    }
+
     fn wait_for_prompt(&mut self, client: ClientId) {
         if self.cx.playback.playing {
             return;

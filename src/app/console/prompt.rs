@@ -11,7 +11,7 @@ use crate::app::run::Run;
 use crate::app::run::log_index::until;
 use crate::seam::page::Page;
 use crate::shapes::spec::ContainerIx;
-use crate::sim::Place;
+use crate::sim::{ClientId, Place};
 use crate::story::StoryOutcome;
 
 /// The console's state, for reading.
@@ -115,6 +115,8 @@ impl Prompt<'_> {
     /// the prompt stays, and in a lesson: what is asked there is about a certain node.
     fn heir(self, run: &Run, front: Foreground) -> Option<ContainerIx> {
         let silent = match front {
+            // The user put it behind a partition.
+            Foreground::Cli(client) if is_cut_off(run, client) => return None,
             Foreground::Cli(client) if run.is_at_prompt(client) => asks(run, client)?,
             Foreground::Fresh(node) => node,
             Foreground::Cli(_) | Foreground::Shell(_) => return None,
@@ -129,4 +131,9 @@ impl Prompt<'_> {
         let is_new = at <= run.world().now() && typed.is_none_or(|typed| typed < at);
         (is_new && availability::why_fresh(run, by).is_none()).then_some(by)
     }
+}
+
+fn is_cut_off(run: &Run, client: ClientId) -> bool {
+    let place = run.places.get(&client);
+    matches!(place, Some(Place::Container(ix)) if run.world().service().cut_off.contains(ix))
 }

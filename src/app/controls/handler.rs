@@ -151,7 +151,7 @@ impl ControlsHandler<'_> {
                 let Some(Cut { behind, scope, way, harm }) = self.latest_cut() else { return };
                 self.heal();
                 let (marked, harm) = (behind.into_iter().gather(), harm.unwrap_or_default());
-                self.draw(PartitionDraft { marked, scope, way, harm });
+                self.draw(PartitionDraft { marked, scope, way, harm, has_client: false });
             }
             (
                 PartitionMsg::Mark(_)

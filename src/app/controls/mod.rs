@@ -1,5 +1,7 @@
 //! The controls on the stage: selecting nodes, moving slots, partitioning the network and writing keys.
 
+pub(crate) mod client_side;
+pub(crate) mod drain;
 pub(crate) mod handler;
 pub mod key_form;
 pub mod operations;

@@ -62,6 +62,27 @@ impl ControlsHandler<'_> {
         }
     }
 
+    /// Starts what is down on a host, the containers that hold its network first; or cuts its power.
+    pub(crate) fn power_host(&mut self, host: usize, is_on: bool) {
+        let Some(run) = &self.cx.run else { return };
+        let Some(host) = run.hosts().into_iter().nth(host) else { return };
+        let actions = if is_on {
+            let owners = host.servers.iter().filter_map(|ix| run.network_owner(*ix));
+            let mut down: Vec<ContainerIx> = Vec::new();
+            for ix in owners.chain(host.servers.iter().copied()) {
+                if !run.world().is_up(ix) && !down.contains(&ix) {
+                    down.push(ix);
+                }
+            }
+            down.into_iter().map(Action::Start).collect()
+        } else {
+            vec![Action::LosePower(host.servers)]
+        };
+        for action in actions {
+            self.cx.act(action);
+        }
+    }
+
     fn run_application(&mut self, on: bool) {
         let running = self.cx.run.as_ref().map(applications).unwrap_or_default();
         if on != running.is_empty() {

@@ -23,6 +23,8 @@ pub struct PartitionDraft {
     pub way: CutDirection,
     /// What it will do.
     pub harm: Harm,
+    /// Whether the client will be behind it.
+    pub(crate) has_client: bool,
 }
 
 impl PartitionDraft {

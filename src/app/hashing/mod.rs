@@ -51,14 +51,16 @@ impl Hashing {
         Hashing { text: Some(text), ..Hashing::default() }
     }
 
+    /// The key whose steps are shown.
+    pub(crate) fn key(&self) -> &str {
+        &self.keys[self.selected]
+    }
+
     pub(crate) fn update(&mut self, msg: HashMsg, cx: &mut Context<'_>) {
         let clipped = |key: String| key.chars().take(MAX_KEY_CHARS).collect::<String>();
         match msg {
             HashMsg::Show(key) => {
                 (self.keys, self.selected) = (vec![clipped(key)], 0);
-                // In a narrow window a panel would cover the steps.
-                self.is_list_open &= cx.page.has_room_beside();
-                cx.page.open.node &= cx.page.has_room_beside();
                 cx.effects.push(Wish::Top);
             }
             HashMsg::Key(index, key) if index < self.keys.len() => {
@@ -77,8 +79,6 @@ impl Hashing {
             }
             HashMsg::OpenList(is_open) => {
                 self.is_list_open = is_open;
-                // The list takes the place of the Node panel.
-                cx.page.open.node &= !is_open;
                 cx.effects.push(Wish::Focus(if is_open { "key-list" } else { "key-list-open" }));
             }
             HashMsg::List(text) => self.set_list(text, cx),

@@ -120,7 +120,7 @@ impl Known<'_> {
     }
     /// Whether the whole machine of a master that failed was away at this moment.
     fn machine_went(&self, own: &Story, at: Time) -> bool {
-        let machine = self.run.world().spec().machine_of(own.of);
+        let machine = self.run.servers_beside(own.of);
         1 < machine.len()
             && self.masters().any(|other| machine.contains(&other.of))
             && machine.iter().all(|&ix| self.was_away(ix, at))

@@ -264,8 +264,10 @@ impl Attended {
 pub(crate) fn see<T>(run: &Run, begin: Begin, look: impl FnOnce(&Seen<'_>) -> T) -> T {
     let name = |ix: ContainerIx| run.name_of(ix);
     let log = run.log();
+    let servers = || run.hosts().into_iter().map(|host| host.servers).collect();
+    let with_hosts = run.has_declared_hosts().then(|| run.world().with_hosts(servers()));
     look(&Seen {
-        world: run.world(),
+        world: with_hosts.as_ref().unwrap_or(run.world()),
         log: &log[begin.log.min(log.len())..],
         services: run.timeline().services(),
         since: begin.at,

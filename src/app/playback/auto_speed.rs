@@ -32,6 +32,8 @@ const AFLOAT_US: u64 = 20;
 const AIR_LASTS_US: u64 = 20_000;
 /// Dead time needs at most so long, in wall microseconds.
 const LONGEST_WAY_US: u64 = 3_000_000;
+/// How long a way lasts once the user has asked for the next beat, in wall microseconds.
+const HURRIED_US: u64 = 200_000;
 /// Within this time the speed changes, in wall microseconds.
 const TURN_US: u64 = 240_000;
 /// So much faster than real time it is between two beats if nobody knows when the next one comes.
@@ -109,6 +111,10 @@ pub struct Director {
     answer: u64,
     /// A person did something: what begins with it does not wait for what was told before.
     begun: bool,
+    /// How long the beat on the screen stays instead of its own time, in wall microseconds.
+    duration: Option<u64>,
+    /// Whether the user asked for the next beat while time ran.
+    is_hurried: bool,
 }
 
 impl Director {
@@ -122,7 +128,7 @@ impl Director {
     }
     /// Whether the beat on the screen has stood its time.
     pub fn has_stood(&self) -> bool {
-        self.beat.is_none_or(|beat| self.since + beat.stands <= self.clock)
+        self.since + self.stands() <= self.clock
     }
     /// Whether nothing is known to follow the beat on the screen.
     pub fn is_done(&self) -> bool {
@@ -130,17 +136,16 @@ impl Director {
     }
     /// Whether the beat on the screen has stood its time for so long already, and none is known to follow.
     pub fn rests_since(&self, long: u64) -> bool {
-        let stands = self.beat.map_or(0, |beat| beat.stands);
-        self.leg.is_none() && self.since + stands + long <= self.clock
+        self.leg.is_none() && self.since + self.stands() + long <= self.clock
     }
     /// How much of the time of the beat on the screen is over, and how much it has, in wall
     /// microseconds; None if it stays until something happens.
     pub fn bar(&self) -> Option<(u64, u64)> {
-        let beat = self.beat?;
+        self.beat?;
         let leg = self.leg?;
         let Next::At(next) = leg.next else { return None };
         let rest = if leg.to < next { passage(next.micros_since(leg.to)) } else { 0 };
-        let whole = (leg.began + leg.lasts + rest).saturating_sub(self.since).max(beat.stands);
+        let whole = (leg.began + leg.lasts + rest).saturating_sub(self.since).max(self.stands());
         Some(((self.clock - self.since).min(whole), whole))
     }
     /// How long a virtual microsecond lasts where packets are seen flying, in wall microseconds.
@@ -153,8 +158,23 @@ impl Director {
     pub(crate) fn cut(&mut self, beats: &[Beat], told: usize) {
         self.told = told.min(beats.len());
         self.beat = self.told.checked_sub(1).map(|place| beats[place]);
-        self.since = self.clock;
-        self.leg = None;
+        self.restart();
+    }
+    /// Another beat is on the screen.
+    fn restart(&mut self) {
+        (self.since, self.leg, self.duration, self.is_hurried) = (self.clock, None, None, false);
+    }
+    /// The least time of the beat on the screen, in wall microseconds.
+    fn stands(&self) -> u64 {
+        self.beat.map_or(0, |beat| self.duration.unwrap_or(beat.stands))
+    }
+    /// The beat on the screen stays at least so long, in wall microseconds.
+    pub(crate) fn hold_for(&mut self, duration: u64) {
+        (self.duration, self.leg) = (Some(duration.max(self.stands())), None);
+    }
+    /// The beat on the screen was read. If `is_hurried`, the way to the next one is cut short too.
+    pub(crate) fn release(&mut self, is_hurried: bool) {
+        (self.duration, self.leg, self.is_hurried) = (Some(0), None, is_hurried);
     }
     /// Somebody took something back, or went to another run: what is on the screen may never have happened.
     pub(crate) fn check(&mut self, beats: &[Beat]) {
@@ -249,16 +269,15 @@ impl Director {
         };
         self.beat = Some(waiting[place]);
         self.told += place + 1;
-        self.since = self.clock;
-        self.leg = None;
+        self.restart();
     }
 
     /// The way on from `now`: first while packets fly, then over the dead time.
     fn plan(&self, now: Time, next: Next) -> Option<Leg> {
         let landed = self.beat.map_or(now, |beat| beat.at.plus_micros(AIR_US));
-        let leg = |to, lasts, soft| Leg { from: now, to, began: self.clock, lasts, soft, next };
-        let stands = self.beat.map_or(0, |beat| beat.stands);
-        let left = stands.saturating_sub(self.clock - self.since);
+        let longest = if self.is_hurried { HURRIED_US } else { u64::MAX };
+        let leg = |to, lasts: u64, soft| Leg { from: now, to, began: self.clock, lasts: lasts.min(longest), soft, next };
+        let left = self.stands().saturating_sub(self.clock - self.since);
         let flies = self.beat.is_some_and(|beat| beat.pace == Pace::Packets) && now < landed;
         match next {
             Next::At(at) if flies && at <= landed => {

@@ -4,7 +4,7 @@
 
 use crate::app::Notice;
 use crate::app::context::Context;
-use crate::app::narration::current_story::ToldStory;
+use crate::app::narration::current_story::{Beside, ToldStory};
 use crate::app::playback::lookahead::Scout;
 use crate::app::playback::state::Playback;
 use crate::app::playback::zoom::Lens;
@@ -13,6 +13,7 @@ use crate::app::run::log_importance::Weight;
 use crate::app::run::story_steps::{Beat, view_of};
 use crate::seam::msg::Msg;
 use crate::seam::msg::speed::{LADDER, Tempo};
+use crate::seam::page::NarrationPace;
 use crate::sim::Action;
 use crate::words::{Millis, Time};
 
@@ -32,7 +33,8 @@ pub(crate) struct PlaybackHandler<'a> {
 
 impl PlaybackHandler<'_> {
     /// A frame of the screen: virtual time advances, but never for so long that the page freezes.
-    pub(crate) fn frame(&mut self, really: u64) {
+    /// `can_wait`: a chapter may wait for the Next button.
+    pub(crate) fn frame(&mut self, really: u64, can_wait: bool) {
         let playback = &mut *self.cx.playback;
         let (elapsed, behind) = (playback.lap(really), std::mem::take(&mut playback.behind));
         let Some(run) = &mut self.cx.run else { return };
@@ -41,7 +43,13 @@ impl PlaybackHandler<'_> {
             return;
         }
         match playback.tempo {
-            Tempo::Auto => direct(run, playback, elapsed, self.cx.page.still),
+            Tempo::Auto => {
+                let before = playback.director.beat().copied();
+                direct(run, playback, elapsed, self.cx.page.still);
+                if playback.director.beat().map(|it| it.of) != before.map(|it| it.of) {
+                    playback.pace_beat(run, self.cx.page.lang, before, can_wait);
+                }
+            }
             Tempo::Fixed(rung) => {
                 let (step, carry) = LADDER[rung].advance(elapsed, playback.carry);
                 playback.carry = carry;
@@ -58,6 +66,10 @@ impl PlaybackHandler<'_> {
         }
         self.lens.follow(run.world().now());
         self.card.update(run, playback);
+        let is_told = || matches!(self.card.beside(run, playback), Some(Beside::Card(_)));
+        if playback.pace == NarrationPace::Step && can_wait && is_told() {
+            playback.set_pace(NarrationPace::Read, self.cx.effects);
+        }
     }
 
     pub(crate) fn turn_to(&mut self, msg: Msg) {
@@ -66,6 +78,14 @@ impl PlaybackHandler<'_> {
         }
         match msg {
             Msg::Next => self.next_chapter(),
+            Msg::Continue => self.cx.playback.go_on(),
+            Msg::Pace(pace) => {
+                self.cx.playback.set_pace(pace, self.cx.effects);
+                match pace {
+                    NarrationPace::Quick => self.cx.playback.go_on(),
+                    _ => self.cx.playback.play(),
+                }
+            }
             Msg::Back => self.last_chapter(),
             Msg::Chapter(story, chapter) => self.go_to_chapter(story, chapter),
             Msg::Now => self.go_to_now(),

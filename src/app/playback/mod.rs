@@ -3,6 +3,7 @@
 pub mod auto_speed;
 pub(crate) mod handler;
 pub(crate) mod lookahead;
+mod pace;
 pub mod state;
 pub(crate) mod view;
 pub mod zoom;

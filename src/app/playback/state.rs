@@ -3,6 +3,7 @@
 use super::auto_speed::Director;
 use super::lookahead::Scout;
 use crate::seam::msg::speed::Tempo;
+use crate::seam::page::NarrationPace;
 
 /// A frame longer than this (a hidden tab) counts as this, in wall microseconds.
 const LONGEST_FRAME_US: u64 = 100_000;
@@ -22,6 +23,8 @@ pub struct Playback {
     pub wall: u64,
     /// Who decides while the speed is Auto.
     pub director: Director,
+    /// How long a chapter stays at the speed Auto.
+    pub(crate) pace: NarrationPace,
     /// Something is being read that holds time: an explained word, the menu of speeds.
     pub(crate) held: bool,
     /// Time stood still when the learner left the last moment.
@@ -52,6 +55,7 @@ impl Playback {
             tempo,
             wall: 0,
             director: Director::default(),
+            pace: NarrationPace::default(),
             held: false,
             rests: false,
             scout: None,
@@ -64,7 +68,7 @@ impl Playback {
     }
     /// Another run is on the page, and stands still; the wall's clock goes on.
     pub(crate) fn renew(&mut self) {
-        *self = Playback { playing: false, wall: self.wall, ..Playback::new(self.tempo) };
+        *self = Playback { playing: false, wall: self.wall, pace: self.pace, ..Playback::new(self.tempo) };
     }
     pub(crate) fn play(&mut self) {
         self.playing = true;

@@ -6,6 +6,7 @@ pub(crate) mod branch_state;
 pub(crate) mod branch_switch;
 pub(crate) mod forecast;
 pub mod host_access;
+pub(crate) mod hosts;
 pub mod log_importance;
 pub mod log_index;
 pub(crate) mod log_limit;
@@ -18,6 +19,7 @@ pub(crate) mod view;
 
 pub use slotlab_seam::view::packets::{GHOST_US, LOUD_GHOST_US};
 
+use crate::compose::hosts::DeclaredHost;
 use crate::shapes::Spec;
 use crate::shapes::spec::ContainerIx;
 use crate::sim::{Action, ClientId, Done, Entry, PacketNote, Place, Refusal, World};
@@ -77,6 +79,8 @@ pub struct Run {
     pub(crate) life: u64,
     /// Lanes that were kept and are not there yet.
     pub(crate) owed: OwedLanes,
+    /// The `hosts` of its `lab.json`.
+    declared_hosts: Option<Vec<DeclaredHost>>,
 }
 const MOST_GHOSTS: usize = 512;
 /// A container is not started again sooner: in between, its job can be seen.
@@ -128,6 +132,7 @@ impl Run {
             done: 0,
             life: 0,
             owed: OwedLanes::default(),
+            declared_hosts: None,
         }
     }
     /// The world at the cursor.

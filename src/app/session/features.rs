@@ -1,6 +1,7 @@
 //! Lends each feature its own state and the shared context.
 
 use crate::app::Session;
+use crate::app::builder::Builder;
 use crate::app::classroom::handler::ClassroomHandler;
 use crate::app::console::input::ConsoleHandler;
 use crate::app::console::prompt::Prompt;
@@ -32,6 +33,10 @@ impl Session {
 
     pub(super) fn hashing(&mut self) -> (&mut Hashing, Context<'_>) {
         (&mut self.hashing, context!(self))
+    }
+
+    pub(super) fn builder(&mut self) -> (&mut Builder, Context<'_>) {
+        (&mut self.builder, context!(self))
     }
 
     pub(super) fn transport(&mut self) -> PlaybackHandler<'_> {

@@ -16,7 +16,9 @@ use crate::app::undo::user_action::Deed;
 use crate::compose::lab::LAB_FILE;
 use crate::compose::{Files, Severity};
 use crate::seam::msg::Msg;
-use crate::seam::page::{Dialog, Panel};
+use crate::seam::msg::builder::{BuildMsg, CreateStepsMsg, HostMsg};
+use crate::seam::msg::why::CREATE_LINES;
+use crate::seam::page::{Dialog, Panel, Topic};
 use crate::shapes::files::Upload;
 use crate::sim::World;
 use crate::teach::assignment::ASSIGNMENT;
@@ -59,6 +61,22 @@ impl Session {
         }
     }
 
+    /// Changes the preview in the builder; otherwise the open lab's `lab.json`, or the power of one of its hosts.
+    pub(super) fn on_host(&mut self, msg: HostMsg) {
+        if let (Topic::Build, HostMsg::Move(node, host)) = (self.navigation.topic, &msg) {
+            let (builder, mut cx) = self.builder();
+            return builder.move_node(*node, *host, &mut cx);
+        }
+        if let HostMsg::Power(host, is_on) = msg {
+            return self.controls().power_host(host, is_on);
+        }
+        let run = self.run.as_ref().filter(|_| self.can_edit_hosts());
+        let hosts = run.and_then(|run| run.regrouped(msg));
+        if let Some(text) = hosts.and_then(|hosts| compose::hosts::write(self.bench.files(), &hosts)) {
+            self.write(LAB_FILE, text);
+        }
+    }
+
     /// The learner sees what was written for them, if there is room beside the stage.
     fn open_bus(&mut self) {
         let Some((path, text)) = self.bench.files().compose_file() else { return };
@@ -88,6 +106,11 @@ impl Session {
             let skipped = hashing.take_uploads(uploads, &mut cx);
             self.warnings.skipped = Some(skipped).filter(|skipped| !skipped.is_empty());
             return;
+        }
+        if let [Upload { text: Ok(text), .. }] = &uploads[..]
+            && self.is_create_output(text)
+        {
+            return self.take(Msg::Build(BuildMsg::Steps(CreateStepsMsg::Paste(text.clone()))));
         }
         let (files, skipped) = project_files(uploads);
         if files.is_empty() {
@@ -190,9 +213,17 @@ impl Session {
             || is_compose(text)
         {
             self.open_recording(text);
+        } else if self.is_create_output(text) {
+            self.take(Msg::Build(BuildMsg::Steps(CreateStepsMsg::Paste(text.to_owned()))));
         } else if is_cluster(text) {
             self.offer_cluster(text);
         }
+    }
+
+    /// In the topic "Build a cluster", the output of create opens its steps, not a lab.
+    fn is_create_output(&self, text: &str) -> bool {
+        let is_asked = self.navigation.topic == Topic::Build && self.page.dialog.is_none();
+        is_asked && (self.builder.awaits_output() || text.contains(CREATE_LINES[0].0))
     }
 
     /// A cluster that was pasted into the prompt goes to its dialog; a command stays.

@@ -14,7 +14,7 @@ use crate::compose::print;
 use crate::script::{ScriptRequest, live};
 use crate::seam::msg::Msg;
 use crate::seam::msg::speed::Tempo;
-use crate::seam::page::{Dialog, Topic};
+use crate::seam::page::{Dialog, StageKind};
 use crate::sim::Action;
 use crate::teach::{Handout, Lesson, LessonLine, OWN, Seen, Task};
 use crate::timeline::Setting;
@@ -86,7 +86,7 @@ impl Session {
             Some(Dialog::Lessons | Dialog::Exercise | Dialog::Desk | Dialog::Embed)
         );
         let cued = self.cue.as_ref().is_some_and(|cue| !cue.lesson.is_empty());
-        let wanted = looks || cued || self.visit().is_some();
+        let wanted = looks || cued || self.question.is_some() || self.visit().is_some();
         let known = self.class.book.as_ref().map(|(lang, _)| *lang);
         if wanted && known != Some(lang) && self.class.asked != Some(lang) {
             self.class.asked = Some(lang);
@@ -135,7 +135,8 @@ impl Session {
         let Some(run) = self.first_moment(&lesson, seed) else { return };
         self.enter(Spot { lab, run: 0 }, run);
         self.effects.push(effects::Wish::Address(effects::Visit::Step, lab.0));
-        (self.class.trouble, self.topic) = (None, Topic::Failover);
+        self.class.trouble = None;
+        self.navigation.show_cluster(lesson.view());
         let life = self.run.as_ref().map_or(0, Run::life);
         self.class.at = Some(Attended::new(id, lab, life, back, presents.is_some()));
         if own_seed.is_some() {
@@ -264,6 +265,7 @@ impl Session {
     pub(super) fn dismiss(&mut self) {
         let Some(LessonVisit { mut back, given, .. }) = self.visit().cloned() else { return };
         self.forget_lesson();
+        self.navigation.show_cluster(StageKind::Ring);
         // An exercise that came as an address was begun over a lab that nobody has seen.
         let is_used = |spot: Spot| self.shelf.get(spot.lab).is_some_and(|lab| lab.is_used());
         if given.is_some() && !back.is_some_and(is_used) {

@@ -11,6 +11,7 @@ use crate::app::labs::opening::{Opening, Playing, Whose};
 use crate::app::labs::store::Away;
 use crate::app::narration::current_story::ToldStory;
 use crate::app::playback::zoom::Lens;
+use crate::app::run::hosts::guess_matters;
 use crate::app::run::{Run, replay};
 use crate::app::sharing::guest::Guest;
 use crate::app::storage::lab_format::Lab;
@@ -18,10 +19,11 @@ use crate::app::undo::history::Transition;
 use crate::app::undo::user_action::Deed;
 use crate::app::{Notice, Session};
 use crate::compose::labs::{LABS, ReadyLab};
-use crate::compose::{Files, labs, print};
-use crate::say::{Lang, word};
+use crate::compose::lab::LAB_FILE;
+use crate::compose::{Files, hosts, labs, print};
+use crate::say::{Lang, text, word};
 use crate::script::fingerprint;
-use crate::seam::page::ConsoleTab;
+use crate::seam::page::{ConsoleTab, StageKind, Topic};
 use crate::shapes::Spec;
 use crate::timeline::{Recording, Setting};
 
@@ -41,6 +43,9 @@ impl Session {
             (self.menu, self.notice) = (None, Some(Notice::NothingToRun));
             return;
         };
+        if self.run.as_ref().is_none_or(|run| !guess_matters(run.built())) {
+            self.make_hosts_explicit();
+        }
         let spot = self.shelf.next_run();
         let before = self.leave();
         self.enter(spot, Run::new(&spec, self.seed, warnings));
@@ -49,6 +54,15 @@ impl Session {
             self.did(Deed::Booted, Transition::Spot(before));
         }
         self.effects.push(Wish::Address(Visit::Same, spot.lab.0));
+    }
+
+    /// Keeps a new lab from the guess at hosts that is meant for older ones.
+    fn make_hosts_explicit(&mut self) {
+        let files = self.bench.files();
+        let is_guessed = hosts::read(files).is_none() && self.bench.reading().spec.iter().any(guess_matters);
+        if let Some(text) = is_guessed.then(|| hosts::write(files, &[])).flatten() {
+            self.bench.edit(LAB_FILE, text);
+        }
     }
 
     fn own_spec(&self) -> Option<Spec> {
@@ -106,10 +120,18 @@ impl Session {
 
     /// Another lab is open: the browser's Back leads to the one before, and so does undo.
     fn opened(&mut self, before: Option<Spot>) {
+        self.leave_builder();
         if let Some(before) = before {
             self.did(Deed::Opened, Transition::Spot(before));
         }
         self.effects.push(Wish::Address(Visit::Step, self.shelf.open().lab.0));
+    }
+
+    /// The preview would hide the lab that was just opened.
+    pub(super) fn leave_builder(&mut self) {
+        if self.navigation.topic == Topic::Build {
+            self.navigation.open(Topic::Failover);
+        }
     }
 
     /// What is open is written down, and kept whole for a while.
@@ -127,6 +149,8 @@ impl Session {
     /// A run takes its place on the page, and stands still.
     pub(super) fn enter(&mut self, spot: Spot, mut run: Run) {
         run.begin_life(|| self.shelf.number().0);
+        run.declare_hosts(self.bench.files());
+        (self.drain, self.question, self.navigation.event) = (None, None, None);
         self.shelf.spot = spot;
         self.shelf.listed = false;
         self.controls().reset_controls();
@@ -285,10 +309,27 @@ impl Session {
 
     /// Time waits where its servers have come up.
     pub(super) fn have_cluster(&mut self, files: Files, run: Option<Run>) {
+        self.leave_builder();
+        self.open_named(files, word(self.page.lang, "paste-lab"), run);
+    }
+
+    /// The builder's layout as a new lab.
+    pub(super) fn create_cluster(&mut self) {
+        let (lang, layout) = (self.page.lang, self.builder.layout());
+        let args = [("nodes", layout.nodes().into()), ("hosts", layout.hosts.into())];
+        self.dismiss();
+        self.open_named(self.builder.project(lang), text(lang, "build-size", &args), None);
+        self.navigation.show_cluster(StageKind::Hosts);
+        self.effects.push(Wish::Focus("stage"));
+    }
+
+    /// A new lab with this name, at the moment when its cluster is whole unless a run is given.
+    fn open_named(&mut self, files: Files, name: String, run: Option<Run>) {
         let before = self.leave();
         self.new_lab(files);
+        self.make_hosts_explicit();
         let spot = self.shelf.open();
-        self.shelf.christen(spot.lab, word(self.page.lang, "paste-lab"));
+        self.shelf.christen(spot.lab, name);
         match run {
             Some(run) => {
                 self.enter(spot, run);

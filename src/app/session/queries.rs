@@ -16,9 +16,11 @@ use crate::app::lessons::lab_tours::Tour;
 use crate::app::lessons::resume::WorkRevision;
 use crate::app::lessons::{LessonVisit, When, lab_tours};
 use crate::app::narration::current_story::Beside;
+use crate::app::navigation;
 use crate::app::sharing::recording;
 use crate::app::storage::last_moment;
-use crate::seam::page::Topic;
+use crate::seam::page::{StageKind, Topic};
+use crate::seam::view::navigation::SideTab;
 use crate::shapes::spec::ContainerIx;
 use crate::teach::{Lesson, LessonLine, PartError, Seen, Submission, Work};
 use crate::timeline::Recording;
@@ -163,9 +165,41 @@ impl Session {
         draft.checks.iter().map(|check| self.stand(draft, &check.ask)).collect()
     }
 
-    /// Whether the key list's panel is on the page. It gives way to the Node panel.
+    /// Whether the key list's panel is open.
     pub(crate) fn shows_key_list(&self) -> bool {
-        self.topic == Topic::Hash && self.hashing.is_list_open && !self.page.open.node
+        self.navigation.topic == Topic::Hash && self.hashing.is_list_open
+    }
+
+    /// The side panels that are open.
+    pub(crate) fn side_panels(&self) -> Vec<SideTab> {
+        let open = self.page.open;
+        let all = [(SideTab::Files, open.files), (SideTab::Node, open.node), (SideTab::KeyList, self.shows_key_list())];
+        all.into_iter().filter_map(|(tab, is_open)| is_open.then_some(tab)).collect()
+    }
+
+    /// The tabs of the side panel, if the open panels share one, and the tab in front.
+    pub(crate) fn side_tabs(&self) -> (Vec<SideTab>, SideTab) {
+        let panels = self.side_panels();
+        let tabs = navigation::tabs(navigation::panel_layout(&self.page, &panels), &panels);
+        let front = Some(self.navigation.front).filter(|front| tabs.contains(front));
+        let front = front.or(tabs.last().copied()).unwrap_or_default();
+        (tabs, front)
+    }
+
+    /// Whether a panel is open behind another tab.
+    pub(crate) fn is_behind_tab(&self, tab: SideTab) -> bool {
+        let (tabs, front) = self.side_tabs();
+        tabs.contains(&tab) && front != tab
+    }
+
+    /// The view on the stage. A partition is drawn on the ring.
+    pub(crate) fn stage_kind(&self) -> StageKind {
+        if self.drawing.is_some() { StageKind::Ring } else { self.navigation.view() }
+    }
+
+    /// Whether the hosts can be regrouped: they are written to the lab's files, and a lesson's are fixed.
+    pub(crate) fn can_edit_hosts(&self) -> bool {
+        !self.bench.files().is_empty() && self.visit().is_none()
     }
 
     /// Whether the moment fits into a link.
@@ -175,7 +209,10 @@ impl Session {
 
     /// Whether time stands still, though nobody paused it: something is open that one reads or answers first.
     pub fn is_held(&self) -> bool {
-        self.menu.is_some() || self.page.dialog.is_some() || self.shelf.listed || self.playback.held
+        let has_dialog = self.page.dialog.is_some() || self.question.is_some();
+        // The builder shows its preview instead of the cluster.
+        let is_hidden = self.navigation.topic == Topic::Build;
+        self.menu.is_some() || has_dialog || is_hidden || self.shelf.listed || self.playback.held
     }
 
     /// Whether time stands still because somebody paused it, and goes on only when they play it.

@@ -1,6 +1,8 @@
 //! Sends each message to the feature that handles it, and hands the effects to the browser.
 
 use crate::app::console::input;
+use crate::app::controls::client_side;
+use crate::app::controls::drain::{self, Drain};
 use crate::app::controls::handler::ControlsRequest;
 use crate::app::effects::Wish;
 use crate::app::labs::editor::Change;
@@ -10,11 +12,18 @@ use crate::app::lessons::drill::{DrillHandler, DrillMsg};
 use crate::app::run::pending_branches;
 use crate::app::sharing::embed_options::{Embedding, Pick};
 use crate::app::sharing::recording::SharedMoment;
-use crate::app::{Notice, Session};
+use crate::app::{Notice, Session, explanation};
 use crate::seam::msg::Msg;
+use crate::seam::msg::builder::{BuildMsg, CreateStepsMsg};
 use crate::seam::msg::hashing::HashMsg;
-use crate::seam::page;
-use crate::seam::page::{Dialog, Panel, Topic};
+use crate::seam::msg::navigation::NavigationMsg;
+use crate::seam::msg::partition::PartitionMsg;
+use crate::seam::msg::why::Question;
+use crate::seam::page::{Dialog, Panel, StageKind, Topic};
+use crate::seam::view::navigation::SideTab;
+use crate::shapes::spec::ContainerIx;
+use crate::sim::EntryId;
+use crate::words::Slot;
 
 impl Session {
     /// The next state.
@@ -25,7 +34,9 @@ impl Session {
             self.notice = None;
         }
         let seeks = matches!(msg, Msg::Seek(_));
+        let (panels, files) = (self.side_panels(), self.bench.revision());
         self.take(msg);
+        self.follow_changes(&panels, files);
         self.console().curb(seeks);
         self.console().unfold();
         self.note(before);
@@ -39,24 +50,36 @@ impl Session {
         self.console().keep_detour(is_frame);
     }
 
+    /// A panel that has just opened comes to the front, and edited hosts apply without a restart.
+    fn follow_changes(&mut self, panels: &[SideTab], files: u64) {
+        let opened = self.side_panels().into_iter().rfind(|panel| !panels.contains(panel));
+        self.navigation.front = opened.unwrap_or(self.navigation.front);
+        if files != self.bench.revision() && self.can_edit_hosts() {
+            self.run.iter_mut().for_each(|run| run.declare_hosts(self.bench.files()));
+        }
+    }
+
     #[expect(clippy::too_many_lines, reason = "a table: one line says what a message does")]
     pub(super) fn take(&mut self, msg: Msg) {
         if self.must_wait(&msg) {
             return;
         }
         if let Some(step) = self.drawing.as_ref().and_then(|draft| draft.intercept(&msg)) {
-            return self.controls().partition(step);
+            return self.on_partition(step);
         }
         match msg {
             Msg::Frame { elapsed } => {
                 self.pass(elapsed);
                 self.advance_migration();
+                self.advance_drain();
             }
             Msg::TogglePlay => {
                 self.waits = false;
                 self.playback.set_playing(!self.playback.playing);
             }
             Msg::Next
+            | Msg::Continue
+            | Msg::Pace(_)
             | Msg::Back
             | Msg::Chapter(..)
             | Msg::Event(_)
@@ -124,7 +147,9 @@ impl Session {
             Msg::Enter(ix) => self.take(Msg::Pick(ix)),
             Msg::EnterShard(ix) => self.take(Msg::Unfold(Some(ix))),
             // Who has the Node panel open has all that the card offers there.
-            Msg::Pick(ix) if self.page.open.has(page::Panel::Node) => self.selected = Some(ix),
+            Msg::Pick(ix) if self.page.open.has(Panel::Node) => {
+                (self.selected, self.navigation.front) = (Some(ix), SideTab::Node);
+            }
             Msg::Pick(ix) => self.controls().open_menu(ix),
             Msg::Unfold(shard) => {
                 (self.unfolded, self.selected) = (shard, shard.or(self.selected));
@@ -138,11 +163,20 @@ impl Session {
             }
             Msg::Prompt => self.effects.push(Wish::Focus("cli")),
             Msg::Nodes => self.effects.push(Wish::Nodes),
-            Msg::Partition(step) => self.controls().partition(step),
+            Msg::Partition(step) => self.on_partition(step),
+            Msg::ClientBehind(is_behind) => self.move_client(is_behind),
+            Msg::Drain(node) => self.begin_drain(node),
             Msg::Input(line) => self.typing.set(line),
             Msg::Submit => self.console().submit(),
-            Msg::Steps(shown) => (self.steps.shown, self.topic) = (shown, Topic::Failover),
-            Msg::Topic(topic) => self.topic = topic,
+            Msg::Steps(shown) => {
+                self.steps.shown = shown;
+                self.navigation.open(Topic::Failover);
+            }
+            Msg::Topic(topic) => self.navigation.open(topic),
+            Msg::Navigate(msg) => self.navigate(msg),
+            Msg::Build(msg) => self.on_build(msg),
+            Msg::Host(msg) => self.on_host(msg),
+            Msg::Why(question) => self.ask_why(question),
             Msg::Hash(msg) => self.on_hash(msg),
             Msg::Class(step) => self.learn(step),
             Msg::Desk(step) => self.at_desk(step),
@@ -168,6 +202,12 @@ impl Session {
                 self.page.theme = theme;
                 self.effects.persist("theme", theme.name());
                 self.effects.push(Wish::Dress);
+            }
+            Msg::Panel(Panel::Files) | Msg::Show(Panel::Files) if self.is_behind_tab(SideTab::Files) => {
+                self.navigation.front = SideTab::Files;
+            }
+            Msg::Panel(Panel::Node) | Msg::Show(Panel::Node) if self.is_behind_tab(SideTab::Node) => {
+                self.navigation.front = SideTab::Node;
             }
             Msg::Panel(Panel::Console) => self.console().fold(),
             Msg::ConsoleHeight(height) => {
@@ -200,7 +240,14 @@ impl Session {
             self.keep_open();
         }
         self.lessons().spend(elapsed);
-        if self.is_held() { self.playback.wall += elapsed } else { self.transport().frame(elapsed) }
+        self.builder.pass(elapsed);
+        // Lessons and articles have no Next button, and other topics show no chapters.
+        let can_wait = self.class.at.is_none() && self.article.is_none() && self.navigation.topic == Topic::Failover;
+        if self.is_held() {
+            self.playback.wall += elapsed;
+        } else {
+            self.transport().frame(elapsed, can_wait);
+        }
     }
 
     /// A message about time: where to, and how fast.
@@ -233,10 +280,96 @@ impl Session {
         }
     }
 
+    fn on_partition(&mut self, step: PartitionMsg) {
+        let has_client = self.drawing.as_ref().is_some_and(|draft| draft.has_client);
+        let is_made = step == PartitionMsg::Cut;
+        if matches!(step, PartitionMsg::Draw | PartitionMsg::Key) {
+            // The note that finishes the line is in the text column.
+            self.leave_builder();
+            self.navigation.front = SideTab::Text;
+        }
+        self.controls().partition(step);
+        if has_client && is_made && self.drawing.is_none() {
+            self.move_client(true);
+        }
+    }
+
+    fn move_client(&mut self, is_behind: bool) {
+        if let Some(draft) = &mut self.drawing {
+            draft.has_client = is_behind;
+            return;
+        }
+        let node = client_side::move_client(&mut self.context(), is_behind);
+        self.asked = node.filter(|_| !is_behind);
+        if is_behind {
+            // The master accepts writes only until its node timeout ends.
+            self.waits = false;
+            self.playback.pause();
+            self.console().await_prompt();
+        }
+    }
+
+    fn begin_drain(&mut self, node: ContainerIx) {
+        let Some(commands) = self.run.as_ref().and_then(|run| drain::commands(run, node)) else { return };
+        self.playback.play();
+        self.console().say(&commands[0]);
+        self.drain = self.run.as_ref().filter(|_| 1 < commands.len()).map(|run| Drain::new(run, node));
+    }
+
+    fn advance_drain(&mut self) {
+        let Some(run) = &self.run else { return };
+        let over = self.drain.take_if(|drain| drain.is_over(run));
+        if let Some(command) = over.and_then(|drain| drain.last_command(run)) {
+            self.console().say(&command);
+        }
+    }
+
+    fn navigate(&mut self, msg: NavigationMsg) {
+        let state = &mut self.navigation;
+        match msg {
+            NavigationMsg::Start(pairs, pace) => self.follow_address(&pairs, pace),
+            NavigationMsg::View(view) => state.set_view(view),
+            NavigationMsg::AsText(is_text) => state.is_text = is_text,
+            NavigationMsg::Tab(tab) => state.front = tab,
+            NavigationMsg::Slot(slot) => state.slot = Slot::new(slot),
+            NavigationMsg::Event(id) => state.event = id.map(EntryId),
+            _ => {}
+        }
+    }
+
     fn on_hash(&mut self, msg: HashMsg) {
-        self.topic = Topic::Hash;
+        match msg {
+            HashMsg::OpenList(true) => self.navigation.front = SideTab::KeyList,
+            HashMsg::Show(_) | HashMsg::OpenList(false) => self.navigation.front = SideTab::Text,
+            _ => {}
+        }
+        (self.navigation.topic, self.navigation.slot) = (Topic::Hash, None);
         let (hashing, mut cx) = self.hashing();
         hashing.update(msg, &mut cx);
+    }
+
+    fn on_build(&mut self, msg: BuildMsg) {
+        let creates = msg == BuildMsg::Create;
+        self.navigation.open(Topic::Build);
+        if matches!(msg, BuildMsg::Steps(_)) {
+            self.navigation.set_view(StageKind::Hosts);
+        }
+        let (builder, mut cx) = self.builder();
+        builder.update(msg, &mut cx);
+        if creates {
+            self.create_cluster();
+        }
+    }
+
+    /// A line of a create opens its step; everything else gets a dialog.
+    fn ask_why(&mut self, question: Option<Question>) {
+        match question {
+            Some(Question::Line(line, at)) if explanation::is_of_create(self.run.as_ref(), &line, at) => {
+                self.page.open.console = false;
+                self.on_build(BuildMsg::Steps(CreateStepsMsg::OfLab(line)));
+            }
+            question => self.question = question,
+        }
     }
 
     fn practise(&mut self, step: DrillMsg) {
@@ -268,7 +401,7 @@ impl Session {
             self.effects.push(Wish::Read("marks"));
         }
         self.page.update(Msg::Dialog(dialog));
-        self.pasted = None;
+        (self.pasted, self.question) = (None, None);
         self.shelf.listed &= dialog.is_none();
         if dialog == Some(Dialog::Paste) {
             self.paste_cluster(PasteMsg::Text(String::new()));

@@ -1,5 +1,7 @@
 //! What the page starts with: a first visit, the last lab, a link, or what an article asks for.
 
+use crate::app::builder::Builder;
+use crate::app::builder::layout::FIELDS;
 use crate::app::classroom::Desk;
 use crate::app::classroom::draft::ExerciseDraft;
 use crate::app::console::fallback_node::Detour;
@@ -31,7 +33,8 @@ use crate::say::text;
 use crate::seam::article::Article;
 use crate::seam::msg::Msg;
 use crate::seam::msg::speed::Tempo;
-use crate::seam::page::{Page, Topic};
+use crate::seam::msg::hashing::HashMsg;
+use crate::seam::page::{NarrationPace, Page, StageKind, Topic};
 use crate::teach::LessonLine;
 use crate::words::{Seed, Time, from_json};
 use std::collections::BTreeMap;
@@ -53,8 +56,11 @@ impl Session {
             unfold: Unfold::default(),
             wiped: None,
             page,
-            topic: Topic::default(),
+            navigation: Default::default(),
             hashing: Hashing::default(),
+            builder: Builder::default(),
+            question: None,
+            drain: None,
             class: Class::default(),
             desk: Desk::default(),
             draft: None,
@@ -108,6 +114,7 @@ impl Session {
         let mut session = Session::empty(page, Shelf::new(kept));
         session.storage = Storage::new(&kept.always, kept.luck);
         session.hashing = Hashing::restore(kept);
+        session.builder = Builder::restore(kept);
         session.desk = Desk::of(kept);
         session.draft = ExerciseDraft::of(kept);
         session.load_records(&BTreeMap::new());
@@ -133,6 +140,31 @@ impl Session {
             session.effects.push(Wish::Address(Visit::Same, open.lab.0));
         }
         session
+    }
+
+    /// Opens the topic and the view that the page's address names.
+    pub(super) fn follow_address(&mut self, pairs: &[(String, String)], pace: NarrationPace) {
+        self.playback.pace = pace;
+        let value = |name: &str| pairs.iter().find(|(own, _)| own == name).map(|(_, it)| it.as_str());
+        let topic = Topic::ALL.iter().copied().find(|topic| Some(topic.name()) == value("topic"));
+        self.navigation.topic = topic.unwrap_or(self.navigation.topic);
+        match (topic, value("key")) {
+            (Some(Topic::Hash), Some(key)) => self.take(Msg::Hash(HashMsg::Show(key.into()))),
+            (Some(Topic::Build), _) if FIELDS.iter().any(|(_, name)| value(name).is_some()) => {
+                self.builder = Builder::of_pairs(pairs);
+            }
+            _ => {}
+        }
+        let view = value("view").and_then(StageKind::named);
+        view.into_iter().for_each(|view| self.navigation.set_view(view));
+        // In an article, `view=ring` means the ring without the explanations.
+        self.navigation.was_requested = topic.is_some() || view.is_some_and(|it| it != StageKind::Ring);
+        let unknown = [value("topic").filter(|_| topic.is_none()), value("view").filter(|_| view.is_none())];
+        if let Some(name) = unknown.into_iter().flatten().find(|name| !name.is_empty()) {
+            let name: String = name.chars().take(40).collect();
+            let says = text(self.page.lang, "address-unknown", &[("name", name.into())]);
+            self.notice = Some(Notice::Miscued(says));
+        }
     }
 
     /// What this window had open; else the lab that was open last, anywhere. A run in which the page stopped

@@ -12,6 +12,7 @@ mod conf;
 mod contents;
 mod dockerfile;
 mod env;
+pub mod hosts;
 mod image;
 pub mod lab;
 pub mod labs;
@@ -69,6 +70,9 @@ pub fn read_for(caller: &Caller, files: &Files) -> Reading {
         lab.profiles.clone_from(&caller.profiles);
     }
     let (spec, configs) = spec(caller, &files, &lab, &mut remarks).unzip();
+    if let Some(spec) = &spec {
+        hosts::check(&files, spec, &mut remarks);
+    }
     let configs = configs.unwrap_or_default();
     Reading { spec, configs, remarks: remarks.sorted(), lab }
 }

@@ -135,6 +135,23 @@ impl Judged {
 ///
 /// `second` is Unix time, the seed of `srand`.
 pub fn optimise(placement: &mut Placement, second: u64) -> u64 {
+    optimise_observed(placement, second, &mut |_| {})
+}
+
+/// One attempt of the optimiser.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+#[non_exhaustive]
+pub struct Swap {
+    /// The two replicas that exchange masters, by their places among the arguments.
+    pub replicas: [usize; 2],
+    /// The score before.
+    pub before: u64,
+    /// The score with the swap. If it is higher, the swap is undone.
+    pub after: u64,
+}
+
+/// As [`optimise`], and reports each attempt.
+pub fn optimise_observed(placement: &mut Placement, second: u64, observe: &mut dyn FnMut(Swap)) -> u64 {
     let mut rand = GlibcRand::new(second as u32);
     let mut score = placement.score();
     let mut judged = Judged::default();
@@ -155,6 +172,7 @@ pub fn optimise(placement: &mut Placement, second: u64) -> u64 {
         let second = others[rand.index(others.len())];
         placement.replicates.swap(first, second);
         let swapped = placement.score();
+        observe(Swap { replicas: [first, second], before: score, after: swapped });
         // Kept when nothing is gained either: the best plan may need several swaps together.
         if swapped > score {
             placement.replicates.swap(first, second);

@@ -24,6 +24,8 @@ mod words;
 pub use note::PasteNote;
 pub use quarrel::quarrels;
 pub use summary::Summary;
+#[doc(hidden)]
+pub use words::without_colours;
 
 use crate::shapes::message::{Epoch, Flags};
 use crate::shapes::topology::{Address, NodeLine, Topology};

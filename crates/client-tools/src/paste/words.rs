@@ -29,7 +29,7 @@ pub(super) fn of(text: &str) -> Vec<PastedWord<'_>> {
 }
 
 /// The text without the colours of a terminal: `ESC [ 32;1 m`.
-pub(super) fn without_colours(text: &str) -> Cow<'_, str> {
+pub fn without_colours(text: &str) -> Cow<'_, str> {
     if !text.contains('\x1b') {
         return Cow::Borrowed(text);
     }

@@ -11,11 +11,12 @@ use std::sync::OnceLock;
 macro_rules! files {
     ($tag:literal first) => {
         files!($tag: "facts" "remarks" "ui" "story" "labs" "director" "stage"
-            "controls" "shell" "terms" "notes" "steps" "lessons")
+            "controls" "shell" "terms" "notes" "steps" "lessons" "topics")
     };
     ($tag:literal later) => {
         files!($tag: "later/class" "later/grade" "later/embed" "later/paste"
-            "later/assignment" "later/gradebook" "later/formats" "later/uploads" "later/hashing")
+            "later/assignment" "later/gradebook" "later/formats" "later/uploads" "later/hashing"
+            "later/views" "later/builder" "later/create" "later/explain")
     };
     ($tag:literal: $($name:literal)*) => {
         concat!($(include_str!(concat!(

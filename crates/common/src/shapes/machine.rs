@@ -1,4 +1,4 @@
-//! Which containers run on one machine: what a power cut takes.
+//! A guess at which containers run on one machine, for labs that were saved without `hosts` in their `lab.json`.
 //!
 //! Compose knows one host only. But who shares a network namespace shares a machine in any case; and a lab
 //! that plays several hosts writes them into its addresses (10.10.1.11, 10.10.1.12, 10.10.2.11), as people do

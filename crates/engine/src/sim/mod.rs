@@ -111,6 +111,8 @@ pub struct World {
     rounds: u64,
     /// Empty between rounds, but for what the packets' numbers of cards mean.
     outbox: Outbox,
+    /// The servers of each host, if the lab names them. Nothing that is simulated depends on it.
+    hosts: Option<Arc<[Vec<ContainerIx>]>>,
 }
 
 /// The lanes of luck that belong to the world; containers have the ones after.
@@ -148,6 +150,7 @@ impl World {
             stirs: 0,
             rounds: 0,
             outbox: Outbox::default(),
+            hosts: None,
             spec,
             seed,
         };

@@ -23,6 +23,20 @@ const LOST: i32 = 255;
 const NOWHERE: u32 = u32::MAX;
 
 impl World {
+    /// The same world, with these servers on each host.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn with_hosts(&self, hosts: Vec<Vec<ContainerIx>>) -> World {
+        World { hosts: Some(hosts.into()), ..self.clone() }
+    }
+
+    /// The servers on the host of this one, itself among them.
+    #[doc(hidden)]
+    pub fn servers_beside(&self, ix: ContainerIx) -> Vec<ContainerIx> {
+        let named = self.hosts.iter().flat_map(|hosts| hosts.iter()).find(|host| host.contains(&ix));
+        named.cloned().unwrap_or_else(|| self.spec.machine_of(ix))
+    }
+
     /// The containers that go down with these: whoever shares their network namespaces, in order.
     pub fn all_on(&self, all: &[ContainerIx]) -> Vec<ContainerIx> {
         let home = |ix: ContainerIx| self.spec.container(ix).map(|own| own.namespace);

@@ -32,6 +32,22 @@ impl World {
         config: &Config,
         seed: Seed,
     ) -> World {
+        let share = |n: u16| u32::from(Slot::COUNT) * u32::from(n) / u32::from(masters);
+        let ranges: Vec<_> = (0..masters).map(|n| (share(n), share(n + 1) - 1)).collect();
+        World::ready_with(first_port, start, &ranges, replicas, config, seed)
+    }
+
+    /// As [`World::ready_at`], with a master for each range of slots: first and last.
+    #[doc(hidden)]
+    pub fn ready_with(
+        first_port: u16,
+        start: Time,
+        ranges: &[(u32, u32)],
+        replicas: u16,
+        config: &Config,
+        seed: Seed,
+    ) -> World {
+        let masters = ranges.len() as u16;
         let count = masters + replicas;
         let at: Vec<_> = (0..count).map(|n| (Ipv4Addr::LOCALHOST, first_port + n)).collect();
         let mut spec = Spec::loopback(start, config, &at);
@@ -43,7 +59,7 @@ impl World {
                 server.node_id = Some(ids[n]);
             }
         }
-        let line = |n| line(&ids, masters, first_port, n);
+        let line = |n| line(&ids, ranges, first_port, n);
         let lines: Vec<NodeLine> = (0..count).map(line).collect();
         let conf =
             |nodes| format!("{}vars currentEpoch {masters} lastVoteEpoch 0\n", Topology { nodes });
@@ -61,10 +77,13 @@ impl World {
     }
 }
 
-fn line(ids: &[NodeId], masters: u16, first_port: u16, n: u16) -> NodeLine {
+fn line(ids: &[NodeId], ranges: &[(u32, u32)], first_port: u16, n: u16) -> NodeLine {
+    let masters = ranges.len() as u16;
     let is_master = n < masters;
-    let share = |n: u16| (u32::from(Slot::COUNT) * u32::from(n) / u32::from(masters)) as u16;
-    let slots = || (share(n)..share(n + 1)).filter_map(Slot::new).collect();
+    let slots = || {
+        let (first, last) = ranges[usize::from(n)];
+        (first as u16..=last as u16).filter_map(Slot::new).collect()
+    };
     let port = first_port + n;
     NodeLine {
         id: ids[usize::from(n)],

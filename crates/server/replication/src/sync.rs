@@ -130,6 +130,13 @@ impl Replication {
         });
     }
 
+    /// The commands in the backlog that came after a former replica, now with this history, was promoted.
+    pub fn writes_missing_from(&self, promoted: &History) -> impl Iterator<Item = &Argv> {
+        let former = promoted.former.filter(|former| former.id == self.history.id);
+        let both = former.zip(self.backlog.as_ref());
+        both.into_iter().flat_map(|(former, backlog)| backlog.after(former.until - 1))
+    }
+
     /// Which acknowledged writes are not in the dataset that replaces this one.
     ///
     /// Where the new history grew out of this one, all that came after they parted is lost. If they

@@ -1,6 +1,7 @@
 //! All that can be told to the session: what the learner did, and what the browser reported.
 
 pub mod author;
+pub mod builder;
 pub mod class;
 pub mod console;
 pub mod desk;
@@ -11,14 +12,16 @@ pub mod hashing;
 pub mod keys;
 pub mod lab;
 pub mod lens;
+pub mod navigation;
 mod page;
 pub mod partition;
 pub mod paste;
 pub mod shelf;
 pub mod speed;
 pub mod storage;
+pub mod why;
 
-use crate::page::{Asked, Claims, ConsoleTab, Dialog, InspectorTab, Panel, Theme, Topic};
+use crate::page::{Asked, Claims, ConsoleTab, Dialog, InspectorTab, NarrationPace, Panel, Theme, Topic};
 use crate::say::Lang;
 use crate::shapes::action::Action;
 use crate::shapes::files::Upload;
@@ -181,6 +184,22 @@ pub enum Msg {
     Topic(Topic),
     /// Something in the topic "Hash a key".
     Hash(HashMsg),
+    /// Something in the topic "Build a cluster".
+    Build(builder::BuildMsg),
+    /// Something about a host of the preview or of the open lab.
+    Host(builder::HostMsg),
+    /// Another view, panel tab or selection in a view.
+    Navigate(navigation::NavigationMsg),
+    /// Opens an explanation, or closes it.
+    Why(Option<why::Question>),
+    /// Goes on from the chapter on the screen to the next one.
+    Continue,
+    /// Chooses how long chapters stay on the screen, and plays.
+    Pace(NarrationPace),
+    /// Moves the client behind the partition, or back.
+    ClientBehind(bool),
+    /// Moves a node's slots to the other masters, then removes it from the cluster.
+    Drain(ContainerIx),
     /// Cut a container off from everybody, or let it back.
     Isolate(ContainerIx),
     /// Look at a server: exactly at this one.

@@ -21,12 +21,12 @@ pub(crate) fn draw(
     members: &Members,
     ring: &Ring,
 ) -> (Option<HashView>, Option<KeyListView>) {
-    if session.topic == Topic::Hash { draw_topic(session, members, ring) } else { (None, None) }
+    if session.navigation.topic == Topic::Hash { draw_topic(session, members, ring) } else { (None, None) }
 }
 
 /// The fields' keys with their slots, which the ring names in this topic instead of the written keys.
 pub(crate) fn ring_keys(session: &Session) -> Option<Vec<(String, u16)>> {
-    (session.topic == Topic::Hash).then(|| with_slots(&session.hashing))
+    (session.navigation.topic == Topic::Hash).then(|| with_slots(&session.hashing))
 }
 
 /// Not inlined, so that it stays out of the code that the first lab needs.

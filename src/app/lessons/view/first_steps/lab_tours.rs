@@ -168,8 +168,8 @@ impl Words<'_> {
     }
     /// The machine with the most masters: after a failover one may have two.
     fn machine(&self) -> Vec<ContainerIx> {
-        let (spec, masters) = (self.run.world().spec(), self.masters());
-        let on = |ix: &ContainerIx| spec.machine_of(*ix);
+        let masters = self.masters();
+        let on = |ix: &ContainerIx| self.run.servers_beside(*ix);
         let count = |ix: &ContainerIx| on(ix).iter().filter(|ix| masters.contains(ix)).count();
         // Of equals the last is the greatest, and the first one is meant.
         masters.iter().rev().max_by_key(|ix| count(ix)).map(on).unwrap_or_default()

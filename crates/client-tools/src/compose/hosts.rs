@@ -1,0 +1,67 @@
+//! The `hosts` of `lab.json`: which services run on one machine, and in which zone it stands.
+//!
+//! Compose knows one host only, so nothing in a run depends on them. They say what fails together.
+
+use super::lab::LAB_FILE;
+use super::remark::{Code, FilePlace, Remarks};
+use crate::shapes::Spec;
+use crate::shapes::files::Files;
+use crate::words::from_json;
+use serde::{Deserialize, Serialize};
+
+/// One entry of `hosts`.
+#[derive(Clone, PartialEq, Eq, Debug, Default, Serialize, Deserialize)]
+#[non_exhaustive]
+pub struct DeclaredHost {
+    /// Its name.
+    pub name: String,
+    /// Its zone; empty if it has none.
+    #[serde(default, skip_serializing_if = "String::is_empty")]
+    pub zone: String,
+    /// The services or containers on it.
+    pub services: Vec<String>,
+}
+
+impl DeclaredHost {
+    /// A host with these services.
+    pub fn new(name: String, zone: String, services: Vec<String>) -> DeclaredHost {
+        DeclaredHost { name, zone, services }
+    }
+}
+
+#[derive(Deserialize)]
+struct HostsField {
+    hosts: Option<Vec<DeclaredHost>>,
+}
+
+/// The hosts that a project declares; None if its `lab.json` has no valid `hosts`.
+pub fn read(files: &Files) -> Option<Vec<DeclaredHost>> {
+    from_json::<HostsField>(files.get(LAB_FILE)?).ok()?.hosts
+}
+
+/// The project's `lab.json` with these hosts and all its other fields; None if it is not a JSON object.
+pub fn write(files: &Files, hosts: &[DeclaredHost]) -> Option<String> {
+    let mut lab: serde_json::Map<String, serde_json::Value> =
+        from_json(files.get(LAB_FILE).unwrap_or("{}")).ok()?;
+    lab.insert("hosts".into(), serde_json::to_value(hosts).ok()?);
+    Some(serde_json::to_string_pretty(&lab).ok()? + "\n")
+}
+
+/// Reports a malformed list, and services that do not exist.
+pub(super) fn check(files: &Files, spec: &Spec, remarks: &mut Remarks) {
+    let Some(text) = files.get(LAB_FILE) else { return };
+    let at = |line: usize| FilePlace::file(LAB_FILE).line(line as u32);
+    match from_json::<HostsField>(text) {
+        // Broken JSON has been reported with the other fields.
+        Err(error) if !error.is_data() => {}
+        Err(error) => remarks.add(&at(error.line()), Code::YamlBroken, [("text", error.to_string())]),
+        Ok(HostsField { hosts }) => {
+            let services = hosts.into_iter().flatten().flat_map(|host| host.services);
+            for name in services.filter(|name| spec.find(name).is_none()) {
+                let quoted = format!("\"{name}\"");
+                let line = text.lines().position(|line| line.contains(&quoted)).unwrap_or(0);
+                remarks.add(&at(line + 1), Code::ServiceMissing, [("name", name)]);
+            }
+        }
+    }
+}

@@ -1,0 +1,77 @@
+//! The topic "Build a cluster", and changes to the hosts of a lab.
+
+use serde::{Deserialize, Serialize};
+
+/// A number of the builder.
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize, Deserialize)]
+#[non_exhaustive]
+pub enum LayoutField {
+    /// Masters.
+    Masters,
+    /// Replicas per master.
+    Replicas,
+    /// Hosts.
+    Hosts,
+    /// Zones.
+    Zones,
+    /// `cluster-node-timeout`, in milliseconds.
+    Timeout,
+}
+
+/// What is done in the builder.
+#[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
+#[non_exhaustive]
+pub enum BuildMsg {
+    /// A field has this text.
+    Set(LayoutField, String),
+    /// Selects a node of the preview or of the create steps, by its index.
+    Select(usize),
+    /// Puts moved nodes back.
+    ResetMoves,
+    /// Starts the layout as a new lab.
+    Create,
+    /// Downloads the layout as a compose project.
+    Download,
+    /// Something in the create steps.
+    Steps(CreateStepsMsg),
+}
+
+/// What is done in the steps of `redis-cli --cluster create`.
+#[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
+#[non_exhaustive]
+pub enum CreateStepsMsg {
+    /// Opens the steps for the builder's layout.
+    OfLayout,
+    /// Opens the steps for the open lab, at this output line if it has it.
+    OfLab(String),
+    /// Opens the steps for this output of a real create; an empty text shows the field.
+    Paste(String),
+    /// Back to the builder.
+    Close,
+    /// Goes to a step, from 0.
+    Go(usize),
+    /// Goes to the step of an output line, by its index.
+    Line(usize),
+    /// Shows the next anti-affinity swap, and after the last one the result.
+    Swap,
+    /// Runs create one second later, which seeds other swaps.
+    Again,
+    /// Opens the steps for the same number of nodes on three hosts.
+    OnThreeHosts,
+    /// Shows all output lines, or those of the step.
+    AllLines(bool),
+    /// Goes on by itself, or stops.
+    Play(bool),
+}
+
+/// What is done to a host. Hosts and nodes are given by their index.
+#[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
+#[non_exhaustive]
+pub enum HostMsg {
+    /// Moves a node of the preview, or regroups a node of the open lab. One past the last host is a new one.
+    Move(usize, usize),
+    /// Puts a host into the zone with this name.
+    Zone(usize, String),
+    /// Starts all containers of a host, or cuts its power.
+    Power(usize, bool),
+}

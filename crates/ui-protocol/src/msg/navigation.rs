@@ -1,0 +1,23 @@
+//! Switching between views and panel tabs, and selecting something in a view.
+
+use crate::page::{NarrationPace, StageKind};
+use crate::view::navigation::SideTab;
+use serde::{Deserialize, Serialize};
+
+/// None of these changes the cluster, the time or the selected node.
+#[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
+#[non_exhaustive]
+pub enum NavigationMsg {
+    /// The page has started, with these pairs behind the `?` of its address and this stored pace.
+    Start(Vec<(String, String)>, NarrationPace),
+    /// Shows another view.
+    View(StageKind),
+    /// Shows the view as tables, or as a picture again.
+    AsText(bool),
+    /// Brings a tab of the side panel to the front.
+    Tab(SideTab),
+    /// Selects a slot in the view Slots.
+    Slot(u16),
+    /// Selects a log entry in the view Sequence, by its id, to highlight its causes.
+    Event(Option<u64>),
+}

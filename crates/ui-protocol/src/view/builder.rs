@@ -1,0 +1,78 @@
+//! The text column of the topic "Build a cluster".
+
+use crate::msg::builder::LayoutField;
+use crate::view::partition::Choice;
+use crate::view::rich::Rich;
+use serde::{Deserialize, Serialize};
+
+/// What the topic shows.
+#[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
+#[non_exhaustive]
+pub enum BuildView {
+    /// The builder's fields.
+    Form(LayoutForm),
+    /// One step of `--cluster create`.
+    Steps(CreateStepView),
+    /// The field for the output of a real create, and what is wrong with its text.
+    Paste(String),
+}
+
+/// The builder.
+#[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
+pub struct LayoutForm {
+    /// The number fields.
+    pub fields: Vec<NumberField>,
+    /// Why the last input was not taken; empty if it was.
+    pub error: String,
+    /// What the layout survives: whether the check passes, its heading and its reason.
+    pub checks: Vec<(bool, String, String)>,
+    /// The `--cluster create` command; None after a node was moved, when the project assigns slots itself.
+    pub command: Option<String>,
+}
+
+/// A number with buttons to lower and raise it.
+#[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
+pub struct NumberField {
+    /// Which.
+    pub field: LayoutField,
+    /// Its name.
+    pub label: String,
+    /// What it means.
+    pub note: String,
+    /// The text in the field.
+    pub text: String,
+    /// The next lower and the next higher value.
+    pub neighbours: [usize; 2],
+}
+
+/// One step of `--cluster create`.
+#[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
+pub struct CreateStepView {
+    /// The names of all steps.
+    pub names: Vec<String>,
+    /// The index of this one.
+    pub step: usize,
+    /// What happens in it.
+    pub title: String,
+    /// Why.
+    pub paragraphs: Vec<Rich>,
+    /// Whether the steps go on by themselves.
+    pub is_playing: bool,
+    /// What can be tried in it.
+    pub buttons: Vec<Choice>,
+    /// The output of this step, or all output.
+    pub lines: Vec<OutputLine>,
+    /// Whether all output is shown.
+    pub has_all_lines: bool,
+}
+
+/// A line that create printed.
+#[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
+pub struct OutputLine {
+    /// Its index in the whole output.
+    pub index: usize,
+    /// Its text.
+    pub text: String,
+    /// `current`, `marked`, `bad`, `unknown`, or several of them.
+    pub class: String,
+}

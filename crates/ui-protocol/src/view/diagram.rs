@@ -1,0 +1,95 @@
+//! A picture for the stage other than the ring, as shapes in pixels, and its text equivalent.
+
+use crate::msg::Msg;
+use crate::view::curve::Point;
+use crate::view::partition::Choice;
+use serde::{Deserialize, Serialize};
+
+/// The slots in one row of the view Slots.
+pub const SLOTS_PER_ROW: u16 = 128;
+
+/// A diagram. It scrolls if it is larger than the stage.
+#[derive(Clone, PartialEq, Debug, Default, Serialize, Deserialize)]
+pub struct Diagram {
+    /// What it shows.
+    pub title: String,
+    /// Width and height; zero if there is no picture.
+    pub size: (f64, f64),
+    /// From the bottom layer up.
+    pub shapes: Vec<Shape>,
+    /// What can be focused and pressed; drawn above the shapes.
+    pub targets: Vec<Target>,
+    /// The height and shapes of a top part that stays while the rest scrolls. Such a diagram follows its end.
+    pub header: Option<(f64, Vec<Shape>)>,
+    /// The grid of slots, if it has one.
+    pub slot_grid: Option<SlotGrid>,
+    /// Where a dragged node can be dropped: left and right edge, and the host's index.
+    pub drop_zones: Vec<(f64, f64, usize)>,
+    /// The same as text; filled instead of the picture when that is asked for.
+    pub tables: Vec<Table>,
+    /// A sentence below it: a hint, or what is selected.
+    pub status: String,
+    /// Drop-down lists below it, each with its label.
+    pub menus: Vec<(String, Vec<Choice>)>,
+    /// Buttons below it.
+    pub buttons: Vec<Choice>,
+}
+
+/// Something that is drawn, with its classes in the styles.
+#[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
+#[non_exhaustive]
+pub enum Shape {
+    /// Classes, and SVG path data.
+    Path(String, String),
+    /// Classes, the start of the baseline, and the text.
+    Text(String, Point, String),
+}
+
+/// A group of shapes that is a button.
+#[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
+pub struct Target {
+    /// Its classes.
+    pub class: String,
+    /// Its name for a screen reader.
+    pub label: String,
+    /// What it looks like.
+    pub shapes: Vec<Shape>,
+    /// What pressing it does.
+    pub msg: Msg,
+    /// Whether it is selected.
+    pub is_pressed: bool,
+    /// The name of the running node that it is: the node's keys work on it.
+    pub node: Option<String>,
+    /// The index of the node, if it can be dragged to another host.
+    pub drag: Option<usize>,
+}
+
+/// Where the 128 × 128 slots are.
+#[derive(Clone, Copy, PartialEq, Debug, Serialize, Deserialize)]
+pub struct SlotGrid {
+    /// The top left corner.
+    pub origin: Point,
+    /// The side of one cell.
+    pub cell: f64,
+    /// The selected slot.
+    pub selected: u16,
+}
+
+impl SlotGrid {
+    /// The slot at a point, or the nearest one.
+    pub fn slot_at(&self, at: Point) -> u16 {
+        let index = |offset: f64| ((offset / self.cell) as u16).min(SLOTS_PER_ROW - 1);
+        index(at.y - self.origin.y) * SLOTS_PER_ROW + index(at.x - self.origin.x)
+    }
+}
+
+/// A table whose first column names the rows.
+#[derive(Clone, PartialEq, Debug, Default, Serialize, Deserialize)]
+pub struct Table {
+    /// Its caption.
+    pub caption: String,
+    /// The headings of its columns.
+    pub columns: Vec<String>,
+    /// Its rows.
+    pub rows: Vec<Vec<String>>,
+}

@@ -1,0 +1,18 @@
+//! What stands above the narration, whichever chapter is shown.
+
+use crate::view::partition::Choice;
+use crate::view::rich::Rich;
+use serde::{Deserialize, Serialize};
+
+/// Notes on the cluster at this moment, and the client's side of a partition.
+#[derive(Clone, PartialEq, Debug, Default, Serialize, Deserialize)]
+pub struct Hints {
+    /// The acknowledged writes that are lost or will be, by name.
+    pub lost_writes: Option<Rich>,
+    /// Other notes.
+    pub notes: Vec<Rich>,
+    /// The two sides that the client can be on; empty without a partition.
+    pub sides: Vec<Choice>,
+    /// Writes a key on the master that is cut off.
+    pub write: Option<Choice>,
+}

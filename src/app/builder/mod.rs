@@ -1,0 +1,208 @@
+//! The topic "Build a cluster": a layout with its preview, and `--cluster create` step by step.
+//!
+//! Nothing here touches the open run. The session starts the project when Create is pressed.
+
+pub(crate) mod layout;
+mod plan;
+mod project;
+mod simulation;
+pub(crate) mod steps;
+mod transcript;
+pub(crate) mod view;
+
+use crate::app::context::Context;
+use crate::app::effects::{Kept, Wish};
+use crate::app::navigation::query;
+use crate::compose::{self, Files};
+use crate::say::Lang;
+use crate::seam::msg::builder::{BuildMsg, CreateStepsMsg, LayoutField};
+use layout::{ClusterLayout, LayoutError};
+use plan::Plan;
+use std::cell::OnceCell;
+use steps::{CreateSteps, Source, Step};
+use transcript::TranscriptError;
+
+/// Under this key the layout is stored, as the query of its address.
+const STORAGE_KEY: &str = "layout";
+/// The name of the downloaded project.
+pub(crate) const ARCHIVE: &str = "slotlab-cluster.zip";
+
+#[derive(Debug, Default)]
+pub(crate) struct Builder {
+    layout: ClusterLayout,
+    /// Computed on first use.
+    plan: OnceCell<Plan>,
+    /// The field that was changed last with its text, which may be no valid value.
+    typed: Option<(LayoutField, String)>,
+    error: Option<BuildError>,
+    /// A node of the preview or of the steps.
+    selected: Option<usize>,
+    screen: Screen,
+}
+
+#[derive(Debug, Default)]
+enum Screen {
+    #[default]
+    Form,
+    Paste(Option<TranscriptError>),
+    Steps(Box<CreateSteps>),
+}
+
+#[derive(Debug)]
+enum BuildError {
+    Layout(LayoutError),
+    /// Create makes no plan for the open lab's servers.
+    NoCreate,
+}
+
+impl Builder {
+    /// With the layout that this browser has saved.
+    pub(crate) fn restore(kept: &Kept) -> Builder {
+        let Some(stored) = kept.always.get(STORAGE_KEY) else { return Builder::default() };
+        let pairs = stored.split('&').filter_map(|pair| pair.split_once('='));
+        let pairs: Vec<_> = pairs.map(|(name, value)| (name.to_owned(), value.to_owned())).collect();
+        Builder::of_pairs(&pairs)
+    }
+
+    /// With the layout that an address describes.
+    pub(crate) fn of_pairs(pairs: &[(String, String)]) -> Builder {
+        let (layout, error) = ClusterLayout::from_pairs(pairs);
+        Builder { layout, error: error.map(BuildError::Layout), ..Builder::default() }
+    }
+
+    pub(crate) fn layout(&self) -> &ClusterLayout {
+        &self.layout
+    }
+
+    fn plan(&self) -> &Plan {
+        self.plan.get_or_init(|| project::plan(&self.layout))
+    }
+
+    pub(crate) fn steps(&self) -> Option<&CreateSteps> {
+        if let Screen::Steps(steps) = &self.screen { Some(steps) } else { None }
+    }
+
+    pub(crate) fn awaits_output(&self) -> bool {
+        matches!(self.screen, Screen::Paste(_))
+    }
+
+    /// The layout as a compose project.
+    pub(crate) fn project(&self, lang: Lang) -> Files {
+        project::files(&self.layout, self.plan(), lang)
+    }
+
+    /// Wall time passes, in microseconds.
+    pub(crate) fn pass(&mut self, elapsed: u64) {
+        if let Screen::Steps(steps) = &mut self.screen {
+            steps.pass(elapsed);
+        }
+    }
+
+    pub(crate) fn update(&mut self, msg: BuildMsg, cx: &mut Context<'_>) {
+        match msg {
+            BuildMsg::Set(field, text) => {
+                match self.layout.with(field, &text) {
+                    Ok(layout) => self.set_layout(layout, cx),
+                    Err(error) => self.error = Some(BuildError::Layout(error)),
+                }
+                self.typed = Some((field, text));
+            }
+            BuildMsg::Select(node) => self.selected = Some(node),
+            BuildMsg::ResetMoves => {
+                let mut layout = self.layout.clone();
+                layout.reset_moves();
+                self.set_layout(layout, cx);
+            }
+            BuildMsg::Create => {
+                (self.screen, self.typed, self.selected) = (Screen::Form, None, None);
+                self.set_layout(self.layout.clone(), cx);
+            }
+            BuildMsg::Download => {
+                let files = self.project(cx.page.lang);
+                let files = files.iter().map(|(path, text)| (path.to_owned(), text.to_owned()));
+                cx.effects.push(Wish::Pack { name: ARCHIVE.into(), files: files.collect() });
+            }
+            BuildMsg::Steps(msg) => self.on_steps(msg, cx),
+            _ => {}
+        }
+    }
+
+    pub(crate) fn move_node(&mut self, node: usize, host: usize, cx: &mut Context<'_>) {
+        let mut layout = self.layout.clone();
+        if layout.move_node(node, host) {
+            self.set_layout(layout, cx);
+            self.selected = Some(node);
+        }
+    }
+
+    fn set_layout(&mut self, layout: ClusterLayout, cx: &mut Context<'_>) {
+        if !layout.assigns_like(&self.layout) {
+            (self.plan, self.selected) = (OnceCell::new(), None);
+        }
+        cx.effects.persist(STORAGE_KEY, query(&layout.to_pairs()));
+        (self.layout, self.error) = (layout, None);
+    }
+
+    fn on_steps(&mut self, msg: CreateStepsMsg, cx: &mut Context<'_>) {
+        let lang = cx.page.lang;
+        match (msg, &mut self.screen) {
+            (CreateStepsMsg::OfLayout, _) => self.open(self.simulate(lang, Source::Layout), cx),
+            (CreateStepsMsg::OfLab(line), _) => {
+                self.open(cx.run.as_ref().and_then(CreateSteps::of_run), cx);
+                self.go_to_text(&line);
+            }
+            (CreateStepsMsg::Paste(text), _) => match CreateSteps::pasted(&text) {
+                Ok(steps) => self.open(Some(steps), cx),
+                Err(error) => {
+                    self.screen = Screen::Paste(Some(error).filter(|_| !text.trim().is_empty()));
+                    cx.effects.push(Wish::Focus("create-output"));
+                }
+            },
+            (CreateStepsMsg::Close, _) => {
+                (self.screen, self.selected) = (Screen::Form, None);
+                cx.effects.push(Wish::Focus("build-title"));
+            }
+            (CreateStepsMsg::Again, Screen::Steps(steps)) => {
+                if let Some(again) = steps.again() {
+                    **steps = again;
+                }
+            }
+            (CreateStepsMsg::OnThreeHosts, Screen::Steps(steps)) => {
+                let numbers = [("masters", steps.transcript.plan.masters().len()), ("replicas", steps.replicas())];
+                let other = Builder::of_pairs(&numbers.map(|(name, it)| (name.to_owned(), it.to_string())));
+                let other = other.simulate(lang, Source::Hypothetical);
+                self.open(other.map(|mut other| { other.step = Step::Affinity; other }), cx);
+            }
+            (CreateStepsMsg::Go(step), Screen::Steps(steps)) => {
+                steps.go(step);
+                cx.effects.push(Wish::Top);
+            }
+            (CreateStepsMsg::Line(line), Screen::Steps(steps)) => self.selected = steps.go_to_line(line),
+            (CreateStepsMsg::Swap, Screen::Steps(steps)) => steps.next_swap(),
+            (CreateStepsMsg::AllLines(all), Screen::Steps(steps)) => steps.has_all_lines = all,
+            (CreateStepsMsg::Play(plays), Screen::Steps(steps)) => steps.playing = plays.then_some(0),
+            _ => {}
+        }
+    }
+
+    fn simulate(&self, lang: Lang, source: Source) -> Option<CreateSteps> {
+        let spec = compose::read(&self.project(lang)).spec?;
+        CreateSteps::simulated(&spec, self.layout.replicas, source)
+    }
+
+    fn open(&mut self, steps: Option<CreateSteps>, cx: &mut Context<'_>) {
+        (self.selected, self.error) = (None, steps.is_none().then_some(BuildError::NoCreate));
+        self.screen = steps.map_or(Screen::Form, |steps| Screen::Steps(Box::new(steps)));
+        cx.effects.push(Wish::Top);
+        cx.effects.push(Wish::Focus("build-title"));
+    }
+
+    /// Goes to the step of the output line with this text, if there is one.
+    fn go_to_text(&mut self, text: &str) {
+        if let Screen::Steps(steps) = &mut self.screen
+            && let Some(line) = steps.transcript.lines.iter().position(|line| line.text == text.trim_end())
+        {
+            self.selected = steps.go_to_line(line);
+        }
+    }
+}

@@ -1,0 +1,148 @@
+//! What `--cluster create` decides for a list of nodes, computed by the functions that the simulated redis-cli uses.
+
+use crate::manager::affinity::{Placement, Swap, optimise_observed};
+use crate::manager::allocate::{group_by_host, interleave, slot_ranges};
+use crate::manager::assign::assign;
+use crate::words::NodeId;
+use crate::words::order::Arrange;
+
+/// So many swaps can be looked at one by one.
+const MAX_SHOWN_SWAPS: usize = 10;
+
+/// A node of the plan. Other nodes are given by their places among create's arguments.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub(crate) struct PlannedNode {
+    pub(crate) host: String,
+    pub(crate) port: String,
+    pub(crate) id: NodeId,
+    /// Its first and last slot, if it becomes a master.
+    pub(crate) slots: Option<(u32, u32)>,
+    /// Its master in the "Adding replica" lines.
+    pub(crate) draft: Option<usize>,
+    /// Its master in the end.
+    pub(crate) master: Option<usize>,
+}
+
+impl PlannedNode {
+    pub(super) fn new(host: &str, port: &str, id: NodeId) -> PlannedNode {
+        PlannedNode { host: host.into(), port: port.into(), id, slots: None, draft: None, master: None }
+    }
+    pub(crate) fn address(&self) -> String {
+        format!("{}:{}", self.host, self.port)
+    }
+}
+
+/// What the anti-affinity optimiser did.
+#[derive(Clone, PartialEq, Eq, Debug, Default)]
+pub(crate) struct Swaps {
+    pub(crate) first: Vec<Swap>,
+    pub(crate) tried: usize,
+    pub(crate) kept: usize,
+}
+
+#[derive(Clone, PartialEq, Eq, Debug, Default)]
+pub(crate) struct Plan {
+    pub(crate) nodes: Vec<PlannedNode>,
+    /// None if they cannot be known: they depend on the second in which create ran.
+    pub(crate) swaps: Option<Swaps>,
+}
+
+/// The master of each node; None for a master.
+pub(crate) type Pairs = Vec<Option<usize>>;
+
+impl Plan {
+    /// The plan that create makes in this second of Unix time.
+    pub(super) fn compute(nodes: Vec<PlannedNode>, replicas: usize, second: u64) -> Plan {
+        let mut plan = Plan { nodes, swaps: None };
+        let turns = plan.turns();
+        let (masters, rest) = turns.split_at(plan.nodes.len() / (replicas + 1));
+        let draft = assign(&plan.hosts(), masters, rest, replicas);
+        for (&master, range) in masters.iter().zip(slot_ranges(masters.len())) {
+            plan.nodes[master].slots = Some(range);
+        }
+        for &(replica, master) in draft.pairs.iter().chain(draft.extra.iter().flatten()) {
+            plan.nodes[replica].draft = Some(master);
+        }
+        let (pairs, swaps) = plan.optimise(second);
+        plan.nodes.iter_mut().zip(pairs).for_each(|(node, master)| node.master = master);
+        Plan { swaps: Some(swaps), ..plan }
+    }
+
+    /// The final pairs that the draft leads to in this second, and the swaps on the way.
+    pub(super) fn optimise(&self, second: u64) -> (Pairs, Swaps) {
+        let ids: Vec<NodeId> = self.nodes.iter().map(|node| node.id).collect();
+        let masters: Vec<_> = self.nodes.iter().map(|node| Some(ids[node.draft?])).collect();
+        let mut placement = Placement::new(&self.hosts(), &ids, &masters);
+        let mut swaps = Swaps::default();
+        optimise_observed(&mut placement, second, &mut |swap| {
+            swaps.tried += 1;
+            swaps.kept += usize::from(swap.after <= swap.before);
+            if swaps.first.len() < MAX_SHOWN_SWAPS {
+                swaps.first.push(swap);
+            }
+        });
+        let place = |id: Option<NodeId>| ids.iter().position(|own| Some(*own) == id);
+        (placement.masters().map(place).collect(), swaps)
+    }
+
+    fn hosts(&self) -> Vec<&str> {
+        self.nodes.iter().map(|node| node.host.as_str()).collect()
+    }
+    /// The nodes of each host.
+    pub(crate) fn groups(&self) -> Vec<Vec<usize>> {
+        group_by_host(&self.hosts())
+    }
+    /// The order in which create takes the nodes.
+    pub(crate) fn turns(&self) -> Vec<usize> {
+        interleave(&self.groups())
+    }
+    /// In the order of their slots.
+    pub(crate) fn masters(&self) -> Vec<usize> {
+        let mut masters: Vec<usize> =
+            (0..self.nodes.len()).filter(|node| self.nodes[*node].slots.is_some()).collect();
+        masters.arrange_by(|node| self.nodes[*node].slots);
+        masters
+    }
+    pub(crate) fn draft(&self) -> Pairs {
+        self.nodes.iter().map(|node| node.draft).collect()
+    }
+    pub(crate) fn result(&self) -> Pairs {
+        self.nodes.iter().map(|node| node.master).collect()
+    }
+
+    /// The pairs before the swap with this index, and with it.
+    pub(crate) fn around_swap(&self, index: usize) -> Option<(Swap, Pairs, Pairs)> {
+        let all = &self.swaps.as_ref()?.first;
+        let swap = *all.get(index)?;
+        let mut before = self.draft();
+        for earlier in all[..index].iter().filter(|it| it.after <= it.before) {
+            before.swap(earlier.replicas[0], earlier.replicas[1]);
+        }
+        let mut after = before.clone();
+        after.swap(swap.replicas[0], swap.replicas[1]);
+        Some((swap, before, after))
+    }
+
+    /// What the shard of one master adds to the anti-affinity score.
+    pub(crate) fn shard_score(&self, pairs: &Pairs, master: usize) -> u64 {
+        let replicas = (0..pairs.len()).filter(|node| pairs[*node] == Some(master));
+        let shard: Vec<usize> = std::iter::once(master).chain(replicas).collect();
+        let hosts: Vec<&str> = shard.iter().map(|node| self.nodes[*node].host.as_str()).collect();
+        // Pasted output may lack the ids; any distinct ones give the same score.
+        let id = |nth: usize| NodeId(std::array::from_fn(|at| if at < 2 { (nth >> (8 * at)) as u8 } else { 0 }));
+        let ids: Vec<NodeId> = (0..shard.len()).map(id).collect();
+        let masters: Vec<_> = (0..shard.len()).map(|nth| (0 < nth).then_some(ids[0])).collect();
+        Placement::new(&hosts, &ids, &masters).score()
+    }
+    pub(crate) fn score(&self, pairs: &Pairs) -> u64 {
+        self.masters().into_iter().map(|master| self.shard_score(pairs, master)).sum()
+    }
+
+    /// The shortest part of the addresses that tells the nodes apart.
+    pub(crate) fn names(&self) -> Vec<String> {
+        let parts: [fn(&PlannedNode) -> String; 2] = [|it| it.port.clone(), |it| it.host.clone()];
+        let named = |part: fn(&PlannedNode) -> String| self.nodes.iter().map(part).collect::<Vec<_>>();
+        let differ = |names: &Vec<String>| (0..names.len()).all(|n| !names[..n].contains(&names[n]));
+        parts.into_iter().map(named).find(differ).unwrap_or_else(|| named(PlannedNode::address))
+    }
+}

@@ -1,0 +1,142 @@
+//! Going through one `--cluster create`, step by step.
+
+use super::layout::MAX_NODES;
+use super::simulation::{self, CreateOutput};
+use super::transcript::{Transcript, TranscriptError};
+use crate::app::run::Run;
+use crate::shapes::Spec;
+use crate::words::Millis;
+
+/// The steps, in order.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub(crate) enum Step {
+    Masters,
+    Slots,
+    Draft,
+    Affinity,
+    Epochs,
+    Meet,
+    Replicate,
+    Check,
+}
+
+impl Step {
+    pub(crate) const ALL: [Step; 8] = [
+        Step::Masters,
+        Step::Slots,
+        Step::Draft,
+        Step::Affinity,
+        Step::Epochs,
+        Step::Meet,
+        Step::Replicate,
+        Step::Check,
+    ];
+}
+
+/// How long a step stays while they play, in microseconds.
+const STEP_US: u64 = 12_000_000;
+
+/// Whose create it is.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub(crate) enum Source {
+    /// The builder's layout, which can then be created.
+    Layout,
+    /// The one that made the open lab's cluster.
+    Lab,
+    /// One that the open lab has not run.
+    Hypothetical,
+    Pasted,
+}
+
+#[derive(Debug)]
+pub(crate) struct CreateSteps {
+    pub(crate) transcript: Transcript,
+    pub(crate) source: Source,
+    /// What can be created again.
+    spec: Option<Spec>,
+    pub(crate) step: Step,
+    /// The swap that is shown instead of the result.
+    pub(crate) swap: Option<usize>,
+    pub(crate) has_all_lines: bool,
+    /// For how long this step has been playing, in microseconds.
+    pub(crate) playing: Option<u64>,
+}
+
+impl CreateSteps {
+    fn new(transcript: Transcript, source: Source, spec: Option<Spec>) -> CreateSteps {
+        let step = Step::ALL[transcript.failure().and_then(|line| line.step).unwrap_or(0)];
+        CreateSteps { transcript, source, spec, step, swap: None, has_all_lines: false, playing: None }
+    }
+
+    pub(super) fn pasted(text: &str) -> Result<CreateSteps, TranscriptError> {
+        Transcript::read(text).map(|transcript| CreateSteps::new(transcript, Source::Pasted, None))
+    }
+
+    /// The swaps are taken only if they lead to the pairs that were printed.
+    fn of_output(output: &CreateOutput, source: Source, spec: &Spec) -> Option<CreateSteps> {
+        let mut transcript = Transcript::read(&output.text).ok()?;
+        let (pairs, swaps) = transcript.plan.optimise(output.planned_at()?.unix_s());
+        transcript.plan.swaps = (pairs == transcript.plan.result()).then_some(swaps);
+        Some(CreateSteps::new(transcript, source, Some(spec.clone())))
+    }
+
+    pub(super) fn simulated(spec: &Spec, replicas: usize, source: Source) -> Option<CreateSteps> {
+        let output = (spec.servers().count() <= MAX_NODES).then(|| simulation::run_create(spec, replicas))??;
+        CreateSteps::of_output(&output, source, spec)
+    }
+
+    /// The last create of a run; if it has none, the one that its servers would get.
+    pub(super) fn of_run(run: &Run) -> Option<CreateSteps> {
+        if let Some(output) = CreateOutput::find(run.timeline().whole_log()) {
+            return CreateSteps::of_output(&output, Source::Lab, run.built());
+        }
+        let (servers, masters) = (run.built().servers().count(), run.world().service().owners().len());
+        let replicas = (servers / masters.max(3)).saturating_sub(1);
+        CreateSteps::simulated(run.built(), replicas, Source::Hypothetical)
+    }
+
+    pub(crate) fn replicas(&self) -> usize {
+        let plan = &self.transcript.plan;
+        (plan.nodes.len() / plan.masters().len().max(1)).saturating_sub(1)
+    }
+
+    pub(crate) fn can_run_again(&self) -> bool {
+        self.spec.is_some()
+    }
+
+    /// The same create one second later, in a scratch world.
+    pub(super) fn again(&self) -> Option<CreateSteps> {
+        let spec = self.spec.as_ref()?;
+        let later = Spec { start: spec.start + Millis::from_s(1), ..spec.clone() };
+        let again = CreateSteps::simulated(&later, self.replicas(), Source::Hypothetical)?;
+        Some(CreateSteps { step: self.step, ..again })
+    }
+
+    pub(super) fn go(&mut self, step: usize) {
+        if let Some(step) = Step::ALL.get(step) {
+            (self.step, self.swap, self.playing) = (*step, None, self.playing.map(|_| 0));
+        }
+    }
+
+    /// Goes to the step of a line, and returns the node that it is about.
+    pub(super) fn go_to_line(&mut self, index: usize) -> Option<usize> {
+        let line = self.transcript.lines.get(index)?;
+        let (step, node) = (line.step?, line.nodes.first().copied());
+        self.go(step);
+        node
+    }
+
+    pub(super) fn next_swap(&mut self) {
+        let shown = self.transcript.plan.swaps.as_ref().map_or(0, |swaps| swaps.first.len());
+        self.swap = Some(self.swap.map_or(0, |swap| swap + 1)).filter(|swap| *swap < shown);
+    }
+
+    /// Wall time passes, in microseconds.
+    pub(super) fn pass(&mut self, elapsed: u64) {
+        self.playing = self.playing.map(|shown| shown + elapsed);
+        if self.playing.is_some_and(|shown| STEP_US <= shown) {
+            self.go(self.step as usize + 1);
+            self.playing = self.playing.filter(|_| self.step != Step::Check);
+        }
+    }
+}

@@ -1,0 +1,55 @@
+//! On which side of a partition the client is. Behind it, the prompt and the application run in a cut-off container.
+
+use super::operations::applications;
+use super::partition::{Cut, Harm, Scope};
+use crate::app::console::terminal::Foreground;
+use crate::app::context::Context;
+use crate::app::run::Run;
+use crate::shapes::spec::ContainerIx;
+use crate::sim::{Action, Application, Place};
+
+/// The latest partition, if it has two sides between which nothing passes.
+pub(crate) fn partition(run: &Run) -> Option<Cut> {
+    let is_split = |cut: &Cut| cut.scope == Scope::Others && cut.harm == Some(Harm::Stop);
+    Cut::latest(run.world().rules()).filter(is_split)
+}
+
+/// The node that a client on one side talks to: a master if there is one.
+pub(crate) fn entry_node(run: &Run, cut: &Cut, is_behind: bool) -> Option<ContainerIx> {
+    let side = run.world().nodes().filter(|(ix, _)| cut.behind.contains(ix) == is_behind);
+    side.min_by_key(|(_, node)| node.cluster().me().slots().is_empty()).map(|(ix, _)| ix)
+}
+
+/// Whether the program that has the keyboard runs behind the partition.
+pub(crate) fn is_behind(run: &Run, cut: &Cut, front: Option<Foreground>) -> bool {
+    let place = match front {
+        Some(Foreground::Cli(client)) => run.places.get(&client).copied(),
+        Some(Foreground::Shell(place)) => Some(place),
+        Some(Foreground::Fresh(_)) | None => None,
+    };
+    matches!(place, Some(Place::Container(ix)) if cut.behind.contains(&ix))
+}
+
+/// Moves a running application, and opens a prompt if the side is behind the partition. Returns the node there.
+pub(crate) fn move_client(cx: &mut Context<'_>, is_behind: bool) -> Option<ContainerIx> {
+    let run = cx.run.as_ref()?;
+    let node = entry_node(run, &partition(run)?, is_behind)?;
+    let at = if is_behind { Place::Container(node) } else { Place::Host };
+    let (address, running) = (run.world().front_door(node), applications(run));
+    let mut argv = ["-c", "-h", &address.ip().to_string(), "-p", &address.port().to_string()]
+        .map(str::to_owned)
+        .to_vec();
+    if let Some(password) = run.given_password(node) {
+        argv.extend(["--no-auth-warning", "-a", password].map(str::to_owned));
+    }
+    for &client in &running {
+        cx.act(Action::CloseClient(client));
+    }
+    if !running.is_empty() {
+        cx.act(Action::StartApplication { at, door: node, application: Application::default() });
+    }
+    if is_behind {
+        cx.act(Action::OpenClient { at, argv });
+    }
+    Some(node)
+}

@@ -1,0 +1,111 @@
+//! Which topic, view and panel tab are open, and what is selected in the views.
+
+pub(crate) mod view;
+
+use crate::seam::page::{Page, StageKind, Topic};
+use crate::seam::view::navigation::{PanelLayout, SideTab};
+use crate::sim::EntryId;
+use crate::words::Slot;
+
+/// The stage's least width, with the narrowest text column beside it. In pixels, like the others.
+const MIN_SCENE: f64 = 820.0;
+/// In a narrower window, panels go below the stage.
+const MIN_BESIDE: f64 = 840.0;
+
+#[derive(Debug)]
+pub(crate) struct Navigation {
+    pub(crate) topic: Topic,
+    /// Each topic's view, in the order of [`Topic::ALL`].
+    views: Vec<StageKind>,
+    pub(crate) is_text: bool,
+    /// Whether the embedding article named a topic or a view, so that its reader may switch views.
+    pub(crate) was_requested: bool,
+    /// The tab that was opened or chosen last.
+    pub(crate) front: SideTab,
+    pub(crate) slot: Option<Slot>,
+    pub(crate) event: Option<EntryId>,
+}
+
+impl Default for Navigation {
+    fn default() -> Navigation {
+        Navigation {
+            topic: Topic::default(),
+            views: Topic::ALL.iter().copied().map(default_view).collect(),
+            is_text: false,
+            was_requested: false,
+            front: SideTab::Text,
+            slot: None,
+            event: None,
+        }
+    }
+}
+
+pub(crate) fn default_view(topic: Topic) -> StageKind {
+    if topic == Topic::Build { StageKind::Hosts } else { StageKind::Ring }
+}
+
+impl Navigation {
+    fn index(&self) -> usize {
+        Topic::ALL.iter().position(|topic| *topic == self.topic).unwrap_or(0)
+    }
+    pub(crate) fn view(&self) -> StageKind {
+        self.views[self.index()]
+    }
+    pub(crate) fn set_view(&mut self, view: StageKind) {
+        let index = self.index();
+        self.views[index] = view;
+    }
+    /// Opens a topic, with its text in front.
+    pub(crate) fn open(&mut self, topic: Topic) {
+        (self.topic, self.front) = (topic, SideTab::Text);
+    }
+    /// Opens the topic "Fail over" with a picture of this view.
+    pub(crate) fn show_cluster(&mut self, view: StageKind) {
+        self.open(Topic::Failover);
+        self.set_view(view);
+        self.is_text = false;
+    }
+}
+
+/// The first layout that leaves the stage its width beside these panels. The widths are those of the style sheets.
+pub(crate) fn panel_layout(page: &Page, panels: &[SideTab]) -> PanelLayout {
+    let window = page.window.0;
+    let width = |panel: &SideTab| match panel {
+        SideTab::Files => (0.32 * window).clamp(344.0, 560.0),
+        SideTab::KeyList if 1200.0 <= window => 400.0,
+        SideTab::KeyList => 340.0,
+        _ => 328.0,
+    };
+    let share_a_column = panels.contains(&SideTab::Node) && panels.contains(&SideTab::KeyList);
+    let fits = |panels: f64| MIN_SCENE <= window - panels;
+    match panels.len() {
+        0 => PanelLayout::Columns,
+        _ if window < MIN_BESIDE => PanelLayout::Sheet,
+        _ if !share_a_column && fits(panels.iter().map(width).sum()) => PanelLayout::Columns,
+        2.. if fits((0.32 * window).clamp(344.0, 460.0)) => PanelLayout::Tabs,
+        _ => PanelLayout::TextTab,
+    }
+}
+
+/// The tabs of the side panel in a layout.
+pub(crate) fn tabs(layout: PanelLayout, panels: &[SideTab]) -> Vec<SideTab> {
+    match layout {
+        PanelLayout::Columns => Vec::new(),
+        PanelLayout::Tabs => panels.to_vec(),
+        _ => [&[SideTab::Text], panels].concat(),
+    }
+}
+
+/// `name=value&…`, with everything but unreserved characters percent-encoded.
+pub(crate) fn query(pairs: &[(&str, String)]) -> String {
+    let byte = |byte: u8| match byte {
+        b'a'..=b'z' | b'A'..=b'Z' | b'0'..=b'9' | b'-' | b'_' | b'.' | b':' | b',' => {
+            char::from(byte).to_string()
+        }
+        _ => format!("%{byte:02X}"),
+    };
+    let pair = |(name, value): &(&str, String)| {
+        format!("{name}={}", value.bytes().map(byte).collect::<String>())
+    };
+    pairs.iter().map(pair).collect::<Vec<_>>().join("&")
+}

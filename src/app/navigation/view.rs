@@ -1,0 +1,51 @@
+//! The bar with topics and views, the page's address, and which parts of the page are visible.
+
+use super::{default_view, panel_layout, query};
+use crate::app::Session;
+use crate::app::lessons::PartPhase;
+use crate::seam::msg::speed::Tempo;
+use crate::seam::page::Topic;
+use crate::seam::view::navigation::NavigationView;
+
+pub(crate) fn draw(session: &Session) -> NavigationView {
+    let (state, is_embedded) = (&session.navigation, session.article.is_some());
+    let (tabs, front) = session.side_tabs();
+    let is_untouched = session.run.as_ref().is_none_or(|run| run.timeline().horizon() <= run.zero());
+    let reads_lesson = session.class.at.as_ref().is_some_and(|at| at.stage != PartPhase::Work);
+    NavigationView {
+        topic: state.topic,
+        view: session.stage_kind(),
+        is_text: state.is_text,
+        has_topics: !is_embedded,
+        has_views: !is_embedded || state.was_requested,
+        hides_time: match state.topic {
+            Topic::Failover => false,
+            Topic::Build => true,
+            _ => is_untouched && !session.playback.playing,
+        },
+        hides_tools: reads_lesson && session.page.is_tight(),
+        query: address(session),
+        pace: (session.playback.tempo == Tempo::Auto).then_some(session.playback.pace),
+        panel_layout: panel_layout(&session.page, &session.side_panels()),
+        tabs,
+        front,
+    }
+}
+
+/// The address from its `?` on; empty for the first topic and view.
+pub(crate) fn address(session: &Session) -> String {
+    let state = &session.navigation;
+    let mut pairs = Vec::new();
+    if state.topic != Topic::default() {
+        pairs.push(("topic", state.topic.name().to_owned()));
+    }
+    match state.topic {
+        Topic::Hash => pairs.push(("key", session.hashing.key().to_owned())),
+        Topic::Build => pairs.extend(session.builder.layout().to_pairs()),
+        _ => {}
+    }
+    if state.view() != default_view(state.topic) {
+        pairs.push(("view", state.view().name().to_owned()));
+    }
+    if pairs.is_empty() { String::new() } else { format!("?{}", query(&pairs)) }
+}

@@ -1,0 +1,49 @@
+//! How long a chapter stays at the speed Auto: until Next is pressed, or for the time that its text takes to read.
+
+use super::state::Playback;
+use crate::app::effects::Effects;
+use crate::app::run::Run;
+use crate::app::run::story_steps::Beat;
+use crate::say::Lang;
+use crate::seam::page::NarrationPace;
+use crate::story::tell::Teller;
+
+/// The time to read one letter, in microseconds: about 230 English words a minute.
+const LETTER_US: u64 = 45_000;
+/// A Hangul syllable says as much as so many letters.
+const LETTERS_PER_SYLLABLE: u64 = 2;
+
+impl Playback {
+    pub(crate) fn set_pace(&mut self, pace: NarrationPace, effects: &mut Effects) {
+        self.pace = pace;
+        effects.persist(NarrationPace::STORAGE_KEY, pace.name());
+    }
+
+    /// Next was pressed.
+    pub(crate) fn go_on(&mut self) {
+        self.director.release(self.playing);
+        self.play();
+    }
+
+    /// Gives the beat that has just come on the screen its time. Only where `can_wait` is there a Next button.
+    pub(super) fn pace_beat(&mut self, run: &Run, lang: Lang, before: Option<Beat>, can_wait: bool) {
+        let Some(beat) = self.director.beat().copied() else { return };
+        let kind = |beat: Beat| Some(run.stories().all().nth(beat.of.0)?.chapters.get(beat.of.1)?.kind);
+        match self.pace {
+            NarrationPace::Quick => {}
+            NarrationPace::Step if can_wait => self.pause(),
+            // A second vote has the text of the first.
+            _ if before.and_then(kind) == kind(beat) => {}
+            _ => self.director.hold_for(reading_time(run, lang, beat).unwrap_or(0)),
+        }
+    }
+}
+
+fn reading_time(run: &Run, lang: Lang, beat: Beat) -> Option<u64> {
+    let (now, name) = (run.world().now(), |ix| run.name_of(ix));
+    let story = run.stories().all().nth(beat.of.0)?.until(now)?;
+    let teller = Teller { lang, zero: run.zero(), now, name: &name };
+    let told = teller.chapter(&story, story.chapters.get(beat.of.1)?);
+    let letters = |letter: char| if letter.is_ascii() { 1 } else { LETTERS_PER_SYLLABLE };
+    Some(told.title.chars().chain(told.says.chars()).map(letters).sum::<u64>() * LETTER_US)
+}
