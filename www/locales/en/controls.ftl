@@ -1,20 +1,20 @@
 ### What can be done to nodes, keys and the network.
 
 ## What was done, as the log says it
-did-lose-power = You cut the power of the machine of { $who }
+did-lose-power = You powered off the host of { $who }
 did-clock-ahead = You set the clock of { $who } { $by } s ahead
 did-clock-back = You set the clock of { $who } { $by } s back
-did-clock-fast = The clock of { $who } runs { $by } % too fast now
-did-clock-slow = The clock of { $who } runs { $by } % too slow now
-did-clock-right = You set the clock of { $who } right
-did-add-server = You added a fresh server
-did-lift-harm = The network of { $who } is as fast as before
-did-lift = You healed a cut in the network
+did-clock-fast = The clock of { $who } now runs { $by }% fast
+did-clock-slow = The clock of { $who } now runs { $by }% slow
+did-clock-right = You corrected the clock of { $who }
+did-add-server = You added a new server
+did-lift-harm = The network of { $who } is back to normal
+did-lift = You healed a partition
 did-start-application = An application starts writing
-life-lost-power = { $who } has lost its power
+life-lost-power = { $who } lost power
 did-remove = You removed the container { $container } ({ $who })
-life-removed = The container of { $who } is removed
-refused-no-rule = That cut is healed already.
+life-removed = The container of { $who } was removed
+refused-no-rule = That partition is already healed.
 refused-no-room = No port or address is left for another server.
 
 ## The application's writes
@@ -27,72 +27,72 @@ write-lost = Write { $nth } to { $key }: acknowledged, but lost
 ## What can be done to a node: its name, and what comes of it
 node-is = { $role ->
     [replica] replica of { $of }
-    [alone] knows only itself
+    [alone] not in a cluster
     [empty] master without slots
    *[master] master, slots { $slots }
 }{ $state ->
     [up] {""}
-    [loading] {" · reads its files"}
-    [paused] {" · frozen"}
-    [cut-off] {" · cut off, this is its own view"}
+    [loading] {" · loading"}
+    [paused] {" · paused"}
+    [cut-off] {" · partitioned, local view"}
    *[off] {" · down"}
 }
-deeds-more = Failover, and more ways to fail
+deeds-more = Manual failover, other failures
 deeds-back = Back
 deeds-details = Details
 deed-kill = Kill
-deed-kill-says = The process is gone at once and stays down: no restart policy applies.
+deed-kill-says = The process exits at once and stays down: no restart policy applies.
 deed-pause-says = The process freezes and keeps its memory; its kernel still accepts connections.
-deed-resume-says = It goes on with what it knew when it stopped.
-deed-start-says = It reads its files and joins again.
-deed-restart-says = Down and up again, usually sooner than anybody notices.
-deed-isolate-says = Nothing gets to it or away from it; it goes on alone.
-deed-rejoin-says = Lets it talk to the others again.
-deed-crash = Crash, as in your Docker
-deed-crash-always = Your file says “restart: always”: Docker starts it again at once, so there is usually no failover.
-deed-crash-unless-stopped = Your file says “restart: unless-stopped”: Docker starts it again at once, so there is usually no failover.
-deed-crash-on-failure = Your file says “restart: on-failure”: Docker starts it again at once, so there is usually no failover.
-deed-crash-stays = Your file has no restart policy: it stays down, and its container with it.
+deed-resume-says = It continues with the state it had when it was paused.
+deed-start-says = It loads its files and rejoins the cluster.
+deed-restart-says = Stops and starts it, usually before other nodes notice.
+deed-isolate-says = Blocks all its traffic; the process keeps running.
+deed-rejoin-says = Restores its connection to the other nodes.
+deed-crash = Crash (restart policy applies)
+deed-crash-always = Your file says “restart: always”: Docker restarts it at once, so there is usually no failover.
+deed-crash-unless-stopped = Your file says “restart: unless-stopped”: Docker restarts it at once, so there is usually no failover.
+deed-crash-on-failure = Your file says “restart: on-failure”: Docker restarts it at once, so there is usually no failover.
+deed-crash-stays = Your file has no restart policy: the container stays down.
 deed-stop = Stop the container
-deed-stop-says = SIGTERM: it saves and ends in order. Docker leaves it down.
-deed-stop-others = SIGTERM: it ends in order. Who shares its network loses it: { $others }.
+deed-stop-says = SIGTERM: it saves and shuts down cleanly. Docker leaves it down.
+deed-stop-others = SIGTERM: it shuts down cleanly. These nodes lose the shared network: { $others }.
 deed-kill-container = Kill the container
-deed-kill-container-says = Its network is gone with it: who connects waits instead of being refused.
-deed-kill-container-others = Who shares its network loses it, too: { $others }. No client gets there.
-deed-power = Lose the machine
-deed-power-says = Power off: nobody says goodbye, so the others only hear silence.
-deed-power-others = Power off. On the same machine, and gone with it: { $others }.
-deed-disk = Lose the disk
-deed-disk-says = Killed, its files deleted, started again: it comes back empty, under a new id.
+deed-kill-container-says = Its network goes down too, so connections time out.
+deed-kill-container-others = These nodes lose the shared network: { $others }. Clients cannot reach them.
+deed-power = Power off the host
+deed-power-says = Connections are not closed: other nodes just stop getting replies.
+deed-power-others = Also powers off the other nodes on this host: { $others }.
+deed-disk = Wipe the disk
+deed-disk-says = Kills it, deletes its files and restarts it: it comes back empty, with a new node ID.
 deed-clock-ahead = Clock one minute ahead
-deed-clock-ahead-says = To it, everything it last heard is a minute old. (In Docker all containers have the host’s clock.)
+deed-clock-ahead-says = Every last reply now looks a minute old to it. (In Docker all containers share the host’s clock.)
 deed-clock-back = Clock one minute back
-deed-clock-back-says = What it heard before lies in its future: for a minute it may not notice who is silent.
-deed-clock-right = Set the clock right
-deed-clock-right-says = Its clock is wrong now.
+deed-clock-back-says = Its timestamps are now in the future: for a minute it may not detect failures.
+deed-clock-right = Correct the clock
+deed-clock-right-says = Its clock is currently wrong.
 deed-add-master = Add to the cluster as a master
-deed-add-master-says = It meets the others, and has no slots yet.
+deed-add-master-says = It joins with no slots.
 deed-add-replica = Add to the cluster as a replica
-deed-add-replica-says = It copies the master that has the fewest replicas.
-deed-give-slots = Give it slots
-deed-give-slots-says = Every master hands over a part of its slots, with the keys in them.
-deed-fix = Finish the open slot
-deed-fix-says = A slot was left halfway between two masters. This brings its keys together.
-deed-why-not-met = Not yet: first every node has to know it and see the cluster as ok. Let time run for a few seconds.
-deed-why-busy = redis-cli is still at work.
-new-alone = { $who } runs, but belongs to no cluster yet. As what should it join?
-new-met = { $who } is getting to know the others …
-new-empty = { $who } is in the cluster as a master, but has no slots: no key can be stored there yet.
-new-poor = { $who } has { $slots } slots. Its part would be { $due }.
-new-open = On the way to { $who } a slot was left open. Finish that first.
+deed-add-replica-says = It replicates the master that has the fewest replicas.
+deed-give-slots = Rebalance slots
+deed-give-slots-says = Each master migrates some of its slots, with their keys, to this node.
+deed-fix = Fix the open slot
+deed-fix-says = A slot migration was interrupted. This moves its keys to one master.
+deed-why-not-met = Not yet: every node must know it and report the cluster as ok. Play for a few seconds.
+deed-why-busy = redis-cli is still running.
+new-alone = { $who } is running but not in a cluster yet. Add it as a master or a replica?
+new-met = { $who } is joining the cluster…
+new-empty = { $who } has joined as a master, but it has no slots, so it cannot store keys yet.
+new-poor = { $who } has { $slots } slots. An even share is { $due }.
+new-open = A slot migration to { $who } was left open. Fix it first.
 
 ## What can be done to the lab
 lab-add-node = Add a node
 lab-add-node-short = Node
-lab-add-node-says = A fresh redis-server beside the others; it belongs to no cluster yet.
+lab-add-node-says = Starts a new redis-server that is not in a cluster yet.
 lab-writes = Keep writing
 lab-writes-short = Writes
-lab-writes-says = An application writes four times a second. The timeline shows what became of each write.
+lab-writes-says = An application writes four times a second. The timeline shows each write’s result.
 
 ## Keys
 keys-spread = What to write
@@ -103,17 +103,17 @@ keys-tag = One hash tag
 keys-name = Key
 keys-value = Value
 keys-count = How many
-keys-no-name = Give it a name.
-keys-goes = Slot { $slot }, so it goes to { $who }.
-keys-goes-silent = Slot { $slot }, so it goes to { $who }, which does not answer.
-keys-goes-nowhere = Slot { $slot }, which nobody serves.
+keys-no-name = Enter a key name.
+keys-goes = Hashes to slot { $slot }, on node { $who }.
+keys-goes-silent = Hashes to slot { $slot }, on node { $who }, which is not responding.
+keys-goes-nowhere = Hashes to slot { $slot }, which no node serves.
 keys-send-one = Run { $line }
 keys-send-many = Write { $count } times: { $line } …
 keys-expires = { $type }, { $seconds } s left
 keys-more = { $count } older keys are not listed.
 keys-facts = { $kind } · { $parts } { $parts ->
-    [one] part
-   *[other] parts
+    [one] element
+   *[other] elements
 } · { $bytes } bytes · slot { $slot }
 keys-value-more = { $count } more
 keys-move = Move its slot to

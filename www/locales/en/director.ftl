@@ -4,10 +4,10 @@
 
 speed-auto = Auto
 speed-auto-says = slow where it matters
-time-waits = starts with you
+time-waits = press Play
 time-stands = paused
 time-magnified = { $times }× slower
-notice-nothing-ahead = From here on nothing more happens by itself. Do something to the cluster: start or kill a node, cut the network or heal it.
+notice-nothing-ahead = Nothing more will happen until you act. Start or kill a node, or partition or heal the network.
 
 ## Chapters
 
@@ -18,31 +18,31 @@ chapter-go = { $name }, { $at } s
 chapter-to-come = { $name }: not yet
 # The first part of a failure, where there were several: 7001: Silence
 part-of = { $node }: { $name }
-part-silence = Silence
-part-cut-off = Cut off
-part-handover = Handover
+part-silence = No reply
+part-cut-off = Partition
+part-handover = Role swap
 part-suspected = Suspected
 part-agreed = Agreed
 part-votes = Votes
 part-promoted = Promoted
-part-served = Served again
+part-served = Restored
 # While those of another failure are not.
-part-served-alone = Only its slots served
-part-migrated = Replica moved
+part-served-alone = Shard restored
+part-migrated = Replica migrated
 part-stepped-down = Now a replica
 part-returned = Returned
-voters = Who has a vote
+voters = Voting masters
 
 ## Timeline
 
 timeline-empty = Failures will be marked here
-lens-near = Look closer at the last failure
+lens-near = Zoom in on the last failure
 lens-all = Show the whole run
 writes = Application
-writes-fine = { $count } fine
+writes-fine = { $count } OK
 writes-redirected = { $count } redirected
-writes-refused = { $count } refused
-writes-unanswered = { $count } no answer
+writes-refused = { $count } rejected
+writes-unanswered = { $count } no reply
 writes-lost = { $count } lost
 
 ## The card of a failure
@@ -51,27 +51,27 @@ card-noticed = { $first } suspected { $of } (node timeout: { $timeout })
 card-agreed = { $agreers } agreed
 card-voted = { $by } got the votes of { $voters }
 card-took-over = { $by } took over
-card-without-service = Without service: { $slots }
-card-waited = Writes waited: { $slots }
-card-all-refused = No slot was served at all
-card-why-noticed = A node is suspected when a PING has had no answer for { $timeout }. Nodes are asked in turn, so it takes up to half as long again.
-card-why-agreed = Masters mention whom they miss in their PINGs, a few nodes at a time. { $needed } of { $masters } have to agree.
-card-why-voted = A replica waits for 0.5 to 1 s before it asks for votes, so that all have heard of the failure, and whoever has copied most comes first.
-card-why-outage = Nobody answers for these slots until the others have noticed, agreed and voted, or their master is back.
-card-why-outage-stuck = Nobody answers for these slots until their master is back.
-card-why-all = As long as a failed master has no successor, the others refuse as well, unless cluster-require-full-coverage is set to no.
-card-refused = { $fell ->
-    [one] Writes refused
-   *[other] Writes refused, for { $slots }
+card-without-service = Unavailable: { $slots }
+card-waited = Writes paused: { $slots }
+card-all-refused = Whole cluster down
+card-why-noticed = A node is suspected when a PING gets no reply for { $timeout }. Nodes are pinged in turn, so this can take up to 50% longer.
+card-why-agreed = Masters gossip failure reports in their PINGs, a few nodes at a time. { $needed } of { $masters } must agree.
+card-why-voted = A replica waits 0.5 to 1 s before it asks for votes, so that FAIL reaches every node and the most up-to-date replica goes first.
+card-why-outage = These slots are unavailable until the other nodes detect the failure, agree and vote, or their master returns.
+card-why-outage-stuck = These slots are unavailable until their master returns.
+card-why-all = Until a failed master is replaced, the other nodes reject commands too, unless cluster-require-full-coverage is set to no.
+card-rejected = { $fell ->
+    [one] Writes rejected
+   *[other] Writes rejected, for { $slots }
 }
-card-unanswered = Writes without an answer
+card-unanswered = Writes without a reply
 card-lost = Acknowledged writes lost
 card-keys = Your keys in these slots: still there
 card-keys-found = { $found } of { $all }
-card-besides-of = What became of { $of }
+card-besides-of = What happened to { $of }
 card-besides = At the same time:
 card-start = Start { $who } again
-card-resume = Let { $who } go on
+card-resume = Resume { $who }
 card-copy = Copy text
 card-again = Watch again
 card-still-there = Still there?

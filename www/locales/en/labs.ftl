@@ -4,24 +4,24 @@ undo = Undo
 redo = Redo
 undo-nothing = Nothing to undo
 redo-nothing = Nothing to redo
-key-present = In front of a class: show the next thing, take it back
+key-present = When presenting: next step, previous step
 key-undo = Undo, redo
 
 ## What was done; a sentence without its full stop.
 
-deed-before = You acted on the run that was open before
+deed-before = You changed the previous run
 deed-application-stopped = You stopped the application
 deed-slots = { $count ->
-    [one] You move slot { $first }
-   *[other] You move slots { $first }–{ $last }
+    [one] You moved slot { $first }
+   *[other] You moved slots { $first }–{ $last }
 } to { $who }
-did-slow-line = You slowed down the network of { $who }
-did-lossy-line = You made the network of { $who } lose packets
+did-slow-line = You added latency to { $who }
+did-lossy-line = You added packet loss to { $who }
 deed-booted = You booted the files
 deed-opened = You opened another lab
-deed-switched = You went to run { $number }
+deed-switched = You switched to run { $number }
 deed-edited = You edited { $name }
-deed-made = You made { $name }
+deed-made = You created { $name }
 deed-moved = You renamed { $from } to { $to }
 deed-removed = You deleted { $name }
 deed-joined = { $count ->
@@ -32,30 +32,30 @@ deed-spread = You made the same change in { $count } files
 deed-named = You named the lab “{ $name }”
 deed-deleted = You deleted the lab “{ $name }”
 deed-copied = You copied the lab “{ $name }”
-deed-restored = The lab “{ $name }” is back
+deed-restored = You restored the lab “{ $name }”
 toast-undone = Undone: { $deed }
 toast-undone-stays = Undone: { $deed }. The clock is back at that moment
 deed-piped = You sent { $count ->
     [one] 1 command
    *[other] { $count } commands
   } to the cluster
-deed-parted = { $deed }. What had come after is kept as run { $number }
-deed-kept = { $deed }. What you had undone is kept as run { $number }
-toast-parted = You asked in the past. What had come after is kept as run { $number }
-toast-to-run = To run { $number }
-toast-still = { $deed }. Time stands still.
-toast-asked-still = No answer yet: time stands still.
+deed-parted = { $deed }. The later events are saved as run { $number }
+deed-kept = { $deed }. What you undid is saved as run { $number }
+toast-parted = Your command started a new branch. The later events are saved as run { $number }
+toast-to-run = Go to run { $number }
+toast-still = { $deed }. Time is paused.
+toast-asked-still = No reply yet: time is paused.
 toast-play = Play
 toast-arrived =
     { $count ->
         [one] Slot { $first } is
        *[other] Slots { $first }–{ $last } are
-    } in { $to } now, with { $keys ->
+    } now on { $to }, with { $keys ->
         [0] no keys
         [one] 1 key
        *[other] { $keys } keys
-    }. { $from } answers MOVED to whoever still asks there.
-toast-redone = Done again: { $deed }
+    }. { $from } redirects clients with MOVED.
+toast-redone = Redone: { $deed }
 
 ## My labs.
 
@@ -63,23 +63,23 @@ lab-mine = My lab
 lab-copy-of = Copy of { $name }
 lab-open = Labs. Open now: { $name }
 lab-list = Labs
-labs-ready = Ready labs
+labs-ready = Built-in labs
 labs-mine = My labs
-labs-none = What you do is kept here by itself.
+labs-none = Your work is saved automatically.
 lab-rename = Rename { $name }
-lab-name = Name of the lab
+lab-name = Lab name
 lab-copy = Copy { $name }
 lab-delete = Delete { $name }
 labs-gone = Deleted labs
-lab-restore = Bring back { $name }
+lab-restore = Restore { $name }
 lab-earlier = Earlier runs
 # $ago: 5 minutes ago. $at: the clock in seconds. $count: how many things were done.
 lab-run = { $ago } · { $at } s · { $count ->
-        [0] nothing done
+        [0] no actions
         [one] 1 action
        *[other] { $count } actions
     }
-lab-run-stopped = { $ago } · the page stopped here
+lab-run-stopped = { $ago } · the page crashed here
 ago-now = just now
 ago-minutes = { $count ->
         [one] 1 minute ago
@@ -93,21 +93,21 @@ ago-days = { $count ->
         [one] yesterday
        *[other] { $count } days ago
     }
-learn-tutorial-6 = Kill a master, and see its replica take over.
-learn-three-hosts = One machine holds two nodes. Lose it, and see what is left.
-learn-bus-port-forgotten = The cluster never forms: find the port that nobody published.
-learn-three-masters = Without replicas a dead master takes its slots with it.
-learn-by-hand = Make the cluster yourself, with redis-cli --cluster create.
-learn-other = A cluster to try things with.
+learn-tutorial-6 = Kill a master and watch its replica take over.
+learn-three-hosts = Each host runs two nodes. Does the cluster survive a host failure?
+learn-bus-port-forgotten = The cluster never forms: find the unpublished port.
+learn-three-masters = Without replicas, a failed master’s slots are unavailable.
+learn-by-hand = Create the cluster yourself with redis-cli --cluster create.
+learn-other = A cluster to experiment with.
 
 ## Files.
 
 file-new = New file
-file-path = Path of the file
+file-path = File path
 file-add = Add files
 file-rename = Rename { $name }
 file-delete = Delete { $name }
-file-make = Make { $name }
+file-make = Create { $name }
 file-read-by-all = { $count ->
         [one] The server reads this file when it starts.
        *[other] All { $count } servers read this file when they start.
@@ -125,7 +125,7 @@ file-spread = { $count ->
 ## What is kept.
 
 notice-full = This browser's storage is full, so new work is not saved. Delete labs that you do not need, or use Export everything under Labs.
-notice-forbidden = This browser saves nothing for this page. Everything works until you close it; Export everything under Labs gives you a file.
+notice-forbidden = This browser blocks storage for this page. Your work lasts until you close it; Export everything under Labs saves it to a file.
 storage-unsaved = Not saved
 storage-title = Saved data
 storage-export = Export everything
@@ -142,17 +142,17 @@ storage-import-damaged = That export is damaged, and nothing was imported: { $re
 storage-evictable = The browser may delete saved data, Safari after seven days without a visit. Export what you want to keep.
 storage-download = Cannot be opened: download { $key }
 storage-newer = A newer Slotlab saved it (format { $version }). It is left as it is.
-storage-unknown = This Slotlab does not know this kind of data. It is left as it is.
+storage-unknown = This Slotlab does not recognize this data. It is left as it is.
 storage-damaged = It is damaged ({ $reason }). It is left as it is.
 exercise-continue = Continue
-notice-flood = A command printed more than the page can keep, and was stopped with Ctrl-C.
-notice-too-long = This run is as long as the page can keep, so time stops here. You can go back in it and do something else there, or start the lab again.
-notice-stopped = The page stopped in the run that was open. It is in your labs, and was not opened again.
+notice-flood = A command exceeded the output limit and was stopped with Ctrl-C.
+notice-too-long = This run has reached its length limit, so time stops here. Rewind and branch from an earlier moment, or restart the lab.
+notice-stopped = The page crashed during the last run. The run is saved in your labs and was not reopened.
 
 ## A run that came from elsewhere.
 
-guest-came-with-files = Its files came with it. Your own labs are as you left them.
-guest-no-files = It came without compose files. Your own labs are as you left them.
+guest-came-with-files = It includes its files. Your own labs are unchanged.
+guest-no-files = It has no Compose files. Your own labs are unchanged.
 
 ## What is there at the beginning.
 
@@ -165,7 +165,7 @@ begins-whole = The cluster is ready: { $masters ->
        *[other] { $replicas } replicas
     }, all slots served
 begins-apart = { $masters ->
-        [one] One server runs. It is
-       *[other] { $masters } servers run. They are
+        [one] One server is running. It is
+       *[other] { $masters } servers are running. They are
     } not a cluster yet
-begins-empty = Nothing runs yet
+begins-empty = Nothing is running yet

@@ -8,28 +8,28 @@ steps-intro =
         [3] three
        *[other] { $masters }
     } [masters](master) share all keys, and each has a [replica](replica) ready to take over.
-steps-at = { $key } is in { $master }{ $replicas ->
+steps-at = { $key } hashes to a slot on node { $master }{ $replicas ->
     [0] {""}
    *[other] , and its replica { $replica } has a copy
   }.
-steps-gone = { $master } is down. { $key } was there.
-steps-back = { $key } is in { $successor } now.
-steps-over = { $key } outlived its master.
+steps-gone = { $master }, which stored { $key }, is down.
+steps-back = { $key } is now on { $successor }.
+steps-over = { $key } survived the failover.
 step-write = Write a key
 step-write-says = Type it below, or press the button.
 step-kill = Kill the master that has it
 step-kill-says = { $replicas ->
     [0] { $master } has no replica. What happens to its keys?
-   *[other] What if { $master } dies?
+   *[other] What if { $master } fails?
   }
 step-see = See who takes over
-step-see-waits = The others notice, agree and vote.
+step-see-waits = The other nodes detect the failure, agree and vote.
 step-see-reads = { $successor } took over. Is the key still there?
 step-run = Run
 step-kill-button = Kill { $master }
 step-done = done
 steps-close = Close these steps
-step-connect = First connect from where the servers’ names are known
+step-connect = First connect from a container that resolves the hostnames
 step-log-in = First connect with the password
 steps-more = What else to try
-steps-lessons = Go on with a lesson
+steps-lessons = Continue with a lesson

@@ -8,125 +8,125 @@ term-here-timeout = Here it is { $timeout }.
 term-here-covers = Here it is yes.
 term-here-covers-not = Here it is no.
 term-go = See it happen, { $at } s
-term-go-boot = See it happen, while the cluster is made
+term-go-boot = See it happen during cluster creation
 term-run = Run { $line }
 term-kill = Kill { $who } and watch
 term-crash = Crash { $who } and watch
-term-cut = Cut { $who } off and watch
-term-hand-over = Let { $who } take over and watch
+term-cut = Isolate { $who } and watch
+term-hand-over = Fail over to { $who } and watch
 term-reshard-now = Move 100 slots and watch
-term-open-slot = Start moving slot { $slot }
+term-open-slot = Start migrating slot { $slot }
 
 ## Where a key is
 
 term-key = key
-    .says = The name under which a value is stored. Its slot, and so the node that has it, follows from the name alone.
+    .says = The name under which a value is stored. The name alone determines its slot, and so its node.
 term-slot = slot
-    .says = Redis Cluster sorts all keys into 16,384 slots by a checksum of their names. Each slot belongs to one master, which has all of its keys.
+    .says = Redis Cluster hashes every key to one of 16,384 hash slots: CRC16 of the key, modulo 16384. Each slot is served by one master, which stores all of its keys.
 term-hash-tag = hash tag
-    .says = If a key's name has a part in braces, only that part decides its slot. So {"{user:1}:name"} and {"{user:1}:city"} always end up on the same node.
+    .says = If a key contains a part in braces, only that part is hashed. So {"{user:1}:name"} and {"{user:1}:city"} always end up on the same node.
 term-master = master
-    .says = A node that owns slots and answers for the keys in them. Every write goes to a master first.
+    .says = A node that owns slots and serves the keys in them. Every write goes to a master first.
 term-replica = replica
-    .says = A node that keeps a copy of one master's data. If that master fails, it can take over.
+    .says = A node that keeps a copy of one master's data. If that master fails, the replica can be promoted.
 term-shard = shard
     .says = A master together with its replicas. They all hold the same slots.
 term-acknowledged-write = acknowledged write
-    .says = A write that the master has answered with OK. The replica gets its copy a moment later, so a master that dies in between takes the write with it.
+    .says = A write to which the master has replied OK. Replication is asynchronous, so the write is lost if the master fails before the replica receives it.
 
 ## How a failure is noticed
 
 term-cluster-bus = cluster bus
-    .says = The connections over which the nodes talk to each other. They use a port of their own, usually the client port plus 10000, and it has to be open too.
+    .says = The connections that nodes use to talk to each other. It has its own port, usually the client port plus 10000, which must be open too.
 term-ping = PING and PONG
-    .says = Nodes keep asking each other PING and expect PONG. Both also carry gossip about other nodes.
+    .says = The heartbeat: nodes keep sending each other PING and expect PONG. Both also carry gossip about other nodes.
 term-meet = MEET
-    .says = The message that invites a node into the cluster. Nodes pay no attention to a stranger who was not introduced this way.
+    .says = The message that adds a node to the cluster. Nodes ignore an unknown node that was not introduced this way.
 term-gossip = gossip
-    .says = With every PING and PONG a node passes on what it knows about a few others. That is how news gets around without any central server.
+    .says = With every PING and PONG a node shares what it knows about a few others. This spreads cluster state without a central server.
 term-node-timeout = node timeout
-    .says = How long a node may stay silent before others suspect it. It is cluster-node-timeout in redis.conf: 15 seconds unless the file says otherwise.
+    .says = How long a node may be unreachable before others flag it PFAIL. It is cluster-node-timeout in redis.conf: 15 seconds by default.
 term-pfail = PFAIL
-    .says = “Possibly failed”: one node has had no answer from another for longer than the node timeout. It is one node's opinion, and nothing is done about it yet.
+    .says = “Possible failure”: one node has had no reply from another for longer than the node timeout. It is one node's view and does not trigger a failover.
 term-failure-report = failure report
-    .says = A master's word, passed on by gossip, that it cannot reach a node either. Reports are counted, and expire after twice the node timeout.
+    .says = A master's report, spread by gossip, that it cannot reach a node. Reports are counted, and expire after twice the node timeout.
 term-majority = majority
-    .says = More than half of the masters that own slots. Those that are down count too: of 3 masters, 2 must be alive and agree.
+    .says = More than half of the masters that serve slots. Failed masters count toward the total: of 3 masters, 2 must be up and agree.
 term-quorum = quorum
-    .says = How many masters must agree before anything happens: more than half of those that own slots. Two halves of a split network can never both have it.
+    .says = The number of masters that must agree on a failure or an election: more than half of those that serve slots. At most one side of a partition can have it.
 term-fail = FAIL
-    .says = Most masters agree that a node does not answer, and every node is told. From this moment its replicas may ask for its place.
+    .says = A majority of masters agree that a node is unreachable, and every node is told. Its replicas may now start an election.
 
 ## How a new master is found
 
 term-failover = failover
-    .says = A replica becomes master and takes over the slots of its old master. After a failure this happens by itself, if most masters agree.
+    .says = A replica is promoted to master and takes over its old master's slots. After a failure this is automatic, if a majority of masters agree.
 term-election = election
-    .says = A replica of a failed master asks all masters for their votes. With more than half of them, it becomes the new master.
+    .says = A replica of a failed master asks all masters for their votes. With a majority, it is promoted to master.
 term-candidate = candidate
-    .says = A replica that is asking for votes to take its master's place. If it does not get enough of them, it may try again later.
+    .says = A replica that is asking for votes to replace its master. If it does not get a majority, it may try again later.
 term-rank = rank
-    .says = The order in which the replicas of a failed master ask for votes: whoever has copied most goes first. Each place further back waits one second more.
+    .says = The order in which a failed master's replicas ask for votes: the highest replication offset goes first. Each further rank waits one second longer.
 term-vote = vote
-    .says = A master's yes to a replica that wants to take over. Each master has one vote an epoch; replicas have none.
+    .says = A master's approval of a replica's failover request. Each master votes once per epoch; replicas do not vote.
 term-epoch = epoch
-    .says = A number that goes up with every election. It tells the nodes which news is newer, without comparing clocks.
+    .says = A counter that increases with every election. It tells nodes which information is newer, without comparing clocks.
 term-config-epoch = config epoch
     .says = The epoch in which a master got its slots. If two nodes claim the same slot, the higher config epoch wins.
 term-manual-failover = manual failover
-    .says = CLUSTER FAILOVER asks a replica to take over from a master that is well. The master makes writers wait until the replica has everything, so nothing is lost.
+    .says = CLUSTER FAILOVER asks a replica to take over from a healthy master. The master pauses writes until the replica has caught up, so nothing is lost.
 
 ## What a client is told
 
 term-moved = MOVED
-    .says = “This slot belongs to another node”, with that node's address. redis-cli -c and the client libraries go there by themselves and remember it.
+    .says = A redirection: the slot is served by another node, at this address. redis-cli -c and cluster clients follow it automatically and remember it.
 term-ask = ASK
-    .says = “This slot is being moved, and the key is no longer here: ask the new node, just this once.” Unlike MOVED, it is not to be remembered.
+    .says = A one-time redirection: the slot is migrating and the key is not here, so ask the target node. Unlike MOVED, clients must not remember it.
 term-asking = ASKING
-    .says = What a client sends before the command when it follows an ASK. Without it, the new node would send the client back.
+    .says = What a client sends before the command when it follows an ASK. Without it, the target node would redirect the client back.
 term-tryagain = TRYAGAIN
-    .says = A command needs several keys of a slot that is being moved, and some have gone while others have not. A moment later they are together again.
+    .says = A multi-key command needs keys of a migrating slot, and only some have moved. Retry shortly, when they are on one node again.
 term-crossslot = CROSSSLOT
-    .says = A command names keys of different slots, which could be on different nodes. Keys with the same hash tag are always in one slot.
+    .says = A command uses keys that hash to different slots, which could be on different nodes. Keys with the same hash tag are always in one slot.
 term-clusterdown = CLUSTERDOWN
-    .says = The node refuses because some slots have no working master, or because it reaches too few masters. It answers again once that is over.
+    .says = The node rejects commands because some slots have no working master, or because it cannot reach a majority of masters. It recovers when that is resolved.
 term-full-coverage = full coverage
-    .says = By default, a node that knows of a single slot without a working master refuses all keys. With cluster-require-full-coverage no the other slots go on.
+    .says = By default, a node rejects all keys if any slot has no working master. With cluster-require-full-coverage no, the other slots are still served.
 term-partition = partition
-    .says = The network is split: nodes on one side cannot reach those on the other. The side with most masters goes on; after the node timeout, masters on the other side refuse commands.
+    .says = The network is split: nodes on one side cannot reach those on the other. The side with a majority of masters keeps serving; after the node timeout, the minority side rejects commands.
 
 ## Slots on their way
 
 term-reshard = resharding
-    .says = Moving slots, with their keys, from one master to another. Clients can go on working meanwhile.
+    .says = Moving slots, with their keys, from one master to another. The cluster keeps serving clients meanwhile.
 term-migrating = migrating
-    .says = A slot that is leaving this master. It still answers for the keys it has, and sends clients on with ASK for the others.
+    .says = The state of a slot that is leaving this master. It serves the keys it still has, and redirects with ASK for the others.
 term-importing = importing
-    .says = A slot that is arriving at this master. Until it is all there, only clients that say ASKING are answered.
+    .says = The state of a slot that is moving to this master. Until the migration ends, it serves only commands preceded by ASKING.
 
 ## How data is copied
 
 term-replication = replication
-    .says = A master sends every change to its replicas as a stream. It does not wait for them before it answers the client.
+    .says = A master streams every change to its replicas. It is asynchronous: the master replies to the client without waiting for them.
 term-offset = offset
-    .says = How far a node is in the stream of changes, in bytes. The difference between master and replica is what the replica still lacks.
+    .says = A node's position in the replication stream, in bytes. The difference between master and replica is the replication lag.
 term-full-resync = full resync
-    .says = The replica gets the whole dataset, because it cannot continue where it was. It cannot take over until it has it.
+    .says = The replica receives the whole dataset, because a partial resync is not possible. It cannot be promoted until it has synced.
 term-backlog = backlog
-    .says = The last part of the stream of changes, which a master keeps in memory. A replica that was away briefly gets only what it missed.
+    .says = The most recent part of the replication stream, kept in the master's memory. A replica that disconnects briefly receives only what it missed.
 term-replica-migration = replica migration
-    .says = A master that has lost its last replica gets one from a master that has more than one. The replica moves over by itself.
+    .says = A master that has lost its last replica gets one from a master that has more than one. The replica migrates automatically.
 
 ## How a server is run
 
-term-node-id = node id
-    .says = 40 hexadecimal digits that a node gives itself when it first starts. The others know it by this id, even if its address changes.
+term-node-id = node ID
+    .says = 40 hexadecimal digits that a node generates when it first starts. Other nodes identify it by this ID, even if its address changes.
 term-nodes-conf = nodes.conf
-    .says = The file in which a node keeps what it knows about the cluster, its own id included. The node writes it by itself; it is not for editing.
+    .says = The file in which a node saves its view of the cluster, including its own ID. The node writes it automatically; do not edit it.
 term-published-port = published port
-    .says = A port of a container that Docker opens on the host. Without it, nothing outside the Docker network reaches the server.
+    .says = A container port that Docker maps to a port on the host. Without it, nothing outside the Docker network reaches the server.
 term-restart-policy = restart policy
-    .says = Whether Docker starts a container again when its process has ended: restart: in the compose file. If it is back before the node timeout, there is no failover.
+    .says = Whether Docker restarts a container when its process exits: restart: in the Compose file. If it is back before the node timeout, there is no failover.
 
 ## Help
 
@@ -134,24 +134,24 @@ help-title = Help
 help-do = What you can do here
 help-steps = The first three steps
     .says = Write a key, kill its master, see who takes over.
-help-kill = The others notice, agree, and vote for its replica.
+help-kill = The other nodes detect the failure, agree and elect its replica.
 help-many = Write a hundred keys at once
-    .says = Before you send them you see how many each master gets.
-help-line = Cut the network in two
-    .says = Draw a line between the nodes. Which side may go on?
-help-move = The arcs move, and the keys with them.
-help-by-hand = Make a cluster yourself
+    .says = Preview how many keys each master gets before you send them.
+help-line = Partition the network
+    .says = Draw a line between the nodes. Which side keeps serving?
+help-move = Keys move with their slot.
+help-by-hand = Create a cluster yourself
     .says = Six servers that do not know each other, and the command that joins them.
-help-own-files = Open your own compose file
+help-own-files = Open your own Compose file
     .says = Paste it or drop it here, and see how it behaves.
-help-shapes = What the shapes mean
-help-words = What the words mean
+help-shapes = Legend
+help-words = Glossary
 help-search = Search, for example: vote
 help-found =
     { $count ->
         [0] Nothing found. Try a shorter word.
-        [one] 1 word found
-       *[other] { $count } words found
+        [one] 1 term found
+       *[other] { $count } terms found
     }
 help-keys = Keyboard
 ledger-see = Show the list
@@ -163,22 +163,22 @@ legend-replica = replica
 legend-candidate = asks for votes; solid: counted
 legend-suspect = PFAIL: suspected
 legend-fail = FAIL: agreed
-legend-off = down, not noticed yet
+legend-off = down, not detected yet
 legend-paused = paused
-legend-cut-off = cut off
-legend-served = slots that are served
-legend-silent = nobody answers for these slots
-legend-refused = its master refuses
+legend-cut-off = isolated
+legend-served = served slots
+legend-silent = no node serves these slots
+legend-refused = its master rejects commands
 legend-key = a key
-legend-copies = the replica gets every change
-legend-copies-not = nothing gets through
-legend-wall = a cut in the network
+legend-copies = replication
+legend-copies-not = replication blocked
+legend-wall = network partition
 legend-gossip = PING and PONG
 legend-meet = MEET: a new node
 legend-says-fail = “It has failed”
 legend-request = “Vote for me?”
 legend-vote = “Yes”
-legend-update = “Those slots have another master now”
+legend-update = “Those slots have a new master”
 legend-command = command
 legend-reply = reply
-legend-stream = changes for a replica
+legend-stream = replication stream

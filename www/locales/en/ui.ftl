@@ -9,7 +9,7 @@ skip-to-prompt = Skip to the prompt
 baseline-says = Behaves the way Redis 7.0.15 does
 state-nothing = Nothing is running
 virtual-time = virtual time
-transport = Transport
+transport = Playback
 go-start = Back to the start (Home)
 go-play = Play (Space)
 go-pause = Pause (Space)
@@ -33,31 +33,31 @@ rail-toggle = Lab panel ([)
 lab = Lab
 files = Files
 editor = Editor, { $file }
-editor-keys = Tab indents, Shift Tab takes it back, Esc leaves the editor.
-remarks = Remarks
+editor-keys = Tab indents, Shift+Tab outdents, Esc leaves the editor.
+remarks = Warnings
 file-remarks =
     { $count ->
-        [one] 1 remark
-       *[other] { $count } remarks
+        [one] 1 warning
+       *[other] { $count } warnings
     }
 remarks-none = No problems found.
 boot = Boot
 boot-changed = Apply and boot
 boot-anew = Boot again
-boot-says = Builds what the files say and starts it.
-boot-keeps = Every server starts anew, without keys. What runs now is kept: Undo brings it back.
+boot-says = Starts the containers that the files define.
+boot-keeps = Every server restarts empty. The current run is saved: Undo restores it.
 lab-tutorial-6 = Six nodes, one laptop
-lab-three-hosts = Three machines, six nodes
-lab-bus-port-forgotten = Docker network: the forgotten port
+lab-three-hosts = Three hosts, six nodes
+lab-bus-port-forgotten = Docker network: the missing port
 lab-by-hand = Six servers, no cluster yet
-lab-three-masters = Three masters, no replica
+lab-three-masters = Three masters, no replicas
 
 ## Stage
 
 stage = Cluster
 client = client
 ring-whole = Ring: all slots are served
-ring-held = Ring: all slots have a master that is well, and some writes wait
+ring-held = Ring: all slots have a working master, and some writes are paused
 ring-holes = Ring: { $count } slots are not served
 spoken-master =
     Master { $name }, { $slots ->
@@ -67,11 +67,11 @@ spoken-master =
     }
 spoken-replica = Replica { $name } of { $of }
 spoken-selected = selected
-spoken-behind = behind the line
+spoken-behind = selected for the partition
 spoken-shard = { $is }. Press to see the { $count } nodes of this shard
-spoken-shard-all = { $is }. Stands for all { $count } nodes of this shard
+spoken-shard-all = { $is }. Represents all { $count } nodes of this shard
 legend = Legend
-caption-beginning = docker compose up: nothing runs yet
+caption-beginning = docker compose up: nothing is running yet
 
 ## Timeline
 
@@ -93,16 +93,16 @@ scrubber = Position in time
 ## Inspector
 
 inspector = Inspector
-inspector-none = Select a node to see the cluster through its eyes.
+inspector-none = Select a node to see its view of the cluster.
 inspector-all = All nodes
 inspector-master = { $container }
 inspector-sees = The cluster as { $who } sees it
-inspector-sees-alone = The cluster as { $who } sees it: cut off, it does not hear what changes. The ring shows what clients get.
+inspector-sees-alone = The cluster as { $who } sees it: it is isolated, so this view may be stale. The ring shows what clients get.
 inspector-replica = { $container }, replica of { $of }
 value-role = Role
 value-current-epoch = Current [epoch](epoch)
 value-config-epoch = [Config epoch](config-epoch)
-value-state = Sees cluster as
+value-state = Cluster state
 value-offset = [Offset](offset)
 value-link = [Replication](replication)
 link-up = up
@@ -116,7 +116,7 @@ tab-nodes = CLUSTER NODES
 tab-keys = Keys
 tab-log = Log
 nodes-raw = Raw output
-log-raw = Raw log of redis-server
+log-raw = Raw redis-server log
 column-node = node
 column-flags = flags
 column-of = of
@@ -136,11 +136,11 @@ act-restart = Restart
 act-isolate = Isolate
 act-rejoin = Reconnect
 act-terminal = Open a terminal
-act-hand-over = Hand over to { $others }
-act-hand-over-says = CLUSTER FAILOVER is sent to the replica { $others }: the two change places without losing data
+act-hand-over = Fail over to { $others }
+act-hand-over-says = Sends CLUSTER FAILOVER to replica { $others }: the two swap roles without losing data
 act-failover = CLUSTER FAILOVER
 act-force = CLUSTER FAILOVER FORCE
-act-force-says = Asks for votes without its master: what it has not copied is lost. If most masters are gone, only TAKEOVER helps.
+act-force-says = Starts an election without its master: unreplicated writes are lost. Without a majority of masters, only TAKEOVER works.
 act-failover-says = Ask this replica to take over from its master without losing data
 act-why-not-running = It is not running
 act-why-no-replica = Only a running replica can take over
@@ -151,11 +151,11 @@ refused-already-paused = { $who } is already paused.
 refused-not-paused = { $who } is not paused.
 refused-disk-in-use = { $who } is using its files. Stop it first.
 refused-not-a-server = { $who } is not a redis-server.
-refused-no-packet = That packet has already arrived, or is lost.
+refused-no-packet = That packet has already arrived or been lost.
 refused-no-client = That terminal is closed.
-refused-empty-command = There is no command in this line.
+refused-empty-command = This line has no command.
 refused-no-keys = A workload needs at least one list.
-notice-nothing-to-run = There is nothing in these files that can run. The remarks say why.
+notice-nothing-to-run = Nothing in these files can run. The warnings explain why.
 
 ## What was done
 
@@ -170,18 +170,18 @@ did-pause = You paused { $who }
 did-resume = You resumed { $who }
 did-lose-disk = You deleted the files of { $who }
 did-cut-off = { $way ->
-    [out] You stopped all that { $who } sends
-    [in] You stopped all that is sent to { $who }
-   *[both] You cut { $who } off from the network
+    [out] You blocked outbound traffic from { $who }
+    [in] You blocked inbound traffic to { $who }
+   *[both] You isolated { $who } from the network
   }
 did-link = { $harm ->
-    [slow] You slowed down the way { $link }
-    [lossy] You made the way { $link } lose packets
-   *[stop] You cut the way { $link }
+    [slow] You added latency to the link { $link }
+    [lossy] You added packet loss to the link { $link }
+   *[stop] You blocked the link { $link }
   }
-did-rule = You changed a rule of the network
+did-rule = You changed a network rule
 did-heal = You healed the network
-did-latency = You changed the latency of the network
+did-latency = You changed the network latency
 did-drop-packet = You dropped a packet
 did-delay-packet = You delayed a packet
 did-deliver-now = You delivered a packet early
@@ -200,20 +200,20 @@ load-checked = { $lists ->
      *[other] , ...
     })
   }; { $unsure } without an answer are there too; { $strange } twice, in another order or from nobody; { $unreadable } lists could not be read
-life-created = The container of { $who } is created
+life-created = The container of { $who } was created
 life-starting = Docker starts { $who }
 life-started = The process of { $who } is running
 life-ready = { $who } accepts connections
 life-killed = The process of { $who } was killed
-life-exited = The process of { $who } ended with code { $count }
-life-restart-planned = Docker will start { $who } again in { $count } ms
+life-exited = The process of { $who } exited with code { $count }
+life-restart-planned = Docker will restart { $who } in { $count } ms
 life-address-in-use = { $who } cannot start: another container has its address
-life-port-allocated = { $who } cannot start: port { $count } of the host is already allocated
+life-port-allocated = { $who } cannot start: host port { $count } is already allocated
 life-no-network = { $who } cannot start: the container whose network it shares is not running
-life-lost-network = { $who } lost its network: the container it shares it with stopped
-life-paused = { $who } is frozen
+life-lost-network = { $who } lost its network: the container that owns it stopped
+life-paused = { $who } is paused
 life-resumed = { $who } is running again
-life-disk-lost = The files of { $who } are gone
+life-disk-lost = The files of { $who } were deleted
 
 ## Console
 
@@ -221,11 +221,11 @@ console = Console
 console-log = Log
 follow = Follow redirections (-c)
 ask-node = Node to connect to
-ask-inside = Cut off: from inside the container
+ask-inside = Isolated: from inside the container
 logs-of = Service whose log to show
 logs-all = All services
 command-line = Command line
-cli-empty = Type a command. Tab completes it; the arrow keys bring back earlier ones.
+cli-empty = Type a command. Tab completes it; the arrow keys browse the history.
 log-empty = Nothing yet.
 
 ## Phone
@@ -235,25 +235,25 @@ sheet-node = Node
 
 ## Help
 
-help-note = Single letters work while no text field has the focus.
+help-note = Single-letter shortcuts work when no text field has focus.
 key-play = play, pause
-key-step = chapter back, next chapter
-key-event = one event back, one on
-key-now = to the present
+key-step = previous chapter, next chapter
+key-event = previous event, next event
+key-now = go to the present
 key-start = start
-key-lane = to the next run, where the past was changed
+key-lane = switch to the next run (branch)
 key-speed = slower, faster
-key-tab = into the stage: its slots, then its nodes
-key-arrows = on the stage: from one thing to the next of its kind
-key-select = open the card of the node that has the focus
-key-menu = what can be done to the node that has the focus
+key-tab = focus the cluster: its slots, then its nodes
+key-arrows = in the cluster: move between slots or nodes
+key-select = open the focused node’s card
+key-menu = open the focused node’s actions
 key-kill = kill the process of the selected node
 key-pause-node = pause or resume the selected node
 key-restart = start or restart the selected node
 key-isolate = isolate the selected node, or reconnect it
 key-panels = Lab, inspector
-key-console = to the console
-key-command = any other letter begins a command
+key-console = go to the console
+key-command = any other letter starts a command
 key-help = this help
 key-close = close
 
@@ -261,7 +261,7 @@ key-close = close
 
 ledger-open = How we know this matches Redis
 ledger-title = How we know this matches Redis
-ledger-note = Each line is something this page takes for true of Redis 7.0.15, with its source and the test that checks it.
+ledger-note = Each line is a claim about Redis 7.0.15, with its source and the test that checks it.
 ledger-search = Search, for example: vote, cluster.c, gossip
 ledger-states = Result
 ledger-shown = { $count ->
@@ -278,33 +278,33 @@ ledger-absent = not simulated
 
 share-open = Share this moment, or open a recording
 share-title = Share this moment
-share-note = The link holds the whole run up to now: your files and everything that was typed, passwords too. It comes after the # in the address, so nothing is sent to a server.
+share-note = The link contains the whole run so far: your files and everything you typed, including passwords. It is stored after the # in the URL, so nothing is sent to a server.
 share-link = Link to this moment
 share-copy = Copy the link
-share-copied = The link is copied.
-share-select = The browser does not let this page copy. The link is selected: press Ctrl+C or ⌘C.
+share-copied = Link copied.
+share-select = The browser blocked copying. The link is selected: press Ctrl+C or ⌘C.
 share-save = Download as a file
 share-length = { $count } characters
-share-too-long = As a link, this run would be { $count } characters long, and the limit is { $most }. Download it as a file instead: whoever drops that on this page sees the same moment.
+share-too-long = As a link, this run would be { $count } characters long, and the limit is { $most }. Download it as a file instead: anyone who drops it on this page sees the same moment.
 share-nothing = Nothing is running, so there is no moment to share. Boot a lab first.
 share-article = In an article or a class
 share-only-here = This page is only on your computer, so nobody else can open the link. Put the page on a web server first, or send a file.
 share-code-copy = Copy
-window-open = Open in a window of its own
-notice-no-such-lab = There is no lab named “{ $name }”. There are: { $labs }.
+window-open = Open in a new window
+notice-no-such-lab = There is no lab named “{ $name }”. Available labs: { $labs }.
 record-title = Open a recording
-record-note = A link, or a file that was downloaded here or written by slotlab serve --record. A file can also be dropped anywhere on the page. Your own files stay as they are.
+record-note = A link, or a file that was downloaded here or written by slotlab serve --record. A file can also be dropped anywhere on the page. Your own files are not changed.
 record-link = Link or JSON
 record-open = Open
 record-file = Choose a file
-opening-title = Playing the recording
-opening-start = The servers start
+opening-title = Replaying the recording
+opening-start = Starting the servers
 opening-says = { $done } of { $of } virtual seconds
 opening-cancel = Cancel
 opening-failed = This recording cannot be opened
 opening-progress = Progress
-guest-greeting = You opened somebody’s lab. Your own labs are as you left them, under My labs.
-guest-first = You opened somebody’s lab. It is a copy: try whatever you like.
+guest-greeting = You opened a shared lab. Your own labs are unchanged, under My labs.
+guest-first = You opened a shared lab. It is a copy: try whatever you like.
 guest-title = A shared run is open
 guest-what = { $servers ->
     [one] 1 server
@@ -314,20 +314,20 @@ guest-what = { $servers ->
    *[other] { $actions } actions
   }, recorded at { $at } s.
 guest-same = This is the recorded moment, bit for bit.
-guest-differs = It was recorded with another version of Slotlab, and this one arrives at a different moment.
+guest-differs = It was recorded with another version of Slotlab, and this version reaches a different state.
 guest-student = What { $name } did, from 0 to { $at } s: { $way }
 guest-to-desk = Back to the class
 guest-back = Back to your own lab
 flaw-not-a-run = There is no recorded run in this text.
-    .mend = A link to a run has #run= in it, and a recording is JSON that begins with a brace. Copy the whole of it.
-flaw-damaged = Part of this link is missing or was changed on its way.
-    .mend = Copy it again, from # to its very last letter. If mail or a chat has cut it off, ask for the file instead.
+    .mend = A link to a run contains #run=, and a recording is JSON that starts with a brace. Copy all of it.
+flaw-damaged = This link is incomplete or was altered.
+    .mend = Copy it again, from # to the last character. If email or chat truncated it, ask for the file instead.
 flaw-other-form = This was made by a newer Slotlab (format { $form }).
     .mend = Reload or update Slotlab, or open it where it was made.
 flaw-too-large = This recording is larger than { $most } MB.
     .mend = Play it with slotlab replay, or record a shorter run.
-flaw-not-a-recording = This is no recording of a run: { $why }.
-    .mend = Take a file that was downloaded here or written by slotlab serve --record, as it is.
+flaw-not-a-recording = This is not a valid recording: { $why }.
+    .mend = Use an unedited file that was downloaded here or written by slotlab serve --record.
 flaw-no-servers = Nothing in this recording runs a redis-server.
     .mend = Record a lab that has one.
 flaw-too-many-containers = This recording has { $count } containers; the page plays up to { $most }.
@@ -336,26 +336,26 @@ flaw-too-many-actions = This recording has more than { $most } actions.
     .mend = Play it with slotlab replay, or record a shorter run.
 flaw-too-long = This recording lasts longer than { $days } days.
     .mend = Play it with slotlab replay, or record a shorter run.
-flaw-impossible = Something in this recording cannot be: { $part }.
-    .mend = It was changed by hand, or damaged. Ask for the recording as it was made.
-flaw-out-of-order = Action { $nth } of this recording comes before the one it follows, or after the end.
-    .mend = It was changed by hand, or damaged. Ask for the recording as it was made.
+flaw-impossible = This recording has an invalid value: { $part }.
+    .mend = It was edited or damaged. Ask for the original recording.
+flaw-out-of-order = Action { $nth } of this recording is out of order or after the end.
+    .mend = It was edited or damaged. Ask for the original recording.
 flaw-refused = Action { $nth } of this recording is not possible. { $why }
-    .mend = It was changed by hand, or another version of Slotlab made it: open it where it was made.
-flaw-too-much = Playing this recording takes more memory than a page should have.
+    .mend = It was edited, or another version of Slotlab made it: open it where it was made.
+flaw-too-much = Replaying this recording exceeds the page’s memory limit.
     .mend = Play it with slotlab replay, or record a shorter run.
 
 ## Doors to what is said in the files that come later
 
 lesson-title = Lessons
-lesson-door-says = One idea each: guess, watch, then do it yourself.
+lesson-door-says = One idea each: predict, watch, then do it yourself.
 lesson-back = Back to my lab
 desk-open = For teachers
 author-back = Back to your exercise
 folder-door = Open a project folder
 folder-door-says = docker-compose.yml and the files beside it. They stay in your browser.
 paste-door = Paste a cluster
-paste-door-says = CLUSTER NODES of your own cluster becomes a lab: try the next step here first.
+paste-door-says = Turn your own CLUSTER NODES output into a lab, and try your next step here first.
 
 ## Topics
 

@@ -1,7 +1,7 @@
 ### What can be done to nodes, keys and the network.
 
 ## What was done, as the log says it
-did-lose-power = { JOSA($who, "이", "가") } 있는 서버의 전원을 내렸습니다
+did-lose-power = { JOSA($who, "이", "가") } 있는 호스트의 전원을 내렸습니다
 did-clock-ahead = { $who }의 시계를 { $by }초 앞으로 돌렸습니다
 did-clock-back = { $who }의 시계를 { $by }초 뒤로 돌렸습니다
 did-clock-fast = 이제 { $who }의 시계가 { $by }% 빠르게 갑니다
@@ -9,7 +9,7 @@ did-clock-slow = 이제 { $who }의 시계가 { $by }% 느리게 갑니다
 did-clock-right = { $who }의 시계를 맞췄습니다
 did-add-server = 새 서버를 추가했습니다
 did-lift-harm = { $who }의 네트워크가 원래대로 돌아왔습니다
-did-lift = 네트워크를 다시 연결했습니다
+did-lift = 네트워크 단절을 복구했습니다
 did-start-application = 애플리케이션이 쓰기를 시작합니다
 life-lost-power = { $who }의 전원이 꺼졌습니다
 did-remove = 컨테이너 { JOSA($container, "을", "를") } 삭제했습니다 ({ $who })
@@ -37,7 +37,7 @@ node-is = { $role ->
     [cut-off] {" · 고립됨 (이 노드가 알고 있는 상태)"}
    *[off] {" · 꺼짐"}
 }
-deeds-more = 역할 교체, 다른 장애
+deeds-more = 수동 페일오버 · 기타 장애
 deeds-back = 뒤로
 deeds-details = 자세히
 deed-kill = 강제 종료
@@ -57,11 +57,11 @@ deed-stop = 컨테이너 중지
 deed-stop-says = SIGTERM을 받고 저장한 뒤 정상 종료합니다. Docker는 다시 시작하지 않습니다.
 deed-stop-others = SIGTERM을 받고 정상 종료합니다. 네트워크를 함께 쓰는 { $others }도 네트워크를 잃습니다.
 deed-kill-container = 컨테이너 강제 종료
-deed-kill-container-says = 네트워크도 함께 사라져, 연결이 거부되는 대신 응답 없이 기다리게 됩니다.
+deed-kill-container-says = 네트워크도 함께 사라져 연결이 타임아웃됩니다.
 deed-kill-container-others = 네트워크를 함께 쓰는 { $others }도 네트워크를 잃어, 클라이언트가 어느 노드에도 접속할 수 없습니다.
-deed-power = 서버 전원 차단
+deed-power = 호스트 전원 차단
 deed-power-says = 연결을 끊는다는 신호도 없이 사라져, 다른 노드는 응답이 끊긴 것만 알 수 있습니다.
-deed-power-others = 같은 서버에 있는 { $others }도 함께 꺼집니다.
+deed-power-others = 같은 호스트에 있는 { $others }도 함께 꺼집니다.
 deed-disk = 디스크 유실
 deed-disk-says = 강제 종료한 뒤 파일을 지우고 다시 시작합니다. 새 ID로, 데이터 없이 돌아옵니다.
 deed-clock-ahead = 시계를 1분 앞으로
@@ -74,7 +74,7 @@ deed-add-master = 클러스터에 마스터로 추가
 deed-add-master-says = 다른 노드와 연결되지만 아직 슬롯은 없습니다.
 deed-add-replica = 클러스터에 레플리카로 추가
 deed-add-replica-says = 레플리카가 가장 적은 마스터를 복제합니다.
-deed-give-slots = 슬롯 나눠 주기
+deed-give-slots = 슬롯 리밸런싱
 deed-give-slots-says = 모든 마스터가 슬롯 일부와 그 안의 키를 넘겨줍니다.
 deed-fix = 옮기다 만 슬롯 정리
 deed-fix-says = 두 마스터 사이에 걸쳐 있는 슬롯의 키를 한쪽으로 모읍니다.
@@ -104,8 +104,8 @@ keys-name = 키
 keys-value = 값
 keys-count = 개수
 keys-no-name = 키 이름을 입력하세요.
-keys-goes = 슬롯 { $slot }이므로 { $who }에 저장됩니다.
-keys-goes-silent = 슬롯 { $slot }이므로 { $who }에 저장되어야 하지만, 그 노드가 응답하지 않습니다.
+keys-goes = 슬롯 { $slot }에 해시되어 { $who } 노드에 저장됩니다.
+keys-goes-silent = 슬롯 { $slot }에 해시되지만, 담당 노드 { JOSA($who, "이", "가") } 응답하지 않습니다.
 keys-goes-nowhere = 슬롯 { $slot }을 담당하는 마스터가 없습니다.
 keys-send-one = { $line } 실행
 keys-send-many = { $count }번 쓰기: { $line } …

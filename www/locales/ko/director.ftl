@@ -4,7 +4,7 @@
 
 speed-auto = 자동
 speed-auto-says = 중요한 순간은 천천히
-time-waits = 조작하면 시작
+time-waits = 시작 대기 중
 time-stands = 멈춤
 time-magnified = { $times }배 느리게
 notice-nothing-ahead = 지금 상태로는 더 일어날 일이 없습니다. 노드를 시작하거나 종료하거나, 네트워크를 끊거나 복구해 보세요.
@@ -19,7 +19,7 @@ chapter-to-come = { $name }: 아직 아님
 part-of = { $node }: { $name }
 part-silence = 무응답
 part-cut-off = 고립
-part-handover = 역할 교체
+part-handover = 역할 전환
 part-suspected = 장애 의심
 part-agreed = 장애 확정
 part-votes = 투표

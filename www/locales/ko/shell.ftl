@@ -30,7 +30,7 @@ shell-is-down = { JOSA($node, "이", "가") } { $at }초부터 꺼져 있습니�
 shell-is-frozen = { JOSA($node, "이", "가") } { $at }초부터 멈춰 있습니다.
 shell-is-loading = { JOSA($node, "이", "가") } 아직 파일을 읽고 있습니다.
 shell-is-out-of-reach = { $at }초부터 { $node }에 연결할 수 없습니다.
-shell-inside = 서버 안에서 접속
+shell-inside = 해당 노드 쪽에서 접속
 shell-let-time-go = 이어서 재생
 shell-go-on = { $node }에 접속
 

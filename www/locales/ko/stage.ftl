@@ -1,7 +1,7 @@
 ### 클러스터 화면: 링과 노드, 그 사이의 길.
 
 ring-title = 슬롯 16,384개
-ring-says = 모든 키는 그중 하나에 들어갑니다
+ring-says = 모든 키는 그중 하나로 해시됩니다
 arc-served = { $first }–{ $last }
 arc-silent = { $first }–{ $last } 응답 없음
 arc-held = { $first }–{ $last } 쓰기 대기
@@ -9,14 +9,14 @@ arc-read-only = { $first }–{ $last } 쓰기 거부
 arc-refused = { $first }–{ $last } 거부
 arc-unassigned = { $first }–{ $last } 담당 없음
 arc-says-served = 슬롯 { $first }–{ $last }: { JOSA($owner, "이", "가") } 담당합니다.
-arc-says-silent = 슬롯 { $first }–{ $last }: 담당인 { JOSA($owner, "이", "가") } 응답하지 않아 아무도 응답하지 않습니다.
+arc-says-silent = 슬롯 { $first }–{ $last }: 담당인 { JOSA($owner, "이", "가") } 응답하지 않아 사용할 수 없습니다.
 arc-says-held = 슬롯 { $first }–{ $last }: { JOSA($owner, "은", "는") } 정상이고, 쓰기를 잠시 기다리게 합니다. 대기가 끝나면 응답합니다.
 arc-says-no-port = 슬롯 { $first }–{ $last }: { JOSA($owner, "은", "는") } 실행 중이지만 알리는 주소로는 접속할 수 없습니다.
 arc-says-cut = 슬롯 { $first }–{ $last }: { JOSA($owner, "은", "는") } 실행 중이지만 네트워크가 끊겨 닿지 않습니다.
 arc-says-refused = 슬롯 { $first }–{ $last }: { JOSA($owner, "이", "가") } 거부합니다: { $error }.
 arc-says-unowned = 슬롯 { $first }–{ $last }: 아직 담당 마스터가 없습니다.
-key-says = 키 { JOSA($key, "은", "는") } 슬롯 { $slot }에 들어갑니다.
-key-says-in = 키 { JOSA($key, "은", "는") } 슬롯 { $slot }에 들어가고, 지금은 { JOSA($owner, "이", "가") } 담당합니다.
+key-says = 키 { JOSA($key, "은", "는") } 슬롯 { $slot }에 해시됩니다.
+key-says-in = 키 { JOSA($key, "은", "는") } 슬롯 { $slot }에 해시되며, { $owner } 노드에 있습니다.
 key-in = { $key } · { $owner }
 way-to = → { $to }
 way-to-says = 슬롯 { $count ->
@@ -47,7 +47,7 @@ master = 마스터
 master-says = 슬롯 { $first }–{ $last } 담당
 master-holds = 쓰기 일시 중지
 old-master = 교체됨
-old-master-says = 아직 그 사실을 모름
+old-master-says = 페일오버를 아직 모름
 master-read-only = 쓰기를 거부함
 master-refuses = 모든 명령을 거부함
 master-unreached = 호스트의 클라이언트와 끊김
@@ -56,13 +56,13 @@ new-master = 새 마스터
 replica-of = { $master }의 레플리카
 replica-says = 같은 데이터를 갖고 있음
 replica-alone-says = 마스터와 연결되지 않음
-copying = 복사 중
-copying-says = { $master }의 모든 키를 받는 중
+copying = 동기화 중
+copying-says = { $master }에서 전체 동기화 중
 candidate = 후보
 candidate-votes = { $votes }표 획득({ $needed }표 필요)
 cut-off = 고립됨
 cut-off-master = 살아 있지만 명령을 거부함
-cut-off-serves = 동작 중, 고립된 줄 모름
+cut-off-serves = 단절을 아직 모름
 cut-off-replica = { $master }의 데이터가 점점 뒤처짐
 cut-off-orphan = { JOSA($master, "을", "를") } 이어받을 수 없음
 cut-off-follows = { JOSA($master, "을", "를") } 계속 복제함
@@ -79,8 +79,8 @@ tag-off = 꺼짐
 tag-paused = 일시 정지
 tag-loading = 읽는 중
 rail-says = { JOSA($replica, "이", "가") } { JOSA($master, "을", "를") } 복제합니다. 쓰기가 모두 전달됩니다.
-rail-copying = { JOSA($replica, "이", "가") } { $master }에게 모든 키의 복사본을 요청합니다.
-rail-cut = { $master }에서 { $replica }까지 아무것도 가지 못합니다.
+rail-copying = { JOSA($replica, "이", "가") } { $master }에 전체 동기화를 요청합니다.
+rail-cut = { $master }에서 { $replica }까지의 복제가 차단됐습니다.
 
 ## 패킷
 
@@ -88,7 +88,7 @@ say-vote-for-me = “저에게 투표해 주시겠어요?”
 say-yes = “찬성”
 say-fail = “{ $about } 장애입니다”
 say-update = “그 슬롯의 마스터가 바뀌었어요”
-say-pause = “클라이언트를 기다리게 하세요”
+say-pause = “쓰기를 일시 중지하세요”
 to-everybody = { JOSA($from, "이", "가") } 모두에게
 on-its-way = { $to }에게 가는 중
 has-heard = { JOSA($to, "이", "가") } 받음
@@ -101,14 +101,14 @@ was-lost = { $to }에게 가다가 사라짐
 
 ## 멈춘 패킷의 메뉴에서 그 뜻을 설명
 
-means-ping = “살아 있나요?” 다른 노드 몇 개의 소식도 가십으로 함께 전합니다.
+means-ping = 하트비트입니다. 다른 노드 몇 개의 상태도 가십으로 함께 전합니다.
 means-pong = PING에 대한 대답입니다. 다른 노드 몇 개의 소식도 가십으로 함께 전합니다.
 means-meet = 클러스터에 들어오라는 초대입니다.
 means-fail = 마스터 과반이 { JOSA($about, "을", "를") } 장애로 판정했다고 모든 노드에 알립니다.
 means-auth-request = 레플리카가 마스터 자리를 이어받으려고 마스터들에게 투표를 요청합니다.
 means-auth-ack = 투표를 요청한 레플리카에게 마스터가 보내는 찬성표입니다.
 means-update = 예전 정보를 가진 노드에게 이 슬롯의 현재 마스터를 알려 줍니다.
-means-mfstart = 레플리카가 자리를 넘겨받으려고 하니 클라이언트를 잠시 기다리게 해 달라고 마스터에게 요청합니다.
+means-mfstart = 레플리카가 수동 페일오버를 시작하며 마스터에 쓰기 일시 중지를 요청합니다.
 means-publish = 클라이언트가 발행한 메시지를 다른 노드의 구독자에게 전달합니다.
 means-stream = 마스터가 쓰기를 레플리카에 전달하거나, 레플리카가 어디까지 받았는지 알립니다.
 means-request = 클라이언트가 보낸 명령입니다.
@@ -118,16 +118,16 @@ means-knock = 연결을 열거나 닫는 중입니다.
 ## 명령이 나오는 곳
 
 client-says = redis-cli: 명령을 보내는 클라이언트입니다. 아래 프롬프트는 { $who }에 연결돼 있습니다.
-way-no-port = redis-cli에서 { $who }까지 길이 없습니다. 이 서버가 알리는 주소로는 접속할 수 없습니다.
-way-cut = redis-cli에서 { $who }까지 길이 없습니다. 네트워크 규칙이 막습니다.
+way-no-port = redis-cli가 { $who }에 연결할 수 없습니다. 이 서버가 알리는 주소로는 접속할 수 없습니다.
+way-cut = redis-cli가 { $who }에 연결할 수 없습니다. 네트워크 규칙이 차단합니다.
 client-asked = redis-cli: 마지막 명령: { $line } → { $reply }
 
 ## 네트워크 규칙
 
 wall-stops = { $way ->
-    [out] { $who }에서 나머지 노드로는 아무것도 가지 못합니다.
-    [in] 나머지 노드에서 { $who }까지는 아무것도 가지 못합니다.
-   *[both] { JOSA($who, "과", "와") } 나머지 노드 사이에는 아무것도 오가지 못합니다.
+    [out] { $who }에서 나머지 노드로 가는 통신이 차단됩니다.
+    [in] 나머지 노드에서 { $who }까지 가는 통신이 차단됩니다.
+   *[both] { JOSA($who, "과", "와") } 나머지 노드 사이의 통신이 차단됩니다.
   }
 wall-slows = { $way ->
     [out] { $who }에서 나머지 노드로 가는 데 { $much }ms 더 걸립니다.
@@ -135,33 +135,33 @@ wall-slows = { $way ->
    *[both] { JOSA($who, "과", "와") } 나머지 노드 사이는 { $much }ms 더 걸립니다.
   }
 wall-loses = { $way ->
-    [out] { $who }에서 나머지 노드로 가는 것 중 { $much }%가 사라집니다.
-    [in] 나머지 노드에서 { $who }까지 가는 것 중 { $much }%가 사라집니다.
-   *[both] { JOSA($who, "과", "와") } 나머지 노드 사이에서는 { $much }%가 사라집니다.
+    [out] { $who }에서 나머지 노드로 가는 패킷의 { $much }%가 손실됩니다.
+    [in] 나머지 노드에서 { $who }까지 가는 패킷의 { $much }%가 손실됩니다.
+   *[both] { JOSA($who, "과", "와") } 나머지 노드 사이에서 패킷의 { $much }%가 손실됩니다.
   }
 link-stops = { $way ->
     [both] { JOSA($one, "과", "와") } { JOSA($other, "은", "는") } 서로 연결되지 않습니다.
-   *[out] { $one }에서 { $other }까지는 아무것도 가지 못합니다.
+   *[out] { $one }에서 { $other }까지 가는 통신이 차단됩니다.
   }
 link-slows = { $way ->
     [both] { JOSA($one, "과", "와") } { $other } 사이는 { $much }ms 더 걸립니다.
    *[out] { $one }에서 { $other }까지 가는 데 { $much }ms 더 걸립니다.
   }
 link-loses = { $way ->
-    [both] { JOSA($one, "과", "와") } { $other } 사이에서는 { $much }%가 사라집니다.
-   *[out] { $one }에서 { $other }까지 가는 것 중 { $much }%가 사라집니다.
+    [both] { JOSA($one, "과", "와") } { $other } 사이에서 패킷의 { $much }%가 손실됩니다.
+   *[out] { $one }에서 { $other }까지 가는 패킷의 { $much }%가 손실됩니다.
   }
-wall-slow = { $much }ms 느림
+wall-slow = { $much }ms 지연
 wall-lossy = { $much }% 손실
-wall-out-open = 나가는 길 열림
-wall-out-closed = 나가는 길 막힘
-wall-into-open = 들어오는 길 열림
-wall-into-closed = 들어오는 길 막힘
+wall-out-open = 송신 허용
+wall-out-closed = 송신 차단
+wall-into-open = 수신 허용
+wall-into-closed = 수신 차단
 
 ## 노드 사이의 선
 
-line-tool = 네트워크 끊기: 선 긋기 (L)
-line-name = 네트워크 끊기
+line-tool = 네트워크 단절: 선 긋기 (L)
+line-name = 네트워크 단절
 line-title = 어느 노드의 연결을 끊을까요?
 line-past = 지난 시점을 보고 있습니다. 여기서부터 끊기며, 이후 기록은 따로 보관됩니다.
 line-how = 링 위에 선을 긋거나 원을 그리세요. 노드를 하나씩 눌러도 됩니다.
@@ -176,59 +176,59 @@ line-since = { $at }초부터{ $others ->
     [0] {""}
    *[other] , 다른 선 { $others }개 더 있음
   }
-line-cut = 망 끊기
+line-cut = 네트워크 단절
 line-cancel = 취소
 line-heal = 연결 복구
 line-move = 선 옮기기
 line-another = 선 하나 더 긋기
 way-both = 양방향
-way-out = 나가는 쪽만
-way-in = 들어오는 쪽만
+way-out = 송신만
+way-in = 수신만
 scope-others = 나머지 모두와
 scope-pair = 두 노드 사이만
-way-both-says = 양쪽 모두 상대의 말을 듣지 못합니다.
-way-one-says = 한쪽만 막아도 충분합니다. 연결에는 응답이 필요하므로 곧 양쪽 모두 아무것도 듣지 못합니다.
-harm-stop = 모두 차단
+way-both-says = 양방향 통신이 차단됩니다.
+way-one-says = 한 방향만 막아도 충분합니다. TCP에는 확인 응답이 필요하므로 곧 양방향 통신이 멈춥니다.
+harm-stop = 차단
 harm-slow = 지연
 harm-lose = 패킷 손실
 harm-slow-says = 모두 도착하지만 300ms 늦습니다.
-harm-lose-says = 30%가 사라집니다. TCP가 다시 보내므로 늦게 도착합니다.
+harm-lose-says = 패킷의 30%가 손실됩니다. TCP가 재전송하므로 늦게 도착합니다.
 part-outvoted = { JOSA($all, "은", "는") } 살아 있지만 소수 쪽입니다
-part-alone = { JOSA($who, "은", "는") } 혼자인데 아직 모릅니다
-part-unaware = { JOSA($all, "은", "는") } 끊겼지만 아직 모릅니다
-part-majority = 선 너머에 마스터가 더 많습니다
+part-alone = { JOSA($who, "은", "는") } 단절을 아직 모릅니다
+part-unaware = { JOSA($all, "은", "는") } 단절을 아직 모릅니다
+part-majority = 고립된 쪽이 마스터 과반입니다
 part-replicas = { JOSA($who, "이", "가") } 끊겼습니다
-part-slow = { $who }까지 가는 길이 느립니다
-part-lossy = { $who }까지 가는 길에서 패킷이 사라집니다
+part-slow = { $who } 쪽 통신이 지연됩니다
+part-lossy = { $who } 쪽 패킷이 손실됩니다
 part-reaches = { JOSA($who, "은", "는") } 마스터 { $masters }개 중 { $reached }개와만 연결됩니다{ $reached ->
     [1] {" "}(자기 자신)
    *[other] {""}
   }.
-part-together = 선 너머의 { JOSA($all, "은", "는") } 서로 계속 연결됩니다.
+part-together = 고립된 쪽의 { JOSA($all, "은", "는") } 서로 계속 연결됩니다.
 part-refuses = 그래서 읽기와 쓰기를 모두 거부합니다.
 part-serves-yet = 노드 타임아웃이 지날 때까지는 쓰기를 계속 받습니다.
 part-replaced = 반대쪽은 { JOSA($new, "을", "를") } 새 마스터로 선출했습니다.
 part-others-few = 반대쪽의 { JOSA($who, "은", "는") } 마스터 { $masters }개 중 { $reached }개와만 연결되므로, 그쪽은 읽기와 쓰기를 모두 거부합니다.
 part-others-wait = { $who }의 슬롯을 이어받는 노드가 나올 때까지 반대쪽도 명령을 거부합니다.
 part-pair = { JOSA($all, "은", "는") } 서로 연결되지 않습니다
-part-pair-slow = { $all } 사이의 길이 느립니다
-part-pair-lossy = { $all } 사이의 길에서 패킷이 사라집니다
-part-pair-why = 나머지 노드는 둘 다와 연결됩니다. 둘은 서로를 의심하지만, 장애로 확정하려면 마스터 과반수가 동의해야 하므로 아무도 교체되지 않습니다.
+part-pair-slow = { $all } 사이의 통신이 지연됩니다
+part-pair-lossy = { $all } 사이에서 패킷이 손실됩니다
+part-pair-why = 나머지 노드는 둘 다와 연결됩니다. 둘은 서로를 의심하지만, 장애로 확정하려면 마스터 과반수가 동의해야 하므로 페일오버는 일어나지 않습니다.
 part-pair-copy = { JOSA($replica, "은", "는") } { $master }의 쓰기를 받지 못해 데이터가 점점 뒤처집니다.
-part-majority-why = { JOSA($who, "은", "는") } 마스터 { $masters }개 중 { $reached }개와 연결되므로 이쪽이 결정합니다.
+part-majority-why = { JOSA($who, "은", "는") } 마스터 { $masters }개 중 { $reached }개와 연결되므로 이쪽이 과반입니다.
 part-replicas-why = 끊긴 마스터가 없어 모든 슬롯이 응답합니다.
-part-replicas-useless = 선 너머의 노드는 마스터를 이어받을 수 없습니다.
-part-stale = 선 너머의 데이터는 점점 뒤처집니다.
+part-replicas-useless = 고립된 레플리카는 승격될 수 없습니다.
+part-stale = 고립된 쪽의 데이터는 점점 뒤처집니다.
 part-slow-why = 노드 타임아웃 안에 응답이 오면 아무도 장애로 의심받지 않습니다.
-part-lossy-why = 사라진 것은 다시 보냅니다. 그 시간이 노드 타임아웃보다 길어질 때만 장애로 의심합니다.
-beside-title = { $who } 옆의 클라이언트가 받는 응답
+part-lossy-why = 손실된 패킷은 재전송됩니다. 그 시간이 노드 타임아웃보다 길어질 때만 장애로 의심합니다.
+beside-title = { $who } 쪽 클라이언트가 받는 응답
 beside-silent = 응답 없음
 beside-silent-why = { JOSA($who, "이", "가") } 클라이언트를 기다리게 합니다.
-beside-refused = 마스터가 모자란 쪽은 아무것도 결정할 수 없습니다.
+beside-refused = 마스터 과반이 없는 쪽은 서비스도 페일오버도 할 수 없습니다.
 beside-lost = 반대쪽에 이미 새 마스터가 있습니다. 이 쓰기는 사라집니다.
-beside-served = 아직은 받습니다. 선이 그대로면 이 쓰기는 사라질 수 있습니다.
+beside-served = 아직은 받습니다. 단절이 계속되면 이 쓰기는 사라질 수 있습니다.
 here-title = 같은 슬롯에 대해 아래 프롬프트가 받는 응답
-here-cut = 선 때문에 { $who }에 연결할 수 없습니다.
+here-cut = 네트워크 단절로 { $who }에 연결할 수 없습니다.
 here-new = 이제 { JOSA($new, "이", "가") } 응답합니다.
 key-heal = 네트워크 복구
-key-line = 네트워크를 끊는 선 긋기
+key-line = 선을 그어 네트워크 단절

@@ -4,7 +4,7 @@ lead = 진행 상황
 steps-title = 첫 단계
 steps-nth = { $of }단계 중 { $nth }단계
 steps-intro = 브라우저에서 직접 다뤄 보는 Redis Cluster 시뮬레이터입니다. [마스터](master) { $masters }개가 모든 키를 나누어 맡고, 마스터마다 장애 시 역할을 이어받을 [레플리카](replica)가 있습니다.
-steps-at = { $key } 키가 { $master }에 저장됐{ $replicas ->
+steps-at = { $key } 키가 { $master } 노드의 슬롯에 해시되어 저장됐{ $replicas ->
     [0] 습니다
    *[other] 고, 레플리카 { $replica }에도 복사본이 있습니다
   }

@@ -34,8 +34,8 @@ lab = 실습 환경
 files = 파일
 editor = 편집기, { $file }
 editor-keys = Tab: 들여쓰기, Shift Tab: 내어쓰기, Esc: 편집기에서 나가기
-remarks = 진단
-file-remarks = 진단 { $count }개
+remarks = 경고
+file-remarks = 경고 { $count }개
 remarks-none = 발견된 문제가 없습니다.
 boot = 부팅
 boot-changed = 적용하고 부팅
@@ -43,7 +43,7 @@ boot-anew = 다시 부팅
 boot-says = 파일에 적힌 대로 만들어 시작합니다.
 boot-keeps = 서버가 모두 키 없이 새로 시작합니다. 지금 기록은 보관되므로 실행 취소로 되돌릴 수 있습니다.
 lab-tutorial-6 = 노트북 1대, 노드 6개
-lab-three-hosts = 머신 3대에 노드 6개
+lab-three-hosts = 호스트 3대에 노드 6개
 lab-bus-port-forgotten = Docker 네트워크: 빠뜨린 포트
 lab-by-hand = 서버 6대, 아직 클러스터 없음
 lab-three-masters = 마스터 3개, 레플리카 없음
@@ -123,7 +123,7 @@ act-restart = 재시작
 act-isolate = 격리
 act-rejoin = 다시 연결
 act-terminal = 터미널 열기
-act-hand-over = { $others }에 역할 넘기기
+act-hand-over = { JOSA($others, "으로", "로") } 페일오버
 act-hand-over-says = 레플리카 { $others }에 CLUSTER FAILOVER를 보내 데이터 손실 없이 역할을 바꿉니다
 act-failover = CLUSTER FAILOVER
 act-force = CLUSTER FAILOVER FORCE
@@ -142,7 +142,7 @@ refused-no-packet = 그 패킷은 이미 도착했거나 유실되었습니다.
 refused-no-client = 그 터미널은 닫혔습니다.
 refused-empty-command = 이 줄에는 명령이 없습니다.
 refused-no-keys = 부하에는 리스트가 하나 이상 필요합니다.
-notice-nothing-to-run = 이 파일들에는 실행할 것이 없습니다. 이유는 진단에 있습니다.
+notice-nothing-to-run = 이 파일들에는 실행할 것이 없습니다. 이유는 경고에 있습니다.
 
 ## 한 일
 

@@ -11,7 +11,7 @@ part-fix-rewind = It cannot be graded like this. Go back on the timeline, or cho
 part-fix-undo = It cannot be graded like this. Undo your last steps, or choose “Do this part again”.
 part-fix-restart = It cannot be graded like this. If you went back to before the start, go forward again. Otherwise choose “Do this part again”.
 hand-in-too-large = This hand-in is too large to be graded. Tell your teacher.
-hand-in-unsettled = Your last step may not have taken effect yet: a failover needs some seconds. If you expect the part to be solved, close this and let time run before you hand in.
+hand-in-unsettled = Your last step may not have taken effect yet: a failover takes a few seconds. If you expect the part to be solved, close this and keep playing before you hand in.
 work-unsaved-full = Your work is not being saved: this browser's storage is full. Hand in before you close this tab.
 work-unsaved-forbidden = Your work is not being saved: this browser blocks storage for this page. Hand in before you close this tab.
 
@@ -19,7 +19,7 @@ work-unsaved-forbidden = Your work is not being saved: this browser blocks stora
 
 assignment-title = Assignment
 assignment-error = This assignment cannot be opened
-assignment-damaged = The link is incomplete or was changed on the way. Copy all of it, or ask your teacher for it again.
+assignment-damaged = The link is incomplete or was altered. Copy all of it, or ask your teacher for it again.
 assignment-newer = A newer version of Slotlab made this link. Reload the page and try again.
 assignment-too-large = This link is too large: an assignment has at most { $max } exercises. Ask your teacher to split it.
 assignment-intro = { $count ->
@@ -28,7 +28,7 @@ assignment-intro = { $count ->
 }
 assignment-student = Student: { $name }
 assignment-change-name = Change name
-assignment-not-begun = not begun
+assignment-not-begun = not started
 assignment-parts-solved = { $solved } of { $of ->
     [one] 1 task
    *[other] { $of } tasks
@@ -46,9 +46,9 @@ assignment-close = Leave the assignment
 assignment-note = Nothing is sent automatically: “Hand in” gives you a link to send to your teacher. To come back after leaving, open the link again in this browser.
 assignment-all-solved = All exercises are solved.
 assignment-unfinished = Not finished: { $unsolved ->
-        [0] { $unbegun } not begun
+        [0] { $unbegun } not started
        *[other] { $unsolved } unsolved{ $unbegun ->
             [0] {""}
-           *[other] , { $unbegun } not begun
+           *[other] , { $unbegun } not started
         }
     }. You can hand in now, or finish first.

@@ -8,7 +8,7 @@ hand-out-new = New assignment
 hand-out-untitled = Assignment { $nth }
 hand-out-title = Title of the assignment, such as “Week 1”
 hand-out-exercises = Exercises in the assignment
-hand-out-choose = Tick up to { $most } exercises, in the order that students should see them. You get one link, and each student hands in once.
+hand-out-choose = Select up to { $most } exercises, in the order that students should see them. You get one link, and each student hands in once.
 
 editor-open = Edit
 editor-download = Download
@@ -17,14 +17,14 @@ editor-help = Change the wording or the checks. Hand-ins that you have collected
 editor-save = Save and regrade
 editor-cancel = Cancel
 editor-reworded = Saved. The checks are the same, so no score changes. Hand out the new link for the new wording.
-editor-regraded = Saved as the corrected version. Hand-ins for the earlier version, also those still to come, are graded with the new checks. Students may use either link: the new one continues their work.
+editor-regraded = Saved as the corrected version. Hand-ins for the earlier version, including future ones, are graded with the new checks. Students may use either link: the new one continues their work.
 editor-saved-as-new = Saved as a new exercise, because its start or its parts differ. The earlier one keeps its hand-ins.
 
 gradebook = Gradebook
 gradebook-untitled = Gradebook { $nth }
 gradebook-new = New gradebook
 gradebook-settings = Roster and gradebook settings
-gradebook-title = Name of the class
+gradebook-title = Class name
 gradebook-roster = Roster
 gradebook-roster-help = Optional. Paste one student per line, for example from a spreadsheet, to see who is missing. If a student typed another name, add it to their line after a comma.
 # Cells by which the first line of a roster is known to be a header. Those of both languages apply.

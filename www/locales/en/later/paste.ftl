@@ -4,8 +4,8 @@
 
 paste-lab = Pasted cluster
 paste-title = Paste a cluster
-paste-note = The output of CLUSTER NODES, CLUSTER SHARDS, CLUSTER SLOTS or redis-cli --cluster check, or a nodes.conf. Several nodes’ outputs together show where they disagree. It stays in your browser.
-paste-field = Output of your cluster
+paste-note = The output of CLUSTER NODES, CLUSTER SHARDS, CLUSTER SLOTS or redis-cli --cluster check, or a nodes.conf. Paste output from several nodes to see where they disagree. It stays in your browser.
+paste-field = Output from your cluster
 paste-file = Choose files
 paste-boot = Open as a lab
 paste-differs = What is different here
@@ -13,7 +13,7 @@ paste-quarrels = Where the nodes disagree
 
 ## What was recognised
 
-paste-nothing = No cluster recognised yet. Paste the whole output; prompts and time stamps may stay.
+paste-nothing = No cluster recognized yet. Paste the whole output; prompts and timestamps are fine.
 paste-nodes = { $nodes ->
     [one] 1 node
    *[other] { $nodes } nodes
@@ -23,12 +23,12 @@ paste-nodes = { $nodes ->
 }.
 paste-failed = Failed: { $names }.
 paste-alone = { $count ->
-    [one] The master { $names } runs, but has no replica that could take over.
-   *[other] { $count } masters run, but have no replica that could take over: { $names }.
+    [one] Master { $names } is up but has no replica to fail over to.
+   *[other] { $count } masters are up but have no replica to fail over to: { $names }.
 }
 paste-lost = { $count ->
-    [one] 1 slot does not answer, for its master failed.
-   *[other] { $count } slots do not answer, for their master failed.
+    [one] 1 slot is unavailable because its master failed.
+   *[other] { $count } slots are unavailable because their master failed.
 }
 paste-free = { $count ->
     [one] 1 slot has no master.
@@ -38,14 +38,14 @@ paste-open = { $count ->
     [one] Slot { $slots } is being migrated.
    *[other] { $count } slots are being migrated: { $slots }.
 }
-paste-views = As { $count } nodes see it.
+paste-views = As seen by { $count } nodes.
 
 ## What could not be read
 
 paste-too-long = The text is longer than { $most } MB; it was read up to line { $line }.
-paste-line-broken = Line { $line } is cut off or cannot be read; what is missing there counts as unknown.
+paste-line-broken = Line { $line } is truncated or invalid; its missing fields are treated as unknown.
 paste-too-many = Only the first { $most } nodes were read.
-paste-half-open = Slot { $slot } is open at one node only, and the text does not say who is at the other end; it is closed here.
+paste-half-open = Slot { $slot } is open on only one node, and the other node is unknown; it is closed here.
 
 ## What is otherwise in the lab
 
@@ -53,21 +53,21 @@ paste-moved = The address { $address } is { $here } here.
 paste-too-large = It has { $count } nodes; up to { $most } can be opened as a lab.
 paste-no-address = None of its nodes has an address, so there is nothing to start.
 paste-ghosts = { $count ->
-    [one] One node is only remembered ({ $ids }): it has no address, or another node has it now. It gets no container.
-   *[other] { $count } nodes are only remembered ({ $ids }): they have no address, or another node has it now. They get no containers.
+    [one] One node entry is stale ({ $ids }): it has no address, or another node has it now. It gets no container.
+   *[other] { $count } node entries are stale ({ $ids }): they have no address, or another node has it now. They get no containers.
 }
-paste-no-epochs = This output tells no config epochs and no failed replicas; masters are numbered in their order. CLUSTER NODES tells more.
-paste-open-inferred = The node at the other end of an open slot told nothing; it is taken to have the slot open as well.
+paste-no-epochs = This output has no config epochs or failed replicas; masters are numbered in order. CLUSTER NODES has more detail.
+paste-open-inferred = There is no output from the other node of an open slot; the slot is assumed to be open there too.
 paste-down = Failed, so not started: { $names }.
-paste-orphans = The master of { $names } is down. A replica that has just started has no data, so it does not take over by itself; CLUSTER FAILOVER FORCE makes it a master, or TAKEOVER if most masters are down.
-paste-compose = Keys, passwords and settings are not in such an output: every server is Redis 7.0.15 and starts empty, as after a restart. The node timeout is Redis’s default of 15 s; redis.conf can change it.
-paste-known = So many nodes share nodes.conf, and Slotlab gives it to each as its own. Real servers need one each, with myself in their line.
-paste-conf = For all nodes. Your own cluster may have another timeout: write it here.
+paste-orphans = The master of { $names } is down. A replica that has just started has no data, so it is not promoted automatically; use CLUSTER FAILOVER FORCE, or TAKEOVER if a majority of masters are down.
+paste-compose = The output has no keys, passwords or settings: every server is Redis 7.0.15 and starts empty, as after a restart. The node timeout is Redis’s default of 15 s; change it in redis.conf.
+paste-known = These nodes share one nodes.conf, and Slotlab gives each a copy. Real servers need one each, with myself on their own line.
+paste-conf = Applies to all nodes. If your cluster uses another node timeout, set it here.
 
 ## Where views disagree: who says it → what they say
 
 quarrel-role = The role of { $node }: { $sides }.
-quarrel-state = Whether { $node } works: { $sides }.
+quarrel-state = Whether { $node } is up: { $sides }.
 quarrel-epoch = The config epoch of { $node }: { $sides }.
 quarrel-unknown = { $node } is unknown to { $sides }.
 quarrel-slots = { $count ->
@@ -82,13 +82,13 @@ export-title = { $count ->
     [one] A Redis server from Slotlab
    *[other] { $count } Redis servers from Slotlab
 }
-export-says = What ran in the simulator, for real containers. Docker and its compose plugin are all it needs; to crash a process or cut the network, lab.sh uses sudo and needs Linux.
-export-compose = The servers, with their configuration beside it.
-export-script = Does what was done in the run, each thing at its moment.
-export-log = What happened in the simulator, to compare with.
-export-transcript = What was typed and answered, and what came of it, to read or to paste into an issue.
+export-says = The simulated project, for real containers. It needs only Docker and its Compose plugin; to crash a process or partition the network, lab.sh uses sudo and needs Linux.
+export-compose = The servers; their configuration files are next to it.
+export-script = Repeats the run’s actions with the same timing.
+export-log = The simulator’s event log, for comparison.
+export-transcript = Commands, replies and events, to read or to paste into an issue.
 export-copy = Copy as text
-export-copied = Copied, to paste into an issue or a mail. If the browser does not let this page copy, it comes as a file.
+export-copied = Copied, to paste into an issue or an email. If the browser blocks copying, it is downloaded as a file.
 
 # Begins a run as text.
 transcript-none = Nothing was typed or done yet.
@@ -99,9 +99,9 @@ transcript-title = { $count ->
 
 ## At the beginning
 
-begins-down = { $masters } of { $all } servers run, without keys; the others had failed before
-repair-master = The master { $who } has failed, so its slots are not served. Here its replica { $replica } began without a copy, and does not take over by itself.
-repair-no-heir = The master { $who } has failed, so its slots are not served. No replica of it runs.
-repair-down = { $who } had failed before, and is still down. It serves no slots.
+begins-down = { $masters } of { $all } servers are running, without keys; the others had already failed
+repair-master = Master { $who } has failed, so its slots are not served. Here its replica { $replica } started without data, so it is not promoted automatically.
+repair-no-heir = Master { $who } has failed, so its slots are not served. It has no running replica.
+repair-down = { $who } had already failed and is still down. It serves no slots.
 repair-start = Start { $who }
-repair-open = Slot { $slot } is open: its migration was begun and not finished.
+repair-open = Slot { $slot } is open: its migration was started but not finished.
