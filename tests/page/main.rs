@@ -24,6 +24,7 @@ mod hashing;
 mod kept;
 mod labs;
 mod lanes;
+mod lesson_digests;
 mod lessons;
 mod line;
 mod links;

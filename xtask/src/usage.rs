@@ -15,35 +15,35 @@ const COMMANDS: [Usage; 5] = [
         name: "serve",
         arguments: "[--port 8080]",
         says: "Build the page, serve it, rebuild and reload on every change",
-        details: "  --port <port>  Listen on 127.0.0.1:<port>; 8080 unless told otherwise",
+        details: "  --port <port>  Listen on 127.0.0.1:<port> (default 8080)",
     },
     Usage {
         name: "build",
         arguments: "[--home <url>]",
-        says: "Make the release page in dist/: static files for any web server and any path",
-        details: "  --home <url>  Where it will be: chats then show a picture of a link, and editors a frame\n                \
+        says: "Build the release page in dist/: static files for any web server and any path",
+        details: "  --home <url>  The page's public URL, for link previews in chats and embeds in editors\n                \
                   (default: the environment variable SLOTLAB_HOME)",
     },
     Usage {
         name: "test",
         arguments: "[--published] [--only <part>]..",
         says: "Run everything; the parts are fmt clippy compile wasm page native oracle serve eslint tsc browser",
-        details: "  --published      Drive the page that readers get, and weigh it: its build takes long\n  \
+        details: "  --published      Test the release build and check its size; slower to compile\n  \
                   --only <part>..  Run these parts only: cargo xtask test --only fmt clippy native\n\n\
                   The last line is `N passed, N failed`; the exit code is 0 if nothing failed.",
     },
     Usage {
         name: "measure",
         arguments: "[<folder>].. [--lighthouse]",
-        says: "How soon a built page is there on a slow phone, and what it costs while it runs",
-        details: "  <folder>..    Pages that `build` made, side by side; dist/ unless told otherwise\n  \
-                  --lighthouse  Also Lighthouse's scores; npx fetches it",
+        says: "Measure a built page's load time on a slow phone and its runtime cost",
+        details: "  <folder>..    Outputs of `build` to compare (default dist/)\n  \
+                  --lighthouse  Also report Lighthouse scores; npx downloads it",
     },
     Usage {
         name: "fidelity",
         arguments: "[<seeds>]",
         says: "Compare our timelines and packets with those of a real cluster",
-        details: "  <seeds>  How many runs of each story; 200 unless told otherwise\n\n\
+        details: "  <seeds>  Runs per scenario (default 200)\n\n\
                   The reports are written to docs/fidelity/.",
     },
 ];
@@ -55,7 +55,7 @@ pub(crate) fn all() -> String {
         let call = format!("{name} {arguments}");
         text += &format!("\n  {call:24}{says}");
     }
-    text + "\n\ncargo xtask <command> --help says more."
+    text + "\n\ncargo xtask <command> --help shows details."
 }
 
 /// What one command says of itself, if it is asked to.

@@ -26,54 +26,54 @@ usage: slotlab serve --nodes N [--replicas R] [--empty] [options]
        slotlab help | version
 
 serve: simulated nodes listen on real ports of this machine and speak RESP2 and RESP3, so that any
-redis-cli or client library can talk to them. SLOTLAB HELP on any connection lists the faults on demand.
-  --nodes N           N servers on ports 7001, 7002, ..., made into a cluster
-  --replicas R        replicas of each master (default 0)
-  --empty             leave the servers alone: no redis-cli --cluster create
-  --conf 'NAME VALUE' a directive of redis.conf for all of --nodes; may be repeated
-  --lab WHAT          a ready project (tutorial-6, three-hosts, ...) or a folder or file of docker compose;
+redis-cli or client library can talk to them. SLOTLAB HELP on any connection lists the faults to inject.
+  --nodes N           N servers on ports 7001, 7002, ..., joined into a cluster
+  --replicas R        replicas per master (default 0)
+  --empty             start the servers without running redis-cli --cluster create
+  --conf 'NAME VALUE' a redis.conf directive for all --nodes servers; may be repeated
+  --lab WHAT          a built-in lab (tutorial-6, three-hosts, ...), or a Compose folder or file;
                       its published client ports are opened. Variables come from this shell and from .env
-  -f FILE             a compose file; several are laid over each other, as docker compose does it
-  --profile NAME      activates a profile of --lab; may be repeated
-  --env-file FILE     variables of --lab, in the place of .env; may be repeated
-  --publish           opens a port also to servers of --lab that publish none
-  --state FILE        what CLUSTER NODES, SHARDS or SLOTS of your cluster prints, its nodes.conf, or the output of
-                      redis-cli --cluster check; - reads a pipe; several files show where nodes disagree
+  -f FILE             a Compose file; several are merged, as docker compose does
+  --profile NAME      activate a profile of --lab; may be repeated
+  --env-file FILE     variables for --lab, instead of .env; may be repeated
+  --publish           also open ports for --lab servers that publish none
+  --state FILE        your cluster's CLUSTER NODES, SHARDS or SLOTS output, its nodes.conf, or the output of
+                      redis-cli --cluster check; - reads stdin; several files show where nodes disagree
   --port PORT         the first port of --nodes (default 7001)
   --bind ADDRESS      where to listen (default 127.0.0.1)
   --announced-addresses
                       tell clients the addresses that the nodes announce, not the ports of this process; a
                       client that follows them may reach real servers
-  --speed X           virtual seconds a second (default 1; 0 stands still)
-  --seed S            the luck of the run (default 1)
-  --record FILE       write spec, seed and actions there at the end (Ctrl-C), for replay and the page
-  --logs              print what the servers write into their own logs, not what becomes true
+  --speed X           virtual seconds per real second (default 1; 0 pauses)
+  --seed S            the random seed (default 1)
+  --record FILE       save the spec, seed and actions on exit (Ctrl-C), for replay and the page
+  --logs              print the servers' own logs instead of cluster events
   --quiet             print neither
 
-replay: plays a recorded run again and prints its log, the story of each failure, and its fingerprint.
+replay: replays a recorded run and prints its log, a summary of each failure, and its fingerprint.
   It fails if the recording has a different fingerprint.
 
-link: prints the address that opens a recorded run in the page, where it stands at its last moment.
-  --page ADDRESS      where the page is (default http://127.0.0.1:8080/, as cargo xtask serve has it)
+link: prints the URL that opens a recorded run in the page, at its last moment.
+  --page ADDRESS      the page's URL (default http://127.0.0.1:8080/, as for cargo xtask serve)
 
 grade: replays the hand-ins of a class and prints a gradebook: a row for each student, a score from 0 to 100 for each
-exercise. WHAT is a folder with its subfolders, a zip, a file (also a chat or mails with many links), a link, or - for
-a pipe. Every input is accounted for below the table, or on stderr with --csv. Lessons are built in, and exercise
+exercise. WHAT is a folder with its subfolders, a zip, a file (even a chat or emails with many links), a link, or - for
+stdin. Every input is accounted for below the table, or on stderr with --csv. Lessons are built in, and exercise
 files among WHAT are used too.
-  --exercise WHICH    grades only this: a lesson's name, a Markdown file, or the link of an exercise or an assignment;
+  --exercise WHICH    grade only this: a lesson's name, a Markdown file, or the link of an exercise or an assignment;
                       may be repeated. For one exercise the table shows what each student did
-  --roster FILE       the expected students, one a line, to see who is missing
-  --gradebook         the gradebook also for one exercise
-  --csv               a table for a spreadsheet
+  --roster FILE       the expected students, one per line, to see who is missing
+  --gradebook         print the gradebook even for one exercise
+  --csv               print CSV for a spreadsheet
   --korean            in Korean
 
-export: writes a recorded run into a folder that works without Slotlab: its compose project, lab.sh, which does the
-same to real containers, what was typed and answered as text, and the log as JSON and CSV.
+export: writes a recorded run into a folder that works without Slotlab: its Compose project, lab.sh, which
+repeats the run on real containers, a transcript of commands and replies, and the log as JSON and CSV.
 
-picture: prints a recorded run as SVG, where it stands at its last moment: for a README, slides, a blog.
-  --moves             its last failure instead, chapter by chapter; it moves by itself wherever pictures are shown
-  --png, --gif        the moment as PNG; the failure as GIF: for places that take no SVG
-  --light, --korean   light colours; in Korean
+picture: prints a recorded run as SVG, at its last moment, for a README, slides or a blog.
+  --moves             an animated SVG of its last failure instead, chapter by chapter
+  --png, --gif        the moment as PNG, or the failure as GIF, where SVG is not supported
+  --light, --korean   light theme; in Korean
 ";
 
 /// What is to be done.
@@ -237,7 +237,7 @@ fn read_picture(words: &mut lexopt::Parser) -> Result<Subcommand, lexopt::Error>
     }
     let path = path.ok_or("picture needs a recorded file or a link")?;
     if look.moves && format == PictureFormat::Png {
-        return Err("a PNG does not move: take --gif, or --moves alone for SVG".into());
+        return Err("a PNG cannot be animated: use --gif, or --moves alone for SVG".into());
     }
     Ok(Subcommand::Picture { path, look, format })
 }
@@ -325,31 +325,31 @@ impl Flags {
         let Flags { nodes, lab, state, replicas, empty, port, conf, options } = self;
         let what = match (nodes, lab.is_named()) {
             (None, false) if !state.is_empty() => Simulated::State(state),
-            _ if !state.is_empty() => return Err("--state goes without --nodes and --lab".into()),
+            _ if !state.is_empty() => {
+                return Err("--state cannot be combined with --nodes or --lab".into());
+            }
             (None, false) => return Err(WHICH.into()),
-            (Some(_), true) => return Err("--nodes or --lab, not both".into()),
+            (Some(_), true) => return Err("use --nodes or --lab, not both".into()),
             (Some(_), false) if lab.has_options() => {
-                return Err("--profile, --env-file and --publish belong to --lab".into());
+                return Err("--profile, --env-file and --publish require --lab".into());
             }
             (None, true) if replicas != 0 || empty || !conf.is_empty() || port != 7001 => {
-                return Err("--replicas, --empty, --conf and --port belong to --nodes; a lab's \
-                            files say all of that"
+                return Err("--replicas, --empty, --conf and --port require --nodes; a lab's \
+                            files define these settings"
                     .into());
             }
             (None, true) => Simulated::Lab(lab),
-            (Some(0), false) => return Err("--nodes 0: there must be one".into()),
+            (Some(0), false) => return Err("--nodes must be at least 1".into()),
             (Some(_), false) if replicas != 0 && empty => {
-                return Err("--empty servers have no --replicas".into());
+                return Err("--empty cannot be combined with --replicas".into());
             }
             (Some(count), false) if 65_535 - 10_000 < u32::from(port) + u32::from(count) - 1 => {
-                return Err(
-                    "the ports and those of the bus, 10000 higher, must be below 65536".into()
-                );
+                return Err("client ports and bus ports (10000 higher) must be below 65536".into());
             }
             (Some(count), false) => Simulated::Nodes { count, replicas, empty, port, conf },
         };
         if !(0.0..=100_000.0).contains(&options.speed) {
-            return Err("--speed is between 0 and 100000".into());
+            return Err("--speed must be between 0 and 100000".into());
         }
         Ok(ServeOptions { what, ..options })
     }

@@ -67,7 +67,7 @@ pub(crate) fn plan(options: &ServeOptions) -> Result<ServePlan, String> {
     if doorways.is_empty() {
         return Err(
             "no client port of a server is published, so nothing could connect; --publish \
-                    opens one to each"
+                    opens one for each"
                 .into(),
         );
     }
@@ -99,7 +99,7 @@ fn lab(lab: &LabArgs) -> Result<Spec, String> {
     for remark in &reading.remarks {
         eprintln!("{}", told(remark, lang));
     }
-    let mut spec = reading.spec.ok_or("there is nothing in this project that could run here")?;
+    let mut spec = reading.spec.ok_or("nothing in this project can be simulated")?;
     spec.start = wall_time();
     if lab.publish {
         publish(&mut spec);

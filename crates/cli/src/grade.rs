@@ -49,7 +49,7 @@ pub(crate) fn grade(options: &GradeOptions) -> Result<String, String> {
     replay_all(&mut grader);
     let account = gradebook::account(lang, &grader);
     if !grader.has_hand_ins() {
-        let advice = "there is no hand-in there: each begins with handin=";
+        let advice = "no hand-in found: each starts with handin=";
         return Err(format!("{advice}\n{account}").trim_end().to_owned());
     }
     let wants_details = !options.gradebook && options.roster.is_none();

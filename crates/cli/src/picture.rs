@@ -12,7 +12,7 @@ use std::path::Path;
 /// Writes the picture of a link or a file to the standard output.
 pub(crate) fn write(path: &Path, look: Look, format: PictureFormat) -> Result<(), String> {
     if format != PictureFormat::Svg && stdout().is_terminal() {
-        return Err("this picture is no text: send it into a file with > NAME".into());
+        return Err("this picture is binary: redirect it to a file with > NAME".into());
     }
     let text = match path.to_str().filter(|text| text.contains(MARK)) {
         Some(link) => link.to_owned(),
@@ -43,7 +43,7 @@ fn fonts() -> Result<Options<'static>, String> {
     let names = fonts.faces().filter_map(|face| Some(face.families.first()?.0.clone()));
     let any = names.min_by_key(|name| (!name.contains("Sans"), name.len()));
     // The family that is taken when all others are missing.
-    fonts.set_serif_family(any.ok_or("this machine has no font: install one, or take SVG")?);
+    fonts.set_serif_family(any.ok_or("this machine has no font: install one, or use SVG")?);
     Ok(options)
 }
 

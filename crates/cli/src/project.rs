@@ -99,7 +99,7 @@ fn whole(path: &str) -> Result<PathBuf, String> {
 
 fn no_such(what: &str) -> String {
     let names: Vec<&str> = labs::LABS.iter().map(|lab| lab.name).collect();
-    format!("--lab {what}: no such file, and the labs are {}", names.join(", "))
+    format!("--lab {what}: no such file; the built-in labs are {}", names.join(", "))
 }
 
 /// What was read.

@@ -106,7 +106,7 @@ pub(crate) fn link(recording: &Recording, page: &str) -> Result<String, String> 
     if LONGEST_LINK < link.len() {
         return Err(format!(
             "the link would have {} characters, and the limit is {LONGEST_LINK}; \
-             the page opens the recording as a file, too: drop it there",
+             drop the recording file on the page instead",
             link.len()
         ));
     }

@@ -63,6 +63,6 @@ fn tell(plan: &ServePlan, options: &ServeOptions) {
     if let Some(first) = plan.doorways.first() {
         let (ip, port) = (first.here.ip(), first.here.port());
         let follow = if options.announced_addresses { "" } else { " -c" };
-        eprintln!("slotlab: try  redis-cli{follow} -h {ip} -p {port}    Ctrl-C ends it");
+        eprintln!("slotlab: try  redis-cli{follow} -h {ip} -p {port}    Ctrl-C to stop");
     }
 }

@@ -25,7 +25,8 @@ pub(crate) fn spec(paths: &[String], lang: Lang) -> Result<Spec, String> {
         eprintln!("slotlab: {}", note.told(lang));
     }
     let reading = project.files.map(|files| compose::read(&files));
-    let mut spec = reading.and_then(|reading| reading.spec).ok_or("nothing of it can run here")?;
+    let mut spec =
+        reading.and_then(|reading| reading.spec).ok_or("none of its nodes can be simulated")?;
     publish(&mut spec);
     Ok(spec)
 }

@@ -181,7 +181,7 @@ line-since = Since { $at } s{ $others ->
     [one] , and there is 1 more line
    *[other] , and there are { $others } more lines
   }
-line-cut = Cut
+line-cut = Partition
 line-cancel = Cancel
 line-heal = Heal
 line-move = Move the line

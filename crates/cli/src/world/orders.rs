@@ -18,20 +18,20 @@ const OWN: [[&str; 3]; 7] = [
     [
         "docker",
         "exec <container> <command> | compose exec <service> <command> | kill | stop | start ...",
-        "As typed beside the containers; what a command prints is the answer.",
+        "Runs a Docker command on the host and replies with its output.",
     ],
-    ["clock", "", "The world's time, how long it has run, and its speed."],
-    ["speed", "[<virtual seconds a second>]", "Shows or changes the speed; 0 stands still."],
-    ["script", "<directives, one a line>", "Does them in turn, until one cannot be done."],
+    ["clock", "", "Shows the simulated time, the elapsed time and the speed."],
+    ["speed", "[<virtual seconds per second>]", "Shows or changes the speed; 0 pauses."],
+    ["script", "<directives, one per line>", "Runs them in order and stops at the first error."],
     [
         "record",
-        "[link [<address of the page>]]",
-        "The run so far as JSON: spec, seed, and every action with its moment; or as a link that opens in the page.",
+        "[link [<page URL>]]",
+        "The run so far as JSON: spec, seed, and every action with its time; or as a link that opens in the page.",
     ],
     [
         "story",
         "[chapters]",
-        "The failures so far: who noticed, who took over or why nobody can, and what it cost.",
+        "Summarizes each failure: detection, the promoted replica or why there is none, and the outage.",
     ],
     ["help", "", "This."],
 ];
@@ -112,7 +112,9 @@ fn script_of(simulation: &mut Simulation, script: &str) -> Reply {
         }
         match live(&simulation.world, line) {
             Err(trouble) => return error(&format!("{line}: {trouble}")),
-            Ok(ScriptRequest::Catch(_)) => return error(&format!("{line}: not in a script here")),
+            Ok(ScriptRequest::Catch(_)) => {
+                return error(&format!("{line}: not supported in a script"));
+            }
             Ok(ScriptRequest::Said(more)) => said += &more,
             Ok(ScriptRequest::Act(actions)) => {
                 for action in &actions {
@@ -148,7 +150,7 @@ fn set_speed(simulation: &mut Simulation, speed: &str) -> Reply {
             simulation.clock = PacedClock::start(simulation.world.now(), speed);
             Reply::OK
         }
-        _ => error("a speed is between 0 and 100000"),
+        _ => error("the speed must be between 0 and 100000"),
     }
 }
 

@@ -69,11 +69,11 @@ map-build = 클러스터 만들기
 map-keys = 키와 슬롯
     .says = 키가 어느 노드로 가는지
 map-failures = 장애와 복구
-    .says = 누가 알아채고, 결정하고, 이어받는지
-map-data = 데이터 지키기
+    .says = 장애 감지, 선거, 페일오버
+map-data = 데이터 내구성
     .says = OK 다음에 일어나는 일
-map-operate = 멈추지 않고 바꾸기
-    .says = 노드 추가, 슬롯 이동, 계획된 교체
+map-operate = 운영
+    .says = 노드 추가, 리샤딩, 수동 페일오버
 
 ## 연습: 매번 달라지는 문제
 
@@ -81,7 +81,7 @@ drill-title = 연습 문제
 drill-open = 연습 문제
 drill-topics = 연습할 주제
 drill-all = 전체
-drill-route = 어느 노드에 물을까
+drill-route = 리다이렉션
 drill-tags = 해시 태그
 drill-together = 여러 키
 drill-moving = 이동 중인 슬롯

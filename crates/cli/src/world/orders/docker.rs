@@ -18,7 +18,7 @@ pub(crate) fn carry_out(
 ) -> OrderReply {
     let world = &simulation.world;
     if world.spec().is_plain() {
-        return Some(error("there is no Docker here: the servers are processes of one machine"));
+        return Some(error("there is no Docker here: the servers are processes on one host"));
     }
     let said = match of_words(words, world.spec(), Place::Host) {
         ConsoleCommand::Cli { at, argv, stdin, .. } => {
@@ -52,7 +52,7 @@ pub(crate) fn carry_out(
         | ConsoleCommand::Help
         | ConsoleCommand::Unknown(_) => {
             return Some(error(&format!(
-                "{}: not here; the page's console has it",
+                "{}: only supported in the page's console",
                 words.join(" ")
             )));
         }
