@@ -103,7 +103,7 @@ test('a screen reader finds its way in lessons', async ({ open: opener }) => {
   await page.locator('.chapters-all .lesson-card', { hasText: 'Two masters' }).click();
   await page.getByRole('radio').first().waitFor();
   await look('a question');
-  await page.getByRole('button', { name: 'Watch without guessing' }).click();
+  await page.getByRole('button', { name: 'Watch without predicting' }).click();
   await page.getByRole('button', { name: 'To the end' }).click();
   await page.locator('.was').waitFor();
   await look('what happened');

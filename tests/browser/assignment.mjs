@@ -79,7 +79,7 @@ test('a student does an assignment in any order, comes back to it, and hands it 
   await hasStates(tab, 'solved, not begun, solved');
 
   await button(tab, 'Hand in').click();
-  await tab.getByText('Not finished: 1 not begun.').waitFor();
+  await tab.getByText('Not finished: 1 not started.').waitFor();
   await isUsable(tab, '.dialog > section');
   const [, packed] = (await tab.getByLabel('Link to hand in').inputValue()).split('#handin=2.');
   const submission = JSON.parse(inflateSync(Buffer.from(packed, 'base64url')));

@@ -27,11 +27,11 @@ test('what a student hands in is played again by the teacher', async ({ open }) 
   await button(student, 'Lock in and run').click();
   await button(student, 'To the end').click(minute);
   await button(student, 'Skip for now').click(minute);
-  for (const hint of ['Idea', 'Approach', 'Answer']) await student.locator('.hints button', { hasText: hint }).click();
+  for (const hint of ['Hint', 'Steps', 'Solution']) await student.locator('.hints button', { hasText: hint }).click();
   await student.locator('.hints .do button', { hasText: 'start 7001' }).click();
   await student.locator('.solved').waitFor(minute);
   await button(student, 'Next: What if there are some seconds between them?').click();
-  await button(student, 'Watch without guessing').click(minute);
+  await button(student, 'Watch without predicting').click(minute);
   await button(student, 'To the end').click(minute);
   await button(student, 'Hand in').click(minute);
   const hand = await student.getByLabel('Link to hand in').inputValue();
@@ -69,7 +69,7 @@ test('a class is led through a question by a remote control, and is told nothing
   await choose.locator('option', { hasText: 'Two masters down at once' }).waitFor({ state: 'attached', ...minute });
   await choose.selectOption({ label: 'Two masters down at once' });
   const small = (await page.locator('[data-node="7001"] circle').first().boundingBox()).width;
-  await button(page, 'Lead the class through it').click();
+  await button(page, 'Present to the class').click();
   await page.getByLabel('Hands for “None of them”').fill('3', minute);
   const large = (await page.locator('[data-node="7001"] circle').first().boundingBox()).width;
   check(small * 1.2 < large, `nodes are drawn ${small} px wide, and ${large} on the wall`);
@@ -91,7 +91,7 @@ test('a class is led through a question by a remote control, and is told nothing
   await page.locator('.moments li').waitFor({ state: 'detached', ...minute });
 
   // A pointer meets what it points at, although all is drawn larger.
-  await page.getByRole('button', { name: /^Cut/ }).click();
+  await page.getByRole('button', { name: /^Partition/ }).click();
   const node = await page.locator('[data-node="7003"]').boundingBox();
   await page.mouse.click(node.x + node.width / 2, node.y + node.height / 2);
   await page.locator('[data-node="7003"][aria-pressed="true"]').waitFor({ state: 'attached', ...minute });
@@ -113,14 +113,14 @@ test('a student who skipped the task is led back to it from the hand-in', async 
   const page = await open({ viewport: phone, path: '#exercise=spare' });
   await page.getByLabel('Your name, as your teacher knows it').fill('Ada', minute);
   await page.keyboard.press('Enter');
-  for (const name of ['Watch without guessing', 'To the end', 'Next: Nobody comes', 'Skip for now']) {
+  for (const name of ['Watch without predicting', 'To the end', 'Next: No replica migrates', 'Skip for now']) {
     await button(page, name).click(minute);
   }
-  const circle = button(page, 'Nobody comes (skipped, not solved)');
+  const circle = button(page, 'No replica migrates (skipped, not solved)');
   check(await circle.textContent() === '2', 'it has its number, and no tick');
-  for (const name of ['Watch without guessing', 'To the end', 'Hand in', 'Go back and solve it: Nobody comes']) {
+  for (const name of ['Watch without predicting', 'To the end', 'Hand in', 'Go back and solve it: No replica migrates']) {
     await button(page, name).click(minute);
   }
-  await page.locator('#lesson-title:focus', { hasText: 'Nobody comes' }).waitFor();
+  await page.locator('#lesson-title:focus', { hasText: 'No replica migrates' }).waitFor();
   await button(page, 'Hand in').waitFor();
 });

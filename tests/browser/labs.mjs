@@ -125,7 +125,7 @@ test('Back and Forward go from lab to lab', async ({ open }) => {
   await ready(page);
   const first = await lab(page).textContent();
   await lab(page).click();
-  await page.getByRole('button', { name: /Three machines/ }).click();
+  await page.getByRole('button', { name: /Three hosts/ }).click();
   await page.waitForFunction((first) => document.querySelector('#labs').textContent !== first, first);
   await page.goBack();
   await page.waitForFunction((first) => document.querySelector('#labs').textContent === first, first);

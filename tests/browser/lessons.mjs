@@ -58,9 +58,9 @@ test('whoever practises answers by keyboard, reads why, and is asked anew', asyn
   await open(page);
   await page.getByRole('button', { name: 'Practice' }).click();
   const asks = page.locator('.drill-asks');
-  await page.getByRole('button', { name: 'Moving slots' }).click();
+  await page.getByRole('button', { name: 'Slot migration' }).click();
   const first = await asks.textContent();
-  check(/^Slot \d+ is being moved from 700\d to 700\d/.test(first), first);
+  check(/^Slot \d+ is migrating from 700\d to 700\d/.test(first), first);
   await page.locator('.drill-choices button').first().focus();
   await page.keyboard.press('Enter');
   const verdict = page.locator('.drill [role=status]');

@@ -88,7 +88,7 @@ test('a learning system keeps each step, resumes it in a new browser, and hears 
   check(await lab.getByText('not saved').count() === 0, 'it says that work is not saved');
   await step(lab.getByRole('button', { name: 'Lock in and run' }));
   await reopen();
-  for (const hint of ['Idea', 'Approach', 'Answer']) await step(lab.locator('.hints button', { hasText: hint }));
+  for (const hint of ['Hint', 'Steps', 'Solution']) await step(lab.locator('.hints button', { hasText: hint }));
   await reopen();
   await lab.locator('.hints .do button', { hasText: 'start 7001' }).click(minute);
   await lab.locator('.solved').waitFor(minute);

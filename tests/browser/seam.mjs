@@ -49,7 +49,7 @@ withWorker('after a panic of the engine the page stands, and goes on from the la
   await page.locator('.transport .play').click();
   const then = await clock(page);
   await page.evaluate(() => { globalThis.garble = true; });
-  const goOn = page.getByRole('button', { name: /^Go on from the last moment/ });
+  const goOn = page.getByRole('button', { name: /^Continue from the last moment/ });
   await goOn.waitFor();
   check((await page.locator('#broken-report').inputValue()).includes('of one build'), 'the report does not say why');
   check(await node(page, '7001').isVisible(), 'the page is gone');

@@ -226,7 +226,7 @@ test('on a phone everything is reachable: speed, start, files with Boot, labs, s
   await page.locator('.remarks').tap({ trial: true });
   await screenshot(page, 'stage-files-390x844');
   await page.locator('#labs').tap();
-  await page.getByRole('button', { name: /Three machines/ }).tap({ trial: true });
+  await page.getByRole('button', { name: /Three hosts/ }).tap({ trial: true });
 });
 
 test('a long press opens the card of a node without a contextmenu event, and its click is dropped', async ({ open }) => {

@@ -66,13 +66,13 @@ test('write, kill, fail over, come back, rewind', async ({ open }) => {
   await speed(page, '5×');
   await nodeIs(page, '7001', 'fail');
   await nodeIs(page, '7004', 'master');
-  await story(page).getByRole('heading', { name: '7004 replaced 7001' }).waitFor();
+  await story(page).getByRole('heading', { name: '7004 was promoted to replace 7001' }).waitFor();
   await say(page, 'redis-cli -p 7004 get hello', '"world"');
   await press(page, '7001', 'r');
   await nodeIs(page, '7001', 'replica');
   await screenshot(page, 'tutorial-back-as-replica-1440x900');
 
-  await page.locator('.chapters').getByRole('button', { name: /Silence/ }).click();
+  await page.locator('.chapters').getByRole('button', { name: /No reply/ }).click();
   await page.keyboard.press('<');
   await nodeIs(page, '7001', 'master');
   await nodeIs(page, '7004', 'replica');
@@ -84,7 +84,7 @@ test('killing the container of redis-master-1 takes the shared network along', a
   const page = await open();
   await ready(page);
   await node(page, '7001').click();
-  await page.getByRole('button', { name: 'Failover, and more ways to fail' }).click();
+  await page.getByRole('button', { name: 'Manual failover, other failures' }).click();
   await page.getByRole('button', { name: /^Kill the container/ }).click();
   await say(page, 'redis-cli -p 7002 ping', 'Could not connect to Redis at 127.0.0.1:7002');
   await screenshot(page, 'tutorial-network-gone-1440x900');

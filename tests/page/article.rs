@@ -105,7 +105,7 @@ fn a_run_that_never_stops_saying_something_stops_time_before_the_memory_is_gone(
     }
     let entries = session.run.as_ref().map_or(0, |run| run.log().len());
     assert!((250_000..260_000).contains(&entries), "{entries} entries");
-    assert!(view::notice(&session).is_some_and(|it| it.starts_with("This run is as long")));
+    assert!(view::notice(&session).is_some_and(|it| it.starts_with("This run has reached its length limit")));
     session.update(Msg::Dismiss);
     session.update(Msg::Seek(start));
     assert_eq!((now(&session), view::notice(&session)), (start, None), "one can go back");
@@ -336,7 +336,7 @@ fn an_option_that_does_not_work_is_told_once_with_where_and_why() {
     for (option, says) in [
         (("script", "set a 1; kill 9999"), "Line 2"),
         (("script", "wait 400 s; wait 400 s"), "600 s"),
-        (("at", "NaN"), "not a moment"),
+        (("at", "NaN"), "not a valid time"),
         (("lesson", "two-master"), "two-masters"),
     ] {
         let (mut session, mut door) = (article(&[option], &[]), Door::default());

@@ -132,7 +132,7 @@ fn a_link_asks_the_name_once_and_lists_the_exercises() {
     let titles: Vec<&str> = list.exercises.iter().map(|row| row.title.as_str()).collect();
     assert_eq!(titles, ["Three keys", "CROSSSLOT: several keys at once", "One key"]);
     assert!(!list.can_hand_in);
-    assert_eq!(ada.states(), ["not begun [Begin]"; 3]);
+    assert_eq!(ada.states(), ["not started [Begin]"; 3]);
     ada.press(AssignmentMsg::Begin(2));
     assert_eq!((ada.session.page.dialog, stage(&ada.session)), (None, PartPhase::Work));
 }
@@ -158,10 +158,10 @@ fn exercises_are_done_in_any_order_and_handed_in_together() {
     assert_eq!(next.label, "Next exercise: Three keys");
     ada.send(next.msg);
     ada.say("set a 1");
-    let states = ["1 of 3 tasks solved [Continue]", "not begun [Begin]", "solved [Review]"];
+    let states = ["1 of 3 tasks solved [Continue]", "not started [Begin]", "solved [Review]"];
     assert_eq!(ada.states(), states);
     let early = ada.hand_in();
-    assert!(early.summary.starts_with("Not finished: 1 unsolved, 1 not begun."), "{early:?}");
+    assert!(early.summary.starts_with("Not finished: 1 unsolved, 1 not started."), "{early:?}");
     assert_eq!(solved(&early.code), [vec![true, false, false], vec![true]]);
 
     ada.solve_crossslot();
@@ -202,11 +202,11 @@ fn continue_leads_to_a_skipped_task_with_what_was_done_there() {
 #[test]
 fn a_reload_a_closed_tab_and_the_bare_page_lose_nothing() {
     let mut ada = Student::new("Ada").reload();
-    assert_eq!(ada.states(), ["not begun [Begin]"; 3], "the name is not asked again");
+    assert_eq!(ada.states(), ["not started [Begin]"; 3], "the name is not asked again");
     ada.solve_crossslot();
     ada.press(AssignmentMsg::Begin(0));
     ada.say("set a 1");
-    let states = ["1 of 3 tasks solved [Continue]", "solved [Review]", "not begun [Begin]"];
+    let states = ["1 of 3 tasks solved [Continue]", "solved [Review]", "not started [Begin]"];
 
     let mut ada = ada.reload();
     let next = ada.panel().assignment.expect("it is still assigned").next;
@@ -257,7 +257,7 @@ fn a_second_student_in_the_same_tab_has_their_own_work() {
     assert_eq!(tab.offer().list, None, "the link asks again");
     tab.class(ClassMsg::Accept("Grace".into()));
     assert!(tab.session.given().is_none(), "Ada's exercise is closed");
-    assert_eq!(tab.states(), ["not begun [Begin]"; 3]);
+    assert_eq!(tab.states(), ["not started [Begin]"; 3]);
     tab.press(AssignmentMsg::Begin(2));
     assert_eq!(solved(&tab.hand_in().code), [[false]]);
     tab.press(AssignmentMsg::ChangeName);
@@ -310,7 +310,7 @@ fn an_exercise_that_cannot_begin_says_why_and_the_others_work() {
     ada.class(ClassMsg::Accept("Ada".into()));
     let states = ada.states();
     assert!(states[0].contains("no lesson named “no-such”") && states[0].ends_with("[]"));
-    assert!(states[1].contains("nothing is to be done in it"), "{states:?}");
+    assert!(states[1].contains("there is no task"), "{states:?}");
     ada.press(AssignmentMsg::Begin(3));
     ada.say("set z 1");
     assert_eq!(ada.panel().main.expect("it is solved").label, "Hand in");
@@ -324,7 +324,7 @@ fn built_in_lessons_are_waited_for_and_a_failed_fetch_can_be_repeated() {
     let mut ada = Student { browser: Browser::new(), session };
     assert!(!ada.offer().works && ada.offer().says.starts_with("Loading"));
     ada.class(ClassMsg::Book(Lang::En, None));
-    assert!(ada.offer().can_retry && ada.offer().says.contains("could not be fetched"));
+    assert!(ada.offer().can_retry && ada.offer().says.contains("could not be loaded"));
     ada.class(ClassMsg::Fetch);
     assert!(ada.offer().works);
 }
@@ -375,7 +375,7 @@ fn the_samples_of_both_formats_keep_opening() {
     let mut ada = Student::open(Browser::new(), Some(link.trim().into()));
     assert_eq!(ada.offer().title, "Week 1");
     ada.class(ClassMsg::Accept("Ada".into()));
-    assert_eq!(ada.states(), ["not begun [Begin]"; 3]);
+    assert_eq!(ada.states(), ["not started [Begin]"; 3]);
 
     let code = include_str!("samples/handin-2.txt");
     let submission = Submission::read(code).expect("it can be read");
@@ -419,7 +419,7 @@ fn a_hand_in_right_after_a_step_advises_to_let_time_run() {
     assert_eq!(ada.hand_in().warnings, [""; 0]);
     ada.send(Msg::Dialog(None));
     ada.say("set y 1");
-    assert!(ada.hand_in().warnings[0].contains("let time run"));
+    assert!(ada.hand_in().warnings[0].contains("keep playing"));
     ada.send(Msg::Dialog(None));
     ada.say("set z 1");
     assert_eq!(ada.hand_in().warnings, [""; 0]);

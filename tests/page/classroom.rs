@@ -346,7 +346,7 @@ fn a_moment_becomes_an_exercise_that_can_be_handed_out() {
     let offers = author(&session).offers;
     let served = offers.iter().find(|own| own.ask == "state == ok").expect("it is not so now");
     browser.send(&mut session, Msg::Author(Draw::Add(served.clone())));
-    browser.send(&mut session, Msg::Author(Draw::Title("Bring it back".into())));
+    browser.send(&mut session, Msg::Author(Draw::Title("Restore it".into())));
     assert_eq!(lights(&session), [true, false], "{:?}", author(&session));
     browser.send(&mut session, Msg::Dialog(None));
     browser.send(&mut session, Msg::Act(Action::Start(servers[0])));

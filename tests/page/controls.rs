@@ -75,7 +75,7 @@ fn a_key_acts_on_the_node_with_the_focus_and_on_no_other() {
 fn a_crash_says_what_the_file_makes_docker_do() {
     let session = lab("tutorial-6");
     let crash = of(&session, server(&session, 0));
-    let crash = named(&crash.more, "Crash, as in your Docker");
+    let crash = named(&crash.more, "Crash (restart policy applies)");
     assert!(crash.says.contains("restart: always"), "{}", crash.says);
     assert!(crash.says.contains("usually no failover"), "{}", crash.says);
 }
@@ -85,14 +85,14 @@ fn who_goes_down_as_well_is_said_before() {
     let session = lab("tutorial-6");
     let owner = of(&session, server(&session, 0));
     let kill = named(&owner.more, "Kill the container");
-    assert!(kill.says.contains("7002, 7003, 7004, 7005, 7006. No client"), "{}", kill.says);
+    assert!(kill.says.contains("7002, 7003, 7004, 7005, 7006. Clients cannot"), "{}", kill.says);
     assert_eq!(kill.command, "docker kill redis-master-1");
     let other = of(&session, server(&session, 1));
     assert!(!named(&other.more, "Kill the container").says.contains("7003"));
 
     let hosts = lab("three-hosts");
     let power = of(&hosts, server(&hosts, 0));
-    let power = named(&power.more, "Lose the machine");
+    let power = named(&power.more, "Power off the host");
     assert!(power.says.contains("1b"), "{}", power.says);
     assert!(!power.says.contains("2a"), "{}", power.says);
 }
@@ -125,7 +125,7 @@ fn a_node_is_added_joins_gets_its_part_and_is_undone() {
         session.update(Msg::Frame { elapsed: 50_000 });
     }
     let slots = offered(&session);
-    let slots = named(&slots, "Give it slots");
+    let slots = named(&slots, "Rebalance slots");
     assert!(slots.command.ends_with("--cluster-use-empty-masters"), "{}", slots.command);
     session.update(slots.msg.clone().expect("it works"));
     pass(&mut session, 60);
@@ -160,9 +160,9 @@ fn a_slot_that_was_left_open_is_finished_before_more_are_given() {
         session.update(Msg::Say(line));
         pass(&mut session, 1);
     }
-    press(&mut session, "Finish the open slot");
+    press(&mut session, "Fix the open slot");
     pass(&mut session, 10);
-    press(&mut session, "Give it slots");
+    press(&mut session, "Rebalance slots");
     pass(&mut session, 60);
     assert_eq!(offered(&session), vec![]);
 }
@@ -212,7 +212,7 @@ fn where_a_key_goes_is_said_before_it_is_sent() {
     let form = keys(view::of(&session)).form;
     assert_eq!(
         (form.goes.as_str(), form.send.as_str()),
-        ("Slot 5176, so it goes to 7001.", "Run set score 42")
+        ("Hashes to slot 5176, on node 7001.", "Run set score 42")
     );
     session.update(Msg::Keys(KeysMsg::Send));
     pass(&mut session, 1);

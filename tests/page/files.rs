@@ -84,7 +84,7 @@ fn a_remark_that_misses_a_file_offers_to_make_it() {
         view::rail::draw(session).remarks.into_iter().find_map(|remark| remark.make)
     };
     let (file, says) = make(&session).expect("conf/redis.conf is missing");
-    assert_eq!((file.as_str(), says.as_str()), ("conf/redis.conf", "Make conf/redis.conf"));
+    assert_eq!((file.as_str(), says.as_str()), ("conf/redis.conf", "Create conf/redis.conf"));
     session.update(Msg::Files(Change::New(file)));
     assert_eq!(session.bench.open_file(), "conf/redis.conf");
     assert_eq!(make(&session), None, "nothing is missing any more");
@@ -170,7 +170,7 @@ fn boots(session: &Session) -> (String, String) {
 fn the_button_that_boots_says_what_starts_anew_and_knows_what_runs() {
     let mut session = session();
     let keeps =
-        "Every server starts anew, without keys. What runs now is kept: Undo brings it back.";
+        "Every server restarts empty. The current run is saved: Undo restores it.";
     assert_eq!(boots(&session), ("Boot again".into(), keeps.into()));
     let file = "redis-master-1.conf";
     let old = session.bench.files().get(file).expect("it is there").to_owned();

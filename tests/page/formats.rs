@@ -54,8 +54,8 @@ fn a_newer_exercise_is_reported_as_newer() {
         let error = exercise_error(&text);
         assert!(error.starts_with(&format!("line {line}: it was made by a newer")), "{error}");
     }
-    assert!(exercise_error("#exercise=1.abc").contains("lost letters"));
-    assert!(exercise_error(&SMALL.replace("seed: 4", "version: x")).contains("is a number"));
+    assert!(exercise_error("#exercise=1.abc").contains("empty or incomplete"));
+    assert!(exercise_error(&SMALL.replace("seed: 4", "version: x")).contains("must be a number"));
     let huge = Handout::File("-".repeat(400_001)).to_link();
     assert!(exercise_error(&huge).contains("larger than 400 KB"));
 }

@@ -250,7 +250,7 @@ fn whoever_goes_on_elsewhere_takes_their_progress_along() {
         Msg::Files(Change::Take(files))
     };
     other.send(&mut session, take());
-    assert_eq!(map(&session).came, "Progress in 1 lesson taken over");
+    assert_eq!(map(&session).came, "Imported progress for 1 lesson");
     assert_eq!(map(&session).resume.map(|card| card.id).as_deref(), Some("moved"));
     other.send(&mut session, take());
     assert_eq!(map(&session).came, "Nothing new in that file");

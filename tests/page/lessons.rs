@@ -335,5 +335,5 @@ fn a_replica_that_moves_is_one_of_the_moments() {
         browser.send(&mut session, Msg::Class(step));
     }
     let seen = format!("{:?}", view::of(&session).class.map(|class| class.body));
-    assert!(seen.contains("7004 moves to 7002"), "{seen}");
+    assert!(seen.contains("7004 migrates to 7002"), "{seen}");
 }

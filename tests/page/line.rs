@@ -64,10 +64,10 @@ fn what_is_behind_the_line_is_said_and_the_button_becomes_possible() {
     let (mut session, servers) = tutorial();
     session.update(Msg::Partition(PartitionMsg::Key));
     let empty = note(&session);
-    assert_eq!((empty.who.as_str(), &empty.acts[0].msg), ("Behind the line: nobody yet", &None));
+    assert_eq!((empty.who.as_str(), &empty.acts[0].msg), ("Selected: none yet", &None));
     session.update(Msg::Pick(servers[1]));
     let one = note(&session);
-    assert_eq!(one.who, "Behind the line: 7002");
+    assert_eq!(one.who, "Selected: 7002");
     assert_eq!(one.acts[0].msg, Some(Msg::Partition(PartitionMsg::Cut)));
     assert_eq!((one.title, one.text), (empty.title, empty.text), "what stands above stays");
     let stage = view::of(&session).stage;
@@ -100,7 +100,7 @@ fn where_a_disc_is_a_shard_enter_marks_all_its_nodes_and_enter_again_cuts() {
     session.update(Msg::Partition(PartitionMsg::Key));
     let discs = view::of(&session).stage.discs;
     assert_eq!(discs.len(), 3, "each shard is one disc");
-    assert!(note(&session).text.starts_with("Each disc is a whole shard"));
+    assert!(note(&session).text.starts_with("Each disc is a shard"));
     let first = discs[0].ix;
     session.update(Msg::EnterShard(first));
     let shard = behind(&session);
@@ -155,24 +155,24 @@ fn two_servers_can_be_parted_from_each_other_alone() {
         &[PartitionMsg::Scope(Scope::Pair), PartitionMsg::Harm(Harm::Slow)],
         1,
     );
-    assert_eq!(note(&session).title, "The way between 7001 and 7004 is slow");
+    assert_eq!(note(&session).title, "High latency between 7001 and 7004");
     let walls = view::of(&session).stage.walls;
     assert_eq!(
         (walls.len(), walls[0].says.as_str()),
-        (1, "What goes between 7001 and 7004 takes 300 ms more.")
+        (1, "Traffic between 7001 and 7004 is delayed by 300 ms.")
     );
     session.update(Msg::Partition(PartitionMsg::Harm(Harm::Stop)));
     let now = session.run.as_ref().expect("it runs").world().now();
     session.update(Msg::Seek(now.plus_micros(30_000_000)));
     let view = view::of(&session);
     let note = view.partition.expect("a note beside the ring");
-    assert_eq!(note.title, "7001 and 7004 do not reach each other");
+    assert_eq!(note.title, "7001 and 7004 cannot reach each other");
     assert!(
-        note.text.ends_with("7004 gets no writes from 7001: its copy goes stale."),
+        note.text.ends_with("7004 receives no writes from 7001: its data goes stale."),
         "{}",
         note.text
     );
-    assert_eq!(view.top.state, "Cluster ok", "nobody is replaced");
+    assert_eq!(view.top.state, "Cluster ok", "there is no failover");
     session.update(Msg::Partition(PartitionMsg::Heal));
     assert!(session.cut().is_none());
 }
@@ -189,7 +189,7 @@ fn the_side_that_is_not_behind_the_line_says_why_it_refuses() {
     let (mut session, servers) = tutorial();
     cut(&mut session, &servers[..2], &[], 20);
     let note = note(&session);
-    assert_eq!(note.title, "Most masters are behind the line");
+    assert_eq!(note.title, "The isolated side has the majority");
     assert!(
         note.text.contains("On the other side 7003 reaches only 1 of 3 masters"),
         "{}",
@@ -211,7 +211,7 @@ fn what_had_come_after_is_kept_and_the_page_says_where() {
     session.update(Msg::Seek(now));
     session.update(Msg::Act(Action::KillProcess(servers[1])));
     let toast = view::of(&session).undo.toast.expect("a word about it");
-    assert!(toast.says.contains("What had come after is kept as run 1"), "{}", toast.says);
+    assert!(toast.says.contains("The later events are saved as run 1"), "{}", toast.says);
 }
 
 #[test]
@@ -221,7 +221,7 @@ fn what_is_done_again_parts_no_run() {
     session.update(Msg::Undo);
     session.update(Msg::Redo);
     let toast = view::of(&session).undo.toast.expect("a word about it");
-    assert!(!toast.says.contains("is kept as run"), "{}", toast.says);
+    assert!(!toast.says.contains("saved as run"), "{}", toast.says);
 }
 
 /// A way over the wall says that something gets through there.

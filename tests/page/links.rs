@@ -157,7 +157,7 @@ fn a_link_of_another_form_is_told() {
 fn json_that_is_no_recording_is_told() {
     for json in ["{", "{}", "{\"spec\":1}", &"[".repeat(100_000), &"{\"a\":".repeat(100_000)] {
         let link = link_of(json.as_bytes());
-        let found = Recording::read(&link).expect_err("no recording");
+        let found = Recording::read(&link).expect_err("not a valid recording");
         assert!(matches!(found, Flaw::NotARecording(_)), "{found:?}");
     }
     let found = Recording::read("{\"spec\":1}");

@@ -26,7 +26,7 @@ fn what_is_pasted_is_recognised_while_it_is_typed_and_opens_as_a_lab_of_ones_own
     let before = session.shelf.open().lab;
     session.update(Msg::Dialog(Some(Dialog::Paste)));
     let says = |session: &Session| view::of(session).pasted.expect("it is open").says;
-    assert!(says(&session).starts_with("No cluster recognised yet."), "{}", says(&session));
+    assert!(says(&session).starts_with("No cluster recognized yet."), "{}", says(&session));
     assert!(!view::of(&session).pasted.expect("it is open").opens);
     session.update(Msg::Cluster(PasteMsg::Text(recorded("nodes-failed.txt"))));
     assert_eq!(
@@ -45,8 +45,8 @@ fn what_is_pasted_is_recognised_while_it_is_typed_and_opens_as_a_lab_of_ones_own
     let run = session.run.as_ref().expect("it runs");
     assert_eq!(run.world().nodes().count(), 4);
     assert!(session.waits, "time waits for the learner");
-    assert!(!format!("{:?}", view.top).contains("being made"), "{:?}", view.top);
-    assert!(format!("{:?}", view.caption).contains("4 of 6 servers run"), "{:?}", view.caption);
+    assert!(!format!("{:?}", view.top).contains("Creating the cluster"), "{:?}", view.top);
+    assert!(format!("{:?}", view.caption).contains("4 of 6 servers are running"), "{:?}", view.caption);
     session.update(Msg::Undo);
     assert_eq!(session.shelf.open().lab, before, "undo goes back to the lab before");
 }
@@ -135,7 +135,7 @@ fn a_broken_cluster_is_shown_as_it_is_and_mended_by_what_the_page_advises() {
     let owners = session.run.as_ref().expect("it runs").world().service().owners();
     assert_eq!(owners.len(), 3, "the slots of a failed master are not nobody's");
     for says in
-        ["The master 7113 has failed", "7113 had failed", "7116 had failed", "Slot 5460 is open"]
+        ["Master 7113 has failed", "7113 had already failed", "7116 had already failed", "Slot 5460 is open"]
     {
         let advice = view::of(&session).advice.expect(says);
         assert!(advice.says.starts_with(says), "{advice:?}");

@@ -95,7 +95,7 @@ fn the_words_of_a_draft_outlast_another_beginning_and_a_reload() {
 #[test]
 fn what_an_author_tries_after_a_reload_is_no_part_of_the_exercise() {
     for (victims, repair, says) in
-        [(2, true, "Your own run"), (1, false, "It became true by itself")]
+        [(2, true, "Your own run"), (1, false, "It became true without any action")]
     {
         let mut browser = Browser::new();
         let mut session = browser.load();
@@ -179,7 +179,7 @@ fn an_author_is_offered_the_dead_server_first_and_told_what_can_be_asked() {
         browser.send(&mut session, Msg::Author(draw));
     }
     let author = view::of(&session).author.expect("it is open");
-    assert_eq!(author.offers[0].says, "7002 runs again");
-    assert_eq!(author.lights[0], (false, "A check cannot be read yet: see below it.".into()));
+    assert_eq!(author.offers[0].says, "7002 is running again");
+    assert_eq!(author.lights[0], (false, "A check is invalid: see the error below it.".into()));
     assert!(author.checks[0].1.contains("role(\"name\")"), "{}", author.checks[0].1);
 }

@@ -166,7 +166,7 @@ fn into_a_node_that_is_cut_off_leads_docker_exec() {
     assert_eq!(view::of(&session).console.ways_in, [inside]);
     session.update(Msg::OpenTerminal(first));
     let choice = view::of(&session).console.entry.choice.expect("7002 answers");
-    assert_eq!(choice.inside, Some(("Ask from inside".to_owned(), inside.to_owned())));
+    assert_eq!(choice.inside, Some(("Connect from its side".to_owned(), inside.to_owned())));
     session.update(Msg::Say(inside.into()));
     assert_eq!(say(&mut session, "ping").last().map(String::as_str), Some("PONG"));
     assert_eq!(view::of(&session).console.entry.choice, None, "from there it answers");
@@ -181,9 +181,9 @@ fn who_waits_behind_a_cut_is_told_for_whom_and_goes_on_with_another_node() {
     session.update(Msg::Act(cut));
     say(&mut session, "get score");
     let entry = view::of(&session).console.entry;
-    assert_eq!((entry.busy, entry.empty.as_str()), (true, "Waiting for 7001. Ctrl-C ends it."));
+    assert_eq!((entry.busy, entry.empty.as_str()), (true, "Waiting for 7001. Ctrl-C cancels."));
     let choice = entry.choice.expect("7002 answers");
-    assert!(choice.why.starts_with("7001 has been out of reach since "), "{}", choice.why);
+    assert!(choice.why.starts_with("7001 has been unreachable since "), "{}", choice.why);
     assert_eq!(choice.label, "Connect to 7002");
     // Until somebody takes over, the same line would only lead back to 7001.
     session.update(Msg::Press(Press::Offer));
@@ -201,7 +201,7 @@ fn once_somebody_took_over_the_line_that_waits_is_asked_again() {
     session.update(Msg::Act(Action::Pause(first)));
     say(&mut session, "get score");
     let choice = view::of(&session).console.entry.choice.expect("7002 answers");
-    assert!(choice.why.starts_with("7001 has been frozen since "), "{}", choice.why);
+    assert!(choice.why.starts_with("7001 has been paused since "), "{}", choice.why);
     pass(&mut session, 20_000);
     session.update(Msg::Press(Press::Offer));
     session.update(Msg::Submit);
@@ -239,7 +239,7 @@ fn what_is_not_there_is_answered_with_what_is() {
     assert_eq!(said[1], "kubectl: command not found");
     assert_eq!(
         said[2],
-        "There are redis-cli, docker and docker compose. Type docker help to see what they do here."
+        "You can run redis-cli, docker and docker compose. Type docker help for details."
     );
     let help = say(&mut session, "help");
     assert!(help.iter().any(|line| line.starts_with("docker compose ps [-a] ")), "{help:?}");
@@ -312,17 +312,17 @@ fn a_list_of_containers_has_the_form_that_was_asked_for() {
     assert_eq!(said[1], "SERVICE           STATUS");
     assert!(said[2].starts_with("redis-master-1    Up "), "{said:?}");
     let said = say(&mut session, "docker ps --format json");
-    assert_eq!(said[1], "docker ps --format json: does nothing in this lab.");
+    assert_eq!(said[1], "docker ps --format json: not supported in this lab.");
 }
 
 #[test]
 fn who_calls_a_container_as_the_stage_does_is_told_its_name() {
     let mut session = tutorial();
     let said = say(&mut session, "docker kill 7001 7005 nobody");
-    let names = "Their names in Docker: 7001 → redis-master-1, 7005 → redis-replica-2";
+    let names = "Docker names: 7001 → redis-master-1, 7005 → redis-replica-2";
     assert_eq!(said[4], names);
     let said = say(&mut session, "docker compose stop 7002");
-    let name = "Its name in Docker: 7002 → redis-master-2";
+    let name = "Docker name: 7002 → redis-master-2";
     assert_eq!(said[1..], ["no such service: 7002", name]);
 }
 

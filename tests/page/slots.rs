@@ -89,7 +89,7 @@ fn a_part_of_an_arc_is_carried_to_another_master_and_undone_in_one_go() {
     session.update(Msg::Slots(SlotsMsg::Drop));
     assert!(session.playback.playing && session.hand.is_none());
     let undo = view::of(&session).undo;
-    assert_eq!(undo.toast.expect("it is said").says, "You move slots 4500–4999 to 7002");
+    assert_eq!(undo.toast.expect("it is said").says, "You moved slots 4500–4999 to 7002");
     let began = session.run.as_ref().expect("it runs").world().now();
     while session.moving.is_some() {
         pass(&mut session, 1);
@@ -99,7 +99,7 @@ fn a_part_of_an_arc_is_carried_to_another_master_and_undone_in_one_go() {
     assert!(took < 15_000_000, "{took} us");
     assert_eq!(
         view::of(&session).undo.toast.expect("what came of it is said").says,
-        "Slots 4500–4999 are in 7002 now, with no keys. 7001 answers MOVED to whoever still asks there."
+        "Slots 4500–4999 are now on 7002, with no keys. 7001 redirects clients with MOVED."
     );
     pass(&mut session, 1);
     assert!(owns(&session, 1, 4_500) && owns(&session, 1, 4_999) && owns(&session, 0, 4_499));
@@ -132,7 +132,7 @@ fn a_key_is_carried_and_its_old_master_answers_ask_then_moved() {
     let way = view::of(&session).stage.on_the_way;
     assert_eq!(way.len(), 1, "the ring shows that it is on its way");
     assert!(
-        way[0].says.starts_with("Slot 5176 is on the way from 7001 to 7003."),
+        way[0].says.starts_with("Slot 5176 is migrating from 7001 to 7003."),
         "{}",
         way[0].says
     );
@@ -158,7 +158,7 @@ fn whoever_has_no_pointer_chooses_a_master_in_a_card() {
     let open = card(&session);
     assert_eq!(
         (open.title.as_str(), open.sub.as_str()),
-        ("Slots 0–499", "of slots 0–5460, which 7001 has")
+        ("Slots 0–499", "of slots 0–5460, on 7001")
     );
     let names: Vec<&str> = open.takers.iter().map(|(name, _)| name.as_str()).collect();
     assert_eq!(names, ["7002", "7003"]);
@@ -187,7 +187,7 @@ fn slots_that_nobody_answers_for_cannot_be_taken_and_it_says_why() {
     session.update(Msg::Act(Action::KillProcess(server(&session, 0))));
     session.update(Msg::Slots(SlotsMsg::Take { at: 100, key: None, carried: true }));
     let hand = view::of(&session).stage.hand.expect("in hand");
-    assert_eq!(hand.says, "Nobody answers for these slots, so they cannot be moved.");
+    assert_eq!(hand.says, "No node serves these slots, so they cannot be moved.");
     session.update(Msg::Slots(SlotsMsg::Over(Some(server(&session, 1)))));
     session.update(Msg::Slots(SlotsMsg::Drop));
     assert!(session.moving.is_none());

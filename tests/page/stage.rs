@@ -162,14 +162,14 @@ fn a_line_cuts_whom_it_was_drawn_around_and_heals_with_one_press() {
     let view = view::of(&session);
     assert_eq!(view.stage.walls.len(), 1);
     assert!(
-        says(&view.stage, "no way out") && says(&view.stage, "cut off"),
+        says(&view.stage, "outbound blocked") && says(&view.stage, "cut off"),
         "{:?}",
         view.stage.labels
     );
     let tool = view.stage.tools.last().expect("a button on the stage");
     assert_eq!((tool.text.as_str(), &tool.msg), ("Heal", &Msg::Partition(PartitionMsg::Heal)));
     let note = view.partition.expect("a note beside the ring");
-    assert_eq!(note.title, "7001 is alive, but outvoted");
+    assert_eq!(note.title, "7001 is up, but in the minority");
     assert_eq!(
         note.text,
         "7001 reaches 1 of 3 masters: itself. So it refuses every read and write. The other side chose 7004 \
@@ -179,7 +179,7 @@ fn a_line_cuts_whom_it_was_drawn_around_and_heals_with_one_press() {
     let healed = view::of(&session);
     assert!(healed.stage.walls.is_empty() && healed.partition.is_none());
     let tool = healed.stage.tools.last().expect("a button on the stage");
-    assert_eq!(tool.text, "Cut the network");
+    assert_eq!(tool.text, "Partition");
 }
 
 #[test]
@@ -213,7 +213,7 @@ fn a_slow_line_is_no_partition() {
     session.update(Msg::Partition(PartitionMsg::Cut));
     seek(&mut session, 30);
     let stage = stage(&session);
-    assert!(says(&stage, "300 ms slower"), "{:?}", stage.labels);
+    assert!(says(&stage, "+300 ms latency"), "{:?}", stage.labels);
     assert!(!disc(&stage, "7003").class.contains("cutoff"));
 }
 
@@ -227,8 +227,8 @@ fn two_behind_one_line_still_reach_each_other() {
     seek(&mut session, 16);
     let view = view::of(&session);
     let note = view.partition.expect("a note beside the ring");
-    assert_eq!(note.title, "7001 and 7004 are cut off and do not know it yet");
-    assert!(note.text.ends_with("Behind the line 7001 and 7004 still reach each other."));
+    assert_eq!(note.title, "7001 and 7004 are unaware of the partition");
+    assert!(note.text.ends_with("On the isolated side, 7001 and 7004 still reach each other."));
     let answers: Vec<&str> = note.clients.iter().map(|client| client.answer.as_str()).collect();
     assert_eq!(answers, ["OK", "no answer"], "beside 7001, and at the prompt");
 }
@@ -339,7 +339,7 @@ fn a_replica_that_joins_or_migrates_stands_beside_its_master() {
     browser.send(&mut session, Msg::Class(ClassMsg::Lock));
     let is_told = (0..1000).any(|_| {
         browser.send(&mut session, Msg::Frame { elapsed: 50_000 });
-        view::of(&session).telling.is_some_and(|told| told.title == "7004 moves to 7002")
+        view::of(&session).telling.is_some_and(|told| told.title == "7004 migrates to 7002")
     });
     assert!(is_told, "while it is watched");
     browser.send(&mut session, Msg::Class(ClassMsg::End));

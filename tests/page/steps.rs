@@ -85,23 +85,23 @@ fn three_hosts_outlive_one_machine_and_not_the_second() {
     let mut session = open("three-hosts");
     assert_eq!(
         press(&mut session),
-        pressed("Cut the power of a machine", "Cut the power of host-1a, host-1b")
+        pressed("Power off a host", "Power off host-1a, host-1b")
     );
     assert_eq!(done(&session), 1);
-    assert_eq!(says(&session), "A machine is gone, and a master with it.");
+    assert_eq!(says(&session), "A host is down, and so is its master.");
     wait(&mut session, 20);
     assert_eq!(done(&session), 2);
-    assert!(says(&session).contains("host-2a, host-2b are on one machine"), "{}", says(&session));
+    assert!(says(&session).contains("host-2a, host-2b are now both masters, on the same host"), "{}", says(&session));
     assert_eq!(
         press(&mut session),
         pressed(
-            "Cut the power of the machine with two masters",
-            "Cut the power of host-2a, host-2b"
+            "Power off the host with two masters",
+            "Power off host-2a, host-2b"
         )
     );
     wait(&mut session, 1);
     assert!(steps(&session).done, "{:?}", steps(&session));
-    assert!(says(&session).starts_with("Two of three masters are gone"), "{}", says(&session));
+    assert!(says(&session).starts_with("Two of three masters are down"), "{}", says(&session));
     let start = session.run.as_ref().expect("it runs").start();
     session.update(Msg::Seek(start));
     assert_eq!(done(&session), 0, "before the power was cut nothing had happened");
@@ -123,18 +123,18 @@ fn a_machine_may_be_cut_off_as_well_and_one_server_is_no_machine() {
 #[test]
 fn the_forgotten_port_is_found_published_and_the_cluster_forms() {
     let mut session = open("bus-port-forgotten");
-    assert_eq!(press(&mut session), pressed("Ask a server whom it knows", "Run cluster nodes"));
+    assert_eq!(press(&mut session), pressed("Ask a server which nodes it knows", "Run cluster nodes"));
     assert_eq!(done(&session), 1);
     assert_eq!(
         press(&mut session),
-        pressed("Open the port that is missing", "Publish 17001 to 17006")
+        pressed("Publish the missing port", "Publish 17001 to 17006")
     );
     assert_eq!(done(&session), 2);
     let file = session.bench.files().get("docker-compose.yml").expect("it is there").to_owned();
     assert!(file.contains("      - \"7006:7006\"\n      - \"17006:17006\"\n"), "{file}");
-    assert_eq!(press(&mut session), pressed("See the six become one cluster", "Apply and boot"));
+    assert_eq!(press(&mut session), pressed("Watch the six form a cluster", "Apply and boot"));
     assert_eq!(done(&session), 2, "they have not met yet");
-    assert!(says(&session).ends_with("getting to know each other."), "{}", says(&session));
+    assert!(says(&session).ends_with("joining the cluster."), "{}", says(&session));
     wait(&mut session, 30);
     assert!(steps(&session).done, "{}", says(&session));
     assert_eq!(view::of(&session).top.state, "Cluster ok");
@@ -145,11 +145,11 @@ fn a_cluster_is_made_by_hand() {
     let mut session = open("by-hand");
     assert_eq!(
         press(&mut session),
-        pressed("Let redis-cli make a plan", "Run redis-cli --cluster create …")
+        pressed("Let redis-cli propose a plan", "Run redis-cli --cluster create …")
     );
     wait(&mut session, 2);
     assert_eq!(done(&session), 1);
-    assert_eq!(press(&mut session), pressed("Read the plan, and say yes", "Run yes"));
+    assert_eq!(press(&mut session), pressed("Read the plan and type yes", "Run yes"));
     wait(&mut session, 15);
     assert_eq!(done(&session), 2);
     assert_eq!(press(&mut session), pressed("Write a key", "Run set score 42"));
@@ -167,7 +167,7 @@ fn without_replicas_one_master_takes_all_down_unless_it_is_told_otherwise() {
     assert_eq!(done(&session), 2);
     assert_eq!(
         press(&mut session),
-        pressed("Let them serve what they have", "Run config set cluster-require-full-coverage no")
+        pressed("Let them serve their own slots", "Run config set cluster-require-full-coverage no")
     );
     wait(&mut session, 2);
     assert!(steps(&session).done, "{}", says(&session));

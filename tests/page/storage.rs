@@ -77,7 +77,7 @@ fn newer_and_damaged_data_is_listed_downloadable_and_left_alone() {
     let values = [
         ("saved.lab.7.1", r#"{"version":9,"data":{}}"#, "format 9"),
         ("saved.progress.lessons.1", r#"{"version":1,"data":3}"#, "damaged"),
-        ("saved.sweep.1.1", "{}", "kind of data"),
+        ("saved.sweep.1.1", "{}", "does not recognize this data"),
         ("lab.9", r#"{"name":"#, "damaged"),
         ("lessons", "[", "damaged"),
         ("exercise", "{}", "damaged"),

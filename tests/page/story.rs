@@ -176,7 +176,7 @@ fn a_number_leads_to_its_moment_and_says_why_it_is_so_large() {
     assert!(noticed.label.contains("node timeout: 5 s"), "{}", noticed.label);
     session.update(Msg::Seek(noticed.at.expect("it leads somewhere")));
     let why = card(&session).rows[0].why.clone();
-    assert!(why.contains("no answer for 5 s"), "{why}");
+    assert!(why.contains("no reply for 5 s"), "{why}");
 }
 
 #[test]
@@ -190,7 +190,7 @@ fn an_old_master_that_is_back_without_data_does_not_hide_that_nobody_can_take_ov
     session.update(Msg::Act(Action::Start(first)));
     pass(&mut session, 30);
     let card = card(&session);
-    assert!(card.stuck.starts_with("Nobody can take over from 7004: 7001"), "{}", card.stuck);
+    assert!(card.stuck.starts_with("No replica can take over from 7004: 7001"), "{}", card.stuck);
     assert_eq!(card.help.map(|help| help.label).as_deref(), Some("Start 7004 again"));
     let row = view::of(&session).chapters;
     assert!(
@@ -209,8 +209,8 @@ fn a_cut_that_nobody_can_bridge_promises_no_side_that_goes_on() {
         pass(&mut session, 20);
         card(&session).plain
     };
-    let side = "Only a side with 2 of the 3 masters can replace one and go on.";
+    let side = "Only a side with 2 of the 3 masters can fail over and keep serving.";
     assert!(text(&["7002"]).contains(side), "its replica takes over there");
     let gone = text(&["7002", "7005"]);
-    assert!(!gone.contains(side) && gone.contains("Nobody can take over from 7002"), "{gone}");
+    assert!(!gone.contains(side) && gone.contains("No replica can take over from 7002"), "{gone}");
 }

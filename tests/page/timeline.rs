@@ -64,7 +64,7 @@ fn during_an_election_the_text_says_who_asks_and_who_has_voted() {
     assert_eq!(voters, ["7001", "7002", "7003"]);
     assert_eq!(
         names(&view),
-        ["Silence", "Suspected", "Agreed", "Votes", "Promoted (to come)", "Served again (to come)"],
+        ["No reply", "Suspected", "Agreed", "Votes", "Promoted (to come)", "Served again (to come)"],
         "nothing is foretold"
     );
     assert!(view.caption.text.contains("asks for votes"), "{}", view.caption.text);
@@ -76,7 +76,7 @@ fn the_card_of_a_failure_stays_until_it_is_closed_wherever_its_numbers_lead() {
     play_to(&mut session, ChapterKind::ServedAgain);
     pass(&mut session, 3);
     let card = view::of(&session).card.expect("the story is told");
-    assert_eq!(card.title, "7004 replaced 7001");
+    assert_eq!(card.title, "7004 was promoted to replace 7001");
     let labels: Vec<&str> = card.rows.iter().map(|row| row.label.as_str()).collect();
     assert_eq!(
         labels[..3],
@@ -93,14 +93,14 @@ fn the_card_of_a_failure_stays_until_it_is_closed_wherever_its_numbers_lead() {
     assert_eq!(now(&session), agreed);
     assert!(!session.playback.playing, "who goes to a moment stays there");
     let there = view::of(&session).card.expect("it was not closed");
-    assert_eq!(there.title, "Most masters agree: 7001 failed", "what is told is what is shown");
+    assert_eq!(there.title, "A majority of masters agree: 7001 failed", "what is told is what is shown");
     assert!(there.rows[1].is_here && !there.rows[2].is_here);
     session.update(Msg::CloseCard);
     let view = view::of(&session);
     assert!(view.card.is_none() && view.telling.is_none());
     session.update(Msg::Seek(agreed));
     let again = view::of(&session).telling.expect("who comes back reads on");
-    assert_eq!(again.title, "Most masters agree: 7001 failed");
+    assert_eq!(again.title, "A majority of masters agree: 7001 failed");
     session.update(Msg::Watch(card.story));
     assert!(session.playback.playing);
     assert_eq!(view::of(&session).telling.expect("it is told again").title, "7001 died");
@@ -140,8 +140,8 @@ fn an_outage_has_one_length_wherever_it_is_told() {
         session.update(Msg::Seek(Time(end.0 - back * 1_000_000)));
         let view = view::of(&session);
         let card = view.card.expect("its card is open");
-        let row = card.rows.iter().find(|row| row.label.starts_with("Without service"));
-        let length = &row.expect("slots are without service").value;
+        let row = card.rows.iter().find(|row| row.label.starts_with("Unavailable"));
+        let length = &row.expect("slots are unavailable").value;
         assert!(view.caption.text.contains(length.as_str()), "{length}: {}", view.caption.text);
         assert!(card.plain.contains(length.as_str()), "{length}: {}", card.plain);
     }
@@ -232,13 +232,13 @@ fn the_card_names_what_else_went_wrong_meanwhile_and_leads_there() {
     session.update(Msg::Act(Action::KillProcess(second)));
     pass(&mut session, 30);
     let card = view::of(&session).card.expect("it is known that nobody can take over");
-    assert_eq!(card.title, "Nobody can replace 7002");
+    assert_eq!(card.title, "No replica can replace 7002");
     let others: Vec<&str> = card.besides.iter().map(|other| other.title.as_str()).collect();
-    assert_eq!(others, ["Nobody can replace 7001"]);
+    assert_eq!(others, ["No replica can replace 7001"]);
     session.update(Msg::Card(card.besides[0].story));
     let other = view::of(&session).card.expect("the other failure has a card, too");
-    assert_eq!(other.title, "Nobody can replace 7001");
-    assert_eq!(other.besides[0].title, "Nobody can replace 7002");
+    assert_eq!(other.title, "No replica can replace 7001");
+    assert_eq!(other.besides[0].title, "No replica can replace 7002");
     pass(&mut session, 5);
     assert_eq!(view::of(&session).card.expect("time goes on").title, other.title);
 }
@@ -282,8 +282,8 @@ fn a_shard_that_is_served_again_while_another_is_not_says_so() {
         session.update(Msg::Chapter(story, 0));
         names(&view::of(&session))
     });
-    assert!(rows[1].iter().any(|name| name == "Served again"), "{rows:?}");
-    assert!(rows[0].iter().any(|name| name == "Only its slots served"), "{rows:?}");
+    assert!(rows[1].iter().any(|name| name == "Restored"), "{rows:?}");
+    assert!(rows[0].iter().any(|name| name == "Shard restored"), "{rows:?}");
 }
 
 #[test]

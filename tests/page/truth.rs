@@ -54,7 +54,7 @@ fn a_lab_without_a_cluster_says_so() {
     session.update(Msg::TogglePlay);
     seek(&mut session, 5);
     assert_eq!(state(&session), "No cluster yet, 1 server");
-    assert_eq!(state(&tutorial(2)), "Cluster is being made, 6 servers");
+    assert_eq!(state(&tutorial(2)), "Creating the cluster, 6 servers");
 }
 
 #[test]
@@ -63,9 +63,9 @@ fn a_dead_masters_slots_are_silent_from_the_first_moment_and_served_after_the_fa
     assert_eq!(state(&session), "Cluster ok, all slots served");
     let victim = server(&session, "7001");
     session.update(Msg::Act(Action::KillProcess(victim)));
-    assert_eq!(state(&session), "5461 slots down, master 7001");
+    assert_eq!(state(&session), "5461 slots down, on master 7001");
     seek(&mut session, 24);
-    assert_eq!(state(&session), "5461 slots down, master 7001");
+    assert_eq!(state(&session), "5461 slots down, on master 7001");
     seek(&mut session, 40);
     assert_eq!(state(&session), "Cluster ok, 1 node down");
     session.update(Msg::Lang(Lang::Ko));
@@ -74,17 +74,17 @@ fn a_dead_masters_slots_are_silent_from_the_first_moment_and_served_after_the_fa
 
 /// Sentences that deny each other: never may both stand on the screen.
 const DENY: [(&str, &str); 14] = [
-    ("may ask for votes", "Nobody can take over"),
-    ("Until one of them takes over", "Nobody can take over"),
-    ("was elected by", "Nobody can take over"),
-    ("nobody had taken over", "Nobody can take over"),
-    ("the other nodes still hear it", "agreed"),
-    ("the other nodes still hear it", "suspected"),
-    ("the others do not know it yet", "agreed"),
-    ("Cluster ok", "whole cluster refuses"),
-    ("Cluster ok", "still refuses commands"),
-    ("all slots served", "are without service"),
-    ("all slots served", "have been without service"),
+    ("may ask for votes", "No replica can take over"),
+    ("Until one is promoted", "No replica can take over"),
+    ("was elected by", "No replica can take over"),
+    (", with no failover.", "No replica can take over"),
+    ("the other nodes can still reach it", "agreed"),
+    ("the other nodes can still reach it", "suspected"),
+    ("the others have not noticed yet", "agreed"),
+    ("Cluster ok", "whole cluster rejects"),
+    ("Cluster ok", "still rejects commands"),
+    ("all slots served", "are unavailable"),
+    ("all slots served", "have been unavailable"),
     ("all slots are served", "slots down"),
     ("all slots are served", "Cluster down"),
     ("Cluster ok", "slots are not served"),
@@ -153,7 +153,7 @@ fn whatever_fails_no_two_sentences_on_the_screen_deny_each_other() {
             seek(&mut session, seconds);
         }
     }
-    for words in ["Nobody can take over", "may ask for votes", "whole cluster refuses"] {
+    for words in ["No replica can take over", "may ask for votes", "whole cluster rejects"] {
         assert!(seen.contains(words), "it never came to {words:?}: {seen:?}");
     }
 }
@@ -162,9 +162,9 @@ fn whatever_fails_no_two_sentences_on_the_screen_deny_each_other() {
 fn isolated_replicas_take_nothing_from_anybody() {
     let mut session = tutorial(20);
     isolate(&mut session, &["7004", "7005"]);
-    assert_eq!(state(&session), "Cluster ok, 2 nodes cut off");
+    assert_eq!(state(&session), "Cluster ok, 2 nodes isolated");
     seek(&mut session, 35);
-    assert_eq!(state(&session), "Cluster ok, 2 nodes cut off");
+    assert_eq!(state(&session), "Cluster ok, 2 nodes isolated");
 }
 
 #[test]
@@ -259,10 +259,10 @@ fn writes_that_wait_are_no_outage() {
     let mut session = tutorial(20);
     session.update(Msg::Say("redis-cli -p 7001 client pause 4000 write".into()));
     seek(&mut session, 22);
-    assert_eq!(state(&session), "Writes wait, master 7001");
+    assert_eq!(state(&session), "Writes paused, on master 7001");
     session.update(Msg::Act(Action::KillProcess(server(&session, "7002"))));
     seek(&mut session, 23);
-    assert_eq!(state(&session), "5462 slots down, master 7002");
+    assert_eq!(state(&session), "5462 slots down, on master 7002");
 }
 
 #[test]
@@ -275,12 +275,12 @@ fn nothing_is_down_in_any_chapter_of_a_manual_failover() {
     for _ in 0..400 {
         session.update(Msg::Frame { elapsed: 50_000 });
         let told = format!("{:?}", view::of(&session).telling);
-        assert!(!told.contains("without service") && !told.contains("is back"), "{told}");
+        assert!(!told.contains("unavailable") && !told.contains("is back"), "{told}");
         states.push(state(&session));
     }
     states.dedup();
     states.retain(|state| state != "Cluster ok, all slots served");
-    assert_eq!(states, ["Writes wait, master 7001"]);
+    assert_eq!(states, ["Writes paused, on master 7001"]);
 }
 
 #[test]

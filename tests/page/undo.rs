@@ -104,7 +104,7 @@ fn what_was_undone_stays_as_a_run_once_something_else_is_done() {
     let shown = view::of(&session);
     assert_eq!(shown.undo.redo, None, "redo leads there no more");
     let toast = shown.undo.toast.expect("it is told");
-    assert!(toast.says.contains("What you had undone is kept as run 2"), "{}", toast.says);
+    assert!(toast.says.contains("What you undid is saved as run 2"), "{}", toast.says);
     let lanes: Vec<_> =
         session.run.as_ref().expect("it runs").lanes().map(|lane| lane.id).collect();
     assert_eq!((shown.timeline.lanes.len(), lanes.len()), (1, 2));
@@ -156,7 +156,7 @@ fn what_waits_for_time_is_said_until_time_goes_on() {
     session.update(Msg::Isolate(first));
     let says = |session: &Session| view::of(session).undo.toast.map(|toast| toast.says);
     pass(&mut session, 30);
-    assert!(says(&session).is_some_and(|says| says.ends_with("Time stands still.")));
+    assert!(says(&session).is_some_and(|says| says.ends_with("Time is paused.")));
     session.update(Msg::TogglePlay);
     pass(&mut session, 13);
     assert_eq!(says(&session), None);
@@ -183,7 +183,7 @@ fn who_acts_while_time_stands_still_is_told_so_and_can_play() {
     session.update(Msg::TogglePlay);
     session.update(Msg::Isolate(first));
     let toast = view::of(&session).undo.toast.expect("it is told");
-    assert_eq!(toast.says, "You cut 7001 off from the network. Time stands still.");
+    assert_eq!(toast.says, "You cut 7001 off from the network. Time is paused.");
     session.update(toast.msg);
     assert!(session.playback.playing);
 }
@@ -201,7 +201,7 @@ fn a_run_keeps_the_number_that_it_was_told_by() {
     session.update(Msg::Seek(Time(now.0 - 2_000_000)));
     session.update(Msg::Say("get score".into()));
     let toast = view::of(&session).undo.toast.expect("it is told");
-    assert!(toast.says.contains("What had come after is kept as run 1"), "{}", toast.says);
+    assert!(toast.says.contains("The later events are saved as run 1"), "{}", toast.says);
     let lanes = |session: &Session| view::of(session).timeline.label.all;
     let kept =
         lanes(&session).iter().position(|run| run.name.starts_with("Run 1")).expect("it is there");

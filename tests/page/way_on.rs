@@ -89,12 +89,12 @@ fn who_asks_for_a_dead_masters_key_while_time_stands_is_not_sent_in_a_circle() {
     session.update(Msg::TogglePlay);
     assert_eq!(button(&session).as_deref(), Some("Connect to 7002"));
     say(&mut session, "get score");
-    assert_eq!(button(&session).as_deref(), Some("Let time run"));
+    assert_eq!(button(&session).as_deref(), Some("Keep playing"));
     // The key of another master can be had at once.
     say(&mut session, "get name");
     assert_eq!(button(&session).as_deref(), Some("Connect to 7002"));
     say(&mut session, "get score");
-    assert_eq!(button(&session).as_deref(), Some("Let time run"));
+    assert_eq!(button(&session).as_deref(), Some("Keep playing"));
     session.update(Msg::TogglePlay);
     pass(&mut session, 30);
     assert_eq!(say(&mut session, "get score").0, "\"42\"");
@@ -146,7 +146,7 @@ fn the_last_line_says_that_a_living_node_has_sent_one_on_to_the_dead_one() {
     look_back(&mut session);
     session.update(Msg::Press(Press::Offer));
     let last = say(&mut session, "get score").0;
-    assert_eq!(last, "Redirected to 7001, which refuses the connection.");
+    assert_eq!(last, "Redirected to 7001, which refused the connection.");
 }
 
 #[test]
@@ -226,7 +226,7 @@ fn a_project_whose_cluster_never_forms_has_had_no_failure() {
     pass(&mut session, 20);
     let view = view::of(&session);
     assert_eq!(view.card.map(|card| card.title), None);
-    assert!(format!("{:?}", view.top).contains("being made"), "{:?}", view.top);
+    assert!(format!("{:?}", view.top).contains("Creating the cluster"), "{:?}", view.top);
     let says = remarks(&session);
     let about_it = says.iter().filter(|says| says.contains("127.0.0.1")).count();
     assert_eq!(about_it, 1, "one cause, one remark: {says:#?}");

@@ -52,7 +52,7 @@ fn a_killed_node_refuses_and_a_paused_one_is_silent() {
     });
     let told = served.order(first, &["story"]);
     assert!(told.starts_with(&format!("{second} died at ")), "{told}");
-    assert!(told.contains(" elected ") && told.contains(" were without service for "), "{told}");
+    assert!(told.contains(" elected ") && told.contains(" were unavailable for "), "{told}");
     assert_eq!(served.order(first, &["start", &second.to_string()]), "OK\n");
     until("it is back", || TcpStream::connect(("127.0.0.1", second)).is_ok());
 
@@ -110,7 +110,7 @@ fn orders_say_what_is_wrong_with_them() {
     assert_eq!(said(&["nonsense"]), "ERR there is no directive \"nonsense\"; try help");
     assert_eq!(said(&["kill"]), "ERR usage: kill <node>...");
     assert_eq!(said(&["run", "2s"]), "ERR time follows the clock here: no run");
-    assert_eq!(said(&["speed", "fast"]), "ERR a speed is between 0 and 100000");
+    assert_eq!(said(&["speed", "fast"]), "ERR the speed must be between 0 and 100000");
     assert_eq!(said(&["clock", "x"]), "ERR usage: SLOTLAB CLOCK");
     assert_eq!(said(&["story"]), "Nothing has failed yet.");
     assert_eq!(said(&["speed", "4"]), "OK");
@@ -162,7 +162,7 @@ fn a_link_tells_the_run_so_far_and_what_is_too_long_for_one() {
     assert!(recording.actions.iter().any(|(_, action)| said(action)));
     assert!(recording.fingerprint.is_some());
     let usage = served.order(served.port, &["record", "it"]);
-    assert_eq!(usage.trim_end(), "ERR usage: SLOTLAB RECORD [link [<address of the page>]]");
+    assert_eq!(usage.trim_end(), "ERR usage: SLOTLAB RECORD [link [<page URL>]]");
     // What nobody can guess does not pack: a link has an end.
     let mut luck = Rng::new(Seed(1), 1);
     for _ in 0..40 {
@@ -191,13 +191,13 @@ fn a_wrong_command_line_is_told_in_a_sentence() {
     check("serve --nodes 3 --lab x", "--nodes or --lab, not both");
     check(
         "serve --lab nowhere",
-        "--lab nowhere: no such file, and the labs are tutorial-6, three-hosts, bus-port-forgotten, by-hand, three-masters",
+        "--lab nowhere: no such file; the built-in labs are tutorial-6, three-hosts, bus-port-forgotten, by-hand, three-masters",
     );
     check("link", "link needs a recorded file (slotlab help)");
     check("link /nowhere.json", "/nowhere.json: No such file or directory (os error 2)");
-    check("serve --nodes 3 --speed -1", "--speed is between 0 and 100000");
+    check("serve --nodes 3 --speed -1", "--speed must be between 0 and 100000");
     check(
         "serve --nodes 9 --port 60000",
-        "the ports and those of the bus, 10000 higher, must be below 65536",
+        "client ports and bus ports (10000 higher) must be below 65536",
     );
 }

@@ -60,7 +60,7 @@ card-why-voted = A replica waits 0.5 to 1 s before it asks for votes, so that FA
 card-why-outage = These slots are unavailable until the other nodes detect the failure, agree and vote, or their master returns.
 card-why-outage-stuck = These slots are unavailable until their master returns.
 card-why-all = Until a failed master is replaced, the other nodes reject commands too, unless cluster-require-full-coverage is set to no.
-card-rejected = { $fell ->
+card-refused = { $fell ->
     [one] Writes rejected
    *[other] Writes rejected, for { $slots }
 }

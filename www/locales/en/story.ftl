@@ -88,7 +88,7 @@ story-title-unreached = Clients cannot reach { $all }
 story-title-late = Other nodes cannot reach { $who }
 story-title-unheard = { $who } is not responding
 story-title-handover = { $by } was asked to replace { $who }
-story-title-took-over = { $by } was promoted to master
+story-title-took-over = { $by } was promoted to replace { $who }
 story-title-came-back = { $who } came back
 story-title-stuck = No replica can replace { $who }
 

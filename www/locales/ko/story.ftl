@@ -46,7 +46,7 @@ story-title-unreached = 클라이언트가 { $all }에 연결할 수 없습니�
 story-title-late = 다른 노드에 { $who }의 응답이 닿지 않습니다
 story-title-unheard = { JOSA($who, "이", "가") } 응답하지 않습니다
 story-title-handover = { JOSA($by, "이", "가") } { $who } 교체 요청을 받았습니다
-story-title-took-over = { JOSA($by, "이", "가") } 마스터로 승격됐습니다
+story-title-took-over = { JOSA($by, "이", "가") } { $who } 대신 마스터로 승격됐습니다
 story-title-came-back = { JOSA($who, "이", "가") } 돌아왔습니다
 story-title-stuck = { $who } 대신 승격할 레플리카가 없습니다
 

@@ -33,7 +33,7 @@ mod tests {
 
     #[test]
     fn a_command_is_found_however_it_is_written() {
-        let does = "Begin, end or settle the move of a slot";
+        let does = "Set a slot's migration state or owner";
         assert_eq!(["cluster setslot", "CLUSTER SETSLOT", "cluster|setslot"].map(of), [does; 3]);
         assert_eq!(of("acl|help"), of("help"));
         assert_eq!(of("nosuch"), "");

@@ -114,9 +114,9 @@ mod tests {
         let says = |line, redis| does(Lang::En, line, redis);
         assert_eq!(
             says("cluster", true),
-            "What this node knows of the cluster, and how to change it"
+            "Inspect and change this node's cluster configuration"
         );
-        assert_eq!(says("CLUSTER keyslot score", true), "Say into which slot a key falls");
+        assert_eq!(says("CLUSTER keyslot score", true), "Show the slot that a key hashes to");
         assert_eq!(says("clust", true), "");
         assert_eq!(does(Lang::Ko, "get score", true), say::does(Lang::Ko, "get"));
         assert_eq!(says("docker", false), "");
