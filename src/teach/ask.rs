@@ -347,8 +347,8 @@ mod tests {
             wrong("never CLUSTER_DOWN"),
             "line 7: there is no answer \"CLUSTER_DOWN\"; did you mean CLUSTERDOWN?"
         );
-        assert_eq!(wrong("masters = 1"), "line 7: = cannot stand here; did you mean ==?");
-        assert_eq!(wrong("promotions"), "line 7: yes or no is wanted here, not a number");
+        assert_eq!(wrong("masters = 1"), "line 7: unexpected =; did you mean ==?");
+        assert_eq!(wrong("promotions"), "line 7: yes or no is expected here, not a number");
         assert_eq!(
             wrong("promotions == 2 s"),
             "line 7: a number is wanted here, not a span of time"

@@ -346,15 +346,12 @@ mod tests {
             wrong("```do\nkil 7001\n```\n"),
             "line 7: there is no directive \"kil\"; did you mean kill?"
         );
-        assert_eq!(
-            wrong("```hint\nx\n```\n"),
-            "line 6: hint stands below the check that it is for"
-        );
+        assert_eq!(wrong("```hint\nx\n```\n"), "line 6: hint must come after its check");
         assert_eq!(
             wrong("It has {slot(\"a\") slots.\n"),
-            "line 6: a value begins with { and does not end with }"
+            "line 6: a value starts with { but has no closing }"
         );
-        assert_eq!(wrong("```do\n"), "line 6: a block begins here and does not end");
+        assert_eq!(wrong("```do\n"), "line 6: this block is not closed");
         let head =
             read("one", "---\ntitle: One\nchapter: failure\n---\n## Part\n").expect_err("it");
         assert_eq!(

@@ -105,7 +105,10 @@ fn a_run_that_never_stops_saying_something_stops_time_before_the_memory_is_gone(
     }
     let entries = session.run.as_ref().map_or(0, |run| run.log().len());
     assert!((250_000..260_000).contains(&entries), "{entries} entries");
-    assert!(view::notice(&session).is_some_and(|it| it.starts_with("This run has reached its length limit")));
+    assert!(
+        view::notice(&session)
+            .is_some_and(|it| it.starts_with("This run has reached its length limit"))
+    );
     session.update(Msg::Dismiss);
     session.update(Msg::Seek(start));
     assert_eq!((now(&session), view::notice(&session)), (start, None), "one can go back");

@@ -169,8 +169,7 @@ fn boots(session: &Session) -> (String, String) {
 #[test]
 fn the_button_that_boots_says_what_starts_anew_and_knows_what_runs() {
     let mut session = session();
-    let keeps =
-        "Every server restarts empty. The current run is saved: Undo restores it.";
+    let keeps = "Every server restarts empty. The current run is saved: Undo restores it.";
     assert_eq!(boots(&session), ("Boot again".into(), keeps.into()));
     let file = "redis-master-1.conf";
     let old = session.bench.files().get(file).expect("it is there").to_owned();

@@ -32,7 +32,7 @@ fn what_is_pasted_is_recognised_while_it_is_typed_and_opens_as_a_lab_of_ones_own
     assert_eq!(
         says(&session),
         "CLUSTER NODES: 6 nodes, 3 masters. \
-         Failed: 7113, 7116. 5461 slots do not answer, for their master failed. \
+         Failed: 7113, 7116. 5461 slots are unavailable because their master failed. \
          The master 7112 runs, but has no replica that could take over. Slot 5460 is being migrated."
     );
     session.update(Msg::Cluster(PasteMsg::Open));
@@ -46,7 +46,11 @@ fn what_is_pasted_is_recognised_while_it_is_typed_and_opens_as_a_lab_of_ones_own
     assert_eq!(run.world().nodes().count(), 4);
     assert!(session.waits, "time waits for the learner");
     assert!(!format!("{:?}", view.top).contains("Creating the cluster"), "{:?}", view.top);
-    assert!(format!("{:?}", view.caption).contains("4 of 6 servers are running"), "{:?}", view.caption);
+    assert!(
+        format!("{:?}", view.caption).contains("4 of 6 servers are running"),
+        "{:?}",
+        view.caption
+    );
     session.update(Msg::Undo);
     assert_eq!(session.shelf.open().lab, before, "undo goes back to the lab before");
 }
@@ -134,9 +138,12 @@ fn a_broken_cluster_is_shown_as_it_is_and_mended_by_what_the_page_advises() {
     session.update(Msg::Cluster(PasteMsg::Open));
     let owners = session.run.as_ref().expect("it runs").world().service().owners();
     assert_eq!(owners.len(), 3, "the slots of a failed master are not nobody's");
-    for says in
-        ["Master 7113 has failed", "7113 had already failed", "7116 had already failed", "Slot 5460 is open"]
-    {
+    for says in [
+        "Master 7113 has failed",
+        "7113 had already failed",
+        "7116 had already failed",
+        "Slot 5460 is open",
+    ] {
         let advice = view::of(&session).advice.expect(says);
         assert!(advice.says.starts_with(says), "{advice:?}");
         session.update(advice.deeds.last().and_then(|it| it.msg.clone()).expect("it works"));

@@ -136,7 +136,7 @@ fn a_replica_that_takes_over_goes_on_with_the_hue_and_reaches_its_slots() {
     assert_eq!(hue(&after, "7004"), hue(&before, "7001"));
     assert_eq!(after.stems.len(), 1, "7004 has no stem to its slots");
     assert!(says(&after, "new master"), "{:?}", after.labels);
-    assert!(says(&after, "score, in 7004"), "the key seems to be in 7001: {:?}", after.labels);
+    assert!(says(&after, "score, on 7004"), "the key seems to be in 7001: {:?}", after.labels);
     session.update(Msg::Act(Action::Start(first)));
     seek(&mut session, 45);
     let back = stage(&session);
@@ -162,7 +162,7 @@ fn a_line_cuts_whom_it_was_drawn_around_and_heals_with_one_press() {
     let view = view::of(&session);
     assert_eq!(view.stage.walls.len(), 1);
     assert!(
-        says(&view.stage, "outbound blocked") && says(&view.stage, "cut off"),
+        says(&view.stage, "outbound blocked") && says(&view.stage, "isolated"),
         "{:?}",
         view.stage.labels
     );
@@ -230,7 +230,7 @@ fn two_behind_one_line_still_reach_each_other() {
     assert_eq!(note.title, "7001 and 7004 are unaware of the partition");
     assert!(note.text.ends_with("On the isolated side, 7001 and 7004 still reach each other."));
     let answers: Vec<&str> = note.clients.iter().map(|client| client.answer.as_str()).collect();
-    assert_eq!(answers, ["OK", "no answer"], "beside 7001, and at the prompt");
+    assert_eq!(answers, ["OK", "no reply"], "beside 7001, and at the prompt");
 }
 
 #[test]

@@ -83,21 +83,19 @@ fn an_untouched_run_ticks_nothing() {
 #[test]
 fn three_hosts_outlive_one_machine_and_not_the_second() {
     let mut session = open("three-hosts");
-    assert_eq!(
-        press(&mut session),
-        pressed("Power off a host", "Power off host-1a, host-1b")
-    );
+    assert_eq!(press(&mut session), pressed("Power off a host", "Power off host-1a, host-1b"));
     assert_eq!(done(&session), 1);
     assert_eq!(says(&session), "A host is down, and so is its master.");
     wait(&mut session, 20);
     assert_eq!(done(&session), 2);
-    assert!(says(&session).contains("host-2a, host-2b are now both masters, on the same host"), "{}", says(&session));
+    assert!(
+        says(&session).contains("host-2a, host-2b are now both masters, on the same host"),
+        "{}",
+        says(&session)
+    );
     assert_eq!(
         press(&mut session),
-        pressed(
-            "Power off the host with two masters",
-            "Power off host-2a, host-2b"
-        )
+        pressed("Power off the host with two masters", "Power off host-2a, host-2b")
     );
     wait(&mut session, 1);
     assert!(steps(&session).done, "{:?}", steps(&session));
@@ -123,12 +121,12 @@ fn a_machine_may_be_cut_off_as_well_and_one_server_is_no_machine() {
 #[test]
 fn the_forgotten_port_is_found_published_and_the_cluster_forms() {
     let mut session = open("bus-port-forgotten");
-    assert_eq!(press(&mut session), pressed("Ask a server which nodes it knows", "Run cluster nodes"));
-    assert_eq!(done(&session), 1);
     assert_eq!(
         press(&mut session),
-        pressed("Publish the missing port", "Publish 17001 to 17006")
+        pressed("Ask a server which nodes it knows", "Run cluster nodes")
     );
+    assert_eq!(done(&session), 1);
+    assert_eq!(press(&mut session), pressed("Publish the missing port", "Publish 17001 to 17006"));
     assert_eq!(done(&session), 2);
     let file = session.bench.files().get("docker-compose.yml").expect("it is there").to_owned();
     assert!(file.contains("      - \"7006:7006\"\n      - \"17006:17006\"\n"), "{file}");
@@ -167,7 +165,10 @@ fn without_replicas_one_master_takes_all_down_unless_it_is_told_otherwise() {
     assert_eq!(done(&session), 2);
     assert_eq!(
         press(&mut session),
-        pressed("Let them serve their own slots", "Run config set cluster-require-full-coverage no")
+        pressed(
+            "Let them serve their own slots",
+            "Run config set cluster-require-full-coverage no"
+        )
     );
     wait(&mut session, 2);
     assert!(steps(&session).done, "{}", says(&session));

@@ -64,7 +64,7 @@ fn during_an_election_the_text_says_who_asks_and_who_has_voted() {
     assert_eq!(voters, ["7001", "7002", "7003"]);
     assert_eq!(
         names(&view),
-        ["No reply", "Suspected", "Agreed", "Votes", "Promoted (to come)", "Served again (to come)"],
+        ["No reply", "Suspected", "Agreed", "Votes", "Promoted (to come)", "Restored (to come)"],
         "nothing is foretold"
     );
     assert!(view.caption.text.contains("asks for votes"), "{}", view.caption.text);
@@ -93,7 +93,10 @@ fn the_card_of_a_failure_stays_until_it_is_closed_wherever_its_numbers_lead() {
     assert_eq!(now(&session), agreed);
     assert!(!session.playback.playing, "who goes to a moment stays there");
     let there = view::of(&session).card.expect("it was not closed");
-    assert_eq!(there.title, "A majority of masters agree: 7001 failed", "what is told is what is shown");
+    assert_eq!(
+        there.title, "A majority of masters agree: 7001 failed",
+        "what is told is what is shown"
+    );
     assert!(there.rows[1].is_here && !there.rows[2].is_here);
     session.update(Msg::CloseCard);
     let view = view::of(&session);

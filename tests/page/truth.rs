@@ -174,7 +174,7 @@ fn without_a_majority_no_slot_is_served() {
         let victim = server(&session, port);
         session.update(Msg::Act(Action::KillProcess(victim)));
     }
-    assert_eq!(state(&session), "10923 slots down, 2 masters");
+    assert_eq!(state(&session), "10923 slots down, on 2 masters");
     seek(&mut session, 40);
     assert_eq!(state(&session), "Cluster down, no slot served");
 }
@@ -288,5 +288,5 @@ fn a_master_with_too_few_replicas_refuses_only_writes() {
     let mut session = tutorial(20);
     session.update(Msg::Say("redis-cli -p 7002 config set min-replicas-to-write 2".into()));
     seek(&mut session, 22);
-    assert_eq!(state(&session), "5462 slots refuse writes, master 7002");
+    assert_eq!(state(&session), "5462 slots reject writes, on master 7002");
 }

@@ -231,7 +231,7 @@ fn a_zipped_project_in_utf16_opens_and_skipped_files_are_named() {
     assert_eq!(
         view::of(&session).notice.expect("a warning"),
         "3 files were skipped: a.conf (another file has the same path); lab.zip/dump.rdb (not a text file); \
-         lab.zip/../up.conf (its path leads outside the project)."
+         lab.zip/../up.conf (its path is outside the project)."
     );
     session.update(Msg::Lang(Lang::Ko));
     assert!(view::of(&session).notice.is_some_and(|notice| notice.contains("파일 3개")));

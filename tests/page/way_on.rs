@@ -134,7 +134,7 @@ fn a_line_runs_at_the_moment_on_the_screen_and_the_way_back_waits() {
     assert_eq!(run_names(&session), ["Run 1: You killed 7001", "Run 2: You typed get score"]);
     pass(&mut session, 30);
     let back = view::of(&session).undo.toast.expect("there is time to read");
-    assert_eq!(back.button, "To run 1");
+    assert_eq!(back.button, "Go to run 1");
     session.update(back.msg);
     assert_eq!(say(&mut session, "get score").0, "\"42\"");
     assert_eq!(run_names(&session).len(), 2, "it leads to the present");
@@ -180,7 +180,7 @@ fn a_pasted_cluster_with_holes_is_checked_and_repaired() {
     assert_eq!(
         says,
         "CLUSTER NODES: 5 nodes, 3 masters. Failed: 10.12.4.23. \
-         5461 slots do not answer, for their master failed. 1 slot has no master."
+         5461 slots are unavailable because their master failed. 1 slot has no master."
     );
     session.update(Msg::Cluster(PasteMsg::Open));
     assert_eq!(

@@ -188,7 +188,7 @@ fn a_wrong_command_line_is_told_in_a_sentence() {
     check("serve", "serve needs --nodes, --lab or --state (slotlab help)");
     check("serve --nodes", "missing argument for option '--nodes' (slotlab help)");
     check("serve --nodes 3 --what", "invalid option '--what' (slotlab help)");
-    check("serve --nodes 3 --lab x", "--nodes or --lab, not both");
+    check("serve --nodes 3 --lab x", "use --nodes or --lab, not both");
     check(
         "serve --lab nowhere",
         "--lab nowhere: no such file; the built-in labs are tutorial-6, three-hosts, bus-port-forgotten, by-hand, three-masters",

@@ -112,10 +112,7 @@ mod tests {
     #[test]
     fn what_a_line_does_is_said_once_its_command_is_typed() {
         let says = |line, redis| does(Lang::En, line, redis);
-        assert_eq!(
-            says("cluster", true),
-            "Inspect and change this node's cluster configuration"
-        );
+        assert_eq!(says("cluster", true), "Inspect and change this node's cluster configuration");
         assert_eq!(says("CLUSTER keyslot score", true), "Show the slot that a key hashes to");
         assert_eq!(says("clust", true), "");
         assert_eq!(does(Lang::Ko, "get score", true), say::does(Lang::Ko, "get"));
