@@ -52,7 +52,7 @@ fn a_folder_of_hand_ins_becomes_a_table() {
         |line: &str, words: &[&str]| line.split_whitespace().zip(words).all(|(a, b)| a == *b);
     assert!(begins(lines[3], &["Ada", "solved", "start", "7001"]), "{said}");
     assert!(begins(lines[4], &["Bob", "not", "yet", "nothing"]), "{said}");
-    assert!(begins(lines[5], &["eve.txt", "refused", "Letters", "are", "missing"]), "{said}");
+    assert!(begins(lines[5], &["eve.txt", "refused", "It", "is", "incomplete"]), "{said}");
 }
 
 #[test]
