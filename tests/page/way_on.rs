@@ -89,12 +89,12 @@ fn who_asks_for_a_dead_masters_key_while_time_stands_is_not_sent_in_a_circle() {
     session.update(Msg::TogglePlay);
     assert_eq!(button(&session).as_deref(), Some("Connect to 7002"));
     say(&mut session, "get score");
-    assert_eq!(button(&session).as_deref(), Some("Let time run"));
+    assert_eq!(button(&session).as_deref(), Some("Keep playing"));
     // The key of another master can be had at once.
     say(&mut session, "get name");
     assert_eq!(button(&session).as_deref(), Some("Connect to 7002"));
     say(&mut session, "get score");
-    assert_eq!(button(&session).as_deref(), Some("Let time run"));
+    assert_eq!(button(&session).as_deref(), Some("Keep playing"));
     session.update(Msg::TogglePlay);
     pass(&mut session, 30);
     assert_eq!(say(&mut session, "get score").0, "\"42\"");
@@ -134,7 +134,7 @@ fn a_line_runs_at_the_moment_on_the_screen_and_the_way_back_waits() {
     assert_eq!(run_names(&session), ["Run 1: You killed 7001", "Run 2: You typed get score"]);
     pass(&mut session, 30);
     let back = view::of(&session).undo.toast.expect("there is time to read");
-    assert_eq!(back.button, "To run 1");
+    assert_eq!(back.button, "Go to run 1");
     session.update(back.msg);
     assert_eq!(say(&mut session, "get score").0, "\"42\"");
     assert_eq!(run_names(&session).len(), 2, "it leads to the present");
@@ -146,7 +146,7 @@ fn the_last_line_says_that_a_living_node_has_sent_one_on_to_the_dead_one() {
     look_back(&mut session);
     session.update(Msg::Press(Press::Offer));
     let last = say(&mut session, "get score").0;
-    assert_eq!(last, "Redirected to 7001, which refuses the connection.");
+    assert_eq!(last, "Redirected to 7001, which refused the connection.");
 }
 
 #[test]
@@ -180,7 +180,7 @@ fn a_pasted_cluster_with_holes_is_checked_and_repaired() {
     assert_eq!(
         says,
         "CLUSTER NODES: 5 nodes, 3 masters. Failed: 10.12.4.23. \
-         5461 slots do not answer, for their master failed. 1 slot has no master."
+         5461 slots are unavailable because their master failed. 1 slot has no master."
     );
     session.update(Msg::Cluster(PasteMsg::Open));
     assert_eq!(
@@ -226,7 +226,7 @@ fn a_project_whose_cluster_never_forms_has_had_no_failure() {
     pass(&mut session, 20);
     let view = view::of(&session);
     assert_eq!(view.card.map(|card| card.title), None);
-    assert!(format!("{:?}", view.top).contains("being made"), "{:?}", view.top);
+    assert!(format!("{:?}", view.top).contains("Creating the cluster"), "{:?}", view.top);
     let says = remarks(&session);
     let about_it = says.iter().filter(|says| says.contains("127.0.0.1")).count();
     assert_eq!(about_it, 1, "one cause, one remark: {says:#?}");
