@@ -1,5 +1,6 @@
 //! The numbers that describe a cluster to build, and where its nodes stand.
 
+use crate::app::run::hosts::zone_name;
 use crate::seam::msg::builder::LayoutField;
 use std::collections::BTreeMap;
 use std::ops::RangeInclusive;
@@ -63,17 +64,12 @@ pub(crate) fn host_address(host: usize) -> String {
     format!("10.20.0.{}", host + 11)
 }
 
-/// `zone-a` to `zone-z`, then numbers.
-pub(crate) fn zone_name(zone: usize) -> String {
-    ('a'..='z').nth(zone).map_or_else(|| format!("zone-{}", zone + 1), |letter| format!("zone-{letter}"))
-}
-
 impl ClusterLayout {
     pub(crate) fn nodes(&self) -> usize {
         self.masters * (1 + self.replicas)
     }
     /// Where a node stood before any move: there it got its role.
-    pub(super) fn first_host(&self, node: usize) -> usize {
+    pub(crate) fn first_host(&self, node: usize) -> usize {
         node % self.hosts
     }
     pub(crate) fn host_of(&self, node: usize) -> usize {

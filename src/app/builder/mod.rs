@@ -107,7 +107,10 @@ impl Builder {
                 }
                 self.typed = Some((field, text));
             }
-            BuildMsg::Select(node) => self.selected = Some(node),
+            BuildMsg::Select(node) => {
+                let nodes = self.steps().map_or(self.layout.nodes(), |steps| steps.transcript.plan.nodes.len());
+                self.selected = Some(node).filter(|node| *node < nodes);
+            }
             BuildMsg::ResetMoves => {
                 let mut layout = self.layout.clone();
                 layout.reset_moves();
@@ -154,6 +157,7 @@ impl Builder {
             (CreateStepsMsg::Paste(text), _) => match CreateSteps::pasted(&text) {
                 Ok(steps) => self.open(Some(steps), cx),
                 Err(error) => {
+                    self.selected = None;
                     self.screen = Screen::Paste(Some(error).filter(|_| !text.trim().is_empty()));
                     cx.effects.push(Wish::Focus("create-output"));
                 }

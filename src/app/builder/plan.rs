@@ -47,6 +47,14 @@ pub(crate) struct Plan {
     pub(crate) swaps: Option<Swaps>,
 }
 
+/// A master that got another replica than the draft gave it.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub(crate) struct PairChange {
+    pub(crate) master: usize,
+    pub(crate) drafted: usize,
+    pub(crate) replica: usize,
+}
+
 /// The master of each node; None for a master.
 pub(crate) type Pairs = Vec<Option<usize>>;
 
@@ -108,6 +116,19 @@ impl Plan {
     }
     pub(crate) fn result(&self) -> Pairs {
         self.nodes.iter().map(|node| node.master).collect()
+    }
+
+    /// The change that concerns a node, or else the first one; None if the draft is final.
+    pub(crate) fn change(&self, node: Option<usize>) -> Option<PairChange> {
+        let of = |master: usize| {
+            let is = Some(master);
+            let drafted = |it: &usize| self.nodes[*it].draft == is && self.nodes[*it].master != is;
+            let drafted = node.into_iter().chain(0..self.nodes.len()).find(drafted)?;
+            let replica = self.nodes.iter().position(|it| it.master == is && it.draft != is)?;
+            Some(PairChange { master, drafted, replica })
+        };
+        let concerned = node.map(|node| self.nodes[node].draft.unwrap_or(node));
+        concerned.into_iter().chain(self.masters()).find_map(of)
     }
 
     /// The pairs before the swap with this index, and with it.

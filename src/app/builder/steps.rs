@@ -31,6 +31,20 @@ impl Step {
         Step::Replicate,
         Step::Check,
     ];
+
+    /// The id of its name in the locale files.
+    pub(crate) const fn label(self) -> &'static str {
+        match self {
+            Step::Masters => "create-step-masters",
+            Step::Slots => "create-step-slots",
+            Step::Draft => "create-step-draft",
+            Step::Affinity => "create-step-affinity",
+            Step::Epochs => "create-step-epochs",
+            Step::Meet => "create-step-meet",
+            Step::Replicate => "create-step-replicate",
+            Step::Check => "create-step-check",
+        }
+    }
 }
 
 /// How long a step stays while they play, in microseconds.
@@ -98,6 +112,11 @@ impl CreateSteps {
     pub(crate) fn replicas(&self) -> usize {
         let plan = &self.transcript.plan;
         (plan.nodes.len() / plan.masters().len().max(1)).saturating_sub(1)
+    }
+
+    /// Whether the output gets as far as this step.
+    pub(crate) fn is_reached(&self) -> bool {
+        self.step as usize <= self.transcript.last_step()
     }
 
     pub(crate) fn can_run_again(&self) -> bool {

@@ -5,7 +5,7 @@
 use super::plan::{Plan, PlannedNode};
 use crate::paste::without_colours;
 use crate::seam::msg::why::CREATE_LINES;
-use crate::words::NodeId;
+use crate::words::{NodeId, Slot};
 
 pub(crate) const MAX_LINES: usize = 5_000;
 pub(crate) const MAX_NODES: usize = 300;
@@ -192,5 +192,5 @@ impl Reader {
 
 fn range(first: &str, last: &str) -> Option<(u32, u32)> {
     let (first, last) = (first.parse::<u16>().ok()?, last.parse::<u16>().ok()?);
-    (first <= last).then_some((first.into(), last.into()))
+    (first <= last && last < Slot::COUNT).then_some((first.into(), last.into()))
 }

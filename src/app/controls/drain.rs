@@ -9,7 +9,7 @@ use crate::words::Time;
 /// A rebalance that is under way, and the node to remove after it.
 #[derive(Debug)]
 pub(crate) struct Drain {
-    node: ContainerIx,
+    pub(crate) node: ContainerIx,
     lane: LaneId,
     began: Time,
 }

@@ -9,7 +9,7 @@ use crate::sim::{Action, Entry, What};
 use crate::words::Time;
 
 /// The last line that was typed up to a moment, with its entry.
-fn command_before(run: &Run, at: Time) -> Option<(&Entry, &str)> {
+pub(crate) fn command_before(run: &Run, at: Time) -> Option<(&Entry, &str)> {
     let log = run.log();
     let typed = until(run.index().typed(), log.len()).iter().rev().map(|place| &log[*place]);
     typed.filter(|entry| entry.at <= at).find_map(|entry| match &entry.what {

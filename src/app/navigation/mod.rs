@@ -11,6 +11,8 @@ use crate::words::Slot;
 const MIN_SCENE: f64 = 820.0;
 /// In a narrower window, panels go below the stage.
 const MIN_BESIDE: f64 = 840.0;
+/// The height below which a window has flat bars.
+const LOW: f64 = 560.0;
 
 #[derive(Debug)]
 pub(crate) struct Navigation {
@@ -80,7 +82,8 @@ pub(crate) fn panel_layout(page: &Page, panels: &[SideTab]) -> PanelLayout {
     let fits = |panels: f64| MIN_SCENE <= window - panels;
     match panels.len() {
         0 => PanelLayout::Columns,
-        _ if window < MIN_BESIDE => PanelLayout::Sheet,
+        // A phone on its side has no height for a sheet.
+        _ if window < MIN_BESIDE && (window < LOW || LOW <= page.window.1) => PanelLayout::Sheet,
         _ if !share_a_column && fits(panels.iter().map(width).sum()) => PanelLayout::Columns,
         2.. if fits((0.32 * window).clamp(344.0, 460.0)) => PanelLayout::Tabs,
         _ => PanelLayout::TextTab,

@@ -1,6 +1,6 @@
 //! What the cluster will be when it has formed: a look ahead in a copy of the world.
 //!
-//! Nodes stand on the stage where they will belong, from the first moment on, and never move. Nothing
+//! Nodes stand on the stage where they will belong, from the first moment on. Nothing
 //! else looks ahead, and the copy is thrown away.
 
 use crate::shapes::spec::ContainerIx;

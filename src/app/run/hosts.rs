@@ -32,6 +32,11 @@ pub(crate) fn guess_matters(spec: &Spec) -> bool {
     })
 }
 
+/// `zone-a` to `zone-z`, then numbers.
+pub(crate) fn zone_name(zone: usize) -> String {
+    ('a'..='z').nth(zone).map_or_else(|| format!("zone-{}", zone + 1), |letter| format!("zone-{letter}"))
+}
+
 /// The first name `host-N` that none of these hosts has.
 fn free_name(hosts: &[Host]) -> String {
     let mut names = (hosts.len() + 1..).map(|number| format!("host-{number}"));

@@ -10,6 +10,7 @@ pub(crate) mod hosts;
 pub mod log_importance;
 pub mod log_index;
 pub(crate) mod log_limit;
+pub(crate) mod lost_writes;
 pub(crate) mod pending_branches;
 pub mod placement;
 pub mod replay;

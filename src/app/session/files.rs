@@ -183,6 +183,7 @@ impl Session {
     pub(super) fn open_recording(&mut self, text: &str) {
         self.show(None);
         self.controls().close_menu();
+        self.leave_builder();
         if !text.starts_with('{') && text.contains(HAND_IN) {
             return self.open_hand_in(text);
         }

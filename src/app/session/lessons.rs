@@ -86,7 +86,8 @@ impl Session {
             Some(Dialog::Lessons | Dialog::Exercise | Dialog::Desk | Dialog::Embed)
         );
         let cued = self.cue.as_ref().is_some_and(|cue| !cue.lesson.is_empty());
-        let wanted = looks || cued || self.question.is_some() || self.visit().is_some();
+        let explains = self.question.is_some() || self.builder.steps().is_some();
+        let wanted = looks || cued || explains || self.visit().is_some();
         let known = self.class.book.as_ref().map(|(lang, _)| *lang);
         if wanted && known != Some(lang) && self.class.asked != Some(lang) {
             self.class.asked = Some(lang);

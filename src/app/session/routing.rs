@@ -67,6 +67,10 @@ impl Session {
         if let Some(step) = self.drawing.as_ref().and_then(|draft| draft.intercept(&msg)) {
             return self.on_partition(step);
         }
+        // These show the running cluster, which the builder's preview hides.
+        if matches!(msg, Msg::Console(_) | Msg::Submit | Msg::Say(_) | Msg::Panel(Panel::Node) | Msg::Undo | Msg::Redo) {
+            self.leave_builder();
+        }
         match msg {
             Msg::Frame { elapsed } => {
                 self.pass(elapsed);

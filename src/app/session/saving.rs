@@ -240,6 +240,7 @@ impl Session {
 
     fn go_from(&mut self, spot: Spot, visit: Visit) {
         self.shelf.listed = false;
+        self.leave_builder();
         let before = self.shelf.open();
         if spot == before || self.shelf.get(spot.lab).is_none() {
             return;

@@ -8,6 +8,7 @@ use crate::app::controls::partition_draft::PartitionMsg;
 use crate::app::lessons::view::glossary::Try;
 use crate::say::word;
 use crate::seam::msg::Msg;
+use crate::seam::msg::builder::{BuildMsg, CreateStepsMsg};
 use crate::seam::page::{Dialog, InspectorTab, Panel};
 
 /// Makes a cluster of the servers of the lab that has none yet.
@@ -45,6 +46,7 @@ pub fn deeds(session: &Session) -> Vec<HelpButton> {
     };
     [
         Some(deed("help-steps", vec![Msg::Steps(true)])),
+        Some(deed("help-create", vec![Msg::Build(BuildMsg::Steps(CreateStepsMsg::OfLab(String::new())))])),
         offered("help-kill", Try::Kill),
         Some(deed("help-many", many_keys(session))),
         Some(deed("help-line", vec![Msg::Partition(PartitionMsg::Key)])),

@@ -12,7 +12,9 @@ use crate::app::playback::view::timeline::branches;
 use crate::app::{Session, lessons};
 use crate::seam::msg::Msg;
 use crate::seam::msg::hashing::HashMsg;
-use crate::seam::page::{Dialog, Panel};
+use crate::seam::msg::builder::{BuildMsg, CreateStepsMsg};
+use crate::seam::msg::navigation::NavigationMsg;
+use crate::seam::page::{Dialog, Panel, StageKind, Topic};
 use crate::teach::Task;
 
 /// The keys of this moment.
@@ -39,8 +41,11 @@ pub fn message(session: &Session, key: &str) -> Option<Msg> {
     if session.shelf.listed {
         return (key == "Escape").then_some(Msg::Shelf(ShelfMsg::List(false)));
     }
-    if session.page.dialog.is_some() {
+    if session.page.dialog.is_some() || session.question.is_some() {
         return (key == "Escape").then_some(Msg::Dialog(None));
+    }
+    if session.navigation.topic == Topic::Build && !matches!(key, "?" | "[" | "Escape") {
+        return create_step(session, key).or_else(|| view(session, key));
     }
     Some(match key {
         // Time stands still while a line is drawn: these two go on with the line.
@@ -74,7 +79,7 @@ pub fn message(session: &Session, key: &str) -> Option<Msg> {
             }
             None => Msg::Deselect,
         },
-        _ => return guess(session, key),
+        _ => return guess(session, key).or_else(|| view(session, key)),
     })
 }
 
@@ -96,6 +101,25 @@ fn guess(session: &Session, key: &str) -> Option<Msg> {
     let Task::Predict(predict) = &lesson.parts.get(at.part)?.task else { return None };
     let asks = matches!(at.stage, lessons::PartPhase::Ask { .. }) && at.presented.is_none();
     (asks && nth < predict.choices.len()).then_some(Msg::Class(lessons::ClassMsg::Guess(nth)))
+}
+
+/// The number of a view opens it.
+fn view(session: &Session, key: &str) -> Option<Msg> {
+    let view = StageKind::ALL.get(key.parse::<usize>().ok()?.checked_sub(1)?)?;
+    let asks = session.class.at.as_ref().is_some_and(|at| matches!(at.stage, lessons::PartPhase::Ask { .. }));
+    let has_views = session.article.is_none() || session.navigation.was_requested;
+    (has_views && !asks).then_some(Msg::Navigate(NavigationMsg::View(*view)))
+}
+
+/// In the steps of create, the keys of time go through the steps.
+fn create_step(session: &Session, key: &str) -> Option<Msg> {
+    let steps = session.builder.steps()?;
+    Some(Msg::Build(BuildMsg::Steps(match key {
+        "," => CreateStepsMsg::Go((steps.step as usize).checked_sub(1)?),
+        "." => CreateStepsMsg::Go(steps.step as usize + 1),
+        " " => CreateStepsMsg::Play(steps.playing.is_none()),
+        _ => return None,
+    })))
 }
 
 fn next_lane(session: &Session) -> Option<Msg> {

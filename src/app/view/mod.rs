@@ -6,6 +6,7 @@
 pub(crate) mod alerts;
 pub mod help;
 pub mod keymap;
+pub(crate) mod numbers;
 pub mod page_layout;
 pub mod text_width;
 pub mod top_bar;
@@ -19,7 +20,14 @@ use crate::app::controls::view::node_actions::Advice;
 use crate::app::controls::view::node_menu::Menu;
 use crate::app::controls::view::partition_card::PartitionNote;
 use crate::app::controls::view::{inspector, node_actions, node_menu, partition_card};
-use crate::app::hashing;
+use crate::app::narration::view::hints;
+use crate::app::stage::view::current_roles;
+use crate::app::{builder, diagrams, explanation, hashing, navigation};
+use crate::seam::view::builder::BuildView;
+use crate::seam::view::diagram::Diagram;
+use crate::seam::view::explanation::Explanation;
+use crate::seam::view::hints::Hints;
+use crate::seam::view::navigation::NavigationView;
 use crate::app::labs::view::lab_list::ShelfMenu;
 use crate::app::labs::view::paste_dialog::Paste;
 use crate::app::labs::view::{lab_list, paste_dialog};
@@ -123,6 +131,16 @@ pub struct View {
     pub hashing: Option<HashView>,
     /// Its key list, while that is open.
     pub key_list: Option<KeyListView>,
+    /// The open topic and view.
+    pub navigation: NavigationView,
+    /// What the stage shows instead of the ring.
+    pub diagram: Option<Diagram>,
+    /// The topic "Build a cluster", while it is open.
+    pub builder: Option<BuildView>,
+    /// The answer to "Why?", while it is open.
+    pub explanation: Option<Explanation>,
+    /// Notes above the narration.
+    pub hints: Hints,
     /// What did not work.
     pub notice: Option<String>,
     /// The moment that is shared.
@@ -142,7 +160,15 @@ pub fn of(session: &Session) -> View {
     let members = session.run.as_ref().map(Members::of).unwrap_or_default();
     let (stage, taken) = draw_stage(session, &members);
     let (hashing, key_list) = hashing::view::draw(session, &members, &stage.ring);
+    let (builder, preview) = builder::view::draw(session).unzip();
+    let diagram = preview.or_else(|| diagrams::view::draw(session, &members));
+    let discs = if diagram.is_some() { &[] } else { &stage.discs[..] };
     View {
+        navigation: navigation::view::draw(session),
+        explanation: explanation::view::draw(session),
+        hints: hints::draw(session),
+        diagram,
+        builder,
         hashing,
         key_list,
         outline: page_layout::draw(session),
@@ -165,7 +191,7 @@ pub fn of(session: &Session) -> View {
         timeline: timeline::draw(session),
         inspector: inspector::draw(session, &members, &stage.discs),
         nodes: inspector::entries(session, &members, &stage.discs),
-        menu: node_menu::draw(session, &members, &stage.discs),
+        menu: node_menu::draw(session, &members, discs),
         term: glossary::card(session),
         partition: partition_card::draw(session, &members, &stage),
         deeds: help::deeds(session),
@@ -205,22 +231,20 @@ fn draw_stage(session: &Session, members: &Members) -> (Stage, LabelLayout) {
         let stage = Stage { width: size.0, height: size.1, ..Stage::default() };
         return (stage, LabelLayout::default());
     };
-    let parts = &run.seats().parts()[..members.0.len()];
+    let service = run.world().service();
+    let shards = slot_owners::of_shards(run, members, &service);
+    let parts = &current_roles::of(run, members, &service, &shards);
     let shown = session.unfolded.and_then(|ix| members.0.iter().position(|own| own.ix == ix));
-    let moved = |place| Some((place, run.seats().moved_to(place, run.world().now())?));
-    let moved: Vec<_> =
-        (0..parts.len()).filter_map(moved).filter(|own| own.1 < parts.len()).collect();
-    let layout = Layout::new(size.0, size.1, parts, &moved);
+    let layout = Layout::new(size.0, size.1, parts, &[]);
     let layout = match shown {
         Some(place) => layout.unfolded(place),
         None => layout,
     };
-    let service = run.world().service();
     drawing::draw(&Scene {
         members,
         parts,
         layout: &layout,
-        shards: &slot_owners::of_shards(run, members, &service),
+        shards: &shards,
         service: &service,
         cuts: &Cuts::of(run),
         size,

@@ -6,12 +6,16 @@ use crate::app::Session;
 use crate::app::run::view::cluster_status;
 use crate::app::run::view::cluster_status::PillState;
 use crate::say::word;
-use crate::seam::page::ConsoleTab;
+use crate::seam::page::{ConsoleTab, Topic};
 
 /// The top bar of a session.
 pub fn draw(session: &Session) -> Top {
     let lang = session.page.lang;
     let PillState { tone, title, detail } = match &session.run {
+        _ if session.navigation.topic == Topic::Build => {
+            let id = if session.builder.steps().is_some() { "state-create-steps" } else { "state-not-created" };
+            PillState { tone: "pill idle", title: word(lang, "state-preview"), detail: word(lang, id) }
+        }
         None => {
             let title = word(lang, "state-nothing");
             PillState { tone: "pill idle", title, detail: String::new() }

@@ -21,14 +21,17 @@ const MARGIN: f64 = 8.0;
 pub fn draw(session: &Session, members: &Members, discs: &[Disc]) -> Option<Menu> {
     let run = session.run.as_ref()?;
     let ix = session.menu.as_ref()?.node;
-    let (member, disc) = (members.get(ix)?, discs.iter().find(|disc| disc.ix == ix)?);
+    let (member, disc) = (members.get(ix)?, discs.iter().find(|disc| disc.ix == ix));
+    // In a diagram it stands at the right edge.
+    let corner = Point { x: session.page.stage.0 + MARGIN, y: 0.0 };
+    let (at, radius) = disc.map_or((corner, 0.0), |disc| (disc.at, disc.radius));
     let lang = session.page.lang;
     Some(Menu {
         node: ix,
         title: member.name.clone(),
         sub: what_it_is(lang, members, member, run.world().service().is_off(Some(ix))),
         deeds: node_actions::of(lang, run, members, member),
-        at: beside(session.page.stage, disc.at, disc.radius, HEIGHT),
+        at: beside(session.page.stage, at, radius, HEIGHT),
     })
 }
 

@@ -85,7 +85,14 @@ fn places(scene: &Scene<'_>) -> ([Option<Area>; 3], bool) {
     ];
     let short = |id: &str| (width(&word(scene.lang, id), Typeface::Small) + EDGE).max(SIDE).ceil();
     let signs = [short(SHORT[0]), short(SHORT[1]), short(SHORT[2]).max(wide(&["line-heal"], 0.0))];
+    let widest = words.into_iter().fold(0.0, f64::max);
+    let to_corner = |area: Area| Area {
+        x: scene.size.0 - 2.0 * EDGE - area.width,
+        y: area.y + scene.size.1 - 3.0 * (SIDE + EDGE) - 2.0 * EDGE,
+        ..area
+    };
     let ways = [
+        (column([widest; 3]).map(to_corner), true),
         (row(words), true),
         (column(words), true),
         (column(words).map(|area| Area { x: scene.size.0 - EDGE - area.width, ..area }), true),
@@ -138,7 +145,8 @@ fn is_free(scene: &Scene<'_>, area: &Area) -> bool {
     let ring = &scene.layout.ring;
     let inside = |at: Point| at.x <= scene.size.0 && at.y <= scene.size.1;
     let [x, y, width, height] = scene.client.frame;
-    inside(Point { x: area.x + area.width, y: area.y + area.height })
+    0.0 <= area.y
+        && inside(Point { x: area.x + area.width, y: area.y + area.height })
         && ring.radius + ring.band / 2.0 + EDGE < area.distance(ring.center)
         && scene.layout.seats.iter().all(|seat| seat.radius + AROUND < area.distance(seat.at))
         && !area.meets(&Area { x, y, width, height })

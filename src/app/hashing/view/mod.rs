@@ -8,6 +8,7 @@ use super::Hashing;
 use crate::app::Session;
 use crate::app::run::view::server_state::Members;
 use crate::app::run::view::slot_owners;
+use crate::app::view::numbers::grouped;
 use crate::say::{Lang, word};
 use crate::seam::page::Topic;
 use crate::seam::view::hashing::{HashView, KeyListView, MasterTag};
@@ -89,10 +90,8 @@ impl Owners {
     }
 }
 
-/// `16,384`
-fn grouped(number: usize) -> String {
-    match number / 1000 {
-        0 => number.to_string(),
-        thousands => format!("{},{:03}", grouped(thousands), number % 1000),
-    }
+/// How many keys of the key list each slot has, while its topic is open; None without a list.
+pub(crate) fn list_counts(session: &Session) -> Option<&[usize]> {
+    let list = (session.navigation.topic == Topic::Hash).then(|| session.hashing.list())?;
+    (0 < list.len()).then_some(&list.per_slot)
 }

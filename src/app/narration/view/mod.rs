@@ -9,3 +9,4 @@ pub(crate) mod last_command;
 pub mod log_sentence;
 pub(crate) mod narrator;
 pub mod summary_card;
+pub(crate) mod hints;

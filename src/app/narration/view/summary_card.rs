@@ -102,7 +102,13 @@ fn row(lang: Lang, run: &Run, teller: &Teller<'_>, story: &Story, number: &Numbe
         Measure::Unanswered => ("card-unanswered", false),
         Measure::Lost => ("card-lost", false),
     };
-    let value = if is_time { teller.span(number.value) } else { number.value.to_string() };
+    // The old master has not discarded these yet, but it is certain to.
+    let pending = || run.diverged_masters().iter().filter(|it| it.old == story.of).map(|it| it.writes.len() as u64).sum();
+    let value = match number.measure {
+        _ if is_time => teller.span(number.value),
+        Measure::Lost => number.value.max(pending()).to_string(),
+        _ => number.value.to_string(),
+    };
     let args = teller.parts(story);
     let shown = matches!(number.measure, Measure::Noticed | Measure::Agreed | Measure::Elected);
     let moment = number.at.filter(|_| shown).map(|at| seconds(run.zero(), at));

@@ -1,8 +1,7 @@
 //! Where things stand on the stage.
 //!
-//! Angles follow from what the servers are to each other (`run::placement`), pixels from the stage's own
-//! size. Invariants: nobody stands on anybody; who joins later moves nobody; a role that changes changes
-//! the drawing, never the place. But nearness is read as belonging: who comes to another shard goes there.
+//! Angles follow from what the servers are to each other (`current_roles`), pixels from the stage's own size.
+//! Invariants: nobody stands on anybody, and a node without a role moves nobody.
 
 pub use slotlab_seam::view::stage::Ring;
 
@@ -16,7 +15,7 @@ const LARGEST: f64 = 420.0;
 /// Beyond so many nodes discs are small,
 const MANY: usize = 12;
 /// and beyond so many a shard is one disc.
-const TOO_MANY: usize = 40;
+const TOO_MANY: usize = 30;
 /// Discs smaller than this say nothing, in pixels: then a shard is one disc, too.
 const SMALLEST: f64 = 9.0;
 /// What stays free between two discs, in pixels.

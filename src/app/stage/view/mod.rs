@@ -17,3 +17,4 @@ pub(crate) mod partition_line;
 pub mod replication_links;
 pub mod ring;
 pub mod scene;
+pub(crate) mod current_roles;

@@ -1,4 +1,4 @@
-//! A node on the stage: its drawing follows its role and state, its place never does.
+//! A node on the stage: its drawing follows its role and state.
 
 pub use slotlab_seam::view::disc::{Disc, DiscMark};
 

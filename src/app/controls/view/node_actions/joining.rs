@@ -12,6 +12,8 @@ use crate::app::run::view::server_state::{Member, Members, PeerBelief};
 use crate::node::cluster::Cluster;
 use crate::say::{Arg, Lang, text};
 use crate::seam::msg::Msg;
+use crate::app::run::log_index::until;
+use crate::shapes::Fact;
 use crate::shapes::message::Flags;
 use crate::words::Slot;
 
@@ -31,7 +33,7 @@ enum Stand {
 /// The first server that was added and has no place yet.
 pub(super) fn newcomer(session: &Session, members: &Members) -> Option<Advice> {
     let (run, lang) = (session.run.as_ref()?, session.page.lang);
-    let added = members.0.iter().filter(|member| run.is_added(member.ix));
+    let added = members.0.iter().filter(|member| run.is_added(member.ix) && !is_leaving(session, run, member));
     let (member, stand) =
         added.filter_map(|member| Some((member, stand(run, members, member)?))).next()?;
     let (says, slots, due) = match stand {
@@ -48,6 +50,13 @@ pub(super) fn newcomer(session: &Session, members: &Members) -> Option<Advice> {
     ];
     let deeds = deeds(lang, run, members, member);
     Some(Advice { says: text(lang, says, &args), deeds })
+}
+
+/// Whether it is being drained, or was removed on purpose.
+fn is_leaving(session: &Session, run: &Run, member: &Member) -> bool {
+    let mut entries = until(run.index().of(member.ix), run.log().len()).iter().map(|index| &run.log()[*index]);
+    let was_reset = member.is_alone() && entries.any(|entry| matches!(entry.fact(), Some(Fact::NodeJoined { .. })));
+    was_reset || session.drain.as_ref().is_some_and(|drain| drain.node == member.ix)
 }
 
 /// What brings a server further on its way into the cluster.

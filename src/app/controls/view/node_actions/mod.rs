@@ -13,6 +13,7 @@ mod repair;
 pub use slotlab_seam::view::deeds::{Advice, Deeds, NodeButton, by_key, is_key};
 
 use crate::app::Session;
+use crate::app::controls::drain;
 use crate::app::run::Run;
 use crate::app::run::host_access::shell_to;
 use crate::app::run::view::server_state::{Member, Members, ProcessState};
@@ -46,6 +47,7 @@ pub fn of(lang: Lang, run: &Run, members: &Members, member: &Member) -> Deeds {
         first,
         more: vec![
             at.hand_over().unwrap_or_else(|| at.failover()),
+            at.drain(),
             at.crash(),
             at.stop(),
             at.kill_container(),
@@ -159,6 +161,13 @@ impl At<'_> {
                 ("act-restart", "deed-restart-says", "restart", Action::Restart(self.ix()))
             }
         };
+        // Docker does not start a container whose network is gone.
+        let owner = self.run.network_owner(self.ix()).filter(|owner| *owner != self.ix());
+        if let Some(owner) = owner.filter(|owner| verb == "start" && !self.run.world().is_up(*owner)) {
+            let command = format!("docker start {} {}", self.run.container_name(owner), self.container);
+            let msg = Msg::Say(command.clone());
+            return self.deed(Row { key: "R", label, says, command, why_not: None, msg });
+        }
         let command = format!("docker {verb} {}", self.container);
         self.deed(Row { key: "R", label, says, command, why_not: None, msg: Msg::Act(action) })
     }
@@ -232,7 +241,7 @@ impl At<'_> {
     }
 
     fn power(&self) -> NodeButton {
-        let machine = self.run.world().spec().machine_of(self.ix());
+        let machine = self.run.servers_beside(self.ix());
         let others: Vec<ContainerIx> =
             machine.iter().copied().filter(|ix| self.is_other_server(*ix)).collect();
         let row = Row {
@@ -244,6 +253,18 @@ impl At<'_> {
             msg: Msg::Act(Action::LosePower(machine)),
         };
         self.danger(row, &others)
+    }
+
+    fn drain(&self) -> NodeButton {
+        let commands = drain::commands(self.run, self.ix()).filter(|_| self.member.answers());
+        let why_not = match commands {
+            None => Some("drain-not-member"),
+            Some(_) => self.run.busy().map(|_| "deed-why-busy"),
+        };
+        let commands = commands.unwrap_or_default();
+        let says = if 1 < commands.len() { "drain-says" } else { "drain-says-empty" };
+        let (command, msg) = (commands.join(" && "), Msg::Drain(self.ix()));
+        self.deed(Row { key: "", label: "drain", says, command, why_not, msg })
     }
 
     fn disk(&self) -> NodeButton {

@@ -1,0 +1,3 @@
+//! The views other than the ring: Hosts, Slots, Beliefs and Sequence. `navigation` holds what is selected in them.
+
+pub(crate) mod view;

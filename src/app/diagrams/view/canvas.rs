@@ -1,0 +1,139 @@
+//! Building blocks of the diagrams. All lengths are in pixels.
+
+use crate::app::view::text_width::{Typeface, fit, width};
+use crate::say::{Lang, word};
+use crate::seam::msg::Msg;
+use crate::seam::view::curve::Point;
+use crate::seam::view::diagram::{Diagram, Shape, Table, Target};
+
+/// With more nodes, a view shows groups instead of single nodes.
+pub(crate) const MAX_DETAILED_NODES: usize = 30;
+/// The height of the title above a diagram and the status line below it, as in the style sheet.
+const CHROME: f64 = 32.0 + 52.0;
+pub(crate) const MARGIN: f64 = 12.0;
+/// A longer node name is cut.
+const MAX_NAME: f64 = 120.0;
+
+/// The space for a diagram, and how it is to be shown.
+#[derive(Clone, Copy, Debug)]
+pub(crate) struct Frame {
+    pub(crate) lang: Lang,
+    pub(crate) width: f64,
+    pub(crate) height: f64,
+    pub(crate) is_text: bool,
+}
+
+impl Frame {
+    pub(crate) fn new(lang: Lang, (width, height): (f64, f64), is_text: bool) -> Frame {
+        // A vertical scroll bar must not cause a horizontal one.
+        Frame { lang, width: (width - MARGIN).max(240.0), height: (height - CHROME).max(96.0), is_text }
+    }
+
+    pub(crate) fn is_narrow(&self) -> bool {
+        self.width < 560.0
+    }
+
+    /// A table whose headings have these ids.
+    pub(crate) fn table(&self, caption: &str, columns: &[&str], rows: Vec<Vec<String>>) -> Table {
+        let columns = columns.iter().map(|id| word(self.lang, id)).collect();
+        Table { caption: word(self.lang, caption), columns, rows }
+    }
+}
+
+pub(crate) const fn at(x: f64, y: f64) -> Point {
+    Point { x, y }
+}
+
+/// A diagram that only says why there is nothing to show.
+pub(crate) fn empty(title: String, status: String) -> Diagram {
+    Diagram { title, status, ..Diagram::default() }
+}
+
+pub(crate) fn label(class: &str, at: Point, text: impl Into<String>) -> Shape {
+    Shape::Text(class.into(), at, text.into())
+}
+
+pub(crate) fn line(class: &str, from: Point, to: Point) -> Shape {
+    Shape::Path(class.into(), format!("M{}L{}", from.svg(), to.svg()))
+}
+
+pub(crate) fn arrow(class: &str, from: Point, to: Point) -> Shape {
+    let base = to.step_to(from, 7.0);
+    let (x, y) = ((to.y - base.y) / 2.0, (base.x - to.x) / 2.0);
+    let [left, right] = [1.0, -1.0].map(|side| at(base.x + side * x, base.y + side * y).svg());
+    Shape::Path(class.into(), format!("M{}L{1}M{left}L{1}L{right}", from.svg(), to.svg()))
+}
+
+/// The path data of a rectangle.
+pub(crate) fn rect_path(corner: Point, width: f64, height: f64) -> String {
+    format!("M{}h{width:.1}v{height:.1}h-{width:.1}z", corner.svg())
+}
+
+pub(crate) fn rounded(class: &str, corner: Point, (width, height): (f64, f64), radius: f64) -> Shape {
+    let r = radius.min(width / 2.0).min(height / 2.0);
+    let (w, h) = (width - 2.0 * r, height - 2.0 * r);
+    let turn = |x: f64, y: f64| format!("a{r:.1} {r:.1} 0 0 1 {:.1} {:.1}", x * r, y * r);
+    let [a, b, c, d] = [turn(1.0, 1.0), turn(-1.0, 1.0), turn(-1.0, -1.0), turn(1.0, -1.0)];
+    let start = at(corner.x + r, corner.y).svg();
+    Shape::Path(class.into(), format!("M{start}h{w:.1}{a}v{h:.1}{b}h-{w:.1}{c}v-{h:.1}{d}z"))
+}
+
+/// A rectangle with round ends around a point; a circle if both sides are equal.
+pub(crate) fn pill(class: &str, center: Point, width: f64, height: f64) -> Shape {
+    rounded(class, at(center.x - width / 2.0, center.y - height / 2.0), (width, height), height)
+}
+
+pub(crate) fn button(class: &str, label: String, shapes: Vec<Shape>, msg: Msg) -> Target {
+    Target { class: class.into(), label, shapes, msg, is_pressed: false, node: None, drag: None }
+}
+
+/// A node as every diagram draws it, running or planned.
+#[derive(Clone, Debug)]
+pub(crate) struct NodeMark {
+    pub(crate) name: String,
+    /// `master`, `replica` or `none`.
+    pub(crate) role: &'static str,
+    pub(crate) hue: &'static str,
+    /// `fail`, `off`, `paused`, `cutoff`, or empty.
+    pub(crate) state: &'static str,
+    /// A word below it.
+    pub(crate) note: String,
+    /// Its name for a screen reader.
+    pub(crate) spoken: String,
+    pub(crate) msg: Msg,
+    pub(crate) is_selected: bool,
+    /// Whether it belongs to the open run.
+    pub(crate) is_live: bool,
+}
+
+impl NodeMark {
+    /// How wide it is at this height.
+    pub(crate) fn width(&self, height: f64) -> f64 {
+        (width(&self.name, Typeface::MonoSmall).min(MAX_NAME) + 10.0).max(height)
+    }
+
+    pub(crate) fn class(&self) -> String {
+        format!("{} {} {}", self.role, self.hue, self.state)
+    }
+
+    /// Its disc and name alone.
+    pub(crate) fn disc(&self, center: Point, height: f64) -> Vec<Shape> {
+        let name = fit(&self.name, Typeface::MonoSmall, MAX_NAME);
+        let class = self.class();
+        vec![
+            pill(&format!("mark {class}"), center, self.width(height), height),
+            label(&format!("mark-name mono b mid {class}"), at(center.x, center.y + 4.0), name),
+        ]
+    }
+
+    pub(crate) fn target(&self, center: Point, height: f64) -> Target {
+        let mut shapes = vec![pill("hit", center, self.width(height) + 8.0, height + 8.0)];
+        shapes.extend(self.disc(center, height));
+        if !self.note.is_empty() {
+            let class = if self.state == "fail" { "mid halo b bad" } else { "mid halo sec" };
+            shapes.push(label(class, at(center.x, center.y + height / 2.0 + 14.0), &self.note));
+        }
+        let node = self.is_live.then(|| self.name.clone());
+        Target { is_pressed: self.is_selected, node, ..button("", self.spoken.clone(), shapes, self.msg.clone()) }
+    }
+}

@@ -1,0 +1,125 @@
+//! The view Hosts of the open run.
+
+use super::canvas::NodeMark;
+use super::grid::{Grid, GridHost, GridNode, GridRow, Link};
+use super::live::LiveCluster;
+use crate::app::run::hosts::{Host, zone_name};
+use crate::app::run::view::slot_owners::{OwnedSlots, hue};
+use crate::app::view::numbers::grouped;
+use crate::say::{Lang, text, word};
+use crate::seam::msg::Msg;
+use crate::seam::msg::builder::HostMsg;
+use crate::seam::view::diagram::Diagram;
+use crate::seam::view::partition::Choice;
+use crate::words::order::Arrange;
+
+pub(super) fn draw(cluster: &LiveCluster<'_>, is_editable: bool) -> Diagram {
+    let (lang, hosts) = (cluster.frame.lang, cluster.run.hosts());
+    let grid = grid(cluster, &hosts, is_editable);
+    let args = [("nodes", cluster.len().into()), ("hosts", hosts.len().into())];
+    let hint = if is_editable && 1 < hosts.len() && !grid.is_aggregated() { "hosts-hint-drag" } else { "hosts-hint" };
+    let mut diagram = Diagram { title: text(lang, "build-size", &args), status: word(lang, hint), ..grid.draw(cluster.frame) };
+    if grid.is_aggregated() || cluster.frame.is_text {
+        diagram.menus.push(node_menu(lang, &grid));
+    }
+    if let Some(node) = cluster.selected {
+        let host = grid.nodes[node].host;
+        let is_on = hosts[host].servers.iter().any(|ix| cluster.run.world().is_up(*ix));
+        let id = if is_on { "hosts-power-off" } else { "hosts-power-on" };
+        let label = text(lang, id, &[("host", hosts[host].name.as_str().into())]);
+        diagram.buttons.push(Choice { label, msg: Some(Msg::Host(HostMsg::Power(host, !is_on))), on: false });
+        diagram.status.clone_from(&grid.nodes[node].mark.spoken);
+        if is_editable {
+            let mut menu = host_menu(lang, &grid, node);
+            menu.1.push(choice(word(lang, "hosts-new"), HostMsg::Move(node, hosts.len()), false));
+            diagram.menus.extend([menu, zone_menu(lang, &hosts, host)]);
+        }
+    }
+    diagram
+}
+
+fn choice(label: String, msg: HostMsg, on: bool) -> Choice {
+    Choice { label, msg: Some(Msg::Host(msg)), on }
+}
+
+/// Selects a node where it cannot be pressed.
+pub(crate) fn node_menu(lang: Lang, grid: &Grid) -> (String, Vec<Choice>) {
+    let entry = |mark: &NodeMark| {
+        // A list is also browsed with the arrow keys, which must not open each node's card.
+        let msg = if let Msg::Pick(ix) = mark.msg { Msg::Select(ix) } else { mark.msg.clone() };
+        Choice { label: mark.name.clone(), msg: Some(msg), on: mark.is_selected }
+    };
+    (word(lang, "column-node"), grid.nodes.iter().map(|node| entry(&node.mark)).collect())
+}
+
+/// Moves a node to another host.
+pub(crate) fn host_menu(lang: Lang, grid: &Grid, node: usize) -> (String, Vec<Choice>) {
+    let entry = |(index, host): (usize, &GridHost)| {
+        choice(host.name.clone(), HostMsg::Move(node, index), index == grid.nodes[node].host)
+    };
+    (word(lang, "hosts-move"), grid.hosts.iter().enumerate().map(entry).collect())
+}
+
+fn zone_menu(lang: Lang, hosts: &[Host], host: usize) -> (String, Vec<Choice>) {
+    let mut zones: Vec<String> = hosts.iter().map(|host| host.zone.clone()).collect();
+    let unused = (0..).map(zone_name).find(|name| !zones.contains(name));
+    zones.extend(unused.into_iter().chain([String::new()]));
+    zones.arrange(Ord::cmp);
+    zones.dedup();
+    let entry = |zone: String| {
+        let label = if zone.is_empty() { word(lang, "hosts-no-zone") } else { zone.clone() };
+        let is_current = zone == hosts[host].zone;
+        choice(label, HostMsg::Zone(host, zone), is_current)
+    };
+    (word(lang, "hosts-zone"), zones.into_iter().map(entry).collect())
+}
+
+pub(super) fn grid(cluster: &LiveCluster<'_>, hosts: &[Host], is_editable: bool) -> Grid {
+    let world = cluster.run.world();
+    let mut shards = cluster.shards.clone();
+    shards.arrange_by(|shard| (shard.is_none(), *shard));
+    shards.dedup();
+    let column = |host: &Host| {
+        let mut addresses = host.servers.iter().filter_map(|ix| world.node(*ix)?.cluster().me().ip());
+        let address = addresses.next().filter(|first| addresses.all(|other| other == *first));
+        GridHost {
+            name: host.name.clone(),
+            address: address.map(|ip| ip.to_string()).unwrap_or_default(),
+            zone: host.zone.clone(),
+            is_down: host.servers.iter().all(|ix| !world.is_up(*ix)),
+        }
+    };
+    let node = |index: usize| {
+        let member = &cluster.members.0[index];
+        let link = |master: usize| {
+            let is_up = member.linked && cluster.members.0[master].answers();
+            (master, if is_up { Link::Replicating } else { Link::Broken })
+        };
+        GridNode {
+            mark: cluster.mark(index),
+            host: hosts.iter().position(|host| host.servers.contains(&member.ix)).unwrap_or(0),
+            row: shards.iter().position(|shard| *shard == cluster.shards[index]).unwrap_or(0),
+            link: cluster.members.master_of(member).map(link),
+        }
+    };
+    Grid {
+        hosts: hosts.iter().map(column).collect(),
+        rows: shards.iter().map(|shard| row(cluster, *shard)).collect(),
+        nodes: (0..cluster.len()).map(node).collect(),
+        is_editable,
+    }
+}
+
+fn row(cluster: &LiveCluster<'_>, shard: Option<usize>) -> GridRow {
+    let lang = cluster.frame.lang;
+    let is_owned = |span: &&OwnedSlots| span.owner.is_some_and(|node| cluster.shards[node] == shard);
+    let spans: Vec<&OwnedSlots> = cluster.spans.iter().filter(is_owned).collect();
+    let count: u32 = spans.iter().map(|span| span.len()).sum();
+    let title = match spans[..] {
+        [] => word(lang, "hosts-no-slots"),
+        [only] => format!("{}–{}", only.first, only.last),
+        _ => text(lang, "hosts-ranges", &[("count", spans.len().into())]),
+    };
+    let note = (0 < count).then(|| text(lang, "slots-count", &[("count", grouped(count as usize).into())]));
+    GridRow { title, note: note.unwrap_or_default(), hue: hue(shard) }
+}

@@ -1,0 +1,101 @@
+//! The open run as the diagrams see it: its nodes, shards and slot ranges at the cursor.
+
+use super::canvas::{Frame, NodeMark};
+use super::slot_map::SlotRange;
+use crate::app::controls::view::node_menu::what_it_is;
+use crate::app::run::Run;
+use crate::app::run::view::server_state::{Members, ProcessState};
+use crate::app::run::view::slot_owners::{self, OwnedSlots, hue};
+use crate::say::word;
+use crate::seam::msg::Msg;
+use crate::shapes::message::Flags;
+use crate::shapes::spec::ContainerIx;
+use crate::sim::Service;
+
+/// Nodes are given by their index in `members`.
+pub(super) struct LiveCluster<'a> {
+    pub(super) frame: Frame,
+    pub(super) run: &'a Run,
+    pub(super) members: &'a Members<'a>,
+    pub(super) service: Service,
+    pub(super) shards: Vec<Option<usize>>,
+    pub(super) spans: Vec<OwnedSlots>,
+    pub(super) selected: Option<usize>,
+}
+
+impl<'a> LiveCluster<'a> {
+    pub(super) fn new(frame: Frame, run: &'a Run, members: &'a Members<'a>, selected: Option<ContainerIx>) -> LiveCluster<'a> {
+        let service = run.world().service();
+        LiveCluster {
+            frame,
+            run,
+            members,
+            shards: slot_owners::of_shards(run, members, &service),
+            spans: slot_owners::runs(members, &service),
+            selected: members.0.iter().position(|member| Some(member.ix) == selected),
+            service,
+        }
+    }
+
+    pub(super) fn len(&self) -> usize {
+        self.members.0.len()
+    }
+
+    pub(super) fn index(&self, ix: ContainerIx) -> Option<usize> {
+        self.members.0.iter().position(|member| member.ix == ix)
+    }
+
+    /// Whether the nodes have met.
+    pub(super) fn is_created(&self) -> bool {
+        self.members.0.iter().any(|member| member.has_met() || member.last.is_some())
+    }
+
+    /// Whether a master that clients reach has marked the node FAIL.
+    fn has_failed(&self, node: usize) -> bool {
+        let Some(id) = self.members.0[node].id.filter(|id| self.members.is_doubted(*id)) else { return false };
+        let owners = self.spans.iter().filter_map(|span| Some(&self.members.0[span.owner?]));
+        let mut judges = owners.filter(|it| it.answers() && !self.service.cut_off.contains(&it.ix));
+        judges.any(|judge| judge.doubts.iter().any(|line| line.id == id && line.flags.has(Flags::FAIL)))
+    }
+
+    pub(super) fn mark(&self, node: usize) -> NodeMark {
+        let (lang, member) = (self.frame.lang, &self.members.0[node]);
+        let is_cut_off = self.service.cut_off.contains(&member.ix);
+        let role = match self.members.line(member) {
+            Some(line) if line.flags.has(Flags::REPLICA) => "replica",
+            Some(line) if !line.slots.is_empty() => "master",
+            _ => "none",
+        };
+        let (state, note) = match member.state {
+            _ if is_cut_off => ("cutoff", Some("cut-off")),
+            _ if self.has_failed(node) => ("fail", Some("tag-fail")),
+            ProcessState::Off => ("off", Some("tag-off")),
+            ProcessState::Paused => ("paused", Some("tag-paused")),
+            ProcessState::Loading => ("paused", Some("tag-loading")),
+            ProcessState::Up => ("", member.candidate.map(|_| "candidate")),
+        };
+        let fail = if state == "fail" { ", FAIL" } else { "" };
+        NodeMark {
+            name: member.name.clone(),
+            role,
+            hue: hue(self.shards[node]),
+            state,
+            note: note.map(|id| word(lang, id)).unwrap_or_default(),
+            spoken: format!("{}: {}{fail}", member.name, what_it_is(lang, self.members, member, is_cut_off)),
+            msg: Msg::Pick(member.ix),
+            is_selected: self.selected == Some(node),
+            is_live: true,
+        }
+    }
+
+    pub(super) fn ranges(&self) -> Vec<SlotRange> {
+        let range = |span: &OwnedSlots| SlotRange {
+            first: span.first,
+            last: span.last,
+            owner: span.owner.map(|node| self.members.0[node].name.clone()),
+            hue: hue(span.owner.and_then(|node| self.shards[node])),
+            is_served: span.answer.is_up(),
+        };
+        self.spans.iter().map(range).collect()
+    }
+}

@@ -1,0 +1,76 @@
+//! Chooses the diagram of the open run. The builder draws its preview with the same parts.
+
+mod beliefs;
+pub(crate) mod canvas;
+mod events;
+pub(crate) mod grid;
+pub(crate) mod hosts;
+mod live;
+mod sequence;
+pub(crate) mod slot_map;
+mod slots;
+mod spread;
+
+use crate::app::Session;
+use crate::app::hashing::view::list_counts;
+use crate::app::run::Run;
+use crate::app::run::view::server_state::Members;
+use crate::say::word;
+use crate::seam::page::{StageKind, Topic};
+use crate::seam::view::diagram::Diagram;
+use crate::words::Slot;
+use crate::words::order::Arrange;
+use canvas::Frame;
+use live::LiveCluster;
+
+/// A stage up to this height shows the slot bar, in pixels.
+const MAX_BAR_STAGE: f64 = 120.0;
+
+/// Whether the stage is too low for any view. A partition can only be drawn on the ring.
+pub(crate) fn is_bar(session: &Session) -> bool {
+    (1.0..=MAX_BAR_STAGE).contains(&session.page.stage.1) && session.drawing.is_none()
+}
+
+pub(crate) fn frame(session: &Session) -> Frame {
+    Frame::new(session.page.lang, session.page.stage, session.navigation.is_text)
+}
+
+/// None while the ring is drawn.
+pub(crate) fn draw(session: &Session, members: &Members) -> Option<Diagram> {
+    let is_text = session.navigation.is_text && session.drawing.is_none();
+    let is_wanted = session.stage_kind() != StageKind::Ring || is_text || is_bar(session);
+    session.run.as_ref().filter(|_| is_wanted).map(|run| of_run(session, run, members))
+}
+
+/// Not inlined, so that it stays out of the code that the first lab needs.
+#[inline(never)]
+fn of_run(session: &Session, run: &Run, members: &Members) -> Diagram {
+    let (frame, state, kind) = (frame(session), &session.navigation, session.stage_kind());
+    let cluster = LiveCluster::new(frame, run, members, session.selected);
+    match kind {
+        _ if is_bar(session) => {
+            let mut nodes: Vec<usize> = (0..cluster.len()).collect();
+            nodes.arrange_by(|node| (cluster.shards[*node].is_none(), cluster.shards[*node]));
+            let marks: Vec<_> = nodes.into_iter().map(|node| cluster.mark(node)).collect();
+            slot_map::bar(frame, &cluster.ranges(), &marks)
+        }
+        StageKind::Hosts => hosts::draw(&cluster, session.can_edit_hosts()),
+        StageKind::Slots => {
+            let hashed = (state.topic == Topic::Hash).then(|| session.hashing.key());
+            let slot = state.slot.unwrap_or_else(|| Slot::of(hashed.unwrap_or_default().as_bytes()));
+            slots::draw(&cluster, slot, list_counts(session))
+        }
+        StageKind::Beliefs | StageKind::Sequence if !cluster.is_created() => not_created(frame, kind),
+        StageKind::Beliefs => beliefs::draw(&cluster),
+        StageKind::Sequence => sequence::draw(&cluster, state.event),
+        _ => {
+            let grid = hosts::grid(&cluster, &run.hosts(), false);
+            let tables = [slots::map(&cluster, None).tables(frame).tables, grid.draw(frame).tables].concat();
+            Diagram { title: word(frame.lang, kind.label()), tables, ..Diagram::default() }
+        }
+    }
+}
+
+pub(crate) fn not_created(frame: Frame, kind: StageKind) -> Diagram {
+    canvas::empty(word(frame.lang, kind.label()), word(frame.lang, "view-not-created"))
+}

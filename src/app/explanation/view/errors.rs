@@ -1,0 +1,103 @@
+//! Why a node replied with a redirection or a cluster error.
+
+use crate::app::explanation::command_before;
+use crate::app::narration::view::log_sentence;
+use crate::app::run::Run;
+use crate::app::view::numbers::grouped;
+use crate::node::Node;
+use crate::node::commands::keys_of;
+use crate::say::{Arg, Lang, text, word};
+use crate::seam::msg::Msg;
+use crate::seam::msg::hashing::HashMsg;
+use crate::seam::msg::navigation::NavigationMsg;
+use crate::seam::page::StageKind;
+use crate::seam::view::explanation::Explanation;
+use crate::seam::view::partition::Choice;
+use crate::seam::view::rich::{self, Rich};
+use crate::shapes::Fact;
+use crate::shapes::spec::ContainerIx;
+use crate::sim::entry::Cause;
+use crate::sim::service::SlotAnswer;
+use crate::sim::{Place, What, Who};
+use crate::words::{Argv, Slot, Time, quote};
+
+/// So many keys of a command are hashed in the explanation.
+const MAX_KEYS: usize = 8;
+
+/// The id of an error's text, its lesson, and the view that shows it.
+fn kind(error: Option<&str>) -> (&'static str, &'static str, Option<StageKind>) {
+    match error.unwrap_or_default().trim() {
+        "MOVED" | "Redirected to slot" => ("explain-moved", "moved", None),
+        "ASK" => ("explain-ask", "ask", Some(StageKind::Slots)),
+        "TRYAGAIN" => ("explain-tryagain", "ask", Some(StageKind::Slots)),
+        "CROSSSLOT" => ("explain-crossslot", "crossslot", None),
+        "Hash slot not served" => ("explain-not-served", "slot-allocation", Some(StageKind::Slots)),
+        "CLUSTERDOWN" => ("explain-clusterdown", "clusterdown", Some(StageKind::Beliefs)),
+        "NOREPLICAS" => ("explain-noreplicas", "acknowledged", Some(StageKind::Hosts)),
+        "MASTERDOWN" => ("explain-masterdown", "replica-reads", Some(StageKind::Hosts)),
+        "READONLY" => ("explain-readonly", "replica-reads", None),
+        "not allowed in cluster mode" => ("explain-cluster-mode", "one-node-view", None),
+        "is not empty. Either" => ("explain-not-empty", "memory", None),
+        "requires at least 3 master nodes" => ("explain-three-masters", "why-three", None),
+        _ => ("explain-check", "create-output", None),
+    }
+}
+
+/// The explanation of a line that was printed at a moment, and the name of its lesson.
+pub(super) fn draw(lang: Lang, run: &Run, line: &str, error: Option<&str>, at: Time) -> (Explanation, &'static str) {
+    let (id, lesson, view) = kind(error);
+    let (keys, replier) = (keys(run, at), replier(run, at));
+    let services = run.timeline().services();
+    let service = services[..services.partition_point(|(since, _)| *since <= at)].last().map(|(_, it)| it);
+    let owner = |slot: Slot| service.and_then(|it| it.of(slot).owner).map_or_else(|| word(lang, "hash-unassigned"), |ix| run.name_of(ix));
+    let node = replier.and_then(|ix| run.world().node(ix));
+    let mut numbers = line.split([' ', '[', ']']);
+    let args = [
+        ("slot", numbers.clone().find(|word| word.parse::<u16>().is_ok()).unwrap_or_default().into()),
+        ("address", numbers.next_back().unwrap_or_default().into()),
+        ("who", replier.map_or_else(|| word(lang, "explain-the-node"), |ix| run.name_of(ix)).into()),
+        ("unassigned", grouped(service.map_or(0, |it| it.count(|answer| answer == SlotAnswer::Unowned)) as usize).into()),
+        ("needed", Arg::from(node.map_or(0, |it| u64::from(it.config().min_replicas_to_write)))),
+        ("replicas", Arg::from(node.map(Node::replication).map_or(0, |it| u64::from(it.good_replicas())))),
+    ];
+    let mut paragraphs = vec![rich::text(lang, id, &args)];
+    paragraphs.extend(replier.filter(|_| id == "explain-clusterdown").and_then(|ix| down_reason(lang, run, ix, at)));
+    paragraphs.extend(keys.iter().map(|key| {
+        let slot = Slot::of(key.as_bytes());
+        rich::text(lang, "explain-key", &[("key", key.as_str().into()), ("slot", slot.index().into()), ("owner", owner(slot).into())])
+    }));
+    let link = |label: String, msg: Msg| Choice { label, msg: Some(msg), on: false };
+    let hash = keys.first().map(|key| link(word(lang, "explain-hash"), Msg::Hash(HashMsg::Show(key.clone()))));
+    let view = view.map(|view| {
+        let label = text(lang, "explain-view", &[("view", word(lang, view.label()).into())]);
+        link(label, Msg::Navigate(NavigationMsg::View(view)))
+    });
+    let title = word(lang, &format!("{id}.title"));
+    (Explanation { title, line: line.into(), paragraphs, fields: Vec::new(), links: hash.into_iter().chain(view).collect() }, lesson)
+}
+
+/// The keys of the command that was typed last. It may stand behind `redis-cli` and its options.
+fn keys(run: &Run, at: Time) -> Vec<String> {
+    let words = command_before(run, at).and_then(|(_, line)| quote::split(line.as_bytes())).unwrap_or_default();
+    let mut keys = (0..words.len().min(16)).map(|start| keys_of(&Argv::new(words[start..].to_vec())));
+    let keys = keys.find(|keys| !keys.is_empty()).unwrap_or_default();
+    keys.iter().take(MAX_KEYS).map(|key| String::from_utf8_lossy(key).into_owned()).collect()
+}
+
+/// The server whose reply was printed at this moment.
+fn replier(run: &Run, at: Time) -> Option<ContainerIx> {
+    let log = run.log();
+    let mut printed = log[log.partition_point(|entry| entry.at < at)..].iter().take_while(|entry| entry.at == at);
+    printed.find_map(|entry| match (&entry.what, entry.cause) {
+        (What::Output(_), Some(Cause::Packet { from: Place::Container(ix), .. })) => Some(ix),
+        _ => None,
+    })
+}
+
+/// What the node noted when its cluster state last became `fail`.
+fn down_reason(lang: Lang, run: &Run, node: ContainerIx, at: Time) -> Option<Rich> {
+    let mut own = run.log().iter().rev().filter(|entry| entry.at <= at && entry.who == Who::Container(node));
+    let entry = own.find(|entry| matches!(entry.fact(), Some(Fact::StateFail { .. } | Fact::StateOk | Fact::Started { .. })))?;
+    let says = log_sentence::of(lang, run, entry).filter(|_| matches!(entry.fact(), Some(Fact::StateFail { .. })))?;
+    Some(rich::text(lang, "explain-cause", &[("cause", says.into())]))
+}
