@@ -22,6 +22,7 @@ const host = {
   take: (into) => memory(into, tray.length).set(taken()),
   give: (from, length) => { tray = memory(from, length).slice(); },
   text: () => { tray = new TextEncoder().encode(text(takenText())); },
+  decode_cp949: () => { tray = new TextEncoder().encode(new TextDecoder('euc-kr').decode(taken())); },
   panicked: () => panicked(takenText()),
   now,
 };

@@ -4,6 +4,7 @@
 //! waits its turn, so that an article's lines are typed in their order.
 
 use super::{ApiAnswer, ApiEvent, ApiOrder, ApiOutcome, ApiRequest, ClusterStatus, VERSION};
+use super::{help, setup};
 use crate::app::lessons::resume::WorkRevision;
 use crate::app::lessons::view::first_steps;
 use crate::app::lessons::view::first_steps::StepStatus;
@@ -50,6 +51,13 @@ pub struct Door {
 impl Door {
     /// Takes what the article said.
     pub fn hear(&mut self, text: &str, session: &mut Session) {
+        if let Some(reply) = setup::handle(text, session) {
+            if reply.has_loaded {
+                // The article gets a `ready` event for the lab that it asked for.
+                (self.known, self.steps, self.news) = (None, 0, Vec::new());
+            }
+            return self.say(&reply);
+        }
         match ApiRequest::read(text) {
             Err((id, error)) => self.answer(id, ApiOutcome::Error { error }),
             Ok(request) if MOST_WAITING <= self.waiting.len() => {
@@ -262,6 +270,9 @@ fn as_by_hand(action: Action) -> Action {
 }
 
 fn act(what: &str, session: &mut Session) -> Result<ApiOutcome, String> {
+    if what.trim().eq_ignore_ascii_case("help") {
+        return Ok(ApiOutcome::Printed { lines: help::lines(), open: false });
+    }
     let run = session.run.as_ref().ok_or("nothing runs")?;
     match script::live(run.world(), what)? {
         ScriptRequest::Said(text) => {

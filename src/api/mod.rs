@@ -6,6 +6,9 @@
 //! frame may keep (`app::article`).
 
 mod door;
+mod help;
+mod setup;
+mod source;
 mod state;
 
 pub use slotlab_seam::article::VERSION;

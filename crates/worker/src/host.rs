@@ -5,6 +5,7 @@
 
 use slotlab::backstage::Gauges;
 use slotlab::say;
+use slotlab::shapes::files::set_cp949_decoder;
 
 /// As `glue.js` has them.
 mod script {
@@ -18,6 +19,8 @@ mod script {
         pub(super) fn give(from: *const u8, length: usize);
         /// Replaces a text's name on the tray with the text.
         pub(super) safe fn text();
+        /// Converts the tray from CP949 to UTF-8.
+        pub(super) safe fn decode_cp949();
         /// Throws what is on the tray.
         pub(super) safe fn panicked();
         /// Milliseconds.
@@ -48,6 +51,11 @@ pub(crate) fn connect() {
     say::fetch_with(|name| {
         give(name.as_bytes());
         script::text();
+        String::from_utf8(take()).expect("a TextEncoder writes UTF-8")
+    });
+    set_cp949_decoder(|bytes| {
+        give(bytes);
+        script::decode_cp949();
         String::from_utf8(take()).expect("a TextEncoder writes UTF-8")
     });
 }

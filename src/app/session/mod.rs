@@ -1,6 +1,7 @@
 //! The methods of [`Session`](super::Session): routing, and the operations that involve several features.
 
 mod course;
+pub(crate) mod embed_source;
 mod features;
 mod files;
 mod lessons;

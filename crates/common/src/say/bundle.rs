@@ -14,7 +14,7 @@ macro_rules! files {
             "controls" "shell" "terms" "notes" "steps" "lessons")
     };
     ($tag:literal later) => {
-        files!($tag: "later/class" "later/grade" "later/embed" "later/paste"
+        files!($tag: "later/class" "later/grade" "later/embed" "later/embed-source" "later/paste"
             "later/assignment" "later/gradebook" "later/formats" "later/uploads" "later/hashing")
     };
     ($tag:literal: $($name:literal)*) => {

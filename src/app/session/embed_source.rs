@@ -1,0 +1,48 @@
+//! Replaces an embed's initial lab with the file that its article names in `src`.
+
+use crate::app::Session;
+use crate::app::lessons::first_steps::Steps;
+use crate::compose::Files;
+use crate::seam::article::Article;
+use crate::seam::msg::Msg;
+
+/// A file that has been read and validated.
+pub(crate) enum EmbedSource {
+    Project {
+        name: String,
+        files: Files,
+    },
+    /// The text of a saved run.
+    Recording(String),
+    /// The text of an exercise or an assignment.
+    Exercise(String),
+}
+
+impl EmbedSource {
+    /// Opens the file as if the frame had started with it, then applies the article's `script` and `at`.
+    pub(crate) fn open(self, session: &mut Session, script: String, at: String) {
+        match self {
+            EmbedSource::Project { name, files } => {
+                discard_initial_lab(session);
+                session.have_cluster(files, None);
+                session.shelf.christen(session.shelf.open().lab, name);
+            }
+            EmbedSource::Recording(text) => {
+                discard_initial_lab(session);
+                session.open_recording(&text);
+            }
+            EmbedSource::Exercise(text) => session.open_recording(&text),
+        }
+        session.cue = session.article.clone().map(|article| Article { script, at, ..article });
+        session.update(Msg::Frame { elapsed: 0 });
+    }
+}
+
+/// Neither undo nor the list of labs may lead back to a lab that the reader never saw.
+fn discard_initial_lab(session: &mut Session) {
+    session.run = None;
+    session.shelf.put(session.shelf.open().lab, None);
+    let shown = session.steps.shown;
+    session.steps = Steps::default();
+    session.steps.shown = shown;
+}
