@@ -6,8 +6,10 @@
 //! names with a hash, sizes. Every path in the page is relative, so that it works under any address.
 
 mod bind;
+mod embed_scripts;
 mod files;
 mod first;
+mod hash_widget;
 mod keeper;
 mod names;
 mod ratchet;
@@ -34,9 +36,6 @@ pub(crate) use files::under;
 
 /// What is compiled in, or gathered into other files: nobody would ask a server for it.
 const INSIDE: [&str; 2] = ["labs", "locales"];
-
-/// What articles elsewhere load: beside index.html, and always under these names.
-const FOR_ARTICLES: [&str; 4] = ["embed.js", "embed.mjs", "embed.d.ts", "blocks.js"];
 
 /// How a build ended when nothing was wrong with the machine.
 pub(crate) enum Outcome {
@@ -103,6 +102,7 @@ pub(crate) fn dev() -> Result<Outcome> {
     }
     let next = project::target().join("page-next");
     assemble("debug", &next)?;
+    hash_widget::write(&built("debug"), &next)?;
     files::replace(&next, &project::dev_page())?;
     Ok(Outcome::Built)
 }
@@ -148,6 +148,8 @@ pub(crate) fn dist(whom: For, home: Option<&str>) -> Result<()> {
     first::weigh(&next)?;
     keeper::announce(&next)?;
     names::hash(&next)?;
+    hash_widget::write(&built(profile), &next)?;
+    names::hash(&next.join(hash_widget::FOLDER))?;
     shrink::texts(&next)?;
     keeper::write(&next)?;
     if let Some(home) = home {
@@ -175,6 +177,7 @@ fn compile(more: &[&str]) -> std::process::Command {
     for program in &PROGRAMS {
         cargo.args(["--package", program.package, "--bin", program.bin]);
     }
+    cargo.args(["--package", hash_widget::PROGRAM, "--bin", hash_widget::PROGRAM]);
     cargo.args(more);
     cargo
 }
@@ -195,9 +198,5 @@ fn assemble(profile: &str, folder: &Path) -> Result<()> {
     for known in INSIDE {
         files::remove(&folder.join("www").join(known))?;
     }
-    for name in FOR_ARTICLES {
-        fs::copy(project::root().join("embed").join(name), folder.join(name))
-            .with_context(|| format!("cannot copy embed/{name}"))?;
-    }
-    Ok(())
+    embed_scripts::write(folder)
 }

@@ -48,8 +48,7 @@ fn measured(sizes: &[(PathBuf, Size)]) -> Vec<(String, usize)> {
     };
     let screen = |name: &str| {
         name == "index.html"
-            || name.ends_with(".css")
-            || (name.starts_with("www/") && name.ends_with(".js"))
+            || (name.starts_with("www/") && (name.ends_with(".css") || name.ends_with(".js")))
     };
     let first = |name: &str| name.starts_with("pkg/") && !name.contains("_rest");
     let lab = |name: &str| {

@@ -13,7 +13,7 @@ use base64::engine::general_purpose::STANDARD as BASE64;
 use sha2::{Digest, Sha256};
 
 use super::texts::reference;
-use super::{files, names, sizes};
+use super::{files, hash_widget, names, sizes};
 use crate::policy;
 
 /// The file's name.
@@ -59,7 +59,7 @@ fn packed(page: &[Part]) -> Result<String> {
     // What lies beside index.html is for others: articles, search engines.
     let parts: Vec<&Part> = page
         .iter()
-        .filter(|(path, _)| 1 < path.components().count())
+        .filter(|(path, _)| 1 < path.components().count() && !path.starts_with(hash_widget::FOLDER))
         .filter(|(path, _)| {
             path.extension()
                 .is_some_and(|is| ["js", "wasm", "txt"].iter().any(|known| is == *known))

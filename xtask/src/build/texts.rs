@@ -16,6 +16,13 @@ pub(super) fn gather(www: &Path) -> Result<()> {
     let uncommented = |_: &str, text: &str| {
         text.split_inclusive('\n').filter(|line| !line.starts_with('#')).collect()
     };
+    // The hashing widget has its own texts.
+    for language in fs::read_dir(www.join("locales"))? {
+        let widget = language?.path().join("widget");
+        if widget.exists() {
+            files::remove(&widget)?;
+        }
+    }
     by_language(&www.join("locales"), "ftl", &texts, uncommented)?;
     fs::rename(www.join("ledger.json"), texts.join("ledger.txt"))?;
     // Until a browser has drawn some (`first`).

@@ -5,7 +5,7 @@ use std::path::Path;
 
 use anyhow::Result;
 
-use super::files;
+use super::{files, hash_widget};
 
 /// The worker's name stands without its extension, for it must get no hash: a browser asks there for a newer one.
 const HEAD: &str = r#"  <link rel="manifest" href="./app.webmanifest" />
@@ -22,7 +22,8 @@ pub(super) fn announce(folder: &Path) -> Result<()> {
 /// Writes the service worker, which knows every file of the page by its final name.
 pub(super) fn write(folder: &Path) -> Result<()> {
     let all = files::under(folder)?;
-    let names = all.iter().map(|path| path.to_string_lossy().replace('\\', "/"));
+    let all = all.iter().filter(|path| !path.starts_with(hash_widget::FOLDER));
+    let names = all.map(|path| path.to_string_lossy().replace('\\', "/"));
     // What lies beside index.html is for articles, and the picture for chats.
     let needed =
         |name: &String| (name.contains('/') || name.starts_with("app.")) && !name.ends_with(".png");

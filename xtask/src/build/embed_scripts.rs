@@ -1,0 +1,34 @@
+//! What articles load: beside index.html, and always under these names.
+//!
+//! A script is joined with its parts, because another site can load a classic script without CORS headers but
+//! not a module. The npm package imports the same parts (`embed/index.mjs`, `embed/blocks.mjs`).
+
+use std::fs;
+use std::path::Path;
+
+use anyhow::{Context, Result};
+
+use crate::project;
+
+/// Each file, and the files of `embed/parts/` that precede it.
+const FILES: [(&str, &[&str]); 4] = [
+    ("embed.js", &["site-theme.js", "source-files.js", "hash-element.js"]),
+    ("blocks.js", &["block-clusters.js"]),
+    ("embed.mjs", &[]),
+    ("embed.d.ts", &[]),
+];
+
+pub(super) fn write(page: &Path) -> Result<()> {
+    let read = |name: &str| {
+        fs::read_to_string(project::root().join("embed").join(name))
+            .with_context(|| format!("cannot read embed/{name}"))
+    };
+    for (name, parts) in FILES {
+        let mut joined = String::new();
+        for part in parts {
+            joined += &read(&format!("parts/{part}"))?;
+        }
+        fs::write(page.join(name), joined + &read(name)?)?;
+    }
+    Ok(())
+}

@@ -1,0 +1,78 @@
+//! The standalone hashing widget: a page of its own in `hash/`, which shares no file with the simulator.
+
+use std::fs;
+use std::path::Path;
+
+use anyhow::{Context, Result, ensure};
+
+use super::files;
+use crate::project;
+
+/// Its package and binary.
+pub(super) const PROGRAM: &str = "slotlab-hash-widget";
+/// Its folder in the built page. Articles link to it.
+pub(super) const FOLDER: &str = "hash";
+
+/// The locale files that its messages come from.
+const LOCALE_FILES: [&str; 2] = ["later/hashing.ftl", "widget/hash.ftl"];
+
+/// Writes the widget into `page`. `built` is where cargo left its program.
+pub(super) fn write(built: &Path, page: &Path) -> Result<()> {
+    let (root, folder) = (project::root(), page.join(FOLDER));
+    files::copy(&root.join("embed/hash"), &folder)?;
+    fs::copy(built.join(PROGRAM).with_extension("wasm"), folder.join("calculator.wasm"))?;
+    fs::copy(root.join("www/css/tokens.css"), folder.join("tokens.css"))?;
+    let script = fs::read_to_string(folder.join("widget.js"))?;
+    for language in ["en", "ko"] {
+        let locale = root.join("www/locales").join(language);
+        let mut fluent = String::new();
+        for file in LOCALE_FILES {
+            fluent += &fs::read_to_string(locale.join(file))?;
+        }
+        let messages = used_messages(&script, &fluent)
+            .with_context(|| format!("www/locales/{language}: {LOCALE_FILES:?}"))?;
+        fs::write(folder.join(language).with_extension("txt"), messages)?;
+    }
+    Ok(())
+}
+
+/// The lines of `fluent` whose ids `script` has in single quotes.
+fn used_messages(script: &str, fluent: &str) -> Result<String> {
+    let mut messages = String::new();
+    for rest in script.split("'hash-").skip(1) {
+        let id = format!("hash-{}", rest.split('\'').next().unwrap_or_default());
+        let value = fluent.lines().find_map(|line| line.strip_prefix(&id)?.strip_prefix(" = "));
+        let value = value.with_context(|| format!("the hashing widget needs {id} on one line"))?;
+        ensure!(is_simple(value), "{id}: the hashing widget formats only variables and literals");
+        messages += &format!("{id} = {value}\n");
+    }
+    Ok(messages)
+}
+
+/// Whether a message is one string literal, or text with `{ $variable }`s. The widget has no Fluent library.
+fn is_simple(value: &str) -> bool {
+    let is_variable = |rest: &str| {
+        let name = rest.strip_prefix(" $").and_then(|rest| rest.split_once(" }"));
+        name.is_some_and(|(name, _)| name.chars().all(|it| it.is_ascii_alphabetic()))
+    };
+    (value.starts_with("{\"") && value.ends_with("\"}"))
+        || value.split('{').skip(1).all(is_variable)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::used_messages;
+
+    #[test]
+    fn only_the_messages_that_the_script_names_are_shipped() {
+        let fluent = "hash-a-b = other\nhash-a = slot { $slot }\n";
+        assert_eq!(used_messages("t('hash-a')", fluent).unwrap(), "hash-a = slot { $slot }\n");
+    }
+
+    #[test]
+    fn a_message_that_the_widget_cannot_format_fails_the_build() {
+        for fluent in ["hash-b = other", "hash-a = { $count ->", "hash-a = { JOSA($key) }"] {
+            assert!(used_messages("t('hash-a')", fluent).is_err(), "{fluent}");
+        }
+    }
+}
