@@ -3,16 +3,20 @@
 // Each line of a ```redis-cluster block gets a button that runs it in a cluster below. Sites that drop a language
 // they do not know keep the block's first line: `# redis-cluster`, with options behind it: `lab=three-hosts`.
 (() => {
-  const { src } = document.currentScript;
+  const parts = globalThis.slotlabParts ?? {};
+  delete globalThis.slotlabParts;
+  if (!globalThis.document) return;
+  const { src, dataset } = document.currentScript ?? {};
   const NAME = 'redis-cluster';
   const MARK = new RegExp(`^#\\s*${NAME}\\b`);
   const BLOCKS = `pre.${NAME}, [class*="language-${NAME}"], [class*="lang-${NAME}"]`;
   /** What Markdown sites put around a block, with their buttons for copying. */
   const AROUND = ['pre', '.highlight', '.codehilite', '.highlighter-rouge', '.theme-code-block'];
   /** Done to a server or the network. All else is typed into the lab's console. */
-  const FAULT = /^(kill|crash|stop|start|restart|pause|resume|lose-disk|partition|one-way|heal|slow|lossy) ?/;
+  const FAULT = /^(kill|crash|stop|start|restart|pause|resume|lose-disk|partition|one-way|heal|slow|lossy|term|lose-power|clock|add|reject|lift)(\s|$)/;
   /** A reader's comment may hold a block, too: it chooses no other site. */
-  const OPTIONS = ['lab', 'run', 'script', 'at', 'view', 'controls', 'lang', 'theme', 'panels', 'task', 'steps', 'height', 'title'];
+  const OPTIONS = ['lab', 'run', 'script', 'at', 'view', 'controls', 'lang', 'theme', 'panels', 'task', 'steps', 'height', 'title',
+    'cluster', 'src', 'files', 'topic', 'key', 'masters', 'replicas', 'hosts', 'zones'];
   const PROMPT = /^(\$|[\w.:-]*>) +/;
   const WORDS = { en: ['Run', 'in the cluster below'], ko: ['실행', '아래 클러스터에서'] };
   const STYLE = `:host{display:block;margin:1em 0;font:14px/1.5 ui-monospace,monospace;border:1px solid #8886;
@@ -58,7 +62,7 @@
     const lang = block.closest('[lang]')?.lang || navigator.language;
     const [run, where] = lang.startsWith('ko') ? WORDS.ko : WORDS.en;
     const lines = text.split('\n');
-    const options = { lang, theme: themeOf(block), steps: 'no', height: 420 };
+    const options = { lang, steps: 'no', height: 420, cluster: dataset?.cluster };
     if (MARK.test(lines[0])) {
       for (const [, name, quoted, plain] of lines.shift().matchAll(/([a-z]+)=(?:"([^"]*)"|(\S+))/g)) {
         if (OPTIONS.includes(name)) options[name] = quoted ?? plain;
@@ -76,15 +80,20 @@
       return element;
     };
     const place = document.createElement('div');
-    let lab;
-    const obey = async (line) => {
+    const createLab = (wanted) => {
+      const isForeign = (file) => file && new URL(file, document.baseURI).origin !== location.origin;
+      if ([wanted.src, wanted.lab].some(isForeign)) throw new Error('A code block can load files only from its own site.');
+      // An embed.js without setHome is too old to follow the site's theme by itself.
+      const theme = globalThis.slotlab.setHome ? undefined : themeOf(block);
+      return globalThis.slotlab.embed(place, { home: home(), theme, ...wanted });
+    };
+    const useShared = options.cluster && parts.joinCluster?.(options.cluster, { host, place, options, createLab });
+    const obey = async (line, button) => {
       await embed();
-      if (!lab) {
-        place.style.height = `${parseInt(options.height, 10)}px`;
-        lab = globalThis.slotlab.embed(place, { home: home(), ...options });
-        host.lab = lab;
-      }
-      return FAULT.test(line) ? lab.act(line) : lab.run(line);
+      const use = (lab) => (FAULT.test(line) ? lab.act(line) : lab.run(line));
+      if (useShared) return useShared(button, use);
+      place.style.height = `${parseInt(options.height, 10)}px`;
+      return use(host.lab ??= createLab(options));
     };
     // Where some lines have a prompt, the others are what was printed. What is printed here takes their place.
     const prompts = lines.some((line) => PROMPT.test(line));
@@ -108,7 +117,7 @@
           // A fault prints nothing: a line that came and went would pull the next button from under a finger.
           answer.textContent = FAULT.test(command) ? '' : '…';
           button.className = 'busy';
-          const said = await obey(command).catch((error) => [error.message]);
+          const said = await obey(command, button).catch((error) => [error.message]);
           answer.textContent = said.join('\n');
           button.className = 'done';
         };
@@ -136,6 +145,7 @@
     new MutationObserver(find).observe(document.documentElement, { childList: true, subtree: true });
   }
   // Not before all is there: what a site's own script still compares with its text must be as it was sent.
-  if (document.readyState === 'complete') begin();
-  else addEventListener('load', begin);
+  const whenReady = () => (parts.afterHydration ? parts.afterHydration(begin) : begin());
+  if (document.readyState === 'complete') whenReady();
+  else addEventListener('load', whenReady);
 })();

@@ -1,9 +1,16 @@
+/** `site` follows the page around the embed, and `system` the reader's operating system. */
+export type ThemeChoice = 'light' | 'dark' | 'site' | 'system';
+
 /** What a lab begins with. */
 export interface Options {
-  /** Where Slotlab is, if not beside this script: `https://example.org/slotlab/`. */
+  /** Where Slotlab is, if not beside this script: `https://example.org/slotlab/`. The npm package needs it, or `setHome`. */
   home?: string;
   /** A ready lab, by name: `tutorial-6`. */
   lab?: string;
+  /** Instead: the URL of a Compose file, a zipped project, an exercise or a saved run. */
+  src?: string;
+  /** Further files of the project in `src`, comma-separated and relative to it. */
+  files?: string;
   /** A shared moment: its link, or what stands from the `#` on. */
   run?: string;
   /** Instead: a lesson to go through, by name: `two-masters`. */
@@ -12,10 +19,18 @@ export interface Options {
   script?: string;
   /** The moment to stand at, in seconds since the beginning; `replay` plays from just before the first failure. */
   at?: number | 'replay';
-  /** `ring` leaves out the explanations beside it. */
-  view?: 'story' | 'ring';
-  /** `hash` shows how a key becomes a slot, in place of the story. */
-  topic?: 'hash';
+  /** `ring` leaves out the explanations beside it. `hosts`, `slots`, `beliefs` and `sequence` choose the stage's view. */
+  view?: 'story' | 'ring' | 'hosts' | 'slots' | 'beliefs' | 'sequence';
+  /** `hash` shows how a key becomes a slot, in place of the story; `build` shows how a cluster is created. */
+  topic?: 'hash' | 'build';
+  /** For `topic: 'build'`: the number of masters. */
+  masters?: number;
+  /** For `topic: 'build'`: the number of replicas of each master. */
+  replicas?: number;
+  /** For `topic: 'build'`: the number of hosts. */
+  hosts?: number;
+  /** For `topic: 'build'`: the number of zones. */
+  zones?: number;
   /** The key that `topic: 'hash'` begins with. */
   key?: string;
   /** The controls that are shown, with commas: `bar,tools,time,prompt`; or `none`. */
@@ -25,7 +40,10 @@ export interface Options {
   /** The ring that is shown until then, as Share writes it for `run`. */
   sketch?: string;
   lang?: 'en' | 'ko';
-  theme?: 'light' | 'dark';
+  /** Default: `site`. */
+  theme?: ThemeChoice;
+  /** Seconds until requests reject if the frame does not answer; 0 waits forever. Default: 20, or 120 once Slotlab is loading. */
+  timeout?: number;
   /** Panels that are open, with commas: `console,node,files`. */
   panels?: string;
   /** What the reader shall do: a sentence, shown beside the cluster as plain text. */
@@ -82,7 +100,7 @@ export interface Lab {
   readonly frame: HTMLIFrameElement;
   /** Types a line into its console, such as `set score 42`, and gives what was printed. */
   run(line: string): Promise<string[]>;
-  /** Does something to nodes or the network: `kill 7001`, `partition 7001 7004`, `heal`. */
+  /** Does something to nodes or the network: `kill 7001`, `partition 7001 | rest`, `heal`. `help` lists them. */
   act(what: string): Promise<string[]>;
   /** Goes to a moment, in seconds since the beginning, and stays there. */
   seek(to: number): Promise<void>;
@@ -99,9 +117,41 @@ export interface Lab {
    * without one. Rejects, and begins nothing, if the hand-in is damaged or for another exercise.
    */
   resume(name: string, handIn?: string | null): Promise<void>;
+  /** Changes the theme; without an argument it follows the site again. */
+  setTheme(theme?: ThemeChoice | null): void;
   /** Calls `hearer` each time; what it returns ends that. */
   on<Name extends keyof Events>(event: Name, hearer: (detail: Events[Name]) => void): () => void;
   destroy(): void;
 }
 
+/** The options of the hashing widget. */
+export interface HashOptions extends Pick<Options, 'home' | 'lang' | 'theme' | 'title'> {
+  /** The initial key. */
+  key?: string;
+  /** The number of masters, from 1 to 1000. Default: 3. */
+  masters?: number;
+}
+
+export type HashWidget = Pick<Lab, 'frame' | 'setTheme' | 'destroy'>;
+
+/** `<slotlab-lab>` */
+export interface SlotlabLabElement extends HTMLElement {
+  /** Undefined until the element is in a document and Slotlab's address is known. */
+  readonly lab: Lab | undefined;
+}
+
+/** Adds a cluster to `element`, which needs a height. Throws without a DOM, or if Slotlab's address is unknown. */
 export function embed(element: Element | ShadowRoot, options?: Options): Lab;
+
+/** Adds the hashing widget to `element`. It sets its own height. */
+export function embedHash(element: Element | ShadowRoot, options?: HashOptions): HashWidget;
+
+/** Sets Slotlab's address for all embeds, elements and code blocks without a `home` of their own. */
+export function setHome(home: string): void;
+
+declare global {
+  interface HTMLElementTagNameMap {
+    'slotlab-lab': SlotlabLabElement;
+    'slotlab-hash': HTMLElement;
+  }
+}

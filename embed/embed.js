@@ -3,14 +3,34 @@
 // A picture first; the cluster when it is wanted. It lives in a frame of its own and can do nothing to the article.
 (() => {
   const VERSION = 1;
-  const here = document.currentScript?.src;
-  const OPTIONS = 'lab lesson script at view panels controls task steps lang theme start sketch topic key'.split(' ');
+  const parts = globalThis.slotlabParts ?? {};
+  delete globalThis.slotlabParts;
+  const here = globalThis.document?.currentScript?.src;
+  const OPTIONS = 'lab lesson script at view panels controls task steps lang theme start sketch topic key masters replicas hosts zones'.split(' ');
   const EVENTS = 'ready step change predicted passed work save error'.split(' ');
+  const NO_HOME = "Slotlab's address is unknown: set `home`, or call setHome('https://YOUR-SLOTLAB/').";
+  /** How long requests wait for a frame that has shown no sign of Slotlab, and for one that is loading it. */
+  const TIMEOUT_S = { silent: 20, loading: 120 };
+
+  function homeUrl(home) {
+    if (!globalThis.document) throw new Error('Slotlab needs a DOM: embed it in the browser, not during server rendering.');
+    if (!(home || slotlab.home)) throw new Error(NO_HOME);
+    return new URL(home || slotlab.home, document.baseURI);
+  }
+
+  /** The file to open, if any. No built-in lab has a dot or a slash in its name. */
+  const sourceOf = ({ src, lab }) => src || (/[./]/.test(lab ?? '') ? lab : undefined);
 
   /** The frame's address. What is not set is left to the page. */
   function address({ home, run = '', ...options }) {
-    const url = new URL(home ?? slotlab.home);
+    const url = homeUrl(home);
     url.searchParams.set('embed', '');
+    url.searchParams.set('sdk', '');
+    if (options.src) {
+      // The file replaces these, or takes them along in the `load` request.
+      url.searchParams.set('src', '');
+      run = options.lab = options.lesson = options.script = options.at = '';
+    }
     for (const name of OPTIONS) {
       if (options[name] || options[name] === 0) url.searchParams.set(name, options[name]);
     }
@@ -28,16 +48,70 @@
 
   /** Puts a lab into an element; what it returns drives it: see embed.d.ts. */
   function embed(element, options = {}) {
+    homeUrl(options.home);
+    const src = sourceOf(options);
     const frame = document.createElement('iframe');
     const asked = new Map();
     const hearers = new Map();
     let port = null;
     let count = 0;
+    let [hasLoaded, isSlotlab, isLoadingSource, themeHasChanged] = [false, false, false, false];
+    let timer, failure, alert;
+    const theme = parts.followTheme?.(element.nodeType === Node.ELEMENT_NODE ? element : element.host, frame, options.theme, () => {
+      themeHasChanged = true;
+      sendTheme();
+    });
+
+    function sendTheme() {
+      if (!themeHasChanged) return;
+      if (port) send('theme', { theme: theme.current }).catch(() => {});
+      else frame.contentWindow?.postMessage({ slotlabTheme: theme.current }, '*');
+    }
+    /** A request that overtakes the waiting ones, and is not repeated after a reload. */
+    function send(order, more) {
+      const id = (count += 1);
+      port.postMessage(JSON.stringify({ id, do: order, ...more }));
+      return new Promise((done, failed) => asked.set(id, { done, failed }));
+    }
+    function sendWaiting() {
+      asked.forEach(({ text }) => text && port.postMessage(text));
+    }
+    function rejectAll(error) {
+      asked.forEach(({ failed }) => failed(error));
+      asked.clear();
+    }
+    async function loadSource() {
+      const ownPort = port;
+      [isLoadingSource, frame.style.opacity] = [true, 0];
+      try {
+        if (!parts.loadSource) throw new Error('`src` needs the embed.js of a Slotlab site, or an import of the npm package.');
+        await parts.loadSource({ ...options, src }, send);
+        if (port !== ownPort) return;
+        [isLoadingSource, frame.style.opacity] = [false, ''];
+        sendWaiting();
+      } catch (error) {
+        if (failure) return;
+        rejectAll(failure = error);
+        frame.style.display = 'none';
+        frame.after(alert = showError(error.message));
+        hearers.get('error')?.forEach((hearer) => hearer({ message: error.message }));
+      }
+    }
+    function startTimeout() {
+      const seconds = Number(options.timeout ?? TIMEOUT_S[isSlotlab ? 'loading' : 'silent']);
+      if (timer || port || !hasLoaded || !asked.size || !(seconds > 0 && seconds < 1e6)) return;
+      timer = setTimeout(() => {
+        timer = undefined;
+        // A browser may suspend the frames of a background tab.
+        if (document.hidden) startTimeout();
+        else rejectAll(new Error(`Slotlab did not answer within ${seconds} s. Check that \`home\` is right: ${homeUrl(options.home)}`));
+      }, 1000 * seconds);
+    }
 
     function hear({ data }) {
       const { id, event, error, ...rest } = read(data);
       if (event) {
-        hearers.get(event)?.forEach((hearer) => hearer(rest));
+        if (!isLoadingSource) hearers.get(event)?.forEach((hearer) => hearer(rest));
       } else if (asked.has(id)) {
         const { done, failed } = asked.get(id);
         asked.delete(id);
@@ -47,6 +121,11 @@
     }
     // The page says that it is there, also after a reload; then it gets its end of a channel.
     function meet({ source, origin, data }) {
+      if (source === frame.contentWindow && data === 'slotlab:loading') {
+        [isSlotlab, timer] = [true, clearTimeout(timer)];
+        startTimeout();
+        sendTheme();
+      }
       if (source !== frame.contentWindow || data?.slotlab !== VERSION) return;
       // The frame may have been led elsewhere. A file from a disk has no origin.
       if (origin !== 'null' && origin !== new URL(frame.src).origin) return;
@@ -54,7 +133,10 @@
       port = port1;
       port.onmessage = hear;
       source.postMessage({ slotlab: VERSION }, '*', [port2]);
-      asked.forEach(({ text }) => port.postMessage(text));
+      clearTimeout(timer);
+      sendTheme();
+      if (src) loadSource();
+      else sendWaiting();
     }
     // Whoever asks wants the lab, whatever `start` says.
     function wake() {
@@ -62,17 +144,24 @@
       frame.contentWindow?.postMessage('slotlab:start', '*');
     }
     function ask(order, more) {
+      if (failure) return Promise.reject(failure);
       const id = (count += 1);
       const text = JSON.stringify({ id, do: order, ...more });
-      if (port) port.postMessage(text);
-      else wake();
-      return new Promise((done, failed) => asked.set(id, { text, done, failed }));
+      if (!port) wake();
+      else if (!isLoadingSource) port.postMessage(text);
+      const answer = new Promise((done, failed) => asked.set(id, { text, done, failed }));
+      startTimeout();
+      return answer;
     }
 
     addEventListener('message', meet);
-    frame.onload = () => asked.size && wake();
+    frame.onload = () => {
+      hasLoaded = true;
+      if (asked.size) wake();
+      startTimeout();
+    };
     if (['click', 'seen'].includes(options.start)) frame.loading = 'lazy';
-    frame.src = address(options);
+    frame.src = address({ ...options, src, theme: theme ? theme.current : options.theme });
     frame.title = options.title ?? 'Redis Cluster';
     frame.allow = 'clipboard-write';
     Object.assign(frame.style, { width: '100%', height: '100%', border: 0, display: 'block' });
@@ -89,6 +178,7 @@
       share: () => ask('share').then(({ link }) => link),
       begin: (name) => ask('begin', { name }).then(() => {}),
       resume: (name, handIn) => ask('resume', { name, handIn: handIn ?? '' }).then(() => {}),
+      setTheme: (choice) => theme?.choose(choice),
       on(event, hearer) {
         hearers.set(event, [...(hearers.get(event) ?? []), hearer]);
         return () => hearers.set(event, hearers.get(event).filter((one) => one !== hearer));
@@ -97,7 +187,10 @@
         removeEventListener('message', meet);
         port?.close();
         frame.remove();
-        asked.forEach(({ failed }) => failed(new Error('the lab was taken away')));
+        alert?.remove();
+        theme?.stop();
+        clearTimeout(timer);
+        rejectAll(failure = new Error('the lab was taken away'));
       },
     };
   }
@@ -109,24 +202,61 @@
     return !isSetByAuthor && script?.matches('script[src$="embed.js"]') ? folder(script) : undefined;
   }
 
-  class SlotlabLab extends HTMLElement {
+  function showError(message) {
+    const alert = Object.assign(document.createElement('p'), { textContent: message });
+    alert.setAttribute('role', 'alert');
+    Object.assign(alert.style, { margin: 0, padding: '16px', overflowWrap: 'anywhere' });
+    return alert;
+  }
+
+  /** An element's options and its empty shadow root; nothing while no home is known. */
+  function prepare(element, height) {
+    const attributes = Object.fromEntries([...element.attributes].map(({ name, value }) => [name, value]));
+    // Vue and React keep an attribute named `key` for themselves.
+    const options = { lang: element.closest('[lang]')?.lang, home: snippetHome(element), key: element.dataset.key, ...attributes };
+    const root = element.shadowRoot ?? element.attachShadow({ mode: 'open' });
+    const style = new CSSStyleSheet();
+    style.replaceSync(`:host{display:block;height:${height};border:1px solid #8886;border-radius:12px;overflow:hidden}`);
+    root.adoptedStyleSheets = [style];
+    root.replaceChildren();
+    if (options.home || slotlab.home) return { root, options };
+    root.append(showError(NO_HOME));
+  }
+
+  function setHome(home) {
+    slotlab.home = home;
+    globalThis.document?.querySelectorAll('slotlab-lab, slotlab-hash').forEach((element) => element.connectedCallback?.());
+  }
+
+  class SlotlabLab extends (globalThis.HTMLElement ?? Object) {
+    static observedAttributes = ['theme'];
+    #lab;
+
+    get lab() {
+      return this.#lab;
+    }
+    // Vue and React assign to a property instead of the attribute of the same name.
+    set lab(name) {
+      if (typeof name === 'string') this.setAttribute('lab', name);
+    }
+    attributeChangedCallback() {
+      this.#lab?.setTheme(this.getAttribute('theme'));
+    }
     connectedCallback() {
       if (this.lab) return;
-      const options = Object.fromEntries([...this.attributes].map(({ name, value }) => [name, value]));
-      const root = this.attachShadow({ mode: 'open' });
-      const style = new CSSStyleSheet();
-      style.replaceSync(`:host{display:block;height:${parseInt(options.height, 10) || 480}px;
-        border:1px solid #8886;border-radius:12px;overflow:hidden}`);
-      root.adoptedStyleSheets = [style];
+      const { root, options } = prepare(this, `${parseInt(this.getAttribute('height'), 10) || 480}px`) ?? {};
+      if (!root) return;
       // What has no picture before the engine has drawn one does not wait for a click.
-      const start = !options.sketch && (options.run || options.script || options.lesson || options.at) ? 'seen' : 'click';
-      this.lab = embed(root, { lang: this.closest('[lang]')?.lang, home: snippetHome(this), start, ...options });
+      const start = !options.sketch && (options.run || options.script || options.lesson || options.at || sourceOf(options)) ? 'seen' : 'click';
+      this.#lab = embed(root, { start, ...options });
       for (const event of EVENTS) {
         this.lab.on(event, (detail) => this.dispatchEvent(new CustomEvent(event, { detail })));
       }
     }
   }
 
-  globalThis.slotlab = { embed, home: here && new URL('.', here).href };
-  if (!customElements.get('slotlab-lab')) customElements.define('slotlab-lab', SlotlabLab);
+  const home = parts.isPackage ? globalThis.slotlab?.home : here && new URL('.', here).href;
+  globalThis.slotlab = { embed, setHome, home };
+  slotlab.embedHash = parts.defineHashElement?.({ homeUrl, prepare });
+  if (globalThis.customElements && !customElements.get('slotlab-lab')) customElements.define('slotlab-lab', SlotlabLab);
 })();

@@ -1,5 +1,5 @@
-// The same for pages that import: `import { embed } from 'slotlab-embed'`.
+// The same for pages that import: `import { embed } from 'https://…/embed.mjs'`.
 import './embed.js';
 
-globalThis.slotlab.home ??= new URL('.', import.meta.url).href;
-export const { embed } = globalThis.slotlab;
+export const { embed, embedHash, setHome } = globalThis.slotlab;
+setHome(globalThis.slotlab.home ?? new URL('.', import.meta.url).href);

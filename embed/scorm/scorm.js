@@ -84,7 +84,7 @@
   };
 
   const began = Date.now();
-  const lab = slotlab.embed(document.getElementById('lab'), { home: new URL('slotlab.html', location.href).href, run: document.body.dataset.run });
+  const lab = slotlab.embed(document.getElementById('lab'), { home: new URL('slotlab.html', location.href).href, run: document.body.dataset.run, timeout: 0 });
   let problem = api ? 'readOnly' : 'noSystem';
   if (canWrite) {
     const isDone = ['passed', 'completed'].includes(get('core.lesson_status'));

@@ -1,0 +1,3 @@
+// The types of `slotlab-embed/blocks`.
+
+export { setHome } from './embed.js';

@@ -1,0 +1,5 @@
+// `import 'slotlab-embed/blocks'` makes the page's redis-cluster code blocks runnable.
+
+export { setHome } from './index.mjs';
+import './parts/block-clusters.js';
+import './blocks.js';
