@@ -4,7 +4,7 @@ import { defineConfig } from '@playwright/test';
 import { findChromium, flags, inFirefox, patience } from './tests/browser/harness.mjs';
 
 /** The modules of tests/browser that are not test files. */
-const helpers = ['elsewhere', 'hand', 'hand-in', 'harness', 'learner', 'look', 'matrix', 'patient', 'summary-reporter'];
+const helpers = ['elsewhere', 'hand', 'hand-in', 'harness', 'learner', 'look', 'matrix', 'patient', 'site', 'summary-reporter'];
 
 export default defineConfig({
   testDir: 'tests/browser',

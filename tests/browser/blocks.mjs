@@ -80,3 +80,40 @@ test('without the script the blocks are text', async ({ open }) => {
   const page = await article(open, SITES['Hugo, Jekyll']);
   check(await page.getByText('set score 42').isVisible(), 'the text is not there');
 });
+
+for (const canMove of [true, false]) {
+  test(`blocks with one name share a cluster that follows the reader, ${canMove ? 'with' : 'without'} moveBefore`, async ({ open }) => {
+    const block = (options, line) => `<pre># redis-cluster ${options}\n${line}</pre><svg height="900"></svg>`;
+    const body = script + block('cluster=a lab=three-masters', 'set score 42') + block('cluster=a', 'get score\nslowlog len') + block('', 'exists score');
+    const page = await article(open, body, canMove ? '' : 'delete Element.prototype.moveBefore;');
+    const run = async (line, reply) => {
+      const button = page.getByRole('button', { name: `Run: ${line}` });
+      await button.evaluate((it) => it.scrollIntoView({ block: 'center' }));
+      const before = (await button.boundingBox()).y;
+      await button.click();
+      await page.locator('p:has(.done) + samp', { hasText: reply }).waitFor();
+      const [{ y }, frame] = [await button.boundingBox(), await page.locator('iframe').last().boundingBox()];
+      check(Math.abs(y - before) < 2, `the button moved from ${before} to ${y}`);
+      check(y < frame.y && frame.y < y + 200, 'the cluster is not below the block');
+    };
+    await run('set score 42', 'OK');
+    await run('get score', '"42"');
+    check(await page.locator('iframe').count() === 1, 'one cluster is enough');
+    if (!canMove) return;
+    // It begins like the fault `slow`.
+    await page.getByRole('button', { name: 'Run: slowlog len' }).click();
+    await page.locator('samp', { hasText: /^\(integer\)|ERR/ }).waitFor();
+    await page.getByRole('button', { name: 'Run: exists score' }).click();
+    await page.locator('div:has(> p code:text("exists")) samp', { hasText: '(integer) 0' }).waitFor();
+  });
+}
+
+test('on a phone the cluster of a code block has its text below the ring', async ({ open }) => {
+  const page = await article(open, `${script}<pre class="redis-cluster">kill 7001</pre>`, '', { viewport: { width: 375, height: 740 }, hasTouch: true });
+  await page.getByRole('button', { name: 'Run: kill 7001' }).click();
+  const lab = page.frameLocator('iframe');
+  await lab.locator('.node.off').waitFor();
+  const [stage, text] = [await lab.locator('.stage').boundingBox(), await lab.locator('.lead').boundingBox()];
+  await screenshot(page, 'article-blocks-phone');
+  check(stage.y + stage.height <= text.y + 1 && text.width > 340, JSON.stringify({ stage, text }));
+});

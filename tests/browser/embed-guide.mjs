@@ -1,0 +1,126 @@
+// The snippets of docs/EMBED.md work as printed: in a VitePress site, and in plain HTML.
+
+import { execFile } from 'node:child_process';
+import { mkdirSync, readFileSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
+import { dirname, join, relative } from 'node:path';
+import { fileURLToPath } from 'node:url';
+import { promisify } from 'node:util';
+import { expect } from '@playwright/test';
+import { screenshot, test } from './harness.mjs';
+import { embedScript, guide, hasTheme, html, project, serve, snippets } from './site.mjs';
+
+const root = fileURLToPath(new URL('../../', import.meta.url));
+const isScriptTag = (snippet) => snippet.startsWith('<script');
+
+/** Builds a site with the guide's configuration and one page for each snippet; returns its files. */
+async function buildVitePress(pages) {
+  const folder = join(root, 'target/vitepress-site');
+  const links = pages.map((_, nth) => `[Page ${nth}](./page-${nth})`).join(' ');
+  const sources = {
+    '.vitepress/config.mjs': snippets('js').find((snippet) => snippet.includes('.vitepress/config')),
+    'index.md': links,
+    ...Object.fromEntries(pages.map((snippet, nth) => [`page-${nth}.md`, `${links}\n\n${snippet}\n\n## End ${nth}\n`])),
+    ...Object.fromEntries(Object.entries(project).map(([name, text]) => [`public/${name}`, text])),
+  };
+  rmSync(folder, { recursive: true, force: true });
+  for (const [path, text] of Object.entries(sources)) {
+    mkdirSync(dirname(join(folder, path)), { recursive: true });
+    writeFileSync(join(folder, path), text);
+  }
+  await promisify(execFile)(process.execPath, [join(root, 'node_modules/vitepress/bin/vitepress.js'), 'build', folder]);
+  const dist = join(folder, '.vitepress/dist');
+  const entries = readdirSync(dist, { recursive: true, withFileTypes: true }).filter((entry) => entry.isFile());
+  const paths = entries.map((entry) => join(entry.parentPath, entry.name));
+  return Object.fromEntries(paths.map((path) => [relative(dist, path).replaceAll('\\', '/'), readFileSync(path)]));
+}
+
+/** Waits until the snippet on the page shows what the guide promises. */
+async function expectWorking(page, snippet) {
+  const frame = page.frameLocator('iframe');
+  if (snippet.includes('```')) {
+    await page.locator('p:has(code) button').first().click();
+    await page.locator('samp', { hasText: /^OK$/m }).waitFor();
+    await page.locator('p:has(code) button').last().click();
+    await page.locator('samp', { hasText: '"42"' }).waitFor();
+  } else if (snippet.includes('hash')) {
+    await frame.locator('#slot', { hasText: /\d/ }).waitFor();
+  } else if (snippet.startsWith('<iframe')) {
+    await frame.locator('.unwanted').waitFor();
+  } else {
+    const { nodes } = await page.locator('slotlab-lab').evaluate(({ lab }) => lab.state());
+    expect(nodes).toHaveLength(snippet.includes('src=') ? 3 : 6);
+  }
+  const { width, height } = await page.locator('iframe').boundingBox();
+  expect(Math.min(width, height)).toBeGreaterThan(350);
+}
+
+test('every snippet works in VitePress, by a site link and loaded directly, and follows its theme switch', async ({ open }) => {
+  const pages = [...snippets('html').filter((snippet) => !isScriptTag(snippet)), ...snippets('md')];
+  expect(pages.length).toBeGreaterThan(5);
+  const site = await serve(await buildVitePress(pages));
+  const page = await open({ path: site, colorScheme: 'light' });
+  await page.waitForFunction(() => document.getElementById('app').__vue_app__);
+  await page.evaluate(() => { globalThis.isSameDocument = true; });
+  for (const [nth, snippet] of pages.entries()) {
+    await page.getByRole('link', { name: `Page ${nth}` }).click();
+    await page.locator(`#end-${nth}`).waitFor();
+    await expectWorking(page, snippet);
+  }
+  expect(await page.evaluate(() => globalThis.isSameDocument)).toBe(true);
+  await page.getByRole('switch').first().click();
+  await hasTheme(page.locator('iframe'), 'dark');
+  await screenshot(page, 'vitepress');
+
+  // A hydration mismatch is a console error.
+  for (const nth of [0, pages.length - 1]) {
+    await page.goto(`${site}page-${nth}.html`);
+    await page.waitForFunction(() => document.getElementById('app').__vue_app__ && globalThis.slotlab);
+    await expectWorking(page, pages[nth]);
+  }
+});
+
+test('the script tags and the API example run, and the guide has every fault that help lists', async ({ open }) => {
+  const example = snippets('js').find((snippet) => snippet.includes('lab.seek'));
+  const body = `${snippets('html').filter(isScriptTag).join('')}<div id="lab" style="height: 480px"></div>`;
+  const page = await open({ path: await serve({ 'index.html': html(body) }) });
+  const help = await page.evaluate(`(async () => { ${example}\n return lab.act('help'); })()`);
+  const names = help.filter((line) => !line.startsWith(' ')).map((line) => line.split(' ')[0]);
+  const queries = ['nodes', 'info', 'truth', 'service', 'packets', 'begin'];
+  const table = guide.slice(guide.indexOf('| Fault |')).split('\n\n')[0].replaceAll('\\|', '/');
+  const examples = table.split('\n').slice(2).flatMap((row) => row.split('|')[1].match(/(?<=[ ]`)[^`]+/g));
+  expect(examples.map((it) => it.split(' ')[0]).sort()).toEqual(names.filter((name) => !queries.includes(name)).sort());
+  const lines = examples.map((it) => it.replace(/NODE(\.\.\.)?/, '7002').replace('A / B', '7002 | rest'));
+  await page.evaluate(async (faults) => {
+    const lab = globalThis.slotlab.embed(document.getElementById('lab'));
+    for (const fault of faults) await lab.act(fault);
+  }, lines);
+});
+
+test('an element follows the site and its theme attribute, before and after it starts', async ({ open }) => {
+  const body = `${embedScript}<style>.dark { color: oklch(0.95 0 0) } * { transition: none !important }</style><slotlab-lab></slotlab-lab>`;
+  const page = await open({ path: await serve({ 'index.html': html(body) }), colorScheme: 'dark' });
+  const [element, frame] = [page.locator('slotlab-lab'), page.locator('iframe')];
+  const toggleSite = () => page.evaluate(() => document.documentElement.classList.toggle('dark'));
+  await hasTheme(frame, 'light');
+  await toggleSite();
+  await hasTheme(frame, 'dark');
+  await element.evaluate(({ lab }) => lab.run('set score 42'));
+  await hasTheme(frame, 'dark');
+  await toggleSite();
+  await hasTheme(frame, 'light');
+  await element.evaluate((it) => it.setAttribute('theme', 'dark'));
+  await hasTheme(frame, 'dark');
+  await element.evaluate((it) => it.removeAttribute('theme'));
+  await hasTheme(frame, 'light');
+  await element.evaluate((it) => it.setAttribute('theme', 'system'));
+  await hasTheme(frame, 'dark');
+  expect(await element.evaluate(({ lab }) => lab.run('get score'))).toContain('"42"');
+});
+
+test('the options of the build topic and the views reach the frame', async ({ open }) => {
+  const options = { topic: 'build', masters: '4', replicas: '0', hosts: '2', zones: '2', view: 'beliefs' };
+  const attributes = Object.entries(options).map(([name, value]) => `${name}="${value}"`).join(' ');
+  const page = await open({ path: await serve({ 'index.html': html(`${embedScript}<slotlab-lab ${attributes}></slotlab-lab>`) }) });
+  const { searchParams } = new URL(await page.locator('iframe').getAttribute('src'));
+  expect(Object.fromEntries(searchParams)).toMatchObject(options);
+});

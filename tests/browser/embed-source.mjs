@@ -1,0 +1,82 @@
+// An embed opens a project or exercise from files beside the article.
+
+import { execFileSync } from 'node:child_process';
+import { readFileSync } from 'node:fs';
+import { expect } from '@playwright/test';
+import { screenshot, test } from './harness.mjs';
+import { embedScript, html, project, serve } from './site.mjs';
+
+const compose = project['docker-compose.yml'];
+/** A line with a Korean word, in CP949. */
+const cp949 = (before) => Buffer.concat([Buffer.from(before), Buffer.from('c7d1b1db0a', 'hex')]);
+
+test('a Compose file brings its configuration and .env, in Windows encodings', async ({ open }) => {
+  const page = await open({
+    path: await serve({
+      'index.html': html(`${embedScript}<slotlab-lab src="my lab/cluster.yml" script="set score 42"></slotlab-lab><script>
+        globalThis.sizes = [];
+        document.querySelector('slotlab-lab').addEventListener('ready', ({ detail }) => sizes.push(detail.state.nodes.length));
+      </script>`),
+      'my lab/cluster.yml': Buffer.from(`\ufeff${compose.replace('./redis.conf', './${CONF}/redis.conf').replaceAll('\n', '\r\n')}`, 'utf16le'),
+      'my lab/.env': 'CONF=conf\n',
+      'my lab/conf/redis.conf': cp949(`${project['redis.conf']}\nmasteruser `),
+    }),
+  });
+  const run = (line) => page.evaluate((it) => document.querySelector('slotlab-lab').lab.run(it), line);
+  expect(await run('get score')).toContain('"42"');
+  expect((await run('config get masteruser')).join()).toContain('\\xed\\x95\\x9c\\xea\\xb8\\x80');
+  expect(await page.evaluate(() => globalThis.sizes)).toEqual([3]);
+  await screenshot(page, 'embed-source');
+});
+
+test('an exercise opens from its file, and a project from its zip', async ({ open }) => {
+  const root = new URL('../../', import.meta.url);
+  const page = await open({
+    path: await serve({
+      'index.html': html(`${embedScript}<slotlab-lab lab="./task.md"></slotlab-lab><slotlab-lab src="lab.zip" height="300"></slotlab-lab>`),
+      'task.md': readFileSync(new URL('www/lessons/en/two-masters.md', root)),
+      'lab.zip': execFileSync('git', ['archive', '--format=zip', 'HEAD', 'www/labs/three-masters'], { cwd: root }),
+    }),
+  });
+  const [work, { nodes }] = await page.evaluate(() => {
+    const [exercise, zipped] = [...document.querySelectorAll('slotlab-lab')].map(({ lab }) => lab);
+    return Promise.all([new Promise((resolve, reject) => {
+      exercise.on('work', resolve);
+      exercise.begin('Ada').catch(reject);
+    }), zipped.state()]);
+  });
+  expect([work.solved, nodes.length]).toEqual([0, 3]);
+});
+
+test('a missing, huge or invalid file is named with the reason', async ({ open }) => {
+  const page = await open({
+    path: await serve({
+      'index.html': html(embedScript),
+      'huge.yml': `${compose}\n#${'x'.repeat(1 << 20)}`,
+      'alone/compose.yml': compose,
+      'tab.yml': 'services:\n\ta: 1\n',
+      'notes.txt': '<b>Hello</b>',
+      'task.md': '---\ntitle: No task\n---\n',
+    }),
+  });
+  for (const [src, expected] of [
+    ['<b>gone.yml', /<b>gone\.yml\. .*not found/],
+    ['huge.yml', /huge\.yml\. .*1 MB/],
+    ['alone/compose.yml', /redis\.conf\. .*not found/],
+    ['tab.yml', /tab\.yml:2\. /],
+    ['notes.txt', /notes\.txt\. .*not a Compose file/],
+    ['task.md', /task\.md\. .*\d/],
+  ]) {
+    const { rejected, events, shown } = await page.evaluate(async (file) => {
+      const lab = globalThis.slotlab.embed(document.body, { src: file, lang: 'en' });
+      const messages = [];
+      lab.on('error', ({ message }) => messages.push(message));
+      const reason = await lab.state().catch(({ message }) => message);
+      const text = document.querySelector('[role=alert]')?.textContent;
+      lab.destroy();
+      return { rejected: reason, events: messages, shown: text };
+    }, src);
+    expect(rejected).toMatch(expected);
+    expect([...events, shown]).toEqual([rejected, rejected]);
+  }
+});

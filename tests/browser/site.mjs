@@ -1,0 +1,43 @@
+// A static site for the embedding tests, and the snippets of the guide.
+
+import { readFileSync } from 'node:fs';
+import { createServer } from 'node:http';
+import { extname } from 'node:path';
+import { home, listening } from './elsewhere.mjs';
+
+const TYPES = { '.html': 'text/html; charset=utf-8', '.js': 'text/javascript', '.css': 'text/css' };
+
+export const embedScript = `<script src="${home}embed.js"></script>`;
+
+/** @param {string} body */
+export const html = (body) => `<!doctype html><html lang="en"><meta name="viewport" content="width=device-width">
+  <title>An article</title><link rel="icon" href="data:,"><body>${body}</body></html>`;
+
+/**
+ * Serves files and returns the site's address. Like a single-page site, it answers unknown paths with index.html.
+ * @param {Record<string, string | Buffer>} files By path.
+ */
+export function serve(files) {
+  return listening(createServer((request, response) => {
+    const wanted = decodeURIComponent(new URL(request.url, home).pathname.slice(1));
+    const path = Object.hasOwn(files, wanted) ? wanted : 'index.html';
+    response.writeHead(200, { 'content-type': TYPES[extname(path)] ?? 'application/octet-stream' });
+    response.end(files[path]);
+  }));
+}
+
+/** The Compose file and configuration of a built-in lab, as an author's own files. */
+export const project = Object.fromEntries(['docker-compose.yml', 'redis.conf'].map((name) => (
+  [name, readFileSync(new URL(`../../www/labs/three-masters/${name}`, import.meta.url), 'utf8')]
+)));
+
+export const guide = readFileSync(new URL('../../docs/EMBED.md', import.meta.url), 'utf8');
+
+/** The guide's code blocks in a language, with the address of the Slotlab under test. @param {string} language */
+export function snippets(language) {
+  const blocks = [...guide.matchAll(/^(`{3,})(\S+)\n(.*?)\n\1$/gms)].filter((block) => block[2] === language);
+  return blocks.map((block) => block[3].replaceAll('https://YOUR-SLOTLAB/', home.href));
+}
+
+/** The root element of a frame, once it has this theme. @param {import('@playwright/test').Locator} frame */
+export const hasTheme = (frame, theme) => frame.contentFrame().locator(`html[data-theme=${theme}]`).waitFor({ state: 'attached' });
