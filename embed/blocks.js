@@ -26,7 +26,8 @@
     padding:2px 8px;border-radius:6px;background:#15171c;color:#fff;font:13px/1.6 system-ui,sans-serif;cursor:pointer}
     button:focus-visible{outline:3px solid #3b66e3;outline-offset:2px}button.done{background:#5a6068}
     button.busy{opacity:.6;cursor:progress}
-    div{border-top:1px solid #8886;margin-top:8px}div:empty{display:none}`;
+    div{border-top:1px solid #8886;margin-top:8px}div:empty{display:none}
+    @media(max-width:479px){.stacked{min-height:480px}}`;
 
   // The script that knows frames lies beside this one, and is loaded when somebody runs the first line.
   let frames;
@@ -83,6 +84,8 @@
     const createLab = (wanted) => {
       const isForeign = (file) => file && new URL(file, document.baseURI).origin !== location.origin;
       if ([wanted.src, wanted.lab].some(isForeign)) throw new Error('A code block can load files only from its own site.');
+      // On a phone the text is below the ring, which needs the extra height to stay visible between its nodes.
+      place.classList.toggle('stacked', wanted.view !== 'ring' && !wanted.controls);
       // An embed.js without setHome is too old to follow the site's theme by itself.
       const theme = globalThis.slotlab.setHome ? undefined : themeOf(block);
       return globalThis.slotlab.embed(place, { home: home(), theme, ...wanted });

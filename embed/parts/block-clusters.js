@@ -52,6 +52,7 @@
     if (cluster.shown?.block === block) return cluster.shown.lab;
     const { options } = cluster.blocks[0] ?? block;
     block.place.style.height = `${parseInt(String(options.height), 10)}px`;
+    block.place.className = cluster.shown?.block.place.className ?? '';
     const lab = cluster.shown ? await move(cluster.shown.lab, block, options, button) : block.createLab(options);
     cluster.shown = { block, lab };
     for (const { host } of cluster.blocks) Object.assign(host, { lab });

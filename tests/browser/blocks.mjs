@@ -115,5 +115,5 @@ test('on a phone the cluster of a code block has its text below the ring', async
   await lab.locator('.node.off').waitFor();
   const [stage, text] = [await lab.locator('.stage').boundingBox(), await lab.locator('.lead').boundingBox()];
   await screenshot(page, 'article-blocks-phone');
-  check(stage.y + stage.height <= text.y + 1 && text.width > 340, JSON.stringify({ stage, text }));
+  check(stage.y + stage.height <= text.y + 1 && text.width > 340 && stage.height > 180, JSON.stringify({ stage, text }));
 });
