@@ -48,6 +48,23 @@ test('an exercise opens from its file, and a project from its zip', async ({ ope
   expect([work.solved, nodes.length]).toEqual([0, 3]);
 });
 
+test('a saved run opens from its file, and undo does not lead to the default lab', async ({ open }) => {
+  const files = { 'index.html': html(`${embedScript}<div id="lab" style="height: 480px"></div>`), ...project };
+  const page = await open({ path: await serve(files) });
+  files['run.txt'] = await page.evaluate(async () => {
+    const lab = globalThis.slotlab.embed(document.getElementById('lab'), { src: 'docker-compose.yml' });
+    await lab.undo();
+    await lab.run('set score 42');
+    return lab.share().finally(lab.destroy);
+  });
+  const [reply, { nodes }] = await page.evaluate(() => {
+    const lab = globalThis.slotlab.embed(document.getElementById('lab'), { src: 'run.txt' });
+    return Promise.all([lab.run('get score'), lab.state()]);
+  });
+  expect(reply).toContain('"42"');
+  expect(nodes).toHaveLength(3);
+});
+
 test('a missing, huge or invalid file is named with the reason', async ({ open }) => {
   const page = await open({
     path: await serve({
@@ -55,6 +72,8 @@ test('a missing, huge or invalid file is named with the reason', async ({ open }
       'huge.yml': `${compose}\n#${'x'.repeat(1 << 20)}`,
       'alone/compose.yml': compose,
       'tab.yml': 'services:\n\ta: 1\n',
+      'web.yml': 'services:\n  web:\n    image: nginx\n',
+      'cut.zip': 'PK\x03\x04abc',
       'notes.txt': '<b>Hello</b>',
       'task.md': '---\ntitle: No task\n---\n',
     }),
@@ -64,6 +83,8 @@ test('a missing, huge or invalid file is named with the reason', async ({ open }
     ['huge.yml', /huge\.yml\. .*1 MB/],
     ['alone/compose.yml', /redis\.conf\. .*not found/],
     ['tab.yml', /tab\.yml:2\. /],
+    ['web.yml', /web\.yml(:\d+)?\. .*Redis/i],
+    ['cut.zip', /cut\.zip\. Reason/],
     ['notes.txt', /notes\.txt\. .*not a Compose file/],
     ['task.md', /task\.md\. .*\d/],
   ]) {
