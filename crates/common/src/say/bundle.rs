@@ -14,9 +14,9 @@ macro_rules! files {
             "controls" "shell" "terms" "notes" "steps" "lessons" "topics")
     };
     ($tag:literal later) => {
-        files!($tag: "later/class" "later/grade" "later/embed" "later/paste"
-            "later/assignment" "later/gradebook" "later/formats" "later/uploads" "later/hashing"
-            "later/views" "later/builder" "later/create" "later/explain")
+        files!($tag: "later/class" "later/grade" "later/embed" "later/embed-source"
+            "later/paste" "later/assignment" "later/gradebook" "later/formats" "later/uploads"
+            "later/hashing" "later/views" "later/builder" "later/create" "later/explain")
     };
     ($tag:literal: $($name:literal)*) => {
         concat!($(include_str!(concat!(
