@@ -18,7 +18,7 @@
   root.lang = (chosen('lang') ?? navigator.language).startsWith('ko') ? 'ko' : 'en';
   root.dataset.theme = chosen('theme') ?? (matchMedia('(prefers-color-scheme: light)').matches ? 'light' : 'dark');
 
-  const isNew = !framed && !location.hash && !asked.has('topic') && !Object.keys(kept).some((key) => /^slotlab\.(saved\.lab\.|lab\.|open|files)/.test(key));
+  const isNew = !framed && !location.hash && !asked.has('topic') && !asked.has('view') && !Object.keys(kept).some((key) => /^slotlab\.(saved\.lab\.|lab\.|open|files)/.test(key));
   const screen = document.getElementById(`screen-${root.lang}`);
   first.classList.toggle('other', !isNew);
   // Noted here, since modules come later than the screen; www/early.js does them in this order.

@@ -9,8 +9,8 @@ use crate::wire::EngineLink;
 use crate::{browser, carry, keyboard};
 use gloo_timers::callback::Timeout;
 use slotlab_seam::msg::Msg;
-use slotlab_seam::msg::hashing::HashMsg;
-use slotlab_seam::page::Topic;
+use slotlab_seam::msg::navigation::NavigationMsg;
+use slotlab_seam::page::NarrationPace;
 use slotlab_seam::wish::{Kept, Wish};
 use slotlab_seam::{Down, Farewell, Hello, Up};
 use yew::prelude::*;
@@ -39,8 +39,8 @@ pub(super) struct App {
     bell: Option<Bell>,
     /// Whether a record was written since the page was loaded.
     has_saved: bool,
-    /// The key that was last put into the address.
-    hashed_key: Option<String>,
+    /// The query that was last put into the address.
+    query: String,
 }
 
 impl Component for App {
@@ -65,7 +65,7 @@ impl Component for App {
             port: None,
             bell: None,
             has_saved: false,
-            hashed_key: None,
+            query: String::new(),
         }
     }
 
@@ -122,6 +122,7 @@ impl Component for App {
             PageEvent::NewEngine => {
                 self.wire = greet(ctx, &self.kept);
                 self.measure();
+                self.follow_address();
                 if self.port.is_some() {
                     self.wire.say(&Down::Door);
                 }
@@ -159,9 +160,7 @@ impl App {
         self.carry_out(Wish::Dress);
         events::listen(&link.callback(|input| input), &[&self.places.stage, &self.places.track]);
         self.measure();
-        if let Some(key) = carry::hashed_key() {
-            self.take(key.map_or(Msg::Topic(Topic::Hash), |key| Msg::Hash(HashMsg::Show(key))));
-        }
+        self.follow_address();
         // An address may have opened a dialog, which has the focus.
         let is_free = self.parts.iter().all(|it| it.outline.dialog.is_none());
         // Who is busy on the first screen stays there until it is handed over (www/early.js).
@@ -213,18 +212,28 @@ impl App {
         differs
     }
 
-    /// The address names the topic and the key, so that it can be reloaded and shared.
+    /// Opens the topic and the view that the address names.
+    fn follow_address(&mut self) {
+        let stored = self.kept.always.get(NarrationPace::STORAGE_KEY).map(String::as_str);
+        self.take(Msg::Navigate(NavigationMsg::Start(
+            carry::asked(),
+            NarrationPace::stored(stored),
+        )));
+    }
+
+    /// The address names the topic and the view, so that it can be reloaded and shared.
     fn update_address(&mut self) {
-        let view = self.parts.as_ref().and_then(|parts| parts.hashing.as_ref());
-        let key = view.map(|view| &view.keys[view.selected].0);
-        if key != self.hashed_key.as_ref() && self.kept.article.is_none() {
-            self.hashed_key = key.cloned();
-            carry::show_hashed_key(self.hashed_key.as_deref());
+        let Some(parts) = self.parts.as_ref().filter(|_| self.kept.article.is_none()) else {
+            return;
+        };
+        if parts.navigation.query != self.query {
+            self.query.clone_from(&parts.navigation.query);
+            carry::show_query(&self.query);
         }
     }
 
     fn paint(&mut self) {
-        if let Some(parts) = &self.parts {
+        if let Some(parts) = self.parts.as_ref().filter(|parts| parts.diagram.is_none()) {
             self.painter.paint(&self.places.canvas, parts);
         }
     }

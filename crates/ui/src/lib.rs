@@ -5,14 +5,16 @@
 //!
 //! Absent: meaning. What a thing is called, whether a button works and why not, is decided in `view`.
 
-use slotlab_ui_dialogs::{author, desk, drill, exercise, help, ledger, map, opening, paste, share};
+use slotlab_ui_dialogs::{
+    author, desk, drill, exercise, explanation, help, ledger, map, opening, paste, share,
+};
 use slotlab_ui_kit::{browser, carry, keyboard, term, wire};
 pub use slotlab_ui_kit::{parts, shared};
-use slotlab_ui_panels::{console, inspector, key_list, more, toast, top};
+use slotlab_ui_panels::{console, inspector, key_list, more, side_tabs, toast, top};
 pub use slotlab_ui_panels::{indent, rail};
 pub use slotlab_ui_stage::still;
-use slotlab_ui_stage::{embed, key_marks, menu, stage, traffic};
-use slotlab_ui_story::{chapters, lead, status, timeline};
+use slotlab_ui_stage::{diagram, embed, key_marks, menu, stage, traffic};
+use slotlab_ui_story::{chapters, create_steps, lead, navigation, status, timeline};
 
 mod app;
 mod events;

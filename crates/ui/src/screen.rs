@@ -4,10 +4,13 @@ use crate::author::AuthorDialog;
 use crate::browser;
 use crate::chapters::ChapterRow;
 use crate::console::ConsoleView;
+use crate::create_steps::StepBar;
 use crate::desk::DeskDialog;
+use crate::diagram::DiagramView;
 use crate::drill::DrillDialog;
 use crate::embed::EmbedDialog;
 use crate::exercise::{HandInDialog, OfferDialog};
+use crate::explanation::ExplanationDialog;
 use crate::help::Help;
 use crate::inspector::InspectorView;
 use crate::key_list::KeyListPanel;
@@ -17,12 +20,14 @@ use crate::ledger::Ledger;
 use crate::map::MapView;
 use crate::menu::NodeMenu;
 use crate::more::More;
+use crate::navigation::NavigationBar;
 use crate::opening::OpeningDialog;
 use crate::parts::Parts;
 use crate::paste::PasteDialog;
 use crate::pieces::take_after;
 use crate::rail::RailView;
 use crate::share::ShareDialog;
+use crate::side_tabs::SideTabs;
 use crate::stage::StageView;
 use crate::status::Notice;
 use crate::term::{self, Glossary};
@@ -30,8 +35,9 @@ use crate::timeline::TimelineRow;
 use crate::toast::ToastView;
 use crate::top::TopBar;
 use slotlab_seam::msg::Msg;
-use slotlab_seam::page::{Dialog, Panel, Panels};
+use slotlab_seam::page::{Dialog, Panel, Panels, Topic};
 use slotlab_seam::say::word;
+use slotlab_seam::view::navigation::{NavigationView, SideTab};
 use slotlab_seam::view::outline::Outline;
 use yew::prelude::*;
 
@@ -73,7 +79,7 @@ pub fn Screen(props: &ScreenProps) -> Html {
 }
 
 /// How many components it has while no dialog is open.
-pub(super) const PIECES: usize = 11;
+pub(super) const PIECES: usize = 12;
 
 /// Within it, terms explain themselves.
 pub(super) fn with_terms(ScreenProps { parts, on_msg, .. }: &ScreenProps, inner: Html) -> Html {
@@ -84,19 +90,34 @@ pub(super) fn with_terms(ScreenProps { parts, on_msg, .. }: &ScreenProps, inner:
 
 pub(super) fn layout(ScreenProps { parts, acts, places, on_msg, .. }: &ScreenProps) -> Html {
     let Outline { lang, theme, open, ref article, .. } = *parts.outline;
+    let navigation = &parts.navigation;
+    let class = classes!(
+        classes(&parts.outline),
+        layout_classes(navigation),
+        parts.diagram.is_some().then_some("has-diagram")
+    );
     html! {
-        <div class={classes(&parts.outline)} onpointermove={Callback::from(term::remember)}>
+        <div {class} onpointermove={Callback::from(term::remember)}>
             // A link: whoever types without looking presses no button with a space.
             <a class="skip to-step" href="#next-step" onclick={to_next_step}>{ word(lang, "shell-to-step") }</a>
             <a class="skip" href="#stage">{ word(lang, "skip-to-stage") }</a>
             <TopBar top={&parts.top} shelf={&parts.shelf} undo={&parts.undo} {open} framed={article.is_some()} learns={parts.class.is_some()}
                 in_assignment={parts.class.iter().any(|class| class.assignment.is_some())} {lang} {theme} {on_msg} />
+            <NavigationBar {navigation} in_lesson={parts.class.is_some()} {lang} {on_msg} />
+            if !navigation.tabs.is_empty() { <SideTabs {navigation} {lang} {on_msg} /> }
             <RailView open={open.has(Panel::Files)} rail={&parts.rail} guest={&parts.guest} {lang} {on_msg} />
             <div class="scene"><div class="set">
-                <Lead drafting={parts.outline.drafting} has_assignment={parts.outline.has_assignment} class={&parts.class} hashing={parts.hashing.clone()} task={article.as_ref().map(|article| article.task.clone())} guest={&parts.guest} advice={&parts.advice} telling={&parts.telling} card={&parts.card} steps={&parts.steps} partition={&parts.partition} caption={&parts.caption} {lang} {on_msg} />
+                <Lead drafting={parts.outline.drafting} has_assignment={parts.outline.has_assignment} class={&parts.class} hashing={parts.hashing.clone()}
+                    builder={parts.builder.clone()} hints={parts.hints.clone()} pace={navigation.pace.filter(|_| article.is_none())}
+                    task={article.as_ref().map(|article| article.task.clone())} guest={&parts.guest} advice={&parts.advice} telling={&parts.telling} card={&parts.card} steps={&parts.steps} partition={&parts.partition} caption={&parts.caption} {lang} {on_msg} />
                 <ToastView undo={&parts.undo} {on_msg} />
+                if !navigation.shows(SideTab::Text) { <p class="step-line" role="status">{ current_step(parts) }</p> }
                 <main class="stage" id="stage" tabindex="-1" ref={places.stage.clone()} aria-label={word(lang, "stage")}>
-                    <StageView stage={&parts.stage} packets={&parts.packets} {acts} {lang} {on_msg} />
+                    if parts.diagram.is_some() {
+                        <DiagramView key={navigation.view.name()} diagram={&parts.diagram} {lang} {on_msg} />
+                    } else {
+                        <StageView stage={&parts.stage} packets={&parts.packets} {acts} {lang} {on_msg} />
+                    }
                     <canvas class="traffic" ref={places.canvas.clone()} aria-hidden="true" />
                     { for parts.hashing.iter().map(|it| key_marks::layer(&it.marks)) }
                     <NodeMenu menu={&parts.menu} {lang} {on_msg} />
@@ -107,6 +128,7 @@ pub(super) fn layout(ScreenProps { parts, acts, places, on_msg, .. }: &ScreenPro
             <ChapterRow chapters={&parts.chapters} bar={parts.moment.bar} {lang} {on_msg} />
             <TimelineRow timeline={&parts.timeline} transport={*parts.transport} moment={&parts.moment} {lang}
                 track={places.track.clone()} {on_msg} />
+            if parts.builder.is_some() { <StepBar builder={&parts.builder} {lang} {on_msg} /> }
             <ConsoleView console={&parts.console} {lang} {on_msg} />
             <Notice notice={&parts.notice} {lang} {on_msg} />
             { dialog(parts, on_msg) }
@@ -121,10 +143,13 @@ pub(super) fn layout(ScreenProps { parts, acts, places, on_msg, .. }: &ScreenPro
 fn dialog(parts: &Parts, on_msg: &Callback<Msg>) -> Html {
     let Outline { lang, theme, .. } = *parts.outline;
     match parts.outline.dialog {
-        None => html! {},
+        None => match &*parts.explanation {
+            Some(it) => html! { <ExplanationDialog explanation={it.clone()} {lang} {on_msg} /> },
+            None => html! {},
+        },
         Some(Dialog::Help) => html! { <Help {lang} deeds={&parts.deeds} {on_msg} /> },
         Some(Dialog::More) => {
-            html! { <More framed={parts.outline.article.is_some()} {lang} {theme} {on_msg} /> }
+            html! { <More framed={parts.outline.article.is_some()} navigation={parts.navigation.clone()} {lang} {theme} {on_msg} /> }
         }
         Some(Dialog::Share) => match &*parts.share {
             Some(share) => html! { <ShareDialog share={share.clone()} {lang} {on_msg} /> },
@@ -175,7 +200,7 @@ fn dialog(parts: &Parts, on_msg: &Callback<Msg>) -> Html {
 /// To the button of the first steps or of a lesson that is next. Where there is none, the style sheet hides the link.
 fn to_next_step(event: MouseEvent) {
     event.prevent_default();
-    browser::focus_on(".first .cur .btn, .next-step .btn, .class .on .pri");
+    browser::focus_on(".first .cur .btn, .next-step .btn, .class .on .pri, .pace .btn");
 }
 
 fn classes(outline: &Outline) -> Classes {
@@ -194,4 +219,38 @@ fn classes(outline: &Outline) -> Classes {
         console.then_some("has-console"),
         node.then_some("has-node")
     )
+}
+
+/// Where the panels are, and which parts of the page are hidden.
+fn layout_classes(navigation: &NavigationView) -> Classes {
+    let behind = |tab: SideTab, class: &'static str| (!navigation.shows(tab)).then_some(class);
+    classes!(
+        navigation.panel_layout.class(),
+        behind(SideTab::Text, "behind-text"),
+        behind(SideTab::Files, "behind-files"),
+        behind(SideTab::Node, "behind-node"),
+        behind(SideTab::KeyList, "behind-key-list"),
+        (navigation.topic == Topic::Build).then_some("builds"),
+        (!navigation.query.is_empty()).then_some("navigated"),
+        navigation.hides_time.then_some("hides-time"),
+        navigation.hides_tools.then_some("hides-tools")
+    )
+}
+
+/// One line that stands for the text while another tab covers it.
+fn current_step(parts: &Parts) -> String {
+    let titles = [
+        parts.hashing.as_ref().map(|it| &it.spoken),
+        parts.telling.as_ref().map(|it| &it.title),
+        parts.class.as_ref().map(|it| &it.title),
+        parts.card.as_ref().map(|it| &it.title),
+        Some(&parts.caption.text),
+    ];
+    titles
+        .into_iter()
+        .flatten()
+        .next()
+        .filter(|_| parts.builder.is_none())
+        .cloned()
+        .unwrap_or_default()
 }

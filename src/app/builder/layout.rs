@@ -48,7 +48,14 @@ pub(crate) enum LayoutError {
 
 impl Default for ClusterLayout {
     fn default() -> ClusterLayout {
-        ClusterLayout { masters: 3, replicas: 1, hosts: 3, zones: 1, timeout_ms: 5000, moved: BTreeMap::new() }
+        ClusterLayout {
+            masters: 3,
+            replicas: 1,
+            hosts: 3,
+            zones: 1,
+            timeout_ms: 5000,
+            moved: BTreeMap::new(),
+        }
     }
 }
 
@@ -117,11 +124,17 @@ impl ClusterLayout {
     }
 
     /// The layout with another value. Hosts and zones shrink to fit, and other nodes or hosts undo the moves.
-    pub(super) fn with(&self, field: LayoutField, text: &str) -> Result<ClusterLayout, LayoutError> {
+    pub(super) fn with(
+        &self,
+        field: LayoutField,
+        text: &str,
+    ) -> Result<ClusterLayout, LayoutError> {
         let range = self.range(field);
         let value = match text.trim().parse::<usize>() {
             Ok(value) if range.contains(&value) => value,
-            Ok(..MIN_MASTERS) if field == LayoutField::Masters => return Err(LayoutError::TooFewMasters),
+            Ok(..MIN_MASTERS) if field == LayoutField::Masters => {
+                return Err(LayoutError::TooFewMasters);
+            }
             _ => return Err(LayoutError::OutOfRange(field, range)),
         };
         let mut next = self.clone();
@@ -155,7 +168,8 @@ impl ClusterLayout {
             !is_optional || self.get(*field) != ClusterLayout::default().get(*field)
         };
         let told = FIELDS.into_iter().filter(is_told);
-        let mut pairs: Vec<_> = told.map(|(field, name)| (name, self.get(field).to_string())).collect();
+        let mut pairs: Vec<_> =
+            told.map(|(field, name)| (name, self.get(field).to_string())).collect();
         let moves = self.moved.iter().map(|(node, host)| format!("{}:{}", port(*node), host + 1));
         pairs.extend(self.has_moves().then(|| ("moved", moves.collect::<Vec<_>>().join(","))));
         pairs
@@ -163,7 +177,8 @@ impl ClusterLayout {
 
     /// Reads what [`ClusterLayout::to_pairs`] writes. An invalid value keeps its default, and the first is reported.
     pub(super) fn from_pairs(pairs: &[(String, String)]) -> (ClusterLayout, Option<LayoutError>) {
-        let value = |name: &str| pairs.iter().find(|(own, _)| own == name).map(|(_, it)| it.as_str());
+        let value =
+            |name: &str| pairs.iter().find(|(own, _)| own == name).map(|(_, it)| it.as_str());
         // Up to 100 masters fit before the replicas are known.
         let mut layout = ClusterLayout { replicas: 0, ..ClusterLayout::default() };
         let mut error = None;
@@ -175,7 +190,8 @@ impl ClusterLayout {
             }
         }
         for entry in value("moved").into_iter().flat_map(|list| list.split(',')) {
-            let index = |text: &str, first: usize| text.trim().parse::<usize>().ok()?.checked_sub(first);
+            let index =
+                |text: &str, first: usize| text.trim().parse::<usize>().ok()?.checked_sub(first);
             let parts = entry.split_once(':');
             let found = parts.and_then(|(node, host)| index(node, FIRST_PORT).zip(index(host, 1)));
             if !found.is_some_and(|(node, host)| layout.move_node(node, host)) {

@@ -60,7 +60,8 @@ impl Builder {
     pub(crate) fn restore(kept: &Kept) -> Builder {
         let Some(stored) = kept.always.get(STORAGE_KEY) else { return Builder::default() };
         let pairs = stored.split('&').filter_map(|pair| pair.split_once('='));
-        let pairs: Vec<_> = pairs.map(|(name, value)| (name.to_owned(), value.to_owned())).collect();
+        let pairs: Vec<_> =
+            pairs.map(|(name, value)| (name.to_owned(), value.to_owned())).collect();
         Builder::of_pairs(&pairs)
     }
 
@@ -108,7 +109,9 @@ impl Builder {
                 self.typed = Some((field, text));
             }
             BuildMsg::Select(node) => {
-                let nodes = self.steps().map_or(self.layout.nodes(), |steps| steps.transcript.plan.nodes.len());
+                let nodes = self
+                    .steps()
+                    .map_or(self.layout.nodes(), |steps| steps.transcript.plan.nodes.len());
                 self.selected = Some(node).filter(|node| *node < nodes);
             }
             BuildMsg::ResetMoves => {
@@ -172,19 +175,33 @@ impl Builder {
                 }
             }
             (CreateStepsMsg::OnThreeHosts, Screen::Steps(steps)) => {
-                let numbers = [("masters", steps.transcript.plan.masters().len()), ("replicas", steps.replicas())];
-                let other = Builder::of_pairs(&numbers.map(|(name, it)| (name.to_owned(), it.to_string())));
+                let numbers = [
+                    ("masters", steps.transcript.plan.masters().len()),
+                    ("replicas", steps.replicas()),
+                ];
+                let other =
+                    Builder::of_pairs(&numbers.map(|(name, it)| (name.to_owned(), it.to_string())));
                 let other = other.simulate(lang, Source::Hypothetical);
-                self.open(other.map(|mut other| { other.step = Step::Affinity; other }), cx);
+                self.open(
+                    other.map(|mut other| {
+                        other.step = Step::Affinity;
+                        other
+                    }),
+                    cx,
+                );
             }
             (CreateStepsMsg::Go(step), Screen::Steps(steps)) => {
                 steps.go(step);
                 cx.effects.push(Wish::Top);
             }
-            (CreateStepsMsg::Line(line), Screen::Steps(steps)) => self.selected = steps.go_to_line(line),
+            (CreateStepsMsg::Line(line), Screen::Steps(steps)) => {
+                self.selected = steps.go_to_line(line)
+            }
             (CreateStepsMsg::Swap, Screen::Steps(steps)) => steps.next_swap(),
             (CreateStepsMsg::AllLines(all), Screen::Steps(steps)) => steps.has_all_lines = all,
-            (CreateStepsMsg::Play(plays), Screen::Steps(steps)) => steps.playing = plays.then_some(0),
+            (CreateStepsMsg::Play(plays), Screen::Steps(steps)) => {
+                steps.playing = plays.then_some(0)
+            }
             _ => {}
         }
     }
@@ -204,7 +221,8 @@ impl Builder {
     /// Goes to the step of the output line with this text, if there is one.
     fn go_to_text(&mut self, text: &str) {
         if let Screen::Steps(steps) = &mut self.screen
-            && let Some(line) = steps.transcript.lines.iter().position(|line| line.text == text.trim_end())
+            && let Some(line) =
+                steps.transcript.lines.iter().position(|line| line.text == text.trim_end())
         {
             self.selected = steps.go_to_line(line);
         }

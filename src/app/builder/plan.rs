@@ -25,7 +25,14 @@ pub(crate) struct PlannedNode {
 
 impl PlannedNode {
     pub(super) fn new(host: &str, port: &str, id: NodeId) -> PlannedNode {
-        PlannedNode { host: host.into(), port: port.into(), id, slots: None, draft: None, master: None }
+        PlannedNode {
+            host: host.into(),
+            port: port.into(),
+            id,
+            slots: None,
+            draft: None,
+            master: None,
+        }
     }
     pub(crate) fn address(&self) -> String {
         format!("{}:{}", self.host, self.port)
@@ -150,7 +157,9 @@ impl Plan {
         let shard: Vec<usize> = std::iter::once(master).chain(replicas).collect();
         let hosts: Vec<&str> = shard.iter().map(|node| self.nodes[*node].host.as_str()).collect();
         // Pasted output may lack the ids; any distinct ones give the same score.
-        let id = |nth: usize| NodeId(std::array::from_fn(|at| if at < 2 { (nth >> (8 * at)) as u8 } else { 0 }));
+        let id = |nth: usize| {
+            NodeId(std::array::from_fn(|at| if at < 2 { (nth >> (8 * at)) as u8 } else { 0 }))
+        };
         let ids: Vec<NodeId> = (0..shard.len()).map(id).collect();
         let masters: Vec<_> = (0..shard.len()).map(|nth| (0 < nth).then_some(ids[0])).collect();
         Placement::new(&hosts, &ids, &masters).score()
@@ -162,8 +171,10 @@ impl Plan {
     /// The shortest part of the addresses that tells the nodes apart.
     pub(crate) fn names(&self) -> Vec<String> {
         let parts: [fn(&PlannedNode) -> String; 2] = [|it| it.port.clone(), |it| it.host.clone()];
-        let named = |part: fn(&PlannedNode) -> String| self.nodes.iter().map(part).collect::<Vec<_>>();
-        let differ = |names: &Vec<String>| (0..names.len()).all(|n| !names[..n].contains(&names[n]));
+        let named =
+            |part: fn(&PlannedNode) -> String| self.nodes.iter().map(part).collect::<Vec<_>>();
+        let differ =
+            |names: &Vec<String>| (0..names.len()).all(|n| !names[..n].contains(&names[n]));
         parts.into_iter().map(named).find(differ).unwrap_or_else(|| named(PlannedNode::address))
     }
 }

@@ -34,7 +34,11 @@ pub(super) fn plan(layout: &ClusterLayout) -> Plan {
 /// The command that makes the plan.
 pub(crate) fn create_command(layout: &ClusterLayout, plan: &Plan) -> String {
     let addresses: Vec<String> = plan.nodes.iter().map(PlannedNode::address).collect();
-    format!("redis-cli --cluster create {} --cluster-replicas {}", addresses.join(" "), layout.replicas)
+    format!(
+        "redis-cli --cluster create {} --cluster-replicas {}",
+        addresses.join(" "),
+        layout.replicas
+    )
 }
 
 fn service(node: usize) -> String {
@@ -47,14 +51,17 @@ pub(super) fn files(layout: &ClusterLayout, plan: &Plan, lang: Lang) -> Files {
         "cluster-enabled yes\ncluster-config-file nodes.conf\ncluster-node-timeout {}\nappendonly yes\n",
         layout.timeout_ms
     );
-    let mut files =
-        Files::new().with("docker-compose.yml", compose_file(layout, plan, lang)).with("redis.conf", conf);
+    let mut files = Files::new()
+        .with("docker-compose.yml", compose_file(layout, plan, lang))
+        .with("redis.conf", conf);
     let ids = plan.nodes.iter().enumerate().map(|(node, planned)| (service(node), planned.id));
     let mut lab = LabFile { project: "cluster".into(), ids: ids.gather(), ..LabFile::default() };
     write_lab(&mut files, &lab, layout);
     if layout.has_moves() {
         files.insert("create.sh", script(layout, plan, lang));
-    } else if let Some(at) = compose::read(&files).spec.and_then(|spec| simulation::planned_at(&spec)) {
+    } else if let Some(at) =
+        compose::read(&files).spec.and_then(|spec| simulation::planned_at(&spec))
+    {
         lab.start_ms = lab.start_ms + PLAN_SECOND * 1000 + 500 - at.unix_ms();
         write_lab(&mut files, &lab, layout);
     }
@@ -90,14 +97,21 @@ fn compose_file(layout: &ClusterLayout, plan: &Plan, lang: Lang) -> String {
              network_mode: \"service:{host}\"\n"
         );
     }
-    text += &format!("  create:\n    image: {IMAGE}\n    networks:\n      - cluster\n    depends_on:\n");
+    text += &format!(
+        "  create:\n    image: {IMAGE}\n    networks:\n      - cluster\n    depends_on:\n"
+    );
     text.extend((0..layout.nodes()).map(|node| format!("      - {}\n", service(node))));
     text += &if layout.has_moves() {
         "    volumes:\n      - ./create.sh:/create.sh:ro\n    command: sh /create.sh\n".to_owned()
     } else {
-        format!("    command: >-\n      sh -c \"sleep 3 && {} --cluster-yes\"\n", create_command(layout, plan))
+        format!(
+            "    command: >-\n      sh -c \"sleep 3 && {} --cluster-yes\"\n",
+            create_command(layout, plan)
+        )
     };
-    text + &format!("\nnetworks:\n  cluster:\n    ipam:\n      config:\n        - subnet: {SUBNET}\n")
+    text + &format!(
+        "\nnetworks:\n  cluster:\n    ipam:\n      config:\n        - subnet: {SUBNET}\n"
+    )
 }
 
 /// The commands that create would send, with the roles of the plan at the addresses after the moves.
@@ -106,7 +120,9 @@ fn script(layout: &ClusterLayout, plan: &Plan, lang: Lang) -> String {
     let cluster = |node: usize| format!("redis-cli -h {} -p {} cluster", address(node), port(node));
     let mut lines = vec![format!("# {}", word(lang, "build-file-script")), "sleep 3".into()];
     for (node, planned) in plan.nodes.iter().enumerate() {
-        let slots = planned.slots.map(|(first, last)| format!("{} addslotsrange {first} {last}", cluster(node)));
+        let slots = planned
+            .slots
+            .map(|(first, last)| format!("{} addslotsrange {first} {last}", cluster(node)));
         lines.extend(slots);
         lines.push(format!("{} set-config-epoch {}", cluster(node), node + 1));
     }

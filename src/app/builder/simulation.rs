@@ -41,7 +41,8 @@ impl CreateOutput {
         let What::Output(output) = &entry.what else { return };
         let text = String::from_utf8_lossy(&output.bytes);
         if let Some(start) = text.find(FIRST_LINE) {
-            *self = CreateOutput { text: text[start..].to_owned(), began: Some((entry.at, entry.who)) };
+            *self =
+                CreateOutput { text: text[start..].to_owned(), began: Some((entry.at, entry.who)) };
         } else if self.began.is_some_and(|(_, who)| who == entry.who) {
             self.text += &text;
         }
@@ -100,10 +101,13 @@ fn create_anew(spec: &Spec, replicas: usize) -> Option<CreateOutput> {
     let password = server.config.requirepass.iter().flat_map(|it| ["-a".to_owned(), it.clone()]);
     let options = ["--cluster-replicas", &replicas.to_string(), "--cluster-yes"].map(str::to_owned);
     let command = ["--cluster", "create"].map(str::to_owned).into_iter();
-    let argv = password.chain(command).chain(address::for_a_cluster(&spec)).chain(options).collect();
+    let argv =
+        password.chain(command).chain(address::for_a_cluster(&spec)).chain(options).collect();
     let (mut output, mut world) = (CreateOutput::default(), World::new(&spec, Seed(SEED)));
     world.run_until(spec.start + World::made_within(&spec) + Millis::from_s(3), &mut ());
-    world.apply(&Action::RunJob { at: Place::Container(first), argv, stdin: None }, &mut output).ok()?;
+    world
+        .apply(&Action::RunJob { at: Place::Container(first), argv, stdin: None }, &mut output)
+        .ok()?;
     output.follow(&mut world, Millis::from_s(3), |output| output.began.is_some());
     output.finish(world)
 }

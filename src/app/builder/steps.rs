@@ -79,7 +79,15 @@ pub(crate) struct CreateSteps {
 impl CreateSteps {
     fn new(transcript: Transcript, source: Source, spec: Option<Spec>) -> CreateSteps {
         let step = Step::ALL[transcript.failure().and_then(|line| line.step).unwrap_or(0)];
-        CreateSteps { transcript, source, spec, step, swap: None, has_all_lines: false, playing: None }
+        CreateSteps {
+            transcript,
+            source,
+            spec,
+            step,
+            swap: None,
+            has_all_lines: false,
+            playing: None,
+        }
     }
 
     pub(super) fn pasted(text: &str) -> Result<CreateSteps, TranscriptError> {
@@ -95,7 +103,8 @@ impl CreateSteps {
     }
 
     pub(super) fn simulated(spec: &Spec, replicas: usize, source: Source) -> Option<CreateSteps> {
-        let output = (spec.servers().count() <= MAX_NODES).then(|| simulation::run_create(spec, replicas))??;
+        let output = (spec.servers().count() <= MAX_NODES)
+            .then(|| simulation::run_create(spec, replicas))??;
         CreateSteps::of_output(&output, source, spec)
     }
 
@@ -104,7 +113,8 @@ impl CreateSteps {
         if let Some(output) = CreateOutput::find(run.timeline().whole_log()) {
             return CreateSteps::of_output(&output, Source::Lab, run.built());
         }
-        let (servers, masters) = (run.built().servers().count(), run.world().service().owners().len());
+        let (servers, masters) =
+            (run.built().servers().count(), run.world().service().owners().len());
         let replicas = (servers / masters.max(3)).saturating_sub(1);
         CreateSteps::simulated(run.built(), replicas, Source::Hypothetical)
     }

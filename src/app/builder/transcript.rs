@@ -25,7 +25,8 @@ const DETAILS: [&str; 8] = [
     "Using ",
 ];
 /// How lines begin that report a failure.
-const FAILURES: [&str; 5] = ["[ERR]", "*** ", "Could not connect", "may be unreachable", "Invalid address"];
+const FAILURES: [&str; 5] =
+    ["[ERR]", "*** ", "Could not connect", "may be unreachable", "Invalid address"];
 
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub(crate) struct Line {
@@ -57,7 +58,8 @@ impl Transcript {
             return Err(TranscriptError::TooLong);
         }
         let text = without_colours(text).replace('\u{a0}', " ");
-        let texts: Vec<&str> = text.split(['\n', '\r']).map(without_prefix).filter(|it| !it.is_empty()).collect();
+        let texts: Vec<&str> =
+            text.split(['\n', '\r']).map(without_prefix).filter(|it| !it.is_empty()).collect();
         let mut reader = Reader::default();
         // The first list of nodes has the order of the arguments.
         for (id, address) in texts.iter().filter_map(|line| node_heading(line)) {
@@ -70,7 +72,9 @@ impl Transcript {
         }
         texts.into_iter().for_each(|line| reader.read(line));
         let transcript = reader.finish();
-        let is_create = |line: &Line| line.is_failure || line.step.is_some_and(|it| (1..PLAN_STEP).contains(&it));
+        let is_create = |line: &Line| {
+            line.is_failure || line.step.is_some_and(|it| (1..PLAN_STEP).contains(&it))
+        };
         match transcript.lines.iter().any(is_create) {
             _ if MAX_NODES < transcript.plan.nodes.len() => Err(TranscriptError::TooLong),
             true => Ok(transcript),
@@ -92,7 +96,8 @@ impl Transcript {
 /// The line from where redis-cli's own text begins.
 fn without_prefix(line: &str) -> &str {
     let line = line.trim_start_matches('\u{feff}').trim_end();
-    let line = line.split_once('|').map_or(line, |(_, rest)| rest.strip_prefix(' ').unwrap_or(rest));
+    let line =
+        line.split_once('|').map_or(line, |(_, rest)| rest.strip_prefix(' ').unwrap_or(rest));
     let known = CREATE_LINES.iter().filter_map(|(start, _)| line.find(start));
     let headings = ["M: ", "S: "].into_iter().filter_map(|start| line.find(start));
     let headings = headings.filter(|at| node_heading(&line[*at..]).is_some());
@@ -138,9 +143,11 @@ impl Reader {
             self.current = None;
         }
         let is_failure = FAILURES.iter().any(|part| text.contains(part));
-        let is_wait = self.step == MEET_STEP && text.trim().trim_matches('.').split(' ').count() == 1;
+        let is_wait =
+            self.step == MEET_STEP && text.trim().trim_matches('.').split(' ').count() == 1;
         let is_detail = is_wait || DETAILS.iter().any(|part| text.contains(part));
-        let step = (known.is_some() || heading.is_some() || is_failure || is_detail).then_some(self.step);
+        let step =
+            (known.is_some() || heading.is_some() || is_failure || is_detail).then_some(self.step);
         let nodes = if step.is_some() { self.take_values(text) } else { Vec::new() };
         self.transcript.lines.push(Line { text: text.to_owned(), step, nodes, is_failure });
     }
@@ -184,7 +191,9 @@ impl Reader {
             nodes[master].slots.get_or_insert(*range);
         }
         for (line, range) in ranges {
-            transcript.lines[line].nodes.extend(nodes.iter().position(|node| node.slots == Some(range)));
+            transcript.lines[line]
+                .nodes
+                .extend(nodes.iter().position(|node| node.slots == Some(range)));
         }
         transcript
     }

@@ -13,7 +13,9 @@ pub(crate) fn command_before(run: &Run, at: Time) -> Option<(&Entry, &str)> {
     let log = run.log();
     let typed = until(run.index().typed(), log.len()).iter().rev().map(|place| &log[*place]);
     typed.filter(|entry| entry.at <= at).find_map(|entry| match &entry.what {
-        What::Action(Action::Type { line, .. } | Action::Shell { line, .. }) => Some((entry, line.as_str())),
+        What::Action(Action::Type { line, .. } | Action::Shell { line, .. }) => {
+            Some((entry, line.as_str()))
+        }
         _ => None,
     })
 }

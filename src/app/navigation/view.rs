@@ -10,7 +10,8 @@ use crate::seam::view::navigation::NavigationView;
 pub(crate) fn draw(session: &Session) -> NavigationView {
     let (state, is_embedded) = (&session.navigation, session.article.is_some());
     let (tabs, front) = session.side_tabs();
-    let is_untouched = session.run.as_ref().is_none_or(|run| run.timeline().horizon() <= run.zero());
+    let is_untouched =
+        session.run.as_ref().is_none_or(|run| run.timeline().horizon() <= run.zero());
     let reads_lesson = session.class.at.as_ref().is_some_and(|at| at.stage != PartPhase::Work);
     NavigationView {
         topic: state.topic,

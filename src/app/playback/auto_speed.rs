@@ -276,7 +276,14 @@ impl Director {
     fn plan(&self, now: Time, next: Next) -> Option<Leg> {
         let landed = self.beat.map_or(now, |beat| beat.at.plus_micros(AIR_US));
         let longest = if self.is_hurried { HURRIED_US } else { u64::MAX };
-        let leg = |to, lasts: u64, soft| Leg { from: now, to, began: self.clock, lasts: lasts.min(longest), soft, next };
+        let leg = |to, lasts: u64, soft| Leg {
+            from: now,
+            to,
+            began: self.clock,
+            lasts: lasts.min(longest),
+            soft,
+            next,
+        };
         let left = self.stands().saturating_sub(self.clock - self.since);
         let flies = self.beat.is_some_and(|beat| beat.pace == Pace::Packets) && now < landed;
         match next {

@@ -26,14 +26,21 @@ impl Playback {
     }
 
     /// Gives the beat that has just come on the screen its time. Only where `can_wait` is there a Next button.
-    pub(super) fn pace_beat(&mut self, run: &Run, lang: Lang, before: Option<Beat>, can_wait: bool) {
+    pub(super) fn pace_beat(
+        &mut self,
+        run: &Run,
+        lang: Lang,
+        before: Option<Beat>,
+        can_wait: bool,
+    ) {
         let Some(beat) = self.director.beat().copied() else { return };
-        let kind = |beat: Beat| Some(run.stories().all().nth(beat.of.0)?.chapters.get(beat.of.1)?.kind);
+        let kind =
+            |beat: Beat| Some(run.stories().all().nth(beat.of.0)?.chapters.get(beat.of.1)?.kind);
         match self.pace {
             NarrationPace::Quick => {}
-            NarrationPace::Step if can_wait => self.pause(),
             // A second vote has the text of the first.
             _ if before.and_then(kind) == kind(beat) => {}
+            NarrationPace::Step if can_wait => self.pause(),
             _ => self.director.hold_for(reading_time(run, lang, beat).unwrap_or(0)),
         }
     }

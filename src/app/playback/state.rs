@@ -68,7 +68,12 @@ impl Playback {
     }
     /// Another run is on the page, and stands still; the wall's clock goes on.
     pub(crate) fn renew(&mut self) {
-        *self = Playback { playing: false, wall: self.wall, pace: self.pace, ..Playback::new(self.tempo) };
+        *self = Playback {
+            playing: false,
+            wall: self.wall,
+            pace: self.pace,
+            ..Playback::new(self.tempo)
+        };
     }
     pub(crate) fn play(&mut self) {
         self.playing = true;

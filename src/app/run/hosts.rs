@@ -34,7 +34,9 @@ pub(crate) fn guess_matters(spec: &Spec) -> bool {
 
 /// `zone-a` to `zone-z`, then numbers.
 pub(crate) fn zone_name(zone: usize) -> String {
-    ('a'..='z').nth(zone).map_or_else(|| format!("zone-{}", zone + 1), |letter| format!("zone-{letter}"))
+    ('a'..='z')
+        .nth(zone)
+        .map_or_else(|| format!("zone-{}", zone + 1), |letter| format!("zone-{letter}"))
 }
 
 /// The first name `host-N` that none of these hosts has.
@@ -53,7 +55,8 @@ fn declarations(spec: &Spec, hosts: &[Host]) -> Vec<DeclaredHost> {
     };
     let declare = |host: &Host| {
         let services: Vec<String> = host.servers.iter().filter_map(name).collect();
-        (!services.is_empty()).then(|| DeclaredHost::new(host.name.clone(), host.zone.clone(), services))
+        (!services.is_empty())
+            .then(|| DeclaredHost::new(host.name.clone(), host.zone.clone(), services))
     };
     hosts.iter().filter_map(declare).collect()
 }
@@ -96,7 +99,11 @@ impl Run {
             };
             let servers: Vec<ContainerIx> = listed.filter(is_first).collect();
             if !servers.is_empty() {
-                hosts.push(Host { name: declared.name.clone(), zone: declared.zone.clone(), servers });
+                hosts.push(Host {
+                    name: declared.name.clone(),
+                    zone: declared.zone.clone(),
+                    servers,
+                });
             }
         }
         for &ix in self.servers() {
@@ -105,7 +112,11 @@ impl Run {
             }
             let known = self.neighbours(ix).into_iter().find_map(|it| host_of[usize::from(it.0)]);
             if known.is_none() {
-                hosts.push(Host { name: free_name(&hosts), zone: String::new(), servers: Vec::new() });
+                hosts.push(Host {
+                    name: free_name(&hosts),
+                    zone: String::new(),
+                    servers: Vec::new(),
+                });
             }
             let host = known.unwrap_or(hosts.len() - 1);
             host_of[usize::from(ix.0)] = Some(host);
@@ -120,7 +131,11 @@ impl Run {
         match change {
             HostMsg::Move(server, to) => {
                 let ix = *self.servers().get(server)?;
-                hosts.push(Host { name: free_name(&hosts), zone: String::new(), servers: Vec::new() });
+                hosts.push(Host {
+                    name: free_name(&hosts),
+                    zone: String::new(),
+                    servers: Vec::new(),
+                });
                 hosts.iter_mut().for_each(|host| host.servers.retain(|other| *other != ix));
                 hosts.get_mut(to)?.servers.push(ix);
             }
@@ -136,10 +151,11 @@ impl Run {
         if !self.has_declared_hosts() {
             return spec.machine_of(ix);
         }
-        let mut models = self.timeline().actions_played().iter().filter_map(|(_, action)| match action {
-            Action::AddServer { like } => Some(*like),
-            _ => None,
-        });
+        let mut models =
+            self.timeline().actions_played().iter().filter_map(|(_, action)| match action {
+                Action::AddServer { like } => Some(*like),
+                _ => None,
+            });
         let model = usize::from(ix.0).checked_sub(self.given).and_then(|nth| models.nth(nth));
         let same_address = |other: &ContainerIx| namespace(spec, *other) == namespace(spec, ix);
         model.into_iter().chain(self.servers().iter().copied().filter(same_address)).collect()

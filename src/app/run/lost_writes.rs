@@ -24,7 +24,9 @@ impl Run {
         };
         let with_writes = |(old, new): (ContainerIx, ContainerIx)| {
             let (before, after) = (world.node(old)?, world.node(new)?);
-            let is_lost = |argv: &&Argv| keys_of(argv).iter().any(|key| !before.keyspace().same_value(after.keyspace(), key));
+            let is_lost = |argv: &&Argv| {
+                keys_of(argv).iter().any(|key| !before.keyspace().same_value(after.keyspace(), key))
+            };
             let missing = before.replication().writes_missing_from(after.replication().history());
             let writes: Vec<&Argv> = missing.filter(is_lost).collect();
             (!writes.is_empty()).then_some(DivergedMaster { old, new, writes })

@@ -72,7 +72,9 @@ impl Session {
         }
         let run = self.run.as_ref().filter(|_| self.can_edit_hosts());
         let hosts = run.and_then(|run| run.regrouped(msg));
-        if let Some(text) = hosts.and_then(|hosts| compose::hosts::write(self.bench.files(), &hosts)) {
+        if let Some(text) =
+            hosts.and_then(|hosts| compose::hosts::write(self.bench.files(), &hosts))
+        {
             self.write(LAB_FILE, text);
         }
     }

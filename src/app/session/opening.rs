@@ -18,8 +18,8 @@ use crate::app::storage::lab_format::Lab;
 use crate::app::undo::history::Transition;
 use crate::app::undo::user_action::Deed;
 use crate::app::{Notice, Session};
-use crate::compose::labs::{LABS, ReadyLab};
 use crate::compose::lab::LAB_FILE;
+use crate::compose::labs::{LABS, ReadyLab};
 use crate::compose::{Files, hosts, labs, print};
 use crate::say::{Lang, text, word};
 use crate::script::fingerprint;
@@ -59,7 +59,8 @@ impl Session {
     /// Keeps a new lab from the guess at hosts that is meant for older ones.
     fn make_hosts_explicit(&mut self) {
         let files = self.bench.files();
-        let is_guessed = hosts::read(files).is_none() && self.bench.reading().spec.iter().any(guess_matters);
+        let is_guessed =
+            hosts::read(files).is_none() && self.bench.reading().spec.iter().any(guess_matters);
         if let Some(text) = is_guessed.then(|| hosts::write(files, &[])).flatten() {
             self.bench.edit(LAB_FILE, text);
         }

@@ -173,7 +173,11 @@ impl Session {
     /// The side panels that are open.
     pub(crate) fn side_panels(&self) -> Vec<SideTab> {
         let open = self.page.open;
-        let all = [(SideTab::Files, open.files), (SideTab::Node, open.node), (SideTab::KeyList, self.shows_key_list())];
+        let all = [
+            (SideTab::Files, open.files),
+            (SideTab::Node, open.node),
+            (SideTab::KeyList, self.shows_key_list()),
+        ];
         all.into_iter().filter_map(|(tab, is_open)| is_open.then_some(tab)).collect()
     }
 

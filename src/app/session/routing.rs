@@ -68,7 +68,15 @@ impl Session {
             return self.on_partition(step);
         }
         // These show the running cluster, which the builder's preview hides.
-        if matches!(msg, Msg::Console(_) | Msg::Submit | Msg::Say(_) | Msg::Panel(Panel::Node) | Msg::Undo | Msg::Redo) {
+        if matches!(
+            msg,
+            Msg::Console(_)
+                | Msg::Submit
+                | Msg::Say(_)
+                | Msg::Panel(Panel::Node)
+                | Msg::Undo
+                | Msg::Redo
+        ) {
             self.leave_builder();
         }
         match msg {
@@ -207,10 +215,14 @@ impl Session {
                 self.effects.persist("theme", theme.name());
                 self.effects.push(Wish::Dress);
             }
-            Msg::Panel(Panel::Files) | Msg::Show(Panel::Files) if self.is_behind_tab(SideTab::Files) => {
+            Msg::Panel(Panel::Files) | Msg::Show(Panel::Files)
+                if self.is_behind_tab(SideTab::Files) =>
+            {
                 self.navigation.front = SideTab::Files;
             }
-            Msg::Panel(Panel::Node) | Msg::Show(Panel::Node) if self.is_behind_tab(SideTab::Node) => {
+            Msg::Panel(Panel::Node) | Msg::Show(Panel::Node)
+                if self.is_behind_tab(SideTab::Node) =>
+            {
                 self.navigation.front = SideTab::Node;
             }
             Msg::Panel(Panel::Console) => self.console().fold(),
@@ -246,7 +258,9 @@ impl Session {
         self.lessons().spend(elapsed);
         self.builder.pass(elapsed);
         // Lessons and articles have no Next button, and other topics show no chapters.
-        let can_wait = self.class.at.is_none() && self.article.is_none() && self.navigation.topic == Topic::Failover;
+        let can_wait = self.class.at.is_none()
+            && self.article.is_none()
+            && self.navigation.topic == Topic::Failover;
         if self.is_held() {
             self.playback.wall += elapsed;
         } else {
@@ -314,10 +328,13 @@ impl Session {
     }
 
     fn begin_drain(&mut self, node: ContainerIx) {
-        let Some(commands) = self.run.as_ref().and_then(|run| drain::commands(run, node)) else { return };
+        let Some(commands) = self.run.as_ref().and_then(|run| drain::commands(run, node)) else {
+            return;
+        };
         self.playback.play();
         self.console().say(&commands[0]);
-        self.drain = self.run.as_ref().filter(|_| 1 < commands.len()).map(|run| Drain::new(run, node));
+        self.drain =
+            self.run.as_ref().filter(|_| 1 < commands.len()).map(|run| Drain::new(run, node));
     }
 
     fn advance_drain(&mut self) {
@@ -368,7 +385,9 @@ impl Session {
     /// A line of a create opens its step; everything else gets a dialog.
     fn ask_why(&mut self, question: Option<Question>) {
         match question {
-            Some(Question::Line(line, at)) if explanation::is_of_create(self.run.as_ref(), &line, at) => {
+            Some(Question::Line(line, at))
+                if explanation::is_of_create(self.run.as_ref(), &line, at) =>
+            {
                 self.page.open.console = false;
                 self.on_build(BuildMsg::Steps(CreateStepsMsg::OfLab(line)));
             }

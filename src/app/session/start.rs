@@ -32,8 +32,8 @@ use crate::compose::{Files, labs};
 use crate::say::text;
 use crate::seam::article::Article;
 use crate::seam::msg::Msg;
-use crate::seam::msg::speed::Tempo;
 use crate::seam::msg::hashing::HashMsg;
+use crate::seam::msg::speed::Tempo;
 use crate::seam::page::{NarrationPace, Page, StageKind, Topic};
 use crate::teach::LessonLine;
 use crate::words::{Seed, Time, from_json};
@@ -145,7 +145,8 @@ impl Session {
     /// Opens the topic and the view that the page's address names.
     pub(super) fn follow_address(&mut self, pairs: &[(String, String)], pace: NarrationPace) {
         self.playback.pace = pace;
-        let value = |name: &str| pairs.iter().find(|(own, _)| own == name).map(|(_, it)| it.as_str());
+        let value =
+            |name: &str| pairs.iter().find(|(own, _)| own == name).map(|(_, it)| it.as_str());
         let topic = Topic::ALL.iter().copied().find(|topic| Some(topic.name()) == value("topic"));
         self.navigation.topic = topic.unwrap_or(self.navigation.topic);
         match (topic, value("key")) {
@@ -158,8 +159,10 @@ impl Session {
         let view = value("view").and_then(StageKind::named);
         view.into_iter().for_each(|view| self.navigation.set_view(view));
         // In an article, `view=ring` means the ring without the explanations.
-        self.navigation.was_requested = topic.is_some() || view.is_some_and(|it| it != StageKind::Ring);
-        let unknown = [value("topic").filter(|_| topic.is_none()), value("view").filter(|_| view.is_none())];
+        self.navigation.was_requested =
+            topic.is_some() || view.is_some_and(|it| it != StageKind::Ring);
+        let unknown =
+            [value("topic").filter(|_| topic.is_none()), value("view").filter(|_| view.is_none())];
         if let Some(name) = unknown.into_iter().flatten().find(|name| !name.is_empty()) {
             let name: String = name.chars().take(40).collect();
             let says = text(self.page.lang, "address-unknown", &[("name", name.into())]);

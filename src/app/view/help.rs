@@ -46,7 +46,10 @@ pub fn deeds(session: &Session) -> Vec<HelpButton> {
     };
     [
         Some(deed("help-steps", vec![Msg::Steps(true)])),
-        Some(deed("help-create", vec![Msg::Build(BuildMsg::Steps(CreateStepsMsg::OfLab(String::new())))])),
+        Some(deed(
+            "help-create",
+            vec![Msg::Build(BuildMsg::Steps(CreateStepsMsg::OfLab(String::new())))],
+        )),
         offered("help-kill", Try::Kill),
         Some(deed("help-many", many_keys(session))),
         Some(deed("help-line", vec![Msg::Partition(PartitionMsg::Key)])),

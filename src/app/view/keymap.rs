@@ -11,8 +11,8 @@ use crate::app::lessons::view::lesson_panel::presentation;
 use crate::app::playback::view::timeline::branches;
 use crate::app::{Session, lessons};
 use crate::seam::msg::Msg;
-use crate::seam::msg::hashing::HashMsg;
 use crate::seam::msg::builder::{BuildMsg, CreateStepsMsg};
+use crate::seam::msg::hashing::HashMsg;
 use crate::seam::msg::navigation::NavigationMsg;
 use crate::seam::page::{Dialog, Panel, StageKind, Topic};
 use crate::teach::Task;
@@ -106,7 +106,11 @@ fn guess(session: &Session, key: &str) -> Option<Msg> {
 /// The number of a view opens it.
 fn view(session: &Session, key: &str) -> Option<Msg> {
     let view = StageKind::ALL.get(key.parse::<usize>().ok()?.checked_sub(1)?)?;
-    let asks = session.class.at.as_ref().is_some_and(|at| matches!(at.stage, lessons::PartPhase::Ask { .. }));
+    let asks = session
+        .class
+        .at
+        .as_ref()
+        .is_some_and(|at| matches!(at.stage, lessons::PartPhase::Ask { .. }));
     let has_views = session.article.is_none() || session.navigation.was_requested;
     (has_views && !asks).then_some(Msg::Navigate(NavigationMsg::View(*view)))
 }

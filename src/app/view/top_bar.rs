@@ -13,8 +13,16 @@ pub fn draw(session: &Session) -> Top {
     let lang = session.page.lang;
     let PillState { tone, title, detail } = match &session.run {
         _ if session.navigation.topic == Topic::Build => {
-            let id = if session.builder.steps().is_some() { "state-create-steps" } else { "state-not-created" };
-            PillState { tone: "pill idle", title: word(lang, "state-preview"), detail: word(lang, id) }
+            let id = if session.builder.steps().is_some() {
+                "state-create-steps"
+            } else {
+                "state-not-created"
+            };
+            PillState {
+                tone: "pill idle",
+                title: word(lang, "state-preview"),
+                detail: word(lang, id),
+            }
         }
         None => {
             let title = word(lang, "state-nothing");

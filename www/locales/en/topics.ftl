@@ -1,0 +1,50 @@
+### Topics, views, the narration’s pace and the notes above it.
+
+topic-build = Build a cluster
+views = View
+view-ring = Ring
+view-hosts = Hosts
+view-slots = Slots
+view-beliefs = Beliefs
+view-sequence = Sequence
+view-as-text = Show as a table
+view-save = Save as SVG
+side-tabs = Panels
+side-text = Guide
+key-views = switch the view
+address-unknown = The address names “{ $name }”, which is not a topic or a view. Topics: hash, build, failover. Views: ring, hosts, slots, beliefs, sequence.
+state-preview = Preview
+state-not-created = not created yet
+state-create-steps = create, step by step
+help-create = See how this cluster was created
+    .says = Each line of redis-cli --cluster create, beside its picture.
+ask-why = Why?
+
+pace-next = Next
+pace-read = Play automatically
+pace-quick = Faster
+pace-step = Step by step
+
+drain = Drain and remove
+drain-says = Moves its slots and keys to the other masters, then removes it from the cluster.
+drain-says-empty = It has no slots, so it can be removed from the cluster at once.
+drain-not-member = It must be running, in a cluster with another running master.
+
+hint-will-be-lost = { $count ->
+        [one] This write
+       *[other] These { $count } writes
+    } will be lost: { $writes }. { $old } replied OK, but { $new } took over its slots without that data.
+hint-was-lost = [Acknowledged writes](acknowledged-write) were lost: { $keys }.
+hint-shared-network = { $other } uses the network of the stopped container { $owner }, so { $count ->
+        [one] it
+       *[other] it and the others that share that network
+    } cannot be reached. Restarting { $owner } is not enough: restart { $count ->
+        [one] { $other }
+       *[other] them
+    } too.
+hint-rebalanced = Slots of the { $count } masters: { $shares }
+hint-side = The client is
+hint-side-rest = with the other nodes
+hint-side-behind = with { $who }
+hint-write-now = Time is paused. The master does not know yet that it is cut off, and still accepts writes. Write a key, then press Play.
+hint-write = Run { $command }

@@ -1,0 +1,41 @@
+### Topics, views, the narration’s pace and the notes above it.
+
+topic-build = 클러스터 구성
+views = 보기
+view-ring = 링
+view-hosts = 호스트
+view-slots = 슬롯
+view-beliefs = 노드별 판단
+view-sequence = 메시지 순서
+view-as-text = 표로 보기
+view-save = SVG로 저장
+side-tabs = 패널
+side-text = 설명
+key-views = 보기 전환
+address-unknown = 주소의 “{ $name }”에 해당하는 주제나 보기가 없습니다. 주제: hash, build, failover. 보기: ring, hosts, slots, beliefs, sequence.
+state-preview = 미리 보기
+state-not-created = 아직 생성 전
+state-create-steps = 생성 과정
+help-create = 이 클러스터의 생성 과정 보기
+    .says = redis-cli --cluster create의 출력을 한 줄씩 그림과 함께 봅니다.
+ask-why = 왜?
+
+pace-next = 다음
+pace-read = 자동으로 진행
+pace-quick = 더 빠르게
+pace-step = 한 단계씩 보기
+
+drain = 슬롯을 옮기고 제거
+drain-says = 슬롯과 키를 다른 마스터로 옮긴 뒤 클러스터에서 제거합니다.
+drain-says-empty = 맡은 슬롯이 없어서 바로 클러스터에서 제거할 수 있습니다.
+drain-not-member = 이 노드와 같은 클러스터의 다른 마스터가 실행 중이어야 합니다.
+
+hint-will-be-lost = 이 쓰기는 유실됩니다: { $writes }. { JOSA($old, "은", "는") } OK로 응답했지만, { JOSA($new, "이", "가") } 그 데이터를 받지 못한 채 슬롯을 이어받았습니다.
+hint-was-lost = [응답받은 쓰기](acknowledged-write)가 유실되었습니다: { $keys }.
+hint-shared-network = { JOSA($other, "은", "는") } 중지된 컨테이너 { $owner }의 네트워크를 사용하므로 연결할 수 없습니다(이런 노드 { $count }개). { JOSA($owner, "을", "를") } 시작한 뒤 이 노드들도 다시 시작해야 합니다.
+hint-rebalanced = 마스터 { $count }개의 슬롯 수: { $shares }
+hint-side = 클라이언트 위치
+hint-side-rest = 나머지 노드 쪽
+hint-side-behind = { $who } 쪽
+hint-write-now = 시간이 멈춰 있습니다. 마스터는 아직 단절을 모르고 쓰기를 받습니다. 키를 저장한 뒤 재생을 누르세요.
+hint-write = { $command } 실행

@@ -54,7 +54,9 @@ pub(super) fn check(files: &Files, spec: &Spec, remarks: &mut Remarks) {
     match from_json::<HostsField>(text) {
         // Broken JSON has been reported with the other fields.
         Err(error) if !error.is_data() => {}
-        Err(error) => remarks.add(&at(error.line()), Code::YamlBroken, [("text", error.to_string())]),
+        Err(error) => {
+            remarks.add(&at(error.line()), Code::YamlBroken, [("text", error.to_string())])
+        }
         Ok(HostsField { hosts }) => {
             let services = hosts.into_iter().flatten().flat_map(|host| host.services);
             for name in services.filter(|name| spec.find(name).is_none()) {

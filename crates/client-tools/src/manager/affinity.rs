@@ -151,7 +151,11 @@ pub struct Swap {
 }
 
 /// As [`optimise`], and reports each attempt.
-pub fn optimise_observed(placement: &mut Placement, second: u64, observe: &mut dyn FnMut(Swap)) -> u64 {
+pub fn optimise_observed(
+    placement: &mut Placement,
+    second: u64,
+    observe: &mut dyn FnMut(Swap),
+) -> u64 {
     let mut rand = GlibcRand::new(second as u32);
     let mut score = placement.score();
     let mut judged = Judged::default();

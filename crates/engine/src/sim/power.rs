@@ -33,7 +33,8 @@ impl World {
     /// The servers on the host of this one, itself among them.
     #[doc(hidden)]
     pub fn servers_beside(&self, ix: ContainerIx) -> Vec<ContainerIx> {
-        let named = self.hosts.iter().flat_map(|hosts| hosts.iter()).find(|host| host.contains(&ix));
+        let named =
+            self.hosts.iter().flat_map(|hosts| hosts.iter()).find(|host| host.contains(&ix));
         named.cloned().unwrap_or_else(|| self.spec.machine_of(ix))
     }
 

@@ -21,7 +21,9 @@ pub mod speed;
 pub mod storage;
 pub mod why;
 
-use crate::page::{Asked, Claims, ConsoleTab, Dialog, InspectorTab, NarrationPace, Panel, Theme, Topic};
+use crate::page::{
+    Asked, Claims, ConsoleTab, Dialog, InspectorTab, NarrationPace, Panel, Theme, Topic,
+};
 use crate::say::Lang;
 use crate::shapes::action::Action;
 use crate::shapes::files::Upload;

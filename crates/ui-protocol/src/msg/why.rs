@@ -53,7 +53,8 @@ pub const CREATE_LINES: [(&str, usize); 16] = [
 
 /// The entry of [`ERRORS`] that a printed line is.
 pub fn error_of(line: &str) -> Option<&'static str> {
-    let is_error = ["(error) ", "-> ", "[ERR] ", "*** "].iter().any(|start| line.starts_with(start));
+    let is_error =
+        ["(error) ", "-> ", "[ERR] ", "*** "].iter().any(|start| line.starts_with(start));
     let is_found = |part: &&str| line.starts_with(*part) || is_error && line.contains(*part);
     ERRORS.into_iter().find(is_found)
 }

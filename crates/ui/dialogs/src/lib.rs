@@ -11,6 +11,7 @@ pub mod author;
 pub mod desk;
 pub mod drill;
 pub mod exercise;
+pub mod explanation;
 pub mod help;
 pub mod ledger;
 pub mod legend;

@@ -9,8 +9,8 @@ mod download;
 mod fetch;
 mod upload;
 
-pub use address::{address, asked, hashed_key, lab, link, show_hashed_key, visit};
+pub use address::{address, asked, lab, link, show_query, visit};
 pub use clipboard::{copy, copy_text, hand_over, pasted};
-pub use download::{SINGLE, save, save_bytes, save_lab, save_picture, save_scorm};
+pub use download::{SINGLE, save, save_bytes, save_lab, save_picture, save_scorm, save_view};
 pub use fetch::fetch_lessons;
 pub use upload::{take, take_dropped};

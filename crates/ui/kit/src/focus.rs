@@ -66,7 +66,7 @@ pub fn use_visit(element: &NodeRef) {
     });
 }
 
-/// Takes the focus to a panel that covers the stage, as in a narrow window: what had it is not seen any more. A panel
+/// Takes the focus to a panel that covers the text, as in a narrow window: what had it is not seen any more. A panel
 /// that stands beside the stage leaves it where it is, and so does one that is there from the start.
 #[hook]
 pub fn use_cover(panel: &NodeRef, open: bool) {
@@ -108,7 +108,7 @@ pub fn use_page<T: PartialEq + 'static>(panel: &NodeRef, open: bool, page: T) {
     });
 }
 
-/// Whether a panel takes the stage's place (see `narrow.css`).
+/// Whether a panel takes the text's place (see `side-panel.css`).
 fn covers() -> bool {
     browser::prefers("(max-width: 899px)")
 }

@@ -4,6 +4,7 @@
 
 pub mod browser;
 pub mod carry;
+pub mod choice;
 pub mod choose;
 pub mod deeds;
 pub mod dialog;

@@ -6,7 +6,9 @@ use crate::icon::{Icon, IconView};
 use crate::keys::KeysTab;
 use crate::shared::Shared;
 use crate::term::RichText;
+use crate::why::WhyButton;
 use slotlab_seam::msg::Msg;
+use slotlab_seam::msg::why::Question;
 use slotlab_seam::page::{InspectorTab, Panel};
 use slotlab_seam::say::{Lang, word};
 use slotlab_seam::view::disc::Disc;
@@ -178,7 +180,7 @@ fn row(row: &BeliefRow) -> Html {
     };
     html! {
         <tr class={(row.class == "me").then_some("me")}>
-            <th scope="row">{ &row.name }</th>
+            <th scope="row">{ &row.name }<WhyButton question={Question::Peer(row.name.clone())} /></th>
             <td class={flags}>{ words(&row.flags) }</td>
             <td>{ &row.of }</td>
             <td>{ &row.epoch }</td>

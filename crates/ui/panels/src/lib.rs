@@ -17,6 +17,8 @@ pub mod name_field;
 pub mod prompt;
 pub mod rail;
 pub mod shelf;
+pub mod side_tabs;
 pub mod splitter;
 pub mod toast;
 pub mod top;
+mod why;

@@ -2,6 +2,7 @@
 
 use crate::shared::Shared;
 use crate::term::RichText;
+use crate::why;
 use slotlab_seam::msg::Msg;
 use slotlab_seam::view::console::{Console, ConsoleLine, InkSpan};
 use slotlab_seam::view::rich::Rich;
@@ -109,7 +110,7 @@ fn go_on(body: &NodeRef, down: bool) -> Option<()> {
 fn view(line: &ConsoleLine, on_msg: &Callback<Msg>) -> Html {
     let body = html! { <><time>{ &line.time }</time>{ text(line) }</> };
     if line.class != "say" {
-        return html! { <div class="l">{ body }</div> };
+        return html! { <div class="l">{ body }{ why::beside(line) }</div> };
     }
     let at = line.at;
     html! {

@@ -1,11 +1,15 @@
-//! What a narrow window's top bar has no room for: panels, sharing, help, theme, language.
+//! What a narrow window's top bar has no room for: topics, panels, views, sharing, help, theme, language.
 
+use crate::carry;
 use crate::dialog::DialogFrame;
 use crate::focus::use_focus;
 use crate::icon::{Icon, IconView};
+use crate::shared::Shared;
 use slotlab_seam::msg::Msg;
-use slotlab_seam::page::{ConsoleTab, Dialog, Panel, Theme, Topic};
+use slotlab_seam::msg::navigation::NavigationMsg;
+use slotlab_seam::page::{ConsoleTab, Dialog, Panel, StageKind, Theme, Topic};
 use slotlab_seam::say::{Lang, word};
+use slotlab_seam::view::navigation::NavigationView;
 use yew::prelude::*;
 
 /// Properties of [`More`].
@@ -14,6 +18,9 @@ pub struct MoreProps {
     /// Whether the page stands in an article.
     #[prop_or_default]
     pub framed: bool,
+    /// The open view, where views are offered.
+    #[prop_or_default]
+    pub navigation: Option<Shared<NavigationView>>,
     /// The language.
     pub lang: Lang,
     /// The theme.
@@ -24,7 +31,7 @@ pub struct MoreProps {
 
 /// The dialog. It takes the focus.
 #[component]
-pub fn More(MoreProps { framed, lang, theme, on_msg }: &MoreProps) -> Html {
+pub fn More(MoreProps { framed, navigation, lang, theme, on_msg }: &MoreProps) -> Html {
     let close = use_node_ref();
     use_focus(&close);
     let (other, icon, id) = theme_switch(*theme);
@@ -35,9 +42,11 @@ pub fn More(MoreProps { framed, lang, theme, on_msg }: &MoreProps) -> Html {
             </button>
         }
     };
+    let plain = |id: &str, msg: Msg| html! { <button class="btn" onclick={leave(on_msg, msg)}>{ word(*lang, id) }</button> };
+    let save = |view: StageKind| move |_| carry::save_view(view);
     html! {
         <DialogFrame name="more" title={word(*lang, "more-title")} lang={*lang} {close} {on_msg}>
-            if !*framed { { row(Icon::Lens, "topic-hash", Msg::Topic(Topic::Hash)) } }
+            if !*framed { <div class="more-group">{ for Topic::ALL.iter().map(|&it| plain(it.label(), Msg::Topic(it))) }</div> }
             { row(Icon::File, "files", Msg::Panel(Panel::Files)) }
             { row(Icon::Layers, "console-log", Msg::Console(ConsoleTab::Log)) }
             { row(Icon::Eye, "sheet-node", Msg::Panel(Panel::Node)) }
@@ -45,6 +54,15 @@ pub fn More(MoreProps { framed, lang, theme, on_msg }: &MoreProps) -> Html {
             if !*framed { { row(Icon::Board, "desk-open", Msg::Dialog(Some(Dialog::Desk))) } }
             { row(Icon::Share, "share-title", Msg::Dialog(Some(Dialog::Share))) }
             { row(Icon::Help, "help-title", Msg::Dialog(Some(Dialog::Help))) }
+            if let Some(navigation) = navigation.as_ref().filter(|it| it.has_views) {
+                <h3>{ word(*lang, "views") }</h3>
+                <div class="more-group">
+                    { for StageKind::ALL.iter().map(|&it| plain(it.label(), Msg::Navigate(NavigationMsg::View(it)))) }
+                    <button class="btn" aria-pressed={navigation.is_text.to_string()}
+                        onclick={leave(on_msg, Msg::Navigate(NavigationMsg::AsText(!navigation.is_text)))}>{ word(*lang, "view-as-text") }</button>
+                    if !navigation.is_text { <button class="btn" onclick={save(navigation.view)}>{ word(*lang, "view-save") }</button> }
+                </div>
+            }
             { row(icon, id, Msg::Theme(other)) }
             <Languages lang={*lang} {on_msg} />
         </DialogFrame>

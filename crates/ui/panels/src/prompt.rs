@@ -9,9 +9,11 @@ use crate::icon::{Icon, IconView};
 use crate::input::value;
 use crate::lines::text;
 use crate::shared::Shared;
+use crate::why;
 use gloo_timers::callback::Timeout;
 use slotlab_seam::msg::Msg;
 use slotlab_seam::msg::console::{Press, edit};
+use slotlab_seam::msg::why::error_of;
 use slotlab_seam::page::{ConsoleTab, Panel};
 use slotlab_seam::say::{Lang, word};
 use slotlab_seam::view::console::{Console, Entering, WayOn};
@@ -37,11 +39,13 @@ pub fn Prompt(PromptProps { console, lang, on_msg }: &PromptProps) -> Html {
     let shown = console.open && console.tab == ConsoleTab::Cli;
     let toggle = if shown { Msg::Panel(Panel::Console) } else { Msg::Console(ConsoleTab::Cli) };
     let more = on_msg.reform(|_: MouseEvent| Msg::Console(ConsoleTab::Cli));
+    let error = entry.answer.iter().rfind(|line| error_of(&line.text()).is_some());
     html! {
-        <div class="prompt-row">
-            // Its place is kept from the start, so that no answer moves the stage; nor does the panel that opens.
+        <div class={classes!("prompt-row", shown.then_some("below-output"))}>
+            // Its place is kept from the start, so that no answer moves the stage.
             <div class="answer">
                 <div role="log">{ for entry.answer.iter().map(|line| html! { <p>{ text(line) }</p> }) }</div>
+                { for error.filter(|_| !shown).map(why::beside) }
                 if entry.more && !shown { <button class="btn" onclick={more}>{ say("shell-more") }</button> }
             </div>
             <div class="type">

@@ -8,6 +8,7 @@ use slotlab_ui_kit::{
 };
 
 mod develop;
+pub mod diagram;
 pub mod disc;
 pub mod embed;
 pub mod hand;

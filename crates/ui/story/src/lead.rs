@@ -1,9 +1,11 @@
 //! The text beside the stage. It says one thing at a time: what matters most now.
 
 use crate::browser;
+use crate::builder::Builder;
 use crate::class::ClassPanel;
 use crate::deeds::Rows;
 use crate::hashing::HashSteps;
+use crate::hints::{notes, pace_buttons};
 use crate::icon::{Icon, IconView};
 use crate::partition::PartitionNoteView;
 use crate::shared::Shared;
@@ -11,16 +13,17 @@ use crate::status::Status;
 use crate::steps::{NextStep, StepsList};
 use crate::story_card::StoryCardView;
 use crate::telling::TellingView;
-use crate::topics;
 use slotlab_seam::msg::Msg;
 use slotlab_seam::msg::author::Draw;
 use slotlab_seam::msg::class::{AssignmentMsg, ClassMsg};
-use slotlab_seam::page::{Dialog, Topic};
+use slotlab_seam::page::{Dialog, NarrationPace};
 use slotlab_seam::say::{Lang, word};
+use slotlab_seam::view::builder::BuildView;
 use slotlab_seam::view::caption::Caption;
 use slotlab_seam::view::class::ClassView;
 use slotlab_seam::view::deeds::Advice;
 use slotlab_seam::view::hashing::HashView;
+use slotlab_seam::view::hints::Hints;
 use slotlab_seam::view::partition::PartitionNote;
 use slotlab_seam::view::share::GuestCard;
 use slotlab_seam::view::steps::StepsView;
@@ -44,6 +47,15 @@ pub struct LeadProps {
     /// The topic "Hash a key", while it is open.
     #[prop_or_default]
     pub hashing: Option<Shared<Option<HashView>>>,
+    /// The topic "Build a cluster", while it is open.
+    #[prop_or_default]
+    pub builder: Option<Shared<Option<BuildView>>>,
+    /// The notes above the narration.
+    #[prop_or_default]
+    pub hints: Option<Shared<Hints>>,
+    /// The narration's pace, where it can be chosen.
+    #[prop_or_default]
+    pub pace: Option<NarrationPace>,
     /// Whose run is open, if not the learner's own.
     pub guest: Shared<Option<GuestCard>>,
     /// What waits for somebody: a new server, or what was wrong with a pasted cluster.
@@ -71,6 +83,14 @@ pub fn Lead(props: &LeadProps) -> Html {
     let LeadProps { task, lang, on_msg, .. } = props;
     use_effect_with(subject(props), |_| browser::to_top());
     let hashing = props.hashing.as_deref().and_then(Option::as_ref);
+    if let Some(builder) = props.builder.as_ref().filter(|it| it.is_some()) {
+        return html! {
+            <section class="lead" aria-label={word(*lang, "lead")}>
+                { for task.iter().filter(|it| !it.is_empty()).map(|task| html! { <p class="task">{ task }</p> }) }
+                <Builder {builder} lang={*lang} {on_msg} />
+            </section>
+        };
+    }
     if let (Some(class), None) = (&*props.class, hashing) {
         let telling = telling.clone();
         return html! {
@@ -81,11 +101,10 @@ pub fn Lead(props: &LeadProps) -> Html {
     }
     let draws = (**partition).as_ref().filter(|note| note.drawing);
     let told = draws.is_some() || hashing.is_none() && (telling.is_some() || card.is_some());
-    let topic = if hashing.is_some() { Topic::Hash } else { Topic::Failover };
+    let hints = props.hints.as_deref().filter(|_| hashing.is_none());
+    let hints = hints.map(|hints| notes(hints, *lang, on_msg)).unwrap_or_default();
     html! {
         <section class={classes!("lead", told.then_some("told"))} tabindex="-1" aria-label={word(*lang, "lead")}>
-            // An article chooses the topic.
-            if task.is_none() || props.class.is_some() { { topics::tabs(topic, props.class.is_some(), *lang, on_msg) } }
             if let Some(task) = task.as_ref().filter(|task| !task.is_empty()) {
                 <p class="task">{ task }</p>
             }
@@ -100,12 +119,15 @@ pub fn Lead(props: &LeadProps) -> Html {
                     <Rows deeds={advice.deeds.clone()} {on_msg} />
                 </div>
             }
+            if draws.is_none() { { hints.clone() } }
             if let Some(note) = draws {
                 <PartitionNoteView note={note.clone()} {on_msg} />
+                { hints }
             } else if let Some(view) = hashing {
                 <HashSteps view={view.clone()} lang={*lang} {on_msg} />
             } else if telling.is_some() {
                 <TellingView {telling} lang={*lang} on_msg={on_msg.clone()} />
+                { for props.pace.map(|pace| pace_buttons(pace, *lang, on_msg)) }
             } else if card.is_some() {
                 <StoryCardView {card} lang={*lang} {on_msg} />
                 { next_step(steps, *lang, on_msg) }
@@ -137,8 +159,11 @@ fn next_step(steps: &Option<StepsView>, lang: Lang, on_msg: &Callback<Msg>) -> H
 
 /// What the text is about: another subject is read from its beginning.
 fn subject(
-    LeadProps { class, telling, card, steps, partition, hashing, .. }: &LeadProps,
+    LeadProps { class, telling, card, steps, partition, hashing, builder, .. }: &LeadProps,
 ) -> String {
+    if builder.as_deref().is_some_and(Option::is_some) {
+        return "builder".into();
+    }
     if hashing.as_deref().is_some_and(Option::is_some) {
         return "hashing".into();
     }

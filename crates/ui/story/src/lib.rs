@@ -4,12 +4,16 @@
 
 use slotlab_ui_kit::{browser, deeds, focus, icon, input, partition, shared, term};
 
+mod builder;
 pub mod chapters;
 pub mod class;
+pub mod create_steps;
 mod hashing;
+mod hints;
 pub mod lanes;
 pub mod lead;
 pub mod loupe;
+pub mod navigation;
 pub mod picker;
 pub mod runs;
 pub mod speed;
@@ -19,7 +23,6 @@ pub mod story_card;
 pub mod symbol;
 pub mod telling;
 pub mod timeline;
-mod topics;
 pub mod track;
 pub mod transport;
 pub mod writes;

@@ -20,7 +20,9 @@ pub(super) fn draw(lang: Lang, layout: &ClusterLayout, plan: &Plan) -> Vec<Check
 
 fn replicas(lang: Lang, layout: &ClusterLayout, plan: &Plan) -> Check {
     let beside_master = |(node, master): (usize, Option<usize>)| {
-        master.filter(|master| layout.host_of(*master) == layout.host_of(node)).map(|master| (node, master))
+        master
+            .filter(|master| layout.host_of(*master) == layout.host_of(node))
+            .map(|master| (node, master))
     };
     let shared: Vec<_> = plan.result().into_iter().enumerate().filter_map(beside_master).collect();
     let (replica, master) = shared.first().copied().unwrap_or_default();
@@ -41,8 +43,11 @@ fn replicas(lang: Lang, layout: &ClusterLayout, plan: &Plan) -> Check {
 /// Whether all slots get a master again after losing any one place: a host or a zone.
 fn loss(lang: Lang, plan: &Plan, place: &dyn Fn(usize) -> String, passed: &str) -> Check {
     let (masters, pairs) = (plan.masters(), plan.result());
-    let left = |master: usize| masters.iter().filter(|other| place(**other) != place(master)).count();
-    let has_replica_elsewhere = |master: usize| (0..pairs.len()).any(|node| pairs[node] == Some(master) && place(node) != place(master));
+    let left =
+        |master: usize| masters.iter().filter(|other| place(**other) != place(master)).count();
+    let has_replica_elsewhere = |master: usize| {
+        (0..pairs.len()).any(|node| pairs[node] == Some(master) && place(node) != place(master))
+    };
     let worst = masters.iter().copied().min_by_key(|master| left(*master)).unwrap_or(0);
     let needed = masters.len() / 2 + 1;
     let (id, master) = match masters.iter().find(|master| !has_replica_elsewhere(**master)) {
@@ -58,5 +63,9 @@ fn loss(lang: Lang, plan: &Plan, place: &dyn Fn(usize) -> String, passed: &str) 
         ("needed", needed.into()),
     ];
     let passes = id == "build-keeps-majority";
-    (passes, if passes { word(lang, passed) } else { text(lang, "build-fatal-loss", &args) }, text(lang, id, &args))
+    (
+        passes,
+        if passes { word(lang, passed) } else { text(lang, "build-fatal-loss", &args) },
+        text(lang, id, &args),
+    )
 }

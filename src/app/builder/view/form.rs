@@ -13,12 +13,14 @@ pub(super) fn draw(lang: Lang, builder: &Builder) -> LayoutForm {
         let (value, id) = (layout.get(field), label(field));
         let step = if field == LayoutField::Timeout { 1000 } else { 1 };
         let typed = builder.typed.as_ref().filter(|(typed, _)| *typed == field);
+        // The buttons go on from a number that was refused, too.
+        let shown = typed.and_then(|(_, text)| text.trim().parse().ok()).unwrap_or(value);
         NumberField {
             field,
             label: word(lang, id),
             note: word(lang, &format!("{id}.note")),
             text: typed.map_or_else(|| value.to_string(), |(_, text)| text.clone()),
-            neighbours: [value.saturating_sub(step), value + step],
+            neighbours: [shown.saturating_sub(step), shown.saturating_add(step)],
         }
     };
     LayoutForm {
@@ -45,11 +47,19 @@ fn error_text(lang: Lang, error: &BuildError) -> String {
     };
     match error {
         LayoutError::TooFewMasters => word(lang, "build-too-few"),
-        LayoutError::TooManyNodes(count) => text(lang, "build-too-many", &[("count", (*count).into()), ("most", MAX_NODES.into())]),
+        LayoutError::TooManyNodes(count) => {
+            text(lang, "build-too-many", &[("count", (*count).into()), ("most", MAX_NODES.into())])
+        }
         LayoutError::OutOfRange(field, range) => {
-            let args = [("field", word(lang, label(*field)).into()), ("least", (*range.start()).into()), ("most", (*range.end()).into())];
+            let args = [
+                ("field", word(lang, label(*field)).into()),
+                ("least", (*range.start()).into()),
+                ("most", (*range.end()).into()),
+            ];
             text(lang, "build-out-of-range", &args)
         }
-        LayoutError::UnknownMove(entry) => text(lang, "build-unknown-move", &[("entry", entry.as_str().into())]),
+        LayoutError::UnknownMove(entry) => {
+            text(lang, "build-unknown-move", &[("entry", entry.as_str().into())])
+        }
     }
 }

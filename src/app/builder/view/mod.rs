@@ -8,8 +8,8 @@ mod preview;
 mod step_picture;
 mod step_text;
 
-use super::transcript::{MAX_LINES, MAX_NODES, TranscriptError};
 use super::Screen;
+use super::transcript::{MAX_LINES, MAX_NODES, TranscriptError};
 use crate::app::Session;
 use crate::app::diagrams::view::{frame, is_bar, not_created, slot_map};
 use crate::say::{text, word};
@@ -33,9 +33,11 @@ fn column(session: &Session) -> BuildView {
         Screen::Paste(error) => BuildView::Paste(match error {
             None => String::new(),
             Some(TranscriptError::NotCreate) => word(lang, "create-paste-other"),
-            Some(TranscriptError::TooLong) => {
-                text(lang, "create-paste-long", &[("lines", MAX_LINES.into()), ("nodes", MAX_NODES.into())])
-            }
+            Some(TranscriptError::TooLong) => text(
+                lang,
+                "create-paste-long",
+                &[("lines", MAX_LINES.into()), ("nodes", MAX_NODES.into())],
+            ),
         }),
     }
 }

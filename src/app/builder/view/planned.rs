@@ -33,8 +33,14 @@ impl<'a> Planned<'a> {
     pub(super) fn mark(&self, pairs: &Pairs, node: usize) -> NodeMark {
         let (lang, planned) = (self.frame.lang, &self.plan.nodes[node]);
         let (role, says) = match (planned.slots, pairs[node]) {
-            (Some((first, last)), _) => ("master", text(lang, "build-master-of", &[("slots", format!("{first}–{last}").into())])),
-            (None, Some(master)) => ("replica", text(lang, "build-replica-of", &[("master", self.names[master].as_str().into())])),
+            (Some((first, last)), _) => (
+                "master",
+                text(lang, "build-master-of", &[("slots", format!("{first}–{last}").into())]),
+            ),
+            (None, Some(master)) => (
+                "replica",
+                text(lang, "build-replica-of", &[("master", self.names[master].as_str().into())]),
+            ),
             (None, None) => ("none", word(lang, "build-no-role")),
         };
         NodeMark {
@@ -61,7 +67,13 @@ impl<'a> Planned<'a> {
         let range = |(shard, master): (usize, &usize)| {
             let (first, last) = self.plan.nodes[*master].slots?;
             let owner = Some(self.names[*master].clone());
-            Some(SlotRange { first: first as u16, last: last as u16, owner, hue: hue(Some(shard)), is_served: true })
+            Some(SlotRange {
+                first: first as u16,
+                last: last as u16,
+                owner,
+                hue: hue(Some(shard)),
+                is_served: true,
+            })
         };
         self.masters.iter().enumerate().filter_map(range).collect()
     }
@@ -83,9 +95,16 @@ impl<'a> Planned<'a> {
         };
         let nodes: Vec<GridNode> = (0..pairs.len()).map(node).collect();
         if nodes.iter().any(|node| node.row == rows.len()) {
-            rows.push(GridRow { title: word(lang, "hosts-no-slots"), note: String::new(), hue: hue(None) });
+            rows.push(GridRow {
+                title: word(lang, "hosts-no-slots"),
+                note: String::new(),
+                hue: hue(None),
+            });
         }
-        let host = |group: &Vec<usize>| GridHost { name: self.plan.nodes[group[0]].host.clone(), ..GridHost::default() };
+        let host = |group: &Vec<usize>| GridHost {
+            name: self.plan.nodes[group[0]].host.clone(),
+            ..GridHost::default()
+        };
         Grid { hosts: groups.iter().map(host).collect(), rows, nodes, is_editable: false }
     }
 }

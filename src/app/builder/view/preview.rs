@@ -20,20 +20,37 @@ use crate::words::Slot;
 pub(super) fn hosts(planned: &Planned<'_>, layout: &ClusterLayout) -> Diagram {
     let lang = planned.frame.lang;
     let mut grid = planned.grid(&planned.plan.result(), Link::Replicating);
-    let host = |host| GridHost { name: host_name(host), address: host_address(host), zone: layout.zone_of(host), is_down: false };
+    let host = |host| GridHost {
+        name: host_name(host),
+        address: host_address(host),
+        zone: layout.zone_of(host),
+        is_down: false,
+    };
     grid.hosts = (0..layout.hosts).map(host).collect();
     grid.nodes.iter_mut().enumerate().for_each(|(index, node)| node.host = layout.host_of(index));
     grid.is_editable = 1 < layout.hosts;
-    let title = text(lang, "build-size", &[("nodes", layout.nodes().into()), ("hosts", layout.hosts.into())]);
-    let hint = if grid.is_editable && !grid.is_aggregated() { "build-hint-drag" } else { "build-hint" };
-    let status = planned.selected.map_or_else(|| word(lang, hint), |node| reason(planned, layout, node));
+    let title = text(
+        lang,
+        "build-size",
+        &[("nodes", layout.nodes().into()), ("hosts", layout.hosts.into())],
+    );
+    let hint =
+        if grid.is_editable && !grid.is_aggregated() { "build-hint-drag" } else { "build-hint" };
+    let status =
+        planned.selected.map_or_else(|| word(lang, hint), |node| reason(planned, layout, node));
     let mut diagram = Diagram { title, status, ..grid.draw(planned.frame) };
     if grid.is_aggregated() || planned.frame.is_text {
         diagram.menus.push(node_menu(lang, &grid));
     }
-    diagram.menus.extend(planned.selected.filter(|_| grid.is_editable).map(|node| host_menu(lang, &grid, node)));
+    diagram.menus.extend(
+        planned.selected.filter(|_| grid.is_editable).map(|node| host_menu(lang, &grid, node)),
+    );
     if layout.has_moves() {
-        diagram.buttons.push(Choice { label: word(lang, "build-reset"), msg: Some(Msg::Build(BuildMsg::ResetMoves)), on: false });
+        diagram.buttons.push(Choice {
+            label: word(lang, "build-reset"),
+            msg: Some(Msg::Build(BuildMsg::ResetMoves)),
+            on: false,
+        });
     }
     diagram
 }
@@ -50,12 +67,21 @@ fn reason(planned: &Planned<'_>, layout: &ClusterLayout, node: usize) -> String 
         master if master == own.draft => "build-reason-draft",
         Some(_) => "build-reason-swapped",
     };
-    let args = [("who", name(Some(node)).into()), ("master", name(own.master).into()), ("draft", name(own.draft).into())];
+    let args = [
+        ("who", name(Some(node)).into()),
+        ("master", name(own.master).into()),
+        ("draft", name(own.draft).into()),
+    ];
     text(planned.frame.lang, id, &args)
 }
 
 pub(super) fn slots(planned: &Planned<'_>, selected: Option<Slot>) -> Diagram {
-    SlotMap { ranges: planned.ranges(), selected: selected.map_or(0, Slot::number), ..SlotMap::default() }.draw(planned.frame)
+    SlotMap {
+        ranges: planned.ranges(),
+        selected: selected.map_or(0, Slot::number),
+        ..SlotMap::default()
+    }
+    .draw(planned.frame)
 }
 
 pub(super) fn ring(planned: &Planned<'_>) -> Diagram {
@@ -64,27 +90,37 @@ pub(super) fn ring(planned: &Planned<'_>) -> Diagram {
     if frame.is_text {
         return Diagram { title, ..planned.grid(&pairs, Link::Planned).draw(frame) };
     }
-    let role = |(node, master): (usize, &Option<usize>)| match (planned.plan.nodes[node].slots, *master) {
-        (Some((first, last)), _) => FutureRole::Master { first: first as u16, last: last as u16 },
-        (None, Some(master)) if planned.masters.contains(&master) => FutureRole::ReplicaOf(master),
-        (None, _) => FutureRole::Alone,
-    };
+    let role =
+        |(node, master): (usize, &Option<usize>)| match (planned.plan.nodes[node].slots, *master) {
+            (Some((first, last)), _) => {
+                FutureRole::Master { first: first as u16, last: last as u16 }
+            }
+            (None, Some(master)) if planned.masters.contains(&master) => {
+                FutureRole::ReplicaOf(master)
+            }
+            (None, _) => FutureRole::Alone,
+        };
     let roles: Vec<FutureRole> = pairs.iter().enumerate().map(role).collect();
     let layout = Layout::new(frame.width, frame.height, &roles, &[]);
-    let (ring, mut diagram) = (layout.ring, Diagram { title, size: (frame.width, frame.height), ..Diagram::default() });
+    let (ring, mut diagram) =
+        (layout.ring, Diagram { title, size: (frame.width, frame.height), ..Diagram::default() });
     for range in planned.ranges() {
-        let path = geometry::arc(ring.center, ring.radius, angle_of(range.first), angle_of(range.last));
+        let path =
+            geometry::arc(ring.center, ring.radius, angle_of(range.first), angle_of(range.last));
         diagram.shapes.push(Shape::Path(format!("planned-arc {}", range.hue), path));
     }
     diagram.shapes.push(label("mid sec", ring.center, word(frame.lang, "state-preview")));
     for node in (0..pairs.len()).filter(|node| layout.host[*node] == *node) {
         let (seat, mark) = (layout.seats[node], planned.mark(&pairs, node));
-        diagram.shapes.extend(pairs[node].map(|master| line("wire", seat.at, layout.seats[master].at)));
+        diagram
+            .shapes
+            .extend(pairs[node].map(|master| line("wire", seat.at, layout.seats[master].at)));
         // Names would cover each other.
         if mark.width(0.0) <= 2.0 * seat.radius + 16.0 {
             diagram.targets.push(mark.target(seat.at, 2.0 * seat.radius));
         }
     }
-    diagram.status = planned.selected.map(|node| planned.mark(&pairs, node).spoken).unwrap_or_default();
+    diagram.status =
+        planned.selected.map(|node| planned.mark(&pairs, node).spoken).unwrap_or_default();
     diagram
 }

@@ -19,7 +19,9 @@ pub(super) fn draw(planned: &Planned<'_>, steps: &CreateSteps) -> Diagram {
     let diagram = match steps.step {
         Step::Masters => rounds(planned).draw(frame),
         Step::Slots => slots(planned).draw(frame),
-        Step::Affinity if steps.transcript.has_result && draft.iter().any(Option::is_some) => affinity(planned, steps),
+        Step::Affinity if steps.transcript.has_result && draft.iter().any(Option::is_some) => {
+            affinity(planned, steps)
+        }
         Step::Draft | Step::Affinity => planned.grid(&draft, Link::Draft).draw(frame),
         Step::Epochs => {
             let mut grid = planned.grid(&result, Link::Planned);
@@ -39,7 +41,9 @@ pub(super) fn draw(planned: &Planned<'_>, steps: &CreateSteps) -> Diagram {
     };
     let pairs = if steps.step == Step::Draft { draft } else { result };
     let hint = if MAX_DETAILED_NODES < pairs.len() { "create-hint-large" } else { "create-hint" };
-    let status = planned.selected.map_or_else(|| word(frame.lang, hint), |node| planned.mark(&pairs, node).spoken);
+    let status = planned
+        .selected
+        .map_or_else(|| word(frame.lang, hint), |node| planned.mark(&pairs, node).spoken);
     Diagram { title, status, ..diagram }
 }
 
@@ -47,7 +51,11 @@ pub(super) fn draw(planned: &Planned<'_>, steps: &CreateSteps) -> Diagram {
 fn rounds(planned: &Planned<'_>) -> Grid {
     let (lang, groups) = (planned.frame.lang, planned.plan.groups());
     let mut grid = planned.grid(&vec![None; planned.plan.nodes.len()], Link::Planned);
-    let round = |nth: usize| GridRow { title: text(lang, "create-round", &[("nth", (nth + 1).into())]), note: String::new(), hue: hue(None) };
+    let round = |nth: usize| GridRow {
+        title: text(lang, "create-round", &[("nth", (nth + 1).into())]),
+        note: String::new(),
+        hue: hue(None),
+    };
     grid.rows = (0..groups.iter().map(Vec::len).max().unwrap_or(0)).map(round).collect();
     for group in groups {
         group.into_iter().enumerate().for_each(|(round, node)| grid.nodes[node].row = round);
@@ -69,10 +77,16 @@ fn slots(planned: &Planned<'_>) -> Grid {
 fn affinity(planned: &Planned<'_>, steps: &CreateSteps) -> Diagram {
     let plan = planned.plan;
     match steps.swap.and_then(|index| plan.around_swap(index)) {
-        Some((_, before, after)) => pairs::draw(planned, [("create-before", &before), ("create-after", &after)], None),
+        Some((_, before, after)) => {
+            pairs::draw(planned, [("create-before", &before), ("create-after", &after)], None)
+        }
         None => {
             let focus = plan.change(planned.selected).map(|change| change.master);
-            pairs::draw(planned, [("create-draft", &plan.draft()), ("create-final", &plan.result())], focus)
+            pairs::draw(
+                planned,
+                [("create-draft", &plan.draft()), ("create-final", &plan.result())],
+                focus,
+            )
         }
     }
 }

@@ -42,7 +42,10 @@ pub(super) fn draw(session: &Session, steps: &CreateSteps) -> CreateStepView {
         title: text(lang, title, &args),
         paragraphs: paragraphs.into_iter().map(|id| rich::text(lang, id, &args)).collect(),
         is_playing: steps.playing.is_some(),
-        buttons: buttons(lang, steps).into_iter().chain(lesson_link(session, lesson(steps.step))).collect(),
+        buttons: buttons(lang, steps)
+            .into_iter()
+            .chain(lesson_link(session, lesson(steps.step)))
+            .collect(),
         lines: lines(steps, builder.selected),
         has_all_lines: steps.has_all_lines,
     }
@@ -76,12 +79,20 @@ fn texts(steps: &CreateSteps, selected: Option<usize>) -> Texts {
     let has_replicas = plan.draft().iter().any(Option::is_some);
     let (title, paragraphs) = match steps.step {
         _ if failure.is_some() => ("create-failed", vec![failure_cause(&steps.transcript.lines)]),
-        _ if !steps.is_reached() || masters.is_empty() => ("create-not-reached", vec!["create-not-reached.says"]),
+        _ if !steps.is_reached() || masters.is_empty() => {
+            ("create-not-reached", vec!["create-not-reached.says"])
+        }
         Step::Masters => ("create-masters", vec!["create-masters.count", "create-masters.turns"]),
-        Step::Slots => ("create-slots", vec!["create-slots.says", remainder(plan, &names, &mut args)]),
-        Step::Draft | Step::Affinity | Step::Replicate if !has_replicas => ("create-no-replicas", vec!["create-no-replicas.says"]),
+        Step::Slots => {
+            ("create-slots", vec!["create-slots.says", remainder(plan, &names, &mut args)])
+        }
+        Step::Draft | Step::Affinity | Step::Replicate if !has_replicas => {
+            ("create-no-replicas", vec!["create-no-replicas.says"])
+        }
         Step::Draft => ("create-drafted", vec!["create-drafted.says", "create-drafted.later"]),
-        Step::Affinity if !steps.transcript.has_result => ("create-not-reached", vec!["create-not-reached.says"]),
+        Step::Affinity if !steps.transcript.has_result => {
+            ("create-not-reached", vec!["create-not-reached.says"])
+        }
         Step::Affinity => affinity(steps, &names, selected, &mut args),
         Step::Epochs => ("create-epochs", vec!["create-epochs.slots", "create-epochs.says"]),
         Step::Meet => ("create-meet", vec!["create-meet.says", "create-meet.wait"]),
@@ -98,15 +109,21 @@ fn failure_cause(lines: &[Line]) -> &'static str {
         ("Could not connect", "create-failed.connect"),
         ("may be unreachable", "create-failed.bus"),
     ];
-    let is_printed = |part: &str| lines.iter().any(|line| line.is_failure && line.text.contains(part));
-    causes.into_iter().find(|(part, _)| is_printed(part)).map_or("create-failed.other", |(_, id)| id)
+    let is_printed =
+        |part: &str| lines.iter().any(|line| line.is_failure && line.text.contains(part));
+    causes
+        .into_iter()
+        .find(|(part, _)| is_printed(part))
+        .map_or("create-failed.other", |(_, id)| id)
 }
 
 /// Who gets the slots that are left over.
 fn remainder(plan: &Plan, names: &[String], args: &mut Vec<(&'static str, Arg)>) -> &'static str {
     let (masters, all) = (plan.masters(), usize::from(Slot::COUNT));
     let each = all / masters.len();
-    let is_larger = |node: &usize| plan.nodes[*node].slots.is_some_and(|(first, last)| each <= (last - first) as usize);
+    let is_larger = |node: &usize| {
+        plan.nodes[*node].slots.is_some_and(|(first, last)| each <= (last - first) as usize)
+    };
     let larger: Vec<usize> = masters.iter().copied().filter(is_larger).collect();
     args.extend([
         ("each", grouped(each).into()),
@@ -117,13 +134,30 @@ fn remainder(plan: &Plan, names: &[String], args: &mut Vec<(&'static str, Arg)>)
     if larger.is_empty() { "create-slots.even" } else { "create-slots.remainder" }
 }
 
-fn affinity(steps: &CreateSteps, names: &[String], selected: Option<usize>, args: &mut Vec<(&'static str, Arg)>) -> (&'static str, Vec<&'static str>) {
+fn affinity(
+    steps: &CreateSteps,
+    names: &[String],
+    selected: Option<usize>,
+    args: &mut Vec<(&'static str, Arg)>,
+) -> (&'static str, Vec<&'static str>) {
     let plan = &steps.transcript.plan;
-    let (number, name) = (|it: u64| Arg::from(grouped(it as usize)), |node: usize| Arg::from(names[node].as_str()));
+    let (number, name) =
+        (|it: u64| Arg::from(grouped(it as usize)), |node: usize| Arg::from(names[node].as_str()));
     let (tried, kept) = plan.swaps.as_ref().map_or((0, 0), |swaps| (swaps.tried, swaps.kept));
-    args.extend([("tried", grouped(tried).into()), ("tries", tried.into()), ("kept", grouped(kept).into()), ("penalty", number(SAME_HOST_AS_MASTER))]);
-    if let Some((index, (swap, ..))) = steps.swap.and_then(|index| Some((index, plan.around_swap(index)?))) {
-        args.extend([("nth", (index + 1).into()), ("one", name(swap.replicas[0])), ("other", name(swap.replicas[1]))]);
+    args.extend([
+        ("tried", grouped(tried).into()),
+        ("tries", tried.into()),
+        ("kept", grouped(kept).into()),
+        ("penalty", number(SAME_HOST_AS_MASTER)),
+    ]);
+    if let Some((index, (swap, ..))) =
+        steps.swap.and_then(|index| Some((index, plan.around_swap(index)?)))
+    {
+        args.extend([
+            ("nth", (index + 1).into()),
+            ("one", name(swap.replicas[0])),
+            ("other", name(swap.replicas[1])),
+        ]);
         args.extend([("before", number(swap.before)), ("after", number(swap.after))]);
         let outcome = match swap.after.cmp(&swap.before) {
             std::cmp::Ordering::Less => "create-swap.better",
@@ -135,7 +169,9 @@ fn affinity(steps: &CreateSteps, names: &[String], selected: Option<usize>, args
     let (before, after) = (plan.score(&plan.draft()), plan.score(&plan.result()));
     args.extend([("before", number(before)), ("after", number(after))]);
     let change = plan.change(selected);
-    args.extend(change.iter().flat_map(|it| [("master", name(it.master)), ("drafted", name(it.drafted)), ("replica", name(it.replica))]));
+    args.extend(change.iter().flat_map(|it| {
+        [("master", name(it.master)), ("drafted", name(it.drafted)), ("replica", name(it.replica))]
+    }));
     let outcome = match plan.swaps {
         _ if before == 0 => "create-affinity.perfect",
         None => "create-affinity.unknown",
@@ -149,7 +185,11 @@ fn affinity(steps: &CreateSteps, names: &[String], selected: Option<usize>, args
 }
 
 fn buttons(lang: Lang, steps: &CreateSteps) -> Vec<Choice> {
-    let button = |id: &str, msg: BuildMsg| Choice { label: word(lang, id), msg: Some(Msg::Build(msg)), on: false };
+    let button = |id: &str, msg: BuildMsg| Choice {
+        label: word(lang, id),
+        msg: Some(Msg::Build(msg)),
+        on: false,
+    };
     let plan = &steps.transcript.plan;
     let mut buttons = Vec::new();
     if steps.step == Step::Affinity && plan.draft().iter().any(Option::is_some) {
@@ -160,8 +200,15 @@ fn buttons(lang: Lang, steps: &CreateSteps) -> Vec<Choice> {
             Some(_) => "create-show-result",
         };
         buttons.extend((0 < swaps).then(|| button(id, BuildMsg::Steps(CreateStepsMsg::Swap))));
-        buttons.extend((0 < swaps && steps.can_run_again()).then(|| button("create-again", BuildMsg::Steps(CreateStepsMsg::Again))));
-        buttons.extend((plan.groups().len() < 3).then(|| button("create-three-hosts", BuildMsg::Steps(CreateStepsMsg::OnThreeHosts))));
+        buttons.extend(
+            (0 < swaps && steps.can_run_again())
+                .then(|| button("create-again", BuildMsg::Steps(CreateStepsMsg::Again))),
+        );
+        buttons.extend(
+            (plan.groups().len() < 3).then(|| {
+                button("create-three-hosts", BuildMsg::Steps(CreateStepsMsg::OnThreeHosts))
+            }),
+        );
     }
     if steps.step == Step::Check && steps.source == Source::Layout {
         buttons.push(Choice { on: true, ..button("build-create", BuildMsg::Create) });
@@ -176,14 +223,33 @@ fn lines(steps: &CreateSteps, selected: Option<usize>) -> Vec<OutputLine> {
     let line = |(index, line): (usize, &Line)| {
         let is_about = |node: Option<usize>| node.is_some() && line.nodes.first().copied() == node;
         let is_draft = line.step == Some(Step::Draft as usize);
-        let is_changed = change.is_some_and(|it| if is_draft { is_about(Some(it.drafted)) } else { line.step == Some(step) && is_about(Some(it.replica)) });
-        let is_marked = is_changed || change.is_none() && selected.is_some_and(|node| line.nodes.contains(&node));
+        let is_changed = change.is_some_and(|it| {
+            if is_draft {
+                is_about(Some(it.drafted))
+            } else {
+                line.step == Some(step) && is_about(Some(it.replica))
+            }
+        });
+        let is_marked = is_changed
+            || change.is_none() && selected.is_some_and(|node| line.nodes.contains(&node));
         // REPLICATE prints nothing; its result is in the final list.
-        let is_result = steps.step == Step::Replicate && line.step == Some(Step::Check as usize) && (line.text.starts_with("S: ") || line.text.contains("replicates"));
+        let is_result = steps.step == Step::Replicate
+            && line.step == Some(Step::Check as usize)
+            && (line.text.starts_with("S: ") || line.text.contains("replicates"));
         let is_current = line.step == Some(step) || is_result;
-        let classes = [(is_current, "current"), (is_marked, "marked"), (line.is_failure, "bad"), (line.step.is_none(), "unknown")];
-        let class: Vec<&str> = classes.into_iter().filter_map(|(is, class)| is.then_some(class)).collect();
-        (steps.has_all_lines || is_current || is_changed).then(|| OutputLine { index, text: line.text.clone(), class: class.join(" ") })
+        let classes = [
+            (is_current, "current"),
+            (is_marked, "marked"),
+            (line.is_failure, "bad"),
+            (line.step.is_none(), "unknown"),
+        ];
+        let class: Vec<&str> =
+            classes.into_iter().filter_map(|(is, class)| is.then_some(class)).collect();
+        (steps.has_all_lines || is_current || is_changed).then(|| OutputLine {
+            index,
+            text: line.text.clone(),
+            class: class.join(" "),
+        })
     };
     all.iter().enumerate().filter_map(line).collect()
 }

@@ -39,15 +39,29 @@ pub(super) fn draw(cluster: &LiveCluster<'_>) -> Diagram {
 fn belief(cluster: &LiveCluster<'_>, observer: usize, subject: usize) -> Belief {
     let (lang, member) = (cluster.frame.lang, &cluster.members.0[observer]);
     let plain = |class, id: &str| Belief { class, word: word(lang, id), detail: String::new() };
-    let Some(node) = cluster.run.world().node(member.ix) else { return plain("none", "beliefs-no-view") };
+    let Some(node) = cluster.run.world().node(member.ix) else {
+        return plain("none", "beliefs-no-view");
+    };
     let Some(line) = cluster.members.0[subject].id.and_then(|id| member.line(id)) else {
         return plain("none", "beliefs-unknown");
     };
-    let args = [("count", u64::from(line.reports).into()), ("needed", u64::from(node.cluster().size() / 2 + 1).into())];
-    let role = word(lang, if line.flags.has(Flags::REPLICA) { "role-replica" } else { "role-master" });
+    let args = [
+        ("count", u64::from(line.reports).into()),
+        ("needed", u64::from(node.cluster().size() / 2 + 1).into()),
+    ];
+    let role =
+        word(lang, if line.flags.has(Flags::REPLICA) { "role-replica" } else { "role-master" });
     match line.flags {
-        flags if flags.has(Flags::FAIL) => Belief { class: "fail", word: "FAIL".into(), detail: text(lang, "beliefs-reports", &args) },
-        flags if flags.has(Flags::PFAIL) => Belief { class: "pfail", word: "PFAIL".into(), detail: text(lang, "beliefs-of-quorum", &args) },
+        flags if flags.has(Flags::FAIL) => Belief {
+            class: "fail",
+            word: "FAIL".into(),
+            detail: text(lang, "beliefs-reports", &args),
+        },
+        flags if flags.has(Flags::PFAIL) => Belief {
+            class: "pfail",
+            word: "PFAIL".into(),
+            detail: text(lang, "beliefs-of-quorum", &args),
+        },
         _ if observer == subject => Belief { detail: role, ..plain("own", "beliefs-itself") },
         _ => Belief { detail: role, ..plain("ok", "beliefs-ok") },
     }
@@ -57,10 +71,16 @@ fn table(cluster: &LiveCluster<'_>) -> Table {
     let names = || cluster.members.0.iter().map(|member| member.name.clone());
     let row = |(observer, name): (usize, String)| {
         let cells = (0..cluster.len()).map(|subject| belief(cluster, observer, subject));
-        let cell = |it: Belief| if it.detail.is_empty() { it.word } else { format!("{}, {}", it.word, it.detail) };
+        let cell = |it: Belief| {
+            if it.detail.is_empty() { it.word } else { format!("{}, {}", it.word, it.detail) }
+        };
         std::iter::once(name).chain(cells.map(cell)).collect()
     };
-    let mut table = cluster.frame.table("beliefs-title", &["beliefs-observer"], names().enumerate().map(row).collect());
+    let mut table = cluster.frame.table(
+        "beliefs-title",
+        &["beliefs-observer"],
+        names().enumerate().map(row).collect(),
+    );
     table.columns.extend(names());
     table
 }
@@ -75,26 +95,42 @@ fn matrix(cluster: &LiveCluster<'_>) -> Diagram {
     let (right, mut diagram) = (left + width * count as f64, Diagram::default());
     for (node, mut mark) in marks.into_iter().enumerate() {
         let (x, y) = (left + width * node as f64, HEADER + height * node as f64);
-        diagram.shapes.push(label("mono b mid", at(x + width / 2.0, 16.0), fit(&mark.name, Typeface::MonoSmall, width)));
-        diagram.shapes.push(rounded(&format!("solid {}", mark.hue), at(x + 6.0, 21.0), (width - 12.0, 3.0), 1.5));
+        diagram.shapes.push(label(
+            "mono b mid",
+            at(x + width / 2.0, 16.0),
+            fit(&mark.name, Typeface::MonoSmall, width),
+        ));
+        diagram.shapes.push(rounded(
+            &format!("solid {}", mark.hue),
+            at(x + 6.0, 21.0),
+            (width - 12.0, 3.0),
+            1.5,
+        ));
         if mark.is_selected {
             diagram.shapes.push(rounded("selected-row", at(left, y), (right - left, height), 0.0));
         }
         diagram.shapes.push(line("rule", at(MARGIN, y), at(right, y)));
         for subject in 0..count {
-            diagram.shapes.extend(cell(&belief(cluster, node, subject), at(left + width * subject as f64, y), (width, height)));
+            diagram.shapes.extend(cell(
+                &belief(cluster, node, subject),
+                at(left + width * subject as f64, y),
+                (width, height),
+            ));
         }
         mark.note.clear();
         diagram.targets.push(mark.target(at(MARGIN + name_width / 2.0, y + height / 2.0), DISC));
     }
     let bottom = HEADER + height * count as f64;
-    let (spread, end) = spread::draw(cluster, (left, right), bottom + 12.0).unwrap_or((Vec::new(), bottom));
+    let (spread, end) =
+        spread::draw(cluster, (left, right), bottom + 12.0).unwrap_or((Vec::new(), bottom));
     diagram.shapes.extend(spread);
     Diagram { size: (right + 1.0, end + 2.0), ..diagram }
 }
 
 fn cell(belief: &Belief, corner: Point, (width, height): (f64, f64)) -> Vec<Shape> {
-    let frame = |class: &str| rounded(class, at(corner.x + 1.5, corner.y + 2.0), (width - 3.0, height - 4.0), 6.0);
+    let frame = |class: &str| {
+        rounded(class, at(corner.x + 1.5, corner.y + 2.0), (width - 3.0, height - 4.0), 6.0)
+    };
     let (back, class) = match belief.class {
         "fail" => (Some(frame("tag-fail")), "mid b bad"),
         "pfail" => (Some(frame("tag-warn dashed")), "mid b wrn"),
@@ -105,14 +141,24 @@ fn cell(belief: &Belief, corner: Point, (width, height): (f64, f64)) -> Vec<Shap
     let mut shapes: Vec<Shape> = back.into_iter().collect();
     if width < MIN_WORDS.0 {
         let is_failure = !shapes.is_empty();
-        let sign = if is_failure { &belief.word[..1] } else if belief.class == "none" { "–" } else { "·" };
+        let sign = if is_failure {
+            &belief.word[..1]
+        } else if belief.class == "none" {
+            "–"
+        } else {
+            "·"
+        };
         shapes.push(label(class, at(x, y + 4.0), sign));
     } else if belief.detail.is_empty() {
         shapes.push(label(class, at(x, y + 4.0), fit(&belief.word, Typeface::Small, width + 4.0)));
     } else {
         shapes.push(label(class, at(x, y - 2.0), &belief.word));
         // The estimate of the width is generous.
-        shapes.push(label("mid sec", at(x, y + 11.0), fit(&belief.detail, Typeface::Small, width + 8.0)));
+        shapes.push(label(
+            "mid sec",
+            at(x, y + 11.0),
+            fit(&belief.detail, Typeface::Small, width + 8.0),
+        ));
     }
     shapes
 }
@@ -120,8 +166,10 @@ fn cell(belief: &Belief, corner: Point, (width, height): (f64, f64)) -> Vec<Shap
 /// How many running nodes see a suspected node as ok, PFAIL and FAIL, and the most reports that one has.
 fn tally(cluster: &LiveCluster<'_>, subject: usize) -> Option<([usize; 3], u32)> {
     let id = cluster.members.0[subject].id.filter(|id| cluster.members.is_doubted(*id))?;
-    let observers = cluster.members.0.iter().filter(|member| member.me.is_some() && member.id != Some(id));
-    let doubts: Vec<&PeerBelief> = observers.clone().filter_map(|it| it.doubts.iter().find(|line| line.id == id)).collect();
+    let observers =
+        cluster.members.0.iter().filter(|member| member.me.is_some() && member.id != Some(id));
+    let doubts: Vec<&PeerBelief> =
+        observers.clone().filter_map(|it| it.doubts.iter().find(|line| line.id == id)).collect();
     let fail = doubts.iter().filter(|line| line.flags.has(Flags::FAIL)).count();
     let reports = doubts.iter().map(|line| line.reports).max()?;
     Some(([observers.count() - doubts.len(), doubts.len() - fail, fail], reports))
@@ -132,25 +180,41 @@ fn summary(cluster: &LiveCluster<'_>) -> Diagram {
     const ROW: f64 = 44.0;
     let frame = cluster.frame;
     let needed = cluster.service.owners().len() / 2 + 1;
-    let suspects: Vec<_> = (0..cluster.len()).filter_map(|node| Some((node, tally(cluster, node)?))).collect();
-    let healthy = text(frame.lang, "beliefs-healthy", &[("count", (cluster.len() - suspects.len()).into())]);
+    let suspects: Vec<_> =
+        (0..cluster.len()).filter_map(|node| Some((node, tally(cluster, node)?))).collect();
+    let healthy =
+        text(frame.lang, "beliefs-healthy", &[("count", (cluster.len() - suspects.len()).into())]);
     let says = |([ok, pfail, fail], reports): ([usize; 3], u32)| {
-        let reports = text(frame.lang, "beliefs-reports-needed", &[("count", u64::from(reports).into()), ("needed", needed.into())]);
+        let reports = text(
+            frame.lang,
+            "beliefs-reports-needed",
+            &[("count", u64::from(reports).into()), ("needed", needed.into())],
+        );
         format!("{} {ok} · PFAIL {pfail} · FAIL {fail} · {reports}", word(frame.lang, "beliefs-ok"))
     };
     if frame.is_text {
-        let rows = suspects.iter().map(|&(node, tally)| vec![cluster.members.0[node].name.clone(), says(tally)]);
+        let rows = suspects
+            .iter()
+            .map(|&(node, tally)| vec![cluster.members.0[node].name.clone(), says(tally)]);
         let table = frame.table("beliefs-title", &["column-node", "table-state"], rows.collect());
         return Diagram { tables: vec![Table { caption: healthy, ..table }], ..Diagram::default() };
     }
     let size = (frame.width, HEADER + ROW * suspects.len() as f64);
-    let mut diagram = Diagram { size, shapes: vec![label("t13", at(MARGIN, 18.0), healthy)], ..Diagram::default() };
+    let mut diagram = Diagram {
+        size,
+        shapes: vec![label("t13", at(MARGIN, 18.0), healthy)],
+        ..Diagram::default()
+    };
     for (nth, (node, tally)) in suspects.into_iter().enumerate() {
         let (mut mark, y) = (cluster.mark(node), HEADER + ROW * nth as f64);
         let mut x = 2.0 * MARGIN + mark.width(DISC);
         let unit = (frame.width - x) / tally.0.iter().sum::<usize>().max(1) as f64;
         diagram.shapes.push(label("sec", at(x, y + 14.0), says(tally)));
-        for (class, count) in ["tint sh-none", "tag-warn dashed", "tag-fail"].into_iter().zip(tally.0).filter(|it| 0 < it.1) {
+        for (class, count) in ["tint sh-none", "tag-warn dashed", "tag-fail"]
+            .into_iter()
+            .zip(tally.0)
+            .filter(|it| 0 < it.1)
+        {
             diagram.shapes.push(rounded(class, at(x, y + 20.0), (unit * count as f64, 14.0), 3.0));
             x += unit * count as f64;
         }

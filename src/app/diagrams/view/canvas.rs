@@ -26,7 +26,12 @@ pub(crate) struct Frame {
 impl Frame {
     pub(crate) fn new(lang: Lang, (width, height): (f64, f64), is_text: bool) -> Frame {
         // A vertical scroll bar must not cause a horizontal one.
-        Frame { lang, width: (width - MARGIN).max(240.0), height: (height - CHROME).max(96.0), is_text }
+        Frame {
+            lang,
+            width: (width - MARGIN).max(240.0),
+            height: (height - CHROME).max(96.0),
+            is_text,
+        }
     }
 
     pub(crate) fn is_narrow(&self) -> bool {
@@ -69,7 +74,12 @@ pub(crate) fn rect_path(corner: Point, width: f64, height: f64) -> String {
     format!("M{}h{width:.1}v{height:.1}h-{width:.1}z", corner.svg())
 }
 
-pub(crate) fn rounded(class: &str, corner: Point, (width, height): (f64, f64), radius: f64) -> Shape {
+pub(crate) fn rounded(
+    class: &str,
+    corner: Point,
+    (width, height): (f64, f64),
+    radius: f64,
+) -> Shape {
     let r = radius.min(width / 2.0).min(height / 2.0);
     let (w, h) = (width - 2.0 * r, height - 2.0 * r);
     let turn = |x: f64, y: f64| format!("a{r:.1} {r:.1} 0 0 1 {:.1} {:.1}", x * r, y * r);
@@ -134,6 +144,10 @@ impl NodeMark {
             shapes.push(label(class, at(center.x, center.y + height / 2.0 + 14.0), &self.note));
         }
         let node = self.is_live.then(|| self.name.clone());
-        Target { is_pressed: self.is_selected, node, ..button("", self.spoken.clone(), shapes, self.msg.clone()) }
+        Target {
+            is_pressed: self.is_selected,
+            node,
+            ..button("", self.spoken.clone(), shapes, self.msg.clone())
+        }
     }
 }

@@ -24,7 +24,9 @@ pub(super) type Row<'a> = Vec<&'a Entry>;
 /// The cluster bus message that caused an entry, and its sender.
 pub(super) fn message(entry: &Entry) -> Option<(MessageKind, ContainerIx)> {
     match entry.cause? {
-        Cause::Packet { kind: PacketKind::Bus(kind), from: Place::Container(from), .. } => Some((kind, from)),
+        Cause::Packet { kind: PacketKind::Bus(kind), from: Place::Container(from), .. } => {
+            Some((kind, from))
+        }
         _ => None,
     }
 }
@@ -36,23 +38,29 @@ pub(super) fn node_of(entry: &Entry) -> Option<ContainerIx> {
 fn is_shown(entry: &Entry) -> bool {
     match &entry.what {
         What::Action(_) => weight(entry) == Weight::Major,
-        What::Life(life) => matches!(life, Life::Exited(_) | Life::Ready | Life::Paused | Life::Resumed | Life::LostItsNetwork),
-        What::Fact(Fact::VoteDenied { why, .. }) => *why != Denial::IAmReplica,
-        What::Fact(fact) => subject(fact).is_some() || matches!(
-            fact,
-            Fact::ElectionScheduled { .. }
-                | Fact::ElectionStarted { .. }
-                | Fact::VoteReceived { .. }
-                | Fact::Promoted { .. }
-                | Fact::BecameReplica { .. }
-                | Fact::EpochCollision { .. }
-                | Fact::Migrating { .. }
-                | Fact::ManualRequested { .. }
-                | Fact::ManualPaused { .. }
-                | Fact::ManualOffset { .. }
-                | Fact::ManualTimedOut
-                | Fact::WriteLost { .. }
+        What::Life(life) => matches!(
+            life,
+            Life::Exited(_) | Life::Ready | Life::Paused | Life::Resumed | Life::LostItsNetwork
         ),
+        What::Fact(Fact::VoteDenied { why, .. }) => *why != Denial::IAmReplica,
+        What::Fact(fact) => {
+            subject(fact).is_some()
+                || matches!(
+                    fact,
+                    Fact::ElectionScheduled { .. }
+                        | Fact::ElectionStarted { .. }
+                        | Fact::VoteReceived { .. }
+                        | Fact::Promoted { .. }
+                        | Fact::BecameReplica { .. }
+                        | Fact::EpochCollision { .. }
+                        | Fact::Migrating { .. }
+                        | Fact::ManualRequested { .. }
+                        | Fact::ManualPaused { .. }
+                        | Fact::ManualOffset { .. }
+                        | Fact::ManualTimedOut
+                        | Fact::WriteLost { .. }
+                )
+        }
         _ => false,
     }
 }
@@ -92,12 +100,17 @@ fn is_alike(first: &Entry, next: &Entry, is_large: bool) -> bool {
 pub(super) fn rows(run: &Run, is_large: bool) -> (Vec<Row<'_>>, bool) {
     let log = run.log();
     // How the lab was created is shown only while the cursor is there.
-    let start = if run.world().now() < run.zero() { 0 } else { log.partition_point(|entry| entry.at < run.zero()) };
+    let start = if run.world().now() < run.zero() {
+        0
+    } else {
+        log.partition_point(|entry| entry.at < run.zero())
+    };
     let from = start.max(log.len().saturating_sub(MAX_ENTRIES));
     let mut rows: Vec<Row<'_>> = Vec::new();
     for entry in log[from..].iter().filter(|entry| is_shown(entry)) {
         // Nothing is moved up past a fault.
-        let recent = rows.iter_mut().rev().take(LOOK_BACK).take_while(|row| row[0].fact().is_some());
+        let recent =
+            rows.iter_mut().rev().take(LOOK_BACK).take_while(|row| row[0].fact().is_some());
         match recent.into_iter().find(|row| is_alike(row[0], entry, is_large)) {
             Some(row) => row.push(entry),
             None => rows.push(vec![entry]),

@@ -1,6 +1,8 @@
 //! Nodes in a grid with a column for each host, inside frames for the zones. Many nodes become a tile for each host.
 
-use super::canvas::{Frame, MARGIN, MAX_DETAILED_NODES, NodeMark, arrow, at, button, label, line, pill, rounded};
+use super::canvas::{
+    Frame, MARGIN, MAX_DETAILED_NODES, NodeMark, arrow, at, button, label, line, pill, rounded,
+};
 use crate::app::view::text_width::{Typeface, fit};
 use crate::say::text;
 use crate::seam::view::curve::Point;
@@ -81,7 +83,8 @@ impl Grid {
                 vec![mark.name.clone(), format!("{} {}", host.name, host.zone), mark.spoken.clone()]
             };
             let rows = self.nodes.iter().map(row).collect();
-            let table = frame.table("table-nodes", &["column-node", "table-host", "table-role"], rows);
+            let table =
+                frame.table("table-nodes", &["column-node", "table-host", "table-role"], rows);
             return Diagram { tables: vec![table], ..Diagram::default() };
         }
         if self.is_aggregated() { self.tiles(frame) } else { self.detailed(frame) }
@@ -101,11 +104,15 @@ impl Grid {
     fn geometry(&self, frame: Frame) -> Geometry {
         let has_zones = self.hosts.iter().any(|host| !host.zone.is_empty());
         let top = if has_zones { ZONE_HEADER } else { 0.0 } + 2.0;
-        let notes = if self.nodes.iter().any(|node| !node.mark.note.is_empty()) { 16.0 } else { 0.0 };
-        let row = ((frame.height - top - HEADER - GAP) / self.rows.len().max(1) as f64).clamp(40.0 + notes, 96.0);
+        let notes =
+            if self.nodes.iter().any(|node| !node.mark.note.is_empty()) { 16.0 } else { 0.0 };
+        let row = ((frame.height - top - HEADER - GAP) / self.rows.len().max(1) as f64)
+            .clamp(40.0 + notes, 96.0);
         let disc = (row - notes - 12.0).clamp(30.0, if frame.is_narrow() { 40.0 } else { 52.0 });
         let needed = |host: usize| {
-            let cell = |row| self.cell(host, row).map(|(_, node)| node.mark.width(disc) + GAP).sum::<f64>();
+            let cell = |row| {
+                self.cell(host, row).map(|(_, node)| node.mark.width(disc) + GAP).sum::<f64>()
+            };
             (0..self.rows.len()).map(cell).fold(64.0, f64::max) + GAP
         };
         let mut x = MARGIN + if frame.is_narrow() { 60.0 } else { 120.0 };
@@ -129,24 +136,35 @@ impl Grid {
             shapes.extend(host_frame(&self.hosts[host], at(left, top), (width, bottom - top)));
             for row in 0..self.rows.len() {
                 let count = self.cell(host, row).count() as f64;
-                let y = top + HEADER + row_height * row as f64 + (row_height - disc) / 4.0 + disc / 2.0;
+                let y =
+                    top + HEADER + row_height * row as f64 + (row_height - disc) / 4.0 + disc / 2.0;
                 for (nth, (node, _)) in self.cell(host, row).enumerate() {
                     centers[node] = at(left + width * (nth as f64 + 0.5) / count, y);
                 }
             }
         }
         for (nth, row) in self.rows.iter().enumerate() {
-            shapes.extend(row_heading(frame, row, top + HEADER + row_height * nth as f64, row_height));
+            shapes.extend(row_heading(
+                frame,
+                row,
+                top + HEADER + row_height * nth as f64,
+                row_height,
+            ));
         }
         for (node, &from) in self.nodes.iter().zip(&centers) {
-            shapes.extend(node.link.iter().flat_map(|&(to, kind)| link(kind, from, centers[to], disc)));
+            shapes.extend(
+                node.link.iter().flat_map(|&(to, kind)| link(kind, from, centers[to], disc)),
+            );
         }
         let target = |(index, node): (usize, &GridNode)| Target {
             drag: self.is_editable.then_some(index),
             ..node.mark.target(centers[index], disc)
         };
-        let drop_zones: Vec<_> =
-            geometry.columns.iter().map(|&(host, left, width)| (left, left + width + GAP, host)).collect();
+        let drop_zones: Vec<_> = geometry
+            .columns
+            .iter()
+            .map(|&(host, left, width)| (left, left + width + GAP, host))
+            .collect();
         Diagram {
             size: (drop_zones.last().map_or(0.0, |zone| zone.1), bottom + GAP / 2.0 + 1.0),
             shapes,
@@ -163,7 +181,10 @@ impl Grid {
             let (left, (_, x, width)) = (columns[0].1, columns[columns.len() - 1]);
             let size = (x + width - left + 6.0, bottom + 3.0);
             let name = fit(zone(&columns[0]), Typeface::Small, size.0 - 12.0);
-            [rounded("zone", at(left - 3.0, 1.0), size, 12.0), label("sec", at(left + 6.0, 16.0), name)]
+            [
+                rounded("zone", at(left - 3.0, 1.0), size, 12.0),
+                label("sec", at(left + 6.0, 16.0), name),
+            ]
         };
         groups.filter(|columns| !zone(&columns[0]).is_empty()).flat_map(frame).collect()
     }
@@ -179,16 +200,24 @@ impl Grid {
         let mut diagram = Diagram::default();
         for (nth, index) in self.order().into_iter().enumerate() {
             let (host, marks) = (&self.hosts[index], &on_host[index]);
-            let (x, y) = (MARGIN + (nth % per_row) as f64 * (width + GAP), 2.0 + (nth / per_row) as f64 * (height + GAP));
+            let (x, y) = (
+                MARGIN + (nth % per_row) as f64 * (width + GAP),
+                2.0 + (nth / per_row) as f64 * (height + GAP),
+            );
             let count = |role: &str| marks.iter().filter(|mark| mark.role == role).count();
             let down = marks.iter().filter(|mark| !mark.state.is_empty()).count();
             let args = [("masters", count("master").into()), ("replicas", count("replica").into())];
             let roles = text(frame.lang, "hosts-roles", &args);
-            let down = (0 < down).then(|| text(frame.lang, "hosts-unavailable", &[("count", down.into())]));
+            let down = (0 < down)
+                .then(|| text(frame.lang, "hosts-unavailable", &[("count", down.into())]));
             let more = format!("{} {}", host.zone, down.unwrap_or_default());
             let mut shapes = host_frame(host, at(x, y), (width, height));
             shapes.push(label("", at(x + GAP, y + HEADER + 16.0), &roles));
-            shapes.push(label("sec", at(x + GAP, y + HEADER + 32.0), fit(more.trim(), Typeface::Small, width - GAP)));
+            shapes.push(label(
+                "sec",
+                at(x + GAP, y + HEADER + 32.0),
+                fit(more.trim(), Typeface::Small, width - GAP),
+            ));
             for (nth, mark) in marks.iter().enumerate() {
                 let (column, row) = ((nth % dots_per_row) as f64, (nth / dots_per_row) as f64);
                 let center = at(x + GAP + DOT * (column + 0.4), y + HEADER + 46.0 + DOT * row);
@@ -201,7 +230,9 @@ impl Grid {
             };
             let spoken = format!("{}: {roles} {more}", host.name);
             let is_pressed = marks.iter().any(|mark| mark.is_selected);
-            diagram.targets.push(Target { is_pressed, ..button("tile", spoken, shapes, first.msg.clone()) });
+            diagram
+                .targets
+                .push(Target { is_pressed, ..button("tile", spoken, shapes, first.msg.clone()) });
         }
         diagram
     }
@@ -211,7 +242,8 @@ fn host_frame(host: &GridHost, corner: Point, size: (f64, f64)) -> Vec<Shape> {
     let (y, right) = (corner.y + 18.0, corner.x + size.0);
     let class = if host.is_down { "machine down" } else { "machine" };
     let has_address = 176.0 < size.0 && !host.address.is_empty();
-    let name = fit(&host.name, Typeface::SmallBold, size.0 - if has_address { 110.0 } else { 12.0 });
+    let name =
+        fit(&host.name, Typeface::SmallBold, size.0 - if has_address { 110.0 } else { 12.0 });
     let mut shapes = vec![
         rounded(class, corner, size, 10.0),
         line("rule", at(corner.x, corner.y + HEADER), at(right, corner.y + HEADER)),
@@ -227,7 +259,8 @@ fn row_heading(frame: Frame, row: &GridRow, top: f64, height: f64) -> [Shape; 3]
         _ if frame.is_narrow() => (row.title.clone(), ""),
         _ => (row.title.clone(), row.note.as_str()),
     };
-    let (x, y, room) = (MARGIN + 10.0, top + height / 2.0, if frame.is_narrow() { 50.0 } else { 108.0 });
+    let (x, y, room) =
+        (MARGIN + 10.0, top + height / 2.0, if frame.is_narrow() { 50.0 } else { 108.0 });
     [
         rounded(&format!("solid {}", row.hue), at(MARGIN, top + 2.0), (6.0, height - 4.0), 3.0),
         label("b", at(x, y - 3.0), fit(&first, Typeface::SmallBold, room)),
@@ -236,7 +269,9 @@ fn row_heading(frame: Frame, row: &GridRow, top: f64, height: f64) -> [Shape; 3]
 }
 
 fn link(kind: Link, from: Point, to: Point, disc: f64) -> Vec<Shape> {
-    let rails = |class: &str| [-2.5, 2.5].map(|y| line(class, at(from.x, from.y + y), at(to.x, to.y + y))).to_vec();
+    let rails = |class: &str| {
+        [-2.5, 2.5].map(|y| line(class, at(from.x, from.y + y), at(to.x, to.y + y))).to_vec()
+    };
     match kind {
         Link::Draft => vec![line("wire draft", from, to)],
         Link::Planned => vec![line("wire", from, to)],

@@ -17,8 +17,16 @@ pub(super) fn draw(cluster: &LiveCluster<'_>, is_editable: bool) -> Diagram {
     let (lang, hosts) = (cluster.frame.lang, cluster.run.hosts());
     let grid = grid(cluster, &hosts, is_editable);
     let args = [("nodes", cluster.len().into()), ("hosts", hosts.len().into())];
-    let hint = if is_editable && 1 < hosts.len() && !grid.is_aggregated() { "hosts-hint-drag" } else { "hosts-hint" };
-    let mut diagram = Diagram { title: text(lang, "build-size", &args), status: word(lang, hint), ..grid.draw(cluster.frame) };
+    let hint = if is_editable && 1 < hosts.len() && !grid.is_aggregated() {
+        "hosts-hint-drag"
+    } else {
+        "hosts-hint"
+    };
+    let mut diagram = Diagram {
+        title: text(lang, "build-size", &args),
+        status: word(lang, hint),
+        ..grid.draw(cluster.frame)
+    };
     if grid.is_aggregated() || cluster.frame.is_text {
         diagram.menus.push(node_menu(lang, &grid));
     }
@@ -27,7 +35,11 @@ pub(super) fn draw(cluster: &LiveCluster<'_>, is_editable: bool) -> Diagram {
         let is_on = hosts[host].servers.iter().any(|ix| cluster.run.world().is_up(*ix));
         let id = if is_on { "hosts-power-off" } else { "hosts-power-on" };
         let label = text(lang, id, &[("host", hosts[host].name.as_str().into())]);
-        diagram.buttons.push(Choice { label, msg: Some(Msg::Host(HostMsg::Power(host, !is_on))), on: false });
+        diagram.buttons.push(Choice {
+            label,
+            msg: Some(Msg::Host(HostMsg::Power(host, !is_on))),
+            on: false,
+        });
         diagram.status.clone_from(&grid.nodes[node].mark.spoken);
         if is_editable {
             let mut menu = host_menu(lang, &grid, node);
@@ -80,7 +92,8 @@ pub(super) fn grid(cluster: &LiveCluster<'_>, hosts: &[Host], is_editable: bool)
     shards.arrange_by(|shard| (shard.is_none(), *shard));
     shards.dedup();
     let column = |host: &Host| {
-        let mut addresses = host.servers.iter().filter_map(|ix| world.node(*ix)?.cluster().me().ip());
+        let mut addresses =
+            host.servers.iter().filter_map(|ix| world.node(*ix)?.cluster().me().ip());
         let address = addresses.next().filter(|first| addresses.all(|other| other == *first));
         GridHost {
             name: host.name.clone(),
@@ -112,7 +125,8 @@ pub(super) fn grid(cluster: &LiveCluster<'_>, hosts: &[Host], is_editable: bool)
 
 fn row(cluster: &LiveCluster<'_>, shard: Option<usize>) -> GridRow {
     let lang = cluster.frame.lang;
-    let is_owned = |span: &&OwnedSlots| span.owner.is_some_and(|node| cluster.shards[node] == shard);
+    let is_owned =
+        |span: &&OwnedSlots| span.owner.is_some_and(|node| cluster.shards[node] == shard);
     let spans: Vec<&OwnedSlots> = cluster.spans.iter().filter(is_owned).collect();
     let count: u32 = spans.iter().map(|span| span.len()).sum();
     let title = match spans[..] {
@@ -120,6 +134,7 @@ fn row(cluster: &LiveCluster<'_>, shard: Option<usize>) -> GridRow {
         [only] => format!("{}–{}", only.first, only.last),
         _ => text(lang, "hosts-ranges", &[("count", spans.len().into())]),
     };
-    let note = (0 < count).then(|| text(lang, "slots-count", &[("count", grouped(count as usize).into())]));
+    let note = (0 < count)
+        .then(|| text(lang, "slots-count", &[("count", grouped(count as usize).into())]));
     GridRow { title, note: note.unwrap_or_default(), hue: hue(shard) }
 }

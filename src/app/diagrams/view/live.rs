@@ -24,7 +24,12 @@ pub(super) struct LiveCluster<'a> {
 }
 
 impl<'a> LiveCluster<'a> {
-    pub(super) fn new(frame: Frame, run: &'a Run, members: &'a Members<'a>, selected: Option<ContainerIx>) -> LiveCluster<'a> {
+    pub(super) fn new(
+        frame: Frame,
+        run: &'a Run,
+        members: &'a Members<'a>,
+        selected: Option<ContainerIx>,
+    ) -> LiveCluster<'a> {
         let service = run.world().service();
         LiveCluster {
             frame,
@@ -52,10 +57,14 @@ impl<'a> LiveCluster<'a> {
 
     /// Whether a master that clients reach has marked the node FAIL.
     fn has_failed(&self, node: usize) -> bool {
-        let Some(id) = self.members.0[node].id.filter(|id| self.members.is_doubted(*id)) else { return false };
+        let Some(id) = self.members.0[node].id.filter(|id| self.members.is_doubted(*id)) else {
+            return false;
+        };
         let owners = self.spans.iter().filter_map(|span| Some(&self.members.0[span.owner?]));
         let mut judges = owners.filter(|it| it.answers() && !self.service.cut_off.contains(&it.ix));
-        judges.any(|judge| judge.doubts.iter().any(|line| line.id == id && line.flags.has(Flags::FAIL)))
+        judges.any(|judge| {
+            judge.doubts.iter().any(|line| line.id == id && line.flags.has(Flags::FAIL))
+        })
     }
 
     pub(super) fn mark(&self, node: usize) -> NodeMark {
@@ -81,7 +90,11 @@ impl<'a> LiveCluster<'a> {
             hue: hue(self.shards[node]),
             state,
             note: note.map(|id| word(lang, id)).unwrap_or_default(),
-            spoken: format!("{}: {}{fail}", member.name, what_it_is(lang, self.members, member, is_cut_off)),
+            spoken: format!(
+                "{}: {}{fail}",
+                member.name,
+                what_it_is(lang, self.members, member, is_cut_off)
+            ),
             msg: Msg::Pick(member.ix),
             is_selected: self.selected == Some(node),
             is_live: true,

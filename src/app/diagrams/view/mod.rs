@@ -57,15 +57,19 @@ fn of_run(session: &Session, run: &Run, members: &Members) -> Diagram {
         StageKind::Hosts => hosts::draw(&cluster, session.can_edit_hosts()),
         StageKind::Slots => {
             let hashed = (state.topic == Topic::Hash).then(|| session.hashing.key());
-            let slot = state.slot.unwrap_or_else(|| Slot::of(hashed.unwrap_or_default().as_bytes()));
+            let slot =
+                state.slot.unwrap_or_else(|| Slot::of(hashed.unwrap_or_default().as_bytes()));
             slots::draw(&cluster, slot, list_counts(session))
         }
-        StageKind::Beliefs | StageKind::Sequence if !cluster.is_created() => not_created(frame, kind),
+        StageKind::Beliefs | StageKind::Sequence if !cluster.is_created() => {
+            not_created(frame, kind)
+        }
         StageKind::Beliefs => beliefs::draw(&cluster),
         StageKind::Sequence => sequence::draw(&cluster, state.event),
         _ => {
             let grid = hosts::grid(&cluster, &run.hosts(), false);
-            let tables = [slots::map(&cluster, None).tables(frame).tables, grid.draw(frame).tables].concat();
+            let tables =
+                [slots::map(&cluster, None).tables(frame).tables, grid.draw(frame).tables].concat();
             Diagram { title: word(frame.lang, kind.label()), tables, ..Diagram::default() }
         }
     }

@@ -1,6 +1,8 @@
 //! The view Sequence: messages between the nodes' lanes. Routine pings are folded, and an event's causes highlighted.
 
-use super::canvas::{MARGIN, MAX_DETAILED_NODES, NodeMark, arrow, at, button, label, line, pill, rounded};
+use super::canvas::{
+    MARGIN, MAX_DETAILED_NODES, NodeMark, arrow, at, button, label, line, pill, rounded,
+};
 use super::events::{self, Row, message, node_of};
 use super::live::LiveCluster;
 use crate::app::narration::view::log_sentence;
@@ -43,20 +45,36 @@ pub(super) fn draw(cluster: &LiveCluster<'_>, selected: Option<EntryId>) -> Diag
     let (rows, is_cut) = events::rows(run, MAX_DETAILED_NODES < cluster.len());
     let chosen = rows.iter().find(|row| Some(row[0].id) == selected);
     let diagram = if frame.is_text {
-        let cells = |row: &Row<'_>| vec![seconds(run.zero(), row[0].at), route(cluster, row), sentence(cluster, row)];
+        let cells = |row: &Row<'_>| {
+            vec![seconds(run.zero(), row[0].at), route(cluster, row), sentence(cluster, row)]
+        };
         let columns = ["table-time", "table-message", "table-event"];
-        Diagram { tables: vec![frame.table("sequence-title", &columns, rows.iter().map(cells).collect())], ..Diagram::default() }
+        Diagram {
+            tables: vec![frame.table("sequence-title", &columns, rows.iter().map(cells).collect())],
+            ..Diagram::default()
+        }
     } else {
         Lanes::new(cluster, &rows).picture(&rows, chosen)
     };
     let status = match chosen {
-        Some(row) => text(frame.lang, "sequence-selected", &[("event", sentence(cluster, row).into())]),
+        Some(row) => {
+            text(frame.lang, "sequence-selected", &[("event", sentence(cluster, row).into())])
+        }
         None if rows.is_empty() => word(frame.lang, "sequence-empty"),
         None if is_cut => text(frame.lang, "sequence-hint-cut", &[("count", rows.len().into())]),
         None => word(frame.lang, "sequence-hint"),
     };
-    let seek = |row: &Row<'_>| Choice { label: word(frame.lang, "sequence-seek"), msg: Some(Msg::Seek(row[0].at)), on: false };
-    Diagram { title: word(frame.lang, "sequence-title"), status, buttons: chosen.map(seek).into_iter().collect(), ..diagram }
+    let seek = |row: &Row<'_>| Choice {
+        label: word(frame.lang, "sequence-seek"),
+        msg: Some(Msg::Seek(row[0].at)),
+        on: false,
+    };
+    Diagram {
+        title: word(frame.lang, "sequence-title"),
+        status,
+        buttons: chosen.map(seek).into_iter().collect(),
+        ..diagram
+    }
 }
 
 fn name(kind: MessageKind) -> &'static str {
@@ -76,7 +94,9 @@ fn name(kind: MessageKind) -> &'static str {
 
 /// `FAIL 7002 → 7003`; empty if no message caused the row.
 fn route(cluster: &LiveCluster<'_>, row: &Row<'_>) -> String {
-    let Some(((kind, from), to)) = message(row[0]).zip(node_of(row[0])) else { return String::new() };
+    let Some(((kind, from), to)) = message(row[0]).zip(node_of(row[0])) else {
+        return String::new();
+    };
     format!("{} {} → {}", name(kind), cluster.run.name_of(from), cluster.run.name_of(to))
 }
 
@@ -110,10 +130,12 @@ impl<'a> Lanes<'a> {
         let is_large = MAX_DETAILED_NODES < cluster.len();
         let nodes = if is_large { key_nodes(cluster, rows) } else { (0..cluster.len()).collect() };
         let count = (nodes.len() + usize::from(is_large)) as f64;
-        let least = nodes.iter().map(|node| cluster.mark(*node).width(DISC) + 6.0).fold(0.0, f64::max);
+        let least =
+            nodes.iter().map(|node| cluster.mark(*node).width(DISC) + 6.0).fold(0.0, f64::max);
         let free = cluster.frame.width - TIMES;
         let beside = (free - SENTENCE) / count;
-        let step = if least + 16.0 <= beside { beside.min(88.0) } else { (free / count).max(least) };
+        let step =
+            if least + 16.0 <= beside { beside.min(88.0) } else { (free / count).max(least) };
         let right = TIMES + step * count;
         Lanes { cluster, nodes, step, right, width: right.max(cluster.frame.width) }
     }
@@ -137,39 +159,65 @@ impl<'a> Lanes<'a> {
         let height = if self.has_sentence_beside() { 32.0 } else { 46.0 };
         let (mut y, mut shapes, mut targets) = (HEADER, Vec::new(), Vec::new());
         for (nth, row) in rows.iter().enumerate() {
-            let pause = nth.checked_sub(1).map_or(0, |before| row[0].at.micros_since(rows[before][0].at));
+            let pause =
+                nth.checked_sub(1).map_or(0, |before| row[0].at.micros_since(rows[before][0].at));
             if MIN_FOLD_US <= pause {
                 let span = format!("{:.1}", pause as f64 / 1e6);
-                shapes.extend(self.fold(y, text(lang, "sequence-fold", &[("seconds", span.into())])));
+                shapes
+                    .extend(self.fold(y, text(lang, "sequence-fold", &[("seconds", span.into())])));
                 y += FOLD;
             }
-            let is_cause = causes.as_ref().map(|ids| row.iter().any(|entry| ids.contains(&entry.id)));
+            let is_cause =
+                causes.as_ref().map(|ids| row.iter().any(|entry| ids.contains(&entry.id)));
             let is_pressed = chosen.is_some_and(|chosen| chosen[0].id == row[0].id);
             targets.push(self.row(row, (y, height), is_cause, is_pressed));
             y += height;
         }
         shapes.extend(self.fold(y + 2.0, word(lang, "sequence-routine")));
         y += FOLD + 6.0;
-        shapes.extend([line("now", at(MARGIN, y), at(self.right, y)), label("b halo", at(MARGIN, y + 14.0), word(lang, "sequence-now"))]);
+        shapes.extend([
+            line("now", at(MARGIN, y), at(self.right, y)),
+            label("b halo", at(MARGIN, y + 14.0), word(lang, "sequence-now")),
+        ]);
         shapes.extend(self.in_flight(y));
         let size = (self.width, y + 56.0);
-        let marks: Vec<NodeMark> = self.nodes.iter().map(|node| NodeMark { note: String::new(), ..self.cluster.mark(*node) }).collect();
+        let marks: Vec<NodeMark> = self
+            .nodes
+            .iter()
+            .map(|node| NodeMark { note: String::new(), ..self.cluster.mark(*node) })
+            .collect();
         let (lanes, mut header) = self.lanes(&marks, size.1);
         let center = |nth: usize| at(self.lane(nth), HEADER / 2.0);
         if rows.is_empty() {
             // Nothing scrolls yet, so the nodes can be pressed to cause something.
-            targets.extend(marks.iter().enumerate().map(|(nth, mark)| mark.target(center(nth), DISC)));
+            targets
+                .extend(marks.iter().enumerate().map(|(nth, mark)| mark.target(center(nth), DISC)));
         } else {
-            header.extend(marks.iter().enumerate().flat_map(|(nth, mark)| mark.disc(center(nth), DISC)));
+            header.extend(
+                marks.iter().enumerate().flat_map(|(nth, mark)| mark.disc(center(nth), DISC)),
+            );
         }
         let shapes = [lanes, shapes, header.clone()].concat();
-        Diagram { size, shapes, targets, header: (!rows.is_empty()).then_some((HEADER, header)), ..Diagram::default() }
+        Diagram {
+            size,
+            shapes,
+            targets,
+            header: (!rows.is_empty()).then_some((HEADER, header)),
+            ..Diagram::default()
+        }
     }
 
     /// The vertical lines, and the name of the lane for the other nodes if there is one.
     fn lanes(&self, marks: &[NodeMark], bottom: f64) -> (Vec<Shape>, Vec<Shape>) {
-        let lane = |nth: usize, class: &str| line(&format!("lifeline {class}"), at(self.lane(nth), HEADER), at(self.lane(nth), bottom));
-        let mut lines: Vec<Shape> = marks.iter().enumerate().map(|(nth, mark)| lane(nth, mark.hue)).collect();
+        let lane = |nth: usize, class: &str| {
+            line(
+                &format!("lifeline {class}"),
+                at(self.lane(nth), HEADER),
+                at(self.lane(nth), bottom),
+            )
+        };
+        let mut lines: Vec<Shape> =
+            marks.iter().enumerate().map(|(nth, mark)| lane(nth, mark.hue)).collect();
         let others = self.cluster.len() - marks.len();
         if others == 0 {
             return (lines, Vec::new());
@@ -185,36 +233,65 @@ impl<'a> Lanes<'a> {
     }
 
     /// `is_cause`: None while no event is selected.
-    fn row(&self, row: &Row<'_>, (top, height): (f64, f64), is_cause: Option<bool>, is_pressed: bool) -> Target {
+    fn row(
+        &self,
+        row: &Row<'_>,
+        (top, height): (f64, f64),
+        is_cause: Option<bool>,
+        is_pressed: bool,
+    ) -> Target {
         let (cluster, y) = (self.cluster, top + 20.0);
-        let is_failure = matches!(row[0].fact(), Some(Fact::Fail { .. } | Fact::FailHeard { .. } | Fact::WriteLost { .. }));
+        let is_failure = matches!(
+            row[0].fact(),
+            Some(Fact::Fail { .. } | Fact::FailHeard { .. } | Fact::WriteLost { .. })
+        );
         let class = if is_failure { "message failure" } else { "message" };
         let (time, says) = (seconds(cluster.run.zero(), row[0].at), sentence(cluster, row));
-        let mut shapes = vec![rounded("hit", at(4.0, top), (self.width - 6.0, height), 4.0), label("mono mut end", at(TIMES - 2.0, y + 4.0), &time)];
+        let mut shapes = vec![
+            rounded("hit", at(4.0, top), (self.width - 6.0, height), 4.0),
+            label("mono mut end", at(TIMES - 2.0, y + 4.0), &time),
+        ];
         let mut drawn = Vec::new();
         for entry in row {
-            let Some(to) = node_of(entry).filter(|ix| cluster.index(*ix).is_some()).map(|ix| self.x(ix)) else { continue };
+            let Some(to) =
+                node_of(entry).filter(|ix| cluster.index(*ix).is_some()).map(|ix| self.x(ix))
+            else {
+                continue;
+            };
             let from = message(entry).map(|(_, from)| self.x(from)).filter(|from| *from != to);
             if !drawn.contains(&(from, to)) {
                 drawn.push((from, to));
-                shapes.extend(from.map(|from| arrow(class, at(from, y), at(to, y).step_to(at(from, y), 5.0))));
+                shapes.extend(
+                    from.map(|from| arrow(class, at(from, y), at(to, y).step_to(at(from, y), 5.0))),
+                );
                 shapes.push(pill("event", at(to, y), 9.0, 9.0));
             }
         }
         match (message(row[0]), drawn.first()) {
-            (Some((kind, _)), Some(&(Some(from), to))) => shapes.push(label("mono mid halo", at((from + to) / 2.0, y - 6.0), name(kind))),
+            (Some((kind, _)), Some(&(Some(from), to))) => {
+                shapes.push(label("mono mid halo", at((from + to) / 2.0, y - 6.0), name(kind)))
+            }
             (_, None) => shapes.push(line("message dashed", at(TIMES + 4.0, y), at(self.right, y))),
             _ => {}
         }
-        let start = if self.has_sentence_beside() { at(self.right + 8.0, y + 4.0) } else { at(MARGIN, y + 20.0) };
+        let start = if self.has_sentence_beside() {
+            at(self.right + 8.0, y + 4.0)
+        } else {
+            at(MARGIN, y + 20.0)
+        };
         // The estimate of the width is generous.
-        shapes.push(label("halo", start, fit(&says, Typeface::Small, (self.width - start.x) * 1.1)));
+        shapes.push(label(
+            "halo",
+            start,
+            fit(&says, Typeface::Small, (self.width - start.x) * 1.1),
+        ));
         let mut spoken = format!("{time} {} {says}", route(cluster, row));
         if is_cause == Some(true) && !is_pressed {
             spoken += &format!(" ({})", word(cluster.frame.lang, "sequence-cause"));
         }
         let msg = Msg::Navigate(NavigationMsg::Event((!is_pressed).then_some(row[0].id.0)));
-        let class = is_cause.map_or("event-row", |it| if it { "event-row cause" } else { "event-row unrelated" });
+        let class = is_cause
+            .map_or("event-row", |it| if it { "event-row cause" } else { "event-row unrelated" });
         Target { is_pressed, ..button(class, spoken, shapes, msg) }
     }
 
@@ -222,17 +299,32 @@ impl<'a> Lanes<'a> {
     fn in_flight(&self, now: f64) -> Vec<Shape> {
         let mut drawn = Vec::new();
         for (note, _) in self.cluster.run.world().packets() {
-            let (PacketKind::Bus(kind), Place::Container(from), Place::Container(to)) = (note.kind, note.from, note.to) else { continue };
+            let (PacketKind::Bus(kind), Place::Container(from), Place::Container(to)) =
+                (note.kind, note.from, note.to)
+            else {
+                continue;
+            };
             let flight = (kind, self.x(from), self.x(to));
-            if !matches!(kind, MessageKind::Ping | MessageKind::Pong) && flight.1 != flight.2 && !drawn.contains(&flight) {
+            if !matches!(kind, MessageKind::Ping | MessageKind::Pong)
+                && flight.1 != flight.2
+                && !drawn.contains(&flight)
+            {
                 drawn.push(flight);
             }
         }
         let mut names: Vec<&str> = drawn.iter().map(|(kind, ..)| name(*kind)).collect();
         names.arrange(Ord::cmp);
         names.dedup();
-        let says = text(self.cluster.frame.lang, "sequence-in-flight", &[("messages", names.join(", ").into())]);
-        let arrows = drawn.iter().map(|&(_, from, to)| arrow("message dashed", at(from, now), at(to, now + 30.0)));
-        arrows.chain((!names.is_empty()).then(|| label("sec halo", at(TIMES, now + 48.0), says))).collect()
+        let says = text(
+            self.cluster.frame.lang,
+            "sequence-in-flight",
+            &[("messages", names.join(", ").into())],
+        );
+        let arrows = drawn
+            .iter()
+            .map(|&(_, from, to)| arrow("message dashed", at(from, now), at(to, now + 30.0)));
+        arrows
+            .chain((!names.is_empty()).then(|| label("sec halo", at(TIMES, now + 48.0), says)))
+            .collect()
     }
 }

@@ -66,17 +66,24 @@ impl SlotMap {
             ("keys", self.keys_in(slot..slot + 1).into()),
         ];
         let open = self.open.iter().find(|(slot, _)| *slot == self.selected);
-        format!("{} {}", text(frame.lang, "slots-selected", &args), open.map_or("", |(_, says)| says))
+        format!(
+            "{} {}",
+            text(frame.lang, "slots-selected", &args),
+            open.map_or("", |(_, says)| says)
+        )
     }
 
     pub(crate) fn tables(&self, frame: Frame) -> Diagram {
         let row = |range: &SlotRange| {
             let numbers = [range.slots().len(), self.keys_in(range.slots())].map(grouped);
-            [[format!("{}–{}", range.first, range.last), SlotMap::owner(frame, range)], numbers].concat()
+            [[format!("{}–{}", range.first, range.last), SlotMap::owner(frame, range)], numbers]
+                .concat()
         };
         let columns = ["column-slots", "table-master", "table-slot-count", "table-keys"];
-        let mut tables = vec![frame.table("table-ranges", &columns, self.ranges.iter().map(row).collect())];
-        let open: Vec<_> = self.open.iter().map(|(slot, says)| vec![slot.to_string(), says.clone()]).collect();
+        let mut tables =
+            vec![frame.table("table-ranges", &columns, self.ranges.iter().map(row).collect())];
+        let open: Vec<_> =
+            self.open.iter().map(|(slot, says)| vec![slot.to_string(), says.clone()]).collect();
         if !open.is_empty() {
             tables.push(frame.table("slots-open", &["column-slots", "table-state"], open));
         }
@@ -104,11 +111,17 @@ impl SlotMap {
             at(left + cell * (column + 0.5), grid.origin.y + cell * (row + 0.5))
         };
         let open = self.open.iter().map(|(slot, _)| center(*slot));
-        let open: String = open.map(|center| rect_path(at(center.x - 4.0, center.y - 4.0), 8.0, 8.0)).collect();
+        let open: String =
+            open.map(|center| rect_path(at(center.x - 4.0, center.y - 4.0), 8.0, 8.0)).collect();
         shapes.push(Shape::Path("open-slot".into(), open));
         shapes.push(pill("cursor", center(self.selected), cell + 10.0, cell + 10.0));
         shapes.extend(legend(frame, left + side + MARGIN, most));
-        Diagram { size: (left + side + LEGEND, side.max(132.0) + 8.0), shapes, slot_grid: Some(grid), ..Diagram::default() }
+        Diagram {
+            size: (left + side + LEGEND, side.max(132.0) + 8.0),
+            shapes,
+            slot_grid: Some(grid),
+            ..Diagram::default()
+        }
     }
 
     /// One path for each shade, with neighbouring cells joined.
@@ -123,7 +136,8 @@ impl SlotMap {
             first += run.len();
         }
         let used = SHADES.into_iter().zip(paths).filter(|(_, path)| !path.is_empty());
-        used.map(|(shade, path)| Shape::Path(format!("solid {shade} {}", range.hue), path)).collect()
+        used.map(|(shade, path)| Shape::Path(format!("solid {shade} {}", range.hue), path))
+            .collect()
     }
 }
 
@@ -139,7 +153,8 @@ fn area(grid: &SlotGrid, mut slots: std::ops::Range<usize>) -> String {
         let (column, row) = (slots.start % ROW, slots.start / ROW);
         let columns = slots.len().min(ROW - column);
         let rows = if columns == ROW { slots.len() / ROW } else { 1 };
-        let [x, y, width, height] = [column, row, columns, rows].map(|cells| cells as f64 * grid.cell);
+        let [x, y, width, height] =
+            [column, row, columns, rows].map(|cells| cells as f64 * grid.cell);
         path += &rect_path(at(grid.origin.x + x, grid.origin.y + y), width, height);
         slots.start += columns * rows;
     }
@@ -154,19 +169,27 @@ fn plate(frame: Frame, grid: &SlotGrid, range: &SlotRange) -> Vec<Shape> {
     }
     let room = grid.cell * ROW as f64 - 20.0;
     let long = format!("{} · {}–{}", SlotMap::owner(frame, range), range.first, range.last);
-    let says = if width(&long, Typeface::SmallBold) < room * 0.7 { long } else { SlotMap::owner(frame, range) };
+    let says = if width(&long, Typeface::SmallBold) < room * 0.7 {
+        long
+    } else {
+        SlotMap::owner(frame, range)
+    };
     let says = fit(&says, Typeface::SmallBold, room);
     let y = grid.origin.y + f64::from(range.first) / ROW as f64 * grid.cell + height / 2.0;
     let size = (width(&says, Typeface::SmallBold) + 10.0, 18.0);
     let class = if range.is_served { "b" } else { "b bad" };
-    vec![rounded("card", at(grid.origin.x + 4.0, y - 9.0), size, 9.0), label(class, at(grid.origin.x + 10.0, y + 4.0), says)]
+    vec![
+        rounded("card", at(grid.origin.x + 4.0, y - 9.0), size, 9.0),
+        label(class, at(grid.origin.x + 10.0, y + 4.0), says),
+    ]
 }
 
 fn legend(frame: Frame, x: f64, most: usize) -> Vec<Shape> {
     let keys = |shade: usize| {
         let (low, high) = (most * shade / SHADES.len() + 1, most * (shade + 1) / SHADES.len());
         let range = if low < high { format!("{low}–{high}") } else { low.to_string() };
-        let says = text(frame.lang, "slots-keys", &[("range", range.into()), ("count", high.into())]);
+        let says =
+            text(frame.lang, "slots-keys", &[("range", range.into()), ("count", high.into())]);
         (low <= high).then(|| (format!("solid sh-none {}", SHADES[shade]), says))
     };
     let named = |class: &str, id: &str| (class.to_owned(), word(frame.lang, id));
@@ -187,12 +210,20 @@ pub(crate) fn bar(frame: Frame, ranges: &[SlotRange], nodes: &[NodeMark]) -> Dia
     let length = (frame.width - MARGIN).max(step * nodes.len() as f64);
     let mut shapes = Vec::new();
     for range in ranges {
-        let [x, width] = [range.slots().start, range.slots().len()].map(|slots| slots as f64 / f64::from(Slot::COUNT) * length);
+        let [x, width] = [range.slots().start, range.slots().len()]
+            .map(|slots| slots as f64 / f64::from(Slot::COUNT) * length);
         let path = rect_path(at(MARGIN + x, 8.0), width, 14.0);
         let fill = if range.is_served { "solid" } else { "tint" };
         shapes.push(Shape::Path(format!("{fill} {}", range.hue), path.clone()));
         shapes.extend((!range.is_served).then(|| Shape::Path("hatched".into(), path)));
     }
-    let target = |(nth, node): (usize, &NodeMark)| node.target(at(MARGIN + length * (nth as f64 + 0.5) / nodes.len() as f64, 50.0), DISC);
-    Diagram { size: (length + MARGIN, 86.0), shapes, targets: nodes.iter().enumerate().map(target).collect(), ..Diagram::default() }
+    let target = |(nth, node): (usize, &NodeMark)| {
+        node.target(at(MARGIN + length * (nth as f64 + 0.5) / nodes.len() as f64, 50.0), DISC)
+    };
+    Diagram {
+        size: (length + MARGIN, 86.0),
+        shapes,
+        targets: nodes.iter().enumerate().map(target).collect(),
+        ..Diagram::default()
+    }
 }

@@ -40,7 +40,9 @@ fn stored_keys(cluster: &LiveCluster<'_>) -> Vec<usize> {
     for span in &cluster.service.spans {
         let Some(node) = span.owner.and_then(|ix| cluster.run.world().node(ix)) else { continue };
         let mut from = Some(span.first);
-        while let Some(slot) = from.and_then(|it| node.keyspace().next_slot(it)).filter(|it| *it <= span.last) {
+        while let Some(slot) =
+            from.and_then(|it| node.keyspace().next_slot(it)).filter(|it| *it <= span.last)
+        {
             counts[slot.index()] = node.keyspace().count_in_slot(slot);
             from = Slot::new(slot.number() + 1);
         }
@@ -53,7 +55,9 @@ fn open_slots(cluster: &LiveCluster<'_>) -> Vec<(u16, String)> {
     for (ix, node) in cluster.run.world().nodes() {
         let state = node.cluster();
         let migrating = state.all_migrating().map(|it| ("slots-migrating", it));
-        for (id, (slot, peer)) in migrating.chain(state.all_importing().map(|it| ("slots-importing", it))) {
+        for (id, (slot, peer)) in
+            migrating.chain(state.all_importing().map(|it| ("slots-importing", it)))
+        {
             let peer = cluster.members.name(state.peer(peer).id());
             let args = [("who", cluster.run.name_of(ix).into()), ("peer", peer.into())];
             open.push((slot.number(), text(cluster.frame.lang, id, &args)));

@@ -18,7 +18,7 @@ use crate::shapes::Fact;
 use crate::shapes::spec::ContainerIx;
 use crate::sim::entry::Cause;
 use crate::sim::service::SlotAnswer;
-use crate::sim::{Place, What, Who};
+use crate::sim::{Place, Service, What, Who};
 use crate::words::{Argv, Slot, Time, quote};
 
 /// So many keys of a command are hashed in the explanation.
@@ -44,42 +44,95 @@ fn kind(error: Option<&str>) -> (&'static str, &'static str, Option<StageKind>) 
 }
 
 /// The explanation of a line that was printed at a moment, and the name of its lesson.
-pub(super) fn draw(lang: Lang, run: &Run, line: &str, error: Option<&str>, at: Time) -> (Explanation, &'static str) {
+pub(super) fn draw(
+    lang: Lang,
+    run: &Run,
+    line: &str,
+    error: Option<&str>,
+    at: Time,
+) -> (Explanation, &'static str) {
     let (id, lesson, view) = kind(error);
     let (keys, replier) = (keys(run, at), replier(run, at));
     let services = run.timeline().services();
-    let service = services[..services.partition_point(|(since, _)| *since <= at)].last().map(|(_, it)| it);
-    let owner = |slot: Slot| service.and_then(|it| it.of(slot).owner).map_or_else(|| word(lang, "hash-unassigned"), |ix| run.name_of(ix));
-    let node = replier.and_then(|ix| run.world().node(ix));
-    let mut numbers = line.split([' ', '[', ']']);
-    let args = [
-        ("slot", numbers.clone().find(|word| word.parse::<u16>().is_ok()).unwrap_or_default().into()),
-        ("address", numbers.next_back().unwrap_or_default().into()),
-        ("who", replier.map_or_else(|| word(lang, "explain-the-node"), |ix| run.name_of(ix)).into()),
-        ("unassigned", grouped(service.map_or(0, |it| it.count(|answer| answer == SlotAnswer::Unowned)) as usize).into()),
-        ("needed", Arg::from(node.map_or(0, |it| u64::from(it.config().min_replicas_to_write)))),
-        ("replicas", Arg::from(node.map(Node::replication).map_or(0, |it| u64::from(it.good_replicas())))),
-    ];
+    let service =
+        services[..services.partition_point(|(since, _)| *since <= at)].last().map(|(_, it)| it);
+    let owner = |slot: Slot| {
+        service
+            .and_then(|it| it.of(slot).owner)
+            .map_or_else(|| word(lang, "hash-unassigned"), |ix| run.name_of(ix))
+    };
+    let args = values(lang, run, line, replier, service);
     let mut paragraphs = vec![rich::text(lang, id, &args)];
-    paragraphs.extend(replier.filter(|_| id == "explain-clusterdown").and_then(|ix| down_reason(lang, run, ix, at)));
+    paragraphs.extend(
+        replier
+            .filter(|_| id == "explain-clusterdown")
+            .and_then(|ix| down_reason(lang, run, ix, at)),
+    );
     paragraphs.extend(keys.iter().map(|key| {
         let slot = Slot::of(key.as_bytes());
-        rich::text(lang, "explain-key", &[("key", key.as_str().into()), ("slot", slot.index().into()), ("owner", owner(slot).into())])
+        rich::text(
+            lang,
+            "explain-key",
+            &[
+                ("key", key.as_str().into()),
+                ("slot", slot.index().into()),
+                ("owner", owner(slot).into()),
+            ],
+        )
     }));
     let link = |label: String, msg: Msg| Choice { label, msg: Some(msg), on: false };
-    let hash = keys.first().map(|key| link(word(lang, "explain-hash"), Msg::Hash(HashMsg::Show(key.clone()))));
+    let hash = keys
+        .first()
+        .map(|key| link(word(lang, "explain-hash"), Msg::Hash(HashMsg::Show(key.clone()))));
     let view = view.map(|view| {
         let label = text(lang, "explain-view", &[("view", word(lang, view.label()).into())]);
         link(label, Msg::Navigate(NavigationMsg::View(view)))
     });
     let title = word(lang, &format!("{id}.title"));
-    (Explanation { title, line: line.into(), paragraphs, fields: Vec::new(), links: hash.into_iter().chain(view).collect() }, lesson)
+    (
+        Explanation {
+            title,
+            line: line.into(),
+            paragraphs,
+            fields: Vec::new(),
+            links: hash.into_iter().chain(view).collect(),
+        },
+        lesson,
+    )
+}
+
+/// The values that the texts use: from the line, from the node that replied, and from the cluster at that moment.
+fn values(
+    lang: Lang,
+    run: &Run,
+    line: &str,
+    replier: Option<ContainerIx>,
+    service: Option<&Service>,
+) -> [(&'static str, Arg); 6] {
+    let node = replier.and_then(|ix| run.world().node(ix));
+    let mut words = line.split([' ', '[', ']']);
+    let slot = words.clone().find(|word| word.parse::<u16>().is_ok()).unwrap_or_default();
+    let who = replier.map_or_else(|| word(lang, "explain-the-node"), |ix| run.name_of(ix));
+    let unassigned = service.map_or(0, |it| it.count(|answer| answer == SlotAnswer::Unowned));
+    let needed = node.map_or(0, |it| u64::from(it.config().min_replicas_to_write));
+    let replicas = node.map(Node::replication).map_or(0, |it| u64::from(it.good_replicas()));
+    [
+        ("slot", slot.into()),
+        ("address", words.next_back().unwrap_or_default().into()),
+        ("who", who.into()),
+        ("unassigned", grouped(unassigned as usize).into()),
+        ("needed", needed.into()),
+        ("replicas", replicas.into()),
+    ]
 }
 
 /// The keys of the command that was typed last. It may stand behind `redis-cli` and its options.
 fn keys(run: &Run, at: Time) -> Vec<String> {
-    let words = command_before(run, at).and_then(|(_, line)| quote::split(line.as_bytes())).unwrap_or_default();
-    let mut keys = (0..words.len().min(16)).map(|start| keys_of(&Argv::new(words[start..].to_vec())));
+    let words = command_before(run, at)
+        .and_then(|(_, line)| quote::split(line.as_bytes()))
+        .unwrap_or_default();
+    let mut keys =
+        (0..words.len().min(16)).map(|start| keys_of(&Argv::new(words[start..].to_vec())));
     let keys = keys.find(|keys| !keys.is_empty()).unwrap_or_default();
     keys.iter().take(MAX_KEYS).map(|key| String::from_utf8_lossy(key).into_owned()).collect()
 }
@@ -87,7 +140,8 @@ fn keys(run: &Run, at: Time) -> Vec<String> {
 /// The server whose reply was printed at this moment.
 fn replier(run: &Run, at: Time) -> Option<ContainerIx> {
     let log = run.log();
-    let mut printed = log[log.partition_point(|entry| entry.at < at)..].iter().take_while(|entry| entry.at == at);
+    let mut printed =
+        log[log.partition_point(|entry| entry.at < at)..].iter().take_while(|entry| entry.at == at);
     printed.find_map(|entry| match (&entry.what, entry.cause) {
         (What::Output(_), Some(Cause::Packet { from: Place::Container(ix), .. })) => Some(ix),
         _ => None,
@@ -96,8 +150,12 @@ fn replier(run: &Run, at: Time) -> Option<ContainerIx> {
 
 /// What the node noted when its cluster state last became `fail`.
 fn down_reason(lang: Lang, run: &Run, node: ContainerIx, at: Time) -> Option<Rich> {
-    let mut own = run.log().iter().rev().filter(|entry| entry.at <= at && entry.who == Who::Container(node));
-    let entry = own.find(|entry| matches!(entry.fact(), Some(Fact::StateFail { .. } | Fact::StateOk | Fact::Started { .. })))?;
-    let says = log_sentence::of(lang, run, entry).filter(|_| matches!(entry.fact(), Some(Fact::StateFail { .. })))?;
+    let mut own =
+        run.log().iter().rev().filter(|entry| entry.at <= at && entry.who == Who::Container(node));
+    let entry = own.find(|entry| {
+        matches!(entry.fact(), Some(Fact::StateFail { .. } | Fact::StateOk | Fact::Started { .. }))
+    })?;
+    let says = log_sentence::of(lang, run, entry)
+        .filter(|_| matches!(entry.fact(), Some(Fact::StateFail { .. })))?;
     Some(rich::text(lang, "explain-cause", &[("cause", says.into())]))
 }

@@ -36,26 +36,21 @@ pub(super) fn draw(lang: Lang, run: &Run, node: &NodeLine, at: Time) -> Explanat
         ("pong", age(node.pong_received)),
         ("count", grouped(node.slots.len().into()).into()),
     ];
-    let field = |name: &str, value: String, id: &str| (name.to_owned(), value, rich::text(lang, id, &args));
-    let either = |is: bool, yes: &'static str, no: &'static str| if is { yes } else { no };
-    let is_self = node.flags.has(Flags::MYSELF);
-    let mut fields = vec![field("id", node.id.to_string(), "field-id"), field("ip:port@cport", node.address.to_string(), "field-address")];
-    fields.extend(FLAGS.iter().filter(|(flag, _)| node.flags.has(*flag)).map(|(flag, id)| field("flags", flag.to_string(), id)));
-    fields.extend([
-        field("master", node.master.map_or("-".into(), |id| id.to_string()), either(node.master.is_some(), "field-replicates", "field-no-master")),
-        field("ping-sent", node.ping_sent.to_string(), either(node.ping_sent == 0, "field-no-ping", "field-ping")),
-        field("pong-recv", node.pong_received.to_string(), either(is_self || node.pong_received == 0, "field-no-pong", "field-pong")),
-        field("config-epoch", node.config_epoch.to_string(), either(node.master.is_some(), "field-epoch-replica", "field-epoch")),
-        field("link-state", either(node.connected, "connected", "disconnected").into(), either(node.connected, "field-connected", "field-disconnected")),
-        field("slot", node.slots.to_string(), either(node.slots.is_empty(), "field-no-slots", "field-slots")),
-    ]);
+    let explain = |(name, value, id): (&str, String, &str)| {
+        (name.to_owned(), value, rich::text(lang, id, &args))
+    };
+    let mut fields: Vec<_> = fixed_fields(node).into_iter().map(explain).collect();
     fields.extend(node.open.iter().map(|open| {
         let id = either(open.way == SlotDirection::Migrating, "slots-migrating", "slots-importing");
         let says = text(lang, id, &[args[0].clone(), ("peer", run.node_name(open.peer).into())]);
         ("slot".into(), open.to_string(), Rich::of(&says))
     }));
     let label = text(lang, "explain-view", &[("view", word(lang, "view-beliefs").into())]);
-    let beliefs = Choice { label, msg: Some(Msg::Navigate(NavigationMsg::View(StageKind::Beliefs))), on: false };
+    let beliefs = Choice {
+        label,
+        msg: Some(Msg::Navigate(NavigationMsg::View(StageKind::Beliefs))),
+        on: false,
+    };
     Explanation {
         title: text(lang, "field-title", &args),
         line: node.to_string(),
@@ -63,4 +58,50 @@ pub(super) fn draw(lang: Lang, run: &Run, node: &NodeLine, at: Time) -> Explanat
         fields,
         links: vec![beliefs],
     }
+}
+
+fn either(is: bool, yes: &'static str, no: &'static str) -> &'static str {
+    if is { yes } else { no }
+}
+
+/// The fields up to the slots, each with its name in Redis's documentation, its value and the id of its text.
+fn fixed_fields(node: &NodeLine) -> Vec<(&'static str, String, &'static str)> {
+    let (is_replica, is_linked) = (node.master.is_some(), node.connected);
+    let has_no_pong = node.flags.has(Flags::MYSELF) || node.pong_received == 0;
+    let master = node.master.map_or("-".into(), |id| id.to_string());
+    let flags = FLAGS.iter().filter(|(flag, _)| node.flags.has(*flag));
+    let mut fields = vec![
+        ("id", node.id.to_string(), "field-id"),
+        ("ip:port@cport", node.address.to_string(), "field-address"),
+    ];
+    fields.extend(flags.map(|(flag, id)| ("flags", flag.to_string(), *id)));
+    fields.extend([
+        ("master", master, either(is_replica, "field-replicates", "field-no-master")),
+        (
+            "ping-sent",
+            node.ping_sent.to_string(),
+            either(node.ping_sent == 0, "field-no-ping", "field-ping"),
+        ),
+        (
+            "pong-recv",
+            node.pong_received.to_string(),
+            either(has_no_pong, "field-no-pong", "field-pong"),
+        ),
+        (
+            "config-epoch",
+            node.config_epoch.to_string(),
+            either(is_replica, "field-epoch-replica", "field-epoch"),
+        ),
+        (
+            "link-state",
+            either(is_linked, "connected", "disconnected").into(),
+            either(is_linked, "field-connected", "field-disconnected"),
+        ),
+        (
+            "slot",
+            node.slots.to_string(),
+            either(node.slots.is_empty(), "field-no-slots", "field-slots"),
+        ),
+    ]);
+    fields
 }

@@ -22,7 +22,11 @@ pub(crate) fn draw(
     members: &Members,
     ring: &Ring,
 ) -> (Option<HashView>, Option<KeyListView>) {
-    if session.navigation.topic == Topic::Hash { draw_topic(session, members, ring) } else { (None, None) }
+    if session.navigation.topic == Topic::Hash {
+        draw_topic(session, members, ring)
+    } else {
+        (None, None)
+    }
 }
 
 /// The fields' keys with their slots, which the ring names in this topic instead of the written keys.

@@ -50,7 +50,9 @@ fn pending_losses(lang: Lang, run: &Run) -> Option<Rich> {
     let diverged = run.diverged_masters();
     let first = diverged.first()?;
     let writes: Vec<&Argv> = diverged.iter().flat_map(|it| it.writes.iter().copied()).collect();
-    let command = |argv: &&Argv| argv.iter().map(|word| String::from_utf8_lossy(word)).collect::<Vec<_>>().join(" ");
+    let command = |argv: &&Argv| {
+        argv.iter().map(|word| String::from_utf8_lossy(word)).collect::<Vec<_>>().join(" ")
+    };
     let args = [
         ("writes", named(writes.iter().map(command)).into()),
         ("count", writes.len().into()),
@@ -63,8 +65,10 @@ fn pending_losses(lang: Lang, run: &Run) -> Option<Rich> {
 /// The keys that nodes discarded since the last fault or repair.
 fn past_losses(lang: Lang, run: &Run) -> Option<Rich> {
     let log = run.log();
-    let major = until(run.index().at_least(Weight::Major), log.len()).iter().rev().take(MAX_ENTRIES);
-    let recent = major.map(|index| &log[*index]).take_while(|entry| !matches!(entry.what, What::Action(_)));
+    let major =
+        until(run.index().at_least(Weight::Major), log.len()).iter().rev().take(MAX_ENTRIES);
+    let recent =
+        major.map(|index| &log[*index]).take_while(|entry| !matches!(entry.what, What::Action(_)));
     let mut keys: Vec<String> = Vec::new();
     for entry in recent {
         let Some(Fact::WriteLost { key }) = entry.fact() else { continue };
@@ -73,14 +77,16 @@ fn past_losses(lang: Lang, run: &Run) -> Option<Rich> {
             keys.push(key);
         }
     }
-    (!keys.is_empty()).then(|| rich::text(lang, "hint-was-lost", &[("keys", named(keys.into_iter()).into())]))
+    (!keys.is_empty())
+        .then(|| rich::text(lang, "hint-was-lost", &[("keys", named(keys.into_iter()).into())]))
 }
 
 /// Stopping the container that holds the network of others cuts them off too.
 fn stopped_network(lang: Lang, run: &Run) -> Option<Rich> {
     let world = run.world();
     let is_stopped = |owner: &ContainerIx| matches!(world.state(*owner), ContainerState::Exited(_));
-    let stranded = world.nodes().filter_map(|(ix, _)| Some((ix, run.network_owner(ix).filter(is_stopped)?)));
+    let stranded =
+        world.nodes().filter_map(|(ix, _)| Some((ix, run.network_owner(ix).filter(is_stopped)?)));
     let stranded: Vec<(ContainerIx, ContainerIx)> = stranded.collect();
     let &(other, owner) = stranded.first()?;
     let args = [
@@ -94,38 +100,63 @@ fn stopped_network(lang: Lang, run: &Run) -> Option<Rich> {
 /// The slots of each master after `rebalance` or `del-node` has ended.
 fn rebalanced(lang: Lang, run: &Run) -> Option<Rich> {
     let (entry, line) = command_before(run, run.world().now())?;
-    let is_it = ["--cluster rebalance", "--cluster del-node"].iter().any(|command| line.contains(command));
-    let is_latest = || run.timeline().actions_played().last().is_some_and(|(at, _)| *at <= entry.at);
+    let is_it =
+        ["--cluster rebalance", "--cluster del-node"].iter().any(|command| line.contains(command));
+    let is_latest =
+        || run.timeline().actions_played().last().is_some_and(|(at, _)| *at <= entry.at);
     if !is_it || run.busy().is_some() || !is_latest() {
         return None;
     }
     let service = run.world().service();
     let share = |ix: &ContainerIx| {
-        let slots: u32 = service.spans.iter().filter(|span| span.owner == Some(*ix)).map(|span| span.count()).sum();
+        let slots: u32 = service
+            .spans
+            .iter()
+            .filter(|span| span.owner == Some(*ix))
+            .map(|span| span.count())
+            .sum();
         format!("{}: {}", run.name_of(*ix), grouped(slots as usize))
     };
     let owners = service.owners();
     let shares: Vec<String> = owners.iter().take(MAX_LISTED_MASTERS).map(share).collect();
     let shares = shares.join(" · ") + if shares.len() < owners.len() { " · …" } else { "" };
-    Some(rich::text(lang, "hint-rebalanced", &[("count", owners.len().into()), ("shares", shares.into())]))
+    Some(rich::text(
+        lang,
+        "hint-rebalanced",
+        &[("count", owners.len().into()), ("shares", shares.into())],
+    ))
 }
 
 fn add_client_side(session: &Session, run: &Run, hints: &mut Hints) {
     let lang = session.page.lang;
-    let (nodes, is_behind): (Vec<ContainerIx>, bool) = match (&session.drawing, client_side::partition(run)) {
-        (Some(draft), _) if draft.scope() == Scope::Others && draft.harm == Harm::Stop => (draft.marked.iter().copied().collect(), draft.has_client),
-        (None, Some(cut)) => (cut.behind.clone(), client_side::is_behind(run, &cut, session.foreground())),
-        _ => return,
-    };
+    let (nodes, is_behind): (Vec<ContainerIx>, bool) =
+        match (&session.drawing, client_side::partition(run)) {
+            (Some(draft), _) if draft.scope() == Scope::Others && draft.harm == Harm::Stop => {
+                (draft.marked.iter().copied().collect(), draft.has_client)
+            }
+            (None, Some(cut)) => {
+                (cut.behind.clone(), client_side::is_behind(run, &cut, session.foreground()))
+            }
+            _ => return,
+        };
     if nodes.is_empty() {
         return;
     }
-    let with = text(lang, "hint-side-behind", &[("who", named(nodes.iter().map(|ix| run.name_of(*ix))).into())]);
-    let side = |label: String, side: bool| Choice { label, msg: (side != is_behind).then_some(Msg::ClientBehind(side)), on: side == is_behind };
+    let with = text(
+        lang,
+        "hint-side-behind",
+        &[("who", named(nodes.iter().map(|ix| run.name_of(*ix))).into())],
+    );
+    let side = |label: String, side: bool| Choice {
+        label,
+        msg: (side != is_behind).then_some(Msg::ClientBehind(side)),
+        on: side == is_behind,
+    };
     hints.sides = vec![side(word(lang, "hint-side-rest"), false), side(with, true)];
     if is_behind && session.drawing.is_none() {
         hints.write = nodes.iter().find_map(|ix| write_button(lang, run, *ix));
-        let is_waiting = hints.write.is_some() && !session.playback.playing && session.beside().is_none();
+        let is_waiting =
+            hints.write.is_some() && !session.playback.playing && session.beside().is_none();
         hints.notes.extend(is_waiting.then(|| rich::text(lang, "hint-write-now", &[])));
     }
 }
@@ -133,8 +164,10 @@ fn add_client_side(session: &Session, run: &Run, hints: &mut Hints) {
 /// Writes a key of this master, while it still accepts writes.
 fn write_button(lang: Lang, run: &Run, master: ContainerIx) -> Option<Choice> {
     let cluster = run.world().node(master)?.cluster();
-    let slots = Some(cluster.me().slots()).filter(|slots| cluster.state_ok() && !slots.is_empty())?;
-    let mut keys = std::iter::once("score".to_owned()).chain((1..10_000).map(|nth| format!("key:{nth}")));
+    let slots =
+        Some(cluster.me().slots()).filter(|slots| cluster.state_ok() && !slots.is_empty())?;
+    let mut keys =
+        std::iter::once("score".to_owned()).chain((1..10_000).map(|nth| format!("key:{nth}")));
     let command = format!("set {} 99", keys.find(|key| slots.contains(Slot::of(key.as_bytes())))?);
     let label = text(lang, "hint-write", &[("command", command.as_str().into())]);
     Some(Choice { label, msg: Some(Msg::Say(command)), on: false })

@@ -103,7 +103,13 @@ fn row(lang: Lang, run: &Run, teller: &Teller<'_>, story: &Story, number: &Numbe
         Measure::Lost => ("card-lost", false),
     };
     // The old master has not discarded these yet, but it is certain to.
-    let pending = || run.diverged_masters().iter().filter(|it| it.old == story.of).map(|it| it.writes.len() as u64).sum();
+    let pending = || {
+        run.diverged_masters()
+            .iter()
+            .filter(|it| it.old == story.of)
+            .map(|it| it.writes.len() as u64)
+            .sum()
+    };
     let value = match number.measure {
         _ if is_time => teller.span(number.value),
         Measure::Lost => number.value.max(pending()).to_string(),

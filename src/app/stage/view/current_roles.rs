@@ -7,7 +7,12 @@ use crate::app::run::view::slot_owners::{self, OwnedSlots};
 use crate::sim::Service;
 
 /// A role for each member. While slots have no owner, as during create, the forecast keeps the nodes in place.
-pub(crate) fn of(run: &Run, members: &Members, service: &Service, shards: &[Option<usize>]) -> Vec<FutureRole> {
+pub(crate) fn of(
+    run: &Run,
+    members: &Members,
+    service: &Service,
+    shards: &[Option<usize>],
+) -> Vec<FutureRole> {
     let forecast = &run.seats().parts()[..members.0.len()];
     let spans = slot_owners::runs(members, service);
     if !run.seats().are_settled() || spans.iter().any(|span| span.owner.is_none()) {
@@ -20,15 +25,21 @@ pub(crate) fn of(run: &Run, members: &Members, service: &Service, shards: &[Opti
         }
     }
     // A new master's largest range changes with every slot that it receives.
-    let is_filling = |node: usize| forecast[node] == FutureRole::Joined && run.busy().is_some() && {
-        !(0..forecast.len()).any(|other| other != node && shards[other] == shards[node])
+    let is_filling = |node: usize| {
+        forecast[node] == FutureRole::Joined && run.busy().is_some() && {
+            !(0..forecast.len()).any(|other| other != node && shards[other] == shards[node])
+        }
     };
     let role = |node: usize| {
         let is_master = |other: &usize| largest[*other].is_some() && shards[*other] == shards[node];
         let has_left = members.0[node].is_alone() && 0 < service.served();
         match (largest[node], (0..forecast.len()).find(is_master)) {
-            (Some(OwnedSlots { first, last, .. }), _) if !is_filling(node) => FutureRole::Master { first, last },
-            (None, Some(master)) if !has_left && shards[node].is_some() => FutureRole::ReplicaOf(master),
+            (Some(OwnedSlots { first, last, .. }), _) if !is_filling(node) => {
+                FutureRole::Master { first, last }
+            }
+            (None, Some(master)) if !has_left && shards[node].is_some() => {
+                FutureRole::ReplicaOf(master)
+            }
             _ if forecast[node] == FutureRole::Alone => FutureRole::Alone,
             _ => FutureRole::Joined,
         }

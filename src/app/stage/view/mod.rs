@@ -2,6 +2,7 @@
 
 pub mod client_sign;
 pub(crate) mod contour;
+pub(crate) mod current_roles;
 pub(crate) mod drawing;
 pub mod geometry;
 pub mod label_layout;
@@ -17,4 +18,3 @@ pub(crate) mod partition_line;
 pub mod replication_links;
 pub mod ring;
 pub mod scene;
-pub(crate) mod current_roles;

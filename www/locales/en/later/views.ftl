@@ -1,0 +1,86 @@
+### The views Hosts, Slots, Beliefs and Sequence.
+
+view-not-created = Create the cluster first.
+table-nodes = Nodes
+table-host = Host
+table-role = Role
+table-state = State
+table-time = Time (s)
+table-message = Message
+table-event = Event
+table-master = Master
+table-slot-count = Number of slots
+table-keys = Keys
+table-ranges = Slot ranges
+
+hosts-hint = Filled circles are masters, and rings are replicas. Select a node to act on it or its host.
+hosts-hint-drag = Filled circles are masters, and rings are replicas. Select a node to act on it, or drag it to correct its host.
+hosts-roles = { $masters ->
+        [one] 1 master
+       *[other] { $masters } masters
+    }, { $replicas ->
+        [one] 1 replica
+       *[other] { $replicas } replicas
+    }
+hosts-unavailable = { $count } unavailable
+hosts-power-off = Power off { $host }
+hosts-power-on = Power on { $host }
+hosts-move = Move to host
+hosts-new = a new host
+hosts-zone = Zone
+hosts-no-zone = none
+hosts-no-slots = No slots
+hosts-ranges = { $count } ranges
+
+slots-title = 16,384 slots, 128 in each row
+slots-title-list = 16,384 slots, with the keys of your list
+slots-grid = Slots. Arrow keys select one.
+slots-count = { $count } slots
+slots-selected = Slot { $slot }: { $owner }, { $keys ->
+        [one] 1 key
+       *[other] { $keys } keys
+    }.
+slots-owner-down = { $who } (not serving)
+slots-no-keys = no keys
+slots-keys = { $range } { $count ->
+        [one] key
+       *[other] keys
+    }
+slots-not-served = not served
+slots-open = migrating
+slots-migrating = { $who } is migrating it to { $peer }.
+slots-importing = { $who } is importing it from { $peer }.
+
+beliefs-title = What each node (row) thinks of each other node (column)
+beliefs-title-large = Suspected nodes, and how many others see them as failing
+beliefs-quorum = PFAIL is one node’s suspicion. FAIL needs a quorum: { $needed } of the { $masters } masters, counting the node itself if it is a master.
+beliefs-observer = Seen by
+beliefs-ok = ok
+beliefs-itself = itself
+beliefs-unknown = unknown
+beliefs-no-view = off
+beliefs-reports = { $count ->
+        [one] 1 report
+       *[other] { $count } reports
+    }
+beliefs-of-quorum = reports { $count }/{ $needed }
+beliefs-reports-needed = reports { $count }, quorum { $needed }
+beliefs-healthy = No node suspects { $count ->
+        [one] the remaining node
+       *[other] these { $count } nodes
+    }.
+beliefs-spread = When each node flagged { $who }
+
+sequence-title = Messages on the cluster bus
+sequence-empty = Only routine PING and PONG so far. Select a node and kill it to see more.
+sequence-hint = Select an event to highlight its causes.
+sequence-hint-cut = The last { $count } events are shown; move back in time for earlier ones. Select one to highlight its causes.
+sequence-selected = Highlighted: what led to “{ $event }”
+sequence-seek = Go to this moment
+sequence-more = { $event } (and { $count } more)
+sequence-fold = { $seconds } s of PING and PONG
+sequence-routine = routine PING and PONG
+sequence-now = now
+sequence-others = +{ $count }
+sequence-cause = a cause of the selected event
+sequence-in-flight = In transit: { $messages }

@@ -32,7 +32,9 @@ async function play(options) {
   }
   // The master that has the key; then whoever took over tells it.
   await press(':is(.first, .next-step) .btn.danger');
-  await page.locator('dl .link').first().waitFor();
+  const card = page.locator('dl .link').first();
+  // The button goes when the card comes, also between finding and pressing it.
+  while (!(await card.isVisible())) await page.locator('.pace .btn').click({ timeout: 2000 }).catch(() => {});
   await run('get score');
   await press('dl .link');
   await press('[data-node]');

@@ -3,6 +3,7 @@
 use js_sys::Array;
 use slotlab_seam::msg::class::{ASSIGNMENT, EXERCISE, HAND_IN};
 use slotlab_seam::shapes::history::MARK;
+use slotlab_seam::view::navigation::QUERY_NAMES;
 use slotlab_seam::wish::Visit;
 use wasm_bindgen::JsValue;
 use web_sys::{Location, UrlSearchParams};
@@ -45,7 +46,7 @@ pub fn visit(visit: &Visit, lab: u64) {
     // In somebody else's page the steps of its history are not ours to make.
     let framed =
         web_sys::window().is_some_and(|window| window.parent().ok().flatten() != Some(window));
-    let address = || address() + &query(hashed_key().map(Option::unwrap_or_default).as_deref());
+    let address = || address() + &navigation_query();
     // An address that stays opens the run again with the next load, no more.
     let _ = match visit {
         Visit::Opened(text) if link().as_ref() == Some(text) => history.replace_state(&lab, ""),
@@ -58,24 +59,20 @@ pub fn visit(visit: &Visit, lab: u64) {
     };
 }
 
-/// None unless the address has `topic=hash`; then its `key`, if it has one.
-pub fn hashed_key() -> Option<Option<String>> {
-    let pairs = asked();
-    let value = |name: &str| pairs.iter().find(|(own, _)| own == name).map(|(_, it)| it.clone());
-    (value("topic")? == "hash").then(|| value("key"))
-}
-
-/// Puts the hashed key into the address, or takes the topic out of it.
-pub fn show_hashed_key(key: Option<&str>) -> Option<()> {
+/// Replaces what stands between the address's path and its `#`.
+pub fn show_query(query: &str) -> Option<()> {
     let history = web_sys::window()?.history().ok()?;
-    let url = address() + &query(key) + &location()?.hash().ok()?;
+    let url = address() + query + &location()?.hash().ok()?;
     history.replace_state_with_url(&history.state().ok()?, "", Some(&url)).ok()
 }
 
-fn query(hashed_key: Option<&str>) -> String {
-    let with_key =
-        |key| format!("?topic=hash&key={}", String::from(js_sys::encode_uri_component(key)));
-    hashed_key.map(with_key).unwrap_or_default()
+/// The part of the address's query that names the topic and the view, with its `?`.
+fn navigation_query() -> String {
+    let query = location().and_then(|location| location.search().ok()).unwrap_or_default();
+    let is_ours =
+        |pair: &&str| pair.split('=').next().is_some_and(|name| QUERY_NAMES.contains(&name));
+    let pairs: Vec<&str> = query.trim_start_matches('?').split('&').filter(is_ours).collect();
+    if pairs.is_empty() { String::new() } else { format!("?{}", pairs.join("&")) }
 }
 
 /// The lab that this step of the browser's history has open.

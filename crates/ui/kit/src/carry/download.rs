@@ -3,6 +3,7 @@
 use super::fetch::fetch;
 use crate::picture;
 use js_sys::{Array, Uint8Array};
+use slotlab_seam::page::StageKind;
 use slotlab_seam::scorm;
 use slotlab_seam::shapes::files::zip;
 use wasm_bindgen::{JsCast, JsValue};
@@ -43,6 +44,13 @@ fn media_type(name: &str) -> &'static str {
 /// The same for a picture of this media type.
 pub fn save_picture(name: &str, bytes: &[u8], is: &str) {
     let _ = try_save(name, &Uint8Array::from(bytes), is);
+}
+
+/// Gives the user the picture on the stage as SVG, if it shows one.
+pub fn save_view(view: StageKind) {
+    if let Some(svg) = picture::stage() {
+        save_picture(&format!("slotlab-{}.svg", view.name()), svg.as_bytes(), "image/svg+xml");
+    }
 }
 
 /// Gives the learner a lab as one file, with the stage as a picture.

@@ -8,11 +8,11 @@ use super::{Advice, NodeButton};
 use crate::app::Session;
 use crate::app::run::Run;
 use crate::app::run::host_access::address;
+use crate::app::run::log_index::until;
 use crate::app::run::view::server_state::{Member, Members, PeerBelief};
 use crate::node::cluster::Cluster;
 use crate::say::{Arg, Lang, text};
 use crate::seam::msg::Msg;
-use crate::app::run::log_index::until;
 use crate::shapes::Fact;
 use crate::shapes::message::Flags;
 use crate::words::Slot;
@@ -33,7 +33,10 @@ enum Stand {
 /// The first server that was added and has no place yet.
 pub(super) fn newcomer(session: &Session, members: &Members) -> Option<Advice> {
     let (run, lang) = (session.run.as_ref()?, session.page.lang);
-    let added = members.0.iter().filter(|member| run.is_added(member.ix) && !is_leaving(session, run, member));
+    let added = members
+        .0
+        .iter()
+        .filter(|member| run.is_added(member.ix) && !is_leaving(session, run, member));
     let (member, stand) =
         added.filter_map(|member| Some((member, stand(run, members, member)?))).next()?;
     let (says, slots, due) = match stand {
@@ -54,8 +57,10 @@ pub(super) fn newcomer(session: &Session, members: &Members) -> Option<Advice> {
 
 /// Whether it is being drained, or was removed on purpose.
 fn is_leaving(session: &Session, run: &Run, member: &Member) -> bool {
-    let mut entries = until(run.index().of(member.ix), run.log().len()).iter().map(|index| &run.log()[*index]);
-    let was_reset = member.is_alone() && entries.any(|entry| matches!(entry.fact(), Some(Fact::NodeJoined { .. })));
+    let mut entries =
+        until(run.index().of(member.ix), run.log().len()).iter().map(|index| &run.log()[*index]);
+    let was_reset = member.is_alone()
+        && entries.any(|entry| matches!(entry.fact(), Some(Fact::NodeJoined { .. })));
     was_reset || session.drain.as_ref().is_some_and(|drain| drain.node == member.ix)
 }
 

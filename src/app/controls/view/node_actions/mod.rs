@@ -163,8 +163,11 @@ impl At<'_> {
         };
         // Docker does not start a container whose network is gone.
         let owner = self.run.network_owner(self.ix()).filter(|owner| *owner != self.ix());
-        if let Some(owner) = owner.filter(|owner| verb == "start" && !self.run.world().is_up(*owner)) {
-            let command = format!("docker start {} {}", self.run.container_name(owner), self.container);
+        if let Some(owner) =
+            owner.filter(|owner| verb == "start" && !self.run.world().is_up(*owner))
+        {
+            let command =
+                format!("docker start {} {}", self.run.container_name(owner), self.container);
             let msg = Msg::Say(command.clone());
             return self.deed(Row { key: "R", label, says, command, why_not: None, msg });
         }

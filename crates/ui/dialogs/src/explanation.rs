@@ -1,0 +1,47 @@
+//! The dialog that answers "Why?".
+
+use crate::dialog::DialogFrame;
+use crate::focus::use_focus;
+use crate::term::RichText;
+use slotlab_seam::msg::Msg;
+use slotlab_seam::say::Lang;
+use slotlab_seam::view::explanation::Explanation;
+use slotlab_seam::view::rich::Rich;
+use slotlab_ui_kit::choice::button;
+use yew::prelude::*;
+
+/// Properties of [`ExplanationDialog`].
+#[derive(Properties, PartialEq)]
+pub struct ExplanationProps {
+    /// What to show.
+    pub explanation: Explanation,
+    /// The language.
+    pub lang: Lang,
+    /// Receives what the user does.
+    pub on_msg: Callback<Msg>,
+}
+
+/// The dialog. Its links close it first.
+#[component]
+pub fn ExplanationDialog(
+    ExplanationProps { explanation, lang, on_msg }: &ExplanationProps,
+) -> Html {
+    let close = use_node_ref();
+    use_focus(&close);
+    let send = on_msg.clone();
+    let follow = Callback::from(move |msg| {
+        send.emit(Msg::Dialog(None));
+        send.emit(msg);
+    });
+    let field = |(name, value, meaning): &(String, String, Rich)| {
+        html! { <div><dt><small>{ name }</small><code>{ value }</code></dt><dd><RichText text={meaning.clone()} /></dd></div> }
+    };
+    html! {
+        <DialogFrame name="explanation" title={explanation.title.clone()} lang={*lang} {close} {on_msg}>
+            <code class="quoted">{ &explanation.line }</code>
+            { for explanation.paragraphs.iter().map(|text| html! { <p><RichText text={text.clone()} /></p> }) }
+            if !explanation.fields.is_empty() { <dl>{ for explanation.fields.iter().map(field) }</dl> }
+            <p class="row-of">{ for explanation.links.iter().map(|link| button(link, &follow)) }</p>
+        </DialogFrame>
+    }
+}

@@ -1,0 +1,57 @@
+//! Buttons and drop-down lists for the choices that a view offers.
+
+use crate::input::{sometimes, value};
+use slotlab_seam::msg::Msg;
+use slotlab_seam::view::partition::Choice;
+use web_sys::HtmlSelectElement;
+use yew::prelude::*;
+
+/// A button; the primary one if the choice is on.
+pub fn button(choice: &Choice, on_msg: &Callback<Msg>) -> Html {
+    let msg = choice.msg.clone();
+    let onclick = sometimes(on_msg, move |_: MouseEvent| msg.clone());
+    html! { <button class={classes!("btn", choice.on.then_some("pri"))} {onclick}>{ &choice.label }</button> }
+}
+
+/// One of several buttons in a `.seg` group.
+pub fn segment(choice: &Choice, on_msg: &Callback<Msg>) -> Html {
+    let msg = choice.msg.clone();
+    let onclick = sometimes(on_msg, move |_: MouseEvent| msg.clone());
+    html! { <button aria-pressed={choice.on.to_string()} {onclick}>{ &choice.label }</button> }
+}
+
+/// Properties of [`ChoiceSelect`].
+#[derive(Properties, PartialEq)]
+pub struct ChoiceSelectProps {
+    /// Its label.
+    pub label: String,
+    /// Its entries; the one that is on is selected.
+    pub choices: Vec<Choice>,
+    /// Receives the message of the chosen entry.
+    pub on_msg: Callback<Msg>,
+}
+
+/// A labelled drop-down list.
+#[component]
+pub fn ChoiceSelect(ChoiceSelectProps { label, choices, on_msg }: &ChoiceSelectProps) -> Html {
+    let (list, selected) = (use_node_ref(), choices.iter().position(|choice| choice.on));
+    // Once the user has chosen, the `selected` attribute no longer decides.
+    use_effect_with((list.clone(), selected, choices.len()), |(list, selected, _)| {
+        if let Some(list) = list.cast::<HtmlSelectElement>() {
+            list.set_selected_index(selected.map_or(-1, |index| index as i32));
+        }
+    });
+    let msgs: Vec<_> = choices.iter().map(|choice| choice.msg.clone()).collect();
+    let onchange = sometimes(on_msg, move |event: Event| {
+        msgs.get(value(&event).parse::<usize>().ok()?)?.clone()
+    });
+    let option = |(index, choice): (usize, &Choice)| {
+        html! { <option value={index.to_string()} selected={choice.on}>{ &choice.label }</option> }
+    };
+    html! {
+        <label class="choice-select">
+            <span>{ label }</span>
+            <select ref={list} {onchange}>{ for choices.iter().enumerate().map(option) }</select>
+        </label>
+    }
+}

@@ -1,0 +1,35 @@
+//! The tabs of the side panel, where the window has no room for a column for each panel.
+
+use crate::focus::step_among;
+use crate::shared::Shared;
+use slotlab_seam::msg::Msg;
+use slotlab_seam::msg::navigation::NavigationMsg;
+use slotlab_seam::say::{Lang, word};
+use slotlab_seam::view::navigation::{NavigationView, SideTab};
+use yew::prelude::*;
+
+/// Properties of [`SideTabs`].
+#[derive(Properties, PartialEq)]
+pub struct SideTabsProps {
+    /// The tabs, and the one in front.
+    pub navigation: Shared<NavigationView>,
+    /// The language.
+    pub lang: Lang,
+    /// Receives what the user does.
+    pub on_msg: Callback<Msg>,
+}
+
+/// The row of tabs.
+#[component]
+pub fn SideTabs(SideTabsProps { navigation, lang, on_msg }: &SideTabsProps) -> Html {
+    let tab = |&tab: &SideTab| {
+        let onclick = on_msg.reform(move |_| Msg::Navigate(NavigationMsg::Tab(tab)));
+        html! { <button role="tab" aria-selected={(tab == navigation.front).to_string()} {onclick}>{ word(*lang, tab.label()) }</button> }
+    };
+    html! {
+        <div class="tabs side-bar" role="tablist" aria-label={word(*lang, "side-tabs")}
+            onkeydown={|event| step_among(&event, "[role=tab]", false)}>
+            { for navigation.tabs.iter().map(tab) }
+        </div>
+    }
+}

@@ -1,0 +1,37 @@
+//! The button "Why?" beside a line of output or a row of the Node panel.
+
+use crate::term::Glossary;
+use slotlab_seam::msg::Msg;
+use slotlab_seam::msg::why::{Question, has_explanation};
+use slotlab_seam::say::word;
+use slotlab_seam::view::console::ConsoleLine;
+use yew::prelude::*;
+
+/// So many characters of a line tell its button from the others for a screen reader.
+const SPOKEN_CHARS: usize = 64;
+
+/// The button for a printed line, if that has an explanation.
+pub(crate) fn beside(line: &ConsoleLine) -> Html {
+    let text = line.text();
+    if line.class == "cmd" || !has_explanation(&text) {
+        return html! {};
+    }
+    html! { <WhyButton question={Question::Line(text, line.at)} /> }
+}
+
+#[derive(Properties, PartialEq)]
+pub(crate) struct WhyButtonProps {
+    pub(crate) question: Question,
+}
+
+/// The style sheet shows the label, so that it is not copied with the output.
+#[component]
+pub(crate) fn WhyButton(WhyButtonProps { question }: &WhyButtonProps) -> Html {
+    let Some(Glossary { lang, on_msg, .. }) = use_context::<Glossary>() else { return html! {} };
+    let (Question::Line(subject, _) | Question::Peer(subject)) = question else { return html! {} };
+    let label = word(lang, "ask-why");
+    let spoken = format!("{label} {}", subject.chars().take(SPOKEN_CHARS).collect::<String>());
+    let question = question.clone();
+    let onclick = on_msg.reform(move |_| Msg::Why(Some(question.clone())));
+    html! { <button class="ask-why" data-label={label} aria-label={spoken} {onclick} /> }
+}

@@ -1,0 +1,93 @@
+//! A diagram on the stage: its title, its picture or tables, and the status line with its controls.
+
+mod picture;
+mod slot_grid;
+
+use picture::Picture;
+use slotlab_seam::msg::Msg;
+use slotlab_seam::say::Lang;
+use slotlab_seam::view::diagram::{Diagram, Table};
+use slotlab_ui_kit::choice::{self, ChoiceSelect};
+use slotlab_ui_kit::shared::Shared;
+use web_sys::Element;
+use yew::prelude::*;
+
+/// Within so many pixels of its end, a growing diagram keeps showing the end.
+const NEAR_END: i32 = 48;
+
+/// Properties of [`DiagramView`].
+#[derive(Properties, PartialEq)]
+pub struct DiagramProps {
+    /// What to show.
+    pub diagram: Shared<Option<Diagram>>,
+    /// The language.
+    pub lang: Lang,
+    /// Receives what the user does.
+    pub on_msg: Callback<Msg>,
+}
+
+/// The diagram.
+#[component]
+pub fn DiagramView(DiagramProps { diagram: shared, lang, on_msg }: &DiagramProps) -> Html {
+    let scroller = use_node_ref();
+    let growing = shared.as_ref().filter(|it| it.header.is_some()).map(|it| it.size);
+    let onscroll = use_follow_end(&scroller, growing);
+    let Some(diagram) = &**shared else { return html! {} };
+    let menu = |(label, choices): &(String, Vec<_>)| {
+        html! { <ChoiceSelect key={label.clone()} label={label.clone()} choices={choices.clone()} {on_msg} /> }
+    };
+    html! {
+        <div class="diagram">
+            if !diagram.title.is_empty() { <h2>{ &diagram.title }</h2> }
+            <div class="diagram-scroll" ref={scroller} {onscroll} tabindex={diagram.targets.is_empty().then_some("0")}>
+                if 0.0 < diagram.size.0 { <Picture diagram={shared} lang={*lang} {on_msg} /> }
+                { for diagram.tables.iter().map(table) }
+            </div>
+            if !diagram.title.is_empty() {
+                <div class="diagram-foot">
+                    <p role="status">{ &diagram.status }</p>
+                    <>{ for diagram.menus.iter().map(menu) }</>
+                    { for diagram.buttons.iter().map(|it| choice::button(it, on_msg)) }
+                </div>
+            }
+        </div>
+    }
+}
+
+/// Scrolls to the end when `size` changes, unless the user has scrolled away from it. Returns the scroll handler.
+#[hook]
+fn use_follow_end(scroller: &NodeRef, size: Option<(f64, f64)>) -> Callback<Event> {
+    let follows = use_mut_ref(|| true);
+    let (element, is_following) = (scroller.clone(), follows.clone());
+    use_effect_with(size, move |size| {
+        if let Some(element) =
+            element.cast::<Element>().filter(|_| size.is_some() && *is_following.borrow())
+        {
+            element.set_scroll_top(element.scroll_height());
+        }
+    });
+    let element = scroller.clone();
+    Callback::from(move |_| {
+        if let Some(it) = element.cast::<Element>() {
+            follows.replace(it.scroll_height() - it.scroll_top() - it.client_height() < NEAR_END);
+        }
+    })
+}
+
+fn table(table: &Table) -> Html {
+    let row = |cells: &Vec<String>| {
+        html! {
+            <tr>
+                { for cells.iter().take(1).map(|cell| html! { <th scope="row">{ cell }</th> }) }
+                { for cells.iter().skip(1).map(|cell| html! { <td>{ cell }</td> }) }
+            </tr>
+        }
+    };
+    html! {
+        <table>
+            <caption>{ &table.caption }</caption>
+            <thead><tr>{ for table.columns.iter().map(|name| html! { <th scope="col">{ name }</th> }) }</tr></thead>
+            <tbody>{ for table.rows.iter().map(row) }</tbody>
+        </table>
+    }
+}

@@ -1,0 +1,139 @@
+//! A diagram's shapes as SVG. Its targets are pressed, reached with the arrow keys, or dragged to another host.
+
+use super::{DiagramProps, slot_grid};
+use slotlab_seam::msg::Msg;
+use slotlab_seam::msg::builder::HostMsg;
+use slotlab_seam::view::curve::Point;
+use slotlab_seam::view::diagram::{Diagram, Shape, Target};
+use slotlab_ui_kit::browser::point_on;
+use slotlab_ui_kit::focus::step_among;
+use slotlab_ui_kit::input::sometimes;
+use web_sys::Element;
+use yew::prelude::*;
+
+/// A pointer that moves less than this presses instead of dragging, in pixels.
+const MIN_DRAG: f64 = 8.0;
+
+/// A node under a pressed pointer.
+#[derive(Clone, Copy, PartialEq)]
+struct Drag {
+    node: usize,
+    from: Point,
+    /// None until the pointer has moved far enough.
+    to: Option<Point>,
+}
+
+/// The node that is being dragged, and the handlers for it.
+struct Dragging {
+    drag: Option<Drag>,
+    start: Callback<(usize, PointerEvent)>,
+    moved: Callback<PointerEvent>,
+    /// Receives None if the pointer was cancelled.
+    end: Callback<Option<PointerEvent>>,
+    /// Passes on a target's message, except for the click that ends a drag.
+    press: Callback<Msg>,
+}
+
+#[component]
+pub(super) fn Picture(DiagramProps { diagram, lang, on_msg }: &DiagramProps) -> Html {
+    let svg = use_node_ref();
+    let empty = Diagram::default();
+    let diagram = diagram.as_ref().unwrap_or(&empty);
+    let dragging = use_drag(&svg, diagram, on_msg);
+    let (width, height) = (format!("{:.0}", diagram.size.0), format!("{:.0}", diagram.size.1));
+    let tab_stop = diagram.targets.iter().position(|it| it.is_pressed).unwrap_or(0);
+    let draw = |(index, it): (usize, &Target)| target(it, index == tab_stop, &dragging, on_msg);
+    html! {
+        <>
+            if let Some((height, shapes)) = &diagram.header {
+                <div class="diagram-header" aria-hidden="true">
+                    <svg width={width.clone()} height={height.to_string()}>{ for shapes.iter().map(shape) }</svg>
+                </div>
+            }
+            <svg class="diagram-svg" ref={svg.clone()} {width} {height} role="group" aria-label={diagram.title.clone()}
+                onpointermove={dragging.moved.clone()} onpointerup={dragging.end.reform(Some)} onpointercancel={dragging.end.reform(|_| None)}>
+                <defs>
+                    <pattern id="diagram-hatch" width="7" height="7" patternUnits="userSpaceOnUse" patternTransform="rotate(45)">
+                        <rect class="hatch-line" width="2" height="7" />
+                    </pattern>
+                </defs>
+                <g aria-hidden="true">{ for diagram.shapes.iter().map(shape) }</g>
+                <g>{ for diagram.targets.iter().enumerate().map(draw) }</g>
+                { for diagram.slot_grid.map(|grid| slot_grid::view(grid, &svg, diagram.size.0, *lang, on_msg)) }
+            </svg>
+        </>
+    }
+}
+
+fn shape(shape: &Shape) -> Html {
+    match shape {
+        Shape::Path(class, data) => html! { <path class={class.clone()} d={data.clone()} /> },
+        Shape::Text(class, at, text) => {
+            html! { <text class={class.clone()} x={format!("{:.1}", at.x)} y={format!("{:.1}", at.y)}>{ text }</text> }
+        }
+        _ => html! {},
+    }
+}
+
+fn target(target: &Target, is_tab_stop: bool, dragging: &Dragging, on_msg: &Callback<Msg>) -> Html {
+    let msg = target.msg.clone();
+    let onclick = dragging.press.reform(move |_: MouseEvent| msg.clone());
+    let msg = target.msg.clone();
+    let onkeydown = sometimes(on_msg, move |event: KeyboardEvent| {
+        step_among(&event, ".target", true);
+        let is_press = matches!(event.key().as_str(), "Enter" | " ");
+        is_press.then(|| {
+            event.prevent_default();
+            msg.clone()
+        })
+    });
+    let onpointerdown = target.drag.map(|node| dragging.start.reform(move |event| (node, event)));
+    let drag = dragging.drag.filter(|drag| Some(drag.node) == target.drag);
+    let transform = drag.and_then(|Drag { from, to, .. }| {
+        to.map(|to| Point { x: to.x - from.x, y: to.y - from.y }.translate())
+    });
+    html! {
+        <g class={classes!("target", target.class.clone(), target.drag.map(|_| "draggable"))} role="button"
+            tabindex={if is_tab_stop { "0" } else { "-1" }} aria-label={target.label.clone()}
+            aria-pressed={target.is_pressed.to_string()} data-node={target.node.clone()} {transform}
+            {onclick} {onkeydown} {onpointerdown}>
+            { for target.shapes.iter().map(shape) }
+        </g>
+    }
+}
+
+#[hook]
+fn use_drag(svg: &NodeRef, diagram: &Diagram, on_msg: &Callback<Msg>) -> Dragging {
+    let (drag, has_dragged) = (use_state_eq(|| None::<Drag>), use_mut_ref(|| false));
+    let (svg, width) = (svg.clone(), diagram.size.0.round());
+    let point =
+        move |event: &PointerEvent| point_on(&svg, width, event.client_x(), event.client_y());
+    let (state, at, flag) = (drag.clone(), point.clone(), has_dragged.clone());
+    let start = Callback::from(move |(node, event): (usize, PointerEvent)| {
+        if let Some(element) = event.target_dyn_into::<Element>().filter(|_| event.button() == 0) {
+            // Without the capture a drag ends at the picture's edge.
+            let _ = element.set_pointer_capture(event.pointer_id());
+            flag.replace(false);
+            state.set(Some(Drag { node, from: at(&event), to: None }));
+        }
+    });
+    let (state, at) = (drag.clone(), point.clone());
+    let moved = Callback::from(move |event: PointerEvent| {
+        let Some(drag) = *state else { return };
+        let to =
+            Some(at(&event)).filter(|to| drag.to.is_some() || MIN_DRAG < to.distance(drag.from));
+        state.set(Some(Drag { to, ..drag }));
+    });
+    let (state, flag, zones) = (drag.clone(), has_dragged.clone(), diagram.drop_zones.clone());
+    let end = sometimes(on_msg, move |event: Option<PointerEvent>| {
+        let drag = *state;
+        state.set(None);
+        let (drag, x) = (drag.filter(|drag| drag.to.is_some())?, point(&event?).x);
+        flag.replace(true);
+        let zone = |x: f64| zones.iter().find(|(left, right, _)| (*left..*right).contains(&x));
+        let (.., host) = zone(x).filter(|to| Some(*to) != zone(drag.from.x))?;
+        Some(Msg::Host(HostMsg::Move(drag.node, *host)))
+    });
+    let press = sometimes(on_msg, move |msg: Msg| (!has_dragged.take()).then_some(msg));
+    Dragging { drag: *drag, start, moved, end, press }
+}

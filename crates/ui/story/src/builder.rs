@@ -1,0 +1,130 @@
+//! The text column of the topic "Build a cluster": the layout's fields, or the field for a pasted transcript.
+
+use crate::create_steps;
+use crate::icon::{Icon, IconView};
+use crate::input::{sometimes, value};
+use crate::shared::Shared;
+use slotlab_seam::msg::Msg;
+use slotlab_seam::msg::builder::{BuildMsg, CreateStepsMsg};
+use slotlab_seam::say::{Lang, text, word};
+use slotlab_seam::view::builder::{BuildView, LayoutForm, NumberField};
+use slotlab_ui_kit::choose::ChooseFiles;
+use yew::prelude::*;
+
+#[derive(Properties, PartialEq)]
+pub(crate) struct BuilderProps {
+    pub(crate) builder: Shared<Option<BuildView>>,
+    pub(crate) lang: Lang,
+    pub(crate) on_msg: Callback<Msg>,
+}
+
+#[component]
+pub(crate) fn Builder(BuilderProps { builder, lang, on_msg }: &BuilderProps) -> Html {
+    let pasted = use_mut_ref(String::new);
+    let content = match &**builder {
+        Some(BuildView::Form(layout)) => form(layout, *lang, on_msg),
+        Some(BuildView::Steps(step)) => create_steps::text_column(step, *lang, on_msg),
+        Some(BuildView::Paste(error)) => {
+            let (typed, text) = (pasted.clone(), pasted.borrow().clone());
+            let oninput = Callback::from(move |event: InputEvent| _ = typed.replace(value(&event)));
+            let explain =
+                on_msg.reform(move |_| steps(CreateStepsMsg::Paste(pasted.borrow().clone())));
+            paste(error, text, (oninput, explain), *lang, on_msg)
+        }
+        _ => html! {},
+    };
+    html! { <div class="builder">{ content }</div> }
+}
+
+fn steps(msg: CreateStepsMsg) -> Msg {
+    Msg::Build(BuildMsg::Steps(msg))
+}
+
+fn form(form: &LayoutForm, lang: Lang, on_msg: &Callback<Msg>) -> Html {
+    let button = |class: &'static str, id: &str, msg: Msg| {
+        html! { <button {class} onclick={on_msg.reform(move |_| msg.clone())}>{ word(lang, id) }</button> }
+    };
+    html! {
+        <>
+            <h2 id="build-title" tabindex="-1">{ word(lang, "build-title") }</h2>
+            <p class="sec intro">{ word(lang, "build-intro") }</p>
+            { for form.fields.iter().map(|it| field(it, lang, on_msg)) }
+            <div class="build-actions">
+                <p class="bad" role="alert">{ &form.error }</p>
+                { button("btn pri", "build-create", Msg::Build(BuildMsg::Create)) }
+                { button("btn", "build-steps", steps(CreateStepsMsg::OfLayout)) }
+            </div>
+            <p class="mut">{ word(lang, "build-replaces") }</p>
+            <ul class="build-checks" aria-live="polite">{ for form.checks.iter().map(check) }</ul>
+            <p class="build-links">
+                { button("link", "build-of-lab", steps(CreateStepsMsg::OfLab(String::new()))) }
+                { button("link", "build-paste", steps(CreateStepsMsg::Paste(String::new()))) }
+                { button("link", "build-download", Msg::Build(BuildMsg::Download)) }
+            </p>
+            if let Some(command) = &form.command {
+                <code class="build-command" tabindex="0">{ command }</code>
+                { button("btn", "build-copy", Msg::Copy(command.clone())) }
+            } else {
+                <p class="sec">{ word(lang, "build-script") }</p>
+            }
+        </>
+    }
+}
+
+fn field(number: &NumberField, lang: Lang, on_msg: &Callback<Msg>) -> Html {
+    let (field, [lower, higher]) = (number.field, number.neighbours);
+    let set = move |text: String| Msg::Build(BuildMsg::Set(field, text));
+    let step = |id: &str, sign: char, to: usize| {
+        let label = text(lang, id, &[("field", number.label.as_str().into())]);
+        html! { <button tabindex="-1" aria-label={label} onclick={on_msg.reform(move |_| set(to.to_string()))}>{ sign }</button> }
+    };
+    let onkeydown = sometimes(on_msg, move |event: KeyboardEvent| {
+        let to = match event.key().as_str() {
+            "ArrowUp" => higher,
+            "ArrowDown" => lower,
+            _ => return None,
+        };
+        event.prevent_default();
+        Some(set(to.to_string()))
+    });
+    html! {
+        <div class="number-field">
+            <p><b>{ &number.label }</b><small>{ &number.note }</small></p>
+            <span>
+                { step("build-less", '−', lower) }
+                <input role="spinbutton" inputmode="numeric" autocomplete="off" maxlength="7" aria-label={number.label.clone()}
+                    aria-valuenow={number.text.clone()} value={number.text.clone()} {onkeydown}
+                    oninput={on_msg.reform(move |event: InputEvent| set(value(&event)))} />
+                { step("build-more", '+', higher) }
+            </span>
+        </div>
+    }
+}
+
+fn check((passes, title, reason): &(bool, String, String)) -> Html {
+    let (icon, class) = if *passes { (Icon::Check, "") } else { (Icon::Warning, "wrn") };
+    html! { <li><IconView {icon} {class} /><b {class}>{ title }</b>{ " " }<span>{ reason }</span></li> }
+}
+
+fn paste(
+    error: &str,
+    text: String,
+    (oninput, explain): (Callback<InputEvent>, Callback<MouseEvent>),
+    lang: Lang,
+    on_msg: &Callback<Msg>,
+) -> Html {
+    html! {
+        <>
+            <h2 id="build-title" tabindex="-1">{ word(lang, "create-paste") }</h2>
+            <p class="sec">{ word(lang, "create-paste-note") }</p>
+            <textarea id="create-output" class="field mono" rows="8" wrap="off" spellcheck="false" autocapitalize="off"
+                aria-labelledby="build-title" defaultvalue={text} {oninput} />
+            <p class="bad" role="alert">{ error }</p>
+            <p class="row-of">
+                <button class="btn pri" onclick={explain}>{ word(lang, "create-paste-explain") }</button>
+                <ChooseFiles label={word(lang, "key-list-file")} {on_msg} />
+                <button class="btn" onclick={on_msg.reform(|_| steps(CreateStepsMsg::Close))}>{ word(lang, "create-close") }</button>
+            </p>
+        </>
+    }
+}

@@ -1,0 +1,94 @@
+//! `--cluster create` step by step: one step's text and output, and the bar that leads through the steps.
+
+use crate::focus::step_among;
+use crate::icon::{Icon, IconView};
+use crate::input::sometimes;
+use crate::shared::Shared;
+use crate::term::RichText;
+use slotlab_seam::msg::Msg;
+use slotlab_seam::msg::builder::{BuildMsg, CreateStepsMsg};
+use slotlab_seam::say::{Lang, text, word};
+use slotlab_seam::view::builder::{BuildView, CreateStepView, OutputLine};
+use slotlab_seam::view::partition::Choice;
+use slotlab_ui_kit::choice::{ChoiceSelect, button};
+use yew::prelude::*;
+
+fn steps(msg: CreateStepsMsg) -> Msg {
+    Msg::Build(BuildMsg::Steps(msg))
+}
+
+pub(crate) fn text_column(step: &CreateStepView, lang: Lang, on_msg: &Callback<Msg>) -> Html {
+    let send = |msg: CreateStepsMsg| on_msg.reform(move |_: MouseEvent| steps(msg.clone()));
+    let place = [("nth", (step.step + 1).into()), ("count", step.names.len().into())];
+    let line = |(nth, line): (usize, &OutputLine)| {
+        html! {
+            <button key={line.index} class={classes!("output-line", line.class.clone())} tabindex={if nth == 0 { "0" } else { "-1" }}
+                onclick={send(CreateStepsMsg::Line(line.index))}>{ &line.text }</button>
+        }
+    };
+    let toggle = if step.has_all_lines { "create-step-lines" } else { "create-all-lines" };
+    html! {
+        <div class="create-step">
+            <p class="place">
+                <span>{ text(lang, "create-place", &place) }</span>
+                <button class="link quiet" onclick={send(CreateStepsMsg::Close)}>{ word(lang, "create-close") }</button>
+            </p>
+            <div aria-live="polite">
+                <h2 id="build-title" tabindex="-1">{ &step.title }</h2>
+                { for step.paragraphs.iter().map(|text| html! { <p><RichText text={text.clone()} /></p> }) }
+            </div>
+            <section class="create-output" aria-label={word(lang, "create-lines")}>
+                <p>
+                    <b>{ word(lang, "create-lines") }</b>
+                    <button class="link quiet" onclick={send(CreateStepsMsg::AllLines(!step.has_all_lines))}>{ word(lang, toggle) }</button>
+                </p>
+                <div onkeydown={|event| step_among(&event, ".output-line", false)}>{ for step.lines.iter().enumerate().map(line) }</div>
+            </section>
+            <p class="row-of">{ for step.buttons.iter().map(|it| button(it, on_msg)) }</p>
+        </div>
+    }
+}
+
+/// Properties of [`StepBar`].
+#[derive(Properties, PartialEq)]
+pub struct StepBarProps {
+    /// The topic "Build a cluster".
+    pub builder: Shared<Option<BuildView>>,
+    /// The language.
+    pub lang: Lang,
+    /// Receives what the user does.
+    pub on_msg: Callback<Msg>,
+}
+
+/// All steps, in the timeline's place; nothing while no step is shown.
+#[component]
+pub fn StepBar(StepBarProps { builder, lang, on_msg }: &StepBarProps) -> Html {
+    let Some(BuildView::Steps(step)) = &**builder else { return html! {} };
+    let go = |to: Option<usize>| {
+        sometimes(on_msg, move |_: MouseEvent| to.map(CreateStepsMsg::Go).map(steps))
+    };
+    let (previous, next) =
+        (step.step.checked_sub(1), Some(step.step + 1).filter(|it| *it < step.names.len()));
+    let choice = |(index, name): (usize, &String)| Choice {
+        label: format!("{} {name}", index + 1),
+        msg: Some(steps(CreateStepsMsg::Go(index))),
+        on: index == step.step,
+    };
+    let choices: Vec<Choice> = step.names.iter().enumerate().map(choice).collect();
+    let item = |(index, it): (usize, &Choice)| {
+        html! { <li><button class="btn" aria-current={it.on.then_some("step")} onclick={go(Some(index))}>{ &it.label }</button></li> }
+    };
+    let plays = !step.is_playing;
+    let (icon, play) = if plays { (Icon::Play, "go-play") } else { (Icon::Pause, "go-pause") };
+    html! {
+        <nav class="step-bar" aria-label={word(*lang, "create-steps")}>
+            <button class="ib" aria-label={word(*lang, "create-previous")} title={word(*lang, "create-previous")}
+                aria-disabled={previous.is_none().to_string()} onclick={go(previous)}><IconView icon={Icon::Back} /></button>
+            <button class="ib" aria-label={word(*lang, play)} title={word(*lang, play)}
+                onclick={on_msg.reform(move |_| steps(CreateStepsMsg::Play(plays)))}><IconView {icon} /></button>
+            <ol>{ for choices.iter().enumerate().map(item) }</ol>
+            <ChoiceSelect label={word(*lang, "create-steps")} choices={choices.clone()} {on_msg} />
+            <button class="btn pri" aria-disabled={next.is_none().to_string()} onclick={go(next)}>{ word(*lang, "pace-next") }</button>
+        </nav>
+    }
+}

@@ -1,0 +1,44 @@
+//! What stands around the narration: notes above it, and below it the buttons that set its pace.
+
+use crate::term::RichText;
+use slotlab_seam::msg::Msg;
+use slotlab_seam::page::NarrationPace;
+use slotlab_seam::say::{Lang, word};
+use slotlab_seam::view::hints::Hints;
+use slotlab_ui_kit::choice::{button, segment};
+use yew::prelude::*;
+
+/// Lost writes, notes on the cluster, and the client's side of a partition.
+pub(crate) fn notes(hints: &Hints, lang: Lang, on_msg: &Callback<Msg>) -> Html {
+    html! {
+        <div class="cluster-notes">
+            if let Some(text) = &hints.lost_writes { <p class="lost" role="alert"><RichText text={text.clone()} /></p> }
+            if !hints.sides.is_empty() {
+                <div class="client-side" role="group" aria-labelledby="client-side">
+                    <span id="client-side">{ word(lang, "hint-side") }</span>
+                    <div class="seg">{ for hints.sides.iter().map(|side| segment(side, on_msg)) }</div>
+                    { for hints.write.iter().map(|write| button(write, on_msg)) }
+                </div>
+            }
+            { for hints.notes.iter().map(|text| html! { <p role="status"><RichText text={text.clone()} /></p> }) }
+        </div>
+    }
+}
+
+/// Next, and a link to the following pace.
+pub(crate) fn pace_buttons(pace: NarrationPace, lang: Lang, on_msg: &Callback<Msg>) -> Html {
+    let (other, label) = match pace {
+        NarrationPace::Step => (NarrationPace::Read, "pace-read"),
+        NarrationPace::Read => (NarrationPace::Quick, "pace-quick"),
+        _ => (NarrationPace::Step, "pace-step"),
+    };
+    html! {
+        <p class="pace">
+            if pace != NarrationPace::Quick {
+                <button class={classes!("btn", (pace == NarrationPace::Step).then_some("pri"))}
+                    onclick={on_msg.reform(|_| Msg::Continue)}>{ word(lang, "pace-next") }</button>
+            }
+            <button class="link quiet" onclick={on_msg.reform(move |_| Msg::Pace(other))}>{ word(lang, label) }</button>
+        </p>
+    }
+}

@@ -1,0 +1,82 @@
+//! The bar above the text and the stage: topics, views, and what to do with a view.
+
+use crate::browser;
+use crate::icon::{Icon, IconView};
+use crate::shared::Shared;
+use slotlab_seam::msg::Msg;
+use slotlab_seam::msg::navigation::NavigationMsg;
+use slotlab_seam::page::{StageKind, Topic};
+use slotlab_seam::say::{Lang, word};
+use slotlab_seam::view::navigation::NavigationView;
+use slotlab_seam::view::partition::Choice;
+use slotlab_ui_kit::carry;
+use slotlab_ui_kit::choice::{ChoiceSelect, segment};
+use yew::prelude::*;
+
+/// Properties of [`NavigationBar`].
+#[derive(Properties, PartialEq)]
+pub struct NavigationBarProps {
+    /// What is open.
+    pub navigation: Shared<NavigationView>,
+    /// Whether a lesson is open; the last tab then leads back to it.
+    pub in_lesson: bool,
+    /// The language.
+    pub lang: Lang,
+    /// Receives what the user does.
+    pub on_msg: Callback<Msg>,
+}
+
+/// The bar. An article gets it only if it named a topic or a view, or to return to its lesson.
+#[component]
+pub fn NavigationBar(props: &NavigationBarProps) -> Html {
+    let NavigationBarProps { navigation, in_lesson, lang, on_msg } = props;
+    let has_left = navigation.topic != Topic::Failover && *in_lesson;
+    let tab = |&topic: &Topic| {
+        let id =
+            if *in_lesson && topic == Topic::Failover { "topic-lesson" } else { topic.label() };
+        let onclick = on_msg.reform(move |_: MouseEvent| Msg::Topic(topic));
+        html! { <button aria-current={(topic == navigation.topic).then_some("page")} {onclick}>{ word(*lang, id) }</button> }
+    };
+    if !(navigation.has_topics || navigation.has_views || has_left) {
+        return html! {};
+    }
+    html! {
+        <div class="nav-bar">
+            if navigation.has_topics || has_left {
+                <nav class="topics" aria-label={word(*lang, "topics")} onkeydown={Callback::from(move_focus)}>
+                    { for Topic::ALL.iter().map(tab) }
+                </nav>
+            }
+            if navigation.has_views { { views(navigation, *lang, on_msg) } }
+        </div>
+    }
+}
+
+fn views(navigation: &NavigationView, lang: Lang, on_msg: &Callback<Msg>) -> Html {
+    let (open, is_text) = (navigation.view, navigation.is_text);
+    let choice = |&view: &StageKind| Choice {
+        label: word(lang, view.label()),
+        msg: Some(Msg::Navigate(NavigationMsg::View(view))),
+        on: view == open,
+    };
+    let choices: Vec<Choice> = StageKind::ALL.iter().map(choice).collect();
+    let toggle = on_msg.reform(move |_: MouseEvent| Msg::Navigate(NavigationMsg::AsText(!is_text)));
+    html! {
+        <div class="views">
+            <div class="seg" role="group" aria-label={word(lang, "views")}>{ for choices.iter().map(|it| segment(it, on_msg)) }</div>
+            <ChoiceSelect label={word(lang, "views")} {choices} {on_msg} />
+            <button class="ib" aria-pressed={is_text.to_string()} aria-label={word(lang, "view-as-text")}
+                title={word(lang, "view-as-text")} onclick={toggle}><IconView icon={Icon::Menu} /></button>
+            <button class="ib" aria-disabled={is_text.to_string()} aria-label={word(lang, "view-save")}
+                title={word(lang, "view-save")} onclick={move |_| carry::save_view(open)}><IconView icon={Icon::File} /></button>
+        </div>
+    }
+}
+
+fn move_focus(event: KeyboardEvent) {
+    match event.key().as_str() {
+        "ArrowLeft" => browser::focus_on(".topics :has(+ :focus)"),
+        "ArrowRight" => browser::focus_on(".topics :focus + button"),
+        _ => {}
+    }
+}
