@@ -33,8 +33,8 @@ export function needsChromium(what) {
 
 /**
  * Playwright's `test` with the fixture `open`. `open(options)` gives a new page in a context of
- * its own: `path` after the address, `init` to run in the page first, `prepare(context)`, `waitUntil`, whether it `installs`, and
- * what Playwright's newContext takes.
+ * its own: `path` after the address, `init` to run in the page first, `prepare(context)`, `waitUntil`, whether it `installs`,
+ * the narration's stored `pace` (null for a first visit, which waits for Next), and what Playwright's newContext takes.
  */
 export const test = base.extend({
   open: openFixture,
@@ -85,7 +85,7 @@ async function firefoxFixture({}, use) {
 async function openFixture({ browser, actionTimeout }, use, testInfo) {
   const contexts = [];
   const complaints = [];
-  const open = async ({ init, prepare, path = '', waitUntil = 'load', installs = false, ...options } = {}) => {
+  const open = async ({ init, prepare, path = '', waitUntil = 'load', installs = false, pace = 'quick', ...options } = {}) => {
     ['hasTouch', 'reducedMotion'].filter((name) => options[name]).forEach(needsChromium);
     const context = await browser.newContext({ viewport: desktop, locale: 'en-US', ...options });
     contexts.push(context);
@@ -93,6 +93,12 @@ async function openFixture({ browser, actionTimeout }, use, testInfo) {
     context.setDefaultTimeout(actionTimeout);
     if (!installs) await context.addInitScript(() => delete Navigator.prototype.serviceWorker);
     if (process.env.SLOTLAB_WORKER === 'no') await context.addInitScript(() => delete globalThis.Worker);
+    if (pace) {
+      await context.addInitScript((name) => {
+        // Some tests forbid storage, and a blank frame has none.
+        try { localStorage['slotlab.pace'] ??= name; } catch { /* The page then goes step by step. */ }
+      }, pace);
+    }
     if (init) {
       await context.addInitScript(init);
     }

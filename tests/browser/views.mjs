@@ -1,0 +1,84 @@
+// The five views, the first failover's Next button, and the stage beside open panels.
+
+import { readFileSync } from 'node:fs';
+import { becomes, check, needsChromium, phone, screenshot, test } from './harness.mjs';
+import { button, inFocus, node, press, ready, story, told } from './learner.mjs';
+
+const VIEWS = ['Ring', 'Hosts', 'Slots', 'Beliefs', 'Sequence'];
+
+test('each view is reached by its key, has a table and is saved as SVG', async ({ open }) => {
+  needsChromium('downloads');
+  const page = await open();
+  await ready(page);
+  await press(page, '7001', 'k');
+  await told(page);
+  for (const [index, name] of VIEWS.entries()) {
+    await page.locator('#stage').focus();
+    await page.keyboard.press(String(index + 1));
+    await page.locator('.views [aria-pressed=true]', { hasText: name }).waitFor();
+    await screenshot(page, `view-${name}`);
+    const [download] = await Promise.all([page.waitForEvent('download'), button(page, 'Save as SVG').click()]);
+    const svg = readFileSync(await download.path(), 'utf8');
+    check(svg.startsWith('<svg') && svg.includes('7004') && !svg.includes('class='), `${name}: ${svg.slice(0, 200)}`);
+    await button(page, 'Show as a table').click();
+    await page.locator('.diagram table', { hasText: '7004' }).first().waitFor();
+    await button(page, 'Show as a table').click();
+  }
+});
+
+test('nodes and slots are selected with the arrow keys', async ({ open }) => {
+  const page = await open({ path: '?view=hosts' });
+  await page.locator('.diagram [data-node="7001"]').focus();
+  await page.keyboard.press('ArrowRight');
+  check(await inFocus(node(page, '7004')), 'its replica is beside it');
+  await page.keyboard.press('Enter');
+  await page.getByRole('dialog', { name: '7004' }).waitFor();
+  await page.keyboard.press('Escape');
+  await button(page, 'Slots').click();
+  await page.locator('.slot-grid').press('End');
+  await page.getByText('Slot 16383: 7003').waitFor();
+  await page.locator('.slot-grid').press('ArrowUp');
+  await page.getByText('Slot 16255: 7003').waitFor();
+});
+
+test('on a first visit the failover advances by Next', async ({ open }) => {
+  const page = await open({ pace: null });
+  await ready(page);
+  await press(page, '7001', 'k');
+  const isWaiting = async () => await page.locator('.pace .btn').isVisible() && await button(page, 'Play (Space)').isVisible();
+  const titles = new Set();
+  while (await becomes(async () => await story(page).isVisible() || await isWaiting()) && !await story(page).isVisible()) {
+    titles.add(await page.locator('.telling h2').textContent());
+    await button(page, 'Next').click();
+    await page.locator('[data-awaits]').waitFor({ state: 'detached' });
+  }
+  check(5 <= titles.size, [...titles].join(', '));
+});
+
+/** The names of the nodes that a click at their centre would miss. */
+const coveredNodes = (page) => page.evaluate(() => {
+  const nodes = [...document.querySelectorAll('.stage [data-node]')];
+  const isHit = (it) => {
+    const { x, y, width, height } = it.querySelector('.disc, .mark').getBoundingClientRect();
+    return it.contains(document.elementFromPoint(x + width / 2, y + height / 2));
+  };
+  return nodes.length === 6 ? nodes.filter((it) => !isHit(it)).map((it) => it.dataset.node) : ['not all are drawn'];
+});
+
+for (const viewport of [{ width: 1440, height: 900 }, { width: 1024, height: 768 }, phone, { width: 375, height: 667 }]) {
+  test(`every node can be clicked with any panels open at ${viewport.width} × ${viewport.height}`, async ({ open }) => {
+    const page = await open({ viewport });
+    await ready(page);
+    // Each step changes one panel; together they pass through all eight combinations.
+    for (const [step, key] of ['[', ']', '[', 'console', '[', ']', '['].entries()) {
+      await page.locator('#stage').focus();
+      await (key === 'console' ? page.locator('.type .ib').click() : page.keyboard.press(key));
+      await page.locator('[data-awaits]').waitFor({ state: 'detached' });
+      const isClear = await becomes(async () => (await coveredNodes(page)).length === 0);
+      await screenshot(page, `panels-${viewport.width}-${step}`);
+      check(isClear, `step ${step}: ${await coveredNodes(page)}`);
+      const stage = await page.locator('#stage').boundingBox();
+      check(viewport.width < 840 || (480 <= stage.width && 320 <= stage.height), `step ${step}: ${JSON.stringify(stage)}`);
+    }
+  });
+}

@@ -1,0 +1,102 @@
+//! One open page, for the tests of the topics and views.
+
+use crate::browser::Browser;
+use slotlab::seam::msg::navigation::NavigationMsg;
+use slotlab::seam::page::{NarrationPace, StageKind};
+use slotlab::seam::view::diagram::{Diagram, Table};
+use slotlab::session::partition::PartitionMsg;
+use slotlab::session::{Msg, Session};
+use slotlab::shapes::spec::ContainerIx;
+use slotlab::sim::{Action, World};
+use slotlab::view::{self, View};
+
+pub(crate) struct Tab {
+    pub(crate) browser: Browser,
+    pub(crate) session: Session,
+}
+
+impl Tab {
+    pub(crate) fn new() -> Tab {
+        Tab::of(Browser::new())
+    }
+    pub(crate) fn of(mut browser: Browser) -> Tab {
+        let session = browser.load();
+        Tab { browser, session }
+    }
+    /// A first visit with this query in its address.
+    pub(crate) fn at(query: &str) -> Tab {
+        let pairs = query.split('&').filter_map(|pair| pair.split_once('='));
+        let pairs = pairs.map(|(name, value)| (name.to_owned(), value.to_owned())).collect();
+        let mut tab = Tab::new();
+        tab.navigate(NavigationMsg::Start(pairs, NarrationPace::Quick));
+        tab
+    }
+    /// The page after it was closed and opened again.
+    pub(crate) fn reopened(mut self) -> Tab {
+        self.send(Msg::Leave);
+        let mut tab = Tab::of(self.browser);
+        tab.browser.settle(&mut tab.session);
+        tab
+    }
+    pub(crate) fn send(&mut self, msg: Msg) {
+        self.browser.send(&mut self.session, msg);
+    }
+    pub(crate) fn navigate(&mut self, msg: NavigationMsg) {
+        self.send(Msg::Navigate(msg));
+    }
+    /// Plays for so many seconds of wall time.
+    pub(crate) fn play(&mut self, seconds: u64) {
+        if !self.view().transport.playing {
+            self.send(Msg::TogglePlay);
+        }
+        self.browser.wait(&mut self.session, seconds);
+    }
+    pub(crate) fn say(&mut self, line: &str) {
+        self.send(Msg::Say(line.into()));
+        self.play(1);
+    }
+    pub(crate) fn view(&self) -> View {
+        view::of(&self.session)
+    }
+    pub(crate) fn world(&self) -> &World {
+        self.session.run.as_ref().expect("it runs").world()
+    }
+    pub(crate) fn node(&self, name: &str) -> ContainerIx {
+        let run = self.session.run.as_ref().expect("it runs");
+        *run.servers().iter().find(|ix| run.name_of(**ix) == name).expect(name)
+    }
+    pub(crate) fn kill(&mut self, name: &str) {
+        self.send(Msg::Act(Action::KillProcess(self.node(name))));
+    }
+    /// Begins a partition around these nodes.
+    pub(crate) fn mark(&mut self, names: &[&str]) {
+        self.send(Msg::Partition(PartitionMsg::Draw));
+        let nodes = names.iter().map(|name| self.node(name)).collect();
+        self.send(Msg::Partition(PartitionMsg::Around(nodes)));
+    }
+    pub(crate) fn show(&mut self, view: StageKind) -> Diagram {
+        self.navigate(NavigationMsg::View(view));
+        self.diagram()
+    }
+    pub(crate) fn diagram(&self) -> Diagram {
+        self.view().diagram.expect("the stage shows a diagram")
+    }
+    /// The text equivalent of the open view.
+    pub(crate) fn tables(&mut self) -> Vec<Table> {
+        self.navigate(NavigationMsg::AsText(true));
+        let tables = self.diagram().tables;
+        self.navigate(NavigationMsg::AsText(false));
+        tables
+    }
+    /// The rows of its first table, with bars between the cells.
+    pub(crate) fn rows(&mut self) -> Vec<String> {
+        let cells =
+            |row: &Vec<String>| row.iter().map(|cell| cell.trim()).collect::<Vec<_>>().join(" | ");
+        self.tables()[0].rows.iter().map(cells).collect()
+    }
+}
+
+#[track_caller]
+pub(crate) fn assert_has(text: &str, part: &str) {
+    assert!(text.contains(part), "{part:?} is not in {text:?}");
+}

@@ -1,0 +1,165 @@
+//! The five views, the hosts of a lab, and where the panels go.
+
+use crate::tab::{Tab, assert_has};
+use slotlab::seam::msg::builder::{BuildMsg, HostMsg};
+use slotlab::seam::msg::navigation::NavigationMsg;
+use slotlab::seam::page::{Panel, StageKind, Topic};
+use slotlab::seam::view::navigation::{PanelLayout, SideTab};
+use slotlab::session::Msg;
+use slotlab::session::class::ClassMsg;
+use slotlab::session::page::Dialog;
+
+fn hosts(tab: &mut Tab) -> Vec<String> {
+    tab.show(StageKind::Hosts);
+    tab.tables()[0].rows.iter().map(|row| row[1].trim().to_owned()).collect()
+}
+
+#[test]
+fn switching_keeps_time_and_selection_and_every_view_has_a_table() {
+    let mut tab = Tab::new();
+    tab.kill("7001");
+    tab.play(12);
+    tab.send(Msg::Select(tab.node("7004")));
+    let before = (tab.world().now(), tab.session.selected);
+    for &view in StageKind::ALL {
+        tab.navigate(NavigationMsg::View(view));
+        assert_eq!(tab.view().diagram.is_some(), view != StageKind::Ring);
+        assert!(!tab.rows().is_empty(), "{view:?}");
+        assert_eq!((tab.world().now(), tab.session.selected), before);
+    }
+}
+
+#[test]
+fn the_address_opens_a_view_and_each_topic_remembers_its_own() {
+    let mut tab = Tab::at("view=beliefs");
+    assert_eq!(tab.view().navigation.query, "?view=beliefs");
+    tab.send(Msg::Topic(Topic::Build));
+    assert_eq!(tab.view().navigation.view, StageKind::Hosts);
+    tab.send(Msg::Topic(Topic::Failover));
+    assert_eq!(tab.view().navigation.view, StageKind::Beliefs);
+    assert_has(&Tab::at("view=rign").view().notice.expect("a notice"), "“rign”");
+}
+
+#[test]
+fn a_lesson_opens_in_its_view() {
+    let mut tab = Tab::new();
+    tab.send(Msg::Dialog(Some(Dialog::Lessons)));
+    for (lesson, view) in [("machines", StageKind::Hosts), ("moved", StageKind::Ring)] {
+        tab.send(Msg::Class(ClassMsg::Enter(lesson.into())));
+        assert_eq!(tab.view().navigation.view, view, "{lesson}");
+    }
+}
+
+#[test]
+fn slots_show_owners_key_counts_and_open_slots() {
+    let mut tab = Tab::at("view=slots");
+    tab.say("set foo bar");
+    tab.navigate(NavigationMsg::Slot(12182));
+    assert_eq!(tab.diagram().status.trim(), "Slot 12182: 7003, 1 key.");
+    assert_eq!(tab.rows()[2], "10923–16383 | 7003 | 5,461 | 1");
+    let target = tab.world().node(tab.node("7001")).expect("it runs").cluster().myself();
+    tab.say(&format!("redis-cli -p 7003 cluster setslot 12182 migrating {target}"));
+    assert_eq!(tab.tables()[1].rows, [["12182", "7003 is migrating it to 7001."]]);
+}
+
+#[test]
+fn beliefs_differ_between_the_sides_of_a_partition() {
+    let mut tab = Tab::at("view=beliefs");
+    tab.send(Msg::Isolate(tab.node("7001")));
+    tab.play(12);
+    let rows = tab.tables().remove(0).rows;
+    assert_eq!(rows[0][1], "itself, master");
+    assert!(rows[0][2..].iter().all(|cell| cell == "PFAIL, reports 0/2"), "{:?}", rows[0]);
+    assert!(rows[1..].iter().all(|row| row[1].starts_with("FAIL")), "{rows:?}");
+    assert_eq!(rows[1][4], "ok, master", "7004 was promoted");
+}
+
+#[test]
+fn the_sequence_folds_pings_and_highlights_what_led_to_a_promotion() {
+    let mut tab = Tab::at("view=sequence");
+    tab.kill("7001");
+    tab.play(12);
+    let rows = tab.rows();
+    assert!(rows.len() < 30, "{rows:#?}");
+    assert_has(&rows.join("\n"), "AUTH_REQUEST 7004 → 7002");
+    let events = tab.diagram().targets;
+    let vote = events.iter().rfind(|it| it.label.contains("AUTH_ACK")).expect("a vote");
+    tab.send(vote.msg.clone());
+    let events = tab.diagram().targets;
+    let causes: Vec<&str> =
+        events.iter().filter(|it| it.class.contains("cause")).map(|it| &*it.label).collect();
+    assert_has(&causes.join("\n"), "AUTH_REQUEST");
+    assert_has(&causes.join("\n"), "FAIL");
+    assert!(causes.len() < events.len());
+}
+
+#[test]
+fn more_than_thirty_nodes_are_aggregated() {
+    let mut tab = Tab::at("topic=build&masters=16&replicas=1&hosts=4");
+    tab.send(Msg::Build(BuildMsg::Create));
+    assert_eq!(tab.diagram().targets.len(), 4, "a tile for each host");
+    assert_eq!(tab.rows().len(), 32);
+    tab.kill("7001");
+    tab.play(10);
+    assert_eq!(tab.show(StageKind::Beliefs).targets.len(), 1, "only the suspected node");
+    assert!(tab.show(StageKind::Sequence).targets.len() < 30);
+}
+
+#[test]
+fn a_host_loses_power_with_all_its_nodes() {
+    let mut tab = Tab::new();
+    tab.send(Msg::OpenLab("three-hosts".into()));
+    assert_eq!(hosts(&mut tab), ["host-1", "host-1", "host-2", "host-2", "host-3", "host-3"]);
+    for (is_on, running) in [(false, 4), (true, 6)] {
+        tab.send(Msg::Host(HostMsg::Power(1, is_on)));
+        tab.play(3);
+        assert_eq!(tab.world().nodes().count(), running);
+    }
+}
+
+#[test]
+fn in_a_pasted_cluster_one_address_is_one_host_until_the_user_corrects_it() {
+    let line = |nth: usize, slots: &str| {
+        let flags = if nth == 1 { "myself,master" } else { "master" };
+        format!(
+            "{} 10.0.1.{nth}:6379@16379 {flags} - 0 0 {nth} connected {slots}\n",
+            nth.to_string().repeat(40)
+        )
+    };
+    let mut tab = Tab::new();
+    tab.send(Msg::Paste(line(1, "0-5460") + &line(2, "5461-10922") + &line(3, "10923-16383")));
+    tab.send(Msg::Cluster(slotlab::seam::msg::paste::PasteMsg::Open));
+    assert_eq!(hosts(&mut tab), ["host-1", "host-2", "host-3"]);
+    tab.send(Msg::Host(HostMsg::Move(1, 0)));
+    tab.send(Msg::Host(HostMsg::Zone(0, "zone-a".into())));
+    let corrected = ["host-1 zone-a", "host-1 zone-a", "host-3"];
+    assert_eq!(hosts(&mut tab), corrected);
+    assert_eq!(hosts(&mut tab.reopened()), corrected);
+}
+
+#[test]
+fn panels_become_tabs_as_the_window_narrows() {
+    for (window, layout, tabs) in [
+        ((1920.0, 1080.0), PanelLayout::Columns, &[][..]),
+        ((1440.0, 900.0), PanelLayout::Tabs, &[SideTab::Files, SideTab::Node]),
+        ((1024.0, 768.0), PanelLayout::TextTab, &[SideTab::Text, SideTab::Files, SideTab::Node]),
+        ((390.0, 844.0), PanelLayout::Sheet, &[SideTab::Text, SideTab::Node]),
+    ] {
+        let mut tab = Tab::new();
+        tab.send(Msg::Resized { window, stage: (480.0, 320.0), track: 300.0 });
+        tab.send(Msg::Panel(Panel::Files));
+        tab.send(Msg::Panel(Panel::Node));
+        let navigation = tab.view().navigation;
+        assert_eq!((navigation.panel_layout, &navigation.tabs[..]), (layout, tabs), "{window:?}");
+        assert!(navigation.shows(SideTab::Node), "the last one is in front");
+    }
+}
+
+#[test]
+fn a_very_low_stage_shows_the_slot_bar_with_every_node() {
+    let mut tab = Tab::new();
+    tab.send(Msg::Resized { window: (390.0, 664.0), stage: (390.0, 96.0), track: 300.0 });
+    let bar = tab.diagram();
+    assert_eq!(bar.targets.len(), 6);
+    assert!(bar.size.0 <= 390.0 && bar.size.1 <= 96.0, "{:?}", bar.size);
+}
