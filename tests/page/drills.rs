@@ -84,3 +84,11 @@ fn the_page_asks_counts_and_explains_in_both_languages() {
         assert_eq!((practice.answered, practice.right), (20, 20));
     }
 }
+
+#[test]
+fn the_slots_are_divided_as_create_divides_them() {
+    let drills =
+        Topic::ALL.iter().flat_map(|topic| (0..10).map(|seed| Drill::new(*topic, Seed(seed))));
+    let shown: String = drills.map(|drill| drill.shown).collect();
+    assert!(shown.contains("5461-10922") && !shown.contains("10921"), "{shown}");
+}

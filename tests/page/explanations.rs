@@ -102,11 +102,15 @@ fn a_write_on_the_minority_side_is_named_as_lost_before_the_partition_heals() {
 #[test]
 fn stopping_the_container_that_holds_the_network_says_so() {
     let mut tab = Tab::new();
+    tab.kill("7001");
+    tab.play(1);
+    assert_eq!(tab.view().hints.notes, [], "killing the process leaves the network");
+    let mut tab = Tab::new();
     tab.say("docker stop redis-master-1");
     tab.play(12);
     assert_has(
         &tab.view().hints.notes[0].to_text(),
-        "network of the stopped container redis-master-1",
+        "network of redis-master-1, which was stopped",
     );
 }
 
@@ -145,6 +149,7 @@ fn the_first_failover_waits_for_next_and_the_second_does_not() {
         tab.browser.wait(&mut tab.session, 5);
         if tab.view().card.is_none() {
             assert_eq!((chapter(&tab), tab.world().now()), waiting);
+            assert_eq!(tab.view().undo.toast, None, "Next is the only way on that is offered");
             tab.send(Msg::Continue);
             presses += 1;
         }

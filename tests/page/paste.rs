@@ -33,7 +33,7 @@ fn what_is_pasted_is_recognised_while_it_is_typed_and_opens_as_a_lab_of_ones_own
         says(&session),
         "CLUSTER NODES: 6 nodes, 3 masters. \
          Failed: 7113, 7116. 5461 slots are unavailable because their master failed. \
-         The master 7112 runs, but has no replica that could take over. Slot 5460 is being migrated."
+         Master 7112 is up but has no replica to fail over to. Slot 5460 is being migrated."
     );
     session.update(Msg::Cluster(PasteMsg::Open));
     let view = view::of(&session);

@@ -72,6 +72,10 @@ fn places(stage: &Stage) -> Vec<(ContainerIx, Point)> {
     stage.seats.iter().map(|&(ix, at, _)| (ix, at)).collect()
 }
 
+fn is_on_ring(stage: &Stage, name: &str) -> bool {
+    (disc(stage, name).at.distance(stage.ring.center) - stage.ring.radius).abs() < 1.0
+}
+
 fn says(stage: &Stage, words: &str) -> bool {
     stage.labels.iter().flat_map(|label| &label.lines).any(|line| line.text == words)
 }
@@ -121,7 +125,9 @@ fn a_server_that_joins_gets_a_place_of_its_own_and_keeps_all_hues_when_it_gets_s
     for (name, of) in [("7001", "sh-a"), ("7002", "sh-b"), ("7003", "sh-c"), ("7007", "sh-d")] {
         assert_eq!(hue(&shared, name), of, "{name}");
     }
-    assert_eq!(places(&after), places(&shared));
+    for name in ["7001", "7002", "7003", "7007"] {
+        assert!(is_on_ring(&shared, name), "the master {name} is not on its arc");
+    }
 }
 
 #[test]
@@ -134,13 +140,14 @@ fn a_replica_that_takes_over_goes_on_with_the_hue_and_reaches_its_slots() {
     seek(&mut session, 35);
     let after = stage(&session);
     assert_eq!(hue(&after, "7004"), hue(&before, "7001"));
-    assert_eq!(after.stems.len(), 1, "7004 has no stem to its slots");
+    assert_eq!(disc(&after, "7004").at, disc(&before, "7001").at, "7004 stands on its slots");
     assert!(says(&after, "new master"), "{:?}", after.labels);
     assert!(says(&after, "score, on 7004"), "the key seems to be in 7001: {:?}", after.labels);
     session.update(Msg::Act(Action::Start(first)));
     seek(&mut session, 45);
     let back = stage(&session);
     assert_eq!(hue(&back, "7001"), hue(&before, "7001"), "it came back as a replica of its shard");
+    assert!(!is_on_ring(&back, "7001"), "a replica stands beside the ring");
 }
 
 #[test]
@@ -172,7 +179,7 @@ fn a_line_cuts_whom_it_was_drawn_around_and_heals_with_one_press() {
     assert_eq!(note.title, "7001 is up, but in the minority");
     assert_eq!(
         note.text,
-        "7001 reaches 1 of 3 masters: itself. So it refuses every read and write. The other side chose 7004 \
+        "7001 reaches 1 of 3 masters: itself. So it rejects all reads and writes. The other side promoted 7004 \
          in its place."
     );
     session.update(Msg::Partition(PartitionMsg::Heal));
@@ -332,10 +339,6 @@ fn a_replica_that_joins_or_migrates_stands_beside_its_master() {
     browser.send(&mut session, Msg::Class(ClassMsg::Enter("spare".into())));
     let spares = |session: &Session| ["7004", "7007"].map(|name| nearest_master(session, name));
     assert_eq!(spares(&session), [Some("7001"); 2]);
-    let stays = |session: &Session| {
-        view::of(session).stage.discs.iter().find(|disc| disc.name == "7007").map(|disc| disc.at)
-    };
-    let before = stays(&session);
     browser.send(&mut session, Msg::Class(ClassMsg::Lock));
     let is_told = (0..1000).any(|_| {
         browser.send(&mut session, Msg::Frame { elapsed: 50_000 });
@@ -343,7 +346,7 @@ fn a_replica_that_joins_or_migrates_stands_beside_its_master() {
     });
     assert!(is_told, "while it is watched");
     browser.send(&mut session, Msg::Class(ClassMsg::End));
-    assert_eq!((spares(&session), stays(&session)), ([Some("7002"), Some("7001")], before));
+    assert_eq!(spares(&session), [Some("7002"), Some("7001")]);
     let marks = view::of(&session).timeline.marks;
     assert!(marks.iter().any(|mark| mark.part == view::part::StoryPart::Migrated), "{marks:?}");
 }

@@ -153,7 +153,7 @@ fn a_cluster_is_made_by_hand() {
     assert_eq!(press(&mut session), pressed("Write a key", "Run set score 42"));
     wait(&mut session, 1);
     assert!(steps(&session).done);
-    assert_eq!(says(&session), "score went to 7001. You made this cluster.");
+    assert_eq!(says(&session), "score is stored on 7001. Your cluster works.");
 }
 
 #[test]

@@ -69,7 +69,7 @@ fn beliefs_differ_between_the_sides_of_a_partition() {
     tab.play(12);
     let rows = tab.tables().remove(0).rows;
     assert_eq!(rows[0][1], "itself, master");
-    assert!(rows[0][2..].iter().all(|cell| cell == "PFAIL, reports 0/2"), "{:?}", rows[0]);
+    assert!(rows[0][2..].iter().all(|cell| cell == "PFAIL, reports 1/2"), "{:?}", rows[0]);
     assert!(rows[1..].iter().all(|row| row[1].starts_with("FAIL")), "{rows:?}");
     assert_eq!(rows[1][4], "ok, master", "7004 was promoted");
 }

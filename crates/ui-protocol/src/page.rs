@@ -376,7 +376,7 @@ const BARS: f64 = 56.0 + 44.0 + 56.0 + 72.0 + 81.0;
 /// In a window lower than this the bars are flat (`narrow.css`), and take so much.
 const LOW: f64 = 560.0;
 const FLAT_BARS: f64 = 44.0 + 48.0 + 49.0;
-/// The height that the console leaves to the stage, and to the slot bar in a short window. In pixels.
+/// The height that the console leaves to the stage, and to the slot bar in a short or narrow window. In pixels.
 const MIN_STAGE: f64 = 320.0;
 const SLOT_BAR: f64 = 96.0;
 
@@ -422,7 +422,8 @@ impl Page {
     /// How high the console's panel can be: the bars and the stage stay.
     pub fn most_console(&self) -> f64 {
         let free = self.free_height();
-        let stage = if MIN_STAGE + LEAST_CONSOLE <= free { MIN_STAGE } else { SLOT_BAR };
+        let has_room = MIN_STAGE + LEAST_CONSOLE <= free && !self.is_tight();
+        let stage = if has_room { MIN_STAGE } else { SLOT_BAR };
         (free - stage).max(LEAST_CONSOLE)
     }
     /// What the stage and the console's panel share.

@@ -244,7 +244,8 @@ fn current_step(parts: &Parts) -> String {
         parts.telling.as_ref().map(|it| &it.title),
         parts.class.as_ref().map(|it| &it.title),
         parts.card.as_ref().map(|it| &it.title),
-        Some(&parts.caption.text),
+        Some(&parts.caption.text).filter(|text| !text.is_empty()),
+        parts.steps.as_ref().map(|it| &it.nth),
     ];
     titles
         .into_iter()

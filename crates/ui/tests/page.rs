@@ -171,7 +171,7 @@ fn a_dead_master_is_seen_suspected_and_replaced() {
 }
 
 #[test]
-fn nodes_do_not_move_when_roles_change() {
+fn only_the_old_and_the_new_master_change_places() {
     let mut session = after(10);
     let places = |session: &Session| {
         let stage = view::of(session).stage;
@@ -181,7 +181,10 @@ fn nodes_do_not_move_when_roles_change() {
     let ix = session.run.as_ref().expect("it runs").servers()[0];
     session.update(Msg::Act(Action::KillProcess(ix)));
     pass(&mut session, 15);
-    assert_eq!(before, places(&session));
+    let after = places(&session);
+    assert_eq!((after[0].0, after[1].0), (before[1].0, before[0].0));
+    assert_eq!((&after[0].1, &after[1].1), (&before[0].1, &before[1].1));
+    assert_eq!(before[2..], after[2..]);
 }
 
 #[test]

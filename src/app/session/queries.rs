@@ -19,7 +19,8 @@ use crate::app::narration::current_story::Beside;
 use crate::app::navigation;
 use crate::app::sharing::recording;
 use crate::app::storage::last_moment;
-use crate::seam::page::{StageKind, Topic};
+use crate::seam::msg::speed::Tempo;
+use crate::seam::page::{NarrationPace, StageKind, Topic};
 use crate::seam::view::navigation::SideTab;
 use crate::shapes::spec::ContainerIx;
 use crate::teach::{Lesson, LessonLine, PartError, Seen, Submission, Work};
@@ -224,6 +225,22 @@ impl Session {
         let waits =
             self.waits || self.menu.is_some() || self.drawing.is_some() || self.hand.is_some();
         !self.playback.playing && !waits
+    }
+
+    /// Whether a chapter can wait for Next. Lessons and articles have no such button, and other topics no chapters.
+    pub(crate) fn has_next_button(&self) -> bool {
+        self.class.at.is_none()
+            && self.article.is_none()
+            && self.navigation.topic == Topic::Failover
+    }
+
+    /// Whether time is paused, and the page does not already offer Next as the way on.
+    pub(crate) fn waits_for_play(&self) -> bool {
+        let is_stepping =
+            self.playback.pace == NarrationPace::Step && self.playback.tempo == Tempo::Auto;
+        let shows_next =
+            || self.has_next_button() && matches!(self.beside(), Some(Beside::Chapter(..)));
+        self.is_paused() && !(is_stepping && shows_next())
     }
 
     /// Whether something is being played.

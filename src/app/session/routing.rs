@@ -246,7 +246,7 @@ impl Session {
     /// Time passes on the wall. While a recording is opened only that goes on.
     fn pass(&mut self, elapsed: u64) {
         self.shelf.pass(elapsed);
-        self.past.pass(self.shelf.date(), self.is_paused(), self.page.is_tight());
+        self.past.pass(self.shelf.date(), self.waits_for_play(), self.page.is_tight());
         if self.opening.is_some() {
             return self.play_on(elapsed);
         }
@@ -257,10 +257,7 @@ impl Session {
         }
         self.lessons().spend(elapsed);
         self.builder.pass(elapsed);
-        // Lessons and articles have no Next button, and other topics show no chapters.
-        let can_wait = self.class.at.is_none()
-            && self.article.is_none()
-            && self.navigation.topic == Topic::Failover;
+        let can_wait = self.has_next_button();
         if self.is_held() {
             self.playback.wall += elapsed;
         } else {

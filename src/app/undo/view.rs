@@ -83,7 +83,7 @@ fn toast(session: &Session, done: Option<&str>, undone: Option<&str>) -> Option<
     if session.guest.as_ref().is_some_and(|guest| guest.greets) {
         return None;
     }
-    let still = session.is_paused();
+    let still = session.waits_for_play();
     match session.past.said()? {
         UndoToast::Done if still && session.past.needs_time() => {
             Some(play(lang, text(lang, "toast-still", &[("deed", done?.into())])))

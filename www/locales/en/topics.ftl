@@ -35,10 +35,10 @@ hint-will-be-lost = { $count ->
        *[other] These { $count } writes
     } will be lost: { $writes }. { $old } replied OK, but { $new } took over its slots without that data.
 hint-was-lost = [Acknowledged writes](acknowledged-write) were lost: { $keys }.
-hint-shared-network = { $other } uses the network of the stopped container { $owner }, so { $count ->
+hint-shared-network = { $other } uses the network of { $owner }, which was stopped, so { $count ->
         [one] it
        *[other] it and the others that share that network
-    } cannot be reached. Restarting { $owner } is not enough: restart { $count ->
+    } cannot be reached. Starting { $owner } is not enough: restart { $count ->
         [one] { $other }
        *[other] them
     } too.

@@ -81,6 +81,11 @@ impl World {
         let runtime = self.containers.get(usize::from(ix.0));
         runtime.is_some_and(|own| own.is_up() || matches!(own.state, RuntimeState::Starting))
     }
+    /// Whether a container runs without a network, because the container whose network it shares was stopped.
+    pub fn has_lost_network(&self, ix: ContainerIx) -> bool {
+        let runs = self.containers.get(usize::from(ix.0)).is_some_and(|own| own.is_up());
+        runs && !self.is_connected(self.standpoint(Place::Container(ix)))
+    }
     /// What a server that does not run believed of itself last, as its `nodes.conf` says.
     pub fn last_belief(&self, ix: ContainerIx) -> Option<NodeLine> {
         let server = self.server(ix)?;

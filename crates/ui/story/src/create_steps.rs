@@ -37,6 +37,7 @@ pub(crate) fn text_column(step: &CreateStepView, lang: Lang, on_msg: &Callback<M
                 <h2 id="build-title" tabindex="-1">{ &step.title }</h2>
                 { for step.paragraphs.iter().map(|text| html! { <p><RichText text={text.clone()} /></p> }) }
             </div>
+            <p class="row-of">{ for step.buttons.iter().map(|it| button(it, on_msg)) }</p>
             <section class="create-output" aria-label={word(lang, "create-lines")}>
                 <p>
                     <b>{ word(lang, "create-lines") }</b>
@@ -44,7 +45,6 @@ pub(crate) fn text_column(step: &CreateStepView, lang: Lang, on_msg: &Callback<M
                 </p>
                 <div onkeydown={|event| step_among(&event, ".output-line", false)}>{ for step.lines.iter().enumerate().map(line) }</div>
             </section>
-            <p class="row-of">{ for step.buttons.iter().map(|it| button(it, on_msg)) }</p>
         </div>
     }
 }

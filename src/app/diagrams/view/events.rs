@@ -107,7 +107,15 @@ pub(super) fn rows(run: &Run, is_large: bool) -> (Vec<Row<'_>>, bool) {
     };
     let from = start.max(log.len().saturating_sub(MAX_ENTRIES));
     let mut rows: Vec<Row<'_>> = Vec::new();
+    let mut failed: Vec<NodeId> = Vec::new();
     for entry in log[from..].iter().filter(|entry| is_shown(entry)) {
+        match entry.fact() {
+            Some(Fact::Fail { peer, .. }) => failed.push(*peer),
+            Some(Fact::FailCleared { peer, .. }) => failed.retain(|other| other != peer),
+            // Once the failure is agreed, further reports are routine gossip.
+            Some(Fact::FailureReported { peer, .. }) if failed.contains(peer) => continue,
+            _ => {}
+        }
         // Nothing is moved up past a fault.
         let recent =
             rows.iter_mut().rev().take(LOOK_BACK).take_while(|row| row[0].fact().is_some());

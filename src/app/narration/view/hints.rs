@@ -16,7 +16,7 @@ use crate::seam::view::partition::Choice;
 use crate::seam::view::rich::{self, Rich};
 use crate::shapes::Fact;
 use crate::shapes::spec::ContainerIx;
-use crate::sim::{ContainerState, What};
+use crate::sim::What;
 use crate::words::{Argv, Slot};
 
 /// So many writes or masters are named.
@@ -84,9 +84,8 @@ fn past_losses(lang: Lang, run: &Run) -> Option<Rich> {
 /// Stopping the container that holds the network of others cuts them off too.
 fn stopped_network(lang: Lang, run: &Run) -> Option<Rich> {
     let world = run.world();
-    let is_stopped = |owner: &ContainerIx| matches!(world.state(*owner), ContainerState::Exited(_));
-    let stranded =
-        world.nodes().filter_map(|(ix, _)| Some((ix, run.network_owner(ix).filter(is_stopped)?)));
+    let stranded = world.nodes().filter(|(ix, _)| world.has_lost_network(*ix));
+    let stranded = stranded.filter_map(|(ix, _)| Some((ix, run.network_owner(ix)?)));
     let stranded: Vec<(ContainerIx, ContainerIx)> = stranded.collect();
     let &(other, owner) = stranded.first()?;
     let args = [

@@ -51,7 +51,7 @@ build-no-replicas = No replicas
 build-any-host = Any one host can fail
 build-any-zone = Any one zone can fail
 build-fatal-loss = Losing { $place } stops the cluster
-build-keeps-majority = At least { $left } of { $masters } masters remain, and a failover needs { $needed }.
+build-keeps-majority = At least { $left } of { $masters } masters remain; { $needed } are a majority.
 build-loses-majority = { $left } of { $masters } masters would remain, but a failover needs { $needed }.
 build-loses-shard = { $master } and all its replicas run there.
 
