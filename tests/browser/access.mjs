@@ -62,6 +62,18 @@ test('a screen reader finds its way in every panel and dialog', async ({ open: o
   check(found.length === 0, found.join('\n'));
 });
 
+test('a screen reader finds its way in every topic and view', async ({ open: opener }) => {
+  const page = await open(opener);
+  const found = [];
+  await press(page, '7001', 'k');
+  await told(page);
+  for (const name of ['Hosts', 'Slots', 'Beliefs', 'Sequence', 'Show as a table', 'Show as a table', 'Hash a key', 'Build a cluster', 'Create step by step']) {
+    await button(page, name).click();
+    found.push(...await wrong(page, name));
+  }
+  check(found.length === 0, found.join('\n'));
+});
+
 test('a screen reader finds its way through a failure', async ({ open: opener }) => {
   const page = await open(opener);
   await press(page, '7001', 'k');

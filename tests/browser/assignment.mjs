@@ -51,7 +51,7 @@ test('a student does an assignment in any order, comes back to it, and hands it 
   await page.locator('#first').waitFor({ state: 'detached' });
   await page.getByLabel('Your name, as your teacher knows it').fill('Ada');
   await page.keyboard.press('Enter');
-  await hasStates(page, 'not begun, not begun, not begun');
+  await hasStates(page, 'not started, not started, not started');
   check(await becomes(() => inFocus(button(page, 'Begin: First key'))), 'the first exercise has the focus');
   await isUsable(page, '.dialog > section');
 
@@ -64,7 +64,7 @@ test('a student does an assignment in any order, comes back to it, and hands it 
   await page.locator('#first').waitFor({ state: 'detached' });
   await solve(page, 'First key');
   await button(page, 'Back to the assignment').click();
-  await hasStates(page, 'solved, not begun, solved');
+  await hasStates(page, 'solved, not started, solved');
 
   const tab = await page.context().newPage();
   const complaints = [];
@@ -76,7 +76,7 @@ test('a student does an assignment in any order, comes back to it, and hands it 
   await button(tab, 'Continue').waitFor();
   check(await tab.inputValue('#student') === 'Ada', 'the last name is offered');
   await button(tab, 'Continue').click();
-  await hasStates(tab, 'solved, not begun, solved');
+  await hasStates(tab, 'solved, not started, solved');
 
   await button(tab, 'Hand in').click();
   await tab.getByText('Not finished: 1 not started.').waitFor();

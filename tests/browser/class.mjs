@@ -30,7 +30,7 @@ test('what a student hands in is played again by the teacher', async ({ open }) 
   for (const hint of ['Hint', 'Steps', 'Solution']) await student.locator('.hints button', { hasText: hint }).click();
   await student.locator('.hints .do button', { hasText: 'start 7001' }).click();
   await student.locator('.solved').waitFor(minute);
-  await button(student, 'Next: What if there are some seconds between them?').click();
+  await button(student, 'Next: What if they fail seconds apart?').click();
   await button(student, 'Watch without predicting').click(minute);
   await button(student, 'To the end').click(minute);
   await button(student, 'Hand in').click(minute);

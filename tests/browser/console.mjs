@@ -50,7 +50,7 @@ test('a long answer opens the panel, which can be made as high as one likes', as
   check(await page.evaluate(() => getSelection().isCollapsed), 'dragging selects text');
   await page.locator('.splitter').focus();
   await page.keyboard.press('End');
-  check(await becomes(async () => await height() > 580), `the highest is ${await height()}`);
+  check(await becomes(async () => await height() > 480), `the highest is ${await height()}`);
   const bottom = (await page.locator('.prompt-row').boundingBox());
   check(bottom.y + bottom.height <= 900.5, 'the prompt left the window');
 });

@@ -95,8 +95,8 @@ async function openFixture({ browser, actionTimeout }, use, testInfo) {
     if (process.env.SLOTLAB_WORKER === 'no') await context.addInitScript(() => delete globalThis.Worker);
     if (pace) {
       await context.addInitScript((name) => {
-        // Some tests forbid storage, and a blank frame has none.
-        try { localStorage['slotlab.pace'] ??= name; } catch { /* The page then goes step by step. */ }
+        // Some tests forbid storage, and a blank page has none.
+        try { if (window === top) localStorage['slotlab.pace'] ??= name; } catch { /* The page then goes step by step. */ }
       }, pace);
     }
     if (init) {

@@ -3,17 +3,14 @@
 /** Controls that are covered or cut off, text under another part, text too small to read, and what hangs out. */
 export const faults = (page) => page.evaluate(() => {
   const found = new Set();
-  // What is open lies over the rest on purpose: a dialog, a card, a menu; and in narrow windows a panel, which
-  // takes the room of text and stage.
+  // What is open lies over the rest on purpose: a dialog, a card, a menu.
   const modal = [...document.querySelectorAll('[role=dialog], [role=menu]')].at(-1);
   const root = modal ?? document.querySelector('.app');
-  const covered = innerWidth < 900 && [...document.querySelectorAll('.rail, .insp')].some((it) => it.clientWidth)
-    ? document.querySelector('.scene') : null;
   const name = (it) => {
     const words = it.getAttribute('aria-label') ?? it.textContent.trim() ?? '';
     return `${it.tagName.toLowerCase()}.${it.getAttribute('class') ?? ''} “${words.slice(0, 40)}”`;
   };
-  const seen = (it) => !it.closest('.vh, .skip') && !covered?.contains(it)
+  const seen = (it) => !it.closest('.vh, .skip')
     && it.checkVisibility({ visibilityProperty: true, opacityProperty: true });
 
   /** What can be scrolled from under a head that sticks to the edge of its column is not lost. */
@@ -24,7 +21,7 @@ export const faults = (page) => page.evaluate(() => {
   };
 
   /** Boxes that one scrolls sideways: files and raw output, whose lines are never broken, and rows of tabs. */
-  const sideways = '.ed, .files, .raw, .raw .text, .con .body, .chapters';
+  const sideways = '.ed, .files, .raw, .raw .text, .con .body, .chapters, .diagram-scroll';
 
   /** Where a point of an element is: `there`, `cut` off for good, or out of sight: scrolled, or only spoken. */
   const whereIs = (it, x, y) => {
@@ -58,7 +55,7 @@ export const faults = (page) => page.evaluate(() => {
 
   const controls = 'button, input, select, textarea, a, summary, [data-node], .client';
   for (const it of root.querySelectorAll(controls)) {
-    const area = (it.querySelector('.disc, .card') ?? it).getBoundingClientRect();
+    const area = (it.querySelector('.disc, .mark, .card') ?? it).getBoundingClientRect();
     if (seen(it) && area.width > 1) {
       check(it, area, name(it), it.closest('label') ?? it);
     }

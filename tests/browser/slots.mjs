@@ -67,6 +67,8 @@ test('by keyboard a key goes to another master, too, and what came of it is said
   check(await inFocus(key), 'the focus did not come back');
   check(await page.getByRole('tooltip').count() === 0, 'a tip lies over the ring');
   await page.keyboard.press('Enter');
+  // The first button leads to the key's hashing.
+  await page.keyboard.press('ArrowDown');
   await page.keyboard.press('ArrowDown');
   await page.keyboard.press('Enter');
   await toast(page).filter({ hasText: /You moved slot 5176 to 7002|Slot 5176 is now on 7002/ }).waitFor();

@@ -19,7 +19,7 @@ test('each view is reached by its key, has a table and is saved as SVG', async (
     await screenshot(page, `view-${name}`);
     const [download] = await Promise.all([page.waitForEvent('download'), button(page, 'Save as SVG').click()]);
     const svg = readFileSync(await download.path(), 'utf8');
-    check(svg.startsWith('<svg') && svg.includes('7004') && !svg.includes('class='), `${name}: ${svg.slice(0, 200)}`);
+    check(svg.startsWith('<svg') && svg.includes('7004') && svg.includes('font-family='), `${name}: ${svg.slice(0, 200)}`);
     await button(page, 'Show as a table').click();
     await page.locator('.diagram table', { hasText: '7004' }).first().waitFor();
     await button(page, 'Show as a table').click();

@@ -12,6 +12,7 @@ const windows = [
 
 /** The drawing has the size of its stage. */
 const drawn = (page) => page.waitForFunction(() => {
+  if (document.querySelector('.diagram')) return !document.querySelector('[data-awaits]');
   const area = (part) => document.querySelector(part).getBoundingClientRect();
   const [stage, drawing] = [area('main.stage'), area('.stage-svg')];
   // A panel may leave next to nothing of the stage: no drawing is smaller than this.
@@ -74,6 +75,15 @@ for (const [language, locale] of [['en', 'en-US'], ['ko', 'ko-KR']]) {
       }
     });
   });
+
+  test(`in every window the topics and views can be read and used: ${language}`, async ({ open }) => {
+    for (const query of ['view=hosts', 'view=slots', 'view=beliefs', 'view=sequence', 'topic=hash', 'topic=build']) {
+      const page = await open({ locale, path: `?${query}` });
+      await page.locator('.navigated').waitFor();
+      await inEvery(page, language, (look) => look(query));
+      await page.close();
+    }
+  });
 }
 
 /** Adds up what moved without having been pushed. */
@@ -90,10 +100,10 @@ const places = (page) => page.evaluate(() => ['main.stage', '.transport', '.trac
   return `${part} ${[x, y, width, height].map(Math.round).join(' ')}`;
 }).join('\n'));
 
-test('the console opens with a long answer, and what one may be aiming at stays', async ({ open }) => {
+test('the console opens with a long answer, directly above the prompt, which stays', async ({ open }) => {
   const page = await open({ init: count });
   await ready(page);
-  const parts = () => page.evaluate(() => ['.transport', '.track', '.speed', '#cli', '.lead .says'].map((part) => {
+  const parts = () => page.evaluate(() => ['#cli', '.lead .says'].map((part) => {
     const { x, y } = document.querySelector(part).getBoundingClientRect();
     return `${part} ${Math.round(x)} ${Math.round(y)}`;
   }).join('\n'));
@@ -102,6 +112,8 @@ test('the console opens with a long answer, and what one may be aiming at stays'
   await page.locator('.panel-con').waitFor();
   await drawn(page);
   check(await parts() === before, `before:\n${before}\nafter:\n${await parts()}`);
+  const [output, prompt] = [await page.locator('.panel-con').boundingBox(), await page.locator('.type').boundingBox()];
+  check(Math.abs(prompt.y - output.y - output.height) < 16, `the output ends at ${output.y + output.height}, the prompt is at ${prompt.y}`);
   const shift = await page.evaluate(() => window.shift);
   check(shift <= 0.02, `layout shift ${shift}`);
 });

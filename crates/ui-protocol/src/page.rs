@@ -376,7 +376,7 @@ const BARS: f64 = 56.0 + 44.0 + 56.0 + 72.0 + 81.0;
 /// In a window lower than this the bars are flat (`narrow.css`), and take so much.
 const LOW: f64 = 560.0;
 const FLAT_BARS: f64 = 44.0 + 48.0 + 49.0;
-/// The height that the console leaves to the stage, and to the slot bar in a short or narrow window. In pixels.
+/// The height that the console leaves to the stage, and at least to the slot bar. In pixels.
 const MIN_STAGE: f64 = 320.0;
 const SLOT_BAR: f64 = 96.0;
 
@@ -412,19 +412,20 @@ impl Page {
     pub fn resize_console(&mut self, height: f64) {
         self.console_height = height.clamp(LEAST_CONSOLE, self.most_console());
     }
-    /// How high the console's panel is. In a short window it takes at most half, until its edge is dragged.
+    /// How high the console's panel is. Until its edge is dragged it leaves the stage its full height, or in a short
+    /// or narrow window half of the space.
     pub fn shown_console(&self) -> f64 {
-        let is_chosen = 0.5 < (self.console_height - CONSOLE).abs();
-        let most = self.most_console();
-        let most = if is_chosen { most } else { most.min(self.free_height() / 2.0) };
+        let (free, is_chosen) = (self.free_height(), 0.5 < (self.console_height - CONSOLE).abs());
+        let most = match free - MIN_STAGE {
+            _ if is_chosen => self.most_console(),
+            rest if LEAST_CONSOLE <= rest && !self.is_tight() => rest,
+            _ => free / 2.0,
+        };
         self.console_height.min(most).max(LEAST_CONSOLE)
     }
-    /// How high the console's panel can be: the bars and the stage stay.
+    /// How high the console's panel can be: the bars and the slot bar stay.
     pub fn most_console(&self) -> f64 {
-        let free = self.free_height();
-        let has_room = MIN_STAGE + LEAST_CONSOLE <= free && !self.is_tight();
-        let stage = if has_room { MIN_STAGE } else { SLOT_BAR };
-        (free - stage).max(LEAST_CONSOLE)
+        (self.free_height() - SLOT_BAR).max(LEAST_CONSOLE)
     }
     /// What the stage and the console's panel share.
     fn free_height(&self) -> f64 {

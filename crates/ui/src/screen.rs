@@ -39,6 +39,7 @@ use slotlab_seam::page::{Dialog, Panel, Panels, Topic};
 use slotlab_seam::say::word;
 use slotlab_seam::view::navigation::{NavigationView, SideTab};
 use slotlab_seam::view::outline::Outline;
+use slotlab_seam::view::steps::StepStatus;
 use yew::prelude::*;
 
 /// The elements that are measured or painted on.
@@ -245,7 +246,12 @@ fn current_step(parts: &Parts) -> String {
         parts.class.as_ref().map(|it| &it.title),
         parts.card.as_ref().map(|it| &it.title),
         Some(&parts.caption.text).filter(|text| !text.is_empty()),
-        parts.steps.as_ref().map(|it| &it.nth),
+        parts
+            .steps
+            .iter()
+            .flat_map(|it| &it.steps)
+            .find(|it| it.stands == StepStatus::Current)
+            .map(|it| &it.title),
     ];
     titles
         .into_iter()

@@ -19,7 +19,8 @@ pub struct Diagram {
     pub shapes: Vec<Shape>,
     /// What can be focused and pressed; drawn above the shapes.
     pub targets: Vec<Target>,
-    /// The height and shapes of a top part that stays while the rest scrolls. Such a diagram follows its end.
+    /// The height and shapes of a top part that stays while the rest scrolls, with the targets that are nodes.
+    /// Such a diagram follows its end.
     pub header: Option<(f64, Vec<Shape>)>,
     /// The grid of slots, if it has one.
     pub slot_grid: Option<SlotGrid>,

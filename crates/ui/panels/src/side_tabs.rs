@@ -27,9 +27,10 @@ pub fn SideTabs(SideTabsProps { navigation, lang, on_msg }: &SideTabsProps) -> H
         html! { <button role="tab" aria-selected={(tab == navigation.front).to_string()} {onclick}>{ word(*lang, tab.label()) }</button> }
     };
     html! {
-        <div class="tabs side-bar" role="tablist" aria-label={word(*lang, "side-tabs")}
-            onkeydown={|event| step_among(&event, "[role=tab]", false)}>
-            { for navigation.tabs.iter().map(tab) }
-        </div>
+        <nav class="tabs side-bar" aria-label={word(*lang, "side-tabs")}>
+            <div class="tablist" role="tablist" onkeydown={|event| step_among(&event, "[role=tab]", false)}>
+                { for navigation.tabs.iter().map(tab) }
+            </div>
+        </nav>
     }
 }

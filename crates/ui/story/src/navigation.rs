@@ -62,14 +62,14 @@ fn views(navigation: &NavigationView, lang: Lang, on_msg: &Callback<Msg>) -> Htm
     let choices: Vec<Choice> = StageKind::ALL.iter().map(choice).collect();
     let toggle = on_msg.reform(move |_: MouseEvent| Msg::Navigate(NavigationMsg::AsText(!is_text)));
     html! {
-        <div class="views">
-            <div class="seg" role="group" aria-label={word(lang, "views")}>{ for choices.iter().map(|it| segment(it, on_msg)) }</div>
+        <nav class="views" aria-label={word(lang, "views")}>
+            <div class="seg">{ for choices.iter().map(|it| segment(it, on_msg)) }</div>
             <ChoiceSelect label={word(lang, "views")} {choices} {on_msg} />
             <button class="ib" aria-pressed={is_text.to_string()} aria-label={word(lang, "view-as-text")}
                 title={word(lang, "view-as-text")} onclick={toggle}><IconView icon={Icon::Menu} /></button>
             <button class="ib" aria-disabled={is_text.to_string()} aria-label={word(lang, "view-save")}
                 title={word(lang, "view-save")} onclick={move |_| carry::save_view(open)}><IconView icon={Icon::File} /></button>
-        </div>
+        </nav>
     }
 }
 

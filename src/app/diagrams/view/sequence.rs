@@ -186,25 +186,13 @@ impl<'a> Lanes<'a> {
             .iter()
             .map(|node| NodeMark { note: String::new(), ..self.cluster.mark(*node) })
             .collect();
-        let (lanes, mut header) = self.lanes(&marks, size.1);
+        let (lanes, header) = self.lanes(&marks, size.1);
         let center = |nth: usize| at(self.lane(nth), HEADER / 2.0);
-        if rows.is_empty() {
-            // Nothing scrolls yet, so the nodes can be pressed to cause something.
-            targets
-                .extend(marks.iter().enumerate().map(|(nth, mark)| mark.target(center(nth), DISC)));
-        } else {
-            header.extend(
-                marks.iter().enumerate().flat_map(|(nth, mark)| mark.disc(center(nth), DISC)),
-            );
-        }
-        let shapes = [lanes, shapes, header.clone()].concat();
-        Diagram {
-            size,
-            shapes,
-            targets,
-            header: (!rows.is_empty()).then_some((HEADER, header)),
-            ..Diagram::default()
-        }
+        targets.extend(marks.iter().enumerate().map(|(nth, mark)| mark.target(center(nth), DISC)));
+        // An exported picture has no separate header.
+        let discs = marks.iter().enumerate().flat_map(|(nth, mark)| mark.disc(center(nth), DISC));
+        let shapes = [lanes, shapes, header.clone(), discs.collect()].concat();
+        Diagram { size, shapes, targets, header: Some((HEADER, header)), ..Diagram::default() }
     }
 
     /// The vertical lines, and the name of the lane for the other nodes if there is one.

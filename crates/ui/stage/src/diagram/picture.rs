@@ -41,13 +41,20 @@ pub(super) fn Picture(DiagramProps { diagram, lang, on_msg }: &DiagramProps) -> 
     let diagram = diagram.as_ref().unwrap_or(&empty);
     let dragging = use_drag(&svg, diagram, on_msg);
     let (width, height) = (format!("{:.0}", diagram.size.0), format!("{:.0}", diagram.size.1));
-    let tab_stop = diagram.targets.iter().position(|it| it.is_pressed).unwrap_or(0);
-    let draw = |(index, it): (usize, &Target)| target(it, index == tab_stop, &dragging, on_msg);
+    let (pinned, others): (Vec<&Target>, _) =
+        diagram.targets.iter().partition(|it| diagram.header.is_some() && it.node.is_some());
+    // Tab reaches the selected target of a group, or its first.
+    let group = |targets: &[&Target]| {
+        let tab_stop = targets.iter().position(|it| it.is_pressed).unwrap_or(0);
+        let draw =
+            |(index, it): (usize, &&Target)| target(it, index == tab_stop, &dragging, on_msg);
+        html! { <g>{ for targets.iter().enumerate().map(draw) }</g> }
+    };
     html! {
         <>
             if let Some((height, shapes)) = &diagram.header {
-                <div class="diagram-header" aria-hidden="true">
-                    <svg width={width.clone()} height={height.to_string()}>{ for shapes.iter().map(shape) }</svg>
+                <div class="diagram-header">
+                    <svg width={width.clone()} height={height.to_string()} role="group">{ for shapes.iter().map(shape) }{ group(&pinned) }</svg>
                 </div>
             }
             <svg class="diagram-svg" ref={svg.clone()} {width} {height} role="group" aria-label={diagram.title.clone()}
@@ -58,7 +65,7 @@ pub(super) fn Picture(DiagramProps { diagram, lang, on_msg }: &DiagramProps) -> 
                     </pattern>
                 </defs>
                 <g aria-hidden="true">{ for diagram.shapes.iter().map(shape) }</g>
-                <g>{ for diagram.targets.iter().enumerate().map(draw) }</g>
+                { group(&others) }
                 { for diagram.slot_grid.map(|grid| slot_grid::view(grid, &svg, diagram.size.0, *lang, on_msg)) }
             </svg>
         </>
