@@ -5,7 +5,7 @@ import { becomes, check, needsChromium, phone, screenshot, test } from './harnes
 import { button, node, ready, say, tab } from './learner.mjs';
 
 const heading = (page, name) => page.getByRole('heading', { name }).waitFor();
-const planned = (page, name) => page.locator(`.target[aria-label^="${name}:"]`);
+const planned = (page, name) => page.getByRole('button', { name: `${name}:` });
 
 test('a layout is changed, linked to, created and found again', async ({ open }) => {
   const page = await open();

@@ -9,6 +9,7 @@ import { desktop, findChromium, flags, phone } from '../../../tests/browser/harn
 import { read, written } from '../../../tests/browser/hand-in.mjs';
 import { speed } from '../../../tests/browser/learner.mjs';
 import { host } from './host.mjs';
+import { topics } from './topics.mjs';
 
 const ROUNDS = Number(process.env.ROUNDS ?? 3);
 const named = process.argv.slice(2).filter((word) => !word.startsWith('--'));
@@ -219,6 +220,7 @@ async function round(line) {
     '100 nodes: frames a second': run.drawn,
     '100 nodes: those with a new moment': run.moments,
     'the same at 0.1×, where packets fly': run.slowed,
+    ...await topics(await browser.newPage({ viewport: desktop }), line.address, frames),
     '1,000 nodes: there after, s': large.ready,
     '1,000 nodes: simulated seconds a second at 1×': large.pace,
     '1,000 nodes: frames a second': large.drawn,

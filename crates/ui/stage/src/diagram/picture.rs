@@ -101,10 +101,12 @@ fn target(target: &Target, is_tab_stop: bool, dragging: &Dragging, on_msg: &Call
     });
     html! {
         <g class={classes!("target", target.class.clone(), target.drag.map(|_| "draggable"))} role="button"
-            tabindex={if is_tab_stop { "0" } else { "-1" }} aria-label={target.label.clone()}
+            tabindex={if is_tab_stop { "0" } else { "-1" }}
             aria-pressed={target.is_pressed.to_string()} data-node={target.node.clone()} {transform}
             {onclick} {onkeydown} {onpointerdown}>
-            { for target.shapes.iter().map(shape) }
+            // Its name, and a tooltip with the whole of a shortened text.
+            <title>{ &target.label }</title>
+            <g aria-hidden="true">{ for target.shapes.iter().map(shape) }</g>
         </g>
     }
 }

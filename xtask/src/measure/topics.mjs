@@ -1,0 +1,55 @@
+// Measures the topics and views: a list of 100,000 keys, creating 100 nodes, and each view during their failover.
+
+const VIEWS = ['Ring', 'Hosts', 'Slots', 'Beliefs', 'Sequence'];
+
+/** @typedef {import('@playwright/test').Page} Page */
+
+/**
+ * @param {() => Promise<unknown>} action
+ * @returns {Promise<number>} how long it takes, in seconds
+ */
+async function seconds(action) {
+  const began = performance.now();
+  await action();
+  return (performance.now() - began) / 1000;
+}
+
+/**
+ * @param {Page} page
+ * @param {string} address where the built page is served
+ * @param {(page: Page) => Promise<number[]>} frames gives the frames per second first
+ * @returns {Promise<Record<string, number>>} the figures by their descriptions
+ */
+export async function topics(page, address, frames) {
+  /** @param {string} name */
+  const press = (name) => page.getByRole('button', { name, exact: true }).click();
+  /** @type {Record<string, number>} */
+  const figures = {};
+
+  await page.goto(`${address}?topic=hash`);
+  await press('Paste keys');
+  const keys = Array.from({ length: 100_000 }, (_, nth) => `{user:${nth % 5000}}:order:${nth}`).join('\n');
+  const file = { name: 'keys.txt', mimeType: 'text/plain', buffer: Buffer.from(keys) };
+  figures['100,000 keys: distribution shown after, s'] = await seconds(async () => {
+    await page.locator('.key-list input[type=file]').setInputFiles(file);
+    await page.locator('.key-list .growth').waitFor();
+  });
+
+  await page.goto(`${address}?topic=build&masters=50&replicas=1&hosts=10`);
+  await page.getByRole('heading', { name: '100 nodes on 10 hosts' }).waitFor();
+  figures['100 nodes: created by the builder after, s'] = await seconds(async () => {
+    await press('Create cluster');
+    await page.locator('.builder').waitFor({ state: 'detached', timeout: 300_000 });
+  });
+  await page.getByLabel('Node', { exact: true }).and(page.locator('select')).selectOption({ label: '7001' });
+  await page.locator('.speed > button').click();
+  await page.getByRole('menuitemradio', { name: '1×', exact: true }).click();
+  await press('Power off host-1');
+  await page.locator('.chapters [aria-current]').waitFor();
+  for (const view of VIEWS) {
+    await press(view);
+    [figures[`100 nodes losing a host, ${view}: frames a second`]] = await frames(page);
+  }
+  await page.close();
+  return figures;
+}
