@@ -84,7 +84,7 @@ test('killing the container of redis-master-1 takes the shared network along', a
   const page = await open();
   await ready(page);
   await node(page, '7001').click();
-  await page.getByRole('button', { name: 'Manual failover, other failures' }).click();
+  await page.getByRole('button', { name: 'Remove, fail over, other failures' }).click();
   await page.getByRole('button', { name: /^Kill the container/ }).click();
   await say(page, 'redis-cli -p 7002 ping', 'Could not connect to Redis at 127.0.0.1:7002');
   await screenshot(page, 'tutorial-network-gone-1440x900');

@@ -110,6 +110,24 @@ fn a_moved_node_keeps_its_role_and_is_created_on_its_new_host() {
 }
 
 #[test]
+fn a_swapped_replica_is_told_the_reason_that_applies_to_it() {
+    let mut tab = Tab::at("topic=build&masters=5&replicas=2&hosts=3");
+    tab.send(Msg::Build(BuildMsg::Select(5)));
+    assert_has(&tab.diagram().status, "The draft gave it and 7015, on the same host, to 7005.");
+    step(&mut tab, CreateStepsMsg::OfLayout);
+    tab.send(Msg::Build(BuildMsg::Select(5)));
+    let title = step(&mut tab, CreateStepsMsg::Go(AFFINITY)).title;
+    assert_eq!(title, "7006 replicates 7004, although the output first said 7005");
+}
+
+#[test]
+fn a_generated_project_has_no_warnings() {
+    let mut tab = Tab::at("topic=build&masters=3&replicas=1&hosts=3");
+    tab.send(Msg::Build(BuildMsg::Create));
+    assert!(!tab.view().outline.warns);
+}
+
+#[test]
 fn an_invalid_number_is_named_and_the_last_preview_stays() {
     let mut tab = Tab::at("topic=build&masters=5&replicas=2&hosts=3");
     assert_eq!(tab.diagram().title, "15 nodes on 3 hosts");

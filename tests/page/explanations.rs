@@ -87,16 +87,39 @@ fn a_write_on_the_minority_side_is_named_as_lost_before_the_partition_heals() {
     tab.mark(&["7001"]);
     tab.send(Msg::ClientBehind(true));
     tab.send(Msg::Partition(PartitionMsg::Cut));
+    let stage = tab.view().stage;
+    assert_eq!(
+        stage.disc_at(stage.client.at).map(|disc| &*disc.name),
+        Some("7001"),
+        "the client is drawn there"
+    );
     let write = tab.view().hints.write.expect("a write is offered");
     tab.send(write.msg.expect("it works"));
     tab.play(1);
     assert_eq!(tab.view().hints.lost_writes, None, "the partition may still heal in time");
     tab.play(12);
     let lost = tab.view().hints.lost_writes.expect("7004 has taken over").to_text();
-    assert_has(&lost, "This write will be lost: set score 99. 7001 replied OK, but 7004");
+    assert_has(&lost, "This write will be lost: set score 99. 7001 reported success, but 7004");
     tab.send(Msg::Partition(PartitionMsg::Heal));
     tab.play(12);
     assert_has(&tab.view().hints.lost_writes.expect("it stays").to_text(), "were lost: score");
+}
+
+#[test]
+fn the_applications_count_of_lost_writes_does_not_wait_for_the_partition_to_heal() {
+    let mut tab = Tab::new();
+    tab.send(Msg::Application(true));
+    tab.play(8);
+    tab.mark(&["7001"]);
+    tab.send(Msg::ClientBehind(true));
+    tab.send(Msg::Partition(PartitionMsg::Cut));
+    let lost = |tab: &Tab| format!("{:?}", tab.view().timeline.writes.legend.last());
+    tab.play(14);
+    let certain = lost(&tab);
+    assert!(certain.contains("lost") && !certain.contains("\"0 lost"), "{certain}");
+    tab.send(Msg::Partition(PartitionMsg::Heal));
+    tab.play(20);
+    assert_eq!(lost(&tab), certain);
 }
 
 #[test]
@@ -123,6 +146,7 @@ fn drain_moves_the_slots_and_keys_away_and_removes_the_node() {
     let seen = tab.world().node(tab.node("7001")).expect("it runs").cluster().topology().nodes;
     assert!(seen.iter().all(|node| node.address.port != 7003), "{seen:#?}");
     assert_has(&tab.view().hints.notes[0].to_text(), "7001: 8,192 · 7002: 8,192");
+    assert_has(&tab.view().hints.notes[0].to_text(), "has left the cluster");
     tab.say("redis-cli -c -p 7001 get foo");
     assert_has(&tab.view().console.entry.answer.last().expect("an answer").text(), "bar");
 }

@@ -65,6 +65,13 @@ fn each_step_from_the_key_to_its_master_is_shown() {
 }
 
 #[test]
+fn the_typed_key_is_there_after_the_tab_was_closed() {
+    let mut tab = Tab::new();
+    tab.hash(HashMsg::Key(0, "order:7".into()));
+    assert_eq!(Tab::of(tab.0).hash(HashMsg::Select(0)).keys[0].0, "order:7");
+}
+
+#[test]
 fn odd_braces_the_empty_key_and_hangul_are_explained() {
     let mut tab = Tab::new();
     for (key, hashed, slot, note) in [

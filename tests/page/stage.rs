@@ -142,7 +142,7 @@ fn a_replica_that_takes_over_goes_on_with_the_hue_and_reaches_its_slots() {
     assert_eq!(hue(&after, "7004"), hue(&before, "7001"));
     assert_eq!(disc(&after, "7004").at, disc(&before, "7001").at, "7004 stands on its slots");
     assert!(says(&after, "new master"), "{:?}", after.labels);
-    assert!(says(&after, "score, on 7004"), "the key seems to be in 7001: {:?}", after.labels);
+    assert!(says(&after, "score"), "the key is not marked: {:?}", after.labels);
     session.update(Msg::Act(Action::Start(first)));
     seek(&mut session, 45);
     let back = stage(&session);

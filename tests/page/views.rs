@@ -4,6 +4,7 @@ use crate::tab::{Tab, assert_has};
 use slotlab::seam::msg::builder::{BuildMsg, HostMsg};
 use slotlab::seam::msg::navigation::NavigationMsg;
 use slotlab::seam::page::{Panel, StageKind, Topic};
+use slotlab::seam::view::diagram::Shape;
 use slotlab::seam::view::navigation::{PanelLayout, SideTab};
 use slotlab::session::Msg;
 use slotlab::session::class::ClassMsg;
@@ -83,6 +84,12 @@ fn the_sequence_folds_pings_and_highlights_what_led_to_a_promotion() {
     assert!(rows.len() < 30, "{rows:#?}");
     assert_has(&rows.join("\n"), "AUTH_REQUEST 7004 → 7002");
     let events = tab.diagram().targets;
+    let is_vote = |shape: &&Shape| matches!(shape, Shape::Text(.., text) if text == "AUTH_ACK");
+    assert_eq!(
+        events.iter().flat_map(|it| &it.shapes).filter(is_vote).count(),
+        2,
+        "an arrow for each vote"
+    );
     let vote = events.iter().rfind(|it| it.label.contains("AUTH_ACK")).expect("a vote");
     tab.send(vote.msg.clone());
     let events = tab.diagram().targets;

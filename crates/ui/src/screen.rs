@@ -115,7 +115,7 @@ pub(super) fn layout(ScreenProps { parts, acts, places, on_msg, .. }: &ScreenPro
                 if !navigation.shows(SideTab::Text) { <p class="step-line" role="status">{ current_step(parts) }</p> }
                 <main class="stage" id="stage" tabindex="-1" ref={places.stage.clone()} aria-label={word(lang, "stage")}>
                     if parts.diagram.is_some() {
-                        <DiagramView key={navigation.view.name()} diagram={&parts.diagram} {lang} {on_msg} />
+                        <DiagramView key={navigation.view.name()} diagram={&parts.diagram} tools={parts.stage.tools.clone()} {lang} {on_msg} />
                     } else {
                         <StageView stage={&parts.stage} packets={&parts.packets} {acts} {lang} {on_msg} />
                     }

@@ -19,6 +19,8 @@ const MAX_SAVED_LIST: usize = 100_000;
 /// Each written key adds to the run's log, which has a limit (`run::log_limit`).
 const MAX_WRITTEN: usize = 5_000;
 const STORAGE_KEY: &str = "key-list";
+/// Under this key the last typed key is stored.
+const TYPED_KEY: &str = "hash-key";
 
 #[derive(Debug)]
 pub(crate) struct Hashing {
@@ -45,10 +47,12 @@ impl Default for Hashing {
 }
 
 impl Hashing {
-    /// With the list that this browser has saved.
+    /// With the key and the list that this browser has saved.
     pub(crate) fn restore(kept: &Kept) -> Hashing {
         let text = kept.always.get(STORAGE_KEY).cloned().unwrap_or_default();
-        Hashing { text: Some(text), ..Hashing::default() }
+        let fresh = Hashing::default();
+        let keys = kept.always.get(TYPED_KEY).map_or(fresh.keys.clone(), |key| vec![key.clone()]);
+        Hashing { keys, text: Some(text), ..fresh }
     }
 
     /// The key whose steps are shown.
@@ -65,6 +69,7 @@ impl Hashing {
             }
             HashMsg::Key(index, key) if index < self.keys.len() => {
                 (self.keys[index], self.selected) = (clipped(key), index);
+                cx.effects.persist(TYPED_KEY, self.key());
             }
             HashMsg::Select(index) if index < self.keys.len() => self.selected = index,
             HashMsg::Add if self.keys.len() < MAX_FIELDS => {

@@ -37,7 +37,7 @@ node-is = { $role ->
     [cut-off] {" · partitioned, local view"}
    *[off] {" · down"}
 }
-deeds-more = Manual failover, other failures
+deeds-more = Remove, fail over, other failures
 deeds-back = Back
 deeds-details = Details
 deed-kill = Kill

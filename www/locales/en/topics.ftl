@@ -33,8 +33,8 @@ drain-not-member = It must be running, in a cluster with another running master.
 hint-will-be-lost = { $count ->
         [one] This write
        *[other] These { $count } writes
-    } will be lost: { $writes }. { $old } replied OK, but { $new } took over its slots without that data.
-hint-was-lost = [Acknowledged writes](acknowledged-write) were lost: { $keys }.
+    } will be lost: `{ $writes }`. { $old } reported success, but { $new } took over its slots without that data.
+hint-was-lost = [Acknowledged writes](acknowledged-write) were lost: `{ $keys }`.
 hint-shared-network = { $other } uses the network of { $owner }, which was stopped, so { $count ->
         [one] it
        *[other] it and the others that share that network
@@ -43,6 +43,7 @@ hint-shared-network = { $other } uses the network of { $owner }, which was stopp
        *[other] them
     } too.
 hint-rebalanced = Slots of the { $count } masters: { $shares }
+hint-removed = The node has left the cluster. Its process still runs, alone and without slots. Slots of the { $count } masters: { $shares }
 hint-side = The client is
 hint-side-rest = with the other nodes
 hint-side-behind = with { $who }

@@ -37,7 +37,7 @@ node-is = { $role ->
     [cut-off] {" · 고립됨 (이 노드가 알고 있는 상태)"}
    *[off] {" · 꺼짐"}
 }
-deeds-more = 수동 페일오버 · 기타 장애
+deeds-more = 제거 · 수동 페일오버 · 기타 장애
 deeds-back = 뒤로
 deeds-details = 자세히
 deed-kill = 강제 종료

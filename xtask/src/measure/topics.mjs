@@ -41,7 +41,7 @@ export async function topics(page, address, frames) {
     await press('Create cluster');
     await page.locator('.builder').waitFor({ state: 'detached', timeout: 300_000 });
   });
-  await page.getByLabel('Node', { exact: true }).and(page.locator('select')).selectOption({ label: '7001' });
+  await page.locator('.diagram-foot select').first().selectOption({ label: '7001' });
   await page.locator('.speed > button').click();
   await page.getByRole('menuitemradio', { name: '1×', exact: true }).click();
   await press('Power off host-1');

@@ -8,20 +8,26 @@ use slotlab_seam::view::hints::Hints;
 use slotlab_ui_kit::choice::{button, segment};
 use yew::prelude::*;
 
-/// Lost writes, notes on the cluster, and the client's side of a partition.
-pub(crate) fn notes(hints: &Hints, lang: Lang, on_msg: &Callback<Msg>) -> Html {
+/// Lost writes, and notes on the cluster.
+pub(crate) fn notes(hints: &Hints) -> Html {
     html! {
         <div class="cluster-notes">
             if let Some(text) = &hints.lost_writes { <p class="lost" role="alert"><RichText text={text.clone()} /></p> }
-            if !hints.sides.is_empty() {
-                <div class="client-side" role="group" aria-labelledby="client-side">
-                    <span id="client-side">{ word(lang, "hint-side") }</span>
-                    <div class="seg">{ for hints.sides.iter().map(|side| segment(side, on_msg)) }</div>
-                    { for hints.write.iter().map(|write| button(write, on_msg)) }
-                </div>
-            }
             { for hints.notes.iter().map(|text| html! { <p role="status"><RichText text={text.clone()} /></p> }) }
         </div>
+    }
+}
+
+/// The client's side of a partition, if there is one.
+pub(crate) fn client_side(hints: &Hints, lang: Lang, on_msg: &Callback<Msg>) -> Html {
+    html! {
+        if !hints.sides.is_empty() {
+            <div class={classes!("client-side", hints.write.is_some().then_some("can-write"))} role="group" aria-labelledby="client-side">
+                <span id="client-side">{ word(lang, "hint-side") }</span>
+                <div class="seg">{ for hints.sides.iter().map(|side| segment(side, on_msg)) }</div>
+                { for hints.write.iter().map(|write| button(write, on_msg)) }
+            </div>
+        }
     }
 }
 

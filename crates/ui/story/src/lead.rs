@@ -5,7 +5,7 @@ use crate::builder::Builder;
 use crate::class::ClassPanel;
 use crate::deeds::Rows;
 use crate::hashing::HashSteps;
-use crate::hints::{notes, pace_buttons};
+use crate::hints::{client_side, notes, pace_buttons};
 use crate::icon::{Icon, IconView};
 use crate::partition::PartitionNoteView;
 use crate::shared::Shared;
@@ -102,7 +102,6 @@ pub fn Lead(props: &LeadProps) -> Html {
     let draws = (**partition).as_ref().filter(|note| note.drawing);
     let told = draws.is_some() || hashing.is_none() && (telling.is_some() || card.is_some());
     let hints = props.hints.as_deref().filter(|_| hashing.is_none());
-    let hints = hints.map(|hints| notes(hints, *lang, on_msg)).unwrap_or_default();
     html! {
         <section class={classes!("lead", told.then_some("told"))} tabindex="-1" aria-label={word(*lang, "lead")}>
             if let Some(task) = task.as_ref().filter(|task| !task.is_empty()) {
@@ -119,10 +118,10 @@ pub fn Lead(props: &LeadProps) -> Html {
                     <Rows deeds={advice.deeds.clone()} {on_msg} />
                 </div>
             }
-            if draws.is_none() { { hints.clone() } }
+            { for hints.filter(|_| draws.is_none()).map(notes) }
+            { for hints.map(|hints| client_side(hints, *lang, on_msg)) }
             if let Some(note) = draws {
                 <PartitionNoteView note={note.clone()} {on_msg} />
-                { hints }
             } else if let Some(view) = hashing {
                 <HashSteps view={view.clone()} lang={*lang} {on_msg} />
             } else if telling.is_some() {

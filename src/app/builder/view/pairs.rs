@@ -44,7 +44,11 @@ impl Panel {
                 replicas.iter().any(|node| [before[*node], after[*node]].contains(&Some(*master)))
             });
         }
-        let disc = if frame.is_narrow() { 36.0 } else { 48.0 };
+        let disc = match replicas.len() {
+            7.. => 28.0,
+            _ if frame.is_narrow() => 36.0,
+            _ => 48.0,
+        };
         let node_width = (0..before.len())
             .map(|node| planned.mark(before, node).width(disc))
             .fold(0.0, f64::max);

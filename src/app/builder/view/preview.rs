@@ -60,17 +60,27 @@ fn reason(planned: &Planned<'_>, layout: &ClusterLayout, node: usize) -> String 
     let own = &planned.plan.nodes[node];
     let name = |node: Option<usize>| node.map_or("", |node| &planned.names[node]);
     let is_moved = |node: usize| layout.host_of(node) != layout.first_host(node);
+    let nodes = &planned.plan.nodes;
+    let is_sibling = |other: &usize| {
+        *other != node && nodes[*other].draft == own.draft && nodes[*other].host == own.host
+    };
+    let sibling = (0..nodes.len()).find(is_sibling);
     let id = match own.master {
         _ if is_moved(node) || own.master.is_some_and(is_moved) => "build-reason-moved",
         None => "build-reason-master",
         Some(master) if layout.host_of(master) == layout.host_of(node) => "build-reason-same-host",
         master if master == own.draft => "build-reason-draft",
-        Some(_) => "build-reason-swapped",
+        Some(_) if own.draft.is_some_and(|draft| nodes[draft].host == own.host) => {
+            "build-reason-swapped"
+        }
+        Some(_) if sibling.is_some() => "build-reason-sibling",
+        Some(_) => "build-reason-partner",
     };
     let args = [
         ("who", name(Some(node)).into()),
         ("master", name(own.master).into()),
         ("draft", name(own.draft).into()),
+        ("sibling", name(sibling).into()),
     ];
     text(planned.frame.lang, id, &args)
 }

@@ -150,7 +150,7 @@ fn affinity(
         ("kept", grouped(kept).into()),
         ("penalty", number(SAME_HOST_AS_MASTER)),
     ]);
-    if let Some((index, (swap, ..))) =
+    if let Some((index, (swap, pairs, _))) =
         steps.swap.and_then(|index| Some((index, plan.around_swap(index)?)))
     {
         args.extend([
@@ -160,6 +160,7 @@ fn affinity(
         ]);
         args.extend([("before", number(swap.before)), ("after", number(swap.after))]);
         let outcome = match swap.after.cmp(&swap.before) {
+            _ if pairs[swap.replicas[0]] == pairs[swap.replicas[1]] => "create-swap.same",
             std::cmp::Ordering::Less => "create-swap.better",
             std::cmp::Ordering::Equal => "create-swap.equal",
             std::cmp::Ordering::Greater => "create-swap.worse",
@@ -181,6 +182,12 @@ fn affinity(
     };
     let mut paragraphs = vec!["create-affinity.draft", "create-affinity.score", outcome];
     paragraphs.extend((0 < before).then_some("create-affinity.time"));
+    let moved = selected
+        .and_then(|node| Some((node, plan.nodes.get(node)?.draft?, plan.nodes[node].master?)));
+    if let Some((node, draft, master)) = moved.filter(|(_, draft, master)| draft != master) {
+        args.extend([("selected", name(node)), ("draft", name(draft)), ("final", name(master))]);
+        return ("create-affinity-selected", paragraphs);
+    }
     (if change.is_some() { "create-affinity" } else { "create-affinity-same" }, paragraphs)
 }
 

@@ -15,6 +15,9 @@ const DISC: f64 = 26.0;
 /// A narrower cell has one letter; a lower one has one line.
 const MIN_WORDS: (f64, f64) = (44.0, 34.0);
 
+/// A narrower cell leaves out the role.
+const MIN_ROLE: f64 = 52.0;
+
 /// One node's view of another.
 struct Belief {
     /// `ok`, `pfail`, `fail`, `own` or `none`.
@@ -149,7 +152,7 @@ fn cell(belief: &Belief, corner: Point, (width, height): (f64, f64)) -> Vec<Shap
             "·"
         };
         shapes.push(label(class, at(x, y + 4.0), sign));
-    } else if belief.detail.is_empty() {
+    } else if belief.detail.is_empty() || shapes.is_empty() && width < MIN_ROLE {
         shapes.push(label(class, at(x, y + 4.0), fit(&belief.word, Typeface::Small, width + 4.0)));
     } else {
         shapes.push(label(class, at(x, y - 2.0), &belief.word));

@@ -87,7 +87,7 @@ impl<'a> LiveCluster<'a> {
         NodeMark {
             name: member.name.clone(),
             role,
-            hue: hue(self.shards[node]),
+            hue: hue(self.shards[node].filter(|_| role != "none" || !member.is_alone())),
             state,
             note: note.map(|id| word(lang, id)).unwrap_or_default(),
             spoken: format!(

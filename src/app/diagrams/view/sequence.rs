@@ -170,7 +170,8 @@ impl<'a> Lanes<'a> {
             let is_cause =
                 causes.as_ref().map(|ids| row.iter().any(|entry| ids.contains(&entry.id)));
             let is_pressed = chosen.is_some_and(|chosen| chosen[0].id == row[0].id);
-            targets.push(self.row(row, (y, height), is_cause, is_pressed));
+            let before = nth.checked_sub(1).map(|before| &rows[before]);
+            targets.push(self.row((row, before), (y, height), is_cause, is_pressed));
             y += height;
         }
         shapes.extend(self.fold(y + 2.0, word(lang, "sequence-routine")));
@@ -220,10 +221,10 @@ impl<'a> Lanes<'a> {
         [frame, label("sec", at(TIMES + 8.0, top + 17.0), says)]
     }
 
-    /// `is_cause`: None while no event is selected.
+    /// `is_cause`: None while no event is selected. A packet that the row before it shows gets no second arrow.
     fn row(
         &self,
-        row: &Row<'_>,
+        (row, before): (&Row<'_>, Option<&Row<'_>>),
         (top, height): (f64, f64),
         is_cause: Option<bool>,
         is_pressed: bool,
@@ -246,7 +247,10 @@ impl<'a> Lanes<'a> {
             else {
                 continue;
             };
-            let from = message(entry).map(|(_, from)| self.x(from)).filter(|from| *from != to);
+            let is_new =
+                before.is_none_or(|before| before.iter().all(|it| it.cause != entry.cause));
+            let from =
+                message(entry).map(|(_, from)| self.x(from)).filter(|from| is_new && *from != to);
             if !drawn.contains(&(from, to)) {
                 drawn.push((from, to));
                 shapes.extend(

@@ -9,6 +9,7 @@ use crate::app::run::Run;
 use crate::app::run::log_importance::Weight;
 use crate::app::run::log_index::until;
 use crate::app::view::numbers::grouped;
+use crate::node::Node;
 use crate::say::{Lang, text, word};
 use crate::seam::msg::Msg;
 use crate::seam::view::hints::Hints;
@@ -20,7 +21,7 @@ use crate::sim::What;
 use crate::words::{Argv, Slot};
 
 /// So many writes or masters are named.
-const MAX_NAMED: usize = 3;
+const MAX_NAMED: usize = 6;
 const MAX_LISTED_MASTERS: usize = 8;
 /// A longer command or key is cut, in characters.
 const MAX_CHARS: usize = 40;
@@ -119,9 +120,11 @@ fn rebalanced(lang: Lang, run: &Run) -> Option<Rich> {
     let owners = service.owners();
     let shares: Vec<String> = owners.iter().take(MAX_LISTED_MASTERS).map(share).collect();
     let shares = shares.join(" · ") + if shares.len() < owners.len() { " · …" } else { "" };
+    let has_left = |(_, node): (ContainerIx, &Node)| node.cluster().known() == 1;
+    let is_removal = line.contains("del-node") && run.world().nodes().any(has_left);
     Some(rich::text(
         lang,
-        "hint-rebalanced",
+        if is_removal { "hint-removed" } else { "hint-rebalanced" },
         &[("count", owners.len().into()), ("shares", shares.into())],
     ))
 }

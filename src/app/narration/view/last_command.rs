@@ -1,6 +1,7 @@
 //! What the learner asked last, and what came of it; a refusal.
 
 use crate::app::Session;
+use crate::app::controls::client_side;
 use crate::app::run::Run;
 use crate::app::run::log_index::until;
 use crate::app::stage::view::client_sign;
@@ -16,7 +17,10 @@ use crate::words::{Argv, Slot, Time, quote};
 pub fn client(session: &Session, layout: &Layout) -> ClientSign {
     let Some(run) = session.run.as_ref() else { return ClientSign::default() };
     let lang = session.page.lang;
-    let client = client_sign::draw(session.page.stage, layout, "redis-cli");
+    let client = match node_of_client(session, run).and_then(|place| layout.seats.get(place)) {
+        Some(seat) => client_sign::below(session.page.stage, *seat, "redis-cli"),
+        None => client_sign::draw(session.page.stage, layout, "redis-cli"),
+    };
     let log = run.log();
     let Some((place, who, line)) = typed(run).next() else {
         let whom = session.asked().map(|ix| run.name_of(ix)).unwrap_or_default();
@@ -27,6 +31,14 @@ pub fn client(session: &Session, layout: &Layout) -> ClientSign {
     let reply = after.filter_map(|entry| printed(entry, Who::Client(who))).next();
     let args = [("line", line.into()), ("reply", reply.unwrap_or_default().into())];
     ClientSign { says: text(lang, "client-asked", &args), ..client }
+}
+
+/// The index of the node beside which the client runs, if it is behind a partition.
+fn node_of_client(session: &Session, run: &Run) -> Option<usize> {
+    let cut = client_side::partition(run)
+        .filter(|cut| client_side::is_behind(run, cut, session.foreground()))?;
+    let node = client_side::entry_node(run, &cut, true)?;
+    run.servers().iter().position(|ix| *ix == node)
 }
 
 /// The lines that were typed, the last first, with their places in the log.

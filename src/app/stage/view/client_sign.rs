@@ -3,7 +3,7 @@
 pub use slotlab_seam::view::client::ClientSign;
 
 use super::geometry::Point;
-use super::layout::Layout;
+use super::layout::{Layout, Seat};
 use crate::app::view::text_width::{Typeface, width};
 
 /// The sign's height, in pixels.
@@ -44,6 +44,20 @@ pub fn draw(size: (f64, f64), layout: &Layout, name: &str) -> ClientSign {
         at: Point { x: x + wide / 2.0, y },
         name: name.to_owned(),
         tip_at: ((x + wide / 2.0).clamp(140.0, (size.0 - 140.0).max(140.0)), (y - 72.0).max(0.0)),
+        ..ClientSign::default()
+    }
+}
+
+/// The sign directly below a node, for a client that runs on that node's side of a partition.
+pub(crate) fn below(size: (f64, f64), seat: Seat, name: &str) -> ClientSign {
+    let wide = width(name, Typeface::Mono) + SIDE;
+    let x = (seat.at.x - wide / 2.0).min(size.0 - wide).max(0.0);
+    let y = (seat.at.y + seat.radius + 2.0).min(size.1 - HIGH);
+    ClientSign {
+        frame: [x, y, wide, HIGH],
+        at: seat.at,
+        name: name.to_owned(),
+        tip_at: (seat.at.x.clamp(140.0, (size.0 - 140.0).max(140.0)), y + HIGH + 8.0),
         ..ClientSign::default()
     }
 }

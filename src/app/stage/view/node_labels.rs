@@ -172,7 +172,7 @@ impl Speaker<'_> {
         let seated = matches!(self.scene.parts[self.place], FutureRole::Master { .. });
         match (seated, self.master().is_some(), self.slots()) {
             (true, true, _) => self.role(),
-            (false, false, 1..) if self.was_replica() => {
+            (_, false, 1..) if self.has_replaced_master() => {
                 Some(self.two("new-master", self.serves().0, &self.serves().1))
             }
             _ => None,
@@ -196,8 +196,17 @@ impl Speaker<'_> {
         self.scene.members.0[place].state == ProcessState::Up
             && !self.scene.is_cut(self.place, place)
     }
-    fn was_replica(&self) -> bool {
-        matches!(self.scene.parts[self.place], FutureRole::ReplicaOf(_))
+    /// Whether the former master of its shard has not come back as a replica.
+    fn has_replaced_master(&self) -> bool {
+        let Scene { members, shards, .. } = self.scene;
+        let is_former = |(place, other): (usize, &Member)| {
+            let is_away = !other.answers() || self.scene.is_off(place);
+            place != self.place
+                && shards[place] == shards[self.place]
+                && is_away
+                && members.master_of(other).is_none()
+        };
+        members.0.iter().enumerate().any(is_former)
     }
 
     /// What it is.

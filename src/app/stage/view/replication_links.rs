@@ -59,6 +59,8 @@ pub(crate) fn lost_ways(scene: &Scene<'_>, runs: &[OwnedSlots]) -> Vec<Replicati
         | SlotAnswer::Unowned => None,
     };
     let mut masters: Vec<(usize, &str)> = runs.iter().filter_map(lost).collect();
+    // The slots' answers are those of a client outside the partition.
+    masters.retain(|_| scene.layout.seats.iter().all(|seat| seat.at != scene.client.at));
     masters.arrange(Ord::cmp);
     masters.dedup();
     let way = |(place, why): (usize, &str)| {

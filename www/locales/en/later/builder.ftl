@@ -35,7 +35,9 @@ build-no-role = no role yet
 
 build-reason-master = { $who } is a master: create takes one node from each host in turn, and the first ones become masters.
 build-reason-draft = { $who } replicates { $master }: it was the next free node on a different host, so one host cannot take both down.
-build-reason-swapped = { $who } replicates { $master }. The draft gave it to { $draft }; create then swapped replicas to keep them off their masters’ hosts.
+build-reason-swapped = { $who } replicates { $master }. The draft gave it to { $draft }, on its own host, so create swapped it.
+build-reason-sibling = { $who } replicates { $master }. The draft gave it and { $sibling }, on the same host, to { $draft }. Create swaps replicas to spread each master’s over the hosts.
+build-reason-partner = { $who } replicates { $master }. Its draft place with { $draft } was fine, but create picked it at random to swap with a badly placed replica.
 build-reason-same-host = { $who } replicates { $master } on the same host: create found no swap that avoids it. If that host fails, both fail.
 build-reason-moved = You moved { $who } or its master. Its role stays as create assigned it.
 

@@ -53,7 +53,7 @@ slots-importing = { $who } is importing it from { $peer }.
 
 beliefs-title = What each node (row) thinks of each other node (column)
 beliefs-title-large = Suspected nodes, and how many others see them as failing
-beliefs-quorum = PFAIL is one node’s suspicion. FAIL needs a quorum: { $needed } of the { $masters } masters, counting the node itself if it is a master.
+beliefs-quorum = PFAIL is one node’s suspicion. FAIL needs reports from { $needed } of the { $masters } masters, or a FAIL message from a node that has them.
 beliefs-observer = Seen by
 beliefs-ok = ok
 beliefs-itself = itself

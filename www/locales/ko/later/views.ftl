@@ -14,7 +14,7 @@ table-keys = 키 수
 table-ranges = 슬롯 범위
 
 hosts-hint = 채워진 원은 마스터, 빈 원은 레플리카입니다. 노드를 선택하면 노드나 호스트를 조작할 수 있습니다.
-hosts-hint-drag = 채워진 원은 마스터, 빈 원은 레플리카입니다. 노드를 선택해 조작하거나, 끌어서 소속 호스트를 고치세요.
+hosts-hint-drag = 채워진 원은 마스터, 빈 원은 레플리카입니다. 노드를 선택해 조작하거나, 끌어서 소속 호스트를 바꾸세요.
 hosts-roles = 마스터 { $masters }개, 레플리카 { $replicas }개
 hosts-unavailable = { $count }개 응답 없음
 hosts-power-off = { $host } 전원 차단
@@ -41,7 +41,7 @@ slots-importing = { JOSA($who, "이", "가") } { $peer }에서 가져오는 중�
 
 beliefs-title = 각 노드(행)가 본 다른 노드(열)의 상태
 beliefs-title-large = 장애가 의심되는 노드와 그렇게 보는 노드 수
-beliefs-quorum = PFAIL은 한 노드의 의심입니다. FAIL이 되려면 정족수, 즉 마스터 { $masters }개 중 { $needed }개가 동의해야 합니다(자신이 마스터이면 자신 포함).
+beliefs-quorum = PFAIL은 한 노드의 의심입니다. 마스터 { $masters }개 중 { $needed }개의 보고를 모으거나, 모은 노드의 알림을 받으면 FAIL이 됩니다.
 beliefs-observer = 보는 노드
 beliefs-ok = 정상
 beliefs-itself = 자신

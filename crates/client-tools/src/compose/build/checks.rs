@@ -49,7 +49,10 @@ fn shared_namespaces(
     for (number, namespace) in spaces.list.iter().enumerate() {
         let Some(owner) = namespace.owner.map(|ix| &planned[usize::from(ix.0)]) else { continue };
         let inside = servers.iter().filter(|s| usize::from(spaces.of[s.ix].0) == number).count();
-        if 1 < inside {
+        // A container that only holds an address, one of several, stands for a host on purpose.
+        let is_server =
+            servers.iter().any(|s| namespace.owner.is_some_and(|ix| usize::from(ix.0) == s.ix));
+        if 1 < inside && (is_server || inside == servers.len()) {
             let args = [("container", owner.name.clone()), ("count", inside.to_string())];
             remarks.add(&owner.service.at, Code::SharedNamespace, args);
         }

@@ -7,6 +7,7 @@ use picture::Picture;
 use slotlab_seam::msg::Msg;
 use slotlab_seam::say::Lang;
 use slotlab_seam::view::diagram::{Diagram, Table};
+use slotlab_seam::view::tool::Tool;
 use slotlab_ui_kit::choice::{self, ChoiceSelect};
 use slotlab_ui_kit::shared::Shared;
 use web_sys::Element;
@@ -20,6 +21,9 @@ const NEAR_END: i32 = 48;
 pub struct DiagramProps {
     /// What to show.
     pub diagram: Shared<Option<Diagram>>,
+    /// The stage's buttons, which stand below a diagram of the running cluster.
+    #[prop_or_default]
+    pub tools: Vec<Tool>,
     /// The language.
     pub lang: Lang,
     /// Receives what the user does.
@@ -28,7 +32,7 @@ pub struct DiagramProps {
 
 /// The diagram.
 #[component]
-pub fn DiagramView(DiagramProps { diagram: shared, lang, on_msg }: &DiagramProps) -> Html {
+pub fn DiagramView(DiagramProps { diagram: shared, tools, lang, on_msg }: &DiagramProps) -> Html {
     let scroller = use_node_ref();
     let growing = shared.as_ref().filter(|it| it.header.is_some()).map(|it| it.size);
     let onscroll = use_follow_end(&scroller, growing);
@@ -48,6 +52,7 @@ pub fn DiagramView(DiagramProps { diagram: shared, lang, on_msg }: &DiagramProps
                     <p role="status">{ &diagram.status }</p>
                     <>{ for diagram.menus.iter().map(menu) }</>
                     { for diagram.buttons.iter().map(|it| choice::button(it, on_msg)) }
+                    <span class="diagram-tools">{ for tools.iter().map(|it| tool(it, on_msg)) }</span>
                 </div>
             }
         </div>
@@ -72,6 +77,14 @@ fn use_follow_end(scroller: &NodeRef, size: Option<(f64, f64)>) -> Callback<Even
             follows.replace(it.scroll_height() - it.scroll_top() - it.client_height() < NEAR_END);
         }
     })
+}
+
+fn tool(tool: &Tool, on_msg: &Callback<Msg>) -> Html {
+    let msg = tool.msg.clone();
+    html! {
+        <button class="btn" title={tool.says.clone()} aria-pressed={tool.on.map(|on| on.to_string())}
+            onclick={on_msg.reform(move |_| msg.clone())}>{ &tool.text }</button>
+    }
 }
 
 fn table(table: &Table) -> Html {

@@ -8,6 +8,7 @@ use super::TimelineView;
 use crate::app::Session;
 use crate::app::run::Run;
 use crate::app::run::log_index::until;
+use crate::node::commands::keys_of;
 use crate::say::{Arg, Lang, text};
 use crate::sim::{What, Write, WriteOutcome};
 
@@ -50,12 +51,30 @@ pub(super) fn draw(view: &TimelineView, session: &Session, run: &Run) -> WritesL
             add(&mut ticks, view.x(write.sent_at), fate);
         }
     }
+    let pending = pending_losses(run, places.iter().rev().filter_map(|&place| told(place)));
+    let pending = pending.min(counts[Fate::Fine as usize]);
+    counts[Fate::Fine as usize] -= pending;
+    counts[Fate::Lost as usize] += pending;
     let legend = if counts.iter().all(|count| *count == 0) {
         Vec::new()
     } else {
         legend(session.page.lang, counts)
     };
     WritesLane { ticks, legend }
+}
+
+/// How many of the application's writes only a replaced master has. `latest`: its writes, the last first.
+fn pending_losses<'a>(run: &Run, latest: impl Iterator<Item = &'a Write> + Clone) -> u64 {
+    /// So many of them are searched for a key.
+    const MAX_SEARCHED: usize = 2_000;
+    if latest.clone().next().is_none() {
+        return 0;
+    }
+    let is_own =
+        |key: &[u8]| latest.clone().take(MAX_SEARCHED).any(|write| write.key.as_bytes() == key);
+    let diverged = run.diverged_masters();
+    let writes = diverged.iter().flat_map(|master| &master.writes);
+    writes.filter(|argv| keys_of(argv).iter().any(|key| is_own(key))).count() as u64
 }
 
 fn add(ticks: &mut Vec<(f64, Fate)>, x: f64, fate: Fate) {
