@@ -184,7 +184,9 @@ fn affinity(
     paragraphs.extend((0 < before).then_some("create-affinity.time"));
     let moved = selected
         .and_then(|node| Some((node, plan.nodes.get(node)?.draft?, plan.nodes[node].master?)));
-    if let Some((node, draft, master)) = moved.filter(|(_, draft, master)| draft != master) {
+    // With one replica for each master, the usual title already names it.
+    let moved = moved.filter(|(_, draft, master)| draft != master && 1 < steps.replicas());
+    if let Some((node, draft, master)) = moved {
         args.extend([("selected", name(node)), ("draft", name(draft)), ("final", name(master))]);
         return ("create-affinity-selected", paragraphs);
     }
