@@ -24,7 +24,7 @@ const DIGESTS: &[(&str, &str)] = &[
     ("one-node-view", "abed6b7b"),
     ("one-tag", "1f2fa109"),
     ("pubsub", "f3427017"),
-    ("replica-placement", "5bf2009c"),
+    ("replica-placement", "71ca80a2"),
     ("replica-reads", "ecef1af4"),
     ("ring", "0bf5db11"),
     ("rolling", "df59ffaf"),

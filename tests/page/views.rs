@@ -97,6 +97,8 @@ fn the_sequence_folds_pings_and_highlights_what_led_to_a_promotion() {
         events.iter().filter(|it| it.class.contains("cause")).map(|it| &*it.label).collect();
     assert_has(&causes.join("\n"), "AUTH_REQUEST");
     assert_has(&causes.join("\n"), "FAIL");
+    assert_has(&causes.join("\n"), "7002 marks 7001 PFAIL");
+    assert_has(&causes.join("\n"), "7003 marks 7001 PFAIL");
     assert!(causes.len() < events.len());
 }
 
@@ -122,6 +124,19 @@ fn a_host_loses_power_with_all_its_nodes() {
         tab.play(3);
         assert_eq!(tab.world().nodes().count(), running);
     }
+}
+
+#[test]
+fn a_replica_that_is_down_stays_in_the_row_of_its_last_master() {
+    let mut tab = Tab::at("view=hosts");
+    let master = tab.world().node(tab.node("7001")).expect("it runs").cluster().myself();
+    tab.say(&format!("redis-cli -p 7005 cluster replicate {master}"));
+    tab.play(2);
+    let shapes = |tab: &Tab| format!("{:?}", tab.diagram().targets[4].shapes);
+    assert_has(&shapes(&tab), "sh-a");
+    tab.kill("7005");
+    tab.play(1);
+    assert_has(&shapes(&tab), "sh-a");
 }
 
 #[test]

@@ -1,6 +1,7 @@
 ### Topics, views, the narration’s pace and the notes above it.
 
 topic-build = Build a cluster
+topic-open-lesson = This lesson
 views = View
 view-ring = Ring
 view-hosts = Hosts

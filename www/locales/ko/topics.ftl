@@ -1,6 +1,7 @@
 ### Topics, views, the narration’s pace and the notes above it.
 
 topic-build = 클러스터 구성
+topic-open-lesson = 현재 학습
 views = 보기
 view-ring = 링
 view-hosts = 호스트

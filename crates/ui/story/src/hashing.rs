@@ -32,7 +32,7 @@ pub(crate) fn HashSteps(HashStepsProps { view, lang, on_msg }: &HashStepsProps) 
             if let Some((is_allowed, why)) = &view.together {
                 <p class={classes!("together", (!is_allowed).then_some("bad"))} role="status">{ why }</p>
             }
-            <p class="vh" role="status">{ &view.spoken }</p>
+            <p class="hash-result" role="status">{ &view.spoken }</p>
             { steps(view, *lang) }
             <p class="examples"><span>{ say("hash-try") }</span>{ for say("hash-examples").split(' ').map(example) }</p>
             <p class="row-of">

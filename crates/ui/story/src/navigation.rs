@@ -32,8 +32,11 @@ pub fn NavigationBar(props: &NavigationBarProps) -> Html {
     let NavigationBarProps { navigation, in_lesson, lang, on_msg } = props;
     let has_left = navigation.topic != Topic::Failover && *in_lesson;
     let tab = |&topic: &Topic| {
-        let id =
-            if *in_lesson && topic == Topic::Failover { "topic-lesson" } else { topic.label() };
+        let id = match topic {
+            Topic::Failover if has_left => "topic-lesson",
+            Topic::Failover if *in_lesson => "topic-open-lesson",
+            _ => topic.label(),
+        };
         let onclick = on_msg.reform(move |_: MouseEvent| Msg::Topic(topic));
         html! { <button aria-current={(topic == navigation.topic).then_some("page")} {onclick}>{ word(*lang, id) }</button> }
     };

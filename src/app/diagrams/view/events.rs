@@ -128,9 +128,19 @@ pub(super) fn rows(run: &Run, is_large: bool) -> (Vec<Row<'_>>, bool) {
     (rows.split_off(skipped), start < from || 0 < skipped)
 }
 
-/// An entry and what led to it, the latest first.
-pub(super) fn causes(run: &Run, entry: &Entry) -> Vec<EntryId> {
+/// An entry and what led to it. A FAIL has several causes: its node's own suspicion and the reports that it got.
+pub(super) fn causes(run: &Run, entry: &Entry, rows: &[Row<'_>]) -> Vec<EntryId> {
     let who = |id: NodeId| run.world().had_id(id).map(Who::Container);
     let chain = std::iter::successors(Some(entry), |entry| why(run.log(), entry, &who));
-    chain.take(MAX_CAUSES).map(|entry| entry.id).collect()
+    let chain: Vec<&Entry> = chain.take(MAX_CAUSES).collect();
+    let counts_for = |report: &Entry, fail: &Entry| match (report.fact(), fail.fact()) {
+        (
+            Some(Fact::Pfail { peer } | Fact::FailureReported { peer, .. }),
+            Some(Fact::Fail { peer: failed, .. }),
+        ) => peer == failed && report.who == fail.who && report.id < fail.id,
+        _ => false,
+    };
+    let reports =
+        rows.iter().flatten().filter(|report| chain.iter().any(|fail| counts_for(report, fail)));
+    chain.iter().chain(reports).map(|entry| entry.id).collect()
 }

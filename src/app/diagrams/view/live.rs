@@ -4,7 +4,7 @@ use super::canvas::{Frame, NodeMark};
 use super::slot_map::SlotRange;
 use crate::app::controls::view::node_menu::what_it_is;
 use crate::app::run::Run;
-use crate::app::run::view::server_state::{Members, ProcessState};
+use crate::app::run::view::server_state::{Member, Members, ProcessState};
 use crate::app::run::view::slot_owners::{self, OwnedSlots, hue};
 use crate::say::word;
 use crate::seam::msg::Msg;
@@ -31,11 +31,16 @@ impl<'a> LiveCluster<'a> {
         selected: Option<ContainerIx>,
     ) -> LiveCluster<'a> {
         let service = run.world().service();
+        let own = slot_owners::of_shards(run, members, &service);
+        // A replica that is down stays with the master that it had last.
+        let shard = |(node, member): (usize, &Member)| {
+            members.master_of(member).and_then(|master| own[master]).or(own[node])
+        };
         LiveCluster {
             frame,
             run,
             members,
-            shards: slot_owners::of_shards(run, members, &service),
+            shards: members.0.iter().enumerate().map(shard).collect(),
             spans: slot_owners::runs(members, &service),
             selected: members.0.iter().position(|member| Some(member.ix) == selected),
             service,

@@ -155,7 +155,7 @@ impl<'a> Lanes<'a> {
 
     fn picture(&self, rows: &[Row<'_>], chosen: Option<&Row<'_>>) -> Diagram {
         let lang = self.cluster.frame.lang;
-        let causes = chosen.map(|row| events::causes(self.cluster.run, row[0]));
+        let causes = chosen.map(|row| events::causes(self.cluster.run, row[0], rows));
         let height = if self.has_sentence_beside() { 32.0 } else { 46.0 };
         let (mut y, mut shapes, mut targets) = (HEADER, Vec::new(), Vec::new());
         for (nth, row) in rows.iter().enumerate() {

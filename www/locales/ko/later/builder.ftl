@@ -31,7 +31,7 @@ build-replica-of = { $master }의 레플리카
 build-no-role = 아직 역할 없음
 
 build-reason-master = { JOSA($who, "은", "는") } 마스터입니다. create는 호스트마다 노드를 하나씩 번갈아 고르고, 먼저 고른 노드를 마스터로 삼습니다.
-build-reason-draft = { JOSA($who, "은", "는") } { $master }의 레플리카입니다. 다른 호스트에 남아 있던 다음 노드여서, 호스트 하나가 멈춰도 둘이 함께 멈추지 않습니다.
+build-reason-draft = { JOSA($who, "은", "는") } { $master }의 레플리카입니다. 미배정 노드 중 마스터와 호스트가 다른 첫 노드였습니다. 그래서 호스트 하나가 멈춰도 둘이 함께 멈추지 않습니다.
 build-reason-swapped = { JOSA($who, "은", "는") } { $master }의 레플리카입니다. 초안에서는 같은 호스트에 있는 { $draft }의 레플리카여서 다른 레플리카와 맞바꿨습니다.
 build-reason-sibling = { JOSA($who, "은", "는") } { $master }의 레플리카입니다. 초안에서는 같은 호스트의 { JOSA($sibling, "과", "와") } 함께 { $draft }의 레플리카였습니다. 한 마스터의 레플리카를 여러 호스트에 나누려고 맞바꿨습니다.
 build-reason-partner = { JOSA($who, "은", "는") } { $master }의 레플리카입니다. 초안({ $draft }의 레플리카)에도 문제는 없었지만, 배치가 나쁜 다른 레플리카의 교환 상대로 무작위로 뽑혔습니다.

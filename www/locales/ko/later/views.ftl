@@ -41,7 +41,7 @@ slots-importing = { JOSA($who, "이", "가") } { $peer }에서 가져오는 중�
 
 beliefs-title = 각 노드(행)가 본 다른 노드(열)의 상태
 beliefs-title-large = 장애가 의심되는 노드와 그렇게 보는 노드 수
-beliefs-quorum = PFAIL은 한 노드의 의심입니다. 마스터 { $masters }개 중 { $needed }개의 보고를 모으거나, 모은 노드의 알림을 받으면 FAIL이 됩니다.
+beliefs-quorum = PFAIL은 한 노드의 의심입니다. 마스터 { $masters }개 중 { $needed }개의 보고를 모으거나, 다른 노드의 FAIL 알림을 받으면 FAIL이 됩니다.
 beliefs-observer = 보는 노드
 beliefs-ok = 정상
 beliefs-itself = 자신
@@ -57,7 +57,7 @@ sequence-title = 클러스터 버스의 메시지
 sequence-empty = 지금까지는 평소의 PING과 PONG뿐입니다. 노드를 선택해 강제 종료해 보세요.
 sequence-hint = 이벤트를 선택하면 그 원인이 강조됩니다.
 sequence-hint-cut = 최근 이벤트 { $count }개입니다. 더 앞의 것은 시간을 되돌려 보세요. 이벤트를 선택하면 그 원인이 강조됩니다.
-sequence-selected = 강조된 항목이 원인입니다: “{ $event }”
+sequence-selected = 선택한 이벤트의 원인이 위쪽에 강조되어 있습니다: “{ $event }”
 sequence-seek = 이 시점으로 이동
 sequence-more = { $event } (외 { $count }건)
 sequence-fold = PING·PONG { $seconds }초
