@@ -349,14 +349,11 @@ mod tests {
         );
         assert_eq!(wrong("masters = 1"), "line 7: unexpected =; did you mean ==?");
         assert_eq!(wrong("promotions"), "line 7: yes or no is expected here, not a number");
-        assert_eq!(
-            wrong("promotions == 2 s"),
-            "line 7: a number is wanted here, not a span of time"
-        );
+        assert_eq!(wrong("promotions == 2 s"), "line 7: a number is expected here, not a duration");
         assert_eq!(
             wrong("has(\"7001\", \"a\") within 3 s"),
-            "line 7: has can be asked of the present only: no within"
+            "line 7: has applies only to the present and cannot take within"
         );
-        assert_eq!(wrong("serves()"), "line 7: serves is asked as serves(\"key\" or slot)");
+        assert_eq!(wrong("serves()"), "line 7: usage of serves: serves(\"key\" or slot)");
     }
 }

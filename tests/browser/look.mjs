@@ -10,7 +10,7 @@ export const faults = (page) => page.evaluate(() => {
     const words = it.getAttribute('aria-label') ?? it.textContent.trim() ?? '';
     return `${it.tagName.toLowerCase()}.${it.getAttribute('class') ?? ''} “${words.slice(0, 40)}”`;
   };
-  const seen = (it) => !it.closest('.vh, .skip')
+  const seen = (it) => !it.closest('.vh, .skip, .to-prompt:not(:focus)')
     && it.checkVisibility({ visibilityProperty: true, opacityProperty: true });
 
   /** What can be scrolled from under a head that sticks to the edge of its column is not lost. */

@@ -32,8 +32,8 @@ fn told(pasted: &Pasted) -> String {
 #[test]
 fn what_a_real_server_prints_is_recognised_by_itself() {
     let cluster = "6 nodes, 3 masters.";
-    let lost = "Failed: 7113, 7116. 5461 slots do not answer, for their master failed. \
-         The master 7112 runs, but has no replica that could take over.";
+    let lost = "Failed: 7113, 7116. 5461 slots are unavailable because their master failed. \
+         Master 7112 is up but has no replica to fail over to.";
     let open = "Slot 5460 is being migrated.";
     for (file, says) in [
         ("nodes.txt", format!("CLUSTER NODES: {cluster} {open}")),
