@@ -8,6 +8,31 @@ remark-file-too-large = This file has { $bytes } bytes; the limit is { $limit }.
 remark-not-text = This line contains bytes that are not valid text.
     .meaning = They are shown as �, so the value is wrong.
     .mend = Save the file as UTF-8.
+remark-invisible-character = { $character ->
+        [utf16] This file is encoded in UTF-16.
+        [bom] This line has a byte order mark (BOM, { $code }), which editors do not show.
+        [nbsp] This line has a no-break space ({ $code }), which looks like a space.
+        [zero-width] This line has an invisible zero-width character ({ $code }).
+       *[space] This line has a Unicode space ({ $code }), which looks like a plain space.
+    }
+    .meaning = The program that reads the file rejects it, on your machine too.
+    .mend = { $character ->
+        [utf16] Save the file as UTF-8 without a BOM. Any edit here does that.
+        [bom] Save the file as UTF-8 without a BOM. Any edit here does that.
+       *[other] Retype the spaces, here and in the other lines. Text copied from a web page often has these characters.
+    }
+remark-encoding-refused = { $encoding ->
+        [utf16] This file is encoded in UTF-16.
+       *[code-page] This file is not UTF-8: it uses a Windows code page such as CP949.
+    }
+    .meaning = docker compose rejects it, even if only a comment is affected. Here it is read anyway.
+    .mend = Save the file as UTF-8.
+remark-yaml-fence = This line is a Markdown code fence (```), not YAML.
+    .meaning = docker compose rejects the file.
+    .mend = Delete the fence lines at the start and the end.
+remark-yaml-first-line = Every line but this one is indented, as happens when text is copied from a list.
+    .meaning = docker compose rejects the file.
+    .mend = Indent this line like the others, or remove their extra indentation.
 remark-yaml-broken = Invalid YAML: { $text }.
     .meaning = Parsing stops here, so nothing is built.
     .mend = Look for a missing colon, quote or bracket here or just above.
@@ -59,6 +84,12 @@ remark-source-missing = “{ $key }” refers to { $file }, which is not in this
 remark-source-circle = { $name } includes itself through a cycle.
     .meaning = docker compose rejects the project. Here this reference is ignored.
     .mend = Remove one “extends” or “include” from the cycle.
+remark-path-outside = { $path } is outside the project, so it cannot be seen here.
+    .meaning = Here the containers start without it. On your machine they may work.
+    .mend = Add the file to the project and use a relative path, such as ./redis.conf.
+remark-path-guessed = { $path } cannot be seen here, so the project's { $file } is used.
+    .meaning = Docker would use the absolute path.
+    .mend = A relative path works on every machine: ./{ $file }
 remark-extends-missing = There is no service { $service } in { $file } to extend.
     .meaning = docker compose rejects the project. Here the service uses only its own settings.
     .mend = Check the name against the services of that file.
@@ -87,8 +118,8 @@ remark-image-missing = Service { $service } has neither “image” nor “build
     .meaning = docker compose rejects it.
     .mend = Name an image, for example redis:7.0.15.
 remark-unknown-image = The image { $image } is not simulated.
-    .meaning = Its container is listed but does nothing.
-    .mend = If it runs Redis, add “command: redis-server …”.
+    .meaning = Its containers are listed but do nothing.
+    .mend = Your project needs no fix. If the image runs Redis, “command: redis-server …” starts it here.
 remark-image-latest = { $image } is not pinned to a version.
     .meaning = Slotlab simulates Redis 7.0.15; newer versions may print different output.
     .mend = Pin a version: redis:7.0.15.
@@ -197,6 +228,15 @@ remark-script-spent = The script of { $service } exceeds the simulation limit.
 remark-shell-ends = The shell of { $service } exits while its servers run in the background.
     .meaning = A container stops when its main process exits, so Docker stops these servers.
     .mend = End the script with “wait”, or start the last server with “exec” and without “&” or daemonize.
+remark-script-line-ends = This script has Windows line ends (CRLF).
+    .meaning = The container's shell reads each carriage return as part of a word, so the script fails.
+    .mend = Save it with LF line ends. Any edit here does that. In Git, add “*.sh text eol=lf” to .gitattributes.
+remark-command-cut = docker compose drops this command from “{ $sign }” on.
+    .meaning = No shell runs it, so pipes, redirections and “&&” have no effect.
+    .mend = Run it in a shell: sh -c "…".
+remark-tls = TLS is not simulated.
+    .meaning = Only the plain port works here. A server with “port 0” accepts no connections.
+    .mend = Your project needs no fix. To try it here, use “port” instead of “tls-port” and drop “--tls” from redis-cli.
 remark-config-missing = { $file } is not in this project.
     .meaning = Docker creates an empty directory at { $path }; Redis starts with its defaults: port 6379, no cluster mode.
     .mend = Add the file.

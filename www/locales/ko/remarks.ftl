@@ -8,6 +8,31 @@ remark-file-too-large = 파일 크기가 { $bytes }바이트입니다. 최대 { 
 remark-not-text = 이 줄에 텍스트가 아닌 바이트가 있습니다.
     .meaning = �로 표시되며, 의도한 값과 달라집니다.
     .mend = 파일을 UTF-8로 저장하세요.
+remark-invisible-character = { $character ->
+        [utf16] 이 파일은 UTF-16으로 저장되어 있습니다.
+        [bom] 이 줄에 편집기에서 보이지 않는 바이트 순서 표시(BOM, { $code })가 있습니다.
+        [nbsp] 이 줄에 일반 공백처럼 보이는 줄바꿈 없는 공백({ $code })이 있습니다.
+        [zero-width] 이 줄에 폭이 없어 보이지 않는 문자({ $code })가 있습니다.
+       *[space] 이 줄에 일반 공백처럼 보이는 유니코드 공백({ $code })이 있습니다.
+    }
+    .meaning = 이 파일을 읽는 프로그램이 거부합니다. 실제 환경에서도 마찬가지입니다.
+    .mend = { $character ->
+        [utf16] BOM 없는 UTF-8로 저장하세요. 여기서 파일을 한 번 수정해도 됩니다.
+        [bom] BOM 없는 UTF-8로 저장하세요. 여기서 파일을 한 번 수정해도 됩니다.
+       *[other] 이 줄과 다른 줄의 공백을 다시 입력하세요. 웹 페이지에서 복사한 글에 흔히 섞여 들어옵니다.
+    }
+remark-encoding-refused = { $encoding ->
+        [utf16] 이 파일은 UTF-16으로 저장되어 있습니다.
+       *[code-page] 이 파일은 UTF-8이 아니라 CP949 같은 Windows 코드 페이지로 저장되어 있습니다.
+    }
+    .meaning = 주석에만 해당하더라도 docker compose는 이 파일을 거부합니다. 여기서는 그대로 읽습니다.
+    .mend = 파일을 UTF-8로 저장하세요.
+remark-yaml-fence = 이 줄은 YAML이 아니라 Markdown 코드 블록 표시(```)입니다.
+    .meaning = docker compose가 이 파일을 거부합니다.
+    .mend = 처음과 끝에 있는 코드 블록 표시를 지우세요.
+remark-yaml-first-line = 이 줄만 빼고 모든 줄이 들여쓰기되어 있습니다. 목록 안의 글을 복사하면 흔히 이렇게 됩니다.
+    .meaning = docker compose가 이 파일을 거부합니다.
+    .mend = 이 줄도 똑같이 들여 쓰거나, 다른 줄의 불필요한 들여쓰기를 지우세요.
 remark-yaml-broken = YAML이 아닙니다: { $text }
     .meaning = 이 뒤는 읽을 수 없으므로 아무것도 만들지 않습니다.
     .mend = 이 줄이나 바로 윗줄에서 빠진 콜론, 따옴표, 괄호를 찾아보세요.
@@ -59,6 +84,12 @@ remark-source-missing = “{ $key }”에 적힌 { JOSA($file, "이", "가") } �
 remark-source-circle = { JOSA($name, "이", "가") } 결국 자기 자신을 불러옵니다.
     .meaning = docker compose는 프로젝트를 거부합니다. 여기서는 이 줄에서 순환을 끊습니다.
     .mend = 순환을 이루는 “extends”나 “include” 하나를 지우세요.
+remark-path-outside = { $path } 경로는 프로젝트 밖에 있어 여기서는 볼 수 없습니다.
+    .meaning = 여기서는 컨테이너가 이 파일 없이 시작합니다. 실제 환경에서는 정상일 수 있습니다.
+    .mend = 파일을 프로젝트에 추가하고 ./redis.conf 같은 상대 경로를 쓰세요.
+remark-path-guessed = { $path } 경로는 여기서 볼 수 없어 프로젝트의 { $file } 경로를 대신 씁니다.
+    .meaning = Docker는 절대 경로를 그대로 씁니다.
+    .mend = 상대 경로는 어느 컴퓨터에서나 동작합니다: ./{ $file }
 remark-extends-missing = { $file }에는 확장할 서비스 { JOSA($service, "이", "가") } 없습니다.
     .meaning = docker compose는 프로젝트를 거부합니다. 여기서는 서비스에 직접 적힌 내용만 씁니다.
     .mend = 그 파일의 서비스 이름을 확인하세요.
@@ -88,7 +119,7 @@ remark-image-missing = 서비스 { $service }에 “image”도 “build”도 �
     .mend = redis:7.0.15 같은 이미지를 지정하세요.
 remark-unknown-image = 이미지 { JOSA($image, "은", "는") } 시뮬레이션하지 않습니다.
     .meaning = 컨테이너는 목록에 보이지만 아무 일도 하지 않습니다.
-    .mend = Redis를 실행한다면 “command: redis-server …”로 밝혀 주세요.
+    .mend = 프로젝트에서 고칠 것은 없습니다. Redis를 실행하는 이미지라면 “command: redis-server …”를 적어 여기서 실행할 수 있습니다.
 remark-image-latest = { JOSA($image, "은", "는") } 내일이면 다른 버전일 수 있습니다.
     .meaning = 여기서 보는 것은 Redis 7.0.15이며, 새 버전은 다른 줄을 출력할 수 있습니다.
     .mend = redis:7.0.15처럼 버전을 적으세요.
@@ -197,6 +228,15 @@ remark-script-spent = { $service }의 스크립트가 여기서 따라갈 수 �
 remark-shell-ends = { $service }의 셸은 끝나는데 서버는 백그라운드에서 실행됩니다.
     .meaning = 컨테이너는 첫 프로그램과 함께 끝나므로 Docker가 이 서버들도 종료합니다.
     .mend = 스크립트를 “wait”로 끝내거나, 마지막 서버를 “&”와 daemonize 없이 “exec”로 실행하세요.
+remark-script-line-ends = 이 스크립트의 줄 끝이 Windows 방식(CRLF)입니다.
+    .meaning = 컨테이너의 셸이 캐리지 리턴을 단어의 일부로 읽어 스크립트가 실패합니다.
+    .mend = 줄 끝을 LF로 저장하세요. 여기서 파일을 한 번 수정해도 됩니다. Git에서는 .gitattributes에 “*.sh text eol=lf”를 추가하세요.
+remark-command-cut = docker compose는 이 명령에서 “{ $sign }”부터 뒤를 버립니다.
+    .meaning = 셸을 거치지 않으므로 파이프, 리디렉션, “&&”가 동작하지 않습니다.
+    .mend = sh -c "…" 형태로 셸에서 실행하세요.
+remark-tls = TLS는 시뮬레이션하지 않습니다.
+    .meaning = 여기서는 일반 포트만 동작합니다. “port 0”인 서버는 연결을 받지 않습니다.
+    .mend = 프로젝트에서 고칠 것은 없습니다. 여기서 실행하려면 “tls-port” 대신 “port”를 쓰고 redis-cli에서 “--tls”를 빼세요.
 remark-config-missing = { $file } 파일이 이 프로젝트에 없습니다.
     .meaning = Docker가 { $path }에 빈 폴더를 만들고, Redis는 아무 설정도 읽지 못한 채 기본값(포트 6379, 클러스터 꺼짐)으로 시작합니다.
     .mend = 파일을 추가하세요.

@@ -31,16 +31,17 @@ impl Caller {
     pub(super) fn env(&self, files: &Files, remarks: &mut Remarks) -> Env {
         let mut env = Env::default();
         // An env file may use what the shell has, and never changes it.
-        self.lend(&mut env);
+        let mut shell = Env::default();
+        self.lend(&mut shell);
         if self.env_files.is_empty() {
             let path = self.beside_the_first(".env");
             if let Some(text) = files.get(&path) {
-                env.read(&path, text, remarks);
+                env.read(&path, text, &shell, remarks);
             }
         }
         for path in &self.env_files {
             match files.get(path) {
-                Some(text) => env.read(path, text, remarks),
+                Some(text) => env.read(path, text, &shell, remarks),
                 None => {
                     remarks.add(
                         &FilePlace::file(path),

@@ -63,6 +63,9 @@ pub(super) fn of(name: &str) -> Contents {
     let folder = if bitnami { "/bitnami/redis/data" } else { "/data" };
     let mut files = BTreeMap::from([(SETUP.to_owned(), script.to_owned())]);
     let mut command = vec![SETUP.to_owned()];
+    if last.starts_with("redis-stack") {
+        files.insert("/entrypoint.sh".to_owned(), script.to_owned());
+    }
     if bitnami {
         // By these names people call them in a command of their own.
         for product in ["redis-cluster", "redis", "valkey-cluster", "valkey"] {

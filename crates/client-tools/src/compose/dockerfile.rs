@@ -6,6 +6,7 @@
 
 use super::contents::{self, Contents};
 use super::env::{Env, shorten};
+use super::host_paths::is_absolute;
 use super::model::Build;
 use super::remark::{Code, FilePlace, Remarks};
 use crate::shapes::files::{Files, clean};
@@ -18,29 +19,41 @@ const MOST: usize = 100;
 /// The most bytes of text that an image holds.
 const LARGEST: usize = 4 << 20;
 
-/// The image that comes of `build`.
-pub(super) fn build(build: &Build, files: &Files, remarks: &mut Remarks) -> Contents {
-    let context = clean(&build.context.value).unwrap_or_default();
-    let name = build.dockerfile.as_deref().unwrap_or("Dockerfile");
-    let path = format!("{context}/{name}");
-    let (at, text) = match (&build.inline, files.get_key_value(&path)) {
-        (Some(inline), _) => (inline.at.clone(), inline.value.as_str()),
-        (None, Some((path, text))) => (FilePlace::file(path).line(1), text),
-        (None, None) => {
-            let path = clean(&path).unwrap_or(path);
-            let args = [("key", "build".into()), ("file", path)];
-            remarks.add(&build.context.at, Code::SourceMissing, args);
-            return Contents { unclear: true, folder: "/".into(), ..Contents::default() };
-        }
+/// Folders of every image: a file that is copied to one of them lands inside.
+const FOLDERS: [&str; 8] =
+    ["/", "/data", "/etc", "/tmp", "/opt", "/usr/bin", "/usr/local/bin", "/usr/local/etc"];
+
+/// Finds an image that the project builds itself.
+pub(super) type Images<'a> = dyn Fn(&str, &mut Remarks) -> Option<Contents> + 'a;
+
+/// The image that comes of `build`; `caller` has the values of arguments that the file leaves open.
+pub(super) fn build(
+    build: &Build,
+    files: &Files,
+    caller: &Env,
+    images: &Images,
+    remarks: &mut Remarks,
+) -> Contents {
+    let Some((at, text)) = source(build, files, remarks) else {
+        return Contents { unclear: true, folder: "/".into(), ..Contents::default() };
+    };
+    // What an application's image copies and runs does not matter to a cluster, and is often not among the files.
+    let mut unsaid = Remarks::default();
+    let matters =
+        ["redis", "valkey", "keydb"].iter().any(|name| text.to_lowercase().contains(name));
+    let value = |(name, value): &(String, Option<String>)| {
+        Some((name.clone(), value.as_deref().or(caller.get(name))?.to_owned()))
     };
     let mut builder = Builder {
-        build,
-        context,
+        args: build.args.iter().filter_map(value).collect(),
+        context: format!("./{}", clean(&build.context.value).unwrap_or_default()),
         files,
-        remarks,
+        images,
+        remarks: if matters { remarks } else { &mut unsaid },
         stages: Vec::new(),
         globals: Env::default(),
         env: Env::default(),
+        has_command: false,
     };
     for (line, instruction, rest) in instructions(text) {
         let at = at.line(at.line.max(1) + line);
@@ -52,7 +65,38 @@ pub(super) fn build(build: &Build, files: &Files, remarks: &mut Remarks) -> Cont
     let wanted = build.target.as_deref();
     let chosen = wanted.and_then(|name| builder.stages.iter().position(|(stage, _)| stage == name));
     let last = chosen.or(builder.stages.len().checked_sub(1));
-    last.map(|at| builder.stages.swap_remove(at).1).unwrap_or_default()
+    let image = last.map(|at| builder.stages.swap_remove(at).1).unwrap_or_default();
+    Contents { unclear: image.unclear && (matters || image.has_redis), ..image }
+}
+
+/// The Dockerfile's text and where it begins.
+fn source<'a>(
+    build: &'a Build,
+    files: &'a Files,
+    remarks: &mut Remarks,
+) -> Option<(FilePlace, &'a str)> {
+    if let Some(inline) = &build.inline {
+        return Some((inline.at.clone(), &inline.value));
+    }
+    let name = build.dockerfile.as_deref().unwrap_or("Dockerfile");
+    let is_elsewhere = clean(&build.context.value).is_none() || is_absolute(&build.context.value);
+    let path = if is_elsewhere {
+        format!("{}/{name}", build.context.value)
+    } else {
+        format!("./{}/{name}", build.context.value)
+    };
+    // Docker falls back to the name in lower case.
+    let lower = path.strip_suffix("/Dockerfile").map(|folder| format!("{folder}/dockerfile"));
+    let found = files.get_key_value(&path).or_else(|| files.get_key_value(&lower?));
+    if found.is_none() {
+        let file = if is_elsewhere { path } else { clean(&path).unwrap_or(path) };
+        remarks.add(
+            &build.context.at,
+            Code::SourceMissing,
+            [("key", "build".into()), ("file", file)],
+        );
+    }
+    found.map(|(path, text)| (FilePlace::file(path).line(1), text))
 }
 
 /// Instructions with the number of their line, from 0. What a here-document holds stands behind its line.
@@ -89,15 +133,18 @@ fn instructions(text: &str) -> Vec<(u32, String, String)> {
 }
 
 struct Builder<'a> {
-    build: &'a Build,
+    args: Vec<(String, String)>,
     context: String,
     files: &'a Files,
+    images: &'a Images<'a>,
     remarks: &'a mut Remarks,
     stages: Vec<(String, Contents)>,
     /// ARGs before the first FROM.
     globals: Env,
     /// ARG and ENV of the stage.
     env: Env,
+    /// Whether the stage has a CMD of its own.
+    has_command: bool,
 }
 
 impl Builder<'_> {
@@ -136,9 +183,11 @@ impl Builder<'_> {
             "ENTRYPOINT" => {
                 stage.entrypoint = words(raw);
                 // The base's words were for its own entry point.
-                stage.command.clear();
+                if !self.has_command {
+                    stage.command.clear();
+                }
             }
-            "CMD" => stage.command = words(raw),
+            "CMD" => (stage.command, self.has_command) = (words(raw), true),
             "COPY" | "ADD" => self.copy(&rest, at),
             "RUN" => self.run(raw, at),
             _ => {}
@@ -151,8 +200,10 @@ impl Builder<'_> {
         let image = words.next().unwrap_or_default().to_owned();
         let name = words.nth(1).unwrap_or_default().to_owned();
         let earlier = self.stages.iter().find(|(stage, _)| *stage == image && !image.is_empty());
-        let stage = earlier.map_or_else(|| contents::of(&image), |(_, stage)| stage.clone());
-        self.env = Env::default();
+        let stage =
+            earlier.map(|(_, stage)| stage.clone()).or_else(|| (self.images)(&image, self.remarks));
+        let stage = stage.unwrap_or_else(|| contents::of(&image));
+        (self.env, self.has_command) = (Env::default(), false);
         for (name, value) in &stage.variables {
             self.env.set(name, value.clone());
         }
@@ -164,7 +215,7 @@ impl Builder<'_> {
         let (name, default) =
             rest.split_once('=').map_or((rest.trim(), None), |(name, value)| (name, Some(value)));
         let given =
-            self.build.args.iter().find(|(other, _)| other == name).map(|(_, value)| value.clone());
+            self.args.iter().find(|(other, _)| other == name).map(|(_, value)| value.clone());
         let global = || self.globals.get(name).map(str::to_owned);
         let default = default.map(|text| text.trim_matches(['"', '\'']).to_owned());
         let Some(value) = given.or(default).or_else(global) else { return };
@@ -184,8 +235,13 @@ impl Builder<'_> {
         words.retain(|word| !word.starts_with("--"));
         let Some(to) = words.pop() else { return };
         let Some((_, stage)) = self.stages.last() else { return };
-        let (folder, many) = (to.ends_with('/') || to == ".", 1 < words.len());
+        let (ends_like_folder, many) = (to.ends_with('/') || to == ".", 1 < words.len());
         let to = inside(&stage.folder, &to);
+        let below = format!("{to}/");
+        let folder = ends_like_folder
+            || to == stage.folder
+            || FOLDERS.contains(&to.as_str())
+            || stage.files.keys().any(|path| path.starts_with(&below));
         let mut copied: Vec<(String, String)> = Vec::new();
         for source in &words {
             if let Some(end) = source.strip_prefix("<<") {
@@ -198,7 +254,8 @@ impl Builder<'_> {
             }
             let all = self.sources(source, from.as_deref());
             if all.is_empty() && from.is_none() && !source.contains("://") {
-                let args = [("key", "COPY".into()), ("file", format!("{}/{source}", self.context))];
+                let path = format!("{}/{source}", self.context);
+                let args = [("key", "COPY".into()), ("file", clean(&path).unwrap_or(path))];
                 self.remarks.add(at, Code::SourceMissing, args);
             }
             for (rest, text) in all {

@@ -4,9 +4,10 @@
 //! `${NAME?err}`, `${NAME:+x}`, `${NAME+x}`, `$$`; what stands behind the operator may hold variables
 //! again. Absent: the shell's own environment; a web page has none.
 
+mod file;
+
 use super::remark::{Code, FilePlace, Remarks};
 use std::collections::BTreeMap;
-use std::sync::Arc;
 
 /// Variables by name.
 #[derive(Clone, Debug)]
@@ -16,6 +17,8 @@ pub(super) struct Env {
     places: BTreeMap<String, FilePlace>,
     /// How many more bytes may be put in: `A=$B$B`, `B=$C$C` and so on would fill any memory.
     budget: usize,
+    /// While a file is read: the variables that win over the file's own.
+    outer: BTreeMap<String, String>,
 }
 
 /// The deepest nesting of `${A:-${B:-...}}`.
@@ -26,39 +29,25 @@ const BUDGET: usize = 1 << 20;
 
 impl Default for Env {
     fn default() -> Env {
-        Env { values: BTreeMap::new(), places: BTreeMap::new(), budget: BUDGET }
+        Env {
+            values: BTreeMap::new(),
+            places: BTreeMap::new(),
+            budget: BUDGET,
+            outer: BTreeMap::new(),
+        }
     }
 }
 
 impl Env {
-    /// Reads a `.env` file into it: `NAME=value`, `export NAME=value`, quotes, comments.
-    pub(super) fn read(&mut self, file: &str, text: &str, remarks: &mut Remarks) {
-        let file: Arc<str> = file.into();
-        for (number, line) in (1..).zip(text.lines()) {
-            let line = line.trim().trim_start_matches('\u{feff}');
-            if line.is_empty() || line.starts_with('#') {
-                continue;
-            }
-            let at = FilePlace { file: file.clone(), line: number, column: 0 };
-            let assignment = line.strip_prefix("export ").unwrap_or(line);
-            let split = assignment.split_once(['=', ':']);
-            let (name, value) = split.unwrap_or((assignment, ""));
-            let name = name.trim_end();
-            if split.is_none() || name.is_empty() || !name.chars().all(is_env_name) {
-                let text = [("text", shorten(line))];
-                remarks.add(&at, Code::EnvLineBroken, text);
-                continue;
-            }
-            let value = self.env_value(value.trim_start(), &at, remarks);
-            self.set(name, value);
-            self.places.insert(name.into(), at);
-        }
-    }
-
     /// Sets a variable.
     pub(super) fn set(&mut self, name: &str, value: String) {
         self.values.insert(name.into(), value);
     }
+    /// Unsets a variable.
+    pub(super) fn remove(&mut self, name: &str) {
+        self.values.remove(name);
+    }
+
     /// Sets all variables of another.
     pub(super) fn set_all(&mut self, other: &Env) {
         self.values.extend(other.values.clone());
@@ -74,21 +63,7 @@ impl Env {
     }
     /// The value of a variable.
     pub(super) fn get(&self, name: &str) -> Option<&str> {
-        self.values.get(name).map(String::as_str)
-    }
-
-    /// `'as it is'`, `"with \n and ${NAME}"`, or bare up to ` #`.
-    fn env_value(&mut self, text: &str, at: &FilePlace, remarks: &mut Remarks) -> String {
-        if let Some(rest) = text.strip_prefix('\'') {
-            return rest.split_once('\'').map_or(rest, |(inside, _)| inside).into();
-        }
-        if let Some(rest) = text.strip_prefix('"') {
-            let end = closing_quote(rest);
-            let inside = rest[..end].replace("\\n", "\n").replace("\\\"", "\"");
-            return self.put_in(&inside, at, remarks);
-        }
-        let bare = text.find(" #").map_or(text, |end| &text[..end]);
-        self.put_in(bare.trim_end(), at, remarks)
+        self.outer.get(name).or(self.values.get(name)).map(String::as_str)
     }
 
     /// `text` with its variables' values.
@@ -118,7 +93,6 @@ impl Env {
             } else {
                 let len = name_len(after);
                 if len == 0 {
-                    remarks.add(at, Code::InterpolationBroken, [("text", shorten(text))]);
                     out.push('$');
                 }
                 out.push_str(&self.plain(&after[..len], at, remarks));
@@ -133,7 +107,7 @@ impl Env {
         if name.is_empty() {
             return String::new();
         }
-        match self.values.get(name) {
+        match self.outer.get(name).or(self.values.get(name)) {
             Some(value) if value.len() <= self.budget => {
                 self.budget -= value.len();
                 value.clone()
@@ -192,10 +166,6 @@ pub(super) fn shorten(text: &str) -> String {
     }
 }
 
-fn is_env_name(c: char) -> bool {
-    c.is_ascii_alphanumeric() || matches!(c, '_' | '.' | '-')
-}
-
 /// How many bytes of `text` are a variable's name.
 pub(super) fn name_len(text: &str) -> usize {
     let digit_first = text.starts_with(|c: char| c.is_ascii_digit());
@@ -217,16 +187,4 @@ fn closing_brace(inside: &str) -> Option<usize> {
         }
     }
     None
-}
-
-/// Where the double quote closes; the end of the text if it does not.
-fn closing_quote(text: &str) -> usize {
-    let mut escaped = false;
-    for (at, c) in text.char_indices() {
-        match c {
-            '"' if !escaped => return at,
-            _ => escaped = c == '\\' && !escaped,
-        }
-    }
-    text.len()
 }

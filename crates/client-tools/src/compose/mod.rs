@@ -8,14 +8,17 @@
 
 mod build;
 mod caller;
+mod causes;
 mod conf;
 mod contents;
 mod dockerfile;
 mod env;
+mod host_paths;
 pub mod hosts;
 mod image;
 pub mod lab;
 pub mod labs;
+mod mentions;
 mod model;
 pub mod print;
 pub mod remark;
@@ -27,13 +30,22 @@ mod yaml;
 
 pub use crate::shapes::files::Files;
 pub use caller::Caller;
+#[doc(hidden)]
+pub use host_paths::{HOME, HOST_FOLDER, ROOT_VARIABLE};
 pub use lab::LabFile;
+#[doc(hidden)]
+pub use mentions::mentioned;
 pub use remark::{Code, FilePlace, Remark, Severity};
 pub use shell::pipelines;
 
 use crate::shapes::Spec;
 use crate::shapes::spec::ContainerIx;
+use crate::shapes::start::Start;
 use crate::words::from_json;
+use build::Surroundings;
+use env::Env;
+use host_paths::HostPaths;
+use model::Project;
 use remark::Remarks;
 use std::collections::BTreeMap;
 
@@ -63,47 +75,92 @@ pub fn read(files: &Files) -> Reading {
 
 /// Reads a project as this caller has it.
 pub fn read_for(caller: &Caller, files: &Files) -> Reading {
+    read_with(caller, files, None)
+}
+
+/// Reads a project that joins the containers of `running`: it keeps their networks and addresses, and needs no server.
+#[doc(hidden)]
+pub fn read_beside(caller: &Caller, files: &Files, running: &Spec) -> Reading {
+    read_with(caller, files, Some(running))
+}
+
+/// The command, variables and files that the containers of a service start with.
+#[doc(hidden)]
+pub fn service_start(caller: &Caller, files: &Files, service: &str) -> Option<Start> {
+    let remarks = &mut Remarks::default();
+    let lab = lab(files, caller, remarks);
+    let (project, env) = project(caller, files, &lab, remarks)?;
+    build::service_start(
+        &project,
+        &Surroundings { files, lab: &lab, env: &env, running: None },
+        service,
+    )
+}
+
+fn read_with(caller: &Caller, files: &Files, running: Option<&Spec>) -> Reading {
     let mut remarks = Remarks::default();
-    let files = readable(files, &mut remarks);
+    let files = readable(files, &caller.files, &mut remarks);
     let mut lab = lab(&files, caller, &mut remarks);
     if !caller.profiles.is_empty() {
         lab.profiles.clone_from(&caller.profiles);
     }
-    let (spec, configs) = spec(caller, &files, &lab, &mut remarks).unzip();
-    if let Some(spec) = &spec {
+    let built = project(caller, &files, &lab, &mut remarks).and_then(|(project, env)| {
+        build::build(
+            &project,
+            &Surroundings { files: &files, lab: &lab, env: &env, running },
+            &mut remarks,
+        )
+    });
+    let (spec, configs) = built.unzip();
+    if let Some(spec) = spec.as_ref().filter(|_| running.is_none()) {
         hosts::check(&files, spec, &mut remarks);
     }
-    let configs = configs.unwrap_or_default();
-    Reading { spec, configs, remarks: remarks.sorted(), lab }
+    causes::name_causes(&files, &mut remarks);
+    Reading { spec, configs: configs.unwrap_or_default(), remarks: remarks.sorted(), lab }
 }
 
-fn spec(
+/// The compose files as written, and the variables that they saw.
+fn project(
     caller: &Caller,
     files: &Files,
     lab: &LabFile,
     remarks: &mut Remarks,
-) -> Option<(Spec, Configs)> {
+) -> Option<(Project, Env)> {
+    let name = build::normalized_name(&lab.project);
+    let host = HostPaths::new(caller, &name);
     let mut env = caller.env(files, remarks);
-    let root = source::load(files, &mut env, remarks)?;
-    let project = model::read(&root, remarks)?;
-    build::build(&project, files, lab, &env, remarks)
+    if env.get("PWD").is_none() {
+        env.set("PWD", host.root().to_owned());
+    }
+    let root = source::load(files, &name, &host, &mut env, remarks)?;
+    Some((model::read(&root, &env, remarks)?, env))
 }
 
-/// The files; one that is too large counts as empty. What is passed over is remarked on.
-fn readable(files: &Files, remarks: &mut Remarks) -> Files {
+/// The files; one that is too large counts as empty. Only files that the project may use are remarked on.
+fn readable(files: &Files, named: &[String], remarks: &mut Remarks) -> Files {
     let mut readable = Files::new();
+    let mut faults = Vec::new();
     for (path, text) in files.iter() {
+        let is_damaged =
+            |line: &str| line.contains(['\0', '\u{fffd}']) && !line.trim_start().starts_with('#');
         if LARGEST < text.len() {
-            let sizes = [("bytes", text.len().to_string()), ("limit", LARGEST.to_string())];
-            remarks.add(&FilePlace::file(path), Code::FileTooLarge, sizes);
-            readable.insert(path, "");
-            continue;
+            faults.push((path, None));
+        } else if let Some(line) = text.lines().position(is_damaged) {
+            faults.push((path, Some(line as u32 + 1)));
         }
-        let strange = |line: &str| line.contains(['\0', '\u{fffd}']);
-        if let Some(line) = text.lines().position(strange) {
-            remarks.add(&FilePlace::file(path).line(line as u32 + 1), Code::NotText, []);
+        readable.insert(path, if LARGEST < text.len() { "" } else { text });
+    }
+    let used =
+        if faults.is_empty() { Default::default() } else { mentioned(&readable, &named.join(" ")) };
+    for (path, line) in faults.into_iter().filter(|(path, _)| used.contains(path)) {
+        let sizes = [
+            ("bytes", files.get(path).map_or(0, str::len).to_string()),
+            ("limit", LARGEST.to_string()),
+        ];
+        match line {
+            Some(line) => remarks.add(&FilePlace::file(path).line(line), Code::NotText, []),
+            None => remarks.add(&FilePlace::file(path), Code::FileTooLarge, sizes),
         }
-        readable.insert(path, text);
     }
     readable
 }

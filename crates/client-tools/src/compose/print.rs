@@ -3,6 +3,7 @@
 //! Texts are compose's own (v2) and are not translated. Pure functions of names and times.
 
 use crate::compose::Reading;
+use crate::compose::host_paths::HOME;
 use crate::compose::remark::Code;
 use crate::shapes::Spec;
 use crate::words::Time;
@@ -11,9 +12,6 @@ use time::{OffsetDateTime, UtcOffset};
 
 /// How wide a terminal is unless somebody says otherwise: columns.
 pub const COLUMNS: usize = 119;
-
-/// Where projects lie on the learner's machine, which is not simulated.
-const HOME: &str = "/home/slotlab";
 
 /// What turns in front of a row that is being worked on: a step each tenth of a second.
 const SPINNER: [char; 10] = ['⠋', '⠙', '⠹', '⠸', '⠼', '⠴', '⠦', '⠧', '⠇', '⠏'];

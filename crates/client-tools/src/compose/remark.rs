@@ -41,6 +41,11 @@ pub struct Remark {
 }
 
 impl Remark {
+    /// The value of an argument.
+    pub(super) fn arg(&self, name: &str) -> Option<&str> {
+        self.args.iter().find(|(key, _)| *key == name).map(|(_, value)| value.as_str())
+    }
+
     /// How grave it is.
     pub fn severity(&self) -> Severity {
         self.code.severity()
@@ -67,6 +72,19 @@ impl Remarks {
     /// A text with a mistake in every line must not become a list that nobody can read.
     const MOST: usize = 200;
 
+    /// What these say has one cause and one fix, however many services meet it.
+    const ONE_CAUSE: [Code; 9] = [
+        Code::UnknownImage,
+        Code::CommandNotUnderstood,
+        Code::ConfigMissing,
+        Code::ConfigNotMounted,
+        Code::SourceMissing,
+        Code::EnvFileMissing,
+        Code::VariableMissing,
+        Code::PathOutside,
+        Code::PathGuessed,
+    ];
+
     /// Adds one, unless it was said already.
     pub fn add<const N: usize>(
         &mut self,
@@ -75,7 +93,11 @@ impl Remarks {
         args: [(&'static str, String); N],
     ) {
         let remark = Remark { at: at.clone(), code, args: args.into() };
-        if self.0.len() < Remarks::MOST && !self.0.contains(&remark) {
+        let is_same = |other: &Remark| {
+            let is_one_cause = other.at == remark.at || Remarks::ONE_CAUSE.contains(&code);
+            other.code == code && other.args == remark.args && is_one_cause
+        };
+        if self.0.len() < Remarks::MOST && !self.0.iter().any(is_same) {
             self.0.push(remark);
         }
     }
@@ -90,6 +112,15 @@ impl Remarks {
             self.add(at, code, args);
         }
     }
+    /// Replaces each remark by the one that `precise` makes of it, or drops it.
+    pub(super) fn refine(&mut self, mut precise: impl FnMut(Remark) -> Option<Remark>) {
+        for remark in std::mem::take(&mut self.0).into_iter().filter_map(&mut precise) {
+            if !self.0.contains(&remark) {
+                self.0.push(remark);
+            }
+        }
+    }
+
     /// Whether one about this file as a whole was added.
     pub fn about(&self, file: &str) -> bool {
         self.0.iter().any(|remark| remark.at == FilePlace::file(file))
@@ -133,6 +164,14 @@ codes! {
     FileTooLarge = Error "file-too-large";
     /// Bytes that are no text.
     NotText = Error "not-text";
+    /// `character`: an invisible one, or `utf16`, that makes a line unreadable.
+    InvisibleCharacter = Error "invisible-character";
+    /// `encoding`: Compose does not read it.
+    EncodingRefused = Error "encoding-refused";
+    /// A Markdown fence was copied with the file.
+    YamlFence = Error "yaml-fence";
+    /// The first line has lost the indentation that the others have.
+    YamlFirstLine = Error "yaml-first-line";
     /// `text`: the parser's words.
     YamlBroken = Error "yaml-broken";
     /// YAML is never indented by tabs.
@@ -145,7 +184,7 @@ codes! {
     DuplicateKey = Error "duplicate-key";
     /// `key`, `wanted`: mapping, list, text, number.
     WrongType = Error "wrong-type";
-    /// Only the first document of the file is read.
+    /// Not reported: the documents of a file are merged.
     SeveralDocuments = Warning "several-documents";
 
     // -- variables
@@ -167,6 +206,10 @@ codes! {
     SourceMissing = Error "source-missing";
     /// `name`: a file that includes, or a service that extends, itself in the end.
     SourceCircle = Error "source-circle";
+    /// `path`: outside of the project, so that its content is not known.
+    PathOutside = Warning "path-outside";
+    /// `path`, `file`: an absolute path, and the project's file that is used for it.
+    PathGuessed = Hint "path-guessed";
     /// `service`, `file`: it extends a service that is not there.
     ExtendsMissing = Error "extends-missing";
     /// `name`: no name for a project.
@@ -259,6 +302,12 @@ codes! {
     ScriptSpent = Warning "script-spent";
     /// `service`: the shell ends, and the servers in its background with it.
     ShellEnds = Warning "shell-ends";
+    /// A script with CRLF line ends is run.
+    ScriptLineEnds = Error "script-line-ends";
+    /// `sign`: Compose drops a command's text from there on.
+    CommandCut = Warning "command-cut";
+    /// A server listens with TLS.
+    Tls = Warning "tls";
     /// `path`, `file`: mounted from a file that is not in the project.
     ConfigMissing = Error "config-missing";
     /// `path`: nothing is mounted there.

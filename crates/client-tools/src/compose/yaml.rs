@@ -9,7 +9,7 @@ mod margin;
 
 use super::remark::{Code, FilePlace, Remarks};
 use margin::Moved;
-use saphyr_parser::{Event, Parser, ScalarStyle, ScanError, Span, StrInput};
+use saphyr_parser::{Event, Parser, ScalarStyle, ScanError, Span, StrInput, Tag};
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
@@ -24,6 +24,29 @@ const WEIGHT: usize = 200_000;
 pub(super) struct YamlValue {
     pub(super) at: FilePlace,
     pub(super) kind: YamlKind,
+    pub(super) style: YamlStyle,
+}
+
+/// What a value's tag or quotes say about it.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub(super) enum YamlStyle {
+    Normal,
+    /// Unquoted, and without variables: it may be a number.
+    Plain,
+    /// `!reset`: removes the value of an earlier file.
+    Reset,
+    /// `!override`: replaces the value of an earlier file.
+    Override,
+}
+
+impl YamlStyle {
+    fn of(tag: Option<&Tag>) -> Option<YamlStyle> {
+        match tag.filter(|tag| tag.handle == "!")?.suffix.as_str() {
+            "reset" => Some(YamlStyle::Reset),
+            "override" => Some(YamlStyle::Override),
+            _ => None,
+        }
+    }
 }
 
 /// What a value is.
@@ -43,27 +66,24 @@ pub(super) struct YamlEntry {
     pub(super) value: YamlValue,
 }
 
-/// Reads the first document of `text`. `say` is asked for the final text of every scalar that is
+/// Reads the documents of `text`; none if one is broken. `say` is asked for the final text of every scalar that is
 /// not a key (variables are put in there).
 pub(super) fn read(
     file: &Arc<str>,
     text: &str,
     remarks: &mut Remarks,
     say: &mut dyn FnMut(&str, &FilePlace, &mut Remarks) -> String,
-) -> Option<YamlValue> {
+) -> Vec<YamlValue> {
     let moved = margin::moved(text);
     let (open, anchors) = (Vec::new(), BTreeMap::new());
     let mut builder = Builder { file, remarks, say, open, anchors, moved: &moved };
     let mut parser = Parser::new_from_str(&moved.text);
-    let document = builder.document(&mut parser);
-    match document {
-        Ok(value) => value,
-        Err(Stop::Remarked) => None,
-        Err(Stop::Broken(error)) => {
+    builder.documents(&mut parser).unwrap_or_else(|stop| {
+        if let Stop::Broken(error) = stop {
             report(file, text, &error, &moved, remarks);
-            None
         }
-    }
+        Vec::new()
+    })
 }
 
 /// A tab in the indentation is the usual reason, and the parser's words hide it.
@@ -97,6 +117,7 @@ struct Frame {
     at: FilePlace,
     anchor: usize,
     weight: usize,
+    style: YamlStyle,
     shape: Shape,
 }
 
@@ -123,37 +144,35 @@ struct Builder<'a> {
 }
 
 impl Builder<'_> {
-    fn document(
-        &mut self,
-        parser: &mut Parser<'_, StrInput<'_>>,
-    ) -> Result<Option<YamlValue>, Stop> {
-        let mut root = None;
+    fn documents(&mut self, parser: &mut Parser<'_, StrInput<'_>>) -> Result<Vec<YamlValue>, Stop> {
+        let mut roots: Vec<YamlValue> = Vec::new();
         while let Some(next) = parser.next_event() {
             let (event, span) = next.map_err(Stop::Broken)?;
-            if root.is_some() && matches!(event, Event::DocumentStart(_)) {
-                let at = self.place(span);
-                self.remarks.add(&at, Code::SeveralDocuments, []);
-                break;
-            }
-            if let Some(value) = self.event(event, span)? {
-                root = Some(value);
-            }
+            let root = self.event(event, span)?;
+            roots.extend(
+                root.filter(|root| roots.is_empty() || !matches!(root.kind, YamlKind::Null)),
+            );
         }
-        Ok(root)
+        Ok(roots)
     }
 
     /// Takes one event; the root value when it closes that.
     fn event(&mut self, event: Event<'_>, span: Span) -> Result<Option<YamlValue>, Stop> {
         let at = self.place(span);
         match event {
-            Event::Scalar(text, style, anchor, _) => {
-                let value = self.scalar(&text, style, at);
+            Event::Scalar(text, style, anchor, tag) => {
+                let mut value = self.scalar(&text, style, at);
+                if tag.is_some() {
+                    value.style = YamlStyle::of(tag.as_deref()).unwrap_or(YamlStyle::Normal);
+                }
                 self.complete(value, anchor, 1)
             }
-            Event::SequenceStart(anchor, _) => self.enter(at, anchor, Shape::List(Vec::new())),
-            Event::MappingStart(anchor, _) => {
+            Event::SequenceStart(anchor, tag) => {
+                self.enter(at, anchor, tag.as_deref(), Shape::List(Vec::new()))
+            }
+            Event::MappingStart(anchor, tag) => {
                 let (entries, index) = (Vec::new(), BTreeMap::new());
-                self.enter(at, anchor, Shape::Map { entries, index, key: None })
+                self.enter(at, anchor, tag.as_deref(), Shape::Map { entries, index, key: None })
             }
             Event::SequenceEnd | Event::MappingEnd => self.leave(),
             Event::Alias(anchor) => self.alias(anchor, at),
@@ -177,7 +196,8 @@ impl Builder<'_> {
             _ if self.expects_key() => YamlKind::Scalar(text.into()),
             _ => YamlKind::Scalar((self.say)(text, &at, self.remarks).into()),
         };
-        YamlValue { at, kind }
+        let style = if plain && !text.contains('$') { YamlStyle::Plain } else { YamlStyle::Normal };
+        YamlValue { at, kind, style }
     }
 
     fn expects_key(&self) -> bool {
@@ -188,13 +208,15 @@ impl Builder<'_> {
         &mut self,
         at: FilePlace,
         anchor: usize,
+        tag: Option<&Tag>,
         shape: Shape,
     ) -> Result<Option<YamlValue>, Stop> {
         if self.open.len() == DEPTH {
             self.remarks.add(&at, Code::YamlTooDeep, [("limit", DEPTH.to_string())]);
             return Err(Stop::Remarked);
         }
-        self.open.push(Frame { at, anchor, weight: 1, shape });
+        let style = YamlStyle::of(tag).unwrap_or(YamlStyle::Normal);
+        self.open.push(Frame { at, anchor, weight: 1, style, shape });
         Ok(None)
     }
 
@@ -204,7 +226,11 @@ impl Builder<'_> {
             Shape::List(values) => YamlKind::List(values.into()),
             Shape::Map { entries, index, .. } => YamlKind::Map(merged(entries, &index).into()),
         };
-        self.complete(YamlValue { at: frame.at, kind }, frame.anchor, frame.weight)
+        self.complete(
+            YamlValue { at: frame.at, kind, style: frame.style },
+            frame.anchor,
+            frame.weight,
+        )
     }
 
     /// An anchor that is not complete is its own alias's inside: it never ends.
@@ -232,6 +258,7 @@ impl Builder<'_> {
             return Err(Stop::Remarked);
         }
         match &mut frame.shape {
+            Shape::List(_) if value.style == YamlStyle::Reset => {}
             Shape::List(values) => values.push(value),
             Shape::Map { entries, index, key } => match key.take() {
                 None => *key = Some(self.remarks.key(value)),

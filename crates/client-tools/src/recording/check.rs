@@ -43,7 +43,8 @@ impl Recording {
         if LONGEST_US < self.at.max(self.zero) {
             return Err(Flaw::TooLong { days: LONGEST_DAYS });
         }
-        if self.spec.servers().next().is_none() {
+        // An empty lab has no containers at all: its servers are started from the shell.
+        if self.spec.servers().next().is_none() && !self.spec.containers.is_empty() {
             return Err(Flaw::NoServers);
         }
         self.spec.check().map_err(Flaw::Impossible)?;

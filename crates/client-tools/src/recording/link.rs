@@ -3,7 +3,7 @@
 //! `#run=1.` and then the JSON, packed by zlib, in the letters of base64url. What stands behind the `#`
 //! is never sent to a server, and zlib's checksum finds a link that lost or changed a letter. The number
 //! is the link's version. In version 2, `"lab": [name, revision]` stands for the spec of a built-in lab.
-//! The JSON has a version of its own, `"version"`, which is 1 when absent.
+//! The JSON has a version of its own, `"version"`, which is 1 when absent. Version 2 has shell scripts among its actions.
 //!
 //! Invariant: reading is total. Whatever the text, the answer is a recording that has passed
 //! [`Recording::check`], or a [`Flaw`]; what it takes is bounded by [`MOST_JSON`] and [`MOST_ACTIONS`].
@@ -32,14 +32,20 @@ pub const MAX_CHAT_LINK: usize = 2_000;
 /// The newest version of run links that this build reads.
 pub const LINK_VERSION: u32 = 2;
 /// The newest version of a recording's JSON that this build reads.
-const JSON_VERSION: u32 = 1;
+const JSON_VERSION: u32 = 2;
 /// How hard zlib tries, of 10: beyond this it takes longer and saves less than one in a hundred.
 const EFFORT: u8 = 7;
 
 impl Recording {
     /// As a file has it.
     pub fn to_json(&self) -> String {
-        serde_json::to_string(self).unwrap_or_default()
+        let json = serde_json::to_string(self).unwrap_or_default();
+        match json.strip_suffix('}') {
+            Some(fields) if self.actions.iter().any(|(_, action)| action.uses_terminal_shell()) => {
+                format!(r#"{fields},"version":2}}"#)
+            }
+            _ => json,
+        }
     }
     /// The end of an address: what follows the page's own, from the `#` on. Version 1, with the whole spec.
     pub fn to_link(&self) -> String {

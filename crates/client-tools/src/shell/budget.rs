@@ -4,6 +4,8 @@ use super::tape::{ShellFlow, ShellStop};
 
 /// A script may do so much, in commands and in pieces of text.
 pub(super) const MOST: u64 = 50_000;
+/// A typed line may do this much more for each wait.
+pub(super) const STEPS_PER_WAIT: u64 = 200;
 /// The longest text that it can pay for. What multiplies a text stops when that is longer, and its bill ends the script.
 pub(super) const LONGEST: usize = MOST as usize * 64;
 /// So many commands, programs and tests may be open, of whatever kind: the page's stack is one megabyte.

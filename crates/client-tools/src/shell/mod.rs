@@ -12,6 +12,9 @@ mod awk;
 mod braces;
 mod budget;
 mod date;
+mod interactive;
+mod launchers;
+mod listing;
 mod number;
 mod own;
 mod parse;
@@ -22,23 +25,31 @@ mod programs;
 mod regex;
 mod run;
 mod sed;
+mod session;
 mod state;
 mod syntax;
 mod tape;
 mod test;
 mod text;
 mod tools;
+mod wrappers;
 
+#[doc(hidden)]
+pub use interactive::{NOTE_PREFIX, not_simulated, note};
 pub use programs::program;
+#[doc(hidden)]
+pub use session::{ProgramCall, ShellSession, is_incomplete, literal_command};
 pub use tape::{Syscall, SyscallResult};
 pub use tools::is_program;
 
 use crate::shapes::start::Start;
-use crate::words::order::Gather;
-use state::{ShellState, Target, Variable};
-use std::collections::{BTreeMap, BTreeSet};
+use state::ShellState;
+use std::collections::BTreeMap;
 use std::sync::Arc;
 use tape::{ShellStop, ShellTape};
+
+/// With this variable a script's carriage returns are characters, as in a real shell. Specs without it ignore them.
+pub(crate) const KEEP_CR: &str = "SLOTLAB_KEEP_CR";
 
 /// Why a script does not go on by itself.
 #[derive(Clone, PartialEq, Eq, Debug)]
@@ -59,56 +70,61 @@ pub struct ScriptRun {
     tape: ShellTape,
     /// Whether its answers are guesses.
     guesses: bool,
-    /// The files when it last stopped.
-    files: Arc<BTreeMap<String, Arc<str>>>,
+    /// Its state when it last stopped.
+    last: ShellSession,
+    /// Whether it is a line of a [`ShellSession`].
+    interactive: bool,
+    /// How many steps it may take.
+    max_steps: u64,
 }
 
 impl ScriptRun {
     /// What a container starts with.
     pub fn new(start: Start) -> ScriptRun {
-        let exported = |value: &String| Variable { values: vec![value.clone()], exported: true };
-        let mut variables: BTreeMap<String, Variable> =
-            start.variables.iter().map(|(name, value)| (name.clone(), exported(value))).gather();
-        variables.entry("HOSTNAME".into()).or_insert_with(|| exported(&start.hostname));
-        let files: BTreeMap<String, Arc<str>> = start
-            .files
-            .iter()
-            .map(|(path, text)| (path.clone(), Arc::from(text.as_str())))
-            .gather();
-        let folders =
-            ["/data", "/tmp", "/etc", "/usr/local/bin", "/var/lib", "/root", "/opt", "/run"];
-        let folders: BTreeSet<String> =
-            folders.iter().map(|path| (*path).to_owned()).chain([start.folder.clone()]).gather();
-        let files = Arc::new(files);
-        let first = ShellState {
-            variables: Arc::new(variables),
-            functions: Arc::default(),
-            args: Arc::new(vec!["sh".into()]),
-            files: files.clone(),
-            folders: Arc::new(folders),
-            folder: start.folder.clone(),
-            status: 0,
-            out: Target::Shown { error: false },
-            err: Target::Shown { error: true },
-            input: start.input.as_str().into(),
-            caught: Vec::new(),
-            shown: 0,
-            entered: 0,
-            steps: 0,
-            calls: 0,
-            bash: false,
-            stops_at_errors: false,
-            tested: false,
-            background: false,
-            servers: 0,
-        };
+        let first = ShellState::new(&start);
         ScriptRun {
             start: Arc::new(start),
+            last: ShellSession::of(&first),
             first,
             tape: ShellTape::default(),
             guesses: false,
-            files,
+            interactive: false,
+            max_steps: budget::MOST,
         }
+    }
+
+    /// Runs `start.argv` in a session; `["eval", line]` runs a typed line. Without `input` it reads the terminal.
+    #[doc(hidden)]
+    pub fn in_session(session: &ShellSession, start: Start, input: Option<&str>) -> ScriptRun {
+        let mut run =
+            ScriptRun { interactive: true, last: session.clone(), ..ScriptRun::new(start) };
+        session.restore(&mut run.first);
+        (run.first.bash, run.first.reads_terminal) = (true, input.is_none());
+        run.first.input = input.unwrap_or_default().into();
+        run
+    }
+
+    /// The program that [`Syscall::Unknown`] asks for.
+    #[doc(hidden)]
+    pub fn call(&self) -> &ProgramCall {
+        &self.tape.call
+    }
+
+    /// Its state when it last stopped.
+    #[doc(hidden)]
+    pub fn session(&self) -> &ShellSession {
+        &self.last
+    }
+
+    /// Allows more steps. Call it when time has passed, so that a loop which waits can run for ever.
+    #[doc(hidden)]
+    pub fn extend_budget(&mut self) {
+        self.max_steps += budget::STEPS_PER_WAIT;
+    }
+
+    /// The scripts with CRLF line ends that it has run.
+    pub(crate) fn crlf_scripts(&self) -> &[String] {
+        &self.tape.crlf_scripts
     }
     /// The same, for somebody who answers with guesses: loops that wait end in time.
     #[must_use]
@@ -129,10 +145,12 @@ impl ScriptRun {
             start: &self.start,
             guesses: self.guesses,
             open: 0,
+            interactive: self.interactive,
+            max_steps: self.max_steps,
         };
         let stop = shell.call(&self.start.argv);
         let status = shell.state.status;
-        self.files = shell.state.files;
+        self.last = ShellSession::of(&shell.state);
         match stop {
             Err(ShellStop::Ask(ask)) => Pause::Ask(ask),
             Err(ShellStop::Spent) => Pause::Spent,
@@ -146,6 +164,6 @@ impl ScriptRun {
     }
     /// All files as it has left them so far, by path.
     pub fn files(&self) -> &BTreeMap<String, Arc<str>> {
-        &self.files
+        self.last.files()
     }
 }

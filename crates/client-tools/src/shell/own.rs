@@ -54,6 +54,9 @@ impl Shell<'_> {
             }
             "." | "source" => return self.source(words).map(Some),
             "export" | "readonly" | "local" | "declare" | "typeset" => {
+                if name == "local" {
+                    self.hide(words);
+                }
                 self.declare(name == "export", words)?;
                 0
             }
@@ -82,6 +85,7 @@ impl Shell<'_> {
                 }
                 i32::from(value == 0)
             }
+            "read" if self.state.reads_terminal => self.read_terminal(words)?,
             "read" => self.read_line(words)?,
             "mapfile" | "readarray" => {
                 let input = std::mem::replace(&mut self.state.input, "".into());
@@ -137,15 +141,30 @@ impl Shell<'_> {
             return if self.state.bash { Ok(1) } else { Err(ShellStop::Exit(2)) };
         };
         self.state.status = 0;
+        let text = self.script_text(path, &text);
         match self.here(&text) {
             Err(ShellStop::Return(code)) => Ok(code),
             other => other.map(|()| self.state.status),
         }
     }
 
+    /// Remembers the outer values of local variables.
+    fn hide(&mut self, words: &[String]) {
+        for name in
+            words.iter().filter_map(|word| word.split('=').next()).filter(|name| is_name(name))
+        {
+            let outer = self.state.variables.get(name).cloned();
+            self.state.hidden.push((name.to_owned(), outer));
+        }
+    }
+
     /// `export A=b C`
     fn declare(&mut self, exports: bool, words: &[String]) -> ShellFlow<()> {
         let exports = exports || words.iter().any(|word| word == "-x");
+        if self.interactive && words.iter().any(|word| word == "-A") {
+            self.not_simulated("declare -A")?;
+            return Err(ShellStop::Exit(self.state.status));
+        }
         if exports && words.is_empty() {
             return self.call(&["env".to_owned()]);
         }
@@ -184,6 +203,9 @@ impl Shell<'_> {
                     if errors {
                         self.state.stops_at_errors = on;
                     }
+                    if named && rest.first().is_some_and(|option| option == "pipefail") {
+                        self.state.pipefail = on;
+                    }
                     words = if named { rest.get(1..).unwrap_or_default() } else { rest };
                     if words.is_empty() {
                         return;
@@ -197,7 +219,7 @@ impl Shell<'_> {
     }
 
     /// `read -r a b`: a line of the input, its last name taking the rest.
-    fn read_line(&mut self, words: &[String]) -> ShellFlow<i32> {
+    pub(super) fn read_line(&mut self, words: &[String]) -> ShellFlow<i32> {
         let (mut names, mut array) = (Vec::new(), false);
         let mut words = words.iter();
         while let Some(word) = words.next() {

@@ -1,7 +1,7 @@
 //! From words and operators to commands.
 //!
 //! What POSIX and the usual parts of bash have: lists, pipelines, compound commands, functions, arrays,
-//! redirections. Absent: `select`, `coproc`, process substitution. A script with one of them, or one that is
+//! redirections. Absent: `select`, `coproc`, `>(...)`. A script with one of them, or one that is
 //! broken, is an error as a whole, as it is for a real shell.
 
 mod lex;
@@ -22,6 +22,14 @@ type Read<T> = Result<T, Broken>;
 /// Reads a script.
 pub(super) fn parse(text: &str) -> Read<CommandList> {
     parse_at(text, 0)
+}
+
+/// Whether more lines could complete a script.
+pub(super) fn ends_early(text: &str) -> bool {
+    // An error in the last word is found before these characters, and one at the end of the text after them.
+    let mut lexer = Lexer::new(&format!("{text}\n\n "));
+    let is_broken = Parser { lexer: &mut lexer, ahead: None }.list(&[]).is_err();
+    lexer.is_unfinished || is_broken && lexer.text.len() <= lexer.at
 }
 
 /// Reads a script that stands so deep in another one.

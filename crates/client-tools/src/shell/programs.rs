@@ -2,6 +2,8 @@
 
 use super::parse;
 use super::run::{DEEPEST, Shell};
+use super::session::ProgramCall;
+use super::state::Target;
 use super::tape::{ShellFlow, ShellStop, Syscall, SyscallResult};
 use std::sync::Arc;
 
@@ -95,10 +97,18 @@ impl Shell<'_> {
             self.state.status = status;
             return Ok(());
         }
-        if let Some(path) = self.find(name) {
+        if let Some(path) =
+            self.find(name).filter(|_| !super::launchers::is_replaced(program(name)))
+        {
             return self.script(&path, words);
         }
         let name = program(name);
+        if self.interactive && self.run_interactive(name, argv)? {
+            return Ok(());
+        }
+        if self.launch(name, words)? {
+            return Ok(());
+        }
         if let Some((_, own)) = WRAPPERS.iter().find(|(wrapper, _)| *wrapper == name) {
             let start = words.iter().take_while(|word| word.starts_with('-')).count();
             let inner = words.get(start + own..).unwrap_or_default();
@@ -115,7 +125,7 @@ impl Shell<'_> {
             _ if SILENT.contains(&name) => 0,
             _ => match self.tool(name, words)? {
                 Some(status) => status,
-                None => return self.unknown(name),
+                None => return self.external(name, argv),
             },
         };
         self.state.status = status;
@@ -124,9 +134,62 @@ impl Shell<'_> {
 
     /// A program that is not known here.
     pub(super) fn unknown(&mut self, name: &str) -> ShellFlow<()> {
-        self.ask(Syscall::Unknown(name.to_owned()))?;
+        self.external(name, &[name.to_owned()])
+    }
+
+    /// Leaves a program to the caller. A container's script takes it for done.
+    pub(super) fn external(&mut self, name: &str, argv: &[String]) -> ShellFlow<()> {
+        if name.contains('\r') {
+            return self.fail(127, &format!("sh: {name}: not found\n"));
+        }
+        let is_shown = |target: &Target| matches!(target, Target::Shown { .. });
+        let answer = self.ask(Syscall::Unknown(name.to_owned())).inspect_err(|_| {
+            self.tape.call = ProgramCall {
+                argv: argv.to_vec(),
+                input: (!self.state.reads_terminal).then(|| self.state.input.to_string()),
+                shown: [is_shown(&self.state.out), is_shown(&self.state.err)],
+                variables: self.state.environment(),
+                background: self.state.background,
+                folder: self.state.folder.clone(),
+            };
+        })?;
         self.state.status = 0;
+        if let SyscallResult::Ended { code, out, err } = answer {
+            self.out(&out)?;
+            self.err(&err)?;
+            self.state.status = code;
+        }
         Ok(())
+    }
+
+    /// Prints an error and sets the exit status.
+    pub(super) fn fail(&mut self, status: i32, message: &str) -> ShellFlow<()> {
+        self.err(message)?;
+        self.state.status = status;
+        Ok(())
+    }
+
+    /// A script's text as the parser gets it.
+    pub(super) fn script_text(&mut self, path: &str, text: &str) -> String {
+        if !text.contains("\r\n") || !self.start.variables.contains_key(super::KEEP_CR) {
+            return text.replace("\r\n", "\n");
+        }
+        let path = self.state.whole(path);
+        if !self.tape.crlf_scripts.contains(&path) {
+            self.tape.crlf_scripts.push(path);
+        }
+        text.to_owned()
+    }
+
+    /// A script that cannot be parsed: broken, or with syntax that is not known here.
+    fn unreadable(&mut self, name: &str, text: &str) -> ShellFlow<()> {
+        if text.contains('\r') {
+            return self.fail(2, &format!("{name}: Syntax error: word unexpected\n"));
+        }
+        if self.interactive {
+            return self.fail(2, &super::interactive::note("shell-note-syntax", &[]));
+        }
+        self.unknown(name)
     }
 
     /// The whole path of a script that is called by its name.
@@ -145,21 +208,28 @@ impl Shell<'_> {
     /// Whether there is something of this name.
     pub(super) fn is_known(&self, name: &str) -> bool {
         let is_tool = super::tools::NAMES.contains(&name) || SILENT.contains(&name);
-        let is_other =
-            ["redis-cli", "redis-server", "sh", "bash", "env", "xargs"].contains(&program(name));
+        let is_other = ["redis-cli", "redis-server", "sh", "bash", "env", "xargs"]
+            .contains(&program(name))
+            || self.interactive && ["docker", "docker-compose"].contains(&name);
         is_tool || is_other || self.find(name).is_some() || self.state.functions.contains_key(name)
     }
 
     /// Runs a script as a program of its own.
     fn script(&mut self, path: &str, words: &[String]) -> ShellFlow<()> {
         let text = self.state.read(path).unwrap_or_default();
-        let first = text.lines().next().unwrap_or_default();
+        let text = self.script_text(path, &text);
+        let first = text.split('\n').next().unwrap_or_default();
+        if first.starts_with("#!") && first.ends_with('\r') {
+            return self.fail(1, &format!("exec {path}: no such file or directory\n"));
+        }
         let interpreter = first.strip_prefix("#!").map(str::trim).unwrap_or("/bin/sh");
         let name = interpreter
             .split_whitespace()
             .map(program)
             .rfind(|word| *word != "env" && !word.starts_with('-'));
-        let name = name.unwrap_or("sh").to_owned();
+        // A script without `#!` is run by the shell that calls it.
+        let inherits = self.interactive && !first.starts_with("#!");
+        let name = if inherits { "bash" } else { name.unwrap_or("sh") }.to_owned();
         if !["sh", "bash", "ash", "dash", "zsh"].contains(&name.as_str()) {
             return self.unknown(path);
         }
@@ -183,6 +253,9 @@ impl Shell<'_> {
         }
         let rest = words.get(at..).unwrap_or_default();
         let Some((first, more)) = rest.split_first() else {
+            if self.state.reads_terminal {
+                return self.read_eval_loop();
+            }
             let text = std::mem::replace(&mut self.state.input, "".into());
             return self.run_text(&text, name, vec![name.into()], stops);
         };
@@ -195,6 +268,7 @@ impl Shell<'_> {
             self.state.status = 127;
             return Ok(());
         };
+        let text = self.script_text(first, &text);
         self.run_text(&text, name, rest.to_vec(), stops)
     }
 
@@ -211,12 +285,15 @@ impl Shell<'_> {
             return Err(ShellStop::Spent);
         }
         let Ok(list) = parse::parse(text) else {
-            return self.unknown(args.first().map_or(shell, String::as_str));
+            return self.unreadable(args.first().map_or(shell, String::as_str), text);
         };
         self.state.calls += 1;
         self.apart(|inner| {
             inner.state.args = Arc::new(args);
-            inner.state.bash = shell == "bash" || shell == "zsh";
+            // Posts are written on machines whose `sh` is bash, too.
+            inner.state.bash = shell == "bash"
+                || shell == "zsh"
+                || inner.interactive && inner.start.hostname == "localhost";
             inner.state.stops_at_errors = stops;
             inner.state.tested = false;
             inner.list(&list)
@@ -231,7 +308,7 @@ impl Shell<'_> {
         if DEEPEST < self.state.calls {
             return Err(ShellStop::Spent);
         }
-        let Ok(list) = parse::parse(text) else { return self.unknown("eval") };
+        let Ok(list) = parse::parse(text) else { return self.unreadable("eval", text) };
         self.state.calls += 1;
         let result = self.list(&list);
         self.state.calls -= 1;
@@ -239,8 +316,7 @@ impl Shell<'_> {
     }
 
     fn redis_cli(&mut self, words: &[String]) -> ShellFlow<()> {
-        let is_shown =
-            |target: &super::state::Target| matches!(target, super::state::Target::Shown { .. });
+        let is_shown = |target: &Target| matches!(target, Target::Shown { .. });
         let shown = [is_shown(&self.state.out), is_shown(&self.state.err)];
         let password = self.state.environment().remove("REDISCLI_AUTH");
         let input = self.state.input.to_string();
@@ -273,75 +349,6 @@ impl Shell<'_> {
         self.ask(Syscall::Serve { argv, folder, background })?;
         self.state.servers += 1;
         self.state.status = 0;
-        Ok(())
-    }
-
-    /// `env A=b program words`
-    fn with_environment(&mut self, words: &[String]) -> ShellFlow<()> {
-        let before = self.state.variables.clone();
-        let mut words = words;
-        while let [first, rest @ ..] = words {
-            match first.split_once('=') {
-                Some((name, value)) if parse::is_name(name) => {
-                    self.state.set(name, value.to_owned());
-                    self.state.export(name);
-                }
-                _ if first.starts_with('-') => {}
-                _ => break,
-            }
-            words = rest;
-        }
-        if words.is_empty() {
-            let all = self.state.environment().into_iter();
-            let text: String = all.map(|(name, value)| format!("{name}={value}\n")).collect();
-            self.out(&text)?;
-            self.state.status = 0;
-        } else {
-            self.call(words)?;
-        }
-        self.state.variables = before;
-        Ok(())
-    }
-
-    /// `xargs [-n 1] [-I{}] program words`
-    fn xargs(&mut self, words: &[String]) -> ShellFlow<()> {
-        let input = std::mem::replace(&mut self.state.input, "".into());
-        let (mut at, mut each, mut mark) = (0, usize::MAX, None);
-        while let Some(flag) = words.get(at).filter(|word| word.starts_with('-')) {
-            at += 1;
-            let value = |from: usize| flag.get(from..).filter(|value| !value.is_empty());
-            if flag.starts_with("-n") || flag.starts_with("-I") {
-                let value = value(2).map(str::to_owned).or_else(|| {
-                    at += 1;
-                    words.get(at - 1).cloned()
-                });
-                let value = value.unwrap_or_default();
-                if flag.starts_with("-n") {
-                    each = value.parse().unwrap_or(1)
-                } else {
-                    mark = Some(value)
-                }
-            }
-        }
-        let mut command = words.get(at..).unwrap_or_default().to_vec();
-        if command.is_empty() {
-            command.push("echo".into());
-        }
-        if let Some(mark) = mark {
-            let marks: usize = command.iter().map(|word| word.matches(&mark).count()).sum();
-            for line in input.lines() {
-                self.spend(1 + marks.saturating_mul(line.len()) / 64)?;
-                let filled: Vec<String> =
-                    command.iter().map(|word| word.replace(&mark, line)).collect();
-                self.call(&filled)?;
-            }
-            return Ok(());
-        }
-        let items: Vec<String> = input.split_whitespace().map(str::to_owned).collect();
-        for some in items.chunks(each.clamp(1, items.len().max(1))) {
-            self.spend(command.len())?;
-            self.call(&[command.as_slice(), some].concat())?;
-        }
         Ok(())
     }
 }

@@ -4,14 +4,14 @@
 //! Only servers go on while others run.
 
 mod expand;
+mod streams;
 
-use super::budget::{MOST, MOST_OPEN};
+use super::budget::MOST_OPEN;
 use super::number;
 use super::pattern::Glob;
-use super::state::{ShellState, Target, Variable};
+use super::state::{ShellState, Variable};
 use super::syntax::{
-    AndOrList, Assign, AssignedValue, CommandKind, CommandList, Connector, Pipeline, Redirect,
-    RedirectKind, ShellCommand,
+    AndOrList, Assign, AssignedValue, CommandKind, CommandList, Connector, Pipeline, ShellCommand,
 };
 use super::tape::{ShellFlow, ShellStop, ShellTape, Syscall, SyscallResult};
 use crate::shapes::start::Start;
@@ -31,6 +31,9 @@ pub(super) struct Shell<'a> {
     pub(super) guesses: bool,
     /// How deep it is: see [`Shell::deeper`].
     pub(super) open: u32,
+    /// Whether it runs a typed line.
+    pub(super) interactive: bool,
+    pub(super) max_steps: u64,
 }
 
 impl Shell<'_> {
@@ -40,7 +43,7 @@ impl Shell<'_> {
     /// Counts what is done.
     pub(super) fn spend(&mut self, steps: usize) -> ShellFlow<()> {
         self.state.steps += steps as u64;
-        if self.state.steps < MOST { Ok(()) } else { Err(ShellStop::Spent) }
+        if self.state.steps < self.max_steps { Ok(()) } else { Err(ShellStop::Spent) }
     }
     /// Works with a pattern, and pays for it.
     pub(super) fn matching<T>(
@@ -114,17 +117,24 @@ impl Shell<'_> {
 
     fn pipeline(&mut self, pipeline: &Pipeline) -> ShellFlow<()> {
         let Some((last, before)) = pipeline.commands.split_last() else { return Ok(()) };
-        let input = self.state.input.clone();
+        let (input, reads_terminal) = (self.state.input.clone(), self.state.reads_terminal);
+        let mut failure = 0;
         for command in before {
             let text = self.catch(|shell| shell.apart(|shell| shell.command(command)))?;
-            self.state.input = text.into();
+            (self.state.input, self.state.reads_terminal) = (text.into(), false);
+            if self.state.pipefail && self.state.status != 0 {
+                failure = self.state.status;
+            }
         }
         match before {
             [] => self.command(last)?,
             _ => {
                 self.apart(|shell| shell.command(last))?;
-                self.state.input = input;
+                (self.state.input, self.state.reads_terminal) = (input, reads_terminal);
             }
+        }
+        if self.state.status == 0 {
+            self.state.status = failure;
         }
         if pipeline.negated {
             self.state.status = i32::from(self.state.status == 0);
@@ -145,135 +155,13 @@ impl Shell<'_> {
         state.stops_at_errors = before.stops_at_errors;
         state.tested = before.tested;
         state.bash = before.bash;
+        state.pipefail = before.pipefail;
         match result {
             Err(ShellStop::Exit(code) | ShellStop::Return(code)) => state.status = code,
             Err(ShellStop::Break(_) | ShellStop::Continue(_)) => {}
             other => return other,
         }
         Ok(())
-    }
-
-    /// What something prints.
-    pub(super) fn catch(
-        &mut self,
-        run: impl FnOnce(&mut Self) -> ShellFlow<()>,
-    ) -> ShellFlow<String> {
-        let place = Target::Caught(self.state.caught.len());
-        let before = std::mem::replace(&mut self.state.out, place);
-        self.state.caught.push(String::new());
-        run(self)?;
-        self.state.out = before;
-        Ok(self.state.caught.pop().unwrap_or_default())
-    }
-
-    /// Prints to standard output.
-    pub(super) fn out(&mut self, text: &str) -> ShellFlow<()> {
-        let target = self.state.out.clone();
-        self.write(&target, text)
-    }
-    /// Prints to standard error.
-    pub(super) fn err(&mut self, text: &str) -> ShellFlow<()> {
-        let target = self.state.err.clone();
-        self.write(&target, text)
-    }
-    fn write(&mut self, target: &Target, text: &str) -> ShellFlow<()> {
-        if text.is_empty() {
-            return Ok(());
-        }
-        self.spend(text.len() / 64)?;
-        match target {
-            Target::Nowhere => {}
-            Target::Shown { error } => {
-                self.state.shown += 1;
-                self.tape.show(self.state.shown, *error, text.to_owned());
-            }
-            Target::Caught(place) => {
-                if let Some(caught) = self.state.caught.get_mut(*place) {
-                    caught.push_str(text);
-                }
-            }
-            Target::File(path) => {
-                // What is there is copied.
-                let there = self.state.files.get(path).map_or(0, |text| text.len());
-                self.spend(there / 256)?;
-                self.state.write(path, text, true);
-            }
-        }
-        Ok(())
-    }
-
-    /// Runs something with its streams redirected.
-    fn redirected(
-        &mut self,
-        redirects: &[Redirect],
-        run: impl FnOnce(&mut Self) -> ShellFlow<()>,
-    ) -> ShellFlow<()> {
-        if redirects.is_empty() {
-            return run(self);
-        }
-        let before = (self.state.out.clone(), self.state.err.clone(), self.state.input.clone());
-        let result = if self.redirect(redirects)? { run(self) } else { Ok(()) };
-        (self.state.out, self.state.err, self.state.input) = before;
-        result
-    }
-
-    /// Turns streams elsewhere; false if a file cannot be read.
-    fn redirect(&mut self, redirects: &[Redirect]) -> ShellFlow<bool> {
-        for Redirect { stream, kind } in redirects {
-            match kind {
-                RedirectKind::Text(word) => self.state.input = self.one(word)?.into(),
-                RedirectKind::From(word) => {
-                    let path = self.one(word)?;
-                    let Some(text) = self.state.read(&path) else {
-                        self.err(&format!("sh: {path}: No such file or directory\n"))?;
-                        self.state.status = 1;
-                        return Ok(false);
-                    };
-                    self.state.input = text;
-                }
-                RedirectKind::Like(word) => {
-                    let like = match self.one(word)?.as_str() {
-                        "1" => self.state.out.clone(),
-                        "2" => self.state.err.clone(),
-                        _ => Target::Nowhere,
-                    };
-                    *self.stream(*stream) = like;
-                }
-                RedirectKind::To { word, append, both } => {
-                    let path = self.one(word)?;
-                    if let Some((host, port)) =
-                        path.strip_prefix("/dev/tcp/").and_then(|at| at.split_once('/'))
-                    {
-                        // How bash looks whether somebody listens.
-                        if !self.is_open(host, port.parse().unwrap_or(0))? {
-                            self.state.status = 1;
-                            return Ok(false);
-                        }
-                        continue;
-                    }
-                    let target = match path.as_str() {
-                        "/dev/null" => Target::Nowhere,
-                        "/dev/stdout" | "/proc/1/fd/1" | "/dev/tty" => {
-                            Target::Shown { error: false }
-                        }
-                        "/dev/stderr" | "/proc/1/fd/2" => Target::Shown { error: true },
-                        _ => {
-                            self.state.write(&path, "", *append);
-                            Target::File(self.state.whole(&path))
-                        }
-                    };
-                    *self.stream(*stream) = target.clone();
-                    if *both {
-                        self.state.err = target;
-                    }
-                }
-            }
-        }
-        Ok(true)
-    }
-
-    fn stream(&mut self, number: u8) -> &mut Target {
-        if number == 2 { &mut self.state.err } else { &mut self.state.out }
     }
 
     pub(super) fn command(&mut self, command: &ShellCommand) -> ShellFlow<()> {
@@ -304,16 +192,7 @@ impl Shell<'_> {
             }
             CommandKind::Loop { until, test, body } => return self.wait(*until, test, body),
             CommandKind::For { name, words, body } => {
-                let values = match words {
-                    Some(words) => self.words(words)?,
-                    None => self.state.args.get(1..).unwrap_or_default().to_vec(),
-                };
-                self.state.status = 0;
-                self.repeat(|shell, round| {
-                    let Some(value) = values.get(round) else { return Ok(false) };
-                    shell.state.set(name, value.clone());
-                    shell.list(body).map(|()| true)
-                })?;
+                self.for_each(name, words.as_deref(), body)?
             }
             CommandKind::Count { parts: [first, test, step], body } => {
                 self.number(first)?;
@@ -347,6 +226,38 @@ impl Shell<'_> {
             CommandKind::Number(word) => self.state.status = i32::from(self.number(word)? == 0),
         }
         Ok(())
+    }
+
+    fn for_each(
+        &mut self,
+        name: &str,
+        words: Option<&[super::syntax::Word]>,
+        body: &CommandList,
+    ) -> ShellFlow<()> {
+        let expand = |shell: &mut Self| -> ShellFlow<Arc<[String]>> {
+            Ok(match words {
+                Some(words) => shell.words(words)?.into(),
+                None => shell.state.args.get(1..).unwrap_or_default().into(),
+            })
+        };
+        let values = if self.interactive {
+            // The loop is resumed after every program. Expanding `$(seq 10000)` each time would take quadratic time.
+            let (mut place, from) = self.tape.enter(&mut self.state);
+            if from == 0 {
+                let values = expand(self)?;
+                self.state.loop_values.push(values);
+                self.tape.checkpoint(&mut place, 1, &self.state);
+            }
+            self.state.loop_values.pop().unwrap_or_default()
+        } else {
+            expand(self)?
+        };
+        self.state.status = 0;
+        self.repeat(|shell, round| {
+            let Some(value) = values.get(round) else { return Ok(false) };
+            shell.state.set(name, value.clone());
+            shell.list(body).map(|()| true)
+        })
     }
 
     pub(super) fn number(&mut self, word: &super::syntax::Word) -> ShellFlow<i64> {
@@ -391,7 +302,7 @@ impl Shell<'_> {
     }
 
     /// Does something again and again until it says that it is over.
-    fn repeat(
+    pub(super) fn repeat(
         &mut self,
         mut round: impl FnMut(&mut Self, usize) -> ShellFlow<bool>,
     ) -> ShellFlow<()> {
@@ -411,12 +322,17 @@ impl Shell<'_> {
     }
 
     fn simple(&mut self, assigns: &[Assign], words: &[super::syntax::Word]) -> ShellFlow<()> {
+        let status = self.state.status;
         let argv = self.words(words)?;
         let declares = ["export", "local", "declare", "readonly", "typeset"];
         if argv.first().is_none_or(|name| declares.contains(&name.as_str())) {
-            self.state.status = 0;
+            let reads_status = |assign: &Assign| matches!(&assign.value, AssignedValue::One(word) if word.has_status());
+            self.state.status = if assigns.iter().any(reads_status) { status } else { 0 };
             for assign in assigns {
                 self.assign(assign)?;
+            }
+            if assigns.iter().any(reads_status) {
+                self.state.status = 0;
             }
             return if argv.is_empty() { Ok(()) } else { self.call(&argv) };
         }
@@ -475,8 +391,18 @@ impl Shell<'_> {
         let args = std::iter::once(zero).chain(argv.iter().skip(1).cloned()).collect();
         let before = std::mem::replace(&mut self.state.args, Arc::new(args));
         self.state.calls += 1;
+        let outer = self.state.hidden.len();
         let result = self.command(body);
         self.state.calls -= 1;
+        for (name, variable) in
+            self.state.hidden.split_off(outer.min(self.state.hidden.len())).into_iter().rev()
+        {
+            let variables = Arc::make_mut(&mut self.state.variables);
+            match variable {
+                Some(variable) => variables.insert(name, variable),
+                None => variables.remove(&name),
+            };
+        }
         self.state.args = before;
         match result {
             Err(ShellStop::Return(code)) => self.state.status = code,

@@ -3,6 +3,7 @@
 //! It is cloned at every point from which a script may have to go on, so what is large is shared.
 
 use super::syntax::ShellCommand;
+use crate::shapes::start::Start;
 use crate::words::order::Gather;
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
@@ -47,6 +48,14 @@ pub(super) struct ShellState {
     pub(super) err: Target,
     /// What is left of the standard input.
     pub(super) input: Arc<str>,
+    /// Whether the standard input is the terminal of an interactive shell.
+    pub(super) reads_terminal: bool,
+    /// The expanded words of a `for` loop, while they are saved in a checkpoint.
+    pub(super) loop_values: Vec<Arc<[String]>>,
+    /// What `local` has hidden in the open functions.
+    pub(super) hidden: Vec<(String, Option<Variable>)>,
+    /// `set -o pipefail`
+    pub(super) pipefail: bool,
     pub(super) caught: Vec<String>,
     /// How many pieces were shown.
     pub(super) shown: usize,
@@ -69,6 +78,44 @@ pub(super) struct ShellState {
 }
 
 impl ShellState {
+    /// The state before the first command.
+    pub(super) fn new(start: &Start) -> ShellState {
+        let exported = |value: &String| Variable { values: vec![value.clone()], exported: true };
+        let mut variables: BTreeMap<String, Variable> =
+            start.variables.iter().map(|(name, value)| (name.clone(), exported(value))).gather();
+        variables.entry("HOSTNAME".into()).or_insert_with(|| exported(&start.hostname));
+        let files = start.files.iter().map(|(path, text)| (path.clone(), Arc::from(text.as_str())));
+        let folders =
+            ["/data", "/tmp", "/etc", "/usr/local/bin", "/var/lib", "/root", "/opt", "/run"];
+        let folders = folders.iter().map(|path| (*path).to_owned()).chain([start.folder.clone()]);
+        ShellState {
+            variables: Arc::new(variables),
+            functions: Arc::default(),
+            args: Arc::new(vec!["sh".into()]),
+            files: Arc::new(files.gather()),
+            folders: Arc::new(folders.gather()),
+            folder: start.folder.clone(),
+            status: 0,
+            out: Target::Shown { error: false },
+            err: Target::Shown { error: true },
+            input: start.input.as_str().into(),
+            reads_terminal: false,
+            loop_values: Vec::new(),
+            hidden: Vec::new(),
+            pipefail: false,
+            caught: Vec::new(),
+            shown: 0,
+            entered: 0,
+            steps: 0,
+            calls: 0,
+            bash: false,
+            stops_at_errors: false,
+            tested: false,
+            background: false,
+            servers: 0,
+        }
+    }
+
     /// `path`, told from the root.
     pub(super) fn whole(&self, path: &str) -> String {
         let from = if path.starts_with('/') { "" } else { self.folder.as_str() };

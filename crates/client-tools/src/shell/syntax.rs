@@ -118,6 +118,8 @@ pub(super) enum WordPart {
         list: CommandList,
         quoted: bool,
     },
+    /// `<(...)`: the name of a file that holds the output.
+    OutputFile(CommandList),
     /// `$((...))`
     Number {
         word: Word,
@@ -183,6 +185,11 @@ pub(super) enum RedirectKind {
 }
 
 impl Word {
+    /// Whether it contains `$?`.
+    pub(super) fn has_status(&self) -> bool {
+        self.0.iter().any(|part| matches!(part, WordPart::Variable { name, .. } if name == "?"))
+    }
+
     /// A word of letters that nothing is done with.
     pub(super) fn plain(text: &str) -> Word {
         Word(vec![WordPart::Text { text: text.into(), quoted: false }])

@@ -7,6 +7,7 @@
 //!
 //! Invariant: a script asks and prints the same things when it hears the same answers.
 
+use super::session::ProgramCall;
 use super::state::ShellState;
 use crate::words::{Millis, Time};
 
@@ -66,7 +67,7 @@ pub enum SyscallResult {
         /// Its errors, unless they were shown.
         err: String,
     },
-    /// An address, if there is one.
+    /// The addresses, separated by spaces, if there are any.
     Found(Option<String>),
     /// The clock says this.
     At(Time),
@@ -114,6 +115,10 @@ pub(super) struct ShellTape {
     delivered: usize,
     /// What was printed and not taken yet; whether it is an error.
     pub(super) fresh: Vec<(bool, String)>,
+    /// The program that was asked for last.
+    pub(super) call: ProgramCall,
+    /// The paths of the scripts with CRLF line ends that were run.
+    pub(super) crlf_scripts: Vec<String>,
 }
 
 /// A list or a loop that runs.
@@ -158,9 +163,13 @@ impl ShellTape {
     }
     /// So far it has come: what was heard on the way is not needed any more.
     pub(super) fn mark(&mut self, place: &mut RunningBlock, at: usize, state: &ShellState) {
-        if self.played == place.left {
-            return;
+        if self.played != place.left {
+            self.checkpoint(place, at, state);
         }
+    }
+
+    /// The same even if nothing was heard: what was computed on the way is not computed again.
+    pub(super) fn checkpoint(&mut self, place: &mut RunningBlock, at: usize, state: &ShellState) {
         let point = Heard::Point { of: place.of, at, state: Box::new(state.clone()) };
         self.heard.splice(place.began..self.played, [point]);
         self.played = place.began + 1;

@@ -90,11 +90,16 @@ impl Shell<'_> {
                 0
             }
             "rm" | "rmdir" => {
-                let mut there = true;
+                let mut code = 0;
                 for path in &others {
-                    there &= self.state.remove(path);
+                    if !self.state.remove(path) && !has('f') {
+                        self.err(&format!(
+                            "{name}: cannot remove '{path}': No such file or directory\n"
+                        ))?;
+                        code = 1;
+                    }
                 }
-                i32::from(!there && !has('f'))
+                code
             }
             "touch" => {
                 others.iter().for_each(|path| self.state.write(path, "", true));
@@ -110,7 +115,8 @@ impl Shell<'_> {
                 self.out(&format!("{path}\n"))?;
                 0
             }
-            "ls" | "find" => self.show_folder(first)?,
+            "ls" => return self.ls(words),
+            "find" => return self.find_files(words),
             "basename" => {
                 let name = first.trim_end_matches('/').rsplit('/').next().unwrap_or_default();
                 let name = others.get(1).and_then(|end| name.strip_suffix(end)).unwrap_or(name);
@@ -171,14 +177,21 @@ impl Shell<'_> {
         Ok(0)
     }
 
-    /// The address behind a name.
+    /// The first address behind a name.
     pub(super) fn resolve(&mut self, name: &str) -> ShellFlow<Option<String>> {
+        Ok(self.resolve_all(name)?.into_iter().next())
+    }
+
+    /// The addresses behind a name: a scaled service has one for each container.
+    fn resolve_all(&mut self, name: &str) -> ShellFlow<Vec<String>> {
         if name == self.start.hostname && !name.is_empty() {
-            return Ok(self.start.addresses.first().cloned());
+            return Ok(self.start.addresses.iter().take(1).cloned().collect());
         }
         match self.ask(Syscall::Resolve(name.to_owned()))? {
-            SyscallResult::Found(address) => Ok(address),
-            _ => Ok(None),
+            SyscallResult::Found(Some(addresses)) => {
+                Ok(addresses.split(' ').map(str::to_owned).collect())
+            }
+            _ => Ok(Vec::new()),
         }
     }
 
@@ -194,25 +207,27 @@ impl Shell<'_> {
             .iter()
             .filter(|name| !name.starts_with(['+', '@']) && (program == "getent" || **name != "A"))
         {
-            let Some(address) = self.resolve(name)? else {
+            let addresses = self.resolve_all(name)?;
+            if addresses.is_empty() {
                 code = if program == "getent" { 2 } else { 1 };
-                continue;
-            };
-            let text = match program {
-                "getent" if words.first().is_some_and(|base| base.starts_with("ahosts")) => {
-                    format!(
-                        "{address:<15} STREAM {name}\n{address:<15} DGRAM  \n{address:<15} RAW    \n"
-                    )
-                }
-                "getent" => format!("{address:<15} {name}\n"),
-                "dig" if short => format!("{address}\n"),
-                "dig" => format!("{name}.\t\t\t600\tIN\tA\t{address}\n"),
-                "host" => format!("{name} has address {address}\n"),
-                _ => format!(
-                    "Server:\t\t127.0.0.11\nAddress:\t127.0.0.11#53\n\nName:\t{name}\nAddress: {address}\n"
-                ),
-            };
-            self.out(&text)?;
+            } else if program == "nslookup" {
+                self.out("Server:\t\t127.0.0.11\nAddress:\t127.0.0.11#53\n\n")?;
+            }
+            for address in addresses {
+                let text = match program {
+                    "getent" if words.first().is_some_and(|base| base.starts_with("ahosts")) => {
+                        format!(
+                            "{address:<15} STREAM {name}\n{address:<15} DGRAM  \n{address:<15} RAW    \n"
+                        )
+                    }
+                    "getent" => format!("{address:<15} {name}\n"),
+                    "dig" if short => format!("{address}\n"),
+                    "dig" => format!("{name}.\t\t\t600\tIN\tA\t{address}\n"),
+                    "host" => format!("{name} has address {address}\n"),
+                    _ => format!("Name:\t{name}\nAddress: {address}\n"),
+                };
+                self.out(&text)?;
+            }
         }
         // dig ends well whatever it finds.
         Ok(if program == "dig" { 0 } else { code })
@@ -271,25 +286,5 @@ impl Shell<'_> {
             }
         }
         Ok(code)
-    }
-
-    fn show_folder(&mut self, path: &str) -> ShellFlow<i32> {
-        let path = if path.is_empty() { "." } else { path };
-        if self.state.read(path).is_some() {
-            self.out(&format!("{path}\n"))?;
-            return Ok(0);
-        }
-        if !self.state.is_folder(path) {
-            self.err(&format!("ls: {path}: No such file or directory\n"))?;
-            return Ok(2);
-        }
-        let inside = format!("{}/", self.state.whole(path).trim_end_matches('/'));
-        let all = self.state.files.keys().chain(self.state.folders.iter());
-        let names = all.filter_map(|path| path.strip_prefix(&inside)?.split('/').next());
-        let names: std::collections::BTreeSet<&str> =
-            names.filter(|name| !name.starts_with('.')).collect();
-        let text: String = names.iter().map(|name| format!("{name}\n")).collect();
-        self.out(&text)?;
-        Ok(0)
     }
 }

@@ -168,7 +168,7 @@ pub enum Action {
     /// Lets one packet in flight, and all before it, arrive at once.
     DeliverNow(PacketId),
 
-    /// Opens a terminal with `redis-cli` and these words after its name.
+    /// Opens a terminal with `redis-cli` and these words after its name; or with a shell ([`Action::script`]).
     OpenClient {
         /// Where it runs.
         at: Place,

@@ -2,12 +2,15 @@
 
 mod archive;
 mod encoding;
+mod encoding_mark;
 mod error;
 mod unzip;
 pub(crate) mod upload;
 mod zip;
 
 pub use encoding::{decode_text, set_cp949_decoder};
+#[doc(hidden)]
+pub use encoding_mark::{Encoding, decode_project_file, split_encoding};
 pub use error::UploadError;
 pub use unzip::unzip;
 pub use upload::{Upload, UploadBatch};

@@ -12,6 +12,7 @@ pub mod flaw;
 pub mod history;
 mod machine;
 pub mod message;
+mod script_action;
 mod sound;
 pub mod spec;
 pub mod start;

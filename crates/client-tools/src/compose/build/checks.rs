@@ -65,7 +65,7 @@ fn ports_differ(spaces: &Spaces, servers: &[Seen], remarks: &mut Remarks) {
     for Seen { ix, it, built } in servers {
         let config = &built.server.config;
         let bus = config.cluster_enabled.then(|| config.bus_port());
-        for port in std::iter::once(config.port).chain(bus) {
+        for port in std::iter::once(config.port).chain(bus).filter(|_| config.port != 0) {
             let key = (spaces.of[*ix].0, port, config.bind.clone());
             if let Some(first) = taken.insert(key, &it.name) {
                 let args = [("port", port.to_string()), ("first", first.to_owned())];
@@ -82,8 +82,9 @@ fn host_ports_differ(planned: &[Planned], spaces: &Spaces, remarks: &mut Remarks
         if spaces.of(ix).owner.map(|owner| usize::from(owner.0)) != Some(ix) {
             continue;
         }
-        for port in it.service.ports.iter().filter(|port| port.publish.host_port != 0) {
-            let key = (port.publish.host_port, port.publish.host_ip);
+        let ports = it.service.ports.iter().zip(&spaces.of(ix).published);
+        for (port, publish) in ports.filter(|(port, _)| port.publish.host_port != 0) {
+            let key = (publish.host_port, publish.host_ip);
             if let Some(first) = taken.insert(key, &port.at) {
                 let line = first.line.to_string();
                 let args = [("port", key.0.to_string()), ("first", line)];
@@ -143,8 +144,7 @@ fn alone(server: &Seen, servers: &[Seen], spaces: &Spaces, remarks: &mut Remarks
         let address = [("address", config.bind[0].to_string())];
         remarks.add(built.place("bind"), Code::BindLoopback, address);
     }
-    let announced = config.announce_ip.as_ref().and_then(|ip| ip.parse::<IpAddr>().ok());
-    if let Some(ip) = announced.filter(|ip| others && ip.is_loopback()) {
+    if let Some(ip) = config.announce_ip.as_ref().filter(|ip| others && is_loopback(ip)) {
         let address = [("address", ip.to_string())];
         remarks.add_once(built.place("cluster-announce-ip"), Code::AnnounceLoopback, address);
     }
@@ -222,8 +222,7 @@ fn places_differ(servers: &[Seen], remarks: &mut Remarks) {
         let port = if config.announce_port == 0 { config.port } else { config.announce_port };
         let Some(ip) = &config.announce_ip else { continue };
         // That it leads nobody anywhere was said, once for all.
-        let leads_home = ip.parse().is_ok_and(|ip: IpAddr| ip.is_loopback());
-        if leads_home && remarks.has(Code::AnnounceLoopback) {
+        if is_loopback(ip) && remarks.has(Code::AnnounceLoopback) {
             continue;
         }
         if let Some(first) = announced.insert((ip, port), name) {
@@ -231,4 +230,8 @@ fn places_differ(servers: &[Seen], remarks: &mut Remarks) {
             remarks.add_once(built.place("cluster-announce-ip"), Code::AnnounceSame, args);
         }
     }
+}
+
+fn is_loopback(host: &str) -> bool {
+    host == "localhost" || host.parse().is_ok_and(|ip: IpAddr| ip.is_loopback())
 }

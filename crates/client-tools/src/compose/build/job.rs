@@ -50,7 +50,9 @@ pub(super) fn check(project: &Project, ways: &Ways, remarks: &mut Remarks) {
     if jobs.is_empty() && FEWEST_MASTERS <= clustered && starts_apart {
         remarks.add(&project.at, Code::CreateMissing, []);
     }
-    for job in &jobs {
+    // What a broken script passes to redis-cli is no second mistake.
+    let is_broken = remarks.has(Code::ScriptLineEnds);
+    for job in jobs.iter().filter(|_| !is_broken) {
         job.arguments(planned, remarks);
         job.timing(planned, remarks);
         job.nodes(ways, remarks);
@@ -191,7 +193,7 @@ impl<'a> Create<'a> {
         let end = ways.end(self.ix, host, bus);
         let open = end.is_some_and(|end| ways.servers(end, nodes).contains(&node));
         let clustered = it.server().is_some_and(|server| server.config.cluster_enabled);
-        if clustered && !open {
+        if clustered && !open && !it.unclear {
             let inner = nodes(it).unwrap_or_default();
             let at = it.service.ports.first().map_or(&it.service.at, |port| &port.at);
             let args =

@@ -9,7 +9,7 @@ use crate::compose::env::shorten;
 use crate::compose::model::ComposeService;
 use crate::compose::remark::{Code, FilePlace, Remarks};
 use crate::shapes::start::Start;
-use crate::shell::program;
+use crate::shell::{KEEP_CR, program};
 use crate::words::Millis;
 use crate::words::order::Gather;
 use std::collections::BTreeMap;
@@ -58,6 +58,7 @@ pub(super) struct Recipe {
     folder: String,
     image: Contents,
     files: Arc<ContainerFiles>,
+    has_own_entry_script: bool,
 }
 
 /// What of a container only its place in the project says.
@@ -68,6 +69,8 @@ pub(super) struct ContainerHome<'a> {
     pub(super) mounted: BTreeMap<String, String>,
     /// The address behind a name.
     pub(super) resolve: &'a dyn Fn(&str) -> Option<String>,
+    /// The project's file that has a text.
+    pub(super) origin: &'a dyn Fn(&str) -> Option<String>,
 }
 
 /// Reads the words of a service.
@@ -94,7 +97,9 @@ pub(super) fn recipe(
     let folder = service.working_dir.clone().unwrap_or_else(|| image.folder.clone());
     let text = |(path, text): (&String, &String)| (path.clone(), Arc::from(text.as_str()));
     let files = Arc::new(image.files.iter().map(text).gather());
-    Recipe { argv, variables, folder, image, files }
+    let mut paths = image.files.keys().chain(service.mounts.iter().map(|mount| &mount.target));
+    let has_own_entry_script = paths.any(|path| path.ends_with("/docker-entrypoint.sh"));
+    Recipe { argv, variables, folder, image, files, has_own_entry_script }
 }
 
 /// Where a reader looks for what a service runs.
@@ -123,12 +128,32 @@ impl Recipe {
         .gather()
     }
 
+    /// What its containers start with, given the files that are mounted.
+    pub(super) fn start(&self, mounted: BTreeMap<String, String>) -> Start {
+        let mut files = self.image.files.clone();
+        files.extend(mounted);
+        let (argv, variables, folder) =
+            (self.argv.clone(), self.variables.clone(), self.folder.clone());
+        Start { argv, variables, folder, files, ..Start::default() }
+    }
+
+    /// Whether its image is unknown and has a name like one of Redis.
+    pub(super) fn may_be_redis(&self) -> bool {
+        let names = ["redis", "valkey", "keydb", "dragonfly"];
+        !self.image.has_redis && names.iter().any(|name| self.image.name.contains(name))
+    }
+
     /// The program, if it is one that needs no shell to be known.
     pub(super) fn direct(&self) -> Option<Launch> {
         let mut argv = self.argv.as_slice();
         let mut official = false;
         while let Some(first) = argv.first() {
-            let entry = program(first) == "docker-entrypoint.sh" && !self.files.contains_key(first);
+            // A project may bring its own script of that name.
+            let is_own = self.has_own_entry_script && program(first) == "docker-entrypoint.sh";
+            if is_own {
+                return None;
+            }
+            let entry = program(first) == "docker-entrypoint.sh";
             if !entry && !WRAPPERS.contains(&program(first)) {
                 break;
             }
@@ -172,20 +197,29 @@ impl Recipe {
         home: ContainerHome<'_>,
         remarks: &mut Remarks,
     ) -> Launched {
-        let mut files = self.image.files.clone();
-        files.extend(home.mounted);
-        let start = Start {
-            argv: self.argv.clone(),
-            input: String::new(),
-            variables: self.variables.clone(),
-            folder: self.folder.clone(),
-            files,
+        let mut start = Start {
             hostname: home.hostname,
             addresses: home.addresses,
+            ..self.start(home.mounted)
         };
+        start.variables.insert(KEEP_CR.into(), "1".into());
         let found = rehearse(start.clone(), home.resolve);
+        if found.crlf_scripts.is_empty() {
+            start.variables.remove(KEEP_CR);
+        }
+        for path in &found.crlf_scripts {
+            let file = start.files.get(path).and_then(|text| (home.origin)(text));
+            let at = file.map_or_else(
+                || command_place(service).clone(),
+                |file| FilePlace::file(&file).line(1),
+            );
+            remarks.add(&at, Code::ScriptLineEnds, []);
+        }
+        let is_broken = !found.crlf_scripts.is_empty();
+        let mut unsaid = Remarks::default();
+        let remarks = if is_broken { &mut unsaid } else { remarks };
         let mut launched = self.sort(start, found, service, remarks);
-        launched.unclear |= self.image.unclear;
+        launched.unclear |= self.image.unclear || is_broken;
         launched
     }
 

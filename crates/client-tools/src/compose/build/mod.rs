@@ -4,8 +4,10 @@
 //! they start. What cannot be built is left out and remarked on; the rest still boots.
 
 mod checks;
+mod images;
 mod job;
 mod launch;
+mod limits;
 mod namespaces;
 mod network;
 mod order;
@@ -16,8 +18,7 @@ mod server;
 mod sight;
 
 use super::Configs;
-use super::contents::{self, Contents};
-use super::dockerfile;
+
 use super::env::{Env, shorten};
 use super::lab::LabFile;
 use super::model::fields::PlacedText;
@@ -30,9 +31,11 @@ use crate::shapes::spec::{
 };
 use crate::shapes::start::Start;
 use crate::words::order::Gather;
+use images::{ENV_BYTES, ImageStore, environment};
 use launch::{ContainerHome, Launch, Recipe, command_place};
 use namespaces::Spaces;
 use network::Networks;
+pub(super) use network::project_name as normalized_name;
 use order::StartOrder;
 use reach::Ways;
 use std::collections::{BTreeMap, BTreeSet};
@@ -42,8 +45,14 @@ use std::sync::Arc;
 /// The most containers of a project.
 const MOST_CONTAINERS: usize = 2000;
 
-/// The most bytes of env files that are read for all services together.
-const ENV_BYTES: usize = 4 << 20;
+/// What a project is built with, besides its compose files.
+pub(super) struct Surroundings<'a> {
+    pub(super) files: &'a Files,
+    pub(super) lab: &'a LabFile,
+    pub(super) env: &'a Env,
+    /// The containers and networks that are there already, if it joins any.
+    pub(super) running: Option<&'a Spec>,
+}
 
 /// A container to be, with what the files say of it.
 struct Planned<'a> {
@@ -68,17 +77,16 @@ struct Planned<'a> {
 /// The spec of `project`, and the files that its servers read; none if nothing in it can run.
 pub(super) fn build(
     project: &Project,
-    files: &Files,
-    lab: &LabFile,
-    env: &Env,
+    around: &Surroundings,
     remarks: &mut Remarks,
 ) -> Option<(Spec, Configs)> {
+    let Surroundings { files, lab, env, running } = *around;
     let prefix = project_name(project, lab, env, remarks);
     let services = active(project, &profiles(lab, env), remarks);
     let order = order::order(project, &services, remarks);
-    let mut planned = plan(&services, &prefix, files, env, remarks)?;
+    let mut planned = plan(&services, &ImageStore { project, prefix: &prefix, around }, remarks)?;
     planned.iter_mut().for_each(|it| it.is_down = lab.stopped.contains(&it.service.name));
-    let mut networks = Networks::new(project, &prefix, &services, remarks);
+    let mut networks = Networks::new(project, &prefix, &services, running, remarks);
     let mut spaces = Spaces::new(&services, &order, &planned, &mut networks, remarks);
     launch_all(&mut planned, &mut spaces, &networks, (files, project), remarks);
     let mut sheets = server::Sheets::new();
@@ -86,12 +94,13 @@ pub(super) fn build(
         planned.build_server(files, &project.configs, lab, &mut sheets, remarks);
     }
     name_programs(&mut planned);
+    limits::report(&mut planned, remarks);
     let host = host_addresses(&planned, &networks, remarks);
     let ways = Ways { planned: &planned, spaces: &spaces, networks: &networks.list, host: &host };
     job::check(project, &ways, remarks);
     checks::check(&planned, &spaces, remarks);
     waits_for_health(&services, remarks);
-    if planned.iter().all(|planned| planned.server.is_none()) {
+    if running.is_none() && planned.iter().all(|it| it.server().is_none_or(limits::is_tls_only)) {
         nothing_runs(project, &planned, remarks);
         return None;
     }
@@ -115,6 +124,17 @@ pub(super) fn build(
         wake_up: Wait::none(),
     };
     Some((spec, configs))
+}
+
+/// What the containers of a service start with.
+pub(super) fn service_start(project: &Project, around: &Surroundings, name: &str) -> Option<Start> {
+    let remarks = &mut Remarks::default();
+    let service = project.services.iter().find(|service| service.name == name)?;
+    let prefix = project_name(project, around.lab, around.env, remarks);
+    let image = ImageStore { project, prefix: &prefix, around }.of(service, remarks);
+    let variables = environment(service, around, &mut { ENV_BYTES }, remarks).all();
+    let mounted = paths::mounted(around.files, &project.configs, service);
+    Some(launch::recipe(service, image, variables).start(mounted))
 }
 
 /// The project's name: that of the environment, of the file, or of the folder.
@@ -161,25 +181,27 @@ fn active<'a>(
 /// The containers of `services`; none if there are too many.
 fn plan<'a>(
     services: &[&'a ComposeService],
-    prefix: &str,
-    files: &Files,
-    env: &Env,
+    images: &ImageStore,
     remarks: &mut Remarks,
 ) -> Option<Vec<Planned<'a>>> {
-    let count: usize = services.iter().map(|service| usize::from(service.replicas)).sum();
-    if let Some(last) = services.last().filter(|_| MOST_CONTAINERS < count) {
+    let count: u64 = services.iter().map(|service| service.replicas as u64).sum();
+    if let Some(last) = services
+        .iter()
+        .max_by_key(|service| service.replicas)
+        .filter(|_| (MOST_CONTAINERS as u64) < count)
+    {
         let args = [("count", count.to_string()), ("limit", MOST_CONTAINERS.to_string())];
         remarks.add(&last.at, Code::TooManyContainers, args);
         return None;
     }
-    let mut planned = Vec::with_capacity(count);
+    let mut planned = Vec::new();
     let mut budget = ENV_BYTES;
     for (of, &service) in services.iter().enumerate() {
-        let inside = environment(service, files, env, &mut budget, remarks);
-        let image = image(service, files, remarks);
+        let inside = environment(service, images.around, &mut budget, remarks);
+        let image = images.of(service, remarks);
         let recipe = Arc::new(launch::recipe(service, image, inside.all()));
-        for number in 0..service.replicas {
-            let name = container_name(service, number, prefix, remarks);
+        for number in 0..service.replicas as u16 {
+            let name = container_name(service, number, images.prefix, remarks);
             planned.push(Planned {
                 service,
                 of,
@@ -196,22 +218,6 @@ fn plan<'a>(
     }
     names_differ(&planned, remarks);
     Some(planned)
-}
-
-/// What is in the image of a service, pulled or built.
-fn image(service: &ComposeService, files: &Files, remarks: &mut Remarks) -> Contents {
-    match (&service.build, &service.image) {
-        (Some(build), _) => dockerfile::build(build, files, remarks),
-        (None, Some(image)) => {
-            super::image::read(image, remarks);
-            contents::of(&image.value)
-        }
-        (None, None) => {
-            let name = [("service", service.name.clone())];
-            remarks.add(&service.at, Code::ImageMissing, name);
-            Contents { unclear: true, folder: "/".into(), ..Contents::default() }
-        }
-    }
 }
 
 /// The most containers whose scripts are followed.
@@ -245,13 +251,18 @@ fn launch_all<'a>(
         }
         let addresses = spaces.of(ix).addresses.iter().map(|(_, ip)| ip.to_string()).collect();
         let resolve = |name: &str| {
-            spaces.resolve(ix, name, &networks.list).map(|address| address.to_string())
+            let addresses: Vec<String> =
+                spaces.resolve(ix, name, &networks.list).iter().map(Ipv4Addr::to_string).collect();
+            (!addresses.is_empty()).then(|| addresses.join(" "))
         };
         let home = ContainerHome {
             hostname: service.hostname.clone().unwrap_or_else(|| it.name.clone()),
             addresses,
             mounted: paths::mounted(files, &project.configs, service),
             resolve: &resolve,
+            origin: &|text| {
+                files.iter().find(|(_, other)| *other == text).map(|(path, _)| path.to_owned())
+            },
         };
         let launched = recipe.launch(service, home, remarks);
         if launched.sentinel {
@@ -317,41 +328,9 @@ fn nothing_runs(project: &Project, planned: &[Planned], remarks: &mut Remarks) {
     if planned.is_empty() && !profiles.is_empty() {
         let profiles = profiles.into_iter().collect::<Vec<_>>().join(",");
         remarks.add(&project.at, Code::ProfilesInactive, [("profiles", profiles)]);
-    } else if !planned.iter().any(|it| it.unclear) {
+    } else if !planned.iter().any(|it| it.unclear || it.recipe.may_be_redis()) {
         remarks.add(&project.at, Code::NoRedis, []);
     }
-}
-
-/// The variables that the processes of `service` have: not those of `.env`, unless they are named.
-fn environment(
-    service: &ComposeService,
-    files: &Files,
-    env: &Env,
-    budget: &mut usize,
-    remarks: &mut Remarks,
-) -> Env {
-    let mut inside = Env::default();
-    for (path, required) in &service.env_files {
-        match files.get_key_value(&path.value) {
-            Some((name, text)) if text.len() <= *budget => {
-                *budget -= text.len();
-                inside.read(name, text, remarks);
-            }
-            Some((_, text)) => {
-                let sizes = [("bytes", text.len().to_string()), ("limit", ENV_BYTES.to_string())];
-                remarks.add(&path.at, Code::FileTooLarge, sizes);
-            }
-            None if *required => {
-                remarks.add(&path.at, Code::EnvFileMissing, [("file", path.value.clone())]);
-            }
-            None => {}
-        }
-    }
-    for (name, value) in &service.environment {
-        let inherited = env.get(name).filter(|_| value.is_empty());
-        inside.set(name, inherited.unwrap_or(value).into());
-    }
-    inside
 }
 
 fn container_name(

@@ -45,8 +45,8 @@ impl Spaces {
                 published_in_vain(it, &origins[ix], remarks);
                 spaces.of[ix] = match origins[ix] {
                     Origin::Own => {
-                        let addresses = networks.addresses(it.service, remarks);
-                        let published = networks.published(it.service);
+                        let addresses = networks.addresses(it.service, &it.name, remarks);
+                        let published = networks.published(it.service, &it.name, it.number);
                         let drawn = drawn(it.service, &addresses);
                         spaces.add(Namespace { addresses, drawn, published, ..own(ix, it) })
                     }
@@ -57,6 +57,7 @@ impl Spaces {
             }
         }
         spaces.share(&origins, planned, remarks);
+        spaces.add_aliases(services, planned);
         spaces
     }
 
@@ -78,32 +79,56 @@ impl Spaces {
         }
     }
 
+    /// The names that `links:` and `extra_hosts:` give to containers. Here every container knows them.
+    fn add_aliases(&mut self, services: &[&ComposeService], planned: &[Planned]) {
+        for service in services {
+            let linked = |name: &str| {
+                planned
+                    .iter()
+                    .position(|it| it.service.name == name)
+                    .map(|ix| usize::from(self.of[ix].0))
+            };
+            let holder = |ip: &str| {
+                self.list
+                    .iter()
+                    .position(|own| own.addresses.iter().any(|(_, own)| own.to_string() == ip))
+            };
+            let links =
+                service.links.iter().filter_map(|(name, alias)| Some((linked(name)?, alias)));
+            let hosts =
+                service.extra_hosts.iter().filter_map(|(alias, ip)| Some((holder(ip)?, alias)));
+            for (namespace, alias) in links.chain(hosts).collect::<Vec<_>>() {
+                if !self.list[namespace].names.contains(alias) {
+                    self.list[namespace].names.push(alias.clone());
+                }
+            }
+        }
+    }
+
     fn add(&mut self, namespace: Namespace) -> NamespaceIx {
         self.list.push(namespace);
         NamespaceIx((self.list.len() - 1) as u16)
     }
 
-    /// The address behind a name, as a resolver in a container answers when all containers run.
-    pub(super) fn resolve(
-        &self,
-        from: usize,
-        name: &str,
-        networks: &[Network],
-    ) -> Option<Ipv4Addr> {
-        if let Ok(address) = name.parse() {
-            return Some(address);
-        }
-        if name == "localhost" {
-            return Some(Ipv4Addr::LOCALHOST);
-        }
+    /// The addresses behind a name, as a resolver in a container answers when all containers run.
+    pub(super) fn resolve(&self, from: usize, name: &str, networks: &[Network]) -> Vec<Ipv4Addr> {
         let mine = &self.of(from).addresses;
-        if name == "host.docker.internal" {
-            return mine.first().map(|(net, _)| networks[usize::from(net.0)].gateway);
+        match (name.parse(), name) {
+            (Ok(address), _) => vec![address],
+            (_, "localhost") => vec![Ipv4Addr::LOCALHOST],
+            (_, "host.docker.internal") => {
+                mine.iter().take(1).map(|(net, _)| networks[usize::from(net.0)].gateway).collect()
+            }
+            _ => {
+                let named =
+                    self.list.iter().filter(|space| space.names.iter().any(|known| known == name));
+                let near = |net| mine.iter().any(|(own, _)| *own == net);
+                named
+                    .filter_map(|space| space.addresses.iter().find(|(net, _)| near(*net)))
+                    .map(|(_, ip)| *ip)
+                    .collect()
+            }
         }
-        let named = self.list.iter().filter(|space| space.names.iter().any(|known| known == name));
-        let near = |net| mine.iter().any(|(own, _)| *own == net);
-        let mut addresses = named.flat_map(|space| &space.addresses);
-        addresses.find(|(net, _)| near(*net)).map(|(_, ip)| *ip)
     }
 
     /// The namespace of a container.
@@ -138,6 +163,10 @@ fn own(ix: usize, it: &Planned) -> Namespace {
     names.extend(it.service.hostname.clone());
     names.extend(it.service.networks.iter().flat_map(|attachment| attachment.aliases.clone()));
     names.dedup();
+    // Docker's default bridge has no DNS.
+    if super::network::uses_default_bridge(it.service) {
+        names.clear();
+    }
     Namespace { owner: Some(ContainerIx(ix as u16)), names, ..Namespace::host() }
 }
 

@@ -5,20 +5,23 @@
 
 use crate::compose::model::{ComposeService, NetworkDef, Project};
 use crate::compose::remark::{Code, FilePlace, Remarks};
+use crate::shapes::Spec;
 use crate::shapes::files::clean;
-use crate::shapes::spec::{Network, NetworkIx, Publish};
+use crate::shapes::spec::{Namespace, Network, NetworkIx, Publish};
 use crate::words::order::Gather;
 use std::collections::{BTreeMap, BTreeSet};
 use std::net::Ipv4Addr;
 
 /// The networks of a project and the addresses taken in them.
-pub(super) struct Networks {
+pub(super) struct Networks<'a> {
     pub(super) list: Vec<Network>,
     by_key: BTreeMap<String, NetworkIx>,
     /// Addresses that are taken or reserved and by whom, for each network.
     taken: Vec<BTreeMap<Ipv4Addr, String>>,
     /// The next port of the host that Docker draws.
     free_port: u16,
+    /// The containers that are there already.
+    running: Option<&'a Spec>,
 }
 
 /// Docker draws ports from here up: the first of the kernel's ephemeral range.
@@ -27,36 +30,80 @@ const FIRST_FREE: u16 = 32_768;
 /// The network of services that name none.
 pub(super) const DEFAULT: &str = "default";
 
+/// The key and the name of Docker's default bridge.
+const BRIDGE: &str = "bridge";
+
 /// The longest prefix that has room for a gateway and a container.
 const LONGEST_PREFIX: u8 = 30;
 
-impl Networks {
+impl<'a> Networks<'a> {
     /// The networks that `services` use, in the order of the file; the default one first.
     pub(super) fn new(
         project: &Project,
         prefix: &str,
         services: &[&ComposeService],
+        running: Option<&'a Spec>,
         remarks: &mut Remarks,
-    ) -> Networks {
+    ) -> Networks<'a> {
         let used: BTreeSet<&str> = services.iter().flat_map(|service| keys(service)).gather();
         let default = NetworkDef { key: DEFAULT.into(), name: None, subnet: None };
-        let defined = project.networks.iter().find(|def| def.key == DEFAULT);
+        let bridge = NetworkDef { key: BRIDGE.into(), name: Some(BRIDGE.into()), subnet: None };
+        let defined = |key: &str| project.networks.iter().find(|def| def.key == key);
         let others = project.networks.iter().filter(|def| def.key != DEFAULT);
-        let defs: Vec<&NetworkDef> = std::iter::once(defined.unwrap_or(&default))
+        let needs_bridge = defined(BRIDGE).is_none()
+            && services.iter().any(|service| uses_default_bridge(service));
+        let defs: Vec<&NetworkDef> = std::iter::once(defined(DEFAULT).unwrap_or(&default))
             .chain(others)
+            .chain(needs_bridge.then_some(&bridge))
             .filter(|def| used.contains(def.key.as_str()))
             .collect();
-        let (list, by_key, taken) = (Vec::new(), BTreeMap::new(), Vec::new());
-        let mut networks = Networks { list, by_key, taken, free_port: FIRST_FREE };
-        let fixed: Vec<Option<(Ipv4Addr, u8)>> =
-            defs.iter().map(|def| subnet(def, remarks)).collect();
-        let mut free = pools().filter(|&pool| !fixed.iter().flatten().any(|&f| overlap(f, pool)));
+        let existing = running.map_or(&[][..], |spec| &spec.networks);
+        let drawn = running.iter().flat_map(|spec| &spec.namespaces).flat_map(|own| &own.published);
+        let free_port =
+            drawn.map(|publish| publish.host_port.saturating_add(1)).fold(FIRST_FREE, u16::max);
+        let mut networks = Networks {
+            list: Vec::new(),
+            by_key: BTreeMap::new(),
+            taken: Vec::new(),
+            free_port,
+            running,
+        };
+        let name =
+            |def: &NetworkDef| def.name.clone().unwrap_or_else(|| format!("{prefix}_{}", def.key));
+        let mut fix = |def: &&NetworkDef| {
+            let old = existing
+                .iter()
+                .find(|old| old.name == name(def))
+                .map(|old| (old.subnet, old.prefix));
+            let docker = (name(def) == BRIDGE).then_some((Ipv4Addr::new(172, 17, 0, 0), 16));
+            subnet(def, remarks).or(old).or(docker).or_else(|| implied_subnet(def, services))
+        };
+        let fixed: Vec<Option<(Ipv4Addr, u8)>> = defs.iter().map(&mut fix).collect();
+        let reserved = || {
+            fixed
+                .iter()
+                .flatten()
+                .copied()
+                .chain(existing.iter().map(|old| (old.subnet, old.prefix)))
+        };
+        let mut free = pools().filter(|&pool| !reserved().any(|other| overlap(other, pool)));
         for (def, fixed) in defs.iter().zip(&fixed) {
             let Some((subnet, bits)) = fixed.or_else(|| free.next()) else { continue };
-            let name = def.name.clone().unwrap_or_else(|| format!("{prefix}_{}", def.key));
-            networks.add(&def.key, Network { name, subnet, prefix: bits, gateway: next(subnet) });
+            networks.add(
+                &def.key,
+                Network { name: name(def), subnet, prefix: bits, gateway: next(subnet) },
+            );
         }
         networks
+    }
+
+    /// The namespace that a container of this name has already.
+    fn running_namespace(&self, container: &str) -> Option<&'a Namespace> {
+        let spec = self.running?;
+        let (ix, own) =
+            spec.containers.iter().enumerate().find(|(_, own)| own.name == container)?;
+        let namespace = spec.namespaces.get(usize::from(own.namespace.0))?;
+        (usize::from(namespace.owner?.0) == ix).then_some(namespace)
     }
 
     fn add(&mut self, key: &str, network: Network) {
@@ -104,10 +151,12 @@ impl Networks {
     pub(super) fn addresses(
         &mut self,
         service: &ComposeService,
+        container: &str,
         remarks: &mut Remarks,
     ) -> Vec<(NetworkIx, Ipv4Addr)> {
         if service.networks.is_empty() {
-            return self.draw(DEFAULT).into_iter().collect();
+            let key = if uses_default_bridge(service) { BRIDGE } else { DEFAULT };
+            return self.draw(key, container).into_iter().collect();
         }
         let mut addresses = Vec::new();
         for attachment in &service.networks {
@@ -122,27 +171,52 @@ impl Networks {
                 let ix = *self.by_key.get(key)?;
                 inside(&self.list[usize::from(ix.0)], ip).then_some((ix, ip))
             });
-            addresses.extend(fixed.or_else(|| self.draw(key)));
+            addresses.extend(fixed.or_else(|| self.draw(key, container)));
         }
         addresses
     }
 
-    /// What a container of `service` publishes; a port of the host that the file leaves open is drawn.
-    pub(super) fn published(&mut self, service: &ComposeService) -> Vec<Publish> {
-        let mut published: Vec<Publish> = service.ports.iter().map(|port| port.publish).collect();
-        for publish in published.iter_mut().filter(|publish| publish.host_port == 0) {
-            publish.host_port = self.free_port;
-            self.free_port = self.free_port.checked_add(1).unwrap_or(FIRST_FREE);
+    /// What a service's container of this `number` publishes; a port of the host that the file leaves open is drawn.
+    pub(super) fn published(
+        &mut self,
+        service: &ComposeService,
+        container: &str,
+        number: u16,
+    ) -> Vec<Publish> {
+        let before = self.running_namespace(container).map_or(&[][..], |own| &own.published);
+        let mut published = Vec::new();
+        for port in &service.ports {
+            let Publish { host_port, container_port, .. } = port.publish;
+            let kept = before
+                .iter()
+                .find(|old| old.container_port == container_port && FIRST_FREE <= old.host_port);
+            let host_port = match (host_port, kept) {
+                (0, Some(old)) => old.host_port,
+                (0, None) => {
+                    let next = self.free_port.checked_add(1).unwrap_or(FIRST_FREE);
+                    std::mem::replace(&mut self.free_port, next)
+                }
+                (first, _) => first.saturating_add(number).min(port.last_host_port),
+            };
+            published.push(Publish { host_port, ..port.publish });
         }
         published
     }
 
-    /// The next free address of a network.
-    fn draw(&mut self, key: &str) -> Option<(NetworkIx, Ipv4Addr)> {
+    /// The address that a container has in a network already, or else the next free one.
+    fn draw(&mut self, key: &str, container: &str) -> Option<(NetworkIx, Ipv4Addr)> {
         let ix = *self.by_key.get(key)?;
+        let before = self.running_namespace(container);
         let (network, taken) = (&self.list[usize::from(ix.0)], &mut self.taken[usize::from(ix.0)]);
-        let mut ip = next(network.gateway);
-        while taken.contains_key(&ip) {
+        let addresses = |own: &'a Namespace| own.addresses.iter().map(|(_, ip)| *ip);
+        let kept = before
+            .into_iter()
+            .flat_map(addresses)
+            .find(|ip| inside(network, *ip) && !taken.contains_key(ip));
+        let held: BTreeSet<Ipv4Addr> =
+            self.running.iter().flat_map(|spec| &spec.namespaces).flat_map(addresses).gather();
+        let mut ip = kept.unwrap_or(next(network.gateway));
+        while kept.is_none() && (taken.contains_key(&ip) || held.contains(&ip)) {
             ip = next(ip);
         }
         if !inside(network, ip) {
@@ -156,10 +230,31 @@ impl Networks {
 /// The networks that a service asks for.
 fn keys(service: &ComposeService) -> Vec<&str> {
     match (&service.network_mode, service.networks.as_slice()) {
+        _ if uses_default_bridge(service) => vec![BRIDGE],
         (Some(_), _) => Vec::new(),
         (None, []) => vec![DEFAULT],
         (None, some) => some.iter().map(|attachment| attachment.network.value.as_str()).collect(),
     }
+}
+
+/// Whether a service has `network_mode: bridge`.
+pub(super) fn uses_default_bridge(service: &ComposeService) -> bool {
+    service
+        .network_mode
+        .as_ref()
+        .is_some_and(|mode| mode.value == "bridge" || mode.value == "default")
+}
+
+/// The subnet of a network that was created by hand, which only its containers' fixed addresses tell.
+fn implied_subnet(def: &NetworkDef, services: &[&ComposeService]) -> Option<(Ipv4Addr, u8)> {
+    let attachments = services
+        .iter()
+        .flat_map(|service| &service.networks)
+        .filter(|own| own.network.value == def.key);
+    let ip: Ipv4Addr = attachments
+        .filter(|_| def.name.is_some())
+        .find_map(|own| own.address.as_ref()?.value.parse().ok())?;
+    Some((Ipv4Addr::from_bits(ip.to_bits() & mask(16)), 16))
 }
 
 fn twice(at: &FilePlace, ip: Ipv4Addr, first: &str, remarks: &mut Remarks) {
@@ -208,7 +303,7 @@ fn next(ip: Ipv4Addr) -> Ipv4Addr {
 }
 
 /// `name` as compose makes a project's name of it.
-pub(super) fn project_name(name: &str) -> String {
+pub(in crate::compose) fn project_name(name: &str) -> String {
     let lower = clean(name).unwrap_or_default().to_lowercase();
     let kept = lower.chars().filter(|c| c.is_ascii_alphanumeric() || matches!(c, '-' | '_'));
     let name: String = kept.skip_while(|c| !c.is_ascii_alphanumeric()).take(64).collect();

@@ -49,7 +49,9 @@ pub(super) fn seen<'a>(
         Some((mount, rest)) => match &mount.source {
             MountSource::Host(source) => match files.get_key_value(&format!("{source}{rest}")) {
                 Some((name, text)) => SeenPath::File { text, at: FilePlace::file(name) },
-                None if rest.is_empty() => SeenPath::EmptyFolder { source, at: &mount.at },
+                None if rest.is_empty() || clean(source).is_none() => {
+                    SeenPath::EmptyFolder { source, at: &mount.at }
+                }
                 None => SeenPath::Nothing,
             },
             MountSource::Config(name) => config(files, configs, name),

@@ -52,6 +52,7 @@ impl Ways<'_> {
         let here = self.spaces.of[from];
         let mine = self.spaces.of(from);
         let address = match host.parse::<Ipv4Addr>() {
+            Ok(Ipv4Addr::UNSPECIFIED) => Ipv4Addr::LOCALHOST,
             Ok(address) => address,
             Err(_) if host == "localhost" => Ipv4Addr::LOCALHOST,
             Err(_) if host == "host.docker.internal" => self.gateways(mine).next()?,

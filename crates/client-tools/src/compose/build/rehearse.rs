@@ -51,6 +51,8 @@ pub(super) struct Rehearsal {
     pub(super) ends: bool,
     /// Whether it does more than is followed.
     pub(super) spent: bool,
+    /// The scripts with CRLF line ends that it runs.
+    pub(super) crlf_scripts: Vec<String>,
 }
 
 /// The most questions of a script.
@@ -59,9 +61,14 @@ const MOST: usize = 2000;
 const LONGEST: Millis = Millis(86_400_000);
 
 /// Runs what a container starts with; `resolve` knows the addresses behind names.
-#[expect(clippy::too_many_lines, reason = "a table: what each question is answered")]
 pub(super) fn rehearse(start: Start, resolve: &dyn Fn(&str) -> Option<String>) -> Rehearsal {
     let mut run = ScriptRun::new(start).guessing();
+    let found = answer_all(&mut run, resolve);
+    Rehearsal { crlf_scripts: run.crlf_scripts().to_vec(), ..found }
+}
+
+#[expect(clippy::too_many_lines, reason = "a table: what each question is answered")]
+fn answer_all(run: &mut ScriptRun, resolve: &dyn Fn(&str) -> Option<String>) -> Rehearsal {
     let mut found = Rehearsal::default();
     let (mut slept, mut waited) = (Millis(0), false);
     for _ in 0..MOST {

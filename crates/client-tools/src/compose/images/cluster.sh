@@ -13,6 +13,25 @@ if [ -z "$nodes" ] && ! is_yes "$REDIS_CLUSTER_CREATOR"; then
     echo "REDIS_NODES is required" >&2
     exit 1
 fi
+create() {
+  list=
+  for node in $nodes; do
+      host=${node%%:*}
+      at=$port
+      [ "$host" = "$node" ] || at=${node##*:}
+      until [ "$(redis-cli -h "$host" -p "$at" ping)" = PONG ]; do
+          echo "Node $node not ready, waiting for all the nodes to be ready..."
+          sleep 1
+      done
+      list="$list $(getent hosts "$host" | awk '{ print $1; exit }'):$at"
+  done
+  yes yes | redis-cli --cluster create $list --cluster-replicas "${REDIS_CLUSTER_REPLICAS:-1}" --cluster-yes
+}
+# In older images the creator runs no server, and so needs no password setting.
+if is_yes "$REDIS_CLUSTER_CREATOR" && [ -z "$REDIS_PASSWORD$ALLOW_EMPTY_PASSWORD" ]; then
+  create
+  exit
+fi
 if [ -z "$REDIS_PASSWORD" ] && ! is_yes "$ALLOW_EMPTY_PASSWORD"; then
     echo "The REDIS_PASSWORD environment variable is empty or not set. Set the environment variable ALLOW_EMPTY_PASSWORD=yes to allow a blank password. This is only recommended for development environments." >&2
     exit 1
@@ -36,16 +55,5 @@ if ! is_yes "$REDIS_CLUSTER_CREATOR"; then
     exec redis-server "$@" $REDIS_EXTRA_FLAGS
 fi
 redis-server "$@" $REDIS_EXTRA_FLAGS &
-list=
-for node in $nodes; do
-    host=${node%%:*}
-    at=$port
-    [ "$host" = "$node" ] || at=${node##*:}
-    until [ "$(redis-cli -h "$host" -p "$at" ping)" = PONG ]; do
-        echo "Node $node not ready, waiting for all the nodes to be ready..."
-        sleep 1
-    done
-    list="$list $(getent hosts "$host" | awk '{ print $1; exit }'):$at"
-done
-yes yes | redis-cli --cluster create $list --cluster-replicas "${REDIS_CLUSTER_REPLICAS:-1}" --cluster-yes
+create
 wait

@@ -2,7 +2,7 @@
 
 use crate::compose::remark::{Code, FilePlace, Remarks};
 use crate::compose::split;
-use crate::compose::yaml::{YamlKind, YamlValue};
+use crate::compose::yaml::{YamlKind, YamlStyle, YamlValue};
 use crate::words::Millis;
 
 /// A text and where it stands.
@@ -50,21 +50,29 @@ pub(super) fn texts(value: &YamlValue, key: &str, remarks: &mut Remarks) -> Vec<
     }
 }
 
-/// `NAME: value` as a mapping, or `- NAME=value` as a list.
-pub(super) fn pairs(value: &YamlValue, key: &str, remarks: &mut Remarks) -> Vec<(String, String)> {
+/// `NAME: value` as a mapping, or `- NAME=value` as a list. A name alone has no value.
+pub(super) fn pairs(
+    value: &YamlValue,
+    key: &str,
+    remarks: &mut Remarks,
+) -> Vec<(String, Option<String>)> {
     match &value.kind {
         YamlKind::Map(entries) => entries
             .iter()
             .map(|entry| {
-                let value = text(&entry.value, key, remarks);
-                (entry.key.to_string(), value.map(|text| text.value).unwrap_or_default())
+                let value = text(&entry.value, key, remarks).map(|text| text.value);
+                let typed = value
+                    .as_deref()
+                    .filter(|_| entry.value.style == YamlStyle::Plain)
+                    .and_then(typed);
+                (entry.key.to_string(), typed.or(value))
             })
             .collect(),
         YamlKind::List(_) => texts(value, key, remarks)
             .into_iter()
             .map(|text| match text.value.split_once('=') {
-                Some((name, value)) => (name.into(), value.into()),
-                None => (text.value, String::new()),
+                Some((name, value)) => (name.into(), Some(value.into())),
+                None => (text.value, None),
             })
             .collect(),
         YamlKind::Null => Vec::new(),
@@ -73,6 +81,22 @@ pub(super) fn pairs(value: &YamlValue, key: &str, remarks: &mut Remarks) -> Vec<
             Vec::new()
         }
     }
+}
+
+/// An unquoted number or boolean as Compose prints it again: `7.0` is `7`, and `010` is `8`.
+fn typed(text: &str) -> Option<String> {
+    if ["True", "TRUE", "False", "FALSE"].contains(&text) {
+        return Some(text.to_lowercase());
+    }
+    let digits = Some(text.replace('_', ""))
+        .filter(|_| text.starts_with(|first: char| first.is_ascii_digit()))?;
+    let integer = match (digits.strip_prefix("0x"), digits.strip_prefix('0')) {
+        (Some(hex), _) => u64::from_str_radix(hex, 16).ok(),
+        (None, Some(octal)) => u64::from_str_radix(octal, 8).ok(),
+        (None, None) => digits.parse().ok(),
+    };
+    let decimal = || digits.parse::<f64>().ok().filter(|number| (1e-4..1e6).contains(number));
+    integer.map(|number| number.to_string()).or_else(|| decimal().map(|number| number.to_string()))
 }
 
 /// A command: words in a list, or a line that is split into words.
@@ -86,10 +110,16 @@ pub(in crate::compose) struct CommandWords {
 pub(super) fn command(value: &YamlValue, key: &str, remarks: &mut Remarks) -> Option<CommandWords> {
     let at = value.at.clone();
     let words = match &value.kind {
-        YamlKind::Scalar(line) => split::words(line).or_else(|| {
-            wrong(&at, key, "closed-quotes", remarks);
-            None
-        })?,
+        YamlKind::Scalar(line) => {
+            let Some((words, cut)) = split::command(line) else {
+                wrong(&at, key, "closed-quotes", remarks);
+                return None;
+            };
+            if let Some(sign) = cut {
+                remarks.add(&at, Code::CommandCut, [("sign", sign.to_string())]);
+            }
+            words
+        }
         YamlKind::List(_) => {
             texts(value, key, remarks).into_iter().map(|text| text.value).collect()
         }

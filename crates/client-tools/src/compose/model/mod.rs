@@ -7,10 +7,11 @@ pub(super) mod mounts;
 pub(super) mod ports;
 mod service;
 
+use super::env::Env;
 use super::remark::{Code, FilePlace, Remarks};
 use super::yaml::{YamlEntry, YamlKind, YamlValue};
 use fields::{PlacedText, field, wrong};
-pub(super) use service::{Build, ComposeService, Condition};
+pub(super) use service::{Build, ComposeService, Condition, DEFAULT_CONTEXT};
 
 /// A compose file.
 #[derive(Clone, Debug, Default)]
@@ -50,7 +51,7 @@ const TOP_LEVEL: [&str; 9] = [
 ];
 
 /// Reads the tree of a compose file.
-pub(super) fn read(root: &YamlValue, remarks: &mut Remarks) -> Option<Project> {
+pub(super) fn read(root: &YamlValue, env: &Env, remarks: &mut Remarks) -> Option<Project> {
     let Some(entries) = root.map() else {
         wrong(&root.at, "docker-compose.yml", "mapping", remarks);
         return None;
@@ -67,14 +68,8 @@ pub(super) fn read(root: &YamlValue, remarks: &mut Remarks) -> Option<Project> {
     let name = field(root, "name", remarks).map(|text| text.value);
     let networks =
         named(root, "networks", remarks).into_iter().map(|entry| network(entry, remarks)).collect();
-    let configs = named(root, "configs", remarks)
-        .into_iter()
-        .map(|entry| ConfigDef {
-            key: entry.key.to_string(),
-            file: field(&entry.value, "file", remarks),
-            content: field(&entry.value, "content", remarks),
-        })
-        .collect();
+    let mut configs = definitions(root, "configs", env, remarks);
+    configs.extend(definitions(root, "secrets", env, remarks));
     let services: Vec<ComposeService> = named(root, "services", remarks)
         .into_iter()
         .filter(|entry| !entry.key.starts_with("x-"))
@@ -86,6 +81,28 @@ pub(super) fn read(root: &YamlValue, remarks: &mut Remarks) -> Option<Project> {
         remarks.add(&at, Code::NoServices, []);
     }
     Some(Project { name, services, networks, configs, at: at.unwrap_or_else(|| root.at.clone()) })
+}
+
+/// The top-level `configs:` or `secrets:`. Their keys begin with the section, since both may use one name.
+fn definitions(
+    root: &YamlValue,
+    section: &str,
+    env: &Env,
+    remarks: &mut Remarks,
+) -> Vec<ConfigDef> {
+    let entries = named(root, section, remarks);
+    let definition = |entry: &YamlEntry| {
+        let variable = field(&entry.value, "environment", remarks);
+        let value = variable.and_then(|name| {
+            Some(PlacedText { value: env.get(&name.value)?.to_owned(), at: name.at })
+        });
+        ConfigDef {
+            key: format!("{section}/{}", entry.key),
+            file: field(&entry.value, "file", remarks),
+            content: field(&entry.value, "content", remarks).or(value),
+        }
+    };
+    entries.into_iter().map(definition).collect()
 }
 
 /// The entries of the mapping under `key`.
@@ -107,9 +124,12 @@ fn network(entry: &YamlEntry, remarks: &mut Remarks) -> NetworkDef {
         Some(YamlKind::List(pools)) => pools,
         _ => &[],
     };
+    let external = value.get("external").filter(|external| external.text() != Some("false"));
+    let name = field(value, "name", remarks).or_else(|| field(external?, "name", remarks));
+    let mut subnets = pools.iter().filter_map(|pool| field(pool, "subnet", remarks));
     NetworkDef {
         key: entry.key.to_string(),
-        name: field(value, "name", remarks).map(|text| text.value),
-        subnet: pools.iter().find_map(|pool| field(pool, "subnet", remarks)),
+        name: name.map(|text| text.value).or_else(|| external.map(|_| entry.key.to_string())),
+        subnet: subnets.find(|subnet| !subnet.value.contains(':')),
     }
 }

@@ -38,18 +38,22 @@ pub(super) fn volumes(value: &YamlValue, remarks: &mut Remarks) -> Vec<Mount> {
         .collect()
 }
 
-/// `configs:` of a service.
-pub(super) fn configs(value: &YamlValue, remarks: &mut Remarks) -> Vec<Mount> {
-    items(value, "configs", remarks)
+/// `configs:` or `secrets:` of a service.
+pub(super) fn configs(value: &YamlValue, section: &str, remarks: &mut Remarks) -> Vec<Mount> {
+    let folder = if section == "secrets" { "/run/secrets" } else { "" };
+    items(value, section, remarks)
         .into_iter()
         .filter_map(|item| {
             let name = match item.map() {
                 Some(_) => field(item, "source", remarks)?,
-                None => text(item, "configs", remarks)?,
+                None => text(item, section, remarks)?,
             };
-            let target = field(item, "target", remarks).map(|text| text.value);
-            let target = target.unwrap_or_else(|| format!("/{}", name.value));
-            Some(Mount { at: item.at.clone(), source: MountSource::Config(name.value), target })
+            let target = field(item, "target", remarks)
+                .map_or_else(|| name.value.clone(), |text| text.value);
+            let target =
+                if target.starts_with('/') { target } else { format!("{folder}/{target}") };
+            let source = MountSource::Config(format!("{section}/{}", name.value));
+            Some(Mount { at: item.at.clone(), source, target })
         })
         .collect()
 }
@@ -84,7 +88,7 @@ pub(in crate::compose) fn target(text: &str) -> &str {
 }
 
 /// `source:target[:mode]`, or `target` alone. A drive letter (`C:\x:/y`) is part of the source.
-fn halves(text: &str) -> (&str, &str) {
+pub(in crate::compose) fn halves(text: &str) -> (&str, &str) {
     let drive = match text.as_bytes() {
         [letter, b':', b'\\' | b'/', ..] if letter.is_ascii_alphabetic() => 2,
         _ => 0,
@@ -98,12 +102,15 @@ fn halves(text: &str) -> (&str, &str) {
     }
 }
 
+/// Whether the source of a volume is a path of the host, not a volume's name.
+pub(in crate::compose) fn is_path(source: &str) -> bool {
+    source.starts_with(['.', '/', '~']) || source.contains(['\\', ':'])
+}
+
 fn source_of(text: &str) -> MountSource {
     match text {
         "" => MountSource::Own,
-        _ if text.starts_with(['.', '/', '~']) || text.contains(['\\', ':']) => {
-            MountSource::Host(text.into())
-        }
+        _ if is_path(text) => MountSource::Host(text.into()),
         name => MountSource::Volume(name.into()),
     }
 }

@@ -13,6 +13,8 @@ use std::net::Ipv4Addr;
 pub(in crate::compose) struct PublishedPort {
     pub(in crate::compose) at: FilePlace,
     pub(in crate::compose) publish: Publish,
+    /// With `7001-7006:6379`, the last port of the host that a container may take.
+    pub(in crate::compose) last_host_port: u16,
 }
 
 /// The longest range that is believed.
@@ -27,7 +29,7 @@ pub(super) fn read(value: &YamlValue, remarks: &mut Remarks) -> Vec<PublishedPor
         super::fields::wrong(&value.at, "ports", "list", remarks);
         return Vec::new();
     };
-    let mut ports = Vec::new();
+    let (mut ports, mut seen) = (Vec::new(), std::collections::BTreeSet::new());
     for item in items.iter() {
         let range = if item.map().is_some() {
             long(item, remarks)
@@ -35,7 +37,17 @@ pub(super) fn read(value: &YamlValue, remarks: &mut Remarks) -> Vec<PublishedPor
             text(item, "ports", remarks).map(|text| short(&text))
         };
         match range {
-            Some(Some(range)) if ports.len() < MOST => ports.extend(range.each(&item.at)),
+            Some(Some(range)) if ports.len() < MOST => {
+                let new = range.each(&item.at).into_iter();
+                ports.extend(new.filter(|port| {
+                    port.publish.host_port == 0
+                        || seen.insert((
+                            port.publish.host_ip,
+                            port.publish.host_port,
+                            port.publish.container_port,
+                        ))
+                }));
+            }
             Some(Some(_)) => {}
             Some(None) => {
                 let text = item.text().map(shorten).unwrap_or_default();
@@ -60,9 +72,12 @@ impl Range {
         let (first, last) = if self.udp { (1, 0) } else { self.container };
         (first..=last)
             .map(|container_port| {
-                let host_port = self.host.map_or(0, |(host, _)| host + (container_port - first));
+                let (host, last_host) = self.host.unwrap_or((0, 0));
+                let host_port =
+                    if host == 0 { 0 } else { host.saturating_add(container_port - first) };
                 let publish = Publish { host_ip: self.host_ip, host_port, container_port };
-                PublishedPort { at: at.clone(), publish }
+                let last_host_port = if first == last { last_host } else { host_port };
+                PublishedPort { at: at.clone(), publish, last_host_port }
             })
             .collect()
     }
@@ -76,12 +91,38 @@ fn short(text: &PlacedText) -> Option<Range> {
         None if head.contains('.') => (head, ""),
         None => ("", head),
     };
-    let host_ip = if ip.is_empty() { Ipv4Addr::UNSPECIFIED } else { ip.parse().ok()? };
-    let host = if host.is_empty() { None } else { Some(range(host)?) };
+    let host = if host.is_empty() || host == "0" { None } else { Some(range(host)?) };
     let container = range(container)?;
-    let same_length = host.is_none_or(|(a, b)| b - a == container.1 - container.0);
-    let known = matches!(protocol, "tcp" | "udp");
-    (same_length && known).then_some(Range { host_ip, host, container, udp: protocol == "udp" })
+    let fits =
+        container.0 == container.1 || host.is_none_or(|(a, b)| b - a == container.1 - container.0);
+    let protocol = protocol.to_lowercase();
+    let known = matches!(protocol.as_str(), "tcp" | "udp" | "sctp");
+    (fits && known).then_some(Range {
+        host_ip: host_ip(ip)?,
+        host,
+        container,
+        udp: protocol != "tcp",
+    })
+}
+
+/// The host's address. IPv6 is not simulated, so its loopback and its wildcard count as those of IPv4.
+fn host_ip(text: &str) -> Option<Ipv4Addr> {
+    match text.trim_matches(['[', ']']) {
+        "" | "::" => Some(Ipv4Addr::UNSPECIFIED),
+        "::1" => Some(Ipv4Addr::LOCALHOST),
+        ip => ip.parse().ok(),
+    }
+}
+
+/// What two entries have in common if they publish the same thing, in whichever form.
+pub(in crate::compose) fn identity(item: &YamlValue) -> Option<String> {
+    let unsaid = &mut Remarks::default();
+    let range = if item.map().is_some() {
+        long(item, unsaid)?
+    } else {
+        short(&text(item, "ports", unsaid)?)
+    }?;
+    Some(format!("{} {:?} {:?} {}", range.host_ip, range.host, range.container, range.udp))
 }
 
 /// `target:`, `published:`, `host_ip:`, `protocol:`. A wrong field is remarked on where it stands.
@@ -91,14 +132,11 @@ fn long(value: &YamlValue, remarks: &mut Remarks) -> Option<Option<Range>> {
     let (ip, protocol) = (part("host_ip"), part("protocol"));
     let parse = || {
         let container = range(&target?)?;
-        let host = match published {
+        let host = match published.filter(|text| !text.is_empty() && text != "0") {
             Some(text) => Some(range(&text)?),
             None => None,
         };
-        let host_ip = match ip {
-            Some(ip) => ip.parse().ok()?,
-            None => Ipv4Addr::UNSPECIFIED,
-        };
+        let host_ip = host_ip(&ip.unwrap_or_default())?;
         Some(Range { host_ip, host, container, udp: protocol.as_deref() == Some("udp") })
     };
     Some(parse())

@@ -25,16 +25,33 @@ pub(in crate::compose) struct ComposeService {
     pub(in crate::compose) networks: Vec<Attachment>,
     pub(in crate::compose) ports: Vec<PublishedPort>,
     pub(in crate::compose) mounts: Vec<Mount>,
-    pub(in crate::compose) env_files: Vec<(PlacedText, bool)>,
-    pub(in crate::compose) environment: Vec<(String, String)>,
+    pub(in crate::compose) env_files: Vec<EnvFile>,
+    /// A variable without a value has that of the caller.
+    pub(in crate::compose) environment: Vec<(String, Option<String>)>,
+    /// `links:`: a service, and another name for it.
+    pub(in crate::compose) links: Vec<(String, String)>,
+    /// `extra_hosts:`: a name, and its address.
+    pub(in crate::compose) extra_hosts: Vec<(String, String)>,
     pub(in crate::compose) depends_on: Vec<DependsOn>,
     pub(in crate::compose) restart: Restart,
     pub(in crate::compose) restart_at: FilePlace,
-    pub(in crate::compose) replicas: u16,
+    pub(in crate::compose) replicas: usize,
     pub(in crate::compose) profiles: Vec<String>,
     /// `interval:` of its health check, if it has one.
     pub(in crate::compose) health: Option<Millis>,
 }
+
+/// An entry of `env_file:`.
+#[derive(Clone, Debug)]
+pub(in crate::compose) struct EnvFile {
+    pub(in crate::compose) path: PlacedText,
+    pub(in crate::compose) required: bool,
+    /// `format: raw`
+    pub(in crate::compose) raw: bool,
+}
+
+/// The key under which the loader gives a `build:` the folder of its file.
+pub(in crate::compose) const DEFAULT_CONTEXT: &str = "x-default-context";
 
 /// `build:`.
 #[derive(Clone, Debug)]
@@ -44,7 +61,7 @@ pub(in crate::compose) struct Build {
     pub(in crate::compose) dockerfile: Option<String>,
     /// `dockerfile_inline:`.
     pub(in crate::compose) inline: Option<PlacedText>,
-    pub(in crate::compose) args: Vec<(String, String)>,
+    pub(in crate::compose) args: Vec<(String, Option<String>)>,
     pub(in crate::compose) target: Option<String>,
 }
 
@@ -113,7 +130,9 @@ impl ComposeService {
             }
         }
         let mut mounts = list(value, "volumes", remarks, mounts::volumes);
-        mounts.extend(list(value, "configs", remarks, mounts::configs));
+        for section in ["configs", "secrets"] {
+            mounts.extend(list(value, section, remarks, |v, r| mounts::configs(v, section, r)));
+        }
         mounts.extend(list(value, "tmpfs", remarks, mounts::tmpfs));
         let restart = field(value, "restart", remarks);
         let restart_at = restart.as_ref().map_or(&entry.at, |text| &text.at).clone();
@@ -135,7 +154,9 @@ impl ComposeService {
             environment: list(value, "environment", remarks, |v, r| {
                 fields::pairs(v, "environment", r)
             }),
-            depends_on: list(value, "depends_on", remarks, waits),
+            links: names(value.get("links"), remarks),
+            extra_hosts: names(value.get("extra_hosts"), remarks),
+            depends_on: dependencies(value, remarks),
             restart: restart.map(|text| policy(&text, remarks)).unwrap_or_default(),
             restart_at,
             replicas: replicas(value, remarks),
@@ -172,7 +193,10 @@ fn build(value: &YamlValue, remarks: &mut Remarks) -> Option<Build> {
         return Some(Build { at, context, dockerfile, inline, args: Vec::new(), target });
     }
     let mut part = |key: &str| field(value, key, remarks);
-    let (context, dockerfile) = (part("context").unwrap_or_else(here), part("dockerfile"));
+    let (context, dockerfile) = (
+        part("context").or_else(|| part(DEFAULT_CONTEXT)).unwrap_or_else(here),
+        part("dockerfile"),
+    );
     let (inline, target) = (part("dockerfile_inline"), part("target"));
     Some(Build {
         context,
@@ -205,6 +229,34 @@ fn networks(value: &YamlValue, remarks: &mut Remarks) -> Vec<Attachment> {
         .collect()
 }
 
+/// `a:b`, `a=b`, `a` for both, or a mapping.
+fn names(value: Option<&YamlValue>, remarks: &mut Remarks) -> Vec<(String, String)> {
+    let pairs = value
+        .filter(|value| value.text().is_none())
+        .map(|value| fields::pairs(value, "links", remarks));
+    let split = |(name, value): (String, Option<String>)| match (value, name.split_once(':')) {
+        (Some(value), _) => (name, value),
+        (None, Some((name, value))) => (name.to_owned(), value.to_owned()),
+        (None, None) => (name.clone(), name),
+    };
+    pairs.unwrap_or_default().into_iter().map(split).collect()
+}
+
+/// `depends_on:`, and the services of `links:`.
+fn dependencies(service: &YamlValue, remarks: &mut Remarks) -> Vec<DependsOn> {
+    let mut all = list(service, "depends_on", remarks, waits);
+    for link in list(service, "links", remarks, |v, r| texts(v, "links", r)) {
+        let value = link.value.split(':').next().unwrap_or_default().to_owned();
+        if all.iter().all(|known| known.service.value != value) {
+            all.push(DependsOn {
+                service: PlacedText { value, at: link.at },
+                condition: Condition::Started,
+            });
+        }
+    }
+    all
+}
+
 /// A list of services, or a mapping with conditions.
 fn waits(value: &YamlValue, remarks: &mut Remarks) -> Vec<DependsOn> {
     let YamlKind::Map(entries) = &value.kind else {
@@ -232,20 +284,21 @@ fn waits(value: &YamlValue, remarks: &mut Remarks) -> Vec<DependsOn> {
         .collect()
 }
 
-/// Paths, or mappings with `path:` and `required:`.
-fn env_files(value: &YamlValue, remarks: &mut Remarks) -> Vec<(PlacedText, bool)> {
+/// Paths, or mappings with `path:`, `required:` and `format:`.
+fn env_files(value: &YamlValue, remarks: &mut Remarks) -> Vec<EnvFile> {
+    let plain = |path| EnvFile { path, required: true, raw: false };
     let YamlKind::List(items) = &value.kind else {
-        return texts(value, "env_file", remarks).into_iter().map(|path| (path, true)).collect();
+        return texts(value, "env_file", remarks).into_iter().map(plain).collect();
     };
     items
         .iter()
         .filter_map(|item| match item.map() {
-            None => Some((text(item, "env_file", remarks)?, true)),
-            Some(_) => {
-                let required = field(item, "required", remarks);
-                let required = required.is_none_or(|text| text.value != "false");
-                Some((field(item, "path", remarks)?, required))
-            }
+            None => text(item, "env_file", remarks).map(plain),
+            Some(_) => Some(EnvFile {
+                path: field(item, "path", remarks)?,
+                required: field(item, "required", remarks).is_none_or(|text| text.value != "false"),
+                raw: field(item, "format", remarks).is_some_and(|text| text.value == "raw"),
+            }),
         })
         .collect()
 }
@@ -265,10 +318,12 @@ fn policy(text: &PlacedText, remarks: &mut Remarks) -> Restart {
 }
 
 /// `deploy.replicas`, or `scale`.
-fn replicas(value: &YamlValue, remarks: &mut Remarks) -> u16 {
+fn replicas(value: &YamlValue, remarks: &mut Remarks) -> usize {
     let deploy = value.get("deploy").and_then(|deploy| field(deploy, "replicas", remarks));
     let Some(text) = deploy.or_else(|| field(value, "scale", remarks)) else { return 1 };
-    text.value.parse().unwrap_or_else(|_| {
+    // The same count on 32 and 64 bits; any such number is above the limit.
+    let is_huge = 9 < text.value.len() && text.value.bytes().all(|byte| byte.is_ascii_digit());
+    (if is_huge { "999999999" } else { &text.value }).parse().unwrap_or_else(|_| {
         wrong(&text.at, "replicas", "number", remarks);
         1
     })

@@ -109,7 +109,7 @@ impl Loader<'_> {
         if let Some(bases) = self.bases.get(&key) {
             return Some(bases.clone());
         }
-        let root = self.read(path, relocate::folder(path), scope)?;
+        let root = self.read(path, relocate::folder(path), scope).pop()?;
         let bases = Bases::of(&root, path);
         self.bases.insert(key, bases.clone());
         Some(bases)

@@ -2,14 +2,14 @@
 
 use super::{Loader, Scope, relocate};
 use crate::compose::env::Env;
-use crate::compose::remark::FilePlace;
-use crate::compose::yaml::{YamlKind, YamlValue};
+
+use crate::compose::yaml::YamlValue;
 use crate::shapes::files::clean;
 use crate::words::order::Gather;
 use std::collections::BTreeMap;
 
 /// What an include brings.
-const RESOURCES: [&str; 4] = ["services", "networks", "volumes", "configs"];
+const RESOURCES: [&str; 5] = ["services", "networks", "volumes", "configs", "secrets"];
 
 impl Loader<'_> {
     /// The tree with all that it includes; `trail` names the files on the way to it.
@@ -65,15 +65,12 @@ impl Loader<'_> {
     /// Variables of the included project's own; those that are set already stay.
     fn variables(&mut self, item: &YamlValue, dir: &str, env: &mut Env) {
         let outer = env.clone();
-        let own = YamlValue {
-            at: FilePlace::default(),
-            kind: YamlKind::Scalar(format!("{dir}/.env").into()),
-        };
+        let own = item.with_text(&format!("./{dir}/.env"));
         let named = item.get("env_file");
         for file in named.unwrap_or(&own).items() {
             let path = file.text().unwrap_or_default();
             match self.files.get_key_value(path) {
-                Some((name, text)) => env.read(name, text, self.remarks),
+                Some((name, text)) => env.read(name, text, &outer, self.remarks),
                 None if named.is_some() => self.missing(&file.at, "env_file", path),
                 None => {}
             }

@@ -6,7 +6,7 @@
 use super::{COPIED, Loader};
 use crate::compose::model;
 use crate::compose::remark::Code;
-use crate::compose::yaml::{YamlEntry, YamlKind, YamlValue};
+use crate::compose::yaml::{YamlEntry, YamlKind, YamlStyle, YamlValue};
 use crate::words::order::Gather;
 use std::collections::BTreeMap;
 
@@ -18,6 +18,8 @@ enum Rule {
     Replace,
     /// Both as mappings, whichever form each was written in.
     Mapping,
+    /// Both as lists of `name=address`.
+    Hosts,
     /// Both as lists, each item of them once: of two for the same place the later one.
     List,
 }
@@ -27,11 +29,28 @@ fn rule(path: &[&str]) -> Rule {
         ["services", _, "command" | "entrypoint"] | ["services", _, "healthcheck", "test"] => {
             Rule::Replace
         }
-        ["services", _, "depends_on" | "networks" | "environment"] => Rule::Mapping,
+        ["services", _, "depends_on" | "networks" | "environment" | "build"]
+        | ["services", _, "build", "args"] => Rule::Mapping,
+        ["services", _, "extra_hosts"] => Rule::Hosts,
+        // Nothing is read from these, so their two forms need not be joined.
         [
             "services",
             _,
-            "env_file" | "tmpfs" | "ports" | "volumes" | "configs" | "expose" | "profiles",
+            "labels" | "annotations" | "sysctls" | "ulimits" | "dns" | "dns_search" | "logging"
+            | "models",
+        ]
+        | [
+            "services",
+            _,
+            "build" | "deploy",
+            "labels" | "extra_hosts" | "additional_contexts" | "ssh",
+        ]
+        | ["networks" | "volumes", _, "labels" | "external"] => Rule::Replace,
+        [
+            "services",
+            _,
+            "env_file" | "tmpfs" | "ports" | "volumes" | "configs" | "secrets" | "links" | "expose"
+            | "profiles",
         ] => Rule::List,
         _ => Rule::Deep,
     }
@@ -45,8 +64,29 @@ impl Loader<'_> {
         over: &'a YamlValue,
         path: &mut Vec<&'a str>,
     ) -> YamlValue {
+        if matches!(over.style, YamlStyle::Reset | YamlStyle::Override)
+            || base.style == YamlStyle::Reset
+        {
+            return over.clone();
+        }
         match rule(path) {
             Rule::Replace => over.clone(),
+            Rule::Hosts => {
+                let joined = |entry: &YamlEntry| {
+                    entry.value.with_text(&format!(
+                        "{}={}",
+                        entry.key,
+                        entry.value.text().unwrap_or_default()
+                    ))
+                };
+                let items = [base, over].into_iter().flat_map(|own| {
+                    own.items().iter().cloned().chain(own.entries().iter().map(joined))
+                });
+                let items: Vec<YamlValue> = items.collect();
+                self.count(items.len(), over);
+                over.with_items(items)
+            }
+            Rule::Mapping if matches!(over.kind, YamlKind::Null) => base.clone(),
             Rule::Mapping => {
                 let (base, over) = (as_mapping(base, path), as_mapping(over, path));
                 self.join(&base, &over, path)
@@ -58,6 +98,10 @@ impl Loader<'_> {
                 over.with_items(items)
             }
             Rule::Deep => match (&base.kind, &over.kind) {
+                // A variable without a value is the caller's.
+                (_, YamlKind::Null) if matches!(path[..], [.., "environment" | "args", _]) => {
+                    over.clone()
+                }
                 (_, YamlKind::Null) => base.clone(),
                 (YamlKind::Map(_), YamlKind::Map(_)) => self.join(base, over, path),
                 (YamlKind::List(below), YamlKind::List(above)) => {
@@ -121,6 +165,9 @@ impl Loader<'_> {
 
 /// A list of names or of `NAME=value` as a mapping.
 fn as_mapping(value: &YamlValue, path: &[&str]) -> YamlValue {
+    if path.last() == Some(&"build") && value.text().is_some() {
+        return value.with("context", value.clone());
+    }
     let YamlKind::List(items) = &value.kind else { return value.clone() };
     let waits = path.last() == Some(&"depends_on");
     let entry = |item: &YamlValue| {
@@ -128,9 +175,10 @@ fn as_mapping(value: &YamlValue, path: &[&str]) -> YamlValue {
             Some((key, text)) => (key, Some(text)),
             None => (item.text()?, None),
         };
-        let null = YamlValue { at: item.at.clone(), kind: YamlKind::Null };
+        let null =
+            YamlValue { at: item.at.clone(), kind: YamlKind::Null, style: YamlStyle::Normal };
         let value = match text {
-            Some(text) => item.with_text(text),
+            Some(text) => null.with_text(text),
             // In its short form it says this, and that replaces another condition.
             None if waits => null.with("condition", item.with_text("service_started")),
             None => null,
@@ -164,12 +212,10 @@ fn place(item: &YamlValue, list: &str) -> Option<String> {
     let field = |key: &str| item.get(key).and_then(YamlValue::text).map(str::to_owned);
     match (list, item.text()) {
         ("volumes", Some(text)) => Some(model::mounts::target(text).into()),
+        ("ports", _) => model::ports::identity(item),
+        ("configs", Some(text)) => Some(format!("/{text}")),
         (_, Some(text)) => Some(text.into()),
         ("env_file", None) => field("path"),
-        ("ports", None) => {
-            let part = |key| field(key).unwrap_or_default();
-            Some(format!("{} {} {}", part("host_ip"), part("published"), part("target")))
-        }
         _ => field("target").or_else(|| field("source")),
     }
 }

@@ -6,8 +6,7 @@
 //!
 //! Invariants: every path in the tree is relative to the project's folder; no more than [`COPIED`]
 //! values are copied and no more than [`MOST_FILES`] files read, however the files name each other.
-//! In compose: compose-go's loader. Absent: files of other machines (`include: oci://...`), and the
-//! tags `!reset` and `!override`.
+//! In compose: compose-go's loader. Absent: files of other machines (`include: oci://...`).
 
 mod extend;
 mod include;
@@ -15,7 +14,9 @@ mod merge;
 mod relocate;
 mod tree;
 
+use super::causes::compose_text;
 use super::env::Env;
+use super::host_paths::HostPaths;
 use super::remark::{Code, FilePlace, Remarks};
 use super::yaml::{self, YamlValue};
 use crate::shapes::files::Files;
@@ -30,13 +31,23 @@ const COPIED: usize = 200_000;
 const MOST_FILES: usize = 100;
 
 /// The tree of the project's compose files, and of all that they include and extend.
-pub(super) fn load(files: &Files, env: &mut Env, remarks: &mut Remarks) -> Option<YamlValue> {
-    let paths = main_files(files, env, remarks);
+pub(super) fn load(
+    files: &Files,
+    default_name: &str,
+    host: &HostPaths,
+    env: &mut Env,
+    remarks: &mut Remarks,
+) -> Option<YamlValue> {
+    let paths = main_files(files, host, env, remarks);
     let first = paths.first()?;
     let dir = relocate::folder(first).to_owned();
-    project_name(files, &paths, env);
+    let is_named = project_name(files, &paths, env);
+    if !is_named {
+        env.set(PROJECT_NAME, default_name.to_owned());
+    }
     let mut loader = Loader {
         files,
+        host,
         remarks,
         bases: BTreeMap::new(),
         wholes: BTreeMap::new(),
@@ -48,11 +59,14 @@ pub(super) fn load(files: &Files, env: &mut Env, remarks: &mut Remarks) -> Optio
     if root.is_none() && files.get(first).is_some_and(str::is_empty) && !remarks.about(first) {
         remarks.add(&FilePlace::file(first), Code::NoServices, []);
     }
-    root
+    if !is_named && root.as_ref().is_some_and(|root| root.get("name").is_some()) {
+        env.remove(PROJECT_NAME);
+    }
+    root.map(|root| root.without_reset())
 }
 
 /// What `COMPOSE_FILE` names, or what compose finds by itself.
-fn main_files(files: &Files, env: &Env, remarks: &mut Remarks) -> Vec<String> {
+fn main_files(files: &Files, host: &HostPaths, env: &Env, remarks: &mut Remarks) -> Vec<String> {
     let listed = env.get("COMPOSE_FILE").filter(|text| !text.is_empty());
     let Some(listed) = listed else {
         let found = files.compose_file().map(|(name, _)| name);
@@ -66,33 +80,45 @@ fn main_files(files: &Files, env: &Env, remarks: &mut Remarks) -> Vec<String> {
     let between = if listed.contains(';') { ";" } else { ":" };
     let between =
         env.get("COMPOSE_PATH_SEPARATOR").filter(|sep| !sep.is_empty()).unwrap_or(between);
-    let is_there = |path: &&str| {
+    let is_there = |path: &String| {
         let there = files.get(path).is_some();
         if !there {
-            let args = [("key", "COMPOSE_FILE".into()), ("file", (*path).into())];
+            let args = [("key", "COMPOSE_FILE".into()), ("file", path.clone())];
             remarks.add(&env.place("COMPOSE_FILE"), Code::SourceMissing, args);
         }
         there
     };
-    listed.split(between).filter(is_there).map(str::to_owned).collect()
+    listed
+        .split(between)
+        .map(|path| host.inside(path, files).unwrap_or_else(|| path.to_owned()))
+        .filter(is_there)
+        .collect()
 }
 
-/// `${COMPOSE_PROJECT_NAME}` stands for the name of the file, too, wherever that is written.
-fn project_name(files: &Files, paths: &[String], env: &mut Env) {
-    const VARIABLE: &str = "COMPOSE_PROJECT_NAME";
-    if env.get(VARIABLE).is_some_and(|name| !name.is_empty()) {
-        return;
+const PROJECT_NAME: &str = "COMPOSE_PROJECT_NAME";
+
+/// Sets `COMPOSE_PROJECT_NAME` to the files' `name:`, unless it is set; whether it is set now.
+fn project_name(files: &Files, paths: &[String], env: &mut Env) -> bool {
+    let is_set = |env: &Env| env.get(PROJECT_NAME).is_some_and(|name| !name.is_empty());
+    if is_set(env) {
+        return true;
     }
-    let texts = paths.iter().filter_map(|path| files.get_key_value(path));
-    for (path, text) in texts.filter(|(_, text)| text.contains(VARIABLE)) {
+    let texts = || paths.iter().filter_map(|path| files.get_key_value(path));
+    if !files.iter().any(|(_, text)| text.contains(PROJECT_NAME)) {
+        return false;
+    }
+    for (path, text) in texts() {
         let mut unsaid = Remarks::default();
         let mut say = |text: &str, _: &FilePlace, _: &mut Remarks| text.to_owned();
-        let root = yaml::read(&path.into(), text, &mut unsaid, &mut say);
-        if let Some(name) = root.as_ref().and_then(|root| root.get("name")?.text()) {
-            let name = env.put_in(name, &FilePlace::file(path), &mut unsaid);
-            env.set(VARIABLE, name);
+        let text = compose_text(path, text, &mut unsaid);
+        for root in yaml::read(&path.into(), text, &mut unsaid, &mut say) {
+            if let Some(name) = root.get("name").and_then(YamlValue::text) {
+                let name = env.put_in(name, &FilePlace::file(path), &mut unsaid);
+                env.set(PROJECT_NAME, name);
+            }
         }
     }
+    is_set(env)
 }
 
 /// What files are read under: variables, and the folder that paths are relative to.
@@ -105,6 +131,7 @@ struct Scope<'a> {
 
 struct Loader<'a> {
     files: &'a Files,
+    host: &'a HostPaths,
     remarks: &'a mut Remarks,
     /// The services of files that are extended, by scope and path.
     bases: BTreeMap<(usize, String), Bases>,
@@ -130,33 +157,40 @@ impl Loader<'_> {
         let mut merged: Option<YamlValue> = None;
         for path in paths {
             let dir = scope.dir.clone();
-            let Some(root) = self.read(path, &dir, scope) else { continue };
-            trail.push(path.clone());
-            let root = self.included(root, scope, trail);
-            trail.pop();
-            let root = self.extended(&root, path, scope);
-            merged = Some(match merged {
-                Some(base) => self.lay(&base, &root, &mut Vec::new()),
-                None => root,
-            });
+            for root in self.read(path, &dir, scope) {
+                trail.push(path.clone());
+                let root = self.included(root, scope, trail);
+                trail.pop();
+                let root = self.extended(&root, path, scope);
+                merged = Some(match merged {
+                    Some(base) => self.lay(&base, &root, &mut Vec::new()),
+                    None => root,
+                });
+            }
         }
         merged
     }
 
-    /// One file, its paths made relative to the project's folder.
-    fn read(&mut self, path: &str, dir: &str, scope: &mut Scope<'_>) -> Option<YamlValue> {
-        let (path, text) = self.files.get_key_value(path)?;
+    /// The documents of one file, their paths made relative to the project's folder.
+    fn read(&mut self, path: &str, dir: &str, scope: &mut Scope<'_>) -> Vec<YamlValue> {
+        let Some((path, text)) = self.files.get_key_value(path) else { return Vec::new() };
         let file: Arc<str> = path.into();
-        let Some(reads) = self.reads.checked_sub(1) else {
-            let limit = [("limit", MOST_FILES.to_string())];
-            self.remarks.add(&FilePlace::file(path), Code::YamlBomb, limit);
-            return None;
-        };
-        self.reads = reads;
+        let text = compose_text(path, text, self.remarks);
         let mut say =
             |text: &str, at: &FilePlace, remarks: &mut Remarks| scope.env.put_in(text, at, remarks);
-        let root = yaml::read(&file, text, self.remarks, &mut say)?;
-        Some(relocate::relocated(root, dir))
+        let roots = if self.reads == 0 {
+            Vec::new()
+        } else {
+            yaml::read(&file, text, self.remarks, &mut say)
+        };
+        let Some(reads) = self.reads.checked_sub(roots.len().max(1)) else {
+            let limit = [("limit", MOST_FILES.to_string())];
+            self.remarks.add(&FilePlace::file(path), Code::YamlBomb, limit);
+            self.reads = 0;
+            return Vec::new();
+        };
+        self.reads = reads;
+        roots.iter().map(|root| self.relocated(root, &mut Vec::new(), dir)).collect()
     }
 
     /// Says that a file is not among the given ones.

@@ -1,15 +1,13 @@
-//! Paths of a file in another folder, told from the project's folder.
+//! Makes the paths in a compose file relative to the project's folder.
 
+use super::Loader;
+use crate::compose::model::{DEFAULT_CONTEXT, mounts};
+use crate::compose::remark::{Code, FilePlace};
 use crate::compose::yaml::{YamlEntry, YamlKind, YamlValue};
 
 /// The folder of a path; nothing if it is the project's own.
 pub(super) fn folder(path: &str) -> &str {
     path.rsplit_once('/').map_or("", |(folder, _)| folder)
-}
-
-/// The tree of a file whose paths are relative to `dir`.
-pub(super) fn relocated(root: YamlValue, dir: &str) -> YamlValue {
-    if dir.is_empty() { root } else { walk(&root, &mut Vec::new(), dir) }
 }
 
 /// What a text at some place of the tree is.
@@ -18,6 +16,8 @@ enum Text {
     Path,
     /// `source:target`; the source is a path if it looks like one.
     Volume,
+    /// The source alone.
+    Source,
     Other,
 }
 
@@ -30,45 +30,76 @@ fn text_at(path: &[&str]) -> Text {
         | ["services", _, "extends", "file"]
         | ["services", _, "build"]
         | ["services", _, "build", "context"]
-        | ["configs", _, "file"]
+        | ["configs" | "secrets", _, "file"]
         | ["include", "*"]
         | ["include", "*", "path" | "project_directory" | "env_file"]
         | ["include", "*", "path" | "env_file", "*"] => Text::Path,
-        ["services", _, "volumes", "*"] | ["services", _, "volumes", "*", "source"] => Text::Volume,
+        ["services", _, "volumes", "*"] => Text::Volume,
+        ["services", _, "volumes", "*", "source"] => Text::Source,
         _ => Text::Other,
     }
 }
 
-fn walk<'a>(value: &'a YamlValue, path: &mut Vec<&'a str>, dir: &str) -> YamlValue {
-    match &value.kind {
-        YamlKind::Null => value.clone(),
-        YamlKind::Scalar(text) => match text_at(path) {
-            Text::Path => value.with_text(&joined(dir, text)),
-            Text::Volume if text.starts_with('.') => value.with_text(&format!("./{dir}/{text}")),
-            Text::Volume | Text::Other => value.clone(),
-        },
-        YamlKind::List(items) => {
-            path.push("*");
-            let items = items.iter().map(|item| walk(item, path, dir)).collect();
-            path.pop();
-            value.with_items(items)
-        }
-        YamlKind::Map(entries) => {
-            let entry = |entry: &'a YamlEntry| {
-                path.push(&entry.key);
-                let value = walk(&entry.value, path, dir);
+impl Loader<'_> {
+    /// The tree of a file whose paths are relative to `dir`; `value` stands at `path` in it.
+    pub(super) fn relocated<'a>(
+        &mut self,
+        value: &'a YamlValue,
+        path: &mut Vec<&'a str>,
+        dir: &str,
+    ) -> YamlValue {
+        match &value.kind {
+            YamlKind::Null => value.clone(),
+            YamlKind::Scalar(text) => {
+                let source = match text_at(path) {
+                    Text::Path => text,
+                    Text::Source if mounts::is_path(text) => text,
+                    Text::Volume if mounts::is_path(mounts::halves(text).0) => {
+                        mounts::halves(text).0
+                    }
+                    Text::Source | Text::Volume | Text::Other => return value.clone(),
+                };
+                value.with_text(&(self.relocate(source, dir, &value.at) + &text[source.len()..]))
+            }
+            YamlKind::List(items) => {
+                path.push("*");
+                let items = items.iter().map(|item| self.relocated(item, path, dir)).collect();
                 path.pop();
-                YamlEntry { value, ..entry.clone() }
-            };
-            value.with_entries(entries.iter().map(entry).collect())
+                value.with_items(items)
+            }
+            YamlKind::Map(entries) => {
+                let entry = |entry: &'a YamlEntry| {
+                    path.push(&entry.key);
+                    let value = self.relocated(&entry.value, path, dir);
+                    path.pop();
+                    YamlEntry { value, ..entry.clone() }
+                };
+                let value = value.with_entries(entries.iter().map(entry).collect());
+                // A build without a context uses the folder of its file, which an override does not change.
+                let is_implied =
+                    matches!(path[..], ["services", _, "build"]) && value.get("context").is_none();
+                if is_implied && !dir.is_empty() {
+                    value.with(DEFAULT_CONTEXT, value.with_text(dir))
+                } else {
+                    value
+                }
+            }
         }
     }
-}
 
-fn joined(dir: &str, path: &str) -> String {
-    if path.starts_with(['/', '~']) || path.contains("://") {
-        path.into()
-    } else {
-        format!("{dir}/{path}")
+    fn relocate(&mut self, path: &str, dir: &str, at: &FilePlace) -> String {
+        if !crate::compose::host_paths::is_absolute(path) {
+            return if dir.is_empty() { path.to_owned() } else { format!("./{dir}/{path}") };
+        }
+        if let Some(inside) = self.host.inside(path, self.files) {
+            return format!("./{inside}");
+        }
+        let Some(file) = self.host.guess(path, self.files) else { return path.to_owned() };
+        self.remarks.add(
+            at,
+            Code::PathGuessed,
+            [("path", path.to_owned()), ("file", file.clone())],
+        );
+        format!("./{file}")
     }
 }

@@ -1,6 +1,6 @@
 //! Small changes of a YAML tree: it is shared, so each makes another tree.
 
-use crate::compose::yaml::{YamlEntry, YamlKind, YamlValue};
+use crate::compose::yaml::{YamlEntry, YamlKind, YamlStyle, YamlValue};
 
 impl YamlValue {
     /// The same mapping without `key`.
@@ -22,17 +22,27 @@ impl YamlValue {
 
     /// A mapping with these entries at the same place.
     pub(super) fn with_entries(&self, entries: Vec<YamlEntry>) -> YamlValue {
-        YamlValue { at: self.at.clone(), kind: YamlKind::Map(entries.into()) }
+        YamlValue { at: self.at.clone(), kind: YamlKind::Map(entries.into()), style: self.style }
     }
 
     /// A list of these values at the same place.
     pub(super) fn with_items(&self, items: Vec<YamlValue>) -> YamlValue {
-        YamlValue { at: self.at.clone(), kind: YamlKind::List(items.into()) }
+        YamlValue { at: self.at.clone(), kind: YamlKind::List(items.into()), style: self.style }
     }
 
     /// A text at the same place.
     pub(super) fn with_text(&self, text: &str) -> YamlValue {
-        YamlValue { at: self.at.clone(), kind: YamlKind::Scalar(text.into()) }
+        YamlValue { at: self.at.clone(), kind: YamlKind::Scalar(text.into()), style: self.style }
+    }
+
+    /// The same tree without the entries that are tagged `!reset`.
+    pub(super) fn without_reset(&self) -> YamlValue {
+        let Some(entries) = self.map() else { return self.clone() };
+        let kept = entries.iter().filter(|entry| entry.value.style != YamlStyle::Reset);
+        self.with_entries(
+            kept.map(|entry| YamlEntry { value: entry.value.without_reset(), ..entry.clone() })
+                .collect(),
+        )
     }
 
     /// Its entries; none if it is no mapping.

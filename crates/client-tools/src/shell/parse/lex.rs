@@ -33,12 +33,14 @@ pub(super) struct Lexer {
     /// Where to go on behind a newline that a here-document follows.
     jumps: BTreeMap<usize, usize>,
     pub(super) depth: u32,
+    /// Whether a here-document lacks its last line.
+    pub(super) is_unfinished: bool,
 }
 
 impl Lexer {
     pub(super) fn new(text: &str) -> Lexer {
-        let text = text.replace("\r\n", "\n").replace("\\\n", "").chars().collect();
-        Lexer { text, at: 0, jumps: BTreeMap::new(), depth: 0 }
+        let text = text.replace("\\\n", "").chars().collect();
+        Lexer { text, at: 0, jumps: BTreeMap::new(), depth: 0, is_unfinished: false }
     }
 
     pub(super) fn peek(&self) -> Option<char> {
@@ -64,7 +66,7 @@ impl Lexer {
     }
 
     pub(super) fn token(&mut self) -> Result<ShellToken, Broken> {
-        while let Some(' ' | '\t' | '\r') = self.peek() {
+        while let Some(' ' | '\t') = self.peek() {
             self.at += 1;
         }
         match self.peek() {
@@ -81,11 +83,17 @@ impl Lexer {
             }
             Some(_) => {}
         }
+        if self.skips("<(") {
+            self.enter()?;
+            let list = self.list_until_parenthesis()?;
+            self.depth -= 1;
+            return Ok(ShellToken::Word(Word(vec![WordPart::OutputFile(list)])));
+        }
         if let Some(sign) = SIGNS.iter().find(|sign| self.starts(sign)) {
             self.at += sign.len();
             return Ok(ShellToken::Sign(sign));
         }
-        Ok(ShellToken::Word(self.word(&|letter| " \t\r\n;&|<>()".contains(letter))?))
+        Ok(ShellToken::Word(self.word(&|letter| " \t\n;&|<>()".contains(letter))?))
     }
 
     /// A word up to an unquoted letter that ends it.
@@ -331,8 +339,10 @@ impl Lexer {
             })
             .collect();
         let Some(line) = (self.at..self.text.len()).find(|&at| self.text[at] == '\n') else {
+            self.is_unfinished = true;
             return Ok(Word::default());
         };
+        let mut is_closed = false;
         let mut at = self.jumps.get(&line).copied().unwrap_or(line + 1);
         let mut body = String::new();
         while at < self.text.len() {
@@ -341,12 +351,14 @@ impl Lexer {
             let text: String = self.text[at..stop].iter().collect();
             let text = if indented { text.trim_start_matches('\t') } else { &text };
             at = stop + 1;
-            if text == end {
+            is_closed = text == end;
+            if is_closed {
                 break;
             }
             body += text;
             body.push('\n');
         }
+        self.is_unfinished |= !is_closed;
         self.jumps.insert(line, at.min(self.text.len()));
         if raw {
             Ok(Word(vec![WordPart::Text { text: body, quoted: true }]))

@@ -181,6 +181,12 @@ impl Shell<'_> {
                     let text = self.catch(|shell| shell.apart(|shell| shell.list(list)))?;
                     (text.trim_end_matches('\n').to_owned(), *quoted)
                 }
+                WordPart::OutputFile(list) => {
+                    let text = self.catch(|shell| shell.apart(|shell| shell.list(list)))?;
+                    let path = format!("/tmp/.fd{}", self.state.entered);
+                    self.state.write(&path, &text, false);
+                    (path, true)
+                }
                 WordPart::Number { word, quoted } => (self.number(word)?.to_string(), *quoted),
                 WordPart::Variable { name, index, how, quoted } => {
                     let values = self.variable(name, index.as_ref(), how, *quoted)?;

@@ -4,7 +4,7 @@
 //! Time and memory are bounded for a whole batch, whatever its zips claim.
 
 use super::archive::{self, ZipEntry};
-use super::{UploadError, decode_text, is_noise};
+use super::{UploadError, decode_project_file, is_noise};
 use serde::{Deserialize, Serialize};
 
 /// The largest text file or zip entry; a recording can be this large.
@@ -95,7 +95,7 @@ impl UploadBatch {
         } else if MAX_FILE_BYTES < bytes.len() {
             self.reject(path, UploadError::TooLarge);
         } else {
-            let text = decode_text(bytes).and_then(|text| {
+            let text = decode_project_file(path, bytes).and_then(|text| {
                 reserve(&mut self.text_bytes, text.len(), MAX_TEXT_BYTES).map(|()| text)
             });
             self.push(path, text);

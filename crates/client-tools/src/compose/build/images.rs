@@ -1,0 +1,117 @@
+//! The image and the variables of a service.
+
+use super::Surroundings;
+use crate::compose::contents::{self, Contents, split};
+use crate::compose::dockerfile;
+use crate::compose::env::Env;
+use crate::compose::model::{ComposeService, Project};
+use crate::compose::remark::{Code, Remarks};
+
+/// The most bytes of env files that are read for all services together.
+pub(super) const ENV_BYTES: usize = 4 << 20;
+
+/// How many of a project's images may be built on top of each other.
+const MAX_IMAGE_DEPTH: u32 = 2;
+
+/// Finds images, pulled or built.
+pub(super) struct ImageStore<'a> {
+    pub(super) project: &'a Project,
+    pub(super) prefix: &'a str,
+    pub(super) around: &'a Surroundings<'a>,
+}
+
+impl ImageStore<'_> {
+    /// What is in the image of a service.
+    pub(super) fn of(&self, service: &ComposeService, remarks: &mut Remarks) -> Contents {
+        if let Some(built) = self.build(service, MAX_IMAGE_DEPTH, remarks) {
+            return built;
+        }
+        let Some(image) = &service.image else {
+            remarks.add(&service.at, Code::ImageMissing, [("service", service.name.clone())]);
+            return Contents { unclear: true, folder: "/".into(), ..Contents::default() };
+        };
+        self.built_as(&image.value, service, MAX_IMAGE_DEPTH, remarks).unwrap_or_else(|| {
+            crate::compose::image::read(image, remarks);
+            contents::of(&image.value)
+        })
+    }
+
+    fn build(
+        &self,
+        service: &ComposeService,
+        depth: u32,
+        remarks: &mut Remarks,
+    ) -> Option<Contents> {
+        let base = |name: &str, remarks: &mut Remarks| {
+            self.built_as(name, service, depth.checked_sub(1)?, remarks)
+        };
+        Some(dockerfile::build(
+            service.build.as_ref()?,
+            self.around.files,
+            self.around.env,
+            &base,
+            remarks,
+        ))
+    }
+
+    /// The image that another service than `user` builds under this name.
+    fn built_as(
+        &self,
+        name: &str,
+        user: &ComposeService,
+        depth: u32,
+        remarks: &mut Remarks,
+    ) -> Option<Contents> {
+        let tagged = |name: &str| match split(name) {
+            (path, "") => format!("{path}:latest"),
+            (path, tag) => format!("{path}:{tag}"),
+        };
+        let wanted = tagged(name);
+        let is_builder = |other: &&ComposeService| match &other.image {
+            _ if other.build.is_none() || other.name == user.name => false,
+            Some(image) => tagged(&image.value) == wanted,
+            None => ['-', '_']
+                .iter()
+                .any(|sign| format!("{}{sign}{}:latest", self.prefix, other.name) == wanted),
+        };
+        self.build(self.project.services.iter().find(is_builder)?, depth, remarks)
+    }
+}
+
+/// The variables that the processes of `service` have: not those of `.env`, unless they are named.
+pub(super) fn environment(
+    service: &ComposeService,
+    around: &Surroundings,
+    budget: &mut usize,
+    remarks: &mut Remarks,
+) -> Env {
+    let mut inside = Env::default();
+    for file in &service.env_files {
+        let path = &file.path;
+        match around.files.get_key_value(&path.value) {
+            Some((name, text)) if text.len() <= *budget => {
+                *budget -= text.len();
+                if file.raw {
+                    inside.read_raw(name, text, around.env, remarks)
+                } else {
+                    inside.read(name, text, around.env, remarks)
+                }
+            }
+            Some((_, text)) => {
+                let sizes = [("bytes", text.len().to_string()), ("limit", ENV_BYTES.to_string())];
+                remarks.add(&path.at, Code::FileTooLarge, sizes);
+            }
+            None if file.required => {
+                remarks.add(&path.at, Code::EnvFileMissing, [("file", path.value.clone())])
+            }
+            None => {}
+        }
+    }
+    for (name, value) in &service.environment {
+        match value.as_deref().or(around.env.get(name)) {
+            Some(value) => inside.set(name, value.to_owned()),
+            None => inside.remove(name),
+        }
+    }
+    inside
+}

@@ -1,0 +1,43 @@
+//! Reports the simulator's limits as such, so that nothing that follows from them is called a mistake.
+
+use super::Planned;
+use crate::compose::host_paths::is_absolute;
+use crate::compose::remark::{Code, Remark, Remarks};
+use crate::shapes::files::clean;
+use crate::shapes::spec::Server;
+
+fn has_tls(server: &Server) -> bool {
+    server.config.get("tls-port").is_some_and(|port| port != "0")
+}
+
+/// Whether a server accepts no connection without TLS.
+pub(super) fn is_tls_only(server: &Server) -> bool {
+    server.config.port == 0 && has_tls(server)
+}
+
+/// Reports TLS and files outside of the project, and marks the containers that they concern.
+pub(super) fn report(planned: &mut [Planned], remarks: &mut Remarks) {
+    let mut outside = Vec::new();
+    remarks.refine(|remark| {
+        let is_missing =
+            matches!(remark.code, Code::ConfigMissing | Code::SourceMissing | Code::EnvFileMissing);
+        let path = remark
+            .arg("file")
+            .filter(|path| is_missing && (is_absolute(path) || clean(path).is_none()));
+        let Some(path) = path.map(str::to_owned) else { return Some(remark) };
+        outside.push(remark.at.clone());
+        // The first one stands for all: a project's paths share their root.
+        (outside.len() == 1).then(|| Remark {
+            at: remark.at,
+            code: Code::PathOutside,
+            args: vec![("path", path)],
+        })
+    });
+    for it in planned {
+        let Some(built) = &it.server else { continue };
+        if has_tls(&built.server) {
+            remarks.add_once(built.place("tls-port"), Code::Tls, []);
+        }
+        it.unclear |= has_tls(&built.server) || built.is_bare && !outside.is_empty();
+    }
+}

@@ -1,0 +1,85 @@
+//! Names the cause of an error where the parser's own words hide it: an invisible character, or what copying from a
+//! web page leaves behind.
+
+use super::remark::{Code, FilePlace, Remark, Remarks};
+use crate::shapes::files::{Encoding, Files, split_encoding};
+
+/// What the message calls an invisible character.
+fn invisible(letter: char) -> Option<&'static str> {
+    Some(match letter {
+        '\u{feff}' => "bom",
+        '\u{fffe}' => "utf16",
+        '\u{a0}' | '\u{202f}' | '\u{2007}' => "nbsp",
+        '\u{200b}'..='\u{200f}' | '\u{2060}' | '\u{ad}' => "zero-width",
+        '\u{2000}'..='\u{200a}' | '\u{3000}' => "space",
+        _ => return None,
+    })
+}
+
+/// The remark about the first invisible character of a line.
+fn invisible_in(line: &str, at: &FilePlace) -> Option<Remark> {
+    let (letter, name) = line.chars().find_map(|letter| Some((letter, invisible(letter)?)))?;
+    let args =
+        vec![("character", name.to_owned()), ("code", format!("U+{:04X}", u32::from(letter)))];
+    Some(Remark { at: at.clone(), code: Code::InvisibleCharacter, args })
+}
+
+/// Replaces errors by their causes.
+pub(super) fn name_causes(files: &Files, remarks: &mut Remarks) {
+    remarks.refine(|remark| {
+        let cause = match remark.code {
+            Code::ConfigFatal => remark.arg("line").and_then(|line| invisible_in(line, &remark.at)),
+            Code::EnvLineBroken => {
+                remark.arg("text").and_then(|line| invisible_in(line, &remark.at))
+            }
+            Code::YamlBroken
+            | Code::UnknownKey
+            | Code::WrongType
+            | Code::NoServices
+            | Code::DuplicateKey => files
+                .get(&remark.at.file)
+                .and_then(|text| yaml_cause(split_encoding(text).1, &remark)),
+            _ => None,
+        };
+        Some(cause.unwrap_or(remark))
+    });
+}
+
+/// What makes a whole YAML file unreadable.
+fn yaml_cause(text: &str, remark: &Remark) -> Option<Remark> {
+    let lines = || {
+        (1..).zip(text.lines()).filter(|(_, line)| !line.trim_matches([' ', '\t']).starts_with('#'))
+    };
+    let at =
+        |number: u32, code: Code| Remark { at: remark.at.line(number), code, args: Vec::new() };
+    if let Some((number, _)) = lines().find(|(_, line)| line.trim_start().starts_with("```")) {
+        return Some(at(number, Code::YamlFence));
+    }
+    // Only indentation and keys count: a value may hold any character.
+    let structure = |line: &str| line.find(": ").map_or(line.len(), |end| end + 2);
+    let hidden = lines()
+        .find_map(|(number, line)| invisible_in(&line[..structure(line)], &remark.at.line(number)));
+    if hidden.is_some() {
+        return hidden;
+    }
+    let mut filled = lines().filter(|(_, line)| !line.trim().is_empty());
+    let (number, first) = filled.next()?;
+    let rest: Vec<&str> = filled.map(|(_, line)| line).collect();
+    let is_section = |line: &&str| ["services:", "networks:", "volumes:"].contains(&line.trim());
+    let margin = rest.iter().map(|line| line.len() - line.trim_start_matches(' ').len()).min()?;
+    let has_section =
+        rest.iter().filter(|line| !line[margin.min(line.len())..].starts_with(' ')).any(is_section);
+    (!first.starts_with(' ') && 0 < margin && has_section).then(|| at(number, Code::YamlFirstLine))
+}
+
+/// The text of a file that Compose reads. An encoding that it refuses is reported, and read anyway.
+pub(super) fn compose_text<'a>(path: &str, text: &'a str, remarks: &mut Remarks) -> &'a str {
+    let (encoding, text) = split_encoding(text);
+    let name = match encoding {
+        Encoding::Utf16 => "utf16",
+        Encoding::CodePage => "code-page",
+        _ => return text,
+    };
+    remarks.add(&FilePlace::file(path), Code::EncodingRefused, [("encoding", name.to_owned())]);
+    text
+}

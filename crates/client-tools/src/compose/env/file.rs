@@ -1,0 +1,138 @@
+//! Env files as Compose reads them: `NAME=value` with `export`, quotes, escapes and comments, and `format: raw`.
+
+use super::{Env, shorten};
+use crate::compose::causes::compose_text;
+use crate::compose::remark::{Code, FilePlace, Remarks};
+
+impl Env {
+    /// Reads a file into it. Where its values name a variable, one of `outer` wins over the file's own.
+    pub(in crate::compose) fn read(
+        &mut self,
+        file: &str,
+        text: &str,
+        outer: &Env,
+        remarks: &mut Remarks,
+    ) {
+        let text = compose_text(file, text, remarks);
+        self.outer = outer.all();
+        let (mut rest, mut at) = (text, FilePlace::file(file).line(1));
+        while !rest.is_empty() {
+            let after = self.statement(rest, &at, remarks);
+            at.line += rest[..rest.len() - after.len()].matches('\n').count() as u32;
+            rest = after;
+        }
+        self.outer.clear();
+    }
+
+    /// Reads a file whose values are taken as they are.
+    pub(in crate::compose) fn read_raw(
+        &mut self,
+        file: &str,
+        text: &str,
+        outer: &Env,
+        remarks: &mut Remarks,
+    ) {
+        let lines = compose_text(file, text, remarks).lines().map(str::trim_start);
+        for line in lines.filter(|line| !line.is_empty() && !line.starts_with('#')) {
+            if let Some((name, value)) =
+                line.split_once('=').or_else(|| Some((line, outer.get(line)?)))
+            {
+                self.set(name, value.to_owned());
+            }
+        }
+    }
+
+    /// Reads the statement at the start of `text`, and returns the text behind its last line.
+    fn statement<'a>(&mut self, text: &'a str, at: &FilePlace, remarks: &mut Remarks) -> &'a str {
+        let (whole_line, next) = text.split_once('\n').unwrap_or((text, ""));
+        let line = whole_line.trim_start();
+        if line.is_empty() || line.starts_with('#') {
+            return next;
+        }
+        let assignment = line
+            .strip_prefix("export")
+            .filter(|rest| rest.starts_with([' ', '\t']))
+            .unwrap_or(line);
+        let (name, value) = assignment
+            .split_once(['=', ':'])
+            .map_or((assignment, None), |(name, value)| (name, Some(value)));
+        let name = name.trim();
+        let parsed = match value.map(str::trim_start) {
+            _ if !name
+                .chars()
+                .all(|letter| letter.is_alphanumeric() || "_.-[]".contains(letter)) =>
+            {
+                None
+            }
+            // A name alone passes the variable on.
+            None => Some((self.outer.get(name).cloned(), next)),
+            Some(value) if value.starts_with(['"', '\'']) => {
+                let start = whole_line.len() - value.len();
+                self.quoted(&text[start..], at, remarks).map(|(value, rest)| {
+                    (Some(value), rest.split_once('\n').map_or("", |(_, next)| next))
+                })
+            }
+            Some(value) => {
+                let bare = value.split(" #").next().unwrap_or(value);
+                Some((Some(self.put_in(bare.trim_end(), at, remarks)), next))
+            }
+        };
+        let Some((value, next)) = parsed else {
+            remarks.add(at, Code::EnvLineBroken, [("text", shorten(line.trim_end()))]);
+            return next;
+        };
+        if let Some(value) = value.filter(|_| !name.is_empty()) {
+            self.set(name, value);
+            self.places.insert(name.to_owned(), at.clone());
+        }
+        next
+    }
+
+    /// The value between the quotes that `text` begins with, and what follows; None if they are not closed.
+    fn quoted<'a>(
+        &mut self,
+        text: &'a str,
+        at: &FilePlace,
+        remarks: &mut Remarks,
+    ) -> Option<(String, &'a str)> {
+        let mut letters = text.chars();
+        let quote = letters.next()?;
+        let mut inside = String::new();
+        loop {
+            match letters.next()? {
+                letter if letter == quote => break,
+                '\\' => match letters.next()? {
+                    letter if letter == quote => inside.push(quote),
+                    letter => inside.extend(['\\', letter]),
+                },
+                letter => inside.push(letter),
+            }
+        }
+        let value =
+            if quote == '"' { self.put_in(&unescape(&inside), at, remarks) } else { inside };
+        Some((value, letters.as_str()))
+    }
+}
+
+/// Replaces the escapes of a double-quoted value. `\$` becomes `$$`, which interpolation turns into `$`.
+fn unescape(text: &str) -> String {
+    let (mut out, mut rest) = (String::new(), text);
+    while let Some((before, after)) = rest.split_once('\\') {
+        out += before;
+        let octal =
+            after.strip_prefix('0').and_then(|digits| u8::from_str_radix(digits.get(..3)?, 8).ok());
+        let simple = "abfnrtv\\"
+            .chars()
+            .zip("\x07\x08\x0c\n\r\t\x0b\\".chars())
+            .find(|(name, _)| after.starts_with(*name));
+        let (letters, length) = match (octal, simple) {
+            (Some(code), _) => (char::from(code).to_string(), 4),
+            (None, Some((_, letter))) => (letter.to_string(), 1),
+            (None, None) if after.starts_with('$') => ("$$".to_owned(), 1),
+            (None, None) => ("\\".to_owned(), 0),
+        };
+        out += &letters;
+        rest = &after[length..];
+    }
+    out + rest
+}

@@ -1,0 +1,115 @@
+//! What differs when a person types: no program is assumed to succeed, and input comes from the terminal.
+
+use super::run::Shell;
+use super::session::is_incomplete;
+use super::tape::ShellFlow;
+
+/// Programs that the caller runs, although a container's script gets an answer from the shell itself.
+const CALLER_PROGRAMS: [&str; 22] = [
+    "redis-cli",
+    "redis-server",
+    "redis-sentinel",
+    "kill",
+    "pkill",
+    "killall",
+    "ps",
+    "pidof",
+    "ln",
+    "alias",
+    "sysctl",
+    "ulimit",
+    "jobs",
+    "bg",
+    "disown",
+    "clear",
+    "apt-get",
+    "apt",
+    "apk",
+    "yum",
+    "dnf",
+    "pip",
+];
+
+/// What begins every line that the simulator itself prints into a terminal.
+pub const NOTE_PREFIX: &str = "slotlab: ";
+
+/// A line that stands for a localized message: its id and arguments, separated by tabs.
+pub fn note(id: &str, args: &[(&str, &str)]) -> String {
+    let args = args
+        .iter()
+        .map(|(name, value)| format!("\t{name}={}", value.replace(['\t', '\r', '\n'], " ")));
+    format!("{NOTE_PREFIX}{id}{}\n", args.collect::<String>())
+}
+
+/// The line that says that something is not simulated.
+pub fn not_simulated(what: &str) -> String {
+    format!("{NOTE_PREFIX}{}: not simulated\n", what.replace(['\r', '\n'], " "))
+}
+
+impl Shell<'_> {
+    /// Runs a program that needs other handling in a terminal; false if it needs none.
+    pub(super) fn run_interactive(&mut self, name: &str, argv: &[String]) -> ShellFlow<bool> {
+        match name {
+            _ if CALLER_PROGRAMS.contains(&name) => self.external(name, argv)?,
+            "timeout" => {
+                self.err(&note("shell-note-timeout", &[]))?;
+                return Ok(false);
+            }
+            "time" => {
+                let began = self.now()?;
+                self.call(&argv[1..])?;
+                let ms = self.now()?.micros_since(began) / 1000;
+                self.err(&format!(
+                    "\nreal\t{}m{}.{:03}s\n",
+                    ms / 60_000,
+                    ms / 1000 % 60,
+                    ms % 1000
+                ))?;
+            }
+            "tail" if argv.iter().any(|word| word == "-f" || word == "-F") => {
+                self.not_simulated("tail -f")?
+            }
+            _ if argv[0].starts_with(['.', '~'])
+                && argv[0].contains('/')
+                && !self.is_known(name) =>
+            {
+                self.fail(127, &format!("bash: {}: No such file or directory\n", argv[0]))?;
+            }
+            _ => return Ok(false),
+        }
+        Ok(true)
+    }
+
+    pub(super) fn not_simulated(&mut self, what: &str) -> ShellFlow<()> {
+        self.fail(127, &not_simulated(what))
+    }
+
+    /// A line from the terminal, with its newline. The caller gets it as the program `read PROMPT`.
+    fn typed_line(&mut self, prompt: &str) -> ShellFlow<String> {
+        self.catch(|shell| shell.external("read", &["read".to_owned(), prompt.to_owned()]))
+    }
+
+    /// `read [-p PROMPT] NAME...` from the terminal.
+    pub(super) fn read_terminal(&mut self, words: &[String]) -> ShellFlow<i32> {
+        let prompt = words.windows(2).find(|two| two[0].starts_with('-') && two[0].ends_with('p'));
+        self.state.input = self.typed_line(prompt.map_or("", |two| &two[1]))?.into();
+        self.read_line(words)
+    }
+
+    /// A shell without a script: it runs what is typed until `exit`.
+    pub(super) fn read_eval_loop(&mut self) -> ShellFlow<()> {
+        self.apart(|shell| {
+            shell.repeat(|shell, _| {
+                let mut text = shell.typed_line(&format!(
+                    "root@{}:{}# ",
+                    shell.start.hostname, shell.state.folder
+                ))?;
+                while is_incomplete(text.strip_suffix('\n').unwrap_or(&text)) {
+                    shell.spend(1 + text.len() / 256)?;
+                    text += &shell.typed_line("> ")?;
+                }
+                shell.here(&text).map(|()| !text.is_empty())
+            })
+        })
+    }
+}
