@@ -64,7 +64,14 @@ pub(super) fn script(world: &World, entries: &[Entry], lang: Lang) -> String {
     let mut terminals: BTreeMap<EntryId, String> = BTreeMap::new();
     for entry in entries {
         let What::Action(action) = &entry.what else { continue };
+        // What a script does is done by its line, and the folder has the files.
+        if entry.cause.is_some() || action.as_copied_files().is_some() {
+            continue;
+        }
         let told = match action {
+            _ if action.uses_terminal_shell() => {
+                vec![Line::Do(said(typed.answers(entry.id), &shell_line(world, action)))]
+            }
             Action::OpenClient { at, argv } => {
                 let cli = cli(world, *at, argv);
                 if reads_commands(argv) {
@@ -173,6 +180,15 @@ fn lines(world: &World, action: &Action) -> Vec<Line> {
         | Action::Dial { .. }
         | Action::StartLoad { .. }
         | Action::StartApplication { .. } => vec![Line::Says(format!("{action:?}"))],
+    }
+}
+
+/// A line of the terminal's shell. On the host `eval` keeps its variables for the next one.
+fn shell_line(world: &World, action: &Action) -> String {
+    let line = for_shell(action.as_script().unwrap_or_default());
+    match action.container() {
+        None => format!("eval {line}"),
+        Some(ix) => format!("docker exec -i {} sh -c {line}", for_shell(name(world, ix))),
     }
 }
 

@@ -11,6 +11,7 @@ use super::connection::End;
 use super::entry::{Log, Trace, What, Who};
 use super::ids::{ClientId, EntryId};
 use super::packet::Payload;
+use super::terminal::ScriptJob;
 use super::transport::Dial;
 use crate::node::io::{ConnId, Port};
 use crate::shapes::action::Place;
@@ -62,6 +63,7 @@ pub(in crate::sim) enum ClientKind {
     Plain(Plain),
     Program(Box<ClientProgram>),
     Outside(Outside),
+    Script(Box<ScriptJob>),
 }
 
 #[derive(Clone, Debug)]
@@ -74,6 +76,8 @@ pub(in crate::sim) struct PlacedClient {
 #[derive(Clone, Debug, Default)]
 pub(in crate::sim) struct PlacedClients {
     pub(in crate::sim) all: BTreeMap<ClientId, PlacedClient>,
+    /// The script that started a client, and gets its output and its exit code.
+    pub(in crate::sim) parents: BTreeMap<ClientId, ClientId>,
     next: u32,
 }
 
@@ -81,6 +85,20 @@ impl PlacedClients {
     pub(in crate::sim) fn is_open(&self, client: ClientId) -> bool {
         self.all.contains_key(&client)
     }
+    /// The container whose own program a client is.
+    pub(in crate::sim) fn owner(&self, client: ClientId) -> Option<ContainerIx> {
+        match &self.all.get(&client)?.kind {
+            ClientKind::Program(program) => program.owner,
+            ClientKind::Plain(_) | ClientKind::Outside(_) | ClientKind::Script(_) => None,
+        }
+    }
+
+    /// The program that a script waits for, however deep; the client itself if there is none.
+    pub(in crate::sim) fn innermost(&self, client: ClientId) -> ClientId {
+        let child = self.parents.iter().find(|(_, parent)| **parent == client);
+        child.map_or(client, |(child, _)| self.innermost(*child))
+    }
+
     /// The number of the next client.
     pub(in crate::sim) fn number(&self) -> u32 {
         self.next
@@ -146,7 +164,7 @@ impl World {
     fn plain_mut(&mut self, client: ClientId) -> Option<&mut Plain> {
         match &mut self.clients.all.get_mut(&client)?.kind {
             ClientKind::Plain(plain) => Some(plain),
-            ClientKind::Program(_) | ClientKind::Outside(_) => None,
+            ClientKind::Program(_) | ClientKind::Outside(_) | ClientKind::Script(_) => None,
         }
     }
 
@@ -248,7 +266,7 @@ impl World {
             Some(ClientKind::Program(_)) => self.program_hears(client, conn, heard, trace),
             Some(ClientKind::Plain(_)) => self.plain_hears(client, heard, trace),
             Some(ClientKind::Outside(_)) => self.outside_hears(client, heard, trace),
-            None => self.close(conn, None, trace.log),
+            Some(ClientKind::Script(_)) | None => self.close(conn, None, trace.log),
         }
     }
 
@@ -286,6 +304,8 @@ impl World {
 
     /// Ends a client and closes its connections.
     pub(in crate::sim) fn end_client(&mut self, client: ClientId, log: &mut dyn Log) {
+        self.end_script(client, log);
+        self.clients.parents.remove(&client);
         let client_was = self.clients.all.remove(&client);
         if let Some(PlacedClient { kind: ClientKind::Outside(outside), .. }) = client_was {
             return self.close(outside.conn, None, log);
@@ -300,8 +320,10 @@ impl World {
         let there = self.clients.all.iter().filter(|(_, client)| client.place == place);
         let gone: Vec<ClientId> = there.map(|(id, _)| *id).collect();
         for client in gone {
-            if let Some(ClientKind::Program(_)) = self.clients.all.get(&client).map(|c| &c.kind) {
-                self.note(Who::Client(client), What::Ended(137), &mut Trace::of(None, log));
+            if let Some(ClientKind::Program(_) | ClientKind::Script(_)) =
+                self.clients.all.get(&client).map(|c| &c.kind)
+            {
+                self.report_exit(client, 137, &mut Trace::of(None, log));
             }
             self.end_client(client, log);
         }

@@ -3,7 +3,7 @@
 //! Invariant: an action that is refused changes nothing, not even the log.
 
 use super::World;
-use super::entry::{Life, Log, Trace, What, Who};
+use super::entry::{Cause, Life, Log, Trace, What, Who};
 use super::ids::Done;
 use super::ids::{EntryId, PacketId};
 use super::network::{FIRST_RETRANSMISSION_US, FIRST_SYN_AGAIN_US};
@@ -16,9 +16,29 @@ use crate::words::order::Arrange;
 impl World {
     /// Does `action` now; what came of it at once goes to `log`.
     pub fn apply(&mut self, action: &Action, log: &mut dyn Log) -> Result<Done, Refusal> {
+        self.apply_because(action, None, log)
+    }
+
+    /// The same for a script. Its actions are in no recording, and their entries have a cause.
+    pub(in crate::sim) fn apply_for_script(
+        &mut self,
+        action: &Action,
+        log: &mut dyn Log,
+    ) -> Result<Done, Refusal> {
+        self.apply_because(action, Some(Cause::Tick), log)
+    }
+
+    fn apply_because(
+        &mut self,
+        action: &Action,
+        cause: Option<Cause>,
+        log: &mut dyn Log,
+    ) -> Result<Done, Refusal> {
         self.check(action)?;
-        let entry = self.note(Who::Person, What::Action(action.clone()), &mut Trace::of(None, log));
+        let entry =
+            self.note(Who::Person, What::Action(action.clone()), &mut Trace::of(cause, log));
         let client = match action {
+            _ if action.uses_terminal_shell() => self.run_terminal_action(action, entry, log),
             Action::OpenClient { at, argv } => {
                 Some(self.open_terminal(*at, argv, Some(entry), log))
             }
@@ -165,14 +185,7 @@ impl World {
             Action::Restart(ix) => self.restart(*ix, entry, log),
             Action::Pause(ix) => self.pause(*ix, entry, log),
             Action::Resume(ix) => self.resume(*ix, entry, log),
-            Action::LoseDisk(ix) => {
-                if let Some(disk) = self.server(*ix).map(|server| server.disk.clone()) {
-                    self.disks.remove(&disk);
-                }
-                self.runtime_mut(*ix).lost_its_id = true;
-                let what = What::Life(Life::DiskLost);
-                self.note(Who::Container(*ix), what, &mut Trace::after(entry, log));
-            }
+            Action::LoseDisk(ix) => self.lose_disk(*ix, entry, log),
             Action::LosePower(all) => self.lose_power(all, entry, log),
             Action::Clock { node, change } => self.change_clock(*node, *change),
             Action::AddServer { like } => self.add_server(*like, entry, log),
@@ -186,7 +199,13 @@ impl World {
             Action::DropPacket(id) => self.drop_packet(*id),
             Action::DelayPacket(id, span) => self.delay_packet(*id, span.micros()),
             Action::DeliverNow(id) => self.hurry_packet(*id),
+            Action::Type { client, line } if self.is_script(*client) => {
+                self.type_to_script(*client, line, entry, log)
+            }
             Action::Type { client, line } => self.type_line(*client, line, entry, log),
+            Action::Interrupt(client) if self.is_script(*client) => {
+                self.interrupt_script(*client, entry, log)
+            }
             Action::Interrupt(client) => self.interrupt(*client, entry, log),
             Action::CloseClient(client) => self.end_client(*client, log),
             Action::Bytes { client, bytes } => {
@@ -201,6 +220,14 @@ impl World {
             | Action::StartLoad { .. }
             | Action::StartApplication { .. } => {}
         }
+    }
+
+    fn lose_disk(&mut self, ix: ContainerIx, entry: EntryId, log: &mut dyn Log) {
+        if let Some(disk) = self.server(ix).map(|server| server.disk.clone()) {
+            self.disks.remove(&disk);
+        }
+        self.runtime_mut(ix).lost_its_id = true;
+        self.note(Who::Container(ix), What::Life(Life::DiskLost), &mut Trace::after(entry, log));
     }
 
     fn pause(&mut self, ix: ContainerIx, entry: EntryId, log: &mut dyn Log) {

@@ -12,7 +12,7 @@ use crate::shapes::spec::{ContainerIx, Program};
 
 impl World {
     /// Those that run beside the first program of `ix`.
-    fn inside(&self, ix: ContainerIx) -> Vec<ContainerIx> {
+    pub(in crate::sim) fn inside(&self, ix: ContainerIx) -> Vec<ContainerIx> {
         let all = self.spec.containers.iter().enumerate();
         let beside = all.filter(|(_, own)| own.inside == Some(ix));
         beside.map(|(n, _)| ContainerIx(n as u16)).collect()

@@ -180,39 +180,37 @@ impl World {
         let shows = self.clock(ix).0 as i64;
         shows - self.now.0 as i64
     }
-    /// Clients that have not ended.
+    /// Clients that have not ended. A script is seen as the program that it waits for.
     pub fn clients(&self) -> impl Iterator<Item = ClientView<'_>> {
-        self.clients.all.iter().map(|(id, client)| ClientView {
-            id: *id,
-            place: client.place,
-            is_program: matches!(client.kind, ClientKind::Program(_)),
-            listens: match &client.kind {
-                ClientKind::Plain(_) | ClientKind::Outside(_) => false,
-                ClientKind::Program(program) => {
-                    matches!(program.waiting, Some(Request::Listen { .. }))
-                }
-            },
-            writes: match &client.kind {
-                ClientKind::Plain(_) | ClientKind::Outside(_) => false,
-                ClientKind::Program(program) => World::is_application(program),
-            },
-            cut: match &client.kind {
-                ClientKind::Plain(_) | ClientKind::Outside(_) => false,
-                ClientKind::Program(program) => program.is_cut(),
-            },
-            address: match &client.kind {
-                ClientKind::Plain(_) | ClientKind::Outside(_) => None,
-                ClientKind::Program(program) => program.address(),
-            },
-            prompt: match &client.kind {
-                ClientKind::Plain(_) | ClientKind::Outside(_) => None,
-                ClientKind::Program(program) => match &program.waiting {
-                    Some(Request::ReadLine { prompt }) => Some(prompt.as_str()),
-                    // The question was printed.
-                    Some(Request::ReadBytes { .. }) => Some(""),
-                    _ => None,
+        self.clients.all.iter().map(|(&id, own)| {
+            let client = self.clients.all.get(&self.clients.innermost(id)).unwrap_or(own);
+            let view = ClientView {
+                id,
+                place: client.place,
+                is_program: matches!(client.kind, ClientKind::Program(_) | ClientKind::Script(_)),
+                prompt: None,
+                listens: false,
+                writes: false,
+                cut: false,
+                address: None,
+            };
+            match &client.kind {
+                ClientKind::Plain(_) | ClientKind::Outside(_) => view,
+                ClientKind::Script(job) => ClientView { prompt: job.prompt(), ..view },
+                ClientKind::Program(program) => ClientView {
+                    prompt: match &program.waiting {
+                        Some(Request::ReadLine { prompt }) => Some(prompt.as_str()),
+                        // The question was printed.
+                        Some(Request::ReadBytes { .. }) => Some(""),
+                        _ => None,
+                    },
+                    listens: matches!(program.waiting, Some(Request::Listen { .. })),
+                    writes: World::is_application(program),
+                    cut: program.is_cut(),
+                    address: program.address(),
+                    ..view
                 },
-            },
+            }
         })
     }
 }

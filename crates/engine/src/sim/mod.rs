@@ -15,7 +15,9 @@ pub mod client;
 mod clock;
 mod connection;
 mod container;
+mod container_record;
 mod delivery;
+mod deployment;
 pub mod docker;
 pub mod entry;
 mod fault;
@@ -41,6 +43,8 @@ mod route;
 mod runtime;
 mod serve;
 pub mod service;
+#[doc(hidden)]
+pub mod terminal;
 mod transport;
 mod up;
 mod warm;
@@ -113,6 +117,12 @@ pub struct World {
     outbox: Outbox,
     /// The servers of each host, if the lab names them. Nothing that is simulated depends on it.
     hosts: Option<Arc<[Vec<ContainerIx>]>>,
+    /// What shells keep between two lines.
+    terminal: Arc<terminal::TerminalState>,
+    /// The exit code of the last `redis-cli` that a person ran without a shell: the next line's `$?`.
+    last_exit_code: Option<i32>,
+    /// How often a script has changed the spec.
+    spec_revision: u64,
 }
 
 /// The lanes of luck that belong to the world; containers have the ones after.
@@ -151,6 +161,9 @@ impl World {
             rounds: 0,
             outbox: Outbox::default(),
             hosts: None,
+            terminal: Arc::default(),
+            last_exit_code: None,
+            spec_revision: 0,
             spec,
             seed,
         };
@@ -237,7 +250,9 @@ impl World {
             _ => {}
         }
         let id = EntryId(self.entries);
-        trace.log.entry(Noted { id, at: self.now, who, what, cause: trace.cause }.into());
+        let entry = Noted { id, at: self.now, who, what, cause: trace.cause }.into();
+        self.record(&entry);
+        trace.log.entry(entry);
         id
     }
 }

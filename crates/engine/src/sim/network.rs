@@ -137,7 +137,7 @@ pub(in crate::sim) fn holders(spec: &Spec) -> Holders {
     holders
 }
 
-fn configured(spec: &Spec) -> BTreeMap<u16, Vec<ContainerIx>> {
+pub(in crate::sim) fn configured(spec: &Spec) -> BTreeMap<u16, Vec<ContainerIx>> {
     let mut ports: BTreeMap<u16, Vec<ContainerIx>> = BTreeMap::new();
     for (n, container) in spec.containers.iter().enumerate() {
         let Program::Server(server) = &container.program else { continue };

@@ -49,7 +49,9 @@ impl World {
         if self.network.namespaces.get(namespace).is_some_and(|own| own.up) {
             self.tear_down_namespace(ix, because, log);
         }
-        self.lose_own_files(ix, volumes);
+        for program in self.inside(ix).into_iter().chain([ix]) {
+            self.lose_own_files(program, volumes);
+        }
         self.life_entry(ix, Life::Removed, &mut Trace::after(because, log));
         self.forget_claims();
     }

@@ -214,28 +214,44 @@ impl World {
 
     /// The address behind a name, as a resolver in `place` answers.
     pub(in crate::sim) fn resolve(&self, place: Place, name: &str) -> Option<Ipv4Addr> {
+        self.resolve_all(place, name).first().copied()
+    }
+
+    /// All addresses behind a name: a scaled service has one for each container that runs.
+    pub(in crate::sim) fn resolve_all(&self, place: Place, name: &str) -> Vec<Ipv4Addr> {
         if let Ok(ip) = name.parse() {
-            return Some(ip);
+            return vec![ip];
         }
         if name == "localhost" {
-            return Some(Ipv4Addr::LOCALHOST);
+            return vec![Ipv4Addr::LOCALHOST];
         }
         let here = self.standpoint(place);
-        let mine = self.namespace(here.namespace)?;
-        if !self.is_connected(here) {
-            return None;
-        }
+        let Some(mine) = self.namespace(here.namespace).filter(|_| self.is_connected(here)) else {
+            return Vec::new();
+        };
         if name == "host.docker.internal" {
-            let (net, _) = mine.addresses.first()?;
-            return Some(self.spec.networks[usize::from(net.0)].gateway);
+            return mine
+                .addresses
+                .iter()
+                .take(1)
+                .map(|(net, _)| self.spec.networks[usize::from(net.0)].gateway)
+                .collect();
         }
-        self.spec.namespaces.iter().enumerate().find_map(|(ix, namespace)| {
+        let address = |(ix, namespace): (usize, &Namespace)| {
             if !self.network.namespaces[ix].up || !namespace.names.iter().any(|n| n == name) {
                 return None;
             }
             let shared = |(net, _): &&(_, _)| mine.addresses.iter().any(|(own, _)| own == net);
             namespace.addresses.iter().find(shared).map(|(_, ip)| *ip)
-        })
+        };
+        self.spec.namespaces.iter().enumerate().filter_map(address).collect()
+    }
+
+    /// The same as a shell wants it: separated by spaces.
+    pub(in crate::sim) fn resolve_for_shell(&self, place: Place, name: &str) -> Option<String> {
+        let all: Vec<String> =
+            self.resolve_all(place, name).iter().map(Ipv4Addr::to_string).collect();
+        (!all.is_empty()).then(|| all.join(" "))
     }
 }
 

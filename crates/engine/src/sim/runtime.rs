@@ -2,6 +2,7 @@
 
 use super::World;
 use super::clock::Clock;
+use super::container_record::ContainerRecord;
 use super::ids::{ClientId, EntryId, Pid};
 use super::inbox::Inbox;
 use crate::node::io::Effect;
@@ -63,6 +64,7 @@ pub(in crate::sim) struct Runtime {
     pub(in crate::sim) went_dark: bool,
     /// Its disk was lost, and with it the id that the spec gives to its first start.
     pub(in crate::sim) lost_its_id: bool,
+    pub(in crate::sim) record: Arc<ContainerRecord>,
 }
 
 impl Runtime {
@@ -88,6 +90,7 @@ impl Runtime {
             clock: Clock::default(),
             went_dark: false,
             lost_its_id: false,
+            record: Arc::default(),
         }
     }
     /// The container is gone; a new one will have this place. What was planned for the old one is void.

@@ -109,7 +109,7 @@ impl World {
         owner_runs && container.depends_on.iter().all(|dependency| self.is_met(*dependency))
     }
 
-    fn is_met(&self, dependency: Dependency) -> bool {
+    pub(in crate::sim) fn is_met(&self, dependency: Dependency) -> bool {
         let Some(runtime) = self.containers.get(usize::from(dependency.on.0)) else { return true };
         match dependency.until {
             Until::Started => runtime.has_run(),

@@ -141,7 +141,7 @@ impl World {
     fn outside_mut(&mut self, client: ClientId) -> Option<&mut Outside> {
         match &mut self.clients.all.get_mut(&client)?.kind {
             ClientKind::Outside(outside) => Some(outside),
-            ClientKind::Plain(_) | ClientKind::Program(_) => None,
+            ClientKind::Plain(_) | ClientKind::Program(_) | ClientKind::Script(_) => None,
         }
     }
 

@@ -4,10 +4,11 @@
 //! connections in virtual time and resumes it with the answer.
 
 mod commands;
+mod start;
 mod stdin;
 
 use super::{ClientEvent, ClientKind};
-use crate::cli::io::{CliAnswer, CliEnv, CliStep, LinkId, Output, OutputStream, Request, Then};
+use crate::cli::io::{CliAnswer, CliStep, LinkId, Output, OutputStream, Request, Then};
 use crate::manager::Process;
 use crate::node::io::{ConnId, Port};
 use crate::shapes::action::Place;
@@ -20,7 +21,7 @@ use crate::sim::entry::{Cause, Log, Trace, What, Who};
 use crate::sim::ids::{ClientId, EntryId};
 use crate::sim::packet::Payload;
 use crate::sim::transport::Dial;
-use crate::sim::workload::{Application, Load, RunningApplication, Workload};
+use crate::sim::workload::{RunningApplication, Workload};
 use crate::words::{Millis, Reply, Time};
 use bytes::Bytes;
 use commands::Commands;
@@ -100,7 +101,7 @@ pub(in crate::sim) struct ClientProgram {
     /// Counts requests: a wake-up for an earlier one is ignored.
     turn: u32,
     /// The container that ends with it.
-    owner: Option<ContainerIx>,
+    pub(in crate::sim) owner: Option<ContainerIx>,
 }
 
 /// How a program is started.
@@ -111,75 +112,6 @@ struct Command<'a> {
 }
 
 impl World {
-    /// Opens a terminal, whose TERM is `xterm` or begins with it: a desktop's is, and so is that of
-    /// `docker exec -t`.
-    pub(in crate::sim) fn open_terminal(
-        &mut self,
-        at: Place,
-        argv: &[String],
-        because: Option<EntryId>,
-        log: &mut dyn Log,
-    ) -> ClientId {
-        let env =
-            CliEnv { term_xterm: true, stdin_tty: true, stdout_tty: true, ..CliEnv::default() };
-        let run = ProgramKind::RedisCli(Box::new(Process::new(&self.words_in(at, argv), env)));
-        let command = Command { run, stdin: None, owner: None };
-        self.start_program(at, command, because, log)
-    }
-
-    /// Starts a program that has no terminal.
-    pub(in crate::sim) fn start_job(
-        &mut self,
-        at: Place,
-        argv: &[String],
-        stdin: Option<&str>,
-        owner: Option<ContainerIx>,
-        because: Option<EntryId>,
-        log: &mut dyn Log,
-    ) -> ClientId {
-        let stdin = Some(stdin.unwrap_or(""));
-        let run = match (argv, at) {
-            // Redis has no command of this name.
-            ([shell, flag, _, ..], Place::Container(ix)) if shell == "sh" && flag == "-c" => {
-                ProgramKind::Shell(Box::new(Commands::new(self.start_of(ix, argv, stdin))))
-            }
-            _ => ProgramKind::RedisCli(Box::new(Process::new(
-                &self.words_in(at, argv),
-                CliEnv::default(),
-            ))),
-        };
-        self.start_program(at, Command { run, stdin, owner }, because, log)
-    }
-
-    /// Starts a workload.
-    pub(in crate::sim) fn start_load(
-        &mut self,
-        at: Place,
-        door: ContainerIx,
-        load: &Load,
-        entry: EntryId,
-        log: &mut dyn Log,
-    ) -> ClientId {
-        let workload = Workload::new(load, self.clients.number(), self.front_door(door));
-        let run = ProgramKind::Workload(Box::new(workload));
-        self.start_program(at, Command { run, stdin: None, owner: None }, Some(entry), log)
-    }
-
-    /// Starts an application.
-    pub(in crate::sim) fn start_application(
-        &mut self,
-        at: Place,
-        door: ContainerIx,
-        application: &Application,
-        entry: EntryId,
-        log: &mut dyn Log,
-    ) -> ClientId {
-        let writer =
-            RunningApplication::new(application, self.clients.number(), self.door_from(at, door));
-        let run = ProgramKind::Application(Box::new(writer));
-        self.start_program(at, Command { run, stdin: None, owner: None }, Some(entry), log)
-    }
-
     fn start_program(
         &mut self,
         at: Place,
@@ -210,7 +142,7 @@ impl World {
     fn program_mut(&mut self, client: ClientId) -> Option<&mut ClientProgram> {
         match &mut self.clients.all.get_mut(&client)?.kind {
             ClientKind::Program(program) => Some(program),
-            ClientKind::Plain(_) | ClientKind::Outside(_) => None,
+            ClientKind::Plain(_) | ClientKind::Outside(_) | ClientKind::Script(_) => None,
         }
     }
 
@@ -228,7 +160,7 @@ impl World {
     fn follow(&mut self, client: ClientId, mut step: CliStep, trace: &mut Trace<'_>) {
         loop {
             for output in step.printed {
-                self.note(Who::Client(client), What::Output(output), trace);
+                self.report_output(client, output, trace);
             }
             let reports = self.program_mut(client).map(|program| program.run.take_reports());
             for report in reports.unwrap_or_default() {
@@ -261,12 +193,12 @@ impl World {
     }
 
     fn program_exits(&mut self, client: ClientId, code: i32, trace: &mut Trace<'_>) {
-        let entry = self.note(Who::Client(client), What::Ended(code), trace);
+        let entry = self.report_exit(client, code, trace);
         let owner = self.program_mut(client).and_then(|program| program.owner);
         self.end_client(client, trace.log);
         if let Some(ix) = owner {
             let pid = self.pid(ix);
-            self.process_ended(pid, code, Some(entry), trace.log);
+            self.process_ended(pid, code, entry, trace.log);
         }
     }
 
@@ -307,7 +239,12 @@ impl World {
             }
             Request::Resolve { host } => {
                 let place = self.clients.all.get(&client)?.place;
-                Some(CliAnswer::Resolved(self.resolve(place, host).map(|ip| ip.to_string())))
+                Some(CliAnswer::Resolved(match &self.program_mut(client)?.run {
+                    ProgramKind::Shell(shell) if !shell.runs_cli() => {
+                        self.resolve_for_shell(place, host)
+                    }
+                    _ => self.resolve(place, host).map(|ip| ip.to_string()),
+                }))
             }
             Request::WriteFile { path, .. } => Some(if folder_exists(path) {
                 CliAnswer::Done
@@ -403,6 +340,7 @@ impl World {
     }
 
     pub(in crate::sim) fn program_wakes(&mut self, client: ClientId, turn: u32, log: &mut dyn Log) {
+        self.script_wakes(client, turn, log);
         let Some(program) = self.program_mut(client).filter(|program| program.turn == turn) else {
             return;
         };

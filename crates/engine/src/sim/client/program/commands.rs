@@ -50,6 +50,10 @@ impl Commands {
     pub(super) fn new(start: Start) -> Commands {
         Commands { run: ScriptRun::new(start), cli: None, asked: None }
     }
+    pub(super) fn runs_cli(&self) -> bool {
+        self.cli.is_some()
+    }
+
     pub(super) fn start(&mut self, now: Time) -> CliStep {
         self.go_on(now, Vec::new())
     }
@@ -184,7 +188,12 @@ impl World {
     }
 
     /// What a command finds that somebody runs in a container.
-    pub(super) fn start_of(&self, ix: ContainerIx, argv: &[String], stdin: Option<&str>) -> Start {
+    pub(in crate::sim) fn start_of(
+        &self,
+        ix: ContainerIx,
+        argv: &[String],
+        stdin: Option<&str>,
+    ) -> Start {
         let beside = self.spec.containers.iter().filter(|own| own.inside == Some(ix));
         let own = self.spec.containers[usize::from(ix.0)].clone();
         let start = std::iter::once(&own).chain(beside).find_map(|own| match &own.program {
@@ -209,7 +218,7 @@ impl World {
 }
 
 /// REDISCLI_AUTH is a password without the warning that one on the command line brings.
-fn with_password(argv: &[String], password: Option<&str>) -> Vec<String> {
+pub(super) fn with_password(argv: &[String], password: Option<&str>) -> Vec<String> {
     let own = argv.iter().any(|word| word == "-a" || word == "--pass");
     let given = password.filter(|_| !own).map(|text| ["--no-auth-warning", "-a", text]);
     given.into_iter().flatten().map(str::to_owned).chain(argv.iter().cloned()).collect()

@@ -1,0 +1,117 @@
+//! The kinds of programs that can be started.
+
+use super::commands::{Commands, with_password};
+use super::{Command, ProgramKind};
+use crate::cli::io::CliEnv;
+use crate::manager::Process;
+use crate::shapes::action::Place;
+use crate::shapes::spec::ContainerIx;
+use crate::shapes::start::Start;
+use crate::sim::World;
+use crate::sim::entry::Log;
+use crate::sim::ids::{ClientId, EntryId};
+use crate::sim::terminal::Spawn;
+use crate::sim::workload::{Application, Load, RunningApplication, Workload};
+
+impl World {
+    /// Opens a terminal, whose TERM is `xterm` or begins with it: a desktop's is, and so is that of
+    /// `docker exec -t`.
+    pub(in crate::sim) fn open_terminal(
+        &mut self,
+        at: Place,
+        argv: &[String],
+        because: Option<EntryId>,
+        log: &mut dyn Log,
+    ) -> ClientId {
+        let env =
+            CliEnv { term_xterm: true, stdin_tty: true, stdout_tty: true, ..CliEnv::default() };
+        let run = ProgramKind::RedisCli(Box::new(Process::new(&self.words_in(at, argv), env)));
+        let command = Command { run, stdin: None, owner: None };
+        self.start_program(at, command, because, log)
+    }
+
+    /// Starts a program that has no terminal.
+    pub(in crate::sim) fn start_job(
+        &mut self,
+        at: Place,
+        argv: &[String],
+        stdin: Option<&str>,
+        owner: Option<ContainerIx>,
+        because: Option<EntryId>,
+        log: &mut dyn Log,
+    ) -> ClientId {
+        let stdin = Some(stdin.unwrap_or(""));
+        let run = match (argv, at) {
+            // Redis has no command of this name.
+            ([shell, flag, _, ..], Place::Container(ix)) if shell == "sh" && flag == "-c" => {
+                ProgramKind::Shell(Box::new(Commands::new(self.start_of(ix, argv, stdin))))
+            }
+            _ => ProgramKind::RedisCli(Box::new(Process::new(
+                &self.words_in(at, argv),
+                CliEnv::default(),
+            ))),
+        };
+        self.start_program(at, Command { run, stdin, owner }, because, log)
+    }
+
+    /// Starts a workload.
+    pub(in crate::sim) fn start_load(
+        &mut self,
+        at: Place,
+        door: ContainerIx,
+        load: &Load,
+        entry: EntryId,
+        log: &mut dyn Log,
+    ) -> ClientId {
+        let workload = Workload::new(load, self.clients.number(), self.front_door(door));
+        let run = ProgramKind::Workload(Box::new(workload));
+        self.start_program(at, Command { run, stdin: None, owner: None }, Some(entry), log)
+    }
+
+    /// Starts an application.
+    pub(in crate::sim) fn start_application(
+        &mut self,
+        at: Place,
+        door: ContainerIx,
+        application: &Application,
+        entry: EntryId,
+        log: &mut dyn Log,
+    ) -> ClientId {
+        let writer =
+            RunningApplication::new(application, self.clients.number(), self.door_from(at, door));
+        let run = ProgramKind::Application(Box::new(writer));
+        self.start_program(at, Command { run, stdin: None, owner: None }, Some(entry), log)
+    }
+
+    /// Starts the `redis-cli` of a script.
+    pub(in crate::sim) fn start_cli(
+        &mut self,
+        spawn: &Spawn,
+        because: Option<EntryId>,
+        log: &mut dyn Log,
+    ) {
+        let variable = |name: &str| spawn.variables.get(name).map(String::as_str);
+        let argv =
+            self.words_in(spawn.at, &with_password(&spawn.argv[1..], variable("REDISCLI_AUTH")));
+        let yes_env = variable("REDISCLI_CLUSTER_YES") == Some("1");
+        let env = CliEnv {
+            term_xterm: spawn.tty,
+            yes_env,
+            stdin_tty: spawn.input.is_none(),
+            stdout_tty: spawn.tty,
+        };
+        let run = ProgramKind::RedisCli(Box::new(Process::new(&argv, env)));
+        self.start_program(
+            spawn.at,
+            Command { run, stdin: spawn.input.as_deref(), owner: None },
+            because,
+            log,
+        );
+    }
+
+    /// Starts `nc -z` or `ping` for a script that asks whether somebody answers.
+    pub(in crate::sim) fn start_probe(&mut self, at: Place, argv: Vec<String>, log: &mut dyn Log) {
+        let run = ProgramKind::Shell(Box::new(Commands::new(Start { argv, ..Start::default() })));
+        self.start_program(at, Command { run, stdin: Some(""), owner: None }, None, log);
+    }
+}

@@ -1,0 +1,99 @@
+//! What Docker remembers of a container for `ps`, `inspect` and `logs`. Nothing that is simulated depends on it.
+
+use super::World;
+use super::entry::{Entry, Life, What, Who};
+use crate::shapes::action::Place;
+use crate::shapes::spec::ContainerIx;
+use crate::words::Time;
+use std::sync::Arc;
+
+/// Output is kept in chunks, so that a snapshot shares all but the last one.
+const CHUNK_ENTRIES: usize = 32;
+/// So many chunks are kept: about 2,000 lines.
+const MAX_CHUNKS: usize = 64;
+
+/// The history of one container.
+#[derive(Clone, Debug, Default)]
+pub(in crate::sim) struct ContainerRecord {
+    pub(in crate::sim) created: Option<Time>,
+    /// When it last exited, and its exit code.
+    pub(in crate::sim) exited: Option<(Time, i32)>,
+    /// Why its last start failed.
+    pub(in crate::sim) refusal: Option<Life>,
+    /// Whether older output was dropped.
+    pub(in crate::sim) is_truncated: bool,
+    output: Vec<Arc<Vec<Entry>>>,
+}
+
+impl ContainerRecord {
+    fn push(&mut self, entry: &Entry) {
+        if self.output.last().is_none_or(|chunk| chunk.len() == CHUNK_ENTRIES) {
+            self.output.push(Arc::default());
+        }
+        if MAX_CHUNKS < self.output.len() {
+            self.output.remove(0);
+            self.is_truncated = true;
+        }
+        if let Some(chunk) = self.output.last_mut() {
+            Arc::make_mut(chunk).push(entry.clone());
+        }
+    }
+
+    /// What it has printed, line by line.
+    pub(in crate::sim) fn lines(&self) -> Vec<(Time, String)> {
+        let (mut lines, mut open) = (Vec::new(), String::new());
+        for entry in self.output.iter().flat_map(|chunk| chunk.iter()) {
+            match &entry.what {
+                What::Logged(line) => lines
+                    .extend(line.shown(entry.at).lines().map(|line| (entry.at, line.to_owned()))),
+                What::Output(output) => open += &String::from_utf8_lossy(&output.bytes),
+                _ => {}
+            }
+            while let Some((line, rest)) = open.split_once('\n') {
+                lines.push((entry.at, line.to_owned()));
+                open = rest.to_owned();
+            }
+        }
+        let last = lines.last().map_or(Time::default(), |(at, _)| *at);
+        lines.extend((!open.is_empty()).then_some((last, open)));
+        lines
+    }
+}
+
+impl World {
+    /// Takes what Docker would notice of a log entry.
+    pub(in crate::sim) fn record(&mut self, entry: &Entry) {
+        match (&entry.what, entry.who) {
+            (What::Logged(_), Who::Container(ix)) => self.record_output(ix, entry),
+            (What::Output(_), Who::Client(client)) => {
+                if let Some(ix) = self.clients.owner(client) {
+                    self.record_output(ix, entry);
+                }
+            }
+            (What::Life(life), Who::Container(ix)) => {
+                let record = Arc::make_mut(&mut self.runtime_mut(ix).record);
+                match life {
+                    Life::Created => {
+                        *record = ContainerRecord {
+                            created: Some(entry.at),
+                            ..ContainerRecord::default()
+                        }
+                    }
+                    Life::Exited(code) => record.exited = Some((entry.at, *code)),
+                    Life::Starting => record.refusal = None,
+                    Life::NoNetworkToJoin | Life::AddressInUse | Life::PortAllocated { .. } => {
+                        record.refusal = Some(*life)
+                    }
+                    Life::Removed => self.forget_shell(Place::Container(ix)),
+                    _ => {}
+                }
+            }
+            _ => {}
+        }
+    }
+
+    fn record_output(&mut self, ix: ContainerIx, entry: &Entry) {
+        let container = self.spec.container(ix).and_then(|own| own.inside).unwrap_or(ix);
+        Arc::make_mut(&mut self.runtime_mut(container).record).push(entry);
+    }
+}

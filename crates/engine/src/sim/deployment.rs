@@ -1,0 +1,233 @@
+//! Adds the containers of another spec to a running world, or replaces those of the same name.
+//!
+//! Invariant: containers, namespaces and networks keep their indices, and a server's entry stays a server's.
+
+use super::network::{NamespaceState, configured, holders};
+use super::runtime::{Runtime, RuntimeState};
+use super::{LANE_CONTAINERS, World};
+use crate::node::persistence::Disk;
+use crate::shapes::Spec;
+use crate::shapes::spec::{
+    Container, ContainerIx, Dependency, Namespace, NamespaceIx, NetworkIx, Program, Server,
+};
+use crate::words::Rng;
+use std::sync::Arc;
+
+fn named(spec: &Spec, name: &str) -> Option<ContainerIx> {
+    spec.containers.iter().position(|own| own.name == name).map(|ix| ContainerIx(ix as u16))
+}
+
+fn namespace<'a>(spec: &'a Spec, container: &Container) -> Option<&'a Namespace> {
+    spec.namespaces.get(usize::from(container.namespace.0))
+}
+
+/// The name of the container whose network a container uses.
+fn owner_name<'a>(spec: &'a Spec, container: &Container) -> Option<&'a str> {
+    Some(&spec.container(namespace(spec, container)?.owner?)?.name)
+}
+
+fn is_server(container: &Container) -> bool {
+    matches!(container.program, Program::Server(_))
+}
+
+/// Whether two programs start alike. What they find on their disks does not count.
+fn is_same_program(old: &Program, new: &Program) -> bool {
+    match (old, new) {
+        (Program::Server(old), Program::Server(new)) => {
+            let plain =
+                |server: &Server| Server { node_id: None, nodes_conf: None, ..server.clone() };
+            plain(old) == plain(new)
+        }
+        (Program::Shell(old), Program::Shell(new)) => {
+            (&old.argv, &old.variables) == (&new.argv, &new.variables)
+        }
+        _ => old == new,
+    }
+}
+
+impl World {
+    /// The container that has the name of `new`'s container `ix`, unless it was removed.
+    pub(in crate::sim) fn deployed(&self, new: &Spec, ix: ContainerIx) -> Option<ContainerIx> {
+        let old = named(&self.spec, &new.container(ix)?.name)?;
+        (!matches!(self.runtime(old).state, RuntimeState::Absent)).then_some(old)
+    }
+
+    /// Whether `new` defines its container `ix` otherwise than the container of that name that exists.
+    pub(in crate::sim) fn is_outdated(&self, new: &Spec, ix: ContainerIx) -> bool {
+        let Some(old_ix) = self.deployed(new, ix) else { return false };
+        let (old, own) =
+            (&self.spec.containers[usize::from(old_ix.0)], &new.containers[usize::from(ix.0)]);
+        let beside = |spec: &'_ Spec, ix| -> Vec<Program> {
+            spec.containers
+                .iter()
+                .filter(|own| own.inside == Some(ix))
+                .map(|own| own.program.clone())
+                .collect()
+        };
+        let (before, after) = (beside(&self.spec, old_ix), beside(new, ix));
+        let same_programs = is_same_program(&old.program, &own.program)
+            && before.len() == after.len()
+            && before.iter().zip(&after).all(|(old, new)| is_same_program(old, new));
+        // Ports may have been added to a running container, for another server or by `--publish`.
+        let same_network = match (namespace(&self.spec, old), namespace(new, own)) {
+            (Some(old), Some(new)) => {
+                let ips = |space: &Namespace| {
+                    space.addresses.iter().map(|(_, ip)| *ip).collect::<Vec<_>>()
+                };
+                ips(old) == ips(new)
+                    && new.published.iter().all(|port| old.published.contains(port))
+            }
+            _ => true,
+        };
+        let same_owner = owner_name(&self.spec, old) == owner_name(new, own);
+        !(same_programs
+            && same_network
+            && same_owner
+            && old.restart == own.restart
+            && old.variables == own.variables)
+    }
+
+    /// Defines the `chosen` containers of `new`, and returns their indices here. Those that run stay as they are.
+    pub(in crate::sim) fn install(
+        &mut self,
+        new: &Spec,
+        chosen: &[ContainerIx],
+    ) -> Vec<ContainerIx> {
+        let mut spec = Spec::clone(&self.spec);
+        if spec.namespaces.len() == usize::from(self.network.host.0) {
+            spec.namespaces.push(Namespace::host());
+        }
+        let is_idle = |ix: &ContainerIx| self.deployed(new, *ix).is_none_or(|old| !self.is_up(old));
+        let mut defined: Vec<ContainerIx> = chosen.iter().copied().filter(is_idle).collect();
+        let inner = (0..)
+            .map(ContainerIx)
+            .zip(&new.containers)
+            .filter(|(_, own)| own.inside.is_some_and(|ix| defined.contains(&ix)));
+        defined.extend(inner.map(|(ix, _)| ix).collect::<Vec<_>>());
+        let places: Vec<ContainerIx> =
+            defined.iter().map(|&ix| reserve(&mut spec, new, ix)).collect();
+        // Owners first: the others take their namespace.
+        for owners in [true, false] {
+            for (&ix, &place) in defined.iter().zip(&places) {
+                let own = &new.containers[usize::from(ix.0)];
+                if owners == (namespace(new, own).and_then(|space| space.owner) == Some(ix)) {
+                    define(&mut spec, new, own, place, self.network.host);
+                }
+            }
+        }
+        spec.host.extend(new.host.iter().filter(|ip| !self.spec.host.contains(ip)));
+        self.replace_spec(spec);
+        for place in places {
+            let Some(server) = self.server(place).cloned() else { continue };
+            if let Some(text) = server.nodes_conf.filter(|_| !self.runtime(place).lost_its_id) {
+                self.disks
+                    .entry(server.disk)
+                    .or_insert(Disk { nodes_conf: Some(text.into()), ..Disk::default() });
+            }
+        }
+        chosen.iter().filter_map(|ix| named(&self.spec, &new.container(*ix)?.name)).collect()
+    }
+
+    /// Takes a spec that has grown.
+    pub(in crate::sim) fn replace_spec(&mut self, spec: Spec) {
+        for ix in self.containers.len()..spec.containers.len() {
+            let mut runtime = Runtime::new(Rng::new(self.seed, LANE_CONTAINERS + ix as u64));
+            // As after a removal: it is created and started on its own.
+            runtime.forget();
+            self.containers.push(runtime);
+        }
+        self.network
+            .namespaces
+            .resize(spec.namespaces.len() + 1, NamespaceState { generation: 0, up: false });
+        (self.network.holders, self.network.configured) =
+            (Arc::new(holders(&spec)), Arc::new(configured(&spec)));
+        self.spec = Arc::new(spec);
+        self.stirs += 1;
+        self.spec_revision += 1;
+    }
+
+    /// Grows whenever a script changes the spec.
+    #[doc(hidden)]
+    pub fn spec_revision(&self) -> u64 {
+        self.spec_revision
+    }
+}
+
+/// The index of a container of `new`: that of its name, or the next one.
+fn reserve(spec: &mut Spec, new: &Spec, ix: ContainerIx) -> ContainerIx {
+    let own = &new.containers[usize::from(ix.0)];
+    if let Some(place) = named(spec, &own.name) {
+        // Its inner programs are defined again, if it still has them.
+        for inner in spec.containers.iter_mut().filter(|inner| inner.inside == Some(place)) {
+            inner.inside = None;
+        }
+        let old = &mut spec.containers[usize::from(place.0)];
+        if is_server(old) == is_server(own) {
+            return place;
+        }
+        old.name += ":replaced";
+        old.service += ":replaced";
+    }
+    let namespace = NamespaceIx(u16::MAX);
+    spec.containers.push(Container { namespace, ..own.clone() });
+    ContainerIx(spec.containers.len() as u16 - 1)
+}
+
+/// Writes `own` of `new` into its place, with the indices of `spec`.
+fn define(spec: &mut Spec, new: &Spec, own: &Container, place: ContainerIx, host: NamespaceIx) {
+    let here = |spec: &Spec, ix: ContainerIx| named(spec, &new.container(ix)?.name);
+    let owner = namespace(new, own).and_then(|space| here(spec, space.owner?));
+    let home = match (owner, namespace(new, own)) {
+        (Some(owner), Some(space)) if owner == place => define_namespace(spec, new, space, place),
+        (Some(owner), _) => spec.containers[usize::from(owner.0)].namespace,
+        (None, _) => host,
+    };
+    let depends_on = own
+        .depends_on
+        .iter()
+        .filter_map(|it| Some(Dependency { on: here(spec, it.on)?, ..*it }))
+        .collect();
+    let inside = own.inside.and_then(|ix| here(spec, ix));
+    let mut container =
+        Container { namespace: home, depends_on, inside, down: false, ..own.clone() };
+    if let Program::Server(server) = &mut container.program {
+        let is_taken =
+            |id| spec.servers().any(|(ix, other)| ix != place && other.node_id == Some(id));
+        server.node_id = server.node_id.filter(|id| !is_taken(*id));
+    }
+    spec.containers[usize::from(place.0)] = container;
+}
+
+fn define_namespace(
+    spec: &mut Spec,
+    new: &Spec,
+    space: &Namespace,
+    owner: ContainerIx,
+) -> NamespaceIx {
+    let mut network = |ix: NetworkIx| {
+        let own = &new.networks[usize::from(ix.0)];
+        let place = spec
+            .networks
+            .iter()
+            .position(|other| other.name == own.name)
+            .unwrap_or(spec.networks.len());
+        match spec.networks.get_mut(place) {
+            Some(old) => old.clone_from(own),
+            None => spec.networks.push(own.clone()),
+        }
+        NetworkIx(place as u16)
+    };
+    let addresses = space.addresses.iter().map(|&(ix, ip)| (network(ix), ip)).collect();
+    let drawn = space.drawn.iter().map(|&ix| network(ix)).collect();
+    let space = Namespace { owner: Some(owner), addresses, drawn, ..space.clone() };
+    let place = spec
+        .namespaces
+        .iter()
+        .position(|old| old.owner == Some(owner))
+        .unwrap_or(spec.namespaces.len());
+    match spec.namespaces.get_mut(place) {
+        Some(old) => *old = space,
+        None => spec.namespaces.push(space),
+    }
+    NamespaceIx(place as u16)
+}

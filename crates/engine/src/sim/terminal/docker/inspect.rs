@@ -1,0 +1,192 @@
+//! `docker inspect`, `docker network inspect` and `docker port`: the fields about names, state and addresses.
+
+use super::args::{DockerTool, Invocation};
+use super::json::{Json, object};
+use super::tables::cell;
+use super::template::Template;
+use super::{container_id, containers, long_id};
+use crate::shapes::spec::{ContainerIx, Network, Publish};
+use crate::sim::terminal::processes::FIRST_PID;
+use crate::sim::terminal::{Failure, Outcome};
+use crate::sim::{ContainerState, World};
+use crate::words::order::Arrange;
+use std::net::Ipv4Addr;
+
+impl World {
+    pub(super) fn docker_inspect(&self, call: &Invocation) -> Result<Outcome, Failure> {
+        if call.names.is_empty() {
+            return Err(Failure::Error(format!(
+                "\"{}\" requires at least 1 argument.",
+                call.title()
+            )));
+        }
+        let (mut found, mut err) = (Vec::new(), String::new());
+        for name in &call.names {
+            let container = self
+                .existing(name)
+                .ok()
+                .filter(|_| call.verb == "inspect")
+                .map(|ix| self.container_json(ix));
+            match container.or_else(|| Some(self.network_json(self.find_network(name)?))) {
+                Some(value) => found.push(value),
+                None if call.verb == "inspect" => {
+                    err += &format!("Error: No such object: {name}\n")
+                }
+                None => err += &format!("Error response from daemon: network {name} not found\n"),
+            }
+        }
+        let Some(format) = call.value("format") else {
+            return Ok(Outcome::with_errors(Json::List(found).to_json(Some(0)) + "\n", err));
+        };
+        let template = Template::parse(if format == "json" { "[{{json .}}]" } else { format });
+        let lines = found.iter().map(|value| Some(template.as_ref()?.render(value)? + "\n"));
+        let out = lines
+            .collect::<Option<String>>()
+            .ok_or_else(|| call.unsupported(&format!("--format {format}")))?;
+        Ok(Outcome::with_errors(out, err))
+    }
+
+    /// The networks of a container that has its own, with its addresses.
+    pub(super) fn attachments(&self, ix: ContainerIx) -> Vec<(&Network, Ipv4Addr)> {
+        let own = self.spec.namespaces.iter().filter(|own| own.owner == Some(ix));
+        let addresses = own.flat_map(|own| &own.addresses).filter(|_| !self.is_disconnected(ix));
+        addresses.map(|(net, ip)| (&self.spec.networks[usize::from(net.0)], *ip)).collect()
+    }
+
+    fn published(&self, ix: ContainerIx) -> Vec<Publish> {
+        let own = self.spec.namespaces.iter().filter(|own| own.owner == Some(ix) && self.is_up(ix));
+        let mut all: Vec<Publish> = own.flat_map(|own| own.published.clone()).collect();
+        all.arrange_by(|own| own.container_port);
+        all
+    }
+
+    pub(super) fn docker_port(
+        &self,
+        call: &Invocation,
+        scope: &[ContainerIx],
+    ) -> Result<Outcome, Failure> {
+        let wanted = call.names.get(1).map(|port| port.trim_end_matches("/tcp"));
+        let line = |own: &Publish| match wanted {
+            None => {
+                Some(format!("{}/tcp -> {}:{}\n", own.container_port, own.host_ip, own.host_port))
+            }
+            Some(port) => (own.container_port.to_string() == port)
+                .then(|| format!("{}:{}\n", own.host_ip, own.host_port)),
+        };
+        let out: String = self
+            .published(call.first_container(&self.spec, scope)?)
+            .iter()
+            .filter_map(line)
+            .collect();
+        match (wanted, call.tool) {
+            (Some(port), DockerTool::Docker) if out.is_empty() => Err(Failure::Error(format!(
+                "no public port '{port}' published for {}",
+                call.names[0]
+            ))),
+            _ => Ok(Outcome::prints(&out)),
+        }
+    }
+
+    fn container_json(&self, ix: ContainerIx) -> Json {
+        let (own, state) = (&self.spec.containers[usize::from(ix.0)], cell(self, ix, "State"));
+        let is_up = self.runtime(ix).is_up();
+        let code = if let ContainerState::Exited(code) = self.state(ix) { code } else { 0 };
+        let state = object(vec![
+            ("Status", state.as_str().into()),
+            ("Running", Json::Bool(is_up)),
+            ("Paused", Json::Bool(state == "paused")),
+            ("Restarting", Json::Bool(state == "restarting")),
+            ("Pid", Json::Number(if is_up { i64::from(FIRST_PID) + i64::from(ix.0) } else { 0 })),
+            ("ExitCode", Json::Number(code.into())),
+        ]);
+        let address = |ip: Ipv4Addr| Json::Text(if is_up { ip.to_string() } else { String::new() });
+        let endpoint = |&(network, ip): &(&Network, Ipv4Addr)| {
+            let prefix = Json::Number(if is_up { network.prefix.into() } else { 0 });
+            let id = long_id("network", &network.name).into();
+            let fields = vec![
+                ("NetworkID", id),
+                ("Gateway", address(network.gateway)),
+                ("IPAddress", address(ip)),
+                ("IPPrefixLen", prefix),
+            ];
+            (network.name.clone(), object(fields))
+        };
+        let binding = |own: &Publish| {
+            let host = object(vec![
+                ("HostIp", own.host_ip.to_string().into()),
+                ("HostPort", own.host_port.to_string().into()),
+            ]);
+            (format!("{}/tcp", own.container_port), Json::List(vec![host]))
+        };
+        let attachments = self.attachments(ix);
+        // Only the default bridge fills the top-level address.
+        let bridge = attachments.iter().find(|(network, _)| network.name == "bridge");
+        let network = object(vec![
+            ("Ports", Json::Object(self.published(ix).iter().map(binding).collect())),
+            ("SecondaryIPAddresses", Json::Null),
+            ("IPAddress", bridge.map_or("".into(), |(_, ip)| address(*ip))),
+            ("Networks", Json::Object(attachments.iter().map(endpoint).collect())),
+        ]);
+        let labels = self.project_of(ix).into_iter().flat_map(|project| {
+            [
+                ("com.docker.compose.project", project.into()),
+                ("com.docker.compose.service", own.service.as_str().into()),
+            ]
+        });
+        let config = object(vec![
+            ("Hostname", cell(self, ix, "ID").into()),
+            (
+                "Env",
+                Json::List(
+                    own.variables
+                        .iter()
+                        .map(|(name, value)| format!("{name}={value}").into())
+                        .collect(),
+                ),
+            ),
+            ("Image", cell(self, ix, "Image").into()),
+            ("Labels", object(labels.collect())),
+        ]);
+        let (id, name) = (container_id(&self.spec, ix).into(), format!("/{}", own.name).into());
+        object(vec![
+            ("Id", id),
+            ("State", state),
+            ("Name", name),
+            ("Config", config),
+            ("NetworkSettings", network),
+        ])
+    }
+
+    fn network_json(&self, network: &Network) -> Json {
+        let member = |ix: ContainerIx| {
+            let (_, ip) = self
+                .attachments(ix)
+                .into_iter()
+                .find(|(own, _)| own.name == network.name && self.runtime(ix).is_up())?;
+            let address = format!("{ip}/{}", network.prefix).into();
+            let fields = vec![
+                ("Name", cell(self, ix, "Name").into()),
+                ("IPv4Address", address),
+                ("IPv6Address", "".into()),
+            ];
+            Some((container_id(&self.spec, ix), object(fields)))
+        };
+        let mut members: Vec<(String, Json)> =
+            containers(&self.spec).into_iter().filter_map(member).collect();
+        members.arrange(|a, b| a.0.cmp(&b.0));
+        let subnet = format!("{}/{}", network.subnet, network.prefix).into();
+        let pool =
+            object(vec![("Subnet", subnet), ("Gateway", network.gateway.to_string().into())]);
+        object(vec![
+            ("Name", network.name.as_str().into()),
+            ("Id", long_id("network", &network.name).into()),
+            ("Scope", "local".into()),
+            ("Driver", "bridge".into()),
+            (
+                "IPAM",
+                object(vec![("Driver", "default".into()), ("Config", Json::List(vec![pool]))]),
+            ),
+            ("Containers", Json::Object(members)),
+        ])
+    }
+}

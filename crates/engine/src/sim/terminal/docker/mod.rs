@@ -1,0 +1,225 @@
+//! `docker` and `docker compose`, in their own words (Docker 27, Compose 2.29).
+//!
+//! Absent: registries, volumes as objects, swarm, and options that are not in the table of [`args`].
+
+pub mod args;
+pub mod command;
+mod inspect;
+mod json;
+pub mod lifecycle;
+mod logs;
+mod network;
+mod run;
+pub mod tables;
+pub(super) mod task;
+pub mod template;
+mod up;
+
+use super::files::DataFile;
+use super::{Failure, Outcome, Spawn};
+use crate::compose::print::daemon_refuses;
+use crate::shapes::Spec;
+use crate::shapes::action::{Action, Place};
+use crate::shapes::spec::ContainerIx;
+use crate::shell::{ProgramCall, ShellSession, note};
+use crate::sim::entry::Log;
+use crate::sim::{ContainerState, World};
+use args::{DockerTool, Invocation};
+use sha1::{Digest, Sha1};
+
+/// The script that calls Docker.
+pub(super) struct Context {
+    pub(super) call: ProgramCall,
+    pub(super) session: ShellSession,
+    pub(super) data_files: Vec<DataFile>,
+    /// Whether it has a terminal.
+    pub(super) tty: bool,
+}
+
+/// An id of 64 hexadecimal digits.
+fn long_id(project: &str, name: &str) -> String {
+    let first = Sha1::digest(format!("{project}/{name}"));
+    first.iter().chain(&Sha1::digest(first)).take(32).map(|byte| format!("{byte:02x}")).collect()
+}
+
+fn container_id(spec: &Spec, ix: ContainerIx) -> String {
+    long_id(&spec.project, spec.container(ix).map_or("", |own| &own.name))
+}
+
+/// A container's id, of which Docker shows twelve digits.
+pub fn id(spec: &Spec, ix: ContainerIx) -> String {
+    container_id(spec, ix)[..12].to_owned()
+}
+
+/// The container with this name, or with an id that begins so.
+pub fn container(spec: &Spec, name: &str) -> Option<ContainerIx> {
+    let all = || (0..).map(ContainerIx).zip(&spec.containers);
+    let by_id =
+        || all().find(|(ix, _)| 3 <= name.len() && container_id(spec, *ix).starts_with(name));
+    all().find(|(_, own)| own.name == name).or_else(by_id).map(|(ix, _)| ix)
+}
+
+/// What the daemon says of a name that no container has.
+pub fn no_such(name: &str) -> String {
+    daemon_refuses(&format!("No such container: {name}")) + "\n"
+}
+
+/// The containers that Docker knows: not the programs inside of them, nor the host's own processes.
+pub fn containers(spec: &Spec) -> Vec<ContainerIx> {
+    let all = (0..).map(ContainerIx).zip(&spec.containers);
+    all.filter(|(_, own)| own.inside.is_none() && !own.name.contains(':'))
+        .map(|(ix, _)| ix)
+        .collect()
+}
+
+impl World {
+    /// Whether there is Docker: not beside servers that are processes of one machine.
+    #[doc(hidden)]
+    pub fn has_docker(&self) -> bool {
+        !self.spec.is_plain() || self.spec.containers.is_empty()
+    }
+
+    /// Whether every container belongs to the project in the shell's working directory.
+    #[doc(hidden)]
+    pub fn has_one_project(&self) -> bool {
+        let is_own = |origin: &std::sync::Arc<super::Origin>| {
+            origin.project.as_ref() == Some(&self.spec.project)
+        };
+        self.terminal.origins.values().all(is_own)
+    }
+
+    pub(super) fn run_docker(
+        &mut self,
+        cx: &Context,
+        log: &mut dyn Log,
+    ) -> Result<Outcome, Failure> {
+        let call = Invocation::parse(&cx.call.argv)?;
+        if !self.has_docker() {
+            return Err(Failure::Error(note("shell-no-docker", &[])));
+        }
+        let scope = match call.tool {
+            DockerTool::Docker => containers(&self.spec),
+            DockerTool::Compose => self.project_containers(&call, cx),
+        };
+        if let Some(errand) = call.errand(&self.spec, &scope).filter(|_| call.verb != "up") {
+            return Ok(self.start_errand(&errand?, log));
+        }
+        match (call.tool, call.verb) {
+            (_, "version") => Ok(Outcome::prints(call.version())),
+            (_, "help") => Ok(Outcome::notes(note("shell-there-is", &[]))),
+            (_, "ps") => self.docker_ps(&call, &scope),
+            (_, "logs") => self.docker_logs(&call, &scope),
+            (_, "exec") => self.docker_exec(&call, &scope, cx),
+            (_, "rm" | "prune") => self.docker_rm(&call, &scope, log),
+            (_, "port") => self.docker_port(&call, &scope),
+            (DockerTool::Compose, "up" | "scale" | "run") => {
+                self.compose_up_now(&call, &scope, cx, log)
+            }
+            (DockerTool::Compose, "config") => self.compose_config(&call, cx),
+            (DockerTool::Docker, "run") => self.docker_run(&call, cx, log),
+            (DockerTool::Docker, "build") => self.docker_build(&call, cx),
+            (DockerTool::Docker, "inspect" | "network inspect") => self.docker_inspect(&call),
+            (_, "pull" | "build") => {
+                Ok(Outcome::notes(note("shell-note-skipped", &[("line", &call.title())])))
+            }
+            _ => self.docker_network(&call, log),
+        }
+    }
+
+    /// The container that exists under a name.
+    fn existing(&self, name: &str) -> Result<ContainerIx, Failure> {
+        let found =
+            container(&self.spec, name).filter(|ix| self.state(*ix) != ContainerState::Absent);
+        found.ok_or_else(|| Failure::Error(no_such(name)))
+    }
+
+    fn docker_exec(
+        &mut self,
+        call: &Invocation,
+        scope: &[ContainerIx],
+        cx: &Context,
+    ) -> Result<Outcome, Failure> {
+        let (ix, argv) = call.exec(&self.spec, scope)?;
+        let refusal = match (self.state(ix), call.tool) {
+            (ContainerState::Loading | ContainerState::Running | ContainerState::Asleep(_), _) => {
+                None
+            }
+            (ContainerState::Paused, _) => Some(daemon_refuses(&format!(
+                "Container {} is paused, unpause the container before exec",
+                call.names[0]
+            ))),
+            (_, DockerTool::Compose) => {
+                Some(format!("service \"{}\" is not running", call.names[0]))
+            }
+            (ContainerState::Absent, _) => Some(no_such(&call.names[0])),
+            _ => Some(daemon_refuses(&format!("container {} is not running", id(&self.spec, ix)))),
+        };
+        match refusal {
+            Some(text) => Err(Failure::Error(text)),
+            None => Ok(Outcome::Spawn(spawn(call, cx, ix, argv.to_vec()))),
+        }
+    }
+
+    /// `docker rm`, `docker compose rm` and `docker container prune`.
+    fn docker_rm(
+        &mut self,
+        call: &Invocation,
+        scope: &[ContainerIx],
+        log: &mut dyn Log,
+    ) -> Result<Outcome, Failure> {
+        let by_name = call.tool == DockerTool::Docker && call.verb == "rm";
+        let kills = call.has(if by_name { "force" } else { "stop" });
+        let targets: Vec<(String, Result<ContainerIx, Failure>)> = match by_name {
+            true if call.names.is_empty() => {
+                return Err(Failure::Error("\"docker rm\" requires at least 1 argument.".into()));
+            }
+            true => call.names.iter().map(|name| (name.clone(), self.existing(name))).collect(),
+            false => {
+                let all = call.services(&self.spec, scope)?.into_iter();
+                let all = all.filter(|ix| {
+                    self.state(*ix) != ContainerState::Absent && (kills || !self.is_up(*ix))
+                });
+                all.map(|ix| (self.spec.containers[usize::from(ix.0)].name.clone(), Ok(ix)))
+                    .collect()
+            }
+        };
+        let (mut out, mut err) = (String::new(), String::new());
+        for (name, target) in targets {
+            match target {
+                Ok(ix) if self.is_up(ix) && !kills => {
+                    let why =
+                        "container is running: stop the container before removing or force remove";
+                    err +=
+                        &(daemon_refuses(&format!("cannot remove container \"/{name}\": {why}"))
+                            + "\n");
+                }
+                Ok(node) => {
+                    // The kill is refused if it is down already.
+                    _ = self.apply_for_script(&Action::Kill(node), log);
+                    _ = self.apply_for_script(&Action::Remove { node, volumes: false }, log);
+                    out += &format!("{name}\n");
+                }
+                Err(_) if kills => {}
+                Err(_) => err += &no_such(&name),
+            }
+        }
+        Ok(Outcome::with_errors(out, err))
+    }
+}
+
+/// The program that `exec` or `run` starts in a container.
+fn spawn(call: &Invocation, cx: &Context, ix: ContainerIx, argv: Vec<String>) -> Spawn {
+    let (reads, tty) = match call.tool {
+        DockerTool::Docker => (call.has("interactive"), call.has("tty")),
+        DockerTool::Compose => (true, !call.has("no-TTY") && cx.call.shown[0]),
+    };
+    Spawn {
+        at: Place::Container(ix),
+        argv,
+        input: if reads { cx.call.input.clone() } else { Some(String::new()) },
+        tty: tty && cx.tty,
+        variables: call.variables(&cx.call.variables).into_iter().collect(),
+        folder: call.value("workdir").map(str::to_owned),
+        ends_container: None,
+    }
+}

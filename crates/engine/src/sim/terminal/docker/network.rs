@@ -1,0 +1,235 @@
+//! `docker network`: bridge networks, and disconnecting a container as a partition.
+
+use super::args::Invocation;
+use super::tables::table;
+use super::template::Template;
+use super::{containers, long_id};
+use crate::compose::print::daemon_refuses;
+use crate::shapes::Spec;
+use crate::shapes::action::{Action, Group, Rule, Verdict};
+use crate::shapes::spec::{ContainerIx, Network};
+use crate::sim::entry::Log;
+use crate::sim::terminal::{Failure, Outcome};
+use crate::sim::{ContainerState, World};
+use crate::words::order::Arrange;
+use std::net::Ipv4Addr;
+use std::sync::Arc;
+
+/// Docker's address pools hold no more networks.
+const MAX_NETWORKS: usize = 30;
+
+fn refused(why: &str) -> Failure {
+    Failure::Error(daemon_refuses(why))
+}
+
+/// The first and the last address of a subnet.
+fn range(subnet: Ipv4Addr, prefix: u8) -> (u32, u32) {
+    let hosts = u32::MAX.checked_shr(prefix.into()).unwrap_or(0);
+    (subnet.to_bits() & !hosts, subnet.to_bits() | hosts)
+}
+
+impl World {
+    /// Whether Compose makes and removes a network.
+    pub(super) fn is_project_network(&self, network: &Network) -> bool {
+        network.name != "bridge" && !self.terminal.networks.contains(&network.name)
+    }
+
+    /// The containers that exist and have an address in a network.
+    fn members(&self, network: &Network) -> Vec<ContainerIx> {
+        let is_member = |ix: &ContainerIx| {
+            let mut own = self
+                .spec
+                .namespaces
+                .iter()
+                .filter(|own| own.owner == Some(*ix))
+                .flat_map(|own| &own.addresses);
+            self.state(*ix) != ContainerState::Absent
+                && own.any(|(net, _)| self.spec.networks[usize::from(net.0)].name == network.name)
+        };
+        containers(&self.spec).into_iter().filter(is_member).collect()
+    }
+
+    /// The networks that exist: a project's are there as long as its containers are.
+    fn networks(&self) -> impl Iterator<Item = &Network> {
+        self.spec
+            .networks
+            .iter()
+            .filter(|own| !self.is_project_network(own) || !self.members(own).is_empty())
+    }
+
+    pub(super) fn find_network(&self, name: &str) -> Option<&Network> {
+        self.networks().find(|own| {
+            own.name == name || 4 <= name.len() && long_id("network", &own.name).starts_with(name)
+        })
+    }
+
+    /// The partition that stands for a container without its networks; those that share them are on its side.
+    fn disconnection(&self, ix: ContainerIx) -> Rule {
+        let side: Vec<ContainerIx> = self
+            .container_ixs()
+            .filter(|own| *own == ix || self.namespace_owner(*own) == Some(ix))
+            .collect();
+        Rule {
+            from: Group::of(side.clone()),
+            to: Group::all_but(side),
+            port: None,
+            verdict: Verdict::Drop,
+            both_ways: true,
+        }
+    }
+
+    pub(super) fn is_disconnected(&self, ix: ContainerIx) -> bool {
+        !self.network.rules.is_empty() && self.network.rules.contains(&self.disconnection(ix))
+    }
+
+    pub(super) fn docker_network(
+        &mut self,
+        call: &Invocation,
+        log: &mut dyn Log,
+    ) -> Result<Outcome, Failure> {
+        match (call.verb, call.names.as_slice()) {
+            ("network ls", _) => self.list_networks(call),
+            ("network create", [name]) => self.create_network(name, call),
+            ("network rm", [_, ..]) => self.remove_networks(&call.names),
+            ("network connect" | "network disconnect", [network, name]) => {
+                let network = self
+                    .find_network(network)
+                    .ok_or_else(|| refused(&format!("network {network} not found")))?;
+                let ix = self.existing(name)?;
+                let networks = self.networks().filter(|own| self.members(own).contains(&ix));
+                let is_only_one = networks.map(|own| &own.name).eq([&network.name]);
+                let action = match (call.verb, self.is_disconnected(ix)) {
+                    ("network disconnect", _)
+                        if !self.members(network).contains(&ix) || self.is_disconnected(ix) =>
+                    {
+                        let id = super::container_id(&self.spec, ix);
+                        return Err(refused(&format!(
+                            "container {id} is not connected to network {}",
+                            network.name
+                        )));
+                    }
+                    _ if !is_only_one => return Err(call.unsupported(&call.names.join(" "))),
+                    ("network disconnect", _) => Action::Rule(self.disconnection(ix)),
+                    (_, true) => Action::Lift(self.disconnection(ix)),
+                    (_, false) => {
+                        return Err(refused(&format!(
+                            "endpoint with name {name} already exists in network {}",
+                            network.name
+                        )));
+                    }
+                };
+                // Both are possible, as was just checked.
+                _ = self.apply_for_script(&action, log);
+                Ok(Outcome::prints(""))
+            }
+            _ => Err(Failure::Error(format!("See '{} --help'.", call.title()))),
+        }
+    }
+
+    fn list_networks(&self, call: &Invocation) -> Result<Outcome, Failure> {
+        let own = self
+            .networks()
+            .filter(|own| own.name != "bridge")
+            .map(|own| (own.name.as_str(), "bridge"));
+        let mut all: Vec<(&str, &str)> =
+            own.chain([("bridge", "bridge"), ("host", "host"), ("none", "null")]).collect();
+        all.arrange(Ord::cmp);
+        let usual = if call.has("quiet") {
+            "{{.ID}}"
+        } else {
+            "table {{.ID}}\t{{.Name}}\t{{.Driver}}\t{{.Scope}}"
+        };
+        let format = call.value("format").unwrap_or(usual);
+        let template = Template::read(format, &["ID", "Name", "Driver", "Scope"]);
+        let template = template.ok_or_else(|| call.unsupported(&format!("--format {format}")))?;
+        let line = |&(name, driver): &(&str, &str)| {
+            template.fill(|field| match field {
+                "ID" => long_id("network", name)[..12].to_owned(),
+                "Name" => name.to_owned(),
+                "Driver" => driver.to_owned(),
+                _ => "local".to_owned(),
+            })
+        };
+        let head = template.fill(|field| {
+            if field == "ID" { "NETWORK ID".to_owned() } else { field.to_uppercase() }
+        });
+        let lines: Vec<String> = std::iter::once(head).chain(all.iter().map(line)).collect();
+        Ok(Outcome::prints(&if template.table {
+            table(&lines)
+        } else {
+            lines[1..].join("\n") + "\n"
+        }))
+    }
+
+    fn create_network(&mut self, name: &str, call: &Invocation) -> Result<Outcome, Failure> {
+        if let Some(driver) = call.value("driver").filter(|driver| *driver != "bridge") {
+            return Err(call.unsupported(&format!("--driver {driver}")));
+        }
+        if self.find_network(name).is_some_and(|own| own.name == name) {
+            return Err(refused(&format!("network with name {name} already exists")));
+        }
+        let overlaps = |own: &Network, (first, last): (u32, u32)| {
+            let (start, end) = range(own.subnet, own.prefix);
+            own.name != name && first <= end && start <= last
+        };
+        let (subnet, prefix) = match call.value("subnet") {
+            Some(text) => {
+                let parsed = text
+                    .split_once('/')
+                    .and_then(|(ip, prefix)| Some((ip.parse().ok()?, prefix.parse().ok()?)));
+                parsed
+                    .filter(|(_, prefix)| (8..=30).contains(prefix))
+                    .ok_or_else(|| call.unsupported(&format!("--subnet {text}")))?
+            }
+            None => {
+                let mut pools = (18..32).map(|second| (Ipv4Addr::new(172, second, 0, 0), 16));
+                let free = pools.find(|&(ip, prefix)| {
+                    !self.spec.networks.iter().any(|own| overlaps(own, range(ip, prefix)))
+                });
+                free.ok_or_else(|| {
+                    refused("all predefined address pools have been fully subnetted")
+                })?
+            }
+        };
+        let (first, last) = range(subnet, prefix);
+        if self.networks().any(|own| overlaps(own, (first, last)))
+            || MAX_NETWORKS <= self.spec.networks.len()
+        {
+            return Err(refused(
+                "invalid pool request: Pool overlaps with other one on this address space",
+            ));
+        }
+        let gateway = Ipv4Addr::from_bits(first + 1);
+        if let Some(own) = call.value("gateway").filter(|own| *own != gateway.to_string()) {
+            return Err(call.unsupported(&format!("--gateway {own}")));
+        }
+        let network =
+            Network { name: name.to_owned(), subnet: Ipv4Addr::from_bits(first), prefix, gateway };
+        let mut spec = Spec::clone(&self.spec);
+        match spec.networks.iter_mut().find(|old| old.name == name) {
+            Some(old) => *old = network,
+            None => spec.networks.push(network),
+        }
+        self.replace_spec(spec);
+        Arc::make_mut(&mut self.terminal).networks.insert(name.to_owned());
+        Ok(Outcome::prints(&(long_id("network", name) + "\n")))
+    }
+
+    fn remove_networks(&mut self, names: &[String]) -> Result<Outcome, Failure> {
+        for name in names {
+            let network = self
+                .find_network(name)
+                .ok_or_else(|| refused(&format!("network {name} not found")))?
+                .clone();
+            if self.members(&network).iter().any(|ix| self.is_up(*ix)) {
+                let id = long_id("network", &network.name);
+                return Err(refused(&format!(
+                    "error while removing network: network {} id {id} has active endpoints",
+                    network.name
+                )));
+            }
+            Arc::make_mut(&mut self.terminal).networks.remove(&network.name);
+        }
+        Ok(Outcome::prints(&(names.join("\n") + "\n")))
+    }
+}

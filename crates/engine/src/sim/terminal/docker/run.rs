@@ -1,0 +1,271 @@
+//! `docker run`, `docker build` and the host's `redis-server`. Each line becomes a compose file of one service, so
+//! that images, mounts and configuration files are read in one way.
+
+use super::args::Invocation;
+use super::json::{Json, object};
+use super::task::{Deployment, Then};
+use super::up::{notes, one_off, yaml};
+use super::{Context, container_id};
+use crate::compose::print::daemon_refuses;
+use crate::compose::{self, Code, Files};
+use crate::shapes::Spec;
+use crate::shapes::spec::{ContainerIx, Program};
+use crate::shell::note;
+use crate::sim::World;
+use crate::sim::entry::Log;
+use crate::sim::terminal::files::{OPTIONS_FILE, absolute};
+use crate::sim::terminal::{Failure, Origin, Outcome};
+use std::sync::Arc;
+
+fn list<T: AsRef<str>>(words: impl IntoIterator<Item = T>) -> Json {
+    Json::List(words.into_iter().map(|word| word.as_ref().into()).collect())
+}
+
+/// A container that is ready to be deployed.
+struct Single {
+    spec: Spec,
+    origin: Origin,
+    files: Files,
+    notes: String,
+}
+
+impl Single {
+    fn deployment(self, joins: Option<ContainerIx>, then: Then) -> Deployment {
+        let (spec, origin) = (Arc::new(self.spec), Arc::new(self.origin));
+        Deployment {
+            spec,
+            chosen: vec![ContainerIx(0)],
+            replaced: Vec::new(),
+            origin,
+            joins,
+            notes: self.notes,
+            then,
+        }
+    }
+}
+
+impl World {
+    /// Services that are never started and build the images of `docker build`.
+    pub(super) fn image_services(&self) -> String {
+        let service = |(nth, (name, build)): (usize, (&String, &String))| {
+            format!(
+                "  built-image-{nth}: {{image: {}, scale: 0, build: {build}}}\n",
+                yaml(&name.as_str().into())
+            )
+        };
+        self.terminal.images.iter().enumerate().map(service).collect()
+    }
+
+    pub(super) fn docker_build(
+        &mut self,
+        call: &Invocation,
+        cx: &Context,
+    ) -> Result<Outcome, Failure> {
+        let [context] = call.names.as_slice() else {
+            return Err(Failure::Error(
+                "ERROR: \"docker buildx build\" requires exactly 1 argument.".into(),
+            ));
+        };
+        let context = absolute(&cx.call.folder, context);
+        let usual = ["Dockerfile", "dockerfile"].map(|name| absolute(&context, name));
+        let candidates =
+            call.value("file").map_or(usual.to_vec(), |file| vec![absolute(&cx.call.folder, file)]);
+        let file = candidates.iter().find(|path| cx.session.files().contains_key(*path));
+        let file = file.ok_or(Failure::Error("ERROR: failed to solve: failed to read dockerfile: open Dockerfile: no such file or directory".into()))?;
+        let mut fields = vec![
+            ("context", self.project_path(&context).into()),
+            ("dockerfile_inline", (&*cx.session.files()[file]).into()),
+            ("args", list(call.values("build-arg"))),
+        ];
+        fields.extend(call.value("target").map(|target| ("target", target.into())));
+        let build = yaml(&object(fields));
+        for tag in call.values("tag") {
+            Arc::make_mut(&mut self.terminal).images.insert(tag.to_owned(), build.clone());
+        }
+        Ok(Outcome::notes(note("shell-note-built", &[])))
+    }
+
+    pub(super) fn docker_run(
+        &mut self,
+        call: &Invocation,
+        cx: &Context,
+        log: &mut dyn Log,
+    ) -> Result<Outcome, Failure> {
+        let (image, command) = call
+            .names
+            .split_first()
+            .ok_or(Failure::Error("\"docker run\" requires at least 1 argument.".into()))?;
+        let name = call.value("name").map_or_else(
+            || self.unused_name((1..).map(|nth| format!("container-{nth}"))),
+            str::to_owned,
+        );
+        let refused = |why: String| Failure::Error(format!("docker: {}", daemon_refuses(&why)));
+        if name.is_empty()
+            || !name.chars().all(|letter| letter.is_ascii_alphanumeric() || "_.-".contains(letter))
+        {
+            return Err(refused(format!(
+                "Invalid container name ({name}), only [a-zA-Z0-9][a-zA-Z0-9_.-] are allowed."
+            )));
+        }
+        if let Some(ix) = self
+            .existing(&name)
+            .ok()
+            .filter(|ix| self.spec.containers[usize::from(ix.0)].name == name)
+        {
+            return Err(refused(format!(
+                "Conflict. The container name \"/{name}\" is already in use by container \"{}\". You have to remove (or \
+                 rename) that container to be able to reuse that name.",
+                container_id(&self.spec, ix)
+            )));
+        }
+        let mut fields = service_fields(call, cx, &name, image, command);
+        let network = call.value("network").or(call.value("net")).unwrap_or("bridge");
+        let joins =
+            network.strip_prefix("container:").map(|other| self.existing(other)).transpose()?;
+        let mut networks = Vec::new();
+        if joins.is_some() || ["host", "none", "bridge", "default"].contains(&network) {
+            fields.push(("network_mode", if joins.is_some() { "none" } else { network }.into()));
+        } else {
+            let known = self
+                .find_network(network)
+                .ok_or_else(|| refused(format!("network {network} not found.")))?;
+            let mut attachment = vec![("aliases", list(call.values("network-alias")))];
+            attachment.extend(call.value("ip").map(|ip| ("ipv4_address", ip.into())));
+            fields.push(("networks", object(vec![("own", object(attachment))])));
+            networks.push(("own", object(vec![("name", known.name.as_str().into())])));
+        }
+        if let Some(link) = call.value("link").filter(|_| networks.is_empty()) {
+            return Err(call.unsupported(&format!("--link {link}")));
+        }
+        let mut single = self.read_single(cx, &name, fields, networks)?;
+        let argv = compose::service_start(&single.origin.caller, &single.files, &name)
+            .map(|start| start.argv);
+        let then = one_off(call, cx, &mut single.spec, ContainerIx(0), argv.unwrap_or_default());
+        if matches!(then, Then::Id) && !call.has("detach") {
+            single.notes += &note("shell-note-background", &[]);
+        }
+        Ok(self.deploy(single.deployment(joins, then), log))
+    }
+
+    /// Starts a server on the host. It runs in the background, since there is only one terminal.
+    pub(in crate::sim::terminal) fn run_host_server(
+        &mut self,
+        cx: &Context,
+        log: &mut dyn Log,
+    ) -> Result<Outcome, Failure> {
+        let mut argv = vec!["redis-server"];
+        let mut words = cx.call.argv[1..].iter();
+        while let Some(word) = words.next() {
+            // The container would end with a server that detaches.
+            if word == "--daemonize" { _ = words.next() } else { argv.push(word) }
+        }
+        let fields = vec![
+            ("image", "redis".into()),
+            ("network_mode", "host".into()),
+            ("entrypoint", list(argv)),
+            ("working_dir", cx.call.folder.as_str().into()),
+            (
+                "volumes",
+                list([
+                    format!("./:{}", self.project_folder()),
+                    format!("./{}:/", compose::HOST_FOLDER),
+                ]),
+            ),
+        ];
+        let mut single = self.read_single(cx, "redis-server", fields, Vec::new())?;
+        let own = &mut single.spec.containers[0];
+        let Program::Server(server) = &own.program else {
+            return Err(Failure::NotSimulated(cx.call.argv.join(" ")));
+        };
+        if let Some(text) = server.fatal.clone() {
+            return Err(Failure::Error(text));
+        }
+        let (port, detaches) = (
+            server.config.port,
+            server.config.get("daemonize").is_some_and(|value| value == "yes"),
+        );
+        (own.service, own.name) = (port.to_string(), format!("127.0.0.1:{port}"));
+        if self.deployed(&single.spec, ContainerIx(0)).is_some_and(|old| self.is_up(old)) {
+            return Err(Failure::Error(format!(
+                "Could not create server TCP listening socket *:{port}: bind: Address already in use"
+            )));
+        }
+        if !detaches
+            && !cx.call.background
+            && !cx.call.argv.iter().any(|word| word == "--daemonize")
+        {
+            single.notes += &note("shell-note-background", &[]);
+        }
+        Ok(self.deploy(single.deployment(None, Then::Nothing), log))
+    }
+
+    fn read_single(
+        &self,
+        cx: &Context,
+        name: &str,
+        fields: Vec<(&str, Json)>,
+        networks: Vec<(&str, Json)>,
+    ) -> Result<Single, Failure> {
+        let (service, images) = (
+            format!("  {}: {}\n", yaml(&name.into()), yaml(&object(fields))),
+            self.image_services(),
+        );
+        let options =
+            format!("services:\n{service}{images}networks: {}\n", yaml(&object(networks)));
+        let mut files = self.project_files(&cx.session, &cx.data_files, &options);
+        // It speaks of the project's services.
+        files.remove(compose::lab::LAB_FILE);
+        let caller = compose::Caller {
+            files: vec![OPTIONS_FILE.to_owned()],
+            ..self.caller(cx.call.variables.clone())
+        };
+        let reading = compose::read_beside(&caller, &files, &self.spec);
+        // The other servers are not in this file.
+        let notes = notes(&reading, |remark| {
+            !remark.code.name().starts_with("create-") && remark.code != Code::BusPortClosed
+        });
+        let spec = reading
+            .spec
+            .filter(|spec| !spec.containers.is_empty())
+            .ok_or_else(|| Failure::Error(notes.clone()))?;
+        Ok(Single { spec, origin: Origin { caller, options, project: None }, files, notes })
+    }
+}
+
+/// The options of `docker run` as the fields of a service, without its network.
+fn service_fields<'a>(
+    call: &Invocation,
+    cx: &Context,
+    name: &str,
+    image: &str,
+    command: &[String],
+) -> Vec<(&'a str, Json)> {
+    let volume = |text: &str| match text.split_once(':') {
+        Some((source, rest)) if source.starts_with('.') => {
+            format!("{}:{rest}", absolute(&cx.call.folder, source))
+        }
+        _ => text.to_owned(),
+    };
+    let env_file = |path: &str| {
+        object(vec![("path", absolute(&cx.call.folder, path).into()), ("format", "raw".into())])
+    };
+    let variables =
+        call.variables(&cx.call.variables).into_iter().map(|(name, value)| (name, value.into()));
+    let mut fields = vec![
+        ("image", image.into()),
+        ("container_name", name.into()),
+        ("ports", list(call.values("publish"))),
+        ("volumes", list(call.values("volume").into_iter().map(volume))),
+        ("environment", Json::Object(variables.collect())),
+        ("env_file", Json::List(call.values("env-file").into_iter().map(env_file).collect())),
+        ("extra_hosts", list(call.values("add-host"))),
+    ];
+    fields.extend((!command.is_empty()).then(|| ("command", list(command))));
+    fields.extend(call.value("entrypoint").map(|program| ("entrypoint", list([program]))));
+    for (option, key) in
+        [("hostname", "hostname"), ("restart", "restart"), ("workdir", "working_dir")]
+    {
+        fields.extend(call.value(option).map(|value| (key, value.into())));
+    }
+    fields
+}

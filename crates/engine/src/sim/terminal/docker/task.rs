@@ -1,0 +1,335 @@
+//! A Docker command that takes time: it acts on containers in the order of their dependencies, and waits for them.
+
+use super::args::DockerTool;
+use super::command::{Errand, Verb};
+use super::container_id;
+use super::lifecycle::{ErrandPlan, ErrandStep, ErrandTime, plan};
+use crate::compose::print::{self, RowProgress, UpRow};
+use crate::recording::check::{MOST_CONTAINERS, MOST_SERVERS};
+use crate::shapes::Spec;
+use crate::shapes::action::{Action, Place};
+use crate::shapes::spec::{ContainerIx, Until};
+use crate::shell::{SyscallResult, note};
+use crate::sim::docker::refusal;
+use crate::sim::entry::Log;
+use crate::sim::terminal::{Origin, Outcome, Spawn};
+use crate::sim::{ContainerState, World};
+use crate::words::{Millis, Time};
+use std::sync::Arc;
+
+/// How long a command waits for a container's dependencies.
+const TIMEOUT: Millis = Millis(300_000);
+/// The width of Compose's table.
+const COLUMNS: usize = 60;
+
+/// A command that waits for containers.
+#[derive(Clone, Debug)]
+pub(in crate::sim::terminal) struct DockerTask {
+    plan: ErrandPlan,
+    steps: Vec<Step>,
+    began: Time,
+    /// What is printed first.
+    notes: String,
+    then: Then,
+}
+
+#[derive(Clone, Debug)]
+struct Step {
+    step: ErrandStep,
+    /// What has not been done yet.
+    action: Option<Action>,
+    /// The container's incarnation when it was done.
+    incarnation: u32,
+    done_at: Option<Time>,
+}
+
+/// What follows when all steps are done.
+#[derive(Clone, Debug)]
+pub(super) enum Then {
+    /// Prints what was done.
+    Report,
+    /// Prints the id of the last container.
+    Id,
+    /// Prints only the notes.
+    Nothing,
+    /// Replaces the stopped containers.
+    Deploy(Box<Deployment>),
+    /// Runs a program in the last container.
+    Run(Box<Spawn>),
+}
+
+/// Containers that are to be created or replaced, and started.
+#[derive(Clone, Debug)]
+pub(super) struct Deployment {
+    pub(super) spec: Arc<Spec>,
+    /// Indices in `spec`.
+    pub(super) chosen: Vec<ContainerIx>,
+    /// Those of them that exist and are made anew.
+    pub(super) replaced: Vec<ContainerIx>,
+    pub(super) origin: Arc<Origin>,
+    /// `--network container:NAME`
+    pub(super) joins: Option<ContainerIx>,
+    pub(super) notes: String,
+    pub(super) then: Then,
+}
+
+impl World {
+    pub(super) fn start_errand(&mut self, errand: &Errand, log: &mut dyn Log) -> Outcome {
+        let task = self.task(errand, String::new(), Then::Report);
+        self.poll_task(task, log)
+    }
+
+    fn task(&self, errand: &Errand, notes: String, then: Then) -> DockerTask {
+        let (plan, actions) = plan(self, errand);
+        let step = |step: &ErrandStep| {
+            let action = actions.iter().find(|action| action.container() == Some(step.ix)).cloned();
+            Step { step: *step, action, incarnation: 0, done_at: None }
+        };
+        DockerTask {
+            steps: plan.steps.iter().map(step).collect(),
+            plan,
+            began: self.now,
+            notes,
+            then,
+        }
+    }
+
+    /// Stops the containers that are replaced, and then starts all.
+    pub(super) fn deploy(&mut self, deployment: Deployment, log: &mut dyn Log) -> Outcome {
+        let new =
+            deployment.chosen.iter().filter(|ix| self.deployed(&deployment.spec, **ix).is_none());
+        let added = new.count()
+            + deployment.spec.containers.iter().filter(|own| own.inside.is_some()).count();
+        if MOST_CONTAINERS < self.containers.len() + added
+            || MOST_SERVERS < self.spec.servers().count() + added
+        {
+            return Outcome::with_errors(
+                String::new(),
+                note("shell-note-containers", &[("limit", &MOST_SERVERS.to_string())]),
+            );
+        }
+        let to = deployment
+            .replaced
+            .iter()
+            .filter_map(|ix| self.deployed(&deployment.spec, *ix))
+            .collect();
+        let errand = Errand {
+            verb: Verb::Stop,
+            by: DockerTool::Compose,
+            to,
+            whole: false,
+            unknown: Vec::new(),
+        };
+        let task = self.task(&errand, String::new(), Then::Deploy(Box::new(deployment)));
+        self.poll_task(task, log)
+    }
+
+    fn start_deployment(&mut self, deployment: Deployment, log: &mut dyn Log) -> Outcome {
+        let Deployment { spec, chosen, replaced, origin, joins, notes, then } = deployment;
+        for old in replaced.iter().filter_map(|ix| self.deployed(&spec, *ix)).collect::<Vec<_>>() {
+            // Compose gives the new container the volumes of the old one, so its data stays.
+            self.runtime_mut(old).forget();
+            self.forget_shell(Place::Container(old));
+        }
+        let is_new = |network: &&crate::shapes::spec::Network| {
+            self.find_network(&network.name).is_none() && self.is_project_network(network)
+        };
+        let made = spec
+            .networks
+            .iter()
+            .filter(is_new)
+            .map(|own| format!("Network {}", own.name))
+            .collect();
+        let to = self.install(&spec, &chosen);
+        for &ix in &to {
+            Arc::make_mut(&mut self.terminal).origins.insert(ix, origin.clone());
+            let home = joins.map(|owner| self.spec.containers[usize::from(owner.0)].namespace);
+            for program in self.inside(ix).into_iter().chain([ix]) {
+                let own = &mut Arc::make_mut(&mut self.spec).containers[usize::from(program.0)];
+                own.namespace = home.unwrap_or(own.namespace);
+            }
+        }
+        let errand = Errand {
+            verb: Verb::Up,
+            by: DockerTool::Compose,
+            to,
+            whole: false,
+            unknown: Vec::new(),
+        };
+        let mut task = self.task(&errand, notes, then);
+        task.plan.made = made;
+        self.poll_task(task, log)
+    }
+
+    /// Does what can be done now.
+    pub(in crate::sim::terminal) fn poll_task(
+        &mut self,
+        mut task: DockerTask,
+        log: &mut dyn Log,
+    ) -> Outcome {
+        for nth in 0..task.steps.len() {
+            let ix = task.steps[nth].step.ix;
+            let starts = task.steps[nth].step.when == ErrandTime::Started
+                && task.plan.by == DockerTool::Compose;
+            if task.steps[nth].action.is_some()
+                && (!starts || self.dependencies_are_met(ix, &task.steps))
+            {
+                let step = &mut task.steps[nth];
+                step.incarnation = self.runtime(ix).incarnation;
+                if step
+                    .action
+                    .take()
+                    .is_some_and(|action| self.apply_for_script(&action, log).is_err())
+                {
+                    // Somebody else has done it meanwhile.
+                    step.done_at = Some(self.now);
+                }
+            }
+            let step = &mut task.steps[nth];
+            if step.action.is_none() && step.done_at.is_none() && self.is_done(step) {
+                step.done_at = Some(self.now);
+            }
+        }
+        let error = task.steps.iter().find_map(|step| self.step_error(step, task.began));
+        if error.is_none() && task.steps.iter().any(|step| step.done_at.is_none()) {
+            return Outcome::Task(task);
+        }
+        let last = task.steps.last().map(|step| step.step.ix);
+        let (mut out, mut err) = (String::new(), std::mem::take(&mut task.notes));
+        match (std::mem::replace(&mut task.then, Then::Nothing), last, &error) {
+            (Then::Deploy(deployment), _, None) => return self.start_deployment(*deployment, log),
+            (Then::Run(spawn), Some(ix), None) => {
+                return Outcome::Spawn(Spawn { at: Place::Container(ix), ..*spawn });
+            }
+            (Then::Id, Some(ix), _) => out = container_id(&self.spec, ix) + "\n",
+            (Then::Report, _, _) if task.plan.by == DockerTool::Compose => {
+                err += &self.progress_table(&task)
+            }
+            (Then::Report, _, _) => {
+                let done = task.steps.iter().filter(|step| step.done_at.is_some());
+                out = done
+                    .map(|step| {
+                        self.spec.containers[usize::from(step.step.ix.0)].name.clone() + "\n"
+                    })
+                    .collect();
+            }
+            _ => {}
+        }
+        let failed = error.is_some() || task.plan.refused.starts_with("Error");
+        err = err
+            + &task.plan.refused
+            + &error.map(|text| text.trim_end().to_owned() + "\n").unwrap_or_default();
+        Outcome::Ended(SyscallResult::Ended { code: failed.into(), out, err })
+    }
+
+    /// Whether Compose would start a container now.
+    fn dependencies_are_met(&mut self, ix: ContainerIx, steps: &[Step]) -> bool {
+        let dependencies = self.spec.containers[usize::from(ix.0)].depends_on.clone();
+        dependencies.iter().all(|dependency| {
+            let on = dependency.on;
+            let Some(step) = steps.iter().find(|step| step.step.ix == on) else { return true };
+            if step.done_at.is_some() && matches!(dependency.until, Until::Healthy { .. }) {
+                // A health check passes once the server serves. Other programs have none that is simulated.
+                let has_server =
+                    self.inside(on).into_iter().chain([on]).any(|own| self.server(own).is_some());
+                self.runtime_mut(on).healthy = self.serves(on) || !has_server;
+            }
+            step.done_at.is_some() && self.is_met(*dependency)
+        })
+    }
+
+    fn is_done(&self, step: &Step) -> bool {
+        let (runtime, state) = (self.runtime(step.step.ix), self.state(step.step.ix));
+        match step.step.when {
+            ErrandTime::Now => true,
+            ErrandTime::Ended => !self.is_up(step.step.ix),
+            ErrandTime::Removed => state == ContainerState::Absent,
+            // A server is waited for until it listens, which takes less time than Docker's own reply.
+            ErrandTime::Started => {
+                let has_started =
+                    !matches!(state, ContainerState::Starting | ContainerState::Loading);
+                let has_restarted = step.incarnation + 1 < runtime.incarnation;
+                step.incarnation < runtime.incarnation
+                    && runtime.record.refusal.is_none()
+                    && (has_started || has_restarted)
+            }
+        }
+    }
+
+    /// Why a step will never be done.
+    fn step_error(&self, step: &Step, began: Time) -> Option<String> {
+        let (ix, runtime) = (step.step.ix, self.runtime(step.step.ix));
+        if step.done_at.is_some() {
+            return None;
+        }
+        if step.action.is_none()
+            && step.incarnation < runtime.incarnation
+            && runtime.record.refusal.is_some()
+        {
+            return refusal(runtime.record.refusal?);
+        }
+        let own = &self.spec.containers[usize::from(ix.0)];
+        let failed =
+            own.depends_on.iter().filter(|_| step.action.is_some()).find_map(|dependency| {
+                let other = &self.spec.containers[usize::from(dependency.on.0)];
+                let (_, code) = self
+                    .runtime(dependency.on)
+                    .record
+                    .exited
+                    .filter(|(at, _)| began < *at && !self.is_up(dependency.on))?;
+                match dependency.until {
+                    Until::Completed if code != 0 => Some(format!(
+                        "service \"{}\" didn't complete successfully: exit {code}",
+                        other.service
+                    )),
+                    Until::Healthy { .. } => Some(format!(
+                        "dependency failed to start: container {} exited ({code})",
+                        other.name
+                    )),
+                    Until::Started | Until::Completed => None,
+                }
+            });
+        failed.or_else(|| {
+            (began + TIMEOUT < self.now).then(|| note("shell-note-waiting", &[("name", &own.name)]))
+        })
+    }
+
+    fn progress_table(&self, task: &DockerTask) -> String {
+        let done = |what: &String, status: &str| UpRow {
+            what: what.clone(),
+            status: status.into(),
+            progress: RowProgress::Done,
+            ms: 100,
+        };
+        let container = |Step { step, done_at, .. }: &Step| UpRow {
+            what: format!("Container {}", self.spec.containers[usize::from(step.ix.0)].name),
+            status: if done_at.is_some() { step.done } else { step.doing }.into(),
+            progress: if done_at.is_some() { RowProgress::Done } else { RowProgress::Working },
+            ms: done_at.unwrap_or(self.now).micros_since(task.began) / 1000,
+        };
+        let mut rows: Vec<UpRow> =
+            task.plan.made.iter().map(|what| done(what, "Created")).collect();
+        rows.extend(task.steps.iter().map(container));
+        rows.extend(task.plan.removed.iter().map(|what| done(what, "Removed")));
+        if rows.is_empty() {
+            String::new()
+        } else {
+            print::progress(task.plan.title, &rows, COLUMNS).join("\n") + "\n"
+        }
+    }
+
+    /// The program of `run` has ended, and so has its container.
+    pub(in crate::sim::terminal) fn end_one_off(
+        &mut self,
+        node: ContainerIx,
+        code: i32,
+        removes: bool,
+        log: &mut dyn Log,
+    ) {
+        self.process_ended(self.pid(node), code, None, log);
+        if removes {
+            // Somebody may have removed it meanwhile.
+            _ = self.apply_for_script(&Action::Remove { node, volumes: false }, log);
+        }
+    }
+}

@@ -1,0 +1,376 @@
+//! `docker compose up`, `run`, `scale` and `config`: they read the host's files as they are now.
+
+use super::args::Invocation;
+use super::json::{Json, object};
+use super::task::{Deployment, Then};
+use super::{Context, containers, long_id};
+use crate::compose::{self, Code, Files, Reading, Remark, Severity};
+use crate::shapes::Spec;
+use crate::shapes::action::Action;
+use crate::shapes::spec::{ContainerIx, Program, Restart};
+use crate::shell::note;
+use crate::sim::World;
+use crate::sim::entry::Log;
+use crate::sim::terminal::files::{OPTIONS_FILE, absolute};
+use crate::sim::terminal::{Failure, Origin, Outcome, Spawn};
+use std::sync::Arc;
+
+/// Warnings that a terminal shows, because they say what is not simulated.
+const LIMITS: [Code; 7] = [
+    Code::UnknownImage,
+    Code::CommandNotUnderstood,
+    Code::BuildUnknown,
+    Code::ScriptSpent,
+    Code::PathOutside,
+    Code::Tls,
+    Code::Sentinel,
+];
+
+/// A value for a generated compose file: JSON is YAML, and a dollar sign is doubled.
+pub(super) fn yaml(value: &Json) -> String {
+    value.to_json(None).replace('$', "$$")
+}
+
+/// The lines that stand for the errors of a reading, and for what it does not simulate.
+pub(super) fn notes(reading: &Reading, shows: impl Fn(&Remark) -> bool) -> String {
+    let line = |remark: &Remark| {
+        let file = remark.at.file.trim_start_matches(compose::HOST_FOLDER);
+        let place = match remark.at.line {
+            _ if *remark.at.file == *OPTIONS_FILE => String::new(),
+            0 => file.to_owned(),
+            line => format!("{file}:{line}"),
+        };
+        let args = remark.args.iter().map(|(name, value)| (*name, value.as_str()));
+        note(
+            &format!("remark-{}", remark.code.name()),
+            &args.chain([("place", place.as_str())]).collect::<Vec<_>>(),
+        )
+    };
+    let matters = |remark: &&Remark| {
+        LIMITS.contains(&remark.code) || remark.severity() == Severity::Error && shows(remark)
+    };
+    reading.remarks.iter().filter(matters).map(line).collect()
+}
+
+impl World {
+    /// The name of the project that a container belongs to.
+    pub(super) fn project_of(&self, ix: ContainerIx) -> Option<&str> {
+        self.terminal
+            .origins
+            .get(&ix)
+            .map_or(Some(&self.spec.project), |origin| origin.project.as_deref())
+    }
+
+    /// The containers of the project that a command means.
+    pub(super) fn project_containers(&self, call: &Invocation, cx: &Context) -> Vec<ContainerIx> {
+        let of_project = |name: &str| {
+            containers(&self.spec)
+                .into_iter()
+                .filter(|ix| self.project_of(*ix) == Some(name))
+                .collect()
+        };
+        let is_plain = cx.call.folder == self.project_folder()
+            && !call.has("file")
+            && !call.has("project-name");
+        if is_plain && self.has_one_project() {
+            return containers(&self.spec);
+        }
+        let Some(spec) = self
+            .read_project(call, cx, String::new(), true)
+            .and_then(|(_, _, reading)| reading.spec)
+        else {
+            return of_project(&self.spec.project);
+        };
+        let mut own: Vec<ContainerIx> = of_project(&spec.project);
+        // Containers of services that the files do not have are orphans.
+        let service = |ix: &ContainerIx| &self.spec.containers[usize::from(ix.0)].service;
+        own.retain(|ix| {
+            call.has("remove-orphans")
+                || spec.containers.iter().any(|new| new.service == *service(ix))
+        });
+        own
+    }
+
+    /// Reads the project in the working directory, with `services` laid over it; None if there is none.
+    fn read_project(
+        &self,
+        call: &Invocation,
+        cx: &Context,
+        services: String,
+        all_profiles: bool,
+    ) -> Option<(Origin, Files, Reading)> {
+        let services = services + &self.image_services();
+        let options = if services.is_empty() { services } else { format!("services:\n{services}") };
+        let files = self.project_files(&cx.session, &cx.data_files, &options);
+        let path = |name: &str| self.project_path(&absolute(&cx.call.folder, name));
+        let mut caller = self.caller(cx.call.variables.clone());
+        caller.variables.insert("PWD".into(), cx.call.folder.clone());
+        caller.variables.extend(
+            call.value("project-name")
+                .map(|name| ("COMPOSE_PROJECT_NAME".to_owned(), name.to_owned())),
+        );
+        let listed = |option: &str, variable: &str, between: char| -> Vec<String> {
+            let inherited = cx.call.variables.get(variable).filter(|_| !call.has(option));
+            call.values(option)
+                .into_iter()
+                .chain(inherited.into_iter().flat_map(|list| list.split(between)))
+                .map(path)
+                .collect()
+        };
+        (caller.files, caller.env_files) =
+            (listed("file", "COMPOSE_FILE", ':'), listed("env-file", "COMPOSE_ENV_FILES", ','));
+        caller.profiles = if all_profiles { vec!["*"] } else { call.values("profile") }
+            .into_iter()
+            .map(str::to_owned)
+            .collect();
+        let is_listed = files.get(".env").is_some_and(|text| text.contains("COMPOSE_FILE"))
+            && cx.call.folder == self.project_folder();
+        if caller.files.is_empty() && !is_listed {
+            let here = format!("{}/", path(".")).trim_start_matches("./").to_owned();
+            let inside = files.iter().filter_map(|(name, _)| name.strip_prefix(&here));
+            let inside = inside.fold(Files::new(), |inside, name| inside.with(name, ""));
+            caller.files = [Some(inside.compose_file()?.0), inside.override_file()]
+                .into_iter()
+                .flatten()
+                .map(path)
+                .collect();
+        }
+        if let Some((folder, _)) = caller
+            .files
+            .first()
+            .and_then(|first| first.rsplit_once('/'))
+            .filter(|(folder, _)| *folder != ".")
+        {
+            caller.folder = folder.rsplit('/').next().map(str::to_owned);
+        }
+        caller.files.extend(
+            (!options.is_empty() && !caller.files.is_empty()).then(|| OPTIONS_FILE.to_owned()),
+        );
+        let reading = compose::read_beside(&caller, &files, &self.spec);
+        let project = reading.spec.as_ref().map(|spec| spec.project.clone());
+        Some((Origin { caller, options, project }, files, reading))
+    }
+
+    pub(super) fn compose_config(
+        &self,
+        call: &Invocation,
+        cx: &Context,
+    ) -> Result<Outcome, Failure> {
+        if !call.has("quiet") && !call.has("services") {
+            return Err(call.unsupported(""));
+        }
+        let (_, _, reading) =
+            self.read_project(call, cx, String::new(), false).ok_or_else(no_file)?;
+        let spec =
+            reading.spec.as_ref().ok_or_else(|| Failure::Error(notes(&reading, |_| true)))?;
+        let mut services: Vec<String> = containers(spec)
+            .iter()
+            .map(|ix| spec.containers[usize::from(ix.0)].service.clone() + "\n")
+            .collect();
+        services.dedup();
+        Ok(Outcome::prints(&if call.has("quiet") { String::new() } else { services.concat() }))
+    }
+
+    pub(super) fn compose_up_now(
+        &mut self,
+        call: &Invocation,
+        scope: &[ContainerIx],
+        cx: &Context,
+        log: &mut dyn Log,
+    ) -> Result<Outcome, Failure> {
+        let scales = if call.verb == "scale" {
+            call.names.iter().map(String::as_str).collect()
+        } else {
+            call.values("scale")
+        };
+        let scales: Vec<(&str, &str)> =
+            scales.iter().filter_map(|pair| pair.split_once('=')).collect();
+        let named: Vec<&str> = match call.verb {
+            "run" => vec![
+                call.names
+                    .first()
+                    .ok_or(Failure::Error("requires at least 1 arg(s), only received 0".into()))?,
+            ],
+            "scale" => scales.iter().map(|(service, _)| *service).collect(),
+            _ => call.names.iter().map(String::as_str).collect(),
+        };
+        let scaled = |(service, count): &(&str, &str)| {
+            format!(
+                "  {}: {{scale: {count}, deploy: {{replicas: {count}}}}}\n",
+                yaml(&(*service).into()),
+                count = yaml(&(*count).into())
+            )
+        };
+        let options = if call.verb == "run" {
+            self.one_off_service(call, cx)
+        } else {
+            scales.iter().map(scaled).collect()
+        };
+        let Some((origin, files, reading)) =
+            self.read_project(call, cx, options, !named.is_empty())
+        else {
+            // A run that came without its files still has its containers.
+            let errand = call
+                .errand(&self.spec, scope)
+                .filter(|_| !scope.is_empty() && self.terminal.copied.is_empty());
+            return Ok(self.start_errand(&errand.ok_or_else(no_file)??, log));
+        };
+        let is_unknown = |name: &&&str| {
+            reading.remarks.iter().any(|it| it.code == Code::ImageMissing && it.args[0].1 == **name)
+        };
+        let mut notes = notes(&reading, |remark| {
+            call.verb != "run" || !remark.code.name().starts_with("create-")
+        });
+        let mut spec = reading.spec.clone().ok_or_else(|| Failure::Error(notes.clone()))?;
+        let is_missing = |name: &&&str| {
+            is_unknown(name) || spec.containers.iter().all(|own| own.service != **name)
+        };
+        if let Some(name) = named.iter().find(is_missing) {
+            return Err(Failure::Error(format!("no such service: {name}")));
+        }
+        let chosen = choose(&spec, &named, !call.has("no-deps"));
+        let mut then = Then::Report;
+        if let (Some(&ix), "run") = (chosen.last(), call.verb) {
+            let argv = compose::service_start(&origin.caller, &files, named[0])
+                .map(|start| start.argv)
+                .unwrap_or_default();
+            // Its own name keeps it apart from the service's containers.
+            spec.namespaces
+                .iter_mut()
+                .filter(|own| own.owner == Some(ix))
+                .for_each(|own| own.names.clear());
+            then = one_off(call, cx, &mut spec, ix, argv);
+        }
+        for &node in scope {
+            let own = &self.spec.containers[usize::from(node.0)];
+            let has_service = spec.containers.iter().any(|new| new.service == own.service);
+            let is_surplus = if has_service {
+                call.verb != "run" && scales.iter().any(|(name, _)| *name == own.service)
+            } else {
+                call.has("remove-orphans")
+            };
+            if is_surplus && spec.containers.iter().all(|new| new.name != own.name) {
+                // It may have been removed before.
+                _ = self.apply_for_script(&Action::Remove { node, volumes: false }, log);
+            }
+        }
+        if call.verb == "up" && self.creates_again(&spec, &chosen) {
+            notes += &note("shell-note-create-again", &[]);
+        }
+        let replaced = self.to_replace(call, &spec, &chosen);
+        let (spec, origin) = (Arc::new(spec), Arc::new(origin));
+        Ok(self
+            .deploy(Deployment { spec, chosen, replaced, origin, joins: None, notes, then }, log))
+    }
+
+    /// Whether a container that has created the cluster is about to try that again.
+    fn creates_again(&self, spec: &Spec, chosen: &[ContainerIx]) -> bool {
+        let creates = |ix: &ContainerIx| match &spec.containers[usize::from(ix.0)].program {
+            Program::Cli { argv, .. } => argv.windows(2).any(|two| two == ["--cluster", "create"]),
+            Program::Server(_) | Program::Shell(_) | Program::Other { .. } => false,
+        };
+        let has_ended =
+            |ix: &ContainerIx| self.deployed(spec, *ix).is_some_and(|old| !self.is_up(old));
+        chosen.iter().any(|ix| creates(ix) && has_ended(ix)) && !self.service().owners().is_empty()
+    }
+
+    /// The chosen containers whose definition has changed, and those that share the network of one of them.
+    fn to_replace(
+        &self,
+        call: &Invocation,
+        spec: &Spec,
+        chosen: &[ContainerIx],
+    ) -> Vec<ContainerIx> {
+        let is_changed = |ix: ContainerIx| call.has("force-recreate") || self.is_outdated(spec, ix);
+        let owner = |ix: ContainerIx| {
+            spec.namespaces.get(usize::from(spec.container(ix)?.namespace.0))?.owner
+        };
+        let is_replaced = |ix: &ContainerIx| {
+            is_changed(*ix)
+                || owner(*ix).is_some_and(|owner| chosen.contains(&owner) && is_changed(owner))
+        };
+        chosen.iter().copied().filter(|_| !call.has("no-recreate")).filter(is_replaced).collect()
+    }
+
+    /// What `compose run` changes in its service.
+    fn one_off_service(&self, call: &Invocation, cx: &Context) -> String {
+        let service = &call.names[0];
+        let names = (0..).map(|nth| {
+            format!(
+                "{}-{service}-run-{}",
+                self.spec.project,
+                &long_id(service, &nth.to_string())[..12]
+            )
+        });
+        let name = call.value("name").map_or_else(|| self.unused_name(names), str::to_owned);
+        let variables = call
+            .variables(&cx.call.variables)
+            .into_iter()
+            .map(|(name, value)| (name, value.into()));
+        let mut fields = vec![
+            ("container_name", name.into()),
+            ("scale", "1".into()),
+            ("deploy", object(vec![("replicas", "1".into())])),
+            ("environment", Json::Object(variables.collect())),
+        ];
+        let command =
+            Some(&call.names[1..]).filter(|words| !words.is_empty() || call.has("entrypoint"));
+        fields.extend(command.map(|words| {
+            ("command", Json::List(words.iter().map(|word| word.as_str().into()).collect()))
+        }));
+        fields.extend(call.value("entrypoint").map(|line| ("entrypoint", line.into())));
+        let lines: String =
+            fields.iter().map(|(key, value)| format!("    {key}: {}\n", yaml(value))).collect();
+        format!("  {}:\n    ports: !reset []\n{lines}", yaml(&service.as_str().into()))
+    }
+
+    /// The first of the names that no container has.
+    pub(super) fn unused_name(&self, mut names: impl Iterator<Item = String>) -> String {
+        names.find(|name| self.existing(name).is_err()).unwrap_or_default()
+    }
+}
+
+fn no_file() -> Failure {
+    Failure::Error("no configuration file provided: not found".into())
+}
+
+/// The containers of the named services, or all, behind those that they depend on.
+fn choose(spec: &Spec, services: &[&str], with_dependencies: bool) -> Vec<ContainerIx> {
+    let mut chosen = containers(spec);
+    if services.is_empty() {
+        return chosen;
+    }
+    chosen.retain(|ix| services.contains(&spec.containers[usize::from(ix.0)].service.as_str()));
+    let mut at = 0;
+    while let Some(ix) = chosen.get(at).filter(|_| with_dependencies) {
+        let before =
+            spec.containers[usize::from(ix.0)].depends_on.iter().map(|dependency| dependency.on);
+        let new: Vec<ContainerIx> = before.filter(|on| !chosen.contains(on)).collect();
+        chosen.extend(new);
+        at += 1;
+    }
+    chosen.reverse();
+    chosen
+}
+
+/// What `run` does once its container `ix` runs. A server stays in the background; any other program gets the terminal.
+pub(super) fn one_off(
+    call: &Invocation,
+    cx: &Context,
+    spec: &mut Spec,
+    ix: ContainerIx,
+    argv: Vec<String>,
+) -> Then {
+    let has_server = spec
+        .servers()
+        .any(|(own, _)| own == ix || spec.containers[usize::from(own.0)].inside == Some(ix));
+    if call.has("detach") || has_server || argv.is_empty() {
+        return Then::Id;
+    }
+    let own = &mut spec.containers[usize::from(ix.0)];
+    (own.program, own.restart) = (Program::Other { image: "redis:7.0.15".into() }, Restart::No);
+    Then::Run(Box::new(Spawn {
+        ends_container: Some(call.has("rm")),
+        ..super::spawn(call, cx, ix, argv)
+    }))
+}

@@ -1,0 +1,320 @@
+//! The files that a shell sees: the project on the host, a container's image and mounts, and the servers' `nodes.conf`.
+
+use super::{Origin, TerminalState};
+use crate::compose::{self, Caller, Files, HOME, HOST_FOLDER, ROOT_VARIABLE};
+use crate::shapes::action::{Action, Place};
+use crate::shapes::spec::ContainerIx;
+use crate::shapes::start::Start;
+use crate::shell::{ShellSession, note};
+use crate::sim::World;
+use crate::sim::entry::Trace;
+use crate::sim::ids::ClientId;
+use std::sync::Arc;
+
+/// The path of the compose file that stands for a line's options.
+pub(super) const OPTIONS_FILE: &str = ".options.yml";
+
+/// With more servers their `nodes.conf` files are too large to render for every line.
+const MAX_DATA_FILES: usize = 100;
+
+/// A server's `nodes.conf`, as a file of a shell.
+#[derive(Clone, Debug)]
+pub(super) struct DataFile {
+    path: String,
+    server: ContainerIx,
+    text: Arc<str>,
+}
+
+/// `path` from `folder`, without `.` and `..`.
+pub(super) fn absolute(folder: &str, path: &str) -> String {
+    let whole = if path.starts_with('/') { path.to_owned() } else { format!("{folder}/{path}") };
+    let mut parts = Vec::new();
+    for part in whole.split('/') {
+        match part {
+            "" | "." => {}
+            ".." => _ = parts.pop(),
+            name => parts.push(name),
+        }
+    }
+    format!("/{}", parts.join("/"))
+}
+
+impl World {
+    /// Where the project is on the simulated host.
+    #[doc(hidden)]
+    pub fn project_folder(&self) -> String {
+        format!("{HOME}/{}", self.spec.project)
+    }
+
+    /// The working directory and the variables that lines at `at` have left, if any has run there.
+    #[doc(hidden)]
+    pub fn shell_session(&self, at: Place) -> Option<&ShellSession> {
+        self.terminal.sessions.get(&at)
+    }
+
+    /// The actions that bring the host's copy of a project up to date, as far as `line` may read it.
+    #[doc(hidden)]
+    pub fn file_updates(&self, files: &Files, line: &str, at: Place) -> Vec<Action> {
+        let (root, copied) = (self.project_folder(), &self.terminal.copied);
+        let words = || {
+            line.split(|letter: char| letter.is_whitespace() || "|;&()<>'\"`/=".contains(letter))
+        };
+        let reads_all = words().any(|word| ["ls", "find", "cp"].contains(&word));
+        let names_file = |word: &str| {
+            files.iter().any(|(path, _)| {
+                path.split('/').any(|name| name == word)
+                    || word.starts_with("*.") && path.ends_with(&word[1..])
+            })
+        };
+        let readers = [
+            "up",
+            "run",
+            "config",
+            "scale",
+            "build",
+            "redis-server",
+            "sh",
+            "bash",
+            "cat",
+            "cd",
+            "compose",
+            "docker-compose",
+        ];
+        // A container sees files through its mounts, under other names.
+        let is_inside = at != Place::Host || words().any(|word| word == "exec");
+        if !reads_all
+            && !is_inside
+            && !words().any(|word| readers.contains(&word) || names_file(word))
+        {
+            return Vec::new();
+        }
+        let wanted = compose::mentioned(files, line);
+        let mut changes = Vec::new();
+        for (name, text) in files.iter() {
+            let path = format!("{root}/{name}");
+            let before = copied.get(&path).map(|text| &**text);
+            if before != Some(text) && (reads_all || before.is_some() || wanted.contains(name)) {
+                changes.push((path, Some(text.to_owned())));
+            }
+        }
+        let is_gone = |path: &&String| {
+            path.strip_prefix(&format!("{root}/")).is_some_and(|name| files.get(name).is_none())
+        };
+        changes.extend(copied.keys().filter(is_gone).map(|path| (path.clone(), None)));
+        Action::copy_files(changes)
+    }
+
+    fn terminal_mut(&mut self) -> &mut TerminalState {
+        Arc::make_mut(&mut self.terminal)
+    }
+
+    pub(super) fn copy_to_host(&mut self, files: &[(&str, Option<&str>)]) {
+        let mut session = self.host_session();
+        let terminal = self.terminal_mut();
+        for (path, text) in files {
+            let text: Option<Arc<str>> = text.map(Arc::from);
+            session.set_file(path, text.clone());
+            match text {
+                Some(text) => terminal.copied.insert((*path).to_owned(), text),
+                None => terminal.copied.remove(*path),
+            };
+        }
+        terminal.sessions.insert(Place::Host, session);
+    }
+
+    fn host_session(&self) -> ShellSession {
+        self.shell_session(Place::Host).cloned().unwrap_or_else(|| {
+            let variables = [("HOME", HOME), ("USER", "slotlab")]
+                .map(|(name, value)| (name.to_owned(), value.to_owned()));
+            let (folder, hostname) = (self.project_folder(), "localhost".to_owned());
+            ShellSession::new(&Start {
+                variables: variables.into(),
+                folder,
+                hostname,
+                ..Start::default()
+            })
+        })
+    }
+
+    /// The session in which a line starts, and the machine's name and addresses.
+    pub(super) fn open_session(&mut self, at: Place) -> (ShellSession, Start) {
+        let Place::Container(ix) = at else {
+            let session = self.host_session();
+            self.terminal_mut().sessions.insert(at, session.clone());
+            let addresses = self
+                .spec
+                .host
+                .iter()
+                .map(ToString::to_string)
+                .chain(["127.0.0.1".to_owned()])
+                .take(1)
+                .collect();
+            return (
+                session,
+                Start { hostname: "localhost".into(), addresses, ..Start::default() },
+            );
+        };
+        let mut start = self.start_of(ix, &[], None);
+        start.files.remove(&format!("{}/nodes.conf", start.folder));
+        start.hostname = super::docker::id(&self.spec, ix);
+        if let Some(service) = self.service_start(ix) {
+            start.files.extend(service.files);
+            start.variables.extend(service.variables);
+            start.folder = service.folder;
+        }
+        let hosts: String =
+            start.addresses.iter().map(|ip| format!("{ip}\t{}\n", start.hostname)).collect();
+        start.files.insert("/etc/hosts".into(), format!("127.0.0.1\tlocalhost\n{hosts}"));
+        start.files.insert("/etc/hostname".into(), format!("{}\n", start.hostname));
+        let terminal = self.terminal_mut();
+        let session = terminal.sessions.entry(at).or_insert_with(|| ShellSession::new(&start));
+        let before = terminal.mounted.insert(ix, start.files.clone()).unwrap_or_default();
+        for (path, text) in
+            start.files.iter().filter(|(path, text)| before.get(*path) != Some(text))
+        {
+            session.set_file(path, Some(text.as_str().into()));
+        }
+        (
+            session.clone(),
+            Start { hostname: start.hostname, addresses: start.addresses, ..Start::default() },
+        )
+    }
+
+    /// What the project's files say that a container starts with.
+    pub(super) fn service_start(&self, ix: ContainerIx) -> Option<Start> {
+        let session = self.shell_session(Place::Host)?;
+        let booted = || {
+            Arc::new(Origin {
+                caller: self.caller(session.environment()),
+                options: String::new(),
+                project: None,
+            })
+        };
+        let origin = self.terminal.origins.get(&ix).cloned().unwrap_or_else(booted);
+        let service = self.spec.container(ix)?.service.split(':').next()?;
+        compose::service_start(
+            &origin.caller,
+            &self.project_files(session, &[], &origin.options),
+            service,
+        )
+    }
+
+    /// Somebody who calls Compose in the project's folder.
+    pub(super) fn caller(
+        &self,
+        mut variables: std::collections::BTreeMap<String, String>,
+    ) -> Caller {
+        variables.insert(ROOT_VARIABLE.into(), self.project_folder());
+        Caller { variables, folder: Some(self.spec.project.clone()), ..Caller::default() }
+    }
+
+    /// The path that a file of the host has among [`World::project_files`].
+    pub(super) fn project_path(&self, path: &str) -> String {
+        match path.strip_prefix(&self.project_folder()) {
+            Some(rest) if rest.is_empty() || rest.starts_with('/') => format!(".{rest}"),
+            _ => format!("./{HOST_FOLDER}{path}"),
+        }
+    }
+
+    /// The host's files as Compose reads them. Servers' data is no part of them.
+    pub(super) fn project_files(
+        &self,
+        session: &ShellSession,
+        data: &[DataFile],
+        options: &str,
+    ) -> Files {
+        let mut files = Files::new().with(OPTIONS_FILE, options);
+        for (path, text) in session.files() {
+            match data.iter().any(|file| file.path == *path) {
+                true => self
+                    .terminal
+                    .copied
+                    .get(path)
+                    .into_iter()
+                    .for_each(|text| files.insert(&self.project_path(path), &**text)),
+                false => files.insert(&self.project_path(path), &**text),
+            }
+        }
+        files
+    }
+
+    /// Puts the `nodes.conf` files that can be seen at `at` into a session.
+    pub(super) fn show_data_files(&self, at: Place, session: &mut ShellSession) -> Vec<DataFile> {
+        let mut shown = Vec::new();
+        let shows_all = self.spec.servers().count() <= MAX_DATA_FILES;
+        for (ix, server) in self.spec.servers() {
+            let container = self.spec.container(ix).and_then(|own| own.inside).unwrap_or(ix);
+            let path = match (at, server.disk.strip_prefix("./")) {
+                (Place::Host, _) if !shows_all => continue,
+                (Place::Host, Some(path)) => match path.strip_prefix(HOST_FOLDER) {
+                    Some(path) => path.to_owned(),
+                    None => absolute(&self.project_folder(), path),
+                },
+                (Place::Host, None) if server.disk.starts_with('/') => server.disk.clone(),
+                (Place::Container(here), _) if here == container => {
+                    let folder = absolute("/data", &server.config.get("dir").unwrap_or_default());
+                    absolute(&folder, &server.config.cluster_config_file)
+                }
+                _ => continue,
+            };
+            let live = self.node(ix).and_then(|node| node.disk().nodes_conf);
+            if let Some(text) = live.or_else(|| self.disks.get(&server.disk)?.nodes_conf.clone()) {
+                session.set_file(&path, Some(text.clone()));
+                shown.push(DataFile { path, server: ix, text });
+            }
+        }
+        shown
+    }
+
+    /// Deleting a stopped server's `nodes.conf` deletes its data. Any other change of one is not simulated.
+    pub(super) fn apply_data_file_changes(&mut self, client: ClientId, trace: &mut Trace<'_>) {
+        let Some(job) = self.job_mut(client) else { return };
+        let files = job.run.session().files();
+        let changed =
+            job.data_files.extract_if(.., |file| files.get(&file.path) != Some(&file.text));
+        let changed: Vec<(bool, DataFile)> =
+            changed.map(|file| (files.contains_key(&file.path), file)).collect();
+        for (exists, file) in changed {
+            if exists || self.apply_for_script(&Action::LoseDisk(file.server), trace.log).is_err() {
+                self.print(
+                    client,
+                    true,
+                    note("shell-note-data-file", &[("path", &file.path)]),
+                    trace,
+                );
+            }
+        }
+    }
+
+    /// Keeps what a line has changed.
+    pub(super) fn save_session(&mut self, client: ClientId, status: i32) {
+        let Some(place) = self.clients.all.get(&client).map(|own| own.place) else { return };
+        let Some(job) = self.job_mut(client) else { return };
+        let (before, mut after, is_typed) =
+            (job.before.clone(), job.run.session().clone(), job.is_typed);
+        after.set_status(status);
+        let Some(session) = self.terminal_mut().sessions.get_mut(&place) else { return };
+        session.merge_files(&before, &after);
+        if is_typed {
+            session.merge_state(&before, &after);
+        }
+    }
+
+    /// Keeps the files that a line has written so far, so that the containers which it starts see them.
+    pub(super) fn save_files(&mut self, client: ClientId) {
+        let Some(job) = self.job_mut(client) else { return };
+        let (before, after) = (job.before.clone(), job.run.session().clone());
+        job.before.merge_files(&before, &after);
+        if let Some(session) = self.terminal_mut().sessions.get_mut(&Place::Host) {
+            session.merge_files(&before, &after);
+        }
+    }
+
+    /// A container is gone, and so is what was written into it.
+    pub(in crate::sim) fn forget_shell(&mut self, at: Place) {
+        if let (true, Place::Container(ix)) = (self.terminal.sessions.contains_key(&at), at) {
+            self.terminal_mut().sessions.remove(&at);
+            self.terminal_mut().mounted.remove(&ix);
+        }
+    }
+}

@@ -1,0 +1,381 @@
+//! A running line: it goes on until it has to wait for time, for a program, for Docker or for input.
+
+use super::docker::task::DockerTask;
+use super::files::DataFile;
+use super::{Outcome, Spawn};
+use crate::cli::io::{Output, OutputStream};
+use crate::shapes::action::{Action, Place};
+use crate::shapes::start::Start;
+use crate::shell::{Pause, ScriptRun, ShellSession, Syscall, SyscallResult, note, program};
+use crate::sim::World;
+use crate::sim::agenda::Event;
+use crate::sim::client::ClientKind;
+use crate::sim::entry::{Cause, Log, Trace, What, Who};
+use crate::sim::ids::{ClientId, EntryId};
+use crate::words::{Millis, Time};
+
+/// How long a program takes at least, so that no loop stops the clock.
+const MIN_RUN_TIME: Millis = Millis(1);
+/// How often a script looks whether Docker is done.
+const POLL_INTERVAL: Millis = Millis(10);
+/// The most output of one program that a pipe holds; the shell's step limit refuses more.
+const MAX_CAPTURED_BYTES: usize = 4 << 20;
+
+/// A line that runs.
+#[derive(Clone, Debug)]
+pub(in crate::sim) struct ScriptJob {
+    pub(super) run: ScriptRun,
+    /// The session as the line found it.
+    pub(super) before: ShellSession,
+    /// The servers' files that the line can see and delete.
+    pub(super) data_files: Vec<DataFile>,
+    pub(super) tty: bool,
+    /// Whether it was typed, so that its variables and directory stay.
+    pub(super) is_typed: bool,
+    waiting: Waiting,
+    /// Counts wake-ups: one for an earlier wait is ignored.
+    turn: u32,
+}
+
+#[derive(Clone, Debug)]
+enum Waiting {
+    /// It goes on with this answer when it wakes.
+    Timer(SyscallResult),
+    Child(Child),
+    Task(Box<DockerTask>),
+    /// A line of input, at this prompt.
+    Line(String),
+    Nothing,
+}
+
+/// The program that a script waits for.
+#[derive(Clone, Debug, Default)]
+struct Child {
+    /// Whether its output and its errors are shown; otherwise they are captured.
+    shown: [bool; 2],
+    captured: [Vec<u8>; 2],
+    since: Time,
+    /// Whether only its success matters.
+    is_probe: bool,
+    /// The container that ends with it, and whether that is then removed.
+    ends: Option<(Place, bool)>,
+}
+
+impl ScriptJob {
+    /// The prompt at which it waits for a line itself.
+    pub(in crate::sim) fn prompt(&self) -> Option<&str> {
+        match &self.waiting {
+            Waiting::Line(prompt) => Some(prompt),
+            Waiting::Timer(_) | Waiting::Child(_) | Waiting::Task(_) | Waiting::Nothing => None,
+        }
+    }
+}
+
+impl World {
+    /// Whether a client is a line of the terminal's shell that still runs.
+    #[doc(hidden)]
+    pub fn is_script(&self, client: ClientId) -> bool {
+        self.clients.all.get(&client).is_some_and(|own| matches!(own.kind, ClientKind::Script(_)))
+    }
+
+    pub(super) fn job_mut(&mut self, client: ClientId) -> Option<&mut ScriptJob> {
+        match &mut self.clients.all.get_mut(&client)?.kind {
+            ClientKind::Script(job) => Some(job),
+            ClientKind::Plain(_) | ClientKind::Program(_) | ClientKind::Outside(_) => None,
+        }
+    }
+
+    /// Starts a line, or copies files to the host.
+    pub(in crate::sim) fn run_terminal_action(
+        &mut self,
+        action: &Action,
+        entry: EntryId,
+        log: &mut dyn Log,
+    ) -> Option<ClientId> {
+        if let Some(files) = action.as_copied_files() {
+            self.copy_to_host(&files);
+            return None;
+        }
+        let spawn = Spawn {
+            at: action.container().map_or(Place::Host, Place::Container),
+            argv: vec!["eval".to_owned(), action.as_script()?.replace("\r\n", "\n")],
+            input: None,
+            tty: matches!(action, Action::OpenClient { .. }),
+            variables: Default::default(),
+            folder: None,
+            ends_container: None,
+        };
+        Some(self.start_script(&spawn, true, &mut Trace::after(entry, log)))
+    }
+
+    fn start_script(&mut self, spawn: &Spawn, is_typed: bool, trace: &mut Trace<'_>) -> ClientId {
+        let (mut session, start) = self.open_session(spawn.at);
+        let data_files = self.show_data_files(spawn.at, &mut session);
+        spawn.variables.iter().for_each(|(name, value)| session.export(name, value));
+        if let Some(folder) = &spawn.folder {
+            session.set_folder(folder);
+        }
+        if let Some(code) = self.last_exit_code.take().filter(|_| is_typed) {
+            session.set_status(code);
+        }
+        let start = Start { argv: spawn.argv.clone(), ..start };
+        let run = ScriptRun::in_session(&session, start, spawn.input.as_deref());
+        let job = ScriptJob {
+            run,
+            before: session,
+            data_files,
+            tty: spawn.tty,
+            is_typed,
+            waiting: Waiting::Nothing,
+            turn: 0,
+        };
+        let client = self.clients.add(spawn.at, ClientKind::Script(Box::new(job)));
+        self.advance(client, None, trace);
+        client
+    }
+
+    /// Runs a script until it waits or ends.
+    fn advance(
+        &mut self,
+        client: ClientId,
+        mut answer: Option<SyscallResult>,
+        trace: &mut Trace<'_>,
+    ) {
+        while let Some(job) = self.job_mut(client) {
+            job.waiting = Waiting::Nothing;
+            if let Some(answer) = answer.take() {
+                job.run.hear(answer);
+            }
+            let pause = job.run.go();
+            for (is_error, text) in job.run.take_printed() {
+                self.print(client, is_error, text, trace);
+            }
+            self.apply_data_file_changes(client, trace);
+            answer = match pause {
+                Pause::Ask(call) => self.system_call(client, call, trace),
+                Pause::Ended(code) => return self.exit_script(client, code, trace),
+                Pause::Spent => {
+                    self.print(client, true, note("shell-note-steps", &[]), trace);
+                    return self.exit_script(client, 1, trace);
+                }
+            };
+            if answer.is_none() {
+                return;
+            }
+        }
+    }
+
+    /// Answers at once, or makes the script wait.
+    fn system_call(
+        &mut self,
+        client: ClientId,
+        call: Syscall,
+        trace: &mut Trace<'_>,
+    ) -> Option<SyscallResult> {
+        let place = self.clients.all.get(&client)?.place;
+        let probe = match call {
+            Syscall::Now => return Some(SyscallResult::At(self.now)),
+            Syscall::Resolve(name) => {
+                return Some(SyscallResult::Found(self.resolve_for_shell(place, &name)));
+            }
+            Syscall::Sleep(span) => {
+                self.wait(
+                    client,
+                    Waiting::Timer(SyscallResult::Done(true)),
+                    span.max(MIN_RUN_TIME),
+                );
+                return None;
+            }
+            Syscall::Unknown(name) => {
+                let outcome = self.run_program(client, place, &name, trace.log)?;
+                return self.take_outcome(client, outcome, trace);
+            }
+            // An interactive shell leaves `redis-cli` and servers to `Syscall::Unknown`.
+            Syscall::Forever | Syscall::Cli { .. } | Syscall::Serve { .. } => return None,
+            Syscall::Reach(host) => ["ping", "-c", "1", &host].map(str::to_owned),
+            Syscall::Knock { host, port } => {
+                ["nc", "-z", &host, &port.to_string()].map(str::to_owned)
+            }
+        };
+        self.await_child(client, Child { is_probe: true, ..Child::default() })?;
+        self.start_probe(place, probe.into(), trace.log);
+        None
+    }
+
+    fn take_outcome(
+        &mut self,
+        client: ClientId,
+        outcome: Outcome,
+        trace: &mut Trace<'_>,
+    ) -> Option<SyscallResult> {
+        match outcome {
+            Outcome::Ended(result) => return Some(result),
+            Outcome::Prompt(prompt) => self.job_mut(client)?.waiting = Waiting::Line(prompt),
+            Outcome::Task(task) => self.wait(client, Waiting::Task(Box::new(task)), POLL_INTERVAL),
+            Outcome::Spawn(spawn) => {
+                let shown = self.job_mut(client)?.run.call().shown;
+                let ends = spawn.ends_container.map(|removes| (spawn.at, removes));
+                self.await_child(client, Child { shown, ends, ..Child::default() })?;
+                if program(&spawn.argv[0]) == "redis-cli" {
+                    self.start_cli(&spawn, trace.because(), trace.log);
+                } else {
+                    self.start_script(&spawn, false, trace);
+                }
+            }
+        }
+        None
+    }
+
+    /// The next client is this script's child.
+    fn await_child(&mut self, client: ClientId, child: Child) -> Option<()> {
+        let since = self.now;
+        self.job_mut(client)?.waiting = Waiting::Child(Child { since, ..child });
+        self.clients.parents.insert(ClientId(self.clients.number()), client);
+        Some(())
+    }
+
+    fn wait(&mut self, client: ClientId, waiting: Waiting, span: Millis) {
+        let at = self.now + span;
+        let Some(job) = self.job_mut(client) else { return };
+        (job.waiting, job.turn) = (waiting, job.turn + 1);
+        let turn = job.turn;
+        self.agenda.add(at, Event::ProgramWakes { client, turn });
+    }
+
+    pub(in crate::sim) fn script_wakes(&mut self, client: ClientId, turn: u32, log: &mut dyn Log) {
+        let Some(job) = self.job_mut(client).filter(|job| job.turn == turn) else { return };
+        let trace = &mut Trace::of(Some(Cause::Tick), log);
+        let answer = match std::mem::replace(&mut job.waiting, Waiting::Nothing) {
+            Waiting::Timer(answer) => {
+                job.run.extend_budget();
+                Some(answer)
+            }
+            Waiting::Task(task) => {
+                let outcome = self.poll_task(*task, trace.log);
+                self.take_outcome(client, outcome, trace)
+            }
+            Waiting::Child(_) | Waiting::Line(_) | Waiting::Nothing => None,
+        };
+        if answer.is_some() {
+            self.advance(client, answer, trace);
+        }
+    }
+
+    pub(super) fn print(
+        &mut self,
+        client: ClientId,
+        is_error: bool,
+        text: String,
+        trace: &mut Trace<'_>,
+    ) {
+        let stream = if is_error { OutputStream::Stderr } else { OutputStream::Stdout };
+        self.report_output(client, Output { stream, bytes: text.into() }, trace);
+    }
+
+    /// A program's output goes to the log, or to the script that started it.
+    pub(in crate::sim) fn report_output(
+        &mut self,
+        client: ClientId,
+        output: Output,
+        trace: &mut Trace<'_>,
+    ) {
+        let Some(&parent) = self.clients.parents.get(&client) else {
+            self.note(Who::Client(client), What::Output(output), trace);
+            return;
+        };
+        let Some(ScriptJob { waiting: Waiting::Child(child), .. }) = self.job_mut(parent) else {
+            return;
+        };
+        let stream = usize::from(output.stream == OutputStream::Stderr);
+        if child.shown[stream] {
+            self.report_output(parent, output, trace);
+        } else if child.captured[stream].len() < MAX_CAPTURED_BYTES {
+            child.captured[stream].extend_from_slice(&output.bytes);
+        }
+    }
+
+    /// A program's exit code goes to the log, or to the script that started it.
+    pub(in crate::sim) fn report_exit(
+        &mut self,
+        client: ClientId,
+        code: i32,
+        trace: &mut Trace<'_>,
+    ) -> Option<EntryId> {
+        let Some(parent) = self.clients.parents.remove(&client) else {
+            if !self.is_script(client) && self.clients.owner(client).is_none() {
+                self.last_exit_code = Some(code);
+            }
+            return Some(self.note(Who::Client(client), What::Ended(code), trace));
+        };
+        let job = self.job_mut(parent)?;
+        let Waiting::Child(child) = std::mem::replace(&mut job.waiting, Waiting::Nothing) else {
+            return None;
+        };
+        let [out, err] = child.captured.map(|bytes| String::from_utf8_lossy(&bytes).into_owned());
+        let answer = if child.is_probe {
+            SyscallResult::Done(code == 0)
+        } else {
+            SyscallResult::Ended { code, out, err }
+        };
+        self.wait(
+            parent,
+            Waiting::Timer(answer),
+            if child.since == self.now { MIN_RUN_TIME } else { Millis(0) },
+        );
+        if let Some((Place::Container(ix), removes)) = child.ends {
+            self.end_client(client, trace.log);
+            self.end_one_off(ix, code, removes, trace.log);
+        }
+        None
+    }
+
+    fn exit_script(&mut self, client: ClientId, code: i32, trace: &mut Trace<'_>) {
+        self.save_session(client, code);
+        self.report_exit(client, code, trace);
+        self.end_client(client, trace.log);
+    }
+
+    /// A script is about to end, and the program that it waits for ends with it.
+    pub(in crate::sim) fn end_script(&mut self, client: ClientId, log: &mut dyn Log) {
+        let child = self.clients.parents.iter().find(|(_, parent)| **parent == client);
+        if let Some((&child, _)) = child {
+            self.report_exit(child, 130, &mut Trace::of(None, log));
+            self.end_client(child, log);
+        }
+    }
+
+    /// A line of input. If nothing reads it, it is lost, as after the end of a program.
+    pub(in crate::sim) fn type_to_script(
+        &mut self,
+        client: ClientId,
+        line: &str,
+        entry: EntryId,
+        log: &mut dyn Log,
+    ) {
+        let reader = self.clients.innermost(client);
+        match self.job_mut(reader) {
+            Some(job) if job.prompt().is_some() => {
+                job.run.extend_budget();
+                self.advance(
+                    reader,
+                    Some(SyscallResult::says(&format!("{line}\n"))),
+                    &mut Trace::after(entry, log),
+                );
+            }
+            Some(_) => {}
+            None => self.type_line(reader, line, entry, log),
+        }
+    }
+
+    /// Ctrl-C.
+    pub(in crate::sim) fn interrupt_script(
+        &mut self,
+        client: ClientId,
+        entry: EntryId,
+        log: &mut dyn Log,
+    ) {
+        let trace = &mut Trace::after(entry, log);
+        self.print(client, false, "^C\n".to_owned(), trace);
+        self.exit_script(client, 130, trace);
+    }
+}

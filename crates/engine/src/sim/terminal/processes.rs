@@ -1,0 +1,133 @@
+//! `ps`, `pgrep`, `kill` and their like. The only processes are the servers; the host sees all, as on Linux.
+
+use super::{Failure, Outcome};
+use crate::shapes::action::{Action, Place};
+use crate::shapes::spec::ContainerIx;
+use crate::shell::SyscallResult;
+use crate::sim::World;
+use crate::sim::entry::Log;
+
+/// The host's process id of the first container's server.
+pub(super) const FIRST_PID: u32 = 1001;
+
+struct ServerProcess {
+    ix: ContainerIx,
+    pid: u32,
+    title: String,
+}
+
+impl World {
+    fn processes(&self, at: Place) -> Vec<ServerProcess> {
+        let process = |(ix, node): (ContainerIx, &crate::node::Node)| {
+            let pid = match at {
+                Place::Container(here) if here == ix => 1,
+                Place::Container(here) if self.spec.container(ix)?.inside != Some(here) => {
+                    return None;
+                }
+                Place::Host | Place::Container(_) => FIRST_PID + u32::from(ix.0),
+            };
+            let config = node.config();
+            let address = config.bind.first().map_or("*".to_owned(), ToString::to_string);
+            let mode = if config.cluster_enabled { " [cluster]" } else { "" };
+            Some(ServerProcess {
+                ix,
+                pid,
+                title: format!("redis-server {address}:{}{mode}", config.port),
+            })
+        };
+        self.nodes().filter_map(process).collect()
+    }
+
+    pub(super) fn process_tool(
+        &mut self,
+        at: Place,
+        name: &str,
+        args: &[String],
+        log: &mut dyn Log,
+    ) -> Result<Outcome, Failure> {
+        let all = self.processes(at);
+        if name == "ps" {
+            return table(&all, &args.join(" "));
+        }
+        let unsupported = || Failure::NotSimulated(format!("{name} {}", args.join(" ")));
+        let (mut signal, mut whole_title, mut targets) = ("TERM", false, Vec::new());
+        let mut words = args.iter();
+        while let Some(word) = words.next() {
+            match word.strip_prefix('-') {
+                Some("f") => whole_title = true,
+                Some("s" | "-signal") => signal = words.next().ok_or_else(unsupported)?,
+                Some(own) if name.contains("kill") => signal = own,
+                Some(_) => return Err(unsupported()),
+                None => targets.push(word.as_str()),
+            }
+        }
+        let matches = |own: &ServerProcess, target: &str| match name {
+            "kill" => own.pid.to_string() == target,
+            _ => has_in_order(if whole_title { &own.title } else { "redis-server" }, target),
+        };
+        let found: Vec<&ServerProcess> =
+            all.iter().filter(|own| targets.iter().any(|target| matches(own, target))).collect();
+        if !name.contains("kill") {
+            let pids: Vec<String> = found.iter().map(|own| own.pid.to_string()).collect();
+            let out = pids.join(if name == "pidof" { " " } else { "\n" })
+                + if pids.is_empty() { "" } else { "\n" };
+            return Ok(Outcome::Ended(SyscallResult::Ended {
+                code: i32::from(pids.is_empty()),
+                out,
+                err: String::new(),
+            }));
+        }
+        for process in &found {
+            let action = match signal.trim_start_matches("SIG") {
+                "TERM" | "15" | "INT" | "2" => Action::Terminate(process.ix),
+                // Inside its container the first process gets only the signals that it handles.
+                "KILL" | "9" | "STOP" | "19" if process.pid == 1 => continue,
+                "KILL" | "9" => Action::Crash(process.ix),
+                "STOP" | "19" => Action::Pause(process.ix),
+                "CONT" | "18" => Action::Resume(process.ix),
+                "0" => continue,
+                _ => return Err(unsupported()),
+            };
+            // A process that is already in that state ignores the signal.
+            _ = self.apply_for_script(&action, log);
+        }
+        let missing = targets
+            .iter()
+            .filter(|target| name == "kill" && !found.iter().any(|own| matches(own, target)));
+        let err: String =
+            missing.map(|pid| format!("bash: kill: ({pid}) - No such process\n")).collect();
+        Ok(Outcome::Ended(SyscallResult::Ended {
+            code: i32::from(found.is_empty() || !err.is_empty()),
+            out: String::new(),
+            err,
+        }))
+    }
+}
+
+/// Whether a title has the parts of a pattern such as `redis-server.*:7001`.
+fn has_in_order(title: &str, pattern: &str) -> bool {
+    let pattern = pattern.replace(".*", "*").replace('\\', "");
+    pattern.split('*').try_fold(title, |rest, part| Some(rest.split_once(part)?.1)).is_some()
+}
+
+fn table(all: &[ServerProcess], options: &str) -> Result<Outcome, Failure> {
+    let (head, row): (&str, fn(&ServerProcess) -> String) = match options.trim_start_matches('-') {
+        "aux" | "auxww" => {
+            ("USER         PID %CPU %MEM    VSZ   RSS TTY      STAT START   TIME COMMAND", |own| {
+                format!(
+                    "redis    {:7}  0.0  0.0      0     0 ?        Ssl  00:00   0:00 {}",
+                    own.pid, own.title
+                )
+            })
+        }
+        "ef" | "eaf" => ("UID          PID    PPID  C STIME TTY          TIME CMD", |own| {
+            format!("redis    {:7}       0  0 00:00 ?        00:00:00 {}", own.pid, own.title)
+        }),
+        "" | "e" | "A" | "ax" => ("    PID TTY          TIME CMD", |own| {
+            format!("{:7} ?        00:00:00 {}", own.pid, own.title)
+        }),
+        _ => return Err(Failure::NotSimulated(format!("ps {options}"))),
+    };
+    let rows: String = all.iter().map(|own| row(own) + "\n").collect();
+    Ok(Outcome::prints(&format!("{head}\n{rows}")))
+}

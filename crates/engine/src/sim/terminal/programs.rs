@@ -1,0 +1,71 @@
+//! The programs of a terminal that the shell leaves to the world.
+
+use super::docker::Context;
+use super::{Failure, Outcome, Spawn};
+use crate::shapes::action::Place;
+use crate::shell::{note, program};
+use crate::sim::World;
+use crate::sim::entry::Log;
+use crate::sim::ids::ClientId;
+
+/// Programs that prepare a real machine. A script that calls one goes on.
+const SETUP_PROGRAMS: [&str; 9] =
+    ["apt-get", "apt", "apk", "yum", "dnf", "brew", "sysctl", "ulimit", "firewall-cmd"];
+
+const SERVER_VERSION: &str =
+    "Redis server v=7.0.15 sha=00000000:0 malloc=jemalloc-5.2.1 bits=64 build=0\n";
+
+impl World {
+    /// Runs the program that a script has stopped for; `name` is what the shell calls it.
+    pub(super) fn run_program(
+        &mut self,
+        client: ClientId,
+        at: Place,
+        name: &str,
+        log: &mut dyn Log,
+    ) -> Option<Outcome> {
+        if at == Place::Host {
+            self.save_files(client);
+        }
+        let job = self.job_mut(client)?;
+        let call = job.run.call().clone();
+        let (session, data_files) = (job.run.session().clone(), job.data_files.clone());
+        let cx = Context { call, session, data_files, tty: job.tty };
+        let args = cx.call.argv.get(1..).unwrap_or_default();
+        let outcome = match (program(name), at) {
+            ("redis-cli", _) => Ok(Outcome::Spawn(Spawn {
+                at,
+                argv: cx.call.argv.clone(),
+                input: cx.call.input.clone(),
+                tty: cx.tty && cx.call.shown[0],
+                variables: cx.call.variables.clone(),
+                folder: None,
+                ends_container: None,
+            })),
+            ("read", _) => Ok(Outcome::Prompt(args.concat())),
+            ("clear", _) => Ok(Outcome::prints("\x1b[H\x1b[2J")),
+            ("redis-server", _)
+                if args.first().is_some_and(|flag| flag == "-v" || flag == "--version") =>
+            {
+                Ok(Outcome::prints(SERVER_VERSION))
+            }
+            ("redis-server", Place::Host) => self.run_host_server(&cx, log),
+            ("docker" | "docker-compose", Place::Host) => self.run_docker(&cx, log),
+            ("docker" | "docker-compose", Place::Container(_)) => {
+                Err(Failure::Error(format!("bash: {name}: command not found")))
+            }
+            (name @ ("ps" | "pgrep" | "pidof" | "kill" | "pkill" | "killall"), _) => {
+                self.process_tool(at, name, args, log)
+            }
+            (name, _) if SETUP_PROGRAMS.contains(&name) => {
+                Ok(Outcome::notes(note("shell-note-skipped", &[("line", name)])))
+            }
+            // A known program has an option or a construct that is not.
+            (name, _) if crate::shell::is_program(name) => {
+                Err(Failure::NotSimulated(cx.call.argv.join(" ")))
+            }
+            _ => Err(Failure::NotSimulated(name.to_owned())),
+        };
+        Some(outcome.unwrap_or_else(Outcome::from))
+    }
+}
