@@ -5,8 +5,9 @@
 //! begins with it.
 
 use crate::args::{LabArgs, ServeOptions, Simulated};
+use crate::project::{self, Project};
 use crate::publish::{ports_to, publish, servers_in};
-use crate::{project, state};
+use crate::state;
 use slotlab::compose::{self, Remark};
 use slotlab::say::Lang;
 use slotlab::script;
@@ -93,7 +94,10 @@ fn language() -> Lang {
 
 /// A ready project by its name, or the files of one on this machine. Its remarks are printed.
 fn lab(lab: &LabArgs) -> Result<Spec, String> {
-    let (files, caller) = project::read(lab)?;
+    let Project { files, caller, warnings } = project::read(lab)?;
+    for warning in warnings {
+        eprintln!("slotlab: {warning}");
+    }
     let reading = compose::read_for(&caller, &files);
     let lang = language();
     for remark in &reading.remarks {

@@ -12,6 +12,7 @@ mod boot;
 mod clock;
 mod door;
 mod grade;
+mod host;
 mod picture;
 mod programs;
 mod project;

@@ -1,17 +1,32 @@
-//! Programs that run in containers for somebody outside, who is answered when they have ended.
+//! Lines that run for somebody outside, who is answered when they have ended or ask a question.
 
-use slotlab::sim::{ClientId, Entry, What, Who};
+use slotlab::say::Lang;
+use slotlab::session::shell::localize;
+use slotlab::sim::{ClientId, Entry, What, Who, World};
 use std::collections::BTreeMap;
 
-/// What they have printed so far.
+/// The most output of one line that is kept for its reply.
+const MAX_OUTPUT_BYTES: usize = 64 << 20;
+
+/// Somebody who waits for a program.
+#[derive(Debug)]
+struct Waiter {
+    from: ClientId,
+    program: ClientId,
+    /// Whether the reply has no newline at its end.
+    trims: bool,
+}
+
+/// What programs have printed so far.
 #[derive(Debug, Default)]
 pub(crate) struct Programs {
     /// One is being started: whatever prints now may be it.
     starting: bool,
     /// Text, and whether the program has ended.
     printed: BTreeMap<ClientId, (Vec<u8>, bool)>,
-    /// Who waits for which.
-    waiting: Vec<(ClientId, ClientId)>,
+    waiting: Vec<Waiter>,
+    /// The program whose question was sent last.
+    pub(crate) asking: Option<ClientId>,
 }
 
 impl Programs {
@@ -21,11 +36,11 @@ impl Programs {
     }
 
     /// It has started, unless there is none, and `from` waits for it.
-    pub(crate) fn began(&mut self, from: ClientId, program: Option<ClientId>) {
+    pub(crate) fn began(&mut self, from: ClientId, program: Option<ClientId>, trims: bool) {
         self.starting = false;
-        self.waiting.extend(program.map(|program| (from, program)));
+        self.waiting.extend(program.map(|program| Waiter { from, program, trims }));
         let waiting = &self.waiting;
-        self.printed.retain(|id, _| waiting.iter().any(|(_, program)| program == id));
+        self.printed.retain(|id, _| waiting.iter().any(|waiter| waiter.program == *id));
         if let Some(program) = program {
             self.printed.entry(program).or_default();
         }
@@ -39,23 +54,46 @@ impl Programs {
         }
         let (text, ended) = self.printed.entry(program).or_default();
         match &entry.what {
-            What::Output(output) => text.extend_from_slice(&output.bytes),
+            What::Output(output) if text.len() < MAX_OUTPUT_BYTES => {
+                text.extend_from_slice(&output.bytes)
+            }
             What::Ended(_) => *ended = true,
             _ => {}
         }
     }
 
-    /// Those that have ended: who waited, and what was printed.
-    pub(crate) fn take_ended(&mut self) -> Vec<(ClientId, Vec<u8>)> {
-        let mut told = Vec::new();
-        let printed = &mut self.printed;
-        self.waiting.retain(|(from, program)| {
-            let ended = printed.get(program).is_none_or(|(_, ended)| *ended);
-            if ended {
-                told.push((*from, printed.remove(program).unwrap_or_default().0));
+    /// The replies that are due: who waited, and what was printed.
+    pub(crate) fn take_replies(&mut self, world: &World) -> Vec<(ClientId, Vec<u8>)> {
+        let mut replies = Vec::new();
+        self.waiting.retain(|&Waiter { from, program, trims }| {
+            let ended = self.printed.get(&program).is_none_or(|(_, ended)| *ended);
+            let prompt = world.clients().find(|view| view.id == program).and_then(|view| view.prompt);
+            if !ended && prompt.is_none() {
+                return true;
             }
-            !ended
+            let printed = self.printed.remove(&program).unwrap_or_default().0;
+            let mut text = in_words(&printed);
+            if MAX_OUTPUT_BYTES <= printed.len() {
+                text.extend(b"\nslotlab: the rest of the output is beyond the limit of 64 MB\n");
+            }
+            if let Some(prompt) = prompt {
+                text.extend(format!("{prompt}\nslotlab: the command is waiting. Go on with SLOTLAB answer <text>\n").bytes());
+                self.asking = Some(program);
+            }
+            text.pop_if(|last| trims && *last == b'\n');
+            replies.push((from, text));
+            false
         });
-        told
+        replies
     }
+}
+
+/// Output with the simulator's own lines as sentences.
+fn in_words(printed: &[u8]) -> Vec<u8> {
+    let line =
+        |line: &[u8]| match str::from_utf8(line).ok().and_then(|line| localize(Lang::En, line)) {
+            Some(sentence) => format!("slotlab: {sentence}\n").into_bytes(),
+            None => line.to_vec(),
+        };
+    printed.split_inclusive(|byte| *byte == b'\n').flat_map(line).collect()
 }

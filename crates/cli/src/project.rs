@@ -2,11 +2,11 @@
 //!
 //! All text files in the project's folder are read, the near ones first, and whatever its files name
 //! outside of it (`../conf/redis.conf`). Where that is so, paths are told from the folder that holds all.
-//! Invariant: no more than [`MOST`] files, and none that is no text, however large the folder is.
+//! Invariant: no more than [`MOST`] files and as many that they name, and none that is no text, however large the folder is.
 
 use crate::args::LabArgs;
 use crate::text_file;
-use slotlab::compose::{Caller, Files, labs};
+use slotlab::compose::{Caller, Files, ROOT_VARIABLE, labs};
 use std::collections::{BTreeSet, VecDeque};
 use std::path::{Component, Path, PathBuf};
 use std::{env, fs};
@@ -18,8 +18,16 @@ const LARGEST: u64 = 2 << 20;
 /// Folders that no compose project reads, and that hold more than all others together.
 const SKIPPED: [&str; 5] = [".git", "node_modules", "target", ".venv", "__pycache__"];
 
-/// The files of `lab`, and who calls. An error is a sentence.
-pub(crate) fn read(lab: &LabArgs) -> Result<(Files, Caller), String> {
+/// A project's files, and who calls.
+pub(crate) struct Project {
+    pub(crate) files: Files,
+    pub(crate) caller: Caller,
+    /// What could not be read.
+    pub(crate) warnings: Vec<String>,
+}
+
+/// The project that `lab` names. An error is a sentence.
+pub(crate) fn read(lab: &LabArgs) -> Result<Project, String> {
     let caller = Caller {
         variables: env::vars_os()
             .filter_map(|(name, value)| Some((name.into_string().ok()?, value.into_string().ok()?)))
@@ -30,12 +38,16 @@ pub(crate) fn read(lab: &LabArgs) -> Result<(Files, Caller), String> {
     let ready = lab.what.as_deref().and_then(labs::find).filter(|_| lab.files.is_empty());
     match ready {
         // Its own time and names are part of what it teaches; a variable of this shell is not.
-        Some(ready) => Ok((ready.files(), Caller { variables: [].into(), ..caller })),
+        Some(ready) => Ok(Project {
+            files: ready.files(),
+            caller: Caller { variables: [].into(), ..caller },
+            warnings: Vec::new(),
+        }),
         None => on_disk(lab, caller),
     }
 }
 
-fn on_disk(lab: &LabArgs, caller: Caller) -> Result<(Files, Caller), String> {
+fn on_disk(lab: &LabArgs, mut caller: Caller) -> Result<Project, String> {
     let mut named: Vec<PathBuf> = Vec::new();
     let mut folder = None;
     if let Some(what) = &lab.what {
@@ -49,6 +61,10 @@ fn on_disk(lab: &LabArgs, caller: Caller) -> Result<(Files, Caller), String> {
         lab.env_files.iter().map(|file| whole(file)).collect::<Result<_, _>>()?;
     // As for docker compose, the project's folder is that of its first file.
     let first = named.first().and_then(|file| file.parent()).map(Path::to_owned);
+    // Whoever names a folder would call docker compose in it.
+    caller
+        .variables
+        .extend(folder.iter().map(|folder| ("PWD".to_owned(), folder.display().to_string())));
     let folder = first.or(folder).ok_or("there is no compose file")?;
     let mut found = Found::default();
     let compose_files = if named.is_empty() { usual(&folder) } else { named.clone() };
@@ -58,15 +74,25 @@ fn on_disk(lab: &LabArgs, caller: Caller) -> Result<(Files, Caller), String> {
         return Err(format!("{}: {reason}", path.display()));
     }
     found.walk(&folder);
-    found.follow();
-    found.warn(&folder);
+    found.follow(&folder);
     let root = found.root(&folder);
+    caller.variables.insert(ROOT_VARIABLE.into(), root.display().to_string());
+    // PWD may lead to the project through a symbolic link.
+    if let Some(pwd) = caller.variables.get_mut("PWD")
+        && let Ok(real) = fs::canonicalize(&*pwd)
+    {
+        *pwd = real.display().to_string();
+    }
     let inside = |path: &PathBuf| {
         path.strip_prefix(&root).unwrap_or(path).to_string_lossy().replace('\\', "/")
     };
     let mut files = Files::new();
     for (path, text) in &found.texts {
         files.insert(&inside(path), text);
+    }
+    // They exist, and are not called missing.
+    for (path, _) in found.skipped.iter().filter(|(path, _)| path.starts_with(&root)) {
+        files.insert(&inside(path), "");
     }
     if named.is_empty() && root != folder {
         named = compose_files;
@@ -77,7 +103,7 @@ fn on_disk(lab: &LabArgs, caller: Caller) -> Result<(Files, Caller), String> {
         folder: folder.file_name().map(|name| name.to_string_lossy().into_owned()),
         ..caller
     };
-    Ok((files, caller))
+    Ok(Project { files, caller, warnings: found.warnings(&folder) })
 }
 
 /// What compose finds by itself in a folder.
@@ -109,6 +135,8 @@ struct Found {
     /// The files that have no text, with the reason.
     skipped: Vec<(PathBuf, String)>,
     seen: BTreeSet<PathBuf>,
+    /// The folders that files have named.
+    walked: BTreeSet<PathBuf>,
 }
 
 impl Found {
@@ -136,41 +164,62 @@ impl Found {
 
     /// A file, if it is a text.
     fn add(&mut self, path: &Path) {
-        if !path.is_file() || MOST <= self.seen.len() || !self.seen.insert(path.to_owned()) {
+        if !path.is_file() || 2 * MOST <= self.seen.len() || !self.seen.insert(path.to_owned()) {
             return;
         }
-        match text_file::read(path, LARGEST) {
+        match text_file::read_project_file(path, LARGEST) {
             Ok(text) => self.texts.push((path.to_owned(), text)),
             Err(reason) => self.skipped.push((path.to_owned(), reason)),
         }
     }
 
     /// Names the skipped files that the project may need. The folder's other pictures and data are no part of it.
-    fn warn(&self, folder: &Path) {
-        for (path, reason) in &self.skipped {
+    fn warnings(&self, folder: &Path) -> Vec<String> {
+        let is_needed = |(path, _): &&(PathBuf, String)| {
             let name = path.file_name().unwrap_or_default().to_string_lossy();
             let mentions =
                 |(path, text): &(PathBuf, String)| is_yaml(path) && text.contains(&*name);
-            if name == ".env" || is_yaml(path) || self.texts.iter().any(mentions) {
-                eprintln!("slotlab: skipped {}: {reason}", path.display());
-            }
-        }
-        if MOST <= self.seen.len() {
-            eprintln!("slotlab: {}: only the first {MOST} files were read", folder.display());
-        }
+            name == ".env" || is_yaml(path) || self.texts.iter().any(mentions)
+        };
+        let skipped = self
+            .skipped
+            .iter()
+            .filter(is_needed)
+            .map(|(path, reason)| format!("skipped {}: {reason}", path.display()));
+        let is_full = MOST <= self.seen.len();
+        let full = is_full.then(|| {
+            format!(
+                "{}: only the first {MOST} files were read, and those that they name",
+                folder.display()
+            )
+        });
+        skipped.chain(full).collect()
     }
 
-    /// Whatever YAML files name that lies above their own folder.
-    fn follow(&mut self) {
+    /// Whatever YAML files and Dockerfiles name by a relative path: it may lie above `project`, behind a symbolic
+    /// link, in a skipped folder or beyond the limit.
+    fn follow(&mut self, project: &Path) {
         let mut at = 0;
         while let Some((path, text)) = self.texts.get(at) {
             at += 1;
-            let Some(folder) = path.parent().filter(|_| is_yaml(path)) else { continue };
+            let is_dockerfile = path
+                .file_name()
+                .is_some_and(|name| name.to_string_lossy().to_lowercase().contains("dockerfile"));
+            let Some(folder) = path.parent().filter(|_| is_yaml(path) || is_dockerfile) else {
+                continue;
+            };
             let between = |letter: char| letter.is_whitespace() || "\"':,[]{}=".contains(letter);
-            let above = text.split(between).filter(|word| word.starts_with(".."));
-            let above: Vec<PathBuf> = above.map(|word| joined(folder, word)).collect();
-            for path in above {
-                if path.is_dir() { self.walk(&path) } else { self.add(&path) }
+            let text = text.replace("${PWD}", ".").replace("$PWD", ".");
+            let named = text
+                .split(between)
+                .filter(|word| word.contains(['.', '/']) && !word.starts_with('/'));
+            let named: BTreeSet<PathBuf> = named.map(|word| joined(folder, word)).collect();
+            for path in named {
+                if !path.is_dir() {
+                    self.add(&path);
+                } else if path != project && self.walked.insert(path.clone()) {
+                    self.walk(&path);
+                }
             }
         }
     }

@@ -128,8 +128,9 @@ pub(crate) fn link_to(path: &Path, page: &str) -> Result<String, String> {
 }
 
 fn told(why: &Flaw) -> String {
-    let (says, mend) = flaw(Lang::En, why);
-    format!("{says} {mend}")
+    let (says, advice) = flaw(Lang::En, why);
+    // The page's advice for its limits is to use this command.
+    if advice.contains("slotlab replay") { says } else { format!("{says} {advice}") }
 }
 
 /// Plays a recorded file or a link again: its log, the stories of its failures, and the fingerprint of its

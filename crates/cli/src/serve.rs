@@ -1,9 +1,10 @@
 //! `slotlab serve`: puts the threads together, and apart again.
 
 use crate::addresses;
-use crate::args::ServeOptions;
+use crate::args::{ServeOptions, Simulated};
 use crate::boot::{self, PortMap, ServePlan};
 use crate::door;
+use crate::host::Host;
 use crate::world::{Simulation, SocketEvent};
 use std::net::TcpListener;
 use std::sync::mpsc;
@@ -20,6 +21,9 @@ pub(crate) fn run(options: &ServeOptions) -> Result<(), String> {
     let (port_changes, knocked) = unbounded_channel();
     let mut simulation =
         Simulation::boot(&plan, options.seed, options.speed, options.prints, port_changes)?;
+    if let Simulated::Lab(lab) = &options.what {
+        simulation.host = Host::new(lab);
+    }
     if options.translates_addresses() {
         let fallback_port = addresses::open_fallback_port(options.bind);
         let fallback_port = fallback_port.map_err(|error| format!("{}: {error}", options.bind))?;

@@ -1,13 +1,23 @@
 //! Reads a text file that the user named, in any encoding that the page accepts.
 
 use slotlab::say::{Lang, upload_error};
-use slotlab::shapes::files::decode_text;
+use slotlab::shapes::files::{decode_project_file, decode_text};
 use std::fs::File;
 use std::io::Read;
 use std::path::Path;
 
 /// The decoded text of a file of at most `max_bytes`. The error is the reason, without the path.
 pub(crate) fn read(path: &Path, max_bytes: u64) -> Result<String, String> {
+    decode_text(&read_bytes(path, max_bytes)?).map_err(|error| upload_error(Lang::En, &error))
+}
+
+/// The same for a file of a compose project, whose encoding can matter to the program that reads it.
+pub(crate) fn read_project_file(path: &Path, max_bytes: u64) -> Result<String, String> {
+    decode_project_file(&path.to_string_lossy(), &read_bytes(path, max_bytes)?)
+        .map_err(|error| upload_error(Lang::En, &error))
+}
+
+fn read_bytes(path: &Path, max_bytes: u64) -> Result<Vec<u8>, String> {
     let too_large = || format!("too large: the limit is {} MB", max_bytes >> 20);
     if path.metadata().is_ok_and(|metadata| max_bytes < metadata.len()) {
         return Err(too_large());
@@ -18,5 +28,5 @@ pub(crate) fn read(path: &Path, max_bytes: u64) -> Result<String, String> {
     if max_bytes < read.map_err(|error| error.to_string())? as u64 {
         return Err(too_large());
     }
-    decode_text(&bytes).map_err(|error| upload_error(Lang::En, &error))
+    Ok(bytes)
 }

@@ -13,6 +13,7 @@ use crate::addresses::has_address;
 use crate::args::Prints;
 use crate::boot::{self, PortMap, ServePlan};
 use crate::clock::PacedClock;
+use crate::host::Host;
 use crate::programs::Programs;
 use crate::record::Record;
 use crate::split::{RequestPiece, Splitter};
@@ -164,6 +165,7 @@ pub(crate) struct Simulation {
     pub(crate) world: World,
     pub(crate) clock: PacedClock,
     pub(crate) record: Record,
+    pub(crate) host: Host,
     ears: Collector,
     /// What clients get, since the last turn.
     services: Samples,
@@ -189,6 +191,7 @@ impl Simulation {
         let mut simulation = Simulation {
             clock: PacedClock::start(world.now(), speed),
             record: Record::new(&plan.spec, seed),
+            host: Host::default(),
             world,
             ears: Collector { prints, entries: Vec::new(), stirred: true, ..Collector::default() },
             services: Samples::default(),
@@ -376,18 +379,6 @@ impl Simulation {
         done
     }
 
-    /// Runs a program; `from` is answered with what it has printed when it has ended.
-    pub(crate) fn run_for(&mut self, from: ClientId, action: &Action) -> orders::OrderReply {
-        self.ears.programs.begin();
-        let done = self.act(action);
-        let program = done.as_ref().ok().and_then(|done| done.client);
-        self.ears.programs.began(from, program);
-        match done {
-            Ok(_) => None,
-            Err(refusal) => Some(orders::error(&refusal.to_string())),
-        }
-    }
-
     /// The failures so far.
     pub(crate) fn stories(&mut self) -> &Stories {
         let fresh = std::mem::take(&mut self.ears.fresh);
@@ -412,7 +403,7 @@ impl Simulation {
     /// Tells the sockets what the world said, and opens and closes doors.
     fn speak(&mut self) {
         self.translate_replies();
-        for (from, printed) in self.ears.programs.take_ended() {
+        for (from, printed) in self.ears.programs.take_replies(&self.world) {
             self.ears.tell(from, &Reply::bulk(printed));
         }
         for (client, said) in std::mem::take(&mut self.ears.answers) {

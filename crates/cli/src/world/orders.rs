@@ -3,7 +3,7 @@
 //! A directive is done at the moment at which it came. Nothing here has a grammar of its own: the words
 //! after `SLOTLAB` are a line of a script, its first word in any case of letters.
 
-mod docker;
+mod shell;
 
 use crate::clock::PacedClock;
 use crate::record::{self, PAGE};
@@ -14,12 +14,19 @@ use slotlab::sim::ClientId;
 use slotlab::words::{Argv, Reply, quote};
 
 /// What only a server has: name, arguments, what it does.
-const OWN: [[&str; 3]; 7] = [
+const OWN: [[&str; 3]; 10] = [
     [
         "docker",
-        "exec <container> <command> | compose exec <service> <command> | kill | stop | start ...",
+        "ps | logs | inspect | exec | run | kill | stop | start | rm | network | compose ...",
         "Runs a Docker command on the host and replies with its output.",
     ],
+    [
+        "sh",
+        "<line>",
+        "Runs a line in the host's shell: pipes, loops, variables and the project's scripts.",
+    ],
+    ["answer", "<text>", "Answers the question at which the last command has stopped."],
+    ["interrupt", "", "Ctrl-C for the commands that still run."],
     ["clock", "", "Shows the simulated time, the elapsed time and the speed."],
     ["speed", "[<virtual seconds per second>]", "Shows or changes the speed; 0 pauses."],
     ["script", "<directives, one per line>", "Runs them in order and stops at the first error."],
@@ -43,12 +50,21 @@ pub(crate) type OrderReply = Option<Reply>;
 pub(crate) fn carry_out(simulation: &mut Simulation, argv: &Argv, from: ClientId) -> OrderReply {
     let Some(name) = argv.get(1) else { return Some(lines(&help())) };
     let name = String::from_utf8_lossy(name).to_lowercase();
-    if let "docker" | "docker-compose" = name.as_str() {
-        let words = argv[1..].iter().map(|word| String::from_utf8_lossy(word).into_owned());
-        return docker::carry_out(simulation, &words.collect::<Vec<_>>(), from);
+    let words: Vec<String> =
+        argv[1..].iter().map(|word| String::from_utf8_lossy(word).into_owned()).collect();
+    match name.as_str() {
+        "answer" => return shell::answer(simulation, &words[1..].join(" "), from),
+        "yes" if words.len() == 1 => return shell::answer(simulation, "yes", from),
+        _ => {}
+    }
+    let is_directive =
+        DIRECTIVES.iter().any(|directive| directive.is_live() && directive.name == name);
+    if let Some(line) = shell::line_of(&words).filter(|_| !is_directive) {
+        return shell::run(simulation, &line, from);
     }
     let reply = match (name.as_str(), &argv[2..]) {
         ("help", _) => lines(&help()),
+        ("interrupt", []) => shell::interrupt(simulation),
         ("clock", []) => lines(&clock(simulation)),
         ("speed", []) => lines(&simulation.clock.speed().to_string()),
         ("speed", [speed]) => set_speed(simulation, &String::from_utf8_lossy(speed)),

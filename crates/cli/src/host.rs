@@ -1,0 +1,89 @@
+//! The project as the simulated host has it, for `SLOTLAB docker compose up` and the project's scripts.
+//!
+//! Files are read from disk again for each line, and copied into the simulation only when a line may read them. From
+//! then on they are part of the recording.
+
+use crate::args::LabArgs;
+use crate::project;
+use slotlab::compose::{Caller, Files, mentioned};
+use slotlab::sim::{Action, Place, World};
+use slotlab::words::quote::for_shell;
+
+/// Variables that describe the real machine, not the project.
+const MACHINE_VARIABLES: [&str; 8] =
+    ["PATH", "HOME", "PWD", "OLDPWD", "HOSTNAME", "SHELL", "SHLVL", "_"];
+
+/// Where the project comes from.
+#[derive(Debug, Default)]
+pub(crate) struct Host {
+    /// None for `--nodes` and `--state`.
+    lab: Option<LabArgs>,
+    /// Whether the shell has the caller's directory and variables.
+    is_set_up: bool,
+}
+
+impl Host {
+    pub(crate) fn new(lab: &LabArgs) -> Host {
+        Host { lab: Some(lab.clone()), is_set_up: false }
+    }
+
+    /// What has to be done before `line` runs.
+    pub(crate) fn updates(&mut self, world: &World, line: &str) -> Vec<Action> {
+        // If the files are gone, the last copy stays.
+        let Some(project) = self.lab.as_ref().and_then(|lab| project::read(lab).ok()) else {
+            return Vec::new();
+        };
+        let (files, caller) = (project.files, project.caller);
+        let named = [&caller.files[..], &caller.env_files[..]].concat().join(" ");
+        let reads = !world.file_updates(&files, line, Place::Host).is_empty();
+        let mut actions = if reads {
+            world.file_updates(&files, &format!("{line} {named}"), Place::Host)
+        } else {
+            Vec::new()
+        };
+        if reads && !std::mem::replace(&mut self.is_set_up, true) {
+            actions.push(Action::script_job(
+                Place::Host,
+                &setup(&files, &caller, &world.project_folder()),
+            ));
+        }
+        actions
+    }
+}
+
+/// The line that gives the shell what `slotlab serve` was started with.
+fn setup(files: &Files, caller: &Caller, root: &str) -> String {
+    let used = mentioned(files, &caller.files.join(" "));
+    let is_used = |name: &str| {
+        let words = |text: &'_ str| {
+            text.split(|letter: char| !letter.is_alphanumeric() && letter != '_')
+                .any(|word| word == name)
+        };
+        name.starts_with("COMPOSE_")
+            || files.iter().any(|(path, text)| used.contains(path) && words(text))
+    };
+    let passed = caller
+        .variables
+        .iter()
+        .filter(|(name, _)| !MACHINE_VARIABLES.contains(&name.as_str()) && is_used(name));
+    let paths = |paths: &[String], between| {
+        paths.iter().map(|path| format!("{root}/{path}")).collect::<Vec<_>>().join(between)
+    };
+    let options = [
+        ("COMPOSE_FILE", paths(&caller.files, ":")),
+        ("COMPOSE_ENV_FILES", paths(&caller.env_files, ",")),
+        ("COMPOSE_PROFILES", caller.profiles.join(",")),
+    ];
+    let all = passed
+        .map(|(name, value)| (name.as_str(), value.clone()))
+        .chain(options.into_iter().filter(|(_, value)| !value.is_empty()));
+    let exports: String = all
+        .map(|(name, value)| format!("export {}; ", for_shell(&format!("{name}={value}"))))
+        .collect();
+    let folder = caller
+        .files
+        .first()
+        .and_then(|file| file.rsplit_once('/'))
+        .map_or(".", |(folder, _)| folder);
+    format!("{exports}cd {}", for_shell(folder))
+}
