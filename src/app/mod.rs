@@ -110,6 +110,8 @@ pub struct Session {
     detour: fallback_node::Detour,
     /// What is typed into the console.
     pub typing: Typing,
+    /// Commands that wait for the one before them.
+    pub(crate) queue: console::queue::CommandQueue,
     /// Whether a long answer opens the console's panel.
     pub unfold: Unfold,
     /// The last entry that was wiped off the console's screen.

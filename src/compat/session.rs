@@ -48,8 +48,9 @@ pub mod run {
 pub mod shell {
     pub use crate::app::console::shell::{
         INTERRUPT, LineEffect, LineResult, ShellReply, address, answer, availability as silence,
-        command, complete, container_commands as errand, filtered, is_following,
-        pipe_filters as filter, place, prompt, suggest, tables, template, usage,
+        command, complete, container_commands as errand, direct::docker_call, filtered,
+        is_following, notes::localize, pipe_filters as filter, place, prompt, suggest, tables,
+        template, usage,
     };
 }
 

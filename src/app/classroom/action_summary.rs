@@ -25,6 +25,7 @@ pub(crate) fn deed(run: &Run, action: &Action) -> Option<String> {
     match action {
         Action::Shell { line, .. } => Some(line.clone()),
         _ if !action_impact::changes(action) => None,
+        _ if action.uses_terminal_shell() => action.as_script().map(str::to_owned),
         Action::Type { line, .. } => Some(line.clone()),
         Action::Command { argv, .. } => Some(argv.join(" ")),
         Action::OpenClient { argv, .. } | Action::RunJob { argv, .. } => {

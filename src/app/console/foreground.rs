@@ -8,7 +8,7 @@ use super::shell::{LineEffect, ShellReply, address};
 use super::terminal::{Foreground, Terminal, command, fresh_prompt, tells_inner_name};
 use crate::app::run::Run;
 use crate::shapes::spec::ContainerIx;
-use crate::sim::{Action, ClientId, Done, Entry, Place, What};
+use crate::sim::{Action, ClientId, Done, Entry, EntryId, Place, What};
 
 /// What an action means for the keyboard.
 pub(crate) enum KeyboardChange {
@@ -17,6 +17,8 @@ pub(crate) enum KeyboardChange {
     Shell(String, Box<shell::LineResult>),
     /// Against which node, whether it follows redirections, and whether it reads commands.
     Opened(Option<(ContainerIx, bool)>, bool),
+    /// A script for the line before, and whether that ends with `&`.
+    Script(bool),
 }
 
 impl Run {
@@ -95,9 +97,19 @@ impl Run {
         match action {
             Action::Type { client, .. } => KeyboardChange::Typed(*client, self.prompt_of(*client)),
             Action::Shell { at, line } => {
-                let answer = shell::answer(self, line, *at);
-                KeyboardChange::Shell(shell::prompt(self.world().spec(), *at), Box::new(answer))
+                // If a script follows, it takes this answer back.
+                let mut answer = shell::direct_answer(self, line, *at);
+                if matches!(answer.then, LineEffect::Enter(_) | LineEffect::Leave) {
+                    answer.then = shell::answer(self, line, *at).then;
+                }
+                KeyboardChange::Shell(shell::current_prompt(self.world(), *at), Box::new(answer))
             }
+            _ if action.uses_terminal_shell() => match action.as_script() {
+                Some(line) if self.was_typed() => {
+                    KeyboardChange::Script(line.trim_end().ends_with('&'))
+                }
+                _ => KeyboardChange::None,
+            },
             Action::OpenClient { at, argv } => KeyboardChange::Opened(
                 whose(self, *at, argv),
                 crate::cli::args::reads_commands(argv),
@@ -117,6 +129,12 @@ impl Run {
     pub(crate) fn note_keys(&mut self, keys: KeyboardChange, done: Done) {
         let book = self.book_mut();
         match keys {
+            KeyboardChange::Script(is_background) => {
+                book.replied(EntryId(done.entry.0 - 1), ShellReply::Program(Vec::new()));
+                if let Some(client) = done.client {
+                    book.terminals.open_script(done.entry, client, is_background);
+                }
+            }
             KeyboardChange::None | KeyboardChange::Opened(None, _) => {}
             KeyboardChange::Typed(client, prompt) => {
                 book.terminals.typed(done.entry, client);

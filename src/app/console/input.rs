@@ -14,10 +14,12 @@ use crate::app::Notice;
 use crate::app::console::fallback_node::Detour;
 use crate::app::console::line_editor::Typing;
 use crate::app::console::prompt::Prompt;
+use crate::app::console::queue::CommandQueue;
 use crate::app::context::Context;
 use crate::app::effects::Wish;
 use crate::app::run::Run;
 use crate::app::run::log_index::until;
+use crate::compose::Files;
 use crate::seam::msg::Msg;
 use crate::seam::page::{ConsoleTab, Panel};
 use crate::shapes::spec::ContainerIx;
@@ -52,6 +54,9 @@ pub(crate) struct ConsoleHandler<'a> {
     pub(crate) follow: bool,
     pub(crate) detour: &'a mut Detour,
     pub(crate) typing: &'a mut Typing,
+    pub(crate) queue: &'a mut CommandQueue,
+    /// The project as the editor has it.
+    pub(crate) files: &'a Files,
     pub(crate) unfold: &'a mut Unfold,
     pub(crate) wiped: &'a mut Option<EntryId>,
     pub(crate) in_lesson: bool,
@@ -59,7 +64,7 @@ pub(crate) struct ConsoleHandler<'a> {
 }
 
 impl ConsoleHandler<'_> {
-    fn prompt(&self) -> Prompt<'_> {
+    pub(super) fn prompt(&self) -> Prompt<'_> {
         Prompt {
             run: self.cx.run,
             page: self.cx.page,
@@ -93,9 +98,8 @@ impl ConsoleHandler<'_> {
     pub(crate) fn submit(&mut self) {
         let blank = self.typing.line.trim().is_empty() && !self.typing.searches();
         let line = self.typing.take();
-        if !blank {
-            self.obey(line);
-            self.await_answer(Unfold::May);
+        if !blank || self.queue.unfinished.is_some() {
+            self.enqueue(&line);
         } else if let Some(Suggestion::Line(line)) =
             self.prompt().offer().filter(|_| self.prompt().is_at_command())
         {
@@ -135,9 +139,10 @@ impl ConsoleHandler<'_> {
         self.await_answer(Unfold::Rests);
     }
 
-    fn obey(&mut self, line: String) {
+    pub(super) fn obey(&mut self, line: String) {
         let Some(front) = self.prompt().foreground() else { return };
         let client = match front {
+            Foreground::Cli(client) if self.takes_any_line(client, &line) => Some(client),
             _ if is_for_a_shell(&line) => return self.tell_shell(front, line),
             Foreground::Shell(_) => return self.tell_shell(front, line),
             Foreground::Cli(client) => Some(client),
@@ -149,15 +154,37 @@ impl ConsoleHandler<'_> {
         self.wait_for_prompt(client);
     }
 
+    /// Whether a program gets a line although it looks like a shell's: it is a shell itself, or has asked for "yes".
+    fn takes_any_line(&self, client: ClientId, line: &str) -> bool {
+        let view = self
+            .cx
+            .run
+            .as_ref()
+            .and_then(|run| run.world().clients().find(|view| view.id == client));
+        let is_shell = self.cx.run.as_ref().is_some_and(|run| run.world().is_script(client));
+        view.is_some_and(|view| match view.prompt {
+            Some(prompt) => {
+                line.trim() == "yes" || is_shell && view.address.is_none() && !prompt.is_empty()
+            }
+            None => false,
+        })
+    }
+
     /// A line for a shell: it is written down, and then done.
-    fn tell_shell(&mut self, front: Foreground, line: String) {
+    pub(super) fn tell_shell(&mut self, front: Foreground, line: String) {
         let Some(run) = &self.cx.run else { return };
         let at = shell::place(run, front, &line);
-        let then = shell::answer(run, &line, at).then;
+        let LineEffect::Act(actions) = shell::answer(run, &line, at).then else {
+            *self.asked = None;
+            self.cx.act(Action::Shell { at, line });
+            return;
+        };
+        let is_script = actions.iter().any(Action::uses_terminal_shell);
+        let mut all =
+            if is_script { run.world().file_updates(self.files, &line, at) } else { Vec::new() };
+        all.push(Action::Shell { at, line });
         *self.asked = None;
-        self.cx.act(Action::Shell { at, line });
-        let LineEffect::Act(actions) = then else { return };
-        for action in actions {
+        for action in all.into_iter().chain(actions) {
             if let Some(client) = self.cx.act(action).and_then(|done| done.client) {
                 self.wait_for_prompt(client);
             }
@@ -199,7 +226,7 @@ impl ConsoleHandler<'_> {
         }
     }
 
-    fn await_answer(&mut self, unfold: Unfold) {
+    pub(super) fn await_answer(&mut self, unfold: Unfold) {
         if *self.unfold != Unfold::Never {
             *self.unfold = unfold;
         }
@@ -240,6 +267,9 @@ impl ConsoleHandler<'_> {
     fn interrupt(&mut self) {
         if !self.typing.line.is_empty() || self.typing.searches() {
             return self.typing.end_search(false);
+        }
+        if std::mem::take(self.queue).unfinished.is_some() {
+            return;
         }
         let question = match self.prompt().foreground() {
             Some(Foreground::Cli(client)) => Some(client),

@@ -44,7 +44,12 @@ impl Prompt<'_> {
             let own = run.terminal(node, self.follow).filter(asks);
             return Some(own.map_or(Foreground::Fresh(node), Foreground::Cli));
         }
-        let front = run.foreground().or_else(|| suggest::home(run).map(Foreground::Fresh))?;
+        // A lab that began empty is used from the shell.
+        let home = || suggest::home(run).filter(|_| !run.built().containers.is_empty());
+        let front = run
+            .foreground()
+            .or_else(|| home().map(Foreground::Fresh))
+            .unwrap_or(Foreground::Shell(Place::Host));
         Some(self.heir(run, front).map_or(front, Foreground::Fresh))
     }
 

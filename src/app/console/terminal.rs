@@ -39,6 +39,8 @@ pub enum Foreground {
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 enum Turn {
     Opened(Terminal),
+    /// A script that ends with `&`: it prints, and does not get the keyboard.
+    Background(Terminal),
     Typed(ClientId),
     /// `docker exec -it NODE sh`
     Entered(ContainerIx),
@@ -83,6 +85,7 @@ impl Terminals {
                     stack.retain(|who| *who != Foreground::Cli(client));
                     stack.push(Foreground::Cli(client));
                 }
+                Turn::Background(_) => {}
                 Turn::Entered(ix) => stack.push(Foreground::Shell(Place::Container(ix))),
                 Turn::Left => {
                     let shell = |who: &Foreground| matches!(who, Foreground::Shell(_));
@@ -109,13 +112,22 @@ impl Terminals {
 
     fn opened(&self) -> impl DoubleEndedIterator<Item = &Terminal> {
         self.0.values().filter_map(|turn| match turn {
-            Turn::Opened(terminal) => Some(terminal),
+            Turn::Opened(terminal) | Turn::Background(terminal) => Some(terminal),
             Turn::Typed(_) | Turn::Entered(_) | Turn::Left => None,
         })
     }
     pub(crate) fn open(&mut self, at: EntryId, terminal: Terminal) {
         self.0.insert(at, Turn::Opened(terminal));
     }
+    pub(crate) fn open_script(&mut self, at: EntryId, client: ClientId, is_background: bool) {
+        // It reads no commands of Redis, so its node is never asked for.
+        let terminal = Terminal { client, node: ContainerIx(0), follow: false, reads: false };
+        self.0.insert(
+            at,
+            if is_background { Turn::Background(terminal) } else { Turn::Opened(terminal) },
+        );
+    }
+
     pub(crate) fn typed(&mut self, at: EntryId, client: ClientId) {
         self.0.insert(at, Turn::Typed(client));
     }

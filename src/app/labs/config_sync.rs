@@ -57,11 +57,14 @@ pub(crate) fn spread(bench: &Workbench, past: &Past) -> Option<EditSpread> {
     (!files.is_empty()).then_some(EditSpread { files, all, settings })
 }
 
-/// What a file said before the learner wrote in it, as far as undo remembers.
+/// What a file said before the learner wrote in it, since its last change was copied to the others.
 fn before<'a>(past: &'a Past, file: &str) -> Option<&'a str> {
-    past.done.iter().find_map(|step| match (&step.deed, &step.way) {
-        (Deed::Edited(edited), Transition::Files(desk)) if edited == file => desk.text(file),
-        _ => None,
+    let spread = past.done.iter().rposition(|step| matches!(step.deed, Deed::Spread(_)));
+    past.done.iter().skip(spread.map_or(0, |at| at + 1)).find_map(|step| {
+        match (&step.deed, &step.way) {
+            (Deed::Edited(edited), Transition::Files(desk)) if edited == file => desk.text(file),
+            _ => None,
+        }
     })
 }
 

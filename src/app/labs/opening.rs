@@ -53,7 +53,10 @@ impl Opening {
 
 /// Whether a text is a compose file: it names services at its left edge.
 pub(crate) fn is_compose(text: &str) -> bool {
-    text.lines().any(|line| line.trim_end() == "services:" || line.starts_with("services: "))
+    crate::shapes::files::split_encoding(text)
+        .1
+        .lines()
+        .any(|line| line.trim_end() == "services:" || line.starts_with("services: "))
 }
 
 /// Whether a text that was meant for something else tells of a cluster. Numbers and addresses alone do not: commands

@@ -81,6 +81,9 @@ const LOOKS: [&str; 4] = ["backup", "check", "help", "info"];
 /// Whether an action changes anything.
 pub(crate) fn changes(action: &Action) -> bool {
     match action {
+        _ if action.uses_terminal_shell() => {
+            action.as_script().is_some_and(|line| !only_looks(line))
+        }
         // What a shell's line does are actions of their own.
         Action::Shell { .. }
         | Action::Interrupt(_)
@@ -95,6 +98,29 @@ pub(crate) fn changes(action: &Action) -> bool {
         }
         _ => true,
     }
+}
+
+/// Whether a shell's line is a pipeline of programs that change nothing.
+fn only_looks(line: &str) -> bool {
+    const READERS: [&str; 13] = [
+        "cat", "ls", "echo", "pwd", "grep", "awk", "cut", "sort", "uniq", "head", "tail", "wc",
+        "ps",
+    ];
+    let looks = |words: &Vec<String>| match words.iter().position(|word| word == "redis-cli") {
+        Some(at) => {
+            !starts(&words[at + 1..])
+                && !args::reads_commands(&words[at + 1..])
+                && (at == 0 || words[1] == "exec")
+        }
+        None if words.first().is_some_and(|first| first.starts_with("docker")) => words
+            .iter()
+            .take(3)
+            .any(|word| ["ps", "ls", "logs", "inspect", "port"].contains(&word.as_str())),
+        None => words.first().is_none_or(|first| READERS.contains(&first.as_str())),
+    };
+    !line.contains(['>', '`'])
+        && !line.contains("$(")
+        && crate::compose::pipelines(line).iter().flatten().all(looks)
 }
 
 fn typed(line: &str) -> bool {

@@ -95,6 +95,7 @@ fn of_fact(fact: &Fact) -> Weight {
 
 fn of_action(action: &Action) -> Weight {
     match action {
+        _ if action.as_copied_files().is_some() => Weight::Quiet,
         Action::OpenClient { .. }
         | Action::CloseClient(_)
         | Action::Interrupt(_)

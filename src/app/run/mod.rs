@@ -55,8 +55,8 @@ pub struct Run {
     names: Vec<String>,
     /// How many containers the file names: who comes later was added.
     given: usize,
-    /// In which lane, and with how many containers, the servers were last looked up.
-    looked_up: (LaneId, usize),
+    /// In which lane, and with how many containers and which revision of the spec, the servers were last looked up.
+    looked_up: (LaneId, usize, u64),
     /// The ids that servers had when they were last seen running.
     pub(crate) ids: BTreeMap<ContainerIx, NodeId>,
     pub(crate) places: ClientPlaces,
@@ -116,7 +116,7 @@ impl Run {
             zero: origin.now(),
             names: server_names::of(&spec, &servers),
             given: spec.containers.len(),
-            looked_up: (LaneId(0), spec.containers.len()),
+            looked_up: (LaneId(0), spec.containers.len(), 0),
             timeline: Timeline::new(origin),
             built: spec.clone(),
             warnings,
@@ -417,7 +417,11 @@ impl Run {
     /// Within a lane the number of containers says which ones there are.
     fn look_up_servers(&mut self) {
         let spec = self.timeline.world().spec();
-        let here = (self.timeline.current_lane(), spec.containers.len());
+        let here = (
+            self.timeline.current_lane(),
+            spec.containers.len(),
+            self.timeline.world().spec_revision(),
+        );
         if self.looked_up == here {
             return;
         }

@@ -61,6 +61,8 @@ impl Session {
             follow: self.follow,
             detour: &mut self.detour,
             typing: &mut self.typing,
+            queue: &mut self.queue,
+            files: self.bench.files(),
             unfold: &mut self.unfold,
             wiped: &mut self.wiped,
             in_lesson: self.class.at.is_some(),

@@ -229,11 +229,21 @@ impl Session {
         is_asked && (self.builder.awaits_output() || text.contains(CREATE_LINES[0].0))
     }
 
-    /// A cluster that was pasted into the prompt goes to its dialog; a command stays.
+    /// Text that was pasted into the prompt behind `before`. A cluster goes to its dialog, and a compose file opens.
+    /// Several lines run as commands; a single one stays in the field.
     pub(super) fn paste_in_prompt(&mut self, text: &str, before: String) {
-        if is_cluster(text) {
+        let is_file = is_compose(text) && !text.contains("<<") && !text.contains("cat ");
+        if is_cluster(text) || is_file {
             self.typing.set(before);
-            self.offer_cluster(text);
+            return self.paste(text);
+        }
+        if text.trim_end().contains(['\n', '\r']) {
+            self.leave_builder();
+            self.ensure_run();
+            let text = before + text;
+            self.typing.set(String::new());
+            text.lines().for_each(|line| self.typing.remember(line));
+            self.console().enqueue(text.trim_end());
         }
     }
 

@@ -3,6 +3,8 @@
 //! A run that is not there whole is played again, in pieces, while the one before stays on the page; that
 //! one is still there if it cannot be played. What is come back to stands still.
 
+use crate::app::console::queue::CommandQueue;
+use crate::app::console::shell::direct::is_plain_up;
 use crate::app::effects::{Visit, Wish};
 use crate::app::labs::editor::Workbench;
 use crate::app::labs::ids::Spot;
@@ -11,8 +13,9 @@ use crate::app::labs::opening::{Opening, Playing, Whose};
 use crate::app::labs::store::Away;
 use crate::app::narration::current_story::ToldStory;
 use crate::app::playback::zoom::Lens;
+use crate::app::run::branch_switch::RunMark;
 use crate::app::run::hosts::guess_matters;
-use crate::app::run::{Run, replay};
+use crate::app::run::{Run, action_impact, replay};
 use crate::app::sharing::guest::Guest;
 use crate::app::storage::lab_format::Lab;
 use crate::app::undo::history::Transition;
@@ -23,8 +26,11 @@ use crate::compose::labs::{LABS, ReadyLab};
 use crate::compose::{Files, hosts, labs, print};
 use crate::say::{Lang, text, word};
 use crate::script::fingerprint;
-use crate::seam::page::{ConsoleTab, StageKind, Topic};
-use crate::shapes::Spec;
+use crate::seam::msg::Msg;
+use crate::seam::msg::lab::EMPTY_LAB;
+use crate::seam::page::{ConsoleTab, Panel, StageKind, Topic};
+use crate::shapes::{Config, Spec};
+use crate::sim::{Action, Place};
 use crate::timeline::{Recording, Setting};
 
 /// Pieces of a run that are played before the page is drawn for the first time.
@@ -72,10 +78,73 @@ impl Session {
 
     /// A ready lab, as a new one of the learner's.
     pub(super) fn open_lab(&mut self, name: &str) {
+        if name == EMPTY_LAB {
+            return self.open_empty_lab();
+        }
         let Some(project) = labs::find(name) else { return };
         self.effects.push(Wish::Focus("stage"));
         let before = self.begin(project);
         self.opened(before);
+    }
+
+    /// A lab without files or servers, for following a tutorial from its first step.
+    fn open_empty_lab(&mut self) {
+        let before = self.leave();
+        self.new_lab(Files::new());
+        self.shelf.christen(self.shelf.open().lab, word(self.page.lang, "lab-empty"));
+        self.ensure_run();
+        self.navigation.open(Topic::Failover);
+        self.page.update(Msg::Show(Panel::Files));
+        self.effects.push(Wish::Focus("cli"));
+        self.opened(before);
+    }
+
+    /// Gives the console a run without containers, if there is none.
+    pub(super) fn ensure_run(&mut self) {
+        if self.run.is_none() && self.opening.is_none() {
+            let lab = &self.bench.reading().lab;
+            let spec = Spec {
+                project: lab.project.clone(),
+                ..Spec::loopback(lab.starts(), &Config::default(), &[])
+            };
+            self.enter(self.shelf.open(), Run::new(&spec, self.seed, Vec::new()));
+            self.waits = true;
+        }
+    }
+
+    /// Runs the commands whose turn has come. Returns the mark from which undo takes them back.
+    pub(super) fn run_queue(&mut self, mut mark: Option<RunMark>) -> Option<RunMark> {
+        while let Some(command) = self.console().next_command() {
+            if !self.boots_anew(&command.text) {
+                mark = mark.or_else(|| self.run.as_ref().map(Run::mark));
+                self.console().run_command(command);
+                continue;
+            }
+            let queue = std::mem::take(&mut self.queue);
+            self.boot();
+            // The new run starts its containers itself; the line only shows their progress.
+            self.context().act(Action::Shell { at: Place::Host, line: command.text });
+            (self.queue, mark) = (queue, None);
+        }
+        mark
+    }
+
+    /// Whether a line is the `docker compose up` with which the user's work begins. A cluster that the page has
+    /// started, or that of other files, must not be in its way.
+    fn boots_anew(&self, line: &str) -> bool {
+        let (Some(run), Some(spec)) = (&self.run, &self.bench.reading().spec) else { return false };
+        let is_own_lab = self.class.at.is_none() && self.article.is_none();
+        let did_something = |(_, action): &(_, Action)| {
+            action_impact::changes(action)
+                || matches!(action, Action::Shell { line, .. } if is_plain_up(line))
+        };
+        let running = &run.world().spec().containers;
+        let is_other_project = !running.is_empty()
+            && running.iter().all(|old| spec.containers.iter().all(|new| new.name != old.name));
+        let is_replaced = is_other_project && run.world().spec_revision() == 0;
+        is_plain_up(line)
+            && is_own_lab
+            && (is_replaced || !run.timeline().actions_played().iter().any(did_something))
     }
 
     /// Files from elsewhere, as a new lab that is booted.
@@ -155,7 +224,7 @@ impl Session {
         self.shelf.spot = spot;
         self.shelf.listed = false;
         self.controls().reset_controls();
-        (self.notice, self.asked) = (None, None);
+        (self.notice, self.asked, self.queue) = (None, None, CommandQueue::default());
         (self.guest, self.waits, self.page.logs_of, self.wiped) = (None, false, None, None);
         (self.card, self.lens) = (ToldStory::default(), Lens::default());
         self.playback.renew();

@@ -1,6 +1,7 @@
 //! Sends each message to the feature that handles it, and hands the effects to the browser.
 
 use crate::app::console::input;
+use crate::app::console::queue::CommandQueue;
 use crate::app::controls::client_side;
 use crate::app::controls::drain::{self, Drain};
 use crate::app::controls::handler::ControlsRequest;
@@ -36,6 +37,7 @@ impl Session {
         let seeks = matches!(msg, Msg::Seek(_));
         let (panels, files) = (self.side_panels(), self.bench.revision());
         self.take(msg);
+        let before = self.run_queue(before);
         self.follow_changes(&panels, files);
         self.console().curb(seeks);
         self.console().unfold();
@@ -179,7 +181,10 @@ impl Session {
             Msg::ClientBehind(is_behind) => self.move_client(is_behind),
             Msg::Drain(node) => self.begin_drain(node),
             Msg::Input(line) => self.typing.set(line),
-            Msg::Submit => self.console().submit(),
+            Msg::Submit => {
+                self.ensure_run();
+                self.console().submit();
+            }
             Msg::Steps(shown) => {
                 self.steps.shown = shown;
                 self.navigation.open(Topic::Failover);
@@ -274,6 +279,7 @@ impl Session {
         // What was done later has not happened there.
         if now(self) < before {
             self.past.hush();
+            self.queue = CommandQueue::default();
         }
     }
 

@@ -53,6 +53,7 @@ impl Session {
             follow: true,
             detour: Detour::default(),
             typing: Typing::default(),
+            queue: Default::default(),
             unfold: Unfold::default(),
             wiped: None,
             page,

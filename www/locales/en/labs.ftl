@@ -60,6 +60,7 @@ toast-redone = Redone: { $deed }
 ## My labs.
 
 lab-mine = My lab
+lab-empty = Empty lab
 lab-copy-of = Copy of { $name }
 lab-open = Labs. Open now: { $name }
 lab-list = Labs
@@ -98,6 +99,7 @@ learn-three-hosts = Each host runs two nodes. Does the cluster survive a host fa
 learn-bus-port-forgotten = The cluster never forms: find the unpublished port.
 learn-three-masters = Without replicas, a failed master’s slots are unavailable.
 learn-by-hand = Create the cluster yourself with redis-cli --cluster create.
+learn-empty = Follow any tutorial: add its files and type its commands.
 learn-other = A cluster to experiment with.
 
 ## Files.

@@ -1,6 +1,5 @@
 ### What the console says beside the programs it runs.
 
-shell-help = Available commands. At the redis-cli prompt, type any Redis command.
 shell-does-cli = connect to a node; -c follows redirections
 shell-does-create = create a cluster
 shell-does-check = check that all slots are covered
@@ -11,14 +10,15 @@ shell-does-kill = kill a container
 shell-does-pause = pause a container
 shell-does-compose-ps = list services and their ports
 shell-does-stop = stop some or all services
-shell-does-up = start stopped services
 shell-does-down = remove all containers; -v also removes named volumes
 shell-does-logs = show container logs
 shell-does-exit = exit redis-cli or a container’s shell
+shell-help = Commands work with pipes, loops, variables and your project’s scripts. At the redis-cli prompt, type any Redis command.
+shell-does-up = start services as the files are now
+shell-there-is = Type docker help to see what you can run.
+shell-not-here = { $line }: not simulated.
 
-shell-there-is = You can run redis-cli, docker and docker compose. Type docker help for details.
 shell-is-redis = That is a Redis command. Try: { $line }
-shell-not-here = { $line }: not supported in this lab.
 shell-no-docker = These servers run without Docker: only redis-cli and Redis commands are available.
 shell-is-called = { $count ->
     [one] Docker name

@@ -50,6 +50,7 @@ toast-redone = 다시 실행함: { $deed }
 ## My labs.
 
 lab-mine = 내 실습
+lab-empty = 빈 실습
 lab-copy-of = { $name } 사본
 lab-open = 실습 목록. 지금 연 실습: { $name }
 lab-list = 실습
@@ -77,6 +78,7 @@ learn-three-hosts = 호스트마다 노드가 둘씩 있습니다. 한 대가 �
 learn-bus-port-forgotten = 클러스터가 만들어지지 않습니다. 공개하지 않은 포트를 찾아보세요.
 learn-three-masters = 레플리카가 없으면 마스터가 멈출 때 슬롯도 함께 멈춥니다.
 learn-by-hand = redis-cli --cluster create로 클러스터를 직접 만듭니다.
+learn-empty = 튜토리얼의 파일을 추가하고 명령을 그대로 입력해 보세요.
 learn-other = 자유롭게 실험하는 클러스터입니다.
 
 ## Files.

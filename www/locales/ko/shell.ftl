@@ -1,6 +1,5 @@
 ### What the console says beside the programs it runs.
 
-shell-help = 여기서 쓸 수 있는 명령입니다. redis-cli 프롬프트에서는 Redis 명령을 바로 입력하세요.
 shell-does-cli = 노드에 접속합니다. -c를 붙이면 클러스터 전체에 접속합니다
 shell-does-create = 서버들을 클러스터로 묶습니다
 shell-does-check = 모든 슬롯에 담당 마스터가 있는지 확인합니다
@@ -11,14 +10,15 @@ shell-does-kill = 컨테이너를 강제 종료합니다
 shell-does-pause = 컨테이너를 일시 정지합니다
 shell-does-compose-ps = 서비스와 포트를 봅니다
 shell-does-stop = 서비스를 중지합니다. 이름이 없으면 전부 중지합니다
-shell-does-up = 꺼져 있는 서비스를 시작합니다
 shell-does-down = 컨테이너를 모두 삭제합니다. -v를 붙이면 이름 있는 볼륨도 삭제합니다
 shell-does-logs = 컨테이너가 출력한 로그를 봅니다
 shell-does-exit = redis-cli나 컨테이너 셸에서 나갑니다
+shell-help = 아래 명령은 파이프, 반복문, 변수, 프로젝트의 스크립트와 함께 쓸 수 있습니다. redis-cli 프롬프트에서는 Redis 명령을 바로 입력하세요.
+shell-does-up = 현재 파일 내용대로 서비스를 시작합니다
+shell-there-is = 쓸 수 있는 명령은 docker help로 확인하세요.
+shell-not-here = { $line }: 시뮬레이션하지 않습니다.
 
-shell-there-is = redis-cli, docker, docker compose를 쓸 수 있습니다. docker help를 입력하면 사용법이 나옵니다.
 shell-is-redis = Redis 명령입니다. 이렇게 입력해 보세요: { $line }
-shell-not-here = { $line }: 이 실습 환경에서는 지원하지 않습니다.
 shell-no-docker = 이 서버들은 Docker 없이 실행 중입니다. redis-cli만 쓸 수 있습니다.
 shell-is-called = Docker에서 쓰는 이름: { $list }
 shell-addresses = 서버 주소: { $list }

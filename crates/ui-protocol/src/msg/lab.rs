@@ -25,3 +25,6 @@ pub enum Change {
     /// The compose file publishes the ports of the cluster bus as well.
     OpenBus,
 }
+
+/// The name with which `Msg::OpenLab` opens a lab without files or servers.
+pub const EMPTY_LAB: &str = "empty";

@@ -17,6 +17,8 @@ use slotlab_seam::msg::why::error_of;
 use slotlab_seam::page::{ConsoleTab, Panel};
 use slotlab_seam::say::{Lang, word};
 use slotlab_seam::view::console::{Console, Entering, WayOn};
+use wasm_bindgen::JsCast;
+use wasm_bindgen::closure::Closure;
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
@@ -128,18 +130,24 @@ fn Field(PromptProps { console, lang, on_msg }: &PromptProps) -> Html {
         }
     });
     let typed = on_msg.reform(|event: InputEvent| Msg::Input(value(&event)));
-    // A field of one line loses the ends of lines of what CLUSTER NODES printed. The engine can tell such a text
-    // from a command, and is asked when the field has it.
+    // A field of one line loses line ends, so the engine gets the text itself: commands, or what CLUSTER NODES printed.
     let paste = {
         let on_msg = on_msg.clone();
         Callback::from(move |event: Event| {
-            let field = event.target_dyn_into::<HtmlInputElement>();
-            if let Some((text, field)) = carry::pasted(&event).zip(field) {
-                let (on_msg, before) = (on_msg.clone(), field.value());
-                Timeout::new(0, move || on_msg.emit(Msg::PasteInPrompt { text, before })).forget();
-            }
+            let Some(text) =
+                carry::pasted(&event).filter(|text| !send_lines(&event, text, &on_msg))
+            else {
+                return;
+            };
+            let (on_msg, before) =
+                (on_msg.clone(), event.target_unchecked_into::<HtmlInputElement>().value());
+            // The field has the text by then.
+            Timeout::new(0, move || on_msg.emit(Msg::PasteInPrompt { text, before })).forget();
         })
     };
+    use_effect_with((field.clone(), on_msg.clone()), |(field, on_msg)| {
+        listen_for_insertions(field, on_msg.clone())
+    });
     html! {
         <label class="line">
             if !entry.node.is_empty() { <b>{ &entry.node }</b> }
@@ -267,5 +275,39 @@ fn TouchKeys(TouchKeysProps { lang, does, playing, on_msg }: &TouchKeysProps) ->
             { key(html! { "Ctrl C" }, "shell-key-interrupt", Msg::Press(Press::Interrupt)) }
             { key(html! { <IconView {icon} /> }, play, Msg::TogglePlay) }
         </div>
+    }
+}
+
+/// Sends a text of several lines in place of putting it into the field; false if it has only one.
+fn send_lines(event: &Event, text: &str, on_msg: &Callback<Msg>) -> bool {
+    let field = event
+        .target_dyn_into::<HtmlInputElement>()
+        .filter(|_| text.trim_end().contains(['\n', '\r']));
+    let Some(field) = field else { return false };
+    event.prevent_default();
+    let kept = field.selection_start().ok().flatten().map_or(usize::MAX, |start| start as usize);
+    let before =
+        String::from_utf16_lossy(&field.value().encode_utf16().take(kept).collect::<Vec<_>>());
+    on_msg.emit(Msg::PasteInPrompt { text: text.to_owned(), before });
+    true
+}
+
+/// A phone's keyboard inserts its clipboard without a paste event. Returns what removes the listener.
+fn listen_for_insertions(field: &NodeRef, on_msg: Callback<Msg>) -> impl FnOnce() + use<> {
+    let listener = Closure::<dyn Fn(InputEvent)>::new(move |event: InputEvent| {
+        send_lines(&event, &event.data().unwrap_or_default(), &on_msg);
+    });
+    let field = field.get();
+    if let Some(field) = &field {
+        _ = field
+            .add_event_listener_with_callback("beforeinput", listener.as_ref().unchecked_ref());
+    }
+    move || {
+        if let Some(field) = field {
+            _ = field.remove_event_listener_with_callback(
+                "beforeinput",
+                listener.as_ref().unchecked_ref(),
+            );
+        }
     }
 }

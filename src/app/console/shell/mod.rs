@@ -1,23 +1,24 @@
 //! The shell of the console: `redis-cli`, `docker` and `docker compose`, as one types them.
 //!
 //! A line is an action of the run that changes nothing ([`Action::Shell`]); what it does are the actions
-//! that follow. What it prints is no part of the recording: [`answer`] makes it from the line and the
-//! moment at which it was typed, here as there, so that a link, another lane and a replay show the same.
+//! that follow: a script for the world's shell, or for a single command its own ones (`direct`). What the latter
+//! prints is no part of the recording: it is made from the line and the moment at which it was typed.
 //! Absent: words of ours; a [`ShellReply`] says which ones are needed.
 
 pub mod address;
 pub mod availability;
 pub mod command;
 pub mod complete;
-pub mod container_commands;
-mod container_id;
+pub(crate) mod direct;
+pub(crate) mod notes;
 pub mod pipe_filters;
 pub(crate) mod reply;
 pub mod suggest;
 pub mod tables;
-pub mod template;
+
 pub mod usage;
 
+pub use crate::sim::terminal::docker::{lifecycle as container_commands, template};
 pub use reply::ShellReply;
 
 use super::terminal::{Foreground, command as start};
@@ -26,7 +27,7 @@ use crate::app::run::log_index::until;
 use crate::compose::print::daemon_refuses;
 use crate::shapes::Spec;
 use crate::shapes::spec::ContainerIx;
-use crate::sim::{Action, Place};
+use crate::sim::{Action, Place, World};
 use command::{ConsoleCommand, PipedCommand};
 use pipe_filters::Filter;
 
@@ -55,12 +56,15 @@ pub enum LineEffect {
 /// Ctrl-C, as a terminal sends it.
 pub const INTERRUPT: &str = "\u{3}";
 
-/// Where a line runs that is a shell's: where the keyboard is. `docker` is on the host alone.
+/// Where a shell's line runs: in the shell that has the keyboard. Without one, `redis-cli` runs where the prompt's does,
+/// and everything else on the host.
 pub fn place(run: &Run, front: Foreground, line: &str) -> Place {
-    let docker = line.split_whitespace().any(|word| word.starts_with("docker"));
+    let mut words = line.split_whitespace();
+    let is_cli = words.clone().any(|word| word.ends_with("-cli"))
+        && !words.any(|word| word.contains("docker") || word.contains('$'));
     match front {
         Foreground::Shell(at) => at,
-        _ if docker => Place::Host,
+        _ if !is_cli => Place::Host,
         Foreground::Cli(client) => {
             let mut clients = run.world().clients();
             clients.find(|view| view.id == client).map_or(Place::Host, |view| view.place)
@@ -84,8 +88,28 @@ pub fn prompt(spec: &Spec, at: Place) -> String {
     }
 }
 
+/// The same with the shell's working directory.
+pub(crate) fn current_prompt(world: &World, at: Place) -> String {
+    let usual = prompt(world.spec(), at);
+    world.shell_session(at).map_or_else(
+        || usual.clone(),
+        |session| usual.replace("/data#", &format!("{}#", session.folder())),
+    )
+}
+
 /// What comes of `line`, typed at a shell in `at` at the run's cursor.
 pub fn answer(run: &Run, line: &str, at: Place) -> LineResult {
+    if line == INTERRUPT || direct::is_direct(run.world(), line, at) {
+        return direct_answer(run, line, at);
+    }
+    LineResult {
+        reply: ShellReply::Program(Vec::new()),
+        then: LineEffect::Act(vec![Action::script(at, line)]),
+    }
+}
+
+/// What comes of a line that no script follows.
+pub(crate) fn direct_answer(run: &Run, line: &str, at: Place) -> LineResult {
     let spec = run.world().spec();
     let Some(PipedCommand { command, filters }) = command::read(line, spec, at) else {
         return says(ShellReply::Text(String::new()));
@@ -94,7 +118,7 @@ pub fn answer(run: &Run, line: &str, at: Place) -> LineResult {
         command,
         ConsoleCommand::Errand(_) | ConsoleCommand::List(_) | ConsoleCommand::Logs(_)
     );
-    if docker && spec.is_plain() {
+    if docker && !run.world().has_docker() {
         return says(ShellReply::NoDocker);
     }
     match command {

@@ -1,14 +1,13 @@
-//! What a pipe leads to: `grep`, `head`, `tail`, `wc -l`, `sort`.
-//!
-//! Pure, on lines. Absent: regular expressions; `grep` looks for its words as they stand, and knows `|`
-//! between them.
+//! The stages of a pipe in recordings of version 1, which hold a command's unfiltered output. The shell's own programs
+//! filter it.
 
-use crate::words::order::Arrange;
+use crate::shapes::start::Start;
+use crate::shell::{Pause, ScriptRun, not_simulated};
 
 /// A program at the end of a pipe.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum Filter {
-    /// `grep [-i] [-v] WORDS`
+    /// `grep -F [-i] [-v] -e WORD...`
     Grep {
         /// Any of these.
         words: Vec<String>,
@@ -25,56 +24,43 @@ pub enum Filter {
     Count,
     /// `sort`
     Sort,
+    /// Any program, with its arguments.
+    Program(Vec<String>),
 }
 
 impl Filter {
-    /// Reads a stage of a pipeline; one that is not known lets everything pass.
+    /// Reads a stage of a pipeline.
     pub fn read(words: &[String]) -> Option<Filter> {
-        let (name, rest) = words.split_first()?;
-        let flag = |letter: char| {
-            rest.iter().any(|word| word.starts_with('-') && word[1..].contains(letter))
-        };
-        match name.as_str() {
-            "grep" | "egrep" => {
-                let words = rest.iter().find(|word| !word.starts_with('-'))?;
-                let words = words.replace("\\|", "|");
-                let words = words.split('|').map(|word| word.trim_matches(['^', '$']).to_owned());
-                let (any_case, without) = (flag('i'), flag('v'));
-                Some(Filter::Grep { words: words.collect(), any_case, without })
-            }
-            "head" => Some(Filter::Head(count(rest))),
-            "tail" => Some(Filter::Tail(count(rest))),
-            "wc" => Some(Filter::Count),
-            "sort" => Some(Filter::Sort),
-            _ => None,
-        }
+        (!words.is_empty()).then(|| Filter::Program(words.to_vec()))
     }
 
     /// What it lets through.
-    pub fn pass(&self, mut lines: Vec<String>) -> Vec<String> {
-        match self {
+    pub fn pass(&self, lines: Vec<String>) -> Vec<String> {
+        let split = |line: &str| line.split(' ').map(str::to_owned).collect::<Vec<_>>();
+        let argv = match self {
             Filter::Grep { words, any_case, without } => {
-                let folded = |text: &str| match any_case {
-                    true => text.to_lowercase(),
-                    false => text.to_owned(),
-                };
-                let has =
-                    |line: &String| words.iter().any(|word| folded(line).contains(&folded(word)));
-                lines.retain(|line| has(line) != *without);
+                let flags = format!(
+                    "grep -F{}{}",
+                    if *any_case { "i" } else { "" },
+                    if *without { "v" } else { "" }
+                );
+                split(&flags)
+                    .into_iter()
+                    .chain(words.iter().flat_map(|word| ["-e".to_owned(), word.clone()]))
+                    .collect()
             }
-            Filter::Head(most) => lines.truncate(*most),
-            Filter::Tail(most) => {
-                lines.drain(..lines.len().saturating_sub(*most));
-            }
-            Filter::Count => return vec![lines.len().to_string()],
-            Filter::Sort => lines.arrange(Ord::cmp),
-        }
-        lines
+            Filter::Head(count) => split(&format!("head -n {count}")),
+            Filter::Tail(count) => split(&format!("tail -n {count}")),
+            Filter::Count => split("wc -l"),
+            Filter::Sort => split("sort"),
+            Filter::Program(argv) => argv.clone(),
+        };
+        let input = lines.into_iter().map(|line| line + "\n").collect();
+        let mut run = ScriptRun::new(Start { argv: argv.clone(), input, ..Start::default() });
+        let text = match run.go() {
+            Pause::Ended(_) => run.take_printed().into_iter().map(|(_, text)| text).collect(),
+            Pause::Ask(_) | Pause::Spent => not_simulated(&argv.join(" ")),
+        };
+        text.lines().map(str::to_owned).collect()
     }
-}
-
-/// `-n 5`, `-5`; 10 if nothing is said.
-fn count(words: &[String]) -> usize {
-    let number = |word: &String| word.trim_start_matches(['-', 'n']).parse().ok();
-    words.iter().find_map(number).unwrap_or(10)
 }

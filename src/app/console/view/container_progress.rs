@@ -4,18 +4,18 @@
 
 use super::compose_tab::columns;
 use super::{ConsoleLine, line};
+use crate::app::console::queue::done_at;
 use crate::app::console::shell::command::DockerTool;
-use crate::app::console::shell::container_commands::{ErrandPlan, ErrandStep, ErrandTime};
+use crate::app::console::shell::container_commands::{ErrandPlan, ErrandStep};
 use crate::app::run::Run;
 use crate::compose::print::{self, RowProgress, UpRow};
 use crate::seam::page::Page;
-use crate::sim::{Life, What};
 use crate::words::Time;
 
 /// What stands below the line at `place`.
 pub(super) fn lines(page: &Page, run: &Run, place: usize, plan: &ErrandPlan) -> Vec<ConsoleLine> {
     let at = run.log()[place].at;
-    let done = |step: &ErrandStep| done(run, place, step);
+    let done = |step: &ErrandStep| done_at(run, place, step);
     let refused = plan.refused.lines().map(|text| line(run, at, text, "bad"));
     match plan.by {
         // Docker names each container when it is done with it.
@@ -61,24 +61,4 @@ fn row(what: String, [doing, done]: [&str; 2], from: Time, end: Option<Time>, no
     };
     let ms = end.unwrap_or(now).micros_since(from) / 1000;
     UpRow { what, status: status.to_owned(), progress, ms }
-}
-
-/// When a step was done, if it is.
-fn done(run: &Run, place: usize, step: &ErrandStep) -> Option<Time> {
-    let log = run.log();
-    if step.when == ErrandTime::Now {
-        return Some(log[place].at);
-    }
-    let places = run.index().of(step.ix);
-    let after = &places[places.partition_point(|&at| at <= place)..];
-    let mut after = after.iter().take_while(|&&at| at < log.len()).map(|&at| &log[at]);
-    let ends = |what: &What| {
-        matches!(
-            (step.when, what),
-            (ErrandTime::Ended, What::Life(Life::Exited(_)))
-                | (ErrandTime::Started, What::Life(Life::Started))
-                | (ErrandTime::Removed, What::Life(Life::Removed))
-        )
-    };
-    after.find(|entry| ends(&entry.what)).map(|entry| entry.at)
 }

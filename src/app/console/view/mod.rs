@@ -80,8 +80,13 @@ pub fn printed(session: &Session) -> Option<Vec<String>> {
 /// What the last typed line has printed up to now.
 pub fn so_far(session: &Session) -> Vec<String> {
     let Some(run) = &session.run else { return Vec::new() };
-    // The first is the typed line itself.
-    terminal_tab::last(session, run).lines.iter().skip(1).map(ConsoleLine::text).collect()
+    // First comes the command itself.
+    terminal_tab::last(session, run)
+        .lines
+        .iter()
+        .skip_while(|line| line.class == "cmd")
+        .map(ConsoleLine::text)
+        .collect()
 }
 
 /// A line that nothing stands before.

@@ -5,6 +5,7 @@ pub use slotlab_seam::view::console::{Entering, WayOn};
 use super::{ConsoleLine, seconds, terminal_tab};
 use crate::app::Session;
 use crate::app::console::input::ROOM;
+use crate::app::console::queue::{MAX_BYTES, MAX_COMMANDS};
 use crate::app::console::shell;
 use crate::app::console::shell::suggest::{Suggestion, way_in};
 use crate::app::console::shell::{address, availability, suggest, usage};
@@ -20,11 +21,20 @@ use crate::words::quote;
 pub(super) fn draw(session: &Session) -> Entering {
     let line = session.typing.line.clone();
     let (Some(run), Some(front)) = (&session.run, session.foreground()) else {
-        return Entering { line, ..Entering::default() };
+        // The first command starts an empty run.
+        let empty = word(session.page.lang, "shell-type");
+        return Entering {
+            line,
+            prompt: "$ ".into(),
+            works: !session.is_opening(),
+            empty,
+            ..Entering::default()
+        };
     };
     let mut screen = terminal_tab::last(session, run);
     // A question stands at the prompt, not above it.
-    let question = screen.lines.pop_if(|_| screen.open).map(|line| line.text());
+    let question =
+        screen.lines.pop_if(|_| screen.open && !has_ended(run, front)).map(|line| line.text());
     // A node that is still away is told of beside the prompt.
     if suggest::found_it_closed(run)
         && matches!(session.offer(), Some(Suggestion::Line(_)))
@@ -39,6 +49,7 @@ pub(super) fn draw(session: &Session) -> Entering {
         let says = text(session.page.lang, "shell-bytes", &[("text", letters.into())]);
         screen.lines.push(super::line(run, last.at, says, "say"));
     }
+    screen.lines.extend(queue_note(session, run));
     let more = ROOM < screen.lines.len();
     screen.lines.extend(sent_on(session, run, &screen.lines));
     let mut answer = screen.lines.split_off(screen.lines.len().saturating_sub(ROOM));
@@ -48,6 +59,7 @@ pub(super) fn draw(session: &Session) -> Entering {
     let shown = shown_prompt(session, run, front);
     let busy = shown.is_none() || shell::is_following(run);
     let prompt = match question {
+        _ if session.queue.unfinished.is_some() => "> ".to_owned(),
         Some(question) if shown.as_deref() == Some("") => question,
         _ => shown.unwrap_or_default(),
     };
@@ -68,6 +80,24 @@ pub(super) fn draw(session: &Session) -> Entering {
         entry.ghost.clear();
     }
     with_keys(session, entry)
+}
+
+/// Whether the last program is over, so that its unfinished line is output and no question.
+fn has_ended(run: &Run, front: Foreground) -> bool {
+    !matches!(front, Foreground::Cli(client) if !run.is_at_command(client))
+}
+
+/// What has become of the last pasted text, and how many commands wait.
+fn queue_note(session: &Session, run: &Run) -> Option<ConsoleLine> {
+    let (lang, queue) = (session.page.lang, &session.queue);
+    let limits = [("lines", MAX_COMMANDS.into()), ("bytes", MAX_BYTES.into())];
+    let says = match (queue.len(), queue.skipped) {
+        _ if queue.is_refused => text(lang, "shell-paste-too-long", &limits),
+        (0, 0) => return None,
+        (0, count) => text(lang, "shell-skipped-output", &[("count", count.into())]),
+        (count, _) => text(lang, "shell-queued", &[("count", count.into())]),
+    };
+    Some(super::line(run, run.world().now(), says, "say"))
 }
 
 /// A living node has named a dead one. A small window shows only the refusal, as if the living one had refused.
@@ -96,6 +126,7 @@ fn empty(session: &Session, run: &Run, front: Foreground, entry: &Entering) -> S
         Foreground::Fresh(_) | Foreground::Shell(_) => None,
     };
     match (entry.busy, awaited) {
+        _ if session.queue.unfinished.is_some() => word(lang, "shell-continue"),
         (true, Some(node)) => text(lang, "shell-waits", &[("node", run.name_of(node).into())]),
         (true, None) if session.is_paused() => word(lang, "shell-busy-paused"),
         (true, None) => word(lang, "shell-busy"),
@@ -165,14 +196,13 @@ fn suggested(session: &Session, run: &Run, entry: Entering) -> Entering {
 
 /// What stands before the cursor; None between a line and its answer.
 fn shown_prompt(session: &Session, run: &Run, front: Foreground) -> Option<String> {
-    let spec = run.world().spec();
     match front {
         Foreground::Cli(client) => {
             let view = run.world().clients().find(|view| view.id == client)?;
             view.prompt.map(str::to_owned)
         }
         Foreground::Fresh(node) => Some(fresh_prompt(&run.way_to(node, session.follow).1)),
-        Foreground::Shell(at) => Some(shell::prompt(spec, at)),
+        Foreground::Shell(at) => Some(shell::current_prompt(run.world(), at)),
     }
 }
 

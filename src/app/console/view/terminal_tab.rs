@@ -7,6 +7,7 @@ use super::{
 };
 use crate::app::Session;
 use crate::app::console::shell::ShellReply;
+use crate::app::console::shell::notes::localize;
 use crate::app::console::shell::pipe_filters::Filter;
 use crate::app::run::Run;
 use crate::app::run::log_index::until;
@@ -81,6 +82,7 @@ impl Screen {
         let entry = &run.log()[place];
         match &entry.what {
             What::Action(Action::Type { line: typed, client }) => {
+                self.end_pipe();
                 self.front = Some(*client);
                 let asked = self.lines.pop_if(|_| self.open).map(|question| question.text());
                 let prompt = asked.unwrap_or_else(|| run.prompt(entry).to_owned());
@@ -101,8 +103,15 @@ impl Screen {
                 if text.contains("\u{1b}[2J") && !self.keeps {
                     self.lines.clear();
                 }
-                for part in self.pen.read(&text) {
-                    self.print(run, entry, &part.text, part.ink);
+                for piece in text.split_inclusive('\n') {
+                    if let Some(says) = localize(page.lang, piece) {
+                        self.lines.push(line(run, entry.at, says, "say"));
+                        self.open = false;
+                        continue;
+                    }
+                    for part in self.pen.read(piece) {
+                        self.print(run, entry, &part.text, part.ink);
+                    }
                 }
             }
             What::Action(Action::Bytes { client, bytes }) => {
@@ -136,7 +145,13 @@ impl Screen {
     }
 
     pub(super) fn typed(&mut self, run: &Run, entry: &Entry, prompt: String, typed: &str) {
-        self.lines.push(ConsoleLine { prompt, ..line(run, entry.at, typed, "cmd") });
+        // A command of several lines has the shell's second prompt before the later ones.
+        let prompts = std::iter::once(prompt).chain(std::iter::repeat("> ".to_owned()));
+        let lines = typed.split('\n').zip(prompts);
+        self.lines.extend(
+            lines
+                .map(|(typed, prompt)| ConsoleLine { prompt, ..line(run, entry.at, typed, "cmd") }),
+        );
         self.open = false;
     }
 

@@ -82,6 +82,12 @@ impl Paper {
             self.screen.lines.extend(lines);
         };
         match (&entry.what, entry.who) {
+            (What::Action(action), _) if action.uses_terminal_shell() => {
+                if let Some(line) = action.as_script().filter(|_| self.typed != Some(entry.at)) {
+                    self.expects = true;
+                    says(&format!("$ {line}"), "cmd");
+                }
+            }
             (What::Action(Action::RunJob { argv, stdin, .. }), _)
                 if self.typed != Some(entry.at) =>
             {

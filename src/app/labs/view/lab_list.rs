@@ -10,6 +10,7 @@ use crate::app::storage::lab_format::{KeptRun, Lab};
 use crate::app::storage::open_lab::MOST_ACTIONS;
 use crate::compose::labs::{LABS, ReadyLab};
 use crate::say::{Lang, text, word};
+use crate::seam::msg::lab::EMPTY_LAB;
 use crate::words::Time;
 
 /// The labs of a session.
@@ -20,7 +21,7 @@ pub fn draw(session: &Session) -> ShelfMenu {
         (key.to_owned(), reason(lang, error, ["storage-newer", "storage-damaged"]))
     };
     let list = session.shelf.listed.then(|| LabListing {
-        ready: LABS.iter().map(|project| ready(lang, project)).collect(),
+        ready: LABS.iter().map(|project| ready(lang, project)).chain([empty(lang)]).collect(),
         mine: session.shelf.used().iter().map(|(id, lab)| mine(session, *id, lab)).collect(),
         gone: session.bin.labs().iter().map(|(id, lab)| mine(session, *id, lab)).collect(),
         storage: storage_status(lang, session),
@@ -68,6 +69,10 @@ fn ready(lang: Lang, project: &ReadyLab) -> Ready {
         _ => "learn-other",
     };
     Ready { name: project.name, title: word(lang, project.title), learn: word(lang, learn) }
+}
+
+fn empty(lang: Lang) -> Ready {
+    Ready { name: EMPTY_LAB, title: word(lang, "lab-empty"), learn: word(lang, "learn-empty") }
 }
 
 fn mine(session: &Session, id: LabId, lab: &Lab) -> Mine {

@@ -6,6 +6,7 @@ use crate::app::Session;
 use crate::app::labs::incoming_files::missing;
 use crate::compose::{Remark, Severity};
 use crate::say::{Arg, Lang, text, word};
+use crate::shapes::files::split_encoding;
 
 /// So many servers are named.
 const MOST_NAMES: usize = 8;
@@ -17,7 +18,7 @@ pub fn draw(session: &Session) -> Rail {
     let bench = &session.bench;
     let remarks = &bench.reading().remarks;
     let open = bench.open_file().to_owned();
-    let source = bench.files().get(&open).unwrap_or_default().to_owned();
+    let source = split_encoding(bench.files().get(&open).unwrap_or_default()).1.to_owned();
     let (boot, boot_says) = match (&session.run, session.is_changed()) {
         (None, _) => ("boot", "boot-says"),
         (Some(_), true) => ("boot-changed", "boot-keeps"),

@@ -87,6 +87,9 @@ fn of_action(lang: Lang, run: &Run, action: &Action) -> Option<String> {
             let args = [("who", Arg::from(run.name_of(*node))), ("line", argv.join(" ").into())];
             Some(text(lang, "did-command", &args))
         }
+        Action::RunJob { .. } if action.uses_terminal_shell() => {
+            Some(text(lang, "did-type", &[("line", action.as_script()?.into())]))
+        }
         Action::RunJob { argv, .. } => {
             Some(text(lang, "did-run-job", &[("line", argv.join(" ").into())]))
         }

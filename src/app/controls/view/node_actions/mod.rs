@@ -100,7 +100,10 @@ impl At<'_> {
         let port = world.server(self.ix()).map_or(6379, |server| server.config.port);
         match world.spec().servers().filter(|(_, server)| server.config.port == port).count() {
             1 => format!("pkill -{signal} -f :{port}"),
-            _ => format!("kill -{signal} $PID"),
+            _ => format!(
+                "kill -{signal} $(docker inspect -f '{{{{.State.Pid}}}}' {})",
+                self.run.container_name(self.ix())
+            ),
         }
     }
 
@@ -181,7 +184,7 @@ impl At<'_> {
         } else {
             ("act-isolate", "deed-isolate-says", "-A")
         };
-        let command = format!("iptables {flag} INPUT -j DROP");
+        let command = format!("iptables {flag} INPUT -j DROP; iptables {flag} OUTPUT -j DROP");
         self.deed(Row {
             key: "I",
             label,
@@ -206,7 +209,7 @@ impl At<'_> {
             key: "",
             label: "deed-crash",
             says,
-            command: "kill -9 1".into(),
+            command: self.signal("9"),
             why_not: self.is_off(),
             msg: Msg::Act(Action::Crash(self.ix())),
         };

@@ -1,20 +1,21 @@
-//! What a line means that is typed into a shell beside the containers, or into one inside of them.
+//! What a single command means, for the commands that the console shows in its own way: a `redis-cli` with its prompt,
+//! Docker's progress table, logs that go on, and entering a container.
 //!
-//! Pure: a line and the project it is typed in give a [`ConsoleCommand`]; nothing is done here. Names are looked
-//! up as the program that is called does it: `docker` knows containers, `docker compose` services.
-//! Absent: a shell's language. Pipes lead to `grep`, `head`, `tail` and `wc`, and that is all.
+//! Every other line runs in the world's shell. The answers for `cat`, `ls` and pipes serve only recordings of version 1,
+//! whose lines have no script behind them.
 
-mod compose_line;
-mod docker_line;
-mod options;
+pub use crate::sim::terminal::docker::args::DockerTool;
+pub use crate::sim::terminal::docker::command::{ContainerTable, Errand, Logs, Verb};
 
 use super::pipe_filters::Filter;
-use super::template::Template;
 use crate::compose::pipelines;
 use crate::shapes::Spec;
 use crate::shapes::spec::{ContainerIx, Program};
 use crate::shell::is_program;
 use crate::sim::Place;
+use crate::sim::terminal::Failure;
+use crate::sim::terminal::docker::args::Invocation;
+use crate::sim::terminal::docker::containers;
 
 /// A command, and what its output goes through.
 #[derive(Clone, PartialEq, Eq, Debug)]
@@ -72,83 +73,85 @@ pub enum Unknown {
     Docker(String),
 }
 
-/// Whose words are used.
-#[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub enum DockerTool {
-    /// `docker`
-    Docker,
-    /// `docker compose`
-    Compose,
-}
+/// Words that only a shell's line begins with, besides the names of its programs.
+const SHELL_WORDS: [&str; 39] = [
+    "redis-cli",
+    "docker",
+    "docker-compose",
+    "sudo",
+    "winpty",
+    "redis-server",
+    "valkey-cli",
+    "valkey-server",
+    "redis-benchmark",
+    "for",
+    "while",
+    "until",
+    "if",
+    "case",
+    "function",
+    "export",
+    "unset",
+    "source",
+    ".",
+    "sh",
+    "bash",
+    "cd",
+    "pwd",
+    "printf",
+    "env",
+    "xargs",
+    "chmod",
+    "kill",
+    "pkill",
+    "pgrep",
+    "killall",
+    "read",
+    "make",
+    "git",
+    "curl",
+    "wget",
+    "vi",
+    "vim",
+    "nano",
+];
 
-/// What is done to containers.
-#[derive(Clone, Copy, PartialEq, Eq, Debug)]
-#[expect(missing_docs, reason = "named as Docker names them")]
-pub enum Verb {
-    Up,
-    Start,
-    Stop,
-    Restart,
-    Kill,
-    Pause,
-    Unpause,
-    /// With its volumes, if that is true.
-    Down(bool),
-}
-
-/// Something that is done to containers, one after the other.
-#[derive(Clone, PartialEq, Eq, Debug)]
-pub struct Errand {
-    /// What.
-    pub verb: Verb,
-    /// Whose words are used.
-    pub by: DockerTool,
-    /// To whom.
-    pub to: Vec<ContainerIx>,
-    /// Whether that is the whole project: its network comes and goes with it.
-    pub whole: bool,
-    /// Names that nobody has: Docker says so, and does the rest.
-    pub unknown: Vec<String>,
-}
-
-/// A table of containers.
-#[derive(Clone, PartialEq, Eq, Debug)]
-pub struct ContainerTable {
-    /// Whose words are used.
-    pub by: DockerTool,
-    /// Those that do not run as well.
-    pub all: bool,
-    /// Only their ids (`-q`).
-    pub quiet: bool,
-    /// Only these.
-    pub of: Vec<ContainerIx>,
-    /// What is printed of each, if it is not the usual table.
-    pub format: Option<Template>,
-}
-
-/// What containers have printed.
-#[derive(Clone, PartialEq, Eq, Debug)]
-pub struct Logs {
-    /// Whose words are used.
-    pub by: DockerTool,
-    /// Whose lines.
-    pub of: Vec<ContainerIx>,
-    /// Whether what comes is shown as well.
-    pub follow: bool,
-    /// Only so many lines of each.
-    pub tail: Option<usize>,
-}
-
-/// Programs that a line may begin with also at the prompt of `redis-cli`, where anything else is for the
-/// node. (`echo` and `ping` are commands of Redis.)
-const PROGRAMS: [&str; 6] =
-    ["redis-cli", "docker", "docker-compose", "sudo", "redis-server", "valkey-cli"];
-
-/// Whether a line is a shell's, whoever it is typed to.
+/// Whether a line is a shell's, whoever it is typed to. At the prompt of `redis-cli` anything else is for the node.
 pub fn is_for_a_shell(line: &str) -> bool {
     let line = line.trim_start().trim_start_matches("$ ");
     let first = line.split_whitespace().next().unwrap_or_default();
-    PROGRAMS.contains(&first)
+    if is_redis(first) || first.is_empty() {
+        // `echo yes | redis-cli`, `echo $ID`, `set -e`, `time redis-cli`
+        let second = line.split_whitespace().nth(1).unwrap_or_default();
+        return match first {
+            "echo" => line.contains(['$', '|', '>']),
+            "set" => ["-e", "-x", "-eu", "-ex", "-eux", "-euo", "-o"].contains(&second),
+            "time" | "watch" => line.contains("redis-cli") || line.contains("docker"),
+            _ => false,
+        };
+    }
+    let is_assignment = first.split_once('=').is_some_and(|(name, _)| {
+        name.chars().all(|letter| letter.is_ascii_alphanumeric() || letter == '_')
+    });
+    let is_path = first.starts_with(['/', '(', '~'])
+        || first.starts_with("./")
+        || first.starts_with("../")
+        || first.contains("/redis-");
+    SHELL_WORDS.contains(&first)
+        || is_program(first)
+        || is_assignment
+        || is_path
+        || first.ends_with("()")
+}
+
+/// The command line without the words that only start the program behind them.
+pub(super) fn without_wrapper(words: &[String]) -> &[String] {
+    match words {
+        [first, rest @ ..] if ["sudo", "$", "#", "exec", "winpty"].contains(&first.as_str()) => {
+            rest
+        }
+        _ => words,
+    }
 }
 
 /// What a line means, typed at a shell in `at`. Of several commands (`a && b`) the first.
@@ -193,12 +196,7 @@ fn echoed(words: &[String]) -> Option<String> {
 
 /// What a program does that is called with these words.
 pub fn of_words(words: &[String], spec: &Spec, at: Place) -> ConsoleCommand {
-    let words = match words {
-        [first, rest @ ..] if ["sudo", "$", "#", "exec", "winpty"].contains(&first.as_str()) => {
-            rest
-        }
-        _ => words,
-    };
+    let words = without_wrapper(words);
     let Some((name, rest)) = words.split_first() else {
         return ConsoleCommand::Says(String::new());
     };
@@ -207,8 +205,13 @@ pub fn of_words(words: &[String], spec: &Spec, at: Place) -> ConsoleCommand {
         "redis-cli" | "valkey-cli" => {
             ConsoleCommand::Cli { at, argv: rest.to_vec(), stdin: None, terminal: true }
         }
-        "docker" if !inside => docker_line::read(rest, spec),
-        "docker-compose" if !inside => compose_line::read(rest, spec),
+        "docker" | "docker-compose" if !inside => {
+            docker(words, spec).unwrap_or_else(|failure| match failure {
+                Failure::NotSimulated(what) => ConsoleCommand::Unknown(Unknown::Docker(what)),
+                Failure::Error(text) => ConsoleCommand::Says(text),
+                _ => ConsoleCommand::Unknown(Unknown::Docker(words.join(" "))),
+            })
+        }
         "exit" | "logout" => ConsoleCommand::Leave,
         "clear" | "reset" => ConsoleCommand::Clear,
         "help" | "man" | "?" => ConsoleCommand::Help,
@@ -228,6 +231,45 @@ pub fn of_words(words: &[String], spec: &Spec, at: Place) -> ConsoleCommand {
         }
         _ if is_redis(name) => ConsoleCommand::Unknown(Unknown::Redis(words.join(" "))),
         _ => ConsoleCommand::Unknown(Unknown::Program(name.clone())),
+    }
+}
+
+fn docker(words: &[String], spec: &Spec) -> Result<ConsoleCommand, Failure> {
+    let (call, scope) = (Invocation::parse(words)?, containers(spec));
+    if let Some(errand) = call.errand(spec, &scope) {
+        return errand.map(ConsoleCommand::Errand);
+    }
+    match call.verb {
+        "ps" => call.table(spec, &scope).map(ConsoleCommand::List),
+        "logs" => call.logs(spec, &scope).map(ConsoleCommand::Logs),
+        "exec" => {
+            // `docker compose exec` has a terminal unless it is told otherwise.
+            let tty =
+                if call.tool == DockerTool::Docker { call.has("tty") } else { !call.has("no-TTY") };
+            call.exec(spec, &scope).map(|(ix, words)| in_container(ix, words, spec, tty))
+        }
+        "help" => Ok(ConsoleCommand::Help),
+        "version" => Ok(ConsoleCommand::Says(call.version().into())),
+        _ => Err(Failure::NotSimulated(call.title())),
+    }
+}
+
+/// What a command means that is run in a container.
+fn in_container(ix: ContainerIx, words: &[String], spec: &Spec, tty: bool) -> ConsoleCommand {
+    match of_words(words, spec, Place::Container(ix)) {
+        ConsoleCommand::Cli { at, argv, stdin, terminal } => {
+            ConsoleCommand::Cli { at, argv, stdin, terminal: terminal && tty }
+        }
+        // Without a terminal a shell reads the end of its input at once.
+        ConsoleCommand::Enter(_) if !tty => ConsoleCommand::Says(String::new()),
+        ConsoleCommand::Unknown(Unknown::Redis(command)) => {
+            let name = command.split(' ').next().unwrap_or_default();
+            ConsoleCommand::Says(format!(
+                "OCI runtime exec failed: exec failed: unable to start container process: exec: \
+                 \"{name}\": executable file not found in $PATH: unknown\n"
+            ))
+        }
+        other => other,
     }
 }
 
@@ -299,9 +341,4 @@ fn is_redis(name: &str) -> bool {
     let name = name.to_uppercase();
     let mut known = crate::cli::help::commands();
     known.any(|command| command.name.split(' ').next() == Some(name.as_str()))
-}
-
-/// What the daemon says of a name that no container has.
-pub(super) fn no_such(name: &str) -> String {
-    format!("Error response from daemon: No such container: {name}\n")
 }

@@ -1,0 +1,60 @@
+//! Takes typed and pasted text into the queue, and runs each command when it is its turn.
+
+use super::input::{ConsoleHandler, Unfold};
+use super::pasted_lines::{Command, Reader};
+use super::queue::{Blocker, is_question};
+use super::terminal::Foreground;
+use crate::sim::Place;
+use crate::words::Millis;
+
+/// For so long a waiting command may move the clock itself, so that a quick predecessor needs no Play or Next.
+const CATCH_UP: Millis = Millis(2000);
+
+impl ConsoleHandler<'_> {
+    /// Queues the commands of a text.
+    pub(crate) fn enqueue(&mut self, text: &str) {
+        let for_shell = matches!(self.prompt().foreground(), Some(Foreground::Shell(_)));
+        self.queue.add(text, for_shell, self.cx.run.as_ref().is_some_and(is_question));
+    }
+
+    /// The next command, if the one before it has ended.
+    pub(crate) fn next_command(&mut self) -> Option<Command> {
+        let run = self.cx.run.as_mut()?;
+        let playback = &mut *self.cx.playback;
+        let blocker = self.queue.blocker(run).filter(|blocker| *blocker != Blocker::Question);
+        if blocker.is_some() && !std::mem::replace(&mut self.queue.has_hurried, true) {
+            let end = run.world().now() + CATCH_UP;
+            while run.world().now() < end && self.queue.blocker(run) == blocker {
+                run.advance(run.world().now() + Millis(1), playback.wall);
+            }
+            playback.director.follow(0, run.beats());
+            if self.queue.blocker(run) == blocker && !self.in_lesson {
+                playback.play();
+            }
+        }
+        self.queue.pop(run)
+    }
+
+    /// Types a command to whom its prompt says.
+    pub(crate) fn run_command(&mut self, Command { text, reader }: Command) {
+        let Some(front) = self.prompt().foreground() else { return };
+        let is_in_script = matches!((front, &*self.cx.run), (Foreground::Cli(client), Some(run)) if run.world().is_script(client));
+        match (reader, front) {
+            // The post has left its container without saying so.
+            (Reader::Shell, _) if text.starts_with("docker") => {
+                self.tell_shell(Foreground::Shell(Place::Host), text)
+            }
+            (Reader::Shell, _) if !is_in_script && text != "exit" => self.tell_shell(front, text),
+            (Reader::Redis(address), Foreground::Shell(_)) => {
+                let (host, port) = address.rsplit_once(':').unwrap_or(("127.0.0.1", "6379"));
+                self.tell_shell(
+                    front,
+                    format!("redis-cli -c -h {} -p {port}", crate::words::quote::for_shell(host)),
+                );
+                self.queue.push_front(Command { text, reader: Reader::Any });
+            }
+            _ => self.obey(text),
+        }
+        self.await_answer(Unfold::May);
+    }
+}

@@ -1,0 +1,36 @@
+# The console's shell: waiting commands, and what the simulator itself says in a terminal.
+
+shell-does-inspect = show a container’s state and address
+shell-does-run = start a container without Compose
+shell-does-network = manage networks; disconnect cuts a container off
+shell-continue = Continue the command, or press Ctrl-C
+shell-queued = { $count ->
+        [one] 1 command is waiting for the one before it.
+       *[other] { $count } commands are waiting for the one before them.
+    } Ctrl-C cancels.
+shell-skipped-output = { $count ->
+        [one] 1 pasted line had no prompt, so it was taken as output and not run.
+       *[other] { $count } pasted lines had no prompt, so they were taken as output and not run.
+    }
+shell-paste-too-long = Nothing was run: at most { $lines } lines and { $bytes } bytes can wait. Paste the text in parts.
+
+shell-instead-benchmark = To write many keys, use a for loop or “Keep writing”.
+shell-instead-editor = Add and edit files in the Files panel, or write one with cat > FILE <<EOF.
+shell-instead-partition = Use Isolate in a node’s menu, or docker network disconnect.
+shell-instead-watch = Use a loop: while true; do COMMAND; sleep 1; done
+shell-instead-jq = Use docker inspect -f, grep or awk.
+shell-instead-make = Type the commands of the Makefile’s target.
+
+shell-note-syntax = The shell cannot read this: it has a syntax error, or uses select, coproc or >(…), which are not simulated.
+shell-note-steps = The script was stopped: it exceeds the simulator’s limit of steps between two waits.
+shell-note-timeout = timeout: the time limit is not simulated. Ctrl-C stops the command.
+shell-note-ls = ls -l: owners, sizes and dates are not simulated.
+shell-note-skipped = { $line }: not simulated, and not needed here. Skipped.
+shell-note-built = The image is ready. The build’s output is not simulated.
+shell-note-background = The server runs in the background, because there is only one terminal here.
+shell-note-data-file = { $path }: this change is not simulated. Stop the server before deleting the file, or use CLUSTER RESET.
+shell-note-follow = logs -f: following is not simulated here. These are the lines so far.
+shell-note-log-limit = Only the last 2,000 or so lines of this log were kept.
+shell-note-waiting = { $name } is still waiting for its dependencies after five minutes.
+shell-note-containers = A lab can have at most { $limit } servers.
+shell-note-create-again = The cluster already exists, so the container that creates it will report “is not empty”, as with real Docker. To start over, run docker compose down -v first.

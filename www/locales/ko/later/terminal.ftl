@@ -1,0 +1,30 @@
+# 콘솔의 셸: 대기 중인 명령과, 시뮬레이터가 터미널에 직접 알리는 내용.
+
+shell-does-inspect = 컨테이너의 상태와 주소를 봅니다
+shell-does-run = Compose 없이 컨테이너를 시작합니다
+shell-does-network = 네트워크를 관리합니다. disconnect는 컨테이너의 연결을 끊습니다
+shell-continue = 명령을 이어서 입력하거나 Ctrl-C를 누르세요
+shell-queued = 명령 { $count }개가 앞 명령이 끝나기를 기다리고 있습니다. Ctrl-C를 누르면 취소됩니다.
+shell-skipped-output = 붙여 넣은 내용 중 프롬프트가 없는 { $count }줄은 출력으로 보고 실행하지 않았습니다.
+shell-paste-too-long = 실행하지 않았습니다. 한 번에 { $lines }줄, { $bytes }바이트까지만 대기할 수 있으니 나눠서 붙여 넣으세요.
+
+shell-instead-benchmark = 키를 많이 쓰려면 for 반복문이나 “계속 쓰기”를 사용하세요.
+shell-instead-editor = 파일은 파일 패널에서 추가하고 수정하거나 cat > 파일 <<EOF로 만드세요.
+shell-instead-partition = 노드 메뉴의 격리나 docker network disconnect를 사용하세요.
+shell-instead-watch = 반복문을 사용하세요: while true; do 명령; sleep 1; done
+shell-instead-jq = docker inspect -f나 grep, awk를 사용하세요.
+shell-instead-make = Makefile의 타깃에 적힌 명령을 직접 입력하세요.
+
+shell-note-syntax = 셸이 읽을 수 없습니다. 문법 오류가 있거나, 시뮬레이션하지 않는 select, coproc, >(…)를 사용했습니다.
+shell-note-steps = 스크립트를 중단했습니다. 기다리지 않고 실행할 수 있는 단계 수의 한도를 넘었습니다.
+shell-note-timeout = timeout: 시간 제한은 시뮬레이션하지 않습니다. 명령은 Ctrl-C로 중단하세요.
+shell-note-ls = ls -l: 소유자, 크기, 날짜는 시뮬레이션하지 않습니다.
+shell-note-skipped = { $line }: 시뮬레이션하지 않으며 여기서는 필요하지 않아 건너뜁니다.
+shell-note-built = 이미지가 준비되었습니다. 빌드 출력은 시뮬레이션하지 않습니다.
+shell-note-background = 터미널이 하나뿐이어서 서버를 백그라운드로 실행합니다.
+shell-note-data-file = { $path }: 이 변경은 시뮬레이션하지 않습니다. 서버를 중지한 뒤 파일을 지우거나 CLUSTER RESET을 사용하세요.
+shell-note-follow = logs -f: 여기서는 로그를 계속 따라가지 않습니다. 지금까지의 내용만 표시합니다.
+shell-note-log-limit = 이 로그는 마지막 2,000줄 정도만 남아 있습니다.
+shell-note-waiting = { $name } 컨테이너가 5분이 지나도록 의존하는 서비스를 기다리고 있습니다.
+shell-note-containers = 실습 하나에는 서버를 { $limit }개까지 둘 수 있습니다.
+shell-note-create-again = 클러스터가 이미 있으므로, 클러스터를 만드는 컨테이너는 실제 Docker에서처럼 “is not empty” 오류를 냅니다. 처음부터 다시 하려면 먼저 docker compose down -v를 실행하세요.
