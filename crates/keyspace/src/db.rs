@@ -42,6 +42,8 @@ pub struct Db<'a> {
     pub published: Events,
     /// Whether a script asks: some options are refused there.
     pub in_script: bool,
+    /// Whether its user may read every key, which the patterns of SORT need.
+    pub may_read_all_keys: bool,
     /// What the command would rather wait for than answer that there is nothing.
     pub wait: Option<KeyWait>,
     lookups: Lookups,
@@ -109,6 +111,7 @@ impl<'a> Db<'a> {
             counts_lookups: false,
             published: Events::default(),
             in_script: false,
+            may_read_all_keys: true,
             wait: None,
             lookups: Lookups::default(),
             changes: 0,

@@ -6,8 +6,7 @@
 //!
 //! Invariants: a key is in the bucket of its slot; `deadlines` holds exactly the keys that expire.
 //! Nothing here knows the time: whether a deadline has passed is asked by [`super::Db`].
-//! In Redis: `redisDb`, `slotToKeyAddEntry` (db.c, cluster.c 7.0.15). Absent: databases other than 0,
-//! memory limits and eviction.
+//! In Redis: `redisDb`, `slotToKeyAddEntry` (db.c, cluster.c 7.0.15). Absent: databases other than 0.
 
 use super::Value;
 use crate::words::Slot;
@@ -29,6 +28,8 @@ pub struct Keyspace {
     len: usize,
     /// How many keys were ever added: the age of a key.
     added: u64,
+    /// The keys that changed since [`Keyspace::take_journal`], once that was called.
+    journal: Option<Vec<Bytes>>,
 }
 
 /// The keys of 64 slots.
@@ -56,6 +57,7 @@ impl Default for Keyspace {
             deadlines: Arc::default(),
             len: 0,
             added: 0,
+            journal: None,
         }
     }
 }
@@ -97,16 +99,20 @@ impl Keyspace {
         let in_bucket = |bucket: &Bucket| bucket.order.range(start..).next().map(|(at, _)| at.0);
         self.buckets[first..].iter().find_map(|bucket| in_bucket(bucket))
     }
+    /// Every key with its entry, in no meaningful order.
+    pub fn entries(&self) -> impl Iterator<Item = (&Bytes, &KeyEntry)> {
+        self.buckets.iter().flat_map(|bucket| &bucket.keys)
+    }
     /// Every key with its entry, oldest key first.
     pub fn by_age(&self) -> Vec<(&Bytes, &KeyEntry)> {
-        let mut all: Vec<_> = self.buckets.iter().flat_map(|bucket| bucket.keys.iter()).collect();
+        let mut all: Vec<_> = self.entries().collect();
         all.arrange_by(|(_, entry)| entry.added);
         all
     }
     /// About how many bytes a snapshot of it takes on a wire.
     pub fn approximate_bytes(&self) -> u64 {
         let size = |(key, entry): (&Bytes, &KeyEntry)| key.len() + entry.value.approximate_bytes();
-        self.buckets.iter().flat_map(|bucket| &bucket.keys).map(size).sum::<usize>() as u64
+        self.entries().map(size).sum::<usize>() as u64
     }
     /// Whether `key` holds the same here as in `other`, or is in neither. What a stream's groups do
     /// not tell their replicas does not count.
@@ -123,6 +129,7 @@ impl Keyspace {
 
     /// Stores `value` under `key`; an older value's place in its slot is kept, its deadline is not.
     pub fn put(&mut self, key: &Bytes, value: Value, expires: Option<u64>) {
+        self.note_change(key);
         self.forget_deadline(key);
         if let Some(at) = expires {
             Arc::make_mut(&mut self.deadlines).insert((at, key.clone()));
@@ -146,10 +153,12 @@ impl Keyspace {
     /// The value under `key`, to be changed in place.
     pub fn value_mut(&mut self, key: &[u8]) -> Option<&mut Value> {
         self.get(key)?;
+        self.note_change(key);
         self.bucket_mut(Slot::of(key)).keys.get_mut(key).map(|entry| &mut entry.value)
     }
     /// Sets or clears the deadline of a key that is there.
     pub fn set_deadline(&mut self, key: &Bytes, expires: Option<u64>) {
+        self.note_change(key);
         self.forget_deadline(key);
         let Some(entry) = self.bucket_mut(Slot::of(key)).keys.get_mut(key) else { return };
         entry.expires = expires;
@@ -160,6 +169,7 @@ impl Keyspace {
     /// Takes `key` out.
     pub fn remove(&mut self, key: &[u8]) -> Option<KeyEntry> {
         self.get(key)?;
+        self.note_change(key);
         self.forget_deadline(key);
         let slot = Slot::of(key);
         let bucket = self.bucket_mut(slot);
@@ -181,6 +191,21 @@ impl Keyspace {
         *self = Keyspace::default();
     }
 
+    /// The keys that were added, changed or removed since the last call. None if any key may have: at the first
+    /// call, and after [`Keyspace::clear`] or [`Keyspace::stop_journal`].
+    pub fn take_journal(&mut self) -> Option<Vec<Bytes>> {
+        self.journal.replace(Vec::new())
+    }
+    /// Stops noting which keys change.
+    pub fn stop_journal(&mut self) {
+        self.journal = None;
+    }
+
+    fn note_change(&mut self, key: &[u8]) {
+        if let Some(journal) = &mut self.journal {
+            journal.push(Bytes::copy_from_slice(key));
+        }
+    }
     fn bucket(&self, slot: Slot) -> &Bucket {
         &self.buckets[slot.index() / SLOTS_PER_BUCKET]
     }

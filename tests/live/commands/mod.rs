@@ -3,6 +3,7 @@
 //! One node with all slots, keys of one slot, one connection. Answers in the order of a hash table are
 //! compared sorted. `SLOTLAB_COMMANDS=20000 SLOTLAB_SEED=1` plays more, and others.
 
+mod conversations;
 mod facts;
 mod real;
 mod value;

@@ -3,6 +3,7 @@
 //! [`table`] has one row a directive; a configuration file, the command line and CONFIG all go through
 //! [`Config::apply`], [`Config::set`] and [`Config::get`].
 
+mod acl;
 mod allowed;
 mod complaint;
 mod events;
@@ -10,7 +11,9 @@ mod limits;
 mod setting;
 mod shape;
 pub mod table;
+mod unsimulated;
 
+pub use acl::{AclError, AclUser};
 pub use allowed::Allowed;
 pub use complaint::Complaint;
 pub use events::Events;
@@ -166,7 +169,7 @@ pub struct Config {
     pub notify_keyspace_events: Events,
     /** The file all this was read from. */
     pub file: ConfigFile,
-    /** Directives that are known but change nothing here, by name, in order of appearance. */
+    /** The other known directives by name, and a `user` entry for each ACL user, in order of appearance. */
     pub others: Vec<(String, String)>,
 }
 
@@ -252,6 +255,10 @@ impl Config {
 
     /// One line of a configuration file (or `--name value` of the command line), at start.
     pub fn apply(&mut self, name: &str, args: &[&str]) -> Result<(), Complaint> {
+        if let (true, [user, rules @ ..]) = (name.eq_ignore_ascii_case(acl::USER), args) {
+            // `declare_user` tells why a rule is refused.
+            return self.declare_user(user, rules).map_err(|_| Complaint::Unknown);
+        }
         let unknown = match args {
             [] if name.contains('.') => Complaint::ModuleWithoutValue,
             _ => Complaint::Unknown,
@@ -320,7 +327,8 @@ impl Config {
         };
         let known = DIRECTIVES.iter().find(|row| !fits(row, &self.read(row)));
         let kept = |(name, value): &&(String, String)| {
-            DIRECTIVES.iter().all(|row| row.name != name || !fits(row, value))
+            let is_user = name == acl::USER && !value.contains(char::is_control);
+            !is_user && DIRECTIVES.iter().all(|row| row.name != name || !fits(row, value))
         };
         let kept = || self.others.iter().find(kept).map(|(name, _)| name.as_str());
         known.map(|row| row.name).or_else(kept)

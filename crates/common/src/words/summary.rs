@@ -22,6 +22,20 @@ pub fn find(file: &'static str, name: &str) -> Option<&'static str> {
     sentence(name).or_else(help).map(|(_, does)| does)
 }
 
+/// Whether 7.0.15 has a command of this name in lower case: `get`, `config` or `config|get`.
+pub(crate) fn is_command(name: &str) -> bool {
+    match name.strip_suffix("|help") {
+        Some(container) => has_subcommands(container),
+        None => !name.contains(' ') && !name.ends_with("help") && !of(name).is_empty(),
+    }
+}
+
+/// Whether a command is a container of subcommands.
+pub(crate) fn has_subcommands(name: &str) -> bool {
+    let mut names = ENGLISH.lines().filter_map(|line| line.split_once(": ")?.0.split_once(' '));
+    names.any(|(container, _)| container == name)
+}
+
 fn same(own: &str, wanted: &str) -> bool {
     let plain = |byte: u8| if byte == b'|' { b' ' } else { byte.to_ascii_lowercase() };
     own.len() == wanted.len() && own.bytes().eq(wanted.bytes().map(plain))

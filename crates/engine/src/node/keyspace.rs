@@ -53,6 +53,7 @@ impl Node {
                 self.clients.signal(&key);
                 self.propagate(now, &command, out);
             }
+            self.measure_changes(now);
         }
     }
 }

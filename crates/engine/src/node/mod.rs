@@ -14,6 +14,7 @@ mod between;
 mod clock;
 pub mod commands;
 pub mod keyspace;
+mod memory;
 pub mod route;
 mod shutdown;
 mod stance;
@@ -36,9 +37,10 @@ use crate::shapes::{Config, Fact, Message};
 use crate::words::{Rng, Seed, Time};
 use clients::Clients;
 use cluster::{Cluster, FoundConf};
-use commands::{AclLog, SlowLog};
+use commands::{AclLog, Scripts, SlowLog, Users};
 use io::{Effect, Input, Outbox, Port};
 use log::{Level, LogFilter};
+use memory::Memory;
 use migrate::Migrations;
 use persistence::{Disk, Persistence};
 use replication::Replication;
@@ -63,7 +65,11 @@ pub struct Node {
     persistence: Persistence,
     migrations: Migrations,
     slowlog: SlowLog,
+    users: Users,
     acl_log: AclLog,
+    scripts: Scripts,
+    /// Only with `maxmemory` or a policy.
+    memory: Option<Box<Memory>>,
     shutdown: Option<Shutdown>,
     /// How it writes its log as a master.
     log_filter: LogFilter,
@@ -107,6 +113,7 @@ impl Node {
         }
         let exits = exits(out);
         let mut node = Node {
+            users: Users::new(&config),
             config,
             rng,
             started: now,
@@ -119,12 +126,15 @@ impl Node {
             migrations: Migrations::default(),
             slowlog: SlowLog::default(),
             acl_log: AclLog::default(),
+            scripts: Scripts::default(),
+            memory: None,
             shutdown: None,
             log_filter,
             unread: VecDeque::new(),
             at_rest: false,
         };
         node.load(now, disk, out);
+        node.configure_memory(now);
         if exits {
             out.log.lines.truncate(last_word);
         }
@@ -292,6 +302,9 @@ impl Node {
                 self.in_clients(now, out, |clients, turn| {
                     clients.accepted(conn, [peer, local], others, turn)
                 });
+                if let Some(client) = self.clients.get_mut(conn) {
+                    client.authenticated = self.users.is_open();
+                }
             }
             Input::Bus { conn, message } => self.packet_came(now, conn, message, out),
             Input::Unsent { conn, messages, written } => {

@@ -51,6 +51,14 @@ fn remark_line(remark: &Remark) -> String {
 
 fn apply(config: &mut Config, name: &str, value: &str) -> Result<(), ScriptError> {
     let args: Vec<&str> = if value.is_empty() { vec![""] } else { value.split(' ').collect() };
+    match (name, &args[..]) {
+        ("user", [user, rules @ ..]) if !user.is_empty() => {
+            let declared = config.declare_user(user, rules);
+            return declared.map_err(|(_, error)| format!("{name} {value}: {error}"));
+        }
+        ("rename-command" | "loadmodule", _) => return Err(format!("{name} is not simulated")),
+        _ => {}
+    }
     config.apply(name, &args).map_err(|complaint| format!("{name} {value}: {complaint}"))
 }
 

@@ -16,6 +16,8 @@ use bytes::Bytes;
 /// expired or not.
 const TRIES: u32 = 100;
 
+const OTHER_DATABASES: &str = "ERR other databases are not simulated";
+
 /// The commands of this family.
 pub const fn rows<E: Executor>() -> &'static [CommandRow<E>] {
     const {
@@ -129,6 +131,9 @@ fn copy(db: &mut Db<'_>, argv: &Argv) -> Answer {
                     "ERR Copying to another database is not allowed in cluster mode",
                 ));
             }
+            if number != 0 {
+                return Err(Refused::text(OTHER_DATABASES));
+            }
         } else {
             return Err(Refused::Syntax);
         }
@@ -152,7 +157,7 @@ fn move_(db: &mut Db<'_>, _: &Argv) -> Answer {
     if db.in_cluster {
         Err(Refused::text("ERR MOVE is not allowed in cluster mode"))
     } else {
-        Err(Refused::text("ERR other databases are not simulated"))
+        Err(Refused::text(OTHER_DATABASES))
     }
 }
 

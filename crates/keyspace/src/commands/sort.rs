@@ -65,12 +65,12 @@ fn options(db: &Db<'_>, argv: &Argv) -> Result<Options, Refused> {
             "by" => {
                 let pattern = value()?;
                 options.unsorted |= !pattern.contains(&b'*');
-                refuse_in_cluster(db, "BY", pattern.contains(&b'*'))?;
+                check_pattern(db, "BY", pattern.contains(&b'*'))?;
                 options.by = Some(pattern.clone());
             }
             "get" => {
                 let pattern = value()?;
-                refuse_in_cluster(db, "GET", true)?;
+                check_pattern(db, "GET", true)?;
                 options.get.push(pattern.clone());
             }
             _ => return Err(Refused::Syntax),
@@ -80,9 +80,12 @@ fn options(db: &Db<'_>, argv: &Argv) -> Result<Options, Refused> {
 }
 
 /// Keys that a pattern makes may be anywhere.
-fn refuse_in_cluster(db: &Db<'_>, option: &str, names_keys: bool) -> Result<(), Refused> {
+fn check_pattern(db: &Db<'_>, option: &str, names_keys: bool) -> Result<(), Refused> {
     if db.in_cluster && names_keys {
         Err(Refused::text(format!("ERR {option} option of SORT denied in Cluster mode.")))
+    } else if names_keys && !db.may_read_all_keys {
+        let why = "denied due to insufficient ACL permissions.";
+        Err(Refused::text(format!("ERR {option} option of SORT {why}")))
     } else {
         Ok(())
     }

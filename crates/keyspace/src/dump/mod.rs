@@ -16,7 +16,7 @@ use super::{Hash, List, Score, Set, Text, Typed, Value, Zset, number};
 use bytes::Bytes;
 use rdb::Reader;
 pub use rdb::{put, put_len};
-pub use size::memory_usage;
+pub use size::{estimate_memory, memory_usage};
 
 /// The RDB version of 7.0.
 const VERSION: u16 = 10;

@@ -13,7 +13,7 @@ use super::{PACKED, intset, list_nodes, listpack};
 use crate::memory::size_class;
 use crate::stream::{PendingEntry, tree_nodes};
 use crate::value::{Hash, List, Set, Text, Value};
-use crate::{Stream, Zset, number};
+use crate::{KeyEntry, Stream, Zset, number};
 use bytes::Bytes;
 
 /// `robj`.
@@ -37,6 +37,32 @@ const SORTED_SET: u64 = 16 + 32;
 pub fn memory_usage(key: &[u8], value: &Value, samples: usize, in_cluster: bool) -> u64 {
     let links = if in_cluster { SLOT_LINKS } else { 0 };
     sds(key.len()) + ENTRY + links + of_value(value, samples)
+}
+
+/// What a key adds to `used_memory`: about its [`memory_usage`], its share of the hash tables, and its deadline.
+/// It is computed after every write, so the time does not grow with the value.
+pub fn estimate_memory(key: &[u8], entry: &KeyEntry, in_cluster: bool) -> u64 {
+    const SAMPLES: usize = 16;
+    /// A table has one to two pointers an entry.
+    const TABLE_SHARE: u64 = 12;
+    const LIST: u64 = 96;
+    const STREAM: u64 = 600;
+    const PENDING: u64 = 64;
+    let value = match &entry.value {
+        Value::List(list) => {
+            let spread = list.iter().step_by(list.len() / SAMPLES + 1);
+            LIST + sampled(spread.map(|element| element.len() as u64 + 2), list.len(), SAMPLES)
+        }
+        Value::Stream(stream) => {
+            let nodes = stream.nodes().values().map(|node| size_class(node.size() as u64));
+            let pending = stream.groups().values().map(|group| group.pending().len() as u64);
+            STREAM + sampled(nodes, stream.nodes().len(), SAMPLES) + PENDING * pending.sum::<u64>()
+        }
+        other => of_value(other, SAMPLES),
+    };
+    let links = if in_cluster { SLOT_LINKS } else { 0 };
+    let deadline = entry.expires.map_or(0, |_| size_class(ENTRY) + TABLE_SHARE);
+    sds(key.len()) + size_class(ENTRY + links) + TABLE_SHARE + deadline + value
 }
 
 fn of_value(value: &Value, samples: usize) -> u64 {

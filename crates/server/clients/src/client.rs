@@ -6,6 +6,7 @@ use super::Tracking;
 use super::blocked::Blocked;
 use super::output::ClientOutput;
 use super::transaction::{OwedArray, Transaction};
+use crate::shapes::config::AclUser;
 use crate::words::request::Requests;
 use crate::words::resp::Protocol;
 use crate::words::{Argv, Time};
@@ -32,8 +33,14 @@ pub struct Client {
     pub name: Bytes,
     /// HELLO.
     pub protocol: Protocol,
-    /// Whether it gave the password, if one is wanted.
+    /// Whether it logged in, or connected while the default user needed no password.
     pub authenticated: bool,
+    /// Its ACL user.
+    pub user: Bytes,
+    /// Whether it is a program outside of the simulation, which sends bytes.
+    pub is_external: bool,
+    /// REPLCONF rdb-only: SYNC owes it a snapshot and no stream.
+    pub rdb_only: bool,
     /// ASKING: for the next command.
     pub asking: bool,
     /// READONLY: until READWRITE.
@@ -55,7 +62,7 @@ pub struct Client {
     /// CLIENT TRACKING.
     pub tracking: Option<Tracking>,
     pub(super) output: ClientOutput,
-    /// CLIENT NO-EVICT, which is only shown: no memory is measured.
+    /// CLIENT NO-EVICT, which is only shown: clients are never evicted.
     pub never_evicted: bool,
     /// What it waits for, if it does.
     pub blocked: Option<Blocked>,
@@ -111,6 +118,9 @@ impl Client {
             name: Bytes::new(),
             protocol: Protocol::Resp2,
             authenticated: false,
+            user: Bytes::from(AclUser::DEFAULT),
+            is_external: false,
+            rdb_only: false,
             asking: false,
             readonly: false,
             silence: ReplyMode::default(),

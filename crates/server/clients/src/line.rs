@@ -69,7 +69,7 @@ impl Clients {
         let seconds = |since: Time| now.unix_s().saturating_sub(since.unix_s());
         format!(
             "id={} addr={} laddr={} fd={} name={} age={} idle={} flags={} db=0 sub={channels} \
-         psub={patterns} ssub={shard_channels} multi={queued} {} events={} cmd={} user=default \
+         psub={patterns} ssub={shard_channels} multi={queued} {} events={} cmd={} user={} \
          redir={} resp={}",
             client.id,
             client.peer,
@@ -82,6 +82,7 @@ impl Clients {
             memory(occasion, conn, client),
             if client.output.waits() { "rw" } else { "r" },
             client.last_command,
+            text(&client.user),
             client.tracking.as_ref().map_or(-1, |tracking| tracking.redirect() as i64),
             if client.protocol == Protocol::Resp3 { 3 } else { 2 },
         )

@@ -26,6 +26,7 @@ pub struct Stats {
     pub connections_rejected: u64,
     pub commands_processed: u64,
     pub expired_keys: u64,
+    pub evicted_keys: u64,
     pub keyspace_hits: u64,
     pub keyspace_misses: u64,
     pub error_replies: u64,

@@ -200,7 +200,9 @@ impl Replication {
             HandshakeStep::Ping => vec![Argv::from("PING")],
             HandshakeStep::Auth => {
                 let password = turn.config.masterauth.clone().unwrap_or_default();
-                vec![Argv::new([Bytes::from("AUTH"), Bytes::from(password)])]
+                let user = turn.config.get("masteruser").filter(|user| !user.is_empty());
+                let words = ["AUTH".to_owned()].into_iter().chain(user).chain([password]);
+                vec![Argv::new(words.map(Bytes::from))]
             }
             // All go out before the first is answered.
             HandshakeStep::ListeningPort

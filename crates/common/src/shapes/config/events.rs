@@ -13,8 +13,8 @@ const LETTERS: &str = "g$lshzxetdnKEm";
 /// What `A` stands for; neither new keys nor missed ones are in it.
 const ALL: &str = "g$lshzxetd";
 
-/// Which events are in which class. Nothing is evicted here, and there are no modules.
-const CLASSES: [(char, &[&str]); 10] = [
+/// Which events are in which class. There are no modules.
+const CLASSES: [(char, &[&str]); 11] = [
     ('g', &["del", "expire", "persist", "rename_from", "rename_to", "copy_to", "restore"]),
     ('$', &["set", "setrange", "append", "incrby", "incrbyfloat", "setbit", "pfadd"]),
     ('l', &["lpush", "rpush", "lpop", "rpop", "linsert", "lset", "lrem", "ltrim", "sortstore"]),
@@ -40,6 +40,7 @@ const CLASSES: [(char, &[&str]); 10] = [
         ],
     ),
     ('x', &["expired"]),
+    ('e', &["evicted"]),
     (
         't',
         &[

@@ -27,7 +27,7 @@ impl Node {
         let is_replica = self.cluster.is_replica();
         let restored = self
             .in_persistence(now, out, |persistence, turn| persistence.load(disk, is_replica, turn));
-        self.keyspace = restored.keyspace;
+        self.replace_keyspace(now, restored.keyspace);
         if let Some(history) = restored.history {
             self.replication.restore(history, is_replica);
         }

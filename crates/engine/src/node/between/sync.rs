@@ -101,7 +101,7 @@ impl Node {
         } else {
             self.persistence.received(&snapshot);
         }
-        self.keyspace = snapshot.keyspace.clone();
+        self.replace_keyspace(now, snapshot.keyspace.clone());
         self.clients.touch_all();
         self.in_replication(now, out, |replication, turn| {
             replication.attach(&snapshot, history, turn)

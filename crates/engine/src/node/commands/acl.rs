@@ -1,19 +1,23 @@
-//! ACL, where the only user is the default one, who may do everything.
+//! The ACL command: making, showing and deleting users.
 //!
-//! In Redis: `aclCommand` (acl.c). Absent: SETUSER, and with it other users.
+//! Users belong to one node; neither replication nor the bus carries them. In Redis: `aclCommand` (acl.c).
+//! Absent: selectors, and writing the ACL file.
 
-use super::absent::absent;
+use super::absent::not_simulated;
 use super::acl_log::too_many;
 use super::facts::Facts;
 use super::index::look_up;
 use super::table::node;
+use super::users::{Denial, Users};
 use super::{Call, Command, acl_log};
 use crate::data::arguments::{int, lower, text};
 use crate::data::row::{CommandFlags, help};
 use crate::data::{Answer, KeyPlaces, Refused};
 use crate::node::Node;
+use crate::node::clients::ChannelKind;
+use crate::node::io::ConnId;
+use crate::shapes::config::{AclError, AclUser};
 use crate::words::Reply;
-use sha2::{Digest, Sha256};
 
 const USER: CommandFlags = CommandFlags::NOSCRIPT.or(CommandFlags::LOADING).or(CommandFlags::STALE);
 const ADMIN: CommandFlags = USER.or(CommandFlags::ADMIN);
@@ -24,60 +28,43 @@ const NO_FILE: &str = "ERR This Redis instance is not configured to use an ACL f
 
 pub(super) const SUBCOMMANDS: &[Command] = &[
     node("acl|cat", -2, USER, KeyPlaces::None, |_, call| cat(call).into()),
-    node("acl|deluser", -3, ADMIN, KeyPlaces::None, |_, call| deluser(call).into()),
-    node("acl|dryrun", -4, ADMIN, KeyPlaces::None, |_, call| dryrun(call).into()),
+    node("acl|deluser", -3, ADMIN, KeyPlaces::None, |node, call| deluser(node, call).into()),
+    node("acl|dryrun", -4, ADMIN, KeyPlaces::None, |node, call| dryrun(node, call).into()),
     node("acl|genpass", -2, USER, KeyPlaces::None, |node, call| genpass(node, call).into()),
     node("acl|getuser", 3, ADMIN, KeyPlaces::None, |node, call| {
-        if call.argv[2][..] == *b"default" { getuser(node).into() } else { Reply::Nil.into() }
+        node.users.get(&call.argv[2]).map_or(Reply::Nil, |user| getuser(node, user)).into()
     }),
     help("acl|help"),
     node("acl|list", 2, ADMIN, KeyPlaces::None, |node, _| {
-        let line = format!("user default on {} ~* &* +@all", password(node));
-        Reply::Array(vec![Reply::bulk(line)]).into()
+        let line = |user: &AclUser| {
+            Reply::bulk(format!("user {} {}", text(&user.name), node.users.rules(user).join(" ")))
+        };
+        Reply::Array(node.users.sorted().into_iter().map(line).collect()).into()
     }),
-    node("acl|load", 2, ADMIN, KeyPlaces::None, |_, _| Refused::text(NO_FILE).into()),
+    node("acl|load", 2, ADMIN, KeyPlaces::None, |node, call| load(node, call).into()),
     node("acl|log", -2, ADMIN, KeyPlaces::None, |node, call| acl_log::log(node, call).into()),
-    node("acl|save", 2, ADMIN, KeyPlaces::None, |_, _| Refused::text(NO_FILE).into()),
-    absent("acl|setuser", -3, ADMIN, KeyPlaces::None),
-    node("acl|users", 2, ADMIN, KeyPlaces::None, |_, _| {
-        Reply::Array(vec![Reply::bulk("default")]).into()
+    node("acl|save", 2, ADMIN, KeyPlaces::None, |node, call| {
+        if has_file(node) { not_simulated(node, call) } else { Refused::text(NO_FILE).into() }
     }),
-    node("acl|whoami", 2, USER, KeyPlaces::None, |_, _| Reply::bulk("default").into()),
-];
-
-/// Categories of commands, in the server's order.
-const CATEGORIES: [&str; 21] = [
-    "keyspace",
-    "read",
-    "write",
-    "set",
-    "sortedset",
-    "list",
-    "hash",
-    "string",
-    "bitmap",
-    "hyperloglog",
-    "geo",
-    "stream",
-    "pubsub",
-    "admin",
-    "fast",
-    "slow",
-    "blocking",
-    "dangerous",
-    "connection",
-    "transaction",
-    "scripting",
+    node("acl|setuser", -3, ADMIN, KeyPlaces::None, |node, call| setuser(node, call).into()),
+    node("acl|users", 2, ADMIN, KeyPlaces::None, |node, _| {
+        let names = node.users.sorted().into_iter().map(|user| Reply::Bulk(user.name.clone()));
+        Reply::Array(names.collect()).into()
+    }),
+    node("acl|whoami", 2, USER, KeyPlaces::None, |node, call| {
+        let client = node.clients.get(call.conn);
+        client.map_or(Reply::Nil, |client| Reply::Bulk(client.user.clone())).into()
+    }),
 ];
 
 fn cat(call: &Call<'_>) -> Answer {
     let name = match &call.argv[2..] {
-        [] => return Ok(Reply::Array(CATEGORIES.map(Reply::bulk).to_vec())),
+        [] => return Ok(Reply::Array(AclUser::CATEGORIES.map(Reply::bulk).to_vec())),
         [name] => name,
         _ => return Err(too_many(call)),
     };
     let category = lower(name);
-    if !CATEGORIES.contains(&category.as_str()) {
+    if !AclUser::CATEGORIES.contains(&category.as_str()) {
         return Err(Refused::text(format!("ERR Unknown category '{}'", text(name))));
     }
     let facts = Facts::read();
@@ -85,25 +72,85 @@ fn cat(call: &Call<'_>) -> Answer {
     Ok(Reply::Array(rows.map(|row| Reply::bulk(row.name)).collect()))
 }
 
-fn deluser(call: &Call<'_>) -> Answer {
-    if call.argv[2..].iter().any(|name| name[..] == *b"default") {
-        Err(Refused::text("ERR The 'default' user cannot be removed"))
-    } else {
-        Ok(Reply::Int(0))
+/// All rules are applied, or none.
+fn setuser(node: &mut Node, call: &mut Call<'_>) -> Answer {
+    let name = &call.argv[2];
+    let new = || AclUser::new(name, &node.config);
+    let mut user = (node.users.get(name).cloned().map_or_else(new, Ok))
+        .map_err(|_| Refused::text("ERR Usernames can't contain spaces or null characters"))?;
+    for rule in &call.argv[3..] {
+        user.apply(rule, &node.config).map_err(|error| match error {
+            AclError::Selector => Refused::text(format!("ERR {error}")),
+            _ => Refused::text(format!(
+                "ERR Error in ACL SETUSER modifier '{}': {error}",
+                text(rule)
+            )),
+        })?;
+    }
+    let mut subscribers = Vec::new();
+    for kind in [ChannelKind::Channel, ChannelKind::Pattern, ChannelKind::Shard] {
+        for (channel, listeners) in node.clients.subscriptions.of(kind) {
+            if !user.may_use_channel(channel, kind == ChannelKind::Pattern) {
+                subscribers.extend_from_slice(listeners);
+            }
+        }
+    }
+    let name = user.name.clone();
+    node.users.put(user);
+    close_clients(node, call, &|conn, user| user == name && subscribers.contains(&conn));
+    Ok(Reply::OK)
+}
+
+fn deluser(node: &mut Node, call: &mut Call<'_>) -> Answer {
+    let names = call.argv[2..].to_vec();
+    if names.iter().any(|name| name == AclUser::DEFAULT) {
+        return Err(Refused::text("ERR The 'default' user cannot be removed"));
+    }
+    let removed = names.iter().filter(|name| node.users.remove(name)).count();
+    close_clients(node, call, &|_, user| names.iter().any(|name| name == user));
+    Ok(Reply::Int(removed as i64))
+}
+
+pub(super) fn has_file(node: &Node) -> bool {
+    node.config.get("aclfile").is_some_and(|file| !file.is_empty())
+}
+
+/// Goes back to the file as it was at start. All users are made anew, so only the default one keeps its clients.
+fn load(node: &mut Node, call: &mut Call<'_>) -> Answer {
+    if !has_file(node) {
+        return Err(Refused::text(NO_FILE));
+    }
+    node.users = Users::new(&node.config);
+    close_clients(node, call, &|_, user| user != AclUser::DEFAULT.as_bytes());
+    Ok(Reply::OK)
+}
+
+/// Closes the connections that `selects` picks by their user's name. The caller still gets its reply.
+fn close_clients(node: &mut Node, call: &mut Call<'_>, selects: &dyn Fn(ConnId, &[u8]) -> bool) {
+    let selected = node.clients.iter().filter(|(conn, client)| selects(*conn, &client.user));
+    for conn in selected.map(|(conn, _)| conn).collect::<Vec<_>>() {
+        match node.clients.get_mut(conn) {
+            Some(client) if conn == call.conn => client.close_after_reply = true,
+            _ => node.disconnect(call.now, conn, call.out),
+        }
     }
 }
 
-/// Whether a user may run a command: the only one may.
-fn dryrun(call: &Call<'_>) -> Answer {
-    let (user, words) = (&call.argv[2], &call.argv[3..]);
-    if user[..] != *b"default" {
-        return Err(Refused::text(format!("ERR User '{}' not found", text(user))));
+fn dryrun(node: &Node, call: &Call<'_>) -> Answer {
+    let (name, words) = (&call.argv[2], &call.argv[3..]);
+    let Some(user) = node.users.get(name) else {
+        return Err(Refused::text(format!("ERR User '{}' not found", text(name))));
+    };
+    let Ok(command) = look_up(words) else {
+        return Err(Refused::text(format!("ERR Command '{}' not found", text(&words[0]))));
+    };
+    if !command.takes(words.len()) {
+        return Err(Refused::WrongArity(command.name.into()));
     }
-    match look_up(words) {
-        Ok(command) if command.takes(words.len()) => Ok(Reply::OK),
-        Ok(command) => Err(Refused::WrongArity(command.name.into())),
-        Err(_) => Err(Refused::text(format!("ERR Command '{}' not found", text(&words[0])))),
-    }
+    let Err(denial) = node.users.check(user, command, words) else { return Ok(Reply::OK) };
+    let verb = if denial == Denial::Command { "run" } else { "access" };
+    let (kind, name) = denial.subject(command, words);
+    Ok(Reply::bulk(format!("This user has no permissions to {verb} the '{}' {kind}", text(&name))))
 }
 
 fn genpass(node: &mut Node, call: &Call<'_>) -> Answer {
@@ -123,26 +170,16 @@ fn genpass(node: &mut Node, call: &Call<'_>) -> Answer {
     Ok(Reply::bulk((0..(bits + 3) / 4).map(digit).collect::<String>()))
 }
 
-/// `nopass`, or the password's digest.
-fn password(node: &Node) -> String {
-    node.config.requirepass.as_ref().map_or("nopass".to_owned(), |password| {
-        let digest = Sha256::digest(password.as_bytes());
-        std::iter::once("#".to_owned()).chain(digest.iter().map(|b| format!("{b:02x}"))).collect()
-    })
-}
-
-fn getuser(node: &Node) -> Reply {
+fn getuser(node: &Node, user: &AclUser) -> Reply {
     let row = |name: &'static str, value| (Reply::bulk(name), value);
-    let password = password(node);
-    let digest = password.strip_prefix('#').map(|digest| Reply::bulk(digest.to_owned()));
-    let no_password = digest.is_none().then_some("nopass");
-    let flags = std::iter::once("on").chain(no_password).map(Reply::bulk);
+    let mut channels = user.channel_rules();
+    channels.retain(|rule| rule.starts_with('&'));
     Reply::Map(vec![
-        row("flags", Reply::Set(flags.collect())),
-        row("passwords", Reply::Array(digest.into_iter().collect())),
-        row("commands", Reply::bulk("+@all")),
-        row("keys", Reply::bulk("~*")),
-        row("channels", Reply::bulk("&*")),
+        row("flags", Reply::Set(user.flags().map(Reply::bulk).collect())),
+        row("passwords", Reply::Array(user.passwords.iter().cloned().map(Reply::bulk).collect())),
+        row("commands", Reply::bulk(node.users.command_rules(user).join(" "))),
+        row("keys", Reply::bulk(user.key_rules().join(" "))),
+        row("channels", Reply::bulk(channels.join(" "))),
         row("selectors", Reply::Array(Vec::new())),
     ])
 }

@@ -1,20 +1,20 @@
-//! ACL LOG: who was refused. With one user that may do everything, only a wrong password is.
+//! ACL LOG: failed logins, and commands that were denied.
 //!
 //! Refusals of a minute that look alike are one entry, the newest first. In Redis: `addACLLogEntry`,
 //! `ACLLogMatchEntry` (acl.c).
 
-use super::Call;
-use super::client_list::describe;
+use super::users::Denial;
+use super::{Call, Command};
 use crate::data::arguments::{int, is, text};
 use crate::data::number::show_float;
 use crate::data::{Answer, Refused};
 use crate::node::Node;
-use crate::words::{Millis, Reply, Time};
+use crate::node::clients::Occasion;
+use crate::node::io::ConnId;
+use crate::words::{Argv, Millis, Reply, Time};
 use bytes::Bytes;
 use std::collections::VecDeque;
 
-/// `acllog-max-len`.
-const LONGEST: usize = 128;
 /// How far back an entry like a new one is looked for.
 const COMPARED: usize = 10;
 const ALIKE_FOR: Millis = Millis(60_000);
@@ -27,8 +27,9 @@ pub(in crate::node) struct AclLog(VecDeque<Entry>);
 #[derive(Clone, Debug)]
 struct Entry {
     count: i64,
-    in_transaction: bool,
-    /// The command, as it was written.
+    reason: &'static str,
+    context: &'static str,
+    /// The command, key or channel.
     object: Bytes,
     user: Bytes,
     at: Time,
@@ -37,9 +38,10 @@ struct Entry {
 }
 
 impl AclLog {
-    fn add(&mut self, new: Entry) {
+    fn add(&mut self, new: Entry, max_len: usize) {
         let is_like_it = |old: &Entry| {
-            old.in_transaction == new.in_transaction
+            old.reason == new.reason
+                && old.context == new.context
                 && old.object == new.object
                 && old.user == new.user
                 && new.at <= old.at + ALIKE_FOR
@@ -47,22 +49,63 @@ impl AclLog {
         let old = self.0.iter().take(COMPARED).position(is_like_it);
         let count = old.and_then(|place| self.0.remove(place)).map_or(0, |old| old.count) + 1;
         self.0.push_front(Entry { count, ..new });
-        self.0.truncate(LONGEST);
+        self.0.truncate(max_len);
     }
 }
 
+/// Where a command comes from.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub(super) enum Context {
+    Client,
+    Exec,
+    Script,
+}
+
+/// Checks a command against its client's user, and logs a denial.
+#[inline]
+pub(super) fn check_and_log(
+    node: &mut Node,
+    now: Time,
+    conn: ConnId,
+    (command, argv): (&Command, &Argv),
+    context: Context,
+) -> Result<(), Denial> {
+    if !node.users.are_restricted() {
+        return Ok(());
+    }
+    let user = node.clients.get(conn).and_then(|client| node.users.get(&client.user));
+    let Some(user) = user else { return Ok(()) };
+    let Err(denial) = node.users.check(user, command, argv) else { return Ok(()) };
+    let user = user.name.clone();
+    note(node, now, (conn, argv), context, denial.subject(command, argv), user);
+    Err(denial)
+}
+
 /// Notes that somebody gave a wrong password.
-pub(super) fn note_denied(node: &mut Node, call: &Call<'_>, user: &[u8]) {
-    let Some(client) = node.clients.get(call.conn) else { return };
-    let entry = Entry {
-        count: 1,
-        in_transaction: client.transaction.is_some(),
-        object: call.argv[0].clone(),
-        user: Bytes::copy_from_slice(user),
-        at: call.now,
-        client: describe(node, call, call.conn, client),
+pub(super) fn note_failed_login(node: &mut Node, call: &Call<'_>, user: &[u8]) {
+    let (subject, user) = (("auth", call.argv[0].clone()), Bytes::copy_from_slice(user));
+    note(node, call.now, (call.conn, &call.argv), Context::Client, subject, user);
+}
+
+fn note(
+    node: &mut Node,
+    now: Time,
+    (conn, argv): (ConnId, &Argv),
+    context: Context,
+    (reason, object): (&'static str, Bytes),
+    user: Bytes,
+) {
+    let Some(client) = node.clients.get(conn) else { return };
+    let context = match context {
+        Context::Client if client.transaction.is_none() => "toplevel",
+        Context::Client | Context::Exec => "multi",
+        Context::Script => "lua",
     };
-    node.acl_log.add(entry);
+    let occasion = Occasion { now, request: Some((conn, argv)), replicas: &node.replication };
+    let client = node.clients.describe(occasion, conn, client);
+    let max_len = node.config.get("acllog-max-len").and_then(|len| len.parse().ok());
+    let entry = Entry { count: 1, reason, context, object, user, at: now, client };
+    node.acl_log.add(entry, max_len.unwrap_or(usize::MAX));
 }
 
 pub(super) fn log(node: &mut Node, call: &Call<'_>) -> Answer {
@@ -81,12 +124,11 @@ pub(super) fn log(node: &mut Node, call: &Call<'_>) -> Answer {
 
 fn show(entry: &Entry, now: Time) -> Reply {
     let row = |name: &'static str, value| (Reply::bulk(name), value);
-    let context = if entry.in_transaction { "multi" } else { "toplevel" };
     let age = now.unix_ms().saturating_sub(entry.at.unix_ms()) as f64 / 1000.0;
     Reply::Map(vec![
         row("count", Reply::Int(entry.count)),
-        row("reason", Reply::bulk("auth")),
-        row("context", Reply::bulk(context)),
+        row("reason", Reply::bulk(entry.reason)),
+        row("context", Reply::bulk(entry.context)),
         row("object", Reply::Bulk(entry.object.clone())),
         row("username", Reply::Bulk(entry.user.clone())),
         row("age-seconds", Reply::Double(Bytes::from(show_float(age)))),

@@ -14,6 +14,7 @@ use crate::data::{Answer, Db};
 use crate::node::Node;
 use crate::node::clients::{Client, Clients, Ending};
 use crate::node::io::{ConnId, Outbox};
+use crate::shapes::config::AclUser;
 use crate::words::{Argv, Reply, Time};
 use bytes::Bytes;
 
@@ -121,14 +122,24 @@ impl Node {
     fn with_db(&mut self, call: &Call<'_>, act: fn(&mut Db<'_>, &Argv) -> Answer) -> Outcome {
         let expired = self.expired_keys_are(call.now);
         let in_cluster = self.config.cluster_enabled;
+        let user = || self.users.get(&self.clients.get(call.conn)?.user);
+        let may_read_all_keys =
+            !self.users.are_restricted() || user().is_none_or(AclUser::may_read_all_keys);
         let mut db = Db::new(&mut self.keyspace, call.now, &mut self.rng, expired, in_cluster);
         db.counts_lookups = call.command.reads_values();
         db.published = self.config.notify_keyspace_events;
         db.longest = self.config.max_bulk_len.min(LONGEST_STRING);
         db.in_script = call.shown == Shown::ByScript;
-        let answer = act(&mut db, &call.argv);
+        db.may_read_all_keys = may_read_all_keys;
+        let mut answer = act(&mut db, &call.argv);
         let wait = db.wait.take().filter(|_| call.may_block);
         let effects = db.finish(&call.argv);
+        self.track_command(
+            call.now,
+            (call.command.name, call.command.keys),
+            &call.argv,
+            &mut answer,
+        );
         // To a real server a script is a client of its own.
         let by = Some(call.conn).filter(|_| call.shown != Shown::ByScript);
         self.note_effects(effects, by);
@@ -175,11 +186,13 @@ impl Node {
     pub(in crate::node) fn apply_from_master(&mut self, now: Time, argv: &Argv, out: &mut Outbox) {
         let Ok(command) = look_up(argv) else { return };
         let Handler::Data(handler) = command.handler else { return };
+        self.enforce_maxmemory(now, out);
         let mut db = Db::new(&mut self.keyspace, now, &mut self.rng, Expired::IsThere, true);
         db.counts_lookups = command.reads_values();
         db.published = self.config.notify_keyspace_events;
-        let _answer = handler(&mut db, argv);
+        let mut answer = handler(&mut db, argv);
         let effects = db.finish(argv);
+        self.track_command(now, (command.name, command.keys), argv, &mut answer);
         self.note_effects(effects, None);
         self.in_clients(now, out, Clients::publish_events);
         self.clients.effects.clear();

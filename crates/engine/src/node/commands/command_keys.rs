@@ -52,6 +52,15 @@ fn found(words: &[Bytes]) -> Result<Vec<Key>, Refused> {
     Ok(keys)
 }
 
+/// The keys of a command that has the right number of words, for ACL.
+pub(super) fn keys_and_uses(facts: &Facts, command: &Command, words: &[Bytes]) -> Vec<Key> {
+    if !command.may_have_keys() {
+        return Vec::new();
+    }
+    let specs: Vec<KeySpec> = facts.of(command).key_specs().collect();
+    by_specs(&specs, words).unwrap_or_else(|| by_command(command, words))
+}
+
 /// None if they do not tell.
 fn by_specs(specs: &[KeySpec], words: &[Bytes]) -> Option<Vec<Key>> {
     if specs.iter().any(KeySpec::has_variable_flags) {

@@ -2,12 +2,14 @@
 //!
 //! SET is all or nothing. In Redis: `configGetCommand`, `configSetCommand` (config.c).
 
+use super::acl::has_file;
 use super::table::node;
 use super::{Call, Command, Outcome};
-use crate::data::arguments::text;
+use crate::data::arguments::{is, text};
 use crate::data::row::{CommandFlags, help};
 use crate::data::{KeyPlaces, Refused, matches};
 use crate::node::Node;
+use crate::node::log::Level;
 use crate::shapes::config::{ConfigDirective, ConfigFile, DIRECTIVES, directive};
 use crate::words::Reply;
 use bytes::Bytes;
@@ -55,6 +57,14 @@ fn set(node: &mut Node, call: &mut Call<'_>) -> Outcome {
         Ok(config) => {
             let restarts_aof = config.appendonly && !node.config.appendonly;
             node.config = config;
+            let is_set = |name| words.iter().step_by(2).any(|word| is(word, name));
+            if is_set("requirepass") {
+                node.users.require_password(node.config.requirepass.as_deref());
+            }
+            node.configure_memory(call.now);
+            if is_set("maxmemory") {
+                apply_maxmemory(node, call);
+            }
             node.cluster.configure(&node.config);
             node.renew_log_filter(call.out);
             if restarts_aof {
@@ -68,11 +78,44 @@ fn set(node: &mut Node, call: &mut Call<'_>) -> Outcome {
     }
 }
 
+fn apply_maxmemory(node: &mut Node, call: &mut Call<'_>) {
+    let limit = node.config.get("maxmemory").and_then(|bytes| bytes.parse().ok()).unwrap_or(0);
+    let report = node.memory_report();
+    let used = report.empty + report.dataset;
+    if (1..used).contains(&limit) {
+        let warning = format!(
+            "WARNING: the new maxmemory value set via CONFIG SET ({limit}) is smaller than the \
+             current memory usage ({used}). This will result in key eviction and/or the inability \
+             to accept new write commands depending on the maxmemory-policy."
+        );
+        call.out.log.write(Level::Warning, warning);
+    }
+    // Nothing is evicted in the middle of a transaction.
+    if call.may_block {
+        node.enforce_maxmemory(call.now, call.out);
+    }
+}
+
+/// Users go into the configuration unless they have a file of their own.
+fn write_users(node: &mut Node) {
+    let is_declared = node.config.others.iter().any(|(name, _)| name == "user");
+    if has_file(node) || !(node.users.edited || is_declared) {
+        return;
+    }
+    node.config.clear_users();
+    for user in node.users.sorted() {
+        let rules = node.users.rules(user);
+        let rules: Vec<&str> = rules.iter().map(String::as_str).collect();
+        let _valid_as_described = node.config.declare_user(&text(&user.name), &rules);
+    }
+}
+
 fn rewrite(node: &mut Node, _call: &mut Call<'_>) -> Outcome {
     match node.config.file {
         ConfigFile::None => Refused::text("ERR The server is running without a config file").into(),
         ConfigFile::NotOurs => Refused::text("ERR Rewriting config file: Permission denied").into(),
         ConfigFile::Ours => {
+            write_users(node);
             node.persistence.rewrite_config(&node.config);
             Reply::OK.into()
         }
@@ -97,6 +140,10 @@ fn changed(node: &Node, words: &[Bytes]) -> Result<crate::shapes::Config, Refuse
     let mut config = node.config.clone();
     for (directive, name, value) in asked {
         config.set(directive, &value).map_err(|why| failed(&name, &why.to_string()))?;
+        let is_new = config.read(directive) != node.config.read(directive);
+        if is_new && config.unsimulated().any(|absent| absent == directive.name) {
+            return Err(Refused::text(format!("ERR CONFIG SET {name} {value} is not simulated")));
+        }
     }
     Ok(config)
 }

@@ -2,7 +2,7 @@
 //!
 //! In Redis: networking.c, `askingCommand` (cluster.c). Spec: redirections 4.
 
-use super::acl_log::note_denied;
+use super::acl_log::note_failed_login;
 use super::table::node;
 use super::{Call, Command, Outcome, client_list, tracking};
 use crate::data::arguments::{int, is, lower, text};
@@ -11,6 +11,7 @@ use crate::data::{Answer, KeyPlaces, Refused};
 use crate::node::clients::{Client, PauseKind, PausePurpose};
 use crate::node::io::ConnId;
 use crate::node::{Node, VERSION};
+use crate::shapes::config::AclUser;
 use crate::words::resp::Protocol;
 use crate::words::{Millis, Reply};
 use bytes::Bytes;
@@ -124,20 +125,20 @@ fn ping(node: &mut Node, call: &mut Call<'_>) -> Outcome {
     said.map_or(Reply::Simple("PONG".into()), Reply::Bulk).into()
 }
 
-/// Checks a password. In Redis: `ACLAuthenticateUser`, for the default user.
+/// Checks a password. In Redis: `ACLAuthenticateUser`.
 fn authenticate(
     node: &mut Node,
     call: &Call<'_>,
     user: &[u8],
     password: &[u8],
 ) -> Result<(), Refused> {
-    let wanted = node.config.requirepass.as_ref();
-    if user != b"default" || wanted.is_some_and(|wanted| wanted.as_bytes() != password) {
-        note_denied(node, call, user);
+    if !node.users.get(user).is_some_and(|user| user.accepts(password)) {
+        note_failed_login(node, call, user);
         return Err(Refused::text("WRONGPASS invalid username-password pair or user is disabled."));
     }
     if let Some(client) = node.clients.get_mut(call.conn) {
         client.authenticated = true;
+        client.user = Bytes::copy_from_slice(user);
     }
     Ok(())
 }
@@ -145,7 +146,7 @@ fn authenticate(
 fn auth(node: &mut Node, call: &mut Call<'_>) -> Outcome {
     let argv = call.argv.clone();
     let (user, password): (&[u8], &Bytes) = match &argv[1..] {
-        [_] if node.config.requirepass.is_none() => {
+        [_] if node.users.default_user().nopass => {
             return Refused::text(
                 "ERR AUTH <password> called without any password configured for the default user. \
                  Are you sure your configuration is correct?",
@@ -201,14 +202,13 @@ fn answer_hello(node: &mut Node, call: &mut Call<'_>) -> Answer {
             return Err(syntax());
         }
     }
-    let needs_password = node.config.requirepass.is_some();
     let is_replica = node.replication.master().is_some();
     let in_cluster = node.config.cluster_enabled;
     let Some(client) = node.clients.get_mut(call.conn) else { return Ok(Reply::Nil) };
-    if needs_password && !client.authenticated {
+    if !client.authenticated {
         return Err(Refused::text(
             "NOAUTH HELLO must be called with the client already authenticated, otherwise the HELLO \
-             <proto> AUTH <user> <pass> option can be used to authenticate the client and select \
+             AUTH <user> <pass> option can be used to authenticate the client and select \
              the RESP protocol version at the same time",
         ));
     }
@@ -237,7 +237,8 @@ fn reset(node: &mut Node, call: &mut Call<'_>) -> Outcome {
         client.silence.off = false;
         client.silence.skip_next = false;
         client.protocol = Protocol::Resp2;
-        client.authenticated = false;
+        client.authenticated = node.users.is_open();
+        client.user = Bytes::from(AclUser::DEFAULT);
         client.name = Bytes::new();
     }
     Reply::Simple("RESET".into()).into()
@@ -257,10 +258,15 @@ fn select(node: &mut Node, call: &mut Call<'_>) -> Outcome {
         Ok(_) if node.config.cluster_enabled => {
             Refused::text("ERR SELECT is not allowed in cluster mode").into()
         }
-        // Outside a cluster there would be 16 databases; this engine keeps one.
-        Ok(1..16) => Reply::OK.into(),
+        Ok(index) if (1..databases(node)).contains(&index) => {
+            Refused::text("ERR other databases are not simulated").into()
+        }
         Ok(_) => Refused::text("ERR DB index is out of range").into(),
     }
+}
+
+fn databases(node: &Node) -> i64 {
+    node.config.get("databases").and_then(|count| count.parse().ok()).unwrap_or(1)
 }
 
 fn cluster_flag(node: &mut Node, call: &mut Call<'_>, set: fn(&mut Client)) -> Outcome {

@@ -1,9 +1,9 @@
 //! Commands that are containers of subcommands and have little to tell of a node in a simulation.
 //!
-//! Here nothing is slow (but DEBUG SLEEP), memory is not measured and no module is loaded; what follows
+//! Here nothing is slow (but DEBUG SLEEP), memory is only estimated and no module is loaded; what follows
 //! from that is answered, the rest is known by name. In Redis: latency.c, module.c, object.c.
 
-use super::absent::absent;
+use super::absent::{absent, not_simulated};
 use super::table::node;
 use super::{Call, Command, Outcome, acl, functions, slowlog};
 use crate::data::arguments::{int, is, lower, text};
@@ -33,32 +33,34 @@ const NO_MONITOR: &str = "I'm sorry, Dave, I can't do that. Latency monitoring i
     Redis instance. You may use \"CONFIG SET latency-monitor-threshold <milliseconds>.\" in order to \
     enable it. If we weren't in a deep space mission I'd suggest to take a look at \
     https://redis.io/topics/latency-monitor.\n";
-const NO_SPIKE: &str = "Dave, no latency spike was observed during the lifetime of this Redis instance, \
-    not in the slightest bit. I honestly think you ought to sit down calmly, take a stress pill, and \
-    think things over.\n";
 const LITTLE_MEMORY: &str = "Hi Sam, this instance is empty or is using very little memory, my issues \
     detector can't be used in these conditions. Please, leave for your mission on Earth and fill it \
     with some data. The new Sam and I will be back to our programming as soon as I finished \
     rebooting.\n";
 
 const LATENCY: &[Command] = &[
-    node("latency|doctor", 2, ADMIN, KeyPlaces::None, |node, _| {
-        let off = node.config.get("latency-monitor-threshold").is_none_or(|ms| ms == "0");
-        Reply::Verbatim(if off { NO_MONITOR } else { NO_SPIKE }.into()).into()
+    node("latency|doctor", 2, ADMIN, KeyPlaces::None, |node, call| {
+        unless_monitoring(node, call, Reply::Verbatim(NO_MONITOR.into()))
     }),
-    node("latency|graph", 3, ADMIN, KeyPlaces::None, |_, call| {
-        let event = text(&call.argv[2]);
-        Refused::text(format!("ERR No samples available for event '{event}'")).into()
+    node("latency|graph", 3, ADMIN, KeyPlaces::None, |node, call| {
+        let error = format!("ERR No samples available for event '{}'", text(&call.argv[2]));
+        unless_monitoring(node, call, Reply::error(error))
     }),
     help("latency|help"),
     node("latency|histogram", -2, ADMIN, KeyPlaces::None, histogram),
-    node("latency|history", 3, ADMIN, KeyPlaces::None, |_, _| Reply::Array(Vec::new()).into()),
-    node("latency|latest", 2, ADMIN, KeyPlaces::None, |_, _| Reply::Array(Vec::new()).into()),
+    node("latency|history", 3, ADMIN, KeyPlaces::None, no_samples),
+    node("latency|latest", 2, ADMIN, KeyPlaces::None, no_samples),
     node("latency|reset", -2, ADMIN, KeyPlaces::None, |_, _| Reply::Int(0).into()),
 ];
 
 const MEMORY: &[Command] = &[
-    node("memory|doctor", 2, CommandFlags::NONE, KeyPlaces::None, |_, _| {
+    node("memory|doctor", 2, CommandFlags::NONE, KeyPlaces::None, |node, call| {
+        /// Below this Redis gives no diagnosis.
+        const LITTLE_BYTES: u64 = 5 << 20;
+        let report = node.memory_report();
+        if LITTLE_BYTES <= report.empty + report.dataset {
+            return not_simulated(node, call);
+        }
         Reply::Verbatim(LITTLE_MEMORY.into()).into()
     }),
     help("memory|help"),
@@ -81,6 +83,16 @@ const MODULE: &[Command] = &[
     absent("module|loadex", -3, LOAD, KeyPlaces::None),
     absent("module|unload", 3, LOAD, KeyPlaces::None),
 ];
+
+/// The reply of a server whose latency monitor is off. With it on, a real one would have samples.
+fn unless_monitoring(node: &mut Node, call: &mut Call<'_>, reply: Reply) -> Outcome {
+    let is_off = node.config.get("latency-monitor-threshold").is_none_or(|ms| ms == "0");
+    if is_off { reply.into() } else { not_simulated(node, call) }
+}
+
+fn no_samples(node: &mut Node, call: &mut Call<'_>) -> Outcome {
+    unless_monitoring(node, call, Reply::Array(Vec::new()))
+}
 
 /// How long commands took, as steps of microseconds with how many took no longer: here all took none. A
 /// container stands for its subcommands.

@@ -8,8 +8,15 @@ use crate::data::arguments::{int, is, lower, text};
 use crate::data::{Answer, Refused, Value};
 use crate::node::Node;
 use crate::node::io::Effect;
+use crate::node::log::Level;
 use crate::words::{Millis, Reply};
 use bytes::Bytes;
+
+/// Subcommands that a real server has.
+const NOT_SIMULATED: &str = "aof-flush-sleep assert client-eviction config-rewrite-force-all \
+    crash-and-recover error htstats htstats-key leak listpack log mallctl mallctl-str oom pause-cron \
+    protocol quicklist quicklist-packed-threshold replicate replybuffer restart sdslen \
+    set-skip-checksum-validation stringmatch-test structsize";
 
 pub(super) fn debug(node: &mut Node, call: &mut Call<'_>) -> Outcome {
     let sub = lower(&call.argv[1]);
@@ -46,10 +53,15 @@ pub(super) fn debug(node: &mut Node, call: &mut Call<'_>) -> Outcome {
             Reply::OK.into()
         }
         ("segfault" | "panic", []) => {
+            call.out.log.write(Level::Warning, "Redis crashed. Its bug report is not simulated.");
             call.out.effects.push(Effect::Exit { code: 139 });
             Outcome::Silent
         }
         ("reload" | "loadaof", _) => Reply::OK.into(),
+        (name, _) if NOT_SIMULATED.split(' ').any(|known| known == name) => {
+            Refused::text(format!("ERR DEBUG {} is not simulated", name.to_ascii_uppercase()))
+                .into()
+        }
         _ => Refused::UnknownOrArity { sub: text(&call.argv[1]), of: "DEBUG" }.into(),
     }
 }

@@ -29,6 +29,7 @@ const DOCUMENTATION: [&str; 9] = [
 ];
 
 /// The facts about all commands, by name.
+#[derive(Debug)]
 pub(super) struct Facts(BTreeMap<&'static str, About>);
 
 /// The facts about one command.
@@ -48,7 +49,7 @@ impl Facts {
     }
     /// The names of all commands and subcommands of a category.
     pub(super) fn in_category(&self, category: &str) -> impl Iterator<Item = &'static Command> {
-        let is_in = move |row: &&Command| self.of(row).categories().any(|one| one == category);
+        let is_in = move |row: &&Command| self.of(row).is_in(category);
         every_row().filter(is_in)
     }
     /// What COMMAND DOCS says of a command.
@@ -85,7 +86,11 @@ impl About {
     }
     /// Its categories, as ACL CAT names them.
     pub(super) fn categories(self) -> impl Iterator<Item = &'static str> {
-        self.values("categories").flat_map(|names| names.split(' '))
+        self.values("categories").take(1).flat_map(|names| names.split(' '))
+    }
+    /// Whether it is in a category.
+    pub(super) fn is_in(self, category: &str) -> bool {
+        self.categories().any(|own| own == category)
     }
     /// What a client that distributes it should know.
     pub(super) fn tips(self) -> impl Iterator<Item = &'static str> {

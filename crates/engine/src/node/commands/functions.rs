@@ -1,6 +1,6 @@
 //! FUNCTION, where nobody has any: what `--cluster add-node` asks of a node.
 //!
-//! Scripts are not simulated, so there is never a library to dump, list or delete. In Redis: functions.c.
+//! Functions are not simulated, so there is never a library to dump, list or delete. In Redis: functions.c.
 //! Absent: LOAD.
 
 use super::absent::absent;
@@ -78,7 +78,7 @@ fn flush(db: &mut Db<'_>, argv: &Argv) -> Answer {
     Ok(Reply::OK)
 }
 
-/// Restores nothing, which is all that there can be in a payload of ours.
+/// Only a payload without libraries is restored, which is all that a node here dumps.
 fn restore(db: &mut Db<'_>, argv: &Argv) -> Answer {
     match &argv[3..] {
         [] => {}
@@ -92,6 +92,9 @@ fn restore(db: &mut Db<'_>, argv: &Argv) -> Answer {
     }
     if !dump::is_whole(&argv[2]) {
         return Err(Refused::text("ERR DUMP payload version or checksum are wrong"));
+    }
+    if dump::payload(Vec::new()).len() < argv[2].len() {
+        return Err(Refused::text("ERR FUNCTION RESTORE of a library is not simulated"));
     }
     db.changed_anyway();
     Ok(Reply::OK)

@@ -5,14 +5,18 @@
 //! inside MULTI breaks the transaction. In Redis: `processCommand` (server.c 7.0.15). Spec: redirections 1.
 
 use super::Command;
+use super::acl_log::{Context, check_and_log};
 use super::index::look_up;
+use super::users::Denial;
 use crate::data::Refused;
 use crate::data::arguments::is;
 use crate::data::row::CommandFlags;
 use crate::node::Node;
 use crate::node::clients::{Blocked, Client, PauseKind, Queued};
 use crate::node::io::{ConnId, Outbox};
+use crate::node::memory::OOM;
 use crate::node::route::{Query, Route, route};
+use crate::shapes::config::Allowed;
 use crate::words::request::{Limits, Malformed};
 use crate::words::resp::Protocol;
 use crate::words::{Argv, Reply, Time};
@@ -63,6 +67,7 @@ impl Node {
         let Some(client) = self.clients.get_mut(conn) else { return };
         client.asked = now;
         client.has_asked = true;
+        client.is_external = true;
         client.unread.feed(bytes);
         let unread = client.unread.rest().len() as u64;
         self.clients.stats.net_input += bytes.len() as u64;
@@ -90,13 +95,13 @@ impl Node {
     /// What a client asks next, unless it or all must wait. Its bytes are not looked at before.
     fn next_request(&mut self, conn: ConnId) -> Result<Option<Argv>, Malformed> {
         let busy = self.migrations.is_running();
-        let password = self.config.requirepass.is_some();
+        let is_open = self.users.is_open();
         let largest_bulk = self.config.max_bulk_len;
         let Some(client) = self.clients.get_mut(conn) else { return Ok(None) };
         if busy || client.blocked.is_some() || client.is_closing() {
             return Ok(None);
         }
-        let must_log_in = password && !client.authenticated;
+        let must_log_in = !is_open && !client.authenticated;
         match client.waiting.pop_front() {
             Some(argv) => Ok(Some(argv)),
             None => client.unread.next(Limits { must_log_in, largest_bulk }),
@@ -135,9 +140,15 @@ impl Node {
         if let Err(text) = self.may_run(conn, command, &argv) {
             return self.refuse(now, conn, Some(command), &text, out);
         }
+        if let Err(denial) = check_and_log(self, now, conn, (command, &argv), Context::Client) {
+            return self.refuse(now, conn, Some(command), &no_permission(denial, command), out);
+        }
         match self.redirect(now, conn, command, &argv) {
             Route::Here => {}
             elsewhere => return self.send_elsewhere(now, conn, command, &elsewhere, out),
+        }
+        if self.enforce_maxmemory(now, out) && self.needs_memory(conn, command) {
+            return self.refuse(now, conn, Some(command), OOM, out);
         }
         if let Err(text) = self.may_run_now(now, conn, command) {
             return self.refuse(now, conn, Some(command), &text, out);
@@ -189,14 +200,17 @@ impl Node {
             return Err(Refused::WrongArity(command.name.into()).to_string());
         }
         let Some(client) = self.clients.get(conn) else { return Ok(()) };
-        // There are no modules to enable.
         let enabled = || {
-            command.name == "debug" && self.config.enable_debug_command.includes(client.peer.ip())
+            let option = format!("enable-{}-command", command.container());
+            match self.config.get(&option).as_deref() {
+                Some("local") => Allowed::Local.includes(client.peer.ip()),
+                setting => setting == Some("yes"),
+            }
         };
         if command.flags.has(CommandFlags::PROTECTED) && !enabled() {
             return Err(protected(command.container()));
         }
-        let must_authenticate = self.config.requirepass.is_some() && !client.authenticated;
+        let must_authenticate = !client.authenticated && !self.users.is_open();
         if must_authenticate && !command.flags.has(CommandFlags::NO_AUTH) {
             return Err("NOAUTH Authentication required.".into());
         }
@@ -247,6 +261,21 @@ impl Node {
         route(query, &self.cluster, &self.config, is_here)
     }
 
+    /// Whether a full server refuses it. Queuing any command takes memory.
+    fn needs_memory(&self, conn: ConnId, command: &'static Command) -> bool {
+        let Some(client) = self.clients.get(conn) else { return false };
+        let ends_transaction = ["exec", "discard", "quit", "reset"].contains(&command.name);
+        all_flags(client, command).has(CommandFlags::DENYOOM)
+            || client.transaction.is_some() && !ends_transaction
+    }
+
+    /// Whether `min-replicas-to-write` stops this master's writes.
+    pub(super) fn has_too_few_replicas(&self) -> bool {
+        self.replication.master().is_none()
+            && self.replication.good_replicas() < self.config.min_replicas_to_write
+            && 0 < self.config.min_replicas_max_lag
+    }
+
     /// The gates after redirection.
     fn may_run_now(
         &self,
@@ -259,8 +288,7 @@ impl Node {
         let writes = flags.has(CommandFlags::WRITE);
         let is_replica = self.replication.master().is_some();
         let config = &self.config;
-        let few = self.replication.good_replicas() < config.min_replicas_to_write;
-        if writes && !is_replica && few && 0 < config.min_replicas_max_lag {
+        if writes && self.has_too_few_replicas() {
             return Err(FEW_REPLICAS.into());
         }
         if writes && is_replica && config.replica_read_only {
@@ -354,6 +382,15 @@ impl Node {
         }
         self.reply(now, conn, Reply::error(text), out);
     }
+}
+
+fn no_permission(denial: Denial, command: &Command) -> String {
+    let what = match denial {
+        Denial::Command => format!("run the '{}' command", command.name),
+        Denial::Key(_) => "access one of the keys used as arguments".into(),
+        Denial::Channel(_) => "access one of the channels used as arguments".into(),
+    };
+    format!("NOPERM this user has no permissions to {what}")
 }
 
 /// What a dangerous command is answered with, unless it was enabled.

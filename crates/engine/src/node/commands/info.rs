@@ -5,6 +5,7 @@
 
 use super::{Call, Outcome};
 use crate::data::arguments::lower;
+use crate::node::memory::MemoryReport;
 use crate::node::{Node, VERSION};
 use crate::words::{Reply, Time};
 use bytes::Bytes;
@@ -108,21 +109,40 @@ fn clients(node: &Node, _: Time) -> String {
     ])
 }
 
-/// Only the dataset is known: no process's memory is measured here.
+/// All sizes follow from the estimate that `maxmemory` is compared with; nothing is fragmented.
 fn memory(node: &Node, _: Time) -> String {
-    let used = node.keyspace.approximate_bytes().to_string();
-    let links = node.cluster.links_memory().to_string();
-    let known = |name: &&'static str| match *name {
-        "used_memory_dataset" => used.clone(),
-        "mem_cluster_links" => links.clone(),
-        "maxmemory_policy" => "noeviction".into(),
-        "mem_allocator" => "jemalloc-5.3.0".into(),
-        name if name.ends_with("_human") => "0B".into(),
-        name if name.ends_with("_perc") => "0.00%".into(),
-        name if name.ends_with("_ratio") => "1.00".into(),
-        _ => "0".into(),
+    let MemoryReport { empty, dataset, peak_dataset } = node.memory_report();
+    let (used, peak) = (empty + dataset, empty + peak_dataset);
+    let setting = |name| node.config.get(name).unwrap_or_default();
+    let number = |name: &str| match name {
+        "used_memory" | "used_memory_rss" => used,
+        "used_memory_peak" => peak,
+        "used_memory_overhead" | "used_memory_startup" => empty,
+        "used_memory_dataset" => dataset,
+        "number_of_cached_scripts" => node.scripts.len() as u64,
+        "maxmemory" => setting("maxmemory").parse().unwrap_or(0),
+        "mem_cluster_links" => node.cluster.links_memory(),
+        _ => 0,
+    };
+    let known = |name: &&'static str| match (*name, name.strip_suffix("_human")) {
+        (_, Some(name)) => human(number(name)),
+        ("maxmemory_policy", _) => setting("maxmemory-policy"),
+        ("mem_allocator", _) => "jemalloc-5.3.0".into(),
+        ("used_memory_peak_perc", _) => format!("{:.2}%", 100.0 * used as f64 / peak as f64),
+        ("used_memory_dataset_perc", _) => format!("{}.00%", if dataset == 0 { 0 } else { 100 }),
+        (name, _) if name.ends_with("_ratio") => "1.00".into(),
+        (name, _) => number(name).to_string(),
     };
     MEMORY.iter().map(|name| format!("{name}:{}\r\n", known(name))).collect()
+}
+
+/// `1.81M`. In Redis: `bytesToHuman`.
+fn human(bytes: u64) -> String {
+    let power = bytes.checked_ilog2().unwrap_or(0) / 10;
+    match power.checked_sub(1).and_then(|at| ["K", "M", "G", "T", "P"].get(at as usize)) {
+        Some(unit) => format!("{:.2}{unit}", bytes as f64 / (1u64 << (10 * power)) as f64),
+        None => format!("{bytes}B"),
+    }
 }
 
 const MEMORY: [&str; 51] = [
@@ -236,6 +256,7 @@ fn counters(node: &Node, _: Time) -> String {
         "sync_partial_ok" => syncs.partial,
         "sync_partial_err" => syncs.refused,
         "expired_keys" => stats.expired_keys,
+        "evicted_keys" => stats.evicted_keys,
         "keyspace_hits" => stats.keyspace_hits,
         "keyspace_misses" => stats.keyspace_misses,
         "pubsub_channels" => channels as u64,

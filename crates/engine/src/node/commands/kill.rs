@@ -20,6 +20,7 @@ struct Filter {
     local: Option<String>,
     id: Option<u64>,
     of_type: Option<ClientType>,
+    user: Option<Bytes>,
     spares_me: bool,
 }
 
@@ -30,10 +31,11 @@ struct Candidate {
     local: String,
     id: Option<u64>,
     of_type: ClientType,
+    user: Option<Bytes>,
 }
 
 impl Filter {
-    fn read(words: &[Bytes]) -> Result<Filter, Refused> {
+    fn read(node: &Node, words: &[Bytes]) -> Result<Filter, Refused> {
         if let [address] = words {
             return Ok(Filter { address: Some(text(address)), ..Filter::default() });
         }
@@ -45,7 +47,7 @@ impl Filter {
                 "type" => filter.of_type = Some(of_type(value)?),
                 "addr" => filter.address = Some(text(value)),
                 "laddr" => filter.local = Some(text(value)),
-                "user" if value[..] == *b"default" => {}
+                "user" if node.users.get(value).is_some() => filter.user = Some(value.clone()),
                 "user" => {
                     return Err(Refused::text(format!("ERR No such user '{}'", text(value))));
                 }
@@ -63,6 +65,7 @@ impl Filter {
             && same(&self.local, &candidate.local)
             && self.id.is_none_or(|id| candidate.id == Some(id))
             && self.of_type.is_none_or(|of_type| of_type == candidate.of_type)
+            && (self.user.is_none() || self.user == candidate.user)
             && !(self.spares_me && candidate.conn == me)
     }
 }
@@ -82,7 +85,7 @@ pub(super) fn kill(node: &mut Node, call: &mut Call<'_>) -> Outcome {
 }
 
 fn close_all(node: &mut Node, call: &mut Call<'_>) -> Answer {
-    let filter = Filter::read(&call.argv[2..])?;
+    let filter = Filter::read(node, &call.argv[2..])?;
     let victims: Vec<Candidate> = candidates(node)
         .into_iter()
         .filter(|candidate| filter.hits(candidate, call.conn))
@@ -112,6 +115,7 @@ fn candidates(node: &Node) -> Vec<Candidate> {
         local: client.local.to_string(),
         id: Some(client.id),
         of_type: node.clients.type_of(conn, &node.replication),
+        user: Some(client.user.clone()),
     });
     let master = node.replication.master_link().map(|(conn, master)| Candidate {
         conn,
@@ -119,6 +123,7 @@ fn candidates(node: &Node) -> Vec<Candidate> {
         local: String::new(),
         id: None,
         of_type: ClientType::Master,
+        user: None,
     });
     clients.chain(master).collect()
 }

@@ -8,8 +8,7 @@
 //! Invariants: every request gets one answer, unless it blocks, subscribes, or the connection ends;
 //! answers of a connection are in the order of its requests; a command that changed nothing
 //! propagates nothing.
-//! In Redis: `processCommand`, `call` (server.c), networking.c. Absent: ACL users but the default one,
-//! modules.
+//! In Redis: `processCommand`, `call` (server.c), networking.c. Absent: modules.
 
 mod absent;
 mod acl;
@@ -43,10 +42,13 @@ mod slowlog;
 pub mod table;
 mod tracking;
 mod transactions;
+mod users;
 
 pub(super) use acl_log::AclLog;
 pub(in crate::node) use gate::{FEW_REPLICAS, LOADING};
+pub(super) use scripting::Scripts;
 pub(super) use slowlog::SlowLog;
+pub(super) use users::Users;
 
 pub use index::{find, keys_of};
 pub use table::Command;

@@ -143,6 +143,7 @@ pub(super) fn secrets(command: &Command, argv: &Argv) -> Vec<usize> {
         "hello" if argv.get(1).is_some_and(|word| matches!(int(word), Ok(2 | 3))) => {
             secret_values(argv, 2, OF_HELLO)
         }
+        "acl|setuser" => (2..argv.len()).collect(),
         "migrate" => secret_values(argv, 6, OF_MIGRATE),
         _ => Vec::new(),
     }

@@ -2,6 +2,7 @@
 //!
 //! In Redis: server.c, replication.c, debug.c. What a cluster node refuses is refused here.
 
+use super::absent::not_simulated;
 use super::table::node;
 use super::{Call, Command, Outcome, command_info, config, debug, info};
 use crate::data::arguments::{int, is, text};
@@ -37,11 +38,7 @@ pub(super) const COMMANDS: &[Command] = &[
     ),
     node("wait", 3, CommandFlags::NOSCRIPT, KeyPlaces::None, wait),
     node("info", -1, EVER, KeyPlaces::None, info::info),
-    node("replconf", -1, ADMIN.or(CommandFlags::ALLOW_BUSY), KeyPlaces::None, |node, call| {
-        optional(node.in_replication(call.now, call.out, |replication, turn| {
-            replication.replconf(call.conn, &call.argv, turn)
-        }))
-    }),
+    node("replconf", -1, ADMIN.or(CommandFlags::ALLOW_BUSY), KeyPlaces::None, replconf),
     node("psync", -3, OFFLINE.or(CommandFlags::NO_MULTI), KeyPlaces::None, psync),
     node("sync", 1, OFFLINE.or(CommandFlags::NO_MULTI), KeyPlaces::None, sync),
     node(
@@ -58,14 +55,20 @@ pub(super) const COMMANDS: &[Command] = &[
         -1,
         CommandFlags::ADMIN.or(CommandFlags::NOSCRIPT).or(CommandFlags::STALE),
         KeyPlaces::None,
-        |_, _| {
+        |node, call| {
+            if !node.config.cluster_enabled {
+                return not_simulated(node, call);
+            }
             Refused::text(
                 "ERR FAILOVER not allowed in cluster mode. Use CLUSTER FAILOVER command instead.",
             )
             .into()
         },
     ),
-    node("swapdb", 3, CommandFlags::WRITE.or(CommandFlags::FAST), KeyPlaces::None, |_, _| {
+    node("swapdb", 3, CommandFlags::WRITE.or(CommandFlags::FAST), KeyPlaces::None, |node, call| {
+        if !node.config.cluster_enabled {
+            return not_simulated(node, call);
+        }
         Refused::text("ERR SWAPDB is not allowed in cluster mode").into()
     }),
     node("save", 1, OFFLINE.or(CommandFlags::NO_MULTI), KeyPlaces::None, |node, call| {
@@ -119,7 +122,23 @@ fn replicaof(node: &mut Node, call: &mut Call<'_>) -> Outcome {
     Reply::OK.into()
 }
 
+fn replconf(node: &mut Node, call: &mut Call<'_>) -> Outcome {
+    let option = call.argv[1..].chunks_exact(2).rfind(|pair| is(&pair[0], "rdb-only"));
+    if let (Some(pair), Some(client)) = (option, node.clients.get_mut(call.conn)) {
+        client.rdb_only = pair[1] == "1";
+    }
+    optional(node.in_replication(call.now, call.out, |replication, turn| {
+        replication.replconf(call.conn, &call.argv, turn)
+    }))
+}
+
+/// The replication stream has no form in bytes, so only a simulated replica can follow it.
+const EXTERNAL_REPLICA: &str = "ERR replication to a server outside of Slotlab is not simulated";
+
 fn psync(node: &mut Node, call: &mut Call<'_>) -> Outcome {
+    if node.clients.get(call.conn).is_some_and(|client| client.is_external) {
+        return Refused::text(EXTERNAL_REPLICA).into();
+    }
     let peer = node.clients.peer(call.conn);
     let enlisted = node.in_replication(call.now, call.out, |replication, turn| {
         replication.psync(call.conn, peer, &call.argv, turn)
@@ -134,6 +153,9 @@ fn psync(node: &mut Node, call: &mut Call<'_>) -> Outcome {
 
 /// A copy of the dataset for a client; replicas use PSYNC. The fork is done before anybody could look.
 fn sync(node: &mut Node, call: &mut Call<'_>) -> Outcome {
+    if node.clients.get(call.conn).is_some_and(|client| client.is_external && !client.rdb_only) {
+        return Refused::text(EXTERNAL_REPLICA).into();
+    }
     if !node.replication.may_be_copied() {
         return Refused::text("NOMASTERLINK Can't SYNC while not connected with my master").into();
     }

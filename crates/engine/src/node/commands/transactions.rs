@@ -5,9 +5,11 @@
 //! in the middle, and what does not fit follows after. MIGRATE holds up the process and so its
 //! transaction. In Redis: multi.c.
 
+use super::acl_log::{Context, check_and_log};
 use super::index::look_up;
 use super::monitor::Shown;
 use super::table::node;
+use super::users::Denial;
 use super::{Call, Command, Outcome};
 use crate::data::row::{CommandFlags, keys_from};
 use crate::data::{KeyPlaces, Keyspace, Refused};
@@ -101,6 +103,10 @@ impl Node {
     pub(super) fn execute(&mut self, now: Time, conn: ConnId, out: &mut Outbox) -> Outcome {
         while let Some(argv) = self.clients.next_queued(conn) {
             let command = look_up(&argv).expect("it passed the gate");
+            if let Err(denial) = check_and_log(self, now, conn, (command, &argv), Context::Exec) {
+                self.reply(now, conn, no_longer_allowed(denial), out);
+                continue;
+            }
             let (may_block, shown) = (false, Shown::ByClient);
             let mut inner = Call { now, conn, argv, command, may_block, shown, out: &mut *out };
             let (outcome, line) = self.run_unseen(&mut inner);
@@ -114,6 +120,18 @@ impl Node {
         }
         Outcome::Silent
     }
+}
+
+fn no_longer_allowed(denial: Denial) -> Reply {
+    let what = match denial {
+        Denial::Command => "execute the command or subcommand",
+        Denial::Key(_) => "touch the specified keys",
+        Denial::Channel(_) => "access one of the channels used as arguments",
+    };
+    Reply::error(format!(
+        "NOPERM ACLs rules changed between the moment the transaction was accumulated and the EXEC \
+         call. This command is no longer allowed for the following reason: no permission to {what}"
+    ))
 }
 
 /// Whether a watched key's deadline has passed since: it counts as changed.

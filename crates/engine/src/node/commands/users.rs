@@ -1,0 +1,223 @@
+//! The ACL users of a node, and whether one of them may run a command.
+//!
+//! Invariant: the default user exists. In Redis: `ACLSelectorCheckCmd`,
+//! `ACLDescribeSelectorCommandRules` (acl.c 7.0.15).
+
+use super::command_keys::keys_and_uses;
+use super::facts::{Facts, every_row};
+use super::{Command, find};
+use crate::data::arguments::is;
+use crate::data::row::CommandFlags;
+use crate::shapes::Config;
+use crate::shapes::config::AclUser;
+use crate::words::order::Arrange;
+use bytes::Bytes;
+use std::cmp::Reverse;
+use std::sync::Arc;
+
+/// The users, the default one first.
+#[derive(Clone, Debug)]
+pub(in crate::node) struct Users {
+    all: Arc<Vec<AclUser>>,
+    /// Categories and key specifications. They are read once some user is restricted.
+    facts: Option<Arc<Facts>>,
+    /// Whether a command has changed a user, so that CONFIG REWRITE has something to write.
+    pub(super) edited: bool,
+}
+
+/// What a user lacks the permission for. A key or channel comes with its index among the words.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub(super) enum Denial {
+    Command,
+    Key(usize),
+    Channel(usize),
+}
+
+impl Denial {
+    /// As ACL LOG names it, and the name that was denied.
+    pub(super) fn subject(self, command: &Command, words: &[Bytes]) -> (&'static str, Bytes) {
+        match self {
+            Denial::Command => ("command", Bytes::from(command.name)),
+            Denial::Key(at) => ("key", words[at].clone()),
+            Denial::Channel(at) => ("channel", words[at].clone()),
+        }
+    }
+}
+
+impl Users {
+    /// The users of a configuration.
+    pub(in crate::node) fn new(config: &Config) -> Users {
+        let mut users = Users { all: Arc::new(config.users()), facts: None, edited: false };
+        users.read_facts_if_needed();
+        users
+    }
+
+    /// Whether a connection is logged in from the start.
+    pub(in crate::node) fn is_open(&self) -> bool {
+        self.all[0].enabled && self.all[0].nopass
+    }
+
+    pub(super) fn default_user(&self) -> &AclUser {
+        &self.all[0]
+    }
+
+    pub(super) fn get(&self, name: &[u8]) -> Option<&AclUser> {
+        self.all.iter().find(|user| user.name == name)
+    }
+
+    /// All of them, by name.
+    pub(super) fn sorted(&self) -> Vec<&AclUser> {
+        let mut all: Vec<&AclUser> = self.all.iter().collect();
+        all.arrange(|a, b| a.name.cmp(&b.name));
+        all
+    }
+
+    /// Adds a user, or replaces the one of that name.
+    pub(super) fn put(&mut self, user: AclUser) {
+        let all = Arc::make_mut(&mut self.all);
+        match all.iter_mut().find(|old| old.name == user.name) {
+            Some(old) => *old = user,
+            None => all.push(user),
+        }
+        self.edited = true;
+        self.read_facts_if_needed();
+    }
+
+    /// Removes a user other than the default one; whether it existed.
+    pub(super) fn remove(&mut self, name: &[u8]) -> bool {
+        let Some(at) = self.all[1..].iter().position(|user| user.name == name) else {
+            return false;
+        };
+        Arc::make_mut(&mut self.all).remove(at + 1);
+        self.edited = true;
+        true
+    }
+
+    /// CONFIG SET requirepass.
+    pub(super) fn require_password(&mut self, password: Option<&str>) {
+        Arc::make_mut(&mut self.all)[0].require_password(password);
+    }
+
+    /// Whether any user is denied anything. If not, no command needs a check.
+    pub(super) fn are_restricted(&self) -> bool {
+        self.facts.is_some()
+    }
+
+    /// Whether `user` may run a command, which has the right number of words.
+    pub(super) fn check(
+        &self,
+        user: &AclUser,
+        command: &Command,
+        words: &[Bytes],
+    ) -> Result<(), Denial> {
+        let Some(facts) = self.facts.as_deref().filter(|_| !user.is_unrestricted()) else {
+            return Ok(());
+        };
+        if !command.flags.has(CommandFlags::NO_AUTH) && !may_run(facts, user, command, words.get(1))
+        {
+            return Err(Denial::Command);
+        }
+        for (at, uses) in keys_and_uses(facts, command, words) {
+            let writes = ["insert", "update", "delete"].iter().any(|way| uses.contains(way));
+            if !user.may_access(&words[at], uses.contains("access"), writes) {
+                return Err(Denial::Key(at));
+            }
+        }
+        let mut channels = match command.name {
+            "publish" | "spublish" => 1..2,
+            "subscribe" | "ssubscribe" | "psubscribe" => 1..words.len(),
+            _ => return Ok(()),
+        };
+        let is_pattern = command.name == "psubscribe";
+        let denied = channels.find(|&at| !user.may_use_channel(&words[at], is_pattern));
+        denied.map_or(Ok(()), |at| Err(Denial::Channel(at)))
+    }
+
+    /// The rules that rebuild a user, as ACL LIST shows them.
+    pub(super) fn rules(&self, user: &AclUser) -> Vec<String> {
+        let mut rules: Vec<String> = user.flags().map(str::to_owned).collect();
+        rules.extend(user.passwords.iter().map(|digest| format!("#{digest}")));
+        [rules, user.key_rules(), user.channel_rules(), self.command_rules(user)].concat()
+    }
+
+    /// Rules that allow the same commands as the user's: whole categories first, then the exceptions.
+    /// Like Redis 7.0 it derives them from the result, so they may differ from those that were given.
+    pub(super) fn command_rules(&self, user: &AclUser) -> Vec<String> {
+        let sign = |allow| if allow { '+' } else { '-' };
+        let mut rules = vec![format!("{}@all", sign(user.all_commands))];
+        let Some(facts) = self.facts.as_deref() else { return rules };
+        let mut rebuilt = user.clone();
+        rebuilt.commands = category_rules(facts, user);
+        let mut first_arguments = Vec::new();
+        for row in every_row() {
+            let allowed = may_run(facts, user, row, None);
+            if allowed != may_run(facts, &rebuilt, row, None) {
+                rebuilt.commands.push((allowed, row.name.to_owned()));
+            }
+            let is_exception = |(_, subject): &&(bool, String)| {
+                let argument = first_argument(subject, row).map(|it| Bytes::from(it.to_owned()));
+                !allowed && argument.is_some() && may_run(facts, user, row, argument.as_ref())
+            };
+            first_arguments.extend(user.commands.iter().filter(is_exception));
+        }
+        let all = rebuilt.commands.iter().chain(first_arguments);
+        rules.extend(all.map(|(allow, subject)| format!("{}{subject}", sign(*allow))));
+        rules
+    }
+
+    fn read_facts_if_needed(&mut self) {
+        if self.facts.is_none() && !self.all.iter().all(AclUser::is_unrestricted) {
+            self.facts = Some(Arc::new(Facts::read()));
+        }
+    }
+}
+
+/// The last rule that is about the command decides.
+fn may_run(facts: &Facts, user: &AclUser, command: &Command, argument: Option<&Bytes>) -> bool {
+    let is_about_it = |(_, subject): &&(bool, String)| match subject.strip_prefix('@') {
+        Some(category) => is_covered(facts, command, category),
+        None => {
+            let wanted = first_argument(subject, command).zip(argument);
+            subject == command.name
+                || subject == command.container()
+                || wanted.is_some_and(|(wanted, given)| is(given, wanted))
+        }
+    };
+    user.commands.iter().rfind(is_about_it).map_or(user.all_commands, |(allow, _)| *allow)
+}
+
+/// The `0` of `select|0`, if the rule is about this command.
+fn first_argument<'a>(subject: &'a str, command: &Command) -> Option<&'a str> {
+    subject.strip_prefix(command.name)?.strip_prefix('|').filter(|_| command.subcommands.is_empty())
+}
+
+/// A rule about a category also covers the subcommands of a container in it.
+fn is_covered(facts: &Facts, command: &Command, category: &str) -> bool {
+    let container = || find(command.container().as_bytes());
+    facts.of(command).is_in(category)
+        || command.name.contains('|') && container().is_some_and(|it| facts.of(it).is_in(category))
+}
+
+/// The categories in which most commands differ from the user's `@all`, the best fit first.
+fn category_rules(facts: &Facts, user: &AclUser) -> Vec<(bool, String)> {
+    let allow = !user.all_commands;
+    // Each command, and whether it differs in a way that no chosen category explains.
+    let mut rows: Vec<(&Command, bool)> =
+        every_row().map(|row| (row, may_run(facts, user, row, None) == allow)).collect();
+    let mut rules = Vec::new();
+    loop {
+        let fit = |category: &'static str| {
+            let members = rows.iter().filter(|(row, _)| facts.of(row).is_in(category));
+            let (hits, misses) = members.fold((0, 0), |(hits, misses), (_, differs)| {
+                if *differs { (hits + 1, misses) } else { (hits, misses + 1) }
+            });
+            (misses < hits).then_some(((misses, Reverse(hits)), category))
+        };
+        let best = AclUser::CATEGORIES.into_iter().filter_map(fit).min_by_key(|(fit, _)| *fit);
+        let Some((_, category)) = best else { return rules };
+        for (row, differs) in &mut rows {
+            *differs &= !is_covered(facts, row, category);
+        }
+        rules.push((allow, format!("@{category}")));
+    }
+}

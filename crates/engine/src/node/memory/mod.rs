@@ -1,0 +1,284 @@
+//! `maxmemory`: an estimate of the memory in use, and eviction when it exceeds the limit.
+//!
+//! The estimate is a constant for the empty server plus about what MEMORY USAGE says of each key.
+//! Invariants: a server without `maxmemory` and without a policy has no [`Memory`] and measures nothing;
+//! sampling has its own RNG, so a limit that is never reached changes no run.
+//! In Redis: `performEvictions`, `getMaxmemoryState` (evict.c 7.0.15). Absent: buffers of clients,
+//! replicas and the bus; fragmentation.
+
+mod usage;
+
+use crate::data::Answer;
+use crate::data::arguments::{int, is};
+use crate::data::db::Expired;
+use crate::data::dump::estimate_memory;
+use crate::data::{KeyPlaces, Keyspace, Refused};
+use crate::node::Node;
+use crate::node::clients::Clients;
+use crate::node::dataset::used_memory;
+use crate::node::io::Outbox;
+use crate::shapes::Config;
+use crate::words::{Argv, Reply, Rng, Seed, Time};
+use bytes::Bytes;
+use std::sync::Arc;
+use usage::{KeyUsage, Usage};
+
+/// The error for a command that may need memory when none can be freed.
+pub(in crate::node) const OOM: &str = "OOM command not allowed when used memory > 'maxmemory'.";
+
+/// What an empty server without a cluster's tables uses, about.
+const EMPTY_STANDALONE_BYTES: u64 = 950_000;
+/// More samples would cost time and hardly change the choice.
+const MAX_SAMPLES: u64 = 64;
+/// Commands that look at a key without counting as a use of it.
+const NO_TOUCH: [&str; 6] = ["exists", "type", "ttl", "pttl", "expiretime", "pexpiretime"];
+
+const IDLE_TIME_NOT_TRACKED: &str = "ERR An LFU maxmemory policy is selected, idle time not tracked. \
+    Please note that when switching between policies at runtime LRU and LFU data will take some time \
+    to adjust.";
+
+/// The state of a server that has a limit or a policy.
+#[derive(Clone, Debug)]
+pub(super) struct Memory {
+    settings: Settings,
+    /// Snapshots of a world share it until one of them uses a key.
+    usage: Arc<Usage>,
+    rng: Rng,
+    /// The most bytes that the keys ever took.
+    peak: u64,
+    /// Whether the server was over its limit when the running command began.
+    was_full: bool,
+}
+
+/// The directives that matter here, parsed once.
+#[derive(Clone, Copy, Debug)]
+struct Settings {
+    limit: u64,
+    order: Order,
+    volatile_only: bool,
+    samples: usize,
+    log_factor: u64,
+    decay_minutes: u64,
+    ignored_by_replica: bool,
+    lazy: bool,
+}
+
+/// Which keys go first.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+enum Order {
+    NoEviction,
+    Lru,
+    Lfu,
+    Ttl,
+    Random,
+}
+
+impl Settings {
+    /// None if there is neither a limit nor a policy.
+    fn read(config: &Config) -> Option<Settings> {
+        let text = |name| config.get(name).unwrap_or_default();
+        let number = |name| text(name).parse::<u64>().unwrap_or(0);
+        let (limit, policy) = (number("maxmemory"), text("maxmemory-policy"));
+        let order = match policy.rsplit('-').next() {
+            Some("lru") => Order::Lru,
+            Some("lfu") => Order::Lfu,
+            Some("ttl") => Order::Ttl,
+            Some("random") => Order::Random,
+            _ if limit == 0 => return None,
+            _ => Order::NoEviction,
+        };
+        Some(Settings {
+            limit,
+            order,
+            volatile_only: policy.starts_with("volatile"),
+            samples: number("maxmemory-samples").clamp(1, MAX_SAMPLES) as usize,
+            log_factor: number("lfu-log-factor"),
+            decay_minutes: number("lfu-decay-time"),
+            ignored_by_replica: text("replica-ignore-maxmemory") == "yes",
+            lazy: text("lazyfree-lazy-eviction") == "yes",
+        })
+    }
+}
+
+/// What INFO shows, in bytes.
+pub(in crate::node) struct MemoryReport {
+    pub empty: u64,
+    pub dataset: u64,
+    pub peak_dataset: u64,
+}
+
+impl Node {
+    /// Follows the configuration, at start and after CONFIG SET.
+    pub(in crate::node) fn configure_memory(&mut self, now: Time) {
+        match (Settings::read(&self.config), &mut self.memory) {
+            (Some(settings), Some(memory)) => memory.settings = settings,
+            (Some(settings), None) => {
+                let rng = Rng::new(Seed(self.rng.clone().next_u64()), 1);
+                let usage = Arc::default();
+                self.memory =
+                    Some(Box::new(Memory { settings, usage, rng, peak: 0, was_full: false }));
+            }
+            (None, _) => {
+                self.memory = None;
+                self.keyspace.stop_journal();
+            }
+        }
+        self.measure_changes(now);
+    }
+
+    /// Takes over a dataset from a file or a master. It may come with its last owner's journal.
+    pub(in crate::node) fn replace_keyspace(&mut self, now: Time, keyspace: Keyspace) {
+        self.keyspace = keyspace;
+        self.keyspace.stop_journal();
+        self.measure_changes(now);
+    }
+
+    /// Measures the keys that changed since the last call.
+    #[inline]
+    pub(in crate::node) fn measure_changes(&mut self, now: Time) {
+        let Some(memory) = &mut self.memory else { return };
+        let changed = self.keyspace.take_journal().unwrap_or_else(|| {
+            memory.usage = Arc::default();
+            self.keyspace.by_age().into_iter().map(|(key, _)| key.clone()).collect()
+        });
+        for key in &changed {
+            let in_cluster = self.config.cluster_enabled;
+            Arc::make_mut(&mut memory.usage).update(now, key, &self.keyspace, in_cluster);
+        }
+        memory.peak = memory.peak.max(memory.usage.bytes);
+    }
+
+    /// A command has run on the keys: they count as used, and OBJECT gets its answer from what is known here.
+    #[inline]
+    pub(in crate::node) fn track_command(
+        &mut self,
+        now: Time,
+        (name, keys): (&str, KeyPlaces),
+        argv: &Argv,
+        answer: &mut Answer,
+    ) {
+        let Some(memory) = &mut self.memory else { return };
+        if !NO_TOUCH.contains(&name) && !name.starts_with("object|") {
+            let (settings, mut rng) = (memory.settings, memory.rng.clone());
+            for key in keys.places(argv).into_iter().filter_map(|at| argv.get(at)) {
+                memory.with_key(key, |usage| usage.touch(now, &settings, &mut rng));
+            }
+            memory.rng = rng;
+        }
+        self.measure_changes(now);
+        if let Some(memory) = &mut self.memory {
+            memory.complete(now, name, argv, answer);
+        }
+    }
+
+    /// Evicts keys until the estimate is within the limit. Says whether it still is not.
+    #[inline]
+    pub(in crate::node) fn enforce_maxmemory(&mut self, now: Time, out: &mut Outbox) -> bool {
+        let Some(settings) = self.memory.as_ref().map(|memory| memory.settings) else {
+            return false;
+        };
+        let is_replica = self.replication.master().is_some();
+        let is_exempt = settings.limit == 0
+            || is_replica && settings.ignored_by_replica
+            || !is_replica && self.expired_keys_are(now) == Expired::IsHidden
+            || self.is_loading(now);
+        let is_full = !is_exempt && !self.evict_to_limit(now, &settings, out);
+        if let Some(memory) = &mut self.memory {
+            memory.was_full = is_full;
+        }
+        is_full
+    }
+
+    /// Whether the server was over its limit when the running command or transaction began.
+    pub(in crate::node) fn was_out_of_memory(&self) -> bool {
+        self.memory.as_ref().is_some_and(|memory| memory.was_full)
+    }
+
+    /// The estimate. Without a limit or a policy it is computed only here, so no peak is known.
+    pub(in crate::node) fn memory_report(&self) -> MemoryReport {
+        let in_cluster = self.config.cluster_enabled;
+        let sizes = self.keyspace.entries().map(|(key, it)| estimate_memory(key, it, in_cluster));
+        let dataset = sizes.sum();
+        let peak = self.memory.as_ref().map_or(0, |memory| memory.peak);
+        MemoryReport { empty: self.empty_bytes(), dataset, peak_dataset: peak.max(dataset) }
+    }
+
+    fn empty_bytes(&self) -> u64 {
+        if self.config.cluster_enabled { used_memory(0) } else { EMPTY_STANDALONE_BYTES }
+    }
+
+    /// Says whether the limit is kept in the end.
+    fn evict_to_limit(&mut self, now: Time, settings: &Settings, out: &mut Outbox) -> bool {
+        let empty = self.empty_bytes();
+        loop {
+            self.measure_changes(now);
+            let Some(memory) = &mut self.memory else { return true };
+            if empty + memory.usage.bytes <= settings.limit {
+                return true;
+            }
+            let usage = Arc::make_mut(&mut memory.usage);
+            let Some(key) = usage.choose(now, &self.keyspace, settings, &mut memory.rng) else {
+                return false;
+            };
+            self.evict(now, key, settings.lazy, out);
+        }
+    }
+
+    /// Each deletion is propagated on its own, never in a MULTI.
+    fn evict(&mut self, now: Time, key: Bytes, lazy: bool, out: &mut Outbox) {
+        self.keyspace.remove(&key);
+        self.clients.stats.evicted_keys += 1;
+        self.clients.ended(&key);
+        self.clients.signal(&key);
+        if self.config.notify_keyspace_events.tell("evicted") {
+            self.clients.events.push(("evicted", key.clone()));
+            self.in_clients(now, out, Clients::publish_events);
+        }
+        let command = Bytes::from(if lazy { "UNLINK" } else { "DEL" });
+        self.propagate(now, &Argv::new([command, key]), out);
+    }
+}
+
+impl Memory {
+    fn with_key<T>(&mut self, key: &[u8], act: impl FnOnce(&mut KeyUsage) -> T) -> Option<T> {
+        Arc::make_mut(&mut self.usage).get_mut(key).map(act)
+    }
+
+    /// The part of OBJECT and RESTORE that the keyspace cannot do, as it does not know how keys are used.
+    fn complete(&mut self, now: Time, name: &str, argv: &Argv, answer: &mut Answer) {
+        let settings = self.settings;
+        let is_lfu = settings.order == Order::Lfu;
+        let number = match name {
+            "object|freq" | "object|idletime" if *answer == Ok(Reply::Nil) => None,
+            "object|freq" if is_lfu => {
+                self.with_key(&argv[2], |usage| usage.frequency(now, &settings).into())
+            }
+            "object|idletime" if is_lfu => {
+                return *answer = Err(Refused::text(IDLE_TIME_NOT_TRACKED));
+            }
+            "object|idletime" => {
+                self.with_key(&argv[2], |usage| now.unix_s().saturating_sub(usage.used_at / 1000))
+            }
+            "restore" | "restore-asking" if answer.is_ok() => return self.restore(now, argv),
+            _ => None,
+        };
+        if let Some(number) = number {
+            *answer = Ok(Reply::Int(number as i64));
+        }
+    }
+
+    /// RESTORE's FREQ and IDLETIME, which it has checked. Each counts only under its kind of policy.
+    fn restore(&mut self, now: Time, argv: &Argv) {
+        let is_lfu = self.settings.order == Order::Lfu;
+        let option = if is_lfu { "freq" } else { "idletime" };
+        let given = argv[4..].windows(2).rfind(|pair| is(&pair[0], option));
+        let Some(Ok(value)) = given.map(|pair| int(&pair[1])) else { return };
+        self.with_key(&argv[1], |usage| {
+            if is_lfu {
+                usage.counter = value as u8;
+            } else {
+                usage.used_at = now.unix_ms().saturating_sub((value as u64).saturating_mul(1000));
+            }
+        });
+    }
+}

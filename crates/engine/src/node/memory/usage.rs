@@ -1,0 +1,137 @@
+//! The size and the recent use of each key, and the choice of one to evict.
+//!
+//! As in Redis, the choice is approximate: a few keys are sampled, and the best candidates so far are
+//! remembered. In Redis: `evictionPoolPopulate`, `LFULogIncr`, `LFUDecrAndReturn` (evict.c 7.0.15).
+
+use super::{Order, Settings};
+use crate::data::Keyspace;
+use crate::data::dump::estimate_memory;
+use crate::words::order::Arrange;
+use crate::words::{Rng, Time};
+use bytes::Bytes;
+use std::collections::BTreeMap;
+
+/// The counter of a new key, so that it is not the first to go.
+const INITIAL_FREQUENCY: u8 = 5;
+/// How many candidates are remembered from one eviction to the next.
+const POOL_SIZE: usize = 16;
+const MS_PER_MINUTE: u64 = 60_000;
+
+/// What is known about the keys of a keyspace.
+#[derive(Clone, Debug, Default)]
+pub(super) struct Usage {
+    by_key: BTreeMap<Bytes, KeyUsage>,
+    /// All keys, and those with a deadline, in no order: to draw samples from.
+    lists: [Vec<Bytes>; 2],
+    /// The sum of all sizes.
+    pub(super) bytes: u64,
+    pool: Vec<Bytes>,
+}
+
+/// What is known about one key.
+#[derive(Clone, Copy, Debug)]
+pub(super) struct KeyUsage {
+    bytes: u64,
+    /// Its index in each of [`Usage::lists`].
+    indices: [Option<usize>; 2],
+    /// When it was last used, in Unix ms.
+    pub(super) used_at: u64,
+    /// A logarithmic count of its uses, as of `used_at`.
+    pub(super) counter: u8,
+}
+
+impl KeyUsage {
+    /// The counter, less one for each `lfu-decay-time` that has passed.
+    pub(super) fn frequency(&self, now: Time, settings: &Settings) -> u8 {
+        let minutes = (now.unix_ms() / MS_PER_MINUTE).saturating_sub(self.used_at / MS_PER_MINUTE);
+        let periods = minutes.checked_div(settings.decay_minutes).unwrap_or(0);
+        u64::from(self.counter).saturating_sub(periods) as u8
+    }
+
+    /// A command used the key. The higher the counter, the less likely it grows.
+    pub(super) fn touch(&mut self, now: Time, settings: &Settings, rng: &mut Rng) {
+        if settings.order == Order::Lfu {
+            let counter = self.frequency(now, settings);
+            let odds =
+                u64::from(counter.saturating_sub(INITIAL_FREQUENCY)) * settings.log_factor + 1;
+            self.counter = counter.saturating_add(u8::from(rng.below(odds) == 0));
+        }
+        self.used_at = now.unix_ms();
+    }
+}
+
+impl Usage {
+    pub(super) fn get_mut(&mut self, key: &[u8]) -> Option<&mut KeyUsage> {
+        self.by_key.get_mut(key)
+    }
+
+    /// Measures a key that was added, changed or removed.
+    pub(super) fn update(&mut self, now: Time, key: &Bytes, keyspace: &Keyspace, in_cluster: bool) {
+        let (used_at, counter) = (now.unix_ms(), INITIAL_FREQUENCY);
+        let new = KeyUsage { bytes: 0, indices: [None; 2], used_at, counter };
+        let mut usage = self.by_key.remove(key).unwrap_or(new);
+        let entry = keyspace.get(key);
+        self.bytes -= usage.bytes;
+        usage.bytes = entry.map_or(0, |entry| estimate_memory(key, entry, in_cluster));
+        self.bytes += usage.bytes;
+        let belongs = [entry.is_some(), entry.is_some_and(|entry| entry.expires.is_some())];
+        for (which, list) in self.lists.iter_mut().enumerate() {
+            match (usage.indices[which], belongs[which]) {
+                (None, true) => {
+                    usage.indices[which] = Some(list.len());
+                    list.push(key.clone());
+                }
+                (Some(index), false) => {
+                    usage.indices[which] = None;
+                    list.swap_remove(index);
+                    if let Some(moved) = list.get(index).and_then(|key| self.by_key.get_mut(key)) {
+                        moved.indices[which] = Some(index);
+                    }
+                }
+                (None, false) | (Some(_), true) => {}
+            }
+        }
+        if entry.is_some() {
+            self.by_key.insert(key.clone(), usage);
+        }
+    }
+
+    /// The key to evict next, if the policy has any.
+    pub(super) fn choose(
+        &mut self,
+        now: Time,
+        keyspace: &Keyspace,
+        settings: &Settings,
+        rng: &mut Rng,
+    ) -> Option<Bytes> {
+        let which = usize::from(settings.volatile_only);
+        let list = &self.lists[which];
+        if list.is_empty() {
+            return None;
+        }
+        let mut sample = || &list[rng.below(list.len() as u64) as usize];
+        match settings.order {
+            Order::NoEviction => return None,
+            Order::Random => return Some(sample().clone()),
+            Order::Ttl => return keyspace.first_deadline().map(|(_, key)| key.clone()),
+            Order::Lru | Order::Lfu => {}
+        }
+        let by_key = &self.by_key;
+        self.pool.retain(|key| by_key.get(key).is_some_and(|usage| usage.indices[which].is_some()));
+        // Redis samples neighbours in its hash table, so it sees every key of a small one.
+        let few = list.len() <= settings.samples;
+        for key in list.iter().take(settings.samples) {
+            let key = if few { key } else { sample() };
+            if !self.pool.contains(key) {
+                self.pool.push(key.clone());
+            }
+        }
+        self.pool.arrange_by(|key| {
+            let usage = &by_key[key];
+            let by_frequency = settings.order == Order::Lfu;
+            (by_frequency.then(|| usage.frequency(now, settings)), usage.used_at)
+        });
+        self.pool.truncate(POOL_SIZE);
+        Some(self.pool.remove(0))
+    }
+}
