@@ -233,6 +233,12 @@ remark-empty-master-returns = It restarts automatically but has no persistence (
 remark-masterauth-missing = requirepass is set, but masterauth is not.
     .meaning = Replicas cannot sync from a master that requires a password.
     .mend = Set masterauth to the same password.
+remark-directive-newer = Settings of newer versions are not simulated: { $names }.
+    .meaning = The servers start and ignore them, because Slotlab simulates Redis 7.0.15.
+    .mend = Nothing to change, unless your test depends on them.
+remark-directive-not-simulated = The setting “{ $line }” is not simulated.
+    .meaning = The server starts and behaves as if it were not set.
+    .mend = Use a real server to test what depends on it.
 
 ## The job that makes the cluster
 

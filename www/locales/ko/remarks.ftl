@@ -233,6 +233,12 @@ remark-empty-master-returns = 재시작되지만 디스크에 아무것도 남�
 remark-masterauth-missing = requirepass는 있는데 masterauth가 없습니다.
     .meaning = 비밀번호를 요구하는 마스터에서 레플리카가 동기화할 수 없습니다.
     .mend = masterauth에 같은 비밀번호를 설정하세요.
+remark-directive-newer = 새 버전에 추가된 설정은 시뮬레이션하지 않습니다: { $names }
+    .meaning = Slotlab은 Redis 7.0.15를 시뮬레이션하므로 서버는 이 설정을 무시하고 시작합니다.
+    .mend = 이 설정이 필요한 테스트가 아니라면 그대로 두어도 됩니다.
+remark-directive-not-simulated = “{ $line }” 설정은 시뮬레이션하지 않습니다.
+    .meaning = 서버는 시작하지만 이 설정이 없는 것처럼 동작합니다.
+    .mend = 이 설정이 필요한 동작은 실제 서버에서 테스트하세요.
 
 ## 클러스터를 만드는 작업
 

@@ -229,6 +229,12 @@ enum Taken {
     CommandStarts,
 }
 
+/// Options that the real redis-cli has.
+const NOT_SIMULATED: &str = "-s -u -x -X -d -D --askpass --tls --sni --cacert --cacertdir --insecure \
+    --cert --key --tls-ciphers --tls-ciphersuites --show-pushes --stat --latency --latency-history \
+    --latency-dist --lru-test --replica --slave --rdb --functions-rdb --pipe --pipe-timeout --bigkeys \
+    --memkeys --memkeys-samples --hotkeys --intrinsic-latency --eval --ldb --ldb-sync-mode";
+
 fn take_option(options: &mut Options, word: &str, rest: &[String]) -> Result<Taken, Ended> {
     match (word, rest.first()) {
         ("--cluster", name) => take_cluster(options, name, rest),
@@ -239,6 +245,9 @@ fn take_option(options: &mut Options, word: &str, rest: &[String]) -> Result<Tak
         }
         (flag, _) if set_flag(options, flag) => Ok(Taken::Words(1)),
         (name, Some(value)) if set_value(options, name, value) => Ok(Taken::Words(2)),
+        (other, _) if NOT_SIMULATED.split(' ').any(|option| option == other) => {
+            Err(Ended::error(format!("redis-cli {other} is not simulated\n")))
+        }
         (other, _) if other.starts_with('-') => {
             Err(Ended::error(format!("Unrecognized option or bad number of args for: '{other}'\n")))
         }

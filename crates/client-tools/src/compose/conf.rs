@@ -3,13 +3,18 @@
 //! Line by line, by Redis's own quoting rules; the first line that is refused ends the server, with
 //! the text that it prints. Flags are lines behind those of the file, as in Redis.
 //! In Redis: `loadServerConfig`, `loadServerConfigFromString`, `sdssplitargs` (7.0.15).
-//! Absent: ACL users, modules and renamed commands are passed over.
+//! Absent: modules and renamed commands are left out, with a diagnostic.
 
+mod newer;
+mod users;
+
+use super::image::ServerVersion;
 use super::remark::{Code, FilePlace, Remarks};
 use crate::shapes::Config;
-use crate::shapes::config::Complaint;
+use crate::shapes::config::{Complaint, directive};
+use crate::words::order::Gather;
 use crate::words::quote;
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 /// A file that is included.
 pub(super) struct IncludedFile {
@@ -27,6 +32,13 @@ pub(super) struct Loaded {
     pub(super) config: Config,
     /// What the server prints instead of starting.
     pub(super) fatal: Option<String>,
+    /// What it logs before it ends, if only its users are wrong.
+    pub(super) aborts: Option<String>,
+    version: ServerVersion,
+    /// What only newer versions know, and has no effect here.
+    newer: Vec<(String, FilePlace)>,
+    /// What 7.0.15 knows, and has no effect here.
+    unsimulated: Vec<(String, FilePlace)>,
     /// Where each directive was set last.
     directives: BTreeMap<String, FilePlace>,
     /// How many lines were read.
@@ -42,8 +54,15 @@ pub(super) struct Loaded {
 const LARGEST: usize = 32 << 10;
 /// So many files are not included but by one that includes itself, which ends a real server, too.
 const MOST_INCLUDED: usize = 100;
+/// How many directives of newer versions one diagnostic names.
+const MAX_NAMED: usize = 20;
 
 impl Loaded {
+    /// The configuration of a server that has read nothing yet.
+    pub(super) fn new(version: ServerVersion) -> Loaded {
+        Loaded { version, ..Loaded::default() }
+    }
+
     /// Where `directive` was set last.
     pub(super) fn place(&self, directive: &str) -> Option<&FilePlace> {
         self.directives.get(directive)
@@ -63,7 +82,7 @@ impl Loaded {
             if LARGEST < self.bytes {
                 let sizes = [("bytes", text.len().to_string()), ("limit", LARGEST.to_string())];
                 remarks.add(&at.line(first + number), Code::FileTooLarge, sizes);
-                *self = Loaded { included: self.included, ..Loaded::default() };
+                *self = Loaded { included: self.included, ..Loaded::new(self.version) };
                 return;
             }
             self.read_line(line, &at.line(first + number), find, remarks);
@@ -116,17 +135,54 @@ impl Loaded {
                 [file] => self.include(file, line, at, find, remarks),
                 _ => self.refuse(line, &Complaint::Unknown.to_string(), at, remarks),
             },
-            "user" | "rename-command" | "loadmodule" => {
-                remarks.add(at, Code::KeyIgnored, [("key", name.clone())]);
-            }
+            "user" if !args.is_empty() => self.read_user(line, &words, at, remarks),
+            "rename-command" | "loadmodule" => self.unsimulated.push((name.clone(), at.clone())),
+            // A module's own setting.
+            _ if name.contains('.') && !args.is_empty() && self.place("loadmodule").is_some() => {}
             _ => {
-                let args: Vec<&str> = args.iter().map(String::as_str).collect();
-                if let Err(complaint) = self.config.apply(&name, &args) {
+                if let Err(complaint) = self.apply(&name, args, at) {
                     self.refuse(line, &complaint.to_string(), at, remarks);
                 }
             }
         }
         self.directives.insert(name, at.clone());
+    }
+
+    fn apply(&mut self, name: &str, args: &[String], at: &FilePlace) -> Result<(), Complaint> {
+        let translated = newer::translate(self.version, name, args);
+        for (since, what) in translated.ignored {
+            let is_hidden = since == ServerVersion::Redis70;
+            if is_hidden { &mut self.unsimulated } else { &mut self.newer }
+                .push((what, at.clone()));
+        }
+        let Some((name, args)) = translated.line else { return Ok(()) };
+        self.config.apply(&name, &args.iter().map(String::as_str).collect::<Vec<_>>())?;
+        self.directives.extend(directive(&name).map(|known| (known.name.to_owned(), at.clone())));
+        Ok(())
+    }
+
+    /// Reports what was accepted and has no effect. `reported` holds what other servers have reported already.
+    pub(super) fn report_ignored(&self, reported: &mut BTreeSet<String>, remarks: &mut Remarks) {
+        if let Some((_, at)) = self.newer.first() {
+            let names: BTreeSet<&str> = self.newer.iter().map(|(name, _)| name.as_str()).gather();
+            let names = names.into_iter().take(MAX_NAMED).collect::<Vec<_>>().join(", ");
+            remarks.add_once(at, Code::DirectiveNewer, [("names", names)]);
+        }
+        // TLS has diagnostics of its own, as it concerns ports and clients too.
+        let settings = self.config.unsimulated().filter(|name| !name.starts_with("tls-"));
+        let settings = settings.filter_map(|name| {
+            Some((format!("{name} {}", self.config.get(name)?), self.place(name)?.clone()))
+        });
+        for (what, at) in self.unsimulated.iter().cloned().chain(settings) {
+            let name = what.split(' ').next().unwrap_or_default();
+            if reported.insert(name.to_owned()) {
+                remarks.add(
+                    &at,
+                    Code::DirectiveNotSimulated,
+                    [("line", super::env::shorten(&what))],
+                );
+            }
+        }
     }
 
     /// Reads other files where their name stands. Each has lines of its own.
@@ -160,19 +216,6 @@ impl Loaded {
             }
         }
         self.lines = before;
-    }
-
-    /// Whether its own users and those of a file are wanted at once, or a file that is not there: what the
-    /// server says of it at its end. In Redis: `ACLLoadUsersAtStartup`.
-    pub(super) fn refused_users(&self, find: &Find) -> Option<String> {
-        let file = self.config.get("aclfile").filter(|file| !file.is_empty())?;
-        if self.directives.contains_key("user") {
-            return Some("Configuring Redis with users defined in redis.conf and at the same setting an ACL file path is invalid. This setup is very likely to lead to configuration errors and security holes, please define either an ACL file or declare users directly in your redis.conf, but not both.".into());
-        }
-        let text = format!(
-            "Aborting Redis startup because of ACL errors: Error loading ACLs, opening file '{file}': No such file or directory"
-        );
-        find(&file).is_none().then_some(text)
     }
 
     fn refuse(&mut self, line: &str, complaint: &str, at: &FilePlace, remarks: &mut Remarks) {

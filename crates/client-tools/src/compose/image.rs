@@ -7,6 +7,46 @@ use super::remark::{Code, Remarks};
 /// The version whose behaviour is simulated.
 const BASELINE: &str = "7.0.15";
 
+/// Whose configuration a server accepts. It behaves as the baseline in any case.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug, Default)]
+pub(super) enum ServerVersion {
+    /// Also older versions.
+    #[default]
+    Redis70,
+    Redis72,
+    Redis74,
+    Redis8,
+    Valkey,
+    /// The image does not tell, as when a Dockerfile installs Redis: it may be any.
+    Unknown,
+}
+
+impl ServerVersion {
+    /// The version in the image of this name. A tag that names no minor version means the newest.
+    pub(super) fn of(image: &str) -> ServerVersion {
+        let (path, tag) = split(image);
+        let name = path.rsplit('/').next().unwrap_or(path);
+        if name.starts_with("valkey") {
+            return ServerVersion::Valkey;
+        }
+        if !name.starts_with("redis") {
+            return ServerVersion::Unknown;
+        }
+        let mut numbers = version(tag).unwrap_or_default().split('.').map(str::parse::<u32>);
+        match (numbers.next(), numbers.next()) {
+            (Some(Ok(..7)), _) | (Some(Ok(7)), Some(Ok(0))) => ServerVersion::Redis70,
+            (Some(Ok(7)), Some(Ok(1 | 2))) => ServerVersion::Redis72,
+            (Some(Ok(7)), _) => ServerVersion::Redis74,
+            _ => ServerVersion::Redis8,
+        }
+    }
+
+    /// Whether it accepts what `other` introduced. Valkey has the directives of Redis 7.4, not those of Redis 8.
+    pub(super) fn includes(self, other: ServerVersion) -> bool {
+        other <= self && (self, other) != (ServerVersion::Valkey, ServerVersion::Redis8)
+    }
+}
+
 /// Remarks on what differs between the image `text` and the baseline.
 pub(super) fn read(text: &PlacedText, remarks: &mut Remarks) {
     let arg = || [("image", super::env::shorten(&text.value))];

@@ -283,6 +283,10 @@ codes! {
     EmptyMasterReturns = Warning "empty-master-returns";
     /// `requirepass` without `masterauth`.
     MasterauthMissing = Error "masterauth-missing";
+    /// `names`: directives that the image's version knows and 7.0.15 does not.
+    DirectiveNewer = Hint "directive-newer";
+    /// `line`: a directive of 7.0.15 that has no effect here.
+    DirectiveNotSimulated = Hint "directive-not-simulated";
 
     // -- the job that makes the cluster
     /// No service runs `redis-cli --cluster create`.

@@ -149,7 +149,7 @@ fn alone(server: &Seen, servers: &[Seen], spaces: &Spaces, remarks: &mut Remarks
         remarks.add_once(built.place("cluster-announce-ip"), Code::AnnounceLoopback, address);
     }
     let set = built.loaded.place("protected-mode");
-    if let Some(at) = set.filter(|_| others && config.requirepass.is_none()) {
+    if let Some(at) = set.filter(|_| others && config.users()[0].nopass) {
         let on = config.get("protected-mode").is_some_and(|text| text == "yes");
         if on && config.bind.is_empty() {
             remarks.add(at, Code::ProtectedMode, []);

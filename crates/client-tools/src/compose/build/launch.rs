@@ -56,7 +56,7 @@ pub(super) struct Recipe {
     argv: Vec<String>,
     variables: BTreeMap<String, String>,
     folder: String,
-    image: Contents,
+    pub(super) image: Contents,
     files: Arc<ContainerFiles>,
 }
 

@@ -5,13 +5,14 @@ use super::launch::{Launch, command_place};
 use super::paths::{self, SeenPath};
 use super::sight::ServerSight;
 use crate::compose::conf::{Find, Loaded, cannot_read};
+use crate::compose::image::ServerVersion;
 use crate::compose::lab::LabFile;
 use crate::compose::model::ConfigDef;
 use crate::compose::remark::{Code, FilePlace, Remarks};
 use crate::shapes::config::ConfigFile;
 use crate::shapes::files::Files;
 use crate::shapes::spec::Server;
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
 /// A server and where its directives stand.
@@ -28,8 +29,20 @@ pub(super) struct Built {
     pub(super) is_bare: bool,
 }
 
-/// Configuration files as they were read, by where they begin: a thousand servers may share one.
-pub(super) type Sheets = BTreeMap<FilePlace, Loaded>;
+/// What the servers of a project share while they are built.
+#[derive(Default)]
+pub(super) struct Sheets {
+    /// Configuration files as they were read, by where they begin: a thousand servers may share one.
+    files: BTreeMap<(FilePlace, ServerVersion), Loaded>,
+    /// The directives that were reported as not simulated.
+    reported: BTreeSet<String>,
+}
+
+impl Sheets {
+    pub(super) fn new() -> Sheets {
+        Sheets::default()
+    }
+}
 
 impl Planned<'_> {
     /// Reads what its server is started with, if it runs one.
@@ -51,7 +64,8 @@ impl Planned<'_> {
         let (service, unclear) = (self.service, self.unclear);
         let sight = ServerSight { files, configs, service, folder, written, unclear };
         let find: &Find = &|name| sight.find(name);
-        let mut loaded = Loaded::default();
+        let version = ServerVersion::of(&self.recipe.image.name);
+        let mut loaded = Loaded::new(version);
         let mut at = command.clone();
         let (mut fatal, mut read, mut is_bare) = (None, None, false);
         let mut flags = args.as_slice();
@@ -63,7 +77,7 @@ impl Planned<'_> {
                 Some(text) => match origin(files, text) {
                     Some((name, text)) => {
                         at = FilePlace::file(name);
-                        loaded = sheet(text, &at, find, sheets, remarks);
+                        loaded = sheet(text, &at, version, find, sheets, remarks);
                         read = Some(at.file.clone());
                     }
                     None => {
@@ -73,7 +87,7 @@ impl Planned<'_> {
                 },
                 None => match paths::seen(files, configs, self.service, &path) {
                     SeenPath::File { text, at: file } => {
-                        loaded = sheet(text, &file, find, sheets, remarks);
+                        loaded = sheet(text, &file, version, find, sheets, remarks);
                         // One that is written into the compose file has no file of its own.
                         read = Some(file.file.clone()).filter(|_| file.line == 0);
                         at = file;
@@ -95,12 +109,8 @@ impl Planned<'_> {
         }
         loaded.read_flags(flags, command, find, remarks);
         loaded.finish(&at, remarks);
-        let aborts = loaded.refused_users(find);
-        if let Some(text) = &aborts {
-            let line = format!("aclfile {}", loaded.config.get("aclfile").unwrap_or_default());
-            let place = loaded.place("aclfile").unwrap_or(&at);
-            remarks.add(place, Code::ConfigFatal, [("text", text.clone()), ("line", line)]);
-        }
+        loaded.read_acl_file(find, &at, remarks);
+        loaded.report_ignored(&mut sheets.reported, remarks);
         let config = loaded.config.clone();
         let dir = config.get("dir").unwrap_or_default();
         let folder = paths::absolute(self.service, folder, &dir);
@@ -115,7 +125,7 @@ impl Planned<'_> {
             disk: paths::disk(self.service, &self.name, &file).to_string(),
             node_id,
             fatal: fatal.or_else(|| loaded.fatal.clone()),
-            aborts,
+            aborts: loaded.aborts.clone(),
             config,
         };
         let folder = paths::disk(self.service, &self.name, &folder).to_string();
@@ -127,19 +137,23 @@ impl Planned<'_> {
 fn sheet(
     text: &str,
     file: &FilePlace,
+    version: ServerVersion,
     find: &Find,
     sheets: &mut Sheets,
     remarks: &mut Remarks,
 ) -> Loaded {
     let mut read = || {
-        let mut sheet = Loaded::default();
+        let mut sheet = Loaded::new(version);
         sheet.read_file(text, file, find, remarks);
         sheet
     };
     // What is included depends on who reads it.
     let includes = text.to_ascii_lowercase().contains("include");
-    let mut loaded =
-        if includes { read() } else { sheets.entry(file.clone()).or_insert_with(read).clone() };
+    let mut loaded = if includes {
+        read()
+    } else {
+        sheets.files.entry((file.clone(), version)).or_insert_with(read).clone()
+    };
     loaded.config.file = ConfigFile::NotOurs;
     loaded
 }
