@@ -5,6 +5,7 @@ mod support;
 
 mod cli;
 mod compose;
+mod compose_config;
 mod compose_output;
 mod eviction;
 mod export;

@@ -49,6 +49,7 @@ mod steps;
 mod storage;
 mod story;
 mod tab;
+mod terminal;
 mod timeline;
 mod transcript;
 mod truth;

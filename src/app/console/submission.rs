@@ -3,7 +3,10 @@
 use super::input::{ConsoleHandler, Unfold};
 use super::pasted_lines::{Command, Reader};
 use super::queue::{Blocker, is_question};
+use super::shell::direct::docker_call;
 use super::terminal::Foreground;
+use crate::app::run::Run;
+use crate::compose;
 use crate::sim::Place;
 use crate::words::Millis;
 
@@ -56,5 +59,18 @@ impl ConsoleHandler<'_> {
             _ => self.obey(text),
         }
         self.await_answer(Unfold::May);
+    }
+
+    /// Gives the host the edited files, if `line` starts a server whose configuration is among them.
+    pub(super) fn copy_changed_configs(&mut self, line: &str) {
+        let starts =
+            docker_call(line).is_some_and(|call| ["start", "restart"].contains(&call.verb));
+        let Some(world) = self.cx.run.as_ref().map(Run::world).filter(|_| starts) else { return };
+        let reading = compose::read(self.files);
+        if world.spec().servers().any(|(ix, _)| world.reloaded_server(ix, &reading).is_some()) {
+            for action in world.file_updates(self.files, line, Place::Host) {
+                self.cx.act(action);
+            }
+        }
     }
 }

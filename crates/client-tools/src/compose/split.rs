@@ -12,7 +12,11 @@ pub(super) fn command(line: &str) -> Option<(Vec<String>, Option<char>)> {
         match (open, c) {
             (Some(quote @ ('\'' | '"')), _) if c == quote => open = None,
             (Some('\''), _) => word.get_or_insert_default().push(c),
-            (_, '\\') => word.get_or_insert_default().push(chars.next()?),
+            (_, '\\') => word.get_or_insert_default().push(match chars.next()? {
+                'n' => '\n',
+                't' => '\t',
+                other => other,
+            }),
             (Some(close), _) => {
                 open = open.filter(|_| c != close);
                 word.get_or_insert_default().push(c);

@@ -79,6 +79,8 @@ impl World {
             "cd",
             "compose",
             "docker-compose",
+            "start",
+            "restart",
         ];
         // A container sees files through its mounts, under other names.
         let is_inside = at != Place::Host || words().any(|word| word == "exec");
@@ -102,6 +104,12 @@ impl World {
         };
         changes.extend(copied.keys().filter(is_gone).map(|path| (path.clone(), None)));
         Action::copy_files(changes)
+    }
+
+    /// Whether the host has files of the project.
+    #[doc(hidden)]
+    pub fn has_project_files(&self) -> bool {
+        !self.terminal.copied.is_empty()
     }
 
     fn terminal_mut(&mut self) -> &mut TerminalState {
@@ -180,17 +188,21 @@ impl World {
         )
     }
 
-    /// What the project's files say that a container starts with.
-    pub(super) fn service_start(&self, ix: ContainerIx) -> Option<Start> {
-        let session = self.shell_session(Place::Host)?;
-        let booted = || {
+    /// How the project was read when a container was made.
+    pub(super) fn origin(&self, ix: ContainerIx, host: &ShellSession) -> Arc<Origin> {
+        self.terminal.origins.get(&ix).cloned().unwrap_or_else(|| {
             Arc::new(Origin {
-                caller: self.caller(session.environment()),
+                caller: self.caller(host.environment()),
                 options: String::new(),
                 project: None,
             })
-        };
-        let origin = self.terminal.origins.get(&ix).cloned().unwrap_or_else(booted);
+        })
+    }
+
+    /// What the project's files say that a container starts with.
+    pub(super) fn service_start(&self, ix: ContainerIx) -> Option<Start> {
+        let session = self.shell_session(Place::Host)?;
+        let origin = self.origin(ix, session);
         let service = self.spec.container(ix)?.service.split(':').next()?;
         compose::service_start(
             &origin.caller,

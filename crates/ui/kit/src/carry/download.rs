@@ -5,7 +5,7 @@ use crate::picture;
 use js_sys::{Array, Uint8Array};
 use slotlab_seam::page::StageKind;
 use slotlab_seam::scorm;
-use slotlab_seam::shapes::files::zip;
+use slotlab_seam::shapes::files::{split_encoding, zip};
 use wasm_bindgen::{JsCast, JsValue};
 use wasm_bindgen_futures::spawn_local;
 use web_sys::{Blob, BlobPropertyBag, HtmlAnchorElement, Url};
@@ -57,7 +57,7 @@ pub fn save_view(view: StageKind) {
 pub fn save_lab(name: String, files: Vec<(String, String)>) {
     spawn_local(async move {
         let mut files: Vec<(String, Vec<u8>)> =
-            files.into_iter().map(|(path, text)| (path, text.into_bytes())).collect();
+            files.into_iter().map(|(path, text)| (path, split_encoding(&text).1.into())).collect();
         if let Some(drawn) = picture::stage() {
             files.extend(picture::png(&drawn).await.map(|png| ("stage.png".into(), png)));
             files.push(("stage.svg".into(), drawn.into_bytes()));

@@ -148,7 +148,9 @@ impl Invocation {
                 vec![container(spec, name).ok_or_else(|| Failure::Error(no_such(name)))?]
             }
             (DockerTool::Docker, _) => {
-                return Err(Failure::Error("\"docker logs\" requires exactly 1 argument.\n".into()));
+                return Err(Failure::Error(
+                    "\"docker logs\" requires exactly 1 argument.\n".into(),
+                ));
             }
         };
         Ok(Logs {

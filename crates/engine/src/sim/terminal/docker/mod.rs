@@ -9,6 +9,7 @@ mod json;
 pub mod lifecycle;
 mod logs;
 mod network;
+mod reload;
 mod run;
 pub mod tables;
 pub(super) mod task;
@@ -102,7 +103,11 @@ impl World {
             DockerTool::Compose => self.project_containers(&call, cx),
         };
         if let Some(errand) = call.errand(&self.spec, &scope).filter(|_| call.verb != "up") {
-            return Ok(self.start_errand(&errand?, log));
+            let errand = errand?;
+            if ["start", "restart"].contains(&call.verb) {
+                self.reload_configs(&errand.to, cx);
+            }
+            return Ok(self.start_errand(&errand, log));
         }
         match (call.tool, call.verb) {
             (_, "version") => Ok(Outcome::prints(call.version())),

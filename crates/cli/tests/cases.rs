@@ -1,0 +1,279 @@
+//! The projects in `tests/cases/compose`, served and then looked at with the real redis-cli.
+//!
+//! `tests/cases/README.md` describes their `expect.json`. Waiting is measured on the simulated clock.
+
+use crate::support::{PATIENCE, redis_cli, text, there};
+use fancy_regex::Regex;
+use serde_json::{Value, json};
+use std::fs::{self, File};
+use std::path::{Path, PathBuf};
+use std::process::{Child, Command};
+use std::thread::sleep;
+use std::time::{Duration, Instant};
+
+const CASES: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/../../tests/cases/compose");
+/// Within so many simulated milliseconds a project is as it stays.
+const SETTLED_MS: u64 = 120_000;
+
+/// `slotlab serve` on one project.
+struct Lab {
+    process: Child,
+    /// Its own loopback address, since projects choose their ports.
+    host: String,
+    output: PathBuf,
+    ports: Vec<String>,
+}
+
+fn list(value: &Value) -> &[Value] {
+    value.as_array().map_or(&[], Vec::as_slice)
+}
+
+fn string(value: &Value) -> &str {
+    value.as_str().unwrap_or_default()
+}
+
+fn matches(pattern: &str, text: &str) -> bool {
+    Regex::new(pattern).expect("a pattern").is_match(text).expect("it can be matched")
+}
+
+impl Lab {
+    fn start(folder: &Path, expect: &Value, nth: usize) -> Lab {
+        let host = format!("127.0.35.{nth}");
+        let output =
+            std::env::temp_dir().join(format!("slotlab-case-{}-{nth}", std::process::id()));
+        let file = File::create(&output).expect("a temporary file");
+        let mut command = Command::new(env!("CARGO_BIN_EXE_slotlab"));
+        command.args([
+            "serve",
+            "--quiet",
+            "--announced-addresses",
+            "--speed",
+            "50",
+            "--bind",
+            &host,
+            "--lab",
+        ]);
+        command
+            .arg(folder.join(string(&expect["open"])))
+            .current_dir(folder)
+            .env_clear()
+            .env("PWD", folder);
+        command.args(
+            list(&expect["profiles"]).iter().flat_map(|profile| ["--profile", string(profile)]),
+        );
+        command.args((expect["publish"] == true).then_some("--publish"));
+        command.envs(
+            expect["env"]
+                .as_object()
+                .into_iter()
+                .flatten()
+                .map(|(name, value)| (name, string(value))),
+        );
+        let process =
+            command.stdout(file.try_clone().expect("a second handle")).stderr(file).spawn();
+        let mut lab =
+            Lab { process: process.expect("slotlab starts"), host, output, ports: Vec::new() };
+        let began = Instant::now();
+        while lab.ports.is_empty() && lab.process.try_wait().expect("it can be asked").is_none() {
+            assert!(began.elapsed() < 3 * PATIENCE, "{}: {}", folder.display(), lab.printed());
+            sleep(Duration::from_millis(20));
+            let printed = lab.printed();
+            let serving = printed
+                .split_inclusive('\n')
+                .find(|line| line.contains("serving") && line.ends_with('\n'));
+            let port = |rest: &str| rest.chars().take_while(char::is_ascii_digit).collect();
+            lab.ports = serving
+                .unwrap_or_default()
+                .split(&format!("{}:", lab.host))
+                .skip(1)
+                .map(port)
+                .collect();
+        }
+        lab
+    }
+
+    fn printed(&self) -> String {
+        text(&fs::read(&self.output).expect("its output"))
+    }
+
+    fn ask(&self, port: &str, words: &[&str]) -> String {
+        let output =
+            redis_cli(&[&["--no-auth-warning", "-h", &self.host, "-p", port], words].concat());
+        text(&output.stdout)
+    }
+
+    fn order(&self, words: &[&str]) -> String {
+        let words = [&["SLOTLAB"], words].concat();
+        self.ports
+            .iter()
+            .map(|port| self.ask(port, &words))
+            .find(|said| !said.is_empty())
+            .unwrap_or_default()
+    }
+
+    /// What a user reads after typing a line on the host.
+    fn type_line(&self, line: &str) -> String {
+        match line.split(' ').collect::<Vec<_>>()[..] {
+            ["redis-cli", "-p", port, ref rest @ ..] => self.ask(port, rest),
+            ["yes"] => self.order(&["answer", "yes"]),
+            _ => self.order(&["sh", line]),
+        }
+    }
+
+    fn running_ms(&self) -> Option<u64> {
+        self.order(&["clock"])
+            .lines()
+            .find_map(|line| line.strip_prefix("running_ms:")?.parse().ok())
+    }
+
+    /// Waits until `holds`, or until the project has had its time.
+    fn until(&self, mut holds: impl FnMut() -> bool) -> bool {
+        let (began, mut first) = (Instant::now(), None);
+        while !holds() {
+            let is_over = match self.running_ms() {
+                Some(now) => *first.get_or_insert(now) + SETTLED_MS < now,
+                None => PATIENCE < began.elapsed(),
+            };
+            if is_over {
+                return holds();
+            }
+            sleep(Duration::from_millis(20));
+        }
+        true
+    }
+
+    /// The cluster as its servers see it, in the words of `expect.json`.
+    fn look(&self, password: &str) -> Value {
+        let login = if password.is_empty() { vec![] } else { vec!["-a", password] };
+        let ask = |port: &str, what| self.ask(port, &[&login[..], &["CLUSTER", what]].concat());
+        let number = |info: &str, name: &str| {
+            info.lines()
+                .find_map(|line| line.strip_prefix(name)?.trim().parse::<usize>().ok())
+                .unwrap_or(0)
+        };
+        let running: Vec<_> = self
+            .ports
+            .iter()
+            .map(|port| (port, ask(port, "INFO")))
+            .filter(|(_, info)| !info.is_empty())
+            .collect();
+        let members: Vec<_> =
+            running.iter().filter(|(_, info)| info.contains("cluster_state")).collect();
+        let rank = |info: &str| (info.contains("state:ok"), number(info, "cluster_known_nodes:"));
+        let Some((port, info)) = members.iter().max_by_key(|(_, info)| rank(info)) else {
+            let state = if running.is_empty() { "nothing runs" } else { "standalone" };
+            return json!({"state": state, "nodes": 0, "masters": 0, "replicas": 0});
+        };
+        let slots = |info: &str| number(info, "cluster_slots_assigned:");
+        let state = match rank(info) {
+            (true, _) => "ok",
+            _ if members.iter().all(|(_, info)| slots(info) == 0) => "not created",
+            _ if slots(info) == 16384 => "fail",
+            _ => "never joins",
+        };
+        let nodes = ask(port, "NODES");
+        let count = |role| {
+            nodes
+                .lines()
+                .filter(|line| state == "ok" && line.contains(role) && !line.contains("fail"))
+                .count()
+        };
+        let announced: Vec<_> =
+            nodes.lines().filter_map(|line| line.split([' ', '@']).nth(1)).collect();
+        json!({
+            "state": state, "nodes": rank(info).1.max(members.len()),
+            "masters": count("master"), "replicas": count("slave"), "announced": announced,
+        })
+    }
+
+    fn check_cluster(&self, expect: &Value) -> Result<(), String> {
+        if expect["state"] != "ok" {
+            // It must not become ok later.
+            self.until(|| self.running_ms().is_some_and(|now| SETTLED_MS / 2 < now));
+        }
+        let mut seen = Value::Null;
+        let is_right = self.until(|| {
+            seen = self.look(string(&expect["password"]));
+            ["state", "nodes", "masters", "replicas"].iter().all(|key| seen[key] == expect[key])
+                && list(&expect["announced"])
+                    .iter()
+                    .all(|address| list(&seen["announced"]).contains(address))
+        });
+        if is_right { Ok(()) } else { Err(format!("the cluster is {seen}")) }
+    }
+
+    /// Types each line; `repeats`: until it is answered as expected.
+    fn check_lines(&self, lines: &Value, repeats: bool) -> Result<(), String> {
+        for pair in list(lines) {
+            let (line, mut said) = (string(&pair[0]), String::new());
+            let mut is_right = || {
+                said = self.type_line(line);
+                matches(&format!("(?m){}", string(&pair[1])), &said)
+            };
+            if !(if repeats { self.until(is_right) } else { is_right() }) {
+                return Err(format!("`{line}` says {said:?}"));
+            }
+        }
+        Ok(())
+    }
+}
+
+impl Drop for Lab {
+    fn drop(&mut self) {
+        // Whatever fails here has gone already.
+        _ = self.process.kill();
+        _ = self.process.wait();
+        _ = fs::remove_file(&self.output);
+    }
+}
+
+/// A remark may take up to four lines.
+fn check_remarks(printed: &str, expect: &Value) -> Result<(), String> {
+    let tells = |text: &str, remark: &Value| {
+        list(&remark["words"]).iter().all(|word| matches(&format!("(?i){}", string(word)), text))
+    };
+    let lines: Vec<&str> = printed.lines().collect();
+    let block = |at: usize| lines[at..lines.len().min(at + 4)].join("\n");
+    let missing = list(&expect["must_say"])
+        .iter()
+        .find(|remark| !(0..lines.len()).any(|at| tells(&block(at), remark)));
+    let untrue = list(&expect["must_not_say"])
+        .iter()
+        .find(|remark| lines.iter().any(|line| tells(line, remark)));
+    match (missing, untrue) {
+        (Some(remark), _) => Err(format!("does not say {}:\n{printed}", remark["tell"])),
+        (_, Some(remark)) => Err(format!("falsely says {}:\n{printed}", remark["tell"])),
+        _ => Ok(()),
+    }
+}
+
+fn check(folder: &Path, nth: usize) -> Result<(), String> {
+    let expect: Value =
+        serde_json::from_slice(&fs::read(folder.join("expect.json")).expect("a file"))
+            .expect("JSON");
+    let lab = Lab::start(folder, &expect, nth);
+    if !lab.ports.is_empty() {
+        lab.until(|| lab.running_ms().is_some_and(|now| 5000 < now));
+        lab.check_lines(&expect["do"], false)?;
+        lab.check_cluster(&expect)?;
+        lab.check_lines(&expect["after"], true)?;
+    } else if expect["nodes"] != 0 || !expect["after"].is_null() {
+        return Err(format!("nothing is served:\n{}", lab.printed()));
+    }
+    check_remarks(&lab.printed().replace(&*folder.to_string_lossy(), ""), &expect)
+}
+
+#[test]
+fn every_project_becomes_what_it_is_on_its_owners_machine() {
+    if !there("redis-cli") {
+        return;
+    }
+    let cases = fs::read_dir(fs::canonicalize(CASES).expect("the cases")).expect("a folder");
+    let folders: Vec<PathBuf> = cases.flatten().map(|entry| entry.path()).collect();
+    assert!(29 <= folders.len());
+    let failed = (1..).zip(&folders).filter_map(|(nth, folder)| {
+        Some(format!("{}: {}", folder.display(), check(folder, nth).err()?))
+    });
+    let failed: Vec<String> = failed.collect();
+    assert!(failed.is_empty(), "{}", failed.join("\n\n"));
+}

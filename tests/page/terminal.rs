@@ -1,0 +1,143 @@
+//! The console as a reader of a tutorial uses it. Each file in `terminal/` has steps, and below each what it shows.
+//!
+//! Steps: `@lab NAME`, `@upload FOLDER`, `@file PATH` and `@paste` (each followed by lines that begin with `|`),
+//! `@type LINE`, `@wait SECONDS`, `@interrupt`, `@reopen`. `REWRITE=1` writes down what is shown, which is then to be
+//! read line by line. `TRANSCRIPTS=FOLDER` plays other files.
+
+use crate::tab::Tab;
+use slotlab::seam::msg::console::Press;
+use slotlab::session::Msg;
+use slotlab::session::lab::Change;
+use slotlab::session::page::ConsoleTab;
+use slotlab::shapes::files::Upload;
+use std::path::{Path, PathBuf};
+use std::{env, fs};
+
+const ROOT: &str = env!("CARGO_MANIFEST_DIR");
+/// How many seconds a command may keep the keyboard before the next step is taken.
+const TIMEOUT: u64 = 40;
+
+fn entries(folder: &Path) -> Vec<PathBuf> {
+    let mut paths: Vec<PathBuf> =
+        fs::read_dir(folder).expect("a folder").flatten().map(|entry| entry.path()).collect();
+    paths.sort();
+    paths
+}
+
+fn uploads(path: &Path, name: &str) -> Vec<Upload> {
+    if !path.is_dir() {
+        return Upload::read(name, &fs::read(path).expect("a file"));
+    }
+    let below = |path: &PathBuf| {
+        uploads(path, &format!("{name}/{}", path.file_name().expect("a name").display()))
+    };
+    entries(path).iter().flat_map(below).collect()
+}
+
+fn screen(tab: &Tab) -> Vec<String> {
+    let lines = tab.view().console.lines;
+    lines
+        .iter()
+        .map(|line| format!("{}{}", line.prompt, line.text()).trim_end().to_owned())
+        .collect()
+}
+
+/// Lets time pass until nothing has the keyboard and the screen stays as it is.
+fn finish(tab: &mut Tab) {
+    for _ in 0..TIMEOUT {
+        let before = screen(tab);
+        tab.play(1);
+        if !tab.view().console.entry.busy && before == screen(tab) {
+            return;
+        }
+    }
+}
+
+/// Takes a step, and returns what it shows.
+fn take(mut tab: Tab, step: &str, text: &str) -> (Tab, Vec<String>) {
+    let (name, argument) = step.split_once(' ').unwrap_or((step, ""));
+    tab.send(Msg::Console(ConsoleTab::Cli));
+    if ["@type", "@paste"].contains(&name) {
+        tab.send(Msg::Press(Press::Clear));
+    }
+    let before = screen(&tab).len();
+    match name {
+        "@lab" => tab.send(Msg::OpenLab(argument.into())),
+        "@upload" => {
+            let folder = Path::new(ROOT).join(argument);
+            tab.send(Msg::Uploads(uploads(
+                &folder,
+                &folder.file_name().expect("a name").to_string_lossy(),
+            )));
+        }
+        "@file" => {
+            if tab.session.bench.files().get(argument).is_none() {
+                tab.send(Msg::Files(Change::New(argument.into())));
+            }
+            tab.send(Msg::Edit { file: argument.into(), text: text.into() });
+        }
+        "@paste" => tab.send(Msg::PasteInPrompt { text: text.into(), before: String::new() }),
+        "@type" => {
+            [Msg::Input(argument.into()), Msg::Submit].into_iter().for_each(|msg| tab.send(msg))
+        }
+        "@wait" => tab.play(argument.parse().expect("seconds")),
+        "@interrupt" => tab.send(Msg::Press(Press::Interrupt)),
+        "@reopen" => tab = tab.reopened(),
+        _ => panic!("no such step: {step}"),
+    }
+    if ["@lab", "@upload", "@file", "@reopen"].contains(&name) {
+        let notice = tab.view().notice;
+        return (tab, notice.into_iter().collect());
+    }
+    tab.send(Msg::Console(ConsoleTab::Cli));
+    finish(&mut tab);
+    let (view, mut shown) = (tab.view(), screen(&tab));
+    shown.drain(..before.min(shown.len()));
+    shown.extend(view.console.entry.choice.map(|choice| format!("({})", choice.why)));
+    (tab, shown)
+}
+
+/// The file as it is after its steps were taken.
+fn play(transcript: &str) -> String {
+    let (mut tab, mut played) = (Tab::new(), String::new());
+    let mut lines = transcript.lines().peekable();
+    while let Some(line) = lines.next() {
+        if !line.starts_with("    ") {
+            played.extend([line, "\n"]);
+        }
+        if !line.starts_with('@') {
+            continue;
+        }
+        let mut text = String::new();
+        while let Some(line) = lines.next_if(|line| line.starts_with('|')) {
+            played.extend([line, "\n"]);
+            text.extend([line.get(2..).unwrap_or_default(), "\n"]);
+        }
+        let shown;
+        (tab, shown) = take(tab, line, &text);
+        played.extend(
+            shown.iter().filter(|line| !line.is_empty()).map(|line| format!("    {line}\n")),
+        );
+    }
+    played
+}
+
+#[test]
+fn transcripts_are_as_recorded() {
+    let folder = env::var("TRANSCRIPTS").unwrap_or_else(|_| format!("{ROOT}/tests/page/terminal"));
+    let paths = entries(Path::new(&folder));
+    assert!(!paths.is_empty());
+    let recorded: Vec<String> =
+        paths.iter().map(|path| fs::read_to_string(path).expect("text")).collect();
+    for ((path, recorded), played) in
+        paths.iter().zip(&recorded).zip(crate::side::map(&recorded, |text| play(text)))
+    {
+        if env::var_os("REWRITE").is_some() {
+            fs::write(path, &played).expect("it can be written");
+            continue;
+        }
+        let difference =
+            recorded.lines().zip(played.lines()).enumerate().find(|(_, (a, b))| a != b);
+        assert!(*recorded == played, "{}: {difference:?}", path.display());
+    }
+}
