@@ -15,4 +15,5 @@ mod projects;
 mod properties;
 mod protocol;
 mod shell;
+mod shell_text;
 mod stories;

@@ -1,317 +1,287 @@
-//! Regular expressions as `grep`, `sed` and `awk` have them, in both dialects.
+//! Regular expressions as GNU `grep`, `sed` and `awk` match them: the leftmost match, and there the longest.
 //!
-//! It tries one way after the other, up to a bound: a pattern that would take for ever matches nothing.
+//! A pattern is compiled to instructions. The search backtracks, but visits each branch at most once per position, so
+//! its work is at most the product of both lengths.
+//! Absent: back-references and collating elements. Such a pattern does not compile.
 
-use super::budget::LONGEST;
-use super::pattern;
-use std::cell::Cell;
+mod compile;
 
-/// The most steps of one search.
-const MOST: u32 = 50_000;
-/// The most letters of a pattern, and the most steps that wait for each other: each is a level of the stack.
-const DEEPEST: usize = 1000;
+pub(super) use compile::{class, escape};
 
-#[derive(Clone, Debug)]
-enum Node {
-    Letter(char),
-    Any,
-    Set(Vec<char>),
-    Start,
-    End,
-    /// `\1` is its number; alternatives.
-    Group(usize, Vec<Vec<Node>>),
-    Repeat(Box<Node>, usize, usize),
+use super::budget::{LONGEST, MOST};
+use super::tape::{ShellFlow, ShellStop};
+
+/// Work is counted in characters looked at; so many cost a script one step.
+pub(super) const WORK_PER_STEP: usize = 512;
+
+/// Takes `cost` from the remaining `work`, and ends the script if there is not enough.
+pub(super) fn charge(work: &mut usize, cost: usize) -> ShellFlow<()> {
+    *work = work.checked_sub(cost).ok_or(ShellStop::Spent)?;
+    Ok(())
 }
 
-/// Where the whole match is, and each group.
+/// How a pattern is written.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub(super) enum Syntax {
+    Fixed,
+    Basic,
+    Extended,
+    /// `grep -P`: the first alternative that matches wins, not the longest.
+    Perl,
+}
+
+/// The program that reads a pattern. They differ in their backslash escapes.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub(super) enum Dialect {
+    Grep,
+    Sed,
+    Awk,
+}
+
+/// What a match must cover.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub(super) enum Extent {
+    Any,
+    Word,
+    Line,
+}
+
+/// The span of the whole match, then that of each group.
 pub(super) type Captures = Vec<Option<(usize, usize)>>;
+
+/// Jumps are relative, so that a piece of code can be moved and repeated.
+#[derive(Clone, Copy, Debug)]
+enum Instruction {
+    Char(char),
+    Any,
+    /// One character of [`Regex::sets`].
+    Set(usize),
+    /// A condition on the characters before and after the position.
+    Assert(fn(Option<char>, Option<char>) -> bool),
+    /// Lookahead or lookbehind: the next `len` instructions match one character each.
+    Look {
+        behind: bool,
+        negated: bool,
+        len: usize,
+    },
+    /// Records the position as the start (even) or the end (odd) of a group.
+    Save(usize),
+    /// Tries the first target, then the second.
+    Split(isize, isize),
+    Jump(isize),
+}
+
+/// A bracket expression.
+#[derive(Clone, Debug, Default)]
+struct CharSet {
+    negated: bool,
+    ranges: Vec<(char, char)>,
+    classes: Vec<fn(char) -> bool>,
+}
 
 /// A compiled expression.
 #[derive(Clone, Debug)]
 pub(super) struct Regex {
-    ways: Vec<Vec<Node>>,
+    code: Vec<Instruction>,
+    sets: Vec<CharSet>,
     groups: usize,
     ignores_case: bool,
+    wants_longest: bool,
 }
 
 impl Regex {
-    /// Reads an expression; `None` if it is none.
+    /// Compiles a POSIX expression; `None` if it is invalid or not simulated.
     pub(super) fn new(text: &str, extended: bool, ignores_case: bool) -> Option<Regex> {
-        let text: Vec<char> = if ignores_case {
-            text.to_lowercase().chars().collect()
-        } else {
-            text.chars().collect()
-        };
-        if DEEPEST < text.len() {
-            return None;
-        }
-        let mut reader = Reader { text, at: 0, extended, groups: 0, depth: 0 };
-        let ways = reader.ways()?;
-        (reader.at == reader.text.len()).then_some(Regex {
-            ways,
-            groups: reader.groups,
-            ignores_case,
-        })
+        let syntax = if extended { Syntax::Extended } else { Syntax::Basic };
+        Regex::any_of(&[text], syntax, Dialect::Grep, Extent::Any, ignores_case)
     }
-    /// The first match at or behind `from`.
+
+    /// The number of its groups.
+    pub(super) fn groups(&self) -> usize {
+        self.groups
+    }
+
+    /// The first match at or after `from`. A search that no script could pay for finds nothing.
     pub(super) fn find(&self, text: &[char], from: usize) -> Option<Captures> {
-        let lower: Vec<char>;
-        let text = if self.ignores_case {
-            lower = text.iter().map(|c| c.to_lowercase().next().unwrap_or(*c)).collect();
-            &lower
-        } else {
-            text
-        };
-        let search = Search { text, steps: Cell::new(0), depth: Cell::new(0) };
-        (from..=text.len()).find_map(|at| {
-            let mut found: Captures = vec![None; self.groups + 1];
-            let mut end = None;
-            let hit = self.ways.iter().any(|way| {
-                search.run(way, at, &mut found, &mut |to, _| {
-                    end = Some(to);
-                    true
-                })
-            });
-            found[0] = end.map(|end| (at, end));
-            hit.then_some(found)
-        })
+        self.search(text, from, &mut (MOST as usize * WORK_PER_STEP)).ok()?
     }
+
     /// Whether a line has a match.
     pub(super) fn is_in(&self, text: &str) -> bool {
         self.find(&text.chars().collect::<Vec<_>>(), 0).is_some()
     }
-    /// The line with the first match replaced, or with all; and whether there was one.
-    pub(super) fn replace(&self, text: &str, to: &str, all: bool) -> (String, bool) {
-        let text: Vec<char> = text.chars().collect();
-        let (mut out, mut at, mut hit) = (String::new(), 0, false);
-        while let Some(found) = self.find(&text, at) {
-            let Some((from, end)) = found[0] else { break };
-            hit = true;
-            out.extend(&text[at..from]);
-            fill(to, &text, &found, &mut out);
-            at = end;
-            if from == end {
-                out.extend(text.get(at));
-                at += 1;
-            }
-            if !all || text.len() < at || LONGEST < out.len() {
-                break;
+
+    /// [`Regex::is_in`], paid from `work`.
+    pub(super) fn matches(&self, text: &str, work: &mut usize) -> ShellFlow<bool> {
+        charge(work, text.len())?;
+        Ok(self.search(&text.chars().collect::<Vec<_>>(), 0, work)?.is_some())
+    }
+
+    /// [`Regex::find`], paid from `work`.
+    pub(super) fn search(
+        &self,
+        text: &[char],
+        from: usize,
+        work: &mut usize,
+    ) -> ShellFlow<Option<Captures>> {
+        let slots = vec![None; 2 * self.groups + 2];
+        let mut search =
+            Search { regex: self, text, from, slots, visited: Vec::new(), stack: Vec::new() };
+        for start in from..=text.len() {
+            if let Some(found) = search.longest_at(start, work)? {
+                return Ok(Some(found));
             }
         }
-        out.extend(text.get(at..).unwrap_or_default());
-        (out, hit)
+        Ok(None)
+    }
+
+    /// Calls `each` with the span and the groups of every match, from left to right. An empty match directly after
+    /// another match does not count.
+    pub(super) fn each_match(
+        &self,
+        text: &[char],
+        work: &mut usize,
+        each: &mut dyn FnMut(usize, usize, &Captures) -> ShellFlow<()>,
+    ) -> ShellFlow<()> {
+        let (mut at, mut previous_end) = (0, None);
+        while let Some(found) = self.search(text, at, work)? {
+            let Some((start, end)) = found[0] else { break };
+            charge(work, 16)?;
+            if start < end || previous_end != Some(end) {
+                each(start, end, &found)?;
+            }
+            previous_end = Some(end);
+            at = end + usize::from(start == end);
+        }
+        Ok(())
+    }
+
+    fn accepts(&self, instruction: Instruction, letter: Option<&char>) -> bool {
+        let Some(&letter) = letter else { return false };
+        let any_case = |fits: &dyn Fn(char) -> bool| {
+            fits(letter)
+                || self.ignores_case && letter.to_lowercase().chain(letter.to_uppercase()).any(fits)
+        };
+        match instruction {
+            Instruction::Char(wanted) => any_case(&|letter| letter == wanted),
+            Instruction::Set(index) => {
+                let CharSet { negated, ranges, classes } = &self.sets[index];
+                let contains = |letter| {
+                    ranges.iter().any(|&(first, last)| (first..=last).contains(&letter))
+                        || classes.iter().any(|class| class(letter))
+                };
+                any_case(&contains) != *negated
+            }
+            _ => true,
+        }
     }
 }
 
-/// `&` and `\1` in what a match is replaced by.
-fn fill(to: &str, text: &[char], found: &Captures, out: &mut String) {
-    let mut letters = to.chars();
-    while let Some(letter) = letters.next()
-        && out.len() <= LONGEST
-    {
-        let group = match letter {
-            '&' => Some(0),
-            '\\' => match letters.next() {
-                Some(digit @ '0'..='9') => Some(digit as usize - '0' as usize),
-                Some(other) => {
-                    out.push(super::syntax::unescaped(other));
-                    None
-                }
-                None => None,
-            },
-            _ => {
-                out.push(letter);
-                None
-            }
-        };
-        if let Some((from, end)) = group.and_then(|group| *found.get(group)?) {
-            out.extend(&text[from..end]);
-        }
-    }
+/// What is left to do when a path has ended.
+enum Backtrack {
+    Resume { pc: usize, at: usize },
+    Restore { slot: usize, before: Option<usize> },
 }
 
 struct Search<'a> {
+    regex: &'a Regex,
     text: &'a [char],
-    steps: Cell<u32>,
-    depth: Cell<usize>,
+    from: usize,
+    slots: Vec<Option<usize>>,
+    /// One bit per position and instruction.
+    visited: Vec<u8>,
+    stack: Vec<Backtrack>,
 }
-
-type Next<'a> = &'a mut dyn FnMut(usize, &mut Captures) -> bool;
 
 impl Search<'_> {
-    fn run(&self, nodes: &[Node], at: usize, found: &mut Captures, next: Next<'_>) -> bool {
-        self.steps.set(self.steps.get() + 1);
-        if MOST < self.steps.get() || DEEPEST < self.depth.get() {
-            return false;
-        }
-        self.depth.set(self.depth.get() + 1);
-        let hit = self.step(nodes, at, found, next);
-        self.depth.set(self.depth.get() - 1);
-        hit
-    }
-
-    fn step(&self, nodes: &[Node], at: usize, found: &mut Captures, next: Next<'_>) -> bool {
-        let Some((node, rest)) = nodes.split_first() else { return next(at, found) };
-        let letter = self.text.get(at);
-        match node {
-            Node::Letter(wanted) => letter == Some(wanted) && self.run(rest, at + 1, found, next),
-            Node::Any => letter.is_some() && self.run(rest, at + 1, found, next),
-            Node::Set(set) => {
-                letter.is_some_and(|letter| pattern::set(set, *letter).is_some_and(|(_, is)| is))
-                    && self.run(rest, at + 1, found, next)
-            }
-            Node::Start => at == 0 && self.run(rest, at, found, next),
-            Node::End => at == self.text.len() && self.run(rest, at, found, next),
-            Node::Group(number, ways) => ways.iter().any(|way| {
-                self.run(way, at, found, &mut |to, found| {
-                    let before = found[*number].replace((at, to));
-                    let hit = self.run(rest, to, found, next);
-                    if !hit {
-                        found[*number] = before;
-                    }
-                    hit
-                })
-            }),
-            Node::Repeat(node, least, most) => {
-                self.repeat(node, (*least, *most), rest, at, found, next)
-            }
-        }
-    }
-
-    /// As often as it goes first, then less.
-    fn repeat(
-        &self,
-        node: &Node,
-        (least, most): (usize, usize),
-        rest: &[Node],
-        at: usize,
-        found: &mut Captures,
-        next: Next<'_>,
-    ) -> bool {
-        // What takes one letter needs no way back into it, and no stack.
-        if let Node::Letter(_) | Node::Any | Node::Set(_) = node {
-            let one = std::slice::from_ref(node);
-            let fits = |at: &usize| self.run(one, *at, &mut Vec::new(), &mut |_, _| true);
-            let count = (at..self.text.len()).take(most).take_while(fits).count();
-            return (least..=count).rev().any(|count| self.run(rest, at + count, found, next));
-        }
-        let one = std::slice::from_ref(node);
-        let more = 0 < most
-            && self.run(one, at, found, &mut |to, found| {
-                let left = (least.saturating_sub(1), most - 1);
-                to != at && self.repeat(node, left, rest, to, found, next)
-            });
-        more || least == 0 && self.run(rest, at, found, next)
-    }
-}
-
-struct Reader {
-    text: Vec<char>,
-    at: usize,
-    extended: bool,
-    groups: usize,
-    depth: u32,
-}
-
-impl Reader {
-    /// Whether a sign that the dialects write differently comes next; it is taken.
-    fn sign(&mut self, sign: char) -> bool {
-        let there = if self.extended {
-            self.text.get(self.at) == Some(&sign)
-        } else {
-            self.text[self.at..].starts_with(&['\\', sign])
-        };
-        self.at += if there { 2 - usize::from(self.extended) } else { 0 };
-        there
-    }
-    fn ways(&mut self) -> Option<Vec<Vec<Node>>> {
-        self.depth += 1;
-        if 20 < self.depth {
-            return None;
-        }
-        let mut ways = vec![Vec::new()];
-        while self.at < self.text.len() {
-            if self.sign('|') {
-                ways.push(Vec::new());
-                continue;
-            }
-            let before = self.at;
-            if self.sign(')') {
-                self.at = before;
+    fn longest_at(&mut self, start: usize, work: &mut usize) -> ShellFlow<Option<Captures>> {
+        let mut best: Option<(usize, Captures)> = None;
+        self.slots[0] = Some(start);
+        self.stack.push(Backtrack::Resume { pc: 0, at: start });
+        while let Some(next) = self.stack.pop() {
+            let end = match next {
+                Backtrack::Resume { pc, at } => self.follow(pc, at, work)?,
+                Backtrack::Restore { slot, before } => {
+                    self.slots[slot] = before;
+                    None
+                }
+            };
+            let is_longer = |end: &usize| best.as_ref().is_none_or(|(best, _)| best < end);
+            let Some(end) = end.filter(is_longer) else { continue };
+            self.slots[1] = Some(end);
+            best = Some((end, self.slots.chunks(2).map(|span| span[0].zip(span[1])).collect()));
+            if !self.regex.wants_longest || end == self.text.len() {
                 break;
             }
-            let way = ways.last_mut()?;
-            let node = self.node(way.is_empty())?;
-            way.push(self.repeated(node)?);
         }
-        self.depth -= 1;
-        Some(ways)
+        Ok(best.map(|(_, captures)| captures))
     }
-    fn node(&mut self, first: bool) -> Option<Node> {
-        if self.sign('(') {
-            self.groups += 1;
-            let number = self.groups;
-            let ways = self.ways()?;
-            return self.sign(')').then_some(Node::Group(number, ways));
-        }
-        let letter = *self.text.get(self.at)?;
-        self.at += 1;
-        Some(match letter {
-            '.' => Node::Any,
-            '^' if first || self.extended => Node::Start,
-            '$' if self.at == self.text.len()
-                || self.extended
-                || self.text[self.at..].starts_with(&['\\', ')']) =>
-            {
-                Node::End
-            }
-            '[' => {
-                let rest = &self.text[self.at - 1..];
-                let (len, _) = pattern::set(rest, '\0')?;
-                let set = rest[..len].to_vec();
-                self.at += len - 1;
-                Node::Set(set)
-            }
-            '\\' => {
-                let next = *self.text.get(self.at)?;
-                self.at += 1;
-                let class = |text: &str| Node::Set(text.chars().collect());
-                match next {
-                    'd' => class("[0-9]"),
-                    's' => class("[[:space:]]"),
-                    'S' => class("[![:space:]]"),
-                    'w' => class("[[:alnum:]_]"),
-                    'n' => Node::Letter('\n'),
-                    't' => Node::Letter('\t'),
-                    other => Node::Letter(other),
+
+    /// Follows one path; where it ends, if it matches.
+    fn follow(
+        &mut self,
+        mut pc: usize,
+        mut at: usize,
+        work: &mut usize,
+    ) -> ShellFlow<Option<usize>> {
+        let (regex, text) = (self.regex, self.text);
+        while let Some(&instruction) = regex.code.get(pc) {
+            charge(work, 1)?;
+            let mut step = 1;
+            match instruction {
+                Instruction::Char(_) | Instruction::Any | Instruction::Set(_) => {
+                    if !regex.accepts(instruction, text.get(at)) {
+                        return Ok(None);
+                    }
+                    at += 1;
                 }
+                Instruction::Assert(holds) => {
+                    if !holds(text[..at].last().copied(), text.get(at).copied()) {
+                        return Ok(None);
+                    }
+                }
+                Instruction::Look { behind, negated, len } => {
+                    charge(work, len)?;
+                    let start = if behind { at.checked_sub(len) } else { Some(at) };
+                    let fits = |start| {
+                        (0..len).all(|n| regex.accepts(regex.code[pc + 1 + n], text.get(start + n)))
+                    };
+                    if start.is_some_and(fits) == negated {
+                        return Ok(None);
+                    }
+                    step += len as isize;
+                }
+                Instruction::Save(slot) => {
+                    let before = self.slots[slot].replace(at);
+                    self.stack.push(Backtrack::Restore { slot, before });
+                }
+                Instruction::Split(first, second) => {
+                    if !self.visit(pc, at, work)? {
+                        return Ok(None);
+                    }
+                    self.stack.push(Backtrack::Resume { pc: pc.wrapping_add_signed(second), at });
+                    step = first;
+                }
+                Instruction::Jump(offset) => step = offset,
             }
-            other => Node::Letter(other),
-        })
+            if LONGEST / 8 < self.stack.len() {
+                return Err(ShellStop::Spent);
+            }
+            pc = pc.wrapping_add_signed(step);
+        }
+        Ok(Some(at))
     }
-    fn repeated(&mut self, node: Node) -> Option<Node> {
-        let times = if self.text.get(self.at) == Some(&'*') {
-            self.at += 1;
-            (0, usize::MAX)
-        } else if self.sign('+') {
-            (1, usize::MAX)
-        } else if self.sign('?') {
-            (0, 1)
-        } else if self.sign('{') {
-            let rest: String =
-                self.text[self.at..].iter().take_while(|c| !"\\}".contains(**c)).collect();
-            self.at += rest.chars().count();
-            if !self.sign('}') {
-                return None;
-            }
-            match rest.split_once(',') {
-                None => (rest.parse().ok()?, rest.parse().ok()?),
-                Some((least, "")) => (least.parse().ok()?, usize::MAX),
-                Some((least, most)) => (least.parse().ok()?, most.parse().ok()?),
-            }
-        } else {
-            return Some(node);
-        };
-        self.repeated(Node::Repeat(Box::new(node), times.0, times.1))
+
+    /// Whether this is the first visit of a branch at this position.
+    fn visit(&mut self, pc: usize, at: usize, work: &mut usize) -> ShellFlow<bool> {
+        let row_bytes = self.regex.code.len().div_ceil(8);
+        let (byte, bit) = ((at - self.from) * row_bytes + pc / 8, 1 << (pc % 8));
+        if self.visited.len() <= byte {
+            charge(work, byte + 1 - self.visited.len())?;
+            self.visited.resize(byte + 1, 0);
+        }
+        let is_first = self.visited[byte] & bit == 0;
+        self.visited[byte] |= bit;
+        Ok(is_first)
     }
 }

@@ -1,207 +1,321 @@
-//! `sed`: substitutions, deletions and prints, for some lines or all.
+//! `sed`: its command line, and running a script on lines.
 //!
-//! Absent: the hold space, branches, reading and writing of files.
+//! Absent: the commands `r`, `w`, `e` and `l`, and case conversion in replacements.
+
+mod script;
 
 use super::budget::afford;
-use super::regex::Regex;
-use super::tape::ShellFlow;
+use super::regex::{Regex, Syntax, WORK_PER_STEP};
+use super::text::args::Args;
+use super::text::tool::{Tool, ToolResult, require, supported};
+use script::{Action, Address, Command, Piece, Substitution};
 
-#[derive(Clone, Debug)]
-enum Line {
-    Number(usize),
-    Last,
-    Like(Regex),
-}
+const OPTIONS: &str = "n|quiet|silent e|expression= f|file= E|r|regexp-extended i|in-place? \
+    s|separate u|unbuffered";
 
-#[derive(Clone, Debug)]
-enum Does {
-    Replace {
-        regex: Regex,
-        to: String,
-        all: bool,
-        prints: bool,
-    },
-    Delete,
-    Print,
-    Quit,
-    /// `a`, `i`, `c` and their text.
-    Add(char, String),
-}
-
-/// A command, and for which lines it is.
-#[derive(Clone, Debug)]
-pub(super) struct SedCommand {
-    from: Option<Line>,
-    to: Option<Line>,
-    negated: bool,
-    does: Does,
-}
-
-/// Reads a script; `None` if it has something that is not known here.
-pub(super) fn read(script: &str, extended: bool) -> Option<Vec<SedCommand>> {
-    let mut reader = Reader { text: script.chars().collect(), at: 0, extended };
-    let mut commands = Vec::new();
-    loop {
-        while reader
-            .peek()
-            .is_some_and(|letter| letter.is_whitespace() || letter == ';' || letter == '}')
-        {
-            reader.at += 1;
-        }
-        if reader.peek().is_none() {
-            return Some(commands);
-        }
-        commands.push(reader.command()?);
-    }
-}
-
-struct Reader {
-    text: Vec<char>,
-    at: usize,
-    extended: bool,
-}
-
-impl Reader {
-    fn peek(&self) -> Option<char> {
-        self.text.get(self.at).copied()
-    }
-    fn takes(&mut self, letter: char) -> bool {
-        let there = self.peek() == Some(letter);
-        self.at += usize::from(there);
-        there
-    }
-    fn command(&mut self) -> Option<SedCommand> {
-        let from = self.line()?;
-        let to = if self.takes(',') { self.line()? } else { None };
-        while self.takes(' ') {}
-        let negated = self.takes('!');
-        let letter = self.peek()?;
-        self.at += 1;
-        let does = match letter {
-            's' => {
-                let sign = self.peek()?;
-                self.at += 1;
-                let (wanted, to) = (self.until(sign)?, self.until(sign)?);
-                let (mut all, mut prints, mut ignores_case) = (false, false, false);
-                while let Some(flag) = self.peek().filter(char::is_ascii_alphanumeric) {
-                    self.at += 1;
-                    all |= flag == 'g';
-                    prints |= flag == 'p';
-                    ignores_case |= flag == 'I' || flag == 'i';
-                }
-                let regex = Regex::new(&wanted, self.extended, ignores_case)?;
-                Does::Replace { regex, to, all, prints }
-            }
-            'd' => Does::Delete,
-            'p' => Does::Print,
-            'q' => Does::Quit,
-            'a' | 'i' | 'c' => {
-                while self.peek().is_some_and(|letter| letter == '\\' || letter.is_whitespace()) {
-                    self.at += 1;
-                }
-                let text: String =
-                    self.text[self.at..].iter().take_while(|c| **c != '\n').collect();
-                self.at += text.chars().count();
-                Does::Add(letter, text)
-            }
-            _ => return None,
-        };
-        Some(SedCommand { from, to, negated, does })
-    }
-    /// `3`, `$`, `/x/`, or nothing.
-    fn line(&mut self) -> Option<Option<Line>> {
-        Some(match self.peek()? {
-            '$' => {
-                self.at += 1;
-                Some(Line::Last)
-            }
-            '/' => {
-                self.at += 1;
-                let wanted = self.until('/')?;
-                Some(Line::Like(Regex::new(&wanted, self.extended, false)?))
-            }
-            digit if digit.is_ascii_digit() => {
-                let digits: String =
-                    self.text[self.at..].iter().take_while(|c| c.is_ascii_digit()).collect();
-                self.at += digits.len();
-                Some(Line::Number(digits.parse().ok()?))
-            }
-            _ => None,
-        })
-    }
-    /// The text up to a sign, which a backslash keeps from ending it.
-    fn until(&mut self, sign: char) -> Option<String> {
-        let mut text = String::new();
-        loop {
-            let letter = self.peek()?;
-            self.at += 1;
-            match letter {
-                _ if letter == sign => return Some(text),
-                '\\' => {
-                    let next = self.peek()?;
-                    self.at += 1;
-                    if next != sign {
-                        text.push('\\');
-                    }
-                    text.push(next);
-                }
-                _ => text.push(letter),
-            }
+pub(super) fn sed(tool: &mut Tool, words: &[String]) -> ToolResult {
+    let mut args = Args::parse(words, OPTIONS)?;
+    let mut pieces = Vec::new();
+    for &(name, value) in &args.options {
+        match name {
+            "e" => pieces.push(value.to_owned()),
+            "f" => pieces.push(supported(tool.open(value)?)?.to_string()),
+            _ => {}
         }
     }
-}
-
-/// What a script makes of a text.
-pub(super) fn run(commands: &[SedCommand], text: &str, quiet: bool) -> ShellFlow<String> {
-    let mut out = String::new();
-    let mut inside = vec![false; commands.len()];
-    let lines: Vec<&str> = text.lines().collect();
-    'lines: for (at, line) in lines.iter().enumerate() {
-        let is = |wanted: &Line, line: &str| match wanted {
-            Line::Number(number) => *number == at + 1,
-            Line::Last => at + 1 == lines.len(),
-            Line::Like(regex) => regex.is_in(line),
-        };
-        let (mut line, mut after, mut quits) = ((*line).to_owned(), String::new(), false);
-        for (command, inside) in commands.iter().zip(&mut inside) {
-            let chosen = match (&command.from, &command.to) {
-                (None, _) => true,
-                (Some(from), None) => is(from, &line),
-                (Some(from), Some(to)) => {
-                    let began = *inside || is(from, &line);
-                    let over = matches!(to, Line::Number(number) if *number <= at + 1);
-                    let ends = if *inside { is(to, &line) || over } else { over };
-                    *inside = began && !ends;
-                    began
-                }
-            };
-            if chosen == command.negated {
-                continue;
-            }
-            match &command.does {
-                Does::Replace { regex, to, all, prints } => {
-                    let (new, hit) = regex.replace(&line, to, *all);
-                    line = new;
-                    if hit && *prints {
-                        out += &format!("{line}\n");
-                    }
-                }
-                Does::Delete => continue 'lines,
-                Does::Print => out += &format!("{line}\n"),
-                Does::Quit => quits = true,
-                Does::Add('i', text) => out += &format!("{text}\n"),
-                Does::Add('c', text) => line.clone_from(text),
-                Does::Add(_, text) => after += &format!("{text}\n"),
-            }
-            afford(out.len() + line.len())?;
+    if pieces.is_empty() && !args.operands.is_empty() {
+        pieces.push(args.operands.remove(0).to_owned());
+    }
+    let backup = args.value("i");
+    require(!pieces.is_empty() && backup.is_none_or(|it| !it.contains(['*', '/'])))?;
+    require(backup.is_none() || !args.files().contains(&"-"))?;
+    let script = pieces.join("\n");
+    let syntax = if args.has("E") { Syntax::Extended } else { Syntax::Basic };
+    let commands = supported(script::parse(&script, syntax))?;
+    let mut editor = Editor {
+        commands: &commands,
+        quiet: args.has("n") || script.starts_with("#n\n"),
+        hold: Space { text: String::new(), has_newline: true },
+        ..Editor::default()
+    };
+    let is_separate = backup.is_some() || args.has("s");
+    for paths in args.files().chunks(if is_separate { 1 } else { usize::MAX }) {
+        let mut texts = Vec::new();
+        for path in paths {
+            texts.extend(tool.read(path)?);
         }
-        if !quiet {
-            out += &format!("{line}\n");
+        let lines: Vec<&str> = texts.iter().flat_map(|text| text.split_inclusive('\n')).collect();
+        let out = editor.run(tool, &lines)?;
+        match backup.zip(texts.first()) {
+            Some((suffix, before)) => {
+                tool.write(&format!("{}{suffix}", paths[0]), before, false)?;
+                tool.write(paths[0], &out, false)?;
+                editor.owes_newline = false;
+            }
+            None => tool.print(&out)?,
         }
-        out += &after;
-        if quits {
+        if editor.has_quit {
             break;
         }
     }
-    Ok(out)
+    Ok(())
+}
+
+/// The pattern space or the hold space.
+#[derive(Clone, Default)]
+struct Space {
+    text: String,
+    /// False for the last line of a file that does not end in a newline.
+    has_newline: bool,
+}
+
+impl Space {
+    fn append(&mut self, other: &Space) {
+        self.text.extend(["\n", &other.text]);
+        self.has_newline = other.has_newline;
+    }
+}
+
+/// The state of a command's address range.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Range {
+    Unused,
+    /// Since this line.
+    Open(usize),
+    Closed,
+}
+
+/// How the script ends for one line.
+enum Cycle {
+    Print,
+    Delete,
+    /// `D`: again, without reading a line.
+    Restart,
+}
+
+#[derive(Default)]
+struct Editor<'a> {
+    commands: &'a [Command],
+    quiet: bool,
+    pattern: Space,
+    hold: Space,
+    /// The number of the current line.
+    number: usize,
+    ranges: Vec<Range>,
+    /// What the empty regular expression stands for.
+    last_regex: Option<&'a Regex>,
+    has_replaced: bool,
+    has_quit: bool,
+    appended: Vec<&'a str>,
+    out: String,
+    /// A missing newline is added after all if more output follows.
+    owes_newline: bool,
+}
+
+impl<'a> Editor<'a> {
+    fn run(&mut self, tool: &mut Tool, lines: &[&str]) -> ToolResult<String> {
+        self.number = 0;
+        let at_start = |command: &Command| match command.from {
+            Some(Address::Line(0)) => Range::Open(0),
+            _ => Range::Unused,
+        };
+        self.ranges = self.commands.iter().map(at_start).collect();
+        let mut restarts = false;
+        while !self.has_quit && (restarts || self.read_line(lines, false)) {
+            let cycle = self.cycle(tool, lines)?;
+            restarts = matches!(cycle, Cycle::Restart);
+            if matches!(cycle, Cycle::Print) && !self.quiet {
+                self.print_pattern()?;
+            }
+            self.print_appended()?;
+        }
+        Ok(std::mem::take(&mut self.out))
+    }
+
+    fn read_line(&mut self, lines: &[&str], appends: bool) -> bool {
+        let Some(line) = lines.get(self.number) else { return false };
+        if appends {
+            self.pattern.text.push('\n')
+        } else {
+            self.pattern.text.clear()
+        }
+        self.pattern.text += line.trim_end_matches('\n');
+        self.pattern.has_newline = line.ends_with('\n');
+        self.number += 1;
+        self.has_replaced = false;
+        true
+    }
+
+    fn print(&mut self, text: &str, newline: bool) -> ToolResult {
+        self.out.extend(self.owes_newline.then_some('\n'));
+        self.out += text;
+        self.out.extend(newline.then_some('\n'));
+        self.owes_newline = !newline;
+        Ok(afford(self.out.len())?)
+    }
+
+    fn print_pattern(&mut self) -> ToolResult {
+        self.print(&self.pattern.text.clone(), self.pattern.has_newline)
+    }
+
+    fn print_appended(&mut self) -> ToolResult {
+        std::mem::take(&mut self.appended).iter().try_for_each(|text| self.print(text, true))
+    }
+
+    fn cycle(&mut self, tool: &mut Tool, lines: &[&str]) -> ToolResult<Cycle> {
+        let mut at = 0;
+        while let Some(command) = self.commands.get(at) {
+            tool.charge(WORK_PER_STEP + (self.pattern.text.len() + self.hold.text.len()) / 8)?;
+            afford(self.pattern.text.len() + self.hold.text.len())?;
+            let applies = self.selects(tool, at, lines.len())? != command.negated;
+            let is_in_range = matches!(self.ranges[at], Range::Open(_));
+            at += 1;
+            match &command.action {
+                Action::Block { end } if !applies => at = *end,
+                _ if !applies => {}
+                Action::Block { .. } | Action::Label(_) => {}
+                Action::Branch { if_replaced, target, .. } => {
+                    if if_replaced.is_none_or(|it| it == std::mem::take(&mut self.has_replaced)) {
+                        at = *target;
+                    }
+                }
+                Action::Substitute(substitution) => self.substitute(tool, substitution)?,
+                Action::Translate(pairs) => {
+                    tool.charge(self.pattern.text.len().saturating_mul(pairs.len()) / 8)?;
+                    let new = |c| pairs.iter().find(|(from, _)| *from == c).map_or(c, |it| it.1);
+                    self.pattern.text = self.pattern.text.chars().map(new).collect();
+                }
+                Action::Text('a', text) => self.appended.push(text),
+                Action::Text('i', text) => self.print(text, true)?,
+                Action::Text(_, text) => {
+                    if !is_in_range {
+                        self.print(text, true)?;
+                    }
+                    return Ok(Cycle::Delete);
+                }
+                Action::Quit { prints, status } => {
+                    (self.has_quit, tool.status) = (true, tool.status.max(*status));
+                    if !prints {
+                        self.appended.clear();
+                        return Ok(Cycle::Delete);
+                    }
+                    self.pattern.has_newline = true;
+                    break;
+                }
+                Action::Simple(letter) => {
+                    if let Some(cycle) = self.simple(*letter, lines)? {
+                        return Ok(cycle);
+                    }
+                }
+            }
+        }
+        Ok(Cycle::Print)
+    }
+
+    /// Runs a command without arguments; how the cycle ends, if it does.
+    fn simple(&mut self, letter: char, lines: &[&str]) -> ToolResult<Option<Cycle>> {
+        match (letter, self.pattern.text.find('\n')) {
+            ('d', _) | ('D', None) => return Ok(Some(Cycle::Delete)),
+            ('D', Some(end)) => {
+                self.pattern.text.drain(..=end);
+                return Ok(Some(Cycle::Restart));
+            }
+            ('p', _) | ('P', None) => self.print_pattern()?,
+            ('P', Some(end)) => self.print(&self.pattern.text.clone()[..end], true)?,
+            ('n' | 'N', _) if self.number == lines.len() => return Ok(Some(Cycle::Print)),
+            ('n' | 'N', _) => {
+                if letter == 'n' && !self.quiet {
+                    self.print_pattern()?;
+                }
+                self.print_appended()?;
+                self.read_line(lines, letter == 'N');
+            }
+            ('=', _) => self.print(&self.number.to_string(), true)?,
+            ('h', _) => self.hold = self.pattern.clone(),
+            ('H', _) => self.hold.append(&self.pattern),
+            ('g', _) => self.pattern = self.hold.clone(),
+            ('G', _) => self.pattern.append(&self.hold),
+            _ => std::mem::swap(&mut self.pattern, &mut self.hold),
+        }
+        Ok(None)
+    }
+
+    /// Whether the addresses of a command select the current line.
+    fn selects(&mut self, tool: &mut Tool, at: usize, last: usize) -> ToolResult<bool> {
+        let Command { from, to, .. } = &self.commands[at];
+        let Some(from) = from else { return Ok(true) };
+        let Some(to) = to else { return self.is_at(tool, from, last) };
+        let range = self.ranges[at];
+        let start = match (range, from) {
+            (Range::Open(start), _) => start,
+            // Other commands may have consumed the very line at which a range begins or ends.
+            (Range::Unused, Address::Line(first)) if *first <= self.number => self.number,
+            _ if self.is_at(tool, from, last)? => self.number,
+            _ => return Ok(false),
+        };
+        let was_open = matches!(range, Range::Open(_));
+        let ends = match to {
+            Address::Line(end) => *end <= self.number,
+            Address::Following(count) => start.saturating_add(*count) <= self.number,
+            Address::Matching(_) if !was_open => false,
+            _ => self.is_at(tool, to, last)?,
+        };
+        self.ranges[at] = if ends { Range::Closed } else { Range::Open(start) };
+        let is_past_end = matches!(to, Address::Line(end) if *end < self.number);
+        Ok(!is_past_end || !was_open && self.is_at(tool, from, last)?)
+    }
+
+    fn is_at(&mut self, tool: &mut Tool, address: &'a Address, last: usize) -> ToolResult<bool> {
+        Ok(match address {
+            Address::Line(number) | Address::Following(number) => *number == self.number,
+            Address::Step { first, step } => {
+                self.number.checked_sub(*first).is_some_and(|since| since.is_multiple_of(*step))
+            }
+            Address::Last => self.number == last,
+            Address::Matching(regex) => {
+                self.regex(regex.as_ref())?.matches(&self.pattern.text, &mut tool.work)?
+            }
+        })
+    }
+
+    fn regex(&mut self, regex: Option<&'a Regex>) -> ToolResult<&'a Regex> {
+        self.last_regex = regex.or(self.last_regex);
+        supported(self.last_regex)
+    }
+
+    fn substitute(&mut self, tool: &mut Tool, substitution: &'a Substitution) -> ToolResult {
+        let Substitution { regex, replacement, nth, is_global, prints } = substitution;
+        let letters: Vec<char> = self.pattern.text.chars().collect();
+        let (mut out, mut copied, mut count) = (String::new(), 0, 0);
+        self.regex(regex.as_ref())?.each_match(
+            &letters,
+            &mut tool.work,
+            &mut |start, end, found| {
+                count += 1;
+                if count == *nth || *is_global && *nth < count {
+                    out.extend(&letters[copied..start]);
+                    copied = end;
+                    for piece in replacement {
+                        match *piece {
+                            Piece::Char(letter) => out.push(letter),
+                            Piece::Group(group) => {
+                                let (start, end) =
+                                    found.get(group).and_then(|it| *it).unwrap_or((0, 0));
+                                out.extend(&letters[start..end]);
+                            }
+                        }
+                        afford(out.len())?;
+                    }
+                }
+                Ok(())
+            },
+        )?;
+        if count < *nth {
+            return Ok(());
+        }
+        tool.charge(count.saturating_mul(replacement.len()))?;
+        out.extend(&letters[copied..]);
+        (self.pattern.text, self.has_replaced) = (out, true);
+        if *prints { self.print_pattern() } else { Ok(()) }
+    }
 }

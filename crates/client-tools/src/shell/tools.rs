@@ -5,12 +5,12 @@ use super::tape::{ShellFlow, Syscall, SyscallResult};
 use crate::words::Millis;
 
 /// All of them.
-pub(super) const NAMES: [&str; 52] = [
+pub(super) const NAMES: [&str; 55] = [
     "sleep", "date", "hostname", "getent", "dig", "nslookup", "host", "nc", "ncat", "ping", "cat",
     "cp", "mv", "rm", "rmdir", "mkdir", "touch", "ls", "mktemp", "tee", "install", "find",
     "basename", "dirname", "realpath", "readlink", "seq", "yes", "id", "whoami", "uname", "nproc",
     "expr", "grep", "egrep", "fgrep", "sed", "awk", "gawk", "mawk", "cut", "tr", "head", "tail",
-    "wc", "sort", "uniq", "envsubst", "tac", "rev", "ps", "pidof",
+    "wc", "sort", "uniq", "envsubst", "tac", "rev", "ps", "pidof", "paste", "nl", "column",
 ];
 
 /// A sleep of more than a year is for ever.

@@ -1,265 +1,415 @@
-//! What an `awk` program does with a text.
+//! Runs an `awk` program: records, statements, variables and operators.
 
-use super::{AwkProgram, Does, Value, When};
-use crate::shell::budget::LONGEST;
-use crate::shell::print::padded;
-use crate::shell::regex::Regex;
-use crate::words::order::Gather;
+use super::lex::{is_reserved, unescape};
+use super::syntax::{Control, Expr, Pattern, Rule, Statement};
+use super::value::{Value, WORK_PER_ITEM, split};
+use crate::shell::budget::afford;
+use crate::shell::parse::is_name;
+use crate::shell::regex::WORK_PER_STEP;
+use crate::shell::text::tool::{Tool, ToolError, ToolResult, WORK_PER_BYTE, require, supported};
+use crate::words::order::{Arrange, Gather};
 use std::collections::BTreeMap;
 
-struct Run {
-    variables: BTreeMap<String, String>,
-    between: Option<Regex>,
-    line: String,
-    fields: Vec<String>,
-    out: String,
-    /// Bytes of all texts that it has made; it stops when they are too many.
-    made: usize,
+/// The work of one statement or operator.
+const WORK_PER_NODE: usize = 16;
+
+type Table = BTreeMap<String, Value>;
+
+/// What can be assigned to, with its subscripts evaluated.
+pub(super) enum Place<'a> {
+    Variable(&'a str),
+    Element(&'a str, String),
+    Field(usize),
 }
 
-/// What stops a block.
-enum Stop {
-    Next,
-    Exit(i32),
+pub(super) struct Interpreter<'a, 'b> {
+    pub(super) tool: &'a mut Tool<'b>,
+    is_one_line: bool,
+    variables: Table,
+    pub(super) arrays: BTreeMap<String, Table>,
+    /// `$0`, `$1`, ...
+    fields: Vec<Value>,
 }
 
-/// What a program prints about a text, and its exit code; `None` if it cannot be followed.
-pub(in crate::shell) fn run<'a>(
-    program: &AwkProgram,
-    text: &str,
-    between: Option<&str>,
-    set: impl Iterator<Item = (&'a str, &'a str)>,
-) -> Option<(String, i32)> {
-    let between = match between {
-        None | Some(" ") => None,
-        // One letter means itself.
-        Some(one) if one.chars().count() == 1 => {
-            Some(Regex::new(&format!("[{one}]"), true, false)?)
-        }
-        Some(regex) => Some(Regex::new(regex, true, false)?),
-    };
-    let variables = set.map(|(name, value)| (name.to_owned(), value.to_owned())).gather();
-    let mut run = Run {
-        variables,
-        between,
-        line: String::new(),
-        fields: Vec::new(),
-        out: String::new(),
-        made: 0,
-    };
-    let mut code = run.rules(program, |when| matches!(when, When::Begin));
-    for (line, number) in text.lines().zip(1..) {
-        if code.is_some() || run.is_spent() {
-            break;
-        }
-        run.take(line);
-        run.variables.insert("NR".into(), number.to_string());
-        code = run.rules(program, |when| matches!(when, When::Always | When::If(_)));
+impl<'a, 'b> Interpreter<'a, 'b> {
+    pub(super) fn new(tool: &'a mut Tool<'b>, is_one_line: bool) -> Self {
+        let texts = [("FS", " "), ("OFS", " "), ("RS", "\n"), ("ORS", "\n"), ("SUBSEP", "\x1c")];
+        let texts = texts.into_iter().map(|(name, text)| (name, Value::Text(text.into())));
+        let counts = ["NR", "FNR", "RSTART", "RLENGTH"].map(|name| (name, Value::Number(0.0)));
+        let variables = texts.chain(counts).map(|(name, value)| (name.to_owned(), value)).gather();
+        let environment = tool.state.environment().into_iter();
+        let environment = environment.map(|(name, text)| (name, Value::Input(text))).gather();
+        let arrays = [("ENVIRON".to_owned(), environment)].into_iter().gather();
+        Interpreter { tool, is_one_line, variables, arrays, fields: vec![Value::Unset] }
     }
-    let end = run.rules(program, |when| matches!(when, When::End));
-    (!run.is_spent()).then_some((run.out, end.or(code).unwrap_or(0)))
-}
 
-impl Run {
-    fn is_spent(&self) -> bool {
-        LONGEST < self.made + self.out.len()
+    /// `-v name=value`
+    pub(super) fn assign_argument(&mut self, name: &str, value: &str) -> ToolResult {
+        require(is_name(name) && !is_reserved(name))?;
+        self.set(Place::Variable(name), Value::Input(supported(unescape(value))?))
     }
-    fn take(&mut self, line: &str) {
-        self.fields = match &self.between {
-            None => line.split_whitespace().map(str::to_owned).collect(),
-            Some(regex) => {
-                regex.replace(line, "\u{0}", true).0.split('\0').map(str::to_owned).collect()
+
+    pub(super) fn run(&mut self, rules: &[Rule], operands: &[&str]) -> ToolResult {
+        let only_begins = rules.iter().all(|rule| matches!(rule.pattern, Pattern::Begin));
+        if self.run_special(rules, true)? && !only_begins {
+            self.run_files(rules, operands)?;
+        }
+        self.run_special(rules, false).map(drop)
+    }
+
+    /// Runs the BEGIN or the END rules; false after `exit`.
+    fn run_special(&mut self, rules: &[Rule], begin: bool) -> ToolResult<bool> {
+        for rule in rules {
+            if let (Pattern::Begin, true) | (Pattern::End, false) = (&rule.pattern, begin) {
+                match self.execute(&rule.action)? {
+                    Control::Exit => return Ok(false),
+                    control => require(control == Control::Normal)?,
+                }
             }
-        };
-        self.line = line.to_owned();
-        self.variables.insert("NF".into(), self.fields.len().to_string());
+        }
+        Ok(true)
     }
-    fn rules(&mut self, program: &AwkProgram, when: impl Fn(&When) -> bool) -> Option<i32> {
-        for (rule, does) in program.0.iter().filter(|(rule, _)| when(rule)) {
-            if let When::If(test) = rule
-                && !self.holds(test)
-            {
+
+    fn run_files<'o>(&mut self, rules: &[Rule], operands: &[&'o str]) -> ToolResult {
+        let assignment = |word: &'o str| word.split_once('=').filter(|(name, _)| is_name(name));
+        let stdin = operands.iter().all(|word| assignment(word).is_some()).then_some(&"-");
+        let mut in_range = vec![false; rules.len()];
+        for path in operands.iter().chain(stdin) {
+            if let Some((name, value)) = assignment(path) {
+                self.assign_argument(name, value)?;
                 continue;
             }
-            match self.all(does) {
-                Some(Stop::Next) => return None,
-                Some(Stop::Exit(code)) => return Some(code),
-                None => {}
-            }
-        }
-        None
-    }
-    fn all(&mut self, all: &[Does]) -> Option<Stop> {
-        for does in all {
-            match does {
-                Does::Print(values) => {
-                    let between = self.variables.get("OFS").map_or(" ", String::as_str).to_owned();
-                    let end = self.variables.get("ORS").map_or("\n", String::as_str).to_owned();
-                    let said: Vec<String> = values.iter().map(|value| self.value(value)).collect();
-                    self.made = self
-                        .made
-                        .saturating_add(between.len().saturating_mul(said.len()))
-                        .min(LONGEST + 1);
-                    if self.is_spent() {
-                        return Some(Stop::Next);
-                    }
-                    let said =
-                        if values.is_empty() { self.line.clone() } else { said.join(&between) };
-                    self.out += &(said + &end);
-                }
-                Does::Printf(values) => {
-                    let said: Vec<String> = values.iter().map(|value| self.value(value)).collect();
-                    self.out += &formatted(&said);
-                }
-                Does::Value(value) => _ = self.value(value),
-                Does::If(test, yes, no) => {
-                    let body = if self.holds(test) { yes } else { no };
-                    if let Some(stop) = self.all(body) {
-                        return Some(stop);
-                    }
-                }
-                Does::Next => return Some(Stop::Next),
-                Does::Exit(code) => {
-                    let code = code.as_ref().map(|code| self.value(code));
-                    return Some(Stop::Exit(code.and_then(|code| code.parse().ok()).unwrap_or(0)));
-                }
-            }
-        }
-        None
-    }
-    fn holds(&mut self, value: &Value) -> bool {
-        let text = self.value(value);
-        match text.trim().parse::<f64>() {
-            Ok(number) => number != 0.0,
-            Err(_) => !text.is_empty(),
-        }
-    }
-    fn value(&mut self, value: &Value) -> String {
-        if self.is_spent() {
-            return String::new();
-        }
-        let text = self.work_out(value);
-        self.made += text.len();
-        text
-    }
-    fn work_out(&mut self, value: &Value) -> String {
-        match value {
-            Value::Fixed(text) => text.clone(),
-            Value::Like(regex) => truth(regex.is_in(&self.line)),
-            Value::Variable(name) => self.variables.get(name).cloned().unwrap_or_default(),
-            Value::Field(number) => match self.value(number).parse::<usize>() {
-                Ok(0) => self.line.clone(),
-                Ok(nth) => self.fields.get(nth - 1).cloned().unwrap_or_default(),
-                Err(_) => String::new(),
-            },
-            Value::Not(value) => truth(!self.holds(value)),
-            Value::If(test, yes, no) => {
-                let chosen = if self.holds(test) { yes } else { no };
-                self.value(chosen)
-            }
-            Value::Set(name, value) => {
-                let text = self.value(value);
-                self.variables.insert(name.clone(), text.clone());
-                text
-            }
-            Value::Two(sign, left, right) => self.two(sign, left, right),
-            Value::Call(name, args) => self.call(name, args),
-        }
-    }
-    fn two(&mut self, sign: &str, left: &Value, right: &Value) -> String {
-        match sign {
-            "&&" => return truth(self.holds(left) && self.holds(right)),
-            "||" => return truth(self.holds(left) || self.holds(right)),
-            _ => {}
-        }
-        let a = self.value(left);
-        if let ("~" | "!~", Value::Like(regex)) = (sign, right) {
-            return truth(regex.is_in(&a) == (sign == "~"));
-        }
-        let b = self.value(right);
-        let number = |text: &str| text.trim().parse::<f64>();
-        let (x, y) = (number(&a), number(&b));
-        let order = match (&x, &y) {
-            (Ok(x), Ok(y)) => x.partial_cmp(y),
-            _ => Some(a.cmp(&b)),
-        };
-        let (x, y) = (x.unwrap_or(0.0), y.unwrap_or(0.0));
-        match sign {
-            "" => a + &b,
-            "~" | "!~" => {
-                truth(Regex::new(&b, true, false).is_some_and(|r| r.is_in(&a)) == (sign == "~"))
-            }
-            "==" => truth(order.is_some_and(std::cmp::Ordering::is_eq)),
-            "!=" => truth(order.is_some_and(std::cmp::Ordering::is_ne)),
-            "<" => truth(order.is_some_and(std::cmp::Ordering::is_lt)),
-            "<=" => truth(order.is_some_and(std::cmp::Ordering::is_le)),
-            ">=" => truth(order.is_some_and(std::cmp::Ordering::is_ge)),
-            ">" => truth(order.is_some_and(std::cmp::Ordering::is_gt)),
-            "+" => (x + y).to_string(),
-            "-" => (x - y).to_string(),
-            "*" => (x * y).to_string(),
-            "/" => (x / y).to_string(),
-            _ => (x % y).to_string(),
-        }
-    }
-    fn call(&mut self, name: &str, args: &[Value]) -> String {
-        if let ("sub" | "gsub", [wanted, to]) = (name, args) {
-            let to = self.value(to);
-            let regex = match wanted {
-                Value::Like(regex) => Some(regex.clone()),
-                other => Regex::new(&self.value(other), true, false),
+            let Some(text) = self.tool.open(path)? else {
+                let message =
+                    format!("cannot open file `{path}' for reading: No such file or directory");
+                return Err(self.tool.fail(2, &format!("fatal: {message}")));
             };
-            let Some(regex) = regex else { return truth(false) };
-            let (line, hit) = regex.replace(&self.line, &to, name == "gsub");
-            self.made += line.len();
-            self.take(&line);
-            return truth(hit);
-        }
-        let said: Vec<String> = args.iter().map(|arg| self.value(arg)).collect();
-        let arg = |nth: usize| said.get(nth).map_or("", String::as_str);
-        match name {
-            "length" => {
-                if args.is_empty() { &self.line } else { arg(0) }.chars().count().to_string()
+            self.set(Place::Variable("FILENAME"), Value::Text((*path).to_owned()))?;
+            self.set(Place::Variable("FNR"), Value::Number(0.0))?;
+            let mut rest = &*text;
+            while !rest.is_empty() {
+                self.tool.charge(2 * WORK_PER_STEP)?;
+                // A longer separator is a regular expression, and an empty one means paragraphs.
+                let separator = self.variable("RS").text();
+                let is_literal = !separator.contains(|c| "\\^$.[]|()*+?{}".contains(c));
+                require(separator.len() == 1 || is_literal && !separator.is_empty())?;
+                let (record, after) = rest.split_once(&separator).unwrap_or((rest, ""));
+                rest = after;
+                if self.run_record(rules, record, &mut in_range)? == Control::Exit {
+                    return Ok(());
+                }
             }
-            "toupper" => arg(0).to_uppercase(),
-            "tolower" => arg(0).to_lowercase(),
-            "int" => (arg(0).parse::<f64>().unwrap_or(0.0) as i64).to_string(),
-            "index" => arg(0).find(arg(1)).map_or(0, |at| at + 1).to_string(),
-            "substr" => {
-                let from = arg(1).parse::<usize>().unwrap_or(1).max(1) - 1;
-                let most = said.get(2).and_then(|text| text.parse().ok()).unwrap_or(usize::MAX);
-                arg(0).chars().skip(from).take(most).collect()
-            }
-            _ => String::new(),
         }
+        Ok(())
     }
-}
 
-fn truth(is: bool) -> String {
-    if is { "1" } else { "0" }.into()
-}
+    fn run_record(
+        &mut self,
+        rules: &[Rule],
+        text: &str,
+        in_range: &mut [bool],
+    ) -> ToolResult<Control> {
+        for name in ["NR", "FNR"] {
+            self.set(Place::Variable(name), Value::Number(self.variable(name).number() + 1.0))?;
+        }
+        self.set(Place::Field(0), Value::Input(text.to_owned()))?;
+        for (rule, in_range) in rules.iter().zip(in_range) {
+            let applies = match &rule.pattern {
+                Pattern::Begin | Pattern::End => false,
+                Pattern::If(condition) => self.holds(condition)?,
+                Pattern::Range(first, last) => {
+                    let applies = *in_range || self.holds(first)?;
+                    *in_range = applies && !self.holds(last)?;
+                    applies
+                }
+            };
+            let control = if applies { self.execute(&rule.action)? } else { Control::Normal };
+            if control != Control::Normal {
+                return Ok(control);
+            }
+        }
+        Ok(Control::Normal)
+    }
 
-/// `printf`, whose format is used once.
-fn formatted(words: &[String]) -> String {
-    let Some((format, mut words)) = words.split_first() else { return String::new() };
-    let mut out = String::new();
-    let mut rest = format.as_str();
-    while let Some((before, after)) = rest.split_once('%')
-        && out.len() <= LONGEST
-    {
-        out += before;
-        let Some(len) = after.find(|letter: char| letter.is_ascii_alphabetic() || letter == '%')
-        else {
-            return out;
+    fn execute(&mut self, statement: &Statement) -> ToolResult<Control> {
+        self.tool.charge(WORK_PER_NODE)?;
+        match statement {
+            Statement::Expr(expr) => _ = self.eval(expr)?,
+            Statement::Print { is_formatted, args, to_stderr } => {
+                let text = match args[..] {
+                    _ if *is_formatted => self.format(args)?,
+                    [] => self.get(&Place::Field(0))?.text() + &self.variable("ORS").text(),
+                    _ => self.join(args, "OFS")? + &self.variable("ORS").text(),
+                };
+                self.tool.print_to(*to_stderr, &text)?;
+            }
+            Statement::Block(all) => {
+                for statement in all {
+                    let control = self.execute(statement)?;
+                    if control != Control::Normal {
+                        return Ok(control);
+                    }
+                }
+            }
+            Statement::If(condition, branches) => {
+                let branch = usize::from(!self.holds(condition)?);
+                return self.execute(&branches[branch]);
+            }
+            Statement::Loop { condition, tests_first, parts } => {
+                let mut skips_test = !tests_first;
+                while std::mem::take(&mut skips_test) || self.holds(condition)? {
+                    if let Some(control) = self.iterate(&parts[0])? {
+                        return Ok(control);
+                    }
+                    self.execute(&parts[1])?;
+                }
+            }
+            Statement::ForIn { variable, array, body } => {
+                return self.for_in(variable, array, body);
+            }
+            Statement::Delete(array, subscripts) if subscripts.is_empty() => {
+                self.array(array)?.clear()
+            }
+            Statement::Delete(array, subscripts) => {
+                let key = self.join(subscripts, "SUBSEP")?;
+                self.array(array)?.remove(&key);
+            }
+            Statement::Exit(status) => {
+                if let Some(status) = status {
+                    self.tool.status = self.eval(status)?.number() as i32 & 0xff;
+                }
+                return Ok(Control::Exit);
+            }
+            Statement::Jump(control) => return Ok(*control),
+        }
+        Ok(Control::Normal)
+    }
+
+    /// Runs a loop's body; how the loop ends, if it does.
+    fn iterate(&mut self, body: &Statement) -> ToolResult<Option<Control>> {
+        Ok(match self.execute(body)? {
+            Control::Normal | Control::Continue => None,
+            Control::Break => Some(Control::Normal),
+            control @ (Control::Next | Control::Exit) => Some(control),
+        })
+    }
+
+    fn for_in(&mut self, variable: &str, array: &str, body: &Statement) -> ToolResult<Control> {
+        let mut keys: Vec<String> = self.array(array)?.keys().cloned().collect();
+        self.tool.charge(keys.iter().map(|key| key.len() + WORK_PER_ITEM).sum())?;
+        keys.arrange_by(|key| key.parse().unwrap_or(u64::MAX));
+        for key in keys {
+            self.set(Place::Variable(variable), Value::Text(key))?;
+            if let Some(control) = self.iterate(body)? {
+                return Ok(control);
+            }
+        }
+        Ok(Control::Normal)
+    }
+
+    fn holds(&mut self, condition: &Expr) -> ToolResult<bool> {
+        Ok(self.eval(condition)?.is_true())
+    }
+
+    /// The values, with that of the variable `separator` between them.
+    fn join(&mut self, all: &[Expr], separator: &str) -> ToolResult<String> {
+        let values = all.iter().map(|expr| self.eval(expr)).collect::<ToolResult<_>>()?;
+        self.join_values(values, separator)
+    }
+
+    fn join_values(&mut self, values: Vec<Value>, separator: &str) -> ToolResult<String> {
+        let (mut out, separator) = (String::new(), self.variable(separator).text());
+        for (at, value) in values.into_iter().enumerate() {
+            out.extend([if at == 0 { "" } else { &separator }, &value.text()]);
+            afford(out.len())?;
+        }
+        self.tool.charge(out.len() + separator.len())?;
+        Ok(out)
+    }
+
+    pub(super) fn eval(&mut self, expr: &Expr) -> ToolResult<Value> {
+        let value = match expr {
+            Expr::Number(number) => Value::Number(*number),
+            Expr::Text(text) => Value::Text(text.clone()),
+            Expr::Regex(regex) => {
+                regex.matches(&self.fields[0].clone().text(), &mut self.tool.work)?.into()
+            }
+            Expr::Variable(_) | Expr::Element(..) | Expr::Field(_) => {
+                let place = self.place(expr)?;
+                self.get(&place)?
+            }
+            Expr::In(subscripts, array) => {
+                let key = self.join(subscripts, "SUBSEP")?;
+                self.array(array)?.contains_key(&key).into()
+            }
+            Expr::Unary("!", operand) => (!self.holds(operand)?).into(),
+            Expr::Unary("-", operand) => Value::Number(-self.eval(operand)?.number()),
+            Expr::Unary(_, operand) => Value::Number(self.eval(operand)?.number()),
+            Expr::Binary(operator, sides) => self.binary(operator, sides)?,
+            Expr::Conditional(parts) => {
+                let branch = if self.holds(&parts[0])? { 1 } else { 2 };
+                self.eval(&parts[branch])?
+            }
+            Expr::Assign(operator, sides) => self.assign(operator, sides)?,
+            Expr::Increment { target, by, is_prefix } => {
+                let place = self.place(target)?;
+                let before = self.get(&place)?.number();
+                self.set(place, Value::Number(before + by))?;
+                Value::Number(if *is_prefix { before + by } else { before })
+            }
+            Expr::Call(name, args) => self.call(name, args)?,
         };
-        let (flags, letter) = (&after[..len], &after[len..=len]);
-        rest = &after[len + 1..];
-        if letter == "%" {
-            out.push('%');
-            continue;
-        }
-        out += &padded(flags, letter, words.first().map_or("", String::as_str));
-        words = words.get(1..).unwrap_or_default();
+        self.tool.charge(WORK_PER_NODE + value.bytes())?;
+        afford(value.bytes())?;
+        require(!matches!(value, Value::Number(number) if !number.is_finite()))?;
+        Ok(value)
     }
-    out + rest
+
+    fn assign(&mut self, operator: &str, [target, source]: &[Expr; 2]) -> ToolResult<Value> {
+        let mut value = self.eval(source)?;
+        let place = self.place(target)?;
+        if operator != "=" {
+            let before = self.get(&place)?.number();
+            value = self.arithmetic(operator, before, value.number())?;
+        }
+        self.set(place, value.clone())?;
+        Ok(value)
+    }
+
+    fn binary(&mut self, operator: &str, [left, right]: &[Expr; 2]) -> ToolResult<Value> {
+        let left = self.eval(left)?;
+        let holds = match operator {
+            "&&" => left.is_true() && self.holds(right)?,
+            "||" => left.is_true() || self.holds(right)?,
+            "~" | "!~" => {
+                self.regex(right)?.matches(&left.text(), &mut self.tool.work)? == (operator == "~")
+            }
+            "" => return Ok(Value::Text(left.text() + &self.eval(right)?.text())),
+            "+" | "-" | "*" | "/" | "%" | "^" => {
+                let right = self.eval(right)?;
+                return self.arithmetic(operator, left.number(), right.number());
+            }
+            "!=" => left.compare(self.eval(right)?).is_ne(),
+            // `<=` holds for "less" and for "equal", and so on.
+            _ => operator
+                .contains(["<", "=", ">"][(left.compare(self.eval(right)?) as i8 + 1) as usize]),
+        };
+        Ok(holds.into())
+    }
+
+    fn arithmetic(&mut self, operator: &str, a: f64, b: f64) -> ToolResult<Value> {
+        Ok(Value::Number(match operator.trim_end_matches('=') {
+            "/" | "%" if b == 0.0 => return Err(self.division_by_zero(operator)),
+            "+" => a + b,
+            "-" => a - b,
+            "*" => a * b,
+            "/" => a / b,
+            "%" => a % b,
+            _ => {
+                // Only multiplication gives the same result on every platform.
+                require(b.fract() == 0.0 && b.abs() <= 1024.0)?;
+                self.tool.charge(b.abs() as usize)?;
+                let power = (0..b.abs() as u32).fold(1.0, |power, _| power * a);
+                if b < 0.0 { 1.0 / power } else { power }
+            }
+        }))
+    }
+
+    fn division_by_zero(&mut self, operator: &str) -> ToolError {
+        if !self.is_one_line {
+            return ToolError::NotSimulated;
+        }
+        let (file, line) = (self.variable("FILENAME").text(), self.variable("FNR").text());
+        let at = if line == "0" { String::new() } else { format!("(FILENAME={file} FNR={line}) ") };
+        let detail = if operator == "/" { String::new() } else { format!(" in `{operator}'") };
+        self.tool.fail(2, &format!("cmd. line:1: {at}fatal: division by zero attempted{detail}"))
+    }
+
+    pub(super) fn place<'e>(&mut self, target: &'e Expr) -> ToolResult<Place<'e>> {
+        match target {
+            Expr::Variable(name) => Ok(Place::Variable(name)),
+            Expr::Element(array, subscripts) => {
+                Ok(Place::Element(array, self.join(subscripts, "SUBSEP")?))
+            }
+            Expr::Field(index) => {
+                let index = self.eval(index)?.number();
+                require(0.0 <= index).map(|()| Place::Field(index as usize))
+            }
+            _ => Err(ToolError::NotSimulated),
+        }
+    }
+
+    pub(super) fn variable(&self, name: &str) -> Value {
+        self.variables.get(name).cloned().unwrap_or_default()
+    }
+
+    pub(super) fn array(&mut self, name: &str) -> ToolResult<&mut Table> {
+        require(!self.variables.contains_key(name))?;
+        Ok(self.arrays.entry(name.to_owned()).or_default())
+    }
+
+    pub(super) fn get(&mut self, place: &Place) -> ToolResult<Value> {
+        Ok(match place {
+            Place::Variable("NF") => (self.fields.len() - 1).into(),
+            Place::Variable(name) => {
+                require(!self.arrays.contains_key(*name))?;
+                self.variable(name)
+            }
+            Place::Element(array, key) => match self.array(array)?.get(key) {
+                Some(value) => value.clone(),
+                // Reading an element creates it.
+                None => self
+                    .set(Place::Element(array, key.clone()), Value::Unset)
+                    .map(|()| Value::Unset)?,
+            },
+            Place::Field(index) => {
+                self.fields.get(*index).cloned().unwrap_or(Value::Input(String::new()))
+            }
+        })
+    }
+
+    pub(super) fn set(&mut self, place: Place, value: Value) -> ToolResult {
+        let bytes = value.bytes();
+        let (key_bytes, before) = match place {
+            Place::Field(0) => {
+                let separator = self.variable("FS").text();
+                self.tool.charge(bytes + separator.len())?;
+                self.fields = split(self.tool, &value.clone().text(), &separator)?;
+                self.fields.insert(0, Value::Input(value.text()));
+                return Ok(());
+            }
+            Place::Field(index) => {
+                self.resize_record(index.max(self.fields.len() - 1))?;
+                self.fields[index] = value;
+                return self.rebuild_record();
+            }
+            Place::Variable("NF") => {
+                require(0.0 <= value.number())?;
+                self.resize_record(value.number() as usize)?;
+                return self.rebuild_record();
+            }
+            Place::Variable(name) => {
+                require(!self.arrays.contains_key(name))?;
+                (name.len(), self.variables.insert(name.to_owned(), value))
+            }
+            Place::Element(array, key) => (key.len(), self.array(array)?.insert(key, value)),
+        };
+        // Memory is paid for when it grows.
+        let grown = match before {
+            Some(before) => bytes.saturating_sub(before.bytes()),
+            None => bytes + key_bytes + WORK_PER_ITEM,
+        };
+        self.tool.charge(grown * WORK_PER_BYTE)
+    }
+
+    fn resize_record(&mut self, count: usize) -> ToolResult {
+        self.tool.charge(count.saturating_mul(WORK_PER_ITEM))?;
+        self.fields.resize(count + 1, Value::Input(String::new()));
+        Ok(())
+    }
+
+    fn rebuild_record(&mut self) -> ToolResult {
+        self.fields[0] = Value::Input(self.join_values(self.fields[1..].to_vec(), "OFS")?);
+        Ok(())
+    }
 }
