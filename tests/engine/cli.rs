@@ -1,5 +1,6 @@
 //! `redis-cli` at a terminal, answered by hand: what is on the screen afterwards.
 
+use slotlab::cli::args;
 use slotlab::cli::{CliAnswer, CliEnv, CliStep, Request, Then};
 use slotlab::manager::Process;
 use slotlab::words::{Argv, Reply, Time};
@@ -261,4 +262,37 @@ fn connect_moves_the_session() {
         "[connect 127.0.0.1:7001]\n127.0.0.1:7001> CONNECT 127.0.0.1 7002\n[connect 127.0.0.1:7002]\n\
          127.0.0.1:7002> \"unbalanced\nInvalid argument(s)\n127.0.0.1:7002> ",
     );
+}
+
+#[test]
+fn every_option_in_the_usage_works_or_is_not_simulated() {
+    let options = args::USAGE.lines().filter_map(|line| line.split_whitespace().next());
+    for option in options.filter(|word| word.starts_with('-')) {
+        let said = args::parse(&[option.into(), "redis://host".into()]).err();
+        assert!(said.is_none_or(|it| !it.text.contains("Unrecognized")), "{option}");
+    }
+    check("--tls PING", vec![], "redis-cli: --tls is not simulated\n[exit 1]\n");
+}
+
+#[test]
+fn scan_and_pipe_do_not_read_commands() {
+    let reads = |option: &str| args::reads_commands(&[option.into()]);
+    assert_eq!(["--scan", "--pipe", "--stat", "-c"].map(reads), [false, false, false, true]);
+}
+
+#[test]
+fn pipe_takes_the_redis_protocol_as_well_as_inline_commands() {
+    let argv = ["--pipe".to_owned()];
+    let mut program = Process::new(&argv, CliEnv::default());
+    let input = &b"*2\r\n$4\r\nECHO\r\n$3\r\na\nb\r\n\r\nGET k\r\n*1\r\n$9\r\nPING\r\n"[..];
+    let (now, mut screen) = (Time::from_unix_s(0), String::new());
+    program.start(now);
+    program.resume(now, CliAnswer::Connected);
+    program.resume(now, CliAnswer::Line(Some(input.into())));
+    for answer in [CliAnswer::Line(None), CliAnswer::Reply(Reply::OK), CliAnswer::Reply(Reply::OK)]
+    {
+        show(&mut screen, &program.resume(now, answer));
+    }
+    let refusal = "redis-cli: --pipe with malformed input is not simulated\n[exit 1]\n";
+    assert_eq!(screen, format!("[ECHO a\nb]\n[GET k]\n{refusal}"));
 }

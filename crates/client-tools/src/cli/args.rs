@@ -2,8 +2,12 @@
 //!
 //! Options come first; the first word that is none is the command, except after `--cluster`, whose
 //! words may stand anywhere. In Redis: `parseOptions`, `createClusterManagerCommand`.
-//! Absent, and so not recognised: TLS, sockets, `--pipe`, `--scan`, `--latency` and the other modes
-//! that measure instead of talking.
+//! Absent, and refused as "not simulated": TLS, sockets, `--eval`, and the modes that measure.
+
+mod modes;
+mod uri;
+
+pub(crate) use modes::Modes;
 
 use crate::cli::io::OutputStream;
 use crate::words::Millis;
@@ -200,19 +204,33 @@ impl Ended {
     fn error(text: impl Into<String>) -> Ended {
         Ended { stream: OutputStream::Stderr, text: text.into(), code: 1 }
     }
+    fn not_simulated(what: &str) -> Ended {
+        Ended::error(format!("redis-cli: {what} is not simulated\n"))
+    }
 }
 
 /// Whether a `redis-cli` with these arguments reads commands, rather than carrying out one.
 pub fn reads_commands(argv: &[String]) -> bool {
-    parse(argv).is_ok_and(|options| options.command.is_empty() && options.cluster.is_none())
+    parse_with_modes(argv).is_ok_and(|(options, modes)| {
+        options.command.is_empty() && options.cluster.is_none() && !modes.is_special()
+    })
 }
 
 /// Reads the words after the program's name.
 pub fn parse(argv: &[String]) -> Result<Options, Ended> {
-    let mut options = Options::default();
+    parse_with_modes(argv).map(|(options, _)| options)
+}
+
+/// As [`parse`], with the options that only a session uses.
+pub(crate) fn parse_with_modes(argv: &[String]) -> Result<(Options, Modes), Ended> {
+    let (mut options, mut modes) = (Options::default(), Modes::default());
     let mut at = 0;
     while let Some(word) = argv.get(at) {
-        at += match take_option(&mut options, word, &argv[at + 1..])? {
+        let taken = match modes.take(word, argv.get(at + 1))? {
+            0 => take_option(&mut options, word, &argv[at + 1..])?,
+            count => Taken::Words(count),
+        };
+        at += match taken {
             Taken::Words(count) => count,
             Taken::CommandStarts => {
                 options.command = argv[at..].to_vec();
@@ -220,7 +238,8 @@ pub fn parse(argv: &[String]) -> Result<Options, Ended> {
             }
         };
     }
-    Ok(options)
+    modes.check(options.cluster.is_some())?;
+    Ok((options, modes))
 }
 
 /// How many words were used, or that the rest is the command.
@@ -230,7 +249,8 @@ enum Taken {
 }
 
 fn take_option(options: &mut Options, word: &str, rest: &[String]) -> Result<Taken, Ended> {
-    match (word, rest.first()) {
+    match (modes::original_name(word), rest.first()) {
+        ("-u", Some(uri)) => uri::apply(uri, options).map(|()| Taken::Words(2)),
         ("--cluster", name) => take_cluster(options, name, rest),
         ("--cluster-weight", Some(_)) => take_weights(options, rest),
         ("--help", _) | ("-h", None) => Err(Ended::usage(0)),
@@ -239,8 +259,8 @@ fn take_option(options: &mut Options, word: &str, rest: &[String]) -> Result<Tak
         }
         (flag, _) if set_flag(options, flag) => Ok(Taken::Words(1)),
         (name, Some(value)) if set_value(options, name, value) => Ok(Taken::Words(2)),
-        (other, _) if other.starts_with('-') => {
-            Err(Ended::error(format!("Unrecognized option or bad number of args for: '{other}'\n")))
+        _ if word.starts_with('-') => {
+            Err(Ended::error(format!("Unrecognized option or bad number of args for: '{word}'\n")))
         }
         _ if options.cluster.is_some() => Ok(Taken::Words(take_late_args(options, word, rest))),
         _ => Ok(Taken::CommandStarts),

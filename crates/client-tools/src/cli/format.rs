@@ -45,12 +45,20 @@ pub fn as_received(reply: Reply, protocol: Protocol) -> Reply {
 pub fn format(reply: &Reply, format: ReplyFormat, bare: bool) -> Bytes {
     let mut out = Vec::new();
     match format {
-        _ if bare => raw(reply, &mut out),
+        _ if bare => raw(reply, "\n", &mut out),
         ReplyFormat::Standard => standard(reply, "", &mut out),
-        ReplyFormat::Raw => line(raw, reply, &mut out),
+        ReplyFormat::Raw => return delimited(reply, "\n", "\n"),
         ReplyFormat::Csv => line(csv, reply, &mut out),
         ReplyFormat::Json => line(json, reply, &mut out),
     }
+    out.into()
+}
+
+/// A raw reply with the delimiters of `-d` and `-D`.
+pub(super) fn delimited(reply: &Reply, between: &str, end: &str) -> Bytes {
+    let mut out = Vec::new();
+    raw(reply, between, &mut out);
+    out.extend(end.bytes());
     out.into()
 }
 
@@ -130,10 +138,10 @@ fn has_items(reply: &Reply) -> bool {
     }
 }
 
-fn raw(reply: &Reply, out: &mut Vec<u8>) {
+fn raw(reply: &Reply, between: &str, out: &mut Vec<u8>) {
     match reply {
-        Reply::ByProtocol(forms) => raw(&forms[1], out),
-        Reply::Said(_, reply) => raw(reply, out),
+        Reply::ByProtocol(forms) => raw(&forms[1], between, out),
+        Reply::Said(_, reply) => raw(reply, between, out),
         Reply::Nil | Reply::NilArray => {}
         Reply::Error(text) => labelled("", text, out),
         Reply::Simple(text) | Reply::Bulk(text) | Reply::Verbatim(text) | Reply::Double(text) => {
@@ -141,12 +149,12 @@ fn raw(reply: &Reply, out: &mut Vec<u8>) {
         }
         Reply::Int(number) => out.extend(number.to_string().bytes()),
         Reply::Array(items) | Reply::Set(items) | Reply::Push(items) => {
-            separated(items, b'\n', out, raw);
+            separated(items, between, out, |item, out| raw(item, between, out));
         }
-        Reply::Map(pairs) => separated(pairs, b'\n', out, |(key, value), out| {
-            raw(key, out);
+        Reply::Map(pairs) => separated(pairs, between, out, |(key, value), out| {
+            raw(key, between, out);
             out.push(b' ');
-            raw(value, out);
+            raw(value, between, out);
         }),
     }
 }
@@ -164,9 +172,9 @@ fn csv(reply: &Reply, out: &mut Vec<u8>) {
         Reply::Double(text) => out.extend(text),
         Reply::Int(number) => out.extend(number.to_string().bytes()),
         Reply::Array(items) | Reply::Set(items) | Reply::Push(items) => {
-            separated(items, b',', out, csv);
+            separated(items, ",", out, csv);
         }
-        Reply::Map(pairs) => separated(pairs, b',', out, |(key, value), out| {
+        Reply::Map(pairs) => separated(pairs, ",", out, |(key, value), out| {
             csv(key, out);
             out.push(b',');
             csv(value, out);
@@ -188,12 +196,12 @@ fn json(reply: &Reply, out: &mut Vec<u8>) {
         Reply::Int(number) => out.extend(number.to_string().bytes()),
         Reply::Array(items) | Reply::Set(items) | Reply::Push(items) => {
             out.push(b'[');
-            separated(items, b',', out, json);
+            separated(items, ",", out, json);
             out.push(b']');
         }
         Reply::Map(pairs) => {
             out.push(b'{');
-            separated(pairs, b',', out, |(key, value), out| {
+            separated(pairs, ",", out, |(key, value), out| {
                 json(key, out);
                 out.push(b':');
                 json(value, out);
@@ -221,10 +229,10 @@ fn json_text(text: &[u8], out: &mut Vec<u8>) {
     out.push(b'"');
 }
 
-fn separated<T>(items: &[T], mark: u8, out: &mut Vec<u8>, write: impl Fn(&T, &mut Vec<u8>)) {
+fn separated<T>(items: &[T], mark: &str, out: &mut Vec<u8>, write: impl Fn(&T, &mut Vec<u8>)) {
     for (i, item) in items.iter().enumerate() {
         if i > 0 {
-            out.push(mark);
+            out.extend(mark.bytes());
         }
         write(item, out);
     }

@@ -4,7 +4,7 @@
 
 use super::args::atoi;
 use super::connection::{LINK, OnFailure};
-use super::format::{as_received, format};
+use super::format::{as_received, delimited, format};
 use super::help::own_help;
 use super::io::{CliAnswer, Request};
 use super::state::{CliPhase, Issue, Redirected, SessionState};
@@ -148,7 +148,13 @@ fn print(state: &SessionState, tape: &mut Tape, command: &Issue, reply: &Reply) 
         tape.err([&text[..], b"\n"].concat());
         return Err(Stop::Exit(1));
     }
-    tape.out(format(reply, setup.format, command.has_bare_reply()));
+    let is_bare = command.has_bare_reply();
+    tape.out(if setup.format_is_raw() && !is_bare {
+        let (between, end) = (&setup.modes.element_delimiter, &setup.modes.reply_delimiter);
+        delimited(reply, between.as_deref().unwrap_or("\n"), end.as_deref().unwrap_or("\n"))
+    } else {
+        format(reply, setup.format, is_bare)
+    });
     Ok(())
 }
 

@@ -4,6 +4,7 @@
 //! `--cluster` commands are in [`crate::manager`].
 
 pub mod args;
+mod bulk;
 pub mod connection;
 pub mod format;
 pub mod help;

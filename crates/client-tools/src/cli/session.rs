@@ -7,7 +7,8 @@
 //! In Redis: `repl`, `noninteractive`, `issueCommandRepeat`, `cliConnect`.
 //! Absent: the `COMMAND DOCS` that a real one asks for at its start, history, preferences.
 
-use super::args::{Ended, Options, ReplyFormat, atoi};
+use super::args::{Ended, Modes, Options, ReplyFormat, atoi};
+use super::bulk;
 use super::connection::{CliConnection, OnFailure};
 use super::io::{CliAnswer, CliEnv, CliStep, Request};
 use super::issue::{issue, listen};
@@ -38,18 +39,23 @@ impl CliSession {
     }
     /// A session with a command line that was read already.
     pub fn with_options(options: Options, env: CliEnv) -> CliSession {
+        CliSession::with_modes(options, Modes::default(), env)
+    }
+    pub(crate) fn with_modes(options: Options, modes: Modes, env: CliEnv) -> CliSession {
         let by_terminal = if env.stdout_tty { ReplyFormat::Standard } else { ReplyFormat::Raw };
         let setup = Setup {
             format: options.format.unwrap_or(by_terminal),
-            interactive: options.command.is_empty(),
+            interactive: options.command.is_empty() && !modes.is_special(),
             stdin_tty: env.stdin_tty,
             options,
+            modes,
         };
         let state = SessionState {
             connection: CliConnection::new(&setup.options),
             setup: Arc::new(setup),
             shutdown_sent: false,
             stage: CliPhase::Begin,
+            bulk: None,
         };
         CliSession { state: Ok(state), tape: Tape::default() }
     }
@@ -111,8 +117,11 @@ impl SessionState {
 
     fn begin(&mut self, tape: &mut Tape) -> Flow<CliPhase> {
         let setup = Arc::clone(&self.setup);
-        if setup.options.auth.is_some() && setup.options.warn_of_auth {
+        if setup.options.auth.is_some() && setup.options.warn_of_auth && self.bulk.is_none() {
             tape.err(crate::cli::args::PASSWORD_WARNING);
+        }
+        if setup.modes.is_special() {
+            return bulk::advance(self, tape);
         }
         let on_failure = if setup.interactive { OnFailure::Tell } else { OnFailure::Quiet };
         self.connection.open(tape, &setup.options, on_failure)?;
@@ -120,10 +129,19 @@ impl SessionState {
             return Ok(CliPhase::Prompt);
         }
         let words = setup.options.command.iter().map(|word| self.argument(word));
-        let Some(words) = words.collect::<Option<Vec<_>>>() else {
+        let Some(mut words) = words.collect::<Option<Vec<_>>>() else {
             tape.out("Invalid quoted string\n");
             return Err(Stop::Exit(1));
         };
+        if setup.modes.stdin_last {
+            words.push(bulk::read_stdin(tape)?);
+        } else if let Some(tag) = &setup.modes.stdin_tag {
+            let Some(word) = words.iter_mut().find(|word| *word == tag.as_bytes()) else {
+                tape.err("Using -X option but stdin tag not match.\n");
+                return Err(Stop::Exit(1));
+            };
+            *word = bulk::read_stdin(tape)?;
+        }
         Ok(CliPhase::Issue(Issue::new(words, setup.options.repeat, tape.now())))
     }
 

@@ -1,8 +1,9 @@
 //! Where a session of `redis-cli` stands between two of its stages.
 
-use super::args::{Options, ReplyFormat};
+use super::args::{Modes, Options, ReplyFormat};
 use super::connection::CliConnection;
 use crate::words::Time;
+use bytes::Bytes;
 use std::sync::Arc;
 
 /// What does not change while a session runs.
@@ -15,6 +16,7 @@ pub struct Setup {
     /// Whether commands come from standard input, a terminal or not.
     pub interactive: bool,
     pub(super) stdin_tty: bool,
+    pub(super) modes: Modes,
 }
 
 /// What a session does next.
@@ -47,6 +49,14 @@ pub struct SessionState {
     /// Whether SHUTDOWN was sent: a closed connection is then no error.
     pub shutdown_sent: bool,
     pub(super) stage: CliPhase,
+    pub(super) bulk: Option<BulkProgress>,
+}
+
+/// How far `--scan` or `--pipe` has come.
+#[derive(Clone, Debug)]
+pub(super) enum BulkProgress {
+    Scan { cursor: Bytes },
+    Pipe { input: Bytes, replies: u64, errors: u64 },
 }
 
 /// A command and what is left of its repetitions.

@@ -1,6 +1,6 @@
 //! The whole of `redis-cli`, whichever way it was called.
 
-use crate::cli::args::parse;
+use crate::cli::args::parse_with_modes;
 use crate::cli::io::{CliAnswer, CliEnv, CliStep};
 use crate::cli::session::CliSession;
 use crate::manager;
@@ -19,11 +19,11 @@ pub enum Process {
 impl Process {
     /// `redis-cli` with these arguments (without the program's name).
     pub fn new(argv: &[String], env: CliEnv) -> Process {
-        match parse(argv) {
-            Ok(options) if options.cluster.is_some() => {
+        match parse_with_modes(argv) {
+            Ok((options, _)) if options.cluster.is_some() => {
                 Process::Manager(manager::with_options(options, env))
             }
-            Ok(options) => Process::Session(CliSession::with_options(options, env)),
+            Ok((options, modes)) => Process::Session(CliSession::with_modes(options, modes, env)),
             Err(ended) => Process::Session(CliSession::refused(ended)),
         }
     }

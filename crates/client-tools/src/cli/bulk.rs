@@ -1,0 +1,149 @@
+//! The modes for many keys: `--scan` lists them, `--pipe` sends the commands that standard input holds.
+//!
+//! In Redis: `scanMode`, `pipeMode`.
+//! Absent: pipelining. `--pipe` waits for each reply before it sends the next command.
+
+use super::connection::{LINK, OnFailure};
+use super::format::{as_received, format};
+use super::io::{CliAnswer, Request};
+use super::state::{BulkProgress, CliPhase, SessionState};
+use super::tape::{Flow, Stop, Tape};
+use crate::cli::args::ReplyFormat;
+use crate::words::quote::split;
+use crate::words::{Argv, Millis, Reply};
+use bytes::Bytes;
+
+const READ_SIZE: usize = 1 << 20;
+const DEFAULT_PIPE_TIMEOUT: Millis = Millis(30_000);
+/// What `--pipe` has echoed to recognise the last reply. The real one is random.
+const END_MARKER: &str = "slotlab-end-of-input";
+
+/// All of standard input.
+pub(super) fn read_stdin(tape: &mut Tape) -> Flow<Vec<u8>> {
+    let mut input = Vec::new();
+    while let CliAnswer::Line(Some(bytes)) = tape.ask(Request::ReadBytes { most: READ_SIZE })? {
+        input.extend_from_slice(&bytes);
+    }
+    Ok(input)
+}
+
+/// Connects, or sends the next command. The session stays in its first phase until it exits.
+pub(super) fn advance(state: &mut SessionState, tape: &mut Tape) -> Flow<CliPhase> {
+    let setup = state.setup.clone();
+    state.bulk = Some(match state.bulk.take() {
+        None if !state.connection.open(tape, &setup.options, OnFailure::Tell)? => {
+            return Err(Stop::Exit(1));
+        }
+        None if setup.modes.pipe => {
+            BulkProgress::Pipe { input: read_stdin(tape)?.into(), replies: 0, errors: 0 }
+        }
+        None => BulkProgress::Scan { cursor: "0".into() },
+        Some(BulkProgress::Scan { cursor }) => scan(state, tape, cursor)?,
+        Some(BulkProgress::Pipe { mut input, replies, errors }) => {
+            let Some(words) = next_command(&mut input) else {
+                return fail(tape, "redis-cli: --pipe with malformed input is not simulated\n");
+            };
+            if words.is_empty() {
+                return finish_pipe(state, tape, replies, errors);
+            }
+            let failed = pipe(tape, Argv::new(words))?.as_error().is_some();
+            BulkProgress::Pipe { input, replies: replies + 1, errors: errors + u64::from(failed) }
+        }
+    });
+    Ok(CliPhase::Begin)
+}
+
+fn fail<T>(tape: &mut Tape, message: impl Into<Bytes>) -> Flow<T> {
+    tape.err(message);
+    Err(Stop::Exit(1))
+}
+
+fn scan(state: &SessionState, tape: &mut Tape, cursor: Bytes) -> Flow<BulkProgress> {
+    let setup = &state.setup;
+    let mut words = vec![b"SCAN".to_vec(), cursor.to_vec()];
+    words.extend(setup.modes.pattern.iter().flat_map(|it| [b"MATCH".to_vec(), it.clone()]));
+    let Some(reply) = tape.call(LINK, Argv::new(words))? else {
+        return fail(tape, "\nI/O error\n");
+    };
+    let parts = match as_received(reply, state.connection.protocol) {
+        Reply::Error(text) => return fail(tape, [b"SCAN error: ", &text[..], b"\n"].concat()),
+        Reply::Array(parts) => parts,
+        _ => Vec::new(),
+    };
+    let [Reply::Bulk(cursor), Reply::Array(keys)] = &parts[..] else {
+        return fail(tape, "Non ARRAY response from SCAN!\n");
+    };
+    let style = if setup.format == ReplyFormat::Standard { setup.format } else { ReplyFormat::Raw };
+    if !keys.is_empty() {
+        tape.out(keys.iter().flat_map(|key| format(key, style, false)).collect::<Vec<u8>>());
+    }
+    if setup.options.interval != Millis(0) {
+        tape.ask(Request::Sleep(setup.options.interval))?;
+    }
+    if cursor == "0" {
+        Err(Stop::Exit(0))
+    } else {
+        Ok(BulkProgress::Scan { cursor: cursor.clone() })
+    }
+}
+
+/// Sends a command. Of the replies only errors are shown.
+fn pipe(tape: &mut Tape, argv: Argv) -> Flow<Reply> {
+    let Some(reply) = tape.call(LINK, argv)? else {
+        return fail(tape, "Error reading replies from server\n");
+    };
+    if let Reply::Error(text) = &reply {
+        tape.err([&text[..], b"\n"].concat());
+    }
+    Ok(reply)
+}
+
+fn finish_pipe<T>(
+    state: &SessionState,
+    tape: &mut Tape,
+    mut replies: u64,
+    mut errors: u64,
+) -> Flow<T> {
+    tape.out("All data transferred. Waiting for the last reply...\n");
+    let reply = pipe(tape, Argv::new(["ECHO", END_MARKER]))?;
+    if reply == Reply::bulk(END_MARKER) {
+        tape.out("Last reply received from server.\n");
+    } else {
+        // Without a password, for example, the marker never comes back.
+        let timeout = state.setup.modes.pipe_timeout.unwrap_or(DEFAULT_PIPE_TIMEOUT);
+        tape.ask(if timeout.0 == 0 {
+            Request::Listen { link: LINK }
+        } else {
+            Request::Sleep(timeout)
+        })?;
+        tape.err(format!("No replies for {} seconds: exiting.\n", timeout.0 / 1000));
+        replies += 1;
+        errors += 1 + u64::from(reply.as_error().is_some());
+    }
+    tape.out(format!("errors: {errors}, replies: {replies}\n"));
+    Err(Stop::Exit(i32::from(0 < errors)))
+}
+
+/// Takes an inline or a RESP command; no words at the end of the input, `None` if it is malformed.
+fn next_command(input: &mut Bytes) -> Option<Vec<Vec<u8>>> {
+    let mut words = Vec::new();
+    while words.is_empty() && !input.is_empty() {
+        if input[0] != b'*' {
+            let end = input.iter().position(|byte| *byte == b'\n').map_or(input.len(), |at| at + 1);
+            words = split(&input.split_to(end))?;
+            continue;
+        }
+        for _ in 0..length(input, b'*')? {
+            let len = length(input, b'$')?;
+            words.push(input.get(..len)?.to_vec());
+            *input = input.slice_ref(input[len..].strip_prefix(b"\r\n")?);
+        }
+    }
+    Some(words)
+}
+
+/// Takes a line such as `*3` or `$5`.
+fn length(input: &mut Bytes, kind: u8) -> Option<usize> {
+    let line = input.split_to(input.iter().position(|byte| *byte == b'\n')? + 1);
+    str::from_utf8(line.strip_prefix(&[kind])?.strip_suffix(b"\r\n")?).ok()?.parse().ok()
+}
