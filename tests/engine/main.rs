@@ -11,6 +11,7 @@ mod fingerprints;
 mod manager;
 mod nonsense;
 mod pasted;
+mod pasted_forms;
 mod projects;
 mod properties;
 mod protocol;

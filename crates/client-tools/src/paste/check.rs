@@ -10,21 +10,51 @@
 //! ```
 //! A node that is told again replaces itself: `create` shows what it plans, and then what is.
 
-use super::note::PasteNote;
+use super::ids::Ids;
+use super::note::{self, PasteNote};
 use super::words::{self, PastedWord};
 use super::{MOST_NODES, PasteSource, PastedView, plain};
 use crate::shapes::message::Flags;
 use crate::shapes::topology::{NodeLine, OpenSlot, SlotDirection};
+use crate::words::order::Gather;
 use crate::words::{NodeId, Slot, SlotSet};
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
+
+/// Parts of the lines that redis-cli prints around the nodes.
+const OTHER_LINES: [&str; 16] = [
+    ">>>",
+    "***",
+    "[OK]",
+    "[ERR]",
+    "[WARNING]",
+    "Warning:",
+    "additional replica",
+    " keys ",
+    "Master[",
+    "Adding ",
+    "Can I set",
+    "Waiting for",
+    "..",
+    "Using ",
+    "Moving ",
+    "Set as ",
+];
 
 pub(super) fn read(text: &str, notes: &mut Vec<PasteNote>) -> Vec<PastedView> {
     let words = words::of(text);
     let mut view = PastedView::new(PasteSource::Check, 0);
     let mut places: BTreeMap<NodeId, usize> = BTreeMap::new();
-    let mut last = None;
+    let mut ids = Ids::default();
+    for entry in words.windows(3).filter(|it| role(it[0].text).is_some()) {
+        ids.declare(entry[1].text, entry[2].text);
+    }
+    let (mut last, mut used) = (None, BTreeSet::new());
     for at in 0..words.len() {
-        if let Some(node) = begins(&words[at..]) {
+        if let Some(flags) = role(words[at].text) {
+            // The details of an entry that cannot be read are not those of the one before.
+            last = None;
+            let Some(node) = entry(flags, &words[at..], &ids, at) else { continue };
+            used.extend(words[at..at + 3].iter().map(|word| word.line));
             if view.known.nodes.is_empty() {
                 view.line = words[at].line;
             }
@@ -37,45 +67,72 @@ pub(super) fn read(text: &str, notes: &mut Vec<PasteNote>) -> Vec<PastedView> {
             }
             last = Some(place);
         } else if let Some(node) = last.and_then(|place| view.known.nodes.get_mut(place)) {
-            detail(node, &words[at..]);
+            used.extend(detail(node, &words[at..], &ids).and(Some(words[at].line)));
         }
     }
     if view.known.nodes.is_empty() {
         return Vec::new();
     }
+    let is_known = |line: &str| {
+        let has_entry = line.split_whitespace().any(|word| role(word).is_some());
+        let is_progress = line.trim() == ".";
+        !has_entry && (is_progress || OTHER_LINES.iter().any(|part| line.contains(part)))
+    };
+    notes.extend(note::skipped(text, |number, line| used.contains(&number) || is_known(line)));
+    notes.extend(note::about_lines(note::BROKEN, cut_lines(&words, ids.note().is_none())));
+    notes.extend(ids.note());
     open_slots(&words, &mut view, notes);
     vec![view]
 }
 
-/// `M: <id> <address>`.
-fn begins(words: &[PastedWord<'_>]) -> Option<NodeLine> {
-    let [kind, id, address, ..] = words else { return None };
-    // A colour may have lost its first letter on the way: `[0mM:`.
-    let kind = kind.text.rsplit_once("[0m").map_or(kind.text, |(_, kind)| kind);
-    let flags = match kind {
-        "M:" => Flags::MASTER,
-        "S:" | "R:" => Flags::REPLICA,
-        _ => return None,
+/// The lines that end in the middle of a port, of the open slots or, if all others are complete, of an id.
+fn cut_lines(words: &[PastedWord<'_>], has_full_ids: bool) -> BTreeSet<u32> {
+    let is_cut = |it: &&[PastedWord<'_>]| {
+        let is_rest_of_port = it[1].text.parse::<u16>().is_ok() && it[2].text.starts_with("slots:");
+        let is_rest_of_list = it[1].line < it[2].line
+            && it[2].text.starts_with(|c: char| c == ',' || c.is_ascii_digit());
+        words::is_address(it[0].text) && is_rest_of_port
+            || it[0].text == "state" && !it[1].text.ends_with('.') && is_rest_of_list
+            || has_full_ids && it[0].text == "replicates" && words::id(it[1].text).is_none()
     };
-    let address = Some(address.text).filter(|text| words::is_address(text))?.parse().ok()?;
-    Some(plain(words::id(id.text)?, address, flags))
+    words.windows(3).filter(is_cut).map(|it| it[0].line).gather()
 }
 
-/// `slots:[0-5460],[5462] (5461 slots) master`, `slots:0-5460,5462`, `replicates <id>`.
-fn detail(node: &mut NodeLine, words: &[PastedWord<'_>]) {
-    if let Some(slots) = words[0].text.strip_prefix("slots:") {
-        let runs = slots.split(',').filter_map(|run| words::run(run.trim_matches(['[', ']'])));
-        node.slots = SlotSet::of_ranges(runs.collect());
-    } else if words[0].text == "replicates" {
-        node.master = words.get(1).and_then(|word| words::id(word.text));
+/// `M:` or `S:`.
+fn role(word: &str) -> Option<Flags> {
+    // A colour may have lost its first letter on the way: `[0mM:`.
+    match word.rsplit_once("[0m").map_or(word, |(_, kind)| kind) {
+        "M:" => Some(Flags::MASTER),
+        "S:" | "R:" => Some(Flags::REPLICA),
+        _ => None,
     }
+}
+
+/// `M: <id> <address>`.
+fn entry(flags: Flags, words: &[PastedWord<'_>], ids: &Ids, nth: usize) -> Option<NodeLine> {
+    let [_, id, address, ..] = words else { return None };
+    let parsed = Some(address.text).filter(|text| words::is_address(text))?.parse().ok()?;
+    Some(plain(ids.of_entry(id.text, address.text, nth), parsed, flags))
+}
+
+/// `slots:[0-5460],[5462] (5461 slots) master`, `slots:0-5460,5462`, `replicates <id>`; `None` unless it is all read.
+fn detail(node: &mut NodeLine, words: &[PastedWord<'_>], ids: &Ids) -> Option<()> {
+    if words[0].text == "replicates" {
+        let word = words.get(1)?.text;
+        node.master = ids.referred_to(word).or(words::id(word));
+        return node.master.map(drop);
+    }
+    let parts = words[0].text.strip_prefix("slots:")?.split_terminator(',');
+    let runs = parts.map(|run| words::run(run.trim_matches(['[', ']'])));
+    node.slots = SlotSet::of_ranges(runs.clone().flatten().collect());
+    runs.map(|run| run.map(drop)).collect()
 }
 
 /// `Node 127.0.0.1:7001 has slots in migrating state 5460,5461.` Who is at the other end is told by nobody: the one
 /// that has the same slot open the other way.
 fn open_slots(words: &[PastedWord<'_>], view: &mut PastedView, notes: &mut Vec<PasteNote>) {
     let mut open: BTreeMap<Slot, [Option<usize>; 2]> = BTreeMap::new();
-    for (at, word) in words.iter().enumerate().filter(|(_, word)| word.text == "state") {
+    for at in (0..words.len()).filter(|at| words[*at].text == "state") {
         let Some([node, has, slots, within, way]) =
             at.checked_sub(5).map(|from| [0, 1, 2, 3, 4].map(|nth| words[from + nth].text))
         else {
@@ -89,7 +146,7 @@ fn open_slots(words: &[PastedWord<'_>], view: &mut PastedView, notes: &mut Vec<P
         let at_home =
             |line: &NodeLine| format!("{}:{}", line.address.ip, line.address.port) == node;
         let Some(place) = view.known.nodes.iter().position(at_home) else { continue };
-        let same_line = words[at + 1..].iter().take_while(|next| next.line == word.line);
+        let same_line = words[at + 1..].iter().take_while(|next| next.line == words[at + 1].line);
         for run in same_line.flat_map(|next| next.text.split(',')) {
             let bare = run.trim_matches(['(', ')', '.', '[', ']']);
             if let Some((slot, _)) = words::run(bare) {

@@ -9,9 +9,18 @@ use std::collections::BTreeMap;
 
 /// The file that a node finds. `is_told` says that others tell of it: then it has no open slots of its own but those
 /// whose other end is told.
-pub(super) fn own(view: &PastedView, is_told: bool, line: &NodeLine, homes: &Homes) -> String {
+///
+/// Only one node `keeps_suspicions` (`fail?`), which are its own opinion; the others time out by themselves. If all
+/// agreed at once, the election would run before the servers are connected, and the next one comes a minute later.
+pub(super) fn own(
+    view: &PastedView,
+    is_told: bool,
+    keeps_suspicions: bool,
+    line: &NodeLine,
+    homes: &Homes,
+) -> String {
     let me = line.id;
-    let mut nodes = others(view, homes);
+    let mut nodes = others(view, homes, keeps_suspicions);
     let mirrored: Vec<OpenSlot> =
         view.known.nodes.iter().flat_map(|node| mirror(node, me)).collect();
     if let Some(node) = nodes.iter_mut().find(|node| node.id == me) {
@@ -34,7 +43,7 @@ pub(super) fn own(view: &PastedView, is_told: bool, line: &NodeLine, homes: &Hom
 ///
 /// [`as_own`]: crate::shapes::topology::as_own
 pub(super) fn everybodys(view: &PastedView, homes: &Homes) -> String {
-    written(view, others(view, homes), Epoch(0))
+    written(view, others(view, homes, false), Epoch(0))
 }
 
 /// Whether a node finds nothing else than [`everybodys`], if others tell of it: it knows of no open slot.
@@ -44,7 +53,7 @@ pub(super) fn is_everybodys(view: &PastedView, me: NodeId) -> bool {
 }
 
 /// The nodes as each tells of the others.
-fn others(view: &PastedView, homes: &Homes) -> Vec<NodeLine> {
+fn others(view: &PastedView, homes: &Homes, keeps_suspicions: bool) -> Vec<NodeLine> {
     let mut nodes: Vec<NodeLine> =
         view.known.nodes.iter().filter(|node| !node.flags.has(Flags::HANDSHAKE)).cloned().collect();
     if view.source != PasteSource::Nodes {
@@ -52,7 +61,11 @@ fn others(view: &PastedView, homes: &Homes) -> Vec<NodeLine> {
     }
     for node in &mut nodes {
         node.flags.remove(Flags::MYSELF);
+        if !keeps_suspicions {
+            node.flags.remove(Flags::PFAIL);
+        }
         node.open.clear();
+        node.address.bus_port = homes.bus_port(node);
         if let Some(MachineAddress::Ip(ip)) = homes.of.get(&node.address.ip) {
             node.address.ip = ip.to_string();
         }

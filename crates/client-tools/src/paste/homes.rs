@@ -1,7 +1,7 @@
 //! Where the nodes of a pasted cluster live here, and what they are called.
 //!
 //! Addresses stay as they are where one bridge network can have them all. Others get a new one, and a note says
-//! which. Nodes that share an address share a machine. A name stays a name.
+//! which. Nodes that share an address share a machine. A name stays a name, unless it is too long for Redis.
 
 use super::Pasted;
 use super::note::PasteNote;
@@ -18,6 +18,8 @@ pub(super) enum MachineAddress {
     Ip(Ipv4Addr),
     /// Its loopback only: all nodes are on one machine.
     Loopback,
+    /// One of several loopback addresses of the host. The node binds to it.
+    Bound(Ipv4Addr),
     /// A name, which its network resolves.
     Name(String),
 }
@@ -27,7 +29,12 @@ pub(super) struct Homes {
     /// The subnet, if addresses are fixed.
     pub(super) subnet: Option<(Ipv4Addr, u8)>,
     pub(super) of: BTreeMap<String, MachineAddress>,
+    /// The nodes whose bus port cannot stay, with their new one.
+    pub(super) bus_ports: BTreeMap<NodeId, u16>,
 }
+
+/// Redis 7.0 cuts off a longer address (`NET_IP_STR_LEN`).
+const MAX_ADDRESS_LEN: usize = 45;
 
 /// Docker takes no larger network than this.
 const WIDEST: u8 = 8;
@@ -35,21 +42,29 @@ const WIDEST: u8 = 8;
 const ELSEWHERE: (Ipv4Addr, u8) = (Ipv4Addr::new(172, 30, 0, 0), 16);
 
 impl Homes {
-    /// A home for each address.
-    pub(super) fn new(addresses: &BTreeSet<&str>, notes: &mut Vec<PasteNote>) -> Homes {
+    /// A home for each node.
+    pub(super) fn new(nodes: &[&NodeLine], notes: &mut Vec<PasteNote>) -> Homes {
+        let addresses: BTreeSet<&str> = nodes.iter().map(|node| &*node.address.ip).gather();
+        let bus_ports = new_bus_ports(nodes);
+        notes.extend((!bus_ports.is_empty()).then(|| PasteNote::new(0, "paste-bus-ports", [])));
+        if addresses.iter().any(|text| is_long_name(text)) {
+            notes.push(PasteNote::new(0, "paste-long-names", []));
+        }
         let parsed = |text: &&&str| text.parse::<Ipv4Addr>().ok();
         let loopback = |text: &&str| text.parse().is_ok_and(|ip: Ipv4Addr| ip.is_loopback());
         if addresses.iter().all(loopback) {
-            let of = addresses
-                .iter()
-                .map(|text| ((*text).to_owned(), MachineAddress::Loopback))
-                .gather();
-            return Homes { subnet: None, of };
+            let is_usual = addresses.iter().all(|text| *text == "127.0.0.1");
+            let home = |text: &str| match text.parse() {
+                Ok(ip) if !is_usual => MachineAddress::Bound(ip),
+                _ => MachineAddress::Loopback,
+            };
+            let of = addresses.iter().map(|text| ((*text).to_owned(), home(text))).gather();
+            return Homes { subnet: None, of, bus_ports };
         }
         let usual = |ip: &Ipv4Addr| !ip.is_loopback() && !ip.is_unspecified();
         let fixed: Vec<Ipv4Addr> =
             addresses.iter().filter_map(|it| parsed(&it)).filter(usual).collect();
-        let subnet = subnet(&fixed);
+        let subnet = subnet(&fixed, addresses.len());
         let (base, bits) = subnet.unwrap_or(ELSEWHERE);
         let mut taken: BTreeSet<Ipv4Addr> =
             if subnet.is_some() { fixed.into_iter().gather() } else { BTreeSet::new() };
@@ -60,7 +75,9 @@ impl Homes {
                 Ok(ip) if taken.contains(&ip) && usual(&ip) && subnet.is_some() => {
                     MachineAddress::Ip(ip)
                 }
-                Err(_) if is_name(text) => MachineAddress::Name((*text).to_owned()),
+                Err(_) if is_name(text) && !is_long_name(text) => {
+                    MachineAddress::Name((*text).to_owned())
+                }
                 // An address of its own for everything else: IPv6, loopback among others, far networks.
                 _ => {
                     let last = base.to_bits() | (u32::MAX >> bits);
@@ -69,23 +86,52 @@ impl Homes {
                     let ip = next.unwrap_or(base);
                     taken.insert(ip);
                     let args = [("address", shown(text)), ("here", ip.to_string())];
-                    notes.push(PasteNote::new(0, "paste-moved", args));
+                    notes.extend(
+                        (!is_long_name(text)).then(|| PasteNote::new(0, "paste-moved", args)),
+                    );
                     MachineAddress::Ip(ip)
                 }
             };
             needs_subnet |= matches!(home, MachineAddress::Ip(_));
             of.insert((*text).to_owned(), home);
         }
-        Homes { subnet: needs_subnet.then_some((base, bits)), of }
+        Homes { subnet: needs_subnet.then_some((base, bits)), of, bus_ports }
     }
+
+    pub(super) fn bus_port(&self, node: &NodeLine) -> u16 {
+        self.bus_ports.get(&node.id).copied().unwrap_or(node.address.bus_port)
+    }
+}
+
+/// Managed services show the bus port as 0, or the same one for all nodes behind an address.
+fn new_bus_ports(nodes: &[&NodeLine]) -> BTreeMap<NodeId, u16> {
+    let mut taken: BTreeSet<(&str, u16)> =
+        nodes.iter().map(|node| (&*node.address.ip, node.address.port)).gather();
+    let mut unusable = nodes.to_vec();
+    unusable.retain(|&node| {
+        node.address.bus_port == 0 || !taken.insert((&node.address.ip, node.address.bus_port))
+    });
+    let mut ports = BTreeMap::new();
+    for node in unusable {
+        let mut candidates =
+            (node.address.port.saturating_add(10_000)..u16::MAX).chain(10_000..u16::MAX);
+        let free = candidates.find(|port| taken.insert((&node.address.ip, *port)));
+        ports.extend(free.map(|port| (node.id, port)));
+    }
+    ports
+}
+
+/// Whether it is a name that Redis can announce only as a hostname, not as an address.
+pub(super) fn is_long_name(text: &str) -> bool {
+    MAX_ADDRESS_LEN < text.len() && is_name(text)
 }
 
 fn shown(text: &str) -> String {
     if text.is_empty() { "-".into() } else { text.to_owned() }
 }
 
-/// The smallest network that has all of them, its gateway and some room.
-fn subnet(fixed: &[Ipv4Addr]) -> Option<(Ipv4Addr, u8)> {
+/// The smallest network that has the fixed addresses, its gateway, and space for `count` addresses in all.
+fn subnet(fixed: &[Ipv4Addr], count: usize) -> Option<(Ipv4Addr, u8)> {
     let (first, last) = (fixed.iter().min()?.to_bits(), fixed.iter().max()?.to_bits());
     let common = (first ^ last).leading_zeros().min(24) as u8;
     let fits = |bits: &u8| {
@@ -93,6 +139,7 @@ fn subnet(fixed: &[Ipv4Addr]) -> Option<(Ipv4Addr, u8)> {
         let (base, end) = (first & mask, first | !mask);
         // The network's own address, its gateway and its broadcast belong to nobody.
         fixed.iter().all(|ip| ![base, base + 1, end].contains(&ip.to_bits()))
+            && (count == fixed.len() || count + 10 < !mask as usize)
     };
     let bits = (WIDEST..=common).rev().find(fits)?;
     Some((Ipv4Addr::from_bits(first & u32::MAX << (32 - u32::from(bits))), bits))

@@ -4,7 +4,7 @@
 //! Each node knows what its own view says, or else what the best one does. Everything that is not in the text (keys,
 //! timeouts, passwords) is as a fresh server has it, and the compose file says so.
 
-use super::homes::{Homes, MachineAddress, is_name};
+use super::homes::{Homes, MachineAddress, is_long_name, is_name};
 use super::note::{PasteNote, list};
 use super::{PasteSource, Pasted, PastedView, conf, quarrels, summary::Summary};
 use crate::compose::{Files, LabFile};
@@ -37,7 +37,11 @@ struct Member<'a> {
     line: &'a NodeLine,
     service: String,
     home: MachineAddress,
+    bus_port: u16,
     is_down: bool,
+    /// Whether it is a replica whose master is down and not yet marked as failed. It was running when the master
+    /// stopped, so it has the data to take over.
+    awaits_failover: bool,
     /// The `nodes.conf` that it alone has.
     conf: Option<String>,
 }
@@ -52,8 +56,7 @@ pub fn project(pasted: &Pasted, lang: Lang) -> PastedProject {
         let id = if nodes.is_empty() { "paste-no-address" } else { "paste-too-large" };
         return PastedProject { files: None, notes: vec![PasteNote::new(0, id, args)] };
     }
-    let addresses: BTreeSet<&str> = nodes.iter().map(|(node, _)| &*node.address.ip).gather();
-    let homes = Homes::new(&addresses, &mut notes);
+    let homes = Homes::new(&nodes.iter().map(|(node, _)| *node).collect::<Vec<_>>(), &mut notes);
     let mut members = members(&nodes, &homes);
     missing(pasted, best, &members, &mut notes);
     let shared = MOST_FILES < members.len();
@@ -67,7 +70,8 @@ pub fn project(pasted: &Pasted, lang: Lang) -> PastedProject {
             let knows = |view: &&PastedView| view.known.node(me).is_some();
             Some(best).filter(knows).or_else(|| pasted.views.iter().find(knows)).unwrap_or(best)
         });
-        member.conf = Some(conf::own(view, own.is_none(), member.line, &homes));
+        member.conf =
+            Some(conf::own(view, own.is_none(), teller(best) == Some(me), member.line, &homes));
     }
     let mut files = Files::new()
         .with("docker-compose.yml", compose(pasted, &members, &homes, &notes, lang))
@@ -137,15 +141,22 @@ fn members<'a>(nodes: &[(&'a NodeLine, bool)], homes: &Homes) -> Vec<Member<'a>>
     let ports: BTreeSet<u16> = nodes.iter().map(|(node, _)| node.address.port).gather();
     let by_port = ports.len() == nodes.len();
     let mut used = BTreeSet::new();
+    let is_suspected = |id| {
+        let is_it =
+            |node: &NodeLine| node.id == id && !node.flags.has(Flags::FAIL.with(Flags::NOADDR));
+        nodes.iter().any(|(node, is_down)| *is_down && is_it(node))
+    };
     let member = |&(line, is_down): &(&'a NodeLine, bool)| {
         let home = homes.of[&line.address.ip].clone();
         let port = line.address.port;
-        let host = line.address.hostname.as_deref().filter(|name| is_name(name));
+        let host = hostname(line);
         let short = |name: &str| name.split('.').next().unwrap_or(name).to_lowercase();
         let place = match (&home, host) {
             (_, Some(name)) => short(name),
             (MachineAddress::Name(name), None) => short(name),
-            (MachineAddress::Ip(ip), None) => format!("redis-{}", ip.to_string().replace('.', "-")),
+            (MachineAddress::Ip(ip) | MachineAddress::Bound(ip), None) => {
+                format!("redis-{}", ip.to_string().replace('.', "-"))
+            }
             (MachineAddress::Loopback, None) => "redis".into(),
         };
         let mut service = if by_port { format!("redis-{port}") } else { place.clone() };
@@ -155,9 +166,19 @@ fn members<'a>(nodes: &[(&'a NodeLine, bool)], homes: &Homes) -> Vec<Member<'a>>
                 service.push('b');
             }
         }
-        Member { line, service, home, is_down, conf: None }
+        let may_take_over = !is_down && !line.flags.has(Flags::NOFAILOVER);
+        let awaits_failover = may_take_over && line.master.is_some_and(is_suspected);
+        let bus_port = homes.bus_port(line);
+        Member { line, service, home, bus_port, is_down, awaits_failover, conf: None }
     };
     nodes.iter().map(member).collect()
+}
+
+/// The hostname that a node announces: its own, or the name that is too long to be its address.
+fn hostname(line: &NodeLine) -> Option<&str> {
+    let long_name = Some(&*line.address.ip).filter(|name| is_long_name(name));
+    let is_valid = |name: &&str| is_name(name) && !name.contains('_') && name.len() < 256;
+    line.address.hostname.as_deref().or(long_name).filter(is_valid)
 }
 
 /// What the text did not tell, and what is made up for it.
@@ -181,9 +202,12 @@ fn missing(pasted: &Pasted, best: &PastedView, members: &[Member<'_>], notes: &m
     // Redis lets no replica take over that has not heard of its master since its start.
     let is_down = |id| members.iter().any(|member| member.is_down && member.line.id == id);
     let orphans = members.iter().filter(|it| !it.is_down && it.line.master.is_some_and(is_down));
-    let names = list(orphans.map(|member| member.service.clone()));
-    if !names.is_empty() {
-        notes.push(PasteNote::new(0, "paste-orphans", [("names", names)]));
+    for (id, takes_over) in [("paste-orphans", false), ("paste-suspected", true)] {
+        let those = orphans.clone().filter(|member| member.awaits_failover == takes_over);
+        let names = list(those.map(|member| member.service.clone()));
+        if !names.is_empty() {
+            notes.push(PasteNote::new(0, id, [("names", names)]));
+        }
     }
 }
 
@@ -249,11 +273,12 @@ fn compose(
         machines.entry(at).or_default().push(member);
     }
     for (nth, inside) in machines.values().enumerate() {
-        let network = network(&inside[0].home);
-        if let [only] = inside[..]
-            && only.home != MachineAddress::Loopback
+        let network = network(inside[0]);
+        let home = &inside[0].home;
+        if matches!(home, MachineAddress::Bound(_))
+            || inside.len() == 1 && *home != MachineAddress::Loopback
         {
-            service(&mut text, only, &network);
+            inside.iter().for_each(|member| service(&mut text, member, &network));
             continue;
         }
         let machine = format!("machine-{}", nth + 1);
@@ -271,7 +296,7 @@ fn compose(
             text,
             "networks:\n  cluster:\n    ipam:\n      config:\n        - subnet: {base}/{bits}\n"
         );
-    } else if members.iter().any(|member| member.home != MachineAddress::Loopback) {
+    } else if members.iter().any(|member| matches!(member.home, MachineAddress::Name(_))) {
         text += "networks:\n  cluster: {}\n";
     }
     text
@@ -287,37 +312,50 @@ fn ports(inside: &[&Member<'_>]) -> String {
         return String::new();
     }
     let pair = |member: &&Member<'_>| {
-        let (port, bus) = (member.line.address.port, member.line.address.bus_port);
+        let (port, bus) = (member.line.address.port, member.bus_port);
         format!("      - \"{port}:{port}\"\n      - \"{bus}:{bus}\"\n")
     };
     format!("    ports:\n{}", inside.iter().map(pair).collect::<String>())
 }
 
 /// How a machine is reached.
-fn network(home: &MachineAddress) -> String {
-    match home {
+fn network(member: &Member<'_>) -> String {
+    let pasted = &member.line.address.ip;
+    match &member.home {
+        MachineAddress::Ip(ip) if is_long_name(pasted) => format!(
+            "    networks:\n      cluster:\n        ipv4_address: {ip}\n        aliases: [\"{pasted}\"]\n"
+        ),
         MachineAddress::Ip(ip) => {
             format!("    networks:\n      cluster:\n        ipv4_address: {ip}\n")
         }
         MachineAddress::Name(name) => {
             format!("    networks:\n      cluster:\n        aliases: [\"{name}\"]\n")
         }
+        MachineAddress::Bound(_) => "    network_mode: host\n".into(),
         MachineAddress::Loopback => String::new(),
     }
 }
 
 fn service(text: &mut String, member: &Member<'_>, network: &str) {
-    let Member { line, service, home, is_down, conf } = member;
+    let Member { line, service, home, bus_port, is_down, awaits_failover, conf } = member;
     let address = &line.address;
     let mut command = format!("redis-server /etc/redis.conf --port {}", address.port);
-    let bus = address.bus_port;
-    if bus != 0 && bus != address.port.saturating_add(10_000) {
-        let _infallible = write!(command, " --cluster-port {bus}");
+    if Some(*bus_port) != address.port.checked_add(10_000) {
+        let _infallible = write!(command, " --cluster-port {bus_port}");
+    }
+    if let MachineAddress::Bound(ip) = home {
+        let _infallible = write!(command, " --bind {ip} --bind-source-addr {ip}");
+    }
+    if *awaits_failover {
+        command += " --cluster-replica-validity-factor 0";
+    }
+    if line.flags.has(Flags::NOFAILOVER) {
+        command += " --cluster-replica-no-failover yes";
     }
     if let MachineAddress::Name(name) = home {
         let _infallible = write!(command, " --cluster-announce-ip {name}");
     }
-    if let Some(name) = address.hostname.as_deref().filter(|name| is_name(name)) {
+    if let Some(name) = hostname(line) {
         let _infallible = write!(command, " --cluster-announce-hostname {name}");
     }
     let profile = if *is_down { "    profiles: [down]\n" } else { "" };

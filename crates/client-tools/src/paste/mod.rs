@@ -5,12 +5,15 @@
 //! shows them) and what `redis-cli --cluster check` and `create` print, of any version, with prompts, time stamps
 //! and other lines between. [`lab::project`] makes a project of it that starts where the text stands.
 //!
-//! Text becomes words (`words`) or values (`values`), these a [`PastedView`] (`nodes`, `check`, `shards`, `slots`).
+//! The text is cleaned (`clean`) and its wrapped lines are joined (`wrap`). It becomes words (`words`) or values
+//! (`values`), these a [`PastedView`] (`nodes`, `check`, `shards`, `slots`).
 //! Absent: anything that runs; what cannot be known from a text is named in a note.
 
 mod check;
+mod clean;
 mod conf;
 mod homes;
+mod ids;
 pub mod lab;
 mod nodes;
 mod note;
@@ -20,6 +23,7 @@ mod slots;
 mod summary;
 mod values;
 mod words;
+mod wrap;
 
 pub use note::PasteNote;
 pub use quarrel::quarrels;
@@ -29,12 +33,18 @@ pub use words::without_colours;
 
 use crate::shapes::message::{Epoch, Flags};
 use crate::shapes::topology::{Address, NodeLine, Topology};
-use crate::words::{NodeId, SlotSet};
+use crate::words::order::Gather;
+use crate::words::{NodeId, Slot, SlotSet};
+use std::cmp::Reverse;
+use std::collections::{BTreeMap, BTreeSet};
+use std::net::IpAddr;
 
 /// The most bytes that are read.
 pub const LARGEST: usize = 5 << 20;
 /// The most nodes of all views together that are kept.
 const MOST_NODES: usize = 100_000;
+/// The longest text in which wrapped lines are looked for, since that reads it several times.
+const MAX_WRAPPED_BYTES: usize = 1 << 20;
 
 /// What a text is.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -111,17 +121,84 @@ pub fn read(text: &str) -> Pasted {
         let line = read.lines().count() as u32;
         notes.push(PasteNote::new(line, "paste-too-long", [("most", (LARGEST >> 20).to_string())]));
     }
-    let text = words::without_colours(read);
-    let found = nodes::read(&text, &mut notes);
-    let found = if found.is_empty() { check::read(&text, &mut notes) } else { found };
-    let found = if found.is_empty() {
-        let values = values::of(&text);
-        let shards = shards::read(&values);
-        if shards.is_empty() { slots::read(&values) } else { shards }
-    } else {
-        found
+    let text = clean::clean(read);
+    let mut best = read_any_format(&text);
+    let is_nodes = best.best().is_some_and(|view| view.source == PasteSource::Nodes);
+    let is_flawless = is_nodes
+        && best.notes.is_empty()
+        && quality(&best).0 == best.views.len() * usize::from(Slot::COUNT);
+    if !is_flawless && text.len() <= MAX_WRAPPED_BYTES {
+        for width in wrap::likely_widths(&text) {
+            let other = read_any_format(&wrap::unwrap(&text, width));
+            if quality(&best) < quality(&other) {
+                best = other;
+            }
+        }
+    }
+    best.views.iter_mut().for_each(separate_masked_addresses);
+    notes.append(&mut best.notes);
+    Pasted { views: best.views, notes }
+}
+
+fn read_any_format(text: &str) -> Pasted {
+    let text = &clean::join_placeholders(text);
+    let mut notes = Vec::new();
+    let mut views = nodes::read(text, &mut notes);
+    if views.is_empty() {
+        views = check::read(text, &mut notes);
+    }
+    if views.is_empty() {
+        let values = values::of(text);
+        views = shards::read(&values);
+        if views.is_empty() {
+            views = slots::read(&values);
+        }
+        // A line of these replies has one value, or is JSON. Without a cluster, only what looks like an entry is named.
+        let is_word = |word: &&str| word.chars().all(char::is_alphabetic);
+        let is_prose = |line: &str| 2 < line.split_whitespace().filter(is_word).count();
+        notes.extend(note::skipped(text, |_, line| match views[..] {
+            [] => !line.split_whitespace().any(nodes::is_link_state),
+            _ => !is_prose(line),
+        }));
+    }
+    Pasted { views, notes }
+}
+
+/// How well a text was read: by the slots with exactly one owner, the nodes with their masters and open slots, and the
+/// incomplete entries.
+fn quality(pasted: &Pasted) -> (usize, usize, Reverse<usize>) {
+    let owned_once = |view: &PastedView| {
+        let slots = view.known.nodes.iter().map(|node| &node.slots);
+        let claims: usize = slots.clone().map(|slots| usize::from(slots.len())).sum();
+        let owned = SlotSet::of_ranges(slots.flat_map(SlotSet::ranges).collect());
+        (2 * usize::from(owned.len())).saturating_sub(claims)
     };
-    Pasted { views: found, notes }
+    let nodes = || pasted.views.iter().flat_map(|view| &view.known.nodes);
+    let ids: BTreeSet<NodeId> = nodes().map(|node| node.id).gather();
+    let replicas = nodes().filter(|node| node.master.is_some_and(|id| ids.contains(&id)));
+    let broken = pasted.notes.iter().find(|note| note.id == note::BROKEN);
+    let broken = broken.and_then(|note| note.args[0].1.parse().ok()).unwrap_or(0);
+    let details = nodes().map(|node| 1 + node.open.len()).sum::<usize>() + replicas.count();
+    (pasted.views.iter().map(owned_once).sum(), details, Reverse(broken))
+}
+
+/// Running nodes cannot share a host and a port. If they seem to, as with `x.x.x.x:6379`, each gets a host of its own.
+fn separate_masked_addresses(view: &mut PastedView) {
+    let place = |node: &NodeLine| {
+        let Address { ip, port, .. } = &node.address;
+        let runs = node.connected && !node.flags.has(Flags::FAIL.with(Flags::HANDSHAKE));
+        (runs && !ip.is_empty() && ip.parse::<IpAddr>().is_err()).then(|| (ip.clone(), *port))
+    };
+    let mut counts: BTreeMap<(String, u16), usize> = BTreeMap::new();
+    for place in view.known.nodes.iter().filter_map(place) {
+        *counts.entry(place).or_default() += 1;
+    }
+    for NodeLine { id, address, .. } in &mut view.known.nodes {
+        if counts.get(&(address.ip.clone(), address.port)).is_some_and(|count| 1 < *count) {
+            // The end of an id differs even where its start was masked.
+            address.ip += &format!("#{}", &id.to_string()[32..]);
+        }
+    }
 }
 
 /// An address whose bus port nobody tells.

@@ -4,161 +4,233 @@
 //! not matter what stands before, nor whether the ends of lines are still there. A new view begins where a node is
 //! told a second time, or where a second one says `myself`.
 
-use super::note::PasteNote;
+use super::ids::Ids;
+use super::note::{self, PasteNote};
 use super::words::{self, PastedWord};
 use super::{MOST_NODES, PasteSource, PastedView, plain};
 use crate::shapes::message::{Epoch, Flags};
-use crate::shapes::topology::{Address, NodeLine, OpenSlot};
-use crate::words::{NodeId, SlotSet};
-use std::collections::BTreeSet;
+use crate::shapes::topology::{Address, NodeLine, OpenSlot, SlotDirection};
+use crate::words::{NodeId, Slot, SlotSet};
+use std::collections::{BTreeMap, BTreeSet};
 
-/// Notes of one kind that are given; a file that is cut in every line says it often enough.
-const MOST_NOTES: usize = 5;
+/// The link state is an entry's eighth field.
+const LINK_STATE: usize = 7;
 
 pub(super) fn read(text: &str, notes: &mut Vec<PasteNote>) -> Vec<PastedView> {
     let words = words::of(text);
-    let mut reader = Reader { views: Vec::new(), ids: BTreeSet::new(), count: 0 };
-    let mut at = 0;
-    while at < words.len() {
-        if reader.take_epoch(&words, at) {
-            at += 2;
-        } else if begins(&words[at..]) {
-            let Found { node, length, is_whole } = node(&words[at..]);
-            if !is_whole && notes.len() < MOST_NOTES {
-                notes.push(PasteNote::new(words[at].line, "paste-line-broken", []));
-            }
-            if let Some(node) = node {
-                reader.add(words[at].line, node);
-            }
-            at += length;
-        } else {
-            at += 1;
-        }
+    let mut reader = Reader { words: &words, ..Reader::default() };
+    for at in (0..words.len()).filter(|at| begins(&words, *at)) {
+        reader.ids.declare(words[at].text, words[at + 1].text);
     }
+    let (mut at, mut used) = (0, BTreeSet::new());
+    while at < words.len() {
+        let len = reader.take_epoch(at).or_else(|| reader.take_node(at)).unwrap_or(0);
+        used.extend(words[at..at + len].iter().map(|word| word.line));
+        // What is left of an entry in a line that holds others too.
+        if len == 0 && is_link_state(words[at].text) && used.contains(&words[at].line) {
+            reader.broken.insert(words[at].line);
+        }
+        at += len.max(1);
+    }
+    if reader.views.is_empty() {
+        return Vec::new();
+    }
+    reader.find_masters_by_epoch();
+    notes.extend(note::about_lines(note::BROKEN, reader.broken));
+    notes.extend(note::skipped(text, |number, _| used.contains(&number)));
+    notes.extend(reader.ids.note());
+    notes.extend(reader.has_tls.then(|| PasteNote::new(0, "paste-tls", [])));
     if MOST_NODES < reader.count {
         notes.push(PasteNote::new(0, "paste-too-many", [("most", MOST_NODES.to_string())]));
     }
     reader.views
 }
 
-struct Reader {
+#[derive(Default)]
+struct Reader<'a> {
+    words: &'a [PastedWord<'a>],
+    ids: Ids<'a>,
     views: Vec<PastedView>,
     /// Who is in the last view.
-    ids: BTreeSet<NodeId>,
+    in_view: BTreeSet<NodeId>,
     count: usize,
+    /// The lines with an entry that was read only in part.
+    broken: BTreeSet<u32>,
+    /// Replicas whose master's id matches no single entry: the view, the index in it, and that id.
+    unresolved: Vec<(usize, usize, PastedWord<'a>)>,
+    has_tls: bool,
 }
 
-impl Reader {
-    fn add(&mut self, line: u32, node: NodeLine) {
+impl<'a> Reader<'a> {
+    /// `vars currentEpoch 6 lastVoteEpoch 0` at the end of a file; how many words that takes.
+    fn take_epoch(&mut self, at: usize) -> Option<usize> {
+        let view = self.views.last_mut()?;
+        let field = match self.words[at].text {
+            "currentEpoch" => &mut view.current_epoch,
+            "lastVoteEpoch" => &mut view.last_vote_epoch,
+            _ => return None,
+        };
+        *field = Some(Epoch(self.words.get(at + 1)?.text.parse().ok()?));
+        Some(2)
+    }
+
+    /// Reads the entry that begins here; how many words it takes. What is cut off is taken as unknown.
+    fn take_node(&mut self, at: usize) -> Option<usize> {
+        let words = begins(self.words, at).then(|| &self.words[at..])?;
+        let address = self.address(words[1].text)?;
+        let id = self.ids.of_entry(words[0].text, words[1].text, self.count);
+        let mut node = plain(id, address, flags(words[2].text)?);
+        let state_at = link_state_at(words);
+        let is_master = |word: &&PastedWord| word.text != "-" && state_at != Some(3);
+        let master = words.get(3).filter(is_master).filter(|_| !begins(self.words, at + 3));
+        node.master = master.and_then(|word| self.ids.referred_to(word.text));
+        let number = |at: usize| words.get(at).and_then(|word| word.text.parse::<u64>().ok());
+        node.ping_sent = number(4).unwrap_or_default();
+        node.pong_received = number(5).unwrap_or_default();
+        let epoch = number(state_at.unwrap_or(LINK_STATE) - 1);
+        node.config_epoch = Epoch(epoch.unwrap_or_default());
+        if state_at != Some(LINK_STATE) || epoch.is_none() {
+            self.broken.insert(words[0].line);
+        }
+        let len = state_at.map_or(3, |state_at| {
+            node.connected = words[state_at].text == "connected";
+            self.take_slots(at + state_at + 1, &mut node) - at
+        });
+        let is_unresolved = node.master.is_none() && node.flags.has(Flags::REPLICA);
+        self.add(words[0].line, node, master.filter(|_| is_unresolved).copied());
+        Some(len)
+    }
+
+    /// Behind the address later versions tell more: `host,shard-id=…,tls-port=6379`.
+    fn address(&mut self, text: &str) -> Option<Address> {
+        let mut address: Address = text.parse().ok()?;
+        let more = address.hostname.take().unwrap_or_default();
+        let name = more.split(',').next().filter(|name| !name.is_empty() && !name.contains('='));
+        address.hostname = name.map(str::to_owned);
+        let tls_port = more.split(',').find_map(|it| it.strip_prefix("tls-port=")?.parse().ok());
+        // A server that accepts only TLS has no other port.
+        if let (0, Some(port @ 1..)) = (address.port, tls_port) {
+            (address.port, self.has_tls) = (port, true);
+        }
+        Some(address)
+    }
+
+    /// Reads slots from the word `at` on; where they end.
+    fn take_slots(&mut self, mut at: usize, node: &mut NodeLine) -> usize {
+        let (words, mut ranges) = (self.words, Vec::new());
+        while let Some(word) = words.get(at).filter(|_| !begins(words, at)) {
+            // In a new line a number may belong to what comes: `cat -n` and time stamps have some.
+            // Only a line of nothing but slots goes on with the one before.
+            let mut line = words[at..].iter().take_while(|it| it.line == word.line);
+            let is_slots = |text| slot_range(text).is_some() || self.open_slot(text).is_some();
+            if word.line != words[at - 1].line && !line.all(|it| is_slots(it.text)) {
+                break;
+            }
+            match (slot_range(word.text), self.open_slot(word.text)) {
+                (Some(range), _) => ranges.push(range),
+                (None, Some(open)) => node.open.push(open),
+                (None, None) => {
+                    if word.text.starts_with(|c: char| c.is_ascii_digit() || "[.…".contains(c)) {
+                        self.broken.insert(word.line);
+                    }
+                    break;
+                }
+            }
+            at += 1;
+        }
+        node.slots = SlotSet::of_ranges(ranges);
+        at
+    }
+
+    /// `[5460->-id]` or `[5460-<-id]`.
+    fn open_slot(&self, text: &str) -> Option<OpenSlot> {
+        let (slot, rest) = text.strip_prefix('[')?.strip_suffix(']')?.split_once('-')?;
+        let (way, peer) = match rest.split_at_checked(2)? {
+            (">-", peer) => (SlotDirection::Migrating, peer),
+            ("<-", peer) => (SlotDirection::Importing, peer),
+            _ => return None,
+        };
+        let peer = self.ids.referred_to(peer).or(words::id(peer))?;
+        Some(OpenSlot { slot: Slot::new(slot.parse().ok()?)?, way, peer })
+    }
+
+    fn add(&mut self, line: u32, node: NodeLine, unresolved_master: Option<PastedWord<'a>>) {
         self.count += 1;
         if MOST_NODES < self.count {
             return;
         }
         let has_teller = |view: &PastedView| view.teller().is_some();
         let second = node.flags.has(Flags::MYSELF) && self.views.last().is_some_and(has_teller);
-        if self.views.is_empty() || second || self.ids.contains(&node.id) {
+        if self.views.is_empty() || second || self.in_view.contains(&node.id) {
             self.views.push(PastedView::new(PasteSource::Nodes, line));
-            self.ids.clear();
+            self.in_view.clear();
         }
-        self.ids.insert(node.id);
-        if let Some(view) = self.views.last_mut() {
-            view.known.nodes.push(node);
-        }
+        self.in_view.insert(node.id);
+        let view = self.views.len() - 1;
+        let nodes = &mut self.views[view].known.nodes;
+        self.unresolved.extend(unresolved_master.map(|master| (view, nodes.len(), master)));
+        nodes.push(node);
     }
 
-    /// `vars currentEpoch 6 lastVoteEpoch 0` at the end of a file, or a line of CLUSTER INFO.
-    fn take_epoch(&mut self, words: &[PastedWord<'_>], at: usize) -> bool {
-        let Some(view) = self.views.last_mut() else { return false };
-        let value = words.get(at + 1).and_then(|word| word.text.parse().ok()).map(Epoch);
-        match (words[at].text, value) {
-            ("currentEpoch", Some(epoch)) => view.current_epoch = Some(epoch),
-            ("lastVoteEpoch", Some(epoch)) => view.last_vote_epoch = Some(epoch),
-            _ => return false,
+    /// A replica shows its master's config epoch, which tells the master even where all ids are masked alike.
+    fn find_masters_by_epoch(&mut self) {
+        let mut masters: BTreeMap<(usize, Epoch), Option<NodeId>> = BTreeMap::new();
+        for (at, view) in self.views.iter().enumerate() {
+            for node in view.known.nodes.iter().filter(|node| node.flags.has(Flags::MASTER)) {
+                let entry = masters.entry((at, node.config_epoch));
+                entry.and_modify(|shared| *shared = None).or_insert(Some(node.id));
+            }
         }
-        true
+        for &(view, index, word) in &self.unresolved {
+            let node = &mut self.views[view].known.nodes[index];
+            let by_epoch = masters.get(&(view, node.config_epoch)).copied().flatten();
+            node.master = by_epoch.or(words::id(word.text));
+            self.broken.extend(node.master.is_none().then_some(word.line));
+        }
     }
 }
 
-/// Whether a node begins here.
-fn begins(words: &[PastedWord<'_>]) -> bool {
-    let [id, address, flags, ..] = words else { return false };
-    words::id(id.text).is_some()
-        && words::is_address(address.text)
-        && self::flags(flags.text).is_some()
+/// Whether an entry begins at this word. Without a full id, the rest must leave no doubt.
+fn begins(words: &[PastedWord<'_>], at: usize) -> bool {
+    let Some([id, address, flags, ..]) = words.get(at..) else { return false };
+    if !words::is_address(address.text) || self::flags(flags.text).is_none() {
+        return false;
+    }
+    let starts_line = at == 0 || words[at - 1].line != id.line;
+    let is_placed = id.line == address.line || starts_line && words::run(id.text).is_none();
+    let is_certain = address.text.contains('@') || link_state_at(&words[at..]).is_some();
+    words::id(id.text).is_some() || is_placed && is_certain
+}
+
+/// Where an entry has its link state; earlier than usual if its author has left out fields.
+fn link_state_at(entry: &[PastedWord<'_>]) -> Option<usize> {
+    let fields = entry.iter().take(LINK_STATE + 1).enumerate().skip(3);
+    let mut own = fields.take_while(|(_, word)| !words::is_address(word.text));
+    own.find(|(_, word)| is_link_state(word.text)).map(|(at, _)| at)
+}
+
+pub(super) fn is_link_state(word: &str) -> bool {
+    word == "connected" || word == "disconnected"
+}
+
+pub(super) fn slot_range(word: &str) -> Option<(Slot, Slot)> {
+    words::run(word).filter(|(first, last)| first <= last)
 }
 
 /// The flags. One that a later version brought is passed over.
-fn flags(text: &str) -> Option<Flags> {
+pub(super) fn flags(text: &str) -> Option<Flags> {
     let mut flags = Flags::default();
     let mut known = text == "noflags";
     for word in text.split(',') {
+        let word = match word {
+            "replica" => "slave",
+            "primary" => "master",
+            other => other,
+        };
         if let Some((flag, _)) = Flags::WORDS.iter().find(|(_, known)| *known == word) {
             flags.insert(*flag);
-            known = true;
-        } else if word == "replica" {
-            flags.insert(Flags::REPLICA);
             known = true;
         }
     }
     known.then_some(flags)
-}
-
-/// What stands where a node begins.
-struct Found {
-    /// The node, unless its address cannot be read.
-    node: Option<NodeLine>,
-    /// How many words it takes.
-    length: usize,
-    /// Whether it is all there; what is cut off is taken as unknown.
-    is_whole: bool,
-}
-
-fn node(words: &[PastedWord<'_>]) -> Found {
-    let Ok(mut address) = words[1].text.parse() else {
-        return Found { node: None, length: 3, is_whole: false };
-    };
-    tidy(&mut address);
-    let id = words::id(words[0].text).unwrap_or_default();
-    let mut node = plain(id, address, flags(words[2].text).unwrap_or_default());
-    node.master = words.get(3).and_then(|word| words::id(word.text));
-    let number = |at: usize| words.get(at).and_then(|word| word.text.parse::<u64>().ok());
-    node.ping_sent = number(4).unwrap_or_default();
-    node.pong_received = number(5).unwrap_or_default();
-    node.config_epoch = Epoch(number(6).unwrap_or_default());
-    let state = words.get(7).map(|word| word.text);
-    node.connected = state != Some("disconnected");
-    if !matches!(state, Some("connected" | "disconnected")) {
-        return Found { node: Some(node), length: 3, is_whole: false };
-    }
-    let (mut runs, mut at) = (Vec::new(), 8);
-    while let Some(word) = words.get(at) {
-        // In a new line a number may belong to what comes: `cat -n` and time stamps have some.
-        if word.line != words[at - 1].line && !goes_on(&words[at..]) {
-            break;
-        }
-        match (words::run(word.text), word.text.parse::<OpenSlot>()) {
-            (Some(run), _) => runs.push(run),
-            (None, Ok(open)) => node.open.push(open),
-            (None, Err(_)) => break,
-        }
-        at += 1;
-    }
-    node.slots = SlotSet::of_ranges(runs);
-    Found { node: Some(node), length: at, is_whole: true }
-}
-
-/// Whether the line that begins here holds slots and nothing else: a terminal has wrapped the one before.
-fn goes_on(words: &[PastedWord<'_>]) -> bool {
-    let line = words.first().map(|word| word.line);
-    let mut rest = words.iter().take_while(|word| Some(word.line) == line);
-    rest.all(|word| words::run(word.text).is_some() || word.text.parse::<OpenSlot>().is_ok())
-}
-
-/// Behind the address later versions tell more: `host,shard-id=…,tls-port=0`. Only a name is one.
-fn tidy(address: &mut Address) {
-    let name = address.hostname.take();
-    let first = name.as_deref().and_then(|name| name.split(',').next()).unwrap_or_default();
-    if !first.is_empty() && !first.contains('=') {
-        address.hostname = Some(first.to_owned());
-    }
 }

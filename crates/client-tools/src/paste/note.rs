@@ -43,3 +43,46 @@ pub(super) fn list(names: impl IntoIterator<Item = String>) -> String {
         more => format!("{}, … (+{more})", shown.join(", ")),
     }
 }
+
+/// The note about entries that were read only in part.
+pub(super) const BROKEN: &str = "paste-line-broken";
+
+/// A note that names these lines, which are in ascending order: `2, 5-7`.
+pub(super) fn about_lines(
+    id: &'static str,
+    lines: impl IntoIterator<Item = u32>,
+) -> Option<PasteNote> {
+    const MAX_RANGES: usize = 200;
+    let (mut ranges, mut count) = (Vec::<(u32, u32)>::new(), 0);
+    for line in lines {
+        count += 1;
+        match ranges.last_mut() {
+            Some((_, last)) if *last + 1 == line => *last = line,
+            _ => ranges.push((line, line)),
+        }
+    }
+    let name = |&(first, last): &(u32, u32)| {
+        if first == last { first.to_string() } else { format!("{first}-{last}") }
+    };
+    let mut names: Vec<String> = ranges.iter().take(MAX_RANGES).map(name).collect();
+    names.extend((MAX_RANGES < ranges.len()).then(|| "…".to_owned()));
+    let args = [("count", count.to_string()), ("lines", names.join(", "))];
+    Some(PasteNote::new(ranges.first()?.0, id, args))
+}
+
+/// Names the lines that were not read, except blank lines and prompts.
+pub(super) fn skipped(text: &str, is_read: impl Fn(u32, &str) -> bool) -> Option<PasteNote> {
+    let is_blank = |line: &str| line.chars().all(|c| c.is_whitespace() || "`\"".contains(c));
+    let lines = (1..).zip(text.lines());
+    let others =
+        lines.filter(|(at, line)| !is_read(*at, line) && !is_blank(line) && !is_prompt(line));
+    about_lines("paste-skipped", others.map(|(at, _)| at))
+}
+
+/// `$ redis-cli cluster nodes`, `127.0.0.1:7001>`, `[root@host ~]# cat nodes.conf`, `PS C:\> ...`
+fn is_prompt(line: &str) -> bool {
+    let is_sign =
+        |word: &str| word.ends_with(['$', '>', '%', '#']) && word != "#" && !word.starts_with('<');
+    let is_typed = line.split_whitespace().take(3).any(is_sign) && !line.starts_with("> ");
+    (is_typed || line.contains("-cli ")) && !line.contains("connected")
+}

@@ -1,7 +1,7 @@
 //! `CLUSTER SHARDS`, since 7.0: names and values, so that new ones do no harm.
 
 use super::values::{PastedValue, Placed};
-use super::{MOST_NODES, PasteSource, PastedView, address, plain, words};
+use super::{MOST_NODES, PasteSource, PastedView, address, ids, plain};
 use crate::shapes::message::Flags;
 use crate::shapes::topology::NodeLine;
 use crate::words::{Slot, SlotSet};
@@ -53,7 +53,7 @@ pub(super) fn read(values: &[Placed<'_>]) -> Vec<PastedView> {
                 if name == "id" && view.known.nodes.len() + shard.nodes.len() < MOST_NODES {
                     view.line = if view.line == 0 { line } else { view.line };
                 }
-                shard.take(name, value);
+                shard.take(name, value, at);
             }
         }
     }
@@ -62,13 +62,15 @@ pub(super) fn read(values: &[Placed<'_>]) -> Vec<PastedView> {
 }
 
 impl Shard {
-    fn take(&mut self, name: &str, value: Option<PastedValue<'_>>) {
+    /// `at` is the value's position in the reply.
+    fn take(&mut self, name: &str, value: Option<PastedValue<'_>>, at: usize) {
         if name == "id" {
-            if let Some(PastedValue::Text(text)) = value
-                && let Some(id) = words::id(text)
-            {
-                self.nodes.push(plain(id, address("", 0), Flags::MASTER));
-            }
+            let word = match value {
+                Some(PastedValue::Text(text)) => text,
+                _ => "",
+            };
+            let id = ids::complete(word, &at.to_string());
+            self.nodes.push(plain(id, address("", 0), Flags::MASTER));
             return;
         }
         let Some(node) = self.nodes.last_mut() else { return };
@@ -85,7 +87,7 @@ impl Shard {
             }
             ("ip", _) => text.clone_into(&mut node.address.ip),
             ("hostname", _) if !text.is_empty() => node.address.hostname = Some(text.to_owned()),
-            ("role", _) if text != "master" => node.flags = Flags::REPLICA,
+            ("role", _) if text != "master" && text != "primary" => node.flags = Flags::REPLICA,
             ("health", _) if text.starts_with("fail") => {
                 node.flags.insert(Flags::FAIL);
                 node.connected = false;

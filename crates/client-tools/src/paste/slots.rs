@@ -6,7 +6,7 @@
 //! Before version 4 nobody told ids: then a node gets one that is made from its address.
 
 use super::values::{PastedValue, Placed};
-use super::{MOST_NODES, PasteSource, PastedView, address, plain, words};
+use super::{MOST_NODES, PasteSource, PastedView, address, ids, plain};
 use crate::shapes::message::Flags;
 use crate::shapes::topology::NodeLine;
 use crate::words::{NodeId, Slot, SlotSet};
@@ -91,10 +91,10 @@ fn node(values: &[Placed<'_>]) -> Option<(NodeLine, usize)> {
         Some((_, PastedValue::Text(text))) => Some(*text),
         _ => None,
     };
-    let id = match text(2).and_then(words::id) {
-        Some(id) => {
+    let id = match text(2).filter(|word| ids::is_id(word)) {
+        Some(word) => {
             length += 1;
-            id
+            ids::complete(word, &format!("{ip}:{port}"))
         }
         None => NodeId(Sha1::digest(format!("{ip}:{port}")).into()),
     };

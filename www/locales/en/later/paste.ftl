@@ -43,13 +43,24 @@ paste-views = As seen by { $count } nodes.
 ## What could not be read
 
 paste-too-long = The text is longer than { $most } MB; it was read up to line { $line }.
-paste-line-broken = Line { $line } is truncated or invalid; its missing fields are treated as unknown.
+paste-line-broken = { $count ->
+    [one] Line { $lines } is truncated or invalid; its missing fields are treated as unknown.
+   *[other] Lines { $lines } are truncated or invalid; their missing fields are treated as unknown.
+}
+paste-skipped = { $count ->
+    [one] Line { $lines } was skipped: no node could be read from it.
+   *[other] Lines { $lines } were skipped: no node could be read from them.
+}
+paste-short-ids = Node IDs are shortened or masked; the missing digits are made up.
+paste-tls = TLS is not simulated; the TLS ports accept plain connections here.
 paste-too-many = Only the first { $most } nodes were read.
 paste-half-open = Slot { $slot } is open on only one node, and the other node is unknown; it is closed here.
 
 ## What is otherwise in the lab
 
 paste-moved = The address { $address } is { $here } here.
+paste-long-names = Redis 7.0 cannot use a name longer than 45 characters as an address. These nodes get IP addresses here and keep their names as hostnames.
+paste-bus-ports = Some cluster bus ports are missing or used twice; those nodes get free ones here.
 paste-too-large = It has { $count } nodes; up to { $most } can be opened as a lab.
 paste-no-address = None of its nodes has an address, so there is nothing to start.
 paste-ghosts = { $count ->
@@ -60,6 +71,7 @@ paste-no-epochs = This output has no config epochs or failed replicas; masters a
 paste-open-inferred = There is no output from the other node of an open slot; the slot is assumed to be open there too.
 paste-down = Failed, so not started: { $names }.
 paste-orphans = The master of { $names } is down. A replica that has just started has no data, so it is not promoted automatically; use CLUSTER FAILOVER FORCE, or TAKEOVER if a majority of masters are down.
+paste-suspected = The master of { $names } is suspected to be down (fail?), so it is not started. Such a replica gets cluster-replica-validity-factor 0 here, so that it takes over after the node timeout although it starts without data.
 paste-compose = The output has no keys, passwords or settings: every server is Redis 7.0.15 and starts empty, as after a restart. The node timeout is Redis’s default of 15 s; change it in redis.conf.
 paste-known = These nodes share one nodes.conf, and Slotlab gives each a copy. Real servers need one each, with myself on their own line.
 paste-conf = Applies to all nodes. If your cluster uses another node timeout, set it here.

@@ -25,13 +25,18 @@ paste-views = 노드 { $count }개가 본 상태입니다.
 ## What could not be read
 
 paste-too-long = 텍스트가 { $most }MB를 넘어 { $line }번째 줄까지만 읽었습니다.
-paste-line-broken = { $line }번째 줄은 잘렸거나 읽을 수 없습니다. 빠진 값은 알 수 없는 것으로 처리합니다.
+paste-line-broken = { $lines }번째 줄은 잘렸거나 읽을 수 없습니다. 빠진 값은 알 수 없는 것으로 처리합니다.
+paste-skipped = { $lines }번째 줄은 노드 정보를 읽을 수 없어 건너뛰었습니다.
+paste-short-ids = 노드 ID가 줄여져 있거나 가려져 있어, 빠진 자리는 임의로 채웠습니다.
+paste-tls = TLS는 시뮬레이션하지 않습니다. 여기서는 TLS 포트가 일반 연결을 받습니다.
 paste-too-many = 처음 { $most }개 노드만 읽었습니다.
 paste-half-open = 슬롯 { $slot }의 이동 상태가 한 노드에만 있고 상대 노드를 알 수 없어, 여기서는 이동 중이 아닌 것으로 처리합니다.
 
 ## What is otherwise in the lab
 
 paste-moved = 주소 { $address } 대신 여기서는 { $here } 주소를 씁니다.
+paste-long-names = Redis 7.0은 45자가 넘는 이름을 주소로 쓸 수 없습니다. 여기서는 해당 노드에 IP 주소를 주고, 원래 이름은 호스트 이름으로 남겨 둡니다.
+paste-bus-ports = 클러스터 버스 포트가 없거나 겹치는 노드에는 비어 있는 포트를 배정했습니다.
 paste-too-large = 노드가 { $count }개입니다. 실습으로 열 수 있는 노드는 최대 { $most }개입니다.
 paste-no-address = 주소가 있는 노드가 없어 시작할 서버가 없습니다.
 paste-ghosts = 기록만 남은 노드가 { $count }개 있습니다({ $ids }). 주소가 없거나 다른 노드가 그 주소를 쓰고 있어 컨테이너를 만들지 않습니다.
@@ -39,6 +44,7 @@ paste-no-epochs = 이 출력에는 config epoch와 장애 상태인 레플리카
 paste-open-inferred = 이동 중인 슬롯의 상대 노드 출력이 없어, 상대 노드에서도 그 슬롯이 이동 중인 것으로 봅니다.
 paste-down = 장애 상태라서 시작하지 않은 노드: { $names }.
 paste-orphans = { $names }의 마스터가 내려가 있습니다. 막 시작한 레플리카에는 데이터가 없어 스스로 승격하지 않습니다. CLUSTER FAILOVER FORCE(마스터 과반이 없으면 TAKEOVER)를 실행하면 마스터가 됩니다.
+paste-suspected = { $names }의 마스터는 장애가 의심되는 상태(fail?)라서 시작하지 않습니다. 이 레플리카는 데이터 없이 시작해도 노드 타임아웃이 지나면 승격할 수 있도록 cluster-replica-validity-factor를 0으로 설정했습니다.
 paste-compose = 키, 비밀번호, 설정은 출력에 없습니다. 모든 서버는 Redis 7.0.15이고, 재시작한 직후처럼 빈 상태로 시작합니다. 노드 타임아웃은 Redis 기본값인 15초이며 redis.conf에서 바꿀 수 있습니다.
 paste-known = 노드가 많아 nodes.conf 하나를 함께 쓰며, Slotlab이 노드마다 자기 파일로 넣어 줍니다. 실제 서버에는 자기 줄에 myself가 있는 파일이 하나씩 필요합니다.
 paste-conf = 모든 노드에 적용됩니다. 실제 클러스터의 타임아웃이 다르면 여기에 적으세요.

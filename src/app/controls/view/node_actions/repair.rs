@@ -36,9 +36,14 @@ fn failed<'a>(lang: Lang, run: &'a Run, members: &'a Members<'a>) -> Option<Advi
     let (place, member) = down.min_by_key(|(_, member)| !owners.contains(&member.ix))?;
     let is_its_replica =
         |other: &&Member| other.answers() && members.master_of(other) == Some(place);
+    let takes_over = |replica: &Member| {
+        world.node(replica.ix).is_some_and(|node| node.config().replica_validity_factor == 0)
+    };
     let (id, replica) = match (owners.contains(&member.ix), members.0.iter().find(is_its_replica)) {
         (false, _) => ("repair-down", None),
         (true, None) => ("repair-no-heir", None),
+        // The replica of a suspected master takes over by itself.
+        (true, Some(replica)) if takes_over(replica) => return None,
         (true, replica) => ("repair-master", replica),
     };
     let args = [
