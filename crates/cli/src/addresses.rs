@@ -4,7 +4,7 @@
 //! may belong to a real server. Invariant: MOVED, ASK and CLUSTER SLOTS, SHARDS and NODES name only ports of this
 //! process. Replies are recognised by RESP types that stored values never have, so values are not changed.
 
-use crate::publish::ports_to;
+use crate::publish::{loopback_ports, ports_to};
 use bytes::Bytes;
 use slotlab::shapes::Spec;
 use slotlab::shapes::spec::{Container, ContainerIx, Program};
@@ -13,7 +13,7 @@ use slotlab::sim::World;
 use slotlab::words::{NodeId, Reply, Slot};
 use std::collections::BTreeMap;
 use std::io::{self, Write};
-use std::net::{IpAddr, SocketAddr, TcpListener};
+use std::net::{IpAddr, SocketAddr, SocketAddrV4, TcpListener};
 use std::thread;
 
 const NO_PORT: &[u8] =
@@ -32,8 +32,15 @@ pub(crate) fn open_fallback_port(bind: IpAddr) -> io::Result<u16> {
     Ok(port)
 }
 
-/// The ports of this process that lead to a container's server.
-fn local_ports(spec: &Spec, ix: ContainerIx) -> Vec<u16> {
+/// The ports of this process that lead to a container's server. `bound` is what [`loopback_ports`] gives.
+fn local_ports(
+    spec: &Spec,
+    bound: &BTreeMap<ContainerIx, (u16, SocketAddrV4)>,
+    ix: ContainerIx,
+) -> Vec<u16> {
+    if let Some((port, _)) = bound.get(&ix) {
+        return vec![*port];
+    }
     let container = &spec.containers[usize::from(ix.0)];
     let Program::Server(server) = &container.program else { return Vec::new() };
     let namespace = &spec.namespaces[usize::from(container.namespace.0)];
@@ -42,14 +49,16 @@ fn local_ports(spec: &Spec, ix: ContainerIx) -> Vec<u16> {
 
 /// One line per server: its simulated address, and the one that clients are given.
 pub(crate) fn describe(spec: &Spec, bind: IpAddr) -> Vec<String> {
+    let bound = loopback_ports(spec);
     let line = |(ix, container): (u16, &Container)| {
         let Program::Server(server) = &container.program else { return None };
         let config = &server.config;
         let namespace = &spec.namespaces[usize::from(container.namespace.0)];
         let own_ip = namespace.addresses.first().map(|(_, ip)| ip.to_string());
+        let own_ip = own_ip.or(bound.get(&ContainerIx(ix)).map(|(_, it)| it.ip().to_string()));
         let host = config.announce_ip.clone().or(own_ip).unwrap_or_else(|| "127.0.0.1".into());
         let port = if config.announce_port == 0 { config.port } else { config.announce_port };
-        let local = match local_ports(spec, ContainerIx(ix)).first() {
+        let local = match local_ports(spec, &bound, ContainerIx(ix)).first() {
             Some(port) => SocketAddr::new(bind, *port).to_string(),
             None => "no port (--publish opens one)".into(),
         };
@@ -116,8 +125,9 @@ impl AddressMap<'_> {
     pub(crate) fn new(world: &World, local: SocketAddr, fallback_port: u16) -> AddressMap<'_> {
         let mut map =
             AddressMap { world, local, server: None, ports: BTreeMap::new(), fallback_port };
+        let bound = loopback_ports(world.spec());
         for ix in world.container_ixs() {
-            let ports = local_ports(world.spec(), ix);
+            let ports = local_ports(world.spec(), &bound, ix);
             if ports.contains(&local.port()) {
                 map.server = Some(ix);
             }

@@ -5,17 +5,17 @@
 //! begins with it.
 
 use crate::args::{LabArgs, ServeOptions, Simulated};
-use crate::publish::{ports_to, publish, servers_in};
+use crate::publish::{loopback_ports, ports_to, publish};
 use crate::{project, state};
 use slotlab::compose::{self, Remark};
 use slotlab::say::Lang;
 use slotlab::script;
 use slotlab::shapes::Spec;
-use slotlab::shapes::spec::NamespaceIx;
+use slotlab::shapes::spec::{ContainerIx, Program};
 use slotlab::sim::{Action, Place};
 use slotlab::words::Time;
 use std::collections::BTreeMap;
-use std::net::{Ipv4Addr, SocketAddr, SocketAddrV4};
+use std::net::{SocketAddr, SocketAddrV4};
 use std::time::{SystemTime, UNIX_EPOCH};
 
 /// A port of this machine, and where it leads.
@@ -59,10 +59,7 @@ pub(crate) fn plan(options: &ServeOptions) -> Result<ServePlan, String> {
     };
     let doorways: Vec<PortMap> = ports(&spec)
         .into_iter()
-        .map(|(port, ip)| PortMap {
-            here: SocketAddr::new(options.bind, port),
-            there: SocketAddrV4::new(ip, port),
-        })
+        .map(|(port, there)| PortMap { here: SocketAddr::new(options.bind, port), there })
         .collect();
     if doorways.is_empty() {
         return Err(
@@ -120,13 +117,14 @@ fn told(remark: &Remark, lang: Lang) -> String {
 }
 
 /// The ports of the host that lead to a server's client port, with the address that they have there.
-pub(crate) fn ports(spec: &Spec) -> BTreeMap<u16, Ipv4Addr> {
-    let mut found = BTreeMap::new();
-    for (ix, namespace) in spec.namespaces.iter().enumerate() {
-        let ix = NamespaceIx(ix as u16);
-        for server in servers_in(spec, ix) {
+pub(crate) fn ports(spec: &Spec) -> BTreeMap<u16, SocketAddrV4> {
+    let bound = loopback_ports(spec);
+    let mut found: BTreeMap<_, _> = bound.values().copied().collect();
+    for (ix, container) in (0..).map(ContainerIx).zip(&spec.containers) {
+        if let (Program::Server(server), None) = (&container.program, bound.get(&ix)) {
+            let namespace = &spec.namespaces[usize::from(container.namespace.0)];
             for (port, ip) in ports_to(namespace, server.config.port) {
-                found.insert(port, ip);
+                found.insert(port, SocketAddrV4::new(ip, port));
             }
         }
     }

@@ -33,22 +33,30 @@ const TOLD_BUSY: usize = 32 * 1024;
 /// How long until a port that somebody else has is tried again.
 const TRY_AGAIN: Duration = Duration::from_millis(100);
 
-/// Opens and closes doors until there is nobody left who asks.
+/// Opens and closes doors until there is nobody left who asks. Calls `on_open` once, when the ports that were asked
+/// for at the start accept connections.
 pub(crate) async fn keep(
     mut port_changes: UnboundedReceiver<PortChange>,
     world: Sender<SocketEvent>,
+    on_open: impl FnOnce(),
 ) {
     let sockets = Arc::new(AtomicU64::new(0));
     let seats = Arc::new(Semaphore::new(MOST_SOCKETS));
     let mut open: BTreeMap<SocketAddr, JoinHandle<()>> = BTreeMap::new();
-    while let Some((doorway, wanted)) = port_changes.recv().await {
+    let mut on_open = Some(on_open);
+    loop {
+        if let Some(on_open) = on_open.take_if(|_| port_changes.is_empty()) {
+            on_open();
+        }
+        let Some((doorway, wanted)) = port_changes.recv().await else { return };
         if let Some(before) = open.remove(&doorway.here) {
             before.abort();
             // The port is free when the task is gone; that it was cancelled is no news.
             _ = before.await;
         }
         if wanted {
-            let task = welcome(doorway, world.clone(), sockets.clone(), seats.clone());
+            let bound = TcpListener::bind(doorway.here).await;
+            let task = welcome(doorway, bound, world.clone(), sockets.clone(), seats.clone());
             open.insert(doorway.here, tokio::spawn(task));
         }
     }
@@ -57,21 +65,20 @@ pub(crate) async fn keep(
 /// Accepts whoever comes to a door.
 async fn welcome(
     doorway: PortMap,
+    mut bound: std::io::Result<TcpListener>,
     world: Sender<SocketEvent>,
     sockets: Arc<AtomicU64>,
     seats: Arc<Semaphore>,
 ) {
-    let mut told = false;
+    if let Err(error) = &bound {
+        eprintln!("slotlab: {}: {error}; trying again", doorway.here);
+    }
     let listener = loop {
-        match TcpListener::bind(doorway.here).await {
-            Ok(listener) => break listener,
-            Err(error) if !told => {
-                eprintln!("slotlab: {}: {error}; trying again", doorway.here);
-                told = true;
-            }
-            Err(_) => {}
+        if let Ok(listener) = bound {
+            break listener;
         }
         tokio::time::sleep(TRY_AGAIN).await;
+        bound = TcpListener::bind(doorway.here).await;
     };
     loop {
         match listener.accept().await {

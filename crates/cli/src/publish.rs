@@ -1,9 +1,9 @@
 //! A way from the host to servers that publish no port.
 
 use slotlab::shapes::Spec;
-use slotlab::shapes::spec::{Namespace, NamespaceIx, Program, Publish, Server};
-use std::collections::BTreeSet;
-use std::net::Ipv4Addr;
+use slotlab::shapes::spec::{ContainerIx, Namespace, NamespaceIx, Program, Publish, Server};
+use std::collections::{BTreeMap, BTreeSet};
+use std::net::{IpAddr, Ipv4Addr, SocketAddrV4};
 
 /// Gives a port of the host to each server that publishes none: its own, or the next one that is free.
 pub(crate) fn publish(spec: &mut Spec) {
@@ -30,6 +30,29 @@ pub(crate) fn publish(spec: &mut Spec) {
             namespace.published.push(Publish { host_ip, host_port, container_port });
         }
     }
+}
+
+/// The servers of the host that listen only on a loopback address such as 127.0.5.2, where several can have the same
+/// port. Each gets its own port of this process, or the next one that is free; the second value is its address.
+pub(crate) fn loopback_ports(spec: &Spec) -> BTreeMap<ContainerIx, (u16, SocketAddrV4)> {
+    let mut taken: BTreeSet<u16> = spec.namespaces.iter().flat_map(published_ports).collect();
+    let mut bound = Vec::new();
+    for (ix, container) in (0..).map(ContainerIx).zip(&spec.containers) {
+        let namespace = &spec.namespaces[usize::from(container.namespace.0)];
+        let (Program::Server(server), None) = (&container.program, namespace.owner) else {
+            continue;
+        };
+        match server.config.bind[..] {
+            [IpAddr::V4(ip)] if ip.is_loopback() && ip != Ipv4Addr::LOCALHOST => {
+                bound.push((ix, SocketAddrV4::new(ip, server.config.port)));
+            }
+            _ => _ = taken.insert(server.config.port),
+        }
+    }
+    let assign = |(ix, address): (ContainerIx, SocketAddrV4)| {
+        Some((ix, ((address.port()..=u16::MAX).find(|port| taken.insert(*port))?, address)))
+    };
+    bound.into_iter().filter_map(assign).collect()
 }
 
 fn published_ports(namespace: &Namespace) -> impl Iterator<Item = u16> {

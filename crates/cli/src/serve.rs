@@ -1,7 +1,7 @@
 //! `slotlab serve`: puts the threads together, and apart again.
 
 use crate::addresses;
-use crate::args::ServeOptions;
+use crate::args::{ServeOptions, Simulated};
 use crate::boot::{self, PortMap, ServePlan};
 use crate::door;
 use crate::world::{Simulation, SocketEvent};
@@ -25,14 +25,16 @@ pub(crate) fn run(options: &ServeOptions) -> Result<(), String> {
         let fallback_port = fallback_port.map_err(|error| format!("{}: {error}", options.bind))?;
         simulation.translate_addresses(fallback_port);
     }
-    tell(&plan, options);
+    if let Simulated::State(_) = options.what {
+        simulation.start_servers();
+    }
     let (to_world, messages) = mpsc::channel();
     let world = thread::spawn(move || simulation.run(&messages));
     let runtime = tokio::runtime::Builder::new_current_thread().enable_all().build();
     let runtime = runtime.map_err(|error| error.to_string())?;
     runtime.block_on(async {
         tokio::select! {
-            () = door::keep(knocked, to_world.clone()) => {}
+            () = door::keep(knocked, to_world.clone(), || tell(&plan, options)) => {}
             _ = tokio::signal::ctrl_c() => {}
         }
     });

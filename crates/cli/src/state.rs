@@ -14,14 +14,19 @@ use std::io::{self, Read};
 
 /// The cluster that these files tell of; `-` is what comes through a pipe. An error is a sentence.
 pub(crate) fn spec(paths: &[String], lang: Lang) -> Result<Spec, String> {
-    let mut pasted = Pasted::default();
+    let (mut pasted, mut notes) = (Pasted::default(), Vec::new());
     for path in paths {
-        pasted.join(paste::read(&text(path)?));
+        let one = paste::read(&text(path)?);
+        // A line number needs its file.
+        let file = if 1 < paths.len() { format!("{path}: ") } else { String::new() };
+        notes.extend(one.notes.iter().map(|note| format!("{file}{}", note.told(lang))));
+        pasted.join(one);
     }
-    let summary = Summary::of(&pasted).ok_or_else(|| Summary::nothing(lang))?;
-    eprintln!("slotlab: {}", summary.told(lang));
+    let summary = Summary::of(&pasted).map(|summary| summary.told(lang));
+    summary.iter().chain(&notes).for_each(|line| eprintln!("slotlab: {line}"));
+    summary.ok_or_else(|| Summary::nothing(lang))?;
     let project = lab::project(&pasted, lang);
-    for note in pasted.notes.iter().chain(&paste::quarrels(&pasted)).chain(&project.notes) {
+    for note in paste::quarrels(&pasted).iter().chain(&project.notes) {
         eprintln!("slotlab: {}", note.told(lang));
     }
     let reading = project.files.map(|files| compose::read(&files));

@@ -7,6 +7,7 @@
 //! recording is full. A machine that is too slow for the speed loses speed, never events.
 
 mod orders;
+mod startup;
 mod translation;
 
 use crate::addresses::has_address;
@@ -446,7 +447,6 @@ impl Simulation {
         let Some(ip) = self.doors.first().map(|(doorway, _)| doorway.here.ip()) else { return };
         for (port, there) in boot::ports(self.world.spec()) {
             if self.doors.iter().all(|(doorway, _)| doorway.here.port() != port) {
-                let there = SocketAddrV4::new(there, port);
                 self.doors.push((PortMap { here: SocketAddr::new(ip, port), there }, false));
             }
         }

@@ -70,7 +70,7 @@ fn temporary(name: &str, content: &str) -> String {
     folder.join(name).to_string_lossy().into_owned()
 }
 
-/// Three masters on loopback, simulated as 127.0.0.1. Slot 5460 migrates from the first to the second.
+/// Three masters, each on a loopback address of its own. Slot 5460 migrates from the first to the second.
 fn listing(port: u16) -> String {
     let [a, b, c] = ["a", "b", "c"].map(|letter| letter.repeat(40));
     let at = |nth: u16| format!("127.0.5.10{nth}:{}@{}", port + nth, port + nth + 10_000);
@@ -134,7 +134,7 @@ fn every_reply_that_names_a_node_names_a_local_port() {
     for view in ["nodes", "slots", "shards"] {
         for protocol in ["-2", "-3"] {
             let said = simulated.cli(&format!("{protocol} cluster {view}"));
-            assert!(!said.contains("127.0.0.1") && 3 <= said.matches(host).count(), "{said}");
+            assert!(!said.contains("127.0.5.") && 3 <= said.matches(host).count(), "{said}");
         }
     }
 
@@ -160,7 +160,7 @@ fn announced_addresses_stay_as_they_are_with_a_warning() {
     let state = temporary("b.txt", &listing(port));
     let simulated = Simulated::start(host, port, &["--state", &state, "--announced-addresses"]);
     assert!(simulated.printed.contains("warning: --announced-addresses"), "{}", simulated.printed);
-    assert_eq!(simulated.cli("get a"), format!("MOVED 15495 127.0.0.1:{}", port + 2));
+    assert_eq!(simulated.cli("get a"), format!("MOVED 15495 127.0.5.102:{}", port + 2));
 }
 
 #[test]

@@ -3,7 +3,6 @@
 use std::io::{BufRead, BufReader, Read, Write};
 use std::net::TcpStream;
 use std::process::{Child, Command, Stdio};
-use std::time::Duration;
 
 /// An address that no other test listens on.
 const HERE: &str = "127.0.9.31";
@@ -40,17 +39,33 @@ fn a_pipe_from_cluster_nodes_becomes_servers_that_know_what_was_printed() {
     let serving = rest.find(|line| line.contains("serving"));
     assert!(serving.expect("it serves").contains("127.0.9.31:7111 127.0.9.31:7112"));
 
-    let ask = || {
-        let mut stream = TcpStream::connect((HERE, 7111)).ok()?;
-        stream.write_all(b"CLUSTER NODES\r\nQUIT\r\n").ok()?;
-        let mut said = String::new();
-        stream.read_to_string(&mut said).ok()?;
-        Some(said)
-    };
-    let said = (0..100).find_map(|_| {
-        std::thread::sleep(Duration::from_millis(100));
-        ask().filter(|said| said.matches(" connected").count() == 6)
-    });
-    let said = said.expect("all are connected");
+    // It answers as soon as it says so.
+    let mut stream = TcpStream::connect((HERE, 7111)).expect("the port is open");
+    stream.write_all(b"CLUSTER INFO\r\nCLUSTER NODES\r\nQUIT\r\n").expect("it reads");
+    let mut said = String::new();
+    stream.read_to_string(&mut said).expect("it answers");
+    assert!(said.contains("cluster_state:ok"), "{said}");
+    assert_eq!(said.matches(" connected").count(), 6, "{said}");
     assert!(said.contains("0-5460 [5460->-3f44cda4b30dea932c0d6e2b94e4e8b7c38141aa]"), "{said}");
+}
+
+#[test]
+fn servers_with_one_port_on_several_loopback_addresses_each_get_a_port() {
+    const BIND: &str = "127.0.9.32";
+    let state = "../../tests/cases/pasted/loopback-addresses/state.txt";
+    let mut process = Command::new(env!("CARGO_BIN_EXE_slotlab"))
+        .args(["serve", "--quiet", "--bind", BIND, "--state", state])
+        .stderr(Stdio::piped())
+        .spawn()
+        .expect("slotlab starts");
+    let mut lines = BufReader::new(process.stderr.take().expect("a pipe")).lines();
+    let _ended = Ended(process);
+    assert!(lines.any(|line| line.expect("a text").contains("serving")));
+    let get = |port: u16| {
+        let mut stream = TcpStream::connect((BIND, port)).expect("the port is open");
+        stream.write_all(b"GET foo\r\n").expect("it reads");
+        BufReader::new(stream).lines().next().expect("a reply").expect("a text")
+    };
+    let moved = "-MOVED 12182 127.0.9.32:7803";
+    assert_eq!([7801, 7802, 7803].map(get), [moved, moved, "$-1"]);
 }
