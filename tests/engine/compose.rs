@@ -101,6 +101,12 @@ fn add_folder(files: &mut Files, path: &Path, under: &str) {
         let name = format!("{under}{}", entry.file_name().to_string_lossy());
         if entry.path().is_dir() {
             add_folder(files, &entry.path(), &format!("{name}/"));
+        } else if name == ".env" {
+            let bytes = fs::read(entry.path()).expect("a file");
+            files.insert(
+                &name,
+                slotlab::shapes::files::decode_project_file(&name, &bytes).expect("text"),
+            );
         } else if name != "expected.txt" {
             files.insert_bytes(&name, &fs::read(entry.path()).expect("a file"));
         }
@@ -152,6 +158,8 @@ fn a_paste_of_ten_megabytes_is_refused_with_a_remark() {
 
 #[test]
 fn every_remark_occurs_in_a_recorded_project() {
+    // Several documents in a file are merged, so this released code has no use.
+    const UNUSED: compose::Code = compose::Code::SeveralDocuments;
     let mut recorded = String::new();
     for entry in fs::read_dir(FOLDER).expect("the folder").flatten() {
         let path = entry.path();
@@ -159,8 +167,12 @@ fn every_remark_occurs_in_a_recorded_project() {
         recorded += &fs::read_to_string(text).expect("recorded with REWRITE=1");
     }
     let words: BTreeSet<&str> = recorded.split_whitespace().collect();
-    let missing: Vec<&str> =
-        compose::Code::ALL.iter().map(|code| code.name()).filter(|n| !words.contains(n)).collect();
+    let missing: Vec<&str> = compose::Code::ALL
+        .iter()
+        .filter(|code| **code != UNUSED)
+        .map(|code| code.name())
+        .filter(|n| !words.contains(n))
+        .collect();
     assert_eq!(missing, [""; 0], "no recorded project shows these remarks");
 }
 

@@ -33,9 +33,9 @@ fn exercise_error(text: &str) -> String {
 
 #[test]
 fn a_newer_recording_is_refused_whether_or_not_it_parses() {
-    let newer = Err(Flaw::OtherForm { form: "2".into() });
+    let newer = Err(Flaw::OtherForm { form: "3".into() });
     let with = |fields: &str| RECORDING.replacen('{', &format!("{{{fields},"), 1);
-    let json = with(r#""version":2,"profile":"valkey""#);
+    let json = with(r#""version":3,"profile":"valkey""#);
     assert_eq!(Recording::read(&json), newer);
     assert_eq!(Recording::read(&format!("#run={}", pack(&json))), newer);
     assert_eq!(Recording::read(&json.replace("OpenClient", "Teleport")), newer);

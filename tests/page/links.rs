@@ -197,7 +197,9 @@ fn each_limit_is_kept() {
     check(&long(u64::MAX).to_link(), &Flaw::TooLong { days: LONGEST_DAYS });
     assert!(Recording::read(&long(week).to_link()).is_ok());
 
-    let none = Recording { spec: spec(0), ..recording(vec![]) };
+    let mut none = Recording { spec: spec(1), ..recording(vec![]) };
+    none.spec.containers[0].program =
+        slotlab::shapes::spec::Program::Other { image: "nginx".into() };
     check(&none.to_link(), &Flaw::NoServers);
     let mut odd = recording(vec![]);
     odd.spec.start = Time(u64::MAX);

@@ -236,11 +236,7 @@ fn what_is_not_there_is_answered_with_what_is() {
     let mut session = tutorial();
     session.update(Msg::Press(Press::EndOfInput));
     let said = say(&mut session, "kubectl get pods");
-    assert_eq!(said[1], "kubectl: command not found");
-    assert_eq!(
-        said[2],
-        "You can run redis-cli, docker and docker compose. Type docker help for details."
-    );
+    assert_eq!(said[1], "kubectl: not simulated. Type docker help to see what you can run.");
     let help = say(&mut session, "help");
     assert!(help.iter().any(|line| line.starts_with("docker compose ps [-a] ")), "{help:?}");
 }
@@ -312,7 +308,7 @@ fn a_list_of_containers_has_the_form_that_was_asked_for() {
     assert_eq!(said[1], "SERVICE           STATUS");
     assert!(said[2].starts_with("redis-master-1    Up "), "{said:?}");
     let said = say(&mut session, "docker ps --format json");
-    assert_eq!(said[1], "docker ps --format json: not supported in this lab.");
+    assert!(said[1].starts_with("docker ps --format json: not simulated."), "{said:?}");
 }
 
 #[test]

@@ -53,6 +53,11 @@ fn finish(tab: &mut Tab) {
     }
 }
 
+fn type_line(tab: &mut Tab, line: &str) {
+    tab.send(Msg::Input(line.into()));
+    tab.send(Msg::Submit);
+}
+
 /// Takes a step, and returns what it shows.
 fn take(mut tab: Tab, step: &str, text: &str) -> (Tab, Vec<String>) {
     let (name, argument) = step.split_once(' ').unwrap_or((step, ""));
@@ -71,15 +76,13 @@ fn take(mut tab: Tab, step: &str, text: &str) -> (Tab, Vec<String>) {
             )));
         }
         "@file" => {
-            if tab.session.bench.files().get(argument).is_none() {
-                tab.send(Msg::Files(Change::New(argument.into())));
-            }
-            tab.send(Msg::Edit { file: argument.into(), text: text.into() });
+            tab.send(Msg::Files(Change::New(argument.into())));
+            tab.send(Msg::Edit { file: tab.session.bench.open_file().into(), text: text.into() });
         }
+        // A single line stays in the field until Enter.
+        "@paste" if text.lines().count() == 1 => type_line(&mut tab, text.trim_end()),
         "@paste" => tab.send(Msg::PasteInPrompt { text: text.into(), before: String::new() }),
-        "@type" => {
-            [Msg::Input(argument.into()), Msg::Submit].into_iter().for_each(|msg| tab.send(msg))
-        }
+        "@type" => type_line(&mut tab, argument),
         "@wait" => tab.play(argument.parse().expect("seconds")),
         "@interrupt" => tab.send(Msg::Press(Press::Interrupt)),
         "@reopen" => tab = tab.reopened(),

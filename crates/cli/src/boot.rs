@@ -6,7 +6,7 @@
 
 use crate::args::{LabArgs, ServeOptions, Simulated};
 use crate::project::{self, Project};
-use crate::publish::{loopback_ports, ports_to, publish, servers_in};
+use crate::publish::{loopback_ports, ports_to, publish};
 use crate::state;
 use slotlab::compose::{self, Remark};
 use slotlab::say::Lang;

@@ -32,6 +32,7 @@ pub(crate) const TARGETS: &[Target] = &[
     Target { name: "env", play: project::env, seeds: seeds::env },
     Target { name: "conf", play: project::conf, seeds: seeds::conf },
     Target { name: "shell", play: project::shell, seeds: seeds::scripts },
+    Target { name: "terminal", play: project::terminal, seeds: seeds::typed_lines },
     Target { name: "pasted", play: project::pasted, seeds: seeds::states },
     Target { name: "zip", play: project::zip, seeds: seeds::zips },
     Target { name: "nodes_conf", play: server::nodes_conf, seeds: seeds::nodes_confs },

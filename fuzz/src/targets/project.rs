@@ -6,7 +6,7 @@ use slotlab::say::Lang;
 use slotlab::shapes::Spec;
 use slotlab::shapes::start::Start;
 use slotlab::shell::{Pause, ScriptRun, Syscall, SyscallResult};
-use slotlab::sim::World;
+use slotlab::sim::{Action, Place, World};
 use slotlab::words::{Millis, Seed};
 use slotlab::{export, paste};
 
@@ -59,6 +59,20 @@ pub(super) fn shell(input: &[u8]) {
             }
         }
     }
+}
+
+/// A line in the host's terminal, beside a project with one server.
+pub(super) fn terminal(input: &[u8]) {
+    let one = "services: {a: {image: redis, container_name: redis-1, ports: ['7001:6379']}}";
+    let files = Files::new().with(COMPOSE, one);
+    let spec = compose::read(&files).spec.expect("it runs");
+    let (mut world, line) = (World::new(&spec, Seed(1)), String::from_utf8_lossy(input));
+    live(&mut world, spec.start + Millis(1000));
+    let copies = world.file_updates(&files, &line, Place::Host);
+    for action in copies.into_iter().chain([Action::script(Place::Host, &line)]) {
+        _ = world.apply(&action, &mut ());
+    }
+    live(&mut world, spec.start + Millis(3000));
 }
 
 pub(super) fn pasted(input: &[u8]) {

@@ -52,6 +52,11 @@ pub(super) fn scripts(root: &Path) -> Inputs {
     [inputs(scripts), pieces(&texts(root, "tests/engine/nonsense", "script.txt"), 1)].concat()
 }
 
+pub(super) fn typed_lines(root: &Path) -> Inputs {
+    let all = texts(root, "tests/page/terminal", ".txt").concat();
+    inputs(all.lines().filter_map(|line| line.strip_prefix("    $ ")))
+}
+
 pub(super) fn states(root: &Path) -> Inputs {
     inputs(texts(root, "tests/pasted", ""))
 }

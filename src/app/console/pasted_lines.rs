@@ -37,6 +37,11 @@ fn split_prompt(line: &str, hash: bool) -> Option<(Reader, &str)> {
     let line = line.trim_start();
     let (end, sign) = line.char_indices().find(|(_, letter)| "$#%>❯".contains(*letter))?;
     let (before, after) = (&line[..end], &line[end + sign.len_utf8()..]);
+    let after = if before.is_empty() && sign == '$' {
+        after.strip_prefix('>').unwrap_or(after)
+    } else {
+        after
+    };
     let is_drive = before.trim_start_matches("PS ").get(1..3) == Some(":\\");
     let address = before.split(['[', '(']).next().unwrap_or(before);
     let is_redis = address
@@ -82,7 +87,7 @@ pub(crate) fn split(text: &str, begun: Option<Command>, for_shell: bool) -> Comm
             || !hash && line.trim_start().starts_with('#')
     };
     let first = lines.iter().find(|line| !is_comment(line));
-    let is_transcript =
+    let mut is_transcript =
         begun.is_none() && first.is_some_and(|line| split_prompt(line, hash).is_some());
     let mut found = Commands { unfinished: begun, ..Commands::default() };
     for line in lines {
@@ -96,7 +101,10 @@ pub(crate) fn split(text: &str, begun: Option<Command>, for_shell: bool) -> Comm
             }
             (None, _) if is_comment(line) => continue,
             (None, Some((_, ""))) => continue,
-            (None, Some((reader, rest))) => Command { text: rest.to_owned(), reader },
+            (None, Some((reader, rest))) => {
+                is_transcript |= matches!(reader, Reader::Redis(_));
+                Command { text: rest.to_owned(), reader }
+            }
             (None, None) if is_transcript => {
                 found.skipped += 1;
                 continue;
@@ -152,6 +160,7 @@ mod tests {
     fn prompts_are_removed_and_output_is_not_run() {
         for prompt in [
             "$ ",
+            "$> ",
             "# ",
             "% ",
             "> ",
@@ -188,6 +197,7 @@ mod tests {
         ] {
             check(line, &[line], 0);
         }
+        check("redis-cli\n127.0.0.1:6379> ping\nPONG", &["redis-cli", "ping"], 1);
         check("# docker compose up comes later\ndocker ps", &["docker ps"], 0);
     }
 

@@ -4,6 +4,7 @@
 //! name, and those that came before their compose file go with it.
 
 use crate::app::labs::editor::Workbench;
+use crate::compose::lab::LAB_FILE;
 use crate::compose::{self, Code, Files, Reading, Remark};
 
 /// The file that a remark misses.
@@ -58,4 +59,29 @@ pub(crate) fn placed(files: &Files, bench: &Workbench) -> Files {
     let files = in_place(files, &misses(bench.reading()));
     let own: Vec<String> = bench.files().iter().map(|(path, _)| path.to_owned()).collect();
     in_place(&files, &own)
+}
+
+/// A project with the name of its folder in `lab.json`, if the names of its containers or networks depend on that.
+pub(crate) fn with_project_name(files: Files, folder: Option<&str>) -> Files {
+    let is_plain = |name: &&str| {
+        name.chars().all(|letter| letter.is_ascii_alphanumeric() || "-_. ".contains(letter))
+    };
+    let Some(folder) = folder.filter(is_plain).filter(|_| files.get(LAB_FILE).is_none()) else {
+        return files;
+    };
+    let reading = compose::read(&files);
+    let (default, network) =
+        (format!("{}-", reading.lab.project), format!("{}_", folder.to_lowercase()));
+    let names_containers = reading
+        .spec
+        .iter()
+        .flat_map(|spec| &spec.containers)
+        .any(|own| own.name.starts_with(&default));
+    if reading.spec.is_some()
+        && !names_containers
+        && !files.iter().any(|(_, text)| text.contains(&network))
+    {
+        return files;
+    }
+    files.with(LAB_FILE, format!("{{ \"project\": \"{folder}\" }}\n"))
 }

@@ -49,7 +49,7 @@ impl Session {
     pub(super) fn change(&mut self, change: Change) {
         let before = self.bench.clone();
         let (done, deed) = match change {
-            Change::New(path) => (self.bench.make(&path), Deed::Made(path)),
+            Change::New(path) => (self.bench.make(&compose::stored_path(&path)), Deed::Made(path)),
             Change::Rename { from, to } => (self.bench.rename(&from, &to), Deed::Moved(from, to)),
             Change::Delete(path) => (self.bench.delete(&path), Deed::Removed(path)),
             Change::Take(files) => return self.take_files(files),
@@ -158,7 +158,10 @@ impl Session {
                 return self.open_recording(text);
             }
         }
-        if files.compose_file().is_some() {
+        // A folder's compose file may have another name, or lie deeper.
+        if files.compose_file().is_some()
+            || home.is_some() && all.iter().any(|(_, text)| is_compose(text))
+        {
             return self.open_project(files, home);
         }
         let before = self.bench.clone();
@@ -170,7 +173,7 @@ impl Session {
 
     /// Somebody's own project, called after its folder. What is wrong with its files is told beside them.
     fn open_project(&mut self, files: Files, name: Option<String>) {
-        self.open_files(files);
+        self.open_files(incoming_files::with_project_name(files, name.as_deref()));
         if let Some(name) = name {
             self.rename_lab(self.shelf.open().lab, name);
         }

@@ -113,9 +113,12 @@ impl Generator {
 
     fn environment(&mut self) -> String {
         let (is_list, first) = (self.chance(2), self.0.below(4) as usize);
-        let entry = |name: &&str| match is_list {
-            true => format!("\n      - {name}{}", self.fill(&["=%", "=%", "", "=", "=\"%\""])),
-            false => format!("\n      {name}: {}", self.fill(&YAML_VALUES)),
+        let entry = |name: &&str| {
+            if is_list {
+                format!("\n      - {name}{}", self.fill(&["=%", "=%", "", "=", "=\"%\""]))
+            } else {
+                format!("\n      {name}: {}", self.fill(&YAML_VALUES))
+            }
         };
         NAMES[first..].iter().map(entry).collect()
     }
@@ -182,17 +185,17 @@ pub(super) fn project(seed: u64) -> Project {
     let mut from = Generator(Rng::new(Seed(seed), 0));
     let mut files = Files::new();
     for path in [".env", "one.env", "two.env"] {
-        files.insert(path, &from.env_file());
+        files.insert(path, from.env_file());
     }
     let shared = format!("x-shared: &shared\n    image: redis\n{}", from.keys(None, false));
     let redis = "  redis:\n    image: redis:7.0\n    command: redis-server\n";
     let services =
         [from.service("a", Some(710)), from.service("b", Some(720)), from.service("c", None)]
             .concat();
-    files.insert("compose.yaml", &format!("name: shop\n{shared}services:\n{redis}{services}"));
+    files.insert("compose.yaml", format!("name: shop\n{shared}services:\n{redis}{services}"));
     files.insert(
         "base.yaml",
-        &format!("services:\n  base:\n    image: redis\n{}", from.keys(None, false)),
+        format!("services:\n  base:\n    image: redis\n{}", from.keys(None, false)),
     );
     if from.chance(2) {
         let prefix = if from.chance(2) { 710 } else { 730 };
@@ -204,7 +207,7 @@ pub(super) fn project(seed: u64) -> Project {
         let keys = from.keys(Some(prefix), true);
         files.insert(
             "compose.override.yaml",
-            &format!("services:\n  a:\n    image: redis:7.0\n{keys}{command}"),
+            format!("services:\n  a:\n    image: redis:7.0\n{keys}{command}"),
         );
     }
     let all = [

@@ -77,7 +77,7 @@ remark-env-file-missing = There is no file { $file } in this project.
 
 remark-no-compose-file = There is no docker-compose.yml.
     .meaning = There is nothing to build.
-    .mend = Add a file named docker-compose.yml or compose.yaml.
+    .mend = Add a file named docker-compose.yml or compose.yaml, or name another file in the console: docker compose -f FILE up -d
 remark-source-missing = “{ $key }” refers to { $file }, which is not in this project.
     .meaning = docker compose rejects the project. Here that file is skipped.
     .mend = Add the file or correct its path, which is relative to the referring file.

@@ -77,7 +77,7 @@ remark-env-file-missing = 이 프로젝트에 { $file } 파일이 없습니다.
 
 remark-no-compose-file = docker-compose.yml이 없습니다.
     .meaning = 만들 것이 없습니다.
-    .mend = docker-compose.yml 또는 compose.yaml 파일을 추가하세요.
+    .mend = docker-compose.yml 또는 compose.yaml 파일을 추가하거나, 콘솔에서 다른 파일을 지정하세요: docker compose -f 파일 up -d
 remark-source-missing = “{ $key }”에 적힌 { JOSA($file, "이", "가") } 여기에 없습니다.
     .meaning = docker compose는 프로젝트를 거부합니다. 여기서는 그 파일의 내용을 빼고 읽습니다.
     .mend = 파일을 추가하거나 경로를 고치세요. 경로는 이 줄이 있는 파일의 폴더를 기준으로 합니다.

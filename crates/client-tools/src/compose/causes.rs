@@ -43,6 +43,10 @@ pub(super) fn name_causes(files: &Files, remarks: &mut Remarks) {
         };
         Some(cause.unwrap_or(remark))
     });
+    // Services that could not be read are not known to be without Redis.
+    if remarks.has(Code::InvisibleCharacter) {
+        remarks.refine(|remark| Some(remark).filter(|it| it.code != Code::NoRedis));
+    }
 }
 
 /// What makes a whole YAML file unreadable.

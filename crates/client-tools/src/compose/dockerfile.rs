@@ -13,6 +13,7 @@ use crate::shapes::files::{Files, clean};
 use crate::shapes::start::Start;
 use crate::shell::{Pause, ScriptRun, Syscall, SyscallResult};
 use crate::words::from_json;
+use std::collections::BTreeSet;
 
 /// The most stages, and the most questions of one RUN.
 const MOST: usize = 100;
@@ -54,6 +55,7 @@ pub(super) fn build(
         globals: Env::default(),
         env: Env::default(),
         has_command: false,
+        folders: BTreeSet::new(),
     };
     for (line, instruction, rest) in instructions(text) {
         let at = at.line(at.line.max(1) + line);
@@ -145,6 +147,8 @@ struct Builder<'a> {
     env: Env,
     /// Whether the stage has a CMD of its own.
     has_command: bool,
+    /// The folders that RUN has made.
+    folders: BTreeSet<String>,
 }
 
 impl Builder<'_> {
@@ -241,6 +245,7 @@ impl Builder<'_> {
         let folder = ends_like_folder
             || to == stage.folder
             || FOLDERS.contains(&to.as_str())
+            || self.folders.iter().any(|made| *made == to || made.starts_with(&below))
             || stage.files.keys().any(|path| path.starts_with(&below));
         let mut copied: Vec<(String, String)> = Vec::new();
         for source in &words {
@@ -366,6 +371,7 @@ impl Builder<'_> {
         }
         stage.files =
             run.files().iter().map(|(path, text)| (path.clone(), text.to_string())).collect();
+        self.folders.extend(run.session().folders().iter().cloned());
         if let Some(name) = unknown {
             stage.unclear = true;
             self.remarks.add_once(at, Code::BuildUnknown, [("command", shorten(&name))]);

@@ -84,3 +84,12 @@ fn exists(files: &Files, path: &str) -> bool {
         other.strip_prefix(path).is_some_and(|rest| rest.is_empty() || rest.starts_with('/'))
     })
 }
+
+/// Where a project keeps a file that the user names: one with an absolute path is among the host's.
+pub fn stored_path(path: &str) -> String {
+    match path.strip_prefix("~/") {
+        Some(rest) => format!("{HOST_FOLDER}{HOME}/{rest}"),
+        None if path.starts_with('/') => format!("{HOST_FOLDER}{path}"),
+        None => path.to_owned(),
+    }
+}

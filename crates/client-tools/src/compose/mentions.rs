@@ -11,7 +11,7 @@ pub fn mentioned<'a>(files: &'a Files, text: &str) -> BTreeSet<&'a str> {
             name.contains("compose") && (name.ends_with(".yml") || name.ends_with(".yaml"));
         is_compose
             || name.contains("dockerfile")
-            || [".env", "lab.json"].contains(&name.as_str())
+            || [".env", "lab.json", "makefile"].contains(&name.as_str())
             || name.ends_with(".conf")
     };
     let mut found: BTreeSet<&str> = BTreeSet::new();

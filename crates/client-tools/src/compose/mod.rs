@@ -31,7 +31,7 @@ mod yaml;
 pub use crate::shapes::files::Files;
 pub use caller::Caller;
 #[doc(hidden)]
-pub use host_paths::{HOME, HOST_FOLDER, ROOT_VARIABLE};
+pub use host_paths::{HOME, HOST_FOLDER, ROOT_VARIABLE, stored_path};
 pub use lab::LabFile;
 #[doc(hidden)]
 pub use mentions::mentioned;

@@ -51,6 +51,7 @@ impl Shell<'_> {
     pub(super) fn run_interactive(&mut self, name: &str, argv: &[String]) -> ShellFlow<bool> {
         match name {
             _ if CALLER_PROGRAMS.contains(&name) => self.external(name, argv)?,
+            "make" => self.make(&argv[1..])?,
             "timeout" => {
                 self.err(&note("shell-note-timeout", &[]))?;
                 return Ok(false);
@@ -69,7 +70,7 @@ impl Shell<'_> {
             "tail" if argv.iter().any(|word| word == "-f" || word == "-F") => {
                 self.not_simulated("tail -f")?
             }
-            _ if argv[0].starts_with(['.', '~'])
+            _ if (argv[0].starts_with(['.', '~']) || argv[0].ends_with(".sh"))
                 && argv[0].contains('/')
                 && !self.is_known(name) =>
             {

@@ -1,6 +1,6 @@
 //! Programs that only start Redis's own: Redis Stack's launcher, supervisord and redis-trib.rb.
 
-use super::programs::program;
+use super::program_name::program;
 use super::run::Shell;
 use super::tape::{ShellFlow, Syscall};
 

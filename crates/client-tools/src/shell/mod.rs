@@ -15,12 +15,14 @@ mod date;
 mod interactive;
 mod launchers;
 mod listing;
+mod make;
 mod number;
 mod own;
 mod parse;
 mod pattern;
 mod ping;
 mod print;
+mod program_name;
 mod programs;
 mod regex;
 mod run;
@@ -36,7 +38,7 @@ mod wrappers;
 
 #[doc(hidden)]
 pub use interactive::{NOTE_PREFIX, not_simulated, note};
-pub use programs::program;
+pub use program_name::program;
 #[doc(hidden)]
 pub use session::{ProgramCall, ShellSession, is_incomplete, literal_command};
 pub use tape::{Syscall, SyscallResult};
@@ -50,6 +52,8 @@ use tape::{ShellStop, ShellTape};
 
 /// With this variable a script's carriage returns are characters, as in a real shell. Specs without it ignore them.
 pub(crate) const KEEP_CR: &str = "SLOTLAB_KEEP_CR";
+/// With this variable a shell without a script waits for input, as in a container with `tty` or `stdin_open`.
+pub(crate) const STDIN_OPEN: &str = "SLOTLAB_STDIN_OPEN";
 
 /// Why a script does not go on by itself.
 #[derive(Clone, PartialEq, Eq, Debug)]

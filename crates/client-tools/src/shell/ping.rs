@@ -7,6 +7,9 @@ use super::tape::{ShellFlow, Syscall, SyscallResult};
 use super::tools::split;
 use crate::words::Millis;
 
+/// A file that is there once a package manager has installed iputils.
+pub(super) const IPUTILS: &str = "/usr/share/doc/iputils-ping/copyright";
+
 impl Shell<'_> {
     /// Its exit code: 0 if anybody answered.
     pub(super) fn ping(&mut self, words: &[String]) -> ShellFlow<i32> {
@@ -19,7 +22,14 @@ impl Shell<'_> {
             self.err(&format!("ping: bad address '{host}'\n"))?;
             return Ok(1);
         };
-        self.out(&format!("PING {host} ({address}): 56 data bytes\n"))?;
+        // Without iputils it is BusyBox's.
+        let is_iputils = self.state.read(IPUTILS).is_some() || self.start.hostname == "localhost";
+        let (size, counter) = if is_iputils {
+            (" 56(84) bytes of data.", "icmp_seq")
+        } else {
+            (": 56 data bytes", "seq")
+        };
+        self.out(&format!("PING {host} ({address}){size}\n"))?;
         let (mut sent, mut took) = (0, Vec::new());
         while count.is_none_or(|count| sent < count) {
             if 0 < sent {
@@ -30,8 +40,10 @@ impl Shell<'_> {
             if there {
                 let millis = self.now()?.micros_since(asked) as f64 / 1000.0;
                 took.push(millis);
-                let line =
-                    format!("64 bytes from {address}: seq={sent} ttl=64 time={millis:.3} ms\n");
+                let number = sent + u64::from(is_iputils);
+                let line = format!(
+                    "64 bytes from {address}: {counter}={number} ttl=64 time={millis:.3} ms\n"
+                );
                 self.out(if quiet { "" } else { &line })?;
             }
             sent += 1;
@@ -39,8 +51,7 @@ impl Shell<'_> {
         }
         let lost = (sent - took.len() as u64) * 100 / sent.max(1);
         self.out(&format!(
-            "\n--- {host} ping statistics ---\n{sent} packets transmitted, {} packets received, {lost}% packet loss\n",
-            took.len()
+            "\n--- {host} ping statistics ---\n{sent} packets transmitted, {} {}received, {lost}% packet loss\n", took.len(), if is_iputils { "" } else { "packets " }
         ))?;
         if !took.is_empty() {
             let least = took.iter().copied().fold(f64::MAX, f64::min);

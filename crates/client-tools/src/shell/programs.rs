@@ -1,6 +1,7 @@
 //! What the words of a command call: a function, something of the shell's own, a program, a script.
 
 use super::parse;
+use super::program_name::program;
 use super::run::{DEEPEST, Shell};
 use super::session::ProgramCall;
 use super::state::Target;
@@ -72,16 +73,6 @@ const SILENT: [&str; 40] = [
     "locale-gen",
 ];
 
-/// The program behind a path, under the name that Redis gives it.
-pub fn program(path: &str) -> &str {
-    match path.rsplit('/').next().unwrap_or(path) {
-        "valkey-server" | "keydb-server" => "redis-server",
-        "valkey-cli" | "keydb-cli" => "redis-cli",
-        "valkey-sentinel" | "keydb-sentinel" => "redis-sentinel",
-        name => name,
-    }
-}
-
 impl Shell<'_> {
     /// Calls what `argv` names.
     pub(super) fn call(&mut self, argv: &[String]) -> ShellFlow<()> {
@@ -122,7 +113,12 @@ impl Shell<'_> {
             "env" => return self.with_environment(words),
             "xargs" => return self.xargs(words),
             "busybox" | "" => return self.call(words),
-            _ if SILENT.contains(&name) => 0,
+            _ if SILENT.contains(&name) => {
+                if words.iter().any(|word| word.starts_with("iputils")) {
+                    self.state.write(super::ping::IPUTILS, "", false);
+                }
+                0
+            }
             _ => match self.tool(name, words)? {
                 Some(status) => status,
                 None => return self.external(name, argv),
@@ -256,6 +252,9 @@ impl Shell<'_> {
             if self.state.reads_terminal {
                 return self.read_eval_loop();
             }
+            if self.state.input.is_empty() && self.start.variables.contains_key(super::STDIN_OPEN) {
+                return self.ask(Syscall::Forever).map(drop);
+            }
             let text = std::mem::replace(&mut self.state.input, "".into());
             return self.run_text(&text, name, vec![name.into()], stops);
         };
@@ -273,7 +272,7 @@ impl Shell<'_> {
     }
 
     /// Runs a text as a shell of its own does.
-    fn run_text(
+    pub(super) fn run_text(
         &mut self,
         text: &str,
         shell: &str,

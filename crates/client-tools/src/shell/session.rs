@@ -73,6 +73,11 @@ impl ShellSession {
         &self.folder
     }
 
+    /// The folders that were made, by absolute path.
+    pub(crate) fn folders(&self) -> &BTreeSet<String> {
+        &self.folders
+    }
+
     /// All files, by absolute path.
     pub fn files(&self) -> &BTreeMap<String, Arc<str>> {
         &self.files

@@ -71,6 +71,14 @@ impl Shell<'_> {
         let code = match name {
             "sleep" => self.sleep(&others)?,
             "date" => return self.date(words),
+            // The host has no address until it is asked for one.
+            "hostname"
+                if self.interactive
+                    && self.start.addresses.is_empty()
+                    && (has('i') || has('I')) =>
+            {
+                return Ok(None);
+            }
             "hostname" => {
                 let start = self.start;
                 let text = if has('i') || has('I') {

@@ -82,18 +82,21 @@ impl Shell<'_> {
                 }
                 None => {
                     self.spend(command.len())?;
-                    let split = |item: &&str| -> Vec<String> {
-                        if by_line {
-                            item.split_whitespace().map(str::to_owned).collect()
-                        } else {
-                            vec![(*item).to_owned()]
-                        }
-                    };
+                    let split = |item: &&str| words_of(item, by_line);
                     command.iter().cloned().chain(group.iter().flat_map(split)).collect::<Vec<_>>()
                 }
             };
             self.call(&argv)?;
         }
         Ok(())
+    }
+}
+
+/// The arguments that an item of `xargs` stands for.
+fn words_of(item: &str, is_line: bool) -> Vec<String> {
+    if is_line {
+        item.split_whitespace().map(str::to_owned).collect()
+    } else {
+        vec![item.to_owned()]
     }
 }

@@ -68,6 +68,8 @@ pub(super) fn is_direct(world: &World, line: &str, at: Place) -> bool {
         |ix| !matches!(world.state(ix), ContainerState::Absent | ContainerState::Paused);
     match of_words(words, world.spec(), at) {
         ConsoleCommand::Cli { at: Place::Container(ix), .. } if !is_running(ix) => false,
+        // A direct redis-cli belongs to a node.
+        ConsoleCommand::Cli { .. } if world.spec().servers().next().is_none() => false,
         ConsoleCommand::Cli { .. } => {
             first == "redis-cli"
                 && session.is_none_or(|own| {

@@ -1,8 +1,8 @@
 //! What the shell answers to a line. The run keeps it, so it must not depend on `Run`.
 
 use crate::app::console::shell::command::{Logs, Unknown};
-use crate::app::console::shell::container_commands::ErrandPlan;
 use crate::app::console::shell::pipe_filters::Filter;
+use crate::sim::terminal::docker::lifecycle::ErrandPlan;
 
 /// What a shell prints.
 #[derive(Clone, PartialEq, Debug)]

@@ -22,7 +22,7 @@ pub(super) fn line_of(words: &[String]) -> Option<String> {
         [_, flag, line] if ["sh", "bash"].contains(&first.as_str()) && flag == "-c" => {
             Some(line.clone())
         }
-        [_, line] if first == "sh" && !(line.ends_with(".sh") && !line.contains(' ')) => {
+        [_, line] if first == "sh" && (line.contains(' ') || !line.ends_with(".sh")) => {
             Some(line.clone())
         }
         [line] => {

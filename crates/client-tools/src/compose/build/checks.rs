@@ -205,6 +205,7 @@ fn places_differ(servers: &[Seen], remarks: &mut Remarks) {
     let mut files: BTreeMap<&str, &str> = BTreeMap::new();
     let mut folders: BTreeMap<&str, (&str, &str)> = BTreeMap::new();
     let mut announced: BTreeMap<(&str, u16), &str> = BTreeMap::new();
+    let mut reported = std::collections::BTreeSet::new();
     for Seen { it, built, .. } in servers {
         let config = &built.server.config;
         let name = it.name.as_str();
@@ -215,6 +216,7 @@ fn places_differ(servers: &[Seen], remarks: &mut Remarks) {
         } else if let Some((first, file)) =
             folders.insert(&built.folder, (name, &config.cluster_config_file))
             && file != config.cluster_config_file
+            && reported.insert(&built.folder)
         {
             let args = [("folder", built.folder.clone()), ("first", first.into())];
             remarks.add(&it.service.at, Code::DataFolderShared, args);

@@ -86,6 +86,15 @@ pub(super) fn environment(
     remarks: &mut Remarks,
 ) -> Env {
     let mut inside = Env::default();
+    // An env file can name the variables of `environment:`, too.
+    let mut outer = if service.env_files.is_empty() { Env::default() } else { around.env.clone() };
+    for (name, value) in
+        service.environment.iter().filter(|(name, _)| around.env.get(name).is_none())
+    {
+        if let Some(value) = value {
+            outer.set(name, value.clone());
+        }
+    }
     for file in &service.env_files {
         let path = &file.path;
         match around.files.get_key_value(&path.value) {
@@ -94,7 +103,7 @@ pub(super) fn environment(
                 if file.raw {
                     inside.read_raw(name, text, around.env, remarks)
                 } else {
-                    inside.read(name, text, around.env, remarks)
+                    inside.read(name, text, &outer, remarks)
                 }
             }
             Some((_, text)) => {

@@ -9,7 +9,7 @@ use crate::compose::env::shorten;
 use crate::compose::model::ComposeService;
 use crate::compose::remark::{Code, FilePlace, Remarks};
 use crate::shapes::start::Start;
-use crate::shell::{KEEP_CR, program};
+use crate::shell::{KEEP_CR, STDIN_OPEN, program};
 use crate::words::Millis;
 use crate::words::order::Gather;
 use std::collections::BTreeMap;
@@ -203,6 +203,7 @@ impl Recipe {
             ..self.start(home.mounted)
         };
         start.variables.insert(KEEP_CR.into(), "1".into());
+        start.variables.extend(service.has_stdin.then(|| (STDIN_OPEN.into(), "1".into())));
         let found = rehearse(start.clone(), home.resolve);
         if found.crlf_scripts.is_empty() {
             start.variables.remove(KEEP_CR);

@@ -21,6 +21,8 @@ pub(in crate::compose) struct ComposeService {
     pub(in crate::compose) command: Option<CommandWords>,
     pub(in crate::compose) entrypoint: Option<CommandWords>,
     pub(in crate::compose) working_dir: Option<String>,
+    /// `tty:` or `stdin_open:`.
+    pub(in crate::compose) has_stdin: bool,
     pub(in crate::compose) network_mode: Option<PlacedText>,
     pub(in crate::compose) networks: Vec<Attachment>,
     pub(in crate::compose) ports: Vec<PublishedPort>,
@@ -146,6 +148,9 @@ impl ComposeService {
             command: command(value, "command", remarks),
             entrypoint: command(value, "entrypoint", remarks),
             working_dir: field(value, "working_dir", remarks).map(|text| text.value),
+            has_stdin: ["tty", "stdin_open"]
+                .iter()
+                .any(|key| value.get(key).and_then(YamlValue::text) == Some("true")),
             network_mode: field(value, "network_mode", remarks),
             networks: list(value, "networks", remarks, networks),
             ports: list(value, "ports", remarks, ports::read),

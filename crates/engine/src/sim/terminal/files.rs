@@ -17,6 +17,9 @@ pub(super) const OPTIONS_FILE: &str = ".options.yml";
 /// With more servers their `nodes.conf` files are too large to render for every line.
 const MAX_DATA_FILES: usize = 100;
 
+/// Commands and subcommands that may read the project without naming a file.
+const READERS: &str = "up run config scale build start restart compose docker-compose redis-server sh bash cat cd make";
+
 /// A server's `nodes.conf`, as a file of a shell.
 #[derive(Clone, Debug)]
 pub(super) struct DataFile {
@@ -66,34 +69,19 @@ impl World {
                     || word.starts_with("*.") && path.ends_with(&word[1..])
             })
         };
-        let readers = [
-            "up",
-            "run",
-            "config",
-            "scale",
-            "build",
-            "redis-server",
-            "sh",
-            "bash",
-            "cat",
-            "cd",
-            "compose",
-            "docker-compose",
-            "start",
-            "restart",
-        ];
+        let is_reader = |word: &str| READERS.split(' ').any(|reader| reader == word);
         // A container sees files through its mounts, under other names.
         let is_inside = at != Place::Host || words().any(|word| word == "exec");
-        if !reads_all
-            && !is_inside
-            && !words().any(|word| readers.contains(&word) || names_file(word))
-        {
+        if !reads_all && !is_inside && !words().any(|word| is_reader(word) || names_file(word)) {
             return Vec::new();
         }
         let wanted = compose::mentioned(files, line);
         let mut changes = Vec::new();
         for (name, text) in files.iter() {
-            let path = format!("{root}/{name}");
+            let path = name
+                .strip_prefix(HOST_FOLDER)
+                .filter(|path| path.starts_with('/'))
+                .map_or_else(|| format!("{root}/{name}"), str::to_owned);
             let before = copied.get(&path).map(|text| &**text);
             if before != Some(text) && (reads_all || before.is_some() || wanted.contains(name)) {
                 changes.push((path, Some(text.to_owned())));
@@ -149,14 +137,7 @@ impl World {
         let Place::Container(ix) = at else {
             let session = self.host_session();
             self.terminal_mut().sessions.insert(at, session.clone());
-            let addresses = self
-                .spec
-                .host
-                .iter()
-                .map(ToString::to_string)
-                .chain(["127.0.0.1".to_owned()])
-                .take(1)
-                .collect();
+            let addresses = self.spec.host.iter().map(ToString::to_string).take(1).collect();
             return (
                 session,
                 Start { hostname: "localhost".into(), addresses, ..Start::default() },
@@ -164,7 +145,7 @@ impl World {
         };
         let mut start = self.start_of(ix, &[], None);
         start.files.remove(&format!("{}/nodes.conf", start.folder));
-        start.hostname = super::docker::id(&self.spec, ix);
+        start.hostname = super::container_id::id(&self.spec, ix);
         if let Some(service) = self.service_start(ix) {
             start.files.extend(service.files);
             start.variables.extend(service.variables);
@@ -237,14 +218,9 @@ impl World {
     ) -> Files {
         let mut files = Files::new().with(OPTIONS_FILE, options);
         for (path, text) in session.files() {
-            match data.iter().any(|file| file.path == *path) {
-                true => self
-                    .terminal
-                    .copied
-                    .get(path)
-                    .into_iter()
-                    .for_each(|text| files.insert(&self.project_path(path), &**text)),
-                false => files.insert(&self.project_path(path), &**text),
+            let is_data = data.iter().any(|file| file.path == *path);
+            if let Some(text) = if is_data { self.terminal.copied.get(path) } else { Some(text) } {
+                files.insert(&self.project_path(path), &**text);
             }
         }
         files

@@ -2,15 +2,20 @@
 
 use super::docker::Context;
 use super::{Failure, Outcome, Spawn};
+use crate::shapes::Spec;
 use crate::shapes::action::Place;
 use crate::shell::{note, program};
 use crate::sim::World;
 use crate::sim::entry::Log;
 use crate::sim::ids::ClientId;
+use std::net::Ipv4Addr;
 
 /// Programs that prepare a real machine. A script that calls one goes on.
 const SETUP_PROGRAMS: [&str; 9] =
     ["apt-get", "apt", "apk", "yum", "dnf", "brew", "sysctl", "ulimit", "firewall-cmd"];
+
+/// The host's address in its local network, unless the project names another.
+const HOST_ADDRESS: Ipv4Addr = Ipv4Addr::new(192, 168, 0, 10);
 
 const SERVER_VERSION: &str =
     "Redis server v=7.0.15 sha=00000000:0 malloc=jemalloc-5.2.1 bits=64 build=0\n";
@@ -49,6 +54,10 @@ impl World {
             {
                 Ok(Outcome::prints(SERVER_VERSION))
             }
+            ("hostname", Place::Host) => Ok(self.print_host_address()),
+            ("ipconfig", Place::Host) if args.first().is_some_and(|verb| verb == "getifaddr") => {
+                Ok(self.print_host_address())
+            }
             ("redis-server", Place::Host) => self.run_host_server(&cx, log),
             ("docker" | "docker-compose", Place::Host) => self.run_docker(&cx, log),
             ("docker" | "docker-compose", Place::Container(_)) => {
@@ -67,5 +76,12 @@ impl World {
             _ => Err(Failure::NotSimulated(name.to_owned())),
         };
         Some(outcome.unwrap_or_else(Outcome::from))
+    }
+
+    fn print_host_address(&mut self) -> Outcome {
+        if self.spec.host.is_empty() {
+            self.replace_spec(Spec { host: vec![HOST_ADDRESS], ..Spec::clone(&self.spec) });
+        }
+        Outcome::prints(&format!("{}\n", self.spec.host[0]))
     }
 }

@@ -3,7 +3,6 @@
 //! `docker` knows containers, `docker compose` the services of its project (`scope`).
 
 use super::args::{DockerTool, Invocation};
-use super::tables::columns;
 use super::template::Template;
 use super::{container, no_such};
 use crate::shapes::Spec;
@@ -210,5 +209,20 @@ fn of_services(
             .copied()
             .filter(|ix| names.is_empty() || names.contains(service(ix)))
             .collect()),
+    }
+}
+
+/// The columns of a table: how a template calls them, and what stands above them.
+pub(super) fn columns(by: DockerTool) -> [(&'static str, &'static str); 7] {
+    let [image, command] = [("Image", "IMAGE"), ("Command", "COMMAND")];
+    let [created, status] = [("RunningFor", "CREATED"), ("Status", "STATUS")];
+    let ports = ("Ports", "PORTS");
+    match by {
+        DockerTool::Docker => {
+            [("ID", "CONTAINER ID"), image, command, created, status, ports, ("Names", "NAMES")]
+        }
+        DockerTool::Compose => {
+            [("Name", "NAME"), image, command, ("Service", "SERVICE"), created, status, ports]
+        }
     }
 }

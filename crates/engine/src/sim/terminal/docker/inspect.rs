@@ -87,18 +87,22 @@ impl World {
         }
     }
 
-    fn container_json(&self, ix: ContainerIx) -> Json {
-        let (own, state) = (&self.spec.containers[usize::from(ix.0)], cell(self, ix, "State"));
+    fn state_json(&self, ix: ContainerIx) -> Json {
+        let state = cell(self, ix, "State");
         let is_up = self.runtime(ix).is_up();
         let code = if let ContainerState::Exited(code) = self.state(ix) { code } else { 0 };
-        let state = object(vec![
+        object(vec![
             ("Status", state.as_str().into()),
             ("Running", Json::Bool(is_up)),
             ("Paused", Json::Bool(state == "paused")),
             ("Restarting", Json::Bool(state == "restarting")),
             ("Pid", Json::Number(if is_up { i64::from(FIRST_PID) + i64::from(ix.0) } else { 0 })),
             ("ExitCode", Json::Number(code.into())),
-        ]);
+        ])
+    }
+
+    fn container_json(&self, ix: ContainerIx) -> Json {
+        let (own, is_up) = (&self.spec.containers[usize::from(ix.0)], self.runtime(ix).is_up());
         let address = |ip: Ipv4Addr| Json::Text(if is_up { ip.to_string() } else { String::new() });
         let endpoint = |&(network, ip): &(&Network, Ipv4Addr)| {
             let prefix = Json::Number(if is_up { network.prefix.into() } else { 0 });
@@ -150,7 +154,7 @@ impl World {
         let (id, name) = (container_id(&self.spec, ix).into(), format!("/{}", own.name).into());
         object(vec![
             ("Id", id),
-            ("State", state),
+            ("State", self.state_json(ix)),
             ("Name", name),
             ("Config", config),
             ("NetworkSettings", network),

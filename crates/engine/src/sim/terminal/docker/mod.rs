@@ -16,6 +16,8 @@ pub(super) mod task;
 pub mod template;
 mod up;
 
+pub use super::container_id::id;
+use super::container_id::{container_id, long_id};
 use super::files::DataFile;
 use super::{Failure, Outcome, Spawn};
 use crate::compose::print::daemon_refuses;
@@ -26,7 +28,6 @@ use crate::shell::{ProgramCall, ShellSession, note};
 use crate::sim::entry::Log;
 use crate::sim::{ContainerState, World};
 use args::{DockerTool, Invocation};
-use sha1::{Digest, Sha1};
 
 /// The script that calls Docker.
 pub(super) struct Context {
@@ -35,21 +36,6 @@ pub(super) struct Context {
     pub(super) data_files: Vec<DataFile>,
     /// Whether it has a terminal.
     pub(super) tty: bool,
-}
-
-/// An id of 64 hexadecimal digits.
-fn long_id(project: &str, name: &str) -> String {
-    let first = Sha1::digest(format!("{project}/{name}"));
-    first.iter().chain(&Sha1::digest(first)).take(32).map(|byte| format!("{byte:02x}")).collect()
-}
-
-fn container_id(spec: &Spec, ix: ContainerIx) -> String {
-    long_id(&spec.project, spec.container(ix).map_or("", |own| &own.name))
-}
-
-/// A container's id, of which Docker shows twelve digits.
-pub fn id(spec: &Spec, ix: ContainerIx) -> String {
-    container_id(spec, ix)[..12].to_owned()
 }
 
 /// The container with this name, or with an id that begins so.

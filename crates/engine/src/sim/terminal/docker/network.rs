@@ -17,6 +17,8 @@ use std::sync::Arc;
 
 /// Docker's address pools hold no more networks.
 const MAX_NETWORKS: usize = 30;
+const POOL_OVERLAPS: &str =
+    "invalid pool request: Pool overlaps with other one on this address space";
 
 fn refused(why: &str) -> Failure {
     Failure::Error(daemon_refuses(why))
@@ -55,6 +57,25 @@ impl World {
             .networks
             .iter()
             .filter(|own| !self.is_project_network(own) || !self.members(own).is_empty())
+    }
+
+    /// What Compose says if it has to create a network whose addresses another one has.
+    pub(super) fn check_subnets(&self, new: &Spec) -> Result<(), Failure> {
+        let is_taken = |new: &&Network| {
+            let (first, last) = range(new.subnet, new.prefix);
+            let overlaps = |own: &Network| {
+                let (start, end) = range(own.subnet, own.prefix);
+                first <= end && start <= last
+            };
+            self.find_network(&new.name).is_none() && self.networks().any(overlaps)
+        };
+        new.networks.iter().find(is_taken).map_or(Ok(()), |network| {
+            Err(Failure::Error(format!(
+                "failed to create network {}: {}",
+                network.name,
+                daemon_refuses(POOL_OVERLAPS)
+            )))
+        })
     }
 
     pub(super) fn find_network(&self, name: &str) -> Option<&Network> {
@@ -195,9 +216,7 @@ impl World {
         if self.networks().any(|own| overlaps(own, (first, last)))
             || MAX_NETWORKS <= self.spec.networks.len()
         {
-            return Err(refused(
-                "invalid pool request: Pool overlaps with other one on this address space",
-            ));
+            return Err(refused(POOL_OVERLAPS));
         }
         let gateway = Ipv4Addr::from_bits(first + 1);
         if let Some(own) = call.value("gateway").filter(|own| *own != gateway.to_string()) {

@@ -4,7 +4,7 @@
 //! interface, and not translated. Absent: images' real names; every server is a Redis 7.0.15 here.
 
 use super::args::{DockerTool, Invocation};
-use super::command::ContainerTable;
+use super::command::{ContainerTable, columns};
 use super::{containers, id};
 use crate::shapes::spec::{ContainerIx, Program};
 use crate::sim::terminal::{Failure, Outcome};
@@ -106,21 +106,6 @@ fn rows(world: &World, list: &ContainerTable, mut all: Vec<ContainerIx>) -> Stri
         return lines.map(|line| line + "\n").collect();
     }
     table(&std::iter::once(line(&head)).chain(lines).collect::<Vec<_>>())
-}
-
-/// The columns of a table: how a template calls them, and what stands above them.
-pub(super) fn columns(by: DockerTool) -> [(&'static str, &'static str); 7] {
-    let [image, command] = [("Image", "IMAGE"), ("Command", "COMMAND")];
-    let [created, status] = [("RunningFor", "CREATED"), ("Status", "STATUS")];
-    let ports = ("Ports", "PORTS");
-    match by {
-        DockerTool::Docker => {
-            [("ID", "CONTAINER ID"), image, command, created, status, ports, ("Names", "NAMES")]
-        }
-        DockerTool::Compose => {
-            [("Name", "NAME"), image, command, ("Service", "SERVICE"), created, status, ports]
-        }
-    }
 }
 
 /// What a template's field says of a container.

@@ -178,13 +178,7 @@ impl World {
         cx: &Context,
         log: &mut dyn Log,
     ) -> Result<Outcome, Failure> {
-        let scales = if call.verb == "scale" {
-            call.names.iter().map(String::as_str).collect()
-        } else {
-            call.values("scale")
-        };
-        let scales: Vec<(&str, &str)> =
-            scales.iter().filter_map(|pair| pair.split_once('=')).collect();
+        let scales = scales(call);
         let named: Vec<&str> = match call.verb {
             "run" => vec![
                 call.names
@@ -193,13 +187,6 @@ impl World {
             ],
             "scale" => scales.iter().map(|(service, _)| *service).collect(),
             _ => call.names.iter().map(String::as_str).collect(),
-        };
-        let scaled = |(service, count): &(&str, &str)| {
-            format!(
-                "  {}: {{scale: {count}, deploy: {{replicas: {count}}}}}\n",
-                yaml(&(*service).into()),
-                count = yaml(&(*count).into())
-            )
         };
         let options = if call.verb == "run" {
             self.one_off_service(call, cx)
@@ -228,6 +215,7 @@ impl World {
         if let Some(name) = named.iter().find(is_missing) {
             return Err(Failure::Error(format!("no such service: {name}")));
         }
+        self.check_subnets(&spec)?;
         let chosen = choose(&spec, &named, !call.has("no-deps"));
         let mut then = Then::Report;
         if let (Some(&ix), "run") = (chosen.last(), call.verb) {
@@ -241,6 +229,25 @@ impl World {
                 .for_each(|own| own.names.clear());
             then = one_off(call, cx, &mut spec, ix, argv);
         }
+        self.remove_surplus(call, scope, &spec, log);
+        if call.verb == "up" && self.creates_again(&spec, &chosen) {
+            notes += &note("shell-note-create-again", &[]);
+        }
+        let replaced = self.to_replace(call, &spec, &chosen);
+        let (spec, origin) = (Arc::new(spec), Arc::new(origin));
+        Ok(self
+            .deploy(Deployment { spec, chosen, replaced, origin, joins: None, notes, then }, log))
+    }
+
+    /// Removes orphans if that is asked for, and the containers that a smaller scale leaves over.
+    fn remove_surplus(
+        &mut self,
+        call: &Invocation,
+        scope: &[ContainerIx],
+        spec: &Spec,
+        log: &mut dyn Log,
+    ) {
+        let scales = scales(call);
         for &node in scope {
             let own = &self.spec.containers[usize::from(node.0)];
             let has_service = spec.containers.iter().any(|new| new.service == own.service);
@@ -254,13 +261,6 @@ impl World {
                 _ = self.apply_for_script(&Action::Remove { node, volumes: false }, log);
             }
         }
-        if call.verb == "up" && self.creates_again(&spec, &chosen) {
-            notes += &note("shell-note-create-again", &[]);
-        }
-        let replaced = self.to_replace(call, &spec, &chosen);
-        let (spec, origin) = (Arc::new(spec), Arc::new(origin));
-        Ok(self
-            .deploy(Deployment { spec, chosen, replaced, origin, joins: None, notes, then }, log))
     }
 
     /// Whether a container that has created the cluster is about to try that again.
@@ -328,6 +328,22 @@ impl World {
     pub(super) fn unused_name(&self, mut names: impl Iterator<Item = String>) -> String {
         names.find(|name| self.existing(name).is_err()).unwrap_or_default()
     }
+}
+
+/// The services that a command scales, with their counts.
+fn scales(call: &Invocation) -> Vec<(&str, &str)> {
+    let pairs = if call.verb == "scale" {
+        call.names.iter().map(String::as_str).collect()
+    } else {
+        call.values("scale")
+    };
+    pairs.into_iter().filter_map(|pair| pair.split_once('=')).collect()
+}
+
+/// The line of a compose file that scales a service.
+fn scaled(&(service, count): &(&str, &str)) -> String {
+    let (service, count) = (yaml(&service.into()), yaml(&count.into()));
+    format!("  {service}: {{scale: {count}, deploy: {{replicas: {count}}}}}\n")
 }
 
 fn no_file() -> Failure {

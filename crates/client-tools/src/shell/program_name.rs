@@ -1,0 +1,11 @@
+//! The names of programs.
+
+/// The program behind a path, under the name that Redis gives it.
+pub fn program(path: &str) -> &str {
+    match path.rsplit('/').next().unwrap_or(path) {
+        "valkey-server" | "keydb-server" => "redis-server",
+        "valkey-cli" | "keydb-cli" => "redis-cli",
+        "valkey-sentinel" | "keydb-sentinel" => "redis-sentinel",
+        name => name,
+    }
+}

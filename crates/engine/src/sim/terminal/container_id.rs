@@ -1,0 +1,20 @@
+//! Docker's ids, derived from names so that every replay shows the same.
+
+use crate::shapes::Spec;
+use crate::shapes::spec::ContainerIx;
+use sha1::{Digest, Sha1};
+
+/// An id of 64 hexadecimal digits.
+pub(super) fn long_id(project: &str, name: &str) -> String {
+    let first = Sha1::digest(format!("{project}/{name}"));
+    first.iter().chain(&Sha1::digest(first)).take(32).map(|byte| format!("{byte:02x}")).collect()
+}
+
+pub(super) fn container_id(spec: &Spec, ix: ContainerIx) -> String {
+    long_id(&spec.project, spec.container(ix).map_or("", |own| &own.name))
+}
+
+/// A container's id, of which Docker shows twelve digits.
+pub fn id(spec: &Spec, ix: ContainerIx) -> String {
+    container_id(spec, ix)[..12].to_owned()
+}

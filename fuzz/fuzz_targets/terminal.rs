@@ -1,0 +1,4 @@
+//! Fuzzes `targets::terminal`.
+#![no_main]
+
+slotlab_fuzz::target!("terminal");

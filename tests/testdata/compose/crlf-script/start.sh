@@ -1,0 +1,2 @@
+set -e
+redis-server --cluster-enabled yes

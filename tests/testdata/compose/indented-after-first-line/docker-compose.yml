@@ -1,0 +1,4 @@
+version: "3"
+    services:
+      a:
+        image: redis:7.0

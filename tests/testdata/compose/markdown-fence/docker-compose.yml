@@ -1,0 +1,5 @@
+```yaml
+services:
+  a:
+    image: redis:7.0
+```

@@ -1,0 +1,1 @@
+redis-server --cluster-enabled yes --daemonize yes

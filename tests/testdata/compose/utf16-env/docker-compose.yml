@@ -1,0 +1,4 @@
+services:
+  a:
+    image: redis:7.0
+    command: redis-server --cluster-enabled yes
