@@ -72,7 +72,8 @@ impl Shell<'_> {
             }
             _ if (argv[0].starts_with(['.', '~']) || argv[0].ends_with(".sh"))
                 && argv[0].contains('/')
-                && !self.is_known(name) =>
+                && !self.is_known(name)
+                && !super::program_name::is_replaced(name) =>
             {
                 self.fail(127, &format!("bash: {}: No such file or directory\n", argv[0]))?;
             }

@@ -1,17 +1,12 @@
 //! Programs that only start Redis's own: Redis Stack's launcher, supervisord and redis-trib.rb.
 
-use super::program_name::program;
+use super::program_name::{is_replaced, program};
 use super::run::Shell;
 use super::tape::{ShellFlow, Syscall};
 
 /// Where supervisord looks for its configuration.
 const SUPERVISOR_FILES: [&str; 3] =
     ["supervisord.conf", "/etc/supervisord.conf", "/etc/supervisor/supervisord.conf"];
-
-/// Whether a project's copy of this program is not run as a script.
-pub(super) fn is_replaced(name: &str) -> bool {
-    matches!(name, "redis-trib.rb" | "redis-trib")
-}
 
 impl Shell<'_> {
     /// Runs a launcher; false if `name` is none.

@@ -21,7 +21,7 @@ impl Shell<'_> {
             "break" => return Err(ShellStop::Break(number().unwrap_or(1).unsigned_abs())),
             "continue" => return Err(ShellStop::Continue(number().unwrap_or(1).unsigned_abs())),
             "echo" => {
-                self.out(&print::echo(words, self.state.bash))?;
+                self.out(&print::echo(words, self.state.bash && !self.state.xpg_echo))?;
                 0
             }
             "printf" => {

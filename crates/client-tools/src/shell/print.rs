@@ -29,6 +29,7 @@ fn escaped(text: &str) -> String {
     while let Some(letter) = letters.next() {
         match (letter, letters.peek().copied()) {
             ('\\', Some('c')) => break,
+            ('\\', Some('x')) => out += &hex_bytes(&mut letters),
             ('\\', Some('0'..='7')) => {
                 let mut code = 0;
                 for _ in 0..4 {
@@ -45,6 +46,24 @@ fn escaped(text: &str) -> String {
         }
     }
     out
+}
+
+/// The text of a run of `\xHH`. The first backslash has been taken.
+fn hex_bytes(letters: &mut std::iter::Peekable<std::str::Chars<'_>>) -> String {
+    let mut bytes = Vec::new();
+    loop {
+        letters.next();
+        let digits: String =
+            (0..2).map_while(|_| letters.next_if(char::is_ascii_hexdigit)).collect();
+        match u8::from_str_radix(&digits, 16) {
+            Ok(byte) => bytes.push(byte),
+            Err(_) => bytes.extend(b"\\x"),
+        }
+        if !letters.clone().take(2).eq(['\\', 'x']) {
+            return String::from_utf8_lossy(&bytes).into_owned();
+        }
+        letters.next();
+    }
 }
 
 /// What `printf` prints: the format again and again until all words are used.

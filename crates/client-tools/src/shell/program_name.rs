@@ -9,3 +9,8 @@ pub fn program(path: &str) -> &str {
         name => name,
     }
 }
+
+/// Whether a project's copy of this program is not run as a script.
+pub(super) fn is_replaced(name: &str) -> bool {
+    matches!(name, "redis-trib.rb" | "redis-trib")
+}

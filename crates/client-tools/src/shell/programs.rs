@@ -73,6 +73,9 @@ const SILENT: [&str; 40] = [
     "locale-gen",
 ];
 
+/// A simulated server listens within this time.
+const DAEMON_START: crate::words::Millis = crate::words::Millis(50);
+
 impl Shell<'_> {
     /// Calls what `argv` names.
     pub(super) fn call(&mut self, argv: &[String]) -> ShellFlow<()> {
@@ -89,7 +92,7 @@ impl Shell<'_> {
             return Ok(());
         }
         if let Some(path) =
-            self.find(name).filter(|_| !super::launchers::is_replaced(program(name)))
+            self.find(name).filter(|_| !super::program_name::is_replaced(program(name)))
         {
             return self.script(&path, words);
         }
@@ -293,6 +296,7 @@ impl Shell<'_> {
             inner.state.bash = shell == "bash"
                 || shell == "zsh"
                 || inner.interactive && inner.start.hostname == "localhost";
+            inner.state.xpg_echo = shell == "sh";
             inner.state.stops_at_errors = stops;
             inner.state.tested = false;
             inner.list(&list)
@@ -346,6 +350,13 @@ impl Shell<'_> {
         let background = self.state.background || flag || file.lines().any(set);
         let folder = self.state.folder.clone();
         self.ask(Syscall::Serve { argv, folder, background })?;
+        // A real one listens before the next program has connected; with `&` it does not.
+        if background
+            && !self.state.background
+            && self.start.variables.contains_key(super::AWAIT_DAEMON)
+        {
+            self.ask(Syscall::Sleep(DAEMON_START))?;
+        }
         self.state.servers += 1;
         self.state.status = 0;
         Ok(())

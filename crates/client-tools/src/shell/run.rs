@@ -155,6 +155,7 @@ impl Shell<'_> {
         state.stops_at_errors = before.stops_at_errors;
         state.tested = before.tested;
         state.bash = before.bash;
+        state.xpg_echo = before.xpg_echo;
         state.pipefail = before.pipefail;
         match result {
             Err(ShellStop::Exit(code) | ShellStop::Return(code)) => state.status = code,

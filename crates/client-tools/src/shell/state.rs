@@ -56,6 +56,8 @@ pub(super) struct ShellState {
     pub(super) hidden: Vec<(String, Option<Variable>)>,
     /// `set -o pipefail`
     pub(super) pipefail: bool,
+    /// `echo` knows backslashes although the shell is bash, as in `sh` of macOS.
+    pub(super) xpg_echo: bool,
     pub(super) caught: Vec<String>,
     /// How many pieces were shown.
     pub(super) shown: usize,
@@ -103,6 +105,7 @@ impl ShellState {
             loop_values: Vec::new(),
             hidden: Vec::new(),
             pipefail: false,
+            xpg_echo: false,
             caught: Vec::new(),
             shown: 0,
             entered: 0,

@@ -9,7 +9,7 @@ use crate::compose::env::shorten;
 use crate::compose::model::ComposeService;
 use crate::compose::remark::{Code, FilePlace, Remarks};
 use crate::shapes::start::Start;
-use crate::shell::{KEEP_CR, STDIN_OPEN, program};
+use crate::shell::{AWAIT_DAEMON, KEEP_CR, STDIN_OPEN, program};
 use crate::words::Millis;
 use crate::words::order::Gather;
 use std::collections::BTreeMap;
@@ -207,6 +207,10 @@ impl Recipe {
         let found = rehearse(start.clone(), home.resolve);
         if found.crlf_scripts.is_empty() {
             start.variables.remove(KEEP_CR);
+        }
+        if start.argv.iter().chain(start.files.values()).any(|text| text.contains("daemonize yes"))
+        {
+            start.variables.insert(AWAIT_DAEMON.into(), "1".into());
         }
         for path in &found.crlf_scripts {
             let file = start.files.get(path).and_then(|text| (home.origin)(text));

@@ -276,7 +276,12 @@ impl Shell<'_> {
             .to_string()),
             How::Indirect => match values {
                 Values::One(Some(name)) => self.values(&name, None),
-                other => Ok(other),
+                // `${!array[@]}`
+                Values::Many(values, joined) => Ok(Values::Many(
+                    (0..values.len()).map(|index| index.to_string()).collect(),
+                    joined,
+                )),
+                unset @ Values::One(None) => Ok(unset),
             },
             How::Unless { sign, empty, word } => {
                 self.unless(name, values, *sign, *empty, word, quoted)

@@ -118,6 +118,25 @@ impl World {
         terminal.sessions.insert(Place::Host, session);
     }
 
+    /// Writes the file `from` to the path or into the folder `to`.
+    pub(super) fn copy_to_container(
+        &mut self,
+        ix: ContainerIx,
+        from: &str,
+        to: &str,
+        text: &Arc<str>,
+    ) {
+        let (mut session, _) = self.open_session(Place::Container(ix));
+        let mut path = absolute("/", to);
+        if to.ends_with('/')
+            || ["/", "/tmp", "/data", "/etc", session.folder()].contains(&path.as_str())
+        {
+            path = absolute(&path, from.rsplit('/').next().unwrap_or(from));
+        }
+        session.set_file(&path, Some(text.clone()));
+        self.terminal_mut().sessions.insert(Place::Container(ix), session);
+    }
+
     fn host_session(&self) -> ShellSession {
         self.shell_session(Place::Host).cloned().unwrap_or_else(|| {
             let variables = [("HOME", HOME), ("USER", "slotlab")]

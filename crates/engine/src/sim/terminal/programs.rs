@@ -11,8 +11,19 @@ use crate::sim::ids::ClientId;
 use std::net::Ipv4Addr;
 
 /// Programs that prepare a real machine. A script that calls one goes on.
-const SETUP_PROGRAMS: [&str; 9] =
-    ["apt-get", "apt", "apk", "yum", "dnf", "brew", "sysctl", "ulimit", "firewall-cmd"];
+const SETUP_PROGRAMS: [&str; 11] = [
+    "apt-get",
+    "apt",
+    "apk",
+    "yum",
+    "dnf",
+    "brew",
+    "gem",
+    "pip",
+    "sysctl",
+    "ulimit",
+    "firewall-cmd",
+];
 
 /// The host's address in its local network, unless the project names another.
 const HOST_ADDRESS: Ipv4Addr = Ipv4Addr::new(192, 168, 0, 10);

@@ -13,7 +13,8 @@ pub enum DockerTool {
 }
 
 /// Commands and their options: `short,long`, with `=` if it has a value. Some have no effect on a simulated container.
-const DOCKER: [(&str, &str); 24] = [
+const DOCKER: [(&str, &str); 25] = [
+    ("cp", "q,quiet"),
     ("ps", "a,all q,quiet f,filter= format= no-trunc"),
     ("logs", "f,follow n,tail= t,timestamps"),
     ("exec", "i,interactive t,tty e,env= u,user= w,workdir= privileged"),

@@ -107,6 +107,7 @@ impl World {
                 self.compose_up_now(&call, &scope, cx, log)
             }
             (DockerTool::Compose, "config") => self.compose_config(&call, cx),
+            (DockerTool::Docker, "cp") => self.docker_cp(&call, cx),
             (DockerTool::Docker, "run") => self.docker_run(&call, cx, log),
             (DockerTool::Docker, "build") => self.docker_build(&call, cx),
             (DockerTool::Docker, "inspect" | "network inspect") => self.docker_inspect(&call),
@@ -149,6 +150,21 @@ impl World {
             Some(text) => Err(Failure::Error(text)),
             None => Ok(Outcome::Spawn(spawn(call, cx, ix, argv.to_vec()))),
         }
+    }
+
+    /// `docker cp FILE CONTAINER:PATH`. Only the container's shell sees the copy.
+    fn docker_cp(&mut self, call: &Invocation, cx: &Context) -> Result<Outcome, Failure> {
+        let unsupported = || call.unsupported(&call.names.join(" "));
+        let [from, to] = &call.names[..] else { return Err(unsupported()) };
+        let (name, to) = to.split_once(':').ok_or_else(unsupported)?;
+        let text = cx
+            .session
+            .files()
+            .get(&super::files::absolute(&cx.call.folder, from))
+            .ok_or_else(unsupported)?;
+        let ix = self.existing(name)?;
+        self.copy_to_container(ix, from, to, text);
+        Ok(Outcome::prints(""))
     }
 
     /// `docker rm`, `docker compose rm` and `docker container prune`.
