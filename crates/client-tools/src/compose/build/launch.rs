@@ -295,7 +295,8 @@ impl Recipe {
         if found.spent {
             remarks.add(at, Code::ScriptSpent, [("service", service.name.clone())]);
         }
-        if found.unknown.is_empty() {
+        // A script that fails in an unknown image may need that image's files.
+        if found.unknown.is_empty() && (does_redis || !self.may_be_redis()) {
             return;
         }
         if does_redis || self.image.has_redis {

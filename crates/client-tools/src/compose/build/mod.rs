@@ -95,7 +95,14 @@ pub(super) fn build(
     }
     name_programs(&mut planned);
     limits::report(&mut planned, remarks);
-    let host = host_addresses(&planned, &networks, remarks);
+    let mut host = host_addresses(&planned, &networks, remarks);
+    host.extend(
+        running
+            .iter()
+            .flat_map(|spec| &spec.host)
+            .filter(|ip| !host.contains(ip))
+            .collect::<Vec<_>>(),
+    );
     let ways = Ways { planned: &planned, spaces: &spaces, networks: &networks.list, host: &host };
     job::check(project, &ways, remarks);
     checks::check(&planned, &spaces, remarks);

@@ -112,7 +112,8 @@ impl Planned<'_> {
         loaded.read_acl_file(find, &at, remarks);
         loaded.report_ignored(&mut sheets.reported, remarks);
         let config = loaded.config.clone();
-        let dir = config.get("dir").unwrap_or_default();
+        // Without `dir` a server stays in its working directory.
+        let dir = loaded.place("dir").and_then(|_| config.get("dir")).unwrap_or_default();
         let folder = paths::absolute(self.service, folder, &dir);
         let file = paths::absolute(self.service, Some(&folder), &config.cluster_config_file);
         let node_id = lab.ids.get(&self.service.name).copied().filter(|_| self.number == 0);

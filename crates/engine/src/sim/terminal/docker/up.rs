@@ -49,7 +49,10 @@ pub(super) fn notes(reading: &Reading, shows: impl Fn(&Remark) -> bool) -> Strin
     let matters = |remark: &&Remark| {
         LIMITS.contains(&remark.code) || remark.severity() == Severity::Error && shows(remark)
     };
-    reading.remarks.iter().filter(matters).map(line).collect()
+    // One cause in several services is told once.
+    let mut told = std::collections::BTreeSet::new();
+    let is_new = |remark: &&Remark| told.insert((remark.code.name(), remark.args.clone()));
+    reading.remarks.iter().filter(matters).filter(is_new).map(line).collect()
 }
 
 impl World {
