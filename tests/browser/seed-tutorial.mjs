@@ -13,8 +13,8 @@ async function addFile(page, path, text) {
   await button(page, 'New file').click();
   await page.getByLabel('File path').fill(path);
   await page.keyboard.press('Enter');
-  await page.locator('.files [role=tab][aria-selected=true]', { hasText: path }).waitFor();
-  await page.locator('.ed textarea').fill(text);
+  await page.waitForFunction((path) => document.activeElement.matches(`textarea[aria-label*="${path}"]`), path);
+  await page.keyboard.insertText(text);
 }
 
 /** Pastes into the prompt, as from a web page. */

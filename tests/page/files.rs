@@ -43,7 +43,7 @@ fn a_dropped_folder_keeps_its_paths() {
     let folder = Files::new().with("work/docker-compose.yml", OWN).with("work/conf/redis.conf", "");
     let mut session = session();
     session.update(Msg::Files(Change::Take(folder)));
-    assert_eq!(paths(&session), ["conf/redis.conf", "docker-compose.yml"]);
+    assert_eq!(paths(&session), ["conf/redis.conf", "docker-compose.yml", "lab.json"]);
 }
 
 #[test]

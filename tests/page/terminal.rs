@@ -144,3 +144,51 @@ fn transcripts_are_as_recorded() {
         assert!(*recorded == played, "{}: {difference:?}", path.display());
     }
 }
+
+#[test]
+fn the_editor_shows_what_the_shell_wrote_into_a_file() {
+    let mut tab = Tab::new();
+    let text = |tab: &Tab| {
+        tab.session.bench.files().get("redis-master-1.conf").expect("it is there").to_owned()
+    };
+    for line in ["maxmemory 1mb", "maxclients 5"] {
+        type_line(&mut tab, &format!("echo {line} >> redis-master-1.conf"));
+        finish(&mut tab);
+        assert_eq!(text(&tab).lines().last(), Some(line));
+    }
+    let before = text(&tab).replace("maxclients 5\n", "");
+    tab.send(Msg::Edit { file: "redis-master-1.conf".into(), text: before.clone() });
+    let (tab, shown) = take(tab.reopened(), "@type tail -1 redis-master-1.conf", "");
+    assert_eq!((text(&tab), shown[1].as_str()), (before, "maxmemory 1mb"));
+}
+
+#[test]
+fn enter_after_pasted_lines_types_nothing() {
+    let (mut tab, _) = take(Tab::new(), "@paste", "exit\ndocker ps\n");
+    assert_ne!(tab.view().console.entry.ghost, "");
+    tab.send(Msg::Submit);
+    assert_eq!(tab.view().console.entry.line, "");
+}
+
+#[test]
+fn a_container_that_cannot_start_is_not_said_to_have_started() {
+    let mut tab = Tab::new();
+    type_line(&mut tab, "docker run -d --name mine -p 7001:6379 redis");
+    let undo = format!("{:?}", tab.view().undo);
+    assert!(undo.contains("docker run") && !undo.contains("Started"), "{undo}");
+    finish(&mut tab);
+    tab.send(Msg::Console(ConsoleTab::Cli));
+    assert!(
+        screen(&tab).last().is_some_and(|line| line.contains("Empty lab")),
+        "{:?}",
+        screen(&tab)
+    );
+}
+
+#[test]
+fn an_empty_lab_misses_no_file_and_what_is_typed_becomes_its_compose_file() {
+    let (mut tab, _) = take(Tab::new(), "@lab empty", "");
+    assert_eq!(tab.session.bench.reading().remarks, []);
+    tab.send(Msg::Edit { file: tab.session.bench.open_file().into(), text: "services:".into() });
+    assert!(tab.session.bench.files().compose_file().is_some());
+}

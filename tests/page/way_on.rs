@@ -245,5 +245,6 @@ fn a_projects_folder_gives_the_lab_its_name_and_a_newer_file_takes_the_place_of_
     let newer = Files::new().with("redis.conf", "port 2\n");
     session.update(Msg::Files(Change::Take(newer)));
     let files: Vec<(&str, &str)> = session.bench.files().iter().collect();
-    assert_eq!(files, [("config/redis.conf", "port 2\n"), ("docker-compose.yml", compose)]);
+    assert_eq!(files[..2], [("config/redis.conf", "port 2\n"), ("docker-compose.yml", compose)]);
+    assert_eq!(session.bench.reading().lab.project, "shop");
 }

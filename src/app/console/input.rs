@@ -97,11 +97,11 @@ impl ConsoleHandler<'_> {
     /// A line runs at the moment that is on the screen, however one came there.
     pub(crate) fn submit(&mut self) {
         let blank = self.typing.line.trim().is_empty() && !self.typing.searches();
-        let line = self.typing.take();
+        let (line, was_pasted) = (self.typing.take(), std::mem::take(&mut self.queue.was_pasted));
         if !blank || self.queue.unfinished.is_some() {
             self.enqueue(&line);
         } else if let Some(Suggestion::Line(line)) =
-            self.prompt().offer().filter(|_| self.prompt().is_at_command())
+            self.prompt().offer().filter(|_| !was_pasted && self.prompt().is_at_command())
         {
             if self.cx.run.as_ref().is_some_and(suggest::found_it_closed) {
                 // It was typed, and lost with its connection: that is what is meant.

@@ -48,6 +48,10 @@ fn split_prompt(line: &str, hash: bool) -> Option<(Reader, &str)> {
         .rsplit_once(':')
         .is_some_and(|(host, port)| !host.contains(' ') && port.parse::<u16>().is_ok());
     let names_machine = before.split_whitespace().count() <= 3 && !is_for_a_shell(before)
+        || before
+            .split_whitespace()
+            .next()
+            .is_some_and(|first| first.contains('@') && !first.contains('='))
         || before.starts_with(['/', '~']) && before.ends_with(' ') && sign == '#';
     let first = before.trim_start_matches('(').split([' ', ':']).next().unwrap_or_default();
     let reader = match sign {
@@ -165,6 +169,7 @@ mod tests {
             "% ",
             "> ",
             "me@pc:~/a$ ",
+            "me@pc:~/redis-cluster$ ",
             "[root@pc redis]# ",
             "me@mac redis % ",
             "C:\\Work\\a> ",

@@ -33,6 +33,8 @@ pub(crate) struct CommandQueue {
     is_batch: bool,
     /// Whether time was let pass for the first command.
     pub(crate) has_hurried: bool,
+    /// Whether the last text was pasted and ran at once: Enter is not needed then, and takes no suggestion.
+    pub(crate) was_pasted: bool,
 }
 
 /// What the next command waits for.

@@ -40,6 +40,12 @@ impl BenchSnapshot {
     }
 }
 
+/// A lab without any file misses none: its servers are started from the console.
+fn read(files: &Files) -> Reading {
+    let reading = compose::read(files);
+    if files.is_empty() { Reading { remarks: Vec::new(), ..reading } } else { reading }
+}
+
 impl Workbench {
     pub(crate) fn of(desk: BenchSnapshot) -> Workbench {
         Workbench { open: desk.open, ..Workbench::new(desk.files) }
@@ -49,8 +55,13 @@ impl Workbench {
     }
     /// These files.
     pub fn new(files: Files) -> Workbench {
-        let open = files.compose_file().map(|(path, _)| path.to_owned()).unwrap_or_default();
-        let reading = compose::read(&files);
+        // Without files, what is typed becomes the compose file.
+        let first = if files.is_empty() {
+            Some("docker-compose.yml")
+        } else {
+            files.compose_file().map(|(path, _)| path)
+        };
+        let (open, reading) = (first.unwrap_or_default().to_owned(), read(&files));
         Workbench { files, open, line: 0, reading, revision: 0 }
     }
     /// The files of the tutorial that Slotlab grew from.
@@ -174,7 +185,7 @@ impl Workbench {
         self.read();
     }
     fn read(&mut self) {
-        self.reading = compose::read(&self.files);
+        self.reading = read(&self.files);
         self.revision += 1;
     }
     /// What is to be booted.

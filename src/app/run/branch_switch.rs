@@ -65,6 +65,8 @@ impl Run {
         let acts: Vec<&Entry> = since
             .iter()
             .filter(|entry| entry.who == Who::Person && matches!(entry.what, What::Action(_)))
+            // What a script does may fail, and its output tells.
+            .filter(|entry| entry.cause.is_none())
             .collect();
         let changes = |entry: &&Entry| match &entry.what {
             What::Action(action) => action_impact::changes(action),

@@ -20,7 +20,7 @@ use crate::seam::msg::builder::{BuildMsg, CreateStepsMsg, HostMsg};
 use crate::seam::msg::why::CREATE_LINES;
 use crate::seam::page::{Dialog, Panel, Topic};
 use crate::shapes::files::Upload;
-use crate::sim::World;
+use crate::sim::{Place, World};
 use crate::teach::assignment::ASSIGNMENT;
 use crate::teach::hand_in::HAND_IN;
 use crate::teach::{EXERCISE, Handout, Homework};
@@ -45,11 +45,35 @@ impl Session {
         self.changed_files(Deed::Edited(file.to_owned()), before);
     }
 
+    /// Shows in the editor what the shell has changed in a file, unless the user has edited it since.
+    pub(super) fn follow_shell_edits(&mut self) {
+        let Some(run) =
+            self.run.as_ref().filter(|run| run.timeline().horizon() <= run.world().now())
+        else {
+            return;
+        };
+        for (path, text) in run.world().shell_edits(self.bench.files()) {
+            self.bench.edit(&path, text);
+            self.shelf.touch();
+            // The host learns that both are the same again, so that the user can take the change back.
+            let copies = self
+                .run
+                .iter()
+                .flat_map(|run| run.world().file_updates(self.bench.files(), "cat", Place::Host));
+            for action in copies.collect::<Vec<_>>() {
+                self.context().act(action);
+            }
+        }
+    }
+
     /// Does something to the project's files.
     pub(super) fn change(&mut self, change: Change) {
         let before = self.bench.clone();
         let (done, deed) = match change {
-            Change::New(path) => (self.bench.make(&compose::stored_path(&path)), Deed::Made(path)),
+            Change::New(path) => {
+                self.effects.push(Wish::Focus("file-text"));
+                (self.bench.make(&compose::stored_path(&path)), Deed::Made(path))
+            }
             Change::Rename { from, to } => (self.bench.rename(&from, &to), Deed::Moved(from, to)),
             Change::Delete(path) => (self.bench.delete(&path), Deed::Removed(path)),
             Change::Take(files) => return self.take_files(files),
@@ -247,6 +271,7 @@ impl Session {
             self.typing.set(String::new());
             text.lines().for_each(|line| self.typing.remember(line));
             self.console().enqueue(text.trim_end());
+            self.queue.was_pasted = true;
         }
     }
 

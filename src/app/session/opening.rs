@@ -91,10 +91,12 @@ impl Session {
     fn open_empty_lab(&mut self) {
         let before = self.leave();
         self.new_lab(Files::new());
-        self.shelf.christen(self.shelf.open().lab, word(self.page.lang, "lab-empty"));
+
         self.ensure_run();
         self.navigation.open(Topic::Failover);
-        self.page.update(Msg::Show(Panel::Files));
+        if self.page.has_room_beside() {
+            self.page.update(Msg::Show(Panel::Files));
+        }
         self.effects.push(Wish::Focus("cli"));
         self.opened(before);
     }

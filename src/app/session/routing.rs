@@ -38,6 +38,7 @@ impl Session {
         let (panels, files) = (self.side_panels(), self.bench.revision());
         self.take(msg);
         let before = self.run_queue(before);
+        self.follow_shell_edits();
         self.follow_changes(&panels, files);
         self.console().curb(seeks);
         self.console().unfold();

@@ -57,7 +57,7 @@ pub fn Editor(EditorProps { rail, lang, on_msg }: &EditorProps) -> Html {
             <ol class="gutter" aria-hidden="true">{ for rail.lines.iter().zip(1..).map(number) }</ol>
             <div class="sheetlike">
                 <pre aria-hidden="true">{ for rail.lines.iter().map(drawn) }</pre>
-                <textarea key={rail.open.clone()} class={classes!(rail.lines.is_empty().then_some("plain"))}
+                <textarea key={rail.open.clone()} id="file-text" class={classes!(rail.lines.is_empty().then_some("plain"))}
                     aria-label={label} aria-describedby="ed-says" onkeydown={press} spellcheck="false" autocapitalize="off" autocomplete="off"
                     wrap="off" rows={lines.to_string()} value={rail.text.clone()} oninput={edit} />
             </div>

@@ -32,7 +32,8 @@ const ALSO_IN_SHELL: [&str; 9] =
 
 /// The Docker command that a line consists of.
 pub fn docker_call(line: &str) -> Option<Invocation> {
-    let words = literal_command(line)?;
+    // Other lines do not wait for the shell's parser, which the page loads later.
+    let words = line.contains("docker").then(|| literal_command(line))??;
     let words = without_wrapper(&words);
     ["docker", "docker-compose"]
         .contains(&program(words.first()?))

@@ -72,7 +72,7 @@ paste-open-inferred = There is no output from the other node of an open slot; th
 paste-down = Failed, so not started: { $names }.
 paste-orphans = The master of { $names } is down. A replica that has just started has no data, so it is not promoted automatically; use CLUSTER FAILOVER FORCE, or TAKEOVER if a majority of masters are down.
 paste-suspected = The master of { $names } is suspected to be down (fail?), so it is not started. Such a replica gets cluster-replica-validity-factor 0 here, so that it takes over after the node timeout although it starts without data.
-paste-compose = The output has no keys, passwords or settings: every server is Redis 7.0.15 and starts empty, as after a restart. The node timeout is Redis’s default of 15 s; change it in redis.conf.
+paste-compose = The output has no keys, passwords or settings: every server is Redis 7.0.15 and starts empty, as after a restart. The node timeout is Redis’s default of 15 s; change it in redis.conf. Managed services use other defaults, such as cluster-require-full-coverage no, and may handle a failover themselves.
 paste-known = These nodes share one nodes.conf, and Slotlab gives each a copy. Real servers need one each, with myself on their own line.
 paste-conf = Applies to all nodes. If your cluster uses another node timeout, set it here.
 

@@ -33,4 +33,5 @@ shell-note-follow = logs -f: following is not simulated here. These are the line
 shell-note-log-limit = Only the last 2,000 or so lines of this log were kept.
 shell-note-waiting = { $name } is still waiting for its dependencies after five minutes.
 shell-note-containers = A lab can have at most { $limit } servers.
+shell-note-port = Another container of this lab has that port. To start from nothing, run docker compose down, or choose Empty lab in the list of labs.
 shell-note-create-again = The cluster already exists, so the container that creates it will report “is not empty”, as with real Docker. To start over, run docker compose down -v first.

@@ -45,7 +45,7 @@ paste-open-inferred = 이동 중인 슬롯의 상대 노드 출력이 없어, �
 paste-down = 장애 상태라서 시작하지 않은 노드: { $names }.
 paste-orphans = { $names }의 마스터가 내려가 있습니다. 막 시작한 레플리카에는 데이터가 없어 스스로 승격하지 않습니다. CLUSTER FAILOVER FORCE(마스터 과반이 없으면 TAKEOVER)를 실행하면 마스터가 됩니다.
 paste-suspected = { $names }의 마스터는 장애가 의심되는 상태(fail?)라서 시작하지 않습니다. 이 레플리카는 데이터 없이 시작해도 노드 타임아웃이 지나면 승격할 수 있도록 cluster-replica-validity-factor를 0으로 설정했습니다.
-paste-compose = 키, 비밀번호, 설정은 출력에 없습니다. 모든 서버는 Redis 7.0.15이고, 재시작한 직후처럼 빈 상태로 시작합니다. 노드 타임아웃은 Redis 기본값인 15초이며 redis.conf에서 바꿀 수 있습니다.
+paste-compose = 키, 비밀번호, 설정은 출력에 없습니다. 모든 서버는 Redis 7.0.15이고, 재시작한 직후처럼 빈 상태로 시작합니다. 노드 타임아웃은 Redis 기본값인 15초이며 redis.conf에서 바꿀 수 있습니다. 관리형 서비스는 cluster-require-full-coverage no처럼 기본값이 다르고, 페일오버를 직접 처리하기도 합니다.
 paste-known = 노드가 많아 nodes.conf 하나를 함께 쓰며, Slotlab이 노드마다 자기 파일로 넣어 줍니다. 실제 서버에는 자기 줄에 myself가 있는 파일이 하나씩 필요합니다.
 paste-conf = 모든 노드에 적용됩니다. 실제 클러스터의 타임아웃이 다르면 여기에 적으세요.
 

@@ -27,4 +27,5 @@ shell-note-follow = logs -f: 여기서는 로그를 계속 따라가지 않습�
 shell-note-log-limit = 이 로그는 마지막 2,000줄 정도만 남아 있습니다.
 shell-note-waiting = { $name } 컨테이너가 5분이 지나도록 의존하는 서비스를 기다리고 있습니다.
 shell-note-containers = 실습 하나에는 서버를 { $limit }개까지 둘 수 있습니다.
+shell-note-port = 이 실습의 다른 컨테이너가 그 포트를 쓰고 있습니다. 처음부터 시작하려면 docker compose down을 실행하거나 실습 목록에서 빈 실습을 고르세요.
 shell-note-create-again = 클러스터가 이미 있으므로, 클러스터를 만드는 컨테이너는 실제 Docker에서처럼 “is not empty” 오류를 냅니다. 처음부터 다시 하려면 먼저 docker compose down -v를 실행하세요.

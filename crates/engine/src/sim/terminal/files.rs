@@ -94,6 +94,23 @@ impl World {
         Action::copy_files(changes)
     }
 
+    /// The files that the shell has changed and that are still as they were copied, with their new texts.
+    #[doc(hidden)]
+    pub fn shell_edits(&self, files: &Files) -> Vec<(String, String)> {
+        let Some(session) = self.shell_session(Place::Host) else { return Vec::new() };
+        let edit = |(path, copied): (&String, &Arc<str>)| {
+            let text = session
+                .files()
+                .get(path)
+                .filter(|text| !Arc::ptr_eq(text, copied) && *text != copied)?;
+            let (name, _) = files
+                .get_key_value(&self.project_path(path))
+                .filter(|(_, own)| *own == &**copied)?;
+            Some((name.to_owned(), text.to_string()))
+        };
+        self.terminal.copied.iter().filter_map(edit).collect()
+    }
+
     /// Whether the host has files of the project.
     #[doc(hidden)]
     pub fn has_project_files(&self) -> bool {

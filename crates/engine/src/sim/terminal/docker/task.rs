@@ -266,7 +266,10 @@ impl World {
             && step.incarnation < runtime.incarnation
             && runtime.record.refusal.is_some()
         {
-            return refusal(runtime.record.refusal?);
+            let life = runtime.record.refusal?;
+            let is_port = matches!(life, crate::sim::Life::PortAllocated { .. });
+            let advice = if is_port { note("shell-note-port", &[]) } else { String::new() };
+            return Some(format!("{}\n{advice}", refusal(life)?));
         }
         let own = &self.spec.containers[usize::from(ix.0)];
         let failed =
