@@ -149,8 +149,8 @@ test('a cluster that is pasted into the prompt opens its dialog, and a command s
   const paste = (text) => page.locator('#cli').evaluate((field, pasted) => {
     const clipboardData = new DataTransfer();
     clipboardData.setData('text', pasted);
-    field.dispatchEvent(new ClipboardEvent('paste', { clipboardData, bubbles: true }));
-    document.execCommand('insertText', false, pasted.replaceAll('\n', ' '));
+    const inserts = field.dispatchEvent(new ClipboardEvent('paste', { clipboardData, bubbles: true, cancelable: true }));
+    if (inserts) document.execCommand('insertText', false, pasted.replaceAll('\n', ' '));
   }, text);
   const id = (digit) => digit.repeat(40);
   const command = `cluster replicate ${id('a')}`;
