@@ -91,7 +91,7 @@ test('a link that was cut off says so, and the page goes on', async ({ open }) =
     const error = other.getByRole('alertdialog', { name: 'This recording cannot be opened' });
     await error.waitFor();
     check((await error.textContent()).includes('Copy it again'), 'it does not say what to do');
-    check(await inFocus(error.getByRole('button')), 'no focus');
+    check(await becomes(() => inFocus(error.getByRole('button'))), 'no focus');
     await screenshot(other, `share-error-${viewport.width}x${viewport.height}`);
     await other.keyboard.press('Escape');
     await ready(other);

@@ -164,7 +164,7 @@ impl App {
         // An address may have opened a dialog, which has the focus.
         let is_free = self.parts.iter().all(|it| it.outline.dialog.is_none());
         // Who is busy on the first screen stays there until it is handed over (www/early.js).
-        if is_free && browser::has_a_desk() && !browser::is_on("#first *") {
+        if is_free && browser::has_a_desk() && !browser::is_on("#first *, .dialog *") {
             browser::focus("cli");
         }
         if self.kept.article.is_some() {
