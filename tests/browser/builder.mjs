@@ -2,7 +2,7 @@
 
 import { readFileSync } from 'node:fs';
 import { becomes, check, needsChromium, phone, screenshot, test } from './harness.mjs';
-import { button, node, ready, say, tab } from './learner.mjs';
+import { button, inFocus, node, ready, say, tab } from './learner.mjs';
 
 const heading = (page, name) => page.getByRole('heading', { name }).waitFor();
 const planned = (page, name) => page.getByRole('button', { name: `${name}:` });
@@ -68,4 +68,21 @@ test('“Why?” explains an error, and leads to the hashing of its key', async 
   await screenshot(page, 'why');
   await button(page, 'See how the key is hashed').click();
   await page.locator('#hash-slot', { hasText: '12182' }).waitFor();
+});
+
+test('a link of “Why?” keeps its place and the focus when the lessons arrive', async ({ open }) => {
+  let release;
+  const held = new Promise((resolve) => { release = resolve; });
+  const prepare = (context) => context.route(/\/lessons\//, (route) => held.then(() => route.continue()));
+  const page = await open({ prepare });
+  await ready(page);
+  await say(page, 'mget foo bar', 'CROSSSLOT');
+  await page.getByRole('button', { name: /^Why\?/ }).click();
+  const link = button(page, 'See how the key is hashed');
+  await link.focus();
+  const before = await link.boundingBox();
+  release();
+  await page.getByRole('dialog').getByRole('button', { name: /lesson/i }).waitFor();
+  check(await inFocus(link), 'another link has the focus');
+  check(JSON.stringify(await link.boundingBox()) === JSON.stringify(before), 'the link has moved');
 });

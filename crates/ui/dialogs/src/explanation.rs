@@ -7,7 +7,7 @@ use slotlab_seam::msg::Msg;
 use slotlab_seam::say::Lang;
 use slotlab_seam::view::explanation::Explanation;
 use slotlab_seam::view::rich::Rich;
-use slotlab_ui_kit::choice::button;
+use slotlab_ui_kit::choice::buttons;
 use yew::prelude::*;
 
 /// Properties of [`ExplanationDialog`].
@@ -41,7 +41,7 @@ pub fn ExplanationDialog(
             <code class="quoted">{ &explanation.line }</code>
             { for explanation.paragraphs.iter().map(|text| html! { <p><RichText text={text.clone()} /></p> }) }
             if !explanation.fields.is_empty() { <dl>{ for explanation.fields.iter().map(field) }</dl> }
-            <p class="row-of">{ for explanation.links.iter().map(|link| button(link, &follow)) }</p>
+            { buttons(&explanation.links, &follow) }
         </DialogFrame>
     }
 }

@@ -13,6 +13,12 @@ pub fn button(choice: &Choice, on_msg: &Callback<Msg>) -> Html {
     html! { <button class={classes!("btn", choice.on.then_some("pri"))} {onclick}>{ &choice.label }</button> }
 }
 
+/// A row of buttons. Each keeps its element when one is added: without keys, Yew matches a list from its end.
+pub fn buttons(choices: &[Choice], on_msg: &Callback<Msg>) -> Html {
+    let keyed = |(index, choice)| html! { <key={index}>{ button(choice, on_msg) }</> };
+    html! { <p class="row-of">{ for choices.iter().enumerate().map(keyed) }</p> }
+}
+
 /// One of several buttons in a `.seg` group.
 pub fn segment(choice: &Choice, on_msg: &Callback<Msg>) -> Html {
     let msg = choice.msg.clone();

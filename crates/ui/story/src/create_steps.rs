@@ -10,7 +10,7 @@ use slotlab_seam::msg::builder::{BuildMsg, CreateStepsMsg};
 use slotlab_seam::say::{Lang, text, word};
 use slotlab_seam::view::builder::{BuildView, CreateStepView, OutputLine};
 use slotlab_seam::view::partition::Choice;
-use slotlab_ui_kit::choice::{ChoiceSelect, button};
+use slotlab_ui_kit::choice::{ChoiceSelect, buttons};
 use yew::prelude::*;
 
 fn steps(msg: CreateStepsMsg) -> Msg {
@@ -37,7 +37,7 @@ pub(crate) fn text_column(step: &CreateStepView, lang: Lang, on_msg: &Callback<M
                 <h2 id="build-title" tabindex="-1">{ &step.title }</h2>
                 { for step.paragraphs.iter().map(|text| html! { <p><RichText text={text.clone()} /></p> }) }
             </div>
-            <p class="row-of">{ for step.buttons.iter().map(|it| button(it, on_msg)) }</p>
+            { buttons(&step.buttons, on_msg) }
             <section class="create-output" aria-label={word(lang, "create-lines")}>
                 <p>
                     <b>{ word(lang, "create-lines") }</b>
