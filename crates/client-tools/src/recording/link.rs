@@ -3,7 +3,8 @@
 //! `#run=1.` and then the JSON, packed by zlib, in the letters of base64url. What stands behind the `#`
 //! is never sent to a server, and zlib's checksum finds a link that lost or changed a letter. The number
 //! is the link's version. In version 2, `"lab": [name, revision]` stands for the spec of a built-in lab.
-//! The JSON has a version of its own, `"version"`, which is 1 when absent. Version 2 has shell scripts among its actions.
+//! The JSON has a version of its own, `"version"`, which is 1 when absent. Version 2 has shell scripts or
+//! writers among its actions.
 //!
 //! Invariant: reading is total. Whatever the text, the answer is a recording that has passed
 //! [`Recording::check`], or a [`Flaw`]; what it takes is bounded by [`MOST_JSON`] and [`MOST_ACTIONS`].
@@ -15,6 +16,7 @@ use crate::shapes::Spec;
 use crate::shapes::action::Action;
 use crate::shapes::flaw::Flaw;
 pub use crate::shapes::history::{MARK, MOST_JSON};
+use crate::shapes::writer::Writer;
 use crate::words::Seed;
 use base64::Engine;
 use base64::prelude::BASE64_URL_SAFE_NO_PAD;
@@ -41,7 +43,7 @@ impl Recording {
     pub fn to_json(&self) -> String {
         let json = serde_json::to_string(self).unwrap_or_default();
         match json.strip_suffix('}') {
-            Some(fields) if self.actions.iter().any(|(_, action)| action.uses_terminal_shell()) => {
+            Some(fields) if self.actions.iter().any(|(_, action)| needs_version_2(action)) => {
                 format!(r#"{fields},"version":2}}"#)
             }
             _ => json,
@@ -75,6 +77,10 @@ impl Recording {
         recording.check()?;
         Ok(recording)
     }
+}
+
+fn needs_version_2(action: &Action) -> bool {
+    action.uses_terminal_shell() || Writer::of(action).is_some()
 }
 
 /// JSON as compressed base64url, in version 1 of whichever format it is.

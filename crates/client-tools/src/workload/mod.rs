@@ -12,12 +12,15 @@
 mod application;
 mod guide;
 mod ledger;
+mod writer;
 
 pub use crate::shapes::workload::{Application, Load};
 pub use application::RunningApplication;
 pub use application::{Write, WriteOutcome};
 pub use guide::Detours;
 pub use ledger::{Findings, Loss};
+#[doc(hidden)]
+pub use writer::RunningWriter;
 
 use crate::cli::io::{CliAnswer, CliStep, Request, Then};
 use crate::cli::tape::{Flow, Stop, Tape};

@@ -19,6 +19,8 @@ pub mod start;
 pub mod stream;
 pub mod topology;
 pub mod workload;
+#[doc(hidden)]
+pub mod writer;
 
 pub use card::{Card, CardNo, Cards};
 pub use config::Config;

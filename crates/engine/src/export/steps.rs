@@ -7,6 +7,7 @@ use super::typed::TypedLines;
 use crate::cli::args::reads_commands;
 use crate::say::{Lang, word};
 use crate::shapes::spec::{ContainerIx, Program};
+use crate::shapes::writer::Writer;
 use crate::sim::{Action, Entry, EntryId, Group, Place, Rule, Verdict, What, World};
 use crate::words::quote::for_shell;
 use std::collections::BTreeMap;
@@ -153,6 +154,9 @@ fn lines(world: &World, action: &Action) -> Vec<Line> {
             let mut words = vec!["-p".to_owned(), port(world, *node)];
             words.extend(argv.clone());
             vec![Line::Do(cli(world, Place::Container(*node), &words))]
+        }
+        Action::RunJob { argv, .. } if Writer::of(action).is_some() => {
+            vec![Line::Says(argv.join(" "))]
         }
         Action::RunJob { at, argv, stdin } => {
             let job = cli(world, *at, argv);

@@ -11,6 +11,7 @@ use super::runtime::{Mode, RuntimeState};
 use super::workload::{Application, Load};
 use crate::shapes::action::{Action, Place, Refusal};
 use crate::shapes::spec::ContainerIx;
+use crate::shapes::writer::Writer;
 use crate::words::order::Arrange;
 
 impl World {
@@ -42,9 +43,10 @@ impl World {
             Action::OpenClient { at, argv } => {
                 Some(self.open_terminal(*at, argv, Some(entry), log))
             }
-            Action::RunJob { at, argv, stdin } => {
-                Some(self.start_job(*at, argv, stdin.as_deref(), None, Some(entry), log))
-            }
+            Action::RunJob { at, argv, stdin } => Some(match Writer::of(action) {
+                Some(writer) => self.start_writer(*at, writer, entry, log),
+                None => self.start_job(*at, argv, stdin.as_deref(), None, Some(entry), log),
+            }),
             Action::Command { node, argv } => Some(self.send_command(*node, argv, entry, log)),
             Action::Dial { to } => Some(self.dial_from_outside(*to, entry, log)),
             Action::StartLoad { at, door, load } => {

@@ -8,7 +8,7 @@ use super::runtime::{Mode, RuntimeState};
 use crate::cli::io::Request;
 use crate::node::Node;
 use crate::shapes::action::{Place, Rule};
-use crate::shapes::spec::ContainerIx;
+use crate::shapes::spec::{ContainerIx, Latency};
 use crate::shapes::{Message, NodeLine, Spec};
 use crate::words::order::Arrange;
 use crate::words::{NodeId, Time};
@@ -174,6 +174,10 @@ impl World {
     /// The rules of the network, in the order they are asked.
     pub fn rules(&self) -> impl Iterator<Item = &Rule> {
         self.network.rules.iter()
+    }
+    /// How long packets take now.
+    pub fn latency(&self) -> Latency {
+        self.network.latency
     }
     /// How far the clock of a container's machine is ahead, in microseconds.
     pub fn clock_error(&self, ix: ContainerIx) -> i64 {

@@ -78,6 +78,7 @@ use kernel::Kernels;
 use network::NetworkState;
 use reunion::Reunion;
 use runtime::{Face, Runtime};
+use std::any::Any;
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
@@ -117,6 +118,8 @@ pub struct World {
     outbox: Outbox,
     /// The servers of each host, if the lab names them. Nothing that is simulated depends on it.
     hosts: Option<Arc<[Vec<ContainerIx>]>>,
+    /// Data that a higher layer passes along with the world. Nothing that is simulated depends on it.
+    annotation: Option<Arc<dyn Any + Send + Sync>>,
     /// What shells keep between two lines.
     terminal: Arc<terminal::TerminalState>,
     /// The exit code of the last `redis-cli` that a person ran without a shell: the next line's `$?`.
@@ -161,6 +164,7 @@ impl World {
             rounds: 0,
             outbox: Outbox::default(),
             hosts: None,
+            annotation: None,
             terminal: Arc::default(),
             last_exit_code: None,
             spec_revision: 0,
@@ -190,6 +194,16 @@ impl World {
     /// Its seed.
     pub fn seed(&self) -> Seed {
         self.seed
+    }
+    /// Attaches data that [`World::annotation`] returns.
+    #[doc(hidden)]
+    pub fn annotate(&mut self, data: Arc<dyn Any + Send + Sync>) {
+        self.annotation = Some(data);
+    }
+    /// The attached data, if it has this type.
+    #[doc(hidden)]
+    pub fn annotation<T: Any>(&self) -> Option<&T> {
+        self.annotation.as_ref()?.downcast_ref()
     }
     /// When the next event is due.
     pub fn next_event_time(&self) -> Option<Time> {

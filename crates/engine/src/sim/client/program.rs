@@ -21,7 +21,7 @@ use crate::sim::entry::{Cause, Log, Trace, What, Who};
 use crate::sim::ids::{ClientId, EntryId};
 use crate::sim::packet::Payload;
 use crate::sim::transport::Dial;
-use crate::sim::workload::{RunningApplication, Workload};
+use crate::sim::workload::{RunningApplication, RunningWriter, Workload};
 use crate::words::{Millis, Reply, Time};
 use bytes::Bytes;
 use commands::Commands;
@@ -47,6 +47,7 @@ enum ProgramKind {
     Shell(Box<Commands>),
     Workload(Box<Workload>),
     Application(Box<RunningApplication>),
+    Writer(Box<RunningWriter>),
 }
 
 impl ProgramKind {
@@ -56,6 +57,7 @@ impl ProgramKind {
             ProgramKind::Shell(commands) => commands.start(now),
             ProgramKind::Workload(workload) => workload.start(now),
             ProgramKind::Application(writer) => writer.start(now),
+            ProgramKind::Writer(writer) => writer.start(now),
         }
     }
     fn resume(&mut self, now: Time, answer: CliAnswer) -> CliStep {
@@ -64,6 +66,7 @@ impl ProgramKind {
             ProgramKind::Shell(commands) => commands.resume(now, answer),
             ProgramKind::Workload(workload) => workload.resume(now, answer),
             ProgramKind::Application(writer) => writer.resume(now, answer),
+            ProgramKind::Writer(writer) => writer.resume(now, answer),
         }
     }
     fn take_reports(&mut self) -> Vec<What> {
@@ -75,6 +78,9 @@ impl ProgramKind {
             ProgramKind::Application(writer) => {
                 writer.take_writes().into_iter().map(What::Write).collect()
             }
+            ProgramKind::Writer(writer) => {
+                writer.take_writes().into_iter().map(What::Write).collect()
+            }
         }
     }
     /// How long it waits for a connection or an answer; None: as long as it takes.
@@ -82,6 +88,7 @@ impl ProgramKind {
         match self {
             ProgramKind::RedisCli(_) | ProgramKind::Shell(_) | ProgramKind::Workload(_) => None,
             ProgramKind::Application(writer) => Some(writer.patience()),
+            ProgramKind::Writer(_) => Some(RunningWriter::TIMEOUT),
         }
     }
 }
@@ -360,7 +367,7 @@ impl World {
 
     /// Whether a client is an application that keeps writing.
     pub(in crate::sim) fn is_application(program: &ClientProgram) -> bool {
-        matches!(program.run, ProgramKind::Application(_))
+        matches!(program.run, ProgramKind::Application(_) | ProgramKind::Writer(_))
     }
 
     pub(in crate::sim) fn type_line(

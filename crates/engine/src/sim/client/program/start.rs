@@ -7,11 +7,12 @@ use crate::manager::Process;
 use crate::shapes::action::Place;
 use crate::shapes::spec::ContainerIx;
 use crate::shapes::start::Start;
+use crate::shapes::writer::Writer;
 use crate::sim::World;
 use crate::sim::entry::Log;
 use crate::sim::ids::{ClientId, EntryId};
 use crate::sim::terminal::Spawn;
-use crate::sim::workload::{Application, Load, RunningApplication, Workload};
+use crate::sim::workload::{Application, Load, RunningApplication, RunningWriter, Workload};
 
 impl World {
     /// Opens a terminal, whose TERM is `xterm` or begins with it: a desktop's is, and so is that of
@@ -80,6 +81,22 @@ impl World {
         let writer =
             RunningApplication::new(application, self.clients.number(), self.door_from(at, door));
         let run = ProgramKind::Application(Box::new(writer));
+        self.start_program(at, Command { run, stdin: None, owner: None }, Some(entry), log)
+    }
+
+    pub(in crate::sim) fn start_writer(
+        &mut self,
+        at: Place,
+        writer: Writer,
+        entry: EntryId,
+        log: &mut dyn Log,
+    ) -> ClientId {
+        let addresses = writer.nodes.iter().map(|node| self.door_from(at, *node)).collect();
+        let run = ProgramKind::Writer(Box::new(RunningWriter::new(
+            writer,
+            self.clients.number(),
+            addresses,
+        )));
         self.start_program(at, Command { run, stdin: None, owner: None }, Some(entry), log)
     }
 
