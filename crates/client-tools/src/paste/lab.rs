@@ -75,7 +75,7 @@ pub fn project(pasted: &Pasted, lang: Lang) -> PastedProject {
     }
     let mut files = Files::new()
         .with("docker-compose.yml", compose(pasted, &members, &homes, &notes, lang))
-        .with("redis.conf", redis_conf(lang))
+        .with("redis.conf", redis_conf(&members, lang))
         .with("lab.json", lab(pasted, &members, shared));
     if shared {
         files.insert(KNOWN, conf::everybodys(best, &homes));
@@ -242,10 +242,25 @@ fn comments(text: &mut String, sentences: impl IntoIterator<Item = String>) {
     }
 }
 
-fn redis_conf(lang: Lang) -> String {
+fn redis_conf(members: &[Member<'_>], lang: Lang) -> String {
     let mut text = String::new();
     comments(&mut text, [word(lang, "paste-conf")]);
-    text + "cluster-enabled yes\ncluster-config-file nodes.conf\ncluster-node-timeout 15000\n"
+    text += "cluster-enabled yes\ncluster-config-file nodes.conf\ncluster-node-timeout 15000\n";
+    if would_migrate(members) {
+        comments(&mut text, [word(lang, "paste-conf-no-migration")]);
+        text += "cluster-allow-replica-migration no\n";
+    }
+    text
+}
+
+/// Whether one master has no replica and another has a spare one, which Redis's defaults would move within seconds.
+fn would_migrate(members: &[Member<'_>]) -> bool {
+    let running = || members.iter().filter(|member| !member.is_down).map(|member| member.line);
+    let masters = running().filter(|line| line.master.is_none() && !line.slots.is_empty());
+    let counts: Vec<usize> = masters
+        .map(|master| running().filter(|line| line.master == Some(master.id)).count())
+        .collect();
+    counts.contains(&0) && counts.iter().any(|count| 1 < *count)
 }
 
 fn compose(

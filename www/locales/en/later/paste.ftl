@@ -75,6 +75,7 @@ paste-suspected = The master of { $names } is suspected to be down (fail?), so i
 paste-compose = The output has no keys, passwords or settings: every server is Redis 7.0.15 and starts empty, as after a restart. The node timeout is Redis’s default of 15 s; change it in redis.conf. Managed services use other defaults, such as cluster-require-full-coverage no, and may handle a failover themselves.
 paste-known = These nodes share one nodes.conf, and Slotlab gives each a copy. Real servers need one each, with myself on their own line.
 paste-conf = Applies to all nodes. If your cluster uses another node timeout, set it here.
+paste-conf-no-migration = A master has no replica although another has a spare one, so replicas do not seem to migrate in your cluster.
 
 ## Where views disagree: who says it → what they say
 

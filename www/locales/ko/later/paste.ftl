@@ -48,6 +48,7 @@ paste-suspected = { $names }의 마스터는 장애가 의심되는 상태(fail?
 paste-compose = 키, 비밀번호, 설정은 출력에 없습니다. 모든 서버는 Redis 7.0.15이고, 재시작한 직후처럼 빈 상태로 시작합니다. 노드 타임아웃은 Redis 기본값인 15초이며 redis.conf에서 바꿀 수 있습니다. 관리형 서비스는 cluster-require-full-coverage no처럼 기본값이 다르고, 페일오버를 직접 처리하기도 합니다.
 paste-known = 노드가 많아 nodes.conf 하나를 함께 쓰며, Slotlab이 노드마다 자기 파일로 넣어 줍니다. 실제 서버에는 자기 줄에 myself가 있는 파일이 하나씩 필요합니다.
 paste-conf = 모든 노드에 적용됩니다. 실제 클러스터의 타임아웃이 다르면 여기에 적으세요.
+paste-conf-no-migration = 여분의 레플리카가 있는데도 레플리카 없는 마스터가 있으므로, 이 클러스터에서는 레플리카 마이그레이션이 일어나지 않는 것으로 봅니다.
 
 ## Where views disagree: who says it → what they say
 
