@@ -22,7 +22,17 @@ export interface Options {
   /** `ring` leaves out the explanations beside it. `hosts`, `slots`, `beliefs` and `sequence` choose the stage's view. */
   view?: 'story' | 'ring' | 'hosts' | 'slots' | 'beliefs' | 'sequence';
   /** `hash` shows how a key becomes a slot, in place of the story; `build` shows how a cluster is created. */
-  topic?: 'hash' | 'build';
+  topic?: 'hash' | 'build' | 'what-if';
+  /** For `topic: 'what-if'`: the analysis that is open. Default: the report. */
+  tool?: 'report' | 'compare' | 'search';
+  /** For `tool: 'compare'`: `replicas`, `latency` or a directive. */
+  vary?: string;
+  /** For `tool: 'compare'`: its values, with commas between them. */
+  values?: string;
+  /** For `tool: 'search'`: `lost-write`, `two-masters` or a lesson check. */
+  goal?: string;
+  /** For `tool: 'search'`: those allowed of `kill,restart,pause,partition,failover`. */
+  faults?: string;
   /** For `topic: 'build'`: the number of masters. */
   masters?: number;
   /** For `topic: 'build'`: the number of replicas of each master. */

@@ -20,6 +20,7 @@ use crate::say::Lang;
 use crate::seam::msg::Msg;
 use crate::seam::{Cadence, Changes, Down, Farewell, Hello, Packed, Parting, Up, pack};
 use crate::timeline::Flaw;
+use crate::what_if::{Job, Output};
 use std::mem::take;
 
 /// What only the machine knows. It decides how work is portioned, never what happens in a run.
@@ -42,6 +43,8 @@ struct Heard {
     graded: bool,
     /// The step of `--cluster create` on the screen, which may be playing.
     create_step: Option<Step>,
+    /// The results of the topic "What if", which other workers bring.
+    what_if: u64,
 }
 
 /// The session, and what the page knows of it.
@@ -130,6 +133,25 @@ impl Backstage {
         &mut self.session.desk
     }
 
+    /// Tells whether other workers run the jobs of the topic "What if". Returns whether there are jobs for them.
+    #[doc(hidden)]
+    pub fn set_pool(&mut self, has_pool: bool) -> bool {
+        self.session.what_if.set_pool(has_pool);
+        self.session.what_if.is_running()
+    }
+
+    /// A job for such a worker, with its id.
+    #[doc(hidden)]
+    pub fn lend_job(&mut self) -> Option<(u64, Job)> {
+        self.session.what_if.lend()
+    }
+
+    /// Takes the output of the job with this id.
+    #[doc(hidden)]
+    pub fn accept_output(&mut self, id: u64, output: Output) {
+        self.session.what_if.accept(id, output);
+    }
+
     /// Does what the page says.
     pub fn hear(&mut self, down: Down) -> Up {
         match down {
@@ -216,7 +238,9 @@ impl Backstage {
     }
 
     fn works(&self) -> bool {
-        self.session.is_opening() || self.session.desk.is_busy()
+        self.session.is_opening()
+            || self.session.desk.is_busy()
+            || self.session.what_if.needs_frames()
     }
 
     fn runs(&self) -> bool {
@@ -241,7 +265,14 @@ impl Backstage {
         let Session { playback, desk, .. } = &self.session;
         let graded = desk.exercise.is_some() && !desk.is_busy();
         let create_step = self.session.builder.steps().map(|steps| steps.step);
-        Heard { entries, chapters: playback.director.told(), owed, graded, create_step }
+        Heard {
+            entries,
+            chapters: playback.director.told(),
+            owed,
+            graded,
+            create_step,
+            what_if: self.session.what_if.revision,
+        }
     }
 
     fn answer(&mut self, anew: bool) -> Up {

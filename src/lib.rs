@@ -13,6 +13,7 @@
 //! | [`node`] | The state of one server, as returned by [`World::node`](sim::World::node) |
 //! | [`compose`] | Building a cluster specification from `docker-compose.yml` and `redis.conf` |
 //! | [`script`] | Formatting log entries as text, with [`script::line`] |
+//! | [`what_if`] | Trying every failure on a cluster, comparing settings, and searching for a failure |
 //!
 //! The other modules serve the web page and the command line. They are public, but a program that
 //! simulates a cluster does not need them.
@@ -123,6 +124,10 @@ pub mod api;
 mod app;
 mod backend;
 mod compat;
+mod hosts;
+mod server_names;
+mod table_text;
 pub mod teach;
+pub mod what_if;
 
 pub use compat::{backstage, session, view};

@@ -31,7 +31,9 @@ const LAYERS: &[&[&str]] = &[
     &["story"],
     &["script"],
     &["export"],
-    &["teach"],
+    &["hosts", "server_names", "table_text"],
+    // A check can ask for a report, and a search can have a check as its goal.
+    &["teach", "what_if"],
     &["app"],
     &["api"],
     &["backend"],

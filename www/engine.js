@@ -34,13 +34,31 @@ function graders(module, hear) {
   });
 }
 
+/** What this returns gives the jobs of the topic "What if" to a pool. Without one the engine runs them itself. */
+function simulators(module, hear) {
+  let usable = !globalThis.document && Boolean(globalThis.Worker);
+  let pool;
+  const onFailure = () => {
+    usable = false;
+    hear({});
+  };
+  const options = { script: import.meta.url, greeting: { module, texts, whole: true }, nextJob: program.lendJob, onFailure };
+  return () => {
+    if (!program.setPool(Uint8Array.of(usable)) || !usable) return;
+    pool ??= import('./pool.js').then(({ createPool }) => createPool({ ...options, onOutput: (output) => hear({ output }) }));
+    pool.then((feed) => feed(), onFailure);
+  };
+}
+
 /**
  * An engine: what this returns hears `{ module, whole }` first, then `{ said }` and `{ texts }`; `tell` gets `{ answer }` for
- * each that was said, in order, or `{ stopped }` once. As a grader it answers `{ lent }` with `{ graded }`.
+ * each that was said, in order, or `{ stopped }` once. As a grader it answers `{ lent }` with `{ graded }`,
+ * and in the pool `{ job }` with `{ output }`.
  */
 export function open(tell) {
   let runs = false;
   let lend;
+  let simulate;
   let turn = Promise.resolve();
   async function hear(message) {
     Object.assign(texts, message.texts);
@@ -49,13 +67,17 @@ export function open(tell) {
       await program.default(message.module);
       runs = true;
       lend = graders(message.module, inTurn);
+      simulate = simulators(message.module, inTurn);
       program.fetchRest?.();
     }
     if (!runs) return;
     if (message.said) tell({ answer: program.hear(message.said) });
     if (message.lent) tell({ graded: program.grade(message.lent) });
     if (message.graded) program.takeBack(message.graded);
+    if (message.job) tell({ output: program.runJob(message.job) });
+    if (message.output) program.acceptOutput(message.output);
     lend();
+    simulate();
   }
   function stop(error) {
     runs = false; // Its state may be half changed.

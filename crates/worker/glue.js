@@ -47,3 +47,7 @@ export const hear = call('hear');
 export const lend = call('lend');
 export const grade = call('grade');
 export const takeBack = call('take_back');
+export const setPool = call('set_pool');
+export const lendJob = call('lend_job');
+export const runJob = call('run_job');
+export const acceptOutput = call('accept_output');

@@ -27,6 +27,7 @@ pub(crate) mod storage;
 pub(crate) mod undo;
 pub(crate) mod view;
 pub(crate) mod warnings;
+pub(crate) mod what_if;
 
 use crate::app::controls::handler::OpenMenu;
 use crate::app::effects::Effects;
@@ -121,6 +122,7 @@ pub struct Session {
     navigation: navigation::Navigation,
     hashing: hashing::Hashing,
     pub(crate) builder: builder::Builder,
+    pub(crate) what_if: what_if::WhatIf,
     /// The "Why?" that is open.
     question: Option<Question>,
     /// The node that is being drained.

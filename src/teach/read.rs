@@ -284,6 +284,7 @@ fn one(line: usize, text: &str) -> Result<LessonLine, LessonFlaw> {
     match name {
         "again" => Ok(LessonLine::Again),
         "application" => Ok(LessonLine::Application),
+        WHAT_IF if ["", "compare", "search"].contains(&rest) => Ok(LessonLine::Do(text.to_owned())),
         "wait" => {
             let why = || LessonFlaw::new(line, "wrong-no-span").with("name", name);
             span(rest).map(LessonLine::Wait).ok_or_else(why)
@@ -297,10 +298,25 @@ fn one(line: usize, text: &str) -> Result<LessonLine, LessonFlaw> {
                 line,
                 "wrong-directive",
                 name,
-                live.chain(["again", "application", "wait"]),
+                live.chain([
+                    "again",
+                    "application",
+                    "wait",
+                    "what-if compare",
+                    "what-if search",
+                    WHAT_IF,
+                ]),
             ))
         }
     }
+}
+
+/// The line that opens the topic "What if".
+const WHAT_IF: &str = "what-if";
+
+/// The tool that a directive opens, if it is [`WHAT_IF`]; empty for the report.
+pub(crate) fn what_if_tool(directive: &str) -> Option<&str> {
+    directive.strip_prefix(WHAT_IF).map(str::trim)
 }
 
 /// A line as an article writes it, without `$`: what Redis knows is typed, and so is whatever is no directive.

@@ -8,6 +8,7 @@ use crate::shapes::spec::ContainerIx;
 use crate::sim::service::{Service, SlotAnswer, SlotSpan};
 use crate::sim::{Action, Entry, What, Who, World, WriteOutcome};
 use crate::teach::evaluated::Evaluated;
+use crate::what_if::{Scope, survival};
 use crate::words::{Slot, Time};
 
 /// What there is to look at.
@@ -237,6 +238,9 @@ impl<'a> Seen<'a> {
             owners.iter().filter(|own| machine.contains(own)).count()
         };
         number(owners.iter().map(beside).max().unwrap_or(0))
+    }
+    pub(super) fn survives(&self, scope: Scope) -> Evaluated {
+        Evaluated::Truth(survival::survives(self.world, scope))
     }
     pub(super) fn node_timeout(&self) -> Evaluated {
         let first = self.world.nodes().next();

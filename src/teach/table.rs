@@ -2,6 +2,7 @@
 
 use super::seen::Seen;
 use crate::teach::evaluated::Evaluated;
+use crate::what_if::Scope;
 
 /// What a value is.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -210,6 +211,27 @@ pub const TABLE: &[Predicate] = &[
         Number,
         "How many masters share a machine, where they are most.",
         |s, _| s.masters_together(),
+    )),
+    now(word(
+        "survives_any_node",
+        &[],
+        Truth,
+        "Whether the What if report shows a recovery from the loss of each node.",
+        |s, _| s.survives(Scope::Node),
+    )),
+    now(word(
+        "survives_any_host",
+        &[],
+        Truth,
+        "Whether the What if report shows a recovery from the loss of each host.",
+        |s, _| s.survives(Scope::Host),
+    )),
+    now(word(
+        "survives_any_zone",
+        &[],
+        Truth,
+        "Whether the What if report shows a recovery from the loss of each zone; no if there are no zones.",
+        |s, _| s.survives(Scope::Zone),
     )),
     // -- what happened since the part began
     word("suspected", &[Text], Truth, "Whether a server suspected this one (PFAIL).", |s, a| {

@@ -13,6 +13,7 @@ const DIGESTS: &[(&str, &str)] = &[
     ("create-output", "6af5ee06"),
     ("crossslot", "f83177fb"),
     ("docker-ports", "c83590d1"),
+    ("find-a-failure", "03e3498e"),
     ("hashing", "27e1a07a"),
     ("how-long", "d83d9c80"),
     ("machines", "23f3b9f1"),
@@ -33,6 +34,7 @@ const DIGESTS: &[(&str, &str)] = &[
     ("too-stale", "177ad836"),
     ("two-masters", "6f669660"),
     ("why-three", "64e35509"),
+    ("zones", "474fd1b2"),
 ];
 
 #[test]

@@ -57,3 +57,4 @@ mod undo;
 mod uploads;
 mod views;
 mod way_on;
+mod what_if;

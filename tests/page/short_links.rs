@@ -29,6 +29,7 @@ const PUBLISHED: &[(&str, u32, u64)] = &[
     ("bus-port-forgotten", 1, 6_792_903_058_795_353),
     ("by-hand", 1, 662_555_193_338_962),
     ("three-masters", 1, 6_344_419_766_231_697),
+    ("three-zones", 1, 3_329_262_173_532_327),
 ];
 
 fn link_to(name: &str, revision: u32) -> String {

@@ -39,11 +39,13 @@ pub enum Topic {
     /// Failures, and the steps of the open lab.
     #[default]
     Failover,
+    /// Every failure tried on a copy of the cluster.
+    WhatIf,
 }
 
 impl Topic {
     /// In the order of their tabs.
-    pub const ALL: &[Topic] = &[Topic::Hash, Topic::Build, Topic::Failover];
+    pub const ALL: &[Topic] = &[Topic::Hash, Topic::Build, Topic::Failover, Topic::WhatIf];
 
     /// As the page's address names it.
     pub const fn name(self) -> &'static str {
@@ -51,6 +53,7 @@ impl Topic {
             Topic::Hash => "hash",
             Topic::Build => "build",
             Topic::Failover => "failover",
+            Topic::WhatIf => "what-if",
         }
     }
     /// The id of its label in the locale files.
@@ -59,6 +62,7 @@ impl Topic {
             Topic::Hash => "topic-hash",
             Topic::Build => "topic-build",
             Topic::Failover => "topic-failover",
+            Topic::WhatIf => "topic-what-if",
         }
     }
 }

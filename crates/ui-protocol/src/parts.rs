@@ -45,6 +45,8 @@ macro_rules! with_parts {
             navigation: view::navigation::NavigationView,
             diagram: Option<view::diagram::Diagram>,
             builder: Option<view::builder::BuildView>,
+            what_if: Option<view::what_if::WhatIfView>,
+
             explanation: Option<view::explanation::Explanation>,
             hints: view::hints::Hints,
             notice: Option<String>,

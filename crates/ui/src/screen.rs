@@ -40,6 +40,7 @@ use slotlab_seam::say::word;
 use slotlab_seam::view::navigation::{NavigationView, SideTab};
 use slotlab_seam::view::outline::Outline;
 use slotlab_seam::view::steps::StepStatus;
+use slotlab_ui_stage::what_if::WhatIfPanel;
 use yew::prelude::*;
 
 /// The elements that are measured or painted on.
@@ -108,9 +109,13 @@ pub(super) fn layout(ScreenProps { parts, acts, places, on_msg, .. }: &ScreenPro
             if !navigation.tabs.is_empty() { <SideTabs {navigation} {lang} {on_msg} /> }
             <RailView open={open.has(Panel::Files)} rail={&parts.rail} guest={&parts.guest} {lang} {on_msg} />
             <div class="scene"><div class="set">
-                <Lead drafting={parts.outline.drafting} has_assignment={parts.outline.has_assignment} class={&parts.class} hashing={parts.hashing.clone()}
+                if parts.what_if.is_some() {
+                    <WhatIfPanel view={&parts.what_if} task={article.as_ref().map(|article| article.task.clone())} {lang} {on_msg} />
+                } else {
+                    <Lead drafting={parts.outline.drafting} has_assignment={parts.outline.has_assignment} class={&parts.class} hashing={parts.hashing.clone()}
                     builder={parts.builder.clone()} hints={parts.hints.clone()} pace={navigation.pace.filter(|_| article.is_none())}
                     task={article.as_ref().map(|article| article.task.clone())} guest={&parts.guest} advice={&parts.advice} telling={&parts.telling} card={&parts.card} steps={&parts.steps} partition={&parts.partition} caption={&parts.caption} {lang} {on_msg} />
+                }
                 <ToastView undo={&parts.undo} {on_msg} />
                 if !navigation.shows(SideTab::Text) { <p class="step-line" role="status">{ current_step(parts) }</p> }
                 <main class="stage" id="stage" tabindex="-1" ref={places.stage.clone()} aria-label={word(lang, "stage")}>
@@ -232,6 +237,7 @@ fn layout_classes(navigation: &NavigationView) -> Classes {
         behind(SideTab::Node, "behind-node"),
         behind(SideTab::KeyList, "behind-key-list"),
         (navigation.topic == Topic::Build).then_some("builds"),
+        (navigation.topic == Topic::WhatIf).then_some("analyses"),
         (!navigation.query.is_empty()).then_some("navigated"),
         navigation.hides_time.then_some("hides-time"),
         navigation.hides_tools.then_some("hides-tools")
@@ -242,6 +248,7 @@ fn layout_classes(navigation: &NavigationView) -> Classes {
 fn current_step(parts: &Parts) -> String {
     let titles = [
         parts.hashing.as_ref().map(|it| &it.spoken),
+        parts.what_if.as_ref().map(|it| &it.title),
         parts.telling.as_ref().map(|it| &it.title),
         parts.class.as_ref().map(|it| &it.title),
         parts.card.as_ref().map(|it| &it.title),

@@ -8,12 +8,15 @@ use slotlab::backstage::Backstage;
 use slotlab::seam::{Crossing, Down, Hello, pack, unpack};
 use slotlab::session::Session;
 use slotlab::session::class::pile::LentPaper;
+use slotlab::what_if::{Job, Runner};
 
 use crate::host::{GAUGES, give, take};
 
 thread_local! {
     /// There is a session once the engine was greeted.
     static BACKSTAGE: RefCell<Option<Backstage>> = const { RefCell::new(None) };
+    /// In a worker of the pool: it keeps a settled cluster from one job to the next.
+    static RUNNER: RefCell<Runner> = RefCell::default();
 }
 
 /// The `Up` that answers a `Hello`, and after that a `Down`.
@@ -57,4 +60,43 @@ extern "C" fn take_back() {
             backstage.desk().take_back(graded);
         }
     });
+}
+
+/// Takes one byte: whether a pool of workers runs the jobs of the topic "What if". Answers if there are jobs for it.
+#[unsafe(no_mangle)]
+extern "C" fn set_pool() {
+    let has_pool = take() == [1];
+    if BACKSTAGE
+        .with_borrow_mut(|backstage| backstage.as_mut().is_some_and(|it| it.set_pool(has_pool)))
+    {
+        give(&[1]);
+    }
+}
+
+/// A job for a worker of the pool, if there is one. It is JSON, since a spec leaves out fields.
+#[unsafe(no_mangle)]
+extern "C" fn lend_job() {
+    if let Some(job) = BACKSTAGE.with_borrow_mut(|backstage| backstage.as_mut()?.lend_job()) {
+        give(&serde_json::to_vec(&job).expect("a job has no map with other keys than texts"));
+    }
+}
+
+/// Runs a job that an engine has lent.
+#[unsafe(no_mangle)]
+extern "C" fn run_job() {
+    let (id, job): (u64, Job) =
+        serde_json::from_slice(&take()).expect("both workers are of one build");
+    let output = RUNNER.with_borrow_mut(|runner| runner.run(&job));
+    give(
+        &serde_json::to_vec(&(id, output))
+            .expect("an output has no map with other keys than texts"),
+    );
+}
+
+/// Takes its output.
+#[unsafe(no_mangle)]
+extern "C" fn accept_output() {
+    let (id, output) = serde_json::from_slice(&take()).expect("both workers are of one build");
+    BACKSTAGE
+        .with_borrow_mut(|backstage| backstage.as_mut().map(|it| it.accept_output(id, output)));
 }

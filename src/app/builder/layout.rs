@@ -1,6 +1,6 @@
 //! The numbers that describe a cluster to build, and where its nodes stand.
 
-use crate::app::run::hosts::zone_name;
+use crate::hosts::zone_name;
 use crate::seam::msg::builder::LayoutField;
 use std::collections::BTreeMap;
 use std::ops::RangeInclusive;

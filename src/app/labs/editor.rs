@@ -4,10 +4,10 @@
 
 pub use slotlab_seam::msg::lab::Change;
 
-use crate::app::run::server_names;
 use crate::compose::labs::{self, LABS};
 use crate::compose::{self, Files, Reading};
 use crate::say::Lang;
+use crate::server_names;
 use crate::shapes::Spec;
 use crate::shapes::spec::ContainerIx;
 use serde::{Deserialize, Serialize};

@@ -33,6 +33,8 @@ pub(crate) enum Whose {
     Theirs { text: String, setting: Option<Box<Setting>> },
     /// The learner's own, which begins: a cluster that was pasted, with its files.
     Pasted(Files),
+    /// A run of the topic "What if", with its title.
+    Copy(String),
     /// The learner's own, as it was kept.
     Mine { spot: Spot, told: Box<KeptRun> },
 }

@@ -35,6 +35,7 @@ use crate::shapes::spec::ContainerIx;
 use crate::teach::assignment::AssignmentError;
 use crate::teach::{Handout, Lesson, LessonFlaw, OWN, PartError, Seen};
 use crate::timeline::LaneId;
+use crate::what_if::survival;
 use crate::words::Time;
 use serde::{Deserialize, Serialize};
 
@@ -264,10 +265,16 @@ impl Attended {
 pub(crate) fn see<T>(run: &Run, begin: Begin, look: impl FnOnce(&Seen<'_>) -> T) -> T {
     let name = |ix: ContainerIx| run.name_of(ix);
     let log = run.log();
-    let servers = || run.hosts().into_iter().map(|host| host.servers).collect();
-    let with_hosts = run.has_declared_hosts().then(|| run.world().with_hosts(servers()));
+    let hosts = run.has_declared_hosts().then(|| run.hosts());
+    let mut world = match &hosts {
+        Some(hosts) => {
+            run.world().with_hosts(hosts.iter().map(|host| host.servers.clone()).collect())
+        }
+        None => run.world().clone(),
+    };
+    survival::attach(&mut world, hosts, run.survival.clone());
     look(&Seen {
-        world: with_hosts.as_ref().unwrap_or(run.world()),
+        world: &world,
         log: &log[begin.log.min(log.len())..],
         services: run.timeline().services(),
         since: begin.at,

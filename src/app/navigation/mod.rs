@@ -43,7 +43,7 @@ impl Default for Navigation {
 }
 
 pub(crate) fn default_view(topic: Topic) -> StageKind {
-    if topic == Topic::Build { StageKind::Hosts } else { StageKind::Ring }
+    if matches!(topic, Topic::Build | Topic::WhatIf) { StageKind::Hosts } else { StageKind::Ring }
 }
 
 impl Navigation {

@@ -22,6 +22,8 @@ pub(crate) fn draw(session: &Session) -> NavigationView {
         hides_time: match state.topic {
             Topic::Failover => false,
             Topic::Build => true,
+            // The timeline is only needed to bring back a cluster that is down.
+            Topic::WhatIf => !session.what_if.lacks_cluster(),
             _ => is_untouched && !session.playback.playing,
         },
         hides_tools: reads_lesson && session.page.is_tight(),
@@ -43,6 +45,7 @@ pub(crate) fn address(session: &Session) -> String {
     match state.topic {
         Topic::Hash => pairs.push(("key", session.hashing.key().to_owned())),
         Topic::Build => pairs.extend(session.builder.layout().to_pairs()),
+        Topic::WhatIf => pairs.extend(session.what_if.address()),
         _ => {}
     }
     if state.view() != default_view(state.topic) {

@@ -14,6 +14,7 @@ use crate::app::run::story_steps::{Beat, view_of};
 use crate::seam::msg::Msg;
 use crate::seam::msg::speed::{LADDER, Tempo};
 use crate::seam::page::NarrationPace;
+use crate::shapes::writer::Writer;
 use crate::sim::Action;
 use crate::words::{Millis, Time};
 
@@ -282,14 +283,15 @@ fn direct(run: &mut Run, playback: &mut Playback, elapsed: u64, still: bool) {
 
 /// Whether somebody waits for an answer to it.
 fn is_asked(action: &Action) -> bool {
-    matches!(
-        action,
-        Action::Type { .. }
-            | Action::Command { .. }
-            | Action::OpenClient { .. }
-            | Action::RunJob { .. }
-            | Action::Shell { .. }
-    )
+    Writer::of(action).is_none()
+        && matches!(
+            action,
+            Action::Type { .. }
+                | Action::Command { .. }
+                | Action::OpenClient { .. }
+                | Action::RunJob { .. }
+                | Action::Shell { .. }
+        )
 }
 
 /// Runs towards `target` in slices until it is reached or so many events were handled.

@@ -14,18 +14,20 @@ pub(crate) mod lost_writes;
 pub(crate) mod pending_branches;
 pub mod placement;
 pub mod replay;
-pub(crate) mod server_names;
+
 pub mod story_steps;
 pub(crate) mod view;
 
 pub use slotlab_seam::view::packets::{GHOST_US, LOUD_GHOST_US};
 
 use crate::compose::hosts::DeclaredHost;
+use crate::server_names;
 use crate::shapes::Spec;
 use crate::shapes::spec::ContainerIx;
 use crate::sim::{Action, ClientId, Done, Entry, PacketNote, Place, Refusal, World};
 use crate::story::Stories;
 use crate::timeline::{LaneId, LaneView, Timeline};
+use crate::what_if::survival::SurvivalCache;
 use crate::words::order::Gather;
 use crate::words::{Millis, NodeId, Seed, Time};
 use branch_state::{Book, ClientPlaces};
@@ -82,6 +84,8 @@ pub struct Run {
     pub(crate) owed: OwedLanes,
     /// The `hosts` of its `lab.json`.
     declared_hosts: Option<Vec<DeclaredHost>>,
+    /// The results of the lesson checks that run a report.
+    pub(crate) survival: SurvivalCache,
 }
 const MOST_GHOSTS: usize = 512;
 /// A container is not started again sooner: in between, its job can be seen.
@@ -134,6 +138,7 @@ impl Run {
             life: 0,
             owed: OwedLanes::default(),
             declared_hosts: None,
+            survival: SurvivalCache::default(),
         }
     }
     /// The world at the cursor.

@@ -12,6 +12,7 @@ use crate::app::lessons::handler::LessonHandler;
 use crate::app::lessons::query::LessonState;
 use crate::app::playback::handler::PlaybackHandler;
 use crate::app::storage::records::Records;
+use crate::app::what_if::WhatIf;
 
 /// A macro, because a method would borrow all of the session.
 macro_rules! context {
@@ -37,6 +38,10 @@ impl Session {
 
     pub(super) fn builder(&mut self) -> (&mut Builder, Context<'_>) {
         (&mut self.builder, context!(self))
+    }
+
+    pub(super) fn what_if(&mut self) -> (&mut WhatIf, Context<'_>) {
+        (&mut self.what_if, context!(self))
     }
 
     pub(super) fn transport(&mut self) -> PlaybackHandler<'_> {

@@ -2,6 +2,7 @@
 
 use crate::app::Session;
 use crate::app::classroom::DeskMsg;
+use crate::app::effects::Visit;
 use crate::app::effects::Wish;
 use crate::app::labs::config_sync::EditSpread;
 use crate::app::labs::editor::with_bus_ports;
@@ -10,14 +11,18 @@ use crate::app::labs::opening::{Opening, Whose, is_cluster, is_compose};
 use crate::app::labs::pasted_cluster::PasteDraft;
 use crate::app::labs::uploads::project_files;
 use crate::app::lessons::Progress;
+use crate::app::run::Run;
 use crate::app::storage::backup::is_backup;
 use crate::app::storage::{ReadError, backup};
+use crate::app::undo::history::Transition;
 use crate::app::undo::user_action::Deed;
 use crate::compose::lab::LAB_FILE;
 use crate::compose::{Files, Severity};
+use crate::say::{text, word};
 use crate::seam::msg::Msg;
 use crate::seam::msg::builder::{BuildMsg, CreateStepsMsg, HostMsg};
 use crate::seam::msg::why::CREATE_LINES;
+use crate::seam::page::StageKind;
 use crate::seam::page::{Dialog, Panel, Topic};
 use crate::shapes::files::Upload;
 use crate::sim::{Place, World};
@@ -101,6 +106,42 @@ impl Session {
         {
             self.write(LAB_FILE, text);
         }
+    }
+
+    /// Time waits where its servers have come up.
+    pub(super) fn have_cluster(&mut self, files: Files, run: Option<Run>) {
+        self.leave_builder();
+        self.open_named(files, word(self.page.lang, "paste-lab"), run);
+    }
+
+    /// The builder's layout as a new lab.
+    pub(super) fn create_cluster(&mut self) {
+        let (lang, layout) = (self.page.lang, self.builder.layout());
+        let args = [("nodes", layout.nodes().into()), ("hosts", layout.hosts.into())];
+        self.dismiss();
+        self.open_named(self.builder.project(lang), text(lang, "build-size", &args), None);
+        self.navigation.show_cluster(StageKind::Hosts);
+        self.effects.push(Wish::Focus("stage"));
+    }
+
+    /// A new lab with this name, at the moment when its cluster is whole unless a run is given.
+    fn open_named(&mut self, files: Files, name: String, run: Option<Run>) {
+        let before = self.leave();
+        self.new_lab(files);
+        self.make_hosts_explicit();
+        let spot = self.shelf.open();
+        self.shelf.christen(spot.lab, name);
+        match run {
+            Some(run) => {
+                self.enter(spot, run);
+                self.waits = true;
+            }
+            None => self.start_whole(spot),
+        }
+        if let Some(before) = before {
+            self.did(Deed::Opened, Transition::Spot(before));
+        }
+        self.effects.push(Wish::Address(Visit::Step, spot.lab.0));
     }
 
     /// The learner sees what was written for them, if there is room beside the stage.

@@ -14,9 +14,10 @@ use crate::compose::print;
 use crate::script::{ScriptRequest, live};
 use crate::seam::msg::Msg;
 use crate::seam::msg::speed::Tempo;
+use crate::seam::msg::what_if::WhatIfMsg;
 use crate::seam::page::{Dialog, StageKind};
 use crate::sim::Action;
-use crate::teach::{Handout, Lesson, LessonLine, OWN, Seen, Task};
+use crate::teach::{Handout, Lesson, LessonLine, OWN, Seen, Task, what_if_tool};
 use crate::timeline::Setting;
 use crate::words::{Seed, Time};
 use slotlab_seam::msg::class::ClassMsg;
@@ -360,6 +361,9 @@ impl Session {
                 run.look();
             }
             LessonLine::Application => self.take(Msg::Application(true)),
+            LessonLine::Do(directive) if what_if_tool(directive).is_some() => {
+                self.on_what_if(WhatIfMsg::Choose("tool".into(), what_if_tool(directive)?.into()));
+            }
             LessonLine::Do(directive) => match live(self.run.as_ref()?.world(), directive) {
                 Ok(ScriptRequest::Act(actions)) => {
                     for action in actions {

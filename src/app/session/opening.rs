@@ -12,6 +12,7 @@ use crate::app::labs::incoming_files;
 use crate::app::labs::opening::{Opening, Playing, Whose};
 use crate::app::labs::store::Away;
 use crate::app::narration::current_story::ToldStory;
+use crate::app::navigation::query;
 use crate::app::playback::zoom::Lens;
 use crate::app::run::branch_switch::RunMark;
 use crate::app::run::hosts::guess_matters;
@@ -20,17 +21,20 @@ use crate::app::sharing::guest::Guest;
 use crate::app::storage::lab_format::Lab;
 use crate::app::undo::history::Transition;
 use crate::app::undo::user_action::Deed;
+use crate::app::what_if::Watching;
 use crate::app::{Notice, Session};
 use crate::compose::lab::LAB_FILE;
 use crate::compose::labs::{LABS, ReadyLab};
 use crate::compose::{Files, hosts, labs, print};
-use crate::say::{Lang, text, word};
+use crate::say::Lang;
 use crate::script::fingerprint;
 use crate::seam::msg::Msg;
 use crate::seam::msg::lab::EMPTY_LAB;
-use crate::seam::page::{ConsoleTab, Panel, StageKind, Topic};
+use crate::seam::msg::what_if::WhatIfMsg;
+use crate::seam::page::{ConsoleTab, Dialog, Panel, Topic};
 use crate::shapes::{Config, Spec};
 use crate::sim::{Action, Place};
+use crate::timeline::link::LONGEST_LINK;
 use crate::timeline::{Recording, Setting};
 
 /// Pieces of a run that are played before the page is drawn for the first time.
@@ -63,7 +67,7 @@ impl Session {
     }
 
     /// Keeps a new lab from the guess at hosts that is meant for older ones.
-    fn make_hosts_explicit(&mut self) {
+    pub(super) fn make_hosts_explicit(&mut self) {
         let files = self.bench.files();
         let is_guessed =
             hosts::read(files).is_none() && self.bench.reading().spec.iter().any(guess_matters);
@@ -179,7 +183,7 @@ impl Session {
     }
 
     /// Starts what the files say, at the moment at which its cluster is whole.
-    fn start_whole(&mut self, spot: Spot) {
+    pub(super) fn start_whole(&mut self, spot: Spot) {
         self.shelf.spot = spot;
         let Some(spec) = self.bench.spec() else {
             self.notice = Some(Notice::NothingToRun);
@@ -309,6 +313,7 @@ impl Session {
         self.effects.push(Wish::Note { key: "trial".into(), value: None });
         match playing.whose {
             Whose::Pasted(files) => self.have_cluster(files, Some(run)),
+            Whose::Copy(title) => self.watch_copy(run, title),
             Whose::Mine { spot, told } => {
                 self.leave();
                 run.recall_lanes(&told);
@@ -379,40 +384,80 @@ impl Session {
         }
     }
 
-    /// Time waits where its servers have come up.
-    pub(super) fn have_cluster(&mut self, files: Files, run: Option<Run>) {
-        self.leave_builder();
-        self.open_named(files, word(self.page.lang, "paste-lab"), run);
+    pub(super) fn on_what_if(&mut self, msg: WhatIfMsg) {
+        if msg == WhatIfMsg::CopyLink {
+            return self.copy_what_if_link();
+        }
+        let applies = msg == WhatIfMsg::ApplyFix;
+        self.navigation.open(Topic::WhatIf);
+        let (what_if, mut cx) = self.what_if();
+        if let Some((recording, title)) = what_if.update(msg, &mut cx) {
+            self.opening = Some(Opening::playing(recording, Whose::Copy(title)));
+        } else if applies {
+            self.transport().follow_cursor();
+        }
     }
 
-    /// The builder's layout as a new lab.
-    pub(super) fn create_cluster(&mut self) {
-        let (lang, layout) = (self.page.lang, self.builder.layout());
-        let args = [("nodes", layout.nodes().into()), ("hosts", layout.hosts.into())];
-        self.dismiss();
-        self.open_named(self.builder.project(lang), text(lang, "build-size", &args), None);
-        self.navigation.show_cluster(StageKind::Hosts);
-        self.effects.push(Wish::Focus("stage"));
+    /// A run that is too large for a link is offered as a file.
+    #[inline(never)]
+    fn copy_what_if_link(&mut self) {
+        let run = self.recording().map(|recording| recording.to_short_link()).unwrap_or_default();
+        if LONGEST_LINK < run.len() {
+            return self.update(Msg::Dialog(Some(Dialog::Share)));
+        }
+        let pairs =
+            [vec![("topic", Topic::WhatIf.name().to_owned())], self.what_if.address()].concat();
+        self.effects.push(Wish::Copy(format!("{}?{}{run}", self.page.address, query(&pairs))));
     }
 
-    /// A new lab with this name, at the moment when its cluster is whole unless a run is given.
-    fn open_named(&mut self, files: Files, name: String, run: Option<Run>) {
-        let before = self.leave();
-        self.new_lab(files);
-        self.make_hosts_explicit();
+    /// Plays a run of the topic "What if" from its beginning, in a lab that is in no list.
+    fn watch_copy(&mut self, mut run: Run, title: String) {
+        let Some(back) = self.leave() else { return };
+        self.new_lab(Files::new());
         let spot = self.shelf.open();
-        self.shelf.christen(spot.lab, name);
-        match run {
-            Some(run) => {
-                self.enter(spot, run);
-                self.waits = true;
-            }
-            None => self.start_whole(spot),
-        }
-        if let Some(before) = before {
-            self.did(Deed::Opened, Transition::Spot(before));
-        }
+        self.shelf.christen(spot.lab, title.clone());
+        self.shelf.get_mut(spot.lab).into_iter().for_each(|lab| lab.is_hand_in = true);
+        let (actions, at) = (run.timeline().actions_played().len(), run.world().now());
+        run.seek(run.zero());
+        self.enter(spot, run);
+        // After a reload, this is the way back.
+        self.guest = Some(Guest {
+            actions,
+            at,
+            same: None,
+            before: Some(back.lab),
+            greets: true,
+            student: None,
+        });
+        self.what_if.watching = Some(Watching { title, copy: spot.lab, back });
+        self.navigation.open(Topic::Failover);
         self.effects.push(Wish::Address(Visit::Step, spot.lab.0));
+        self.play_from_cursor();
+    }
+
+    /// Leaves a watched copy when the topic is opened again, and removes it once another lab is open.
+    pub(super) fn follow_what_if(&mut self) {
+        if let Some(&Watching { copy, back, .. }) =
+            self.what_if.watching.as_ref().filter(|_| self.opening.is_none())
+        {
+            if self.shelf.open().lab == copy && self.navigation.topic == Topic::WhatIf {
+                self.go_to(back);
+                self.effects.push(Wish::Address(Visit::Same, back.lab.0));
+            }
+            if self.shelf.open().lab == back.lab {
+                self.waits = true;
+                self.navigation.open(Topic::WhatIf);
+                self.effects.push(Wish::Focus(self.what_if.focus()));
+            }
+            if self.shelf.open().lab != copy {
+                self.what_if.watching = None;
+                if self.shelf.get(copy).is_some_and(|lab| lab.is_hand_in) {
+                    self.shelf.put(copy, None);
+                }
+            }
+        }
+        let is_open = self.navigation.topic == Topic::WhatIf && self.what_if.watching.is_none();
+        self.what_if.follow(self.run.as_ref().filter(|_| is_open && self.opening.is_none()));
     }
 
     /// A run that was opened to be watched begins.
@@ -428,6 +473,10 @@ impl Session {
         guest.student = Some(student);
         guest.before = self.desk.own.or(guest.before);
         run.seek(run.zero());
+        self.play_from_cursor();
+    }
+
+    fn play_from_cursor(&mut self) {
         self.transport().follow_cursor();
         // It is told as it happens: a report would say how it ends.
         self.card.again();

@@ -44,6 +44,7 @@ impl Session {
         self.console().unfold();
         self.note(before);
         self.take_cue();
+        self.follow_what_if();
         if let Some(run) = &self.run {
             self.playback.director.check(run.beats());
         }
@@ -193,6 +194,7 @@ impl Session {
             Msg::Topic(topic) => self.navigation.open(topic),
             Msg::Navigate(msg) => self.navigate(msg),
             Msg::Build(msg) => self.on_build(msg),
+            Msg::WhatIf(msg) => self.on_what_if(msg),
             Msg::Host(msg) => self.on_host(msg),
             Msg::Why(question) => self.ask_why(question),
             Msg::Hash(msg) => self.on_hash(msg),
@@ -258,6 +260,9 @@ impl Session {
         }
         self.catch_up(pending_branches::PIECE);
         self.classroom().grade_on();
+        if self.what_if.needs_frames() {
+            self.what_if.run_job();
+        }
         if self.shelf.is_due() {
             self.keep_open();
         }

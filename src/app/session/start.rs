@@ -26,6 +26,7 @@ use crate::app::storage::open_lab::Open;
 use crate::app::storage::{Storage, last_moment};
 use crate::app::undo::history::Past;
 use crate::app::undo::history::saved::Histories;
+use crate::app::what_if::WhatIf;
 use crate::app::{Notice, Session};
 use crate::compose::labs::LABS;
 use crate::compose::{Files, labs};
@@ -60,6 +61,7 @@ impl Session {
             navigation: Default::default(),
             hashing: Hashing::default(),
             builder: Builder::default(),
+            what_if: WhatIf::default(),
             question: None,
             drain: None,
             class: Class::default(),
@@ -116,6 +118,7 @@ impl Session {
         session.storage = Storage::new(&kept.always, kept.luck);
         session.hashing = Hashing::restore(kept);
         session.builder = Builder::restore(kept);
+        session.what_if = WhatIf::restore(kept);
         session.desk = Desk::of(kept);
         session.draft = ExerciseDraft::of(kept);
         session.load_records(&BTreeMap::new());
@@ -155,6 +158,7 @@ impl Session {
             (Some(Topic::Build), _) if FIELDS.iter().any(|(_, name)| value(name).is_some()) => {
                 self.builder = Builder::of_pairs(pairs);
             }
+            (Some(Topic::WhatIf), _) => self.what_if.follow_address(pairs),
             _ => {}
         }
         let view = value("view").and_then(StageKind::named);

@@ -126,6 +126,7 @@ impl Session {
         self.transport().follow_cursor();
         self.run.iter().for_each(|run| self.card.pass_over_return(run, &self.playback));
         self.card.leave();
+        self.what_if.refresh();
         self.shelf.touch();
         self.effects.push(Wish::Top);
     }

@@ -73,6 +73,7 @@ pub fn message(session: &Session, key: &str) -> Option<Msg> {
         "Escape" => match session.page.covering() {
             Some(panel) => Msg::Panel(panel),
             None if session.unfolded.is_some() => Msg::Unfold(None),
+            None if session.what_if.watching.is_some() => Msg::Topic(Topic::WhatIf),
             // First whom it is about, then the panel.
             None if session.selected.is_none() && session.page.open.has(Panel::Node) => {
                 Msg::Panel(Panel::Node)

@@ -52,7 +52,7 @@ use crate::app::stage::view::layout::Layout;
 use crate::app::stage::view::scene::Scene;
 use crate::app::undo::view::Undo;
 use crate::app::{Notice, Session, console, undo};
-use crate::app::{builder, diagrams, explanation, hashing, navigation};
+use crate::app::{builder, diagrams, explanation, hashing, navigation, what_if};
 use crate::say::word;
 use crate::seam::view::builder::BuildView;
 use crate::seam::view::diagram::Diagram;
@@ -60,6 +60,7 @@ use crate::seam::view::explanation::Explanation;
 use crate::seam::view::hashing::{HashView, KeyListView};
 use crate::seam::view::hints::Hints;
 use crate::seam::view::navigation::NavigationView;
+use crate::seam::view::what_if::WhatIfView;
 use help::HelpButton;
 use keymap::Keymap;
 use page_layout::Outline;
@@ -137,6 +138,8 @@ pub struct View {
     pub diagram: Option<Diagram>,
     /// The topic "Build a cluster", while it is open.
     pub builder: Option<BuildView>,
+    /// The topic "What if", while it is open.
+    pub what_if: Option<WhatIfView>,
     /// The answer to "Why?", while it is open.
     pub explanation: Option<Explanation>,
     /// Notes above the narration.
@@ -167,6 +170,7 @@ pub fn of(session: &Session) -> View {
         navigation: navigation::view::draw(session),
         explanation: explanation::view::draw(session),
         hints: hints::draw(session),
+        what_if: what_if::view::draw(session),
         diagram,
         builder,
         hashing,

@@ -98,6 +98,7 @@ learn-tutorial-6 = Kill a master and watch its replica take over.
 learn-three-hosts = Each host runs two nodes. Does the cluster survive a host failure?
 learn-bus-port-forgotten = The cluster never forms: find the unpublished port.
 learn-three-masters = Without replicas, a failed master’s slots are unavailable.
+learn-three-zones = It survives any host. Does it survive any zone? Ask “What if”.
 learn-by-hand = Create the cluster yourself with redis-cli --cluster create.
 learn-empty = Follow any tutorial: add its files and type its commands.
 learn-other = A cluster to experiment with.

@@ -1,6 +1,7 @@
 ### Topics, views, the narration’s pace and the notes above it.
 
 topic-build = Build a cluster
+topic-what-if = What if
 topic-open-lesson = This lesson
 views = View
 view-ring = Ring
@@ -13,7 +14,7 @@ view-save = Save as SVG
 side-tabs = Side panel
 side-text = Guide
 key-views = switch the view
-address-unknown = The address names “{ $name }”, which is not a topic or a view. Topics: hash, build, failover. Views: ring, hosts, slots, beliefs, sequence.
+address-unknown = The address names “{ $name }”, which is not a topic or a view. Topics: hash, build, failover, what-if. Views: ring, hosts, slots, beliefs, sequence.
 state-preview = Preview
 state-not-created = not created yet
 state-create-steps = create, step by step

@@ -51,6 +51,7 @@ lab-three-hosts = Three hosts, six nodes
 lab-bus-port-forgotten = Docker network: the missing port
 lab-by-hand = Six servers, no cluster yet
 lab-three-masters = Three masters, no replicas
+lab-three-zones = Three zones, six hosts
 
 ## Stage
 

@@ -77,6 +77,7 @@ learn-tutorial-6 = 마스터를 강제 종료하고 레플리카가 이어받는
 learn-three-hosts = 호스트마다 노드가 둘씩 있습니다. 한 대가 다운돼도 서비스가 유지될까요?
 learn-bus-port-forgotten = 클러스터가 만들어지지 않습니다. 공개하지 않은 포트를 찾아보세요.
 learn-three-masters = 레플리카가 없으면 마스터가 멈출 때 슬롯도 함께 멈춥니다.
+learn-three-zones = 호스트 장애는 견딥니다. 가용 영역 장애도 견딜지 “장애 분석”에서 확인해 보세요.
 learn-by-hand = redis-cli --cluster create로 클러스터를 직접 만듭니다.
 learn-empty = 튜토리얼의 파일을 추가하고 명령을 그대로 입력해 보세요.
 learn-other = 자유롭게 실험하는 클러스터입니다.

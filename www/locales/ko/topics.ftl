@@ -1,6 +1,7 @@
 ### Topics, views, the narration’s pace and the notes above it.
 
 topic-build = 클러스터 구성
+topic-what-if = 장애 분석
 topic-open-lesson = 현재 학습
 views = 보기
 view-ring = 링
@@ -13,7 +14,7 @@ view-save = SVG로 저장
 side-tabs = 사이드 패널
 side-text = 설명
 key-views = 보기 전환
-address-unknown = 주소의 “{ $name }”에 해당하는 주제나 보기가 없습니다. 주제: hash, build, failover. 보기: ring, hosts, slots, beliefs, sequence.
+address-unknown = 주소의 “{ $name }”에 해당하는 주제나 보기가 없습니다. 주제: hash, build, failover, what-if. 보기: ring, hosts, slots, beliefs, sequence.
 state-preview = 미리 보기
 state-not-created = 아직 생성 전
 state-create-steps = 생성 과정

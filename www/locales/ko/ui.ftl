@@ -47,6 +47,7 @@ lab-three-hosts = 호스트 3대에 노드 6개
 lab-bus-port-forgotten = Docker 네트워크: 빠뜨린 포트
 lab-by-hand = 서버 6대, 아직 클러스터 없음
 lab-three-masters = 마스터 3개, 레플리카 없음
+lab-three-zones = 가용 영역 3개에 호스트 6대
 
 ## 클러스터 화면
 

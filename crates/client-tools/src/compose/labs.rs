@@ -68,6 +68,7 @@ pub const LABS: &[ReadyLab] = &[
     ),
     project!("by-hand", "lab-by-hand", "docker-compose.yml", "redis.conf", "lab.json"),
     project!("three-masters", "lab-three-masters", "docker-compose.yml", "redis.conf", "lab.json"),
+    project!("three-zones", "lab-three-zones", "docker-compose.yml", "redis.conf", "lab.json"),
 ];
 
 /// A line of a file, its comment in this language.

@@ -19,6 +19,7 @@ pub mod paste;
 pub mod shelf;
 pub mod speed;
 pub mod storage;
+pub mod what_if;
 pub mod why;
 
 use crate::page::{
@@ -188,6 +189,8 @@ pub enum Msg {
     Hash(HashMsg),
     /// Something in the topic "Build a cluster".
     Build(builder::BuildMsg),
+    /// Something in the topic "What if".
+    WhatIf(what_if::WhatIfMsg),
     /// Something about a host of the preview or of the open lab.
     Host(builder::HostMsg),
     /// Another view, panel tab or selection in a view.

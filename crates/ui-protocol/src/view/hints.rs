@@ -15,4 +15,6 @@ pub struct Hints {
     pub sides: Vec<Choice>,
     /// Writes a key on the master that is cut off.
     pub write: Option<Choice>,
+    /// While a run of the topic "What if" is watched: which, and the way back.
+    pub watching: Option<(String, Choice)>,
 }

@@ -64,5 +64,6 @@ pub mod top;
 pub mod transport;
 pub mod undo;
 pub mod wall;
+pub mod what_if;
 pub mod width;
 pub mod writes;

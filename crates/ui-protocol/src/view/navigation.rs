@@ -7,6 +7,27 @@ use serde::{Deserialize, Serialize};
 pub const QUERY_NAMES: [&str; 9] =
     ["topic", "key", "masters", "replicas", "hosts", "zones", "timeout", "moved", "view"];
 
+/// The names of the options of the topic "What if", in the same place.
+pub const WHAT_IF_NAMES: [&str; 17] = [
+    "tool",
+    "seeds",
+    "pairs",
+    "vary",
+    "directive",
+    "values",
+    "case",
+    "pause",
+    "goal",
+    "check",
+    "faults",
+    "runs",
+    "node-timeout",
+    "latency",
+    "rate",
+    "wait",
+    "conf",
+];
+
 /// What the bar above the stage shows, and which parts of the page are visible.
 #[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
 pub struct NavigationView {

@@ -34,7 +34,7 @@ const STYLES: [&str; 19] = [
 /// The stage as it is drawn now; None if there is none.
 pub fn stage() -> Option<String> {
     let document = web_sys::window()?.document()?;
-    let drawn = document.query_selector(".stage-svg, .diagram-svg").ok()??;
+    let drawn = document.query_selector(".stage-svg, .diagram .diagram-svg").ok()??;
     let copy: Element = call(&drawn, "cloneNode", &true.into())?.dyn_into().ok()?;
     for (element, copied) in all(&drawn)?.iter().zip(all(&copy)?.iter()) {
         dress(element.dyn_ref()?, copied.dyn_ref()?);

@@ -26,3 +26,4 @@ pub mod tip;
 pub mod tools;
 pub mod traffic;
 pub mod ways;
+pub mod what_if;

@@ -5,6 +5,7 @@ use slotlab_seam::msg::Msg;
 use slotlab_seam::page::NarrationPace;
 use slotlab_seam::say::{Lang, word};
 use slotlab_seam::view::hints::Hints;
+use slotlab_seam::view::partition::Choice;
 use slotlab_ui_kit::choice::{button, segment};
 use yew::prelude::*;
 
@@ -16,6 +17,12 @@ pub(crate) fn notes(hints: &Hints) -> Html {
             { for hints.notes.iter().map(|text| html! { <p role="status"><RichText text={text.clone()} /></p> }) }
         </div>
     }
+}
+
+/// Which run of the topic "What if" this is, and the way back. Not inlined: the first screen does not need it.
+#[inline(never)]
+pub(crate) fn watching((title, back): &(String, Choice), on_msg: &Callback<Msg>) -> Html {
+    html! { <div class="watching"><p>{ title }</p>{ button(back, on_msg) }</div> }
 }
 
 /// The client's side of a partition, if there is one.

@@ -5,7 +5,7 @@ use crate::builder::Builder;
 use crate::class::ClassPanel;
 use crate::deeds::Rows;
 use crate::hashing::HashSteps;
-use crate::hints::{client_side, notes, pace_buttons};
+use crate::hints::{client_side, notes, pace_buttons, watching};
 use crate::icon::{Icon, IconView};
 use crate::partition::PartitionNoteView;
 use crate::shared::Shared;
@@ -108,6 +108,7 @@ pub fn Lead(props: &LeadProps) -> Html {
                 <p class="task">{ task }</p>
             }
             { greeting(guest, *lang, on_msg) }
+            { for hints.and_then(|hints| hints.watching.as_ref()).map(|it| watching(it, on_msg)) }
             if props.has_assignment { { back_to_assignment(*lang, on_msg) } }
             if props.drafting {
                 <p><button class="btn" onclick={on_msg.reform(|_| Msg::Author(Draw::Open))}>{ word(*lang, "author-back") }</button></p>

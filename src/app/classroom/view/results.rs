@@ -7,8 +7,9 @@ pub use slotlab_seam::view::grades::{Bars, GradeOutcome, GradeRow};
 use crate::app::classroom::gradebook::percent;
 use crate::app::classroom::grading::{Grade, Guess, Wrong};
 use crate::app::classroom::results::{ClassMarks, Marked};
-use crate::export::cell;
+
 use crate::say::{Arg, Lang, text, word};
+use crate::table_text::{aligned, csv_of};
 use crate::teach::hand_in::Trouble;
 use crate::teach::{Lesson, PartError, Task};
 use std::collections::BTreeMap;
@@ -249,20 +250,6 @@ pub fn told(lang: Lang, exercise: &Lesson, marks: &ClassMarks) -> String {
     format!("{}\n\n{}", headline(lang, exercise, marks), aligned(&lines))
 }
 
-/// Lines of equally many cells, in columns.
-pub(crate) fn aligned(lines: &[Vec<String>]) -> String {
-    // Hangul and Chinese characters take two cells of a terminal.
-    let is_wide = |c: &char| matches!(c, '\u{2e80}'..='\u{d7a3}');
-    let width = |cell: &str| cell.chars().count() + cell.chars().filter(is_wide).count();
-    let widest = |nth: usize| lines.iter().map(|line| width(&line[nth])).max().unwrap_or(0);
-    let widths: Vec<usize> = (0..lines.first().map_or(0, Vec::len)).map(widest).collect();
-    let line = |cells: &Vec<String>| {
-        let pad = |(cell, to): (&String, &usize)| cell.clone() + &" ".repeat(to - width(cell) + 2);
-        cells.iter().zip(&widths).map(pad).collect::<String>().trim_end().to_owned() + "\n"
-    };
-    lines.iter().map(line).collect()
-}
-
 /// The table for a spreadsheet: [`COLUMNS`], then the exercise and the score.
 pub fn csv(lang: Lang, exercise: &Lesson, marks: &ClassMarks) -> String {
     let head = COLUMNS.iter().chain(&["grade-exercise", "grade-score"]).map(|id| word(lang, id));
@@ -280,17 +267,10 @@ pub fn csv(lang: Lang, exercise: &Lesson, marks: &ClassMarks) -> String {
     csv_of(&[head.collect()].into_iter().chain(rows).collect::<Vec<_>>())
 }
 
-/// With a byte order mark, or else Excel reads Korean wrongly.
-pub(crate) fn csv_of(lines: &[Vec<String>]) -> String {
-    let line = |cells: &Vec<String>| {
-        cells.iter().map(|text| cell(text)).collect::<Vec<_>>().join(",") + "\r\n"
-    };
-    format!("\u{feff}{}", lines.iter().map(line).collect::<String>())
-}
-
 #[cfg(test)]
 mod tests {
-    use super::{cell, few};
+    use super::few;
+    use crate::export::cell;
 
     #[test]
     fn what_was_done_again_is_counted() {

@@ -13,6 +13,7 @@ use crate::cli::args::ReplyFormat;
 use crate::cli::format::format;
 use crate::say::{Lang, text, word};
 use crate::seam::page::Page;
+use crate::shapes::writer::Writer;
 use crate::sim::{Action, ClientId, Entry, What, Who};
 use crate::words::{Reply, Time};
 use std::collections::BTreeSet;
@@ -88,6 +89,7 @@ impl Paper {
                     says(&format!("$ {line}"), "cmd");
                 }
             }
+            (What::Action(action), _) if Writer::of(action).is_some() => {}
             (What::Action(Action::RunJob { argv, stdin, .. }), _)
                 if self.typed != Some(entry.at) =>
             {

@@ -3,9 +3,10 @@
 use super::canvas::NodeMark;
 use super::grid::{Grid, GridHost, GridNode, GridRow, Link};
 use super::live::LiveCluster;
-use crate::app::run::hosts::{Host, zone_name};
 use crate::app::run::view::slot_owners::{OwnedSlots, hue};
 use crate::app::view::numbers::grouped;
+use crate::app::what_if::view::Preview;
+use crate::hosts::{Host, zone_name};
 use crate::say::{Lang, text, word};
 use crate::seam::msg::Msg;
 use crate::seam::msg::builder::HostMsg;
@@ -13,9 +14,14 @@ use crate::seam::view::diagram::Diagram;
 use crate::seam::view::partition::Choice;
 use crate::words::order::Arrange;
 
-pub(super) fn draw(cluster: &LiveCluster<'_>, is_editable: bool) -> Diagram {
+pub(super) fn draw(
+    cluster: &LiveCluster<'_>,
+    is_editable: bool,
+    preview: Option<Preview>,
+) -> Diagram {
     let (lang, hosts) = (cluster.frame.lang, cluster.run.hosts());
-    let grid = grid(cluster, &hosts, is_editable);
+    let mut grid = grid(cluster, &hosts, is_editable);
+    preview.iter().for_each(|preview| mark_failed(cluster, &mut grid, preview));
     let args = [("nodes", cluster.len().into()), ("hosts", hosts.len().into())];
     let hint = if is_editable && 1 < hosts.len() && !grid.is_aggregated() {
         "hosts-hint-drag"
@@ -27,6 +33,9 @@ pub(super) fn draw(cluster: &LiveCluster<'_>, is_editable: bool) -> Diagram {
         status: word(lang, hint),
         ..grid.draw(cluster.frame)
     };
+    if let Some(preview) = preview {
+        (diagram.title, diagram.status) = (preview.title, preview.status);
+    }
     if grid.is_aggregated() || cluster.frame.is_text {
         diagram.menus.push(node_menu(lang, &grid));
     }
@@ -48,6 +57,31 @@ pub(super) fn draw(cluster: &LiveCluster<'_>, is_editable: bool) -> Diagram {
         }
     }
     diagram
+}
+
+/// Shows the nodes of a case as stopped or cut off.
+fn mark_failed(cluster: &LiveCluster<'_>, grid: &mut Grid, preview: &Preview) {
+    let failed: Vec<usize> = preview.nodes.iter().filter_map(|ix| cluster.index(*ix)).collect();
+    let (state, note) =
+        if preview.is_isolated { ("cutoff", "cut-off") } else { ("off", "tag-off") };
+    for (index, node) in grid.nodes.iter_mut().enumerate() {
+        if failed.contains(&index) {
+            (node.mark.state, node.mark.note) = (state, word(cluster.frame.lang, note));
+            node.mark.spoken += &format!(", {}", node.mark.note);
+        }
+        if let Some((master, link)) = &mut node.link
+            && failed.contains(master) != failed.contains(&index)
+        {
+            *link = Link::Broken;
+        }
+    }
+    for (index, host) in grid.hosts.iter_mut().enumerate() {
+        host.is_down |= grid
+            .nodes
+            .iter()
+            .enumerate()
+            .all(|(node, it)| it.host != index || failed.contains(&node));
+    }
 }
 
 fn choice(label: String, msg: HostMsg, on: bool) -> Choice {

@@ -66,6 +66,7 @@ fn ready(lang: Lang, project: &ReadyLab) -> Ready {
         "bus-port-forgotten" => "learn-bus-port-forgotten",
         "by-hand" => "learn-by-hand",
         "three-masters" => "learn-three-masters",
+        "three-zones" => "learn-three-zones",
         _ => "learn-other",
     };
     Ready { name: project.name, title: word(lang, project.title), learn: word(lang, learn) }

@@ -9,6 +9,7 @@ use crate::app::run::Run;
 use crate::app::run::log_importance::Weight;
 use crate::app::run::log_index::until;
 use crate::app::view::numbers::grouped;
+use crate::app::what_if;
 use crate::node::Node;
 use crate::say::{Lang, text, word};
 use crate::seam::msg::Msg;
@@ -34,6 +35,7 @@ pub(crate) fn draw(session: &Session) -> Hints {
     let mut hints = Hints {
         lost_writes: pending_losses(lang, run).or_else(|| past_losses(lang, run)),
         notes: stopped_network(lang, run).into_iter().chain(rebalanced(lang, run)).collect(),
+        watching: what_if::view::watching(session),
         ..Hints::default()
     };
     add_client_side(session, run, &mut hints);

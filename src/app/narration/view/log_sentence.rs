@@ -5,6 +5,7 @@ use crate::app::run::Run;
 use crate::say::{self, Arg, Lang, text, word};
 use crate::script::{load_report, write_told};
 use crate::shapes::spec::ContainerIx;
+use crate::shapes::writer::Writer;
 use crate::sim::{Action, ClockChange, Entry, Life, Place, Rule, What, Who};
 
 /// The sentence of an entry; None for what a terminal or a server prints, which is not ours to say.
@@ -86,6 +87,9 @@ fn of_action(lang: Lang, run: &Run, action: &Action) -> Option<String> {
         Action::Command { node, argv } => {
             let args = [("who", Arg::from(run.name_of(*node))), ("line", argv.join(" ").into())];
             Some(text(lang, "did-command", &args))
+        }
+        Action::RunJob { .. } if Writer::of(action).is_some() => {
+            Some(word(lang, "did-start-application"))
         }
         Action::RunJob { .. } if action.uses_terminal_shell() => {
             Some(text(lang, "did-type", &[("line", action.as_script()?.into())]))

@@ -89,23 +89,26 @@ pub fn guest(session: &Session) -> Option<GuestCard> {
     let (guest, run) = (session.guest.as_ref()?, session.run.as_ref()?);
     Some(GuestCard {
         title: word(lang, "guest-title"),
-        greeting: guest.greets.then(|| match &guest.student {
-            Some((name, way)) => {
-                let more = if MOST_DEEDS < way.len() { " …" } else { "" };
-                let way = if way.is_empty() {
-                    word(lang, "grade-nothing")
-                } else {
-                    way[..way.len().min(MOST_DEEDS)].join(" → ") + more
-                };
-                let at = seconds(run.zero(), guest.at);
-                text(
+        greeting: (guest.greets && session.what_if.watching.is_none()).then(|| {
+            match &guest.student {
+                Some((name, way)) => {
+                    let more = if MOST_DEEDS < way.len() { " …" } else { "" };
+                    let way = if way.is_empty() {
+                        word(lang, "grade-nothing")
+                    } else {
+                        way[..way.len().min(MOST_DEEDS)].join(" → ") + more
+                    };
+                    let at = seconds(run.zero(), guest.at);
+                    text(
+                        lang,
+                        "guest-student",
+                        &[("name", name.as_str().into()), ("way", way.into()), ("at", at.into())],
+                    )
+                }
+                None => word(
                     lang,
-                    "guest-student",
-                    &[("name", name.as_str().into()), ("way", way.into()), ("at", at.into())],
-                )
-            }
-            None => {
-                word(lang, if guest.before.is_some() { "guest-greeting" } else { "guest-first" })
+                    if guest.before.is_some() { "guest-greeting" } else { "guest-first" },
+                ),
             }
         }),
         is_hand_in: guest.student.is_some(),

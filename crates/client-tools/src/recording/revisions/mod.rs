@@ -20,6 +20,7 @@ static REVISIONS: &[(&str, u32, &str)] = &[
     revision!("bus-port-forgotten", 1),
     revision!("by-hand", 1),
     revision!("three-masters", 1),
+    revision!("three-zones", 1),
 ];
 
 /// The most characters of an unknown name that an error repeats.

@@ -3,7 +3,7 @@
 use js_sys::Array;
 use slotlab_seam::msg::class::{ASSIGNMENT, EXERCISE, HAND_IN};
 use slotlab_seam::shapes::history::MARK;
-use slotlab_seam::view::navigation::QUERY_NAMES;
+use slotlab_seam::view::navigation::{QUERY_NAMES, WHAT_IF_NAMES};
 use slotlab_seam::wish::Visit;
 use wasm_bindgen::JsValue;
 use web_sys::{Location, UrlSearchParams};
@@ -69,8 +69,11 @@ pub fn show_query(query: &str) -> Option<()> {
 /// The part of the address's query that names the topic and the view, with its `?`.
 fn navigation_query() -> String {
     let query = location().and_then(|location| location.search().ok()).unwrap_or_default();
-    let is_ours =
-        |pair: &&str| pair.split('=').next().is_some_and(|name| QUERY_NAMES.contains(&name));
+    let is_ours = |pair: &&str| {
+        pair.split('=')
+            .next()
+            .is_some_and(|name| QUERY_NAMES.contains(&name) || WHAT_IF_NAMES.contains(&name))
+    };
     let pairs: Vec<&str> = query.trim_start_matches('?').split('&').filter(is_ours).collect();
     if pairs.is_empty() { String::new() } else { format!("?{}", pairs.join("&")) }
 }

@@ -37,6 +37,7 @@ fn media_type(name: &str) -> &'static str {
         Some("csv") => "text/csv;charset=utf-8",
         Some("json") => "application/json",
         Some("md") => "text/markdown;charset=utf-8",
+        Some("svg") => "image/svg+xml",
         _ => "text/plain;charset=utf-8",
     }
 }

@@ -3,7 +3,7 @@
 mod picture;
 mod slot_grid;
 
-use picture::Picture;
+pub(crate) use picture::Picture;
 use slotlab_seam::msg::Msg;
 use slotlab_seam::say::Lang;
 use slotlab_seam::view::diagram::{Diagram, Table};
@@ -87,7 +87,7 @@ fn tool(tool: &Tool, on_msg: &Callback<Msg>) -> Html {
     }
 }
 
-fn table(table: &Table) -> Html {
+pub(crate) fn table(table: &Table) -> Html {
     let row = |cells: &Vec<String>| {
         html! {
             <tr>

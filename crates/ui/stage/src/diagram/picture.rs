@@ -35,7 +35,7 @@ struct Dragging {
 }
 
 #[component]
-pub(super) fn Picture(DiagramProps { diagram, lang, on_msg, .. }: &DiagramProps) -> Html {
+pub(crate) fn Picture(DiagramProps { diagram, lang, on_msg, .. }: &DiagramProps) -> Html {
     let svg = use_node_ref();
     let empty = Diagram::default();
     let diagram = diagram.as_ref().unwrap_or(&empty);

@@ -5,12 +5,13 @@ mod account;
 pub use account::account;
 pub use slotlab_seam::view::gradebook::{GradebookView, ScoreColumn, StudentRow};
 
-use super::results::{aligned, csv_of, names, trouble};
+use super::results::{names, trouble};
 use crate::app::Session;
 use crate::app::classroom::gradebook::{
     GradebookEntry, Grader, ScoreTable, StudentScores, exercise_key, student_key,
 };
 use crate::say::{Arg, Lang, text, word};
+use crate::table_text::{aligned, csv_of};
 use crate::words::order::Gather;
 use std::collections::{BTreeMap, BTreeSet};
 

@@ -19,6 +19,7 @@ use crate::say::{Arg, Lang, text, word};
 use crate::seam::msg::Msg;
 use crate::seam::page::Dialog;
 use crate::seam::view::rich::Rich;
+use crate::teach::what_if_tool;
 use crate::teach::{CHAPTERS, Exercise, Lesson, LessonLine, Part, Piece, Task};
 use prose::Prose;
 
@@ -327,6 +328,7 @@ pub(crate) fn chapter_id(place: usize) -> &'static str {
 /// What a line of a lesson says to whoever may press it; None if there is nothing to press.
 pub(crate) fn line(lang: Lang, line: &LessonLine) -> (String, bool) {
     match line {
+        LessonLine::Do(line) if what_if_tool(line).is_some() => (word(lang, "what-if-open"), true),
         LessonLine::Type(line) | LessonLine::Do(line) => (line.clone(), true),
         LessonLine::Wait(span) => {
             let seconds = format!("{}", span.div_ceil(1_000_000));

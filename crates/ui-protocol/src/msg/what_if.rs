@@ -1,0 +1,42 @@
+//! What the user does in the topic "What if".
+
+use serde::{Deserialize, Serialize};
+
+/// Only [`WhatIfMsg::ApplyFix`] changes the open cluster.
+#[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
+#[non_exhaustive]
+pub enum WhatIfMsg {
+    /// A text is typed for the option with this name in the page's address.
+    Type(String, String),
+    /// A value is chosen for it, which also starts a short analysis.
+    Choose(String, String),
+    /// Starts the open analysis.
+    Run,
+    /// Stops it, and keeps its results so far.
+    Cancel,
+    /// Selects a case of the report by its index.
+    Select(usize),
+    /// Plays the worst run of a case.
+    WatchCase(usize),
+    /// Plays the selected case, or else the first that stays down, on the cluster with the fix.
+    WatchFix,
+    /// Plays a run of the comparison.
+    WatchDot {
+        /// The index of the value.
+        row: usize,
+        /// The run's seed.
+        seed: u64,
+        /// Whether it is the run of the pause.
+        is_pause: bool,
+    },
+    /// Plays the run that the search found.
+    WatchHit,
+    /// Carries out the fix on the open cluster.
+    ApplyFix,
+    /// Downloads the results as CSV.
+    SaveCsv,
+    /// Downloads the plots as SVG.
+    SaveSvg,
+    /// Copies a link to the open cluster with this analysis.
+    CopyLink,
+}

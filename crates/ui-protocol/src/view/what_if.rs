@@ -1,0 +1,123 @@
+//! The text column of the topic "What if".
+
+use crate::msg::Msg;
+use crate::view::diagram::{Diagram, Table};
+use crate::view::partition::Choice;
+use serde::{Deserialize, Serialize};
+
+/// The open analysis. What it does not have is empty.
+#[derive(Clone, PartialEq, Debug, Default, Serialize, Deserialize)]
+#[non_exhaustive]
+pub struct WhatIfView {
+    /// Report, Compare and Search.
+    pub tools: Vec<Choice>,
+    /// The question, or its answer once that is complete.
+    pub title: String,
+    /// What is simulated.
+    pub intro: String,
+    /// The options above the results.
+    pub fields: Vec<Field>,
+    /// The button that starts or cancels it.
+    pub run: Vec<Choice>,
+    /// An error, or that it runs, was cancelled or is out of date.
+    pub status: String,
+    /// Whether the status needs attention.
+    pub is_warning: bool,
+    /// While it runs: the runs that are done, those that are planned, and the same in words.
+    pub progress: Option<(u64, u64, String)>,
+    /// The tables of the report.
+    pub groups: Vec<CaseGroup>,
+    /// The fix that is proposed.
+    pub fix: Option<FixCard>,
+    /// The fix that was just applied.
+    pub applied: Option<FixCard>,
+    /// The dot plots of the comparison.
+    pub plot: Option<Diagram>,
+    /// The comparison as text.
+    pub table: Option<Table>,
+    /// The steps that the search found, each with its time.
+    pub story: Vec<(String, String)>,
+    /// Sentences below the results.
+    pub notes: Vec<String>,
+    /// What can be done with the results.
+    pub buttons: Vec<Choice>,
+    /// The settings that the results rest on, in one line.
+    pub settings: String,
+    /// The other assumptions.
+    pub assumptions: Vec<String>,
+    /// The options that change them.
+    pub assumption_fields: Vec<Field>,
+}
+
+/// An option.
+#[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
+#[non_exhaustive]
+pub enum Field {
+    /// A line of text.
+    Text {
+        /// Its name in the page's address.
+        name: String,
+        /// Its label.
+        label: String,
+        /// What was typed.
+        value: String,
+        /// What applies while it is empty.
+        placeholder: String,
+    },
+    /// A drop-down list with its label.
+    Select(String, Vec<Choice>),
+    /// Check boxes, and the label of their group.
+    Checks(String, Vec<Choice>),
+}
+
+/// The cases of one kind of fault.
+#[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
+pub struct CaseGroup {
+    /// The heading of its first column.
+    pub title: String,
+    /// Its cases.
+    pub rows: Vec<CaseRow>,
+    /// How many more there are, if not all are shown.
+    pub more: String,
+}
+
+/// A case. Its results are empty until it has a run.
+#[derive(Clone, PartialEq, Debug, Default, Serialize, Deserialize)]
+#[non_exhaustive]
+pub struct CaseRow {
+    /// Its index in the report.
+    pub index: usize,
+    /// Host, zone or node.
+    pub scope: String,
+    /// The name of that.
+    pub target: String,
+    /// How many masters and replicas it has.
+    pub roles: String,
+    /// The verdict.
+    pub verdict: String,
+    /// The verdict's class in the styles.
+    pub class: String,
+    /// The cause, or the split of runs that disagree.
+    pub reason: String,
+    /// Median and range.
+    pub downtime: String,
+    /// The range.
+    pub lost_writes: String,
+    /// Why it ends so; present if the case is selected.
+    pub explanation: Option<String>,
+    /// The name of its Watch button, and what that does.
+    pub watch: Option<(String, Msg)>,
+}
+
+/// A fix, or why there is none.
+#[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
+pub struct FixCard {
+    /// Its heading.
+    pub title: String,
+    /// What to do, and what that does.
+    pub steps: Vec<(String, String)>,
+    /// What was verified, and what remains.
+    pub result: Vec<String>,
+    /// Apply, Watch and Undo, as far as they apply.
+    pub buttons: Vec<Choice>,
+}

@@ -1,0 +1,79 @@
+//! A table of the report. The arrow keys select a case, and Enter watches it.
+
+use slotlab_seam::msg::Msg;
+use slotlab_seam::msg::what_if::WhatIfMsg;
+use slotlab_seam::say::{Lang, word};
+use slotlab_seam::view::what_if::{CaseGroup, CaseRow};
+use slotlab_ui_kit::browser;
+use slotlab_ui_kit::icon::{Icon, IconView};
+use slotlab_ui_kit::input::sometimes;
+use yew::prelude::*;
+
+pub(super) fn table(group: &CaseGroup, lang: Lang, on_msg: &Callback<Msg>) -> Html {
+    let tab_stop = group.rows.iter().position(|row| row.explanation.is_some()).unwrap_or(0);
+    let column = |id| html! { <th scope="col">{ word(lang, id) }</th> };
+    // A narrow window changes the table's layout, which would take its roles away.
+    html! {
+        <>
+            <table class="cases" role="table" aria-label={group.title.clone()}>
+                <thead><tr>
+                    <th scope="col">{ &group.title }</th>
+                    { for ["what-if-result", "what-if-downtime", "what-if-lost-writes"].map(column) }
+                    <th scope="col"><span class="vh">{ word(lang, "what-if-watch") }</span></th>
+                </tr></thead>
+                { for group.rows.iter().enumerate().map(|(nth, it)| row(it, nth == tab_stop, lang, on_msg)) }
+            </table>
+            if !group.more.is_empty() { <p class="mut">{ &group.more }</p> }
+        </>
+    }
+}
+
+fn row(row: &CaseRow, is_tab_stop: bool, lang: Lang, on_msg: &Callback<Msg>) -> Html {
+    let (index, is_selected) = (row.index, row.explanation.is_some());
+    let select = move || Msg::WhatIf(WhatIfMsg::Select(index));
+    let watch = row.watch.as_ref().map(|(_, msg)| msg.clone());
+    let onkeydown = sometimes(on_msg, move |event: KeyboardEvent| {
+        match event.key().as_str() {
+            "ArrowUp" => browser::focus_on(".cases tbody:has(+ tbody :focus) .case"),
+            "ArrowDown" => browser::focus_on(".cases tbody:focus-within + tbody .case"),
+            "Enter" => {}
+            _ => return None,
+        }
+        event.prevent_default();
+        watch.clone().filter(|_| event.key() == "Enter")
+    });
+    let onkeyup = sometimes(on_msg, move |event: KeyboardEvent| {
+        event.key().starts_with("Arrow").then(select)
+    });
+    let icon = match row.class.as_str() {
+        "stays-down" => Icon::Warning,
+        "stays-up" => Icon::Check,
+        _ => Icon::Redo,
+    };
+    let (tabindex, onclick) =
+        (if is_tab_stop { "0" } else { "-1" }, on_msg.reform(move |_: MouseEvent| select()));
+    html! {
+        <tbody key={index} class={classes!(row.class.clone(), is_selected.then_some("selected"))}>
+            <tr role="row">
+                <th scope="row" role="rowheader" onclick={&onclick}>
+                    <button class="case" id={is_selected.then_some("what-if-selected")} aria-expanded={is_selected.to_string()} {tabindex} {onkeydown} {onkeyup}>
+                        <small>{ &row.scope }</small>{ " " }<b>{ &row.target }</b>{ " " }<small>{ &row.roles }</small>
+                    </button>
+                </th>
+                <td role="cell" class="verdict" onclick={&onclick}>
+                    if !row.verdict.is_empty() { <IconView {icon} /><b>{ &row.verdict }</b>{ " " }<small>{ &row.reason }</small> }
+                </td>
+                <td role="cell" class="downtime" data-label={word(lang, "what-if-downtime")} onclick={&onclick}>{ &row.downtime }</td>
+                <td role="cell" class="lost" data-label={word(lang, "what-if-lost-writes")} onclick={&onclick}>{ &row.lost_writes }</td>
+                <td role="cell" class="watch">
+                    if let Some((name, msg)) = row.watch.clone() {
+                        <button class="btn bare" aria-label={name} {tabindex} onclick={on_msg.reform(move |_| msg.clone())}>
+                            <IconView icon={Icon::Play} />{ word(lang, "what-if-watch") }
+                        </button>
+                    }
+                </td>
+            </tr>
+            if let Some(why) = &row.explanation { <tr role="row" class="why-row"><td role="cell" colspan="5">{ why }</td></tr> }
+        </tbody>
+    }
+}

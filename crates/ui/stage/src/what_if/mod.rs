@@ -1,0 +1,104 @@
+//! The text column of the topic "What if".
+
+mod cases;
+mod fields;
+
+use crate::diagram::{Picture, table};
+use slotlab_seam::msg::Msg;
+use slotlab_seam::msg::what_if::WhatIfMsg;
+use slotlab_seam::say::{Lang, word};
+use slotlab_seam::view::diagram::Diagram;
+use slotlab_seam::view::what_if::{Field, FixCard, WhatIfView};
+use slotlab_ui_kit::choice::{button, buttons, segment};
+use slotlab_ui_kit::shared::Shared;
+use yew::prelude::*;
+
+/// Properties of [`WhatIfPanel`].
+#[derive(Properties, PartialEq)]
+pub struct WhatIfProps {
+    /// What to show.
+    pub view: Shared<Option<WhatIfView>>,
+    /// What the article around the page asks of its reader.
+    pub task: Option<String>,
+    /// The language.
+    pub lang: Lang,
+    /// Receives what the user does.
+    pub on_msg: Callback<Msg>,
+}
+
+/// The column.
+#[component]
+pub fn WhatIfPanel(WhatIfProps { view, task, lang, on_msg }: &WhatIfProps) -> Html {
+    let is_set = |field: &Field| matches!(field, Field::Text { value, .. } if !value.is_empty());
+    let shows_assumptions =
+        use_memo((), |()| view.iter().flat_map(|it| &it.assumption_fields).any(is_set));
+    let Some(view) = &**view else { return html! {} };
+    let lang = *lang;
+    let group = |(index, group)| {
+        html! {
+            <key={index}>
+                { cases::table(group, lang, on_msg) }
+                if index == 0 { { for view.fix.iter().map(|fix| card(fix, on_msg)) } }
+            </>
+        }
+    };
+    html! {
+        <section class="lead what-if" aria-label={word(lang, "topic-what-if")}>
+            { for task.iter().filter(|it| !it.is_empty()).map(|task| html! { <p class="task">{ task }</p> }) }
+            <div class="seg" role="group" aria-label={word(lang, "what-if-tools")}>{ for view.tools.iter().map(|it| segment(it, on_msg)) }</div>
+            <h2 id="what-if-title" tabindex="-1" aria-live="polite">{ &view.title }</h2>
+            <p class="sec intro">{ &view.intro }{ " " }{ &view.settings }</p>
+            <div class="controls">{ fields::all(&view.fields, on_msg) }{ for view.run.iter().map(|it| button(it, on_msg)) }</div>
+            { status(view) }
+            <div>{ for view.applied.iter().map(|it| card(it, on_msg)) }</div>
+            <div>{ for view.groups.iter().enumerate().map(group) }</div>
+            <div class="plot">{ for view.plot.iter().map(|it| plot(it, lang, on_msg)) }</div>
+            <div class="plot">{ for view.table.iter().map(table) }</div>
+            if !view.story.is_empty() { <ol class="found">{ for view.story.iter().map(|(at, step)| html! { <li><b>{ at }</b>{ " " }<span>{ step }</span></li> }) }</ol> }
+            <div>{ for view.notes.iter().map(|note| html! { <p class="note">{ note }</p> }) }</div>
+            { buttons(&view.buttons, on_msg) }
+            <details open={*shows_assumptions}>
+                <summary>{ word(lang, "what-if-assumptions") }</summary>
+                <div class="controls">
+                    { fields::all(&view.assumption_fields, on_msg) }
+                    <button class="btn" onclick={on_msg.reform(|_| Msg::WhatIf(WhatIfMsg::Run))}>{ word(lang, "what-if-run-with") }</button>
+                </div>
+                <ul>{ for view.assumptions.iter().map(|line| html! { <li>{ line }</li> }) }</ul>
+            </details>
+        </section>
+    }
+}
+
+/// The numbers stand outside the live region, which would read each of them aloud.
+fn status(view: &WhatIfView) -> Html {
+    html! {
+        <div class="status">
+            <p role="status" class={classes!(view.is_warning.then_some("wrn"))}>{ &view.status }</p>
+            if let Some((done, total, text)) = &view.progress {
+                <label><span class="sec">{ text }</span><progress value={done.to_string()} max={total.to_string()} /></label>
+            }
+        </div>
+    }
+}
+
+fn plot(diagram: &Diagram, lang: Lang, on_msg: &Callback<Msg>) -> Html {
+    html! {
+        <>
+            <p class="mut">{ &diagram.title }</p>
+            <Picture diagram={Shared::new(Some(diagram.clone()))} {lang} {on_msg} />
+        </>
+    }
+}
+
+fn card(fix: &FixCard, on_msg: &Callback<Msg>) -> Html {
+    html! {
+        <section class="fix">
+            <h3>{ &fix.title }</h3>
+            if !fix.steps.is_empty() {
+                <ol>{ for fix.steps.iter().map(|(what, effect)| html! { <li>{ what }<small>{ effect }</small></li> }) }</ol>
+            }
+            <div role="status">{ for fix.result.iter().map(|line| html! { <p>{ line }</p> }) }</div>
+            { buttons(&fix.buttons, on_msg) }
+        </section>
+    }
+}

@@ -1,0 +1,171 @@
+//! The options of the open tool, and those of the assumptions.
+
+use crate::app::what_if::options::{
+    ASSUMPTIONS, DEFAULT_CHECK, DEFAULT_DIRECTIVE, DEFAULT_SEARCH_RUNS, NO_FAULTS, OTHER, Options,
+    Tool, default_seeds,
+};
+use crate::say::{Lang, word};
+use crate::seam::msg::Msg;
+use crate::seam::msg::what_if::WhatIfMsg;
+use crate::seam::view::partition::Choice;
+use crate::seam::view::what_if::{Field, WhatIfView};
+use crate::what_if::output::search::goal_label;
+use crate::what_if::output::{case_title, scope};
+use crate::what_if::{
+    Case, Cluster, FaultKind, Goal, LATENCY, NODE_TIMEOUT, REPLICAS, default_values,
+};
+
+const ASSUMPTION_LABELS: [&str; 4] = [
+    "what-if-field-node-timeout",
+    "what-if-field-latency",
+    "what-if-field-rate",
+    "what-if-field-wait",
+];
+
+struct Form<'a> {
+    lang: Lang,
+    options: &'a Options,
+    /// None while there is no cluster that is up.
+    cluster: Option<&'a Cluster>,
+}
+
+pub(super) fn add(view: &mut WhatIfView, lang: Lang, options: &Options, cluster: Option<&Cluster>) {
+    let form = Form { lang, options, cluster };
+    let assumption = |((name, setting), label)| {
+        form.text(name, label, cluster.and_then(|it| it.setting(setting)).unwrap_or_default())
+    };
+    let mut assumptions: Vec<Field> =
+        ASSUMPTIONS.into_iter().zip(ASSUMPTION_LABELS).map(assumption).collect();
+    assumptions.push(form.text("conf", "what-if-field-conf", String::new()));
+    let seeds = form.text(
+        "seeds",
+        "what-if-field-seeds",
+        cluster.map(|it| default_seeds(it).to_string()).unwrap_or_default(),
+    );
+    match options.tool() {
+        Tool::Report => {
+            let has_pairs = !options.get("pairs").is_empty();
+            let pairs = choice(
+                word(lang, "what-if-field-pairs"),
+                "pairs",
+                if has_pairs { "" } else { "yes" },
+                has_pairs,
+            );
+            view.fields = vec![Field::Checks(String::new(), vec![pairs])];
+            assumptions.push(seeds);
+        }
+        Tool::Compare => {
+            view.fields = form.comparison();
+            assumptions.extend([seeds, form.text("pause", "what-if-field-pause", "4000".into())]);
+        }
+        Tool::Search => {
+            view.fields = form.search();
+            assumptions.push(form.text(
+                "runs",
+                "what-if-field-runs",
+                DEFAULT_SEARCH_RUNS.to_string(),
+            ));
+        }
+    }
+    view.assumption_fields = assumptions;
+}
+
+fn choice(label: String, name: &str, value: &str, on: bool) -> Choice {
+    Choice { label, msg: Some(Msg::WhatIf(WhatIfMsg::Choose(name.into(), value.into()))), on }
+}
+
+impl Form<'_> {
+    fn text(&self, name: &str, label: &str, placeholder: String) -> Field {
+        Field::Text {
+            name: name.into(),
+            label: word(self.lang, label),
+            value: self.options.get(name).into(),
+            placeholder,
+        }
+    }
+
+    /// `entries` are values with their labels. A value from an address that is none of them is added.
+    fn select(
+        &self,
+        name: &str,
+        label: &str,
+        default: &str,
+        mut entries: Vec<(String, String)>,
+    ) -> Field {
+        let chosen = self.options.get_or(name, default);
+        if entries.iter().all(|(value, _)| value != chosen) {
+            entries.push((chosen.into(), chosen.into()));
+        }
+        let entry = |(value, label): (String, String)| {
+            choice(label, name, if value == default { "" } else { &value }, value == chosen)
+        };
+        Field::Select(word(self.lang, label), entries.into_iter().map(entry).collect())
+    }
+
+    fn comparison(&self) -> Vec<Field> {
+        let lang = self.lang;
+        let settings = [
+            (NODE_TIMEOUT, word(lang, "what-if-vary-timeout")),
+            (REPLICAS, word(lang, "what-if-vary-replicas")),
+            ("cluster-require-full-coverage", word(lang, "what-if-vary-coverage")),
+            ("min-replicas-to-write", "min-replicas-to-write".into()),
+            (LATENCY, word(lang, "what-if-vary-latency")),
+            (OTHER, word(lang, "what-if-vary-other")),
+        ];
+        let mut fields = vec![self.select(
+            "vary",
+            "what-if-field-vary",
+            NODE_TIMEOUT,
+            settings.map(|(it, label)| (it.into(), label)).into(),
+        )];
+        if self.options.get("vary") == OTHER {
+            fields.push(self.text(
+                "directive",
+                "what-if-field-directive",
+                DEFAULT_DIRECTIVE.into(),
+            ));
+        }
+        let assumed = self.cluster.and_then(|cluster| self.options.assume(cluster.clone()).ok());
+        let values = assumed.map(|cluster| default_values(&cluster, self.options.setting()));
+        fields.push(self.text("values", "what-if-field-values", values.unwrap_or_default()));
+        if let Some(cluster) = self.cluster {
+            let entry = |case: Case| {
+                (case.id(), format!("{}: {}", scope(lang, case.scope), case_title(lang, &case)))
+            };
+            let default = Case::find(cluster, "").map(|case| case.id()).unwrap_or_default();
+            fields.push(self.select(
+                "case",
+                "what-if-field-case",
+                &default,
+                Case::singles(cluster).into_iter().map(entry).collect(),
+            ));
+        }
+        fields
+    }
+
+    fn search(&self) -> Vec<Field> {
+        let lang = self.lang;
+        let mut goals: Vec<_> = [Goal::LOST_WRITE, Goal::TWO_MASTERS]
+            .map(|name| (name.into(), goal_label(lang, name)))
+            .into();
+        goals.push((OTHER.into(), word(lang, "what-if-goal-check")));
+        let mut fields = vec![self.select("goal", "what-if-field-goal", Goal::LOST_WRITE, goals)];
+        if self.options.get("goal") == OTHER {
+            fields.push(self.text("check", "what-if-field-check", DEFAULT_CHECK.into()));
+        }
+        let (all, allowed) = (FaultKind::ALL.map(FaultKind::name), self.options.faults());
+        let toggle = |name: &str| {
+            let after: Vec<&str> =
+                all.into_iter().filter(|it| allowed.contains(it) != (*it == name)).collect();
+            let value = if after.is_empty() { NO_FAULTS.into() } else { after.join(",") };
+            choice(
+                word(lang, &["what-if-fault", name].join(".")),
+                "faults",
+                &value,
+                allowed.contains(&name),
+            )
+        };
+        fields.push(Field::Checks(word(lang, "what-if-field-faults"), all.map(toggle).into()));
+        fields
+    }
+}

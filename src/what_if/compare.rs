@@ -1,0 +1,249 @@
+//! One setting with several values, each tried with the same seeds, the same fault and the same pause.
+
+use super::job::{Analysis, Job, Output, Product, Work, total_time};
+use super::settings::{
+    LATENCY, NODE_TIMEOUT, REPLICAS, WAIT, WRITE_RATE, parse_micros, parse_number,
+};
+use super::trial::{self, Outcome};
+use super::{Case, Cluster, Error, Fault, Scope, Tally};
+use crate::shapes::config::directive;
+use crate::timeline::Recording;
+use crate::words::Millis;
+use crate::words::order::Arrange;
+use std::collections::BTreeMap;
+use std::ops::Range;
+use std::sync::Arc;
+use std::time::Duration;
+
+const MAX_VALUES: usize = 8;
+const MAX_REPLICAS: u64 = 4;
+const DEFAULT_PAUSE: &str = "4 s";
+
+/// The cluster with one value of the setting.
+#[derive(Debug)]
+enum Variant {
+    /// It needs a job that gives each master this many replicas.
+    Unbuilt(usize),
+    Building,
+    Ready(Arc<Cluster>),
+    Failed(Error),
+}
+
+/// One value and its runs.
+#[derive(Debug)]
+pub(crate) struct Row {
+    pub(crate) value: String,
+    /// Whether the cluster has this value now.
+    pub(crate) is_current: bool,
+    /// By seed: the outcome of the fault, and that of the pause.
+    pub(crate) runs: BTreeMap<u64, [Outcome; 2]>,
+    variant: Variant,
+    next_seed: u64,
+}
+
+impl Row {
+    /// Why this value cannot be tried.
+    pub(crate) fn error(&self) -> Option<&Error> {
+        if let Variant::Failed(error) = &self.variant { Some(error) } else { None }
+    }
+
+    /// The runs of the fault.
+    pub(crate) fn tally(&self) -> Tally {
+        let mut tally = Tally::default();
+        self.runs.iter().for_each(|(seed, [outcome, _])| tally.add(*seed, outcome.clone()));
+        tally
+    }
+
+    /// In how many runs the pause caused a failover.
+    pub(crate) fn needless_failovers(&self) -> usize {
+        self.runs.values().filter(|[_, paused]| 0 < paused.promotions).count()
+    }
+}
+
+/// Compares the values of one setting.
+#[derive(Debug)]
+pub struct Comparison {
+    pub(crate) cluster: Arc<Cluster>,
+    pub(crate) setting: String,
+    /// The fault, and the pause of a master.
+    pub(crate) cases: [Case; 2],
+    pub(crate) rows: Vec<Row>,
+    pub(crate) seeds: Range<u64>,
+}
+
+impl Comparison {
+    /// `setting` is `replicas` or one of [`Cluster::assume`], and `values` are separated by commas. `case` is a
+    /// [`Case::id`], and `pause` is in milliseconds. Each of the last three has a default if it is empty.
+    ///
+    /// # Errors
+    /// If one of them is invalid.
+    pub fn new(
+        cluster: Cluster,
+        seeds: Range<u64>,
+        setting: &str,
+        values: &str,
+        case: &str,
+        pause: &str,
+    ) -> Result<Comparison, Error> {
+        let setting = setting.trim().to_ascii_lowercase();
+        if ![LATENCY, WRITE_RATE, WAIT, REPLICAS].contains(&&*setting)
+            && directive(&setting).is_none()
+        {
+            return Err(Error::UnknownSetting(setting));
+        }
+        let values = if values.trim().is_empty() {
+            default_values(&cluster, &setting)
+        } else {
+            values.into()
+        };
+        let values: Vec<&str> =
+            values.split(',').map(str::trim).filter(|value| !value.is_empty()).collect();
+        if !(1..=MAX_VALUES).contains(&values.len()) {
+            return Err(Error::ValueCount(MAX_VALUES));
+        }
+        let rows = values
+            .into_iter()
+            .map(|value| row(&cluster, &setting, value, seeds.start))
+            .collect::<Result<_, _>>()?;
+        let case = Case::find(&cluster, case)?;
+        let pause = parse_micros(
+            "pause",
+            if pause.trim().is_empty() { DEFAULT_PAUSE } else { pause },
+            1..=600_000,
+        )?;
+        let masters = || cluster.masters();
+        let master = masters()
+            .find(|it| case.nodes.contains(&it.ix))
+            .or(masters().next())
+            .ok_or(Error::NoCluster)?;
+        let fault = Fault::Pause(Millis(pause / 1000));
+        let paused =
+            Case { fault, scope: Scope::Node, target: master.name.clone(), nodes: vec![master.ix] };
+        Ok(Comparison { cluster: Arc::new(cluster), setting, cases: [case, paused], rows, seeds })
+    }
+
+    /// The run of a row's fault or pause with this seed, for replay.
+    pub(crate) fn recording(&self, row: usize, seed: u64, is_pause: bool) -> Option<Recording> {
+        let Variant::Ready(cluster) = &self.rows.get(row)?.variant else { return None };
+        trial::record(cluster, &self.cases[usize::from(is_pause)], seed).ok()
+    }
+
+    fn seed_count(&self) -> u64 {
+        self.seeds.end.saturating_sub(self.seeds.start)
+    }
+}
+
+/// The usual values of a setting, and the present one.
+pub(crate) fn default_values(cluster: &Cluster, setting: &str) -> String {
+    let current = cluster.setting(setting);
+    let mut values: Vec<&str> = match setting {
+        NODE_TIMEOUT => vec!["2000", "5000", "15000"],
+        REPLICAS => vec!["0", "1", "2"],
+        LATENCY => vec!["0", "20", "100"],
+        WAIT | "min-replicas-to-write" => vec!["0", "1"],
+        _ if matches!(current.as_deref(), Some("yes" | "no")) => vec!["no", "yes"],
+        _ => Vec::new(),
+    };
+    values.extend(current.as_deref().filter(|current| !values.contains(current)));
+    values.arrange_by(|value| parse_micros("", value, 0..=u64::from(u32::MAX)).ok());
+    values.join(", ")
+}
+
+fn row(cluster: &Cluster, setting: &str, value: &str, first_seed: u64) -> Result<Row, Error> {
+    let (value, variant) = if setting == REPLICAS {
+        let count = parse_number(setting, value, 0..=MAX_REPLICAS)?;
+        cluster.check_timeout()?;
+        (count.to_string(), Variant::Unbuilt(count as usize))
+    } else {
+        let mut variant = cluster.clone();
+        variant.assume(setting, value)?;
+        variant.check_timeout()?;
+        (
+            variant.setting(setting).unwrap_or_else(|| value.into()),
+            Variant::Ready(Arc::new(variant)),
+        )
+    };
+    let is_current = cluster.setting(setting).as_ref() == Some(&value);
+    Ok(Row { value, is_current, runs: BTreeMap::new(), variant, next_seed: first_seed })
+}
+
+impl Analysis for Comparison {
+    fn next_job(&mut self) -> Option<Job> {
+        let has_job = |row: &Row| {
+            matches!(row.variant, Variant::Unbuilt(_) | Variant::Ready(_))
+                && row.next_seed < self.seeds.end
+        };
+        let (index, row) = self
+            .rows
+            .iter_mut()
+            .enumerate()
+            .filter(|(_, row)| has_job(row))
+            .min_by_key(|(_, row)| row.next_seed)?;
+        match &row.variant {
+            &Variant::Unbuilt(count) => {
+                row.variant = Variant::Building;
+                Some(Job {
+                    cluster: self.cluster.clone(),
+                    seed: 0,
+                    index,
+                    work: Work::Replicas(count),
+                })
+            }
+            Variant::Ready(cluster) => {
+                row.next_seed += 1;
+                Some(Job {
+                    cluster: cluster.clone(),
+                    seed: row.next_seed - 1,
+                    index,
+                    work: Work::Cases(self.cases.to_vec()),
+                })
+            }
+            Variant::Building | Variant::Failed(_) => None,
+        }
+    }
+
+    fn accept(&mut self, output: Output) {
+        let Some(row) = self.rows.get_mut(output.index).filter(|row| row.error().is_none()) else {
+            return;
+        };
+        match output.result {
+            Ok(Product::Outcomes(outcomes)) => row
+                .runs
+                .extend(<[Outcome; 2]>::try_from(outcomes).ok().map(|both| (output.seed, both))),
+            Ok(Product::Changed(Some(changed))) => {
+                row.variant = Variant::Ready(Arc::new(changed.cluster))
+            }
+            Ok(_) => {}
+            Err(error) => (row.variant, row.runs) = (Variant::Failed(error), BTreeMap::new()),
+        }
+    }
+
+    fn is_done(&self) -> bool {
+        self.rows
+            .iter()
+            .all(|row| row.error().is_some() || row.runs.len() as u64 == self.seed_count())
+    }
+
+    /// A value that cannot be tried is reported in its row.
+    fn error(&self) -> Option<&Error> {
+        None
+    }
+
+    fn progress(&self) -> (u64, u64) {
+        let rows = || self.rows.iter().filter(|row| row.error().is_none());
+        (
+            rows().map(|row| 2 * row.runs.len() as u64).sum(),
+            2 * rows().count() as u64 * self.seed_count(),
+        )
+    }
+
+    fn estimate(&self) -> Duration {
+        let time = |row: &Row| {
+            let cluster =
+                if let Variant::Ready(cluster) = &row.variant { cluster } else { &self.cluster };
+            // Two runs, and a copy that takes as long to start.
+            total_time(cluster, 4 * self.seed_count())
+        };
+        self.rows.iter().map(time).sum()
+    }
+}

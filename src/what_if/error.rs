@@ -1,0 +1,105 @@
+//! Why an analysis cannot run.
+
+use crate::say::{Lang, text, word};
+use serde::{Deserialize, Serialize};
+use std::fmt;
+
+/// The most characters of an input that a message repeats.
+const MAX_QUOTED: usize = 80;
+
+/// Why an analysis cannot run.
+#[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
+#[non_exhaustive]
+#[expect(missing_docs, reason = "fields are named for what they are")]
+pub enum Error {
+    /// No server has slots.
+    NoCluster,
+    /// The cluster is down already: this many slots are not served.
+    Down(u32),
+    /// With the assumed settings this many slots are not served, even without a fault.
+    DownWithSettings(u32),
+    /// A change to this node did not finish in time.
+    StepTimeout(String),
+    /// There is no such setting.
+    UnknownSetting(String),
+    /// Redis refuses a directive's value.
+    InvalidDirective { name: String, value: String, reason: String },
+    /// A value is not a number in this range.
+    OutOfRange { name: String, value: String, min: u64, max: u64 },
+    /// A value is none of the known ones.
+    UnknownChoice { name: String, value: String, known: String },
+    /// This is not a count or a range of seeds.
+    InvalidSeeds(String),
+    /// A comparison needs from one to this many values.
+    ValueCount(usize),
+    /// The goal is not a valid lesson check; the reason is in each language of [`Lang::ALL`].
+    InvalidCheck(Vec<String>),
+    /// Pairs are tried for at most this many nodes.
+    TooManyPairs(usize),
+}
+
+impl Error {
+    /// Whether the cluster is at fault, and not the input.
+    pub fn is_cluster_down(&self) -> bool {
+        matches!(self, Error::Down(_) | Error::DownWithSettings(_))
+    }
+
+    /// As a sentence.
+    pub fn message(&self, lang: Lang) -> String {
+        let quoted = |text: &str| text.chars().take(MAX_QUOTED).collect::<String>().into();
+        let count = |id, count: u64| text(lang, id, &[("count", count.into())]);
+        match self {
+            Error::NoCluster => word(lang, "what-if-no-cluster"),
+            Error::Down(slots) => count("what-if-down", (*slots).into()),
+            Error::DownWithSettings(slots) => count("what-if-down-with-settings", (*slots).into()),
+            Error::StepTimeout(node) => {
+                text(lang, "what-if-step-timeout", &[("node", quoted(node))])
+            }
+            Error::UnknownSetting(name) => {
+                text(lang, "what-if-unknown-setting", &[("name", quoted(name))])
+            }
+            Error::InvalidDirective { name, value, reason } => {
+                let args = [
+                    ("name", quoted(name)),
+                    ("value", quoted(value)),
+                    ("reason", reason.as_str().into()),
+                ];
+                text(lang, "what-if-invalid-directive", &args)
+            }
+            Error::OutOfRange { name, value, min, max } => {
+                let args = [
+                    ("name", quoted(name)),
+                    ("value", quoted(value)),
+                    ("min", (*min).into()),
+                    ("max", (*max).into()),
+                ];
+                text(lang, "what-if-out-of-range", &args)
+            }
+            Error::UnknownChoice { name, value, known } => {
+                let args = [
+                    ("name", quoted(name)),
+                    ("value", quoted(value)),
+                    ("known", known.as_str().into()),
+                ];
+                text(lang, "what-if-unknown-choice", &args)
+            }
+            Error::InvalidSeeds(value) => {
+                text(lang, "what-if-invalid-seeds", &[("value", quoted(value))])
+            }
+            Error::ValueCount(max) => count("what-if-value-count", *max as u64),
+            Error::InvalidCheck(reasons) => {
+                let reason = reasons.get(lang as usize).map_or("", String::as_str);
+                text(lang, "what-if-invalid-check", &[("reason", reason.into())])
+            }
+            Error::TooManyPairs(max) => count("what-if-too-many-pairs", *max as u64),
+        }
+    }
+}
+
+impl fmt::Display for Error {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        f.write_str(&self.message(Lang::En))
+    }
+}
+
+impl std::error::Error for Error {}

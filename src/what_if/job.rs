@@ -1,0 +1,126 @@
+//! The work of an analysis in pieces that any thread or worker can run.
+
+use super::fix::{self, Changed};
+use super::search::goal::Goal;
+use super::search::run::{self, Hit};
+use super::search::schedule::{FaultKind, Schedule};
+use super::simulation::Simulation;
+use super::trial::{self, Outcome};
+use super::{Case, Cluster, Error};
+use serde::{Deserialize, Serialize};
+use std::sync::Arc;
+use std::time::Duration;
+
+/// A report, a comparison or a search.
+pub trait Analysis {
+    /// A job to run; None if it is done, or waits for the outputs of earlier jobs.
+    fn next_job(&mut self) -> Option<Job>;
+    /// Takes the output of one of its jobs.
+    fn accept(&mut self, output: Output);
+    /// Whether the result is complete, or there is an error.
+    fn is_done(&self) -> bool;
+    /// Why it could not finish.
+    fn error(&self) -> Option<&Error>;
+    /// How many runs are done, and how many are planned.
+    fn progress(&self) -> (u64, u64);
+    /// Roughly how long the planned runs take on one core.
+    fn estimate(&self) -> Duration;
+
+    /// Runs it to its end on this thread.
+    fn run(&mut self) {
+        let mut runner = Runner::default();
+        while let Some(job) = self.next_job() {
+            self.accept(runner.run(&job));
+        }
+    }
+}
+
+/// A piece of work on a copy of a cluster.
+#[derive(Clone, Debug, Serialize, Deserialize)]
+pub struct Job {
+    pub(super) cluster: Arc<Cluster>,
+    pub(super) seed: u64,
+    /// Where its analysis puts the output.
+    pub(super) index: usize,
+    pub(super) work: Work,
+}
+
+#[derive(Clone, Debug, Serialize, Deserialize)]
+pub(super) enum Work {
+    Cases(Vec<Case>),
+    Fix,
+    /// Changes the number of replicas of each master.
+    Replicas(usize),
+    Search(Goal, Vec<FaultKind>),
+    Shrink(Goal, Schedule),
+}
+
+/// What a [`Job`] gave.
+#[derive(Clone, Debug, Serialize, Deserialize)]
+pub struct Output {
+    pub(super) seed: u64,
+    pub(super) index: usize,
+    pub(super) result: Result<Product, Error>,
+}
+
+#[derive(Clone, Debug, Serialize, Deserialize)]
+pub(super) enum Product {
+    Outcomes(Vec<Outcome>),
+    /// None if no change helps.
+    Changed(Option<Box<Changed>>),
+    /// The first schedule of a seed that reaches the goal, and its number.
+    Found(Option<(u64, Schedule)>),
+    Shrunk(Hit),
+}
+
+/// Runs jobs. It keeps the last settled copy, which the next job of that seed starts from.
+#[derive(Debug, Default)]
+pub struct Runner {
+    snapshot: Option<(Arc<Cluster>, u64, Simulation)>,
+}
+
+impl Runner {
+    /// Runs a job.
+    pub fn run(&mut self, job: &Job) -> Output {
+        Output { seed: job.seed, index: job.index, result: self.product(job) }
+    }
+
+    fn product(&mut self, Job { cluster, seed, work, .. }: &Job) -> Result<Product, Error> {
+        // The old one goes first: two copies of a large cluster need twice the memory.
+        let snapshot =
+            match self.snapshot.take().filter(|(known, its, _)| its == seed && known == cluster) {
+                Some(snapshot) => snapshot,
+                None => (cluster.clone(), *seed, Simulation::boot(cluster, *seed)?),
+            };
+        let (.., settled) = self.snapshot.insert(snapshot);
+        Ok(match work {
+            Work::Cases(cases) => Product::Outcomes(
+                cases.iter().map(|case| trial::run(cluster, &mut settled.clone(), case)).collect(),
+            ),
+            Work::Fix => Product::Changed(fix::find(cluster, settled)?.map(Box::new)),
+            Work::Replicas(count) => {
+                Product::Changed(Some(Box::new(fix::with_replicas(cluster, settled, *count)?)))
+            }
+            Work::Search(goal, kinds) => {
+                Product::Found(run::first_hit(cluster, settled, goal, kinds))
+            }
+            Work::Shrink(goal, schedule) => {
+                Product::Shrunk(run::shrink(cluster, settled, goal, schedule.clone()))
+            }
+        })
+    }
+}
+
+/// Roughly how long one run of a case takes: its ticks, its writes, and its pings, which grow with the cluster.
+pub(super) fn run_time(cluster: &Cluster) -> Duration {
+    let nodes = cluster.members.len() as u64;
+    let simulated_ms = cluster.node_timeout().0 * 3 / 2 + 2000;
+    let micros = simulated_ms * (nodes * 8 + cluster.write_rate * 12) / 1000
+        + nodes * nodes * (8 + nodes / 100);
+    Duration::from_micros(micros)
+}
+
+/// The time of so many runs.
+pub(super) fn total_time(cluster: &Cluster, runs: u64) -> Duration {
+    Duration::from_micros((run_time(cluster).as_micros() as u64).saturating_mul(runs))
+}

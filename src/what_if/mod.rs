@@ -1,0 +1,68 @@
+//! What if: does a cluster survive a failure, how long is it down, and can it lose a write?
+//!
+//! A [`Cluster`] is a running cluster's layout and settings. A [`Report`], a [`Comparison`] or a [`Search`] starts a
+//! copy of it for each seed and injects faults there. Each is an [`Analysis`]: it hands out [`Job`]s, which any thread
+//! may run, and its result does not depend on the order in which their outputs come back.
+//!
+//! ```
+//! use slotlab::shapes::Config;
+//! use slotlab::sim::World;
+//! use slotlab::what_if::{Analysis, Cluster, Host, Report, Verdict};
+//! use slotlab::words::{Millis, Seed, Time};
+//!
+//! let config = Config { cluster_enabled: true, ..Config::default() };
+//! let mut world = World::ready(Time::from_unix_s(1_700_000_000), 3, 3, &config, Seed(1));
+//! world.run_until(world.now() + Millis::from_s(10), &mut ());
+//!
+//! // The first host has the masters, and the second their replicas.
+//! let servers: Vec<_> = world.container_ixs().collect();
+//! let hosts = [Host::new("a".into(), servers[..3].into()), Host::new("b".into(), servers[3..].into())];
+//! let mut report = Report::new(Cluster::capture(&world, &hosts)?, 0..2, false)?;
+//! report.run();
+//!
+//! let verdict = |id| report.cases().find(|(case, _)| case.id() == id).map(|(_, tally)| tally.verdict());
+//! assert_eq!(verdict("lose:host:a"), Some(Verdict::StaysDown));
+//! assert_eq!(verdict("lose:host:b"), Some(Verdict::StaysUp));
+//! assert_eq!(verdict("lose:node:7001"), Some(Verdict::FailsOver));
+//! # Ok::<(), slotlab::what_if::Error>(())
+//! ```
+
+mod case;
+mod cause;
+mod clients;
+mod cluster;
+mod compare;
+mod error;
+mod fix;
+mod job;
+pub(crate) mod output;
+mod report;
+mod search;
+mod service;
+mod settings;
+mod simulation;
+pub(crate) mod survival;
+mod tally;
+mod trial;
+
+pub use crate::hosts::Host;
+pub use case::{Case, Fault, Scope};
+pub use cluster::Cluster;
+pub use compare::Comparison;
+pub use error::Error;
+pub use job::{Analysis, Job, Output, Runner};
+#[doc(hidden)]
+pub use output::estimate as estimate_text;
+pub use report::Report;
+pub use search::Search;
+pub use settings::{parse_directives, parse_seeds};
+pub use simulation::start_cluster;
+pub use tally::{Tally, Verdict};
+
+pub(crate) use compare::default_values;
+pub(crate) use fix::apply::{Driver, apply};
+pub(crate) use report::FixState;
+pub(crate) use search::goal::Goal;
+pub(crate) use search::run::RUNS_PER_SEED;
+pub(crate) use search::schedule::FaultKind;
+pub(crate) use settings::{LATENCY, NODE_TIMEOUT, REPLICAS, WAIT, WRITE_RATE, parse_number};

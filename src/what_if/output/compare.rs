@@ -1,0 +1,169 @@
+//! A comparison as sentences, text, JSON and CSV.
+
+use super::case::{CaseJson, case_json, reason, verdict};
+use super::{
+    AssumptionsJson, assumptions_json, assumptions_text, case_title, downtime, exact_seconds, json,
+    lost_writes, optional,
+};
+use crate::say::{Lang, text, word};
+use crate::table_text::{aligned, csv_of};
+use crate::what_if::compare::Row;
+use crate::what_if::{Analysis, Comparison, LATENCY, NODE_TIMEOUT, Verdict};
+use crate::words::Millis;
+use serde::Serialize;
+use std::ops::Range;
+
+pub(crate) fn headline(lang: Lang, comparison: &Comparison) -> String {
+    text(lang, "what-if-compare-title", &[("setting", comparison.setting.as_str().into())])
+}
+
+pub(crate) fn intro(lang: Lang, comparison: &Comparison) -> String {
+    text(
+        lang,
+        "what-if-compare-intro",
+        &[("runs", (comparison.seeds.end - comparison.seeds.start).into())],
+    )
+}
+
+/// A row's value with its unit.
+pub(crate) fn value(lang: Lang, comparison: &Comparison, row: &Row) -> String {
+    match (comparison.setting.as_str(), row.value.parse()) {
+        (NODE_TIMEOUT, Ok(millis)) => exact_seconds(lang, Millis(millis)),
+        (LATENCY, _) => format!("{} ms", row.value),
+        _ if row.value.is_empty() => "\"\"".into(),
+        _ => row.value.clone(),
+    }
+}
+
+/// The same, marked if the cluster has it now.
+pub(super) fn label(lang: Lang, comparison: &Comparison, row: &Row) -> String {
+    let value = value(lang, comparison, row);
+    if row.is_current { text(lang, "what-if-current", &[("value", value.into())]) } else { value }
+}
+
+/// `12 of 20`
+pub(super) fn needless_failovers(lang: Lang, row: &Row) -> String {
+    text(
+        lang,
+        "what-if-share",
+        &[("count", row.needless_failovers().into()), ("runs", row.runs.len().into())],
+    )
+}
+
+/// The headings, and a line for each value that has runs.
+pub(crate) fn table(lang: Lang, comparison: &Comparison) -> Vec<Vec<String>> {
+    let columns = ["what-if-result", "what-if-downtime", "what-if-lost-writes", "what-if-needless"]
+        .map(|id| word(lang, id));
+    let line = |row: &Row| {
+        let tally = row.tally();
+        let result =
+            [verdict(lang, tally.verdict()), reason(lang, &comparison.cluster, &tally)].join(": ");
+        let result = result.trim_end_matches(": ").to_owned();
+        vec![
+            label(lang, comparison, row),
+            result,
+            downtime(lang, &tally),
+            lost_writes(lang, &tally),
+            needless_failovers(lang, row),
+        ]
+    };
+    let head = [comparison.setting.clone()].into_iter().chain(columns).collect();
+    [head]
+        .into_iter()
+        .chain(comparison.rows.iter().filter(|row| !row.runs.is_empty()).map(line))
+        .collect()
+}
+
+/// What the table's columns were measured with.
+pub(crate) fn caption(lang: Lang, comparison: &Comparison) -> String {
+    let [fault, pause] = comparison.cases.each_ref().map(|case| case_title(lang, case));
+    text(lang, "what-if-compare-caption", &[("fault", fault.into()), ("pause", pause.into())])
+}
+
+#[derive(Serialize)]
+struct ValueJson<'a> {
+    value: &'a str,
+    current: bool,
+    error: Option<String>,
+    case: Option<CaseJson<'a>>,
+    needless_failovers: usize,
+}
+
+#[derive(Serialize)]
+struct ComparisonJson<'a> {
+    setting: &'a str,
+    values: Vec<ValueJson<'a>>,
+    seeds: &'a Range<u64>,
+    assumptions: AssumptionsJson<'a>,
+}
+
+impl Comparison {
+    /// Sentences about the values that could not be tried, and about a setting that made no difference.
+    pub fn notes(&self, lang: Lang) -> Vec<String> {
+        let rows = &self.rows;
+        let failed =
+            |row: &Row| Some(format!("{}: {}", value(lang, self, row), row.error()?.message(lang)));
+        let is_same = self.is_done()
+            && 1 < rows.len()
+            && rows.iter().all(|row| !row.runs.is_empty() && row.runs == rows[0].runs);
+        rows.iter()
+            .filter_map(failed)
+            .chain(is_same.then(|| word(lang, "what-if-no-effect")))
+            .collect()
+    }
+
+    /// As a terminal shows it.
+    pub fn to_text(&self, lang: Lang) -> String {
+        let notes: String = self.notes(lang).into_iter().map(|note| note + "\n").collect();
+        let head =
+            format!("{}\n{}\n{}\n", headline(lang, self), intro(lang, self), caption(lang, self));
+        format!(
+            "{head}\n{}{notes}{}",
+            aligned(&table(lang, self)),
+            assumptions_text(lang, &self.cluster)
+        )
+    }
+
+    /// As one line of JSON, with a summary for each value.
+    pub fn to_json(&self) -> String {
+        let values = self.rows.iter().map(|row| ValueJson {
+            value: &row.value,
+            current: row.is_current,
+            error: row.error().map(ToString::to_string),
+            case: row
+                .error()
+                .is_none()
+                .then(|| case_json(&self.cluster, &self.cases[0], &row.tally())),
+            needless_failovers: row.needless_failovers(),
+        });
+        let assumptions = assumptions_json(&self.cluster);
+        json(&ComparisonJson {
+            setting: &self.setting,
+            values: values.collect(),
+            seeds: &self.seeds,
+            assumptions,
+        })
+    }
+
+    /// As CSV, with a line for each value and seed.
+    pub fn to_csv(&self) -> String {
+        let head = "setting value seed case verdict downtime_ms full_outage_ms lost_writes needless_failover";
+        let mut lines = vec![head.split(' ').map(str::to_owned).collect()];
+        for row in &self.rows {
+            lines.extend(row.runs.iter().map(|(seed, [outcome, paused])| {
+                vec![
+                    self.setting.clone(),
+                    row.value.clone(),
+                    seed.to_string(),
+                    self.cases[0].id(),
+                    Verdict::of(outcome).name().into(),
+                    optional(outcome.downtime.map(|span| span.0)),
+                    optional(outcome.full_outage.map(|span| span.0)),
+                    optional(outcome.lost_writes),
+                    (0 < paused.promotions).to_string(),
+                ]
+            }));
+        }
+        csv_of(&lines)
+    }
+}

@@ -1,0 +1,171 @@
+//! A search's result as a story, as text and as JSON.
+
+use super::{AssumptionsJson, assumptions_json, exact_seconds, json, seconds, settings};
+use crate::say::{Arg, Lang, text, word};
+use crate::shapes::spec::ContainerIx;
+use crate::what_if::search::run::{Finding, Hit};
+use crate::what_if::search::schedule::{Event, FaultKind};
+use crate::what_if::{Analysis, Cluster, Goal, Search};
+use crate::words::Millis;
+use serde::Serialize;
+use std::ops::Range;
+
+pub(crate) fn headline(lang: Lang, search: &Search) -> String {
+    let id = match &search.hit {
+        None => "what-if-not-found",
+        Some(hit) if hit.schedule.iter().all(|(_, event)| matches!(event, Event::Write { .. })) => {
+            "what-if-found-without-fault"
+        }
+        Some(_) => "what-if-found",
+    };
+    text(lang, id, &[("runs", search.progress().0.into())])
+}
+
+/// What the result does and does not show.
+pub(crate) fn intro(lang: Lang, search: &Search) -> String {
+    word(lang, if search.has_hit() { "what-if-found.note" } else { "what-if-not-found.note" })
+}
+
+/// A goal's name in words; a check stays as it is.
+pub(crate) fn goal_label(lang: Lang, name: &str) -> String {
+    match name {
+        Goal::LOST_WRITE => word(lang, "what-if-goal-lost-write"),
+        Goal::TWO_MASTERS => word(lang, "what-if-goal-two-masters"),
+        check => check.into(),
+    }
+}
+
+/// An event's name, its nodes and its duration.
+fn parts(event: &Event) -> (&'static str, &[ContainerIx], Option<Millis>) {
+    use std::slice::from_ref;
+    match event {
+        Event::Write { master, is_beside: false } => ("write", from_ref(master), None),
+        Event::Write { master, is_beside: true } => ("write-beside", from_ref(master), None),
+        Event::Kill(ix) => (FaultKind::Kill.name(), from_ref(ix), None),
+        Event::Restart(ix, span) => (FaultKind::Restart.name(), from_ref(ix), Some(*span)),
+        Event::Pause(ix, span) => (FaultKind::Pause.name(), from_ref(ix), Some(*span)),
+        Event::Partition(nodes, span) => (FaultKind::Partition.name(), nodes, Some(*span)),
+        Event::Failover(ix) => (FaultKind::Failover.name(), from_ref(ix), None),
+    }
+}
+
+fn event_text(lang: Lang, cluster: &Cluster, event: &Event) -> String {
+    let (name, nodes, span) = parts(event);
+    let with_role = |ix: &ContainerIx| match cluster.member(*ix).and_then(|member| member.master) {
+        Some(master) => text(
+            lang,
+            "what-if-replica-of",
+            &[("node", cluster.name(*ix).into()), ("master", cluster.name(master).into())],
+        ),
+        None => cluster.name(*ix).to_owned(),
+    };
+    let args = [
+        ("nodes", nodes.iter().map(with_role).collect::<Vec<_>>().join(", ").into()),
+        ("time", exact_seconds(lang, span.unwrap_or_default()).into()),
+    ];
+    let sentence = text(lang, &["what-if-event", name].join("."), &args);
+    match event {
+        Event::Write { .. } if 0 < cluster.wait => {
+            format!(
+                "{sentence} {}",
+                text(lang, "what-if-event-wait", &[("count", u64::from(cluster.wait).into())])
+            )
+        }
+        _ => sentence,
+    }
+}
+
+fn finding_text(lang: Lang, search: &Search, finding: &Finding) -> String {
+    let name = |ix: ContainerIx| Arg::from(search.cluster.name(ix));
+    match *finding {
+        Finding::LostWrites(count) => {
+            text(lang, "what-if-finding-lost", &[("count", u64::from(count).into())])
+        }
+        Finding::TwoMasters { slot, nodes: [old, new] } => text(
+            lang,
+            "what-if-finding-two-masters",
+            &[("slot", u64::from(slot).into()), ("old", name(old)), ("new", name(new))],
+        ),
+        Finding::CheckHolds => {
+            text(lang, "what-if-finding-check", &[("check", search.goal.name().into())])
+        }
+    }
+}
+
+/// Each step with its time, and at last what they lead to.
+pub(crate) fn story(lang: Lang, search: &Search) -> Vec<(String, String)> {
+    let Some(Hit { schedule, finding }) = &search.hit else { return Vec::new() };
+    let steps = schedule
+        .iter()
+        .map(|(at, event)| (seconds(lang, *at), event_text(lang, &search.cluster, event)));
+    steps
+        .chain(
+            finding
+                .iter()
+                .map(|(at, finding)| (seconds(lang, *at), finding_text(lang, search, finding))),
+        )
+        .collect()
+}
+
+#[derive(Serialize)]
+struct StepJson<'a> {
+    at_ms: u64,
+    action: &'static str,
+    nodes: Vec<&'a str>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    duration_ms: Option<u64>,
+}
+
+#[derive(Serialize)]
+struct SearchJson<'a> {
+    goal: &'a str,
+    found: bool,
+    runs: u64,
+    seed: Option<u64>,
+    steps: Vec<StepJson<'a>>,
+    result: Option<String>,
+    link: Option<&'a str>,
+    faults: Vec<&'static str>,
+    seeds: &'a Range<u64>,
+    assumptions: AssumptionsJson<'a>,
+}
+
+impl Search {
+    /// As a terminal shows it, with the link to its run if there is one.
+    pub fn to_text(&self, lang: Lang, link: Option<&str>) -> String {
+        let steps: String =
+            story(lang, self).iter().map(|(at, step)| format!("{at:>9}  {step}\n")).collect();
+        let link = link
+            .map(|link| format!("\n{}: {link}\n", word(lang, "what-if-watch")))
+            .unwrap_or_default();
+        let gap = if steps.is_empty() { "" } else { "\n" };
+        format!(
+            "{}\n{}\n{}\n{gap}{steps}{link}",
+            headline(lang, self),
+            intro(lang, self),
+            settings(lang, &self.cluster)
+        )
+    }
+
+    /// As one line of JSON.
+    pub fn to_json(&self, link: Option<&str>) -> String {
+        let step = |(at, event): &(Millis, Event)| {
+            let (action, nodes, span) = parts(event);
+            let nodes = nodes.iter().map(|ix| self.cluster.name(*ix)).collect();
+            StepJson { at_ms: at.0, action, nodes, duration_ms: span.map(|span| span.0) }
+        };
+        let finding = self.hit.as_ref().and_then(|hit| hit.finding.as_ref());
+        json(&SearchJson {
+            goal: self.goal.name(),
+            found: self.has_hit(),
+            runs: self.progress().0,
+            seed: self.seed(),
+            steps: self.hit.iter().flat_map(|hit| &hit.schedule).map(step).collect(),
+            result: finding.map(|(_, finding)| finding_text(Lang::En, self, finding)),
+            link,
+            faults: self.kinds.iter().map(|kind| kind.name()).collect(),
+            seeds: &self.seeds,
+            assumptions: assumptions_json(&self.cluster),
+        })
+    }
+}

@@ -1,0 +1,41 @@
+//! What a search looks for.
+
+use crate::say::Lang;
+use crate::teach::Expression;
+use crate::what_if::Error;
+use serde::{Deserialize, Serialize};
+
+#[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
+pub(crate) enum Goal {
+    /// An acknowledged write is missing after the cluster has recovered.
+    LostWrite,
+    /// Two running nodes each consider themselves the master of one slot.
+    TwoMasters,
+    /// A valid lesson check becomes true.
+    Check(String),
+}
+
+impl Goal {
+    pub(crate) const LOST_WRITE: &str = "lost-write";
+    pub(crate) const TWO_MASTERS: &str = "two-masters";
+
+    /// One of the two names, or a lesson check.
+    pub(super) fn parse(text: &str) -> Result<Goal, Error> {
+        match text.trim() {
+            Goal::LOST_WRITE => Ok(Goal::LostWrite),
+            Goal::TWO_MASTERS => Ok(Goal::TwoMasters),
+            check => match Expression::read(check, 1) {
+                Ok(_) => Ok(Goal::Check(check.into())),
+                Err(flaw) => Err(Error::InvalidCheck(Lang::ALL.map(|lang| flaw.why(lang)).into())),
+            },
+        }
+    }
+
+    pub(crate) fn name(&self) -> &str {
+        match self {
+            Goal::LostWrite => Goal::LOST_WRITE,
+            Goal::TwoMasters => Goal::TWO_MASTERS,
+            Goal::Check(check) => check,
+        }
+    }
+}

@@ -1,0 +1,135 @@
+//! The search for a schedule of faults that reaches a goal. The hit is that of the lowest seed, whichever job ends first.
+
+pub(crate) mod goal;
+pub(crate) mod run;
+pub(crate) mod schedule;
+
+use super::job::{Analysis, Job, Output, Product, Work, total_time};
+use super::{Cluster, Error};
+use crate::timeline::Recording;
+use goal::Goal;
+use run::{Hit, RUNS_PER_SEED};
+use schedule::{FaultKind, Schedule};
+use std::collections::BTreeSet;
+use std::ops::Range;
+use std::sync::Arc;
+use std::time::Duration;
+
+/// Searches for a failure, with ten random schedules for each seed, and shrinks the first one that it finds.
+#[derive(Debug)]
+pub struct Search {
+    pub(crate) cluster: Arc<Cluster>,
+    pub(crate) goal: Goal,
+    pub(crate) kinds: Vec<FaultKind>,
+    pub(crate) seeds: Range<u64>,
+    /// The hit after shrinking.
+    pub(crate) hit: Option<Hit>,
+    next_seed: u64,
+    running: BTreeSet<u64>,
+    /// The earliest hit so far: its seed, its number in that seed, and its schedule.
+    first: Option<(u64, u64, Schedule)>,
+    is_shrinking: bool,
+    error: Option<Error>,
+}
+
+impl Search {
+    /// `goal` is `lost-write`, `two-masters` or a lesson check. `faults` lists those allowed, with commas between
+    /// them: `kill`, `restart`, `pause`, `partition` and `failover`.
+    ///
+    /// # Errors
+    /// If one of them is invalid.
+    pub fn new(
+        cluster: Cluster,
+        seeds: Range<u64>,
+        goal: &str,
+        faults: &str,
+    ) -> Result<Search, Error> {
+        cluster.check_timeout()?;
+        Ok(Search {
+            cluster: Arc::new(cluster),
+            goal: Goal::parse(goal)?,
+            kinds: FaultKind::parse(faults)?,
+            next_seed: seeds.start,
+            seeds,
+            hit: None,
+            running: BTreeSet::new(),
+            first: None,
+            is_shrinking: false,
+            error: None,
+        })
+    }
+
+    /// Whether it has found a failure. If not, the cluster may still have one.
+    pub fn has_hit(&self) -> bool {
+        self.hit.is_some()
+    }
+
+    /// The run that was found, for replay.
+    pub fn recording(&self) -> Option<Recording> {
+        run::record(&self.cluster, self.seed()?, &self.goal, &self.hit.as_ref()?.schedule).ok()
+    }
+
+    /// The seed of the hit.
+    pub(crate) fn seed(&self) -> Option<u64> {
+        self.first.as_ref().map(|(seed, ..)| *seed)
+    }
+
+    /// All seeds below this one are done.
+    fn done_until(&self) -> u64 {
+        self.running.first().copied().unwrap_or(self.next_seed)
+    }
+}
+
+impl Analysis for Search {
+    fn next_job(&mut self) -> Option<Job> {
+        let (seed, work) = match &self.first {
+            _ if self.error.is_some() || self.is_shrinking => return None,
+            Some((seed, _, schedule)) if *seed < self.done_until() => {
+                self.is_shrinking = true;
+                (*seed, Work::Shrink(self.goal.clone(), schedule.clone()))
+            }
+            None if self.next_seed < self.seeds.end => {
+                self.running.insert(self.next_seed);
+                self.next_seed += 1;
+                (self.next_seed - 1, Work::Search(self.goal.clone(), self.kinds.clone()))
+            }
+            _ => return None,
+        };
+        Some(Job { cluster: self.cluster.clone(), seed, index: 0, work })
+    }
+
+    fn accept(&mut self, Output { seed, result, .. }: Output) {
+        self.running.remove(&seed);
+        let is_earlier = self.seed().is_none_or(|first| seed < first);
+        match result {
+            Ok(Product::Found(Some((nth, schedule)))) if is_earlier => {
+                self.first = Some((seed, nth, schedule))
+            }
+            Ok(Product::Shrunk(hit)) => self.hit = Some(hit),
+            Err(error) if is_earlier => self.error = Some(error),
+            _ => {}
+        }
+    }
+
+    fn is_done(&self) -> bool {
+        self.error.is_some()
+            || self.hit.is_some()
+            || self.first.is_none() && self.seeds.end <= self.done_until()
+    }
+
+    fn error(&self) -> Option<&Error> {
+        self.error.as_ref()
+    }
+
+    fn progress(&self) -> (u64, u64) {
+        let runs = |seed: u64| seed.saturating_sub(self.seeds.start) * RUNS_PER_SEED;
+        let until_hit =
+            self.first.as_ref().map_or(u64::MAX, |(seed, nth, _)| runs(*seed) + nth + 1);
+        (runs(self.done_until()).min(until_hit), runs(self.seeds.end))
+    }
+
+    fn estimate(&self) -> Duration {
+        // A schedule lasts about four times as long as a single fault.
+        total_time(&self.cluster, 4 * self.progress().1)
+    }
+}

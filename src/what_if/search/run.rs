@@ -1,0 +1,201 @@
+//! Plays schedules on a copy until one reaches the goal, and shrinks that one.
+
+use super::goal::Goal;
+use super::schedule::{self, FaultKind, Schedule};
+use crate::shapes::spec::ContainerIx;
+use crate::sim::service::Samples;
+use crate::sim::{ContainerState, World};
+use crate::teach::{Expression, Seen};
+use crate::timeline::Recording;
+use crate::what_if::clients::RunLog;
+use crate::what_if::service::unserved;
+use crate::what_if::simulation::{Simulation, TICK};
+use crate::what_if::{Cluster, Error, survival};
+use crate::words::{Millis, Rng, Time};
+use serde::{Deserialize, Serialize};
+
+/// How many schedules are played on the copy of one seed.
+pub(crate) const RUNS_PER_SEED: u64 = 10;
+/// The first of the RNG streams of a seed's schedules.
+const SCHEDULE_STREAM: u64 = 200;
+/// A run ends when the cluster has been well for this long after the last action.
+const CALM: Millis = Millis::from_s(3);
+
+/// How a goal was reached.
+#[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
+pub(crate) enum Finding {
+    LostWrites(u32),
+    TwoMasters { slot: u16, nodes: [ContainerIx; 2] },
+    CheckHolds,
+}
+
+/// A schedule from which nothing can be removed, and what it leads to when.
+#[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
+pub(crate) struct Hit {
+    pub(crate) schedule: Schedule,
+    pub(crate) finding: Option<(Millis, Finding)>,
+}
+
+/// The first schedule of the copy's seed that reaches the goal, with its number.
+pub(in crate::what_if) fn first_hit(
+    cluster: &Cluster,
+    settled: &Simulation,
+    goal: &Goal,
+    kinds: &[FaultKind],
+) -> Option<(u64, Schedule)> {
+    let generate = |nth| {
+        (
+            nth,
+            schedule::generate(
+                cluster,
+                kinds,
+                &mut Rng::new(settled.world.seed(), SCHEDULE_STREAM + nth),
+            ),
+        )
+    };
+    (0..RUNS_PER_SEED)
+        .map(generate)
+        .find(|(_, schedule)| play(cluster, &mut settled.clone(), goal, schedule).is_some())
+}
+
+/// Removes events until the removal of any further one misses the goal.
+pub(in crate::what_if) fn shrink(
+    cluster: &Cluster,
+    settled: &Simulation,
+    goal: &Goal,
+    mut schedule: Schedule,
+) -> Hit {
+    let reach = |schedule: &Schedule| play(cluster, &mut settled.clone(), goal, schedule);
+    while let Some(smaller) =
+        schedule::smaller(&schedule).into_iter().find(|candidate| reach(candidate).is_some())
+    {
+        schedule = smaller;
+    }
+    Hit { finding: reach(&schedule), schedule }
+}
+
+/// The run of a schedule, for replay.
+pub(super) fn record(
+    cluster: &Cluster,
+    seed: u64,
+    goal: &Goal,
+    schedule: &Schedule,
+) -> Result<Recording, Error> {
+    let mut copy = Simulation::boot(cluster, seed)?;
+    let zero = copy.world.now();
+    play(cluster, &mut copy, goal, schedule);
+    Ok(copy.recording(cluster, zero))
+}
+
+/// When and how the schedule reaches the goal, if it does.
+fn play(
+    cluster: &Cluster,
+    copy: &mut Simulation,
+    goal: &Goal,
+    schedule: &Schedule,
+) -> Option<(Millis, Finding)> {
+    let start = copy.world.now();
+    let mut watcher = Watcher::new(cluster, copy, goal);
+    let found = |at: Time, finding| Some((at.since(start), finding));
+    for (at, action) in schedule::actions(cluster, &watcher.copy.world, schedule) {
+        while watcher.copy.world.now() < start + at {
+            if let Some(finding) =
+                watcher.advance((start + at).min(watcher.copy.world.now() + TICK))
+            {
+                return found(watcher.copy.world.now(), finding);
+            }
+        }
+        watcher.copy.act(action, &mut watcher.log);
+    }
+    let mut calm_since = watcher.copy.world.now();
+    let deadline = calm_since + Millis(3 * cluster.node_timeout().0 + 20_000);
+    while watcher.copy.world.now() < deadline.min(calm_since + CALM) {
+        if let Some(finding) = watcher.advance(watcher.copy.world.now() + TICK) {
+            return found(watcher.copy.world.now(), finding);
+        }
+        let world = &watcher.copy.world;
+        if world.is_copying()
+            || two_masters(world).is_some()
+            || 0 < unserved(world, &world.service())
+        {
+            calm_since = world.now();
+        }
+    }
+    let lost = watcher
+        .log
+        .lost_writes(&watcher.copy.world, &[])
+        .filter(|lost| *goal == Goal::LostWrite && 0 < *lost)?;
+    found(watcher.copy.world.now(), Finding::LostWrites(lost))
+}
+
+/// Lets time pass and looks for the goals that can be reached at any moment.
+struct Watcher<'a> {
+    cluster: &'a Cluster,
+    copy: &'a mut Simulation,
+    goal: &'a Goal,
+    start: Time,
+    log: RunLog,
+    /// The goal's check, and the history that it needs.
+    check: Option<(Expression, Samples)>,
+}
+
+impl<'a> Watcher<'a> {
+    fn new(cluster: &'a Cluster, copy: &'a mut Simulation, goal: &'a Goal) -> Watcher<'a> {
+        let check =
+            if let Goal::Check(text) = goal { Expression::read(text, 1).ok() } else { None };
+        let mut log = RunLog::default();
+        if check.is_some() {
+            log.entries = Some(Vec::new());
+            copy.world = copy
+                .world
+                .with_hosts(cluster.hosts.iter().map(|host| host.servers.clone()).collect());
+            survival::attach(&mut copy.world, None, Default::default());
+        }
+        Watcher {
+            cluster,
+            start: copy.world.now(),
+            copy,
+            goal,
+            log,
+            check: check.map(|check| (check, Samples::default())),
+        }
+    }
+
+    fn advance(&mut self, until: Time) -> Option<Finding> {
+        let world = &mut self.copy.world;
+        let Some((check, samples)) = &mut self.check else {
+            world.run_until(until, &mut self.log);
+            return (*self.goal == Goal::TwoMasters).then(|| two_masters(world)).flatten();
+        };
+        samples.look(world);
+        while world.step_event(until, &mut self.log) {
+            samples.look(world);
+        }
+        world.run_until(until, &mut self.log);
+        let name = |ix| self.cluster.name(ix).to_owned();
+        let log = self.log.entries.as_deref().unwrap_or_default();
+        check
+            .holds(&Seen {
+                world,
+                log,
+                services: &samples.list,
+                since: self.start,
+                now: until,
+                name: &name,
+            })
+            .then_some(Finding::CheckHolds)
+    }
+}
+
+/// A running master that claims a slot which a newer claim gives to another running master.
+fn two_masters(world: &World) -> Option<Finding> {
+    let service = world.service();
+    let runs = |ix: &ContainerIx| world.state(*ix) == ContainerState::Running;
+    world.nodes().filter(|(ix, node)| runs(ix) && node.cluster().me().is_master()).find_map(
+        |(old, node)| {
+            let slot = node.cluster().me().slots().iter().next()?;
+            let new = service.of(slot).owner.filter(|new| *new != old && runs(new))?;
+            Some(Finding::TwoMasters { slot: slot.number(), nodes: [old, new] })
+        },
+    )
+}

@@ -1,0 +1,184 @@
+//! Random schedules of faults. The generator knows which nodes form a shard, and nothing about any goal.
+
+use crate::shapes::spec::ContainerIx;
+use crate::sim::{Action, Place, World};
+use crate::what_if::case::isolation;
+use crate::what_if::{Cluster, Error, clients};
+use crate::words::order::Arrange;
+use crate::words::{Millis, Rng};
+use serde::{Deserialize, Serialize};
+
+const MAX_FAULTS: u64 = 4;
+/// Clients write for this long before the first fault.
+const LEAD_IN: u64 = 1000;
+
+/// A kind of fault that a search may use.
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize, Deserialize)]
+pub(crate) enum FaultKind {
+    Kill,
+    Restart,
+    Pause,
+    Partition,
+    Failover,
+}
+
+impl FaultKind {
+    pub(crate) const ALL: [FaultKind; 5] = [
+        FaultKind::Kill,
+        FaultKind::Restart,
+        FaultKind::Pause,
+        FaultKind::Partition,
+        FaultKind::Failover,
+    ];
+
+    pub(crate) const fn name(self) -> &'static str {
+        match self {
+            FaultKind::Kill => "kill",
+            FaultKind::Restart => "restart",
+            FaultKind::Pause => "pause",
+            FaultKind::Partition => "partition",
+            FaultKind::Failover => "failover",
+        }
+    }
+
+    /// Names with commas between them. Their order does not matter.
+    pub(super) fn parse(text: &str) -> Result<Vec<FaultKind>, Error> {
+        let names: Vec<&str> = text.split(',').map(str::trim).collect();
+        let known = FaultKind::ALL.map(FaultKind::name);
+        match names.iter().find(|name| !known.contains(name)) {
+            Some(name) => Err(Error::UnknownChoice {
+                name: "faults".into(),
+                value: (*name).into(),
+                known: known.join(", "),
+            }),
+            None => {
+                Ok(FaultKind::ALL.into_iter().filter(|kind| names.contains(&kind.name())).collect())
+            }
+        }
+    }
+}
+
+#[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
+pub(crate) enum Event {
+    /// A client starts writing to this master's shard, from outside or from the master's own machine.
+    Write {
+        master: ContainerIx,
+        is_beside: bool,
+    },
+    /// The process is killed for good.
+    Kill(ContainerIx),
+    /// The process is killed, and started again after this long.
+    Restart(ContainerIx, Millis),
+    Pause(ContainerIx, Millis),
+    /// These nodes are cut off from all others for this long.
+    Partition(Vec<ContainerIx>, Millis),
+    /// `CLUSTER FAILOVER FORCE` on a node.
+    Failover(ContainerIx),
+}
+
+/// Events with their times since the start of the run, in order.
+pub(crate) type Schedule = Vec<(Millis, Event)>;
+
+/// A schedule whose faults mostly hit one shard, which two clients write to.
+pub(super) fn generate(cluster: &Cluster, kinds: &[FaultKind], rng: &mut Rng) -> Schedule {
+    let masters: Vec<ContainerIx> = cluster.masters().map(|master| master.ix).collect();
+    let master = pick(&masters, rng);
+    let shard: Vec<ContainerIx> = [master].into_iter().chain(cluster.replicas(master)).collect();
+    let all: Vec<ContainerIx> = cluster.members.iter().map(|member| member.ix).collect();
+    let node = |rng: &mut Rng| pick(if rng.below(4) == 0 { &all } else { &shard }, rng);
+    let timeout = cluster.node_timeout().0;
+    // Shorter than any failure detection, or long enough for a failover. In steps of 100 ms, for the story.
+    let span = |rng: &mut Rng| {
+        Millis(
+            100 + 100 * if rng.below(3) == 0 { rng.below(5) } else { rng.below(timeout / 40 + 30) },
+        )
+    };
+    let mut schedule: Schedule =
+        [false, true].map(|is_beside| (Millis(0), Event::Write { master, is_beside })).into();
+    let mut at = LEAD_IN;
+    for _ in 0..=rng.below(MAX_FAULTS) {
+        let event = match pick(kinds, rng) {
+            FaultKind::Kill => Event::Kill(node(rng)),
+            FaultKind::Restart => Event::Restart(node(rng), span(rng)),
+            FaultKind::Pause => Event::Pause(node(rng), span(rng)),
+            FaultKind::Failover => Event::Failover(node(rng)),
+            FaultKind::Partition => {
+                let mut nodes: Vec<ContainerIx> = (0..=rng.below(3)).map(|_| node(rng)).collect();
+                nodes.arrange(Ord::cmp);
+                nodes.dedup();
+                Event::Partition(nodes, span(rng))
+            }
+        };
+        schedule.push((Millis(at), event));
+        at += span(rng).0;
+    }
+    schedule
+}
+
+fn pick<T: Copy>(all: &[T], rng: &mut Rng) -> T {
+    all[rng.below(all.len() as u64) as usize]
+}
+
+/// The actions of a schedule with their times, in order.
+pub(super) fn actions(
+    cluster: &Cluster,
+    world: &World,
+    schedule: &Schedule,
+) -> Vec<(Millis, Action)> {
+    let mut actions = Vec::new();
+    for (at, event) in schedule {
+        let mut add = |after: Millis, action| actions.push((Millis(at.0 + after.0), action));
+        let now = Millis(0);
+        match event {
+            Event::Write { master, is_beside } => {
+                let place = if *is_beside {
+                    Place::Container(*master)
+                } else {
+                    clients::outside(cluster, world, &[*master])
+                };
+                cluster
+                    .member(*master)
+                    .into_iter()
+                    .for_each(|master| add(now, clients::start_writer(cluster, master, place)));
+            }
+            Event::Kill(ix) => add(now, Action::KillProcess(*ix)),
+            Event::Restart(ix, span) => {
+                add(now, Action::KillProcess(*ix));
+                add(*span, Action::Start(*ix));
+            }
+            Event::Pause(ix, span) => {
+                add(now, Action::Pause(*ix));
+                add(*span, Action::Resume(*ix));
+            }
+            Event::Partition(nodes, span) => {
+                add(now, Action::Rule(isolation(nodes)));
+                add(*span, Action::Lift(isolation(nodes)));
+            }
+            Event::Failover(ix) => {
+                add(now, clients::command(world, *ix, &["CLUSTER", "FAILOVER", "FORCE"]))
+            }
+        }
+    }
+    actions.arrange_by(|(at, _)| *at);
+    actions
+}
+
+/// The schedules that lack one event, or one node of a partition.
+pub(super) fn smaller(schedule: &Schedule) -> Vec<Schedule> {
+    let mut all: Vec<Schedule> = (0..schedule.len())
+        .rev()
+        .map(|index| [&schedule[..index], &schedule[index + 1..]].concat())
+        .collect();
+    for (index, (at, event)) in schedule.iter().enumerate() {
+        let Event::Partition(nodes, span) = event else { continue };
+        for left_out in (0..nodes.len()).filter(|_| 1 < nodes.len()) {
+            let mut candidate = schedule.clone();
+            candidate[index] = (
+                *at,
+                Event::Partition([&nodes[..left_out], &nodes[left_out + 1..]].concat(), *span),
+            );
+            all.push(candidate);
+        }
+    }
+    all
+}

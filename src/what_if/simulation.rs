@@ -1,0 +1,118 @@
+//! Starting a cluster, and recording what is done to a copy so that it can be watched.
+
+use super::service::unserved;
+use super::{Cluster, Error};
+use crate::script::fingerprint;
+use crate::shapes::Spec;
+use crate::shapes::spec::ContainerIx;
+use crate::sim::{Action, Log, World};
+use crate::timeline::Recording;
+use crate::words::{Millis, Rng, Seed, Time};
+
+/// How often a condition is checked while time passes.
+pub(super) const TICK: Millis = Millis(100);
+/// How long servers that know each other may take to serve, beside the delay of their first sync.
+const RESTART_TIMEOUT: Millis = Millis::from_s(15);
+/// How long a project may take to create its cluster.
+const CREATE_TIMEOUT: Millis = Millis::from_s(120);
+/// A master sends its stream to a replica once that has acknowledged its first sync.
+const FIRST_ACK: Millis = Millis(1100);
+/// The RNG stream of the time at which a run begins.
+const PHASE_STREAM: u64 = 101;
+
+/// A copy of the cluster, and what was done to it.
+#[derive(Clone, Debug)]
+pub(super) struct Simulation {
+    pub(super) world: World,
+    actions: Vec<(u64, Action)>,
+}
+
+impl Simulation {
+    /// A copy that has settled, at a random moment of its cycle of pings.
+    pub(super) fn boot(cluster: &Cluster, seed: u64) -> Result<Simulation, Error> {
+        let mut copy =
+            Simulation { world: World::new(&cluster.spec, Seed(seed)), actions: Vec::new() };
+        for rule in &cluster.rules {
+            copy.act(Action::Rule(rule.clone()), &mut ());
+        }
+        let world = &mut copy.world;
+        settle(world, &cluster.members.iter().map(|member| member.ix).collect::<Vec<_>>());
+        let cycle = cluster.node_timeout().clamp(Millis::from_s(1), Millis::from_s(60));
+        let phase = Rng::new(Seed(seed), PHASE_STREAM).below(cycle.micros());
+        world.run_until((world.now() + FIRST_ACK).plus_micros(phase), &mut ());
+        match unserved(world, &world.service()) {
+            0 => Ok(copy),
+            slots => Err(Error::DownWithSettings(slots)),
+        }
+    }
+
+    /// Applies an action as a replay will; false if the world refuses it.
+    pub(super) fn act(&mut self, action: Action, log: &mut dyn Log) -> bool {
+        let now = self.world.now();
+        self.world.run_until(now, log);
+        let is_done = self.world.apply(&action, log).is_ok();
+        self.world.run_until(now, log);
+        self.actions.extend(is_done.then(|| (now.micros_since(self.world.spec().start), action)));
+        is_done
+    }
+
+    pub(super) fn advance(&mut self, span: Millis, log: &mut dyn Log) {
+        self.world.run_until(self.world.now() + span, log);
+    }
+
+    /// The run until now, with its clock at 0 at `zero`.
+    pub(super) fn recording(self, cluster: &Cluster, zero: Time) -> Recording {
+        let start = cluster.spec.start;
+        Recording {
+            at: self.world.now().micros_since(start),
+            zero: zero.micros_since(start),
+            fingerprint: Some(fingerprint(&self.world, &[])),
+            actions: self.actions,
+            ..Recording::new(cluster.spec.clone(), self.world.seed())
+        }
+    }
+}
+
+/// Runs until `holds` or the timeout; whether it holds.
+fn wait_for(world: &mut World, timeout: Millis, holds: impl Fn(&World) -> bool) -> bool {
+    let deadline = world.now() + timeout;
+    while !holds(world) && world.now() < deadline {
+        world.run_until(world.now() + TICK, &mut ());
+    }
+    holds(world)
+}
+
+fn wait_for_start(world: &mut World, servers: &[ContainerIx], timeout: Millis) {
+    let timeout = Millis(World::made_within(world.spec()).0 + timeout.0);
+    wait_for(world, timeout, |world| servers.iter().all(|ix| world.node(*ix).is_some()));
+}
+
+/// Runs until these servers serve and their replicas are in sync. A replica that cannot sync is left as it is.
+fn settle(world: &mut World, servers: &[ContainerIx]) {
+    wait_for_start(world, servers, RESTART_TIMEOUT);
+    let sync_delay =
+        world.nodes().map(|(_, node)| node.config().repl_diskless_sync_delay).max().unwrap_or(0);
+    let timeout = Millis(RESTART_TIMEOUT.0 + sync_delay.min(600) * 1000);
+    wait_for(world, timeout, |world| world.is_ok_for(servers) && !world.is_copying());
+}
+
+/// Starts a project or a pasted cluster, applies `create` once its servers run, and waits until the cluster has formed.
+/// A cluster that lacks a master is returned before any failover.
+pub fn start_cluster(spec: &Spec, create: Option<&Action>) -> World {
+    let mut world = World::new(spec, Seed(1));
+    let is_started =
+        |ix: &ContainerIx| spec.container(*ix).is_some_and(|container| !container.down);
+    let servers: Vec<ContainerIx> = spec.servers().map(|(ix, _)| ix).filter(is_started).collect();
+    wait_for_start(&mut world, &servers, CREATE_TIMEOUT);
+    if spec.is_fresh() {
+        create.map(|action| world.apply(action, &mut ()));
+        wait_for(&mut world, CREATE_TIMEOUT, |world| world.is_whole(&servers));
+    } else if world.service().spans.iter().all(|span| span.owner.is_some_and(|ix| is_started(&ix)))
+    {
+        settle(&mut world, &servers);
+    } else {
+        return world;
+    }
+    world.run_until(world.now() + FIRST_ACK, &mut ());
+    world
+}

@@ -1,0 +1,53 @@
+//! The lesson checks `survives_any_node`, `survives_any_host` and `survives_any_zone`, which run a short report.
+
+use super::{Analysis, Case, Cluster, Report, Scope};
+use crate::hosts::{self, Host};
+use crate::sim::World;
+use std::collections::BTreeMap;
+use std::ops::Range;
+use std::sync::{Arc, Mutex, PoisonError};
+
+const SEEDS: Range<u64> = 0..3;
+const MAX_CACHED: usize = 64;
+
+/// Results by layout. A check is evaluated after every event, and the layout rarely changes.
+pub(crate) type SurvivalCache = Arc<Mutex<BTreeMap<(u64, Scope), bool>>>;
+
+struct Context {
+    /// None if the world's spec tells them.
+    hosts: Option<Vec<Host>>,
+    cache: SurvivalCache,
+}
+
+/// Gives the checks on this world their hosts and a cache.
+pub(crate) fn attach(world: &mut World, hosts: Option<Vec<Host>>, cache: SurvivalCache) {
+    world.annotate(Arc::new(Context { hosts, cache }));
+}
+
+/// Whether the cluster is up, its replicas are in sync, and it recovers from the loss of each node, host or zone.
+/// False for zones if there are none.
+#[inline(never)] // Keeps the report out of the page's first download.
+pub(crate) fn survives(world: &World, scope: Scope) -> bool {
+    let context = world.annotation::<Context>();
+    let hosts = context
+        .and_then(|it| it.hosts.clone())
+        .unwrap_or_else(|| hosts::group(world.spec(), None, &|_| None));
+    let Some(cluster) = Cluster::capture(world, &hosts)
+        .ok()
+        .filter(|it| !world.is_copying() && it.check_timeout().is_ok())
+    else {
+        return false;
+    };
+    let cache = context.map(|it| it.cache.clone()).unwrap_or_default();
+    let mut cache = cache.lock().unwrap_or_else(PoisonError::into_inner);
+    if MAX_CACHED <= cache.len() {
+        cache.clear();
+    }
+    *cache.entry((cluster.signature(), scope)).or_insert_with(|| {
+        let mut cases = Case::losses(&cluster);
+        cases.retain(|case| case.scope == scope);
+        let mut report = Report::of_cases(cluster, SEEDS, cases);
+        report.run();
+        !report.cases.is_empty() && report.error().is_none() && !report.can_stay_down()
+    })
+}

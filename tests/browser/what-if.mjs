@@ -1,0 +1,77 @@
+// The topic "What if": the pool of workers, a fix, watching a run, and the phone.
+
+import { deflateSync } from 'node:zlib';
+import { becomes, check, needsChromium, phone, screenshot, test } from './harness.mjs';
+import { button, inFocus } from './learner.mjs';
+
+/** The lab three-zones, 15 s after its start. */
+const RUN = `#run=2.${deflateSync(JSON.stringify({ lab: ['three-zones', 1], seed: 1, actions: [], at: 15e6, setting: { ready: 'three-zones' } })).toString('base64url')}`;
+const REPORT = `?topic=what-if&seeds=2${RUN}`;
+const STAYS_DOWN = 'The cluster stays down in 4 of 30 failure cases';
+const heading = (page, name) => page.getByRole('heading', { name }).waitFor();
+
+test('a report runs in a pool of workers, and its fix is applied and undone', async ({ open }) => {
+  const page = await open({ path: REPORT });
+  await heading(page, STAYS_DOWN);
+  await button(page, 'Apply fix').waitFor();
+  await screenshot(page, 'what-if');
+  await button(page, 'Apply fix').click();
+  await heading(page, 'The cluster survives all 30 failure cases');
+  await button(page, 'Undo the fix').click();
+  await heading(page, STAYS_DOWN);
+});
+
+test('a report is the same without workers', async ({ open }) => {
+  const table = async (init) => {
+    const page = await open({ path: REPORT, init });
+    await heading(page, STAYS_DOWN);
+    return page.locator('.cases').first().textContent();
+  };
+  check(await table() === await table(() => delete globalThis.Worker), 'the tables differ');
+});
+
+test('a case is chosen and watched by keyboard, and the focus comes back to it', async ({ open }) => {
+  const page = await open({ path: REPORT });
+  await heading(page, STAYS_DOWN);
+  await page.locator('.cases .case').first().focus();
+  await page.keyboard.press('ArrowDown');
+  await page.locator('#what-if-selected', { hasText: 'host-2' }).waitFor();
+  await page.keyboard.press('Enter');
+  await page.getByText('You are watching a copy: If host-2 fails').waitFor();
+  await button(page, 'Back to report').click();
+  check(await becomes(() => inFocus(page.locator('#what-if-selected'))), 'the focus is elsewhere');
+});
+
+test('a long analysis is cancelled, and keeps its results so far', async ({ open }) => {
+  const page = await open({ path: `?topic=what-if&seeds=200&rate=1000${RUN}` });
+  await button(page, 'Run').click();
+  await page.locator('.cases .verdict b').first().waitFor();
+  await button(page, 'Cancel').click();
+  await page.getByText('The results are incomplete.').waitFor();
+  check(await page.locator('.cases .verdict b').count() > 0, 'the results are gone');
+});
+
+test('on a phone in Korean all three tools fit the width', async ({ open }) => {
+  needsChromium('touch');
+  const page = await open({ path: REPORT, viewport: phone, locale: 'ko-KR', hasTouch: true });
+  const fits = async (name) => {
+    await screenshot(page, `what-if-phone-${name}`);
+    check(await page.locator('.what-if').evaluate((it) => it.scrollWidth <= it.clientWidth), `${name} is too wide`);
+  };
+  const tools = page.locator('.what-if .seg button');
+  await page.locator('.fix button').first().waitFor();
+  await fits('report');
+  await tools.nth(1).tap();
+  await page.locator('.plot .dot').first().waitFor();
+  await fits('compare');
+  await tools.nth(2).tap();
+  await button(page, '찾기').tap();
+  await page.locator('.found li').first().waitFor();
+  await fits('search');
+});
+
+test('an embedded page opens on the comparison that its article names', async ({ open }) => {
+  const page = await open({ path: '?embed&lab=three-hosts&topic=what-if&tool=compare&vary=latency&values=1,50&seeds=2' });
+  await page.getByRole('button', { name: /^50.*, seed 1: / }).first().waitFor();
+  await screenshot(page, 'what-if-embed');
+});
