@@ -2,79 +2,19 @@
 
 use crate::grade::GradeOptions;
 use crate::record::PAGE;
+use crate::source::{Simulated, SourceFlags};
+use crate::what_if::{self, args::WhatIfOptions};
 use lexopt::prelude::{Long, Short, Value, ValueExt};
 use slotlab::say::Lang;
 use slotlab::session::page::Theme;
 use slotlab::view::reel::Look;
-use slotlab::words::{Seed, quote};
+use slotlab::words::Seed;
 use slotlab_ui::still::PictureFormat;
 use std::net::{IpAddr, Ipv4Addr};
 use std::path::PathBuf;
 
 /// `slotlab help`.
-pub(crate) const HELP: &str = "\
-Slotlab: a Redis Cluster simulator, tested against Redis 7.0.15.
-
-usage: slotlab serve --nodes N [--replicas R] [--empty] [options]
-       slotlab serve (--lab WHAT | -f FILE) [--profile NAME] [--env-file FILE] [--publish] [options]
-       slotlab serve --state FILE [--state FILE ...] [options]
-       slotlab replay FILE-OR-LINK
-       slotlab link FILE [--page ADDRESS]
-       slotlab grade WHAT... [--exercise WHICH ...] [--roster FILE] [--gradebook] [--csv] [--korean]
-       slotlab export FILE-OR-LINK FOLDER
-       slotlab picture FILE-OR-LINK [--moves | --png | --gif] [--light] [--korean]
-       slotlab help | version
-
-serve: simulated nodes listen on real ports of this machine and speak RESP2 and RESP3, so that any
-redis-cli or client library can talk to them. SLOTLAB HELP on any connection lists the faults to inject.
-  --nodes N           N servers on ports 7001, 7002, ..., joined into a cluster
-  --replicas R        replicas per master (default 0)
-  --empty             start the servers without running redis-cli --cluster create
-  --conf 'NAME VALUE' a redis.conf directive for all --nodes servers; may be repeated
-  --lab WHAT          a built-in lab (tutorial-6, three-hosts, ...), or a Compose folder or file;
-                      its published client ports are opened. Variables come from this shell and from .env
-  -f FILE             a Compose file; several are merged, as docker compose does
-  --profile NAME      activate a profile of --lab; may be repeated
-  --env-file FILE     variables for --lab, instead of .env; may be repeated
-  --publish           also open ports for --lab servers that publish none
-  --state FILE        your cluster's CLUSTER NODES, SHARDS or SLOTS output, its nodes.conf, or the output of
-                      redis-cli --cluster check; - reads stdin; several files show where nodes disagree
-  --port PORT         the first port of --nodes (default 7001)
-  --bind ADDRESS      where to listen (default 127.0.0.1)
-  --announced-addresses
-                      tell clients the addresses that the nodes announce, not the ports of this process; a
-                      client that follows them may reach real servers
-  --speed X           virtual seconds per real second (default 1; 0 pauses)
-  --seed S            the random seed (default 1)
-  --record FILE       save the spec, seed and actions on exit (Ctrl-C), for replay and the page
-  --logs              print the servers' own logs instead of cluster events
-  --quiet             print neither
-
-replay: replays a recorded run and prints its log, a summary of each failure, and its fingerprint.
-  It fails if the recording has a different fingerprint.
-
-link: prints the URL that opens a recorded run in the page, at its last moment.
-  --page ADDRESS      the page's URL (default http://127.0.0.1:8080/, as for cargo xtask serve)
-
-grade: replays the hand-ins of a class and prints a gradebook: a row for each student, a score from 0 to 100 for each
-exercise. WHAT is a folder with its subfolders, a zip, a file (even a chat or emails with many links), a link, or - for
-stdin. Every input is accounted for below the table, or on stderr with --csv. Lessons are built in, and exercise
-files among WHAT are used too.
-  --exercise WHICH    grade only this: a lesson's name, a Markdown file, or the link of an exercise or an assignment;
-                      may be repeated. For one exercise the table shows what each student did
-  --roster FILE       the expected students, one per line, to see who is missing
-  --gradebook         print the gradebook even for one exercise
-  --csv               print CSV for a spreadsheet
-  --korean            in Korean
-
-export: writes a recorded run into a folder that works without Slotlab: its Compose project, lab.sh, which
-repeats the run on real containers, a transcript of commands and replies, and the log as JSON and CSV.
-
-picture: prints a recorded run as SVG, at its last moment, for a README, slides or a blog.
-  --moves             an animated SVG of its last failure instead, chapter by chapter
-  --png, --gif        the moment as PNG, or the failure as GIF, where SVG is not supported
-  --light, --korean   light theme; in Korean
-";
+pub(crate) const HELP: &str = include_str!("help.txt");
 
 /// What is to be done.
 #[derive(Debug)]
@@ -82,11 +22,23 @@ pub(crate) enum Subcommand {
     Help,
     Version,
     Serve(ServeOptions),
+    /// `check`, `compare` or `search`.
+    WhatIf(Box<WhatIfOptions>),
     Replay(PathBuf),
-    Link { path: PathBuf, page: String },
+    Link {
+        path: PathBuf,
+        page: String,
+    },
     Grade(GradeOptions),
-    Export { path: PathBuf, folder: PathBuf },
-    Picture { path: PathBuf, look: Look, format: PictureFormat },
+    Export {
+        path: PathBuf,
+        folder: PathBuf,
+    },
+    Picture {
+        path: PathBuf,
+        look: Look,
+        format: PictureFormat,
+    },
 }
 
 /// What is to be served, and how.
@@ -130,32 +82,6 @@ pub(crate) enum Prints {
     Nothing,
 }
 
-/// What is simulated.
-#[derive(Clone, Debug)]
-pub(crate) enum Simulated {
-    /// Servers on one machine.
-    Nodes { count: u16, replicas: u16, empty: bool, port: u16, conf: Vec<(String, String)> },
-    /// A compose project.
-    Lab(LabArgs),
-    /// A cluster as its nodes tell of it in these files.
-    State(Vec<String>),
-}
-
-/// A compose project, and what `docker compose` would be told with it.
-#[derive(Clone, Debug, Default)]
-pub(crate) struct LabArgs {
-    /// A ready one by name, a folder or a file.
-    pub(crate) what: Option<String>,
-    /// `-f`
-    pub(crate) files: Vec<String>,
-    pub(crate) profiles: Vec<String>,
-    pub(crate) env_files: Vec<String>,
-    /// Whether servers that publish no port get one.
-    pub(crate) publish: bool,
-}
-
-const WHICH: &str = "serve needs --nodes, --lab or --state (slotlab help)";
-
 /// Reads a command line. An error is a sentence.
 pub(crate) fn read(mut words: lexopt::Parser) -> Result<Subcommand, String> {
     let plain = |error: lexopt::Error| format!("{error} (slotlab help)");
@@ -174,6 +100,10 @@ pub(crate) fn read(mut words: lexopt::Parser) -> Result<Subcommand, String> {
             end(&mut words).map_err(plain)?;
             Ok(Subcommand::Replay(path.into()))
         }
+        "check" | "compare" | "search" => {
+            let options = what_if::args::read(&command, &mut words).map_err(plain)?;
+            Ok(options.map_or(Subcommand::Help, |it| Subcommand::WhatIf(Box::new(it))))
+        }
         "link" => read_link(&mut words).map_err(plain),
         "grade" => read_grade(&mut words).map_err(plain),
         "export" => {
@@ -184,8 +114,8 @@ pub(crate) fn read(mut words: lexopt::Parser) -> Result<Subcommand, String> {
         }
         "picture" => read_picture(&mut words).map_err(plain),
         other => Err(format!(
-            "there is no command {other:?}; there are serve, replay, link, grade, export, picture, help, \
-             version"
+            "there is no command {other:?}; there are serve, check, compare, search, replay, link, grade, \
+             export, picture, help, version"
         )),
     }
 }
@@ -246,21 +176,9 @@ fn end(words: &mut lexopt::Parser) -> Result<(), lexopt::Error> {
     words.next()?.map_or(Ok(()), |word| Err(word.unexpected()))
 }
 
-/// The flags of `serve`, before they are put together.
-struct Flags {
-    nodes: Option<u16>,
-    lab: LabArgs,
-    state: Vec<String>,
-    replicas: u16,
-    empty: bool,
-    port: u16,
-    conf: Vec<(String, String)>,
-    options: ServeOptions,
-}
-
 fn read_serve(words: &mut lexopt::Parser) -> Result<Result<Subcommand, String>, lexopt::Error> {
-    let options = ServeOptions {
-        what: Simulated::Lab(LabArgs::default()),
+    let mut options = ServeOptions {
+        what: Simulated::State(Vec::new()),
         bind: IpAddr::V4(Ipv4Addr::LOCALHOST),
         announced_addresses: false,
         speed: 1.0,
@@ -268,89 +186,25 @@ fn read_serve(words: &mut lexopt::Parser) -> Result<Result<Subcommand, String>, 
         record: None,
         prints: Prints::Facts,
     };
-    let (nodes, lab, state, conf) = (None, LabArgs::default(), Vec::new(), Vec::new());
-    let mut flags =
-        Flags { nodes, lab, state, replicas: 0, empty: false, port: 7001, conf, options };
+    let mut source = SourceFlags::default();
     while let Some(word) = words.next()? {
         match word {
             Short('h') | Long("help") => return Ok(Ok(Subcommand::Help)),
-            Long("nodes") => flags.nodes = Some(words.value()?.parse()?),
-            Long("lab") => flags.lab.what = Some(words.value()?.string()?),
-            Short('f') | Long("file") => flags.lab.files.push(words.value()?.string()?),
-            Long("profile") => flags.lab.profiles.push(words.value()?.string()?),
-            Long("env-file") => flags.lab.env_files.push(words.value()?.string()?),
-            Long("state") => flags.state.push(words.value()?.string()?),
-            Long("publish") => flags.lab.publish = true,
-            Long("replicas") => flags.replicas = words.value()?.parse()?,
-            Long("empty") => flags.empty = true,
-            Long("port") => flags.port = words.value()?.parse()?,
-            Long("conf") => {
-                flags.conf.push(directive(&words.value()?.string()?));
-            }
-            Long("bind") => flags.options.bind = words.value()?.parse()?,
-            Long("announced-addresses") => flags.options.announced_addresses = true,
-            Long("speed") => flags.options.speed = words.value()?.parse()?,
-            Long("seed") => flags.options.seed = Seed(words.value()?.parse()?),
-            Long("record") => flags.options.record = Some(words.value()?.into()),
-            Long("logs") => flags.options.prints = Prints::Logs,
-            Long("quiet") => flags.options.prints = Prints::Nothing,
-            other => return Err(other.unexpected()),
+            Long("conf") => source.add_directive(&words.value()?.string()?),
+            Long("bind") => options.bind = words.value()?.parse()?,
+            Long("announced-addresses") => options.announced_addresses = true,
+            Long("speed") => options.speed = words.value()?.parse()?,
+            Long("seed") => options.seed = Seed(words.value()?.parse()?),
+            Long("record") => options.record = Some(words.value()?.into()),
+            Long("logs") => options.prints = Prints::Logs,
+            Long("quiet") => options.prints = Prints::Nothing,
+            other => source.read(SourceFlags::name(other)?, words)?,
         }
     }
-    Ok(flags.put_together().map(Subcommand::Serve))
-}
-
-/// A line of redis.conf. `save ""` has an empty value, as it has there.
-fn directive(line: &str) -> (String, String) {
-    let (name, value) = line.trim().split_once(' ').unwrap_or((line, ""));
-    let words = quote::split(value.as_bytes()).unwrap_or_default();
-    let value = match words.as_slice() {
-        [only] => String::from_utf8_lossy(only).into_owned(),
-        _ => value.trim().to_owned(),
-    };
-    (name.to_owned(), value)
-}
-
-impl LabArgs {
-    fn is_named(&self) -> bool {
-        self.what.is_some() || !self.files.is_empty()
-    }
-    fn has_options(&self) -> bool {
-        !self.profiles.is_empty() || !self.env_files.is_empty() || self.publish
-    }
-}
-
-impl Flags {
-    fn put_together(self) -> Result<ServeOptions, String> {
-        let Flags { nodes, lab, state, replicas, empty, port, conf, options } = self;
-        let what = match (nodes, lab.is_named()) {
-            (None, false) if !state.is_empty() => Simulated::State(state),
-            _ if !state.is_empty() => {
-                return Err("--state cannot be combined with --nodes or --lab".into());
-            }
-            (None, false) => return Err(WHICH.into()),
-            (Some(_), true) => return Err("use --nodes or --lab, not both".into()),
-            (Some(_), false) if lab.has_options() => {
-                return Err("--profile, --env-file and --publish require --lab".into());
-            }
-            (None, true) if replicas != 0 || empty || !conf.is_empty() || port != 7001 => {
-                return Err("--replicas, --empty, --conf and --port require --nodes; a lab's \
-                            files define these settings"
-                    .into());
-            }
-            (None, true) => Simulated::Lab(lab),
-            (Some(0), false) => return Err("--nodes must be at least 1".into()),
-            (Some(_), false) if replicas != 0 && empty => {
-                return Err("--empty cannot be combined with --replicas".into());
-            }
-            (Some(count), false) if 65_535 - 10_000 < u32::from(port) + u32::from(count) - 1 => {
-                return Err("client ports and bus ports (10000 higher) must be below 65536".into());
-            }
-            (Some(count), false) => Simulated::Nodes { count, replicas, empty, port, conf },
-        };
+    Ok(source.finish("serve").and_then(|what| {
         if !(0.0..=100_000.0).contains(&options.speed) {
             return Err("--speed must be between 0 and 100000".into());
         }
-        Ok(ServeOptions { what, ..options })
-    }
+        Ok(Subcommand::Serve(ServeOptions { what, ..options }))
+    }))
 }

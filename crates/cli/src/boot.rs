@@ -4,11 +4,13 @@
 //! anybody can connect, as fast as this machine can. That is an action like any other: a recording
 //! begins with it.
 
-use crate::args::{LabArgs, ServeOptions, Simulated};
+use crate::args::ServeOptions;
+use crate::language;
 use crate::project::{self, Project};
 use crate::publish::{loopback_ports, ports_to, publish};
+use crate::source::{LabArgs, Simulated};
 use crate::state;
-use slotlab::compose::{self, Remark};
+use slotlab::compose::{self, Files, Remark};
 use slotlab::say::Lang;
 use slotlab::script;
 use slotlab::shapes::Spec;
@@ -53,9 +55,9 @@ pub(crate) fn plan(options: &ServeOptions) -> Result<ServePlan, String> {
             let create = (!empty).then(|| create(*port, *count, *replicas));
             (spec, create)
         }
-        Simulated::Lab(named) => (lab(named)?, None),
+        Simulated::Lab(named) => (Spec { start: wall_time(), ..lab(named, language())?.0 }, None),
         Simulated::State(paths) => {
-            (Spec { start: wall_time(), ..state::spec(paths, language())? }, None)
+            (Spec { start: wall_time(), ..state::read(paths, language())?.0 }, None)
         }
     };
     let doorways: Vec<PortMap> = ports(&spec)
@@ -78,34 +80,30 @@ fn wall_time() -> Time {
     Time::from_unix_ms(since.as_millis() as u64)
 }
 
-fn create(port: u16, count: u16, replicas: u16) -> Action {
+/// The action that joins the servers of `--nodes`.
+pub(crate) fn create(port: u16, count: u16, replicas: u16) -> Action {
     let mut argv: Vec<String> = ["--cluster", "create"].map(String::from).into();
     argv.extend((port..port + count).map(|port| format!("127.0.0.1:{port}")));
     argv.extend(["--cluster-replicas".into(), replicas.to_string(), "--cluster-yes".into()]);
     Action::RunJob { at: Place::Host, argv, stdin: None }
 }
 
-fn language() -> Lang {
-    Lang::of_tag(&std::env::var("LANG").unwrap_or_default())
-}
-
 /// A ready project by its name, or the files of one on this machine. Its remarks are printed.
-fn lab(lab: &LabArgs) -> Result<Spec, String> {
+pub(crate) fn lab(lab: &LabArgs, lang: Lang) -> Result<(Spec, Files), String> {
     let Project { files, caller, warnings } = project::read(lab)?;
     for warning in warnings {
         eprintln!("slotlab: {warning}");
     }
     let reading = compose::read_for(&caller, &files);
-    let lang = language();
+
     for remark in &reading.remarks {
         eprintln!("{}", told(remark, lang));
     }
     let mut spec = reading.spec.ok_or("nothing in this project can be simulated")?;
-    spec.start = wall_time();
     if lab.publish {
         publish(&mut spec);
     }
-    Ok(spec)
+    Ok((spec, files))
 }
 
 /// `compose.yaml:12: warning: what is wrong. What it means. How to mend it.`

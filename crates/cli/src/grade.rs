@@ -6,11 +6,12 @@
 mod exercises;
 mod inputs;
 
+use crate::progress;
 use slotlab::say::Lang;
 use slotlab::session::gradebook::Grader;
 use slotlab::view::{gradebook, grades};
 use std::ffi::OsString;
-use std::io::{IsTerminal, stderr};
+
 use std::panic::{AssertUnwindSafe, catch_unwind};
 use std::path::PathBuf;
 use std::sync::{Mutex, PoisonError, mpsc};
@@ -87,14 +88,7 @@ fn replay_all(grader: &mut Grader) {
         drop(sender);
         for graded in &results {
             grader.take_back(graded);
-            if stderr().is_terminal() {
-                eprint!("\r\x1b[K{}", grader.progress().map(progress_bar).unwrap_or_default());
-            }
+            progress::show(grader.progress());
         }
     });
-}
-
-fn progress_bar((done, of): (usize, usize)) -> String {
-    const WIDTH: usize = 30;
-    format!("[{:WIDTH$}] {done}/{of}", "#".repeat(done * WIDTH / of))
 }

@@ -3,8 +3,8 @@
 //! Files are read from disk again for each line, and copied into the simulation only when a line may read them. From
 //! then on they are part of the recording.
 
-use crate::args::LabArgs;
 use crate::project;
+use crate::source::LabArgs;
 use slotlab::compose::{Caller, Files, mentioned};
 use slotlab::sim::{Action, Place, World};
 use slotlab::words::quote::for_shell;

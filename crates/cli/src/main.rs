@@ -15,26 +15,45 @@ mod grade;
 mod host;
 mod picture;
 mod programs;
+mod progress;
 mod project;
 mod publish;
 mod record;
 mod serve;
+mod source;
 mod split;
 mod state;
 mod text_file;
+mod what_if;
 mod world;
 
 use args::{HELP, Subcommand};
+use slotlab::say::Lang;
 use std::io::Write;
 use std::process::ExitCode;
 
 fn main() -> ExitCode {
-    let outcome = args::read(lexopt::Parser::from_env()).and_then(|command| match command {
+    // For these commands 1 is a result, so that bad input needs a code of its own.
+    let is_what_if = std::env::args_os()
+        .nth(1)
+        .is_some_and(|word| what_if::COMMANDS.iter().any(|it| word == *it));
+    args::read(lexopt::Parser::from_env()).and_then(run).unwrap_or_else(|trouble| {
+        eprintln!("slotlab: {trouble}");
+        if is_what_if { ExitCode::from(2) } else { ExitCode::FAILURE }
+    })
+}
+
+fn run(command: Subcommand) -> Result<ExitCode, String> {
+    match command {
         Subcommand::Help => print(HELP),
         Subcommand::Version => {
             print(concat!("slotlab ", env!("CARGO_PKG_VERSION"), ", Redis 7.0.15\n"))
         }
         Subcommand::Serve(options) => serve::run(&options),
+        Subcommand::WhatIf(options) => {
+            let (output, code) = what_if::run(&options)?;
+            return print(&output).map(|()| code);
+        }
         Subcommand::Link { path, page } => {
             record::link_to(&path, &page).and_then(|link| print(&link))
         }
@@ -42,18 +61,17 @@ fn main() -> ExitCode {
         Subcommand::Export { path, folder } => record::export(&path, &folder),
         Subcommand::Picture { path, look, format } => picture::write(&path, look, format),
         Subcommand::Replay(path) => record::replay(&path, print),
-    });
-    match outcome {
-        Ok(()) => ExitCode::SUCCESS,
-        Err(trouble) => {
-            eprintln!("slotlab: {trouble}");
-            ExitCode::FAILURE
-        }
     }
+    .map(|()| ExitCode::SUCCESS)
 }
 
 /// A reader that closed the pipe has read enough.
 fn print(text: &str) -> Result<(), String> {
     _ = std::io::stdout().write_all(text.as_bytes());
     Ok(())
+}
+
+/// The language of this shell.
+fn language() -> Lang {
+    Lang::of_tag(&std::env::var("LANG").unwrap_or_default())
 }

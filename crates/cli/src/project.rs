@@ -4,7 +4,7 @@
 //! outside of it (`../conf/redis.conf`). Where that is so, paths are told from the folder that holds all.
 //! Invariant: no more than [`MOST`] files and as many that they name, and none that is no text, however large the folder is.
 
-use crate::args::LabArgs;
+use crate::source::LabArgs;
 use crate::text_file;
 use slotlab::compose::{Caller, Files, ROOT_VARIABLE, labs};
 use std::collections::{BTreeSet, VecDeque};

@@ -1,10 +1,11 @@
 //! `slotlab serve`: puts the threads together, and apart again.
 
 use crate::addresses;
-use crate::args::{ServeOptions, Simulated};
+use crate::args::ServeOptions;
 use crate::boot::{self, PortMap, ServePlan};
 use crate::door;
 use crate::host::Host;
+use crate::source::Simulated;
 use crate::world::{Simulation, SocketEvent};
 use std::net::TcpListener;
 use std::sync::mpsc;

@@ -13,7 +13,7 @@ use std::fs;
 use std::io::{self, Read};
 
 /// The cluster that these files tell of; `-` is what comes through a pipe. An error is a sentence.
-pub(crate) fn spec(paths: &[String], lang: Lang) -> Result<Spec, String> {
+pub(crate) fn read(paths: &[String], lang: Lang) -> Result<(Spec, Pasted), String> {
     let (mut pasted, mut notes) = (Pasted::default(), Vec::new());
     for path in paths {
         let one = paste::read(&text(path)?);
@@ -33,7 +33,7 @@ pub(crate) fn spec(paths: &[String], lang: Lang) -> Result<Spec, String> {
     let mut spec =
         reading.and_then(|reading| reading.spec).ok_or("none of its nodes can be simulated")?;
     publish(&mut spec);
-    Ok(spec)
+    Ok((spec, pasted))
 }
 
 fn text(path: &str) -> Result<String, String> {

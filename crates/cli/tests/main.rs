@@ -22,3 +22,4 @@ mod tracking;
 #[path = "../../../tests/support/transcript.rs"]
 #[allow(dead_code, reason = "other tests use the rest")]
 mod transcript;
+mod what_if;
