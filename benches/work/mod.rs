@@ -1,6 +1,7 @@
 //! The work that is measured, and how its figure reads.
 
 mod page;
+mod what_if;
 
 use crate::{memory_mib, seconds};
 use slotlab::shapes::Config;
@@ -24,6 +25,8 @@ pub(crate) const ALL: &[Work] = &[
     ("a pasted cluster, 100 nodes", || page::pasted(100)),
     ("a pasted cluster, 300 nodes", || page::pasted(300)),
     ("a pasted cluster, 1000 nodes", || page::pasted(1000)),
+    ("what if, 6 nodes", what_if::six_nodes),
+    ("what if, each loss of 100 nodes, 3 seeds", what_if::hundred_nodes),
 ];
 
 const START: Time = Time::from_unix_s(1_726_896_968);

@@ -21,3 +21,5 @@ mod protocol;
 mod shell;
 mod shell_text;
 mod stories;
+mod what_if;
+mod what_if_search;

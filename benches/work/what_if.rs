@@ -1,0 +1,92 @@
+//! The resilience report beside a loop that starts a cluster for each run and simulates a fixed time.
+
+use super::{START, best, config, settled};
+use slotlab::shapes::writer::Writer;
+use slotlab::sim::{Action, Place, World};
+use slotlab::what_if::{Analysis, Cluster, Host, Report};
+use slotlab::words::{Millis, Seed};
+use std::hint::black_box;
+
+const NODE_TIMEOUT: u64 = 5000;
+const SEEDS: u64 = 20;
+
+/// Each host has a master and the replica of the next one.
+fn cluster(masters: u16, node_timeout: u64) -> Cluster {
+    let world = settled(masters, masters, node_timeout);
+    let (servers, count): (Vec<_>, usize) = (world.container_ixs().collect(), masters.into());
+    let host = |nth: usize| {
+        Host::new(format!("host-{nth}"), vec![servers[nth], servers[count + (nth + 1) % count]])
+    };
+    Cluster::capture(&world, &(0..count).map(host).collect::<Vec<_>>()).expect("it is up")
+}
+
+/// Starts the cluster, lets it settle, kills a node under a writing client, and simulates 30 s.
+fn naive_run(seed: u64) {
+    let mut world = World::ready(START, 3, 3, &config(NODE_TIMEOUT), Seed(seed));
+    world.run_until(START + Millis::from_s(12), &mut ());
+    let nodes: Vec<_> = world.container_ixs().collect();
+    let victim = nodes[seed as usize % nodes.len()];
+    let writer =
+        Writer { tag: "b".into(), nodes, interval: Millis(100), wait: 0, credentials: Vec::new() };
+    for action in [writer.start(Place::Host), Action::Kill(victim)] {
+        world.apply(&action, &mut ()).expect("it runs");
+    }
+    world.run_until(world.now() + Millis::from_s(30), &mut ());
+    black_box(world);
+}
+
+/// Runs a second.
+fn rate(cluster: &Cluster, run: fn(&mut Report)) -> f64 {
+    let mut runs = 0;
+    let took = best(5, || {
+        let mut report = Report::new(cluster.clone(), 0..SEEDS, false).expect("a report");
+        run(&mut report);
+        runs = report.progress().0;
+    });
+    runs as f64 / took
+}
+
+#[cfg(not(target_arch = "wasm32"))]
+fn on_two_threads(report: &mut Report) {
+    let report = std::sync::Mutex::new(report);
+    let next = || report.lock().expect("no thread panics").next_job();
+    let work = || {
+        let mut runner = slotlab::what_if::Runner::default();
+        while let Some(job) = next() {
+            let output = runner.run(&job);
+            report.lock().expect("no thread panics").accept(output);
+        }
+    };
+    std::thread::scope(|threads| {
+        threads.spawn(work);
+        work();
+    });
+}
+
+pub(super) fn six_nodes() -> String {
+    const NAIVE_RUNS: u64 = 60;
+    let naive = NAIVE_RUNS as f64 / best(5, || (0..NAIVE_RUNS).for_each(naive_run));
+    let cluster = cluster(3, NODE_TIMEOUT);
+    let one = rate(&cluster, Report::run);
+    let figures =
+        format!("{one:.0} runs a second, {:.1} times the naive loop ({naive:.0})", one / naive);
+    #[cfg(not(target_arch = "wasm32"))]
+    let figures = format!(
+        "{figures}; {:.2} times as many on two threads",
+        rate(&cluster, on_two_threads) / one
+    );
+    figures
+}
+
+pub(super) fn hundred_nodes() -> String {
+    let mut report =
+        Report::new(cluster(50, 15_000), 0..3, false).expect("a report").without_isolation();
+    let took = best(1, || report.run());
+    let memory =
+        crate::memory_mib().map(|mib| format!(", {mib:.0} MiB in all")).unwrap_or_default();
+    format!(
+        "{took:.1} s on one thread for {} runs (estimated: {:.1} s){memory}",
+        report.progress().0,
+        report.estimate().as_secs_f64()
+    )
+}

@@ -1,0 +1,219 @@
+//! The report's verdicts, before and after its fix, against real servers that are killed.
+//!
+//! Each loss gets a cluster of its own. Three layouts are tried, and all ten with `SLOTLAB_ALL=1`.
+
+use crate::asked;
+use crate::server::{Server, both_are_there, redis_cli, say};
+use crate::support::layout::{FIRST_PORT, Layout};
+use serde_json::Value;
+use slotlab::what_if::{Analysis, Report};
+use std::collections::BTreeMap;
+use std::thread::{scope, sleep};
+use std::time::{Duration, Instant};
+
+const LAYOUTS: [&str; 10] = [
+    "m0 m1 r2 | m2 r0 r1",
+    "m0 r0 | m1 r2 | m2 r1",
+    "m0 m1 | m2 r0 | r1 r2",
+    "m0 r1 | m1 r2 | m2 r0",
+    "m0 | m1 | m2",
+    "m0 m1 m2 | r0 r1 r2",
+    "m0 r0 | m1 r1 | m2 r2",
+    "m0 m1 r2 | m2 r3 r0 | m3 r1",
+    "m0 m1 r2 r4 | m2 m3 r0 | m4 r1 r3",
+    "m0 r1 r2 | m1 r0 | m2",
+];
+const CLUSTERS_AT_ONCE: usize = 6;
+/// For what is expected to happen.
+const TIMEOUT: Duration = Duration::from_secs(90);
+/// A cluster that is expected to stay down is watched for six node timeouts, in which a failed election is repeated.
+const WATCHED: Duration = Duration::from_secs(12);
+
+fn ask(server: &Server, command: &str) -> String {
+    let address = server.address();
+    let (host, port) = address.split_once(':').expect("an address");
+    let argv: Vec<String> =
+        ["-h", host, "-p", port].into_iter().chain(command.split(' ')).map(str::to_owned).collect();
+    String::from_utf8_lossy(&redis_cli(&argv, "dumb").expect("redis-cli runs").stdout).into_owned()
+}
+
+fn holds_within(timeout: Duration, mut holds: impl FnMut() -> bool) -> bool {
+    let deadline = Instant::now() + timeout;
+    while !holds() {
+        if deadline < Instant::now() {
+            return false;
+        }
+        sleep(Duration::from_millis(250));
+    }
+    true
+}
+
+/// Real servers under the names that the report gives them.
+#[derive(Default)]
+struct RealCluster(BTreeMap<String, (Server, String)>);
+
+impl RealCluster {
+    fn new(layout: &Layout) -> RealCluster {
+        let (mut cluster, name) =
+            (RealCluster::default(), |index: usize| (FIRST_PORT + index).to_string());
+        for (index, node) in layout.0.iter().enumerate() {
+            let (server, _) = cluster.start(&name(index), node.host);
+            ask(server, &format!("CLUSTER SET-CONFIG-EPOCH {}", index + 1));
+            if let (true, [first, last]) = (node.is_master, layout.slots(node.shard)) {
+                ask(server, &format!("CLUSTER ADDSLOTSRANGE {first} {last}"));
+            }
+        }
+        cluster.meet();
+        for (index, node) in layout.0.iter().enumerate().filter(|(_, node)| !node.is_master) {
+            cluster.replicate(&name(index), &name(layout.master(node.shard)));
+        }
+        cluster
+    }
+
+    fn start(&mut self, name: &str, host: usize) -> &(Server, String) {
+        let server = Server::start(40 + host as u8);
+        let id = server.id().expect("it answers").to_string();
+        // The steps are paced here, which would give a replica the time to migrate back.
+        ask(&server, "CONFIG SET cluster-allow-replica-migration no");
+        self.0.entry(name.into()).or_insert((server, id))
+    }
+
+    /// Waits until this holds for every server's `CLUSTER NODES`.
+    fn wait_for(&self, what: &str, holds: impl Fn(&str) -> bool) {
+        let everywhere = || self.0.values().all(|(server, _)| holds(&ask(server, "CLUSTER NODES")));
+        assert!(holds_within(TIMEOUT, everywhere), "{what}");
+    }
+
+    fn meet(&self) {
+        let (first, _) = self.0.values().next().expect("a server");
+        for (server, _) in self.0.values().skip(1) {
+            ask(first, &format!("CLUSTER MEET {}", server.address().replace(':', " ")));
+        }
+        self.wait_for("all meet", |nodes| {
+            self.0.values().all(|(_, id)| nodes.contains(id)) && !nodes.contains("handshake")
+        });
+    }
+
+    fn replicate(&self, replica: &str, master: &str) {
+        assert_eq!(
+            ask(&self.0[replica].0, &format!("CLUSTER REPLICATE {}", self.0[master].1)).trim(),
+            "OK"
+        );
+        self.wait_for_replica(replica, master);
+    }
+
+    fn wait_for_replica(&self, replica: &str, master: &str) {
+        let ((server, id), (_, master_id)) = (&self.0[replica], &self.0[master]);
+        self.wait_for("all know the replica", |nodes| {
+            nodes.lines().any(|line| line.starts_with(id) && line.contains(master_id))
+        });
+        assert!(
+            holds_within(TIMEOUT, || ask(server, "INFO replication")
+                .contains("master_link_status:up")),
+            "{replica} syncs"
+        );
+    }
+
+    fn apply(&mut self, step: &Value) {
+        let [action, node, master] =
+            ["action", "node", "master"].map(|field| step[field].as_str().expect("a name"));
+        match action {
+            "failover" => {
+                // A manual failover gives up after five seconds, which a busy machine may need.
+                let (server, _) = &self.0[node];
+                let is_promoted = || {
+                    ask(server, "CLUSTER FAILOVER");
+                    holds_within(Duration::from_secs(6), || {
+                        ask(server, "ROLE").starts_with("master")
+                    })
+                };
+                assert!(holds_within(TIMEOUT, is_promoted), "{node} is promoted");
+                self.wait_for_replica(master, node);
+            }
+            "replicate" => self.replicate(node, master),
+            _ => {
+                self.start(node, 10 + self.0.len());
+                self.meet();
+                self.replicate(node, master);
+            }
+        }
+    }
+
+    fn is_ok(&self) -> bool {
+        self.0.values().all(|(server, _)| ask(server, "CLUSTER INFO").contains("cluster_state:ok"))
+    }
+
+    /// Kills these nodes, and tells what the others make of it.
+    fn lose(mut self, names: &[&str], timeout: Duration) -> &'static str {
+        assert!(holds_within(TIMEOUT, || self.is_ok()), "it is up at first");
+        let gone: Vec<String> =
+            names.iter().map(|name| self.0.remove(*name).expect("such a node").1).collect();
+        let is_gone = |line: &&str| gone.iter().any(|id| line.starts_with(id));
+        let has_slots = |line: &str| 8 < line.split(' ').count();
+        let views =
+            || self.0.values().map(|(server, _)| ask(server, "CLUSTER NODES")).collect::<Vec<_>>();
+        let had_slots = views().iter().any(|nodes| nodes.lines().filter(is_gone).any(has_slots));
+        let is_replaced = |nodes: &String| {
+            nodes.lines().filter(is_gone).all(|line| line.contains("fail ") && !has_slots(line))
+        };
+        match holds_within(timeout, || views().iter().all(is_replaced) && self.is_ok()) {
+            true if had_slots => "fails-over",
+            true => "stays-up",
+            false if self.is_ok() => "unnoticed",
+            false => "stays-down",
+        }
+    }
+}
+
+/// The report's cases, each set of nodes once, with the steps that come before them.
+fn cases(report: &Value) -> Vec<(&[Value], &Value)> {
+    fn list(value: &Value) -> &[Value] {
+        value.as_array().map_or(&[], Vec::as_slice)
+    }
+    let before = list(&report["cases"]).iter().map(|case| (&[][..], case));
+    let after =
+        list(&report["fix"]["after"]).iter().map(|case| (list(&report["fix"]["steps"]), case));
+    let mut cases: Vec<(&[Value], &Value)> = before.chain(after).collect();
+    cases.sort_by_key(|(steps, case)| (steps.len(), case["nodes"].to_string()));
+    cases.dedup_by_key(|(steps, case)| (steps.len(), case["nodes"].to_string()));
+    cases
+}
+
+fn check(layout: &Layout, steps: &[Value], case: &Value) {
+    let mut cluster = RealCluster::new(layout);
+    steps.iter().for_each(|step| cluster.apply(step));
+    let names: Vec<&str> =
+        case["nodes"].as_array().into_iter().flatten().filter_map(Value::as_str).collect();
+    let timeout = if case["verdict"] == "stays-down" { WATCHED } else { TIMEOUT };
+    assert_eq!(
+        case["verdict"],
+        cluster.lose(&names, timeout),
+        "{layout:?} after {steps:?}: {case}"
+    );
+}
+
+#[test]
+fn real_servers_give_the_verdicts_of_the_report() {
+    if !both_are_there() {
+        return;
+    }
+    for text in
+        LAYOUTS.iter().take(if asked::number("SLOTLAB_ALL", 0) == 0 { 3 } else { LAYOUTS.len() })
+    {
+        let layout = Layout::parse(text);
+        let mut report = Report::new(layout.cluster(&[], &[]), 0..3, false)
+            .expect("a report")
+            .with_fix()
+            .without_isolation();
+        report.run();
+        let report: Value = serde_json::from_str(&report.to_json()).expect("JSON");
+        let cases = cases(&report);
+        for some in cases.chunks(CLUSTERS_AT_ONCE) {
+            scope(|threads| {
+                some.iter()
+                    .for_each(|(steps, case)| _ = threads.spawn(|| check(&layout, steps, case)))
+            });
+        }
+        say(&format!("live: {text}: the same verdict in {} cases", cases.len()));
+    }
+}
