@@ -73,6 +73,8 @@ impl RealCluster {
     fn start(&mut self, name: &str, host: usize) -> &(Server, String) {
         let server = Server::start(40 + host as u8);
         let id = server.id().expect("it answers").to_string();
+        // Protected mode refuses replicas from other loopback addresses. The server listens on loopback only.
+        ask(&server, "CONFIG SET protected-mode no");
         // The steps are paced here, which would give a replica the time to migrate back.
         ask(&server, "CONFIG SET cluster-allow-replica-migration no");
         self.0.entry(name.into()).or_insert((server, id))
