@@ -113,6 +113,7 @@ fn a_cluster_that_is_down_says_so() {
 fn bad_input_exits_with_2_and_names_its_cause() {
     for (line, cause) in [
         ("check", "--state"),
+        ("check nodes.txt", "--state nodes.txt"),
         ("check --state missing.txt", "missing.txt"),
         ("check --state -", "No cluster recognized"),
         ("check --lab three-zones --seeds 9..3", "9..3"),
@@ -147,12 +148,27 @@ fn a_large_job_states_its_estimate_first() {
 }
 
 #[test]
-fn the_run_that_a_search_finds_replays() {
+fn the_replay_of_a_hit_counts_the_same_lost_writes() {
     let file =
         Path::new(env!("CARGO_TARGET_TMPDIR")).join("found.json").to_string_lossy().into_owned();
-    let (code, out, _) = run(&["search", "--lab", "three-zones", "--record", &file], "");
-    assert!(code == 1 && out.contains("acknowledged write") && out.contains("#run="), "{out}");
-    assert_eq!(run(&["replay", &file], "").0, 0);
+    let count = |text: &str| {
+        text.rsplit_once(" acknowledged write")
+            .and_then(|(before, _)| before.rsplit(' ').next()?.parse::<u32>().ok())
+    };
+    for fault in ["partition", "failover", "restart"] {
+        let (code, found, _) = run(
+            &["search", "--nodes", "6", "--replicas", "1", "--faults", fault, "--record", &file],
+            "",
+        );
+        assert!(code == 1 && found.contains("#run=") && Some(0) < count(&found), "{found}");
+        let (code, replayed, _) = run(&["replay", &file], "");
+        assert_eq!(
+            (code, count(&replayed)),
+            (0, count(&found)),
+            "{found}{:?}",
+            replayed.lines().nth_back(1)
+        );
+    }
 }
 
 #[test]

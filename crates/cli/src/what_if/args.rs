@@ -3,7 +3,7 @@
 use crate::language;
 use crate::record::PAGE;
 use crate::source::{Simulated, SourceFlags};
-use lexopt::prelude::{Long, Short, ValueExt};
+use lexopt::prelude::{Long, Short, Value, ValueExt};
 use slotlab::say::Lang;
 use slotlab::what_if::parse_directives;
 use std::num::NonZeroU8;
@@ -120,6 +120,13 @@ pub(crate) fn read(
             | (Long("goal"), Tool::Search { goal: text, .. })
             | (Long("faults"), Tool::Search { faults: text, .. })
             | (Long("page"), Tool::Search { page: text, .. }) => *text = words.value()?.string()?,
+            (Value(path), _) => {
+                let path = path.to_string_lossy();
+                return Err(format!(
+                    "say what {path} is: --state {path} for a cluster's listing, or --lab {path}"
+                )
+                .into());
+            }
             (other, _) => source.read(SourceFlags::name(other)?, words)?,
         }
     }

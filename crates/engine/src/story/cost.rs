@@ -100,7 +100,19 @@ impl Stories {
             began(story) && story.has(write.slot) && story.stopped(write.sent_at)
         });
         let any = || last().find(|(_, story)| began(story) && story.stopped_all(write.sent_at));
-        let Some(place) = own.or_else(any).map(|(place, _)| place) else { return };
+        // A forced failover loses writes without an outage.
+        let is_during = |story: &Story| {
+            story.chapters.last().is_some_and(|chapter| write.sent_at <= chapter.at)
+        };
+        let lost = || {
+            last().find(|(_, story)| {
+                write.came == WriteOutcome::Lost
+                    && began(story)
+                    && story.has(write.slot)
+                    && is_during(story)
+            })
+        };
+        let Some(place) = own.or_else(any).or_else(lost).map(|(place, _)| place) else { return };
         let writes = &mut Arc::make_mut(&mut self.list[place]).writes;
         writes.watched.get_or_insert(at);
         match write.came {
