@@ -9,6 +9,7 @@
 
 mod joining;
 mod repair;
+mod replicate;
 
 pub use slotlab_seam::view::deeds::{Advice, Deeds, NodeButton, by_key, is_key};
 
@@ -43,19 +44,22 @@ pub fn of(lang: Lang, run: &Run, members: &Members, member: &Member) -> Deeds {
             vec![at.kill(), at.pause(), at.restart(), at.isolate()]
         }
     };
+    let roles = [at.hand_over().unwrap_or_else(|| at.failover())]
+        .into_iter()
+        .chain(replicate::buttons(&at));
+    let others = [
+        at.drain(),
+        at.crash(),
+        at.stop(),
+        at.kill_container(),
+        at.power(),
+        at.disk(),
+        at.clock(JUMP),
+        at.clock(-JUMP),
+    ];
     Deeds {
         first,
-        more: vec![
-            at.hand_over().unwrap_or_else(|| at.failover()),
-            at.drain(),
-            at.crash(),
-            at.stop(),
-            at.kill_container(),
-            at.power(),
-            at.disk(),
-            at.clock(JUMP),
-            at.clock(-JUMP),
-        ],
+        more: roles.chain(others).collect(),
         join: joining::deeds(lang, run, members, member),
     }
 }

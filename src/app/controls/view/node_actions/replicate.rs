@@ -1,0 +1,26 @@
+//! The buttons that give a replica another master, so that nobody has to type a node id.
+
+use super::{At, NodeButton, Row};
+use crate::app::run::host_access::shell_to;
+use crate::app::run::view::server_state::Member;
+use crate::seam::msg::Msg;
+
+/// A larger cluster gets no buttons, since they would fill the menu.
+const MAX_MASTERS: usize = 6;
+
+/// One for each other master with slots; none unless the node is a running replica.
+pub(super) fn buttons(at: &At<'_>) -> Vec<NodeButton> {
+    let Some(own) = at.members.master_of(at.member).filter(|_| at.member.answers()) else {
+        return Vec::new();
+    };
+    let has_slots =
+        |other: &&Member| other.answers() && other.myself().is_some_and(|me| !me.slots.is_empty());
+    let masters: Vec<&Member> = at.members.0.iter().filter(has_slots).collect();
+    let button = |master: &&Member| {
+        let id = at.run.world().node_id(master.ix).filter(|_| master.ix != at.members.0[own].ix)?;
+        let command = format!("{} cluster replicate {id}", shell_to(at.run.world(), at.ix()));
+        let (label, says, msg) = ("act-replicate", "act-replicate-says", Msg::Say(command.clone()));
+        Some(at.deed_with(Row { key: "", label, says, command, why_not: None, msg }, &[master.ix]))
+    };
+    masters.iter().filter(|_| masters.len() <= MAX_MASTERS).filter_map(button).collect()
+}
