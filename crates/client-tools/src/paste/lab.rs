@@ -7,6 +7,8 @@
 use super::homes::{Homes, MachineAddress, is_long_name, is_name};
 use super::note::{PasteNote, list};
 use super::{PasteSource, Pasted, PastedView, conf, quarrels, summary::Summary};
+use crate::compose::hosts::{self, DeclaredHost};
+use crate::compose::lab::LAB_FILE;
 use crate::compose::{Files, LabFile};
 use crate::say::{Lang, word};
 use crate::shapes::message::Flags;
@@ -79,6 +81,8 @@ pub fn project(pasted: &Pasted, lang: Lang) -> PastedProject {
         .with("lab.json", lab(pasted, &members, shared));
     if shared {
         files.insert(KNOWN, conf::everybodys(best, &homes));
+    } else if let Some(text) = declared_hosts(&members).and_then(|all| hosts::write(&files, &all)) {
+        files.insert(LAB_FILE, text);
     }
     for member in &mut members {
         if let Some(text) = member.conf.take() {
@@ -86,6 +90,20 @@ pub fn project(pasted: &Pasted, lang: Lang) -> PastedProject {
         }
     }
     PastedProject { files: Some(files), notes }
+}
+
+/// The hosts under the addresses that the text gives them; None if they have names or are one machine.
+fn declared_hosts(members: &[Member<'_>]) -> Option<Vec<DeclaredHost>> {
+    let is_remote = |member: &Member<'_>| {
+        member.line.address.ip.parse::<std::net::Ipv4Addr>().is_ok_and(|ip| !ip.is_loopback())
+    };
+    let host = |nodes: &[Member<'_>]| {
+        let services = nodes.iter().map(|member| member.service.clone()).collect();
+        DeclaredHost::new(nodes[0].line.address.ip.clone(), String::new(), services)
+    };
+    members.iter().all(is_remote).then(|| {
+        members.chunk_by(|a, b| a.line.address.ip == b.line.address.ip).map(host).collect()
+    })
 }
 
 fn teller(view: &PastedView) -> Option<NodeId> {
