@@ -116,7 +116,7 @@ pub(super) fn run_time(cluster: &Cluster) -> Duration {
     let nodes = cluster.members.len() as u64;
     let simulated_ms = cluster.node_timeout().0 * 3 / 2 + 2000;
     let micros = simulated_ms * (nodes * 8 + cluster.write_rate * 12) / 1000
-        + nodes * nodes * (8 + nodes / 100);
+        + nodes * nodes * (9 + nodes / 100);
     Duration::from_micros(micros)
 }
 

@@ -60,6 +60,7 @@ pub use simulation::start_cluster;
 pub use tally::{Tally, Verdict};
 
 pub(crate) use compare::default_values;
+pub(crate) use fix::Step;
 pub(crate) use fix::apply::{Driver, apply};
 pub(crate) use report::FixState;
 pub(crate) use search::goal::Goal;

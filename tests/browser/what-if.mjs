@@ -13,8 +13,10 @@ const heading = (page, name) => page.getByRole('heading', { name }).waitFor();
 test('a report runs in a pool of workers, and its fix is applied and undone', async ({ open }) => {
   const page = await open({ path: REPORT });
   await heading(page, STAYS_DOWN);
-  await button(page, 'Apply fix').waitFor();
+  await button(page, 'Show the fix').waitFor();
   await screenshot(page, 'what-if');
+  await button(page, 'Show the fix').click();
+  check(await inFocus(page.getByRole('heading', { name: 'Fix', exact: true })), 'the fix has no focus');
   await button(page, 'Apply fix').click();
   await heading(page, 'The cluster survives all 30 failure cases');
   await button(page, 'Undo the fix').click();
@@ -35,10 +37,10 @@ test('a case is chosen and watched by keyboard, and the focus comes back to it',
   await heading(page, STAYS_DOWN);
   await page.locator('.cases .case').first().focus();
   await page.keyboard.press('ArrowDown');
-  await page.locator('#what-if-selected', { hasText: 'host-2' }).waitFor();
+  await page.locator('#what-if-selected', { hasText: 'zone-b' }).waitFor();
   await page.keyboard.press('Enter');
-  await page.getByText('You are watching a copy: If host-2 fails').waitFor();
-  await button(page, 'Back to report').click();
+  await page.getByText('You are watching a copy: If zone-b fails').waitFor();
+  await button(page, 'Back to What if').click();
   check(await becomes(() => inFocus(page.locator('#what-if-selected'))), 'the focus is elsewhere');
 });
 

@@ -4,6 +4,9 @@
 
 #[path = "../support/browser.rs"]
 mod browser;
+#[path = "../support/layout.rs"]
+#[allow(dead_code, reason = "other tests use the rest")]
+mod layout;
 #[path = "../support/side.rs"]
 mod side;
 

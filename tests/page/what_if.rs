@@ -1,6 +1,7 @@
 //! The topic "What if". Without a pool of workers, each frame runs one job.
 
 use crate::browser::Browser;
+use crate::layout::Layout;
 use crate::tab::{Tab, assert_has};
 use slotlab::say::Lang;
 use slotlab::script::fingerprint;
@@ -11,7 +12,11 @@ use slotlab::seam::page::Topic;
 use slotlab::seam::view::partition::Choice;
 use slotlab::seam::view::what_if::{CaseRow, Field, WhatIfView};
 use slotlab::session::Msg;
-use slotlab::session::wish::Wish;
+use slotlab::session::class::{ClassMsg, PartPhase};
+use slotlab::session::page::Dialog;
+use slotlab::session::paste::PasteMsg;
+use slotlab::teach::LessonLine;
+use slotlab::view::share;
 
 fn column(tab: &Tab) -> WhatIfView {
     tab.view().what_if.expect("the topic is open")
@@ -97,7 +102,9 @@ fn a_fix_is_applied_verified_again_and_undone() {
     press(&mut tab, &fix.buttons, "Apply fix");
     let fixed = finish(&mut tab);
     assert_eq!((&*fixed.title, &fixed.fix), ("The cluster survives all 30 failure cases", &None));
-    press(&mut tab, &fixed.applied.expect("it says so").buttons, "Undo the fix");
+    let applied = fixed.applied.expect("it says so");
+    assert_eq!(applied.steps, fix.steps, "they are still needed for the real cluster");
+    press(&mut tab, &applied.buttons, "Undo the fix");
     let undone = finish(&mut tab);
     assert_eq!(
         (&*undone.title, undone.applied),
@@ -125,7 +132,7 @@ fn a_case_is_watched_on_a_copy_and_the_report_is_still_there() {
     assert_eq!(title, "You are watching a copy: If zone-a fails");
     tab.play(3);
     assert!(!tab.world().is_up(tab.node("7001")));
-    press(&mut tab, &[back], "Back to report");
+    press(&mut tab, &[back], "Back to What if");
     assert_eq!((column(&tab).title, column(&tab).progress), (view.title, None));
     assert_eq!((fingerprint(tab.world(), &[]), tab.session.shelf.used().len()), (before, labs));
 }
@@ -211,9 +218,9 @@ fn a_search_waits_for_its_button_and_ends_in_a_story_with_a_link() {
 #[test]
 fn a_link_carries_the_cluster_and_the_options() {
     let mut tab = open("&tool=compare&vary=latency");
-    tab.session.update(Msg::WhatIf(WhatIfMsg::CopyLink));
-    let copied = |wish| if let Wish::Copy(text) = wish { Some(text) } else { None };
-    let link = tab.session.take_wishes().into_iter().find_map(copied).expect("a link");
+    let buttons = column(&tab).buttons;
+    press(&mut tab, &buttons, "Share these results");
+    let link = share::share(&tab.session).and_then(|share| share.link).expect("a link");
     let (query, run) = link.split_at(link.find('#').expect("a run"));
 
     let mut browser = Browser::new();
@@ -224,4 +231,65 @@ fn a_link_carries_the_cluster_and_the_options() {
         finish(&mut other).table.expect("a comparison"),
         finish(&mut tab).table.expect("a comparison")
     );
+}
+
+#[test]
+fn a_reload_while_watching_returns_to_the_cluster_that_was_analysed() {
+    let mut tab = open("");
+    finish(&mut tab);
+    let own = tab.session.shelf.open().lab;
+    send(&mut tab, WhatIfMsg::WatchCase(0));
+    tab.play(3);
+    let tab = tab.reopened();
+    assert_eq!((tab.session.shelf.open().lab, &tab.session.guest), (own, &None));
+}
+
+#[test]
+fn the_hosts_of_a_pasted_cluster_keep_their_addresses_and_the_worst_cases_come_first() {
+    let mut tab = Tab::new();
+    let listing = Layout::parse("m2 r0 r1 | m0 m1 r2").listing();
+    tab.send(Msg::Cluster(PasteMsg::Text(listing)));
+    tab.send(Msg::Cluster(PasteMsg::Open));
+    tab.browser.settle(&mut tab.session);
+    follow(&mut tab, "topic=what-if&seeds=1");
+    let view = finish(&mut tab);
+    let first: Vec<_> =
+        view.groups[0].rows.iter().take(2).map(|row| (&*row.target, &*row.verdict)).collect();
+    assert_eq!(first, [("10.0.0.2", "Stays down"), ("10.0.0.1", "Fails over")]);
+}
+
+#[test]
+fn the_zone_lesson_hides_the_fix_and_is_solved_from_the_menus_of_nodes() {
+    let mut tab = Tab::new();
+    tab.send(Msg::Dialog(Some(Dialog::Lessons)));
+    tab.send(Msg::Class(ClassMsg::Enter("zones".into())));
+    tab.send(Msg::Class(ClassMsg::Next));
+    tab.send(Msg::Topic(Topic::WhatIf));
+    tab.send(Msg::WhatIf(WhatIfMsg::Choose("seeds".into(), "1".into())));
+    let view = finish(&mut tab);
+    assert!(view.title.contains("stays down") && view.fix.is_none());
+
+    tab.send(Msg::Class(ClassMsg::Next));
+    for (node, label) in
+        [("7005", "CLUSTER FAILOVER"), ("7004", "Replicate 7003"), ("7006", "Replicate 7001")]
+    {
+        tab.send(Msg::Pick(tab.node(node)));
+        let menu = tab.view().menu.expect("its menu");
+        let entry = menu.deeds.more.iter().find(|it| it.label == label).expect(label);
+        tab.send(entry.msg.clone().expect("it is enabled"));
+        tab.send(Msg::Class(ClassMsg::Do(LessonLine::Wait(10_000_000))));
+    }
+    assert_eq!(tab.session.class.at.expect("a lesson").stage, PartPhase::Solved);
+}
+
+#[test]
+fn the_search_of_the_lesson_finds_what_its_hints_describe() {
+    let mut tab = Tab::new();
+    tab.send(Msg::Dialog(Some(Dialog::Lessons)));
+    tab.send(Msg::Class(ClassMsg::Enter("find-a-failure".into())));
+    tab.send(Msg::Class(ClassMsg::Next));
+    send(&mut tab, WhatIfMsg::Choose("tool".into(), "search".into()));
+    send(&mut tab, WhatIfMsg::Run);
+    let story = finish(&mut tab).story;
+    assert!(story.len() == 3 && story[1].1.starts_with("A partition cuts off"), "{story:?}");
 }

@@ -57,17 +57,12 @@ impl Layout {
             let (port, [first, last]) = (FIRST_PORT + index, self.slots(node.shard));
             let address = format!("10.0.0.{}:{port}@{}", node.host + 1, port + 10000);
             let (myself, epoch) = (if index == 0 { "myself," } else { "" }, node.shard + 1);
-            match node.is_master {
-                true => format!(
-                    "{} {address} {myself}master - 0 0 {epoch} connected {first}-{last}\n",
-                    id(index)
-                ),
-                false => format!(
-                    "{} {address} {myself}slave {} 0 0 {epoch} connected\n",
-                    id(index),
-                    id(self.master(node.shard))
-                ),
-            }
+            let (role, slots) = if node.is_master {
+                ("master -".into(), format!(" {first}-{last}"))
+            } else {
+                (format!("slave {}", id(self.master(node.shard))), String::new())
+            };
+            format!("{} {address} {myself}{role} 0 0 {epoch} connected{slots}\n", id(index))
         };
         self.0.iter().enumerate().map(line).collect()
     }

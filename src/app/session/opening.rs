@@ -12,7 +12,7 @@ use crate::app::labs::incoming_files;
 use crate::app::labs::opening::{Opening, Playing, Whose};
 use crate::app::labs::store::Away;
 use crate::app::narration::current_story::ToldStory;
-use crate::app::navigation::query;
+
 use crate::app::playback::zoom::Lens;
 use crate::app::run::branch_switch::RunMark;
 use crate::app::run::hosts::guess_matters;
@@ -31,10 +31,10 @@ use crate::script::fingerprint;
 use crate::seam::msg::Msg;
 use crate::seam::msg::lab::EMPTY_LAB;
 use crate::seam::msg::what_if::WhatIfMsg;
-use crate::seam::page::{ConsoleTab, Dialog, Panel, Topic};
+use crate::seam::page::{ConsoleTab, Panel, Topic};
 use crate::shapes::{Config, Spec};
 use crate::sim::{Action, Place};
-use crate::timeline::link::LONGEST_LINK;
+
 use crate::timeline::{Recording, Setting};
 
 /// Pieces of a run that are played before the page is drawn for the first time.
@@ -385,9 +385,6 @@ impl Session {
     }
 
     pub(super) fn on_what_if(&mut self, msg: WhatIfMsg) {
-        if msg == WhatIfMsg::CopyLink {
-            return self.copy_what_if_link();
-        }
         let applies = msg == WhatIfMsg::ApplyFix;
         self.navigation.open(Topic::WhatIf);
         let (what_if, mut cx) = self.what_if();
@@ -396,18 +393,6 @@ impl Session {
         } else if applies {
             self.transport().follow_cursor();
         }
-    }
-
-    /// A run that is too large for a link is offered as a file.
-    #[inline(never)]
-    fn copy_what_if_link(&mut self) {
-        let run = self.recording().map(|recording| recording.to_short_link()).unwrap_or_default();
-        if LONGEST_LINK < run.len() {
-            return self.update(Msg::Dialog(Some(Dialog::Share)));
-        }
-        let pairs =
-            [vec![("topic", Topic::WhatIf.name().to_owned())], self.what_if.address()].concat();
-        self.effects.push(Wish::Copy(format!("{}?{}{run}", self.page.address, query(&pairs))));
     }
 
     /// Plays a run of the topic "What if" from its beginning, in a lab that is in no list.
@@ -420,7 +405,7 @@ impl Session {
         let (actions, at) = (run.timeline().actions_played().len(), run.world().now());
         run.seek(run.zero());
         self.enter(spot, run);
-        // After a reload, this is the way back.
+
         self.guest = Some(Guest {
             actions,
             at,

@@ -64,8 +64,13 @@ impl Session {
         self.lessons().keep_given();
         self.write_down();
         self.keep_lab(spot.lab);
+        // In place of a copy that What if plays, a reload opens the lab that it was made of.
+        let is_copy = self.shelf.get(spot.lab).is_some_and(|lab| lab.is_hand_in);
+        let (spot, guest) = match self.what_if.watching.as_ref().filter(|_| is_copy) {
+            Some(watching) => (watching.back, None),
+            None => (spot, self.guest.clone()),
+        };
         let unused = self.shelf.get(spot.lab).filter(|lab| !lab.is_used()).cloned();
-        let guest = self.guest.clone();
         let open = serde_json::to_string(&Open { spot, lab: unused, guest }).ok();
         self.effects.push(Wish::Note { key: "open".into(), value: open });
         self.note_shown().into_iter().for_each(|wish| self.effects.push(wish));

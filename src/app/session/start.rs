@@ -183,7 +183,7 @@ impl Session {
             self.effects.push(Wish::Note { key: key.into(), value: None });
         }
         let open: Option<Open> = kept.noted.get("open").and_then(|it| from_json(it).ok());
-        let mut spot = None;
+        let (mut spot, noted_spot) = (None, open.as_ref().map(|open| open.spot));
         if let Some(Open { spot: open, lab, guest }) = open {
             self.kept_guest = guest.map(|guest| (open, guest));
             if let Some(lab) = lab {
@@ -195,7 +195,11 @@ impl Session {
         last_moment::restore(&mut self.shelf, kept);
         let of_step = || self.shelf.last_run(LabId(kept.lab?));
         let known = |spot: &Spot| self.shelf.get(spot.lab).is_some();
-        let spot = spot.filter(known).or_else(of_step).or_else(|| self.shelf.latest())?;
+        let spot = spot
+            .filter(known)
+            .or_else(of_step)
+            .or(noted_spot.filter(known))
+            .or_else(|| self.shelf.latest())?;
         if noted("trial") {
             self.notice = Some(Notice::Stopped);
             self.shelf.stop(spot);

@@ -18,10 +18,11 @@ use crate::sim::{Action, World};
 use crate::timeline::Recording;
 use crate::what_if::output::{self, case_title};
 use crate::what_if::{
-    self, Analysis, Cluster, Driver, Error, FixState, Job, Output, Report, Runner,
+    self, Analysis, Cluster, Driver, Error, FixState, Job, Output, Report, Runner, Step,
 };
 use crate::words::{Millis, from_json};
 use options::{Options, Tool, ToolAnalysis};
+use std::sync::Arc;
 use std::time::Duration;
 use task::{Task, TaskState};
 
@@ -39,6 +40,15 @@ pub(crate) struct Watching {
     pub(crate) back: Spot,
 }
 
+#[derive(Debug)]
+struct AppliedFix {
+    /// The run, and how many actions it had afterwards.
+    run: (u64, usize),
+    steps: Vec<Step>,
+    /// The cluster after the steps.
+    cluster: Arc<Cluster>,
+}
+
 #[derive(Debug, Default)]
 pub(crate) struct WhatIf {
     options: Options,
@@ -47,8 +57,7 @@ pub(crate) struct WhatIf {
     /// A case of the report.
     selected: Option<usize>,
     pub(crate) watching: Option<Watching>,
-    /// After a fix was applied: the run, and how many actions it had then.
-    applied: Option<(u64, usize)>,
+    applied: Option<AppliedFix>,
     /// The run that the topic is open on.
     open_on: Option<u64>,
     /// Whether results that are out of date are replaced without being asked for.
@@ -283,9 +292,15 @@ impl WhatIf {
         else {
             return;
         };
-        let FixState::Found(steps, _) = &report.fix else { return };
+        let FixState::Found(steps, fixed) = &report.fix else { return };
         match what_if::apply(&report.cluster, steps, run) {
-            Ok(()) => self.applied = Some((run.life(), run.deeds())),
+            Ok(()) => {
+                self.applied = Some(AppliedFix {
+                    run: (run.life(), run.deeds()),
+                    steps: steps.clone(),
+                    cluster: fixed.cluster.clone(),
+                })
+            }
             Err(error) => *cx.notice = Some(Notice::Miscued(error.message(cx.page.lang))),
         }
         cx.effects.push(Wish::Focus("what-if-title"));

@@ -32,7 +32,7 @@ pub(crate) fn describe(lang: Lang, report: &Report) -> Option<FixText> {
             without_steps("what-if-fix-none", why.chain(remaining(lang, report)).collect())
         }
         FixState::Found(steps, fixed) => {
-            let steps = steps.iter().map(|step| step_text(lang, &fixed.cluster, step)).collect();
+            let steps = steps_text(lang, &fixed.cluster, steps);
             let (title, result) = match fixed.is_done() {
                 false => ("what-if-fix", vec![word(lang, "what-if-fix-verifying")]),
                 true if fixed.can_stay_down() => ("what-if-fix-partial", remaining(lang, fixed)),
@@ -105,6 +105,11 @@ fn nodes(step: &Step) -> (Option<ContainerIx>, Option<ContainerIx>) {
         }
         Step::Remove { node } => (Some(*node), None),
     }
+}
+
+/// What to do in each step, and what it does. `fixed` is the cluster after them.
+pub(crate) fn steps_text(lang: Lang, fixed: &Cluster, steps: &[Step]) -> Vec<(String, String)> {
+    steps.iter().map(|step| step_text(lang, fixed, step)).collect()
 }
 
 fn step_text(lang: Lang, fixed: &Cluster, step: &Step) -> (String, String) {

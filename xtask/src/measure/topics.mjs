@@ -1,4 +1,4 @@
-// Measures the topics and views: a list of 100,000 keys, creating 100 nodes, and each view during their failover.
+// Measures the topics and views: a list of 100,000 keys, a report, creating 100 nodes, and each view during their failover.
 
 const VIEWS = ['Ring', 'Hosts', 'Slots', 'Beliefs', 'Sequence'];
 
@@ -34,6 +34,17 @@ export async function topics(page, address, frames) {
     await page.locator('.key-list input[type=file]').setInputFiles(file);
     await page.locator('.key-list .growth').waitFor();
   });
+
+  await page.goto(`${address}?topic=build&masters=3&replicas=1&hosts=3`);
+  await press('Create cluster');
+  await page.locator('.builder').waitFor({ state: 'detached' });
+  const firstRow = await seconds(async () => {
+    await press('What if');
+    await page.locator('.cases .verdict b').first().waitFor();
+  });
+  const rest = await seconds(() => page.getByRole('heading', { name: 'failure cases' }).waitFor());
+  figures['What if, 6 nodes: first row after, s'] = firstRow;
+  figures['What if, 6 nodes: all rows after, s'] = firstRow + rest;
 
   await page.goto(`${address}?topic=build&masters=50&replicas=1&hosts=10`);
   await page.getByRole('heading', { name: '100 nodes on 10 hosts' }).waitFor();

@@ -37,6 +37,4 @@ pub enum WhatIfMsg {
     SaveCsv,
     /// Downloads the plots as SVG.
     SaveSvg,
-    /// Copies a link to the open cluster with this analysis.
-    CopyLink,
 }

@@ -127,7 +127,9 @@ impl Form<'_> {
         }
         let assumed = self.cluster.and_then(|cluster| self.options.assume(cluster.clone()).ok());
         let values = assumed.map(|cluster| default_values(&cluster, self.options.setting()));
-        fields.push(self.text("values", "what-if-field-values", values.unwrap_or_default()));
+        let is_time = [NODE_TIMEOUT, LATENCY].contains(&self.options.setting());
+        let label = if is_time { "what-if-field-values-ms" } else { "what-if-field-values" };
+        fields.push(self.text("values", label, values.unwrap_or_default()));
         if let Some(cluster) = self.cluster {
             let entry = |case: Case| {
                 (case.id(), format!("{}: {}", scope(lang, case.scope), case_title(lang, &case)))

@@ -7,10 +7,11 @@ use super::capture;
 use super::options::{Tool, ToolAnalysis};
 use super::task::{Task, TaskState};
 use crate::app::Session;
+use crate::app::sharing::view::share_dialog::length_warning;
 use crate::say::{Lang, text, word};
 use crate::seam::msg::Msg;
 use crate::seam::msg::what_if::WhatIfMsg;
-use crate::seam::page::Topic;
+use crate::seam::page::{Dialog, Topic};
 use crate::seam::view::diagram::{Diagram, Shape, Table, Target};
 use crate::seam::view::partition::Choice;
 use crate::seam::view::what_if::WhatIfView;
@@ -107,7 +108,7 @@ fn column(session: &Session) -> WhatIfView {
         None => None,
     };
     if open != Tool::Search && analysed.is_some() {
-        view.buttons.push(button(lang, "what-if-copy-link", WhatIfMsg::CopyLink));
+        view.buttons.push(link(lang, "what-if-share-results", Msg::Dialog(Some(Dialog::Share))));
     }
     if open == Tool::Search && view.intro.is_empty() {
         view.intro = word(lang, "what-if-search-intro");
@@ -233,8 +234,9 @@ fn add_search<'a>(view: &mut WhatIfView, session: &Session, search: &'a Search) 
     if let Some(run) = session.what_if.task().and_then(|task| task.link.as_ref()) {
         view.buttons
             .push(Choice { on: true, ..button(lang, "what-if-watch", WhatIfMsg::WatchHit) });
-        let copy =
-            link(lang, "what-if-copy-link", Msg::Copy(format!("{}{run}", session.page.address)));
+        let address = format!("{}{run}", session.page.address);
+        view.notes.extend(length_warning(lang, &address).filter(|_| run.len() <= LONGEST_LINK));
+        let copy = link(lang, "what-if-copy-link", Msg::Copy(address));
         view.buttons.extend((run.len() <= LONGEST_LINK).then_some(copy));
     }
     &search.cluster

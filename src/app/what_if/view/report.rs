@@ -2,7 +2,7 @@
 
 use super::{button, link};
 use crate::app::Session;
-use crate::app::lessons::PartPhase;
+
 use crate::say::{Lang, text, word};
 use crate::seam::msg::Msg;
 use crate::seam::msg::what_if::WhatIfMsg;
@@ -43,15 +43,19 @@ pub(super) fn add<'a>(
         .map(|cases| table(session, report, cases))
         .collect();
     // The fix would be the answer to an exercise.
-    let is_exercise = session.class.at.as_ref().is_some_and(|at| at.stage == PartPhase::Work);
+    let is_exercise = session.class.at.is_some();
     let is_abandoned = !report.is_done() && !session.what_if.is_running();
     view.fix = fix(lang, report, session.article.is_none())
         .filter(|_| is_current && !is_exercise && !is_abandoned);
-    let is_applied =
-        session.what_if.applied == session.run.as_ref().map(|run| (run.life(), run.deeds()));
-    view.applied = (is_applied && session.past.undone.is_empty()).then(|| FixCard {
+    let now = session.run.as_ref().map(|run| (run.life(), run.deeds()));
+    let applied = session
+        .what_if
+        .applied
+        .as_ref()
+        .filter(|it| Some(it.run) == now && session.past.undone.is_empty());
+    view.applied = applied.map(|it| FixCard {
         title: word(lang, "what-if-applied"),
-        steps: Vec::new(),
+        steps: output::fix::steps_text(lang, &it.cluster, &it.steps),
         result: Vec::new(),
         buttons: vec![link(lang, "what-if-undo", Msg::Undo)],
     });
@@ -73,7 +77,7 @@ fn table(session: &Session, report: &Report, cases: &[usize]) -> CaseGroup {
     };
     shown.arrange_by(rank);
     shown.truncate(MAX_ROWS);
-    shown.arrange(Ord::cmp);
+    shown.arrange_by(|index| (!report.tallies[*index].can_stay_down(), *index));
     let hidden = cases.len() - shown.len();
     CaseGroup {
         title: group(lang, &report.cases[cases[0]]),

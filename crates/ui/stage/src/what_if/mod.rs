@@ -9,6 +9,7 @@ use slotlab_seam::msg::what_if::WhatIfMsg;
 use slotlab_seam::say::{Lang, word};
 use slotlab_seam::view::diagram::Diagram;
 use slotlab_seam::view::what_if::{Field, FixCard, WhatIfView};
+use slotlab_ui_kit::browser;
 use slotlab_ui_kit::choice::{button, buttons, segment};
 use slotlab_ui_kit::shared::Shared;
 use yew::prelude::*;
@@ -32,13 +33,21 @@ pub fn WhatIfPanel(WhatIfProps { view, task, lang, on_msg }: &WhatIfProps) -> Ht
     let is_set = |field: &Field| matches!(field, Field::Text { value, .. } if !value.is_empty());
     let shows_assumptions =
         use_memo((), |()| view.iter().flat_map(|it| &it.assumption_fields).any(is_set));
+    let copied = use_state_eq(|| false);
+    let on_msg = &*use_memo(on_msg.clone(), |on_msg| {
+        let copied = copied.setter();
+        on_msg.reform(move |msg: Msg| {
+            copied.set(matches!(msg, Msg::Copy(_)));
+            msg
+        })
+    });
     let Some(view) = &**view else { return html! {} };
     let lang = *lang;
     let group = |(index, group)| {
         html! {
             <key={index}>
                 { cases::table(group, lang, on_msg) }
-                if index == 0 { { for view.fix.iter().map(|fix| card(fix, on_msg)) } }
+                if index == 0 { <div class="proposed">{ for view.fix.iter().map(|fix| card(fix, on_msg)) }</div> }
             </>
         }
     };
@@ -47,8 +56,17 @@ pub fn WhatIfPanel(WhatIfProps { view, task, lang, on_msg }: &WhatIfProps) -> Ht
             { for task.iter().filter(|it| !it.is_empty()).map(|task| html! { <p class="task">{ task }</p> }) }
             <div class="seg" role="group" aria-label={word(lang, "what-if-tools")}>{ for view.tools.iter().map(|it| segment(it, on_msg)) }</div>
             <h2 id="what-if-title" tabindex="-1" aria-live="polite">{ &view.title }</h2>
-            <p class="sec intro">{ &view.intro }{ " " }{ &view.settings }</p>
-            <div class="controls">{ fields::all(&view.fields, on_msg) }{ for view.run.iter().map(|it| button(it, on_msg)) }</div>
+            <p class="sec intro">{ &view.intro }</p>
+            { assumptions(view, *shows_assumptions, lang, on_msg) }
+            <div class="controls">
+                { fields::all(&view.fields, on_msg) }
+                <span>
+                    if view.fix.as_ref().is_some_and(|fix| !fix.steps.is_empty()) {
+                        <button class="btn pri" onclick={|_| browser::focus_on(".what-if .proposed h3")}>{ word(lang, "what-if-show-fix") }</button>
+                    }
+                </span>
+                { for view.run.iter().map(|it| button(it, on_msg)) }
+            </div>
             { status(view) }
             <div>{ for view.applied.iter().map(|it| card(it, on_msg)) }</div>
             <div>{ for view.groups.iter().enumerate().map(group) }</div>
@@ -57,15 +75,22 @@ pub fn WhatIfPanel(WhatIfProps { view, task, lang, on_msg }: &WhatIfProps) -> Ht
             if !view.story.is_empty() { <ol class="found">{ for view.story.iter().map(|(at, step)| html! { <li><b>{ at }</b>{ " " }<span>{ step }</span></li> }) }</ol> }
             <div>{ for view.notes.iter().map(|note| html! { <p class="note">{ note }</p> }) }</div>
             { buttons(&view.buttons, on_msg) }
-            <details open={*shows_assumptions}>
-                <summary>{ word(lang, "what-if-assumptions") }</summary>
-                <div class="controls">
-                    { fields::all(&view.assumption_fields, on_msg) }
-                    <button class="btn" onclick={on_msg.reform(|_| Msg::WhatIf(WhatIfMsg::Run))}>{ word(lang, "what-if-run-with") }</button>
-                </div>
-                <ul>{ for view.assumptions.iter().map(|line| html! { <li>{ line }</li> }) }</ul>
-            </details>
+            <p role="status">{ copied.then(|| word(lang, "what-if-copied")) }</p>
         </section>
+    }
+}
+
+/// The settings that the results rest on, which unfold into their fields.
+fn assumptions(view: &WhatIfView, open: bool, lang: Lang, on_msg: &Callback<Msg>) -> Html {
+    html! {
+        <details {open}>
+            <summary><b>{ word(lang, "what-if-assumptions") }</b>{ " " }{ &view.settings }</summary>
+            <div class="controls">
+                { fields::all(&view.assumption_fields, on_msg) }
+                <button class="btn" onclick={on_msg.reform(|_| Msg::WhatIf(WhatIfMsg::Run))}>{ word(lang, "what-if-run-with") }</button>
+            </div>
+            <ul>{ for view.assumptions.iter().map(|line| html! { <li>{ line }</li> }) }</ul>
+        </details>
     }
 }
 
@@ -93,7 +118,7 @@ fn plot(diagram: &Diagram, lang: Lang, on_msg: &Callback<Msg>) -> Html {
 fn card(fix: &FixCard, on_msg: &Callback<Msg>) -> Html {
     html! {
         <section class="fix">
-            <h3>{ &fix.title }</h3>
+            <h3 tabindex="-1">{ &fix.title }</h3>
             if !fix.steps.is_empty() {
                 <ol>{ for fix.steps.iter().map(|(what, effect)| html! { <li>{ what }<small>{ effect }</small></li> }) }</ol>
             }
