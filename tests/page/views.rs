@@ -151,10 +151,10 @@ fn in_a_pasted_cluster_one_address_is_one_host_until_the_user_corrects_it() {
     let mut tab = Tab::new();
     tab.send(Msg::Paste(line(1, "0-5460") + &line(2, "5461-10922") + &line(3, "10923-16383")));
     tab.send(Msg::Cluster(slotlab::seam::msg::paste::PasteMsg::Open));
-    assert_eq!(hosts(&mut tab), ["host-1", "host-2", "host-3"]);
+    assert_eq!(hosts(&mut tab), ["10.0.1.1", "10.0.1.2", "10.0.1.3"]);
     tab.send(Msg::Host(HostMsg::Move(1, 0)));
     tab.send(Msg::Host(HostMsg::Zone(0, "zone-a".into())));
-    let corrected = ["host-1 zone-a", "host-1 zone-a", "host-3"];
+    let corrected = ["10.0.1.1 zone-a", "10.0.1.1 zone-a", "10.0.1.3"];
     assert_eq!(hosts(&mut tab), corrected);
     assert_eq!(hosts(&mut tab.reopened()), corrected);
 }
