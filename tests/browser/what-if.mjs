@@ -1,7 +1,7 @@
 // The topic "What if": the pool of workers, a fix, watching a run, and the phone.
 
 import { deflateSync } from 'node:zlib';
-import { becomes, check, needsChromium, phone, screenshot, test } from './harness.mjs';
+import { becomes, check, inFirefox, needsChromium, phone, screenshot, test } from './harness.mjs';
 import { button, inFocus } from './learner.mjs';
 
 /** The lab three-zones, 15 s after its start. */
@@ -10,7 +10,7 @@ const REPORT = `?topic=what-if&seeds=2${RUN}`;
 const STAYS_DOWN = 'The cluster stays down in 4 of 30 failure cases';
 const heading = (page, name) => page.getByRole('heading', { name }).waitFor();
 
-test('a report runs in a pool of workers, and its fix is applied and undone', async ({ open }) => {
+test('a report proposes a fix, which is applied and undone', async ({ open }) => {
   const page = await open({ path: REPORT });
   await heading(page, STAYS_DOWN);
   await button(page, 'Show the fix').waitFor();
@@ -23,10 +23,12 @@ test('a report runs in a pool of workers, and its fix is applied and undone', as
   await heading(page, STAYS_DOWN);
 });
 
-test('a report is the same without workers', async ({ open }) => {
+test('a report is the same in a pool of workers and without workers', async ({ open }) => {
   const table = async (init) => {
     const page = await open({ path: REPORT, init });
     await heading(page, STAYS_DOWN);
+    const hasPool = !init && !inFirefox && process.env.SLOTLAB_WORKER !== 'no';
+    if (hasPool) check(await becomes(() => page.workers().length > 1), 'there is no pool');
     return page.locator('.cases').first().textContent();
   };
   check(await table() === await table(() => delete globalThis.Worker), 'the tables differ');

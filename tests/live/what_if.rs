@@ -3,11 +3,13 @@
 //! Each loss gets a cluster of its own. Three layouts are tried, and all ten with `SLOTLAB_ALL=1`.
 
 use crate::asked;
-use crate::server::{Server, both_are_there, redis_cli, say};
+use crate::server::{Server, both_are_there, say};
 use crate::support::layout::{FIRST_PORT, Layout};
 use serde_json::Value;
 use slotlab::what_if::{Analysis, Report};
 use std::collections::BTreeMap;
+use std::io::{Read, Write};
+use std::net::TcpStream;
 use std::thread::{scope, sleep};
 use std::time::{Duration, Instant};
 
@@ -29,12 +31,14 @@ const TIMEOUT: Duration = Duration::from_secs(90);
 /// A cluster that is expected to stay down is watched for six node timeouts, in which a failed election is repeated.
 const WATCHED: Duration = Duration::from_secs(12);
 
+/// The reply as RESP. Polling with redis-cli would take the CPU that the servers need to keep their timeouts.
 fn ask(server: &Server, command: &str) -> String {
-    let address = server.address();
-    let (host, port) = address.split_once(':').expect("an address");
-    let argv: Vec<String> =
-        ["-h", host, "-p", port].into_iter().chain(command.split(' ')).map(str::to_owned).collect();
-    String::from_utf8_lossy(&redis_cli(&argv, "dumb").expect("redis-cli runs").stdout).into_owned()
+    let mut stream = TcpStream::connect(server.address()).expect("it listens");
+    stream.write_all(format!("{command}\r\nQUIT\r\n").as_bytes()).expect("it reads");
+    let mut reply = String::new();
+    // A server closes its connections when it changes its role.
+    _ = stream.read_to_string(&mut reply);
+    reply.strip_suffix("+OK\r\n").unwrap_or(&reply).to_owned()
 }
 
 fn holds_within(timeout: Duration, mut holds: impl FnMut() -> bool) -> bool {
@@ -99,7 +103,7 @@ impl RealCluster {
     fn replicate(&self, replica: &str, master: &str) {
         assert_eq!(
             ask(&self.0[replica].0, &format!("CLUSTER REPLICATE {}", self.0[master].1)).trim(),
-            "OK"
+            "+OK"
         );
         self.wait_for_replica(replica, master);
     }
@@ -126,7 +130,7 @@ impl RealCluster {
                 let is_promoted = || {
                     ask(server, "CLUSTER FAILOVER");
                     holds_within(Duration::from_secs(6), || {
-                        ask(server, "ROLE").starts_with("master")
+                        ask(server, "INFO replication").contains("role:master")
                     })
                 };
                 assert!(holds_within(TIMEOUT, is_promoted), "{node} is promoted");
@@ -156,7 +160,11 @@ impl RealCluster {
             || self.0.values().map(|(server, _)| ask(server, "CLUSTER NODES")).collect::<Vec<_>>();
         let had_slots = views().iter().any(|nodes| nodes.lines().filter(is_gone).any(has_slots));
         let is_replaced = |nodes: &String| {
-            nodes.lines().filter(is_gone).all(|line| line.contains("fail ") && !has_slots(line))
+            nodes.contains("myself")
+                && nodes
+                    .lines()
+                    .filter(is_gone)
+                    .all(|line| line.contains("fail ") && !has_slots(line))
         };
         match holds_within(timeout, || views().iter().all(is_replaced) && self.is_ok()) {
             true if had_slots => "fails-over",

@@ -8,7 +8,7 @@ use slotlab_seam::msg::Msg;
 use slotlab_seam::msg::what_if::WhatIfMsg;
 use slotlab_seam::say::{Lang, word};
 use slotlab_seam::view::diagram::Diagram;
-use slotlab_seam::view::what_if::{Field, FixCard, WhatIfView};
+use slotlab_seam::view::what_if::{FixCard, WhatIfView};
 use slotlab_ui_kit::browser;
 use slotlab_ui_kit::choice::{button, buttons, segment};
 use slotlab_ui_kit::shared::Shared;
@@ -30,9 +30,6 @@ pub struct WhatIfProps {
 /// The column.
 #[component]
 pub fn WhatIfPanel(WhatIfProps { view, task, lang, on_msg }: &WhatIfProps) -> Html {
-    let is_set = |field: &Field| matches!(field, Field::Text { value, .. } if !value.is_empty());
-    let shows_assumptions =
-        use_memo((), |()| view.iter().flat_map(|it| &it.assumption_fields).any(is_set));
     let copied = use_state_eq(|| false);
     let on_msg = &*use_memo(on_msg.clone(), |on_msg| {
         let copied = copied.setter();
@@ -57,7 +54,7 @@ pub fn WhatIfPanel(WhatIfProps { view, task, lang, on_msg }: &WhatIfProps) -> Ht
             <div class="seg" role="group" aria-label={word(lang, "what-if-tools")}>{ for view.tools.iter().map(|it| segment(it, on_msg)) }</div>
             <h2 id="what-if-title" tabindex="-1" aria-live="polite">{ &view.title }</h2>
             <p class="sec intro">{ &view.intro }</p>
-            { assumptions(view, *shows_assumptions, lang, on_msg) }
+            { assumptions(view, lang, on_msg) }
             <div class="controls">
                 { fields::all(&view.fields, on_msg) }
                 <span>
@@ -81,9 +78,9 @@ pub fn WhatIfPanel(WhatIfProps { view, task, lang, on_msg }: &WhatIfProps) -> Ht
 }
 
 /// The settings that the results rest on, which unfold into their fields.
-fn assumptions(view: &WhatIfView, open: bool, lang: Lang, on_msg: &Callback<Msg>) -> Html {
+fn assumptions(view: &WhatIfView, lang: Lang, on_msg: &Callback<Msg>) -> Html {
     html! {
-        <details {open}>
+        <details>
             <summary><b>{ word(lang, "what-if-assumptions") }</b>{ " " }{ &view.settings }</summary>
             <div class="controls">
                 { fields::all(&view.assumption_fields, on_msg) }
