@@ -183,7 +183,7 @@ fn a_wrong_command_line_is_told_in_a_sentence() {
     };
     check(
         "serv",
-        "there is no command \"serv\"; there are serve, replay, link, grade, export, picture, help, version",
+        "there is no command \"serv\"; there are serve, check, compare, search, replay, link, grade, export, picture, help, version",
     );
     check("serve", "serve needs --nodes, --lab or --state (slotlab help)");
     check("serve --nodes", "missing argument for option '--nodes' (slotlab help)");
@@ -191,7 +191,7 @@ fn a_wrong_command_line_is_told_in_a_sentence() {
     check("serve --nodes 3 --lab x", "use --nodes or --lab, not both");
     check(
         "serve --lab nowhere",
-        "--lab nowhere: no such file; the built-in labs are tutorial-6, three-hosts, bus-port-forgotten, by-hand, three-masters",
+        "--lab nowhere: no such file; the built-in labs are tutorial-6, three-hosts, bus-port-forgotten, by-hand, three-masters, three-zones",
     );
     check("link", "link needs a recorded file (slotlab help)");
     check("link /nowhere.json", "/nowhere.json: No such file or directory (os error 2)");
