@@ -21,7 +21,7 @@ export interface Options {
   at?: number | 'replay';
   /** `ring` leaves out the explanations beside it. `hosts`, `slots`, `beliefs` and `sequence` choose the stage's view. */
   view?: 'story' | 'ring' | 'hosts' | 'slots' | 'beliefs' | 'sequence';
-  /** `hash` shows how a key becomes a slot, in place of the story; `build` shows how a cluster is created. */
+  /** `hash` shows how a key becomes a slot, in place of the story; `build` how a cluster is created; `what-if` which failures it survives. */
   topic?: 'hash' | 'build' | 'what-if';
   /** For `topic: 'what-if'`: the analysis that is open. Default: the report. */
   tool?: 'report' | 'compare' | 'search';
@@ -31,7 +31,7 @@ export interface Options {
   values?: string;
   /** For `tool: 'search'`: `lost-write`, `two-masters` or a lesson check. */
   goal?: string;
-  /** For `tool: 'search'`: those allowed of `kill,restart,pause,partition,failover`. */
+  /** For `tool: 'search'`: those allowed of `kill,restart,pause,partition,failover`. Default: all but `failover`. */
   faults?: string;
   /** For `topic: 'build'`: the number of masters. */
   masters?: number;

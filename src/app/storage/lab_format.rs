@@ -31,7 +31,7 @@ pub struct Lab {
     /// The lesson that it belongs to: then it is in no list.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub lesson: Option<LessonVisit>,
-    /// Whether it is a student's run that a teacher watches: then it is in no list either, and is not saved.
+    /// Whether it is only watched, as a student's run or a copy from What if: then it is in no list, and is not saved.
     #[serde(skip_serializing_if = "std::ops::Not::not")]
     pub is_hand_in: bool,
 }

@@ -92,7 +92,7 @@ pub fn project(pasted: &Pasted, lang: Lang) -> PastedProject {
     PastedProject { files: Some(files), notes }
 }
 
-/// The hosts under the addresses that the text gives them; None if they have names or are one machine.
+/// The hosts under the addresses that the text gives them; None if any is a name or a loopback address.
 fn declared_hosts(members: &[Member<'_>]) -> Option<Vec<DeclaredHost>> {
     let is_remote = |member: &Member<'_>| {
         member.line.address.ip.parse::<std::net::Ipv4Addr>().is_ok_and(|ip| !ip.is_loopback())
