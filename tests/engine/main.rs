@@ -3,6 +3,7 @@
 #[path = "../support/mod.rs"]
 mod support;
 
+mod atomic_migration;
 mod cli;
 mod compose;
 mod compose_config;

@@ -10,6 +10,7 @@ mod travel;
 mod truth;
 mod workload;
 
+use slotlab::shapes::Profile;
 use std::env;
 use workload::Blows;
 
@@ -38,14 +39,34 @@ fn wherever_the_cursor_wanders_a_moment_looks_as_if_reached_directly() {
 
 #[test]
 fn no_acknowledged_write_is_lost_by_manual_failovers_or_by_reshards() {
-    let broken: Vec<String> =
-        (0..seeds(60)).filter_map(|n| workload::run(n, Blows::Orders)).collect();
+    let broken: Vec<String> = (0..seeds(60))
+        .filter_map(|n| workload::run(Profile::default(), n, Blows::Orders))
+        .collect();
     assert!(broken.is_empty(), "{}", broken.join("\n"));
 }
 
 #[test]
 fn no_acknowledged_write_is_lost_by_kills_that_replicas_were_ready_for() {
     let broken: Vec<String> =
-        (0..seeds(60)).filter_map(|n| workload::run(n, Blows::Kills)).collect();
+        (0..seeds(60)).filter_map(|n| workload::run(Profile::default(), n, Blows::Kills)).collect();
     assert!(broken.is_empty(), "{}", broken.join("\n"));
+}
+
+#[test]
+fn the_later_versions_keep_the_rules_and_converge() {
+    for &profile in &Profile::ALL[1..] {
+        let chaos = (0..seeds(100)).filter_map(|n| chaos::run_on(profile, n));
+        let load = |blows| (0..seeds(10)).filter_map(move |n| workload::run(profile, n, blows));
+        let broken: Vec<String> =
+            chaos.chain(load(Blows::Orders)).chain(load(Blows::Kills)).take(3).collect();
+        assert!(broken.is_empty(), "{profile}: {}", broken.join("\n"));
+    }
+}
+
+#[test]
+fn no_acknowledged_write_is_lost_by_atomic_migrations() {
+    for profile in [Profile::Redis88, Profile::Valkey91] {
+        let broken = (0..seeds(30)).find_map(|n| workload::run(profile, n, Blows::Migrations));
+        assert!(broken.is_none(), "{profile}: {}", broken.unwrap_or_default());
+    }
 }

@@ -11,18 +11,19 @@ use crate::support::side;
 use crate::support::transcript::unescape;
 use bytes::Bytes;
 use serde_json::Value;
+use slotlab::shapes::Profile;
 use slotlab::words::{Argv, Millis};
 
 /// Plays every scene.
-pub(crate) fn replay(folder: &Folder) -> Vec<Case> {
+pub(crate) fn replay(folder: &Folder, profile: Profile) -> Vec<Case> {
     let scenes = folder.recordings();
     let scenes = scenes.iter().filter(|(_, scene)| scene["layout"]["ALONE"].is_string());
     let scenes: Vec<_> = scenes.collect();
-    side::map(&scenes, |(name, scene)| play(name, scene)).into_iter().flatten().collect()
+    side::map(&scenes, |(name, scene)| play(name, scene, profile)).into_iter().flatten().collect()
 }
 
-fn play(name: &str, scene: &Value) -> Vec<Case> {
-    let mut stage = Stage::build(scene);
+fn play(name: &str, scene: &Value, profile: Profile) -> Vec<Case> {
+    let mut stage = Stage::build(scene, profile);
     let mut cases = Vec::new();
     for row in scene["rows"].as_array().into_iter().flatten() {
         if let Some(seconds) = row["sleep_s"].as_f64() {
@@ -64,7 +65,10 @@ fn ask(stage: &mut Stage, row: &Value) -> Result<(), String> {
         None => Vec::new(),
     };
     let theirs = unescape(&text("reply"));
+    // A shard id is random.
+    let is_random = row["cmd"][1] == "MYSHARDID" && theirs.starts_with(b"$");
     let equal = match text("compare").as_str() {
+        "exact" if is_random => theirs.len() == ours.len(),
         "exact" => theirs == ours,
         "unordered" => parse(&theirs).unordered() == parse(&ours).unordered(),
         _ => Shape::of(&parse(&theirs)) == Shape::of(&parse(&ours)),

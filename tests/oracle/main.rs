@@ -1,4 +1,4 @@
-//! Recordings of the real Redis 7.0.15, replayed: `cargo test --test oracle`.
+//! Recordings of real servers, replayed: `cargo test --test oracle`.
 //!
 //! Reads `tests/oracle/`, or the folder named in `SLOTLAB_ORACLE` with the same layout
 //! (`keyslots/ create/ commands/ ...`, files plain or compressed with gzip). Prints one line a
@@ -17,12 +17,14 @@ mod recording;
 mod redis_cli;
 mod resp;
 mod runs;
+mod scenes;
 mod stage;
 #[path = "../support/mod.rs"]
 mod support;
 
 use differences::Differences;
 use folder::Folder;
+use slotlab::shapes::Profile;
 use std::process::ExitCode;
 
 /// One recorded case, replayed.
@@ -42,21 +44,32 @@ impl Case {
 /// A family's name and how its cases are replayed.
 type Family = (&'static str, fn(&Folder) -> Vec<Case>);
 
-const FAMILIES: [Family; 4] = [
+const FAMILIES: [Family; 7] = [
     ("keyslots", keyslots::replay),
     ("create", create::replay),
     ("commands", commands),
     ("manager", manager::replay),
+    ("versions/redis-7.4", |folder| version(folder, Profile::Redis74)),
+    ("versions/redis-8.8", |folder| version(folder, Profile::Redis88)),
+    ("versions/valkey-9.1", |folder| version(folder, Profile::Valkey91)),
 ];
 
 /// Replies on the wire, and what redis-cli makes of them.
 fn commands(folder: &Folder) -> Vec<Case> {
-    let mut cases = commands::replay(folder);
+    let mut cases = commands::replay(folder, Profile::Redis70);
     cases.extend(folder.recording("redis_cli_output").iter().flat_map(redis_cli::replay));
     cases
 }
 
-/// How many differing cases of a family are shown.
+/// All that was recorded of a later version.
+fn version(folder: &Folder, profile: Profile) -> Vec<Case> {
+    let cases = commands::replay(&folder.sub("commands"), profile)
+        .into_iter()
+        .chain(scenes::replay(&folder.sub("scenes"), profile));
+    cases.map(|case| Case::new(format!("{}/{}", profile.name(), case.id), case.outcome)).collect()
+}
+
+/// How many differing cases of a family are shown, unless `SHOW_ALL` is set.
 const SHOWN: usize = 10;
 
 fn main() -> ExitCode {
@@ -95,6 +108,9 @@ fn report(family: &str, cases: &[Case], differences: &Differences) -> usize {
             }
         }
     }
-    wrong.iter().take(SHOWN).for_each(|line| println!("  {line}"));
+    wrong
+        .iter()
+        .take(if std::env::var_os("SHOW_ALL").is_some() { usize::MAX } else { SHOWN })
+        .for_each(|line| println!("  {line}"));
     wrong.len()
 }

@@ -101,8 +101,10 @@ impl Value {
             Value::Many(mark, parts) => {
                 let mut text = format!("{}(", *mark as char);
                 let mut offset = false;
-                for part in parts {
-                    let part = part.shown();
+                for (nth, part) in parts.iter().enumerate() {
+                    // A shard's id, after its slots and nodes, is random.
+                    let is_shard_id = nth == 5 && parts[0].shown() == "$slots";
+                    let part = if is_shard_id { "<shard>".into() } else { part.shown() };
                     // An offset is a clock too: keepalives make it grow. Zero means never synced.
                     let hidden = offset && part != ":0";
                     offset = part == "$replication-offset";

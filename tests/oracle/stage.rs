@@ -2,6 +2,7 @@
 //! cluster mode and one with DEBUG, in one world.
 
 use serde_json::Value;
+use slotlab::shapes::Profile;
 use slotlab::shapes::config::{Allowed, Config};
 use slotlab::shapes::spec::{ContainerIx, Program, Spec};
 use slotlab::sim::{Action, ClientId, World};
@@ -27,7 +28,7 @@ pub(crate) struct Stage {
 
 impl Stage {
     /// Builds what the scene's `layout` says.
-    pub(crate) fn build(scene: &Value) -> Stage {
+    pub(crate) fn build(scene: &Value, profile: Profile) -> Stage {
         let layout = &scene["layout"];
         let mut names: Vec<(String, String)> = Vec::new();
         for group in ["masters", "replicas", "spare"] {
@@ -39,7 +40,11 @@ impl Stage {
         for name in ["ALONE", "DBG"] {
             names.push((name.to_owned(), layout[name].as_str().expect("an address").to_owned()));
         }
-        let mut stage = Stage::start(scene, &names);
+        let mut stage = Stage::start(scene, &names, profile);
+        if profile != Profile::default() {
+            // As the recorder of the later versions does.
+            stage.sleep(Millis(11_000));
+        }
         stage.join(layout);
         stage.age(scene["scene"].as_str().unwrap_or_default(), &keys(&layout["masters"]));
         stage
@@ -57,7 +62,7 @@ impl Stage {
         self.sleep(Millis(2000));
     }
 
-    fn start(scene: &Value, names: &[(String, String)]) -> Stage {
+    fn start(scene: &Value, names: &[(String, String)], profile: Profile) -> Stage {
         let common = Config {
             cluster_enabled: true,
             cluster_node_timeout: Millis(2000),
@@ -70,7 +75,7 @@ impl Stage {
             .map(|(_, address)| address.parse::<SocketAddrV4>().expect("an address"))
             .map(|address| (*address.ip(), address.port()))
             .collect();
-        let mut spec = Spec::loopback(START, &common, &at);
+        let mut spec = Spec::loopback(START, &common.with_profile(profile), &at);
         for ((name, address), container) in names.iter().zip(&mut spec.containers) {
             let Program::Server(server) = &mut container.program else { continue };
             let id = scene["ids"][address].as_str();

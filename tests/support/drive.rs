@@ -44,7 +44,7 @@ pub(crate) fn drive_until(
     stdin: &[Vec<u8>],
     most: Option<usize>,
 ) -> Transcript {
-    let mut program = Process::new(argv, env);
+    let mut program = Process::of_version(super::programs::profile(), argv, env);
     let mut transcript = Transcript::default();
     let mut chunks = stdin.iter().map(Vec::as_slice);
     let mut input = chunks.next().unwrap_or_default();

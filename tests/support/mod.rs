@@ -7,6 +7,7 @@ pub(crate) mod engine;
 pub(crate) mod layout;
 pub(crate) mod ordered;
 pub(crate) mod ports;
+pub(crate) mod programs;
 pub(crate) mod scripted;
 pub(crate) mod side;
 pub(crate) mod transcript;

@@ -99,7 +99,12 @@ pub(crate) fn compare(experiment: &Value, runs: &Value, script: &str, seeds: u64
 }
 
 /// A quantity, unless neither side has it. `all`: how many runs there were, real and ours.
-fn row(quantity: &'static str, real: &Sample, ours: &Sample, all: [usize; 2]) -> Option<Row> {
+pub(crate) fn row(
+    quantity: &'static str,
+    real: &Sample,
+    ours: &Sample,
+    all: [usize; 2],
+) -> Option<Row> {
     let [real_spread, our_spread] = [real.spread(), ours.spread()];
     let is_time = TIMES.contains(&quantity);
     if [real_spread, our_spread].iter().flatten().all(|spread| !is_time && spread.max == 0.0) {

@@ -178,6 +178,15 @@ impl Lab {
         self.world.run_until(until, &mut self.watch);
     }
 
+    /// Gives each server's timer a random phase, as servers have that were started one after another.
+    pub(crate) fn scatter_timers(&mut self) {
+        for ix in (0..self.members.len() as u16).map(ContainerIx) {
+            self.world.apply(&Action::Pause(ix), &mut self.watch).expect("it runs");
+            self.run_about(100, 100);
+            self.world.apply(&Action::Resume(ix), &mut self.watch).expect("it is paused");
+        }
+    }
+
     /// Runs until so many milliseconds after `start`, if that is still to come.
     pub(crate) fn run_to(&mut self, start: Time, ms: f64) {
         let until = start.plus_micros((ms * 1000.0) as u64);

@@ -18,6 +18,7 @@ mod numbers;
 mod recorded;
 mod report;
 mod stories;
+mod valkey;
 
 use std::path::Path;
 
@@ -30,6 +31,7 @@ fn main() -> std::io::Result<()> {
         ("bus.md", bus::report(seeds)),
         ("failover.md", report::report(seeds)),
         ("logs.md", logs::report()),
+        ("valkey.md", valkey::report(seeds)),
     ];
     for (name, report) in reports {
         std::fs::write(folder.join(name), report)?;

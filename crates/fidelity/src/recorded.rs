@@ -19,12 +19,12 @@ pub(crate) struct Member {
     pub(crate) master: Option<String>,
 }
 
-fn text(path: &str) -> String {
+pub(crate) fn text(path: &str) -> String {
     let path = PathBuf::from(env!("CARGO_MANIFEST_DIR")).join("../../tests/oracle").join(path);
     std::fs::read_to_string(&path).expect("the recording is in the repository")
 }
 
-fn read(path: &str) -> Value {
+pub(crate) fn read(path: &str) -> Value {
     serde_json::from_str(&text(path)).expect("the summary is JSON")
 }
 

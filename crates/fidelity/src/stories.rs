@@ -150,6 +150,10 @@ fn stage(experiment: &Value, key: &str, seed: u64) -> Lab {
         }
         _ => Lab::build(&members, &config, lab::WAKE_UP, seed),
     };
+    if config.profile().rules().ranked_elections {
+        // The best of several replicas starts at its next tick, so the phases of the timers are what is measured.
+        lab.scatter_timers();
+    }
     lab.run_about(2000, config.cluster_node_timeout.0.max(2000));
     lab.command("A", &format!("SET {key} v1"));
     write_to_the_others(&mut lab);
@@ -187,6 +191,11 @@ fn config(options: &Value) -> Config {
         enable_debug_command: Allowed::Yes,
         ..lab::config(node_timeout)
     }
+    .with_profile(
+        options["server"]
+            .as_str()
+            .map_or_else(Default::default, |name| name.parse().expect("a profile")),
+    )
 }
 
 fn perform(lab: &mut Lab, step: &str, start: Time) {

@@ -8,6 +8,7 @@
 use super::wait::KeyWait;
 use super::{Keyspace, Refused, Typed, Value};
 use crate::shapes::config::Events;
+use crate::shapes::profile::{Profile, Rules};
 use crate::words::{Argv, Rng, Time};
 use bytes::Bytes;
 
@@ -46,6 +47,9 @@ pub struct Db<'a> {
     pub may_read_all_keys: bool,
     /// What the command would rather wait for than answer that there is nothing.
     pub wait: Option<KeyWait>,
+    /// The behaviour of the server's version.
+    #[doc(hidden)]
+    pub rules: &'static Rules,
     lookups: Lookups,
     changes: u64,
     forced: bool,
@@ -113,6 +117,7 @@ impl<'a> Db<'a> {
             in_script: false,
             may_read_all_keys: true,
             wait: None,
+            rules: Profile::Redis70.rules(),
             lookups: Lookups::default(),
             changes: 0,
             forced: false,

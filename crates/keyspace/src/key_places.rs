@@ -14,7 +14,7 @@ pub enum KeyPlaces {
     Range {
         /** The first. */
         first: usize,
-        /** The last. */
+        /** The last; 0 if the word before the first says how many there are. */
         last: i32,
         /** How far apart. */
         step: usize,
@@ -36,11 +36,17 @@ pub enum KeyPlaces {
     Streams,
 }
 
+fn counted_steps(words: &[Bytes], first: usize, step: usize) -> Vec<usize> {
+    let count = first.checked_sub(1).and_then(|at| words.get(at)).map_or(0, |word| atoi(word));
+    (first..words.len()).step_by(step).take(usize::try_from(count).unwrap_or(0)).collect()
+}
+
 impl KeyPlaces {
     /// Their places in `words`. None if they do not say.
     pub fn places(self, words: &[Bytes]) -> Vec<usize> {
         match self {
             KeyPlaces::None => Vec::new(),
+            KeyPlaces::Range { first, last: 0, step } => counted_steps(words, first, step),
             KeyPlaces::Range { first, last, step } => {
                 let end = if last < 0 { words.len() as i32 + last } else { last };
                 let end = (end + 1).clamp(0, words.len() as i32) as usize;

@@ -114,6 +114,23 @@ impl Value {
             Value::Stream(_) => "stream",
         }
     }
+    /// Its encoding in a version that has small lists and sets as listpacks. A set that has shrunk counts as small.
+    pub(crate) fn encoding_in(&self, rules: &crate::shapes::profile::Rules) -> &'static str {
+        const SET_ENTRIES: usize = 128;
+        const LIST_BYTES: usize = 8192;
+        let is_small = match self {
+            _ if !rules.small_listpacks => false,
+            Value::List(_) => self.approximate_bytes() < LIST_BYTES,
+            Value::Set(set) => {
+                set.hashed
+                    && set.members.len() <= SET_ENTRIES
+                    && set.iter().all(|member| member.len() <= LISTPACK_VALUE)
+            }
+            _ => false,
+        };
+        if is_small { "listpack" } else { self.encoding() }
+    }
+
     /// About how many bytes it takes on a wire.
     pub fn approximate_bytes(&self) -> usize {
         let bytes = |all: &mut dyn Iterator<Item = &Bytes>| all.map(|b| b.len() + 2).sum();

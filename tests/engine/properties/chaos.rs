@@ -4,7 +4,7 @@ use crate::properties::rules::{Rules, converged};
 use crate::properties::truth;
 use slotlab::script::line;
 use slotlab::shapes::spec::Latency;
-use slotlab::shapes::{Config, ContainerIx};
+use slotlab::shapes::{Config, ContainerIx, Profile};
 use slotlab::sim::service::Samples;
 use slotlab::sim::{Action, ContainerState, Entry, Group, Place, Rule, Verdict, World};
 use slotlab::words::{Millis, Rng, Seed, Time};
@@ -25,19 +25,26 @@ struct Run {
 
 /// Plays the run of a seed; what it breaks and how, if it breaks something.
 pub(crate) fn run(seed: u64) -> Option<String> {
+    run_on(Profile::default(), seed)
+}
+
+/// The same on servers of this version.
+pub(crate) fn run_on(profile: Profile, seed: u64) -> Option<String> {
     let mut luck = Rng::new(Seed(seed), 4242);
     let masters = 3 + luck.below(3) as u16;
     let replicas = luck.below(u64::from(masters) * 2 + 1) as u16;
     let timeout = [500, 1000, 2000][luck.below(3) as usize];
     let aof = luck.below(2) == 0;
-    let mut config = Config { cluster_enabled: true, appendonly: aof, ..Config::default() };
+    let mut config = Config { cluster_enabled: true, appendonly: aof, ..Config::default() }
+        .with_profile(profile);
     config.cluster_node_timeout = Millis(timeout);
     config.repl_diskless_sync_delay = luck.below(3);
     let delay = config.repl_diskless_sync_delay;
     let yes = if aof { "yes" } else { "no" };
     let script = vec![format!(
-        "ready {masters}+{replicas} seed {seed} appendonly {yes} cluster-node-timeout {timeout} \
-         repl-diskless-sync-delay {delay}"
+        "ready {masters}+{replicas} seed {seed} server {} appendonly {yes} cluster-node-timeout {timeout} \
+         repl-diskless-sync-delay {delay}",
+        profile.name()
     )];
     let world = World::ready(START, masters, replicas, &config, Seed(seed));
     let wanted = std::env::var("PROPERTY_FIND").ok();

@@ -10,9 +10,9 @@
 //! catch up: then, too.
 
 use crate::properties::rules::{Rules, converged};
-use slotlab::shapes::{Config, ContainerIx};
+use slotlab::shapes::{Config, ContainerIx, Profile};
 use slotlab::sim::{Action, ContainerState, Entry, Load, Place, Report, What, Who, World};
-use slotlab::words::{Millis, Rng, Seed, Time};
+use slotlab::words::{Millis, Rng, Seed, Slot, Time};
 use std::collections::BTreeSet;
 
 const START: Time = Time::from_unix_s(1_726_896_960);
@@ -27,19 +27,22 @@ pub(crate) enum Blows {
     Orders,
     /// A node is killed and comes back, between two loads.
     Kills,
+    /// Atomic slot migrations, some of them cancelled.
+    Migrations,
 }
 
 /// Plays the run of a seed; what was lost and how it came to that, if anything was.
-pub(crate) fn run(seed: u64, blows: Blows) -> Option<String> {
+pub(crate) fn run(profile: Profile, seed: u64, blows: Blows) -> Option<String> {
     let mut luck = Rng::new(Seed(seed), 777);
-    let mut config = Config { cluster_enabled: true, ..Config::default() };
+    let mut config = Config { cluster_enabled: true, ..Config::default() }.with_profile(profile);
     config.cluster_node_timeout = Millis([500, 1000, 2000][luck.below(3) as usize]);
     config.appendonly = luck.below(2) == 0;
     config.repl_diskless_sync_delay = 0;
     let (timeout, yes) =
         (config.cluster_node_timeout, if config.appendonly { "yes" } else { "no" });
     let script = vec![format!(
-        "ready 3+3 seed {seed} appendonly {yes} cluster-node-timeout {} repl-diskless-sync-delay 0",
+        "ready 3+3 seed {seed} server {} appendonly {yes} cluster-node-timeout {} repl-diskless-sync-delay 0",
+        profile.name(),
         timeout.0
     )];
     let world = World::ready(START, MASTERS as u16, MASTERS as u16, &config, Seed(seed));
@@ -48,6 +51,7 @@ pub(crate) fn run(seed: u64, blows: Blows) -> Option<String> {
     let played = match blows {
         Blows::Orders => run.play_orders(&mut luck),
         Blows::Kills => run.play_kills(&mut luck),
+        Blows::Migrations => run.play_migrations(&mut luck, profile),
     };
     played.err().map(|broken| format!("seed {seed}: {broken}\n{}\n", run.script.join("\n\n")))
 }
@@ -63,6 +67,57 @@ struct Run {
 }
 
 impl Run {
+    fn play_migrations(&mut self, rng: &mut Rng, profile: Profile) -> Result<(), String> {
+        self.settle()?;
+        let load = self.begin_load(rng, 1500, 1)?;
+        let mut owner = 0;
+        for _ in 0..5 {
+            self.pass(rng.below(200_000))?;
+            let target = (owner + 1 + rng.below(2) as u16) % MASTERS as u16;
+            let id = self.world.node_id(ContainerIx(target)).ok_or("no id")?;
+            let (node, start, cancel) = match profile {
+                Profile::Redis88 => (
+                    target,
+                    "CLUSTER MIGRATION IMPORT 0 4000".into(),
+                    "CLUSTER MIGRATION CANCEL ALL",
+                ),
+                _ => (
+                    owner,
+                    format!("CLUSTER MIGRATESLOTS SLOTSRANGE 0 4000 NODE {id}"),
+                    "CLUSTER CANCELSLOTMIGRATIONS",
+                ),
+            };
+            let is_cancelled = rng.below(3) == 0;
+            for line in [Some(&*start), is_cancelled.then_some(cancel)].into_iter().flatten() {
+                let (node, argv) =
+                    (ContainerIx(node), line.split(' ').map(str::to_owned).collect());
+                self.act(
+                    &Action::Command { node, argv },
+                    format!("cli {} {line}", self.world.name(node)),
+                )?;
+                self.pass(rng.below(1500))?;
+            }
+            self.pass(300_000)?;
+            // After a cancellation during the handover, the source waits 10 s for a claim before it takes another task.
+            let deadline = self.world.now() + Millis(if is_cancelled { 0 } else { 12_000 });
+            let has_moved = |world: &World| {
+                world
+                    .node(ContainerIx(target))
+                    .is_some_and(|node| node.cluster().me().slots().iter().next() == Slot::new(0))
+            };
+            while !has_moved(&self.world) && self.world.now() < deadline {
+                self.pass(300_000)?;
+            }
+            let has_moved = has_moved(&self.world);
+            if has_moved {
+                owner = target;
+            } else if !is_cancelled {
+                return Err(format!("{start} moved nothing"));
+            }
+        }
+        self.check(load)
+    }
+
     fn play_orders(&mut self, luck: &mut Rng) -> Result<(), String> {
         self.settle()?;
         let (writes, every) = (400 + luck.below(800) as u32, 1 + luck.below(4));

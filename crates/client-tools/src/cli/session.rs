@@ -70,12 +70,12 @@ impl CliSession {
     }
     /// Runs until the first request.
     pub fn start(&mut self, now: Time) -> CliStep {
-        self.tape = Tape::new(now);
+        self.tape = self.tape.restarted(now);
         match &self.state {
             Ok(_) => self.advance(),
             Err(ended) => {
                 self.tape.print(ended.stream, ended.text.clone());
-                self.tape.step(Stop::Exit(ended.code))
+                self.tape.translated_step(Stop::Exit(ended.code), &[ended.stream])
             }
         }
     }
@@ -100,7 +100,12 @@ impl CliSession {
                 Err(stop) => break stop,
             }
         };
-        tape.step(stop)
+        // Standard output has the user's data.
+        tape.translated_step(stop, &[super::OutputStream::Stderr])
+    }
+
+    pub(crate) fn set_profile(&mut self, profile: crate::shapes::Profile) {
+        self.tape.set_profile(profile);
     }
 }
 

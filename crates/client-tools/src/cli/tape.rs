@@ -10,6 +10,7 @@
 //! ([`Tape::finish`]), or a procedure is cut into phases, and each ends with [`Tape::forget`].
 
 use crate::cli::io::{CliAnswer, CliStep, LinkId, Output, OutputStream, Request, Then};
+use crate::shapes::profile::{Profile, Section};
 use crate::words::{Argv, Reply, Time};
 use bytes::Bytes;
 use std::any::Any;
@@ -39,6 +40,10 @@ pub struct Tape {
     delivered: usize,
     said: usize,
     fresh: Vec<Output>,
+    /// The version of the program.
+    profile: Profile,
+    /// `--cluster-use-atomic-slot-migration`, which the options of the first release have no field for.
+    pub(crate) migrates_atomically: bool,
 }
 
 /// One entry of a tape.
@@ -63,6 +68,37 @@ impl Tape {
     pub fn new(now: Time) -> Tape {
         Tape { now, started: now, ..Tape::default() }
     }
+    /// An empty tape of the same program, which starts now.
+    pub(crate) fn restarted(&self, now: Time) -> Tape {
+        Tape {
+            profile: self.profile,
+            migrates_atomically: self.migrates_atomically,
+            ..Tape::new(now)
+        }
+    }
+
+    pub(crate) fn profile(&self) -> Profile {
+        self.profile
+    }
+
+    pub(crate) fn set_profile(&mut self, profile: Profile) {
+        self.profile = profile;
+    }
+
+    /// [`Tape::step`], with what goes to these streams in the words of the program's version.
+    pub(crate) fn translated_step(&mut self, stop: Stop, streams: &[OutputStream]) -> CliStep {
+        for output in self
+            .fresh
+            .iter_mut()
+            .filter(|it| self.profile.has_catalog() && streams.contains(&it.stream))
+        {
+            if let Ok(text) = std::str::from_utf8(&output.bytes) {
+                output.bytes = self.profile.translate_text(Section::Cli, text).into();
+            }
+        }
+        self.step(stop)
+    }
+
     /// Adds the answer to the last request.
     pub fn record(&mut self, now: Time, answer: CliAnswer) {
         self.heard.push(TapeEntry::Answer(now, answer));

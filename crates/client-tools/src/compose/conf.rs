@@ -12,6 +12,7 @@ use super::image::ServerVersion;
 use super::remark::{Code, FilePlace, Remarks};
 use crate::shapes::Config;
 use crate::shapes::config::{Complaint, directive};
+use crate::shapes::profile::{Profile, Section};
 use crate::words::order::Gather;
 use crate::words::quote;
 use std::collections::{BTreeMap, BTreeSet};
@@ -59,8 +60,8 @@ const MAX_NAMED: usize = 20;
 
 impl Loaded {
     /// The configuration of a server that has read nothing yet.
-    pub(super) fn new(version: ServerVersion) -> Loaded {
-        Loaded { version, ..Loaded::default() }
+    pub(super) fn new((version, profile): (ServerVersion, Profile)) -> Loaded {
+        Loaded { version, config: Config::default().with_profile(profile), ..Loaded::default() }
     }
 
     /// Where `directive` was set last.
@@ -82,7 +83,10 @@ impl Loaded {
             if LARGEST < self.bytes {
                 let sizes = [("bytes", text.len().to_string()), ("limit", LARGEST.to_string())];
                 remarks.add(&at.line(first + number), Code::FileTooLarge, sizes);
-                *self = Loaded { included: self.included, ..Loaded::new(self.version) };
+                *self = Loaded {
+                    included: self.included,
+                    ..Loaded::new((self.version, self.config.profile()))
+                };
                 return;
             }
             self.read_line(line, &at.line(first + number), find, remarks);
@@ -140,8 +144,12 @@ impl Loaded {
             // A module's own setting.
             _ if name.contains('.') && !args.is_empty() && self.place("loadmodule").is_some() => {}
             _ => {
-                if let Err(complaint) = self.apply(&name, args, at) {
-                    self.refuse(line, &complaint.to_string(), at, remarks);
+                let is_deferred =
+                    self.config.profile().rules().defers_unknown_directives && !args.is_empty();
+                match self.apply(&name, args, at) {
+                    Ok(()) => {}
+                    Err(Complaint::Unknown) if is_deferred => self.defer(line, at, remarks),
+                    Err(complaint) => self.refuse(line, &complaint.to_string(), at, remarks),
                 }
             }
         }
@@ -149,6 +157,15 @@ impl Loaded {
     }
 
     fn apply(&mut self, name: &str, args: &[String], at: &FilePlace) -> Result<(), Complaint> {
+        let (profile, words) =
+            (self.config.profile(), args.iter().map(String::as_str).collect::<Vec<_>>());
+        if let Some(known) = profile
+            .directive(name)
+            .filter(|_| profile.has_catalog() && self.config.apply(name, &words).is_ok())
+        {
+            self.directives.insert(known.name.to_owned(), at.clone());
+            return Ok(());
+        }
         let translated = newer::translate(self.version, name, args);
         for (since, what) in translated.ignored {
             let is_hidden = since == ServerVersion::Redis70;
@@ -222,10 +239,33 @@ impl Loaded {
         let text = super::env::shorten(complaint);
         remarks.add(at, Code::ConfigFatal, [("text", text), ("line", super::env::shorten(line))]);
         self.fatal = Some(format!(
-            "\n*** FATAL CONFIG FILE ERROR (Redis 7.0.15) ***\n\
-             Reading the configuration file, at line {}\n>>> '{line}'\n{complaint}\n",
+            "{}Reading the configuration file, at line {}\n>>> '{line}'\n{complaint}\n",
+            self.fatal_heading(),
             self.lines
         ));
+    }
+
+    fn fatal_heading(&self) -> String {
+        self.config
+            .profile()
+            .translate_text(Section::Server, "\n*** FATAL CONFIG FILE ERROR (Redis 7.0.15) ***\n")
+    }
+
+    /// An unknown directive that ends the server only once no module has claimed it.
+    fn defer(&mut self, line: &str, at: &FilePlace, remarks: &mut Remarks) {
+        const FIRST: &str = "Unresolved Configuration(s) Detected:\n";
+        const LAST: &str = "Module Configuration detected without loadmodule directive or no ApplyConfig call: aborting";
+        if self.place("loadmodule").is_some() {
+            return;
+        }
+        let earlier =
+            self.aborts.as_deref().and_then(|text| text.strip_suffix(LAST)).unwrap_or(FIRST);
+        self.aborts = Some(format!("{earlier}>>> '{line}'\n{LAST}"));
+        remarks.add(
+            at,
+            Code::ConfigFatal,
+            [("text", FIRST.trim_end().into()), ("line", super::env::shorten(line))],
+        );
     }
 
     /// The checks that a server makes when all is read.
@@ -239,7 +279,7 @@ impl Loaded {
             Complaint::ReplicaOfInCluster => {
                 let written = self.place("replicaof").or(self.place("slaveof")).unwrap_or(at);
                 remarks.add(&written.clone(), Code::ReplicaofInCluster, []);
-                format!("\n*** FATAL CONFIG FILE ERROR (Redis 7.0.15) ***\n{complaint}\n")
+                format!("{}{complaint}\n", self.fatal_heading())
             }
             Complaint::PortTooHigh => {
                 let port = self.config.port.to_string();

@@ -3,11 +3,9 @@
 use super::contents::split;
 use super::model::fields::PlacedText;
 use super::remark::{Code, Remarks};
+use super::server_choice::ServerChoice;
 
-/// The version whose behaviour is simulated.
-const BASELINE: &str = "7.0.15";
-
-/// Whose configuration a server accepts. It behaves as the baseline in any case.
+/// Whose configuration a server accepts. It behaves as its profile in any case.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug, Default)]
 pub(super) enum ServerVersion {
     /// Also older versions.
@@ -47,9 +45,16 @@ impl ServerVersion {
     }
 }
 
-/// Remarks on what differs between the image `text` and the baseline.
-pub(super) fn read(text: &PlacedText, remarks: &mut Remarks) {
-    let arg = || [("image", super::env::shorten(&text.value))];
+/// Remarks on an image that does not name the version that runs in it.
+pub(super) fn read(text: &PlacedText, choice: Option<ServerChoice>, remarks: &mut Remarks) {
+    let profile = ServerChoice::profile(choice, &text.value);
+    let arg = || {
+        [
+            ("image", super::env::shorten(&text.value)),
+            ("version", profile.to_string()),
+            ("exact", profile.image().to_owned()),
+        ]
+    };
     let (path, tag) = split(&text.value);
     let name = path.rsplit('/').next().unwrap_or(path);
     let is_redis = ["redis", "valkey", "keydb"].iter().any(|base| name.starts_with(base));
@@ -58,7 +63,7 @@ pub(super) fn read(text: &PlacedText, remarks: &mut Remarks) {
     }
     match version(tag) {
         None => remarks.add_once(&text.at, Code::ImageLatest, arg()),
-        Some(tag) if name.starts_with("redis") && covers(tag) => {}
+        Some(_) if profile.is_named_by(&text.value) => {}
         Some(_) => remarks.add_once(&text.at, Code::ImageOther, arg()),
     }
 }
@@ -67,9 +72,4 @@ pub(super) fn read(text: &PlacedText, remarks: &mut Remarks) {
 fn version(tag: &str) -> Option<&str> {
     let version = tag.split_once('-').map_or(tag, |(version, _)| version);
     version.starts_with(|c: char| c.is_ascii_digit()).then_some(version)
-}
-
-/// Whether the tag may well mean the baseline: `7.0`, `7.0.15`.
-fn covers(version: &str) -> bool {
-    version == BASELINE || version == "7.0"
 }

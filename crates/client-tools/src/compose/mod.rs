@@ -22,6 +22,7 @@ mod mentions;
 mod model;
 pub mod print;
 pub mod remark;
+pub mod server_choice;
 mod shell;
 mod source;
 mod split;
@@ -92,7 +93,13 @@ pub fn service_start(caller: &Caller, files: &Files, service: &str) -> Option<St
     let (project, env) = project(caller, files, &lab, remarks)?;
     build::service_start(
         &project,
-        &Surroundings { files, lab: &lab, env: &env, running: None },
+        &Surroundings {
+            files,
+            lab: &lab,
+            env: &env,
+            running: None,
+            server: server_choice::read(files),
+        },
         service,
     )
 }
@@ -107,13 +114,20 @@ fn read_with(caller: &Caller, files: &Files, running: Option<&Spec>) -> Reading 
     let built = project(caller, &files, &lab, &mut remarks).and_then(|(project, env)| {
         build::build(
             &project,
-            &Surroundings { files: &files, lab: &lab, env: &env, running },
+            &Surroundings {
+                files: &files,
+                lab: &lab,
+                env: &env,
+                running,
+                server: server_choice::beside(&files, running),
+            },
             &mut remarks,
         )
     });
     let (spec, configs) = built.unzip();
     if let Some(spec) = spec.as_ref().filter(|_| running.is_none()) {
         hosts::check(&files, spec, &mut remarks);
+        server_choice::check(&files, spec, &mut remarks);
     }
     causes::name_causes(&files, &mut remarks);
     Reading { spec, configs: configs.unwrap_or_default(), remarks: remarks.sorted(), lab }

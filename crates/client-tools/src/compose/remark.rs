@@ -232,7 +232,7 @@ codes! {
     UnknownImage = Hint "unknown-image";
     /// `image`: what it runs moves with time.
     ImageLatest = Warning "image-latest";
-    /// `image`: another version than 7.0.15.
+    /// `image`, `version`, `exact`: its tag names another version than the one that runs.
     ImageOther = Hint "image-other";
     /// `command`: a program in a Dockerfile's RUN that is not known.
     BuildUnknown = Warning "build-unknown";
@@ -354,6 +354,10 @@ codes! {
     CreateRestarts = Warning "create-restarts";
     /// `container`: cluster-enabled, but not named.
     CreateLeavesOut = Hint "create-leaves-out";
+    /// `name`: the `server` of `lab.json` names no profile.
+    ServerUnknown = Warning "server-unknown";
+    /// `versions`: the servers of a project differ in their version.
+    VersionsMixed = Hint "versions-mixed";
 }
 
 impl Serialize for Code {

@@ -2,11 +2,13 @@
 //!
 //! In Redis: `clusterManagerCommandDeleteNode`.
 
+use super::node::ManagedNode;
 use crate::cli::tape::Flow;
 use crate::manager::attempt::{Attempt, outcome};
 use crate::manager::cluster::ManagedCluster;
 use crate::manager::load::load_cluster;
 use crate::manager::shell::ManagerIo;
+use crate::shapes::NodeLine;
 
 /// `--cluster del-node`.
 pub fn command(shell: &mut ManagerIo) -> Flow<i32> {
@@ -16,11 +18,17 @@ pub fn command(shell: &mut ManagerIo) -> Flow<i32> {
     let id = &args[1];
     shell.info(format!(">>> Removing node {id} from cluster {host}:{port}\n"));
     let cluster = load_cluster(shell, &host, port)?;
-    let Some(gone) = cluster.find(id) else {
+    let removes_dead = shell.tape.profile().rules().cli_removes_dead_nodes;
+    let gone = cluster.find(id);
+    let node = match gone {
+        Some(gone) => Some(cluster.nodes[gone].clone()),
+        None if removes_dead => as_listed(shell, &cluster, id)?,
+        None => None,
+    };
+    let Some(node) = node else {
         shell.error(format!("[ERR] No such node ID {id}\n"));
         return Ok(1);
     };
-    let node = &cluster.nodes[gone];
     if node.slot_count != 0 {
         let address = node.address();
         shell.error(format!(
@@ -28,15 +36,40 @@ pub fn command(shell: &mut ManagerIo) -> Flow<i32> {
         ));
         return Ok(1);
     }
-    let done = outcome(forget(shell, &cluster, gone, id))?;
+    let done = outcome(forget(shell, &cluster, (gone, &node), id))?;
+    if removes_dead && done.is_some() {
+        shell.ok(format!("[OK] Node {id} removed from the cluster.\n"));
+    }
     Ok(i32::from(done.is_none()))
 }
 
-fn forget(shell: &mut ManagerIo, cluster: &ManagedCluster, gone: usize, id: &str) -> Attempt<()> {
+/// A node that does not answer, as the entry node lists it.
+fn as_listed(
+    shell: &mut ManagerIo,
+    cluster: &ManagedCluster,
+    id: &str,
+) -> Flow<Option<ManagedNode>> {
+    let listing = shell.call_for_text(&cluster.nodes[0], "CLUSTER NODES")?.unwrap_or_default();
+    let line = listing
+        .lines()
+        .filter_map(|line| line.parse::<NodeLine>().ok())
+        .find(|line| line.id.to_string().eq_ignore_ascii_case(id));
+    Ok(line.map(|line| ManagedNode {
+        slot_count: line.slots.len().into(),
+        ..ManagedNode::friend(cluster.free_link, &line)
+    }))
+}
+
+fn forget(
+    shell: &mut ManagerIo,
+    cluster: &ManagedCluster,
+    (gone, removed): (Option<usize>, &ManagedNode),
+    id: &str,
+) -> Attempt<()> {
     shell.info(">>> Sending CLUSTER FORGET messages to the cluster...\n");
-    let others = cluster.nodes.iter().enumerate().filter(|(at, _)| *at != gone);
+    let others = cluster.nodes.iter().enumerate().filter(|(at, _)| Some(*at) != gone);
     for (_, node) in others {
-        if node.replicates == Some(cluster.nodes[gone].id)
+        if node.replicates == Some(removed.id)
             && let Some(master) = cluster.with_fewest_replicas()
         {
             // Nobody keeps it from being the node that goes.
@@ -47,6 +80,13 @@ fn forget(shell: &mut ManagerIo, cluster: &ManagedCluster, gone: usize, id: &str
         }
         shell.order(node, format!("CLUSTER FORGET {id}").as_str())?;
     }
+    if gone.is_none() {
+        shell.warn(format!(
+            ">>> WARNING: Could not connect to node {}, unable to send CLUSTER RESET.\n",
+            removed.address()
+        ));
+        return Ok(());
+    }
     shell.info(">>> Sending CLUSTER RESET SOFT to the deleted node.\n");
-    shell.order(&cluster.nodes[gone], "CLUSTER RESET SOFT").map(|_| ())
+    shell.order(removed, "CLUSTER RESET SOFT").map(|_| ())
 }

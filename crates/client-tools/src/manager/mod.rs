@@ -11,6 +11,7 @@ pub mod affinity;
 pub mod allocate;
 pub mod apply;
 pub mod assign;
+mod atomic;
 pub mod attempt;
 pub mod backup;
 pub mod balance;
@@ -45,6 +46,7 @@ pub mod siphash_dict;
 
 pub use process::Process;
 
+use crate::cli::OutputStream;
 use crate::cli::args::{Ended, Options, parse};
 use crate::cli::io::{CliAnswer, CliEnv, CliStep};
 use crate::cli::tape::{Stop, Tape};
@@ -78,7 +80,7 @@ fn job(options: Options, env: CliEnv) -> Job {
 impl ManagerProcess {
     /// Runs until the first request.
     pub fn start(&mut self, now: Time) -> CliStep {
-        self.tape = Tape::new(now);
+        self.tape = self.tape.restarted(now);
         self.advance()
     }
     /// Takes the answer to the last request and runs until the next one.
@@ -97,6 +99,9 @@ impl ManagerProcess {
                 Ok(ended.code)
             }
         };
-        tape.step(ended.map_or_else(|stop| stop, Stop::Exit))
+        tape.translated_step(
+            ended.map_or_else(|stop| stop, Stop::Exit),
+            &[OutputStream::Stdout, OutputStream::Stderr],
+        )
     }
 }

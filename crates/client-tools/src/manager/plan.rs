@@ -44,7 +44,13 @@ fn count_masters(shell: &mut ManagerIo, nodes: usize, replicas: i64) -> Flow<usi
     let Some(masters) = (nodes as i64).checked_div(replicas + 1) else {
         return shell.exit(SIGFPE);
     };
-    if masters < FEWEST_MASTERS {
+    if (1..FEWEST_MASTERS).contains(&masters) && shell.tape.profile().rules().cli_small_clusters {
+        shell.plain(format!("Requested to create a cluster with {masters} primaries and {replicas} replicas per primary.\n"));
+        let question = "Valkey cluster requires at least 3 primary nodes for automatic failover. Are you sure?";
+        if !shell.job.yes && !super::prompt::confirm(shell, question)? {
+            return shell.exit(1);
+        }
+    } else if masters < FEWEST_MASTERS {
         shell.error(format!(
             "*** ERROR: Invalid configuration for cluster creation.\n\
              *** Redis Cluster requires at least 3 master nodes.\n\

@@ -5,6 +5,7 @@ use crate::cli::io::{CliAnswer, CliEnv, CliStep};
 use crate::cli::session::CliSession;
 use crate::manager;
 use crate::manager::ManagerProcess;
+use crate::shapes::Profile;
 use crate::words::Time;
 
 /// A `redis-cli` process. A clone of it goes on separately.
@@ -27,6 +28,22 @@ impl Process {
             Err(ended) => Process::Session(CliSession::refused(ended)),
         }
     }
+    /// The command-line tool of a version, `valkey-cli` included.
+    pub fn of_version(profile: Profile, argv: &[String], env: CliEnv) -> Process {
+        let is_atomic =
+            |word: &String| word == super::atomic::OPTION && profile.rules().cli_atomic_migration;
+        let others: Vec<String> = argv.iter().filter(|word| !is_atomic(word)).cloned().collect();
+        let mut process = Process::new(&others, env);
+        match &mut process {
+            Process::Session(session) => session.set_profile(profile),
+            Process::Manager(run) => {
+                run.tape.set_profile(profile);
+                run.tape.migrates_atomically = others.len() != argv.len();
+            }
+        }
+        process
+    }
+
     /// The node that it talks to, if it talks to one.
     pub fn address(&self) -> Option<(&str, i32)> {
         match self {

@@ -108,6 +108,15 @@ fn give(
     }
     if shell.job.options.cluster_options.simulate {
         shell.plain("#".repeat(moves.len()));
+    } else if shell.tape.migrates_atomically {
+        let (ends, slots) = (
+            [&cluster.nodes[source], &cluster.nodes[target]],
+            moves.iter().map(|what| what.slot).collect(),
+        );
+        if let Err(failure) = super::atomic::move_slots(shell, ends, &slots, false)? {
+            shell.error(format!("*** clusterManagerMoveSlot: {}\n", failure.unwrap_or_default()));
+            return shell.exit(1);
+        }
     } else {
         shell.each(&moves, |shell, &what| {
             if let Err(failure) = move_slot(shell, cluster, what, MoveStyle::REBALANCE)? {

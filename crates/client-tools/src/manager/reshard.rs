@@ -3,6 +3,7 @@
 //! What the options do not say is asked. In Redis: `clusterManagerCommandReshard`,
 //! `clusterNodeForResharding`.
 
+use super::atomic;
 use super::check::{Blocks, check};
 use super::cluster::{ManagedCluster, Move};
 use super::load::load_cluster;
@@ -13,6 +14,7 @@ use super::shell::ManagerIo;
 use crate::cli::args::atoi;
 use crate::cli::tape::Flow;
 use crate::words::Slot;
+use crate::words::SlotSet;
 use std::sync::Arc;
 
 /// How many bytes are read for a number of slots, and for an id.
@@ -44,15 +46,43 @@ pub fn command(shell: &mut ManagerIo) -> Flow<i32> {
     if !shell.job.yes && !is_yes(shell, question)? {
         return Ok(1);
     }
-    shell.each(&moves, |shell, &(slot, source)| {
-        match move_slot(shell, &cluster, Move { slot, source, target }, MoveStyle::RESHARD)? {
-            Ok(()) => return Ok(Some(())),
-            Err(Some(error)) => shell.error(format!("clusterManagerMoveSlot failed: {error}\n")),
-            Err(None) => {}
+    if shell.tape.migrates_atomically {
+        for (source, slots) in by_source(&moves) {
+            let moved = atomic::move_slots(
+                shell,
+                [&cluster.nodes[source], &cluster.nodes[target]],
+                &slots,
+                true,
+            )?;
+            exit_on_failure(shell, moved)?;
         }
-        shell.exit(1)
+        return Ok(0);
+    }
+    shell.each(&moves, |shell, &(slot, source)| {
+        let moved = move_slot(shell, &cluster, Move { slot, source, target }, MoveStyle::RESHARD)?;
+        exit_on_failure(shell, moved)?;
+        if shell.tape.profile().rules().cli_slot_ranges {
+            shell.plain("#");
+        }
+        Ok(Some(()))
     })?;
     Ok(0)
+}
+
+fn exit_on_failure(shell: &mut ManagerIo, moved: Result<(), Option<String>>) -> Flow<()> {
+    match moved {
+        Ok(()) => return Ok(()),
+        Err(Some(error)) => shell.error(format!("clusterManagerMoveSlot failed: {error}\n")),
+        Err(None) => {}
+    }
+    shell.exit(1)
+}
+
+/// The slots that each source gives.
+fn by_source(moves: &[(Slot, usize)]) -> impl Iterator<Item = (usize, SlotSet)> {
+    moves
+        .chunk_by(|a, b| a.1 == b.1)
+        .map(|run| (run[0].1, run.iter().map(|(slot, _)| *slot).collect()))
 }
 
 fn number_of_slots(shell: &mut ManagerIo, stdin: &mut Stdin) -> Flow<i32> {
@@ -159,6 +189,16 @@ fn show_plan(
     }
     let target = cluster.nodes[target].describe(4);
     shell.plain(format!("  Destination node:\n{target}\n  Resharding plan:\n"));
+    if shell.tape.profile().rules().cli_slot_ranges {
+        for (source, slots) in by_source(moves) {
+            shell.plain(format!(
+                "    Moving slot range {} from {}\n",
+                atomic::ranges(&slots),
+                cluster.nodes[source].id
+            ));
+        }
+        return;
+    }
     let line = |&(slot, source): &(Slot, usize)| {
         format!("    Moving slot {slot} from {}\n", cluster.nodes[source].id)
     };

@@ -4,7 +4,7 @@
 //! is never sent to a server, and zlib's checksum finds a link that lost or changed a letter. The number
 //! is the link's version. In version 2, `"lab": [name, revision]` stands for the spec of a built-in lab.
 //! The JSON has a version of its own, `"version"`, which is 1 when absent. Version 2 has shell scripts or
-//! writers among its actions.
+//! writers among its actions, and version 3 a server that is not Redis 7.0.15.
 //!
 //! Invariant: reading is total. Whatever the text, the answer is a recording that has passed
 //! [`Recording::check`], or a [`Flaw`]; what it takes is bounded by [`MOST_JSON`] and [`MOST_ACTIONS`].
@@ -34,7 +34,7 @@ pub const MAX_CHAT_LINK: usize = 2_000;
 /// The newest version of run links that this build reads.
 pub const LINK_VERSION: u32 = 2;
 /// The newest version of a recording's JSON that this build reads.
-const JSON_VERSION: u32 = 2;
+const JSON_VERSION: u32 = 3;
 /// How hard zlib tries, of 10: beyond this it takes longer and saves less than one in a hundred.
 const EFFORT: u8 = 7;
 
@@ -43,6 +43,9 @@ impl Recording {
     pub fn to_json(&self) -> String {
         let json = serde_json::to_string(self).unwrap_or_default();
         match json.strip_suffix('}') {
+            Some(fields) if self.spec.profiles().iter().any(|profile| profile.has_catalog()) => {
+                format!(r#"{fields},"version":3}}"#)
+            }
             Some(fields) if self.actions.iter().any(|(_, action)| needs_version_2(action)) => {
                 format!(r#"{fields},"version":2}}"#)
             }

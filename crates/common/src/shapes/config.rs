@@ -12,6 +12,7 @@ mod setting;
 mod shape;
 pub mod table;
 mod unsimulated;
+mod versions;
 
 pub use acl::{AclError, AclUser};
 pub use allowed::Allowed;
@@ -21,6 +22,7 @@ pub use limits::{ClientClass, OutputLimit, OutputLimits, memory};
 pub use shape::{Shape, strict_integer};
 pub use table::{ConfigDirective, DIRECTIVES, Mutability};
 
+use super::profile::Profile;
 use crate::words::Millis;
 use serde::{Deserialize, Serialize};
 use setting::ConfigField;
@@ -169,7 +171,7 @@ pub struct Config {
     pub notify_keyspace_events: Events,
     /** The file all this was read from. */
     pub file: ConfigFile,
-    /** The other known directives by name, and a `user` entry for each ACL user, in order of appearance. */
+    /** The [profile](Config::profile), then the other directives by name and a `user` entry for each ACL user. */
     pub others: Vec<(String, String)>,
 }
 
@@ -263,7 +265,7 @@ impl Config {
             [] if name.contains('.') => Complaint::ModuleWithoutValue,
             _ => Complaint::Unknown,
         };
-        let directive = directive(name).ok_or(unknown)?;
+        let directive = self.profile().directive(name).ok_or(unknown)?;
         let value = directive.shape.check(args)?;
         // The lines of `save` add up; the first one of a file replaces what is built in.
         if directive.shape == Shape::SavePoints && !value.is_empty() {
@@ -305,7 +307,7 @@ impl Config {
 
     /// The value of a directive as CONFIG GET shows it.
     pub fn get(&self, name: &str) -> Option<String> {
-        directive(name).map(|directive| self.read(directive))
+        self.profile().directive(name).map(|directive| self.read(directive))
     }
 
     /// The value of a row of the table, as CONFIG GET shows it.
@@ -325,12 +327,15 @@ impl Config {
             let plain = !value.contains(char::is_control);
             plain && directive.shape.check(&[value]).is_ok()
         };
-        let known = DIRECTIVES.iter().find(|row| !fits(row, &self.read(row)));
+        let profile = self.profile();
+        let known = profile.directives().find(|row| !fits(row, &self.read(row)));
         let kept = |(name, value): &&(String, String)| {
             let is_user = name == acl::USER && !value.contains(char::is_control);
-            !is_user && DIRECTIVES.iter().all(|row| row.name != name || !fits(row, value))
+            !is_user
+                && profile.directive(name).is_none_or(|row| row.name != name || !fits(row, value))
         };
-        let kept = || self.others.iter().find(kept).map(|(name, _)| name.as_str());
+        let mut others = self.others.iter().skip(usize::from(profile != Profile::default()));
+        let kept = || others.find(kept).map(|(name, _)| name.as_str());
         known.map(|row| row.name).or_else(kept)
     }
 

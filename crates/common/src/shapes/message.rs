@@ -140,7 +140,7 @@ pub struct Header {
     pub paused: bool,
     /** FORCEACK: vote although the master is up (mflags0 bit 1). */
     pub force_ack: bool,
-    /** `cluster-announce-hostname`. */
+    /** `cluster-announce-hostname`. After Redis 7.0 the other ping extensions follow it, each after a comma. */
     pub hostname: Option<Arc<str>>,
 }
 

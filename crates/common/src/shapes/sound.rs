@@ -4,6 +4,8 @@
 //! the world relies on: that indices lead somewhere, that durations add up, that settings are such as
 //! Redis takes. Whether a cluster comes of it is the world's business.
 
+use super::action::Place;
+use super::profile::Profile;
 use crate::shapes::Spec;
 use crate::shapes::spec::{
     Container, ContainerIx, Latency, Namespace, NetworkIx, Program, Server, Until, Wait,
@@ -22,6 +24,37 @@ impl Spec {
             Program::Server(server) => Some((ContainerIx(n as u16), &**server)),
             Program::Cli { .. } | Program::Shell(_) | Program::Other { .. } => None,
         })
+    }
+
+    /// The versions that its servers run, each once, in the order of the servers.
+    pub fn profiles(&self) -> Vec<Profile> {
+        let mut profiles = Vec::new();
+        for profile in self.servers().map(|(_, server)| server.config.profile()) {
+            if !profiles.contains(&profile) {
+                profiles.push(profile);
+            }
+        }
+        profiles
+    }
+
+    /// The same with every server on one version.
+    #[must_use]
+    pub fn with_profile(mut self, profile: Profile) -> Spec {
+        for container in &mut self.containers {
+            if let Program::Server(server) = &mut container.program {
+                server.config = std::mem::take(&mut server.config).with_profile(profile);
+            }
+        }
+        self
+    }
+
+    /// The version of the command-line tool at a place: that of its server, or else of the first one.
+    #[doc(hidden)]
+    pub fn tool_profile(&self, at: Place) -> Profile {
+        let here = self.servers().find(|(ix, _)| at == Place::Container(*ix));
+        here.or_else(|| self.servers().next())
+            .map(|(_, server)| server.config.profile())
+            .unwrap_or_default()
     }
 
     /// Whether no server brings a `nodes.conf` along, as those of a pasted cluster do.

@@ -17,8 +17,9 @@ pub(super) fn compose(spec: &Spec) -> String {
         let flags: String = flags.map(|(name, value)| format!(" --{name} {value}")).collect();
         let _infallible = write!(
             text,
-            "  redis-{}:\n    image: redis:7.0.15\n    network_mode: host\n    command: redis-server{flags}\n",
-            config.port
+            "  redis-{}:\n    image: {}\n    network_mode: host\n    command: redis-server{flags}\n",
+            config.port,
+            config.profile().image()
         );
     }
     text

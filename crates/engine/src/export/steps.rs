@@ -47,19 +47,27 @@ typed() {
 }
 # Without a redis-cli on this machine that of the image does.
 cli() {
-  if command -v redis-cli >/dev/null; then redis-cli "$@"; else docker run --rm -i --network host redis:7.0.15 redis-cli "$@"; fi
+  if command -v redis-cli >/dev/null; then redis-cli "$@"; else docker run --rm -i --network host IMAGE redis-cli "$@"; fi
 }
 
 docker compose up -d
 "#;
 
+/// Stands for the image in [`HELPERS`].
+const IMAGE: &str = "IMAGE";
+
+fn image(world: &World) -> &'static str {
+    world.spec().tool_profile(Place::Host).image()
+}
+
 /// The script.
 pub(super) fn script(world: &World, entries: &[Entry], lang: Lang) -> String {
     let mut text = format!(
         "#!/bin/sh\n# {}\n# Containers are called after the project, whatever the folder is called.\n\
-         export COMPOSE_PROJECT_NAME={}\n{HELPERS}",
+         export COMPOSE_PROJECT_NAME={}\n{}",
         word(lang, "export-script"),
-        for_shell(&world.spec().project)
+        for_shell(&world.spec().project),
+        HELPERS.replace(IMAGE, image(world))
     );
     let typed = TypedLines::read(entries);
     let mut terminals: BTreeMap<EntryId, String> = BTreeMap::new();
@@ -145,8 +153,9 @@ fn lines(world: &World, action: &Action) -> Vec<Line> {
             vec![Line::Do(format!("docker compose rm -s -f{volumes} {}", for_shell(service)))]
         }
         Action::LoseDisk(ix) => vec![Line::Do(format!(
-            "docker run --rm --volumes-from {} redis:7.0.15 sh -c 'rm -rf /data/*'",
-            named(ix)
+            "docker run --rm --volumes-from {} {} sh -c 'rm -rf /data/*'",
+            named(ix),
+            image(world)
         ))],
         Action::Rule(rule) => cuts(world, rule),
         Action::Heal | Action::Lift(_) => vec![Line::Do("heal".into())],

@@ -17,7 +17,10 @@ pub mod keyspace;
 mod memory;
 pub mod route;
 mod shutdown;
+#[doc(hidden)]
+pub mod slot_migration;
 mod stance;
+mod startup;
 #[cfg(test)]
 mod tests;
 
@@ -31,20 +34,21 @@ pub use slotlab_persistence as persistence;
 pub use slotlab_replication as replication;
 
 use crate::data::Keyspace;
-use crate::shapes::spec::Server;
+
 use crate::shapes::stream::ClientData;
-use crate::shapes::{Config, Fact, Message};
-use crate::words::{Rng, Seed, Time};
+use crate::shapes::{Config, Message, Profile};
+use crate::words::{Rng, Time};
 use clients::Clients;
-use cluster::{Cluster, FoundConf};
-use commands::{AclLog, Scripts, SlowLog, Users};
-use io::{Effect, Input, Outbox, Port};
-use log::{Level, LogFilter};
+use cluster::Cluster;
+use commands::{AclLog, Scripts, SlowLog, Users, Waits};
+use io::{Input, Outbox, Port};
+use log::LogFilter;
 use memory::Memory;
 use migrate::Migrations;
-use persistence::{Disk, Persistence};
+use persistence::Persistence;
 use replication::Replication;
 use shutdown::Shutdown;
+use slot_migration::SlotMigrations;
 use std::collections::VecDeque;
 use triomphe::Arc;
 
@@ -54,6 +58,8 @@ pub use stance::Stance;
 #[derive(Clone, Debug)]
 pub struct Node {
     config: Config,
+    /// That of its configuration.
+    profile: Profile,
     rng: Rng,
     started: Time,
     /// How often `serverCron` has run.
@@ -64,6 +70,8 @@ pub struct Node {
     replication: Replication,
     persistence: Persistence,
     migrations: Migrations,
+    slot_migrations: SlotMigrations,
+    waits: Waits,
     slowlog: SlowLog,
     users: Users,
     acl_log: AclLog,
@@ -81,66 +89,6 @@ pub struct Node {
 }
 
 impl Node {
-    /// Starts a process on what its disk holds. `luck` is this process's own (a restart draws anew).
-    pub fn boot(now: Time, server: &Server, disk: &Disk, luck: Seed, out: &mut Outbox) -> Node {
-        Node::boot_with(now, server, disk, None, luck, out)
-    }
-
-    /// As [`Node::boot`]; `read` is what its `nodes.conf` says, if that was read before for all who have the same.
-    pub fn boot_with(
-        now: Time,
-        server: &Server,
-        disk: &Disk,
-        read: Option<FoundConf>,
-        luck: Seed,
-        out: &mut Outbox,
-    ) -> Node {
-        let mut rng = Rng::new(luck, 0);
-        let config = disk.redis_conf.as_deref().unwrap_or(&server.config).clone();
-        let log_filter = LogFilter::new(&config);
-        out.log.filter = log_filter;
-        let nodes_conf = disk.nodes_conf.as_deref();
-        let cluster = Cluster::boot(now, &config, nodes_conf, read, server.node_id, &mut rng, out);
-        let exits = |out: &Outbox| out.effects.iter().any(|it| matches!(it, Effect::Exit { .. }));
-        let mut last_word = out.log.lines.len();
-        let replication = Replication::boot(now, &mut rng);
-        out.log.announce(&config);
-        if let Some(text) = server.aborts.as_ref().filter(|_| !exits(out)) {
-            out.log.write(Level::Warning, text);
-            out.note(Fact::Refused { text: text.clone() });
-            out.effects.push(Effect::Exit { code: 1 });
-            last_word = out.log.lines.len();
-        }
-        let exits = exits(out);
-        let mut node = Node {
-            users: Users::new(&config),
-            config,
-            rng,
-            started: now,
-            crons: 0,
-            cluster,
-            keyspace: Keyspace::default(),
-            clients: Clients::default(),
-            replication,
-            persistence: Persistence::boot(now, disk),
-            migrations: Migrations::default(),
-            slowlog: SlowLog::default(),
-            acl_log: AclLog::default(),
-            scripts: Scripts::default(),
-            memory: None,
-            shutdown: None,
-            log_filter,
-            unread: VecDeque::new(),
-            at_rest: false,
-        };
-        node.load(now, disk, out);
-        node.configure_memory(now);
-        if exits {
-            out.log.lines.truncate(last_word);
-        }
-        node
-    }
-
     /// A round of its event loop in which one thing is ready, and what that round's own packets lead
     /// to: for whoever has no disk to wait for.
     pub fn step(&mut self, now: Time, input: Input, out: &mut Outbox) {
@@ -188,10 +136,17 @@ impl Node {
     #[inline(always)]
     pub fn before_sleep(&mut self, now: Time, out: &mut Outbox) -> bool {
         debug_assert!(!(self.at_rest && self.has_chores()), "who is at rest has nothing to do");
-        if self.at_rest && self.cluster.sleeps_at_once() {
-            return false;
+        let goes_on = !(self.at_rest && self.cluster.sleeps_at_once()) && self.do_chores(now, out);
+        self.name_nodes(out);
+        goes_on
+    }
+
+    /// Completes the log lines that name nodes, before they are taken from the outbox.
+    #[inline]
+    pub(crate) fn name_nodes(&self, out: &mut Outbox) {
+        if !out.log.lines.is_empty() && self.profile.has_catalog() {
+            out.log.lines.iter_mut().for_each(|line| self.cluster.fill_in_names(&mut line.text));
         }
-        self.do_chores(now, out)
     }
 
     #[inline(never)]
@@ -203,6 +158,14 @@ impl Node {
 
         let waits = self.persistence.is_starting(now) || self.replication.is_loading();
         let goes_on = !waits && self.in_cluster(now, out, Cluster::before_sleep);
+        if self.slot_migrations.is_active {
+            self.migration_before_sleep(now, out);
+        }
+        // What the cluster has deleted with a lost slot.
+        if !self.clients.effects.is_empty() && self.profile.rules().replicates_lost_slots {
+            let deletions = std::mem::take(&mut self.clients.effects);
+            deletions.iter().for_each(|command| self.propagate(now, command, out));
+        }
         self.clients_before_sleep(now, out);
         self.in_persistence(now, out, Persistence::before_sleep);
         self.replication_before_sleep(now, out);
@@ -219,6 +182,7 @@ impl Node {
     #[inline]
     fn has_chores(&self) -> bool {
         self.migrations.is_running()
+            || self.slot_migrations.is_active
             || self.persistence.starts_until().is_some()
             || !self.unread.is_empty()
             || self.replication.is_loading()
@@ -285,6 +249,7 @@ impl Node {
     }
 
     fn take_in(&mut self, now: Time, input: Input, out: &mut Outbox) {
+        let Some(input) = self.migration_input(now, input, out) else { return };
         match input {
             Input::Cron => self.cron(now, out),
             Input::Connected { conn, .. } => self.connected(now, conn, out),
@@ -315,6 +280,11 @@ impl Node {
                 self.client_writable(now, conn, out);
             }
             Input::Writable { conn } => self.cluster.writable(conn, out),
+            Input::Client { conn, data: ClientData::Request(_) }
+                if self.replication.is_master_link(conn) =>
+            {
+                self.master_hands_over(now, out)
+            }
             Input::Client { conn, data: ClientData::Request(argv) } => {
                 self.client_request(now, conn, argv, out);
             }
@@ -358,7 +328,11 @@ impl Node {
         }
         self.persistence_cron(now, out);
         if new_second {
+            self.fsync_aof();
             self.replication_cron(now, out);
+        }
+        if self.slot_migrations.is_active {
+            self.migration_cron(now, new_second, out);
         }
         if self.config.cluster_enabled {
             self.in_cluster(now, out, Cluster::cron);

@@ -123,6 +123,12 @@ pub fn route(
     is_here: impl FnMut(&Bytes) -> bool,
 ) -> Route {
     let keys = match look_at_keys(query, cluster, is_here) {
+        Err(Route::NotServed)
+            if config.profile().rules().crossslot_first
+                && query.keys.iter().any(|key| Slot::of(key) != Slot::of(query.keys[0])) =>
+        {
+            return Route::CrossSlot;
+        }
         Ok(Some(keys)) => keys,
         Ok(None) => return Route::Here,
         Err(route) => return route,
@@ -143,7 +149,10 @@ pub fn route(
             _ => Route::TryAgain,
         };
     }
-    if keys.importing && query.asking {
+    let is_served = !cluster.is_replica()
+        || !config.profile().rules().replicated_setslot
+        || query.readonly && !query.writes;
+    if keys.importing && query.asking && is_served {
         let split = keys.several && 0 < keys.missing;
         return if split { Route::TryAgain } else { Route::Here };
     }
@@ -166,7 +175,9 @@ fn look_at_keys(
     let Some((&first, _)) = query.keys.split_first() else { return Ok(None) };
     let slot = Slot::of(first);
     let owner = cluster.owner(slot).ok_or(Route::NotServed)?;
-    let migrating = cluster.migrating(slot).filter(|_| owner == PeerIx::MYSELF);
+    let migrating = cluster.migrating(slot).filter(|_| {
+        owner == PeerIx::MYSELF || query.readonly && cluster.me().master() == Some(owner)
+    });
     let importing = migrating.is_none() && cluster.importing(slot).is_some();
     let counted = (migrating.is_some() || importing) && !query.is_shard_pubsub;
     let mut keys =

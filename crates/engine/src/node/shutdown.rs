@@ -2,7 +2,7 @@
 //!
 //! A master lets its replicas catch up first: writes pause, and it waits until all have acknowledged
 //! all, at most `shutdown-timeout`. Then files are written and the process ends. Nobody is promoted
-//! for it; the others find out as they do of a crash.
+//! for it, unless Valkey is told FAILOVER; the others find out as they do of a crash.
 //! In Redis: `prepareForShutdown`, `isReadyToShutdown`, `finishShutdown`. Spec: replication 9.
 
 use crate::node::Node;
@@ -12,6 +12,8 @@ use crate::node::log::Level::{Notice, Warning};
 use crate::node::log::LogWriter;
 use crate::node::persistence::Persistence;
 use crate::node::replication::GETACK;
+use crate::shapes::fact::ManualMode;
+use crate::shapes::stream::ClientData;
 use crate::words::{Argv, Millis, Reply, Time};
 
 /// What SHUTDOWN was told.
@@ -25,6 +27,8 @@ pub(super) struct ShutdownFlags {
     pub now: bool,
     /// `FORCE`: errors do not stop it.
     pub force: bool,
+    /// `FAILOVER`: a replica that is in sync takes over.
+    pub failover: bool,
 }
 
 /// Where an orderly end stands.
@@ -52,7 +56,9 @@ impl Node {
         argv: &Argv,
         out: &mut Outbox,
     ) -> Option<Reply> {
-        let Some(asked) = parse(argv) else { return Some(Reply::error("ERR syntax error")) };
+        let Some(asked) = parse(argv, self.profile.rules().shutdown_failover) else {
+            return Some(Reply::error("ERR syntax error"));
+        };
         let Asked::ShutDown(flags) = asked else { return Some(self.abort_shutdown(now, out)) };
         if self.shutdown.is_none() {
             self.prepare_shutdown(now, flags, Some(conn), out);
@@ -78,7 +84,16 @@ impl Node {
         match self.shutdown {
             None => {}
             Some(Shutdown::Signalled) => {
-                self.prepare_shutdown(now, ShutdownFlags::default(), None, out)
+                let failover = self
+                    .config
+                    .get("shutdown-on-sigterm")
+                    .is_some_and(|it| it.contains("failover"));
+                self.prepare_shutdown(
+                    now,
+                    ShutdownFlags { failover, ..ShutdownFlags::default() },
+                    None,
+                    out,
+                )
             }
             Some(Shutdown::Waiting { until, flags, .. })
                 if until <= now || self.replication.all_caught_up() =>
@@ -96,7 +111,16 @@ impl Node {
         asked_by: Option<ConnId>,
         out: &mut Outbox,
     ) {
-        out.log.write(Warning, "User requested shutdown...");
+        match asked_by.filter(|_| self.profile.rules().logs_requests) {
+            Some(conn) => out.log.write(
+                Notice,
+                format_args!(
+                    "User requested shutdown... (user request from '{}')",
+                    self.requester(conn)
+                ),
+            ),
+            None => out.log.write(Warning, "User requested shutdown..."),
+        }
         let timeout = Millis::from_s(self.config.shutdown_timeout);
         if flags.now || timeout == Millis(0) || self.replication.all_caught_up() {
             return self.finish_shutdown(now, flags, out);
@@ -117,8 +141,55 @@ impl Node {
             out.log.write(Notice, "Saving the final RDB snapshot before exiting.");
             self.in_persistence(now, out, Persistence::save_and_tell);
         }
+        if flags.failover && self.config.cluster_enabled && !self.cluster.is_replica() {
+            self.hand_over_to_replica(out);
+        }
+        if self.config.cluster_enabled && self.profile.rules().saves_nodes_at_exit {
+            out.log.write(Notice, "Saving the cluster configuration file before exiting.");
+            self.cluster.save_config();
+        }
         out.log.write(Warning, "Redis is now ready to exit, bye bye...");
         out.effects.push(Effect::Exit { code: 0 });
+    }
+
+    /// Asks a replica that has the whole stream to start a forced failover.
+    fn hand_over_to_replica(&mut self, out: &mut Outbox) {
+        let Some((conn, address, port)) = self.replication.replicas_in_sync().next() else {
+            return out.log.write(
+                Notice,
+                "Unable to find a replica to perform the auto failover on shutdown.",
+            );
+        };
+        let replicas = || self.cluster.me().replicas().map(|ix| self.cluster.peer(ix));
+        // Behind NAT a replica's two addresses differ.
+        let same = replicas().find(|peer| {
+            peer.port() == port && peer.ip().is_some_and(|ip| ip.to_string() == address)
+        });
+        let id = same
+            .or_else(|| replicas().next())
+            .map(|peer| peer.id())
+            .unwrap_or(crate::words::NodeId::ZERO);
+        out.log.write(Notice, format_args!("Perform auto failover to replica {id} on shutdown."));
+        out.send_client(conn, ClientData::Request(Argv::from("CLUSTER FAILOVER FORCE")));
+    }
+
+    /// A replica gets that request.
+    pub(super) fn master_hands_over(&mut self, now: Time, out: &mut Outbox) {
+        let Some(master) = self.replication.master().filter(|_| self.cluster.is_replica()) else {
+            return;
+        };
+        let first = out.log.lines.len();
+        self.in_cluster(now, out, |cluster, turn| {
+            cluster.begin_manual_failover(ManualMode::Force, turn)
+        });
+        if let Some(line) = out.log.lines.get_mut(first) {
+            let client = format!(
+                "id=0 addr={master} laddr=0.0.0.0:0 fd=8 name=*redacted* user=*redacted* lib-name= lib-ver="
+            );
+            line.text = format!(
+                "Forced failover primary request accepted (primary request from '{client}')."
+            );
+        }
     }
 }
 
@@ -127,7 +198,7 @@ enum Asked {
     ShutDown(ShutdownFlags),
 }
 
-fn parse(argv: &Argv) -> Option<Asked> {
+fn parse(argv: &Argv, has_failover: bool) -> Option<Asked> {
     let mut flags = ShutdownFlags::default();
     let mut abort = false;
     for word in &argv[1..] {
@@ -136,6 +207,7 @@ fn parse(argv: &Argv) -> Option<Asked> {
             b"nosave" => flags.nosave = true,
             b"now" => flags.now = true,
             b"force" => flags.force = true,
+            b"failover" if has_failover => flags.failover = true,
             b"abort" => abort = true,
             _ => return None,
         }

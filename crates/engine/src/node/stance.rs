@@ -48,9 +48,11 @@ impl Node {
         if self.writes_are_paused(now) { Stance::Holds } else { Stance::Serves }
     }
 
-    /// Whether commands that may write have to wait (CLIENT PAUSE, a shutdown, a manual failover).
+    /// Whether commands that may write have to wait (CLIENT PAUSE, a shutdown, a manual failover, a slot handover).
     pub(in crate::node) fn writes_are_paused(&self, now: Time) -> bool {
-        self.clients.paused(now).is_some() || self.cluster.writes_paused(now)
+        self.clients.paused(now).is_some()
+            || self.cluster.writes_paused(now)
+            || self.slot_migrations.pauses_writes
     }
 
     /// Whether it reads a dataset into memory: most commands are refused with LOADING.

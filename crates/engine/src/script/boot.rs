@@ -4,6 +4,7 @@ use crate::compose::labs::{self, LABS};
 use crate::compose::{self, Remark};
 use crate::script::words::Words;
 use crate::script::{Runner, ScriptError};
+use crate::shapes::Profile;
 use crate::shapes::{Config, Spec};
 use crate::sim::{Action, Place, World};
 use crate::timeline::Timeline;
@@ -23,7 +24,17 @@ pub fn loopback(
     count: u16,
     directives: &[(String, String)],
 ) -> Result<Spec, ScriptError> {
-    let mut config = Config { cluster_enabled: true, ..Config::default() };
+    loopback_of(Profile::default(), first_port, count, directives)
+}
+
+/// [`loopback`] with servers of this version, which may have other directives.
+pub fn loopback_of(
+    profile: Profile,
+    first_port: u16,
+    count: u16,
+    directives: &[(String, String)],
+) -> Result<Spec, ScriptError> {
+    let mut config = Config { cluster_enabled: true, ..Config::default() }.with_profile(profile);
     for (name, value) in directives {
         apply(&mut config, name, value)?;
     }
@@ -60,6 +71,15 @@ fn apply(config: &mut Config, name: &str, value: &str) -> Result<(), ScriptError
         _ => {}
     }
     config.apply(name, &args).map_err(|complaint| format!("{name} {value}: {complaint}"))
+}
+
+/// `server valkey:9.1`, if those are the next words.
+fn profile(words: &mut Words) -> Result<Profile, ScriptError> {
+    if words.eat("server") {
+        words.need()?.parse().map_err(|error| format!("{error}"))
+    } else {
+        Ok(Profile::default())
+    }
 }
 
 /// `3+3`: masters and replicas.
@@ -115,7 +135,8 @@ impl Runner {
     pub(super) fn ready(&mut self, words: &mut Words) -> Result<String, ScriptError> {
         let (masters, replicas) = shape(&words.need()?)?;
         let seed = if words.eat("seed") { words.number()? } else { 1 };
-        let mut config = Config { cluster_enabled: true, ..Config::default() };
+        let mut config =
+            Config { cluster_enabled: true, ..Config::default() }.with_profile(profile(words)?);
         while let Some(name) = words.next() {
             apply(&mut config, &name, &words.need()?)?;
         }
@@ -137,11 +158,12 @@ impl Runner {
             return Err(format!("between 1 and {MOST_SERVERS} servers"));
         }
         let seed = if words.eat("seed") { words.number()? } else { 1 };
+        let profile = profile(words)?;
         let mut directives = Vec::new();
         while let Some(name) = words.next() {
             directives.push((name, words.need()?));
         }
-        let spec = loopback(FIRST_PORT, count as u16, &directives)?;
+        let spec = loopback_of(profile, FIRST_PORT, count as u16, &directives)?;
         self.begin(World::new(&spec, Seed(seed)));
         Ok(())
     }

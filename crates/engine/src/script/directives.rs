@@ -35,19 +35,19 @@ pub const DIRECTIVES: &[Directive] = &[
     // -- something to work with
     Directive {
         name: "servers",
-        args: "<count> [seed <n>] [<redis.conf directive> <value>]...",
+        args: "<count> [seed <n>] [server <version>] [<redis.conf directive> <value>]...",
         says: "Starts servers 7001, 7002, ... on one host's loopback address, not yet in a cluster.",
         does: Runs(Runner::servers),
     },
     Directive {
         name: "cluster",
-        args: "<masters>[+<replicas>] [seed <n>] [<redis.conf directive> <value>]...",
+        args: "<masters>[+<replicas>] [seed <n>] [server <version>] [<redis.conf directive> <value>]...",
         says: "Starts servers, runs redis-cli --cluster create, and waits until the cluster is ok.",
         does: Runs(Runner::cluster),
     },
     Directive {
         name: "ready",
-        args: "<masters>[+<replicas>] [seed <n>] [<redis.conf directive> <value>]...",
+        args: "<masters>[+<replicas>] [seed <n>] [server <version>] [<redis.conf directive> <value>]...",
         says: "Starts servers whose nodes.conf files already describe a cluster.",
         does: Runs(Runner::ready),
     },

@@ -28,7 +28,7 @@ mod terminal;
 mod words;
 
 pub use blocks::{Block, blocks, rewritten};
-pub use boot::loopback;
+pub use boot::{loopback, loopback_of};
 pub use catch::{Catch, PATIENCE};
 pub use directives::{DIRECTIVES, Directive};
 pub use fingerprint::fingerprint;

@@ -96,6 +96,7 @@ impl World {
         for (input, cause) in ready {
             if let Some((process, out)) = self.with_outbox(pid) {
                 process.node_mut().read(now, input, out);
+                process.node_mut().name_nodes(out);
             }
             trace.cause = cause;
             let because = self.note_facts(pid.ix, &mut trace);

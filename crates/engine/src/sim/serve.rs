@@ -132,7 +132,8 @@ impl World {
             }
             return Err(text.clone());
         }
-        log.open(server.config == Config::default());
+        log.warn_of_databases(&server.config);
+        log.open(server.config == Config::default().with_profile(server.config.profile()));
         self.may_serve(ix, server).map_err(|lines| {
             lines.iter().for_each(|line| log.write(Level::Warning, line));
             lines[0].clone()

@@ -38,6 +38,11 @@ impl Teller<'_> {
             (Reason::OnlyLeft, Tense::Now) => "won-only-left.now",
             (Reason::Data(..), Tense::Then) => "won-by-data",
             (Reason::Data(..), Tense::Now) => "won-by-data.now",
+            (Reason::Luck(mine, _, theirs) | Reason::Chance(mine, _, theirs), _)
+                if mine.is_ranked && mine.rank < theirs.rank =>
+            {
+                "won-by-id"
+            }
             (Reason::Luck(..), Tense::Then) => "won-by-luck",
             (Reason::Luck(..), Tense::Now) => "won-by-luck.now",
             (Reason::Chance(..), Tense::Then) => "won-by-chance",
@@ -58,7 +63,13 @@ impl Teller<'_> {
         if let Reason::Second(other) | Reason::Late(other) = reason {
             parts.push(("other", name(other)));
         }
-        self.text(id, &parts)
+        let says = self.text(id, &parts);
+        let delay = match election.turn {
+            Some(turn) if turn.was_skipped(election.at) => "won-without-delay",
+            Some(turn) if turn.is_ranked && turn.offset == 0 => "won-with-empty-stream",
+            _ => return says,
+        };
+        format!("{says} {}", self.text(delay, &[]))
     }
 
     /// Which masters did not vote for a candidate, and why not: one sentence for each reason. Who had voted in

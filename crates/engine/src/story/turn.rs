@@ -13,6 +13,8 @@ use crate::words::Time;
 pub struct ElectionDelay {
     /// When that was settled.
     pub(super) since: Time,
+    /// Whether its server breaks ties by node id, and lets the best replica skip the delay.
+    pub(super) is_ranked: bool,
     /// How many others had more of their master's stream.
     pub rank: u32,
     /// How long it waits, in milliseconds.
@@ -53,6 +55,11 @@ pub enum Reason {
 }
 
 impl ElectionDelay {
+    /// Whether a replica that asked for votes at this moment did not wait for a delay.
+    pub(super) fn was_skipped(&self, asked: Time) -> bool {
+        self.is_ranked && (self.delay == 0 || asked < self.comes())
+    }
+
     /// When it may ask.
     fn comes(&self) -> Time {
         self.since.plus_micros(self.delay * 1000)

@@ -16,8 +16,11 @@ impl Stories {
         match fact {
             Fact::ElectionScheduled { delay, rank, offset } => {
                 let (delay, rank, offset) = (*delay, *rank, *offset);
+                let is_ranked = world
+                    .node(ix)
+                    .is_some_and(|node| node.config().profile().rules().ranked_elections);
                 self.house.get_mut(ix).turn =
-                    Some(ElectionDelay { since: sign.at, rank, delay, offset });
+                    Some(ElectionDelay { since: sign.at, is_ranked, rank, delay, offset });
             }
             Fact::RankUpdated { rank, added } => {
                 if let Some(turn) = &mut self.house.get_mut(ix).turn {

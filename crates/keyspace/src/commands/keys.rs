@@ -346,9 +346,10 @@ fn flush(db: &mut Db<'_>, argv: &Argv) -> Answer {
 }
 
 fn object_encoding(db: &mut Db<'_>, argv: &Argv) -> Answer {
+    let rules = db.rules;
     let there = db.look_at(&argv[2]);
     let entry = db.keys.get(&argv[2]).filter(|_| there);
-    Ok(entry.map_or(Reply::Nil, |entry| Reply::bulk(entry.value.encoding())))
+    Ok(entry.map_or(Reply::Nil, |entry| Reply::bulk(entry.value.encoding_in(rules))))
 }
 
 fn object(db: &mut Db<'_>, argv: &Argv, number: i64) -> Answer {

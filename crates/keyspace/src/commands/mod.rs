@@ -7,6 +7,8 @@ pub mod geo_search;
 pub mod hashes;
 pub mod hyperloglog;
 pub mod keys;
+#[doc(hidden)]
+pub mod later;
 pub mod lists;
 pub mod mpop;
 pub mod picks;

@@ -20,8 +20,9 @@ pub const fn rows<E: Executor>() -> &'static [CommandRow<E>] {
 }
 
 fn dump_command(db: &mut Db<'_>, argv: &Argv) -> Answer {
+    let rules = db.rules;
     let value = db.value(&argv[1]);
-    Ok(value.map_or(Reply::Nil, |value| Reply::Bulk(dump::dump(value))))
+    Ok(value.map_or(Reply::Nil, |value| Reply::Bulk(dump::dump_in(rules, value))))
 }
 
 fn restore(db: &mut Db<'_>, argv: &Argv) -> Answer {
@@ -54,7 +55,7 @@ fn restore(db: &mut Db<'_>, argv: &Argv) -> Answer {
     let Ok(ttl) = u64::try_from(ttl) else {
         return Err(Refused::text("ERR Invalid TTL value, must be >= 0"));
     };
-    if !dump::is_whole(&argv[3]) {
+    if !dump::is_readable(&argv[3], db.rules.dump_version) {
         return Err(Refused::text("ERR DUMP payload version or checksum are wrong"));
     }
     let Some(value) = dump::restore(&argv[3]) else {

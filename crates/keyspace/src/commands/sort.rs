@@ -65,12 +65,17 @@ fn options(db: &Db<'_>, argv: &Argv) -> Result<Options, Refused> {
             "by" => {
                 let pattern = value()?;
                 options.unsorted |= !pattern.contains(&b'*');
-                check_pattern(db, "BY", pattern.contains(&b'*'))?;
+                check_pattern(
+                    db,
+                    "BY",
+                    pattern.contains(&b'*'),
+                    stays_in_slot(db, pattern, &argv[1]),
+                )?;
                 options.by = Some(pattern.clone());
             }
             "get" => {
                 let pattern = value()?;
-                check_pattern(db, "GET", true)?;
+                check_pattern(db, "GET", true, stays_in_slot(db, pattern, &argv[1]))?;
                 options.get.push(pattern.clone());
             }
             _ => return Err(Refused::Syntax),
@@ -79,9 +84,25 @@ fn options(db: &Db<'_>, argv: &Argv) -> Result<Options, Refused> {
     Ok(options)
 }
 
+/// Whether the version allows a pattern because all keys that it forms are in the slot of the sorted key.
+fn stays_in_slot(db: &Db<'_>, pattern: &[u8], key: &[u8]) -> bool {
+    let fixed = pattern.split(|byte| b"*?[\\".contains(byte)).next().unwrap_or_default();
+    let after_brace = fixed.iter().position(|byte| *byte == b'{').map(|at| &fixed[at + 1..]);
+    let has_tag = after_brace
+        .and_then(|rest| rest.iter().position(|byte| *byte == b'}'))
+        .is_some_and(|len| 0 < len);
+    let slot = crate::words::Slot::of;
+    db.rules.sort_patterns_in_slot && (pattern == b"#" || has_tag && slot(fixed) == slot(key))
+}
+
 /// Keys that a pattern makes may be anywhere.
-fn check_pattern(db: &Db<'_>, option: &str, names_keys: bool) -> Result<(), Refused> {
-    if db.in_cluster && names_keys {
+fn check_pattern(
+    db: &Db<'_>,
+    option: &str,
+    names_keys: bool,
+    in_slot: bool,
+) -> Result<(), Refused> {
+    if db.in_cluster && names_keys && !in_slot {
         Err(Refused::text(format!("ERR {option} option of SORT denied in Cluster mode.")))
     } else if names_keys && !db.may_read_all_keys {
         let why = "denied due to insufficient ACL permissions.";

@@ -53,14 +53,23 @@ fn get(db: &mut Db<'_>, key: &Bytes) -> Answer {
 
 /// What SET was told.
 #[derive(Default)]
-struct Options {
-    only_if_there: bool,
-    only_if_missing: bool,
+pub(super) struct Options {
+    pub(super) only_if_there: bool,
+    pub(super) only_if_missing: bool,
+    /// IFEQ (true) or IFNE, and the value.
+    compare: Option<(bool, Bytes)>,
     get: bool,
-    keep_ttl: bool,
+    pub(super) keep_ttl: bool,
     /// PERSIST of GETEX.
     persist: bool,
-    expires: Option<u64>,
+    pub(super) expires: Option<u64>,
+}
+
+impl Options {
+    fn may_compare(&self, db: &Db<'_>, equal: bool) -> bool {
+        let exists = if equal { db.rules.set_if_equal } else { db.rules.set_if_not_equal };
+        exists && !self.only_if_there && !self.only_if_missing && self.compare.is_none()
+    }
 }
 
 fn set(db: &mut Db<'_>, argv: &Argv) -> Answer {
@@ -68,7 +77,11 @@ fn set(db: &mut Db<'_>, argv: &Argv) -> Answer {
     let key = &argv[1];
     let before = if options.get { Some(get(db, key)?) } else { None };
     let there = db.has(key);
-    if options.only_if_missing && there || options.only_if_there && !there {
+    let differs = match &options.compare {
+        Some((equal, value)) => (get(db, key)? == Reply::Bulk(value.clone())) != *equal,
+        None => false,
+    };
+    if differs || options.only_if_missing && there || options.only_if_there && !there {
         return Ok(before.unwrap_or(Reply::Nil));
     }
     let value = Text::from(argv[2].clone());
@@ -83,6 +96,9 @@ fn set(db: &mut Db<'_>, argv: &Argv) -> Answer {
         db.tell("expire", key);
         let at = number_word(at);
         db.rewrite(command([b"SET", key, &argv[2], b"PXAT", &at]));
+    } else if options.compare.is_some() {
+        let keep = options.keep_ttl.then(|| Bytes::from("KEEPTTL"));
+        db.rewrite(Argv::new(argv[..3].iter().cloned().chain(keep)));
     } else if options.get {
         let options = argv[3..].iter().filter(|word| !word.eq_ignore_ascii_case(b"GET"));
         db.rewrite(Argv::new(argv[..3].iter().chain(options).cloned()));
@@ -90,18 +106,34 @@ fn set(db: &mut Db<'_>, argv: &Argv) -> Answer {
     Ok(before.unwrap_or(Reply::OK))
 }
 
-fn options(db: &Db<'_>, argv: &[Bytes], from: usize, name: &str) -> Result<Options, Refused> {
+pub(super) fn options(
+    db: &Db<'_>,
+    argv: &[Bytes],
+    from: usize,
+    name: &str,
+) -> Result<Options, Refused> {
     let mut options = Options::default();
     let mut words = argv[from..].iter();
-    let is_set = name == "set";
+    let (is_set, sets) = (name == "set", name != "getex");
     while let Some(word) = words.next() {
         let timed = options.expires.is_some() || options.keep_ttl || options.persist;
         match lower(word).as_str() {
-            "nx" if is_set && !options.only_if_there => options.only_if_missing = true,
-            "xx" if is_set && !options.only_if_missing => options.only_if_there = true,
+            "nx" if sets && !options.only_if_there && options.compare.is_none() => {
+                options.only_if_missing = true
+            }
+            "xx" if sets && !options.only_if_missing && options.compare.is_none() => {
+                options.only_if_there = true
+            }
+            test @ ("ifeq" | "ifne") if is_set && options.may_compare(db, test == "ifeq") => {
+                options.compare =
+                    Some((test == "ifeq", words.next().ok_or(Refused::Syntax)?.clone()));
+            }
+            "ifdeq" | "ifdne" if is_set && db.rules.set_if_not_equal => {
+                return Err(Refused::text("ERR SET with a digest is not simulated"));
+            }
             "get" if is_set => options.get = true,
-            "keepttl" if is_set && !timed => options.keep_ttl = true,
-            "persist" if !is_set && !timed => options.persist = true,
+            "keepttl" if sets && !timed => options.keep_ttl = true,
+            "persist" if !sets && !timed => options.persist = true,
             unit @ ("ex" | "px" | "exat" | "pxat") if !timed => {
                 let time = words.next().ok_or(Refused::Syntax)?;
                 options.expires = Some(moment(db.now_ms(), unit, int(time)?, name)?);

@@ -36,6 +36,7 @@ mod kind {
     pub(super) const ZSET_LISTPACK: u8 = 17;
     pub(super) const LIST_QUICKLIST: u8 = 18;
     pub(super) const STREAM: u8 = 19;
+    pub(super) const SET_LISTPACK: u8 = 20;
 }
 
 /// `list-max-listpack-size -2`: how large a listpack of a list may be, in bytes.
@@ -51,6 +52,24 @@ static CRC64: crc::Crc<u64> = crc::Crc::<u64>::new(&crc::CRC_64_REDIS);
 /// The payload of DUMP.
 pub fn dump(value: &Value) -> Bytes {
     payload(encode(value))
+}
+
+/// What DUMP answers in a version.
+#[doc(hidden)]
+pub fn dump_in(rules: &crate::shapes::profile::Rules, value: &Value) -> Bytes {
+    let mut out = match value {
+        Value::Set(set) if value.encoding_in(rules) == "listpack" => {
+            let mut out = vec![kind::SET_LISTPACK];
+            let mut members = listpack::ListpackWriter::new();
+            set.iter().for_each(|member| members.string(member));
+            put(&mut out, &members.done());
+            out
+        }
+        _ => encode(value),
+    };
+    out.extend_from_slice(&rules.dump_version.to_le_bytes());
+    sign(&mut out);
+    out.into()
 }
 
 /// A value's type and what follows it.
@@ -166,12 +185,17 @@ fn put_zset(out: &mut Vec<u8>, zset: &Zset) {
 
 /// Whether a payload's version and checksum are right.
 pub fn is_whole(payload: &[u8]) -> bool {
+    is_readable(payload, VERSION)
+}
+
+/// The same for a server that reads payloads up to the version `newest`.
+pub(crate) fn is_readable(payload: &[u8], newest: u16) -> bool {
     let Some(end) = payload.len().checked_sub(8) else { return false };
     let (body, checksum) = payload.split_at(end);
     let Some(version) = body.last_chunk::<2>().map(|v| u16::from_le_bytes(*v)) else {
         return false;
     };
-    version <= VERSION && CRC64.checksum(body).to_le_bytes() == checksum
+    version <= newest && CRC64.checksum(body).to_le_bytes() == checksum
 }
 
 /// Reads a whole payload.
@@ -183,6 +207,7 @@ pub fn restore(payload: &[u8]) -> Option<Value> {
         kind::LIST => strings(&mut from)?.into_iter().collect::<List>().into_value(),
         kind::LIST_QUICKLIST => list(&mut from)?.into_value(),
         kind::SET => set(strings(&mut from)?).into_value(),
+        kind::SET_LISTPACK => set(listpack::read(&from.string()?)?).into_value(),
         kind::SET_INTSET => set(intset::read(&from.string()?)?).into_value(),
         kind::HASH => {
             let words = from.len()?.checked_mul(2)?;

@@ -74,6 +74,30 @@ pub struct Client {
     pub wrote_to: u64,
     /// Its last command's name; NULL if there is no such command.
     pub last_command: &'static str,
+    /// What only later versions keep.
+    #[doc(hidden)]
+    pub details: ClientDetails,
+}
+
+/// What versions after Redis 7.0 know of a client besides.
+#[derive(Clone, Debug, Default)]
+#[doc(hidden)]
+#[non_exhaustive]
+pub struct ClientDetails {
+    /// CLIENT SETINFO LIB-NAME.
+    pub library: Bytes,
+    /// CLIENT SETINFO LIB-VER.
+    pub library_version: Bytes,
+    /// CLIENT NO-TOUCH.
+    pub no_touch: bool,
+    /// CLIENT CAPA redirect.
+    pub redirects: bool,
+    /// Bytes of its requests.
+    pub bytes_in: u64,
+    /// Bytes of the replies to them.
+    pub bytes_out: u64,
+    /// How many requests it has made.
+    pub requests: u64,
 }
 
 /// CLIENT REPLY: what a client is not told. Published messages reach it all the same.
@@ -138,6 +162,7 @@ impl Client {
             unread: Requests::default(),
             wrote_to: 0,
             last_command: "NULL",
+            details: ClientDetails::default(),
         }
     }
     /// CLIENT CACHING holds for the next command or transaction. In Redis: `resetClient`.

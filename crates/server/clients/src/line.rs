@@ -105,6 +105,7 @@ impl Clients {
             (client.output.doomed, 'A'),
             (client.readonly, 'r'),
             (client.never_evicted, 'e'),
+            (client.details.no_touch, 'T'),
         ];
         let those = |(is_so, letter): (bool, char)| is_so.then_some(letter);
         let first = first.into_iter().filter_map(those);

@@ -56,12 +56,23 @@ impl Cluster {
     /// SETSLOT NODE: `to` owns the slot now. Who finishes an import takes a new epoch, so that the
     /// others believe the claim, and tells them at once.
     pub fn set_slot_owner(&mut self, slot: Slot, to: PeerIx, turn: &mut BusTurn<'_>) {
+        self.log_topology(turn.out, |it| {
+            format!("Assigning slot {slot} to node {}", it.label_in_shard(to))
+        });
         if !turn.beside.has_keys_in(slot) {
             self.slots.migrating.remove(&slot);
         }
+        // Only a replicated SETSLOT runs on a replica.
+        let my_master = self.me().master();
+        if my_master == Some(to) {
+            self.slots.importing.remove(&slot);
+        }
         let was = self.slots.give(&mut self.roster, slot, to);
-        let mine = was == Some(PeerIx::MYSELF) && to != PeerIx::MYSELF;
-        let emptied = mine && self.me().slots().is_empty();
+        let source = my_master.unwrap_or(PeerIx::MYSELF);
+        let emptied = was == Some(source)
+            && to != source
+            && to != PeerIx::MYSELF
+            && self.peer(source).slots().is_empty();
         if emptied && turn.config.allow_replica_migration {
             self.become_replica_of(to, ReplicaWhy::LostItsSlots, turn);
         }
@@ -85,7 +96,7 @@ impl Cluster {
     /// FORGET: the node is unknown, and gossip cannot bring it back for a minute.
     pub fn forget(&mut self, peer: PeerIx, turn: &mut BusTurn<'_>) {
         let id = self.peer(peer).id();
-        self.ban(turn.now, id);
+        self.ban(id, turn);
         self.remove_peer(peer, turn.out);
         turn.out.note(Fact::Forgotten { peer: id });
         self.save_and_update_state();
@@ -94,7 +105,8 @@ impl Cluster {
     /// RESET: a master without slots that knows nobody; if `hard`, another node altogether.
     pub fn reset(&mut self, hard: bool, turn: &mut BusTurn<'_>) {
         if self.me().is_replica() {
-            self.set_as_master(PeerIx::MYSELF);
+            self.start_shard(turn);
+            self.promote_peer(PeerIx::MYSELF, turn.out);
             Consequence::Lead.hand_over(turn);
             Consequence::Flush.hand_over(turn);
         }
@@ -116,6 +128,7 @@ impl Cluster {
             let id = NodeId::random(turn.rng);
             self.roster.set_config_epoch(PeerIx::MYSELF, Epoch(0));
             self.roster.rename(PeerIx::MYSELF, id);
+            self.start_shard(turn);
             turn.out.log.write(Level::Notice, format_args!("Node hard reset, now I'm {id}"));
             self.rounds.wake();
         }
@@ -136,6 +149,7 @@ impl Cluster {
         let bumped = self.bump_epoch(out);
         if bumped.is_some() {
             self.save();
+            self.todo.broadcast |= self.rules.announces_new_master;
         }
         bumped
     }

@@ -20,6 +20,9 @@ pub trait DataSide {
     fn is_replicating(&self) -> bool;
     /// Whether a slot has keys here.
     fn has_keys_in(&self, slot: Slot) -> bool;
+    /// The next master gets no request for a partial resynchronization.
+    #[doc(hidden)]
+    fn require_full_sync(&mut self) {}
     /// Does what follows.
     fn draw(&mut self, consequence: Consequence<'_>, turn: &mut Turn<'_>);
 }

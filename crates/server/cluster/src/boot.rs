@@ -18,6 +18,7 @@ use super::{BusTurn, Cluster, Todo, conf, recall};
 use crate::hall::io::{Effect, Outbox};
 use crate::hall::log::Level;
 use crate::shapes::message::Flags;
+use crate::shapes::profile::Rules;
 use crate::shapes::topology::{NodeLine, SlotDirection};
 use crate::shapes::{Card, Cards, Config, Epoch, Fact};
 use crate::words::{Host, NodeId, Rng, Slot, SlotSet, Time};
@@ -36,7 +37,7 @@ impl Cluster {
         rng: &mut Rng,
         out: &mut Outbox,
     ) -> Cluster {
-        let key = rng.next_u64();
+        let (key, rules) = (rng.next_u64(), config.profile().rules());
         let id = preset.unwrap_or_else(|| NodeId::random(rng));
         let text = nodes_conf.filter(|text| !text.is_empty());
         let (fresh, common) = (text.is_none(), read.as_ref().map(|found| found.conf.clone()));
@@ -46,15 +47,21 @@ impl Cluster {
                     let text = format_args!("Skipping unknown cluster config variable '{name}'");
                     out.log.write(Level::Warning, text);
                 }
-                Cluster::restore(now, &found, key)
+                Cluster::restore(now, &found, key, rules)
             }
             Some(Err(why)) if config.cluster_enabled => {
                 why.end(out);
-                Cluster::alone(now, id, key)
+                Cluster::alone(now, id, key, rules)
             }
-            Some(Err(_)) | None => Cluster::alone(now, id, key),
+            Some(Err(_)) | None => Cluster::alone(now, id, key, rules),
         };
+        if fresh && rules.shard_ids {
+            cluster.set_shard(PeerIx::MYSELF, NodeId::random(rng));
+        }
         if fresh && config.cluster_enabled {
+            if rules.saves_own_ports {
+                cluster.configure(config);
+            }
             cluster.write_conf();
         }
         let refused = out.effects.iter().any(|effect| matches!(effect, Effect::Exit { .. }));
@@ -81,11 +88,14 @@ impl Cluster {
     }
 
     /// A master that knows nobody and owns nothing.
-    fn alone(now: Time, id: NodeId, key: u64) -> Cluster {
+    fn alone(now: Time, id: NodeId, key: u64, rules: &'static Rules) -> Cluster {
         let nothing = Arc::new(SlotSet::EMPTY);
         let flags = Flags::MYSELF.with(Flags::MASTER);
         let me = PeerRecord::new(Arc::new(Card::named(id)), Stamp::from(now));
         Cluster {
+            rules,
+            announced: Default::default(),
+            meeting: Vec::new(),
             roster: Roster::new(flags, me, nothing.clone(), key),
             slots: SlotTable::new(nothing),
             wires: Wires::default(),
@@ -123,6 +133,13 @@ impl Cluster {
         }
         let hostname = config.announce_hostname.as_deref().map(Arc::from);
         self.roster.set_hostname(PeerIx::MYSELF, hostname);
+        if self.rules.shard_ids {
+            // A comma would end the name in nodes.conf.
+            let name = config
+                .get("cluster-announce-human-nodename")
+                .filter(|name| !name.is_empty() && !name.contains([',', ' ']));
+            self.announced.edit(PeerIx::MYSELF).name = name.map(Arc::from);
+        }
         let bits = self.roster.bits_mut(PeerIx::MYSELF);
         bits.remove(Flags::NOFAILOVER);
         if config.replica_no_failover {
@@ -130,10 +147,10 @@ impl Cluster {
         }
     }
 
-    fn restore(now: Time, found: &FoundConf, key: u64) -> Cluster {
+    fn restore(now: Time, found: &FoundConf, key: u64, rules: &'static Rules) -> Cluster {
         let FoundConf { conf, me } = found;
         let lines = &conf.topology.nodes;
-        let mut cluster = Cluster::alone(now, *me, key);
+        let mut cluster = Cluster::alone(now, *me, key, rules);
         let others = conf.each_once().filter(|card| card.node != *me);
         let record = |card: &Arc<Card>| PeerRecord::new(card.clone(), Stamp::from(now));
         cluster.roster.add_all(others.map(record));
@@ -173,8 +190,10 @@ impl Cluster {
             line.flags
         };
         self.roster.bits_mut(ix).set_flags(flags);
-        if let Some(name) = line.address.hostname.as_deref() {
-            self.roster.set_hostname(ix, Some(Arc::from(name)));
+        match line.address.hostname.as_deref() {
+            Some(text) if self.rules.shard_ids => _ = self.read_extensions(ix, text),
+            Some(name) => self.roster.set_hostname(ix, Some(Arc::from(name))),
+            None => {}
         }
         self.roster.record_mut(ix).card = card.clone();
         let is_replica = flags.has(Flags::REPLICA);

@@ -84,6 +84,12 @@ impl Cluster {
         if self.suspected.get(&ix).is_some_and(|&saves| saves >= self.file.saves) {
             line.flags.remove(Flags::PFAIL);
         }
+        if self.rules.shard_ids {
+            line.address.hostname = Some(self.filed_extensions(ix));
+        }
+        if ix == PeerIx::MYSELF && self.rules.own_pong_is_zero {
+            line.pong_received = 0;
+        }
         if ix == PeerIx::MYSELF && !self.file.ports_known {
             (line.address.port, line.address.bus_port) = (0, 0);
         }

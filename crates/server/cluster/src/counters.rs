@@ -1,5 +1,7 @@
 //! How many packets of each kind went out and came in: the counters of `CLUSTER INFO`.
 
+use super::Cluster;
+use crate::shapes::Message;
 use crate::shapes::message::MessageKind;
 
 /// Packets by kind since the process started.
@@ -8,6 +10,8 @@ pub struct Counters {
     sent: [u64; MessageKind::ALL.len()],
     received: [u64; MessageKind::ALL.len()],
     total_sent: u64,
+    /// Bytes sent and received, of all packets and of those that publish; only where CLUSTER INFO shows them.
+    bytes: [[u64; 2]; 2],
 }
 
 impl Counters {
@@ -35,5 +39,36 @@ impl Counters {
     /// How many packets came in.
     pub fn total_received(&self) -> u64 {
         self.received.iter().sum()
+    }
+}
+
+impl Counters {
+    /// `[sent, received]` bytes of all packets, and of those that publish.
+    #[doc(hidden)]
+    pub const fn bytes(&self) -> [[u64; 2]; 2] {
+        self.bytes
+    }
+
+    #[cold]
+    fn count_bytes(&mut self, message: &Message, direction: usize) {
+        let publishes = matches!(message.kind(), MessageKind::Publish | MessageKind::PublishShard);
+        self.bytes[0][direction] += message.wire_len() as u64;
+        self.bytes[1][direction] += if publishes { message.wire_len() as u64 } else { 0 };
+    }
+}
+
+impl Cluster {
+    #[inline]
+    pub(super) fn count_bytes_sent(&mut self, message: &Message) {
+        if self.rules.counts_bus_bytes {
+            self.counters.count_bytes(message, 0);
+        }
+    }
+
+    #[inline]
+    pub(super) fn count_bytes_received(&mut self, message: &Message) {
+        if self.rules.counts_bus_bytes {
+            self.counters.count_bytes(message, 1);
+        }
     }
 }

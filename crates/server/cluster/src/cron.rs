@@ -33,6 +33,9 @@ impl Cluster {
     /// One tick.
     pub fn cron(&mut self, turn: &mut BusTurn<'_>) {
         self.ticks += 1;
+        if self.rules.forget_spreads && !self.blacklist.is_empty() {
+            self.expire_bans(turn.now);
+        }
         self.roster.complete_directory();
         self.tend_buffers(Stamp::from(turn.now), turn.config.link_sendbuf_limit, turn.out);
         self.reconnect(turn);
@@ -141,7 +144,7 @@ impl Cluster {
                     Need::Ping => self.send_ping(ix, turn),
                     Need::Suspect => {
                         suspected = true;
-                        self.suspect(ix, turn.out);
+                        self.suspect(ix, turn);
                     }
                 }
                 watches[at] = Watch::at(ix, self.peer(ix), Millis(timeout));
@@ -181,13 +184,21 @@ impl Cluster {
         }
     }
 
-    fn suspect(&mut self, ix: PeerIx, out: &mut Outbox) {
+    fn suspect(&mut self, ix: PeerIx, turn: &mut BusTurn<'_>) {
         debug_assert!(ix != PeerIx::MYSELF, "a node never suspects itself");
         let saves = self.file.saves();
         self.suspected.insert(ix, saves);
         self.rounds.settled = false;
         self.roster.bits_mut(ix).insert(Flags::PFAIL);
-        out.note(Fact::Pfail { peer: self.peer(ix).id() });
+        let fact = Fact::Pfail { peer: self.peer(ix).id() };
+        if self.rules.only_voters_report && self.may_report(PeerIx::MYSELF) {
+            turn.out.facts.push(fact);
+            self.mark_failed_if_agreed(ix, turn);
+        } else {
+            self.note_with_text(fact, turn.out, |it| {
+                format!("NODE {} possibly failing.", it.label(ix))
+            });
+        }
     }
 }
 

@@ -6,23 +6,21 @@
 //! In Redis: `clusterHandleSlaveFailover`, `clusterGetSlaveRank`. Spec: failover 1, 2.
 
 use super::peer_ix::PeerIx;
+use super::ranking::EMPTY_REPLICA_DELAY;
 use super::stamp::Stamp;
 use super::{BusTurn, Cluster};
 use crate::hall::io::Outbox;
 use crate::hall::log::Level;
 use crate::shapes::fact::CannotWhy;
-use crate::shapes::message::{Flags, Header};
+use crate::shapes::message::Header;
 use crate::shapes::{Epoch, Fact};
 use crate::words::Millis;
 
-/// Lets FAIL arrive everywhere first: a master that still believes in the old master refuses.
-const FIXED_DELAY: u64 = 500;
-/// Replicas of one master hardly ever begin in one moment: `0..500` ms more.
-const RANDOM_DELAY: u64 = 500;
-/// The replica with the most data goes first.
-const DELAY_PER_RANK: u64 = 1000;
-/// The same obstacle is not reported again for so long (`CLUSTER_CANT_FAILOVER_RELOG_PERIOD`).
-const RELOG_PERIOD: u64 = 300_000;
+/// The unit of the delay. One lets FAIL arrive everywhere first, up to one more is random so that replicas hardly ever
+/// begin together, and each rank adds two, so that the replica with the most data goes first.
+const DELAY_UNIT: u64 = 500;
+/// With ranked elections the unit is at most this part of the node timeout.
+const UNITS_PER_TIMEOUT: u64 = 30;
 /// Obstacles are not reported until the failure is a node timeout and this old.
 const NO_LOG_BEFORE: u64 = 5000;
 
@@ -35,6 +33,7 @@ pub(super) struct Election {
     sent: bool,
     votes: u32,
     rank: u32,
+    master_rank: u32,
     epoch: Epoch,
     /// What was in the way when that was last reported.
     obstacle: Option<CannotWhy>,
@@ -59,14 +58,34 @@ impl Cluster {
         ((manual || vacant) && !self.peer(master).slots().is_empty()).then_some(master)
     }
 
-    /// How many other replicas of this master have more of its stream.
-    fn rank(&self, offset: u64) -> u32 {
-        let Some(master) = self.me().master() else { return 0 };
-        let ahead = self.peer(master).replicas().filter(|&ix| {
-            let peer = self.peer(ix);
-            ix != PeerIx::MYSELF && !peer.flags().has(Flags::NOFAILOVER) && peer.offset() > offset
-        });
-        ahead.count() as u32
+    fn delay_unit(&self, turn: &BusTurn<'_>) -> u64 {
+        if self.rules.ranked_elections {
+            (turn.config.cluster_node_timeout.0 / UNITS_PER_TIMEOUT).clamp(1, DELAY_UNIT)
+        } else {
+            DELAY_UNIT
+        }
+    }
+
+    /// Forgets the last attempt, in the versions that do.
+    pub(super) fn reset_election(&mut self) {
+        if self.rules.elections_reset {
+            self.election = Election::default();
+        }
+    }
+
+    /// Another node has claimed the epoch of the running election, or a later one: this node starts again at once.
+    pub(super) fn reset_outdated_election(&mut self, other: PeerIx, out: &mut Outbox) {
+        let (epoch, claimed) = (self.election.epoch, self.peer(other).config_epoch());
+        if !(self.rules.elections_reset
+            && self.election.sent
+            && epoch <= claimed
+            && self.peer(other).master() != self.me().master())
+        {
+            return;
+        }
+        self.log_topology(out, |it| format!("Failover election in progress for epoch {epoch}, but received a claim from node {} with an equal or higher epoch {claimed}. Resetting the election since we cannot win an election in the past.", it.label(other)));
+        self.reset_election();
+        self.todo.failover = true;
     }
 
     /// One look at the election: at every tick of a replica, and when a vote came.
@@ -118,33 +137,69 @@ impl Cluster {
     }
 
     fn schedule_election(&mut self, turn: &mut BusTurn<'_>) {
-        let offset = turn.beside.offset();
-        let manual = self.manual.is_pending();
-        let luck = turn.rng.below(RANDOM_DELAY);
-        let rank = if manual { 0 } else { self.rank(offset) };
-        let delay = if manual { 0 } else { FIXED_DELAY + luck + DELAY_PER_RANK * u64::from(rank) };
+        let (offset, unit) = (turn.beside.offset(), self.delay_unit(turn));
+        let (manual, ranked) = (self.manual.is_pending(), self.rules.ranked_elections);
+        let random = turn.rng.below(unit);
+        let (rank, master_rank) =
+            if manual { (0, 0) } else { (self.rank(offset), self.master_rank()) };
+        let delay = if manual {
+            0
+        } else if self.is_best_ranked(offset) {
+            turn.out.log.write(
+                Level::Notice,
+                "This is the best ranked replica and can initiate the election immediately.",
+            );
+            0
+        } else {
+            let empty = if ranked && offset == 0 { EMPTY_REPLICA_DELAY } else { 0 };
+            random + unit * u64::from(1 + 2 * rank + master_rank) + empty
+        };
         let election = &mut self.election;
         election.start = Stamp::from(turn.now + Millis(delay));
-        (election.votes, election.sent, election.rank) = (0, false, rank);
-        self.todo.failover |= manual;
-        turn.out.note(Fact::ElectionScheduled { delay, rank, offset });
+        (election.votes, election.sent, election.rank, election.master_rank) =
+            (0, false, rank, master_rank);
+        self.todo.failover |= manual && !ranked;
+        self.note_with_text(Fact::ElectionScheduled { delay, rank, offset }, turn.out, |_| {
+            format!("Start of election delayed for {delay} milliseconds (rank #{rank}, primary rank #{master_rank}, offset {offset}).")
+        });
         self.broadcast_pong_to_ring(turn);
+        if ranked && delay == 0 {
+            self.ask_for_votes(turn);
+        }
     }
 
-    /// Another replica turned out to have more data: this one waits longer. Never shorter.
+    /// Another replica turned out to have more data: this one waits longer. Only the best ranked one stops waiting.
     fn raise_rank(&mut self, turn: &mut BusTurn<'_>) {
         let waiting = !self.election.sent && !self.manual.is_pending();
         if !waiting || matches!(self.next_step(turn), Step::Schedule) || self.data_is_too_old(turn)
         {
             return;
         }
-        let rank = self.rank(turn.beside.offset());
+        let (offset, unit) = (turn.beside.offset(), self.delay_unit(turn));
+        let (rank, master_rank) = (self.rank(offset), self.master_rank());
+        let (now, is_best) = (Stamp::from(turn.now), self.is_best_ranked(offset));
         let election = &mut self.election;
         if rank > election.rank {
-            let added = u64::from(rank - election.rank) * DELAY_PER_RANK;
+            let added = u64::from(rank - election.rank) * 2 * unit;
             election.start = Stamp::new(election.start.ms() + added);
             election.rank = rank;
             turn.out.note(Fact::RankUpdated { rank, added });
+        }
+        if master_rank > election.master_rank {
+            let added = u64::from(master_rank - election.master_rank) * unit;
+            election.start = Stamp::new(election.start.ms() + added);
+            election.master_rank = master_rank;
+            let text = format_args!(
+                "Failed primary rank updated to #{master_rank}, added {added} milliseconds of delay."
+            );
+            turn.out.log.write(Level::Notice, text);
+        }
+        if is_best && now < election.start {
+            election.start = now;
+            turn.out.log.write(
+                Level::Notice,
+                "Myself become the best ranked replica, initiate the election immediately.",
+            );
         }
     }
 
@@ -153,8 +208,19 @@ impl Cluster {
         let epoch = self.current_epoch;
         self.election.epoch = epoch;
         self.election.sent = true;
-        turn.out.note(Fact::ElectionStarted { epoch, needed: self.quorum() });
-        self.broadcast_auth_request(self.manual.is_pending(), turn);
+        self.note_with_text(
+            Fact::ElectionStarted { epoch, needed: self.quorum() },
+            turn.out,
+            |it| {
+                format!(
+                    "Starting a failover election for epoch {epoch}, node config epoch is {}",
+                    it.shown_epoch(PeerIx::MYSELF)
+                )
+            },
+        );
+        // Without a delay the request may overtake the FAIL message, so voters must not wait for that.
+        let force_ack = self.manual.is_pending() || self.is_best_ranked(turn.beside.offset());
+        self.broadcast_auth_request(force_ack, turn);
         self.save_for_sure();
         self.save_and_update_state();
     }
@@ -189,16 +255,26 @@ impl Cluster {
         let failed_for = now.since(self.peer(master).fail_time());
         let quiet = turn.config.cluster_node_timeout.0 + NO_LOG_BEFORE;
         let election = &mut self.election;
-        let again =
-            election.obstacle == Some(why) && now.since(election.obstacle_reported) < RELOG_PERIOD;
+        let again = election.obstacle == Some(why)
+            && now.since(election.obstacle_reported) < self.rules.obstacle_log_period;
         if again {
             return;
         }
         election.obstacle = Some(why);
-        if self.peer(master).has_failed() && failed_for < quiet {
+        if self.peer(master).has_failed()
+            && failed_for < quiet
+            && !self.rules.logs_obstacles_at_once
+        {
             return;
         }
         self.election.obstacle_reported = now;
         turn.out.note(Fact::CannotFailOver { why });
+        if self.rules.logs_quorum && matches!(why, CannotWhy::WaitingVotes | CannotWhy::Expired) {
+            let (needed, votes) = (self.quorum(), self.election.votes);
+            turn.out.log.write(
+                Level::Notice,
+                format_args!("Needed quorum: {needed}. Number of votes received so far: {votes}"),
+            );
+        }
     }
 }

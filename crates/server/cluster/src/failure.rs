@@ -62,17 +62,38 @@ impl Cluster {
         self.state.size / 2 + 1
     }
 
+    /// A node's FAIL flag has changed. With ranked elections its replicas announce that, and act on it at once.
+    fn note_health_of(&mut self, node: PeerIx) {
+        if self.rules.ranked_elections && self.me().master() == Some(node) {
+            self.shared_header = None;
+            self.todo.failover = true;
+        }
+    }
+
+    /// Whether a node's opinion of others counts towards FAIL.
+    pub(super) fn may_report(&self, node: PeerIx) -> bool {
+        let peer = self.peer(node);
+        peer.is_master() && (peer.owns_slots() || !self.rules.only_voters_report)
+    }
+
     /// Flags a node FAIL.
     fn set_failed(&mut self, now: Time, node: PeerIx) {
         let bits = self.roster.bits_mut(node);
         bits.remove(Flags::PFAIL);
         bits.insert(Flags::FAIL);
         self.roster.set_fail_time(node, Stamp::from(now));
+        if self.rules.drops_reports_at_fail {
+            self.keep_reports(node, |_| false);
+        }
+        self.note_health_of(node);
         self.save_and_update_state();
     }
 
     /// A master says that a node does not answer it.
     pub(super) fn hear_report(&mut self, node: PeerIx, by: PeerIx, turn: &mut BusTurn<'_>) {
+        if self.rules.drops_reports_at_fail && self.peer(node).has_failed() {
+            return;
+        }
         let at = Stamp::from(turn.now);
         let (peer_id, by_id) = (self.peer(node).id(), self.peer(by).id());
         let reports = self.reports.entry(node).or_default();
@@ -95,12 +116,12 @@ impl Cluster {
     }
 
     /// The step from opinion to fact. A replica takes it too: it only counts the masters' reports.
-    fn mark_failed_if_agreed(&mut self, node: PeerIx, turn: &mut BusTurn<'_>) {
+    pub(super) fn mark_failed_if_agreed(&mut self, node: PeerIx, turn: &mut BusTurn<'_>) {
         if !self.peer(node).flags().has(Flags::PFAIL) {
             return;
         }
         let heard = self.valid_reports(turn.now, node, turn.config.cluster_node_timeout) as u32;
-        let reports = heard + u32::from(self.me().is_master());
+        let reports = heard + u32::from(self.may_report(PeerIx::MYSELF));
         let needed = self.quorum();
         if reports < needed {
             return;
@@ -132,6 +153,7 @@ impl Cluster {
             may_be_cleared(peer, Stamp::from(turn.now), turn.config.cluster_node_timeout)
         {
             self.roster.bits_mut(node).remove(Flags::FAIL);
+            self.note_health_of(node);
             turn.out.note(Fact::FailCleared { peer: id, why });
         } else {
             return;

@@ -45,7 +45,7 @@ impl Cluster {
         mut rest: &[Gossip],
         turn: &mut BusTurn<'_>,
     ) {
-        let judge = sender.filter(|&ix| self.peer(ix).is_master());
+        let judge = sender.filter(|&ix| self.may_report(ix));
         while let [said, behind @ ..] = rest {
             rest = behind;
             let roster = &mut self.roster;

@@ -44,7 +44,10 @@ impl Cluster {
         let id = NodeId::random(turn.rng);
         let card = Card { node: id, ip: Some(ip), port, bus_port };
         let record = PeerRecord::new(Arc::new(card), Stamp::from(turn.now));
-        self.add_peer(flags, record);
+        let ix = self.add_peer(flags, record);
+        if self.rules.logs_topology && flags.has(Flags::MEET) {
+            self.meeting.push(ix);
+        }
         turn.out.note(Fact::HandshakeStarted { ip, port });
     }
 
@@ -99,6 +102,12 @@ impl Cluster {
         bits.remove(Flags::HANDSHAKE);
         bits.insert(role);
         turn.out.note(Fact::NodeJoined { peer: header.sender });
+        if let Some(at) = self.meeting.iter().position(|ix| *ix == node) {
+            self.meeting.remove(at);
+            self.log_topology(turn.out, |it| {
+                format!("Successfully completed handshake with {}", it.label(node))
+            });
+        }
         self.rounds.wake();
         self.save();
         self.orphans = None;

@@ -94,7 +94,7 @@ impl Cluster {
             state_ok: self.state.ok,
             paused: me.is_master() && self.manual.is_pending(),
             force_ack: false,
-            hostname: me.hostname().cloned(),
+            hostname: self.own_extensions(),
         }
     }
 

@@ -22,6 +22,7 @@ mod cron;
 mod directory;
 mod election;
 mod epoch;
+mod extensions;
 mod failure;
 mod gossip;
 mod handshake;
@@ -30,6 +31,7 @@ mod manual;
 mod membership;
 mod migration;
 mod numbering;
+mod open_slots;
 mod order;
 mod outgoing;
 mod owners;
@@ -39,6 +41,7 @@ mod peer_ix;
 mod picks;
 mod promotion;
 mod pulse;
+mod ranking;
 mod recall;
 mod receive;
 mod record;
@@ -49,10 +52,12 @@ mod rounds;
 mod routine;
 mod section;
 mod send;
+mod shards;
 mod slots;
 mod stamp;
 mod state;
 mod tie;
+mod topology_log;
 mod vote;
 mod warm;
 mod wires;
@@ -71,6 +76,7 @@ use slotlab_data as data;
 use slotlab_hall as hall;
 
 use crate::shapes::Epoch;
+use crate::shapes::profile::Rules;
 use crate::words::{NodeId, Time};
 use election::Election;
 use manual::Manual;
@@ -84,6 +90,11 @@ use wires::Wires;
 /// All that one node believes of its cluster.
 #[derive(Clone, Debug)]
 pub struct Cluster {
+    rules: &'static Rules,
+    /// What each node announces beside its hostname. Empty in Redis 7.0.
+    announced: extensions::Announcements,
+    /// The nodes that CLUSTER MEET introduced and that have not answered yet, where that is logged.
+    meeting: Vec<PeerIx>,
     roster: Roster,
     slots: SlotTable,
     wires: Wires,
@@ -129,12 +140,19 @@ struct Todo {
     save: bool,
     /// The save has to be on disk before anything is sent.
     sync: bool,
+    /// A PONG goes to all nodes.
+    broadcast: bool,
 }
 
 impl Todo {
     #[inline]
     fn is_nothing(self) -> bool {
-        !(self.manual_failover | self.failover | self.state | self.save | self.sync)
+        !(self.manual_failover
+            | self.failover
+            | self.state
+            | self.save
+            | self.sync
+            | self.broadcast)
     }
 }
 
@@ -214,6 +232,10 @@ impl Cluster {
                 self.failover_step(turn);
             }
         } else if todo.failover {
+            // A ranked election may start at once, and the log tells of the failure first.
+            if todo.state && self.rules.ranked_elections {
+                self.update_state(turn);
+            }
             self.failover_step(turn);
         }
         if todo.state {
@@ -222,6 +244,9 @@ impl Cluster {
         if todo.save {
             self.write_conf();
             turn.out.disk_syncs += u32::from(todo.sync);
+        }
+        if todo.broadcast {
+            self.broadcast_pong(turn);
         }
     }
 }

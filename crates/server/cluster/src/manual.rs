@@ -19,7 +19,13 @@ use crate::words::{Millis, Time};
 /// Both sides give up after so long (`CLUSTER_MF_TIMEOUT`).
 const TIMEOUT: Millis = Millis(5000);
 /// Writers are paused for that many timeouts at most (`CLUSTER_MF_PAUSE_MULT`).
-const PAUSE: Millis = Millis(2 * TIMEOUT.0);
+const PAUSE_TIMEOUTS: u64 = 2;
+
+fn timeout(turn: &BusTurn<'_>) -> Millis {
+    turn.config
+        .number("cluster-manual-failover-timeout")
+        .map_or(TIMEOUT, |ms| Millis(ms.unsigned_abs()))
+}
 
 /// A manual failover under way; all of it is unset if there is none.
 #[derive(Clone, Debug, Default)]
@@ -65,15 +71,19 @@ impl Cluster {
     /// CLUSTER FAILOVER, after its checks.
     pub fn begin_manual_failover(&mut self, mode: ManualMode, turn: &mut BusTurn<'_>) {
         self.manual.reset();
-        self.manual.end = Stamp::from(turn.now + TIMEOUT);
+        self.manual.end = Stamp::from(turn.now + timeout(turn));
         turn.out.note(Fact::ManualRequested { mode });
+        self.reset_election();
         match mode {
             ManualMode::Default => {
                 if let Some(master) = self.me().master() {
                     self.send_plain(master, Body::MfStart, turn);
                 }
             }
-            ManualMode::Force => self.manual.can_start = true,
+            ManualMode::Force => {
+                self.manual.can_start = true;
+                self.todo.failover |= self.rules.ranked_elections;
+            }
             ManualMode::Takeover => {
                 self.bump_epoch(turn.out);
                 self.take_masters_place(turn);
@@ -87,9 +97,9 @@ impl Cluster {
             return;
         }
         self.manual.reset();
-        self.manual.end = Stamp::from(turn.now + TIMEOUT);
+        self.manual.end = Stamp::from(turn.now + timeout(turn));
         self.manual.replica = Some(replica);
-        self.manual.paused_until = Stamp::from(turn.now + PAUSE);
+        self.manual.paused_until = Stamp::from(turn.now + Millis(PAUSE_TIMEOUTS * timeout(turn).0));
         turn.out.note(Fact::ManualPaused { replica: self.peer(replica).id() });
         self.answer(conn, MessageKind::Ping, turn);
     }

@@ -41,6 +41,8 @@ impl Cluster {
             self.keep_reports(node, |report| report.by != gone);
         }
         self.suspected.remove(&gone);
+        self.announced.remove(gone);
+        self.meeting.retain(|ix| *ix != gone);
         self.voted.remove(&gone);
         self.orphaned.remove(&gone);
         while let Some(replica) = self.roster.record(gone).first_replica {
@@ -59,6 +61,9 @@ impl Cluster {
     pub(super) fn follow(&mut self, replica: PeerIx, master: PeerIx) {
         self.leave_master(replica);
         self.roster.add_replica(master, replica);
+        if self.rules.shard_ids {
+            self.set_shard(replica, self.shard(master));
+        }
         self.roster.bits_mut(master).insert(Flags::MIGRATE_TO);
         self.orphans = None;
     }
@@ -118,12 +123,30 @@ impl Cluster {
     }
 
     /// Keeps gossip from bringing a node back.
-    pub(super) fn ban(&mut self, now: Time, id: NodeId) {
-        self.blacklist.insert(id, now.unix_s() + BLACKLIST_TTL_S);
+    pub(super) fn ban(&mut self, id: NodeId, turn: &BusTurn<'_>) {
+        let seconds =
+            turn.config.number("cluster-blacklist-ttl").map_or(BLACKLIST_TTL_S, i64::unsigned_abs);
+        self.blacklist.insert(id, turn.now.unix_s().saturating_add(seconds));
+        self.announce_blacklist();
+    }
+
+    pub(super) fn expire_bans(&mut self, now: Time) {
+        let before = self.blacklist.len();
+        self.blacklist.retain(|_, until| *until >= now.unix_s());
+        if self.blacklist.len() != before {
+            self.announce_blacklist();
+        }
+    }
+
+    /// The blacklist has changed, and with it the next packet.
+    fn announce_blacklist(&mut self) {
+        if self.rules.forget_spreads {
+            self.shared_header = None;
+        }
     }
 
     pub(super) fn is_banned(&mut self, now: Time, id: &NodeId) -> bool {
-        self.blacklist.retain(|_, until| *until >= now.unix_s());
+        self.expire_bans(now);
         self.blacklist.contains_key(id)
     }
 
@@ -140,10 +163,22 @@ impl Cluster {
             let bits = self.roster.bits_mut(PeerIx::MYSELF);
             bits.remove(Flags::MASTER.with(Flags::MIGRATE_TO));
             bits.insert(Flags::REPLICA);
-            self.slots.close_all();
+            if !self.rules.replicated_setslot {
+                self.slots.close_all();
+            }
         }
+        if !self.share_a_shard(PeerIx::MYSELF, master) {
+            if self.rules.replicated_setslot {
+                self.slots.close_all();
+            }
+            if self.rules.full_sync_for_new_shard {
+                turn.beside.require_full_sync();
+            }
+        }
+        self.note_new_master(master, why, turn.out);
         self.follow(PeerIx::MYSELF, master);
-        turn.out.note(Fact::BecameReplica { master: self.peer(master).id(), why });
+        self.todo.broadcast |= self.rules.announces_new_master;
+        self.reset_election();
         if let Some(addr) = self.peer(master).client_addr() {
             Consequence::Follow { master: self.peer(master).id(), at: addr }.hand_over(turn);
         }

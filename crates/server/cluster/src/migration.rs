@@ -92,7 +92,10 @@ impl Cluster {
         let since = self.orphaned.get(&target).copied().unwrap_or(stamp);
         let orphaned_for = stamp.since(since);
         if orphaned_for > MIGRATION_DELAY {
-            turn.out.note(Fact::Migrating { to: self.peer(target).id() });
+            let fact = Fact::Migrating { to: self.peer(target).id() };
+            self.note_with_text(fact, turn.out, |it| {
+                format!("Migrating to orphaned primary {}", it.label_in_shard(target))
+            });
             self.become_replica_of(target, ReplicaWhy::Migrated, turn);
         }
     }

@@ -35,6 +35,12 @@ impl Cluster {
             return;
         }
         if owner == sender {
+            self.log_topology(turn.out, |it| {
+                format!(
+                    "Mismatch in topology information for sender node {}",
+                    it.label_in_shard(sender)
+                )
+            });
             self.believe_claim(sender, header.config_epoch, &header.slots, turn);
         }
         if let Some(newer) = self.stale_in(sender, header) {
@@ -56,7 +62,7 @@ impl Cluster {
         if node == PeerIx::MYSELF || self.peer(node).config_epoch() >= epoch {
             return;
         }
-        if self.set_as_master(node) {
+        if self.promote_peer(node, turn.out) {
             turn.out.note(Fact::RoleSeen { peer: self.peer(node).id(), role: Role::Master });
         }
         self.roster.set_config_epoch(node, epoch);
@@ -77,10 +83,21 @@ impl Cluster {
         }
         let me = self.me();
         let my_master = if me.is_master() { Some(PeerIx::MYSELF) } else { me.master() };
+        if self.rules.replicated_setslot {
+            let new = slots.without(self.peer(claimant).slots());
+            let taken =
+                new.iter().filter(|&slot| self.yields(slot, self.owner(slot), epoch)).collect();
+            self.close_moved_slots(claimant, &taken, turn.out);
+        }
         let rebound = self.rebind(claimant, epoch, slots, my_master);
+        if !rebound.taken.is_empty() {
+            self.redirect_open_slots(claimant, turn.out);
+        }
         self.share_claim(claimant, slots);
         self.note_moved(claimant, epoch, &rebound, turn.out);
-        if rebound.from_my_master > 0 && self.follows_its_slots(my_master, slots, &rebound, turn) {
+        if rebound.from_my_master > 0
+            && self.follows_its_slots(my_master, claimant, slots, &rebound, turn)
+        {
             let why = if my_master == Some(PeerIx::MYSELF) {
                 ReplicaWhy::LostItsSlots
             } else {
@@ -92,6 +109,18 @@ impl Cluster {
         } else if let Some(head) = self.grandmaster() {
             self.become_replica_of(head, ReplicaWhy::MasterIsReplica, turn);
         } else {
+            for slot in rebound
+                .mine
+                .iter()
+                .filter(|&slot| self.rules.logs_topology && turn.beside.has_keys_in(slot))
+            {
+                self.log_topology(turn.out, |it| {
+                    format!(
+                        "Deleting keys in dirty slot {slot} on node {}",
+                        it.label_in_shard(PeerIx::MYSELF)
+                    )
+                });
+            }
             Consequence::DropKeys(&rebound.mine).hand_over(turn);
         }
     }
@@ -101,12 +130,15 @@ impl Cluster {
     fn follows_its_slots(
         &self,
         my_master: Option<PeerIx>,
+        claimant: PeerIx,
         claimed: &SlotSet,
         rebound: &Rebound,
         turn: &BusTurn<'_>,
     ) -> bool {
         my_master.is_some_and(|master| self.peer(master).slots().is_empty())
-            && (turn.config.allow_replica_migration || claimed.len() == rebound.from_my_master)
+            && (turn.config.allow_replica_migration
+                || self.share_a_shard(claimant, PeerIx::MYSELF)
+                || claimed.len() == rebound.from_my_master && !self.rules.replicated_setslot)
     }
 
     fn note_moved(&mut self, to: PeerIx, epoch: Epoch, rebound: &Rebound, out: &mut Outbox) {
@@ -204,7 +236,7 @@ impl Cluster {
 
     /// Whether a slot goes to who claims it with this epoch.
     fn yields(&self, slot: Slot, owner: Option<PeerIx>, epoch: Epoch) -> bool {
-        if self.importing(slot).is_some() {
+        if self.importing(slot).is_some() && !self.rules.replicated_setslot {
             return false;
         }
         match owner {

@@ -12,7 +12,15 @@ impl Cluster {
         let Some(old) = self.me().master().filter(|_| self.me().is_replica()) else {
             return;
         };
-        self.set_as_master(PeerIx::MYSELF);
+        self.log_topology(turn.out, |it| {
+            format!(
+                "Setting myself to primary in shard {} after failover; my old primary is {}",
+                it.shard(PeerIx::MYSELF),
+                it.label(old)
+            )
+        });
+        self.promote_peer(PeerIx::MYSELF, turn.out);
+        self.reset_election();
         Consequence::Lead.hand_over(turn);
         let slots = self.peer(old).slots().clone();
         for slot in slots.iter() {

@@ -28,6 +28,7 @@ impl Cluster {
     fn receive_news(&mut self, conn: ConnId, message: &Message, turn: &mut BusTurn<'_>) {
         let Some(wire) = self.wires.get(conn) else { return };
         self.counters.count_received(message.kind());
+        self.count_bytes_received(message);
         if self.drops == Some(message.kind().number()) {
             return;
         }
@@ -82,6 +83,7 @@ impl Cluster {
         if header.config_epoch > self.peer(sender).config_epoch() {
             self.roster.set_config_epoch(sender, header.config_epoch);
             self.save_for_sure();
+            self.reset_outdated_election(sender, turn.out);
         }
         self.current_epoch = self.current_epoch.max(header.current_epoch);
         if header.paused {
@@ -168,36 +170,46 @@ impl Cluster {
         gossip: &[Gossip],
         turn: &mut BusTurn<'_>,
     ) {
-        self.note_role(sender, header, turn.out);
+        if !self.note_role(sender, header, turn) {
+            return;
+        }
         self.note_claim(sender, header, turn);
         self.resolve_collision(sender, header, turn.out);
         self.process_gossip(Some(sender), gossip, turn);
-        if self.peer(sender).hostname() != header.hostname.as_ref() {
-            self.roster.set_hostname(sender, header.hostname.clone());
-            self.save();
-        }
+        self.note_extensions(sender, header, turn);
     }
 
-    /// A header without a master is a master's. A master that became a replica has no slots.
-    fn note_role(&mut self, sender: PeerIx, header: &Header, out: &mut Outbox) {
+    /// A header without a master is a master's. A master that became a replica has no slots. False if the packet is stale.
+    fn note_role(&mut self, sender: PeerIx, header: &Header, turn: &mut BusTurn<'_>) -> bool {
         let Some(master) = header.master else {
-            if self.set_as_master(sender) {
-                out.note(Fact::RoleSeen { peer: header.sender, role: Role::Master });
+            if self.promote_peer(sender, turn.out) {
+                turn.out.note(Fact::RoleSeen { peer: header.sender, role: Role::Master });
             }
-            return;
+            return true;
         };
         if self.peer(sender).is_master() {
+            if self.rules.shard_ids && !self.note_demotion(sender, header, turn) {
+                return false;
+            }
             self.set_as_replica(sender);
-            out.note(Fact::RoleSeen { peer: header.sender, role: Role::Replica });
+            turn.out.note(Fact::RoleSeen { peer: header.sender, role: Role::Replica });
         }
         let known = self.peer(sender).master();
         if known.is_some_and(|ix| self.peer(ix).id() == master) {
-            return;
+            return true;
         }
         if let Some(master) = self.find(&master) {
+            self.log_topology(turn.out, |it| {
+                format!(
+                    "Node {} is now a replica of node {}",
+                    it.label(sender),
+                    it.label_in_shard(master)
+                )
+            });
             self.follow(sender, master);
             self.save();
         }
+        true
     }
 
     /// Who sent a packet, if it is somebody known.

@@ -123,7 +123,11 @@ impl Cluster {
             flags: peer.flags(),
             master: peer.master().map(|master| self.peer(master).id()),
             ping_sent: peer.ping_sent().ms(),
-            pong_received: peer.pong_received().ms(),
+            pong_received: if ix == PeerIx::MYSELF && self.rules.own_pong_is_zero {
+                0
+            } else {
+                peer.pong_received().ms()
+            },
             config_epoch: self.shown_epoch(ix),
             connected: peer.shown_connected(),
             slots: (**peer.slots()).clone(),

@@ -53,7 +53,7 @@ impl Cluster {
             && peer.flags().only(IN_DOUBT.with(Flags::NOFAILOVER))
                 == header.flags.only(Flags::NOFAILOVER)
             && Arc::ptr_eq(self.peer(owner).slots(), &header.slots)
-            && peer.hostname() == header.hostname.as_ref()
+            && self.repeats_extensions(sender, header)
     }
 
     #[inline(always)]
@@ -64,6 +64,7 @@ impl Cluster {
         message: &Message,
         turn: &mut BusTurn<'_>,
     ) {
+        self.count_bytes_received(message);
         self.note_sender(sender, &message.header, turn);
         if let Body::Ping(_) = message.body {
             self.counters.count_received(MessageKind::Ping);

@@ -23,6 +23,7 @@ impl Cluster {
             self.put(link.conn, message, out)
         } else {
             self.counters.count_sent(message.kind());
+            self.count_bytes_sent(&message);
             self.wires.outgoing.wait_for_connection(link.conn, message);
         }
     }
@@ -31,6 +32,7 @@ impl Cluster {
     #[inline(never)]
     fn put(&mut self, conn: ConnId, message: Arc<Message>, out: &mut Outbox) {
         self.counters.count_sent(message.kind());
+        self.count_bytes_sent(&message);
         if !self.wires.outgoing.keeps(conn, &message, self.settled) {
             out.send_bus(conn, message);
         }

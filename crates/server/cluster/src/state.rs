@@ -28,6 +28,8 @@ pub(super) struct ClusterState {
     pub(super) size: u32,
     first_computed: Stamp,
     last_minority: Stamp,
+    /// Whether the reason last logged for a down state was a minority; None while the state is ok.
+    pub(super) logged_minority: Option<bool>,
 }
 
 impl ClusterState {
@@ -37,6 +39,7 @@ impl ClusterState {
         size: 1,
         first_computed: Stamp::NEVER,
         last_minority: Stamp::NEVER,
+        logged_minority: None,
     };
 }
 
@@ -72,6 +75,9 @@ impl Cluster {
                 }
             }
             (true, None) | (false, Some(_)) => {}
+        }
+        if self.rules.logs_topology && (down.is_some() || self.state.ok) {
+            self.log_down_reason(down.map(|_| self.state.last_minority == now), turn.out);
         }
     }
 

@@ -58,7 +58,7 @@ impl Cluster {
         let about = self.failed_master_of(candidate, request.force_ack)?;
         let voted = self.voted.get(&about).copied().unwrap_or(Stamp::NEVER);
         let since = now.since(voted);
-        if since < BETWEEN_VOTES * timeout.0 {
+        if since < BETWEEN_VOTES * timeout.0 && !self.rules.elections_reset {
             return Err(Denial::VotedRecently { wait: BETWEEN_VOTES * timeout.0 - since });
         }
         match self.newer_claim(request) {

@@ -15,5 +15,5 @@ pub mod turn;
 use slotlab_common::{shapes, words};
 use slotlab_data as data;
 
-/// The version of Redis that all this is.
+/// The version of Redis that is simulated unless a configuration has another profile.
 pub const VERSION: &str = "7.0.15";

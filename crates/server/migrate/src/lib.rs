@@ -173,7 +173,12 @@ impl Migrations {
             let ttl = entry.expires.map_or(0, |at| at.saturating_sub(now.unix_ms()).max(1));
             let name = if cluster { "RESTORE-ASKING" } else { "RESTORE" };
             let ttl = Bytes::from(ttl.to_string());
-            let mut words = vec![Bytes::from(name), key.clone(), ttl, dump::dump(&entry.value)];
+            let mut words = vec![
+                Bytes::from(name),
+                key.clone(),
+                ttl,
+                dump::dump_in(turn.config.profile().rules(), &entry.value),
+            ];
             if request.replace {
                 words.push(Bytes::from("REPLACE"));
             }

@@ -7,6 +7,7 @@
 //! `loadAppendOnlyFiles`, `aofOpenIfNeededOnServerStart` (rdb.c, aof.c 7.0.15).
 
 use super::{DiskTurn, Persistence};
+use crate::hall::dataset::{Snapshot, tell_of_saving};
 use crate::hall::dataset::{tell_of_cow, tell_of_keys, tell_of_rdb, used_memory};
 use crate::hall::log::Level::Notice;
 use crate::hall::log::LogWriter;
@@ -95,6 +96,7 @@ impl Persistence {
                 .log
                 .write(Notice, format!("Opening AOF incr file {incr} on server start"));
         }
+        log_saving(LogWriter::Master, turn);
         let files = AofFiles { generation: 1, made: turn.now, ..AofFiles::default() };
         turn.out
             .log
@@ -125,6 +127,7 @@ impl Persistence {
     pub fn save_in_background(&mut self, turn: &mut DiskTurn<'_>) {
         let pid = self.children.fork();
         turn.out.log.write(Notice, format!("Background saving started by pid {pid}"));
+        log_saving(LogWriter::Child(pid), turn);
         turn.out.log.write_as(LogWriter::Child(pid), Notice, "DB saved on disk");
         tell_of_cow(&mut turn.out.log, pid, "RDB");
         self.children.working = Some(Child::Saves);
@@ -159,10 +162,37 @@ impl Persistence {
         let pid = self.children.fork();
         let text = format!("Background append only file rewriting started by pid {pid}");
         turn.out.log.write(Notice, text);
+        log_saving(LogWriter::Child(pid), turn);
         let file = format!("Successfully created the temporary AOF base file {}", temporary(pid));
         turn.out.log.write_as(LogWriter::Child(pid), Notice, file);
         tell_of_cow(&mut turn.out.log, pid, "AOF rewrite");
         self.children.working = Some(Child::Rewrites { pid, before, restarts });
+    }
+
+    /// After a full synchronization the append-only file starts again from the new dataset.
+    #[doc(hidden)]
+    pub fn restart_aof(&mut self, turn: &mut DiskTurn<'_>) {
+        let rules = turn.config.profile().rules();
+        if !rules.reuses_rdb_as_aof {
+            if rules.logs_saved_keys {
+                turn.out
+                    .log
+                    .write(Notice, "MASTER <-> REPLICA sync: Starting AOF after a successful sync");
+            }
+            return self.rewrite_aof(true, turn);
+        }
+        let (name, old) = (self.aof_name(turn), self.aof);
+        let base_keys = turn.beside.keys.len() as u64;
+        self.aof =
+            AofFiles { generation: old.generation + 1, base_keys, made: turn.now, grown: false };
+        for file in [old.incr(&name), old.base(&name)] {
+            turn.out
+                .log
+                .write(Notice, format!("Removing the history file {file} in the background"));
+        }
+        let text =
+            format!("Reused RDB file from primary sync as AOF base file: {}", self.aof.base(&name));
+        turn.out.log.write(Notice, text);
     }
 
     /// Each `serverCron`. In Redis: `checkChildrenDone`.
@@ -200,4 +230,9 @@ impl Persistence {
 
 fn temporary(pid: u32) -> String {
     format!("temp-rewriteaof-bg-{pid}.aof")
+}
+
+fn log_saving(writer: LogWriter, turn: &mut DiskTurn<'_>) {
+    let (now, memory) = (turn.now, &turn.beside);
+    tell_of_saving(&mut turn.out.log, writer, || Snapshot::new(now, memory.keys, *memory.history));
 }

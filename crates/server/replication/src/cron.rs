@@ -27,6 +27,9 @@ impl Replication {
         self.drop_silent_replicas(turn);
         self.free_unused_backlog(turn);
         self.count_good_replicas(turn.now, turn.config.min_replicas_max_lag);
+        if self.idle_since.0 != self.offset() {
+            self.idle_since = (self.offset(), self.seconds);
+        }
         self.seconds += 1;
         self.fork_is_due(turn)
     }
@@ -47,8 +50,17 @@ impl Replication {
 
     /// Whether it is time for the stream's heartbeat.
     pub fn ping_is_due(&self, config: &Config) -> bool {
-        self.seconds.is_multiple_of(config.repl_ping_replica_period.max(1))
-            && !self.replicas.is_empty()
+        let (period, rules) = (config.repl_ping_replica_period.max(1), config.profile().rules());
+        let is_time = if rules.pings_when_idle {
+            let (offset, since) = self.idle_since;
+            offset == self.offset() && period <= self.seconds - since
+        } else {
+            self.seconds.is_multiple_of(period)
+        };
+        let is_first = rules.pings_first_replica
+            && self.offset() == 0
+            && self.replicas.iter().any(|replica| replica.is_online());
+        (is_time || is_first) && !self.replicas.is_empty()
     }
 
     fn keep_waiting_replicas(&mut self, out: &mut Outbox) {

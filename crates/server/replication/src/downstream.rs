@@ -6,6 +6,7 @@
 
 use super::{Replication, SyncTurn};
 use crate::data::Keyspace;
+use crate::hall::dataset::tell_of_saving;
 use crate::hall::dataset::{Snapshot, tell_of_cow, travel_time};
 use crate::hall::io::{ConnId, Outbox};
 use crate::hall::log::Level::{Notice, Warning};
@@ -35,6 +36,8 @@ pub(super) struct Replica {
     pub(super) acked: u64,
     /// When it said so.
     pub(super) acked_at: Time,
+    /// Offset of the last byte that it said it has on disk.
+    pub(super) fsynced: Option<u64>,
 }
 
 /// How far a replica is on its way to the stream.
@@ -135,7 +138,16 @@ impl Replication {
     pub fn begin_fork(&mut self, pid: u32, keyspace: &Keyspace, turn: &mut SyncTurn<'_>) {
         let diskless = turn.config.repl_diskless_sync;
 
-        tell_of_fork(pid, diskless, turn.out);
+        let waiting = self
+            .replicas
+            .iter()
+            .filter(|it| matches!(it.progress, ReplicaState::AwaitingFork { .. }));
+        let on_channel: Vec<String> =
+            waiting.filter(|_| turn.config.uses_rdb_channel()).map(Replica::name).collect();
+        tell_of_fork(pid, diskless, &on_channel, turn.out);
+        tell_of_saving(&mut turn.out.log, LogWriter::Child(pid), || {
+            Snapshot::new(turn.now, keyspace, self.history)
+        });
         let snapshot = Snapshot::new(turn.now, keyspace, self.history);
         let dataset = Snapshot { from_file: !diskless, ..snapshot }.into_dataset();
         let (replid, offset) = (self.history.id, self.history.offset);
@@ -202,10 +214,16 @@ impl Replication {
 }
 
 /// A fork begins to write a dataset for those who wait.
-fn tell_of_fork(pid: u32, diskless: bool, out: &mut Outbox) {
+fn tell_of_fork(pid: u32, diskless: bool, on_channel: &[String], out: &mut Outbox) {
     let target = if diskless { "replicas sockets" } else { "disk" };
     let text = format_args!("Starting BGSAVE for SYNC with target: {target}");
     out.log.write(Notice, text);
+    for name in on_channel {
+        out.log.write(
+            Notice,
+            format_args!("Starting to deliver RDB and replication stream to replica: {name}"),
+        );
+    }
     let what = if diskless { "RDB transfer" } else { "saving" };
     out.log.write(Notice, format_args!("Background {what} started by pid {pid}"));
 }

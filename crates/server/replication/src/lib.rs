@@ -20,6 +20,7 @@ mod report;
 mod stream;
 mod sync;
 mod upstream;
+mod versions;
 
 pub use psync::Enlisted;
 pub use stream::GETACK;
@@ -63,6 +64,12 @@ pub struct Replication {
     upstream: Option<Upstream>,
     /// Whether a file told it which history it may resume, though it follows nobody yet.
     cached: bool,
+    /// Whether the next master is of another shard, so that nothing can be resumed.
+    needs_full_sync: bool,
+    /// When the link to a master last came up.
+    up_since: Option<Time>,
+    /// How much of the stream is in the append-only file and on disk; None without one.
+    fsynced: Option<u64>,
     /// In the order in which they came.
     replicas: Vec<Replica>,
     fork: Option<Fork>,
@@ -74,6 +81,8 @@ pub struct Replication {
     selected: bool,
     /// How often its cron has run.
     seconds: u64,
+    /// The offset, and the second in which it was reached.
+    idle_since: (u64, u64),
     /// A WAIT blocked in this iteration.
     acks_wanted: bool,
     /// Replicas that are online and not too late, counted once a second.
@@ -110,12 +119,16 @@ impl Replication {
             trimmed: None,
             upstream: None,
             cached: false,
+            needs_full_sync: false,
+            up_since: None,
+            fsynced: None,
             replicas: Vec::new(),
             fork: None,
             announced: BTreeMap::new(),
             alone_since: now,
             selected: false,
             seconds: 0,
+            idle_since: (0, 0),
             acks_wanted: false,
             good_replicas: 0,
             syncs: Syncs::default(),
@@ -247,20 +260,22 @@ impl Replication {
     /// The second half: becomes (or stays) a replica, of the server at `master`.
     pub fn set_master(&mut self, master: HostPort, turn: &mut SyncTurn<'_>) {
         turn.out.log.filter = turn.out.log.filter.replicating(true);
+        let resumable = !std::mem::take(&mut self.needs_full_sync);
         if let Some(up) = &mut self.upstream {
             up.master = master;
+            if !resumable && std::mem::take(&mut up.resumable) {
+                turn.out.log.write(Notice, log::DISCARDED);
+            }
         } else {
             if std::mem::take(&mut self.cached) {
                 turn.out.log.write(Notice, log::DISCARDED);
             }
-            turn.out.log.write(Notice, CACHED_MYSELF);
             // A master's own stream may be a prefix of what the new master has.
-            self.upstream = Some(Upstream {
-                master,
-                link: MasterLink::Waiting,
-                resumable: true,
-                down_since: None,
-            });
+            if resumable {
+                turn.out.log.write(Notice, CACHED_MYSELF);
+            }
+            self.upstream =
+                Some(Upstream { master, link: MasterLink::Waiting, resumable, down_since: None });
         }
         self.connect_to_master(ConnectWhy::First, turn);
     }

@@ -68,6 +68,9 @@ impl Replication {
                 b"ack" => {
                     let offset = number(&pair[1])?;
                     self.acknowledged(conn, offset, turn);
+                    if let Some(replica) = self.replicas.iter_mut().find(|it| it.conn == conn) {
+                        replica.fsynced = argv.get(4).and_then(number);
+                    }
                     return None;
                 }
                 b"getack" => {
@@ -160,6 +163,7 @@ impl Replication {
             holds: false,
             acked: 0,
             acked_at: now,
+            fsynced: None,
         }
     }
 
@@ -189,7 +193,8 @@ impl Replication {
         why: FullWhy,
         turn: &mut SyncTurn<'_>,
     ) -> Enlisted {
-        turn.out.note(Fact::FullResync { replica: replica.name(), why });
+        let (conn, name) = (replica.conn, replica.name());
+        turn.out.note(Fact::FullResync { replica: name.clone(), why });
         self.syncs.full += 1;
         self.replicas.push(replica);
         if self.backlog.is_none() {
@@ -202,6 +207,9 @@ impl Replication {
                 ReplId::ZERO
             );
             turn.out.log.write(Notice, text);
+        }
+        if turn.config.uses_rdb_channel() {
+            super::versions::offer_rdb_channel(conn, &name, turn);
         }
         if !turn.config.repl_diskless_sync && self.fork.is_none() {
             return Enlisted::NeedsFork;

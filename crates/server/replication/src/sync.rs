@@ -115,6 +115,7 @@ impl Replication {
         up.link = MasterLink::Connected { conn, heard: turn.now };
         up.resumable = true;
         up.down_since = None;
+        self.up_since = Some(turn.now);
         tell_of_loaded(snapshot, turn.out);
     }
 

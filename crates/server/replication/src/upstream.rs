@@ -143,6 +143,11 @@ impl Replication {
                 self.await_answer(turn.now, conn, HandshakeStep::Capabilities);
             }
             HandshakeStep::Capabilities => self.ask(conn, HandshakeStep::Psync, turn),
+            HandshakeStep::Psync
+                if *reply == Reply::Simple(super::versions::RDB_CHANNEL.into()) =>
+            {
+                turn.out.log.write(Notice, "PSYNC is not possible, initialize RDB channel.");
+            }
             HandshakeStep::Psync => {}
         }
     }
@@ -255,6 +260,7 @@ impl Replication {
         let Some(up) = &mut self.upstream else { return };
         up.link = MasterLink::Connected { conn, heard: turn.now };
         up.down_since = None;
+        self.up_since = Some(turn.now);
         let offset = self.history.offset;
         turn.out.note(Fact::SyncDone { master: turn.beside.master, replid, offset, full: false });
     }
@@ -263,7 +269,8 @@ impl Replication {
     pub fn acknowledge(&mut self, out: &mut Outbox) {
         let Some(up) = &self.upstream else { return };
         if let MasterLink::Connected { conn, .. } = up.link {
-            let ack = format!("REPLCONF ACK {}", self.history.offset);
+            let fsynced = self.fsynced.map(|offset| format!(" FACK {offset}")).unwrap_or_default();
+            let ack = format!("REPLCONF ACK {}{fsynced}", self.history.offset);
             out.send_client(conn, ClientData::Request(Argv::from(ack.as_str())));
         }
     }

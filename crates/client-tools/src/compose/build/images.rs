@@ -31,7 +31,7 @@ impl ImageStore<'_> {
             return Contents { unclear: true, folder: "/".into(), ..Contents::default() };
         };
         self.built_as(&image.value, service, MAX_IMAGE_DEPTH, remarks).unwrap_or_else(|| {
-            crate::compose::image::read(image, remarks);
+            crate::compose::image::read(image, self.around.server, remarks);
             contents::of(&image.value)
         })
     }

@@ -49,6 +49,8 @@ const MOST_CONTAINERS: usize = 2000;
 pub(super) struct Surroundings<'a> {
     pub(super) files: &'a Files,
     pub(super) lab: &'a LabFile,
+    /// How the version of its servers is chosen.
+    pub(super) server: Option<super::server_choice::ServerChoice>,
     pub(super) env: &'a Env,
     /// The containers and networks that are there already, if it joins any.
     pub(super) running: Option<&'a Spec>,
@@ -80,7 +82,7 @@ pub(super) fn build(
     around: &Surroundings,
     remarks: &mut Remarks,
 ) -> Option<(Spec, Configs)> {
-    let Surroundings { files, lab, env, running } = *around;
+    let Surroundings { files, lab, env, running, .. } = *around;
     let prefix = project_name(project, lab, env, remarks);
     let services = active(project, &profiles(lab, env), remarks);
     let order = order::order(project, &services, remarks);
@@ -91,7 +93,7 @@ pub(super) fn build(
     launch_all(&mut planned, &mut spaces, &networks, (files, project), remarks);
     let mut sheets = server::Sheets::new();
     for planned in &mut planned {
-        planned.build_server(files, &project.configs, lab, &mut sheets, remarks);
+        planned.build_server(files, &project.configs, (lab, around.server), &mut sheets, remarks);
     }
     name_programs(&mut planned);
     limits::report(&mut planned, remarks);

@@ -9,6 +9,8 @@ use crate::compose::image::ServerVersion;
 use crate::compose::lab::LabFile;
 use crate::compose::model::ConfigDef;
 use crate::compose::remark::{Code, FilePlace, Remarks};
+use crate::compose::server_choice::ServerChoice;
+use crate::shapes::Profile;
 use crate::shapes::config::ConfigFile;
 use crate::shapes::files::Files;
 use crate::shapes::spec::Server;
@@ -33,7 +35,7 @@ pub(super) struct Built {
 #[derive(Default)]
 pub(super) struct Sheets {
     /// Configuration files as they were read, by where they begin: a thousand servers may share one.
-    files: BTreeMap<(FilePlace, ServerVersion), Loaded>,
+    files: BTreeMap<(FilePlace, (ServerVersion, Profile)), Loaded>,
     /// The directives that were reported as not simulated.
     reported: BTreeSet<String>,
 }
@@ -51,7 +53,7 @@ impl Planned<'_> {
         &mut self,
         files: &Files,
         configs: &[ConfigDef],
-        lab: &LabFile,
+        (lab, choice): (&LabFile, Option<ServerChoice>),
         sheets: &mut Sheets,
         remarks: &mut Remarks,
     ) {
@@ -64,7 +66,10 @@ impl Planned<'_> {
         let (service, unclear) = (self.service, self.unclear);
         let sight = ServerSight { files, configs, service, folder, written, unclear };
         let find: &Find = &|name| sight.find(name);
-        let version = ServerVersion::of(&self.recipe.image.name);
+        let image = self.recipe.image.name.as_str();
+        let profile = ServerChoice::profile(choice, image);
+        let is_fixed = matches!(choice, Some(ServerChoice::Fixed(_)));
+        let version = (ServerVersion::of(if is_fixed { profile.image() } else { image }), profile);
         let mut loaded = Loaded::new(version);
         let mut at = command.clone();
         let (mut fatal, mut read, mut is_bare) = (None, None, false);
@@ -138,7 +143,7 @@ impl Planned<'_> {
 fn sheet(
     text: &str,
     file: &FilePlace,
-    version: ServerVersion,
+    version: (ServerVersion, Profile),
     find: &Find,
     sheets: &mut Sheets,
     remarks: &mut Remarks,

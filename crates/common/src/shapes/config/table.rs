@@ -9,15 +9,15 @@ use super::shape::Shape::{
     self, Addresses, Hostname, List, MemoryOrPercent, OneOf, OutputLimits, SavePoints,
 };
 
-const BOOL: Shape = Shape::Bool;
-const TEXT: Shape = Shape::Text;
-const MEMORY: Shape = Shape::Memory;
+pub(super) const BOOL: Shape = Shape::Bool;
+pub(super) const TEXT: Shape = Shape::Text;
+pub(super) const MEMORY: Shape = Shape::Memory;
 /// Not less than a megabyte.
 const LARGE: Shape = Shape::MemoryFrom(1 << 20);
-const PORT: Shape = int(0, 65_535);
-const I32: i64 = i32::MAX as i64;
+pub(super) const PORT: Shape = int(0, 65_535);
+pub(super) const I32: i64 = i32::MAX as i64;
 const U32: i64 = u32::MAX as i64;
-const I64: i64 = i64::MAX;
+pub(super) const I64: i64 = i64::MAX;
 const SHUTDOWN: Shape = Shape::Shutdown(&["default", "save", "nosave", "now", "force"]);
 const PROTECTED: &[&str] = &["no", "yes", "local"];
 
@@ -47,11 +47,11 @@ pub enum Mutability {
 }
 
 impl ConfigDirective {
-    const fn alias(mut self, name: &'static str) -> ConfigDirective {
+    pub(super) const fn alias(mut self, name: &'static str) -> ConfigDirective {
         self.alias = Some(name);
         self
     }
-    const fn at_start(mut self) -> ConfigDirective {
+    pub(super) const fn at_start(mut self) -> ConfigDirective {
         self.when = Mutability::AtStart;
         self
     }
@@ -66,11 +66,11 @@ impl ConfigDirective {
     }
 }
 
-const fn int(min: i64, max: i64) -> Shape {
+pub(super) const fn int(min: i64, max: i64) -> Shape {
     Shape::Integer { min, max }
 }
 
-const fn row(name: &'static str, place: ConfigField, shape: Shape) -> ConfigDirective {
+pub(super) const fn row(name: &'static str, place: ConfigField, shape: Shape) -> ConfigDirective {
     ConfigDirective { name, alias: None, shape, when: Mutability::Anytime, place }
 }
 

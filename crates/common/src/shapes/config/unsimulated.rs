@@ -1,4 +1,4 @@
-//! Settings of 7.0.15 that turn on something the simulator does not have.
+//! Settings that turn on something the simulator does not have.
 //!
 //! A project's diagnostics and CONFIG SET both read this table, so neither accepts one silently.
 
@@ -8,7 +8,10 @@ type Row = (&'static str, fn(&str) -> bool);
 const NOT_ZERO: fn(&str) -> bool = |value| value != "0" && value != "0%";
 const YES: fn(&str) -> bool = |value| value == "yes";
 
-const UNSIMULATED: [Row; 11] = [
+const NOT_EMPTY: fn(&str) -> bool = |value| !value.is_empty();
+const NOT_LEGACY: fn(&str) -> bool = |value| value != "legacy";
+
+const UNSIMULATED: &[Row] = &[
     ("auto-aof-rewrite-min-size", |value| value != "67108864"),
     ("auto-aof-rewrite-percentage", |value| value != "100" && value != "0"),
     ("latency-monitor-threshold", NOT_ZERO),
@@ -19,7 +22,21 @@ const UNSIMULATED: [Row; 11] = [
     ("tls-cluster", YES),
     ("tls-port", NOT_ZERO),
     ("tls-replication", YES),
-    ("unixsocket", |value| !value.is_empty()),
+    ("unixsocket", NOT_EMPTY),
+    // Later versions.
+    ("cluster-announce-client-ipv4", NOT_EMPTY),
+    ("cluster-announce-client-ipv6", NOT_EMPTY),
+    ("cluster-announce-client-port", NOT_ZERO),
+    ("cluster-compatibility-sample-ratio", NOT_ZERO),
+    ("cluster-databases", |value| value != "1"),
+    ("cluster-slot-stats-enabled", |value| value != "no"),
+    ("dual-channel-replication-enabled", YES),
+    ("extended-redis-compatibility", YES),
+    ("import-mode", YES),
+    ("log-format", NOT_LEGACY),
+    ("log-timestamp-format", NOT_LEGACY),
+    ("maxmemory-policy", |value| value.ends_with("-lrm")),
+    ("rdma-port", NOT_ZERO),
 ];
 
 impl super::Config {

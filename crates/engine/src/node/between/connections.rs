@@ -6,6 +6,7 @@ use crate::node::Node;
 use crate::node::clients::Client;
 use crate::node::io::{ConnId, Effect, Outbox};
 use crate::shapes::Cards;
+use crate::shapes::profile::Section;
 use crate::shapes::stream::ClientData;
 use crate::words::{NodeId, Reply, Time};
 use std::net::SocketAddr;
@@ -19,7 +20,19 @@ impl Node {
         reply: Reply,
         out: &mut Outbox,
     ) {
+        let reply = if self.profile.has_catalog() { self.adapt_reply(conn, reply) } else { reply };
         self.in_clients(now, out, |clients, turn| clients.reply(conn, reply, turn));
+    }
+
+    /// Words an error as this version does, and counts the reply for its client.
+    fn adapt_reply(&mut self, conn: ConnId, reply: Reply) -> Reply {
+        let translated =
+            reply.as_error().and_then(|text| self.profile.translate(Section::Errors, text));
+        let reply = translated.map_or(reply, |lines| Reply::error(lines.concat()));
+        if let Some(client) = self.clients.get_mut(conn) {
+            client.details.bytes_out += reply.encoded_len(client.protocol);
+        }
+        reply
     }
 
     /// Closes a client's connection from this side; what was said to it still arrives.

@@ -38,6 +38,9 @@ impl Node {
         if !self.persistence.is_starting(now) {
             out.log.write(Notice, READY);
         }
+        if self.users.is_open() {
+            out.log.warn_of_open_access(&self.config);
+        }
     }
 
     /// Each `serverCron`: what takes time is looked at again, and snapshots that are due are made.

@@ -40,6 +40,10 @@ impl DataSide for Others<'_> {
         self.keyspace.has_keys_in(slot)
     }
 
+    fn require_full_sync(&mut self) {
+        self.replication.require_full_sync();
+    }
+
     fn draw(&mut self, consequence: Consequence<'_>, turn: &mut Turn<'_>) {
         *self.at_rest = false;
         match consequence {
@@ -105,12 +109,15 @@ impl Others<'_> {
         self.in_replication(master, turn, |replication, turn| replication.set_master(at, turn));
     }
 
-    /// Here and nowhere else. Who watches or kept one is not told.
+    /// In Redis 7.0, here and nowhere else. Who watches or kept one is not told.
     fn drop_keys(&mut self, slots: &SlotSet, out: &mut Outbox) {
         let mut count = 0;
         for slot in slots.iter() {
             for key in self.keyspace.slot_keys(slot) {
                 self.clients.signal(key);
+                if out.log.profile().rules().replicates_lost_slots {
+                    self.clients.effects.push(crate::words::Argv::new(["DEL".into(), key.clone()]));
+                }
             }
             count += self.keyspace.clear_slot(slot);
         }

@@ -12,6 +12,10 @@ impl Node {
     /// Appends an effective write to the stream and the append-only file.
     pub(in crate::node) fn propagate(&mut self, now: Time, command: &Argv, out: &mut Outbox) {
         self.persistence.propagates(command);
+        self.waits.note_write();
+        if self.slot_migrations.is_active {
+            self.migrate_write(now, command, out);
+        }
         if self.replication.master().is_some() {
             return;
         }
@@ -40,6 +44,11 @@ impl Node {
         }
     }
 
+    /// Appends a command that only replicas execute.
+    pub(in crate::node) fn append_to_stream(&mut self, now: Time, command: Argv, out: &mut Outbox) {
+        self.append(now, command, out);
+    }
+
     /// A replica applies what its master sent, and passes it on.
     pub(super) fn follow(&mut self, now: Time, conn: ConnId, commands: &[Argv], out: &mut Outbox) {
         for command in commands {
@@ -49,6 +58,8 @@ impl Node {
             }
             match command.name().as_str() {
                 "replconf" => self.replication.acknowledge(out),
+                "cluster" if command[1] == "SYNCSLOTS" => self.follow_import(now, command, out),
+                "cluster" => self.follow_setslot(now, command, out),
                 "ping" | "select" | "multi" | "exec" => {}
                 _ => self.apply_from_master(now, command, out),
             }

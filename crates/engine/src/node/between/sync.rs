@@ -107,7 +107,7 @@ impl Node {
             replication.attach(&snapshot, history, turn)
         });
         if self.config.appendonly {
-            self.in_persistence(now, out, |persistence, turn| persistence.rewrite_aof(true, turn));
+            self.in_persistence(now, out, |persistence, turn| persistence.restart_aof(turn));
         }
         self.in_replication(now, out, Replication::confirm_sync);
     }

@@ -141,7 +141,7 @@ fn dryrun(node: &Node, call: &Call<'_>) -> Answer {
     let Some(user) = node.users.get(name) else {
         return Err(Refused::text(format!("ERR User '{}' not found", text(name))));
     };
-    let Ok(command) = look_up(words) else {
+    let Ok(command) = look_up(node.profile, words) else {
         return Err(Refused::text(format!("ERR Command '{}' not found", text(&words[0]))));
     };
     if !command.takes(words.len()) {

@@ -24,6 +24,7 @@ impl Node {
         if client.blocked.take().is_none() {
             return;
         }
+        self.forget_wait(conn);
         self.reply(now, conn, reply, out);
         if let Some(client) = self.clients.get_mut(conn) {
             client.silence.next();
@@ -60,6 +61,7 @@ impl Node {
                 self.end_of_wait(now, conn, out);
             }
             self.serve_waits(now, out);
+            self.serve_later_waits(now, out);
         }
         if !self.clients.ready.is_empty() {
             self.serve_ready_keys(now, out);
@@ -78,6 +80,9 @@ impl Node {
         match blocked {
             // Whatever the command would answer otherwise (`replyToBlockedClientOnTimeout`).
             Some(Blocked::Keys { .. }) => self.unblock(now, conn, Reply::NilArray, out),
+            Some(Blocked::Replicas { .. }) if self.waits.has(conn) => {
+                self.end_later_wait(now, conn, out)
+            }
             Some(Blocked::Replicas { offset, .. }) => {
                 let count = self.replication.acked_count(offset);
                 self.unblock(now, conn, Reply::Int(i64::from(count)), out);

@@ -111,7 +111,7 @@ impl Node {
         let outcome = match call.command.handler {
             Handler::Server(handler) => handler(self, call),
             Handler::Data(handler) => self.with_db(call, handler),
-            Handler::Help => help::text(call).into(),
+            Handler::Help => help::text(self.profile, call).into(),
             Handler::Container => Outcome::Silent,
         };
         self.in_clients(call.now, call.out, Clients::publish_events);
@@ -131,15 +131,15 @@ impl Node {
         db.longest = self.config.max_bulk_len.min(LONGEST_STRING);
         db.in_script = call.shown == Shown::ByScript;
         db.may_read_all_keys = may_read_all_keys;
+        db.rules = self.profile.rules();
         let mut answer = act(&mut db, &call.argv);
         let wait = db.wait.take().filter(|_| call.may_block);
         let effects = db.finish(&call.argv);
-        self.track_command(
-            call.now,
-            (call.command.name, call.command.keys),
-            &call.argv,
-            &mut answer,
-        );
+        let no_touch = self.memory.is_some()
+            && call.command.name != "touch"
+            && self.clients.get(call.conn).is_some_and(|it| it.details.no_touch);
+        let touched = if no_touch { crate::data::KeyPlaces::None } else { call.command.keys };
+        self.track_command(call.now, (call.command.name, touched), &call.argv, &mut answer);
         // To a real server a script is a client of its own.
         let by = Some(call.conn).filter(|_| call.shown != Shown::ByScript);
         self.note_effects(effects, by);
@@ -184,12 +184,13 @@ impl Node {
     /// Executes a command of the master's stream, or of the append-only file: no gate, no expiry, no
     /// answer, and nothing is propagated, for the stream is passed on as it is.
     pub(in crate::node) fn apply_from_master(&mut self, now: Time, argv: &Argv, out: &mut Outbox) {
-        let Ok(command) = look_up(argv) else { return };
+        let Ok(command) = look_up(self.profile, argv) else { return };
         let Handler::Data(handler) = command.handler else { return };
         self.enforce_maxmemory(now, out);
         let mut db = Db::new(&mut self.keyspace, now, &mut self.rng, Expired::IsThere, true);
         db.counts_lookups = command.reads_values();
         db.published = self.config.notify_keyspace_events;
+        db.rules = self.profile.rules();
         let mut answer = handler(&mut db, argv);
         let effects = db.finish(argv);
         self.track_command(now, (command.name, command.keys), argv, &mut answer);
@@ -202,7 +203,7 @@ impl Node {
 
     /// Counts a command of the master's stream: INFO does as if a client had sent it.
     pub(in crate::node) fn count_from_master(&mut self, argv: &Argv) {
-        if let Ok(command) = look_up(argv) {
+        if let Ok(command) = look_up(self.profile, argv) {
             self.clients.stats.count_call(command.name, Ending::Done);
         }
     }

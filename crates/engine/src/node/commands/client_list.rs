@@ -64,7 +64,7 @@ fn with_id(node: &Node, call: &Call<'_>, id: i64) -> Option<String> {
 pub(super) fn describe(node: &Node, call: &Call<'_>, conn: ConnId, client: &Client) -> String {
     let request = Some((call.conn, &call.argv));
     let occasion = Occasion { now: call.now, request, replicas: &node.replication };
-    node.clients.describe(occasion, conn, client)
+    node.with_client_details(node.clients.describe(occasion, conn, client), client)
 }
 
 const MEMORY: &str = "qbuf=0 qbuf-free=20474 argv-mem=0 multi-mem=0 rbs=1024 rbp=0 obl=0 oll=0 omem=0 \

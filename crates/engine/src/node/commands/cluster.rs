@@ -6,6 +6,8 @@
 
 mod nodes;
 mod read;
+mod setslot;
+mod slot_stats;
 mod slots;
 
 use super::table::node;
@@ -17,7 +19,7 @@ use crate::node::Node;
 use crate::node::cluster::PeerIx;
 use crate::words::{NodeId, Slot};
 
-const ADMIN: CommandFlags =
+pub(in crate::node) const ADMIN: CommandFlags =
     CommandFlags::ADMIN.or(CommandFlags::STALE).or(CommandFlags::NO_ASYNC_LOADING);
 /// Those of [`ADMIN`] that may run while a dataset is swapped in.
 const ALSO_SWAPPING: CommandFlags = CommandFlags::ADMIN.or(CommandFlags::STALE);
@@ -40,7 +42,7 @@ const SUBCOMMANDS: &[Command] = &[
     row("cluster|forget", 3, ADMIN, |node, call| on(node, call, nodes::forget)),
     row("cluster|getkeysinslot", 4, ASK, |node, call| on(node, call, read::getkeysinslot)),
     row("cluster|help", 2, ASK.or(CommandFlags::LOADING), |node, call| {
-        on(node, call, |_, call| Ok(help::text(call)))
+        on(node, call, |node, call| Ok(help::text(node.profile, call)))
     }),
     row("cluster|info", 2, ASK, |node, call| on(node, call, read::info)),
     row("cluster|keyslot", 3, ASK, |node, call| on(node, call, read::keyslot)),
@@ -55,13 +57,30 @@ const SUBCOMMANDS: &[Command] = &[
     }),
     row("cluster|saveconfig", 2, ADMIN, |node, call| on(node, call, nodes::saveconfig)),
     row("cluster|set-config-epoch", 3, ADMIN, |node, call| on(node, call, nodes::set_epoch)),
-    row("cluster|setslot", -4, ADMIN, |node, call| on(node, call, slots::setslot)),
+    row("cluster|setslot", -4, ADMIN, |node, call| {
+        on(node, call, |node, call| setslot::apply(node, &call.argv.clone(), call.now, call.out))
+    }),
     row("cluster|shards", 2, ASK, |node, call| on(node, call, read::shards)),
     row("cluster|slaves", 3, ALSO_SWAPPING, |node, call| on(node, call, read::replicas)),
     row("cluster|slots", 2, ASK, |node, call| on(node, call, read::slots)),
 ];
 
-const fn row(
+pub(super) const REDIS_7_4: &[Command] = &[row("cluster|myshardid", 2, ASK, |node, call| {
+    on(node, call, |node, _| {
+        Ok(crate::words::Reply::bulk(node.cluster.shard(PeerIx::MYSELF).to_string()))
+    })
+})];
+
+pub(super) const SLOT_STATS: &[Command] =
+    &[row("cluster|slot-stats", -4, ASK, |node, call| on(node, call, slot_stats::slot_stats))];
+
+pub(super) const VALKEY_9_1: &[Command] = &[
+    row("cluster|keyslot", 3, ASK, |node, call| read::keyslot(node, call).into()),
+    row("cluster|replicate", -3, ADMIN, |node, call| on(node, call, nodes::replicate_or_leave)),
+    row("cluster|setslot", -4, ADMIN, setslot::replicated),
+];
+
+pub(in crate::node) const fn row(
     name: &'static str,
     arity: i32,
     flags: CommandFlags,
@@ -70,8 +89,8 @@ const fn row(
     node(name, arity, flags, KeyPlaces::None, handler)
 }
 
-/// Runs a subcommand on a cluster node.
-fn on(
+/// Runs a subcommand on a cluster node. A log line gets its client in place of `from ''`.
+pub(in crate::node) fn on(
     node: &mut Node,
     call: &mut Call<'_>,
     act: fn(&mut Node, &mut Call<'_>) -> Answer,
@@ -79,11 +98,21 @@ fn on(
     if !node.config.cluster_enabled {
         return Refused::ClusterOff.into();
     }
-    act(node, call).into()
+    let first = call.out.log.lines.len();
+    let outcome = act(node, call).into();
+    if node.profile.rules().logs_requests {
+        for line in
+            call.out.log.lines[first..].iter_mut().filter(|line| line.text.contains(" from '')"))
+        {
+            line.text =
+                line.text.replace(" from '')", &format!(" from '{}')", node.requester(call.conn)));
+        }
+    }
+    outcome
 }
 
 /// A slot, as ADDSLOTS and SETSLOT read it.
-pub(super) fn slot(word: &[u8]) -> Result<Slot, Refused> {
+pub(in crate::node) fn slot(word: &[u8]) -> Result<Slot, Refused> {
     let number = int(word).ok().and_then(|number| u16::try_from(number).ok());
     number.and_then(Slot::new).ok_or_else(|| Refused::text("ERR Invalid or out of range slot"))
 }

@@ -5,51 +5,64 @@
 //! (server.c).
 
 use super::command_keys::{getkeys, getkeysandflags};
-use super::facts::{Facts, every_row};
+use super::facts::{self, Facts};
 use super::table::node;
-use super::{COMMANDS, Call, Command, Outcome, find};
+use super::versions;
+use super::{Call, Command, Outcome, find};
 use crate::data::arguments::{is, lower};
 use crate::data::row::{CommandFlags, help};
 use crate::data::{Answer, KeyPlaces, Refused, matches};
 use crate::node::Node;
+use crate::shapes::Profile;
 use crate::words::Reply;
 use bytes::Bytes;
 
 const EVER: CommandFlags = CommandFlags::LOADING.or(CommandFlags::STALE);
 
 pub(super) const SUBCOMMANDS: &[Command] = &[
-    node("command|count", 2, EVER, KeyPlaces::None, |_, _| {
-        Reply::Int(rows().count() as i64).into()
+    node("command|count", 2, EVER, KeyPlaces::None, |node, _| {
+        Reply::Int(rows(node.profile).count() as i64).into()
     }),
     node("command|docs", -2, EVER, KeyPlaces::None, documentation),
     node("command|getkeys", -4, EVER, KeyPlaces::None, getkeys),
     node("command|getkeysandflags", -4, EVER, KeyPlaces::None, getkeysandflags),
     help("command|help"),
     node("command|info", -2, EVER, KeyPlaces::None, info),
-    node("command|list", -2, EVER, KeyPlaces::None, |_, call| list(&call.argv[2..]).into()),
+    node("command|list", -2, EVER, KeyPlaces::None, |node, call| {
+        list(node.profile, &call.argv[2..]).into()
+    }),
 ];
 
-/// The rows of the commands that are no subcommands.
-fn rows() -> impl Iterator<Item = &'static Command> {
-    COMMANDS.iter().flat_map(|family| family.iter())
+/// The rows of a version's commands and subcommands.
+fn every_row(profile: Profile) -> impl Iterator<Item = &'static Command> {
+    let is_kept = move |row: &&Command| versions::rows(profile).all(|later| later.name != row.name);
+    facts::every_row().filter(is_kept).chain(versions::rows(profile))
+}
+
+/// Those that are no subcommands.
+fn rows(profile: Profile) -> impl Iterator<Item = &'static Command> {
+    every_row(profile).filter(|row| !row.name.contains('|'))
 }
 
 /// The row of `get` or of `config|get`.
-fn named(name: &Bytes) -> Option<&'static Command> {
+fn named(profile: Profile, name: &Bytes) -> Option<&'static Command> {
+    if let Some(later) = versions::rows(profile).find(|row| is(name, row.name)) {
+        return Some(later);
+    }
     let Some(bar) = name.iter().position(|&byte| byte == b'|') else { return find(name) };
     let same = |row: &&Command| row.name.as_bytes().eq_ignore_ascii_case(name);
     find(&name[..bar])?.subcommands.iter().find(same)
 }
 
 /// COMMAND without a subcommand.
-pub(super) fn all(_: &mut Node, _: &mut Call<'_>) -> Outcome {
+pub(super) fn all(node: &mut Node, _: &mut Call<'_>) -> Outcome {
     let facts = Facts::read();
-    Reply::Array(rows().map(|row| describe(row, &facts)).collect()).into()
+    Reply::Array(rows(node.profile).map(|row| describe(row, &facts)).collect()).into()
 }
 
 fn info(node: &mut Node, call: &mut Call<'_>) -> Outcome {
-    let facts = Facts::read();
-    let row = |name: &Bytes| named(name).map_or(Reply::Nil, |row| describe(row, &facts));
+    let (facts, profile) = (Facts::read(), node.profile);
+    let row = |name: &Bytes| named(profile, name).map_or(Reply::Nil, |row| describe(row, &facts));
     match &call.argv[2..] {
         [] => all(node, call),
         names => Reply::Array(names.iter().map(row).collect()).into(),
@@ -58,6 +71,7 @@ fn info(node: &mut Node, call: &mut Call<'_>) -> Outcome {
 
 fn describe(command: &Command, facts: &Facts) -> Reply {
     let (first, last, step) = match command.keys {
+        KeyPlaces::Range { last: 0, .. } => (0, 0, 0),
         KeyPlaces::Range { first, last, step } => (first as i64, i64::from(last), step as i64),
         KeyPlaces::Sort | KeyPlaces::Radius => (1, 1, 1),
         KeyPlaces::Migrate => (3, 3, 1),
@@ -85,30 +99,30 @@ fn describe(command: &Command, facts: &Facts) -> Reply {
 }
 
 /// COMMAND DOCS: of all, or of those that there are.
-fn documentation(_: &mut Node, call: &mut Call<'_>) -> Outcome {
+fn documentation(node: &mut Node, call: &mut Call<'_>) -> Outcome {
     let facts = Facts::read();
     let page = |row: &'static Command| (Reply::bulk(row.name), facts.documentation(row));
     Reply::Map(match &call.argv[2..] {
-        [] => rows().map(page).collect(),
-        names => names.iter().filter_map(named).map(page).collect(),
+        [] => rows(node.profile).map(page).collect(),
+        names => names.iter().filter_map(|name| named(node.profile, name)).map(page).collect(),
     })
     .into()
 }
 
 /// COMMAND LIST, all or those that pass a filter.
-fn list(words: &[Bytes]) -> Answer {
+fn list(profile: Profile, words: &[Bytes]) -> Answer {
     let names = |rows: Vec<&'static Command>| {
         Reply::Array(rows.into_iter().map(|row| Reply::bulk(row.name)).collect())
     };
     match words {
-        [] => Ok(names(every_row().collect())),
+        [] => Ok(names(every_row(profile).collect())),
         [by, kind, wanted] if is(by, "filterby") => match lower(kind).as_str() {
             "module" => Ok(names(Vec::new())),
             "aclcat" => Ok(names(Facts::read().in_category(&lower(wanted)).collect())),
             "pattern" => {
                 let pattern = wanted.to_ascii_lowercase();
                 let fits = |row: &&Command| matches(&pattern, row.name.as_bytes());
-                Ok(names(every_row().filter(fits).collect()))
+                Ok(names(every_row(profile).filter(fits).collect()))
             }
             _ => Err(Refused::Syntax),
         },

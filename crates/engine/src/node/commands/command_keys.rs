@@ -22,20 +22,20 @@ const CHANGE: &str = "RW access update";
 const OVERWRITE: &str = "OW update";
 const MOVE: &str = "RW access delete";
 
-pub(super) fn getkeys(_: &mut Node, call: &mut Call<'_>) -> Outcome {
+pub(super) fn getkeys(node: &mut Node, call: &mut Call<'_>) -> Outcome {
     let words = &call.argv[2..];
     let bare = |key: Key| Reply::Bulk(words[key.0].clone());
-    found(words).map(|keys| Reply::Array(keys.into_iter().map(bare).collect())).into()
+    found(node.profile, words).map(|keys| Reply::Array(keys.into_iter().map(bare).collect())).into()
 }
 
-pub(super) fn getkeysandflags(_: &mut Node, call: &mut Call<'_>) -> Outcome {
+pub(super) fn getkeysandflags(node: &mut Node, call: &mut Call<'_>) -> Outcome {
     let words = &call.argv[2..];
     let pair = |key: Key| Reply::Array(vec![Reply::Bulk(words[key.0].clone()), flags(key.1)]);
-    found(words).map(|keys| Reply::Array(keys.into_iter().map(pair).collect())).into()
+    found(node.profile, words).map(|keys| Reply::Array(keys.into_iter().map(pair).collect())).into()
 }
 
-fn found(words: &[Bytes]) -> Result<Vec<Key>, Refused> {
-    let Ok(command) = look_up(words) else {
+fn found(profile: crate::shapes::Profile, words: &[Bytes]) -> Result<Vec<Key>, Refused> {
+    let Ok(command) = look_up(profile, words) else {
         return Err(Refused::text("ERR Invalid command specified"));
     };
     let specs: Vec<KeySpec> = Facts::read().of(command).key_specs().collect();

@@ -10,7 +10,7 @@ use crate::data::row::{CommandFlags, help};
 use crate::data::{KeyPlaces, Refused, matches};
 use crate::node::Node;
 use crate::node::log::Level;
-use crate::shapes::config::{ConfigDirective, ConfigFile, DIRECTIVES, directive};
+use crate::shapes::config::{ConfigDirective, ConfigFile};
 use crate::words::Reply;
 use bytes::Bytes;
 
@@ -33,11 +33,18 @@ pub(super) const SUBCOMMANDS: &[Command] = &[
 
 fn get(node: &mut Node, call: &mut Call<'_>) -> Outcome {
     let wanted = |name: &str| {
-        let hit = |pattern: &Bytes| matches(&pattern.to_ascii_lowercase(), name.as_bytes());
+        let is_hidden = node.profile.hides_directive(name);
+        let hit = |pattern: &Bytes| {
+            if is_hidden {
+                is(pattern, name)
+            } else {
+                matches(&pattern.to_ascii_lowercase(), name.as_bytes())
+            }
+        };
         call.argv[2..].iter().any(hit)
     };
     let mut rows: Vec<(Reply, Reply)> = Vec::new();
-    for directive in DIRECTIVES {
+    for directive in node.profile.directives() {
         for name in std::iter::once(directive.name).chain(directive.alias) {
             if wanted(name) {
                 let value = Reply::bulk(node.config.read(directive));
@@ -51,7 +58,9 @@ fn get(node: &mut Node, call: &mut Call<'_>) -> Outcome {
 fn set(node: &mut Node, call: &mut Call<'_>) -> Outcome {
     let words = &call.argv[2..];
     if !words.len().is_multiple_of(2) {
-        return Refused::WrongArity("config|set".into()).into();
+        let is_syntax = node.profile.rules().config_set_syntax_error;
+        return if is_syntax { Refused::Syntax } else { Refused::WrongArity("config|set".into()) }
+            .into();
     }
     match changed(node, words) {
         Ok(config) => {
@@ -127,7 +136,7 @@ fn changed(node: &Node, words: &[Bytes]) -> Result<crate::shapes::Config, Refuse
     let mut asked: Vec<(&'static ConfigDirective, String, String)> = Vec::new();
     for pair in words.chunks_exact(2) {
         let name = text(&pair[0]);
-        let Some(directive) = directive(&name) else {
+        let Some(directive) = node.profile.directive(&name) else {
             return Err(Refused::text(format!(
                 "ERR Unknown option or number of arguments for CONFIG SET - '{name}'"
             )));

@@ -8,9 +8,9 @@ use super::{Call, Command, Outcome, client_list, tracking};
 use crate::data::arguments::{int, is, lower, text};
 use crate::data::row::{CommandFlags, group, help};
 use crate::data::{Answer, KeyPlaces, Refused};
+use crate::node::Node;
 use crate::node::clients::{Client, PauseKind, PausePurpose};
 use crate::node::io::ConnId;
-use crate::node::{Node, VERSION};
 use crate::shapes::config::AclUser;
 use crate::words::resp::Protocol;
 use crate::words::{Millis, Reply};
@@ -203,7 +203,7 @@ fn answer_hello(node: &mut Node, call: &mut Call<'_>) -> Answer {
         }
     }
     let is_replica = node.replication.master().is_some();
-    let in_cluster = node.config.cluster_enabled;
+    let (in_cluster, profile) = (node.config.cluster_enabled, node.profile);
     let Some(client) = node.clients.get_mut(call.conn) else { return Ok(Reply::Nil) };
     if !client.authenticated {
         return Err(Refused::text(
@@ -216,13 +216,13 @@ fn answer_hello(node: &mut Node, call: &mut Call<'_>) -> Answer {
     let proto = if client.protocol == Protocol::Resp3 { 3 } else { 2 };
     let row = |name: &'static str, value: Reply| (Reply::bulk(name), value);
     Ok(Reply::Map(vec![
-        row("server", Reply::bulk("redis")),
-        row("version", Reply::bulk(VERSION)),
+        row("server", Reply::bulk(profile.product().to_ascii_lowercase())),
+        row("version", Reply::bulk(profile.version())),
         row("proto", Reply::Int(proto)),
         row("id", Reply::Int(client.id as i64)),
         row("mode", Reply::bulk(if in_cluster { "cluster" } else { "standalone" })),
         row("role", Reply::bulk(if is_replica { "replica" } else { "master" })),
-        row("modules", Reply::Array(Vec::new())),
+        row("modules", super::containers::modules(profile)),
     ]))
 }
 
@@ -240,6 +240,7 @@ fn reset(node: &mut Node, call: &mut Call<'_>) -> Outcome {
         client.authenticated = node.users.is_open();
         client.user = Bytes::from(AclUser::DEFAULT);
         client.name = Bytes::new();
+        client.details.no_touch = false;
     }
     Reply::Simple("RESET".into()).into()
 }
@@ -255,6 +256,9 @@ fn select(node: &mut Node, call: &mut Call<'_>) -> Outcome {
     match int(&call.argv[1]) {
         Err(refused) => refused.into(),
         Ok(0) => Reply::OK.into(),
+        Ok(index) if (1..node.config.number("cluster-databases").unwrap_or(1)).contains(&index) => {
+            Refused::text("ERR other databases are not simulated").into()
+        }
         Ok(_) if node.config.cluster_enabled => {
             Refused::text("ERR SELECT is not allowed in cluster mode").into()
         }
@@ -270,7 +274,9 @@ fn databases(node: &Node) -> i64 {
 }
 
 fn cluster_flag(node: &mut Node, call: &mut Call<'_>, set: fn(&mut Client)) -> Outcome {
-    if !node.config.cluster_enabled {
+    let works_anywhere =
+        node.profile.rules().cluster_commands_anywhere && call.command.name != "asking";
+    if !node.config.cluster_enabled && !works_anywhere {
         return Refused::ClusterOff.into();
     }
     if let Some(client) = node.clients.get_mut(call.conn) {

@@ -77,7 +77,7 @@ const MODULE: &[Command] = &[
         2,
         CommandFlags::ADMIN.or(CommandFlags::NOSCRIPT),
         KeyPlaces::None,
-        |_, _| Reply::Array(Vec::new()).into(),
+        |node, _| modules(node.profile).into(),
     ),
     absent("module|load", -3, LOAD, KeyPlaces::None),
     absent("module|loadex", -3, LOAD, KeyPlaces::None),
@@ -139,4 +139,18 @@ fn memory_usage(node: &mut Node, call: &mut Call<'_>) -> Outcome {
     let entry = node.keyspace.get(key);
     let usage = entry.map(|entry| memory_usage_of(key, &entry.value, samples, in_cluster));
     usage.map_or(Reply::Nil, |bytes| Reply::Int(bytes as i64)).into()
+}
+
+/// The module that a version has built in, as HELLO and MODULE LIST show it.
+pub(super) fn modules(profile: crate::shapes::Profile) -> Reply {
+    let describe = |(name, path)| {
+        let fields = [
+            ("name", Reply::bulk(name)),
+            ("ver", Reply::Int(1)),
+            ("path", Reply::bulk(path)),
+            ("args", Reply::Array(Vec::new())),
+        ];
+        Reply::Map(fields.map(|(field, value)| (Reply::bulk(field), value)).into())
+    };
+    Reply::Array(profile.rules().module.map(describe).into_iter().collect())
 }

@@ -14,6 +14,8 @@ use std::collections::BTreeMap;
 use std::iter::Peekable;
 
 const TEXT: &str = include_str!("facts.txt");
+/// The categories and keys of the simulated commands of later versions, for ACL rules.
+const LATER: &str = include_str!("facts-later.txt");
 
 /// What COMMAND DOCS says of a command, in its order; subcommands follow.
 const DOCUMENTATION: [&str; 9] = [
@@ -41,7 +43,7 @@ impl Facts {
     pub(super) fn read() -> Facts {
         let named =
             |block: &'static str| block.split_once('\n').map(|(name, rest)| (name, About(rest)));
-        Facts(TEXT.split("\n\n").filter_map(named).gather())
+        Facts(TEXT.split("\n\n").chain(LATER.split("\n\n")).filter_map(named).gather())
     }
     /// Those about one command.
     pub(super) fn of(&self, command: &Command) -> About {

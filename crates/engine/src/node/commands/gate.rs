@@ -5,6 +5,7 @@
 //! inside MULTI breaks the transaction. In Redis: `processCommand` (server.c 7.0.15). Spec: redirections 1.
 
 use super::Command;
+use super::FEW_REPLICAS;
 use super::acl_log::{Context, check_and_log};
 use super::index::look_up;
 use super::users::Denial;
@@ -25,8 +26,6 @@ use bytes::Bytes;
 /// Replicas may hear of it.
 const REPLICATES: CommandFlags = CommandFlags::WRITE.or(CommandFlags::MAY_REPLICATE);
 
-/// A write to a master that has too few replicas (`min-replicas-to-write`).
-pub(in crate::node) const FEW_REPLICAS: &str = "NOREPLICAS Not enough good replicas to write.";
 /// A command to a server that reads its dataset.
 pub(in crate::node) const LOADING: &str = "LOADING Redis is loading the dataset in memory";
 
@@ -110,6 +109,12 @@ impl Node {
 
     /// Passes one request through the gate.
     pub(super) fn process(&mut self, now: Time, conn: ConnId, argv: Argv, out: &mut Outbox) {
+        if let Some(client) =
+            self.profile.has_catalog().then(|| self.clients.get_mut(conn)).flatten()
+        {
+            client.details.bytes_in += argv.encoded_len();
+            client.details.requests += 1;
+        }
         self.pass(now, conn, argv, out);
         if let Some(client) = self.clients.get_mut(conn).filter(|client| client.blocked.is_none()) {
             client.silence.next();
@@ -125,7 +130,7 @@ impl Node {
             // A web page has been made to talk to us: it gets nothing, not even what it was to get.
             return self.close_at_once(now, conn, out);
         }
-        let command = match look_up(&argv) {
+        let command = match look_up(self.profile, &argv) {
             Ok(command) => command,
             Err(refused) => {
                 if let Some(client) = self.clients.get_mut(conn) {
@@ -141,7 +146,13 @@ impl Node {
             return self.refuse(now, conn, Some(command), &text, out);
         }
         if let Err(denial) = check_and_log(self, now, conn, (command, &argv), Context::Client) {
-            return self.refuse(now, conn, Some(command), &no_permission(denial, command), out);
+            return self.refuse(
+                now,
+                conn,
+                Some(command),
+                &self.no_permission(conn, denial, command),
+                out,
+            );
         }
         match self.redirect(now, conn, command, &argv) {
             Route::Here => {}
@@ -356,6 +367,22 @@ impl Node {
         self.end_of_request(conn, command);
     }
 
+    fn no_permission(&self, conn: ConnId, denial: Denial, command: &Command) -> String {
+        let user = self
+            .clients
+            .get(conn)
+            .filter(|_| matches!(denial, Denial::Command) && self.profile.rules().names_acl_user);
+        let who = user.map_or("this user".into(), |client| {
+            format!("User {}", String::from_utf8_lossy(&client.user))
+        });
+        let what = match denial {
+            Denial::Command => format!("run the '{}' command", command.name),
+            Denial::Key(_) => "access one of the keys used as arguments".into(),
+            Denial::Channel(_) => "access one of the channels used as arguments".into(),
+        };
+        format!("NOPERM {who} has no permissions to {what}")
+    }
+
     /// In Redis: `rejectCommand`.
     fn refuse(
         &mut self,
@@ -382,15 +409,6 @@ impl Node {
         }
         self.reply(now, conn, Reply::error(text), out);
     }
-}
-
-fn no_permission(denial: Denial, command: &Command) -> String {
-    let what = match denial {
-        Denial::Command => format!("run the '{}' command", command.name),
-        Denial::Key(_) => "access one of the keys used as arguments".into(),
-        Denial::Channel(_) => "access one of the channels used as arguments".into(),
-    };
-    format!("NOPERM this user has no permissions to {what}")
 }
 
 /// What a dangerous command is answered with, unless it was enabled.

@@ -1,15 +1,21 @@
 //! HELP of the commands that have subcommands.
 //!
-//! The texts are those of a running 7.0.15, a file each. In Redis: `addReplyHelp`.
+//! The texts are those of a running 7.0.15, a file each; CLIENT and CLUSTER have one for each version. In Redis: `addReplyHelp`.
 
 use super::Call;
+use crate::shapes::profile::{Profile, Section};
 use crate::words::Reply;
 use bytes::Bytes;
 
 /// The lines about the command that is called.
-pub(super) fn text(call: &Call<'_>) -> Reply {
+pub(super) fn text(profile: Profile, call: &Call<'_>) -> Reply {
     // No table: what only code names need not be in the first part of a published page.
     let text = match call.command.container() {
+        "client" if profile == Profile::Valkey91 => include_str!("help/valkey-9.1/client.txt"),
+        "client" if profile != Profile::Redis70 => include_str!("help/redis-7.4/client.txt"),
+        "cluster" if profile == Profile::Redis74 => include_str!("help/redis-7.4/cluster.txt"),
+        "cluster" if profile == Profile::Redis88 => include_str!("help/redis-8.8/cluster.txt"),
+        "cluster" if profile == Profile::Valkey91 => include_str!("help/valkey-9.1/cluster.txt"),
         "acl" => include_str!("help/acl.txt"),
         "client" => include_str!("help/client.txt"),
         "cluster" => include_str!("help/cluster.txt"),
@@ -29,5 +35,5 @@ pub(super) fn text(call: &Call<'_>) -> Reply {
         _ => "",
     };
     let line = |line: &str| Reply::Simple(Bytes::copy_from_slice(line.as_bytes()));
-    Reply::Array(text.lines().map(line).collect())
+    Reply::Array(profile.translate_text(Section::Server, text).lines().map(line).collect())
 }

@@ -3,9 +3,11 @@
 //! Every request and every command of a master's stream is looked up, so the compiler sorts the rows by name; it
 //! also refuses a name that two of them have. In Redis: `lookupCommand` (server.c).
 
+use super::versions;
 use super::{COMMANDS, Command};
 use crate::data::Refused;
 use crate::data::arguments::{lower, text};
+use crate::shapes::Profile;
 use crate::words::Argv;
 use bytes::Bytes;
 
@@ -57,8 +59,11 @@ pub fn find(name: &[u8]) -> Option<&'static Command> {
     Some(BY_NAME[at])
 }
 
-/// The row of a command or subcommand.
-pub(super) fn look_up(argv: &[Bytes]) -> Result<&'static Command, Refused> {
+/// The row of a command or subcommand in a version.
+pub(super) fn look_up(profile: Profile, argv: &[Bytes]) -> Result<&'static Command, Refused> {
+    if let Some(row) = profile.has_catalog().then(|| versions::find(profile, argv)).flatten() {
+        return Ok(row);
+    }
     let Some(command) = find(&argv[0]) else { return Err(unknown(argv)) };
     if command.subcommands.is_empty() || argv.len() < 2 {
         return Ok(command);
@@ -91,7 +96,8 @@ fn unknown(argv: &[Bytes]) -> Refused {
 
 /// The keys that a command names.
 pub fn keys_of(argv: &Argv) -> Vec<Bytes> {
-    let Ok(command) = look_up(argv) else { return Vec::new() };
+    let in_any_version = Profile::ALL.iter().find_map(|profile| look_up(*profile, argv).ok());
+    let Some(command) = in_any_version else { return Vec::new() };
     let places = command.keys.places(argv);
     places.into_iter().filter_map(|at| argv.get(at).cloned()).collect()
 }

@@ -53,7 +53,7 @@ pub(super) fn info(node: &mut Node, call: &mut Call<'_>) -> Outcome {
             let _ = write!(text, "{gap}# {name}\r\n{}", section(node, call.now));
         }
     }
-    verbatim(text)
+    verbatim(super::info_versions::adapt(node, call.now, text))
 }
 
 fn lines(fields: &[(&str, &str)]) -> String {

@@ -24,6 +24,11 @@ fn lolwut(node: &mut Node, call: &mut Call<'_>) -> Outcome {
     };
     match version {
         5 | 6 => not_simulated(node, call),
-        _ => Reply::Verbatim("Redis ver. 7.0.15\n".into()).into(),
+        _ => Reply::Verbatim(
+            node.profile
+                .translate_text(crate::shapes::profile::Section::Server, "Redis ver. 7.0.15\n")
+                .into(),
+        )
+        .into(),
     }
 }

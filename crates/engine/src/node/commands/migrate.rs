@@ -153,7 +153,7 @@ impl Node {
     /// A command that held up the process is shown and counted when it is over.
     fn has_run(&mut self, now: Time, by: ConnId, argv: &Argv, reply: &Reply, out: &mut Outbox) {
         self.show_command_of(now, by, argv, out);
-        if let Ok(command) = look_up(argv) {
+        if let Ok(command) = look_up(self.profile, argv) {
             self.clients.stats.count_call(command.name, Outcome::Reply(reply.clone()).ending());
         }
     }

@@ -15,8 +15,9 @@ mod acl;
 mod acl_log;
 mod blocking;
 mod call;
+mod client_details;
 mod client_list;
-mod cluster;
+pub(super) mod cluster;
 mod command_info;
 mod command_keys;
 mod config;
@@ -29,6 +30,7 @@ mod gate;
 mod help;
 mod index;
 mod info;
+mod info_versions;
 mod key_specs;
 mod kill;
 mod lolwut;
@@ -43,12 +45,15 @@ pub mod table;
 mod tracking;
 mod transactions;
 mod users;
+mod versions;
+mod waits;
 
 pub(super) use acl_log::AclLog;
-pub(in crate::node) use gate::{FEW_REPLICAS, LOADING};
+pub(in crate::node) use gate::LOADING;
 pub(super) use scripting::Scripts;
 pub(super) use slowlog::SlowLog;
 pub(super) use users::Users;
+pub(super) use waits::Waits;
 
 pub use index::{find, keys_of};
 pub use table::Command;
@@ -57,6 +62,9 @@ use crate::data::commands as data;
 use crate::node::clients::Ending;
 use crate::node::io::{ConnId, Outbox};
 use crate::words::{Argv, Reply, Time};
+
+/// A write to a master that has too few replicas (`min-replicas-to-write`).
+pub(in crate::node) const FEW_REPLICAS: &str = "NOREPLICAS Not enough good replicas to write.";
 
 /// What comes of a command that may do more than answer.
 #[derive(Clone, PartialEq, Debug)]

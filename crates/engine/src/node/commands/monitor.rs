@@ -74,7 +74,9 @@ impl Node {
         argv: &Argv,
         out: &mut Outbox,
     ) {
-        let (Some(by), Ok(command)) = (self.clients.peer(conn), look_up(argv)) else { return };
+        let (Some(by), Ok(command)) = (self.clients.peer(conn), look_up(self.profile, argv)) else {
+            return;
+        };
         if !self.clients.monitors.is_empty() {
             self.in_clients(now, out, |clients, turn| {
                 clients.show(Some(line(now, &by.to_string(), command, argv)), turn)
@@ -93,7 +95,7 @@ impl Node {
             return;
         }
         let Some((_, master)) = self.replication.master_link() else { return };
-        let command = look_up(argv).ok();
+        let command = look_up(self.profile, argv).ok();
         let command = command.filter(|command| !command.flags.has(HIDDEN));
         self.in_clients(now, out, |clients, turn| {
             clients.show(command.map(|command| line(now, &master.to_string(), command, argv)), turn)

@@ -75,7 +75,7 @@ impl Node {
     }
 
     fn pop_again(&mut self, now: Time, conn: ConnId, argv: Argv, out: &mut Outbox) {
-        let Ok(command) = look_up(&argv) else { return };
+        let Ok(command) = look_up(self.profile, &argv) else { return };
         // It must not take a new turn if it still has to wait.
         let mut call =
             Call { now, conn, argv, command, may_block: false, shown: Shown::Already, out };

@@ -102,7 +102,7 @@ impl Node {
     /// Runs what is left of the transaction, until MIGRATE holds it up or it is over.
     pub(super) fn execute(&mut self, now: Time, conn: ConnId, out: &mut Outbox) -> Outcome {
         while let Some(argv) = self.clients.next_queued(conn) {
-            let command = look_up(&argv).expect("it passed the gate");
+            let command = look_up(self.profile, &argv).expect("it passed the gate");
             if let Err(denial) = check_and_log(self, now, conn, (command, &argv), Context::Exec) {
                 self.reply(now, conn, no_longer_allowed(denial), out);
                 continue;

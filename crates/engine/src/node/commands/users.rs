@@ -61,7 +61,7 @@ impl Users {
         &self.all[0]
     }
 
-    pub(super) fn get(&self, name: &[u8]) -> Option<&AclUser> {
+    pub(in crate::node) fn get(&self, name: &[u8]) -> Option<&AclUser> {
         self.all.iter().find(|user| user.name == name)
     }
 

@@ -63,7 +63,12 @@ impl World {
             ("redis-server", _)
                 if args.first().is_some_and(|flag| flag == "-v" || flag == "--version") =>
             {
-                Ok(Outcome::prints(SERVER_VERSION))
+                Ok(Outcome::prints(
+                    &self
+                        .spec
+                        .tool_profile(at)
+                        .translate_text(crate::shapes::profile::Section::Server, SERVER_VERSION),
+                ))
             }
             ("hostname", Place::Host) => Ok(self.print_host_address()),
             ("ipconfig", Place::Host) if args.first().is_some_and(|verb| verb == "getifaddr") => {

@@ -32,3 +32,20 @@ pub fn tell_of_keys(log: &mut ServerLog, loaded: u64, expired: u64) {
     let text = format!("Done loading RDB, keys loaded: {loaded}, keys expired: {expired}.");
     log.write(Notice, text);
 }
+
+/// How large a file is that was written, in the versions that say so.
+pub fn tell_of_saving(
+    log: &mut ServerLog,
+    writer: LogWriter,
+    saved: impl FnOnce() -> super::Snapshot,
+) {
+    if log.profile().rules().logs_saved_keys && log.is_heard(Notice) {
+        let snapshot = saved();
+        let (keys, bytes) = (snapshot.keyspace.len(), snapshot.rdb().len());
+        log.write_as(
+            writer,
+            Notice,
+            format_args!("BGSAVE done, {keys} keys saved, 0 keys skipped, {bytes} bytes written."),
+        );
+    }
+}

@@ -7,6 +7,8 @@ mod log;
 mod rdb;
 
 pub use history::{Former, History};
+#[doc(hidden)]
+pub use log::tell_of_saving;
 pub use log::{CACHED_MYSELF, tell_of_cow, tell_of_keys, tell_of_rdb};
 pub use rdb::used_memory;
 

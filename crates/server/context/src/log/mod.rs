@@ -15,10 +15,11 @@
 
 mod facts;
 mod start;
+mod versions;
 
 pub use facts::tell;
 
-use crate::shapes::Config;
+use crate::shapes::{Config, Profile};
 use crate::words::Time;
 use std::fmt;
 use time::OffsetDateTime;
@@ -34,13 +35,14 @@ pub enum Level {
 }
 
 impl Level {
-    fn from_word(word: &str) -> Level {
-        match word {
+    fn from_word(word: &str) -> Option<Level> {
+        Some(match word {
             "debug" => Level::Debug,
             "verbose" => Level::Verbose,
             "warning" => Level::Warning,
+            "nothing" => return None,
             _ => Level::Notice,
-        }
+        })
     }
     const fn mark(self) -> char {
         match self {
@@ -125,14 +127,19 @@ pub struct LogFilter {
     /// Lines that matter less are not written; none are if there is none.
     least: Option<Level>,
     writer: LogWriter,
+    /// Whose text is written.
+    profile: Profile,
+    rdb_channel: bool,
 }
 
 impl LogFilter {
     /// The filter of a server with this configuration, before it replicates.
     pub fn new(config: &Config) -> LogFilter {
         let word = |name| config.get(name).unwrap_or_default();
-        let least = word("logfile").is_empty().then(|| Level::from_word(&word("loglevel")));
-        LogFilter { least, writer: LogWriter::Master }
+        let least =
+            word("logfile").is_empty().then(|| Level::from_word(&word("loglevel"))).flatten();
+        let (profile, rdb_channel) = (config.profile(), config.uses_rdb_channel());
+        LogFilter { least, writer: LogWriter::Master, profile, rdb_channel }
     }
     /// The same one's as a replica or as a master.
     #[must_use]
@@ -144,7 +151,12 @@ impl LogFilter {
 /// Silent.
 impl Default for LogFilter {
     fn default() -> LogFilter {
-        LogFilter { least: None, writer: LogWriter::Master }
+        LogFilter {
+            least: None,
+            writer: LogWriter::Master,
+            profile: Profile::default(),
+            rdb_channel: false,
+        }
     }
 }
 
@@ -168,8 +180,14 @@ impl ServerLog {
     }
     /// Writes a line in the name of another.
     pub fn write_as(&mut self, writer: LogWriter, level: Level, text: impl fmt::Display) {
-        if self.is_heard(level) {
-            self.lines.push(Line { level, writer, text: text.to_string() });
+        if !self.is_heard(level) {
+            return;
+        }
+        let line = Line { level, writer, text: text.to_string() };
+        if self.filter.profile.has_catalog() {
+            self.write_translated(line);
+        } else {
+            self.lines.push(line);
         }
     }
 }

@@ -14,6 +14,9 @@ impl ServerLog {
     /// The first lines, before the server knows which node it is.
     pub fn open(&mut self, bare: bool) {
         let early = LogWriter::Early;
+        if self.profile().rules().checks_system_first {
+            self.write_as(early, Warning, OVERCOMMIT);
+        }
         self.write_as(early, Warning, "oO0OoO0OoO0Oo Redis is starting oO0OoO0OoO0Oo");
         let build = "bits=64, commit=00000000, modified=0";
         let version = format!("Redis version={VERSION}, {build}, pid={PID}, just started");
@@ -27,11 +30,60 @@ impl ServerLog {
         self.write(Notice, "monotonic clock: POSIX clock_gettime");
     }
 
+    /// The line that precedes all others where a cluster node has only one database.
+    #[doc(hidden)]
+    pub fn warn_of_databases(&mut self, config: &Config) {
+        if !(config.cluster_enabled && self.profile().rules().one_database) {
+            return;
+        }
+        if let Some(count @ 2..) = config.number("databases") {
+            let text = format_args!(
+                "WARNING: Changing databases number from {count} to 1 since we are in cluster mode"
+            );
+            self.write_as(LogWriter::Early, Warning, text);
+        }
+    }
+
+    /// Before it reads `nodes.conf`.
+    #[doc(hidden)]
+    pub fn announce_early(&mut self, config: &Config) {
+        if self.profile().rules().checks_system_first {
+            self.write_mode(config);
+        }
+    }
+
     /// After it knows which node it is.
     pub fn announce(&mut self, config: &Config) {
-        let mode = if config.cluster_enabled { "cluster" } else { "standalone" };
-        self.write(Notice, format!("Running mode={mode}, port={}.", config.port));
+        if self.profile().rules().checks_system_first {
+            return self.write(Warning, "Server initialized");
+        }
+        self.write_mode(config);
         self.write(Warning, "Server initialized");
         self.write(Warning, OVERCOMMIT);
+    }
+
+    fn write_mode(&mut self, config: &Config) {
+        let mode = if config.cluster_enabled { "cluster" } else { "standalone" };
+        self.write(Notice, format!("Running mode={mode}, port={}.", config.port));
+    }
+
+    /// After it is ready, if nobody needs a password.
+    #[doc(hidden)]
+    pub fn warn_of_open_access(&mut self, config: &Config) {
+        if !self.profile().rules().warns_without_password {
+            return;
+        }
+        let (also, from) = match (config.get("protected-mode").as_deref(), config.bind.is_empty()) {
+            (Some("yes"), _) => ("", "any local client"),
+            (_, true) => (
+                " and is not protected by network restrictions",
+                "any IP address on any network interface",
+            ),
+            (_, false) => ("", "any IP address on the configured network interface"),
+        };
+        let text = format_args!(
+            "WARNING: Redis does not require authentication{also}. Redis will accept connections from {from}."
+        );
+        self.write(Warning, text);
     }
 }

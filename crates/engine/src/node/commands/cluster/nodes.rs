@@ -9,6 +9,7 @@ use crate::data::{Answer, Refused};
 use crate::node::Node;
 use crate::node::cluster::PeerIx;
 use crate::node::commands::Call;
+use crate::node::log::Level::Notice;
 use crate::shapes::Epoch;
 use crate::shapes::fact::ManualMode;
 use crate::words::Reply;
@@ -29,13 +30,25 @@ pub(super) fn meet(node: &mut Node, call: &mut Call<'_>) -> Answer {
         None => base.saturating_add(10_000),
     };
     let in_range = |port: i64| u16::try_from(port).ok().filter(|port| *port != 0);
+    for (port, name) in [(base, "Port"), (bus, "Cluster bus port")] {
+        if in_range(port).is_none() && node.profile.rules().checks_port_range {
+            return Err(Refused::text(format!("ERR {name} number is out of range")));
+        }
+    }
     let ip: Option<IpAddr> = text(host).parse().ok();
     let (Some(ip), Some(base), Some(bus)) = (ip, in_range(base), in_range(bus)) else {
         let address = format!("{}:{}", text(host), text(port));
         return Err(Refused::text(format!("ERR Invalid node address specified: {address}")));
     };
+    log_request(node, call, format_args!("Cluster meet {ip}:{base}"));
     node.in_cluster(call.now, call.out, |cluster, turn| cluster.meet(ip.into(), base, bus, turn));
     Ok(Reply::OK)
+}
+
+fn log_request(node: &Node, call: &mut Call<'_>, what: std::fmt::Arguments<'_>) {
+    if node.profile.rules().logs_requests {
+        call.out.log.write(Notice, format_args!("{what} (user request from '')."));
+    }
 }
 
 /// FAILOVER, MEET and RESET have an arity that is a minimum; what is too much they say themselves.
@@ -44,14 +57,40 @@ fn too_many(call: &Call<'_>) -> Refused {
 }
 
 pub(super) fn forget(node: &mut Node, call: &mut Call<'_>) -> Answer {
-    let peer = known(node, &call.argv[2])?;
+    let peer = match known(node, &call.argv[2]) {
+        Err(_)
+            if crate::words::NodeId::from_hex(&call.argv[2])
+                .is_some_and(|id| node.cluster.was_forgotten(&id)) =>
+        {
+            return Ok(Reply::OK);
+        }
+        peer => peer?,
+    };
     if peer == PeerIx::MYSELF {
         return Err(Refused::text("ERR I tried hard but I can't forget myself..."));
     }
     if node.cluster.is_replica() && node.cluster.me().master() == Some(peer) {
         return Err(Refused::text("ERR Can't forget my master!"));
     }
+    log_request(node, call, format_args!("Cluster forget {}", node.cluster.peer(peer).id()));
     node.in_cluster(call.now, call.out, |cluster, turn| cluster.forget(peer, turn));
+    Ok(Reply::OK)
+}
+
+/// Valkey's REPLICATE, which also takes NO ONE.
+pub(super) fn replicate_or_leave(node: &mut Node, call: &mut Call<'_>) -> Answer {
+    match &call.argv[2..] {
+        [_] => return replicate(node, call),
+        [no, one] if is(no, "no") && is(one, "one") => {}
+        _ => return Err(too_many(call)),
+    }
+    if node.cluster.is_replica() {
+        call.out.log.write(
+            Notice,
+            "Stop replication and turning myself into empty primary (request from '').",
+        );
+        node.in_cluster(call.now, call.out, |cluster, turn| cluster.leave_shard(turn));
+    }
     Ok(Reply::OK)
 }
 
@@ -112,6 +151,7 @@ pub(super) fn reset(node: &mut Node, call: &mut Call<'_>) -> Answer {
             "ERR CLUSTER RESET can't be called with master nodes containing keys",
         ));
     }
+    log_request(node, call, format_args!("Cluster reset"));
     node.in_cluster(call.now, call.out, |cluster, turn| cluster.reset(hard, turn));
     Ok(Reply::OK)
 }

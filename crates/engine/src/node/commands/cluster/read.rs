@@ -13,6 +13,7 @@ use crate::node::route::endpoint;
 use crate::shapes::config::EndpointType;
 use crate::shapes::message::{Flags, MessageKind};
 use crate::words::order::Arrange;
+use crate::words::{NodeId, SlotSet};
 use crate::words::{Reply, Slot};
 use bytes::Bytes;
 use std::fmt::Write;
@@ -32,7 +33,18 @@ pub(super) fn nodes(node: &mut Node, _: &mut Call<'_>) -> Answer {
 pub(super) fn countkeysinslot(node: &mut Node, call: &mut Call<'_>) -> Answer {
     let slot = u16::try_from(int(&call.argv[2])?).ok().and_then(Slot::new);
     let slot = slot.ok_or_else(|| Refused::text("ERR Invalid slot"))?;
-    Ok(Reply::Int(node.keyspace.count_in_slot(slot) as i64))
+    Ok(Reply::Int(if hides_keys(node, slot) {
+        0
+    } else {
+        node.keyspace.count_in_slot(slot) as i64
+    }))
+}
+
+fn hides_keys(node: &Node, slot: Slot) -> bool {
+    let serving = node.cluster.me().master().unwrap_or(PeerIx::MYSELF);
+    node.profile.rules().hides_foreign_keys
+        && node.cluster.owner(slot) != Some(serving)
+        && node.cluster.importing(slot).is_none()
 }
 
 pub(super) fn getkeysinslot(node: &mut Node, call: &mut Call<'_>) -> Answer {
@@ -41,7 +53,8 @@ pub(super) fn getkeysinslot(node: &mut Node, call: &mut Call<'_>) -> Answer {
     let (Some(slot), Some(count)) = (slot, count) else {
         return Err(Refused::text("ERR Invalid slot or number of keys"));
     };
-    let keys = node.keyspace.slot_keys(slot).take(count).cloned();
+    let keys =
+        node.keyspace.slot_keys(slot).take(if hides_keys(node, slot) { 0 } else { count }).cloned();
     Ok(Reply::Array(keys.map(Reply::Bulk).collect()))
 }
 
@@ -61,7 +74,7 @@ pub(super) fn replicas(node: &mut Node, call: &mut Call<'_>) -> Answer {
     Ok(Reply::Array(master.replicas().map(line).collect()))
 }
 
-pub(super) fn info(node: &mut Node, _: &mut Call<'_>) -> Answer {
+pub(super) fn info(node: &mut Node, call: &mut Call<'_>) -> Answer {
     let cluster = &node.cluster;
     let slots_of = |flags: Flags| {
         let failed = cluster.peers().filter(|(_, peer)| peer.flags().has(flags));
@@ -95,7 +108,9 @@ pub(super) fn info(node: &mut Node, _: &mut Call<'_>) -> Answer {
         line(&format!("cluster_stats_messages_{way}"), &total);
     }
     line("total_cluster_links_buffer_limit_exceeded", &cluster.links_over_limit());
-    Ok(Reply::Verbatim(Bytes::from(text)))
+    Ok(Reply::Verbatim(Bytes::from(crate::node::commands::info_versions::adapt(
+        node, call.now, text,
+    ))))
 }
 
 /// Whether CLUSTER SLOTS lists a replica: not a failed one, nor one that never got any stream.
@@ -157,17 +172,36 @@ fn ip(peer: Peer<'_>) -> Reply {
 }
 
 pub(super) fn shards(node: &mut Node, _: &mut Call<'_>) -> Answer {
-    let masters = node.cluster.peers().filter(|(_, peer)| peer.is_master());
-    let shard = |(ix, master): (PeerIx, Peer<'_>)| {
-        let bounds = master.slots().ranges().into_iter().flat_map(|(first, last)| [first, last]);
-        let slots = bounds.map(|slot| number(slot.number())).collect();
-        let members = std::iter::once(ix).chain(master.replicas());
-        Reply::Map(vec![
-            (Reply::bulk("slots"), Reply::Array(slots)),
-            (Reply::bulk("nodes"), Reply::Array(members.map(|ix| member(node, ix)).collect())),
-        ])
+    let (cluster, rules) = (&node.cluster, node.profile.rules());
+    // With shard ids a replaced master stays in its shard.
+    let mut shards: Vec<(NodeId, SlotSet, Vec<Reply>)> = Vec::new();
+    for (ix, master) in cluster.peers().filter(|(_, peer)| peer.is_master()) {
+        let id = cluster.shard(ix);
+        let same = rules.shard_ids.then(|| shards.iter().position(|shard| shard.0 == id)).flatten();
+        let at = same.unwrap_or_else(|| {
+            shards.push((id, SlotSet::EMPTY, Vec::new()));
+            shards.len() - 1
+        });
+        let has_failed =
+            || master.has_failed() && master.replicas().all(|ix| cluster.peer(ix).has_failed());
+        if master.owns_slots() && !(rules.hides_failed_shards && has_failed()) {
+            shards[at].1 = SlotSet::clone(master.slots());
+        }
+        shards[at]
+            .2
+            .extend(std::iter::once(ix).chain(master.replicas()).map(|ix| member(node, ix)));
+    }
+    let reply = |(id, slots, members): (NodeId, SlotSet, Vec<Reply>)| {
+        let bounds = slots.ranges().into_iter().flat_map(|(first, last)| [first, last]);
+        let slots = Reply::Array(bounds.map(|slot| number(slot.number())).collect());
+        let mut fields =
+            vec![(Reply::bulk("slots"), slots), (Reply::bulk("nodes"), Reply::Array(members))];
+        fields.extend(
+            rules.shards_have_ids.then(|| (Reply::bulk("id"), Reply::bulk(id.to_string()))),
+        );
+        Reply::Map(fields)
     };
-    Ok(Reply::Array(masters.map(shard).collect()))
+    Ok(Reply::Array(shards.into_iter().map(reply).collect()))
 }
 
 /// A node in CLUSTER SHARDS.

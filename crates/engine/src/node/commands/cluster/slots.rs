@@ -1,12 +1,12 @@
-//! Who owns which slot, as an operator says it: ADDSLOTS, DELSLOTS, FLUSHSLOTS, SETSLOT.
+//! Who owns which slot, as an operator says it: ADDSLOTS, DELSLOTS, FLUSHSLOTS.
 //!
 //! Everything is checked before anything is done. In Redis: `clusterCommand`. Spec: commands 3.
 
-use super::{find, known, slot};
-use crate::data::arguments::{lower, text};
+use super::slot;
+
 use crate::data::{Answer, Refused};
 use crate::node::Node;
-use crate::node::cluster::PeerIx;
+
 use crate::node::commands::Call;
 use crate::words::{Reply, Slot, SlotSet};
 use bytes::Bytes;
@@ -88,68 +88,4 @@ pub(super) fn flushslots(node: &mut Node, _: &mut Call<'_>) -> Answer {
     }
     node.cluster.flush_slots();
     Ok(Reply::OK)
-}
-
-pub(super) fn setslot(node: &mut Node, call: &mut Call<'_>) -> Answer {
-    if node.cluster.is_replica() {
-        return Err(Refused::text("ERR Please use SETSLOT only with masters."));
-    }
-    let slot = slot(&call.argv[2])?;
-    let action = lower(&call.argv[3]);
-    match (action.as_str(), &call.argv[4..]) {
-        ("migrating", [id]) => {
-            if node.cluster.owner(slot) != Some(PeerIx::MYSELF) {
-                let text = format!("ERR I'm not the owner of hash slot {slot}");
-                return Err(Refused::text(text));
-            }
-            let to = other_master(node, id)?;
-            node.cluster.set_migrating(slot, to);
-        }
-        ("importing", [id]) => {
-            if node.cluster.owner(slot) == Some(PeerIx::MYSELF) {
-                let text = format!("ERR I'm already the owner of hash slot {slot}");
-                return Err(Refused::text(text));
-            }
-            let from = other_master(node, id)?;
-            node.cluster.set_importing(slot, from);
-        }
-        ("stable", []) => node.cluster.set_stable(slot),
-        ("node", [id]) => {
-            let to = new_owner(node, slot, &id.clone())?;
-            node.in_cluster(call.now, call.out, |cluster, turn| {
-                cluster.set_slot_owner(slot, to, turn)
-            });
-        }
-        _ => {
-            return Err(Refused::text(
-                "ERR Invalid CLUSTER SETSLOT action or number of arguments. Try CLUSTER HELP",
-            ));
-        }
-    }
-    Ok(Reply::OK)
-}
-
-fn other_master(node: &Node, id: &[u8]) -> Result<PeerIx, Refused> {
-    let unknown = || Refused::text(format!("ERR I don't know about node {}", text(id)));
-    must_be_master(node, find(node, id).ok_or_else(unknown)?)
-}
-
-fn must_be_master(node: &Node, ix: PeerIx) -> Result<PeerIx, Refused> {
-    if node.cluster.peer(ix).is_replica() {
-        Err(Refused::text("ERR Target node is not a master"))
-    } else {
-        Ok(ix)
-    }
-}
-
-fn new_owner(node: &Node, slot: Slot, id: &[u8]) -> Result<PeerIx, Refused> {
-    let to = must_be_master(node, known(node, id)?)?;
-    let mine = node.cluster.owner(slot) == Some(PeerIx::MYSELF);
-    if mine && to != PeerIx::MYSELF && node.keyspace.has_keys_in(slot) {
-        return Err(Refused::text(format!(
-            "ERR Can't assign hashslot {slot} to a different node while I still hold keys for this \
-             hash slot."
-        )));
-    }
-    Ok(to)
 }

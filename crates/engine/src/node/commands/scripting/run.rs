@@ -164,7 +164,8 @@ impl Run<'_, '_> {
         let argv = Argv::new(
             words.ok_or("ERR Lua redis lib command arguments must be strings or integers")?,
         );
-        let command = look_up(&argv).map_err(|_| "ERR Unknown Redis command called from script")?;
+        let command = look_up(self.node.profile, &argv)
+            .map_err(|_| "ERR Unknown Redis command called from script")?;
         if !command.takes(argv.len()) {
             return Err("ERR Wrong number of args calling Redis command from script".into());
         }

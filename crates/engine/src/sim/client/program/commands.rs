@@ -5,6 +5,7 @@
 
 use crate::cli::io::{CliAnswer, CliEnv, CliStep, LinkId, Output, OutputStream, Request, Then};
 use crate::manager::Process;
+use crate::shapes::Profile;
 use crate::shapes::action::Place;
 use crate::shapes::spec::{ContainerIx, Program as Runs};
 use crate::shapes::start::Start;
@@ -34,6 +35,8 @@ pub(super) struct Commands {
     cli: Option<Cli>,
     /// What it waits for, if that is not `redis-cli`.
     asked: Option<Syscall>,
+    /// The version of its `redis-cli`.
+    profile: Profile,
 }
 
 /// A `redis-cli` inside of a script.
@@ -47,8 +50,8 @@ struct Cli {
 }
 
 impl Commands {
-    pub(super) fn new(start: Start) -> Commands {
-        Commands { run: ScriptRun::new(start), cli: None, asked: None }
+    pub(super) fn new(start: Start, profile: Profile) -> Commands {
+        Commands { run: ScriptRun::new(start), cli: None, asked: None, profile }
     }
     pub(super) fn runs_cli(&self) -> bool {
         self.cli.is_some()
@@ -97,8 +100,11 @@ impl Commands {
             };
             let request = match &ask {
                 Syscall::Cli { argv, input, password, shown } => {
-                    let process =
-                        Process::new(&with_password(argv, password.as_deref()), CliEnv::default());
+                    let process = Process::of_version(
+                        self.profile,
+                        &with_password(argv, password.as_deref()),
+                        CliEnv::default(),
+                    );
                     let (input, kept) = (input.clone().into(), Default::default());
                     let cli = self.cli.insert(Cli { process, input, shown: *shown, kept });
                     let step = cli.process.start(now);
@@ -175,7 +181,10 @@ impl World {
         start: Start,
         log: &mut dyn Log,
     ) -> ClientId {
-        let run = super::ProgramKind::Shell(Box::new(Commands::new(start)));
+        let run = super::ProgramKind::Shell(Box::new(Commands::new(
+            start,
+            self.spec.tool_profile(Place::Container(ix)),
+        )));
         let command = super::Command { run, stdin: Some(""), owner: Some(ix) };
         self.start_program(Place::Container(ix), command, None, log)
     }

@@ -26,7 +26,11 @@ impl World {
     ) -> ClientId {
         let env =
             CliEnv { term_xterm: true, stdin_tty: true, stdout_tty: true, ..CliEnv::default() };
-        let run = ProgramKind::RedisCli(Box::new(Process::new(&self.words_in(at, argv), env)));
+        let run = ProgramKind::RedisCli(Box::new(Process::of_version(
+            self.spec.tool_profile(at),
+            &self.words_in(at, argv),
+            env,
+        )));
         let command = Command { run, stdin: None, owner: None };
         self.start_program(at, command, because, log)
     }
@@ -45,9 +49,13 @@ impl World {
         let run = match (argv, at) {
             // Redis has no command of this name.
             ([shell, flag, _, ..], Place::Container(ix)) if shell == "sh" && flag == "-c" => {
-                ProgramKind::Shell(Box::new(Commands::new(self.start_of(ix, argv, stdin))))
+                ProgramKind::Shell(Box::new(Commands::new(
+                    self.start_of(ix, argv, stdin),
+                    self.spec.tool_profile(at),
+                )))
             }
-            _ => ProgramKind::RedisCli(Box::new(Process::new(
+            _ => ProgramKind::RedisCli(Box::new(Process::of_version(
+                self.spec.tool_profile(at),
                 &self.words_in(at, argv),
                 CliEnv::default(),
             ))),
@@ -117,7 +125,11 @@ impl World {
             stdin_tty: spawn.input.is_none(),
             stdout_tty: spawn.tty,
         };
-        let run = ProgramKind::RedisCli(Box::new(Process::new(&argv, env)));
+        let run = ProgramKind::RedisCli(Box::new(Process::of_version(
+            self.spec.tool_profile(spawn.at),
+            &argv,
+            env,
+        )));
         self.start_program(
             spawn.at,
             Command { run, stdin: spawn.input.as_deref(), owner: None },
@@ -128,7 +140,10 @@ impl World {
 
     /// Starts `nc -z` or `ping` for a script that asks whether somebody answers.
     pub(in crate::sim) fn start_probe(&mut self, at: Place, argv: Vec<String>, log: &mut dyn Log) {
-        let run = ProgramKind::Shell(Box::new(Commands::new(Start { argv, ..Start::default() })));
+        let run = ProgramKind::Shell(Box::new(Commands::new(
+            Start { argv, ..Start::default() },
+            self.spec.tool_profile(at),
+        )));
         self.start_program(at, Command { run, stdin: Some(""), owner: None }, None, log);
     }
 }

@@ -214,7 +214,12 @@ impl World {
             format!("services:\n{service}{images}networks: {}\n", yaml(&object(networks)));
         let mut files = self.project_files(&cx.session, &cx.data_files, &options);
         // It speaks of the project's services.
+        let has_choice = compose::server_choice::read(&files).is_some();
         files.remove(compose::lab::LAB_FILE);
+        if has_choice {
+            files =
+                compose::server_choice::write(&files, compose::server_choice::ServerChoice::Image);
+        }
         let caller = compose::Caller {
             files: vec![OPTIONS_FILE.to_owned()],
             ..self.caller(cx.call.variables.clone())

@@ -115,7 +115,7 @@ pub(super) fn cell(world: &World, ix: ContainerIx, field: &str) -> String {
     match (field, &own.program) {
         ("ID", _) => id(spec, ix),
         ("Image", Program::Other { image }) => image.clone(),
-        ("Image", _) => "redis:7.0.15".to_owned(),
+        ("Image", _) => spec.tool_profile(crate::sim::Place::Container(ix)).image().to_owned(),
         ("Command", _) => "\"docker-entrypoint.s…\"".to_owned(),
         ("RunningFor", _) => format!(
             "{} ago",

@@ -386,8 +386,9 @@ pub(super) fn one_off(
     if call.has("detach") || has_server || argv.is_empty() {
         return Then::Id;
     }
+    let image = spec.tool_profile(crate::sim::Place::Container(ix)).image().into();
     let own = &mut spec.containers[usize::from(ix.0)];
-    (own.program, own.restart) = (Program::Other { image: "redis:7.0.15".into() }, Restart::No);
+    (own.program, own.restart) = (Program::Other { image }, Restart::No);
     Then::Run(Box::new(Spawn {
         ends_container: Some(call.has("rm")),
         ..super::spawn(call, cx, ix, argv)

@@ -1,0 +1,146 @@
+//! The `server` of `lab.json`: which version a project's servers run.
+//!
+//! `"image"` follows each image's tag, and a profile's name applies to all servers. Without the field they run Redis
+//! 7.0.15 whatever the tag, so that a project from before there were profiles gives the same run.
+
+use super::lab::LAB_FILE;
+use super::remark::{Code, FilePlace, Remarks};
+use super::{Caller, Files};
+use crate::shapes::profile::UnknownProfile;
+use crate::shapes::{Profile, Spec};
+use crate::words::from_json;
+use serde_json::{Map, Value};
+
+const FIELD: &str = "server";
+const IMAGE: &str = "image";
+
+/// How the version of a project's servers is chosen.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+#[non_exhaustive]
+pub enum ServerChoice {
+    /// By the tag of each server's image.
+    Image,
+    /// One for all.
+    Fixed(Profile),
+}
+
+impl std::str::FromStr for ServerChoice {
+    type Err = UnknownProfile;
+
+    fn from_str(text: &str) -> Result<ServerChoice, UnknownProfile> {
+        if text.trim() == IMAGE {
+            Ok(ServerChoice::Image)
+        } else {
+            text.parse().map(ServerChoice::Fixed)
+        }
+    }
+}
+
+impl ServerChoice {
+    /// The version that a server in this image runs.
+    pub(super) fn profile(choice: Option<ServerChoice>, image: &str) -> Profile {
+        match choice {
+            None => Profile::default(),
+            Some(ServerChoice::Image) => Profile::of_image(image).unwrap_or_default(),
+            Some(ServerChoice::Fixed(profile)) => profile,
+        }
+    }
+}
+
+fn fields(files: &Files) -> Option<Map<String, Value>> {
+    from_json(files.get(LAB_FILE).unwrap_or("{}")).ok()
+}
+
+/// The choice that a project has made, if it has made a valid one.
+pub fn read(files: &Files) -> Option<ServerChoice> {
+    fields(files)?.get(FIELD)?.as_str()?.parse().ok()
+}
+
+/// The same project with this choice; unchanged if its `lab.json` is not a JSON object.
+#[must_use]
+pub fn write(files: &Files, choice: ServerChoice) -> Files {
+    let Some(mut lab) = fields(files) else { return files.clone() };
+    let value = if let ServerChoice::Fixed(profile) = choice { profile.name() } else { IMAGE };
+    lab.insert(FIELD.into(), value.into());
+    files.clone().with(LAB_FILE, serde_json::to_string_pretty(&lab).unwrap_or_default() + "\n")
+}
+
+/// The same project with all its servers on one version.
+///
+/// The official images in its compose files get that version's tag, so the files still say what runs. If that does not
+/// reach every server, as with a Dockerfile or a variable, `lab.json` names the version.
+#[must_use]
+pub fn switch(files: &Files, profile: Profile) -> Files {
+    let mut retagged = write(files, ServerChoice::Image);
+    for (path, text) in
+        files.iter().filter(|(path, _)| path.ends_with(".yml") || path.ends_with(".yaml"))
+    {
+        retagged.insert(
+            path,
+            text.split_inclusive('\n').map(|line| retag(line, profile)).collect::<String>(),
+        );
+    }
+    let follows = super::read(&retagged).spec.is_some_and(|spec| spec.profiles() == [profile]);
+    if follows { retagged } else { write(&retagged, ServerChoice::Fixed(profile)) }
+}
+
+/// The value of a line `image: …`.
+pub fn image_in(line: &str) -> Option<&str> {
+    let value = line.trim_start().strip_prefix("image:")?;
+    Some(value.split_whitespace().next()?.trim_matches(['"', '\'']))
+}
+
+fn retag(line: &str, profile: Profile) -> String {
+    let is_official = |image: &&str| {
+        let name = image.trim_start_matches("docker.io/").trim_start_matches("library/");
+        !image.contains('$')
+            && matches!(name.split([':', '@']).next(), Some("redis" | "valkey/valkey"))
+    };
+    image_in(line)
+        .filter(is_official)
+        .map_or_else(|| line.to_owned(), |image| line.replacen(image, profile.image(), 1))
+}
+
+/// A project that is opened for the first time follows its image tags. `caller`'s folder stays its name.
+///
+/// It gets a `lab.json` only if that changes a version. One that it brings is left alone: it was saved as a lab.
+#[must_use]
+pub fn for_new_project(files: Files, caller: &Caller) -> Files {
+    if files.get(LAB_FILE).is_some() {
+        return files;
+    }
+    let named = caller.folder.iter().fold(files.clone(), |files, folder| {
+        files.with(LAB_FILE, serde_json::json!({ "project": folder }).to_string())
+    });
+    let following = write(&named, ServerChoice::Image);
+    if super::read_for(caller, &following).spec.is_some_and(|spec| has_later_version(&spec)) {
+        following
+    } else {
+        files
+    }
+}
+
+fn has_later_version(spec: &Spec) -> bool {
+    spec.servers().any(|(_, server)| server.config.profile() != Profile::default())
+}
+
+/// The choice for containers that start beside `running`: where a later version runs, they follow their tags.
+pub(super) fn beside(files: &Files, running: Option<&Spec>) -> Option<ServerChoice> {
+    read(files).or_else(|| running.is_some_and(has_later_version).then_some(ServerChoice::Image))
+}
+
+/// Reports a value that names nothing, and servers of different versions.
+pub(super) fn check(files: &Files, spec: &Spec, remarks: &mut Remarks) {
+    let line = files
+        .get(LAB_FILE)
+        .and_then(|text| text.lines().position(|line| line.contains("\"server\"")));
+    let at = FilePlace::file(LAB_FILE).line(line.map_or(0, |line| line as u32 + 1));
+    let value = fields(files).and_then(|mut lab| lab.remove(FIELD));
+    if let Some(value) = value.filter(|_| read(files).is_none()) {
+        remarks.add(&at, Code::ServerUnknown, [("name", super::env::shorten(&value.to_string()))]);
+    }
+    if let versions @ [_, _, ..] = &spec.profiles()[..] {
+        let versions: Vec<String> = versions.iter().map(Profile::to_string).collect();
+        remarks.add(&at, Code::VersionsMixed, [("versions", versions.join(", "))]);
+    }
+}

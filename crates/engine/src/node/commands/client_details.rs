@@ -1,0 +1,124 @@
+//! What a client says of itself after Redis 7.0: CLIENT SETINFO, NO-TOUCH and CAPA, and where that is shown.
+
+use super::table::node;
+use super::{Call, Command, Outcome};
+use crate::data::arguments::{is, lower, text};
+use crate::data::row::CommandFlags;
+use crate::data::{KeyPlaces, Refused};
+use crate::node::Node;
+use crate::node::clients::Client;
+use crate::node::io::ConnId;
+use crate::words::Reply;
+
+const FLAGS: CommandFlags =
+    CommandFlags::NOSCRIPT.or(CommandFlags::LOADING).or(CommandFlags::STALE);
+
+pub(super) const REDIS_7_4: &[Command] = &[
+    node("client|setinfo", 4, FLAGS, KeyPlaces::None, |node, call| edit(node, call, set_info)),
+    node("client|no-touch", 3, FLAGS, KeyPlaces::None, |node, call| edit(node, call, no_touch)),
+];
+
+pub(super) const VALKEY_9_1: &[Command] =
+    &[node("client|capa", -3, FLAGS, KeyPlaces::None, |node, call| {
+        edit(node, call, |client, call| {
+            client.details.redirects |= call.argv[2..].iter().any(|word| is(word, "redirect"));
+            Ok(())
+        })
+    })];
+
+fn edit(
+    node: &mut Node,
+    call: &Call<'_>,
+    change: fn(&mut Client, &Call<'_>) -> Result<(), Refused>,
+) -> Outcome {
+    let changed = node.clients.get_mut(call.conn).map_or(Ok(()), |client| change(client, call));
+    changed.map(|()| Reply::OK).into()
+}
+
+fn set_info(client: &mut Client, call: &Call<'_>) -> Result<(), Refused> {
+    let (name, value) = (text(&call.argv[2]), &call.argv[3]);
+    let field = match lower(&call.argv[2]).as_str() {
+        "lib-name" => &mut client.details.library,
+        "lib-ver" => &mut client.details.library_version,
+        _ => return Err(Refused::text(format!("ERR Unrecognized option '{name}'"))),
+    };
+    if !value.iter().all(u8::is_ascii_graphic) {
+        return Err(Refused::text(format!(
+            "ERR {name} cannot contain spaces, newlines or special characters."
+        )));
+    }
+    *field = value.clone();
+    Ok(())
+}
+
+fn no_touch(client: &mut Client, call: &Call<'_>) -> Result<(), Refused> {
+    client.details.no_touch = match lower(&call.argv[2]).as_str() {
+        "on" => true,
+        "off" => false,
+        _ => return Err(Refused::Syntax),
+    };
+    Ok(())
+}
+
+fn library(client: &Client) -> String {
+    format!(
+        "lib-name={} lib-ver={}",
+        text(&client.details.library),
+        text(&client.details.library_version)
+    )
+}
+
+impl Node {
+    /// A line of CLIENT LIST with the fields that this version adds.
+    pub(super) fn with_client_details(&self, line: String, client: &Client) -> String {
+        let (rules, details) = (self.profile.rules(), &client.details);
+        if !rules.client_libraries {
+            return line;
+        }
+        let mut line =
+            line.replacen(" qbuf=", &format!(" watch={} qbuf=", client.watched.len()), 1)
+                + " "
+                + &library(client);
+        if rules.client_capabilities {
+            line = line.replacen(
+                " db=0 sub=",
+                &format!(" capa={} db=0 sub=", if details.redirects { "r" } else { "" }),
+                1,
+            );
+        }
+        if rules.client_pipelines {
+            line = line.replacen(" tot-mem=", " omem-shared=0 omem-unshared=0 tot-mem=", 1)
+                + " io-thread=0";
+        }
+        let requests = details.requests;
+        if rules.client_traffic {
+            line += &format!(
+                " tot-net-in={} tot-net-out={} tot-cmds={}",
+                details.bytes_in,
+                details.bytes_out,
+                requests.saturating_sub(1)
+            );
+        }
+        if rules.client_pipelines {
+            line += &format!(
+                " read-events={requests} avg-pipeline-len-sum={requests} avg-pipeline-len-cnt={requests}"
+            );
+        }
+        line
+    }
+
+    /// A client as Valkey's log names it.
+    pub(in crate::node) fn requester(&self, conn: ConnId) -> String {
+        let Some(client) = self.clients.get(conn) else { return String::new() };
+        let is_hidden =
+            self.config.get("hide-user-data-from-log").is_some_and(|value| value == "yes");
+        let [name, user] = [&client.name, &client.user]
+            .map(|word| if is_hidden { "*redacted*".into() } else { text(word) });
+        let Client { id, peer, local, .. } = client;
+        format!(
+            "id={id} addr={peer} laddr={local} fd={} name={name} user={user} {}",
+            8 + id,
+            library(client)
+        )
+    }
+}

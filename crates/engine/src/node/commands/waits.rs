@@ -1,0 +1,164 @@
+//! The waits for replicas that came after Redis 7.0: WAITAOF, and Valkey's CLUSTER SETSLOT.
+//!
+//! The client is blocked as by WAIT, and what it really waits for is kept here.
+
+use super::FEW_REPLICAS;
+use super::table::node;
+use super::{Call, Command, Outcome};
+use crate::data::arguments::int;
+use crate::data::row::CommandFlags;
+use crate::data::{KeyPlaces, Refused};
+use crate::node::Node;
+use crate::node::clients::Blocked;
+use crate::node::io::{ConnId, Outbox};
+use crate::shapes::config::AppendFsync;
+use crate::words::{Argv, Millis, Reply, Time};
+use std::collections::BTreeMap;
+
+pub(super) const COMMANDS: &[Command] =
+    &[node("waitaof", 4, CommandFlags::BLOCKING, KeyPlaces::None, |node, call| {
+        waitaof(node, call).unwrap_or_else(Outcome::from)
+    })];
+
+#[derive(Clone, Debug)]
+pub(super) enum Wait {
+    /// So many replicas have executed this command.
+    SetSlot { argv: Argv, replicas: u32 },
+    /// The client's writes are on so many disks. They are on the local one after the flush with this number.
+    Fsync { local: bool, replicas: u32, flush: u64 },
+}
+
+#[derive(Clone, Debug, Default)]
+pub(in crate::node) struct Waits {
+    /// By client, with the offset that replicas must reach.
+    pending: BTreeMap<ConnId, (u64, Wait)>,
+    /// How often the append-only file was flushed to disk.
+    flushes: u64,
+    /// Whether anything was written since.
+    is_dirty: bool,
+}
+
+impl Waits {
+    pub(in crate::node) fn note_write(&mut self) {
+        self.is_dirty = true;
+    }
+
+    pub(super) fn has(&self, conn: ConnId) -> bool {
+        self.pending.contains_key(&conn)
+    }
+}
+
+/// A timeout in milliseconds; 0 means none.
+pub(super) fn timeout(word: &[u8]) -> Result<u64, Refused> {
+    let ms =
+        int(word).map_err(|_| Refused::text("ERR timeout is not an integer or out of range"))?;
+    u64::try_from(ms).map_err(|_| Refused::text("ERR timeout is negative"))
+}
+
+fn waitaof(node: &mut Node, call: &mut Call<'_>) -> Result<Outcome, Refused> {
+    let local = match int(&call.argv[1])? {
+        count @ 0..=1 => count == 1,
+        _ => return Err(Refused::text("ERR value is out of range, value must between 0 and 1")),
+    };
+    let replicas = int(&call.argv[2]).ok().filter(|count| 0 <= *count);
+    let replicas =
+        replicas.ok_or_else(|| Refused::text("ERR value is out of range, must be positive"))?;
+    let ms = timeout(&call.argv[3])?;
+    if node.replication.master().is_some() {
+        return Err(Refused::text(
+            "ERR WAITAOF cannot be used with replica instances. Please also note that writes to replicas are just local and are not propagated.",
+        ));
+    }
+    if local && !node.config.appendonly {
+        return Err(Refused::text(
+            "ERR WAITAOF cannot be used when numlocal is set but appendonly is disabled.",
+        ));
+    }
+    let is_pending = node.waits.is_dirty && node.config.appendfsync != AppendFsync::Always;
+    let wait = Wait::Fsync {
+        local,
+        replicas: replicas.min(u32::MAX.into()) as u32,
+        flush: node.waits.flushes + u64::from(is_pending),
+    };
+    let offset = node.clients.get(call.conn).map_or(0, |client| client.wrote_to);
+    if node.is_over(offset, &wait) || !call.may_block {
+        return Ok(node.result_of(call.now, offset, &wait, call.out).into());
+    }
+    Ok(node.wait_for_replicas(call, offset, ms, wait))
+}
+
+impl Node {
+    /// Once a second, as `appendfsync everysec` does.
+    pub(in crate::node) fn fsync_aof(&mut self) {
+        if self.profile.rules().acknowledges_fsync {
+            let flushes = self.config.appendonly && self.config.appendfsync != AppendFsync::No;
+            self.waits.flushes += u64::from(flushes);
+            self.waits.is_dirty &= !flushes;
+            self.replication.set_fsynced(flushes);
+            self.waits.pending.retain(|conn, _| self.clients.has(*conn));
+        }
+    }
+
+    pub(super) fn wait_for_replicas(
+        &mut self,
+        call: &Call<'_>,
+        offset: u64,
+        ms: u64,
+        wait: Wait,
+    ) -> Outcome {
+        let until = (ms != 0).then(|| call.now + Millis(ms.min(u64::from(u32::MAX))));
+        self.clients.block(call.conn, Blocked::Replicas { wanted: i64::MAX, offset, until });
+        self.waits.pending.insert(call.conn, (offset, wait));
+        self.replication.want_acks();
+        Outcome::Blocked
+    }
+
+    fn is_over(&self, offset: u64, wait: &Wait) -> bool {
+        match *wait {
+            Wait::SetSlot { replicas, .. } => replicas <= self.replication.acked_count(offset),
+            Wait::Fsync { local, replicas, flush } => {
+                (!local || flush <= self.waits.flushes)
+                    && replicas <= self.replication.fsynced_count(offset)
+            }
+        }
+    }
+
+    fn result_of(&mut self, now: Time, offset: u64, wait: &Wait, out: &mut Outbox) -> Reply {
+        match wait {
+            Wait::SetSlot { argv, .. } if self.is_over(offset, wait) => {
+                self.finish_setslot(now, argv, out)
+            }
+            Wait::SetSlot { .. } => Reply::error(FEW_REPLICAS),
+            Wait::Fsync { flush, .. } => {
+                let local = self.config.appendonly && *flush <= self.waits.flushes;
+                Reply::Array(vec![
+                    Reply::Int(local.into()),
+                    Reply::Int(self.replication.fsynced_count(offset).into()),
+                ])
+            }
+        }
+    }
+
+    /// Answers the clients whose waits are over.
+    pub(super) fn serve_later_waits(&mut self, now: Time, out: &mut Outbox) {
+        let over =
+            self.waits.pending.iter().filter(|(_, (offset, wait))| self.is_over(*offset, wait));
+        for conn in over.map(|(conn, _)| *conn).collect::<Vec<_>>() {
+            self.end_later_wait(now, conn, out);
+        }
+    }
+
+    /// Answers a client, whether its wait is over or its time is.
+    pub(super) fn end_later_wait(&mut self, now: Time, conn: ConnId, out: &mut Outbox) {
+        let is_blocked = self.clients.get(conn).is_some_and(|client| client.blocked.is_some());
+        if let Some((offset, wait)) = self.waits.pending.remove(&conn).filter(|_| is_blocked) {
+            let reply = self.result_of(now, offset, &wait, out);
+            self.unblock(now, conn, reply, out);
+        }
+    }
+
+    /// A client no longer waits, for whatever reason.
+    pub(super) fn forget_wait(&mut self, conn: ConnId) {
+        self.waits.pending.remove(&conn);
+    }
+}

@@ -1,0 +1,260 @@
+//! Atomic slot migration: a snapshot of the slots, then the writes since, then a short pause and a new owner.
+//!
+//! The source serves the slots until the end, so clients get no ASK. In Redis 8.8 the target drives it (`pull`), in
+//! Valkey the source (`push`); this file passes events to them.
+//!
+//! Invariants: the target keeps what it receives outside its keyspace until it owns the slots, so a failure leaves
+//! nothing behind; the source sends its last write before it says that it has paused.
+//! Absent: bandwidth, so the target never lags; the keys reach the target's replicas only at the end.
+
+mod commands;
+mod job;
+mod pull;
+mod push;
+mod transfer;
+
+pub(super) use commands::{PULL_COMMANDS, PUSH_COMMANDS};
+pub use job::{JobMessage, JobState, MigrationJob};
+
+use super::Node;
+
+use super::commands::keys_of;
+use super::io::{ConnId, Input, Outbox};
+
+use crate::shapes::profile::AtomicMigration::{self, Pull, Push};
+use crate::shapes::stream::{ClientData, ReplData};
+use crate::words::{Argv, Millis, Slot, Time};
+use bytes::Bytes;
+use job::{send_commands, send_message};
+use std::sync::Arc;
+
+/// Sent each second, so that only a lost peer runs into `repl-timeout`.
+const KEEPALIVE: &str = "PING";
+
+/// A node's jobs, the newest first.
+#[derive(Clone, Debug, Default)]
+pub(super) struct SlotMigrations {
+    jobs: Vec<MigrationJob>,
+    /// Whether any job is active. Every write and every round asks.
+    pub(super) is_active: bool,
+    pub(super) pauses_writes: bool,
+}
+
+impl SlotMigrations {
+    pub(super) fn active(&self) -> impl Iterator<Item = &MigrationJob> {
+        self.jobs.iter().filter(|job| job.is_active())
+    }
+
+    fn position(&self, wanted: impl Fn(&MigrationJob) -> bool) -> Option<usize> {
+        self.jobs.iter().position(|job| job.is_active() && wanted(job))
+    }
+}
+
+/// The words after `CLUSTER SYNCSLOTS`; None for any other command.
+fn message_of(command: &Argv) -> Option<Vec<String>> {
+    let text = |word: &Bytes| String::from_utf8_lossy(word).into_owned();
+    let is_message = 2 < command.len() && command[0] == "CLUSTER" && command[1] == "SYNCSLOTS";
+    is_message.then(|| command[2..].iter().map(text).collect())
+}
+
+/// Slot ranges from `3300 3301 10 10`.
+fn read_bounds(words: &[&str]) -> Vec<(Slot, Slot)> {
+    let slot = |word: &str| Slot::new(word.parse().ok()?);
+    words.chunks_exact(2).filter_map(|pair| slot(pair[0]).zip(slot(pair[1]))).collect()
+}
+
+impl Node {
+    /// Its atomic slot migrations, running and finished, the newest first.
+    pub fn slot_migrations(&self) -> &[MigrationJob] {
+        &self.slot_migrations.jobs
+    }
+
+    fn migration_kind(&self) -> Option<AtomicMigration> {
+        self.profile.rules().atomic_migration
+    }
+
+    /// Takes a job out of the list while `act` works on it with the whole node.
+    fn with_job(
+        &mut self,
+        at: usize,
+        out: &mut Outbox,
+        act: impl FnOnce(&mut Node, &mut MigrationJob, &mut Outbox),
+    ) {
+        let mut job = self.slot_migrations.jobs.remove(at);
+        let before = job.state;
+        act(self, &mut job, out);
+        out.stirred |= job.state != before;
+        let all = &mut self.slot_migrations;
+        all.jobs.insert(at, job);
+        all.is_active = all.jobs.iter().any(MigrationJob::is_active);
+        all.pauses_writes = all.jobs.iter().any(|job| job.paused_since.is_some());
+    }
+
+    fn with_active_jobs(
+        &mut self,
+        out: &mut Outbox,
+        mut act: impl FnMut(&mut Node, &mut MigrationJob, &mut Outbox),
+    ) {
+        for at in 0..self.slot_migrations.jobs.len() {
+            if self.slot_migrations.jobs[at].is_active() {
+                self.with_job(at, out, &mut act);
+            }
+        }
+    }
+
+    /// Adds a job and drops the oldest finished ones beyond the configured number.
+    fn add_job(
+        &mut self,
+        job: MigrationJob,
+        out: &mut Outbox,
+        start: impl FnOnce(&mut Node, &mut MigrationJob, &mut Outbox),
+    ) {
+        let limits =
+            ["cluster-slot-migration-max-archived-tasks", "cluster-slot-migration-log-max-len"];
+        let mut left = limits.iter().find_map(|name| self.config.number(name)).unwrap_or(0);
+        self.slot_migrations.jobs.retain(|old| {
+            left -= i64::from(!old.is_active());
+            old.is_active() || 0 <= left && old.id != job.id
+        });
+        self.slot_migrations.jobs.insert(0, job);
+        out.stirred = true;
+        self.with_job(0, out, start);
+    }
+
+    /// Handles an input of a job's connection; gives any other back.
+    pub(super) fn migration_input(
+        &mut self,
+        now: Time,
+        input: Input,
+        out: &mut Outbox,
+    ) -> Option<Input> {
+        let (Input::Connected { conn, .. }
+        | Input::ConnectFailed { conn, .. }
+        | Input::Closed { conn }
+        | Input::Client { conn, .. }) = input
+        else {
+            return Some(input);
+        };
+        let at = self
+            .slot_migrations
+            .is_active
+            .then(|| self.slot_migrations.position(|job| job.uses(conn)))
+            .flatten();
+        let is_pull = self.migration_kind() == Some(Pull);
+        match (input, at) {
+            (
+                Input::Client {
+                    data: ClientData::Stream(ReplData::Commands { commands, .. }), ..
+                },
+                _,
+            ) if at.is_some() || self.clients.has(conn) => {
+                commands
+                    .into_iter()
+                    .for_each(|command| self.migration_command(now, conn, command, out));
+            }
+            (Input::Connected { .. }, Some(at)) => self.with_job(at, out, |node, job, out| {
+                if is_pull {
+                    pull::connected(job, now, conn, out)
+                } else {
+                    push::connected(node, job, now, out)
+                }
+            }),
+            (input @ (Input::ConnectFailed { .. } | Input::Closed { .. }), Some(at)) => {
+                let why =
+                    if let Input::ConnectFailed { why, .. } = input { Some(why) } else { None };
+                self.clients.closed(conn);
+                self.with_job(at, out, |node, job, out| {
+                    if is_pull {
+                        pull::disconnected(node, job, now, (conn, why), out)
+                    } else {
+                        push::disconnected(node, job, now, why, out)
+                    }
+                });
+            }
+            (input, _) => return Some(input),
+        }
+        None
+    }
+
+    fn migration_command(&mut self, now: Time, conn: ConnId, command: Argv, out: &mut Outbox) {
+        let at = self.slot_migrations.position(|job| job.uses(conn));
+        let Some(words) = message_of(&command) else {
+            if let Some(job) = at.map(|at| &mut self.slot_migrations.jobs[at]) {
+                let list = if job.rdb_conn == Some(conn) {
+                    Arc::make_mut(&mut job.snapshot)
+                } else {
+                    &mut job.stream
+                };
+                list.push(command);
+            }
+            return;
+        };
+        let words: Vec<&str> = words.iter().map(String::as_str).collect();
+        let Some(at) = at else {
+            let answered = match self.migration_kind() {
+                Some(Pull) => pull::accept(self, now, conn, &words, out),
+                Some(Push) => push::accept(self, now, conn, &words, out),
+                _ => Err("ERR unknown subcommand 'SYNCSLOTS'. Try CLUSTER HELP.".into()),
+            };
+            return answered
+                .unwrap_or_else(|error| send_message(conn, &format!("ERROR {error}"), out));
+        };
+        self.with_job(at, out, |node, job, out| {
+            job.heard = now;
+            if words[0] == KEEPALIVE {
+                return;
+            }
+            job.remember(now, false, words[0]);
+            match node.migration_kind() {
+                Some(Pull) => pull::receive(node, job, now, &words, out),
+                _ => push::receive(node, job, now, &words, out),
+            }
+        });
+    }
+
+    /// Each `serverCron` while a job is active.
+    pub(super) fn migration_cron(&mut self, now: Time, new_second: bool, out: &mut Outbox) {
+        self.with_active_jobs(out, |node, job, out| {
+            if let Some(conn) = job.conn.filter(|_| new_second && job.state != JobState::Connecting)
+            {
+                send_message(conn, KEEPALIVE, out);
+            }
+            let is_silent =
+                job.conn.is_some() && job.heard + Millis::from_s(node.config.repl_timeout) < now;
+            match node.migration_kind() {
+                Some(Pull) => pull::cron(node, job, now, (new_second, is_silent), out),
+                _ => push::cron(node, job, now, is_silent, out),
+            }
+        });
+    }
+
+    /// At the end of each round while a job is active: roles and owners may have changed.
+    pub(super) fn migration_before_sleep(&mut self, now: Time, out: &mut Outbox) {
+        self.with_active_jobs(out, |node, job, out| match node.migration_kind() {
+            Some(Pull) => pull::check_cluster(node, job, now, out),
+            _ => push::check_cluster(node, job, now, out),
+        });
+    }
+
+    /// A write was executed here: exports of its slot pass it on, and a flush ends all jobs.
+    pub(super) fn migrate_write(&mut self, now: Time, command: &Argv, out: &mut Outbox) {
+        if matches!(command.name().as_str(), "flushall" | "flushdb") {
+            return self.with_active_jobs(out, |node, job, out| match node.migration_kind() {
+                Some(Pull) => pull::cancel(node, job, now, "flush", out),
+                _ => push::fail(node, job, now, "Data was flushed", out),
+            });
+        }
+        let Some(slot) = keys_of(command).first().map(|key| Slot::of(key)) else { return };
+        for job in self
+            .slot_migrations
+            .jobs
+            .iter_mut()
+            .filter(|job| job.follows_writes() && job.slots.contains(slot))
+        {
+            match job.conn.filter(|_| job.snapshot_ends.is_none()) {
+                Some(conn) => send_commands(conn, vec![command.clone()], out),
+                None => job.stream.push(command.clone()),
+            }
+        }
+    }
+}

@@ -1,0 +1,96 @@
+//! The start of a process.
+//!
+//! In Redis: `main` (server.c).
+
+use super::Node;
+use super::clients::Clients;
+use super::cluster::{Cluster, FoundConf};
+use super::commands::{AclLog, Scripts, SlowLog, Users, Waits};
+use super::io::{Effect, Outbox};
+use super::log::{Level, LogFilter};
+use super::migrate::Migrations;
+use super::persistence::{Disk, Persistence};
+use super::replication::Replication;
+use super::slot_migration::SlotMigrations;
+use crate::data::Keyspace;
+use crate::shapes::spec::Server;
+use crate::shapes::{Config, Fact};
+use crate::words::{Rng, Seed, Time};
+use std::collections::VecDeque;
+
+/// The configuration that it runs with. The version is the image's, also for a file that another has rewritten.
+fn effective_config(server: &Server, disk: &Disk) -> Config {
+    let profile = server.config.profile();
+    let mut config =
+        disk.redis_conf.as_deref().unwrap_or(&server.config).clone().with_profile(profile);
+    if config.cluster_enabled && profile.rules().one_database {
+        config.apply("databases", &["1"]).expect("one database is valid");
+    }
+    config
+}
+
+impl Node {
+    /// Starts a process on what its disk holds. `luck` is this process's own (a restart draws anew).
+    pub fn boot(now: Time, server: &Server, disk: &Disk, luck: Seed, out: &mut Outbox) -> Node {
+        Node::boot_with(now, server, disk, None, luck, out)
+    }
+
+    /// As [`Node::boot`]; `read` is what its `nodes.conf` says, if that was read before for all who have the same.
+    pub fn boot_with(
+        now: Time,
+        server: &Server,
+        disk: &Disk,
+        read: Option<FoundConf>,
+        luck: Seed,
+        out: &mut Outbox,
+    ) -> Node {
+        let mut rng = Rng::new(luck, 0);
+        let config = effective_config(server, disk);
+        let log_filter = LogFilter::new(&config);
+        out.log.filter = log_filter;
+        out.log.announce_early(&config);
+        let nodes_conf = disk.nodes_conf.as_deref();
+        let cluster = Cluster::boot(now, &config, nodes_conf, read, server.node_id, &mut rng, out);
+        let exits = |out: &Outbox| out.effects.iter().any(|it| matches!(it, Effect::Exit { .. }));
+        let mut last_word = out.log.lines.len();
+        let replication = Replication::boot(now, &mut rng);
+        out.log.announce(&config);
+        if let Some(text) = server.aborts.as_ref().filter(|_| !exits(out)) {
+            text.split('\n').for_each(|line| out.log.write(Level::Warning, line));
+            out.note(Fact::Refused { text: text.clone() });
+            out.effects.push(Effect::Exit { code: 1 });
+            last_word = out.log.lines.len();
+        }
+        let exits = exits(out);
+        let mut node = Node {
+            users: Users::new(&config),
+            profile: config.profile(),
+            config,
+            rng,
+            started: now,
+            crons: 0,
+            cluster,
+            keyspace: Keyspace::default(),
+            clients: Clients::default(),
+            replication,
+            persistence: Persistence::boot(now, disk),
+            migrations: Migrations::default(),
+            slot_migrations: SlotMigrations::default(),
+            waits: Waits::default(),
+            slowlog: SlowLog::default(),
+            acl_log: AclLog::default(),
+            scripts: Scripts::default(),
+            memory: None,
+            shutdown: None,
+            log_filter,
+            unread: VecDeque::new(),
+            at_rest: false,
+        };
+        node.load(now, disk, out);
+        node.configure_memory(now);
+        if exits {
+            out.log.lines.truncate(last_word);
+        }
+        node
+    }
+}

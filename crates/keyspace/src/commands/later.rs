@@ -1,0 +1,134 @@
+//! Commands on keys that came after Redis 7.0, for the tables of the versions that have them.
+
+use super::shown;
+use super::strings::options;
+use crate::arguments::{int, is, lower};
+use crate::row::{CommandRow, Executor, GROW, READ_FAST, WRITE_FAST, data, key};
+use crate::value::Text;
+use crate::words::{Argv, Reply};
+use crate::zset::Zset;
+use crate::{Answer, Db, KeyPlaces, Refused};
+use bytes::Bytes;
+
+const COUNTED_PAIRS: KeyPlaces = KeyPlaces::Range { first: 2, last: 0, step: 2 };
+
+/// Those of Redis 7.4.
+pub const fn redis_7_4<E: Executor>() -> &'static [CommandRow<E>] {
+    const {
+        &[
+            data("zrank", -3, READ_FAST, key(1), |db, argv| rank(db, argv, false)),
+            data("zrevrank", -3, READ_FAST, key(1), |db, argv| rank(db, argv, true)),
+        ]
+    }
+}
+
+/// Those that Redis 8.8 adds.
+pub const fn redis_8_8<E: Executor>() -> &'static [CommandRow<E>] {
+    const {
+        &[
+            data("delex", -2, WRITE_FAST, key(1), delex),
+            data("msetex", -4, GROW, COUNTED_PAIRS, |db, argv| {
+                msetex(db, argv, "ERR invalid numkeys value", "ERR wrong number of key-value pairs")
+            }),
+        ]
+    }
+}
+
+/// Those that Valkey 9.1 adds.
+pub const fn valkey_9_1<E: Executor>() -> &'static [CommandRow<E>] {
+    const {
+        &[
+            data("delifeq", 3, WRITE_FAST, key(1), |db, argv| {
+                delete_if(db, &argv[1], &argv[2], true)
+            }),
+            data("msetex", -4, GROW, COUNTED_PAIRS, |db, argv| {
+                msetex(db, argv, "ERR invalid numkeys value or out of range", "ERR syntax error")
+            }),
+        ]
+    }
+}
+
+fn rank(db: &mut Db<'_>, argv: &Argv, reversed: bool) -> Answer {
+    let with_score = match &argv[3..] {
+        [] => false,
+        [word] if is(word, "withscore") => true,
+        [_] => return Err(Refused::Syntax),
+        _ => return Err(Refused::WrongArity(lower(&argv[0]))),
+    };
+    let found = db.get::<Zset>(&argv[1])?.and_then(|zset| {
+        let rank = zset.rank(&argv[2])?;
+        Some((if reversed { zset.len() - 1 - rank } else { rank } as i64, zset.score(&argv[2])?))
+    });
+    Ok(match (found, with_score) {
+        (None, false) => Reply::Nil,
+        (None, true) => Reply::NilArray,
+        (Some((rank, _)), false) => Reply::Int(rank),
+        (Some((rank, score)), true) => Reply::Array(vec![Reply::Int(rank), shown(score)]),
+    })
+}
+
+fn delete(db: &mut Db<'_>, key: &Bytes) -> Answer {
+    let deleted = db.delete(key);
+    if deleted {
+        db.rewrite(Argv::new([Bytes::from("DEL"), key.clone()]));
+    }
+    Ok(Reply::Int(deleted.into()))
+}
+
+/// Deletes a string if it is `equal` to a value, or else if it is not.
+fn delete_if(db: &mut Db<'_>, key: &Bytes, value: &Bytes, equal: bool) -> Answer {
+    let holds = db.get::<Text>(key)?.is_some_and(|text| (text.bytes == *value) == equal);
+    if holds { delete(db, key) } else { Ok(Reply::Int(0)) }
+}
+
+fn delex(db: &mut Db<'_>, argv: &Argv) -> Answer {
+    let key = &argv[1];
+    let (test, value) = match &argv[2..] {
+        [] => return delete(db, key),
+        [test, value] => (lower(test), value),
+        _ => return Err(Refused::WrongArity("delex".into())),
+    };
+    let not_string =
+        |_| Refused::text("ERR Key should be of string type if conditions are specified");
+    match test.as_str() {
+        _ if db.get::<Text>(key).map_err(not_string)?.is_none() => Ok(Reply::Int(0)),
+        "ifeq" | "ifne" => delete_if(db, key, value, test == "ifeq"),
+        "ifdeq" | "ifdne" => Err(Refused::text("ERR DELEX with a digest is not simulated")),
+        _ => Err(Refused::text("ERR Invalid condition. Use IFEQ, IFNE, IFDEQ, or IFDNE")),
+    }
+}
+
+fn msetex(db: &mut Db<'_>, argv: &Argv, bad_count: &str, too_few: &str) -> Answer {
+    let count =
+        int(&argv[1]).ok().and_then(|count| i32::try_from(count).ok()).filter(|count| 0 < *count);
+    let end = (count.ok_or_else(|| Refused::text(bad_count))? as usize)
+        .saturating_mul(2)
+        .saturating_add(2);
+    let pairs = argv.get(2..end).ok_or_else(|| Refused::text(too_few))?;
+    let options = options(db, argv, end, "msetex")?;
+    let present = pairs.iter().step_by(2).filter(|key| db.has(key)).count();
+    if options.only_if_missing && present != 0
+        || options.only_if_there && present != pairs.len() / 2
+    {
+        return Ok(Reply::Int(0));
+    }
+    for pair in pairs.chunks_exact(2) {
+        let (key, value) = (&pair[0], Text::from(pair[1].clone()));
+        if options.keep_ttl {
+            db.set_keeping_deadline(key, value)
+        } else {
+            db.set(key, value)
+        }
+        db.tell("set", key);
+        if options.expires.is_some() {
+            db.keys.set_deadline(key, options.expires);
+            db.tell("expire", key);
+        }
+    }
+    if let Some(at) = options.expires {
+        db.rewrite(Argv::new(
+            argv[..end].iter().cloned().chain(["PXAT".into(), at.to_string().into()]),
+        ));
+    }
+    Ok(Reply::Int(1))
+}

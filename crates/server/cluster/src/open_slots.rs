@@ -1,0 +1,93 @@
+//! Slots that move between shards in the later versions: open slots that replicas know of too, and atomic takeovers.
+
+use super::peer_ix::PeerIx;
+use super::{BusTurn, Cluster};
+use crate::hall::io::Outbox;
+use crate::shapes::Fact;
+use crate::words::{Slot, SlotSet};
+use std::collections::BTreeMap;
+
+impl Cluster {
+    /// Logs a step of CLUSTER SETSLOT: `Migrating slot 5 to`, and the other node.
+    #[doc(hidden)]
+    pub fn log_open_slot(&self, start: std::fmt::Arguments<'_>, other: PeerIx, out: &mut Outbox) {
+        self.log_topology(out, |it| format!("{start} node {}", it.label(other)));
+    }
+
+    /// `master` has replaced another of its shard: slots that were open to that one are open to it.
+    pub(super) fn redirect_open_slots(&mut self, master: PeerIx, out: &mut Outbox) {
+        if !self.rules.replicated_setslot {
+            return;
+        }
+        let moved = |open: &BTreeMap<Slot, PeerIx>| -> Vec<Slot> {
+            let is_replaced = |other: PeerIx| other != master && self.share_a_shard(other, master);
+            open.iter().filter(|(_, other)| is_replaced(**other)).map(|(slot, _)| *slot).collect()
+        };
+        let (importing, migrating) = (moved(&self.slots.importing), moved(&self.slots.migrating));
+        self.slots.importing.extend(importing.iter().map(|slot| (*slot, master)));
+        self.slots.migrating.extend(migrating.iter().map(|slot| (*slot, master)));
+        for (slots, side, state) in
+            [(importing, "source", "importing"), (migrating, "target", "migrating")]
+        {
+            if !slots.is_empty() {
+                let count = slots.len();
+                self.log_topology(out, |it| format!("A failover occurred in migration {side}. Update {state} {side} of {count} slot(s) to node {}.", it.label_in_shard(master)));
+            }
+        }
+    }
+
+    /// `claimant` is about to get `slots`. Those that leave their shard are no longer open here, and are logged.
+    pub(super) fn close_moved_slots(
+        &mut self,
+        claimant: PeerIx,
+        slots: &SlotSet,
+        out: &mut Outbox,
+    ) {
+        let mut moved: BTreeMap<PeerIx, SlotSet> = BTreeMap::new();
+        for slot in slots.iter() {
+            let Some(owner) =
+                self.owner(slot).filter(|&owner| !self.share_a_shard(owner, claimant))
+            else {
+                continue;
+            };
+            moved.entry(owner).or_insert(SlotSet::EMPTY).insert(slot);
+            if let Some(to) = self.slots.migrating.remove(&slot) {
+                self.log_topology(out, |it| {
+                    format!(
+                        "Slot {slot} is no longer being migrated to node {}.",
+                        it.label_in_shard(to)
+                    )
+                });
+            }
+            self.slots.importing.remove(&slot);
+        }
+        for (owner, slots) in moved {
+            for (first, last) in slots.ranges() {
+                self.log_topology(out, |it| {
+                    let (from, to) = (it.label_in_shard(owner), it.label_in_shard(claimant));
+                    format!(
+                        "Slot range [{first}, {last}] is migrated from node {from} to node {to}."
+                    )
+                });
+            }
+        }
+    }
+
+    /// The end of an atomic import: this node owns the slots, under the greatest epoch, and tells everybody.
+    #[doc(hidden)]
+    pub fn take_over_slots(&mut self, slots: &SlotSet, turn: &mut BusTurn<'_>) {
+        for slot in slots.iter() {
+            self.slots.give(&mut self.roster, slot, PeerIx::MYSELF);
+            self.slots.set_unclaimed(slot, false);
+        }
+        self.bump_epoch(turn.out);
+        if let Some(first) = slots.iter().next() {
+            let (to, count, epoch) =
+                (self.myself(), u32::from(slots.len()), self.me().config_epoch());
+            turn.out.note(Fact::SlotsMoved { to, first, count, epoch });
+        }
+        self.save_for_sure();
+        self.save_and_update_state();
+        self.broadcast_pong(turn);
+    }
+}

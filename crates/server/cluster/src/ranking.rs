@@ -1,0 +1,51 @@
+//! Valkey's election delay: it follows the node timeout and two ranks, and the best replica skips it.
+//!
+//! In Valkey: `clusterHandleReplicaFailover`, `clusterGetReplicaRank`, `clusterGetFailedPrimaryRank`.
+
+use super::Cluster;
+use super::peer_ix::PeerIx;
+use crate::shapes::message::Flags;
+
+/// A replica that has none of the stream waits so many milliseconds longer.
+pub(super) const EMPTY_REPLICA_DELAY: u64 = 500;
+
+impl Cluster {
+    /// How many other replicas of this master have more of its stream. In Valkey a smaller id wins a tie.
+    pub(super) fn rank(&self, offset: u64) -> u32 {
+        let ahead = self.siblings().filter(|&ix| {
+            let peer = self.peer(ix);
+            let wins_tie = || self.rules.ranked_elections && peer.id() < self.myself();
+            !peer.flags().has(Flags::NOFAILOVER)
+                && (peer.offset() > offset || peer.offset() == offset && wins_tie())
+        });
+        ahead.count() as u32
+    }
+
+    fn siblings(&self) -> impl Iterator<Item = PeerIx> {
+        let replicas =
+            self.me().master().into_iter().flat_map(|master| self.peer(master).replicas());
+        replicas.filter(|&ix| ix != PeerIx::MYSELF)
+    }
+
+    /// How many shards with a smaller id also wait for an election. They go first, so that votes are not split.
+    pub(super) fn master_rank(&self) -> u32 {
+        if !self.rules.ranked_elections {
+            return 0;
+        }
+        let own = self.shard(PeerIx::MYSELF);
+        let waiting = self
+            .peers()
+            .filter(|(_, peer)| peer.has_failed() && peer.owns_slots() && peer.has_replicas());
+        waiting.filter(|(ix, _)| self.shard(*ix) < own).count() as u32
+    }
+
+    /// Whether no other replica should go first, and all have told their final offset.
+    pub(super) fn is_best_ranked(&self, offset: u64) -> bool {
+        let agrees = |ix| self.announced.get(ix).is_some_and(|known| known.master_failed);
+        self.rules.ranked_elections
+            && offset != 0
+            && self.rank(offset) == 0
+            && self.master_rank() == 0
+            && self.siblings().all(agrees)
+    }
+}

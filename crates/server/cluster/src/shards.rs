@@ -1,0 +1,127 @@
+//! Shard ids: a master and its replicas share one, and keep it through failovers. Redis 7.0 has none.
+//!
+//! In Redis: `updateShardId`, and the role change in `clusterProcessPacket`.
+
+use super::peer_ix::PeerIx;
+use super::{BusTurn, Cluster};
+use crate::hall::log::Level::Notice;
+use crate::shapes::Fact;
+use crate::shapes::fact::{ReplicaWhy, Role};
+use crate::shapes::message::Header;
+use crate::words::NodeId;
+
+impl Cluster {
+    /// The id of a node's shard. Until the node has told it, it is one that no other node has.
+    #[doc(hidden)]
+    pub fn shard(&self, ix: PeerIx) -> NodeId {
+        self.announced.get(ix).and_then(|known| known.shard).unwrap_or_else(|| {
+            let mut bytes = self.peer(ix).id().0;
+            bytes.reverse();
+            NodeId(bytes)
+        })
+    }
+
+    /// Whether this version has shard ids, and two nodes have the same.
+    pub(super) fn share_a_shard(&self, one: PeerIx, other: PeerIx) -> bool {
+        self.rules.shard_ids && self.shard(one) == self.shard(other)
+    }
+
+    /// Moves a node into a shard, and its replicas with it.
+    pub(super) fn set_shard(&mut self, ix: PeerIx, shard: NodeId) {
+        let replicas: Vec<PeerIx> = self.peer(ix).replicas().collect();
+        for member in replicas.into_iter().chain([ix]) {
+            self.announced.edit(member).shard = Some(shard);
+        }
+        self.shared_header = None;
+    }
+
+    /// A node names its shard; true if that is news. A replica's is its master's, whatever it says.
+    pub(super) fn learn_shard(&mut self, ix: PeerIx, shard: NodeId) -> bool {
+        let is_news = self.peer(ix).master().is_none() && self.shard(ix) != shard;
+        if is_news {
+            self.set_shard(ix, shard);
+        }
+        is_news
+    }
+
+    /// This node leaves its shard for a new one.
+    pub(super) fn start_shard(&mut self, turn: &mut BusTurn<'_>) {
+        if self.rules.shard_ids {
+            self.set_shard(PeerIx::MYSELF, NodeId::random(turn.rng));
+            self.log_topology(turn.out, |it| {
+                format!("Moving myself to a new shard {}.", it.shard(PeerIx::MYSELF))
+            });
+        }
+    }
+
+    /// A master says that it is a replica now; false if the packet is older than what is known of it.
+    pub(super) fn note_demotion(
+        &mut self,
+        sender: PeerIx,
+        header: &Header,
+        turn: &mut BusTurn<'_>,
+    ) -> bool {
+        let master = header.master.and_then(|id| self.find(&id));
+        match master.filter(|&master| self.share_a_shard(master, sender)) {
+            Some(_) if header.config_epoch < self.peer(sender).config_epoch() => return false,
+            Some(PeerIx::MYSELF) if self.is_replica() => {}
+            Some(master) => self.note_failover(sender, master, header, turn),
+            None => self.log_shard_change(sender, master, turn),
+        }
+        true
+    }
+
+    /// The old master follows a node of its own shard, so that one has its slots.
+    fn note_failover(&mut self, old: PeerIx, new: PeerIx, header: &Header, turn: &mut BusTurn<'_>) {
+        let (slots, epoch) = (self.peer(old).slots().clone(), header.config_epoch);
+        for slot in slots.iter() {
+            self.slots.give(&mut self.roster, slot, new);
+        }
+        if self.promote_peer(new, turn.out) {
+            turn.out.note(Fact::RoleSeen { peer: self.peer(new).id(), role: Role::Master });
+        }
+        if self.peer(new).config_epoch() < epoch {
+            self.roster.set_config_epoch(new, epoch);
+        }
+        let (to, count) = (self.peer(new).id(), u32::from(slots.len()));
+        if let Some(first) = slots.iter().next() {
+            turn.out.note(Fact::SlotsMoved { to, first, count, epoch });
+        }
+        if count != 0 || !self.rules.logs_topology {
+            let how = if self.rules.logs_topology { " and failed over" } else { "" };
+            let (shard, old, new) = (self.shard(old), self.label(old), self.label(new));
+            let text = format_args!(
+                "A failover occurred in shard {shard}; node {old} lost {count} slot(s){how} to node {new} with a config epoch of {epoch}"
+            );
+            turn.out.log.write(Notice, text);
+        }
+        self.redirect_open_slots(new, turn.out);
+        if self.me().master() == Some(old) && new != PeerIx::MYSELF {
+            self.become_replica_of(new, ReplicaWhy::MasterIsReplica, turn);
+        }
+    }
+
+    fn log_shard_change(&self, node: PeerIx, master: Option<PeerIx>, turn: &mut BusTurn<'_>) {
+        let (label, shard, count) =
+            (self.label(node), self.shard(node), self.peer(node).slots().len());
+        let text = format_args!(
+            "Node {label} is no longer master of shard {shard}; removed all {count} slot(s) it used to own"
+        );
+        turn.out.log.write(Notice, text);
+        if let Some(shard) = master.map(|master| self.shard(master)) {
+            turn.out.log.write(Notice, format_args!("Node {label} is now part of shard {shard}"));
+        }
+    }
+
+    /// CLUSTER REPLICATE NO ONE: a replica becomes an empty master in a shard of its own.
+    #[doc(hidden)]
+    pub fn leave_shard(&mut self, turn: &mut BusTurn<'_>) {
+        self.promote_peer(PeerIx::MYSELF, turn.out);
+        super::Consequence::Lead.hand_over(turn);
+        super::Consequence::Flush.hand_over(turn);
+        self.slots.close_all();
+        self.manual.reset();
+        self.start_shard(turn);
+        self.todo.broadcast = true;
+    }
+}

@@ -1,0 +1,115 @@
+//! How the log names nodes, and the lines about roles and slots that only Valkey writes.
+
+use super::Cluster;
+use super::peer_ix::PeerIx;
+use crate::hall::io::Outbox;
+use crate::hall::log::Level::{Notice, Warning};
+use crate::shapes::Fact;
+use crate::shapes::fact::ReplicaWhy;
+use crate::words::NodeId;
+
+const ID_LEN: usize = 40;
+
+impl Cluster {
+    /// `<id> (<name>)`.
+    pub(super) fn label(&self, ix: PeerIx) -> String {
+        format!("{} ({})", self.peer(ix).id(), self.log_name(ix))
+    }
+
+    /// `<id> (<name>) in shard <shard>`.
+    pub(super) fn label_in_shard(&self, ix: PeerIx) -> String {
+        format!("{} in shard {}", self.label(ix), self.shard(ix))
+    }
+
+    fn log_name(&self, ix: PeerIx) -> String {
+        let address = || self.peer(ix).client_addr().filter(|_| self.rules.logs_addresses);
+        self.human_name(ix)
+            .map(str::to_owned)
+            .or_else(|| Some(address()?.to_string()))
+            .unwrap_or_default()
+    }
+
+    /// Writes the names into a line from the catalog, which has `<id> ()` for a node.
+    #[doc(hidden)]
+    pub fn fill_in_names(&self, text: &mut String) {
+        let mut end = text.len();
+        while let Some(at) = text[..end].rfind(" ()") {
+            let id =
+                text.as_bytes()[..at].last_chunk::<ID_LEN>().and_then(|id| NodeId::from_hex(id));
+            if let Some(ix) = id.and_then(|id| self.find(&id)) {
+                text.insert_str(at + " (".len(), &self.log_name(ix));
+            }
+            end = at;
+        }
+    }
+
+    pub(super) fn log_topology(&self, out: &mut Outbox, text: impl FnOnce(&Cluster) -> String) {
+        if self.rules.logs_topology && out.log.is_heard(Notice) {
+            out.log.write_verbatim(Notice, text(self));
+        }
+    }
+
+    /// Notes a fact. Where topology is logged, `text` has more to say than the fact and replaces its line.
+    pub(super) fn note_with_text(
+        &self,
+        fact: Fact,
+        out: &mut Outbox,
+        text: impl FnOnce(&Cluster) -> String,
+    ) {
+        if self.rules.logs_topology {
+            self.log_topology(out, text);
+            out.facts.push(fact);
+        } else {
+            out.note(fact);
+        }
+    }
+
+    /// [`Cluster::set_as_master`], with its log line.
+    pub(super) fn promote_peer(&mut self, ix: PeerIx, out: &mut Outbox) -> bool {
+        if !self.peer(ix).is_master() {
+            self.log_topology(out, |it| {
+                format!("Reconfiguring node {} as primary for shard {}", it.label(ix), it.shard(ix))
+            });
+        }
+        self.set_as_master(ix)
+    }
+
+    /// Notes that this node follows `master`. It is still in its old shard.
+    pub(super) fn note_new_master(&self, master: PeerIx, why: ReplicaWhy, out: &mut Outbox) {
+        let fact = Fact::BecameReplica { master: self.peer(master).id(), why };
+        let reconfiguring = "Reconfiguring myself as a replica of";
+        let failed_over = self.share_a_shard(PeerIx::MYSELF, master);
+        match why {
+            ReplicaWhy::Told | ReplicaWhy::Migrated => out.note(fact),
+            ReplicaWhy::MasterIsReplica => self.note_with_text(fact, out, |it| {
+                let (new, old) = (it.peer(master).id(), it.my_master().unwrap_or(NodeId::ZERO));
+                format!("I'm a sub-replica! {reconfiguring} {new} from {old}")
+            }),
+            ReplicaWhy::LostItsSlots | ReplicaWhy::MasterLostItsSlots => {
+                self.note_with_text(fact, out, |it| {
+                    let new = it.label_in_shard(master);
+                    if failed_over {
+                        format!("Configuration change detected. {reconfiguring} node {new}")
+                    } else {
+                        format!("Lost my last slot during slot migration. {reconfiguring} {new}")
+                    }
+                })
+            }
+        }
+    }
+
+    /// Logs why the cluster is down whenever the reason changes.
+    pub(super) fn log_down_reason(&mut self, is_minority: Option<bool>, out: &mut Outbox) {
+        if std::mem::replace(&mut self.state.logged_minority, is_minority) == is_minority {
+            return;
+        }
+        let reason = match is_minority {
+            None => return,
+            Some(true) => "I am part of a minority partition.",
+            Some(false) => {
+                "At least one hash slot is not served by any available node. Please check the 'cluster-require-full-coverage' configuration."
+            }
+        };
+        out.log.write_verbatim(Warning, format_args!("Cluster is currently down: {reason}"));
+    }
+}

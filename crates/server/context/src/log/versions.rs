@@ -1,0 +1,58 @@
+//! Log lines in the words and at the levels of the server's version.
+
+use super::{Level, Line, LogWriter, ServerLog};
+use crate::shapes::Profile;
+use crate::shapes::profile::Section;
+use std::fmt;
+
+impl ServerLog {
+    /// The version of the server that writes.
+    #[doc(hidden)]
+    pub fn profile(&self) -> Profile {
+        self.filter.profile
+    }
+
+    /// Writes a line that Redis 7.0.15 does not have, as it is.
+    #[doc(hidden)]
+    pub fn write_verbatim(&mut self, level: Level, text: impl fmt::Display) {
+        if self.is_heard(level) {
+            self.lines.push(Line { level, writer: self.filter.writer, text: text.to_string() });
+        }
+    }
+
+    /// Writes what the catalog has for a line of Redis 7.0.15.
+    #[cold]
+    pub(super) fn write_translated(&mut self, line: Line) {
+        let profile = self.filter.profile;
+        let find = |section| profile.translate(section, &line.text);
+        let for_channel = self.filter.rdb_channel.then(|| find(Section::RdbChannelLog)).flatten();
+        let texts = for_channel.or_else(|| find(Section::Log));
+        let writer = if line.writer == LogWriter::Early && profile.rules().starts_as_master {
+            LogWriter::Master
+        } else {
+            line.writer
+        };
+        for text in texts.unwrap_or_else(|| vec![line.text.clone()]) {
+            let (level, text) = match text.split_at_checked(2) {
+                Some(("* ", rest)) => (Level::Notice, rest),
+                Some(("# ", rest)) => (Level::Warning, rest),
+                _ => (line.level, text.as_str()),
+            };
+            if self.is_heard(level) {
+                self.lines.push(Line { level, writer, text: translate_words(profile, text) });
+            }
+        }
+    }
+}
+
+/// Only whole words change, so a host called `redis-master-1` keeps its name.
+fn translate_words(profile: Profile, text: &str) -> String {
+    let translate = |token: &str| {
+        let (word, rest) = token.split_at(token.trim_end_matches([' ', '.', ',', ':', ')']).len());
+        match profile.translate(Section::LogWords, word) {
+            Some(new) => new.concat() + rest,
+            None => token.to_owned(),
+        }
+    };
+    text.split_inclusive(' ').map(translate).collect()
+}

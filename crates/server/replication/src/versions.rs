@@ -1,0 +1,52 @@
+//! What replication does only after Redis 7.0: FACK for WAITAOF, the RDB channel, and a handover at shutdown.
+
+use super::{Replication, SyncTurn};
+use crate::hall::io::ConnId;
+use crate::hall::log::Level::Notice;
+use crate::shapes::stream::ClientData;
+use crate::words::Reply;
+use crate::words::resp::Protocol;
+
+/// A master's answer to PSYNC when the dataset will come on a second connection.
+pub(super) const RDB_CHANNEL: &str = "RDBCHANNELSYNC";
+
+#[doc(hidden)]
+impl Replication {
+    /// The next master gets no request for a partial resynchronization.
+    pub fn require_full_sync(&mut self) {
+        self.needs_full_sync = true;
+    }
+
+    /// The append-only file is on disk up to the present offset, or there is none that is flushed.
+    pub fn set_fsynced(&mut self, is_on_disk: bool) {
+        self.fsynced = is_on_disk.then_some(self.history.offset);
+    }
+
+    /// How many replicas have the stream up to `offset` on disk: what WAITAOF counts.
+    pub fn fsynced_count(&self, offset: u64) -> u32 {
+        let online = self.replicas.iter().filter(|replica| replica.is_online());
+        online.filter(|replica| Some(offset) <= replica.fsynced).count() as u32
+    }
+
+    /// The connection, address and port of each replica that has acknowledged the whole stream.
+    pub fn replicas_in_sync(&self) -> impl Iterator<Item = (ConnId, &str, u16)> {
+        let in_sync =
+            self.replicas.iter().filter(|it| it.is_online() && it.acked == self.history.offset);
+        in_sync.map(|replica| (replica.conn, replica.address.as_str(), replica.port))
+    }
+
+    /// When a replica's link came up.
+    pub fn link_up_since(&self) -> Option<crate::words::Time> {
+        self.up_since.filter(|_| self.link_is_up())
+    }
+}
+
+/// Tells a replica that its dataset comes on the RDB channel. Both connections are simulated as one.
+pub(super) fn offer_rdb_channel(conn: ConnId, name: &str, turn: &mut SyncTurn<'_>) {
+    let log = &mut turn.out.log;
+    log.write(Notice, format_args!("Replica {name} is capable of rdb channel synchronization, and partial sync isn't possible. Full sync will continue with dedicated rdb channel."));
+    log.write(Notice, format_args!("Replica {name} asks for synchronization"));
+    log.write(Notice, format_args!("Full resync requested by replica {name} (rdb-channel)"));
+    let reply = Reply::Simple(RDB_CHANNEL.into());
+    turn.out.send_client(conn, ClientData::Reply { reply, protocol: Protocol::Resp2 });
+}

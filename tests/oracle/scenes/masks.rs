@@ -1,0 +1,155 @@
+//! What no two real runs have in common is left out of a comparison: random ids, times, counters, hash table order.
+
+use serde_json::Value;
+
+/// Fields of INFO whose values describe the machine or the build.
+const OF_THE_MACHINE: [&str; 12] = [
+    "redis_git_sha1",
+    "redis_build_id",
+    "os",
+    "monotonic_clock",
+    "gcc_version",
+    "executable",
+    "mem_allocator",
+    "used_memory",
+    "total_system_memory",
+    "allocator_",
+    "mem_",
+    "rss_",
+];
+
+/// The lines of a step's result, masked.
+pub(super) fn apply(step: &str, result: &str, ids: &Value) -> Vec<String> {
+    let named =
+        ids.as_object().into_iter().flatten().fold(result.to_owned(), |text, (name, id)| {
+            text.replace(
+                id.as_str().expect("an id"),
+                &format!("<{}>", name.replace('1', "'").replace('2', "''")),
+            )
+        });
+    let text =
+        replace_runs(&named, |c| c.is_ascii_hexdigit(), |run| (run.len() == 40).then_some("<id>"));
+    let text = replace_runs(
+        &text,
+        |c| c.is_ascii_digit(),
+        |run| (10 <= run.len() && run.starts_with("17")).then_some("<time>"),
+    );
+    let lines = text.lines().filter(|line| !line.starts_with('$') || *line == "$-1");
+    let has = |word: &str| step.contains(word);
+    match step.split(' ').next() {
+        Some("log") => lines.map(log_line).collect(),
+        Some("cli") => sorted(lines.map(cli_line)),
+        Some("file") => sorted(lines.map(node_line)),
+        _ if has("CLUSTER NODES") || has("CLUSTER REPLICAS") => sorted(lines.map(node_line)),
+        _ if has("CLUSTER INFO") => lines.filter_map(cluster_info_line).collect(),
+        _ if has("> INFO") => lines.map(info_line).collect(),
+        _ if has("CLIENT INFO") => lines.map(without_numbers).collect(),
+        _ if has("CONFIG GET") => settings(&lines.collect::<Vec<_>>()),
+        _ if has("COMMAND LIST") => sorted(lines.map(str::to_lowercase)),
+        _ if has("CLUSTER SHARDS") => {
+            sorted(masked_after(lines, &["replication-offset"]).into_iter())
+        }
+        _ if has("> ROLE") => lines.map(without_numbers).collect(),
+        _ => masked_after(lines, &["id", "write_pause_ms", "retries"]),
+    }
+}
+
+fn sorted(lines: impl Iterator<Item = String>) -> Vec<String> {
+    let mut lines: Vec<String> = lines.collect();
+    lines.sort();
+    lines
+}
+
+/// Replaces those longest runs of some characters for which `new` has a text.
+fn replace_runs(
+    text: &str,
+    is_part: fn(char) -> bool,
+    new: impl Fn(&str) -> Option<&'static str>,
+) -> String {
+    let characters: Vec<char> = text.chars().collect();
+    let replace = |run: &[char]| {
+        let run: String = run.iter().collect();
+        new(&run).filter(|_| run.starts_with(is_part)).map_or(run, str::to_owned)
+    };
+    characters.chunk_by(|a, b| is_part(*a) == is_part(*b)).map(replace).collect()
+}
+
+fn without_numbers(line: &str) -> String {
+    replace_runs(line, |c| c.is_ascii_digit(), |_| Some("N"))
+}
+
+/// The role, the level and the text, without numbers.
+fn log_line(line: &str) -> String {
+    let words: Vec<&str> = line.splitn(6, ' ').collect();
+    let line = match words[..] {
+        [who, _, _, _, time, text] if time.len() == "00:00:00.000".len() => {
+            format!("{}{text}", &who[who.len() - 1..])
+        }
+        _ => line.to_owned(),
+    };
+    without_numbers(&without_between(
+        &without_between(&line, "commit=", ","),
+        "monotonic clock: ",
+        "\n",
+    ))
+}
+
+fn without_between(line: &str, start: &str, end: &str) -> String {
+    let Some((before, rest)) = line.split_once(start) else { return line.to_owned() };
+    format!("{before}{start}{}", rest.find(end).map_or("", |at| &rest[at..]))
+}
+
+/// Without the dots of a wait and the commit of the build.
+fn cli_line(line: &str) -> String {
+    if line.contains("atomic") {
+        line.replace('.', "")
+    } else {
+        without_between(line.trim_start_matches('.'), " (git:", "\n").replace(" (git:", "")
+    }
+}
+
+/// Without the times of the last ping and pong, but for a node's own.
+fn node_line(line: &str) -> String {
+    let mut words: Vec<&str> = line.split(' ').collect();
+    if 8 <= words.len() && !words[2].contains("myself") {
+        (words[4], words[5]) = ("<time>", "<time>");
+    }
+    words.join(" ")
+}
+
+/// Which kinds of messages a node has counted is chance, and so is their number.
+fn cluster_info_line(line: &str) -> Option<String> {
+    let is_by_kind = line.starts_with("cluster_stats_messages_") && line.matches('_').count() == 4;
+    (!is_by_kind).then(|| {
+        if line.starts_with("cluster_stats_") { without_numbers(line) } else { line.to_owned() }
+    })
+}
+
+fn info_line(line: &str) -> String {
+    match line.split_once(':') {
+        Some((name, _)) if OF_THE_MACHINE.iter().any(|start| name.starts_with(start)) => {
+            name.to_owned()
+        }
+        Some((name, _)) if name.ends_with("_version") => line.to_owned(),
+        _ => without_numbers(&line.replace(":-", ":").replace("<time>", "0")),
+    }
+}
+
+fn settings(lines: &[&str]) -> Vec<String> {
+    let pairs = lines[1..].chunks(2).filter(|pair| pair[0] != "dir");
+    sorted(pairs.map(|pair| pair.join(" ")))
+}
+
+/// The numbers after these names are masked.
+fn masked_after<'a>(lines: impl Iterator<Item = &'a str>, names: &[&str]) -> Vec<String> {
+    let mut before = "";
+    lines
+        .map(|line| {
+            if names.contains(&std::mem::replace(&mut before, line)) {
+                without_numbers(line)
+            } else {
+                line.to_owned()
+            }
+        })
+        .collect()
+}

@@ -1,0 +1,4 @@
+services:
+  a:
+    image: redis:8.8
+    command: redis-server --cluster-enabled yes
