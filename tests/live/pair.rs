@@ -215,7 +215,7 @@ fn same(theirs: &Output, ours: &Transcript) -> Result<(), String> {
 /// Feeds lines to a redis-cli that is connected to a server.
 fn feed(address: &str, lines: &str) {
     let (host, port) = address.split_once(':').expect("host:port");
-    let mut cli = Command::new("redis-cli")
+    let mut cli = Command::new(crate::support::programs::cli())
         .args(["-h", host, "-p", port])
         .stdin(Stdio::piped())
         .stdout(Stdio::null())

@@ -20,7 +20,8 @@ pub(crate) fn say(line: &str) {
 
 /// Whether both programs are there; without them a test is skipped, except in CI.
 pub(crate) fn both_are_there() -> bool {
-    let both = there("redis-server") && there("redis-cli");
+    let both =
+        there(&crate::support::programs::server()) && there(&crate::support::programs::cli());
     if !both {
         assert!(std::env::var("CI").as_deref() != Ok("true"), "CI must have redis-server");
         say("live: skipped, redis-server and redis-cli are not on the PATH");
@@ -35,7 +36,11 @@ fn there(program: &str) -> bool {
 
 /// Runs it to its end, with nothing to read.
 pub(crate) fn redis_cli(argv: &[String], term: &str) -> io::Result<Output> {
-    Command::new("redis-cli").args(argv).env("TERM", term).stdin(Stdio::null()).output()
+    Command::new(crate::support::programs::cli())
+        .args(argv)
+        .env("TERM", term)
+        .stdin(Stdio::null())
+        .output()
 }
 
 /// The second it is.
@@ -59,7 +64,7 @@ impl Server {
         let name = format!("slotlab-live-{}-{port}", std::process::id());
         let folder = std::env::temp_dir().join(name);
         std::fs::create_dir_all(&folder).expect("a temporary folder");
-        let process = Command::new("redis-server")
+        let process = Command::new(crate::support::programs::server())
             .args(["--port", &port.to_string(), "--bind", &host, "--bind-source-addr", &host])
             .args(["--cluster-enabled", "yes", "--cluster-node-timeout", "2000"])
             .args(["--repl-diskless-sync-delay", "0", "--save", "", "--appendonly", "no", "--dir"])
@@ -76,7 +81,11 @@ impl Server {
     }
     /// The same server for the engine.
     pub(crate) fn planned(&self) -> Result<Planned, String> {
-        Ok(Planned { address: self.address(), id: self.id()?, config: recorded_config() })
+        Ok(Planned {
+            address: self.address(),
+            id: self.id()?,
+            config: recorded_config().with_profile(crate::support::programs::profile()),
+        })
     }
     /// Its id, as soon as it answers.
     pub(crate) fn id(&self) -> Result<NodeId, String> {

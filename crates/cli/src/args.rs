@@ -45,6 +45,8 @@ pub(crate) enum Subcommand {
 #[derive(Clone, Debug)]
 pub(crate) struct ServeOptions {
     pub(crate) what: Simulated,
+    /// The version of all servers, if it is not left to the source.
+    pub(crate) server: Option<slotlab::shapes::Profile>,
     pub(crate) bind: IpAddr,
     /// Whether clients get the nodes' own addresses, untranslated.
     pub(crate) announced_addresses: bool,
@@ -179,6 +181,7 @@ fn end(words: &mut lexopt::Parser) -> Result<(), lexopt::Error> {
 fn read_serve(words: &mut lexopt::Parser) -> Result<Result<Subcommand, String>, lexopt::Error> {
     let mut options = ServeOptions {
         what: Simulated::State(Vec::new()),
+        server: None,
         bind: IpAddr::V4(Ipv4Addr::LOCALHOST),
         announced_addresses: false,
         speed: 1.0,
@@ -201,6 +204,7 @@ fn read_serve(words: &mut lexopt::Parser) -> Result<Result<Subcommand, String>, 
             other => source.read(SourceFlags::name(other)?, words)?,
         }
     }
+    options.server = source.server;
     Ok(source.finish("serve").and_then(|what| {
         if !(0.0..=100_000.0).contains(&options.speed) {
             return Err("--speed must be between 0 and 100000".into());

@@ -10,9 +10,11 @@ use crate::project::{self, Project};
 use crate::publish::{loopback_ports, ports_to, publish};
 use crate::source::{LabArgs, Simulated};
 use crate::state;
+use slotlab::compose::server_choice::{self, ServerChoice};
 use slotlab::compose::{self, Files, Remark};
 use slotlab::say::Lang;
 use slotlab::script;
+use slotlab::shapes::Profile;
 use slotlab::shapes::Spec;
 use slotlab::shapes::spec::{ContainerIx, Program};
 use slotlab::sim::{Action, Place};
@@ -50,14 +52,17 @@ pub(crate) fn plan(options: &ServeOptions) -> Result<ServePlan, String> {
                     "--conf '{name} {file}': the servers of --nodes have no files; --lab reads them"
                 ));
             }
-            let mut spec = script::loopback(*port, *count, conf)?;
+            let mut spec =
+                script::loopback_of(options.server.unwrap_or_default(), *port, *count, conf)?;
             spec.start = wall_time();
             let create = (!empty).then(|| create(*port, *count, *replicas));
             (spec, create)
         }
-        Simulated::Lab(named) => (Spec { start: wall_time(), ..lab(named, language())?.0 }, None),
+        Simulated::Lab(named) => {
+            (Spec { start: wall_time(), ..lab(named, options.server, language())?.0 }, None)
+        }
         Simulated::State(paths) => {
-            (Spec { start: wall_time(), ..state::read(paths, language())?.0 }, None)
+            (Spec { start: wall_time(), ..state::read(paths, options.server, language())?.0 }, None)
         }
     };
     let doorways: Vec<PortMap> = ports(&spec)
@@ -89,8 +94,16 @@ pub(crate) fn create(port: u16, count: u16, replicas: u16) -> Action {
 }
 
 /// A ready project by its name, or the files of one on this machine. Its remarks are printed.
-pub(crate) fn lab(lab: &LabArgs, lang: Lang) -> Result<(Spec, Files), String> {
+pub(crate) fn lab(
+    lab: &LabArgs,
+    server: Option<Profile>,
+    lang: Lang,
+) -> Result<(Spec, Files), String> {
     let Project { files, caller, warnings } = project::read(lab)?;
+    let files = match server {
+        Some(profile) => server_choice::write(&files, ServerChoice::Fixed(profile)),
+        None => files,
+    };
     for warning in warnings {
         eprintln!("slotlab: {warning}");
     }

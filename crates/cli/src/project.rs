@@ -103,6 +103,7 @@ fn on_disk(lab: &LabArgs, mut caller: Caller) -> Result<Project, String> {
         folder: folder.file_name().map(|name| name.to_string_lossy().into_owned()),
         ..caller
     };
+    let files = slotlab::compose::server_choice::for_new_project(files, &caller);
     Ok(Project { files, caller, warnings: found.warnings(&folder) })
 }
 

@@ -1,11 +1,13 @@
 //! The flags that say which cluster is meant: `--nodes`, `--lab`, `-f` or `--state`.
 
 use lexopt::prelude::{Long, Short, ValueExt};
+use slotlab::shapes::Profile;
 use slotlab::words::quote;
 
 const DEFAULT_PORT: u16 = 7001;
-const FLAGS: [&str; 10] = [
-    "nodes", "lab", "file", "profile", "env-file", "state", "publish", "replicas", "empty", "port",
+const FLAGS: [&str; 11] = [
+    "server", "nodes", "lab", "file", "profile", "env-file", "state", "publish", "replicas",
+    "empty", "port",
 ];
 
 /// What is simulated.
@@ -50,6 +52,8 @@ pub(crate) struct SourceFlags {
     replicas: u16,
     empty: bool,
     port: Option<u16>,
+    /// `--server`
+    pub(crate) server: Option<Profile>,
     conf: Vec<(String, String)>,
 }
 
@@ -75,6 +79,15 @@ impl SourceFlags {
             "profile" => self.lab.profiles.push(words.value()?.string()?),
             "env-file" => self.lab.env_files.push(words.value()?.string()?),
             "state" => self.state.push(words.value()?.string()?),
+            "server" => {
+                self.server = Some(
+                    words
+                        .value()?
+                        .string()?
+                        .parse()
+                        .map_err(|error| format!("--server: {error}"))?,
+                )
+            }
             "publish" => self.lab.publish = true,
             "replicas" => self.replicas = words.value()?.parse()?,
             "empty" => self.empty = true,
@@ -90,7 +103,7 @@ impl SourceFlags {
 
     /// What they mean together. An error is a sentence.
     pub(crate) fn finish(self, command: &str) -> Result<Simulated, String> {
-        let SourceFlags { nodes, lab, state, replicas, empty, port, conf } = self;
+        let SourceFlags { nodes, lab, state, replicas, empty, port, conf, .. } = self;
         let port = port.unwrap_or(DEFAULT_PORT);
         match (nodes, lab.is_named()) {
             (None, false) if !state.is_empty() => Ok(Simulated::State(state)),

@@ -13,7 +13,11 @@ use std::fs;
 use std::io::{self, Read};
 
 /// The cluster that these files tell of; `-` is what comes through a pipe. An error is a sentence.
-pub(crate) fn read(paths: &[String], lang: Lang) -> Result<(Spec, Pasted), String> {
+pub(crate) fn read(
+    paths: &[String],
+    server: Option<slotlab::shapes::Profile>,
+    lang: Lang,
+) -> Result<(Spec, Pasted), String> {
     let (mut pasted, mut notes) = (Pasted::default(), Vec::new());
     for path in paths {
         let one = paste::read(&text(path)?);
@@ -33,7 +37,7 @@ pub(crate) fn read(paths: &[String], lang: Lang) -> Result<(Spec, Pasted), Strin
     let mut spec =
         reading.and_then(|reading| reading.spec).ok_or("none of its nodes can be simulated")?;
     publish(&mut spec);
-    Ok((spec, pasted))
+    Ok((server.into_iter().fold(spec, Spec::with_profile), pasted))
 }
 
 fn text(path: &str) -> Result<String, String> {

@@ -22,4 +22,5 @@ mod tracking;
 #[path = "../../../tests/support/transcript.rs"]
 #[allow(dead_code, reason = "other tests use the rest")]
 mod transcript;
+mod versions;
 mod what_if;

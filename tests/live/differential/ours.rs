@@ -47,7 +47,8 @@ impl Ours {
             repl_diskless_sync_delay: 0,
             enable_debug_command: Allowed::Yes,
             ..Config::default()
-        };
+        }
+        .with_profile(crate::support::programs::profile());
         let start = Time(wall().0 - BOOT.0 * 1000);
         let replicas = NODES as u16 - MASTERS;
         let world = World::ready_at(first_port, start, MASTERS, replicas, &config, Seed(3));

@@ -31,6 +31,7 @@ pub(super) enum Tool {
 pub(crate) struct WhatIfOptions {
     pub(super) tool: Tool,
     pub(super) source: Simulated,
+    pub(super) server: Option<slotlab::shapes::Profile>,
     pub(super) seeds: String,
     pub(super) threads: Option<NonZeroU8>,
     /// Names and values for `Cluster::assume`.
@@ -65,6 +66,7 @@ fn defaults(command: &str) -> WhatIfOptions {
     WhatIfOptions {
         tool,
         source: Simulated::State(Vec::new()),
+        server: None,
         seeds: seeds.into(),
         threads: None,
         settings: Vec::new(),
@@ -130,6 +132,7 @@ pub(crate) fn read(
             (other, _) => source.read(SourceFlags::name(other)?, words)?,
         }
     }
+    options.server = source.server;
     let source = source.finish(command).map_err(|why| why.replace(" (slotlab help)", ""))?;
     Ok(Some(WhatIfOptions { source, ..options }))
 }

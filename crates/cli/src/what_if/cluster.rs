@@ -22,17 +22,17 @@ pub(super) fn read(options: &WhatIfOptions) -> Result<Result<Cluster, Error>, St
             return Err(format!("--nodes must be at most {MOST_SERVERS}"));
         }
         Simulated::Nodes { count, replicas, empty, port, .. } => {
-            let spec = script::loopback(*port, *count, &[])?;
+            let spec = script::loopback_of(options.server.unwrap_or_default(), *port, *count, &[])?;
             let create = (!empty).then(|| boot::create(*port, *count, *replicas));
             let host = Host::new("127.0.0.1".into(), spec.servers().map(|(ix, _)| ix).collect());
             (start_cluster(&spec, create.as_ref()), vec![host])
         }
         Simulated::Lab(lab) => {
-            let (spec, files): (_, Files) = boot::lab(lab, options.lang)?;
+            let (spec, files): (_, Files) = boot::lab(lab, options.server, options.lang)?;
             (start_cluster(&spec, None), Host::of_project(&spec, &files))
         }
         Simulated::State(paths) => {
-            let (spec, pasted) = state::read(paths, options.lang)?;
+            let (spec, pasted) = state::read(paths, options.server, options.lang)?;
             addresses = pasted_addresses(&pasted);
             let world = start_cluster(&spec, None);
             let hosts = hosts_by_address(&world, &addresses);

@@ -2,6 +2,8 @@
 
 #[path = "../../../../tests/support/ports.rs"]
 pub(crate) mod ports;
+#[path = "../../../../tests/support/programs.rs"]
+pub(crate) mod programs;
 
 use std::io::{self, BufRead, BufReader, Read, Write};
 use std::net::TcpStream;
@@ -58,6 +60,7 @@ impl Served {
         let port = ports::free("127.0.0.1", nodes);
         let mut process = Command::new(env!("CARGO_BIN_EXE_slotlab"))
             .args(["serve", "--quiet", "--nodes", &nodes.to_string(), "--port", &port.to_string()])
+            .args(["--server", programs::profile().name()])
             .args(more)
             .stdout(stdout)
             .stderr(Stdio::piped())
@@ -116,7 +119,7 @@ impl Real {
         for port in port..port + count {
             let place = folder.join(port.to_string());
             std::fs::create_dir_all(&place).expect("a temporary folder");
-            let server = Command::new("redis-server")
+            let server = Command::new(programs::server())
                 .args(["--port", &port.to_string(), "--bind", "127.0.0.1", "--save", ""])
                 .args(["--cluster-enabled", cluster, "--dir"])
                 .arg(&place)
@@ -143,7 +146,7 @@ impl Drop for Real {
 /// Runs the real redis-cli to its end.
 pub(crate) fn redis_cli(words: &[&str]) -> Output {
     let run =
-        Command::new("redis-cli").args(words).env("TERM", "dumb").stdin(Stdio::null()).output();
+        Command::new(programs::cli()).args(words).env("TERM", "dumb").stdin(Stdio::null()).output();
     run.expect("redis-cli runs")
 }
 

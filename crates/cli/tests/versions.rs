@@ -1,0 +1,88 @@
+//! `--server`, and the real tool of `SLOTLAB_SERVER` against a simulated cluster of its version.
+
+use crate::support::{Served, programs, redis_cli, talk, text, there};
+use slotlab::shapes::Profile;
+use std::process::Command;
+
+fn slotlab(words: &[&str]) -> (String, String) {
+    let output = Command::new(env!("CARGO_BIN_EXE_slotlab"))
+        .args(words)
+        .env("LANG", "C")
+        .output()
+        .expect("slotlab runs");
+    (text(&output.stdout), text(&output.stderr))
+}
+
+#[test]
+fn the_flag_chooses_the_version_and_its_directives() {
+    let served =
+        Served::start(1, &["--empty", "--server", "valkey", "--conf", "cluster-blacklist-ttl 5"]);
+    let info = text(&talk(served.port, b"INFO server\r\nQUIT\r\n"));
+    assert!(info.contains("valkey_version:9.1.0"), "{info}");
+    let (_, error) = slotlab(&["serve", "--nodes", "3", "--server", "redis:5"]);
+    assert!(error.contains("choose one of redis:7.0, redis:7.4, redis:8.8, valkey:9.1"), "{error}");
+}
+
+#[test]
+fn every_version_is_compared_from_every_version() {
+    for &profile in Profile::ALL {
+        let (table, error) = slotlab(&[
+            "compare",
+            "--lab",
+            "three-hosts",
+            "--server",
+            profile.name(),
+            "--vary",
+            "server",
+            "--seeds",
+            "2",
+        ]);
+        for other in Profile::ALL {
+            let row = table.lines().find(|line| line.starts_with(&other.to_string()));
+            assert!(row.is_some_and(|row| row.contains(" s")), "{profile}: {table}{error}");
+        }
+    }
+}
+
+#[test]
+fn the_real_tool_creates_checks_and_reshards() {
+    if !there(&programs::cli()) {
+        return;
+    }
+    let served = Served::start(6, &["--empty"]);
+    let run = |line: String| {
+        let output = redis_cli(&line.split(' ').collect::<Vec<_>>());
+        assert!(
+            output.status.success(),
+            "{line}: {}{}",
+            text(&output.stdout),
+            text(&output.stderr)
+        );
+        text(&output.stdout)
+    };
+    let (port, all) = (served.port, served.port..served.port + 6);
+    let addresses: Vec<String> = all.map(|port| format!("127.0.0.1:{port}")).collect();
+    run(format!("--cluster create {} --cluster-replicas 1 --cluster-yes", addresses.join(" ")));
+    while !run(format!("-c -p {port} SET b value")).starts_with("OK") {}
+    let [source, target] =
+        [port, port + 1].map(|port| run(format!("-p {port} CLUSTER MYID")).trim().to_owned());
+    // Valkey's SETSLOT waits for the replicas.
+    for master in [port, port + 1, port + 2] {
+        while !run(format!("-p {master} INFO replication")).contains("state=online") {}
+    }
+    let reshard = |count: u16, option: &str| {
+        run(format!(
+            "--cluster reshard {} --cluster-from {source} --cluster-to {target} --cluster-slots {count} --cluster-yes{option}",
+            addresses[0]
+        ))
+    };
+    reshard(20, "");
+    let is_valkey = programs::profile() == Profile::Valkey91;
+    if is_valkey {
+        reshard(3300, " --cluster-use-atomic-slot-migration");
+    }
+    let check = run(format!("--cluster check {}", addresses[0]));
+    assert!(check.contains(if is_valkey { "(8782 slots)" } else { "(5482 slots)" }), "{check}");
+    assert!(check.contains("All 16384 slots covered"), "{check}");
+    assert_eq!(run(format!("-c -p {port} GET b")), "value\n");
+}
