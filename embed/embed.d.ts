@@ -15,6 +15,8 @@ export interface Options {
   run?: string;
   /** Instead: a lesson to go through, by name: `two-masters`. */
   lesson?: string;
+  /** The server version of `lab` or `src`. Default: Redis 7.0 for `lab`, the image tags for `src`. */
+  server?: 'redis:7.0' | 'redis:7.4' | 'redis:8.8' | 'valkey:9.1';
   /** What is played first, with `;` between lines: `set score 42; kill 7001; wait 3 s`. */
   script?: string;
   /** The moment to stand at, in seconds since the beginning; `replay` plays from just before the first failure. */

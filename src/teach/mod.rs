@@ -87,11 +87,31 @@ pub struct Lesson {
 }
 
 impl Lesson {
+    /// A value of the front matter that has no field.
+    fn front_matter(&self, name: &str) -> Option<&str> {
+        let lines = self.text.lines().skip(1).take_while(|line| line.trim() != "---");
+        let mut fields = lines.filter_map(|line| line.split_once(':'));
+        fields.find(|(own, _)| own.trim() == name).map(|(_, value)| value.trim())
+    }
+
     /// The view that it opens in.
     pub(crate) fn view(&self) -> StageKind {
-        let mut front_matter = self.text.lines().skip(1).take_while(|line| line.trim() != "---");
-        let name = front_matter.find_map(|line| line.trim_start().strip_prefix("view:"));
-        name.and_then(|name| StageKind::named(name.trim())).unwrap_or_default()
+        self.front_matter("view").and_then(StageKind::named).unwrap_or_default()
+    }
+
+    /// The server version that its lab starts on, if it names one.
+    pub(crate) fn server(&self) -> Option<crate::shapes::Profile> {
+        self.front_matter("server")?.parse().ok()
+    }
+
+    /// The files of its built-in lab.
+    pub(crate) fn lab_files(&self, lang: crate::say::Lang) -> Option<crate::compose::Files> {
+        let files = crate::compose::labs::find(&self.lab)?.files_in(lang);
+        Some(
+            self.server()
+                .into_iter()
+                .fold(files, |files, server| crate::compose::server_choice::switch(&files, server)),
+        )
     }
     /// Whether there is something to bring about in it.
     pub fn is_exercise(&self) -> bool {

@@ -12,15 +12,16 @@ use crate::compose::labs::LABS;
 use crate::node::commands;
 use crate::script::DIRECTIVES;
 use crate::seam::page::StageKind;
+use crate::shapes::Profile;
 use crate::timeline::{Flaw, Recording};
 
 /// What stands between two fences, by name.
 const FENCES: [&str; 9] =
     ["begin", "do", "output", "predict", "check", "hint", "solution", "wrong", "why"];
 /// What the lines at the top say.
-const HEAD: [&str; 12] = [
+const HEAD: [&str; 13] = [
     "version", "title", "chapter", "order", "minutes", "symptoms", "lab", "start", "seed", "run",
-    "replaces", "view",
+    "replaces", "view", "server",
 ];
 /// The newest version of lesson files that this build reads. A file without a `version` line has version 1.
 const VERSION: u32 = 1;
@@ -111,6 +112,11 @@ fn said(lesson: &mut Lesson, line: usize, text: &str) -> Result<(), LessonFlaw> 
         "view" => {
             let names = StageKind::ALL.iter().map(|kind| kind.name());
             return Err(LessonFlaw::unknown(line, "wrong-view", value, names));
+        }
+        "server" if value.parse::<Profile>().is_ok() => {}
+        "server" => {
+            let names = Profile::ALL.iter().map(|profile| profile.name());
+            return Err(LessonFlaw::unknown(line, "wrong-server", value, names));
         }
         other => return Err(LessonFlaw::unknown(line, "wrong-name", other, HEAD)),
     }

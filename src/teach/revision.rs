@@ -28,7 +28,7 @@ impl Lesson {
                 }
         };
         (&self.lab, self.from_boot, self.seed) == (&other.lab, other.from_boot, other.seed)
-            && (&self.begin, &self.run) == (&other.begin, &other.run)
+            && (&self.begin, &self.run, self.server()) == (&other.begin, &other.run, other.server())
             && self.parts.len() == other.parts.len()
             && self.parts.iter().zip(&other.parts).all(is_same)
     }

@@ -1,12 +1,14 @@
 //! One setting with several values, each tried with the same seeds, the same fault and the same pause.
 
 use super::job::{Analysis, Job, Output, Product, Work, total_time};
+use super::settings::SERVER;
 use super::settings::{
     LATENCY, NODE_TIMEOUT, REPLICAS, WAIT, WRITE_RATE, parse_micros, parse_number,
 };
 use super::trial::{self, Outcome};
 use super::{Case, Cluster, Error, Fault, Scope, Tally};
-use crate::shapes::config::directive;
+use crate::shapes::Profile;
+
 use crate::timeline::Recording;
 use crate::words::Millis;
 use crate::words::order::Arrange;
@@ -86,8 +88,8 @@ impl Comparison {
         pause: &str,
     ) -> Result<Comparison, Error> {
         let setting = setting.trim().to_ascii_lowercase();
-        if ![LATENCY, WRITE_RATE, WAIT, REPLICAS].contains(&&*setting)
-            && directive(&setting).is_none()
+        if ![LATENCY, WRITE_RATE, WAIT, REPLICAS, SERVER].contains(&&*setting)
+            && !cluster.has_directive(&setting)
         {
             return Err(Error::UnknownSetting(setting));
         }
@@ -138,6 +140,7 @@ pub(crate) fn default_values(cluster: &Cluster, setting: &str) -> String {
     let current = cluster.setting(setting);
     let mut values: Vec<&str> = match setting {
         NODE_TIMEOUT => vec!["2000", "5000", "15000"],
+        SERVER => Profile::ALL.iter().map(|profile| profile.name()).collect(),
         REPLICAS => vec!["0", "1", "2"],
         LATENCY => vec!["0", "20", "100"],
         WAIT | "min-replicas-to-write" => vec!["0", "1"],

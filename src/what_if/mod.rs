@@ -66,4 +66,6 @@ pub(crate) use report::FixState;
 pub(crate) use search::goal::Goal;
 pub(crate) use search::run::RUNS_PER_SEED;
 pub(crate) use search::schedule::FaultKind;
-pub(crate) use settings::{LATENCY, NODE_TIMEOUT, REPLICAS, WAIT, WRITE_RATE, parse_number};
+pub(crate) use settings::{
+    LATENCY, NODE_TIMEOUT, REPLICAS, SERVER, WAIT, WRITE_RATE, parse_number,
+};

@@ -1,7 +1,8 @@
 //! What the user can assume or vary: directives, latency and the clients' load.
 
 use super::{Cluster, Error};
-use crate::shapes::config::directive;
+
+use crate::shapes::profile::UnknownProfile;
 use crate::shapes::spec::{Latency, Program};
 use crate::words::{Millis, quote};
 use std::ops::{Range, RangeInclusive};
@@ -11,6 +12,8 @@ pub(crate) const NODE_TIMEOUT: &str = "cluster-node-timeout";
 pub(crate) const LATENCY: &str = "latency";
 pub(crate) const WRITE_RATE: &str = "write-rate";
 pub(crate) const WAIT: &str = "wait";
+/// The version of all servers.
+pub(crate) const SERVER: &str = "server";
 /// Replicas per master. It changes the layout, so it can be compared but not assumed.
 pub(crate) const REPLICAS: &str = "replicas";
 
@@ -22,7 +25,7 @@ const MAX_SEEDS: u64 = 1_000_000;
 
 impl Cluster {
     /// Changes one setting: `latency` (one way, in milliseconds), `write-rate` (per second and client), `wait` (the
-    /// replicas that a client waits for), or a directive of `redis.conf` on all servers.
+    /// replicas that a client waits for), `server` (a version such as `valkey:9.1`), or a directive of `redis.conf` on all servers.
     ///
     /// # Errors
     /// If there is no such setting, or its value is invalid.
@@ -37,6 +40,14 @@ impl Cluster {
                     jitter_us: usual.jitter_us.max(base_us / 5),
                 };
             }
+            SERVER => {
+                let invalid = |error: UnknownProfile| Error::InvalidDirective {
+                    name: name.clone(),
+                    value: value.into(),
+                    reason: error.to_string(),
+                };
+                self.spec = self.spec.clone().with_profile(value.parse().map_err(invalid)?);
+            }
             WRITE_RATE => self.write_rate = parse_number(&name, value, 1..=1000)?,
             WAIT => self.wait = parse_number(&name, value, 0..=9)? as u32,
             NODE_TIMEOUT => {
@@ -48,8 +59,15 @@ impl Cluster {
         Ok(())
     }
 
+    /// Whether the version of each server has this directive.
+    pub(super) fn has_directive(&self, name: &str) -> bool {
+        self.configs().all(|config| config.profile().directive(name).is_some())
+    }
+
     fn set_directive(&mut self, name: &str, value: &str) -> Result<(), Error> {
-        directive(name).ok_or_else(|| Error::UnknownSetting(name.into()))?;
+        if !self.has_directive(name) {
+            return Err(Error::UnknownSetting(name.into()));
+        }
         let invalid = |reason: String| Error::InvalidDirective {
             name: name.into(),
             value: value.into(),
@@ -82,6 +100,7 @@ impl Cluster {
         let values: Vec<String> = match name {
             LATENCY if self.spec.latency == Latency::default() => vec!["0".into()],
             LATENCY => vec![millis(self.spec.latency.base_us)],
+            SERVER => self.configs().map(|config| config.profile().name().into()).collect(),
             WRITE_RATE => vec![self.write_rate.to_string()],
             WAIT => vec![self.wait.to_string()],
             REPLICAS => {

@@ -58,6 +58,7 @@ mod transcript;
 mod truth;
 mod undo;
 mod uploads;
+mod versions;
 mod views;
 mod way_on;
 mod what_if;

@@ -104,7 +104,7 @@ pub(super) fn layout(ScreenProps { parts, acts, places, on_msg, .. }: &ScreenPro
             <a class="skip to-step" href="#next-step" onclick={to_next_step}>{ word(lang, "shell-to-step") }</a>
             <a class="skip" href="#stage">{ word(lang, "skip-to-stage") }</a>
             <TopBar top={&parts.top} shelf={&parts.shelf} undo={&parts.undo} {open} framed={article.is_some()} learns={parts.class.is_some()}
-                in_assignment={parts.class.iter().any(|class| class.assignment.is_some())} {lang} {theme} {on_msg} />
+                in_assignment={parts.class.iter().any(|class| class.assignment.is_some())} servers={navigation.servers.clone()} {lang} {theme} {on_msg} />
             <NavigationBar {navigation} in_lesson={parts.class.is_some()} {lang} {on_msg} />
             if !navigation.tabs.is_empty() { <SideTabs {navigation} {lang} {on_msg} /> }
             <RailView open={open.has(Panel::Files)} rail={&parts.rail} guest={&parts.guest} {lang} {on_msg} />

@@ -2,6 +2,7 @@
 
 use crate::hosts::zone_name;
 use crate::seam::msg::builder::LayoutField;
+use crate::shapes::Profile;
 use std::collections::BTreeMap;
 use std::ops::RangeInclusive;
 
@@ -30,6 +31,7 @@ pub(crate) struct ClusterLayout {
     pub(crate) hosts: usize,
     pub(crate) zones: usize,
     pub(crate) timeout_ms: usize,
+    pub(crate) server: Profile,
     /// The host of each node that was moved.
     moved: BTreeMap<usize, usize>,
 }
@@ -44,6 +46,8 @@ pub(crate) enum LayoutError {
     OutOfRange(LayoutField, RangeInclusive<usize>),
     /// An entry of `moved` in the address names no node or host.
     UnknownMove(String),
+    /// `server` in the address names no version.
+    UnknownServer(String),
 }
 
 impl Default for ClusterLayout {
@@ -54,6 +58,7 @@ impl Default for ClusterLayout {
             hosts: 3,
             zones: 1,
             timeout_ms: 5000,
+            server: Profile::default(),
             moved: BTreeMap::new(),
         }
     }
@@ -170,6 +175,9 @@ impl ClusterLayout {
         let told = FIELDS.into_iter().filter(is_told);
         let mut pairs: Vec<_> =
             told.map(|(field, name)| (name, self.get(field).to_string())).collect();
+        pairs.extend(
+            (self.server != Profile::default()).then(|| ("server", self.server.name().to_owned())),
+        );
         let moves = self.moved.iter().map(|(node, host)| format!("{}:{}", port(*node), host + 1));
         pairs.extend(self.has_moves().then(|| ("moved", moves.collect::<Vec<_>>().join(","))));
         pairs
@@ -188,6 +196,11 @@ impl ClusterLayout {
                 Ok(next) => layout = next,
                 Err(why) => error = error.or(Some(why)),
             }
+        }
+        match value("server").map(|name| name.parse().map_err(|_| name)) {
+            Some(Ok(server)) => layout.server = server,
+            Some(Err(name)) => error = error.or(Some(LayoutError::UnknownServer(name.into()))),
+            None => {}
         }
         for entry in value("moved").into_iter().flat_map(|list| list.split(',')) {
             let index =

@@ -141,6 +141,12 @@ impl Builder {
         }
     }
 
+    pub(crate) fn set_server(&mut self, server: crate::shapes::Profile, cx: &mut Context<'_>) {
+        let mut layout = self.layout.clone();
+        layout.server = server;
+        self.set_layout(layout, cx);
+    }
+
     fn set_layout(&mut self, layout: ClusterLayout, cx: &mut Context<'_>) {
         if !layout.assigns_like(&self.layout) {
             (self.plan, self.selected) = (OnceCell::new(), None);

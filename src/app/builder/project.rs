@@ -10,6 +10,7 @@ use super::simulation;
 use crate::app::labs::editor::SEED;
 use crate::compose::hosts::{self, DeclaredHost};
 use crate::compose::lab::LAB_FILE;
+use crate::compose::server_choice::{self, ServerChoice};
 use crate::compose::{self, Files, LabFile};
 use crate::say::{Lang, word};
 use crate::words::order::Gather;
@@ -19,7 +20,6 @@ use crate::words::{NodeId, Rng, Seed};
 const PLAN_SECOND: u64 = 1_726_896_968;
 /// The RNG stream of the node ids.
 const ID_STREAM: u64 = 91;
-const IMAGE: &str = "redis:7.0.15";
 
 /// The roles and slots of a layout. A move changes a node's address and nothing else.
 pub(super) fn plan(layout: &ClusterLayout) -> Plan {
@@ -76,17 +76,21 @@ fn write_lab(files: &mut Files, lab: &LabFile, layout: &ClusterLayout) {
     let declared: Vec<DeclaredHost> = (0..layout.hosts).map(declare).collect();
     files.insert(LAB_FILE, serde_json::to_string(lab).unwrap_or_default());
     files.insert(LAB_FILE, hosts::write(files, &declared).unwrap_or_default());
+    if layout.server != crate::shapes::Profile::default() {
+        *files = server_choice::write(files, ServerChoice::Image);
+    }
 }
 
 fn compose_file(layout: &ClusterLayout, plan: &Plan, lang: Lang) -> String {
+    let image = layout.server.image();
     let mut text = format!(
-        "# {}\nx-node: &node\n  image: {IMAGE}\n  volumes:\n    - ./redis.conf:/etc/redis.conf:ro\n\nservices:\n",
+        "# {}\nx-node: &node\n  image: {image}\n  volumes:\n    - ./redis.conf:/etc/redis.conf:ro\n\nservices:\n",
         word(lang, "build-file-hosts")
     );
     for host in 0..layout.hosts {
         let (name, address) = (host_name(host), host_address(host));
         text += &format!(
-            "  {name}:\n    image: {IMAGE}\n    command: sleep infinity\n    networks:\n      cluster:\n        \
+            "  {name}:\n    image: {image}\n    command: sleep infinity\n    networks:\n      cluster:\n        \
              ipv4_address: {address}\n"
         );
     }
@@ -98,7 +102,7 @@ fn compose_file(layout: &ClusterLayout, plan: &Plan, lang: Lang) -> String {
         );
     }
     text += &format!(
-        "  create:\n    image: {IMAGE}\n    networks:\n      - cluster\n    depends_on:\n"
+        "  create:\n    image: {image}\n    networks:\n      - cluster\n    depends_on:\n"
     );
     text.extend((0..layout.nodes()).map(|node| format!("      - {}\n", service(node))));
     text += &if layout.has_moves() {

@@ -248,14 +248,21 @@ impl Grading {
                 own.wrong = broken(run, own.begin, exercise, own.last.as_ref());
             }
             let Some((_, action)) = next else {
-                let mut setting =
-                    match self.exercise.run.as_ref().and_then(|run| run.setting.clone()) {
-                        Some(setting) => setting,
-                        None => Box::new(Setting {
-                            ready: self.exercise.lab.clone(),
-                            ..Setting::default()
-                        }),
-                    };
+                let mut setting = match self
+                    .exercise
+                    .run
+                    .as_ref()
+                    .and_then(|run| run.setting.clone())
+                {
+                    Some(setting) => setting,
+                    None if self.exercise.server().is_some() => Box::new(Setting {
+                        files: self.exercise.lab_files(crate::say::Lang::En).unwrap_or_default(),
+                        ..Setting::default()
+                    }),
+                    None => {
+                        Box::new(Setting { ready: self.exercise.lab.clone(), ..Setting::default() })
+                    }
+                };
                 // Whoever watches it sees whose it is.
                 setting.name = format!("{}: {}", self.grade.hand.name, self.exercise.title);
                 (setting.lang, setting.panels) = (String::new(), Vec::new());

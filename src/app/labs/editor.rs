@@ -43,7 +43,11 @@ impl BenchSnapshot {
 /// A lab without any file misses none: its servers are started from the console.
 fn read(files: &Files) -> Reading {
     let reading = compose::read(files);
-    if files.is_empty() { Reading { remarks: Vec::new(), ..reading } } else { reading }
+    if is_blank(files) { Reading { remarks: Vec::new(), ..reading } } else { reading }
+}
+
+fn is_blank(files: &Files) -> bool {
+    files.iter().all(|(path, _)| path == compose::lab::LAB_FILE)
 }
 
 impl Workbench {
@@ -56,7 +60,7 @@ impl Workbench {
     /// These files.
     pub fn new(files: Files) -> Workbench {
         // Without files, what is typed becomes the compose file.
-        let first = if files.is_empty() {
+        let first = if is_blank(&files) {
             Some("docker-compose.yml")
         } else {
             files.compose_file().map(|(path, _)| path)
@@ -67,6 +71,10 @@ impl Workbench {
     /// The files of the tutorial that Slotlab grew from.
     pub fn tutorial() -> Workbench {
         Workbench::new(LABS[0].files())
+    }
+    /// Whether it has no files but `lab.json`, as the empty lab and a run from the command line.
+    pub(crate) fn is_blank(&self) -> bool {
+        is_blank(&self.files)
     }
     /// The files.
     pub fn files(&self) -> &Files {
@@ -182,6 +190,11 @@ impl Workbench {
         for (path, text) in files {
             self.files.insert(path, text);
         }
+        self.read();
+    }
+    /// The same project with other texts; the open file stays open.
+    pub(crate) fn replace_files(&mut self, files: Files) {
+        self.files = files;
         self.read();
     }
     fn read(&mut self) {

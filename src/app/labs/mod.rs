@@ -6,6 +6,7 @@ pub mod ids;
 pub mod incoming_files;
 pub mod opening;
 pub mod pasted_cluster;
+pub(crate) mod server_version;
 pub mod store;
 pub mod trash;
 pub(crate) mod uploads;

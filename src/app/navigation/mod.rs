@@ -22,6 +22,8 @@ pub(crate) struct Navigation {
     pub(crate) is_text: bool,
     /// Whether the embedding article named a topic or a view, so that its reader may switch views.
     pub(crate) was_requested: bool,
+    /// The server version that the address asked for.
+    pub(crate) requested_server: Option<crate::shapes::Profile>,
     /// The tab that was opened or chosen last.
     pub(crate) front: SideTab,
     pub(crate) slot: Option<Slot>,
@@ -35,6 +37,7 @@ impl Default for Navigation {
             views: Topic::ALL.iter().copied().map(default_view).collect(),
             is_text: false,
             was_requested: false,
+            requested_server: None,
             front: SideTab::Text,
             slot: None,
             event: None,

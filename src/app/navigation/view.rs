@@ -32,6 +32,7 @@ pub(crate) fn draw(session: &Session) -> NavigationView {
         panel_layout: panel_layout(&session.page, &session.side_panels()),
         tabs,
         front,
+        servers: crate::app::labs::view::server_control::draw(session),
     }
 }
 

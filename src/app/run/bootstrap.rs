@@ -96,11 +96,20 @@ impl Finding {
             if self.most < all {
                 (self.made, self.most) = (now, all);
             }
-            if world.is_whole(servers) {
+            if world.is_whole(servers) && !awaits_first_ping(world) {
                 self.made = now;
                 return None;
             }
         }
         (now < self.end).then_some(now + LOOK)
     }
+}
+
+/// Whether a replica still has offset 0, for which its version would delay an election. That lasts less than a second.
+fn awaits_first_ping(world: &World) -> bool {
+    world.nodes().any(|(_, node)| {
+        node.config().profile().rules().pings_first_replica
+            && node.cluster().is_replica()
+            && node.replication().offset() == 0
+    })
 }

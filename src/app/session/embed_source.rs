@@ -1,8 +1,10 @@
 //! Replaces an embed's initial lab with the file that its article names in `src`.
 
 use crate::app::Session;
+use crate::app::labs::server_version;
 use crate::app::lessons::first_steps::Steps;
 use crate::compose::Files;
+use crate::compose::server_choice;
 use crate::seam::article::Article;
 use crate::seam::msg::Msg;
 
@@ -24,6 +26,10 @@ impl EmbedSource {
         match self {
             EmbedSource::Project { name, files } => {
                 discard_initial_lab(session);
+                let files = match session.navigation.requested_server {
+                    Some(profile) => server_choice::switch(&files, profile),
+                    None => server_version::for_new_project(files),
+                };
                 session.have_cluster(files, None);
                 session.shelf.christen(session.shelf.open().lab, name);
             }
@@ -39,7 +45,7 @@ impl EmbedSource {
 }
 
 /// Neither undo nor the list of labs may lead back to a lab that the reader never saw.
-fn discard_initial_lab(session: &mut Session) {
+pub(super) fn discard_initial_lab(session: &mut Session) {
     session.run = None;
     session.shelf.put(session.shelf.open().lab, None);
     let shown = session.steps.shown;

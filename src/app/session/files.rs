@@ -1,5 +1,6 @@
 //! Files and text: editing the lab, opening what is dropped or pasted, and downloads.
 
+use crate::app::Notice;
 use crate::app::Session;
 use crate::app::classroom::DeskMsg;
 use crate::app::effects::Visit;
@@ -9,6 +10,7 @@ use crate::app::labs::editor::with_bus_ports;
 use crate::app::labs::incoming_files;
 use crate::app::labs::opening::{Opening, Whose, is_cluster, is_compose};
 use crate::app::labs::pasted_cluster::PasteDraft;
+use crate::app::labs::server_version;
 use crate::app::labs::uploads::project_files;
 use crate::app::lessons::Progress;
 use crate::app::run::Run;
@@ -17,6 +19,7 @@ use crate::app::storage::{ReadError, backup};
 use crate::app::undo::history::Transition;
 use crate::app::undo::user_action::Deed;
 use crate::compose::lab::LAB_FILE;
+use crate::compose::server_choice::{self, ServerChoice};
 use crate::compose::{Files, Severity};
 use crate::say::{text, word};
 use crate::seam::msg::Msg;
@@ -24,6 +27,7 @@ use crate::seam::msg::builder::{BuildMsg, CreateStepsMsg, HostMsg};
 use crate::seam::msg::why::CREATE_LINES;
 use crate::seam::page::StageKind;
 use crate::seam::page::{Dialog, Panel, Topic};
+use crate::shapes::Profile;
 use crate::shapes::files::Upload;
 use crate::sim::{Place, World};
 use crate::teach::assignment::ASSIGNMENT;
@@ -47,7 +51,40 @@ impl Session {
     pub(crate) fn write(&mut self, file: &str, text: String) {
         let before = self.bench.clone();
         self.bench.edit(file, text);
+        if let Some(files) = server_version::after_edit(before.files(), self.bench.files(), file)
+            .filter(|_| self.visit().is_none())
+        {
+            self.bench.replace_files(files);
+        }
         self.changed_files(Deed::Edited(file.to_owned()), before);
+    }
+
+    /// Starts the lab again on another version, or changes the version in the builder.
+    pub(super) fn choose_server(&mut self, name: &str) {
+        let Ok(profile) = name.parse::<Profile>() else {
+            self.notice = Some(Notice::Miscued(server_version::unknown(self.page.lang, name)));
+            return;
+        };
+        if self.navigation.topic == Topic::Build {
+            let (builder, mut cx) = self.builder();
+            return builder.set_server(profile, &mut cx);
+        }
+        if !self.can_switch_server() {
+            return;
+        }
+        let without_files = self.run.as_ref().filter(|_| self.bench.is_blank());
+        let spec = without_files.map(|run| run.built().clone().with_profile(profile));
+        let (spot, before) = (self.shelf.next_run(), self.leave());
+        if let Some(spec) = spec {
+            self.enter(spot, Run::whole(&spec, self.seed, Vec::new()));
+        } else {
+            self.bench.replace_files(server_choice::switch(self.bench.files(), profile));
+            self.start_whole(spot);
+        }
+        if let Some(before) = before {
+            self.did(Deed::Booted, Transition::Spot(before));
+        }
+        self.effects.push(Wish::Address(Visit::Same, spot.lab.0));
     }
 
     /// Shows in the editor what the shell has changed in a file, unless the user has edited it since.
@@ -238,7 +275,12 @@ impl Session {
 
     /// Somebody's own project, called after its folder. What is wrong with its files is told beside them.
     fn open_project(&mut self, files: Files, name: Option<String>) {
-        self.open_files(incoming_files::with_project_name(files, name.as_deref()));
+        let is_saved_lab = files.get(LAB_FILE).is_some();
+        let mut files = incoming_files::with_project_name(files, name.as_deref());
+        if !is_saved_lab && files.get(LAB_FILE).is_some() {
+            files = server_choice::write(&files, ServerChoice::Image);
+        }
+        self.open_files(files);
         if let Some(name) = name {
             self.rename_lab(self.shelf.open().lab, name);
         }

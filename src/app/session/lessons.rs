@@ -9,7 +9,7 @@ use crate::app::run::Run;
 use crate::app::run::replay::played;
 use crate::app::undo::history::Past;
 use crate::app::{Notice, Session, effects};
-use crate::compose::labs::{self, LABS};
+use crate::compose::labs::LABS;
 use crate::compose::print;
 use crate::script::{ScriptRequest, live};
 use crate::seam::msg::Msg;
@@ -105,7 +105,7 @@ impl Session {
     /// that was handed out. `presents`: it is put on the wall, at this part.
     pub(crate) fn attend_as(&mut self, id: &str, given: Option<Given>, presents: Option<usize>) {
         let Some(lesson) = self.class.find(id).cloned() else { return };
-        let Some(project) = labs::find(&lesson.lab) else { return };
+        let Some(files) = lesson.lab_files(self.page.lang) else { return };
         let back = match self.visit().cloned() {
             Some(visit) => {
                 self.forget_lesson();
@@ -125,7 +125,7 @@ impl Session {
         match lesson.run.as_ref().and_then(|run| run.setting.as_deref()) {
             // The page stays in the student's language, whichever the teacher's had.
             Some(own) => self.unpack(Some(&Setting { lang: String::new(), ..own.clone() })),
-            None => self.new_lab(project.files_in(self.page.lang)),
+            None => self.new_lab(files),
         }
         let lab = self.shelf.open().lab;
         if let Some(own) = self.shelf.get_mut(lab) {

@@ -10,8 +10,10 @@ use crate::app::labs::editor::Workbench;
 use crate::app::labs::ids::Spot;
 use crate::app::labs::incoming_files;
 use crate::app::labs::opening::{Opening, Playing, Whose};
+use crate::app::labs::server_version;
 use crate::app::labs::store::Away;
 use crate::app::narration::current_story::ToldStory;
+use crate::compose::server_choice::{self, ServerChoice};
 
 use crate::app::playback::zoom::Lens;
 use crate::app::run::branch_switch::RunMark;
@@ -46,7 +48,7 @@ impl Session {
     pub(super) fn boot(&mut self) {
         let (spec, warnings) = match self.bench.spec() {
             Some(spec) => (Some(spec.clone()), print::warnings(self.bench.reading(), &spec)),
-            None if self.bench.files().is_empty() => (self.own_spec(), Vec::new()),
+            None if self.bench.is_blank() => (self.own_spec(), Vec::new()),
             None => (None, Vec::new()),
         };
         let Some(spec) = spec else {
@@ -94,8 +96,7 @@ impl Session {
     /// A lab without files or servers, for following a tutorial from its first step.
     fn open_empty_lab(&mut self) {
         let before = self.leave();
-        self.new_lab(Files::new());
-
+        self.new_lab(server_choice::write(&Files::new(), ServerChoice::Image));
         self.ensure_run();
         self.navigation.open(Topic::Failover);
         if self.page.has_room_beside() {
@@ -157,7 +158,7 @@ impl Session {
     pub(super) fn open_files(&mut self, files: Files) {
         let files = incoming_files::with_loose(files, &std::mem::take(&mut self.loose));
         let before = self.leave();
-        self.new_lab(files);
+        self.new_lab(server_version::for_new_project(files));
         self.boot();
         self.opened(before);
     }

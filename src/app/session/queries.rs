@@ -49,7 +49,7 @@ impl Session {
     pub fn is_changed(&self) -> bool {
         let built = self.run.as_ref().map(|run| run.built());
         built.is_some_and(|built| Some(built) != self.bench.reading().spec.as_ref())
-            && !self.bench.files().is_empty()
+            && !self.bench.is_blank()
     }
     /// What was changed in the open file and can be changed in the other servers' files, too.
     pub fn spread(&self) -> Option<EditSpread> {
@@ -204,7 +204,17 @@ impl Session {
 
     /// Whether the hosts can be regrouped: they are written to the lab's files, and a lesson's are fixed.
     pub(crate) fn can_edit_hosts(&self) -> bool {
-        !self.bench.files().is_empty() && self.visit().is_none()
+        !self.bench.is_blank() && self.visit().is_none()
+    }
+
+    /// A lesson's version is fixed, a watched run is somebody else's, and containers of `docker run` are in no file.
+    pub(crate) fn can_switch_server(&self) -> bool {
+        let lab = self.shelf.get(self.shelf.open().lab);
+        let has_servers = |spec: &crate::shapes::Spec| spec.servers().next().is_some();
+        let is_described = self.bench.reading().spec.as_ref().is_some_and(has_servers)
+            || self.bench.is_blank()
+                && self.run.as_ref().is_some_and(|run| has_servers(run.built()));
+        is_described && lab.is_some_and(|lab| lab.lesson.is_none() && !lab.is_hand_in)
     }
 
     /// Whether the moment fits into a link.

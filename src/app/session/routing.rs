@@ -113,6 +113,7 @@ impl Session {
             Msg::Copy(text) => self.effects.push(Wish::Copy(text)),
             Msg::Lane(lane) => self.switch(lane),
             Msg::Boot => self.boot(),
+            Msg::Server(name) => self.choose_server(&name),
             Msg::Files(Change::Take(files)) if self.page.dialog == Some(Dialog::Desk) => {
                 self.put_files(&files);
             }

@@ -13,6 +13,7 @@ use crate::app::hashing::Hashing;
 use crate::app::labs::editor;
 use crate::app::labs::editor::Workbench;
 use crate::app::labs::ids::{LabId, Spot};
+use crate::app::labs::server_version;
 use crate::app::labs::store::Shelf;
 use crate::app::labs::trash::Bin;
 use crate::app::lessons::first_steps::Steps;
@@ -29,6 +30,7 @@ use crate::app::undo::history::saved::Histories;
 use crate::app::what_if::WhatIf;
 use crate::app::{Notice, Session};
 use crate::compose::labs::LABS;
+use crate::compose::server_choice;
 use crate::compose::{Files, labs};
 use crate::say::text;
 use crate::seam::article::Article;
@@ -155,11 +157,17 @@ impl Session {
         self.navigation.topic = topic.unwrap_or(self.navigation.topic);
         match (topic, value("key")) {
             (Some(Topic::Hash), Some(key)) => self.take(Msg::Hash(HashMsg::Show(key.into()))),
-            (Some(Topic::Build), _) if FIELDS.iter().any(|(_, name)| value(name).is_some()) => {
+            (Some(Topic::Build), _)
+                if FIELDS.iter().any(|(_, name)| value(name).is_some())
+                    || value("server").is_some() =>
+            {
                 self.builder = Builder::of_pairs(pairs);
             }
             (Some(Topic::WhatIf), _) => self.what_if.follow_address(pairs),
             _ => {}
+        }
+        if let Some(name) = value("server").filter(|_| topic != Some(Topic::Build)) {
+            self.start_on(name);
         }
         let view = value("view").and_then(StageKind::named);
         view.into_iter().for_each(|view| self.navigation.set_view(view));
@@ -173,6 +181,34 @@ impl Session {
             let says = text(self.page.lang, "address-unknown", &[("name", name.into())]);
             self.notice = Some(Notice::Miscued(says));
         }
+    }
+
+    /// Starts an article's lab, or else a new built-in one, on the version that the address names. A link and a lesson have
+    /// their own.
+    fn start_on(&mut self, name: &str) {
+        let Ok(profile) = name.parse() else {
+            self.notice = Some(Notice::Miscued(server_version::unknown(self.page.lang, name)));
+            return;
+        };
+        let article = self.article.clone().unwrap_or_default();
+        if self.guest.is_some()
+            || self.opening.is_some() && self.opening_spot().is_none()
+            || !article.lesson.is_empty()
+        {
+            return;
+        }
+        self.navigation.requested_server = Some(profile);
+        let files = labs::find(&article.lab).unwrap_or(&LABS[0]).files_in(self.page.lang);
+        if self.article.is_some() {
+            super::embed_source::discard_initial_lab(self);
+        }
+        self.opening = None;
+        self.leave();
+        self.new_lab(files);
+        self.bench.replace_files(server_choice::switch(self.bench.files(), profile));
+        self.start_whole(self.shelf.open());
+        self.effects.push(Wish::Address(Visit::Same, self.shelf.open().lab.0));
+        self.cue = self.article.clone();
     }
 
     /// What this window had open; else the lab that was open last, anywhere. A run in which the page stopped

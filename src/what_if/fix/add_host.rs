@@ -78,8 +78,13 @@ pub(super) fn start_node(world: &World, model: ContainerIx, host: &Host) -> Opti
     for (variable, value) in [(HOST_VARIABLE, &host.name), (ZONE_VARIABLE, &host.zone)] {
         words.extend(["-e".into(), format!("{variable}={value}")]);
     }
-    words.extend(["redis:7.0.15".into(), "redis-server".into(), "--port".into(), port.to_string()]);
-    let defaults = Config::default();
+    words.extend([
+        config.profile().image().into(),
+        "redis-server".into(),
+        "--port".into(),
+        port.to_string(),
+    ]);
+    let defaults = Config::default().with_profile(config.profile());
     for name in COPIED {
         let value = config.get(name).filter(|value| Some(value) != defaults.get(name).as_ref());
         words.extend(value.into_iter().flat_map(|value| [format!("--{name}"), value]));

@@ -29,6 +29,10 @@ pub(crate) fn intro(lang: Lang, comparison: &Comparison) -> String {
 pub(crate) fn value(lang: Lang, comparison: &Comparison, row: &Row) -> String {
     match (comparison.setting.as_str(), row.value.parse()) {
         (NODE_TIMEOUT, Ok(millis)) => exact_seconds(lang, Millis(millis)),
+        (crate::what_if::SERVER, _) => row
+            .value
+            .parse::<crate::shapes::Profile>()
+            .map_or_else(|_| row.value.clone(), |it| it.to_string()),
         (LATENCY, _) => format!("{} ms", row.value),
         _ if row.value.is_empty() => "\"\"".into(),
         _ => row.value.clone(),

@@ -3,10 +3,14 @@
 ## Top bar
 
 brand = Slotlab
+server-version = Server version
+    .hint = Another version starts this lab again. The present run is kept.
+server-mixed = Several versions
+server-by-tag = By image tag
+server-unknown = “{ $name }” is not a simulated server. Choose one of { $all }.
 page-title = Slotlab: a Redis Cluster in your browser
 skip-to-stage = Skip to the cluster
 skip-to-prompt = Skip to the prompt
-baseline-says = Behaves the way Redis 7.0.15 does
 state-nothing = Nothing is running
 virtual-time = virtual time
 transport = Playback

@@ -3,10 +3,14 @@
 ## 위쪽 막대
 
 brand = Slotlab
+server-version = 서버 버전
+    .hint = 버전을 바꾸면 랩을 처음부터 다시 시작합니다. 지금의 실행은 보관됩니다.
+server-mixed = 여러 버전
+server-by-tag = 이미지 태그대로
+server-unknown = “{ $name }” 서버는 시뮬레이션하지 않습니다. { $all } 중에서 고르세요.
 page-title = Slotlab: 브라우저에서 실행하는 Redis Cluster
 skip-to-stage = 클러스터 화면으로 건너뛰기
 skip-to-prompt = 명령 입력란으로 건너뛰기
-baseline-says = Redis 7.0.15와 똑같이 동작합니다
 state-nothing = 실행 중인 노드 없음
 virtual-time = 가상 시간
 transport = 재생 조작

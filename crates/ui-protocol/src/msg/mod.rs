@@ -205,6 +205,8 @@ pub enum Msg {
     ClientBehind(bool),
     /// Moves a node's slots to the other masters, then removes it from the cluster.
     Drain(ContainerIx),
+    /// Starts the lab again on the server version with this name, or sets the version in the builder.
+    Server(String),
     /// Cut a container off from everybody, or let it back.
     Isolate(ContainerIx),
     /// Look at a server: exactly at this one.

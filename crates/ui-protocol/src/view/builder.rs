@@ -22,6 +22,8 @@ pub enum BuildView {
 pub struct LayoutForm {
     /// The number fields.
     pub fields: Vec<NumberField>,
+    /// The server versions.
+    pub servers: Vec<super::partition::Choice>,
     /// Why the last input was not taken; empty if it was.
     pub error: String,
     /// What the layout survives: whether the check passes, its heading and its reason.

@@ -4,8 +4,8 @@ use crate::page::{NarrationPace, StageKind, Topic};
 use serde::{Deserialize, Serialize};
 
 /// The names behind the `?` of the page's address that say which topic and view are open.
-pub const QUERY_NAMES: [&str; 9] =
-    ["topic", "key", "masters", "replicas", "hosts", "zones", "timeout", "moved", "view"];
+pub const QUERY_NAMES: [&str; 10] =
+    ["topic", "key", "masters", "replicas", "hosts", "zones", "timeout", "moved", "view", "server"];
 
 /// The names of the options of the topic "What if", in the same place.
 pub const WHAT_IF_NAMES: [&str; 17] = [
@@ -55,6 +55,8 @@ pub struct NavigationView {
     pub tabs: Vec<SideTab>,
     /// The tab in front.
     pub front: SideTab,
+    /// The server versions, with the one that runs selected. Only that one if it cannot be changed.
+    pub servers: Vec<super::partition::Choice>,
 }
 
 impl NavigationView {

@@ -9,9 +9,11 @@ use slotlab_seam::msg::Msg;
 use slotlab_seam::msg::class::{AssignmentMsg, ClassMsg};
 use slotlab_seam::page::{ConsoleTab, Dialog, Panel, Panels, Theme};
 use slotlab_seam::say::{Lang, word};
+use slotlab_seam::view::partition::Choice;
 use slotlab_seam::view::shelf::ShelfMenu;
 use slotlab_seam::view::top::Top;
 use slotlab_seam::view::undo::Undo;
+use slotlab_ui_kit::choice::ChoiceSelect;
 use yew::prelude::*;
 
 /// Properties of [`TopBar`].
@@ -32,6 +34,9 @@ pub struct TopBarProps {
     /// Whether that lesson is an exercise of an assignment.
     #[prop_or_default]
     pub in_assignment: bool,
+    /// The server versions, with the one that runs selected.
+    #[prop_or_default]
+    pub servers: Vec<Choice>,
     /// The language.
     pub lang: Lang,
     /// The theme.
@@ -50,13 +55,14 @@ pub fn TopBar(props: &TopBarProps) -> Html {
     let dialog = |dialog| on_msg.reform(move |_: MouseEvent| Msg::Dialog(Some(dialog)));
     html! {
         <header class="top">
-            <div class="brand" title={say("baseline-says")}>
+            <div class="brand">
                 <Logo /><h1 class="name">{ say("brand") }</h1>
                 if *learns {
                     { back(props.in_assignment, *lang, on_msg) }
                 } else {
                     <LabButton shelf={shelf.clone()} lang={*lang} {on_msg} />
                 }
+                { server(&props.servers, *lang, on_msg) }
             </div>
             <p class={classes!("state", top.tone)}>
                 <IconView icon={icon(top.tone)} /><span>{ &top.state }</span><i>{ &top.detail }</i>
@@ -90,6 +96,20 @@ pub fn TopBar(props: &TopBarProps) -> Html {
                     onclick={dialog(Dialog::More)}><IconView icon={Icon::Menu} /></button>
             </nav>
         </header>
+    }
+}
+
+/// Which version runs, and the way to another.
+fn server(choices: &[Choice], lang: Lang, on_msg: &Callback<Msg>) -> Html {
+    let label = word(lang, "server-version");
+    match choices {
+        [] => html! {},
+        [only] => html! { <p class="server" title={label}>{ &only.label }</p> },
+        _ => html! {
+            <div class="server" title={word(lang, "server-version.hint")}>
+                <ChoiceSelect {label} choices={choices.to_vec()} {on_msg} />
+            </div>
+        },
     }
 }
 

@@ -8,6 +8,7 @@ use slotlab_seam::msg::Msg;
 use slotlab_seam::msg::builder::{BuildMsg, CreateStepsMsg};
 use slotlab_seam::say::{Lang, text, word};
 use slotlab_seam::view::builder::{BuildView, LayoutForm, NumberField};
+use slotlab_ui_kit::choice::ChoiceSelect;
 use slotlab_ui_kit::choose::ChooseFiles;
 use yew::prelude::*;
 
@@ -49,6 +50,7 @@ fn form(form: &LayoutForm, lang: Lang, on_msg: &Callback<Msg>) -> Html {
             <h2 id="build-title" tabindex="-1">{ word(lang, "build-title") }</h2>
             <p class="sec intro">{ word(lang, "build-intro") }</p>
             { for form.fields.iter().map(|it| field(it, lang, on_msg)) }
+            <div class="build-server"><ChoiceSelect label={word(lang, "server-version")} choices={form.servers.clone()} {on_msg} /></div>
             <div class="build-actions">
                 <p class="bad" role="alert">{ &form.error }</p>
                 { button("btn pri", "build-create", Msg::Build(BuildMsg::Create)) }

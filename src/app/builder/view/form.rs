@@ -3,6 +3,7 @@
 use super::checks;
 use crate::app::builder::layout::{FIELDS, LayoutError, MAX_NODES};
 use crate::app::builder::{BuildError, Builder, project};
+use crate::app::labs::server_version;
 use crate::say::{Lang, text, word};
 use crate::seam::msg::builder::LayoutField;
 use crate::seam::view::builder::{LayoutForm, NumberField};
@@ -25,6 +26,7 @@ pub(super) fn draw(lang: Lang, builder: &Builder) -> LayoutForm {
     };
     LayoutForm {
         fields: FIELDS.map(field).to_vec(),
+        servers: server_version::choices(Some(layout.server)),
         error: builder.error.as_ref().map(|error| error_text(lang, error)).unwrap_or_default(),
         checks: checks::draw(lang, layout, builder.plan()),
         command: (!layout.has_moves()).then(|| project::create_command(layout, builder.plan())),
@@ -58,6 +60,7 @@ fn error_text(lang: Lang, error: &BuildError) -> String {
             ];
             text(lang, "build-out-of-range", &args)
         }
+        LayoutError::UnknownServer(name) => server_version::unknown(lang, name),
         LayoutError::UnknownMove(entry) => {
             text(lang, "build-unknown-move", &[("entry", entry.as_str().into())])
         }

@@ -215,7 +215,7 @@ pub fn of_words(words: &[String], spec: &Spec, at: Place) -> ConsoleCommand {
         "exit" | "logout" => ConsoleCommand::Leave,
         "clear" | "reset" => ConsoleCommand::Clear,
         "help" | "man" | "?" => ConsoleCommand::Help,
-        "redis-server" => redis_server(rest),
+        "redis-server" => redis_server(rest, spec.tool_profile(at)),
         "cat" => cat(rest, at),
         "ls" => ls(at, spec),
         "hostname" => hostname(at, spec),
@@ -294,11 +294,15 @@ fn script(words: &[String], spec: &Spec, at: Place) -> ConsoleCommand {
     }
 }
 
-fn redis_server(words: &[String]) -> ConsoleCommand {
+fn redis_server(words: &[String], profile: crate::shapes::Profile) -> ConsoleCommand {
     match words {
-        [flag, ..] if ["-v", "--version"].contains(&flag.as_str()) => ConsoleCommand::Says(
-            "Redis server v=7.0.15 sha=00000000:0 malloc=jemalloc-5.2.1 bits=64 build=0\n".into(),
-        ),
+        [flag, ..] if ["-v", "--version"].contains(&flag.as_str()) => {
+            ConsoleCommand::Says(format!(
+                "{} server v={} sha=00000000:0 malloc=jemalloc-5.2.1 bits=64 build=0\n",
+                profile.product(),
+                profile.version()
+            ))
+        }
         _ => ConsoleCommand::Unknown(Unknown::Docker("redis-server".into())),
     }
 }

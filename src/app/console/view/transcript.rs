@@ -45,7 +45,13 @@ pub fn transcript(lang: Lang, run: &Run) -> String {
     answers.for_each(|answer| paper.screen.show_answer(run, answer));
     paper.screen.end_pipe();
     paper.screen.lines.append(&mut paper.notes);
-    let title = text(lang, "transcript-title", &[("count", run.servers().len().into())]);
+    let versions: Vec<String> =
+        run.world().spec().profiles().iter().map(ToString::to_string).collect();
+    let title = text(
+        lang,
+        "transcript-title",
+        &[("count", run.servers().len().into()), ("version", versions.join(", ").into())],
+    );
     let told = if paper.screen.lines.is_empty() {
         word(lang, "transcript-none") + "\n"
     } else {

@@ -6,6 +6,7 @@ mod events;
 pub(crate) mod grid;
 pub(crate) mod hosts;
 mod live;
+mod migration_rows;
 mod sequence;
 pub(crate) mod slot_map;
 mod slots;

@@ -5,6 +5,7 @@ use super::canvas::{
 };
 use super::events::{self, Row, message, node_of};
 use super::live::LiveCluster;
+use super::migration_rows::{self, MigrationRow};
 use crate::app::narration::view::log_sentence;
 use crate::app::view::text_width::{Typeface, fit};
 use crate::say::{seconds, text, word};
@@ -16,6 +17,7 @@ use crate::shapes::Fact;
 use crate::shapes::message::MessageKind;
 use crate::shapes::spec::ContainerIx;
 use crate::sim::{EntryId, PacketKind, Place};
+use crate::words::Time;
 use crate::words::order::Arrange;
 
 const HEADER: f64 = 40.0;
@@ -29,6 +31,21 @@ const MIN_FOLD_US: u64 = 300_000;
 const MAX_NAMED_LANES: usize = 5;
 /// The least width for a sentence beside the lanes; otherwise it stands below its arrow.
 const SENTENCE: f64 = 380.0;
+
+/// A row of the picture.
+enum Item<'a> {
+    Events(&'a Row<'a>),
+    Migration(&'a MigrationRow),
+}
+
+impl Item<'_> {
+    fn at(&self) -> Time {
+        match self {
+            Item::Events(row) => row[0].at,
+            Item::Migration(row) => row.at,
+        }
+    }
+}
 
 struct Lanes<'a> {
     cluster: &'a LiveCluster<'a>,
@@ -44,23 +61,39 @@ pub(super) fn draw(cluster: &LiveCluster<'_>, selected: Option<EntryId>) -> Diag
     let (frame, run) = (cluster.frame, cluster.run);
     let (rows, is_cut) = events::rows(run, MAX_DETAILED_NODES < cluster.len());
     let chosen = rows.iter().find(|row| Some(row[0].id) == selected);
+    let mut migrations = migration_rows::rows(frame.lang, run, events::MAX_ROWS);
+    migrations.retain(|row| !is_cut || rows.first().is_none_or(|first| first[0].at <= row.at));
+    let mut items: Vec<Item<'_>> =
+        rows.iter().map(Item::Events).chain(migrations.iter().map(Item::Migration)).collect();
+    items.arrange_by(Item::at);
     let diagram = if frame.is_text {
-        let cells = |row: &Row<'_>| {
-            vec![seconds(run.zero(), row[0].at), route(cluster, row), sentence(cluster, row)]
+        let cells = |item: &Item<'_>| match item {
+            Item::Events(row) => {
+                vec![seconds(run.zero(), row[0].at), route(cluster, row), sentence(cluster, row)]
+            }
+            Item::Migration(row) => vec![
+                seconds(run.zero(), row.at),
+                migration_route(cluster, row),
+                row.sentence.clone(),
+            ],
         };
         let columns = ["table-time", "table-message", "table-event"];
         Diagram {
-            tables: vec![frame.table("sequence-title", &columns, rows.iter().map(cells).collect())],
+            tables: vec![frame.table(
+                "sequence-title",
+                &columns,
+                items.iter().map(cells).collect(),
+            )],
             ..Diagram::default()
         }
     } else {
-        Lanes::new(cluster, &rows).picture(&rows, chosen)
+        Lanes::new(cluster, &rows, &migrations).picture(&items, &rows, chosen)
     };
     let status = match chosen {
         Some(row) => {
             text(frame.lang, "sequence-selected", &[("event", sentence(cluster, row).into())])
         }
-        None if rows.is_empty() => word(frame.lang, "sequence-empty"),
+        None if items.is_empty() => word(frame.lang, "sequence-empty"),
         None if is_cut => text(frame.lang, "sequence-hint-cut", &[("count", rows.len().into())]),
         None => word(frame.lang, "sequence-hint"),
     };
@@ -100,6 +133,14 @@ fn route(cluster: &LiveCluster<'_>, row: &Row<'_>) -> String {
     format!("{} {} → {}", name(kind), cluster.run.name_of(from), cluster.run.name_of(to))
 }
 
+fn migration_route(cluster: &LiveCluster<'_>, row: &MigrationRow) -> String {
+    let name = |ix| cluster.run.name_of(ix);
+    row.message
+        .iter()
+        .map(|(message, from)| format!("{message} {} → {}", name(*from), name(row.to)))
+        .collect()
+}
+
 fn sentence(cluster: &LiveCluster<'_>, row: &Row<'_>) -> String {
     let lang = cluster.frame.lang;
     let says = log_sentence::of(lang, cluster.run, row[0]).unwrap_or_default();
@@ -110,13 +151,24 @@ fn sentence(cluster: &LiveCluster<'_>, row: &Row<'_>) -> String {
 }
 
 /// The selected node, then those that the latest events are about.
-fn key_nodes(cluster: &LiveCluster<'_>, rows: &[Row<'_>]) -> Vec<usize> {
+fn key_nodes(
+    cluster: &LiveCluster<'_>,
+    rows: &[Row<'_>],
+    migrations: &[MigrationRow],
+) -> Vec<usize> {
     let about = |row: &Row<'_>| match row[0].fact().and_then(events::subject) {
         Some(id) => cluster.members.place(id),
         None => cluster.index(node_of(row[0])?),
     };
     let mut nodes = Vec::new();
-    for node in cluster.selected.into_iter().chain(rows.iter().rev().filter_map(about)).chain([0]) {
+    let migrating = migrations.iter().rev().take(3).filter_map(|row| cluster.index(row.to));
+    for node in cluster
+        .selected
+        .into_iter()
+        .chain(migrating)
+        .chain(rows.iter().rev().filter_map(about))
+        .chain([0])
+    {
         if nodes.len() < MAX_NAMED_LANES && !nodes.contains(&node) {
             nodes.push(node);
         }
@@ -126,9 +178,17 @@ fn key_nodes(cluster: &LiveCluster<'_>, rows: &[Row<'_>]) -> Vec<usize> {
 }
 
 impl<'a> Lanes<'a> {
-    fn new(cluster: &'a LiveCluster<'a>, rows: &[Row<'_>]) -> Lanes<'a> {
+    fn new(
+        cluster: &'a LiveCluster<'a>,
+        rows: &[Row<'_>],
+        migrations: &[MigrationRow],
+    ) -> Lanes<'a> {
         let is_large = MAX_DETAILED_NODES < cluster.len();
-        let nodes = if is_large { key_nodes(cluster, rows) } else { (0..cluster.len()).collect() };
+        let nodes = if is_large {
+            key_nodes(cluster, rows, migrations)
+        } else {
+            (0..cluster.len()).collect()
+        };
         let count = (nodes.len() + usize::from(is_large)) as f64;
         let least =
             nodes.iter().map(|node| cluster.mark(*node).width(DISC) + 6.0).fold(0.0, f64::max);
@@ -153,25 +213,30 @@ impl<'a> Lanes<'a> {
         self.lane(self.nodes.iter().position(is_it).unwrap_or(self.nodes.len()))
     }
 
-    fn picture(&self, rows: &[Row<'_>], chosen: Option<&Row<'_>>) -> Diagram {
+    fn picture(&self, items: &[Item<'_>], rows: &[Row<'_>], chosen: Option<&Row<'_>>) -> Diagram {
         let lang = self.cluster.frame.lang;
         let causes = chosen.map(|row| events::causes(self.cluster.run, row[0], rows));
         let height = if self.has_sentence_beside() { 32.0 } else { 46.0 };
         let (mut y, mut shapes, mut targets) = (HEADER, Vec::new(), Vec::new());
-        for (nth, row) in rows.iter().enumerate() {
+        let mut before = None;
+        for (nth, item) in items.iter().enumerate() {
             let pause =
-                nth.checked_sub(1).map_or(0, |before| row[0].at.micros_since(rows[before][0].at));
+                nth.checked_sub(1).map_or(0, |before| item.at().micros_since(items[before].at()));
             if MIN_FOLD_US <= pause {
                 let span = format!("{:.1}", pause as f64 / 1e6);
                 shapes
                     .extend(self.fold(y, text(lang, "sequence-fold", &[("seconds", span.into())])));
                 y += FOLD;
             }
-            let is_cause =
-                causes.as_ref().map(|ids| row.iter().any(|entry| ids.contains(&entry.id)));
-            let is_pressed = chosen.is_some_and(|chosen| chosen[0].id == row[0].id);
-            let before = nth.checked_sub(1).map(|before| &rows[before]);
-            targets.push(self.row((row, before), (y, height), is_cause, is_pressed));
+            targets.push(match *item {
+                Item::Events(row) => {
+                    let is_cause =
+                        causes.as_ref().map(|ids| row.iter().any(|entry| ids.contains(&entry.id)));
+                    let is_pressed = chosen.is_some_and(|chosen| chosen[0].id == row[0].id);
+                    self.row((row, before.replace(row)), (y, height), is_cause, is_pressed)
+                }
+                Item::Migration(row) => self.migration_row(row, y, height),
+            });
             y += height;
         }
         shapes.extend(self.fold(y + 2.0, word(lang, "sequence-routine")));
@@ -266,17 +331,7 @@ impl<'a> Lanes<'a> {
             (_, None) => shapes.push(line("message dashed", at(TIMES + 4.0, y), at(self.right, y))),
             _ => {}
         }
-        let start = if self.has_sentence_beside() {
-            at(self.right + 8.0, y + 4.0)
-        } else {
-            at(MARGIN, y + 20.0)
-        };
-        // The estimate of the width is generous.
-        shapes.push(label(
-            "halo",
-            start,
-            fit(&says, Typeface::Small, (self.width - start.x) * 1.1),
-        ));
+        shapes.push(self.sentence(y, &says));
         let mut spoken = format!("{time} {} {says}", route(cluster, row));
         if is_cause == Some(true) && !is_pressed {
             spoken += &format!(" ({})", word(cluster.frame.lang, "sequence-cause"));
@@ -285,6 +340,36 @@ impl<'a> Lanes<'a> {
         let class = is_cause
             .map_or("event-row", |it| if it { "event-row cause" } else { "event-row unrelated" });
         Target { is_pressed, ..button(class, spoken, shapes, msg) }
+    }
+
+    /// A row's text, beside or below its arrow.
+    fn sentence(&self, y: f64, says: &str) -> Shape {
+        let start = if self.has_sentence_beside() {
+            at(self.right + 8.0, y + 4.0)
+        } else {
+            at(MARGIN, y + 20.0)
+        };
+        // The estimate of the width is generous.
+        label("halo", start, fit(says, Typeface::Small, (self.width - start.x) * 1.1))
+    }
+
+    /// It leads to its moment, since a migration is over in milliseconds.
+    fn migration_row(&self, row: &MigrationRow, top: f64, height: f64) -> Target {
+        let (y, time) = (top + 20.0, seconds(self.cluster.run.zero(), row.at));
+        let to = at(self.x(row.to), y);
+        let mut shapes = vec![
+            rounded("hit", at(4.0, top), (self.width - 6.0, height), 4.0),
+            label("mono mut end", at(TIMES - 2.0, y + 4.0), &time),
+        ];
+        if let Some((name, from)) = &row.message {
+            let (from, class) =
+                (at(self.x(*from), y), if row.is_failure { "message failure" } else { "message" });
+            shapes.extend((from.x != to.x).then(|| arrow(class, from, to.step_to(from, 5.0))));
+            shapes.push(label("mono mid halo", at((from.x + to.x) / 2.0, y - 6.0), name));
+        }
+        shapes.extend([pill("event", to, 9.0, 9.0), self.sentence(y, &row.sentence)]);
+        let spoken = format!("{time} {} {}", migration_route(self.cluster, row), row.sentence);
+        button("event-row", spoken, shapes, Msg::Seek(row.at))
     }
 
     /// Messages other than pings that have been sent and have not arrived.

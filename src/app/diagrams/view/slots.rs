@@ -63,5 +63,16 @@ fn open_slots(cluster: &LiveCluster<'_>) -> Vec<(u16, String)> {
             open.push((slot.number(), text(cluster.frame.lang, id, &args)));
         }
     }
+    for migration in crate::app::run::view::atomic_migrations::all(cluster.run)
+        .iter()
+        .filter(|it| it.ended().is_none())
+    {
+        let args = [
+            ("who", cluster.run.name_of(migration.source).into()),
+            ("peer", cluster.run.name_of(migration.target).into()),
+        ];
+        let says = text(cluster.frame.lang, "slots-atomic", &args);
+        open.extend(migration.job.slots.iter().map(|slot| (slot.number(), says.clone())));
+    }
     open
 }

@@ -6,6 +6,7 @@ use crate::app::run::Run;
 use crate::app::view::numbers::grouped;
 use crate::node::Node;
 use crate::node::commands::keys_of;
+use crate::node::slot_migration::MigrationJob;
 use crate::say::{Arg, Lang, text, word};
 use crate::seam::msg::Msg;
 use crate::seam::msg::hashing::HashMsg;
@@ -15,6 +16,7 @@ use crate::seam::view::explanation::Explanation;
 use crate::seam::view::partition::Choice;
 use crate::seam::view::rich::{self, Rich};
 use crate::shapes::Fact;
+use crate::shapes::profile::AtomicMigration;
 use crate::shapes::spec::ContainerIx;
 use crate::sim::entry::Cause;
 use crate::sim::service::SlotAnswer;
@@ -68,6 +70,11 @@ pub(super) fn draw(
             .filter(|_| id == "explain-clusterdown")
             .and_then(|ix| down_reason(lang, run, ix, at)),
     );
+    paragraphs.extend(
+        replier
+            .and_then(|ix| run.world().node(ix))
+            .and_then(|node| of_version(lang, id, node, line)),
+    );
     paragraphs.extend(keys.iter().map(|key| {
         let slot = Slot::of(key.as_bytes());
         rich::text(
@@ -99,6 +106,24 @@ pub(super) fn draw(
         },
         lesson,
     )
+}
+
+/// What the version of the node that replied adds to an explanation.
+fn of_version(lang: Lang, id: &str, node: &Node, line: &str) -> Option<Rich> {
+    let profile = node.config().profile();
+    let slot = line.split([' ', '[', ']']).find_map(|word| Slot::new(word.parse().ok()?));
+    let imports = |job: &MigrationJob| {
+        job.is_active() && job.is_import && slot.is_some_and(|it| job.slots.contains(it))
+    };
+    let id = match (id, profile.rules().atomic_migration?) {
+        ("explain-ask" | "explain-tryagain", AtomicMigration::Pull) => "explain-atomic-pull",
+        ("explain-ask" | "explain-tryagain", _) => "explain-atomic-push",
+        ("explain-moved", _) if node.slot_migrations().iter().any(imports) => {
+            "explain-atomic-import"
+        }
+        _ => return None,
+    };
+    Some(rich::text(lang, id, &[("version", profile.to_string().into())]))
 }
 
 /// The values that the texts use: from the line, from the node that replied, and from the cluster at that moment.

@@ -8,6 +8,7 @@ use crate::app::explanation::command_before;
 use crate::app::run::Run;
 use crate::app::run::log_importance::Weight;
 use crate::app::run::log_index::until;
+use crate::app::run::view::atomic_migrations;
 use crate::app::view::numbers::grouped;
 use crate::app::what_if;
 use crate::node::Node;
@@ -20,6 +21,7 @@ use crate::shapes::Fact;
 use crate::shapes::spec::ContainerIx;
 use crate::sim::What;
 use crate::words::{Argv, Slot};
+use crate::words::{Millis, Time};
 
 /// So many writes or masters are named.
 const MAX_NAMED: usize = 6;
@@ -28,13 +30,20 @@ const MAX_LISTED_MASTERS: usize = 8;
 const MAX_CHARS: usize = 40;
 /// So many log entries are searched for lost writes.
 const MAX_ENTRIES: usize = 2_000;
+const MAX_MIGRATIONS: usize = 2;
+/// How long the result of an atomic migration stays.
+const MIGRATION_SHOWN: Millis = Millis(30_000);
 
 pub(crate) fn draw(session: &Session) -> Hints {
     let Some(run) = &session.run else { return Hints::default() };
     let lang = session.page.lang;
     let mut hints = Hints {
         lost_writes: pending_losses(lang, run).or_else(|| past_losses(lang, run)),
-        notes: stopped_network(lang, run).into_iter().chain(rebalanced(lang, run)).collect(),
+        notes: stopped_network(lang, run)
+            .into_iter()
+            .chain(rebalanced(lang, run))
+            .chain(atomic_migrations(lang, run))
+            .collect(),
         watching: what_if::view::watching(session),
         ..Hints::default()
     };
@@ -97,6 +106,20 @@ fn stopped_network(lang: Lang, run: &Run) -> Option<Rich> {
         ("count", stranded.iter().filter(|it| it.1 == owner).count().into()),
     ];
     Some(rich::text(lang, "hint-shared-network", &args))
+}
+
+/// The atomic migrations that are under way, and those that ended after the last fault or repair and a short time ago.
+fn atomic_migrations(lang: Lang, run: &Run) -> Vec<Rich> {
+    let major =
+        until(run.index().at_least(Weight::Major), run.log().len()).iter().rev().take(MAX_ENTRIES);
+    let fault =
+        major.map(|index| &run.log()[*index]).find(|entry| matches!(entry.what, What::Action(_)));
+    let is_recent = |ended: Time| {
+        fault.is_none_or(|entry| entry.at <= ended) && run.world().now() < ended + MIGRATION_SHOWN
+    };
+    let all = atomic_migrations::all(run);
+    let shown = all.iter().filter(|it| it.ended().is_none_or(is_recent));
+    shown.rev().take(MAX_MIGRATIONS).map(|it| Rich::of(&it.summary(lang, run))).collect()
 }
 
 /// The slots of each master after `rebalance` or `del-node` has ended.

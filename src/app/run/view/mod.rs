@@ -1,5 +1,6 @@
 //! View data for servers, slot owners and the cluster status.
 
+pub(crate) mod atomic_migrations;
 pub mod blocked_links;
 pub mod cluster_status;
 pub(crate) mod server_state;

@@ -71,6 +71,18 @@ pub fn trips(run: &app::run::Run, members: &Members) -> Vec<Trip> {
             }
         }
     }
+    let place = |ix| members.0.iter().position(|member| member.ix == ix);
+    for migration in super::atomic_migrations::all(run).iter().filter(|it| it.ended().is_none()) {
+        let Some((from, to)) = place(migration.source).zip(place(migration.target)) else {
+            continue;
+        };
+        trips.extend(migration.job.slots.ranges().into_iter().map(|(first, last)| Trip {
+            first: first.number(),
+            last: last.number(),
+            from,
+            to,
+        }));
+    }
     trips
 }
 

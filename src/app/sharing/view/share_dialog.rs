@@ -115,11 +115,7 @@ pub fn guest(session: &Session) -> Option<GuestCard> {
         what: what(lang, guest, run),
         files: word(
             lang,
-            if session.bench.files().is_empty() {
-                "guest-no-files"
-            } else {
-                "guest-came-with-files"
-            },
+            if session.bench.is_blank() { "guest-no-files" } else { "guest-came-with-files" },
         ),
         back: guest.before.map(|lab| Msg::Shelf(ShelfMsg::Go(lab))),
         same: guest

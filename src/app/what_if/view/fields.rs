@@ -110,6 +110,7 @@ impl Form<'_> {
             ("cluster-require-full-coverage", word(lang, "what-if-vary-coverage")),
             ("min-replicas-to-write", "min-replicas-to-write".into()),
             (LATENCY, word(lang, "what-if-vary-latency")),
+            (crate::what_if::SERVER, word(lang, "server-version")),
             (OTHER, word(lang, "what-if-vary-other")),
         ];
         let mut fields = vec![self.select(

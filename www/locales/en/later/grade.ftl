@@ -137,6 +137,7 @@ wrong-lab = there is no lab "{ $found }"
 wrong-start = there is no start "{ $found }"
 wrong-name = there is no name "{ $found }"
 wrong-view = there is no view "{ $found }"
+wrong-server = there is no simulated server "{ $found }"
 wrong-block = there is no block "{ $found }"
 wrong-directive = there is no directive "{ $found }"
 wrong-run = run must be a link that starts with #run=

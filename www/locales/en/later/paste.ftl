@@ -106,8 +106,8 @@ export-copied = Copied, to paste into an issue or an email. If the browser block
 # Begins a run as text.
 transcript-none = Nothing was typed or done yet.
 transcript-title = { $count ->
-    [one] A simulated Redis 7.0.15 server; times are in seconds.
-   *[other] { $count } simulated Redis 7.0.15 servers; times are in seconds.
+    [one] A simulated { $version } server; times are in seconds.
+   *[other] { $count } simulated { $version } servers; times are in seconds.
 }
 
 ## At the beginning

@@ -84,3 +84,24 @@ sequence-now = now
 sequence-others = +{ $count }
 sequence-cause = a cause of the selected event
 sequence-in-flight = In transit: { $messages }
+## Atomic slot migration. The states are the servers' own words.
+
+slots-atomic = migrating atomically from { $who } to { $peer }
+atomic-copies = { $target } is copying slots { $slots } from { $source }, which still serves all their keys. States: { $export } on the source, { $import } on the target.
+atomic-paused = { $source } has paused all writes, to hand slots { $slots } over to { $target }. Reads go on.
+atomic-claimed = { $target } has claimed slots { $slots }. { $source } pauses writes until it hears of that.
+atomic-retries = { $target } could not import slots { $slots } from { $source }, and tries again every second: { $error }.
+atomic-done = Slots { $slots } moved atomically from { $source } to { $target }, without ASK.
+atomic-ended = Slots { $slots } did not move from { $source } to { $target }: { $error }.
+atomic-message = Atomic migration
+    .sync = { $target } requests the slots from { $source }
+    .rdbchannel = { $target } opens a second connection for the snapshot
+    .slotssnapshot = { $source } starts the snapshot, and still serves the slots
+    .stream-eof = { $source } has paused writes and sent the last ones
+    .establish = { $source } offers the slots to { $target }
+    .snapshot-eof = { $target } has the snapshot; later writes follow
+    .request-pause = { $target } asks { $source } to pause writes
+    .paused = { $source } has paused writes and sent the last ones
+    .request-failover = { $target } has every write and asks for the slots
+    .failover-granted = { $source } agrees; { $target } claims the slots
+    .error = The request is refused

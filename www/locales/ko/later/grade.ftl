@@ -134,6 +134,7 @@ wrong-lab = 알 수 없는 실습 환경(lab)입니다: "{ $found }"
 wrong-start = 알 수 없는 start 값입니다: "{ $found }"
 wrong-name = 알 수 없는 항목입니다: "{ $found }"
 wrong-view = 알 수 없는 보기입니다: "{ $found }"
+wrong-server = 시뮬레이션하지 않는 서버입니다: "{ $found }"
 wrong-block = 알 수 없는 블록입니다: "{ $found }"
 wrong-directive = 알 수 없는 지시어입니다: "{ $found }"
 wrong-run = run에는 #run=으로 시작하는 링크를 씁니다

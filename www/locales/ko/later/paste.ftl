@@ -72,7 +72,7 @@ export-copied = 복사했습니다. 이슈나 메일에 붙여 넣으세요. 브
 
 # Begins a run as text.
 transcript-none = 아직 입력하거나 실행한 것이 없습니다.
-transcript-title = 시뮬레이션한 Redis 7.0.15 서버 { $count }대, 시간 단위는 초입니다.
+transcript-title = 시뮬레이션한 { $version } 서버 { $count }대, 시간 단위는 초입니다.
 
 ## At the beginning
 

@@ -66,3 +66,24 @@ sequence-now = 현재
 sequence-others = 외 { $count }개
 sequence-cause = 선택한 이벤트의 원인
 sequence-in-flight = 전송 중: { $messages }
+## 원자적 슬롯 이동. 상태 이름은 서버가 쓰는 말 그대로입니다.
+
+slots-atomic = { $who }에서 { $peer } 쪽으로 원자적으로 옮기는 중
+atomic-copies = { $target } 노드가 { $source }의 슬롯({ $slots })을 복사하고 있습니다. 이 슬롯의 키는 아직 모두 { $source }에서 처리합니다. 상태: 보내는 쪽 { $export }, 받는 쪽 { $import }.
+atomic-paused = { $source } 노드가 슬롯({ $slots })을 { $target }에 넘기려고 모든 쓰기를 잠시 멈췄습니다. 읽기는 계속됩니다.
+atomic-claimed = { $target } 노드가 슬롯({ $slots })을 넘겨받았습니다. { $source } 노드는 이 사실을 알 때까지 쓰기를 멈춥니다.
+atomic-retries = { $target } 노드가 { $source }의 슬롯({ $slots })을 가져오지 못해 1초마다 다시 시도합니다: { $error }.
+atomic-done = 슬롯({ $slots })이 ASK 없이 { $source }에서 { $target } 쪽으로 원자적으로 옮겨졌습니다.
+atomic-ended = 슬롯({ $slots })을 { $source }에서 { $target } 쪽으로 옮기지 못했습니다: { $error }.
+atomic-message = 원자적 슬롯 이동
+    .sync = { $target } 노드가 { $source }에 슬롯을 요청합니다
+    .rdbchannel = { $target } 노드가 스냅샷용 연결을 하나 더 엽니다
+    .slotssnapshot = { $source } 노드가 요청을 계속 처리하면서 스냅샷을 뜹니다
+    .stream-eof = { $source } 노드가 쓰기를 멈추고 남은 쓰기를 모두 보냈습니다
+    .establish = { $source } 노드가 { $target }에 슬롯 이동을 제안합니다
+    .snapshot-eof = { $target } 노드가 스냅샷을 받았고, 그 뒤의 쓰기가 이어집니다
+    .request-pause = { $target } 노드가 { $source }에 쓰기를 멈춰 달라고 합니다
+    .paused = { $source } 노드가 쓰기를 멈추고 남은 쓰기를 모두 보냈습니다
+    .request-failover = { $target } 노드가 쓰기를 모두 받고 슬롯을 요청합니다
+    .failover-granted = { $source } 노드가 동의하고 { $target } 노드가 슬롯을 넘겨받습니다
+    .error = 요청이 거부되었습니다

@@ -1,0 +1,25 @@
+//! The control of the top bar that shows the server version and changes it.
+
+use crate::app::Session;
+use crate::app::labs::server_version::choices;
+use crate::say::word;
+use crate::seam::page::Topic;
+use crate::seam::view::partition::Choice;
+
+pub(crate) fn draw(session: &Session) -> Vec<Choice> {
+    if session.navigation.topic == Topic::Build {
+        return choices(Some(session.builder.layout().server));
+    }
+    let running = session.run.as_ref().map(|run| run.world().spec().profiles()).unwrap_or_default();
+    let other = |id| Choice { label: word(session.page.lang, id), msg: None, on: true };
+    let mut all = match running[..] {
+        [] if session.bench.reading().spec.is_none() => return vec![other("server-by-tag")],
+        [] => return Vec::new(),
+        [only] => choices(Some(only)),
+        _ => [vec![other("server-mixed")], choices(None)].concat(),
+    };
+    if !session.can_switch_server() {
+        all.retain(|choice| choice.on);
+    }
+    all
+}

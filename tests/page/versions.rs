@@ -1,0 +1,217 @@
+//! Choosing a server version, and what the page shows of it.
+
+use crate::tab::{Tab, assert_has};
+use slotlab::compose::Files;
+use slotlab::script::fingerprint;
+use slotlab::seam::article::Article;
+use slotlab::seam::msg::builder::BuildMsg;
+use slotlab::seam::msg::navigation::NavigationMsg;
+use slotlab::seam::page::{NarrationPace, StageKind};
+use slotlab::session::class::ClassMsg;
+use slotlab::session::lab::Change;
+use slotlab::session::page::Page;
+use slotlab::session::wish::Kept;
+use slotlab::session::{Msg, Session};
+use slotlab::shapes::Profile::{self, Redis70, Redis74, Redis88, Valkey91};
+use slotlab::view;
+
+fn running(tab: &Tab) -> Vec<Profile> {
+    tab.world().spec().profiles()
+}
+
+fn shown(tab: &Tab) -> String {
+    tab.view().navigation.servers.into_iter().find(|choice| choice.on).expect("a version").label
+}
+
+fn on(profile: Profile) -> Tab {
+    let mut tab = Tab::new();
+    tab.send(Msg::Server(profile.name().into()));
+    tab
+}
+
+fn project(images: [&str; 2]) -> Files {
+    let service = |n: usize| {
+        format!(
+            "  s{n}:\n    image: {}\n    command: redis-server --cluster-enabled yes\n",
+            images[n]
+        )
+    };
+    Files::new().with("docker-compose.yml", format!("services:\n{}{}", service(0), service(1)))
+}
+
+fn notes(tab: &Tab) -> String {
+    format!("{:?}", tab.view().hints.notes)
+}
+
+#[test]
+fn every_built_in_lab_starts_on_7_0_and_switches_with_one_control() {
+    for lab in slotlab::compose::labs::LABS {
+        let mut tab = Tab::new();
+        tab.send(Msg::OpenLab(lab.name.into()));
+        assert_eq!((running(&tab), shown(&tab)), (vec![Redis70], "Redis 7.0".into()));
+        let state = tab.view().top.state;
+        for &profile in Profile::ALL.iter().rev() {
+            tab.send(Msg::Server(profile.name().into()));
+            assert_eq!(
+                (running(&tab), tab.view().top.state),
+                (vec![profile], state.clone()),
+                "{}",
+                lab.name
+            );
+            assert_has(
+                tab.session.bench.files().compose_file().expect("a file").1,
+                profile.image(),
+            );
+        }
+    }
+}
+
+#[test]
+fn a_switch_is_undone_in_one_step_and_survives_closing_the_tab() {
+    let mut tab = Tab::new();
+    tab.say("set a 1");
+    let files = tab.session.bench.files().clone();
+    tab.send(Msg::Server("valkey:9.1".into()));
+    tab.send(Msg::Undo);
+    assert_eq!((running(&tab), tab.session.bench.files()), (vec![Redis70], &files));
+    tab.send(Msg::Redo);
+    let tab = tab.reopened();
+    assert_eq!((running(&tab), shown(&tab)), (vec![Valkey91], "Valkey 9.1".into()));
+    assert!(!tab.session.is_changed());
+}
+
+#[test]
+fn a_link_replays_on_its_version() {
+    let mut tab = on(Valkey91);
+    tab.kill("7002");
+    tab.play(30);
+    let link = tab.session.recording().expect("a run").to_short_link();
+    let mut other = Tab::new();
+    other.send(Msg::Open(link));
+    other.browser.settle(&mut other.session);
+    assert_eq!(running(&other), [Valkey91]);
+    assert_eq!(fingerprint(other.world(), &[]), fingerprint(tab.world(), &[]));
+}
+
+#[test]
+fn a_new_project_follows_its_image_tags() {
+    for (images, profiles, label) in [
+        (["redis:latest", "redis"], vec![Redis88], "Redis 8.8"),
+        (["redis:7.2", "redis:7.4-alpine"], vec![Redis74], "Redis 7.4"),
+        (["redis:7.0", "valkey/valkey:9"], vec![Redis70, Valkey91], "Several versions"),
+    ] {
+        for msg in [
+            Msg::Files(Change::Take(project(images))),
+            Msg::Paste(project(images).compose_file().expect("a file").1.into()),
+        ] {
+            let mut tab = Tab::new();
+            tab.send(msg);
+            assert_eq!((running(&tab), shown(&tab)), (profiles.clone(), label.into()));
+            assert_eq!(running(&tab.reopened()), profiles);
+        }
+    }
+}
+
+#[test]
+fn a_lab_without_a_choice_follows_its_tags_once_an_image_is_edited() {
+    let mut tab = Tab::new();
+    let (file, text) = tab
+        .session
+        .bench
+        .files()
+        .compose_file()
+        .map(|(file, text)| (file.to_owned(), text.to_owned()))
+        .expect("a file");
+    tab.send(Msg::Edit { file: file.clone(), text: format!("{text}\n# a comment\n") });
+    tab.send(Msg::Boot);
+    assert_eq!(running(&tab), [Redis70]);
+    tab.send(Msg::Edit { file, text: text.replace("redis:latest", "redis:7.4") });
+    tab.send(Msg::Boot);
+    assert_eq!(running(&tab), [Redis74]);
+}
+
+#[test]
+fn docker_run_follows_its_tag_in_the_empty_lab() {
+    let mut tab = Tab::new();
+    tab.send(Msg::OpenLab("empty".into()));
+    assert_eq!(shown(&tab), "By image tag");
+    tab.say("docker run -d --name a valkey/valkey:9.1 valkey-server --cluster-enabled yes");
+    tab.play(3);
+    assert_eq!((running(&tab), shown(&tab)), (vec![Valkey91], "Valkey 9.1".into()));
+}
+
+#[test]
+fn the_builder_creates_the_version_of_its_address() {
+    let mut tab = Tab::at("topic=build&server=valkey:9.1");
+    assert_has(&tab.view().navigation.query, "server=valkey:9.1");
+    tab.send(Msg::Server("redis:8.8".into()));
+    assert_eq!(running(&tab), [Redis70], "the open lab is not touched");
+    tab.send(Msg::Build(BuildMsg::Create));
+    assert_eq!((running(&tab), tab.view().top.state), (vec![Redis88], "Cluster ok".into()));
+}
+
+#[test]
+fn an_embed_plays_its_script_on_the_version_that_it_names() {
+    let start = |server: &str| {
+        let pairs =
+            [("embed", ""), ("lab", "three-masters"), ("script", "set a 1"), ("server", server)];
+        let pairs = pairs.map(|(name, value)| (name.to_owned(), value.to_owned())).to_vec();
+        let kept = Kept { article: Article::read(&pairs), ..Kept::default() };
+        let mut session = Session::start(&kept, Page::default());
+        session.update(Msg::Navigate(NavigationMsg::Start(pairs, NarrationPace::Quick)));
+        session
+    };
+    let session = start("valkey:9.1");
+    let world = session.run.as_ref().expect("it runs").world();
+    assert_eq!(world.spec().profiles(), [Valkey91]);
+    assert_eq!(world.nodes().map(|(_, node)| node.keyspace().len()).sum::<usize>(), 1);
+    assert_has(
+        &view::notice(&start("redis:5")).expect("a notice"),
+        "redis:7.4, redis:8.8, valkey:9.1",
+    );
+}
+
+#[test]
+fn a_lesson_shows_its_version_and_keeps_it() {
+    let mut tab = Tab::new();
+    tab.send(Msg::Dialog(Some(slotlab::session::page::Dialog::Lessons)));
+    tab.send(Msg::Class(ClassMsg::Enter("atomic-migration".into())));
+    tab.send(Msg::Server("redis:7.0".into()));
+    assert_eq!((running(&tab), tab.view().navigation.servers.len()), (vec![Redis88], 1));
+}
+
+#[test]
+fn only_valkey_is_said_to_skip_the_election_delay() {
+    for &profile in Profile::ALL {
+        let mut tab = on(profile);
+        tab.kill("7002");
+        tab.play(90);
+        let card = format!("{:?}", tab.view().card.expect("a summary"));
+        assert_eq!(card.contains("skips the election delay"), profile == Valkey91, "{card}");
+    }
+}
+
+#[test]
+fn an_atomic_migration_is_drawn_while_it_runs_and_listed_in_the_sequence() {
+    const PULL: &str = "redis-cli -p 7001 cluster migration import 10778 10778";
+    const PUSH: &str = "redis-cli -p 7002 cluster migrateslots slotsrange 10778 10778 node 1bf0696c178451cb38576a5df8a9e551a1fa1cf6";
+    for (profile, line, first, last) in [
+        (Redis88, PULL, "SYNC 7001 → 7002", "STREAM-EOF 7002 → 7001"),
+        (Valkey91, PUSH, "ESTABLISH 7002 → 7001", "FAILOVER-GRANTED 7002 → 7001"),
+    ] {
+        let mut tab = on(profile);
+        for line in
+            ["set user:1 ada", "redis-cli -p 7002 config set rdb-key-save-delay 4000000", line]
+        {
+            tab.say(line);
+        }
+        assert_has(&notes(&tab), "7001 is copying slots 10778 from 7002");
+        assert_eq!(tab.view().stage.on_the_way.len(), 1);
+        tab.play(10);
+        assert_has(&notes(&tab), "Slots 10778 moved atomically from 7002 to 7001");
+        assert!(tab.view().stage.on_the_way.is_empty());
+        assert!(!tab.show(StageKind::Sequence).targets.is_empty());
+        let rows = tab.rows().join("\n");
+        assert!(rows.find(first).expect(&rows) < rows.find(last).expect(&rows), "{rows}");
+    }
+}
