@@ -9,6 +9,7 @@ use std::collections::BTreeMap;
 const DIGESTS: &[(&str, &str)] = &[
     ("acknowledged", "63c01597"),
     ("ask", "4fcbc025"),
+    ("atomic-migration", "cce1ae9f"),
     ("clusterdown", "d3da4678"),
     ("create-output", "6af5ee06"),
     ("crossslot", "f83177fb"),
@@ -25,6 +26,7 @@ const DIGESTS: &[(&str, &str)] = &[
     ("one-node-view", "abed6b7b"),
     ("one-tag", "1f2fa109"),
     ("pubsub", "f3427017"),
+    ("redis-and-valkey", "39625f3e"),
     ("replica-placement", "71ca80a2"),
     ("replica-reads", "ecef1af4"),
     ("ring", "0bf5db11"),
