@@ -8,9 +8,11 @@ use crate::asked;
 use crate::server::{Server, both_are_there, redis_cli, say, unix_second};
 use crate::support::drive::{Transcript, drive};
 use crate::support::engine::{Engine, Planned};
+use crate::support::programs;
 use crate::support::scripted::Scripted;
 use crate::support::transcript::{canonical, compare};
 use slotlab::cli::CliEnv;
+use slotlab::shapes::Profile;
 use slotlab::words::{Millis, Rng, Seed, Time};
 use std::fmt;
 use std::process::Output;
@@ -92,6 +94,13 @@ fn same(theirs: &Output, ours: &Transcript) -> Result<(), String> {
         return Err(format!("exit code {:?}, ours {}", theirs.status.code(), ours.code));
     }
     let text = |bytes: &[u8]| String::from_utf8_lossy(bytes).into_owned();
-    compare("stdout", &canonical(&text(&theirs.stdout)), &canonical(&ours.stdout))?;
+    compare("stdout", &comparable(&text(&theirs.stdout)), &comparable(&ours.stdout))?;
     compare("stderr", &text(&theirs.stderr), &ours.stderr)
+}
+
+/// The swaps of valkey-cli differ even within one second, so its final pairs cannot be repeated.
+fn comparable(output: &str) -> String {
+    let is_random =
+        |line: &&str| programs::profile() == Profile::Valkey91 && line.contains("replicates ");
+    canonical(&output.split_inclusive('\n').filter(|line| !is_random(line)).collect::<String>())
 }

@@ -1,8 +1,9 @@
 //! `--server`, and the real tool of `SLOTLAB_SERVER` against a simulated cluster of its version.
 
-use crate::support::{Served, programs, redis_cli, talk, text, there};
+use crate::support::{PATIENCE, Served, programs, redis_cli, talk, text, there};
 use slotlab::shapes::Profile;
 use std::process::Command;
+use std::time::Instant;
 
 fn slotlab(words: &[&str]) -> (String, String) {
     let output = Command::new(env!("CARGO_BIN_EXE_slotlab"))
@@ -63,26 +64,53 @@ fn the_real_tool_creates_checks_and_reshards() {
     let (port, all) = (served.port, served.port..served.port + 6);
     let addresses: Vec<String> = all.map(|port| format!("127.0.0.1:{port}")).collect();
     run(format!("--cluster create {} --cluster-replicas 1 --cluster-yes", addresses.join(" ")));
-    while !run(format!("-c -p {port} SET b value")).starts_with("OK") {}
+    let until = |line: String, part: &str| {
+        let deadline = Instant::now() + PATIENCE;
+        while !text(&redis_cli(&line.split(' ').collect::<Vec<_>>()).stdout).contains(part) {
+            assert!(Instant::now() < deadline, "{line} never says {part}");
+        }
+    };
+    for master in port..port + 3 {
+        until(format!("-p {master} CLUSTER INFO"), "cluster_state:ok");
+        // Valkey's SETSLOT waits for the replicas.
+        until(format!("-p {master} INFO replication"), "state=online");
+    }
+    run(format!("-c -p {port} SET b value"));
     let [source, target] =
         [port, port + 1].map(|port| run(format!("-p {port} CLUSTER MYID")).trim().to_owned());
-    // Valkey's SETSLOT waits for the replicas.
-    for master in [port, port + 1, port + 2] {
-        while !run(format!("-p {master} INFO replication")).contains("state=online") {}
-    }
     let reshard = |count: u16, option: &str| {
         run(format!(
             "--cluster reshard {} --cluster-from {source} --cluster-to {target} --cluster-slots {count} --cluster-yes{option}",
             addresses[0]
         ))
     };
+    let check = || {
+        let deadline = Instant::now() + PATIENCE;
+        loop {
+            let output = redis_cli(&["--cluster", "check", &addresses[0]]);
+            if output.status.success() || deadline < Instant::now() {
+                return text(&output.stdout);
+            }
+        }
+    };
+    check();
     reshard(20, "");
+    check();
     let is_valkey = programs::profile() == Profile::Valkey91;
     if is_valkey {
         reshard(3300, " --cluster-use-atomic-slot-migration");
     }
-    let check = run(format!("--cluster check {}", addresses[0]));
+    let check = check();
     assert!(check.contains(if is_valkey { "(8782 slots)" } else { "(5482 slots)" }), "{check}");
-    assert!(check.contains("All 16384 slots covered"), "{check}");
+    assert!(check.contains("All nodes agree"), "{check}");
     assert_eq!(run(format!("-c -p {port} GET b")), "value\n");
+}
+
+#[test]
+fn migrateslots_takes_the_word_that_valkey_cli_sends() {
+    let served = Served::start(3, &["--server", "valkey"]);
+    let id = text(&talk(served.port + 1, b"CLUSTER MYID\r\nQUIT\r\n"));
+    let id = id.lines().nth(1).expect("an id");
+    let command = format!("CLUSTER MIGRATESLOTS \"SLOTSRANGE\\x00\" 0 9 NODE {id}\r\nQUIT\r\n");
+    assert_eq!(text(&talk(served.port, command.as_bytes())), "+OK\r\n+OK\r\n");
 }

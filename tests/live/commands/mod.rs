@@ -32,8 +32,7 @@ struct Ours {
 
 impl Ours {
     fn start() -> Ours {
-        let config = Config { cluster_enabled: true, save: Vec::new(), ..Config::default() }
-            .with_profile(crate::support::programs::profile());
+        let config = Config { cluster_enabled: true, save: Vec::new(), ..Config::default() };
         let start = Time::from_unix_s(1_700_000_000);
         let spec = Spec::loopback(start, &config, &[(Ipv4Addr::LOCALHOST, 7000)]);
         let mut world = World::new(&spec, Seed(3));

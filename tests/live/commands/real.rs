@@ -23,7 +23,7 @@ impl Real {
         let folder = std::env::temp_dir().join(format!("slotlab-{}-{port}", std::process::id()));
         std::fs::create_dir_all(&folder).expect("a folder for the server");
         let flags = ["--bind", "127.0.0.1", "--cluster-enabled", "yes", "--save", ""];
-        let server = Command::new(crate::support::programs::server())
+        let server = Command::new("redis-server")
             .args(flags)
             .args(["--port", &port.to_string()])
             .current_dir(&folder)

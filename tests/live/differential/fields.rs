@@ -9,6 +9,7 @@ const MOMENT: &str = "a moment";
 const LINK: &str = "the replication link has commands and bytes of its own, one or more a second";
 const KERNEL: &str = "how the kernel cuts streams into pieces";
 const LENGTH: &str = "the lengths of masked answers";
+const UNMEASURED: &str = "a statistic of a later version that stays 0 here";
 const DRAWN: &str = "drawn at random";
 const SEQUENCES: &str = "goes on from one sequence to the next in a real server";
 
@@ -57,6 +58,16 @@ const INFO: &[(&str, &str)] = &[
     ("repl_backlog_histlen", LINK),
     ("used_cpu_*", MOMENT),
     ("latency_percentiles_usec_*", MOMENT),
+    ("redis_git_sha1", MACHINE),
+    ("used_active_time_*", MOMENT),
+    ("master_link_up_since_seconds", MOMENT),
+    ("eventloop_*", UNMEASURED),
+    ("total_client_processing_events", UNMEASURED),
+    ("avg_pipeline_*", UNMEASURED),
+    ("active_clients", UNMEASURED),
+    ("acl_access_denied_*", UNMEASURED),
+    ("io_thread_*", UNMEASURED),
+    ("io_threaded_total_prefetch_*", UNMEASURED),
 ];
 
 /// Of these, the ones that are equal where there is no replication link.
@@ -82,6 +93,7 @@ fn of_the_link(node: usize) -> &'static [&'static str] {
 /// Fields of CLUSTER INFO: packets are a matter of time.
 const CLUSTER_INFO: &[(&str, &str)] = &[
     ("cluster_stats_messages_*", "packets go out and come in all the time"),
+    ("cluster_stats_bytes_*", "likewise"),
     ("total_cluster_links_buffer_limit_exceeded", MEMORY),
 ];
 
@@ -102,6 +114,10 @@ const CLIENT: &[(&str, &str)] = &[
     ("oll", MEMORY),
     ("omem", MEMORY),
     ("tot-mem", MEMORY),
+    ("tot-net-*", SEQUENCES),
+    ("tot-cmds", SEQUENCES),
+    ("read-events", SEQUENCES),
+    ("avg-pipeline-*", SEQUENCES),
 ];
 
 fn is_listed(table: &[(&str, &str)], field: &str) -> bool {

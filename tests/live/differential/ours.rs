@@ -142,7 +142,21 @@ impl Ours {
     /// What a node's `nodes.conf` says.
     pub(crate) fn conf(&mut self, node: usize) -> String {
         let reply = self.control(node, &Argv::from("CLUSTER NODES"));
-        let lines = String::from_utf8_lossy(reply.text().expect("a text")).into_owned();
+        let mut lines = String::from_utf8_lossy(reply.text().expect("a text")).into_owned();
+        // Later versions that load a file without shard ids lose track of their shards, and SPUBLISH crashes them.
+        for (other, id) in self
+            .ids()
+            .into_iter()
+            .enumerate()
+            .filter(|_| crate::support::programs::profile().rules().shard_ids)
+        {
+            let shard = self.control(other, &Argv::from("CLUSTER MYSHARDID"));
+            let shard = String::from_utf8_lossy(shard.text().expect("an id")).into_owned();
+            let own =
+                lines.lines().find(|line| line.starts_with(&id.to_string())).expect("its line");
+            let address = own.split(' ').nth(1).expect("its address").to_owned();
+            lines = lines.replace(&address, &format!("{address},,tls-port=0,shard-id={shard}"));
+        }
         format!("{lines}vars currentEpoch {MASTERS} lastVoteEpoch 0\n")
     }
 

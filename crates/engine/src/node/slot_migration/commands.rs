@@ -151,7 +151,8 @@ fn migrateslots(node: &mut Node, call: &mut Call<'_>) -> Answer {
     }
     let (mut rest, mut jobs) = (&call.argv[2..], Vec::<MigrationJob>::new());
     while let [word, after @ ..] = rest {
-        if !is(word, "slotsrange") {
+        // valkey-cli sends this word with its terminating zero, which the server ignores.
+        if !is(word, "slotsrange") && !is(word, "slotsrange\0") {
             return Err(Refused::Syntax);
         }
         let (ranges, after) = read_ranges(after)?;
