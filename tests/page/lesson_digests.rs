@@ -26,7 +26,7 @@ const DIGESTS: &[(&str, &str)] = &[
     ("one-node-view", "abed6b7b"),
     ("one-tag", "1f2fa109"),
     ("pubsub", "f3427017"),
-    ("redis-and-valkey", "39625f3e"),
+    ("redis-and-valkey", "434b45b1"),
     ("replica-placement", "71ca80a2"),
     ("replica-reads", "ecef1af4"),
     ("ring", "0bf5db11"),

@@ -205,13 +205,50 @@ fn an_atomic_migration_is_drawn_while_it_runs_and_listed_in_the_sequence() {
         {
             tab.say(line);
         }
-        assert_has(&notes(&tab), "7001 is copying slots 10778 from 7002");
+        assert_has(&notes(&tab), "7001 is copying slot 10778 from 7002");
         assert_eq!(tab.view().stage.on_the_way.len(), 1);
         tab.play(10);
-        assert_has(&notes(&tab), "Slots 10778 moved atomically from 7002 to 7001");
+        assert_has(&notes(&tab), "7001 took over slot 10778 from 7002 atomically");
         assert!(tab.view().stage.on_the_way.is_empty());
         assert!(!tab.show(StageKind::Sequence).targets.is_empty());
         let rows = tab.rows().join("\n");
         assert!(rows.find(first).expect(&rows) < rows.find(last).expect(&rows), "{rows}");
     }
+}
+
+#[test]
+fn the_prompt_works_after_its_containers_were_replaced() {
+    let mut tab = Tab::new();
+    tab.send(Msg::Dialog(Some(slotlab::session::page::Dialog::Lessons)));
+    tab.send(Msg::Class(ClassMsg::Enter("redis-and-valkey".into())));
+    for _ in 0..2 {
+        for msg in [ClassMsg::Guess(0), ClassMsg::Lock, ClassMsg::End, ClassMsg::Next] {
+            tab.send(Msg::Class(msg));
+        }
+    }
+    assert_eq!(running(&tab), [Valkey91]);
+    tab.say("shutdown failover");
+    tab.play(90);
+    let log = tab.session.run.as_ref().expect("it runs").log();
+    let lines: Vec<String> =
+        log.iter().map(|entry| slotlab::script::line(tab.world(), entry)).collect();
+    assert_eq!(
+        tab.session.checks().map(|checks| checks.0),
+        Some(vec![true]),
+        "{:#?} {:?}",
+        &lines[lines.len() - 8..],
+        tab.world().clients().collect::<Vec<_>>()
+    );
+}
+
+#[test]
+fn a_command_of_another_version_and_an_inexact_tag_get_a_note() {
+    let mut tab = Tab::new();
+    tab.say("cluster migration import 0 9");
+    assert_has(&notes(&tab), "Redis 8.8");
+    let mut tab = on(Redis88);
+    tab.say("cluster migration status all");
+    assert_eq!(notes(&tab), "[]");
+    tab.send(Msg::Files(Change::Take(project(["valkey/valkey:8"; 2]))));
+    assert_has(&notes(&tab), "runs as Valkey 9.1.0");
 }

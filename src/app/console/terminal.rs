@@ -58,7 +58,11 @@ impl Terminals {
     pub fn find(&self, world: &World, node: ContainerIx, follow: bool) -> Option<&Terminal> {
         let is_sound = |client| world.clients().any(|view| view.id == client && !view.cut);
         self.opened().rev().find(|own| {
-            own.node == node && own.follow == follow && own.reads && is_sound(own.client)
+            own.node == node
+                && own.follow == follow
+                && own.reads
+                && is_sound(own.client)
+                && !is_stale(world, own)
         })
     }
     /// The terminal with this client.
@@ -96,7 +100,10 @@ impl Terminals {
             }
         }
         stack.retain(|who| match who {
-            Foreground::Cli(client) => is_open(world, *client),
+            Foreground::Cli(client) => {
+                is_open(world, *client)
+                    && !self.get(*client).is_some_and(|own| is_stale(world, own))
+            }
             Foreground::Shell(Place::Container(ix)) => is_up(world, *ix),
             Foreground::Shell(Place::Host) | Foreground::Fresh(_) => true,
         });
@@ -140,6 +147,13 @@ impl Terminals {
     pub(crate) fn forget_from(&mut self, entry: EntryId) {
         self.0.split_off(&entry);
     }
+}
+
+/// Its server is back in another network, which its connection does not reach: the prompt needs a new session.
+fn is_stale(world: &World, terminal: &Terminal) -> bool {
+    world.has_dead_connection(terminal.client)
+        && world.node(terminal.node).is_some()
+        && !world.has_lost_network(terminal.node)
 }
 
 fn is_open(world: &World, client: ClientId) -> bool {

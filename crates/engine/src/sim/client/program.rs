@@ -119,6 +119,21 @@ struct Command<'a> {
 }
 
 impl World {
+    /// Whether a program waits for input with a connection whose network is gone. What it sends next is never answered.
+    #[doc(hidden)]
+    pub fn has_dead_connection(&self, id: ClientId) -> bool {
+        let Some(ClientKind::Program(program)) =
+            self.clients.all.get(&id).map(|client| &client.kind)
+        else {
+            return false;
+        };
+        let is_dead = |link: &Link| {
+            link.open && self.connections.get(link.conn).is_some_and(|it| self.is_unplugged(it))
+        };
+        matches!(program.waiting, Some(Request::ReadLine { .. }))
+            && program.links.values().any(is_dead)
+    }
+
     fn start_program(
         &mut self,
         at: Place,
