@@ -82,7 +82,7 @@ impl Session {
             self.start_whole(spot);
         }
         if let Some(before) = before {
-            self.did(Deed::Booted, Transition::Spot(before));
+            self.did(Deed::Server(server_version::label(profile)), Transition::Spot(before));
         }
         self.effects.push(Wish::Address(Visit::Same, spot.lab.0));
     }

@@ -43,6 +43,8 @@ pub enum Deed {
     Copied(String),
     /// The lab with this name was deleted, and is back.
     Restored(String),
+    /// The lab was started again on the server version with this label.
+    Server(String),
 }
 
 /// What a person did in a run, as it is kept: of the entry what its sentence needs.

@@ -41,6 +41,7 @@ fn deed_said(session: &Session, deed: &Deed) -> String {
             text(lang, "deed-slots", &args)
         }
         Deed::Booted => word(lang, "deed-booted"),
+        Deed::Server(version) => text(lang, "deed-server", &[("version", version.as_str().into())]),
         Deed::Opened => word(lang, "deed-opened"),
         Deed::Switched(lane) => {
             let number = session.run.as_ref().map_or(0, |run| run.number_of(*lane));
@@ -164,6 +165,7 @@ fn is_loud(deed: &Deed) -> bool {
         Deed::Edited(_) | Deed::Made(_) | Deed::Named(_) | Deed::Switched(_) => false,
         Deed::Slots { .. }
         | Deed::Booted
+        | Deed::Server(_)
         | Deed::Opened
         | Deed::Moved(..)
         | Deed::Removed(_)

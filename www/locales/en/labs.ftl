@@ -18,6 +18,7 @@ deed-slots = { $count ->
 did-slow-line = You added latency to { $who }
 did-lossy-line = You added packet loss to { $who }
 deed-booted = You booted the files
+deed-server = You started again on { $version }, with no keys
 deed-opened = You opened another lab
 deed-switched = You switched to run { $number }
 deed-edited = You edited { $name }

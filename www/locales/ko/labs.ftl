@@ -18,6 +18,7 @@ deed-slots = 슬롯 { $count ->
 did-slow-line = { $who }의 네트워크를 느리게 했습니다
 did-lossy-line = { $who }의 네트워크에서 패킷이 유실되게 했습니다
 deed-booted = 파일로 새로 부팅했습니다
+deed-server = { $version } 버전의 빈 클러스터로 새로 시작했습니다
 deed-opened = 다른 실습을 열었습니다
 deed-switched = 기록 { $number }번으로 이동했습니다
 deed-edited = { $name } 파일을 수정했습니다

@@ -45,6 +45,20 @@ impl Item<'_> {
             Item::Migration(row) => row.at,
         }
     }
+
+    /// Within one moment: a message, what it caused, and the end of a migration.
+    fn order(&self) -> u8 {
+        match self {
+            Item::Events(_) => 1,
+            Item::Migration(row) => {
+                if row.message.is_some() {
+                    0
+                } else {
+                    2
+                }
+            }
+        }
+    }
 }
 
 struct Lanes<'a> {
@@ -65,7 +79,7 @@ pub(super) fn draw(cluster: &LiveCluster<'_>, selected: Option<EntryId>) -> Diag
     migrations.retain(|row| !is_cut || rows.first().is_none_or(|first| first[0].at <= row.at));
     let mut items: Vec<Item<'_>> =
         rows.iter().map(Item::Events).chain(migrations.iter().map(Item::Migration)).collect();
-    items.arrange_by(Item::at);
+    items.arrange_by(|item| (item.at(), item.order()));
     let diagram = if frame.is_text {
         let cells = |item: &Item<'_>| match item {
             Item::Events(row) => {

@@ -5,12 +5,15 @@ use crate::app::Session;
 use crate::app::controls::client_side;
 use crate::app::controls::partition::{Harm, Scope};
 use crate::app::explanation::command_before;
+use crate::app::labs::server_version;
 use crate::app::run::Run;
 use crate::app::run::log_importance::Weight;
 use crate::app::run::log_index::until;
 use crate::app::run::view::atomic_migrations;
 use crate::app::view::numbers::grouped;
 use crate::app::what_if;
+use crate::compose::Code;
+use crate::compose::server_choice::{self, ServerChoice};
 use crate::node::Node;
 use crate::say::{Lang, text, word};
 use crate::seam::msg::Msg;
@@ -18,6 +21,8 @@ use crate::seam::view::hints::Hints;
 use crate::seam::view::partition::Choice;
 use crate::seam::view::rich::{self, Rich};
 use crate::shapes::Fact;
+use crate::shapes::Profile;
+use crate::shapes::profile::AtomicMigration;
 use crate::shapes::spec::ContainerIx;
 use crate::sim::What;
 use crate::words::{Argv, Slot};
@@ -43,6 +48,8 @@ pub(crate) fn draw(session: &Session) -> Hints {
             .into_iter()
             .chain(rebalanced(lang, run))
             .chain(atomic_migrations(lang, run))
+            .chain(other_version(lang, run))
+            .chain(nearest_version(session, run))
             .collect(),
         watching: what_if::view::watching(session),
         ..Hints::default()
@@ -106,6 +113,38 @@ fn stopped_network(lang: Lang, run: &Run) -> Option<Rich> {
         ("count", stranded.iter().filter(|it| it.1 == owner).count().into()),
     ];
     Some(rich::text(lang, "hint-shared-network", &args))
+}
+
+/// The last command exists, but in another version than the one that runs.
+fn other_version(lang: Lang, run: &Run) -> Option<Rich> {
+    let line = command_before(run, run.world().now())?.1.to_ascii_lowercase();
+    let has_it = |profile: &Profile| {
+        let rules = profile.rules();
+        match rules.atomic_migration {
+            Some(AtomicMigration::Pull) if line.contains("cluster migration ") => true,
+            Some(AtomicMigration::Push) if line.contains("cluster migrateslots ") => true,
+            _ => rules.shutdown_failover && line.contains("shutdown failover"),
+        }
+    };
+    let needed = Profile::ALL
+        .iter()
+        .copied()
+        .find(has_it)
+        .filter(|_| !run.world().spec().profiles().iter().any(has_it))?;
+    Some(rich::text(
+        lang,
+        "hint-other-version",
+        &[("version", server_version::label(needed).into())],
+    ))
+}
+
+/// Until something is done in a project that follows its tags: a tag that names another release than the one that runs.
+fn nearest_version(session: &Session, run: &Run) -> Option<Rich> {
+    let remark =
+        session.bench.reading().remarks.iter().find(|remark| remark.code == Code::ImageOther)?;
+    let is_new =
+        run.deeds() == 0 && server_choice::read(session.bench.files()) == Some(ServerChoice::Image);
+    is_new.then(|| Rich::of(&remark.told(session.page.lang).says))
 }
 
 /// The atomic migrations that are under way, and those that ended after the last fault or repair and a short time ago.

@@ -60,8 +60,15 @@ impl AtomicMigration<'_> {
             None if error.is_some() => "atomic-retries",
             None => "atomic-copies",
         };
+        let (count, list) =
+            (("count", usize::from(self.job.slots.len()).into()), self.job.slots.to_string());
+        let slots = text(
+            lang,
+            if list.len() <= 40 { "story-slots" } else { "story-many-slots" },
+            &[count, ("list", list.into())],
+        );
         let args = [
-            ("slots", self.job.slots.to_string().chars().take(40).collect::<String>().into()),
+            ("slots", slots.into()),
             ("source", run.name_of(self.source).into()),
             ("target", run.name_of(self.target).into()),
             ("export", state(self.export)),

@@ -87,12 +87,13 @@ sequence-in-flight = In transit: { $messages }
 ## Atomic slot migration. The states are the servers' own words.
 
 slots-atomic = migrating atomically from { $who } to { $peer }
-atomic-copies = { $target } is copying slots { $slots } from { $source }, which still serves all their keys. States: { $export } on the source, { $import } on the target.
-atomic-paused = { $source } has paused all writes, to hand slots { $slots } over to { $target }. Reads go on.
-atomic-claimed = { $target } has claimed slots { $slots }. { $source } pauses writes until it hears of that.
-atomic-retries = { $target } could not import slots { $slots } from { $source }, and tries again every second: { $error }.
-atomic-done = Slots { $slots } moved atomically from { $source } to { $target }, without ASK.
-atomic-ended = Slots { $slots } did not move from { $source } to { $target }: { $error }.
+hint-other-version = That command needs { $version }. Choose the server version in the top bar.
+atomic-copies = { $target } is copying { $slots } from { $source }, which still serves all the keys. States: { $export } on the source, { $import } on the target.
+atomic-paused = { $source } has paused all writes, to hand { $slots } over to { $target }. Reads go on.
+atomic-claimed = { $target } has claimed { $slots }. { $source } pauses writes until it hears of that.
+atomic-retries = { $target } could not import { $slots } from { $source }, and tries again every second: { $error }.
+atomic-done = { $target } took over { $slots } from { $source } atomically, without ASK.
+atomic-ended = { $target } did not get { $slots } from { $source }: { $error }.
 atomic-message = Atomic migration
     .sync = { $target } requests the slots from { $source }
     .rdbchannel = { $target } opens a second connection for the snapshot
