@@ -113,7 +113,11 @@ impl Lab {
     ) -> Lab {
         let at: Vec<_> = members.iter().map(|m| (m.ip, m.port)).collect();
         let mut spec = Spec::loopback(Time::from_unix_s(1_726_896_968), config, &at);
-        spec.disk_sync = DISK_SYNC;
+        spec.disk_sync = if config.profile() == slotlab::shapes::Profile::Valkey91 {
+            VALKEY_DISK_SYNC
+        } else {
+            DISK_SYNC
+        };
         spec.wake_up = wake_up;
         spec.latency = LOOPBACK;
         let world = World::new(&spec, Seed(seed));
@@ -284,6 +288,8 @@ pub(crate) const WAKE_UP: Wait = Wait { base_us: 20, half_us: 380 };
 /// How long their disk took: from a request for votes to the vote 0.7 to 3.3 ms, half of them 1.1, and a
 /// voter has to wake up first.
 const DISK_SYNC: Wait = Wait { base_us: 200, half_us: 600 };
+/// Valkey was recorded on a slower disk: a round of votes, with its two syncs, took at least 2 ms and usually 4 to 5.
+const VALKEY_DISK_SYNC: Wait = Wait { base_us: 1000, half_us: 800 };
 
 /// What the recordings' servers were started with.
 pub(crate) fn config(node_timeout_ms: u64) -> Config {

@@ -63,13 +63,17 @@ pub(crate) fn recordings() -> Vec<Claim> {
     });
     let mut claims: Vec<Claim> = all.filter_map(claim).collect();
     let cases = different.lines().filter_map(|line| line.split_once('\t'));
-    claims.extend(cases.filter(|(case, _)| !case.starts_with('#')).map(|(case, why)| Claim {
-        area: format!("recordings: {}", case.split('/').next().unwrap_or_default()),
-        says: format!("{case}: {why}"),
-        source: "recording of redis 7.0.15".into(),
-        test: format!("{RECORDINGS}/differences.txt"),
-        state: State::Differs,
-    }));
+    // The ledger is about Redis 7.0.15; the cases of later versions begin with their name.
+    let is_later = |case: &str| case.starts_with("redis:") || case.starts_with("valkey:");
+    claims.extend(cases.filter(|(case, _)| !case.starts_with('#') && !is_later(case)).map(
+        |(case, why)| Claim {
+            area: format!("recordings: {}", case.split('/').next().unwrap_or_default()),
+            says: format!("{case}: {why}"),
+            source: "recording of redis 7.0.15".into(),
+            test: format!("{RECORDINGS}/differences.txt"),
+            state: State::Differs,
+        },
+    ));
     claims
 }
 
