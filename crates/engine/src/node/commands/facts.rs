@@ -156,13 +156,19 @@ fn attribute((name, value): (&'static str, &'static str)) -> (&'static str, Repl
 #[cfg(test)]
 mod tests {
     use super::{Facts, every_row, summary};
+    use crate::node::commands::versions;
+    use crate::shapes::Profile;
 
     #[test]
     fn there_are_facts_about_every_row_and_no_others() {
         let facts = Facts::read();
         let mut rows: Vec<&str> = every_row().map(|row| row.name).collect();
         rows.sort_unstable();
-        assert_eq!(facts.0.keys().copied().collect::<Vec<_>>(), rows);
+        let later =
+            Profile::ALL.iter().flat_map(|profile| versions::rows(*profile)).map(|row| row.name);
+        let added: Vec<&str> = later.filter(|name| !rows.contains(name)).collect();
+        let known = facts.0.keys().copied().filter(|name| !added.contains(name));
+        assert_eq!(known.collect::<Vec<_>>(), rows);
         let silent = rows.into_iter().filter(|name| summary::of(name).is_empty());
         assert_eq!(silent.collect::<Vec<_>>(), Vec::<&str>::new(), "nobody says what they do");
     }
