@@ -1,7 +1,7 @@
 //! The `server` of `lab.json`: which version a project's servers run.
 //!
 //! `"image"` follows each image's tag, and a profile's name applies to all servers. Without the field they run Redis
-//! 7.0.15 whatever the tag, so that a project from before there were profiles gives the same run.
+//! 7.0.15 whatever the tag, so that a saved lab without the field keeps its fingerprint.
 
 use super::lab::LAB_FILE;
 use super::remark::{Code, FilePlace, Remarks};
