@@ -113,6 +113,19 @@ fn a_new_project_follows_its_image_tags() {
 }
 
 #[test]
+fn a_switch_keeps_the_image_that_has_the_programs_of_a_project() {
+    let files = project(["valkey/valkey:9.1.0"; 2]);
+    let text = files.compose_file().expect("a file").1.replace("redis-server", "valkey-server");
+    let mut tab = Tab::new();
+    tab.send(Msg::Paste(text.clone()));
+    for profile in [Redis88, Valkey91] {
+        tab.send(Msg::Server(profile.name().into()));
+        assert_eq!(running(&tab), [profile]);
+        assert_eq!(tab.session.bench.files().compose_file().expect("a file").1, text);
+    }
+}
+
+#[test]
 fn a_lab_without_a_choice_follows_its_tags_once_an_image_is_edited() {
     let mut tab = Tab::new();
     let (file, text) = tab
@@ -251,4 +264,12 @@ fn a_command_of_another_version_and_an_inexact_tag_get_a_note() {
     assert_eq!(notes(&tab), "[]");
     tab.send(Msg::Files(Change::Take(project(["valkey/valkey:8"; 2]))));
     assert_has(&notes(&tab), "runs as Valkey 9.1.0");
+}
+
+#[test]
+fn a_syntax_error_in_lab_json_is_not_blamed_on_yaml() {
+    let files = project(["redis:8.8"; 2]).with("lab.json", "{\n\"server\": \"valkey\",\n}");
+    let remarks = slotlab::compose::read(&files).remarks;
+    let says: Vec<String> = remarks.iter().map(|it| it.told(slotlab::say::Lang::En).says).collect();
+    assert_has(&says.join("\n"), "Syntax error: trailing comma at line 3");
 }

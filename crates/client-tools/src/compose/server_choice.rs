@@ -71,6 +71,12 @@ pub fn write(files: &Files, choice: ServerChoice) -> Files {
 /// reach every server, as with a Dockerfile or a variable, `lab.json` names the version.
 #[must_use]
 pub fn switch(files: &Files, profile: Profile) -> Files {
+    // Valkey's image has Redis's program names too, but not the reverse.
+    let needs_valkey =
+        |(_, text): (&str, &str)| text.contains("valkey-server") || text.contains("valkey-cli");
+    if profile != Profile::Valkey91 && files.iter().any(needs_valkey) {
+        return write(files, ServerChoice::Fixed(profile));
+    }
     let mut retagged = write(files, ServerChoice::Image);
     for (path, text) in
         files.iter().filter(|(path, _)| path.ends_with(".yml") || path.ends_with(".yaml"))
