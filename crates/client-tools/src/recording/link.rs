@@ -43,7 +43,13 @@ impl Recording {
     pub fn to_json(&self) -> String {
         let json = serde_json::to_string(self).unwrap_or_default();
         match json.strip_suffix('}') {
-            Some(fields) if self.spec.profiles().iter().any(|profile| profile.has_catalog()) => {
+            Some(fields)
+                if self
+                    .spec
+                    .profiles()
+                    .iter()
+                    .any(|profile| *profile != crate::shapes::Profile::default()) =>
+            {
                 format!(r#"{fields},"version":3}}"#)
             }
             Some(fields) if self.actions.iter().any(|(_, action)| needs_version_2(action)) => {

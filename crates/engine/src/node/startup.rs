@@ -30,9 +30,9 @@ fn effective_config(server: &Server, disk: &Disk) -> Config {
 }
 
 impl Node {
-    /// Starts a process on what its disk holds. `luck` is this process's own (a restart draws anew).
-    pub fn boot(now: Time, server: &Server, disk: &Disk, luck: Seed, out: &mut Outbox) -> Node {
-        Node::boot_with(now, server, disk, None, luck, out)
+    /// Starts a process on what its disk holds. Each start of a process has a `seed` of its own.
+    pub fn boot(now: Time, server: &Server, disk: &Disk, seed: Seed, out: &mut Outbox) -> Node {
+        Node::boot_with(now, server, disk, None, seed, out)
     }
 
     /// As [`Node::boot`]; `read` is what its `nodes.conf` says, if that was read before for all who have the same.
@@ -41,10 +41,10 @@ impl Node {
         server: &Server,
         disk: &Disk,
         read: Option<FoundConf>,
-        luck: Seed,
+        seed: Seed,
         out: &mut Outbox,
     ) -> Node {
-        let mut rng = Rng::new(luck, 0);
+        let mut rng = Rng::new(seed, 0);
         let config = effective_config(server, disk);
         let log_filter = LogFilter::new(&config);
         out.log.filter = log_filter;
@@ -52,14 +52,14 @@ impl Node {
         let nodes_conf = disk.nodes_conf.as_deref();
         let cluster = Cluster::boot(now, &config, nodes_conf, read, server.node_id, &mut rng, out);
         let exits = |out: &Outbox| out.effects.iter().any(|it| matches!(it, Effect::Exit { .. }));
-        let mut last_word = out.log.lines.len();
+        let mut lines_before_exit = out.log.lines.len();
         let replication = Replication::boot(now, &mut rng);
         out.log.announce(&config);
         if let Some(text) = server.aborts.as_ref().filter(|_| !exits(out)) {
             text.split('\n').for_each(|line| out.log.write(Level::Warning, line));
             out.note(Fact::Refused { text: text.clone() });
             out.effects.push(Effect::Exit { code: 1 });
-            last_word = out.log.lines.len();
+            lines_before_exit = out.log.lines.len();
         }
         let exits = exits(out);
         let mut node = Node {
@@ -89,7 +89,7 @@ impl Node {
         node.load(now, disk, out);
         node.configure_memory(now);
         if exits {
-            out.log.lines.truncate(last_word);
+            out.log.lines.truncate(lines_before_exit);
         }
         node
     }
