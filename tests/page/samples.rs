@@ -13,6 +13,9 @@ use slotlab::view;
 use std::fs;
 use std::path::PathBuf;
 
+/// Its fingerprint is that of a run in which Valkey wrote two bus messages at once. It opens, and says that it differs.
+const WITH_A_WRONG_RESULT: &str = "recording-3.json";
+
 fn files_in(folder: impl Into<PathBuf>) -> Vec<PathBuf> {
     let entries = fs::read_dir(folder.into()).expect("a folder");
     let paths = entries.map(|entry| entry.expect("an entry").path());
@@ -29,7 +32,8 @@ fn check_run(name: &str, text: &str) {
     let mut browser = Browser::new();
     let mut session = browser.load_at(Some(text.into()));
     browser.settle(&mut session);
-    assert_eq!(session.guest.expect(name).same, has_fingerprint.then_some(true), "{name}");
+    let is_same = name != WITH_A_WRONG_RESULT;
+    assert_eq!(session.guest.expect(name).same, has_fingerprint.then_some(is_same), "{name}");
 }
 
 /// Whether it is within the limits of grading is another question.

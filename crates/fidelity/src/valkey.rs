@@ -81,15 +81,12 @@ pub(crate) fn report(seeds: u64) -> String {
 }
 
 #[test]
-fn only_the_known_quantities_are_told_apart_from_real_ones() {
-    // docs/FIDELITY.md describes them.
-    const KNOWN: [(&str, &str); 2] =
-        [("v4_two_replicas", "election_wait_real"), ("v8_manual_failover", "votes_granted_count")];
+fn no_quantity_is_told_apart_from_the_real_one() {
     let failures = compare_all(60);
     let threshold = threshold(&failures);
     let rows = failures.iter().flat_map(|(name, rows)| rows.iter().map(move |row| (name, row)));
     let apart: Vec<String> = rows
-        .filter(|(name, row)| row.p <= threshold && !KNOWN.contains(&(name.as_str(), row.quantity)))
+        .filter(|(_, row)| row.p <= threshold)
         .map(|(name, row)| format!("{name} {}", row.cells(threshold)))
         .collect();
     assert_eq!(failures.len(), 8);

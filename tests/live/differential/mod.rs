@@ -40,7 +40,7 @@ const SEQUENCE: u64 = 1000;
 const RARELY: u64 = 2500;
 
 /// So many of 100 commands may differ on a later version.
-const LATER_PERCENT: u64 = 4;
+const LATER_PERCENT: u64 = 2;
 
 #[test]
 fn random_clients_of_a_cluster_get_the_answers_of_a_real_one() {

@@ -233,7 +233,8 @@ impl Pair {
             return true;
         }
         if target.is_none_or(|id| *id != self.ids[node].to_string()) {
-            return false;
+            // Another node may import it now or later, and would take it at the next ping.
+            return crate::support::programs::profile().rules().takes_abandoned_slots;
         }
         let (_, nodes) = self.control(node, "CLUSTER NODES");
         let text = String::from_utf8_lossy(nodes.text().unwrap_or_default()).into_owned();

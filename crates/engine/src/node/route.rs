@@ -137,7 +137,9 @@ pub fn route(
         return down;
     }
     let open = keys.migrating.is_some() || keys.importing;
-    if open && query.is_migrate {
+    // With a replicated SETSLOT a replica has open slots too.
+    let is_replica = || cluster.is_replica() && config.profile().rules().replicated_setslot;
+    if open && query.is_migrate && !is_replica() {
         return Route::Here;
     }
     let slot = keys.slot;
@@ -149,10 +151,7 @@ pub fn route(
             _ => Route::TryAgain,
         };
     }
-    let is_served = !cluster.is_replica()
-        || !config.profile().rules().replicated_setslot
-        || query.readonly && !query.writes;
-    if keys.importing && query.asking && is_served {
+    if keys.importing && query.asking && (!is_replica() || query.readonly && !query.writes) {
         let split = keys.several && 0 < keys.missing;
         return if split { Route::TryAgain } else { Route::Here };
     }

@@ -7,6 +7,8 @@
 //! manual failover takes 50 ms. Seen in recordings of the bus; pings, which are answered, never wait,
 //! and what a process sends at the end of one round is one `write`: a request for votes that goes with a
 //! ping is acknowledged by the answer to that, and the news right behind it do not wait.
+//! Later versions write each message by itself, so in a manual failover the request for votes reaches the old master
+//! 40 ms late, behind the answer to its ping.
 //!
 //! In Redis: `clusterAcceptHandler` sets TCP_NODELAY, `clusterLinkConnectHandler` (7.0.15) does not;
 //! `clusterWriteHandler` writes all that `clusterSendMessage` gathered.
@@ -14,7 +16,7 @@
 
 use super::World;
 use super::agenda::Event;
-use super::connection::{Connection, side};
+use super::connection::{Connection, End, side};
 use super::entry::Log;
 use super::ids::{EntryId, PacketId};
 use super::packet::Payload;
@@ -38,10 +40,11 @@ impl World {
         if !self.connections.get(to).is_some_and(|connection| connection.is_nagled(to)) {
             return false;
         }
-        let lately = self.network.recent.of(to, now);
+        let lately = *self.network.recent.of(to, now);
         let Some(arrives_at) = lately.unanswered() else { return false };
-        let Lately { round, corked, .. } = *lately;
-        if !corked && (round == self.rounds || arrives_at + DELAYED_ACK <= now) {
+        let Lately { round, corked, .. } = lately;
+        let is_same_write = || round == self.rounds && !self.writes_singly(to);
+        if !corked && (arrives_at + DELAYED_ACK <= now || is_same_write()) {
             return false;
         }
         if self.connections.answers(to) < ANSWERS_UNTIL_DELAY
@@ -49,7 +52,7 @@ impl World {
         {
             return false;
         }
-        lately.corked = true;
+        self.network.recent.of(to, now).corked = true;
         let (id, payload, because) = waiting;
         self.network.corked.entry(to).or_default().push_back((id, payload.clone(), because));
         if !corked {
@@ -58,6 +61,14 @@ impl World {
             self.agenda.add(at, Event::Acknowledged { to });
         }
         true
+    }
+
+    /// Whether the opener of a connection writes each message by itself.
+    fn writes_singly(&self, conn: ConnId) -> bool {
+        let Some(End::Process(pid)) = self.connections.get(conn).map(|it| it.ends[0]) else {
+            return false;
+        };
+        self.node(pid.ix).is_some_and(|node| node.config().profile().rules().writes_messages_singly)
     }
 
     /// Something came back to the opener of a bus connection: it acknowledges all that had arrived when it was sent.

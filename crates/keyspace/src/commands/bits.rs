@@ -7,6 +7,7 @@ use crate::arguments::{clip_bytes, int, is, lower};
 use crate::row::{CommandRow, DERIVE, Executor, GROW, READ, READ_FAST, data, key, keys_from};
 use crate::words::{Argv, Reply};
 use crate::{Answer, Db, Refused, StringForm, Text};
+use bytes::Bytes;
 
 /// The commands of this family.
 pub const fn rows<E: Executor>() -> &'static [CommandRow<E>] {
@@ -60,7 +61,20 @@ fn getbit(db: &mut Db<'_>, argv: &Argv) -> Answer {
     Ok(Reply::Int(i64::from(bit(&bytes, offset))))
 }
 
+/// `[start [end [BYTE | BIT]]]`, in the versions that check it before they look at the key.
+fn check_range(db: &Db<'_>, words: &[Bytes]) -> Result<(), Refused> {
+    if !db.rules.checks_bit_range_first {
+        return Ok(());
+    }
+    match words {
+        [_, _, _, _, ..] => Err(Refused::Syntax),
+        [start, end, unit] => int(start).and(int(end)).and(bits_of(unit)).map(drop),
+        bounds => bounds.iter().try_for_each(|bound| int(bound).map(drop)),
+    }
+}
+
 fn bitcount(db: &mut Db<'_>, argv: &Argv) -> Answer {
+    check_range(db, &argv[2..])?;
     if db.get::<Text>(&argv[1])?.is_none() {
         return Ok(Reply::Int(0));
     }
@@ -109,6 +123,7 @@ fn bitpos(db: &mut Db<'_>, argv: &Argv) -> Answer {
         1 => true,
         _ => return Err(Refused::text("ERR The bit argument must be 1 or 0.")),
     };
+    check_range(db, &argv[3..])?;
     if db.get::<Text>(&argv[1])?.is_none() {
         return Ok(Reply::Int(if wanted { -1 } else { 0 }));
     }

@@ -198,7 +198,9 @@ fn getex(db: &mut Db<'_>, argv: &Argv) -> Answer {
     let key = &argv[1];
     // A wrong type comes before a wrong time, but after a wrong word.
     let options = match options(db, argv, 2, "getex") {
-        Err(Refused::Syntax) => return Err(Refused::Syntax),
+        Err(error) if error == Refused::Syntax || db.rules.checks_expiry_first => {
+            return Err(error);
+        }
         options => options,
     };
     let value = get(db, key)?;

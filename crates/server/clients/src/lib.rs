@@ -15,6 +15,8 @@ mod transaction;
 
 pub use blocked::Blocked;
 pub use client::Client;
+#[doc(hidden)]
+pub use client::ClientDetails;
 pub use client::Watched;
 pub use line::{ClientType, Occasion};
 pub use replying::Dismissal;
@@ -61,6 +63,8 @@ pub struct Clients {
     pub effects: Vec<Argv>,
     /// What happened to keys since it was last published.
     pub events: Vec<KeyEvent>,
+    /// Messages to the client whose command runs, which follow its reply.
+    own_messages: Vec<(ConnId, Reply)>,
     /// The transaction that runs; while MIGRATE waits in it, what is left of it.
     execution: Option<Execution>,
     /// Keys that changed since blocked clients were last looked at.
@@ -123,6 +127,7 @@ impl Default for Clients {
 
             effects: Vec::new(),
             events: Vec::new(),
+            own_messages: Vec::new(),
             execution: None,
             ready: Vec::new(),
             blocked_count: 0,

@@ -189,7 +189,12 @@ impl Clients {
         }
         let heard = sends.len();
         for (conn, push) in sends {
-            self.reply(conn, push, turn);
+            if self.kept.current == Some(conn) && turn.config.profile().rules().defers_own_messages
+            {
+                self.own_messages.push((conn, push));
+            } else {
+                self.reply(conn, push, turn);
+            }
         }
         heard
     }

@@ -236,6 +236,9 @@ impl Clients {
 
     /// The command's own client hears of what it changed itself.
     pub fn tell_of_own_changes(&mut self, conn: ConnId, turn: &mut ClientTurn<'_>) {
+        for (publisher, message) in std::mem::take(&mut self.own_messages) {
+            self.reply(publisher, message, turn);
+        }
         for changed in std::mem::take(&mut self.kept.pending) {
             self.tell_of_change(conn, &changed, turn);
         }

@@ -243,7 +243,7 @@ impl Cluster {
         }
         if todo.save {
             self.write_conf();
-            turn.out.disk_syncs += u32::from(todo.sync);
+            turn.out.disk_syncs += u32::from(todo.sync || self.rules.replaces_nodes_conf);
         }
         if todo.broadcast {
             self.broadcast_pong(turn);

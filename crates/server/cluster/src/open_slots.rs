@@ -50,7 +50,9 @@ impl Cluster {
             else {
                 continue;
             };
-            moved.entry(owner).or_insert(SlotSet::EMPTY).insert(slot);
+            if !self.slots.is_unclaimed(slot) {
+                moved.entry(owner).or_insert(SlotSet::EMPTY).insert(slot);
+            }
             if let Some(to) = self.slots.migrating.remove(&slot) {
                 self.log_topology(out, |it| {
                     format!(
@@ -59,7 +61,9 @@ impl Cluster {
                     )
                 });
             }
-            self.slots.importing.remove(&slot);
+            if let Some(from) = self.slots.importing.remove(&slot) {
+                self.log_end_of_import(slot, from, ".", out);
+            }
         }
         for (owner, slots) in moved {
             for (first, last) in slots.ranges() {
@@ -73,7 +77,37 @@ impl Cluster {
         }
     }
 
-    /// The end of an atomic import: this node owns the slots, under the greatest epoch, and tells everybody.
+    fn log_end_of_import(&self, slot: Slot, from: PeerIx, end: &str, out: &mut Outbox) {
+        self.log_topology(out, |it| {
+            format!(
+                "Slot {slot} is no longer being imported from node {}{end}",
+                it.label_in_shard(from)
+            )
+        });
+    }
+
+    /// A move was finished on its source alone: this master takes the slots that it imports and `source` has given up.
+    pub(super) fn take_abandoned_slots(&mut self, source: PeerIx, turn: &mut BusTurn<'_>) {
+        let is_abandoned =
+            |slot: &Slot| self.owner(*slot) == Some(source) && self.slots.is_unclaimed(*slot);
+        let imports = self.slots.importing.iter().filter(|(_, from)| **from == source);
+        let abandoned: SlotSet = imports.map(|(slot, _)| *slot).filter(is_abandoned).collect();
+        if abandoned.is_empty() || self.is_replica() {
+            return;
+        }
+        for slot in abandoned.iter() {
+            self.slots.importing.remove(&slot);
+            self.log_end_of_import(
+                slot,
+                source,
+                "; Clear my importing source for the slot.",
+                turn.out,
+            );
+        }
+        self.take_over_slots(&abandoned, turn);
+    }
+
+    /// The end of an import: this node owns the slots, under the greatest epoch, and tells everybody.
     #[doc(hidden)]
     pub fn take_over_slots(&mut self, slots: &SlotSet, turn: &mut BusTurn<'_>) {
         for slot in slots.iter() {

@@ -95,6 +95,9 @@ impl Cluster {
         }
         self.share_claim(claimant, slots);
         self.note_moved(claimant, epoch, &rebound, turn.out);
+        if self.rules.takes_abandoned_slots {
+            self.take_abandoned_slots(claimant, turn);
+        }
         if rebound.from_my_master > 0
             && self.follows_its_slots(my_master, claimant, slots, &rebound, turn)
         {

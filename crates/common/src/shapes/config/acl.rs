@@ -130,13 +130,20 @@ impl AclUser {
             return Err(AclError::BadName);
         }
         let all_channels = config.get("acl-pubsub-default").is_some_and(|it| it == "allchannels");
-        Ok(AclUser { name: Bytes::copy_from_slice(name), all_channels, ..AclUser::default() })
+        let sanitize_payload = config.profile().rules().sanitizes_payloads.then_some(true);
+        Ok(AclUser {
+            name: Bytes::copy_from_slice(name),
+            all_channels,
+            sanitize_payload,
+            ..AclUser::default()
+        })
     }
 
     /// Applies one rule.
     pub fn apply(&mut self, rule: &[u8], config: &Config) -> Result<(), AclError> {
         match &rule.to_ascii_lowercase()[..] {
             b"" | b"clearselectors" => {}
+            b"alldbs" if config.profile().rules().acl_databases => {}
             word @ (b"on" | b"off") => self.enabled = word == b"on",
             b"sanitize-payload" => self.sanitize_payload = Some(true),
             b"skip-sanitize-payload" => self.sanitize_payload = Some(false),
@@ -345,6 +352,7 @@ impl Config {
             all_commands: true,
             all_keys: true,
             all_channels: true,
+            sanitize_payload: self.profile().rules().sanitizes_payloads.then_some(true),
             ..AclUser::default()
         }];
         users[0].require_password(self.requirepass.as_deref());

@@ -44,6 +44,10 @@ pub struct Rules {
     pub logs_addresses: bool,
     /// CLUSTER INFO counts the bytes of the bus.
     pub counts_bus_bytes: bool,
+    /// Each message of the bus is a `write` of its own, so Nagle's algorithm holds back the second of one round.
+    pub writes_messages_singly: bool,
+    /// nodes.conf is written as a new file and renamed, which waits for the disk even without `fsync`.
+    pub replaces_nodes_conf: bool,
 
     // Failover
     /// Only masters with slots report failures, and one that suspects a node counts the reports at once.
@@ -64,6 +68,8 @@ pub struct Rules {
     // Slots and replication
     /// CLUSTER SETSLOT runs on the replicas first, so an open slot survives a failover.
     pub replicated_setslot: bool,
+    /// A master takes a slot that it imports as soon as the source no longer claims it.
+    pub takes_abandoned_slots: bool,
     /// The keys of a slot that went to another node are deleted on the replicas too.
     pub replicates_lost_slots: bool,
     /// COUNTKEYSINSLOT and GETKEYSINSLOT see no keys in a slot that the node neither owns nor imports.
@@ -82,6 +88,26 @@ pub struct Rules {
     // Commands
     /// Keys in several slots are refused before an unassigned slot is.
     pub crossslot_first: bool,
+    /// A transaction gets ASK and TRYAGAIN from EXEC, not from the commands that it queues.
+    pub asks_at_exec: bool,
+    /// MULTI, WATCH and CLIENT REPLY abort a transaction, and the error names the command.
+    pub strict_transactions: bool,
+    /// SUNSUBSCRIBE is never redirected.
+    pub sunsubscribe_anywhere: bool,
+    /// A replica redirects SUNSUBSCRIBE to its master.
+    pub sunsubscribe_on_master: bool,
+    /// A client gets the messages that it publishes itself after the reply to its command or transaction.
+    pub defers_own_messages: bool,
+    /// A command that blocks is counted when it is answered.
+    pub counts_blocked_at_end: bool,
+    /// BITCOUNT and BITPOS check their range even if the key is missing.
+    pub checks_bit_range_first: bool,
+    /// GETEX checks its time before it looks at the key.
+    pub checks_expiry_first: bool,
+    /// XREAD takes `+` for the last entry of a stream.
+    pub reads_last_entry: bool,
+    /// COMMAND GETKEYS accepts a command without arguments.
+    pub getkeys_takes_bare_command: bool,
     /// CLUSTER MEET names the port that is out of range.
     pub checks_port_range: bool,
     /// READONLY and READWRITE work without cluster mode.
@@ -100,6 +126,10 @@ pub struct Rules {
     pub set_if_not_equal: bool,
     /// A NOPERM error names the user.
     pub names_acl_user: bool,
+    /// A new ACL user has the flag `sanitize-payload`.
+    pub sanitizes_payloads: bool,
+    /// An ACL user lists the databases that it may use.
+    pub acl_databases: bool,
     /// CONFIG SET with a name but no value is a syntax error, not one of arity.
     pub config_set_syntax_error: bool,
     /// A client's line shows its watched keys and its library.
@@ -110,6 +140,10 @@ pub struct Rules {
     pub client_pipelines: bool,
     /// A client's line shows what it declared with CLIENT CAPA.
     pub client_capabilities: bool,
+    /// CLIENT LIST has the filters of CLIENT KILL.
+    pub client_list_filters: bool,
+    /// LOLWUT has a picture or poem for this major version.
+    pub lolwut_draws: bool,
 
     // Startup
     /// The overcommit warning is the first log line, and the mode precedes the node's id.
@@ -158,6 +192,8 @@ const REDIS_7_0: Rules = Rules {
     logs_topology: false,
     logs_addresses: false,
     counts_bus_bytes: false,
+    writes_messages_singly: false,
+    replaces_nodes_conf: false,
     only_voters_report: false,
     ranked_elections: false,
     elections_reset: false,
@@ -165,6 +201,7 @@ const REDIS_7_0: Rules = Rules {
     logs_obstacles_at_once: false,
     shutdown_failover: false,
     replicated_setslot: false,
+    takes_abandoned_slots: false,
     replicates_lost_slots: false,
     hides_foreign_keys: false,
     full_sync_for_new_shard: false,
@@ -175,6 +212,16 @@ const REDIS_7_0: Rules = Rules {
     drops_reports_at_fail: false,
     config_set_syntax_error: false,
     crossslot_first: false,
+    asks_at_exec: false,
+    strict_transactions: false,
+    sunsubscribe_anywhere: false,
+    sunsubscribe_on_master: false,
+    defers_own_messages: false,
+    counts_blocked_at_end: false,
+    checks_bit_range_first: false,
+    checks_expiry_first: false,
+    reads_last_entry: false,
+    getkeys_takes_bare_command: false,
     checks_port_range: false,
     shards_have_ids: false,
     hides_failed_shards: false,
@@ -183,10 +230,14 @@ const REDIS_7_0: Rules = Rules {
     set_if_equal: false,
     set_if_not_equal: false,
     names_acl_user: false,
+    sanitizes_payloads: false,
+    acl_databases: false,
     client_libraries: false,
     client_traffic: false,
     client_pipelines: false,
     client_capabilities: false,
+    client_list_filters: false,
+    lolwut_draws: false,
     checks_system_first: false,
     one_database: false,
     starts_as_master: false,
@@ -215,6 +266,15 @@ const REDIS_7_4: Rules = Rules {
     client_libraries: true,
     checks_system_first: true,
     one_database: true,
+    writes_messages_singly: true,
+    replaces_nodes_conf: true,
+    sunsubscribe_on_master: true,
+    defers_own_messages: true,
+    counts_blocked_at_end: true,
+    checks_bit_range_first: true,
+    sanitizes_payloads: true,
+    reads_last_entry: true,
+    getkeys_takes_bare_command: true,
     ..REDIS_7_0
 };
 
@@ -233,6 +293,9 @@ const REDIS_8_8: Rules = Rules {
     client_pipelines: true,
     warns_without_password: true,
     defers_unknown_directives: true,
+    sunsubscribe_anywhere: true,
+    sunsubscribe_on_master: false,
+    lolwut_draws: true,
     ..REDIS_7_4
 };
 
@@ -273,6 +336,14 @@ const VALKEY_9_1: Rules = Rules {
     cli_atomic_migration: true,
     cli_small_clusters: true,
     cli_removes_dead_nodes: true,
+    asks_at_exec: true,
+    strict_transactions: true,
+    sunsubscribe_on_master: false,
+    checks_expiry_first: true,
+    acl_databases: true,
+    client_list_filters: true,
+    lolwut_draws: true,
+    takes_abandoned_slots: true,
     ..REDIS_7_4
 };
 

@@ -37,7 +37,8 @@ pub(super) const SUBCOMMANDS: &[Command] = &[
     help("acl|help"),
     node("acl|list", 2, ADMIN, KeyPlaces::None, |node, _| {
         let line = |user: &AclUser| {
-            Reply::bulk(format!("user {} {}", text(&user.name), node.users.rules(user).join(" ")))
+            let rules = node.users.rules(user, node.profile.rules().acl_databases);
+            Reply::bulk(format!("user {} {}", text(&user.name), rules.join(" ")))
         };
         Reply::Array(node.users.sorted().into_iter().map(line).collect()).into()
     }),
@@ -150,7 +151,12 @@ fn dryrun(node: &Node, call: &Call<'_>) -> Answer {
     let Err(denial) = node.users.check(user, command, words) else { return Ok(Reply::OK) };
     let verb = if denial == Denial::Command { "run" } else { "access" };
     let (kind, name) = denial.subject(command, words);
-    Ok(Reply::bulk(format!("This user has no permissions to {verb} the '{}' {kind}", text(&name))))
+    let who = if node.profile.rules().names_acl_user {
+        format!("User {}", text(&user.name))
+    } else {
+        "This user".into()
+    };
+    Ok(Reply::bulk(format!("{who} has no permissions to {verb} the '{}' {kind}", text(&name))))
 }
 
 fn genpass(node: &mut Node, call: &Call<'_>) -> Answer {
@@ -174,12 +180,16 @@ fn getuser(node: &Node, user: &AclUser) -> Reply {
     let row = |name: &'static str, value| (Reply::bulk(name), value);
     let mut channels = user.channel_rules();
     channels.retain(|rule| rule.starts_with('&'));
-    Reply::Map(vec![
+    let mut fields = vec![
         row("flags", Reply::Set(user.flags().map(Reply::bulk).collect())),
         row("passwords", Reply::Array(user.passwords.iter().cloned().map(Reply::bulk).collect())),
         row("commands", Reply::bulk(node.users.command_rules(user).join(" "))),
         row("keys", Reply::bulk(user.key_rules().join(" "))),
         row("channels", Reply::bulk(channels.join(" "))),
-        row("selectors", Reply::Array(Vec::new())),
-    ])
+    ];
+    fields.extend(
+        node.profile.rules().acl_databases.then(|| row("databases", Reply::bulk("alldbs"))),
+    );
+    fields.push(row("selectors", Reply::Array(Vec::new())));
+    Reply::Map(fields)
 }

@@ -6,7 +6,7 @@
 //! `handleBlockedClientsTimeout`, `clusterRedirectBlockedClientIfNeeded`.
 
 use crate::node::Node;
-use crate::node::clients::{Blocked, Clients, Dismissal};
+use crate::node::clients::{Blocked, Clients, Dismissal, Ending};
 use crate::node::io::{ConnId, Outbox};
 use crate::node::route::{Query, Route};
 use crate::words::{Reply, Time};
@@ -21,8 +21,10 @@ impl Node {
         out: &mut Outbox,
     ) {
         let Some(client) = self.clients.get_mut(conn) else { return };
-        if client.blocked.take().is_none() {
-            return;
+        let (Some(blocked), command) = (client.blocked.take(), client.last_command) else { return };
+        if self.profile.rules().counts_blocked_at_end && !matches!(blocked, Blocked::Migration) {
+            let ending = if reply.as_error().is_some() { Ending::Failed } else { Ending::Done };
+            self.clients.stats.count_call(command, ending);
         }
         self.forget_wait(conn);
         self.reply(now, conn, reply, out);

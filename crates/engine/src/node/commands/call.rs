@@ -97,7 +97,9 @@ impl Node {
             return (outcome, None);
         }
         // INFO does not count itself, nor the EXEC around it.
-        self.clients.stats.count_call(call.command.name, outcome.ending());
+        if outcome != Outcome::Blocked || !self.profile.rules().counts_blocked_at_end {
+            self.clients.stats.count_call(call.command.name, outcome.ending());
+        }
         if errors < self.clients.stats.error_replies && call.command.name != "exec" {
             // CLIENT UNBLOCK told somebody else an error: to a real server that is its own.
             self.clients.stats.count_failed(call.command.name);

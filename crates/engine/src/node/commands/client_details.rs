@@ -6,7 +6,7 @@ use crate::data::arguments::{is, lower, text};
 use crate::data::row::CommandFlags;
 use crate::data::{KeyPlaces, Refused};
 use crate::node::Node;
-use crate::node::clients::Client;
+use crate::node::clients::{Client, ClientDetails};
 use crate::node::io::ConnId;
 use crate::words::Reply;
 
@@ -60,25 +60,25 @@ fn no_touch(client: &mut Client, call: &Call<'_>) -> Result<(), Refused> {
     Ok(())
 }
 
-fn library(client: &Client) -> String {
-    format!(
-        "lib-name={} lib-ver={}",
-        text(&client.details.library),
-        text(&client.details.library_version)
-    )
+fn library(details: &ClientDetails) -> String {
+    format!("lib-name={} lib-ver={}", text(&details.library), text(&details.library_version))
 }
 
 impl Node {
     /// A line of CLIENT LIST with the fields that this version adds.
-    pub(super) fn with_client_details(&self, line: String, client: &Client) -> String {
-        let (rules, details) = (self.profile.rules(), &client.details);
+    pub(super) fn with_client_details(
+        &self,
+        line: String,
+        watched: usize,
+        details: &ClientDetails,
+    ) -> String {
+        let rules = self.profile.rules();
         if !rules.client_libraries {
             return line;
         }
-        let mut line =
-            line.replacen(" qbuf=", &format!(" watch={} qbuf=", client.watched.len()), 1)
-                + " "
-                + &library(client);
+        let mut line = line.replacen(" qbuf=", &format!(" watch={watched} qbuf="), 1)
+            + " "
+            + &library(details);
         if rules.client_capabilities {
             line = line.replacen(
                 " db=0 sub=",
@@ -118,7 +118,7 @@ impl Node {
         format!(
             "id={id} addr={peer} laddr={local} fd={} name={name} user={user} {}",
             8 + id,
-            library(client)
+            library(&client.details)
         )
     }
 }

@@ -13,6 +13,12 @@ use crate::words::Reply;
 use crate::words::order::Arrange;
 use bytes::Bytes;
 
+/// Valkey's filters other than TYPE and ID.
+const FILTERS: [&str; 12] = [
+    "addr", "laddr", "user", "skipme", "maxage", "name", "idle", "flags", "lib-name", "lib-ver",
+    "db", "ip",
+];
+
 /// The line of a client that asks, and its end.
 pub(super) fn info(node: &mut Node, call: &mut Call<'_>) -> Outcome {
     let client = node.clients.get(call.conn);
@@ -25,11 +31,21 @@ pub(super) fn list(node: &mut Node, call: &mut Call<'_>) -> Outcome {
 }
 
 fn listed(node: &Node, call: &Call<'_>) -> Answer {
+    let has_filters = node.profile.rules().client_list_filters;
     let lines: Vec<String> = match &call.argv[2..] {
         [] => all(node, call, |_| true),
         [how, name] if is(how, "type") => {
             let wanted = of_type(name)?;
             all(node, call, |of_type| of_type == wanted)
+        }
+        [how, id, ..] if has_filters && is(how, "id") && int(id).is_err() => {
+            return Err(Refused::Syntax);
+        }
+        [how, id, ..] if has_filters && is(how, "id") && int(id).is_ok_and(|id| id < 1) => {
+            return Err(Refused::text("ERR client-id should be greater than 0"));
+        }
+        [how, _, ..] if has_filters && FILTERS.iter().any(|filter| is(how, filter)) => {
+            return Err(Refused::text("ERR CLIENT LIST with this filter is not simulated"));
         }
         [how, ids @ ..] if is(how, "id") && !ids.is_empty() => {
             let invalid = |_| Refused::text("ERR Invalid client ID");
@@ -64,7 +80,12 @@ fn with_id(node: &Node, call: &Call<'_>, id: i64) -> Option<String> {
 pub(super) fn describe(node: &Node, call: &Call<'_>, conn: ConnId, client: &Client) -> String {
     let request = Some((call.conn, &call.argv));
     let occasion = Occasion { now: call.now, request, replicas: &node.replication };
-    node.with_client_details(node.clients.describe(occasion, conn, client), client)
+    let watched = if client.watch_broken { 0 } else { client.watched.len() };
+    node.with_client_details(
+        node.clients.describe(occasion, conn, client),
+        watched,
+        &client.details,
+    )
 }
 
 const MEMORY: &str = "qbuf=0 qbuf-free=20474 argv-mem=0 multi-mem=0 rbs=1024 rbp=0 obl=0 oll=0 omem=0 \
@@ -73,8 +94,9 @@ const MEMORY: &str = "qbuf=0 qbuf-free=20474 argv-mem=0 multi-mem=0 rbs=1024 rbp
 /// The link to the master, while it is up: nobody asks on it but the master.
 fn master(node: &Node) -> Option<String> {
     let (_, master) = node.replication.master_link()?;
-    Some(format!(
+    let line = format!(
         "id=0 addr={master} laddr=0.0.0.0:0 fd=8 name= age=0 idle=0 flags=M db=0 sub=0 psub=0 ssub=0 \
          multi=-1 {MEMORY} events=r cmd=ping user=(superuser) redir=-1 resp=2"
-    ))
+    );
+    Some(node.with_client_details(line, 0, &Default::default()))
 }

@@ -113,7 +113,7 @@ fn write_users(node: &mut Node) {
     }
     node.config.clear_users();
     for user in node.users.sorted() {
-        let rules = node.users.rules(user);
+        let rules = node.users.rules(user, node.profile.rules().acl_databases);
         let rules: Vec<&str> = rules.iter().map(String::as_str).collect();
         let _valid_as_described = node.config.declare_user(&text(&user.name), &rules);
     }

@@ -8,6 +8,7 @@ use super::Command;
 use super::FEW_REPLICAS;
 use super::acl_log::{Context, check_and_log};
 use super::index::look_up;
+use super::transactions::may_queue;
 use super::users::Denial;
 use crate::data::Refused;
 use crate::data::arguments::is;
@@ -109,8 +110,8 @@ impl Node {
 
     /// Passes one request through the gate.
     pub(super) fn process(&mut self, now: Time, conn: ConnId, argv: Argv, out: &mut Outbox) {
-        if let Some(client) =
-            self.profile.has_catalog().then(|| self.clients.get_mut(conn)).flatten()
+        if self.profile.rules().client_traffic
+            && let Some(client) = self.clients.get_mut(conn)
         {
             client.details.bytes_in += argv.encoded_len();
             client.details.requests += 1;
@@ -207,7 +208,12 @@ impl Node {
 
     /// The gates before redirection.
     fn may_run(&self, conn: ConnId, command: &'static Command, argv: &Argv) -> Result<(), String> {
-        if !command.takes(argv.len()) {
+        let is_bare_getkeys = || {
+            self.profile.rules().getkeys_takes_bare_command
+                && argv.len() == 3
+                && command.name.starts_with("command|getkeys")
+        };
+        if !command.takes(argv.len()) && !is_bare_getkeys() {
             return Err(Refused::WrongArity(command.name.into()).to_string());
         }
         let Some(client) = self.clients.get(conn) else { return Ok(()) };
@@ -225,10 +231,7 @@ impl Node {
         if must_authenticate && !command.flags.has(CommandFlags::NO_AUTH) {
             return Err("NOAUTH Authentication required.".into());
         }
-        if client.transaction.is_some() && command.flags.has(CommandFlags::NO_MULTI) {
-            return Err("ERR Command not allowed inside a transaction".into());
-        }
-        Ok(())
+        if client.transaction.is_some() { may_queue(self.profile, command) } else { Ok(()) }
     }
 
     /// Whether the cluster lets this node serve it.
@@ -260,7 +263,22 @@ impl Node {
                 query.keys = places.into_iter().filter_map(|at| argv.get(at)).collect();
             }
         }
-        self.route(now, &query)
+        let rules = self.profile.rules();
+        if command.name == "sunsubscribe" {
+            if rules.sunsubscribe_anywhere {
+                return Route::Here;
+            }
+            query.writes = rules.sunsubscribe_on_master;
+        }
+        let transaction = client.transaction.as_ref().filter(|_| rules.asks_at_exec);
+        if command.name == "exec" && transaction.is_some_and(|it| it.broken) {
+            return Route::Here;
+        }
+        let is_queued = transaction.is_some() && command.name != "exec";
+        match self.route(now, &query) {
+            Route::Ask { .. } | Route::TryAgain if is_queued => Route::Here,
+            route => route,
+        }
     }
 
     /// Whether the cluster lets this node serve a query.

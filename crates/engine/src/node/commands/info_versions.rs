@@ -27,6 +27,7 @@ pub(super) fn adapt(node: &Node, now: Time, text: String) -> String {
 
 fn number(node: &Node, now: Time, name: &str) -> Option<u64> {
     let clients = || node.clients.iter().map(|(_, client)| client);
+    let watching = || clients().filter(|client| !client.watched.is_empty() && !client.watch_broken);
     let flagged = |flag, voting: bool| {
         let peers = node
             .cluster
@@ -50,9 +51,9 @@ fn number(node: &Node, now: Time, name: &str) -> Option<u64> {
             .iter()
             .filter(|(conn, _)| node.clients.subscriptions.count(*conn) != 0)
             .count() as u64,
-        "watching_clients" => clients().filter(|client| !client.watched.is_empty()).count() as u64,
+        "watching_clients" => watching().count() as u64,
         "total_watched_keys" => {
-            distinct(clients().flat_map(|client| &client.watched).map(|watched| &watched.key))
+            distinct(watching().flat_map(|client| &client.watched).map(|watched| &watched.key))
         }
         "total_blocking_keys" => distinct(clients().flat_map(awaited_keys)),
         "master_link_up_since_seconds" => node

@@ -1,6 +1,6 @@
 //! LOLWUT.
 //!
-//! In Redis: lolwut.c. Absent: the drawings of versions 5 and 6, which C's `rand` makes.
+//! In Redis: lolwut.c. Absent: the drawings of versions 5, 6, 8 and 9, which C's `rand` makes.
 
 use super::absent::not_simulated;
 use super::table::node;
@@ -15,15 +15,18 @@ pub(super) const COMMANDS: &[Command] = &[node("lolwut", -1, READ_FAST, KeyPlace
 
 /// Without a drawing of its own, a version tells its number.
 fn lolwut(node: &mut Node, call: &mut Call<'_>) -> Outcome {
+    let major =
+        node.profile.version().split('.').next().and_then(|it| it.parse().ok()).unwrap_or(0);
     let version = match &call.argv[1..] {
         [word, version, ..] if is(word, "version") => match int(version) {
             Ok(version) => version as u32,
             Err(refused) => return refused.into(),
         },
-        _ => 7,
+        _ => major,
     };
     match version {
         5 | 6 => not_simulated(node, call),
+        _ if version == major && node.profile.rules().lolwut_draws => not_simulated(node, call),
         _ => Reply::Verbatim(
             node.profile
                 .translate_text(crate::shapes::profile::Section::Server, "Redis ver. 7.0.15\n")

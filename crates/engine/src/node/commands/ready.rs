@@ -102,7 +102,9 @@ impl Node {
         reply: Reply,
         out: &mut Outbox,
     ) {
-        self.clients.stats.count_served(command, &reply);
+        if !self.profile.rules().counts_blocked_at_end {
+            self.clients.stats.count_served(command, &reply);
+        }
         self.unblock(now, conn, reply, out);
     }
 }

@@ -16,6 +16,7 @@ use crate::data::{KeyPlaces, Keyspace, Refused};
 use crate::node::Node;
 use crate::node::clients::{Transaction, Watched};
 use crate::node::io::{ConnId, Outbox};
+use crate::shapes::Profile;
 use crate::words::{Reply, Time};
 use bytes::Bytes;
 
@@ -36,6 +37,22 @@ pub(super) const COMMANDS: &[Command] = &[
     node("watch", -2, QUICK.or(CommandFlags::NEVER_QUEUED), keys_from(1), watch),
     node("unwatch", 1, QUICK, KeyPlaces::None, unwatch),
 ];
+
+/// Whether a command may be sent inside a transaction.
+pub(super) fn may_queue(profile: Profile, command: &Command) -> Result<(), String> {
+    let is_refused = command.flags.has(CommandFlags::NO_MULTI);
+    if !profile.rules().strict_transactions {
+        return if is_refused {
+            Err("ERR Command not allowed inside a transaction".into())
+        } else {
+            Ok(())
+        };
+    }
+    if is_refused || ["multi", "watch", "client|reply"].contains(&command.name) {
+        return Err(format!("ERR Command '{}' not allowed inside a transaction", command.name));
+    }
+    Ok(())
+}
 
 fn multi(node: &mut Node, call: &mut Call<'_>) -> Outcome {
     let Some(client) = node.clients.get_mut(call.conn) else { return Outcome::Silent };

@@ -134,10 +134,12 @@ impl Users {
     }
 
     /// The rules that rebuild a user, as ACL LIST shows them.
-    pub(super) fn rules(&self, user: &AclUser) -> Vec<String> {
+    pub(super) fn rules(&self, user: &AclUser, lists_databases: bool) -> Vec<String> {
         let mut rules: Vec<String> = user.flags().map(str::to_owned).collect();
         rules.extend(user.passwords.iter().map(|digest| format!("#{digest}")));
-        [rules, user.key_rules(), user.channel_rules(), self.command_rules(user)].concat()
+        let databases = lists_databases.then(|| "alldbs".to_owned()).into_iter().collect();
+        [rules, user.key_rules(), user.channel_rules(), databases, self.command_rules(user)]
+            .concat()
     }
 
     /// Rules that allow the same commands as the user's: whole categories first, then the exceptions.

@@ -122,7 +122,8 @@ pub(super) fn xread(db: &mut Db<'_>, argv: &Argv) -> Answer {
 impl Reading {
     /// What the words for ids mean now. The greatest id stands for `>`.
     fn resolve(&self, db: &mut Db<'_>) -> Result<Vec<StreamId>, Refused> {
-        let ids = self.keys.iter().zip(&self.after);
+        let (ids, reads_last_entry) =
+            (self.keys.iter().zip(&self.after), db.rules.reads_last_entry);
         ids.map(|(key, word)| {
             let stream = db.get::<Stream>(key)?;
             if let Some(GroupReader { group, .. }) = &self.by {
@@ -134,6 +135,12 @@ impl Reading {
             match (&word[..], &self.by) {
                 (b"$", Some(_)) => Err(Refused::text(NO_LAST)),
                 (b"$", None) => Ok(stream.map_or(StreamId::MIN, |stream| stream.marks.last)),
+                (b"+", None) if reads_last_entry => {
+                    let last = stream
+                        .and_then(|stream| stream.last_entry())
+                        .and_then(|entry| entry.id.previous());
+                    Ok(last.or(stream.map(|stream| stream.marks.last)).unwrap_or(StreamId::MIN))
+                }
                 (b">", None) => Err(Refused::text(NO_NEW)),
                 (b">", Some(_)) => Ok(StreamId::MAX),
                 (word, _) => id(word),
