@@ -53,12 +53,14 @@ async function choose(page, path) {
 /**
  * Waits until a run is open at the moment that it recorded.
  * @param {Page} page
+ * @param {boolean} isSame Whether its fingerprint matches.
  */
-async function reachesRecordedMoment(page) {
+async function reachesRecordedMoment(page, isSame = true) {
   await page.locator('#first').waitFor({ state: 'detached' });
   await page.locator('.greeting').waitFor({ state: 'attached' });
   await panel(page, 'Files');
-  await page.getByText('This is the recorded moment, bit for bit.').waitFor({ state: 'attached' });
+  const verdict = isSame ? 'This is the recorded moment, bit for bit.' : 'this version reaches a different state.';
+  await page.getByText(verdict).waitFor({ state: 'attached' });
 }
 
 /**
@@ -81,7 +83,8 @@ for (const path of named(/\/(run|recording)-.*\.json$/)) {
   test(`the recording ${path} opens at its recorded moment`, async ({ open }) => {
     const page = await open();
     await choose(page, path);
-    await reachesRecordedMoment(page);
+    // tests/samples/README.md says why this one differs.
+    await reachesRecordedMoment(page, path !== 'samples/recording-3.json');
   });
 }
 
