@@ -13,7 +13,7 @@ use slotlab::view;
 use std::fs;
 use std::path::PathBuf;
 
-/// Its fingerprint is that of a run in which Valkey wrote two bus messages at once. It opens, and says that it differs.
+/// Its fingerprint is not the one that its actions lead to, so it must open and say that it differs.
 const WITH_A_WRONG_RESULT: &str = "recording-3.json";
 
 fn files_in(folder: impl Into<PathBuf>) -> Vec<PathBuf> {

@@ -126,7 +126,7 @@ pub fn for_new_project(files: Files, caller: &Caller) -> Files {
     }
 }
 
-fn has_later_version(spec: &Spec) -> bool {
+pub(crate) fn has_later_version(spec: &Spec) -> bool {
     spec.servers().any(|(_, server)| server.config.profile() != Profile::default())
 }
 

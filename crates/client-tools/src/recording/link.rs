@@ -10,6 +10,7 @@
 //! [`Recording::check`], or a [`Flaw`]; what it takes is bounded by [`MOST_JSON`] and [`MOST_ACTIONS`].
 //! Absent: the page's own address.
 
+use crate::compose::server_choice::has_later_version;
 use crate::recording::check::MOST_ACTIONS;
 use crate::recording::{Recording, Setting, revisions};
 use crate::shapes::Spec;
@@ -43,13 +44,7 @@ impl Recording {
     pub fn to_json(&self) -> String {
         let json = serde_json::to_string(self).unwrap_or_default();
         match json.strip_suffix('}') {
-            Some(fields)
-                if self
-                    .spec
-                    .profiles()
-                    .iter()
-                    .any(|profile| *profile != crate::shapes::Profile::default()) =>
-            {
+            Some(fields) if has_later_version(&self.spec) => {
                 format!(r#"{fields},"version":3}}"#)
             }
             Some(fields) if self.actions.iter().any(|(_, action)| needs_version_2(action)) => {

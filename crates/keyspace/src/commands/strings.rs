@@ -196,7 +196,7 @@ fn getdel(db: &mut Db<'_>, argv: &Argv) -> Answer {
 
 fn getex(db: &mut Db<'_>, argv: &Argv) -> Answer {
     let key = &argv[1];
-    // A wrong type comes before a wrong time, but after a wrong word.
+    // A wrong type comes after a wrong word, and in Redis before a wrong time.
     let options = match options(db, argv, 2, "getex") {
         Err(error) if error == Refused::Syntax || db.rules.checks_expiry_first => {
             return Err(error);

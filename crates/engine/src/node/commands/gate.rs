@@ -208,6 +208,7 @@ impl Node {
 
     /// The gates before redirection.
     fn may_run(&self, conn: ConnId, command: &'static Command, argv: &Argv) -> Result<(), String> {
+        // Not a row in `versions`: its handler looks commands up there, and the imports would form a cycle.
         let is_bare_getkeys = || {
             self.profile.rules().getkeys_takes_bare_command
                 && argv.len() == 3

@@ -41,17 +41,14 @@ pub(super) const COMMANDS: &[Command] = &[
 /// Whether a command may be sent inside a transaction.
 pub(super) fn may_queue(profile: Profile, command: &Command) -> Result<(), String> {
     let is_refused = command.flags.has(CommandFlags::NO_MULTI);
-    if !profile.rules().strict_transactions {
-        return if is_refused {
-            Err("ERR Command not allowed inside a transaction".into())
-        } else {
-            Ok(())
-        };
+    let is_strict = profile.rules().strict_transactions;
+    if is_strict && (is_refused || ["multi", "watch", "client|reply"].contains(&command.name)) {
+        Err(format!("ERR Command '{}' not allowed inside a transaction", command.name))
+    } else if is_refused {
+        Err("ERR Command not allowed inside a transaction".into())
+    } else {
+        Ok(())
     }
-    if is_refused || ["multi", "watch", "client|reply"].contains(&command.name) {
-        return Err(format!("ERR Command '{}' not allowed inside a transaction", command.name));
-    }
-    Ok(())
 }
 
 fn multi(node: &mut Node, call: &mut Call<'_>) -> Outcome {
