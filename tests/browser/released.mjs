@@ -1,4 +1,5 @@
-// Every link and file in tests/released and tests/samples opens in the page. storage.mjs opens storage.json.
+// The runs, exercises and single hand-ins in tests/released and tests/samples open in the page.
+// storage.mjs opens storage.json, and tests/page/released.rs the other files of b53bc98d.
 
 import { readdirSync, readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
@@ -12,7 +13,7 @@ const file = (path) => fileURLToPath(new URL(`../${path}`, import.meta.url));
 /** @type {(path: string) => string} */
 const text = (path) => readFileSync(file(path), 'utf8').trim();
 
-const samples = ['released/1f724b2', 'released/741d0831', 'samples']
+const samples = ['released/1f724b2', 'released/741d0831', 'released/b53bc98d', 'samples']
   .flatMap((folder) => readdirSync(file(folder)).map((name) => `${folder}/${name}`));
 /** @type {(pattern: RegExp) => string[]} */
 const named = (pattern) => {

@@ -39,6 +39,7 @@ mod password;
 mod paste;
 mod plain_driver;
 mod presented;
+mod released;
 mod reloaded;
 mod resume;
 mod samples;

@@ -1,6 +1,7 @@
 //! Committed samples of the stored formats keep opening. `crates/cli/tests/released.rs` checks their grades.
 
 use crate::browser::Browser;
+use crate::released;
 use slotlab::compose::Files;
 use slotlab::session::Msg;
 use slotlab::session::lab::Change;
@@ -74,6 +75,9 @@ fn every_sample_opens() {
         match (name.split(['-', '.']).next(), name.rsplit('.').next()) {
             // Descriptions, expected results, and what the next test reads.
             (Some("README" | "actions"), _) | (_, Some("csv" | "expected")) => {}
+            _ if path.starts_with(released::FOLDER) => {
+                assert!(released::FILES.split(' ').any(|it| it == name), "no test opens {name}");
+            }
             (Some("run" | "recording"), _) => check_run(name, text),
             (Some("handin"), _) => check_hand_in(name, text),
             (Some("own"), _) => assert_eq!(digest(Handout::read(text)), "0f13d5ed", "{name}"),

@@ -38,6 +38,41 @@ fn released_runs_keep_their_fingerprints() {
 }
 
 #[test]
+fn released_runs_print_their_expected_lines() {
+    for file in [
+        "builder.link",
+        "recording-valkey.json",
+        "recording-what-if.json",
+        "run-redis-7.0.link",
+        "run-redis-8.8.link",
+        "run-valkey-9.1.link",
+        "what-if.link",
+    ] {
+        let path = format!("tests/released/b53bc98d/{file}");
+        let (stem, _) = path.rsplit_once('.').expect("an extension");
+        let printed = slotlab(&["replay", &path]);
+        assert!(printed.ends_with(&read(&format!("{stem}.expected"))), "{file}: {printed}");
+    }
+}
+
+/// The wording of the notes in the last column may change, but not who has one.
+fn scores(csv: &str) -> Vec<(&str, bool)> {
+    let rows = csv.lines().map(|row| row.rsplit_once("\",\"").expect("columns"));
+    rows.map(|(scores, note)| (scores, note != "\"")).collect()
+}
+
+#[test]
+fn a_released_class_keeps_its_scores() {
+    let path = |name| format!("tests/released/b53bc98d/{name}");
+    let [hand_ins, assignment, roster] = ["handins.txt", "assignment.txt", "roster.csv"].map(path);
+    for (options, expected) in [(&[][..], "handins.csv"), (&["--roster", &roster], "gradebook.csv")]
+    {
+        let table = slotlab(&[&["grade", &hand_ins, &assignment, "--csv"], options].concat());
+        assert_eq!(scores(&table), scores(&read(&path(expected))));
+    }
+}
+
+#[test]
 fn released_hand_ins_keep_their_grades() {
     for (name, exercise) in [
         ("two-masters-korean", "two-masters"),
