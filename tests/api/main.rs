@@ -4,7 +4,7 @@
 //! `-Z unstable-options --output-format json --document-hidden-items`) by following every re-export
 //! from the roots of `slotlab`, `slotlab_engine` and `slotlab_seam`. They name each module, item and
 //! enum variant under all of its paths, and each public field, inherent method and associated
-//! constant once. Signatures and trait implementations are not checked.
+//! constant once. `crates/api-check` checks signatures and trait implementations.
 //!
 //! When this test stops compiling, restore the old name with a re-export or a delegating method.
 //! Do not edit the lists to match the code.

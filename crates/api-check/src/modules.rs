@@ -1,0 +1,298 @@
+//! The module tree of all libraries, and what each name in it refers to.
+
+use crate::macros;
+use std::collections::BTreeMap;
+use syn::{Ident, Item, ItemImpl, ItemMacro, Type, UseTree, Visibility};
+
+/// A module and a function can have the same name.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+pub(crate) enum Namespace {
+    Type,
+    Value,
+}
+
+/// What a path refers to.
+#[derive(Clone, PartialEq)]
+pub(crate) enum Target {
+    Module(usize),
+    /// An index into [`Tree::definitions`].
+    Definition(usize),
+    /// A path outside the workspace, or a generic parameter.
+    External(String),
+}
+
+/// A type, trait, function or constant.
+pub(crate) struct Definition {
+    pub(crate) name: String,
+    pub(crate) module: usize,
+    pub(crate) item: Item,
+    /// Its `impl` blocks, each with the module that it is in.
+    pub(crate) impls: Vec<(usize, ItemImpl)>,
+}
+
+#[derive(Clone, PartialEq)]
+struct Binding {
+    target: Target,
+    is_public: bool,
+    is_from_glob: bool,
+}
+
+struct Module {
+    library: String,
+    parent: Option<usize>,
+    names: BTreeMap<(String, Namespace), Binding>,
+}
+
+struct Import {
+    module: usize,
+    path: Vec<String>,
+    /// None for a glob.
+    name: Option<String>,
+    is_public: bool,
+}
+
+/// What can be resolved only once all modules are known.
+#[derive(Default)]
+struct Pending {
+    imports: Vec<Import>,
+    impls: Vec<(usize, ItemImpl)>,
+    macros: Vec<(usize, ItemMacro)>,
+    calls: Vec<(usize, ItemMacro)>,
+}
+
+/// All libraries, with their imports resolved.
+#[derive(Default)]
+pub(crate) struct Tree {
+    pub(crate) definitions: Vec<Definition>,
+    modules: Vec<Module>,
+    roots: BTreeMap<String, usize>,
+}
+
+impl Tree {
+    /// From the name and the items of each library.
+    pub(crate) fn new(libraries: Vec<(String, Vec<Item>)>) -> Tree {
+        let (mut tree, mut pending) = (Tree::default(), Pending::default());
+        for (name, items) in libraries {
+            let root = tree.add_module(name.clone(), None);
+            tree.roots.insert(name, root);
+            items.into_iter().for_each(|item| tree.add(root, item, &mut pending));
+        }
+        while let Some((module, call)) = pending.calls.pop() {
+            let items = pending.expand(module, &call).unwrap_or_default();
+            items.into_iter().for_each(|item| tree.add(module, item, &mut pending));
+        }
+        // An import can depend on any other, so repeat until none changes a name.
+        while 0 < pending.imports.iter().map(|import| tree.import(import)).sum::<usize>() {}
+        pending.impls.into_iter().for_each(|(module, block)| tree.attach(module, block));
+        tree
+    }
+
+    /// The name of the library that a module is in.
+    pub(crate) fn library(&self, module: usize) -> &str {
+        &self.modules[module].library
+    }
+
+    /// Every public path of a library. That of a function or constant ends in `()`.
+    pub(crate) fn public_paths(&self, library: &str) -> Vec<(String, Target)> {
+        let mut paths = Vec::new();
+        let mut queue = vec![(library.to_owned(), vec![self.roots[library]])];
+        while let Some((prefix, ancestors)) = queue.pop() {
+            let names = self.modules[ancestors[0]].names.iter();
+            for ((name, namespace), binding) in names.filter(|(_, binding)| binding.is_public) {
+                let suffix = if *namespace == Namespace::Value { "()" } else { "" };
+                let path = format!("{prefix}::{name}{suffix}");
+                if let Target::Module(inner) = binding.target
+                    && !ancestors.contains(&inner)
+                {
+                    queue.push((path.clone(), [&[inner], &ancestors[..]].concat()));
+                }
+                paths.push((path, binding.target.clone()));
+            }
+        }
+        paths
+    }
+
+    /// The type or trait that a path in a module refers to.
+    pub(crate) fn resolve_type(&self, module: usize, path: &syn::Path) -> Option<Target> {
+        let names: Vec<String> = path.segments.iter().map(|it| it.ident.to_string()).collect();
+        self.resolve(module, &names, Namespace::Type)
+    }
+
+    fn resolve(&self, from: usize, path: &[String], namespace: Namespace) -> Option<Target> {
+        let (name, prefix) = path.split_last()?;
+        let external = |path| (namespace == Namespace::Type).then_some(Target::External(path));
+        if prefix.is_empty() {
+            let library = || self.roots.get(name).map(|root| Target::Module(*root));
+            let outer = || external(name.clone()).map(|path| library().unwrap_or(path));
+            return self.lookup(from, name, namespace).or_else(outer);
+        }
+        match self.resolve(from, prefix, Namespace::Type)? {
+            Target::Module(module) => self.lookup(module, name, namespace),
+            Target::External(prefix) if name == "self" => external(prefix),
+            Target::External(prefix) => external(format!("{prefix}::{name}")),
+            own @ Target::Definition(_) => (name == "self").then_some(own),
+        }
+    }
+
+    fn lookup(&self, module: usize, name: &str, namespace: Namespace) -> Option<Target> {
+        let Module { library, parent, names } = &self.modules[module];
+        match (name, namespace) {
+            ("self", Namespace::Type) => Some(Target::Module(module)),
+            ("super", Namespace::Type) => parent.map(Target::Module),
+            ("crate", Namespace::Type) => Some(Target::Module(self.roots[library])),
+            _ => names.get(&(name.to_owned(), namespace)).map(|binding| binding.target.clone()),
+        }
+    }
+
+    fn add_module(&mut self, library: String, parent: Option<usize>) -> usize {
+        self.modules.push(Module { library, parent, names: BTreeMap::new() });
+        self.modules.len() - 1
+    }
+
+    fn add(&mut self, module: usize, item: Item, pending: &mut Pending) {
+        let name =
+            name_of(&item).map(|(name, vis, space)| (name.to_string(), is_public(vis), space));
+        let Some((name, is_public, namespace)) = name else { return pending.add(module, item) };
+        let target = if let Item::Mod(inner) = item {
+            let child = self.add_module(self.library(module).to_owned(), Some(module));
+            let items = inner.content.into_iter().flat_map(|(_, items)| items);
+            items.for_each(|item| self.add(child, item, pending));
+            Target::Module(child)
+        } else {
+            self.definitions.push(Definition {
+                name: name.clone(),
+                module,
+                item,
+                impls: Vec::new(),
+            });
+            Target::Definition(self.definitions.len() - 1)
+        };
+        self.bind(module, (name, namespace), Binding { target, is_public, is_from_glob: false });
+    }
+
+    /// Returns how many names changed.
+    fn import(&mut self, import: &Import) -> usize {
+        let &Import { module, is_public, ref path, ref name } = import;
+        let mut found = Vec::new();
+        for namespace in [Namespace::Type, Namespace::Value] {
+            match (name, self.resolve(module, path, namespace)) {
+                (Some(name), Some(target)) => {
+                    let binding = Binding { target, is_public, is_from_glob: false };
+                    found.push(((name.clone(), namespace), binding));
+                }
+                (None, Some(Target::Module(source))) => {
+                    found.extend(self.modules[source].names.iter().map(|(key, binding)| {
+                        let is_public = is_public && binding.is_public;
+                        (key.clone(), Binding { is_public, is_from_glob: true, ..binding.clone() })
+                    }));
+                }
+                _ => {}
+            }
+        }
+        found.into_iter().map(|(key, binding)| usize::from(self.bind(module, key, binding))).sum()
+    }
+
+    /// Returns whether the name changed. A path looks external until the imports that it goes through are resolved.
+    fn bind(&mut self, module: usize, key: (String, Namespace), new: Binding) -> bool {
+        let rank = |it: &Binding| {
+            (!it.is_from_glob, it.is_public, !matches!(it.target, Target::External(_)))
+        };
+        let names = &mut self.modules[module].names;
+        let replaces = names.get(&key).is_none_or(|old| rank(old) < rank(&new));
+        if replaces {
+            names.insert(key, new);
+        }
+        replaces
+    }
+
+    /// An `impl` belongs to its type, or else to its trait, or else to the `T` of a trait such as `From<T>`.
+    fn attach(&mut self, module: usize, block: ItemImpl) {
+        let implemented = block.trait_.as_ref().map(|(_, path, _)| path);
+        let argument = implemented.and_then(first_argument).and_then(path_of);
+        let paths = [path_of(&block.self_ty), implemented, argument];
+        let owner =
+            paths.iter().flatten().find_map(|path| match self.resolve_type(module, path)? {
+                Target::Definition(owner) => Some(owner),
+                Target::Module(_) | Target::External(_) => None,
+            });
+        if let Some(owner) = owner {
+            self.definitions[owner].impls.push((module, block));
+        }
+    }
+}
+
+impl Pending {
+    fn add(&mut self, module: usize, item: Item) {
+        match item {
+            Item::Use(it) => self.add_imports(module, is_public(&it.vis), &[], &it.tree),
+            Item::Impl(it) => self.impls.push((module, it)),
+            Item::Macro(it) if it.ident.is_some() => self.macros.push((module, it)),
+            Item::Macro(it) => self.calls.push((module, it)),
+            _ => {}
+        }
+    }
+
+    fn add_imports(&mut self, module: usize, is_public: bool, prefix: &[String], tree: &UseTree) {
+        let with = |name: &Ident| [prefix, &[name.to_string()]].concat();
+        let (path, name) = match tree {
+            UseTree::Path(it) => {
+                return self.add_imports(module, is_public, &with(&it.ident), &it.tree);
+            }
+            UseTree::Group(it) => {
+                return it
+                    .items
+                    .iter()
+                    .for_each(|it| self.add_imports(module, is_public, prefix, it));
+            }
+            UseTree::Name(it) if it.ident == "self" => (with(&it.ident), prefix.last().cloned()),
+            UseTree::Name(it) => (with(&it.ident), Some(it.ident.to_string())),
+            UseTree::Rename(it) => (with(&it.ident), Some(it.rename.to_string())),
+            UseTree::Glob(_) => (prefix.to_vec(), None),
+        };
+        self.imports.push(Import { module, path, name, is_public });
+    }
+
+    /// None if the macro is not one of the workspace.
+    fn expand(&self, module: usize, call: &ItemMacro) -> Option<Vec<Item>> {
+        let name = &call.mac.path.segments.last()?.ident;
+        let named = self.macros.iter().filter(|(_, it)| it.ident.as_ref() == Some(name));
+        let (_, rules) = named.min_by_key(|(home, _)| home.abs_diff(module))?;
+        let output = macros::expand(&rules.mac.tokens, &call.mac.tokens);
+        let file = output.and_then(|tokens| syn::parse2::<syn::File>(tokens).ok());
+        Some(file.unwrap_or_else(|| panic!("cannot expand {name}!")).items)
+    }
+}
+
+/// Whether it is a plain `pub`.
+pub(crate) fn is_public(visibility: &Visibility) -> bool {
+    matches!(visibility, Visibility::Public(_))
+}
+
+fn name_of(item: &Item) -> Option<(&Ident, &Visibility, Namespace)> {
+    Some(match item {
+        Item::Mod(it) => (&it.ident, &it.vis, Namespace::Type),
+        Item::Struct(it) => (&it.ident, &it.vis, Namespace::Type),
+        Item::Enum(it) => (&it.ident, &it.vis, Namespace::Type),
+        Item::Trait(it) => (&it.ident, &it.vis, Namespace::Type),
+        Item::Type(it) => (&it.ident, &it.vis, Namespace::Type),
+        Item::Fn(it) => (&it.sig.ident, &it.vis, Namespace::Value),
+        Item::Const(it) => (&it.ident, &it.vis, Namespace::Value),
+        Item::Static(it) => (&it.ident, &it.vis, Namespace::Value),
+        _ => return None,
+    })
+}
+
+fn path_of(of: &Type) -> Option<&syn::Path> {
+    match of {
+        Type::Path(it) => Some(&it.path),
+        Type::Reference(it) => path_of(&it.elem),
+        _ => None,
+    }
+}
+
+fn first_argument(path: &syn::Path) -> Option<&Type> {
+    let syn::PathArguments::AngleBracketed(list) = &path.segments.last()?.arguments else {
+        return None;
+    };
+    if let syn::GenericArgument::Type(first) = list.args.first()? { Some(first) } else { None }
+}

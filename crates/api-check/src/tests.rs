@@ -1,0 +1,91 @@
+//! The workspace keeps its released API, and the check tells breaking edits from compatible ones.
+
+use crate::listing::Listing;
+use crate::modules::Tree;
+use crate::{LIBRARIES, sources};
+use std::path::Path;
+
+const SAMPLE: &str = "
+    use std::sync::Arc;
+    #[derive(Clone)] pub struct Point { pub x: u8 }
+    pub struct Opaque { secret: u8 }
+    pub enum Shape { Dot, Line { length: u8 }, Ring(u8) }
+    #[non_exhaustive] pub enum Open { First }
+    pub trait Draw { fn draw(&self); }
+    impl Point { pub const fn shift(self, by: i8) -> Point {} }
+    impl From<Point> for u8 {}
+    pub fn share(point: Arc<Point>) -> hidden::Unnamed {}
+    mod hidden { pub struct Unnamed { pub size: u8 } }
+    pub mod alias { pub use crate::Shape; }
+    macro_rules! codes { ($($name:ident),*) => { pub enum Code { $($name),* } }; }
+    codes!(Red, Green);
+";
+
+fn tree(source: &str) -> Tree {
+    Tree::new(vec![("lib".into(), syn::parse_file(source).expect("Rust").items)])
+}
+
+fn breaks_after(from: &str, to: &str) -> String {
+    assert!(SAMPLE.contains(from), "{from}");
+    let released = Listing::parse(&Listing::of(&tree(SAMPLE), &["lib"]).to_string());
+    released.breaks(&tree(&SAMPLE.replace(from, to)), &["lib"]).join("\n")
+}
+
+#[test]
+fn the_released_api_is_intact() {
+    let text = include_str!("../released.txt");
+    assert!(text.contains(" at slotlab::sim::World"), "the listing is incomplete");
+    let tree = sources::load(&Path::new(env!("CARGO_MANIFEST_DIR")).join("../.."));
+    let breaks = Listing::parse(text).breaks(&tree, &LIBRARIES);
+    assert!(breaks.is_empty(), "see \"The public API\" in CONTRIBUTING.md:\n{}", breaks.join("\n"));
+}
+
+#[test]
+fn breaking_edits_are_reported() {
+    for (from, to, message) in [
+        ("by: i8", "by: i16", "became `fn shift(self, i16) -> Point`"),
+        ("shift(self", "shift(&mut self", "became `fn shift(&mut self"),
+        ("const fn", "fn", "`const fn shift` is gone"),
+        ("std::sync::Arc", "triomphe::Arc", "became `fn(triomphe::Arc<Point>)"),
+        ("pub fn share", "pub(crate) fn share", "lib::share(): removed"),
+        ("pub use crate::Shape;", "", "`at lib::alias::Shape` is gone"),
+        ("#[derive(Clone)]", "", "`impl Clone` is gone"),
+        ("impl From<Point> for u8 {}", "", "`impl From<Point> for u8` is gone"),
+        ("fn draw(&self);", "fn draw(&self); fn erase(&self);", "`requires` gained erase"),
+        ("trait Draw", "trait Draw: Send", "became `trait(Send)`"),
+        ("pub x: u8", "pub x: u8, pub y: u8", "lib::Point: `exhaustive` gained y"),
+        ("pub x: u8", "pub x: u8, y: u8", "lib::Point: no longer exhaustive"),
+        ("pub struct Point", "#[non_exhaustive] pub struct Point", "no longer exhaustive"),
+        ("pub enum Shape", "#[non_exhaustive] pub enum Shape", "no longer exhaustive"),
+        ("Dot,", "Dot, Square,", "gained Square"),
+        ("Dot,", "#[non_exhaustive] Dot,", "variant Dot"),
+        ("Dot,", "", "`variant Dot` is gone"),
+        ("length: u8", "length: u8, width: u8", "gained width"),
+        ("Ring(u8)", "Ring(u8, u8)", "became `variant Ring(u8, u8)`"),
+        ("size: u8", "size: u16", "became `field size: u16`"),
+        ("Red, Green", "Red, Green, Blue", "lib::Code: `exhaustive` gained Blue"),
+    ] {
+        let breaks = breaks_after(from, to);
+        assert!(breaks.contains(message), "{from} -> {to}: {breaks}");
+    }
+}
+
+#[test]
+fn compatible_edits_pass() {
+    let point = "#[derive(Clone)] pub struct Point { pub x: u8 }";
+    let renamed = point.replace("Point", "Spot");
+    for (from, to) in [
+        (point, &*format!("mod inner {{ {point} }} pub use inner::*;")),
+        (point, &*format!("mod inner {{ {renamed} }} pub use inner::Spot as Point;")),
+        ("#[derive(Clone)]", "impl Clone for Point {} #[derive(Debug)]"),
+        ("(self, by: i8) -> Point", "(mut self, offset: i8,) -> Self"),
+        ("Arc<Point>", "std::sync::Arc<crate::Point>"),
+        ("secret: u8", "secret: u16, pub more: u8"),
+        ("First", "First, Second"),
+        ("fn draw(&self);", "fn draw(&self) {} fn erase(&self) {}"),
+        ("mod hidden", "pub mod hidden"),
+        ("size: u8", "size: u8, more: u8"),
+    ] {
+        assert_eq!(breaks_after(from, to), "", "{from} -> {to}");
+    }
+}
