@@ -2,6 +2,7 @@
 
 mod page;
 mod what_if;
+mod writes;
 
 use crate::{memory_mib, seconds};
 use slotlab::shapes::Config;
@@ -20,6 +21,8 @@ pub(crate) const ALL: &[Work] = &[
     ("100 nodes, node timeout 2 s", || steady(50, 50, 2000, 10, 3)),
     ("1000 nodes, node timeout 15 s", || steady(500, 500, 15_000, 5, 1)),
     ("a kill to its full outcome, 6 nodes, node timeout 2 s", kill),
+    ("writes of an application, 6 nodes", writes::application),
+    ("writes of an external client, 6 nodes", writes::external),
     ("random seek in 10 minutes of 6 nodes", seek),
     ("a refresh of the page after an hour of 6 nodes", page::refresh),
     ("a pasted cluster, 100 nodes", || page::pasted(100)),
