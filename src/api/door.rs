@@ -45,7 +45,17 @@ pub struct Door {
     saved: Option<WorkRevision>,
     /// What it was told of the lesson and of trouble, for as long as that holds.
     news: Vec<ApiEvent>,
+    /// The count that the last `lost` event reported.
+    lost: usize,
     out: Vec<String>,
+}
+
+/// The events that are not variants of [`ApiEvent`], which is exhaustive.
+#[derive(Serialize)]
+#[serde(tag = "event", rename_all = "lowercase")]
+enum HistoryEvent {
+    /// The number of acknowledged writes that are lost at the cursor has changed.
+    Lost { count: usize },
 }
 
 impl Door {
@@ -131,6 +141,10 @@ impl Door {
         }
         self.known = Some(state);
         let Some(run) = &session.run else { return };
+        let count = run.world().history().lost_writes().count();
+        if std::mem::replace(&mut self.lost, count) != count {
+            self.say(&HistoryEvent::Lost { count });
+        }
         let steps = first_steps::draw(session, &Members::of(run))
             .map(|view| view.steps)
             .unwrap_or_default();

@@ -20,6 +20,7 @@ pub mod hand_in;
 mod handout;
 pub(crate) mod limits;
 mod near;
+mod operations;
 mod read;
 mod revision;
 pub(crate) mod scan;

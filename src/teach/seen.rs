@@ -6,7 +6,7 @@ use crate::shapes::Fact;
 use crate::shapes::fact::ManualMode;
 use crate::shapes::spec::ContainerIx;
 use crate::sim::service::{Service, SlotAnswer, SlotSpan};
-use crate::sim::{Action, Entry, What, Who, World, WriteOutcome};
+use crate::sim::{Action, Entry, What, Who, World};
 use crate::teach::evaluated::Evaluated;
 use crate::what_if::{Scope, survival};
 use crate::words::{Slot, Time};
@@ -87,21 +87,6 @@ impl<'a> Seen<'a> {
         Evaluated::Text(ix.map(|ix| (self.name)(ix)).unwrap_or_default())
     }
 
-    /// Whether a client was answered with this word.
-    pub(super) fn answered(&self, word: &str) -> bool {
-        let says = |text: &str| text.split(|c: char| !c.is_alphanumeric()).any(|own| own == word);
-        self.entries().any(|entry| match &entry.what {
-            What::Output(output) => says(&String::from_utf8_lossy(&output.bytes)),
-            What::Write(write) => match &write.came {
-                WriteOutcome::Refused(why) => says(why),
-                WriteOutcome::Redirected { moved, asked } => {
-                    (word == "MOVED" && 0 < *moved) || (word == "ASK" && 0 < *asked)
-                }
-                WriteOutcome::Fine | WriteOutcome::NoAnswer | WriteOutcome::Lost => false,
-            },
-            _ => false,
-        })
-    }
     pub(super) fn printed(&self, args: &[Evaluated]) -> Evaluated {
         Evaluated::Truth(self.entries().any(|entry| match &entry.what {
             What::Output(output) => String::from_utf8_lossy(&output.bytes).contains(text(args, 0)),
@@ -296,32 +281,5 @@ impl<'a> Seen<'a> {
             }
         }
         Evaluated::Span(lasted)
-    }
-
-    fn writes(&self, is: fn(&WriteOutcome) -> bool) -> usize {
-        let came = self.entries().filter_map(|entry| match &entry.what {
-            What::Write(write) => Some(&write.came),
-            _ => None,
-        });
-        came.filter(|came| is(came)).count()
-    }
-    pub(super) fn acknowledged(&self) -> Evaluated {
-        number(
-            self.writes(|came| {
-                matches!(came, WriteOutcome::Fine | WriteOutcome::Redirected { .. })
-            }),
-        )
-    }
-    pub(super) fn refused(&self) -> Evaluated {
-        number(
-            self.writes(|came| matches!(came, WriteOutcome::Refused(_) | WriteOutcome::NoAnswer)),
-        )
-    }
-    /// What an application missed, and what servers found out themselves of other keys.
-    pub(super) fn lost(&self) -> Evaluated {
-        let others = self.facts().filter(
-            |(_, fact)| matches!(fact, Fact::WriteLost { key } if !key.starts_with(b"app")),
-        );
-        number(self.writes(|came| *came == WriteOutcome::Lost) + others.count())
     }
 }

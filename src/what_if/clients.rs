@@ -1,14 +1,11 @@
 //! The clients of a run: commands, writers, and the count of acknowledged writes that are lost.
 
 use super::cluster::{Cluster, Member};
-use crate::node::keyspace::Value;
 use crate::shapes::spec::ContainerIx;
 use crate::shapes::writer::Writer;
 use crate::shapes::{Config, Fact};
-use crate::sim::{Action, Entry, Log, Place, What, World, WriteOutcome};
-use crate::words::Slot;
-use crate::words::order::Gather;
-use std::collections::{BTreeMap, BTreeSet};
+use crate::sim::history::{ClientKind, Operation, Outcome, Survival};
+use crate::sim::{Action, Entry, Log, Place, What, World};
 
 /// The arguments of AUTH for a server, as far as its configuration shows them.
 fn credentials(config: &Config) -> Vec<String> {
@@ -69,8 +66,6 @@ pub(super) fn start_writer(cluster: &Cluster, master: &Member, place: Place) -> 
 /// What a run needs of its log.
 #[derive(Debug, Default)]
 pub(super) struct RunLog {
-    /// The acknowledged values of each list.
-    acknowledged: BTreeMap<String, Vec<u32>>,
     pub(super) promotions: u32,
     /// Whether any node was marked FAIL.
     pub(super) has_fail: bool,
@@ -81,14 +76,6 @@ pub(super) struct RunLog {
 impl Log for RunLog {
     fn entry(&mut self, entry: Entry) {
         match &entry.what {
-            What::Write(write)
-                if matches!(write.came, WriteOutcome::Fine | WriteOutcome::Redirected { .. }) =>
-            {
-                match self.acknowledged.get_mut(&write.key) {
-                    Some(values) => values.push(write.nth),
-                    None => _ = self.acknowledged.insert(write.key.clone(), vec![write.nth]),
-                }
-            }
             What::Fact(Fact::Promoted { .. }) => self.promotions += 1,
             What::Fact(Fact::Fail { .. }) => self.has_fail = true,
             _ => {}
@@ -99,27 +86,24 @@ impl Log for RunLog {
     }
 }
 
-impl RunLog {
-    /// How many acknowledged writes the present masters lack. None if one of these is gone, or nothing was written.
-    pub(super) fn lost_writes(&self, world: &World, gone: &[ContainerIx]) -> Option<u32> {
-        let service = world.service();
-        let lost = |(key, values): (&String, &Vec<u32>)| {
-            let owner =
-                service.of(Slot::of(key.as_bytes())).owner.filter(|ix| !gone.contains(ix))?;
-            let kept: BTreeSet<u32> =
-                match world.node(owner)?.keyspace().get(key.as_bytes()).map(|entry| &entry.value) {
-                    Some(Value::List(list)) => list
-                        .iter()
-                        .filter_map(|value| str::from_utf8(value).ok()?.parse().ok())
-                        .gather(),
-                    _ => BTreeSet::new(),
-                };
-            Some(values.iter().filter(|value| !kept.contains(value)).count() as u32)
-        };
-        self.acknowledged
-            .iter()
-            .map(lost)
-            .sum::<Option<u32>>()
-            .filter(|_| !self.acknowledged.is_empty())
+/// How many acknowledged writes of the run's writers are lost. None if that is unknown: nothing was acknowledged, the
+/// history is incomplete, or a writer's slot belongs to no running node, or to one that is `gone`.
+pub(super) fn lost_writes(world: &World, gone: &[ContainerIx]) -> Option<u32> {
+    let (history, service) = (world.history(), world.service());
+    let is_counted = |write: &&Operation| {
+        write.kind == ClientKind::Application && write.outcome == Outcome::Acknowledged
+    };
+    // A writer has one key, so its first write shows whether the fate of all is known.
+    let mut writers = Vec::new();
+    for write in history.writes().filter(is_counted) {
+        if !writers.contains(&write.client) {
+            writers.push(write.client);
+            let owner = service.of(write.slot()?).owner?;
+            if gone.contains(&owner) || world.survival(write)? == Survival::Unknown {
+                return None;
+            }
+        }
     }
+    (!writers.is_empty() && history.dropped() == 0)
+        .then(|| history.lost_writes().filter(is_counted).count() as u32)
 }

@@ -19,6 +19,8 @@ const CREATE_TIMEOUT: Millis = Millis::from_s(120);
 const FIRST_ACK: Millis = Millis(1100);
 /// The RNG stream of the time at which a run begins.
 const PHASE_STREAM: u64 = 101;
+/// Enough for about 800,000 writes in one run. With more, the number of lost ones is unknown.
+const HISTORY_BYTES: usize = 512 << 20;
 
 /// A copy of the cluster, and what was done to it.
 #[derive(Clone, Debug)]
@@ -36,6 +38,7 @@ impl Simulation {
             copy.act(Action::Rule(rule.clone()), &mut ());
         }
         let world = &mut copy.world;
+        world.set_history_limit(HISTORY_BYTES);
         settle(world, &cluster.members.iter().map(|member| member.ix).collect::<Vec<_>>());
         let cycle = cluster.node_timeout().clamp(Millis::from_s(1), Millis::from_s(60));
         let phase = Rng::new(Seed(seed), PHASE_STREAM).below(cycle.micros());

@@ -144,7 +144,7 @@ impl Trial<'_> {
         Outcome {
             downtime: causes.is_empty().then_some(downtime),
             full_outage: (meter.unserved < Slot::COUNT.into()).then_some(full_outage),
-            lost_writes: self.log.lost_writes(&self.copy.world, &self.gone),
+            lost_writes: clients::lost_writes(&self.copy.world, &self.gone),
             promotions: self.log.promotions,
             causes,
         }

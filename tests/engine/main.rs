@@ -11,6 +11,7 @@ mod compose_output;
 mod eviction;
 mod export;
 mod fingerprints;
+mod history;
 mod manager;
 mod nonsense;
 mod not_simulated;

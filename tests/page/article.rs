@@ -13,7 +13,7 @@ use slotlab::session::embedding::Pick;
 use slotlab::session::page::{Dialog, Page, Panel};
 use slotlab::session::wish::{Kept, Wish};
 use slotlab::session::{Msg, Session};
-use slotlab::sim::{Action, Application, Place};
+use slotlab::sim::{Action, Application, Group, Place};
 use slotlab::teach::HandIn;
 use slotlab::view;
 use slotlab::view::article::{First, Snippet};
@@ -430,4 +430,26 @@ fn a_replay_and_a_lesson_show_their_own_beginning_until_they_are_wanted() {
     let replay = sketch(Pick::Beginning);
     assert!(replay.contains("7001") && !replay.contains("fail"), "{replay}");
     assert_ne!(sketch(Pick::Lesson("docker-ports".into())), replay);
+}
+
+#[test]
+fn the_article_hears_of_a_lost_write_and_of_rewinding_before_it() {
+    let (mut door, mut session) = (Door::default(), article(&[], &[]));
+    let mut counts = |session: &mut Session| -> Vec<Value> {
+        let events = door.tell(session).into_iter();
+        let events = events.map(|text| serde_json::from_str::<Value>(&text).expect("JSON"));
+        events.filter(|it| it["event"] == "lost").map(|it| it["count"].clone()).collect()
+    };
+    let run = session.run.as_ref().expect("it runs");
+    let (node, start) = (run.servers()[0], run.world().now() + Millis::from_s(10));
+    session.update(Msg::Seek(start));
+    session.update(Msg::Act(Action::partition(Group::of([node]), Group::all_but([node]), true)));
+    let argv = ["set", "score", "1"].map(String::from).into();
+    session.update(Msg::Act(Action::Command { node, argv }));
+    session.update(Msg::Seek(start + Millis::from_s(1)));
+    assert!(counts(&mut session).is_empty());
+    session.update(Msg::Seek(start + Millis::from_s(15)));
+    assert_eq!(counts(&mut session), [1]);
+    session.update(Msg::Seek(start));
+    assert_eq!(counts(&mut session), [0]);
 }

@@ -99,10 +99,13 @@ fn a_write_on_the_minority_side_is_named_as_lost_before_the_partition_heals() {
     assert_eq!(tab.view().hints.lost_writes, None, "the partition may still heal in time");
     tab.play(12);
     let lost = tab.view().hints.lost_writes.expect("7004 has taken over").to_text();
-    assert_has(&lost, "This write will be lost: set score 99. 7001 reported success, but 7004");
+    assert_has(&lost, "This write is lost: set score 99. 7001 reported success, but 7004");
     tab.send(Msg::Partition(PartitionMsg::Heal));
     tab.play(12);
-    assert_has(&tab.view().hints.lost_writes.expect("it stays").to_text(), "were lost: score");
+    assert_has(
+        &tab.view().hints.lost_writes.expect("it stays").to_text(),
+        "was lost: set score 99",
+    );
 }
 
 #[test]

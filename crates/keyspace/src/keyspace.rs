@@ -11,6 +11,7 @@
 use super::Value;
 use crate::words::Slot;
 use crate::words::order::Arrange;
+use crate::words::write_id::{WriteId, WriteSet};
 use bytes::Bytes;
 use std::cmp::Reverse;
 use std::collections::{BTreeMap, BTreeSet};
@@ -30,6 +31,8 @@ pub struct Keyspace {
     added: u64,
     /// The keys that changed since [`Keyspace::take_journal`], once that was called.
     journal: Option<Vec<Bytes>>,
+    /// The writes that led to this state.
+    writes: WriteSet,
 }
 
 /// The keys of 64 slots.
@@ -58,6 +61,7 @@ impl Default for Keyspace {
             len: 0,
             added: 0,
             journal: None,
+            writes: WriteSet::default(),
         }
     }
 }
@@ -188,7 +192,19 @@ impl Keyspace {
     }
     /// Takes everything out.
     pub fn clear(&mut self) {
-        *self = Keyspace::default();
+        *self = Keyspace { writes: std::mem::take(&mut self.writes), ..Keyspace::default() };
+    }
+
+    /// The writes that led to this state.
+    #[doc(hidden)]
+    pub fn writes(&self) -> &WriteSet {
+        &self.writes
+    }
+    /// Notes that a write was applied.
+    #[doc(hidden)]
+    #[inline]
+    pub fn include_write(&mut self, id: WriteId) {
+        self.writes.insert(id);
     }
 
     /// The keys that were added, changed or removed since the last call. None if any key may have: at the first

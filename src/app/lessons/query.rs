@@ -52,7 +52,8 @@ impl<'a> LessonState<'a> {
         self.with_seen(|seen| {
             let begin = (run.log().len() - seen.log.len()).min(end);
             let log = &log[begin..end];
-            look(&Seen { log, services, now: seeing.end, ..*seen })
+            let world = &seen.world.with_history(run.timeline().history_of(seeing.lane));
+            look(&Seen { world, log, services, now: seeing.end, ..*seen })
         })
     }
 

@@ -10,9 +10,9 @@ use super::story_steps::{Beat, beats};
 use crate::app::console::shell::reply::ShellReply;
 use crate::app::console::terminal::Terminals;
 use crate::shapes::Spec;
-use crate::sim::{ClientId, Entry, EntryId, Place, Service, World};
+use crate::sim::{ClientId, EntryId, Place};
 use crate::story::Stories;
-use crate::words::Time;
+use crate::timeline::Timeline;
 use std::collections::BTreeMap;
 
 /// The book of a lane.
@@ -62,16 +62,10 @@ impl Book {
         book
     }
     /// Reads what the log has more than before.
-    pub(crate) fn read(
-        &mut self,
-        world: &World,
-        log: &[Entry],
-        services: &[(Time, Service)],
-        places: &ClientPlaces,
-    ) {
+    pub(crate) fn read(&mut self, timeline: &Timeline, places: &ClientPlaces) {
         let known = Known { terminals: &self.terminals, places };
-        self.index.read(log, world.spec(), &known);
-        self.stories.read(world, log, services);
+        self.index.read(timeline.whole_log(), timeline.world().spec(), &known);
+        self.stories.read_lane(timeline);
         self.beats = beats(&self.stories);
     }
     pub(crate) fn typed_at(&mut self, line: EntryId, client: Option<ClientId>, prompt: String) {

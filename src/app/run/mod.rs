@@ -10,7 +10,6 @@ pub(crate) mod hosts;
 pub mod log_importance;
 pub mod log_index;
 pub(crate) mod log_limit;
-pub(crate) mod lost_writes;
 pub(crate) mod pending_branches;
 pub mod placement;
 pub mod replay;
@@ -456,8 +455,7 @@ impl Run {
             }
         }
         let lane = self.timeline.current_lane().0;
-        let (log, services) = (self.timeline.whole_log(), self.timeline.services_of(LaneId(lane)));
         self.books[lane].seats.look(self.timeline.world(), &self.servers);
-        self.books[lane].read(self.timeline.world(), log, services, &self.places);
+        self.books[lane].read(&self.timeline, &self.places);
     }
 }

@@ -7,7 +7,7 @@ use crate::sim::service::Samples;
 use crate::sim::{ContainerState, World};
 use crate::teach::{Expression, Seen};
 use crate::timeline::Recording;
-use crate::what_if::clients::RunLog;
+use crate::what_if::clients::{RunLog, lost_writes};
 use crate::what_if::service::unserved;
 use crate::what_if::simulation::{Simulation, TICK};
 use crate::what_if::{Cluster, Error, survival};
@@ -121,9 +121,7 @@ fn play(
             calm_since = world.now();
         }
     }
-    let lost = watcher
-        .log
-        .lost_writes(&watcher.copy.world, &[])
+    let lost = lost_writes(&watcher.copy.world, &[])
         .filter(|lost| *goal == Goal::LostWrite && 0 < *lost)?;
     found(watcher.copy.world.now(), Finding::LostWrites(lost))
 }

@@ -38,7 +38,7 @@ voters = Voting masters
 timeline-empty = Failures will be marked here
 lens-near = Zoom in on the last failure
 lens-all = Show the whole run
-writes = Application
+writes = Writes
 writes-fine = { $count } OK
 writes-redirected = { $count } redirected
 writes-refused = { $count } rejected
@@ -60,12 +60,10 @@ card-why-voted = A replica waits 0.5 to 1 s before it asks for votes, so that FA
 card-why-outage = These slots are unavailable until the other nodes detect the failure, agree and vote, or their master returns.
 card-why-outage-stuck = These slots are unavailable until their master returns.
 card-why-all = Until a failed master is replaced, the other nodes reject commands too, unless cluster-require-full-coverage is set to no.
-card-refused = { $fell ->
-    [one] Writes rejected
-   *[other] Writes rejected, for { $slots }
-}
+card-refused = Writes rejected
 card-unanswered = Writes without a reply
 card-lost = Acknowledged writes lost
+card-lost-unknown = not known yet
 card-keys = Your keys in these slots: still there
 card-keys-found = { $found } of { $all }
 card-besides-of = What happened to { $of }

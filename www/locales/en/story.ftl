@@ -162,6 +162,16 @@ story-writes =
         [one] 1 acknowledged write lost
        *[other] { $lost } acknowledged writes lost
     }.
+story-writes-so-far =
+    { $refused ->
+        [one] 1 write rejected
+       *[other] { $refused } writes rejected
+    }{ $unanswered ->
+        [0] {""}
+       *[other] , { $unanswered } without a reply
+    }. Whether acknowledged writes are lost is not known yet.
+story-writes-together = That is the total for { $all }.
+story-writes-partial = There may be more: only the most recent operations are kept.
 story-lost =
     { $lost ->
         [one] 1 acknowledged write was lost.

@@ -32,11 +32,14 @@ drain-says = Moves its slots and keys to the other masters, then removes it from
 drain-says-empty = It has no slots, so it can be removed from the cluster at once.
 drain-not-member = It must be running, in a cluster with another running master.
 
-hint-will-be-lost = { $count ->
-        [one] This write
-       *[other] These { $count } writes
-    } will be lost: `{ $writes }`. { $old } reported success, but { $new } took over its slots without that data.
-hint-was-lost = [Acknowledged writes](acknowledged-write) were lost: `{ $keys }`.
+hint-lost-in-takeover = { $count ->
+        [one] This write is
+       *[other] These { $count } writes are
+    } lost: `{ $writes }`. { $old } reported success, but { $new } took over its slots without that data.
+hint-was-lost = { $count ->
+        [one] An [acknowledged write](acknowledged-write) was
+       *[other] { $count } [acknowledged writes](acknowledged-write) were
+    } lost: `{ $writes }`.
 hint-shared-network = { $other } uses the network of { $owner }, which was stopped, so { $count ->
         [one] it
        *[other] it and the others that share that network

@@ -36,7 +36,7 @@ voters = 투표권이 있는 마스터
 timeline-empty = 장애가 나면 여기에 표시됩니다
 lens-near = 마지막 장애를 확대해서 보기
 lens-all = 전체 보기
-writes = 애플리케이션
+writes = 쓰기
 writes-fine = 성공 { $count }
 writes-redirected = 리다이렉션 { $count }
 writes-refused = 거부 { $count }
@@ -58,12 +58,10 @@ card-why-voted = 레플리카는 투표를 요청하기 전에 0.5~1초 기다�
 card-why-outage = 다른 노드들이 장애를 알아채고, 합의하고, 투표를 마치거나 원래 마스터가 돌아올 때까지 이 슬롯에는 응답할 노드가 없습니다.
 card-why-outage-stuck = 원래 마스터가 돌아올 때까지 이 슬롯에는 응답할 노드가 없습니다.
 card-why-all = 장애로 판정된 마스터를 이어받은 노드가 없는 동안에는 나머지 노드도 명령을 거부합니다. cluster-require-full-coverage를 no로 설정하면 거부하지 않습니다.
-card-refused = { $fell ->
-    [one] 거부된 쓰기
-   *[other] 거부된 쓰기 ({ $slots })
-}
+card-refused = 거부된 쓰기
 card-unanswered = 응답 없는 쓰기
 card-lost = 응답 후 유실된 쓰기
+card-lost-unknown = 아직 알 수 없음
 card-keys = 이 슬롯 범위의 키
 card-keys-found = { $all }개 중 { $found }개 보존
 card-besides-of = { $of }의 경우

@@ -54,7 +54,7 @@ story-died = { JOSA($all, "이", "가") } { $at }에 강제 종료됐습니다.
 story-stopped = { JOSA($all, "이", "가") } { $at }에 종료됐습니다.
 story-paused = { JOSA($all, "이", "가") } { $at }에 멈췄습니다.
 story-cut-off = { JOSA($all, "이", "가") } { $at }에 고립됐습니다.
-story-side-lost = 단절 후 { JOSA($of, "이", "가") } 받은 쓰기는 유실됩니다.
+story-side-lost = 단절 후 { JOSA($of, "이", "가") } 받은 쓰기는 유실됐습니다.
 story-side = 마스터 { $masters }개 중 { $needed }개가 있는 쪽만 새 마스터를 뽑아 계속 서비스할 수 있습니다.
 story-unreached = { $at }부터 클라이언트가 { $all }에 연결할 수 없었습니다.
 story-unheard = { JOSA($who, "이", "가") } { $at }부터 응답하지 않았습니다.
@@ -93,6 +93,12 @@ story-writes = 쓰기 { $refused }건이 거부됐고, { $unanswered ->
         [0] {""}
        *[other] { $unanswered }건은 응답이 없었으며,{" "}
     }응답받은 쓰기 { $lost }건이 사라졌습니다.
+story-writes-so-far = 쓰기 { $refused }건이 { $unanswered ->
+        [0] 거부됐습니다
+       *[other] 거부됐고, { $unanswered }건은 응답이 없었습니다
+    }. 응답받은 쓰기가 유실됐는지는 아직 알 수 없습니다.
+story-writes-together = { $all }의 합계입니다.
+story-writes-partial = 최근 요청만 보관하므로 실제로는 더 많을 수 있습니다.
 story-lost = 응답받은 쓰기 { $lost }건이 사라졌습니다.
 
 ## 왜 다른 레플리카가 아니라 이 레플리카인지. 순위, 오프셋, 지연은 Redis가 로그에 쓰는 값입니다.

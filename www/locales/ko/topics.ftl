@@ -32,8 +32,8 @@ drain-says = 슬롯과 키를 다른 마스터로 옮긴 뒤 클러스터에서 
 drain-says-empty = 맡은 슬롯이 없어서 바로 클러스터에서 제거할 수 있습니다.
 drain-not-member = 이 노드와 같은 클러스터의 다른 마스터가 실행 중이어야 합니다.
 
-hint-will-be-lost = 쓰기 { $count }건이 유실됩니다: `{ $writes }`. { JOSA($old, "은", "는") } 성공으로 응답했지만, { JOSA($new, "이", "가") } 그 데이터를 받지 못한 채 슬롯을 이어받았습니다.
-hint-was-lost = [성공 응답을 받은 쓰기](acknowledged-write)가 유실되었습니다: `{ $keys }`.
+hint-lost-in-takeover = 쓰기 { $count }건이 유실되었습니다: `{ $writes }`. { JOSA($old, "은", "는") } 성공으로 응답했지만, { JOSA($new, "이", "가") } 그 데이터를 받지 못한 채 슬롯을 이어받았습니다.
+hint-was-lost = [성공 응답을 받은 쓰기](acknowledged-write) { $count }건이 유실되었습니다: `{ $writes }`.
 hint-shared-network = { JOSA($other, "은", "는") } 중지된 컨테이너 { $owner }의 네트워크를 사용하므로 연결할 수 없습니다(이런 노드 { $count }개). { JOSA($owner, "을", "를") } 시작한 뒤 이 노드들도 다시 시작해야 합니다.
 hint-rebalanced = 마스터 { $count }개의 슬롯 수: { $shares }
 hint-removed = 노드를 클러스터에서 제거했습니다. 프로세스는 슬롯 없이 혼자 실행 중입니다. 마스터 { $count }개의 슬롯 수: { $shares }

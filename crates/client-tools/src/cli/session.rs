@@ -14,8 +14,8 @@ use super::io::{CliAnswer, CliEnv, CliStep, Request};
 use super::issue::{issue, listen};
 use super::state::{CliPhase, Issue, SessionState, Setup};
 use super::tape::{Flow, Stop, Tape};
-use crate::words::Time;
 use crate::words::quote::split;
+use crate::words::{Argv, Time};
 use std::sync::Arc;
 
 /// A running `redis-cli`. A clone of it goes on separately.
@@ -67,6 +67,12 @@ impl CliSession {
     pub fn address(&self) -> Option<(&str, i32)> {
         let connection = &self.state.as_ref().ok()?.connection;
         Some((&connection.host, connection.port))
+    }
+    /// The user's command that it is carrying out, and whether it follows a redirection.
+    #[doc(hidden)]
+    pub fn command(&self) -> Option<(Argv, bool)> {
+        let CliPhase::Issue(issue) = &self.state.as_ref().ok()?.stage else { return None };
+        Some((Argv::new(issue.words.iter().cloned()), issue.redirected.is_some()))
     }
     /// Runs until the first request.
     pub fn start(&mut self, now: Time) -> CliStep {

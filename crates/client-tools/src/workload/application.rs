@@ -3,14 +3,13 @@
 //! It pushes a number to one of its lists, rests, and goes on with the next list. It has a client library's
 //! manners: it follows a few redirections, waits for an answer as long as its patience lasts, and then tells
 //! its user that it did not work; it does not try the same write again. Each push is answered with the
-//! list's length. Where that is not what the books say, or an answer was missed, it reads the end of the
-//! list: so it notices an acknowledged write that is gone, and reads nothing as long as all is well.
+//! list's length. Where that is not the expected one, or an answer was missed, it reads the end of the list.
+//! Stored runs depend on these reads, but whether a write is lost is decided by the world's history of operations.
 //!
 //! Invariant: every write has one entry of its own; only one that is lost later has a second. What it does
 //! depends on its seed and on the answers it hears. Absent: reads, pipelines, more than one write at a time.
 
 use super::guide::{Guide, Tried};
-use super::ledger::{Findings, WriteLedger};
 use crate::cli::io::{CliStep, Request, Then};
 use crate::cli::tape::{Flow, Stop, Tape};
 use crate::shapes::workload::Application;
@@ -32,6 +31,17 @@ pub struct Write {
     pub sent_at: Time,
     /// What came of it.
     pub came: WriteOutcome,
+}
+
+impl Write {
+    /// The report for an application's `RPUSH` that was lost.
+    #[doc(hidden)]
+    pub fn lost(command: &Argv, sent_at: Time) -> Option<Write> {
+        let [_, key, value] = &command[..] else { return None };
+        let (slot, nth) = (Slot::of(key), str::from_utf8(value).ok()?.parse().ok()?);
+        let key = String::from_utf8_lossy(key).into_owned();
+        Some(Write { nth, key, slot, sent_at, came: WriteOutcome::Lost })
+    }
 }
 
 /// What came of a write.
@@ -57,8 +67,8 @@ pub enum WriteOutcome {
 /// An application ends by itself after so many writes: what is kept of them has to end somewhere. At its
 /// usual pace these are three and a half hours.
 const MOST_WRITES: u32 = 50_000;
-/// So many values at the end of a list are remembered, and read when one may be missing.
-const REMEMBERED: usize = 64;
+/// So many values at the end of a list are read when one may be missing.
+const READ_LEN: u32 = 64;
 
 /// A running application.
 #[derive(Clone, Debug)]
@@ -67,11 +77,7 @@ pub struct RunningApplication {
     /// Its lists have this in front, so that two applications never share one.
     prefix: String,
     nth: u32,
-    /// Its lists' lengths, as the last answers said.
-    lengths: BTreeMap<u32, i64>,
-    /// When the values that are remembered were sent.
-    sent: BTreeMap<u32, Time>,
-    ledger: WriteLedger,
+    lists: BTreeMap<u32, ListState>,
     guide: Guide,
     stage: Stage,
     tape: Tape,
@@ -80,10 +86,22 @@ pub struct RunningApplication {
     told: Vec<Write>,
 }
 
+/// What the replies said of a list.
+#[derive(Clone, Copy, Debug, Default)]
+struct ListState {
+    length: Option<i64>,
+    /// For how many more pushes a read would reach a value that got no reply.
+    uncertain_for: u32,
+}
+
 /// What it does next.
-#[derive(Clone, Copy, Debug)]
+#[derive(Clone, Debug)]
 enum Stage {
-    Push,
+    NextWrite,
+    Push {
+        key: u32,
+        command: Argv,
+    },
     /// Reads the end of a list in which something may be missing.
     Read {
         key: u32,
@@ -98,11 +116,9 @@ impl RunningApplication {
             application: application.clone(),
             prefix: format!("app{number}"),
             nth: 1,
-            lengths: BTreeMap::new(),
-            sent: BTreeMap::new(),
-            ledger: WriteLedger::default(),
+            lists: BTreeMap::new(),
             guide: Guide::new(door),
-            stage: Stage::Push,
+            stage: Stage::NextWrite,
             tape: Tape::default(),
             now: Time::default(),
             told: Vec::new(),
@@ -122,6 +138,11 @@ impl RunningApplication {
     pub fn resume(&mut self, now: Time, answer: crate::cli::io::CliAnswer) -> CliStep {
         self.tape.record(now, answer);
         self.advance(now)
+    }
+    /// The write that it is carrying out.
+    #[doc(hidden)]
+    pub fn command(&self) -> Option<&Argv> {
+        if let Stage::Push { command, .. } = &self.stage { Some(command) } else { None }
     }
     /// Takes what it has to tell.
     pub fn take_writes(&mut self) -> Vec<Write> {
@@ -146,28 +167,29 @@ impl RunningApplication {
 
     /// Does the stage to its end; its books change only then.
     fn step(&mut self) -> Flow<Stage> {
-        match self.stage {
-            Stage::Push if MOST_WRITES < self.nth => Err(Stop::Exit(0)),
-            Stage::Push => self.push(),
+        match self.stage.clone() {
+            Stage::NextWrite if MOST_WRITES < self.nth => Err(Stop::Exit(0)),
+            Stage::NextWrite => Ok(self.next_write()),
+            Stage::Push { key, command } => self.push(key, &command),
             Stage::Read { key } => self.read(key),
             Stage::Rest => {
                 self.tape.ask(Request::Sleep(self.application.every))?;
-                Ok(Stage::Push)
+                Ok(Stage::NextWrite)
             }
         }
     }
 
-    fn push(&mut self) -> Flow<Stage> {
+    fn next_write(&self) -> Stage {
         let turn = u64::from(self.nth) + Rng::new(self.application.seed, 0).next_u64() % 1024;
         let key = (turn % u64::from(self.application.keys)) as u32;
-        let (name, value) = (self.name(key), self.nth.to_string());
+        Stage::Push { key, command: words(["RPUSH", &self.name(key), &self.nth.to_string()]) }
+    }
+
+    fn push(&mut self, key: u32, command: &Argv) -> Flow<Stage> {
+        let slot = Slot::of(&command[1]);
         let mut guide = self.guide.clone();
         let before = guide.detours;
-        let tried = guide.attempt(
-            &mut self.tape,
-            Slot::of(name.as_bytes()),
-            &words(["RPUSH", &name, &value]),
-        )?;
+        let tried = guide.attempt(&mut self.tape, slot, command)?;
         let detours = [guide.detours.moved - before.moved, guide.detours.asked - before.asked];
         self.guide = guide;
         let (came, next) = match tried {
@@ -177,55 +199,33 @@ impl RunningApplication {
             }
             Tried::Refused(why) => (WriteOutcome::Refused(why), Stage::Rest),
             Tried::NoAnswer => {
-                self.note(key, false);
+                self.lists.entry(key).or_default().uncertain_for = READ_LEN;
                 (WriteOutcome::NoAnswer, Stage::Rest)
             }
         };
-        self.tell(key, self.nth, self.now, came);
+        self.told.push(Write { nth: self.nth, key: self.name(key), slot, sent_at: self.now, came });
         self.nth += 1;
         Ok(next)
     }
 
-    /// Whether a push's answer is what the books say; if not, the list is read.
+    /// The list is read unless it has the expected length and no recent push went unanswered.
     fn note_length(&mut self, key: u32, length: i64) -> Stage {
-        self.note(key, true);
-        let before = self.lengths.insert(key, length);
-        let sure = before.is_none_or(|before| before + 1 == length) && !self.ledger.doubts(key);
-        if sure { Stage::Rest } else { Stage::Read { key } }
-    }
-
-    fn note(&mut self, key: u32, acknowledged: bool) {
-        self.ledger.note(key, self.nth, acknowledged);
-        self.sent.insert(self.nth, self.now);
-        for forgotten in self.ledger.keep_last(key, REMEMBERED) {
-            self.sent.remove(&forgotten);
-        }
+        let list = self.lists.entry(key).or_default();
+        list.uncertain_for = list.uncertain_for.saturating_sub(1);
+        let is_expected = list.length.replace(length).is_none_or(|before| before + 1 == length);
+        if is_expected && list.uncertain_for == 0 { Stage::Rest } else { Stage::Read { key } }
     }
 
     fn read(&mut self, key: u32) -> Flow<Stage> {
         let name = self.name(key);
         let mut guide = self.guide.clone();
-        let question = words(["LRANGE", &name, &format!("-{REMEMBERED}"), "-1"]);
+        let question = words(["LRANGE", &name, &format!("-{READ_LEN}"), "-1"]);
         let tried = guide.attempt(&mut self.tape, Slot::of(name.as_bytes()), &question)?;
         self.guide = guide;
-        // Who cannot read now will after the next write to this list, whose length is in doubt still.
-        let Tried::Answer(Reply::Array(values)) = tried else { return Ok(Stage::Rest) };
-        let mut findings = Findings::default();
-        findings.compare(&name, self.ledger.written(key), &values);
-        for loss in &findings.lost {
-            let sent_at = self.sent.get(&loss.value).copied().unwrap_or(self.now);
-            self.tell(key, loss.value, sent_at, WriteOutcome::Lost);
-        }
-        for gone in self.ledger.settle(key, &values) {
-            self.sent.remove(&gone);
+        if let Tried::Answer(Reply::Array(_)) = tried {
+            self.lists.entry(key).or_default().uncertain_for = 0;
         }
         Ok(Stage::Rest)
-    }
-
-    fn tell(&mut self, key: u32, nth: u32, sent_at: Time, came: WriteOutcome) {
-        let key = self.name(key);
-        let slot = Slot::of(key.as_bytes());
-        self.told.push(Write { nth, key, slot, sent_at, came });
     }
 
     fn name(&self, key: u32) -> String {

@@ -49,28 +49,6 @@ impl WriteLedger {
     pub(super) fn note(&mut self, key: u32, value: u32, acknowledged: bool) {
         self.lists.entry(key).or_default().push(Written { value, acknowledged });
     }
-    /// What is remembered of a list.
-    pub(super) fn written(&self, key: u32) -> &[Written] {
-        self.lists.get(&key).map_or(&[], Vec::as_slice)
-    }
-    /// Whether nobody knows of a value of this list whether it is there.
-    pub(super) fn doubts(&self, key: u32) -> bool {
-        self.written(key).iter().any(|written| !written.acknowledged)
-    }
-    /// Forgets all but the last values of a list, and gives what it forgot.
-    pub(super) fn keep_last(&mut self, key: u32, most: usize) -> Vec<u32> {
-        let list = self.lists.entry(key).or_default();
-        let old = list.len().saturating_sub(most);
-        list.drain(..old).map(|written| written.value).collect()
-    }
-    /// The list was read: what is there is certain now, and what is not is forgotten and given.
-    pub(super) fn settle(&mut self, key: u32, found: &[Reply]) -> Vec<u32> {
-        let list = self.lists.entry(key).or_default();
-        let here = |written: &Written| found.iter().any(|reply| is(reply, written.value));
-        let (kept, gone): (Vec<Written>, Vec<Written>) = list.iter().partition(|w| here(w));
-        *list = kept.into_iter().map(|w| Written { acknowledged: true, ..w }).collect();
-        gone.into_iter().map(|written| written.value).collect()
-    }
     /// How many values were acknowledged, and how many may have been written.
     pub(super) fn counts(&self) -> (u32, u32) {
         let all = || self.lists.values().flatten();

@@ -69,7 +69,7 @@ pub struct Workload {
 #[derive(Clone, Debug)]
 enum Stage {
     /// Pushes this value to this list.
-    Push { key: u32, value: u32 },
+    Push { key: u32, value: u32, command: Argv },
     /// Rests, then goes on.
     Rest,
     /// Waits for the word `check`.
@@ -106,6 +106,11 @@ impl Workload {
         self.tape.record(now, answer);
         self.advance()
     }
+    /// The write that it is carrying out.
+    #[doc(hidden)]
+    pub fn command(&self) -> Option<&Argv> {
+        if let Stage::Push { command, .. } = &self.stage { Some(command) } else { None }
+    }
     /// Takes what it has to report.
     pub fn take_reports(&mut self) -> Vec<Report> {
         std::mem::take(&mut self.reports)
@@ -132,7 +137,7 @@ impl Workload {
     /// Does the stage to its end; its books change only then.
     fn step(&mut self) -> Flow<Stage> {
         match &self.stage {
-            &Stage::Push { key, value } => self.push(key, value),
+            Stage::Push { key, value, command } => self.push(*key, *value, &command.clone()),
             Stage::Rest => {
                 self.tape.ask(Request::Sleep(self.load.every))?;
                 Ok(self.next_push())
@@ -150,15 +155,13 @@ impl Workload {
             return Stage::Wait;
         }
         let key = self.luck.below(u64::from(self.load.keys)) as u32;
-        Stage::Push { key, value: self.pushed }
+        Stage::Push { key, value: self.pushed, command: push(&self.name(key), key, self.pushed) }
     }
 
-    fn push(&mut self, key: u32, value: u32) -> Flow<Stage> {
+    fn push(&mut self, key: u32, value: u32, command: &Argv) -> Flow<Stage> {
         let name = self.name(key);
         let mut guide = self.guide.clone();
-        let outcome =
-            guide.ask(&mut self.tape, Slot::of(name.as_bytes()), &push(&name, key, value));
-        let outcome = outcome?;
+        let outcome = guide.ask(&mut self.tape, Slot::of(name.as_bytes()), command)?;
         self.guide = guide;
         match outcome {
             RoutedOutcome::Answer(Reply::Int(_)) => self.ledger.note(key, value, true),

@@ -1,7 +1,6 @@
 //! A client that pushes numbers to one list, and reports every write.
 //!
-//! It is the list's only writer, so the length that RPUSH returns shows which earlier values are gone. Unlike the
-//! application it never waits for another shard, and can authenticate and confirm its writes with `WAIT`.
+//! Unlike the application it never waits for another shard, and can authenticate and confirm its writes with `WAIT`.
 
 use super::application::{Write, WriteOutcome};
 use crate::cli::io::{CliAnswer, CliStep, LinkId, Request, Then};
@@ -42,8 +41,8 @@ pub struct RunningWriter {
     nth: u32,
     sent_at: Time,
     redirections: u32,
-    /// The list by position: the number and send time of each acknowledged value.
-    list: Vec<Option<(u32, Time)>>,
+    /// The current or last write.
+    command: Argv,
     reports: Vec<Write>,
 }
 
@@ -63,7 +62,7 @@ impl RunningWriter {
             nth: 0,
             sent_at: Time::default(),
             redirections: 0,
-            list: Vec::new(),
+            command: Argv::from("RPUSH"),
             reports: Vec::new(),
         }
     }
@@ -96,6 +95,11 @@ impl RunningWriter {
         CliStep { printed: Vec::new(), then: Then::Ask(request) }
     }
 
+    /// The write that it is carrying out.
+    pub fn command(&self) -> Option<&Argv> {
+        (!matches!(self.state, State::Sleep)).then_some(&self.command)
+    }
+
     /// Takes the writes that were not reported yet.
     pub fn take_writes(&mut self) -> Vec<Write> {
         std::mem::take(&mut self.reports)
@@ -103,6 +107,11 @@ impl RunningWriter {
 
     fn begin_write(&mut self, now: Time) -> (State, Request) {
         (self.nth, self.sent_at, self.redirections) = (self.nth + 1, now, 0);
+        self.command = Argv::new([
+            Bytes::from_static(b"RPUSH"),
+            self.key.clone().into(),
+            self.nth.to_string().into(),
+        ]);
         if self.is_connected {
             return self.push();
         }
@@ -120,12 +129,11 @@ impl RunningWriter {
     }
 
     fn push(&self) -> (State, Request) {
-        (State::Push, call(["RPUSH", &self.key, &self.nth.to_string()]))
+        (State::Push, Request::Call { link: LINK, argv: self.command.clone() })
     }
 
     fn on_pushed(&mut self, now: Time, reply: &Reply) -> (State, Request) {
-        if let Reply::Int(length) = *reply {
-            self.set_length(usize::try_from(length).unwrap_or(1).max(1));
+        if let Reply::Int(_) = reply {
             return match self.writer.wait {
                 0 => self.acknowledge(now),
                 wait => (State::Wait, call(["WAIT", &wait.to_string(), WAIT_TIMEOUT])),
@@ -141,24 +149,12 @@ impl RunningWriter {
         }
     }
 
-    /// The new value is the last of so many: whatever stood at its position or after it is gone.
-    fn set_length(&mut self, length: usize) {
-        let gone = self.list.split_off((length - 1).min(self.list.len()));
-        for (nth, sent_at) in gone.into_iter().flatten() {
-            self.report(nth, sent_at, WriteOutcome::Lost);
-        }
-        self.list.resize(length.min(MAX_WRITES as usize), None);
-    }
-
     fn acknowledge(&mut self, now: Time) -> (State, Request) {
-        if let Some(last) = self.list.last_mut() {
-            *last = Some((self.nth, self.sent_at));
-        }
         let outcome = match self.redirections {
             0 => WriteOutcome::Fine,
             moved => WriteOutcome::Redirected { moved, asked: 0 },
         };
-        self.report(self.nth, self.sent_at, outcome);
+        self.report(outcome);
         // The round trip is part of the interval, so that latency does not lower the rate.
         let rest = self.writer.interval.0.saturating_sub(now.since(self.sent_at).0);
         (State::Sleep, Request::Sleep(Millis(rest.max(1))))
@@ -171,12 +167,12 @@ impl RunningWriter {
     }
 
     fn fail(&mut self, outcome: WriteOutcome) -> (State, Request) {
-        self.report(self.nth, self.sent_at, outcome);
+        self.report(outcome);
         (State::Sleep, Request::Sleep(self.writer.interval.max(BACKOFF)))
     }
 
-    fn report(&mut self, nth: u32, sent_at: Time, came: WriteOutcome) {
-        let slot = Slot::of(self.key.as_bytes());
+    fn report(&mut self, came: WriteOutcome) {
+        let (nth, sent_at, slot) = (self.nth, self.sent_at, Slot::of(self.key.as_bytes()));
         self.reports.push(Write { nth, key: self.key.clone(), slot, sent_at, came });
     }
 }

@@ -132,7 +132,7 @@ pub enum Fact {
     MasterLinkDown { offset: u64 },
     /// A replica's connection was lost.
     ReplicaLost { replica: String },
-    /// Data that was acknowledged to a client is gone from this node.
+    /// This node acknowledged a write to the key that the owner of its slot lacks. The world's history reports it.
     WriteLost { key: Bytes },
 
     // -- persistence

@@ -16,6 +16,8 @@ pub mod slot;
 pub mod summary;
 pub mod time;
 pub mod token;
+#[doc(hidden)]
+pub mod write_id;
 
 pub use argv::Argv;
 pub use host::{Host, HostPort};

@@ -13,6 +13,7 @@
 mod between;
 mod clock;
 pub mod commands;
+pub(crate) mod journal;
 pub mod keyspace;
 mod memory;
 pub mod route;
@@ -42,6 +43,7 @@ use clients::Clients;
 use cluster::Cluster;
 use commands::{AclLog, Scripts, SlowLog, Users, Waits};
 use io::{Input, Outbox, Port};
+use journal::Journal;
 use log::LogFilter;
 use memory::Memory;
 use migrate::Migrations;
@@ -86,6 +88,7 @@ pub struct Node {
     /// Whether no room but the cluster has anything to do at the end of a round, or keeps the process from reading.
     /// It stays so while only packets of the bus come from which nothing follows for the others.
     at_rest: bool,
+    pub(crate) journal: Journal,
 }
 
 impl Node {

@@ -7,6 +7,7 @@ use super::clients::Clients;
 use super::cluster::{Cluster, FoundConf};
 use super::commands::{AclLog, Scripts, SlowLog, Users, Waits};
 use super::io::{Effect, Outbox};
+use super::journal::Journal;
 use super::log::{Level, LogFilter};
 use super::migrate::Migrations;
 use super::persistence::{Disk, Persistence};
@@ -85,6 +86,7 @@ impl Node {
             log_filter,
             unread: VecDeque::new(),
             at_rest: false,
+            journal: Journal::default(),
         };
         node.load(now, disk, out);
         node.configure_memory(now);

@@ -9,6 +9,7 @@ mod program;
 use super::World;
 use super::connection::End;
 use super::entry::{Log, Trace, What, Who};
+use super::history::Response;
 use super::ids::{ClientId, EntryId};
 use super::packet::Payload;
 use super::terminal::ScriptJob;
@@ -50,6 +51,7 @@ pub enum DialState {
 #[derive(Clone, Debug)]
 pub(in crate::sim) struct Plain {
     pub(in crate::sim) conn: ConnId,
+    node: ContainerIx,
     pub(in crate::sim) line: DialState,
     /// What is sent once the connection is open.
     waiting: Vec<Argv>,
@@ -179,6 +181,7 @@ impl World {
         let place = Place::Container(node);
         let plain = Plain {
             conn,
+            node,
             line: DialState::Opening,
             waiting: Vec::new(),
             replies: VecDeque::new(),
@@ -231,15 +234,23 @@ impl World {
         log: &mut dyn Log,
     ) {
         let Some(plain) = self.plain_mut(client) else { return };
+        let (conn, node) = (plain.conn, plain.node);
         match plain.line {
-            DialState::Opening => plain.waiting.push(argv),
-            DialState::Open => {
-                let to = plain.conn.other();
-                let request = Payload::from(ClientData::Request(argv));
-                self.transmit(to, request, because, log);
-            }
-            DialState::Closed => {}
+            DialState::Opening => plain.waiting.push(argv.clone()),
+            DialState::Open => self.transmit_request(conn, argv.clone(), because, log),
+            DialState::Closed => return,
         }
+        self.record_direct_request((client, conn), node, argv);
+    }
+
+    fn transmit_request(
+        &mut self,
+        conn: ConnId,
+        argv: Argv,
+        because: Option<EntryId>,
+        log: &mut dyn Log,
+    ) {
+        self.transmit(conn.other(), Payload::from(ClientData::Request(argv)), because, log);
     }
 
     /// One command on a connection of its own; the reply goes to the log.
@@ -262,6 +273,14 @@ impl World {
         heard: ClientEvent<'_>,
         trace: &mut Trace<'_>,
     ) {
+        match &heard {
+            ClientEvent::Reply(reply, _) => _ = self.record_reply(conn, reply),
+            ClientEvent::Failed(error) => {
+                self.record_disconnect(conn, &Response::ConnectionFailed((*error).to_owned()));
+            }
+            ClientEvent::Closed => self.record_disconnect(conn, &Response::NoReply),
+            ClientEvent::Connected | ClientEvent::Stream => {}
+        }
         match self.clients.all.get(&client).map(|client| &client.kind) {
             Some(ClientKind::Program(_)) => self.program_hears(client, conn, heard, trace),
             Some(ClientKind::Plain(_)) => self.plain_hears(client, heard, trace),
@@ -275,9 +294,9 @@ impl World {
         match heard {
             ClientEvent::Connected => {
                 plain.line = DialState::Open;
-                let because = trace.because();
+                let (conn, because) = (plain.conn, trace.because());
                 for argv in std::mem::take(&mut plain.waiting) {
-                    self.send_plain(client, argv, because, trace.log);
+                    self.transmit_request(conn, argv, because, trace.log);
                 }
             }
             ClientEvent::Reply(reply, _) if plain.once => {
@@ -306,7 +325,14 @@ impl World {
     pub(in crate::sim) fn end_client(&mut self, client: ClientId, log: &mut dyn Log) {
         self.end_script(client, log);
         self.clients.parents.remove(&client);
+        self.record_program_end(client);
         let client_was = self.clients.all.remove(&client);
+        if let Some(
+            ClientKind::Plain(Plain { conn, .. }) | ClientKind::Outside(Outside { conn, .. }),
+        ) = client_was.as_ref().map(|client| &client.kind)
+        {
+            self.record_disconnect(*conn, &Response::NoReply);
+        }
         if let Some(PlacedClient { kind: ClientKind::Outside(outside), .. }) = client_was {
             return self.close(outside.conn, None, log);
         }

@@ -47,7 +47,7 @@ pub enum What {
     Ended(i32),
     /// A workload reports.
     Load(Report),
-    /// An application wrote something, or found that something it wrote is gone.
+    /// An application wrote something, or one of its acknowledged writes was lost.
     Write(Write),
 }
 

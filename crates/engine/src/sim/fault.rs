@@ -17,7 +17,9 @@ use crate::words::order::Arrange;
 impl World {
     /// Does `action` now; what came of it at once goes to `log`.
     pub fn apply(&mut self, action: &Action, log: &mut dyn Log) -> Result<Done, Refusal> {
-        self.apply_because(action, None, log)
+        let done = self.apply_because(action, None, log)?;
+        self.check_survival(log);
+        Ok(done)
     }
 
     /// The same for a script. Its actions are in no recording, and their entries have a cause.

@@ -23,6 +23,7 @@ pub mod entry;
 mod fault;
 mod flight;
 mod health;
+pub mod history;
 mod ids;
 mod inbox;
 mod inside;
@@ -74,6 +75,7 @@ use agenda::{Agenda, Appointment, Event, Upcoming};
 use client::PlacedClients;
 use connection::Connections;
 use entry::Trace;
+use history::{ClientConnections, History, SurvivalTracker};
 use kernel::Kernels;
 use network::NetworkState;
 use reunion::Reunion;
@@ -104,6 +106,8 @@ pub struct World {
     entries: u64,
     /// How many answers programs outside were given.
     answers: u64,
+    /// How many server processes were started.
+    processes: u32,
     /// How many events were handled.
     handled: u64,
     /// Every node id that a server had, and whose it was.
@@ -126,6 +130,10 @@ pub struct World {
     last_exit_code: Option<i32>,
     /// How often a script has changed the spec.
     spec_revision: u64,
+    /// The operations of clients, and the state that derives them. Nothing that is simulated depends on these.
+    history: History,
+    client_connections: ClientConnections,
+    tracker: SurvivalTracker,
 }
 
 /// The lanes of luck that belong to the world; containers have the ones after.
@@ -157,6 +165,7 @@ impl World {
             clients: PlacedClients::default(),
             entries: 0,
             answers: 0,
+            processes: 0,
             handled: 0,
             ids: Arc::default(),
             departed: Arc::default(),
@@ -168,6 +177,9 @@ impl World {
             terminal: Arc::default(),
             last_exit_code: None,
             spec_revision: 0,
+            history: History::default(),
+            client_connections: ClientConnections::default(),
+            tracker: SurvivalTracker::default(),
             spec,
             seed,
         };
@@ -229,6 +241,7 @@ impl World {
             Upcoming::Arrival(slot) => self.deliver(slot, turn, log),
             Upcoming::Event(event) => self.handle(event, log),
         }
+        self.check_survival(log);
         true
     }
 
@@ -258,9 +271,12 @@ impl World {
     /// Adds an entry to the log and gives its number.
     fn note(&mut self, who: Who, what: What, trace: &mut Trace<'_>) -> EntryId {
         self.entries += 1;
-        match &what {
-            What::Life(_) | What::Action(_) => self.stirs += 1,
-            What::Fact(Fact::Forgotten { peer }) => self.take_claim_back(*peer),
+        match (&what, who) {
+            (What::Life(_) | What::Action(_), _) => self.stirs += 1,
+            (What::Fact(Fact::Forgotten { peer }), _) => self.take_claim_back(*peer),
+            (What::Fact(Fact::DirtyKeysDeleted { .. }), Who::Container(ix)) => {
+                self.track_dropped_keys(ix)
+            }
             _ => {}
         }
         let id = EntryId(self.entries);

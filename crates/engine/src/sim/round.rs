@@ -107,6 +107,7 @@ impl World {
         }
         let because = self.note_facts(pid.ix, &mut trace);
         effects.extend(self.outbox.effects.drain(..).map(|effect| (effect, because)));
+        self.read_journal(pid);
         let syncs = self.end_round();
         self.write(pid, effects.into_iter(), syncs, log);
     }
@@ -151,6 +152,7 @@ impl World {
     #[inline(never)]
     pub(in crate::sim) fn carry_out(&mut self, pid: Pid, trace: &mut Trace<'_>) {
         let because = self.note_facts(pid.ix, trace);
+        self.read_journal(pid);
         let syncs = self.end_round();
         let mut effects = take(&mut self.outbox.effects);
         self.warm_for_packets(&effects);

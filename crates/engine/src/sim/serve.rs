@@ -11,6 +11,7 @@ use super::runtime::{RuntimeState, ServerProcess};
 use crate::node::Node;
 use crate::node::cluster::{FoundConf, read_common};
 use crate::node::io::Port;
+use crate::node::journal::Journal;
 use crate::node::log::{Level, Line, LogFilter, LogWriter, ServerLog};
 use crate::node::persistence::Disk;
 use crate::shapes::action::Place;
@@ -56,7 +57,9 @@ impl World {
         let out = &mut self.outbox;
         out.next_connection = self.connections.next;
         out.log.lines.extend(journal.lines);
-        let node = Node::boot_with(clock, &server, &disk, read, luck, out);
+        let mut node = Node::boot_with(clock, &server, &disk, read, luck, out);
+        self.processes += 1;
+        node.journal = Journal::new(self.processes);
         let starts_for =
             node.persistence().starts_until().map_or(0, |until| until.micros_since(clock));
         let starts_until = self.now.plus_micros(starts_for);

@@ -218,6 +218,13 @@ impl World {
         Service::new(spans, cut_off)
     }
 
+    /// All slots in order, with the server that has the newest claim.
+    pub(in crate::sim) fn slot_owners(
+        &self,
+    ) -> impl Iterator<Item = (Slot, Slot, Option<ContainerIx>)> {
+        owned(&self.claims()).into_iter().map(|(first, last, owner)| (first, last, owner.flatten()))
+    }
+
     /// Grows whenever what clients get may have changed.
     #[inline]
     pub fn stirs(&self) -> u64 {
@@ -261,6 +268,7 @@ impl World {
 
     /// A server's process is gone: what it claimed is still its own.
     pub(in crate::sim) fn leave_claim(&mut self, ix: ContainerIx, process: &ServerProcess) {
+        self.tracker.note_exit(ix, process.node.keyspace());
         if !process.face.slots.is_empty() {
             let claim = (ix, process.face.clone());
             Arc::make_mut(&mut self.departed).insert(process.node.cluster().myself(), claim);

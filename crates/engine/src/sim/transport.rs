@@ -46,6 +46,9 @@ impl World {
     ) {
         let (connection, nobody) = self.prospect(dial);
         self.connections.insert(dial.conn, connection);
+        if let End::Client(client) = dial.end {
+            self.record_connection(dial.conn, client);
+        }
         match nobody {
             None => self.transmit(dial.conn.other(), Payload::Syn, because, log),
             Some(wait) => {

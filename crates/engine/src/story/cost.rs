@@ -1,18 +1,11 @@
-//! What a failure costs: for how long slots had no service, and what became of writes.
+//! What a failure costs: for how long slots had no service.
 
-use super::reader::{Sign, Stories};
+use super::reader::Sign;
 use super::{ChapterKind, Outage, Story, StoryOutcome};
-use crate::shapes::spec::ContainerIx;
 use crate::sim::service::{Service, SlotAnswer, SlotSpan};
-use crate::sim::{Write, WriteOutcome};
-use crate::words::{Slot, Time};
-use std::sync::Arc;
+use crate::words::Time;
 
 impl Story {
-    fn has(&self, slot: Slot) -> bool {
-        self.slots.iter().any(|(first, last)| (*first..=*last).contains(&slot))
-    }
-
     /// What clients get from now on of its slots, and of all others.
     pub(super) fn serve(&mut self, service: &Service, sign: Sign) {
         if self.first(|kind| kind == ChapterKind::ServedAgain).is_some() {
@@ -54,16 +47,6 @@ impl Story {
             };
         }
     }
-
-    /// Whether a write to another shard can have failed because of it.
-    fn stopped_all(&self, sent: Time) -> bool {
-        self.down.is_some_and(|down| down.to.is_none_or(|to| sent <= to))
-    }
-
-    /// Whether a write to one of its slots can have failed because of it.
-    fn stopped(&self, sent: Time) -> bool {
-        self.outage.is_some_and(|outage| outage.to.is_none_or(|to| sent <= to))
-    }
 }
 
 /// Whether a master refuses because of the whole cluster, not for a reason of its own.
@@ -78,61 +61,5 @@ fn follow(outage: &mut Option<Outage>, out: bool, at: Time) {
         Some(outage) if out => outage.to = None,
         Some(outage) => _ = outage.to.get_or_insert(at),
         None => {}
-    }
-}
-
-/// A write belongs to one of the last stories, or to none.
-const LAST_STORIES: usize = 16;
-
-impl Stories {
-    /// An application wrote something, or found that something it wrote is gone.
-    pub(super) fn wrote(&mut self, write: &Write, at: Time) {
-        self.wrote = Some(at);
-        if !self.watched.contains(&write.key) {
-            Arc::make_mut(&mut self.watched).insert(write.key.clone());
-        }
-        if let WriteOutcome::Fine | WriteOutcome::Redirected { .. } = write.came {
-            return;
-        }
-        let last = || self.list.iter().enumerate().rev().take(LAST_STORIES);
-        let began = |story: &Story| story.began <= at;
-        let own = last().find(|(_, story)| {
-            began(story) && story.has(write.slot) && story.stopped(write.sent_at)
-        });
-        let any = || last().find(|(_, story)| began(story) && story.stopped_all(write.sent_at));
-        // A forced failover loses writes without an outage.
-        let is_during = |story: &Story| {
-            story.chapters.last().is_some_and(|chapter| write.sent_at <= chapter.at)
-        };
-        let lost = || {
-            last().find(|(_, story)| {
-                write.came == WriteOutcome::Lost
-                    && began(story)
-                    && story.has(write.slot)
-                    && is_during(story)
-            })
-        };
-        let Some(place) = own.or_else(any).or_else(lost).map(|(place, _)| place) else { return };
-        let writes = &mut Arc::make_mut(&mut self.list[place]).writes;
-        writes.watched.get_or_insert(at);
-        match write.came {
-            WriteOutcome::Lost => writes.lost.push(at),
-            WriteOutcome::Refused(_) => writes.refused.push(at),
-            WriteOutcome::NoAnswer => writes.unanswered.push(at),
-            WriteOutcome::Fine | WriteOutcome::Redirected { .. } => {}
-        }
-    }
-
-    /// A server found that something is gone which it had acknowledged to a client. What an application
-    /// writes that finds out itself is not counted twice.
-    pub(super) fn lost(&mut self, by: ContainerIx, key: &[u8], at: Time) {
-        if self.watched.contains(&*String::from_utf8_lossy(key)) {
-            return;
-        }
-        let of = self.house.get(by).follows;
-        let mut last = self.list.iter_mut().rev().take(LAST_STORIES);
-        if let Some(story) = last.find(|story| story.of == by || Some(story.of) == of) {
-            Arc::make_mut(story).writes.lost.push(at);
-        }
     }
 }

@@ -8,6 +8,7 @@
 //! soon as it is known, and taken back if that changes. Every number knows its moment.
 //! Absent: what to do about it (`session`), and how it looks (`view`).
 
+mod attribution;
 mod chapters;
 mod cost;
 mod cut;
@@ -240,7 +241,7 @@ pub struct Story {
     pub forced: bool,
     /// How long whoever suspected it first had waited for an answer (`cluster-node-timeout`); 0 before that.
     pub timeout: Millis,
-    /// What became of the writes of applications meanwhile.
+    /// The writes that failed or were lost because of it and of the servers that failed with it.
     pub writes: Writes,
     /// Whether nothing more belongs to it.
     pub over: bool,
@@ -250,6 +251,12 @@ pub struct Story {
     course: Vec<(Time, StoryOutcome)>,
     /// What was known of both outages, and since when.
     gaps: Vec<(Time, [Option<Outage>; 2])>,
+    /// When writes were lost that came back, and when they did.
+    recovered: Vec<(Time, Time)>,
+    /// When the first write was lost that its server had acknowledged after the fault.
+    first_late_loss: Option<Time>,
+    /// Whether some writes are not counted, because there were too many.
+    is_partial: bool,
 }
 
 impl Story {
@@ -295,6 +302,10 @@ impl Story {
                 answered.unwrap_or(Some(at)).map(|served| served.max(at))
             }
         }
+    }
+    /// Whether its counts of writes are lower bounds, because the history has dropped operations.
+    pub fn has_partial_counts(&self) -> bool {
+        self.is_partial
     }
     /// Whether it is known how it ended, and clients get again what they ask for.
     pub fn is_told(&self) -> bool {

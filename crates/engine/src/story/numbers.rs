@@ -1,6 +1,6 @@
 //! The numbers of a story. Each knows its moment, so that it can lead there.
 
-use super::{ChapterKind, Story, StoryOutcome};
+use super::{ChapterKind, Fault, Story, StoryOutcome};
 use crate::words::Time;
 
 /// What is measured.
@@ -21,7 +21,7 @@ pub enum Measure {
     Refused,
     /// Writes that had no answer, if there were any.
     Unanswered,
-    /// Acknowledged writes that are gone.
+    /// Acknowledged writes that are gone. Absent while none is, but a failover or restart may still lose some.
     Lost,
 }
 
@@ -88,7 +88,10 @@ impl Story {
         if !writes.unanswered.is_empty() {
             count(Measure::Unanswered, &writes.unanswered);
         }
-        if writes.watched.is_some() || !writes.lost.is_empty() {
+        let is_decided = self.over
+            || self.fault == Fault::Unreached
+            || !matches!(self.outcome, StoryOutcome::Open | StoryOutcome::Stuck { .. });
+        if writes.watched.is_some() && is_decided || !writes.lost.is_empty() {
             count(Measure::Lost, &writes.lost);
         }
         numbers

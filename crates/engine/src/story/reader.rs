@@ -9,9 +9,10 @@ use crate::shapes::fact::CannotWhy;
 use crate::shapes::fact::ReplicaWhy;
 use crate::shapes::spec::ContainerIx;
 use crate::shapes::{Config, Fact};
-use crate::sim::{Action, Entry, EntryId, Life, Service, What, Who, World};
+use crate::sim::history::History;
+use crate::sim::{Action, Entry, EntryId, Life, Service, What, Who, World, WriteOutcome};
+use crate::timeline::Timeline;
 use crate::words::{Millis, NodeId, Time};
-use std::collections::BTreeSet;
 use std::sync::Arc;
 
 /// The stories of a history. A clone reads on separately and shares what is told.
@@ -28,9 +29,10 @@ pub struct Stories {
     /// The first one there was. Who falls in its very moment is heard of before it is read: only there it says
     /// which slots are gone.
     pub(super) first: Option<Arc<Service>>,
-    /// When an application last wrote something, and to which keys they write.
+    /// When an application last wrote something.
     pub(super) wrote: Option<Time>,
-    pub(super) watched: Arc<BTreeSet<String>>,
+    /// The index of the first change in the history of operations that was not read.
+    pub(super) next_change: u64,
 }
 
 /// An entry, as chapters need it.
@@ -58,6 +60,23 @@ impl Stories {
 
     /// Reads what `log` and `services` have more than before; `world` knows who is who.
     pub fn read(&mut self, world: &World, log: &[Entry], services: &[(Time, Service)]) {
+        self.read_with(world, world.history(), log, services);
+    }
+
+    /// Reads the cursor's lane up to its horizon, wherever the cursor is.
+    pub fn read_lane(&mut self, timeline: &Timeline) {
+        let lane = timeline.current_lane();
+        let (history, services) = (timeline.history_of(lane), timeline.services_of(lane));
+        self.read_with(timeline.world(), history, timeline.whole_log(), services);
+    }
+
+    fn read_with(
+        &mut self,
+        world: &World,
+        history: &History,
+        log: &[Entry],
+        services: &[(Time, Service)],
+    ) {
         // What was done and taken back in one moment never was: then all is told anew.
         let is_there =
             |seen: &Arc<(Time, Service)>| services.binary_search_by_key(&seen.0, |s| s.0).is_ok();
@@ -73,17 +92,22 @@ impl Stories {
         let first = known.as_ref().map_or(0, |seen| services.partition_point(|s| s.0 < seen.0));
         for sample in services[first..].iter().filter(|sample| known.as_deref() != Some(*sample)) {
             while let Some(entry) = entries.next_if(|entry| entry.at <= sample.0) {
+                self.count_writes(history, entry.at);
                 self.hear(world, entry);
             }
+            self.count_writes(history, sample.0);
             self.see(world, sample);
         }
         for entry in entries {
+            self.count_writes(history, entry.at);
             self.hear(world, entry);
         }
+        self.count_writes(history, Time(u64::MAX));
     }
 
     /// Takes in the next entry.
     pub fn hear(&mut self, world: &World, entry: &Entry) {
+        self.count_writes(world.history(), entry.at);
         self.heard = Some(entry.id);
         let sign = Sign { at: entry.at, entry: entry.id };
         match (&entry.what, entry.who) {
@@ -93,7 +117,10 @@ impl Stories {
                 self.ruled = Some((entry.at, entry.id));
                 return;
             }
-            (What::Write(write), _) => return self.wrote(write, entry.at),
+            (What::Write(write), _) if write.came != WriteOutcome::Lost => {
+                self.wrote = Some(entry.at);
+                return;
+            }
             _ => return,
         }
         self.weigh(world, entry.at);
@@ -205,7 +232,6 @@ impl Stories {
             }
             Fact::ManualRequested { mode } => self.asked_to_take_over(ix, *mode, sign),
             Fact::ManualTimedOut => self.gave_up(ix, sign),
-            Fact::WriteLost { key } => self.lost(ix, key, sign.at),
             Fact::Promoted { .. } => {
                 if let Some(story) = self.about_master_of(ix) {
                     story.ends(StoryOutcome::TookOver { by: ix, at: sign.at }, sign.at);

@@ -41,7 +41,7 @@ impl Teller<'_> {
         let stuck = story.was(|outcome| matches!(outcome, StoryOutcome::Stuck { .. }));
         if story.fault == Fault::CutOff && !story.slots.is_empty() && !stuck {
             self.say(&mut pieces, "story-side", &parts, &[]);
-            if story.was(|outcome| matches!(outcome, StoryOutcome::TookOver { .. })) {
+            if story.first_late_loss.is_some() && !story.writes.lost.is_empty() {
                 self.say(&mut pieces, "story-side-lost", &parts, &[]);
             }
         }
@@ -111,16 +111,27 @@ impl Teller<'_> {
             self.say(pieces, id, &parts, &[("span", number.at)]);
             self.refusals(story, outage.to.is_some(), found(Measure::AllRefused), pieces);
         }
-        let refused = found(Measure::Refused);
-        let Some(lost) = found(Measure::Lost) else { return };
-        let count = |number: Option<&Number>| Arg::from(number.map_or(0, |number| number.value));
-        let parts = [
-            ("refused", count(refused)),
-            ("unanswered", count(found(Measure::Unanswered))),
-            ("lost", count(Some(lost))),
-        ];
-        let id = if refused.is_some() { "story-writes" } else { "story-lost" };
-        self.say(pieces, id, &parts, &[]);
+        self.writes(story, &numbers, pieces);
+    }
+
+    /// How many writes failed or were lost.
+    fn writes(&self, story: &Story, numbers: &[Number], pieces: &mut Vec<StoryPiece>) {
+        let [refused, unanswered, lost] = [Measure::Refused, Measure::Unanswered, Measure::Lost]
+            .map(|measure| numbers.iter().find(|it| it.measure == measure).map(|it| it.value));
+        let id = match (refused, lost) {
+            (None, None) => return,
+            (None, Some(_)) => "story-lost",
+            (Some(_), None) => "story-writes-so-far",
+            (Some(_), Some(_)) => "story-writes",
+        };
+        let parts = [("refused", refused), ("unanswered", unanswered), ("lost", lost)];
+        self.say(pieces, id, &parts.map(|(name, count)| (name, count.unwrap_or(0).into())), &[]);
+        if !story.beside.is_empty() {
+            self.say(pieces, "story-writes-together", &self.parts(story), &[]);
+        }
+        if story.is_partial {
+            self.say(pieces, "story-writes-partial", &[], &[]);
+        }
     }
 
     /// That the whole cluster refused commands, not only for the slots without a master.

@@ -70,6 +70,9 @@ impl Stories {
             writes: Writes { watched: writes.then_some(sign.at), ..Writes::default() },
             over: false,
             gaps: Vec::new(),
+            recovered: Vec::new(),
+            first_late_loss: None,
+            is_partial: false,
         }));
     }
 

@@ -192,6 +192,7 @@ impl Timeline {
     }
     /// Puts the cursor on the lane that is played apart, or, the second time, back where it was.
     pub fn exchange(&mut self, apart: &mut Apart) {
+        self.save_history();
         std::mem::swap(&mut self.lanes[apart.id.0], &mut apart.lane);
         std::mem::swap(&mut self.current, &mut apart.cursor.0);
         std::mem::swap(&mut self.present, &mut apart.cursor.1);

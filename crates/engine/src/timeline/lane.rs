@@ -4,6 +4,7 @@
 //! and a busy second many. When there are too many, every second one goes and the spacing doubles:
 //! memory is bounded, and a seek grows only with the length of history.
 
+use crate::sim::history::History;
 use crate::sim::service::Samples;
 use crate::sim::{Action, Entry, World};
 use crate::timeline::LaneId;
@@ -31,6 +32,8 @@ pub(super) struct Lane {
     /// What clients got, from each moment on at which that changed, up to the horizon.
     pub(super) services: Samples,
     pub(super) horizon: Time,
+    /// The operations up to the horizon, while the cursor is elsewhere.
+    pub(super) history: History,
     /// How many events lie between two snapshots.
     pub(super) spacing: u64,
 }
@@ -58,6 +61,7 @@ impl Lane {
             answers: Vec::new(),
             services,
             horizon: origin.world.now(),
+            history: History::default(),
             spacing: FIRST_SPACING,
         }
     }
@@ -73,6 +77,7 @@ impl Lane {
             answers: self.answers_until(now).to_vec(),
             services: self.services.until(now),
             horizon: now,
+            history: History::default(),
             spacing: self.spacing,
         }
     }

@@ -18,6 +18,7 @@ pub use crate::shapes::history::LaneId;
 pub use branches::Branches;
 pub use heard::Answered;
 
+use crate::sim::history::History;
 use crate::sim::{Action, Done, Entry, Refusal, Service, World};
 use crate::words::{Millis, Time};
 use heard::NewEntries;
@@ -107,6 +108,13 @@ impl Timeline {
     pub fn log_of(&self, lane: LaneId) -> &[Entry] {
         self.lanes.get(lane.0).map_or(&[], |lane| &lane.log)
     }
+    /// The client operations of a lane, up to its horizon; those at the cursor if there is no such lane.
+    pub fn history_of(&self, lane: LaneId) -> &History {
+        match self.lanes.get(lane.0) {
+            Some(other) if lane != self.current || !self.is_at_horizon() => &other.history,
+            _ => self.world().history(),
+        }
+    }
     /// Until when two lanes share their past; None if they are one.
     pub fn parting(&self, a: LaneId, b: LaneId) -> Option<Time> {
         let (mut a, mut b, mut parting) = (a, b, None::<Time>);
@@ -153,7 +161,7 @@ impl Timeline {
         // One that is refused changes nothing.
         let done = world.apply(&action, &mut fresh)?;
         world.run_until(now, &mut fresh);
-        if now < self.lane().horizon || self.present.played < self.lane().actions.len() {
+        if !self.is_at_horizon() {
             let lane = self.lane().part(self.current, now, self.present.played);
             self.lanes.push(lane);
             self.current = LaneId(self.lanes.len() - 1);
@@ -173,6 +181,7 @@ impl Timeline {
     /// Makes a lane that goes on from `mark` as if nothing had been done there or later, and moves the
     /// cursor to its end, which is the mark. What was done stays in its own lane.
     pub fn go_without(&mut self, mark: HistoryMark) {
+        self.save_history();
         let Some(lane) = self.lanes.get(mark.lane.0) else { return };
         let lane = lane.part_before(mark.lane, mark.at, mark.played);
         self.present = lane.origin().clone();
@@ -184,6 +193,9 @@ impl Timeline {
     /// Moves the cursor to `to`, forwards or backwards; to the origin if `to` is before it.
     pub fn seek(&mut self, to: Time) {
         let to = to.max(self.origin());
+        if to < self.now() {
+            self.save_history();
+        }
         let lane = &mut self.lanes[self.current.0];
         lane.bring(&mut self.present, to);
     }
@@ -235,12 +247,24 @@ impl Timeline {
 
     /// Moves the cursor to another lane, at the same time or at that lane's horizon.
     pub fn switch(&mut self, to: LaneId) -> bool {
+        self.save_history();
         let Some(lane) = self.lanes.get(to.0) else { return false };
         let at = self.now().min(lane.horizon);
         self.present = lane.origin().clone();
         self.current = to;
         self.seek(at);
         true
+    }
+
+    fn is_at_horizon(&self) -> bool {
+        self.lane().horizon <= self.now() && self.present.played == self.lane().actions.len()
+    }
+
+    /// The cursor is about to go back, or to another lane.
+    fn save_history(&mut self) {
+        if self.is_at_horizon() {
+            self.lanes[self.current.0].history = self.present.world.history().clone();
+        }
     }
 
     fn lane(&self) -> &Lane {

@@ -11,6 +11,7 @@
 //! Absent: databases other than 0.
 
 pub mod backlog;
+mod compat;
 mod cron;
 mod downstream;
 mod link;

@@ -16,12 +16,14 @@ use crate::app::run::Run;
 use crate::app::run::log_importance::{Weight, weight};
 use crate::app::run::log_index::until;
 use crate::say::word;
-use crate::sim::{Entry, Service, What, WriteOutcome};
+use crate::sim::{Entry, Service};
 use crate::words::order::Arrange;
 use crate::words::{Slot, Time};
 
 /// For so long, in virtual microseconds, news stand in the caption before what mattered before comes back.
 const NEWS_US: u64 = 400_000;
+/// For how long a lost write is the urgent message, in virtual microseconds.
+const LOSS_ANNOUNCED_US: u64 = 2_000_000;
 
 /// The caption of a session.
 pub fn draw(session: &Session) -> Caption {
@@ -87,11 +89,8 @@ fn was_down(services: &[(Time, Service)]) -> bool {
     after.any(|(_, service)| service.up() == 0)
 }
 
-/// Whether the last write that an application told of is lost.
+/// Whether a write was lost a moment ago.
 fn lost_a_write(run: &Run) -> bool {
-    let log = run.log();
-    let last = until(run.index().writes(), log.len()).last();
-    last.is_some_and(
-        |&place| matches!(&log[place].what, What::Write(w) if w.came == WriteOutcome::Lost),
-    )
+    let last = run.world().history().lost_writes().next_back().and_then(|write| write.lost_at());
+    last.is_some_and(|at| run.world().now().micros_since(at) < LOSS_ANNOUNCED_US)
 }

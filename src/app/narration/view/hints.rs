@@ -20,20 +20,19 @@ use crate::seam::msg::Msg;
 use crate::seam::view::hints::Hints;
 use crate::seam::view::partition::Choice;
 use crate::seam::view::rich::{self, Rich};
-use crate::shapes::Fact;
 use crate::shapes::Profile;
 use crate::shapes::profile::AtomicMigration;
 use crate::shapes::spec::ContainerIx;
 use crate::sim::What;
-use crate::words::{Argv, Slot};
+use crate::words::Slot;
 use crate::words::{Millis, Time};
 
-/// So many writes or masters are named.
+/// So many masters are named.
 const MAX_NAMED: usize = 6;
 const MAX_LISTED_MASTERS: usize = 8;
-/// A longer command or key is cut, in characters.
+/// A longer name is cut, in characters.
 const MAX_CHARS: usize = 40;
-/// So many log entries are searched for lost writes.
+/// So many log entries are searched for the last fault.
 const MAX_ENTRIES: usize = 2_000;
 const MAX_MIGRATIONS: usize = 2;
 /// How long the result of an atomic migration stays.
@@ -43,7 +42,7 @@ pub(crate) fn draw(session: &Session) -> Hints {
     let Some(run) = &session.run else { return Hints::default() };
     let lang = session.page.lang;
     let mut hints = Hints {
-        lost_writes: pending_losses(lang, run).or_else(|| past_losses(lang, run)),
+        lost_writes: super::lost_writes::note(lang, run),
         notes: stopped_network(lang, run)
             .into_iter()
             .chain(rebalanced(lang, run))
@@ -63,41 +62,6 @@ fn named(all: impl ExactSizeIterator<Item = String>) -> String {
     let more = if MAX_NAMED < all.len() { ", …" } else { "" };
     let cut = |text: String| text.chars().take(MAX_CHARS).collect::<String>();
     all.take(MAX_NAMED).map(cut).collect::<Vec<_>>().join(", ") + more
-}
-
-fn pending_losses(lang: Lang, run: &Run) -> Option<Rich> {
-    let diverged = run.diverged_masters();
-    let first = diverged.first()?;
-    let writes: Vec<&Argv> = diverged.iter().flat_map(|it| it.writes.iter().copied()).collect();
-    let command = |argv: &&Argv| {
-        argv.iter().map(|word| String::from_utf8_lossy(word)).collect::<Vec<_>>().join(" ")
-    };
-    let args = [
-        ("writes", named(writes.iter().map(command)).into()),
-        ("count", writes.len().into()),
-        ("old", run.name_of(first.old).into()),
-        ("new", run.name_of(first.new).into()),
-    ];
-    Some(rich::text(lang, "hint-will-be-lost", &args))
-}
-
-/// The keys that nodes discarded since the last fault or repair.
-fn past_losses(lang: Lang, run: &Run) -> Option<Rich> {
-    let log = run.log();
-    let major =
-        until(run.index().at_least(Weight::Major), log.len()).iter().rev().take(MAX_ENTRIES);
-    let recent =
-        major.map(|index| &log[*index]).take_while(|entry| !matches!(entry.what, What::Action(_)));
-    let mut keys: Vec<String> = Vec::new();
-    for entry in recent {
-        let Some(Fact::WriteLost { key }) = entry.fact() else { continue };
-        let key = String::from_utf8_lossy(key).into_owned();
-        if keys.len() <= MAX_NAMED && !keys.contains(&key) {
-            keys.push(key);
-        }
-    }
-    (!keys.is_empty())
-        .then(|| rich::text(lang, "hint-was-lost", &[("keys", named(keys.into_iter()).into())]))
 }
 
 /// Stopping the container that holds the network of others cuts them off too.

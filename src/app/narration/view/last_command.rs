@@ -7,11 +7,11 @@ use crate::app::run::log_index::until;
 use crate::app::stage::view::client_sign;
 use crate::app::stage::view::client_sign::ClientSign;
 use crate::app::stage::view::layout::Layout;
-use crate::node::commands::keys_of;
 use crate::say::text;
 use crate::script;
+use crate::sim::history::{Operation, Outcome};
 use crate::sim::{Action, ClientId, Entry, Refusal, What, Who};
-use crate::words::{Argv, Slot, Time, quote};
+use crate::words::{Slot, Time};
 
 /// Where commands come from: what was asked last, and what came of it.
 pub fn client(session: &Session, layout: &Layout) -> ClientSign {
@@ -63,6 +63,16 @@ fn printed(entry: &Entry, who: Who) -> Option<String> {
 
 /// So many commands are looked through for keys.
 const LAST_COMMANDS: usize = 64;
+const MAX_KEYS: usize = 16;
+
+/// The operations of the last commands that were typed at a prompt, the last first.
+fn typed_operations(run: &Run) -> impl Iterator<Item = &Operation> {
+    let lines: Vec<_> = typed(run).take(LAST_COMMANDS).collect();
+    let first = lines.last().map(|(place, ..)| run.log()[*place].id);
+    let all = run.world().history().operations().rev();
+    all.take_while(move |it| first.is_some_and(|first| first <= it.after))
+        .filter(move |it| !it.is_auxiliary && lines.iter().any(|(_, who, _)| *who == it.client))
+}
 
 /// The keys of the last commands up to a moment that a client finds, to be seen on the ring; those of a master that
 /// is gone are still its own.
@@ -81,61 +91,51 @@ pub fn pinned_keys(run: &Run, until: Time) -> Vec<(String, u16)> {
         let owner = service.of(Slot::of(key.as_bytes())).owner;
         owner.is_some_and(|owner| world.node(owner).is_none())
     };
-    keys(run, until, |key, place, who| {
-        let known = is_there(run, key) || is_silent(key) && was_taken(run, place, who);
+    keys(run, until, |key, operation| {
+        let known = is_there(run, key) || is_silent(key) && was_stored(operation);
         known && is_found(key)
     })
 }
 
 /// The keys of the last commands up to a moment that were there once: a node has them, or said that it took them.
 pub fn known_keys(run: &Run, until: Time) -> Vec<(String, u16)> {
-    keys(run, until, |key, place, who| is_there(run, key) || was_taken(run, place, who))
+    keys(run, until, |key, operation| is_there(run, key) || was_stored(operation))
 }
 
 /// Whether the learner took keys away on purpose, so that a missing one says nothing.
 pub fn deletes(run: &Run) -> bool {
     const TAKE: [&str; 8] =
         ["del", "unlink", "getdel", "expire", "pexpire", "flushall", "flushdb", "rename"];
-    typed(run).take(LAST_COMMANDS).any(|(_, _, line)| {
-        line.split_whitespace().any(|word| TAKE.contains(&word.to_lowercase().as_str()))
-    })
+    typed_operations(run).any(|operation| TAKE.contains(&operation.command.name().as_str()))
 }
 
 /// Whether the learner has written to one of these keys since a moment, so that it says nothing of what came before.
 pub fn writes_since(run: &Run, since: Time, keys: &[String]) -> bool {
-    const READ: [&str; 5] = ["get", "hget", "exists", "ttl", "type"];
-    typed(run).take_while(|(place, ..)| since < run.log()[*place].at).any(|(_, _, line)| {
-        let mut words = line.split_whitespace();
-        let command = words.next().unwrap_or_default().to_lowercase();
-        let key = words.next().unwrap_or_default();
-        !READ.contains(&command.as_str()) && keys.iter().any(|own| own == key)
-    })
+    let is_one = |key: &[u8]| keys.iter().any(|own| own.as_bytes() == key);
+    let mut later = typed_operations(run).take_while(|operation| since <= operation.started_at);
+    later.any(|it| 0 < it.times_applied() && it.keys().iter().any(|key| is_one(key)))
+}
+
+/// Whether a typed write to this key was lost since a moment.
+pub(super) fn lost_a_write_to(run: &Run, key: &str, since: Time) -> bool {
+    typed_operations(run)
+        .any(|it| Some(since) <= it.lost_at() && it.keys().iter().any(|own| own == key))
 }
 
 fn is_there(run: &Run, key: &str) -> bool {
     run.world().nodes().any(|(_, node)| node.keyspace().get(key.as_bytes()).is_some())
 }
 
-fn was_taken(run: &Run, place: usize, who: ClientId) -> bool {
-    // Where it was sent on, the answer comes after that.
-    let after = run.log()[place..].iter().filter_map(|entry| printed(entry, Who::Client(who)));
-    let reply = after.into_iter().find(|reply| !reply.starts_with("-> Redirected"));
-    reply.is_some_and(|reply| {
-        reply == "OK"
-            || (reply.starts_with("(integer)") && reply != "(integer) 0" && reply != "(integer) -2")
-    })
+fn was_stored(operation: &Operation) -> bool {
+    operation.outcome == Outcome::Acknowledged && 0 < operation.times_applied()
 }
 
-fn keys(run: &Run, until: Time, is: impl Fn(&str, usize, ClientId) -> bool) -> Vec<(String, u16)> {
+fn keys(run: &Run, until: Time, is: impl Fn(&str, &Operation) -> bool) -> Vec<(String, u16)> {
     let mut keys: Vec<(String, u16)> = Vec::new();
-    let before = |(place, ..): &(usize, ClientId, &str)| run.log()[*place].at <= until;
-    for (place, who, line) in typed(run).filter(before).take(LAST_COMMANDS) {
-        let Some(words) = quote::split(line.as_bytes()).filter(|words| !words.is_empty()) else {
-            continue;
-        };
-        for key in keys_of(&Argv::new(words)).iter().filter_map(|key| str::from_utf8(key).ok()) {
-            let is_new = keys.iter().all(|(known, _)| known != key) && keys.len() < 16;
-            if is_new && is(key, place, who) {
+    for operation in typed_operations(run).filter(|it| it.started_at <= until).take(LAST_COMMANDS) {
+        for key in operation.keys().iter().filter_map(|key| str::from_utf8(key).ok()) {
+            let is_new = keys.iter().all(|(known, _)| known != key) && keys.len() < MAX_KEYS;
+            if is_new && is(key, operation) {
                 keys.push((key.to_owned(), Slot::of(key.as_bytes()).number()));
             }
         }

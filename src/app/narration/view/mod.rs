@@ -8,5 +8,6 @@ pub(crate) mod hints;
 pub mod initial_caption;
 pub(crate) mod last_command;
 pub mod log_sentence;
+mod lost_writes;
 pub(crate) mod narrator;
 pub mod summary_card;

@@ -4,14 +4,14 @@
 pub use slotlab_seam::view::story_card::{Besides, FigureRow, StoryCard};
 
 use super::chapter_text::{Reach, help, reach};
-use super::last_command::{deletes, known_keys, pinned_keys, writes_since};
+use super::last_command::{known_keys, lost_a_write_to, pinned_keys, writes_since};
 use super::narrator::with_teller;
 use crate::app::Session;
 use crate::app::narration::current_story::Beside;
 use crate::app::playback::view::time_format::seconds;
 use crate::app::run::Run;
 use crate::app::run::story_steps::view_at;
-use crate::say::{Arg, Lang, text};
+use crate::say::{Arg, Lang, text, word};
 use crate::story::tell::Teller;
 use crate::story::{Fault, Measure, Number, Story, StoryOutcome};
 use crate::words::{Slot, Time};
@@ -42,6 +42,7 @@ pub fn draw(session: &Session) -> Option<StoryCard> {
             .map(|number| row(session.page.lang, run, teller, story, number))
             .collect();
         add_up(&mut rows, &numbers);
+        rows.extend(loss_unknown(session.page.lang, &numbers));
         rows.extend(keys_kept(session.page.lang, run, story, teller.now));
         Some(StoryCard {
             story: place,
@@ -53,7 +54,7 @@ pub fn draw(session: &Session) -> Option<StoryCard> {
             stuck: teller.stuck(story),
             help: help(session, run, story),
             besides: besides(run, teller, place),
-            plain: teller.plain(story),
+            plain: Teller { now: until, ..*teller }.plain(story),
             key: key_in(run, story),
         })
     })
@@ -102,18 +103,10 @@ fn row(lang: Lang, run: &Run, teller: &Teller<'_>, story: &Story, number: &Numbe
         Measure::Unanswered => ("card-unanswered", false),
         Measure::Lost => ("card-lost", false),
     };
-    // The old master has not discarded these yet, but it is certain to.
-    let pending = || {
-        run.diverged_masters()
-            .iter()
-            .filter(|it| it.old == story.of)
-            .map(|it| it.writes.len() as u64)
-            .sum()
-    };
-    let value = match number.measure {
-        _ if is_time => teller.span(number.value),
-        Measure::Lost => number.value.max(pending()).to_string(),
-        _ => number.value.to_string(),
+    let value = match number.value {
+        value if is_time => teller.span(value),
+        value if story.has_partial_counts() => format!("≥ {value}"),
+        value => value.to_string(),
     };
     let args = teller.parts(story);
     let shown = matches!(number.measure, Measure::Noticed | Measure::Agreed | Measure::Elected);
@@ -158,25 +151,31 @@ fn add_up(rows: &mut [FigureRow], numbers: &[Number]) {
     }
 }
 
+/// Stands in for the count of lost writes while no node has taken the slots.
+fn loss_unknown(lang: Lang, numbers: &[Number]) -> Option<FigureRow> {
+    let has = |measure| numbers.iter().any(|number| number.measure == measure);
+    (has(Measure::Refused) && !has(Measure::Lost))
+        .then(|| plain_row(word(lang, "card-lost"), word(lang, "card-lost-unknown")))
+}
+
 /// Whether the learner's keys are still there, once somebody answers for their slots again.
 fn keys_kept(lang: Lang, run: &Run, story: &Story, now: Time) -> Option<FigureRow> {
     let is_served = story.outage.is_none_or(|outage| outage.to.is_some_and(|to| to <= now));
     let known: Vec<String> = keys_in(known_keys(run, story.began), story).collect();
-    let all = known.len();
-    if !is_served || all == 0 || deletes(run) || writes_since(run, story.began, &known) {
+    if !is_served || writes_since(run, story.began, &known) {
         return None;
     }
-    let found = keys_in(pinned_keys(run, story.began), story).count();
-    let args = [("found", Arg::from(found as u64)), ("all", (all as u64).into())];
+    let found: Vec<String> = keys_in(pinned_keys(run, story.began), story).collect();
+    // A key that was deleted or has expired is neither there nor lost.
+    let is_lost = |key: &&String| !found.contains(key) && lost_a_write_to(run, key, story.began);
+    let all = found.len() + known.iter().filter(is_lost).count();
+    let args = [("found", Arg::from(found.len())), ("all", all.into())];
     let [label, value] = ["card-keys", "card-keys-found"].map(|id| text(lang, id, &args));
-    Some(FigureRow {
-        label,
-        value,
-        at: None,
-        moment: String::new(),
-        is_here: false,
-        why: String::new(),
-    })
+    (0 < all).then(|| plain_row(label, value))
+}
+
+fn plain_row(label: String, value: String) -> FigureRow {
+    FigureRow { label, value, at: None, moment: String::new(), is_here: false, why: String::new() }
 }
 
 /// The last key of the learner's that was in the story's slots.

@@ -52,7 +52,7 @@ impl DataSide for Others<'_> {
                 self.in_replication(NodeId::ZERO, turn, Replication::stop_replicating)
             }
             Consequence::Flush => {
-                self.keyspace.clear();
+                *self.keyspace = Keyspace::default();
                 self.clients.touch_all();
             }
             Consequence::DropKeys(slots) => self.drop_keys(slots, turn.out),

@@ -63,6 +63,9 @@ impl Node {
                 "ping" | "select" | "multi" | "exec" => {}
                 _ => self.apply_from_master(now, command, out),
             }
+            if let Some(id) = command.write_id() {
+                self.keyspace.include_write(id);
+            }
             self.count_from_master(command);
             self.show_command_of_master(now, command, out);
             self.replication.begin_backlog();

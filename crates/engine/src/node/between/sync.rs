@@ -3,7 +3,6 @@
 //! In Redis: `replicationCron`, `readSyncBulkPayload`, `startBgsaveForReplication`. Spec: replication 3 and 4.
 
 use crate::node::Node;
-use crate::node::commands::keys_of;
 use crate::node::io::{ConnId, Outbox};
 use crate::node::replication::{FromMaster, Replication};
 use crate::shapes::stream::ClientData;
@@ -94,7 +93,6 @@ impl Node {
     /// The dataset that is being loaded, if any, replaces the own one.
     fn take_dataset(&mut self, now: Time, out: &mut Outbox) {
         let Some((snapshot, history)) = self.replication.loading() else { return };
-        self.replication.note_lost_writes(&self.keyspace, &snapshot, keys_of, out);
         // What no file has counts as a change.
         if self.loads_from_socket() {
             self.persistence.changed(1);

@@ -14,6 +14,7 @@ use crate::data::{Answer, Db};
 use crate::node::Node;
 use crate::node::clients::{Client, Clients, Ending};
 use crate::node::io::{ConnId, Outbox};
+use crate::node::journal::JournalEvent;
 use crate::shapes::config::AclUser;
 use crate::words::{Argv, Reply, Time};
 use bytes::Bytes;
@@ -50,7 +51,7 @@ impl Node {
         (outcome, line): (Outcome, Option<Reply>),
         out: &mut Outbox,
     ) {
-        self.propagate_effects(now, out);
+        self.propagate_write(now, conn, out);
         self.in_clients(now, out, Clients::tell_of_changes);
         let offset = self.replication.offset();
         if let Some(client) = self.clients.get_mut(conn) {
@@ -175,6 +176,18 @@ impl Node {
         self.in_clients(now, out, Clients::publish_events);
         let effects = std::mem::take(&mut self.clients.effects);
         self.propagate_all(now, &effects, out);
+    }
+
+    /// The same for the effects of a client's request, which are one write.
+    pub(super) fn propagate_write(&mut self, now: Time, conn: ConnId, out: &mut Outbox) {
+        self.in_clients(now, out, Clients::publish_events);
+        let mut commands = std::mem::take(&mut self.clients.effects);
+        let id = if commands.is_empty() { None } else { self.new_write_id() };
+        commands.iter_mut().for_each(|command| command.set_write_id(id));
+        self.propagate_all(now, &commands, out);
+        if let Some(id) = id {
+            self.journal.push(JournalEvent::Applied { conn, id, commands });
+        }
     }
 
     /// What is done with keys whose deadline has passed.

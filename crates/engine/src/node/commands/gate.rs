@@ -16,6 +16,7 @@ use crate::data::row::CommandFlags;
 use crate::node::Node;
 use crate::node::clients::{Blocked, Client, PauseKind, Queued};
 use crate::node::io::{ConnId, Outbox};
+use crate::node::journal::JournalEvent;
 use crate::node::memory::OOM;
 use crate::node::route::{Query, Route, route};
 use crate::shapes::config::Allowed;
@@ -53,6 +54,11 @@ impl Node {
             client.waiting.push_back(argv);
             return;
         }
+        self.begin_request(now, conn, argv, out);
+    }
+
+    fn begin_request(&mut self, now: Time, conn: ConnId, argv: Argv, out: &mut Outbox) {
+        self.journal.push(JournalEvent::Request { conn, argv: argv.clone() });
         self.process(now, conn, argv, out);
     }
 
@@ -83,7 +89,7 @@ impl Node {
         loop {
             match self.next_request(conn) {
                 Ok(None) => return,
-                Ok(Some(argv)) => self.process(now, conn, argv, out),
+                Ok(Some(argv)) => self.begin_request(now, conn, argv, out),
                 Err(malformed) => {
                     self.reply(now, conn, Reply::Error(malformed.text()), out);
                     return self.disconnect(now, conn, out);
@@ -117,7 +123,11 @@ impl Node {
             client.details.requests += 1;
         }
         self.pass(now, conn, argv, out);
-        if let Some(client) = self.clients.get_mut(conn).filter(|client| client.blocked.is_none()) {
+        let Some(client) = self.clients.get_mut(conn) else { return };
+        if client.is_told_nothing() || client.silence.skip_next {
+            self.journal.push(JournalEvent::ReplySuppressed { conn });
+        }
+        if client.blocked.is_none() {
             client.silence.next();
             client.next_may_not_cache();
         }

@@ -94,10 +94,14 @@ fn unknown(argv: &[Bytes]) -> Refused {
     Refused::text(format!("ERR unknown command '{name}', with args beginning with: {args}"))
 }
 
+/// The row of a command in the first version that has it.
+pub(crate) fn command_of(argv: &Argv) -> Option<&'static Command> {
+    Profile::ALL.iter().find_map(|profile| look_up(*profile, argv).ok())
+}
+
 /// The keys that a command names.
 pub fn keys_of(argv: &Argv) -> Vec<Bytes> {
-    let in_any_version = Profile::ALL.iter().find_map(|profile| look_up(*profile, argv).ok());
-    let Some(command) = in_any_version else { return Vec::new() };
+    let Some(command) = command_of(argv) else { return Vec::new() };
     let places = command.keys.places(argv);
     places.into_iter().filter_map(|at| argv.get(at).cloned()).collect()
 }

@@ -15,6 +15,7 @@ use crate::data::{Db, KeyPlaces, Refused};
 use crate::node::Node;
 use crate::node::clients::{Blocked, Clients};
 use crate::node::io::{ConnId, Outbox};
+use crate::node::journal::JournalEvent;
 use crate::node::migrate::{MigrateRequest, Migrated};
 use crate::words::{Argv, Millis, Reply, Time};
 use bytes::Bytes;
@@ -105,6 +106,7 @@ impl Node {
         if keys.is_empty() {
             return;
         }
+        self.journal.push(JournalEvent::KeysMigrated { keys: keys.to_vec() });
         for key in keys {
             self.keyspace.remove(key);
             self.clients.touch(key);

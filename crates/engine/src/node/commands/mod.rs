@@ -55,6 +55,7 @@ pub(super) use slowlog::SlowLog;
 pub(super) use users::Users;
 pub(super) use waits::Waits;
 
+pub(crate) use index::command_of;
 pub use index::{find, keys_of};
 pub use table::Command;
 

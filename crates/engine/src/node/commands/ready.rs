@@ -60,7 +60,7 @@ impl Node {
             Wants::Pop(_) => {}
             Wants::Read(reader) if holds == Some("stream") => {
                 let answer = self.at_keys(now, |db| reader.serve(db, keys, key));
-                self.propagate_effects(now, out);
+                self.propagate_write(now, conn, out);
                 match answer {
                     Ok(None) => {}
                     Ok(Some(reply)) => self.serve(now, conn, reader.command(), reply, out),
@@ -85,7 +85,7 @@ impl Node {
         if command.flags.has(CommandFlags::SERVED_UNCOUNTED) {
             self.persistence.forget_changes_since(changes);
         }
-        self.propagate_effects(now, out);
+        self.propagate_write(now, conn, out);
         match outcome {
             Outcome::Reply(Reply::NilArray | Reply::Nil) => {}
             Outcome::Reply(reply) => self.serve(now, conn, command.name, reply, out),

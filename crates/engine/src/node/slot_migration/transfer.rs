@@ -5,6 +5,7 @@ use crate::data::dump::dump;
 use crate::node::Node;
 use crate::node::cluster::PeerIx;
 use crate::node::io::{ConnId, Outbox, Port};
+use crate::node::journal::JournalEvent;
 use crate::words::{Argv, Millis, NodeId, SlotSet, Time};
 use bytes::Bytes;
 use std::sync::Arc;
@@ -77,9 +78,14 @@ impl Node {
             (std::mem::take(&mut job.snapshot), std::mem::take(&mut job.stream));
         let stale = job.slots.iter().flat_map(|slot| self.keyspace.slot_keys(slot));
         let stale: Vec<Argv> = stale.map(|key| Argv::new(["DEL".into(), key.clone()])).collect();
-        for command in stale.iter().chain(snapshot.iter()).chain(&stream) {
-            self.apply_from_master(now, command, out);
-            self.propagate(now, command, out);
+        let id = self.new_write_id();
+        for mut command in stale.into_iter().chain(snapshot.iter().cloned()).chain(stream) {
+            command.set_write_id(id);
+            self.apply_from_master(now, &command, out);
+            self.propagate(now, &command, out);
+        }
+        if let Some(id) = id {
+            self.journal.push(JournalEvent::SlotsImported { slots: (*job.slots).clone(), id });
         }
         job.keys = self.count_keys(&job.slots);
         self.in_cluster(now, out, |cluster, turn| cluster.take_over_slots(&job.slots, turn));

@@ -4,6 +4,7 @@
 //! connections in virtual time and resumes it with the answer.
 
 mod commands;
+mod operations;
 mod start;
 mod stdin;
 
@@ -13,18 +14,17 @@ use crate::manager::Process;
 use crate::node::io::{ConnId, Port};
 use crate::shapes::action::Place;
 use crate::shapes::spec::ContainerIx;
-use crate::shapes::stream::ClientData;
 use crate::sim::World;
 use crate::sim::agenda::Event;
 use crate::sim::connection::End;
 use crate::sim::entry::{Cause, Log, Trace, What, Who};
 use crate::sim::ids::{ClientId, EntryId};
-use crate::sim::packet::Payload;
 use crate::sim::transport::Dial;
 use crate::sim::workload::{RunningApplication, RunningWriter, Workload};
 use crate::words::{Millis, Reply, Time};
 use bytes::Bytes;
 use commands::Commands;
+use operations::OpenOperations;
 use std::collections::{BTreeMap, VecDeque};
 use std::net::{Ipv6Addr, SocketAddrV4};
 
@@ -36,6 +36,8 @@ const VAIN_READ: Millis = Millis(1000);
 #[derive(Clone, Debug)]
 struct Link {
     conn: ConnId,
+    /// The node that accepted it.
+    node: Option<ContainerIx>,
     open: bool,
     replies: VecDeque<Reply>,
 }
@@ -97,6 +99,7 @@ impl ProgramKind {
 #[derive(Clone, Debug)]
 pub(in crate::sim) struct ClientProgram {
     run: ProgramKind,
+    operations: OpenOperations,
     /// What it waits for.
     pub(in crate::sim) waiting: Option<Request>,
     links: BTreeMap<LinkId, Link>,
@@ -144,6 +147,7 @@ impl World {
         let Command { run, stdin, owner } = command;
         let program = ClientProgram {
             run,
+            operations: OpenOperations::default(),
             waiting: None,
             links: BTreeMap::new(),
             stdin: stdin.unwrap_or("").bytes().collect(),
@@ -170,6 +174,7 @@ impl World {
 
     /// Resumes a program with an answer.
     fn resume_program(&mut self, client: ClientId, answer: CliAnswer, trace: &mut Trace<'_>) {
+        self.record_answer(client, &answer);
         let now = self.now;
         let Some(program) = self.program_mut(client) else { return };
         program.waiting = None;
@@ -185,7 +190,9 @@ impl World {
                 self.report_output(client, output, trace);
             }
             let reports = self.program_mut(client).map(|program| program.run.take_reports());
-            for report in reports.unwrap_or_default() {
+            let reports = reports.unwrap_or_default();
+            self.record_step(client, &step.then, &reports);
+            for report in reports {
                 self.note(Who::Client(client), report, trace);
             }
             let request = match step.then {
@@ -195,6 +202,7 @@ impl World {
             let Some(answer) = self.carry_out_request(client, &request, trace) else {
                 return self.wait_for(client, request);
             };
+            self.record_answer(client, &answer);
             let now = self.now;
             let Some(program) = self.program_mut(client) else { return };
             program.turn += 1;
@@ -241,9 +249,8 @@ impl World {
                 let Some(link) = link.filter(|link| link.open) else {
                     return Some(CliAnswer::Closed);
                 };
-                let to = link.conn.other();
-                let payload = Payload::from(ClientData::Request(argv.clone()));
-                self.transmit(to, payload, because, trace.log);
+                let conn = link.conn;
+                self.transmit_request(conn, argv.clone(), because, trace.log);
                 None
             }
             Request::Listen { link } => {
@@ -262,7 +269,7 @@ impl World {
             Request::Resolve { host } => {
                 let place = self.clients.all.get(&client)?.place;
                 Some(CliAnswer::Resolved(match &self.program_mut(client)?.run {
-                    ProgramKind::Shell(shell) if !shell.runs_cli() => {
+                    ProgramKind::Shell(shell) if shell.cli().is_none() => {
                         self.resolve_for_shell(place, host)
                     }
                     _ => self.resolve(place, host).map(|ip| ip.to_string()),
@@ -299,6 +306,7 @@ impl World {
         if let Some(old) = self.program_mut(client)?.links.remove(&link) {
             self.close(old.conn, because, log);
         }
+        self.program_mut(client)?.operations.dialed = (self.now, None);
         if port < 0 {
             return Some(CliAnswer::NotConnected("Servname not supported for ai_socktype".into()));
         }
@@ -312,9 +320,10 @@ impl World {
         };
         // A port of more than 16 bits loses the rest, as in C.
         let conn = self.connections.fresh();
-        let new = Link { conn, open: false, replies: VecDeque::new() };
+        let new = Link { conn, node: None, open: false, replies: VecDeque::new() };
         self.program_mut(client)?.links.insert(link, new);
         let to = SocketAddrV4::new(ip, port as u16);
+        self.program_mut(client)?.operations.dialed.1 = Some(to);
         let end = End::Client(client);
         self.dial(&Dial { conn, end, place, source: None, to, port: Port::Client }, because, log);
         None
@@ -327,12 +336,13 @@ impl World {
         heard: ClientEvent<'_>,
         trace: &mut Trace<'_>,
     ) {
+        let node = matches!(heard, ClientEvent::Connected).then(|| self.accepting_node(conn));
         let Some(program) = self.program_mut(client) else { return };
         let Some((&id, link)) = program.links.iter_mut().find(|(_, link)| link.conn == conn) else {
             return;
         };
         match heard {
-            ClientEvent::Connected => link.open = true,
+            ClientEvent::Connected => (link.open, link.node) = (true, node.flatten()),
             ClientEvent::Failed(_) | ClientEvent::Closed => link.open = false,
             ClientEvent::Reply(ref reply, _) => link.replies.push_back(reply.clone()),
             ClientEvent::Stream => return,

@@ -53,8 +53,9 @@ impl Commands {
     pub(super) fn new(start: Start, profile: Profile) -> Commands {
         Commands { run: ScriptRun::new(start), cli: None, asked: None, profile }
     }
-    pub(super) fn runs_cli(&self) -> bool {
-        self.cli.is_some()
+    /// The `redis-cli` that it runs now.
+    pub(super) fn cli(&self) -> Option<&Process> {
+        self.cli.as_ref().map(|cli| &cli.process)
     }
 
     pub(super) fn start(&mut self, now: Time) -> CliStep {

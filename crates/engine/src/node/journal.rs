@@ -1,0 +1,55 @@
+//! What a node did with its clients' requests, for the world's history of operations.
+//!
+//! Nothing that a node does depends on it. A node outside of a world keeps no journal.
+
+use super::Node;
+use super::io::ConnId;
+use crate::words::write_id::WriteId;
+use crate::words::{Argv, SlotSet};
+use bytes::Bytes;
+
+#[derive(Clone, Debug)]
+pub(crate) enum JournalEvent {
+    /// The node begins to process the next request of a connection.
+    Request { conn: ConnId, argv: Argv },
+    /// That request gets no reply, because of `CLIENT REPLY`.
+    ReplySuppressed { conn: ConnId },
+    /// That request changed the dataset by these commands.
+    Applied { conn: ConnId, id: WriteId, commands: Vec<Argv> },
+    /// `MIGRATE` deleted keys that its target has stored.
+    KeysMigrated { keys: Vec<Bytes> },
+    /// An atomic migration stored the keys of these slots.
+    SlotsImported { slots: SlotSet, id: WriteId },
+}
+
+#[derive(Clone, Debug, Default)]
+pub(crate) struct Journal {
+    /// None while the journal is off.
+    next_write: Option<WriteId>,
+    /// The world takes them after each round.
+    pub(crate) events: Vec<JournalEvent>,
+}
+
+impl Journal {
+    /// The journal of the process with this number.
+    pub(crate) fn new(process: u32) -> Journal {
+        Journal { next_write: Some(WriteId::first_of(process)), events: Vec::new() }
+    }
+
+    #[inline]
+    pub(super) fn push(&mut self, event: JournalEvent) {
+        if self.next_write.is_some() {
+            self.events.push(event);
+        }
+    }
+}
+
+impl Node {
+    /// Allocates the id of a write that this node executes, and adds it to the dataset.
+    pub(super) fn new_write_id(&mut self) -> Option<WriteId> {
+        let id = self.journal.next_write?;
+        self.journal.next_write = Some(id.next());
+        self.keyspace.include_write(id);
+        Some(id)
+    }
+}

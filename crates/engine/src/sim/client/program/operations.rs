@@ -1,0 +1,160 @@
+//! Recording a program's requests as operations.
+//!
+//! The program says which command it is carrying out. Sending that command is an attempt of one operation, and so is a
+//! failure to connect meanwhile. Any other request is an auxiliary operation of its own.
+
+use super::{ClientProgram, ProgramKind};
+use crate::cli::io::{CliAnswer, Request, Then};
+use crate::manager::Process;
+use crate::shapes::action::Place;
+use crate::shapes::spec::ContainerIx;
+use crate::sim::World;
+use crate::sim::entry::What;
+use crate::sim::history::{AttemptId, ClientKind, OperationId, Outcome, Response};
+use crate::sim::ids::ClientId;
+use crate::sim::workload::WriteOutcome;
+use crate::words::{Argv, Time};
+use std::net::SocketAddrV4;
+
+/// The operations of a program that have not ended.
+#[derive(Clone, Debug, Default)]
+pub(super) struct OpenOperations {
+    /// That of its current command.
+    current: Option<(OperationId, Argv)>,
+    /// Whether the current command was sent at least once.
+    was_sent: bool,
+    /// The request that waits for its reply.
+    call: Option<AttemptId>,
+    /// When it began to open its last connection, and to which address.
+    pub(super) dialed: (Time, Option<SocketAddrV4>),
+}
+
+impl ProgramKind {
+    fn cli(&self) -> Option<&Process> {
+        match self {
+            ProgramKind::RedisCli(process) => Some(process),
+            ProgramKind::Shell(commands) => commands.cli(),
+            ProgramKind::Workload(_) | ProgramKind::Application(_) | ProgramKind::Writer(_) => None,
+        }
+    }
+
+    fn client_kind(&self) -> ClientKind {
+        match (self, self.cli()) {
+            (_, Some(Process::Manager(_))) => ClientKind::ClusterManager,
+            (ProgramKind::RedisCli(_) | ProgramKind::Shell(_), _) => ClientKind::RedisCli,
+            (ProgramKind::Workload(_), _) => ClientKind::Load,
+            (ProgramKind::Application(_) | ProgramKind::Writer(_), _) => ClientKind::Application,
+        }
+    }
+
+    /// The command that it is carrying out, and whether sending it again would continue the same operation.
+    fn command(&self) -> Option<(Argv, bool)> {
+        let command = match (self, self.cli()) {
+            (_, Some(Process::Session(session))) => return session.command(),
+            (ProgramKind::RedisCli(_) | ProgramKind::Shell(_), _) => None,
+            (ProgramKind::Workload(workload), _) => workload.command(),
+            (ProgramKind::Application(application), _) => application.command(),
+            (ProgramKind::Writer(writer), _) => writer.command(),
+        };
+        Some((command?.clone(), true))
+    }
+}
+
+impl World {
+    /// A program has run until its next request or its end, and made these reports on the way.
+    pub(super) fn record_step(
+        &mut self,
+        client: ClientId,
+        then: &Then,
+        reports: &[What],
+    ) -> Option<()> {
+        let ClientProgram { run, operations, links, .. } = self.program_mut(client)?;
+        let request = if let Then::Ask(request) = then { Some(request) } else { None };
+        let (sender, command) = ((client, run.client_kind()), request.and_then(|_| run.command()));
+        let ended = operations.current.take_if(|(_, current)| {
+            let goes_on = |(argv, is_retry): &(Argv, bool)| {
+                argv == current && (*is_retry || !operations.was_sent)
+            };
+            !command.as_ref().is_some_and(goes_on)
+        });
+        let mut current = operations.current.as_ref().map(|(id, _)| *id);
+        let call = match request {
+            Some(Request::Call { link, argv }) => {
+                Some((links.get(link).map(|link| (link.conn, link.node)), argv))
+            }
+            _ => None,
+        };
+        if let Some((id, _)) = ended {
+            let is_unconfirmed =
+                |what: &What| matches!(what, What::Write(it) if it.came == WriteOutcome::NoAnswer);
+            self.end_operation(id, reports.iter().any(is_unconfirmed).then_some(Outcome::Unknown));
+        }
+        if current.is_none()
+            && let Some((argv, _)) = &command
+            && let Some(Request::Call { .. } | Request::Connect { .. }) = request
+        {
+            current = self.begin_operation(sender, argv.clone(), false);
+            let operations = &mut self.program_mut(client)?.operations;
+            (operations.current, operations.was_sent) = (current.zip(Some(argv.clone())), false);
+        }
+        let (link, argv) = call?;
+        let current = current.filter(|_| command.is_some_and(|(command, _)| command == *argv));
+        let operation = current.or_else(|| self.begin_operation(sender, argv.clone(), true));
+        let node = link.and_then(|(_, node)| node);
+        let attempt = operation.and_then(|id| self.begin_attempt(id, node, self.now));
+        let operations = &mut self.program_mut(client)?.operations;
+        operations.call = attempt;
+        operations.was_sent |= current.is_some();
+        self.client_connections.set_executing(link?.0, attempt);
+        Some(())
+    }
+
+    /// A program's request is answered.
+    pub(super) fn record_answer(&mut self, client: ClientId, answer: &CliAnswer) -> Option<()> {
+        if !matches!(answer, CliAnswer::Reply(_) | CliAnswer::Closed | CliAnswer::NotConnected(_)) {
+            return None;
+        }
+        let operations = &mut self.program_mut(client)?.operations;
+        let (call, (dialed_at, address)) = (operations.call.take(), operations.dialed);
+        let current = operations.current.as_ref().map(|(id, _)| *id);
+        let (attempt, response) = match answer {
+            CliAnswer::NotConnected(error) => {
+                let place = self.clients.all.get(&client)?.place;
+                let node = address.and_then(|address| self.server_at(place, address));
+                let attempt = self.begin_attempt(current?, node, dialed_at)?;
+                (attempt, Response::ConnectionFailed(error.clone()))
+            }
+            CliAnswer::Reply(reply) => (call?, Response::of(reply)),
+            _ => (call?, Response::NoReply),
+        };
+        if Some(attempt.operation) == current {
+            self.end_attempt(attempt, response);
+        } else {
+            self.end_only_attempt(attempt, response);
+        }
+        Some(())
+    }
+
+    /// A program is killed or interrupted, perhaps in the middle of an operation.
+    pub(in crate::sim) fn record_program_end(&mut self, client: ClientId) -> Option<()> {
+        self.record_answer(client, &CliAnswer::Closed);
+        let (id, _) = self.program_mut(client)?.operations.current.take()?;
+        self.end_operation(id, Some(Outcome::Unknown));
+        Some(())
+    }
+
+    /// The server that a client at `place` means by an address, whether or not it runs.
+    fn server_at(&self, place: Place, address: SocketAddrV4) -> Option<ContainerIx> {
+        let has_ip = |ix: ContainerIx| {
+            let namespace = self.spec.containers[usize::from(ix.0)].namespace;
+            let namespace = self.spec.namespaces.get(usize::from(namespace.0));
+            namespace.is_some_and(|it| it.addresses.iter().any(|(_, ip)| ip == address.ip()))
+        };
+        let mut servers = self.spec.servers();
+        let found = servers.find(|(ix, server)| {
+            server.config.port == address.port() && has_ip(*ix)
+                || self.door_from(place, *ix) == address
+        });
+        found.map(|(ix, _)| ix)
+    }
+}

@@ -1,0 +1,194 @@
+//! Matching the requests and replies of a connection, and its node's journal, to operations.
+//!
+//! A program sends one request at a time and reports its own results (`client::program::operations`). The other clients
+//! may pipeline, and their replies are matched in order.
+
+use super::record::AttemptId;
+use super::{ClientKind, Response};
+use crate::node::io::ConnId;
+use crate::node::journal::JournalEvent;
+use crate::shapes::action::Place;
+use crate::shapes::spec::ContainerIx;
+use crate::sim::World;
+use crate::sim::connection::End;
+use crate::sim::ids::{ClientId, Pid};
+use crate::words::{Argv, Reply};
+use std::collections::VecDeque;
+use std::mem::take;
+use triomphe::Arc;
+
+/// Records of ended connections are removed when there are this many more than twice the last count.
+const PRUNE_SLACK: usize = 16;
+
+/// It outlives the client's end, because a frozen node may still execute a request that was given up.
+#[derive(Clone, Debug)]
+struct ClientConnection {
+    /// The client's end.
+    conn: ConnId,
+    client: ClientId,
+    is_external: bool,
+    is_closed: bool,
+    /// The requests of a direct client that the node has not read.
+    unread: VecDeque<AttemptId>,
+    /// The request that the node processes, or processed last.
+    executing: Option<AttemptId>,
+    /// The requests of a direct or external client that wait for a reply.
+    unanswered: VecDeque<AttemptId>,
+}
+
+/// The connections that clients have opened, by ascending id.
+#[derive(Clone, Debug, Default)]
+pub(in crate::sim) struct ClientConnections {
+    all: Arc<Vec<ClientConnection>>,
+    len_after_pruning: usize,
+}
+
+impl ClientConnections {
+    fn get_mut(&mut self, conn: ConnId) -> Option<&mut ClientConnection> {
+        let index = self.all.binary_search_by_key(&conn, |it| it.conn).ok()?;
+        Arc::make_mut(&mut self.all).get_mut(index)
+    }
+
+    /// A program sends a request, which is None if it is not recorded.
+    pub(in crate::sim) fn set_executing(&mut self, conn: ConnId, attempt: Option<AttemptId>) {
+        if let Some(connection) = self.get_mut(conn) {
+            connection.executing = attempt;
+        }
+    }
+}
+
+impl World {
+    pub(in crate::sim) fn record_connection(&mut self, conn: ConnId, client: ClientId) {
+        let is_external = self.is_outside(End::Client(client));
+        let ClientConnections { all, len_after_pruning } = &mut self.client_connections;
+        let all = Arc::make_mut(all);
+        if 2 * *len_after_pruning + PRUNE_SLACK < all.len() {
+            all.retain(|it| self.connections.get(it.conn).is_some() || !it.unanswered.is_empty());
+            *len_after_pruning = all.len();
+        }
+        all.push(ClientConnection {
+            conn,
+            client,
+            is_external,
+            is_closed: false,
+            unread: VecDeque::new(),
+            executing: None,
+            unanswered: VecDeque::new(),
+        });
+    }
+
+    /// The node that accepted a connection.
+    pub(in crate::sim) fn accepting_node(&self, conn: ConnId) -> Option<ContainerIx> {
+        match self.connections.get(conn)?.places[1] {
+            Place::Container(ix) => Some(ix),
+            Place::Host => None,
+        }
+    }
+
+    pub(in crate::sim) fn record_direct_request(
+        &mut self,
+        (client, conn): (ClientId, ConnId),
+        node: ContainerIx,
+        argv: Argv,
+    ) -> Option<()> {
+        let operation = self.begin_operation((client, ClientKind::Direct), argv, false)?;
+        let attempt = self.begin_attempt(operation, Some(node), self.now)?;
+        let connection = self.client_connections.get_mut(conn)?;
+        connection.unread.push_back(attempt);
+        connection.unanswered.push_back(attempt);
+        Some(())
+    }
+
+    /// A reply arrives at a client.
+    pub(in crate::sim) fn record_reply(&mut self, conn: ConnId, reply: &Reply) -> Option<()> {
+        let connection = self.client_connections.get_mut(conn)?;
+        let (client, oldest) = (connection.client, connection.unanswered.front().copied());
+        if let Reply::Push(items) = reply {
+            self.record_push(client, self.accepting_node(conn), items);
+            // SUBSCRIBE and its like are answered by a push that begins with their name.
+            let name = &self.history.get(oldest?.operation)?.command[0];
+            if !matches!(items.first(), Some(Reply::Bulk(kind)) if kind.eq_ignore_ascii_case(name))
+            {
+                return None;
+            }
+        }
+        self.end_only_attempt(oldest?, Response::of(reply));
+        self.client_connections.get_mut(conn)?.unanswered.pop_front().map(drop)
+    }
+
+    /// A client's connection has ended, and with it the requests that wait for a reply.
+    pub(in crate::sim) fn record_disconnect(&mut self, conn: ConnId, response: &Response) {
+        let Some(connection) = self.client_connections.get_mut(conn) else { return };
+        connection.is_closed = true;
+        for attempt in take(&mut connection.unanswered) {
+            self.end_only_attempt(attempt, response.clone());
+        }
+    }
+
+    pub(in crate::sim) fn end_only_attempt(&mut self, attempt: AttemptId, response: Response) {
+        self.end_attempt(attempt, response);
+        self.end_operation(attempt.operation, None);
+    }
+
+    /// Takes the journal of a process after one of its rounds.
+    #[inline]
+    pub(in crate::sim) fn read_journal(&mut self, pid: Pid) {
+        if let Some(process) = self.process_mut(pid)
+            && !process.node.journal.events.is_empty()
+        {
+            let mut events = take(&mut process.node_mut().journal.events);
+            events.drain(..).for_each(|event| _ = self.record_event(pid.ix, event));
+            if let Some(process) = self.process_mut(pid) {
+                process.node_mut().journal.events = events;
+            }
+        }
+    }
+
+    fn record_event(&mut self, node: ContainerIx, event: JournalEvent) -> Option<()> {
+        match event {
+            JournalEvent::Request { conn, argv } => self.record_read(node, conn.other(), argv)?,
+            JournalEvent::ReplySuppressed { conn } => {
+                let connection = self.client_connections.get_mut(conn.other())?;
+                let executing = connection.executing?;
+                let index = connection.unanswered.iter().rposition(|it| *it == executing)?;
+                connection.unanswered.remove(index);
+                self.end_only_attempt(executing, Response::NoReply);
+            }
+            JournalEvent::Applied { conn, id, commands } => {
+                let Some(connection) = self.client_connections.get_mut(conn.other()) else {
+                    // The only writes that servers send to each other are those of MIGRATE.
+                    self.track_restore(conn, id, &commands);
+                    return None;
+                };
+                let attempt = connection.executing?;
+                if self.record_applied(attempt, id, commands) {
+                    self.track_write(node, attempt);
+                }
+            }
+            JournalEvent::KeysMigrated { keys } => self.track_migration(&keys),
+            JournalEvent::SlotsImported { slots, id } => self.track_import(&slots, id),
+        }
+        Some(())
+    }
+
+    /// A node begins a request. That of an external client was only bytes until now.
+    fn record_read(&mut self, node: ContainerIx, conn: ConnId, argv: Argv) -> Option<()> {
+        self.tracker.note_request(&argv);
+        let connection = self.client_connections.get_mut(conn).filter(|_| !argv.is_empty())?;
+        if !connection.is_external {
+            connection.executing = connection.unread.pop_front().or(connection.executing);
+            return Some(());
+        }
+        let client = connection.client;
+        let operation = self.begin_operation((client, ClientKind::External), argv, false)?;
+        let attempt = self.begin_attempt(operation, Some(node), self.now)?;
+        let connection = self.client_connections.get_mut(conn)?;
+        connection.executing = Some(attempt);
+        if connection.is_closed {
+            self.end_only_attempt(attempt, Response::NoReply);
+        } else {
+            connection.unanswered.push_back(attempt);
+        }
+        Some(())
+    }
+}

@@ -1,0 +1,117 @@
+//! The executed writes of the history, by slot and key.
+//!
+//! It is brought up to date only when survival has to be checked, so a healthy cluster does not pay for it.
+
+use super::record::AttemptId;
+use super::{History, OperationId};
+use crate::data::Keyspace;
+use crate::words::Slot;
+use crate::words::write_id::WriteId;
+use bytes::Bytes;
+use std::collections::BTreeMap;
+use triomphe::Arc;
+
+/// Snapshots share the keys of this many slots until one of them changes.
+const SLOTS_PER_BUCKET: usize = 64;
+/// The writes of dropped operations are removed when there may be this many.
+const PRUNE_INTERVAL: u64 = 8192;
+
+/// The effect of one write on one key.
+#[derive(Clone, Copy, Debug)]
+pub(super) struct KeyWrite {
+    pub(super) attempt: AttemptId,
+    /// The write itself, or the one that brought its key to another shard.
+    pub(super) id: WriteId,
+    /// The write that stored the key on the target of a migration which is not complete.
+    pub(super) copy: Option<WriteId>,
+    pub(super) is_lost: bool,
+}
+
+impl KeyWrite {
+    pub(super) fn is_in(&self, dataset: &Keyspace) -> bool {
+        dataset.writes().contains(self.id) || self.has_copy_in(dataset)
+    }
+    pub(super) fn has_copy_in(&self, dataset: &Keyspace) -> bool {
+        self.copy.is_some_and(|copy| dataset.writes().contains(copy))
+    }
+    /// From now on only the target of the migration has it.
+    pub(super) fn complete_migration(&mut self) {
+        self.id = self.copy.take().unwrap_or(self.id);
+    }
+}
+
+type Bucket = BTreeMap<(Slot, Bytes), Vec<KeyWrite>>;
+
+#[derive(Clone, Debug, Default)]
+pub(super) struct KeyIndex {
+    buckets: Arc<Vec<Arc<Bucket>>>,
+    /// The first operation that was not indexed.
+    end: u64,
+    /// How many operations had been dropped at the last pruning.
+    pruned: u64,
+}
+
+impl KeyIndex {
+    /// Adds the operations that began since the last call.
+    pub(super) fn update(&mut self, history: &History) {
+        if self.pruned + PRUNE_INTERVAL < history.dropped() {
+            self.pruned = history.dropped();
+            self.retain(&mut |_, write| history.dropped() <= write.attempt.operation.0);
+        }
+        let new = self.end.max(history.dropped())..history.operations.end();
+        self.end = new.end;
+        for operation in new.filter_map(|id| history.get(OperationId(id))) {
+            for index in 0..operation.attempts.len() {
+                self.add(history, AttemptId { operation: operation.id, index });
+            }
+        }
+    }
+
+    /// Adds an executed attempt, unless the next update will.
+    #[inline]
+    pub(super) fn add(&mut self, history: &History, attempt: AttemptId) {
+        if attempt.operation.0 < self.end
+            && let Some(operation) = history.get(attempt.operation)
+            && let Some(applied) = &operation.attempts[attempt.index].applied
+        {
+            for key in applied.keys() {
+                let slot = Slot::of(&key);
+                let writes = self.bucket_mut(slot).entry((slot, key)).or_default();
+                if writes.last().is_none_or(|last| last.attempt != attempt) {
+                    writes.push(KeyWrite { attempt, id: applied.id, copy: None, is_lost: false });
+                }
+            }
+        }
+    }
+
+    pub(super) fn keys_in(&self, (first, last): (Slot, Slot)) -> Vec<Bytes> {
+        let buckets = first.index() / SLOTS_PER_BUCKET..=last.index() / SLOTS_PER_BUCKET;
+        let all = self.buckets.get(buckets).unwrap_or_default().iter();
+        all.flat_map(|bucket| bucket.range((first, Bytes::new())..))
+            .take_while(|((slot, _), _)| *slot <= last)
+            .map(|((_, key), _)| key.clone())
+            .collect()
+    }
+
+    pub(super) fn writes_mut(&mut self, key: &Bytes) -> Option<&mut Vec<KeyWrite>> {
+        let slot = Slot::of(key);
+        self.bucket_mut(slot).get_mut(&(slot, key.clone()))
+    }
+
+    pub(super) fn retain(&mut self, keep: &mut dyn FnMut(&Bytes, &KeyWrite) -> bool) {
+        for bucket in Arc::make_mut(&mut self.buckets).iter_mut().filter(|it| !it.is_empty()) {
+            Arc::make_mut(bucket).retain(|(_, key), writes| {
+                writes.retain(|write| keep(key, write));
+                !writes.is_empty()
+            });
+        }
+    }
+
+    fn bucket_mut(&mut self, slot: Slot) -> &mut Bucket {
+        let buckets = Arc::make_mut(&mut self.buckets);
+        if buckets.is_empty() {
+            buckets.resize(usize::from(Slot::COUNT) / SLOTS_PER_BUCKET, Arc::default());
+        }
+        Arc::make_mut(&mut buckets[slot.index() / SLOTS_PER_BUCKET])
+    }
+}

@@ -1,0 +1,141 @@
+//! The history of client operations: what each client sent, what it was answered, and whether its writes survived.
+//!
+//! Every count of acknowledged, rejected or lost writes comes from here. The history is derived: nothing that is
+//! simulated depends on it, and no stored format contains it.
+//!
+//! ```
+//! use slotlab_engine::shapes::{Config, ContainerIx};
+//! use slotlab_engine::sim::World;
+//! use slotlab_engine::sim::history::{Outcome, Survival};
+//! use slotlab_engine::words::{Millis, Seed, Time};
+//!
+//! let config = Config { cluster_enabled: true, ..Config::default() };
+//! let mut world = World::ready(Time::from_unix_s(1_700_000_000), 3, 3, &config, Seed(1));
+//! world.run_until(world.now() + Millis::from_s(10), &mut ());
+//! let client = world.open(ContainerIx(0));
+//! world.call(client, "SET score 42");
+//!
+//! let write = world.history().writes().next_back().unwrap();
+//! assert_eq!(write.outcome, Outcome::Acknowledged);
+//! assert_eq!(world.survival(write), Some(Survival::Kept));
+//! ```
+//!
+//! Not recorded: the commands with which `redis-cli --cluster` manages a cluster, and the requests of a real client
+//! that its node has not read yet.
+
+mod connections;
+mod key_index;
+mod operation;
+mod paged;
+mod record;
+mod survival;
+
+pub(in crate::sim) use connections::ClientConnections;
+pub use operation::{
+    Applied, Attempt, ClientKind, Loss, Operation, OperationId, Outcome, Push, Response, Survival,
+};
+pub(in crate::sim) use record::AttemptId;
+pub(in crate::sim) use survival::SurvivalTracker;
+
+use super::World;
+use super::ids::EntryId;
+use crate::words::Time;
+use paged::Paged;
+
+/// The estimated size above which the oldest operations are dropped: about 100,000 small writes.
+const DEFAULT_LIMIT_BYTES: usize = 64 << 20;
+/// Pushed messages and changes may each take this fraction of the limit in addition.
+const SMALL_LIST_DIVISOR: usize = 8;
+
+/// The operations of a world up to its present. A clone shares their memory.
+#[derive(Clone, Debug)]
+pub struct History {
+    operations: Paged<Operation>,
+    pushes: Paged<Push>,
+    changes: Paged<Change>,
+    limit_bytes: usize,
+}
+
+/// A write failed, or its survival changed.
+#[derive(Clone, Copy, Debug)]
+pub(crate) struct Change {
+    pub(crate) at: Time,
+    /// The last log entry before it.
+    pub(crate) after: EntryId,
+    pub(crate) operation: OperationId,
+    pub(crate) kind: ChangeKind,
+}
+
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub(crate) enum ChangeKind {
+    Rejected,
+    Unanswered,
+    Lost,
+    /// A node that has the lost write became its owner.
+    Recovered {
+        lost_at: Time,
+    },
+}
+
+impl Default for History {
+    fn default() -> History {
+        History {
+            operations: Paged::default(),
+            pushes: Paged::default(),
+            changes: Paged::default(),
+            limit_bytes: DEFAULT_LIMIT_BYTES,
+        }
+    }
+}
+
+impl History {
+    /// The operations, in the order in which they began.
+    pub fn operations(&self) -> impl DoubleEndedIterator<Item = &Operation> + Clone {
+        self.operations.iter()
+    }
+    /// The operations that are writes.
+    pub fn writes(&self) -> impl DoubleEndedIterator<Item = &Operation> + Clone {
+        self.operations().filter(|operation| operation.is_write())
+    }
+    /// The acknowledged writes that are lost now, in the order in which they were lost.
+    pub fn lost_writes(&self) -> impl DoubleEndedIterator<Item = &Operation> + Clone {
+        self.changes.iter().filter(|change| change.kind == ChangeKind::Lost).filter_map(|change| {
+            self.get(change.operation).filter(|write| write.lost_at() == Some(change.at))
+        })
+    }
+    /// An operation, unless it was dropped.
+    pub fn get(&self, id: OperationId) -> Option<&Operation> {
+        self.operations.get(id.0)
+    }
+    /// The out-of-band messages that clients received, such as those of pub/sub.
+    pub fn pushes(&self) -> impl DoubleEndedIterator<Item = &Push> {
+        self.pushes.iter()
+    }
+    /// How many of the oldest operations were dropped to bound memory. Unless it is 0, counts are lower bounds.
+    pub fn dropped(&self) -> u64 {
+        self.operations.start()
+    }
+
+    /// The first change at or after an index, and the index behind it.
+    pub(crate) fn next_change(&self, index: u64) -> Option<(Change, u64)> {
+        let index = index.max(self.changes.start());
+        Some((*self.changes.get(index)?, index + 1))
+    }
+}
+
+impl World {
+    /// The history of client operations up to now.
+    pub fn history(&self) -> &History {
+        &self.history
+    }
+    /// Sets the estimated size in bytes above which the history drops its oldest operations. The default is 64 MiB.
+    pub fn set_history_limit(&mut self, bytes: usize) {
+        self.history.limit_bytes = bytes;
+    }
+    /// The same world with the history of another moment, for checks that look back. It must not be run.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn with_history(&self, history: &History) -> World {
+        World { history: history.clone(), ..self.clone() }
+    }
+}

@@ -1,0 +1,265 @@
+//! One operation of a client: its command, its attempts and its outcome.
+
+use crate::data::row::CommandFlags;
+use crate::node::commands::{command_of, keys_of};
+use crate::shapes::spec::ContainerIx;
+use crate::sim::ids::{ClientId, EntryId};
+use crate::words::write_id::WriteId;
+use crate::words::{Argv, Reply, Slot, Time};
+use bytes::Bytes;
+
+/// The number of an operation in its run. A replay gives the same numbers.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
+pub struct OperationId(pub(super) u64);
+
+/// The kind of program that sent a command.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+#[non_exhaustive]
+pub enum ClientKind {
+    /// `redis-cli`, at a prompt or in a script.
+    RedisCli,
+    /// `redis-cli --cluster`. Only its commands on data are recorded, such as those of `call`.
+    ClusterManager,
+    /// A simulated application that keeps writing.
+    Application,
+    /// A [`Load`](crate::sim::Load).
+    Load,
+    /// A connection without a program: [`World::open`](crate::sim::World::open) or a single command.
+    Direct,
+    /// A real client of `slotlab serve`.
+    External,
+}
+
+/// A command, from the moment at which a client began it until the client had a result.
+#[derive(Clone, PartialEq, Debug)]
+#[non_exhaustive]
+pub struct Operation {
+    /// Its number.
+    pub id: OperationId,
+    /// The client that sent it.
+    pub client: ClientId,
+    /// The kind of that client.
+    pub kind: ClientKind,
+    /// The command and its arguments.
+    pub command: Argv,
+    /// Whether the client sent it for its own purposes, such as `ASKING`, `AUTH` or `CLUSTER SLOTS`.
+    pub is_auxiliary: bool,
+    /// When the client began it.
+    pub started_at: Time,
+    /// The last log entry before it began.
+    pub after: EntryId,
+    /// When the client had a result; None while it waits.
+    pub ended_at: Option<Time>,
+    /// Every try, in order. A simulated client adds one for each redirection that it follows.
+    pub attempts: Vec<Attempt>,
+    /// The result, as the client knows it.
+    pub outcome: Outcome,
+    pub(super) access: Access,
+}
+
+/// The result of an operation, as its client knows it.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+#[non_exhaustive]
+pub enum Outcome {
+    /// There is no result yet.
+    Waiting,
+    /// The final reply was not an error.
+    Acknowledged,
+    /// The final reply was an error, or no connection could be opened.
+    Rejected,
+    /// No reply came, or an application's `WAIT` failed. The command may have been applied.
+    Unknown,
+}
+
+/// One try of an operation on one node.
+#[derive(Clone, PartialEq, Debug)]
+#[non_exhaustive]
+pub struct Attempt {
+    /// The node; None if the address belongs to none.
+    pub node: Option<ContainerIx>,
+    /// When the client sent the command, or began to connect.
+    pub started_at: Time,
+    /// When and how it ended; None while the client waits.
+    pub response: Option<(Time, Response)>,
+    /// The change to the node's dataset, if there was one.
+    pub applied: Option<Applied>,
+}
+
+/// How an attempt ended.
+#[derive(Clone, PartialEq, Debug)]
+#[non_exhaustive]
+pub enum Response {
+    /// The node's reply, which may be an error.
+    Reply(Reply),
+    /// A successful reply of more than 16 KiB, which is not kept.
+    LargeReply,
+    /// The command was not sent. The text is the system's, such as `Connection refused`.
+    ConnectionFailed(String),
+    /// The connection ended or the client gave up before a reply came.
+    NoReply,
+}
+
+/// The execution of a write on a node.
+#[derive(Clone, PartialEq, Debug)]
+#[non_exhaustive]
+pub struct Applied {
+    /// When the node executed it.
+    pub at: Time,
+    /// Its effects, as they are sent to replicas.
+    pub commands: Vec<Argv>,
+    /// Present while the owner of its slot lacks it.
+    pub loss: Option<Loss>,
+    pub(super) id: WriteId,
+    /// The number of its keys that lack it.
+    pub(super) lost_keys: u32,
+}
+
+/// The moment from which a slot's owner lacks a write.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+#[non_exhaustive]
+pub struct Loss {
+    /// When that began.
+    pub at: Time,
+    /// The node that had executed the write.
+    pub node: ContainerIx,
+    /// The owner without it. After a restart this is the same node.
+    pub owner: ContainerIx,
+}
+
+/// Whether the cluster still has a write. Later commands, expiry and eviction do not lose a write.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+#[non_exhaustive]
+pub enum Survival {
+    /// The owner of its slot has it, or the node to which its key was migrated.
+    Kept,
+    /// The owner of its slot lacks it, whether or not a client has noticed.
+    Lost(Loss),
+    /// Its slot has no running owner, or the command names no key.
+    Unknown,
+}
+
+/// An out-of-band message that a client received.
+#[derive(Clone, PartialEq, Debug)]
+#[non_exhaustive]
+pub struct Push {
+    /// When it arrived.
+    pub at: Time,
+    /// The client that received it.
+    pub client: ClientId,
+    /// The node that sent it.
+    pub node: Option<ContainerIx>,
+    /// Its elements, such as `message`, the channel and the payload.
+    pub items: Vec<Reply>,
+}
+
+/// What the command table says of a command.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub(super) enum Access {
+    Read,
+    Write,
+    /// It is a write if it changes something, as a script or `EXEC` may.
+    Other,
+}
+
+impl Access {
+    pub(super) fn of(argv: &Argv) -> Access {
+        match command_of(argv) {
+            Some(row) if row.flags.has(CommandFlags::READONLY) => Access::Read,
+            Some(row) if row.flags.has(CommandFlags::WRITE) && row.name != "migrate" => {
+                Access::Write
+            }
+            _ => Access::Other,
+        }
+    }
+}
+
+impl Operation {
+    /// Whether it is a write command, or a script or transaction that changed data. A transaction is one write: its
+    /// `EXEC`.
+    pub fn is_write(&self) -> bool {
+        match self.access {
+            Access::Read => false,
+            Access::Write => !matches!(self.reply(), Some(Reply::Simple(text)) if text == "QUEUED"),
+            Access::Other => 0 < self.times_applied(),
+        }
+    }
+    /// The keys that it names, or else those that it changed.
+    pub fn keys(&self) -> Vec<Bytes> {
+        let named = keys_of(&self.command);
+        if named.is_empty() { self.applied().flat_map(Applied::keys).collect() } else { named }
+    }
+    /// The slot of its first key.
+    pub fn slot(&self) -> Option<Slot> {
+        self.keys().first().map(|key| Slot::of(key))
+    }
+    /// The node of the last attempt.
+    pub fn node(&self) -> Option<ContainerIx> {
+        self.attempts.last()?.node
+    }
+    /// The reply to the last attempt.
+    pub fn reply(&self) -> Option<&Reply> {
+        self.attempts.last()?.reply()
+    }
+    /// The error code of that reply, such as `CLUSTERDOWN`.
+    pub fn error_code(&self) -> Option<&str> {
+        self.attempts.last()?.error_code()
+    }
+    /// Whether an attempt was answered with `MOVED` or `ASK`.
+    pub fn was_redirected(&self) -> bool {
+        self.attempts.iter().any(|attempt| matches!(attempt.error_code(), Some("MOVED" | "ASK")))
+    }
+    /// How many of its attempts changed a dataset.
+    pub fn times_applied(&self) -> usize {
+        self.applied().count()
+    }
+    /// Present if it was applied and the cluster has none of its executions, whatever the client was told.
+    pub fn loss(&self) -> Option<Loss> {
+        let mut latest: Option<Loss> = None;
+        for applied in self.applied() {
+            let loss = applied.loss?;
+            latest = latest.filter(|other| loss.at < other.at).or(Some(loss));
+        }
+        latest
+    }
+    /// Since when it is both acknowledged and lost.
+    pub fn lost_at(&self) -> Option<Time> {
+        let acknowledged_at = self.ended_at.filter(|_| self.outcome == Outcome::Acknowledged)?;
+        Some(self.loss()?.at.max(acknowledged_at))
+    }
+
+    pub(super) fn applied(&self) -> impl Iterator<Item = &Applied> {
+        self.attempts.iter().filter_map(|attempt| attempt.applied.as_ref())
+    }
+    /// The outcome if the client stops after its last attempt.
+    pub(super) fn last_outcome(&self) -> Outcome {
+        match self.attempts.last().and_then(|attempt| attempt.response.as_ref()) {
+            Some((_, Response::Reply(Reply::Error(_)) | Response::ConnectionFailed(_))) => {
+                Outcome::Rejected
+            }
+            Some((_, Response::Reply(_) | Response::LargeReply)) => Outcome::Acknowledged,
+            None if self.attempts.is_empty() => Outcome::Rejected,
+            Some((_, Response::NoReply)) | None => Outcome::Unknown,
+        }
+    }
+}
+
+impl Attempt {
+    /// The node's reply, if it came and is kept.
+    pub fn reply(&self) -> Option<&Reply> {
+        match &self.response {
+            Some((_, Response::Reply(reply))) => Some(reply),
+            _ => None,
+        }
+    }
+    /// The error code of that reply, such as `MOVED`.
+    pub fn error_code(&self) -> Option<&str> {
+        self.reply()?.as_error()?.split(' ').next()
+    }
+}
+
+impl Applied {
+    /// The keys that its commands name. A key may occur more than once.
+    pub fn keys(&self) -> impl Iterator<Item = Bytes> {
+        self.commands.iter().flat_map(keys_of)
+    }
+}

@@ -1,0 +1,190 @@
+//! Adding to the history: the steps of an operation, and the log entries for lost writes.
+
+use super::operation::Access;
+use super::{
+    Applied, Attempt, Change, ChangeKind, ClientKind, Operation, OperationId, Outcome, Push,
+    Response, SMALL_LIST_DIVISOR,
+};
+use crate::shapes::Fact;
+use crate::shapes::spec::ContainerIx;
+use crate::sim::World;
+use crate::sim::entry::{Log, Trace, What, Who};
+use crate::sim::ids::{ClientId, EntryId};
+use crate::sim::workload::Write;
+use crate::words::resp::Protocol;
+use crate::words::write_id::WriteId;
+use crate::words::{Argv, Reply, Time};
+use std::collections::BTreeSet;
+
+const MAX_REPLY_BYTES: usize = 16 << 10;
+/// The estimated memory of a word of a command, beside its bytes.
+const WORD_BYTES: usize = 80;
+/// The elements of an array take about this many times the memory of their encoding.
+const ARRAY_FACTOR: usize = 6;
+
+/// An attempt, by its operation and its position there.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub(in crate::sim) struct AttemptId {
+    pub(in crate::sim) operation: OperationId,
+    pub(super) index: usize,
+}
+
+impl Response {
+    pub(in crate::sim) fn of(reply: &Reply) -> Response {
+        if encoded_len(reply) <= MAX_REPLY_BYTES || matches!(reply, Reply::Error(_)) {
+            Response::Reply(reply.clone())
+        } else {
+            Response::LargeReply
+        }
+    }
+
+    fn heap_bytes(&self) -> usize {
+        match self {
+            Response::Reply(Reply::Bulk(text) | Reply::Verbatim(text) | Reply::Error(text)) => {
+                text.len()
+            }
+            Response::Reply(reply) => ARRAY_FACTOR * encoded_len(reply),
+            Response::ConnectionFailed(text) => text.len(),
+            Response::LargeReply | Response::NoReply => 0,
+        }
+    }
+}
+
+/// The size of a reply; 0 for those that take no memory of their own.
+fn encoded_len(reply: &Reply) -> usize {
+    match reply {
+        Reply::Int(_) | Reply::Nil => 0,
+        _ => reply.encoded_len(Protocol::Resp3) as usize,
+    }
+}
+
+fn heap_bytes(argv: &Argv) -> usize {
+    argv.iter().map(|word| WORD_BYTES + word.len()).sum()
+}
+
+impl World {
+    /// Begins an operation; None if such a command is not recorded.
+    pub(in crate::sim) fn begin_operation(
+        &mut self,
+        (client, kind): (ClientId, ClientKind),
+        command: Argv,
+        is_auxiliary: bool,
+    ) -> Option<OperationId> {
+        let access = match kind {
+            _ if command.is_empty() => return None,
+            ClientKind::Application | ClientKind::Load if !is_auxiliary => Access::Write,
+            _ => Access::of(&command),
+        };
+        // One reshard would push everything else out of the history.
+        if kind == ClientKind::ClusterManager && access == Access::Other {
+            return None;
+        }
+        let (id, bytes) = (OperationId(self.history.operations.end()), heap_bytes(&command));
+        let operation = Operation {
+            id,
+            client,
+            kind,
+            command,
+            is_auxiliary,
+            started_at: self.now,
+            after: EntryId(self.entries),
+            ended_at: None,
+            attempts: Vec::with_capacity(1),
+            outcome: Outcome::Waiting,
+            access,
+        };
+        self.history.operations.push(operation, bytes, self.history.limit_bytes);
+        Some(id)
+    }
+
+    pub(in crate::sim) fn begin_attempt(
+        &mut self,
+        operation: OperationId,
+        node: Option<ContainerIx>,
+        started_at: Time,
+    ) -> Option<AttemptId> {
+        let attempts =
+            &mut self.history.operations.get_mut(operation.0, size_of::<Attempt>())?.attempts;
+        attempts.push(Attempt { node, started_at, response: None, applied: None });
+        Some(AttemptId { operation, index: attempts.len() - 1 })
+    }
+
+    pub(in crate::sim) fn end_attempt(&mut self, id: AttemptId, response: Response) {
+        if let Some(operation) =
+            self.history.operations.get_mut(id.operation.0, response.heap_bytes())
+        {
+            operation.attempts[id.index].response = Some((self.now, response));
+        }
+    }
+
+    /// Ends an operation with `outcome`, or else with that of its last attempt.
+    pub(in crate::sim) fn end_operation(&mut self, id: OperationId, outcome: Option<Outcome>) {
+        let Some(operation) = self.history.operations.get_mut(id.0, 0) else { return };
+        operation.outcome = outcome.unwrap_or_else(|| operation.last_outcome());
+        operation.ended_at = Some(self.now);
+        let change = match operation.outcome {
+            Outcome::Acknowledged if operation.loss().is_some() => ChangeKind::Lost,
+            Outcome::Rejected if operation.is_write() => ChangeKind::Rejected,
+            Outcome::Unknown if operation.is_write() => ChangeKind::Unanswered,
+            _ => return,
+        };
+        self.record_change(id, change);
+    }
+
+    /// Records that a node executed an attempt. False for a read, which has only deleted expired keys.
+    pub(super) fn record_applied(
+        &mut self,
+        attempt: AttemptId,
+        id: WriteId,
+        commands: Vec<Argv>,
+    ) -> bool {
+        // Most commands are propagated as they came, and share their memory with the request.
+        let rewritten = if commands.len() == 1 { 0 } else { commands.iter().map(heap_bytes).sum() };
+        let bytes = commands.capacity() * size_of::<Argv>() + rewritten;
+        let operation = self.history.operations.get_mut(attempt.operation.0, bytes);
+        let Some(operation) = operation.filter(|it| it.access != Access::Read) else {
+            return false;
+        };
+        operation.attempts[attempt.index].applied =
+            Some(Applied { at: self.now, commands, loss: None, id, lost_keys: 0 });
+        true
+    }
+
+    pub(super) fn record_push(
+        &mut self,
+        client: ClientId,
+        node: Option<ContainerIx>,
+        items: &[Reply],
+    ) {
+        let bytes = items.iter().map(|item| WORD_BYTES + encoded_len(item)).sum();
+        let push = Push { at: self.now, client, node, items: items.to_vec() };
+        self.history.pushes.push(push, bytes, self.history.limit_bytes / SMALL_LIST_DIVISOR);
+    }
+
+    pub(super) fn record_change(&mut self, operation: OperationId, kind: ChangeKind) {
+        let change = Change { at: self.now, after: EntryId(self.entries), operation, kind };
+        self.history.changes.push(change, 0, self.history.limit_bytes / SMALL_LIST_DIVISOR);
+        if kind == ChangeKind::Lost {
+            self.tracker.add_unlogged(operation);
+        }
+    }
+
+    /// Logs each lost write of an application, and each key that lost a write.
+    pub(super) fn log_losses(&mut self, lost: &[OperationId], log: &mut dyn Log) {
+        let (mut entries, mut keys) = (Vec::new(), BTreeSet::new());
+        for write in lost.iter().filter_map(|id| self.history.get(*id)) {
+            let Some(loss) = write.loss() else { continue };
+            if write.kind == ClientKind::Application
+                && let Some(report) = Write::lost(&write.command, write.started_at)
+            {
+                entries.push((Who::Client(write.client), What::Write(report)));
+            }
+            for key in write.keys().into_iter().filter(|key| keys.insert(key.clone())) {
+                entries.push((Who::Container(loss.node), What::Fact(Fact::WriteLost { key })));
+            }
+        }
+        for (who, what) in entries {
+            self.note(who, what, &mut Trace::of(None, log));
+        }
+    }
+}

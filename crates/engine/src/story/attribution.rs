@@ -1,0 +1,136 @@
+//! Assigns the failed and lost writes of the history to the failures that caused them.
+//!
+//! Servers that failed together are one incident, and their stories have the same counts.
+
+use super::reader::Stories;
+use super::{Fault, Story};
+use crate::sim::history::{Change, ChangeKind, ClientKind, History, Operation};
+use crate::words::{Slot, Time};
+use std::sync::Arc;
+
+/// A write belongs to one of the last stories, or to none.
+const LAST_STORIES: usize = 16;
+/// A story counts this many writes of each kind at most, which bounds its memory under `serve`.
+const MAX_COUNTED: usize = 1_000_000;
+/// The errors that a failure can cause. Others, such as WRONGTYPE, are the command's own.
+const FAILURE_ERRORS: [&str; 6] =
+    ["CLUSTERDOWN", "LOADING", "MASTERDOWN", "NOREPLICAS", "READONLY", "UNBLOCKED"];
+
+impl Stories {
+    /// Counts the changes that happened before `end` and were not read yet.
+    pub(super) fn count_writes(&mut self, history: &History, end: Time) {
+        while let Some((change, next)) =
+            history.next_change(self.next_change).filter(|(change, _)| change.at < end)
+        {
+            self.next_change = next;
+            let Some(write) = history.get(change.operation) else { continue };
+            let Some(cause) = self.cause_of(&change, write) else { continue };
+            let (of, began, with) = (cause.of, cause.began, cause.with.clone());
+            let is_same_incident = |story: &&mut Arc<Story>| {
+                story.began == began
+                    && (story.of == of || with.contains(&story.of) && !story.slots.is_empty())
+            };
+            for story in self.list.iter_mut().filter(is_same_incident) {
+                Arc::make_mut(story).count(&change, write);
+            }
+        }
+        if 0 < history.dropped() {
+            for story in self.list.iter_mut().filter(|story| !story.over && !story.is_partial) {
+                Arc::make_mut(story).is_partial = true;
+            }
+        }
+    }
+
+    fn cause_of(&self, change: &Change, write: &Operation) -> Option<&Story> {
+        let has_begun = |story: &&Story| story.chapters[0].entry <= change.after;
+        let last = |is_cause: &dyn Fn(&Story) -> bool| {
+            self.all().rev().take(LAST_STORIES).filter(has_begun).find(|story| is_cause(story))
+        };
+        let (slot, sent, error) = (write.slot(), write.started_at, write.error_code());
+        match change.kind {
+            ChangeKind::Lost => last(&|story| story.has_lost(write, slot, change.at)),
+            ChangeKind::Recovered { lost_at } => {
+                last(&|story| story.writes.lost.binary_search(&lost_at).is_ok())
+            }
+            _ if error.is_some_and(|code| !FAILURE_ERRORS.contains(&code))
+                && write.kind != ClientKind::Application =>
+            {
+                None
+            }
+            ChangeKind::Rejected | ChangeKind::Unanswered => {
+                // A client notices a closed connection only with its next command, which may be much later.
+                let is_about_node = |story: &Story| {
+                    write.node() == Some(story.of) && (story.lasts_at(sent) || error.is_none())
+                };
+                let affects_others = |story: &Story| {
+                    matches!(story.fault, Fault::CutOff | Fault::Unreached)
+                        || error == Some("NOREPLICAS")
+                };
+                last(&|story| story.has(slot) && story.stopped(sent))
+                    .or_else(|| last(&|story| story.stopped_all(sent)))
+                    .or_else(|| last(&|story| story.lasts_at(sent) && is_about_node(story)))
+                    .or_else(|| last(&|story| story.lasts_at(sent) && affects_others(story)))
+                    .or_else(|| last(&is_about_node))
+            }
+        }
+    }
+}
+
+impl Story {
+    fn has(&self, slot: Option<Slot>) -> bool {
+        slot.is_some_and(|slot| self.slots.iter().any(|range| (range.0..=range.1).contains(&slot)))
+    }
+
+    /// Whether a write to one of its slots can have failed because of it.
+    fn stopped(&self, sent: Time) -> bool {
+        self.outage.is_some_and(|outage| outage.to.is_none_or(|to| sent <= to))
+    }
+
+    /// Whether a write to another shard can have failed because of it.
+    fn stopped_all(&self, sent: Time) -> bool {
+        self.down.is_some_and(|down| down.to.is_none_or(|to| sent <= to))
+    }
+
+    /// Whether its server was not back yet.
+    fn lasts_at(&self, at: Time) -> bool {
+        !self.over || self.chapters.last().is_some_and(|chapter| at <= chapter.at)
+    }
+
+    /// Whether the write was lost when its slots got an owner again, or was accepted by its server after that.
+    fn has_lost(&self, write: &Operation, slot: Option<Slot>, at: Time) -> bool {
+        let is_own = write.node() == Some(self.of);
+        let is_unsettled = self.settled().map_or(!self.over, |settled| at <= settled);
+        (is_own || self.has(slot)) && is_unsettled
+            || is_own && write.ended_at == Some(at) && self.lasts_at(write.started_at)
+    }
+
+    fn count(&mut self, change: &Change, write: &Operation) {
+        let writes = &mut self.writes;
+        let is_failure = matches!(change.kind, ChangeKind::Rejected | ChangeKind::Unanswered);
+        if is_failure || write.kind == ClientKind::Application {
+            writes.watched.get_or_insert(change.at);
+        }
+        let list = match change.kind {
+            ChangeKind::Rejected => &mut writes.refused,
+            ChangeKind::Unanswered => &mut writes.unanswered,
+            ChangeKind::Lost => {
+                if write.node() == Some(self.of) && Some(self.began) <= write.ended_at {
+                    self.first_late_loss.get_or_insert(change.at);
+                }
+                &mut writes.lost
+            }
+            ChangeKind::Recovered { lost_at } => {
+                if let Some(index) = writes.lost.iter().rposition(|at| *at == lost_at) {
+                    writes.lost.remove(index);
+                    self.recovered.push((lost_at, change.at));
+                }
+                return;
+            }
+        };
+        if list.len() < MAX_COUNTED {
+            list.push(change.at);
+        } else {
+            self.is_partial = true;
+        }
+    }
+}
