@@ -41,6 +41,11 @@ pub(crate) fn namespace(spec: &Spec, ix: ContainerIx) -> Option<NamespaceIx> {
     spec.container(ix).map(|container| container.namespace)
 }
 
+/// The container whose network this one uses; None for that of the user's own machine.
+pub(crate) fn network_owner(spec: &Spec, ix: ContainerIx) -> Option<ContainerIx> {
+    spec.namespaces.get(usize::from(namespace(spec, ix)?.0))?.owner
+}
+
 /// `zone-a` to `zone-z`, then numbers.
 pub(crate) fn zone_name(zone: usize) -> String {
     ('a'..='z')

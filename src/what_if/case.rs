@@ -1,11 +1,13 @@
 //! The failures that are tried: what happens, and to which nodes.
 
 use super::{Cluster, Error};
-use crate::hosts::namespace;
+use crate::hosts::{Host, network_owner};
+use crate::shapes::Spec;
 use crate::shapes::spec::ContainerIx;
 use crate::sim::{Action, Group, Rule, Verdict};
 use crate::words::Millis;
 use serde::{Deserialize, Serialize};
+use std::collections::{BTreeMap, BTreeSet};
 
 const MAX_NODES_FOR_PAIRS: usize = 200;
 /// So many cases are listed when an unknown one is asked for.
@@ -15,7 +17,7 @@ const MAX_LISTED: usize = 12;
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize, Deserialize)]
 #[non_exhaustive]
 pub enum Fault {
-    /// A node's container is killed, or a host loses power. Nothing is restarted.
+    /// A node's process or a container is killed, or a host loses power. Nothing is restarted.
     Lose,
     /// They keep running, cut off from all other nodes and from the clients outside.
     Isolate,
@@ -45,6 +47,8 @@ pub enum Scope {
     Node,
     /// Two nodes at once.
     Pair,
+    /// A container whose loss is not just that of one node: others run in it or use its network.
+    Container,
 }
 
 impl Scope {
@@ -54,6 +58,7 @@ impl Scope {
             Scope::Zone => "zone",
             Scope::Node => "node",
             Scope::Pair => "pair",
+            Scope::Container => "container",
         }
     }
 }
@@ -65,25 +70,26 @@ pub struct Case {
     pub fault: Fault,
     /// To what kind of thing.
     pub scope: Scope,
-    /// The name of the host, zone or node. A pair has a plus between two names.
+    /// The name of the host, zone, container or node. A pair has a plus between two names.
     pub target: String,
     pub(crate) nodes: Vec<ContainerIx>,
+    /// The container that is killed, for [`Scope::Container`].
+    container: Option<ContainerIx>,
 }
 
 impl Case {
+    pub(super) fn new(fault: Fault, scope: Scope, target: &str, nodes: Vec<ContainerIx>) -> Case {
+        Case { fault, scope, target: target.into(), nodes, container: None }
+    }
+
     /// `lose:host:10.0.0.1`
     pub fn id(&self) -> String {
         format!("{}:{}:{}", self.fault.name(), self.scope.name(), self.target)
     }
 
-    /// The loss of each host, zone and node.
+    /// The loss of each host, zone, shared container and node.
     pub(super) fn losses(cluster: &Cluster) -> Vec<Case> {
-        let lose = |scope, target: &str, nodes| Case {
-            fault: Fault::Lose,
-            scope,
-            target: target.into(),
-            nodes,
-        };
+        let lose = |scope, target: &str, nodes| Case::new(Fault::Lose, scope, target, nodes);
         let mut cases: Vec<Case> = cluster
             .hosts
             .iter()
@@ -98,16 +104,49 @@ impl Case {
                 None => cases.push(lose(Scope::Zone, &host.zone, host.servers.clone())),
             }
         }
+        cases.extend(Case::containers(cluster));
         cases.extend(
             cluster.members.iter().map(|member| lose(Scope::Node, &member.name, vec![member.ix])),
         );
         cases
     }
 
+    /// The loss of each container that takes other nodes with it. One that only holds the address of a host or of
+    /// a single node is left out, since that has a case already.
+    fn containers(cluster: &Cluster) -> Vec<Case> {
+        let mut users: BTreeMap<ContainerIx, BTreeSet<ContainerIx>> = BTreeMap::new();
+        for ix in cluster.members.iter().map(|member| member.ix) {
+            let outer = container_of(&cluster.spec, ix);
+            for container in network_owner(&cluster.spec, ix).into_iter().chain([outer]) {
+                users.entry(container).or_default().insert(ix);
+            }
+        }
+        let case = |(container, users): (ContainerIx, BTreeSet<ContainerIx>)| {
+            let inside = |ix: &ContainerIx| container_of(&cluster.spec, *ix) == container;
+            let nodes: Vec<ContainerIx> = users.iter().copied().filter(inside).collect();
+            let is_host = |host: &Host| {
+                host.servers.len() == users.len()
+                    && host.servers.iter().all(|ix| users.contains(ix))
+            };
+            let has_server = !nodes.is_empty() || cluster.stopped_owners.contains(&container);
+            let is_own_case = match users.len() {
+                1 => has_server && nodes.is_empty(),
+                _ => has_server || !cluster.hosts.iter().any(is_host),
+            };
+            let name = &cluster.spec.container(container).filter(|_| is_own_case)?.name;
+            let case = Case::new(Fault::Lose, Scope::Container, name, nodes);
+            Some(Case { container: Some(container), ..case })
+        };
+        users.into_iter().filter_map(case).collect()
+    }
+
     /// Every loss, then every isolation.
     pub(crate) fn singles(cluster: &Cluster) -> Vec<Case> {
         let losses = Case::losses(cluster);
-        let isolations = losses.iter().map(|case| Case { fault: Fault::Isolate, ..case.clone() });
+        let isolations = losses
+            .iter()
+            .filter(|case| case.container.is_none())
+            .map(|case| Case { fault: Fault::Isolate, ..case.clone() });
         losses.iter().cloned().chain(isolations).collect()
     }
 
@@ -118,11 +157,9 @@ impl Case {
         }
         let mut cases = Vec::new();
         for (index, first) in cluster.members.iter().enumerate() {
-            cases.extend(cluster.members[index + 1..].iter().map(|second| Case {
-                fault: Fault::Lose,
-                scope: Scope::Pair,
-                target: format!("{}+{}", first.name, second.name),
-                nodes: vec![first.ix, second.ix],
+            cases.extend(cluster.members[index + 1..].iter().map(|second| {
+                let target = format!("{}+{}", first.name, second.name);
+                Case::new(Fault::Lose, Scope::Pair, &target, vec![first.ix, second.ix])
             }));
         }
         Ok(cases)
@@ -153,12 +190,10 @@ impl Case {
 
     /// The other members that are lost too, because they use the network of a lost container.
     pub(super) fn dependents(&self, cluster: &Cluster) -> Vec<ContainerIx> {
-        let spec = &cluster.spec;
-        let owner =
-            |ix: ContainerIx| spec.namespaces.get(usize::from(namespace(spec, ix)?.0))?.owner;
+        let owner = |ix| network_owner(&cluster.spec, ix);
         let lost_owners: Vec<ContainerIx> = match self.fault {
             _ if self.is_power_loss() => self.nodes.iter().filter_map(|ix| owner(*ix)).collect(),
-            Fault::Lose => self.nodes.clone(),
+            Fault::Lose => Vec::from_iter(self.container),
             Fault::Isolate | Fault::Pause(_) => Vec::new(),
         };
         let depends = |ix: &ContainerIx| {
@@ -172,16 +207,24 @@ impl Case {
         [self.nodes.clone(), self.dependents(cluster)].concat()
     }
 
+    /// The members that keep running where clients cannot reach them.
+    pub(super) fn unreachable(&self, cluster: &Cluster) -> Vec<ContainerIx> {
+        match self.fault {
+            Fault::Isolate => self.nodes.clone(),
+            Fault::Lose if !self.is_power_loss() => self.dependents(cluster),
+            Fault::Lose | Fault::Pause(_) => Vec::new(),
+        }
+    }
+
     /// The actions that cause it.
     pub(super) fn actions(&self, cluster: &Cluster) -> Vec<Action> {
         let each = |action: fn(ContainerIx) -> Action| self.nodes.iter().copied().map(action);
-        let has_own_network = |ix: &ContainerIx| {
-            let home = namespace(&cluster.spec, *ix)
-                .and_then(|home| cluster.spec.namespaces.get(usize::from(home.0)));
-            home.is_some_and(|home| home.owner.is_some())
-        };
+        let has_own_network = |ix: &ContainerIx| network_owner(&cluster.spec, *ix).is_some();
         match self.fault {
-            Fault::Lose if !self.is_power_loss() => each(Action::Kill).collect(),
+            Fault::Lose if !self.is_power_loss() => match self.container {
+                Some(container) => vec![Action::Kill(container)],
+                None => each(Action::KillProcess).collect(),
+            },
             Fault::Lose if self.nodes.iter().all(has_own_network) => {
                 vec![Action::LosePower(self.nodes.clone())]
             }
@@ -194,6 +237,11 @@ impl Case {
             Fault::Pause(_) => each(Action::Pause).collect(),
         }
     }
+}
+
+/// The container that Docker runs a server in.
+fn container_of(spec: &Spec, ix: ContainerIx) -> ContainerIx {
+    spec.container(ix).and_then(|it| it.inside).unwrap_or(ix)
 }
 
 /// The rule that cuts these nodes off from everything else.

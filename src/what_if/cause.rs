@@ -46,6 +46,13 @@ pub(super) fn blocking(cluster: &Cluster, world: &World, case: &Case) -> Vec<Cau
     let affected = case.affected(cluster);
     let masters = cluster.masters().count();
     let left = cluster.masters().filter(|master| !affected.contains(&master.ix)).count();
+    let dependents = affected.len() - case.nodes.len();
+    let unreachable = case.unreachable(cluster);
+    let running = cluster.masters().filter(|master| unreachable.contains(&master.ix)).count();
+    // They keep their loopback and their majority, so they lack nothing but the network.
+    if 0 < dependents && masters / 2 < running {
+        return vec![Cause::SharedNetwork(dependents)];
+    }
     let mut causes =
         Vec::from_iter((left <= masters / 2).then_some(Cause::NoMajority { left, masters }));
     let owners = world.service().owners();
@@ -54,10 +61,14 @@ pub(super) fn blocking(cluster: &Cluster, world: &World, case: &Case) -> Vec<Cau
         .map(|master| master.ix)
         .filter(|ix| affected.contains(ix) && owners.contains(ix))
     {
-        let replicas: Vec<&Node> = cluster
-            .replicas(master)
-            .filter(|ix| !affected.contains(ix))
-            .filter_map(|ix| world.node(ix))
+        // The copy's roles count: a node that was returning when it was captured is a replica by now.
+        let replicas: Vec<&Node> = world
+            .nodes()
+            .filter(|(ix, _)| !affected.contains(ix))
+            .map(|(_, node)| node)
+            .filter(|node| {
+                node.cluster().my_master().and_then(|id| world.had_id(id)) == Some(master)
+            })
             .collect();
         let willing = || replicas.iter().filter(|node| !node.config().replica_no_failover);
         let cause = match willing().next() {
@@ -70,7 +81,6 @@ pub(super) fn blocking(cluster: &Cluster, world: &World, case: &Case) -> Vec<Cau
             causes.push(cause);
         }
     }
-    let dependents = affected.len() - case.nodes.len();
     if !causes.is_empty() && 0 < dependents {
         causes.insert(0, Cause::SharedNetwork(dependents));
     }

@@ -5,15 +5,15 @@
 
 use super::Error;
 use super::service::unserved;
-use crate::hosts::{HOST_VARIABLE, Host, ZONE_VARIABLE};
+use crate::hosts::{HOST_VARIABLE, Host, ZONE_VARIABLE, network_owner};
 use crate::server_names;
 use crate::shapes::spec::{ContainerIx, Program};
 use crate::shapes::{Config, Spec};
-use crate::sim::{ContainerState, Rule, World};
+use crate::sim::{ContainerState, Rule, Service, World};
 use crate::words::order::Gather;
 use crate::words::{Millis, NodeId, Slot};
 use serde::{Deserialize, Serialize};
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::hash::{DefaultHasher, Hash, Hasher};
 use std::net::Ipv4Addr;
 
@@ -49,6 +49,8 @@ pub struct Cluster {
     pub(crate) members: Vec<Member>,
     /// Each lists its members only.
     pub(crate) hosts: Vec<Host>,
+    /// Containers whose server is down while others still use their network. In a copy they run without it.
+    pub(super) stopped_owners: BTreeSet<ContainerIx>,
     /// Writes per second of each client.
     pub(super) write_rate: u64,
     /// How many replicas a client waits for after each write.
@@ -64,23 +66,12 @@ impl Cluster {
     /// If there is no cluster, or it does not serve all slots.
     pub fn capture(world: &World, hosts: &[Host]) -> Result<Cluster, Error> {
         let service = world.service();
-        let owners = service.owners();
-        let first = *owners.first().ok_or(Error::NoCluster)?;
+        let first = *service.owners().first().ok_or(Error::NoCluster)?;
         match unserved(world, &service) {
             0 => {}
             slots => return Err(Error::Down(slots)),
         }
-        let mut tags = BTreeMap::new();
-        for number in 0_u32.. {
-            let tag = number.to_string();
-            service
-                .of(Slot::of(tag.as_bytes()))
-                .owner
-                .map(|owner| tags.entry(owner).or_insert(tag));
-            if tags.len() == owners.len() {
-                break;
-            }
-        }
+        let mut tags = hash_tags(&service);
         let view = world.node(first).ok_or(Error::NoCluster)?.cluster();
         let servers: Vec<ContainerIx> = world.spec().servers().map(|(ix, _)| ix).collect();
         let member = |(&ix, name): (&ContainerIx, String)| {
@@ -102,9 +93,10 @@ impl Cluster {
             .collect();
         let mut rules: Vec<Rule> = world.rules().cloned().collect();
         rules.reverse();
-        let spec = copy_spec(world, first, hosts);
+        let stopped_owners = stopped_owners(world);
         let mut cluster = Cluster {
-            spec,
+            spec: copy_spec(world, first, hosts, &stopped_owners),
+            stopped_owners,
             rules,
             members,
             hosts: Vec::new(),
@@ -142,6 +134,7 @@ impl Cluster {
         Ok(Cluster {
             write_rate: self.write_rate,
             wait: self.wait,
+            stopped_owners: self.stopped_owners.clone(),
             assumed: self.assumed.clone(),
             ..changed
         })
@@ -225,13 +218,39 @@ impl Cluster {
     }
 }
 
-/// A paused server, or one whose network is gone, counts as stopped.
+/// For each master with slots, a hash tag of one of them.
+fn hash_tags(service: &Service) -> BTreeMap<ContainerIx, String> {
+    let owners = service.owners();
+    let mut tags = BTreeMap::new();
+    for number in 0_u32.. {
+        let tag = number.to_string();
+        service.of(Slot::of(tag.as_bytes())).owner.map(|owner| tags.entry(owner).or_insert(tag));
+        if tags.len() == owners.len() {
+            break;
+        }
+    }
+    tags
+}
+
+/// A server that is paused, is still starting or has lost its network counts as stopped.
 fn is_running(world: &World, ix: ContainerIx) -> bool {
-    world.is_up(ix) && world.state(ix) != ContainerState::Paused && !world.has_lost_network(ix)
+    let has_started = world.server(ix).map_or(world.is_up(ix), |_| world.node(ix).is_some());
+    has_started && world.state(ix) != ContainerState::Paused && !world.has_lost_network(ix)
+}
+
+fn stopped_owners(world: &World) -> BTreeSet<ContainerIx> {
+    let running = world.container_ixs().filter(|ix| is_running(world, *ix));
+    let owners = running.filter_map(|ix| network_owner(world.spec(), ix));
+    owners.filter(|owner| !is_running(world, *owner)).gather()
 }
 
 /// The world's spec, with each server as it is now and no job left to run.
-fn copy_spec(world: &World, master: ContainerIx, hosts: &[Host]) -> Spec {
+fn copy_spec(
+    world: &World,
+    master: ContainerIx,
+    hosts: &[Host],
+    stopped_owners: &BTreeSet<ContainerIx>,
+) -> Spec {
     let conf_of = |ix| world.node(ix).and_then(|node| node.disk().nodes_conf);
     let mut spec = Spec { latency: world.latency(), known: None, ..world.spec().clone() };
     if MAX_OWN_FILES < spec.servers().count() {
@@ -242,12 +261,15 @@ fn copy_spec(world: &World, master: ContainerIx, hosts: &[Host]) -> Spec {
         hosts.iter().flat_map(|host| host.servers.iter().map(move |ix| (*ix, host))).gather();
     for (ix, container) in (0..).map(ContainerIx).zip(&mut spec.containers) {
         container.depends_on.clear();
-        container.down = !is_running(world, ix);
+        container.down = !is_running(world, ix) && !stopped_owners.contains(&ix);
         if let Some(host) = host_of.get(&ix) {
             container.variables.insert(HOST_VARIABLE.into(), host.name.clone());
             container.variables.insert(ZONE_VARIABLE.into(), host.zone.clone());
         }
         match &mut container.program {
+            program if stopped_owners.contains(&ix) => {
+                *program = Program::Other { image: String::new() }
+            }
             // A program inside another container would start with it.
             Program::Server(server) if !container.down || container.inside.is_none() => {
                 if let Some(node) = world.node(ix) {

@@ -119,8 +119,7 @@ impl Comparison {
             .or(masters().next())
             .ok_or(Error::NoCluster)?;
         let fault = Fault::Pause(Millis(pause / 1000));
-        let paused =
-            Case { fault, scope: Scope::Node, target: master.name.clone(), nodes: vec![master.ix] };
+        let paused = Case::new(fault, Scope::Node, &master.name, vec![master.ix]);
         Ok(Comparison { cluster: Arc::new(cluster), setting, cases: [case, paused], rows, seeds })
     }
 

@@ -25,7 +25,7 @@ pub(crate) enum FixState {
     Found(Vec<Step>, Box<Report>),
 }
 
-/// Tries the loss and the isolation of each host, zone and node.
+/// Tries the loss and the isolation of each host, zone and node, and the loss of each container that nodes share.
 #[derive(Debug)]
 pub struct Report {
     pub(crate) cluster: Arc<Cluster>,

@@ -21,7 +21,9 @@ pub(crate) fn group(lang: Lang, case: &Case) -> String {
 
 /// `1 master, 1 replica`
 pub(crate) fn roles(lang: Lang, cluster: &Cluster, case: &Case) -> String {
-    let members = || case.nodes.iter().filter_map(|ix| cluster.member(*ix));
+    let nodes =
+        if case.scope == Scope::Container { case.affected(cluster) } else { case.nodes.clone() };
+    let members = || nodes.iter().filter_map(|ix| cluster.member(*ix));
     let counts = [
         ("what-if-masters", members().filter(|member| member.has_slots()).count()),
         ("what-if-replicas", members().filter(|member| member.master.is_some()).count()),
@@ -90,9 +92,15 @@ pub(crate) fn reason(lang: Lang, cluster: &Cluster, tally: &Tally) -> String {
 /// Why the worst run of a case ends as it does.
 pub(crate) fn explanation(lang: Lang, cluster: &Cluster, case: &Case, tally: &Tally) -> String {
     let Some((_, worst)) = tally.worst() else { return String::new() };
+    let is_split = !case.unreachable(cluster).is_empty();
     let why = |cause: &Cause| {
         let (id, args) = cause_text(cluster, cause);
-        text(lang, &format!("{id}.why"), &args)
+        let attribute = match cause {
+            Cause::NoMajority { .. } | Cause::NoReplica(_) if is_split => "why-unreachable",
+            Cause::NoElection if 0 < worst.promotions => "why-promoted",
+            _ => "why",
+        };
+        text(lang, &format!("{id}.{attribute}"), &args)
     };
     let mut sentences: Vec<String> = worst.causes.iter().map(why).collect();
     match Verdict::of(worst) {
@@ -100,7 +108,18 @@ pub(crate) fn explanation(lang: Lang, cluster: &Cluster, case: &Case, tally: &Ta
         Verdict::FailsOver if worst.promotions == 0 => {
             sentences.push(word(lang, "what-if-recovers"))
         }
-        Verdict::FailsOver => sentences.push(word(lang, "what-if-fails-over.why")),
+        Verdict::FailsOver => {
+            sentences.push(word(lang, "what-if-fails-over.why"));
+            let timeout = cluster.node_timeout().0;
+            if worst.downtime.is_some_and(|it| (timeout..2 * timeout).contains(&it.0)) {
+                sentences.push(word(lang, "what-if-mostly-timeout"));
+            }
+        }
+        Verdict::StaysDown
+            if 0 < worst.promotions && !worst.causes.contains(&Cause::NoElection) =>
+        {
+            sentences.push(word(lang, "what-if-promoted-in-vain"))
+        }
         Verdict::StaysDown | Verdict::Mixed => {}
     }
     if tally.lost_writes().is_some_and(|(_, max)| 0 < max) {

@@ -69,6 +69,7 @@ pub(crate) fn scope(lang: Lang, scope: Scope) -> String {
         Scope::Zone => "what-if-zone",
         Scope::Node => "what-if-node",
         Scope::Pair => "what-if-pair",
+        Scope::Container => "what-if-container",
     };
     word(lang, id)
 }
@@ -77,6 +78,9 @@ pub(crate) fn scope(lang: Lang, scope: Scope) -> String {
 pub(crate) fn case_title(lang: Lang, case: &Case) -> String {
     let target = ("target", case.target.as_str().into());
     match case.fault {
+        Fault::Lose if case.scope == Scope::Container => {
+            text(lang, "what-if-case-container", &[target])
+        }
         Fault::Lose => text(lang, "what-if-case-lose", &[target]),
         Fault::Isolate => text(lang, "what-if-case-isolate", &[target]),
         Fault::Pause(span) => {

@@ -4,7 +4,7 @@
 
 what-if-no-cluster = There is no cluster yet: no node has slots. Create one first.
 what-if-down = The cluster is down already: { $count } of 16384 slots are not served. Restore the cluster first.
-what-if-down-with-settings = With these settings the cluster is down even without a fault: { $count } of 16384 slots refuse writes.
+what-if-down-with-settings = With these settings and network rules a copy of the cluster goes down even without a fault: { $count } of 16384 slots refuse writes.
 what-if-step-timeout = A change to { $node } did not finish: it did not start, join or sync with its master.
 what-if-unknown-setting = “{ $name }” is not a setting. Use a directive of redis.conf, such as cluster-node-timeout.
 what-if-invalid-directive = { $name } “{ $value }”: { $reason }
@@ -20,6 +20,7 @@ what-if-too-many-pairs = Pairs can be tried for at most { $count } nodes.
 what-if-host = Host
 what-if-zone = Zone
 what-if-node = Node
+what-if-container = Container
 what-if-pair = Nodes
 what-if-masters = { $count ->
         [one] 1 master
@@ -34,6 +35,7 @@ what-if-replicas = { $count ->
 what-if-spares = { $count } without slots
     .role = no slots
 what-if-case-lose = If { $target } fails
+what-if-case-container = If the container { $target } is killed
 what-if-case-isolate = If { $target } is cut off
 what-if-case-pause = If { $target } pauses for { $time }
 what-if-group-lose = If this fails
@@ -58,8 +60,10 @@ what-if-split = { $verdict } { $count }/{ $runs }
 what-if-stays-up = Stays up
     .why = No master with slots is affected, so every slot is served throughout.
 what-if-fails-over = Fails over
-    .why = A majority of the masters remains and elects a replica. Most of the downtime is the node timeout.
+    .why = A majority of the masters remains and elects a replica.
+what-if-mostly-timeout = Most of the downtime is the node timeout.
 what-if-stays-down = Stays down
+what-if-promoted-in-vain = A replica is promoted, but clients still cannot write to every slot.
 what-if-mixed = Mixed
 what-if-recovers = Writes are refused for a while, until a replica has migrated or reconnected.
 what-if-lost-in-minority = The isolated master accepts writes until it notices that it is cut off. Those writes are lost.
@@ -75,16 +79,19 @@ what-if-no-majority = no majority of masters
         [one] remains
        *[other] remain
     }, and it takes { $needed } to mark a node FAIL and to elect a replica.
+    .why-unreachable = Clients reach { $left } of { $masters } masters, and their side needs { $needed } to keep serving and to elect a replica.
 what-if-no-replica = no replica left
     .why = { $master } has no replica left that could take over its slots.
+    .why-unreachable = { $master } has no replica on the clients’ side that could take over its slots.
 what-if-stale-replica = replica too stale
     .why = The replicas of { $master } have been without their master for too long, or never synced, so they may not take over (cluster-replica-validity-factor).
 what-if-failover-disabled = failover disabled
     .why = The replicas of { $master } have cluster-replica-no-failover yes.
 what-if-too-few-replicas = too few replicas to write
     .why = The shard of { $master } has fewer replicas than min-replicas-to-write requires, so it refuses writes with NOREPLICAS.
-what-if-no-election = no election succeeded
+what-if-no-election = no recovery in time
     .why = No replica won an election within 14 node timeouts.
+    .why-promoted = A replica was promoted, but some slots were still not served after 14 node timeouts.
 
 ## Assumptions
 
@@ -94,7 +101,7 @@ what-if-assumed = Changed for this analysis: { $settings }.
 what-if-assume-pasted = A pasted listing carries no configuration, latency or load. Unless you set them, it gets Redis’s defaults and a fast network.
 what-if-assume-copy = The copy has the nodes, roles, settings and network rules of the cluster, but no keys. Its replicas are in sync if they can be, and stopped nodes stay stopped.
 what-if-assume-clients = One client writes to each failing master. An isolated master has a second client on its own side.
-what-if-assume-faults = A node fails when its container is killed, and a host or zone when it loses power. Nothing is restarted. Nodes at one address share a host, unless hosts are declared.
+what-if-assume-faults = A node fails when its process is killed (Kill in its menu, or SLOTLAB KILL), and a host or zone when it loses power (poweroff -f). A container is killed (docker kill) in a case of its own if other nodes depend on it. Nothing is restarted. Nodes at one address share a host, unless hosts are declared.
 what-if-assume-terms = Downtime lasts until all slots accept writes again. Lost writes were acknowledged but are missing after recovery.
 what-if-assume-no-zones = No zones are declared, so none is tried.
 
@@ -143,7 +150,7 @@ what-if-event =
     .write = A client starts writing to the shard of { $nodes }.
     .write-beside = A client on the machine of { $nodes } starts writing to its shard.
     .kill = { $nodes } is killed.
-    .restart = { $nodes } crashes, and is started again { $time } later.
+    .restart = { $nodes } is killed, and started again { $time } later.
     .pause = { $nodes } is paused for { $time }.
     .partition = A partition cuts off { $nodes } for { $time }.
     .failover = { $nodes } gets CLUSTER FAILOVER FORCE.
@@ -227,7 +234,7 @@ what-if-goal-two-masters = Two masters for one slot
 what-if-goal-check = A lesson check
 what-if-fault =
     .kill = Kill
-    .restart = Crash and restart
+    .restart = Kill and restart
     .pause = Pause
     .partition = Partition
     .failover = Forced failover
