@@ -12,9 +12,8 @@ use crate::app::lessons::{ClassMsg, PartPhase};
 use crate::app::run::view::server_state::Members;
 use crate::app::sharing::view::share_dialog;
 use crate::app::{Session, console, view};
-use crate::script::{self, ScriptRequest};
+use crate::script::ScriptRequest;
 use crate::seam::msg::Msg;
-use crate::sim::Action;
 use crate::teach::Task;
 use crate::teach::hand_in::Trouble;
 use crate::words::{Millis, Time};
@@ -274,21 +273,12 @@ fn moment(session: &Session, seconds: f64) -> Option<Time> {
     Some(wanted.clamp(run.start(), run.world().now() + FARTHEST))
 }
 
-/// Who says "kill" means the server, as the page's own button does: with its container others may lose their
-/// network, and `docker kill` in the console does that.
-fn as_by_hand(action: Action) -> Action {
-    match action {
-        Action::Kill(ix) => Action::KillProcess(ix),
-        action => action,
-    }
-}
-
 fn act(what: &str, session: &mut Session) -> Result<ApiOutcome, String> {
     if what.trim().eq_ignore_ascii_case("help") {
         return Ok(ApiOutcome::Printed { lines: help::lines(), open: false });
     }
     let run = session.run.as_ref().ok_or("nothing runs")?;
-    match script::live(run.world(), what)? {
+    match run.directive(what)? {
         ScriptRequest::Said(text) => {
             let lines = text.lines().map(str::to_owned).collect();
             return Ok(ApiOutcome::Printed { lines, open: false });
@@ -298,7 +288,7 @@ fn act(what: &str, session: &mut Session) -> Result<ApiOutcome, String> {
         }
         ScriptRequest::Act(actions) => {
             for action in actions {
-                session.update(Msg::Act(as_by_hand(action)));
+                session.update(Msg::Act(action));
             }
         }
     }

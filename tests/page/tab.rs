@@ -51,6 +51,14 @@ impl Tab {
         }
         self.browser.wait(&mut self.session, seconds);
     }
+    /// Goes forward by so many milliseconds of simulated time.
+    pub(crate) fn skip(&mut self, millis: u64) {
+        self.send(Msg::Seek(self.world().now().plus_micros(millis * 1000)));
+    }
+    /// The lines of text on the ring.
+    pub(crate) fn labels(&self) -> Vec<String> {
+        self.view().stage.labels.into_iter().flat_map(|it| it.lines).map(|it| it.text).collect()
+    }
     pub(crate) fn say(&mut self, line: &str) {
         self.send(Msg::Say(line.into()));
         self.play(1);

@@ -1,5 +1,7 @@
 //! The topic "What if". Without a pool of workers, each frame runs one job.
 
+mod faults;
+
 use crate::browser::Browser;
 use crate::layout::Layout;
 use crate::tab::{Tab, assert_has};

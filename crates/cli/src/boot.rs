@@ -18,6 +18,7 @@ use slotlab::shapes::Profile;
 use slotlab::shapes::Spec;
 use slotlab::shapes::spec::{ContainerIx, Program};
 use slotlab::sim::{Action, Place};
+use slotlab::what_if::Host;
 use slotlab::words::Time;
 use std::collections::BTreeMap;
 use std::net::{SocketAddr, SocketAddrV4};
@@ -39,10 +40,13 @@ pub(crate) struct ServePlan {
     pub(crate) doorways: Vec<PortMap>,
     /// What joins the servers before anybody connects.
     pub(crate) create: Option<Action>,
+    /// The hosts of a project, which lose power as a whole.
+    pub(crate) hosts: Vec<Host>,
 }
 
 /// What the options say. An error is a sentence.
 pub(crate) fn plan(options: &ServeOptions) -> Result<ServePlan, String> {
+    let mut hosts = Vec::new();
     let (spec, create) = match &options.what {
         Simulated::Nodes { count, replicas, empty, port, conf } => {
             // A real server would end where such a file is missing.
@@ -59,7 +63,9 @@ pub(crate) fn plan(options: &ServeOptions) -> Result<ServePlan, String> {
             (spec, create)
         }
         Simulated::Lab(named) => {
-            (Spec { start: wall_time(), ..lab(named, options.server, language())?.0 }, None)
+            let (spec, files) = lab(named, options.server, language())?;
+            hosts = Host::of_project(&spec, &files);
+            (Spec { start: wall_time(), ..spec }, None)
         }
         Simulated::State(paths) => {
             (Spec { start: wall_time(), ..state::read(paths, options.server, language())?.0 }, None)
@@ -76,7 +82,7 @@ pub(crate) fn plan(options: &ServeOptions) -> Result<ServePlan, String> {
                 .into(),
         );
     }
-    Ok(ServePlan { spec, doorways, create })
+    Ok(ServePlan { spec, doorways, create, hosts })
 }
 
 /// Now, to the millisecond.

@@ -188,7 +188,8 @@ impl Simulation {
         prints: Prints,
         port_changes: UnboundedSender<PortChange>,
     ) -> Result<Simulation, String> {
-        let world = World::new(&plan.spec, seed);
+        let hosts = plan.hosts.iter().map(|host| host.servers.clone()).collect();
+        let world = World::new(&plan.spec, seed).with_hosts(hosts);
         let mut simulation = Simulation {
             clock: PacedClock::start(world.now(), speed),
             record: Record::new(&plan.spec, seed),

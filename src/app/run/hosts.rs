@@ -3,7 +3,8 @@
 use super::Run;
 use crate::compose::Files;
 use crate::compose::hosts::{self, DeclaredHost};
-use crate::hosts::{HOST_VARIABLE, Host, free_name, group, namespace};
+use crate::hosts::{HOST_VARIABLE, Host, free_name, group, namespace, network_owner};
+use crate::script::{ScriptError, ScriptRequest, live};
 use crate::seam::msg::builder::HostMsg;
 use crate::shapes::Spec;
 use crate::shapes::spec::ContainerIx;
@@ -56,13 +57,18 @@ impl Run {
 
     /// The container whose network a server uses; None for that of the user's own machine.
     pub(crate) fn network_owner(&self, ix: ContainerIx) -> Option<ContainerIx> {
-        let spec = self.world().spec();
-        spec.namespaces.get(usize::from(namespace(spec, ix)?.0))?.owner
+        network_owner(self.world().spec(), ix)
     }
 
     /// All hosts; each server is on exactly one.
     pub(crate) fn hosts(&self) -> Vec<Host> {
         group(self.world().spec(), self.declared_hosts.as_deref(), &|ix| self.model_of(ix))
+    }
+
+    /// What a directive asks for, given the hosts of this run.
+    pub(crate) fn directive(&self, line: &str) -> Result<ScriptRequest, ScriptError> {
+        let hosts = self.hosts().into_iter().map(|host| host.servers).collect();
+        live(&self.world().with_hosts(hosts), line)
     }
 
     /// What `lab.json` has to declare after a server or a host has moved. Added servers follow their models.

@@ -11,12 +11,11 @@ use crate::app::undo::history::Past;
 use crate::app::{Notice, Session, effects};
 use crate::compose::labs::LABS;
 use crate::compose::print;
-use crate::script::{ScriptRequest, live};
+use crate::script::ScriptRequest;
 use crate::seam::msg::Msg;
 use crate::seam::msg::speed::Tempo;
 use crate::seam::msg::what_if::WhatIfMsg;
 use crate::seam::page::{Dialog, StageKind};
-use crate::sim::Action;
 use crate::teach::{Handout, Lesson, LessonLine, OWN, Seen, Task, what_if_tool};
 use crate::timeline::Setting;
 use crate::words::{Seed, Time};
@@ -364,14 +363,10 @@ impl Session {
             LessonLine::Do(directive) if what_if_tool(directive).is_some() => {
                 self.on_what_if(WhatIfMsg::Choose("tool".into(), what_if_tool(directive)?.into()));
             }
-            LessonLine::Do(directive) => match live(self.run.as_ref()?.world(), directive) {
+            LessonLine::Do(directive) => match self.run.as_ref()?.directive(directive) {
                 Ok(ScriptRequest::Act(actions)) => {
                     for action in actions {
-                        self.context().act(match action {
-                            // As the page's button does: the container stays, and its network.
-                            Action::Kill(ix) => Action::KillProcess(ix),
-                            other => other,
-                        });
+                        self.context().act(action);
                     }
                 }
                 Ok(ScriptRequest::Catch(_) | ScriptRequest::Said(_)) => {}

@@ -53,6 +53,9 @@ cli() {
 docker compose up -d
 "#;
 
+const PAUSED_INSTEAD: &str =
+    "Killing this server would end the network that others share, so it is paused instead.";
+
 /// Stands for the image in [`HELPERS`].
 const IMAGE: &str = "IMAGE";
 
@@ -125,22 +128,38 @@ fn said(lines: &[String], program: &str) -> String {
     }
 }
 
+/// Whether other containers use the network of this one.
+fn shares_its_network(world: &World, ix: ContainerIx) -> bool {
+    world.spec().namespaces.iter().any(|it| it.owner == Some(ix)) && 1 < world.all_on(&[ix]).len()
+}
+
+fn start(world: &World, ix: ContainerIx) -> String {
+    let container = for_shell(name(world, ix));
+    let service = world.spec().container(ix).map_or("", |own| own.service.as_str());
+    let start = format!("start {container} {}", for_shell(service));
+    if shares_its_network(world, ix) {
+        format!("docker unpause {container} 2>/dev/null || {start}")
+    } else {
+        start
+    }
+}
+
 fn lines(world: &World, action: &Action) -> Vec<Line> {
     let named = |ix: &ContainerIx| for_shell(name(world, *ix));
     let docker =
         |does: &str, ix: &ContainerIx| vec![Line::Do(format!("docker {does} {}", named(ix)))];
     match action {
-        Action::Kill(ix) => docker("kill", ix),
-        Action::Stop(ix) => docker("stop", ix),
-        Action::Start(ix) => {
-            let service = world.spec().container(*ix).map_or("", |own| own.service.as_str());
-            vec![Line::Do(format!("start {} {}", named(ix), for_shell(service)))]
+        Action::KillProcess(ix) if shares_its_network(world, *ix) => {
+            [Line::Says(PAUSED_INSTEAD.into())].into_iter().chain(docker("pause", ix)).collect()
         }
+        Action::Kill(ix) | Action::KillProcess(ix) => docker("kill", ix),
+        Action::Stop(ix) => docker("stop", ix),
+        Action::Start(ix) => vec![Line::Do(start(world, *ix))],
         Action::Restart(ix) => docker("restart", ix),
         Action::Pause(ix) => docker("pause", ix),
         Action::Resume(ix) => docker("unpause", ix),
         Action::Terminate(ix) => vec![Line::Do(format!("docker exec {} kill 1", named(ix)))],
-        Action::Crash(ix) | Action::KillProcess(ix) => {
+        Action::Crash(ix) => {
             vec![Line::Do(format!("crash {}", named(ix)))]
         }
         Action::LosePower(all) => {

@@ -122,13 +122,19 @@ pub const DIRECTIVES: &[Directive] = &[
     Directive {
         name: "kill",
         args: "<node>...",
-        says: "SIGKILL: the process exits at once and stays down.",
+        says: "Kills only the server process, which stays down; its container's network stays up.",
         does: Acts(faults::kill),
+    },
+    Directive {
+        name: "kill-container",
+        args: "<node>...",
+        says: "docker kill: the container stays down, and nodes that use its network lose it.",
+        does: Acts(faults::kill_container),
     },
     Directive {
         name: "crash",
         args: "<node>",
-        says: "SIGKILL inside the container: the restart policy applies.",
+        says: "kill -9: the container exits with the server, and its restart policy applies.",
         does: Acts(faults::crash),
     },
     Directive {

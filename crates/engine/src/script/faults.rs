@@ -4,11 +4,11 @@ use crate::node::io::Port;
 use crate::script::ScriptError;
 use crate::script::words::{Words, container};
 use crate::shapes::spec::{ContainerIx, Latency};
-use crate::sim::{Action, ClockChange, Group, Place, Rule, Verdict, World};
+use crate::sim::{Action, ClockChange, ContainerState, Group, Place, Rule, Verdict, World};
 
 type Actions = Result<Vec<Action>, ScriptError>;
 
-fn each(world: &World, words: &mut Words, make: fn(ContainerIx) -> Action) -> Actions {
+fn each(world: &World, words: &mut Words, make: impl Fn(ContainerIx) -> Action) -> Actions {
     let mut all = vec![words.container(world)?];
     for word in words.rest() {
         all.push(container(world, &word)?);
@@ -16,8 +16,18 @@ fn each(world: &World, words: &mut Words, make: fn(ContainerIx) -> Action) -> Ac
     Ok(all.into_iter().map(make).collect())
 }
 
+/// Kills the server's process. Where there is none, or none yet, only the container can be meant. Without Docker
+/// the two are the same.
 pub(super) fn kill(world: &World, words: &mut Words) -> Actions {
-    each(world, words, Action::Kill)
+    each(world, words, |ix| {
+        let has_process = world.server(ix).is_some() && world.state(ix) != ContainerState::Starting;
+        if has_process && world.has_docker() { Action::KillProcess(ix) } else { Action::Kill(ix) }
+    })
+}
+pub(super) fn kill_container(world: &World, words: &mut Words) -> Actions {
+    each(world, words, |ix| {
+        Action::Kill(world.spec().container(ix).and_then(|it| it.inside).unwrap_or(ix))
+    })
 }
 pub(super) fn crash(world: &World, words: &mut Words) -> Actions {
     each(world, words, Action::Crash)
@@ -49,6 +59,11 @@ pub(super) fn lose_power(world: &World, words: &mut Words) -> Actions {
     let mut all = vec![words.container(world)?];
     for word in words.rest() {
         all.push(container(world, &word)?);
+    }
+    for ix in all.clone().into_iter().filter_map(|ix| world.declared_host(ix)).flatten() {
+        if !all.contains(ix) {
+            all.push(*ix);
+        }
     }
     Ok(vec![Action::LosePower(all)])
 }

@@ -33,9 +33,12 @@ impl World {
     /// The servers on the host of this one, itself among them.
     #[doc(hidden)]
     pub fn servers_beside(&self, ix: ContainerIx) -> Vec<ContainerIx> {
-        let named =
-            self.hosts.iter().flat_map(|hosts| hosts.iter()).find(|host| host.contains(&ix));
-        named.cloned().unwrap_or_else(|| self.spec.machine_of(ix))
+        self.declared_host(ix).cloned().unwrap_or_else(|| self.spec.machine_of(ix))
+    }
+
+    /// The same without a guess: None unless [`World::with_hosts`] has listed the server.
+    pub(crate) fn declared_host(&self, ix: ContainerIx) -> Option<&Vec<ContainerIx>> {
+        self.hosts.as_ref()?.iter().find(|host| host.contains(&ix))
     }
 
     /// The containers that go down with these: whoever shares their network namespaces, in order.

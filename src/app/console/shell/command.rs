@@ -139,6 +139,7 @@ pub fn is_for_a_shell(line: &str) -> bool {
         || first.contains("/redis-");
     SHELL_WORDS.contains(&first)
         || is_program(first)
+        || super::directive::parse(line).is_some()
         || is_assignment
         || is_path
         || first.ends_with("()")

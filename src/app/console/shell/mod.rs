@@ -10,6 +10,7 @@ pub mod availability;
 pub mod command;
 pub mod complete;
 pub(crate) mod direct;
+mod directive;
 pub(crate) mod notes;
 pub mod pipe_filters;
 pub(crate) mod reply;
@@ -99,7 +100,10 @@ pub(crate) fn current_prompt(world: &World, at: Place) -> String {
 
 /// What comes of `line`, typed at a shell in `at` at the run's cursor.
 pub fn answer(run: &Run, line: &str, at: Place) -> LineResult {
-    if line == INTERRUPT || direct::is_direct(run.world(), line, at) {
+    if line == INTERRUPT
+        || directive::parse(line).is_some()
+        || direct::is_direct(run.world(), line, at)
+    {
         return direct_answer(run, line, at);
     }
     LineResult {
@@ -110,6 +114,9 @@ pub fn answer(run: &Run, line: &str, at: Place) -> LineResult {
 
 /// What comes of a line that no script follows.
 pub(crate) fn direct_answer(run: &Run, line: &str, at: Place) -> LineResult {
+    if let Some(result) = directive::answer(run, line) {
+        return result;
+    }
     let spec = run.world().spec();
     let Some(PipedCommand { command, filters }) = command::read(line, spec, at) else {
         return says(ShellReply::Text(String::new()));

@@ -55,8 +55,8 @@ fn of_action(lang: Lang, run: &Run, action: &Action) -> Option<String> {
         Some(text(lang, id, &args))
     };
     match action {
-        Action::Kill(ix) => on("did-kill-container", *ix),
-        Action::KillProcess(ix) => on("did-kill-process", *ix),
+        Action::Kill(ix) if run.world().has_docker() => on("did-kill-container", *ix),
+        Action::Kill(ix) | Action::KillProcess(ix) => on("did-kill-process", *ix),
         Action::Crash(ix) => on("did-crash", *ix),
         Action::Terminate(ix) => on("did-terminate", *ix),
         Action::Stop(ix) => on("did-stop", *ix),

@@ -1,6 +1,6 @@
 //! What can be done to a node: one table, which the menu, the Node panel and the keyboard read.
 //!
-//! Each row has the field's word for it, the command that does the same to a real server, and a sentence
+//! Each row has the field's word for it, a command with the same effect, and a sentence
 //! on what will come of it here, with the names of all that go down with it. One that cannot be done now
 //! says why instead.
 //!
@@ -22,6 +22,7 @@ use crate::say::{Arg, Lang, text};
 use crate::seam::msg::Msg;
 use crate::shapes::message::Flags;
 use crate::shapes::spec::{ContainerIx, Restart};
+use crate::sim::terminal::docker::containers;
 use crate::sim::{Action, ClockChange};
 
 /// The most urgent advice, if there is any.
@@ -47,16 +48,12 @@ pub fn of(lang: Lang, run: &Run, members: &Members, member: &Member) -> Deeds {
     let roles = [at.hand_over().unwrap_or_else(|| at.failover())]
         .into_iter()
         .chain(replicate::buttons(&at));
-    let others = [
-        at.drain(),
-        at.crash(),
-        at.stop(),
-        at.kill_container(),
-        at.power(),
-        at.disk(),
-        at.clock(JUMP),
-        at.clock(-JUMP),
-    ];
+    let of_container = at.docker_container().map(|ix| [at.stop(ix), at.kill_container(ix)]);
+    let of_host = [at.power(), at.disk(), at.clock(JUMP), at.clock(-JUMP)];
+    let others = [at.drain(), at.crash()]
+        .into_iter()
+        .chain(of_container.into_iter().flatten())
+        .chain(of_host);
     Deeds {
         first,
         more: roles.chain(others).collect(),
@@ -111,16 +108,25 @@ impl At<'_> {
         }
     }
 
+    /// The container that Docker runs the server in; None for a process of the host.
+    fn docker_container(&self) -> Option<ContainerIx> {
+        let spec = self.run.world().spec();
+        let outer = spec.container(self.ix())?.inside.unwrap_or(self.ix());
+        containers(spec).contains(&outer).then_some(outer)
+    }
+    fn names(&self, all: &[ContainerIx]) -> String {
+        all.iter().map(|&ix| self.run.name_of(ix)).collect::<Vec<_>>().join(", ")
+    }
+
     fn deed(&self, row: Row<'_>) -> NodeButton {
         self.deed_with(row, &[])
     }
     fn deed_with(&self, row: Row<'_>, others: &[ContainerIx]) -> NodeButton {
         debug_assert!(row.key.is_empty() || is_key(row.key), "the page takes it for typing");
-        let names: Vec<String> = others.iter().map(|&ix| self.run.name_of(ix)).collect();
         let args = [
             ("who", Arg::from(self.member.name.as_str())),
-            ("others", names.join(", ").into()),
-            ("count", names.len().into()),
+            ("others", self.names(others).into()),
+            ("count", others.len().into()),
         ];
         NodeButton {
             key: row.key,
@@ -135,12 +141,17 @@ impl At<'_> {
         NodeButton { danger: true, ..self.deed_with(row, others) }
     }
 
+    /// A real signal to a container's main process ends the container too, which is [`At::crash`].
     fn kill(&self) -> NodeButton {
+        let command = match self.docker_container() {
+            Some(_) => format!("SLOTLAB KILL {}", self.run.world().name(self.ix())),
+            None => self.signal("9"),
+        };
         let row = Row {
             key: "K",
             label: "deed-kill",
             says: "deed-kill-says",
-            command: self.signal("9"),
+            command,
             why_not: self.is_off(),
             msg: Msg::Act(Action::KillProcess(self.ix())),
         };
@@ -217,24 +228,30 @@ impl At<'_> {
             why_not: self.is_off(),
             msg: Msg::Act(Action::Crash(self.ix())),
         };
-        self.danger(row, &self.sharers())
+        let others = self.sharers(self.ix());
+        let mut button = self.danger(row, &others);
+        if button.msg.is_some() && !others.is_empty() {
+            let args = [("others", self.names(&others).into())];
+            button.says += &format!(" {}", text(self.lang, "deed-kill-container-others", &args));
+        }
+        button
     }
 
-    fn stop(&self) -> NodeButton {
-        let others = self.sharers();
+    fn stop(&self, container: ContainerIx) -> NodeButton {
+        let others = self.sharers(container);
         let row = Row {
             key: "",
             label: "deed-stop",
             says: if others.is_empty() { "deed-stop-says" } else { "deed-stop-others" },
-            command: format!("docker stop {}", self.container),
+            command: format!("docker stop {}", self.run.container_name(container)),
             why_not: self.is_off(),
-            msg: Msg::Act(Action::Stop(self.ix())),
+            msg: Msg::Act(Action::Stop(container)),
         };
         self.danger(row, &others)
     }
 
-    fn kill_container(&self) -> NodeButton {
-        let others = self.sharers();
+    fn kill_container(&self, container: ContainerIx) -> NodeButton {
+        let others = self.sharers(container);
         let row = Row {
             key: "",
             label: "deed-kill-container",
@@ -243,17 +260,22 @@ impl At<'_> {
             } else {
                 "deed-kill-container-others"
             },
-            command: format!("docker kill {}", self.container),
+            command: format!("docker kill {}", self.run.container_name(container)),
             why_not: self.is_off(),
-            msg: Msg::Act(Action::Kill(self.ix())),
+            msg: Msg::Act(Action::Kill(container)),
         };
         self.danger(row, &others)
     }
 
     fn power(&self) -> NodeButton {
         let machine = self.run.servers_beside(self.ix());
-        let others: Vec<ContainerIx> =
-            machine.iter().copied().filter(|ix| self.is_other_server(*ix)).collect();
+        let others: Vec<ContainerIx> = self
+            .run
+            .world()
+            .all_on(&machine)
+            .into_iter()
+            .filter(|ix| self.is_other_server(*ix))
+            .collect();
         let row = Row {
             key: "",
             label: "deed-power",
@@ -348,13 +370,13 @@ impl At<'_> {
     }
 
     /// Servers that lose their network with this container.
-    fn sharers(&self) -> Vec<ContainerIx> {
+    fn sharers(&self, container: ContainerIx) -> Vec<ContainerIx> {
         let spec = self.run.world().spec();
         let home = spec.container(self.ix()).map(|own| own.namespace);
         let owner = home.and_then(|home| spec.namespaces.get(usize::from(home.0))?.owner);
         let shares = |ix: &ContainerIx| spec.container(*ix).map(|own| own.namespace) == home;
         let servers = self.run.servers().iter().copied();
-        if owner == Some(self.ix()) {
+        if owner == Some(container) {
             servers.filter(|ix| shares(ix) && self.is_other_server(*ix)).collect()
         } else {
             Vec::new()

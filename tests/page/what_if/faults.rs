@@ -1,0 +1,183 @@
+//! Each fault means the same in the menu, the console, directives and the report.
+
+use super::{finish, follow, row, send};
+use crate::tab::{Tab, assert_has};
+use slotlab::compose::Files;
+use slotlab::export;
+use slotlab::say::Lang;
+use slotlab::script::{ScriptRequest, live};
+use slotlab::seam::msg::what_if::WhatIfMsg;
+use slotlab::seam::view::deeds::NodeButton;
+use slotlab::seam::view::what_if::WhatIfView;
+use slotlab::session::Msg;
+use slotlab::sim::Action;
+use slotlab::what_if::{Analysis, Cluster, Report, Verdict};
+use slotlab::words::Millis;
+
+fn report(tab: &mut Tab) -> WhatIfView {
+    follow(tab, "topic=what-if&seeds=1");
+    finish(tab)
+}
+
+fn explanation(tab: &mut Tab, group: usize, target: &str) -> String {
+    let index = row(&finish(tab), group, target).index;
+    send(tab, WhatIfMsg::Select(index));
+    row(&finish(tab), group, target).explanation.clone().expect("it is selected")
+}
+
+fn menu_entry(tab: &mut Tab, node: &str, label: &str) -> NodeButton {
+    tab.send(Msg::Pick(tab.node(node)));
+    let deeds = tab.view().menu.expect("its menu").deeds;
+    tab.send(Msg::CloseMenu);
+    deeds.first.into_iter().chain(deeds.more).find(|it| it.label == label).expect(label)
+}
+
+/// For each container, whether it runs and whether it has lost its network.
+fn containers(tab: &Tab) -> Vec<(bool, bool)> {
+    let world = tab.world();
+    world.container_ixs().map(|ix| (world.is_up(ix), world.has_lost_network(ix))).collect()
+}
+
+#[test]
+fn a_node_fails_over_as_in_the_tour_and_its_container_has_its_own_row() {
+    let view = report(&mut Tab::new());
+    assert_eq!(row(&view, 0, "7001").verdict, "Fails over");
+    let rows = view.groups.iter().flat_map(|group| &group.rows);
+    let containers: Vec<_> =
+        rows.filter(|row| row.scope == "Container").map(|it| (&*it.target, &*it.reason)).collect();
+    assert_eq!(containers, [("redis-master-1", "shared network namespace")]);
+}
+
+#[test]
+fn masters_that_still_run_are_not_said_to_be_gone() {
+    let mut tab = Tab::new();
+    report(&mut tab);
+    assert_has(&explanation(&mut tab, 0, "host-1"), "0 of 3 masters remain");
+    assert_has(&explanation(&mut tab, 1, "host-1"), "Clients reach 0 of 3 masters");
+    let container = explanation(&mut tab, 0, "redis-master-1");
+    assert_has(&container, "A replica is promoted");
+    assert!(!container.contains("masters remain"), "{container}");
+}
+
+#[test]
+fn the_report_and_the_comparison_work_after_the_tour() {
+    let mut tab = Tab::new();
+    tab.kill("7001");
+    tab.skip(20_000);
+    let view = report(&mut tab);
+    assert_has(&view.title, "failure cases");
+    assert_eq!(row(&view, 0, "7002").verdict, "Fails over");
+    assert_eq!(row(&view, 0, "7004").reason, "no replica left");
+    assert_eq!(row(&view, 0, "redis-master-1").verdict, "Stays down");
+
+    send(&mut tab, WhatIfMsg::WatchCase(row(&view, 0, "7002").index));
+    tab.play(3);
+    assert!(tab.view().hints.watching.is_some() && !tab.world().is_up(tab.node("7002")));
+
+    follow(&mut tab, "topic=what-if&seeds=1&tool=compare&values=2000&case=lose:node:7002");
+    tab.browser.settle(&mut tab.session);
+    assert!(!finish(&mut tab).plot.expect("a plot").targets.is_empty());
+}
+
+#[test]
+fn a_report_runs_from_the_first_moment_at_which_the_cluster_serves_again() {
+    // In the tutorial, all nodes use the network of this one.
+    let ix = Tab::new().node("7001");
+    let journeys = [
+        [Action::KillProcess(ix), Action::Start(ix)].map(Msg::Act),
+        [Action::Pause(ix), Action::Resume(ix)].map(Msg::Act),
+        [Msg::Isolate(ix), Msg::Isolate(ix)],
+        [Msg::AddServer, Msg::Act(Action::KillProcess(ix))],
+    ];
+    for journey in journeys {
+        let mut tab = Tab::new();
+        for msg in journey {
+            tab.send(msg.clone());
+            let mut world = tab.world().clone();
+            let cluster = (0..1500).find_map(|_| {
+                world.run_until(world.now() + Millis(10), &mut ());
+                Cluster::capture(&world, &[]).ok()
+            });
+            let cluster = cluster.unwrap_or_else(|| panic!("it stays down after {msg:?}"));
+            let mut report =
+                Report::new(cluster, 0..1, false).expect("a report").without_isolation();
+            report.run();
+            assert_eq!(report.error(), None, "{msg:?}");
+            let (_, tally) =
+                report.cases().find(|(case, _)| case.target == "7002").expect("a case");
+            assert_eq!(tally.verdict(), Verdict::FailsOver, "{msg:?}");
+            tab.skip(15_000);
+        }
+    }
+}
+
+#[test]
+fn the_command_beside_a_fault_has_the_effect_of_its_button() {
+    let labels =
+        ["Kill", "Crash (restart policy applies)", "Kill the container", "Stop the container"];
+    for (lab, node) in [("tutorial-6", "7001"), ("tutorial-6", "7002"), ("three-hosts", "host-1a")]
+    {
+        for label in labels {
+            let [pressed, typed] = [false, true].map(|is_typed| {
+                let mut tab = Tab::new();
+                tab.send(Msg::OpenLab(lab.into()));
+                let entry = menu_entry(&mut tab, node, label);
+                if is_typed {
+                    tab.send(Msg::Input(entry.command));
+                    tab.send(Msg::Submit);
+                } else {
+                    tab.send(entry.msg.expect("it is enabled"));
+                }
+                tab.skip(3000);
+                containers(&tab)
+            });
+            assert_eq!(pressed, typed, "{label} {node}");
+        }
+    }
+}
+
+#[test]
+fn a_crash_names_the_nodes_that_lose_their_network() {
+    let entry = menu_entry(&mut Tab::new(), "7001", "Crash (restart policy applies)");
+    assert_has(&entry.says, "7002, 7003");
+}
+
+#[test]
+fn directives_are_the_actions_of_the_menu() {
+    let mut tab = Tab::new();
+    for (directive, label) in [("kill 7001", "Kill"), ("kill-container 7001", "Kill the container")]
+    {
+        let Some(Msg::Act(action)) = menu_entry(&mut tab, "7001", label).msg else { panic!() };
+        assert_eq!(live(tab.world(), directive), Ok(ScriptRequest::Act(vec![action])));
+    }
+}
+
+#[test]
+fn losing_power_takes_the_whole_host() {
+    let mut tab = Tab::new();
+    tab.send(Msg::OpenLab("three-hosts".into()));
+    tab.say("SLOTLAB LOSE-POWER host-1a");
+    let is_up = ["host-1a", "host-1b", "host-2a"].map(|name| tab.world().is_up(tab.node(name)));
+    assert_eq!(is_up, [false, false, true]);
+}
+
+#[test]
+fn a_directive_for_an_unknown_node_says_so() {
+    let mut tab = Tab::new();
+    tab.say("slotlab kill 9");
+    assert_has(&format!("{:?}", tab.view().console), "ERR there is no");
+}
+
+#[test]
+fn an_exported_kill_stays_down_and_leaves_the_shared_network() {
+    let mut tab = Tab::new();
+    tab.kill("7002");
+    tab.kill("7001");
+    tab.send(Msg::Act(Action::Start(tab.node("7001"))));
+    let run = tab.session.run.as_ref().expect("it runs");
+    let files = export::folder(&Files::new(), run.world(), run.log(), Lang::En);
+    let (_, script) = files.iter().find(|(name, _)| name == "lab.sh").expect("a script");
+    for command in ["kill redis-master-2", "pause redis-master-1", "unpause redis-master-1"] {
+        assert_has(script, &format!("docker {command}"));
+    }
+}
