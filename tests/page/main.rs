@@ -26,6 +26,7 @@ mod geometry;
 mod gradable;
 mod gradebook;
 mod hashing;
+mod journeys;
 mod kept;
 mod labs;
 mod lanes;

@@ -1,0 +1,75 @@
+//! The journey of a seed: a lab, then a few faults, each followed by other steps and usually by its repair.
+
+use super::step::Step::{self, *};
+use slotlab::shapes::Profile;
+use slotlab::words::{Rng, Seed};
+
+const LABS: [&str; 5] = ["tutorial-6", "tutorial-6", "three-hosts", "three-zones", "three-masters"];
+/// One in each third of the slots.
+const KEYS: [&str; 3] = ["b", "c", "a"];
+
+pub(super) fn journey(seed: u64) -> Vec<Step> {
+    let rng = &mut Rng::new(Seed(seed), 0);
+    let mut steps = vec![Lab(pick(rng, &LABS))];
+    if rng.below(3) == 0 {
+        steps.push(version(rng));
+    }
+    steps.extend([KeepWriting(rng.below(4) != 0), write(rng), Wait(100 * rng.below(30))]);
+    for _ in 0..3 {
+        let (fault, repair) = fault(rng);
+        steps.extend([fault, write(rng), other(rng)]);
+        steps.push(pick(rng, &[Summary, Summary, Wait(10_000), Next]));
+        steps.extend([other(rng), other(rng)]);
+        if rng.below(4) != 0 {
+            steps.extend([repair, Wait(100 * rng.below(100)), other(rng)]);
+        }
+    }
+    steps
+}
+
+fn pick<T: Copy>(rng: &mut Rng, choices: &[T]) -> T {
+    choices[rng.below(choices.len() as u64) as usize]
+}
+
+fn version(rng: &mut Rng) -> Step {
+    Version(pick(rng, Profile::ALL).name())
+}
+
+fn write(rng: &mut Rng) -> Step {
+    let key = pick(rng, &KEYS);
+    pick(rng, &[Set(key), Push(key)])
+}
+
+/// A fault and its repair.
+fn fault(rng: &mut Rng) -> (Step, Step) {
+    let node = pick(rng, &[1, 1, 1, 2, 3, 3, 4, 5, 6]);
+    match rng.below(12) {
+        0 => (KillProcess(node), Start(node)),
+        1..=3 => {
+            let faults = [KillContainer, Crash, Terminate, Stop, Restart, LosePower, LoseDisk];
+            (pick(rng, &faults)(node), Start(node))
+        }
+        4 => (pick(rng, &[Pause, Pause, ClockJump])(node), Resume(node)),
+        5 => (Failover(node + 3, pick(rng, &["", "force", "takeover"])), Now),
+        6 => (pick(rng, &[DropOutgoing, DropIncoming, Slow, Lossy])(node), Heal),
+        7 | 8 => (pick(rng, &[Partition(node), Isolate(node), PartitionTwo(node, node + 1)]), Heal),
+        _ => (PartitionWithClient(node), Heal),
+    }
+}
+
+fn other(rng: &mut Rng) -> Step {
+    match rng.below(24) {
+        0..=2 => write(rng),
+        3..=6 => Wait(100 * rng.below(60)),
+        7..=9 => Next,
+        10 | 11 => Rewind(rng.below(8000) as i64),
+        12..=15 => pick(rng, &[Back, Now, Undo, Undo, Redo]),
+        16..=18 => WhatIf,
+        19 => pick(rng, &[HashTopic, BuildTopic, FailoverTopic]),
+        20 => ClientBehind(rng.below(2) == 0),
+        21 => KeepWriting(rng.below(2) == 0),
+        22 => fault(rng).0,
+        _ if rng.below(2) == 0 => version(rng),
+        _ => Lab(pick(rng, &LABS)),
+    }
+}

@@ -1,0 +1,81 @@
+//! Plays steps, and checks the page after each.
+
+use super::findings::Findings;
+use super::probe::Cluster;
+use super::step::Step;
+use super::writes::{self, EverLost, Write};
+use super::{counts, status};
+use crate::tab::Tab;
+use slotlab::seam::page::Topic;
+use slotlab::session::Msg;
+use slotlab::session::card::Beside;
+
+/// More than any failover has.
+const MAX_CHAPTERS: usize = 14;
+
+pub(super) struct Journey {
+    pub(super) tab: Tab,
+    pub(super) findings: Findings,
+    /// The writes up to the moment on the page.
+    pub(super) writes: Vec<Write>,
+    pub(super) ever_lost: EverLost,
+    pub(super) has_shown_summary: bool,
+}
+
+impl Journey {
+    /// Starts as a first visit does, with the tutorial's cluster.
+    pub(super) fn play(steps: &[Step]) -> Journey {
+        let mut journey = Journey {
+            tab: Tab::new(),
+            findings: Findings::default(),
+            writes: Vec::new(),
+            ever_lost: EverLost::new(),
+            has_shown_summary: false,
+        };
+        steps.iter().for_each(|step| journey.take(*step));
+        journey
+    }
+
+    fn take(&mut self, step: Step) {
+        self.findings.step += 1;
+        for _ in 0..MAX_CHAPTERS {
+            step.take(&mut self.tab, self.findings.step);
+            self.check();
+            if step != Step::Summary
+                || !matches!(self.tab.session.beside(), Some(Beside::Chapter(..)))
+            {
+                break;
+            }
+        }
+        // The builder stops time, and What if would run a case in every frame.
+        if matches!(step, Step::BuildTopic | Step::WhatIf) {
+            self.tab.send(Msg::Topic(Topic::Failover));
+        }
+    }
+
+    fn check(&mut self) {
+        let view = self.tab.view();
+        // The builder shows a preview instead of the cluster.
+        if view.builder.is_some() {
+            return;
+        }
+        let run = self.tab.session.run.as_ref().expect("it runs");
+        let cluster = Cluster::observe(run.world(), run.servers());
+        self.writes = writes::observe(run, &cluster, &mut self.ever_lost);
+        self.has_shown_summary |= view.card.is_some();
+        status::check(run, &view, &cluster, &mut self.findings);
+        counts::check(run, &view, &self.writes, &mut self.findings);
+    }
+}
+
+/// Removes every step that this kind of contradiction does not need.
+pub(super) fn shorten(steps: &[Step], kind: &str) -> Vec<Step> {
+    let mut kept = steps.to_vec();
+    for index in (0..steps.len()).rev() {
+        let shorter = [&kept[..index], &kept[index + 1..]].concat();
+        if Journey::play(&shorter).findings.first.contains_key(kind) {
+            kept = shorter;
+        }
+    }
+    if kept.len() < steps.len() { shorten(&kept, kind) } else { kept }
+}

@@ -1,0 +1,90 @@
+//! After every step of a journey through the session, the page agrees with what commands find in a copy of the world.
+//!
+//! `SLOTLAB_JOURNEYS=500` plays that many seeds, and `SLOTLAB_JOURNEYS=7..8` a range of them. A failure prints a
+//! shortened journey for each kind of contradiction, which can be pasted into a test here.
+//!
+//! Absent: durations, which nodes are called isolated, and slot migration.
+
+mod counts;
+mod findings;
+mod generate;
+mod journey;
+mod probe;
+mod status;
+mod step;
+mod writes;
+
+use journey::{Journey, shorten};
+use slotlab::seam::view::writes::Fate;
+use std::collections::BTreeMap;
+use std::ops::Range;
+use step::Step::{self, *};
+
+const DEFAULT_SEEDS: Range<u64> = 0..40;
+
+fn seeds() -> Range<u64> {
+    let Ok(text) = std::env::var("SLOTLAB_JOURNEYS") else { return DEFAULT_SEEDS };
+    let (first, end) = text.split_once("..").unwrap_or(("0", &text));
+    first.parse().expect("a seed")..end.parse().expect("a seed")
+}
+
+#[track_caller]
+fn check(steps: &[Step]) -> Journey {
+    let journey = Journey::play(steps);
+    assert!(journey.findings.first.is_empty(), "{steps:?}\n{}", journey.findings);
+    journey
+}
+
+#[test]
+fn what_if_works_after_the_tour() {
+    let mut journey = check(&[Tour, Wait(1000), Tour, Summary, WhatIf]);
+    assert!(journey.tab.world().node(journey.tab.node("7001")).is_none(), "the tour kills 7001");
+    WhatIf.take(&mut journey.tab, 0);
+    let report = journey.tab.view().what_if.expect("the topic is open");
+    assert!(report.groups.iter().flat_map(|group| &group.rows).any(|row| !row.verdict.is_empty()));
+}
+
+#[test]
+fn writes_lost_on_the_minority_side_are_counted_alike_everywhere() {
+    let steps = [KeepWriting(true), PartitionWithClient(1), Set("score"), Summary];
+    let journey = check(&steps);
+    assert!(journey.tab.view().card.is_some());
+    for is_typed in [true, false] {
+        assert!(
+            journey.writes.iter().any(|it| it.is_typed == is_typed && it.fates == [Fate::Lost])
+        );
+    }
+    check(&[&steps[..], &[Heal, Wait(12_000)]].concat());
+}
+
+#[test]
+fn a_client_on_the_majority_side_is_told_of_no_lost_writes() {
+    let journey = check(&[KeepWriting(true), Partition(1), Summary]);
+    assert!(journey.tab.view().card.is_some());
+    assert!(journey.writes.iter().all(|write| write.fates != [Fate::Lost]));
+}
+
+#[test]
+fn random_journeys_show_no_contradiction() {
+    let mut failures: BTreeMap<&str, Vec<(usize, u64)>> = BTreeMap::new();
+    let (mut summaries, mut losses) = (0, 0);
+    for seed in seeds() {
+        let steps = generate::journey(seed);
+        let journey = std::panic::catch_unwind(|| Journey::play(&steps));
+        let journey = journey.unwrap_or_else(|_| panic!("seed {seed} panics: {steps:?}"));
+        summaries += usize::from(journey.has_shown_summary);
+        losses += usize::from(!journey.ever_lost.is_empty());
+        for (kind, (step, _)) in journey.findings.first {
+            failures.entry(kind).or_default().push((step, seed));
+        }
+    }
+    println!("journeys with a summary: {summaries}, with a lost write: {losses}");
+    for (kind, found) in &failures {
+        let &(length, seed) = found.iter().min().expect("at least one");
+        let steps = shorten(&generate::journey(seed)[..length], kind);
+        let (_, message) = &Journey::play(&steps).findings.first[kind];
+        println!("{kind} (seed {seed}, {} in all): {message}\n    {steps:?}", found.len());
+    }
+    assert!(failures.is_empty(), "the page contradicts the cluster; the journeys are above");
+    assert!(seeds() != DEFAULT_SEEDS || 10 <= summaries && 3 <= losses, "too little happens");
+}

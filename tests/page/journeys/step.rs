@@ -1,0 +1,182 @@
+//! What a user does in one step of a journey.
+
+use crate::tab::Tab;
+use slotlab::seam::msg::partition::{CutDirection, Harm, PartitionMsg};
+use slotlab::seam::msg::what_if::WhatIfMsg;
+use slotlab::seam::page::{NarrationPace, Topic};
+use slotlab::session::Msg;
+use slotlab::session::speed::{REAL_TIME, Tempo};
+use slotlab::shapes::action::ClockChange;
+use slotlab::shapes::spec::ContainerIx;
+use slotlab::sim::Action;
+
+const FRAME_MS: u64 = 100;
+/// Next gives up after this many frames, because a healthy cluster has no next chapter.
+const MAX_FRAMES: usize = 100;
+
+/// A server's position in the lab, from 1 and wrapping around: 1 is 7001 in the tutorial.
+type Node = usize;
+
+/// Any step can be taken at any time; the session refuses those that make no sense.
+#[derive(Clone, Copy, PartialEq, Debug)]
+pub(super) enum Step {
+    Lab(&'static str),
+    Version(&'static str),
+    /// Presses the button of the tour's current step.
+    Tour,
+    KeepWriting(bool),
+    /// Types `set` for a new key with this hash tag.
+    Set(&'static str),
+    /// Types `rpush` with a new value for this list.
+    Push(&'static str),
+
+    KillProcess(Node),
+    KillContainer(Node),
+    Crash(Node),
+    Terminate(Node),
+    Stop(Node),
+    Restart(Node),
+    Pause(Node),
+    LosePower(Node),
+    LoseDisk(Node),
+    ClockJump(Node),
+    /// `CLUSTER FAILOVER` with this option.
+    Failover(Node, &'static str),
+    Isolate(Node),
+    Partition(Node),
+    PartitionTwo(Node, Node),
+    PartitionWithClient(Node),
+    DropOutgoing(Node),
+    DropIncoming(Node),
+    Slow(Node),
+    Lossy(Node),
+    ClientBehind(bool),
+    Start(Node),
+    Resume(Node),
+    Heal,
+
+    /// Plays for this many milliseconds.
+    Wait(u64),
+    /// The narration's Next button.
+    Next,
+    /// Next until the summary is shown, with a check after each.
+    Summary,
+    /// The timeline's button for the previous chapter.
+    Back,
+    /// Goes back this many milliseconds.
+    Rewind(i64),
+    Now,
+    Undo,
+    Redo,
+    HashTopic,
+    BuildTopic,
+    FailoverTopic,
+    /// Opens the topic and runs the first cases of its report.
+    WhatIf,
+}
+
+impl Step {
+    /// `serial` differs for each step of a journey, so that no write overwrites another.
+    pub(super) fn take(self, tab: &mut Tab, serial: usize) {
+        for msg in self.messages(tab, serial) {
+            tab.send(msg);
+            tab.browser.settle(&mut tab.session);
+        }
+        match self {
+            Step::Wait(ms) => play(tab, ms),
+            Step::Set(_) | Step::Push(_) => play(tab, FRAME_MS),
+            Step::Next | Step::Summary => play_chapter(tab),
+            Step::WhatIf => (0..2).for_each(|_| tab.send(Msg::Frame { elapsed: 0 })),
+            _ => {}
+        }
+    }
+
+    fn messages(self, tab: &Tab, serial: usize) -> Vec<Msg> {
+        let act = |action: fn(ContainerIx) -> Action, at| vec![Msg::Act(action(server(tab, at)))];
+        let way = |node, way| partition(tab, &[node], Msg::Partition(PartitionMsg::Way(way)));
+        let harm = |node, harm| partition(tab, &[node], Msg::Partition(PartitionMsg::Harm(harm)));
+        let jump = |node| Action::Clock { node, change: ClockChange::Jump(20_000) };
+        match self {
+            Step::Lab(name) => vec![Msg::OpenLab(name.into())],
+            Step::Version(name) => vec![Msg::Server(name.into())],
+            Step::Tour => Vec::from_iter(tour_button(tab)),
+            Step::KeepWriting(is_on) => vec![Msg::Application(is_on)],
+            Step::Set(tag) => vec![Msg::Say(format!("set {{{tag}}}{serial} 99"))],
+            Step::Push(list) => vec![Msg::Say(format!("rpush {list} {serial}"))],
+            Step::KillProcess(node) => act(Action::KillProcess, node),
+            Step::KillContainer(node) => act(Action::Kill, node),
+            Step::Crash(node) => act(Action::Crash, node),
+            Step::Terminate(node) => act(Action::Terminate, node),
+            Step::Stop(node) => act(Action::Stop, node),
+            Step::Restart(node) => act(Action::Restart, node),
+            Step::Pause(node) => act(Action::Pause, node),
+            Step::LosePower(node) => act(|ix| Action::LosePower(vec![ix]), node),
+            Step::LoseDisk(node) => vec![Msg::LoseDisk(server(tab, node))],
+            Step::ClockJump(node) => act(jump, node),
+            Step::Failover(node, option) => vec![failover(server(tab, node), option)],
+            Step::Isolate(node) => vec![Msg::Isolate(server(tab, node))],
+            Step::Partition(node) => partition(tab, &[node], Msg::ClientBehind(false)),
+            Step::PartitionTwo(a, b) => partition(tab, &[a, b], Msg::ClientBehind(false)),
+            Step::PartitionWithClient(node) => partition(tab, &[node], Msg::ClientBehind(true)),
+            Step::DropOutgoing(node) => way(node, CutDirection::Out),
+            Step::DropIncoming(node) => way(node, CutDirection::In),
+            Step::Slow(node) => harm(node, Harm::Slow),
+            Step::Lossy(node) => harm(node, Harm::Lose),
+            Step::ClientBehind(is_behind) => vec![Msg::ClientBehind(is_behind)],
+            Step::Start(node) => act(Action::Start, node),
+            Step::Resume(node) => act(Action::Resume, node),
+            Step::Heal => vec![Msg::Partition(PartitionMsg::Heal)],
+            Step::Wait(_) => Vec::new(),
+            Step::Next | Step::Summary => {
+                vec![Msg::Tempo(Tempo::Auto), Msg::Pace(NarrationPace::Step), Msg::Continue]
+            }
+            Step::Back => vec![Msg::Back],
+            Step::Rewind(ms) => vec![Msg::Nudge(-1000 * ms)],
+            Step::Now => vec![Msg::Now],
+            Step::Undo => vec![Msg::Undo],
+            Step::Redo => vec![Msg::Redo],
+            Step::HashTopic => vec![Msg::Topic(Topic::Hash)],
+            Step::BuildTopic => vec![Msg::Topic(Topic::Build)],
+            Step::FailoverTopic => vec![Msg::Topic(Topic::Failover)],
+            Step::WhatIf => vec![Msg::Topic(Topic::WhatIf), Msg::WhatIf(WhatIfMsg::Run)],
+        }
+    }
+}
+
+fn server(tab: &Tab, node: Node) -> ContainerIx {
+    let servers = tab.session.run.as_ref().expect("it runs").servers();
+    servers[(node - 1) % servers.len()]
+}
+
+fn tour_button(tab: &Tab) -> Option<Msg> {
+    tab.view().steps?.steps.into_iter().find_map(|step| Some(step.button?.msg))
+}
+
+fn failover(node: ContainerIx, option: &str) -> Msg {
+    let argv = format!("cluster failover {option}").split_whitespace().map(str::to_owned).collect();
+    Msg::Act(Action::Command { node, argv })
+}
+
+fn partition(tab: &Tab, nodes: &[Node], option: Msg) -> Vec<Msg> {
+    let around = PartitionMsg::Around(nodes.iter().map(|node| server(tab, *node)).collect());
+    let [draw, around, cut] = [PartitionMsg::Draw, around, PartitionMsg::Cut].map(Msg::Partition);
+    vec![draw, around, option, cut]
+}
+
+fn play(tab: &mut Tab, ms: u64) {
+    tab.send(Msg::Tempo(Tempo::Fixed(REAL_TIME)));
+    if !tab.session.playback.playing {
+        tab.send(Msg::TogglePlay);
+    }
+    (0..ms / FRAME_MS).for_each(|_| tab.send(Msg::Frame { elapsed: FRAME_MS * 1000 }));
+}
+
+fn play_chapter(tab: &mut Tab) {
+    let before = tab.session.beside();
+    for _ in 0..MAX_FRAMES {
+        tab.send(Msg::Frame { elapsed: FRAME_MS * 1000 });
+        if !tab.session.playback.playing || tab.session.beside() != before {
+            return;
+        }
+    }
+}

@@ -1,0 +1,109 @@
+//! Each write of a run: the reply that its client got, and whether the owner of its slot has it.
+//!
+//! A write is lost if it was acknowledged and the running owner of its slot does not have it. It is rejected
+//! after an error reply or without a connection, and unanswered if it was sent and no reply came.
+
+use super::probe::{Cluster, slot_of};
+use slotlab::seam::view::writes::Fate;
+use slotlab::session::run::Run;
+use slotlab::sim::{Action, Entry, What, Who, WriteOutcome};
+use slotlab::words::{Reply, Time};
+use std::collections::{BTreeMap, BTreeSet};
+use std::ops::RangeInclusive;
+
+/// The key and the time of each write that was found to be lost at some step.
+pub(super) type EverLost = BTreeSet<(String, Time)>;
+
+#[derive(Debug)]
+pub(super) struct Write {
+    pub(super) key: String,
+    value: String,
+    pub(super) sent_at: Time,
+    pub(super) is_typed: bool,
+    /// How the page may count it; more than one where either is true.
+    pub(super) fates: Vec<Fate>,
+}
+
+/// The least and the greatest number of writes with this fate.
+pub(super) fn count<'a>(
+    writes: impl IntoIterator<Item = &'a Write>,
+    fate: Fate,
+) -> RangeInclusive<usize> {
+    let possible: Vec<_> = writes.into_iter().filter(|it| it.fates.contains(&fate)).collect();
+    possible.iter().filter(|it| it.fates.len() == 1).count()..=possible.len()
+}
+
+pub(super) fn observe(run: &Run, cluster: &Cluster, ever_lost: &mut EverLost) -> Vec<Write> {
+    let log = run.log();
+    let at = |index: usize| of_application(&log[index]).or_else(|| typed(&log[index..]));
+    let mut writes: Vec<Write> = (0..log.len()).filter_map(at).collect();
+    let mut stored = BTreeMap::new();
+    for write in
+        writes.iter_mut().filter(|it| matches!(it.fates[..], [Fate::Fine | Fate::Redirected]))
+    {
+        let id = (write.key.clone(), write.sent_at);
+        match stored.entry(write.key.clone()).or_insert_with(|| read(cluster, &write.key)) {
+            Some(values) if !values.contains(&Reply::bulk(write.value.clone())) => {
+                write.fates = vec![Fate::Lost];
+                ever_lost.insert(id);
+            }
+            // It was lost before the owner went down, so it may stay counted.
+            None if ever_lost.contains(&id) => write.fates.push(Fate::Lost),
+            _ => {}
+        }
+    }
+    writes
+}
+
+/// The application logs each reply. Its own reports of lost writes are ignored.
+fn of_application(entry: &Entry) -> Option<Write> {
+    let What::Write(write) = &entry.what else { return None };
+    let fate = match write.came {
+        WriteOutcome::Fine => Fate::Fine,
+        WriteOutcome::Redirected { .. } => Fate::Redirected,
+        WriteOutcome::Refused(_) => Fate::Refused,
+        WriteOutcome::NoAnswer => Fate::Unanswered,
+        WriteOutcome::Lost => return None,
+    };
+    let (key, value) = (write.key.clone(), write.nth.to_string());
+    Some(Write { key, value, sent_at: write.sent_at, is_typed: false, fates: vec![fate] })
+}
+
+/// The write that the first entry types, judged by what redis-cli prints before its next line.
+fn typed(log: &[Entry]) -> Option<Write> {
+    let What::Action(Action::Type { client, line }) = &log[0].what else { return None };
+    let ["set" | "rpush", key, value] = line.split(' ').collect::<Vec<_>>()[..] else {
+        return None;
+    };
+    let mut printed = String::new();
+    for entry in &log[1..] {
+        match &entry.what {
+            What::Action(Action::Type { client: next, .. }) if next == client => break,
+            What::Output(output) if entry.who == Who::Client(*client) => {
+                printed += &String::from_utf8_lossy(&output.bytes);
+            }
+            _ => {}
+        }
+    }
+    let has = |start: &str| printed.lines().any(|line| line.starts_with(start));
+    let fates = match () {
+        () if has("OK") || has("(integer)") => vec![Fate::Fine],
+        () if has("(error)") || has("Could not connect") => vec![Fate::Refused],
+        // The output does not tell whether the connection broke before the command was sent.
+        () if has("Error") => vec![Fate::Refused, Fate::Unanswered],
+        // It still waits, so it need not be counted yet.
+        () => vec![Fate::Fine, Fate::Unanswered],
+    };
+    Some(Write { key: key.into(), value: value.into(), sent_at: log[0].at, is_typed: true, fates })
+}
+
+/// The value or the elements of a key; None while the owner of its slot is down.
+fn read(cluster: &Cluster, key: &str) -> Option<Vec<Reply>> {
+    let allow = "CONFIG SET cluster-allow-reads-when-down yes".to_owned();
+    let commands = [allow, format!("GET {key}"), format!("LRANGE {key} 0 -1")];
+    match &cluster.ask(cluster.owners[slot_of(key)]?, &commands)[..] {
+        [_, _, Reply::Array(elements)] => Some(elements.to_vec()),
+        [_, value @ Reply::Bulk(_), _] => Some(vec![value.clone()]),
+        replies => panic!("the owner of {key} replies {replies:?}"),
+    }
+}
