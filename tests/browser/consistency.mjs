@@ -1,0 +1,106 @@
+// One visit from the tour to What if: the header, the nodes, the summary and the timeline agree with the console.
+// tests/page/journeys checks many more journeys without a browser.
+
+import { expect } from '@playwright/test';
+import { becomes, check, patience, test } from './harness.mjs';
+import { button, node, nodeIs, ready, say, speed, story, told } from './learner.mjs';
+
+/** @typedef {import('playwright-core').Page} Page */
+
+/** In the page: keeps the copied text, because reading the clipboard needs a permission. */
+function recordCopies() {
+  navigator.clipboard.writeText = async (text) => { globalThis.copiedText = text; };
+}
+
+/** @type {(text: string, patterns: RegExp[]) => { rejected: number, unanswered: number, lost: number }} */
+const counts = (text, patterns) => {
+  const [rejected, unanswered, lost] = patterns.map((pattern) => Number(text.match(pattern)?.[1] ?? 0));
+  return { rejected, unanswered, lost };
+};
+const IN_TABLE = [/Writes rejected.*= (\d+)/, /without a reply.*= (\d+)/, /writes lost.*= (\d+)/];
+const IN_SENTENCES = [/(\d+) writes? rejected/, /(\d+) without a reply/, /(\d+) acknowledged write/];
+const IN_COUNTER = [/(\d+) rejected/, /(\d+) no reply/, /(\d+) lost/];
+
+/** @type {(page: Page) => Promise<void>} */
+const clusterIsOk = (page) => page.locator('.state', { hasText: 'Cluster ok' }).waitFor();
+
+/**
+ * Pauses, checks that the summary's table, copied text and spoken text agree, and returns their counts.
+ * @param {Page} page
+ */
+async function summaryCounts(page) {
+  if (await button(page, 'Pause (Space)').isVisible()) await button(page, 'Pause (Space)').click();
+  await page.evaluate(() => delete globalThis.copiedText);
+  await button(page, 'Copy text').click();
+  check(await becomes(() => page.evaluate(() => globalThis.copiedText)), 'nothing was copied');
+  const rows = await story(page).locator('dt').evaluateAll((labels) =>
+    labels.map((label) => `${label.textContent} = ${label.nextElementSibling.textContent}`));
+  const table = counts(rows.join('\n'), IN_TABLE);
+  expect(counts(await page.evaluate(() => globalThis.copiedText), IN_SENTENCES), 'the copied text').toEqual(table);
+  expect(counts(await page.locator('.caption[role=status]').textContent(), IN_SENTENCES), 'the spoken text').toEqual(table);
+  return table;
+}
+
+/**
+ * What if completes its report while the header says that the cluster is ok.
+ * @param {Page} page
+ */
+async function whatIfWorks(page) {
+  await page.locator('.topics').getByText('What if').click();
+  const column = page.locator('.what-if');
+  const report = column.getByRole('heading', { name: /\d+ failure cases/ });
+  const refusal = column.getByText(/cluster is down (already|even)/);
+  await report.or(refusal).first().waitFor({ timeout: 2 * patience });
+  expect(await refusal.allTextContents()).toEqual([]);
+  await clusterIsOk(page);
+  await page.locator('.topics').getByText('Fail over').click();
+}
+
+/** @param {Page} page */
+async function takeTour(page) {
+  const step = page.locator('.steps .cur button');
+  await step.filter({ hasText: 'set score 42' }).click();
+  await step.filter({ hasText: '7001' }).click();
+  await told(page);
+  await clusterIsOk(page);
+  await nodeIs(page, '7001', 'fail');
+  await nodeIs(page, '7004', 'master');
+  await say(page, 'redis-cli -p 7004 get score', '"42"');
+}
+
+/**
+ * Partitions 7002 together with the client, and writes a key there before 7005 takes over.
+ * @param {Page} page
+ */
+async function loseWrite(page) {
+  await page.locator('.write-tool').click();
+  await page.getByRole('button', { name: /^Partition the network/ }).click();
+  await node(page, '7002').click();
+  await button(page, 'with 7002').click();
+  await page.locator('.partition .btn.pri').click();
+  await say(page, 'set name ada', 'OK');
+  await story(page).getByRole('heading', { name: /7005 was promoted/ }).waitFor({ timeout: 2 * patience });
+  await clusterIsOk(page);
+  await nodeIs(page, '7002', 'cutoff');
+  await nodeIs(page, '7005', 'master');
+}
+
+test('the tour, a lost write and What if show no contradiction', async ({ open }) => {
+  const page = await open({ init: recordCopies });
+  await ready(page);
+  await takeTour(page);
+  expect(await summaryCounts(page)).toEqual({ rejected: 0, unanswered: 0, lost: 0 });
+  await whatIfWorks(page);
+
+  await loseWrite(page);
+  const summary = await summaryCounts(page);
+  const application = counts((await page.locator('.legend-of-writes span').allTextContents()).join(' '), IN_COUNTER);
+  expect(summary, "the application's writes and the typed one").toEqual({ ...application, lost: application.lost + 1 });
+
+  await button(page, 'Heal').click();
+  await speed(page, '5×');
+  if (await button(page, 'Play (Space)').isVisible()) await button(page, 'Play (Space)').click();
+  await nodeIs(page, '7002', 'replica');
+  await say(page, 'redis-cli -p 7005 get name', '(nil)');
+  await whatIfWorks(page);
+});
