@@ -94,8 +94,9 @@ test('the tour, a lost write and What if show no contradiction', async ({ open }
 
   await loseWrite(page);
   const summary = await summaryCounts(page);
-  const application = counts((await page.locator('.legend-of-writes span').allTextContents()).join(' '), IN_COUNTER);
-  expect(summary, "the application's writes and the typed one").toEqual({ ...application, lost: application.lost + 1 });
+  const timeline = counts((await page.locator('.legend-of-writes span').allTextContents()).join(' '), IN_COUNTER);
+  expect(timeline, "the timeline's counter").toEqual(summary);
+  expect(summary.lost).toBeGreaterThan(0);
 
   await button(page, 'Heal').click();
   await speed(page, '5×');

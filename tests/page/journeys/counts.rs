@@ -1,4 +1,4 @@
-//! Checks what the page says about writes: the application's counter, the timeline's marks and the summary.
+//! Checks what the page says about writes: the timeline's counter and marks, and the summary.
 
 use super::findings::{Findings, number_before};
 use super::writes::{Write, count};
@@ -24,6 +24,7 @@ impl Counts {
     fn in_table(card: &StoryCard) -> Counts {
         let value = |label: &str| {
             let row = card.rows.iter().find(|row| row.label.contains(label));
+            let row = row.filter(|row| row.value != "not known yet");
             row.map_or(0, |row| row.value.parse().expect("a count"))
         };
         Counts {
@@ -44,8 +45,11 @@ impl Counts {
 }
 
 pub(super) fn check(run: &Run, view: &View, writes: &[Write], findings: &mut Findings) {
-    counter(view, writes, findings);
-    marks(view, writes, findings);
+    // The timeline shows the writes of all clients, once the application has made one.
+    let has_written = writes.iter().any(|write| !write.is_typed && !write.is_open);
+    let on_timeline = if has_written { writes } else { &[] };
+    counter(view, on_timeline, findings);
+    marks(view, on_timeline, findings);
     let lost = count(writes, Fate::Lost);
     if let Some(note) = &view.hints.lost_writes {
         findings.require(0 < *lost.end(), "note on lost writes", note.to_text(), &lost);
@@ -60,18 +64,18 @@ pub(super) fn check(run: &Run, view: &View, writes: &[Write], findings: &mut Fin
 
 fn counter(view: &View, writes: &[Write], findings: &mut Findings) {
     let legend = &view.timeline.writes.legend;
-    let found = Fate::ALL.map(|fate| (fate, count(writes.iter().filter(|it| !it.is_typed), fate)));
+    let found = Fate::ALL.map(|fate| (fate, count(writes, fate)));
     for (fate, range) in &found {
         let text = legend.iter().find(|(own, _)| own == fate);
         let shown = text.map_or(0, |(_, text)| number_before(text, " ").expect("a count"));
-        findings.require(range.contains(&shown), "application counter", legend, &found);
+        findings.require(range.contains(&shown), "timeline: counter", legend, &found);
     }
 }
 
 fn marks(view: &View, writes: &[Write], findings: &mut Findings) {
     let (timeline, marks) = (&view.timeline, &view.timeline.writes.ticks);
     let is_near = |x: f64, write: &Write| (timeline.x(write.sent_at) - x).abs() <= MARK_WIDTH_PX;
-    for write in writes.iter().filter(|write| !write.is_typed && timeline.shows(write.sent_at)) {
+    for write in writes.iter().filter(|write| !write.is_open && timeline.shows(write.sent_at)) {
         let worst = marks.iter().filter(|(x, _)| is_near(*x, write)).map(|(_, fate)| fate).max();
         findings.require(write.fates.iter().min() <= worst, "timeline: missing mark", worst, write);
     }

@@ -5,12 +5,16 @@ use super::probe::{ALL_SLOTS, Answer, Cluster};
 use slotlab::seam::view::disc::Disc;
 use slotlab::seam::view::marks::Lack;
 use slotlab::session::run::Run;
+use slotlab::sim::ContainerState;
 use slotlab::view::View;
 
 pub(super) fn check(run: &Run, view: &View, cluster: &Cluster, findings: &mut Findings) {
     header(view, cluster, findings);
     for disc in &view.stage.discs {
-        role(run, disc, cluster, findings);
+        // A busy server, such as one just resumed, replies late and so describes a later moment.
+        if !matches!(run.world().state(disc.ix), ContainerState::Asleep(_)) {
+            role(run, disc, cluster, findings);
+        }
         suspicion(run, disc, cluster, findings);
     }
     what_if(view, cluster, findings);

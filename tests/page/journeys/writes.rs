@@ -22,6 +22,8 @@ pub(super) struct Write {
     pub(super) is_typed: bool,
     /// How the page may count it; more than one where either is true.
     pub(super) fates: Vec<Fate>,
+    /// Its client has reported no result, so the page need not count it.
+    pub(super) is_open: bool,
 }
 
 /// The least and the greatest number of writes with this fate.
@@ -30,13 +32,14 @@ pub(super) fn count<'a>(
     fate: Fate,
 ) -> RangeInclusive<usize> {
     let possible: Vec<_> = writes.into_iter().filter(|it| it.fates.contains(&fate)).collect();
-    possible.iter().filter(|it| it.fates.len() == 1).count()..=possible.len()
+    possible.iter().filter(|it| it.fates.len() == 1 && !it.is_open).count()..=possible.len()
 }
 
 pub(super) fn observe(run: &Run, cluster: &Cluster, ever_lost: &mut EverLost) -> Vec<Write> {
     let log = run.log();
     let at = |index: usize| of_application(&log[index]).or_else(|| typed(&log[index..]));
     let mut writes: Vec<Write> = (0..log.len()).filter_map(at).collect();
+    writes.extend((0..log.len()).filter_map(|index| interrupted(run, &log[index..])));
     let mut stored = BTreeMap::new();
     for write in
         writes.iter_mut().filter(|it| matches!(it.fates[..], [Fate::Fine | Fate::Redirected]))
@@ -66,7 +69,32 @@ fn of_application(entry: &Entry) -> Option<Write> {
         WriteOutcome::Lost => return None,
     };
     let (key, value) = (write.key.clone(), write.nth.to_string());
-    Some(Write { key, value, sent_at: write.sent_at, is_typed: false, fates: vec![fate] })
+    Some(Write {
+        key,
+        value,
+        sent_at: write.sent_at,
+        is_typed: false,
+        fates: vec![fate],
+        is_open: false,
+    })
+}
+
+/// If the first entry starts an application that has ended since: the write that it may have had in flight.
+fn interrupted(run: &Run, log: &[Entry]) -> Option<Write> {
+    let What::Action(Action::StartApplication { application, .. }) = &log[0].what else {
+        return None;
+    };
+    let is_end =
+        |entry: &Entry| matches!(entry.what, What::Action(Action::StartApplication { .. }));
+    let end = log[1..].iter().position(is_end).map(|index| index + 1);
+    if end.is_none() && run.world().clients().any(|client| client.writes) {
+        return None;
+    }
+    let last = log[..end.unwrap_or(log.len())].iter().rfind(|it| matches!(it.what, What::Write(_)));
+    let sent_at = last.map_or(log[0].at, |entry| entry.at + application.every);
+    let (key, value, fates) = (String::new(), String::new(), vec![Fate::Refused, Fate::Unanswered]);
+    let write = Write { key, value, sent_at, is_typed: false, fates, is_open: true };
+    end.is_none_or(|end| sent_at < log[end].at).then_some(write)
 }
 
 /// The write that the first entry types, judged by what redis-cli prints before its next line.
@@ -86,15 +114,24 @@ fn typed(log: &[Entry]) -> Option<Write> {
         }
     }
     let has = |start: &str| printed.lines().any(|line| line.starts_with(start));
+    let is_acknowledged = has("OK") || has("(integer)");
     let fates = match () {
-        () if has("OK") || has("(integer)") => vec![Fate::Fine],
+        () if is_acknowledged && has("-> Redirected") => vec![Fate::Redirected],
+        () if is_acknowledged => vec![Fate::Fine],
         () if has("(error)") || has("Could not connect") => vec![Fate::Refused],
         // The output does not tell whether the connection broke before the command was sent.
         () if has("Error") => vec![Fate::Refused, Fate::Unanswered],
-        // It still waits, so it need not be counted yet.
-        () => vec![Fate::Fine, Fate::Unanswered],
+        () => vec![Fate::Unanswered],
     };
-    Some(Write { key: key.into(), value: value.into(), sent_at: log[0].at, is_typed: true, fates })
+    let is_open = fates == [Fate::Unanswered];
+    Some(Write {
+        key: key.into(),
+        value: value.into(),
+        sent_at: log[0].at,
+        is_typed: true,
+        fates,
+        is_open,
+    })
 }
 
 /// The value or the elements of a key; None while the owner of its slot is down.
