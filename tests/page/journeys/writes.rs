@@ -90,11 +90,13 @@ fn interrupted(run: &Run, log: &[Entry]) -> Option<Write> {
     if end.is_none() && run.world().clients().any(|client| client.writes) {
         return None;
     }
-    let last = log[..end.unwrap_or(log.len())].iter().rfind(|it| matches!(it.what, What::Write(_)));
+    let last = log[..end.unwrap_or(log.len())].iter().rfind(|it| of_application(it).is_some());
     let sent_at = last.map_or(log[0].at, |entry| entry.at + application.every);
-    let (key, value, fates) = (String::new(), String::new(), vec![Fate::Refused, Fate::Unanswered]);
+    let (key, value, mut fates) = (String::new(), String::new(), vec![Fate::Refused]);
+    // Only a write that had time to be sent can be unanswered.
+    fates.extend(end.is_none_or(|end| sent_at < log[end].at).then_some(Fate::Unanswered));
     let write = Write { key, value, sent_at, is_typed: false, fates, is_open: true };
-    end.is_none_or(|end| sent_at < log[end].at).then_some(write)
+    end.is_none_or(|end| sent_at <= log[end].at).then_some(write)
 }
 
 /// The write that the first entry types, judged by what redis-cli prints before its next line.
