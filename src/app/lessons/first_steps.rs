@@ -7,13 +7,11 @@
 
 use crate::app::run::Run;
 use crate::app::run::log_index::until;
-use crate::shapes::Fact;
 use crate::shapes::spec::ContainerIx;
+use crate::sim::history::{ClientKind, Operation, Outcome};
 use crate::sim::service::{Service, SlotAnswer};
-use crate::sim::{Action, What};
 use crate::story::{Story, StoryOutcome};
-use crate::words::quote::split;
-use crate::words::{Slot, Time};
+use crate::words::Slot;
 use std::collections::BTreeSet;
 
 /// The steps.
@@ -157,47 +155,29 @@ fn outcomes(run: &Run, master: ContainerIx) -> impl Iterator<Item = StoryOutcome
 /// The key that was written last by hand and is there, or has been before its master went.
 pub(crate) fn written(run: &Run) -> Option<String> {
     let typed = until(run.index().typed(), run.log().len());
-    let mut lines = typed.iter().rev().take(LAST_LINES).map(|&place| &run.log()[place].what);
-    lines.find_map(|what| {
-        let key = match what {
-            What::Action(Action::Type { line, .. }) => key_of(line),
-            // Of many keys the first one stands for all.
-            What::Action(Action::RunJob { stdin: Some(lines), .. }) => {
-                key_of(lines.lines().next()?)
-            }
-            _ => None,
-        }?;
-        let is_there =
-            run.world().nodes().any(|(_, node)| node.keyspace().get(key.as_bytes()).is_some());
-        is_there.then_some(key)
+    let mut operations = run.world().history().operations().rev().peekable();
+    typed.iter().rev().take(LAST_LINES).find_map(|&place| {
+        let of_line =
+            std::iter::from_fn(|| operations.next_if(|it| run.log()[place].id <= it.after));
+        // Of many keys the first one stands for all.
+        let write = of_line.filter(|it| is_typed(it) && 0 < it.times_applied()).last()?;
+        let key = write.keys().into_iter().next()?;
+        let is_there = run.world().nodes().any(|(_, node)| node.keyspace().get(&key).is_some());
+        String::from_utf8(key.into()).ok().filter(|_| is_there)
     })
 }
 
-/// The key that a command writes.
-fn key_of(line: &str) -> Option<String> {
-    const WRITES: [&str; 8] = ["set", "setex", "incr", "append", "lpush", "rpush", "sadd", "hset"];
-    let mut words = split(line.as_bytes())?.into_iter().map(String::from_utf8);
-    let command = words.next()?.ok()?.to_lowercase();
-    words.next()?.ok().filter(|_| WRITES.contains(&command.as_str()))
+fn is_typed(operation: &Operation) -> bool {
+    operation.kind == ClientKind::RedisCli && !operation.is_auxiliary
 }
 
-/// Whether the key was asked for since its new master became one.
+/// Whether the new master has answered a read of the key. WRONGTYPE shows as well that the key exists.
 fn was_read(run: &Run, key: &str, successor: ContainerIx) -> bool {
-    let log = run.log();
-    let mut of = until(run.index().of(successor), log.len()).iter().rev();
-    let promoted = of.find_map(|&place| match log[place].fact() {
-        Some(Fact::Promoted { .. }) => Some(log[place].at),
-        _ => None,
-    });
-    let since: Time = promoted.unwrap_or_default();
-    let typed = until(run.index().typed(), log.len()).iter().rev();
-    let mut later = typed.map(|&place| &log[place]).take_while(|entry| since < entry.at);
-    later.any(|entry| match &entry.what {
-        What::Action(Action::Type { line, .. }) => {
-            let mut words = line.split_whitespace();
-            let reads = words.next().is_some_and(|command| command.eq_ignore_ascii_case("get"));
-            reads && words.next() == Some(key)
-        }
-        _ => false,
+    let mut reads =
+        run.world().history().operations().rev().filter(|it| is_typed(it) && !it.is_write());
+    reads.any(|read| {
+        read.node() == Some(successor)
+            && (read.outcome == Outcome::Acknowledged || read.error_code() == Some("WRONGTYPE"))
+            && read.keys().iter().any(|own| own == key)
     })
 }
