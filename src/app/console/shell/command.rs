@@ -9,6 +9,7 @@ pub use crate::sim::terminal::docker::command::{ContainerTable, Errand, Logs, Ve
 
 use super::pipe_filters::Filter;
 use crate::compose::pipelines;
+use crate::script::DIRECTIVES;
 use crate::shapes::Spec;
 use crate::shapes::spec::{ContainerIx, Program};
 use crate::shell::is_program;
@@ -139,10 +140,19 @@ pub fn is_for_a_shell(line: &str) -> bool {
         || first.contains("/redis-");
     SHELL_WORDS.contains(&first)
         || is_program(first)
-        || super::directive::parse(line).is_some()
+        || directive_of(line).is_some()
         || is_assignment
         || is_path
         || first.ends_with("()")
+}
+
+/// The directive after `SLOTLAB`, if the line has one.
+pub(super) fn directive_of(line: &str) -> Option<String> {
+    let (first, rest) = line.trim().split_once(' ')?;
+    let rest = first.eq_ignore_ascii_case("slotlab").then(|| rest.trim_start())?;
+    let (name, args) = rest.split_once(' ').unwrap_or((rest, ""));
+    let known = DIRECTIVES.iter().find(|it| it.is_live() && it.name.eq_ignore_ascii_case(name))?;
+    Some(format!("{} {args}", known.name))
 }
 
 /// The command line without the words that only start the program behind them.

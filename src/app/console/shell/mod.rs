@@ -101,7 +101,7 @@ pub(crate) fn current_prompt(world: &World, at: Place) -> String {
 /// What comes of `line`, typed at a shell in `at` at the run's cursor.
 pub fn answer(run: &Run, line: &str, at: Place) -> LineResult {
     if line == INTERRUPT
-        || directive::parse(line).is_some()
+        || command::directive_of(line).is_some()
         || direct::is_direct(run.world(), line, at)
     {
         return direct_answer(run, line, at);
