@@ -49,7 +49,7 @@ async function whatIfWorks(page) {
   await page.locator('.topics').getByText('What if').click();
   const column = page.locator('.what-if');
   const report = column.getByRole('heading', { name: /\d+ failure cases/ });
-  const refusal = column.getByText(/cluster is down (already|even)/);
+  const refusal = column.getByText(/is down already|goes down even/);
   await report.or(refusal).first().waitFor({ timeout: 2 * patience });
   expect(await refusal.allTextContents()).toEqual([]);
   await clusterIsOk(page);

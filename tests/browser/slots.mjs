@@ -27,7 +27,7 @@ test('a part of an arc is dragged onto another master, and undone', async ({ ope
   await page.mouse.move(to.x, to.y, { steps: 5 });
   check(/^Slots \d+–\d+ → 7003$/.test(await page.locator('.carried').textContent()), 'it does not say where');
   await page.mouse.up();
-  await toast(page).filter({ hasText: /You moved slots \d+–\d+ to 7003/ }).waitFor();
+  await toast(page).filter({ hasText: /You started moving slots \d+–\d+ to 7003/ }).waitFor();
   check(await page.locator('.menu').count() === 0, 'the end of a drag is taken for a click');
   await page.locator('.on-the-way').first().waitFor({ state: 'attached' });
   await page.waitForFunction(() => document.querySelectorAll('.arc').length === 5);
@@ -71,7 +71,7 @@ test('by keyboard a key goes to another master, too, and what came of it is said
   await page.keyboard.press('ArrowDown');
   await page.keyboard.press('ArrowDown');
   await page.keyboard.press('Enter');
-  await toast(page).filter({ hasText: /You moved slot 5176 to 7002|Slot 5176 is now on 7002/ }).waitFor();
+  await toast(page).filter({ hasText: /You started moving slot 5176 to 7002|Slot 5176 is now on 7002/ }).waitFor();
   const came = 'Slot 5176 is now on 7002, with 1 key. 7001 redirects clients with MOVED';
   await toast(page).filter({ hasText: came }).waitFor();
   check(await page.locator('.answer').getByText(/ASK|MOVED/).count() === 0, 'the prompt answers what nobody typed');

@@ -89,7 +89,7 @@ fn a_part_of_an_arc_is_carried_to_another_master_and_undone_in_one_go() {
     session.update(Msg::Slots(SlotsMsg::Drop));
     assert!(session.playback.playing && session.hand.is_none());
     let undo = view::of(&session).undo;
-    assert_eq!(undo.toast.expect("it is said").says, "You moved slots 4500–4999 to 7002");
+    assert_eq!(undo.toast.expect("it is said").says, "You started moving slots 4500–4999 to 7002");
     let began = session.run.as_ref().expect("it runs").world().now();
     while session.moving.is_some() {
         pass(&mut session, 1);

@@ -1,5 +1,7 @@
 //! What stands beside the stage during and after a failure: true, about the last one, and with a way on.
 
+mod claims;
+
 use slotlab::session::lab::Workbench;
 use slotlab::session::page::Page;
 use slotlab::session::{Msg, Session};

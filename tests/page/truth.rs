@@ -239,8 +239,7 @@ fn before_there_is_a_cluster_the_state_names_who_may_still_make_one() {
 
 #[test]
 fn only_a_failover_that_waits_for_its_master_is_told_to_lose_nothing() {
-    for (words, says) in
-        [("", "nothing is lost"), ("FORCE", "will be lost"), ("TAKEOVER", "will be lost")]
+    for (words, says) in [("", "nothing is lost"), ("FORCE", "are lost"), ("TAKEOVER", "are lost")]
     {
         let mut session = tutorial(20);
         session.update(Msg::Say(format!("redis-cli -p 7004 CLUSTER FAILOVER {words}")));

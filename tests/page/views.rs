@@ -1,5 +1,7 @@
 //! The five views, the hosts of a lab, and where the panels go.
 
+mod drawings;
+
 use crate::tab::{Tab, assert_has};
 use slotlab::seam::msg::builder::{BuildMsg, HostMsg};
 use slotlab::seam::msg::navigation::NavigationMsg;

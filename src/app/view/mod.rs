@@ -49,11 +49,13 @@ use crate::app::stage::view::drawing;
 use crate::app::stage::view::drawing::Stage;
 use crate::app::stage::view::label_layout::LabelLayout;
 use crate::app::stage::view::layout::Layout;
+use crate::app::stage::view::ring::gossip_legend;
 use crate::app::stage::view::scene::Scene;
 use crate::app::undo::view::Undo;
 use crate::app::{Notice, Session, console, undo};
 use crate::app::{builder, diagrams, explanation, hashing, navigation, what_if};
 use crate::say::word;
+use crate::seam::page::Topic;
 use crate::seam::view::builder::BuildView;
 use crate::seam::view::diagram::Diagram;
 use crate::seam::view::explanation::Explanation;
@@ -162,7 +164,7 @@ pub struct View {
 pub fn of(session: &Session) -> View {
     let members = session.run.as_ref().map(Members::of).unwrap_or_default();
     let (stage, taken) = draw_stage(session, &members);
-    let (hashing, key_list) = hashing::view::draw(session, &members, &stage.ring);
+    let (hashing, key_list) = hashing::view::draw(session, &members, &stage);
     let (builder, preview) = builder::view::draw(session).unzip();
     let diagram = preview.or_else(|| diagrams::view::draw(session, &members));
     let discs = if diagram.is_some() { &[] } else { &stage.discs[..] };
@@ -244,7 +246,7 @@ fn draw_stage(session: &Session, members: &Members) -> (Stage, LabelLayout) {
         Some(place) => layout.unfolded(place),
         None => layout,
     };
-    drawing::draw(&Scene {
+    let (mut stage, mut taken) = drawing::draw(&Scene {
         members,
         parts,
         layout: &layout,
@@ -261,5 +263,11 @@ fn draw_stage(session: &Session, members: &Members) -> (Stage, LabelLayout) {
         trips: &slot_owners::trips(run, members),
         writing: session.is_writing(),
         lang: session.page.lang,
-    })
+    });
+    // The topic "Hash a key" has its slot in the middle, and a failure its own messages.
+    let is_calm = stage.walls.is_empty() && service.spans.iter().all(|span| span.answer.is_up());
+    if is_calm && !stage.keys.is_empty() && session.navigation.topic != Topic::Hash {
+        stage.labels.extend(gossip_legend(session.page.lang, &stage.ring, &mut taken));
+    }
+    (stage, taken)
 }

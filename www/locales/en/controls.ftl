@@ -27,6 +27,7 @@ write-lost = Write { $nth } to { $key }: acknowledged, but lost
 ## What can be done to a node: its name, and what comes of it
 node-is = { $role ->
     [replica] replica of { $of }
+    [joining] joining a cluster
     [alone] not in a cluster
     [empty] master without slots
    *[master] master, slots { $slots }

@@ -56,9 +56,19 @@ card-waited = Writes paused: { $slots }
 card-all-refused = Whole cluster down
 card-why-noticed = A node is suspected when a PING gets no reply for { $timeout }. Nodes are pinged in turn, so this can take up to 50% longer.
 card-why-agreed = Masters gossip failure reports in their PINGs, a few nodes at a time. { $needed } of { $masters } must agree.
-card-why-voted = A replica waits 0.5 to 1 s before it asks for votes, so that FAIL reaches every node and the most up-to-date replica goes first.
+card-why-voted = { $election ->
+        [immediate] This replica asked for votes at once, without the usual delay.
+        [usual] A replica waits 0.5 to 1 s before it asks for votes, so that FAIL reaches every node and the most up-to-date replica goes first.
+       *[other] A replica waits before it asks for votes, so that FAIL reaches every node. The worse its rank, the longer it waits.
+    }
 card-why-outage = These slots are unavailable until the other nodes detect the failure, agree and vote, or their master returns.
-card-why-outage-stuck = These slots are unavailable until their master returns.
+card-why-outage-stuck = These slots are unavailable until { $awaited ->
+        [master] their master returns, or they are assigned to another
+        [replica] their master returns, or one of its replicas returns and is promoted
+        [majority] a majority of masters is back. Then a replica can take over if their master is still missing
+        [route] clients can reach their master again
+       *[failover] their master returns, or a replica is promoted with CLUSTER FAILOVER FORCE
+    }.
 card-why-all = Until a failed master is replaced, the other nodes reject commands too, unless cluster-require-full-coverage is set to no.
 card-refused = Writes rejected
 card-unanswered = Writes without a reply

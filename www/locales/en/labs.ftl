@@ -12,8 +12,8 @@ key-undo = Undo, redo
 deed-before = You changed the previous run
 deed-application-stopped = You stopped the application
 deed-slots = { $count ->
-    [one] You moved slot { $first }
-   *[other] You moved slots { $first }–{ $last }
+    [one] You started moving slot { $first }
+   *[other] You started moving slots { $first }–{ $last }
 } to { $who }
 did-slow-line = You added latency to { $who }
 did-lossy-line = You added packet loss to { $who }

@@ -16,6 +16,8 @@ goal-lose-majority = Power off the host with two masters
     .says = What if { $who } fail now?
     .news = Two of three masters are down: without a [majority](majority), no replica can be elected. After a [failover](failover), spread the masters across hosts again.
 goal-cut-power = Power off { $who }
+goal-take-over-waits = A replica has taken over, but not all masters serve yet.
+goal-changed = The cluster has changed from what these steps describe. Undo or go back in time to follow them.
 
 goal-ask-node = Ask a server which nodes it knows
     .says = Type it below, or press the button.

@@ -2,6 +2,8 @@
 
 ring-title = 16,384 slots
 ring-says = every key hashes to one
+ring-gossip = Faint lines: gossip
+    .says = PINGs carry no keys
 arc-served = { $first }–{ $last }
 arc-silent = { $first }–{ $last } no reply
 arc-held = { $first }–{ $last } writes paused
@@ -69,6 +71,8 @@ cut-off-follows = still replicates { $master }
 no-port = unreachable
 no-port-says = announced address unreachable
 tag-fail = FAIL
+tag-fail-one = FAIL: { $who }’s view
+tag-fail-some = FAIL: { $count } nodes’ view
 tag-pfail = { $count ->
         [0] PFAIL: only a replica suspects it
         [one] PFAIL: 1 master suspects it, { $needed } needed
@@ -221,7 +225,8 @@ part-others-wait = The other side also rejects commands until a node serves the 
 part-pair = { $all } cannot reach each other
 part-pair-slow = High latency between { $all }
 part-pair-lossy = Packet loss between { $all }
-part-pair-why = All other nodes reach both. The two suspect each other, but FAIL needs a majority of masters, so there is no failover.
+part-pair-why = All other nodes reach both. After the node timeout the two suspect each other, but FAIL needs a majority of masters, so there is no failover.
+part-pair-more = This cut alone causes no failover, but other nodes have also lost contact with at least one of the two.
 part-pair-copy = { $replica } receives no writes from { $master }: its data goes stale.
 part-majority-why = { $who } reaches { $reached } of { $masters } masters, so its side has the majority.
 part-replicas-why = No master is isolated, so all slots are served.

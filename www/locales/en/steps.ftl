@@ -13,13 +13,14 @@ steps-at = { $key } hashes to a slot on node { $master }{ $replicas ->
    *[other] , and its replica { $replica } has a copy
   }.
 steps-gone = { $master }, which stored { $key }, is down.
+steps-replaced = { $master }, which stored { $key }, has been replaced.
 steps-back = { $key } is now on { $successor }.
 steps-over = { $key } survived the failover.
 step-write = Write a key
 step-write-says = Type it below, or press the button.
 step-kill = Kill the master that has it
 step-kill-says = { $replicas ->
-    [0] { $master } has no replica. What happens to its keys?
+    [0] { $master } has no replica in sync. What happens to its keys?
    *[other] What if { $master } fails?
   }
 step-see = See who takes over

@@ -4,6 +4,7 @@
 ## The state of the cluster, for clients
 
 state-ok = Cluster ok
+state-for-clients = The cluster as clients see it now
 state-all-served = all slots served
 state-cut-off =
     { $count ->
@@ -279,8 +280,11 @@ chapter-spare =
 chapter-handover = { $who } is asked to replace { $of }
     .says = { $of } is up. It pauses client writes briefly so that { $who } can catch up and nothing is lost.
     .line = { $who } is asked to replace its master { $of }
+chapter-handover-waits = { $who } is asked to replace { $of }
+    .says = Without FORCE it needs a reply from { $of }, and gives up after 5 seconds if none comes.
+    .line = { $who } is asked to replace its master { $of }
 chapter-forced = { $who } is asked to replace { $of }
-    .says = It does not wait for { $of }. Writes that it has not replicated yet will be lost.
+    .says = It does not wait for { $of }. If it is promoted, any writes that it has not replicated are lost.
     .line = { $who } is asked to replace its master { $of }
 chapter-suspected = { $who } suspects { $of }
     .says = No reply within the node timeout ({ $timeout }): { $who } flags it PFAIL. That is one node’s view. FAIL needs { $needed } of the { $masters } masters; replicas do not count.
@@ -288,7 +292,8 @@ chapter-suspected = { $who } suspects { $of }
 chapter-agreed = A majority of masters agree: { $of } failed
     .says = { $agreers } got no reply, and { $needed } of { $masters } masters are a majority. { $who } is the first to collect their failure reports: it marks { $of } as FAIL and tells every node.
     .line = { $agreers } agreed that { $of } failed: FAIL ({ $needed } of { $masters } masters needed)
-chapter-may-ask = Now its replicas may ask for votes.
+chapter-may-ask = Its replicas may ask for votes once they know.
+chapter-refusal-spreads = Each master starts rejecting clients when it learns of the FAIL; not all know yet.
 chapter-all-refused-until = Until one is promoted, the whole cluster rejects commands.
 chapter-all-refused = The whole cluster rejects commands.
 chapter-agreed-spare = A majority of masters agree: { $of } failed
@@ -307,7 +312,7 @@ chapter-asks-handover = { $who } asks for votes
     .says = It has caught up with { $of }. If { $needed } of the { $masters } masters vote for it, the two swap roles.
     .line = { $who } asks for votes: { $needed } of { $masters } masters must vote for it
 chapter-vote = { $who } votes for { $candidate }
-    .says = A master votes once per epoch, and { $candidate } was the first to ask { $who }. It needs { $needed }.
+    .says = A master votes once per epoch, for the first valid request. { $candidate } needs { $needed }.
     .line = { $who } votes for { $candidate }
 chapter-refusal = { $who } does not vote for { $candidate }
     .says = Reason: { $why }. No reply is sent: { $candidate } only sees that a vote is missing.
@@ -346,7 +351,7 @@ chapter-back-replica = { $who } is back as a replica
     .says = { $by } owns its slots, with a newer epoch. So { $who } replicates { $by } and discards any data that { $by } does not have.
     .line = { $who } is back, as a replica of { $by }
 chapter-back-spare = { $who } is back
-    .says = It resyncs with its master.
+    .says = It resyncs if it still knows its master and can reach it.
     .line = Replica { $who } is back
 
 ## What the masters say to a candidate

@@ -27,6 +27,7 @@ write-lost = { $key }에 { $nth }번째 쓰기: 성공 응답을 받았지만 �
 ## What can be done to a node: its name, and what comes of it
 node-is = { $role ->
     [replica] { $of }의 레플리카
+    [joining] 클러스터에 합류하는 중
     [alone] 다른 노드를 아직 모름
     [empty] 슬롯이 없는 마스터
    *[master] 마스터, 슬롯 { $slots }

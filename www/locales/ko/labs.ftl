@@ -14,7 +14,7 @@ deed-application-stopped = 애플리케이션을 중지했습니다
 deed-slots = 슬롯 { $count ->
     [one] { $first }
    *[other] { $first }–{ $last }
-}의 담당을 { JOSA($who, "으로", "로") } 옮깁니다
+}의 담당을 { JOSA($who, "으로", "로") } 옮기기 시작했습니다
 did-slow-line = { $who }의 네트워크를 느리게 했습니다
 did-lossy-line = { $who }의 네트워크에서 패킷이 유실되게 했습니다
 deed-booted = 파일로 새로 부팅했습니다

@@ -2,6 +2,8 @@
 
 ring-title = 슬롯 16,384개
 ring-says = 모든 키는 그중 하나로 해시됩니다
+ring-gossip = 옅은 선: 가십
+    .says = 키는 전달하지 않습니다
 arc-served = { $first }–{ $last }
 arc-silent = { $first }–{ $last } 응답 없음
 arc-held = { $first }–{ $last } 쓰기 대기
@@ -69,6 +71,8 @@ cut-off-follows = { JOSA($master, "을", "를") } 계속 복제함
 no-port = 닿지 않음
 no-port-says = 알리는 주소로 접속 불가
 tag-fail = FAIL
+tag-fail-one = FAIL: { $who }의 판단
+tag-fail-some = FAIL: 노드 { $count }개의 판단
 tag-pfail = { $count ->
         [0] PFAIL: 레플리카만 의심
        *[other] PFAIL: 마스터 { $count }개 의심, { $needed }개 필요
@@ -213,7 +217,8 @@ part-others-wait = { $who }의 슬롯을 이어받는 노드가 나올 때까지
 part-pair = { JOSA($all, "은", "는") } 서로 연결되지 않습니다
 part-pair-slow = { $all } 사이의 통신이 지연됩니다
 part-pair-lossy = { $all } 사이에서 패킷이 손실됩니다
-part-pair-why = 나머지 노드는 둘 다와 연결됩니다. 둘은 서로를 의심하지만, 장애로 확정하려면 마스터 과반수가 동의해야 하므로 페일오버는 일어나지 않습니다.
+part-pair-why = 나머지 노드는 둘 다와 연결됩니다. 노드 타임아웃이 지나면 둘은 서로를 의심하지만, 장애로 확정하려면 마스터 과반수가 동의해야 하므로 페일오버는 일어나지 않습니다.
+part-pair-more = 이 단절만으로는 페일오버가 일어나지 않지만, 둘 중 적어도 하나는 다른 노드와도 연결이 끊겼습니다.
 part-pair-copy = { JOSA($replica, "은", "는") } { $master }의 쓰기를 받지 못해 데이터가 점점 뒤처집니다.
 part-majority-why = { JOSA($who, "은", "는") } 마스터 { $masters }개 중 { $reached }개와 연결되므로 이쪽이 과반입니다.
 part-replicas-why = 끊긴 마스터가 없어 모든 슬롯이 응답합니다.

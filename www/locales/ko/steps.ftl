@@ -9,13 +9,14 @@ steps-at = { $key } 키가 { $master } 노드의 슬롯에 해시되어 저장�
    *[other] 고, 레플리카 { $replica }에도 복사본이 있습니다
   }
 steps-gone = { $key } 키가 있던 { JOSA($master, "이", "가") } 꺼졌습니다
+steps-replaced = { $key } 키가 있던 { $master }의 역할을 다른 노드가 이어받았습니다
 steps-back = 이제 { $key } 키는 { $successor }에 있습니다
 steps-over = 마스터가 꺼져도 { $key } 키는 남았습니다
 step-write = 키 저장하기
 step-write-says = 아래 프롬프트에 직접 입력하거나 버튼을 누르세요.
 step-kill = 키가 저장된 마스터 강제 종료하기
 step-kill-says = { $replicas ->
-    [0] { $master }에는 레플리카가 없습니다. 키는 어떻게 될까요?
+    [0] { $master }에는 동기화된 레플리카가 없습니다. 키는 어떻게 될까요?
    *[other] { JOSA($master, "이", "가") } 꺼지면 어떻게 될까요?
   }
 step-see = 누가 이어받는지 보기

@@ -4,6 +4,7 @@
 ## 클라이언트가 보는 클러스터 상태
 
 state-ok = 클러스터 정상
+state-for-clients = 지금 클라이언트가 보는 클러스터 상태
 state-all-served = 모든 슬롯 응답
 state-cut-off = 노드 { $count }개 고립
 state-nodes-away = 노드 { $count }개 꺼짐·고립
@@ -165,8 +166,11 @@ chapter-spare = { JOSA($all, "이", "가") } 사라졌습니다
 chapter-handover = { JOSA($who, "이", "가") } { $of }의 역할을 이어받으라는 요청을 받았습니다
     .says = { JOSA($of, "은", "는") } 살아 있습니다. { JOSA($who, "이", "가") } 데이터를 모두 따라잡을 때까지 클라이언트를 잠시 기다리게 하므로 데이터가 유실되지 않습니다.
     .line = { JOSA($who, "이", "가") } 자기 마스터 { $of }의 역할을 이어받으라는 요청을 받았습니다
+chapter-handover-waits = { JOSA($who, "이", "가") } { $of }의 역할을 이어받으라는 요청을 받았습니다
+    .says = FORCE가 없으면 { $of }의 응답이 필요합니다. 5초 안에 응답이 없으면 요청을 포기합니다.
+    .line = { JOSA($who, "이", "가") } 자기 마스터 { $of }의 역할을 이어받으라는 요청을 받았습니다
 chapter-forced = { JOSA($who, "이", "가") } { $of }의 역할을 이어받으라는 요청을 받았습니다
-    .says = { $of }의 응답을 기다리지 않습니다. 아직 복제하지 못한 쓰기는 유실됩니다.
+    .says = { $of }의 응답을 기다리지 않습니다. 복제하지 못한 쓰기가 있다면 승격될 때 유실됩니다.
     .line = { JOSA($who, "이", "가") } 자기 마스터 { $of }의 역할을 이어받으라는 요청을 받았습니다
 chapter-suspected = { JOSA($who, "이", "가") } { $of }의 장애를 의심합니다
     .says = 노드 타임아웃({ $timeout }) 안에 응답이 없어서 { JOSA($who, "이", "가") } { JOSA($of, "을", "를") } PFAIL로 표시합니다. 아직 한 노드의 판단이며, FAIL이 되려면 마스터 { $masters }개 중 { $needed }개가 동의해야 합니다. 레플리카의 판단은 집계하지 않습니다.
@@ -174,7 +178,8 @@ chapter-suspected = { JOSA($who, "이", "가") } { $of }의 장애를 의심합�
 chapter-agreed = 과반이 { JOSA($of, "을", "를") } 장애로 판정했습니다
     .says = { JOSA($agreers, "이", "가") } 응답을 받지 못했습니다. 마스터 { $masters }개 중 { $needed }개면 충분합니다. 과반의 판단을 가장 먼저 확인한 { JOSA($who, "이", "가") } { JOSA($of, "을", "를") } FAIL로 표시하고 모든 노드에 알립니다.
     .line = { JOSA($agreers, "이", "가") } { JOSA($of, "을", "를") } 장애로 판정했습니다: FAIL (마스터 { $masters }개 중 { $needed }개 필요)
-chapter-may-ask = 이제 레플리카가 투표를 요청할 수 있습니다.
+chapter-may-ask = 이 소식을 받은 레플리카는 투표를 요청할 수 있습니다.
+chapter-refusal-spreads = 각 마스터는 FAIL을 알게 되는 순간부터 클라이언트의 명령을 거부합니다. 아직 모르는 마스터도 있습니다.
 chapter-all-refused-until = 레플리카가 이어받을 때까지 클러스터 전체가 명령을 거부합니다.
 chapter-all-refused = 클러스터 전체가 명령을 거부합니다.
 chapter-agreed-spare = 과반이 { JOSA($of, "을", "를") } 장애로 판정했습니다
@@ -193,7 +198,7 @@ chapter-asks-handover = { JOSA($who, "이", "가") } 투표를 요청합니다
     .says = { $of }의 데이터를 모두 받았습니다. 마스터 { $masters }개 중 { $needed }개가 찬성하면 둘이 자리를 바꿉니다.
     .line = { JOSA($who, "이", "가") } 투표를 요청합니다: 마스터 { $masters }개 중 { $needed }개가 찬성해야 합니다
 chapter-vote = { JOSA($who, "이", "가") } { $candidate }에 투표합니다
-    .says = 마스터는 에포크마다 한 번만 투표하고, { JOSA($candidate, "이", "가") } 가장 먼저 요청했습니다. { $needed }표가 필요합니다.
+    .says = 마스터는 에포크마다 한 번, 가장 먼저 온 유효한 요청에 투표합니다. { $candidate }에는 { $needed }표가 필요합니다.
     .line = { JOSA($who, "이", "가") } { $candidate }에 투표합니다
 chapter-refusal = { JOSA($who, "이", "가") } { $candidate }에 투표하지 않습니다
     .says = 이유: { $why }. 거절은 따로 보내지 않으므로, { JOSA($candidate, "은", "는") } 표가 모자란 것만 압니다.
@@ -232,7 +237,7 @@ chapter-back-replica = { JOSA($who, "이", "가") } 레플리카로 돌아왔습
     .says = 그사이 { JOSA($by, "이", "가") } { $who }의 슬롯을 넘겨받으면서 에포크가 더 높아졌고, 에포크가 높은 쪽이 우선합니다. 그래서 { JOSA($who, "은", "는") } { JOSA($by, "을", "를") } 복제하고, { $by }에 없는 데이터는 버립니다.
     .line = { JOSA($who, "이", "가") } { $by }의 레플리카로 돌아왔습니다
 chapter-back-spare = { JOSA($who, "이", "가") } 돌아왔습니다
-    .says = 놓친 데이터를 마스터에게 요청합니다.
+    .says = 마스터 정보가 남아 있고 연결할 수 있으면 다시 동기화합니다.
     .line = 레플리카 { JOSA($who, "이", "가") } 돌아왔습니다
 
 ## 마스터가 후보에게 하는 말

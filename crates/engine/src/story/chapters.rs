@@ -2,7 +2,7 @@
 
 use super::reason::Tense;
 use super::tell::Teller;
-use super::{Ballot, Chapter, ChapterKind, Fault, Story, StoryOutcome, ToldElection};
+use super::{Ballot, Chapter, ChapterKind, Fault, Hindrance, Story, StoryOutcome, ToldElection};
 use crate::say::{self, text, word};
 use crate::shapes::fact::Denial;
 use crate::shapes::spec::ContainerIx;
@@ -93,22 +93,17 @@ impl Teller<'_> {
 
 /// What the chapter means for its replicas and for clients: no hope where it is known that there is none.
 fn what_follows(story: &Story, chapter: &Chapter) -> Vec<&'static str> {
-    let stuck = matches!(story.outcome, StoryOutcome::Stuck { .. });
     let lasts = story.down.is_some_and(|down| down.to.is_none());
     let took_over = matches!(story.outcome, StoryOutcome::TookOver { at, .. } if at <= chapter.at);
     let waits = story.outage.is_some_and(|gap| gap.to.is_none_or(|to| chapter.at < to));
     match chapter.kind {
-        ChapterKind::Agreed if story.slots.is_empty() => Vec::new(),
-        ChapterKind::Agreed if stuck && story.strict => vec!["chapter-all-refused"],
-        ChapterKind::Agreed if stuck => Vec::new(),
-        ChapterKind::Agreed if story.strict => vec!["chapter-may-ask", "chapter-all-refused-until"],
-        ChapterKind::Agreed => vec!["chapter-may-ask"],
+        ChapterKind::Agreed => after_fail(story),
         ChapterKind::Silence
             if story.fault == Fault::CutOff && !story.slots.is_empty() && !lasts =>
         {
             vec!["chapter-still-writes"]
         }
-        ChapterKind::Silence | ChapterKind::Suspected if lasts => vec!["chapter-all-refused"],
+        ChapterKind::Silence | ChapterKind::Suspected if lasts => vec!["story-all-refused"],
         ChapterKind::Returned if took_over && !story.agreed.is_empty() => {
             vec!["chapter-still-fail"]
         }
@@ -120,8 +115,38 @@ fn what_follows(story: &Story, chapter: &Chapter) -> Vec<&'static str> {
     }
 }
 
+/// Each master stops serving only when it has the FAIL flag, so the whole cluster is down a little later than the first.
+fn after_fail(story: &Story) -> Vec<&'static str> {
+    let is_open = match story.outcome {
+        StoryOutcome::Open => true,
+        StoryOutcome::Stuck { .. } => false,
+        StoryOutcome::TookOver { .. } | StoryOutcome::CameBack { .. } | StoryOutcome::Spare => {
+            return Vec::new();
+        }
+    };
+    let refusal = match story.down.map(|down| down.to) {
+        None => Some("chapter-refusal-spreads"),
+        Some(None) if is_open => Some("chapter-all-refused-until"),
+        Some(None) => Some("chapter-all-refused"),
+        Some(Some(_)) => None,
+    };
+    is_open
+        .then_some("chapter-may-ask")
+        .into_iter()
+        .chain(refusal.filter(|_| story.strict))
+        .collect()
+}
+
+/// Whether the last known obstacle to a failover was that no replica could stand for election.
+fn lacks_candidate(story: &Story) -> bool {
+    let last = story.course.iter().rev().map(|(_, outcome)| outcome).nth(1);
+    matches!(last, Some(StoryOutcome::Stuck { why, .. })
+        if !matches!(why, Hindrance::FewMasters { .. } | Hindrance::NotMissed))
+}
+
 fn chapter_id(story: &Story, chapter: &Chapter) -> &'static str {
     let spare = story.slots.is_empty();
+    let is_requested = story.first(|kind| kind == ChapterKind::Handover).is_some();
     match (chapter.kind, story.fault) {
         (ChapterKind::Silence, Fault::CutOff) => "chapter-cut-off",
         (ChapterKind::Silence, _) if spare => "chapter-spare",
@@ -132,12 +157,16 @@ fn chapter_id(story: &Story, chapter: &Chapter) -> &'static str {
         (ChapterKind::Silence, Fault::Unheard) if story.is_late() => "chapter-late",
         (ChapterKind::Silence, Fault::Unheard) => "chapter-unheard",
         (ChapterKind::Handover, _) if story.forced => "chapter-forced",
-        (ChapterKind::Handover, _) => "chapter-handover",
+        (ChapterKind::Handover, Fault::Handover | Fault::Unreached) => "chapter-handover",
+        (ChapterKind::Handover, _) => "chapter-handover-waits",
         (ChapterKind::Suspected, _) => "chapter-suspected",
         (ChapterKind::Agreed, _) if spare => "chapter-agreed-spare",
         (ChapterKind::Agreed, _) => "chapter-agreed",
         (ChapterKind::Asks, _) if story.forced => "chapter-asks-forced",
         (ChapterKind::Asks, Fault::Handover) => "chapter-asks-handover",
+        (ChapterKind::Asks, _) if is_requested && story.agreed.is_empty() => {
+            "chapter-asks-handover"
+        }
         (ChapterKind::Asks, _) => "chapter-asks",
         (ChapterKind::Vote, _) => "chapter-vote",
         (ChapterKind::Refusal(_), _) => "chapter-refusal",
@@ -153,9 +182,7 @@ fn chapter_id(story: &Story, chapter: &Chapter) -> &'static str {
             }
             (StoryOutcome::TookOver { at, .. }, _) if *at <= chapter.at => "chapter-back-replica",
             // In Redis: FAIL is taken back from a master with slots only after twice the node timeout.
-            (outcome, _)
-                if !story.agreed.is_empty() && !matches!(outcome, StoryOutcome::Stuck { .. }) =>
-            {
+            (StoryOutcome::Open, _) if !story.agreed.is_empty() && !lacks_candidate(story) => {
                 "chapter-back-late"
             }
             (_, Fault::Died | Fault::Stopped) => "chapter-back",

@@ -221,6 +221,18 @@ impl Stories {
         self.list.iter().any(|story| waits(story))
     }
 
+    /// A master that has just started without its files is another node: its slots have no owner, and it is not back.
+    fn note_lost_identity(&mut self, service: &Service, now: Time) {
+        for story in &mut self.list {
+            let last = story.chapters.last().map(|chapter| (chapter.kind, chapter.at));
+            if last == Some((ChapterKind::Returned, now))
+                && story.slots.first().is_some_and(|(slot, _)| service.of(*slot).owner.is_none())
+            {
+                Arc::make_mut(story).chapters.pop();
+            }
+        }
+    }
+
     /// Owners that do not answer clients, though no entry has said why; and those that do again.
     pub(super) fn note_silence(
         &mut self,
@@ -228,6 +240,7 @@ impl Stories {
         before: Option<&(Time, Service)>,
         sign: Sign,
     ) {
+        self.note_lost_identity(service, sign.at);
         let Some((_, before)) = before else { return };
         let [before, answers] = [before, service].map(Service::answers);
         for of in service.owners() {

@@ -64,7 +64,7 @@ pub fn TopBar(props: &TopBarProps) -> Html {
                 }
                 { server(&props.servers, *lang, on_msg) }
             </div>
-            <p class={classes!("state", top.tone)}>
+            <p class={classes!("state", top.tone)} role="group" title={say("state-for-clients")}>
                 <IconView icon={icon(top.tone)} /><span>{ &top.state }</span><i>{ &top.detail }</i>
             </p>
             <nav aria-label={say("panels")}>

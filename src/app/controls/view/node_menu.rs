@@ -59,6 +59,7 @@ pub(crate) fn what_it_is(lang: Lang, members: &Members, member: &Member, is_off:
     let of = members.master_of(member).map(|place| members.0[place].name.clone());
     let role = match (replica, slots.is_empty()) {
         (true, _) => "replica",
+        (false, true) if member.is_joining() => "joining",
         (false, true) if member.is_alone() => "alone",
         (false, true) => "empty",
         (false, false) => "master",

@@ -168,10 +168,13 @@ impl<'a> Speaker<'a> {
         let place = |ix: &ContainerIx| self.members.0.iter().position(|member| member.ix == *ix);
         let pair: Vec<usize> = self.cut.behind.iter().filter_map(place).collect();
         let all = self.names(&pair);
+        let mut others = self.side(false).into_iter();
+        let is_only_fault = others.all(|other| pair.iter().all(|one| self.reaches(other, *one)));
         let (title, why) = match self.cut.harm {
             Some(Harm::Slow) => ("part-pair-slow", "part-slow-why"),
             Some(Harm::Lose) => ("part-pair-lossy", "part-lossy-why"),
-            Some(Harm::Stop) | None => ("part-pair", "part-pair-why"),
+            Some(Harm::Stop) | None if is_only_fault => ("part-pair", "part-pair-why"),
+            Some(Harm::Stop) | None => ("part-pair", "part-pair-more"),
         };
         let mut says = word(self.lang, why);
         let copied = |&replica: &usize| {

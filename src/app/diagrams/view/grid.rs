@@ -153,7 +153,9 @@ impl Grid {
         }
         for (node, &from) in self.nodes.iter().zip(&centers) {
             shapes.extend(
-                node.link.iter().flat_map(|&(to, kind)| link(kind, from, centers[to], disc)),
+                node.link
+                    .iter()
+                    .flat_map(|&(to, kind)| link(kind, (from, centers[to]), &centers, &geometry)),
             );
         }
         let target = |(index, node): (usize, &GridNode)| Target {
@@ -268,15 +270,36 @@ fn row_heading(frame: Frame, row: &GridRow, top: f64, height: f64) -> [Shape; 3]
     ]
 }
 
-fn link(kind: Link, from: Point, to: Point, disc: f64) -> Vec<Shape> {
-    let rails = |class: &str| {
-        [-2.5, 2.5].map(|y| line(class, at(from.x, from.y + y), at(to.x, to.y + y))).to_vec()
+fn link(
+    kind: Link,
+    (from, to): (Point, Point),
+    nodes: &[Point],
+    geometry: &Geometry,
+) -> Vec<Shape> {
+    let corners = route(from, to, nodes, geometry);
+    let path = |class: &str, shift: f64| {
+        let points: Vec<String> = corners.iter().map(|it| at(it.x, it.y + shift).svg()).collect();
+        Shape::Path(class.into(), format!("M{}", points.join("L")))
     };
+    let rails = |class: &str| vec![path(class, -2.5), path(class, 2.5)];
     match kind {
-        Link::Draft => vec![line("wire draft", from, to)],
-        Link::Planned => vec![line("wire", from, to)],
+        Link::Draft => vec![path("wire draft", 0.0)],
+        Link::Planned => vec![path("wire", 0.0)],
         Link::Replicating => rails("rails"),
         Link::Broken => rails("rails cut"),
-        Link::Meet => vec![arrow("wire", from, to.step_to(from, disc / 2.0 + 8.0))],
+        Link::Meet => vec![arrow("wire", from, to.step_to(from, geometry.disc / 2.0 + 8.0))],
     }
+}
+
+/// A link passes below the nodes between its ends. Through them it would look like a chain of replicas.
+fn route(from: Point, to: Point, nodes: &[Point], geometry: &Geometry) -> Vec<Point> {
+    let is_between = |node: &Point| {
+        node.y == from.y && node.y == to.y && (node.x - from.x) * (node.x - to.x) < 0.0
+    };
+    if !nodes.iter().any(is_between) {
+        return vec![from, to];
+    }
+    let depth = geometry.row / 2.0;
+    let step = (geometry.disc / 2.0 + GAP / 2.0).copysign(to.x - from.x);
+    vec![from, at(from.x + step, from.y + depth), at(to.x - step, to.y + depth), to]
 }

@@ -3,6 +3,7 @@
 use super::canvas::NodeMark;
 use super::grid::{Grid, GridHost, GridNode, GridRow, Link};
 use super::live::LiveCluster;
+use crate::app::run::view::blocked_links::Cuts;
 use crate::app::run::view::slot_owners::{OwnedSlots, hue};
 use crate::app::view::numbers::grouped;
 use crate::app::what_if::view::Preview;
@@ -136,17 +137,22 @@ pub(super) fn grid(cluster: &LiveCluster<'_>, hosts: &[Host], is_editable: bool)
             is_down: host.servers.iter().all(|ix| !world.is_up(*ix)),
         }
     };
+    let cuts = Cuts::of(cluster.run);
     let node = |index: usize| {
         let member = &cluster.members.0[index];
         let link = |master: usize| {
-            let is_up = member.linked && cluster.members.0[master].answers();
+            let is_up = member.linked && !cuts.stops_replication(cluster.members, index, master);
             (master, if is_up { Link::Replicating } else { Link::Broken })
         };
+        let (mut mark, link) = (cluster.mark(index), cluster.members.master_of(member).map(link));
+        if member.answers() && matches!(link, Some((_, Link::Broken))) {
+            mark.spoken += &format!(", {}", word(cluster.frame.lang, "replica-alone-says"));
+        }
         GridNode {
-            mark: cluster.mark(index),
+            mark,
             host: hosts.iter().position(|host| host.servers.contains(&member.ix)).unwrap_or(0),
             row: shards.iter().position(|shard| *shard == cluster.shards[index]).unwrap_or(0),
-            link: cluster.members.master_of(member).map(link),
+            link,
         }
     };
     Grid {

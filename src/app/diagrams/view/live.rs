@@ -4,6 +4,7 @@ use super::canvas::{Frame, NodeMark};
 use super::slot_map::SlotRange;
 use crate::app::controls::view::node_menu::what_it_is;
 use crate::app::run::Run;
+use crate::app::run::view::observers::Observers;
 use crate::app::run::view::server_state::{Member, Members, ProcessState};
 use crate::app::run::view::slot_owners::{self, OwnedSlots, hue};
 use crate::say::word;
@@ -60,18 +61,6 @@ impl<'a> LiveCluster<'a> {
         self.members.0.iter().any(|member| member.has_met() || member.last.is_some())
     }
 
-    /// Whether a master that clients reach has marked the node FAIL.
-    fn has_failed(&self, node: usize) -> bool {
-        let Some(id) = self.members.0[node].id.filter(|id| self.members.is_doubted(*id)) else {
-            return false;
-        };
-        let owners = self.spans.iter().filter_map(|span| Some(&self.members.0[span.owner?]));
-        let mut judges = owners.filter(|it| it.answers() && !self.service.cut_off.contains(&it.ix));
-        judges.any(|judge| {
-            judge.doubts.iter().any(|line| line.id == id && line.flags.has(Flags::FAIL))
-        })
-    }
-
     pub(super) fn mark(&self, node: usize) -> NodeMark {
         let (lang, member) = (self.frame.lang, &self.members.0[node]);
         let is_cut_off = self.service.cut_off.contains(&member.ix);
@@ -80,21 +69,24 @@ impl<'a> LiveCluster<'a> {
             Some(line) if !line.slots.is_empty() => "master",
             _ => "none",
         };
+        let observers = Observers { members: self.members, service: &self.service };
+        let badge =
+            observers.fail_badge(lang, node, &observers.opinions(node)).filter(|_| !is_cut_off);
         let (state, note) = match member.state {
             _ if is_cut_off => ("cutoff", Some("cut-off")),
-            _ if self.has_failed(node) => ("fail", Some("tag-fail")),
+            _ if badge.is_some() => ("fail", None),
             ProcessState::Off => ("off", Some("tag-off")),
             ProcessState::Paused => ("paused", Some("tag-paused")),
             ProcessState::Loading => ("paused", Some("tag-loading")),
             ProcessState::Up => ("", member.candidate.map(|_| "candidate")),
         };
-        let fail = if state == "fail" { ", FAIL" } else { "" };
+        let fail = badge.as_ref().map(|badge| format!(", {badge}")).unwrap_or_default();
         NodeMark {
             name: member.name.clone(),
             role,
             hue: hue(self.shards[node].filter(|_| role != "none" || !member.is_alone())),
             state,
-            note: note.map(|id| word(lang, id)).unwrap_or_default(),
+            note: note.map(|id| word(lang, id)).or(badge).unwrap_or_default(),
             spoken: format!(
                 "{}: {}{fail}",
                 member.name,

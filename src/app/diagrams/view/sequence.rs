@@ -157,7 +157,16 @@ fn migration_route(cluster: &LiveCluster<'_>, row: &MigrationRow) -> String {
 
 fn sentence(cluster: &LiveCluster<'_>, row: &Row<'_>) -> String {
     let lang = cluster.frame.lang;
-    let says = log_sentence::of(lang, cluster.run, row[0]).unwrap_or_default();
+    let mut says = log_sentence::of(lang, cluster.run, row[0]).unwrap_or_default();
+    // The arrow is the request. The vote that the event tells of travels the other way, in a later row.
+    if let Some(((MessageKind::AuthRequest, from), to)) = message(row[0]).zip(node_of(row[0])) {
+        let [from, to] = [from, to].map(|ix| cluster.run.name_of(ix).into());
+        let id = match row[0].fact() {
+            Some(Fact::Voted { .. }) => "sequence-request-granted",
+            _ => "sequence-request",
+        };
+        says = text(lang, id, &[("from", from), ("to", to), ("event", says.into())]);
+    }
     match row.len() - 1 {
         0 => says,
         more => text(lang, "sequence-more", &[("event", says.into()), ("count", more.into())]),

@@ -12,7 +12,7 @@ use crate::app::view::numbers::grouped;
 use crate::say::{Lang, word};
 use crate::seam::page::Topic;
 use crate::seam::view::hashing::{HashView, KeyListView, MasterTag};
-use crate::seam::view::stage::Ring;
+use crate::seam::view::stage::Stage;
 use crate::sim::service::SlotSpan;
 use crate::words::Slot;
 
@@ -20,10 +20,10 @@ use crate::words::Slot;
 pub(crate) fn draw(
     session: &Session,
     members: &Members,
-    ring: &Ring,
+    stage: &Stage,
 ) -> (Option<HashView>, Option<KeyListView>) {
     if session.navigation.topic == Topic::Hash {
-        draw_topic(session, members, ring)
+        draw_topic(session, members, stage)
     } else {
         (None, None)
     }
@@ -39,13 +39,13 @@ pub(crate) fn ring_keys(session: &Session) -> Option<Vec<(String, u16)>> {
 fn draw_topic(
     session: &Session,
     members: &Members,
-    ring: &Ring,
+    stage: &Stage,
 ) -> (Option<HashView>, Option<KeyListView>) {
     let (lang, state) = (session.page.lang, &session.hashing);
     let owners = Owners::of(session, members);
     let is_saved = session.article.is_none();
     let list = session.shows_key_list().then(|| key_list::draw(lang, state, &owners, is_saved));
-    (Some(steps::draw(lang, state, &owners, ring)), list)
+    (Some(steps::draw(lang, state, &owners, stage)), list)
 }
 
 fn with_slots(state: &Hashing) -> Vec<(String, u16)> {

@@ -5,7 +5,7 @@ use crate::app::hashing::Hashing;
 use crate::app::stage::view::node_angles::angle_of;
 use crate::say::Lang;
 use crate::seam::view::hashing::RingMarks;
-use crate::seam::view::stage::Ring;
+use crate::seam::view::stage::Stage;
 use crate::words::Slot;
 
 /// So many neighbouring slots share one mark, which is about a pixel wide.
@@ -17,16 +17,14 @@ pub(super) fn draw(
     lang: Lang,
     state: &Hashing,
     owners: &Owners,
-    ring: &Ring,
+    stage: &Stage,
     label: String,
 ) -> RingMarks {
+    let ring = &stage.ring;
     let line = |slot: Slot, from: f64, to: f64| {
         let end = |radius| ring.center.polar(angle_of(slot.number()), radius).svg();
         format!("M{}L{}", end(from), end(to))
     };
-    let reach = ring.band / 2.0 + 8.0;
-    let pointer =
-        |key: &String| line(Slot::of(key.as_bytes()), ring.radius - reach, ring.radius + reach);
 
     let counts = state.list().per_slot.chunks(SLOTS_PER_MARK).map(|slots| slots.iter().sum());
     let counts: Vec<usize> = counts.collect();
@@ -41,7 +39,7 @@ pub(super) fn draw(
     }
     let ticks = paths.into_iter().enumerate().filter(|(_, path)| !path.is_empty());
     RingMarks {
-        pointers: state.keys.iter().map(pointer).collect(),
+        pointers: stage.keys.iter().map(|tick| tick.path.as_str()).collect(),
         center: ring.center,
         label,
         ticks: ticks.map(|(index, path)| (owners.tag(lang, index.checked_sub(1)), path)).collect(),

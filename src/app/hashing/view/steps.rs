@@ -4,13 +4,13 @@ use super::{Owners, grouped, ring_marks, with_slots};
 use crate::app::hashing::{Hashing, MAX_FIELDS};
 use crate::say::{Arg, Lang, text, word};
 use crate::seam::view::hashing::{HashView, HashedByte};
-use crate::seam::view::stage::Ring;
+use crate::seam::view::stage::Stage;
 use crate::words::Slot;
 use crate::words::slot::{checksum, hash_tag};
 
 const MAX_SHOWN_BYTES: usize = 48;
 
-pub(super) fn draw(lang: Lang, state: &Hashing, owners: &Owners, ring: &Ring) -> HashView {
+pub(super) fn draw(lang: Lang, state: &Hashing, owners: &Owners, stage: &Stage) -> HashView {
     let key = state.keys[state.selected].as_str();
     let parts = split(key);
     let (slot, hashed) = (Slot::of(key.as_bytes()), parts[1]);
@@ -47,7 +47,7 @@ pub(super) fn draw(lang: Lang, state: &Hashing, owners: &Owners, ring: &Ring) ->
             0 => word(lang, "key-list-paste"),
             count => text(lang, "key-list-show", &[("count", grouped(count).into())]),
         },
-        marks: ring_marks::draw(lang, state, owners, ring, label),
+        marks: ring_marks::draw(lang, state, owners, stage, label),
     }
 }
 

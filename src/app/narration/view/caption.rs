@@ -74,9 +74,14 @@ fn urgent(session: &Session, run: &Run) -> String {
     let services = run.timeline().services();
     let all = u32::from(Slot::COUNT);
     let was_whole = services.iter().any(|(_, service)| service.served() == all);
+    let serves_reads = || {
+        services
+            .last()
+            .is_some_and(|(_, it)| it.spans.iter().any(|span| span.answer.is_read_only()))
+    };
     let id = match services.last().map(|(_, service)| service.up()) {
         _ if lost_a_write(run) => "urgent-lost",
-        Some(0) if was_whole => "urgent-down",
+        Some(0) if was_whole && !serves_reads() => "urgent-down",
         Some(now) if now == all && was_down(services) => "urgent-ok",
         _ => return String::new(),
     };

@@ -1,5 +1,6 @@
 //! Who cannot reach whom, by the rules of the network. Absent: the drawing (`stage::view::network_rules`).
 
+use super::server_state::{Members, ProcessState};
 use crate::app::controls::partition::Cut;
 use crate::app::run::Run;
 use crate::shapes::spec::ContainerIx;
@@ -25,6 +26,20 @@ impl Cuts {
     /// The line that can be healed, if one is there.
     pub fn line(&self) -> Option<Cut> {
         Cut::latest(self.rules.iter())
+    }
+    /// Whether no write can get from a master to its replica, even if neither has noticed yet.
+    pub(crate) fn stops_replication(
+        &self,
+        members: &Members,
+        replica: usize,
+        master: usize,
+    ) -> bool {
+        let is_down =
+            |at: usize| matches!(members.0[at].state, ProcessState::Off | ProcessState::Paused);
+        is_down(replica)
+            || is_down(master)
+            || self.blocks(replica, master)
+            || self.blocks(master, replica)
     }
     /// Whether nothing gets from one server to another.
     pub fn blocks(&self, from: usize, to: usize) -> bool {

@@ -141,6 +141,10 @@ impl Member<'_> {
             Belief::Told(lines) => 1 < lines.len(),
         }
     }
+    /// Whether it was told to meet another node, and its first handshake is under way.
+    pub(crate) fn is_joining(&self) -> bool {
+        self.is_alone() && matches!(self.belief, Belief::Of(node, _) if 1 < node.cluster().known())
+    }
     /// Whether it runs, and knows only itself.
     pub fn is_alone(&self) -> bool {
         !matches!(self.belief, Belief::None) && !self.has_met()

@@ -55,7 +55,7 @@ struct Subject<'a> {
     place: usize,
     shard: Option<usize>,
     opinions: Opinions,
-    /// Held to have failed by at least half of those who have an opinion.
+    /// Held to have failed by any observer.
     failed: bool,
     master: bool,
     slots: u32,
@@ -72,7 +72,7 @@ impl<'a> Subject<'a> {
             place,
             shard: scene.shards[place],
             opinions,
-            failed: opinions.fail > 0 && opinions.of <= opinions.fail * 2,
+            failed: opinions.fail > 0,
             master: line.is_some_and(|line| line.flags.has(Flags::MASTER)),
             slots,
         }
@@ -178,8 +178,8 @@ impl<'a> Subject<'a> {
             ("of", of.into()),
         ];
         let mut parts = vec![text(lang, role, &args)];
-        if self.opinions.fail > 0 {
-            parts.push(word(lang, "tag-fail"));
+        if let Some(badge) = self.scene.observers().fail_badge(lang, self.place, &self.opinions) {
+            parts.push(badge);
         } else if self.opinions.pfail > 0 {
             parts.push(suspected(self.scene, &self.opinions));
         }

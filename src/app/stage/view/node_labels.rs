@@ -126,8 +126,10 @@ impl Speaker<'_> {
     fn state(&self) -> Option<LabelWords> {
         let member = self.member;
         let opinions = self.scene.opinions(self.place);
-        if 0 < opinions.fail && opinions.of <= opinions.fail * 2 {
-            return Some(self.pill("tag-fail", "fail", "bad"));
+        if let Some(badge) =
+            self.scene.observers().fail_badge(self.scene.lang, self.place, &opinions)
+        {
+            return Some(LabelWords::pill(badge, "fail", "bad").or_only("FAIL"));
         }
         if 0 < opinions.pfail {
             let words = LabelWords::pill(suspected(self.scene, &opinions), "warn", "wrn");

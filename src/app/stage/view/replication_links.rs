@@ -6,7 +6,7 @@ use super::geometry::Point;
 use super::layout::Seat;
 use super::node_angles::angle_of;
 use super::scene::Scene;
-use crate::app::run::view::server_state::{Member, ProcessState};
+use crate::app::run::view::server_state::Member;
 use crate::app::run::view::slot_owners::OwnedSlots;
 use crate::say::{Arg, text};
 use crate::sim::service::{Silence, SlotAnswer};
@@ -27,9 +27,7 @@ pub(crate) fn rails(scene: &Scene<'_>) -> Vec<ReplicationRail> {
         if from.at.distance(to.at) < from.radius + to.radius + 20.0 {
             return None;
         }
-        let dead =
-            |place: usize| matches!(members[place].state, ProcessState::Off | ProcessState::Paused);
-        let cut = dead(place) || dead(master) || scene.is_cut(place, master);
+        let cut = scene.cuts.stops_replication(scene.members, place, master);
         let id = match (cut, member.linked) {
             (true, _) => "rail-cut",
             (false, true) => "rail-says",

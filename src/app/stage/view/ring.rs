@@ -4,15 +4,18 @@ pub use slotlab_seam::view::ring::{Arc, ArcService, Curved, KeyTick, OnTheWay};
 
 use super::geometry;
 use super::geometry::Point;
-use super::label_layout::{Anchor, Area, Label, LabelLayout, LabelLine, LabelSpot, LabelWords};
+use super::label_layout::{
+    Anchor, Area, Label, LabelLayout, LabelLine, LabelSpot, LabelWords, around,
+};
 use super::layout::{Layout, Ring};
+use super::node::Disc;
 use super::node_angles::angle_of;
 use super::scene::Scene;
 use crate::app::run::forecast::FutureRole;
 use crate::app::run::view::slot_owners;
 use crate::app::run::view::slot_owners::{OwnedSlots, Trip};
 use crate::app::view::text_width::{Typeface, fit, width};
-use crate::say::{Arg, text, word};
+use crate::say::{Arg, Lang, text, word};
 use crate::sim::service::{Silence, SlotAnswer};
 use crate::words::order::Arrange;
 
@@ -225,15 +228,41 @@ fn pieces(center: Point, radius: f64, middle: f64, wide: f64) -> Vec<Area> {
     (0..=count).map(piece).collect()
 }
 
-/// The keys' ticks, and their names inside or outside the ring.
+/// The name of a key on the ring.
+pub(crate) struct KeyName {
+    /// With its owner, and without.
+    texts: [String; 2],
+    tick_end: Point,
+}
+
+impl KeyName {
+    /// Places it anywhere around the inner end of its tick.
+    pub(crate) fn place_nearby(&self, ring: &Ring, desk: &mut LabelLayout) -> Option<Label> {
+        self.place(
+            &[0.0, 10.0, 24.0].map(|gap| around(self.tick_end, gap, ring.center)).concat(),
+            desk,
+        )
+    }
+
+    fn place(&self, spots: &[LabelSpot], desk: &mut LabelLayout) -> Option<Label> {
+        self.texts.iter().find_map(|text| {
+            let line = LabelLine::new(text.clone(), Typeface::Bold, "");
+            desk.place(&LabelWords::new(vec![line]), spots)
+        })
+    }
+}
+
+/// The keys' ticks, their names inside or outside the ring, and the names that have no room there.
 pub(crate) fn keys(
     scene: &Scene<'_>,
     runs: &[OwnedSlots],
+    discs: &[Disc],
     desk: &mut LabelLayout,
-) -> (Vec<KeyTick>, Vec<Label>) {
+) -> (Vec<KeyTick>, Vec<Label>, Vec<KeyName>) {
     let ring = &scene.layout.ring;
     let half = ring.band / 2.0;
     let mut labels = Vec::new();
+    let mut crowded = Vec::new();
     let mut tick = |(key, slot): &(String, u16)| {
         let angle = angle_of(*slot);
         let name = fit(key, Typeface::Bold, 120.0);
@@ -247,22 +276,35 @@ pub(crate) fn keys(
             Some(_) => (text(scene.lang, "key-in", &args), "key-says-in"),
             None => (name.clone(), "key-says"),
         };
-        // Where it has no room with its owner, it has one without.
-        let mut place = |label| {
-            let words = LabelWords::new(vec![LabelLine::new(label, Typeface::Bold, "")]);
-            desk.place(&words, &beside_key(ring, angle))
+        let (inner, outer) = tick_span(ring, angle, discs);
+        let name = KeyName {
+            texts: [label, name],
+            tick_end: ring.center.polar(angle, ring.radius + inner),
         };
-        labels.extend(place(label).or_else(|| place(name)));
+        let crosses_band = 0.0 < outer;
+        match crosses_band.then(|| name.place(&beside_key(ring, angle), desk)).flatten() {
+            Some(label) => labels.push(label),
+            None => crowded.push(name),
+        }
         KeyTick {
             name: key.clone(),
             slot: *slot,
-            path: across(ring, angle, -half - 8.0, half + 2.0),
+            path: across(ring, angle, inner, outer),
             says: text(scene.lang, says, &args),
             tip_at: scene.tip_at(ring.center.polar(angle, ring.radius), half),
         }
     };
     let ticks = scene.keys.iter().map(&mut tick).collect();
-    (ticks, labels)
+    (ticks, labels, crowded)
+}
+
+/// The ends of a key's tick, from the middle of the band. Where a node sits on its slot, it points at that from inside.
+fn tick_span(ring: &Ring, angle: f64, discs: &[Disc]) -> (f64, f64) {
+    let (half, at) = (ring.band / 2.0, ring.center.polar(angle, ring.radius));
+    match discs.iter().find(|disc| disc.at.distance(at) < disc.radius + 4.0) {
+        Some(disc) => (-disc.radius - 16.0, -disc.radius - 3.0),
+        None => (-half - 8.0, half + 2.0),
+    }
 }
 
 /// Who has a slot, if it is not the node that sits there: nobody may think that the key is still in that.
@@ -315,6 +357,17 @@ pub(crate) fn middle(scene: &Scene<'_>, layout: &Layout, desk: &mut LabelLayout)
         &words.only_where_nothing_is(),
         &[LabelSpot { at, anchor: Anchor::Middle, down: 0.5 }],
     )
+}
+
+/// Names the lines across the ring, which after a write could be taken for copies of the key.
+pub(crate) fn gossip_legend(lang: Lang, ring: &Ring, desk: &mut LabelLayout) -> Option<Label> {
+    let line = |id, face| LabelLine::new(word(lang, id), face, "sec");
+    let lines =
+        vec![line("ring-gossip", Typeface::SmallBold), line("ring-gossip.says", Typeface::Small)];
+    let words = LabelWords::new(lines).only_where_nothing_is();
+    let spots =
+        [0.5, 1.0, 0.0].map(|down| LabelSpot { at: ring.center, anchor: Anchor::Middle, down });
+    desk.place(&words, &spots).or_else(|| desk.place(&words.shorter()?, &spots))
 }
 
 #[cfg(test)]

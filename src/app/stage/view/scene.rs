@@ -9,10 +9,10 @@ use crate::app::controls::partition_draft::PartitionDraft;
 use crate::app::controls::slot_selection::Handful;
 use crate::app::run::forecast::FutureRole;
 use crate::app::run::view::blocked_links::Cuts;
-use crate::app::run::view::server_state::{Member, Members, Opinions};
+use crate::app::run::view::observers::Observers;
+use crate::app::run::view::server_state::{Members, Opinions};
 use crate::app::run::view::slot_owners::Trip;
 use crate::say::Lang;
-use crate::shapes::message::Flags;
 use crate::shapes::spec::ContainerIx;
 use crate::sim::service::Service;
 
@@ -60,52 +60,13 @@ impl Scene<'_> {
     pub fn is_off(&self, place: usize) -> bool {
         self.service.cut_off.contains(&self.members.0[place].ix)
     }
-    /// Whether another master holds that a server failed: who was away is the last to hear how the others are.
-    fn is_given_up(&self, member: &Member) -> bool {
-        let masters = self.members.0.iter().enumerate().filter(|(place, other)| {
-            let owns = other.myself().is_some_and(|line| !line.slots.is_empty());
-            other.ix != member.ix && other.answers() && owns && !self.is_off(*place)
-        });
-        let line = |other: &Member| Some(other.line(member.id?)?.flags.has(Flags::FAIL));
-        masters.map(|(_, other)| line(other)).next().flatten().unwrap_or(false)
-    }
     /// What those who decide think of a server: nobody asks whoever is cut off, and what is thought of a
     /// server that runs behind a wall is the wall's doing.
     pub fn opinions(&self, about: usize) -> Opinions {
-        let (mut found, about_ix) = (Opinions::default(), self.members.0[about].ix);
-        // Nearly always there is nobody who has to be asked, one by one.
-        let id = self.members.0[about].id.filter(|id| self.members.is_doubted(*id));
-        let Some(id) = id else { return found };
-        let masters = self.service.owners();
-        let mut suspecting = Vec::new();
-        found.needed = masters.len() as u32 / 2 + 1;
-        if self.is_off(about) && self.members.0[about].answers() {
-            return found;
-        }
-        for (place, observer) in self.members.0.iter().enumerate() {
-            let counts = observer.answers() && !self.is_off(place) && !self.is_given_up(observer);
-            if observer.ix == about_ix || !counts {
-                continue;
-            }
-            if let Some(line) = observer.line(id) {
-                found.of += 1;
-                found.pfail += u32::from(line.flags.has(Flags::PFAIL));
-                found.fail += u32::from(line.flags.has(Flags::FAIL));
-                found.masters = found.masters.max(line.reports);
-                if line.flags.has(Flags::PFAIL) && masters.contains(&observer.ix) {
-                    suspecting.push(place);
-                }
-            }
-        }
-        found.only = match (&suspecting[..], found.masters) {
-            ([only], 1) => Some(*only),
-            _ => None,
-        };
-        // One replica's suspicion of somebody who answers is no news.
-        if found.masters == 0 && self.members.0[about].answers() {
-            found.pfail = 0;
-        }
-        found
+        self.observers().opinions(about)
+    }
+    pub(crate) fn observers(&self) -> Observers<'_> {
+        Observers { members: self.members, service: self.service }
     }
     /// Where the upper edge of a tip has its middle: below what it speaks of, or above it where there is
     /// no room below; never over the edge.

@@ -73,7 +73,9 @@ beliefs-spread = When each node flagged { $who }
 
 sequence-title = Messages on the cluster bus
 sequence-empty = Only routine PING and PONG so far. Select a node and kill it to see more.
-sequence-hint = Select an event to highlight its causes.
+sequence-hint = Each arrow is a message, and its text says what the receiver does. Select one to highlight its causes.
+sequence-request = { $from } asks for a vote; { $event }
+sequence-request-granted = { $from } asks { $to } for its vote, and { $to } agrees
 sequence-hint-cut = The last { $count } events are shown; move back in time for earlier ones. Select one to highlight its causes.
 sequence-selected = Highlighted: what led to “{ $event }”
 sequence-seek = Go to this moment

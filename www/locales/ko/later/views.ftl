@@ -55,7 +55,9 @@ beliefs-spread = 각 노드가 { $who }의 장애를 표시한 시각
 
 sequence-title = 클러스터 버스의 메시지
 sequence-empty = 지금까지는 평소의 PING과 PONG뿐입니다. 노드를 선택해 강제 종료해 보세요.
-sequence-hint = 이벤트를 선택하면 그 원인이 강조됩니다.
+sequence-hint = 화살표는 메시지이고, 설명은 받은 노드가 하는 일입니다. 선택하면 그 원인이 강조됩니다.
+sequence-request = { $from }의 투표 요청: { $event }
+sequence-request-granted = { JOSA($from, "이", "가") } { $to }에 투표를 요청하고, { JOSA($to, "이", "가") } 수락합니다
 sequence-hint-cut = 최근 이벤트 { $count }개입니다. 더 앞의 것은 시간을 되돌려 보세요. 이벤트를 선택하면 그 원인이 강조됩니다.
 sequence-selected = 선택한 이벤트의 원인이 위쪽에 강조되어 있습니다: “{ $event }”
 sequence-seek = 이 시점으로 이동

@@ -22,7 +22,7 @@ use crate::words::Slot;
 enum Stand {
     /// It knows only itself, though there is a cluster.
     Alone,
-    /// It has met the others, and not all of them know it.
+    /// It is meeting the others, and not all of them know it.
     Met,
     /// A master whose part would be `due` slots, and who has fewer.
     Poor { slots: u16, due: u16 },
@@ -103,7 +103,7 @@ fn stand(run: &Run, members: &Members, member: &Member) -> Option<Stand> {
     insider(members, member)?;
     let me = member.myself().filter(|me| member.answers() && me.flags.has(Flags::MASTER))?;
     if member.is_alone() {
-        return Some(Stand::Alone);
+        return Some(if member.is_joining() { Stand::Met } else { Stand::Alone });
     }
     // One that failed gives nothing away until somebody has taken over its slots.
     let master = |line: &&PeerBelief| {

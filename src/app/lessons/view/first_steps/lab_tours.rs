@@ -15,6 +15,7 @@ use crate::seam::view::rich;
 use crate::shapes::spec::ContainerIx;
 use crate::sim::Action;
 use crate::sim::service::SlotAnswer;
+use crate::words::Slot;
 
 /// The steps of the lab that is open, if it has some of its own.
 pub(super) fn draw(session: &Session) -> Option<StepsView> {
@@ -23,7 +24,12 @@ pub(super) fn draw(session: &Session) -> Option<StepsView> {
     let steps: Vec<Step> =
         goals.iter().enumerate().map(|(place, goal)| words.step(*goal, place.cmp(&done))).collect();
     let says = match done.checked_sub(1) {
-        None => opening(lab).to_owned(),
+        None if words.is_as_described(goals[0]) => opening(lab).to_owned(),
+        None => "goal-changed".to_owned(),
+        Some(last) if goals[last] == Goal::TakeOver && words.is_recovering() => {
+            "goal-take-over-waits".to_owned()
+        }
+        Some(last) if !words.still_holds(goals[last]) => "goal-changed".to_owned(),
         Some(last) if goals[last] == Goal::OpenBus && !session.is_changed() => {
             "goal-join-waits".to_owned()
         }
@@ -84,21 +90,69 @@ impl Words<'_> {
             std::cmp::Ordering::Greater => (StepStatus::Later, String::new(), None),
             std::cmp::Ordering::Equal => {
                 let says = text(self.lang, &format!("{}.says", id(goal)), &self.args());
+                let says = if self.is_as_described(goal) { says } else { String::new() };
                 (StepStatus::Current, says, self.button(goal))
             }
         };
         Step { stands, title, says, button }
     }
 
+    /// Whether the cluster is as the text of a step that is still to do describes it.
+    fn is_as_described(&self, goal: Goal) -> bool {
+        let world = self.run.world();
+        match goal {
+            Goal::LoseMachine => self.machine().len() == 2 && self.masters_on_machine() == 1,
+            Goal::LoseMaster => world.nodes().all(|(_, node)| !node.cluster().is_replica()),
+            Goal::TakeOver => self.still_holds(Goal::LoseMachine) && self.masters().len() == 2,
+            Goal::AllRefuse => self.masters().len() == 2,
+            Goal::LoseMajority => !self.masters().is_empty(),
+            Goal::AskNode
+            | Goal::OpenBus
+            | Goal::Join
+            | Goal::Plan
+            | Goal::Agree
+            | Goal::Write
+            | Goal::ServeRest => true,
+        }
+    }
+
+    /// Whether what came of a step is still so. The step stays done either way.
+    fn still_holds(&self, goal: Goal) -> bool {
+        let service = self.run.world().service();
+        let is_whole = service.up() == u32::from(Slot::COUNT);
+        let running = self.masters().into_iter().filter(|ix| !service.cut_off.contains(ix)).count();
+        let masters = (running, service.owners().len());
+        match goal {
+            Goal::LoseMachine => masters.0 < masters.1,
+            Goal::TakeOver => self.masters_on_machine() == 2 && masters == (3, 3),
+            Goal::LoseMajority => masters == (1, 3),
+            Goal::LoseMaster => masters == (2, 3) && self.is_as_described(goal),
+            Goal::AllRefuse => service.up() == 0 && 0 < running,
+            Goal::ServeRest => masters == (2, 3) && 0 < service.up(),
+            Goal::Write => is_whole,
+            Goal::AskNode | Goal::OpenBus | Goal::Join | Goal::Plan | Goal::Agree => true,
+        }
+    }
+
+    /// Whether every slot has a running master again, but not all of them serve yet.
+    fn is_recovering(&self) -> bool {
+        self.still_holds(Goal::TakeOver) && self.run.world().service().up() < u32::from(Slot::COUNT)
+    }
+
+    fn masters_on_machine(&self) -> usize {
+        let masters = self.masters();
+        self.machine().iter().filter(|ix| masters.contains(ix)).count()
+    }
+
     /// What the sentences speak of, as it is now.
     fn args(&self) -> [(&'static str, Arg); 3] {
-        let (key, home) = lab_tours::key(self.run).unwrap_or_default();
+        let (key, _) = lab_tours::key(self.run).unwrap_or_default();
         let name = |ix| self.run.name_of(ix);
         let machine: Vec<String> = self.machine().into_iter().map(name).collect();
         [
             ("who", machine.join(", ").into()),
             ("key", key.into()),
-            ("master", home.or(self.master()).map(name).unwrap_or_default().into()),
+            ("master", self.master().map(name).unwrap_or_default().into()),
         ]
     }
 
@@ -163,8 +217,10 @@ impl Words<'_> {
         };
         self.run.servers().iter().copied().filter(runs).collect()
     }
+    /// The master that a step names and its button acts on: that of the learner's key, or else the first.
     fn master(&self) -> Option<ContainerIx> {
-        self.masters().first().copied()
+        let (masters, home) = (self.masters(), lab_tours::key(self.run).and_then(|(_, home)| home));
+        home.filter(|home| masters.contains(home)).or(masters.first().copied())
     }
     /// The machine with the most masters: after a failover one may have two.
     fn machine(&self) -> Vec<ContainerIx> {

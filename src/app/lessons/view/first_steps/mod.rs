@@ -84,6 +84,9 @@ impl Words<'_> {
                 ];
                 rich::text(self.lang, "steps-at", &args)
             }
+            StepsProgress::Watch { key, master } if self.run.world().node(*master).is_some() => {
+                with("steps-replaced", key, "master", *master)
+            }
             StepsProgress::Watch { key, master } => with("steps-gone", key, "master", *master),
             StepsProgress::Read { key, successor } => {
                 with("steps-back", key, "successor", *successor)

@@ -36,9 +36,10 @@ pub fn draw(scene: &Scene<'_>) -> (Stage, LabelLayout) {
     let mut labels = node_labels::names(&discs, &ring, &mut desk);
     labels.extend(walls.iter().flat_map(|wall| wall.labels.clone()));
     // What somebody wrote is looked for again after each failure: it yields to nothing but names.
-    let (keys, names) = ring::keys(scene, &runs, &mut desk);
+    let (keys, names, crowded) = ring::keys(scene, &runs, &discs, &mut desk);
     node_labels::place(&notes, true, &ring, &mut desk, &mut labels);
     labels.extend(names);
+    labels.extend(crowded.iter().filter_map(|name| name.place_nearby(&ring, &mut desk)));
     let (on_the_way, to_whom) = ring::on_the_way(scene, &mut desk);
     labels.extend(to_whom);
     let ranges = ring::ranges(scene, &runs, &mut desk);

@@ -1,0 +1,105 @@
+//! Lines, arrows and marks show what happens, and cover no name.
+
+use crate::tab::{Tab, assert_has};
+use slotlab::seam::msg::hashing::HashMsg;
+use slotlab::seam::page::StageKind;
+use slotlab::seam::view::curve::Point;
+use slotlab::seam::view::diagram::{Diagram, Shape};
+use slotlab::session::Msg;
+
+/// Points along a path of straight lines, for each of its parts.
+fn trace(path: &str) -> Vec<Vec<Point>> {
+    let point = |text: &str| {
+        let (x, y) = text.split_once([' ', ',']).expect("two numbers");
+        Point { x: x.parse().expect("x"), y: y.parse().expect("y") }
+    };
+    let part = |text: &str| {
+        let corners: Vec<Point> = text.split('L').map(point).collect();
+        let lines = corners.windows(2);
+        lines.flat_map(|it| (0..=50).map(|n| it[0].toward(it[1], f64::from(n) / 50.0))).collect()
+    };
+    path.split('M').skip(1).map(part).collect()
+}
+
+fn lines(diagram: &Diagram, class: &str) -> Vec<Vec<Point>> {
+    let of_class = |shape: &Shape| match shape {
+        Shape::Path(own, path) if own == class => trace(path),
+        _ => Vec::new(),
+    };
+    diagram.shapes.iter().flat_map(of_class).collect()
+}
+
+#[test]
+fn a_replication_link_touches_only_its_replica_and_its_master() {
+    let diagram = Tab::at("topic=build&masters=4&replicas=2&hosts=3").diagram();
+    let name = |shape: &Shape| match shape {
+        Shape::Text(class, at, _) if class.contains("mark-name") => Some(*at),
+        _ => None,
+    };
+    let nodes: Vec<Point> =
+        diagram.targets.iter().filter_map(|it| it.shapes.iter().find_map(name)).collect();
+    let links = lines(&diagram, "rails");
+    assert_eq!(links.len(), 2 * 8);
+    for link in links {
+        let touches = |node: &&Point| link.iter().any(|at| at.distance(**node) < 14.0);
+        assert_eq!(nodes.iter().filter(touches).count(), 2);
+    }
+}
+
+#[test]
+fn the_link_of_an_isolated_master_is_broken_at_once() {
+    let mut tab = Tab::new();
+    tab.send(Msg::Isolate(tab.node("7001")));
+    let diagram = tab.show(StageKind::Hosts);
+    assert_eq!((lines(&diagram, "rails cut").len(), lines(&diagram, "rails").len()), (2, 4));
+    assert_has(&tab.rows()[3], "replication link down");
+}
+
+#[test]
+fn a_request_for_a_vote_is_captioned_as_a_request() {
+    let mut tab = Tab::new();
+    tab.kill("7001");
+    tab.skip(20_000);
+    tab.show(StageKind::Sequence);
+    assert_has(&tab.rows().join("\n"), "AUTH_REQUEST 7004 → 7002 | 7004 asks 7002 for its vote");
+}
+
+#[test]
+fn gossip_is_named_after_the_first_write() {
+    let mut tab = Tab::new();
+    tab.say("set score 42");
+    for size in SIZES {
+        tab.session.page.stage = size;
+        assert_has(&tab.labels().join("\n"), "gossip");
+    }
+}
+
+const SIZES: [(f64, f64); 3] = [(1000.0, 560.0), (860.0, 380.0), (390.0, 380.0)];
+
+#[test]
+fn hashed_keys_are_named_and_their_marks_cover_no_node() {
+    let mut tab = Tab::at("topic=hash");
+    let key_in = |slot: u16| {
+        let mut keys = (0..100_000).map(|n| format!("user:{n}"));
+        keys.find(|key| slotlab::words::Slot::of(key.as_bytes()).number().abs_diff(slot) < 8)
+    };
+    for slot in (0..15_600).step_by(400) {
+        let keys = [slot, slot + 691].map(|slot| key_in(slot).expect("a key"));
+        for msg in [HashMsg::Show(keys[0].clone()), HashMsg::Add, HashMsg::Key(1, keys[1].clone())]
+        {
+            tab.send(Msg::Hash(msg));
+        }
+        for size in SIZES {
+            tab.session.page.stage = size;
+            let (view, labels) = (tab.view(), tab.labels());
+            assert!(keys.iter().all(|key| labels.contains(key)), "{slot} {size:?}: {labels:?}");
+            let marks = trace(&view.hashing.expect("the topic").marks.pointers).concat();
+            for disc in &view.stage.discs {
+                assert!(
+                    marks.iter().all(|at| disc.radius < at.distance(disc.at)),
+                    "{slot} {size:?}"
+                );
+            }
+        }
+    }
+}
