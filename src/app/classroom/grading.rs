@@ -163,7 +163,7 @@ impl Grading {
             return None;
         }
         let Some(part) = self.next else {
-            if self.grade.hand.exercise != self.exercise.digest {
+            if self.exercise.versions().all(|digest| digest != self.grade.hand.exercise) {
                 return Some(Err(Trouble::OtherExercise));
             }
             let hand = HandIn { seed: self.grade.hand.seed, ..HandIn::default() };

@@ -4,11 +4,11 @@ use crate::app::Session;
 use crate::app::classroom::draft::ExerciseDraft;
 use crate::app::classroom::grading::solved_parts;
 use crate::app::effects::{Visit, Wish};
-use crate::app::lessons::ClassMsg;
 use crate::app::lessons::assignment::{
     AssignedExercise, LINK_KEY, OpenAssignment, STUDENT_KEY, tasks,
 };
 use crate::app::lessons::attempt::Given;
+use crate::app::lessons::{ClassMsg, PartPhase};
 use crate::app::storage::backup::is_backup;
 use crate::compose::Files;
 use crate::seam::msg::Msg;
@@ -17,7 +17,7 @@ use crate::seam::page::Dialog;
 use crate::shapes::files::Upload;
 use crate::teach::assignment::AssignmentError;
 use crate::teach::hand_in::{Trouble, name};
-use crate::teach::{HandIn, Handout, Homework, Lesson, LessonLine, Task, Work, seed_of};
+use crate::teach::{HandIn, Handout, Homework, Lesson, LessonLine, OWN, Task, Work, seed_of};
 use slotlab_seam::msg::author::Draw;
 use slotlab_seam::msg::desk::DeskMsg;
 
@@ -77,17 +77,32 @@ impl Session {
             .or_else(|| self.migrate_attempt(name, exercise))
     }
 
-    /// Copies the work on the latest earlier version of a corrected exercise. The new checks decide what is solved.
+    /// Copies the work on the latest earlier version of a corrected exercise.
     fn migrate_attempt(&mut self, name: &str, exercise: &Lesson) -> Option<Given> {
         let versions: Vec<&str> = exercise.replaces().collect();
         let earlier =
             versions.into_iter().rev().find_map(|it| self.lessons().merged_attempt(name, it))?;
-        let hand = HandIn { exercise: exercise.digest.clone(), ..earlier.hand };
-        let solved = solved_parts(exercise, &hand).ok()?;
-        let part = earlier.part.min(exercise.parts.len() - 1);
-        let given = Given { text: exercise.text.clone(), hand, part, solved, ..earlier };
+        let given = regraded(earlier, exercise)?;
         self.records().save_copy(&given.id(), &given, &[]);
         Some(given)
+    }
+
+    /// Moves the work in the open lab to the current version of its lesson, which a reload may have brought.
+    #[inline(never)] // Keeps the grader out of the page's first download.
+    pub(super) fn migrate_open_lesson(&mut self) -> Option<()> {
+        let visit = self.shelf.get_mut(self.shelf.open().lab)?.lesson.as_mut()?;
+        let lesson = self.class.find(&visit.id)?;
+        let is_earlier = |digest: &str| lesson.replaces().any(|it| it == digest);
+        if let Some(given) = visit.given.as_deref_mut().filter(|it| is_earlier(&it.hand.exercise)) {
+            *given = regraded(given.clone(), lesson)?;
+        }
+        let bookmark = visit.bookmark.as_mut().filter(|it| is_earlier(&it.digest))?;
+        bookmark.digest.clone_from(&lesson.digest);
+        let is_unsolved = visit.given.as_ref().is_some_and(|it| !it.has_solved(bookmark.at.part));
+        if is_unsolved && bookmark.at.stage == PartPhase::Solved {
+            bookmark.at.stage = PartPhase::Work;
+        }
+        Some(())
     }
 
     /// Replays saved work in the part that has just begun.
@@ -117,6 +132,7 @@ impl Session {
     pub(crate) fn resume_hand_in(&mut self, exercise: &Lesson, text: &str) -> Result<(), Trouble> {
         let hand = HandIn::read(text)?;
         let solved = solved_parts(exercise, &hand)?;
+        let hand = HandIn { exercise: exercise.digest.clone(), ..hand };
         let worked = hand.works.iter().map(|work| work.part);
         let predicted = hand.guesses.iter().map(|(part, _)| part.saturating_add(1));
         let part = worked.chain(predicted).max().unwrap_or(0).min(exercise.parts.len() - 1);
@@ -388,4 +404,13 @@ impl Session {
             self.show(Some(Dialog::Author));
         }
     }
+}
+
+/// Work on an earlier version as work on `exercise`, whose checks decide what is solved.
+fn regraded(earlier: Given, exercise: &Lesson) -> Option<Given> {
+    let hand = HandIn { exercise: exercise.digest.clone(), ..earlier.hand };
+    let solved = solved_parts(exercise, &hand).ok()?;
+    let part = earlier.part.min(exercise.parts.len() - 1);
+    let text = if exercise.id == OWN { exercise.text.clone() } else { String::new() };
+    Some(Given { text, hand, part, solved, ..earlier })
 }

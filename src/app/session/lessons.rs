@@ -305,6 +305,9 @@ impl Session {
         if self.class.at.as_ref().is_some_and(|at| at.lab != lab) {
             self.class.at = None;
         }
+        if self.class.at.is_none() && self.visit().is_some() {
+            self.migrate_open_lesson();
+        }
         let life = self.run.as_ref().map_or(0, Run::life);
         match (&mut self.class.at, &self.run) {
             (None, Some(_)) => {

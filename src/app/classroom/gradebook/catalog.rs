@@ -26,9 +26,12 @@ impl Catalog {
     /// Adds an exercise; it takes precedence over one with the same digest.
     pub(crate) fn insert(&mut self, exercise: Lesson) {
         let index = self.exercises.len();
-        // A correction that was reverted: the two versions name each other, and the later one counts.
-        let successor = self.find(&exercise.digest).map(|it| it.digest.as_str());
-        if exercise.replaces().any(|digest| Some(digest) == successor) {
+        // A teacher's copy of a built-in lesson stays theirs when the lesson is corrected. If a correction was
+        // reverted, the two versions name each other, and the later one counts.
+        let yields = |successor: &Lesson| {
+            successor.id != OWN || exercise.replaces().any(|it| it == successor.digest)
+        };
+        if self.find(&exercise.digest).is_some_and(yields) {
             self.by_replaced.remove(&exercise.digest);
         }
         self.by_replaced.extend(exercise.replaces().map(|digest| (digest.to_owned(), index)));

@@ -7,7 +7,7 @@ use crate::shapes::files::Upload;
 use crate::teach::assignment::{ASSIGNMENT, AssignmentError};
 use crate::teach::hand_in::Trouble;
 use crate::teach::scan::{FoundLink, find_links};
-use crate::teach::{EXERCISE, Handout, Homework, Lesson, LessonFlaw, Submission, exercise};
+use crate::teach::{EXERCISE, Handout, Homework, Lesson, LessonFlaw, OWN, Submission, exercise};
 use crate::words::order::Gather;
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -173,7 +173,10 @@ impl Grader {
             Handout::Known(name) => return Ok(name),
             Handout::File(text) => exercise(&text)?,
         };
-        let known = self.catalog.find(&exercise.digest).map(|it| it.digest == exercise.digest);
+        // The file of an earlier version of a built-in lesson is an exercise of the teacher's own.
+        let is_known = |it: &&Lesson| !is_file || it.id == OWN || it.digest == exercise.digest;
+        let found = self.catalog.find(&exercise.digest).filter(is_known);
+        let known = found.map(|it| it.digest == exercise.digest);
         if known.is_none() && exercise.replaces().all(|old| self.only.iter().all(|it| it != old)) {
             self.catalog.insert(exercise.clone());
         }
