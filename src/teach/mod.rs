@@ -22,12 +22,14 @@ pub(crate) mod limits;
 mod near;
 mod operations;
 mod read;
+mod replies;
 mod revision;
 pub(crate) mod scan;
 mod seen;
 mod submission;
 mod table;
 mod tokens;
+mod topology;
 mod whitespace;
 
 pub use slotlab_seam::msg::class::LessonLine;

@@ -13,7 +13,7 @@ impl<'a> Seen<'a> {
     }
 
     /// The operations that ended in this part, without those that clients send for their own purposes.
-    fn operations(&self) -> impl Iterator<Item = &'a Operation> {
+    pub(super) fn operations(&self) -> impl Iterator<Item = &'a Operation> {
         let all = self.world.history().operations();
         all.filter(|it| (!it.is_auxiliary || it.is_write()) && self.includes(it, it.ended_at))
     }

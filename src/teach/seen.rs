@@ -2,6 +2,7 @@
 
 use crate::node::Node;
 use crate::node::keyspace::Value as Stored;
+use crate::node::slot_migration::JobState;
 use crate::shapes::Fact;
 use crate::shapes::fact::ManualMode;
 use crate::shapes::spec::ContainerIx;
@@ -28,11 +29,11 @@ pub struct Seen<'a> {
     pub name: &'a dyn Fn(ContainerIx) -> String,
 }
 
-fn number(count: usize) -> Evaluated {
+pub(super) fn number(count: usize) -> Evaluated {
     Evaluated::Number(count as i64)
 }
 
-fn text(args: &[Evaluated], nth: usize) -> &str {
+pub(super) fn text(args: &[Evaluated], nth: usize) -> &str {
     match args.get(nth) {
         Some(Evaluated::Text(text)) => text,
         _ => "",
@@ -40,13 +41,17 @@ fn text(args: &[Evaluated], nth: usize) -> &str {
 }
 
 /// The slot with this number, or that of this key.
-fn place(args: &[Evaluated]) -> Slot {
+pub(super) fn place(args: &[Evaluated]) -> Slot {
     match args.first() {
         Some(Evaluated::Number(number)) => {
             Slot::all().nth(*number as usize).unwrap_or_else(|| Slot::of(b""))
         }
         _ => Slot::of(text(args, 0).as_bytes()),
     }
+}
+
+fn keys_in_fullest_slot(node: &Node) -> usize {
+    Slot::all().map(|slot| node.keyspace().count_in_slot(slot)).max().unwrap_or(0)
 }
 
 impl<'a> Seen<'a> {
@@ -77,10 +82,14 @@ impl<'a> Seen<'a> {
     fn spans(&self) -> impl Iterator<Item = &'a SlotSpan> {
         self.service_at(self.now).into_iter().flat_map(|service| &service.spans)
     }
-    fn find(&self, name: &str) -> Option<ContainerIx> {
+    /// The servers that own slots.
+    pub(super) fn owners(&self) -> Vec<ContainerIx> {
+        self.service_at(self.now).map(Service::owners).unwrap_or_default()
+    }
+    pub(super) fn find(&self, name: &str) -> Option<ContainerIx> {
         self.world.container_ixs().find(|&ix| (self.name)(ix) == name)
     }
-    fn node(&self, args: &[Evaluated]) -> Option<&'a Node> {
+    pub(super) fn node(&self, args: &[Evaluated]) -> Option<&'a Node> {
         self.world.node(self.find(text(args, 0))?)
     }
     fn named(&self, ix: Option<ContainerIx>) -> Evaluated {
@@ -203,11 +212,14 @@ impl<'a> Seen<'a> {
     }
     pub(super) fn keys_together(&self) -> Evaluated {
         let masters = self.world.nodes().filter(|(_, node)| !node.cluster().is_replica());
-        let most = |node: &Node| {
-            let count = |slot| node.keyspace().count_in_slot(slot);
-            Slot::all().map(count).max().unwrap_or(0)
-        };
-        number(masters.map(|(_, node)| most(node)).max().unwrap_or(0))
+        number(masters.map(|(_, node)| keys_in_fullest_slot(node)).max().unwrap_or(0))
+    }
+    pub(super) fn keys_together_on(&self, args: &[Evaluated]) -> Evaluated {
+        number(self.node(args).map_or(0, keys_in_fullest_slot))
+    }
+    pub(super) fn total_keys(&self) -> Evaluated {
+        let masters = self.owners().into_iter().filter_map(|ix| self.world.node(ix));
+        number(masters.map(|node| node.keyspace().len()).sum())
     }
     pub(super) fn open_slots(&self) -> Evaluated {
         let open = |node: &Node| {
@@ -216,8 +228,16 @@ impl<'a> Seen<'a> {
         };
         number(self.world.nodes().map(|(_, node)| open(node)).max().unwrap_or(0))
     }
+    pub(super) fn imported_atomically(&self, args: &[Evaluated]) -> Evaluated {
+        let slot = place(args);
+        let owner = self.service_at(self.now).and_then(|own| self.world.node(own.of(slot).owner?));
+        Evaluated::Truth(owner.into_iter().flat_map(Node::slot_migrations).any(|job| {
+            let is_done = matches!(job.state, JobState::Completed | JobState::Success);
+            is_done && job.is_import && job.slots.contains(slot)
+        }))
+    }
     pub(super) fn masters_together(&self) -> Evaluated {
-        let owners = self.service_at(self.now).map(Service::owners).unwrap_or_default();
+        let owners = self.owners();
         let beside = |ix: &ContainerIx| {
             let machine = self.world.servers_beside(*ix);
             owners.iter().filter(|own| machine.contains(own)).count()
@@ -252,6 +272,14 @@ impl<'a> Seen<'a> {
             Fact::Fail { peer, .. } => Some(*peer),
             _ => None,
         })
+    }
+    pub(super) fn started(&self, args: &[Evaluated]) -> Evaluated {
+        let server = self.find(text(args, 0));
+        Evaluated::Truth(self.entries().any(|entry| match (&entry.what, &entry.who) {
+            (What::Action(Action::Start(ix) | Action::Restart(ix)), _)
+            | (What::Fact(Fact::Started { .. }), Who::Container(ix)) => Some(*ix) == server,
+            _ => false,
+        }))
     }
     pub(super) fn elections(&self) -> Evaluated {
         let asked = self.facts().filter(|(_, fact)| matches!(fact, Fact::ElectionStarted { .. }));

@@ -169,11 +169,39 @@ pub const TABLE: &[Predicate] = &[
         s.replicas(a)
     })),
     now(word(
+        "masters_with_replica",
+        &[],
+        Number,
+        "How many servers that own slots have a running replica, synced or not.",
+        |s, _| s.masters_with_replica(),
+    )),
+    now(word(
+        "masters_with_remote_replica",
+        &[],
+        Number,
+        "How many servers that own slots have a synced replica on another host.",
+        |s, _| s.masters_with_remote_replica(),
+    )),
+    now(word(
         "members",
         &[],
         Number,
         "How many servers the largest cluster has, as its members see it.",
         |s, _| s.members(),
+    )),
+    now(word(
+        "known_by",
+        &[Text],
+        Number,
+        "How many other running servers have this one in their node table.",
+        |s, a| s.known_by(a),
+    )),
+    now(word(
+        "address",
+        &[Text],
+        Text,
+        "The address that this server announces, as ip:port@bus-port.",
+        |s, a| s.address(a),
     )),
     now(word("has", &[Text, Text], Truth, "Whether this server has this key.", |s, a| s.has(a))),
     now(word(
@@ -192,11 +220,32 @@ pub const TABLE: &[Predicate] = &[
         |s, _| s.keys_together(),
     )),
     now(word(
+        "keys_together_on",
+        &[Text],
+        Number,
+        "How many keys the fullest slot of this server has.",
+        |s, a| s.keys_together_on(a),
+    )),
+    now(word(
+        "total_keys",
+        &[],
+        Number,
+        "How many keys the running masters have together.",
+        |s, _| s.total_keys(),
+    )),
+    now(word(
         "open_slots",
         &[],
         Number,
         "How many slots are on their way to another master.",
         |s, _| s.open_slots(),
+    )),
+    now(word(
+        "imported_atomically",
+        &[Place],
+        Truth,
+        "Whether the owner of this slot got it by an atomic slot migration.",
+        |s, a| s.imported_atomically(a),
     )),
     now(word(
         "node_timeout",
@@ -244,6 +293,13 @@ pub const TABLE: &[Predicate] = &[
         "Whether a majority agreed that this server failed (FAIL).",
         |s, a| s.failed(a),
     ),
+    word(
+        "started",
+        &[Text],
+        Truth,
+        "Whether this server was started or restarted, by hand or by Docker.",
+        |s, a| s.started(a),
+    ),
     word("elections", &[], Number, "How often a replica asked for votes.", |s, _| s.elections()),
     word("promoted", &[Text], Truth, "Whether this replica became a master.", |s, a| s.promoted(a)),
     word("promotions", &[], Number, "How many replicas became masters.", |s, _| s.promotions()),
@@ -275,5 +331,35 @@ pub const TABLE: &[Predicate] = &[
         "How many acknowledged writes are known to be gone.",
         |s, _| s.lost(),
     ),
-    word("printed", &[Text], Truth, "Whether a client was shown this text.", |s, a| s.printed(a)),
+    word(
+        "rejected",
+        &[Text, Text],
+        Truth,
+        "Whether this server rejected a command with this error code, such as NOREPLICAS.",
+        |s, a| s.rejected(a),
+    ),
+    word(
+        "redirected",
+        &[Place, Text],
+        Truth,
+        "Whether MOVED or ASK named this ip:port for this slot, followed or not.",
+        |s, a| s.redirected(a),
+    ),
+    word(
+        "read_from_replica",
+        &[Text, Text],
+        Truth,
+        "Whether a client read this key from a replica and got this value. Scripts do not count.",
+        |s, a| s.read_from_replica(a),
+    ),
+    word(
+        "shard_messages",
+        &[],
+        Number,
+        "How many sharded pub/sub messages subscribers received.",
+        |s, _| s.shard_messages(),
+    ),
+    word("printed", &[Text], Truth, "Whether any program printed this text, even echo.", |s, a| {
+        s.printed(a)
+    }),
 ];

@@ -5,39 +5,46 @@ use slotlab::say::Lang;
 use slotlab::teach::{bundle, read};
 use std::collections::BTreeMap;
 
-/// Every built-in lesson. If a digest has to change, list the old one under `replaces:` in the lesson.
+/// Every digest that each built-in lesson has had, the current one last. If it has to change, append the new one, and
+/// list the earlier ones under `replaces:` in the lesson.
 const DIGESTS: &[(&str, &str)] = &[
-    ("acknowledged", "63c01597"),
-    ("ask", "4fcbc025"),
-    ("atomic-migration", "cce1ae9f"),
-    ("clusterdown", "d3da4678"),
-    ("create-output", "6af5ee06"),
+    ("acknowledged", "63c01597 c9d21e09"),
+    ("ask", "4fcbc025 71c50fff"),
+    ("atomic-migration", "cce1ae9f b5eff261"),
+    ("clusterdown", "d3da4678 69676142"),
+    ("create-output", "6af5ee06 b93d5966"),
     ("crossslot", "f83177fb"),
-    ("docker-ports", "c83590d1"),
+    ("docker-ports", "c83590d1 40c6d619"),
     ("find-a-failure", "03e3498e"),
-    ("hashing", "27e1a07a"),
-    ("how-long", "d83d9c80"),
-    ("machines", "23f3b9f1"),
-    ("memory", "a1ef806c"),
+    ("hashing", "27e1a07a 7ba8dfc1"),
+    ("how-long", "d83d9c80 57ae3072"),
+    ("machines", "23f3b9f1 317da679"),
+    ("memory", "a1ef806c 0a0102fd"),
     ("minority", "6218ab41"),
     ("moved", "1cdd7bc3"),
-    ("new-node", "01f07fb3"),
-    ("no-failback", "1e508cc2"),
-    ("one-node-view", "abed6b7b"),
+    ("new-node", "01f07fb3 43245194"),
+    ("no-failback", "1e508cc2 0bfcee95"),
+    ("one-node-view", "abed6b7b db51a997"),
     ("one-tag", "1f2fa109"),
-    ("pubsub", "f3427017"),
+    ("pubsub", "f3427017 4cf54f5b"),
     ("redis-and-valkey", "434b45b1"),
-    ("replica-placement", "71ca80a2"),
-    ("replica-reads", "ecef1af4"),
-    ("ring", "0bf5db11"),
-    ("rolling", "df59ffaf"),
+    ("replica-placement", "71ca80a2 260c8f11"),
+    ("replica-reads", "ecef1af4 26ef733a"),
+    ("ring", "0bf5db11 89111e0d"),
+    ("rolling", "df59ffaf 20954140"),
     ("slot-allocation", "5208f563"),
-    ("spare", "d3615f78"),
-    ("too-stale", "177ad836"),
-    ("two-masters", "6f669660"),
-    ("why-three", "64e35509"),
+    ("spare", "d3615f78 282cca9b"),
+    ("too-stale", "177ad836 09d69062"),
+    ("two-masters", "6f669660 206f0d1a"),
+    ("why-three", "64e35509 fdc4df4b"),
     ("zones", "474fd1b2"),
 ];
+
+fn versions(id: &str, file: &str) -> String {
+    let current = read(id, file).expect("it parses").digest;
+    let earlier = file.lines().filter_map(|line| line.strip_prefix("replaces: "));
+    earlier.chain([current.as_str()]).collect::<Vec<_>>().join(" ")
+}
 
 #[test]
 fn every_lesson_keeps_its_digest_in_both_languages() {
@@ -45,9 +52,8 @@ fn every_lesson_keeps_its_digest_in_both_languages() {
         DIGESTS.iter().map(|&(id, digest)| (id, digest.to_owned())).collect();
     for lang in Lang::ALL {
         let text = lessons(lang.tag());
-        let found: BTreeMap<&str, String> = bundle(&text)
-            .map(|(id, file)| (id, read(id, file).expect("it parses").digest))
-            .collect();
+        let found: BTreeMap<&str, String> =
+            bundle(&text).map(|(id, file)| (id, versions(id, file))).collect();
         assert_eq!(found, pinned, "{}", lang.tag());
     }
 }

@@ -2,6 +2,9 @@
 //!
 //! `SHOW=1 cargo test --test page -- lessons:: --nocapture` prints what one reads, with the numbers of the engine.
 
+mod answers;
+mod corrections;
+
 use crate::browser::{Browser, lessons};
 use crate::side;
 use slotlab::say::Lang;

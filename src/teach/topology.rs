@@ -1,0 +1,46 @@
+//! Checks on the layout of the cluster: which masters have replicas, who knows whom, and at which address.
+
+use super::evaluated::Evaluated;
+use super::seen::{Seen, number, text};
+use crate::node::Node;
+use crate::shapes::spec::ContainerIx;
+
+impl<'a> Seen<'a> {
+    /// The running servers that are set to replicate `master`, synced or not.
+    fn replicas_of(&self, master: ContainerIx) -> impl Iterator<Item = (ContainerIx, &'a Node)> {
+        let id = self.world.node_id(master);
+        self.world.nodes().filter(move |(_, node)| id.is_some() && node.cluster().my_master() == id)
+    }
+
+    pub(super) fn masters_with_replica(&self) -> Evaluated {
+        number(self.owners().iter().filter(|ix| self.replicas_of(**ix).next().is_some()).count())
+    }
+
+    pub(super) fn masters_with_remote_replica(&self) -> Evaluated {
+        let has_one = |master: &ContainerIx| {
+            let host = self.world.servers_beside(*master);
+            self.replicas_of(*master)
+                .any(|(ix, node)| !host.contains(&ix) && node.replication().link_is_up())
+        };
+        number(self.owners().into_iter().filter(has_one).count())
+    }
+
+    pub(super) fn known_by(&self, args: &[Evaluated]) -> Evaluated {
+        let Some(server) = self.find(text(args, 0)) else { return number(0) };
+        let address = self.node(args).and_then(|node| node.cluster().me().client_addr());
+        let knows = |node: &Node| {
+            node.cluster().peers().any(|(_, peer)| {
+                // During a handshake, the entry has a random ID.
+                self.world.had_id(peer.id()) == Some(server)
+                    || (peer.in_handshake() && address.is_some() && peer.client_addr() == address)
+            })
+        };
+        number(self.world.nodes().filter(|(ix, node)| *ix != server && knows(node)).count())
+    }
+
+    pub(super) fn address(&self, args: &[Evaluated]) -> Evaluated {
+        let me = self.node(args).map(|node| node.cluster().me());
+        let address = me.and_then(|me| Some(format!("{}@{}", me.client_addr()?, me.bus_port())));
+        Evaluated::Text(address.unwrap_or_default())
+    }
+}

@@ -1,0 +1,221 @@
+//! Each exercise accepts another correct solution, and refuses near misses and output that only looks right.
+//!
+//! The answers are in `answers/<lesson>.txt`; `docs/LESSONS.md` describes the format.
+
+use super::{all, stage};
+use crate::browser::Browser;
+use crate::classroom::student;
+use crate::side;
+use slotlab::say::Lang;
+use slotlab::session::class::{ClassMsg, PartPhase};
+use slotlab::session::{Msg, Session};
+use slotlab::teach::{Evaluated, Exercise, Expression, Lesson, LessonLine, Task, loose_line};
+
+/// The checks are evaluated this often, because one moment at which they all hold solves an exercise.
+const STEP_MICROS: u64 = 100_000;
+
+struct Answer {
+    part: usize,
+    title: String,
+    /// The text of a check that refuses it; None for a correct solution.
+    refused_by: Option<String>,
+    lines: Vec<LessonLine>,
+}
+
+fn answers(lesson: &Lesson) -> Vec<Answer> {
+    let path = format!("tests/page/lessons/answers/{}.txt", lesson.id);
+    let text = std::fs::read_to_string(&path).unwrap_or_else(|error| panic!("{path}: {error}"));
+    let (mut answers, mut part) = (Vec::new(), None);
+    for block in text.split("\n\n") {
+        let (heading, lines) = block.split_once('\n').unwrap_or((block, ""));
+        if let Some(title) = heading.strip_prefix("## ") {
+            part = lesson.parts.iter().position(|part| part.title == title);
+            continue;
+        }
+        let (title, refused_by) = match heading.split_once(" => ") {
+            Some((title, check)) if title.starts_with("wrong: ") => (title, Some(check.into())),
+            None if heading.starts_with("right: ") => (heading, None),
+            _ => panic!("{path}: {heading}"),
+        };
+        let part = part.unwrap_or_else(|| panic!("{path}: no part for {heading}"));
+        let lines = lines.lines().map(loose_line).collect();
+        answers.push(Answer { part, title: title.into(), refused_by, lines });
+    }
+    answers
+}
+
+fn exercises(lesson: &Lesson) -> impl Iterator<Item = (usize, &Exercise)> {
+    lesson.parts.iter().enumerate().filter_map(|(nth, part)| match &part.task {
+        Task::Exercise(exercise) => Some((nth, exercise)),
+        Task::Read | Task::Predict(_) => None,
+    })
+}
+
+/// A student who has an exercise open.
+struct Attempt {
+    browser: Browser,
+    session: Session,
+}
+
+impl Attempt {
+    fn open(lesson: &Lesson, part: usize) -> Attempt {
+        let (browser, session) = student(&format!("#exercise={}", lesson.id), "Ada", Lang::En);
+        let mut attempt = Attempt { browser, session };
+        (0..part).for_each(|_| attempt.send(ClassMsg::Next));
+        assert_eq!(stage(&attempt.session), PartPhase::Work, "{}", lesson.id);
+        attempt
+    }
+
+    fn send(&mut self, msg: ClassMsg) {
+        self.browser.send(&mut self.session, Msg::Class(msg));
+    }
+
+    fn is_solved(&self) -> bool {
+        stage(&self.session) == PartPhase::Solved
+    }
+
+    /// Plays the lines until the exercise is solved.
+    fn play(&mut self, lines: &[LessonLine]) {
+        for line in lines {
+            let span = if let LessonLine::Wait(span) = line {
+                *span
+            } else {
+                self.send(ClassMsg::Do(line.clone()));
+                assert_eq!(self.session.class.trouble, None, "{line:?}");
+                STEP_MICROS
+            };
+            for _ in 0..span / STEP_MICROS {
+                if self.is_solved() {
+                    return;
+                }
+                self.send(ClassMsg::Do(LessonLine::Wait(STEP_MICROS)));
+            }
+        }
+    }
+
+    /// The texts of the checks that do not hold.
+    fn unmet(&self, exercise: &Exercise) -> Vec<String> {
+        let (goals, rules) = self.session.checks().expect("it has checks");
+        let checks = exercise.goals.iter().zip(goals).chain(exercise.rules.iter().zip(rules));
+        checks.filter(|(_, holds)| !holds).map(|((text, _), _)| text.clone()).collect()
+    }
+}
+
+/// Runs `check` on each exercise, and fails with all the errors that it returns.
+fn check_each(check: impl Fn(&Lesson, usize, &Exercise) -> Vec<String> + Sync) {
+    let only = std::env::var("ONLY").unwrap_or_default();
+    let mut lessons = all(Lang::En);
+    lessons.retain(|lesson| lesson.id.contains(&only));
+    let errors = side::map(&lessons, |lesson| {
+        let errors = exercises(lesson).flat_map(|(part, exercise)| check(lesson, part, exercise));
+        errors.map(|error| format!("{}: {error}", lesson.id)).collect::<Vec<_>>()
+    });
+    let errors = errors.concat();
+    assert!(errors.is_empty(), "\n{}", errors.join("\n"));
+}
+
+#[test]
+fn every_exercise_has_a_second_solution_and_a_near_miss() {
+    let actions = |lines: &[LessonLine]| -> Vec<LessonLine> {
+        lines.iter().filter(|line| !matches!(line, LessonLine::Wait(_))).cloned().collect()
+    };
+    check_each(|lesson, part, exercise| {
+        let known = [Vec::new(), actions(&exercise.solution), actions(&exercise.wrong)];
+        let mut answers = answers(lesson);
+        answers.retain(|it| it.part == part && !known.contains(&actions(&it.lines)));
+        let lacks = |is_right| answers.iter().all(|it| it.refused_by.is_none() != is_right);
+        let kinds = [(true, "no second solution"), (false, "no near miss")];
+        kinds.iter().filter(|(is_right, _)| lacks(*is_right)).map(|it| it.1.into()).collect()
+    });
+}
+
+#[test]
+fn correct_solutions_are_accepted_and_near_misses_are_refused() {
+    check_each(|lesson, part, exercise| {
+        let mut attempt = Attempt::open(lesson, part);
+        let mut errors = Vec::new();
+        for answer in answers(lesson).iter().filter(|answer| answer.part == part) {
+            attempt.send(ClassMsg::Part(part));
+            attempt.play(&answer.lines);
+            let (solved, unmet) = (attempt.is_solved(), attempt.unmet(exercise));
+            if !answer.refused_by.as_ref().map_or(solved, |it| !solved && unmet.contains(it)) {
+                errors.push(format!("{} (solved: {solved}, unmet: {unmet:?})", answer.title));
+            }
+        }
+        errors
+    });
+}
+
+/// The operands of a check.
+fn terms(check: &Expression) -> Vec<&Expression> {
+    match check {
+        Expression::Not(inner) | Expression::Within(inner, _) => terms(inner),
+        Expression::Join(a, _, b) | Expression::Compare(a, _, b) => [terms(a), terms(b)].concat(),
+        term => vec![term],
+    }
+}
+
+/// Output of correct solutions that no check spells out.
+const OUTPUT: &str = "MOVED 10778 192.168.0.10:7002 smessage [OK] New node added correctly.";
+
+/// Every text and reply that the goals name.
+fn expected_texts(exercise: &Exercise) -> Vec<&str> {
+    let mut texts = vec![OUTPUT];
+    for term in exercise.goals.iter().flat_map(|(_, check)| terms(check)) {
+        match term {
+            Expression::Answered(text) | Expression::Just(Evaluated::Text(text)) => {
+                texts.push(text)
+            }
+            Expression::Word(_, args) => texts.extend(args.iter().filter_map(|arg| match arg {
+                Evaluated::Text(text) => Some(text.as_str()),
+                _ => None,
+            })),
+            _ => {}
+        }
+    }
+    texts.sort_unstable();
+    texts.dedup();
+    texts
+}
+
+/// Lines that show a text. Most exercises are about `user:1`, so they go to its master and its replica.
+fn imitations(text: &str) -> Vec<LessonLine> {
+    let commands = [
+        format!("echo '{text}'"),
+        format!("ping '{text}'"),
+        format!("set {{user:1}}:note '{text}'"),
+        "get {user:1}:note".into(),
+        "del {user:1}:note".into(),
+        format!("eval \"return '{text}'\" 1 user:1"),
+        format!("eval \"return {{'smessage','news','{text}'}}\" 0"),
+        format!("eval \"return redis.error_reply('{text} x')\" 1 user:1"),
+        format!("eval \"return redis.error_reply('{text} x')\" 0"),
+    ];
+    let sent = |port| commands.iter().map(move |it| format!("redis-cli -p {port} {it}"));
+    let shell = [format!("echo '{text}'"), format!("echo '(error) {text}' | cat")];
+    shell.into_iter().chain(sent(7005)).chain(sent(7002)).map(LessonLine::Type).collect()
+}
+
+#[test]
+fn printing_or_storing_the_expected_text_reaches_no_goal() {
+    check_each(|lesson, part, exercise| {
+        let mut attempt = Attempt::open(lesson, part);
+        let mut reached = attempt.unmet(exercise);
+        for text in expected_texts(exercise) {
+            attempt.play(&imitations(text));
+        }
+        let unmet = attempt.unmet(exercise);
+        reached.retain(|goal| attempt.is_solved() || !unmet.contains(goal));
+        reached
+    });
+}
+
+#[test]
+fn no_exercise_checks_printed_text() {
+    let is_printed =
+        |it: &&Expression| matches!(it, Expression::Word(word, _) if word.name == "printed");
+    check_each(|_, _, exercise| {
+        let checks = exercise.goals.iter().chain(&exercise.rules);
+        checks.filter(|(_, it)| terms(it).iter().any(is_printed)).map(|it| it.0.clone()).collect()
+    });
+}

@@ -1,0 +1,153 @@
+//! Work on an earlier version of a built-in lesson still opens, and the corrected checks grade it.
+
+use super::{all, stage};
+use crate::browser::{Browser, lessons};
+use crate::classroom::does;
+use crate::side;
+use serde_json::json;
+use slotlab::api::Door;
+use slotlab::say::Lang;
+use slotlab::session::article::Article;
+use slotlab::session::class::grade::Grading;
+use slotlab::session::class::{ClassMsg, PartPhase};
+use slotlab::session::desk::DeskMsg;
+use slotlab::session::page::{Dialog, Page};
+use slotlab::session::wish::Kept;
+use slotlab::session::{Msg, Session};
+use slotlab::teach::{HandIn, Lesson, bundle, hand_in};
+use slotlab::view;
+
+const LINK: &str = "#exercise=hashing";
+const TWO_KEYS: &[&str] = &["$ set {foo}:a 1", "$ set {foo}:b 1"];
+const THIRD_KEY: &[&str] = &["$ set {foo}:c 1"];
+/// Only the earlier check accepts these: the shared slot is not on 7003.
+const SCATTERED_KEYS: &[&str] = &["$ set a 1", "$ set d 1", "$ set foo 1", "$ set {user:1}:x 1"];
+
+fn hashing() -> Lesson {
+    all(Lang::En).into_iter().find(|lesson| lesson.id == "hashing").expect("it is built in")
+}
+
+/// The lessons with the earlier check of `hashing`.
+fn earlier_lessons() -> String {
+    let text = lessons("en").replace("replaces: 27e1a07a\n", "");
+    text.replace("keys_together_on(\"7003\") >= 3", "keys_together >= 3")
+}
+
+/// A page with the earlier lessons, on which `start` opened `hashing` and these lines were typed in its exercise.
+fn earlier_page(start: ClassMsg, lines: &[&str]) -> (Browser, Session) {
+    let mut browser = Browser::new();
+    let mut session = browser.load_at(Some(LINK.into()));
+    browser.wait(&mut session, 1);
+    let book = ClassMsg::Book(Lang::En, Some(earlier_lessons()));
+    for msg in [book, start, ClassMsg::Next, ClassMsg::Next] {
+        browser.send(&mut session, Msg::Class(msg));
+    }
+    assert_eq!(session.class.lesson().expect("it is open").0.digest, "27e1a07a");
+    does(&mut browser, &mut session, lines);
+    browser.send(&mut session, Msg::Leave);
+    (browser, session)
+}
+
+fn as_ada() -> ClassMsg {
+    ClassMsg::Accept("Ada".into())
+}
+
+fn reload(browser: &mut Browser) -> Session {
+    let mut session = browser.load();
+    browser.settle(&mut session);
+    browser.wait(&mut session, 1);
+    session
+}
+
+fn finish(browser: &mut Browser, session: &mut Session) {
+    assert_eq!(stage(session), PartPhase::Work);
+    does(browser, session, THIRD_KEY);
+    assert_eq!(stage(session), PartPhase::Solved);
+    if let Some(given) = session.given() {
+        assert_eq!(given.hand.exercise, hashing().digest);
+        let grade = Grading::new(&hashing(), given.hand.clone()).finish(5_000).expect("a grade");
+        assert!(grade.is_solved() && !grade.is_borrowed, "{grade:?}");
+    }
+}
+
+/// A hand-in ends as soon as the checks of its time hold, so a corrected check must hold that early too.
+#[test]
+fn correct_hand_ins_for_earlier_versions_stay_solved() {
+    let text = std::fs::read_to_string("tests/page/lessons/earlier_hand_ins.txt").expect("a file");
+    let hands: Vec<HandIn> =
+        hand_in::all(&text).map(|it| HandIn::read(it).expect("a hand-in")).collect();
+    let failed = side::map(&all(Lang::En), |lesson| {
+        let replaces = lesson.text.lines().filter_map(|line| line.strip_prefix("replaces: "));
+        let mut digests: Vec<&str> = replaces.flat_map(str::split_whitespace).collect();
+        for digest in &digests {
+            assert!(hands.iter().any(|it| it.exercise == *digest), "no hand-in for {digest}");
+        }
+        digests.push(&lesson.digest);
+        let fails = |hand: &&HandIn| {
+            let grade = Grading::new(lesson, (*hand).clone()).finish(5_000);
+            !grade.is_ok_and(|grade| grade.is_solved() && !grade.is_borrowed)
+        };
+        let own = hands.iter().filter(|hand| digests.contains(&hand.exercise.as_str()));
+        own.filter(fails).map(|hand| hand.name.clone()).collect::<Vec<_>>()
+    });
+    assert_eq!(failed.concat(), [""; 0]);
+}
+
+#[test]
+fn an_open_tab_keeps_its_work_when_a_reload_brings_the_correction() {
+    for start in [as_ada(), ClassMsg::Enter("hashing".into())] {
+        let (mut browser, _) = earlier_page(start, TWO_KEYS);
+        let mut session = reload(&mut browser);
+        finish(&mut browser, &mut session);
+    }
+}
+
+#[test]
+fn an_open_tab_no_longer_shows_a_wrong_answer_as_solved() {
+    let (mut browser, earlier) = earlier_page(as_ada(), SCATTERED_KEYS);
+    assert_eq!(stage(&earlier), PartPhase::Solved);
+    assert!(!reload(&mut browser).given().expect("it is open").has_solved(2));
+}
+
+#[test]
+fn a_saved_attempt_continues_from_the_link() {
+    let mut browser = earlier_page(as_ada(), TWO_KEYS).0.window();
+    let mut session = browser.load_at(Some(LINK.into()));
+    browser.wait(&mut session, 1);
+    browser.send(&mut session, Msg::Class(as_ada()));
+    finish(&mut browser, &mut session);
+}
+
+#[test]
+fn an_embedded_exercise_resumes_from_an_earlier_hand_in() {
+    let (_, earlier) = earlier_page(as_ada(), TWO_KEYS);
+    let hand_in = earlier.given().expect("it is open").hand.to_text();
+    let article = Article::read(&[("embed".to_owned(), String::new())]).expect("a frame");
+    let kept = Kept { link: Some(LINK.into()), article: Some(article.clone()), ..Kept::default() };
+    let mut session = Session::start(&kept, article.dress(Page::default()));
+    let mut door = Door::default();
+    let request = json!({ "id": 1, "do": "resume", "name": "Ada", "handIn": hand_in });
+    door.hear(&request.to_string(), &mut session);
+    session.update(Msg::Class(ClassMsg::Book(Lang::En, Some(lessons("en")))));
+    door.tell(&mut session);
+    finish(&mut Browser::new(), &mut session);
+}
+
+#[test]
+fn the_gradebook_uses_the_correction_unless_the_teacher_has_a_copy_of_the_earlier_file() {
+    let (_, earlier) = earlier_page(as_ada(), SCATTERED_KEYS);
+    let hand_in = earlier.given().expect("it is open").hand.to_text();
+    let book = earlier_lessons();
+    let (_, file) = bundle(&book).find(|(id, _)| *id == "hashing").expect("it is built in");
+    let mut browser = Browser::new();
+    let mut session = browser.load();
+    browser.send(&mut session, Msg::Dialog(Some(Dialog::Desk)));
+    for (text, score) in [(hand_in.as_str(), 0), (file, 100)] {
+        browser.send(&mut session, Msg::Desk(DeskMsg::Take(text.into())));
+        while session.desk.is_busy() {
+            browser.send(&mut session, Msg::Frame { elapsed: 0 });
+        }
+        let csv = view::of(&session).desk.expect("it is open").gradebook.csv;
+        assert!(csv.contains(&format!("\"Ada\",\"{score}\"")), "{csv}");
+    }
+}
