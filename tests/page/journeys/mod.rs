@@ -65,6 +65,17 @@ fn a_client_on_the_majority_side_is_told_of_no_lost_writes() {
 }
 
 #[test]
+fn a_starting_container_counts_as_down() {
+    check(&[Lab("three-hosts"), KillProcess(1), KillProcess(2), Summary, Start(2)]);
+}
+
+#[test]
+fn a_resumed_node_is_not_shown_as_paused() {
+    let journey = check(&[Pause(5), Summary, Resume(5)]);
+    assert!(journey.tab.view().stage.discs.iter().all(|disc| !disc.spoken.contains("paused")));
+}
+
+#[test]
 fn random_journeys_show_no_contradiction() {
     let mut failures: BTreeMap<&str, Vec<(usize, u64)>> = BTreeMap::new();
     let (mut summaries, mut losses) = (0, 0);

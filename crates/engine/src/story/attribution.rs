@@ -5,13 +5,15 @@
 use super::reader::Stories;
 use super::{Fault, Story};
 use crate::sim::history::{Change, ChangeKind, ClientKind, History, Operation};
-use crate::words::{Slot, Time};
+use crate::words::{Millis, Slot, Time};
 use std::sync::Arc;
 
 /// A write belongs to one of the last stories, or to none.
 const LAST_STORIES: usize = 16;
 /// A story counts this many writes of each kind at most, which bounds its memory under `serve`.
 const MAX_COUNTED: usize = 1_000_000;
+/// A master that was in a minority refuses commands for at most this long afterwards.
+const REJOIN_DELAY: Millis = Millis(5000);
 /// The errors that a failure can cause. Others, such as WRONGTYPE, are the command's own.
 const FAILURE_ERRORS: [&str; 6] =
     ["CLUSTERDOWN", "LOADING", "MASTERDOWN", "NOREPLICAS", "READONLY", "UNBLOCKED"];
@@ -70,6 +72,9 @@ impl Stories {
                     .or_else(|| last(&|story| story.stopped_all(sent)))
                     .or_else(|| last(&|story| story.lasts_at(sent) && is_about_node(story)))
                     .or_else(|| last(&|story| story.lasts_at(sent) && affects_others(story)))
+                    .or_else(|| {
+                        last(&|story| error == Some("CLUSTERDOWN") && story.may_be_flagged(sent))
+                    })
                     .or_else(|| last(&is_about_node))
             }
         }
@@ -94,6 +99,12 @@ impl Story {
     /// Whether its server was not back yet.
     fn lasts_at(&self, at: Time) -> bool {
         !self.over || self.chapters.last().is_some_and(|chapter| at <= chapter.at)
+    }
+
+    /// Whether some nodes may still refuse commands because of it. They clear FAIL after twice the node timeout.
+    fn may_be_flagged(&self, at: Time) -> bool {
+        let lag = Millis(2 * self.timeout.0 + REJOIN_DELAY.0);
+        !self.slots.is_empty() && self.chapters.last().is_some_and(|last| at <= last.at + lag)
     }
 
     /// Whether the write was lost when its slots got an owner again, or was accepted by its server after that.

@@ -108,6 +108,7 @@ fn pending_job(world: &World) -> Option<ContainerIx> {
 fn is_down(world: &World, ix: ContainerIx) -> bool {
     match world.state(ix) {
         ContainerState::Exited(_) => true,
+        ContainerState::Starting => world.node_id(ix).is_some(),
         // It had failed before it was pasted.
         ContainerState::Created => world.spec().container(ix).is_some_and(|own| own.down),
         _ => false,

@@ -69,6 +69,8 @@ pub enum Outcome {
     Rejected,
     /// No reply came, or an application's `WAIT` failed. The command may have been applied.
     Unknown,
+    /// The client was stopped before it could send the command to its node.
+    Cancelled,
 }
 
 /// One try of an operation on one node.
@@ -231,7 +233,7 @@ impl Operation {
         self.attempts.iter().filter_map(|attempt| attempt.applied.as_ref())
     }
     /// The outcome if the client stops after its last attempt.
-    pub(super) fn last_outcome(&self) -> Outcome {
+    pub(in crate::sim) fn last_outcome(&self) -> Outcome {
         match self.attempts.last().and_then(|attempt| attempt.response.as_ref()) {
             Some((_, Response::Reply(Reply::Error(_)) | Response::ConnectionFailed(_))) => {
                 Outcome::Rejected

@@ -11,7 +11,7 @@ use crate::app::run::log_index::until;
 use crate::say::{Arg, Lang, text};
 use crate::sim::history::{Operation, Outcome};
 
-/// None while the client waits.
+/// None while the client waits, or if it was stopped before sending.
 fn fate_of(write: &Operation) -> Option<Fate> {
     Some(match write.outcome {
         Outcome::Acknowledged if write.lost_at().is_some() => Fate::Lost,

@@ -139,7 +139,11 @@ impl World {
     pub(in crate::sim) fn record_program_end(&mut self, client: ClientId) -> Option<()> {
         self.record_answer(client, &CliAnswer::Closed);
         let (id, _) = self.program_mut(client)?.operations.current.take()?;
-        self.end_operation(id, Some(Outcome::Unknown));
+        let outcome = match self.history.get(id)?.last_outcome() {
+            Outcome::Rejected => Outcome::Cancelled,
+            _ => Outcome::Unknown,
+        };
+        self.end_operation(id, Some(outcome));
         Some(())
     }
 
