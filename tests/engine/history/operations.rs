@@ -1,8 +1,9 @@
 //! Attempts, outcomes and the limit of the history.
 
-use super::{Lab, MASTER, OTHER, text};
+use super::{Lab, MASTER, OTHER, REPLICA, text};
+use slotlab::shapes::ContainerIx;
 use slotlab::sim::history::{ClientKind, Outcome, Response, Survival};
-use slotlab::sim::{Action, Application, ClientId, Place, What, WriteOutcome};
+use slotlab::sim::{Action, Application, ClientId, Group, Place, What, WriteOutcome};
 use slotlab::timeline::Timeline;
 use slotlab::words::{Millis, Reply};
 
@@ -105,6 +106,37 @@ fn the_replies_of_a_pipeline_reach_their_own_commands() {
     assert_eq!(found, lines.map(|(line, outcome, applied)| (line.to_owned(), outcome, applied)));
     assert_eq!(lab.last_write().reply(), Some(&Reply::Int(2)));
     assert_eq!(history.pushes().next_back().expect("a message").items[2], Reply::bulk("hello"));
+}
+
+#[test]
+fn a_first_pipeline_to_a_replaced_master_is_lost_whole() {
+    let mut lab = Lab::new();
+    let client = connect_external(&mut lab);
+    lab.wait(10);
+    let bus = Action::partition(Group::of([MASTER]), Group::of((1..6).map(ContainerIx)), true);
+    lab.act(&bus);
+    lab.call(REPLICA, &["CLUSTER FAILOVER TAKEOVER"]);
+    send_bytes(&mut lab, client, "SET {score}a 1\r\nSET {score}b 1\r\n".into());
+    assert_eq!(lab.lost(), ["SET {score}a 1", "SET {score}b 1"]);
+}
+
+#[test]
+fn a_rejected_transaction_or_script_is_one_write() {
+    let mut lab = Lab::new();
+    let early = lab.world.open(MASTER);
+    for line in ["MULTI", "INCR score", "INCR score"] {
+        lab.world.call(early, line);
+    }
+    lab.call(MASTER, &["CLUSTER DELSLOTS 0"]);
+    lab.world.call(early, "EXEC");
+    lab.call(MASTER, &["MULTI", "SET score 1", "SET score 2", "EXEC"]);
+    lab.call(MASTER, &["EVAL return 1 score", "EVAL_RO return 1 score"]);
+    let writes = lab.world.history().writes();
+    assert!(writes.clone().all(|write| write.outcome == Outcome::Rejected));
+    assert_eq!(
+        writes.map(text).collect::<Vec<_>>(),
+        ["EXEC", "SET score 1", "EVAL return 1 score"]
+    );
 }
 
 #[test]

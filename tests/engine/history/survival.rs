@@ -74,6 +74,21 @@ fn a_migrated_key_keeps_its_writes_until_the_target_loses_it() {
 }
 
 #[test]
+fn an_interrupted_migration_loses_a_key_only_with_its_target() {
+    let mut lab = Lab::new();
+    lab.call(MASTER, &["SET score 1"]);
+    lab.isolate(ContainerIx(4));
+    lab.call(OTHER, &[&format!("CLUSTER SETSLOT 5176 IMPORTING {}", lab.id(MASTER))]);
+    lab.call(MASTER, &["MIGRATE 127.0.0.1 7002 score 0 1000"]);
+    lab.call(OTHER, &["CLUSTER SETSLOT 5176 STABLE"]);
+    assert_eq!(lab.world.survival(lab.last_write()), Some(Survival::Kept));
+    lab.act(&Action::Kill(OTHER));
+    assert_eq!(lab.world.survival(lab.last_write()), Some(Survival::Unknown));
+    lab.call(ContainerIx(4), &["CLUSTER FAILOVER TAKEOVER"]);
+    assert_eq!(lab.last_write().loss().map(|loss| loss.node), Some(OTHER));
+}
+
+#[test]
 fn a_slot_that_moves_without_its_keys_loses_them_for_good() {
     let mut lab = Lab::new();
     lab.call(MASTER, &["SET score 1"]);

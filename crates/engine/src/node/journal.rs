@@ -4,6 +4,7 @@
 
 use super::Node;
 use super::io::ConnId;
+use crate::data::row::CommandFlags;
 use crate::words::write_id::WriteId;
 use crate::words::{Argv, SlotSet};
 use bytes::Bytes;
@@ -11,7 +12,7 @@ use bytes::Bytes;
 #[derive(Clone, Debug)]
 pub(crate) enum JournalEvent {
     /// The node begins to process the next request of a connection.
-    Request { conn: ConnId, argv: Argv },
+    Request { conn: ConnId, argv: Argv, transaction: Option<TransactionState> },
     /// That request gets no reply, because of `CLIENT REPLY`.
     ReplySuppressed { conn: ConnId },
     /// That request changed the dataset by these commands.
@@ -20,6 +21,16 @@ pub(crate) enum JournalEvent {
     KeysMigrated { keys: Vec<Bytes> },
     /// An atomic migration stored the keys of these slots.
     SlotsImported { slots: SlotSet, id: WriteId },
+}
+
+/// The open transaction of a client.
+#[derive(Clone, Copy, Debug)]
+pub(crate) enum TransactionState {
+    Open,
+    /// The request is the `EXEC` of queued writes.
+    Committing,
+    /// One of its commands was rejected.
+    Broken,
 }
 
 #[derive(Clone, Debug, Default)]
@@ -45,6 +56,23 @@ impl Journal {
 }
 
 impl Node {
+    pub(super) fn journal_request(&mut self, conn: ConnId, argv: &Argv) {
+        let open = self.clients.get(conn).and_then(|client| client.transaction.as_ref());
+        let is_exec = || argv.first().is_some_and(|name| name.eq_ignore_ascii_case(b"exec"));
+        let transaction = open.map(|open| {
+            if open.broken {
+                TransactionState::Broken
+            } else if is_exec()
+                && open.commands.iter().any(|queued| queued.flags.has(CommandFlags::WRITE))
+            {
+                TransactionState::Committing
+            } else {
+                TransactionState::Open
+            }
+        });
+        self.journal.push(JournalEvent::Request { conn, argv: argv.clone(), transaction });
+    }
+
     /// Allocates the id of a write that this node executes, and adds it to the dataset.
     pub(super) fn new_write_id(&mut self) -> Option<WriteId> {
         let id = self.journal.next_write?;

@@ -272,7 +272,8 @@ impl World {
     fn note(&mut self, who: Who, what: What, trace: &mut Trace<'_>) -> EntryId {
         self.entries += 1;
         match (&what, who) {
-            (What::Life(_) | What::Action(_), _) => self.stirs += 1,
+            (What::Life(_), _) => self.note_claim_change(),
+            (What::Action(_), _) => self.stirs += 1,
             (What::Fact(Fact::Forgotten { peer }), _) => self.take_claim_back(*peer),
             (What::Fact(Fact::DirtyKeysDeleted { .. }), Who::Container(ix)) => {
                 self.track_dropped_keys(ix)

@@ -231,6 +231,12 @@ impl World {
         self.stirs
     }
 
+    /// The owner of a slot, or what it answers, may have changed.
+    pub(in crate::sim) fn note_claim_change(&mut self) {
+        self.stirs += 1;
+        self.tracker.invalidate_owners();
+    }
+
     /// A round of a server is over in which something changed: perhaps what clients get from it.
     pub(in crate::sim) fn look_at(&mut self, pid: Pid) {
         let now = self.now;
@@ -248,7 +254,7 @@ impl World {
         let id = process.node.cluster().myself();
         if face != process.face {
             process.face = face;
-            self.stirs += 1;
+            self.note_claim_change();
         }
         // The id that it started with is known, and is quicker to compare than to look up.
         if self.runtime(pid.ix).node_id != Some(id) && self.had_id(id).is_none() {
@@ -279,7 +285,7 @@ impl World {
     pub(in crate::sim) fn take_claim_back(&mut self, id: NodeId) {
         if self.departed.contains_key(&id) {
             Arc::make_mut(&mut self.departed).remove(&id);
-            self.stirs += 1;
+            self.note_claim_change();
         }
     }
 

@@ -109,7 +109,7 @@ impl Story {
 
     /// Whether the write was lost when its slots got an owner again, or was accepted by its server after that.
     fn has_lost(&self, write: &Operation, slot: Option<Slot>, at: Time) -> bool {
-        let is_own = write.node() == Some(self.of);
+        let is_own = write.loss().map(|loss| loss.node).or(write.node()) == Some(self.of);
         let is_unsettled = self.settled().map_or(!self.over, |settled| at <= settled);
         (is_own || self.has(slot)) && is_unsettled
             || is_own && write.ended_at == Some(at) && self.lasts_at(write.started_at)

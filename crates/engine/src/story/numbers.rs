@@ -60,7 +60,11 @@ impl Story {
                 since = at;
             }
         };
-        let first = |kind| self.first(|other| other == kind).map(|chapter| chapter.at);
+        // A forced failover does not wait for these steps.
+        let is_before_takeover =
+            |step: &Time| !matches!(self.outcome, StoryOutcome::TookOver { at, .. } if at < *step);
+        let first =
+            |kind| self.first(|other| other == kind).map(|it| it.at).filter(is_before_takeover);
         add(Measure::Noticed, first(ChapterKind::Suspected));
         add(Measure::Agreed, first(ChapterKind::Agreed));
         if let StoryOutcome::TookOver { at, .. } = self.outcome {

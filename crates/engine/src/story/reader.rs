@@ -172,13 +172,18 @@ impl Stories {
                 server.paused = false;
                 self.comes_back(ix, sign);
             }
+            // Without its files a replica starts as another node, so it will not be back.
+            Life::DiskLost => {
+                if let Some(story) = self.about(ix) {
+                    story.over = story.slots.is_empty();
+                }
+            }
             Life::Created
             | Life::NoNetworkToJoin
             | Life::AddressInUse
             | Life::PortAllocated { .. }
             | Life::LostItsNetwork
-            | Life::Removed
-            | Life::DiskLost => {}
+            | Life::Removed => {}
         }
     }
 

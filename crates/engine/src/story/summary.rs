@@ -120,6 +120,8 @@ impl Teller<'_> {
             .map(|measure| numbers.iter().find(|it| it.measure == measure).map(|it| it.value));
         let id = match (refused, lost) {
             (None, None) => return,
+            // The master that failed with this replica has the counts.
+            _ if story.slots.is_empty() && !story.beside.is_empty() => return,
             (None, Some(_)) => "story-lost",
             (Some(_), None) => "story-writes-so-far",
             (Some(_), Some(_)) => "story-writes",

@@ -27,9 +27,10 @@ pub(super) fn note(lang: Lang, run: &Run) -> Option<Rich> {
         world.history().lost_writes().filter(|it| is_recent(it) || is_held(it)).collect();
     // The learner's own come first.
     writes.arrange_by(|write| (write.kind == ClientKind::Application, write.id));
-    let has_one_cause = writes
-        .iter()
-        .all(|write| write.loss().is_some_and(|it| (it.node, it.owner) == (loss.node, loss.owner)));
+    let has_one_cause = writes.iter().all(|write| {
+        write.node() == Some(loss.node)
+            && write.loss().is_some_and(|it| (it.node, it.owner) == (loss.node, loss.owner))
+    });
     let is_takeover = has_one_cause && loss.node != loss.owner && is_held(writes.first()?);
     let mut names: Vec<String> = writes.iter().take(MAX_NAMED).map(|it| command(it)).collect();
     names.extend((MAX_NAMED < writes.len()).then(|| "…".to_owned()));

@@ -9,6 +9,7 @@ use crate::node::cluster::PeerIx;
 use crate::shapes::message::Flags;
 use crate::shapes::spec::ContainerIx;
 use crate::shapes::{Epoch, Fact};
+use crate::sim::service::{Silence, SlotAnswer};
 use crate::sim::{ContainerState, Group, Place, Verdict, What, World};
 use crate::words::order::Gather;
 use crate::words::{NodeId, SlotSet, Time};
@@ -278,7 +279,7 @@ fn member<'a>(run: &Run, world: &'a World, place: usize, ix: ContainerIx) -> Mem
         port: node.map(|n| n.config().port).unwrap_or_default(),
         cluster_ok: node.map(|n| n.cluster().state_ok()),
         id: node.map(|n| n.cluster().myself()).or(run.last_id(ix)),
-        state: state(world.state(ix)),
+        state: state(world, ix),
         isolated: is_isolated(world, ix),
         me: of(PeerIx::MYSELF),
         doubts: node.into_iter().flat_map(|node| node.cluster().missed()).filter_map(of).collect(),
@@ -297,8 +298,14 @@ fn member<'a>(run: &Run, world: &'a World, place: usize, ix: ContainerIx) -> Mem
     }
 }
 
-fn state(state: ContainerState) -> ProcessState {
-    match state {
+fn state(world: &World, ix: ContainerIx) -> ProcessState {
+    match world.state(ix) {
+        // It works through what has piled up, or waits for its disk.
+        ContainerState::Asleep(_)
+            if world.answer_beside(ix) != SlotAnswer::Silent(Silence::Busy) =>
+        {
+            ProcessState::Up
+        }
         ContainerState::Absent
         | ContainerState::Created
         | ContainerState::Starting

@@ -58,7 +58,7 @@ impl Node {
     }
 
     fn begin_request(&mut self, now: Time, conn: ConnId, argv: Argv, out: &mut Outbox) {
-        self.journal.push(JournalEvent::Request { conn, argv: argv.clone() });
+        self.journal_request(conn, &argv);
         self.process(now, conn, argv, out);
     }
 

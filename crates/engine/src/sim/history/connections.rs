@@ -146,7 +146,10 @@ impl World {
 
     fn record_event(&mut self, node: ContainerIx, event: JournalEvent) -> Option<()> {
         match event {
-            JournalEvent::Request { conn, argv } => self.record_read(node, conn.other(), argv)?,
+            JournalEvent::Request { conn, argv, transaction } => {
+                let attempt = self.record_read(node, conn.other(), argv)?;
+                self.record_in_transaction(attempt.operation, transaction?);
+            }
             JournalEvent::ReplySuppressed { conn } => {
                 let connection = self.client_connections.get_mut(conn.other())?;
                 let executing = connection.executing?;
@@ -172,12 +175,11 @@ impl World {
     }
 
     /// A node begins a request. That of an external client was only bytes until now.
-    fn record_read(&mut self, node: ContainerIx, conn: ConnId, argv: Argv) -> Option<()> {
-        self.tracker.note_request(&argv);
+    fn record_read(&mut self, node: ContainerIx, conn: ConnId, argv: Argv) -> Option<AttemptId> {
         let connection = self.client_connections.get_mut(conn).filter(|_| !argv.is_empty())?;
         if !connection.is_external {
             connection.executing = connection.unread.pop_front().or(connection.executing);
-            return Some(());
+            return connection.executing;
         }
         let client = connection.client;
         let operation = self.begin_operation((client, ClientKind::External), argv, false)?;
@@ -189,6 +191,6 @@ impl World {
         } else {
             connection.unanswered.push_back(attempt);
         }
-        Some(())
+        Some(attempt)
     }
 }

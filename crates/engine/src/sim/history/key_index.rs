@@ -3,8 +3,9 @@
 //! It is brought up to date only when survival has to be checked, so a healthy cluster does not pay for it.
 
 use super::record::AttemptId;
-use super::{History, OperationId};
+use super::{Attempt, History, OperationId};
 use crate::data::Keyspace;
+use crate::shapes::spec::ContainerIx;
 use crate::words::Slot;
 use crate::words::write_id::WriteId;
 use bytes::Bytes;
@@ -24,6 +25,10 @@ pub(super) struct KeyWrite {
     pub(super) id: WriteId,
     /// The write that stored the key on the target of a migration which is not complete.
     pub(super) copy: Option<WriteId>,
+    /// The master that had it at the last check.
+    pub(super) holder: ContainerIx,
+    /// Whether its key has left the owner of its slot.
+    pub(super) is_migrating: bool,
     pub(super) is_lost: bool,
 }
 
@@ -36,7 +41,9 @@ impl KeyWrite {
     }
     /// From now on only the target of the migration has it.
     pub(super) fn complete_migration(&mut self) {
-        self.id = self.copy.take().unwrap_or(self.id);
+        if let Some(copy) = self.copy.take() {
+            (self.id, self.is_migrating) = (copy, true);
+        }
     }
 }
 
@@ -72,13 +79,21 @@ impl KeyIndex {
     pub(super) fn add(&mut self, history: &History, attempt: AttemptId) {
         if attempt.operation.0 < self.end
             && let Some(operation) = history.get(attempt.operation)
-            && let Some(applied) = &operation.attempts[attempt.index].applied
+            && let Attempt { applied: Some(applied), node: Some(node), .. } =
+                &operation.attempts[attempt.index]
         {
             for key in applied.keys() {
                 let slot = Slot::of(&key);
                 let writes = self.bucket_mut(slot).entry((slot, key)).or_default();
                 if writes.last().is_none_or(|last| last.attempt != attempt) {
-                    writes.push(KeyWrite { attempt, id: applied.id, copy: None, is_lost: false });
+                    writes.push(KeyWrite {
+                        attempt,
+                        id: applied.id,
+                        copy: None,
+                        holder: *node,
+                        is_migrating: false,
+                        is_lost: false,
+                    });
                 }
             }
         }
@@ -91,6 +106,15 @@ impl KeyIndex {
             .take_while(|((slot, _), _)| *slot <= last)
             .map(|((_, key), _)| key.clone())
             .collect()
+    }
+
+    pub(super) fn has_lost_write(&self, key: &Bytes) -> bool {
+        let slot = Slot::of(key);
+        let writes = self
+            .buckets
+            .get(slot.index() / SLOTS_PER_BUCKET)
+            .and_then(|it| it.get(&(slot, key.clone())));
+        writes.is_some_and(|writes| writes.iter().rev().any(|write| write.is_lost))
     }
 
     pub(super) fn writes_mut(&mut self, key: &Bytes) -> Option<&mut Vec<KeyWrite>> {

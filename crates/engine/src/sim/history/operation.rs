@@ -122,7 +122,7 @@ pub struct Applied {
 pub struct Loss {
     /// When that began.
     pub at: Time,
-    /// The node that had executed the write.
+    /// The master that had the write until then.
     pub node: ContainerIx,
     /// The owner without it. After a restart this is the same node.
     pub owner: ContainerIx,
@@ -136,7 +136,7 @@ pub enum Survival {
     Kept,
     /// The owner of its slot lacks it, whether or not a client has noticed.
     Lost(Loss),
-    /// Its slot has no running owner, or the command names no key.
+    /// The node that should have it is down, or the command names no key.
     Unknown,
 }
 
@@ -159,7 +159,9 @@ pub struct Push {
 pub(super) enum Access {
     Read,
     Write,
-    /// It is a write if it changes something, as a script or `EXEC` may.
+    /// A script that is allowed to write.
+    Script,
+    /// It is a write if it changes something.
     Other,
 }
 
@@ -170,19 +172,21 @@ impl Access {
             Some(row) if row.flags.has(CommandFlags::WRITE) && row.name != "migrate" => {
                 Access::Write
             }
+            Some(row) if matches!(row.name, "eval" | "evalsha" | "fcall") => Access::Script,
             _ => Access::Other,
         }
     }
 }
 
 impl Operation {
-    /// Whether it is a write command, or a script or transaction that changed data. A transaction is one write: its
-    /// `EXEC`.
+    /// Whether it is a write command, or a script that changed data or failed. A transaction is one write: its `EXEC`,
+    /// or the command whose rejection broke it.
     pub fn is_write(&self) -> bool {
         match self.access {
             Access::Read => false,
             Access::Write => !matches!(self.reply(), Some(Reply::Simple(text)) if text == "QUEUED"),
-            Access::Other => 0 < self.times_applied(),
+            Access::Script if self.outcome != Outcome::Acknowledged => true,
+            Access::Script | Access::Other => 0 < self.times_applied(),
         }
     }
     /// The keys that it names, or else those that it changed.

@@ -5,6 +5,7 @@ use super::{
     Applied, Attempt, Change, ChangeKind, ClientKind, Operation, OperationId, Outcome, Push,
     Response, SMALL_LIST_DIVISOR,
 };
+use crate::node::journal::TransactionState;
 use crate::shapes::Fact;
 use crate::shapes::spec::ContainerIx;
 use crate::sim::World;
@@ -131,6 +132,16 @@ impl World {
         self.record_change(id, change);
     }
 
+    /// A transaction is one write: its `EXEC`, or the command whose rejection broke it.
+    pub(super) fn record_in_transaction(&mut self, id: OperationId, state: TransactionState) {
+        let Some(operation) = self.history.operations.get_mut(id.0, 0) else { return };
+        match state {
+            TransactionState::Broken => operation.access = Access::Other,
+            TransactionState::Committing => operation.access = Access::Write,
+            TransactionState::Open => {}
+        }
+    }
+
     /// Records that a node executed an attempt. False for a read, which has only deleted expired keys.
     pub(super) fn record_applied(
         &mut self,
@@ -179,7 +190,10 @@ impl World {
             {
                 entries.push((Who::Client(write.client), What::Write(report)));
             }
-            for key in write.keys().into_iter().filter(|key| keys.insert(key.clone())) {
+            let changed = write.applied().flat_map(Applied::keys);
+            for key in changed
+                .filter(|key| keys.insert(key.clone()) && self.tracker.index.has_lost_write(key))
+            {
                 entries.push((Who::Container(loss.node), What::Fact(Fact::WriteLost { key })));
             }
         }

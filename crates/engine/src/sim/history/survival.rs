@@ -3,7 +3,7 @@
 //! Every dataset knows the writes that it includes, through replication, snapshots and restarts. A write is lost while
 //! the running owner of its slot does not include it. There are two exceptions:
 //!
-//! - A migrated key takes its writes to the target.
+//! - A migrated key takes its writes to the target, also if the migration of its slot is never completed.
 //! - A new owner that has the same value as a dataset with the write has lost nothing. This covers keys that were deleted
 //!   or have expired, which no migration moves.
 //!
@@ -25,27 +25,36 @@ use crate::words::order::Arrange;
 use crate::words::write_id::WriteId;
 use crate::words::{Argv, Slot, SlotSet};
 use bytes::Bytes;
-use std::cell::LazyCell;
 use std::mem::{replace, take};
 use triomphe::Arc;
 
 /// A range of slots, and the process that owns it if one runs.
 type OwnedRange = (Slot, Slot, Option<Pid>);
 
+/// Where a write is.
+enum Location {
+    At(ContainerIx),
+    /// The node that had it is down.
+    Unknown,
+    Nowhere,
+}
+
 #[derive(Clone, Debug, Default)]
 pub(in crate::sim) struct SurvivalTracker {
-    /// The world's count of service changes at the last check. None if a check is due anyway.
-    checked: Option<u64>,
-    /// The same for `owners`.
-    owners_checked: Option<u64>,
+    /// Whether anything has to be done at the end of this event.
+    is_due: bool,
+    /// Whether `owners` and `stale_masters` are up to date.
+    knows_owners: bool,
     has_writes: bool,
-    index: KeyIndex,
+    pub(super) index: KeyIndex,
     /// All slots in order.
     owners: Arc<Vec<OwnedRange>>,
     /// The masters that claim a slot which they do not own.
     stale_masters: Vec<ContainerIx>,
     /// The slots with writes that only the target of a migration has.
     migrating: SlotSet,
+    /// Those of them whose target is down.
+    undecided: SlotSet,
     /// The last dataset of each container's previous process.
     exited: Arc<Vec<(ContainerIx, Keyspace)>>,
     /// The writes to check at the end of this event.
@@ -57,17 +66,12 @@ pub(in crate::sim) struct SurvivalTracker {
 impl SurvivalTracker {
     pub(super) fn add_unlogged(&mut self, write: OperationId) {
         self.unlogged.push(write);
-        self.checked = None;
+        self.is_due = true;
     }
 
-    /// `CLUSTER SETSLOT` can end a migration without changing what clients get.
-    #[inline]
-    pub(super) fn note_request(&mut self, argv: &Argv) {
-        if !self.migrating.is_empty()
-            && argv.get(1).is_some_and(|word| word.eq_ignore_ascii_case(b"setslot"))
-        {
-            (self.checked, self.owners_checked) = (None, None);
-        }
+    /// A process has started or ended, or a claim of slots may have changed.
+    pub(in crate::sim) fn invalidate_owners(&mut self) {
+        (self.is_due, self.knows_owners) = (self.has_writes, false);
     }
 
     pub(in crate::sim) fn note_exit(&mut self, ix: ContainerIx, dataset: &Keyspace) {
@@ -88,10 +92,11 @@ impl World {
     /// Whether the cluster still has a write of its history. None if the operation changed nothing.
     pub fn survival(&self, operation: &Operation) -> Option<Survival> {
         operation.applied().next()?;
-        let is_known = || operation.slot().and_then(|slot| self.holders(slot)).is_some();
+        let is_known =
+            |slot| self.tracker.owner(slot).is_some() && !self.tracker.undecided.contains(slot);
         Some(match operation.loss() {
             Some(loss) => Survival::Lost(loss),
-            None if is_known() => Survival::Kept,
+            None if operation.slot().is_some_and(is_known) => Survival::Kept,
             None => Survival::Unknown,
         })
     }
@@ -105,13 +110,14 @@ impl World {
 
     pub(super) fn track_write(&mut self, ix: ContainerIx, attempt: AttemptId) {
         let is_importing = |node: &Node| node.cluster().all_importing().next().is_some();
-        let may_not_own = !replace(&mut self.tracker.has_writes, true)
+        self.tracker.has_writes = true;
+        let may_not_own = !self.tracker.knows_owners
             || self.tracker.stale_masters.contains(&ix)
             || self.node(ix).is_some_and(is_importing);
         self.tracker.index.add(&self.history, attempt);
         if may_not_own {
             self.tracker.unchecked.push(attempt);
-            self.tracker.checked = None;
+            self.tracker.is_due = true;
         }
     }
 
@@ -168,7 +174,7 @@ impl World {
     /// Runs after every event and action.
     #[inline(always)]
     pub(in crate::sim) fn check_survival(&mut self, log: &mut dyn Log) {
-        if self.tracker.checked != Some(self.stirs) {
+        if self.tracker.is_due {
             self.check_changes(log);
         }
     }
@@ -195,7 +201,7 @@ impl World {
         let mut lost = take(&mut self.tracker.unlogged);
         lost.arrange(Ord::cmp);
         self.log_losses(&lost, log);
-        self.tracker.checked = Some(self.stirs);
+        self.tracker.is_due = false;
     }
 
     fn take_index(&mut self) -> KeyIndex {
@@ -205,9 +211,7 @@ impl World {
 
     /// Finds the owners again if they may have changed, and returns the slots to check.
     fn update_owners(&mut self) -> Vec<(Slot, Slot)> {
-        if !self.tracker.has_writes
-            || self.tracker.owners_checked.replace(self.stirs) == Some(self.stirs)
-        {
+        if replace(&mut self.tracker.knows_owners, true) {
             return Vec::new();
         }
         let running = |ix: ContainerIx| self.node(ix).map(|_| self.pid(ix));
@@ -221,6 +225,7 @@ impl World {
             claimed.any(|(.., owner)| owner != Some(self.pid(*ix)))
         };
         self.tracker.stale_masters = self.nodes().filter(is_stale).map(|(ix, _)| ix).collect();
+        self.tracker.undecided = SlotSet::EMPTY;
         let mut changed = take(&mut self.tracker.migrating).ranges();
         for &(first, last, owner) in owners.iter().filter(|(.., owner)| owner.is_some()) {
             let before = overlaps(&self.tracker.owners, (first, last));
@@ -230,64 +235,97 @@ impl World {
         changed
     }
 
-    /// The datasets in which clients can find a slot's keys, the owner's first. None if one of them does not run.
-    fn holders(&self, slot: Slot) -> Option<Vec<&Keyspace>> {
-        let owner = self.node(self.tracker.owner(slot)?)?;
-        let mut holders = vec![owner.keyspace()];
-        if let Some(target) = owner.cluster().migrating(slot) {
-            holders.push(self.node(self.had_id(owner.cluster().peer(target).id())?)?.keyspace());
-        }
-        for (_, node) in self.nodes() {
+    /// Whether a master, running or not, claims slots of which none is its own any more.
+    fn is_replaced(&self, ix: ContainerIx) -> bool {
+        let has_claim = match self.node(ix) {
+            Some(_) => self.tracker.stale_masters.contains(&ix),
+            None => self.departed.values().any(|(departed, _)| *departed == ix),
+        };
+        has_claim && self.slot_owners().all(|(.., owner)| owner != Some(ix))
+    }
+
+    /// Looks for a write that the `owner` of its slot does not have.
+    fn find_elsewhere(&self, write: &KeyWrite, slot: Slot, owner: &Node) -> Location {
+        let may_hold = |node: &Node| {
             let cluster = node.cluster();
-            let is_separate = !node.config().cluster_enabled
-                || cluster.me().slots().contains(slot)
-                    && cluster.find(&owner.cluster().myself()).is_none();
-            if is_separate || !cluster.is_replica() && cluster.importing(slot).is_some() {
-                holders.push(node.keyspace());
-            }
+            let is_other_cluster = || {
+                cluster.me().slots().contains(slot)
+                    && cluster.find(&owner.cluster().myself()).is_none()
+            };
+            cluster.importing(slot).is_some()
+                || !node.config().cluster_enabled
+                || is_other_cluster()
+        };
+        let holder = self.node(write.holder);
+        if !write.is_migrating && !holder.is_some_and(may_hold) {
+            return Location::Nowhere;
         }
-        Some(holders)
+        let is_target = |(ix, node): &(ContainerIx, &Node)| {
+            let is_member = node.cluster().find(&owner.cluster().myself()).is_some();
+            write.is_in(node.keyspace())
+                && !node.cluster().is_replica()
+                && !(is_member && self.is_replaced(*ix))
+        };
+        match self.nodes().find(is_target) {
+            Some((ix, _)) => Location::At(ix),
+            None if holder.is_none() && !self.is_replaced(write.holder) => Location::Unknown,
+            None => Location::Nowhere,
+        }
     }
 
     /// Checks all writes of a key, or those from a `new` one on. An equal value does not excuse a new write: the owner
     /// has never seen it.
-    fn check_key(&mut self, index: &mut KeyIndex, key: &Bytes, new: Option<AttemptId>) {
+    fn check_key(
+        &mut self,
+        index: &mut KeyIndex,
+        key: &Bytes,
+        new: Option<AttemptId>,
+    ) -> Option<()> {
         let slot = Slot::of(key);
-        let (Some(writes), Some(owner)) = (index.writes_mut(key), self.tracker.owner(slot)) else {
-            return;
-        };
-        let Some(holders) = self.holders(slot) else {
-            self.tracker.migrating.insert(slot);
-            return;
-        };
+        let (writes, owner) = (index.writes_mut(key)?, self.tracker.owner(slot)?);
+        let owner_node = self.node(owner)?;
+        let dataset = owner_node.keyspace();
         let first = new.and_then(|new| writes.iter().rposition(|write| write.attempt == new));
-        let equal = LazyCell::new(|| self.datasets_with_value(holders[0], key));
-        let (mut changed, mut is_migrating) = (Vec::new(), false);
+        let (mut equal, mut changed) = (None, Vec::new());
+        let (mut is_migrating, mut is_undecided) = (false, false);
         for mut write in writes.split_off(first.unwrap_or(0)) {
-            if write.has_copy_in(holders[0]) {
+            if write.has_copy_in(dataset) {
                 write.complete_migration();
             }
-            let holder = holders.iter().position(|dataset| write.is_in(dataset));
-            is_migrating |= Some(0) < holder;
-            let is_newly_missing = holder.is_none() && !write.is_lost;
-            if is_newly_missing && new.is_none() && equal.iter().any(|it| write.is_in(it)) {
-                // From now on it shares the fate of the owner's value, if there is one.
-                let id = holders[0].get(key).and(holders[0].writes().last());
-                writes.extend(id.map(|id| KeyWrite { id, ..write }));
-                continue;
+            let (was_lost, is_at_owner) = (write.is_lost, write.is_in(dataset));
+            let location = if is_at_owner {
+                Location::At(owner)
+            } else {
+                self.find_elsewhere(&write, slot, owner_node)
+            };
+            let mut has_equal_value = || {
+                let equal = equal.get_or_insert_with(|| self.datasets_with_value(dataset, key));
+                equal.iter().any(|other| write.is_in(other))
+            };
+            match location {
+                Location::At(ix) => {
+                    (write.holder, write.is_lost, write.is_migrating) = (ix, false, ix != owner)
+                }
+                Location::Unknown => is_undecided = true,
+                Location::Nowhere if !was_lost && new.is_none() && has_equal_value() => {
+                    // From now on it shares the fate of the owner's value, if there is one.
+                    let Some(id) = dataset.get(key).and(dataset.writes().last()) else { continue };
+                    (write.id, write.holder, write.is_migrating) = (id, owner, false);
+                }
+                Location::Nowhere => write.is_lost = true,
             }
-            if replace(&mut write.is_lost, holder.is_none()) != holder.is_none() {
-                changed.push(write);
-            }
+            is_migrating |= write.is_migrating;
+            changed.extend((was_lost != write.is_lost).then_some(write));
             writes.push(write);
         }
-        drop(equal);
         if is_migrating {
             self.tracker.migrating.insert(slot);
         }
-        for write in changed {
-            self.record_survival(&write, owner);
+        if is_undecided {
+            self.tracker.undecided.insert(slot);
         }
+        changed.iter().for_each(|write| _ = self.record_survival(write, owner));
+        Some(())
     }
 
     /// The datasets, also those of exited processes, in which a client would find the same under `key` as in `owner`.
@@ -311,7 +349,7 @@ impl World {
         let operation = self.history.operations.get_mut(write.attempt.operation.0, 0)?;
         let lost_before = operation.lost_at();
         let attempt = &mut operation.attempts[write.attempt.index];
-        let (node, applied) = (attempt.node?, attempt.applied.as_mut()?);
+        let (node, applied) = (write.holder, attempt.applied.as_mut()?);
         applied.lost_keys =
             if write.is_lost { applied.lost_keys + 1 } else { applied.lost_keys - 1 };
         let loss = applied.loss.unwrap_or(Loss { at: self.now, node, owner });
