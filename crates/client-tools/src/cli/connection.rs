@@ -95,7 +95,9 @@ impl CliConnection {
             self.open = false;
             if on_failure == OnFailure::Tell {
                 let (host, port) = (&self.host, self.port);
-                tape.err(format!("Could not connect to Redis at {host}:{port}: {why}\n"));
+                tape.err(
+                    tape.reword(&format!("Could not connect to Redis at {host}:{port}: {why}\n")),
+                );
             }
             return Ok(false);
         }

@@ -80,8 +80,8 @@ impl CliSession {
         match &self.state {
             Ok(_) => self.advance(),
             Err(ended) => {
-                self.tape.print(ended.stream, ended.text.clone());
-                self.tape.translated_step(Stop::Exit(ended.code), &[ended.stream])
+                self.tape.message(ended.stream, &ended.text);
+                self.tape.step(Stop::Exit(ended.code))
             }
         }
     }
@@ -106,8 +106,7 @@ impl CliSession {
                 Err(stop) => break stop,
             }
         };
-        // Standard output has the user's data.
-        tape.translated_step(stop, &[super::OutputStream::Stderr])
+        tape.step(stop)
     }
 
     pub(crate) fn set_profile(&mut self, profile: crate::shapes::Profile) {

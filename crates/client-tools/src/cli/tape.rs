@@ -85,18 +85,16 @@ impl Tape {
         self.profile = profile;
     }
 
-    /// [`Tape::step`], with what goes to these streams in the words of the program's version.
-    pub(crate) fn translated_step(&mut self, stop: Stop, streams: &[OutputStream]) -> CliStep {
-        for output in self
-            .fresh
-            .iter_mut()
-            .filter(|it| self.profile.has_catalog() && streams.contains(&it.stream))
-        {
-            if let Ok(text) = std::str::from_utf8(&output.bytes) {
-                output.bytes = self.profile.translate_text(Section::Cli, text).into();
-            }
-        }
-        self.step(stop)
+    /// Prints one of the program's own messages as its version words it. Data goes through [`Tape::print`].
+    pub(crate) fn message(&mut self, stream: OutputStream, text: &str) {
+        self.print(stream, self.reword(text));
+    }
+
+    /// Only the first line is looked up, so a line break in a value starts no other message.
+    pub(crate) fn reword(&self, message: &str) -> String {
+        let (text, end) = message.split_at(message.find('\n').unwrap_or(message.len()));
+        let lines = self.profile.translate(Section::Cli, text);
+        lines.map_or_else(|| message.to_owned(), |lines| lines.join("\n") + end)
     }
 
     /// Adds the answer to the last request.

@@ -47,7 +47,7 @@ fn find_master(shell: &mut ManagerIo, cluster: &ManagedCluster) -> Flow<Option<u
     let Some(id) = &options.master_id else {
         let master = cluster.with_fewest_replicas();
         for master in master.iter().map(|&master| cluster.nodes[master].address()) {
-            shell.plain(format!("Automatically selected master {master}\n"));
+            shell.message(format!("Automatically selected master {master}\n"));
         }
         return Ok(master);
     };

@@ -88,7 +88,8 @@ fn run_command(shell: &mut ManagerIo) -> Flow<i32> {
 }
 
 fn help(shell: &mut ManagerIo) -> Flow<i32> {
-    shell.plain(HELP);
+    let text: String = HELP.split_inclusive('\n').map(|line| shell.tape.reword(line)).collect();
+    shell.plain(text);
     Ok(1)
 }
 

@@ -33,7 +33,11 @@ pub fn command(shell: &mut ManagerIo) -> Flow<i32> {
     let source = Source { link: cluster.free_link, address: format!("{from_host}:{from_port}") };
     let request = Request::Connect { link: source.link, host: from_host, port: from_port };
     if let CliAnswer::NotConnected(why) = shell.tape.ask(request)? {
-        shell.tape.err(format!("Could not connect to Redis at {}: {why}.\n", source.address));
+        shell.tape.err(
+            shell
+                .tape
+                .reword(&format!("Could not connect to Redis at {}: {why}.\n", source.address)),
+        );
         return Ok(1);
     }
     let imported = outcome(import(shell, &cluster, &source))?;

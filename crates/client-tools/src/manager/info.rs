@@ -26,7 +26,7 @@ pub fn show_masters(shell: &mut ManagerIo, cluster: &ManagedCluster) -> Flow<()>
             let Some(own) = shell.once(|shell| count_keys(shell, node))? else { return Ok(()) };
             let id = node.id.to_string();
             let replicas = cluster.nodes.iter().filter(|n| n.replicates == Some(node.id)).count();
-            shell.plain(format!(
+            shell.message(format!(
                 "{} ({}...) -> {own} keys | {} slots | {replicas} slaves.\n",
                 node.address(),
                 &id[..8],

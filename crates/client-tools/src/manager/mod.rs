@@ -46,7 +46,6 @@ pub mod siphash_dict;
 
 pub use process::Process;
 
-use crate::cli::OutputStream;
 use crate::cli::args::{Ended, Options, parse};
 use crate::cli::io::{CliAnswer, CliEnv, CliStep};
 use crate::cli::tape::{Stop, Tape};
@@ -95,13 +94,10 @@ impl ManagerProcess {
         let ended = match job {
             Ok(job) => commands::run(&mut ManagerIo { job, tape }),
             Err(ended) => {
-                tape.print(ended.stream, ended.text.clone());
+                tape.message(ended.stream, &ended.text);
                 Ok(ended.code)
             }
         };
-        tape.translated_step(
-            ended.map_or_else(|stop| stop, Stop::Exit),
-            &[OutputStream::Stdout, OutputStream::Stderr],
-        )
+        tape.step(ended.map_or_else(|stop| stop, Stop::Exit))
     }
 }

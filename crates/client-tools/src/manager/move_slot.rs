@@ -54,7 +54,7 @@ pub fn move_slot(
         let slot = what.slot;
         if how.line {
             let (from, to) = (source.address(), target.address());
-            shell.plain(format!("Moving slot {slot} from {from} to {to}: "));
+            shell.message(format!("Moving slot {slot} from {from} to {to}: "));
         }
         if !how.cold {
             let states = [(target, "importing", source), (source, "migrating", target)];

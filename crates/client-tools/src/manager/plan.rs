@@ -25,7 +25,7 @@ pub fn plan(shell: &mut ManagerIo, nodes: &[ManagedNode]) -> Flow<Vec<ManagedNod
     let (masters, rest) = turns.split_at(masters_count);
     for (i, (&master, (first, last))) in masters.iter().zip(slot_ranges(masters_count)).enumerate()
     {
-        shell.plain(format!("Master[{i}] -> Slots {first} - {last}\n"));
+        shell.message(format!("Master[{i}] -> Slots {first} - {last}\n"));
         nodes[master].give(first, last);
     }
     let draft = assign(&hosts, masters, rest, usize::try_from(replicas).unwrap_or(0));

@@ -31,10 +31,6 @@ impl PrintLevel {
 
 /// Prints `text` to standard output, coloured if `colour`.
 pub fn log(tape: &mut Tape, colour: bool, level: PrintLevel, text: impl AsRef<str>) {
-    let text = text.as_ref();
-    if colour {
-        tape.out(format!("\x1b[{}{text}\x1b[0m", level.colour()))
-    } else {
-        tape.out(text.to_owned())
-    }
+    let text = tape.reword(text.as_ref());
+    if colour { tape.out(format!("\x1b[{}{text}\x1b[0m", level.colour())) } else { tape.out(text) }
 }

@@ -63,7 +63,11 @@ impl ManagerIo<'_> {
     pub fn ok(&mut self, text: impl AsRef<str>) {
         log(self.tape, self.job.colour, PrintLevel::Success, text);
     }
-    /// A line that is never coloured.
+    /// An uncoloured message that some version words differently.
+    pub(crate) fn message(&mut self, text: impl AsRef<str>) {
+        self.plain(self.tape.reword(text.as_ref()));
+    }
+    /// Text that is neither coloured nor reworded.
     pub fn plain(&mut self, text: impl Into<String>) {
         self.tape.out(text.into());
     }
@@ -120,7 +124,10 @@ impl ManagerIo<'_> {
         let request =
             Request::Connect { link: node.link, host: node.host.to_string(), port: node.port };
         if let CliAnswer::NotConnected(why) = self.tape.ask(request)? {
-            self.tape.err(format!("Could not connect to Redis at {}: {why}\n", node.address()));
+            self.tape.err(
+                self.tape
+                    .reword(&format!("Could not connect to Redis at {}: {why}\n", node.address())),
+            );
             return Ok(false);
         }
         let options = Arc::clone(&self.job.options);

@@ -45,6 +45,7 @@ impl Node {
             db.has(&key);
             // Each DEL is propagated on its own, never in a MULTI.
             let effects = db.finish(&crate::words::Argv::from("DEL"));
+            self.clients.stats.expired_by_cron += effects.lookups.expired;
             self.clients.stats.count_lookups(effects.lookups);
             self.clients.events.extend(effects.events);
             self.in_clients(now, out, Clients::publish_events);

@@ -38,7 +38,7 @@ use crate::data::Keyspace;
 
 use crate::shapes::stream::ClientData;
 use crate::shapes::{Config, Message, Profile};
-use crate::words::{Rng, Time};
+use crate::words::{ReplId, Rng, Time};
 use clients::Clients;
 use cluster::Cluster;
 use commands::{AclLog, Scripts, SlowLog, Users, Waits};
@@ -64,6 +64,8 @@ pub struct Node {
     profile: Profile,
     rng: Rng,
     started: Time,
+    /// Identifies this start of the process in INFO.
+    run_id: ReplId,
     /// How often `serverCron` has run.
     crons: u64,
     cluster: Cluster,
@@ -85,6 +87,8 @@ pub struct Node {
     log_filter: LogFilter,
     /// What waits in its sockets while a command of its own waits for another server.
     unread: VecDeque<Input>,
+    /// See [`Node::take_aborted`].
+    aborted: Vec<io::ConnId>,
     /// Whether no room but the cluster has anything to do at the end of a round, or keeps the process from reading.
     /// It stays so while only packets of the bus come from which nothing follows for the others.
     at_rest: bool,
@@ -116,6 +120,7 @@ impl Node {
 
     fn read_in_turn(&mut self, now: Time, input: Input, out: &mut Outbox) {
         self.at_rest = false;
+        self.aborted.clear();
         if self.migrations.is_running() && !self.concerns_migration(&input) {
             self.put_off(now, input, out);
         } else if self.persistence.is_starting(now) && !self.concerns_clients(&input) {
@@ -325,6 +330,7 @@ impl Node {
         if new_second {
             self.migrations.cron(now, out);
         }
+        self.clients.stats.sample(now, self.replication.traffic());
         self.clients_cron(now, out);
         if self.keyspace.first_deadline().is_some() {
             self.keyspace_cron(now, out);

@@ -16,7 +16,7 @@ use super::slot_migration::SlotMigrations;
 use crate::data::Keyspace;
 use crate::shapes::spec::Server;
 use crate::shapes::{Config, Fact};
-use crate::words::{Rng, Seed, Time};
+use crate::words::{ReplId, Rng, Seed, Time};
 use std::collections::VecDeque;
 
 /// The configuration that it runs with. The version is the image's, also for a file that another has rewritten.
@@ -69,6 +69,8 @@ impl Node {
             config,
             rng,
             started: now,
+            // From a stream of its own, so that it changes no other random choice.
+            run_id: ReplId::random(&mut Rng::new(seed, 1)),
             crons: 0,
             cluster,
             keyspace: Keyspace::default(),
@@ -85,6 +87,7 @@ impl Node {
             shutdown: None,
             log_filter,
             unread: VecDeque::new(),
+            aborted: Vec::new(),
             at_rest: false,
             journal: Journal::default(),
         };

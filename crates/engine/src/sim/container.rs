@@ -184,6 +184,7 @@ impl World {
             let disk = server.disk.clone();
             self.disks.insert(disk, process.node.disk());
             self.leave_claim(ix, process);
+            process.inbox.unread().for_each(|conn| self.end_with_reset(conn));
         }
         let cause = because.map(Cause::Entry);
         let exited = self.life_entry(ix, Life::Exited(code), &mut Trace::of(cause, log));

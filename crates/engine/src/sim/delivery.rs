@@ -158,6 +158,9 @@ impl World {
         match connection.ends[side(to)] {
             End::Nobody => self.nobody_hears(to, &payload, trace.log),
             End::Client(client) => {
+                if matches!(payload, Payload::Reset) {
+                    self.end_with_reset(to);
+                }
                 let heard = match payload {
                     Payload::SynAck => ClientEvent::Connected,
                     Payload::Client(data) => match *data {

@@ -281,6 +281,8 @@ pub trait Log {
     /// The connection of a program outside was refused, closed, or reset. `cut`: in the middle of an
     /// answer, of which the program has got no more than its kernel took.
     fn hung_up(&mut self, _client: ClientId, _cut: bool) {}
+    /// The connection of a program outside ends with a TCP reset and not a FIN. [`Log::hung_up`] follows.
+    fn connection_reset(&mut self, _client: ClientId) {}
     /// Something happened to a packet.
     fn packet(&mut self, _at: Time, _event: PacketEvent<'_>) {}
 }

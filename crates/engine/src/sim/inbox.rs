@@ -39,6 +39,13 @@ impl Inbox {
     pub(in crate::sim) fn is_empty(&self) -> bool {
         self.0.is_empty()
     }
+    /// The connections that were not accepted yet or have unread requests. Closing one of them resets it.
+    pub(in crate::sim) fn unread(&self) -> impl Iterator<Item = ConnId> {
+        self.0.iter().filter_map(|pending| match pending {
+            Pending::Packet(conn, Payload::Ack | Payload::Client(_), _) => Some(*conn),
+            Pending::Packet(..) | Pending::Input(..) => None,
+        })
+    }
     /// Takes what is ready in one round, in the order in which it is read.
     pub(in crate::sim) fn take_ready(
         &mut self,

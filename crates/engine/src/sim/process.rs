@@ -104,6 +104,12 @@ impl World {
             }
             Effect::Close { conn } => {
                 if self.holds(pid, conn) {
+                    if self
+                        .process_mut(pid)
+                        .is_some_and(|it| it.inbox.unread().any(|it| it == conn))
+                    {
+                        self.end_with_reset(conn);
+                    }
                     // Before it closes, a process writes all that it said in this step.
                     let begun = self.end_of_answers(conn.other());
                     for payload in self.take_refused(conn.other()).into_iter().skip(begun) {

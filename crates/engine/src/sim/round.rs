@@ -92,11 +92,17 @@ impl World {
     /// A round in which several things are ready.
     fn read_all(&mut self, pid: Pid, ready: Vec<(Input, Option<Cause>)>, log: &mut dyn Log) {
         let (now, mut trace) = (self.begin_round(pid), Trace::of(None, log));
-        let mut effects = Vec::new();
+        let (mut effects, mut aborted) = (Vec::new(), Vec::new());
         for (input, cause) in ready {
+            if let Input::Client { conn, .. } = input
+                && aborted.contains(&conn)
+            {
+                self.end_with_reset(conn);
+            }
             if let Some((process, out)) = self.with_outbox(pid) {
                 process.node_mut().read(now, input, out);
                 process.node_mut().name_nodes(out);
+                aborted.extend(process.node_mut().take_aborted());
             }
             trace.cause = cause;
             let because = self.note_facts(pid.ix, &mut trace);
@@ -104,7 +110,11 @@ impl World {
         }
         if let Some((process, out)) = self.with_outbox(pid) {
             process.goes_on = process.node_mut().before_sleep(now, out);
+            aborted.extend(process.node_mut().take_aborted());
         }
+        effects.retain(
+            |(it, _)| !matches!(it, Effect::SendClient { conn, .. } if aborted.contains(conn)),
+        );
         let because = self.note_facts(pid.ix, &mut trace);
         effects.extend(self.outbox.effects.drain(..).map(|effect| (effect, because)));
         self.read_journal(pid);

@@ -7,6 +7,7 @@ mod blocked;
 mod client;
 mod line;
 mod output;
+mod rates;
 mod replying;
 mod stats;
 mod subscriptions;
@@ -220,6 +221,11 @@ impl Clients {
     /// Ends a pause.
     pub fn unpause(&mut self, purpose: PausePurpose) {
         self.pauses.retain(|pause| pause.purpose != purpose);
+    }
+    /// The pause for a purpose that is in effect, and its end.
+    pub fn pause_for(&self, now: Time, purpose: PausePurpose) -> Option<(PauseKind, Time)> {
+        let pause = self.pauses.iter().find(|it| it.purpose == purpose && now < it.until)?;
+        Some((pause.kind, pause.until))
     }
     /// What is paused at `now`, whatever the purpose.
     pub fn paused(&self, now: Time) -> Option<PauseKind> {

@@ -131,7 +131,8 @@ impl ReplyBuffer {
         }
     }
     /// Looked at by the cron: an idle client needs little.
-    pub(super) fn resize(&mut self, now: Time) {
+    /// Returns how the new size compares with the old.
+    pub(super) fn resize(&mut self, now: Time) -> std::cmp::Ordering {
         let (less, more) = (self.usable / 2, self.usable * 2);
         let wanted = match self.peak {
             peak if SMALLEST <= less && peak < less => Some(SMALLEST.max(peak + 1)),
@@ -142,9 +143,9 @@ impl ReplyBuffer {
             self.peak = self.filled;
             self.peak_reset_ms = now.unix_ms();
         }
-        if let Some(size) = wanted {
-            self.usable = size_class(size);
-        }
+        let before = self.usable;
+        self.usable = wanted.map_or(before, size_class);
+        self.usable.cmp(&before)
     }
 }
 

@@ -132,6 +132,7 @@ impl Clients {
         let line = self.describe(occasion, conn, client);
         let text = format!("Client {line} {what} for overcoming of output buffer limits.");
         turn.out.log.write(Warning, text);
+        self.stats.over_output_limit += 1;
         turn.out.note(Fact::ClientOverLimit { class, address, bytes });
     }
 
@@ -160,7 +161,9 @@ impl Clients {
         if self.is_idle_too_long(conn, turn) {
             return Some(Dismissal::Orderly(conn));
         }
-        self.get_mut(conn)?.output.buffer.resize(turn.now);
+        let change = self.get_mut(conn)?.output.buffer.resize(turn.now);
+        self.stats.reply_buffer_shrinks += u64::from(change.is_lt());
+        self.stats.reply_buffer_expands += u64::from(change.is_gt());
         if !self.is_over_limit(conn, turn) {
             return None;
         }

@@ -5,7 +5,8 @@
 //! Absent: how long commands took; here they take no time.
 
 use crate::data::db::Lookups;
-use crate::words::Reply;
+use crate::rates::Rates;
+use crate::words::{Reply, Time};
 use std::collections::BTreeMap;
 
 /// How a command that ran has ended.
@@ -36,6 +37,23 @@ pub struct Stats {
     pub net_input: u64,
     /// Bytes that were written to clients.
     pub net_output: u64,
+    /// Of the expired keys, those that no command had asked for.
+    pub expired_by_cron: u64,
+    /// Clients closed for `client-query-buffer-limit`.
+    pub over_query_limit: u64,
+    /// Clients closed for `client-output-buffer-limit`.
+    pub over_output_limit: u64,
+    pub reply_buffer_shrinks: u64,
+    pub reply_buffer_expands: u64,
+    /// Bytes of keys and writes that atomic slot migrations received.
+    pub slot_import_bytes: u64,
+    /// Those that they sent.
+    pub slot_export_bytes: u64,
+    /// Since when eviction cannot keep `maxmemory`.
+    over_maxmemory_since: Option<Time>,
+    /// The length of such periods that have ended.
+    over_maxmemory_ms: u64,
+    rates: Rates<5>,
     /// What was said in this round is written at its end.
     unwritten: u64,
     commands: BTreeMap<&'static str, CommandStats>,
@@ -67,6 +85,38 @@ impl Stats {
     }
     pub fn has_unwritten(&self) -> bool {
         self.unwritten != 0
+    }
+    /// Bytes read and written, with those of replication and slot migration.
+    pub fn traffic(&self, [repl_input, repl_output]: [u64; 2]) -> [u64; 2] {
+        [
+            self.net_input + repl_input + self.slot_import_bytes,
+            self.net_output + repl_output + self.slot_export_bytes,
+        ]
+    }
+    /// Takes a sample for [`Stats::rates`]; `replication` is its bytes read and written.
+    pub fn sample(&mut self, now: Time, replication: [u64; 2]) {
+        let [input, output] = self.traffic(replication);
+        self.rates
+            .sample(now, [self.commands_processed, input, output, replication[0], replication[1]]);
+    }
+    /// Per second: commands, all bytes read and written, and replication's bytes read and written.
+    pub fn rates(&self) -> [u64; 5] {
+        self.rates.per_second()
+    }
+    /// Notes whether the memory in use is above `maxmemory` after eviction.
+    pub fn set_over_maxmemory(&mut self, now: Time, is_over: bool) {
+        if is_over {
+            self.over_maxmemory_since.get_or_insert(now);
+        } else {
+            [_, self.over_maxmemory_ms] = self.over_maxmemory_ms(now);
+            self.over_maxmemory_since = None;
+        }
+    }
+    /// For how long it has been: this time, and in all.
+    pub fn over_maxmemory_ms(&self, now: Time) -> [u64; 2] {
+        let current =
+            now.unix_ms().saturating_sub(self.over_maxmemory_since.unwrap_or(now).unix_ms());
+        [current, self.over_maxmemory_ms + current]
     }
     /// A command looked up keys.
     pub fn count_lookups(&mut self, lookups: Lookups) {

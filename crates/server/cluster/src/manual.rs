@@ -61,6 +61,9 @@ impl Manual {
     pub(super) fn writes_paused(&self, now: Time) -> bool {
         Stamp::from(now) < self.paused_until
     }
+    pub(super) fn pause_end_ms(&self) -> u64 {
+        self.paused_until.ms()
+    }
     /// The replica that this paused master pings at every tick.
     pub(super) fn waiting_replica(&self) -> Option<PeerIx> {
         self.replica.filter(|_| self.is_pending())

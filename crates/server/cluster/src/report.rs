@@ -171,6 +171,10 @@ impl Cluster {
     pub fn manual_failover_is_on(&self) -> bool {
         self.manual.is_pending()
     }
+    /// When a manual failover's pause of writes ends at the latest, in Unix milliseconds.
+    pub fn pause_end_ms(&self) -> u64 {
+        self.manual.pause_end_ms()
+    }
     /// Whether commands that may write wait because a manual failover is under way.
     pub fn writes_paused(&self, now: Time) -> bool {
         self.manual.writes_paused(now)

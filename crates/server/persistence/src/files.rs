@@ -24,11 +24,11 @@ const TEMPORARY: &str = "temp-appendonly.aof.incr";
 pub(super) struct Children {
     born: u32,
     /// The one whose end was not noticed yet.
-    working: Option<Child>,
+    pub(super) working: Option<Child>,
 }
 
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-enum Child {
+pub(super) enum Child {
     Saves,
     /// `before`: whether there were files before; `restarts`: whether commands go to a temporary file.
     Rewrites {
@@ -125,7 +125,8 @@ impl Persistence {
 
     /// A child writes `dump.rdb`.
     pub fn save_in_background(&mut self, turn: &mut DiskTurn<'_>) {
-        let pid = self.children.fork();
+        let pid = self.fork();
+        self.stats.snapshot.set_running(turn.now, true);
         turn.out.log.write(Notice, format!("Background saving started by pid {pid}"));
         log_saving(LogWriter::Child(pid), turn);
         turn.out.log.write_as(LogWriter::Child(pid), Notice, "DB saved on disk");
@@ -159,7 +160,9 @@ impl Persistence {
             turn.out.log.write(Notice, text);
         }
         self.aof = next;
-        let pid = self.children.fork();
+        let pid = self.fork();
+        self.stats.aof_rewrites += 1;
+        self.stats.rewrite.set_running(turn.now, true);
         let text = format!("Background append only file rewriting started by pid {pid}");
         turn.out.log.write(Notice, text);
         log_saving(LogWriter::Child(pid), turn);

@@ -11,6 +11,7 @@
 
 mod files;
 mod load;
+mod stats;
 
 use slotlab_common::{shapes, words};
 use slotlab_data as data;
@@ -73,6 +74,7 @@ pub struct Persistence {
     /// The parts of the append-only file.
     aof: AofFiles,
     children: Children,
+    stats: stats::PersistenceStats,
     saved_at: Time,
     /// Elements that changed since the last snapshot, as each command counts them. In Redis:
     /// `server.dirty`.
@@ -95,6 +97,7 @@ impl Persistence {
             old_aof: disk.aof.clone(),
             aof: disk.aof_files,
             children: Children::default(),
+            stats: stats::PersistenceStats::default(),
             saved_at: now,
             changes: 0,
             flushed: false,
@@ -167,8 +170,9 @@ impl Persistence {
         self.redis_conf = Some(Arc::new(config.clone()));
     }
 
-    /// The number of a new child that works for somebody else.
+    /// The number of a new child.
     pub fn fork(&mut self) -> u32 {
+        self.stats.forks += 1;
         self.children.fork()
     }
 

@@ -53,6 +53,11 @@ impl Persistence {
             }
             DiskKind::Rdb => read_dump(turn.now, snapshot, is_replica, turn.out),
         };
+        let (all, kept) = (snapshot.keyspace.len() as u64, restored.keyspace.len() as u64);
+        self.count_loaded(
+            if from == DiskKind::Aof { self.aof.base_keys } else { kept },
+            all - kept,
+        );
         let window = travel_time(&restored.keyspace);
         if window != Millis(0) {
             self.loading_until = Some(turn.now + window);

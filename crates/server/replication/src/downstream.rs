@@ -159,6 +159,7 @@ impl Replication {
                 turn.out.send_client(replica.conn, ClientData::Stream(all));
                 replica.progress = ReplicaState::Receiving;
                 replica.sent = offset;
+                self.stats.output_bytes += keyspace.approximate_bytes();
             }
         }
         self.selected = false;

@@ -18,6 +18,7 @@ mod link;
 mod log;
 mod psync;
 mod report;
+mod stats;
 mod stream;
 mod sync;
 mod upstream;
@@ -89,6 +90,7 @@ pub struct Replication {
     /// Replicas that are online and not too late, counted once a second.
     good_replicas: u32,
     syncs: Syncs,
+    stats: stats::Stats,
 }
 
 /// Where a replica says that it is.
@@ -133,6 +135,7 @@ impl Replication {
             acks_wanted: false,
             good_replicas: 0,
             syncs: Syncs::default(),
+            stats: stats::Stats::default(),
         }
     }
     /// Whether `conn` is this replica's connection to its master.
@@ -195,6 +198,7 @@ impl Replication {
     /// CONFIG RESETSTAT.
     pub fn forget_syncs(&mut self) {
         self.syncs = Syncs::default();
+        (self.stats.input_bytes, self.stats.output_bytes) = (0, 0);
     }
     /// Whether `conn` is a replica's connection to this node.
     pub fn is_replica_link(&self, conn: ConnId) -> bool {
@@ -251,6 +255,7 @@ impl Replication {
         let Some(up) = &mut self.upstream else { return };
         if matches!(up.link, MasterLink::Connected { .. }) {
             up.down_since = Some(turn.now);
+            self.stats.link_down(turn.now);
             tell_of_lost_master(turn.out);
         }
         if let Some(conn) = std::mem::replace(&mut up.link, MasterLink::Waiting).conn() {
@@ -278,6 +283,7 @@ impl Replication {
             self.upstream =
                 Some(Upstream { master, link: MasterLink::Waiting, resumable, down_since: None });
         }
+        self.stats.master_changed();
         self.connect_to_master(ConnectWhy::First, turn);
     }
 
@@ -286,6 +292,7 @@ impl Replication {
         let Some(up) = self.upstream.take() else { return };
         turn.out.log.filter = turn.out.log.filter.replicating(false);
         if matches!(up.link, MasterLink::Connected { .. }) {
+            self.stats.link_down(turn.now);
             tell_of_lost_master(turn.out);
         }
         if up.resumable {

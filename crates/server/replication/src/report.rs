@@ -17,7 +17,7 @@ impl Replication {
         line(&mut text, "role", role);
         if let Some(up) = &self.upstream {
             self.info_upstream(now, up, &mut text);
-            line(&mut text, "slave_priority", 100);
+            line(&mut text, "slave_priority", config.get("replica-priority").unwrap_or_default());
             line(&mut text, "slave_read_only", u8::from(config.replica_read_only));
             line(&mut text, "replica_announced", u8::from(config.replica_announced));
         }

@@ -79,6 +79,7 @@ impl Replication {
             let takes = replica.progress == ReplicaState::Streaming && replica.unsent == 0;
             if takes && replica.sent < end {
                 let conn = replica.conn;
+                self.stats.output_bytes += end - replica.sent;
                 let data = replica.next_of_stream(backlog, end).map(ClientData::Stream);
                 sends.extend(data.map(|data| Effect::SendClient { conn, data }));
             }

@@ -67,6 +67,7 @@ impl Replication {
         if let Transfer::Announced { id, offset, cached } = *transfer {
             let Some(snapshot) = Snapshot::from_dataset(dataset) else { return };
             let until = turn.now + travel_time(&snapshot.keyspace);
+            self.stats.input_bytes += snapshot.keyspace.approximate_bytes();
             tell_of_receiving(&snapshot, to_memory, cached, turn.out);
             *transfer = Transfer::Receiving { id, offset, snapshot, until };
         }
@@ -112,6 +113,7 @@ impl Replication {
         up.resumable = true;
         up.down_since = None;
         self.up_since = Some(turn.now);
+        self.stats.link_up(turn.now);
         tell_of_loaded(snapshot, turn.out);
     }
 

@@ -33,6 +33,7 @@ impl Replication {
     pub(super) fn open_link(&mut self, how: ConnectWhy, turn: &mut SyncTurn<'_>) {
         self.tell_of_connecting(how, turn.out);
         let Some(up) = &mut self.upstream else { return };
+        self.stats.count_attempt();
         let conn = turn.out.connect(up.master, Port::Client);
         up.link = MasterLink::Connecting { conn, since: turn.now };
     }
@@ -70,6 +71,7 @@ impl Replication {
             MasterLink::Connected { .. } => {
                 up.down_since = Some(turn.now);
                 turn.out.note(Fact::MasterLinkDown { offset: self.history.offset });
+                self.stats.link_down(turn.now);
                 tell_of_lost_master(turn.out);
                 self.connect_to_master(ConnectWhy::Again, turn);
             }
@@ -111,7 +113,10 @@ impl Replication {
             }
             ReplData::Continue { replid } => self.resume_stream(conn, replid, turn),
             ReplData::Dataset(dataset) => return Some(FromMaster::Dataset(dataset)),
-            ReplData::Commands { commands, .. } => return Some(FromMaster::Commands(commands)),
+            ReplData::Commands { commands, bytes } => {
+                self.stats.input_bytes += bytes;
+                return Some(FromMaster::Commands(commands));
+            }
         }
         None
     }
@@ -261,6 +266,7 @@ impl Replication {
         up.link = MasterLink::Connected { conn, heard: turn.now };
         up.down_since = None;
         self.up_since = Some(turn.now);
+        self.stats.link_up(turn.now);
         let offset = self.history.offset;
         turn.out.note(Fact::SyncDone { master: turn.beside.master, replid, offset, full: false });
     }

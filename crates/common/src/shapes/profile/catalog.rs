@@ -4,6 +4,9 @@
 //! a line `- old` and any number of lines `+ new`; without one, the old line is not printed. `{0}` to `{9}` match
 //! any text. In the new lines `{}` is the whole old line, and `{version}` and `{product}` are the profile's.
 //! The first entry that matches is used, and a version's own catalog comes before that of Redis 7.4.
+//!
+//! Invariant: only a program's own messages are looked up, never a key, a value or a reply that it passes on.
+//! Data inside a message must fall in a placeholder, which keeps it as it is.
 
 use super::Profile;
 
@@ -19,7 +22,7 @@ pub enum Section {
     Log,
     /// Log lines of a server that uses `repl-rdb-channel`.
     RdbChannelLog,
-    /// Single words in log lines.
+    /// Log lines that differ only in the product's terms. Applied to the result of the other log sections.
     LogWords,
     /// Error replies.
     Errors,

@@ -72,7 +72,14 @@ impl Node {
     pub(in crate::node) fn close_at_once(&mut self, now: Time, conn: ConnId, out: &mut Outbox) {
         out.effects
             .retain(|effect| !matches!(effect, Effect::SendClient { conn: to, .. } if *to == conn));
+        self.aborted.push(conn);
         self.disconnect(now, conn, out);
+    }
+
+    /// The connections closed at once by the last input or `before_sleep`. A caller that has taken replies from the
+    /// outbox earlier in the round must discard those to them.
+    pub(crate) fn take_aborted(&mut self) -> Vec<ConnId> {
+        std::mem::take(&mut self.aborted)
     }
 
     /// Its link to a node that it knows has been up for long.

@@ -54,5 +54,6 @@ impl Node {
         self.advance_shutdown(now, out);
         let saved = self.in_persistence(now, out, Persistence::cron);
         self.clients.stats.rdb_saves += u64::from(saved);
+        self.persistence.time_children(now, self.replication.has_fork());
     }
 }

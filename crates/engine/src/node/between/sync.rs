@@ -31,6 +31,8 @@ impl Node {
         self.in_replication(now, out, |replication, turn| {
             replication.begin_fork(pid, &keyspace, turn)
         });
+        self.persistence.time_children(now, true);
+        self.clients.stats.rdb_saves += u64::from(!self.config.repl_diskless_sync);
     }
 
     pub(in crate::node) fn master_link_data(
@@ -100,6 +102,7 @@ impl Node {
             self.persistence.received(&snapshot);
         }
         self.replace_keyspace(now, snapshot.keyspace.clone());
+        self.persistence.count_loaded(self.keyspace.len() as u64, 0);
         self.clients.touch_all();
         self.in_replication(now, out, |replication, turn| {
             replication.attach(&snapshot, history, turn)

@@ -132,7 +132,7 @@ fn close_clients(node: &mut Node, call: &mut Call<'_>, selects: &dyn Fn(ConnId, 
     for conn in selected.map(|(conn, _)| conn).collect::<Vec<_>>() {
         match node.clients.get_mut(conn) {
             Some(client) if conn == call.conn => client.close_after_reply = true,
-            _ => node.disconnect(call.now, conn, call.out),
+            _ => node.close_at_once(call.now, conn, call.out),
         }
     }
 }

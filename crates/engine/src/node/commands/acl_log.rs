@@ -13,16 +13,20 @@ use crate::node::clients::Occasion;
 use crate::node::io::ConnId;
 use crate::words::{Argv, Millis, Reply, Time};
 use bytes::Bytes;
-use std::collections::VecDeque;
+use std::collections::{BTreeMap, VecDeque};
 
 /// How far back an entry like a new one is looked for.
 const COMPARED: usize = 10;
 const ALIKE_FOR: Millis = Millis(60_000);
 const SHOWN: i64 = 10;
 
-/// The entries, the newest first.
 #[derive(Clone, Debug, Default)]
-pub(in crate::node) struct AclLog(VecDeque<Entry>);
+pub(in crate::node) struct AclLog {
+    /// The newest first.
+    entries: VecDeque<Entry>,
+    /// All denials by their reason. Neither ACL LOG RESET nor CONFIG RESETSTAT clears them.
+    denials: BTreeMap<&'static str, u64>,
+}
 
 #[derive(Clone, Debug)]
 struct Entry {
@@ -38,7 +42,12 @@ struct Entry {
 }
 
 impl AclLog {
+    pub(super) fn denials(&self, reason: &str) -> u64 {
+        self.denials.get(reason).copied().unwrap_or(0)
+    }
+
     fn add(&mut self, new: Entry, max_len: usize) {
+        *self.denials.entry(new.reason).or_default() += 1;
         let is_like_it = |old: &Entry| {
             old.reason == new.reason
                 && old.context == new.context
@@ -46,10 +55,10 @@ impl AclLog {
                 && old.user == new.user
                 && new.at <= old.at + ALIKE_FOR
         };
-        let old = self.0.iter().take(COMPARED).position(is_like_it);
-        let count = old.and_then(|place| self.0.remove(place)).map_or(0, |old| old.count) + 1;
-        self.0.push_front(Entry { count, ..new });
-        self.0.truncate(max_len);
+        let old = self.entries.iter().take(COMPARED).position(is_like_it);
+        let count = old.and_then(|place| self.entries.remove(place)).map_or(0, |old| old.count) + 1;
+        self.entries.push_front(Entry { count, ..new });
+        self.entries.truncate(max_len);
     }
 }
 
@@ -112,13 +121,13 @@ pub(super) fn log(node: &mut Node, call: &Call<'_>) -> Answer {
     let count = match &call.argv[2..] {
         [] => SHOWN,
         [word] if is(word, "reset") => {
-            node.acl_log.0.clear();
+            node.acl_log.entries.clear();
             return Ok(Reply::OK);
         }
         [count] => int(count)?.max(0),
         _ => return Err(too_many(call)),
     };
-    let entries = node.acl_log.0.iter().take(count as usize);
+    let entries = node.acl_log.entries.iter().take(count as usize);
     Ok(Reply::Array(entries.map(|entry| show(entry, call.now)).collect()))
 }
 

@@ -25,6 +25,8 @@ pub(super) const SUBCOMMANDS: &[Command] = &[
     node("config|resetstat", 2, ADMIN, KeyPlaces::None, |node, _| {
         node.clients.stats.reset();
         node.replication.forget_syncs();
+        node.persistence.reset_stats();
+        node.slowlog.totals = Default::default();
         Reply::OK.into()
     }),
     help("config|help"),

@@ -78,6 +78,7 @@ impl Node {
         let unread = client.unread.rest().len() as u64;
         self.clients.stats.net_input += bytes.len() as u64;
         if self.config.query_buffer_limit < unread {
+            self.clients.stats.over_query_limit += 1;
             return self.close_at_once(now, conn, out);
         }
         self.process_waiting(now, conn, out);

@@ -1,7 +1,7 @@
 //! INFO: the process in sections.
 //!
 //! In Redis: `genRedisInfoString` (server.c). A section that nobody knows is empty. What only real
-//! memory, sockets and processors can tell is left out.
+//! memory, sockets and processors can tell is constant, and docs/INFO.md lists each such field.
 
 use super::{Call, Outcome};
 use crate::data::arguments::lower;
@@ -77,7 +77,7 @@ fn server(node: &Node, now: Time) -> String {
         ("gcc_version", "12.2.0"),
         ("process_id", "1"),
         ("process_supervised", "no"),
-        ("run_id", &node.replication.replid().to_string()),
+        ("run_id", &node.run_id.to_string()),
         ("tcp_port", &node.config.port.to_string()),
         ("server_time_usec", &now.0.to_string()),
         ("uptime_in_seconds", &up.to_string()),
@@ -114,7 +114,11 @@ fn memory(node: &Node, _: Time) -> String {
     let MemoryReport { empty, dataset, peak_dataset } = node.memory_report();
     let (used, peak) = (empty + dataset, empty + peak_dataset);
     let setting = |name| node.config.get(name).unwrap_or_default();
+    let [backlog, replicas] = node.replication.buffer_bytes(node.config.repl_backlog_size);
     let number = |name: &str| match name {
+        "mem_replication_backlog" => backlog,
+        "mem_clients_slaves" => replicas,
+        "mem_total_replication_buffers" => backlog + replicas,
         "used_memory" | "used_memory_rss" => used,
         "used_memory_peak" => peak,
         "used_memory_overhead" | "used_memory_startup" => empty,
@@ -199,9 +203,11 @@ const MEMORY: [&str; 51] = [
     "lazyfreed_objects",
 ];
 
-/// A snapshot is done before anybody could look, so that none is ever in progress.
 fn persistence(node: &Node, now: Time) -> String {
     let own = node.persistence();
+    let stats = own.stats();
+    let (saving, rewriting) = (stats.snapshot.current_s(now), stats.rewrite.current_s(now));
+    let seconds = |span: Option<u64>| span.map_or("-1".into(), |span| span.to_string());
     lines(&[
         ("loading", if node.is_loading(now) { "1" } else { "0" }),
         ("async_loading", "0"),
@@ -212,22 +218,22 @@ fn persistence(node: &Node, now: Time) -> String {
         ("current_save_keys_processed", "0"),
         ("current_save_keys_total", "0"),
         ("rdb_changes_since_last_save", &own.changes().to_string()),
-        ("rdb_bgsave_in_progress", "0"),
+        ("rdb_bgsave_in_progress", if saving.is_some() { "1" } else { "0" }),
         ("rdb_last_save_time", &own.saved_at().unix_s().to_string()),
         ("rdb_last_bgsave_status", "ok"),
-        ("rdb_last_bgsave_time_sec", "-1"),
-        ("rdb_current_bgsave_time_sec", "-1"),
+        ("rdb_last_bgsave_time_sec", &seconds(stats.snapshot.last_s())),
+        ("rdb_current_bgsave_time_sec", &seconds(saving)),
         ("rdb_saves", &node.clients.stats.rdb_saves.to_string()),
         ("rdb_last_cow_size", "0"),
-        ("rdb_last_load_keys_expired", "0"),
-        ("rdb_last_load_keys_loaded", "0"),
+        ("rdb_last_load_keys_expired", &stats.keys_expired.to_string()),
+        ("rdb_last_load_keys_loaded", &stats.keys_loaded.to_string()),
         ("aof_enabled", if node.config.appendonly { "1" } else { "0" }),
-        ("aof_rewrite_in_progress", "0"),
+        ("aof_rewrite_in_progress", if rewriting.is_some() { "1" } else { "0" }),
         ("aof_rewrite_scheduled", "0"),
-        ("aof_last_rewrite_time_sec", "-1"),
-        ("aof_current_rewrite_time_sec", "-1"),
+        ("aof_last_rewrite_time_sec", &seconds(stats.rewrite.last_s())),
+        ("aof_current_rewrite_time_sec", &seconds(rewriting)),
         ("aof_last_bgrewrite_status", "ok"),
-        ("aof_rewrites", "0"),
+        ("aof_rewrites", &stats.aof_rewrites.to_string()),
         ("aof_rewrites_consecutive_failures", "0"),
         ("aof_last_write_status", "ok"),
         ("aof_last_cow_size", "0"),
@@ -237,11 +243,15 @@ fn persistence(node: &Node, now: Time) -> String {
 }
 
 /// What is counted is in `known`; the rest has nothing to count here.
-fn counters(node: &Node, _: Time) -> String {
+fn counters(node: &Node, now: Time) -> String {
     let stats = &node.clients.stats;
     let syncs = node.replication.syncs();
     let [channels, patterns, shard_channels] = node.clients.subscriptions.names();
     let [keys, items, prefixes] = node.clients.kept.totals();
+    let replication = node.replication.traffic();
+    let [input, output] = stats.traffic(replication);
+    let [commands, input_rate, output_rate, repl_input_rate, repl_output_rate] = stats.rates();
+    let [over_limit_now, over_limit_total] = stats.over_maxmemory_ms(now);
     let known = |name: &str| match name {
         "tracking_total_keys" => keys as u64,
         "tracking_total_items" => items as u64,
@@ -250,8 +260,16 @@ fn counters(node: &Node, _: Time) -> String {
         "rejected_connections" => stats.connections_rejected,
         "total_commands_processed" => stats.commands_processed,
         "migrate_cached_sockets" => node.migrations.cached() as u64,
-        "total_net_input_bytes" => stats.net_input,
-        "total_net_output_bytes" => stats.net_output,
+        "total_net_input_bytes" => input,
+        "total_net_output_bytes" => output,
+        "total_net_repl_input_bytes" => replication[0],
+        "total_net_repl_output_bytes" => replication[1],
+        "instantaneous_ops_per_sec" => commands,
+        "current_eviction_exceeded_time" => over_limit_now,
+        "total_eviction_exceeded_time" => over_limit_total,
+        "total_forks" => node.persistence.stats().forks,
+        "reply_buffer_shrinks" => stats.reply_buffer_shrinks,
+        "reply_buffer_expands" => stats.reply_buffer_expands,
         "sync_full" => syncs.full,
         "sync_partial_ok" => syncs.partial,
         "sync_partial_err" => syncs.refused,
@@ -265,12 +283,16 @@ fn counters(node: &Node, _: Time) -> String {
         "total_error_replies" => stats.error_replies,
         _ => 0,
     };
-    let line = |name: &&str| match *name {
-        "expired_stale_perc" => format!("{name}:0.00\r\n"),
-        name if name.ends_with("_kbps") => format!("{name}:0.00\r\n"),
-        name => format!("{name}:{}\r\n", known(name)),
+    let kilobytes = |bytes: u64| format!("{:.2}", bytes as f64 / 1024.0);
+    let value = |name| match name {
+        "expired_stale_perc" => "0.00".into(),
+        "instantaneous_input_kbps" => kilobytes(input_rate),
+        "instantaneous_output_kbps" => kilobytes(output_rate),
+        "instantaneous_input_repl_kbps" => kilobytes(repl_input_rate),
+        "instantaneous_output_repl_kbps" => kilobytes(repl_output_rate),
+        name => known(name).to_string(),
     };
-    COUNTERS.iter().map(line).collect()
+    COUNTERS.iter().map(|&name| format!("{name}:{}\r\n", value(name))).collect()
 }
 
 const COUNTERS: [&str; 50] = [
@@ -326,12 +348,25 @@ const COUNTERS: [&str; 50] = [
     "reply_buffer_expands",
 ];
 
-fn keyspace(node: &Node, _: Time) -> String {
+fn keyspace(node: &Node, now: Time) -> String {
     let (keys, expires) = (node.keyspace.len(), node.keyspace.expiring());
     match keys {
         0 => String::new(),
-        _ => lines(&[("db0", &format!("keys={keys},expires={expires},avg_ttl=0"))]),
+        _ => lines(&[(
+            "db0",
+            &format!("keys={keys},expires={expires},avg_ttl={}", mean_ttl_ms(node, now)),
+        )]),
     }
+}
+
+/// A real server learns it while it expires keys, which a replica does not do.
+fn mean_ttl_ms(node: &Node, now: Time) -> u128 {
+    if node.keyspace.expiring() == 0 || node.replication.master().is_some() {
+        return 0;
+    }
+    let ttls = node.keyspace.entries().filter_map(|(_, it)| it.expires?.checked_sub(now.unix_ms()));
+    let (sum, count) = ttls.fold((0, 0), |(sum, count), ttl| (sum + u128::from(ttl), count + 1));
+    sum / u128::max(count, 1)
 }
 
 /// A text as a bulk string that RESP3 marks as text.

@@ -98,7 +98,7 @@ fn close_all(node: &mut Node, call: &mut Call<'_>) -> Answer {
                 client.close_after_reply = true;
             }
         } else {
-            node.disconnect(call.now, victim.conn, call.out);
+            node.close_at_once(call.now, victim.conn, call.out);
         }
     }
     match call.argv.len() {

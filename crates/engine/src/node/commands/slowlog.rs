@@ -42,6 +42,15 @@ pub(in crate::node) struct SlowLog {
     /// The newest first.
     entries: VecDeque<Entry>,
     next_id: i64,
+    pub(super) totals: Totals,
+}
+
+/// Of all commands that were logged since CONFIG RESETSTAT.
+#[derive(Clone, Copy, Debug, Default)]
+pub(super) struct Totals {
+    pub(super) count: u64,
+    pub(super) sum_us: u64,
+    pub(super) max_us: u64,
 }
 
 #[derive(Clone, Debug)]
@@ -83,6 +92,9 @@ impl SlowLog {
                 name: client.map(|client| client.name.clone()).unwrap_or_default(),
             });
             self.next_id += 1;
+            self.totals.count += 1;
+            self.totals.sum_us = self.totals.sum_us.saturating_add(took_us);
+            self.totals.max_us = self.totals.max_us.max(took_us);
         }
         self.entries.truncate(usize::try_from(config.slowlog_max_len).unwrap_or(usize::MAX));
     }

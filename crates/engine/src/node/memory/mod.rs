@@ -46,6 +46,7 @@ pub(super) struct Memory {
     rng: Rng,
     /// The most bytes that the keys ever took.
     peak: u64,
+    peak_at: Time,
     /// Whether the server was over its limit when the running command began.
     was_full: bool,
 }
@@ -115,11 +116,18 @@ impl Node {
             (Some(settings), None) => {
                 let rng = Rng::new(Seed(self.rng.clone().next_u64()), 1);
                 let usage = Arc::default();
-                self.memory =
-                    Some(Box::new(Memory { settings, usage, rng, peak: 0, was_full: false }));
+                self.memory = Some(Box::new(Memory {
+                    settings,
+                    usage,
+                    rng,
+                    peak: 0,
+                    peak_at: now,
+                    was_full: false,
+                }));
             }
             (None, _) => {
                 self.memory = None;
+                self.clients.stats.set_over_maxmemory(now, false);
                 self.keyspace.stop_journal();
             }
         }
@@ -145,7 +153,9 @@ impl Node {
             let in_cluster = self.config.cluster_enabled;
             Arc::make_mut(&mut memory.usage).update(now, key, &self.keyspace, in_cluster);
         }
-        memory.peak = memory.peak.max(memory.usage.bytes);
+        if memory.peak < memory.usage.bytes {
+            (memory.peak, memory.peak_at) = (memory.usage.bytes, now);
+        }
     }
 
     /// A command has run on the keys: they count as used, and OBJECT gets its answer from what is known here.
@@ -186,6 +196,7 @@ impl Node {
         if let Some(memory) = &mut self.memory {
             memory.was_full = is_full;
         }
+        self.clients.stats.set_over_maxmemory(now, is_full);
         is_full
     }
 
@@ -201,6 +212,11 @@ impl Node {
         let dataset = sizes.sum();
         let peak = self.memory.as_ref().map_or(0, |memory| memory.peak);
         MemoryReport { empty: self.empty_bytes(), dataset, peak_dataset: peak.max(dataset) }
+    }
+
+    /// When the estimate reached its peak; None if no peak is tracked.
+    pub(in crate::node) fn memory_peak_time(&self) -> Option<Time> {
+        self.memory.as_ref().map(|memory| memory.peak_at)
     }
 
     fn empty_bytes(&self) -> u64 {

@@ -69,6 +69,12 @@ impl Node {
         &self.slot_migrations.jobs
     }
 
+    /// When the pause of writes for pushed slots ends at the latest.
+    pub(super) fn migration_pause_end(&self) -> Option<Time> {
+        let since = self.slot_migrations.jobs.iter().filter_map(|job| job.paused_since).max()?;
+        Some(since + push::longest_pause(self))
+    }
+
     fn migration_kind(&self) -> Option<AtomicMigration> {
         self.profile.rules().atomic_migration
     }
@@ -185,6 +191,7 @@ impl Node {
                 } else {
                     &mut job.stream
                 };
+                self.clients.stats.slot_import_bytes += command.encoded_len();
                 list.push(command);
             }
             return;
@@ -252,7 +259,10 @@ impl Node {
             .filter(|job| job.follows_writes() && job.slots.contains(slot))
         {
             match job.conn.filter(|_| job.snapshot_ends.is_none()) {
-                Some(conn) => send_commands(conn, vec![command.clone()], out),
+                Some(conn) => {
+                    self.clients.stats.slot_export_bytes += command.encoded_len();
+                    send_commands(conn, vec![command.clone()], out);
+                }
                 None => job.stream.push(command.clone()),
             }
         }

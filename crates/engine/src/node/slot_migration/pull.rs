@@ -198,11 +198,11 @@ fn send_snapshot(
         job.child
     );
     out.log.write_verbatim(Notice, text);
-    end_snapshot(job, now, out);
+    end_snapshot(node, job, now, out);
 }
 
-fn end_snapshot(job: &mut MigrationJob, now: Time, out: &mut Outbox) {
-    if job.finish_snapshot(now, out) {
+fn end_snapshot(node: &mut Node, job: &mut MigrationJob, now: Time, out: &mut Outbox) {
+    if job.finish_snapshot(node, now, out) {
         job.state = SendStream;
         tell_of_cow(&mut out.log, job.child, "RDB");
         log(out, "Background RDB transfer terminated with success");
@@ -367,7 +367,7 @@ pub(super) fn cron(
         job.retries += 1;
         start(node, job, now, out);
     } else {
-        end_snapshot(job, now, out);
+        end_snapshot(node, job, now, out);
     }
 }
 

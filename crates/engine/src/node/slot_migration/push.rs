@@ -255,10 +255,7 @@ pub(super) fn cron(
     is_silent: bool,
     out: &mut Outbox,
 ) {
-    let longest_pause = Millis(
-        2 * node.config.number("cluster-manual-failover-timeout").unwrap_or(0).unsigned_abs(),
-    );
-    if job.paused_since.is_some_and(|since| since + longest_pause < now) {
+    if job.paused_since.is_some_and(|since| since + longest_pause(node) < now) {
         let why = match job.state {
             FailoverGranted => {
                 "Unpaused before migration completed (migration may have succeeded with lost writes)"
@@ -276,7 +273,7 @@ pub(super) fn cron(
         log(&format!("Started child process {} for slot migration", job.child), job, "", out);
         advance(job, now, Snapshotting, out);
     }
-    if job.finish_snapshot(now, out) {
+    if job.finish_snapshot(node, now, out) {
         advance(job, now, Replicating, out);
         log("Slot migration", job, " snapshot finished, starting streaming.", out);
     }
@@ -326,4 +323,8 @@ impl Node {
             _ => {}
         }
     }
+}
+
+pub(super) fn longest_pause(node: &Node) -> Millis {
+    Millis(2 * node.config.number("cluster-manual-failover-timeout").unwrap_or(0).unsigned_abs())
 }

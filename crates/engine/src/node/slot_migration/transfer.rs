@@ -94,11 +94,13 @@ impl Node {
 
 impl MigrationJob {
     /// Sends the snapshot and the writes since, if the child is done; says whether it was.
-    pub(super) fn finish_snapshot(&mut self, now: Time, out: &mut Outbox) -> bool {
+    pub(super) fn finish_snapshot(&mut self, node: &mut Node, now: Time, out: &mut Outbox) -> bool {
         let Some(conn) = self.conn.filter(|_| self.snapshot_ends.is_some_and(|end| end <= now))
         else {
             return false;
         };
+        let commands = self.snapshot.iter().chain(&self.stream);
+        node.clients.stats.slot_export_bytes += commands.map(Argv::encoded_len).sum::<u64>();
         let channel = self.rdb_conn.unwrap_or(conn);
         send_commands(channel, Arc::unwrap_or_clone(std::mem::take(&mut self.snapshot)), out);
         self.send_on(Some(channel), now, "SNAPSHOT-EOF", out);

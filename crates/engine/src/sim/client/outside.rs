@@ -12,7 +12,8 @@
 //! Absent: sockets (the `serve` crate); the replication stream, which no program outside gets.
 
 use crate::node::io::{ConnId, Port};
-use crate::shapes::action::Place;
+use crate::shapes::action::{Place, Verdict};
+use crate::shapes::spec::ContainerIx;
 use crate::shapes::stream::ClientData;
 use crate::sim::World;
 use crate::sim::client::{ClientEvent, ClientKind};
@@ -37,6 +38,8 @@ pub(in crate::sim) struct Outside {
     unread: u64,
     /// Whether the answer that the node has to write again, since it did not fit, is on its way already.
     begun: bool,
+    /// Whether the end of the connection will be a TCP reset.
+    is_reset: bool,
 }
 
 /// How much may be on its way to a program outside before its node has to wait. Its real kernel holds some
@@ -53,7 +56,14 @@ impl World {
     ) -> ClientId {
         let conn = self.connections.fresh();
         let place = Place::Host;
-        let outside = Outside { conn, open: false, waiting: Vec::new(), unread: 0, begun: false };
+        let outside = Outside {
+            conn,
+            open: false,
+            waiting: Vec::new(),
+            unread: 0,
+            begun: false,
+            is_reset: false,
+        };
         let client = self.clients.add(place, ClientKind::Outside(outside));
         let end = End::Client(client);
         let because = Some(because);
@@ -79,9 +89,26 @@ impl World {
 
     /// Whether a server listens at an address, as the host sees it.
     pub fn is_served(&self, at: SocketAddrV4) -> bool {
+        self.server_at(at).is_some()
+    }
+
+    /// Whether a network rule refuses the host's connections to the server at an address.
+    pub fn rejects_host(&self, at: SocketAddrV4) -> bool {
+        let verdict = |ix| self.network.verdict(Place::Host, Place::Container(ix), Port::Client);
+        matches!(self.server_at(at).map(verdict), Some(Verdict::Reject | Verdict::Reset))
+    }
+
+    fn server_at(&self, at: SocketAddrV4) -> Option<ContainerIx> {
         match self.route(self.standpoint(Place::Host), None, at) {
-            NetworkRoute::To { there, at, .. } => self.listener(there, at).is_some(),
-            NetworkRoute::Nowhere | NetworkRoute::Unreachable | NetworkRoute::Silence => false,
+            NetworkRoute::To { there, at, .. } => self.listener(there, at).map(|(ix, _)| ix),
+            NetworkRoute::Nowhere | NetworkRoute::Unreachable | NetworkRoute::Silence => None,
+        }
+    }
+
+    /// If a program outside opened this connection, it sees the end as a reset. Simulated clients treat both ends alike.
+    pub(in crate::sim) fn end_with_reset(&mut self, conn: ConnId) {
+        if let Some(outside) = self.outside_at(conn) {
+            outside.is_reset = true;
         }
     }
 
@@ -173,6 +200,9 @@ impl World {
                 });
             }
             ClientEvent::Failed(_) | ClientEvent::Closed | ClientEvent::Stream => {
+                if self.outside_mut(client).is_some_and(|it| it.is_reset || !it.open) {
+                    trace.log.connection_reset(client);
+                }
                 let cut = self.outside_mut(client).is_some_and(|outside| outside.begun);
                 trace.log.hung_up(client, cut);
                 self.end_client(client, trace.log);

@@ -45,14 +45,22 @@ impl ServerLog {
     }
 }
 
-/// Only whole words change, so a host called `redis-master-1` keeps its name.
 fn translate_words(profile: Profile, text: &str) -> String {
-    let translate = |token: &str| {
-        let (word, rest) = token.split_at(token.trim_end_matches([' ', '.', ',', ':', ')']).len());
-        match profile.translate(Section::LogWords, word) {
-            Some(new) => new.concat() + rest,
-            None => token.to_owned(),
-        }
-    };
-    text.split_inclusive(' ').map(translate).collect()
+    profile.translate(Section::LogWords, text).map_or_else(|| text.to_owned(), |new| new.concat())
+}
+
+#[cfg(test)]
+mod tests {
+    use super::{Profile, translate_words};
+
+    #[test]
+    fn names_and_quoted_replies_keep_their_words() {
+        let translate = |text| translate_words(Profile::Valkey91, text);
+        let file = "Creating AOF base file my master file.1.base.rdb on server start";
+        assert_eq!(translate(file), file);
+        assert_eq!(
+            translate("Unable to AUTH to MASTER: -ERR no Redis master"),
+            "Unable to AUTH to PRIMARY: -ERR no Redis master"
+        );
+    }
 }

@@ -1,0 +1,74 @@
+//! What INFO says of child processes and of the last dataset that was loaded.
+
+use super::Persistence;
+use super::files::Child;
+use crate::words::Time;
+
+/// Counters and times of INFO.
+#[derive(Clone, Copy, Debug, Default)]
+#[non_exhaustive]
+pub struct PersistenceStats {
+    /// Child processes of any kind.
+    pub forks: u64,
+    /// Rewrites of the append-only file.
+    pub aof_rewrites: u64,
+    /// Keys in the last snapshot that was loaded, without the expired ones.
+    pub keys_loaded: u64,
+    /// Keys that had expired by then.
+    pub keys_expired: u64,
+    /// Snapshots in the background, also those for replicas.
+    pub snapshot: ChildTimer,
+    /// Rewrites.
+    pub rewrite: ChildTimer,
+}
+
+/// How long a kind of child process takes, until the cron notices its end.
+#[derive(Clone, Copy, Debug, Default)]
+pub struct ChildTimer {
+    since: Option<Time>,
+    last_s: Option<u64>,
+}
+
+impl ChildTimer {
+    /// For how long one has been running, if one is.
+    pub fn current_s(self, now: Time) -> Option<u64> {
+        self.since.map(|since| now.unix_s().saturating_sub(since.unix_s()))
+    }
+
+    /// How long the last one took.
+    pub fn last_s(self) -> Option<u64> {
+        self.last_s
+    }
+
+    pub(super) fn set_running(&mut self, now: Time, is_running: bool) {
+        if is_running {
+            self.since.get_or_insert(now);
+        } else if self.since.is_some() {
+            *self = ChildTimer { since: None, last_s: self.current_s(now) };
+        }
+    }
+}
+
+#[doc(hidden)]
+impl Persistence {
+    pub fn stats(&self) -> PersistenceStats {
+        self.stats
+    }
+
+    /// CONFIG RESETSTAT.
+    pub fn reset_stats(&mut self) {
+        (self.stats.forks, self.stats.aof_rewrites) = (0, 0);
+    }
+
+    /// A dataset was loaded.
+    pub fn count_loaded(&mut self, keys: u64, expired: u64) {
+        (self.stats.keys_loaded, self.stats.keys_expired) = (keys, expired);
+    }
+
+    /// Starts or stops the timers. `feeds_replicas`: whether replication has a child of its own.
+    pub fn time_children(&mut self, now: Time, feeds_replicas: bool) {
+        let child = self.children.working;
+        self.stats.snapshot.set_running(now, feeds_replicas || child == Some(Child::Saves));
+        self.stats.rewrite.set_running(now, matches!(child, Some(Child::Rewrites { .. })));
+    }
+}
