@@ -10,7 +10,7 @@ use bytes::Bytes;
 use std::collections::BTreeMap;
 use std::net::{SocketAddr, SocketAddrV4};
 use std::sync::Arc;
-use std::sync::atomic::{AtomicU64, AtomicUsize, Ordering};
+use std::sync::atomic::{AtomicBool, AtomicU64, AtomicUsize, Ordering};
 use std::sync::mpsc::Sender;
 use std::time::Duration;
 use tokio::io::{AsyncReadExt, AsyncWriteExt};
@@ -48,7 +48,7 @@ pub(crate) async fn keep(
         if let Some(on_open) = on_open.take_if(|_| port_changes.is_empty()) {
             on_open();
         }
-        let Some((doorway, wanted)) = port_changes.recv().await else { return };
+        let Some((doorway, wanted, _pending)) = port_changes.recv().await else { return };
         if let Some(before) = open.remove(&doorway.here) {
             before.abort();
             // The port is free when the task is gone; that it was cancelled is no news.
@@ -108,14 +108,21 @@ async fn converse(
     let (say, mut to_say) = unbounded_channel::<Bytes>();
     let unsent = Arc::new(AtomicUsize::new(0));
     let cut = Arc::new(Notify::new());
-    let line = ReplyChannel { say, unsent: unsent.clone(), cut: cut.clone(), _seat: seat.clone() };
+    let reset = Arc::new(AtomicBool::new(false));
+    let line = ReplyChannel {
+        say,
+        reset: reset.clone(),
+        unsent: unsent.clone(),
+        cut: cut.clone(),
+        _seat: seat.clone(),
+    };
     // If the world is gone, so is everything.
     if world.send(SocketEvent::Opened { socket, to, local, line }).is_err() {
         return;
     }
     let reader = tokio::spawn(listen(read, socket, world.clone()));
     let mut taken = 0;
-    while let Some(bytes) = to_say.recv().await {
+    'replies: while let Some(bytes) = to_say.recv().await {
         let mut rest = &bytes[..];
         while !rest.is_empty() {
             let written = tokio::select! {
@@ -131,11 +138,13 @@ async fn converse(
                 _ = world.send(SocketEvent::Took { socket, bytes });
             }
             if written == 0 {
-                reader.abort();
-                _ = world.send(SocketEvent::Closed { socket });
-                return;
+                break 'replies;
             }
         }
+    }
+    if reset.load(Ordering::Acquire) && write.as_ref().set_zero_linger().is_ok() {
+        // Dropping this half would send a FIN first.
+        write.forget();
     }
     reader.abort();
     _ = world.send(SocketEvent::Closed { socket });

@@ -26,12 +26,12 @@ use slotlab::story::Stories;
 use slotlab::timeline::Recording;
 use slotlab::words::resp::Protocol;
 use slotlab::words::{Argv, Millis, Reply, Seed, Time};
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::io::{self, Write};
 use std::net::{SocketAddr, SocketAddrV4};
 use std::sync::Arc;
-use std::sync::atomic::{AtomicUsize, Ordering};
-use std::sync::mpsc::{Receiver, RecvTimeoutError};
+use std::sync::atomic::{AtomicBool, AtomicUsize, Ordering};
+use std::sync::mpsc::{Receiver, RecvTimeoutError, Sender, channel};
 use std::time::{Duration, Instant};
 use tokio::sync::mpsc::UnboundedSender;
 use tokio::sync::{Notify, OwnedSemaphorePermit};
@@ -49,6 +49,8 @@ pub(crate) struct ReplyChannel {
     pub(crate) unsent: Arc<AtomicUsize>,
     /// Ends it at once, whatever waits.
     pub(crate) cut: Arc<Notify>,
+    /// Whether it ends with a TCP reset.
+    pub(crate) reset: Arc<AtomicBool>,
     /// Its seat is free when both the socket and the world are done with it.
     pub(crate) _seat: Arc<OwnedSemaphorePermit>,
 }
@@ -100,6 +102,8 @@ struct Collector {
     fallback_port: Option<u16>,
     /// Who was hung up on, and whether in the middle of an answer.
     gone: Vec<(ClientId, bool)>,
+    /// Those of them whose connection was reset.
+    reset: BTreeSet<ClientId>,
     /// What somebody wants to read.
     entries: Vec<Entry>,
     /// What a story may turn on, since the last turn.
@@ -113,7 +117,12 @@ struct Collector {
 
 impl Log for Collector {
     fn entry(&mut self, entry: Entry) {
-        self.stirred |= matches!(entry.what, What::Life(_) | What::Fact(_));
+        self.stirred |= matches!(
+            entry.what,
+            What::Life(_)
+                | What::Fact(_)
+                | What::Action(Action::Rule(_) | Action::Lift(_) | Action::Heal)
+        );
         self.programs.hear(&entry);
         if let What::Life(_)
         | What::Fact(_)
@@ -147,6 +156,9 @@ impl Log for Collector {
         } else {
             reply.encode_into(protocol, output);
         }
+    }
+    fn connection_reset(&mut self, client: ClientId) {
+        self.reset.insert(client);
     }
     fn hung_up(&mut self, client: ClientId, cut: bool) {
         self.gone.push((client, cut));
@@ -404,6 +416,11 @@ impl Simulation {
 
     /// Tells the sockets what the world said, and opens and closes doors.
     fn speak(&mut self) {
+        if std::mem::take(&mut self.ears.stirred) {
+            // A client that has the reply to a fault must find the ports as the fault left them.
+            _ = self.turn_doors().recv();
+            self.stories();
+        }
         self.translate_replies();
         for (from, printed) in self.ears.programs.take_replies(&self.world) {
             self.ears.tell(from, &Reply::bulk(printed));
@@ -416,15 +433,13 @@ impl Simulation {
             _ = talk.line.say.send(said.into());
         }
         for (client, cut) in std::mem::take(&mut self.ears.gone) {
+            let is_reset = self.ears.reset.remove(&client);
             let Some(socket) = self.sockets.remove(&client) else { continue };
             let Some(talk) = self.talks.remove(&socket) else { continue };
+            talk.line.reset.store(is_reset, Ordering::Release);
             if cut {
                 talk.line.cut.notify_one();
             }
-        }
-        if std::mem::take(&mut self.ears.stirred) {
-            self.turn_doors();
-            self.stories();
         }
         for entry in std::mem::take(&mut self.ears.entries) {
             // Whoever read it may have gone (`slotlab serve ... | head`): the servers stay.
@@ -444,16 +459,20 @@ impl Simulation {
         }
     }
 
-    fn turn_doors(&mut self) {
+    /// Asks for ports to be opened and closed. The returned channel disconnects when that is done.
+    fn turn_doors(&mut self) -> Receiver<()> {
+        let (pending, done) = channel();
         self.add_doors();
         for (doorway, open) in &mut self.doors {
-            let wanted = self.world.is_served(doorway.there);
+            let wanted =
+                self.world.is_served(doorway.there) && !self.world.rejects_host(doorway.there);
             if wanted != *open {
                 *open = wanted;
                 // Without the sockets nothing is left to serve.
-                _ = self.port_changes.send((*doorway, wanted));
+                _ = self.port_changes.send((*doorway, wanted, pending.clone()));
             }
         }
+        done
     }
 }
 
@@ -475,5 +494,5 @@ impl Log for Printed<'_> {
     }
 }
 
-/// What the world wants of a door: which, and whether it is open.
-pub(crate) type PortChange = (PortMap, bool);
+/// What the world wants of a door: which, whether it is open, and a sender to drop when it is so.
+pub(crate) type PortChange = (PortMap, bool, Sender<()>);

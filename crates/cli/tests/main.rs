@@ -16,6 +16,7 @@ mod picture;
 mod protocol;
 mod redis_cli;
 mod released;
+mod sockets;
 mod state;
 mod support;
 mod tracking;

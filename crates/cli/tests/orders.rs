@@ -64,9 +64,6 @@ fn a_killed_node_refuses_and_a_paused_one_is_silent() {
 
     assert_eq!(served.order(first, &["partition", "host", "|", &third.to_string()]), "OK\n");
     assert_eq!(ask(third, "PING"), None, "nothing passes");
-    assert_eq!(served.order(first, &["heal"]), "OK\n");
-    assert_eq!(served.order(first, &["reject", "host", "|", &third.to_string()]), "OK\n");
-    assert_eq!(ask(third, "PING").as_deref().unwrap_or(""), "", "it is refused");
 }
 
 #[test]
