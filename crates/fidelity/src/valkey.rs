@@ -69,7 +69,9 @@ pub(crate) fn report(seeds: u64) -> String {
     let mut text = format!(
         "# Failover timing on Valkey\n\nWritten by `cargo xtask fidelity`. Real: Valkey 9.1.0 on loopback, 12 runs of each \
          failure. Simulated: {seeds} seeds.\nTimes are milliseconds after the failure, as minimum / median / maximum. The tests are \
-         those of [Redis's failover timing](failover.md).\nThey tell {apart} of {all} quantities apart; their p-values are bold.\n"
+         those of [Redis's failover timing](failover.md).\nThey tell {apart} of {all} quantities apart; their p-values are bold.\n\
+         The simulated disk delay (at least 1 ms per sync) was fitted to these same recordings, and labs have none: see \
+         [what is calibrated](../FIDELITY.md#what-is-calibrated).\n"
     );
     for (name, rows) in &failures {
         text += &format!(
