@@ -13,6 +13,10 @@ impl Differences {
         let row = |line: &'static str| line.split_once('\t').expect("a case id, a tab, a reason");
         Differences(rows.map(row).collect())
     }
+    /// The listed cases.
+    pub(crate) fn ids(&self) -> impl Iterator<Item = &'static str> {
+        self.0.keys().copied()
+    }
     /// Why this case differs, if it is listed.
     pub(crate) fn reason(&self, case: &str) -> Option<&'static str> {
         self.0.get(case).copied()

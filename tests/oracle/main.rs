@@ -44,11 +44,12 @@ impl Case {
 /// A family's name and how its cases are replayed.
 type Family = (&'static str, fn(&Folder) -> Vec<Case>);
 
-const FAMILIES: [Family; 7] = [
+const FAMILIES: [Family; 8] = [
     ("keyslots", keyslots::replay),
     ("create", create::replay),
     ("commands", commands),
     ("manager", manager::replay),
+    ("versions/redis-7.0", |folder| version(folder, Profile::Redis70)),
     ("versions/redis-7.4", |folder| version(folder, Profile::Redis74)),
     ("versions/redis-8.8", |folder| version(folder, Profile::Redis88)),
     ("versions/valkey-9.1", |folder| version(folder, Profile::Valkey91)),
@@ -61,10 +62,12 @@ fn commands(folder: &Folder) -> Vec<Case> {
     cases
 }
 
-/// All that was recorded of a later version.
+/// All that was recorded of a version in `versions/`.
 fn version(folder: &Folder, profile: Profile) -> Vec<Case> {
-    let cases = commands::replay(&folder.sub("commands"), profile)
+    let cases = Some(folder.sub("commands"))
+        .filter(Folder::exists)
         .into_iter()
+        .flat_map(|folder| commands::replay(&folder, profile))
         .chain(scenes::replay(&folder.sub("scenes"), profile));
     cases.map(|case| Case::new(format!("{}/{}", profile.name(), case.id), case.outcome)).collect()
 }
@@ -106,6 +109,14 @@ fn report(family: &str, cases: &[Case], differences: &Differences) -> usize {
             (Ok(()), Some(_)) => {
                 wrong.push(format!("{}: matches now; take it off the list", case.id));
             }
+        }
+    }
+    // A log line or a field of INFO that no longer differs may have no case at all.
+    let group = |id: &str| id.split('/').take(2).collect::<Vec<_>>().join("/");
+    for id in differences.ids().filter(|id| id.contains(' ')) {
+        let was_played = cases.iter().any(|case| group(&case.id) == group(id));
+        if was_played && cases.iter().all(|case| case.id != id) {
+            wrong.push(format!("{id}: no longer occurs; take it off the list"));
         }
     }
     wrong

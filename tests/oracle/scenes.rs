@@ -1,8 +1,9 @@
 //! The scenes of `versions/`: failovers, migrations, views and tools of the later versions, step by step.
 //!
-//! A real run is one of many that can happen, so a scene is played with several seeds. A recorded reply or log line
-//! matches if some seed gives it, and a line that every seed logs must have been recorded.
+//! A real run is one of many that can happen, so a scene is played with several seeds. All replies must come from one
+//! run. A recorded log line matches if some seed gives it, and a line that every seed logs must have been recorded.
 
+mod info;
 mod masks;
 mod player;
 
@@ -18,36 +19,50 @@ use std::collections::BTreeSet;
 const SEEDS: u64 = 6;
 
 pub(crate) fn replay(folder: &Folder, profile: Profile) -> Vec<Case> {
-    side::map(&folder.recordings(), |(name, scene)| compare(name, scene, profile))
-        .into_iter()
-        .flatten()
-        .collect()
+    let (cases, results): (Vec<_>, Vec<_>) = side::map(&folder.recordings(), |(name, scene)| {
+        let runs: Vec<Vec<String>> = (0..SEEDS).map(|seed| play(scene, profile, seed)).collect();
+        (compare(name, scene, &runs), runs.concat())
+    })
+    .into_iter()
+    .unzip();
+    let constants = Case::new("info-constants", info::check_constants(&results.concat()));
+    cases.into_iter().flatten().chain([constants]).collect()
 }
 
-fn compare(name: &str, scene: &Value, profile: Profile) -> Vec<Case> {
-    let steps = scene["steps"].as_array().expect("a scene has steps");
-    let play = |seed| {
-        let mut player = Player::new(profile, &scene["ids"], seed);
-        steps.iter().map(|step| player.play(text(step, "step"))).collect::<Vec<String>>()
-    };
-    let runs: Vec<Vec<String>> = (0..SEEDS).map(play).collect();
-    let mut cases = Vec::new();
-    for (nth, step) in steps.iter().enumerate().filter(|(_, step)| step["result"].is_string()) {
+fn steps(scene: &Value) -> &[Value] {
+    scene["steps"].as_array().expect("a scene has steps")
+}
+
+/// The result of each step.
+fn play(scene: &Value, profile: Profile, seed: u64) -> Vec<String> {
+    let mut player = Player::new(profile, &scene["ids"], seed);
+    steps(scene).iter().map(|step| player.play(text(step, "step"))).collect()
+}
+
+fn compare(name: &str, scene: &Value, runs: &[Vec<String>]) -> Vec<Case> {
+    let mut logs = Vec::new();
+    let mut replies: Vec<Vec<Case>> = runs.iter().map(|_| Vec::new()).collect();
+    for (nth, step) in steps(scene).iter().enumerate() {
+        let Some(real) = step["result"].as_str() else { continue };
         let (line, id) = (text(step, "step"), format!("{name}/{nth}"));
         let mask = |result: &str| masks::apply(line, result, &scene["ids"]);
-        let (real, ours) = (
-            mask(text(step, "result")),
-            runs.iter().map(|run| mask(&run[nth])).collect::<Vec<_>>(),
-        );
         if line.starts_with("log ") {
-            cases.extend(compare_logs(&id, &real, &ours));
-        } else if ours.contains(&real) {
-            cases.push(Case::new(id, Ok(())));
-        } else {
-            cases.push(Case::new(id, Err(format!("{line}\n{}", difference(&real, &ours[0])))));
+            let ours: Vec<_> = runs.iter().map(|run| mask(&run[nth])).collect();
+            logs.extend(compare_logs(&id, &mask(real), &ours));
+            continue;
+        }
+        for (run, cases) in runs.iter().zip(&mut replies) {
+            if info::is_info(real) {
+                cases.extend(info::compare(&id, real, &run[nth]));
+                continue;
+            }
+            let (real, ours) = (mask(real), mask(&run[nth]));
+            let why = || format!("{line}\n{}", difference(&real, &ours));
+            cases.push(Case::new(&id, if real == ours { Ok(()) } else { Err(why()) }));
         }
     }
-    cases
+    let failures = |cases: &Vec<Case>| cases.iter().filter(|case| case.outcome.is_err()).count();
+    replies.into_iter().min_by_key(failures).into_iter().flatten().chain(logs).collect()
 }
 
 /// A case for each different line.

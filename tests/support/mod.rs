@@ -4,6 +4,7 @@
 
 pub(crate) mod drive;
 pub(crate) mod engine;
+pub(crate) mod info;
 pub(crate) mod layout;
 pub(crate) mod ordered;
 pub(crate) mod ports;

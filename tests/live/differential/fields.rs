@@ -9,7 +9,6 @@ const MOMENT: &str = "a moment";
 const LINK: &str = "the replication link has commands and bytes of its own, one or more a second";
 const KERNEL: &str = "how the kernel cuts streams into pieces";
 const LENGTH: &str = "the lengths of masked answers";
-const UNMEASURED: &str = "a statistic of a later version that stays 0 here";
 const DRAWN: &str = "drawn at random";
 const SEQUENCES: &str = "goes on from one sequence to the next in a real server";
 
@@ -61,13 +60,13 @@ const INFO: &[(&str, &str)] = &[
     ("redis_git_sha1", MACHINE),
     ("used_active_time_*", MOMENT),
     ("master_link_up_since_seconds", MOMENT),
-    ("eventloop_*", UNMEASURED),
-    ("total_client_processing_events", UNMEASURED),
-    ("avg_pipeline_*", UNMEASURED),
-    ("active_clients", UNMEASURED),
-    ("acl_access_denied_*", UNMEASURED),
-    ("io_thread_*", UNMEASURED),
-    ("io_threaded_total_prefetch_*", UNMEASURED),
+    ("active_clients", MOMENT),
+    ("acl_access_denied_*", SEQUENCES),
+    ("eventloop_*", KERNEL),
+    ("total_client_processing_events", KERNEL),
+    ("avg_pipeline_*", KERNEL),
+    ("io_thread_*", KERNEL),
+    ("io_threaded_total_prefetch_*", KERNEL),
 ];
 
 /// Of these, the ones that are equal where there is no replication link.

@@ -217,12 +217,13 @@ fn payload(real: &mut Value, ours: &mut Value) {
 
 fn without_moments(payload: &mut Value) {
     const CHECKSUM: usize = 8;
-    const YEARS: std::ops::Range<u64> = 1_600_000_000_000..2_000_000_000_000;
+    const DAY_MS: u64 = 86_400_000;
+    let now_ms = crate::server::unix_second() * 1000;
     let Value::Text(_, bytes) = payload else { return };
     let mut any = false;
     for at in 0..bytes.len() {
         let Some(eight) = bytes[at..].first_chunk::<8>() else { break };
-        if YEARS.contains(&u64::from_le_bytes(*eight)) {
+        if now_ms.abs_diff(u64::from_le_bytes(*eight)) < DAY_MS {
             bytes[at..at + 8].fill(0);
             any = true;
         }

@@ -2,22 +2,6 @@
 
 use serde_json::Value;
 
-/// Fields of INFO whose values describe the machine or the build.
-const OF_THE_MACHINE: [&str; 12] = [
-    "redis_git_sha1",
-    "redis_build_id",
-    "os",
-    "monotonic_clock",
-    "gcc_version",
-    "executable",
-    "mem_allocator",
-    "used_memory",
-    "total_system_memory",
-    "allocator_",
-    "mem_",
-    "rss_",
-];
-
 /// The lines of a step's result, masked.
 pub(super) fn apply(step: &str, result: &str, ids: &Value) -> Vec<String> {
     let named =
@@ -29,20 +13,19 @@ pub(super) fn apply(step: &str, result: &str, ids: &Value) -> Vec<String> {
         });
     let text =
         replace_runs(&named, |c| c.is_ascii_hexdigit(), |run| (run.len() == 40).then_some("<id>"));
+    let has = |word: &str| step.contains(word);
     let text = replace_runs(
         &text,
         |c| c.is_ascii_digit(),
-        |run| (10 <= run.len() && run.starts_with("17")).then_some("<time>"),
+        |run| (is_timestamp(run) && !has("CONFIG GET")).then_some("<time>"),
     );
     let lines = text.lines().filter(|line| !line.starts_with('$') || *line == "$-1");
-    let has = |word: &str| step.contains(word);
     match step.split(' ').next() {
         Some("log") => lines.map(log_line).collect(),
-        Some("cli") => sorted(lines.map(cli_line)),
+        Some("cli") => cli_output(lines.map(cli_line)),
         Some("file") => sorted(lines.map(node_line)),
         _ if has("CLUSTER NODES") || has("CLUSTER REPLICAS") => sorted(lines.map(node_line)),
         _ if has("CLUSTER INFO") => lines.filter_map(cluster_info_line).collect(),
-        _ if has("> INFO") => lines.map(info_line).collect(),
         _ if has("CLIENT INFO") => lines.map(without_numbers).collect(),
         _ if has("CONFIG GET") => settings(&lines.collect::<Vec<_>>()),
         _ if has("COMMAND LIST") => sorted(lines.map(str::to_lowercase)),
@@ -52,6 +35,25 @@ pub(super) fn apply(step: &str, result: &str, ids: &Value) -> Vec<String> {
         _ if has("> ROLE") => lines.map(without_numbers).collect(),
         _ => masked_after(lines, &["id", "write_pause_ms", "retries"]),
     }
+}
+
+/// A Unix time in seconds, milliseconds or microseconds, from 2020 until the year 2286.
+fn is_timestamp(digits: &str) -> bool {
+    [10, 13, 16].contains(&digits.len()) && "1577836800" <= digits
+}
+
+/// The tool visits nodes in the order of a hash table, so adjacent entries about nodes are sorted. All else keeps its order.
+fn cli_output(lines: impl Iterator<Item = String>) -> Vec<String> {
+    let mut entries: Vec<String> = Vec::new();
+    for line in lines {
+        match entries.last_mut().filter(|_| line.starts_with("   ")) {
+            Some(entry) => *entry += &format!("\n{line}"),
+            None => entries.push(line),
+        }
+    }
+    let is_node = |entry: &str| ["M: ", "S: ", "127.0.0.1:"].iter().any(|it| entry.starts_with(it));
+    entries.chunk_by_mut(|a, b| is_node(a) && is_node(b)).for_each(<[String]>::sort);
+    entries
 }
 
 fn sorted(lines: impl Iterator<Item = String>) -> Vec<String> {
@@ -123,16 +125,6 @@ fn cluster_info_line(line: &str) -> Option<String> {
     (!is_by_kind).then(|| {
         if line.starts_with("cluster_stats_") { without_numbers(line) } else { line.to_owned() }
     })
-}
-
-fn info_line(line: &str) -> String {
-    match line.split_once(':') {
-        Some((name, _)) if OF_THE_MACHINE.iter().any(|start| name.starts_with(start)) => {
-            name.to_owned()
-        }
-        Some((name, _)) if name.ends_with("_version") => line.to_owned(),
-        _ => without_numbers(&line.replace(":-", ":").replace("<time>", "0")),
-    }
 }
 
 fn settings(lines: &[&str]) -> Vec<String> {

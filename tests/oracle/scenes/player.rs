@@ -11,7 +11,8 @@ use slotlab::words::{Argv, Millis, NodeId, Seed, Time};
 use std::collections::BTreeMap;
 use std::net::Ipv4Addr;
 
-const START: Time = Time::from_unix_s(1_798_539_000);
+/// Decades after the recordings, so that a mask which depends on the date fails at once.
+const START: Time = Time::from_unix_s(2_500_000_000);
 
 /// What servers have logged and what the tool has printed.
 #[derive(Default)]
@@ -76,6 +77,11 @@ impl Player {
             }
             "wait" => self.wait(rest.parse().expect("milliseconds")),
             "until" => self.until(rest),
+            "send" => {
+                self.send(rest);
+                self.wait(200);
+            }
+            "read" => return self.read(rest),
             "mark" => self.heard.logs.clear(),
             "log" => return self.heard.logs.remove(&self.ix(rest)).unwrap_or_default(),
             "file" => {
@@ -169,23 +175,41 @@ impl Player {
     }
 
     fn words(&self, line: &str) -> Vec<String> {
-        self.expand(line).split(' ').map(|word| word.replace("\"\"", "")).collect()
+        self.expand(line)
+            .split(' ')
+            .map(|word| word.replace("\"\"", "").replace("\\x20", " "))
+            .collect()
     }
 
     fn request(&mut self, step: &str) -> String {
+        let connection = self.send(step);
+        self.read(connection)
+    }
+
+    /// Returns the name of the connection.
+    fn send<'a>(&mut self, step: &'a str) -> &'a str {
         let (connection, line) = step.split_once("> ").expect("a request");
         let ix = self.ix(connection.split('/').next().unwrap_or_default());
         let client =
             *self.connections.entry(connection.to_owned()).or_insert_with(|| self.world.open(ix));
         self.world.send(client, Argv::new(self.words(line).into_iter().map(Bytes::from)));
+        connection
+    }
+
+    /// The next reply; empty if none comes.
+    fn read(&mut self, connection: &str) -> String {
+        let ix = self.ix(connection.split('/').next().unwrap_or_default());
         let deadline = self.world.now() + Millis(10_000);
-        while self.world.node(ix).is_some() && self.world.step_event(deadline, &mut self.heard) {
-            if let Some((reply, protocol)) = self.world.receive_reply(client) {
+        loop {
+            if let Some((reply, protocol)) = self.world.receive_reply(self.connections[connection])
+            {
                 return reply.encode(protocol).iter().map(|byte| char::from(*byte)).collect();
             }
+            if self.world.node(ix).is_none() || !self.world.step_event(deadline, &mut self.heard) {
+                self.connections.remove(connection);
+                return String::new();
+            }
         }
-        self.connections.remove(connection);
-        String::new()
     }
 
     fn until(&mut self, condition: &str) {

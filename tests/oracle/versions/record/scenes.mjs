@@ -2,7 +2,7 @@
 
 import { spawnSync } from 'node:child_process';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { DEFAULTS, Server, joinByName, until } from './servers.mjs';
+import { DEFAULTS, Server, joinByName, unescape, until } from './servers.mjs';
 
 const SIGNALS = { kill: 'SIGKILL', stop: 'SIGTERM', pause: 'SIGSTOP', resume: 'SIGCONT' };
 
@@ -10,6 +10,7 @@ class Scene {
   options = { ...DEFAULTS };
   servers = [];
   ids = {};
+  pending = {};
 
   constructor(programs) {
     this.programs = programs;
@@ -21,14 +22,27 @@ class Scene {
 
   words(text) {
     const value = (all, at, name) => this.server(name)?.[at ? 'address' : 'id'] ?? all;
-    return text.replace(/\{(@?)([A-Z]\d?)\}/g, value).split(' ').map((word) => (word === '""' ? '' : word));
+    return text.replace(/\{(@?)([A-Z]\d?)\}/g, value).split(' ').map((word) => (word === '""' ? '' : unescape(word)));
   }
 
-  async request(step) {
-    const [, name, conn, line] = step.match(/^(\w+)\/?(\w*)> (.*)/);
-    const connection = this.server(name).connection(conn);
-    connection.send(this.words(line));
-    return (await connection.read()).raw;
+  connection(label) {
+    const [name, conn = ''] = label.split('/');
+    return this.server(name).connection(conn);
+  }
+
+  send(step) {
+    const [, label, line] = step.match(/^(\S+)> (.*)/);
+    this.pending[label] = this.connection(label);
+    this.pending[label].send(this.words(line));
+    return label;
+  }
+
+  async read(label) {
+    return (await this.pending[label].read()).raw;
+  }
+
+  request(step) {
+    return this.read(this.send(step));
   }
 
   async play(step) {
@@ -49,6 +63,8 @@ class Scene {
         const [, request, not, text] = step.match(/^until (.*) (!?)~ (.*)/);
         return until(async () => (await this.request(request)).includes(this.words(text).join(' ')) === !not);
       }
+      case 'send': this.send(rest.join(' ')); return sleep(200);
+      case 'read': return this.read(rest[0]);
       case 'mark': return this.servers.forEach((server) => server.newLog());
       case 'log': return this.server(rest[0]).newLog();
       case 'file': return this.server(rest[0]).file('nodes.conf');
