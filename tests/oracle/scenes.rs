@@ -26,7 +26,8 @@ pub(crate) fn replay(folder: &Folder, profile: Profile) -> Vec<Case> {
     .into_iter()
     .unzip();
     let constants = Case::new("info-constants", info::check_constants(&results.concat()));
-    cases.into_iter().flatten().chain([constants]).collect()
+    // The few scenes of 7.0 leave too many fields idle; the later versions have all its fields.
+    cases.into_iter().flatten().chain((profile != Profile::Redis70).then_some(constants)).collect()
 }
 
 fn steps(scene: &Value) -> &[Value] {

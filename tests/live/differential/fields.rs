@@ -61,6 +61,7 @@ const INFO: &[(&str, &str)] = &[
     ("used_active_time_*", MOMENT),
     ("master_link_up_since_seconds", MOMENT),
     ("active_clients", MOMENT),
+    ("paused_*", MOMENT),
     ("acl_access_denied_*", SEQUENCES),
     ("eventloop_*", KERNEL),
     ("total_client_processing_events", KERNEL),

@@ -1,4 +1,4 @@
-//! Random clients of a real cluster and of ours: the answers are the same, byte for byte.
+//! Random clients of a real cluster and of ours: the answers are the same, but for `mask` and `known`.
 //!
 //! Three masters and a replica with the same ids, two connections to each; open slots, transactions,
 //! redirections and wrong words in any order. `SLOTLAB_COMMANDS=100000 SLOTLAB_SEED=1 cargo test --test
@@ -9,12 +9,12 @@ mod clients;
 mod every;
 mod fields;
 mod grammar;
+mod known;
 mod luck;
 mod mask;
 mod moments;
 mod order;
 mod ours;
-mod owed;
 mod pair;
 mod patterns;
 mod real;
@@ -39,9 +39,6 @@ const SEQUENCE: u64 = 1000;
 /// otherwise, as long as it is not when the same sequence is played again.
 const RARELY: u64 = 2500;
 
-/// So many of 100 commands may differ on a later version.
-const LATER_PERCENT: u64 = 2;
-
 #[test]
 fn random_clients_of_a_cluster_get_the_answers_of_a_real_one() {
     if !both_are_there() {
@@ -50,9 +47,7 @@ fn random_clients_of_a_cluster_get_the_answers_of_a_real_one() {
     let mut pair = Pair::start();
     let (seed, commands) = (seed(), number("SLOTLAB_COMMANDS", COMMANDS));
     let mut rng = Rng::new(Seed(seed), 0);
-    // The later versions are known to differ in some statistics and rare errors: each difference is printed.
-    let is_later = crate::support::programs::profile() != slotlab::shapes::Profile::default();
-    let everything = is_later || std::env::var("SLOTLAB_ALL").is_ok();
+    let everything = std::env::var("SLOTLAB_ALL").is_ok();
     let skipped = number("SLOTLAB_SKIP", 0);
     let (mut played, mut different, mut once) = (0, 0, 0);
     while played < commands {
@@ -77,10 +72,14 @@ fn random_clients_of_a_cluster_get_the_answers_of_a_real_one() {
         }
         played += length;
     }
-    let allowed = if is_later { (played * LATER_PERCENT / 100) as usize } else { 0 };
-    assert!(different <= allowed, "seed {seed}: {different} of {played} differ");
+    assert_eq!(different, 0, "seed {seed}: unlisted differences in {played} commands");
     assert!(once <= played / RARELY, "seed {seed}: {once} sequences differed once");
-    let paid = pair.owed.paid();
-    assert!(paid.is_empty(), "these answers are the same by now; take their rows out: {paid:?}");
-    eprintln!("differential: {played} commands, seed {seed}: {different} differ");
+    if COMMANDS <= commands && skipped == 0 {
+        let unseen = pair.known.unseen(seed);
+        assert!(unseen.is_empty(), "these no longer differ; remove their rows: {unseen:?}");
+    }
+    eprintln!(
+        "differential: {played} commands, seed {seed}: {} known differences",
+        pair.known.count
+    );
 }

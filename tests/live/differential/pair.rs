@@ -2,11 +2,11 @@
 
 use super::clients::{Client, Handle, LINES, filled, may_wait, node_of};
 use super::grammar::{Act, CONNECTIONS, NODES, Op, REPLICA, SLOTS, is_brief};
+use super::known::{Known, Subject};
 use super::mask;
 use super::moments::Moments;
 use super::order;
 use super::ours::Ours;
-use super::owed::Owed;
 use super::real::Real;
 use super::said::{may_publish, moves_slots, said_in, says_more, told_apart};
 use super::traffic::{self, Beyond};
@@ -32,10 +32,12 @@ pub(crate) struct Pair {
     behind: bool,
     /// Bytes that the nodes count beyond those that the test said and heard.
     beyond: Beyond,
+    /// Published messages sent and not counted as received, on each side: Valkey's RESETSTAT clears a node's share.
+    imbalance: [i64; 2],
     /// The ids that both sides made of their clocks.
     pub(super) moments: Moments,
     /// What is known to differ.
-    pub(crate) owed: Owed,
+    pub(crate) known: Known,
     /// The nodes' ids, which are the same.
     pub(crate) ids: Vec<NodeId>,
     /// The first node's port.
@@ -81,7 +83,8 @@ impl Pair {
         let real = Real::start(first_port, &confs);
         let ids = ours.ids();
         let (clients, handles) = (Vec::new(), [Vec::new(), Vec::new()]);
-        let (fresh, owed) = (ours.clone(), Owed::read());
+        let (fresh, known) =
+            (ours.clone(), Known::read(crate::support::programs::profile().name()));
         let (behind, migrated, pauses) = (false, Vec::new(), None);
         let (moments, beyond) = (Moments::default(), Beyond::default());
         Pair {
@@ -94,8 +97,9 @@ impl Pair {
             migrated,
             behind,
             beyond,
+            imbalance: [0, 0],
             moments,
-            owed,
+            known,
             ids,
             first_port,
         }
@@ -208,9 +212,25 @@ impl Pair {
             ours[other].iter().for_each(|value| self.clients[other].overheard(value));
         }
         self.go_on(line, &argv, &mut real[line], &mut ours[line]);
+        let (commands, known_before) = (self.commands(line), self.known.count);
         let different = (0..LINES).find_map(|line| self.compare(line, &mut real, &mut ours));
         self.after(line, &argv, &ours);
-        different.or_else(|| self.compare_counters(line))
+        if known_before < self.known.count {
+            // Different replies may have been counted differently.
+            self.reset_counters(node);
+        }
+        different.or_else(|| self.compare_counters(line, &commands))
+    }
+
+    /// A connection's last command; with EXEC, also those that it ran.
+    fn commands(&self, line: usize) -> Vec<Argv> {
+        let Client { asked, queue, .. } = &self.clients[line];
+        queue.iter().filter(|_| asked.name() == "exec").chain([asked]).cloned().collect()
+    }
+
+    fn reset_counters(&mut self, node: usize) {
+        self.beyond.forget(node);
+        _ = self.control(node, "CONFIG RESETSTAT");
     }
 
     /// Whether a command would have others hear of it in time: it assigns a slot that is not the
@@ -242,7 +262,11 @@ impl Pair {
     }
 
     /// What the node has counted by now: the command that is counted otherwise is the one before.
-    fn compare_counters(&mut self, line: usize) -> Option<(usize, Vec<String>, Vec<String>)> {
+    fn compare_counters(
+        &mut self,
+        line: usize,
+        commands: &[Argv],
+    ) -> Option<(usize, Vec<String>, Vec<String>)> {
         let node = node_of(line);
         let heard = [self.real.traffic(node).heard, self.ours.traffic(node).heard];
         let (mut real, mut ours) = self.control(node, COUNTERS);
@@ -262,10 +286,11 @@ impl Pair {
         if real == ours {
             return None;
         }
-        self.beyond.forget(node);
         // What comes next can be told apart from this.
-        _ = self.control(node_of(line), "CONFIG RESETSTAT");
-        Some((line, real.lines(), ours.lines()))
+        self.reset_counters(node);
+        let (real, ours) = (real.lines(), ours.lines());
+        let is_known = self.known.covers(Subject::Counters, commands, [&real, &ours]);
+        (!is_known).then_some((line, real, ours))
     }
 
     /// All that was said on all connections, as many values on one side as on the other.
@@ -318,12 +343,13 @@ impl Pair {
                 self.look_closer(line, asked, queue, real, ours);
             }
         }
-        let same = real == ours;
-        if self.owed.covers(&asked, same) || same {
+        if real == ours {
             return None;
         }
-        let told = |values: &[Value]| values.iter().flat_map(Value::lines).collect();
-        Some((line, told(real), told(ours)))
+        let told = |values: &[Value]| values.iter().flat_map(Value::lines).collect::<Vec<_>>();
+        let (real, ours, commands) = (told(real), told(ours), self.commands(line));
+        let is_known = self.known.covers(Subject::Reply, &commands, [&real, &ours]);
+        (!is_known).then_some((line, real, ours))
     }
 
     /// What the answers bring with them: closed connections are opened anew, brief keys end.
@@ -365,18 +391,20 @@ impl Pair {
     /// nothing of it. Both sides are asked as often.
     fn settle_bus(&mut self) {
         const TRIES: usize = 200;
+        let mut missing = [0, 0];
         for _ in 0..TRIES {
-            let mut missing = [0, 0];
+            missing = [0, 0];
             for node in 0..NODES {
                 let (real, ours) = self.control(node, "CLUSTER INFO");
                 missing[0] += traffic::published(&real);
                 missing[1] += traffic::published(&ours);
             }
-            if missing == [0, 0] {
+            if missing == self.imbalance {
                 return;
             }
             self.rest(1);
         }
+        self.imbalance = missing;
     }
     /// Connections of MIGRATE end after ten seconds and a little, which is a moment: while one is so old,
     /// nobody asks.
@@ -413,6 +441,7 @@ impl Pair {
         self.migrated.clear();
         self.moments = Moments::default();
         self.beyond = Beyond::default();
+        self.imbalance = [0, 0];
         let handles = (0..LINES).map(|line| (self.real.handle(line), self.ours.handle(line)));
         let (real, ours): (Vec<Handle>, Vec<Handle>) = handles.unzip();
         self.handles = [real, ours];

@@ -39,7 +39,7 @@ const NEAR: [(f64, &str); 4] = [
 /// Computed fields that are 0 or -1 whenever a scene asks, because their state is brief or hard to reach.
 const IDLE_IN_SCENES: &str = "uptime_in_days loading aof_enabled master_sync_in_progress migrate_cached_sockets \
     rdb_bgsave_in_progress rdb_current_bgsave_time_sec aof_rewrite_in_progress aof_current_rewrite_time_sec \
-    mem_clients_slaves client_query_buffer_limit_disconnections";
+    sync_partial_err mem_clients_slaves client_query_buffer_limit_disconnections";
 
 fn has(list: &str, name: &str) -> bool {
     list.split_whitespace().any(|it| it == name)

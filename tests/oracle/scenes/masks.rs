@@ -51,7 +51,11 @@ fn cli_output(lines: impl Iterator<Item = String>) -> Vec<String> {
             None => entries.push(line),
         }
     }
-    let is_node = |entry: &str| ["M: ", "S: ", "127.0.0.1:"].iter().any(|it| entry.starts_with(it));
+    let is_node = |entry: &str| {
+        ["M: ", "S: ", "127.0.0.1:", "*** New timeout set for "]
+            .iter()
+            .any(|it| entry.starts_with(it))
+    };
     entries.chunk_by_mut(|a, b| is_node(a) && is_node(b)).for_each(<[String]>::sort);
     entries
 }

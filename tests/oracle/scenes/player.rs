@@ -116,7 +116,8 @@ impl Player {
         self.names = names.split(' ').map(str::to_owned).collect();
         let addresses: Vec<_> =
             (7001..).take(self.names.len()).map(|port| (Ipv4Addr::LOCALHOST, port)).collect();
-        let mut spec = Spec::loopback(START, &self.config, &addresses);
+        // The tool seeds its choice of replicas with the second.
+        let mut spec = Spec::loopback(START + Millis(1000 * self.seed), &self.config, &addresses);
         for (name, container) in self.names.iter().zip(&mut spec.containers) {
             if let Program::Server(server) = &mut container.program {
                 server.node_id = Some(self.ids[name]);
