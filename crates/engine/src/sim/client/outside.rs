@@ -89,16 +89,16 @@ impl World {
 
     /// Whether a server listens at an address, as the host sees it.
     pub fn is_served(&self, at: SocketAddrV4) -> bool {
-        self.server_at(at).is_some()
+        self.listener_for_host(at).is_some()
     }
 
     /// Whether a network rule refuses the host's connections to the server at an address.
     pub fn rejects_host(&self, at: SocketAddrV4) -> bool {
         let verdict = |ix| self.network.verdict(Place::Host, Place::Container(ix), Port::Client);
-        matches!(self.server_at(at).map(verdict), Some(Verdict::Reject | Verdict::Reset))
+        matches!(self.listener_for_host(at).map(verdict), Some(Verdict::Reject | Verdict::Reset))
     }
 
-    fn server_at(&self, at: SocketAddrV4) -> Option<ContainerIx> {
+    fn listener_for_host(&self, at: SocketAddrV4) -> Option<ContainerIx> {
         match self.route(self.standpoint(Place::Host), None, at) {
             NetworkRoute::To { there, at, .. } => self.listener(there, at).map(|(ix, _)| ix),
             NetworkRoute::Nowhere | NetworkRoute::Unreachable | NetworkRoute::Silence => None,
