@@ -214,7 +214,8 @@ pub(crate) fn client_list(text: &str) -> String {
     let of_migrate = |line: &&str| line.contains(" cmd=restore-asking ");
     let mut lines: Vec<String> =
         text.split('\n').filter(|line| !of_migrate(line)).map(client).collect();
-    lines.sort();
+    // A field that is known to differ must not decide the order.
+    lines.sort_by_cached_key(|line| line.replace(" multi=0 ", " multi=-1 "));
     lines.join("\n")
 }
 

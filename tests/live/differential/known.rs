@@ -25,6 +25,7 @@ enum Kind {
     Counters,
     Reply,
     Order,
+    Twice,
 }
 
 /// What is compared.
@@ -79,6 +80,7 @@ impl Row {
             "counters" => Kind::Counters,
             "reply" => Kind::Reply,
             "order" => Kind::Order,
+            "twice" => Kind::Twice,
             other => panic!("unknown kind: {other}"),
         };
         let (seed, prefixes) = (seed.parse().ok(), prefixes.split(',').collect());
@@ -100,6 +102,13 @@ impl Row {
         for side in sides {
             match self.kind {
                 Kind::Order => side.sort_unstable(),
+                Kind::Twice => {
+                    let half = side.len() / 2;
+                    // The first line only marks the kind of reply.
+                    if side.get(1..=half) == side.get(half + 1..) {
+                        side.truncate(half + 1);
+                    }
+                }
                 Kind::Reply => side.clear(),
                 Kind::Fields | Kind::Counters => {
                     side.retain(|item| !self.prefixes.iter().any(|it| item.starts_with(it)));

@@ -10,11 +10,11 @@ const VOLATILE: &str = "run_id master_replid master_replid2 server_time_usec lru
     used_memory_dataset_perc instantaneous_ops_per_sec instantaneous_input_kbps instantaneous_output_kbps \
     instantaneous_input_repl_kbps instantaneous_output_repl_kbps reply_buffer_shrinks reply_buffer_expands";
 
-/// Estimates, dates, and totals that include polling or replication heartbeats: both are zero, or neither.
+/// Estimates, dates, and totals that include the setup, polling or heartbeats: both are zero, or neither.
 const ZERO_OR_NOT: &str = "used_memory used_memory_rss used_memory_peak used_memory_peak_time \
     used_memory_overhead used_memory_startup used_memory_dataset mem_cluster_links rdb_last_save_time \
     total_commands_processed total_net_input_bytes total_net_output_bytes \
-    total_net_cluster_slot_import_bytes total_net_cluster_slot_export_bytes";
+    total_net_cluster_slot_import_bytes total_net_cluster_slot_export_bytes master_link_up_since_seconds";
 
 /// Fields, or parts of one, with the distance that is allowed.
 const NEAR: [(f64, &str); 4] = [
@@ -22,7 +22,7 @@ const NEAR: [(f64, &str); 4] = [
     (
         1.0,
         "lag master_last_io_seconds_ago master_link_down_since_seconds total_disconnect_time_sec \
-         rdb_last_bgsave_time_sec aof_last_rewrite_time_sec master_link_up_since_seconds",
+         rdb_last_bgsave_time_sec aof_last_rewrite_time_sec",
     ),
     // Milliseconds, which real commands take.
     (

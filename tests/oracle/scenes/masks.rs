@@ -52,7 +52,7 @@ fn cli_output(lines: impl Iterator<Item = String>) -> Vec<String> {
         }
     }
     let is_node = |entry: &str| {
-        ["M: ", "S: ", "127.0.0.1:", "*** New timeout set for "]
+        ["M: ", "S: ", "127.0.0.1:", "ERR setting node-timeout for "]
             .iter()
             .any(|it| entry.starts_with(it))
     };
