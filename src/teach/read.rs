@@ -19,9 +19,9 @@ use crate::timeline::{Flaw, Recording};
 const FENCES: [&str; 9] =
     ["begin", "do", "output", "predict", "check", "hint", "solution", "wrong", "why"];
 /// What the lines at the top say.
-const HEAD: [&str; 13] = [
+const HEAD: [&str; 14] = [
     "version", "title", "chapter", "order", "minutes", "symptoms", "lab", "start", "seed", "run",
-    "replaces", "view", "server",
+    "replaces", "formerly", "view", "server",
 ];
 /// The newest version of lesson files that this build reads. A file without a `version` line has version 1.
 const VERSION: u32 = 1;
@@ -108,6 +108,7 @@ fn said(lesson: &mut Lesson, line: usize, text: &str) -> Result<(), LessonFlaw> 
         }
         // Read from the text when it is needed: see `revision`.
         "replaces" => {}
+        "formerly" => _ = Expression::read(value, line)?,
         "view" if StageKind::named(value).is_some() => {}
         "view" => {
             let names = StageKind::ALL.iter().map(|kind| kind.name());

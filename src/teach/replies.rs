@@ -68,6 +68,13 @@ impl<'a> Seen<'a> {
         )
     }
 
+    pub(super) fn read(&self, args: &[Evaluated]) -> Evaluated {
+        let mut results = self.results().into_iter();
+        Evaluated::Truth(
+            results.any(|(it, reply)| reads_value(it, reply, text(args, 0), text(args, 1))),
+        )
+    }
+
     pub(super) fn read_from_replica(&self, args: &[Evaluated]) -> Evaluated {
         Evaluated::Truth(self.results().into_iter().any(|(operation, reply)| {
             reads_value(operation, reply, text(args, 0), text(args, 1))

@@ -1,16 +1,25 @@
 //! Corrected exercises. `replaces:` in the front matter lists the digests of earlier versions, and hand-ins for those
 //! are graded with this version's checks.
 
-use super::{Lesson, Part, Task};
+use super::{Expression, Lesson, Part, Task};
 
 const KEY: &str = "replaces:";
 
 impl Lesson {
     /// The digests of the earlier versions.
     pub(crate) fn replaces(&self) -> impl Iterator<Item = &str> {
-        let front_matter = self.text.lines().skip(1).take_while(|line| line.trim() != "---");
-        let lists = front_matter.filter_map(|line| line.trim_start().strip_prefix(KEY));
+        let lists = self.front_matter_values(KEY);
         lists.flat_map(|list| list.split([' ', ',']).filter(|digest| !digest.is_empty()))
+    }
+
+    /// A check that also reaches the goals, for work that began in an earlier version.
+    pub(crate) fn former_goal(&self) -> Option<Expression> {
+        Expression::read(self.front_matter_values("formerly:").next()?, 0).ok()
+    }
+
+    fn front_matter_values(&self, key: &'static str) -> impl Iterator<Item = &str> {
+        let front_matter = self.text.lines().skip(1).take_while(|line| line.trim() != "---");
+        front_matter.filter_map(move |line| line.trim_start().strip_prefix(key))
     }
 
     /// The digests of this version and of the earlier ones.

@@ -346,6 +346,13 @@ pub const TABLE: &[Predicate] = &[
         |s, a| s.redirected(a),
     ),
     word(
+        "read",
+        &[Text, Text],
+        Truth,
+        "Whether a client read this key and got this value. Scripts do not count.",
+        |s, a| s.read(a),
+    ),
+    word(
         "read_from_replica",
         &[Text, Text],
         Truth,

@@ -3,7 +3,8 @@
 
 use crate::app::run::{Run, action_impact};
 use crate::shapes::spec::ContainerIx;
-use crate::sim::{Action, Entry, Group, Place, What, Who};
+use crate::sim::history::ClientKind;
+use crate::sim::{Action, Entry, Group, Place, What};
 
 /// The deeds among actions, each with its moment. A line for the shell is one, whatever it does in that moment.
 pub(crate) fn deeds(run: &Run, acts: &[(u64, Action)]) -> Vec<String> {
@@ -31,7 +32,9 @@ pub(crate) fn deed(run: &Run, action: &Action) -> Option<String> {
         Action::OpenClient { argv, .. } | Action::RunJob { argv, .. } => {
             Some(format!("redis-cli {}", argv.join(" ")))
         }
-        Action::Kill(ix) | Action::KillProcess(ix) | Action::Crash(ix) => on("kill", ix),
+        Action::Kill(ix) if run.world().has_docker() => on("kill-container", ix),
+        Action::Kill(ix) | Action::KillProcess(ix) => on("kill", ix),
+        Action::Crash(ix) => on("crash", ix),
         Action::Terminate(ix) | Action::Stop(ix) => on("stop", ix),
         Action::Start(ix) => on("start", ix),
         Action::Restart(ix) => on("restart", ix),
@@ -67,19 +70,16 @@ fn group(run: &Run, group: &Group) -> String {
 
 /// The first thing that was refused, and the words of the refusal.
 pub(crate) fn refused(run: &Run, log: &[Entry]) -> Option<(String, String)> {
-    let mut last = None;
-    for entry in log {
-        match &entry.what {
-            What::Action(action) => last = deed(run, action),
-            What::Output(output) if matches!(entry.who, Who::Client(_)) => {
-                let text = String::from_utf8_lossy(&output.bytes);
-                let error = text.lines().find(|line| line.starts_with("(error) "));
-                if let (Some(error), Some(did)) = (error, &last) {
-                    return Some((did.clone(), error["(error) ".len()..].trim().to_owned()));
-                }
-            }
-            _ => {}
-        }
-    }
-    None
+    let operations = run.world().history().operations();
+    operations.filter(|it| it.kind == ClientKind::RedisCli && !it.is_auxiliary).find_map(
+        |operation| {
+            let error = operation.reply()?.as_error()?;
+            let before = &log[..log.partition_point(|entry| entry.id <= operation.after)];
+            let action = before.iter().rev().find_map(|entry| match &entry.what {
+                What::Action(action) => Some(action),
+                _ => None,
+            })?;
+            Some((deed(run, action)?, error.trim().to_owned()))
+        },
+    )
 }

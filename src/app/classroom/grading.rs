@@ -198,6 +198,14 @@ impl Grading {
         None
     }
 
+    /// Work that was carried over to this version has its digest, but still the earlier seed.
+    fn began_in_earlier_version(&self) -> bool {
+        let hand = &self.grade.hand;
+        self.exercise
+            .replaces()
+            .any(|old| old == hand.exercise || seed_of(&hand.name, old) == hand.seed)
+    }
+
     fn refuse(&mut self, part: usize, error: PartError) {
         if let Task::Exercise(exercise) = &self.exercise.parts[part].task {
             self.grade.tasks.push(Judged::unplayed(part, exercise, Some(error)));
@@ -230,6 +238,7 @@ impl Grading {
         else {
             return Err(PartError::Impossible);
         };
+        let former = self.exercise.former_goal().filter(|_| self.began_in_earlier_version());
         let Some(run) = &mut self.session.run else { return Err(PartError::Impossible) };
         // A caller's piece may be larger than the whole budget.
         events = events.min(MAX_PART_EVENTS);
@@ -266,7 +275,7 @@ impl Grading {
                 // Whoever watches it sees whose it is.
                 setting.name = format!("{}: {}", self.grade.hand.name, self.exercise.title);
                 (setting.lang, setting.panels) = (String::new(), Vec::new());
-                let judged = judge(run, own, exercise, setting);
+                let judged = judge(run, own, exercise, former.as_ref(), setting);
                 self.grade.tasks.push(judged);
                 return Ok(());
             };
@@ -292,11 +301,20 @@ fn broken(run: &Run, begin: Begin, exercise: &Exercise, last: Option<&String>) -
     Some(Wrong::Broke(last?.clone(), broken))
 }
 
-fn judge(run: &mut Run, own: Playing, exercise: &Exercise, setting: Box<Setting>) -> Judged {
+fn judge(
+    run: &mut Run,
+    own: Playing,
+    exercise: &Exercise,
+    former: Option<&Expression>,
+    setting: Box<Setting>,
+) -> Judged {
     run.repeated();
     let begin = own.begin;
-    let (goals, rules) =
+    let (mut goals, rules) =
         see(run, begin, |seen| (all(seen, &exercise.goals), all(seen, &exercise.rules)));
+    if former.is_some_and(|goal| see(run, begin, |seen| goal.holds(seen))) {
+        goals.fill(true);
+    }
     let log = run.log();
     let refused = refused(run, &log[begin.log.min(log.len())..]);
     let refused = refused.map(|(did, says)| Wrong::Refused(did, says));

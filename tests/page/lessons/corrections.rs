@@ -2,7 +2,7 @@
 
 use super::{all, stage};
 use crate::browser::{Browser, lessons};
-use crate::classroom::does;
+use crate::classroom::{does, student};
 use crate::side;
 use serde_json::json;
 use slotlab::api::Door;
@@ -149,5 +149,24 @@ fn the_gradebook_uses_the_correction_unless_the_teacher_has_a_copy_of_the_earlie
         }
         let csv = view::of(&session).desk.expect("it is open").gradebook.csv;
         assert!(csv.contains(&format!("\"Ada\",\"{score}\"")), "{csv}");
+    }
+}
+
+#[test]
+fn what_an_earlier_text_allowed_is_solved_only_in_work_on_that_version() {
+    let lesson = all(Lang::En).into_iter().find(|it| it.id == "replica-reads").expect("a lesson");
+    let from_master = ["heal", "$ redis-cli -p 7002 get user:1", "wait 1 s"];
+    let printed = ["$ echo '(error) ada'", "$ set foo ada", "wait 1 s"];
+    for (lines, was_honest) in [(from_master, true), (printed, false)] {
+        let (mut browser, mut session) = student("#exercise=replica-reads", "Ada", Lang::En);
+        browser.send(&mut session, Msg::Class(ClassMsg::Next));
+        does(&mut browser, &mut session, &lines);
+        browser.send(&mut session, Msg::Class(ClassMsg::Next));
+        let hand = session.given().expect("it is open").hand.clone();
+        let grade = |hand| Grading::new(&lesson, hand).finish(5_000).expect("a grade");
+        assert!(!grade(hand.clone()).is_solved());
+        let earlier = grade(HandIn { exercise: "ecef1af4".into(), ..hand });
+        assert_eq!(earlier.is_solved(), was_honest, "{lines:?}");
+        assert_eq!(earlier.tasks[0].wrong, None, "no command was refused");
     }
 }
