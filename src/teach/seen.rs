@@ -10,7 +10,7 @@ use crate::sim::service::{Service, SlotAnswer, SlotSpan};
 use crate::sim::{Action, Entry, What, Who, World};
 use crate::teach::evaluated::Evaluated;
 use crate::what_if::{Scope, survival};
-use crate::words::{Slot, Time};
+use crate::words::{Slot, SlotSet, Time};
 
 /// What there is to look at.
 #[derive(Clone, Copy)]
@@ -216,6 +216,18 @@ impl<'a> Seen<'a> {
     }
     pub(super) fn keys_together_on(&self, args: &[Evaluated]) -> Evaluated {
         number(self.node(args).map_or(0, keys_in_fullest_slot))
+    }
+    pub(super) fn share_slot(&self, args: &[Evaluated]) -> Evaluated {
+        let has = |key: &[u8], nth| {
+            String::from_utf8_lossy(key).to_lowercase().contains(&text(args, nth).to_lowercase())
+        };
+        let mut masters = self.owners().into_iter().filter_map(|ix| self.world.node(ix));
+        Evaluated::Truth(masters.any(|node| {
+            let keys = || node.keyspace().entries().map(|(key, _)| key);
+            let mut slots = SlotSet::EMPTY;
+            keys().filter(|key| has(key, 1)).for_each(|key| _ = slots.insert(Slot::of(key)));
+            keys().any(|key| has(key, 0) && !has(key, 1) && slots.contains(Slot::of(key)))
+        }))
     }
     pub(super) fn total_keys(&self) -> Evaluated {
         let masters = self.owners().into_iter().filter_map(|ix| self.world.node(ix));

@@ -220,6 +220,13 @@ pub const TABLE: &[Predicate] = &[
         |s, _| s.keys_together(),
     )),
     now(word(
+        "share_slot",
+        &[Text, Text],
+        Truth,
+        "Whether a key with only the first text in its name shares a slot with a key that has the second.",
+        |s, a| s.share_slot(a),
+    )),
+    now(word(
         "keys_together_on",
         &[Text],
         Number,

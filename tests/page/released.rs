@@ -168,7 +168,7 @@ fn the_browser_storage_has_the_labs_the_gradebook_and_the_unfinished_work() {
 #[test]
 fn the_backup_imports_the_same_data() {
     let mut tab = Tab::new();
-    tab.send(Msg::Files(Change::Take(Files::new().with("backup.json", &read("backup.json")))));
+    tab.send(Msg::Files(Change::Take(Files::new().with("backup.json", read("backup.json")))));
     tab.session.shelf.listed = true;
     assert_has(&tab.view().shelf.list.expect("it is open").storage, "Imported 5 items");
     assert_saved_data(&tab.browser);

@@ -5,7 +5,7 @@
 //!
 //! - A migrated key takes its writes to the target, also if the migration of its slot is never completed.
 //! - A new owner that has the same value as a dataset with the write has lost nothing. This covers keys that were deleted
-//!   or have expired, which no migration moves.
+//!   or have expired, which no migration moves. Nor does a slot lose a key that was deleted before the slot moved.
 //!
 //! A slot is checked when its owner changes, and a write when another node than the owner may have executed it.
 
@@ -307,7 +307,11 @@ impl World {
                     (write.holder, write.is_lost, write.is_migrating) = (ix, false, ix != owner)
                 }
                 Location::Unknown => is_undecided = true,
-                Location::Nowhere if !was_lost && new.is_none() && has_equal_value() => {
+                Location::Nowhere
+                    if !was_lost
+                        && new.is_none()
+                        && (has_equal_value() || self.was_deleted_before_move(&write, key)) =>
+                {
                     // From now on it shares the fate of the owner's value, if there is one.
                     let Some(id) = dataset.get(key).and(dataset.writes().last()) else { continue };
                     (write.id, write.holder, write.is_migrating) = (id, owner, false);
@@ -326,6 +330,13 @@ impl World {
         }
         changed.iter().for_each(|write| _ = self.record_survival(write, owner));
         Some(())
+    }
+
+    /// Whether a master that only gave up the slot had deleted the key by then, as after `MIGRATE ... COPY`.
+    fn was_deleted_before_move(&self, write: &KeyWrite, key: &Bytes) -> bool {
+        let source = self.node(write.holder).filter(|node| !node.cluster().is_replica());
+        source.is_some_and(|it| write.is_in(it.keyspace()) && it.keyspace().get(key).is_none())
+            && !self.is_replaced(write.holder)
     }
 
     /// The datasets, also those of exited processes, in which a client would find the same under `key` as in `owner`.
