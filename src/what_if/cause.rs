@@ -15,6 +15,8 @@ pub(crate) enum Cause {
         left: usize,
         masters: usize,
     },
+    /// All masters run and reach each other, but clients reach none.
+    ClientsCutOff,
     /// This master has no replica left.
     NoReplica(ContainerIx),
     /// The data of this master's replicas is too old.
@@ -31,7 +33,7 @@ impl Cause {
     pub(crate) const fn name(&self) -> &'static str {
         match self {
             Cause::SharedNetwork(_) => "shared-network-namespace",
-            Cause::NoMajority { .. } => "no-majority",
+            Cause::NoMajority { .. } | Cause::ClientsCutOff => "no-majority",
             Cause::NoReplica(_) => "no-replica",
             Cause::StaleReplica(_) => "replica-too-stale",
             Cause::FailoverDisabled(_) => "failover-disabled",
@@ -53,8 +55,9 @@ pub(super) fn blocking(cluster: &Cluster, world: &World, case: &Case) -> Vec<Cau
     if 0 < dependents && masters / 2 < running {
         return vec![Cause::SharedNetwork(dependents)];
     }
-    let mut causes =
-        Vec::from_iter((left <= masters / 2).then_some(Cause::NoMajority { left, masters }));
+    let no_majority =
+        if running == masters { Cause::ClientsCutOff } else { Cause::NoMajority { left, masters } };
+    let mut causes = Vec::from_iter((left <= masters / 2).then_some(no_majority));
     let owners = world.service().owners();
     for master in cluster
         .masters()

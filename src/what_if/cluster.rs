@@ -47,6 +47,9 @@ pub struct Cluster {
     pub(super) rules: Vec<Rule>,
     /// In the order of their containers.
     pub(crate) members: Vec<Member>,
+    /// The names of the nodes that the cluster knows, but that do not run.
+    #[serde(default)]
+    pub(super) absent: Vec<String>,
     /// Each lists its members only.
     pub(crate) hosts: Vec<Host>,
     /// Containers whose server is down while others still use their network. In a copy they run without it.
@@ -99,6 +102,7 @@ impl Cluster {
             stopped_owners,
             rules,
             members,
+            absent: absent_nodes(world, first, &servers),
             hosts: Vec::new(),
             write_rate: DEFAULT_WRITE_RATE,
             wait: 0,
@@ -236,6 +240,15 @@ fn hash_tags(service: &Service) -> BTreeMap<ContainerIx, String> {
 fn is_running(world: &World, ix: ContainerIx) -> bool {
     let has_started = world.server(ix).map_or(world.is_up(ix), |_| world.node(ix).is_some());
     has_started && world.state(ix) != ContainerState::Paused && !world.has_lost_network(ix)
+}
+
+fn absent_nodes(world: &World, master: ContainerIx, servers: &[ContainerIx]) -> Vec<String> {
+    let is_known = |ix| world.node(master)?.cluster().find(&world.node_id(ix)?);
+    let named = servers.iter().zip(server_names::of(world.spec(), servers));
+    named
+        .filter(|(ix, _)| !is_running(world, **ix) && is_known(**ix).is_some())
+        .map(|it| it.1)
+        .collect()
 }
 
 fn stopped_owners(world: &World) -> BTreeSet<ContainerIx> {

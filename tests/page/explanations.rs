@@ -202,3 +202,21 @@ fn auto_leaves_time_to_read_each_text() {
     // Nobody reads 300 words a minute while watching a picture.
     assert!(shown.iter().all(|(_, words, seconds)| *words as u64 <= 5 * seconds), "{shown:?}");
 }
+
+#[test]
+fn an_application_starts_on_the_side_of_the_prompt_and_the_summary_survives_a_reload() {
+    let mut tab = Tab::new();
+    tab.play(8);
+    tab.mark(&["7001"]);
+    tab.send(Msg::ClientBehind(true));
+    tab.send(Msg::Partition(PartitionMsg::Cut));
+    assert_has(&tab.view().hints.notes.last().expect("a note").to_text(), "on the other side");
+    tab.send(Msg::Application(true));
+    tab.say("set score \"4 2\"");
+    tab.play(14);
+    assert_has(&tab.view().hints.lost_writes.expect("a note").to_text(), "score \"4 2\", RPUSH");
+    tab.send(Msg::Partition(PartitionMsg::Heal));
+    tab.play(20);
+    let summary = tab.view().card.expect("a summary").plain;
+    assert_eq!(tab.reopened().view().card.map(|card| card.plain), Some(summary));
+}

@@ -1,12 +1,16 @@
 //! On which side of a partition the client is. Behind it, the prompt and the application run in a cut-off container.
 
-use super::operations::applications;
 use super::partition::{Cut, Harm, Scope};
 use crate::app::console::terminal::Foreground;
 use crate::app::context::Context;
 use crate::app::run::Run;
 use crate::shapes::spec::ContainerIx;
-use crate::sim::{Action, Application, Place};
+use crate::sim::{Action, Application, ClientId, Place};
+
+/// The applications that write now.
+pub(crate) fn applications(run: &Run) -> Vec<ClientId> {
+    run.world().clients().filter(|client| client.writes).map(|client| client.id).collect()
+}
 
 /// The latest partition, if it has two sides between which nothing passes.
 pub(crate) fn partition(run: &Run) -> Option<Cut> {

@@ -4,29 +4,24 @@
 //! Commands are typed into the console, one after the other, so that whoever watches learns them.
 //! Absent: the table of what can be done to a node (`controls::view::node_actions`), and rules of the network.
 
+use super::client_side::{self, applications};
 use super::key_form;
 use super::key_form::KeysMsg;
 use super::slot_migration::{MoveStep, Moving};
+use crate::app::console::terminal::Foreground;
 use crate::app::controls::handler::{ControlsHandler, ControlsRequest};
 use crate::app::effects::Wish;
-use crate::app::run::Run;
 use crate::node::Node;
 use crate::seam::msg::Msg;
 use crate::seam::page::InspectorTab;
 use crate::shapes::spec::ContainerIx;
-use crate::sim::{Action, Application, ClientId, Place};
-
-/// The applications that write now.
-pub(crate) fn applications(run: &Run) -> Vec<ClientId> {
-    run.world().clients().filter(|client| client.writes).map(|client| client.id).collect()
-}
+use crate::sim::{Action, Application, Place};
 
 impl ControlsHandler<'_> {
     pub(crate) fn control(&mut self, msg: Msg) -> Option<ControlsRequest> {
         match msg {
             Msg::AddServer => self.add_server(),
             Msg::LoseDisk(ix) => self.lose_disk(ix),
-            Msg::Application(on) => self.run_application(on),
             Msg::MoveSlots { first, last, to } => {
                 *self.moving =
                     self.cx.run.as_ref().and_then(|run| Moving::plan(run, first, last, to));
@@ -83,7 +78,8 @@ impl ControlsHandler<'_> {
         }
     }
 
-    fn run_application(&mut self, on: bool) {
+    /// It starts on the same side of a partition as the prompt, which is `front`.
+    pub(crate) fn run_application(&mut self, on: bool, front: Option<Foreground>) {
         let running = self.cx.run.as_ref().map(applications).unwrap_or_default();
         if on != running.is_empty() {
             return;
@@ -93,9 +89,15 @@ impl ControlsHandler<'_> {
         }
         let Some(run) = self.cx.run.as_ref().filter(|_| on) else { return };
         let door = run.world().nodes().next().map(|(ix, _)| ix).or(run.servers().first().copied());
-        let Some(door) = door else { return };
+        let cut = client_side::partition(run).filter(|cut| client_side::is_behind(run, cut, front));
+        let behind = cut.and_then(|cut| client_side::entry_node(run, &cut, true));
+        let Some(door) = behind.or(door) else { return };
         let application = Application::default();
-        self.cx.act(Action::StartApplication { at: Place::Host, door, application });
+        self.cx.act(Action::StartApplication {
+            at: behind.map_or(Place::Host, Place::Container),
+            door,
+            application,
+        });
     }
 
     /// Does the next step of a slot migration once its moment has come.

@@ -123,6 +123,7 @@ impl ToldStory {
         let story = beat.and_then(|beat| run.stories().all().nth(beat.of.0));
         if let Some(story) = story.filter(|story| story.is_told()) {
             self.tell(name(story));
+            self.pass_over_return(run, playback);
         }
     }
 

@@ -4,7 +4,7 @@ use crate::app::Session;
 use crate::app::classroom::draft::{ExerciseDraft, Stand};
 use crate::app::console::shell::suggest::Suggestion;
 use crate::app::console::terminal::Foreground;
-use crate::app::controls::operations;
+use crate::app::controls::client_side;
 use crate::app::controls::partition::Cut;
 use crate::app::effects::Wish;
 use crate::app::labs::config_sync;
@@ -38,7 +38,7 @@ impl Session {
     }
     /// Whether an application keeps writing.
     pub fn is_writing(&self) -> bool {
-        self.run.as_ref().is_some_and(|run| !operations::applications(run).is_empty())
+        self.run.as_ref().is_some_and(|run| !client_side::applications(run).is_empty())
     }
     /// Notes the moment at the cursor; None if nothing runs, and in an article, which keeps nothing.
     pub fn note_shown(&self) -> Option<Wish> {

@@ -146,7 +146,11 @@ impl Session {
             Msg::Act(action) => {
                 self.context().act(action);
             }
-            Msg::AddServer | Msg::LoseDisk(_) | Msg::Application(_) | Msg::Keys(_) => {
+            Msg::Application(on) => {
+                let front = self.foreground();
+                self.controls().run_application(on, front);
+            }
+            Msg::AddServer | Msg::LoseDisk(_) | Msg::Keys(_) => {
                 let request = self.controls().control(msg);
                 self.on_controls(request);
             }

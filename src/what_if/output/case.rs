@@ -66,6 +66,7 @@ fn cause_text(cluster: &Cluster, cause: &Cause) -> (&'static str, Vec<(&'static 
                 ("needed", (masters / 2 + 1).into()),
             ],
         ),
+        Cause::ClientsCutOff => ("what-if-clients-cut-off", Vec::new()),
         Cause::NoReplica(ix) => ("what-if-no-replica", master(ix)),
         Cause::StaleReplica(ix) => ("what-if-stale-replica", master(ix)),
         Cause::FailoverDisabled(ix) => ("what-if-failover-disabled", master(ix)),

@@ -19,7 +19,13 @@ pub(crate) fn headline(lang: Lang, report: &Report) -> String {
 }
 
 pub(crate) fn intro(lang: Lang, report: &Report) -> String {
-    text(lang, "what-if-report-intro", &[("runs", (report.seeds.end - report.seeds.start).into())])
+    let (runs, absent) = (report.seeds.end - report.seeds.start, &report.cluster.absent);
+    let method = text(lang, "what-if-report-intro", &[("runs", runs.into())]);
+    if absent.is_empty() {
+        return method;
+    }
+    let args = [("nodes", absent.join(", ").into()), ("count", absent.len().into())];
+    format!("{} {method}", text(lang, "what-if-absent", &args))
 }
 
 #[derive(Serialize)]

@@ -41,6 +41,7 @@ fn what_if_works_after_the_tour() {
     assert!(journey.tab.world().node(journey.tab.node("7001")).is_none(), "the tour kills 7001");
     WhatIf.take(&mut journey.tab, 0);
     let report = journey.tab.view().what_if.expect("the topic is open");
+    assert!(report.intro.starts_with("7001 is already down"), "{}", report.intro);
     assert!(report.groups.iter().flat_map(|group| &group.rows).any(|row| !row.verdict.is_empty()));
 }
 

@@ -155,8 +155,8 @@ fn the_gradebook_uses_the_correction_unless_the_teacher_has_a_copy_of_the_earlie
 #[test]
 fn what_an_earlier_text_allowed_is_solved_only_in_work_on_that_version() {
     let lesson = all(Lang::En).into_iter().find(|it| it.id == "replica-reads").expect("a lesson");
-    let from_master = ["heal", "$ redis-cli -p 7002 get user:1", "wait 1 s"];
-    let printed = ["$ echo '(error) ada'", "$ set foo ada", "wait 1 s"];
+    let from_master = ["heal", "$ redis-cli -p 7002 get user:1"];
+    let printed = ["$ echo '(error) ada'", "$ set foo ada"];
     for (lines, was_honest) in [(from_master, true), (printed, false)] {
         let (mut browser, mut session) = student("#exercise=replica-reads", "Ada", Lang::En);
         browser.send(&mut session, Msg::Class(ClassMsg::Next));

@@ -53,7 +53,7 @@ fn masters_that_still_run_are_not_said_to_be_gone() {
     let mut tab = Tab::new();
     report(&mut tab);
     assert_has(&explanation(&mut tab, 0, "host-1"), "0 of 3 masters remain");
-    assert_has(&explanation(&mut tab, 1, "host-1"), "Clients reach 0 of 3 masters");
+    assert_has(&explanation(&mut tab, 1, "host-1"), "The masters still reach each other");
     let container = explanation(&mut tab, 0, "redis-master-1");
     assert_has(&container, "A replica is promoted");
     assert!(!container.contains("masters remain"), "{container}");

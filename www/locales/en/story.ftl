@@ -4,7 +4,7 @@
 ## The state of the cluster, for clients
 
 state-ok = Cluster ok
-state-for-clients = The cluster as clients see it now
+state-for-clients = The cluster as a client on your machine sees it now
 state-all-served = all slots served
 state-cut-off =
     { $count ->
@@ -262,7 +262,7 @@ chapter-cut-off =
            *[other] are
         } partitioned from the majority
 chapter-unreached = Clients cannot reach { $all }
-    .says = Other nodes still reach it, but the host cannot: a network rule blocks it, or its announced address is unreachable.
+    .says = The nodes still reach each other, but a network rule blocks the host, or an announced address is unreachable.
     .line = Clients on the host cannot reach { $all }; other nodes can
 chapter-unheard = { $who } is not responding
     .says = Its process is running but sends nothing.

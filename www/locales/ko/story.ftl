@@ -4,7 +4,7 @@
 ## 클라이언트가 보는 클러스터 상태
 
 state-ok = 클러스터 정상
-state-for-clients = 지금 클라이언트가 보는 클러스터 상태
+state-for-clients = 지금 내 컴퓨터의 클라이언트가 보는 클러스터 상태
 state-all-served = 모든 슬롯 응답
 state-cut-off = 노드 { $count }개 고립
 state-nodes-away = 노드 { $count }개 꺼짐·고립

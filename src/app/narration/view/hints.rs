@@ -188,6 +188,7 @@ fn add_client_side(session: &Session, run: &Run, hints: &mut Hints) {
         let is_waiting =
             hints.write.is_some() && !session.playback.playing && session.beside().is_none();
         hints.notes.extend(is_waiting.then(|| rich::text(lang, "hint-write-now", &[])));
+        hints.notes.push(rich::text(lang, "hint-other-side", &[]));
     }
 }
 

@@ -54,6 +54,10 @@ fn is_fault(what: &What) -> bool {
 }
 
 fn command(write: &Operation) -> String {
-    let words: Vec<_> = write.command.iter().map(|word| String::from_utf8_lossy(word)).collect();
+    let words = write.command.iter().map(|word| match String::from_utf8_lossy(word) {
+        word if word.is_empty() || word.contains([' ', '"', '\n']) => format!("{word:?}"),
+        word => word.into_owned(),
+    });
+    let words: Vec<String> = words.collect();
     words.join(" ").chars().take(MAX_CHARS).collect()
 }

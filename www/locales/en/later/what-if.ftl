@@ -51,6 +51,10 @@ what-if-no-downtime = none
 what-if-unknown = unknown
 what-if-all-survive = The cluster survives all { $total } failure cases
 what-if-some-stay-down = The cluster stays down in { $count } of { $total } failure cases
+what-if-absent = { $count ->
+        [one] { $nodes } is already down, and stays down in every case. Bring it back
+       *[other] { $nodes } are already down, and stay down in every case. Bring them back
+    } to check the whole cluster.
 what-if-report-intro = { $runs ->
         [one] Each case is simulated once
        *[other] Each case is simulated { $runs } times
@@ -74,6 +78,8 @@ what-if-shared-network = shared network namespace
         [one] Another node uses
        *[other] { $count } other nodes use
     } the network of a container that is lost here, and cannot be reached without it.
+what-if-clients-cut-off = clients reach no master
+    .why = The masters still reach each other, so none of them fails over.
 what-if-no-majority = no majority of masters
     .why = { $left } of { $masters } masters { $left ->
         [one] remains

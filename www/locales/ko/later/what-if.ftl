@@ -45,6 +45,7 @@ what-if-no-downtime = 없음
 what-if-unknown = 알 수 없음
 what-if-all-survive = 장애 { $total }가지를 모두 견딥니다
 what-if-some-stay-down = 장애 { $total }가지 중 { $count }가지는 자동 복구되지 않습니다
+what-if-absent = 이미 중단된 노드 { $count }개({ $nodes })는 모든 경우에서 중단된 채로 둡니다. 클러스터 전체를 점검하려면 먼저 복구하세요.
 what-if-report-intro = 이 클러스터의 복사본에서 장애마다 { $runs }번씩 시뮬레이션합니다. 중단 시간은 중앙값이고 괄호 안은 범위입니다.
 what-if-split = { $verdict } { $count }/{ $runs }
 
@@ -62,6 +63,8 @@ what-if-lost-in-flight = 승격된 레플리카에 전달되지 못한 쓰기는
 
 what-if-shared-network = 네트워크 네임스페이스 공유
     .why = 다른 노드 { $count }개가 이때 사라지는 컨테이너의 네트워크를 사용하므로 함께 연결할 수 없게 됩니다.
+what-if-clients-cut-off = 접속할 수 있는 마스터 없음
+    .why = 마스터끼리는 계속 통신하므로 페일오버가 일어나지 않습니다.
 what-if-no-majority = 마스터 과반 부족
     .why = 마스터 { $masters }개 중 { $left }개만 남습니다. 노드를 FAIL로 표시하고 레플리카를 선출하려면 { $needed }개가 필요합니다.
     .why-unreachable = 클라이언트는 마스터 { $masters }개 중 { $left }개에 접속할 수 있습니다. 클라이언트 쪽에서 서비스를 계속하고 레플리카를 선출하려면 { $needed }개가 필요합니다.
