@@ -74,7 +74,11 @@ fn counter(view: &View, writes: &[Write], findings: &mut Findings) {
 
 fn marks(view: &View, writes: &[Write], findings: &mut Findings) {
     let (timeline, marks) = (&view.timeline, &view.timeline.writes.ticks);
-    let is_near = |x: f64, write: &Write| (timeline.x(write.sent_at) - x).abs() <= MARK_WIDTH_PX;
+    let is_near = |x: f64, write: &Write| {
+        // A typed line waits until redis-cli has connected and reads it.
+        let offset = x - timeline.x(write.sent_at);
+        offset.abs() <= MARK_WIDTH_PX || write.is_typed && 0.0 < offset
+    };
     for write in writes.iter().filter(|write| !write.is_open && timeline.shows(write.sent_at)) {
         let worst = marks.iter().filter(|(x, _)| is_near(*x, write)).map(|(_, fate)| fate).max();
         findings.require(write.fates.iter().min() <= worst, "timeline: missing mark", worst, write);

@@ -66,6 +66,14 @@ fn a_client_on_the_majority_side_is_told_of_no_lost_writes() {
 }
 
 #[test]
+fn a_master_that_returns_just_after_fail_is_told_as_replaced() {
+    let before = [Push("c"), Wait(1800), PartitionWithClient(1), Push("b")];
+    let journey = check(&[&before[..], &[Next, Next, Heal, Wait(3200), Summary]].concat());
+    let summary = journey.tab.view().card.expect("a summary");
+    assert_eq!(summary.title, "7004 was promoted to replace 7001");
+}
+
+#[test]
 fn a_starting_container_counts_as_down() {
     check(&[Lab("three-hosts"), KillProcess(1), KillProcess(2), Summary, Start(2)]);
 }

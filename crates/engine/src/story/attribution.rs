@@ -112,6 +112,7 @@ impl Story {
         let is_own = write.loss().map(|loss| loss.node).or(write.node()) == Some(self.of);
         let is_unsettled = self.settled().map_or(!self.over, |settled| at <= settled);
         (is_own || self.has(slot)) && is_unsettled
+            || is_own && !self.agreed.is_empty() && self.may_be_flagged(at)
             || is_own && write.ended_at == Some(at) && self.lasts_at(write.started_at)
     }
 

@@ -32,7 +32,12 @@ impl Story {
         if before != [self.outage, self.down] {
             self.gaps.push((sign.at, [self.outage, self.down]));
         }
-        if self.outage.is_some() && served && !refused {
+        // A master that returns just after it was marked FAIL is replaced all the same, or has to wait until that is cleared.
+        let is_flagged = self.strict
+            && self.down.is_none()
+            && self.outcome == StoryOutcome::Open
+            && others.iter().any(refuses);
+        if self.outage.is_some() && served && !refused && !is_flagged {
             self.add(ChapterKind::ServedAgain, owner.unwrap_or(self.of), sign);
             // Who was replaced and has learnt it already is waited for no more.
             self.over = match self.outcome {
