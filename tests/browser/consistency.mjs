@@ -75,7 +75,7 @@ async function takeTour(page) {
 async function loseWrite(page) {
   await page.locator('.write-tool').click();
   await page.getByRole('button', { name: /^Partition the network/ }).click();
-  await node(page, '7002').click();
+  await node(page, '7002').press('Enter');
   await button(page, 'with 7002').click();
   await page.locator('.partition .btn.pri').click();
   await say(page, 'set name ada', 'OK');

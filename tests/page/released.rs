@@ -77,6 +77,16 @@ fn runs_have_their_failed_nodes() {
 }
 
 #[test]
+fn a_dropped_recording_that_contains_a_nodes_conf_opens_as_a_run() {
+    let mut tab = Tab::new();
+    tab.send(Msg::Files(Change::Take(
+        Files::new().with("run.json", read("recording-what-if.json")),
+    )));
+    tab.browser.settle(&mut tab.session);
+    assert_eq!(tab.session.guest.as_ref().and_then(|guest| guest.same), Some(true));
+}
+
+#[test]
 fn the_what_if_link_gives_the_same_report() {
     let mut tab = open_run("what-if.link");
     assert!(read("what-if.link").starts_with("?topic=what-if#"));

@@ -65,7 +65,16 @@ pub(crate) fn is_compose(text: &str) -> bool {
 /// have some, too.
 pub(crate) fn is_cluster(text: &str) -> bool {
     const SHORTEST: usize = 50;
+    /// A recording of any version. It may contain a `nodes.conf`.
+    #[derive(serde::Deserialize)]
+    struct HasSpec {
+        #[serde(rename = "spec")]
+        _spec: serde::de::IgnoredAny,
+    }
+    let is_recording =
+        text.trim_start().starts_with('{') && serde_json::from_str::<HasSpec>(text).is_ok();
     SHORTEST < text.len()
+        && !is_recording
         && paste::read(text).best().is_some_and(|view| {
             view.source != PasteSource::Slots || text.split('"').any(|word| word.len() == 40)
         })
