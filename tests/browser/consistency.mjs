@@ -75,10 +75,11 @@ async function takeTour(page) {
 async function loseWrite(page) {
   await page.locator('.write-tool').click();
   await page.getByRole('button', { name: /^Partition the network/ }).click();
-  await node(page, '7002').press('Enter');
+  await node(page, '7002').press('Space');
   await button(page, 'with 7002').click();
   await page.locator('.partition .btn.pri').click();
   await say(page, 'set name ada', 'OK');
+  await button(page, 'Play (Space)').click();
   await story(page).getByRole('heading', { name: /7005 was promoted/ }).waitFor({ timeout: 2 * patience });
   await clusterIsOk(page);
   await nodeIs(page, '7002', 'cutoff');
