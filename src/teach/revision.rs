@@ -8,18 +8,14 @@ const KEY: &str = "replaces:";
 impl Lesson {
     /// The digests of the earlier versions.
     pub(crate) fn replaces(&self) -> impl Iterator<Item = &str> {
-        let lists = self.front_matter_values(KEY);
+        let front_matter = self.text.lines().skip(1).take_while(|line| line.trim() != "---");
+        let lists = front_matter.filter_map(|line| line.trim_start().strip_prefix(KEY));
         lists.flat_map(|list| list.split([' ', ',']).filter(|digest| !digest.is_empty()))
     }
 
     /// A check that also reaches the goals, for work that began in an earlier version.
     pub(crate) fn former_goal(&self) -> Option<Expression> {
-        Expression::read(self.front_matter_values("formerly:").next()?, 0).ok()
-    }
-
-    fn front_matter_values(&self, key: &'static str) -> impl Iterator<Item = &str> {
-        let front_matter = self.text.lines().skip(1).take_while(|line| line.trim() != "---");
-        front_matter.filter_map(move |line| line.trim_start().strip_prefix(key))
+        Expression::read(self.front_matter("formerly")?, 0).ok()
     }
 
     /// The digests of this version and of the earlier ones.

@@ -53,6 +53,7 @@ pub struct Cluster {
     /// Each lists its members only.
     pub(crate) hosts: Vec<Host>,
     /// Containers whose server is down while others still use their network. In a copy they run without it.
+    #[serde(default)]
     pub(super) stopped_owners: BTreeSet<ContainerIx>,
     /// Writes per second of each client.
     pub(super) write_rate: u64,

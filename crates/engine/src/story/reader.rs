@@ -92,22 +92,24 @@ impl Stories {
         let first = known.as_ref().map_or(0, |seen| services.partition_point(|s| s.0 < seen.0));
         for sample in services[first..].iter().filter(|sample| known.as_deref() != Some(*sample)) {
             while let Some(entry) = entries.next_if(|entry| entry.at <= sample.0) {
-                self.count_writes(history, entry.at);
-                self.hear(world, entry);
+                self.read_entry(world, history, entry);
             }
             self.count_writes(history, sample.0);
             self.see(world, sample);
         }
         for entry in entries {
-            self.count_writes(history, entry.at);
-            self.hear(world, entry);
+            self.read_entry(world, history, entry);
         }
         self.count_writes(history, Time(u64::MAX));
     }
 
     /// Takes in the next entry.
     pub fn hear(&mut self, world: &World, entry: &Entry) {
-        self.count_writes(world.history(), entry.at);
+        self.read_entry(world, world.history(), entry);
+    }
+
+    fn read_entry(&mut self, world: &World, history: &History, entry: &Entry) {
+        self.count_writes(history, entry.at);
         self.heard = Some(entry.id);
         let sign = Sign { at: entry.at, entry: entry.id };
         match (&entry.what, entry.who) {

@@ -1,11 +1,12 @@
 //! The one place that decides whether a write is lost.
 //!
 //! Every dataset knows the writes that it includes, through replication, snapshots and restarts. A write is lost while
-//! the running owner of its slot does not include it. There are two exceptions:
+//! the running owner of its slot does not include it. There are three exceptions:
 //!
 //! - A migrated key takes its writes to the target, also if the migration of its slot is never completed.
 //! - A new owner that has the same value as a dataset with the write has lost nothing. This covers keys that were deleted
-//!   or have expired, which no migration moves. Nor does a slot lose a key that was deleted before the slot moved.
+//!   or have expired, which no migration moves.
+//! - A slot that moves loses no key that its source had deleted.
 //!
 //! A slot is checked when its owner changes, and a write when another node than the owner may have executed it.
 
